@@ -143,11 +143,29 @@ func TestStepArgsReadTheNetwork(t *testing.T) {
 	if s := fate(t, m); s.Used || !strings.Contains(s.Basis, "reads the network") {
 		t.Errorf("used = %v, %s; want it dropped", s.Used, s.Basis)
 	}
-	m.Properties = []spec.Property[friendsState]{
-		spec.StepInvariant("Labelled", func(_, _ *friendsState, step spec.Step) error { _ = step.Label(); return nil }),
-	}
-	if s := fate(t, m); !s.Used {
-		t.Errorf("dropped, %s; want it used, since a label is for messages", s.Basis)
+}
+
+// A property that decides by the label of a receipt would see the normalized message. One that only names the step in its error
+// keeps the reductions.
+func TestLabelOfReceipt(t *testing.T) {
+	for _, decides := range []bool{true, false} {
+		m := greeters(anonymous)
+		m.Properties = []spec.Property[friendsState]{
+			spec.StepInvariant("NotFromF1", func(old, new *friendsState, step spec.Step) error {
+				if decides && step.Label() == "Receive({f1 f2})" || !decides && old.Friends != new.Friends {
+					return errors.New(step.Label())
+				}
+				return nil
+			}).OfActions("Receive"),
+		}
+		r, err := explorer.Check(t.Context(), m, explorer.CheckOptions{Small: m, SmallName: "these constants"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		used := slices.ContainsFunc(r.Ledger.Reductions, func(s explorer.ReductionStatus) bool { return s.Name == anonymous.Name && s.Used })
+		if r.Verdict != explorer.Violated || used == decides {
+			t.Errorf("the label decides: %v: %s with %v, want a violation", decides, r.Verdict, r.Ledger.Reductions)
+		}
 	}
 }
 

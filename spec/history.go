@@ -31,7 +31,7 @@ func WithHistory[T, S any](m Model[S], record func(old, new *T, step Step)) Mode
 		// A state of T begins with one of S, so that functions of the one are functions of the other.
 		InFlight: untyped[func(*T) []Envelope](m.InFlight), Constraints: untyped[[]Constraint[T]](slices.Clip(m.Constraints)),
 		Properties: untyped[[]Property[T]](slices.Clip(m.Properties)), Ranks: untyped[*Ranks[T]](m.Ranks), Terminal: untyped[func(*T) bool](m.Terminal),
-		history: addHistory(m.history, reflect.TypeFor[S](), reflect.TypeFor[T](), recorderOf(record)),
+		history: addHistory(m.history, reflect.TypeFor[S](), reflect.TypeFor[T](), untyped[recorder](record)),
 	}
 	if m.Init != nil {
 		out.Init = func(yield func(T) bool) {
@@ -65,15 +65,6 @@ func (actionWithin[T, S]) of(*T)  {}
 func (networkWithin[T, S]) of(*T) {}
 
 type recorder = func(old, new unsafe.Pointer, step machine.Step)
-
-func recorderOf[T any](record func(old, new *T, step Step)) recorder {
-	if record == nil {
-		return nil
-	}
-	return func(old, new unsafe.Pointer, step machine.Step) {
-		record((*T)(old), (*T)(new), Step{step.Action, step})
-	}
-}
 
 // addHistory returns the history variables of a model that may have some already. Its states become the first field of
 // those of another type.

@@ -4,6 +4,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/steps"
 )
 
 // Property is something a model claims. Build one with Invariant,
@@ -15,28 +16,17 @@ type Property[S any] struct{ is *machine.Property }
 // Step is the step on which a property is evaluated.
 type Step struct {
 	Action string // the action's name
-	is     machine.Step
+	args   steps.Arguments
 }
 
 // Args returns the values of the action's parameters; a message handler has one,
 // the message. A property that looks at a message reads the network, so the search
 // does without the reductions of messages.
-func (s Step) Args() []any { return s.is.Args() }
+func (s Step) Args() []any { return s.args.Args() }
 
-// Label formats the step as Action(args).
-func (s Step) Label() string { return s.is.Label() }
-
-// ofStep returns a function of steps as one of their states' memory; nil stays nil.
-//
-//go:noinline
-func ofStep[P, R any](f func(old, new P, step Step) R) func(old, new unsafe.Pointer, step machine.Step) R {
-	if f == nil {
-		return nil
-	}
-	return func(old, new unsafe.Pointer, step machine.Step) R {
-		return f(state[P](old), state[P](new), Step{step.Action, step})
-	}
-}
+// Label formats the step as Action(args), for the error of a step invariant. Any other use of a
+// handler's label reads the network, as Args does.
+func (s Step) Label() string { return steps.Step{Action: s.Action, Arguments: s.args}.Label() }
 
 // Invariant claims that check returns nil in every reachable state. The error
 // names the culprits: which servers, which index.
@@ -48,7 +38,7 @@ func Invariant[S any](name string, check func(*S) error) Property[S] {
 // state, steps to states already seen, self-loops and steps cut by a constraint
 // included.
 func StepInvariant[S any](name string, check func(old, new *S, step Step) error) Property[S] {
-	return Property[S]{&machine.Property{Name: name, Kind: machine.KindStepInvariant, Step: ofStep(check)}}
+	return Property[S]{&machine.Property{Name: name, Kind: machine.KindStepInvariant, Step: untyped[func(old, new unsafe.Pointer, step steps.Step) error](check)}}
 }
 
 // Reachable claims that holds is true in some reachable state.
@@ -58,7 +48,7 @@ func Reachable[S any](name string, holds func(*S) bool) Property[S] {
 
 // ReachableStep claims that holds is true of some step from a reachable state.
 func ReachableStep[S any](name string, holds func(old, new *S, step Step) bool) Property[S] {
-	return Property[S]{&machine.Property{Name: name, Kind: machine.KindReachable, SeenStep: ofStep(holds)}}
+	return Property[S]{&machine.Property{Name: name, Kind: machine.KindReachable, SeenStep: untyped[func(old, new unsafe.Pointer, step steps.Step) bool](holds)}}
 }
 
 // Refines claims that the model refines an abstract one: mapping takes every

@@ -94,7 +94,7 @@ func (c *transitionCache) addEffects(e *controlState, message []byte) (known boo
 
 // unremarkable reports whether the step at hand violates no property, and shows no witness.
 func (c *transitionCache) unremarkable(a int) bool {
-	old, new, step := c.steps.Before, c.steps.After, Step{Step: c.steps.Step()}
+	old, new, step := c.steps.Before, c.steps.After, c.steps.Step()
 	for _, k := range c.w.ofSteps[a] {
 		switch p := c.w.properties[k]; {
 		case p.Step == nil && !c.w.pending[k]:

@@ -84,16 +84,17 @@ func (r *recorder) record(before, after unsafe.Pointer, step steps.Step, strict 
 		return
 	}
 	if r.of.Receives != nil {
-		step = step.Sealed(seal)
+		step.Seal = seal
 	}
 	if strict {
 		r.was.take(after)
 	}
-	r.model.History.Record(before, after, Step{Step: step})
+	reads := seal.Reads()
+	r.model.History.Record(before, after, step)
 	if strict && !r.same(r.without, r.was.state, after, false) {
 		panic(&reduction.ImpureError{What: "history that records " + step.Action + " changed the state of the model, which it may only read"})
 	}
-	if idle && !r.same(r.layout, before, after, true) {
+	if seal.Reads() != reads || idle && !r.same(r.layout, before, after, true) {
 		seal.Check()
 	}
 }

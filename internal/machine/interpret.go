@@ -49,12 +49,13 @@ type worker struct {
 	missed     [][]bool // by action and property: see Missed
 	pending    []bool
 
-	strict       bool     // the model's code is watched: see purity.go
-	was, checked snapshot // of the parent, and of what else is watched
-	effective    []bool   // by action: a step of it has changed the state
-	sealing      steps.Seal
-	reads        uint64 // of the networks that it has sealed, so far
-	doing        string // which code of the model is running, if it is not an action's
+	strict       bool       // the model's code is watched: see purity.go
+	was, checked snapshot   // of the parent, and of what else is watched
+	effective    []bool     // by action: a step of it has changed the state
+	argsSeal     steps.Seal // of the messages that step properties see
+	sealing      steps.Seal // of networks
+	reads        uint64     // of the networks that it has sealed, so far
+	doing        string     // which code of the model is running, if it is not an action's
 	enc          []byte
 	now, then    []byte
 
@@ -68,7 +69,8 @@ func newWorker(m *Machine) *worker {
 	w := &worker{
 		Machine: m, steps: steps.New(m.layout, m.actions), parent: m.layout.New(), image: m.layout.New(),
 		parentMem: m.layout.NewScratch(), imageMem: m.layout.NewScratch(),
-		was: m.newSnapshot(), checked: m.newSnapshot(), sealing: steps.NewSeal(), simple: !m.reduces && !m.layout.Symmetric(), doing: model, pending: make([]bool, len(m.properties)), missed: make([][]bool, len(m.actions)),
+		was: m.newSnapshot(), checked: m.newSnapshot(), sealing: steps.NewSeal(), argsSeal: steps.NewSeal(),
+		simple: !m.reduces && !m.layout.Symmetric(), doing: model, pending: make([]bool, len(m.properties)), missed: make([][]bool, len(m.actions)),
 	}
 	w.work, w.reads = w.steps.After, w.sealing.Reads()
 	w.bind()
@@ -263,7 +265,7 @@ func (w *worker) tells(p *Property, handler string) (told bool) {
 			told = true
 		}
 	}()
-	receipt, reads := Step{Step: steps.Receipt(handler)}, w.sealing.Reads()
+	receipt, reads := steps.Receipt(handler, w.sealing), w.sealing.Reads()
 	if p.Step != nil {
 		told = p.Step(w.parent, w.parent, receipt) != nil
 	} else {
@@ -288,13 +290,7 @@ func (w *worker) step(id Instance, sink Sink) {
 			continue
 		}
 		w.doing = p.Name
-		if p.Step == nil {
-			if p.SeenStep(w.parent, w.work, w.stepOf(id)) {
-				sink.Seen(id, k)
-			}
-		} else if err := p.Step(w.parent, w.work, w.stepOf(id)); err != nil {
-			sink.Violated(id, k, err)
-		}
+		w.checkStep(id, k, sink)
 		if w.strict {
 			w.readOnly(w.work, &w.checked)
 			w.readOnly(w.parent, &w.was)
@@ -311,10 +307,27 @@ func (w *worker) step(id Instance, sink Sink) {
 	sink.Successor(id, w.successor())
 }
 
+// checkStep evaluates the k-th property on the step to the current state. A property that reads the label of a receipt sees a
+// message that reductions may have changed. Only a violation stands then, since it is replayed without them.
+func (w *worker) checkStep(id Instance, k int, sink Sink) {
+	p, step, reads := w.properties[k], w.stepOf(id), w.argsSeal.Reads()
+	if p.Step == nil {
+		if p.SeenStep(w.parent, w.work, step) {
+			sink.Seen(id, k)
+		}
+	} else if err := p.Step(w.parent, w.work, step); err != nil {
+		sink.Violated(id, k, err)
+		return
+	}
+	if w.argsSeal.Reads() != reads {
+		step.Seal.Check()
+	}
+}
+
 func (w *worker) stepOf(id Instance) Step {
-	s := Step{Step: w.steps.StepOf(id)}
+	s := w.steps.StepOf(id)
 	if w.reduces && w.actions[id.Action()].Receives != nil {
-		s.sealed = w.sealing
+		s.Seal = w.argsSeal
 	}
 	return s
 }

@@ -131,20 +131,7 @@ func (p *Property) about(action string) bool {
 func (p *Property) ofSteps() bool { return p.Step != nil || p.SeenStep != nil }
 
 // Step is the step on which a property is evaluated.
-type Step struct {
-	steps.Step
-	sealed steps.Seal // the parameter is a message, of which reductions may have changed a part
-}
-
-// Args returns the values of the action's parameters; a message handler has one, the message. A property
-// that looks at a message reads the network, so the search does without the reductions of messages.
-func (s Step) Args() []any {
-	s.sealed.Check()
-	return s.Step.Args()
-}
-
-// Label formats the step as Action(args).
-func (s Step) Label() string { return steps.Label(s.Action, s.Step.Args()) }
+type Step = steps.Step
 
 // Kind tells what a property claims.
 type Kind uint8

@@ -38,7 +38,7 @@ func (t Trial) Guard() (otherwise string, named bool) {
 	if t.of.Otherwise == nil {
 		return "", false
 	}
-	return t.in.guard(t.of, t.Before, t.Step.Step.Args()), true
+	return t.in.guard(t.of, t.Before, t.Step.Args()), true
 }
 
 // Init calls visit with a copy of every initial state.
@@ -54,7 +54,7 @@ func (in *Interpreter) Try(from unsafe.Pointer, visit func(Trial)) {
 		in.steps.From(in.Clone(from))
 		in.steps.Renew(from)
 		for in.steps.Of(a); in.steps.Next(); {
-			t := Trial{Step: Step{Step: in.steps.Step()}, Enabled: in.steps.Enabled, Before: in.steps.Before, After: in.steps.After, in: in, of: act}
+			t := Trial{Step: in.steps.Step(), Enabled: in.steps.Enabled, Before: in.steps.Before, After: in.steps.After, in: in, of: act}
 			if in.steps.Refused >= 0 {
 				t.Refused = act.Bounds[in.steps.Refused].Name
 			}

@@ -7,7 +7,7 @@ type Seal uint16
 
 // seals counts the numbers given out, and reads counts, for each number, the reads of networks that it has sealed.
 // A panic alone would not do, because package fmt swallows the panics of String methods. Numbers repeat after
-// 4,095 workers: then a worker may mistake a read of another one's network for a read of its own, and a
+// 4,095 seals: then a worker may mistake a read of another one's network for a read of its own, and a
 // reduction is dropped without need.
 var (
 	seals atomic.Uint32
@@ -23,8 +23,14 @@ func (s Seal) Reads() uint64 { return reads[s].Load() }
 // Check counts the read of a network that s has sealed, and panics with a SealedRead.
 func (s Seal) Check() {
 	if s != 0 {
-		reads[s].Add(1)
+		s.count()
 		panic(SealedRead{})
+	}
+}
+
+func (s Seal) count() {
+	if s != 0 {
+		reads[s].Add(1)
 	}
 }
 

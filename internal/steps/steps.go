@@ -288,11 +288,19 @@ func panics(f func()) (panicked bool) {
 	return false
 }
 
-// Step is a step as a property sees it, while its state is being expanded.
+// Step is a step as a property sees it, while its state is being expanded. In memory it is a spec.Step. It has four words,
+// the most that the compiler keeps in registers.
 type Step struct {
 	Action string
-	args   func(k int) []any
-	k      int
+	Arguments
+}
+
+// Arguments are the values of a step's parameters, which are looked up on demand.
+type Arguments struct {
+	list func(k int) []any
+	k    uint32
+	// Seal, unless it is 0, says that the argument is a message of which reductions may have changed a part.
+	Seal Seal
 }
 
 // Step returns the step at hand.
@@ -300,26 +308,26 @@ func (s *Steps) Step() Step { return s.StepOf(s.Instance) }
 
 // StepOf returns a step from the state at hand, of the action whose instances are enumerated.
 func (s *Steps) StepOf(i Instance) Step {
-	return Step{s.actions[i.Action()].Name, s.params[i.Action()].Args, i.Value()}
+	return Step{s.actions[i.Action()].Name, Arguments{list: s.params[i.Action()].Args, k: uint32(i.Value())}}
 }
 
 // Receipt returns a step in which a handler receives a message that is not known: it has no arguments.
-func Receipt(handler string) Step {
-	return Step{Action: handler, args: func(int) []any { return nil }}
+func Receipt(handler string, seal Seal) Step {
+	return Step{handler, Arguments{list: func(int) []any { return nil }, Seal: seal}}
 }
 
-// Sealed returns the step with Args sealed: to call it counts as a read of the network.
-func (s Step) Sealed(seal Seal) Step {
-	args := s.args
-	s.args = func(k int) []any {
-		seal.Check()
-		return args(k)
-	}
-	return s
+// Args returns the values. It panics with a SealedRead if they are sealed.
+func (a Arguments) Args() []any {
+	a.Seal.Check()
+	return a.list(int(a.k))
 }
 
-// Args returns the values of the step's parameters.
-func (s Step) Args() []any { return s.args(s.k) }
+// Label formats the step as Action(args). It counts a read of sealed arguments and does not panic, since the error of a
+// property may name the step.
+func (s Step) Label() string {
+	s.Seal.count()
+	return Label(s.Action, s.list(int(s.k)))
+}
 
 // Label formats an instance as it appears in a trace: Receive(n1, n2).
 func Label(name string, args []any) string {
