@@ -56,9 +56,13 @@ func Hash(b []byte) uint64 {
 // HashMemory hashes the n bytes at p for tables in memory. It is fastest for 8 to 16 bytes.
 func HashMemory(p unsafe.Pointer, n uintptr) uint64 {
 	if n >= wordSize && n <= 2*wordSize {
-		return last(mix(load8(p, 0)^k0, load8(p, n-wordSize)^k2))
+		return hashShort(p, n)
 	}
 	return Hash(bytesAt(p, n))
+}
+
+func hashShort(p unsafe.Pointer, n uintptr) uint64 {
+	return last(mix(load8(p, 0)^k0, load8(p, n-wordSize)^k2))
 }
 
 // finish mixes in the last two words and the length.
@@ -79,6 +83,14 @@ func (l *Layout) Hash(p unsafe.Pointer, buf *[]byte) uint64 {
 		h = withList(h, l.lists[i].sum(p))
 	}
 	return last(h)
+}
+
+// Key is Hash for tables in memory. It is faster for most messages: values of 8 to 16 bytes, all of which count.
+func (l *Layout) Key(p unsafe.Pointer, buf *[]byte) uint64 {
+	if size := l.copies.size; size >= wordSize && size <= 2*wordSize && len(l.ops) == 1 && l.ops[0].n == size {
+		return hashShort(p, size)
+	}
+	return l.Hash(p, buf)
 }
 
 func withList(h, sum uint64) uint64 { return bits.RotateLeft64(h, 29)*k1 + mix(sum^k2, k0) }

@@ -76,7 +76,7 @@ type Layout struct {
 	words   []words // what of its own memory counts; nil if it cannot be hashed in place
 	lists   []list  // its slices, likewise
 	coded   []word  // the encoding is these words, in place of ops; or nil
-	limits  []limit // what has to do with the declared domains: see Within
+	limits  limits  // what has to do with the declared domains: see Within
 	memory  *comparer
 	copies  memory
 	arenas  []reflect.Type
@@ -121,7 +121,7 @@ func Of(t reflect.Type, domains []Domain) (*Layout, error) {
 		}
 	}
 	l.root = root
-	l.ops, l.limits = compile(root), l.limitsOf(root, 0)
+	l.ops, l.limits = compile(root), l.newLimits(root)
 	l.owns, l.groups = owning(l.ops), grouped(l.ops)
 	l.fixed = fixedSize(l.ops)
 	l.memory, l.copies = newComparer(t.Size(), l.ops), memoryOf(t)

@@ -52,6 +52,12 @@ func (l *list) term(data unsafe.Pointer, k int) uint64 {
 
 // sumOf adds up those of n elements.
 func (l *list) sumOf(data unsafe.Pointer, n int) (sum uint64) {
+	if l.short && l.sorted { // most networks: term without a call
+		for k := range uintptr(n) {
+			sum += hashShort(unsafe.Add(data, k*l.stride), l.stride)
+		}
+		return sum
+	}
 	for k := range n {
 		sum += l.term(data, k)
 	}

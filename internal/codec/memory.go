@@ -7,7 +7,7 @@ import (
 )
 
 // memory copies values whose type is known at run time only: pointers one by one, since the garbage
-// collector must see these writes, and what is between them as bytes.
+// collector must see these writes, and then the whole as bytes, which leaves the pointers as they are.
 type memory struct {
 	size     uintptr
 	pointers []uintptr // offsets of the pointers in slices and strings
@@ -36,17 +36,10 @@ func pointersIn(t reflect.Type, at uintptr) (all []uintptr) {
 
 // assign is *dst = *src.
 func (m *memory) assign(dst, src unsafe.Pointer) {
-	from := uintptr(0)
 	for _, at := range m.pointers {
-		if from < at {
-			copy(bytesAt(unsafe.Add(dst, from), at-from), bytesAt(unsafe.Add(src, from), at-from))
-		}
 		*(*unsafe.Pointer)(unsafe.Add(dst, at)) = *(*unsafe.Pointer)(unsafe.Add(src, at))
-		from = at + unsafe.Sizeof(dst)
 	}
-	if from < m.size {
-		copy(bytesAt(unsafe.Add(dst, from), m.size-from), bytesAt(unsafe.Add(src, from), m.size-from))
-	}
+	copy(bytesAt(dst, m.size), bytesAt(src, m.size))
 }
 
 // New returns memory for a value of the layout's type, the zero value.

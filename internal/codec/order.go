@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/bits"
 	"reflect"
+	"sort"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -123,14 +124,70 @@ func (o *Order) Flat() bool { return o.flat }
 // Compare returns -1, 0 or +1 as *p is before, equal to or after *q.
 func (o *Order) Compare(p, q unsafe.Pointer) int {
 	if o.short != 0 {
-		x, y := bits.ReverseBytes64(*(*uint64)(p)), bits.ReverseBytes64(*(*uint64)(q))
-		if x == y {
-			x = bits.ReverseBytes64(*(*uint64)(unsafe.Add(p, o.short-8)))
-			y = bits.ReverseBytes64(*(*uint64)(unsafe.Add(q, o.short-8)))
-		}
-		return cmp.Compare(x, y)
+		x, y := keyOf(p, o.short), keyOf(q, o.short)
+		return y.before(x) - x.before(y)
 	}
 	return compareOps(o.cmp, p, q)
+}
+
+// key is a value of 8 to 16 bytes as a number of 128 bits, in the order of these bytes: its first eight, and its last eight.
+type key struct{ high, low uint64 }
+
+func keyOf(p unsafe.Pointer, size uintptr) key {
+	return key{bits.ReverseBytes64(*(*uint64)(p)), bits.ReverseBytes64(*(*uint64)(unsafe.Add(p, size-wordSize)))}
+}
+
+// before returns 1 if k is less than other, and else 0. It has no branch that a processor could mispredict.
+func (k key) before(other key) int {
+	_, borrow := bits.Sub64(k.low, other.low, 0)
+	_, borrow = bits.Sub64(k.high, other.high, borrow)
+	return int(borrow)
+}
+
+const fewKeys = 32
+
+// sortShort sorts at most fewKeys values of 8 to 16 bytes by these bytes.
+func sortShort(data unsafe.Pointer, n int, size uintptr) {
+	var keys [fewKeys]key
+	for i := range n {
+		next, at := keyOf(unsafe.Add(data, uintptr(i)*size), size), i
+		for ; at > 0 && next.before(keys[at-1]) != 0; at-- {
+			keys[at] = keys[at-1]
+		}
+		keys[at] = next
+	}
+	for i, k := range keys[:n] {
+		p := unsafe.Add(data, uintptr(i)*size)
+		*(*uint64)(p), *(*uint64)(unsafe.Add(p, size-wordSize)) = bits.ReverseBytes64(k.high), bits.ReverseBytes64(k.low)
+	}
+}
+
+// Sort sorts a slice whose elements are few, or nearly sorted.
+func (o *Order) Sort(s *Slice) { o.sort(s, o.list, o.copies.size, !o.flat) }
+
+// sort is Sort for a slice of the given type, whose elements have so many bytes, and may hold pointers.
+func (o *Order) sort(s *Slice, list reflect.Type, size uintptr, pointers bool) {
+	at := func(k int) unsafe.Pointer { return unsafe.Add(s.data, uintptr(k)*size) }
+	var held [64]byte
+	switch {
+	case s.len < 2:
+	case o.short != 0 && o.short == size && s.len <= fewKeys:
+		sortShort(s.data, s.len, size)
+	case pointers || size > uintptr(len(held)):
+		sort.SliceStable(reflect.NewAt(list, unsafe.Pointer(s)).Elem().Interface(), func(a, b int) bool { return o.Compare(at(a), at(b)) < 0 })
+	default:
+		for i := 1; i < s.len; i++ {
+			k := i
+			for k > 0 && o.Compare(at(k-1), at(i)) > 0 {
+				k--
+			}
+			if k < i {
+				copy(held[:], bytesAt(at(i), size))
+				copy(bytesAt(at(k+1), uintptr(i-k)*size), bytesAt(at(k), uintptr(i-k)*size))
+				copy(bytesAt(at(k), size), held[:])
+			}
+		}
+	}
 }
 
 func compareOps(ops []cmpOp, a, b unsafe.Pointer) int {

@@ -1,7 +1,10 @@
 package codec_test
 
 import (
+	"bytes"
 	"cmp"
+	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -83,4 +86,26 @@ func TestOrderOfUnidentifiableTypePanics(t *testing.T) {
 		}
 	}()
 	codec.OrderOf[map[int]int]()
+}
+
+// Sort has a way of its own for few values of 8 to 16 bytes, and one for large values.
+func TestSort(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, size := range []int{1, 7, 8, 9, 15, 16, 17, 64, 65} {
+		order := codec.OrderOfType(reflect.ArrayOf(size, reflect.TypeFor[byte]()))
+		for n := range 40 {
+			list := order.Make(n)
+			var got, want [][]byte
+			for k := range n {
+				e := unsafe.Slice((*byte)(order.At(&list, k)), size)
+				e[random.IntN(size)], e[size-1] = byte(random.IntN(3)*127), byte(random.IntN(256))
+				got, want = append(got, e), append(want, slices.Clone(e))
+			}
+			order.Sort(&list)
+			slices.SortFunc(want, bytes.Compare)
+			if !slices.EqualFunc(got, want, bytes.Equal) {
+				t.Fatalf("%v, want %v", got, want)
+			}
+		}
+	}
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math/bits"
 	"reflect"
-	"sort"
 	"unsafe"
 )
 
@@ -141,43 +140,47 @@ func (r *Renamer) Types(visit func(first, size int)) {
 
 // Rename applies perm (global ordinal -> new ordinal, 1-based within its type)
 // to the value at p, which must be a private copy.
-func (r *Renamer) Rename(p unsafe.Pointer, perm []uint8) { rename(r.moving, p, perm) }
+func (r *Renamer) Rename(p unsafe.Pointer, perm []uint8) { rename(r.moving, p, 1, 0, perm) }
 
-func rename(ops []symOp, p unsafe.Pointer, perm []uint8) {
+// rename renames the elements in n values that are stride bytes apart. It applies each op to all values before the next, which
+// takes fewer calls and mispredicted branches than one value after the other.
+func rename(ops []symOp, p unsafe.Pointer, n int, stride uintptr, perm []uint8) {
 	for i := range ops {
 		o := &ops[i]
-		at := unsafe.Add(p, o.off)
 		switch o.kind {
 		case kIndex:
-			if v := (*byte)(at); *v != 0 {
-				*v = perm[o.first+int(*v)-1]
-			}
-		case kSubset:
-			var out uint16
-			for b := *(*uint16)(at); b != 0; b &= b - 1 {
-				out |= 1 << (perm[o.first+bits.TrailingZeros16(b)] - 1)
-			}
-			*(*uint16)(at) = out
-		case kArray:
-			if o.blank(at) {
-				continue
-			}
-			if o.moves {
-				for k := range o.count {
-					rename(o.moving, unsafe.Add(at, uintptr(k)*o.node.stride), perm)
+			for k := range uintptr(n) {
+				if v := (*byte)(unsafe.Add(p, o.off+k*stride)); *v != 0 {
+					*v = perm[o.first+int(*v)-1]
 				}
 			}
-			o.move(at, perm[o.first:])
+		case kSubset:
+			for k := range uintptr(n) {
+				set, out := (*uint16)(unsafe.Add(p, o.off+k*stride)), uint16(0)
+				for b := *set; b != 0; b &= b - 1 {
+					out |= 1 << (perm[o.first+bits.TrailingZeros16(b)] - 1)
+				}
+				*set = out
+			}
+		case kArray:
+			for k := range uintptr(n) {
+				at := unsafe.Add(p, o.off+k*stride)
+				if o.blank(at) {
+					continue
+				}
+				if o.moves {
+					rename(o.moving, at, o.count, o.node.stride, perm)
+				}
+				o.move(at, perm[o.first:])
+			}
 		case kPrefix, kSlice:
-			if !o.moves {
-				continue
-			}
-			data, n := o.elements(at)
-			for k := range n {
-				rename(o.moving, unsafe.Add(data, uintptr(k)*o.node.stride), perm)
-			}
-			if o.order != nil {
-				o.sort(at, data, n)
+			for k := range uintptr(n) {
+				at := unsafe.Add(p, o.off+k*stride)
+				data, length := o.elements(at)
+				rename(o.moving, data, length, o.node.stride, perm)
+				if o.order != nil {
+					o.order.sort(sliceAt(at), o.node.typ, o.node.stride, o.points)
+				}
 			}
 		}
 	}
@@ -217,34 +220,6 @@ func (o *symOp) move(p unsafe.Pointer, perm []uint8) {
 	}
 }
 
-// sort restores the order of n elements at data, header at p; they are few and
-// nearly sorted.
-func (o *symOp) sort(p, data unsafe.Pointer, n int) {
-	s := o.node.stride
-	if o.points || s > 64 {
-		v := reflect.NewAt(o.node.typ, p).Elem().Interface()
-		sort.SliceStable(v, func(a, b int) bool {
-			return o.order.Compare(unsafe.Add(data, uintptr(a)*s), unsafe.Add(data, uintptr(b)*s)) < 0
-		})
-		return
-	}
-	var held [64]byte
-	hold := unsafe.Pointer(&held)
-	for i := 1; i < n; i++ {
-		at := unsafe.Add(data, uintptr(i)*s)
-		if o.order.Compare(unsafe.Add(at, -int(s)), at) <= 0 {
-			continue
-		}
-		copy(held[:s], bytesAt(at, s))
-		k := i
-		for k > 0 && o.order.Compare(unsafe.Add(data, uintptr(k-1)*s), hold) > 0 {
-			k--
-		}
-		copy(bytesAt(unsafe.Add(data, uintptr(k+1)*s), uintptr(i-k)*s), bytesAt(unsafe.Add(data, uintptr(k)*s), uintptr(i-k)*s))
-		copy(bytesAt(unsafe.Add(data, uintptr(k)*s), s), held[:s])
-	}
-}
-
 // Arrange is the first step towards the representative of the orbit of the value at p, a private copy. It orders the elements of
 // index types by the values that the functions over them have there. If these values differ for all elements, Arrange renames the
 // elements in that order, and p is the representative.
@@ -260,7 +235,7 @@ func (r *Renamer) Arrange(p unsafe.Pointer) {
 	}
 	copy(r.color, r.next)
 	if r.classes = r.orderAll(); r.classes == r.l.symTot && !r.identity() {
-		rename(r.moving, p, r.perm)
+		r.Rename(p, r.perm)
 	}
 }
 
@@ -273,7 +248,7 @@ func (r *Renamer) Canonical(buf []byte, p unsafe.Pointer, fresh func() unsafe.Po
 	switch {
 	case r.classes == r.l.symTot:
 	case r.refine(p):
-		rename(r.moving, p, r.perm)
+		r.Rename(p, r.perm)
 	default:
 		r.best = r.best[:0]
 		r.tryTies(0, fresh)
@@ -362,7 +337,7 @@ func (r *Renamer) order(first, size int) int {
 func (r *Renamer) tryTies(g int, fresh func() unsafe.Pointer) {
 	if g == r.l.symTot {
 		p := fresh()
-		rename(r.moving, p, r.perm)
+		r.Rename(p, r.perm)
 		r.trial = r.l.Append(r.trial[:0], p)
 		if len(r.best) == 0 || bytes.Compare(r.trial, r.best) < 0 {
 			r.best, r.trial = r.trial, r.best

@@ -2,6 +2,7 @@ package codec
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"math/bits"
@@ -16,7 +17,7 @@ type limit struct {
 	n     uintptr // kArray: the bytes of the slots; kIndex: the number of elements
 	d     *Domain // kIndex, kSubset
 	node  *node   // kPrefix, kSlice
-	elems []limit // likewise, of an element
+	elems limits  // likewise, of an element
 }
 
 // limitsOf lists the limits of the node n of a value, which is in the value at an offset.
@@ -38,26 +39,86 @@ func (l *Layout) limitsOf(n *node, base uintptr) (all []limit) {
 			all = append(all, limit{kind: kArray, off: at + uintptr(n.count)*n.stride, n: uintptr(slots-n.count) * n.stride})
 		}
 	case kPrefix, kSlice:
-		if elems := l.limitsOf(n.elem, 0); elems != nil {
+		if elems := l.newLimits(n.elem); elems.all != nil {
 			all = append(all, limit{kind: n.kind, off: at, node: n, elems: elems})
 		}
 	}
 	return all
 }
 
+// limits are those of a type, prepared so that a value within them takes a few instructions for each word.
+type limits struct {
+	all      []limit
+	ceilings []ceiling
+	others   []limit // those that no ceiling stands for
+}
+
+// ceiling has the greatest values of the bytes in a word. Added to a byte, slack carries into the highest bit exactly if the byte is
+// too great; tops has that bit of the bytes that are limited.
+type ceiling struct {
+	off         uintptr
+	slack, tops uint64
+}
+
+// newLimits returns the limits of the values that a node describes.
+func (l *Layout) newLimits(n *node) limits {
+	out, size := limits{all: l.limitsOf(n, 0)}, n.typ.Size()
+	slack, tops := make([]byte, size), make([]byte, size)
+	for _, limit := range out.all {
+		greatest := limit.greatest()
+		if greatest == nil || size < wordSize || !littleEndian {
+			out.others = append(out.others, limit)
+			continue
+		}
+		for k, most := range greatest {
+			if at := limit.off + uintptr(k); most != 0xff {
+				slack[at], tops[at] = 0x7f-most, 0x80
+			}
+		}
+	}
+	for off := uintptr(0); off < size && size >= wordSize; off += wordSize {
+		at := min(off, size-wordSize)
+		if c := (ceiling{at, binary.LittleEndian.Uint64(slack[at:]), binary.LittleEndian.Uint64(tops[at:])}); c.tops != 0 {
+			out.ceilings = append(out.ceilings, c)
+		}
+	}
+	return out
+}
+
+// greatest returns the greatest value of each byte of the part, 0xff or at most 0x7f; or nil if the part is a sequence.
+func (l *limit) greatest() []byte {
+	switch l.kind {
+	case kIndex:
+		return []byte{byte(l.n)}
+	case kSubset:
+		return binary.LittleEndian.AppendUint16(nil, 1<<l.n-1)
+	case kArray:
+		return make([]byte, l.n)
+	}
+	return nil
+}
+
 // Within returns an error if the value at p mentions an element of an index type that is outside of the declared domain, as a
 // value does that came from elsewhere, where the domain is larger; or if a function has a value there, which is no part of the
 // identity of the value at p.
-func (l *Layout) Within(p unsafe.Pointer) error { return within(l.limits, p) }
+func (l *Layout) Within(p unsafe.Pointer) error { return l.limits.within(p, 1, 0) }
 
-func within(limits []limit, p unsafe.Pointer) error {
-	for i := range limits {
-		l := &limits[i]
-		if l.kind == kIndex && uintptr(*(*byte)(unsafe.Add(p, l.off))) <= l.n { // most are such
-			continue
+// within checks n values that are stride bytes apart.
+func (l *limits) within(first unsafe.Pointer, n int, stride uintptr) error {
+	const lowBits = 0x7f7f7f7f7f7f7f7f
+	for k := range uintptr(n) {
+		p, beyond, suspects := unsafe.Add(first, k*stride), uint64(0), l.others
+		for _, c := range l.ceilings {
+			word := load8(p, c.off)
+			beyond |= (word&lowBits + c.slack | word) & c.tops
 		}
-		if err := l.kept(unsafe.Add(p, l.off)); err != nil {
-			return err
+		if beyond != 0 {
+			suspects = l.all
+		}
+		for i := range suspects {
+			if err := suspects[i].kept(unsafe.Add(p, suspects[i].off)); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
@@ -68,7 +129,9 @@ var errBeyond = errors.New("a value in a slot of a function beyond the declared 
 func (l *limit) kept(at unsafe.Pointer) error {
 	switch l.kind {
 	case kIndex:
-		return l.unknown(int(*(*byte)(at)))
+		if ord := int(*(*byte)(at)); ord > l.d.Size {
+			return l.unknown(ord)
+		}
 	case kSubset:
 		if beyond := *(*uint16)(at) >> l.d.Size; beyond != 0 {
 			return l.unknown(l.d.Size + 1 + bits.TrailingZeros16(beyond))
@@ -82,11 +145,7 @@ func (l *limit) kept(at unsafe.Pointer) error {
 			return nil // the slots hold something else than elements: see length
 		}
 		data, n := l.node.elements(at)
-		for k := range n {
-			if err := within(l.elems, unsafe.Add(data, uintptr(k)*l.node.stride)); err != nil {
-				return err
-			}
-		}
+		return l.elems.within(data, n, l.node.stride)
 	}
 	return nil
 }

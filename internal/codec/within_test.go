@@ -1,6 +1,7 @@
 package codec_test
 
 import (
+	"slices"
 	"testing"
 	"unsafe"
 
@@ -32,5 +33,34 @@ func TestWithin(t *testing.T) {
 				t.Error(err)
 			}
 		})
+	}
+}
+
+// Words are checked at once: each size of a domain has its own bounds, and bytes beside them have none.
+func TestWithinEachSize(t *testing.T) {
+	type value struct {
+		Before uint8
+		Who    node
+		Some   spec.Subset[node]
+		After  uint8
+		Of     spec.Fn[node, uint8, [spec.MaxIndex]uint8]
+	}
+	all := slices.Collect(spec.NewDomain[node](spec.MaxIndex).All())
+	for size := 1; size <= spec.MaxIndex; size++ {
+		l := layout[value](t, domains(size, false))
+		for k, n := range all {
+			for _, put := range []func(*value){
+				func(v *value) { v.Who = n },
+				func(v *value) { v.Some.Add(n) },
+				func(v *value) { v.Of.Set(n, 1) },
+				func(v *value) { v.Of.Set(n, 0x80) },
+			} {
+				v := value{Before: 0xff, After: 0xff}
+				put(&v)
+				if err := l.Within(unsafe.Pointer(&v)); (err == nil) != (k < size) {
+					t.Errorf("%v in a domain of %d: %v", v, size, err)
+				}
+			}
+		}
 	}
 }

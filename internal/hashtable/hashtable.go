@@ -24,6 +24,7 @@ func LargeNumbers(keys []uint64) Numbers { return Numbers{keys: keys, used: len(
 const (
 	fullest     = 0.86 // how much of the slots is used at most, where there are many
 	leastKeys   = 1 << 6
+	sparseSlots = 1 << 14 // up to so many, few slots are used: a second probe costs a mispredicted branch
 	largeGrowth = 1.3
 )
 
@@ -78,7 +79,7 @@ func (n *Numbers) grow() {
 		n.keys, n.slots = memory.Extend(n.keys, size), memory.Allocate[uint32](int(float64(size)/fullest)+1)
 	} else {
 		size := max(leastKeys, n.used+n.used/2)
-		n.keys, n.slots = append(n.keys, make([]uint64, size-n.used)...), make([]uint32, 2*size)
+		n.keys, n.slots = append(n.keys, make([]uint64, size-n.used)...), make([]uint32, max(2*size, min(8*size, sparseSlots)))
 	}
 	for number, key := range n.keys[:n.used] {
 		at := n.home(key)
@@ -101,6 +102,8 @@ type Memo struct {
 	sets []set
 	most int // of sets
 	room int // for how many more words until there are more sets
+
+	prefetched uint64 // keeps the compiler from removing the read
 }
 
 // set has the words of keys that begin alike, the newest first: as many as fit into a line of the processor's cache.
@@ -119,15 +122,22 @@ func NewMemo(places int) Memo {
 
 func (m *Memo) set(key uint64) *set { return &m.sets[key&uint64(len(m.sets)-1)] }
 
-// Get returns what is remembered for a key, if anything is.
+// Get returns what is remembered for a key. If known is false, word means nothing.
 func (m *Memo) Get(key uint64) (word uint64, known bool) {
 	s := m.set(key)
-	for k := range s {
-		if s[k].key == key {
-			return s[k].word, true
-		}
+	// The place is computed, since a branch would wait for the memory, and then be mispredicted.
+	p := &s[(one(s[1].key == key)|2*one(s[2].key == key)|3*one(s[3].key == key))%4]
+	return p.word, p.key == key
+}
+
+// Prefetch reads the place of a key, so that Get finds it in the processor's cache. The reads for several keys overlap.
+func (m *Memo) Prefetch(key uint64) { m.prefetched = m.set(key)[0].key }
+
+func one(is bool) uint {
+	if is {
+		return 1
 	}
-	return 0, false
+	return 0
 }
 
 // Put remembers a word for a key.
@@ -140,8 +150,7 @@ func (m *Memo) Put(key, word uint64) {
 
 // push makes p the newest place, and forgets the oldest.
 func (s *set) push(p place) {
-	copy(s[1:], s[:])
-	s[0] = p
+	s[0], s[1], s[2], s[3] = p, s[0], s[1], s[2]
 }
 
 // grow makes four times as many sets.

@@ -42,10 +42,10 @@ func (w *worker) successor() uint64 {
 	if w.ownNames {
 		w.settle(s)
 	}
-	w.arrange(s)
 	hash := w.layout.Hash(s, &w.enc)
 	fp, known := w.known.Get(hash)
 	if !known {
+		w.arrange(s)
 		fp = w.settled(s)
 		w.known.Put(hash, fp)
 	}

@@ -112,6 +112,9 @@ func (r *Messages) Load(parent unsafe.Pointer) {
 	if len(r.facts) > mostMessages || len(r.lists) > mostLists {
 		r.forget()
 	}
+	if r.sends != nil { // then Idle need not know the messages of the parent
+		return
+	}
 	r.loads++
 	sent := r.net.Sent(parent)
 	for i := range sent.Len() {
@@ -128,7 +131,7 @@ func (r *Messages) forget() {
 
 // number returns the number of a message.
 func (r *Messages) number(m unsafe.Pointer) uint32 {
-	n, known := r.numbers.Of(r.layout.Hash(m, &r.one))
+	n, known := r.numbers.Of(r.layout.Key(m, &r.one))
 	if !known {
 		r.order.Insert(&r.all, int(n), m)
 		r.kept.Keep(r.message(n))
@@ -388,6 +391,9 @@ func (r *Messages) Running() string {
 // all of them first lets cache misses overlap.
 func (r *Messages) answer(s unsafe.Pointer) {
 	for _, q := range r.asked {
+		r.known.Prefetch(q.situation)
+	}
+	for _, q := range r.asked {
 		word, known := r.known.Get(q.situation)
 		if !known {
 			word = r.find(s, q)
@@ -397,13 +403,8 @@ func (r *Messages) answer(s unsafe.Pointer) {
 	r.asked = r.asked[:0]
 }
 
-// Put gives s, the state at hand, its reduced network. It sorts the messages, which are nearly sorted already.
+// Put gives s, the state at hand, its reduced network.
 func (r *Messages) Put(s unsafe.Pointer) {
-	for k := 1; k < len(r.now); k++ {
-		for j := k; j > 0 && r.order.Compare(r.message(r.now[j-1]), r.message(r.now[j])) > 0; j-- {
-			r.now[j-1], r.now[j] = r.now[j], r.now[j-1]
-		}
-	}
 	if r.room.Len() < len(r.now) {
 		r.room = r.order.Make(2 * len(r.now))
 	}
@@ -418,4 +419,5 @@ func (r *Messages) Put(s unsafe.Pointer) {
 	sent := r.net.Sent(s)
 	*sent = r.room
 	sent.Truncate(len(r.now))
+	r.order.Sort(sent)
 }
