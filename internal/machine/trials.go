@@ -11,12 +11,13 @@ import (
 // Interpreter runs a model one instance of an action at a time: see spectest.Interpreter.
 type Interpreter struct {
 	*Machine
-	steps *steps.Steps
+	steps  *steps.Steps
+	before snapshot
 }
 
 // NewInterpreter returns an interpreter of the machine, which has no reductions.
 func (m *Machine) NewInterpreter() *Interpreter {
-	in := &Interpreter{m, steps.New(m.layout, m.actions)}
+	in := &Interpreter{m, steps.New(m.layout, m.actions), m.newSnapshot()}
 	in.steps.All = true
 	return in
 }
@@ -31,6 +32,9 @@ type Trial struct {
 	in *Interpreter
 	of *steps.Action
 }
+
+// Computed reports whether the model's code has computed the arguments in this state, as it does for spec.ForEach.
+func (t Trial) Computed() bool { return !t.of.Fixed && t.of.Receives == nil }
 
 // Guard returns the text of the first guard of the action that is false, or "" if all are true. named is false if
 // the action names no guards.
@@ -48,21 +52,18 @@ func (in *Interpreter) Init(visit func(unsafe.Pointer)) {
 	}
 }
 
-// Try calls visit for every instance of every action in a state. What a step leads to is visit's to keep.
+// Try calls visit for every instance of every action in a state. The states of a trial are valid during its visit only.
 func (in *Interpreter) Try(from unsafe.Pointer, visit func(Trial)) {
 	for a, act := range in.actions {
-		in.steps.From(in.Clone(from))
-		in.steps.Renew(from)
+		in.before.take(from)
+		in.steps.From(in.before.state)
 		for in.steps.Of(a); in.steps.Next(); {
 			t := Trial{Step: in.steps.Step(), Enabled: in.steps.Enabled, Before: in.steps.Before, After: in.steps.After, in: in, of: act}
 			if in.steps.Refused >= 0 {
 				t.Refused = act.Bounds[in.steps.Refused].Name
 			}
-			if visit(t); t.Enabled {
-				in.steps.Renew(from)
-			} else {
-				in.steps.Memory.Copy(in.steps.After, from)
-			}
+			visit(t)
+			in.steps.Restore()
 		}
 	}
 }
@@ -119,15 +120,15 @@ func (in *Interpreter) Within(s unsafe.Pointer) bool {
 	return !slices.ContainsFunc(in.model.Constraints, func(c Constraint) bool { return !c.Holds(s) })
 }
 
-// Read is CheckState, and evaluates constraints and Terminal too. It calls visit with a name after each.
-func (in *Interpreter) Read(s unsafe.Pointer, visit func(what string)) {
-	in.CheckState(s, func(e Evaluation) { visit("property " + e.Property) })
+// Read is CheckState, and evaluates constraints and Terminal too. It calls visit after each, with the two parts of its name.
+func (in *Interpreter) Read(s unsafe.Pointer, visit func(kind, name string)) {
+	in.CheckState(s, func(e Evaluation) { visit("property ", e.Property) })
 	for _, c := range in.model.Constraints {
 		c.Holds(s)
-		visit("constraint " + c.Name)
+		visit("constraint ", c.Name)
 	}
 	in.Terminal(s)
-	visit("Terminal")
+	visit("", "Terminal")
 }
 
 // Terminal reports whether a state may lack successors.
@@ -149,6 +150,9 @@ func (in *Interpreter) Clone(s unsafe.Pointer) unsafe.Pointer {
 	in.Assign(out, s)
 	return out
 }
+
+// SameMemory reports whether two states, and their slices, hold the same bytes. Equal states may differ in their padding.
+func (in *Interpreter) SameMemory(p, q unsafe.Pointer) bool { return in.layout.Equal(p, q, 0, 0) }
 
 // Encode appends the canonical encoding of a state, its identity, to buf.
 func (in *Interpreter) Encode(buf []byte, s unsafe.Pointer) []byte { return in.layout.Append(buf, s) }

@@ -81,13 +81,6 @@ func (s *Steps) Restore() {
 	s.used = false
 }
 
-// Renew gives After new memory and copies a state to it. The caller may keep the old After.
-func (s *Steps) Renew(state unsafe.Pointer) {
-	s.layout.NewScratch().Own(s.After) // it may have slices of a parameter's copy
-	s.After, s.Memory, s.used = s.layout.New(), s.layout.NewScratch(), false
-	s.Memory.Copy(s.After, state)
-}
-
 // Of begins with the instances of an action.
 func (s *Steps) Of(action int) { s.In(action, s.Before) }
 

@@ -1,6 +1,7 @@
 package spectest
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"reflect"
@@ -43,13 +44,13 @@ func Check(t testing.TB, m spec.Checkable) {
 type inspector struct {
 	m      spec.Checkable
 	in     *machine.Interpreter
-	byText map[string]string // identity -> encoding
-	byCode map[string]string // encoding -> identity
+	byText map[string]bool           // the identities of the states reached
+	byCode map[string]unsafe.Pointer // encoding -> state
 	queue  []unsafe.Pointer
 	first  []string // what the first states led to
 	err    error
 
-	encoded []byte
+	encoded, led, trial []byte
 }
 
 func laws(m spec.Checkable, limit int) error {
@@ -57,7 +58,7 @@ func laws(m spec.Checkable, limit int) error {
 	if err != nil {
 		return err
 	}
-	w := &inspector{m: m, in: in, byText: map[string]string{}, byCode: map[string]string{}}
+	w := &inspector{m: m, in: in, byText: map[string]bool{}, byCode: map[string]unsafe.Pointer{}}
 	if err := w.walk(limit); err != nil {
 		return fmt.Errorf("spectest: model %s: %w", in.Name, err)
 	}
@@ -75,11 +76,11 @@ func (w *inspector) walk(limit int) error {
 	for k := 0; k < len(w.queue) && k < limit && w.err == nil; k++ {
 		led := w.expand(w.queue[k])
 		if k < again {
-			w.first = append(w.first, led)
+			w.first = append(w.first, string(led))
 		}
 	}
 	for k, led := range w.first {
-		if w.err == nil && w.expand(w.queue[k]) != led {
+		if w.err == nil && string(w.expand(w.queue[k])) != led {
 			w.failf("state %+v has other successors than it had earlier: %s", w.state(w.queue[k]), impure)
 		}
 	}
@@ -100,61 +101,59 @@ func (w *inspector) failf(format string, args ...any) {
 	}
 }
 
-// code returns the encoding of s, which is cheaper than its identity and, as
-// reach verifies, says the same.
-func (w *inspector) code(s unsafe.Pointer) string { return w.codeAfter("", s) }
+// encode returns the encoding of s, valid until the next call. It is cheaper than the identity and, as reach verifies, says the same.
+func (w *inspector) encode(s unsafe.Pointer) []byte {
+	w.encoded = w.in.Encode(w.encoded[:0], s)
+	return w.encoded
+}
 
-// codeAfter is code for a state that most often has the encoding given.
-func (w *inspector) codeAfter(was string, s unsafe.Pointer) string {
-	if w.encoded = w.in.Encode(w.encoded[:0], s); string(w.encoded) == was {
-		return was
+// equal reports whether two states have the same encoding.
+func (w *inspector) equal(p, q unsafe.Pointer) bool {
+	if w.in.SameMemory(p, q) {
+		return true
 	}
-	return string(w.encoded)
+	n := len(w.encode(p))
+	w.encoded = w.in.Encode(w.encoded, q)
+	return bytes.Equal(w.encoded[:n], w.encoded[n:])
 }
 
 // expand verifies all instances of all actions in s and returns a text of the
-// steps found.
-func (w *inspector) expand(s unsafe.Pointer) string {
-	was := w.code(s)
-	var led []byte
-	var last machine.Trial // of the action at hand
-	readOnce := func() {
-		if w.err == nil && last.Before != nil && w.code(last.Before) != was {
-			w.failf("action %s: its domain, a bound or a guard changed the state, %s: %s", last.Step.Label(), w.difference(s, last.Before), readOnly)
-		}
-	}
+// steps found, valid until the next call.
+func (w *inspector) expand(s unsafe.Pointer) []byte {
+	w.led = w.led[:0]
 	w.in.Try(s, func(t machine.Trial) {
 		if w.err != nil {
 			return
 		}
-		if t.Before != last.Before {
-			readOnce()
-		}
-		last = t
 		w.guards(s, t)
-		after := w.codeAfter(was, t.After)
-		led = appendTrial(led, t, after)
+		w.led = w.appendTrial(w.led, s, t)
 		switch {
-		case !t.Enabled && after != was:
+		case !w.equal(s, t.Before):
+			w.failf("action %s: its domain, a bound or a guard changed the state, %s: %s", t.Step.Label(), w.difference(s, t.Before), readOnly)
+		case !t.Enabled && !w.equal(s, t.After):
 			w.failf("action %s: returned false after it had changed the state, %s: put all guards before the first update", t.Step.Label(), w.difference(s, t.After))
 		case t.Enabled && t.Refused == "":
-			w.step(s, was, t, after)
+			w.step(s, t)
 		}
 	})
-	readOnce()
-	w.repeat(s, was, string(led))
-	return string(led)
+	w.repeat(s, w.led)
+	return w.led
 }
 
-// appendTrial appends what was tried and where it led. Parameters go without their String methods, which would take most of
+// appendTrial appends what was tried in s and where it led. Parameters go without their String methods, which would take most of
 // the time of Check.
-func appendTrial(b []byte, t machine.Trial, after string) []byte {
+func (w *inspector) appendTrial(b []byte, s unsafe.Pointer, t machine.Trial) []byte {
 	b = append(b, t.Step.Action...)
-	for _, arg := range t.Step.Args() {
-		b = appendValue(append(b, ' '), reflect.ValueOf(arg))
+	if t.Computed() {
+		for _, arg := range t.Step.Args() {
+			b = appendValue(append(b, ' '), reflect.ValueOf(arg))
+		}
 	}
-	b = strconv.AppendBool(append(b, ' '), t.Enabled)
-	return append(append(append(b, t.Refused...), after...), '\n')
+	b = append(strconv.AppendBool(append(b, ' '), t.Enabled), t.Refused...)
+	if t.Enabled || !w.equal(s, t.After) {
+		b = w.in.Encode(b, t.After)
+	}
+	return append(b, '\n')
 }
 
 // guards compares the named guards of an action with the action.
@@ -169,63 +168,65 @@ func (w *inspector) guards(s unsafe.Pointer, t machine.Trial) {
 }
 
 // repeat runs the same instances in s once more.
-func (w *inspector) repeat(s unsafe.Pointer, was, led string) {
+func (w *inspector) repeat(s unsafe.Pointer, led []byte) {
 	if w.err != nil {
 		return
 	}
-	var second []byte
 	w.in.Try(s, func(t machine.Trial) {
-		second = appendTrial(second, t, w.codeAfter(was, t.After))
-		if w.err == nil && (len(second) > len(led) || led[:len(second)] != string(second)) {
+		w.trial = w.appendTrial(w.trial[:0], s, t)
+		var same bool
+		if led, same = bytes.CutPrefix(led, w.trial); !same {
 			w.failf("action %s: run twice in the same state, it did two different things (state %+v): %s", t.Step.Label(), w.state(s), impure)
 		}
 	})
-	if string(second) != led {
+	if len(led) > 0 {
 		w.failf("state %+v: a domain yields other values the second time: %s", w.state(s), impure)
 	}
 }
 
-// step verifies one step of the model, from a state encoded as was to one encoded
-// as after.
-func (w *inspector) step(s unsafe.Pointer, was string, t machine.Trial, after string) {
+// step verifies one step of the model from s.
+func (w *inspector) step(s unsafe.Pointer, t machine.Trial) {
 	if one, other, found := shared(w.state(t.Before), w.state(t.After)); found {
 		w.failf("action %s: %s and %s share memory, so that a later update of one changes the other: copy the elements, as slices.Clone does", t.Step.Label(), one, other)
 		return
 	}
-	w.in.CheckStep(s, t.After, t.Step, func(e machine.Evaluation) {
-		if w.code(s) != was || w.code(t.After) != after {
+	after := w.reach(func() string { return "action " + t.Step.Label() }, t.After)
+	w.in.CheckStep(t.Before, t.After, t.Step, func(e machine.Evaluation) {
+		if !w.equal(s, t.Before) || !w.equal(after, t.After) {
 			w.failf("property %s: changed the states of a step: %s", e.Property, readOnly)
 		}
 	})
-	w.reach(func() string { return "action " + t.Step.Label() }, t.After)
 }
 
-// reach verifies a reachable state, and queues it if it is new.
-func (w *inspector) reach(source func() string, s unsafe.Pointer) {
-	text, code := identity(w.state(s)), w.code(s)
-	if old, known := w.byText[text]; known && old != code {
-		w.failf("%s: state %+v has two encodings: report this", source(), w.state(s))
-	} else if old, known := w.byCode[code]; known && old != text {
-		w.failf("%s: state %+v has the encoding of another state: a slot outside of a declared domain or length has been written", source(), w.state(s))
-	} else if known {
-		return
+// reach verifies a reachable state, and queues it if it is new. It returns the walk's own copy of the state.
+func (w *inspector) reach(source func() string, s unsafe.Pointer) unsafe.Pointer {
+	if old, known := w.byCode[string(w.encode(s))]; known {
+		if !w.in.SameMemory(old, s) && identity(w.state(old)) != identity(w.state(s)) {
+			w.failf("%s: state %+v has the encoding of another state: a slot outside of a declared domain or length has been written", source(), w.state(s))
+		}
+		return old
 	}
-	w.byText[text], w.byCode[code] = code, text
-	if back := w.in.Decode([]byte(code)); identity(w.state(back)) != text {
+	text, own := identity(w.state(s)), w.in.Clone(s)
+	if w.byText[text] {
+		w.failf("%s: state %+v has two encodings: report this", source(), w.state(s))
+	}
+	w.byText[text], w.byCode[string(w.encoded)] = true, own
+	back := w.in.Decode(w.encoded)
+	if identity(w.state(back)) != text {
 		w.failf("%s: encoding loses information, %s: a slot outside of a declared domain or length has been written", source(), w.difference(s, back))
 	}
-	w.reads(s, code)
-	if w.in.Within(s) {
-		w.queue = append(w.queue, s)
+	w.reads(s, back)
+	if w.in.Within(own) {
+		w.queue = append(w.queue, own)
 	}
+	return own
 }
 
-// reads verifies that what only reads the state does not change it.
-func (w *inspector) reads(s unsafe.Pointer, was string) {
-	copied := w.in.Clone(s)
-	w.in.Read(copied, func(what string) {
-		if w.code(copied) != was {
-			w.failf("%s: changed the state, %s: %s", what, w.difference(s, copied), readOnly)
+// reads verifies that the code which may only read a state does not change a copy of s.
+func (w *inspector) reads(s, copied unsafe.Pointer) {
+	w.in.Read(copied, func(kind, name string) {
+		if !w.equal(s, copied) {
+			w.failf("%s%s: changed the state, %s: %s", kind, name, w.difference(s, copied), readOnly)
 			w.in.Assign(copied, s)
 		}
 	})

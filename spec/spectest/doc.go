@@ -6,5 +6,6 @@
 //
 // Neither trusts the codec: both tell states apart by a canonical text that
 // reflection derives from the value, in which String methods have no say and a
-// nil slice equals an empty one.
+// nil slice equals an empty one. Check skips the text of a state that has the
+// same bytes as one that it knows.
 package spectest

@@ -10,7 +10,9 @@ import (
 )
 
 // identity returns a text that two states share exactly when they are equal.
-func identity(state reflect.Value) string { return string(appendValue(nil, state)) }
+func identity(state reflect.Value) string {
+	return string(appendValue(make([]byte, 0, 4*state.Type().Size()), state))
+}
 
 func appendValue(b []byte, v reflect.Value) []byte {
 	switch v.Kind() {

@@ -32,7 +32,7 @@ func interpret(m spec.Checkable) (*machine.Interpreter, error) {
 type Trial[S any] struct {
 	machine.Trial
 	// Before is the copy of the state that the domain and the bounds have read,
-	// After the copy that the update has worked on, enabled or not. If it is not, the copy is used again.
+	// After the copy that the update has worked on, enabled or not. If it is not, both copies are used again.
 	Before, After *S
 }
 
@@ -47,7 +47,12 @@ func (in *Interpreter[S]) Init(visit func(*S)) {
 // Try calls visit for every instance of every action in *from. The steps of the
 // model are the trials that are enabled and not refused.
 func (in *Interpreter[S]) Try(from *S, visit func(Trial[S])) {
-	in.is.Try(unsafe.Pointer(from), func(t machine.Trial) { visit(Trial[S]{t, (*S)(t.Before), (*S)(t.After)}) })
+	in.is.Try(unsafe.Pointer(from), func(t machine.Trial) {
+		if t.Enabled {
+			t.Before, t.After = in.is.Clone(t.Before), in.is.Clone(t.After)
+		}
+		visit(Trial[S]{t, (*S)(t.Before), (*S)(t.After)})
+	})
 }
 
 // CheckState calls visit after each invariant, state witness and predicate of a

@@ -56,7 +56,7 @@ func Reference(m spec.Checkable, limit int) (Count, error) {
 		in.CheckState(s, record)
 		if id := identity(in.State(s)); in.Within(s) && !seen[id] {
 			seen[id] = true
-			next = append(next, s)
+			next = append(next, in.Clone(s))
 		}
 	}
 	depth = 1

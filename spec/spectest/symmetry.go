@@ -1,8 +1,10 @@
 package spectest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/machine"
@@ -19,10 +21,10 @@ func (w *inspector) symmetric(limit int) error {
 	for k, s := range w.queue[:min(limit, len(w.queue))] {
 		w.encoded = w.in.Encode(w.encoded[:0], s)
 		o.worker.LoadRaw(w.encoded)
-		want := o.observe()
+		want := slices.Clone(o.observe())
 		var image string
 		o.worker.Permuted(uint64(k)+1, images, false, func() {
-			if got := o.observe(); got != want && image == "" {
+			if got := o.observe(); !slices.Equal(got, want) && image == "" {
 				image = fmt.Sprintf("%+v differ: only the one %q, only the other %q", o.worker.State(), onlyIn(want, got), onlyIn(got, want))
 			}
 		})
@@ -39,69 +41,87 @@ func (w *inspector) symmetric(limit int) error {
 type outcome struct {
 	machine *machine.Machine
 	worker  machine.Worker
-	lines   []string
+	lines   []line
 }
 
-func (o *outcome) observe() string {
+// line says that an action leads to a state, or what keeps it from that.
+type line struct {
+	action, verb, name string
+	to                 uint64 // the fingerprint of the state, or 0
+	says               string // the properties, of that state
+}
+
+func (l line) String() string {
+	if l.to != 0 {
+		l.name = strconv.FormatUint(l.to, 16)
+	}
+	return l.action + l.verb + l.name + l.says
+}
+
+// observe returns the sorted lines of the parent, valid until the next call.
+func (o *outcome) observe() []line {
 	o.lines = o.lines[:0]
 	o.worker.Keep(true)
 	o.worker.Expand(o, false)
-	o.add("state%s", o.state()) // Expand leaves a copy of the parent current
+	o.lines = append(o.lines, line{name: "state", says: o.state()}) // Expand leaves a copy of the parent current
 	if o.worker.Terminal(false) {
-		o.lines = append(o.lines, "terminal")
+		o.lines = append(o.lines, line{name: "terminal"})
 	}
-	slices.Sort(o.lines)
-	return strings.Join(o.lines, "\n")
+	slices.SortFunc(o.lines, func(a, b line) int {
+		if a.to != b.to {
+			return cmp.Compare(a.to, b.to)
+		}
+		return cmp.Or(strings.Compare(a.action, b.action), strings.Compare(a.verb, b.verb), strings.Compare(a.name, b.name), strings.Compare(a.says, b.says))
+	})
+	return o.lines
 }
 
-func (o *outcome) add(format string, args ...any) {
-	o.lines = append(o.lines, fmt.Sprintf(format, args...))
+func (o *outcome) add(step machine.Instance, l line) {
+	l.action = o.machine.Actions[step.Action()].Name
+	o.lines = append(o.lines, l)
 }
-
-func (o *outcome) action(step machine.Instance) string { return o.machine.Actions[step.Action()].Name }
 
 // Successor implements machine.Sink.
 func (o *outcome) Successor(step machine.Instance, fingerprint uint64) {
-	o.add("%s to %x%s", o.action(step), fingerprint, o.state())
+	o.add(step, line{verb: " to ", to: fingerprint, says: o.state()})
 }
 
 // Cut implements machine.Sink.
 func (o *outcome) Cut(step machine.Instance, constraint int) {
-	o.add("%s cut by %s%s", o.action(step), o.machine.Constraints[constraint], o.state())
+	o.add(step, line{verb: " cut by ", name: o.machine.Constraints[constraint], says: o.state()})
 }
 
 // Refused implements machine.Sink.
 func (o *outcome) Refused(step machine.Instance, bound int) {
-	o.add("%s refused by %s", o.action(step), o.machine.Actions[step.Action()].Bounds[bound])
+	o.add(step, line{verb: " refused by ", name: o.machine.Actions[step.Action()].Bounds[bound]})
 }
 
 // Violated implements machine.Sink.
 func (o *outcome) Violated(step machine.Instance, property int, _ error) {
-	o.add("%s violates %s", o.action(step), o.machine.Properties[property].Name)
+	o.add(step, line{verb: " violates ", name: o.machine.Properties[property].Name})
 }
 
 // Seen implements machine.Sink.
 func (o *outcome) Seen(step machine.Instance, property int) {
-	o.add("%s shows %s", o.action(step), o.machine.Properties[property].Name)
+	o.add(step, line{verb: " shows ", name: o.machine.Properties[property].Name})
 }
 
 // state lists what the properties say of the current state.
-func (o *outcome) state() string {
-	var says strings.Builder
+func (o *outcome) state() (says string) {
 	o.worker.CheckState(false,
-		func(p int, _ error) { fmt.Fprintf(&says, ", violating %s", o.machine.Properties[p].Name) },
-		func(p int) { fmt.Fprintf(&says, ", showing %s", o.machine.Properties[p].Name) },
+		func(p int, _ error) { says += ", violating " + o.machine.Properties[p].Name },
+		func(p int) { says += ", showing " + o.machine.Properties[p].Name },
 	)
-	return says.String()
+	return says
 }
 
 // onlyIn returns the first line of a, counting repetitions, that b lacks.
-func onlyIn(a, b string) string {
-	has := strings.Split(b, "\n")
-	for _, line := range strings.Split(a, "\n") {
-		k := slices.Index(has, line)
+func onlyIn(a, b []line) string {
+	has := slices.Clone(b)
+	for _, l := range a {
+		k := slices.Index(has, l)
 		if k < 0 {
-			return line
+			return l.String()
 		}
 		has = slices.Delete(has, k, k+1)
 	}
