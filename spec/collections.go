@@ -195,7 +195,9 @@ func (s *Vec[T, A]) Append(e T) {
 func (s *Vec[T, A]) Truncate(n int) {
 	checkTruncate(n, s.Len())
 	if s.n == grown {
-		vecOf(s).shorten(n)
+		long := *s // so that only this copy moves to the heap
+		vecOf(&long).shorten(n)
+		*s = long
 		return
 	}
 	var zero T

@@ -54,23 +54,26 @@ type sequences struct {
 	sync.RWMutex
 	all   []*sequence
 	known map[extension]*sequence
-	room  []uintptr // where in the array the bytes of a number are
+	room  []uintptr // where in a Vec the bytes of a number are
 }
 
 // extension names a sequence by the one before, its number or all its elements, and the last element.
 type extension struct{ before, last any }
 
-var tables sync.Map // reflect.Type of the array -> *sequences
+var tables sync.Map // reflect.Type of a pointer to a Vec -> *sequences
 
-func tableOf(array reflect.Type) *sequences {
-	if t, ok := tables.Load(array); ok {
+// tableOf takes a pointer to a Vec.
+func tableOf(s any) *sequences {
+	of := reflect.TypeOf(s)
+	if t, ok := tables.Load(of); ok {
 		return t.(*sequences)
 	}
-	room := roomIn(array, 0)
+	slots := of.Elem().Field(2)
+	array, room := slots.Type, roomIn(slots.Type, slots.Offset)
 	if len(room) < numberBytes {
 		panic(fmt.Sprintf("spec: Grow to more than %d elements of type %v, want an array that has %d bytes of numbers, and no slices", array.Len(), array.Elem(), numberBytes))
 	}
-	t, _ := tables.LoadOrStore(array, &sequences{known: map[extension]*sequence{}, room: room[:numberBytes]})
+	t, _ := tables.LoadOrStore(of, &sequences{known: map[extension]*sequence{}, room: room[:numberBytes]})
 	return t.(*sequences)
 }
 
@@ -101,6 +104,7 @@ func roomIn(t reflect.Type, at uintptr) (room []uintptr) {
 
 // vec is a Vec for functions that are compiled once, and not for each type.
 type vec struct {
+	of    any // the pointer to it
 	n     *uint8
 	array reflect.Value
 }
@@ -108,25 +112,33 @@ type vec struct {
 // vecOf takes a pointer to a Vec.
 func vecOf(s any) vec {
 	v := reflect.ValueOf(s).Elem()
-	return vec{field(v, 1).Addr().Interface().(*uint8), field(v, 2)}
+	return vec{s, field(v, 1).Addr().Interface().(*uint8), field(v, 2)}
 }
 
-// lengthOf and elementOf are Vec.Len and Vec.At where there is more to do than a call of them is worth.
-func lengthOf(s any) int { return vecOf(s).elems().Len() }
+// lengthOf and elementOf are Vec.Len and Vec.At where there is more to do than a call of them is worth. They take a pointer to a Vec.
+func lengthOf(s any) int {
+	if n := *(*uint8)(pointerIn(s)); n != grown {
+		return int(n)
+	}
+	return sequenceOf(s).elems.Len()
+}
 
 func elementOf(s any, k int) unsafe.Pointer {
-	elems := vecOf(s).elems()
-	if k > elems.Len() {
-		panic(fmt.Sprintf("spec: element %d of a sequence of length %d", k, elems.Len()))
+	if n := lengthOf(s); k > n {
+		panic(fmt.Sprintf("spec: element %d of a sequence of length %d", k, n))
 	}
-	return elems.Index(k - 1).Addr().UnsafePointer()
+	return unsafe.Pointer(sequenceOf(s).elems.Index(k - 1).UnsafeAddr())
 }
 
-// sequence returns the one in the table whose number is in the array.
-func (v vec) sequence() *sequence {
-	table, k := tableOf(v.array.Type()), -base
+// pointerIn returns the pointer that s holds. With package reflect, the compiler would move every variable to the heap
+// that has a Vec whose length is asked for.
+func pointerIn(s any) unsafe.Pointer { return (*[2]unsafe.Pointer)(unsafe.Pointer(&s))[1] }
+
+// sequenceOf returns the sequence in the table whose number is in the array of the Vec that s points to.
+func sequenceOf(s any) *sequence {
+	table, k := tableOf(s), -base
 	for i, at := range table.room {
-		k += uint32(*v.byte(at)) << (8 * i)
+		k += uint32(*(*byte)(unsafe.Add(pointerIn(s), at))) << (8 * i)
 	}
 	table.RLock()
 	defer table.RUnlock()
@@ -136,14 +148,10 @@ func (v vec) sequence() *sequence {
 	return table.all[k]
 }
 
-func (v vec) byte(at uintptr) *byte {
-	return (*byte)(unsafe.Add(v.array.Addr().UnsafePointer(), at))
-}
-
 // elems returns the elements as a slice, which is not to be written.
 func (v vec) elems() reflect.Value {
 	if *v.n == grown {
-		return v.sequence().elems
+		return sequenceOf(v.of).elems
 	}
 	return v.array.Slice(0, int(*v.n))
 }
@@ -152,8 +160,8 @@ func (v vec) elems() reflect.Value {
 func (v vec) refer(to *sequence) {
 	v.array.SetZero()
 	*v.n = grown
-	for i, at := range tableOf(v.array.Type()).room {
-		*v.byte(at) = byte((base + to.number) >> (8 * i))
+	for i, at := range tableOf(v.of).room {
+		*(*byte)(unsafe.Add(pointerIn(v.of), at)) = byte((base + to.number) >> (8 * i))
 	}
 }
 
@@ -165,7 +173,9 @@ func (s *Vec[T, A]) Grow(e T) {
 		s.Append(e)
 		return
 	}
-	vecOf(s).grow(reflect.ValueOf(&e).Elem())
+	long, last := *s, e // so that only these copies move to the heap
+	vecOf(&long).grow(reflect.ValueOf(&last).Elem())
+	*s = long
 }
 
 // grow appends e to a sequence that fills its array, or is longer.
@@ -175,10 +185,10 @@ func (v vec) grow(e reflect.Value) {
 	if n == MaxGrown {
 		panic(tooLong(MaxGrown))
 	}
-	table, k := tableOf(v.array.Type()), extension{v.array.Interface(), e.Interface()}
+	table, k := tableOf(v.of), extension{v.array.Interface(), e.Interface()}
 	var before *sequence
 	if *v.n == grown {
-		before = v.sequence()
+		before = sequenceOf(v.of)
 		k.before = before.number
 	}
 	table.Lock()
@@ -199,7 +209,7 @@ func (v vec) grow(e reflect.Value) {
 
 // shorten is Truncate of a sequence in the table.
 func (v vec) shorten(n int) {
-	q := v.sequence()
+	q := sequenceOf(v.of)
 	if n > v.array.Len() {
 		v.refer(q.first(n))
 		return

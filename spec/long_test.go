@@ -47,3 +47,15 @@ func TestGrow(t *testing.T) {
 		s.Grow(1)
 	}
 }
+
+// A Vec that fits into its array stays on the stack, and so does the message that holds it.
+func TestVecDoesNotAllocate(t *testing.T) {
+	if n := testing.AllocsPerRun(10, func() {
+		var log spec.Vec[int16, [4]int16]
+		log.Grow(1)
+		log.Append(log.Get(log.Len()))
+		log.Truncate(1)
+	}); n > 0 {
+		t.Errorf("%v allocations", n)
+	}
+}
