@@ -153,7 +153,8 @@ func UpTo[T any](k int, elems iter.Seq[T]) iter.Seq[[]T] {
 // Lemma is a conjunct of an inductive invariant.
 type Lemma[S any] struct{ is *machine.Lemma }
 
-// NewLemma is the lemma that check returns nil. The error names the culprits.
+// NewLemma is the lemma that check returns nil. The error names the culprits; invariants.Errorf
+// makes one faster than fmt.Errorf does.
 func NewLemma[S any](name string, check func(*S) error) Lemma[S] {
 	return Lemma[S]{&machine.Lemma{Name: name, Cases: []machine.LemmaCase{{Check: untyped[func(unsafe.Pointer) error](check)}}}}
 }

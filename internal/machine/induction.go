@@ -176,6 +176,8 @@ type proof struct {
 	model     *Machine
 	induction *Induction
 	due       [][]decision // by variable: what is decided once it is assigned
+
+	listing, assigning []string // by variable: what Where calls its code
 }
 
 // decision is a case of a lemma.
@@ -236,6 +238,7 @@ func (p *proof) compile() error {
 			return fmt.Errorf("variable %s has no values", v.label())
 		}
 		p.Variables = append(p.Variables, VariableInfo{v.label(), size})
+		p.listing, p.assigning = append(p.listing, "the values of "+v.label()), append(p.assigning, "assigning "+v.label())
 	}
 	for _, k := range n.Within {
 		p.Within = append(p.Within, k.Name)
@@ -306,12 +309,12 @@ func newProver(p *proof) *prover {
 }
 
 func (v *prover) Choices(k int) int {
-	v.doing = "the values of " + v.proof.Variables[k].Name
+	v.doing = v.proof.listing[k]
 	return v.choices[k].Load(v.partial[k])
 }
 
 func (v *prover) Assign(k, value int) {
-	v.doing = "assigning " + v.proof.Variables[k].Name
+	v.doing = v.proof.assigning[k]
 	v.mem[k+1].Copy(v.partial[k+1], v.partial[k])
 	v.choices[k].Set(v.partial[k+1], value)
 }

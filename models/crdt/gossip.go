@@ -2,6 +2,7 @@ package crdt
 
 import (
 	"fmt"
+	"sync"
 
 	"github.com/mcheck/mcheck/spec"
 )
@@ -55,15 +56,21 @@ func (g gossip) newcomer(s *State) Value {
 
 // join merges q into p, which is a replica's own, as the type does it or by mistake.
 func (g gossip) join(p, q Value) Value {
-	switch more := g.data.Size(&p) - g.data.Size(&q); {
+	both := operands.Get().(*[2]Value)
+	defer operands.Put(both)
+	*both = [2]Value{p, q}
+	switch more := g.data.Size(&both[0]) - g.data.Size(&both[1]); {
 	case g.Bug == LargerWins && more > 0:
 		return p
 	case g.Bug == LargerWins && more < 0, g.Bug == Overwrite:
 		return q
 	}
-	g.data.Merge(&p, &q)
-	return p
+	g.data.Merge(&both[0], &both[1])
+	return both[0]
 }
+
+// operands is memory for join. The methods of an interface take pointers to the heap, and the laws merge hundreds of times a state.
+var operands = sync.Pool{New: func() any { return new([2]Value) }}
 
 // laws are what makes the payloads a semilattice that updates climb. They are claimed
 // of the versions that exist in one state: those that replicas have and have had, all

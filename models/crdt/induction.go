@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/mcheck/mcheck/invariants"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -148,20 +149,9 @@ func (g gossip) joined(h *History, seen Dots) Value {
 
 func (g gossip) isJoin(h *History, v *Version) error {
 	if want := g.joined(h, v.Seen); v.Payload != want {
-		return &notJoin{*v, want}
+		return invariants.Errorf("%v is the payload with %v, whose join is %v", v.Payload, v.Seen, want)
 	}
 	return nil
-}
-
-// notJoin is the error of a version whose payload is wrong. Most of those that are made
-// are wrong, so that it is put into words only when it is shown.
-type notJoin struct {
-	version Version
-	want    Value
-}
-
-func (e *notJoin) Error() string {
-	return fmt.Sprintf("%v is the payload with %v, whose join is %v", e.version.Payload, e.version.Seen, e.want)
 }
 
 func (g gossip) replicaIsJoin(s *State, i Replica) error {
@@ -220,7 +210,7 @@ func (e *notClosed) Error() string {
 func (g gossip) ownPast(s *State) error {
 	for d := range s.History.Dots().All() {
 		if past := s.History.At(d).Past; past.Count(d.By) < int(d.N)-1 {
-			return fmt.Errorf("%v has seen %v, and not all earlier updates of its replica", d, past)
+			return invariants.Errorf("%v has seen %v, and not all earlier updates of its replica", d, past)
 		}
 	}
 	return nil
@@ -228,7 +218,7 @@ func (g gossip) ownPast(s *State) error {
 
 func (g gossip) ownSeen(s *State, i Replica) error {
 	if seen, made := s.Replica.At(i).Seen, s.History.Dots(); seen.Count(i) < made.Count(i) {
-		return fmt.Errorf("%v has %v, and not all of its own updates", i, seen)
+		return invariants.Errorf("%v has %v, and not all of its own updates", i, seen)
 	}
 	return nil
 }

@@ -1,9 +1,9 @@
 package paxos
 
 import (
-	"fmt"
 	"iter"
 
+	"github.com/mcheck/mcheck/invariants"
 	"github.com/mcheck/mcheck/models/voting"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -135,11 +135,11 @@ func (s *State) voted(a Acceptor, b Ballot) spec.Subset[Value] { return s.Msgs[b
 func (c Config) latestVote(s *State, a Acceptor) error {
 	bal, val := s.MaxVBal.Get(a), s.MaxVal.Get(a)
 	if bal > NoBallot && !s.voted(a, bal).Has(val) {
-		return fmt.Errorf("%v remembers a vote for %v in ballot %d, and has not sent it", a, val, bal)
+		return invariants.Errorf("%v remembers a vote for %v in ballot %d, and has not sent it", a, val, bal)
 	}
 	for b := bal + 1; b < Ballot(c.Ballots); b++ {
 		if s.voted(a, b).Len() > 0 {
-			return fmt.Errorf("%v has voted in ballot %d, and remembers ballot %d", a, b, bal)
+			return invariants.Errorf("%v has voted in ballot %d, and remembers ballot %d", a, b, bal)
 		}
 	}
 	return nil
@@ -147,7 +147,7 @@ func (c Config) latestVote(s *State, a Acceptor) error {
 
 func (c Config) votePromised(s *State, a Acceptor) error {
 	if s.MaxVBal.Get(a) > s.MaxBal.Get(a) {
-		return fmt.Errorf("%v has voted in ballot %d, and its maxBal is %d", a, s.MaxVBal.Get(a), s.MaxBal.Get(a))
+		return invariants.Errorf("%v has voted in ballot %d, and its maxBal is %d", a, s.MaxVBal.Get(a), s.MaxBal.Get(a))
 	}
 	return nil
 }
@@ -155,7 +155,7 @@ func (c Config) votePromised(s *State, a Acceptor) error {
 func (c Config) promiseKept(s *State, at Seat) error {
 	a, b := at.Acceptor, at.Ballot
 	if s.Msgs[b].Phase1b.At(a).sent() && s.MaxBal.Get(a) < b {
-		return fmt.Errorf("%v has promised ballot %d, and its maxBal is %d", a, b, s.MaxBal.Get(a))
+		return invariants.Errorf("%v has promised ballot %d, and its maxBal is %d", a, b, s.MaxBal.Get(a))
 	}
 	return nil
 }
@@ -164,12 +164,12 @@ func (c Config) reportTrue(s *State, at Seat) error {
 	a, b := at.Acceptor, at.Ballot
 	reports := s.Msgs[b].Phase1b.At(a)
 	if reports.NoVote && c.votedBetween(s, a, NoBallot, b) {
-		return fmt.Errorf("%v has reported no vote for ballot %d, and has voted below", a, b)
+		return invariants.Errorf("%v has reported no vote for ballot %d, and has voted below", a, b)
 	}
 	for vbal := range c.ballots() {
 		vals := reports.Votes[vbal]
 		if vals.Len() > 0 && (vbal >= b || !s.voted(a, vbal).Contains(vals) || c.votedBetween(s, a, vbal, b)) {
-			return fmt.Errorf("%v has reported for ballot %d votes for %v in ballot %d, which are not its latest below", a, b, vals, vbal)
+			return invariants.Errorf("%v has reported for ballot %d votes for %v in ballot %d, which are not its latest below", a, b, vals, vbal)
 		}
 	}
 	return nil
@@ -187,14 +187,14 @@ func (c Config) votedBetween(s *State, a Acceptor, low, high Ballot) bool {
 
 func (c Config) oneProposal(s *State, b Ballot) error {
 	if s.Msgs[b].Phase2a.Len() > 1 {
-		return fmt.Errorf("%v are proposed in ballot %d", s.Msgs[b].Phase2a, b)
+		return invariants.Errorf("%v are proposed in ballot %d", s.Msgs[b].Phase2a, b)
 	}
 	return nil
 }
 
 func (c Config) voteProposed(s *State, at Seat) error {
 	if m := &s.Msgs[at.Ballot]; !m.Phase2a.Contains(m.Phase2b.Get(at.Acceptor)) {
-		return fmt.Errorf("%v has voted for %v in ballot %d, where %v is proposed", at.Acceptor, m.Phase2b.Get(at.Acceptor), at.Ballot, m.Phase2a)
+		return invariants.Errorf("%v has voted for %v in ballot %d, where %v is proposed", at.Acceptor, m.Phase2b.Get(at.Acceptor), at.Ballot, m.Phase2a)
 	}
 	return nil
 }
@@ -204,7 +204,7 @@ func (c Config) proposalSafe(s *State, b Ballot) error {
 	for v := range s.Msgs[b].Phase2a.All() {
 		for lower := range b {
 			if !c.noneOtherChoosableAt(s, lower, v) {
-				return fmt.Errorf("%v is proposed in ballot %d, and another value may be chosen in ballot %d", v, b, lower)
+				return invariants.Errorf("%v is proposed in ballot %d, and another value may be chosen in ballot %d", v, b, lower)
 			}
 		}
 	}

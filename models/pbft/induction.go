@@ -1,10 +1,10 @@
 package pbft
 
 import (
-	"fmt"
 	"iter"
 	"slices"
 
+	"github.com/mcheck/mcheck/invariants"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -188,7 +188,7 @@ func (c Config) acceptedAt(s *State, at Seat) (xs []Request) {
 
 func (c Config) oneAccepted(s *State, at Seat) error {
 	if xs := c.acceptedAt(s, at); len(xs) > 1 {
-		return fmt.Errorf("%v has accepted %v in view %d", at.Replica, xs, at.View)
+		return invariants.Errorf("%v has accepted %v in view %d", at.Replica, xs, at.View)
 	}
 	return nil
 }
@@ -197,7 +197,7 @@ func (c Config) acceptedInView(s *State, at Seat) error {
 	l := s.Replica.At(at.Replica)
 	entered := l.View > at.View || l.View == at.View && !l.Waiting
 	if xs := c.acceptedAt(s, at); len(xs) > 0 && !entered {
-		return fmt.Errorf("%v has accepted %v in view %d, and not entered it", at.Replica, xs, at.View)
+		return invariants.Errorf("%v has accepted %v in view %d, and not entered it", at.Replica, xs, at.View)
 	}
 	return nil
 }
@@ -210,7 +210,7 @@ func (c Config) commitPrepared(s *State, at Seat) error {
 			continue
 		}
 		if !accepted(s, at.Replica, at.View, 1, x) || !c.prepared(s, at.View, 1, x) {
-			return fmt.Errorf("%v has committed to %v in view %d, which it has not accepted, or which has not prepared", at.Replica, x, at.View)
+			return invariants.Errorf("%v has committed to %v in view %d, which it has not accepted, or which has not prepared", at.Replica, x, at.View)
 		}
 	}
 	return nil
@@ -222,12 +222,12 @@ func (c Config) viewChangeTrue(s *State, r Replica) error {
 			continue
 		}
 		if s.Replica.At(r).View < m.View {
-			return fmt.Errorf("%v has sent a view-change for view %d, and is in view %d", r, m.View, s.Replica.At(r).View)
+			return invariants.Errorf("%v has sent a view-change for view %d, and is in view %d", r, m.View, s.Replica.At(r).View)
 		}
 		for x := range c.orderable() {
 			told := m.P.Has(Certificate{View: 0, Seq: 1, Request: x})
 			if done := s.Commit.at(0, 1).For(x).Has(r); told != done {
-				return fmt.Errorf("%v tells of %v in view 0: %v; has committed to it: %v", r, x, told, done)
+				return invariants.Errorf("%v tells of %v in view 0: %v; has committed to it: %v", r, x, told, done)
 			}
 		}
 	}
@@ -250,7 +250,7 @@ func (c Config) settled(s *State, v View, x Request) bool {
 func (c Config) safe(s *State, y ...Request) error {
 	for x := range c.orderable() {
 		if !slices.Contains(y, x) && !c.settled(s, 0, x) {
-			return fmt.Errorf("%v may be committed in view 0", x)
+			return invariants.Errorf("%v may be committed in view 0", x)
 		}
 	}
 	return nil
@@ -260,7 +260,7 @@ func (c Config) acceptedSafe(s *State) error {
 	for r := range c.replicas().All() {
 		for _, y := range c.acceptedAt(s, Seat{r, 1}) {
 			if err := c.safe(s, y); err != nil {
-				return fmt.Errorf("%v has accepted %v in view 1, and %w", r, y, err)
+				return invariants.Errorf("%v has accepted %v in view 1, and %w", r, y, err)
 			}
 		}
 	}
@@ -273,7 +273,7 @@ func (c Config) openSafe(s *State, r Replica) error {
 		return nil
 	}
 	if err := c.safe(s); err != nil {
-		return fmt.Errorf("%v has accepted nothing in view 1, and %w", r, err)
+		return invariants.Errorf("%v has accepted nothing in view 1, and %w", r, err)
 	}
 	return nil
 }
@@ -281,7 +281,7 @@ func (c Config) openSafe(s *State, r Replica) error {
 func (c Config) newViewJustified(s *State) error {
 	for m := range s.NewViews.All() {
 		if !c.justified(s, m.View, m.O, Replica{}) {
-			return fmt.Errorf("%v does not follow from view-changes", m)
+			return invariants.Errorf("%v does not follow from view-changes", m)
 		}
 	}
 	return nil
@@ -290,7 +290,7 @@ func (c Config) newViewJustified(s *State) error {
 func (c Config) executedCommitted(s *State, r Replica) error {
 	for n, x := range s.Replica.At(r).Executed.All() {
 		if !c.committed(s, 0, n, x) && !c.committed(s, 1, n, x) {
-			return fmt.Errorf("%v has executed %v, which is not committed", r, x)
+			return invariants.Errorf("%v has executed %v, which is not committed", r, x)
 		}
 	}
 	return nil

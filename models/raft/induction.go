@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/mcheck/mcheck/invariants"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -166,7 +167,7 @@ func oneVote(s *State) error {
 	for a := range s.Messages.All() {
 		for b := range s.Messages.All() {
 			if a.Granted && b.Granted && a.From == b.From && a.Term == b.Term && a.To != b.To {
-				return fmt.Errorf("%v has given its vote in term %d to %v and to %v", a.From, a.Term, a.To, b.To)
+				return invariants.Errorf("%v has given its vote in term %d to %v and to %v", a.From, a.Term, a.To, b.To)
 			}
 		}
 	}
@@ -177,7 +178,7 @@ func voteKept(s *State, i Server) error {
 	n := s.Server.At(i)
 	for m := range s.Messages.All() {
 		if m.Granted && m.From == i && (m.Term > n.CurrentTerm || m.Term == n.CurrentTerm && n.VotedFor != m.To) {
-			return fmt.Errorf("%v has given its vote in term %d to %v, and is in term %d, having voted for %v", i, m.Term, m.To, n.CurrentTerm, n.VotedFor)
+			return invariants.Errorf("%v has given its vote in term %d to %v, and is in term %d, having voted for %v", i, m.Term, m.To, n.CurrentTerm, n.VotedFor)
 		}
 	}
 	return nil
@@ -185,7 +186,7 @@ func voteKept(s *State, i Server) error {
 
 func ownVote(s *State, i Server) error {
 	if n := s.Server.At(i); n.Role != Follower && (n.VotedFor != i || n.CurrentTerm == 0) {
-		return fmt.Errorf("%v is %v in term %d, and has voted for %v", i, n.Role, n.CurrentTerm, n.VotedFor)
+		return invariants.Errorf("%v is %v in term %d, and has voted for %v", i, n.Role, n.CurrentTerm, n.VotedFor)
 	}
 	return nil
 }
@@ -194,7 +195,7 @@ func votesGiven(s *State, i Server) error {
 	given := s.voters(i)
 	given.Add(i)
 	if n := s.Server.At(i); !given.Contains(n.VotesGranted) {
-		return fmt.Errorf("%v has counted the votes of %v, and %v have voted for it", i, n.VotesGranted, given)
+		return invariants.Errorf("%v has counted the votes of %v, and %v have voted for it", i, n.VotesGranted, given)
 	}
 	return nil
 }
@@ -203,7 +204,7 @@ func (c *Config) leaderElected(s *State, i Server) error {
 	n, voters := s.Server.At(i), s.voters(i)
 	voters.Add(i)
 	if n.Role == Leader && !c.isQuorum(voters.Len()) {
-		return fmt.Errorf("%v is leader in term %d with the votes of %v", i, n.CurrentTerm, voters)
+		return invariants.Errorf("%v is leader in term %d with the votes of %v", i, n.CurrentTerm, voters)
 	}
 	return nil
 }

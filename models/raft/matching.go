@@ -1,9 +1,9 @@
 package raft
 
 import (
-	"fmt"
 	"iter"
 
+	"github.com/mcheck/mcheck/invariants"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -125,14 +125,14 @@ func (c *Config) elected(s *State, e Entry) error {
 		case m.To == e.Leader:
 			voters.Add(m.From)
 		case m.From == e.Leader:
-			return fmt.Errorf("%v has created %v, and voted for %v", e.Leader, e, m.To)
+			return invariants.Errorf("%v has created %v, and voted for %v", e.Leader, e, m.To)
 		}
 	}
 	if !c.isQuorum(voters.Len()) {
-		return fmt.Errorf("%v has created %v with the votes of %v", e.Leader, e, voters)
+		return invariants.Errorf("%v has created %v with the votes of %v", e.Leader, e, voters)
 	}
 	if n := s.Server.At(e.Leader); n.CurrentTerm < e.Term || n.CurrentTerm == e.Term && n.Role != Leader {
-		return fmt.Errorf("%v has created %v, and is %v in term %d", e.Leader, e, n.Role, n.CurrentTerm)
+		return invariants.Errorf("%v has created %v, and is %v in term %d", e.Leader, e, n.Role, n.CurrentTerm)
 	}
 	return nil
 }
@@ -153,7 +153,7 @@ func (c *Config) leaderHas(s *State, p placed) error {
 			continue
 		}
 		if p.index > n.Log.Len() || n.Log.Get(p.index).Term != p.entry.Term {
-			return fmt.Errorf("%v is leader in term %d, and its log lacks entry %d, %v", i, n.CurrentTerm, p.index, p.entry)
+			return invariants.Errorf("%v is leader in term %d, and its log lacks entry %d, %v", i, n.CurrentTerm, p.index, p.entry)
 		}
 	}
 	return nil
@@ -178,7 +178,7 @@ func (c *Config) requestSamePrevious(s *State, f fate) error {
 func (p placed) sameAs(entries iter.Seq[placed]) error {
 	return each(entries, func(q placed) error {
 		if p.index == q.index && p.entry.Term == q.entry.Term && p.prev != q.prev {
-			return fmt.Errorf("entry %d of term %d is behind one of term %d and behind one of term %d", p.index, p.entry.Term, p.prev, q.prev)
+			return invariants.Errorf("entry %d of term %d is behind one of term %d and behind one of term %d", p.index, p.entry.Term, p.prev, q.prev)
 		}
 		return nil
 	})

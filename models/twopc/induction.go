@@ -1,8 +1,7 @@
 package twopc
 
 import (
-	"fmt"
-
+	"github.com/mcheck/mcheck/invariants"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -52,49 +51,49 @@ func (c Config) typeCorrect() []spec.Variable[State] {
 
 func commitSent(s *State) error {
 	if s.Msgs.Commit && s.TMState != TMCommitted {
-		return fmt.Errorf("commit was sent, and the TM is in %v", s.TMState)
+		return invariants.Errorf("commit was sent, and the TM is in %v", s.TMState)
 	}
 	return nil
 }
 
 func (c Config) allCounted(s *State) error {
 	if s.TMState == TMCommitted && s.TMPrepared.Len() != c.RMs.Len() {
-		return fmt.Errorf("the TM has committed, and counts only %v", s.TMPrepared)
+		return invariants.Errorf("the TM has committed, and counts only %v", s.TMPrepared)
 	}
 	return nil
 }
 
 func abortSent(s *State) error {
 	if s.Msgs.Abort && s.TMState != TMAborted {
-		return fmt.Errorf("abort was sent, and the TM is in %v", s.TMState)
+		return invariants.Errorf("abort was sent, and the TM is in %v", s.TMState)
 	}
 	return nil
 }
 
 func countedSent(s *State, r RM) error {
 	if s.TMPrepared.Has(r) && !s.Msgs.Prepared.Has(r) {
-		return fmt.Errorf("the TM counts %v, which has not sent prepared", r)
+		return invariants.Errorf("the TM counts %v, which has not sent prepared", r)
 	}
 	return nil
 }
 
 func preparedLeftWorking(s *State, r RM) error {
 	if s.Msgs.Prepared.Has(r) && s.RMState.Get(r) == Working {
-		return fmt.Errorf("%v has sent prepared, and is working", r)
+		return invariants.Errorf("%v has sent prepared, and is working", r)
 	}
 	return nil
 }
 
 func committedTold(s *State, r RM) error {
 	if s.RMState.Get(r) == Committed && !s.Msgs.Commit {
-		return fmt.Errorf("%v has committed, and no commit was sent", r)
+		return invariants.Errorf("%v has committed, and no commit was sent", r)
 	}
 	return nil
 }
 
 func abortedTold(s *State, r RM) error {
 	if s.RMState.Get(r) == Aborted && s.Msgs.Prepared.Has(r) && !s.Msgs.Abort {
-		return fmt.Errorf("%v has sent prepared and aborted, and no abort was sent", r)
+		return invariants.Errorf("%v has sent prepared and aborted, and no abort was sent", r)
 	}
 	return nil
 }

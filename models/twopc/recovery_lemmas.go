@@ -3,6 +3,7 @@ package twopc
 import (
 	"fmt"
 
+	"github.com/mcheck/mcheck/invariants"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -81,7 +82,7 @@ func (s *RecoveryState) voted(r RM) bool { return s.Msgs.Prepared.Has(r) }
 
 func logAgrees(s *RecoveryState, r RM) error {
 	if q, logged := s.RMState.Get(r), s.RMLog.Get(r); q != logged {
-		return fmt.Errorf("%v is %v, and its log says %v", r, q, logged)
+		return invariants.Errorf("%v is %v, and its log says %v", r, q, logged)
 	}
 	return nil
 }
@@ -89,14 +90,14 @@ func logAgrees(s *RecoveryState, r RM) error {
 func votedOrNot(s *RecoveryState, r RM) error {
 	q := s.RMState.Get(r)
 	if q != Aborted && s.voted(r) != (q != Working) {
-		return fmt.Errorf("%v is %v, and that it has voted is %v", r, q, s.voted(r))
+		return invariants.Errorf("%v is %v, and that it has voted is %v", r, q, s.voted(r))
 	}
 	return nil
 }
 
 func countedVoted(s *RecoveryState, r RM) error {
 	if s.TMPrepared.Has(r) && !s.voted(r) {
-		return fmt.Errorf("the TM counts %v, which has not voted", r)
+		return invariants.Errorf("the TM counts %v, which has not voted", r)
 	}
 	return nil
 }
@@ -106,9 +107,9 @@ func reported(s *RecoveryState, r RM) error {
 		has := s.successor(k).Reports.Get(r) != 0
 		switch {
 		case has && s.Promised.Get(r) < k:
-			return fmt.Errorf("%v has reported to %v, and its promise is to %v", r, k, s.Promised.Get(r))
+			return invariants.Errorf("%v has reported to %v, and its promise is to %v", r, k, s.Promised.Get(r))
 		case !has && s.decision(k) != TMInit:
-			return fmt.Errorf("%v has decided, and %v has not reported", k, r)
+			return invariants.Errorf("%v has decided, and %v has not reported", k, r)
 		}
 	}
 	return nil
@@ -128,7 +129,7 @@ func reportTrue(s *RecoveryState, r RM) error {
 			still = report(q) == p
 		}
 		if !still {
-			return fmt.Errorf("%v has reported to %v that it is %v, and is %v", r, k, p, q)
+			return invariants.Errorf("%v has reported to %v that it is %v, and is %v", r, k, p, q)
 		}
 	}
 	return nil
@@ -137,7 +138,7 @@ func reportTrue(s *RecoveryState, r RM) error {
 func commitVoted(s *RecoveryState, r RM) error {
 	for k := range s.last() + 1 {
 		if s.decision(k) == TMCommitted && !s.voted(r) {
-			return fmt.Errorf("%v has decided to commit, and %v has not voted", k, r)
+			return invariants.Errorf("%v has decided to commit, and %v has not voted", k, r)
 		}
 	}
 	return nil
@@ -145,14 +146,14 @@ func commitVoted(s *RecoveryState, r RM) error {
 
 func commitDecided(s *RecoveryState, r RM) error {
 	if s.RMState.Get(r) == Committed && !s.decidedFor(r, TMCommitted, 0) {
-		return fmt.Errorf("%v has committed, and no coordinator up to %v has decided so", r, s.Promised.Get(r))
+		return invariants.Errorf("%v has committed, and no coordinator up to %v has decided so", r, s.Promised.Get(r))
 	}
 	return nil
 }
 
 func abortDecided(s *RecoveryState, r RM) error {
 	if s.RMState.Get(r) == Aborted && s.voted(r) && !s.decidedFor(r, TMAborted, 0) {
-		return fmt.Errorf("%v has voted and aborted, and no coordinator up to %v has decided so", r, s.Promised.Get(r))
+		return invariants.Errorf("%v has voted and aborted, and no coordinator up to %v has decided so", r, s.Promised.Get(r))
 	}
 	return nil
 }
@@ -170,7 +171,7 @@ func abortOverruled(s *RecoveryState, r RM) error {
 func overruled(s *RecoveryState, r RM, d, otherwise TMState, other RMState) error {
 	for k := range s.last() + 1 {
 		if s.decision(k) == d && s.RMState.Get(r) == other && !s.decidedFor(r, otherwise, k+1) {
-			return fmt.Errorf("%v has decided %v, and %v is %v without a later coordinator's decision", k, d, r, other)
+			return invariants.Errorf("%v has decided %v, and %v is %v without a later coordinator's decision", k, d, r, other)
 		}
 	}
 	return nil

@@ -3,6 +3,7 @@ package voting
 import (
 	"fmt"
 
+	"github.com/mcheck/mcheck/invariants"
 	"github.com/mcheck/mcheck/models/consensus"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -119,7 +120,7 @@ func (c Config) oneValueIn(s *State, b Ballot) error {
 		voted = voted.Union(s.Votes.At(a)[b])
 	}
 	if voted.Len() > 1 {
-		return fmt.Errorf("in ballot %d there are votes for %v", b, voted)
+		return invariants.Errorf("in ballot %d there are votes for %v", b, voted)
 	}
 	return nil
 }
@@ -139,7 +140,7 @@ func (c Config) votesSafeIn(s *State, b Ballot) error {
 		for v := range s.Votes.At(a)[b].All() {
 			for lower := range b {
 				if !c.noneOtherChoosableAt(s, lower, v) {
-					return fmt.Errorf("%v has voted for %v in ballot %d, and another value may be chosen in ballot %d", a, v, b, lower)
+					return invariants.Errorf("%v has voted for %v in ballot %d, and another value may be chosen in ballot %d", a, v, b, lower)
 				}
 			}
 		}
@@ -149,7 +150,7 @@ func (c Config) votesSafeIn(s *State, b Ballot) error {
 
 func (c Config) agreement(s *State) error {
 	if chosen := c.chosen(s); chosen.Len() > 1 {
-		return fmt.Errorf("%v are chosen", chosen)
+		return invariants.Errorf("%v are chosen", chosen)
 	}
 	return nil
 }
