@@ -37,7 +37,7 @@ func erase(model unsafe.Pointer, state reflect.Type, init func(yield predicate))
 		Mail: untyped[func(unsafe.Pointer) []Envelope](m.InFlight), Constraints: untyped[[]machine.Constraint](m.Constraints),
 		Properties: untyped[[]*machine.Property](m.Properties), Ranks: untyped[*machine.Ranks](m.Ranks), Induction: untyped[*machine.Induction](m.Induction),
 		Terminal: untyped[predicate](m.Terminal), Domains: sizes(m.Domains), Symmetry: sizes(m.Symmetry), Data: sizes(m.Data), Packed: packed,
-		Variables: func(domains []codec.Domain) ([]machine.Variable, error) { return variablesOf(state, domains) },
+		Variables: func(domains []codec.Domain) []machine.Variable { return variablesOf(state, domains) },
 	}
 	out.View = viewer(out.Domains).of
 	for k, a := range m.Actions {

@@ -10,10 +10,9 @@ import (
 // variablesOf lists the variables of a state as people see them, see viewer.fields: the fields of its
 // struct, or the whole if it is none; and the fields of what a function has for values, for all of them
 // together, which is how TLA+ would have it.
-func variablesOf(t reflect.Type, domains []codec.Domain) (all []machine.Variable, err error) {
+func variablesOf(t reflect.Type, domains []codec.Domain) (all []machine.Variable) {
 	if !plain(t) {
-		layout, err := codec.Of(t, domains)
-		return []machine.Variable{{Name: "state", At: []uintptr{0}, Layout: layout}}, err
+		return []machine.Variable{{Name: "state", At: []uintptr{0}, Type: t}}
 	}
 	for f := range t.Fields() {
 		if f.Name == "_" {
@@ -23,32 +22,24 @@ func variablesOf(t reflect.Type, domains []codec.Domain) (all []machine.Variable
 		if f.Anonymous && plain(f.Type) {
 			name = ""
 		} else {
-			layout, err := codec.Of(f.Type, domains)
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, machine.Variable{Name: name, At: at, Layout: layout})
+			all = append(all, machine.Variable{Name: name, At: at, Type: f.Type})
 		}
 		if e, _ := elementsOf(reflect.New(f.Type).Elem()); e.kind == machine.FunctionValue {
 			name += "[i]"
 			inner, at = f.Type.Field(1).Type.Elem(), slots(f.Type, e.index, f.Offset, domains)
 		}
 		if plain(inner) {
-			within, err := variablesOf(inner, domains)
-			if err != nil {
-				return nil, err
-			}
-			for _, v := range within {
+			for _, v := range variablesOf(inner, domains) {
 				all = append(all, inside(v, name, at))
 			}
 		}
 	}
-	return all, nil
+	return all
 }
 
 // inside returns the variable of values that are at these offsets.
 func inside(v machine.Variable, name string, offsets []uintptr) machine.Variable {
-	out := machine.Variable{Name: v.Name, Layout: v.Layout}
+	out := machine.Variable{Name: v.Name, Type: v.Type}
 	if name != "" {
 		out.Name = name + "." + v.Name
 	}

@@ -137,6 +137,15 @@ func Of(t reflect.Type, domains []Domain) (*Layout, error) {
 	return l, nil
 }
 
+// Part returns the layout of a type that is part of l's.
+func (l *Layout) Part(t reflect.Type) *Layout {
+	part, err := Of(t, l.domains)
+	if err != nil {
+		panic(err) // Of has accepted the whole
+	}
+	return part
+}
+
 type builder struct {
 	l       *Layout
 	lenient bool // index types need no domain: all slots count

@@ -105,11 +105,11 @@ func (c *Machine) compileLayout(opts *CompileOptions) (err error) {
 	}
 	c.counters = c.layout.Counters(c.model.Packed)
 	c.StateSize, c.Networks = c.layout.FixedSize(), c.layout.Guarded()
-	c.variables, err = c.model.Variables(domains)
+	c.variables = c.model.Variables(domains)
 	for _, v := range c.variables {
 		c.Variables = append(c.Variables, v.Name)
 	}
-	return err
+	return nil
 }
 
 func sized(d codec.Domain) string { return fmt.Sprintf("%s (%d)", d.Type.Name(), d.Size) }

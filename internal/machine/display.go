@@ -155,10 +155,13 @@ func (w *worker) isData(arg any) bool {
 }
 
 func (w *worker) VariableValues(to []uint64) []uint64 {
-	for _, v := range w.variables {
+	for i, v := range w.variables {
+		if i == len(w.ofVariables) {
+			w.ofVariables = append(w.ofVariables, w.layout.Part(v.Type))
+		}
 		sum := uint64(0)
 		for k, at := range v.At {
-			if fp := v.Layout.Hash(unsafe.Add(w.parent, at), &w.now); k == 0 {
+			if fp := w.ofVariables[i].Hash(unsafe.Add(w.parent, at), &w.now); k == 0 {
 				sum = fp
 			} else {
 				sum = codec.Mix(sum, fp)

@@ -45,10 +45,7 @@ func (c *Machine) recording(actions []*steps.Action) []*steps.Action {
 	if c.model.History == nil {
 		return actions
 	}
-	without, err := codec.Of(c.model.History.Of, c.layout.Domains())
-	if err != nil {
-		panic(err) // it is part of the state's type, which has been compiled
-	}
+	without := c.layout.Part(c.model.History.Of)
 	all := make([]*steps.Action, len(actions))
 	for k, a := range actions {
 		its := *a

@@ -59,8 +59,9 @@ type worker struct {
 	enc          []byte
 	now, then    []byte
 
-	cert   *reduction.Certificate
-	valuer valuer
+	cert        *reduction.Certificate
+	valuer      valuer
+	ofVariables []*codec.Layout // made by VariableValues, which few searches call
 }
 
 const knownSize = 1 << 15

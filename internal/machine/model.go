@@ -41,7 +41,7 @@ type Model struct {
 	// View formats a value that is part of a state.
 	View func(reflect.Value) Value
 	// Variables lists the variables of the state.
-	Variables func([]codec.Domain) ([]Variable, error)
+	Variables func([]codec.Domain) []Variable
 }
 
 // HasSymmetry reports whether the model declares a symmetry.
@@ -50,9 +50,9 @@ func (m *Model) HasSymmetry() bool { return len(m.Symmetry) > 0 }
 // Variable is a variable of the state, or a field of the records that are a function's values. At has the
 // offset of the variable, or of the field in each of the records.
 type Variable struct {
-	Name   string
-	At     []uintptr
-	Layout *codec.Layout
+	Name string
+	At   []uintptr
+	Type reflect.Type
 }
 
 // Constraint bounds the state space from outside of the algorithm. In memory it is a spec.Constraint, as

@@ -250,7 +250,7 @@ func (s *Stepper) Variable(name, node string) (v Value, ok bool) {
 		} else if !known || at >= len(of.At) {
 			continue
 		}
-		v = s.w.model.View(reflect.NewAt(of.Layout.Type, unsafe.Add(s.w.parent, of.At[at])).Elem())
+		v = s.w.model.View(reflect.NewAt(of.Type, unsafe.Add(s.w.parent, of.At[at])).Elem())
 		if k := slices.IndexFunc(v.Fields, func(f Field) bool { return f.Name == node }); v.Kind == FunctionValue && k >= 0 {
 			v = v.Fields[k].Value
 		}

@@ -131,7 +131,7 @@ type move struct {
 // NewCertificate returns an empty certificate. Its refutations format local states with show.
 func NewCertificate(o *Options, show func(reflect.Value) any) *Certificate {
 	t := &Certificate{
-		Options: o, net: o.Net, order: o.Net.Messages, show: show, local: newNumbered(layoutOf(o.Net.Node, o.Layout)), messages: newNumbered(layoutOf(o.Net.Message, o.Layout)),
+		Options: o, net: o.Net, order: o.Net.Messages, show: show, local: newNumbered(o.Layout.Part(o.Net.Node)), messages: newNumbered(o.Layout.Part(o.Net.Message)),
 		pairs: map[pair]struct{}{}, moves: map[move]struct{}{}, links: map[[2]uint8][]uint32{}, received: map[delivery][]outcome{}, idle: map[string]bool{},
 	}
 	t.mem, t.node = t.local.layout.NewScratch(), t.local.layout.New()

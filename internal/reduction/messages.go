@@ -3,7 +3,6 @@ package reduction
 import (
 	"bytes"
 	"fmt"
-	"reflect"
 	"slices"
 	"unsafe"
 
@@ -87,24 +86,15 @@ const (
 
 // New returns the reductions for one goroutine.
 func New(o *Options) *Messages {
-	layout := layoutOf(o.Net.Message, o.Layout)
+	layout := o.Layout.Part(o.Net.Message)
 	r := &Messages{
-		Options: o, net: o.Net, order: o.Net.Messages, layout: layout, nodes: layoutOf(o.Net.Node, o.Layout), hold: layout.New(), before: layout.New(),
+		Options: o, net: o.Net, order: o.Net.Messages, layout: layout, nodes: o.Layout.Part(o.Net.Node), hold: layout.New(), before: layout.New(),
 		mem: layout.NewScratch(), kept: layout.NewScratch(), known: hashtable.NewMemo(knownSize), roomMem: layout.NewScratch(),
 	}
 	if o.Confluent {
 		r.sends = newSends(r)
 	}
 	return r
-}
-
-// layoutOf returns the layout of a type that is part of the state's.
-func layoutOf(t reflect.Type, state *codec.Layout) *codec.Layout {
-	l, err := codec.Of(t, state.Domains())
-	if err != nil {
-		panic(err) // the state's type has been compiled
-	}
-	return l
 }
 
 // Load sets the reduced state from which the next steps start.
