@@ -131,6 +131,7 @@ func (d *Disk) Read(r *checkpoint.Reader) {
 type column struct {
 	f      *spool.File
 	values []uint64
+	room   []uint64 // for the values that are read
 }
 
 const columnValues = spool.Buffer / 8
@@ -140,8 +141,10 @@ func (c *column) next() (uint64, bool) {
 		return 0, false
 	}
 	if len(c.values) == 0 {
-		c.values = slices.Grow(c.values, columnValues)[:columnValues]
-		if c.values = c.values[:c.f.Read(spool.Bytes(c.values))/8]; len(c.values) == 0 {
+		if c.room == nil {
+			c.room = make([]uint64, min(columnValues, c.f.Size()/8))
+		}
+		if c.values = c.room[:c.f.Read(spool.Bytes(c.room))/8]; len(c.values) == 0 {
 			return 0, false
 		}
 	}
