@@ -197,7 +197,7 @@ func (g *locals) add(l *local, t *machine.Taken) {
 			return
 		}
 	}
-	m := &move{label: t.Label, action: t.Action, node: t.Node, received: t.Received, sent: slices.Clone(t.Sent), from: l, to: l, bound: t.Bound != ""}
+	m := &move{label: t.Label, action: t.Action, node: t.Node, received: t.Received, sent: t.Sent, from: l, to: l, bound: t.Bound != ""}
 	if t.Still || string(t.State) == l.state {
 		if m.received >= 0 && len(m.sent) == 1 {
 			l.likes[m.sent[0]]++

@@ -53,7 +53,7 @@ type Taken struct {
 
 	Still bool   // it receives a message that is kept apart, and changes no state
 	State []byte // that it leads to, if it is not Still; valid during the visit only
-	Sent  []int  // the numbers of the messages that it sends
+	Sent  []int  // the numbers of the messages that it sends; the visitor may keep them
 }
 
 // ErrNotLocal says that the nodes of a model are not independent: see Stepper.
