@@ -100,9 +100,6 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 		a.arguments = args
 		root := a.root(name)
 		root.SetArgs(args)
-		root.SetIn(stdin)
-		root.SetOut(a.out)
-		root.SetErr(stderr)
 		err = root.ExecuteContext(ctx)
 		if err != nil && !a.started {
 			err = &usageError{err}
@@ -202,6 +199,9 @@ func (a *app) root(name string) *cobra.Command {
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
+	root.SetIn(a.in)
+	root.SetOut(a.out) // before the command completion is made, which keeps the writer
+	root.SetErr(a.err)
 	root.AddGroup(&cobra.Group{ID: groupVerbs, Title: "Other commands:"})
 	root.SetFlagErrorFunc(flagError)
 	root.PersistentPreRun = func(*cobra.Command, []string) { a.started = true }
