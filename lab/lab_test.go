@@ -18,12 +18,31 @@ const example = "../examples/lab"
 // build copies the example, changes it, and compiles it.
 func build(t *testing.T, change func(source string)) *Program {
 	t.Helper()
-	source := t.TempDir()
-	if err := os.CopyFS(source, os.DirFS(filepath.Join(example, "src"))); err != nil {
-		t.Fatal(err)
-	}
+	source := copyExample(t)
 	change(source)
 	return buildPackage(t, source, "./raft1")
+}
+
+// copies is the folder of the example's copies. Go compiles a package again that is in another folder.
+var copies string
+
+func TestMain(m *testing.M) {
+	var err error
+	if copies, err = os.MkdirTemp("", "mcheck-lab-"); err != nil {
+		panic(err)
+	}
+	defer func() { _ = os.RemoveAll(copies) }()
+	m.Run()
+}
+
+// copyExample returns a copy of the example's module, which replaces the one before.
+func copyExample(t *testing.T) string {
+	t.Helper()
+	source := filepath.Join(copies, "src")
+	if err := errors.Join(os.RemoveAll(source), os.CopyFS(source, os.DirFS(filepath.Join(example, "src")))); err != nil {
+		t.Fatal(err)
+	}
+	return source
 }
 
 func buildPackage(t *testing.T, source, pattern string) *Program {

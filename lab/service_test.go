@@ -191,10 +191,9 @@ func checkSingle(kill *atomic.Bool) {
 
 // buildService compiles the tests of the service.
 func buildService(t *testing.T) *Program {
-	source := t.TempDir()
+	source := copyExample(t)
 	register := filepath.Join(source, "register")
 	if err := errors.Join(
-		os.CopyFS(source, os.DirFS(filepath.Join(example, "src"))),
 		os.Mkdir(register, 0o777),
 		os.Mkdir(filepath.Join(source, "porcupine"), 0o777),
 		os.WriteFile(filepath.Join(source, "porcupine", "check.go"), []byte(checker), 0o666),

@@ -57,10 +57,7 @@ func TestRaces(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	source := t.TempDir()
-	if err := os.CopyFS(source, os.DirFS(filepath.Join(example, "src"))); err != nil {
-		t.Fatal(err)
-	}
+	source := copyExample(t)
 	patch(t, diff)(source)
 	target, err := Find(t.Context(), source, "./raft1")
 	if err != nil {

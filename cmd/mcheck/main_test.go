@@ -12,9 +12,9 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -32,7 +32,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
 		"mcheck": main,
 		// The same command line over models that fail in every way there is.
-		"zoo":    (&cli.Program{Models: zoo, Web: web.Serve}).Main,
+		"zoo":    programs["zoo"].Main,
 		"single": func() { cli.Main(catalog.Single(counter("counter", 3))) },
 		"twins":  func() { cli.Main(catalog.Single(twins())) },
 		"clash":  func() { cli.Main(catalog.Single(counter("list", 3))) },
@@ -45,16 +45,21 @@ func TestScripts(t *testing.T) {
 	if err != nil {
 		caches = t.TempDir()
 	}
+	scripts, err := filepath.Abs("testdata") // run changes the working directory
+	if err != nil {
+		t.Fatal(err)
+	}
 	testscript.Run(t, testscript.Params{
 		// Scripts have no home, and Graphviz would be compiled each time that a program draws.
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("XDG_CACHE_HOME", caches)
 			return nil
 		},
-		Dir:                 "testdata",
+		Dir:                 scripts,
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
+			"run":     run,
 			"status":  status,
 			"waitfor": waitFor,
 			"oneline": oneLine,
@@ -65,16 +70,28 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-// status runs args[1:], whose exit status has to be args[0].
-func status(ts *testscript.TestScript, _ bool, args []string) {
-	isFile := func(arg string) bool { _, err := os.Stat(ts.MkAbs(arg)); return err == nil }
-	// To start the program takes longer than to find a mistake in its arguments.
-	if args[0] == "2" && args[1] == "mcheck" && !slices.ContainsFunc(args[2:], isFile) {
-		if got := program.Run(context.Background(), args[1:], strings.NewReader(""), ts.Stdout(), ts.Stderr()); got != 2 {
-			ts.Fatalf("%s ended with status %d, want 2", strings.Join(args[1:], " "), got)
-		}
-		return
+// programs are those that run knows.
+var programs = map[string]*cli.Program{"mcheck": &program, "zoo": {Models: zoo, Web: web.Serve}}
+
+// directory guards the working directory of this process.
+var directory sync.Mutex
+
+// run is status without a new process, whose start takes longer than most commands. The command has the script's
+// working directory, but neither its environment nor its standard input.
+func run(ts *testscript.TestScript, _ bool, args []string) {
+	directory.Lock()
+	defer directory.Unlock()
+	back, err := os.Getwd()
+	ts.Check(err)
+	ts.Check(os.Chdir(ts.MkAbs(".")))
+	defer func() { ts.Check(os.Chdir(back)) }()
+	if got := programs[args[1]].Run(context.Background(), args[1:], strings.NewReader(""), ts.Stdout(), ts.Stderr()); fmt.Sprint(got) != args[0] {
+		ts.Fatalf("%s ended with status %d, want %s", strings.Join(args[1:], " "), got, args[0])
 	}
+}
+
+// status starts the program args[1:], whose exit status has to be args[0].
+func status(ts *testscript.TestScript, _ bool, args []string) {
 	got, err := 0, ts.Exec(args[1], args[2:]...)
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		got, err = exit.ExitCode(), nil

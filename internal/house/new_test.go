@@ -14,7 +14,7 @@ func run(t *testing.T, dir, command string, args ...string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), command, args...)
 	cmd.Dir = dir
-	cmd.Env = append(os.Environ(), "GOFLAGS=-mod=mod")
+	cmd.Env = append(os.Environ(), "GOFLAGS=-mod=mod -vet=off") // make vet has the examples, which mcheck new copies
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		t.Fatalf("%s %s: %v\n%s", command, strings.Join(args, " "), err, out)
@@ -32,7 +32,7 @@ func TestNew(t *testing.T) {
 		if out := run(t, module, "go", "run", "."); !strings.Contains(out, "HOLDS: in every reachable state of "+name) || !strings.Contains(out, "go run . --ledger") {
 			t.Errorf("go run . in %s prints\n%s", name, out)
 		}
-		run(t, module, "go", "vet", ".")
+		run(t, module, "go", "test", ".")
 	}
 }
 

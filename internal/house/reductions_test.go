@@ -100,13 +100,16 @@ func reductions(t *testing.T, e *catalog.Entry, old string) string {
 		}
 		return r.Distinct
 	}
-	all := count(machine.CompileOptions{})
-	if all == 0 {
-		for line := range strings.Lines(old) {
-			if strings.HasPrefix(line, head) {
+	for line := range strings.Lines(old) {
+		var recorded uint64
+		if cells, ok := strings.CutPrefix(line, head); ok && opts.MaxStates > 0 {
+			if _, err := fmt.Sscan(strings.ReplaceAll(cells, ",", ""), &recorded); err == nil && recorded > opts.MaxStates {
 				return line
 			}
 		}
+	}
+	all := count(machine.CompileOptions{})
+	if all == 0 {
 		return head + " large: MCHECK_FULL=1 make readme |\n"
 	}
 	rules := model.Untyped().Reductions()
