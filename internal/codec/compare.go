@@ -76,6 +76,12 @@ func (n *node) same(p, q unsafe.Pointer) bool {
 		size := n.stride * uintptr(length)
 		return bytes.Equal(bytesAt(a, size), bytesAt(b, size))
 	}
+	if n.kind == kPrefix {
+		used, all := n.stride*uintptr(length), n.stride*uintptr(n.count)
+		if !bytes.Equal(bytesAt(a, all)[used:], bytesAt(b, all)[used:]) {
+			return false
+		}
+	}
 	for k := range uintptr(length) {
 		if !n.memory.same(unsafe.Add(a, k*n.stride), unsafe.Add(b, k*n.stride), 0, 0) {
 			return false

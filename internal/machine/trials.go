@@ -33,8 +33,12 @@ type Trial struct {
 	of *steps.Action
 }
 
-// Computed reports whether the model's code has computed the arguments in this state, as it does for spec.ForEach.
-func (t Trial) Computed() bool { return !t.of.Fixed && t.of.Receives == nil }
+// ArgsMayVary reports whether the model's code could give the instance other arguments in the same state: it computes them, as for
+// spec.ForEach, or could write to their slices.
+func (t Trial) ArgsMayVary() bool {
+	of := t.in.steps.Params(t.in.steps.Instance.Action()).Of
+	return of != nil && (!t.of.Fixed || !of.Comparable())
+}
 
 // Guard returns the text of the first guard of the action that is false, or "" if all are true. named is false if
 // the action names no guards.

@@ -101,20 +101,9 @@ func (w *inspector) failf(format string, args ...any) {
 	}
 }
 
-// encode returns the encoding of s, valid until the next call. It is cheaper than the identity and, as reach verifies, says the same.
-func (w *inspector) encode(s unsafe.Pointer) []byte {
-	w.encoded = w.in.Encode(w.encoded[:0], s)
-	return w.encoded
-}
-
-// equal reports whether two states have the same encoding.
+// equal reports whether two states have the same identity.
 func (w *inspector) equal(p, q unsafe.Pointer) bool {
-	if w.in.SameMemory(p, q) {
-		return true
-	}
-	n := len(w.encode(p))
-	w.encoded = w.in.Encode(w.encoded, q)
-	return bytes.Equal(w.encoded[:n], w.encoded[n:])
+	return w.in.SameMemory(p, q) || identity(w.state(p)) == identity(w.state(q))
 }
 
 // expand verifies all instances of all actions in s and returns a text of the
@@ -144,7 +133,7 @@ func (w *inspector) expand(s unsafe.Pointer) []byte {
 // the time of Check.
 func (w *inspector) appendTrial(b []byte, s unsafe.Pointer, t machine.Trial) []byte {
 	b = append(b, t.Step.Action...)
-	if t.Computed() {
+	if t.ArgsMayVary() {
 		for _, arg := range t.Step.Args() {
 			b = appendValue(append(b, ' '), reflect.ValueOf(arg))
 		}
@@ -200,8 +189,9 @@ func (w *inspector) step(s unsafe.Pointer, t machine.Trial) {
 
 // reach verifies a reachable state, and queues it if it is new. It returns the walk's own copy of the state.
 func (w *inspector) reach(source func() string, s unsafe.Pointer) unsafe.Pointer {
-	if old, known := w.byCode[string(w.encode(s))]; known {
-		if !w.in.SameMemory(old, s) && identity(w.state(old)) != identity(w.state(s)) {
+	w.encoded = w.in.Encode(w.encoded[:0], s)
+	if old, known := w.byCode[string(w.encoded)]; known {
+		if !w.equal(old, s) {
 			w.failf("%s: state %+v has the encoding of another state: a slot outside of a declared domain or length has been written", source(), w.state(s))
 		}
 		return old
