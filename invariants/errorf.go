@@ -6,9 +6,15 @@ import "fmt"
 // fail a lemma, and shows the errors of a few. The arguments should be values, and no pointers into the state or slices of it, which
 // the engine overwrites. The result wraps no error.
 func Errorf(format string, args ...any) error {
-	return lazyError(func() string { return fmt.Errorf(format, args...).Error() })
+	if false {
+		_ = fmt.Errorf(format, args...) // makes go vet check the formats of callers
+	}
+	return &lazyError{format, args}
 }
 
-type lazyError func() string
+type lazyError struct {
+	format string
+	args   []any
+}
 
-func (e lazyError) Error() string { return e() }
+func (e *lazyError) Error() string { return fmt.Errorf(e.format, e.args...).Error() }

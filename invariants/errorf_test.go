@@ -1,6 +1,8 @@
 package invariants_test
 
 import (
+	"errors"
+	"fmt"
 	"testing"
 
 	"github.com/mcheck/mcheck/invariants"
@@ -16,6 +18,9 @@ func TestErrorf(t *testing.T) {
 	err := invariants.Errorf("%v leads term %d", counted{&calls}, 2)
 	if calls != 0 {
 		t.Error("formatted before Error was called")
+	}
+	if !errors.Is(fmt.Errorf("%w", err), err) {
+		t.Error("errors.Is does not find it")
 	}
 	if got, want := err.Error(), "s1 leads term 2"; got != want {
 		t.Errorf("%q, want %q", got, want)
