@@ -168,17 +168,21 @@ func Describe(method string, reply bool, message any) any {
 var unread sync.Map
 
 // marked reports whether a request has a flag that is set, or a field that tells its kind. Figure 2 has neither in a
-// request for a vote.
+// request for a vote. A flag with a name like RealVote marks the requests in which it is not set.
 func (r *reader) marked() bool {
 	for i := 0; r.v.IsValid() && i < r.v.NumField(); i++ {
-		if f := r.v.Type().Field(i); f.IsExported() && (f.Type.Kind() == reflect.Bool && !r.v.Field(i).IsZero() || kinds.MatchString(plain(f.Name))) {
+		f := r.v.Type().Field(i)
+		if name := plain(f.Name); f.IsExported() && (f.Type.Kind() == reflect.Bool && r.v.Field(i).Bool() != binding.MatchString(name) || kinds.MatchString(name)) {
 			return true
 		}
 	}
 	return false
 }
 
-var kinds = words(`(vote|request|election|message|msg)?(kind|type|phase|mode|stage)`)
+var (
+	kinds   = words(`(vote|request|election|message|msg)?(kind|type|phase|mode|stage)`)
+	binding = words(`(is|for)?(real|actual|formal|official|final|binding|notpre)(vote|request|election)?`)
+)
 
 func (r *reader) message(name string, reply bool) any {
 	if r.shape["PreVote"] != nil && r.bool("PreVote") || strings.Contains(name, "pre") {

@@ -27,6 +27,15 @@ func TestPreVote(t *testing.T) {
 			t.Errorf("%+v is %+v, want %+v", c.args, got, c.want)
 		}
 	}
+	for _, is := range []bool{false, true} {
+		request := struct {
+			Term, LastLogIndex, LastLogTerm int
+			IsRealVote                      bool
+		}{3, 2, 1, is}
+		if got := Describe("Raft.RequestVote", false, reflect.ValueOf(&request)); (got != nil) != is {
+			t.Errorf("%+v is %+v", request, got)
+		}
+	}
 	kinds := struct{ Term, LastLogIndex, LastLogTerm, Kind int }{3, 2, 1, 0}
 	if got := Describe("Raft.RequestVote", false, reflect.ValueOf(&kinds)); got != nil {
 		t.Errorf("%+v is %+v, and may ask for a pre-vote", kinds, got)
