@@ -177,6 +177,9 @@ func rename(ops []symOp, p unsafe.Pointer, n int, stride uintptr, perm []uint8) 
 			for k := range uintptr(n) {
 				at := unsafe.Add(p, o.off+k*stride)
 				data, length := o.elements(at)
+				if length == 0 {
+					continue
+				}
 				rename(o.moving, data, length, o.node.stride, perm)
 				if o.order != nil {
 					o.order.sort(sliceAt(at), o.node.typ, o.node.stride, o.points)

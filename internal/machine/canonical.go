@@ -43,11 +43,11 @@ func (w *worker) successor() uint64 {
 		w.settle(s)
 	}
 	hash := w.layout.Hash(s, &w.enc)
-	fp, known := w.known.Get(hash)
+	fp, known := w.recent.Get(hash)
 	if !known {
 		w.arrange(s)
 		fp = w.settled(s)
-		w.known.Put(hash, fp)
+		w.recent.Put(hash, fp)
 	}
 	return fp
 }

@@ -36,7 +36,8 @@ type worker struct {
 	bulk              BulkSink       // that it reports to
 	reported          int            // how many steps of the parent it has
 	whole             bool           // encodings are wanted, and not only fingerprints
-	known             hashtable.Memo // fingerprints of representatives, by what they represent
+	known             hashtable.Memo // fingerprints of representatives, by a hash of a reduced state
+	recent            hashtable.Memo // the same, by a hash of a successor as its action has made it
 	ownNames          bool           // messages are reduced before elements are renamed, not after
 	loaded            []byte
 	loadedFingerprint uint64
@@ -64,7 +65,12 @@ type worker struct {
 	ofVariables []*codec.Layout // made by VariableValues, which few searches call
 }
 
-const knownSize = 1 << 15
+// How many fingerprints a worker remembers. Where it has those of reduced states, few recent ones are enough, and stay in the
+// processor's cache.
+const (
+	knownSize  = 1 << 15
+	recentSize = 1 << 11
+)
 
 func newWorker(m *Machine) *worker {
 	w := &worker{
@@ -94,11 +100,10 @@ func newWorker(m *Machine) *worker {
 	if m.layout.Symmetric() {
 		w.renamer = m.layout.NewRenamer()
 	}
-	if !w.simple {
-		w.known = hashtable.NewMemo(knownSize)
-	}
 	if m.reduces {
-		w.network = reduction.New(&m.reduction)
+		w.network, w.known, w.recent = reduction.New(&m.reduction), hashtable.NewMemo(knownSize), hashtable.NewMemo(recentSize)
+	} else if !w.simple {
+		w.recent = hashtable.NewMemo(knownSize)
 	}
 	copied, copiedMem := m.layout.New(), m.layout.NewScratch()
 	w.copyOriginal = func() unsafe.Pointer {

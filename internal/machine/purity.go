@@ -73,7 +73,7 @@ func (w *worker) within() {
 func (w *worker) proper() {
 	w.within()
 	for _, a := range w.actions {
-		if net := a.Receives; net != nil && !net.InOrder(w.work) {
+		if net := a.Receives; net != nil && net.Kind == steps.Links && !net.InOrder(w.work) {
 			panic(&reduction.ImpureError{What: w.Where() + " sent a message with FIFO.Send, which does not know the links of handlers: use Network.Send"})
 		}
 	}

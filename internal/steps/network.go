@@ -106,10 +106,10 @@ func (n *Network) Send(c *Channel, m unsafe.Pointer) {
 // link returns the number of the link, the pair of sender and receiver, that m is on.
 func (n *Network) link(m unsafe.Pointer) int { return n.From(m)*(codec.MaxIndex+1) + n.To(m) }
 
-// InOrder reports whether the messages of a state are sorted by link, if they have to be.
+// InOrder reports whether the messages of a state are sorted by link, as those of Links have to be.
 func (n *Network) InOrder(s unsafe.Pointer) bool {
 	sent := n.Sent(s)
-	for k := 1; n.Kind == Links && k < sent.Len(); k++ {
+	for k := 1; k < sent.Len(); k++ {
 		if n.link(n.Messages.At(sent, k-1)) > n.link(n.Messages.At(sent, k)) {
 			return false
 		}

@@ -39,6 +39,7 @@ type Steps struct {
 	params  []Params
 	fixed   []int    // how many values an action's domain has in all states, or -1
 	copies  []copies // of values, by action; handlers have their own
+	direct  []bool   // by action: Params.Run can run it, since it has no bounds and needs no copies
 	action  int      // whose instances are enumerated, or -1
 	values  int      // how many it has
 	one     Batch    // whose only copy is After; its From is the value to try next
@@ -58,7 +59,8 @@ func New(layout *codec.Layout, actions []*Action) *Steps {
 		if a.Fixed {
 			fixed = params.Load(nil)
 		}
-		s.copies = append(s.copies, copiesOf(params.Of))
+		copies := copiesOf(params.Of)
+		s.copies, s.direct = append(s.copies, copies), append(s.direct, len(a.Bounds) == 0 && copies.mem == nil)
 		var record Recorder
 		if a.History != nil {
 			record = a.History()
@@ -131,7 +133,7 @@ func (s *Steps) Next() bool {
 	if s.used {
 		s.Restore()
 	}
-	if len(s.actions[s.action].Bounds) == 0 && s.copies[s.action].mem == nil && !s.All && s.Report == nil { // the usual case, made fast
+	if s.direct[s.action] && !s.All && s.Report == nil { // the usual case, made fast
 		s.one.Reset()
 		if s.tried = s.run(&s.one); s.tried {
 			s.Instance, s.Enabled, s.Refused, s.Panicked, s.used = s.one.Steps[0], true, -1, false, true
@@ -161,7 +163,7 @@ func (s *Steps) run(b *Batch) (full bool) {
 // none is a handler.
 func (s *Steps) Plain() bool {
 	for k, a := range s.actions {
-		if len(a.Bounds) > 0 || a.Receives != nil || a.History != nil || s.copies[k].mem != nil {
+		if !s.direct[k] || a.Receives != nil || a.History != nil {
 			return false
 		}
 	}
