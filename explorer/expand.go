@@ -384,14 +384,17 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 		if w.search.opts.guide.tooFar(w.Worker, w.depth) {
 			continue
 		}
-		if fp := w.Fingerprint(); fp != n.fp {
+		made := w.search.made
+		if w.strictly = w.strict(into.first + uint32(into.Count)); w.strictly {
+			made = nil // the reductions run again, too
+		}
+		if w.Recall(made) != n.fp {
 			panic(&reduction.ImpureError{What: fmt.Sprintf("%s led to two different states from the same one: %s", w.Label(w.step), outside)})
 		}
 		start := len(into.Data)
 		into.Data = w.Encode(into.Data)
 		w.compareCached(into.Data[start:])
 		ordinal := w.add(n, into)
-		w.strictly = w.strict(ordinal)
 		w.noteHistory(w.Worker)
 		w.note(ordinal)
 		w.check(w.step)

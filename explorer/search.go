@@ -30,7 +30,8 @@ type search struct {
 	disk         *disk         // nil unless the search has outgrown its memory
 
 	workers     []*worker
-	usesCache   bool // they use the transition cache
+	made        []*machine.Representatives // by each of them, in this round
+	usesCache   bool                       // they use the transition cache
 	frontier    *frontier
 	seen        stateset.Set
 	tables      *stateset.Tables   // seen, if that consists of tables; else nil
@@ -132,7 +133,8 @@ func searchStates(ctx context.Context, m *machine.Machine, opts Options, collect
 	s.recording, s.refined, s.checkpointer = newRecording(m, &opts), newAbstractSets(m), newCheckpointer(m, &opts)
 	s.makeStateSet()
 	for range opts.Workers {
-		s.workers = append(s.workers, newWorker(s))
+		w := newWorker(s)
+		s.workers, s.made = append(s.workers, w), append(s.made, w.Representatives())
 	}
 	if s.prefix, err = opts.start(m); err != nil {
 		return nil, err
@@ -325,6 +327,9 @@ func (s *search) round(ctx context.Context, blocks []*block) {
 // returns false if the model's code failed.
 func (s *search) expandAll(ctx context.Context, blocks []*block) bool {
 	s.rounds++
+	for _, made := range s.made {
+		made.Clear()
+	}
 	if s.trees != nil {
 		s.trees.Begin(len(blocks))
 	}

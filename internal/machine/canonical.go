@@ -46,15 +46,15 @@ func (w *worker) successor() uint64 {
 	fp, known := w.recent.Get(hash)
 	if !known {
 		w.arrange(s)
-		fp = w.settled(s)
+		fp = w.settled(s, hash)
 		w.recent.Put(hash, fp)
 	}
 	return fp
 }
 
 // settled applies the message reductions to s, which is arranged, and returns the fingerprint. It remembers those of the
-// results, since many states lead to the same one.
-func (w *worker) settled(s unsafe.Pointer) uint64 {
+// results, since many states lead to the same one. successor is the hash that s had before it was arranged.
+func (w *worker) settled(s unsafe.Pointer, successor uint64) uint64 {
 	if w.network == nil {
 		return w.canonicalize(s)
 	}
@@ -65,6 +65,7 @@ func (w *worker) settled(s unsafe.Pointer) uint64 {
 		w.network.Put(s)
 		fp = w.canonicalize(s)
 		w.known.Put(hash, fp)
+		w.made.add(successor, w.enc)
 	}
 	return fp
 }

@@ -38,7 +38,8 @@ type worker struct {
 	whole             bool           // encodings are wanted, and not only fingerprints
 	known             hashtable.Memo // fingerprints of representatives, by a hash of a reduced state
 	recent            hashtable.Memo // the same, by a hash of a successor as its action has made it
-	ownNames          bool           // messages are reduced before elements are renamed, not after
+	made              Representatives
+	ownNames          bool // messages are reduced before elements are renamed, not after
 	loaded            []byte
 	loadedFingerprint uint64
 

@@ -69,6 +69,10 @@ type States interface {
 	// Fingerprint returns the fingerprint of the current state's
 	// representative, as Successor reports it.
 	Fingerprint() uint64
+	// Representatives returns those that Expand has made. Recall is Fingerprint, which looks among the given ones
+	// first. Their workers must not expand states meanwhile.
+	Representatives() *Representatives
+	Recall(made []*Representatives) uint64
 	// Encode appends the encoding of the current state's representative, after
 	// Fingerprint was called.
 	Encode(buf []byte) []byte
