@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/mcheck/mcheck/behaviour"
@@ -160,7 +161,7 @@ func (s *sequence) passing(l level, lane int) []*sent {
 			all = append(all, m)
 		}
 	}
-	slices.SortFunc(all, func(a, b *sent) int { return a.track - b.track })
+	sort.Slice(all, func(i, j int) bool { return all[i].track < all[j].track })
 	return all
 }
 

@@ -21,7 +21,7 @@ func (t *Certificate) Verify(ctx context.Context) (*Refutation, error) {
 	// all pairs.
 	for len(t.queue) > 0 && t.refuted == nil {
 		batch := t.queue
-		slices.SortFunc(batch, func(m, n uint32) int { return t.order.Compare(t.messages.at[m], t.messages.at[n]) })
+		sort.Slice(batch, func(i, j int) bool { return t.order.Compare(t.messages.at[batch[i]], t.messages.at[batch[j]]) < 0 })
 		t.queue = nil
 		fresh := map[[2]uint8][]uint32{}
 		for _, m := range batch {
