@@ -127,21 +127,21 @@ func reachable(m *machine.Machine) (all abstractSet) {
 			all = abstractSet{}
 		}
 	}()
-	e := &enumeration{Worker: m.NewWorker(), abstractSet: newAbstractSet()}
-	e.Initial(func() {
-		if e.Within(false) < 0 {
-			e.visit(e.Fingerprint())
+	e := &enumeration{worker: m.NewWorker(), abstractSet: newAbstractSet()}
+	e.worker.Initial(func() {
+		if e.worker.Within(false) < 0 {
+			e.visit(e.worker.Fingerprint())
 		}
 	})
 	for n := 0; n < len(e.queue); n++ {
 		if n == maxAbstract {
 			return abstractSet{}
 		}
-		e.Load(e.queue[n])
-		e.from = e.Loaded()
+		e.worker.Load(e.queue[n])
+		e.from = e.worker.Loaded()
 		e.queue[n] = nil
-		e.Keep(true)
-		e.Expand(e, false)
+		e.worker.Keep(true)
+		e.worker.Expand(e, false)
 	}
 	return e.abstractSet
 }
@@ -149,7 +149,7 @@ func reachable(m *machine.Machine) (all abstractSet) {
 // enumeration is a plain search of a small machine.
 type enumeration struct {
 	machine.Ignore
-	machine.Worker
+	worker machine.Worker
 	abstractSet
 	queue [][]byte
 	from  uint64
@@ -159,8 +159,8 @@ type enumeration struct {
 func (e *enumeration) visit(fp uint64) {
 	if !e.states[fp] {
 		e.states[fp] = true
-		e.Fingerprint() // what Encode asks for
-		e.queue = append(e.queue, e.Encode(nil))
+		e.worker.Fingerprint() // what Encode asks for
+		e.queue = append(e.queue, e.worker.Encode(nil))
 	}
 }
 

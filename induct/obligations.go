@@ -191,17 +191,17 @@ func (p *report) reach(ctx context.Context) {
 // more states than the limit. It returns at which depth it saw each target, 0 meaning
 // not at all, and what is known of those that it did not see.
 func search(ctx context.Context, m *machine.Machine, targets [][]byte, limit uint64) (depths []int, others Reachability) {
-	s := &searcher{Worker: m.NewWorker(), seen: map[uint64]bool{}, targets: targets, depths: make([]int, len(targets)), depth: 1}
+	s := &searcher{worker: m.NewWorker(), seen: map[uint64]bool{}, targets: targets, depths: make([]int, len(targets)), depth: 1}
 	// Code that fails on reachable states is reported by a search of the model.
 	defer func() {
 		if recover() != nil {
 			depths, others = s.depths, Unknown
 		}
 	}()
-	s.Keep(true)
-	s.Initial(func() {
-		if s.Within(false) < 0 {
-			s.visit(s.Fingerprint())
+	s.worker.Keep(true)
+	s.worker.Initial(func() {
+		if s.worker.Within(false) < 0 {
+			s.visit(s.worker.Fingerprint())
 		} else {
 			s.bounded = true
 		}
@@ -214,8 +214,8 @@ func search(ctx context.Context, m *machine.Machine, targets [][]byte, limit uin
 			if uint64(len(s.seen)) > limit || ctx.Err() != nil || s.open() == 0 {
 				return s.depths, Unknown
 			}
-			s.Load(state)
-			s.Expand(s, false)
+			s.worker.Load(state)
+			s.worker.Expand(s, false)
 		}
 	}
 	if s.bounded {
@@ -226,7 +226,7 @@ func search(ctx context.Context, m *machine.Machine, targets [][]byte, limit uin
 
 type searcher struct {
 	machine.Ignore
-	machine.Worker
+	worker  machine.Worker
 	seen    map[uint64]bool
 	next    [][]byte
 	targets [][]byte
@@ -250,7 +250,7 @@ func (s *searcher) visit(fp uint64) {
 		return
 	}
 	s.seen[fp] = true
-	raw := s.EncodeRaw(nil)
+	raw := s.worker.EncodeRaw(nil)
 	s.next = append(s.next, raw)
 	for k, t := range s.targets {
 		if bytes.Equal(t, raw) {
@@ -266,4 +266,4 @@ func (s *searcher) Successor(_ machine.Instance, fp uint64) { s.visit(fp) }
 func (s *searcher) Cut(machine.Instance, int) { s.bounded = true }
 
 // Refused implements machine.Sink.
-func (s *searcher) Refused(machine.Instance, int) { s.bounded = s.bounded || s.Moves() }
+func (s *searcher) Refused(machine.Instance, int) { s.bounded = s.bounded || s.worker.Moves() }

@@ -30,7 +30,7 @@ type walker struct {
 	machine.Ignore
 	*run
 	pass
-	machine.Prover
+	prover machine.Prover
 	*tally
 	first   bool // this walker counts the partial states that every worker visits
 	split   int  // the variable before which units begin
@@ -127,8 +127,8 @@ func (r *run) pass(ctx context.Context, p pass) (*tally, error) {
 	var walkers []*walker
 	var group sync.WaitGroup
 	for k := range r.opts.Workers {
-		w := &walker{run: r, Prover: r.NewProver(), tally: newTally(r.Inductive), first: k == 0, split: split, unit: -1, pass: p}
-		w.Keep(true)
+		w := &walker{run: r, prover: r.NewProver(), tally: newTally(r.Inductive), first: k == 0, split: split, unit: -1, pass: p}
+		w.prover.Keep(true)
 		walkers = append(walkers, w)
 		group.Go(func() { w.guarded(w.work) })
 	}
@@ -182,7 +182,7 @@ func (w *walker) claim() { w.unit = w.limit.next.Add(1) - 1 }
 func (w *walker) guarded(f func()) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			w.fail(&ModelError{Model: w.Machine.Name, Where: w.Where(), Cause: cause, State: w.Made(w.at), Stack: debug.Stack()})
+			w.fail(&ModelError{Model: w.Machine.Name, Where: w.prover.Where(), Cause: cause, State: w.prover.Made(w.at), Stack: debug.Stack()})
 		}
 	}()
 	f()
@@ -235,12 +235,12 @@ func (w *walker) choose(k int, failing uint64, cases int) {
 		return
 	}
 	mine := k >= w.split || w.first
-	for v := range w.Choices(k) {
+	for v := range w.prover.Choices(k) {
 		if w.over() {
 			return
 		}
 		w.assign(k, v)
-		f, n := w.Decided(k)
+		f, n := w.prover.Decided(k)
 		f, n = f|failing, n+cases
 		if mine {
 			w.spend()
@@ -258,7 +258,7 @@ func (w *walker) choose(k int, failing uint64, cases int) {
 
 func (w *walker) assign(k, v int) {
 	w.at = k
-	w.Assign(k, v)
+	w.prover.Assign(k, v)
 	w.at = k + 1
 }
 
@@ -285,28 +285,28 @@ func (w *walker) doubt(k int) {
 // finish gives the variables from the k-th on values drawn at random, if they have any.
 func (w *walker) finish(rng *rand.Rand, k int) {
 	for ; k < len(w.Variables); k++ {
-		n := w.Choices(k)
+		n := w.prover.Choices(k)
 		if n == 0 {
 			return
 		}
 		w.assign(k, rng.IntN(n))
-		w.Decided(k)
+		w.prover.Decided(k)
 	}
-	w.Complete()
+	w.prover.Complete()
 	w.checkFootprint()
 }
 
 func (w *walker) checkFootprint() {
-	if err := w.Footprint(); err != nil && w.err == nil {
-		w.fail(&FootprintError{Model: w.Machine.Name, Err: err, State: w.State()})
+	if err := w.prover.Footprint(); err != nil && w.err == nil {
+		w.fail(&FootprintError{Model: w.Machine.Name, Err: err, State: w.prover.State()})
 	}
 }
 
 // state looks at a complete state that fails the given lemmas.
 func (w *walker) state(failing uint64) {
-	w.Complete()
+	w.prover.Complete()
 	w.checkFootprint()
-	if w.testing || w.err != nil || !w.Inside() {
+	if w.testing || w.err != nil || !w.prover.Inside() {
 		return
 	}
 	w.failing = failing
@@ -315,16 +315,16 @@ func (w *walker) state(failing uint64) {
 		w.satisfying++
 	}
 	if bits.OnesCount64(failing) <= 1 {
-		w.states.add(w.Fingerprint())
+		w.states.add(w.prover.Fingerprint())
 	}
 	if w.hunted == nil {
-		w.CheckState(false, func(p int, _ error) {
+		w.prover.CheckState(false, func(p int, _ error) {
 			w.implied[p].add(failing)
 			w.counterexample(&w.impliedAt[p], 0)
 		}, nil)
 	}
 	if w.hunted == nil || failing == 0 {
-		w.Expand(w, false)
+		w.prover.Expand(w, false)
 	}
 	w.record()
 }
@@ -340,7 +340,7 @@ func (w *walker) counterexample(slot **witness, step machine.Instance) {
 func (w *walker) record() {
 	for _, f := range w.found {
 		if *f.slot == nil {
-			*f.slot = &witness{unit: w.unit, from: w.EncodeRaw(nil), step: f.step}
+			*f.slot = &witness{unit: w.unit, from: w.prover.EncodeRaw(nil), step: f.step}
 		}
 	}
 	w.found = w.found[:0]
@@ -350,7 +350,7 @@ func (w *walker) record() {
 func (w *walker) Successor(step machine.Instance, fp uint64) { w.successor(step, fp) }
 
 // Cut implements machine.Sink. What a constraint excludes is a successor all the same.
-func (w *walker) Cut(step machine.Instance, _ int) { w.successor(step, w.Fingerprint()) }
+func (w *walker) Cut(step machine.Instance, _ int) { w.successor(step, w.prover.Fingerprint()) }
 
 // Refused implements machine.Sink.
 func (w *walker) Refused(machine.Instance, int) {
@@ -367,7 +367,7 @@ func (w *walker) successor(step machine.Instance, fp uint64) {
 		}
 		return
 	}
-	after := w.Failing()
+	after := w.prover.Failing()
 	for _, i := range lemmasIn(after) {
 		w.kept[i][a].add(w.failing)
 		w.counterexample(&w.keptAt[i][a], step)
@@ -375,40 +375,40 @@ func (w *walker) successor(step machine.Instance, fp uint64) {
 	if w.failing == 0 {
 		w.steps++
 		w.taken[a]++
-		if after == 0 && w.Inside() {
+		if after == 0 && w.prover.Inside() {
 			w.reached.add(fp)
 		}
 	}
 	// Whether a state that fails a lemma for several elements is type-correct is known only if all are made.
-	if bits.OnesCount64(w.failing) == 1 && (after == 0 || after == w.failing && w.mode == All) && w.Inside() {
+	if bits.OnesCount64(w.failing) == 1 && (after == 0 || after == w.failing && w.mode == All) && w.prover.Inside() {
 		w.led[bits.TrailingZeros64(w.failing)].add(fp)
 	}
 }
 
 // begin looks at the initial states.
 func (w *walker) begin() {
-	w.Initial(func() {
-		fp := w.Fingerprint()
+	w.prover.Initial(func() {
+		fp := w.prover.Fingerprint()
 		if w.hunted != nil {
 			if w.hunted[fp] && w.outsideAt[0] == nil {
 				w.outsideAt[0] = w.initialState()
 			}
 			return
 		}
-		failing := w.Failing()
+		failing := w.prover.Failing()
 		for _, i := range lemmasIn(failing) {
 			w.initial[i].add(0)
 			if w.initialAt[i] == nil {
 				w.initialAt[i] = w.initialState()
 			}
 		}
-		if failing == 0 && w.Inside() {
+		if failing == 0 && w.prover.Inside() {
 			w.reached.add(fp)
 		}
 	})
 }
 
-func (w *walker) initialState() *witness { return &witness{from: w.EncodeRaw(nil), first: true} }
+func (w *walker) initialState() *witness { return &witness{from: w.prover.EncodeRaw(nil), first: true} }
 
 // sample draws one state that satisfies all lemmas, if it can.
 func (w *walker) sample() {
@@ -431,14 +431,14 @@ func (w *walker) draw(rng *rand.Rand, k int, tries *int) bool {
 		w.state(0)
 		return true
 	}
-	n := w.Choices(k)
+	n := w.prover.Choices(k)
 	for _, v := range order(rng, n) {
 		if *tries--; *tries < 0 || w.over() {
 			return false
 		}
 		w.assign(k, v)
 		w.spend()
-		if failing, _ := w.Decided(k); failing != 0 {
+		if failing, _ := w.prover.Decided(k); failing != 0 {
 			w.abandoned++
 			continue
 		}
