@@ -55,12 +55,12 @@ golden: ## rewrite the golden files; commit only what you understand
 readme: ## rewrite the tables of models and of reductions; with MCHECK_FULL=1 the large rows, too
 	go test -count 1 ./internal/house -run 'TestModelTable|TestReductions' -update
 
-tlc: ## run TLC on the TLA+ modules, if TLA2TOOLS is its class path, and tell in docs/tlc.txt
+tlc: ## run TLC on the TLA+ modules, if TLA2TOOLS is its class path, and tell in internal/house/testdata/tlc.txt
 	@if [ -z "$$TLA2TOOLS" ]; then echo "skipped: TLA2TOOLS is not set, want tla2tools.jar or a class path with TLC"; else \
-	echo "What TLC finds at the rows of each spaces.txt$${MCHECK_FULL:+, the large ones too}." >docs/tlc.txt && \
-	MCHECK_TLC="$(CURDIR)/docs/tlc.txt" go test -count 1 -p 1 -timeout 3h -run '^TestSpaces$$' ./models/... ./examples/... && \
+	echo "What TLC finds at the rows of each spaces.txt$${MCHECK_FULL:+, the large ones too}." >internal/house/testdata/tlc.txt && \
+	MCHECK_TLC="$(CURDIR)/internal/house/testdata/tlc.txt" go test -count 1 -p 1 -timeout 3h -run '^TestSpaces$$' ./models/... ./examples/... && \
 	go test -count 1 -run '^TestTLC$$' ./export && \
-	cat docs/tlc.txt; fi
+	cat internal/house/testdata/tlc.txt; fi
 
 release: ## archives for Linux, macOS and Windows into dist, by GoReleaser, built by go run
 	$(GORELEASER) release --snapshot --clean

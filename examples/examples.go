@@ -1,5 +1,5 @@
 // Package examples holds the sources of the programs below it: mcheck new copies them, and
-// docs/first-model.md quotes them.
+// docs/tutorials/first-model.md quotes them.
 package examples
 
 import "embed"

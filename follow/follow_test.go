@@ -197,9 +197,9 @@ func wrong(t testing.TB, given map[string]int, trace []explorer.Step) int {
 }
 
 // TestMistakes: each mistake is found at the step that the correct protocol does not take, in a log that tells
-// messages and the state of s1 only. docs/follow.md has the table.
+// messages and the state of s1 only. docs/guides/logs.md has the table.
 func TestMistakes(t *testing.T) {
-	doc, err := os.ReadFile("../docs/follow.md")
+	doc, err := os.ReadFile("../docs/guides/logs.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -225,7 +225,7 @@ func TestMistakes(t *testing.T) {
 				t.Errorf("%v, want %s among them", a.Mistakes, name)
 			}
 			if row := fmt.Sprintf("| %s | %d | %s |\n", name, line, a.First.Why); !strings.Contains(string(doc), row) {
-				t.Errorf("docs/follow.md has no row %s", row)
+				t.Errorf("docs/guides/logs.md has no row %s", row)
 			}
 		})
 	}

@@ -9,9 +9,9 @@ import (
 	"github.com/mcheck/mcheck/history"
 )
 
-// TestPairs: the histories of TestSeparate tell any two consistencies apart, as the table of docs/consistency.md says.
+// TestPairs: the histories of TestSeparate tell any two consistencies apart, as the table of docs/reference/consistency.md says.
 func TestPairs(t *testing.T) {
-	document, err := os.ReadFile("../docs/consistency.md")
+	document, err := os.ReadFile("../docs/reference/consistency.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func TestPairs(t *testing.T) {
 			row += map[history.Verdict]string{history.Holds: " yes |", history.Violated: " no |"}[r.Verdict]
 		}
 		if !strings.Contains(string(document), row+"\n") {
-			t.Errorf("docs/consistency.md has no row %s", row)
+			t.Errorf("docs/reference/consistency.md has no row %s", row)
 		}
 		for a, has := range verdicts {
 			for b, lacks := range verdicts {

@@ -16,7 +16,7 @@ import (
 )
 
 // TestSeparate finds the smallest history that has one consistency, and lacks another: the fewest accesses, by the fewest clients, to
-// the fewest registers. The files are those that docs/consistency.md shows.
+// the fewest registers. The files are those that docs/reference/consistency.md shows.
 //
 // Operations follow each other, each value is written once, and what is read was written before. That is enough: time that
 // orders more, and values that tell more, leave fewer explanations to the consistency that is lacking. The other has an order

@@ -33,7 +33,7 @@ func TestInOrder(t *testing.T) {
 	}
 }
 
-// topics are those of the courses in docs/courses.md.
+// topics are those of the courses in docs/reference/courses.md.
 var topics = []string{
 	"blockchain", "byzantine", "clocks", "consensus", "consistency", "coordination", "labs",
 	"membership", "messaging", "operations", "replication", "storage", "transactions",

@@ -1,6 +1,6 @@
 // Command election checks one election, as Raft (Ongaro and Ousterhout, "In
 // Search of an Understandable Consensus Algorithm", section 5.2) holds one in
-// each of its terms. It is the model that docs/adding-a-model.md is about.
+// each of its terms. It is the model that docs/guides/writing-models.md is about.
 //
 //	TLA+ operator | Go function   | rule
 //	Stand         | stand         | section 5.2: a server votes for itself and asks the others

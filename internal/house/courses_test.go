@@ -11,10 +11,10 @@ import (
 
 var course = regexp.MustCompile("(?m)^\\| (\\w+) \\|.*\\| `(mcheck (\\w+)[^`]*)` \\|")
 
-// TestCourses: docs/courses.md has all models under their topics, and each command answers what it is there for.
+// TestCourses: docs/reference/courses.md has all models under their topics, and each command answers what it is there for.
 func TestCourses(t *testing.T) {
 	bin, topics := programs(t), map[string]string{}
-	for _, row := range course.FindAllStringSubmatch(read(t, filepath.Join(root, "docs/courses.md")), -1) {
+	for _, row := range course.FindAllStringSubmatch(read(t, filepath.Join(root, "docs/reference/courses.md")), -1) {
 		topic, command, model := row[1], row[2], row[3]
 		topics[model] = topic
 		want := "\nHOLDS: "

@@ -168,7 +168,7 @@ func execute(t *testing.T, bin, dir, line string) string {
 		words = words[2:]
 	}
 	if words[0] == "." {
-		words[0] = "lock" // the program that docs/first-model.md writes
+		words[0] = "lock" // the program that docs/tutorials/first-model.md writes
 	}
 	cmd := exec.CommandContext(t.Context(), filepath.Join(bin, filepath.Base(words[0])), words[1:]...)
 	cmd.Dir = dir
@@ -222,7 +222,7 @@ var mistake = regexp.MustCompile("`mcheck (\\S+) --bug (\\S+)`")
 // TestMistakes: the models have the mistakes that the documentation of mistakes says they have. That each is found
 // is shown by the models' own tests, and with MCHECK_FULL by the commands.
 func TestMistakes(t *testing.T) {
-	for _, doc := range []string{"docs/bugs.md", "docs/published-errors.md"} {
+	for _, doc := range []string{"docs/case-studies/bugs.md", "docs/case-studies/published-errors.md"} {
 		rows := mistake.FindAllStringSubmatch(read(t, filepath.Join(root, doc)), -1)
 		if len(rows) == 0 {
 			t.Fatalf("%s has no commands: has the notation changed?", doc)

@@ -30,11 +30,11 @@ const (
 	secondsGenerated = 10_000_000
 )
 
-// TestModelTable: the table of models in docs/models.md is what the models say of
+// TestModelTable: the table of models in docs/reference/models.md is what the models say of
 // themselves, and what their default constants lead to. Without MCHECK_FULL the
 // numbers of large models are believed.
 func TestModelTable(t *testing.T) {
-	path := filepath.Join(root, "docs/models.md")
+	path := filepath.Join(root, "docs/reference/models.md")
 	before, rest, begins := strings.Cut(read(t, path), tableBegins)
 	old, after, ends := strings.Cut(rest, tableEnds)
 	if !begins || !ends {

@@ -49,10 +49,10 @@ var reducible = map[string]map[string]int{
 	"tendermint":      {"rounds": 1},
 }
 
-// TestReductions: docs/reductions.md says how many states each model has with and
+// TestReductions: docs/reference/reductions.md says how many states each model has with and
 // without each reduction. Without MCHECK_FULL the numbers of large models are believed.
 func TestReductions(t *testing.T) {
-	path := filepath.Join(root, "docs/reductions.md")
+	path := filepath.Join(root, "docs/reference/reductions.md")
 	before, old, found := strings.Cut(read(t, path), reductionsHead)
 	if !found {
 		t.Fatalf("%s has no table", path)

@@ -27,7 +27,7 @@
 //
 // Nakamoto's own table in section 11 has less from the second confirmation on, since it takes honest miners to find their blocks in
 // the average time. For less than 0.1 % against a share of 10 % it has five confirmations, and six are needed; against 30 %
-// it has 24, and 32 are needed. The picture of all shares is in docs/published-errors.md, drawn by
+// it has 24, and 32 are needed. The picture of all shares is in docs/case-studies/published-errors.md, drawn by
 //
 //	go run ./examples/confirmations FILE.svg
 //
