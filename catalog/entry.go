@@ -45,6 +45,17 @@ type Entry struct {
 	// Symbol names the exported variable that holds the entry, as import path, dot and
 	// name, for programs that mcheck generates; empty if there is none.
 	Symbol string
+	// Nodes identifies the constant that sets the number of processes, so that the flag --nodes can stand for it.
+	// It is the zero value if there is no such constant, or if that constant is named "nodes".
+	Nodes NodeCount
+}
+
+// NodeCount relates the number of processes in a model to one of its constants.
+type NodeCount struct {
+	Param string // name of the constant
+	// Times and Plus give the number of processes as Times*value + Plus: 3 and 1 for a model with 3f+1 replicas.
+	// A Times of 0 means 1.
+	Times, Plus int
 }
 
 // WithoutBug returns the model without the bug, to compare with the one that has it.

@@ -130,6 +130,9 @@ type Result struct {
 	Workers   int
 	Elapsed   time.Duration
 	PeakRSS   uint64 // bytes
+	// Warnings are findings that may invalidate the verdict, such as a possible integer overflow. Each is one line,
+	// to be shown directly under the verdict.
+	Warnings []string
 }
 
 // Behaviours returns the witness that CheckOptions.Show has asked for, or the violations and then
@@ -206,6 +209,8 @@ type ReductionStatus struct {
 	Found string // the violation that made Check drop it and search again; or empty
 	// Evidence is how much the certificate has seen; zero if there is none.
 	Evidence Evidence
+	// Guided reports that the search for a shortest trace skipped states that cannot lead to the violation.
+	Guided bool
 }
 
 // Evidence counts the states, messages and steps for which a certificate was verified.

@@ -90,6 +90,7 @@ func (k *checker) measure(ctx context.Context) error {
 	for i := range k.dropped {
 		if r := &k.dropped[i]; r.Found != "" {
 			r.Basis += fmt.Sprintf(", "+Guided+" %d states", d.most)
+			r.Guided = true
 		}
 	}
 	return nil
