@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -103,7 +103,7 @@ func check(t testing.TB, model spec.Checkable, options []Option) *explorer.Resul
 	if err != nil {
 		if failed, ok := errors.AsType[*explorer.ModelError](err); ok {
 			var trace strings.Builder
-			if err := render.Trace(&trace, failed.Trace); err != nil {
+			if err := display.Trace(&trace, failed.Trace); err != nil {
 				t.Error(err)
 			}
 			t.Fatalf("%v\n%s%s", err, &trace, failed.Stack)
@@ -126,7 +126,7 @@ func timeLeft(t testing.TB) time.Duration {
 func text(t testing.TB, r *explorer.Result) string {
 	t.Helper()
 	var b strings.Builder
-	if err := render.Text(&b, render.Run{Result: r}); err != nil {
+	if err := display.Text(&b, display.Run{Result: r}); err != nil {
 		t.Error(err)
 	}
 	return b.String()

@@ -6,7 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/follow"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/display"
 )
 
 // Follow fails the test unless a model can explain the log of a running system, such as package trace writes:
@@ -23,7 +23,7 @@ func Follow(t testing.TB, model catalog.Entry, log string) {
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	if err := render.FollowedText(&text, render.Followed{Answer: answer, Name: "the log", Title: model.Name}); err != nil {
+	if err := display.FollowedText(&text, display.Followed{Answer: answer, Name: "the log", Title: model.Name}); err != nil {
 		t.Error(err)
 	}
 	if answer.Refusal != nil {

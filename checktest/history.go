@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/history"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -21,7 +21,7 @@ func Linearizable[S any](t testing.TB, model spec.Model[S], operations []history
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	if err := render.HistoryText(&text, render.History{File: "the history", Spec: s, Result: r}); err != nil {
+	if err := display.HistoryText(&text, display.History{File: "the history", Spec: s, Result: r}); err != nil {
 		t.Error(err)
 	}
 	if r.Verdict != history.Holds {

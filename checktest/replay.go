@@ -10,8 +10,8 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -68,7 +68,7 @@ func otherwise(guide *behaviour.Guide, path behaviour.Path, steps []Step) (wrong
 	}
 	for k, want := range steps {
 		var changes []string
-		for _, c := range render.Changes(trace[k].State, trace[k+1].State) {
+		for _, c := range display.Changes(trace[k].State, trace[k+1].State) {
 			changes = append(changes, c.String())
 		}
 		if diff := cmp.Diff(want.Changes, changes, equateEmpty); diff != "" {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/forecast"
+	"github.com/mcheck/mcheck/internal/display"
 )
 
 // Estimate is a forecast of what a check takes.
@@ -25,34 +26,34 @@ type Less struct {
 
 // WriteEstimate writes an estimate as text.
 func WriteEstimate(w io.Writer, e *Estimate) error {
-	p := &printer{w: w}
+	p := newPrinter(w)
 	r := e.Result
-	p.hanging("", e.Title(), 2)
-	p.linef("")
-	visited := fmt.Sprintf("%s in %s, %s", count(r.Distinct, "state"), count(uint64(len(r.Coverage.Levels)), "level"), brief(r.Elapsed))
+	p.Hanging("", e.Title(), 2)
+	p.Linef("")
+	visited := fmt.Sprintf("%s in %s, %s", display.Count(r.Distinct, "state"), display.Count(uint64(len(r.Coverage.Levels)), "level"), display.Brief(r.Elapsed))
 	switch {
 	case r.Ledger.Exhausted:
-		p.linef("exhausted already: %s, %s", visited, Memory(*e.Bytes))
+		p.Linef("exhausted already: %s, %s", visited, Memory(*e.Bytes))
 	case r.Violation() != nil:
-		p.hanging("", fmt.Sprintf("over already, %s: %s, %s", Headline(r.Violation()), visited, Memory(*e.Bytes)), 2)
+		p.Hanging("", fmt.Sprintf("over already, %s: %s, %s", Headline(r.Violation()), visited, Memory(*e.Bytes)), 2)
 	case e.States == nil:
-		p.hanging("", "no forecast: "+e.Why, 2)
-		p.linef("  visited: %s", visited)
+		p.Hanging("", "no forecast: "+e.Why, 2)
+		p.Linef("  visited: %s", visited)
 	default:
 		text := "forecast: " + Number(*e.States) + " states, " + Seconds(*e.Seconds)
 		if e.Bytes != nil {
 			text += ", " + Memory(*e.Bytes)
 		}
-		p.linef("%s\n  visited: %s", text, visited)
+		p.Linef("%s\n  visited: %s", text, visited)
 	}
 	if len(e.Smaller) > 0 {
-		p.linef("\nwith less, about")
+		p.Linef("\nwith less, about")
 	}
 	for _, s := range e.Smaller {
-		p.linef("  %s: %s states", s.By, Number(*s.States))
+		p.Linef("  %s: %s states", s.By, Number(*s.States))
 	}
 	p.spent(r)
-	return p.err
+	return p.Err
 }
 
 // spent shows what makes the states and the steps so many.
@@ -61,13 +62,13 @@ func (p *printer) spent(r *explorer.Result) {
 	if c.Expanded == 0 {
 		return
 	}
-	p.linef("\nvalues of variables, in %s", count(c.Expanded, "state"))
+	p.Linef("\nvalues of variables, in %s", display.Count(c.Expanded, "state"))
 	for _, v := range c.Variables {
-		p.linef("%13s  %s", group(v.Values), v.Name)
+		p.Linef("%13s  %s", display.Group(v.Values), v.Name)
 	}
-	p.linef("\nsteps a state   new states  by action")
+	p.Linef("\nsteps a state   new states  by action")
 	for _, a := range c.Actions {
-		p.linef("%13.2f  %11s  %s", float64(a.Enabled)/float64(c.Expanded), group(a.New), a.Name)
+		p.Linef("%13.2f  %11s  %s", float64(a.Enabled)/float64(c.Expanded), display.Group(a.New), a.Name)
 	}
 }
 
@@ -76,12 +77,12 @@ func EstimateJSON(w io.Writer, e *Estimate) error {
 	type object map[string]any
 	run := func(r Run) object {
 		return object{
-			"params": params(r.Constants), "exhausted": r.Result.Ledger.Exhausted, "distinct": r.Result.Distinct,
+			"params": display.Params(r.Constants), "exhausted": r.Result.Ledger.Exhausted, "distinct": r.Result.Distinct,
 			"generated": r.Result.Generated, "depth": len(r.Result.Coverage.Levels), "elapsed_s": r.Result.Elapsed.Seconds(),
 		}
 	}
 	o := object{
-		"model": e.Result.Model, "params": params(e.Constants), "bug": e.Bug, "exhausted": e.Result.Ledger.Exhausted, "violated": "",
+		"model": e.Result.Model, "params": display.Params(e.Constants), "bug": e.Bug, "exhausted": e.Result.Ledger.Exhausted, "violated": "",
 		"states": ends(e.States), "seconds": ends(e.Seconds), "bytes": ends(e.Bytes), "why": e.Why, "visited": run(e.Run),
 	}
 	if v := e.Result.Violation(); v != nil {
@@ -99,7 +100,7 @@ func EstimateJSON(w io.Writer, e *Estimate) error {
 		actions = append(actions, object{"name": a.Name, "per_state": float64(a.Enabled) / float64(max(1, c.Expanded)), "steps": a.Enabled, "new": a.New})
 	}
 	o["smaller"], o["variables"], o["actions"] = smaller, variables, actions
-	return writeJSON(w, o)
+	return display.WriteJSON(w, o)
 }
 
 // ends writes an interval as an array of two; null is unknown.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/display"
 )
 
 // Induction is what there is to say about an attempt to establish an inductive
@@ -30,16 +31,16 @@ func (i Induction) title() string {
 
 // InductionText writes the counterexamples to induction, the matrix of obligations, what the answer rests on, and the verdict.
 func InductionText(w io.Writer, i Induction) error {
-	p := &printer{w: w}
+	p := newPrinter(w)
 	for k, x := range i.Result.Counterexamples {
 		p.obligationFails(k, x)
 	}
 	p.matrix(i.Result)
-	p.linef("")
+	p.Linef("")
 	p.proofLedger(i)
-	p.linef("")
+	p.Linef("")
 	p.proved(i)
-	return p.err
+	return p.Err
 }
 
 // failure says in a line what a counterexample shows.
@@ -59,21 +60,21 @@ const typeRow = "type-correct"
 
 func (p *printer) obligationFails(k int, x *induct.Counterexample) {
 	head := fmt.Sprintf("#%d  %s", k+1, failure(x))
-	p.linef("%s\n%s", head, strings.Repeat("=", len([]rune(head))))
-	p.hanging("     ", reachability(x), 5)
-	for _, v := range variables(x.From) {
-		p.hanging("       "+v.name+" = ", v.value, 11)
+	p.Linef("%s\n%s", head, strings.Repeat("=", len([]rune(head))))
+	p.Hanging("     ", reachability(x), 5)
+	for _, v := range display.Variables(x.From) {
+		p.Hanging("       "+v.VariableName+" = ", v.VariableValue, 11)
 	}
 	if x.Label != "" {
-		p.linef("")
-		p.hanging("     ", x.Label, 9)
+		p.Linef("")
+		p.Hanging("     ", x.Label, 9)
 		if x.Rule != "" {
-			p.hanging("     (", x.Rule+")", 6)
+			p.Hanging("     (", x.Rule+")", 6)
 		}
-		p.changes(x.From, x.To)
+		p.Changes(x.From, x.To)
 	}
-	p.hanging("  !! ", x.Message, 5)
-	p.linef("")
+	p.Hanging("  !! ", x.Message, 5)
+	p.Linef("")
 }
 
 // reachability says what the state of a counterexample is, and what follows.
@@ -105,18 +106,18 @@ func (p *printer) proved(i Induction) {
 			implied = append(implied, row.Name)
 		}
 	}
-	what := count(uint64(len(r.Lemmas)), "lemma")
+	what := display.Count(uint64(len(r.Lemmas)), "lemma")
 	switch r.Verdict {
 	case induct.Proved:
 		do := "hold initially, and are preserved by every step"
 		if len(implied) > 0 {
 			do = "hold initially, are preserved by every step, and imply " + strings.Join(implied, ", ")
 		}
-		p.hanging("PROVED: ", fmt.Sprintf("%s of %s %s", what, i.title(), do), 8)
+		p.Hanging("PROVED: ", fmt.Sprintf("%s of %s %s", what, i.title(), do), 8)
 	case induct.Refuted:
-		p.hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(len(r.Counterexamples)), what, i.title()), 9)
+		p.Hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(len(r.Counterexamples)), what, i.title()), 9)
 	case induct.Incomplete:
-		p.hanging("INCOMPLETE: ", fmt.Sprintf("%s, so nothing is proved about the %s of %s", r.Reason, what, i.title()), 12)
+		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%s, so nothing is proved about the %s of %s", r.Reason, what, i.title()), 12)
 	}
 }
 
@@ -124,15 +125,15 @@ func failed(n int) string {
 	if n == 1 {
 		return "1 obligation fails"
 	}
-	return count(uint64(n), "obligation") + " fail"
+	return display.Count(uint64(n), "obligation") + " fail"
 }
 
 func examined(r *induct.Result) string {
-	text := fmt.Sprintf("%s made", count(r.Made, "type-correct state"))
+	text := fmt.Sprintf("%s made", display.Count(r.Made, "type-correct state"))
 	if r.Mode == induct.Sampled {
-		text = fmt.Sprintf("%s drawn, %s different", count(r.Samples, "state"), group(r.Distinct))
+		text = fmt.Sprintf("%s drawn, %s different", display.Count(r.Samples, "state"), display.Group(r.Distinct))
 	}
-	return fmt.Sprintf("%s; %s that satisfy all lemmas have %s", text, group(r.Satisfying), count(r.Steps, "step"))
+	return fmt.Sprintf("%s; %s that satisfy all lemmas have %s", text, display.Group(r.Satisfying), display.Count(r.Steps, "step"))
 }
 
 // letter names the k-th lemma in the matrix: a to z, a1 to z1 and so on.
@@ -170,22 +171,22 @@ func (p *printer) matrix(r *induct.Result) {
 		}
 		table = append(table, line)
 	}
-	p.linef("Obligations, by lemma and action")
+	p.Linef("Obligations, by lemma and action")
 	p.table(table)
 	for _, row := range implied {
-		p.hanging("      implied: ", row.Name+"  "+cellText(row.Implied, letters), 15)
+		p.Hanging("      implied: ", row.Name+"  "+cellText(row.Implied, letters), 15)
 	}
-	p.linef("")
+	p.Linef("")
 	for a, action := range r.Actions {
-		taken := count(action.Steps, "step")
+		taken := display.Count(action.Steps, "step")
 		if action.Steps == 0 {
 			taken = "NEVER TAKEN from a state that satisfies the lemmas"
 		}
-		p.linef("  %3d  %s: %s", a+1, action.Name, taken)
+		p.Linef("  %3d  %s: %s", a+1, action.Name, taken)
 	}
-	p.linef("")
+	p.Linef("")
 	for _, line := range legend(r) {
-		p.hanging("  ", line, 2)
+		p.Hanging("  ", line, 2)
 	}
 }
 
@@ -249,28 +250,28 @@ func (p *printer) table(rows [][]string) {
 			}
 			fmt.Fprintf(&line, "  %*s", width, text)
 		}
-		p.linef("%s", strings.TrimRight(line.String(), " "))
+		p.Linef("%s", strings.TrimRight(line.String(), " "))
 	}
 }
 
 func (p *printer) proofLedger(i Induction) {
 	r := i.Result
-	p.linef("What this rests on")
-	p.entry("model", i.title())
-	p.entry("explored", examined(r))
+	p.Linef("What this rests on")
+	p.Entry("model", i.title())
+	p.Entry("explored", examined(r))
 	if r.Elapsed > 0 {
-		p.entry("took", fmt.Sprintf("%v, %s made, %s", r.Elapsed.Round(time.Millisecond), count(r.Partial, "partial state"), count(uint64(r.Workers), "worker")))
+		p.Entry("took", fmt.Sprintf("%v, %s made, %s", r.Elapsed.Round(time.Millisecond), display.Count(r.Partial, "partial state"), display.Count(uint64(r.Workers), "worker")))
 	}
-	p.entry("states", madeFrom(r)...)
-	p.entry("variables", valuesOf(r)...)
+	p.Entry("states", madeFrom(r)...)
+	p.Entry("variables", valuesOf(r)...)
 	if len(r.Within) > 0 {
-		p.entry("bounds", "states: "+strings.Join(r.Within, ", ")+i.argued())
+		p.Entry("bounds", "states: "+strings.Join(r.Within, ", ")+i.argued())
 	}
 	if r.Refused > 0 {
-		p.entry("bounds", "actions: refused "+count(r.Refused, "step")+", which are not checked")
+		p.Entry("bounds", "actions: refused "+display.Count(r.Refused, "step")+", which are not checked")
 	}
 	if r.Verdict == induct.Proved && len(r.Lemmas) > 1 {
-		p.entry("lemmas", needed(r)...)
+		p.Entry("lemmas", needed(r)...)
 	}
 }
 
@@ -301,7 +302,7 @@ func needed(r *induct.Result) (out []string) {
 		out = append(out, "each is needed for another lemma or a property")
 	}
 	if r.Mode == induct.Pruned {
-		out = append(out, "known from "+count(r.FailingOne, "state")+" that fail one lemma for one element")
+		out = append(out, "known from "+display.Count(r.FailingOne, "state")+" that fail one lemma for one element")
 	}
 	return out
 }
@@ -314,17 +315,17 @@ func madeFrom(r *induct.Result) []string {
 	}
 	switch r.Mode {
 	case induct.All:
-		return []string{fmt.Sprintf("all %s that are type-correct, reachable or not", group(r.Made))}
+		return []string{fmt.Sprintf("all %s that are type-correct, reachable or not", display.Group(r.Made))}
 	case induct.Pruned:
 		return []string{
 			fmt.Sprintf("all of %s type-correct ones, reachable or not, that satisfy the lemmas", space),
 			fmt.Sprintf("%s were given up when a lemma failed; what lemmas declare to read was tested by completing some at random",
-				count(r.Abandoned, "partial state")),
+				display.Count(r.Abandoned, "partial state")),
 		}
 	}
-	out := []string{fmt.Sprintf("%s drawn with seed %d, %s of them different, of at most %s type-correct ones", count(r.Samples, "sample"), r.Seed, group(r.Distinct), space)}
+	out := []string{fmt.Sprintf("%s drawn with seed %d, %s of them different, of at most %s type-correct ones", display.Count(r.Samples, "sample"), r.Seed, display.Group(r.Distinct), space)}
 	if r.Failed > 0 {
-		out = append(out, fmt.Sprintf("%s ended without a state", count(r.Failed, "sample")))
+		out = append(out, fmt.Sprintf("%s ended without a state", display.Count(r.Failed, "sample")))
 	}
 	return append(out, "not uniformly: variable by variable, in the order below")
 }
@@ -342,7 +343,7 @@ func valuesOf(r *induct.Result) []string {
 		if len(names) > 1 {
 			each = " each"
 		}
-		values := count(uint64(max(0, r.Variables[k].Values)), "value")
+		values := display.Count(uint64(max(0, r.Variables[k].Values)), "value")
 		if r.Variables[k].Values < 0 {
 			values = "values that depend on those before"
 		}

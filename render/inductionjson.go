@@ -4,18 +4,19 @@ import (
 	"io"
 
 	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
 // InductionJSON writes a proof as one object. The names and the order of its fields
 // are stable.
 func InductionJSON(w io.Writer, i Induction) error {
-	return writeJSON(w, proofOf(i))
+	return display.WriteJSON(w, proofOf(i))
 }
 
 type proofObject struct {
 	Model           string             `json:"model"`
-	Params          params             `json:"params"`
+	Params          display.Params     `json:"params"`
 	Bug             string             `json:"bug"`
 	Without         []string           `json:"without"` // lemmas left out
 	Verdict         induct.Verdict     `json:"verdict"`
@@ -86,14 +87,14 @@ type refutationObject struct {
 func proofOf(i Induction) proofObject {
 	r := i.Result
 	o := proofObject{
-		Model: r.Model, Params: i.Constants, Bug: i.Bug, Without: convert(i.Without, same), Verdict: r.Verdict, Reason: r.Reason, Mode: r.Mode,
+		Model: r.Model, Params: i.Constants, Bug: i.Bug, Without: display.Convert(i.Without, display.Same), Verdict: r.Verdict, Reason: r.Reason, Mode: r.Mode,
 		Made: r.Made, Satisfying: r.Satisfying, Partial: r.Partial, Abandoned: r.Abandoned, Steps: r.Steps, Refused: r.Refused,
-		Variables:   convert(r.Variables, func(v machine.VariableInfo) variableObject { return variableObject(v) }),
-		Within:      convert(r.Within, same),
-		Lemmas:      convert(r.Lemmas, same),
-		Actions:     convert(r.Actions, func(a induct.Action) takenObject { return takenObject(a) }),
-		Obligations: []obligationObject{}, Counterexamples: convert(r.Counterexamples, refutationOf),
-		Supported: r.Supported, FailingOne: r.FailingOne, Redundant: convert(r.Redundant, same), Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(),
+		Variables:   display.Convert(r.Variables, func(v machine.VariableInfo) variableObject { return variableObject(v) }),
+		Within:      display.Convert(r.Within, display.Same),
+		Lemmas:      display.Convert(r.Lemmas, display.Same),
+		Actions:     display.Convert(r.Actions, func(a induct.Action) takenObject { return takenObject(a) }),
+		Obligations: []obligationObject{}, Counterexamples: display.Convert(r.Counterexamples, refutationOf),
+		Supported: r.Supported, FailingOne: r.FailingOne, Redundant: display.Convert(r.Redundant, display.Same), Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(),
 	}
 	if r.Space != nil {
 		o.Space = r.Space.String()
@@ -115,7 +116,7 @@ func proofOf(i Induction) proofObject {
 }
 
 func obligationOf(row induct.Row, action string, c *induct.Cell) obligationObject {
-	o := obligationObject{Kind: row.Kind, Name: row.Name, Action: action, Holds: c.Holds, Support: convert(c.Support, same), Exact: c.Exact, Vacuous: c.Vacuous}
+	o := obligationObject{Kind: row.Kind, Name: row.Name, Action: action, Holds: c.Holds, Support: display.Convert(c.Support, display.Same), Exact: c.Exact, Vacuous: c.Vacuous}
 	if !c.Holds {
 		o.Counterexample = &c.Counterexample
 	}

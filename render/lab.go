@@ -11,6 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/lab/figure2"
 )
@@ -26,7 +27,7 @@ type Lab struct {
 
 // LabText writes the story of a failure, or how much was run without one.
 func LabText(w io.Writer, l Lab) error {
-	p := &printer{w: w}
+	p := newPrinter(w)
 	switch {
 	case l.Result.Trouble != nil:
 		p.labTrouble(l)
@@ -36,13 +37,13 @@ func LabText(w io.Writer, l Lab) error {
 		p.labFailure(l.Package, l.Failure)
 	}
 	p.labLimits(l)
-	p.entry("next", lineUp(l.Next)...)
-	return p.err
+	p.Entry("next", display.LineUp(l.Next)...)
+	return p.Err
 }
 
 func (p *printer) labTrouble(l Lab) {
 	t := l.Result.Trouble
-	p.hanging("FAILED: ", fmt.Sprintf("%s, in %s", t.Text, l.Package), 8)
+	p.Hanging("FAILED: ", fmt.Sprintf("%s, in %s", t.Text, l.Package), 8)
 	p.frames("at", t.Where)
 }
 
@@ -55,34 +56,34 @@ func (p *printer) labFailure(name string, f *lab.Failure) {
 func (p *printer) labStory(f *lab.Failure) (story *explorer.Behaviour, wrong int) {
 	if story, wrong = lab.Story(f.Servers, f.Run, f.Verdict); story != nil {
 		p.story(story.Trace, wrong)
-		p.linef("")
+		p.Linef("")
 	}
 	return story, wrong
 }
 
 // LabVerdict writes what is wrong with a failing run, without its story.
 func LabVerdict(w io.Writer, l Lab) error {
-	p := &printer{w: w}
+	p := newPrinter(w)
 	story, wrong := lab.Story(l.Failure.Servers, l.Failure.Run, l.Failure.Verdict)
 	p.labVerdict(l.Package, l.Failure, story, wrong)
-	return p.err
+	return p.Err
 }
 
 func (p *printer) labVerdict(name string, f *lab.Failure, story *explorer.Behaviour, wrong int) {
-	in := fmt.Sprintf("in %s with %s", name, count(uint64(f.Servers), "server"))
+	in := fmt.Sprintf("in %s with %s", name, display.Count(uint64(f.Servers), "server"))
 	switch violations := f.Verdict.Violations; {
 	case len(violations) > 0:
-		p.hanging("VIOLATED: ", violations[0].Name+", "+in, 10)
-		p.entry("claim", violations[0].Rule)
-		p.entry("found", fmt.Sprintf("in state %d, %s", len(story.Trace), violations[0].Text))
+		p.Hanging("VIOLATED: ", violations[0].Name+", "+in, 10)
+		p.Entry("claim", violations[0].Rule)
+		p.Entry("found", fmt.Sprintf("in state %d, %s", len(story.Trace), violations[0].Text))
 	case len(f.Deadlocks) > 0:
-		p.hanging("DEADLOCK: ", "a lock is never released, "+in, 10)
+		p.Hanging("DEADLOCK: ", "a lock is never released, "+in, 10)
 		p.frames("wants it", f.Wants)
 		p.frames("holds it", f.Holds)
 	case f.Failed || f.Fatal != "":
-		p.hanging("FAILED: ", cmp.Or(f.Fatal, "the test fails"), 8)
+		p.Hanging("FAILED: ", cmp.Or(f.Fatal, "the test fails"), 8)
 	default:
-		p.hanging("DEPARTURE: ", "no violation, and a rule of Figure 2 was broken, "+in, 11)
+		p.Hanging("DEPARTURE: ", "no violation, and a rule of Figure 2 was broken, "+in, 11)
 	}
 	if departures := f.Verdict.Departures; len(departures) > 0 {
 		d := departures[0]
@@ -90,30 +91,30 @@ func (p *printer) labVerdict(name string, f *lab.Failure, story *explorer.Behavi
 		if wrong >= 0 {
 			at = fmt.Sprintf("%d, %s", wrong+1, d.Text)
 		}
-		p.entry("wrong step", at)
-		p.entry("breaks", d.Rule)
+		p.Entry("wrong step", at)
+		p.Entry("breaks", d.Rule)
 		if d.Bug != "" {
-			p.entry("in the model", "mcheck raft --bug "+d.Bug)
+			p.Entry("in the model", "mcheck raft --bug "+d.Bug)
 		}
 	}
-	p.entry("repeated", fmt.Sprintf("%d of %d times", f.Again, f.Times))
+	p.Entry("repeated", fmt.Sprintf("%d of %d times", f.Again, f.Times))
 }
 
 // frames writes where a goroutine is.
 func (p *printer) frames(label string, frames []lab.Frame) {
 	for _, f := range frames {
-		p.entry(label, f.Place+"  "+f.Function)
+		p.Entry(label, f.Place+"  "+f.Function)
 		label = ""
 	}
 }
 
 // Story writes what lab.Story tells: the wrong step has a mark.
 func Story(w io.Writer, story *explorer.Behaviour, wrong int) error {
-	p := &printer{w: w}
+	p := newPrinter(w)
 	p.story(story.Trace, wrong)
-	p.linef("")
-	p.hanging("VIOLATED: ", story.Property+": "+story.Message, 10)
-	return p.err
+	p.Linef("")
+	p.Hanging("VIOLATED: ", story.Property+": "+story.Message, 10)
+	return p.Err
 }
 
 // story writes a step in a line, what it changes in another, and what its server has logged.
@@ -124,22 +125,22 @@ func (p *printer) story(trace []explorer.Step, wrong int) {
 			head = fmt.Sprintf("%3d> ", k+1)
 		}
 		if k == 0 {
-			p.linef("%sinitially", head)
-			for _, v := range variables(s.State) {
-				if v.value == "[]" {
+			p.Linef("%sinitially", head)
+			for _, v := range display.Variables(s.State) {
+				if v.VariableValue == "[]" {
 					continue // no variables are known
 				}
-				servers := strings.TrimSuffix(strings.TrimPrefix(v.name, "servers["), "]")
-				p.hanging("       ", servers+" = "+v.value, 9)
+				servers := strings.TrimSuffix(strings.TrimPrefix(v.VariableName, "servers["), "]")
+				p.Hanging("       ", servers+" = "+v.VariableValue, 9)
 			}
 			continue
 		}
-		p.hanging(head, s.Label, 9)
+		p.Hanging(head, s.Label, 9)
 		if changes := Changes(trace[k-1].State, s.State); len(changes) > 0 {
-			p.hanging("       ", SideBySide(changes, s.State), 9)
+			p.Hanging("       ", SideBySide(changes, s.State), 9)
 		}
 		for line := range strings.Lines(s.Note) {
-			p.hanging("       | ", strings.TrimSpace(line), 9)
+			p.Hanging("       | ", strings.TrimSpace(line), 9)
 		}
 	}
 }
@@ -161,14 +162,14 @@ func LabDOT(w io.Writer, f *lab.Failure) error {
 func (p *printer) labQuiet(l Lab) {
 	r := l.Result
 	if r.Runs == 0 {
-		p.hanging("", fmt.Sprintf("No run of %s ended within %v: nothing was judged.", l.Package, l.Took.Round(time.Second)), 0)
+		p.Hanging("", fmt.Sprintf("No run of %s ended within %v: nothing was judged.", l.Package, l.Took.Round(time.Second)), 0)
 		return
 	}
 	if l.Failure != nil {
 		p.labStory(l.Failure)
 	}
-	p.hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time in %v. That is no proof.",
-		count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Minute), l.Took.Round(time.Second)), 0)
+	p.Hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time in %v. That is no proof.",
+		display.Count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Minute), l.Took.Round(time.Second)), 0)
 	for _, d := range r.Departures {
 		p.labDeparture(d, r.Runs)
 	}
@@ -177,12 +178,12 @@ func (p *printer) labQuiet(l Lab) {
 func (p *printer) labDeparture(d lab.Departure, runs int) {
 	i := slices.IndexFunc(d.First.Verdict.Departures, func(f figure2.Finding) bool { return f.Name == d.Name })
 	f := d.First.Verdict.Departures[i]
-	p.linef("")
-	p.hanging("", fmt.Sprintf("Departure from Figure 2 in %d of %s: %s", d.Runs, count(uint64(runs), "run"), d.Name), 0)
-	p.entry("found", fmt.Sprintf("with seed %d, %s", d.First.Seed, f.Text))
-	p.entry("rule", f.Rule)
+	p.Linef("")
+	p.Hanging("", fmt.Sprintf("Departure from Figure 2 in %d of %s: %s", d.Runs, display.Count(uint64(runs), "run"), d.Name), 0)
+	p.Entry("found", fmt.Sprintf("with seed %d, %s", d.First.Seed, f.Text))
+	p.Entry("rule", f.Rule)
 	if f.Bug != "" {
-		p.entry("why it matters", "mcheck raft --bug "+f.Bug+" shows how Raft breaks without it")
+		p.Entry("why it matters", "mcheck raft --bug "+f.Bug+" shows how Raft breaks without it")
 	}
 }
 
@@ -193,21 +194,21 @@ func (p *printer) labLimits(l Lab) {
 		return
 	}
 	if r.Calm && !r.Leads && len(r.Unread) == 0 {
-		p.entry("note", "no leader: no server has sent AppendEntries, with a whole network and all servers up for twenty election time-outs")
+		p.Entry("note", "no leader: no server has sent AppendEntries, with a whole network and all servers up for twenty election time-outs")
 	}
 	if len(r.Left) > 0 {
-		p.entry("note", "goroutines go on after Kill: "+strings.Join(r.Left, ", "))
+		p.Entry("note", "goroutines go on after Kill: "+strings.Join(r.Left, ", "))
 	}
 	if !r.Persists {
-		p.entry("left out", "crashes and restarts: nothing is persisted yet")
+		p.Entry("left out", "crashes and restarts: nothing is persisted yet")
 	}
 	for _, field := range slices.Sorted(maps.Keys(r.Unclear)) {
 		if r.Failure == nil && 2*r.Unclear[field] > r.Runs {
-			p.entry("not compared", field+" with the indexes of entries: most runs do not show how your code counts it")
+			p.Entry("not compared", field+" with the indexes of entries: most runs do not show how your code counts it")
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Unread)) {
-		p.entry("not understood", fmt.Sprintf("%s has no field %s of Figure 2 that is known: name it with --field %s=NAME",
+		p.Entry("not understood", fmt.Sprintf("%s has no field %s of Figure 2 that is known: name it with --field %s=NAME",
 			name, strings.Join(r.Unread[name], ", "), r.Unread[name][0]))
 	}
 }
@@ -222,7 +223,7 @@ type LabTests struct {
 
 // LabTestsText writes a line for each test, and the story of the worst run.
 func LabTestsText(w io.Writer, l LabTests) error {
-	p := &printer{w: w}
+	p := newPrinter(w)
 	rows := [][]string{{"test", "runs", "failed", "departures from Figure 2", "seed"}}
 	for _, r := range l.Results {
 		broke, seed := "-", "-"
@@ -230,54 +231,39 @@ func LabTestsText(w io.Writer, l LabTests) error {
 			broke = strings.Join(names, ", ")
 		}
 		if r.Broken > 0 {
-			broke = fmt.Sprintf("Figure 3 violated in %s that passed; %s", count(uint64(r.Broken), "run"), broke)
+			broke = fmt.Sprintf("Figure 3 violated in %s that passed; %s", display.Count(uint64(r.Broken), "run"), broke)
 		}
 		if r.First != nil {
 			seed = fmt.Sprint(r.First.Seed)
 		}
 		rows = append(rows, []string{r.Name, fmt.Sprint(r.Runs), fmt.Sprint(r.Failed), broke, seed})
 	}
-	p.columns(rows)
+	p.Columns(rows)
 	var open []string
 	for _, r := range l.Results {
 		if r.Open > 0 {
-			open = append(open, fmt.Sprintf("%s (%s)", r.Name, count(uint64(r.Open), "run")))
+			open = append(open, fmt.Sprintf("%s (%s)", r.Name, display.Count(uint64(r.Open), "run")))
 		}
 	}
 	if len(l.Next) == 0 {
-		p.linef("")
+		p.Linef("")
 		if open == nil {
-			p.linef("Every run has passed, and none shows a departure from Figure 2. That is no proof.")
+			p.Linef("Every run has passed, and none shows a departure from Figure 2. That is no proof.")
 		}
 	}
 	if open != nil {
-		p.entry("not judged", "whether the history is linearizable, as the check took too long: "+strings.Join(open, ", "))
+		p.Entry("not judged", "whether the history is linearizable, as the check took too long: "+strings.Join(open, ", "))
 	}
 	for _, r := range l.Results {
 		if l.Failure == nil && r.Failed > 0 { // it has not failed again
-			p.entry("failed once", r.Name+": "+r.Text)
+			p.Entry("failed once", r.Name+": "+r.Text)
 		}
 	}
 	if l.Failure != nil {
-		p.linef("")
-		p.linef("%s with seed %d", l.Failure.Test, l.Failure.Seed)
+		p.Linef("")
+		p.Linef("%s with seed %d", l.Failure.Test, l.Failure.Seed)
 		p.labFailure(l.Package, l.Failure)
 	}
-	p.entry("next", lineUp(l.Next)...)
-	return p.err
-}
-
-// columns writes rows whose columns are as wide as they need.
-func (p *printer) columns(rows [][]string) {
-	for _, row := range rows {
-		var b strings.Builder
-		for k, cell := range row {
-			width := 0
-			for _, other := range rows {
-				width = max(width, len([]rune(other[k])))
-			}
-			fmt.Fprintf(&b, "%-*s  ", width, cell)
-		}
-		p.linef("%s", strings.TrimRight(b.String(), " "))
-	}
+	p.Entry("next", display.LineUp(l.Next)...)
+	return p.Err
 }

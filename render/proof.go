@@ -7,33 +7,34 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/proof"
 )
 
 // ProofText writes what was found about the steps of a written proof: a table of them,
 // what does not hold, the figures that are stale, and what only mathematics covers.
 func ProofText(w io.Writer, r *proof.Result) error {
-	p := &printer{w: w}
+	p := newPrinter(w)
 	named, letters := scopes(r)
 	step := ""
 	for _, rows := range together(r.Rows) {
 		if row := rows[0]; row.Step != step {
 			step = row.Step
-			p.linef("%s  %s", step, clip(row.Statement, width-2-utf8.RuneCountInString(step)))
+			p.Linef("%s  %s", step, clip(row.Statement, display.Width-2-utf8.RuneCountInString(step)))
 		}
-		p.hanging(fmt.Sprintf("  %-10s  ", rows[0].Verdict), checkedHow(rows, letters), 14)
+		p.Hanging(fmt.Sprintf("  %-10s  ", rows[0].Verdict), checkedHow(rows, letters), 14)
 	}
-	p.linef("")
+	p.Linef("")
 	for _, scope := range named {
-		p.linef("%s: %s", letters[scope], scope)
+		p.Linef("%s: %s", letters[scope], scope)
 	}
-	p.linef("")
+	p.Linef("")
 	p.disagreements(r)
 	p.stepsProved(r)
 	if len(r.Unchecked) > 0 {
-		p.hanging("", "only mathematics covers "+strings.Join(r.Unchecked, ", "), 2)
+		p.Hanging("", "only mathematics covers "+strings.Join(r.Unchecked, ", "), 2)
 	}
-	return p.err
+	return p.Err
 }
 
 // scopes gives each a letter, or two, in the order in which they are mentioned.
@@ -83,18 +84,18 @@ func checkedHow(rows []proof.Row, letters map[string]string) string {
 
 func (p *printer) disagreements(r *proof.Result) {
 	for _, d := range r.Defects {
-		p.hanging("DEFECT: ", fmt.Sprintf("%s: %s", r.WriteUp, d), 8)
+		p.Hanging("DEFECT: ", fmt.Sprintf("%s: %s", r.WriteUp, d), 8)
 	}
 	for _, s := range r.Stale {
-		p.hanging("STALE: ", fmt.Sprintf("%s, %s: %s says %q, found was %q", s.Step, s.Obligation, r.WriteUp, s.Says, s.Found), 7)
+		p.Hanging("STALE: ", fmt.Sprintf("%s, %s: %s says %q, found was %q", s.Step, s.Obligation, r.WriteUp, s.Says, s.Found), 7)
 	}
 }
 
 // ProofVerdict says in a sentence what was found.
 func ProofVerdict(w io.Writer, r *proof.Result) error {
-	p := &printer{w: w}
+	p := newPrinter(w)
 	p.stepsProved(r)
-	return p.err
+	return p.Err
 }
 
 func (p *printer) stepsProved(r *proof.Result) {
@@ -102,26 +103,26 @@ func (p *printer) stepsProved(r *proof.Result) {
 	for _, row := range r.Rows {
 		tally[row.Verdict]++
 	}
-	what := fmt.Sprintf("%s of %s", count(uint64(len(r.Rows)), "check"), r.WriteUp)
+	what := fmt.Sprintf("%s of %s", display.Count(uint64(len(r.Rows)), "check"), r.WriteUp)
 	if r.LeftOut > 0 {
 		what += fmt.Sprintf(" that were made; %d were left out", r.LeftOut)
 	}
 	switch r.Verdict {
 	case proof.Holds:
-		p.hanging("HOLD: ", "all "+what, 6)
+		p.Hanging("HOLD: ", "all "+what, 6)
 	case proof.Fails:
-		p.hanging("FAILS: ", fmt.Sprintf("%d of %s, %s", tally[proof.Fails], what, count(uint64(len(r.Defects)), "defect")), 7)
+		p.Hanging("FAILS: ", fmt.Sprintf("%d of %s, %s", tally[proof.Fails], what, display.Count(uint64(len(r.Defects)), "defect")), 7)
 	case proof.Incomplete:
-		p.hanging("INCOMPLETE: ", fmt.Sprintf("%d of %s", tally[proof.Incomplete], what), 12)
+		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%d of %s", tally[proof.Incomplete], what), 12)
 	}
 }
 
 // ProofJSON writes the same as one object. The names and the order of its fields are
 // stable.
 func ProofJSON(w io.Writer, r *proof.Result) error {
-	return writeJSON(w, stepsObject{
+	return display.WriteJSON(w, stepsObject{
 		Model: r.Model, WriteUp: r.WriteUp, Verdict: r.Verdict,
-		Checks: convert(r.Rows, checkOf), LeftOut: r.LeftOut, Defects: convert(r.Defects, same), Stale: convert(r.Stale, staleOf), Unchecked: convert(r.Unchecked, same),
+		Checks: display.Convert(r.Rows, checkOf), LeftOut: r.LeftOut, Defects: display.Convert(r.Defects, display.Same), Stale: display.Convert(r.Stale, staleOf), Unchecked: display.Convert(r.Unchecked, display.Same),
 		ElapsedS: r.Elapsed.Seconds(),
 	})
 }

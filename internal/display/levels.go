@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -46,7 +46,7 @@ func abstractTitle(v *machine.AbstractView, k int) string {
 
 // abstract writes the abstract level of step k, if it has one. Where the refinement
 // fails, the abstract states before and after are shown whole.
-func (p *printer) abstract(steps []explorer.Step, k int, model string) {
+func (p *Printer) abstract(steps []explorer.Step, k int, model string) {
 	v := steps[k].Abstract
 	if v == nil {
 		return
@@ -57,29 +57,29 @@ func (p *printer) abstract(steps []explorer.Step, k int, model string) {
 	} else if changes := abstractChanges(steps, k); len(changes) > 0 {
 		text += ": " + SideBySide(changes, v.State)
 	}
-	p.hanging("     | "+model+": ", text, 9)
+	p.Hanging("     | "+model+": ", text, 9)
 	if k > 0 && v.Kind == machine.AbstractNone && steps[k-1].Abstract != nil {
-		p.hanging("     |   from ", Whole(steps[k-1].Abstract.State), 11)
-		p.hanging("     |   to ", Whole(v.State), 11)
+		p.Hanging("     |   from ", Whole(steps[k-1].Abstract.State), 11)
+		p.Hanging("     |   to ", Whole(v.State), 11)
 	}
 }
 
 // abstractColumn draws the abstract level of a counterexample to the right of the
 // concrete one: one box a state, level with the state that is mapped to it.
-func (p *printer) abstractColumn(v *explorer.Behaviour) {
+func (p *Printer) abstractColumn(v *explorer.Behaviour) {
 	last := -1 // the last step with a box
 	for k, s := range v.Trace {
 		if s.Abstract == nil {
 			continue
 		}
-		p.linef("  s%d [group=concrete];", k+1)
-		p.linef("  a%d [group=abstract, label=<", k+1)
+		p.Linef("  s%d [group=concrete];", k+1)
+		p.Linef("  a%d [group=abstract, label=<", k+1)
 		p.abstractBox(v, k)
-		p.linef("  >];")
-		p.linef("  { rank=same; s%d; a%d; }", k+1, k+1)
-		p.linef("  s%d -> a%d [style=dotted, arrowhead=none, color=%q];", k+1, k+1, environment.back)
+		p.Linef("  >];")
+		p.Linef("  { rank=same; s%d; a%d; }", k+1, k+1)
+		p.Linef("  s%d -> a%d [style=dotted, arrowhead=none, color=%q];", k+1, k+1, environment.back)
 		if last >= 0 {
-			p.linef("  a%d -> a%d [%s];", last+1, k+1, abstractEdge(s.Abstract))
+			p.Linef("  a%d -> a%d [%s];", last+1, k+1, abstractEdge(s.Abstract))
 		}
 		last = k
 	}
@@ -98,28 +98,28 @@ func abstractEdge(v *machine.AbstractView) string {
 }
 
 // abstractBox writes the table of the abstract state after step k.
-func (p *printer) abstractBox(v *explorer.Behaviour, k int) {
+func (p *Printer) abstractBox(v *explorer.Behaviour, k int) {
 	s := v.Trace[k].Abstract
 	c, frame := environment, ` BORDER="1" COLOR="#808080"`
 	if s.Kind == machine.AbstractNone {
 		c, frame = alarm, fmt.Sprintf(` BORDER="3" COLOR="%s"`, alarm.back)
 	}
-	p.linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3" BGCOLOR="#F2F2F2">`, frame)
-	p.linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s"><B>%s: %s</B></FONT></TD></TR>`,
+	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3" BGCOLOR="#F2F2F2">`, frame)
+	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s"><B>%s: %s</B></FONT></TD></TR>`,
 		c.back, c.text, escape(v.Abstract), paragraphIn(abstractTitle(s, k)))
 	changed := map[string]bool{}
 	for _, x := range abstractChanges(v.Trace, k) {
 		name, _, _ := strings.Cut(x.Path, "[")
 		changed[name] = true
 	}
-	for _, x := range variables(s.State) {
+	for _, x := range Variables(s.State) {
 		attributes := ""
-		if name, _, _ := strings.Cut(x.name, "["); changed[name] {
+		if name, _, _ := strings.Cut(x.VariableName, "["); changed[name] {
 			attributes = ` BGCOLOR="#FFF8DC"`
 		}
-		p.row(x.name, paragraphIn(x.value), attributes)
+		p.row(x.VariableName, paragraphIn(x.VariableValue), attributes)
 	}
-	p.linef(`    </TABLE>`)
+	p.Linef(`    </TABLE>`)
 }
 
 // refinements tells how much of the abstract models was seen.
@@ -143,11 +143,11 @@ func refinements(l *explorer.Ledger) []string {
 // seen says how much there is of a part.
 func seen(p explorer.Part, noun string) string {
 	if p.Of == 0 {
-		return count(p.Seen, noun) + " (too many to count)"
+		return Count(p.Seen, noun) + " (too many to count)"
 	}
-	text := fmt.Sprintf("%s of %s", group(p.Seen-p.Beyond), count(p.Of, noun))
+	text := fmt.Sprintf("%s of %s", Group(p.Seen-p.Beyond), Count(p.Of, noun))
 	if p.Beyond > 0 {
-		text += fmt.Sprintf(" and %s beyond its bounds", group(p.Beyond))
+		text += fmt.Sprintf(" and %s beyond its bounds", Group(p.Beyond))
 	}
 	return text
 }

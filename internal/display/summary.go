@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -11,10 +11,10 @@ import (
 
 // basis writes what the verdict rests on as far as it says something about this run: how
 // much was explored, and whatever limits what the verdict is worth. Ledger has the rest.
-func (p *printer) basis(run Run) {
+func (p *Printer) basis(run Run) {
 	r, l := run.Result, &run.Result.Ledger
-	p.linef("What this rests on")
-	p.entry("explored", extent(r))
+	p.Linef("What this rests on")
+	p.Entry("explored", extent(r))
 	p.took(r)
 	// What was found stands by itself: its steps were taken again without reductions.
 	stands := r.Verdict == explorer.Violated || r.Verdict == explorer.Shown
@@ -24,11 +24,11 @@ func (p *printer) basis(run Run) {
 		p.brief("identity", []string{identity(r)})
 	}
 	p.brief("reductions", reductions(l))
-	p.entry("not checked", unchecked(l)...)
+	p.Entry("not checked", unchecked(l)...)
 	if !stands {
-		p.entry("liveness", decided(l)...)
+		p.Entry("liveness", decided(l)...)
 	}
-	p.entry("refinement", refinements(l)...)
+	p.Entry("refinement", refinements(l)...)
 	if r.Verdict != explorer.Shown && r.Verdict != explorer.NotShown {
 		p.brief("witnesses", found(r))
 	}
@@ -36,9 +36,9 @@ func (p *printer) basis(run Run) {
 }
 
 // brief writes an entry in as few lines as it takes, and none if there is nothing to tell.
-func (p *printer) brief(label string, texts []string) {
+func (p *Printer) brief(label string, texts []string) {
 	if len(texts) > 0 {
-		p.entry(label, strings.Join(texts, ", "))
+		p.Entry(label, strings.Join(texts, ", "))
 	}
 }
 
@@ -82,7 +82,7 @@ func reductions(l *explorer.Ledger) (parts []string) {
 	}
 	for _, r := range l.Reductions {
 		if n := used[r.Basis]; n > 0 {
-			parts = append(parts, count(n, "message abstraction")+" "+r.Basis)
+			parts = append(parts, Count(n, "message abstraction")+" "+r.Basis)
 			delete(used, r.Basis)
 		}
 	}
@@ -151,26 +151,26 @@ func found(r *explorer.Result) []string {
 }
 
 // verdict writes the verdict, and the commands that tell more.
-func (p *printer) verdict(run Run) {
+func (p *Printer) verdict(run Run) {
 	r := run.Result
 	switch r.Verdict {
 	case explorer.Holds:
-		p.hanging("HOLDS: ", "in every reachable state of "+run.Title(), 7)
+		p.Hanging("HOLDS: ", "in every reachable state of "+run.Title(), 7)
 		p.brief("properties", held(&r.Ledger))
 	case explorer.Violated:
 		p.violations(run)
 		if r.Reason != "" {
-			p.hanging("cut short: ", r.Reason, 11)
+			p.Hanging("cut short: ", r.Reason, 11)
 		}
 	case explorer.Shown:
-		p.hanging("SHOWN: ", soon(r, r.Witness)+", in "+run.Title(), 7)
+		p.Hanging("SHOWN: ", soon(r, r.Witness)+", in "+run.Title(), 7)
 		p.reasons(run, r.Witness)
 	case explorer.NotShown:
 		w := r.Ledger.Witnesses[0]
-		p.hanging("NOT REACHABLE: ", "no reachable state of "+run.Title()+" shows "+w.Name+unless(w), 15)
+		p.Hanging("NOT REACHABLE: ", "no reachable state of "+run.Title()+" shows "+w.Name+unless(w), 15)
 	case explorer.Incomplete:
 		if r.Ledger.Exhausted {
-			p.hanging("INCOMPLETE: ", "every reachable state of "+run.Title()+" was visited, but "+r.Reason, 12)
+			p.Hanging("INCOMPLETE: ", "every reachable state of "+run.Title()+" was visited, but "+r.Reason, 12)
 			for _, v := range r.Bounded {
 				p.reasons(run, v)
 			}
@@ -180,14 +180,14 @@ func (p *printer) verdict(run Run) {
 		if len(r.Ledger.Properties) > 0 {
 			reason = "no counterexample was found, but " + reason
 		}
-		p.hanging("INCOMPLETE: ", reason+", so nothing is proved about "+run.Title(), 12)
+		p.Hanging("INCOMPLETE: ", reason+", so nothing is proved about "+run.Title(), 12)
 	}
 	for _, note := range r.Ledger.Notes {
-		p.hanging("note: ", note, 6)
+		p.Hanging("note: ", note, 6)
 	}
 	label := "next"
-	for _, line := range lineUp(run.Next) { // whole, since it is to be copied
-		p.linef("  %-*s%s", ledgerIndent-2, label, line)
+	for _, line := range LineUp(run.Next) { // whole, since it is to be copied
+		p.Linef("  %-*s%s", ledgerIndent-2, label, line)
 		label = ""
 	}
 }
@@ -206,15 +206,15 @@ func held(l *explorer.Ledger) []string {
 	return names
 }
 
-// lineUp writes each command in a line, and if there is room, what it tells.
-func lineUp(commands []Command) (lines []string) {
+// LineUp writes each command in a line, and if there is room, what it tells.
+func LineUp(commands []Command) (lines []string) {
 	long, tells := 0, 0
 	for _, c := range commands {
 		long, tells = max(long, len(c.Line)), max(tells, len(c.Tells))
 	}
 	for _, c := range commands {
 		line := c.Line
-		if ledgerIndent+long+2+tells <= width {
+		if ledgerIndent+long+2+tells <= Width {
 			line = fmt.Sprintf("%-*s  %s", long, c.Line, c.Tells)
 		}
 		lines = append(lines, line)
@@ -224,35 +224,35 @@ func lineUp(commands []Command) (lines []string) {
 
 // violations tells of each violation what it is, what the property claims, and which step
 // is wrong.
-func (p *printer) violations(run Run) {
+func (p *Printer) violations(run Run) {
 	in := ", in " + run.Title()
 	for _, v := range run.Result.Violations {
-		p.hanging("VIOLATED: ", soon(run.Result, v)+in, 10)
+		p.Hanging("VIOLATED: ", soon(run.Result, v)+in, 10)
 		p.reasons(run, v)
 		in = "" // is the same for all
 	}
 }
 
-func (p *printer) reasons(run Run, v *explorer.Behaviour) {
+func (p *Printer) reasons(run Run, v *explorer.Behaviour) {
 	if v.Claim != "" && v.Claim != v.Message {
-		p.entry("claim", v.Claim)
+		p.Entry("claim", v.Claim)
 	}
 	at := ""
 	if len(v.Trace) > 0 && v.Lasso == nil {
 		at = fmt.Sprintf("in state %d, ", len(v.Trace))
 	}
-	p.entry("found", at+v.Message)
+	p.Entry("found", at+v.Message)
 	if d := run.Divergences[v]; d != nil {
-		p.entry("wrong step", fmt.Sprintf("%d, %s", d.At+1, stepTitle(d.At, *d.Step)))
+		p.Entry("wrong step", fmt.Sprintf("%d, %s", d.At+1, stepTitle(d.At, *d.Step)))
 	} else if last := len(v.Trace) - 1; last > 0 && v.Kind == explorer.Safety {
 		text := fmt.Sprintf("%d, %s", last+1, v.Trace[last].Label)
 		if rule := v.Trace[last].Rule; rule != "" {
 			text += " (" + rule + ")"
 		}
-		p.entry("last step", text)
+		p.Entry("last step", text)
 	}
 	if run.Breaks != "" {
-		p.entry("breaks", run.Breaks)
+		p.Entry("breaks", run.Breaks)
 	}
 }
 
@@ -275,7 +275,7 @@ func soon(r *explorer.Result, v *explorer.Behaviour) string {
 	case explorer.Liveness:
 		return text + " (" + Repeats(v) + ")"
 	}
-	text += ", after " + count(uint64(len(v.Trace)-1), "step")
+	text += ", after " + Count(uint64(len(v.Trace)-1), "step")
 	if v.Unshortened {
 		return text + ", perhaps sooner"
 	}

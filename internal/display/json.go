@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"encoding/json"
@@ -11,10 +11,10 @@ import (
 // JSON writes a run as one object. The names and the order of its fields are
 // stable; see the types below for what they mean.
 func JSON(w io.Writer, run Run) error {
-	return writeJSON(w, documentOf(run))
+	return WriteJSON(w, documentOf(run))
 }
 
-func writeJSON(w io.Writer, object any) error {
+func WriteJSON(w io.Writer, object any) error {
 	e := json.NewEncoder(w)
 	e.SetEscapeHTML(false)
 	e.SetIndent("", "  ")
@@ -24,7 +24,7 @@ func writeJSON(w io.Writer, object any) error {
 // document is the object that JSON writes.
 type document struct {
 	Model      string            `json:"model"`
-	Params     params            `json:"params"`
+	Params     Params            `json:"params"`
 	Bug        string            `json:"bug"` // "" for the correct protocol
 	Verdict    explorer.Verdict  `json:"verdict"`
 	Reason     string            `json:"reason,omitempty"` // why the run is incomplete
@@ -44,10 +44,10 @@ type document struct {
 }
 
 // params is an object with the constants in their order.
-type params []Constant
+type Params []Constant
 
 // MarshalJSON implements json.Marshaler.
-func (p params) MarshalJSON() ([]byte, error) {
+func (p Params) MarshalJSON() ([]byte, error) {
 	v := machine.Value{Kind: machine.RecordValue}
 	for _, c := range p {
 		v.Fields = append(v.Fields, machine.Field{Name: c.Name, Value: machine.Value{Atom: c.Value}})
@@ -213,7 +213,7 @@ func documentOf(run Run) document {
 		Ledger: ledgerOf(&r.Ledger), Coverage: coverageOf(&r.Coverage),
 		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), PeakRSS: r.PeakRSS,
 	}
-	all := convert(r.Violations, violationOf)
+	all := Convert(r.Violations, violationOf)
 	if len(all) > 0 {
 		d.Violation = &all[0]
 	}
@@ -225,14 +225,14 @@ func documentOf(run Run) document {
 		d.Witness = &w
 	}
 	if len(r.Bounded) > 0 {
-		d.Bounded = convert(r.Bounded, violationOf)
+		d.Bounded = Convert(r.Bounded, violationOf)
 	}
 	return d
 }
 
-// convert applies f to all elements. Its result is never nil, so that an empty
+// Convert applies f to all elements. Its result is never nil, so that an empty
 // list is [] and not null.
-func convert[A, B any](in []A, f func(A) B) []B {
+func Convert[A, B any](in []A, f func(A) B) []B {
 	out := make([]B, len(in))
 	for k, a := range in {
 		out[k] = f(a)
@@ -240,7 +240,7 @@ func convert[A, B any](in []A, f func(A) B) []B {
 	return out
 }
 
-func same(s string) string { return s }
+func Same(s string) string { return s }
 
 func violationOf(v *explorer.Behaviour) violationObject {
 	out := violationObject{Kind: v.Kind, Property: v.Property, Claim: v.Claim, Message: v.Message, Trace: []stepObject{}, Lasso: lassoOf(v), Abstract: v.Abstract}
@@ -276,29 +276,29 @@ func paths(changes []Change) []string {
 func ledgerOf(l *explorer.Ledger) ledgerObject {
 	cut := func(c explorer.Cut) cutObject { return cutObject{c.Action, c.Name, c.Steps, c.Ends} }
 	return ledgerObject{
-		Order: l.Order, Exhausted: l.Exhausted, From: convert(l.From, same),
-		Bounds: convert(l.Bounds, cut), Constraints: convert(l.Constraints, cut),
-		Symmetry: convert(l.Symmetry, same), SymmetryImages: l.SymmetryImages, Asymmetric: l.Asymmetric,
-		Reductions: convert(l.Reductions, reductionOf),
-		History:    convert(l.History, same), HistoryFree: l.StatesWithoutHistory,
+		Order: l.Order, Exhausted: l.Exhausted, From: Convert(l.From, Same),
+		Bounds: Convert(l.Bounds, cut), Constraints: Convert(l.Constraints, cut),
+		Symmetry: Convert(l.Symmetry, Same), SymmetryImages: l.SymmetryImages, Asymmetric: l.Asymmetric,
+		Reductions: Convert(l.Reductions, reductionOf),
+		History:    Convert(l.History, Same), HistoryFree: l.StatesWithoutHistory,
 		Exact: l.Exact, FingerprintBits: fingerprintBits, CollisionProbability: l.CollisionChance,
 		Bitstate:   bitstateOf(l.Bitstate),
 		Remembered: (*rememberedObject)(l.TransitionCache),
-		Properties: convert(l.Properties, same), Unchecked: l.Unchecked,
-		Temporal: convert(l.Temporal, func(t explorer.TemporalStatus) temporalObject {
+		Properties: Convert(l.Properties, Same), Unchecked: l.Unchecked,
+		Temporal: Convert(l.Temporal, func(t explorer.TemporalStatus) temporalObject {
 			return temporalObject{t.Name, t.Kind.String(), t.Formula, t.Verdict, t.Why}
 		}),
-		Fairness: convert(l.Fairness, func(f explorer.FairnessStatus) fairnessObject {
+		Fairness: Convert(l.Fairness, func(f explorer.FairnessStatus) fairnessObject {
 			return fairnessObject{f.Name, f.Conditions, f.Enabled}
 		}),
 		Graph: graphOf(l.Graph),
-		Witnesses: convert(l.Witnesses, func(w explorer.Witness) witnessObject {
+		Witnesses: Convert(l.Witnesses, func(w explorer.Witness) witnessObject {
 			return witnessObject{w.Name, w.Found, w.Depth, w.Required, w.Needs}
 		}),
-		Refinements: convert(l.Refinements, func(r explorer.Refinement) refinementObject {
-			return refinementObject{r.Property, r.Abstract, convert(r.Sizes, same), partObject(r.States), partObject(r.Steps)}
+		Refinements: Convert(l.Refinements, func(r explorer.Refinement) refinementObject {
+			return refinementObject{r.Property, r.Abstract, Convert(r.Sizes, Same), partObject(r.States), partObject(r.Steps)}
 		}),
-		NeverEnabled: convert(l.NeverEnabled, same), Notes: convert(l.Notes, same),
+		NeverEnabled: Convert(l.NeverEnabled, Same), Notes: Convert(l.Notes, Same),
 	}
 }
 
@@ -310,10 +310,10 @@ func reductionOf(r explorer.ReductionStatus) reductionObject {
 func coverageOf(c *explorer.Coverage) coverageObject {
 	return coverageObject{
 		Levels: append([]uint64{}, c.Levels...),
-		Actions: convert(c.Actions, func(a explorer.ActionCount) actionObject {
+		Actions: Convert(c.Actions, func(a explorer.ActionCount) actionObject {
 			return actionObject{a.Name, a.Enabled, a.New}
 		}),
-		Evaluations: convert(c.Evaluations, func(e explorer.PropertyCount) evaluationObject {
+		Evaluations: Convert(c.Evaluations, func(e explorer.PropertyCount) evaluationObject {
 			return evaluationObject{e.Name, e.Kind.String(), e.Count}
 		}),
 		Expanded: c.Expanded, MinOut: c.MinOut, MaxOut: c.MaxOut,

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -79,26 +79,26 @@ func lanesOf(steps []explorer.Step) (all, used lanes) {
 // what the step changed. The wrong step is marked with the rule that it breaks, and the last
 // state with what it violates or shows.
 func TraceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
-	p := &printer{w: w}
+	p := &Printer{W: w}
 	all, used := lanesOf(v.Trace)
-	p.linef("digraph trace {")
-	p.linef("  graph [rankdir=TB, ranksep=0.25, fontname=%q, labelloc=t, label=<%s>];", font, caption(run, v, all, used))
-	p.linef("  node [shape=plain, fontname=%q, fontsize=11];", font)
-	p.linef("  edge [fontname=%q, fontsize=10, arrowsize=0.7];", font)
+	p.Linef("digraph trace {")
+	p.Linef("  graph [rankdir=TB, ranksep=0.25, fontname=%q, labelloc=t, label=<%s>];", font, caption(run, v, all, used))
+	p.Linef("  node [shape=plain, fontname=%q, fontsize=11];", font)
+	p.Linef("  edge [fontname=%q, fontsize=10, arrowsize=0.7];", font)
 	for k, s := range v.Trace {
-		p.linef("  s%d [label=<", k+1)
+		p.Linef("  s%d [label=<", k+1)
 		p.box(run, v, k, all.colour(s.Node))
-		p.linef("  >];")
+		p.Linef("  >];")
 	}
 	for k, s := range v.Trace[min(1, len(v.Trace)):] {
-		p.linef("  s%d -> s%d [color=%q, penwidth=1.5, label=<%s>];", k+1, k+2, all.colour(s.Node).back, edgeText(s.Action, s.Rule))
+		p.Linef("  s%d -> s%d [color=%q, penwidth=1.5, label=<%s>];", k+1, k+2, all.colour(s.Node).back, edgeText(s.Action, s.Rule))
 	}
 	if v.Lasso != nil {
 		p.closing(v, &all)
 	}
 	p.abstractColumn(v)
-	p.linef("}")
-	return p.err
+	p.Linef("}")
+	return p.Err
 }
 
 // font has characters of one width, the same in whatever font a machine has in its place: so
@@ -134,19 +134,19 @@ func ending(v *explorer.Behaviour) (colour, string) {
 }
 
 // box writes the table of the state after step k.
-func (p *printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
+func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 	s, last := v.Trace[k], k == len(v.Trace)-1
 	end, what := ending(v)
 	frame := ` BORDER="1" COLOR="#808080"`
 	if last {
 		frame = fmt.Sprintf(` BORDER="3" COLOR="%s"`, end.back)
 	}
-	p.linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3">`, frame)
-	p.linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s"><B>%d   %s</B></FONT></TD></TR>`,
+	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3">`, frame)
+	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s"><B>%d   %s</B></FONT></TD></TR>`,
 		c.back, c.text, k+1, paragraphIn(stepTitle(k, s)))
 	if k == 0 {
-		for _, x := range variables(s.State) {
-			p.row(x.name, paragraphIn(x.value), "")
+		for _, x := range Variables(s.State) {
+			p.row(x.VariableName, paragraphIn(x.VariableValue), "")
 		}
 	} else {
 		changes := Changes(v.Trace[k-1].State, s.State)
@@ -161,22 +161,22 @@ func (p *printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 		p.row(s.Note, "", "")
 	}
 	if d := run.Divergences[v]; d != nil && d.At == k && run.Breaks != "" {
-		p.linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s">%s</FONT></TD></TR>`,
+		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s">%s</FONT></TD></TR>`,
 			alarmPale, alarm.back, paragraphIn("wrong: breaks "+run.Breaks))
 	}
 	if last {
-		p.linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s"><FONT COLOR="%s"><B>%s</B><BR/>%s</FONT></TD></TR>`,
+		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s"><FONT COLOR="%s"><B>%s</B><BR/>%s</FONT></TD></TR>`,
 			end.back, end.text, escape(what), paragraph(v.Message))
 	}
-	p.linef(`    </TABLE>`)
+	p.Linef(`    </TABLE>`)
 }
 
-func (p *printer) row(name, value, attributes string) {
+func (p *Printer) row(name, value, attributes string) {
 	if value == "" {
-		p.linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT"><I>%s</I></TD></TR>`, escape(name))
+		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT"><I>%s</I></TD></TR>`, escape(name))
 		return
 	}
-	p.linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP"%s>%s</TD><TD ALIGN="LEFT" BALIGN="LEFT"%s>%s</TD></TR>`, attributes, escape(name), attributes, value)
+	p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP"%s>%s</TD><TD ALIGN="LEFT" BALIGN="LEFT"%s>%s</TD></TR>`, attributes, escape(name), attributes, value)
 }
 
 // effectIn shows a change with its new value in bold.

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -28,25 +28,25 @@ type Replay struct {
 
 // Text writes the behaviour from beginning to end.
 func (r *Replay) Text(w io.Writer) error {
-	p := &printer{w: w}
-	p.hanging("", r.Title, 2)
-	p.linef("")
+	p := &Printer{W: w}
+	p.Hanging("", r.Title, 2)
+	p.Linef("")
 	for k := range r.Trace {
 		p.replayed(r, k)
-		p.linef("")
+		p.Linef("")
 	}
-	return p.err
+	return p.Err
 }
 
 // replayed writes the k-th step of a replay.
-func (p *printer) replayed(r *Replay, k int) {
+func (p *Printer) replayed(r *Replay, k int) {
 	p.step(r.Trace, k, false)
 	for _, name := range slices.Sorted(maps.Keys(r.Violated[k])) {
 		shown := &explorer.Behaviour{Property: name}
 		if name == r.Witness {
 			shown.Kind = explorer.Reached
 		}
-		p.hanging("     "+mark(shown)+" ", Headline(shown)+": "+r.Violated[k][name], 8)
+		p.Hanging("     "+mark(shown)+" ", Headline(shown)+": "+r.Violated[k][name], 8)
 	}
 	last := k == len(r.Trace)-1
 	next := ""
@@ -56,34 +56,34 @@ func (p *printer) replayed(r *Replay, k int) {
 		next = r.Back
 	}
 	if last && r.Excluded != "" {
-		p.hanging("     ", fmt.Sprintf("the constraint %q excludes this state: a search does not go on from here", r.Excluded), 5)
+		p.Hanging("     ", fmt.Sprintf("the constraint %q excludes this state: a search does not go on from here", r.Excluded), 5)
 		return
 	}
 	p.choices(r.Enabled[k], next)
 	if last && r.Loop != nil {
 		if r.Back == "" {
-			p.linef("  *  nothing more happens")
+			p.Linef("  *  nothing more happens")
 		} else {
-			p.hanging("  *  ", fmt.Sprintf("back to state %d by %s", *r.Loop+1, r.Back), 9)
+			p.Hanging("  *  ", fmt.Sprintf("back to state %d by %s", *r.Loop+1, r.Back), 9)
 		}
 	}
 }
 
 // choices writes the steps that are possible, the one that is taken first.
-func (p *printer) choices(enabled []string, taken string) {
+func (p *Printer) choices(enabled []string, taken string) {
 	others := slices.DeleteFunc(slices.Clone(enabled), func(l string) bool { return l == taken })
 	head := "enabled:"
 	if len(others) < len(enabled) {
-		p.hanging("     > ", taken, 9)
+		p.Hanging("     > ", taken, 9)
 		head = "also enabled:"
 	}
 	switch {
 	case len(enabled) == 0:
-		p.linef("     no step is enabled")
+		p.Linef("     no step is enabled")
 	case len(others) > 0:
-		p.linef("     %s", head)
+		p.Linef("     %s", head)
 	}
 	for _, l := range others {
-		p.hanging("       ", l, 9)
+		p.Hanging("       ", l, 9)
 	}
 }

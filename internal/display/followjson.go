@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"io"
@@ -11,7 +11,7 @@ import (
 // followedObject is the object that FollowedJSON writes.
 type followedObject struct {
 	Model     string          `json:"model"`
-	Params    params          `json:"params"`
+	Params    Params          `json:"params"`
 	Bug       string          `json:"bug"`
 	Verdict   string          `json:"verdict"`          // explained, refused or undecided
 	Reason    string          `json:"reason,omitempty"` // why it is not decided
@@ -56,7 +56,7 @@ type lineObject struct {
 func FollowedJSON(w io.Writer, f Followed) error {
 	out := followedObject{
 		Model: f.Model, Params: f.Params, Bug: f.Constants.Bug, Verdict: "explained", Reason: f.Undecided, Lines: f.Lines, Explained: f.Explained, Sure: f.Sure, Late: f.Late,
-		Mistakes:  convert(f.Mistakes, func(m follow.Mistake) mistakeObject { return mistakeObject{m.Name, m.Doc, m.Rule} }),
+		Mistakes:  Convert(f.Mistakes, func(m follow.Mistake) mistakeObject { return mistakeObject{m.Name, m.Doc, m.Rule} }),
 		Nodes:     f.Names.All(),
 		Behaviour: wayObject{Trace: []lineObject{{Action: "Init"}}},
 	}
@@ -79,13 +79,13 @@ func FollowedJSON(w io.Writer, f Followed) error {
 		}
 		out.Behaviour.Trace = append(out.Behaviour.Trace, step)
 	}
-	return writeJSON(w, out)
+	return WriteJSON(w, out)
 }
 
 func (f Followed) refusal(r *follow.Refusal) *refusalObject {
 	out := &refusalObject{
 		Line: r.Line.Number, Text: r.Line.Text, Step: f.Names.Text(r.Step), Why: f.Names.Text(r.Why), Rule: r.Rule,
-		Before: map[string]machine.Value{}, Possible: convert(r.Possible, f.Names.Text),
+		Before: map[string]machine.Value{}, Possible: Convert(r.Possible, f.Names.Text),
 	}
 	for _, v := range r.Before {
 		out.Before[v.Name] = f.named(v.Value)

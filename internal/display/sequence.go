@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -16,7 +16,7 @@ import (
 // goes down between two lanes, where no step is written, and arrives from the side at each step
 // that receives it. So no arrow runs over text, and none seems to begin where it passes by.
 type sequence struct {
-	*printer
+	*Printer
 	trace    []explorer.Step
 	lanes    []string
 	sent     []*behaviour.Message
@@ -46,7 +46,7 @@ type sent struct {
 // SequenceDOT writes a counterexample as a Graphviz drawing with a lane for each node and an
 // arrow for each message that is received.
 func SequenceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
-	s := &sequence{printer: &printer{w: w}, trace: v.Trace, reached: v.Kind == explorer.Reached, wrong: -1, loop: -1}
+	s := &sequence{Printer: &Printer{W: w}, trace: v.Trace, reached: v.Kind == explorer.Reached, wrong: -1, loop: -1}
 	_, s.end = ending(v)
 	s.end += ": " + v.Message
 	if l := v.Lasso; l != nil {
@@ -65,14 +65,14 @@ func SequenceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
 func (s *sequence) draw() error {
 	s.lanes = behaviour.Lanes(s.trace)
 	s.route()
-	s.linef("digraph sequence {")
-	s.linef("  graph [rankdir=TB, ranksep=0.12, nodesep=0.2, splines=line, outputorder=edgesfirst];")
-	s.linef("  node [fontname=%q, fontsize=10, shape=plain]; edge [arrowhead=none, penwidth=1.5, headclip=false, tailclip=false];", font)
+	s.Linef("digraph sequence {")
+	s.Linef("  graph [rankdir=TB, ranksep=0.12, nodesep=0.2, splines=line, outputorder=edgesfirst];")
+	s.Linef("  node [fontname=%q, fontsize=10, shape=plain]; edge [arrowhead=none, penwidth=1.5, headclip=false, tailclip=false];", font)
 	for k := range s.levels {
 		s.level(k)
 	}
-	s.linef("}")
-	return s.err
+	s.Linef("}")
+	return s.Err
 }
 
 // laneOf returns the lane of a node.
@@ -132,21 +132,21 @@ func (s *sequence) level(k int) {
 		across = append(across, id)
 		switch {
 		case l.row == 0:
-			s.linef("  %s [group=l%d, label=<%s>];", id, lane, cell("#D9E8F5", "<B>"+escape(name)+"</B>"))
+			s.Linef("  %s [group=l%d, label=<%s>];", id, lane, cell("#D9E8F5", "<B>"+escape(name)+"</B>"))
 		case !l.sends && lane == s.laneOf(s.trace[l.row].Node):
-			s.linef("  %s [group=l%d, label=<%s>];", id, lane, s.step(l.row))
+			s.Linef("  %s [group=l%d, label=<%s>];", id, lane, s.step(l.row))
 		default:
-			s.linef("  %s [group=l%d, %s, color=%q];", id, lane, joint(1), laneColour)
+			s.Linef("  %s [group=l%d, %s, color=%q];", id, lane, joint(1), laneColour)
 		}
 		if k > 0 {
-			s.linef("  n%d_%d -> %s [color=%q, penwidth=1, weight=1000];", k-1, lane, id, laneColour)
+			s.Linef("  n%d_%d -> %s [color=%q, penwidth=1, weight=1000];", k-1, lane, id, laneColour)
 		}
 		for _, m := range s.passing(l, lane) {
 			id := fmt.Sprintf("m%d_%d", k, slices.Index(s.messages, m))
 			across = append(across, id)
-			s.linef("  %s [%s, color=%q];", id, joint(1.5), messageColour)
+			s.Linef("  %s [%s, color=%q];", id, joint(1.5), messageColour)
 			if before := s.levels[k-1]; m.passes(before) {
-				s.linef("  m%d_%d -> %s [color=%q, weight=1000];", k-1, slices.Index(s.messages, m), id, messageColour)
+				s.Linef("  m%d_%d -> %s [color=%q, weight=1000];", k-1, slices.Index(s.messages, m), id, messageColour)
 			}
 		}
 	}
@@ -200,15 +200,15 @@ func (s *sequence) across(k int, nodes []string) {
 	if len(nodes) == 0 {
 		return // no step belongs to a node
 	}
-	s.linef("  { rank=same;")
+	s.Linef("  { rank=same;")
 	for n := range len(nodes) - 1 {
 		look := looks[n]
 		if look == "" {
 			look = "style=invis"
 		}
-		s.linef("    %s -> %s [%s];", nodes[n], nodes[n+1], look)
+		s.Linef("    %s -> %s [%s];", nodes[n], nodes[n+1], look)
 	}
-	s.linef("    %s; }", nodes[0])
+	s.Linef("    %s; }", nodes[0])
 }
 
 // joint is a node at which lines of the width, in points, meet: it fills the gap between them.

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"bytes"
@@ -26,25 +26,25 @@ const around = 4
 
 // FollowedText writes which line is the first that the model does not explain, and why.
 func FollowedText(w io.Writer, f Followed) error {
-	p := &printer{w: w}
+	p := &Printer{W: w}
 	if f.Refusal == nil {
-		p.hanging("EXPLAINED: ", fmt.Sprintf("%s is a behaviour of %s", f.Name, f.Title), 11)
+		p.Hanging("EXPLAINED: ", fmt.Sprintf("%s is a behaviour of %s", f.Name, f.Title), 11)
 	} else {
 		p.unexplained(f)
 	}
-	p.entry("lines", f.told())
+	p.Entry("lines", f.told())
 	if s := f.Log.Silent; s != nil && f.Refusal == nil {
-		p.entry("not read", fmt.Sprintf("line %d and maybe others, for which there is no pattern: %s", s.Number, strings.TrimSpace(s.Text)), "--map FILE says what they mean; until then they are left out")
+		p.Entry("not read", fmt.Sprintf("line %d and maybe others, for which there is no pattern: %s", s.Number, strings.TrimSpace(s.Text)), "--map FILE says what they mean; until then they are left out")
 	}
 	if f.Undecided != "" && !f.Log.OneProgram {
-		p.entry("hint", `if all nodes run one program, a first line {"program": "NAME"} says so: then they log the same kinds of steps, and this may be decided`)
+		p.Entry("hint", `if all nodes run one program, a first line {"program": "NAME"} says so: then they log the same kinds of steps, and this may be decided`)
 	}
-	p.entry("next", lineUp(f.Next)...)
-	return p.err
+	p.Entry("next", LineUp(f.Next)...)
+	return p.Err
 }
 
 // unexplained tells of a line that has no explanation.
-func (p *printer) unexplained(f Followed) {
+func (p *Printer) unexplained(f Followed) {
 	r := f.First
 	at := slices.Index(f.Log.Lines, r.Line)
 	for k := max(0, at-around); k < min(len(f.Log.Lines), at+1+around/2); k++ {
@@ -52,41 +52,41 @@ func (p *printer) unexplained(f Followed) {
 		if k == at {
 			mark = ">"
 		}
-		p.linef("%5d%s %s", f.Log.Lines[k].Number, mark, f.Log.Lines[k].Text)
+		p.Linef("%5d%s %s", f.Log.Lines[k].Number, mark, f.Log.Lines[k].Text)
 	}
-	p.linef("")
+	p.Linef("")
 	if f.Undecided != "" {
-		p.hanging("NOT DECIDED: ", fmt.Sprintf("from line %d of %s on: %s", r.Line.Number, f.Name, f.Undecided), 13)
+		p.Hanging("NOT DECIDED: ", fmt.Sprintf("from line %d of %s on: %s", r.Line.Number, f.Name, f.Undecided), 13)
 	} else {
 		unless := ", unless lines are missing before it"
 		if f.Sure {
 			unless = ", even if lines are missing"
 		} else if f.Late > 0 {
-			unless += fmt.Sprintf(", or late by %s or more", count(uint64(f.Late), "line"))
+			unless += fmt.Sprintf(", or late by %s or more", Count(uint64(f.Late), "line"))
 		}
-		p.hanging("REFUSED: ", fmt.Sprintf("line %d of %s is no step of %s%s", r.Line.Number, f.Name, f.Title, unless), 9)
+		p.Hanging("REFUSED: ", fmt.Sprintf("line %d of %s is no step of %s%s", r.Line.Number, f.Name, f.Title, unless), 9)
 	}
 	p.reason(f, r)
 	if r != f.Refusal {
-		p.entry("hence", fmt.Sprintf("line %d is not possible: %s", f.Refusal.Line.Number, f.Names.Text(f.Refusal.Why)))
+		p.Entry("hence", fmt.Sprintf("line %d is not possible: %s", f.Refusal.Line.Number, f.Names.Text(f.Refusal.Why)))
 	} else if i := f.Ignored(r.Line.Node); i != nil {
-		p.entry("ignored", fmt.Sprintf("line %d, whose message has no effect: %s", i.Line.Number, f.Names.Text(i.Why)))
+		p.Entry("ignored", fmt.Sprintf("line %d, whose message has no effect: %s", i.Line.Number, f.Names.Text(i.Why)))
 	}
 	for _, m := range f.Mistakes {
-		p.entry("mistake", fmt.Sprintf("%s explains the whole log: %s", m.Name, m.Doc))
-		p.entry("breaks", m.Rule)
+		p.Entry("mistake", fmt.Sprintf("%s explains the whole log: %s", m.Name, m.Doc))
+		p.Entry("breaks", m.Rule)
 	}
 	if len(f.Mistakes) == 0 {
-		p.entry("mistake", "none that is known explains the whole log")
+		p.Entry("mistake", "none that is known explains the whole log")
 	}
 }
 
 // reason tells why a line is refused.
-func (p *printer) reason(f Followed, r *follow.Refusal) {
-	p.entry("the step", f.Names.Text(r.Step))
-	p.entry("not possible", f.Names.Text(shortened(r.Why, 6*operationText)))
+func (p *Printer) reason(f Followed, r *follow.Refusal) {
+	p.Entry("the step", f.Names.Text(r.Step))
+	p.Entry("not possible", f.Names.Text(shortened(r.Why, 6*operationText)))
 	if r.Rule != "" {
-		p.entry("rule", r.Rule)
+		p.Entry("rule", r.Rule)
 	}
 	var variables []string
 	for _, v := range r.Before {
@@ -95,24 +95,24 @@ func (p *printer) reason(f Followed, r *follow.Refusal) {
 		}
 	}
 	if len(variables) > 0 {
-		p.entry("before it", f.Names.Text("["+strings.Join(variables, ", ")+"]"))
+		p.Entry("before it", f.Names.Text("["+strings.Join(variables, ", ")+"]"))
 	}
 	if len(r.Possible) > 0 {
-		p.entry("possible", f.Names.Text(strings.Join(r.Possible[:min(len(r.Possible), around)], ", ")))
+		p.Entry("possible", f.Names.Text(strings.Join(r.Possible[:min(len(r.Possible), around)], ", ")))
 	}
 }
 
 // told says how many lines tell of steps.
 func (f Followed) told() string {
-	text := fmt.Sprintf("%s explained", group(uint64(f.Explained)))
+	text := fmt.Sprintf("%s explained", Group(uint64(f.Explained)))
 	if left := f.Lines - f.Explained; left > 0 {
-		text += fmt.Sprintf(", %s after them", group(uint64(left)))
+		text += fmt.Sprintf(", %s after them", Group(uint64(left)))
 	}
 	if f.Log.Other > 0 {
-		text += fmt.Sprintf(", and %s about other things", count(uint64(f.Log.Other), "line"))
+		text += fmt.Sprintf(", and %s about other things", Count(uint64(f.Log.Other), "line"))
 	}
 	if f.LeftOut > 0 {
-		text += fmt.Sprintf("; %s left out of account, with which there are too many explanations", count(uint64(f.LeftOut), "line"))
+		text += fmt.Sprintf("; %s left out of account, with which there are too many explanations", Count(uint64(f.LeftOut), "line"))
 	}
 	return text
 }
@@ -127,7 +127,7 @@ func FollowedDOT(w io.Writer, f Followed) error {
 		return err
 	}
 	var b bytes.Buffer
-	s := &sequence{printer: &printer{w: &b}, trace: trace, reached: true, wrong: -1, loop: -1, end: "every line is explained"}
+	s := &sequence{Printer: &Printer{W: &b}, trace: trace, reached: true, wrong: -1, loop: -1, end: "every line is explained"}
 	switch {
 	case f.Undecided != "":
 		s.end = "not decided: " + f.Undecided

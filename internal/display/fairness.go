@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 // Fairness writes which fairness a temporal property needs, and what happens
 // without it. The run is that of needs.Result.
 func Fairness(w io.Writer, run Run, needs *explorer.FairnessNeeds) error {
-	p := &printer{w: w}
+	p := &Printer{W: w}
 	if needs.Result.Verdict != explorer.Holds {
 		return Text(w, run)
 	}
@@ -21,12 +21,12 @@ func Fairness(w io.Writer, run Run, needs *explorer.FairnessNeeds) error {
 		}
 	}
 	p.needs(run, needs)
-	return p.err
+	return p.Err
 }
 
 // dropped shows the behaviour that appears when a conjunct of the k-th set is left
 // out.
-func (p *printer) dropped(needs *explorer.FairnessNeeds, k int, d explorer.FairnessDropped) {
+func (p *Printer) dropped(needs *explorer.FairnessNeeds, k int, d explorer.FairnessDropped) {
 	head := "Without " + d.Conjunct
 	if d.Instead != "" {
 		head = fmt.Sprintf("With %s in place of %s", d.Instead, d.Conjunct)
@@ -34,20 +34,20 @@ func (p *printer) dropped(needs *explorer.FairnessNeeds, k int, d explorer.Fairn
 	if len(needs.Minimal) > 1 {
 		head = fmt.Sprintf("Set %d: %s", k+1, head)
 	}
-	p.linef("%s", head)
+	p.Linef("%s", head)
 	p.behaviour(d.Violation)
-	p.linef("")
+	p.Linef("")
 }
 
-func (p *printer) needs(run Run, needs *explorer.FairnessNeeds) {
+func (p *Printer) needs(run Run, needs *explorer.FairnessNeeds) {
 	head := fmt.Sprintf("%s holds in %s", needs.Property, run.Title())
 	switch {
 	case len(needs.Minimal[0].Conjuncts) == 0:
-		p.hanging("", head+" without any fairness", 2)
+		p.Hanging("", head+" without any fairness", 2)
 	case len(needs.Minimal) == 1:
-		p.hanging("", head+" under this fairness, and needs all of it:", 2)
+		p.Hanging("", head+" under this fairness, and needs all of it:", 2)
 	default:
-		p.hanging("", fmt.Sprintf("%s under each of %d minimal sets of fairness:", head, len(needs.Minimal)), 2)
+		p.Hanging("", fmt.Sprintf("%s under each of %d minimal sets of fairness:", head, len(needs.Minimal)), 2)
 	}
 	for k, set := range needs.Minimal {
 		number := "  "
@@ -55,19 +55,19 @@ func (p *printer) needs(run Run, needs *explorer.FairnessNeeds) {
 			number = fmt.Sprintf("  %d. ", k+1)
 		}
 		for _, c := range set.Conjuncts {
-			p.hanging(number, c, len(number))
+			p.Hanging(number, c, len(number))
 			number = strings.Repeat(" ", len(number))
 		}
 	}
 	for _, name := range needs.Unneeded {
-		p.hanging("not needed: ", name, 12)
+		p.Hanging("not needed: ", name, 12)
 	}
 }
 
 // needsObject is what FairnessJSON writes.
 type needsObject struct {
 	Model    string           `json:"model"`
-	Params   params           `json:"params"`
+	Params   Params           `json:"params"`
 	Bug      string           `json:"bug"`
 	Property string           `json:"property"`
 	Verdict  explorer.Verdict `json:"verdict"` // under all of the fairness declared
@@ -95,9 +95,9 @@ func FairnessJSON(w io.Writer, run Run, needs *explorer.FairnessNeeds) error {
 	r := needs.Result
 	out := needsObject{
 		Model: r.Model, Params: run.Constants, Bug: run.Bug, Property: needs.Property, Verdict: r.Verdict, Reason: r.Reason,
-		Declared: convert(needs.Declared, same), Unneeded: convert(needs.Unneeded, same),
-		Minimal: convert(needs.Minimal, func(s explorer.FairnessSet) setObject {
-			return setObject{convert(s.Conjuncts, same), convert(s.Without, func(d explorer.FairnessDropped) droppedObject {
+		Declared: Convert(needs.Declared, Same), Unneeded: Convert(needs.Unneeded, Same),
+		Minimal: Convert(needs.Minimal, func(s explorer.FairnessSet) setObject {
+			return setObject{Convert(s.Conjuncts, Same), Convert(s.Without, func(d explorer.FairnessDropped) droppedObject {
 				return droppedObject{d.Conjunct, d.Instead, violationOf(d.Violation)}
 			})}
 		}),
@@ -106,5 +106,5 @@ func FairnessJSON(w io.Writer, run Run, needs *explorer.FairnessNeeds) error {
 		o := violationOf(v)
 		out.Violation = &o
 	}
-	return writeJSON(w, out)
+	return WriteJSON(w, out)
 }

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -24,25 +24,25 @@ func (h *History) Drawable() bool {
 
 // HistoryText writes the verdict, after the operations that contradict each other.
 func HistoryText(w io.Writer, h History) error {
-	p := &printer{w: w}
-	r, operations := h.Result, count(uint64(h.Result.Operations), "operation")
+	p := &Printer{W: w}
+	r, operations := h.Result, Count(uint64(h.Result.Operations), "operation")
 	about := fmt.Sprintf("%s, by the specification %s", adjective[r.Consistency], h.Spec.Name)
 	switch r.Verdict {
 	case history.Holds:
-		p.hanging("HOLDS: ", fmt.Sprintf("%s is %s: its %s can be explained", h.File, about, operations), 7)
+		p.Hanging("HOLDS: ", fmt.Sprintf("%s is %s: its %s can be explained", h.File, about, operations), 7)
 	case history.Unknown:
-		p.hanging("UNKNOWN: ", fmt.Sprintf("whether %s is %s", h.File, about), 9)
-		p.entry("limit", fmt.Sprintf("the search of its %s ended %s", operations, r.Limit))
+		p.Hanging("UNKNOWN: ", fmt.Sprintf("whether %s is %s", h.File, about), 9)
+		p.Entry("limit", fmt.Sprintf("the search of its %s ended %s", operations, r.Limit))
 	case history.Violated:
 		if h.Drawable() {
 			p.conflict(r.Conflict)
-			p.linef("")
+			p.Linef("")
 		}
-		p.hanging("VIOLATED: ", fmt.Sprintf("%s is not %s", h.File, about), 10)
+		p.Hanging("VIOLATED: ", fmt.Sprintf("%s is not %s", h.File, about), 10)
 		p.contradiction(r)
 	}
-	p.entry("next", lineUp(h.Next)...)
-	return p.err
+	p.Entry("next", LineUp(h.Next)...)
+	return p.Err
 }
 
 // adjective is how a sentence calls a consistency.
@@ -52,28 +52,28 @@ var adjective = map[history.Consistency]string{
 	history.Eventual: "eventually consistent",
 }
 
-func (p *printer) contradiction(r *history.Result) {
-	c, all := r.Conflict, group(uint64(r.Operations))
+func (p *Printer) contradiction(r *history.Result) {
+	c, all := r.Conflict, Group(uint64(r.Operations))
 	found := fmt.Sprintf("%d of %s operations contradict each other, whether the others took effect or not", len(c.Operations), all)
 	switch len(c.Operations) {
 	case 1:
 		found = fmt.Sprintf("1 of %s operations has an answer that nothing explains, whether the others took effect or not", all)
 	case r.Operations:
-		found = fmt.Sprintf("the %s contradict each other", count(uint64(r.Operations), "operation"))
+		found = fmt.Sprintf("the %s contradict each other", Count(uint64(r.Operations), "operation"))
 	}
-	p.entry("found", found)
+	p.Entry("found", found)
 	if c.Impossible >= 0 {
 		last := &c.Operations[c.Impossible]
-		p.entry("impossible", fmt.Sprintf("%s, by client %s, events %s", shortened(last.String(), 4*operationText), last.Client, events(last)))
+		p.Entry("impossible", fmt.Sprintf("%s, by client %s, events %s", shortened(last.String(), 4*operationText), last.Client, events(last)))
 	}
 	if len(c.Instead) > 0 {
-		p.entry("instead", shortened(strings.Join(c.Instead, " or "), 4*operationText))
+		p.Entry("instead", shortened(strings.Join(c.Instead, " or "), 4*operationText))
 	}
 	if s := c.Source; s != nil {
-		p.entry("comes from", fmt.Sprintf("%s, by client %s, events %s", shortened(s.String(), operationText), s.Client, events(s)))
+		p.Entry("comes from", fmt.Sprintf("%s, by client %s, events %s", shortened(s.String(), operationText), s.Client, events(s)))
 	}
 	if c.Longer {
-		p.entry("limit", "there may be a shorter contradiction: the search for it was cut short")
+		p.Entry("limit", "there may be a shorter contradiction: the search for it was cut short")
 	}
 }
 
@@ -101,7 +101,7 @@ const (
 )
 
 // conflict writes a line for each operation, with the time that it took.
-func (p *printer) conflict(c *history.Conflict) {
+func (p *Printer) conflict(c *history.Conflict) {
 	times := scaleOf(c.Operations)
 	length := min(timeline, 5*len(times))
 	rows := [][]string{{"  client", "operation", "events", "time"}}
@@ -118,7 +118,7 @@ func (p *printer) conflict(c *history.Conflict) {
 		}
 		rows = append(rows, []string{"  " + o.Client, shortened(o.String(), operationText), events(&o), bar})
 	}
-	p.columns(rows)
+	p.Columns(rows)
 }
 
 func shortened(text string, to int) string {
@@ -168,13 +168,13 @@ func HistoryJSON(w io.Writer, h History) error {
 			out.Conflict = append(out.Conflict, one)
 		}
 	}
-	return writeJSON(w, out)
+	return WriteJSON(w, out)
 }
 
 // HistoryDOT draws the operations that contradict each other as a table, with a row for each client and time from left
 // to right. In grey it has the operation that the impossible answer comes from.
 func HistoryDOT(w io.Writer, h History) error {
-	p, c := &printer{w: w}, h.Result.Conflict
+	p, c := &Printer{W: w}, h.Result.Conflict
 	operations, impossible := c.Operations, c.Impossible
 	if c.Source != nil {
 		operations, impossible = slices.Concat([]history.Operation{*c.Source}, operations), impossible+1
@@ -193,20 +193,20 @@ func HistoryDOT(w io.Writer, h History) error {
 		}
 		rows = place(rows, o.Client, one)
 	}
-	p.linef("digraph history {")
-	p.linef("  node [fontname=%q, fontsize=11, shape=plain];", font)
-	p.linef(`  conflict [label=<<TABLE BORDER="0" CELLBORDER="0" CELLSPACING="0" CELLPADDING="5">`)
+	p.Linef("digraph history {")
+	p.Linef("  node [fontname=%q, fontsize=11, shape=plain];", font)
+	p.Linef(`  conflict [label=<<TABLE BORDER="0" CELLBORDER="0" CELLSPACING="0" CELLPADDING="5">`)
 	for _, r := range rows {
 		line, at := cellOf(1, "#D9E8F5", "<B>client "+escape(r.client)+"</B>"), 0
 		for _, o := range r.operations {
 			line += blank(o.from-at) + cellOf(o.to-o.from, o.colour, o.text)
 			at = o.to
 		}
-		p.linef("    <TR>%s</TR>", line+blank(len(times)-at))
+		p.Linef("    <TR>%s</TR>", line+blank(len(times)-at))
 	}
-	p.linef("  </TABLE>>];")
-	p.linef("}")
-	return p.err
+	p.Linef("  </TABLE>>];")
+	p.Linef("}")
+	return p.Err
 }
 
 // left ends a line of a cell.

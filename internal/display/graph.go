@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"errors"
@@ -129,7 +129,7 @@ func (g *grapher) Violated(_ machine.Instance, property int, err error) {
 // violating states and steps are red, steps have the colour of the node that takes
 // them, and steps between the same two states by one node share an arrow.
 func (g *StateGraph) DOT(w io.Writer) error {
-	p := &printer{w: w}
+	p := &Printer{W: w}
 	var l lanes
 	if len(g.States) > 0 {
 		l.domains(g.States[0].State)
@@ -137,10 +137,10 @@ func (g *StateGraph) DOT(w io.Writer) error {
 	for _, e := range g.Edges {
 		l.add(e.Node)
 	}
-	p.linef("digraph states {")
-	p.linef("  graph [rankdir=TB, fontname=%q, labelloc=t, label=<%s>];", font, g.caption())
-	p.linef("  node [shape=plain, fontname=%q, fontsize=10];", font)
-	p.linef("  edge [fontname=%q, fontsize=9, arrowsize=0.6];", font)
+	p.Linef("digraph states {")
+	p.Linef("  graph [rankdir=TB, fontname=%q, labelloc=t, label=<%s>];", font, g.caption())
+	p.Linef("  node [shape=plain, fontname=%q, fontsize=10];", font)
+	p.Linef("  edge [fontname=%q, fontsize=9, arrowsize=0.6];", font)
 	for k := range g.States {
 		p.graphState(k, &g.States[k])
 	}
@@ -149,21 +149,21 @@ func (g *StateGraph) DOT(w io.Writer) error {
 		if len(e.Wrong) > 0 {
 			c = alarm.back
 		}
-		p.linef("  s%d -> s%d [color=%q, label=<%s>];", e.From+1, e.To+1, c, e.Label)
+		p.Linef("  s%d -> s%d [color=%q, label=<%s>];", e.From+1, e.To+1, c, e.Label)
 	}
-	p.linef("}")
-	return p.err
+	p.Linef("}")
+	return p.Err
 }
 
 func (g *StateGraph) caption() string {
-	text := fmt.Sprintf("<B>%s</B>: %s, %s", escape(g.Model), count(uint64(len(g.States)), "state"), count(uint64(len(g.Edges)), "step"))
+	text := fmt.Sprintf("<B>%s</B>: %s, %s", escape(g.Model), Count(uint64(len(g.States)), "state"), Count(uint64(len(g.Edges)), "step"))
 	if g.Cut > 0 {
-		text += fmt.Sprintf("; %s beyond the constraints not drawn", count(g.Cut, "successor"))
+		text += fmt.Sprintf("; %s beyond the constraints not drawn", Count(g.Cut, "successor"))
 	}
 	return text
 }
 
-func (p *printer) graphState(k int, s *GraphState) {
+func (p *Printer) graphState(k int, s *GraphState) {
 	frame, fill := ` BORDER="1" COLOR="#808080"`, "white"
 	if s.Initial {
 		frame = ` BORDER="2" COLOR="black"`
@@ -171,19 +171,19 @@ func (p *printer) graphState(k int, s *GraphState) {
 	if len(s.Wrong) > 0 {
 		frame, fill = fmt.Sprintf(` BORDER="3" COLOR="%s"`, alarm.back), alarmPale
 	}
-	p.linef(`  s%d [label=<`, k+1)
-	p.linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="2" BGCOLOR="%s">`, frame, fill)
+	p.Linef(`  s%d [label=<`, k+1)
+	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="2" BGCOLOR="%s">`, frame, fill)
 	if s.Initial {
-		p.linef(`    <TR><TD COLSPAN="2" BGCOLOR="black"><FONT COLOR="white"><B>initial</B></FONT></TD></TR>`)
+		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="black"><FONT COLOR="white"><B>initial</B></FONT></TD></TR>`)
 	}
-	for _, v := range variables(s.State) {
-		p.linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP">%s</TD><TD ALIGN="LEFT" BALIGN="LEFT">%s</TD></TR>`, escape(v.name), paragraphIn(v.value))
+	for _, v := range Variables(s.State) {
+		p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP">%s</TD><TD ALIGN="LEFT" BALIGN="LEFT">%s</TD></TR>`, escape(v.VariableName), paragraphIn(v.VariableValue))
 	}
 	for _, text := range s.Wrong {
-		p.linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD></TR>`, alarm.back, alarm.text, paragraphIn("× "+text))
+		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD></TR>`, alarm.back, alarm.text, paragraphIn("× "+text))
 	}
-	p.linef(`    </TABLE>`)
-	p.linef(`  >];`)
+	p.Linef(`    </TABLE>`)
+	p.Linef(`  >];`)
 }
 
 // merged returns the edges to draw, with HTML-like labels.

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -119,8 +119,8 @@ func lastBreak(text []rune, after rune) int {
 	return 0
 }
 
-// group writes n with commas between groups of three digits.
-func group(n uint64) string {
+// Group writes n with commas between groups of three digits.
+func Group(n uint64) string {
 	s := fmt.Sprint(n)
 	for k := len(s) - 3; k > 0; k -= 3 {
 		s = s[:k] + "," + s[k:]
@@ -128,10 +128,10 @@ func group(n uint64) string {
 	return s
 }
 
-// count writes n and a noun, in the plural unless n is one.
-func count(n uint64, noun string) string {
+// Count writes n and a noun, in the plural unless n is one.
+func Count(n uint64, noun string) string {
 	if n == 1 {
 		return "1 " + noun
 	}
-	return group(n) + " " + noun + "s"
+	return Group(n) + " " + noun + "s"
 }

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -11,58 +11,58 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
-// width is that of a terminal's line.
-const width = 100
+// Width is that of a terminal's line.
+const Width = 100
 
 // Text writes what fits on a screen: the counterexamples, what the verdict rests on in a
 // few lines, and the verdict.
 func Text(w io.Writer, run Run) error {
-	p := &printer{w: w}
+	p := &Printer{W: w}
 	p.counterexamples(run)
 	p.basis(run)
-	p.linef("")
+	p.Linef("")
 	p.verdict(run)
-	return p.err
+	return p.Err
 }
 
 // FullText writes the same with the whole ledger, and with the rules that the steps cite.
 func FullText(w io.Writer, run Run) error {
-	p := &printer{w: w, cites: true}
+	p := &Printer{W: w, cites: true}
 	p.counterexamples(run)
 	p.ledger(run)
-	p.linef("")
+	p.Linef("")
 	p.verdict(run)
-	return p.err
+	return p.Err
 }
 
 // Counterexamples writes the violations of a run: each with its trace, and what is wrong
 // with it.
 func Counterexamples(w io.Writer, run Run) error {
-	p := &printer{w: w, cites: true}
+	p := &Printer{W: w, cites: true}
 	p.counterexamples(run)
 	p.violations(run)
-	return p.err
+	return p.Err
 }
 
 // Trace writes a behaviour: numbered states, each with the action that led to it, and what
 // that changed. The rule that an action cites stands where the action comes first.
 func Trace(w io.Writer, steps []explorer.Step) error {
-	p := &printer{w: w, cites: true}
+	p := &Printer{W: w, cites: true}
 	p.trace(steps)
-	return p.err
+	return p.Err
 }
 
 // Summary writes the verdict, and what it rests on in a few lines.
 func Summary(w io.Writer, run Run) error {
-	p := &printer{w: w}
+	p := &Printer{W: w}
 	p.basis(run)
-	p.linef("")
+	p.Linef("")
 	p.verdict(run)
-	return p.err
+	return p.Err
 }
 
 // took tells in a line what the run cost, if that is known.
-func (p *printer) took(r *explorer.Result) {
+func (p *Printer) took(r *explorer.Result) {
 	if r.Elapsed == 0 {
 		return
 	}
@@ -70,64 +70,64 @@ func (p *printer) took(r *explorer.Result) {
 	if r.Elapsed >= 10*time.Second {
 		precision = 100 * time.Millisecond
 	}
-	p.entry("took", fmt.Sprintf("%v, %s generated a second, %s MB of memory, %s", r.Elapsed.Round(precision),
-		group(uint64(float64(r.Generated)/r.Elapsed.Seconds())), group(r.PeakRSS>>20), count(uint64(r.Workers), "worker")))
+	p.Entry("took", fmt.Sprintf("%v, %s generated a second, %s MB of memory, %s", r.Elapsed.Round(precision),
+		Group(uint64(float64(r.Generated)/r.Elapsed.Seconds())), Group(r.PeakRSS>>20), Count(uint64(r.Workers), "worker")))
 }
 
-// printer remembers the first error, so that the code above it reads like the
+// Printer remembers the first error, so that the code above it reads like the
 // text that it writes.
-type printer struct {
-	w     io.Writer
+type Printer struct {
+	W     io.Writer
 	cites bool // steps name the rules that their actions cite
-	err   error
+	Err   error
 }
 
-func (p *printer) linef(format string, args ...any) {
-	if p.err == nil {
-		_, p.err = fmt.Fprintf(p.w, format+"\n", args...)
+func (p *Printer) Linef(format string, args ...any) {
+	if p.Err == nil {
+		_, p.Err = fmt.Fprintf(p.W, format+"\n", args...)
 	}
 }
 
-// hanging writes text after head, its further lines indented by indent.
-func (p *printer) hanging(head, text string, indent int) {
-	for k, l := range Lines(text, max(width-indent, 40)) {
+// Hanging writes text after head, its further lines indented by indent.
+func (p *Printer) Hanging(head, text string, indent int) {
+	for k, l := range Lines(text, max(Width-indent, 40)) {
 		if k > 0 {
 			head = strings.Repeat(" ", indent)
 		}
-		p.linef("%s%s", head, l)
+		p.Linef("%s%s", head, l)
 	}
 }
 
 // counterexamples writes the behaviours that were found, one after the other.
-func (p *printer) counterexamples(run Run) {
+func (p *Printer) counterexamples(run Run) {
 	all := run.Result.Behaviours()
 	for k, v := range all {
 		if len(all) > 1 {
-			p.linef("%d of %d: %s", k+1, len(all), Headline(v))
+			p.Linef("%d of %d: %s", k+1, len(all), Headline(v))
 		}
 		if len(v.Trace) > 0 {
 			p.steps(run, v)
-			p.linef("")
+			p.Linef("")
 		}
 	}
 }
 
 // Behaviour writes a behaviour, and in the end what it violates or shows.
 func Behaviour(w io.Writer, v *explorer.Behaviour) error {
-	p := &printer{w: w, cites: true}
+	p := &Printer{W: w, cites: true}
 	p.behaviour(v)
-	return p.err
+	return p.Err
 }
 
-func (p *printer) behaviour(v *explorer.Behaviour) {
+func (p *Printer) behaviour(v *explorer.Behaviour) {
 	p.steps(Run{}, v)
 	switch {
 	case v.Lasso != nil:
-		p.hanging("!! ", Repeats(v)+": "+v.Message, 3)
+		p.Hanging("!! ", Repeats(v)+": "+v.Message, 3)
 	case len(v.Trace) > 0:
-		p.hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)), Headline(v)+": "+v.Message, 12)
+		p.Hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)), Headline(v)+": "+v.Message, 12)
 	default:
-		p.hanging("!! ", v.Message, 3)
+		p.Hanging("!! ", v.Message, 3)
 	}
 }
 
@@ -140,14 +140,14 @@ func mark(v *explorer.Behaviour) string {
 }
 
 // steps writes the steps of a behaviour that was found.
-func (p *printer) steps(run Run, v *explorer.Behaviour) {
+func (p *Printer) steps(run Run, v *explorer.Behaviour) {
 	wrong := -1
 	if d := run.Divergences[v]; d != nil {
 		wrong = d.At
 	}
 	for k := range v.Trace {
 		if v.Lasso != nil && v.Lasso.Back != nil && k == v.Lasso.Loop {
-			p.linef("  *  the loop begins: %s", Repeats(v))
+			p.Linef("  *  the loop begins: %s", Repeats(v))
 		}
 		p.step(v.Trace, k, k == wrong)
 		p.abstract(v.Trace, k, v.Abstract)
@@ -157,40 +157,40 @@ func (p *printer) steps(run Run, v *explorer.Behaviour) {
 	}
 }
 
-func (p *printer) trace(steps []explorer.Step) {
+func (p *Printer) trace(steps []explorer.Step) {
 	for k := range steps {
 		p.step(steps, k, false)
 	}
 }
 
 // step writes the k-th step of a behaviour, with a mark if it is a wrong one.
-func (p *printer) step(steps []explorer.Step, k int, wrong bool) {
+func (p *Printer) step(steps []explorer.Step, k int, wrong bool) {
 	s := &steps[k]
 	head := fmt.Sprintf("%3d  ", k+1)
 	if wrong {
 		head = fmt.Sprintf("%3d> ", k+1)
 	}
 	if k == 0 {
-		p.hanging(head, "initially "+Whole(s.State), 9)
+		p.Hanging(head, "initially "+Whole(s.State), 9)
 	} else {
 		p.title(head, s.Label, uncited(steps[:k], s))
-		p.changes(steps[k-1].State, s.State)
+		p.Changes(steps[k-1].State, s.State)
 	}
 	p.note(s)
 }
 
 // title writes what is done, and the rule that it cites if the reader is to know, on the
 // same line if there is room.
-func (p *printer) title(head, title, rule string) {
+func (p *Printer) title(head, title, rule string) {
 	if rule != "" && p.cites {
 		rule = "(" + rule + ")"
-		if len([]rune(head+title+"  "+rule)) <= width {
+		if len([]rune(head+title+"  "+rule)) <= Width {
 			title, rule = title+"  "+rule, ""
 		}
 	}
-	p.hanging(head, title, 9)
+	p.Hanging(head, title, 9)
 	if rule != "" && p.cites {
-		p.hanging("     ", rule, 6)
+		p.Hanging("     ", rule, 6)
 	}
 }
 
@@ -210,18 +210,33 @@ func stepTitle(k int, s explorer.Step) string {
 	return s.Label
 }
 
-func (p *printer) note(s *explorer.Step) {
+func (p *Printer) note(s *explorer.Step) {
 	if s.Note != "" {
-		p.linef("       (%s)", s.Note)
+		p.Linef("       (%s)", s.Note)
 	}
 }
 
-// changes writes what has changed from one state to the next.
-func (p *printer) changes(from, to machine.Value) {
+// Changes writes what has changed from one state to the next.
+func (p *Printer) Changes(from, to machine.Value) {
 	changes := Changes(from, to)
 	if len(changes) == 0 {
-		p.linef("       (nothing changes)")
+		p.Linef("       (nothing changes)")
 		return
 	}
-	p.hanging("       ", SideBySide(changes, to), 9)
+	p.Hanging("       ", SideBySide(changes, to), 9)
+}
+
+// Columns writes rows whose columns are as wide as they need.
+func (p *Printer) Columns(rows [][]string) {
+	for _, row := range rows {
+		var b strings.Builder
+		for k, cell := range row {
+			width := 0
+			for _, other := range rows {
+				width = max(width, len([]rune(other[k])))
+			}
+			fmt.Fprintf(&b, "%-*s  ", width, cell)
+		}
+		p.Linef("%s", strings.TrimRight(b.String(), " "))
+	}
 }

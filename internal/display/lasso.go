@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -20,26 +20,26 @@ func Repeats(v *explorer.Behaviour) string {
 }
 
 // lasso writes how a behaviour goes on for ever, and why that is fair.
-func (p *printer) lasso(v *explorer.Behaviour) {
+func (p *Printer) lasso(v *explorer.Behaviour) {
 	l := v.Lasso
 	if l.Back == nil {
-		p.linef("  *  nothing more happens")
+		p.Linef("  *  nothing more happens")
 	} else {
 		p.title("  *  ", fmt.Sprintf("back to state %d by %s", l.Loop+1, l.Back.Label), uncited(v.Trace, l.Back))
-		p.changes(v.Trace[len(v.Trace)-1].State, l.Back.State)
+		p.Changes(v.Trace[len(v.Trace)-1].State, l.Back.State)
 		p.note(l.Back)
 		if l.Raised > 0 {
-			p.linef("       (%s)", Growth(l))
+			p.Linef("       (%s)", Growth(l))
 		}
 	}
 	if len(l.Fair) > 0 {
 		if l.Bounded {
-			p.linef("     This is not fair in the model, only within the bounds:")
+			p.Linef("     This is not fair in the model, only within the bounds:")
 		} else {
-			p.linef("     This is fair: no step that stays possible is put off for ever.")
+			p.Linef("     This is fair: no step that stays possible is put off for ever.")
 		}
 		for _, f := range Fulfilled(v) {
-			p.hanging("     - ", f, 7)
+			p.Hanging("     - ", f, 7)
 		}
 	}
 }
@@ -100,17 +100,17 @@ func conditions(met []explorer.FairOnLoop) (names []string) {
 }
 
 // closing writes the arrow of a drawing that closes the loop.
-func (p *printer) closing(v *explorer.Behaviour, all *lanes) {
+func (p *Printer) closing(v *explorer.Behaviour, all *lanes) {
 	last := len(v.Trace)
 	if v.Lasso.Back == nil {
-		p.linef("  s%d -> s%d [color=%q, style=dashed, penwidth=2, label=<%s>];", last, last, alarm.back, edgeText("nothing more happens", ""))
+		p.Linef("  s%d -> s%d [color=%q, style=dashed, penwidth=2, label=<%s>];", last, last, alarm.back, edgeText("nothing more happens", ""))
 		return
 	}
 	b, title := v.Lasso.Back, "back by "+v.Lasso.Back.Label
 	if v.Lasso.Raised > 0 {
 		title += ", " + Growth(v.Lasso)
 	}
-	p.linef("  s%d -> s%d [color=%q, penwidth=2.5, label=<%s>];", last, v.Lasso.Loop+1, all.colour(b.Node).back, edgeText(title, b.Rule))
+	p.Linef("  s%d -> s%d [color=%q, penwidth=2.5, label=<%s>];", last, v.Lasso.Loop+1, all.colour(b.Node).back, edgeText(title, b.Rule))
 }
 
 // lassoObject is how JSON shows the end of a lasso.
@@ -136,7 +136,7 @@ func lassoOf(v *explorer.Behaviour) *lassoObject {
 	if v.Lasso == nil {
 		return nil
 	}
-	out := &lassoObject{Ranks: v.Lasso.Ranks, Raised: v.Lasso.Raised, Fair: convert(v.Lasso.Fair, func(f explorer.FairOnLoop) fairnessProof {
+	out := &lassoObject{Ranks: v.Lasso.Ranks, Raised: v.Lasso.Raised, Fair: Convert(v.Lasso.Fair, func(f explorer.FairOnLoop) fairnessProof {
 		return fairnessProof{f.Condition, f.Conjunct, f.How, f.At}
 	})}
 	if v.Lasso.Back != nil {
@@ -176,23 +176,23 @@ func graphOf(g explorer.GraphSize) *graphObject {
 
 // liveness writes the lines of the ledger about temporal properties, if there are
 // any.
-func (p *printer) liveness(l *explorer.Ledger) {
+func (p *Printer) liveness(l *explorer.Ledger) {
 	for k, t := range l.Temporal {
 		label := ""
 		if k == 0 {
 			label = "liveness"
 		}
-		p.entry(label, temporal(t))
+		p.Entry(label, temporal(t))
 	}
 	for k, f := range l.Fairness {
 		label := ""
 		if k == 0 {
 			label = "fairness"
 		}
-		p.entry(label, fairness(f))
+		p.Entry(label, fairness(f))
 	}
 	if g := l.Graph; g.States > 0 {
-		p.entry("state graph", fmt.Sprintf("%s and %s that change them", count(g.States, "state"), count(g.Steps, "step")))
+		p.Entry("state graph", fmt.Sprintf("%s and %s that change them", Count(g.States, "state"), Count(g.Steps, "step")))
 	}
 }
 

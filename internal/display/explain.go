@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -20,55 +20,55 @@ func goal(v *explorer.Behaviour) string {
 
 // Explanation writes a minimized counterexample of a run.
 func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
-	p := &printer{w: w, cites: true}
+	p := &Printer{W: w, cites: true}
 	v := e.Behaviour
 	head := Headline(v)
-	p.hanging("", head+", in "+run.Title(), 2)
-	p.hanging("  ", minimized(e), 2)
-	p.linef("")
+	p.Hanging("", head+", in "+run.Title(), 2)
+	p.Hanging("  ", minimized(e), 2)
+	p.Linef("")
 	for k := range v.Trace {
 		p.step(v.Trace, k, e.Divergence != nil && e.Divergence.At == k)
 		if e.Environment[k] != "" {
-			p.linef("     [environment: %s]", e.Environment[k])
+			p.Linef("     [environment: %s]", e.Environment[k])
 		}
 		if e.Divergence != nil && e.Divergence.At == k {
 			p.divergence(e)
 		}
 		if e.PointOfNoReturn != nil && e.PointOfNoReturn.At == k {
-			p.linef("     ^^^ POINT OF NO RETURN")
-			p.hanging("     ", noReturn(e), 5)
+			p.Linef("     ^^^ POINT OF NO RETURN")
+			p.Hanging("     ", noReturn(e), 5)
 		}
 	}
 	if v.Lasso != nil {
-		p.hanging("  *  ", Repeats(v), 5)
+		p.Hanging("  *  ", Repeats(v), 5)
 		if v.Lasso.Back != nil {
-			p.hanging("     ", fmt.Sprintf("back to state %d by %s", v.Lasso.Loop+1, v.Lasso.Back.Label), 9)
+			p.Hanging("     ", fmt.Sprintf("back to state %d by %s", v.Lasso.Loop+1, v.Lasso.Back.Label), 9)
 		}
 		if e.Divergence != nil && e.Divergence.At == len(v.Trace) {
 			p.divergence(e)
 		}
 	}
-	p.linef("")
-	p.hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)), head+": "+v.Message, 12)
+	p.Linef("")
+	p.Hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)), head+": "+v.Message, 12)
 	p.noPointOfNoReturn(e)
 	if e.Missing != nil {
-		p.hanging("", fmt.Sprintf("in state %d the correct protocol could go on: %s", e.Missing.At+1, strings.Join(e.Missing.Steps, ", ")), 2)
+		p.Hanging("", fmt.Sprintf("in state %d the correct protocol could go on: %s", e.Missing.At+1, strings.Join(e.Missing.Steps, ", ")), 2)
 	}
 	if e.Same != "" {
-		p.hanging("no difference: ", e.Same, 2)
+		p.Hanging("no difference: ", e.Same, 2)
 	}
-	return p.err
+	return p.Err
 }
 
 // minimized says what is left of the original.
 func minimized(e *behaviour.Explanation) string {
 	left := len(e.Behaviour.Trace) - 1
 	if e.Whole != "" {
-		return fmt.Sprintf("the counterexample is left as it is, with %s: %s", count(uint64(left), "step"), e.Whole)
+		return fmt.Sprintf("the counterexample is left as it is, with %s: %s", Count(uint64(left), "step"), e.Whole)
 	}
-	text := fmt.Sprintf("%d of %s are left: without any one of them", left, count(uint64(e.Before), "step"))
+	text := fmt.Sprintf("%d of %s are left: without any one of them", left, Count(uint64(e.Before), "step"))
 	if left == e.Before {
-		text = fmt.Sprintf("all of its %s are needed: without any one of them", count(uint64(left), "step"))
+		text = fmt.Sprintf("all of its %s are needed: without any one of them", Count(uint64(left), "step"))
 	}
 	text += " the others no longer lead to " + goal(e.Behaviour)
 	if e.Moved > 0 {
@@ -93,24 +93,24 @@ func noReturn(e *behaviour.Explanation) string {
 }
 
 // noPointOfNoReturn says why none is marked, or what may come before it.
-func (p *printer) noPointOfNoReturn(e *behaviour.Explanation) {
+func (p *Printer) noPointOfNoReturn(e *behaviour.Explanation) {
 	v := e.PointOfNoReturn
 	if v == nil {
 		return
 	}
 	if v.At < 0 && len(v.Undecided) == 0 {
-		p.hanging("", "no point of no return: up to the last step the protocol can still avoid "+goal(e.Behaviour)+", if the environment does nothing more", 2)
+		p.Hanging("", "no point of no return: up to the last step the protocol can still avoid "+goal(e.Behaviour)+", if the environment does nothing more", 2)
 	}
 	if len(v.Undecided) > 0 {
 		why := "a bound of the model cuts off what the protocol may do"
 		if v.Cut {
-			why = fmt.Sprintf("only %s were explored", count(uint64(v.States), "state"))
+			why = fmt.Sprintf("only %s were explored", Count(uint64(v.States), "state"))
 		}
 		head := "the point of no return may be earlier: "
 		if v.At < 0 {
 			head = "no point of no return was found: "
 		}
-		p.hanging(head, fmt.Sprintf("from %s %s may or may not be inevitable, since %s", positions(v.Undecided), goal(e.Behaviour), why), 2)
+		p.Hanging(head, fmt.Sprintf("from %s %s may or may not be inevitable, since %s", positions(v.Undecided), goal(e.Behaviour), why), 2)
 	}
 }
 
@@ -130,33 +130,33 @@ func positions(ks []int) string {
 }
 
 // divergence says what the correct protocol does instead of a step.
-func (p *printer) divergence(e *behaviour.Explanation) {
+func (p *Printer) divergence(e *behaviour.Explanation) {
 	d := e.Divergence
-	p.linef("     ^^^ here the correct protocol does something else")
+	p.Linef("     ^^^ here the correct protocol does something else")
 	switch {
 	case d.At == 0:
-		p.linef("     It has no such initial state.")
+		p.Linef("     It has no such initial state.")
 	case d.Right != nil:
-		p.linef("     It takes this step, too, and changes instead:")
-		p.changes(e.Behaviour.Trace[d.At-1].State, d.Right.State)
+		p.Linef("     It takes this step, too, and changes instead:")
+		p.Changes(e.Behaviour.Trace[d.At-1].State, d.Right.State)
 	case len(d.Ahead) > 0:
-		p.linef("     It has no such step there. The same node can do instead:")
+		p.Linef("     It has no such step there. The same node can do instead:")
 		for _, l := range d.Ahead {
-			p.hanging("     - ", l, 9)
+			p.Hanging("     - ", l, 9)
 		}
 	default:
-		p.linef("     It has no such step there, and no other one of the same node.")
+		p.Linef("     It has no such step there, and no other one of the same node.")
 	}
 }
 
 // ExplanationJSON writes the same as an object.
 func ExplanationJSON(w io.Writer, run Run, e *behaviour.Explanation) error {
-	return writeJSON(w, explanationOf(run, e))
+	return WriteJSON(w, explanationOf(run, e))
 }
 
 type explanationObject struct {
 	Model     string           `json:"model"`
-	Params    params           `json:"params"`
+	Params    Params           `json:"params"`
 	Bug       string           `json:"bug"`
 	Violation *violationObject `json:"violation"`
 	Witness   *violationObject `json:"witness,omitempty"` // in its place, if that was to be shown

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -21,17 +21,17 @@ const fingerprintBits = 64
 // the reductions and the evidence for them, the witnesses that show that the verdict is
 // not vacuous, and how often each action and property was tried.
 func Ledger(w io.Writer, run Run) error {
-	p := &printer{w: w}
+	p := &Printer{W: w}
 	p.ledger(run)
-	return p.err
+	return p.Err
 }
 
 // sizes tells how much was explored, as TLC counts.
 func sizes(r *explorer.Result) string {
 	if r.Ledger.Order == explorer.Simulate {
-		return fmt.Sprintf("%s, %s", count(r.Walks, "random behaviour"), count(r.Generated, "step and initial state"))
+		return fmt.Sprintf("%s, %s", Count(r.Walks, "random behaviour"), Count(r.Generated, "step and initial state"))
 	}
-	text := fmt.Sprintf("%s generated, %s distinct", count(r.Generated, "state"), group(r.Distinct))
+	text := fmt.Sprintf("%s generated, %s distinct", Count(r.Generated, "state"), Group(r.Distinct))
 	if r.Depth > 0 {
 		text += fmt.Sprintf(", depth %d", r.Depth)
 	}
@@ -41,38 +41,38 @@ func sizes(r *explorer.Result) string {
 // ledgerIndent is where the text of the ledger begins.
 const ledgerIndent = 17
 
-// entry writes one line of the ledger, or several with one label.
-func (p *printer) entry(label string, texts ...string) {
+// Entry writes one line of the ledger, or several with one label.
+func (p *Printer) Entry(label string, texts ...string) {
 	for _, t := range texts {
-		p.hanging(fmt.Sprintf("  %-*s", ledgerIndent-2, label), t, ledgerIndent)
+		p.Hanging(fmt.Sprintf("  %-*s", ledgerIndent-2, label), t, ledgerIndent)
 		label = ""
 	}
 }
 
-func (p *printer) ledger(run Run) {
+func (p *Printer) ledger(run Run) {
 	r, l := run.Result, &run.Result.Ledger
-	p.linef("What this rests on")
-	p.entry("model", run.Title())
-	p.entry("explored", append(explored(r), sizes(r))...)
-	p.entry("bounds", orNone(cuts(l.Bounds, "refused", "step"))...)
-	p.entry("constraints", orNone(cuts(l.Constraints, "excluded", "successor"))...)
-	p.entry("symmetry", symmetry(r)...)
-	p.entry("reductions", messageReductions(l)...)
-	p.entry("history", historyVariables(r))
-	p.entry("identity", identity(r))
-	p.entry("cache", transitionCache(l)...)
-	p.entry("properties", properties(r)...)
+	p.Linef("What this rests on")
+	p.Entry("model", run.Title())
+	p.Entry("explored", append(explored(r), sizes(r))...)
+	p.Entry("bounds", orNone(cuts(l.Bounds, "refused", "step"))...)
+	p.Entry("constraints", orNone(cuts(l.Constraints, "excluded", "successor"))...)
+	p.Entry("symmetry", symmetry(r)...)
+	p.Entry("reductions", messageReductions(l)...)
+	p.Entry("history", historyVariables(r))
+	p.Entry("identity", identity(r))
+	p.Entry("cache", transitionCache(l)...)
+	p.Entry("properties", properties(r)...)
 	p.liveness(l)
-	p.entry("refinement", refinements(l)...)
-	p.entry("witnesses", witnesses(l)...)
-	p.entry("never enabled", orNone(l.NeverEnabled)...)
-	p.entry("out-degree", outDegree(r))
+	p.Entry("refinement", refinements(l)...)
+	p.Entry("witnesses", witnesses(l)...)
+	p.Entry("never enabled", orNone(l.NeverEnabled)...)
+	p.Entry("out-degree", outDegree(r))
 	p.took(r)
 	if g := l.Graph; r.Elapsed > 0 && g.Steps > 0 {
-		p.entry("", fmt.Sprintf("the state graph %.1f bytes a state and %.1f a step",
+		p.Entry("", fmt.Sprintf("the state graph %.1f bytes a state and %.1f a step",
 			float64(g.StateBytes)/float64(g.States), float64(g.StepBytes)/float64(g.Steps)))
 	}
-	p.linef("")
+	p.Linef("")
 	p.actions(r.Coverage.Actions)
 }
 
@@ -113,19 +113,19 @@ func transitionCache(l *explorer.Ledger) []string {
 	case m.Dropped != "":
 		return []string{"not used, since " + m.Dropped}
 	default:
-		return []string{fmt.Sprintf("transitions of states that differ in their messages only; compared with the model's code on %s", count(m.Compared, "state"))}
+		return []string{fmt.Sprintf("transitions of states that differ in their messages only; compared with the model's code on %s", Count(m.Compared, "state"))}
 	}
 }
 
 func cuts(cuts []explorer.Cut, verb, noun string) []string {
 	var out []string
 	for _, c := range cuts {
-		text := fmt.Sprintf("%s: %s %s", c.Name, verb, count(c.Steps, noun))
+		text := fmt.Sprintf("%s: %s %s", c.Name, verb, Count(c.Steps, noun))
 		if c.Action != "" {
 			text = c.Action + " only if " + text
 		}
 		if c.Ends > 0 {
-			text += fmt.Sprintf("; in %s there was no other way on", count(c.Ends, "state"))
+			text += fmt.Sprintf("; in %s there was no other way on", Count(c.Ends, "state"))
 		}
 		out = append(out, text)
 	}
@@ -142,7 +142,7 @@ func symmetry(r *explorer.Result) []string {
 	}
 	evidence := "not compared with permuted images in this run"
 	if l.SymmetryImages > 0 {
-		evidence = fmt.Sprintf("%s of %s behaved like a permuted image of theirs", group(l.SymmetryImages), count(r.Distinct, "state"))
+		evidence = fmt.Sprintf("%s of %s behaved like a permuted image of theirs", Group(l.SymmetryImages), Count(r.Distinct, "state"))
 	}
 	return []string{
 		strings.Join(l.Symmetry, ", "),
@@ -198,7 +198,7 @@ func grounded(names []string, s explorer.ReductionStatus) []string {
 
 func evidence(e explorer.Evidence) string {
 	return fmt.Sprintf("%s, %s, %s in %s, %s",
-		count(e.States, "state"), count(e.Messages, "message"), count(e.LocalStates, "local state"), count(e.Pairs, "pair"), count(e.Steps, "step"))
+		Count(e.States, "state"), Count(e.Messages, "message"), Count(e.LocalStates, "local state"), Count(e.Pairs, "pair"), Count(e.Steps, "step"))
 }
 
 func historyVariables(r *explorer.Result) string {
@@ -210,7 +210,7 @@ func historyVariables(r *explorer.Result) string {
 	if l.StatesWithoutHistory > 0 && l.StatesWithoutHistory == r.Distinct {
 		text += "; they cost no states here"
 	} else if l.StatesWithoutHistory > 0 {
-		text += "; without them there are " + count(l.StatesWithoutHistory, "distinct state")
+		text += "; without them there are " + Count(l.StatesWithoutHistory, "distinct state")
 	}
 	return text
 }
@@ -241,7 +241,7 @@ func bitstate(b *explorer.Bitstate) string {
 	case b.Omitted < 10:
 		omitted = fmt.Sprintf("%.2f states", b.Omitted)
 	default:
-		omitted = count(uint64(math.Round(b.Omitted)), "state")
+		omitted = Count(uint64(math.Round(b.Omitted)), "state")
 	}
 	return fmt.Sprintf("bit-state hashing (Holzmann 1998): %d bits a state in an array of %s, in the end %.2g %% full, where a new state is taken "+
 		"for a known one with probability %.1e; so %s are expected to be missing, and all states that only they lead to",
@@ -255,7 +255,7 @@ func properties(r *explorer.Result) []string {
 		if c.Kind != machine.KindInvariant {
 			what = "step"
 		}
-		out = append(out, fmt.Sprintf("%s (%v), evaluated on %s", c.Name, c.Kind, count(c.Count, what)))
+		out = append(out, fmt.Sprintf("%s (%v), evaluated on %s", c.Name, c.Kind, Count(c.Count, what)))
 	}
 	if len(r.Ledger.Unchecked) > 0 {
 		out = append(out, "not checked unless named: "+strings.Join(r.Ledger.Unchecked, ", "))
@@ -304,11 +304,11 @@ func outDegree(r *explorer.Result) string {
 }
 
 // actions writes the table of what each action did.
-func (p *printer) actions(counts []explorer.ActionCount) {
-	if p.err != nil {
+func (p *Printer) actions(counts []explorer.ActionCount) {
+	if p.Err != nil {
 		return
 	}
-	t := tabwriter.NewWriter(p.w, 0, 0, 2, ' ', tabwriter.AlignRight)
+	t := tabwriter.NewWriter(p.W, 0, 0, 2, ' ', tabwriter.AlignRight)
 	name := len("action")
 	for _, a := range counts {
 		name = max(name, len([]rune(a.Name)))
@@ -316,7 +316,7 @@ func (p *printer) actions(counts []explorer.ActionCount) {
 	// AlignRight suits the numbers; the names are padded by hand.
 	_, _ = fmt.Fprintf(t, "  %-*s\tsteps\tnew states\t\n", name, "action")
 	for _, a := range counts {
-		_, _ = fmt.Fprintf(t, "  %-*s\t%s\t%s\t\n", name, a.Name, group(a.Enabled), group(a.New))
+		_, _ = fmt.Fprintf(t, "  %-*s\t%s\t%s\t\n", name, a.Name, Group(a.Enabled), Group(a.New))
 	}
-	p.err = t.Flush()
+	p.Err = t.Flush()
 }

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"cmp"
@@ -47,25 +47,25 @@ func (s *Suite) count(element string) (n int) {
 
 // JUnit writes test suites as JUnit XML, which continuous integration reads.
 func JUnit(w io.Writer, suites ...Suite) error {
-	p := &printer{w: w}
-	p.linef(`<?xml version="1.0" encoding="UTF-8"?>`)
-	p.linef("<testsuites>")
+	p := &Printer{W: w}
+	p.Linef(`<?xml version="1.0" encoding="UTF-8"?>`)
+	p.Linef("<testsuites>")
 	for _, s := range suites {
 		name := escape(s.Name)
-		p.linef(`  <testsuite name="%s" tests="%d" failures="%d" errors="%d" skipped="%d">`, name, len(s.cases), s.count("failure"), s.count("error"), s.count("skipped"))
+		p.Linef(`  <testsuite name="%s" tests="%d" failures="%d" errors="%d" skipped="%d">`, name, len(s.cases), s.count("failure"), s.count("error"), s.count("skipped"))
 		for _, c := range s.cases {
 			if c.element == "" {
-				p.linef(`    <testcase name="%s" classname="%s"></testcase>`, escape(c.name), name)
+				p.Linef(`    <testcase name="%s" classname="%s"></testcase>`, escape(c.name), name)
 				continue
 			}
-			p.linef(`    <testcase name="%s" classname="%s">`, escape(c.name), name)
-			p.linef(`      <%s message="%s">%s</%[1]s>`, c.element, escape(c.why), escapeLines(c.text))
-			p.linef("    </testcase>")
+			p.Linef(`    <testcase name="%s" classname="%s">`, escape(c.name), name)
+			p.Linef(`      <%s message="%s">%s</%[1]s>`, c.element, escape(c.why), escapeLines(c.text))
+			p.Linef("    </testcase>")
 		}
-		p.linef("  </testsuite>")
+		p.Linef("  </testsuite>")
 	}
-	p.linef("</testsuites>")
-	return p.err
+	p.Linef("</testsuites>")
+	return p.Err
 }
 
 func escapeLines(text string) string {
@@ -127,12 +127,12 @@ func (r Run) Suite() Suite {
 // story returns the text about a violation that Text writes, too.
 func (r Run) story(v *explorer.Behaviour) string {
 	var b strings.Builder
-	p := &printer{w: &b}
+	p := &Printer{W: &b}
 	if len(v.Trace) > 0 {
 		p.steps(r, v)
-		p.linef("")
+		p.Linef("")
 	}
-	p.hanging("VIOLATED: ", soon(r.Result, v), 10)
+	p.Hanging("VIOLATED: ", soon(r.Result, v), 10)
 	p.reasons(r, v)
 	return b.String()
 }

@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -270,24 +270,24 @@ func without(a, b []machine.Value) []machine.Value {
 // Whole writes all variables of a state.
 func Whole(state machine.Value) string {
 	var all []string
-	for _, v := range variables(state) {
-		all = append(all, v.name+" = "+v.value)
+	for _, v := range Variables(state) {
+		all = append(all, v.VariableName+" = "+v.VariableValue)
 	}
 	return strings.Join(all, ", ")
 }
 
 // variable is a line of a state shown whole.
-type variable struct{ name, value string }
+type variable struct{ VariableName, VariableValue string }
 
 // ofRecords reports whether a value is a function to records, such as the servers of Raft.
 func ofRecords(v machine.Value) bool {
 	return v.Kind == machine.FunctionValue && len(v.Fields) > 0 && v.Fields[0].Value.Kind == machine.RecordValue
 }
 
-// variables lists the variables of a state. A function to records, such as the
+// Variables lists the variables of a state. A function to records, such as the
 // servers of Raft, has a line for each element, and those with equal values share
 // one.
-func variables(state machine.Value) []variable {
+func Variables(state machine.Value) []variable {
 	if state.Kind != machine.RecordValue {
 		return []variable{{"state", state.String()}}
 	}

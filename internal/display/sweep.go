@@ -1,4 +1,4 @@
-package render
+package display
 
 import (
 	"fmt"
@@ -22,7 +22,7 @@ type Swept struct {
 
 // SweepTable writes runs of one model with different constants, as they are made.
 type SweepTable struct {
-	p        *printer
+	p        *Printer
 	entry    *catalog.Entry
 	bug      string
 	names    []string // of the constants that are shown
@@ -35,7 +35,7 @@ type SweepTable struct {
 // NewSweep begins a table of so many runs, with columns for the named constants. As JSON
 // it is one object, which is written at the end.
 func NewSweep(w io.Writer, e *catalog.Entry, bug string, names []string, planned int, asJSON bool) *SweepTable {
-	t := &SweepTable{p: &printer{w: w}, entry: e, bug: bug, names: names, planned: planned, asObject: asJSON}
+	t := &SweepTable{p: &Printer{W: w}, entry: e, bug: bug, names: names, planned: planned, asObject: asJSON}
 	for _, p := range e.Params {
 		if slices.Contains(names, p.Name) {
 			width := len(p.Name)
@@ -58,8 +58,8 @@ func (t *SweepTable) head(others []Constant) {
 	if t.bug != "" {
 		title += ", and the bug " + t.bug
 	}
-	t.p.hanging("", title, 2)
-	t.p.linef("")
+	t.p.Hanging("", title, 2)
+	t.p.Linef("")
 	t.row(t.names, "distinct", "generated", "depth", "time", "verdict")
 }
 
@@ -68,7 +68,7 @@ func (t *SweepTable) row(values []string, distinct, generated, depth, took, verd
 	for k, v := range values {
 		fmt.Fprintf(&b, "%*s  ", t.widths[k], v)
 	}
-	t.p.linef("%s%13s  %15s  %5s  %8s  %s", &b, distinct, generated, depth, took, verdict)
+	t.p.Linef("%s%13s  %15s  %5s  %8s  %s", &b, distinct, generated, depth, took, verdict)
 }
 
 // Add writes a run.
@@ -92,9 +92,9 @@ func (t *SweepTable) Add(s Swept) error {
 		if r.Depth > 0 {
 			depth = fmt.Sprint(r.Depth)
 		}
-		t.row(values, group(r.Distinct), group(r.Generated), depth, brief(r.Elapsed), s.verdict())
+		t.row(values, Group(r.Distinct), Group(r.Generated), depth, Brief(r.Elapsed), s.verdict())
 	}
-	return t.p.err
+	return t.p.Err
 }
 
 // split parts the constants that have columns from the others.
@@ -109,8 +109,8 @@ func (t *SweepTable) split(all []Constant) (shown, others []Constant) {
 	return shown, others
 }
 
-// brief is a duration in at most eight characters.
-func brief(d time.Duration) string {
+// Brief is a duration in at most eight characters.
+func Brief(d time.Duration) string {
 	if d < time.Minute {
 		return fmt.Sprintf("%.2f s", d.Seconds())
 	}
@@ -137,13 +137,13 @@ func (t *SweepTable) End() error {
 	if t.asObject {
 		return t.json()
 	}
-	t.p.linef("")
+	t.p.Linef("")
 	t.extremes("the smallest that fail: ", explorer.Violated)
 	t.extremes("the largest that hold: ", explorer.Holds)
 	if left := t.planned - len(t.runs); left > 0 {
-		t.p.linef("%s not made", count(uint64(left), "run"))
+		t.p.Linef("%s not made", Count(uint64(left), "run"))
 	}
-	return t.p.err
+	return t.p.Err
 }
 
 // JUnit writes the runs as JUnit XML, a test suite each.
@@ -166,7 +166,7 @@ func (t *SweepTable) extremes(head string, verdict explorer.Verdict) {
 			if verdict == explorer.Violated {
 				line += ": " + s.verdict()
 			}
-			t.p.hanging("", line, 2)
+			t.p.Hanging("", line, 2)
 			head = strings.Repeat(" ", len(head))
 		}
 	}
@@ -213,7 +213,7 @@ type sweepObject struct {
 }
 
 type sweptObject struct {
-	Params     params           `json:"params"`
+	Params     Params           `json:"params"`
 	Verdict    explorer.Verdict `json:"verdict"`              // "" if an assumption fails
 	Assumption string           `json:"assumption,omitempty"` // that fails
 	Reason     string           `json:"reason,omitempty"`     // why the run is incomplete
@@ -229,7 +229,7 @@ func (t *SweepTable) json() error {
 	all := sweepObject{Model: t.entry.Name, Bug: t.bug, Runs: []sweptObject{}, Left: t.planned - len(t.runs)}
 	for k := range t.runs {
 		s := &t.runs[k]
-		o := sweptObject{Params: params(s.Constants), Violated: []string{}, Mark: t.mark(s)}
+		o := sweptObject{Params: Params(s.Constants), Violated: []string{}, Mark: t.mark(s)}
 		if r := s.Result; r == nil {
 			o.Assumption = s.Assumption.Error()
 		} else {
@@ -240,5 +240,5 @@ func (t *SweepTable) json() error {
 		}
 		all.Runs = append(all.Runs, o)
 	}
-	return writeJSON(t.p.w, all)
+	return WriteJSON(t.p.W, all)
 }

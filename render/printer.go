@@ -1,0 +1,12 @@
+package render
+
+import (
+	"io"
+
+	"github.com/mcheck/mcheck/internal/display"
+)
+
+// printer extends the shared printer with the results of lab, induct, prove and estimate.
+type printer struct{ display.Printer }
+
+func newPrinter(w io.Writer) *printer { return &printer{display.Printer{W: w}} }
