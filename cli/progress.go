@@ -1,38 +1,58 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"io"
-	"math"
 	"os"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/dustin/go-humanize"
+	"github.com/mattn/go-runewidth"
+	"github.com/vbauerster/mpb/v8"
+	"github.com/vbauerster/mpb/v8/decor"
 	"golang.org/x/term"
 
-	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/forecast"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/safe"
 )
 
-// progress tells how a search is getting on: one line, rewritten, on a terminal,
-// or else a line now and then.
+const (
+	terminalInterval = 200 * time.Millisecond
+	logInterval      = 10 * time.Second
+)
+
+// progress reports on long work: as a bar on a terminal, and otherwise as a plain line every logInterval.
+// Call update as the work advances, and clear before printing anything else. It is safe for concurrent use.
 type progress struct {
-	mu    sync.Mutex
 	w     io.Writer
 	quiet bool
-	fd    int // of the terminal, or -1
-	drawn int // characters that the line has on the terminal
-	last  explorer.Progress
-	// What a forecast rests on: the levels of the search, and the memory that it took at first.
-	levels []explorer.Level
-	start  uint64
+	fd    int  // of the terminal, or -1
+	outer work // the work that this is a part of, if any; set it before the first update
+
+	drawing sync.Mutex // guards stop; never acquired while holding mu
+	stop    func()     // erases the bar; nil if there is none
+
+	mu     sync.Mutex
+	now    work
+	began  time.Time // of the first update with the label of now
+	logged time.Time // of the last plain line
+	searchProgress
+}
+
+// work is a snapshot of one phase of a command.
+type work struct {
+	label       string // names the phase, such as "reading history"; a new label restarts the clock
+	done, total uint64 // total is 0 if unknown
+	unit        string // what is counted, such as "operations"; if empty, only the fraction is shown
+	steady      bool   // all units take about equally long, so the time left can be estimated
+	detail      string // further counts; dropped first on a narrow terminal
+
+	texts []string // if set, these replace the generated text; longest first
 }
 
 func newProgress(w io.Writer, quiet bool) *progress {
-	return &progress{w: w, quiet: quiet, fd: terminalOf(w)}
+	return &progress{w: w, quiet: quiet, fd: terminalOf(w), logged: time.Now()}
 }
 
 // terminalOf returns the descriptor of a reader or writer that is a terminal on which one can draw, or -1.
@@ -43,11 +63,7 @@ func terminalOf(stream any) int {
 	return -1
 }
 
-const (
-	terminalInterval = 200 * time.Millisecond
-	logInterval      = 10 * time.Second
-)
-
+// interval returns how often an update is worth making.
 func (p *progress) interval() time.Duration {
 	if p.fd >= 0 {
 		return terminalInterval
@@ -55,113 +71,183 @@ func (p *progress) interval() time.Duration {
 	return logInterval
 }
 
-// show shows a snapshot.
-func (p *progress) show(now explorer.Progress) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.start = cmp.Or(p.start, now.Memory)
+// update records the state of the work. It takes a lock and reads the clock, so do not call it in a hot loop.
+func (p *progress) update(now work) {
 	if p.quiet {
 		return
 	}
-	line, told := p.line(now), p.told(now)
-	p.last = now
-	if p.fd < 0 {
-		_, _ = fmt.Fprintln(p.w, line+told)
+	p.mu.Lock()
+	if p.began.IsZero() || now.label != p.now.label {
+		p.began = time.Now()
+	}
+	p.now = now
+	if p.fd < 0 && (now.texts != nil || time.Since(p.logged) >= logInterval) { // a search paces its own updates
+		p.logged = time.Now()
+		_, _ = fmt.Fprintln(p.w, safe.Line(now.within(p.outer, time.Since(p.began)).describe(time.Since(p.began))[0]))
+	}
+	p.mu.Unlock()
+	if p.fd >= 0 {
+		p.draw()
+	}
+}
+
+// bars holds each *progress that has a bar on the terminal.
+var bars sync.Map
+
+// draw starts the bar, unless it is running. The first frame appears after terminalInterval, so quick work shows none.
+func (p *progress) draw() {
+	p.drawing.Lock()
+	defer p.drawing.Unlock()
+	if p.stop != nil {
 		return
 	}
-	// A line that wraps could not be erased.
-	width, _, err := term.GetSize(p.fd)
-	if err != nil || width <= 0 {
-		width = math.MaxInt
+	container := mpb.New(mpb.WithOutput(p.w), mpb.WithRefreshRate(terminalInterval))
+	line := newProgressLine(os.Getenv("NO_COLOR") == "")
+	bar, err := container.Add(0, mpb.BarFillerFunc(func(w io.Writer, stat decor.Statistics) error {
+		if stat.Aborted {
+			return nil
+		}
+		p.mu.Lock()
+		now, elapsed := p.now, time.Since(p.began)
+		p.mu.Unlock()
+		return line.write(w, now.within(p.outer, elapsed), elapsed, stat.AvailableWidth)
+	}), mpb.BarFillerTrim())
+	if err != nil {
+		container.Shutdown()
+		return
 	}
-	if tight := len(line+told) >= width; tight && told == noForecast {
-		told = ""
-	} else if tight && told != "" {
-		line = p.short(now)
+	bars.Store(p, nil)
+	p.stop = func() {
+		bar.Abort(true)
+		container.Wait()
+		bars.Delete(p)
 	}
-	line += told
-	line = line[:min(len(line), width-1)]
-	p.rewrite(line)
 }
 
-// rewrite writes the line over the last one. It does without escape sequences, which Windows' console may show as they are.
-func (p *progress) rewrite(line string) {
-	_, _ = fmt.Fprintf(p.w, "\r%-*s", p.drawn, line)
-	p.drawn = len(line)
-}
-
-func (p *progress) line(now explorer.Progress) string {
-	var rate uint64
-	if d := now.Elapsed - p.last.Elapsed; d > 0 && now.Distinct >= p.last.Distinct {
-		rate = uint64(float64(now.Distinct-p.last.Distinct) / d.Seconds())
+// clear erases the bar. A later update draws it again.
+func (p *progress) clear() {
+	p.drawing.Lock()
+	defer p.drawing.Unlock()
+	if p.stop != nil {
+		p.stop()
+		p.stop = nil
 	}
-	return seeking(now) + fmt.Sprintf("level %d, %s distinct (%s/s), %s generated, %s queued, %s, %v",
-		now.Depth, comma(now.Distinct), comma(rate), comma(now.Generated), comma(now.Queue),
-		humanize.IBytes(now.Memory), now.Elapsed.Round(time.Second))
 }
 
-// short is line where there is little room.
-func (p *progress) short(now explorer.Progress) string {
-	return seeking(now) + fmt.Sprintf("%s distinct, %v", comma(now.Distinct), now.Elapsed.Round(time.Second))
-}
-
-// seeking says that there is something to see already.
-func seeking(now explorer.Progress) string {
-	if now.Found == "" {
-		return ""
+// clearAllProgress erases every bar, for code that ends the process while work is still running.
+func clearAllProgress() {
+	for p := range bars.Range {
+		p.(*progress).clear()
 	}
-	return now.Found + " was found: interrupt to see it, or wait for the shortest; "
 }
 
-// level notes a level of a search that is to be forecast.
-func (p *progress) level(l explorer.Level) {
+// println prints a line above the bar, even with --quiet.
+func (p *progress) println(text string) {
+	p.clear()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if l.Depth == 1 { // a search that begins anew
-		p.levels, p.start = nil, 0
-	}
-	p.levels = append(p.levels, l)
+	_, _ = fmt.Fprintln(p.w, safe.Text(text))
 }
 
-const noForecast = ", no forecast yet"
+// warn prints a warning, even with --quiet.
+func (p *progress) warn(text string) { p.println("warning: " + text) }
 
-// told returns the forecast. It is empty if no levels were noted, or if the search has found something, which ends it
-// soon.
-func (p *progress) told(now explorer.Progress) string {
-	if p.levels == nil || now.Found != "" {
-		return ""
+// within returns w as a part of outer, whose fraction it takes.
+func (w work) within(outer work, elapsed time.Duration) work {
+	if outer.total == 0 {
+		return w
 	}
-	states, left, err := forecast.Of(p.levels)
-	if err != nil {
-		return noForecast
+	for _, text := range w.describe(elapsed) {
+		outer.texts = append(outer.texts, fmt.Sprintf("%s %d of %d: %s", outer.label, outer.done+1, outer.total, text))
 	}
-	states = states.AtLeast(float64(now.Distinct))
-	text := ", forecast " + render.Number(states) + " states"
-	if left = left.Plus((p.levels[len(p.levels)-1].Elapsed - now.Elapsed).Seconds()); left.High > 0 {
-		text += ", " + render.Seconds(left.AtLeast(0)) + " to go"
+	return outer
+}
+
+// describe returns alternative descriptions of w, longest first.
+func (w work) describe(elapsed time.Duration) []string {
+	if w.texts != nil {
+		return w.texts
 	}
-	if bytes, ok := forecast.Memory(p.start, now.Memory, float64(now.Distinct), states); ok {
-		text += ", " + render.Memory(bytes)
+	var count, rate string
+	clock := elapsed.Round(time.Second).String()
+	switch {
+	case w.total > 0 && w.unit != "":
+		count = fmt.Sprintf("%s of %s %s", comma(w.done), comma(w.total), w.unit)
+	case w.total > 0:
+		count = fmt.Sprintf("%d%%", int(100*w.fraction()))
+	case w.unit != "":
+		count = comma(w.done) + " " + w.unit
+		if elapsed >= time.Second {
+			rate = comma(uint64(float64(w.done)/elapsed.Seconds())) + "/s"
+		}
 	}
-	return text
+	if f := w.fraction(); w.steady && f > 0 && elapsed >= time.Second {
+		if left := elapsed.Seconds() * (1 - f) / f; left < (1000 * time.Hour).Seconds() {
+			clock = time.Duration(left*float64(time.Second)).Round(time.Second).String() + " left"
+		}
+	}
+	label := w.label + ": "
+	short := commaList(count, clock)
+	return []string{label + commaList(count, rate, w.detail, clock), label + short, short}
+}
+
+func (w work) fraction() float64 {
+	if w.total == 0 {
+		return 0
+	}
+	return min(1, float64(w.done)/float64(w.total))
+}
+
+// commaList joins the parts that are not empty.
+func commaList(parts ...string) string {
+	var kept []string
+	for _, part := range parts {
+		if part != "" {
+			kept = append(kept, part)
+		}
+	}
+	return strings.Join(kept, ", ")
 }
 
 func comma(n uint64) string { return humanize.Comma(int64(n)) }
 
-// warn passes on a warning of the watchdog, --quiet or not.
-func (p *progress) warn(text string) {
-	p.clear()
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	_, _ = fmt.Fprintln(p.w, "warning:", text)
+// progressLine lays out a bar, or a spinner if the total is unknown, and a description.
+type progressLine struct{ bar, spinner mpb.BarFiller }
+
+func newProgressLine(colored bool) progressLine {
+	paint := func(s string) string {
+		if !colored || s == "" {
+			return s
+		}
+		return "\x1b[36m" + s + "\x1b[0m"
+	}
+	return progressLine{
+		bar:     mpb.BarStyle().Padding(" ").FillerMeta(paint).TipMeta(paint).Build(),
+		spinner: mpb.SpinnerStyle("|", "/", "-", `\`).Meta(paint).Build(),
+	}
 }
 
-// clear erases the line.
-func (p *progress) clear() {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.drawn > 0 {
-		p.rewrite("")
-		_, _ = fmt.Fprint(p.w, "\r")
+// write writes fewer than width columns: a line that wraps could not be erased.
+func (l progressLine) write(w io.Writer, now work, elapsed time.Duration, width int) error {
+	filler, columns := l.spinner, 1
+	if now.total > 0 && width >= 30 {
+		filler, columns = l.bar, min(22, width/5)
 	}
+	room := width - columns - 2
+	if room <= 0 {
+		return nil
+	}
+	var text string
+	for _, text = range now.describe(elapsed) {
+		if text = safe.Line(text); runewidth.StringWidth(text) <= room {
+			break
+		}
+	}
+	const scale = 1000
+	stat := decor.Statistics{AvailableWidth: columns, Total: scale, Current: int64(scale * now.fraction())}
+	if err := filler.Fill(w, stat); err != nil {
+		return err
+	}
+	_, err := io.WriteString(w, " "+runewidth.Truncate(text, room, ""))
+	return err
 }

@@ -1,0 +1,86 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/dustin/go-humanize"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/forecast"
+	"github.com/mcheck/mcheck/render"
+)
+
+// searchProgress is what a progress remembers of a search, to compute its rate and a forecast.
+type searchProgress struct {
+	last   explorer.Progress
+	levels []explorer.Level
+	start  uint64 // bytes of memory at the first snapshot
+}
+
+// show reports a snapshot of a search. The number of states is not known in advance, so there is no fraction.
+func (p *progress) show(now explorer.Progress) {
+	p.mu.Lock()
+	p.start = cmp.Or(p.start, now.Memory)
+	texts := p.describeSearch(now)
+	p.last = now
+	p.mu.Unlock()
+	p.update(work{texts: texts})
+}
+
+// level records a finished level of a search that is to be forecast.
+func (p *progress) level(l explorer.Level) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if l.Depth == 1 { // the search has restarted
+		p.levels, p.start = nil, 0
+	}
+	p.levels = append(p.levels, l)
+}
+
+// describeSearch returns alternative descriptions of a snapshot, longest first.
+func (s *searchProgress) describeSearch(now explorer.Progress) []string {
+	var rate uint64
+	if d := now.Elapsed - s.last.Elapsed; d > 0 && now.Distinct >= s.last.Distinct {
+		rate = uint64(float64(now.Distinct-s.last.Distinct) / d.Seconds())
+	}
+	elapsed, memory := now.Elapsed.Round(time.Second).String(), humanize.IBytes(now.Memory)
+	full := fmt.Sprintf("level %d, %s distinct (%s/s), %s generated, %s queued, %s, %s",
+		now.Depth, comma(now.Distinct), comma(rate), comma(now.Generated), comma(now.Queue), memory, elapsed)
+	states := comma(now.Distinct) + " states"
+	speed := fmt.Sprintf("%s (%s/s)", states, comma(rate))
+	if now.Found != "" {
+		found := "found " + now.Found + "; searching for the shortest trace (Ctrl-C shows the current one): "
+		return []string{
+			found + full, found + commaList(states, elapsed),
+			"found " + now.Found + "; shortening (Ctrl-C to skip), " + elapsed,
+			"shortening the trace (Ctrl-C to skip), " + elapsed,
+		}
+	}
+	all, left := s.forecast(now)
+	return []string{
+		commaList(full, all), commaList(full, left), commaList(speed, memory, elapsed, left),
+		commaList(states, elapsed, left), commaList(states, elapsed),
+	}
+}
+
+// forecast returns the whole forecast, and the time left alone. Both are empty if no levels were recorded.
+func (s *searchProgress) forecast(now explorer.Progress) (all, timeLeft string) {
+	if s.levels == nil {
+		return "", ""
+	}
+	states, left, err := forecast.Of(s.levels)
+	if err != nil {
+		return "no forecast yet", ""
+	}
+	states = states.AtLeast(float64(now.Distinct))
+	if left = left.Plus((s.levels[len(s.levels)-1].Elapsed - now.Elapsed).Seconds()); left.High > 0 {
+		timeLeft = render.Seconds(left.AtLeast(0)) + " to go"
+	}
+	all = commaList("forecast "+render.Number(states)+" states", timeLeft)
+	if bytes, ok := forecast.Memory(s.start, now.Memory, float64(now.Distinct), states); ok {
+		all += ", " + render.Memory(bytes)
+	}
+	return all, timeLeft
+}
