@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"text/tabwriter"
 	"time"
@@ -22,6 +23,7 @@ import (
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -69,6 +71,7 @@ func NewCommand(name, short, long string, run func(ctx context.Context, p *Progr
 	return func(a *app) *cobra.Command {
 		return &cobra.Command{
 			Use: name, Short: short, Long: long, GroupID: groupVerbs, Args: noWords, ValidArgsFunction: cobra.NoFileCompletions,
+			Annotations: map[string]string{unguarded: ""},
 			RunE: func(cmd *cobra.Command, _ []string) error {
 				return run(cmd.Context(), &Program{Models: a.entries, Commands: a.commands, Web: a.web}, a.in, a.out)
 			},
@@ -88,7 +91,12 @@ func (p *Program) Main() {
 
 // Run is like the function Run.
 func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	a := &app{entries: p.Models, commands: p.Commands, examples: p.Examples, web: p.Web, in: stdin, out: &remembering{w: stdout}, err: stderr}
+	stderr, detach := detachable(stderr)
+	defer detach()
+	a := &app{
+		entries: p.Models, commands: p.Commands, examples: p.Examples, web: p.Web,
+		in: stdin, out: &remembering{w: stdout}, err: stderr,
+	}
 	name := "mcheck"
 	if a.program = name; len(args) > 0 {
 		name = strings.TrimSuffix(filepath.Base(args[0]), ".exe")
@@ -105,15 +113,18 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 			err = &usageError{err}
 		}
 	}
-	if a.out.err != nil && (err == nil || errors.Is(err, a.out.err)) {
-		err = fmt.Errorf("writing the result: %w", cmp.Or(err, a.out.err))
+	if errors.Is(err, errIncomplete) {
+		return statusIncomplete
+	}
+	if failure := a.out.failure(); failure != nil && (err == nil || errors.Is(err, failure)) {
+		err = fmt.Errorf("writing the result: %w", cmp.Or(err, failure))
 	}
 	if err != nil {
 		text := oneLine(err)
 		if _, ok := errors.AsType[*explorer.AstrayError](err); ok {
-			text = err.Error() // which lists what is possible
+			text = safe.Text(err.Error()) // which lists what is possible
 		}
-		_, _ = fmt.Fprintf(stderr, "%s: %s\n", name, text)
+		_, _ = fmt.Fprintf(stderr, "%s: %s\n", safe.Line(name), text)
 		return failureStatus(err)
 	}
 	return a.status
@@ -132,6 +143,9 @@ type app struct {
 	program   string // how it is started
 	started   bool   // the command line is in order as far as cobra can tell
 	status    int
+
+	cancel     context.CancelFunc // cancels the context of the command
+	stopReport atomic.Pointer[stopReport]
 }
 
 // usageError is a mistake on the command line.
@@ -158,7 +172,7 @@ func (a *app) failed(err error) error {
 		if len(model.Trace) > 0 {
 			_ = render.Trace(a.err, model.Trace)
 		}
-		_, _ = a.err.Write(model.Stack)
+		_, _ = io.WriteString(a.err, safe.Text(string(model.Stack)))
 	}
 	return err
 }
@@ -170,22 +184,7 @@ func oneLine(err error) string {
 			parts = append(parts, line)
 		}
 	}
-	return strings.Join(parts, "; ")
-}
-
-// remembering is a writer that keeps its first error, so that a full disk behind
-// standard output does not pass for success.
-type remembering struct {
-	w   io.Writer
-	err error
-}
-
-func (r *remembering) Write(b []byte) (int, error) {
-	n, err := r.w.Write(b)
-	if r.err == nil {
-		r.err = err
-	}
-	return n, err
+	return safe.Line(strings.ReplaceAll(strings.Join(parts, "; "), "\t", " "))
 }
 
 const groupVerbs = "verbs"
@@ -218,6 +217,7 @@ func (a *app) root(name string) *cobra.Command {
 	for _, command := range a.commands {
 		root.AddCommand(command(a))
 	}
+	a.guardAll(root, "")
 	root.SetHelpCommandGroupID(groupVerbs)
 	root.SetCompletionCommandGroupID(groupVerbs)
 	root.SetHelpCommand(helpCommand(root))
@@ -231,6 +231,20 @@ func (a *app) root(name string) *cobra.Command {
 	}
 	a.selects(root)
 	return root
+}
+
+// unguarded annotates a command that decides for itself how to end after an interrupt.
+const unguarded = "unguarded"
+
+func (a *app) guardAll(parent *cobra.Command, verb string) {
+	for _, c := range parent.Commands() {
+		name := cmp.Or(verb, c.Name())
+		if _, own := c.Annotations[unguarded]; c.HasSubCommands() {
+			a.guardAll(c, name)
+		} else if !own && !c.DisableFlagParsing {
+			a.guardCommand(c, name == "sweep" || name == "tlc" || name == "lab")
+		}
+	}
 }
 
 // addModels adds a command for each model to c. Its help names them by topic: a line for each would be too long.

@@ -1,0 +1,18 @@
+//go:build unix
+
+package cli
+
+import (
+	"math"
+
+	"golang.org/x/sys/unix"
+)
+
+// canAllocate reports whether the system grants size bytes of memory. A Go allocation that fails cannot be recovered.
+func canAllocate(size uint64) bool {
+	if size > math.MaxInt {
+		return false
+	}
+	pages, err := unix.Mmap(-1, 0, int(size), unix.PROT_READ|unix.PROT_WRITE, unix.MAP_ANON|unix.MAP_PRIVATE)
+	return err == nil && unix.Munmap(pages) == nil
+}
