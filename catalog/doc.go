@@ -1,3 +1,5 @@
-// Package catalog says how a model is offered to its users: its constants with
-// their ranges, its deliberate bugs, the TLA+ module that says the same, and its proof.
+// Package catalog describes a model to the command line: its constants and their ranges, the bugs that can be
+// injected, the TLA+ module that it mirrors, and its proof.
+//
+// [Single] describes a model without constants. Any other model needs an [Entry]; pass it to cli.Main.
 package catalog

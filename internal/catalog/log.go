@@ -1,19 +1,15 @@
 package catalog
 
-import (
-	"slices"
-
-	"github.com/mcheck/mcheck/spec"
-)
+import "slices"
 
 // Log says how to read the log of a system that runs an entry's protocol.
 type Log struct {
 	// New returns the model that explains logs, at constants that may be larger than the entry's parameters allow;
 	// nil if it is Entry.New.
-	New func(Constants) (spec.Checkable, error)
+	New func(Constants) (Checkable, error)
 	// Told makes New for one log, from the values that each of its lines names; nil if New is for all. It is for models
 	// with too many possible messages to try them all: a leader may send any part of its log.
-	Told func(lines []map[string]string) func(Constants) (spec.Checkable, error)
+	Told func(lines []map[string]string) func(Constants) (Checkable, error)
 	// Patterns extract values from lines of text; follow.ParsePatterns documents them.
 	Patterns string
 	// Nodes names the constant that is the number of nodes.
@@ -50,7 +46,9 @@ func (e *Entry) ForLog() *Entry {
 	}
 	out := *e
 	out.New, out.Correct, out.Small, out.TLA, out.Proof = e.Log.New, nil, nil, nil, nil
-	out.Params = append(slices.Clone(e.Params), Param{Name: logged, Doc: "the form that explains logs", Switch: true, Default: 1})
+	out.Twin = nil
+	variant := Param{Name: logged, Doc: "use the variant of the model for trace validation", Switch: true, Default: 1}
+	out.Params = append(slices.Clone(e.Params), variant)
 	for k, p := range out.Params {
 		if e.Log.Greatest[p.Name] != nil {
 			out.Params[k].Max = mostLogged

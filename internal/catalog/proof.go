@@ -3,8 +3,6 @@ package catalog
 import (
 	"fmt"
 	"io/fs"
-
-	"github.com/mcheck/mcheck/spec"
 )
 
 // Proof says what a machine can check of a written proof about the model: for each
@@ -17,7 +15,7 @@ type Proof struct {
 	File  string
 	// New returns the model with those properties in addition that only the proof
 	// speaks of; nil means Entry.New.
-	New func(Constants) (spec.Checkable, error)
+	New func(Constants) (Checkable, error)
 	// Obligations are what is to be checked, in the order of the write-up.
 	Obligations []Obligation
 }

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/mcheck/mcheck/spec"
 )
 
 // Entry is a model as a command line offers it: its constants with their
@@ -20,10 +18,10 @@ type Entry struct {
 	Params []Param
 	Bugs   []Bug
 	// New returns the model for the given constants, all of them in range.
-	New func(Constants) (spec.Checkable, error)
+	New func(Constants) (Checkable, error)
 	// Correct returns the model without a bug, but with the variables that it has with
 	// one; nil if New does that.
-	Correct func(Constants) (spec.Checkable, error)
+	Correct func(Constants) (Checkable, error)
 	// Small returns constants, no larger than the given ones, at which the
 	// model's reductions of messages can be certified within a second or so; nil if it
 	// declares none.
@@ -34,6 +32,10 @@ type Entry struct {
 	Instance map[string]int
 	// TLA is the TLA+ module that the model mirrors, if there is one.
 	TLA *TLAModule
+	// Twin is used instead of TLA if it is not nil.
+	//
+	// Deprecated: Set TLA, and call Module to read it.
+	Twin *TLAModule
 	// Log says how to read the log of a system that runs the protocol; nil if mcheck follow
 	// cannot explain such logs.
 	Log *Log
@@ -58,8 +60,16 @@ type NodeCount struct {
 	Times, Plus int
 }
 
+// Module returns the TLA+ module that the model mirrors, or nil.
+func (e *Entry) Module() *TLAModule {
+	if e.Twin != nil {
+		return e.Twin
+	}
+	return e.TLA
+}
+
 // WithoutBug returns the model without the bug, to compare with the one that has it.
-func (e *Entry) WithoutBug(c Constants) (spec.Checkable, error) {
+func (e *Entry) WithoutBug(c Constants) (Checkable, error) {
 	c.Bug = ""
 	if e.Correct != nil {
 		return e.Correct(c)
@@ -133,7 +143,7 @@ func (p *Param) Parse(text string) (int, error) {
 	}
 	low, high := p.Range()
 	if err != nil && p.names() == nil || v < low || v > high {
-		return 0, fmt.Errorf("want %s", p.Wanted())
+		return 0, fmt.Errorf("expected %s", p.Wanted())
 	}
 	return v, nil
 }
@@ -178,22 +188,31 @@ func (c Constants) WithBug(name string) Constants { c.Bug = name; return c }
 // Parse reads values for constants.
 func (e *Entry) Parse(given map[string]string) (map[string]int, error) {
 	values := map[string]int{}
-	for name, text := range given {
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		text := given[name]
 		k := slices.IndexFunc(e.Params, func(p Param) bool { return p.Name == name })
 		if k < 0 {
 			var names []string
 			for _, p := range e.Params {
 				names = append(names, p.Name)
 			}
-			return nil, fmt.Errorf("%s: unknown constant %q, want one of %q", e.Name, name, names)
+			return nil, unknown(e.Name, "constant", name, names)
 		}
 		v, err := e.Params[k].Parse(text)
 		if err != nil {
-			return nil, fmt.Errorf("%s: %s = %s, %w", e.Name, name, text, err)
+			return nil, fmt.Errorf("%s: invalid value %q for %s: %w", e.Name, text, name, err)
 		}
 		values[name] = v
 	}
 	return values, nil
+}
+
+// unknown returns the error for a name that is not among a model's constants or bugs.
+func unknown(model, kind, name string, known []string) error {
+	if len(known) == 0 {
+		return fmt.Errorf("%s: unknown %s %q: the model has no %ss", model, kind, name, kind)
+	}
+	return fmt.Errorf("%s: unknown %s %q: expected one of %s", model, kind, name, strings.Join(known, ", "))
 }
 
 // Constants completes the given values with those at which the bug is exposed
@@ -208,7 +227,7 @@ func (e *Entry) Constants(given map[string]int, bug string) (Constants, error) {
 			for _, b := range e.Bugs {
 				names = append(names, b.Name)
 			}
-			return c, fmt.Errorf("%s: unknown bug %q, want one of %q", e.Name, bug, names)
+			return c, unknown(e.Name, "bug", bug, names)
 		}
 		exposed = e.Bugs[k].Exposed
 	}
@@ -221,11 +240,11 @@ func (e *Entry) Constants(given map[string]int, bug string) (Constants, error) {
 			v = x
 		}
 		if low, high := p.Range(); v < low || v > high {
-			return c, fmt.Errorf("%s: %s = %d, want %s", e.Name, p.Name, v, p.Wanted())
+			return c, fmt.Errorf("%s: invalid value %d for %s: expected %s", e.Name, v, p.Name, p.Wanted())
 		}
 		c.Values[p.Name] = v
 	}
-	for name := range given {
+	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if _, ok := c.Values[name]; !ok {
 			return c, fmt.Errorf("%s: unknown constant %q", e.Name, name)
 		}
@@ -243,9 +262,4 @@ func (e *Entry) ForInduction() *Entry {
 		}
 	}
 	return &out
-}
-
-// Single returns the entry of a model without constants.
-func Single[S any](m spec.Model[S]) Entry {
-	return Entry{Name: m.Name, Doc: m.Doc, New: func(Constants) (spec.Checkable, error) { return m, nil }}
 }

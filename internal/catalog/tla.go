@@ -79,7 +79,7 @@ func (t *TLAModule) Values(e *Entry, c Constants) (map[string]string, error) {
 	for _, p := range e.Params {
 		k, ok := t.Constants[p.Name]
 		if !ok {
-			return nil, fmt.Errorf("no CONSTANT of %s is known for %s", t.Module, p.Name)
+			return nil, fmt.Errorf("TLA+ module %s has no CONSTANT for parameter %s", t.Module, p.Name)
 		}
 		if k != Unread() {
 			values[k.name] = k.value(p.Value(c.Int(p.Name)))
@@ -91,7 +91,7 @@ func (t *TLAModule) Values(e *Entry, c Constants) (map[string]string, error) {
 	case t.Bug != "":
 		values[t.Bug] = strconv.Quote(c.Bug)
 	case c.Bug != "":
-		return nil, fmt.Errorf("%s has no bugs", t.Module)
+		return nil, fmt.Errorf("TLA+ module %s does not support injected bugs", t.Module)
 	}
 	return values, nil
 }

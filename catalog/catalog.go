@@ -1,0 +1,164 @@
+package catalog
+
+import (
+	"github.com/mcheck/mcheck/internal/catalog"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// Entry describes a model and how to construct it. Only Name and New are required.
+//
+//	Name, Doc string
+//	Topic     string                                  // the course topic under which it is listed
+//	Params    []Param                                 // its constants
+//	Nodes     NodeCount                               // the constant that --nodes stands for
+//	Bugs      []Bug                                   // the bugs that --bug can inject
+//	New       func(Constants) (spec.Checkable, error) // constructs the model; the constants are in range
+//	Correct   func(Constants) (spec.Checkable, error) // like New without the bug, but with the bug's variables
+//	Small     func(Constants) Constants               // constants at which reductions are certified quickly
+//	Instance  map[string]int                          // default constants of mcheck induct
+//	TLA       *TLAModule                              // the TLA+ module that the model mirrors
+//	Log       *Log                                    // how mcheck follow reads logs
+//	Proof     *Proof                                  // the written proof
+//	Sources   fs.FS                                   // source files, hashed in reports and checkpoints
+//	Symbol    string                                  // the variable that holds the entry: "import/path.Name"
+//
+// The method Constants completes given values with defaults and checks their ranges. The result is the argument
+// of New.
+type Entry = catalog.Entry
+
+// Param is a constant of a model, a CONSTANT in TLA+. It becomes a command-line flag.
+//
+//	Name     string   // the flag, without dashes
+//	Doc      string
+//	Min, Max int      // the range of a number
+//	Choices  []string // for an enumeration, the names of the values 0, 1, ...
+//	Switch   bool     // the constant is a boolean
+//	Default  int
+type Param = catalog.Param
+
+// NodeCount relates the number of processes to a constant: there are Times*value + Plus processes.
+//
+//	Param       string // the name of the constant
+//	Times, Plus int    // 3 and 1 for 3f+1 replicas; a Times of 0 means 1
+type NodeCount = catalog.NodeCount
+
+// Bug is a deliberate bug that can be injected into a model.
+//
+//	Name, Doc string
+//	Rule      string         // the rule of the protocol that it breaks
+//	Violates  string         // the property that is reported; empty for a deadlock
+//	Exposed   map[string]int // the constants at which it is found, where they differ from the defaults
+type Bug = catalog.Bug
+
+// Constants holds a value for each parameter of an [Entry], and the bug to inject.
+//
+//	Values map[string]int
+//	Bug    string // empty for the correct protocol
+//
+// The methods Int and Bool return a value by name. With and WithBug return a modified copy.
+type Constants = catalog.Constants
+
+// Single returns the entry of a model without constants.
+func Single[S any](m spec.Model[S]) Entry {
+	return Entry{Name: m.Name, Doc: m.Doc, New: func(Constants) (spec.Checkable, error) { return m, nil }}
+}
+
+// TLAModule is a TLA+ module that specifies the same protocol as a model, so that TLC can check the same properties.
+//
+//	Module    string                 // the root module; its .cfg file has one constant or property per line
+//	Files     fs.FS                  // the modules and configurations
+//	Constants map[string]TLAConstant // the CONSTANT for each parameter
+//	Bug       string                 // the CONSTANT that names the bug, if any
+//	Live      *LiveModule            // the module with fairness, if any
+type TLAModule = catalog.TLAModule
+
+// LiveModule is a TLA+ module with fairness conditions, temporal properties and its own configuration.
+//
+//	Module    string
+//	Constants map[string]TLAConstant // nil means those of the TLAModule
+//	Temporal  []string               // the properties that hold under fairness
+//	Alone     func(Constants) bool   // reports whether to use this module for the other properties too
+type LiveModule = catalog.LiveModule
+
+// TLAConstant is the CONSTANT that a parameter stands for. Create one with [AsSet], [AsValue] or [Unread].
+type TLAConstant = catalog.TLAConstant
+
+// AsSet maps a parameter to a set of that many model values, each named by letter and a number.
+func AsSet(constant, letter string) TLAConstant { return catalog.AsSet(constant, letter) }
+
+// AsValue maps a parameter to a CONSTANT with the same value: a number, a string or a boolean.
+func AsValue(constant string) TLAConstant { return catalog.AsValue(constant) }
+
+// Unread marks a parameter on which the module does not depend.
+func Unread() TLAConstant { return catalog.Unread() }
+
+// Log describes how to read the log of a system that runs the protocol.
+//
+//	New      func(Constants) (spec.Checkable, error) // the model for trace validation; nil means Entry.New
+//	Told     func(lines []map[string]string) func(Constants) (spec.Checkable, error) // New for one log
+//	Patterns string              // extract values from lines of text; see follow.ParsePatterns
+//	Nodes    string              // the constant that is the number of nodes
+//	Greatest map[string][]string // for each other constant, the logged values that it must be at least
+//	Raises   map[string]string   // for a bounded action, the constant that each of its steps raises by one
+//	Batch    *Batch              // the messages that stand for several messages of the model
+type Log = catalog.Log
+
+// Batch describes a message of a system that stands for several consecutive messages of the model.
+//
+//	Action string // the action that receives them
+//	Count  string // the logged name of their number, or of a list of them
+//	Index  string // the field that grows by one from each message to the next
+//	Part   string // the field that is none in a message that stands for an empty batch
+//	Joins  func(part, next map[string]string) bool // reports whether two messages can be adjacent in a batch
+type Batch = catalog.Batch
+
+// Proof lists the machine-checked obligations of a written proof, which cites them by name.
+//
+//	Files       fs.FS        // holds the written proof
+//	File        string       // its name in Files
+//	New         func(Constants) (spec.Checkable, error) // the model with the proof's properties; nil means Entry.New
+//	Obligations []Obligation // in the order of the written proof
+type Proof = catalog.Proof
+
+// Scope is a finite instance of a model on which an obligation is checked.
+//
+//	Entry  *Entry         // nil means the model that the proof is about
+//	Values map[string]int // constants that differ from the bug's and from the defaults
+//	Bug    string
+//	From   []string       // the labels of steps to take first
+//	Full   bool           // too slow for every test run; such scopes come last
+type Scope = catalog.Scope
+
+// Obligation is the machine-checked part of a proof step. Create one with [Holds], [ByInduction] or [Violated].
+// The method Case restricts an inductive obligation to one action, and Name returns how the proof cites it.
+//
+//	Claim    Claim
+//	Property string // or a lemma
+//	Action   string // set by Case
+//	Scopes   []Scope
+type Obligation = catalog.Obligation
+
+// Claim is the kind of an [Obligation].
+type Claim = catalog.Claim
+
+// The claims of [Holds], [ByInduction] and [Violated].
+const (
+	ClaimHolds     = catalog.ClaimHolds
+	ClaimInductive = catalog.ClaimInductive
+	ClaimViolated  = catalog.ClaimViolated
+)
+
+// Inv stands for the conjunction of all lemmas in [ByInduction].
+const Inv = catalog.Inv
+
+// Holds claims that a property of any kind holds in each scope. For a witness, it claims reachability.
+func Holds(property string, scopes ...Scope) Obligation { return catalog.Holds(property, scopes...) }
+
+// ByInduction claims that a lemma of the model's Induction holds initially and is preserved by every action from
+// type-correct states that satisfy all lemmas, or that an invariant follows from the lemmas. The lemma may be [Inv].
+func ByInduction(lemma string, scopes ...Scope) Obligation {
+	return catalog.ByInduction(lemma, scopes...)
+}
+
+// Violated claims that the property is violated in the scope, because of its bug or its constants.
+func Violated(property string, scope Scope) Obligation { return catalog.Violated(property, scope) }
