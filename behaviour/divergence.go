@@ -19,7 +19,7 @@ type Divergence struct {
 }
 
 // ErrForm says that a trace cannot be compared with the correct protocol.
-var ErrForm = errors.New("the model without the bug has other variables")
+var ErrForm = errors.New("the model without the bug has different variables")
 
 // Diverge follows the trace on the correct protocol, compiled without reductions. It
 // is nil if the whole trace is one of the correct protocol.

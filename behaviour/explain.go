@@ -34,7 +34,7 @@ type Explanation struct {
 func Explain(ctx context.Context, m, correct *machine.Machine, v *explorer.Behaviour, limit int) (*Explanation, error) {
 	e := &Explanation{Behaviour: v, Before: len(v.Trace) - 1}
 	if v.Lasso != nil {
-		e.Whole = "it is about a behaviour without end, in which every step counts"
+		e.Whole = "it is an infinite behaviour, in which every step matters"
 	} else if err := e.minimize(ctx, NewGuide(m), limit); err != nil {
 		return nil, err
 	}
@@ -47,7 +47,7 @@ func Explain(ctx context.Context, m, correct *machine.Machine, v *explorer.Behav
 	var err error
 	e.Divergence, err = Diverge(correct, whole(e.Behaviour))
 	if errors.Is(err, ErrForm) {
-		e.Same = "not looked for: " + err.Error()
+		e.Same = "the traces cannot be compared, because " + err.Error()
 		return e, nil
 	}
 	if err != nil || e.Divergence != nil {
@@ -56,9 +56,9 @@ func Explain(ctx context.Context, m, correct *machine.Machine, v *explorer.Behav
 	if e.Missing, err = findMissing(m, correct, e.Behaviour); err != nil || e.Missing != nil {
 		return e, err
 	}
-	e.Same = "the correct protocol can take the same steps to the same states; what the bug changes shows in the property only"
+	e.Same = "the correct protocol has the same trace; the bug only affects the property"
 	if v.Lasso != nil {
-		e.Same += ", or in what fairness demands"
+		e.Same += " or the fairness conditions"
 	}
 	return e, nil
 }

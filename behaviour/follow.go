@@ -45,7 +45,7 @@ func (g *Guide) Follow(labels []string, states []json.RawMessage, goal Goal) (Pa
 
 // ErrElsewhere says that a trace is a behaviour of the model, but does not end as it
 // should.
-var ErrElsewhere = errors.New("the steps of the trace can be taken, but do not end as they should")
+var ErrElsewhere = errors.New("the steps of the trace are enabled, but do not lead to the expected state")
 
 // Stuck reports whether a place is a deadlock.
 func (g *Guide) Stuck(p *explorer.Place) (bool, error) {
@@ -67,7 +67,7 @@ func (g *Guide) Returns(path Path, to int, label string) error {
 		return g.nav.Astray(path[len(path)-1], len(path), label)
 	}
 	if !slices.ContainsFunc(ahead.Places, func(p *explorer.Place) bool { return p.Label == label && p.Key() == path[to].Key() }) {
-		return fmt.Errorf("the loop of the trace: %s does not lead back to state %d", label, to+1)
+		return fmt.Errorf("the loop of the trace does not close: %s does not lead back to state %d", label, to)
 	}
 	return nil
 }

@@ -108,16 +108,16 @@ const font = "Courier"
 func caption(run Run, v *explorer.Behaviour, all, used lanes) string {
 	var b strings.Builder
 	b.WriteString(`<TABLE BORDER="0" CELLBORDER="0" CELLSPACING="2">`)
-	fmt.Fprintf(&b, `<TR><TD><FONT POINT-SIZE="15"><B>%s</B></FONT></TD></TR>`, escape(Headline(v)))
+	fmt.Fprintf(&b, `<TR><TD><FONT POINT-SIZE="15"><B>%s</B></FONT></TD></TR>`, dotText(Headline(v)))
 	fmt.Fprintf(&b, `<TR><TD>%s</TD></TR>`, paragraph("in "+run.Title()))
 	if len(v.Trace) == 0 {
 		fmt.Fprintf(&b, `<TR><TD>%s</TD></TR>`, paragraph(v.Message))
 	}
 	if len(used.names) > 0 {
-		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLBORDER="0" CELLSPACING="4"><TR><TD>steps of</TD>`)
+		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLBORDER="0" CELLSPACING="4"><TR><TD>nodes:</TD>`)
 		for _, name := range used.names {
 			c := all.colour(name)
-			fmt.Fprintf(&b, `<TD BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD>`, c.back, c.text, escape(name))
+			fmt.Fprintf(&b, `<TD BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD>`, c.back, c.text, dotText(name))
 		}
 		b.WriteString(`</TR></TABLE></TD></TR>`)
 	}
@@ -143,7 +143,7 @@ func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 	}
 	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3">`, frame)
 	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s"><B>%d   %s</B></FONT></TD></TR>`,
-		c.back, c.text, k+1, paragraphIn(stepTitle(k, s)))
+		c.back, c.text, k, paragraphIn(stepTitle(k, s)))
 	if k == 0 {
 		for _, x := range Variables(s.State) {
 			p.row(x.VariableName, paragraphIn(x.VariableValue), "")
@@ -151,7 +151,7 @@ func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 	} else {
 		changes := Changes(v.Trace[k-1].State, s.State)
 		if len(changes) == 0 {
-			p.row("nothing changes", "", "")
+			p.row("no change", "", "")
 		}
 		for _, x := range changes {
 			p.row(x.Path, effectIn(x), ` BGCOLOR="#FFF8DC"`)
@@ -162,21 +162,21 @@ func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 	}
 	if d := run.Divergences[v]; d != nil && d.At == k && run.Breaks != "" {
 		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s">%s</FONT></TD></TR>`,
-			alarmPale, alarm.back, paragraphIn("wrong: breaks "+run.Breaks))
+			alarmPale, alarm.back, paragraphIn("faulty step: breaks "+run.Breaks))
 	}
 	if last {
 		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s"><FONT COLOR="%s"><B>%s</B><BR/>%s</FONT></TD></TR>`,
-			end.back, end.text, escape(what), paragraph(v.Message))
+			end.back, end.text, dotText(what), paragraph(v.Message))
 	}
 	p.Linef(`    </TABLE>`)
 }
 
 func (p *Printer) row(name, value, attributes string) {
 	if value == "" {
-		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT"><I>%s</I></TD></TR>`, escape(name))
+		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT"><I>%s</I></TD></TR>`, dotText(name))
 		return
 	}
-	p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP"%s>%s</TD><TD ALIGN="LEFT" BALIGN="LEFT"%s>%s</TD></TR>`, attributes, escape(name), attributes, value)
+	p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP"%s>%s</TD><TD ALIGN="LEFT" BALIGN="LEFT"%s>%s</TD></TR>`, attributes, dotText(name), attributes, value)
 }
 
 // effectIn shows a change with its new value in bold.
@@ -193,7 +193,7 @@ func effectIn(c Change) string {
 // edgeText sets the lines of a label off from the arrow by a space.
 func edgeText(action, rule string) string {
 	const end = `<BR ALIGN="LEFT"/>`
-	text := "&#160;" + escape(action) + end
+	text := "&#160;" + dotText(action) + end
 	if rule != "" {
 		text += `<FONT COLOR="#5A5A5A" POINT-SIZE="9">` + "&#160;" + breakLines(rule, end+"&#160;") + "</FONT>" + end
 	}
@@ -208,10 +208,13 @@ func paragraphIn(text string) string { return breakLines(text, `<BR ALIGN="LEFT"
 func breakLines(text, with string) string {
 	ls := Lines(text, labelText)
 	for k := range ls {
-		ls[k] = escape(ls[k])
+		ls[k] = dotText(ls[k])
 	}
 	return strings.Join(ls, with)
 }
+
+// dotText escapes text for an HTML-like label, in which Graphviz expands backslash sequences such as \N.
+func dotText(text string) string { return escape(strings.ReplaceAll(OneLine(text), `\`, `\\`)) }
 
 // escape makes text safe inside of an HTML-like label: expat accepts neither
 // markup characters nor control characters nor invalid UTF-8.

@@ -23,7 +23,8 @@ func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 	p := &Printer{W: w, cites: true}
 	v := e.Behaviour
 	head := Headline(v)
-	p.Hanging("", head+", in "+run.Title(), 2)
+	p.Hanging("", head+" in "+run.Title(), 2)
+	p.warnings(run.Result)
 	p.Hanging("  ", minimized(e), 2)
 	p.Linef("")
 	for k := range v.Trace {
@@ -42,20 +43,21 @@ func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 	if v.Lasso != nil {
 		p.Hanging("  *  ", Repeats(v), 5)
 		if v.Lasso.Back != nil {
-			p.Hanging("     ", fmt.Sprintf("back to state %d by %s", v.Lasso.Loop+1, v.Lasso.Back.Label), 9)
+			p.Hanging("     ", fmt.Sprintf("back to state %d by %s", v.Lasso.Loop, v.Lasso.Back.Label), 9)
 		}
 		if e.Divergence != nil && e.Divergence.At == len(v.Trace) {
 			p.divergence(e)
 		}
 	}
 	p.Linef("")
-	p.Hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)), head+": "+v.Message, 12)
+	p.Hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)-1), head+": "+v.Message, 12)
 	p.noPointOfNoReturn(e)
 	if e.Missing != nil {
-		p.Hanging("", fmt.Sprintf("in state %d the correct protocol could go on: %s", e.Missing.At+1, strings.Join(e.Missing.Steps, ", ")), 2)
+		steps := strings.Join(e.Missing.Steps, ", ")
+		p.Hanging("", fmt.Sprintf("In state %d, the correct protocol could continue with: %s", e.Missing.At, steps), 2)
 	}
 	if e.Same != "" {
-		p.Hanging("no difference: ", e.Same, 2)
+		p.Hanging("No faulty step: ", e.Same, 2)
 	}
 	return p.Err
 }
@@ -64,15 +66,17 @@ func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 func minimized(e *behaviour.Explanation) string {
 	left := len(e.Behaviour.Trace) - 1
 	if e.Whole != "" {
-		return fmt.Sprintf("the counterexample is left as it is, with %s: %s", Count(uint64(left), "step"), e.Whole)
+		return fmt.Sprintf("The trace of %s was not minimized: %s.", Count(uint64(left), "step"), e.Whole)
 	}
-	text := fmt.Sprintf("%d of %s are left: without any one of them", left, Count(uint64(e.Before), "step"))
+	text := fmt.Sprintf("Minimized from %d to %s.", e.Before, Count(uint64(left), "step"))
 	if left == e.Before {
-		text = fmt.Sprintf("all of its %s are needed: without any one of them", Count(uint64(left), "step"))
+		text = fmt.Sprintf("The trace has %s and is already minimal.", Count(uint64(left), "step"))
 	}
-	text += " the others no longer lead to " + goal(e.Behaviour)
+	if left > 0 {
+		text += " Every step is needed to reach " + goal(e.Behaviour) + "."
+	}
 	if e.Moved > 0 {
-		text += fmt.Sprintf("; %d were reordered, so that the steps of a node stand together", e.Moved)
+		text += fmt.Sprintf(" %d steps were reordered to group them by node.", e.Moved)
 	}
 	return text
 }
@@ -80,16 +84,19 @@ func minimized(e *behaviour.Explanation) string {
 // noReturn says what the point of no return is, and how it can be avoided.
 func noReturn(e *behaviour.Explanation) string {
 	at := e.PointOfNoReturn.At
-	text := "From this state on every fair behaviour reaches " + goal(e.Behaviour) + ", even if the environment does nothing more."
+	target := goal(e.Behaviour)
+	text := "From this state on, every fair behaviour reaches " + target + ", even with no further environment steps."
+	label := e.Behaviour.Trace[at].Label
 	switch {
 	case at == 0:
 		return text
 	case e.PointOfNoReturn.Environment:
-		return text + fmt.Sprintf(" It need not come to this: %s is a step of the environment, without which %s may be avoided.", e.Behaviour.Trace[at].Label, goal(e.Behaviour))
+		return text + fmt.Sprintf(" Without the environment step %s, %s can be avoided.", label, target)
 	case e.PointOfNoReturn.Sibling != "":
-		return text + fmt.Sprintf(" In state %d it may still be avoided, by %s instead of %s.", at, e.PointOfNoReturn.Sibling, e.Behaviour.Trace[at].Label)
+		return text + fmt.Sprintf(" In state %d it can still be avoided by taking %s instead of %s.",
+			at-1, e.PointOfNoReturn.Sibling, label)
 	}
-	return text + fmt.Sprintf(" In state %d it may still be avoided.", at)
+	return text + fmt.Sprintf(" In state %d it can still be avoided.", at-1)
 }
 
 // noPointOfNoReturn says why none is marked, or what may come before it.
@@ -99,29 +106,31 @@ func (p *Printer) noPointOfNoReturn(e *behaviour.Explanation) {
 		return
 	}
 	if v.At < 0 && len(v.Undecided) == 0 {
-		p.Hanging("", "no point of no return: up to the last step the protocol can still avoid "+goal(e.Behaviour)+", if the environment does nothing more", 2)
+		p.Hanging("", "There is no point of no return: until the last step, the protocol can avoid "+goal(e.Behaviour)+
+			" if the environment takes no further steps.", 2)
 	}
 	if len(v.Undecided) > 0 {
-		why := "a bound of the model cuts off what the protocol may do"
+		why := "a bound of the model excludes some steps"
 		if v.Cut {
-			why = fmt.Sprintf("only %s were explored", Count(uint64(v.States), "state"))
+			why = fmt.Sprintf("the search was limited to %s", Count(uint64(v.States), "state"))
 		}
-		head := "the point of no return may be earlier: "
+		head := "The point of no return may be earlier: "
 		if v.At < 0 {
-			head = "no point of no return was found: "
+			head = "No point of no return was found: "
 		}
-		p.Hanging(head, fmt.Sprintf("from %s %s may or may not be inevitable, since %s", positions(v.Undecided), goal(e.Behaviour), why), 2)
+		p.Hanging("", fmt.Sprintf("%sit is unknown whether %s is inevitable from %s, because %s.",
+			head, goal(e.Behaviour), positions(v.Undecided), why), 2)
 	}
 }
 
 // positions names states.
 func positions(ks []int) string {
 	if len(ks) > 1 && ks[len(ks)-1]-ks[0] == len(ks)-1 {
-		return fmt.Sprintf("states %d to %d", ks[0]+1, ks[len(ks)-1]+1)
+		return fmt.Sprintf("states %d to %d", ks[0], ks[len(ks)-1])
 	}
 	var names []string
 	for _, k := range ks {
-		names = append(names, fmt.Sprint(k+1))
+		names = append(names, fmt.Sprint(k))
 	}
 	if len(names) == 1 {
 		return "state " + names[0]
@@ -132,20 +141,20 @@ func positions(ks []int) string {
 // divergence says what the correct protocol does instead of a step.
 func (p *Printer) divergence(e *behaviour.Explanation) {
 	d := e.Divergence
-	p.Linef("     ^^^ here the correct protocol does something else")
+	p.Linef("     ^^^ FAULTY STEP: the correct protocol behaves differently here")
 	switch {
 	case d.At == 0:
-		p.Linef("     It has no such initial state.")
+		p.Linef("     It does not have this initial state.")
 	case d.Right != nil:
-		p.Linef("     It takes this step, too, and changes instead:")
+		p.Linef("     It takes the same step, but with these changes:")
 		p.Changes(e.Behaviour.Trace[d.At-1].State, d.Right.State)
 	case len(d.Ahead) > 0:
-		p.Linef("     It has no such step there. The same node can do instead:")
+		p.Linef("     It cannot take this step. The same node can take these steps instead:")
 		for _, l := range d.Ahead {
 			p.Hanging("     - ", l, 9)
 		}
 	default:
-		p.Linef("     It has no such step there, and no other one of the same node.")
+		p.Linef("     It cannot take this step, or any other step of the same node.")
 	}
 }
 

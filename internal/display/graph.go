@@ -47,7 +47,7 @@ func Graph(m *machine.Machine, limit int) (*StateGraph, error) {
 		limit = DefaultGraphStates
 	}
 	if len(m.Symmetric) > 0 || len(m.Reductions) > 0 {
-		return nil, errors.New("state graph: the machine is reduced; compile it without reductions")
+		return nil, errors.New("state graph: the model must be compiled without reductions")
 	}
 	g := &grapher{m: m, w: m.NewWorker(), max: limit, seen: map[string]int{}, graph: &StateGraph{Model: m.Name}}
 	if err := g.explore(); err != nil {
@@ -78,8 +78,9 @@ func (g *grapher) explore() (err error) {
 	g.w.Initial(func() { g.graph.States[g.position(1)].Initial = true })
 	for g.from = 0; g.from < len(g.raw); g.from++ {
 		if len(g.raw) > g.max {
-			return fmt.Errorf("state graph of %s: %d states found up to depth %d and not all explored, more than the limit of %d: choose smaller constants or a larger limit",
-				g.m.Name, len(g.raw), g.graph.States[len(g.raw)-1].Depth, g.max)
+			return fmt.Errorf("the state graph of %s exceeds the limit of %d states (%d found up to depth %d); "+
+				"use smaller constants or a larger limit",
+				g.m.Name, g.max, len(g.raw), g.graph.States[len(g.raw)-1].Depth)
 		}
 		s := &g.graph.States[g.from]
 		g.w.Restore(g.raw[g.from])
@@ -156,9 +157,9 @@ func (g *StateGraph) DOT(w io.Writer) error {
 }
 
 func (g *StateGraph) caption() string {
-	text := fmt.Sprintf("<B>%s</B>: %s, %s", escape(g.Model), Count(uint64(len(g.States)), "state"), Count(uint64(len(g.Edges)), "step"))
+	text := fmt.Sprintf("<B>%s</B>: %s, %s", dotText(g.Model), Count(uint64(len(g.States)), "state"), Count(uint64(len(g.Edges)), "step"))
 	if g.Cut > 0 {
-		text += fmt.Sprintf("; %s beyond the constraints not drawn", Count(g.Cut, "successor"))
+		text += fmt.Sprintf("; not drawn: %s excluded by constraints", Count(g.Cut, "successor"))
 	}
 	return text
 }
@@ -177,7 +178,7 @@ func (p *Printer) graphState(k int, s *GraphState) {
 		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="black"><FONT COLOR="white"><B>initial</B></FONT></TD></TR>`)
 	}
 	for _, v := range Variables(s.State) {
-		p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP">%s</TD><TD ALIGN="LEFT" BALIGN="LEFT">%s</TD></TR>`, escape(v.VariableName), paragraphIn(v.VariableValue))
+		p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP">%s</TD><TD ALIGN="LEFT" BALIGN="LEFT">%s</TD></TR>`, dotText(v.VariableName), paragraphIn(v.VariableValue))
 	}
 	for _, text := range s.Wrong {
 		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD></TR>`, alarm.back, alarm.text, paragraphIn("× "+text))
@@ -190,9 +191,9 @@ func (p *Printer) graphState(k int, s *GraphState) {
 func (g *StateGraph) merged() []GraphEdge {
 	var out []GraphEdge
 	for _, e := range g.Edges {
-		text := []string{escape(" " + e.Label)}
+		text := []string{dotText(" " + e.Label)}
 		for _, wrong := range e.Wrong {
-			text = append(text, fmt.Sprintf(` <FONT COLOR="%s">%s</FONT>`, alarm.back, escape("× "+wrong)))
+			text = append(text, fmt.Sprintf(` <FONT COLOR="%s">%s</FONT>`, alarm.back, dotText("× "+wrong)))
 		}
 		e.Label = strings.Join(text, "<BR/>")
 		k := slices.IndexFunc(out, func(o GraphEdge) bool {

@@ -9,13 +9,13 @@ import (
 
 // Repeats says which states of a lasso are repeated for ever.
 func Repeats(v *explorer.Behaviour) string {
-	switch first, last := v.Lasso.Loop+1, len(v.Trace); {
+	switch first, last := v.Lasso.Loop, len(v.Trace)-1; {
 	case v.Lasso.Back == nil:
-		return fmt.Sprintf("after state %d nothing more happens", last)
+		return fmt.Sprintf("the system stays in state %d forever", last)
 	case first == last:
-		return fmt.Sprintf("state %d is repeated for ever", last)
+		return fmt.Sprintf("state %d repeats forever", last)
 	default:
-		return fmt.Sprintf("states %d to %d are repeated for ever", first, last)
+		return fmt.Sprintf("states %d to %d repeat forever", first, last)
 	}
 }
 
@@ -23,9 +23,9 @@ func Repeats(v *explorer.Behaviour) string {
 func (p *Printer) lasso(v *explorer.Behaviour) {
 	l := v.Lasso
 	if l.Back == nil {
-		p.Linef("  *  nothing more happens")
+		p.Linef("  *  no further step is taken")
 	} else {
-		p.title("  *  ", fmt.Sprintf("back to state %d by %s", l.Loop+1, l.Back.Label), uncited(v.Trace, l.Back))
+		p.title("  *  ", fmt.Sprintf("back to state %d by %s", l.Loop, l.Back.Label), uncited(v.Trace, l.Back))
 		p.Changes(v.Trace[len(v.Trace)-1].State, l.Back.State)
 		p.note(l.Back)
 		if l.Raised > 0 {
@@ -34,9 +34,9 @@ func (p *Printer) lasso(v *explorer.Behaviour) {
 	}
 	if len(l.Fair) > 0 {
 		if l.Bounded {
-			p.Linef("     This is not fair in the model, only within the bounds:")
+			p.Linef("     This behaviour is fair only because of the bounds:")
 		} else {
-			p.Linef("     This is fair: no step that stays possible is put off for ever.")
+			p.Linef("     This behaviour satisfies every fairness condition:")
 		}
 		for _, f := range Fulfilled(v) {
 			p.Hanging("     - ", f, 7)
@@ -46,7 +46,7 @@ func (p *Printer) lasso(v *explorer.Behaviour) {
 
 // Growth says what goes on while the states of a lasso are repeated: that of the numbers
 // that are stored as ranks.
-func Growth(l *explorer.Lasso) string { return fmt.Sprintf("%s +%d per round", l.Ranks, l.Raised) }
+func Growth(l *explorer.Lasso) string { return fmt.Sprintf("%s +%d per iteration", l.Ranks, l.Raised) }
 
 // fewInstances is how many instances of a conjunct of fairness are named one by one.
 const fewInstances = 8
@@ -72,13 +72,13 @@ func Fulfilled(v *explorer.Behaviour) []string {
 func wayOf(f explorer.FairOnLoop) string {
 	switch f.How {
 	case explorer.Taken:
-		return fmt.Sprintf("taken by the step from state %d", f.At+1)
+		return fmt.Sprintf("taken from state %d", f.At)
 	case explorer.Disabled:
-		return fmt.Sprintf("not enabled in state %d", f.At+1)
+		return fmt.Sprintf("not enabled in state %d", f.At)
 	case explorer.CutOff:
-		return "demands a step that a bound or constraint cut off"
+		return "requires a step that a bound or constraint excludes"
 	}
-	return "enabled in no state of the loop"
+	return "never enabled in the loop"
 }
 
 // conditions names conditions; of many about instances of the same action, it tells
@@ -103,7 +103,8 @@ func conditions(met []explorer.FairOnLoop) (names []string) {
 func (p *Printer) closing(v *explorer.Behaviour, all *lanes) {
 	last := len(v.Trace)
 	if v.Lasso.Back == nil {
-		p.Linef("  s%d -> s%d [color=%q, style=dashed, penwidth=2, label=<%s>];", last, last, alarm.back, edgeText("nothing more happens", ""))
+		p.Linef("  s%d -> s%d [color=%q, style=dashed, penwidth=2, label=<%s>];",
+			last, last, alarm.back, edgeText("no further step", ""))
 		return
 	}
 	b, title := v.Lasso.Back, "back by "+v.Lasso.Back.Label
@@ -192,7 +193,7 @@ func (p *Printer) liveness(l *explorer.Ledger) {
 		p.Entry(label, fairness(f))
 	}
 	if g := l.Graph; g.States > 0 {
-		p.Entry("state graph", fmt.Sprintf("%s and %s that change them", Count(g.States, "state"), Count(g.Steps, "step")))
+		p.Entry("state graph", fmt.Sprintf("%s, %s", Count(g.States, "state"), Count(g.Steps, "non-stuttering step")))
 	}
 }
 
@@ -210,11 +211,11 @@ func temporal(t explorer.TemporalStatus) string {
 func fairness(f explorer.FairnessStatus) string {
 	switch {
 	case !f.Enabled:
-		return f.Name + ": demands nothing, no step of it is possible in any state"
+		return f.Name + ": has no effect, because its actions are never enabled"
 	case f.Process:
-		return fmt.Sprintf("%s: assumed of each process (%d)", f.Name, f.Conditions)
+		return fmt.Sprintf("%s: assumed for each process (%d)", f.Name, f.Conditions)
 	case f.Conditions > 1:
-		return fmt.Sprintf("%s: assumed of each of %d instances", f.Name, f.Conditions)
+		return fmt.Sprintf("%s: assumed for each of %d instances", f.Name, f.Conditions)
 	}
 	return f.Name + ": assumed"
 }

@@ -29,7 +29,7 @@ func Ledger(w io.Writer, run Run) error {
 // sizes tells how much was explored, as TLC counts.
 func sizes(r *explorer.Result) string {
 	if r.Ledger.Order == explorer.Simulate {
-		return fmt.Sprintf("%s, %s", Count(r.Walks, "random behaviour"), Count(r.Generated, "step and initial state"))
+		return fmt.Sprintf("%s, %s generated", Count(r.Walks, "random walk"), Count(r.Generated, "state"))
 	}
 	text := fmt.Sprintf("%s generated, %s distinct", Count(r.Generated, "state"), Group(r.Distinct))
 	if r.Depth > 0 {
@@ -38,28 +38,17 @@ func sizes(r *explorer.Result) string {
 	return text
 }
 
-// ledgerIndent is where the text of the ledger begins.
-const ledgerIndent = 17
-
-// Entry writes one line of the ledger, or several with one label.
-func (p *Printer) Entry(label string, texts ...string) {
-	for _, t := range texts {
-		p.Hanging(fmt.Sprintf("  %-*s", ledgerIndent-2, label), t, ledgerIndent)
-		label = ""
-	}
-}
-
 func (p *Printer) ledger(run Run) {
 	r, l := run.Result, &run.Result.Ledger
-	p.Linef("What this rests on")
+	p.Linef("Scope and assumptions")
 	p.Entry("model", run.Title())
-	p.Entry("explored", append(explored(r), sizes(r))...)
-	p.Entry("bounds", orNone(cuts(l.Bounds, "refused", "step"))...)
+	p.Entry("explored", explored(r)...)
+	p.Entry("bounds", orNone(cuts(l.Bounds, "excluded", "step"))...)
 	p.Entry("constraints", orNone(cuts(l.Constraints, "excluded", "successor"))...)
 	p.Entry("symmetry", symmetry(r)...)
 	p.Entry("reductions", messageReductions(l)...)
 	p.Entry("history", historyVariables(r))
-	p.Entry("identity", identity(r))
+	p.Entry("hashing", identity(r))
 	p.Entry("cache", transitionCache(l)...)
 	p.Entry("properties", properties(r)...)
 	p.liveness(l)
@@ -69,7 +58,7 @@ func (p *Printer) ledger(run Run) {
 	p.Entry("out-degree", outDegree(r))
 	p.took(r)
 	if g := l.Graph; r.Elapsed > 0 && g.Steps > 0 {
-		p.Entry("", fmt.Sprintf("the state graph %.1f bytes a state and %.1f a step",
+		p.Entry("", fmt.Sprintf("state graph: %.1f bytes per state, %.1f bytes per step",
 			float64(g.StateBytes)/float64(g.States), float64(g.StepBytes)/float64(g.Steps)))
 	}
 	p.Linef("")
@@ -85,24 +74,29 @@ func orNone(texts []string) []string {
 
 func explored(r *explorer.Result) []string {
 	l := &r.Ledger
-	name := map[explorer.Order]string{explorer.BFS: "breadth-first", explorer.DFS: "depth-first", explorer.Simulate: "at random"}[l.Order]
+	name := map[explorer.Order]string{
+		explorer.BFS: "breadth-first", explorer.DFS: "depth-first", explorer.Simulate: "random simulation",
+	}[l.Order]
 	out := []string{name + "; "}
 	switch {
 	case l.Exhausted:
 		out[0] += "every reachable state was visited"
 	case r.Reason != "":
-		out[0] += "not exhausted: " + r.Reason
+		out[0] += "not exhaustive: " + r.Reason
 	case r.Verdict == explorer.Violated:
-		out[0] += "not exhausted: the search ended with the violation"
+		out[0] += "not exhaustive: the search stopped at the violation"
 	case r.Verdict == explorer.Shown:
-		out[0] += "not exhausted: the search ended where it was shown"
+		out[0] += "not exhaustive: the search stopped at the witness"
 	default:
-		out[0] += "not exhausted"
+		out[0] += "not exhaustive"
 	}
 	if len(l.From) > 0 {
 		out = append(out, "started after "+strings.Join(l.From, ", "))
 	}
-	return out
+	if r.Depth > 0 {
+		return append(out, sizes(r)+" (initial states have depth 1)")
+	}
+	return append(out, sizes(r))
 }
 
 // transitionCache describes the use of the transition cache.
@@ -111,9 +105,10 @@ func transitionCache(l *explorer.Ledger) []string {
 	case m == nil:
 		return nil
 	case m.Dropped != "":
-		return []string{"not used, since " + m.Dropped}
+		return []string{"not used: " + m.Dropped}
 	default:
-		return []string{fmt.Sprintf("transitions of states that differ in their messages only; compared with the model's code on %s", Count(m.Compared, "state"))}
+		return []string{"transitions were reused for states that differ only in their messages; " +
+			"cross-checked against the model on " + Count(m.Compared, "state")}
 	}
 }
 
@@ -122,10 +117,10 @@ func cuts(cuts []explorer.Cut, verb, noun string) []string {
 	for _, c := range cuts {
 		text := fmt.Sprintf("%s: %s %s", c.Name, verb, Count(c.Steps, noun))
 		if c.Action != "" {
-			text = c.Action + " only if " + text
+			text = c.Action + " only while " + text
 		}
 		if c.Ends > 0 {
-			text += fmt.Sprintf("; in %s there was no other way on", Count(c.Ends, "state"))
+			text += fmt.Sprintf(", leaving %s without a successor", Count(c.Ends, "state"))
 		}
 		out = append(out, text)
 	}
@@ -140,13 +135,13 @@ func symmetry(r *explorer.Result) []string {
 	if len(l.Symmetry) == 0 {
 		return []string{"none used"}
 	}
-	evidence := "not compared with permuted images in this run"
+	evidence := "not cross-checked in this run"
 	if l.SymmetryImages > 0 {
-		evidence = fmt.Sprintf("%s of %s behaved like a permuted image of theirs", Group(l.SymmetryImages), Count(r.Distinct, "state"))
+		evidence = fmt.Sprintf("cross-checked by permuting %s of %s", Group(l.SymmetryImages), Count(r.Distinct, "state"))
 	}
 	return []string{
 		strings.Join(l.Symmetry, ", "),
-		"by type: its elements can only be compared and iterated over; " + evidence,
+		"guaranteed by the type, whose values can only be compared and iterated over; " + evidence,
 	}
 }
 
@@ -186,7 +181,7 @@ func grounded(names []string, s explorer.ReductionStatus) []string {
 		out[0] = fmt.Sprintf("%d reductions %s", len(names), state)
 	}
 	if s.Evidence != (explorer.Evidence{}) {
-		out = append(out, "by "+evidence(s.Evidence))
+		out = append(out, "the certificate covers "+evidence(s.Evidence))
 	}
 	if len(names) > 1 {
 		for _, name := range names {
@@ -206,9 +201,9 @@ func historyVariables(r *explorer.Result) string {
 	if len(l.History) == 0 {
 		return "no history variables"
 	}
-	text := strings.Join(l.History, ", ") + ": part of every state's identity"
+	text := strings.Join(l.History, ", ") + ": stored in every state"
 	if l.StatesWithoutHistory > 0 && l.StatesWithoutHistory == r.Distinct {
-		text += "; they cost no states here"
+		text += "; they add no states"
 	} else if l.StatesWithoutHistory > 0 {
 		text += "; without them there are " + Count(l.StatesWithoutHistory, "distinct state")
 	}
@@ -217,10 +212,10 @@ func historyVariables(r *explorer.Result) string {
 
 func identity(r *explorer.Result) string {
 	if r.Ledger.Order == explorer.Simulate {
-		return "a simulation does not compare states"
+		return "none: a simulation does not store states"
 	}
 	if r.Ledger.Exact {
-		return "exact: full states were compared"
+		return "none: full states were compared"
 	}
 	if r.Ledger.Bitstate != nil {
 		return bitstate(r.Ledger.Bitstate)
@@ -228,7 +223,7 @@ func identity(r *explorer.Result) string {
 	if r.Distinct < 2 {
 		return fmt.Sprintf("%d-bit fingerprints; there is only one state", fingerprintBits)
 	}
-	return fmt.Sprintf("%d-bit fingerprints; a collision hid a state with probability at most %.1e",
+	return fmt.Sprintf("%d-bit fingerprints; probability that a collision hid a state: at most %.1e",
 		fingerprintBits, r.Ledger.CollisionChance)
 }
 
@@ -237,14 +232,14 @@ func bitstate(b *explorer.Bitstate) string {
 	var omitted string
 	switch {
 	case b.Omitted < 0.01:
-		omitted = "less than 0.01 states"
+		omitted = "fewer than 0.01 states"
 	case b.Omitted < 10:
 		omitted = fmt.Sprintf("%.2f states", b.Omitted)
 	default:
 		omitted = Count(uint64(math.Round(b.Omitted)), "state")
 	}
-	return fmt.Sprintf("bit-state hashing (Holzmann 1998): %d bits a state in an array of %s, in the end %.2g %% full, where a new state is taken "+
-		"for a known one with probability %.1e; so %s are expected to be missing, and all states that only they lead to",
+	return fmt.Sprintf("bit-state hashing with %d bits per state in %s, %.2g%% full at the end (false-match "+
+		"probability %.1e); expected to be missed: %s, plus any states reachable only through them",
 		b.Bits, humanize.IBytes(b.Bytes), 100*b.Occupancy, b.Chance, omitted)
 }
 
@@ -258,7 +253,7 @@ func properties(r *explorer.Result) []string {
 		out = append(out, fmt.Sprintf("%s (%v), evaluated on %s", c.Name, c.Kind, Count(c.Count, what)))
 	}
 	if len(r.Ledger.Unchecked) > 0 {
-		out = append(out, "not checked unless named: "+strings.Join(r.Ledger.Unchecked, ", "))
+		out = append(out, "checked only on request: "+strings.Join(r.Ledger.Unchecked, ", "))
 	}
 	return orNone(out)
 }
@@ -280,15 +275,15 @@ func witnesses(l *explorer.Ledger) []string {
 func fate(w explorer.Witness, exhausted bool) string {
 	switch {
 	case w.Found && w.Depth > 0:
-		return fmt.Sprintf("found at depth %d", w.Depth)
+		return fmt.Sprintf("reached at depth %d", w.Depth)
 	case w.Found:
-		return "found"
+		return "reached"
 	case !w.Required:
-		return "not applicable here, needs " + w.Needs
+		return "not applicable, requires " + w.Needs
 	case !exhausted:
-		return "not found in the states that were visited"
+		return "not reached in the explored states"
 	}
-	return "MISSING"
+	return "UNREACHABLE"
 }
 
 func outDegree(r *explorer.Result) string {
@@ -300,7 +295,7 @@ func outDegree(r *explorer.Result) string {
 	for _, a := range c.Actions {
 		steps += a.Enabled
 	}
-	return fmt.Sprintf("%d to %d successors a state, %.2f on average", c.MinOut, c.MaxOut, float64(steps)/float64(c.Expanded))
+	return fmt.Sprintf("%d to %d successors per state, %.2f on average", c.MinOut, c.MaxOut, float64(steps)/float64(c.Expanded))
 }
 
 // actions writes the table of what each action did.
@@ -311,12 +306,12 @@ func (p *Printer) actions(counts []explorer.ActionCount) {
 	t := tabwriter.NewWriter(p.W, 0, 0, 2, ' ', tabwriter.AlignRight)
 	name := len("action")
 	for _, a := range counts {
-		name = max(name, len([]rune(a.Name)))
+		name = max(name, len([]rune(OneLine(a.Name))))
 	}
 	// AlignRight suits the numbers; the names are padded by hand.
 	_, _ = fmt.Fprintf(t, "  %-*s\tsteps\tnew states\t\n", name, "action")
 	for _, a := range counts {
-		_, _ = fmt.Fprintf(t, "  %-*s\t%s\t%s\t\n", name, a.Name, Group(a.Enabled), Group(a.New))
+		_, _ = fmt.Fprintf(t, "  %-*s\t%s\t%s\t\n", name, OneLine(a.Name), Group(a.Enabled), Group(a.New))
 	}
 	p.Err = t.Flush()
 }

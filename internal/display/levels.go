@@ -41,7 +41,7 @@ func abstractTitle(v *machine.AbstractView, k int) string {
 	if k == 0 {
 		return "NOT AN INITIAL STATE"
 	}
-	return "NO STEP"
+	return "NOT A VALID STEP"
 }
 
 // abstract writes the abstract level of step k, if it has one. Where the refinement
@@ -92,7 +92,7 @@ func abstractEdge(v *machine.AbstractView) string {
 	c := environment
 	text := v.Label
 	if v.Kind == machine.AbstractNone {
-		c, text = alarm, "no step"
+		c, text = alarm, "not a valid step"
 	}
 	return fmt.Sprintf("color=%q, penwidth=1.5, label=<%s>", c.back, edgeText(text, ""))
 }
@@ -106,7 +106,7 @@ func (p *Printer) abstractBox(v *explorer.Behaviour, k int) {
 	}
 	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3" BGCOLOR="#F2F2F2">`, frame)
 	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s"><B>%s: %s</B></FONT></TD></TR>`,
-		c.back, c.text, escape(v.Abstract), paragraphIn(abstractTitle(s, k)))
+		c.back, c.text, dotText(v.Abstract), paragraphIn(abstractTitle(s, k)))
 	changed := map[string]bool{}
 	for _, x := range abstractChanges(v.Trace, k) {
 		name, _, _ := strings.Cut(x.Path, "[")
@@ -132,9 +132,9 @@ func refinements(l *explorer.Ledger) []string {
 		}
 		renaming := ""
 		if len(l.Symmetry) > 0 {
-			renaming = ", up to renaming"
+			renaming = ", up to symmetry"
 		}
-		out = append(out, fmt.Sprintf("%s: compared with %s%s, of which this run has seen %s and %s%s",
+		out = append(out, fmt.Sprintf("%s: checked against %s%s; the run covered %s and %s%s",
 			r.Property, r.Abstract, of, seen(r.States, "reachable state"), seen(r.Steps, "step"), renaming))
 	}
 	return out
@@ -143,11 +143,11 @@ func refinements(l *explorer.Ledger) []string {
 // seen says how much there is of a part.
 func seen(p explorer.Part, noun string) string {
 	if p.Of == 0 {
-		return Count(p.Seen, noun) + " (too many to count)"
+		return Count(p.Seen, noun) + " (total unknown)"
 	}
 	text := fmt.Sprintf("%s of %s", Group(p.Seen-p.Beyond), Count(p.Of, noun))
 	if p.Beyond > 0 {
-		text += fmt.Sprintf(" and %s beyond its bounds", Group(p.Beyond))
+		text += fmt.Sprintf(" (and %s beyond its bounds)", Group(p.Beyond))
 	}
 	return text
 }

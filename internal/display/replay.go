@@ -56,15 +56,15 @@ func (p *Printer) replayed(r *Replay, k int) {
 		next = r.Back
 	}
 	if last && r.Excluded != "" {
-		p.Hanging("     ", fmt.Sprintf("the constraint %q excludes this state: a search does not go on from here", r.Excluded), 5)
+		p.Hanging("     ", fmt.Sprintf("the constraint %q excludes this state, so a search stops here", r.Excluded), 5)
 		return
 	}
 	p.choices(r.Enabled[k], next)
 	if last && r.Loop != nil {
 		if r.Back == "" {
-			p.Linef("  *  nothing more happens")
+			p.Linef("  *  no further step is taken")
 		} else {
-			p.Hanging("  *  ", fmt.Sprintf("back to state %d by %s", *r.Loop+1, r.Back), 9)
+			p.Hanging("  *  ", fmt.Sprintf("back to state %d by %s", *r.Loop, r.Back), 9)
 		}
 	}
 }

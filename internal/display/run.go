@@ -2,7 +2,10 @@ package display
 
 import (
 	"fmt"
+	"math/big"
 	"strings"
+
+	"github.com/dustin/go-humanize"
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
@@ -79,54 +82,19 @@ func Headline(v *explorer.Behaviour) string {
 	case explorer.Deadlock:
 		return "Deadlock"
 	case explorer.Unreachable:
-		return "Witness " + v.Property + " was not found"
+		return "Witness " + v.Property + " is unreachable"
 	case explorer.Reached:
 		return v.Property + " is reached"
 	case explorer.Liveness:
 		if v.Lasso.Bounded {
-			return v.Property + " is not decided"
+			return v.Property + " is undecided"
 		}
 	}
 	return v.Property + " is violated"
 }
 
-// Lines breaks text into lines of at most width characters: after a comma in the
-// second half of a line, or else at a space.
-func Lines(text string, width int) []string {
-	var out []string
-	rest := []rune(strings.ReplaceAll(text, "\n", " "))
-	for len(rest) > width {
-		at := width
-		if k := lastBreak(rest[:width], ','); k > width/2 {
-			at = k
-		} else if k := lastBreak(rest[:width], 0); k > 0 {
-			at = k
-		}
-		out = append(out, strings.TrimRight(string(rest[:at]), " "))
-		rest = rest[at:]
-	}
-	return append(out, string(rest))
-}
-
-// lastBreak returns the position after the last space of text that follows the
-// given character, 0 meaning any, or 0 if there is none.
-func lastBreak(text []rune, after rune) int {
-	for k := len(text) - 1; k > 0; k-- {
-		if text[k] == ' ' && (after == 0 || text[k-1] == after) {
-			return k + 1
-		}
-	}
-	return 0
-}
-
 // Group writes n with commas between groups of three digits.
-func Group(n uint64) string {
-	s := fmt.Sprint(n)
-	for k := len(s) - 3; k > 0; k -= 3 {
-		s = s[:k] + "," + s[k:]
-	}
-	return s
-}
+func Group(n uint64) string { return humanize.BigComma(new(big.Int).SetUint64(n)) }
 
 // Count writes n and a noun, in the plural unless n is one.
 func Count(n uint64, noun string) string {

@@ -132,7 +132,7 @@ func (s *sequence) level(k int) {
 		across = append(across, id)
 		switch {
 		case l.row == 0:
-			s.Linef("  %s [group=l%d, label=<%s>];", id, lane, cell("#D9E8F5", "<B>"+escape(name)+"</B>"))
+			s.Linef("  %s [group=l%d, label=<%s>];", id, lane, cell("#D9E8F5", "<B>"+dotText(name)+"</B>"))
 		case !l.sends && lane == s.laneOf(s.trace[l.row].Node):
 			s.Linef("  %s [group=l%d, label=<%s>];", id, lane, s.step(l.row))
 		default:
@@ -235,23 +235,23 @@ func (s *sequence) step(row int) string {
 	var text []string
 	add := func(with, told string) {
 		for _, line := range Lines(told, stepText) {
-			text = append(text, fmt.Sprintf(with, escape(line)))
+			text = append(text, fmt.Sprintf(with, dotText(line)))
 		}
 	}
 	title := step.Label
 	if len(step.Received) == 1 && strings.Contains(step.Label, "("+step.Received[0].Text) {
 		title = step.Action // the message is on the next line
 	}
-	head := fmt.Sprint(row + 1)
+	head := fmt.Sprint(row)
 	if s.loop >= 0 && row == len(s.trace)-1 {
-		head, title = fmt.Sprint(s.loop+1), title+": back to state "+fmt.Sprint(s.loop+1)
+		head, title = fmt.Sprint(s.loop), title+": back to state "+fmt.Sprint(s.loop)
 	}
 	if s.heads != nil {
 		head = s.heads[row]
 	}
 	add("<B>%s</B>", head+"  "+title)
 	if row == s.loop {
-		add(inColour(againColour), "the loop begins after this")
+		add(inColour(againColour), "the loop starts after this step")
 	}
 	for _, m := range step.Received {
 		add(inColour(messageColour), m.Text)
@@ -264,7 +264,7 @@ func (s *sequence) step(row int) string {
 	}
 	if row == s.wrong {
 		colour = wrongPale
-		add("<B>"+inColour(alarm.back)+"</B>", "the correct protocol does not do this")
+		add("<B>"+inColour(alarm.back)+"</B>", "faulty step: the correct protocol differs here")
 	}
 	if row == len(s.trace)-1 {
 		end := alarm

@@ -9,190 +9,267 @@ import (
 	"github.com/mcheck/mcheck/internal/reduction"
 )
 
-// basis writes what the verdict rests on as far as it says something about this run: how
-// much was explored, and whatever limits what the verdict is worth. Ledger has the rest.
-func (p *Printer) basis(run Run) {
+// summary writes the verdict, the caveats that could change its meaning, and what to try next.
+func (p *Printer) summary(run Run) {
+	p.verdict(run)
+	p.scope(run)
+	p.advice(run)
+}
+
+// verdict writes the verdict line, the warnings, and what the verdict is about.
+func (p *Printer) verdict(run Run) {
+	r := run.Result
+	headline := func(word, text string) {
+		p.Hanging(word+": ", text, len(word)+2)
+		p.warnings(r)
+	}
+	switch r.Verdict {
+	case explorer.Holds:
+		names := held(&r.Ledger)
+		switch {
+		case len(names) > 0:
+			headline("HOLDS", "no violation in "+run.Title())
+			if r.Ledger.Deadlock {
+				names = append(names, "no deadlock")
+			}
+			p.list("properties", names, ", ")
+		case r.Ledger.Deadlock:
+			headline("HOLDS", "no property was checked, only the absence of deadlock, in "+run.Title())
+		default:
+			headline("HOLDS", "no property was checked, so this proves nothing about "+run.Title())
+		}
+	case explorer.Violated:
+		p.violations(run)
+	case explorer.Shown:
+		headline("SHOWN", soon(r, r.Witness))
+		p.Entry("model", run.Title())
+		p.reasons(run, r.Witness)
+	case explorer.NotShown:
+		w := r.Ledger.Witnesses[0]
+		headline("NOT REACHABLE", "no reachable state satisfies "+w.Name+unless(w))
+		p.Entry("model", run.Title())
+	case explorer.Incomplete:
+		headline("INCOMPLETE", r.Reason)
+		p.Entry("model", run.Title())
+		p.undecided(run)
+	}
+}
+
+func (p *Printer) warnings(r *explorer.Result) {
+	for _, w := range r.Warnings {
+		p.Hanging("warning: ", w, 9)
+	}
+}
+
+// undecided writes what an incomplete run has established.
+func (p *Printer) undecided(run Run) {
+	r := run.Result
+	switch {
+	case r.Ledger.Exhausted:
+		p.list("holds", held(&r.Ledger), ", ")
+		for _, v := range r.Bounded {
+			p.reasons(run, v)
+		}
+	case len(r.Ledger.Properties) > 0:
+		p.Entry("result", "no counterexample was found, but nothing is proved")
+	default:
+		p.Entry("result", "nothing is proved")
+	}
+}
+
+// scope writes how much was explored and what limits the verdict. The ledger has the details.
+func (p *Printer) scope(run Run) {
 	r, l := run.Result, &run.Result.Ledger
-	p.Linef("What this rests on")
 	p.Entry("explored", extent(r))
-	p.took(r)
-	// What was found stands by itself: its steps were taken again without reductions.
-	stands := r.Verdict == explorer.Violated || r.Verdict == explorer.Shown
-	if !stands {
-		p.brief("bounds", limits(l.Bounds))
-		p.brief("constraints", limits(l.Constraints))
-		p.brief("identity", []string{identity(r)})
+	if len(l.From) > 0 {
+		p.Entry("start", "after "+Count(uint64(len(l.From)), "given step")+"; other behaviours were not searched")
 	}
-	p.brief("reductions", reductions(l))
-	p.Entry("not checked", unchecked(l)...)
-	if !stands {
-		p.Entry("liveness", decided(l)...)
+	if r.Verdict == explorer.Shown || r.Verdict == explorer.Violated && !l.Exhausted {
+		return // the trace was replayed without reductions, so it depends on no assumption
 	}
+	p.list("bounds", activeBounds(l), "; ")
+	p.list("constraints", activeConstraints(l), "; ")
+	p.list("reductions", reductions(l), "; ")
+	if l.Bitstate != nil || l.CollisionChance >= notableCollisionChance {
+		p.Entry("hashing", identity(r))
+	}
+	p.Entry("liveness", temporalCaveats(l)...)
+	p.list("fairness", assumedFairness(l), ", ")
 	p.Entry("refinement", refinements(l)...)
-	if r.Verdict != explorer.Shown && r.Verdict != explorer.NotShown {
-		p.brief("witnesses", found(r))
+	p.Entry("not checked", unchecked(run)...)
+	p.list("never enabled", slices.DeleteFunc(slices.Clone(l.NeverEnabled), excludedByBound(l)), ", ")
+	if r.Verdict == explorer.Incomplete {
+		p.list("not reached", missingWitnesses(l), ", ")
 	}
-	p.brief("never enabled", l.NeverEnabled)
+	if r.Verdict == explorer.Holds && len(l.Witnesses) == 0 && len(held(l)) > 0 {
+		p.Entry("witnesses", noWitness)
+	}
 }
 
-// brief writes an entry in as few lines as it takes, and none if there is nothing to tell.
-func (p *Printer) brief(label string, texts []string) {
+// notableCollisionChance is the probability of a fingerprint collision from which the summary mentions it.
+const notableCollisionChance = 1e-4
+
+// advice writes the notes and the suggested commands.
+func (p *Printer) advice(run Run) {
+	for _, note := range run.Result.Ledger.Notes {
+		p.Entry("note", note)
+	}
+	p.Next(run.Next)
+}
+
+// list writes texts as one entry, and nothing if there are none.
+func (p *Printer) list(label string, texts []string, separator string) {
 	if len(texts) > 0 {
-		p.Entry(label, strings.Join(texts, ", "))
+		p.Entry(label, strings.Join(texts, separator))
 	}
 }
 
-// extent tells how much was explored.
+// extent describes how much was explored. It omits the depth next to a trace: depths count states, not steps.
 func extent(r *explorer.Result) string {
-	text := sizes(r)
-	if r.Verdict == explorer.Violated && r.Ledger.Exhausted {
-		text += ": all that are reachable"
-	} else if r.Verdict == explorer.Violated {
-		text += ", until the violation"
-	} else if r.Verdict == explorer.Shown {
-		text += ", until it was shown"
+	text := Count(r.Distinct, "distinct state")
+	switch {
+	case r.Ledger.Order == explorer.Simulate:
+		text = sizes(r)
+	case r.Depth > 0 && len(r.Behaviours()) == 0:
+		text += fmt.Sprintf(", depth %d", r.Depth)
+	}
+	switch {
+	case r.Ledger.Exhausted:
+		return text + " (exhaustive search)"
+	case r.Verdict == explorer.Violated && r.Reason != "":
+		return text + "; stopped early: " + r.Reason
 	}
 	return text
 }
 
-// limits names the bounds that refused steps, or constraints that excluded successors.
-func limits(cuts []explorer.Cut) (names []string) {
-	for _, c := range cuts {
+// excludedByBound returns a predicate for actions that never took a step and that a bound has refused.
+func excludedByBound(l *explorer.Ledger) func(action string) bool {
+	return func(action string) bool {
+		refused := func(c explorer.Cut) bool { return c.Action == action && c.Steps > 0 }
+		return slices.Contains(l.NeverEnabled, action) && slices.ContainsFunc(l.Bounds, refused)
+	}
+}
+
+// activeBounds describes the bounds that refused steps, except those that exclude an action altogether.
+func activeBounds(l *explorer.Ledger) (texts []string) {
+	actions := map[string][]string{}
+	for _, c := range l.Bounds {
+		if c.Steps == 0 || excludedByBound(l)(c.Action) {
+			continue
+		}
+		if actions[c.Name] == nil {
+			texts = append(texts, c.Name)
+		}
+		actions[c.Name] = append(actions[c.Name], c.Action)
+	}
+	for k, bound := range texts {
+		texts[k] = strings.Join(actions[bound], ", ") + " only while " + bound
+	}
+	return texts
+}
+
+// activeConstraints describes the constraints that excluded states.
+func activeConstraints(l *explorer.Ledger) (texts []string) {
+	for _, c := range l.Constraints {
+		if c.Steps > 0 {
+			texts = append(texts, "only states with "+c.Name)
+		}
+	}
+	return texts
+}
+
+// reductions reports that states were merged, and the constants at which message abstraction was certified.
+func reductions(l *explorer.Ledger) (texts []string) {
+	for _, r := range l.Reductions {
+		text := "equivalent states were merged (soundness " + r.Basis + ")"
+		if r.Used && r.Name != reduction.ConfluentSends && !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	if texts == nil && len(l.Symmetry) > 0 {
+		return []string{"symmetric states were merged: " + strings.Join(l.Symmetry, ", ")}
+	}
+	return texts
+}
+
+// unchecked names the properties and actions that the run did not check, each with the reason.
+func unchecked(run Run) (texts []string) {
+	l := &run.Result.Ledger
+	var temporal, parts []string
+	for _, t := range l.Temporal {
 		switch {
-		case c.Steps == 0:
-		case c.Action != "":
-			names = append(names, c.Action+" only if "+c.Name)
-		default:
-			names = append(names, c.Name)
+		case t.Verdict == "" && t.Why == explorer.NotAsked:
+			temporal = append(temporal, t.Name)
+		case t.Verdict == "":
+			texts = append(texts, t.Name+": "+t.Why)
+		}
+	}
+	add := func(names []string, why string) {
+		if len(names) > 0 {
+			parts = append(parts, strings.Join(names, ", ")+" ("+why+")")
+		}
+	}
+	if len(run.Next) > 0 { // a command line, not a test
+		add(l.Unchecked, "use --property")
+		add(temporal, "use --liveness")
+	} else {
+		add(slices.Concat(l.Unchecked, temporal), "not requested")
+	}
+	var excluded []string
+	for _, action := range l.NeverEnabled {
+		if excludedByBound(l)(action) {
+			excluded = append(excluded, action)
+		}
+	}
+	if len(excluded) == 1 {
+		excluded[0] = "action " + excluded[0]
+	} else if len(excluded) > 1 {
+		excluded[0] = "actions " + excluded[0]
+	}
+	add(excluded, "disabled by a bound")
+	if len(parts) > 0 {
+		texts = slices.Insert(texts, 0, strings.Join(parts, "; "))
+	}
+	return texts
+}
+
+// temporalCaveats lists the qualifications of the verdicts on temporal properties.
+func temporalCaveats(l *explorer.Ledger) (texts []string) {
+	for _, t := range l.Temporal {
+		if t.Verdict != "" && t.Why != "" {
+			texts = append(texts, fmt.Sprintf("%s: %s; %s", t.Name, t.Verdict, t.Why))
+		}
+	}
+	return texts
+}
+
+// assumedFairness names the fairness conditions on which a temporal property that holds may depend.
+func assumedFairness(l *explorer.Ledger) (names []string) {
+	if !slices.ContainsFunc(l.Temporal, func(t explorer.TemporalStatus) bool { return t.Verdict == explorer.Holds }) {
+		return nil
+	}
+	for _, f := range l.Fairness {
+		if f.Enabled {
+			names = append(names, f.Name)
+		}
+	}
+	if len(names) > 0 {
+		names[0] = "assumes " + names[0]
+	}
+	return names
+}
+
+// missingWitnesses names the required witnesses that the run has not reached.
+func missingWitnesses(l *explorer.Ledger) (names []string) {
+	for _, w := range l.Witnesses {
+		if w.Required && !w.Found {
+			names = append(names, w.Name)
 		}
 	}
 	return names
 }
 
-// reductions names the symmetry, and tells at which constants the message abstraction was certified.
-func reductions(l *explorer.Ledger) (parts []string) {
-	if len(l.Symmetry) > 0 {
-		parts = append(parts, "symmetry of "+strings.Join(l.Symmetry, ", "))
-	}
-	used := map[string]uint64{}
-	for _, r := range l.Reductions {
-		if r.Used && r.Name != reduction.ConfluentSends { // which needs no certificate
-			used[r.Basis]++
-		}
-	}
-	for _, r := range l.Reductions {
-		if n := used[r.Basis]; n > 0 {
-			parts = append(parts, Count(n, "message abstraction")+" "+r.Basis)
-			delete(used, r.Basis)
-		}
-	}
-	return parts
-}
-
-// unchecked names the properties that were not checked: those that are only when asked for, and others with the reason.
-func unchecked(l *explorer.Ledger) (texts []string) {
-	names := slices.Clone(l.Unchecked)
-	for _, t := range l.Temporal {
-		name := fmt.Sprintf("%s (%v)", t.Name, t.Kind)
-		switch {
-		case t.Verdict == "" && t.Why == explorer.NotAsked:
-			names = append(names, name)
-		case t.Verdict == "":
-			texts = append(texts, name+": "+t.Why)
-		}
-	}
-	if len(names) > 0 {
-		texts = append([]string{strings.Join(names, ", ") + ": only when asked for"}, texts...)
-	}
-	return texts
-}
-
-// decided tells what was found of temporal properties, and under which fairness.
-func decided(l *explorer.Ledger) (texts []string) {
-	for _, t := range l.Temporal {
-		if t.Verdict != "" {
-			texts = append(texts, temporal(t))
-		}
-	}
-	var assumed []string
-	for _, f := range l.Fairness {
-		if f.Enabled {
-			assumed = append(assumed, f.Name)
-		}
-	}
-	if len(texts) > 0 && len(assumed) > 0 {
-		texts = append(texts, "assuming "+strings.Join(assumed, ", "))
-	}
-	return texts
-}
-
-// found names the witnesses that were found, and those that should have been.
-func found(r *explorer.Result) []string {
-	var names, missing []string
-	for _, w := range r.Ledger.Witnesses {
-		switch {
-		case w.Found:
-			names = append(names, w.Name)
-		case w.Required:
-			missing = append(missing, w.Name)
-		}
-	}
-	var parts []string
-	if len(names) > 0 && r.Verdict != explorer.Violated {
-		parts = append(parts, strings.Join(names, ", ")+" found")
-	}
-	if len(missing) > 0 && (r.Verdict != explorer.Violated || r.Ledger.Exhausted) {
-		parts = append(parts, strings.Join(missing, ", ")+" NOT found")
-	}
-	if len(r.Ledger.Witnesses) == 0 && r.Verdict != explorer.Violated {
-		parts = append(parts, noWitness)
-	}
-	return parts
-}
-
-// verdict writes the verdict, and the commands that tell more.
-func (p *Printer) verdict(run Run) {
-	r := run.Result
-	switch r.Verdict {
-	case explorer.Holds:
-		p.Hanging("HOLDS: ", "in every reachable state of "+run.Title(), 7)
-		p.brief("properties", held(&r.Ledger))
-	case explorer.Violated:
-		p.violations(run)
-		if r.Reason != "" {
-			p.Hanging("cut short: ", r.Reason, 11)
-		}
-	case explorer.Shown:
-		p.Hanging("SHOWN: ", soon(r, r.Witness)+", in "+run.Title(), 7)
-		p.reasons(run, r.Witness)
-	case explorer.NotShown:
-		w := r.Ledger.Witnesses[0]
-		p.Hanging("NOT REACHABLE: ", "no reachable state of "+run.Title()+" shows "+w.Name+unless(w), 15)
-	case explorer.Incomplete:
-		if r.Ledger.Exhausted {
-			p.Hanging("INCOMPLETE: ", "every reachable state of "+run.Title()+" was visited, but "+r.Reason, 12)
-			for _, v := range r.Bounded {
-				p.reasons(run, v)
-			}
-			break
-		}
-		reason := r.Reason
-		if len(r.Ledger.Properties) > 0 {
-			reason = "no counterexample was found, but " + reason
-		}
-		p.Hanging("INCOMPLETE: ", reason+", so nothing is proved about "+run.Title(), 12)
-	}
-	for _, note := range r.Ledger.Notes {
-		p.Hanging("note: ", note, 6)
-	}
-	label := "next"
-	for _, line := range LineUp(run.Next) { // whole, since it is to be copied
-		p.Linef("  %-*s%s", ledgerIndent-2, label, line)
-		label = ""
-	}
-}
-
-// held names the properties that were checked, none of which is violated.
+// held names the properties that were checked and are not violated, in a run without violations.
 func held(l *explorer.Ledger) []string {
 	names := slices.Clone(l.Properties)
 	for _, t := range l.Temporal {
@@ -200,68 +277,50 @@ func held(l *explorer.Ledger) []string {
 			names = append(names, t.Name)
 		}
 	}
-	if l.Deadlock {
-		names = append(names, "no deadlock")
-	}
 	return names
 }
 
-// LineUp writes each command in a line, and if there is room, what it tells.
-func LineUp(commands []Command) (lines []string) {
-	long, tells := 0, 0
-	for _, c := range commands {
-		long, tells = max(long, len(c.Line)), max(tells, len(c.Tells))
-	}
-	for _, c := range commands {
-		line := c.Line
-		if ledgerIndent+long+2+tells <= Width {
-			line = fmt.Sprintf("%-*s  %s", long, c.Line, c.Tells)
-		}
-		lines = append(lines, line)
-	}
-	return lines
-}
-
-// violations tells of each violation what it is, what the property claims, and which step
-// is wrong.
+// violations writes a verdict line for each violation, with the property and the faulty step.
 func (p *Printer) violations(run Run) {
-	in := ", in " + run.Title()
-	for _, v := range run.Result.Violations {
-		p.Hanging("VIOLATED: ", soon(run.Result, v)+in, 10)
+	for k, v := range run.Result.Violations {
+		p.Hanging("VIOLATED: ", soon(run.Result, v), 10)
+		if k == 0 {
+			p.warnings(run.Result)
+			p.Entry("model", run.Title())
+		}
 		p.reasons(run, v)
-		in = "" // is the same for all
 	}
 }
 
 func (p *Printer) reasons(run Run, v *explorer.Behaviour) {
 	if v.Claim != "" && v.Claim != v.Message {
-		p.Entry("claim", v.Claim)
+		p.Entry("property", v.Claim)
 	}
-	at := ""
-	if len(v.Trace) > 0 && v.Lasso == nil {
-		at = fmt.Sprintf("in state %d, ", len(v.Trace))
+	last, at := len(v.Trace)-1, ""
+	if last >= 0 && v.Lasso == nil {
+		at = fmt.Sprintf("in state %d, ", last)
 	}
 	p.Entry("found", at+v.Message)
 	if d := run.Divergences[v]; d != nil {
-		p.Entry("wrong step", fmt.Sprintf("%d, %s", d.At+1, stepTitle(d.At, *d.Step)))
-	} else if last := len(v.Trace) - 1; last > 0 && v.Kind == explorer.Safety {
-		text := fmt.Sprintf("%d, %s", last+1, v.Trace[last].Label)
+		p.Entry("faulty step", fmt.Sprintf("%d, %s", d.At, stepTitle(d.At, *d.Step)))
+	} else if last > 0 && v.Kind == explorer.Safety {
+		text := fmt.Sprintf("%d, %s", last, v.Trace[last].Label)
 		if rule := v.Trace[last].Rule; rule != "" {
 			text += " (" + rule + ")"
 		}
 		p.Entry("last step", text)
 	}
 	if run.Breaks != "" {
-		p.Entry("breaks", run.Breaks)
+		p.Entry("broken rule", run.Breaks)
 	}
 }
 
-// unless says what constants a witness needs that this run does not have.
+// unless names the constants that a witness requires and this run does not have.
 func unless(w explorer.Witness) string {
 	if w.Required || w.Needs == "" {
 		return ""
 	}
-	return "; it needs " + w.Needs
+	return "; it requires " + w.Needs
 }
 
 // soon names what is violated or shown, and after how many steps.
@@ -271,16 +330,19 @@ func soon(r *explorer.Result, v *explorer.Behaviour) string {
 	case explorer.Deadlock:
 		text = "deadlock"
 	case explorer.Unreachable:
-		return "no reachable state shows " + v.Property
+		return "the required witness " + v.Property + " is unreachable"
 	case explorer.Liveness:
 		return text + " (" + Repeats(v) + ")"
 	}
-	text += ", after " + Count(uint64(len(v.Trace)-1), "step")
-	if v.Unshortened {
-		return text + ", perhaps sooner"
+	if len(v.Trace) <= 1 {
+		return text + ", in an initial state"
 	}
-	if r.Ledger.Order == explorer.BFS && len(r.Ledger.From) == 0 {
-		text += " and never sooner"
+	text += ", after " + Count(uint64(len(v.Trace)-1), "step")
+	switch {
+	case v.Unshortened:
+		return text + " (a shorter trace may exist)"
+	case r.Ledger.Order == explorer.BFS && len(r.Ledger.From) == 0:
+		return text + " (shortest trace)"
 	}
 	return text
 }

@@ -11,17 +11,11 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
-// Width is that of a terminal's line.
-const Width = 100
-
-// Text writes what fits on a screen: the counterexamples, what the verdict rests on in a
-// few lines, and the verdict.
+// Text writes the counterexamples, if any, and then the summary: the verdict and its caveats.
 func Text(w io.Writer, run Run) error {
 	p := &Printer{W: w}
 	p.counterexamples(run)
-	p.basis(run)
-	p.Linef("")
-	p.verdict(run)
+	p.summary(run)
 	return p.Err
 }
 
@@ -32,6 +26,7 @@ func FullText(w io.Writer, run Run) error {
 	p.ledger(run)
 	p.Linef("")
 	p.verdict(run)
+	p.advice(run)
 	return p.Err
 }
 
@@ -55,9 +50,7 @@ func Trace(w io.Writer, steps []explorer.Step) error {
 // Summary writes the verdict, and what it rests on in a few lines.
 func Summary(w io.Writer, run Run) error {
 	p := &Printer{W: w}
-	p.basis(run)
-	p.Linef("")
-	p.verdict(run)
+	p.summary(run)
 	return p.Err
 }
 
@@ -70,32 +63,9 @@ func (p *Printer) took(r *explorer.Result) {
 	if r.Elapsed >= 10*time.Second {
 		precision = 100 * time.Millisecond
 	}
-	p.Entry("took", fmt.Sprintf("%v, %s generated a second, %s MB of memory, %s", r.Elapsed.Round(precision),
-		Group(uint64(float64(r.Generated)/r.Elapsed.Seconds())), Group(r.PeakRSS>>20), Count(uint64(r.Workers), "worker")))
-}
-
-// Printer remembers the first error, so that the code above it reads like the
-// text that it writes.
-type Printer struct {
-	W     io.Writer
-	cites bool // steps name the rules that their actions cite
-	Err   error
-}
-
-func (p *Printer) Linef(format string, args ...any) {
-	if p.Err == nil {
-		_, p.Err = fmt.Fprintf(p.W, format+"\n", args...)
-	}
-}
-
-// Hanging writes text after head, its further lines indented by indent.
-func (p *Printer) Hanging(head, text string, indent int) {
-	for k, l := range Lines(text, max(Width-indent, 40)) {
-		if k > 0 {
-			head = strings.Repeat(" ", indent)
-		}
-		p.Linef("%s%s", head, l)
-	}
+	rate := uint64(float64(r.Generated) / r.Elapsed.Seconds())
+	p.Entry("took", fmt.Sprintf("%v, %s states generated per second, %s MiB of memory, %s",
+		r.Elapsed.Round(precision), Group(rate), Group(r.PeakRSS>>20), Count(uint64(r.Workers), "worker")))
 }
 
 // counterexamples writes the behaviours that were found, one after the other.
@@ -125,7 +95,7 @@ func (p *Printer) behaviour(v *explorer.Behaviour) {
 	case v.Lasso != nil:
 		p.Hanging("!! ", Repeats(v)+": "+v.Message, 3)
 	case len(v.Trace) > 0:
-		p.Hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)), Headline(v)+": "+v.Message, 12)
+		p.Hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)-1), Headline(v)+": "+v.Message, 12)
 	default:
 		p.Hanging("!! ", v.Message, 3)
 	}
@@ -147,7 +117,7 @@ func (p *Printer) steps(run Run, v *explorer.Behaviour) {
 	}
 	for k := range v.Trace {
 		if v.Lasso != nil && v.Lasso.Back != nil && k == v.Lasso.Loop {
-			p.Linef("  *  the loop begins: %s", Repeats(v))
+			p.Linef("  *  loop starts here: %s", Repeats(v))
 		}
 		p.step(v.Trace, k, k == wrong)
 		p.abstract(v.Trace, k, v.Abstract)
@@ -166,12 +136,12 @@ func (p *Printer) trace(steps []explorer.Step) {
 // step writes the k-th step of a behaviour, with a mark if it is a wrong one.
 func (p *Printer) step(steps []explorer.Step, k int, wrong bool) {
 	s := &steps[k]
-	head := fmt.Sprintf("%3d  ", k+1)
+	head := fmt.Sprintf("%3d  ", k)
 	if wrong {
-		head = fmt.Sprintf("%3d> ", k+1)
+		head = fmt.Sprintf("%3d> ", k)
 	}
 	if k == 0 {
-		p.Hanging(head, "initially "+Whole(s.State), 9)
+		p.Hanging(head, "initial state: "+Whole(s.State), 9)
 	} else {
 		p.title(head, s.Label, uncited(steps[:k], s))
 		p.Changes(steps[k-1].State, s.State)
@@ -220,10 +190,27 @@ func (p *Printer) note(s *explorer.Step) {
 func (p *Printer) Changes(from, to machine.Value) {
 	changes := Changes(from, to)
 	if len(changes) == 0 {
-		p.Linef("       (nothing changes)")
+		p.Linef("       (no change)")
 		return
 	}
-	p.Hanging("       ", SideBySide(changes, to), 9)
+	p.ChangeList(changes, to)
+}
+
+// ChangeList writes the changes that led to a state, below a step. New values are coloured.
+func (p *Printer) ChangeList(changes []Change, state machine.Value) {
+	mark := ""
+	if colored(p.W) {
+		mark = highlight
+	}
+	escaped := make([]Change, len(changes))
+	for k, c := range changes {
+		from, to := OneLine(c.From.String()), mark+OneLine(c.To.String())+mark
+		if c.Op == Removed {
+			from = mark + from + mark
+		}
+		escaped[k] = Change{Path: OneLine(c.Path), Op: c.Op, From: machine.Value{Text: from}, To: machine.Value{Text: to}}
+	}
+	p.hanging("       ", SideBySide(escaped, state), 9)
 }
 
 // Columns writes rows whose columns are as wide as they need.
