@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/abd.Protocol",
 	Doc:    doc,
 	Topic:  "replication",
+	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "servers", Min: 1, Max: MaxServers, Default: 3},
 		{Name: "writers", Doc: "clients that write", Min: 1, Max: MaxWriters, Default: 2},

@@ -16,6 +16,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/afs.Protocol",
 	Doc:    about,
 	Topic:  "labs",
+	Nodes:  catalog.NodeCount{Param: "clients"},
 	Params: []catalog.Param{
 		{Name: "clients", Doc: "clients", Min: 2, Max: MaxClients, Default: 2},
 		{Name: "writes", Doc: "writes", Min: 1, Max: MaxWrites, Default: 2},

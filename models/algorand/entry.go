@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/algorand.Protocol",
 	Topic:  "byzantine",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
 		{Name: "faults", Doc: "Byzantine users, of three times as many and one", Min: 1, Max: MaxFaults, Default: 1},
 		{Name: "blocks", Doc: "blocks that are proposed", Min: 1, Max: MaxBlocks, Default: 2},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/bigtable.Protocol",
 	Doc:    doc,
 	Topic:  "storage",
+	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "tablet servers", Min: 1, Max: MaxServers, Default: 3},
 		{Name: "tablets", Doc: "tablets", Min: 1, Max: MaxTablets, Default: 2},

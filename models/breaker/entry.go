@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/breaker.Protocol",
 	Topic:  "operations",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "clients"},
 	Params: []catalog.Param{
 		{Name: "clients", Doc: "clients, each with one call at a time", Min: 1, Max: MaxClients, Default: 3},
 		{Name: "threshold", Doc: "so many failures, one after the other, open the breaker", Min: 1, Max: MaxThreshold, Default: 2},

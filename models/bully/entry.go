@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/bully.Protocol",
 	Topic:  "coordination",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "processes"},
 	Params: []catalog.Param{
 		{Name: "processes", Doc: "processes", Min: 1, Max: MaxProcesses, Default: 4},
 		{Name: "crashes", Doc: "crashes", Min: 0, Max: MaxCrashes, Default: 2},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/causal.Protocol",
 	Topic:  "clocks",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "processes"},
 	Params: []catalog.Param{
 		{Name: "processes", Doc: "processes", Min: 1, Max: MaxProcesses, Default: 3},
 		{Name: "messages", Doc: "messages, of all processes together", Min: 1, Max: MaxMessages, Default: 3},

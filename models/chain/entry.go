@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/chain.Protocol",
 	Doc:    doc,
 	Topic:  "replication",
+	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "servers, all of them in the chain at first", Min: 1, Max: MaxServers, Default: 3},
 		{Name: "clients", Doc: "clients that read, again and again", Min: 1, Max: MaxClients, Default: 1},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/chainedhotstuff.Protocol",
 	Topic:  "byzantine",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
 		{Name: "faults", Doc: "Byzantine replicas, of three times as many and one", Min: 0, Max: MaxFaults, Default: 1},
 		{Name: "views", Doc: "views, with one node each", Min: 1, Max: MaxViews, Default: 4},

@@ -19,6 +19,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/clocks.Protocol",
 	Topic:  "clocks",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "processes"},
 	Params: []catalog.Param{
 		{Name: "processes", Doc: "processes", Min: 1, Max: MaxProcesses, Default: 3},
 		{Name: "events", Doc: "events, of all processes together", Min: 1, Max: MaxEvents, Default: 5},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/consumergroup.Protocol",
 	Doc:    doc,
 	Topic:  "messaging",
+	Nodes:  catalog.NodeCount{Param: "members"},
 	Params: []catalog.Param{
 		{Name: "members", Doc: "consumers", Min: 1, Max: MaxMembers, Default: 2},
 		{Name: "partitions", Doc: "partitions that they share", Min: 1, Max: MaxPartitions, Default: 2},

@@ -14,6 +14,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/crdt.Protocol",
 	Doc:    "conflict-free replicated data types, by states and by operations (Shapiro et al., INRIA RR-7506)",
 	Topic:  "consistency",
+	Nodes:  catalog.NodeCount{Param: "replicas"},
 	Params: []catalog.Param{
 		{Name: "type", Doc: "the data type", Choices: typeNames(), Default: typeNamed("or-set")},
 		{Name: "replicas", Doc: "replicas", Min: 1, Max: MaxReplicas, Default: 3},

@@ -70,26 +70,28 @@ func (g gossip) typeCorrect(r ranged) []spec.Variable[State] {
 }
 
 // histories iterates over those of at most MaxUpdates updates, of which each has seen
-// some that were made before it.
+// some that were made before it. There are millions at the largest constants, so they are
+// generated only when the sequence is iterated, and the iteration can stop early.
 func (g gossip) histories(r ranged) iter.Seq[History] {
-	all := []History{{}}
-	known := map[History]bool{{}: true}
-	for k := 0; k < len(all); k++ {
-		if all[k].Len() == g.MaxUpdates {
-			break
-		}
-		for i, op := range spec.Product(g.Replicas.All(), slices.Values(r.Ops())) {
-			for past := range all[k].Dots().subsets() {
-				longer := all[k]
-				longer.Record(i, op, past)
-				if !known[longer] {
-					known[longer] = true
-					all = append(all, longer)
+	return func(yield func(History) bool) {
+		all := []History{{}}
+		known := map[History]bool{{}: true}
+		for k := 0; k < len(all) && yield(all[k]); k++ {
+			if all[k].Len() == g.MaxUpdates {
+				continue
+			}
+			for i, op := range spec.Product(g.Replicas.All(), slices.Values(r.Ops())) {
+				for past := range all[k].Dots().subsets() {
+					longer := all[k]
+					longer.Record(i, op, past)
+					if !known[longer] {
+						known[longer] = true
+						all = append(all, longer)
+					}
 				}
 			}
 		}
 	}
-	return slices.Values(all)
 }
 
 // nextSent returns the sets of messages that add the k-th, counted from 0, to those

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/delivery.Protocol",
 	Doc:    doc,
 	Topic:  "messaging",
+	Nodes:  catalog.NodeCount{Param: "machines"},
 	Params: []catalog.Param{
 		{Name: "promise", Doc: "how often a message has its effect", Choices: Promises, Default: int(ExactlyOnce)},
 		{Name: "messages", Doc: "messages", Min: 1, Max: MaxMessages, Default: 2},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/deployment.Protocol",
 	Topic:  "operations",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "replicas"},
 	Params: []catalog.Param{
 		{Name: "replicas", Doc: "pods that are wanted", Min: 1, Max: MaxReplicas, Default: 3},
 		{Name: "surge", Doc: "how many more there may be for a while", Min: 0, Max: MaxSurge, Default: 1},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/dynamo.Protocol",
 	Doc:    doc,
 	Topic:  "storage",
+	Nodes:  catalog.NodeCount{Param: "homes"},
 	Params: []catalog.Param{
 		{Name: "homes", Doc: "nodes that are to store the key", Min: 1, Max: MaxHomes, Default: 2},
 		{Name: "clients", Doc: "clients", Min: 1, Max: MaxClients, Default: 1},

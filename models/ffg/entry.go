@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/ffg.Protocol",
 	Topic:  "blockchain",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
 		{Name: "faults", Doc: "validators that break the rules, of three times as many and one", Min: 0, Max: MaxFaults, Default: 1},
 		{Name: "heights", Doc: "heights of checkpoints above the fork", Min: 1, Max: MaxHeights, Default: 3},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/gfs.Protocol",
 	Doc:    doc,
 	Topic:  "storage",
+	Nodes:  catalog.NodeCount{Param: "replicas"},
 	Params: []catalog.Param{
 		{Name: "replicas", Doc: "replicas of the chunk", Min: 1, Max: MaxReplicas, Default: 3},
 		{Name: "clients", Doc: "clients, each with one record to append", Min: 1, Max: MaxClients, Default: 2},

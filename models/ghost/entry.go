@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/ghost.Protocol",
 	Topic:  "blockchain",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "faults", Times: 5},
 	Params: []catalog.Param{
 		{Name: "faults", Doc: "validators of the adversary, of five times as many", Min: 1, Max: MaxFaults, Default: 1},
 	},

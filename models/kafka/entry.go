@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/kafka.Protocol",
 	Doc:    doc,
 	Topic:  "messaging",
+	Nodes:  catalog.NodeCount{Param: "brokers"},
 	Params: []catalog.Param{
 		{Name: "brokers", Doc: "brokers, each with a replica", Min: 1, Max: MaxBrokers, Default: 3},
 		{Name: "epochs", Doc: "leader epochs", Min: 1, Max: MaxEpochs, Default: 3},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/kvraft.Protocol",
 	Doc:    doc,
 	Topic:  "labs",
+	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
 		{Name: "clients", Doc: "clients", Min: 1, Max: MaxClients, Default: 2},
 		{Name: "servers", Doc: "servers", Min: 1, Max: MaxServers, Default: 2},

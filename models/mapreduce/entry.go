@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/mapreduce.Protocol",
 	Doc:    doc,
 	Topic:  "labs",
+	Nodes:  catalog.NodeCount{Param: "machines"},
 	Params: []catalog.Param{
 		{Name: "machines", Doc: "workers", Min: 1, Max: MaxWorkers, Default: 2},
 		{Name: "maps", Doc: "map tasks", Min: 1, Max: MaxMaps, Default: 2},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/merkle.Protocol",
 	Doc:    doc,
 	Topic:  "storage",
+	Nodes:  catalog.NodeCount{Param: "replicas"},
 	Params: []catalog.Param{
 		{Name: "replicas", Doc: "replicas, each with four keys", Min: 2, Max: MaxReplicas, Default: 2},
 		{Name: "writes", Doc: "writes", Min: 0, Max: MaxWrites, Default: 2},

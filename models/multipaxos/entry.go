@@ -11,6 +11,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/multipaxos.Protocol",
 	Doc:    "Multi-Paxos: a replicated log with a stable leader (Lamport, Paxos Made Simple, section 3)",
 	Topic:  "consensus",
+	Nodes:  catalog.NodeCount{Param: "acceptors"},
 	Params: []catalog.Param{
 		{Name: "acceptors", Doc: "acceptors", Min: 1, Max: MaxAcceptors, Default: 3},
 		{Name: "learners", Doc: "learners", Min: 1, Max: MaxLearners, Default: 2},

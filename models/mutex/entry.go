@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/mutex.Protocol",
 	Topic:  "coordination",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "processes"},
 	Params: []catalog.Param{
 		{Name: "processes", Doc: "processes", Min: 1, Max: MaxProcesses, Default: 3},
 		{Name: "clock", Doc: "requests end when a clock shows this", Min: 1, Max: MaxClock, Default: 3},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/nats.Protocol",
 	Doc:    doc,
 	Topic:  "messaging",
+	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "servers", Min: 1, Max: MaxServers, Default: 3},
 		{Name: "messages", Doc: "messages", Min: 1, Max: MaxMessages, Default: 1},

@@ -14,6 +14,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/paxos.Protocol",
 	Doc:    "single-decree Paxos (Lamport, Paxos Made Simple)",
 	Topic:  "consensus",
+	Nodes:  catalog.NodeCount{Param: "acceptors"},
 	Params: []catalog.Param{
 		{Name: "acceptors", Doc: "acceptors", Min: 1, Max: MaxAcceptors, Default: 3},
 		{Name: "values", Doc: "values that may be proposed", Min: 1, Max: MaxValues, Default: 2},

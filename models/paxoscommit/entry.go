@@ -13,6 +13,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/paxoscommit.Protocol",
 	Doc:    doc,
 	Topic:  "transactions",
+	Nodes:  catalog.NodeCount{Param: "acceptors"},
 	Params: []catalog.Param{
 		{Name: "rms", Doc: "resource managers", Min: 1, Max: MaxRMs, Default: 2},
 		{Name: "acceptors", Doc: "acceptors", Min: 1, Max: MaxAcceptors, Default: 3},

@@ -32,6 +32,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/pbft.Protocol",
 	Doc:    about,
 	Topic:  "byzantine",
+	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
 		{Name: "faults", Doc: "f: faulty replicas, of 3f + 1", Min: 1, Max: MaxFaults, Default: 1},
 		{Name: "views", Doc: "views; all replicas start in view 0", Min: 1, Max: MaxViews, Default: 2},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/primarybackup.Protocol",
 	Doc:    doc,
 	Topic:  "replication",
+	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "servers", Min: 2, Max: MaxServers, Default: 3},
 		{Name: "views", Doc: "views", Min: 1, Max: MaxViews, Default: 3},

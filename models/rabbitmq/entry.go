@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/rabbitmq.Protocol",
 	Doc:    doc,
 	Topic:  "messaging",
+	Nodes:  catalog.NodeCount{Param: "consumers"},
 	Params: []catalog.Param{
 		{Name: "messages", Doc: "messages", Min: 1, Max: MaxMessages, Default: 2},
 		{Name: "consumers", Doc: "consumers, each with a channel", Min: 1, Max: MaxConsumers, Default: 1},

@@ -138,17 +138,22 @@ func (c *Config) everyEntry() iter.Seq[Entry] {
 	}
 }
 
-// everyLog iterates over the logs, shorter ones first.
+// everyLog iterates over the logs, shorter ones first. There are millions at the largest constants, so they are
+// generated only when the sequence is iterated.
 func (c *Config) everyLog() iter.Seq[Log] {
-	logs := []Log{{}}
-	for k := 0; logs[k].Len() < c.MaxLog; k++ {
-		for e := range c.everyEntry() {
-			longer := logs[k]
-			longer.Append(e)
-			logs = append(logs, longer)
+	return func(yield func(Log) bool) {
+		logs := []Log{{}}
+		for k := 0; k < len(logs) && yield(logs[k]); k++ {
+			if logs[k].Len() == c.MaxLog {
+				continue
+			}
+			for e := range c.everyEntry() {
+				longer := logs[k]
+				longer.Append(e)
+				logs = append(logs, longer)
+			}
 		}
 	}
-	return slices.Values(logs)
 }
 
 func setLog(s *State, h holder, log Log) { s.Server.At(Server(h)).Log = log }

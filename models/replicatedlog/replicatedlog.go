@@ -66,22 +66,40 @@ func (s *State[E]) gapBefore(slot int) bool {
 	return false
 }
 
-// batches iterates over Entries: all sequences of one entry or more that a step can
-// choose.
-func (c Config[E]) batches() iter.Seq[PerSlot[E]] {
-	return func(yield func(PerSlot[E]) bool) {
-		all := []PerSlot[E]{{}}
-		for k := 0; k < len(all); k++ {
-			if all[k].Len() > 0 && !yield(all[k]) {
-				return
+// batches iterates over all non-empty sequences of at most n entries, shorter ones first.
+func (c Config[E]) batches(n int) iter.Seq[PerSlot[E]] {
+	var extend func(batch PerSlot[E], length int, yield func(PerSlot[E]) bool) bool
+	extend = func(batch PerSlot[E], length int, yield func(PerSlot[E]) bool) bool {
+		if batch.Len() == length {
+			return yield(batch)
+		}
+		for e := range c.Entries {
+			longer := batch
+			longer.Append(e)
+			if !extend(longer, length, yield) {
+				return false
 			}
-			if all[k].Len() == c.Batch {
+		}
+		return true
+	}
+	return func(yield func(PerSlot[E]) bool) {
+		for length := 1; length <= n && extend(PerSlot[E]{}, length, yield); length++ {
+		}
+	}
+}
+
+// candidates iterates over the slots, each with the batches that fit between it and the end of the log.
+// It omits the slots that choose would reject because they are already filled.
+func (c Config[E]) candidates(s *State[E]) iter.Seq2[int, PerSlot[E]] {
+	return func(yield func(int, PerSlot[E]) bool) {
+		for slot := range spec.Range(1, c.Slots) {
+			if c.Bug == "" && s.Chosen.At(slot).Len() > 0 {
 				continue
 			}
-			for e := range c.Entries {
-				longer := all[k]
-				longer.Append(e)
-				all = append(all, longer)
+			for batch := range c.batches(min(c.Batch, c.Slots-slot+1)) {
+				if !yield(slot, batch) {
+					return
+				}
 			}
 		}
 	}
@@ -89,6 +107,11 @@ func (c Config[E]) batches() iter.Seq[PerSlot[E]] {
 
 // Model returns the specification for the given constants.
 func (c Config[E]) Model() spec.Model[State[E]] {
+	return c.model(spec.ForAll2("Choose", spec.Product(spec.Range(1, c.Slots), c.batches(c.Batch)), c.choose))
+}
+
+// model returns the specification with the given form of its only action.
+func (c Config[E]) model(choose *spec.Action2[State[E], int, PerSlot[E]]) spec.Model[State[E]] {
 	var init State[E]
 	for range c.Slots {
 		init.Chosen.Append(spec.Set[E]{})
@@ -111,8 +134,7 @@ func (c Config[E]) Model() spec.Model[State[E]] {
 		Symmetry: c.Domains,
 		Init:     spec.Only(init),
 		Actions: []spec.Action[State[E]]{
-			spec.ForAll2("Choose", spec.Product(spec.Range(1, c.Slots), c.batches()), c.choose).
-				Cites("entries are chosen for slots that have none"),
+			choose.Cites("entries are chosen for slots that have none"),
 		},
 		Properties:    properties,
 		AllowDeadlock: true, // when the log is full, all is done
@@ -122,7 +144,10 @@ func (c Config[E]) Model() spec.Model[State[E]] {
 // Implements claims that a protocol with state S implements the replicated log, the
 // entries that it takes for chosen in a slot being given.
 func Implements[S, E any](c Config[E], chosen func(s *S, slot int) spec.Set[E]) spec.Property[S] {
-	return spec.Refines("ReplicatedLog", c.Model(), func(s *S) (log State[E]) {
+	// A protocol can have millions of batches, and this property is checked only on request. ForEach2 enumerates them
+	// during the check, whereas ForAll2 would do so whenever the protocol's model is constructed.
+	abstract := c.model(spec.ForEach2("Choose", c.candidates, c.choose))
+	return spec.Refines("ReplicatedLog", abstract, func(s *S) (log State[E]) {
 		for slot := range spec.Range(1, c.Slots) {
 			log.Chosen.Append(chosen(s, slot))
 		}

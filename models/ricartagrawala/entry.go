@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/ricartagrawala.Protocol",
 	Topic:  "coordination",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "processes"},
 	Params: []catalog.Param{
 		{Name: "processes", Doc: "processes", Min: 1, Max: MaxProcesses, Default: 3},
 		{Name: "sequence", Doc: "the last sequence number", Min: 1, Max: MaxSequence, Default: 3},

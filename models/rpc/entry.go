@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/rpc.Protocol",
 	Doc:    doc,
 	Topic:  "messaging",
+	Nodes:  catalog.NodeCount{Param: "clients"},
 	Params: []catalog.Param{
 		{Name: "clients", Doc: "clients", Min: 1, Max: MaxClients, Default: 2},
 		{Name: "calls", Doc: "calls that each client makes", Min: 1, Max: MaxCalls, Default: 2},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/shardkv.Protocol",
 	Doc:    doc,
 	Topic:  "labs",
+	Nodes:  catalog.NodeCount{Param: "groups"},
 	Params: []catalog.Param{
 		{Name: "groups", Doc: "groups of servers", Min: 2, Max: MaxGroups, Default: 2},
 		{Name: "shards", Doc: "shards", Min: 1, Max: MaxShards, Default: 2},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/spanner.Protocol",
 	Doc:    doc,
 	Topic:  "transactions",
+	Nodes:  catalog.NodeCount{Param: "groups"},
 	Params: []catalog.Param{
 		{Name: "txns", Doc: "transactions", Min: 1, Max: MaxTxns, Default: 2},
 		{Name: "groups", Doc: "groups of servers", Min: 1, Max: MaxGroups, Default: 2},

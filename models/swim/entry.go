@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/swim.Protocol",
 	Topic:  "membership",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "members"},
 	Params: []catalog.Param{
 		{Name: "members", Doc: "members, of which all but one may crash", Min: 1, Max: MaxMembers, Default: 3},
 		{Name: "losses", Doc: "how often a member that is up can seem not to answer", Min: 0, Max: MaxLosses, Default: 2},

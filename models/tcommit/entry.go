@@ -13,6 +13,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/tcommit.Protocol",
 	Doc:    doc,
 	Topic:  "transactions",
+	Nodes:  catalog.NodeCount{Param: "rms"},
 	Params: []catalog.Param{{Name: "rms", Doc: "resource managers", Min: 1, Max: MaxRMs, Default: 3}},
 	Bugs: []catalog.Bug{
 		{

@@ -19,6 +19,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/tendermint.Protocol",
 	Topic:  "byzantine",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
 		{Name: "faults", Doc: "Byzantine processes, of three times as many and one", Min: 0, Max: MaxFaults, Default: 1},
 		{Name: "values", Doc: "values that are proposed", Min: 1, Max: MaxValues, Default: 2},

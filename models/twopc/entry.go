@@ -15,6 +15,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/twopc.Protocol",
 	Doc:    doc,
 	Topic:  "transactions",
+	Nodes:  catalog.NodeCount{Param: "rms"},
 	Params: []catalog.Param{
 		{Name: "rms", Doc: "resource managers", Min: 1, Max: tcommit.MaxRMs, Default: 3},
 		{Name: "coordinator-crashes", Doc: "coordinators that may crash, for good", Min: 0, Max: MaxCoordinatorCrashes, Default: 0},

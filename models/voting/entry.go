@@ -11,6 +11,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/voting.Protocol",
 	Doc:    "voting in ballots, which is Paxos without messages (Lamport's Voting)",
 	Topic:  "consensus",
+	Nodes:  catalog.NodeCount{Param: "acceptors"},
 	Params: []catalog.Param{
 		{Name: "acceptors", Doc: "acceptors", Min: 1, Max: MaxAcceptors, Default: 3},
 		{Name: "values", Doc: "values", Min: 1, Max: MaxValues, Default: 2},

@@ -18,6 +18,7 @@ var Protocol = catalog.Entry{
 	Symbol: "github.com/mcheck/mcheck/models/zab.Protocol",
 	Topic:  "consensus",
 	Doc:    doc,
+	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "servers", Min: 1, Max: MaxServers, Default: 3},
 		{Name: "epochs", Doc: "epochs", Min: 1, Max: MaxEpochs, Default: 3},
