@@ -56,7 +56,7 @@ func (q System[I]) Assisted(faulty spec.Subset[I]) System[I] {
 // It is for thresholds.
 func (q System[I]) AssistedBy(f int) System[I] {
 	if q.listed != nil {
-		panic("quorum: listed quorums name their voters, want Assisted")
+		panic("quorum: an explicit list of quorums names its voters; use Assisted")
 	}
 	q.need -= f
 	return q

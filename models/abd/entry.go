@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "a register that is read and written by quorums (Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems)"
+const doc = "a quorum-replicated read/write register (Attiya, Bar-Noy and Dolev, Sharing " +
+	"Memory Robustly in Message-Passing Systems)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -21,30 +22,32 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "servers", Min: 1, Max: MaxServers, Default: 3},
-		{Name: "writers", Doc: "clients that write", Min: 1, Max: MaxWriters, Default: 2},
-		{Name: "readers", Doc: "clients that read, again and again", Min: 0, Max: MaxReaders, Default: 1},
-		{Name: "writes", Doc: "writes of each writer", Min: 1, Max: MaxWrites, Default: 1},
-		{Name: "read-quorum", Doc: "how many servers a client asks", Min: 1, Max: MaxServers, Default: 2},
-		{Name: "write-quorum", Doc: "how many servers have to store a value", Min: 1, Max: MaxServers, Default: 2},
+		{Name: "writers", Doc: "number of writing clients", Min: 1, Max: MaxWriters, Default: 2},
+		{Name: "readers", Doc: "number of clients that read repeatedly", Min: 0, Max: MaxReaders, Default: 1},
+		{Name: "writes", Doc: "writes per writer", Min: 1, Max: MaxWrites, Default: 1},
+		{Name: "read-quorum", Doc: "number of servers a client queries", Min: 1, Max: MaxServers, Default: 2},
+		{Name: "write-quorum", Doc: "number of servers that must store a value", Min: 1, Max: MaxServers, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoWriteBack, Doc: "a reader returns what it has read at once, and the next reads an older value",
-			Rule: "phase 2: wait until W servers have the value, also when reading", Violates: "Linearizable",
+			Name: NoWriteBack,
+			Doc:  "a reader returns a value without writing it back, so a later read can return an older value",
+			Rule: "phase 2: reads and writes both wait until W servers have the value", Violates: "Linearizable",
 			Exposed: constants(1, 1),
 		},
 		{
-			Name: SkipQuery, Doc: "a writer counts its own writes only, and its value is older than one that was there",
-			Rule: "phase 1: ask R servers, also when writing", Violates: "Linearizable",
+			Name: SkipQuery,
+			Doc:  "a writer numbers its writes without querying the servers, so its timestamp can be older than the stored one",
+			Rule: "phase 1: reads and writes both query R servers", Violates: "Linearizable",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: NoWriter, Doc: "stamps are numbers only, and two writes have the same",
-			Rule: "the writer decides between equal sequence numbers", Violates: "Linearizable",
+			Name: NoWriter, Doc: "timestamps omit the writer's ID, so two writes can have the same timestamp",
+			Rule: "the writer's ID breaks ties between equal sequence numbers", Violates: "Linearizable",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: CountAnswers, Doc: "a client counts answers and not servers, and the answer of one arrives twice",
+			Name: CountAnswers, Doc: "a client counts responses instead of servers, so a duplicated response counts twice",
 			Rule: "a quorum is a set of servers", Violates: "Linearizable",
 			Exposed: constants(1, 1),
 		},

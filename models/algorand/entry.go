@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "one decision by Algorand's agreement BA*, tentative or final (Gilad et al., Algorand, SOSP 2017, section 7)"
+const doc = "a single tentative or final decision in Algorand's BA* agreement (Gilad " +
+	"et al., Algorand, SOSP 2017, section 7)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,33 +21,34 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
-		{Name: "faults", Doc: "Byzantine users, of three times as many and one", Min: 1, Max: MaxFaults, Default: 1},
-		{Name: "blocks", Doc: "blocks that are proposed", Min: 1, Max: MaxBlocks, Default: 2},
+		{Name: "faults", Doc: "number of Byzantine users, f, out of 3f+1", Min: 1, Max: MaxFaults, Default: 1},
+		{Name: "blocks", Doc: "number of proposed blocks", Min: 1, Max: MaxBlocks, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: Tentative, Doc: "users take for final whatever one of them returns",
-			Rule: "Algorithm 3: a block is final when there are enough votes for it in the step FINAL", Violates: "FinalAgreement",
+			Name: Tentative, Doc: "a block is treated as final as soon as any user returns it",
+			Rule: "Algorithm 3: a block is final when it has enough votes in step FINAL", Violates: "FinalAgreement",
 		},
 		{
-			Name: LateFinal, Doc: "users vote for a block to be final in whichever step they return it",
-			Rule: "Algorithm 8: only who returns a block in step 1 votes for it in the step FINAL", Violates: "FinalAgreement",
+			Name: LateFinal, Doc: "users cast a FINAL vote regardless of the step in which they return the block",
+			Rule:     "Algorithm 8: only a user that returns a block in step 1 votes for it in step FINAL",
+			Violates: "FinalAgreement",
 		},
 		{
-			Name: SmallQuorum, Doc: "twice as many votes as there are faulty users are enough",
+			Name: SmallQuorum, Doc: "the vote threshold is 2f instead of 2f+1",
 			Rule: "section 7: more than two thirds of the votes", Violates: "FinalAgreement",
 		},
 		{
-			Name: KeepOwn, Doc: "a user goes on with the block that it was sent, whatever the others have",
-			Rule: "Algorithm 7: without enough votes for a block a user goes on with the empty one", Violates: "OneBlock",
+			Name: KeepOwn, Doc: "a user continues with the block it received, regardless of the other users' blocks",
+			Rule: "Algorithm 7: without enough votes for a block, a user continues with the empty block", Violates: "OneBlock",
 		},
 		{
-			Name: StopVoting, Doc: "a user that has returned votes no more",
-			Rule: "Algorithm 8: who returns a block votes for it in the next three steps", Violates: "OthersFollow",
+			Name: StopVoting, Doc: "a user stops voting after it returns",
+			Rule: "Algorithm 8: a user that returns a block votes for it in the next three steps", Violates: "OthersFollow",
 		},
 		{
-			Name: EarlyCoin, Doc: "the adversary knows before the users vote that the coin will be heads",
-			Rule: "Algorithm 9: the coin is taken from the votes of its step", Violates: "CoinHelps",
+			Name: EarlyCoin, Doc: "the adversary knows that the coin will be heads before the users vote",
+			Rule: "Algorithm 9: the coin is derived from the votes of its step", Violates: "CoinHelps",
 		},
 	},
 	TLA: &catalog.TLAModule{

@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "how a master assigns tablets to servers that hold locks (Chang et al., Bigtable; Burrows, Chubby; OSDI 2006)"
+const doc = "tablet assignment by a master to servers that hold locks (Chang et al., " +
+	"Bigtable; Burrows, Chubby; OSDI 2006)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -22,49 +23,52 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "tablet servers", Min: 1, Max: MaxServers, Default: 3},
 		{Name: "tablets", Doc: "tablets", Min: 1, Max: MaxTablets, Default: 2},
-		{Name: "masters", Doc: "masters, one after the other", Min: 1, Max: MaxMasters, Default: 2},
-		{Name: "losses", Doc: "how often a server can lose its lock", Min: 0, Max: MaxLosses, Default: 2},
-		{Name: "splits", Doc: "1 if the table is one tablet at first, which servers split", Min: 0, Max: 1, Default: 0},
+		{Name: "masters", Doc: "number of successive masters", Min: 1, Max: MaxMasters, Default: 2},
+		{Name: "losses", Doc: "maximum number of lock losses", Min: 0, Max: MaxLosses, Default: 2},
+		{Name: "splits", Doc: "1 if the table starts as a single tablet that servers split", Min: 0, Max: 1, Default: 0},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: KeepFile, Doc: "the master moves the tablets of a server that has lost its lock, and does not delete its file",
+			Name: KeepFile,
+			Doc:  "the master reassigns the tablets of a server that lost its lock without deleting the server's file",
 			Rule: "the master deletes a server's file before it moves the tablets", Violates: "OneServer",
 			Exposed: constants(2, 1, 1),
 		},
 		{
-			Name: CheckOnce, Doc: "a server looks at its lock when it starts, and not when a client asks",
+			Name: CheckOnce, Doc: "a server checks its lock at startup but not on each client request",
 			Rule: "a server stops serving when it has lost its lock", Violates: "OneServer",
 			Exposed: constants(2, 1, 1),
 		},
 		{
-			Name: SkipScan, Doc: "a new master takes all tablets to be unassigned",
+			Name: SkipScan, Doc: "a new master assumes that all tablets are unassigned",
 			Rule: "a new master asks the servers which tablets they have", Violates: "OneServer",
 			Exposed: constants(2, 2, 0),
 		},
 		{
-			Name: OnlyLive, Doc: "a new master does not wait for a server that has lost its lock, and that can get it back",
-			Rule: "a new master asks all servers whose files exist, or deletes the file", Violates: "OneServer",
+			Name: OnlyLive, Doc: "a new master does not wait for a server that lost its lock but can reacquire it",
+			Rule: "a new master queries every server whose file exists, or deletes the file", Violates: "OneServer",
 			Exposed: constants(2, 2, 1),
 		},
 		{
 			Name: OldRequest, Doc: "a server loads a tablet for a master that has been replaced",
-			Rule: "Chubby, section 2.4: whoever gets a request tests whether the sender still holds its lock", Violates: "OneServer",
-			Exposed: constants(2, 2, 0),
+			Rule:     "Chubby, section 2.4: the recipient of a request checks that the sender still holds its lock",
+			Violates: "OneServer",
+			Exposed:  constants(2, 2, 0),
 		},
 		{
-			Name: NoSequencer, Doc: "a server looks at its lock, pauses, and writes when another server has the tablet",
-			Rule: "Chubby, section 2.4: whoever gets a request tests whether the sender still holds its lock", Violates: "NoLostWrite",
-			Exposed: constants(2, 1, 1),
+			Name: NoSequencer, Doc: "a server checks its lock, pauses, and writes after the tablet has moved to another server",
+			Rule:     "Chubby, section 2.4: the recipient of a request checks that the sender still holds its lock",
+			Violates: "NoLostWrite",
+			Exposed:  constants(2, 1, 1),
 		},
 		{
-			Name: TrustMemory, Doc: "a new master goes on with the assignment of the old one, whose last request was lost",
+			Name: TrustMemory, Doc: "a new master keeps the old master's assignment, although the last load request was lost",
 			Rule: "a new master asks the servers which tablets they have", Violates: "Served",
 			Exposed: constants(1, 2, 0),
 		},
 		{
-			Name: KeepRow, Doc: "a split adds the row of the new tablet, and leaves that of the old one as it was",
-			Rule: "METADATA has each key in one row", Violates: "OneServer",
+			Name: KeepRow, Doc: "a split adds a row for the new tablet but does not update the old tablet's row",
+			Rule: "each key belongs to exactly one METADATA row", Violates: "OneServer",
 			Exposed: map[string]int{"servers": 2, "tablets": 2, "masters": 1, "losses": 1, "splits": 1},
 		},
 	},

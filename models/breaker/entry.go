@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "a circuit breaker between clients and a server that fails (Nygard, Release It!)"
+const doc = "a circuit breaker between clients and an unreliable server (Nygard, Release It!)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -21,18 +21,19 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "clients"},
 	Params: []catalog.Param{
 		{Name: "clients", Doc: "clients, each with one call at a time", Min: 1, Max: MaxClients, Default: 3},
-		{Name: "threshold", Doc: "so many failures, one after the other, open the breaker", Min: 1, Max: MaxThreshold, Default: 2},
-		{Name: "outages", Doc: "how often the server can fail", Min: 0, Max: MaxOutages, Default: 2},
+		{Name: "threshold", Doc: "number of consecutive failures that open the breaker",
+			Min: 1, Max: MaxThreshold, Default: 2},
+		{Name: "outages", Doc: "maximum number of server outages", Min: 0, Max: MaxOutages, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: LateSuccess, Doc: "a call from before the outage succeeds at last, and closes the breaker",
-			Rule: "a call that began before the breaker changed its position does not count", Violates: "NewEvidence",
+			Name: LateSuccess, Doc: "a call from before the outage succeeds late and closes the breaker",
+			Rule: "a call that began before the breaker's last state change is ignored", Violates: "NewEvidence",
 			Exposed: constants(2, 1, 1),
 		},
 		{
-			Name: LateFailure, Doc: "a call from the outage fails at last, and opens the breaker again",
-			Rule: "a call that began before the breaker changed its position does not count", Violates: "NewEvidence",
+			Name: LateFailure, Doc: "a call from the outage fails late and reopens the breaker",
+			Rule: "a call that began before the breaker's last state change is ignored", Violates: "NewEvidence",
 			Exposed: constants(2, 1, 1),
 		},
 		{
@@ -41,13 +42,14 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 1, 1),
 		},
 		{
-			Name: RestartTimer, Doc: "the time begins anew with every call that is refused, and the breaker stays open as long as clients call",
-			Rule: "the breaker is half-open after a while", Violates: "ClosesAgain",
+			Name: RestartTimer,
+			Doc:  "every rejected call restarts the timer, so the breaker stays open as long as clients keep calling",
+			Rule: "the breaker becomes half-open after a timeout", Violates: "ClosesAgain",
 			Exposed: constants(1, 1, 1),
 		},
 		{
-			Name: KeepCount, Doc: "a success does not end the count of failures, and the breaker opens by failures that are far apart",
-			Rule: "failures one after the other open the breaker", Violates: "InARow",
+			Name: KeepCount, Doc: "a success does not reset the failure count, so isolated failures open the breaker",
+			Rule: "consecutive failures open the breaker", Violates: "InARow",
 			Exposed: constants(1, 2, 1),
 		},
 	},

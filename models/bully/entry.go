@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "election of a leader by the bully algorithm (Garcia-Molina, Elections in a Distributed Computing System)"
+const doc = "leader election with the bully algorithm (Garcia-Molina, Elections in a Distributed Computing System)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -26,28 +26,30 @@ var Protocol = catalog.Entry{
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoHalt, Doc: "a candidate does not halt the others, as in many textbooks, and a process that recovers leads beside the old leader",
-			Rule: "a candidate leads when it has halted all others", Violates: "SameLeader",
+			Name: NoHalt, Doc: "a candidate does not halt the others (as in many textbooks), so a " +
+				"recovered process and the old leader both lead",
+			Rule: "a candidate becomes leader only after it has halted all others", Violates: "SameLeader",
 			Exposed: constants(2, 1, 1),
 		},
 		{
-			Name: HaltUpwards, Doc: "a candidate halts the lowest process first, which another candidate then halts and leads",
+			Name: HaltUpwards,
+			Doc:  "a candidate halts the lowest process first, so another candidate can then halt that process and lead it",
 			Rule: "a candidate halts the lower processes from the highest down", Violates: "SameLeader",
 			Exposed: constants(3, 2, 1),
 		},
 		{
-			Name: EarlyTimeout, Doc: "time-outs are too short for an answer, and processes that are up are taken for crashed",
+			Name: EarlyTimeout, Doc: "timeouts are too short, so live processes are treated as crashed",
 			Rule: "a process that does not answer in time has crashed", Violates: "SameLeader",
 			Exposed: constants(3, 1, 0),
 		},
 		{
-			Name: WaitForever, Doc: "a process that has been halted waits for a leader, and the candidate crashes",
-			Rule: "a process that hears of no leader begins an election", Violates: "Elected",
+			Name: WaitForever, Doc: "a halted process waits for a leader forever after the candidate crashes",
+			Rule: "a process that does not hear from a leader starts an election", Violates: "Elected",
 			Exposed: constants(3, 2, 0),
 		},
 		{
-			Name: LateMessage, Doc: "a leader is halted, and a process follows it all the same when its message arrives late",
-			Rule: "a process follows the one that has halted it last", Violates: "SameLeader",
+			Name: LateMessage, Doc: "a process follows a halted leader whose announcement arrives late",
+			Rule: "a process follows the process that halted it last", Violates: "SameLeader",
 			Exposed: constants(3, 1, 1),
 		},
 	},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "consistency or availability in a partition (Gilbert and Lynch, Brewer's Conjecture)"
+const doc = "consistency or availability during a network partition (Gilbert and Lynch, Brewer's Conjecture)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -19,34 +19,35 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Topic:  "consistency",
 	Params: []catalog.Param{
-		{Name: "keeps", Doc: "what is kept in a partition", Choices: Choices, Default: int(Consistency)},
+		{Name: "keeps", Doc: "the guarantee that is preserved during a partition", Choices: Choices,
+			Default: int(Consistency)},
 		{Name: "nodes", Doc: "nodes", Min: 1, Max: MaxNodes, Default: 3},
 		{Name: "writes", Doc: "writes", Min: 0, Max: MaxWrites, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: Half, Doc: "half of the nodes are called a majority, and both halves answer",
-			Rule: "consistency: a majority takes part", Violates: "Linearizable",
+			Name: Half, Doc: "half of the nodes count as a majority, so both halves respond",
+			Rule: "consistency: every operation involves a majority", Violates: "Linearizable",
 			Exposed: constants(Consistency, 2, 1),
 		},
 		{
-			Name: LocalRead, Doc: "a node answers reads on its own, also when it is cut off",
-			Rule: "consistency: a majority takes part, also in reads", Violates: "Linearizable",
+			Name: LocalRead, Doc: "a node serves reads locally, even when it is partitioned",
+			Rule: "consistency: reads also involve a majority", Violates: "Linearizable",
 			Exposed: constants(Consistency, 3, 1),
 		},
 		{
-			Name: AskOthers, Doc: "a node that should always answer waits for a majority",
-			Rule: "availability: the node alone", Violates: "Available",
+			Name: AskOthers, Doc: "a node that should always respond waits for a majority",
+			Rule: "availability: a node responds on its own", Violates: "Available",
 			Exposed: constants(Availability, 3, 1),
 		},
 		{
-			Name: NoNode, Doc: "stamps are numbers only, and two nodes keep different values with the same stamp",
-			Rule: "the writer decides between equal numbers", Violates: "Convergent",
+			Name: NoNode, Doc: "timestamps omit the writer's ID, so two nodes keep different values with the same timestamp",
+			Rule: "the writer's ID breaks ties between equal numbers", Violates: "Convergent",
 			Exposed: constants(Availability, 2, 2),
 		},
 		{
-			Name: ArrivalOrder, Doc: "a node takes each value that arrives, and the nodes pass old values round for ever",
-			Rule: "nodes that are connected tell each other of newer values", Violates: "EventuallyEqual",
+			Name: ArrivalOrder, Doc: "a node accepts every value it receives, so old values circulate forever",
+			Rule: "connected nodes send each other newer values", Violates: "EventuallyEqual",
 			Exposed: constants(Availability, 3, 1),
 		},
 	},

@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "broadcast in causal order by vector clocks (Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast)"
+const doc = "causal broadcast with vector clocks (Birman, Schiper and Stephenson, " +
+	"Lightweight Causal and Atomic Group Multicast)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -21,22 +22,24 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "processes"},
 	Params: []catalog.Param{
 		{Name: "processes", Doc: "processes", Min: 1, Max: MaxProcesses, Default: 3},
-		{Name: "messages", Doc: "messages, of all processes together", Min: 1, Max: MaxMessages, Default: 3},
+		{Name: "messages", Doc: "total number of messages", Min: 1, Max: MaxMessages, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: SenderOnly, Doc: "a process compares the sender's entry only, and delivers an answer before the question",
-			Rule: "a message is delivered when what its sender had delivered has been delivered", Violates: "CausalOrder",
+			Name: SenderOnly,
+			Doc:  "a process compares only the sender's entry, so it can deliver a reply before the original message",
+			Rule: "a message is delivered only after everything its sender had delivered", Violates: "CausalOrder",
 			Exposed: constants(3, 2),
 		},
 		{
-			Name: OthersOnly, Doc: "a process does not compare the sender's entry, and delivers the second message of a sender before the first",
-			Rule: "a message is delivered when it is the next one of its sender", Violates: "CausalOrder",
+			Name: OthersOnly,
+			Doc:  "a process does not compare the sender's entry, so it can deliver a sender's messages out of order",
+			Rule: "a message is delivered only if it is the next one from its sender", Violates: "CausalOrder",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: CountEarly, Doc: "a process counts a message when it arrives, and not when it is delivered",
-			Rule: "the clock counts what has been delivered", Violates: "CausalOrder",
+			Name: CountEarly, Doc: "a process counts a message on arrival instead of on delivery",
+			Rule: "the clock counts delivered messages", Violates: "CausalOrder",
 			Exposed: constants(2, 2),
 		},
 		{
@@ -45,13 +48,13 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: OwnUncounted, Doc: "a process does not count its own messages, and two of them have the same number",
+			Name: OwnUncounted, Doc: "a process does not count its own messages, so two of them get the same number",
 			Rule: "the sender's clock counts the message", Violates: "CausalOrder",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: DeliverTwice, Doc: "a message that comes again is delivered again",
-			Rule: "a message is delivered when it is the next one of its sender", Violates: "DeliveredOnce",
+			Name: DeliverTwice, Doc: "a duplicated message is delivered twice",
+			Rule: "a message is delivered only if it is the next one from its sender", Violates: "DeliveredOnce",
 			Exposed: constants(2, 1),
 		},
 	},

@@ -20,16 +20,19 @@ var Protocol = catalog.Entry{
 	Topic:  "replication",
 	Nodes:  catalog.NodeCount{Param: "servers"},
 	Params: []catalog.Param{
-		{Name: "servers", Doc: "servers, all of them in the chain at first", Min: 1, Max: MaxServers, Default: 3},
-		{Name: "clients", Doc: "clients that read, again and again", Min: 1, Max: MaxClients, Default: 1},
+		{Name: "servers", Doc: "number of servers, all initially in the chain", Min: 1, Max: MaxServers, Default: 3},
+		{Name: "clients", Doc: "number of clients that read repeatedly", Min: 1, Max: MaxClients, Default: 1},
 		{Name: "writes", Doc: "writes", Min: 0, Max: MaxWrites, Default: 2},
-		{Name: "failures", Doc: "how often a server can fail", Min: 0, Max: MaxFailures, Default: 1},
+		{Name: "failures", Doc: "maximum number of server failures", Min: 0, Max: MaxFailures, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: ForgetVersion, Doc: "as published: a server returns the version that the tail names, which it may have deleted meanwhile",
-			Rule: "a version that is gone has been overtaken by a newer one, which is returned", Violates: "VersionKept",
-			Exposed: constants(3, 1, 0),
+			Name: ForgetVersion,
+			Doc: "as published: a server returns the version that the tail names, " +
+				"although it may have deleted that version",
+			Rule:     "if the named version was deleted, the server returns the newer version that replaced it",
+			Violates: "VersionKept",
+			Exposed:  constants(3, 1, 0),
 		},
 		{
 			Name: NewestVersion, Doc: "a server returns its newest version without asking the tail, which has not committed it",
@@ -37,28 +40,30 @@ var Protocol = catalog.Entry{
 			Exposed: constants(3, 1, 0),
 		},
 		{
-			Name: CleanVersion, Doc: "a server returns its last clean version without asking the tail, which has committed a newer one",
+			Name: CleanVersion,
+			Doc:  "a server returns its last clean version without asking the tail, which has committed a newer version",
 			Rule: "CRAQ: a server whose newest version is not clean asks the tail", Violates: "Linearizable",
 			Exposed: constants(3, 1, 0),
 		},
 		{
-			Name: EarlyReply, Doc: "the head answers a write before the tail has it, and reads do not see it",
-			Rule: "the tail answers a write, when all servers have it", Violates: "Linearizable",
+			Name: EarlyReply, Doc: "the head acknowledges a write before the tail has it, so reads can miss the write",
+			Rule: "the tail acknowledges a write once all servers have it", Violates: "Linearizable",
 			Exposed: constants(3, 1, 1),
 		},
 		{
-			Name: NoResend, Doc: "a server goes on with the next write when its successor has failed, and the new successor has not received the last",
-			Rule: "a server sends again what the failed one did not pass on", Violates: "UpdatePropagation",
+			Name: NoResend, Doc: "after its successor fails, a server continues with the next write, although " +
+				"the new successor missed the previous one",
+			Rule: "a server resends the writes that the failed server did not forward", Violates: "UpdatePropagation",
 			Exposed: constants(3, 2, 1),
 		},
 		{
-			Name: EmptyTail, Doc: "a new tail answers reads before it has a copy",
-			Rule: "a new tail first gets a copy of all that the old one has", Violates: "Linearizable",
+			Name: EmptyTail, Doc: "a new tail serves reads before it has a copy of the data",
+			Rule: "a new tail first copies all data from the old tail", Violates: "Linearizable",
 			Exposed: constants(3, 1, 1),
 		},
 		{
-			Name: FalseSuspicion, Doc: "the master takes a server out that has not failed, and that still answers reads",
-			Rule: "servers fail by stopping, and the master never errs", Violates: "Linearizable",
+			Name: FalseSuspicion, Doc: "the master removes a server that has not failed and still serves reads",
+			Rule: "servers are fail-stop, and the master detects failures perfectly", Violates: "Linearizable",
 			Exposed: constants(3, 1, 1),
 		},
 	},

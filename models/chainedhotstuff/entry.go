@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "chained HotStuff with Byzantine replicas, one vote for all phases (Yin et al., HotStuff, PODC 2019, section 5)"
+const doc = "chained HotStuff with Byzantine replicas, in which one vote serves all phases " +
+	"(Yin et al., HotStuff, PODC 2019, section 5)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,33 +21,34 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
-		{Name: "faults", Doc: "Byzantine replicas, of three times as many and one", Min: 0, Max: MaxFaults, Default: 1},
-		{Name: "views", Doc: "views, with one node each", Min: 1, Max: MaxViews, Default: 4},
+		{Name: "faults", Doc: "number of Byzantine replicas, f, out of 3f+1", Min: 0, Max: MaxFaults, Default: 1},
+		{Name: "views", Doc: "number of views, each with one tree node", Min: 1, Max: MaxViews, Default: 4},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoLock, Doc: "a replica votes for any node, whatever it has locked",
+			Name: NoLock, Doc: "a replica votes for any node, ignoring its lock",
 			Rule: "safeNode: a node that does not extend the lock needs a newer certificate", Violates: "Agreement",
 			Exposed: constants(6),
 		},
 		{
 			Name: VoteBack, Doc: "a replica votes in views that it has left",
-			Rule: "vheight: a replica votes once in a view, and for no earlier one later", Violates: "Agreement",
+			Rule: "vheight: a replica votes once per view, and never in an earlier view", Violates: "Agreement",
 			Exposed: constants(4),
 		},
 		{
 			Name: TwoChain, Doc: "a node is decided when its child has a certificate",
-			Rule: "a node is decided by a chain of three", Violates: "Agreement",
+			Rule: "a node is decided by a three-chain", Violates: "Agreement",
 			Exposed: constants(4),
 		},
 		{
-			Name: SkipViews, Doc: "a node is decided by a chain of three, whatever lies between their views",
-			Rule: "the three nodes are of successive views", Violates: "Agreement",
+			Name: SkipViews, Doc: "a node is decided by a three-chain even if the views are not consecutive",
+			Rule: "the three nodes are from consecutive views", Violates: "Agreement",
 			Exposed: constants(6),
 		},
 		{
-			Name: EarlyLock, Doc: "a replica locks the parent of what it votes for, and may be the only one that has seen its certificate",
-			Rule: "commit phase: a replica locks the grandparent of what it votes for", Violates: "Responsive",
+			Name: EarlyLock, Doc: "a replica locks the parent of the node it votes for, although no other " +
+				"replica may have seen that certificate",
+			Rule: "commit phase: a replica locks the grandparent of the node it votes for", Violates: "Responsive",
 			Exposed: map[string]int{"faults": 1, "views": 2},
 		},
 	},

@@ -20,28 +20,29 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Params: []catalog.Param{
 		{Name: "nodes", Doc: "identifiers on the ring", Min: 1, Max: MaxNodes, Default: 5},
-		{Name: "base", Doc: "members in the beginning, which stay", Min: 1, Max: MaxNodes, Default: 3},
-		{Name: "changes", Doc: "how often nodes can join or fail", Min: 0, Max: MaxChanges, Default: 4},
+		{Name: "base", Doc: "number of initial members, which never fail", Min: 1, Max: MaxNodes, Default: 3},
+		{Name: "changes", Doc: "maximum number of joins and failures", Min: 0, Max: MaxChanges, Default: 4},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoBase, Doc: "every member may fail, as in the published protocol, and what is left are two rings",
-			Rule: "the members of the base stay", Violates: "ValidRing",
+			Name: NoBase, Doc: "any member may fail, as in the published protocol, which can split the ring in two",
+			Rule: "the base members never fail", Violates: "ValidRing",
 			Exposed: constants(3, 1, 3),
 		},
 		{
-			Name: OwnList, Doc: "a member that has a nearer successor keeps the former one as the second, and does not take over the list",
-			Rule: "a member has the list of its successor", Violates: "ValidRing",
+			Name: OwnList, Doc: "a member that finds a closer successor keeps the old one as its second successor " +
+				"instead of adopting the new successor's list",
+			Rule: "a member adopts its successor's list", Violates: "ValidRing",
 			Exposed: constants(5, 3, 6),
 		},
 		{
-			Name: KeepDead, Doc: "a member keeps a predecessor that has failed until it hears of a nearer one",
-			Rule: "a member whose predecessor has failed takes another one", Violates: "Ideal",
+			Name: KeepDead, Doc: "a member keeps a failed predecessor until it learns of a closer one",
+			Rule: "a member replaces a failed predecessor", Violates: "Ideal",
 			Exposed: constants(4, 3, 2),
 		},
 		{
-			Name: HalfOpen, Doc: "a member that is its successor's predecessor takes itself for a nearer successor",
-			Rule: "a nearer successor is between a member and its successor, both excluded", Violates: "ValidRing",
+			Name: HalfOpen, Doc: "a member that is its successor's predecessor treats itself as a closer successor",
+			Rule: "a closer successor lies strictly between a member and its successor", Violates: "ValidRing",
 			Exposed: constants(2, 2, 0),
 		},
 	},

@@ -7,8 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "Lamport's clocks, vector clocks and hybrid clocks (Lamport, Time, Clocks, and the Ordering of Events in a Distributed System; " +
-	"Mattern, Virtual Time; Kulkarni et al., Logical Physical Clocks)"
+const doc = "Lamport clocks, vector clocks and hybrid logical clocks (Lamport, Time, Clocks, and the Ordering of " +
+	"Events in a Distributed System; Mattern, Virtual Time; Kulkarni et al., Logical Physical Clocks)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -22,72 +22,73 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "processes"},
 	Params: []catalog.Param{
 		{Name: "processes", Doc: "processes", Min: 1, Max: MaxProcesses, Default: 3},
-		{Name: "events", Doc: "events, of all processes together", Min: 1, Max: MaxEvents, Default: 5},
-		{Name: "time", Doc: "the latest physical time, which begins at 1; with 1 a hybrid clock is one of Lamport's", Min: 1, Max: MaxTime, Default: 2},
+		{Name: "events", Doc: "total number of events", Min: 1, Max: MaxEvents, Default: 5},
+		{Name: "time", Doc: "maximum physical time, starting at 1; with 1, a hybrid clock is a Lamport clock",
+			Min: 1, Max: MaxTime, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoMaximum, Doc: "a receiver counts on from its own time, which is behind that of the message",
-			Rule: "the receiver's clock is set to the later of both times", Violates: "ClockCondition",
+			Name: NoMaximum, Doc: "a receiver increments its own time, even if that is behind the message's timestamp",
+			Rule: "the receiver's clock is set to the later of the two times", Violates: "ClockCondition",
 			Exposed: constants(2, 3, 1),
 		},
 		{
-			Name: NoTick, Doc: "a receiver sets its clock to the time of the message, and does not count the receipt",
-			Rule: "the receiver's clock ticks, too", Violates: "ClockCondition",
+			Name: NoTick, Doc: "a receiver sets its clock to the message's timestamp without incrementing it",
+			Rule: "the receiver's clock also ticks", Violates: "ClockCondition",
 			Exposed: constants(2, 2, 1),
 		},
 		{
-			Name: StampFirst, Doc: "a message carries the time from before its clock has ticked",
-			Rule: "a message carries the time of the event that sends it", Violates: "ClockCondition",
+			Name: StampFirst, Doc: "a message carries the sender's time from before the increment",
+			Rule: "a message carries the timestamp of its send event", Violates: "ClockCondition",
 			Exposed: constants(2, 2, 1),
 		},
 		{
-			Name: SenderEntry, Doc: "a receiver counts the receipt in the sender's entry of its vector",
+			Name: SenderEntry, Doc: "a receiver counts the receive event in the sender's entry of its vector",
 			Rule: "a process counts its events in its own entry", Violates: "VectorCondition",
 			Exposed: constants(2, 4, 1),
 		},
 		{
-			Name: ReplaceVector, Doc: "a receiver takes over the vector of the message, and forgets what it knew itself",
-			Rule: "each entry is set to the greater of both", Violates: "VectorCondition",
+			Name: ReplaceVector, Doc: "a receiver overwrites its vector with the message's vector",
+			Rule: "each entry is set to the maximum of the two", Violates: "VectorCondition",
 			Exposed: constants(2, 3, 1),
 		},
 		{
-			Name: SenderOnly, Doc: "a receiver takes over the sender's entry only, and not what the sender knows of others",
-			Rule: "each entry is set to the greater of both", Violates: "VectorCondition",
+			Name: SenderOnly, Doc: "a receiver copies only the sender's entry and ignores the other entries",
+			Rule: "each entry is set to the maximum of the two", Violates: "VectorCondition",
 			Exposed: constants(3, 4, 1),
 		},
 		{
-			Name: OrEqual, Doc: "a vector counts as less than an equal one, and an event happened before itself",
-			Rule: "of two vectors the lesser one has a lesser entry", Violates: "VectorCondition",
+			Name: OrEqual, Doc: "a vector counts as less than an equal vector, so an event happens before itself",
+			Rule: "a vector is less than another only if some entry is strictly less", Violates: "VectorCondition",
 			Exposed: constants(1, 1, 1),
 		},
 		{
-			Name: NoCounter, Doc: "a hybrid clock ticks at each event, as one of Lamport's does, and has no counter",
-			Rule: "events at the same physical time are told apart by the counter", Violates: "CloseToPhysical",
+			Name: NoCounter, Doc: "a hybrid clock has no counter and ticks at each event, like a Lamport clock",
+			Rule: "the counter distinguishes events with the same physical time", Violates: "CloseToPhysical",
 			Exposed: constants(1, 3, 1),
 		},
 		{
-			Name: OwnCounter, Doc: "a receiver takes over the time of the message, and counts on from its own counter",
-			Rule: "with the time of the message goes its counter", Violates: "HybridCondition",
+			Name: OwnCounter, Doc: "a receiver adopts the message's time but increments its own counter",
+			Rule: "a receiver that adopts the message's time also adopts its counter", Violates: "HybridCondition",
 			Exposed: constants(2, 3, 1),
 		},
 		{
-			Name: EarlyReset, Doc: "a receiver's counter starts again even if the physical time is equal to its hybrid clock's",
-			Rule: "the counter starts again when the physical time is greater", Violates: "HybridCondition",
+			Name: EarlyReset, Doc: "a receiver resets its counter even when the physical time equals the hybrid clock's time",
+			Rule: "the counter is reset only when the physical time is greater", Violates: "HybridCondition",
 			Exposed: constants(2, 3, 1),
 		},
 		{
-			Name: NoReset, Doc: "the counter counts on when the physical time is greater",
-			Rule: "the counter starts again when the physical time is greater", Violates: "CounterBound",
+			Name: NoReset, Doc: "the counter is not reset when the physical time is greater",
+			Rule: "the counter is reset only when the physical time is greater", Violates: "CounterBound",
 			Exposed: constants(1, 3, 2),
 		},
 		{
-			Name: Overflow, Doc: "the counter has one bit, and after 1 comes 0",
-			Rule: "the counter has room for all events at the same time", Violates: "HybridCondition",
+			Name: Overflow, Doc: "the counter has one bit and wraps around",
+			Rule: "the counter is large enough for all events with the same time", Violates: "HybridCondition",
 			Exposed: constants(1, 3, 1),
 		},
 		{
-			Name: NoSync, Doc: "physical clocks can differ by more than the skew that is allowed",
+			Name: NoSync, Doc: "physical clocks can differ by more than the allowed skew",
 			Rule: "no two physical clocks differ by more than the skew", Violates: "CloseToPhysical",
 			Exposed: constants(2, 2, 3),
 		},

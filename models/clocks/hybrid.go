@@ -65,7 +65,7 @@ func (c Config) counterBound(s *State) error {
 			}
 		}
 		if int(e.Hybrid.C) > same {
-			return fmt.Errorf("%v has the hybrid timestamp %v, and %d events before it have its time", a, e.Hybrid, same)
+			return fmt.Errorf("%v has the hybrid timestamp %v, and %d earlier events have the same time", a, e.Hybrid, same)
 		}
 	}
 	return nil

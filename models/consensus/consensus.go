@@ -49,17 +49,17 @@ func (c Config) choose(s *State, v Value) bool {
 func (c Config) Model() spec.Model[State] {
 	return spec.Model[State]{
 		Name:     "consensus",
-		Doc:      "what it means to choose a value (Lamport's Consensus)",
+		Doc:      "the specification of consensus: choosing a single value (Lamport's Consensus)",
 		Domains:  []spec.AnyDomain{c.Values},
 		Symmetry: []spec.AnyDomain{c.Values},
 		Data:     []spec.AnyDomain{c.Values},
 		Init:     spec.Only(State{}),
 		Actions: []spec.Action[State]{
-			spec.ForAll("Choose", c.Values.All(), c.choose).Cites("a value is chosen, once"),
+			spec.ForAll("Choose", c.Values.All(), c.choose).Cites("a value is chosen only once"),
 		},
 		Properties: []spec.Property[State]{
 			spec.Invariant("Agreement", agreement).Doc("at most one value is chosen"),
-			spec.StepInvariant("Stability", stability).Doc("what is chosen stays chosen"),
+			spec.StepInvariant("Stability", stability).Doc("a chosen value stays chosen"),
 			spec.Reachable("SomeChosen", func(s *State) bool { return s.Chosen.Len() > 0 }).Doc("a value is chosen"),
 		},
 		AllowDeadlock: true, // when a value is chosen, all is done
@@ -90,16 +90,16 @@ func Implements[S any](name string, values spec.Domain[Value], chosen func(*S) s
 var Protocol = catalog.Entry{
 	Name:   "consensus",
 	Symbol: "github.com/mcheck/mcheck/models/consensus.Protocol",
-	Doc:    "what it means to choose a value (Lamport's Consensus)",
+	Doc:    "the specification of consensus: choosing a single value (Lamport's Consensus)",
 	Topic:  "consensus",
 	Params: []catalog.Param{{Name: "values", Doc: "values", Min: 1, Max: MaxValues, Default: 3}},
 	Bugs: []catalog.Bug{
 		{
-			Name: ChooseAgain, Doc: "a second value is chosen beside the first",
+			Name: ChooseAgain, Doc: "a second value is chosen in addition to the first",
 			Rule: "Choose: chosen = {}", Violates: "Agreement",
 		},
 		{
-			Name: ChangeMind, Doc: "a second value is chosen in the place of the first",
+			Name: ChangeMind, Doc: "a second value replaces the first",
 			Rule: "Choose: chosen = {}", Violates: "Stability",
 		},
 	},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "how consumers of Kafka share partitions, and lose them (KIP-62, KIP-429)"
+const doc = "partition assignment and rebalancing in a Kafka consumer group (KIP-62, KIP-429)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -21,38 +21,40 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "members"},
 	Params: []catalog.Param{
 		{Name: "members", Doc: "consumers", Min: 1, Max: MaxMembers, Default: 2},
-		{Name: "partitions", Doc: "partitions that they share", Min: 1, Max: MaxPartitions, Default: 2},
-		{Name: "records", Doc: "records in each partition", Min: 1, Max: MaxRecords, Default: 1},
-		{Name: "timeouts", Doc: "how often the coordinator can remove a member", Min: 0, Max: MaxTimeouts, Default: 1},
+		{Name: "partitions", Doc: "number of partitions", Min: 1, Max: MaxPartitions, Default: 2},
+		{Name: "records", Doc: "records per partition", Min: 1, Max: MaxRecords, Default: 1},
+		{Name: "timeouts", Doc: "maximum number of times the coordinator removes a member",
+			Min: 0, Max: MaxTimeouts, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: AssignEarly, Doc: "a member gets a partition that another has not given up yet",
-			Rule: "KIP-429: a partition has a new owner when the old one has given it up", Violates: "OneConsumer",
+			Name: AssignEarly, Doc: "a member is assigned a partition that another member has not yet released",
+			Rule: "KIP-429: a partition gets a new owner only after the old owner has released it", Violates: "OneConsumer",
 			Exposed: constants(2, 2, 1, 0),
 		},
 		{
-			Name: AnyCommit, Doc: "a member that was removed commits, and takes back what its successor has committed",
-			Rule: "the coordinator takes commits of the partition's owner", Violates: "OffsetsGrow",
+			Name: AnyCommit, Doc: "a removed member commits an offset and rolls back its successor's commit",
+			Rule: "the coordinator accepts commits only from the partition's owner", Violates: "OffsetsGrow",
 			Exposed: constants(2, 1, 2, 1),
 		},
 		{
-			Name: KeepPosition, Doc: "a member that gets a partition back goes on where it was, and not where others committed",
-			Rule: "a new owner goes on where the one before committed", Violates: "OffsetsGrow",
+			Name: KeepPosition,
+			Doc:  "a member that regains a partition resumes at its old position instead of the committed offset",
+			Rule: "a new owner resumes at the committed offset", Violates: "OffsetsGrow",
 			Exposed: constants(2, 1, 2, 2),
 		},
 		{
 			Name: CommitFirst, Doc: "a member commits a record before it processes it, and crashes in between",
-			Rule: "a member commits what it has processed", Violates: "NoneSkipped",
+			Rule: "a member commits only records that it has processed", Violates: "NoneSkipped",
 			Exposed: constants(1, 1, 1, 1),
 		},
 		{
-			Name: KeepOwner, Doc: "a member is removed, and its partitions stay with it",
-			Rule: "the partitions of a member that was removed are free", Violates: "AllCommitted",
+			Name: KeepOwner, Doc: "a removed member keeps its partitions",
+			Rule: "the partitions of a removed member are released", Violates: "AllCommitted",
 			Exposed: constants(1, 1, 1, 1),
 		},
 		{
-			Name: Restless, Doc: "partitions move although they are evenly divided, and members get nothing done",
+			Name: Restless, Doc: "partitions move even when they are balanced, so members make no progress",
 			Rule: "a partition moves only if a member has two more than another", Violates: "AllCommitted",
 			Exposed: constants(1, 1, 1, 0),
 		},

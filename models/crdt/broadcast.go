@@ -108,7 +108,7 @@ func (b broadcast) laws() []spec.Property[State] {
 	}
 	if b.order == Causal || b.Lemmas && b.Bug == PlainBroadcast {
 		laws = append(laws, spec.Invariant("CausalDelivery", b.causalDelivery).
-			Doc("RR-7506, section 2.3: what an update's source had seen has been delivered before it").ReadsHistory())
+			Doc("RR-7506, section 2.3: an update is delivered only after the updates that its source had seen").ReadsHistory())
 	}
 	return laws
 }
@@ -122,7 +122,7 @@ func (b broadcast) effectsCommute(s *State) error {
 					continue
 				}
 				if xy, yx := b.effects(v.Payload, &x, &y), b.effects(v.Payload, &y, &x); xy != yx {
-					return fmt.Errorf("at %v, %v and then %v make %v, the other way round %v", i, x, y, xy, yx)
+					return fmt.Errorf("at %v, %v followed by %v gives %v, but the reverse order gives %v", i, x, y, xy, yx)
 				}
 			}
 		}

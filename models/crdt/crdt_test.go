@@ -106,8 +106,12 @@ func TestTypeOK(t *testing.T) {
 // TestRefuses: constants that a type does not have are errors.
 func TestRefuses(t *testing.T) {
 	for says, c := range map[string]catalog.Constants{
-		"elements = 2, want 1: type g-counter is no set":                                               {Values: given("g-counter", 2, 2, 2)},
-		`bug = no-tags, want one of type g-set, which has ["overwrite" "larger-wins" "merge-toggles"]`: {Values: given("g-set", 2, 2, 1), Bug: NoTags},
+		"elements = 2; expected 1, because type g-counter is not a set": {
+			Values: given("g-counter", 2, 2, 2),
+		},
+		`bug no-tags does not apply to type g-set; use one of ["overwrite" "larger-wins" "merge-toggles"]`: {
+			Values: given("g-set", 2, 2, 1), Bug: NoTags,
+		},
 	} {
 		if _, err := Protocol.New(c); err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("error %v, want %q in it", err, says)

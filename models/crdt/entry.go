@@ -12,14 +12,15 @@ import (
 var Protocol = catalog.Entry{
 	Name:   "crdt",
 	Symbol: "github.com/mcheck/mcheck/models/crdt.Protocol",
-	Doc:    "conflict-free replicated data types, by states and by operations (Shapiro et al., INRIA RR-7506)",
+	Doc:    "state-based and operation-based conflict-free replicated data types (Shapiro et al., INRIA RR-7506)",
 	Topic:  "consistency",
 	Nodes:  catalog.NodeCount{Param: "replicas"},
 	Params: []catalog.Param{
 		{Name: "type", Doc: "the data type", Choices: typeNames(), Default: typeNamed("or-set")},
 		{Name: "replicas", Doc: "replicas", Min: 1, Max: MaxReplicas, Default: 3},
-		{Name: "updates", Doc: "updates in a behaviour", Min: 1, Max: MaxUpdates, Default: 3},
-		{Name: "elements", Doc: "elements that may be in a set; 1 for all other types", Min: 1, Max: MaxElements, Default: 1},
+		{Name: "updates", Doc: "maximum number of updates", Min: 1, Max: MaxUpdates, Default: 3},
+		{Name: "elements", Doc: "number of possible set elements; must be 1 for types that are not sets",
+			Min: 1, Max: MaxElements, Default: 1},
 	},
 	Bugs:     bugs,
 	Instance: map[string]int{"replicas": 2, "updates": 2},
@@ -33,10 +34,10 @@ var Protocol = catalog.Entry{
 func newModel(c catalog.Constants, lemmas bool) (spec.Checkable, error) {
 	t := Types[c.Int("type")]
 	if !t.Set && c.Int("elements") > 1 {
-		return nil, fmt.Errorf("elements = %d, want 1: type %s is no set", c.Int("elements"), t.Name)
+		return nil, fmt.Errorf("elements = %d; expected 1, because type %s is not a set", c.Int("elements"), t.Name)
 	}
 	if c.Bug != "" && !slices.Contains(t.Bugs, c.Bug) {
-		return nil, fmt.Errorf("bug = %s, want one of type %s, which has %q", c.Bug, t.Name, t.Bugs)
+		return nil, fmt.Errorf("bug %s does not apply to type %s; use one of %q", c.Bug, t.Name, t.Bugs)
 	}
 	return t.Model(Config{
 		Replicas: spec.NewDomain[Replica](c.Int("replicas")), Elements: spec.NewDomain[Element](c.Int("elements")),

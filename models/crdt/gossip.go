@@ -79,13 +79,13 @@ var operands = sync.Pool{New: func() any { return new([2]Value) }}
 func (g gossip) laws() []spec.Property[State] {
 	laws := []spec.Property[State]{
 		spec.Invariant("MergeIdempotent", g.mergeIdempotent).
-			Doc("RR-7506, section 2.3: to merge the same again changes nothing"),
+			Doc("RR-7506, section 2.3: merging a version with itself changes nothing"),
 		spec.Invariant("MergeCommutes", g.mergeCommutes).
-			Doc("RR-7506, section 2.3: it does not matter which of two versions is merged into the other"),
+			Doc("RR-7506, section 2.3: the order of two merged versions does not matter"),
 		spec.StepInvariant("MergeAssociates", g.mergeAssociates).
-			Doc("RR-7506, section 2.3: it does not matter which two of three versions are merged first"),
+			Doc("RR-7506, section 2.3: the grouping of three merged versions does not matter"),
 		spec.StepInvariant("UpdateInflates", g.updateInflates).
-			Doc("RR-7506, section 2.3: what an update makes of a version is not older than it"),
+			Doc("RR-7506, section 2.3: an update never makes a version older"),
 		spec.Invariant("StrongConvergence", g.convergence).
 			Doc("strong eventual consistency: versions with the same updates have the same payload"),
 	}
@@ -108,7 +108,7 @@ func (g gossip) mergeCommutes(s *State) error {
 	for x := range s.Sent.All() {
 		for y := range s.Sent.All() {
 			if xy, yx := g.join(x.Payload, y.Payload), g.join(y.Payload, x.Payload); xy != yx {
-				return fmt.Errorf("%v and %v merged are %v, the other way round %v", x.Payload, y.Payload, xy, yx)
+				return fmt.Errorf("merging %v and %v gives %v, but the reverse order gives %v", x.Payload, y.Payload, xy, yx)
 			}
 		}
 	}
@@ -141,7 +141,7 @@ func (g gossip) associative(x, y, z Value) error {
 	if left == right {
 		return nil
 	}
-	return fmt.Errorf("%v, %v and %v merged are %v if the first two are merged first, and %v if the last two are",
+	return fmt.Errorf("merging %v, %v and %v gives %v if the first two are merged first, but %v if the last two are",
 		x, y, z, left, right)
 }
 
@@ -151,7 +151,8 @@ func (g gossip) updateInflates(old, new *State, step spec.Step) error {
 	for i := range g.Replicas.All() {
 		was, is := old.Replica.At(i).Payload, new.Replica.At(i).Payload
 		if g.join(is, was) != is {
-			return fmt.Errorf("%s made of %v %v, which is not as new: merged they are %v", step.Label(), was, is, g.join(is, was))
+			return fmt.Errorf("%s changed %v to %v, which is not at least as new: merging them gives %v", step.Label(), was, is,
+				g.join(is, was))
 		}
 	}
 	return nil
@@ -161,7 +162,7 @@ func (g gossip) convergence(s *State) error {
 	for x := range s.Sent.All() {
 		for y := range s.Sent.All() {
 			if x.Seen == y.Seen && x.Payload != y.Payload {
-				return fmt.Errorf("%v and %v are both made of the updates %v", x.Payload, y.Payload, x.Seen)
+				return fmt.Errorf("%v and %v both result from the updates %v", x.Payload, y.Payload, x.Seen)
 			}
 		}
 	}

@@ -20,22 +20,22 @@ func (g gossip) induction(r ranged) *spec.Induction[State] {
 	replicas, sent := g.Replicas.All(), spec.Range(1, maxSent)
 	lemmas := []spec.Lemma[State]{
 		spec.LemmaForAll("SentClosed", sent, g.sentClosed).Reads("history", "sent").
-			Doc("with an update, a message has what that has seen"),
+			Doc("a message that includes an update also includes that update's causal past"),
 		spec.LemmaForAll("SentIsJoin", sent, g.sentIsJoin).Reads("history", "sent").
 			Doc("the payload of a message is the join of its updates"),
 		spec.LemmaForAll("SeenClosed", replicas, g.seenClosed).Reads("history", "seen").
-			Doc("with an update, a replica has what that has seen"),
+			Doc("a replica that has an update also has that update's causal past"),
 		spec.LemmaForAll("ReplicaIsJoin", replicas, g.replicaIsJoin).Reads("history", "seen", "payload").
 			Doc("the payload of a replica is the join of its updates"),
 	}
 	switch r.Reliance() {
 	case onCausality:
 		lemmas = append(lemmas, spec.NewLemma("PastClosed", g.pastClosed).Reads("history").
-			Doc("what an update has seen includes what that has seen"))
+			Doc("the causal past of an update is transitively closed"))
 	case onOwnUpdates:
 		lemmas = append(lemmas,
 			spec.NewLemma("OwnPast", g.ownPast).Reads("history").
-				Doc("an update has seen the earlier ones of its replica"),
+				Doc("an update has seen all earlier updates of its replica"),
 			spec.LemmaForAll("OwnSeen", replicas, g.ownSeen).Reads("history", "seen").
 				Doc("a replica has its own updates"))
 	}
@@ -206,13 +206,13 @@ type notClosed struct {
 }
 
 func (e *notClosed) Error() string {
-	return fmt.Sprintf("%v has %v, and not %v, which it had seen", e.seen, e.has, e.past.Minus(e.seen))
+	return fmt.Sprintf("%v includes %v but not %v, which that update had seen", e.seen, e.has, e.past.Minus(e.seen))
 }
 
 func (g gossip) ownPast(s *State) error {
 	for d := range s.History.Dots().All() {
 		if past := s.History.At(d).Past; past.Count(d.By) < int(d.N)-1 {
-			return invariants.Errorf("%v has seen %v, and not all earlier updates of its replica", d, past)
+			return invariants.Errorf("%v has seen %v, but not all earlier updates of its replica", d, past)
 		}
 	}
 	return nil
@@ -220,7 +220,7 @@ func (g gossip) ownPast(s *State) error {
 
 func (g gossip) ownSeen(s *State, i Replica) error {
 	if seen, made := s.Replica.At(i).Seen, s.History.Dots(); seen.Count(i) < made.Count(i) {
-		return invariants.Errorf("%v has %v, and not all of its own updates", i, seen)
+		return invariants.Errorf("%v has %v, but not all of its own updates", i, seen)
 	}
 	return nil
 }

@@ -23,7 +23,7 @@ type formed interface {
 func payloadIs(name, doc string, want func(h *History, seen Dots) Value) []form {
 	return []form{{name, doc, func(h *History, p *Value, seen Dots) error {
 		if want := want(h, seen); *p != want {
-			return fmt.Errorf("%v is the payload with %v, want %v", p, seen, want)
+			return fmt.Errorf("%v is the payload with %v; expected %v", p, seen, want)
 		}
 		return nil
 	}}}
@@ -62,7 +62,7 @@ func (g gossip) lemmas() []spec.Property[State] {
 				}
 			}
 			return g.pastClosed(s)
-		}).Doc("with an update, a version has what that has seen, and so has the past of an update").ReadsHistory())
+		}).Doc("every version and every update's causal past is closed under causality").ReadsHistory())
 }
 
 // lemmas are what the proof says of operation-based types.
@@ -77,7 +77,7 @@ func (b broadcast) lemmas() []spec.Property[State] {
 		}
 	}
 	return append(b.forms(versions),
-		spec.StepInvariant("DeliveredOnce", b.deliveredOnce).OfActions("Deliver").Doc("what is delivered was not delivered before"))
+		spec.StepInvariant("DeliveredOnce", b.deliveredOnce).OfActions("Deliver").Doc("no operation is delivered twice"))
 }
 
 func (b broadcast) deliveredOnce(old, _ *State, step spec.Step) error {
@@ -93,12 +93,12 @@ func (m *machine) ownUpdatesSeen(s *State) error {
 	made := s.History.Dots()
 	for i := range m.Replicas.All() {
 		if seen := s.Replica.At(i).Seen; seen.Count(i) < made.Count(i) {
-			return fmt.Errorf("%v has %v, and not all of its own updates", i, seen)
+			return fmt.Errorf("%v has %v, but not all of its own updates", i, seen)
 		}
 	}
 	for d := range made.All() {
 		if past := s.History.At(d).Past; past.Count(d.By) < int(d.N)-1 {
-			return fmt.Errorf("%v has seen %v, and not all earlier updates of its replica", d, past)
+			return fmt.Errorf("%v has seen %v, but not all earlier updates of its replica", d, past)
 		}
 	}
 	return nil
@@ -166,13 +166,14 @@ func (c Config) tagsSeen(h *History, seen Dots) (p tagged) {
 
 // Forms implements formed, also for the set over a broadcast.
 func (c orSet) Forms() []form {
-	return payloadIs("TagsSeen", "the tags are the additions that were seen, and those that their removals had seen",
+	return payloadIs("TagsSeen",
+		"the tags are the observed additions and the additions that the observed removals had seen",
 		func(h *History, seen Dots) Value { return Value{in: inTagged, tagged: c.tagsSeen(h, seen)} })
 }
 
 // Forms implements formed.
 func (c causalSet) Forms() []form {
-	return payloadIs("TagsLeft", "the tags are the additions that were seen, without those that removals had seen",
+	return payloadIs("TagsLeft", "the tags are the observed additions, except those that a removal had seen",
 		func(h *History, seen Dots) Value {
 			v, t := c.Initial(), c.tagsSeen(h, seen)
 			for e := range c.Elements.All() {
@@ -193,12 +194,13 @@ func (c rga) Forms() []form {
 	inOrder := form{"InTreeOrder", "the atoms are in the order of their tree", func(_ *History, p *Value, _ Dots) error {
 		var want atoms
 		if c.appendTree(&p.atoms, Dot{}, &want); p.atoms != want {
-			return fmt.Errorf("%v is a payload, whose atoms are %v in the order of their tree", p, want)
+			return fmt.Errorf("payload %v is out of order; in tree order its atoms are %v", p, want)
 		}
 		return nil
 	}}
 	return append([]form{inOrder},
-		payloadIs("AtomsSeen", "the atoms are the insertions that were seen, and deleted are those that deletions are of", c.atomsSeen)...)
+		payloadIs("AtomsSeen", "the atoms are the observed insertions, and an atom is deleted if its deletion was observed",
+			c.atomsSeen)...)
 }
 
 // appendTree appends to `to` those of the atoms that are in the subtree of what was

@@ -58,7 +58,7 @@ func (m *machine) typeOK(s *State) error {
 	made := s.History.Dots()
 	for i := range m.Replicas.All() {
 		if seen := s.Replica.At(i).Seen; !made.Contains(seen) {
-			return fmt.Errorf("%v has seen %v, of which only %v were made", i, seen, made)
+			return fmt.Errorf("%v has seen %v, but only %v were issued", i, seen, made)
 		}
 	}
 	for d := range made.All() {
@@ -75,7 +75,7 @@ func (m *machine) queryMeetsSpec(s *State) error {
 	for i := range m.Replicas.All() {
 		seen := s.Replica.At(i).Seen
 		if got, want := m.value(s, i), m.meaning.Value(&s.History, seen); got != want {
-			return fmt.Errorf("%v answers %v, having seen %v, which mean %v", i, got, seen, want)
+			return fmt.Errorf("%v returns %v after seeing %v, which specify %v", i, got, seen, want)
 		}
 	}
 	return nil

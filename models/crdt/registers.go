@@ -71,7 +71,7 @@ func (c Config) lastWriter() Meaning {
 			return op.Kind == Write
 		},
 		Intent: Intent{
-			Name: "LastWriterWins", Doc: "a write is what is read next, and gives way to later ones only",
+			Name: "LastWriterWins", Doc: "a read returns the latest write until a later write replaces it",
 			Check: c.checkLastWriter,
 		},
 	}
@@ -91,11 +91,11 @@ func (c Config) checkLastWriter(s *Change) error {
 	was, is := s.Old.dot, s.New.dot
 	switch {
 	case !spec.None(s.Update.By) && is != s.Update:
-		return errors.New("this is not what was just written")
+		return errors.New("this is not the value just written")
 	case was == is:
 		return nil
 	case spec.None(is.By) || !spec.None(was.By) && c.later(stamped(s.History, was), stamped(s.History, is)):
-		return errors.New("which is older")
+		return errors.New("the new value is older")
 	}
 	return nil
 }

@@ -28,7 +28,7 @@ func (c Config) sequence() Meaning {
 			return op.Kind == Insert || op.Kind == Delete
 		},
 		Intent: Intent{
-			Name: "OrderKept", Doc: "what is inserted comes right behind its predecessor, and elements never change places",
+			Name: "OrderKept", Doc: "an inserted element directly follows its predecessor, and elements are never reordered",
 			Check: checkOrderKept,
 		},
 	}
@@ -63,14 +63,14 @@ func only(d Dot) (s Dots) {
 func checkOrderKept(c *Change) error {
 	if !spec.None(c.Update.By) {
 		if op := c.History.At(c.Update).Op; op.Kind == Insert && predecessor(&c.New.sequence, c.Update) != op.Ref {
-			return errors.New("what was inserted is elsewhere")
+			return errors.New("the inserted element is in the wrong position")
 		}
 	}
 	last := 0
 	for _, d := range c.Old.sequence.All() {
 		k := find(&c.New.sequence, d)
 		if k > 0 && k < last {
-			return fmt.Errorf("%v has changed places", d)
+			return fmt.Errorf("%v was reordered", d)
 		}
 		last = max(last, k)
 	}

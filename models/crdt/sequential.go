@@ -31,13 +31,13 @@ func (m *machine) object(begin Value) spec.Model[Object] {
 		return true
 	}
 	return spec.Model[Object]{
-		Name: "object", Doc: "one copy of the object, which all processes update",
+		Name: "object", Doc: "a single copy of the object that all processes update",
 		Domains: []spec.AnyDomain{m.Replicas, m.Elements}, Symmetry: m.symmetry(),
 		Init:        spec.Only(Object{Value: begin}),
 		Environment: spec.Environment{"Call": spec.Request},
 		Actions: []spec.Action[Object]{
 			spec.ForAll2("Call", spec.Product(m.Replicas.All(), slices.Values(m.operations())), call).
-				Cites("an operation takes effect at once").
+				Cites("an operation takes effect atomically").
 				Bound(fmt.Sprintf("updates < %d", m.MaxUpdates), func(s *Object, _ Replica, _ Op) bool {
 					return s.updates() < m.MaxUpdates
 				}),
@@ -81,5 +81,5 @@ func (m *machine) implements(newcomer func(*State) Value) spec.Property[State] {
 			}
 		}
 		return o
-	}).Doc("a replica that has received every update is like an object that is not replicated").ReadsHistory().OnRequest()
+	}).Doc("a replica that has received every update behaves like an unreplicated object").ReadsHistory().OnRequest()
 }

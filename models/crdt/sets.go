@@ -76,7 +76,7 @@ var addWins = Meaning{
 	Updates:    3,
 	Sequential: addOrRemove,
 	Intent: Intent{
-		Name: "AddWins", Doc: "an element that is added is in the set, and leaves it only when all its additions were seen by removals",
+		Name: "AddWins", Doc: "an added element stays in the set until removals have seen all of its additions",
 		Check: checkAddWins,
 	},
 }
@@ -100,7 +100,7 @@ func checkAddWins(c *Change) error {
 	}
 	for e := range c.Old.elements.All() {
 		if !c.New.elements.Has(e) && c.History.survives(c.After, e) {
-			return fmt.Errorf("%v is lost, of which not all additions were seen by removals", e)
+			return fmt.Errorf("%v is missing, although removals have not seen all of its additions", e)
 		}
 	}
 	return nil

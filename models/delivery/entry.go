@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "messages that take effect at most, at least or exactly once (Saltzer, Reed and Clark, End-to-End Arguments in System Design)"
+const doc = "at-most-once, at-least-once and exactly-once message processing (Saltzer, Reed and " +
+	"Clark, End-to-End Arguments in System Design)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,21 +21,22 @@ var Protocol = catalog.Entry{
 	Topic:  "messaging",
 	Nodes:  catalog.NodeCount{Param: "machines"},
 	Params: []catalog.Param{
-		{Name: "promise", Doc: "how often a message has its effect", Choices: Promises, Default: int(ExactlyOnce)},
+		{Name: "promise", Doc: "the delivery guarantee", Choices: Promises, Default: int(ExactlyOnce)},
 		{Name: "messages", Doc: "messages", Min: 1, Max: MaxMessages, Default: 2},
 		{Name: "machines", Doc: "workers that process messages", Min: 1, Max: MaxWorkers, Default: 2},
-		{Name: "sends", Doc: "how often the producer sends a message if it gets no answer", Min: 1, Max: MaxSends, Default: 2},
-		{Name: "crashes", Doc: "how often a worker can crash", Min: 0, Max: MaxCrashes, Default: 1},
+		{Name: "sends", Doc: "maximum number of times the producer sends an unacknowledged message",
+			Min: 1, Max: MaxSends, Default: 2},
+		{Name: "crashes", Doc: "maximum number of worker crashes", Min: 0, Max: MaxCrashes, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: SendAgain, Doc: "a producer that promises at most once sends again when it gets no answer",
+			Name: SendAgain, Doc: "an at-most-once producer resends when it gets no acknowledgement",
 			Rule: "at most once: no message is sent again", Violates: "NotTwice",
 			Exposed: constants(AtMostOnce, 1, 1, 2, 0),
 		},
 		{
-			Name: RemoveFirst, Doc: "a message leaves the queue when a worker takes it, and the worker crashes",
-			Rule: "at least once: a message leaves the queue when it was processed", Violates: "NotLost",
+			Name: RemoveFirst, Doc: "a message is dequeued when a worker takes it, so it is lost if the worker crashes",
+			Rule: "at least once: a message is dequeued only after it is processed", Violates: "NotLost",
 			Exposed: constants(AtLeastOnce, 1, 1, 1, 1),
 		},
 		{
@@ -48,18 +50,18 @@ var Protocol = catalog.Entry{
 			Exposed: constants(ExactlyOnce, 1, 1, 1, 1),
 		},
 		{
-			Name: CheckEarly, Doc: "two workers look for the key, and both find nothing, before either stores it",
-			Rule: "exactly once: a worker looks for the key when it stores the effect", Violates: "NotTwice",
+			Name: CheckEarly, Doc: "two workers both check for the key before either stores it",
+			Rule: "exactly once: a worker checks for the key atomically with storing the effect", Violates: "NotTwice",
 			Exposed: constants(ExactlyOnce, 1, 2, 1, 0),
 		},
 		{
-			Name: ForgetKey, Doc: "the key is deleted when the message is processed, and the producer sends it again",
+			Name: ForgetKey, Doc: "the key is deleted once the message is processed, and the producer then resends the message",
 			Rule: "exactly once: a key is kept for as long as its message may be sent again", Violates: "NotTwice",
 			Exposed: constants(ExactlyOnce, 1, 1, 2, 0),
 		},
 		{
-			Name: SharedKey, Doc: "two messages have the same key, and the second is taken for the first",
-			Rule: "exactly once: each message has a key of its own", Violates: "NotLost",
+			Name: SharedKey, Doc: "two messages have the same key, so the second is treated as a duplicate",
+			Rule: "exactly once: each message has a unique key", Violates: "NotLost",
 			Exposed: constants(ExactlyOnce, 2, 1, 1, 0),
 		},
 	},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "a rolling update by a controller whose cache is behind (Kubernetes, Deployments)"
+const doc = "a rolling update by a controller with a stale cache (Kubernetes, Deployments)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,35 +20,36 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Nodes:  catalog.NodeCount{Param: "replicas"},
 	Params: []catalog.Param{
-		{Name: "replicas", Doc: "pods that are wanted", Min: 1, Max: MaxReplicas, Default: 3},
-		{Name: "surge", Doc: "how many more there may be for a while", Min: 0, Max: MaxSurge, Default: 1},
-		{Name: "unavailable", Doc: "how many fewer may be ready", Min: 0, Max: MaxReplicas, Default: 0},
-		{Name: "updates", Doc: "how often the user chooses another version", Min: 0, Max: MaxUpdates, Default: 2},
+		{Name: "replicas", Doc: "desired number of pods", Min: 1, Max: MaxReplicas, Default: 3},
+		{Name: "surge", Doc: "maximum number of extra pods", Min: 0, Max: MaxSurge, Default: 1},
+		{Name: "unavailable", Doc: "maximum number of unavailable pods", Min: 0, Max: MaxReplicas, Default: 0},
+		{Name: "updates", Doc: "maximum number of version changes by the user", Min: 0, Max: MaxUpdates, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoExpectations, Doc: "the controller goes on before it sees its last step in its cache, and takes it again",
-			Rule: "a controller waits until it sees its own last step", Violates: "RoomForAll",
+			Name: NoExpectations,
+			Doc:  "the controller proceeds before its cache shows its last action, so it repeats the action",
+			Rule: "a controller waits until its cache shows its last action", Violates: "RoomForAll",
 			Exposed: constants(1, 1, 0, 1),
 		},
 		{
-			Name: CountUnready, Doc: "a pod that was created counts as if it were ready, and an old one is deleted for it",
-			Rule: "an old pod is deleted if there are enough others that are ready", Violates: "EnoughReady",
+			Name: CountUnready, Doc: "a newly created pod counts as ready, so an old pod is deleted too early",
+			Rule: "an old pod is deleted only if enough other pods are ready", Violates: "EnoughReady",
 			Exposed: constants(1, 1, 0, 1),
 		},
 		{
-			Name: TwoControllers, Doc: "two controllers are at work, each of which waits only for its own steps",
+			Name: TwoControllers, Doc: "two controllers are active, and each waits only for its own actions",
 			Rule: "one controller at a time is the leader", Violates: "RoomForAll",
 			Exposed: constants(1, 1, 0, 1),
 		},
 		{
-			Name: DeleteNew, Doc: "when there are more pods than are needed the controller deletes any of them, and a new one again and again",
+			Name: DeleteNew, Doc: "the controller deletes any surplus pod, so it can delete the new pod repeatedly",
 			Rule: "pods of other versions are deleted", Violates: "RollsOut",
 			Exposed: constants(1, 1, 0, 1),
 		},
 		{
-			Name: MissedEvent, Doc: "the controller acts on events, was not running when the version changed, and waits for the next event",
-			Rule: "the controller compares what there is with what is wanted", Violates: "RollsOut",
+			Name: MissedEvent, Doc: "an edge-triggered controller misses a version change and waits for the next event",
+			Rule: "the controller compares the actual state with the desired state", Violates: "RollsOut",
 			Exposed: constants(1, 1, 0, 1),
 		},
 	},

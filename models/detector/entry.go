@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "a failure detector whose time-outs grow (Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed Systems)"
+const doc = "a failure detector with adaptive timeouts (Chandra and Toueg, Unreliable Failure " +
+	"Detectors for Reliable Distributed Systems)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -19,36 +20,38 @@ var Protocol = catalog.Entry{
 	Topic:  "coordination",
 	Doc:    doc,
 	Params: []catalog.Param{
-		{Name: "delay", Doc: "the longest time between two heartbeats, once delays have a limit", Min: 1, Max: MaxDelay, Default: 3},
+		{Name: "delay", Doc: "maximum time between two heartbeats once delays are bounded",
+			Min: 1, Max: MaxDelay, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: FixedTimeout, Doc: "the time-out stays as it is, and a process that is up is suspected again and again",
-			Rule: "task 3: the time-out grows with each mistake", Violates: "Accuracy",
+			Name: FixedTimeout, Doc: "the timeout never grows, so a live process is suspected repeatedly",
+			Rule: "task 3: the timeout grows with each false suspicion", Violates: "Accuracy",
 			Exposed: map[string]int{"delay": 2},
 		},
 		{
-			Name: NoLimit, Doc: "delays have no limit, and one is always longer than the time-out",
-			Rule: "partial synchrony: the limit holds from some time on", Violates: "Accuracy",
+			Name: NoLimit, Doc: "delays are unbounded, so some delay always exceeds the timeout",
+			Rule: "partial synchrony: the bound on delays eventually holds", Violates: "Accuracy",
 			Exposed: map[string]int{"delay": 2},
 		},
 		{
-			Name: NeverTrust, Doc: "a process that was suspected once is taken for crashed for ever",
-			Rule: "task 3: a heartbeat of a suspected process clears it", Violates: "Accuracy",
+			Name: NeverTrust, Doc: "a process that is suspected once stays suspected forever",
+			Rule: "task 3: a heartbeat from a suspected process clears the suspicion", Violates: "Accuracy",
 			Exposed: map[string]int{"delay": 2},
 		},
 		{
-			Name: CountDuplicates, Doc: "an old heartbeat that comes again and again keeps a crashed process alive",
+			Name: CountDuplicates, Doc: "an old heartbeat is duplicated forever, so a crashed process appears alive",
 			Rule: "task 1: a process that has crashed sends no heartbeats", Violates: "Completeness",
 			Exposed: map[string]int{"delay": 2},
 		},
 		{
-			Name: KeepSilence, Doc: "a heartbeat clears a suspicion, and the time goes on from the heartbeat before, so that the process is suspected again at once",
-			Rule: "task 2: the time-out begins with the last heartbeat", Violates: "Accuracy",
+			Name: KeepSilence,
+			Doc:  "a heartbeat clears a suspicion without resetting the timer, so the process is immediately suspected again",
+			Rule: "task 2: each heartbeat resets the timer", Violates: "Accuracy",
 			Exposed: map[string]int{"delay": 2},
 		},
 		{
-			Name: UnfairSender, Doc: "a process that is up need not send any more heartbeats, and is suspected for ever",
+			Name: UnfairSender, Doc: "a live process may stop sending heartbeats, and is then suspected forever",
 			Rule: "task 1: a process that is up sends heartbeats", Violates: "Accuracy",
 			Exposed: map[string]int{"delay": 2},
 		},

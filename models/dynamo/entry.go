@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "a store that takes every write: versions, dots, hinted handoff (DeCandia et al., Dynamo, SOSP 2007)"
+const doc = "an always-writable store with versions, dots and hinted handoff (DeCandia et al., Dynamo, SOSP 2007)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,34 +20,36 @@ var Protocol = catalog.Entry{
 	Topic:  "storage",
 	Nodes:  catalog.NodeCount{Param: "homes"},
 	Params: []catalog.Param{
-		{Name: "homes", Doc: "nodes that are to store the key", Min: 1, Max: MaxHomes, Default: 2},
+		{Name: "homes", Doc: "number of home nodes responsible for the key", Min: 1, Max: MaxHomes, Default: 2},
 		{Name: "clients", Doc: "clients", Min: 1, Max: MaxClients, Default: 1},
 		{Name: "puts", Doc: "writes", Min: 1, Max: MaxPuts, Default: 3},
-		{Name: "write-quorum", Doc: "how many copies there are when a write is acknowledged", Min: 1, Max: MaxHomes, Default: 2},
+		{Name: "write-quorum", Doc: "number of copies required to acknowledge a write", Min: 1, Max: MaxHomes, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: LastWriteWins, Doc: "a node keeps the version with the latest time, whatever its client had seen",
-			Rule: "a home keeps what no other version supersedes", Violates: "Durable",
+			Name: LastWriteWins,
+			Doc:  "a node keeps the version with the latest timestamp, regardless of what its client had seen",
+			Rule: "a home node keeps every version that no other version supersedes", Violates: "Durable",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: NoDot, Doc: "versions have a vector clock only, and the second write at a server covers the first",
-			Rule: "a version supersedes what its client had seen, and no more", Violates: "Durable",
+			Name: NoDot,
+			Doc:  "versions have a vector clock but no dot, so a second write at a server overwrites a concurrent first one",
+			Rule: "a version supersedes only the versions that its client had seen", Violates: "Durable",
 			Exposed: constants(2, 2),
 		},
 		{
 			Name: DropHint, Doc: "a hint is deleted when it is sent, and the message is lost",
-			Rule: "a hint is deleted when its home has the versions", Violates: "Durable",
+			Rule: "a hint is deleted only after its home node has the versions", Violates: "Durable",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: KeepOld, Doc: "a node keeps a version that was reconciled, and what a client has deleted is back",
-			Rule: "a home keeps what no other version supersedes", Violates: "Reconciled",
+			Name: KeepOld, Doc: "a node keeps a version that was already reconciled, so deleted data reappears",
+			Rule: "a home node keeps every version that no other version supersedes", Violates: "Reconciled",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: ShortClock, Doc: "clocks are cut to the last server, and a version that was reconciled seems to contradict",
+			Name: ShortClock, Doc: "clocks are truncated to the last server, so a reconciled version appears to conflict",
 			Rule: "a clock has an entry for each server", Violates: "Reconciled",
 			Exposed: constants(2, 2),
 		},

@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "consensus without a leader of all commands (Moraru, Andersen and Kaminsky, Egalitarian Paxos, SOSP 2013, section 4)"
+const doc = "leaderless consensus with Egalitarian Paxos (Moraru, Andersen and Kaminsky, " +
+	"Egalitarian Paxos, SOSP 2013, section 4)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -19,27 +20,30 @@ var Protocol = catalog.Entry{
 	Topic:  "consensus",
 	Doc:    doc,
 	Params: []catalog.Param{
-		{Name: "commands", Doc: "commands, each with a leader of its own", Min: 1, Max: Replicas, Default: 2},
+		{Name: "commands", Doc: "number of commands, each with its own leader", Min: 1, Max: Replicas, Default: 2},
 		{Name: "recoveries", Doc: "recoveries", Min: 0, Max: MaxRecoveries, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: OneBallot, Doc: "a replica has one ballot for a command, in place of the last one that it takes part in and the one that its dependencies are from",
-			Rule: "Explicit Prepare: what was pre-accepted in the leader's ballot may be committed", Violates: "Agreement",
-			Exposed: constants(2),
+			Name: OneBallot, Doc: "a replica stores one ballot per command, instead of both the last ballot it " +
+				"joined and the ballot of its dependencies",
+			Rule:     "Explicit Prepare: dependencies pre-accepted in the leader's ballot may already be committed",
+			Violates: "Agreement",
+			Exposed:  constants(2),
 		},
 		{
-			Name: OwnDeps, Doc: "the leader commits the dependencies that it has proposed, and not those of the reply",
+			Name: OwnDeps, Doc: "the leader commits the dependencies it proposed instead of those in the reply",
 			Rule: "phase 1: the dependencies in the replies are committed", Violates: "Ordered",
 			Exposed: constants(0),
 		},
 		{
-			Name: LeaderAlone, Doc: "a recovery takes what the leader alone has pre-accepted for committed",
+			Name: LeaderAlone, Doc: "recovery treats a command that only the leader pre-accepted as committed",
 			Rule: "Explicit Prepare: the reply of the leader does not count, as it has not committed the command", Violates: "Ordered",
 			Exposed: constants(1),
 		},
 		{
-			Name: AskAll, Doc: "the leader asks more replicas than the fast path needs, and a recovery finds different replies",
+			Name: AskAll,
+			Doc:  "the leader contacts more replicas than the fast path needs, so recovery can find conflicting replies",
 			Rule: "phase 1: the leader sends PreAccept to a fast quorum", Violates: "Agreement",
 			Exposed: constants(1),
 		},
@@ -49,13 +53,14 @@ var Protocol = catalog.Entry{
 			Exposed: constants(0),
 		},
 		{
-			Name: IndirectDeps, Doc: "a command leaves out what its dependencies depend on, and one of these becomes a no-op",
+			Name: IndirectDeps, Doc: "a command omits its transitive dependencies, and one of its dependencies becomes a no-op",
 			Rule: "a command depends on all commands that its replicas know", Violates: "Ordered",
 			Exposed: map[string]int{"commands": 3, "recoveries": 1},
 		},
 		{
-			Name: NoWait, Doc: "a replica executes a command as soon as it is committed, and so not all execute them in the same order",
-			Rule: "a command is executed when those that it depends on are committed, too", Violates: "Ordered",
+			Name: NoWait, Doc: "a replica executes a command as soon as it is committed, so replicas can " +
+				"execute commands in different orders",
+			Rule: "a command is executed only after its dependencies are committed", Violates: "Ordered",
 			Exposed: constants(0),
 		},
 	},

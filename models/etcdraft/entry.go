@@ -18,35 +18,36 @@ var Protocol = catalog.Entry{
 	Doc:    about,
 	Topic:  "consensus",
 	Params: []catalog.Param{
-		{Name: "nodes", Doc: "servers that there are, members or not", Min: 1, Max: MaxServers, Default: 2},
-		{Name: "members", Doc: "servers that are members from the start", Min: 1, Max: MaxServers, Default: 1},
-		{Name: "terms", Doc: "terms 1..T; all servers start in term 0", Min: 1, Max: MaxTerms, Default: 1},
-		{Name: "log", Doc: "entries that a log may hold", Min: 0, Max: MaxEntries, Default: 1},
+		{Name: "nodes", Doc: "total number of servers, including non-members", Min: 1, Max: MaxServers, Default: 2},
+		{Name: "members", Doc: "number of initial members", Min: 1, Max: MaxServers, Default: 1},
+		{Name: "terms", Doc: "maximum term; all servers start in term 0", Min: 1, Max: MaxTerms, Default: 1},
+		{Name: "log", Doc: "maximum number of log entries", Min: 0, Max: MaxEntries, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: DoubleVote, Doc: "a server votes again in a term in which it has voted for another",
+			Name: DoubleVote, Doc: "a server votes for two candidates in the same term",
 			Rule: "raft.go, Step: a server votes if it has not voted, or if this is a repeat of its vote", Violates: "ElectionSafety",
 			Exposed: map[string]int{"members": 2, "log": 0},
 		},
 		{
-			Name: NoLogCheck, Doc: "a server votes without looking at the other's log",
-			Rule: "raft.go, Step: a server votes if the other's log is up to date", Violates: "LeaderCompleteness",
+			Name: NoLogCheck, Doc: "a server votes without checking the candidate's log",
+			Rule: "raft.go, Step: a server votes only if the candidate's log is up to date", Violates: "LeaderCompleteness",
 			Exposed: map[string]int{"terms": 2, "log": 2},
 		},
 		{
-			Name: BlindHeartbeat, Doc: "a heartbeat tells the leader's commit index, and not only up to what its receiver is known to have",
+			Name: BlindHeartbeat,
+			Doc:  "a heartbeat carries the leader's commit index without capping it at the follower's match index",
 			Rule: "raft.go, sendHeartbeat: the leader must not forward the commit index to an unmatched index", Violates: "CommitIndexInLog",
 			Exposed: map[string]int{"log": 1},
 		},
 		{
-			Name: OldSnapshot, Doc: "a server goes back to a snapshot that is older than what it knows to be committed",
-			Rule: "raft.go, restore: a snapshot up to an index that is committed is ignored", Violates: "CommitIndexInLog",
+			Name: OldSnapshot, Doc: "a server restores a snapshot that is older than its commit index",
+			Rule: "raft.go, restore: a snapshot at or below the commit index is ignored", Violates: "CommitIndexInLog",
 			Exposed: map[string]int{"members": 2, "log": 2},
 		},
 		{
-			Name: NoMatchCheck, Doc: "a server stores entries without looking at the one before them",
-			Rule: "log.go, maybeAppend: the entry at the index before must be of the term that the message says", Violates: "LogMatching",
+			Name: NoMatchCheck, Doc: "a server appends entries without checking the preceding entry",
+			Rule: "log.go, maybeAppend: the preceding entry must have the term given in the message", Violates: "LogMatching",
 			Exposed: map[string]int{"members": 2, "log": 2},
 		},
 	},
@@ -63,7 +64,7 @@ var Protocol = catalog.Entry{
 	New: func(k catalog.Constants) (spec.Checkable, error) {
 		c := config(k)
 		if c.Members > c.Servers.Len() {
-			return nil, fmt.Errorf("members = %d, want 1..%d, the number of nodes", c.Members, c.Servers.Len())
+			return nil, fmt.Errorf("members = %d; expected 1..%d, the number of nodes", c.Members, c.Servers.Len())
 		}
 		return c.Model(), nil
 	},

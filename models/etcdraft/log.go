@@ -61,7 +61,8 @@ var log = &catalog.Log{
 func follower(sent *sent) func(catalog.Constants) (spec.Checkable, error) {
 	return func(k catalog.Constants) (spec.Checkable, error) {
 		if sent.beyond != "" {
-			return nil, fmt.Errorf("the log tells of %s, want one of a cluster from its start (raft.StartNode), without learners and joint configurations", sent.beyond)
+			return nil, fmt.Errorf("the log contains %s; expected a log that begins at cluster start (raft.StartNode) "+
+				"and has no learners or joint configurations", sent.beyond)
 		}
 		c := config(k)
 		c.sent = sent
@@ -89,11 +90,11 @@ func told(lines []map[string]string) *sent {
 		case line["beyond"] == "AddLearner":
 			s.beyond = "a learner"
 		case line["beyond"] == `"newconf"`:
-			s.beyond = "members that are in the storage before there are entries"
+			s.beyond = "members that are in storage before any entries"
 		case line["beyond"] != "":
 			s.beyond = "a joint configuration"
 		case !begun[node] && line["log"] != "0":
-			s.beyond = "server " + node + " when it has begun already"
+			s.beyond = "server " + node + " after the cluster has started"
 		}
 		begun[node] = true
 		entries, ok := line["entries"]

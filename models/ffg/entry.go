@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "validators that finalize one branch of a fork, or can be fined (Buterin and Griffith, Casper the Friendly Finality Gadget)"
+const doc = "accountable finality: validators finalize one branch of a fork or can be slashed (Buterin " +
+	"and Griffith, Casper the Friendly Finality Gadget)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,8 +21,8 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
-		{Name: "faults", Doc: "validators that break the rules, of three times as many and one", Min: 0, Max: MaxFaults, Default: 1},
-		{Name: "heights", Doc: "heights of checkpoints above the fork", Min: 1, Max: MaxHeights, Default: 3},
+		{Name: "faults", Doc: "number of faulty validators, f, out of 3f+1", Min: 0, Max: MaxFaults, Default: 1},
+		{Name: "heights", Doc: "number of checkpoint heights above the fork", Min: 1, Max: MaxHeights, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
@@ -30,22 +31,23 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2),
 		},
 		{
-			Name: Surround, Doc: "validators vote for a link that spans another one of theirs",
+			Name: Surround, Doc: "validators vote for a link that surrounds one of their other votes",
 			Rule: "commandment II: no vote is within the span of another", Violates: "AccountableSafety",
 			Exposed: constants(4),
 		},
 		{
-			Name: SkipHeight, Doc: "a checkpoint is finalized by a link to any height above it",
+			Name: SkipHeight, Doc: "a link to any greater height finalizes a checkpoint",
 			Rule: "a checkpoint is finalized by a link to the next height", Violates: "AccountableSafety",
 			Exposed: constants(4),
 		},
 		{
-			Name: AnySource, Doc: "a link counts, be the checkpoint from which it leads justified or not",
-			Rule: "a checkpoint is justified by a link from one that is justified", Violates: "AccountableSafety",
+			Name: AnySource, Doc: "a link counts even if its source checkpoint is not justified",
+			Rule: "a checkpoint is justified by a link from a justified checkpoint", Violates: "AccountableSafety",
 			Exposed: constants(4),
 		},
 		{
-			Name: AnyBranch, Doc: "validators follow a branch whatever is justified, and cannot vote for it without breaking a rule",
+			Name: AnyBranch, Doc: "validators follow a branch regardless of what is justified, and then " +
+				"cannot vote for it without breaking a rule",
 			Rule: "validators follow the branch with the highest justified checkpoint", Violates: "PlausibleLiveness",
 			Exposed: constants(2),
 		},

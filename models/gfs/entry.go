@@ -22,8 +22,8 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{
 		{Name: "replicas", Doc: "replicas of the chunk", Min: 1, Max: MaxReplicas, Default: 3},
 		{Name: "clients", Doc: "clients, each with one record to append", Min: 1, Max: MaxClients, Default: 2},
-		{Name: "leases", Doc: "leases that the master grants", Min: 0, Max: MaxLeases, Default: 2},
-		{Name: "appends", Doc: "how often clients send their records", Min: 0, Max: MaxAppends, Default: 3},
+		{Name: "leases", Doc: "maximum number of leases that the master grants", Min: 0, Max: MaxLeases, Default: 2},
+		{Name: "appends", Doc: "maximum number of append attempts", Min: 0, Max: MaxAppends, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
@@ -32,27 +32,28 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 1, 2, 1),
 		},
 		{
-			Name: SameVersion, Doc: "a lease has no new version number, and a replica that has missed an append is not known to be stale",
+			Name: SameVersion, Doc: "a new lease does not increase the version number, so a replica that " +
+				"missed an append is not detected as stale",
 			Rule: "section 4.5: the master increases the version number with each lease", Violates: "Defined",
 			Exposed: constants(2, 1, 1, 1),
 		},
 		{
-			Name: ForgetVersion, Doc: "the master restarts without its version numbers, and takes a stale replica for a good one",
-			Rule: "section 4.5: the master keeps the version number on disk, to know stale replicas", Violates: "Defined",
+			Name: ForgetVersion, Doc: "the master loses its version numbers on restart and treats a stale replica as current",
+			Rule: "section 4.5: the master persists the version number to detect stale replicas", Violates: "Defined",
 			Exposed: constants(2, 1, 2, 1),
 		},
 		{
-			Name: NoVersionCheck, Doc: "a replica obeys an order from an earlier lease, which overwrites a record",
+			Name: NoVersionCheck, Doc: "a replica applies a mutation from an earlier lease and overwrites a record",
 			Rule: "section 4.5: a chunkserver verifies the version number of an operation", Violates: "Defined",
 			Exposed: constants(2, 2, 2, 2),
 		},
 		{
-			Name: EarlyReply, Doc: "the primary answers when it has written the record itself",
-			Rule: "section 3.1: the primary answers when all secondaries have", Violates: "Defined",
+			Name: EarlyReply, Doc: "the primary replies as soon as it has written the record locally",
+			Rule: "section 3.1: the primary replies after all secondaries have replied", Violates: "Defined",
 			Exposed: constants(2, 1, 1, 1),
 		},
 		{
-			Name: ArrivalOrder, Doc: "a replica appends records in the order in which they arrive, and not where the primary says",
+			Name: ArrivalOrder, Doc: "a replica appends records in arrival order instead of at the offset chosen by the primary",
 			Rule: "section 3.3: all replicas write a record at the same offset", Violates: "Defined",
 			Exposed: constants(2, 2, 1, 2),
 		},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "the fork choice LMD-GHOST, and an adversary that keeps it balanced (Neu, Tas and Tse, Ebb-and-Flow Protocols)"
+const doc = "the LMD-GHOST fork choice rule under a balancing attack (Neu, Tas and Tse, Ebb-and-Flow Protocols)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,19 +20,20 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Nodes:  catalog.NodeCount{Param: "faults", Times: 5},
 	Params: []catalog.Param{
-		{Name: "faults", Doc: "validators of the adversary, of five times as many", Min: 1, Max: MaxFaults, Default: 1},
+		{Name: "faults", Doc: "number of adversarial validators, f, out of 5f", Min: 1, Max: MaxFaults, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoBoost, Doc: "a new block counts for no votes, and the adversary keeps the branches balanced for ever",
-			Rule: "a block that arrives in time counts for 40 percent of the votes", Violates: "Converges",
+			Name: NoBoost, Doc: "a new block gets no proposer boost, so the adversary keeps the branches balanced forever",
+			Rule: "a timely block gets a boost of 40 percent of the votes", Violates: "Converges",
 		},
 		{
-			Name: LargeBoost, Doc: "a new block counts for as much as all votes, and one faulty proposer undoes what all have voted for",
-			Rule: "a block that arrives in time counts for 40 percent of the votes", Violates: "HeadStays",
+			Name: LargeBoost, Doc: "the proposer boost equals all votes, so one faulty proposer can revert a unanimous vote",
+			Rule: "a timely block gets a boost of 40 percent of the votes", Violates: "HeadStays",
 		},
 		{
-			Name: FormerVotes, Doc: "the votes of the slot before are counted, too, and outweigh a branch that all vote for now",
+			Name: FormerVotes,
+			Doc:  "votes from the previous slot also count, and outweigh the branch that everyone now votes for",
 			Rule: "only the latest vote of each validator counts", Violates: "HeadStays",
 		},
 	},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "one decision by basic HotStuff with Byzantine replicas (Yin et al., HotStuff, PODC 2019, section 4)"
+const doc = "a single decision in basic HotStuff with Byzantine replicas (Yin et al., HotStuff, PODC 2019, section 4)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,33 +20,34 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
-		{Name: "faults", Doc: "Byzantine replicas, of three times as many and one", Min: 0, Max: MaxFaults, Default: 1},
-		{Name: "values", Doc: "values that are proposed", Min: 1, Max: MaxValues, Default: 2},
+		{Name: "faults", Doc: "number of Byzantine replicas, f, out of 3f+1", Min: 0, Max: MaxFaults, Default: 1},
+		{Name: "values", Doc: "number of proposed values", Min: 1, Max: MaxValues, Default: 2},
 		{Name: "views", Doc: "views", Min: 1, Max: MaxViews, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoLock, Doc: "a replica votes for any proposal, whatever it has locked",
+			Name: NoLock, Doc: "a replica votes for any proposal, ignoring its lock",
 			Rule: "safeNode: a replica votes against its lock only if there is a newer certificate", Violates: "Agreement",
 			Exposed: constants(0, 2),
 		},
 		{
-			Name: TwoPhases, Doc: "a replica locks what has a certificate of the first phase, and may be the only one that has seen it",
-			Rule: "commit phase: a replica locks what a quorum has a certificate of", Violates: "Responsive",
+			Name: TwoPhases, Doc: "a replica locks on a first-phase certificate that no other replica may have seen",
+			Rule: "commit phase: a replica locks a value only when a quorum holds its certificate", Violates: "Responsive",
 			Exposed: constants(1, 1),
 		},
 		{
-			Name: NoExtension, Doc: "a leader proposes one value and shows the certificate of another, and replicas do not compare them",
-			Rule: "prepare phase: a proposal extends what its certificate is about", Violates: "Agreement",
+			Name: NoExtension, Doc: "replicas do not check that a proposal matches its certificate, so a leader " +
+				"can present another value's certificate",
+			Rule: "prepare phase: a proposal extends the node of its certificate", Violates: "Agreement",
 			Exposed: constants(0, 3),
 		},
 		{
-			Name: VoteTwice, Doc: "a replica votes for two proposals of one view",
-			Rule: "prepare phase: a replica votes once in a view", Violates: "OneCertificate",
+			Name: VoteTwice, Doc: "a replica votes for two proposals in the same view",
+			Rule: "prepare phase: a replica votes once per view", Violates: "OneCertificate",
 			Exposed: constants(1, 1),
 		},
 		{
-			Name: SmallQuorum, Doc: "twice as many votes as there are faulty replicas make a certificate",
+			Name: SmallQuorum, Doc: "a certificate needs 2f votes instead of 2f+1",
 			Rule: "section 3: n - f votes make a certificate", Violates: "OneCertificate",
 			Exposed: constants(1, 1),
 		},

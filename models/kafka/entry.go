@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "how Kafka replicates a partition, and what a follower deletes (KIP-101, KIP-279, KIP-320)"
+const doc = "partition replication and log truncation in Kafka (KIP-101, KIP-279, KIP-320)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -22,27 +22,30 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{
 		{Name: "brokers", Doc: "brokers, each with a replica", Min: 1, Max: MaxBrokers, Default: 3},
 		{Name: "epochs", Doc: "leader epochs", Min: 1, Max: MaxEpochs, Default: 3},
-		{Name: "records", Doc: "records in the longest log", Min: 0, Max: MaxRecords, Default: 1},
+		{Name: "records", Doc: "maximum number of records in a log", Min: 0, Max: MaxRecords, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: HighWatermark, Doc: "before KIP-101: a follower deletes what is above its high watermark, which may be committed",
-			Rule: "KIP-101: a follower deletes what its leader does not have", Violates: "NoLostRecord",
+			Name: HighWatermark,
+			Doc:  "before KIP-101: a follower truncates its log to its high watermark, which can delete committed records",
+			Rule: "KIP-101: a follower truncates only the records that its leader does not have", Violates: "NoLostRecord",
 			Exposed: constants(3, 2, 1),
 		},
 		{
-			Name: OneLookup, Doc: "before KIP-279: a follower asks once where its last epoch ends, and goes by its high watermark if the leader does not know",
+			Name: OneLookup, Doc: "before KIP-279: a follower asks only once where its last epoch ends, and uses its high " +
+				"watermark if the leader does not know that epoch",
 			Rule: "KIP-279: a follower asks again, for an earlier epoch", Violates: "NoLostRecord",
 			Exposed: constants(3, 3, 2),
 		},
 		{
-			Name: NoFencing, Doc: "before KIP-320: a leader answers followers of a newer epoch, of which it has not heard",
-			Rule: "KIP-320: a leader answers followers of its own epoch", Violates: "NoLostRecord",
+			Name: NoFencing, Doc: "before KIP-320: a leader serves followers from a newer epoch that it does not know",
+			Rule: "KIP-320: a leader serves only followers in its own epoch", Violates: "NoLostRecord",
 			Exposed: constants(3, 3, 1),
 		},
 		{
-			Name: ExpandEarly, Doc: "a follower is in sync when it has reached the high watermark of a new leader, which is behind",
-			Rule: "a follower that has all that may be committed is in sync", Violates: "NoLostRecord",
+			Name: ExpandEarly,
+			Doc:  "a follower counts as in sync once it reaches a new leader's high watermark, which may be stale",
+			Rule: "a follower is in sync only if it has every record that may be committed", Violates: "NoLostRecord",
 			Exposed: constants(3, 2, 1),
 		},
 		{

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "Kafka's idempotent producer, and transactions over partitions (KIP-98, KIP-890)"
+const doc = "Kafka's idempotent producer and multi-partition transactions (KIP-98, KIP-890)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,33 +20,35 @@ var Protocol = catalog.Entry{
 	Topic:  "messaging",
 	Params: []catalog.Param{
 		{Name: "partitions", Doc: "partitions that a transaction writes to", Min: 1, Max: MaxPartitions, Default: 2},
-		{Name: "transactions", Doc: "transactions of the producer, one after the other", Min: 1, Max: MaxTransactions, Default: 2},
+		{Name: "transactions", Doc: "number of successive transactions", Min: 1, Max: MaxTransactions, Default: 2},
 		{Name: "records", Doc: "records that a transaction writes to each partition", Min: 1, Max: MaxRecords, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoSequence, Doc: "a broker does not know, or has forgotten, what the producer has sent, and writes it again",
-			Rule: "KIP-98: a broker writes the record that is next by its number", Violates: "OnceInOrder",
+			Name: NoSequence, Doc: "a broker does not track the producer's sequence numbers, so it writes duplicates",
+			Rule: "KIP-98: a broker writes only the record with the next sequence number", Violates: "OnceInOrder",
 			Exposed: constants(1, 1, 1),
 		},
 		{
-			Name: AcceptGap, Doc: "a broker writes a record before those that the producer sent first",
-			Rule: "KIP-98: a broker writes the record that is next by its number", Violates: "OnceInOrder",
+			Name: AcceptGap, Doc: "a broker writes a producer's records out of order",
+			Rule: "KIP-98: a broker writes only the record with the next sequence number", Violates: "OnceInOrder",
 			Exposed: constants(1, 1, 2),
 		},
 		{
-			Name: LateCommit, Doc: "before KIP-890: a request to commit one transaction is late, and commits the next",
-			Rule: "KIP-890: a request to commit is for one transaction", Violates: "AllRecords",
+			Name: LateCommit, Doc: "before KIP-890: a delayed commit request for one transaction commits the next one",
+			Rule: "KIP-890: a commit request identifies its transaction", Violates: "AllRecords",
 			Exposed: constants(1, 2, 1),
 		},
 		{
-			Name: SkipCheck, Doc: "a broker does not ask whether its partition is part of the transaction",
-			Rule: "KIP-890: a broker takes records of a transaction that the coordinator knows to be ongoing there", Violates: "NoHanging",
+			Name: SkipCheck, Doc: "a broker does not verify that its partition is part of the transaction",
+			Rule: "KIP-890: a broker accepts records only for a transaction that the " +
+				"coordinator knows to be ongoing on that partition", Violates: "NoHanging",
 			Exposed: constants(1, 1, 1),
 		},
 		{
-			Name: LateRecord, Doc: "before KIP-890: a broker writes a record that comes after the marker, and consumers wait for another for ever",
-			Rule: "KIP-890: after the marker a broker refuses the transaction's epoch", Violates: "NoHanging",
+			Name: LateRecord,
+			Doc:  "before KIP-890: a broker writes a late record after the marker, so consumers wait forever for another marker",
+			Rule: "KIP-890: after the marker, a broker rejects the transaction's epoch", Violates: "NoHanging",
 			Exposed: constants(1, 1, 1),
 		},
 		{
@@ -55,8 +57,8 @@ var Protocol = catalog.Entry{
 			Exposed: constants(1, 1, 1),
 		},
 		{
-			Name: NoTimeout, Doc: "the coordinator waits for a producer that has crashed, and consumers wait with it",
-			Rule: "KIP-98: the coordinator aborts what takes too long", Violates: "ReadersGoOn",
+			Name: NoTimeout, Doc: "the coordinator waits forever for a crashed producer, which blocks consumers",
+			Rule: "KIP-98: the coordinator aborts transactions that time out", Violates: "ReadersGoOn",
 			Exposed: constants(1, 1, 1),
 		},
 	},

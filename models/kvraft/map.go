@@ -20,7 +20,7 @@ func (c Config) linearizableMap() spec.Model[Map] {
 	clients, requests := c.Clients.All(), slices.Values(c.requests())
 	return spec.Model[Map]{
 		Name:     "linearizablemap",
-		Doc:      "a map whose operations take effect one after the other",
+		Doc:      "a map whose operations take effect atomically",
 		Domains:  []spec.AnyDomain{c.Clients},
 		Symmetry: []spec.AnyDomain{c.Clients},
 		Init:     spec.Only(Map{Ops: c.operations()}),

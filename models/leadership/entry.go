@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const about = "how Raft's leader stays one, and hands over: PreVote and transfer (Ongaro's dissertation, sections 9.6 and 3.10)"
+const about = "leader stability and handover in Raft: PreVote and leadership transfer " +
+	"(Ongaro's dissertation, sections 9.6 and 3.10)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,11 +21,12 @@ var Protocol = catalog.Entry{
 	Topic:  "consensus",
 	Params: []catalog.Param{
 		{Name: "nodes", Doc: "servers", Min: 1, Max: MaxServers, Default: 3},
-		{Name: "terms", Doc: "terms 1..T; all servers start in term 0", Min: 1, Max: MaxTerms, Default: 5},
-		{Name: "log", Doc: "entries that a log may hold", Min: 0, Max: MaxEntries, Default: 1},
-		{Name: "changes", Doc: "how often the network can change", Min: 0, Max: 3, Default: 2},
-		{Name: "partial", Doc: "a server may reach two that cannot reach each other", Switch: true},
-		{Name: "transfers", Doc: "how often a leader can be asked to hand over", Min: 0, Max: 2, Default: 1},
+		{Name: "terms", Doc: "maximum term; all servers start in term 0", Min: 1, Max: MaxTerms, Default: 5},
+		{Name: "log", Doc: "maximum number of log entries", Min: 0, Max: MaxEntries, Default: 1},
+		{Name: "changes", Doc: "maximum number of network changes", Min: 0, Max: 3, Default: 2},
+		{Name: "partial", Doc: "allow partial partitions, in which a server reaches two servers that cannot reach each other",
+			Switch: true},
+		{Name: "transfers", Doc: "maximum number of leadership transfers", Min: 0, Max: 2, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
@@ -32,35 +34,41 @@ var Protocol = catalog.Entry{
 			Rule: "section 9.6: a server increments its term only if a majority would vote for it", Violates: "StaysLeader",
 		},
 		{
-			Name: IgnoreLeader, Doc: "a server that hears from a leader would vote for another",
-			Rule: "section 9.6: those who would vote have not heard from a leader for an election timeout", Violates: "StaysLeader",
-			Exposed: map[string]int{"log": 0, "changes": 1, "partial": 1, "transfers": 0}, // that server is the only one to be asked
+			Name: IgnoreLeader, Doc: "a server grants a pre-vote although it hears from a leader",
+			Rule:     "section 9.6: a server grants a pre-vote only if it has not heard from a leader for an election timeout",
+			Violates: "StaysLeader",
+			Exposed:  map[string]int{"log": 0, "changes": 1, "partial": 1, "transfers": 0},
+			// that server is the only one to be asked
 		},
 		{
-			Name: LeaderGrants, Doc: "a leader would vote for another, since it does not hear from itself",
-			Rule: "section 9.6: those who would vote have not heard from a leader for an election timeout", Violates: "StaysLeader",
-			Exposed: map[string]int{"log": 0, "partial": 1, "transfers": 0}, // so that only the leader is asked
+			Name: LeaderGrants, Doc: "a leader grants a pre-vote, because it does not hear from itself",
+			Rule:     "section 9.6: a server grants a pre-vote only if it has not heard from a leader for an election timeout",
+			Violates: "StaysLeader",
+			Exposed:  map[string]int{"log": 0, "partial": 1, "transfers": 0}, // so that only the leader is asked
 		},
 		{
-			Name: SilentRefusal, Doc: "a server that would not vote does not tell its later term, and the only one that could win asks in vain for ever",
+			Name: SilentRefusal, Doc: "a server that rejects a pre-vote does not report its later term, so the " +
+				"only electable server retries forever",
 			Rule: "section 3.3: servers exchange their terms whenever they communicate", Violates: "Available",
 			Exposed: map[string]int{"transfers": 0},
 		},
 		{
-			Name: NoCheckQuorum, Doc: "a leader that cannot reach a majority leads on, and the server that hears from it votes for no other",
+			Name: NoCheckQuorum, Doc: "a leader that cannot reach a majority does not step down, and a server " +
+				"that hears from it votes for no one else",
 			Rule: "section 6.2: a leader steps down if an election timeout passes without a heartbeat to a majority", Violates: "Available",
 			Exposed: map[string]int{"nodes": 4, "log": 0, "changes": 1, "partial": 1, "transfers": 0},
 		},
 		{
-			Name: AcceptRequests, Doc: "a leader accepts requests after it has told a server to take over, which lacks them then",
+			Name: AcceptRequests, Doc: "a leader accepts requests after starting a transfer, so the target lacks them",
 			Rule: "section 3.10: the prior leader stops accepting new client requests", Violates: "TakesOver",
 		},
 		{
-			Name: TransferEarly, Doc: "a leader tells a server to take over that does not have its whole log",
+			Name: TransferEarly, Doc: "a leader transfers leadership to a server that does not have its whole log",
 			Rule: "section 3.10: the prior leader fully updates the target's log", Violates: "TakesOver",
 		},
 		{
-			Name: TransferPreVote, Doc: "the server that is to take over asks first who would vote for it, and all hear from the leader",
+			Name: TransferPreVote,
+			Doc:  "the transfer target runs a pre-vote, which fails because all servers hear from the leader",
 			Rule: "section 3.10: the target starts an election at once", Violates: "TakesOver",
 		},
 	},

@@ -23,16 +23,17 @@ var Protocol = catalog.Entry{
 		{Name: "machines", Doc: "workers", Min: 1, Max: MaxWorkers, Default: 2},
 		{Name: "maps", Doc: "map tasks", Min: 1, Max: MaxMaps, Default: 2},
 		{Name: "reduces", Doc: "reduce tasks", Min: 1, Max: MaxReduces, Default: 2},
-		{Name: "crashes", Doc: "workers that may crash, for good; not all of them", Min: 0, Max: MaxWorkers - 1, Default: 1},
+		{Name: "crashes", Doc: "number of workers that may crash permanently; must be less than machines",
+			Min: 0, Max: MaxWorkers - 1, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoTimeout, Doc: "the coordinator waits for ever for a worker that has crashed",
-			Rule: "section 3.3: a task whose worker does not answer is idle again", Violates: "Termination",
+			Name: NoTimeout, Doc: "the coordinator waits forever for a crashed worker",
+			Rule: "section 3.3: a task whose worker does not respond becomes idle again", Violates: "Termination",
 			Exposed: constants(2, 1, 1, 1),
 		},
 		{
-			Name: IgnoreLate, Doc: "the coordinator ignores a report that comes after the time-out, and every report may",
+			Name: IgnoreLate, Doc: "the coordinator ignores reports that arrive after the timeout, and every report can be late",
 			Rule: "section 3.3: a task is done when any worker has done it", Violates: "Termination",
 			Exposed: constants(1, 1, 1, 0),
 		},
@@ -47,18 +48,18 @@ var Protocol = catalog.Entry{
 			Exposed: constants(1, 1, 1, 0),
 		},
 		{
-			Name: StaleTimer, Doc: "the timer of a task that is done goes off, and the task is given out again",
+			Name: StaleTimer, Doc: "the timer of a completed task fires, and the task is assigned again",
 			Rule: "section 3.3: only a task that is running becomes idle again", Violates: "DoneIsFinal",
 			Exposed: constants(1, 1, 1, 0),
 		},
 		{
-			Name: InPlace, Doc: "workers write their output in place: a slow one begins to overwrite what another has finished",
-			Rule: "section 3.3: output goes to a temporary file, which is renamed in one step", Violates: "WholeOutput",
+			Name: InPlace, Doc: "workers write their output in place, so a slow worker starts to overwrite finished output",
+			Rule: "section 3.3: output goes to a temporary file, which is renamed atomically", Violates: "WholeOutput",
 			Exposed: constants(2, 1, 1, 0),
 		},
 		{
-			Name: LocalFiles, Doc: "map output is on the disk of its worker, which crashes, and the task stays done",
-			Rule: "section 3.3: map tasks whose output is lost are done again", Violates: "WholeOutput",
+			Name: LocalFiles, Doc: "map output is lost when its worker crashes, but the task stays completed",
+			Rule: "section 3.3: map tasks whose output is lost are re-executed", Violates: "WholeOutput",
 			Exposed: constants(2, 1, 1, 1),
 		},
 		{

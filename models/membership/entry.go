@@ -17,17 +17,20 @@ var Protocol = catalog.Entry{
 	Doc:    about,
 	Topic:  "membership",
 	Params: []catalog.Param{
-		{Name: "nodes", Doc: "servers that there are, members or not", Min: 3, Max: MaxServers, Default: 4},
-		{Name: "terms", Doc: "terms 1..T; all servers start in term 0", Min: 1, Max: MaxTerms, Default: 2},
-		{Name: "log", Doc: "entries of the longest log, with the one that all servers start with", Min: 1, Max: MaxEntries, Default: 3},
-		{Name: "from-leader", Doc: "servers take entries from the leader of their term only, as in Raft, and not from any member", Switch: true},
-		{Name: "joint", Doc: "several servers are changed at once, by joint consensus, and not one at a time", Switch: true},
+		{Name: "nodes", Doc: "total number of servers, including non-members", Min: 3, Max: MaxServers, Default: 4},
+		{Name: "terms", Doc: "maximum term; all servers start in term 0", Min: 1, Max: MaxTerms, Default: 2},
+		{Name: "log", Doc: "maximum log length, including the initial entry", Min: 1, Max: MaxEntries, Default: 3},
+		{Name: "from-leader", Doc: "servers accept entries only from the leader of their term, as in " +
+			"Raft, instead of from any member", Switch: true},
+		{Name: "joint", Doc: "use joint consensus to change several servers at once, instead of single-server changes",
+			Switch: true},
 	},
 	Bugs: []catalog.Bug{
 		{
 			Name: ChangeBeforeCommit, Doc: "a leader changes the configuration before it has committed an entry of its own term",
-			Rule: "the rule of 2015: a leader changes the configuration only after an entry of its own term is committed", Violates: "ElectionSafety",
-			Exposed: constants(4, 3, 2),
+			Rule:     "the 2015 fix: a leader changes the configuration only after an entry of its own term is committed",
+			Violates: "ElectionSafety",
+			Exposed:  constants(4, 3, 2),
 		},
 		{
 			Name: OverlappingChanges, Doc: "a leader changes the configuration again before the last change is committed",
@@ -36,7 +39,7 @@ var Protocol = catalog.Entry{
 		},
 		{
 			Name: CommitOldTerm, Doc: "a leader commits an entry of an earlier term by counting servers",
-			Rule: "section 3.6.2: a leader counts the servers that store an entry of its own term only", Violates: "CommittedSafety",
+			Rule: "section 3.6.2: a leader counts replicas only for entries of its own term", Violates: "CommittedSafety",
 			Exposed: constants(3, 4, 2),
 		},
 		{
@@ -45,22 +48,24 @@ var Protocol = catalog.Entry{
 			Exposed: joint(3, 2, 2),
 		},
 		{
-			Name: LeaveEarly, Doc: "a leader goes on to the new configuration before the joint one is committed",
+			Name: LeaveEarly, Doc: "a leader moves to the new configuration before the joint configuration is committed",
 			Rule: "section 4.3: the new configuration follows when the joint one is committed", Violates: "ElectionSafety",
 			Exposed: joint(3, 2, 3),
 		},
 		{
-			Name: OneMajority, Doc: "a majority of all servers of a joint configuration suffices",
-			Rule: "section 4.3: elections and commitment need a majority of the old servers, and one of the new", Violates: "ElectionSafety",
-			Exposed: joint(3, 2, 3),
+			Name: OneMajority, Doc: "a single majority of all servers in a joint configuration is accepted",
+			Rule:     "section 4.3: elections and commitment need separate majorities of the old and the new servers",
+			Violates: "ElectionSafety",
+			Exposed:  joint(3, 2, 3),
 		},
 		{
 			Name: ElectByNew, Doc: "a majority of the new servers of a joint configuration elects a leader",
-			Rule: "section 4.3: elections and commitment need a majority of the old servers, and one of the new", Violates: "ElectionSafety",
-			Exposed: joint(3, 2, 2),
+			Rule:     "section 4.3: elections and commitment need separate majorities of the old and the new servers",
+			Violates: "ElectionSafety",
+			Exposed:  joint(3, 2, 2),
 		},
 		{
-			Name: NoMatchCheck, Doc: "a follower appends an entry without looking at the one before",
+			Name: NoMatchCheck, Doc: "a follower appends an entry without checking the preceding entry",
 			Rule: "section 3.5: a follower appends the entry after the one that matches", Violates: "LogMatching",
 			Exposed: constants(3, 2, 3),
 		},

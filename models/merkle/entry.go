@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "replicas that find their differences by comparing Merkle trees (DeCandia et al., Dynamo, SOSP 2007, section 4.7)"
+const doc = "anti-entropy between replicas with Merkle trees (DeCandia et al., Dynamo, SOSP 2007, section 4.7)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -30,18 +30,19 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: SumHash, Doc: "the hash of a node is the sum of its children's, and different data have the same root",
-			Rule: "the hash of a node tells which child has which hash", Violates: "SameRoot",
+			Name: SumHash, Doc: "a node's hash is the sum of its children's hashes, so different data can have the same root",
+			Rule: "a node's hash depends on the order of its children's hashes", Violates: "SameRoot",
 			Exposed: constants(2, 3),
 		},
 		{
-			Name: Overwrite, Doc: "the replica that began the session sends its version of a key, and the other one takes it",
+			Name: Overwrite, Doc: "the replica that starts a session overwrites the other replica's version of a key",
 			Rule: "where leaves differ, both replicas keep the newer version", Violates: "OnlyNewer",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: ForgetEarly, Doc: "a replica forgets a tombstone, and the key comes back from one that has not heard of it",
-			Rule: "a replica forgets a tombstone when no other has an older version", Violates: "OnlyNewer",
+			Name: ForgetEarly,
+			Doc:  "a replica discards a tombstone, and the key reappears from a replica that missed the deletion",
+			Rule: "a replica discards a tombstone only when no other replica has an older version", Violates: "OnlyNewer",
 			Exposed: constants(2, 2),
 		},
 	},

@@ -15,9 +15,9 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{
 		{Name: "acceptors", Doc: "acceptors", Min: 1, Max: MaxAcceptors, Default: 3},
 		{Name: "learners", Doc: "learners", Min: 1, Max: MaxLearners, Default: 2},
-		{Name: "commands", Doc: "commands of clients", Min: 1, Max: MaxCommands, Default: 2},
-		{Name: "ballots", Doc: "ballots 1..B, each with a leader of its own", Min: 1, Max: MaxBallots, Default: 2},
-		{Name: "slots", Doc: "slots of the log", Min: 1, Max: MaxSlots, Default: 2},
+		{Name: "commands", Doc: "number of client commands", Min: 1, Max: MaxCommands, Default: 2},
+		{Name: "ballots", Doc: "number of ballots, each with its own leader", Min: 1, Max: MaxBallots, Default: 2},
+		{Name: "slots", Doc: "number of log slots", Min: 1, Max: MaxSlots, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
@@ -31,22 +31,22 @@ var Protocol = catalog.Entry{
 			Exposed: constants(3, 2, 2, 1),
 		},
 		{
-			Name: NoopOverVote, Doc: "a new leader takes a vote that not all of its quorum report for lost, and proposes a no-op",
+			Name: NoopOverVote, Doc: "a new leader proposes a no-op unless its entire quorum reports the same vote",
 			Rule: "section 2.2, Phase 2(a): the value of the highest-numbered proposal among the responses", Violates: "SlotAgreement",
 			Exposed: constants(3, 2, 2, 1),
 		},
 		{
-			Name: LatestBallot, Doc: "a new leader adopts votes of the latest ballot only, as if they were all there are",
-			Rule: "section 3: phase 1 determines the value in each instance by itself", Violates: "SlotAgreement",
+			Name: LatestBallot, Doc: "a new leader adopts only the votes of the latest ballot and ignores all others",
+			Rule: "section 3: phase 1 determines the value of each instance separately", Violates: "SlotAgreement",
 			Exposed: constants(2, 1, 3, 2),
 		},
 		{
-			Name: LearnMinority, Doc: "a learner takes an entry for chosen for which less than a majority has voted",
+			Name: LearnMinority, Doc: "a learner treats an entry as chosen without votes from a majority",
 			Rule: "section 2.3: a learner must find out that a proposal has been accepted by a majority", Violates: "PrefixConsistency",
 			Exposed: constants(3, 2, 2, 1),
 		},
 		{
-			Name: LearnGap, Doc: "a learner passes over slots of which it has not heard",
+			Name: LearnGap, Doc: "a learner skips slots that it has not learned",
 			Rule: "section 3: command 141 cannot be executed until those up to 140 have been", Violates: "PrefixConsistency",
 			Exposed: constants(3, 2, 1, 2),
 		},

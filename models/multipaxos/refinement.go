@@ -60,7 +60,7 @@ func (c Config) votes(slot int) spec.Property[State] {
 			}
 		}
 		return v
-	}).Doc(fmt.Sprintf("section 3: what is chosen in slot %d is chosen by voting in ballots", slot)).OnRequest()
+	}).Doc(fmt.Sprintf("section 3: the value in slot %d is chosen by voting in ballots", slot)).OnRequest()
 }
 
 // value is the entry among the values that are voted for: the last stands for the no-op.

@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "mutual exclusion by logical clocks (Lamport, Time, Clocks, and the Ordering of Events in a Distributed System)"
+const doc = "mutual exclusion with logical clocks (Lamport, Time, Clocks, and the " +
+	"Ordering of Events in a Distributed System)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -21,42 +22,43 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "processes"},
 	Params: []catalog.Param{
 		{Name: "processes", Doc: "processes", Min: 1, Max: MaxProcesses, Default: 3},
-		{Name: "clock", Doc: "requests end when a clock shows this", Min: 1, Max: MaxClock, Default: 3},
+		{Name: "clock", Doc: "clock value at which processes stop making requests", Min: 1, Max: MaxClock, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: Overtake, Doc: "messages overtake each other, and an old release removes a new request",
+			Name: Overtake, Doc: "messages are reordered, so an old release removes a new request",
 			Rule: "page 560: messages between two processes are received in the order sent", Violates: "Mutex",
 			Exposed: constants(2, 4),
 		},
 		{
-			Name: NoAcks, Doc: "a process enters when it is the first in its own queue, and an earlier request is on its way",
+			Name: NoAcks,
+			Doc:  "a process enters as soon as it is first in its own queue, while an earlier request is still in transit",
 			Rule: "rule 5: a process waits until it has heard from all others", Violates: "Mutex",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: OldAcks, Doc: "a process counts acknowledgements of its former request",
+			Name: OldAcks, Doc: "a process counts acknowledgements of its previous request",
 			Rule: "rule 5: a process waits until it has heard from all others since its request", Violates: "InOrder",
 			Exposed: constants(2, 4),
 		},
 		{
-			Name: OwnClock, Doc: "a process that receives a request counts on from its own clock, which is behind",
+			Name: OwnClock, Doc: "a process does not advance its clock to the timestamp of a received request",
 			Rule: "page 560: the clock is advanced beyond the timestamp of a message", Violates: "Mutex",
 			Exposed: constants(2, 4),
 		},
 		{
-			Name: OwnFirst, Doc: "of two requests with equal timestamps each process believes its own to be the first",
-			Rule: "page 561: equal timestamps are ordered by the numbers of the processes", Violates: "Mutex",
+			Name: OwnFirst, Doc: "when two requests have equal timestamps, each process orders its own first",
+			Rule: "page 561: process IDs break ties between equal timestamps", Violates: "Mutex",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: OtherFirst, Doc: "of two requests with equal timestamps each process believes the other to be the first",
-			Rule: "page 561: equal timestamps are ordered by the numbers of the processes", Violates: "Granted",
+			Name: OtherFirst, Doc: "when two requests have equal timestamps, each process orders the other's first",
+			Rule: "page 561: process IDs break ties between equal timestamps", Violates: "Granted",
 			Exposed: constants(2, 2),
 		},
 		{
 			Name: KeepRequest, Doc: "a process does not remove a request that is released",
-			Rule: "rule 4: a process that is told of a release removes the request", Violates: "Granted",
+			Rule: "rule 4: a process that receives a release removes the request", Violates: "Granted",
 			Exposed: constants(2, 2),
 		},
 	},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "what the longest chain withstands, and what confirmations are worth (Nakamoto, Bitcoin)"
+const doc = "the longest-chain rule and the safety of confirmations (Nakamoto, Bitcoin)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -19,23 +19,26 @@ var Protocol = catalog.Entry{
 	Topic:  "blockchain",
 	Doc:    doc,
 	Params: []catalog.Param{
-		{Name: "confirmations", Doc: "a payment counts when its block and those on top are so many", Min: 1, Max: MaxConfirmations, Default: 3},
-		{Name: "honest", Doc: "blocks that honest miners find", Min: 0, Max: MaxHonest, Default: 4},
-		{Name: "adversary", Doc: "blocks that the adversary finds", Min: 0, Max: MaxAdversary, Default: 3},
+		{Name: "confirmations", Doc: "number of blocks, including the payment's own, needed to confirm a payment",
+			Min: 1, Max: MaxConfirmations, Default: 3},
+		{Name: "honest", Doc: "number of blocks that honest miners find", Min: 0, Max: MaxHonest, Default: 4},
+		{Name: "adversary", Doc: "number of blocks that the adversary finds", Min: 0, Max: MaxAdversary, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: SwitchOnTie, Doc: "honest miners go over to a chain that is as long as theirs",
+			Name: SwitchOnTie, Doc: "honest miners switch to a chain of equal length",
 			Rule: "section 5: miners keep working on the first of two chains that are equally long", Violates: "ConfirmedStays",
 			Exposed: constants(2, 2, 2),
 		},
 		{
-			Name: LateBlocks, Doc: "an honest miner has not heard of the last block, and works beside it, which helps the adversary",
+			Name: LateBlocks,
+			Doc:  "an honest miner misses the latest block and mines a competing one, which helps the adversary",
 			Rule: "section 5: new blocks are broadcast to all", Violates: "ConfirmedStays",
 			Exposed: constants(2, 3, 2),
 		},
 		{
-			Name: EasyBlocks, Doc: "blocks are counted, and not the work that they took, and the adversary finds twice as many that are easy",
+			Name: EasyBlocks,
+			Doc:  "chains are compared by block count instead of total work, so the adversary mines twice as many easy blocks",
 			Rule: "section 4: the longest chain is the one with the most work", Violates: "ConfirmedStays",
 			Exposed: constants(2, 2, 2),
 		},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "streams that NATS replicates, and what it acknowledges (JetStream; Jepsen, NATS 2.12.1)"
+const doc = "stream replication and acknowledgements in NATS (JetStream; Jepsen, NATS 2.12.1)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -22,38 +22,39 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "servers", Min: 1, Max: MaxServers, Default: 3},
 		{Name: "messages", Doc: "messages", Min: 1, Max: MaxMessages, Default: 1},
-		{Name: "terms", Doc: "how often a server can become the leader", Min: 1, Max: MaxTerms, Default: 2},
-		{Name: "crashes", Doc: "how often the operating system of a server can crash", Min: 0, Max: MaxCrashes, Default: 2},
+		{Name: "terms", Doc: "maximum number of leader elections", Min: 1, Max: MaxTerms, Default: 2},
+		{Name: "crashes", Doc: "maximum number of operating system crashes", Min: 0, Max: MaxCrashes, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: Core, Doc: "NATS without JetStream: who is not connected when a message is published does not get it",
-			Rule: "JetStream stores what is published", Violates: "NotLost",
+			Name: Core, Doc: "NATS without JetStream: a subscriber misses messages that are published while it is disconnected",
+			Rule: "JetStream stores published messages", Violates: "NotLost",
 			Exposed: constants(1, 1, 1, 0),
 		},
 		{
-			Name: LazySync, Doc: "servers flush their logs every two minutes, and a message is acknowledged before",
+			Name: LazySync, Doc: "servers flush their logs every two minutes but acknowledge messages before the flush",
 			Rule: "a message is acknowledged when a majority has it on disk", Violates: "NotLost",
 			Exposed: constants(3, 1, 2, 1),
 		},
 		{
 			Name: DamagedDisk, Doc: "a server that has lost its data votes as if it had never had any",
-			Rule: "a server that starts again has what is on its disk", Violates: "NotLost",
+			Rule: "a restarted server recovers the data on its disk", Violates: "NotLost",
 			Exposed: constants(3, 1, 2, 1),
 		},
 		{
-			Name: ShortWindow, Doc: "the publisher tries for longer than the stream knows the numbers of messages, and one is stored twice",
-			Rule: "JetStream stores a message once that has the same number", Violates: "StoredOnce",
+			Name: ShortWindow,
+			Doc:  "the publisher retries for longer than the deduplication window, so a message is stored twice",
+			Rule: "JetStream stores only one message per message ID", Violates: "StoredOnce",
 			Exposed: constants(1, 1, 1, 0),
 		},
 		{
-			Name: MaxDeliver, Doc: "a message is delivered MaxDeliver times, here once, and then no more",
+			Name: MaxDeliver, Doc: "a message is not redelivered after MaxDeliver attempts (here, one)",
 			Rule: "JetStream delivers a message until it is acknowledged", Violates: "NotLost",
 			Exposed: constants(1, 1, 1, 0),
 		},
 		{
-			Name: AckFirst, Doc: "a subscriber acknowledges a message, and crashes before it has processed it",
-			Rule: "a subscriber acknowledges what it has processed", Violates: "NotLost",
+			Name: AckFirst, Doc: "a subscriber acknowledges a message and crashes before processing it",
+			Rule: "a subscriber acknowledges only messages that it has processed", Violates: "NotLost",
 			Exposed: constants(1, 1, 1, 0),
 		},
 	},

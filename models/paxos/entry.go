@@ -17,20 +17,22 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "acceptors"},
 	Params: []catalog.Param{
 		{Name: "acceptors", Doc: "acceptors", Min: 1, Max: MaxAcceptors, Default: 3},
-		{Name: "values", Doc: "values that may be proposed", Min: 1, Max: MaxValues, Default: 2},
-		{Name: "ballots", Doc: "ballots 0..B-1, each with a leader of its own", Min: 1, Max: MaxBallots, Default: 3},
-		{Name: "crashes", Doc: "restarts of acceptors in a behaviour", Min: 0, Max: 3, Default: 0},
-		{Name: "proposers", Doc: "liveness: proposers, each with a value, and ballots without end; 0 is the form for safety", Min: 0, Max: MaxProposers, Default: 0},
-		{Name: "elect", Doc: "liveness: a distinguished proposer is elected eventually", Switch: true},
+		{Name: "values", Doc: "number of values that may be proposed", Min: 1, Max: MaxValues, Default: 2},
+		{Name: "ballots", Doc: "number of ballots, each with its own leader, starting at ballot 0",
+			Min: 1, Max: MaxBallots, Default: 3},
+		{Name: "crashes", Doc: "maximum number of acceptor restarts", Min: 0, Max: 3, Default: 0},
+		{Name: "proposers", Doc: "number of proposers in the liveness variant, which has unbounded " +
+			"ballots; 0 selects the safety variant", Min: 0, Max: MaxProposers, Default: 0},
+		{Name: "elect", Doc: "in the liveness variant, a distinguished proposer is eventually elected", Switch: true},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: ForgetPromise, Doc: "an acceptor that restarts does not remember its promise",
+			Name: ForgetPromise, Doc: "a restarted acceptor forgets its promise",
 			Rule: "section 2.5: an acceptor must remember its promises even if it fails", Violates: "Agreement",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: ForgetVote, Doc: "an acceptor that restarts does not remember its vote",
+			Name: ForgetVote, Doc: "a restarted acceptor forgets its vote",
 			Rule: "section 2.5: an acceptor must remember what it has accepted even if it fails", Violates: "Agreement",
 			Exposed: constants(2, 1),
 		},
@@ -40,22 +42,22 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 0),
 		},
 		{
-			Name: VoteNoPromise, Doc: "a vote in a ballot is no promise to keep out of lower ones",
+			Name: VoteNoPromise, Doc: "voting in a ballot does not imply a promise to ignore lower ballots",
 			Rule: "section 2.2, Phase 1(b): report the highest-numbered proposal accepted", Violates: "Agreement",
 			Exposed: constants(3, 0),
 		},
 		{
-			Name: FreeValue, Doc: "a leader proposes any value, whatever votes are reported",
+			Name: FreeValue, Doc: "a leader proposes any value, ignoring the reported votes",
 			Rule: "section 2.2, Phase 2(a): the value of the highest-numbered proposal among the responses", Violates: "Agreement",
 			Exposed: constants(2, 0),
 		},
 		{
-			Name: LowestVote, Doc: "a leader proposes the value of the lowest vote that is reported",
+			Name: LowestVote, Doc: "a leader proposes the value of the lowest-numbered reported vote",
 			Rule: "section 2.2, Phase 2(a): the value of the highest-numbered proposal among the responses", Violates: "Agreement",
 			Exposed: constants(3, 0),
 		},
 		{
-			Name: MinorityQuorum, Doc: "one acceptor less than a majority is a quorum, so that quorums need not meet",
+			Name: MinorityQuorum, Doc: "a quorum is one acceptor short of a majority, so quorums may not intersect",
 			Rule: "section 2.1: any two majorities have at least one acceptor in common", Violates: "Agreement",
 			Exposed: constants(2, 0),
 		},
@@ -65,12 +67,12 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 0),
 		},
 		{
-			Name: LearnMinority, Doc: "a learner takes a value for chosen for which less than a majority has voted",
+			Name: LearnMinority, Doc: "a learner treats a value as chosen without votes from a majority",
 			Rule: "section 2.3: a learner must find out that a proposal has been accepted by a majority", Violates: "Agreement",
 			Exposed: constants(2, 0),
 		},
 		{
-			Name: KeepFirstValue, Doc: "an acceptor that has voted goes on to vote for the same value, whatever is proposed",
+			Name: KeepFirstValue, Doc: "an acceptor keeps voting for its first value, regardless of the proposal",
 			Rule: "section 2.2, Phase 2(b): it accepts the proposal", Violates: "Validity",
 			Exposed: constants(2, 0),
 		},
@@ -81,11 +83,11 @@ var Protocol = catalog.Entry{
 		c := config(k)
 		switch proposers, elect := k.Int("proposers"), k.Bool("elect"); {
 		case proposers > 0 && (c.Bug != "" || c.MaxCrashes > 0):
-			return nil, fmt.Errorf("proposers = %d, want 0 with a bug or with crashes", proposers)
+			return nil, fmt.Errorf("proposers = %d; expected 0 when a bug or crashes are enabled", proposers)
 		case proposers > 0:
 			return c.live(k).Model(), nil
 		case elect:
-			return nil, errors.New("elect: want proposers >= 1")
+			return nil, errors.New("--elect requires proposers >= 1")
 		}
 		return c.Model(), nil
 	},

@@ -18,19 +18,19 @@ func (c Config) induction() *spec.Induction[State] {
 		States: c.typeCorrect(),
 		Lemmas: []spec.Lemma[State]{
 			spec.LemmaForAll("LatestVote", acceptors, c.latestVote).Reads("vote", "2b").
-				Doc("what an acceptor remembers as its vote is the latest that it has told"),
+				Doc("an acceptor's stored vote is the latest vote that it has sent"),
 			spec.LemmaForAll("VotePromised", acceptors, c.votePromised).Reads("maxBal", "vote").
 				Doc("an acceptor takes part in no ballot below its vote"),
 			spec.LemmaForAll("PromiseKept", seats, c.promiseKept).Reads("maxBal", "1b").
 				Doc("an acceptor takes part in no ballot below its promise"),
 			spec.LemmaForAll("ReportTrue", seats, c.reportTrue).Reads("1b", "2b").
-				Doc("what an acceptor has reported with its promise is its latest vote below the ballot"),
+				Doc("a promise reports the acceptor's latest vote below that ballot"),
 			spec.LemmaForAll("OneProposal", c.ballots(), c.oneProposal).Reads("2a").
-				Doc("one value is proposed in a ballot"),
+				Doc("at most one value is proposed per ballot"),
 			spec.LemmaForAll("VoteProposed", seats, c.voteProposed).Reads("2a", "2b").
-				Doc("votes are for what is proposed"),
+				Doc("every vote is for the proposed value"),
 			spec.LemmaForAll("ProposalSafe", c.ballots(), c.proposalSafe).Reads("2a", "2b", "maxBal").
-				Doc("no value but what is proposed was chosen in a lower ballot, or will be"),
+				Doc("no value other than the proposed one was or will be chosen in a lower ballot"),
 		},
 		Implies: []string{"Agreement", "Validity"},
 	}
@@ -135,11 +135,11 @@ func (s *State) voted(a Acceptor, b Ballot) spec.Subset[Value] { return s.Msgs[b
 func (c Config) latestVote(s *State, a Acceptor) error {
 	bal, val := s.MaxVBal.Get(a), s.MaxVal.Get(a)
 	if bal > NoBallot && !s.voted(a, bal).Has(val) {
-		return invariants.Errorf("%v remembers a vote for %v in ballot %d, and has not sent it", a, val, bal)
+		return invariants.Errorf("%v remembers a vote for %v in ballot %d but has not sent it", a, val, bal)
 	}
 	for b := bal + 1; b < Ballot(c.Ballots); b++ {
 		if s.voted(a, b).Len() > 0 {
-			return invariants.Errorf("%v has voted in ballot %d, and remembers ballot %d", a, b, bal)
+			return invariants.Errorf("%v has voted in ballot %d but remembers ballot %d", a, b, bal)
 		}
 	}
 	return nil
@@ -147,7 +147,7 @@ func (c Config) latestVote(s *State, a Acceptor) error {
 
 func (c Config) votePromised(s *State, a Acceptor) error {
 	if s.MaxVBal.Get(a) > s.MaxBal.Get(a) {
-		return invariants.Errorf("%v has voted in ballot %d, and its maxBal is %d", a, s.MaxVBal.Get(a), s.MaxBal.Get(a))
+		return invariants.Errorf("%v has voted in ballot %d, but its maxBal is %d", a, s.MaxVBal.Get(a), s.MaxBal.Get(a))
 	}
 	return nil
 }
@@ -155,7 +155,7 @@ func (c Config) votePromised(s *State, a Acceptor) error {
 func (c Config) promiseKept(s *State, at Seat) error {
 	a, b := at.Acceptor, at.Ballot
 	if s.Msgs[b].Phase1b.At(a).sent() && s.MaxBal.Get(a) < b {
-		return invariants.Errorf("%v has promised ballot %d, and its maxBal is %d", a, b, s.MaxBal.Get(a))
+		return invariants.Errorf("%v has promised ballot %d, but its maxBal is %d", a, b, s.MaxBal.Get(a))
 	}
 	return nil
 }
@@ -164,12 +164,13 @@ func (c Config) reportTrue(s *State, at Seat) error {
 	a, b := at.Acceptor, at.Ballot
 	reports := s.Msgs[b].Phase1b.At(a)
 	if reports.NoVote && c.votedBetween(s, a, NoBallot, b) {
-		return invariants.Errorf("%v has reported no vote for ballot %d, and has voted below", a, b)
+		return invariants.Errorf("%v reported no vote for ballot %d but has voted in a lower ballot", a, b)
 	}
 	for vbal := range c.ballots() {
 		vals := reports.Votes[vbal]
 		if vals.Len() > 0 && (vbal >= b || !s.voted(a, vbal).Contains(vals) || c.votedBetween(s, a, vbal, b)) {
-			return invariants.Errorf("%v has reported for ballot %d votes for %v in ballot %d, which are not its latest below", a, b, vals, vbal)
+			return invariants.Errorf("%v replied to ballot %d with votes for %v in ballot %d, which "+
+				"are not its latest earlier votes", a, b, vals, vbal)
 		}
 	}
 	return nil
@@ -204,7 +205,7 @@ func (c Config) proposalSafe(s *State, b Ballot) error {
 	for v := range s.Msgs[b].Phase2a.All() {
 		for lower := range b {
 			if !c.noneOtherChoosableAt(s, lower, v) {
-				return invariants.Errorf("%v is proposed in ballot %d, and another value may be chosen in ballot %d", v, b, lower)
+				return invariants.Errorf("%v is proposed in ballot %d, but another value may be chosen in ballot %d", v, b, lower)
 			}
 		}
 	}

@@ -15,20 +15,25 @@ func (c Config) lemmas() []spec.Property[State] {
 	acceptors, seats := c.Acceptors.All(), c.seats()
 	return []spec.Property[State]{
 		spec.Invariant("QuorumsMeet", c.quorumsMeet).Doc("any two quorums have an acceptor in common"),
-		spec.StepInvariant("NothingTakenBack", c.nothingTakenBack).Doc("messages stay, and what an acceptor takes part in does not decrease"),
-		spec.StepInvariant("VotesPermitted", c.votesPermitted).Doc("an acceptor votes in no ballot below those it takes part in"),
+		spec.StepInvariant("NothingTakenBack", c.nothingTakenBack).
+			Doc("messages are never removed, and an acceptor's ballot never decreases"),
+		spec.StepInvariant("VotesPermitted", c.votesPermitted).Doc("an acceptor never votes below its current ballot"),
 		spec.StepInvariant("ShownStays", c.shownStays).Doc("a value that a quorum shows to be safe stays safe"),
-		spec.StepInvariant("SafeStays", c.safeStays).Doc("what is safe stays safe"),
-		spec.Invariant("ShownSafe", c.shownSafe).Doc("what a quorum shows to be safe is safe"),
-		spec.Invariant("LatestVote", everywhere(acceptors, c.latestVote)).Doc("what an acceptor remembers as its vote is the latest that it has told"),
+		spec.StepInvariant("SafeStays", c.safeStays).Doc("a safe value stays safe"),
+		spec.Invariant("ShownSafe", c.shownSafe).Doc("a value that a quorum shows to be safe is safe"),
+		spec.Invariant("LatestVote", everywhere(acceptors, c.latestVote)).
+			Doc("an acceptor's stored vote is the latest vote that it has sent"),
 		spec.Invariant("VotePromised", everywhere(acceptors, c.votePromised)).Doc("an acceptor takes part in no ballot below its vote"),
 		spec.Invariant("PromiseKept", everywhere(seats, c.promiseKept)).Doc("an acceptor takes part in no ballot below its promise"),
-		spec.Invariant("ReportTrue", everywhere(seats, c.reportTrue)).Doc("what an acceptor has reported with its promise is its latest vote below the ballot"),
-		spec.Invariant("OneProposal", everywhere(c.ballots(), c.oneProposal)).Doc("one value is proposed in a ballot"),
-		spec.Invariant("VoteProposed", everywhere(seats, c.voteProposed)).Doc("votes are for what is proposed"),
-		spec.Invariant("ProposalShown", c.proposalShown).Doc("a quorum shows that what is proposed is safe"),
-		spec.Invariant("ProposalSafe", everywhere(c.ballots(), c.proposalSafe)).Doc("no value but what is proposed was chosen in a lower ballot, or will be"),
-		spec.Invariant("LearnedChosen", c.learnedChosen).Doc("a quorum has voted for what a learner takes for chosen"),
+		spec.Invariant("ReportTrue", everywhere(seats, c.reportTrue)).
+			Doc("a promise reports the acceptor's latest vote below that ballot"),
+		spec.Invariant("OneProposal", everywhere(c.ballots(), c.oneProposal)).Doc("at most one value is proposed per ballot"),
+		spec.Invariant("VoteProposed", everywhere(seats, c.voteProposed)).Doc("every vote is for the proposed value"),
+		spec.Invariant("ProposalShown", c.proposalShown).Doc("a quorum shows that the proposed value is safe"),
+		spec.Invariant("ProposalSafe", everywhere(c.ballots(), c.proposalSafe)).
+			Doc("no value other than the proposed one was or will be chosen in a lower ballot"),
+		spec.Invariant("LearnedChosen", c.learnedChosen).
+			Doc("a learner treats a value as chosen only if a quorum has voted for it"),
 	}
 }
 
@@ -46,7 +51,7 @@ func everywhere[I any](domain iter.Seq[I], check func(*State, I) error) func(*St
 
 func (c Config) quorumsMeet(*State) error {
 	if q := c.quorums(); !q.Meets(q) {
-		return fmt.Errorf("two quorums of %d acceptors have none in common", c.Acceptors.Len())
+		return fmt.Errorf("two quorums of %d acceptors do not intersect", c.Acceptors.Len())
 	}
 	return nil
 }
@@ -59,7 +64,7 @@ func (c Config) nothingTakenBack(old, new *State, _ spec.Step) error {
 	}
 	for a := range c.Acceptors.All() {
 		if was, is := old.MaxBal.Get(a), new.MaxBal.Get(a); is < was {
-			return fmt.Errorf("%v took part in ballot %d, and takes part in %d", a, was, is)
+			return fmt.Errorf("the ballot of %v changed from %d to %d", a, was, is)
 		}
 	}
 	return nil
@@ -85,7 +90,7 @@ func (c Config) votesPermitted(old, new *State, _ spec.Step) error {
 	for at := range c.seats() {
 		a, b := at.Acceptor, at.Ballot
 		if new.voted(a, b) != old.voted(a, b) && b < old.MaxBal.Get(a) {
-			return fmt.Errorf("%v votes in ballot %d, and takes part in %d", a, b, old.MaxBal.Get(a))
+			return fmt.Errorf("%v votes in ballot %d, but its current ballot is %d", a, b, old.MaxBal.Get(a))
 		}
 	}
 	return nil
@@ -140,7 +145,7 @@ func (c Config) shownStays(old, new *State, _ spec.Step) error {
 	for b, v := range c.proposals() {
 		for q := range quorum.Majority(c.Acceptors).Minimal() {
 			if old.showsSafeAt(q, b, v) && !new.showsSafeAt(q, b, v) {
-				return fmt.Errorf("%v has shown that %v is safe in ballot %d, and does no longer", q, v, b)
+				return fmt.Errorf("%v no longer shows that %v is safe in ballot %d", q, v, b)
 			}
 		}
 	}
@@ -150,7 +155,7 @@ func (c Config) shownStays(old, new *State, _ spec.Step) error {
 func (c Config) safeStays(old, new *State, _ spec.Step) error {
 	for b, v := range c.proposals() {
 		if c.safe(old, b, v) && !c.safe(new, b, v) {
-			return fmt.Errorf("%v was safe in ballot %d, and is no longer", v, b)
+			return fmt.Errorf("%v is no longer safe in ballot %d", v, b)
 		}
 	}
 	return nil
@@ -159,7 +164,7 @@ func (c Config) safeStays(old, new *State, _ spec.Step) error {
 func (c Config) shownSafe(s *State) error {
 	for b, v := range c.proposals() {
 		if c.shown(s, b, v) && !c.safe(s, b, v) {
-			return fmt.Errorf("a quorum shows that %v is safe in ballot %d, and it is not", v, b)
+			return fmt.Errorf("a quorum shows that %v is safe in ballot %d, but it is not", v, b)
 		}
 	}
 	return nil
@@ -168,7 +173,7 @@ func (c Config) shownSafe(s *State) error {
 func (c Config) proposalShown(s *State) error {
 	for b, v := range c.proposals() {
 		if s.Msgs[b].Phase2a.Has(v) && !c.shown(s, b, v) {
-			return fmt.Errorf("%v is proposed in ballot %d, and no quorum shows that it is safe", v, b)
+			return fmt.Errorf("%v is proposed in ballot %d, but no quorum shows that it is safe", v, b)
 		}
 	}
 	return nil
@@ -183,7 +188,7 @@ func (c Config) learnedChosen(s *State) error {
 			}
 		}
 		if c.learners().Has(voters) && !c.quorums().Has(voters) {
-			return fmt.Errorf("a learner takes %v for chosen in ballot %d, for which only %v has voted", v, b, voters)
+			return fmt.Errorf("a learner treats %v as chosen in ballot %d, but only %v has voted for it", v, b, voters)
 		}
 	}
 	return nil
@@ -194,9 +199,9 @@ func (c Config) learnedChosen(s *State) error {
 func (c LiveConfig) stages() []spec.Property[LiveState] {
 	return []spec.Property[LiveState]{
 		spec.EventuallyAlways("LastBallot", func(s *LiveState) bool { return c.unrivalled(s) != nil }).
-			Doc("eventually the only proposer has a ballot that is not overtaken any more"),
+			Doc("the distinguished proposer eventually has a ballot that is never superseded"),
 		spec.EventuallyAlways("Proposes", func(s *LiveState) bool { t := c.unrivalled(s); return t != nil && t.Proposed }).
-			Doc("eventually it has proposed in such a ballot"),
+			Doc("the distinguished proposer eventually proposes in a ballot that is never superseded"),
 	}
 }
 

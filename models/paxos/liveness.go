@@ -56,7 +56,7 @@ type LiveState struct {
 func (c LiveConfig) Model() spec.Model[LiveState] {
 	proposers, pairs := c.Proposers.All(), spec.Product(c.Acceptors.All(), c.Proposers.All())
 	prepare := spec.ForAll("Phase1a", proposers, c.livePhase1a).
-		Cites("section 2.2, Phase 1(a): a proposer selects a higher number, and sends a prepare request")
+		Cites("section 2.2, Phase 1(a): a proposer selects a higher number and sends a prepare request")
 	m := spec.Model[LiveState]{
 		Name: "paxos", Doc: "single-decree Paxos (Lamport, Paxos Made Simple)",
 		Domains:  []spec.AnyDomain{c.Acceptors, c.Proposers},
@@ -67,13 +67,15 @@ func (c LiveConfig) Model() spec.Model[LiveState] {
 			spec.ForAll2("Phase1b", pairs, c.livePhase1b).
 				Cites("section 2.2, Phase 1(b): promise not to accept lower numbers, report the highest-numbered proposal accepted"),
 			spec.ForAll("Phase2a", proposers, c.livePhase2a).
-				Cites("section 2.2, Phase 2(a): propose the value of the highest-numbered proposal reported, or any"),
+				Cites("section 2.2, Phase 2(a): propose the value of the highest-numbered proposal " +
+					"reported, or any value if there is none"),
 			spec.ForAll2("Phase2b", pairs, c.livePhase2b).
 				Cites("section 2.2, Phase 2(b): accept unless a higher number was promised"),
 		},
 		Environment: spec.Environment{"Phase1a": spec.Timeout},
 		Properties: []spec.Property[LiveState]{
-			spec.Eventually("EventuallyChosen", c.chosen).Doc("section 2.4: a value is chosen eventually, if a single proposer is distinguished"),
+			spec.Eventually("EventuallyChosen", c.chosen).
+				Doc("section 2.4: a value is eventually chosen if there is a single distinguished proposer"),
 			spec.Reachable("SomeChosen", c.chosen).Doc("a value is chosen"),
 		},
 		Fairness: []spec.Fairness{

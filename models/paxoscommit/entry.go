@@ -17,16 +17,17 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{
 		{Name: "rms", Doc: "resource managers", Min: 1, Max: MaxRMs, Default: 2},
 		{Name: "acceptors", Doc: "acceptors", Min: 1, Max: MaxAcceptors, Default: 3},
-		{Name: "ballots", Doc: "ballots 0..B-1; RMs propose in ballot 0, leaders in the others", Min: 1, Max: MaxBallots, Default: 2},
+		{Name: "ballots", Doc: "number of ballots; resource managers (RMs) propose in ballot 0, and leaders in the others",
+			Min: 1, Max: MaxBallots, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: MinorityQuorum, Doc: "one acceptor less than a majority suffices",
+			Name: MinorityQuorum, Doc: "a quorum is one acceptor short of a majority",
 			Rule: "section 4.1: any two majorities have an acceptor in common", Violates: "TCConsistent",
 			Exposed: constants(2, 2, 2),
 		},
 		{
-			Name: FreeValue, Doc: "a leader aborts whatever the acceptors have reported",
+			Name: FreeValue, Doc: "a leader proposes aborted, ignoring the acceptors' reports",
 			Rule: "section 4.1: propose the value accepted in the highest ballot", Violates: "TCConsistent",
 			Exposed: constants(2, 1, 2),
 		},
@@ -36,23 +37,23 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 1, 2),
 		},
 		{
-			Name: SameBallot, Doc: "a second leader proposes in a ballot that has a proposal",
+			Name: SameBallot, Doc: "a second leader proposes in a ballot that already has a proposal",
 			Rule: "section 4.1: a ballot has one leader, which proposes once", Violates: "DecisionsStable",
 			Exposed: constants(1, 3, 2),
 		},
 		{
-			Name: AcceptBelowPromise, Doc: "an acceptor accepts in a ballot below the one of its promise",
+			Name: AcceptBelowPromise, Doc: "an acceptor accepts a ballot below its promise",
 			Rule: "section 4.1: accept only if mbal <= bal", Violates: "TCConsistent",
 			Exposed: constants(2, 1, 2),
 		},
 		{
-			Name: CommitSome, Doc: "a leader commits when one instance has chosen prepared",
+			Name: CommitSome, Doc: "a leader commits as soon as one instance has chosen prepared",
 			Rule: "section 4.1: commit when all instances have chosen prepared", Violates: "CommitNeedsAllPrepared",
 			Exposed: constants(2, 1, 1),
 		},
 		{
-			Name: AbortCommitted, Doc: "an RM that has committed aborts on its own",
-			Rule: "section 4.1: only an unprepared RM may abort alone", Violates: "DecisionsStable",
+			Name: AbortCommitted, Doc: "a committed RM aborts unilaterally",
+			Rule: "section 4.1: only an unprepared RM may abort unilaterally", Violates: "DecisionsStable",
 			Exposed: constants(2, 1, 1),
 		},
 	},

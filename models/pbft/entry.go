@@ -34,15 +34,16 @@ var Protocol = catalog.Entry{
 	Topic:  "byzantine",
 	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
-		{Name: "faults", Doc: "f: faulty replicas, of 3f + 1", Min: 1, Max: MaxFaults, Default: 1},
-		{Name: "views", Doc: "views; all replicas start in view 0", Min: 1, Max: MaxViews, Default: 2},
+		{Name: "faults", Doc: "number of faulty replicas, f, out of 3f+1", Min: 1, Max: MaxFaults, Default: 1},
+		{Name: "views", Doc: "number of views; all replicas start in view 0", Min: 1, Max: MaxViews, Default: 2},
 		{Name: "seqs", Doc: "sequence numbers", Min: 1, Max: MaxSeqs, Default: 1},
-		{Name: "requests", Doc: "requests of clients", Min: 1, Max: MaxRequests, Default: 2},
-		{Name: "faulty-primaries", Doc: "the primaries of the first f views are faulty: the form in which RequestExecuted is claimed", Switch: true},
+		{Name: "requests", Doc: "number of client requests", Min: 1, Max: MaxRequests, Default: 2},
+		{Name: "faulty-primaries", Doc: "make the primaries of the first f views faulty; this variant checks RequestExecuted",
+			Switch: true},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: TooFewReplicas, Doc: "there are 3f replicas, so that two quorums have none in common but liars",
+			Name: TooFewReplicas, Doc: "there are only 3f replicas, so two quorums may intersect in faulty replicas only",
 			Rule: "section 4: |R| = 3f + 1", Violates: "PreparedUnique",
 		},
 		{
@@ -54,7 +55,7 @@ var Protocol = catalog.Entry{
 			Rule: "section 4.4: 2f view-changes from other replicas, and the primary's own", Violates: "ViewChangesMeetCommits",
 		},
 		{
-			Name: AcceptTwice, Doc: "a backup accepts pre-prepares that contradict each other",
+			Name: AcceptTwice, Doc: "a backup accepts conflicting pre-prepares",
 			Rule:     "section 4.2: it has not accepted a pre-prepare for view v and sequence number n containing a different digest",
 			Violates: "PreparedUnique",
 		},
@@ -63,27 +64,27 @@ var Protocol = catalog.Entry{
 			Rule: "section 4.2: the signatures in the request and the pre-prepare message are correct", Violates: "Validity",
 		},
 		{
-			Name: NoPreparePhase, Doc: "a replica commits to what the primary has told it",
+			Name: NoPreparePhase, Doc: "a replica sends a commit on the primary's pre-prepare alone",
 			Rule: "section 4.2: multicast a commit when prepared(m, v, n, i) becomes true", Violates: "Agreement",
 		},
 		{
-			Name: NoCommitPhase, Doc: "a replica executes what has prepared",
+			Name: NoCommitPhase, Doc: "a replica executes a request as soon as it is prepared",
 			Rule: "section 4.2: execute after committed-local(m, v, n, i) is true", Violates: "ExecutedPrepared",
 		},
 		{
-			Name: NoViewNumber, Doc: "prepares and commits do not name their view, and count in all",
+			Name: NoViewNumber, Doc: "prepares and commits omit their view, so they count in every view",
 			Rule: "section 4.2: prepares match the pre-prepare by their view, sequence number and digest", Violates: "ExecutedPrepared",
 		},
 		{
-			Name: VoteAfterViewChange, Doc: "a replica that has sent a view-change goes on in the old view",
+			Name: VoteAfterViewChange, Doc: "a replica keeps taking part in the old view after sending a view-change",
 			Rule: "section 4.4: it stops accepting messages other than checkpoint, view-change, and new-view", Violates: "Agreement",
 		},
 		{
-			Name: NoCertificates, Doc: "view-changes do not tell what is prepared",
+			Name: NoCertificates, Doc: "view-changes omit prepared requests",
 			Rule: "section 4.4: P contains a set P_m for each request m that prepared at i", Violates: "Agreement",
 		},
 		{
-			Name: UnverifiedClaims, Doc: "what a view-change claims to be prepared is believed without a certificate",
+			Name: UnverifiedClaims, Doc: "a view-change's claim that a request is prepared is accepted without a certificate",
 			Rule: "section 4.4: each set P_m contains a valid pre-prepare and 2f matching, valid prepares", Violates: "Validity",
 		},
 		{
@@ -91,7 +92,7 @@ var Protocol = catalog.Entry{
 			Rule: "section 4.4: it accepts a new-view if the set O is correct", Violates: "Validity",
 		},
 		{
-			Name: EarliestView, Doc: "of several certificates the one of the earliest view prevails",
+			Name: EarliestView, Doc: "the certificate from the earliest view takes precedence",
 			Rule: "section 4.4: the pre-prepare with the highest view number in V", Violates: "Agreement",
 			Exposed: map[string]int{"views": 3}, // from two views, there are certificates of the first only
 		},

@@ -24,21 +24,21 @@ func (c Config) induction() *spec.Induction[State] {
 		},
 		Lemmas: []spec.Lemma[State]{
 			spec.LemmaForAll("OneAccepted", c.seats(), c.oneAccepted).Reads("accepted").
-				Doc("a correct replica accepts one request in a view"),
+				Doc("a correct replica accepts at most one request per view"),
 			spec.LemmaForAll("AcceptedInView", c.seats(), c.acceptedInView).Reads("accepted", "view").
 				Doc("a replica has accepted requests only in views that it has entered"),
 			spec.LemmaForAll("CommitPrepared", c.seats(), c.commitPrepared).Reads("accepted", "commit").
-				Doc("a correct replica commits only to what it has accepted and what has prepared"),
+				Doc("a correct replica sends a commit only for a request that it has accepted and that has prepared"),
 			spec.LemmaForAll("ViewChangeTrue", replicas, c.viewChangeTrue).Reads("viewChange", "view", "commit").
-				Doc("a view-change tells all that its sender has committed to in earlier views, which it has left"),
+				Doc("a view-change reports every request that its sender committed to in the earlier views, which it has left"),
 			spec.NewLemma("AcceptedSafe", c.acceptedSafe).Reads("accepted", "commit", "view").
-				Doc("nothing but what is accepted in a view was committed in an earlier one, or will be"),
+				Doc("no request other than the one accepted in a view was or will be committed in an earlier view"),
 			spec.LemmaForAll("OpenSafe", replicas, c.openSafe).Reads("accepted", "commit", "view").
-				Doc("where a replica has accepted nothing yet, nothing was committed in an earlier view, or will be"),
+				Doc("if a replica has not accepted a request yet, none was or will be committed in an earlier view"),
 			spec.NewLemma("NewViewJustified", c.newViewJustified).Reads("newView", "viewChange", "accepted").
 				Doc("a correct primary's new-view follows from view-changes"),
 			spec.LemmaForAll("ExecutedCommitted", replicas, c.executedCommitted).Reads("executed", "commit").
-				Doc("what is executed is committed"),
+				Doc("every executed request is committed"),
 		},
 		Implies: []string{"Agreement", "PreparedUnique", "ExecutedPrepared", "ViewChangesMeetCommits"},
 	}
@@ -197,7 +197,7 @@ func (c Config) acceptedInView(s *State, at Seat) error {
 	l := s.Replica.At(at.Replica)
 	entered := l.View > at.View || l.View == at.View && !l.Waiting
 	if xs := c.acceptedAt(s, at); len(xs) > 0 && !entered {
-		return invariants.Errorf("%v has accepted %v in view %d, and not entered it", at.Replica, xs, at.View)
+		return invariants.Errorf("%v has accepted %v in view %d without entering that view", at.Replica, xs, at.View)
 	}
 	return nil
 }
@@ -222,12 +222,12 @@ func (c Config) viewChangeTrue(s *State, r Replica) error {
 			continue
 		}
 		if s.Replica.At(r).View < m.View {
-			return invariants.Errorf("%v has sent a view-change for view %d, and is in view %d", r, m.View, s.Replica.At(r).View)
+			return invariants.Errorf("%v has sent a view-change for view %d but is in view %d", r, m.View, s.Replica.At(r).View)
 		}
 		for x := range c.orderable() {
 			told := m.P.Has(Certificate{View: 0, Seq: 1, Request: x})
 			if done := s.Commit.at(0, 1).For(x).Has(r); told != done {
-				return invariants.Errorf("%v tells of %v in view 0: %v; has committed to it: %v", r, x, told, done)
+				return invariants.Errorf("%v reports %v in view 0: %v; its sender has committed to it: %v", r, x, told, done)
 			}
 		}
 	}

@@ -16,33 +16,34 @@ func (c Config) lemmas() []spec.Property[State] {
 		spec.Invariant("QuorumsMeet", func(s *State) error { return c.meet(s, c.voteQuorum(), c.voteQuorum()) }).
 			Doc("two sets of voters have a correct replica in common"),
 		spec.Invariant("ViewChangeQuorumsMeet", func(s *State) error { return c.meet(s, c.voteQuorum(), c.viewChangeQuorum()) }).
-			Doc("a set of voters and one of senders of view-changes have a correct replica in common"),
+			Doc("a set of voters and a set of view-change senders have a correct replica in common"),
 		spec.Invariant("CertificatesCorrect", c.certificatesCorrect).
-			Doc("what has prepared is accepted, and what is committed is committed to, by f + 1 correct replicas in that view"),
+			Doc("f + 1 correct replicas have accepted each prepared request, and have committed " +
+				"to each committed request, in that view"),
 		spec.StepInvariant("NothingTakenBack", c.nothingTakenBack).
-			Doc("no view is returned to, and what was sent or executed remains so"),
+			Doc("views never decrease, and messages and executions are never undone"),
 		spec.StepInvariant("VotesInView", c.votesInView).
-			Doc("a correct replica votes in its view only, and not while it waits for one"),
+			Doc("a correct replica votes only in its current view, and not during a view change"),
 		spec.Invariant("EveryOneAccepted", c.everyOneAccepted).
-			Doc("a correct replica accepts one request for a view and a sequence number"),
+			Doc("a correct replica accepts at most one request per view and sequence number"),
 		spec.Invariant("CommitsPrepared", c.commitsPrepared).
-			Doc("a correct replica commits only to what it has accepted and what has prepared"),
+			Doc("a correct replica sends a commit only for a request that it has accepted and that has prepared"),
 		spec.Invariant("ViewChangesTrue", c.viewChangesTrue).
-			Doc("a view-change of a correct replica tells exactly what its sender has committed to in earlier views"),
+			Doc("a correct replica's view-change reports exactly the requests it committed to in earlier views"),
 		spec.Invariant("ClaimsPrepared", c.claimsPrepared).
-			Doc("the certificates of every view-change that can be received have prepared"),
+			Doc("every certificate in a valid view-change is for a prepared request"),
 		spec.Invariant("EnteredJustified", c.enteredJustified).
 			Doc("a replica that has accepted a request in a later view has accepted all of an O that follows from 2f + 1 view-changes"),
 		spec.Invariant("AcceptedSafe", c.laterAcceptedSafe).
-			Doc("what is committed in a view is all that correct replicas accept in later ones"),
+			Doc("once a request is committed in a view, correct replicas accept no other request in later views"),
 		spec.Invariant("PreparedSafe", c.preparedSafe).
-			Doc("what is committed in a view is all that prepares in it and in later ones"),
+			Doc("once a request is committed in a view, no other request prepares in that view or later"),
 		spec.Invariant("AllExecutedCommitted", c.allExecutedCommitted).
-			Doc("what a correct replica executes is committed in some view"),
+			Doc("every request that a correct replica executes is committed in some view"),
 		spec.Invariant("AcceptedRequested", c.acceptedRequested).
-			Doc("what a correct replica accepts was requested, or is the null request"),
+			Doc("a correct replica accepts only client requests and the null request"),
 		spec.Invariant("NullFillsGap", c.nullFillsGap).
-			Doc("where the null request is accepted, a client's has prepared earlier with a higher sequence number"),
+			Doc("the null request is accepted only if a client request with a higher sequence number prepared earlier"),
 	}
 }
 
@@ -95,10 +96,10 @@ func committers(s *State, b Ballot) spec.Subset[Replica] {
 func (c Config) certificatesCorrect(s *State) error {
 	for b := range c.ballots() {
 		if c.prepared(s, b.View, b.Seq, b.Request) && acceptors(s, b).Len() <= c.Faults {
-			return fmt.Errorf("%v has prepared, and is accepted by %v only", b, acceptors(s, b))
+			return fmt.Errorf("%v has prepared, but only %v have accepted it", b, acceptors(s, b))
 		}
 		if c.committed(s, b.View, b.Seq, b.Request) && committers(s, b).Len() <= c.Faults {
-			return fmt.Errorf("%v is committed, and only %v have committed to it", b, committers(s, b))
+			return fmt.Errorf("%v is committed, but only %v have committed to it", b, committers(s, b))
 		}
 	}
 	return nil
@@ -108,17 +109,17 @@ func (c Config) nothingTakenBack(old, new *State, _ spec.Step) error {
 	for r := range c.replicas().All() {
 		was, is := old.Replica.At(r), new.Replica.At(r)
 		if is.View < was.View || is.View == was.View && is.Waiting && !was.Waiting || is.Executed.Len() < was.Executed.Len() {
-			return fmt.Errorf("%v was %+v, and is %+v", r, *was, *is)
+			return fmt.Errorf("%v changed from %+v to %+v", r, *was, *is)
 		}
 	}
 	for b := range c.ballots() {
 		if !acceptors(new, b).Contains(acceptors(old, b)) || !committers(new, b).Contains(committers(old, b)) {
-			return fmt.Errorf("a vote for %v was taken back", b)
+			return fmt.Errorf("a vote for %v was withdrawn", b)
 		}
 	}
 	for m := range old.ViewChanges.All() {
 		if !new.ViewChanges.Has(m) {
-			return fmt.Errorf("%v was taken back", m)
+			return fmt.Errorf("%v was withdrawn", m)
 		}
 	}
 	return nil
@@ -130,7 +131,7 @@ func (c Config) votesInView(old, new *State, _ spec.Step) error {
 		for r := range after.Union(committers(new, b)).All() {
 			voted := after.Has(r) && !before.Has(r) || committers(new, b).Has(r) && !committers(old, b).Has(r)
 			if l := new.Replica.At(r); voted && (l.View != b.View || l.Waiting) {
-				return fmt.Errorf("%v votes for %v, and is in view %d, waiting: %v", r, b, l.View, l.Waiting)
+				return fmt.Errorf("%v votes for %v but is in view %d (waiting: %v)", r, b, l.View, l.Waiting)
 			}
 		}
 	}
@@ -143,7 +144,7 @@ func (c Config) everyOneAccepted(s *State) error {
 		for x := range c.orderable() {
 			some := acceptors(s, Ballot{v, n, x})
 			if twice := all.Intersect(some); twice.Len() > 0 {
-				return fmt.Errorf("%v have accepted %v, and another request, for sequence number %d in view %d", twice, x, n, v)
+				return fmt.Errorf("%v have accepted both %v and another request for sequence number %d in view %d", twice, x, n, v)
 			}
 			all = all.Union(some)
 		}
@@ -155,7 +156,7 @@ func (c Config) commitsPrepared(s *State) error {
 	for b := range c.ballots() {
 		done := committers(s, b)
 		if !acceptors(s, b).Contains(done) {
-			return fmt.Errorf("%v have committed to %v, and only %v have accepted it", done, b, acceptors(s, b))
+			return fmt.Errorf("%v have committed to %v, but only %v have accepted it", done, b, acceptors(s, b))
 		}
 		if done.Len() > 0 && !c.prepared(s, b.View, b.Seq, b.Request) {
 			return fmt.Errorf("%v have committed to %v, which has not prepared", done, b)
@@ -172,7 +173,7 @@ func (c Config) viewChangesTrue(s *State) error {
 		for b := range c.ballots() {
 			told := m.P.Has(Certificate{View: b.View, Seq: uint8(b.Seq), Request: b.Request})
 			if done := b.View < m.View && committers(s, b).Has(m.From); told != done {
-				return fmt.Errorf("%v: tells of %v: %v, its sender has committed to it: %v", m, b, told, done)
+				return fmt.Errorf("%v reports %v: %v; its sender has committed to it: %v", m, b, told, done)
 			}
 		}
 	}
@@ -198,7 +199,7 @@ func (c Config) enteredJustified(s *State) error {
 	for b := range c.ballots() {
 		for r := range acceptors(s, b).All() {
 			if b.View > 0 && !c.entersWith(s, r, b.View) {
-				return fmt.Errorf("%v has accepted %v, and not all of any O that follows from view-changes", r, b)
+				return fmt.Errorf("%v has accepted %v, but not all of any O that follows from view-changes", r, b)
 			}
 		}
 	}
@@ -240,7 +241,7 @@ func (c Config) safeFrom(s *State, taken func(b, d Ballot) bool) error {
 		}
 		for d := range c.ballots() {
 			if d.Seq == b.Seq && d.Request != b.Request && taken(b, d) {
-				return fmt.Errorf("%v is committed, and there is %v", b, d)
+				return fmt.Errorf("%v is committed, but %v conflicts with it", b, d)
 			}
 		}
 	}
@@ -265,7 +266,7 @@ func (c Config) allExecutedCommitted(s *State) error {
 func (c Config) acceptedRequested(s *State) error {
 	for b := range c.ballots() {
 		if acceptors(s, b).Len() > 0 && !spec.None(b.Request) && !s.Requested.Has(b.Request) {
-			return fmt.Errorf("%v is accepted, which no client has requested", b)
+			return fmt.Errorf("%v is accepted, but no client has requested it", b)
 		}
 	}
 	return nil
@@ -274,7 +275,7 @@ func (c Config) acceptedRequested(s *State) error {
 func (c Config) nullFillsGap(s *State) error {
 	for b := range c.ballots() {
 		if spec.None(b.Request) && acceptors(s, b).Len() > 0 && !c.gapBefore(s, b) {
-			return fmt.Errorf("%v is accepted, and no request has prepared with a higher sequence number in an earlier view", b)
+			return fmt.Errorf("%v is accepted, but no request has prepared with a higher sequence number in an earlier view", b)
 		}
 	}
 	return nil
@@ -297,7 +298,7 @@ func (c Config) stages() []spec.Property[State] {
 	}
 	return []spec.Property[State]{
 		spec.Temporal("LastViewReached", spec.LeadsTo(c.requested(), inLast("last view reached", true))).
-			Doc("the requests are answered, or all correct replicas come to the last view"),
+			Doc("the requests are answered, or all correct replicas reach the last view"),
 		spec.Temporal("LastViewEntered", spec.LeadsTo(c.requested(), inLast("last view entered", false))).
 			Doc("the requests are answered, or all correct replicas enter the last view"),
 	}

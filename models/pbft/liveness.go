@@ -42,7 +42,7 @@ func (c Config) live(m spec.Model[State]) spec.Model[State] {
 	}
 	m.Properties = append(m.Properties,
 		spec.Temporal("RequestExecuted", spec.LeadsTo(c.requested(), c.executed())).
-			Doc("section 4.5.2: what a client requests is executed by f + 1 correct replicas, whose replies agree"))
+			Doc("section 4.5.2: every client request is executed by f + 1 correct replicas, whose replies agree"))
 	return m
 }
 
@@ -52,7 +52,8 @@ func (c Config) executed() spec.Formula[State]  { return spec.Pred("executed", c
 // enoughSeqs: a request for which there is no sequence number would never be executed.
 func (c Config) enoughSeqs() error {
 	if c.Requests.Len() > c.Seqs {
-		return fmt.Errorf("requests = %d, seqs = %d: want no more requests than sequence numbers with faulty-primaries", c.Requests.Len(), c.Seqs)
+		return fmt.Errorf("requests = %d, seqs = %d; expected requests <= seqs with --faulty-primaries", c.Requests.Len(),
+			c.Seqs)
 	}
 	return nil
 }

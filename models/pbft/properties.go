@@ -12,7 +12,7 @@ import (
 // not recorded.
 func (c Config) typeOK(s *State) error {
 	if s.Faulty.Len() != c.Faults {
-		return fmt.Errorf("faulty = %v, want %d", s.Faulty, c.Faults)
+		return fmt.Errorf("faulty = %v; expected %d replicas", s.Faulty, c.Faults)
 	}
 	for r := range c.replicas().All() {
 		if l := s.Replica.At(r); l.View >= c.Views || l.Executed.Len() > c.Seqs {
@@ -88,7 +88,8 @@ func (c Config) executedPrepared(s *State) error {
 	for r := range c.replicas().All() {
 		for n, x := range s.Replica.At(r).Executed.All() {
 			if most := c.preparedAt(s, n, x); most <= c.Faults {
-				return fmt.Errorf("%v has executed %v with sequence number %d, which has prepared at %d correct replicas in a view, want %d or more",
+				return fmt.Errorf("%v has executed %v with sequence number %d, which has prepared at %d correct "+
+					"replicas in a view; expected at least %d",
 					r, x, n, most, c.Faults+1)
 			}
 		}
@@ -117,7 +118,8 @@ func (c Config) viewChangesMeetCommits(s *State) error {
 		for x := range c.orderable() {
 			for w := v + 1; w < c.Views; w++ {
 				if a, b, found := c.apart(s, *s.Commit.at(v, n).For(x), changed[w]); found {
-					return fmt.Errorf("together with the faulty %v, %v make a committed certificate for %v with sequence number %d in view %d, and %v enough view-changes for view %d",
+					return fmt.Errorf("together with the faulty replicas %v, %v form a committed certificate for %v with sequence "+
+						"number %d in view %d, and %v form a view-change quorum for view %d",
 						s.Faulty, a, x, n, v, b, w)
 				}
 			}

@@ -23,7 +23,7 @@ func (c Config) implements(n int) spec.Property[State] {
 			}
 		}
 		return chosen
-	}).Doc(fmt.Sprintf("section 4.2: what commits with sequence number %d is chosen by consensus", n))
+	}).Doc(fmt.Sprintf("section 4.2: the request that commits with sequence number %d is chosen by consensus", n))
 }
 
 func last(values spec.Domain[consensus.Value]) (v consensus.Value) {

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "transactions without a coordinator, and snapshot isolation (Peng and Dabek, Percolator, OSDI 2010, section 2.2)"
+const doc = "snapshot isolation without a central coordinator (Peng and Dabek, Percolator, OSDI 2010, section 2.2)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -24,37 +24,39 @@ var Protocol = catalog.Entry{
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoConflictCheck, Doc: "a transaction writes a key that was written since it began",
-			Rule: "a key is locked unless it was written since the transaction began", Violates: "NoLostUpdate",
+			Name: NoConflictCheck, Doc: "a transaction writes a key that another transaction wrote after it began",
+			Rule: "a key can be locked only if it has not been written since the transaction began", Violates: "NoLostUpdate",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: PrimaryLast, Doc: "a transaction locks other keys before its primary, and others take it for aborted",
+			Name: PrimaryLast, Doc: "a transaction locks other keys before its primary, so others treat it as aborted",
 			Rule: "the primary is locked first", Violates: "AllOrNothing",
 			Exposed: constants(1, 2),
 		},
 		{
-			Name: BlindCommit, Doc: "a client commits its primary without looking whether others have aborted the transaction",
-			Rule: "the primary has to be locked still", Violates: "AllOrNothing",
+			Name: BlindCommit, Doc: "a client commits its primary without checking whether the transaction was aborted",
+			Rule: "the primary must still be locked", Violates: "AllOrNothing",
 			Exposed: constants(1, 2),
 		},
 		{
-			Name: IgnorePrimary, Doc: "whoever finds a lock removes it, although the transaction is committed",
-			Rule: "whoever finds a lock asks the primary what became of the transaction", Violates: "AllOrNothing",
+			Name: IgnorePrimary, Doc: "a client removes any lock that it finds, even if the transaction is committed",
+			Rule: "a client that finds a lock checks the primary for the transaction's outcome", Violates: "AllOrNothing",
 			Exposed: constants(1, 2),
 		},
 		{
-			Name: EarlyTimestamp, Doc: "a transaction takes the time of its commit before it has locked its keys, and appears in a snapshot that was read",
-			Rule: "the time of the commit is taken when all keys are locked", Violates: "SameSnapshot",
+			Name: EarlyTimestamp, Doc: "a transaction gets its commit timestamp before locking its keys, so it can " +
+				"appear in a snapshot that was already read",
+			Rule: "the commit timestamp is obtained after all keys are locked", Violates: "SameSnapshot",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: IgnoreLock, Doc: "a transaction reads past a lock, and misses a write that is committed before it began",
+			Name: IgnoreLock,
+			Doc:  "a transaction ignores a lock when reading, and misses a write that committed before it began",
 			Rule: "a read waits for an older lock", Violates: "SameSnapshot",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: WaitForClient, Doc: "whoever finds a lock waits for the client that has it, which has crashed",
+			Name: WaitForClient, Doc: "a client that finds a lock waits forever for its crashed owner",
 			Rule: "a lock whose client may have crashed is removed", Violates: "Unlocked",
 			Exposed: constants(1, 1),
 		},

@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "a primary and a backup that a view service appoints (Alsberg and Day, A Principle for Resilient Sharing of Distributed Resources)"
+const doc = "primary-backup replication with a view service (Alsberg and Day, A Principle for " +
+	"Resilient Sharing of Distributed Resources)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -26,8 +27,9 @@ var Protocol = catalog.Entry{
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoAck, Doc: "the view service goes on when the primary does not answer, and a backup without a copy is promoted",
-			Rule: "the service goes on when the primary has acknowledged the view", Violates: "Linearizable",
+			Name: NoAck,
+			Doc:  "the view service advances without the primary's acknowledgement, so it can promote a backup that has no copy",
+			Rule: "the view service advances only after the primary has acknowledged the view", Violates: "Linearizable",
 			Exposed: constants(3, 3, 1),
 		},
 		{
@@ -41,28 +43,29 @@ var Protocol = catalog.Entry{
 			Exposed: constants(3, 2, 1),
 		},
 		{
-			Name: LocalRead, Doc: "a primary answers reads on its own, and has been replaced",
-			Rule: "the primary answers a read when the backup has accepted it", Violates: "Linearizable",
+			Name: LocalRead, Doc: "a primary serves reads locally, even after it has been replaced",
+			Rule: "the primary serves a read only after the backup has accepted it", Violates: "Linearizable",
 			Exposed: constants(2, 2, 1),
 		},
 		{
 			Name: AnyView, Doc: "a server accepts requests from the primary of an older view",
-			Rule: "the backup accepts requests of its own view", Violates: "Linearizable",
+			Rule: "the backup accepts requests only from its own view", Violates: "Linearizable",
 			Exposed: constants(2, 2, 1),
 		},
 		{
-			Name: EarlyWrite, Doc: "a new backup accepts a write, and then the copy arrives, which is older",
-			Rule: "a new backup accepts requests when it has its copy", Violates: "Linearizable",
+			Name: EarlyWrite, Doc: "a new backup accepts a write before its copy arrives, and the older copy overwrites it",
+			Rule: "a new backup accepts requests only after it has its copy", Violates: "Linearizable",
 			Exposed: constants(3, 3, 1),
 		},
 		{
-			Name: NoTable, Doc: "the servers have no table of the writes that they know, and execute one again that arrives again",
+			Name: NoTable, Doc: "servers keep no table of executed writes, so they execute duplicates",
 			Rule: "a write is executed once, however often it arrives", Violates: "Linearizable",
 			Exposed: constants(2, 1, 2),
 		},
 		{
-			Name: ValueOnly, Doc: "a new backup gets the value and not the table, and as the primary executes a write again",
-			Rule: "a new backup gets a copy of the table, too", Violates: "Linearizable",
+			Name: ValueOnly,
+			Doc:  "a new backup gets the value but not the duplicate table, so it repeats a write after becoming primary",
+			Rule: "a new backup also gets a copy of the duplicate table", Violates: "Linearizable",
 			Exposed: constants(3, 3, 2),
 		},
 	},

@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "acknowledgements of consumers and confirms of publishers (RabbitMQ, Consumer Acknowledgements and Publisher Confirms)"
+const doc = "consumer acknowledgements and publisher confirms (RabbitMQ, Consumer " +
+	"Acknowledgements and Publisher Confirms)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -22,49 +23,53 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{
 		{Name: "messages", Doc: "messages", Min: 1, Max: MaxMessages, Default: 2},
 		{Name: "consumers", Doc: "consumers, each with a channel", Min: 1, Max: MaxConsumers, Default: 1},
-		{Name: "prefetch", Doc: "how many messages a consumer may have that it has not acknowledged", Min: 1, Max: MaxMessages, Default: MaxMessages},
-		{Name: "crashes", Doc: "how often a consumer can crash", Min: 0, Max: MaxCrashes, Default: 1},
-		{Name: "restarts", Doc: "how often the broker can restart", Min: 0, Max: MaxRestarts, Default: 1},
+		{Name: "prefetch", Doc: "maximum number of unacknowledged messages per consumer",
+			Min: 1, Max: MaxMessages, Default: MaxMessages},
+		{Name: "crashes", Doc: "maximum number of consumer crashes", Min: 0, Max: MaxCrashes, Default: 1},
+		{Name: "restarts", Doc: "maximum number of broker restarts", Min: 0, Max: MaxRestarts, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: AutoAck, Doc: "automatic acknowledgement: the broker forgets a message when it delivers it, and the consumer crashes",
+			Name: AutoAck,
+			Doc:  "automatic acknowledgement: the broker discards a message on delivery, so it is lost if the consumer crashes",
 			Rule: "the broker keeps a message until it is acknowledged", Violates: "NotLost",
 			Exposed: constants(1, 1, 1, 0),
 		},
 		{
-			Name: AckMultiple, Doc: "a consumer acknowledges a message, and with multiple all that it received before",
+			Name: AckMultiple,
+			Doc:  "a consumer acknowledges with the multiple flag, which also covers earlier unprocessed messages",
 			Rule: "a consumer acknowledges what it has processed", Violates: "NotLost",
 			Exposed: constants(2, 1, 1, 0),
 		},
 		{
-			Name: Transient, Doc: "messages are not persistent, and the broker confirms them all the same",
-			Rule: "the broker writes persistent messages to its disk", Violates: "NotLost",
+			Name: Transient, Doc: "the broker confirms messages although they are not persistent",
+			Rule: "the broker writes persistent messages to disk", Violates: "NotLost",
 			Exposed: constants(1, 1, 0, 1),
 		},
 		{
-			Name: EarlyConfirm, Doc: "the broker confirms a persistent message when it has it in memory",
-			Rule: "the broker confirms a message when it is saved", Violates: "NotLost",
+			Name: EarlyConfirm, Doc: "the broker confirms a persistent message that is only in memory",
+			Rule: "the broker confirms a message only after it is on disk", Violates: "NotLost",
 			Exposed: constants(1, 1, 0, 1),
 		},
 		{
 			Name: NoConfirms, Doc: "the publisher does not wait for the broker's confirmation",
-			Rule: "the publisher sends again what was not confirmed", Violates: "NotLost",
+			Rule: "the publisher resends unconfirmed messages", Violates: "NotLost",
 			Exposed: constants(1, 1, 0, 1),
 		},
 		{
-			Name: Unroutable, Doc: "the publisher does not set mandatory, and the broker confirms a message that no queue has got",
-			Rule: "the publisher sends again what no queue has got", Violates: "NotLost",
+			Name: Unroutable,
+			Doc:  "the publisher does not set mandatory, so the broker confirms a message that was not routed to any queue",
+			Rule: "the publisher resends messages that were not routed to any queue", Violates: "NotLost",
 			Exposed: constants(1, 1, 0, 0),
 		},
 		{
-			Name: Requeue, Doc: "a message that cannot be processed goes back to the queue, again and again",
-			Rule: "what cannot be processed is put aside", Violates: "AllSettled",
+			Name: Requeue, Doc: "a message that cannot be processed is requeued forever",
+			Rule: "a message that cannot be processed is dead-lettered", Violates: "AllSettled",
 			Exposed: constants(1, 1, 0, 0),
 		},
 		{
-			Name: NoPrefetch, Doc: "a consumer does not limit how many messages it may have, and processes a later one first",
-			Rule: "a consumer has no more messages that it has not acknowledged than it has asked for", Violates: "InOrder",
+			Name: NoPrefetch, Doc: "a consumer has no prefetch limit and processes messages out of order",
+			Rule: "a consumer never has more unacknowledged messages than its prefetch limit", Violates: "InOrder",
 			Exposed: map[string]int{"messages": 2, "consumers": 1, "prefetch": 1, "crashes": 0, "restarts": 0},
 		},
 	},

@@ -16,15 +16,16 @@ func (c *Config) requestVoteGuards(s *State, i Server, g *spec.Guards) {
 func (c *Config) becomeLeaderGuards(s *State, i Server, g *spec.Guards) {
 	n := s.Server.At(i)
 	isCandidate(n, i, g)
-	g.Need(c.isQuorum(n.VotesGranted.Len()), "%v has the votes of %v, which are no majority of %d", i, n.VotesGranted, c.Servers.Len())
+	g.Need(c.isQuorum(n.VotesGranted.Len()), "%v has the votes of %v, which are not a majority of %d", i, n.VotesGranted,
+		c.Servers.Len())
 }
 
 func isCandidate(n *ServerState, i Server, g *spec.Guards) {
-	g.Need(n.Role == Candidate, "%v is a %v in term %d, and no candidate", i, n.Role, n.CurrentTerm)
+	g.Need(n.Role == Candidate, "%v is a %v in term %d, not a candidate", i, n.Role, n.CurrentTerm)
 }
 
 func isLeader(n *ServerState, i Server, g *spec.Guards) {
-	g.Need(n.Role == Leader, "%v is a %v in term %d, and no leader", i, n.Role, n.CurrentTerm)
+	g.Need(n.Role == Leader, "%v is a %v in term %d, not a leader", i, n.Role, n.CurrentTerm)
 }
 
 func (c *Config) clientRequestGuards(s *State, i Server, g *spec.Guards) {
@@ -41,8 +42,8 @@ func (c *Config) appendEntriesGuards(s *State, i, j Server, count int, g *spec.G
 		g.Need(count <= last, "the log of %v ends at index %d, before prevLogIndex %d", i, last, count)
 		return
 	}
-	g.Need(next-1 <= last, "nextIndex[%v] of %v is %d, its log ends at %d", j, i, next, last)
-	g.Need(next-1+count <= last, "%v has no entry %d for %v, its log ends at %d", i, next, j, last)
+	g.Need(next-1 <= last, "nextIndex[%v] of %v is %d; its log ends at %d", j, i, next, last)
+	g.Need(next-1+count <= last, "%v has no entry %d for %v; its log ends at %d", i, next, j, last)
 }
 
 func (c *Config) advanceCommitIndexGuards(s *State, i Server, g *spec.Guards) {
@@ -53,7 +54,7 @@ func (c *Config) advanceCommitIndexGuards(s *State, i Server, g *spec.Guards) {
 }
 
 func (c *Config) updateTermGuards(n *ServerState, m Message, g *spec.Guards) {
-	g.Need(m.Term > n.CurrentTerm, "%v is in term %d already, the message is of term %d", m.To, n.CurrentTerm, m.Term)
+	g.Need(m.Term > n.CurrentTerm, "%v is already in term %d; the message is from term %d", m.To, n.CurrentTerm, m.Term)
 	g.Need(c.Bug != IgnoreTerm, "%v does not adopt newer terms", m.To)
 }
 
@@ -61,7 +62,8 @@ func (c *Config) updateTermGuards(n *ServerState, m Message, g *spec.Guards) {
 // receiver has adopted that.
 func isFor(t MessageType, n *ServerState, m *Message, g *spec.Guards) {
 	g.Need(m.Type == t, "the message is a %v", m.Type)
-	g.Need(m.Term <= n.CurrentTerm, "%v is in term %d and has to adopt term %d of the message first (UpdateTerm)", m.To, n.CurrentTerm, m.Term)
+	g.Need(m.Term <= n.CurrentTerm, "%v is in term %d and must first adopt the message's term %d (UpdateTerm)", m.To,
+		n.CurrentTerm, m.Term)
 }
 
 func (c *Config) handleRequestVoteRequestGuards(n *ServerState, m Message, g *spec.Guards) {
@@ -70,44 +72,46 @@ func (c *Config) handleRequestVoteRequestGuards(n *ServerState, m Message, g *sp
 
 // grants: what the receiver of a vote request looks at.
 func (c *Config) grants(n *ServerState, m Message, g *spec.Guards) {
-	g.Need(m.Term == n.CurrentTerm, "%v is in term %d, the request is of term %d", m.To, n.CurrentTerm, m.Term)
+	g.Need(m.Term == n.CurrentTerm, "%v is in term %d; the request is from term %d", m.To, n.CurrentTerm, m.Term)
 	g.Need(spec.None(n.VotedFor) || n.VotedFor == m.From, "%v has voted for %v in term %d", m.To, n.VotedFor, n.CurrentTerm)
 	last := uint8(n.Log.Len())
 	g.Need(m.LastLogTerm > n.lastTerm() || m.LastLogTerm == n.lastTerm() && m.LastLogIndex >= last,
-		"the log of %v ends with index %d of term %d, that of %v with index %d of term %d", m.To, last, n.lastTerm(), m.From, m.LastLogIndex, m.LastLogTerm)
+		"the log of %v ends at index %d of term %d, and the log of %v at index %d of term %d", m.To, last, n.lastTerm(),
+		m.From, m.LastLogIndex, m.LastLogTerm)
 }
 
 func (c *Config) handleRequestVoteResponseGuards(n *ServerState, m Message, g *spec.Guards) {
 	g.Need(m.Type == RequestVoteResponse, "the message is a %v", m.Type)
 	g.Need(m.Granted, "%v did not grant its vote", m.From)
-	g.Need(c.isOurs(n, &m), "%v is in term %d, the vote is of term %d", m.To, n.CurrentTerm, m.Term)
+	g.Need(c.isOurs(n, &m), "%v is in term %d; the vote is from term %d", m.To, n.CurrentTerm, m.Term)
 	isCandidate(n, m.To, g)
-	g.Need(!n.VotesGranted.Has(m.From), "%v has counted the vote of %v already", m.To, m.From)
+	g.Need(!n.VotesGranted.Has(m.From), "%v has already counted the vote of %v", m.To, m.From)
 }
 
 func (c *Config) handleAppendEntriesRequestGuards(n *ServerState, m Message, g *spec.Guards) {
 	isFor(AppendEntriesRequest, n, &m, g)
-	g.Need(m.Term < n.CurrentTerm || n.Role != Leader, "%v leads term %d itself", m.To, n.CurrentTerm)
+	g.Need(m.Term < n.CurrentTerm || n.Role != Leader, "%v is itself the leader of term %d", m.To, n.CurrentTerm)
 }
 
 // appends: what the receiver of an append request looks at.
 func (c *Config) appends(n *ServerState, m Message, g *spec.Guards) {
-	g.Need(m.Term == n.CurrentTerm, "%v is in term %d, the request is of term %d", m.To, n.CurrentTerm, m.Term)
+	g.Need(m.Term == n.CurrentTerm, "%v is in term %d; the request is from term %d", m.To, n.CurrentTerm, m.Term)
 	prev := int(m.PrevLogIndex)
 	g.Need(prev <= n.Log.Len(), "the log of %v ends at index %d, before prevLogIndex %d", m.To, n.Log.Len(), prev)
-	g.Need(prev == 0 || n.Log.Get(prev).Term == m.PrevLogTerm, "the entry of %v at prevLogIndex %d is not of term %d", m.To, prev, m.PrevLogTerm)
+	g.Need(prev == 0 || n.Log.Get(prev).Term == m.PrevLogTerm, "the entry of %v at prevLogIndex %d is not from term %d",
+		m.To, prev, m.PrevLogTerm)
 }
 
 func (c *Config) handleAppendEntriesResponseGuards(n *ServerState, m Message, g *spec.Guards) {
 	g.Need(m.Type == AppendEntriesResponse, "the message is a %v", m.Type)
-	g.Need(m.Term == n.CurrentTerm, "%v is in term %d, the response is of term %d", m.To, n.CurrentTerm, m.Term)
+	g.Need(m.Term == n.CurrentTerm, "%v is in term %d; the response is from term %d", m.To, n.CurrentTerm, m.Term)
 	isLeader(n, m.To, g)
 	if c.follows {
 		return
 	}
 	match, next := n.MatchIndex.Get(m.From), n.NextIndex.Get(m.From)
-	g.Need(m.Index > match, "%v knows already that the log of %v matches up to %d", m.To, m.From, match)
-	g.Need(m.Success || next == m.Index+1, "%v has refused index %d, but nextIndex is %d", m.From, m.Index, next)
+	g.Need(m.Index > match, "%v already knows that the log of %v matches up to %d", m.To, m.From, match)
+	g.Need(m.Success || next == m.Index+1, "%v has rejected index %d, but nextIndex is %d", m.From, m.Index, next)
 }
 
 // Of the form for liveness: what its servers do is enabled as it is in Model.
@@ -117,13 +121,14 @@ func (c *Config) onGuards(name func(*State, Server, *spec.Guards)) func(*LiveSta
 }
 
 func (c *Config) liveTimeoutGuards(s *LiveState, i Server, g *spec.Guards) {
-	g.Need(!s.Settled || c.calm(s), "timers have settled, and there is a leader, or one to be, or a message on its way")
+	g.Need(!s.Settled || c.calm(s),
+		"timers have settled, and there is a leader, a candidate about to win, or a message in transit")
 	c.onGuards(c.timeoutGuards)(s, i, g)
 }
 
 func (c *Config) liveClientRequestGuards(s *LiveState, i Server, g *spec.Guards) {
 	n := s.Server.At(i)
-	g.Need(n.lastTerm() < n.CurrentTerm, "%v has a command of its term %d already", i, n.CurrentTerm)
+	g.Need(n.lastTerm() < n.CurrentTerm, "%v already has a command from its term %d", i, n.CurrentTerm)
 	c.onGuards(c.clientRequestGuards)(s, i, g)
 }
 
@@ -132,9 +137,9 @@ func (c *Config) liveAppendEntriesGuards(s *LiveState, i, j Server, g *spec.Guar
 }
 
 func (c *Config) receiveGuards(s *LiveState, j, i Server, g *spec.Guards) {
-	g.Need(*s.Channel.At(i, j) != Message{}, "nothing is on its way from %v to %v", i, j)
+	g.Need(*s.Channel.At(i, j) != Message{}, "no message is in transit from %v to %v", i, j)
 }
 
 func (c *Config) settleGuards(s *LiveState, g *spec.Guards) {
-	g.Need(!s.Settled, "timers have settled already")
+	g.Need(!s.Settled, "timers have already settled")
 }

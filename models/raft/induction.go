@@ -44,15 +44,15 @@ func (c *Config) electionLemmas() []spec.Lemma[State] {
 	servers := c.Servers.All()
 	return []spec.Lemma[State]{
 		spec.NewLemma("OneVote", oneVote).Reads("votes").
-			Doc("a server has given its vote to one candidate of a term"),
+			Doc("a server votes for at most one candidate per term"),
 		spec.LemmaForAll("VoteKept", servers, voteKept).Reads("votes", "currentTerm", "votedFor").
-			Doc("a server that has given its vote remembers it as long as it is in the term"),
+			Doc("a server remembers its vote for as long as it stays in that term"),
 		spec.LemmaForAll("OwnVote", servers, ownVote).Reads("currentTerm", "votedFor", "state").
 			Doc("a candidate or leader has voted for itself, in a term that began with an election"),
 		spec.LemmaForAll("VotesGiven", servers, votesGiven).Reads("votes", "currentTerm", "state").
-			Doc("the votes that a candidate has counted were given to it"),
+			Doc("every vote that a candidate has counted was granted to it"),
 		spec.LemmaForAll("LeaderElected", servers, c.leaderElected).Reads("votes", "currentTerm", "state").
-			Doc("a majority has voted for a leader"),
+			Doc("a leader has the votes of a majority"),
 	}
 }
 
@@ -167,7 +167,7 @@ func oneVote(s *State) error {
 	for a := range s.Messages.All() {
 		for b := range s.Messages.All() {
 			if a.Granted && b.Granted && a.From == b.From && a.Term == b.Term && a.To != b.To {
-				return invariants.Errorf("%v has given its vote in term %d to %v and to %v", a.From, a.Term, a.To, b.To)
+				return invariants.Errorf("%v has voted in term %d for both %v and %v", a.From, a.Term, a.To, b.To)
 			}
 		}
 	}
@@ -178,7 +178,8 @@ func voteKept(s *State, i Server) error {
 	n := s.Server.At(i)
 	for m := range s.Messages.All() {
 		if m.Granted && m.From == i && (m.Term > n.CurrentTerm || m.Term == n.CurrentTerm && n.VotedFor != m.To) {
-			return invariants.Errorf("%v has given its vote in term %d to %v, and is in term %d, having voted for %v", i, m.Term, m.To, n.CurrentTerm, n.VotedFor)
+			return invariants.Errorf("%v granted its vote in term %d to %v, but is in term %d with votedFor = %v", i, m.Term,
+				m.To, n.CurrentTerm, n.VotedFor)
 		}
 	}
 	return nil
@@ -186,7 +187,7 @@ func voteKept(s *State, i Server) error {
 
 func ownVote(s *State, i Server) error {
 	if n := s.Server.At(i); n.Role != Follower && (n.VotedFor != i || n.CurrentTerm == 0) {
-		return invariants.Errorf("%v is %v in term %d, and has voted for %v", i, n.Role, n.CurrentTerm, n.VotedFor)
+		return invariants.Errorf("%v is %v in term %d but has voted for %v", i, n.Role, n.CurrentTerm, n.VotedFor)
 	}
 	return nil
 }
@@ -195,7 +196,8 @@ func votesGiven(s *State, i Server) error {
 	given := s.voters(i)
 	given.Add(i)
 	if n := s.Server.At(i); !given.Contains(n.VotesGranted) {
-		return invariants.Errorf("%v has counted the votes of %v, and %v have voted for it", i, n.VotesGranted, given)
+		return invariants.Errorf("%v has counted the votes of %v, but the servers that voted for it are %v", i,
+			n.VotesGranted, given)
 	}
 	return nil
 }

@@ -13,29 +13,29 @@ import (
 func (c *Config) lemmas() []spec.Property[State] {
 	return []spec.Property[State]{
 		spec.Invariant("MajoritiesMeet", c.majoritiesMeet).
-			Doc("two sets that suffice for a decision have a server in common"),
+			Doc("any two quorums have a server in common"),
 		spec.StepInvariant("TermsGrow", c.eachStep(termGrows)).
 			Doc("no server returns to an older term"),
 		spec.StepInvariant("VoteStays", c.eachStep(voteStays)).
 			Doc("a server does not change its vote in a term"),
 		spec.Invariant("CountedVotes", c.countedVotes).
-			Doc("the votes that a candidate has counted are of its term"),
+			Doc("a candidate counts only votes from its own term"),
 		spec.Invariant("NextIndexInLog", c.nextIndexInLog).
 			Doc("matchIndex < nextIndex <= Len(log) + 1"),
 		spec.Invariant("PrefixOfLeader", c.prefixOfLeader).
 			Doc("up to an entry of a leader's term, a log is a prefix of the leader's"),
 		spec.Invariant("TermsOrdered", c.termsOrdered).
-			Doc("the terms in a log do not decrease, nor exceed currentTerm"),
+			Doc("the terms in a log never decrease and never exceed currentTerm"),
 		spec.StepInvariant("OnlyConflictsDeleted", c.eachStep(onlyConflictsDeleted)).
-			Doc("the first entry that a server deletes is replaced by one of another term"),
+			Doc("the first entry that a server deletes is replaced by one from another term"),
 		spec.Invariant("MatchStored", c.matchStored).
-			Doc("a follower in the leader's term has what the leader knows it to have"),
+			Doc("a follower in the leader's term has every entry up to its matchIndex"),
 		spec.StepInvariant("CommitsOwnTerm", c.commitsOwnTerm).
 			Doc("a leader commits up to an entry of its own term"),
 		spec.StepInvariant("VotesUpToDate", c.votesUpToDate).
-			Doc("a server that votes for another has no log that is more up-to-date"),
+			Doc("a server votes only for a candidate whose log is at least as up-to-date as its own"),
 		spec.Invariant("CommittedInLeader", c.committedInLeader).
-			Doc("a leader has what servers of its term and of older ones know to be committed"),
+			Doc("a leader has every entry that a server in the same or an older term knows to be committed"),
 	}
 }
 
@@ -64,14 +64,14 @@ func (c *Config) eachStep(check func(i Server, old, new *ServerState) error) fun
 
 func termGrows(i Server, old, new *ServerState) error {
 	if new.CurrentTerm < old.CurrentTerm {
-		return fmt.Errorf("%v was in term %d, and is in term %d", i, old.CurrentTerm, new.CurrentTerm)
+		return fmt.Errorf("%v went from term %d to term %d", i, old.CurrentTerm, new.CurrentTerm)
 	}
 	return nil
 }
 
 func voteStays(i Server, old, new *ServerState) error {
 	if new.CurrentTerm == old.CurrentTerm && !spec.None(old.VotedFor) && new.VotedFor != old.VotedFor {
-		return fmt.Errorf("%v had voted for %v in term %d, and now for %v", i, old.VotedFor, old.CurrentTerm, new.VotedFor)
+		return fmt.Errorf("%v voted for %v in term %d, and now for %v", i, old.VotedFor, old.CurrentTerm, new.VotedFor)
 	}
 	return nil
 }
@@ -109,11 +109,11 @@ func (c *Config) nextIndexInLog(s *State) error {
 func (s *State) agree(i, j Server, upTo int) error {
 	a, b := &s.Server.At(i).Log, &s.Server.At(j).Log
 	if a.Len() < upTo || b.Len() < upTo {
-		return fmt.Errorf("the logs of %v and %v have %d and %d entries, want %d", i, j, a.Len(), b.Len(), upTo)
+		return fmt.Errorf("the logs of %v and %v have %d and %d entries; expected %d", i, j, a.Len(), b.Len(), upTo)
 	}
 	for k := 1; k <= upTo; k++ {
 		if a.Get(k) != b.Get(k) {
-			return fmt.Errorf("entry %d of %v is %v, and that of %v is %v", k, i, a.Get(k), j, b.Get(k))
+			return fmt.Errorf("entry %d of %v is %v, but that of %v is %v", k, i, a.Get(k), j, b.Get(k))
 		}
 	}
 	return nil
@@ -155,11 +155,11 @@ func onlyConflictsDeleted(i Server, old, new *ServerState) error {
 	for k, e := range old.Log.All() {
 		switch {
 		case k > new.Log.Len():
-			return fmt.Errorf("%v deletes entry %d, %v, and puts nothing there", i, k, e)
+			return fmt.Errorf("%v deletes entry %d, %v, without replacing it", i, k, e)
 		case new.Log.Get(k).Term != e.Term:
 			return nil
 		case new.Log.Get(k) != e:
-			return fmt.Errorf("%v replaces entry %d, %v, by %v of the same term", i, k, e, new.Log.Get(k))
+			return fmt.Errorf("%v replaces entry %d, %v, with %v of the same term", i, k, e, new.Log.Get(k))
 		}
 	}
 	return nil
@@ -200,7 +200,7 @@ func (c *Config) votesUpToDate(old, new *State, _ spec.Step) error {
 			continue
 		}
 		if upToDate(voter, candidate) && !upToDate(candidate, voter) {
-			return fmt.Errorf("%v votes for %v, and its log is more up-to-date", j, i)
+			return fmt.Errorf("%v votes for %v although its own log is more up-to-date", j, i)
 		}
 	}
 	return nil

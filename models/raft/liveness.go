@@ -102,15 +102,16 @@ func (c Config) LiveModel() spec.Model[LiveState] {
 				Cites("Figure 2, Leaders: if a majority of matchIndex >= N and log[N].term = currentTerm, set commitIndex = N (section 5.4.2)").
 				Guards(c.onGuards(c.advanceCommitIndexGuards)),
 			spec.ForAll2("Receive", pairs, c.receive).Receives(rcvLatest).
-				Cites("Figure 2: the receiver adopts a newer term and answers, in one step").
+				Cites("Figure 2: the receiver adopts a newer term and replies in one step").
 				Guards(c.receiveGuards),
 		},
 		Environment: spec.Environment{"Timeout": spec.Timeout, "ClientRequest": spec.Request},
 		Properties: []spec.Property[LiveState]{
-			spec.Invariant("ElectionSafety", c.liveElectionSafety).Doc("Figure 3: at most one leader in a term"),
+			spec.Invariant("ElectionSafety", c.liveElectionSafety).Doc("Figure 3: at most one leader per term"),
 			spec.AlwaysEventually("EventuallyLeader", c.leads).
-				Doc("section 5.6: a leader is elected eventually, and again whenever none is left, if timers settle"),
-			spec.Reachable("SplitVote", c.splitVote).Doc("all are candidates in one term, and each has voted for itself").
+				Doc("section 5.6: if timers settle, a leader is eventually elected whenever there is none"),
+			spec.Reachable("SplitVote", c.splitVote).
+				Doc("all servers are candidates in the same term, and each has voted for itself").
 				Needs("nodes >= 2", c.Servers.Len() >= 2),
 		},
 		Fairness: []spec.Fairness{
@@ -121,7 +122,8 @@ func (c Config) LiveModel() spec.Model[LiveState] {
 	}
 	if c.MaxLog > 0 {
 		m.Properties = append(m.Properties,
-			spec.Eventually("EventuallyCommitted", c.liveSomeCommit).Doc("section 5.6: an entry is committed eventually, if timers settle"))
+			spec.Eventually("EventuallyCommitted", c.liveSomeCommit).
+				Doc("section 5.6: if timers settle, an entry is eventually committed"))
 		m.Fairness = append(m.Fairness, spec.WF("ClientRequest"), spec.WFEach("AdvanceCommitIndex"))
 	}
 	if c.Timers == SettlingTimers {
@@ -145,7 +147,7 @@ func (c *Config) timersFire() spec.Fairness {
 
 func (c *Config) noCrashes() error {
 	if c.MaxCrashes > 0 {
-		return fmt.Errorf("crashes = %d: want none with %s timers", c.MaxCrashes, TimerNames[c.Timers])
+		return fmt.Errorf("crashes = %d; expected 0 with --timers %s", c.MaxCrashes, TimerNames[c.Timers])
 	}
 	return nil
 }
@@ -279,7 +281,7 @@ func (c *Config) liveElectionSafety(s *LiveState) error {
 	for i, j := range c.Servers.Pairs() {
 		a, b := s.Server.At(i), s.Server.At(j)
 		if a.Role == Leader && b.Role == Leader && a.CurrentTerm == b.CurrentTerm {
-			return fmt.Errorf("%v and %v are both leaders in one term", i, j)
+			return fmt.Errorf("%v and %v are both leaders in the same term", i, j)
 		}
 	}
 	return nil

@@ -19,15 +19,15 @@ func (c *Config) matching() *spec.Induction[State] {
 			spec.LemmaForAll("EntryElected", c.holders(), c.entryElected).Reads("log", "votes", "currentTerm", "state").
 				Doc("the creator of an entry was elected in its term, and leads that term or has left it"),
 			spec.LemmaForAll("RequestElected", fates, c.requestElected).Reads("message", "votes", "currentTerm", "state").
-				Doc("the same of an entry in a request"),
+				Doc("the creator of an entry in a request was elected in its term, and leads that term or has left it"),
 			spec.NewLemma("LeaderHasEntry", c.leaderHasEntry).Reads("log", "currentTerm", "state").
-				Doc("a leader has the entries of its term that are in logs"),
+				Doc("a leader has every entry of its term that is in any log"),
 			spec.LemmaForAll("LeaderHasRequest", fates, c.leaderHasRequest).Reads("message", "log", "currentTerm", "state").
-				Doc("a leader has the entries of its term that are in requests"),
+				Doc("a leader has every entry of its term that is in any request"),
 			spec.NewLemma("SamePrevious", c.samePrevious).Reads("log").
-				Doc("what is before an entry of the same index and term has the same term in all logs"),
+				Doc("entries with the same index and term are preceded by the same term in all logs"),
 			spec.LemmaForAll("RequestSamePrevious", fates, c.requestSamePrevious).Reads("message", "log").
-				Doc("the same of an entry in a request, compared with logs and requests"),
+				Doc("an entry in a request is preceded by the same term as in all logs and other requests"),
 		),
 		Implies: []string{"ElectionSafety", "LogMatching"},
 	}
@@ -125,14 +125,14 @@ func (c *Config) elected(s *State, e Entry) error {
 		case m.To == e.Leader:
 			voters.Add(m.From)
 		case m.From == e.Leader:
-			return invariants.Errorf("%v has created %v, and voted for %v", e.Leader, e, m.To)
+			return invariants.Errorf("%v created %v but voted for %v", e.Leader, e, m.To)
 		}
 	}
 	if !c.isQuorum(voters.Len()) {
 		return invariants.Errorf("%v has created %v with the votes of %v", e.Leader, e, voters)
 	}
 	if n := s.Server.At(e.Leader); n.CurrentTerm < e.Term || n.CurrentTerm == e.Term && n.Role != Leader {
-		return invariants.Errorf("%v has created %v, and is %v in term %d", e.Leader, e, n.Role, n.CurrentTerm)
+		return invariants.Errorf("%v created %v but is %v in term %d", e.Leader, e, n.Role, n.CurrentTerm)
 	}
 	return nil
 }
@@ -153,7 +153,8 @@ func (c *Config) leaderHas(s *State, p placed) error {
 			continue
 		}
 		if p.index > n.Log.Len() || n.Log.Get(p.index).Term != p.entry.Term {
-			return invariants.Errorf("%v is leader in term %d, and its log lacks entry %d, %v", i, n.CurrentTerm, p.index, p.entry)
+			return invariants.Errorf("%v is leader in term %d, but its log lacks entry %d, %v", i, n.CurrentTerm, p.index,
+				p.entry)
 		}
 	}
 	return nil
@@ -178,7 +179,8 @@ func (c *Config) requestSamePrevious(s *State, f fate) error {
 func (p placed) sameAs(entries iter.Seq[placed]) error {
 	return each(entries, func(q placed) error {
 		if p.index == q.index && p.entry.Term == q.entry.Term && p.prev != q.prev {
-			return invariants.Errorf("entry %d of term %d is behind one of term %d and behind one of term %d", p.index, p.entry.Term, p.prev, q.prev)
+			return invariants.Errorf("entry %d of term %d follows both an entry of term %d and one of term %d", p.index,
+				p.entry.Term, p.prev, q.prev)
 		}
 		return nil
 	})

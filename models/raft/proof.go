@@ -133,7 +133,7 @@ func withLemmas(k catalog.Constants) (spec.Checkable, error) {
 	if c.Timers != AnyTimers {
 		m := c.LiveModel()
 		m.Properties = append(m.Properties, spec.EventuallyAlways("LeaderStays", c.allFollow).
-			Doc("eventually one server leads a term that all servers are in, and always will"))
+			Doc("eventually one server is permanently the leader of a term that all servers are in"))
 		return m, nil
 	}
 	m := c.Model()

@@ -54,7 +54,7 @@ func (c *Config) firstOfTerm(s *State) error {
 	for i := range c.Servers.All() {
 		n := s.Server.At(i)
 		if first := s.LeaderOf[n.CurrentTerm]; n.Role == Leader && first != i {
-			return fmt.Errorf("%v is leader in term %d, which %v was elected for before", i, n.CurrentTerm, first)
+			return fmt.Errorf("%v is leader in term %d, but %v was already elected in that term", i, n.CurrentTerm, first)
 		}
 	}
 	return nil

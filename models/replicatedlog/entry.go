@@ -9,7 +9,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const about = "what it means to replicate a log: consensus for each slot"
+const about = "the specification of a replicated log: consensus on each slot"
 
 // Value is an entry of the log that the command line offers.
 type Value = consensus.Value
@@ -24,22 +24,22 @@ var Protocol = catalog.Entry{
 	Doc:    about,
 	Topic:  "replication",
 	Params: []catalog.Param{
-		{Name: "entries", Doc: "entries that can be chosen", Min: 1, Max: 3, Default: 2},
-		{Name: "slots", Doc: "slots of the log", Min: 1, Max: MaxSlots, Default: 2},
-		{Name: "batch", Doc: "entries that a step can choose", Min: 1, Max: MaxSlots, Default: 1},
-		{Name: "in-order", Doc: "a slot has to wait for those before it", Switch: true},
+		{Name: "entries", Doc: "number of distinct entries that can be chosen", Min: 1, Max: 3, Default: 2},
+		{Name: "slots", Doc: "number of log slots", Min: 1, Max: MaxSlots, Default: 2},
+		{Name: "batch", Doc: "maximum number of entries chosen in one step", Min: 1, Max: MaxSlots, Default: 1},
+		{Name: "in-order", Doc: "slots are filled in order", Switch: true},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: ChooseAgain, Doc: "a second entry is chosen for a slot beside the first",
+			Name: ChooseAgain, Doc: "a second entry is chosen for a slot in addition to the first",
 			Rule: "Choose: chosen[t] = {}", Violates: "Agreement",
 		},
 		{
-			Name: ChangeMind, Doc: "a second entry is chosen for a slot in the place of the first",
+			Name: ChangeMind, Doc: "a second entry replaces the first in a slot",
 			Rule: "Choose: chosen[t] = {}", Violates: "Stability",
 		},
 		{
-			Name: LeaveGap, Doc: "an entry is chosen for a slot behind one that has none",
+			Name: LeaveGap, Doc: "an entry is chosen for a slot after an empty slot",
 			Rule: "Choose: with InOrder, chosen[t] # {} for all t < s", Violates: "NoGaps",
 			Exposed: map[string]int{"in-order": 1},
 		},

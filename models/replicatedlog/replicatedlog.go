@@ -118,14 +118,14 @@ func (c Config[E]) model(choose *spec.Action2[State[E], int, PerSlot[E]]) spec.M
 	}
 	properties := []spec.Property[State[E]]{
 		spec.Invariant("Agreement", agreement[E]).Doc("at most one entry is chosen for a slot"),
-		spec.StepInvariant("Stability", stability[E]).Doc("what is chosen for a slot stays chosen"),
+		spec.StepInvariant("Stability", stability[E]).Doc("an entry that is chosen for a slot stays chosen"),
 		spec.Reachable("Full", func(s *State[E]) bool { return !s.gapBefore(c.Slots + 1) }).Doc("an entry is chosen for every slot"),
 	}
 	if c.InOrder {
-		properties = append(properties, spec.Invariant("NoGaps", noGaps[E]).Doc("all slots before one that has an entry have one"))
+		properties = append(properties, spec.Invariant("NoGaps", noGaps[E]).Doc("the log has no gaps"))
 	} else {
 		properties = append(properties, spec.Reachable("Gap", func(s *State[E]) bool { return noGaps(s) != nil }).
-			Doc("a slot has an entry, and one before it has none").Needs("slots >= 2", c.Slots >= 2))
+			Doc("a slot has an entry while an earlier slot is empty").Needs("slots >= 2", c.Slots >= 2))
 	}
 	return spec.Model[State[E]]{
 		Name:     "replicatedlog",
@@ -134,7 +134,7 @@ func (c Config[E]) model(choose *spec.Action2[State[E], int, PerSlot[E]]) spec.M
 		Symmetry: c.Domains,
 		Init:     spec.Only(init),
 		Actions: []spec.Action[State[E]]{
-			choose.Cites("entries are chosen for slots that have none"),
+			choose.Cites("entries are chosen for empty slots"),
 		},
 		Properties:    properties,
 		AllowDeadlock: true, // when the log is full, all is done
@@ -158,7 +158,7 @@ func Implements[S, E any](c Config[E], chosen func(s *S, slot int) spec.Set[E]) 
 func agreement[E any](s *State[E]) error {
 	for slot, entries := range s.Chosen.All() {
 		if entries.Len() > 1 {
-			return fmt.Errorf("in slot %d %v are chosen", slot, entries)
+			return fmt.Errorf("in slot %d, %v are chosen", slot, entries)
 		}
 	}
 	return nil
@@ -169,7 +169,7 @@ func stability[E any](old, new *State[E], _ spec.Step) error {
 		is := new.Chosen.Get(slot)
 		for e := range was.All() {
 			if !is.Has(e) {
-				return fmt.Errorf("in slot %d %v was chosen, and then %v", slot, was, is)
+				return fmt.Errorf("in slot %d, %v was chosen and then %v", slot, was, is)
 			}
 		}
 	}
@@ -179,7 +179,7 @@ func stability[E any](old, new *State[E], _ spec.Step) error {
 func noGaps[E any](s *State[E]) error {
 	for slot, entries := range s.Chosen.All() {
 		if entries.Len() > 0 && s.gapBefore(slot) {
-			return fmt.Errorf("%v is chosen in slot %d, behind a slot without an entry", entries, slot)
+			return fmt.Errorf("%v is chosen in slot %d, after an empty slot", entries, slot)
 		}
 	}
 	return nil

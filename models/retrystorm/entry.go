@@ -19,23 +19,23 @@ var Protocol = catalog.Entry{
 	Topic:  "operations",
 	Doc:    doc,
 	Params: []catalog.Param{
-		{Name: "queue", Doc: "requests that the queue holds", Min: 1, Max: MaxQueue, Default: 6},
-		{Name: "patience", Doc: "how long a client waits for an answer", Min: 1, Max: MaxTimeout, Default: 1},
-		{Name: "retries", Doc: "how often a client sends a request again", Min: 0, Max: MaxRetries, Default: 2},
-		{Name: "outage", Doc: "how long the server can stall, all together", Min: 0, Max: MaxOutage, Default: 3},
+		{Name: "queue", Doc: "queue capacity", Min: 1, Max: MaxQueue, Default: 6},
+		{Name: "patience", Doc: "client timeout", Min: 1, Max: MaxTimeout, Default: 1},
+		{Name: "retries", Doc: "maximum number of retries per request", Min: 0, Max: MaxRetries, Default: 2},
+		{Name: "outage", Doc: "maximum total time that the server stalls", Min: 0, Max: MaxOutage, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoBudget, Doc: "clients send requests again whenever they lose patience, and the outage lasts for ever",
-			Rule: "a retry costs a token, and only an answer gives one", Violates: "Recovers",
+			Name: NoBudget, Doc: "clients retry on every timeout, so the overload never ends",
+			Rule: "a retry costs a token, and only a response earns one", Violates: "Recovers",
 		},
 		{
-			Name: RefillAlways, Doc: "each unit of time gives clients a token, whether there was an answer or not",
-			Rule: "a retry costs a token, and only an answer gives one", Violates: "Recovers",
+			Name: RefillAlways, Doc: "clients earn a token per unit of time, whether or not they get a response",
+			Rule: "a retry costs a token, and only a response earns one", Violates: "Recovers",
 		},
 		{
-			Name: EveryTier, Doc: "clients, and two tiers between them and the server, each send again what the one before has sent",
-			Rule: "only clients send a request again", Violates: "FewTries",
+			Name: EveryTier, Doc: "clients and two intermediate tiers all retry, which multiplies the load",
+			Rule: "only clients retry", Violates: "FewTries",
 			Exposed: map[string]int{"retries": 1, "outage": 4},
 		},
 	},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "election of a leader on a ring (Chang and Roberts, An Improved Algorithm for Decentralized Extrema-Finding)"
+const doc = "leader election on a ring (Chang and Roberts, An Improved Algorithm for Decentralized Extrema-Finding)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,32 +20,33 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Params: []catalog.Param{
 		{Name: "nodes", Doc: "nodes", Min: 1, Max: MaxNodes, Default: 4},
-		{Name: "any-order", Doc: "identifiers are in any order on the ring, and not ascending", Switch: true, Default: 1},
+		{Name: "any-order", Doc: "allow identifiers in any order on the ring, instead of only ascending", Switch: true,
+			Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: ForwardAll, Doc: "a candidate passes on greater identifiers, too, and each comes back to its owner",
-			Rule: "a candidate passes on no greater identifiers", Violates: "SmallestWins",
+			Name: ForwardAll, Doc: "a candidate also forwards greater identifiers, so each one returns to its owner",
+			Rule: "a candidate does not forward greater identifiers", Violates: "SmallestWins",
 			Exposed: constants(2),
 		},
 		{
-			Name: LateStart, Doc: "a node passes on identifiers before it begins, and then begins as if it had not",
-			Rule: "a node that has passed on an identifier does not send its own any more", Violates: "SmallestWins",
+			Name: LateStart, Doc: "a node becomes a candidate even though it has already forwarded identifiers",
+			Rule: "a node that has forwarded an identifier does not send its own", Violates: "SmallestWins",
 			Exposed: constants(2),
 		},
 		{
 			Name: EqualIDs, Doc: "two nodes have the same identifier",
-			Rule: "identifiers are different", Violates: "OneLeader",
+			Rule: "identifiers are unique", Violates: "OneLeader",
 			Exposed: constants(2),
 		},
 		{
-			Name: StayCandidate, Doc: "a candidate that passes on a smaller identifier does not conclude that it has lost",
+			Name: StayCandidate, Doc: "a candidate that forwards a smaller identifier does not conclude that it has lost",
 			Rule: "a node that receives a smaller identifier has lost", Violates: "Elected",
 			Exposed: constants(2),
 		},
 		{
-			Name: NoRelay, Doc: "a node that is no candidate does not pass on identifiers",
-			Rule: "nodes that are not candidates pass on every identifier", Violates: "Elected",
+			Name: NoRelay, Doc: "a node that is not a candidate does not forward identifiers",
+			Rule: "nodes that are not candidates forward every identifier", Violates: "Elected",
 			Exposed: constants(2),
 		},
 	},

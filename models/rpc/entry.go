@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "remote procedure calls that are executed at most once (Birrell and Nelson, Implementing Remote Procedure Calls)"
+const doc = "remote procedure calls with at-most-once execution (Birrell and Nelson, " +
+	"Implementing Remote Procedure Calls)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -21,8 +22,8 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "clients"},
 	Params: []catalog.Param{
 		{Name: "clients", Doc: "clients", Min: 1, Max: MaxClients, Default: 2},
-		{Name: "calls", Doc: "calls that each client makes", Min: 1, Max: MaxCalls, Default: 2},
-		{Name: "restarts", Doc: "how often the server can restart", Min: 0, Max: MaxRestarts, Default: 1},
+		{Name: "calls", Doc: "calls per client", Min: 1, Max: MaxCalls, Default: 2},
+		{Name: "restarts", Doc: "maximum number of server restarts", Min: 0, Max: MaxRestarts, Default: 1},
 	},
 	Bugs: []catalog.Bug{
 		{
@@ -31,48 +32,48 @@ var Protocol = catalog.Entry{
 			Exposed: constants(1, 1, 0),
 		},
 		{
-			Name: RecordLate, Doc: "the server records a request when it has been executed, and a duplicate arrives before",
+			Name: RecordLate, Doc: "the server records a request only after executing it, so a duplicate can arrive in between",
 			Rule: "the server records a request before it executes it", Violates: "AtMostOnce",
 			Exposed: constants(1, 1, 0),
 		},
 		{
-			Name: NotLast, Doc: "the server executes every request but the client's last one, and so an old duplicate",
-			Rule: "a new number is greater than all before", Violates: "AtMostOnce",
+			Name: NotLast, Doc: "the server rejects only the client's latest request number, so it executes older duplicates",
+			Rule: "a number is new only if it is greater than all earlier ones", Violates: "AtMostOnce",
 			Exposed: constants(1, 2, 0),
 		},
 		{
-			Name: OneEntry, Doc: "the table has room for one client, whose entry gives way to the next client's",
+			Name: OneEntry, Doc: "the table holds only one client, so the next client evicts its entry",
 			Rule: "an entry is kept until its client's next request", Violates: "AtMostOnce",
 			Exposed: constants(2, 1, 0),
 		},
 		{
-			Name: SharedEntry, Doc: "the server knows clients by an address that they share",
-			Rule: "each client has an entry of its own", Violates: "OwnResult",
+			Name: SharedEntry, Doc: "the server identifies clients by an address that they share",
+			Rule: "each client has its own entry", Violates: "OwnResult",
 			Exposed: constants(2, 1, 0),
 		},
 		{
-			Name: ForgetEpoch, Doc: "a restarted server, its table empty, executes requests from before",
-			Rule: "a restarted server refuses requests from before", Violates: "AtMostOnce",
+			Name: ForgetEpoch, Doc: "a restarted server has an empty table and executes requests from before the restart",
+			Rule: "a restarted server rejects requests from before the restart", Violates: "AtMostOnce",
 			Exposed: constants(1, 1, 1),
 		},
 		{
-			Name: CallAgain, Doc: "a client takes no reply for not executed, and makes the call again as a new one",
-			Rule: "from no reply a client may conclude nothing", Violates: "AtMostOnce",
+			Name: CallAgain, Doc: "a client treats a missing reply as \"not executed\" and retries with a new call",
+			Rule: "a client can conclude nothing from a missing reply", Violates: "AtMostOnce",
 			Exposed: constants(1, 2, 0),
 		},
 		{
-			Name: TimeoutRefused, Doc: "a client takes no reply for a refusal: the call is executed later",
-			Rule: "from no reply a client may conclude nothing", Violates: "RefusedIsOver",
+			Name: TimeoutRefused, Doc: "a client treats a missing reply as a rejection, but the call is executed later",
+			Rule: "a client can conclude nothing from a missing reply", Violates: "RefusedIsOver",
 			Exposed: constants(1, 1, 0),
 		},
 		{
-			Name: ReuseNumber, Doc: "a client that has crashed counts its requests from 1 again",
-			Rule: "sequence numbers survive a crash of the client", Violates: "OwnResult",
+			Name: ReuseNumber, Doc: "a client restarts its sequence numbers at 1 after a crash",
+			Rule: "sequence numbers survive a client crash", Violates: "OwnResult",
 			Exposed: constants(1, 2, 0),
 		},
 		{
-			Name: AnyReply, Doc: "a client takes a late reply to its former call for that to the present one",
-			Rule: "a reply counts for the request that has its number", Violates: "OwnResult",
+			Name: AnyReply, Doc: "a client mistakes a late reply to an earlier call for the reply to the current call",
+			Rule: "a reply is matched to its request by number", Violates: "OwnResult",
 			Exposed: constants(1, 2, 0),
 		},
 	},

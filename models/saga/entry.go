@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const about = "a long transaction whose steps are undone if a later one fails (Garcia-Molina and Salem, Sagas)"
+const about = "a long-running transaction whose steps are undone if a later step fails (Garcia-Molina and Salem, Sagas)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,41 +20,41 @@ var Protocol = catalog.Entry{
 	Topic:  "transactions",
 	Params: []catalog.Param{
 		{Name: "steps", Doc: "steps", Min: 1, Max: MaxSteps, Default: 4},
-		{Name: "pivot", Doc: "the step that cannot be undone; one after the last for none", Min: 1, Max: MaxSteps + 1, Default: 3},
+		{Name: "pivot", Doc: "the step that cannot be undone; steps + 1 means none", Min: 1, Max: MaxSteps + 1, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoKey, Doc: "a service takes a request again that was sent again",
-			Rule: "a service knows a request by its key, and takes it once", Violates: "OnlyOnce",
+			Name: NoKey, Doc: "a service executes a duplicate request again",
+			Rule: "a service identifies a request by its key and executes it once", Violates: "OnlyOnce",
 			Exposed: constants(1, 1),
 		},
 		{
-			Name: NoTombstone, Doc: "a service has nothing to undo, and then the request arrives",
-			Rule: "a step that was undone is refused from then on", Violates: "AllOrNothing",
+			Name: NoTombstone, Doc: "a service ignores an undo that arrives before its request, and then executes the request",
+			Rule: "a step that was undone is rejected from then on", Violates: "AllOrNothing",
 			Exposed: constants(1, 2),
 		},
 		{
-			Name: SkipUnsure, Doc: "the coordinator undoes what is in its log, and not the step that got no answer",
-			Rule: "the saga is undone with the step that got no answer", Violates: "AllOrNothing",
+			Name: SkipUnsure, Doc: "the coordinator undoes only logged steps, not the step that timed out",
+			Rule: "compensation includes the step that timed out", Violates: "AllOrNothing",
 			Exposed: constants(1, 2),
 		},
 		{
-			Name: AbortAnyTime, Doc: "the coordinator gives up while it waits for the pivot, which was done",
-			Rule: "the saga waits for the pivot, and goes on to its end after it", Violates: "AllOrNothing",
+			Name: AbortAnyTime, Doc: "the coordinator gives up while waiting for the pivot, although the pivot succeeded",
+			Rule: "the saga waits for the pivot and then runs to completion", Violates: "AllOrNothing",
 			Exposed: constants(1, 1),
 		},
 		{
-			Name: FirstToLast, Doc: "steps are undone in the order in which they were done",
-			Rule: "steps are undone last first", Violates: "LastFirst",
+			Name: FirstToLast, Doc: "steps are undone in their original order",
+			Rule: "steps are undone in reverse order", Violates: "LastFirst",
 			Exposed: constants(2, 3),
 		},
 		{
-			Name: GiveUp, Doc: "a service fails to undo its step, and the coordinator does not ask again",
-			Rule: "the coordinator asks until a step is undone", Violates: "AllOrNothing",
+			Name: GiveUp, Doc: "the coordinator does not retry a failed undo",
+			Rule: "the coordinator retries until a step is undone", Violates: "AllOrNothing",
 			Exposed: constants(1, 2),
 		},
 		{
-			Name: CannotUndo, Doc: "a service can never undo its step, and the coordinator asks for ever",
+			Name: CannotUndo, Doc: "a service can never undo its step, so the coordinator retries forever",
 			Rule: "each step before the pivot can be undone", Violates: "Ended",
 			Exposed: constants(1, 2),
 		},

@@ -118,21 +118,24 @@ func (c Config) Model() spec.Model[State] {
 		Doc:  about,
 		Init: spec.Only(init),
 		Actions: []spec.Action[State]{
-			spec.ForAll("Do", steps, c.do).Cites("a service knows a request by its key, and takes it once"),
-			spec.ForAll("Refuse", steps, c.refuse).Cites("a service may refuse a step, but none after the pivot"),
+			spec.ForAll("Do", steps, c.do).Cites("a service identifies a request by its key and executes it once"),
+			spec.ForAll("Refuse", steps, c.refuse).Cites("a service may reject a step, but not after the pivot"),
 			spec.Do("Record", c.record).Cites("a step is written to the log when it is done"),
-			spec.Do("Abort", c.abort).Cites("the saga is undone with the step that got no answer, and never after the pivot"),
-			spec.ForAll("Undo", steps, c.undo).Cites("steps are undone last first, and a step that was undone is refused from then on"),
+			spec.Do("Abort", c.abort).Cites("compensation includes the step that timed out, and never starts after the pivot"),
+			spec.ForAll("Undo", steps, c.undo).
+				Cites("steps are undone in reverse order, and an undone step is rejected from then on"),
 		},
 		Environment: spec.Environment{"Abort": spec.Timeout},
 		Properties: []spec.Property[State]{
 			spec.Invariant("OnlyOnce", onlyOnce).Doc("no step takes effect twice"),
-			spec.Invariant("AllOrNothing", allOrNothing).Doc("when all steps are done, each has an effect; when all is undone, none has, now and later"),
-			spec.Invariant("LastFirst", lastFirst).Doc("a step is undone when no later step has an effect any more"),
-			consensus.Implements("OneOutcome", outcomes, c.outcome).Doc("a saga goes on to its end or is undone, once and for all"),
-			spec.Eventually("Ended", c.ended).Doc("in the end all steps are done, or all are undone"),
+			spec.Invariant("AllOrNothing", allOrNothing).
+				Doc("in a completed saga every step is in effect; in an undone saga no step is, now or later"),
+			spec.Invariant("LastFirst", lastFirst).Doc("a step is undone only when no later step is still in effect"),
+			consensus.Implements("OneOutcome", outcomes, c.outcome).Doc("the decision to complete or undo a saga is final"),
+			spec.Eventually("Ended", c.ended).Doc("eventually all steps are done or all are undone"),
 			spec.Reachable("Completed", func(s *State) bool { return int(s.Recorded) == c.Steps }).Doc("all steps are done"),
-			spec.ReachableStep("SeenAndUndone", seenAndUndone).OfActions("Undo").Doc("a step is undone that others could see").
+			spec.ReachableStep("SeenAndUndone", seenAndUndone).OfActions("Undo").
+				Doc("a step is undone after its effect was visible to others").
 				Needs("pivot >= 2 and steps >= 2", c.Pivot >= 2 && c.Steps >= 2),
 			spec.ReachableStep("UndoneBefore", undoneBefore).OfActions("Undo").Doc("a step is undone before its request arrives").
 				Needs("pivot >= 2", c.Pivot >= 2),
@@ -155,9 +158,9 @@ func allOrNothing(s *State) error {
 	for i, effect := range s.Effect.All() {
 		switch {
 		case s.Aborting && s.Left == 0 && effect > 0:
-			return fmt.Errorf("the saga was undone, and step %d has an effect", i)
+			return fmt.Errorf("the saga was undone, but step %d is in effect", i)
 		case int(s.Recorded) == s.Effect.Len() && effect == 0:
-			return fmt.Errorf("the saga is completed, and step %d has no effect", i)
+			return fmt.Errorf("the saga is completed, but step %d is not in effect", i)
 		}
 	}
 	return nil
@@ -187,7 +190,7 @@ func lastFirst(s *State) error {
 	for i := range s.Effect.All() {
 		for j, effect := range s.Effect.All() {
 			if s.Aborting && !s.Left.Has(i) && j > i && effect > 0 {
-				return fmt.Errorf("step %d is undone, and step %d after it has an effect", i, j)
+				return fmt.Errorf("step %d is undone, but the later step %d is in effect", i, j)
 			}
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const about = "Raft's snapshots: compacted logs, sent to servers that lag behind (Ongaro and Ousterhout, section 7)"
+const about = "Raft log compaction, with snapshots sent to lagging servers (Ongaro and Ousterhout, section 7)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,13 +20,14 @@ var Protocol = catalog.Entry{
 	Topic:  "replication",
 	Params: []catalog.Param{
 		{Name: "nodes", Doc: "servers", Min: 1, Max: MaxServers, Default: 3},
-		{Name: "terms", Doc: "terms 1..T; all servers start in term 0", Min: 1, Max: MaxTerms, Default: 2},
-		{Name: "log", Doc: "entries of the longest log, compacted ones included", Min: 1, Max: MaxEntries, Default: 2},
-		{Name: "restarts", Doc: "servers can restart, with the snapshot and the log that they have saved", Switch: true},
+		{Name: "terms", Doc: "maximum term; all servers start in term 0", Min: 1, Max: MaxTerms, Default: 2},
+		{Name: "log", Doc: "maximum log length, including compacted entries", Min: 1, Max: MaxEntries, Default: 2},
+		{Name: "restarts", Doc: "servers can restart from their saved snapshot and log", Switch: true},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: DiscardLog, Doc: "a follower that installs a snapshot discards its whole log, though the entry at the snapshot's end matches",
+			Name: DiscardLog,
+			Doc:  "a follower that installs a snapshot discards its whole log, even if the snapshot's last entry matches",
 			Rule: "Figure 13, receiver 6: retain the entries that follow", Violates: "StoredOnMajority",
 		},
 		{
@@ -34,20 +35,21 @@ var Protocol = catalog.Entry{
 			Rule: "Figure 13, receiver 5: a snapshot replaces those with a smaller index", Violates: "NoRollback",
 		},
 		{
-			Name: OffBySnapshot, Doc: "a server deletes as many entries as lastIncludedIndex says, though it had compacted some before",
+			Name: OffBySnapshot, Doc: "a server deletes lastIncludedIndex entries, although it had already compacted some",
 			Rule: "section 7: a snapshot covers the entries up to lastIncludedIndex", Violates: "StoredOnMajority",
 			Exposed: map[string]int{"log": 3},
 		},
 		{
-			Name: MatchLast, Doc: "a leader takes a reply to be about its whole log, though clients have added entries since the request",
+			Name: MatchLast,
+			Doc:  "a leader treats a reply as covering its whole log, although entries were added after the request",
 			Rule: "Figure 2, State: matchIndex is the last entry known to be on the follower", Violates: "StoredOnMajority",
 		},
 		{
-			Name: NewestResponse, Doc: "a leader takes the reply to an older snapshot for one to its newest",
+			Name: NewestResponse, Doc: "a leader treats the reply to an older snapshot as a reply to its newest",
 			Rule: "Figure 2, State: matchIndex is the last entry known to be on the follower", Violates: "CanCatchUp",
 		},
 		{
-			Name: ForgetTerm, Doc: "lastIncludedTerm is not kept, so that a log that is all compacted ends in term 0",
+			Name: ForgetTerm, Doc: "lastIncludedTerm is not stored, so a fully compacted log ends in term 0",
 			Rule: "section 7: the snapshot includes the last included term", Violates: "LeaderCompleteness",
 		},
 		{
@@ -55,7 +57,7 @@ var Protocol = catalog.Entry{
 			Rule: "section 7: a snapshot covers just the committed entries", Violates: "StoredOnMajority",
 		},
 		{
-			Name: AppendAgain, Doc: "a follower appends an entry again that it has compacted, when the request is late or comes again",
+			Name: AppendAgain, Doc: "a follower appends an already compacted entry again when a request is late or duplicated",
 			Rule: "Figure 2, AppendEntries RPC, receiver 4: append any new entries not already in the log", Violates: "StoredOnMajority",
 		},
 		{
@@ -64,7 +66,7 @@ var Protocol = catalog.Entry{
 			Exposed: map[string]int{"restarts": 1},
 		},
 		{
-			Name: CommitBack, Doc: "a follower believes a late heartbeat, and its commitIndex decreases",
+			Name: CommitBack, Doc: "a follower accepts the commit index of a late heartbeat, so its commitIndex decreases",
 			Rule: "Figure 2, AppendEntries RPC, receiver 5: if leaderCommit > commitIndex", Violates: "NoRollback",
 		},
 	},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "transactions whose timestamps agree with real time (Corbett et al., Spanner, OSDI 2012)"
+const doc = "externally consistent transactions with TrueTime (Corbett et al., Spanner, OSDI 2012)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -21,29 +21,32 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "groups"},
 	Params: []catalog.Param{
 		{Name: "txns", Doc: "transactions", Min: 1, Max: MaxTxns, Default: 2},
-		{Name: "groups", Doc: "groups of servers", Min: 1, Max: MaxGroups, Default: 2},
-		{Name: "uncertainty", Doc: "how far the ends of a clock's interval can be from the time", Min: 0, Max: MaxUncertainty, Default: 1},
-		{Name: "time", Doc: "when the model ends; it begins at 1", Min: 2, Max: MaxTime, Default: 3},
+		{Name: "groups", Doc: "number of server groups", Min: 1, Max: MaxGroups, Default: 2},
+		{Name: "uncertainty", Doc: "maximum distance between the true time and either end of a clock's interval",
+			Min: 0, Max: MaxUncertainty, Default: 1},
+		{Name: "time", Doc: "maximum time, starting at 1", Min: 2, Max: MaxTime, Default: 3},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoWait, Doc: "a transaction is reported at once, and a later read, by another clock, is as of a time before it",
-			Rule: "commit wait: a transaction is reported when its timestamp has surely passed", Violates: "CurrentRead",
+			Name: NoWait, Doc: "a commit is reported immediately, so a later read on another clock can use an earlier timestamp",
+			Rule: "commit wait: a commit is reported only when its timestamp is certainly in the past", Violates: "CurrentRead",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: WaitForLatest, Doc: "a transaction is reported when its timestamp may have passed: when the end of the interval is after it",
-			Rule: "commit wait: the beginning of the interval is after the timestamp", Violates: "ExternalConsistency",
+			Name: WaitForLatest,
+			Doc:  "commit wait ends when the end of the clock's interval passes the timestamp, instead of its start",
+			Rule: "commit wait: the start of the interval is after the timestamp", Violates: "ExternalConsistency",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: WrongClock, Doc: "the time is not in the interval that a clock gives",
-			Rule: "clocks are as good as they say", Violates: "ExternalConsistency",
+			Name: WrongClock, Doc: "the true time can be outside a clock's interval",
+			Rule: "a clock's interval contains the true time", Violates: "ExternalConsistency",
 			Exposed: constants(2, 2),
 		},
 		{
-			Name: IgnorePrepared, Doc: "a timestamp is taken from the coordinator's clock only, and a group has been read as of a later time",
-			Rule: "the timestamp is not before any prepared one", Violates: "SameSnapshot",
+			Name: IgnorePrepared,
+			Doc:  "the timestamp comes from the coordinator's clock alone, although a group has served a read at a later time",
+			Rule: "the commit timestamp is at least every prepare timestamp", Violates: "SameSnapshot",
 			Exposed: constants(1, 1),
 		},
 		{
@@ -52,8 +55,8 @@ var Protocol = catalog.Entry{
 			Exposed: constants(1, 1),
 		},
 		{
-			Name: ApplyEarly, Doc: "a group shows a transaction during the commit wait, and a later read does not see it",
-			Rule: "a group shows a transaction after the commit wait", Violates: "CurrentRead",
+			Name: ApplyEarly, Doc: "a group exposes a transaction during commit wait, and a later read does not see it",
+			Rule: "a group exposes a transaction only after commit wait", Violates: "CurrentRead",
 			Exposed: constants(1, 1),
 		},
 	},

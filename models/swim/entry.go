@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "members that tell who has crashed, with time to refute it (Das et al., SWIM, DSN 2002, section 4.2)"
+const doc = "gossip-based failure detection with refutable suspicions (Das et al., SWIM, DSN 2002, section 4.2)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,48 +20,49 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Nodes:  catalog.NodeCount{Param: "members"},
 	Params: []catalog.Param{
-		{Name: "members", Doc: "members, of which all but one may crash", Min: 1, Max: MaxMembers, Default: 3},
-		{Name: "losses", Doc: "how often a member that is up can seem not to answer", Min: 0, Max: MaxLosses, Default: 2},
+		{Name: "members", Doc: "number of members; all but one may crash", Min: 1, Max: MaxMembers, Default: 3},
+		{Name: "losses", Doc: "maximum number of times a live member appears unresponsive",
+			Min: 0, Max: MaxLosses, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoSuspicion, Doc: "a member that does not answer is taken for dead at once",
-			Rule: "a member that does not answer is suspected first", Violates: "NoFalseDeath",
+			Name: NoSuspicion, Doc: "an unresponsive member is declared dead immediately",
+			Rule: "an unresponsive member is suspected first", Violates: "NoFalseDeath",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: ShortTimer, Doc: "a suspected member is taken for dead before its refutation can have arrived",
+			Name: ShortTimer, Doc: "a suspected member is declared dead before its refutation can arrive",
 			Rule: "a suspected member has time to refute", Violates: "NoFalseDeath",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: SameIncarnation, Doc: "a member says that it is alive without a new incarnation, and remains suspected",
+			Name: SameIncarnation, Doc: "a member announces that it is alive without a new incarnation, so it remains suspected",
 			Rule: "a member refutes in a new incarnation", Violates: "Known",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: EqualAlive, Doc: "what was said before a member was suspected clears it, although it has crashed",
-			Rule: "in the same incarnation suspicion counts more", Violates: "Known",
+			Name: EqualAlive, Doc: "a stale alive message clears the suspicion of a crashed member",
+			Rule: "within one incarnation, suspect overrides alive", Violates: "Known",
 			Exposed: constants(2, 0),
 		},
 		{
-			Name: SuspectHigher, Doc: "a member begins a new incarnation of another to make its suspicion count",
-			Rule: "only a member itself begins a new incarnation", Violates: "OwnIncarnation",
+			Name: SuspectHigher, Doc: "a member increments another member's incarnation to make its suspicion take effect",
+			Rule: "only a member itself increments its incarnation", Violates: "OwnIncarnation",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: ForgetDead, Doc: "a dead member is forgotten, and comes back by what was said long ago",
-			Rule: "a member that is taken for dead does not come back", Violates: "DeadIsFinal",
+			Name: ForgetDead, Doc: "a dead member is forgotten, so a stale message revives it",
+			Rule: "a member that is declared dead does not come back", Violates: "DeadIsFinal",
 			Exposed: constants(2, 0),
 		},
 		{
-			Name: SilentRefutation, Doc: "a member that hears that it is suspected does not tell the others that it is alive",
-			Rule: "a refutation is passed on like a suspicion", Violates: "Known",
+			Name: SilentRefutation, Doc: "a suspected member does not tell the others that it is alive",
+			Rule: "a refutation spreads like a suspicion", Violates: "Known",
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: ComeBack, Doc: "a member that has crashed comes back as the one that it was, and remains dead for the others",
-			Rule: "a member that was taken for dead joins again as another one", Violates: "NoFalseDeath",
+			Name: ComeBack, Doc: "a crashed member rejoins with its old identity, so the others still consider it dead",
+			Rule: "a member that was declared dead rejoins with a new identity", Violates: "NoFalseDeath",
 			Exposed: constants(2, 0),
 		},
 	},

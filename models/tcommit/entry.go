@@ -5,7 +5,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "transaction commit, the specification (Gray and Lamport, Consensus on Transaction Commit, section 2)"
+const doc = "the specification of transaction commit (Gray and Lamport, Consensus on Transaction Commit, section 2)"
 
 // Protocol offers the model on the command line.
 var Protocol = catalog.Entry{
@@ -17,11 +17,11 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{{Name: "rms", Doc: "resource managers", Min: 1, Max: MaxRMs, Default: 3}},
 	Bugs: []catalog.Bug{
 		{
-			Name: CommitEarly, Doc: "a prepared RM commits though another is not prepared",
+			Name: CommitEarly, Doc: "a prepared RM commits although another is not prepared",
 			Rule: "section 2: commit only if canCommit", Violates: "CommitNeedsAllPrepared",
 		},
 		{
-			Name: AbortLate, Doc: "a prepared RM aborts though another has committed",
+			Name: AbortLate, Doc: "a prepared RM aborts although another has committed",
 			Rule: "section 2: abort only if notCommitted", Violates: "TCConsistent",
 		},
 		{

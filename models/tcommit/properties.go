@@ -28,7 +28,7 @@ func Implements[S any](rms spec.Domain[RM], rmState func(*S) PerRM[RMState]) spe
 // TCConsistent claims that no RM has committed and another aborted.
 func TCConsistent[S any](rms spec.Domain[RM], rmState func(*S) PerRM[RMState]) spec.Property[S] {
 	return spec.Invariant("TCConsistent", func(s *S) error { return consistent(rms, rmState(s)) }).
-		Doc("section 2: no RM has committed and another aborted")
+		Doc("section 2: no RM commits while another aborts")
 }
 
 // CommitNeedsAllPrepared claims that an RM has committed only if all are prepared
@@ -78,7 +78,7 @@ func stable(rms spec.Domain[RM], old, new PerRM[RMState]) error {
 	for r := range rms.All() {
 		was, is := old.Get(r), new.Get(r)
 		if is != was && (was == Committed || was == Aborted) {
-			return fmt.Errorf("%v was %v and is %v", r, was, is)
+			return fmt.Errorf("%v changed from %v to %v", r, was, is)
 		}
 	}
 	return nil

@@ -19,13 +19,14 @@ func (c Config) addSuspects(m *spec.Model[State]) {
 	steps := spec.Product(slices.Values(c.suspects()), spec.Range(1, c.Rounds))
 	m.Domains, m.Symmetry = []spec.AnyDomain{c.voters(), c.Values}, []spec.AnyDomain{c.Values}
 	m.Actions = append(m.Actions,
-		spec.ForAll3("FaultyPrevote", steps, c.Values.All(), c.faultyPrevote).Cites("a suspect prevotes what it likes"),
-		spec.ForAll3("FaultyPrecommit", steps, c.Values.All(), c.faultyPrecommit).Cites("a suspect precommits what it likes"),
+		spec.ForAll3("FaultyPrevote", steps, c.Values.All(), c.faultyPrevote).Cites("a suspect prevotes any value"),
+		spec.ForAll3("FaultyPrecommit", steps, c.Values.All(), c.faultyPrecommit).Cites("a suspect precommits any value"),
 	)
 	m.Environment = spec.Environment{"FaultyPrevote": spec.Fault, "FaultyPrecommit": spec.Fault}
 	if c.Suspects > c.explicit {
 		m.Properties = []spec.Property[State]{
-			spec.Invariant("Accountability", c.accountability).Doc("if two values are decided there is evidence against a suspect"),
+			spec.Invariant("Accountability", c.accountability).
+				Doc("if two values are decided, there is evidence against a suspect"),
 			spec.Invariant("Innocence", c.innocence).Doc("there is no evidence against a correct process"),
 			spec.Reachable("Fork", func(s *State) bool { return c.agreement(s) != nil }).Doc("two values are decided").
 				Needs("values >= 2", c.Values.Len() >= 2),

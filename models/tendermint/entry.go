@@ -8,7 +8,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "one decision by Tendermint, with its locks (Buchman, Kwon and Milosevic, The Latest Gossip on BFT Consensus)"
+const doc = "a single decision in Tendermint, with locking (Buchman, Kwon and " +
+	"Milosevic, The Latest Gossip on BFT Consensus)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -21,26 +22,30 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Nodes:  catalog.NodeCount{Param: "faults", Times: 3, Plus: 1},
 	Params: []catalog.Param{
-		{Name: "faults", Doc: "Byzantine processes, of three times as many and one", Min: 0, Max: MaxFaults, Default: 1},
-		{Name: "values", Doc: "values that are proposed", Min: 1, Max: MaxValues, Default: 2},
+		{Name: "faults", Doc: "number of Byzantine processes, f, out of 3f+1", Min: 0, Max: MaxFaults, Default: 1},
+		{Name: "values", Doc: "number of proposed values", Min: 1, Max: MaxValues, Default: 2},
 		{Name: "rounds", Doc: "rounds", Min: 1, Max: MaxRounds, Default: 2},
-		{Name: "suspects", Doc: "Byzantine processes beyond that, which leave evidence", Min: 0, Max: MaxFaults, Default: 0},
+		{Name: "suspects", Doc: "number of additional Byzantine processes, which leave evidence",
+			Min: 0, Max: MaxFaults, Default: 0},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: NoLock, Doc: "a process prevotes any proposal, whatever it has locked",
-			Rule: "line 23: a process prevotes what it has locked", Violates: "Agreement",
+			Name: NoLock, Doc: "a process prevotes any proposal, ignoring its lock",
+			Rule: "line 23: a process prevotes its locked value", Violates: "Agreement",
 			Exposed: constants(0, 2),
 		},
 		{
-			Name: OldProof, Doc: "a process gives up its lock for prevotes that are older",
+			Name: OldProof, Doc: "a process releases its lock because of older prevotes",
 			Rule: "line 29: the prevotes are not older than the lock", Violates: "Agreement",
 			Exposed: constants(0, 3),
 		},
 		{
-			Name: ProposeLocked, Doc: "a proposer proposes what it has locked itself, or else anything, and another process has locked something else",
-			Rule: "line 16: a proposer proposes the newest value of which it has seen 2f + 1 prevotes", Violates: "NextIsAccepted",
-			Exposed: constants(1, 1),
+			Name: ProposeLocked,
+			Doc: "a proposer proposes its own locked value, or any value, although " +
+				"another process has locked a different one",
+			Rule:     "line 16: a proposer proposes the newest value for which it has seen 2f + 1 prevotes",
+			Violates: "NextIsAccepted",
+			Exposed:  constants(1, 1),
 		},
 		{
 			Name: SmallQuorum, Doc: "f + 1 votes are enough",
@@ -53,7 +58,7 @@ var Protocol = catalog.Entry{
 			Exposed: accountability,
 		},
 		{
-			Name: AccuseUnlocked, Doc: "a process is accused that has given up its lock as it should",
+			Name: AccuseUnlocked, Doc: "a process is accused although it released its lock correctly",
 			Rule: "line 29: 2f + 1 prevotes that are not older than a lock release it", Violates: "Innocence",
 			Exposed: accountability,
 		},
@@ -70,7 +75,7 @@ var Protocol = catalog.Entry{
 	Sources: sources,
 	New: func(c catalog.Constants) (spec.Checkable, error) {
 		if c.Int("suspects") > c.Int("faults") {
-			return nil, fmt.Errorf("suspects = %d, want 0..%d, the number of faults", c.Int("suspects"), c.Int("faults"))
+			return nil, fmt.Errorf("suspects = %d; expected 0..%d, the number of faults", c.Int("suspects"), c.Int("faults"))
 		}
 		return Config{
 			Faults: c.Int("faults"), Values: spec.NewDomain[Value](c.Int("values")), Rounds: c.Int("rounds"), Suspects: c.Int("suspects"), Bug: c.Bug,

@@ -18,10 +18,13 @@ var Protocol = catalog.Entry{
 	Nodes:  catalog.NodeCount{Param: "rms"},
 	Params: []catalog.Param{
 		{Name: "rms", Doc: "resource managers", Min: 1, Max: tcommit.MaxRMs, Default: 3},
-		{Name: "coordinator-crashes", Doc: "coordinators that may crash, for good", Min: 0, Max: MaxCoordinatorCrashes, Default: 0},
-		{Name: "participant-crashes", Doc: "crashes of resource managers, all together", Min: 0, Max: MaxParticipantCrashes, Default: 0},
-		{Name: "recovery", Doc: "new coordinators take over from those that are gone", Switch: true},
-		{Name: "false-suspicions", Doc: "takeovers from a coordinator that is up", Min: 0, Max: MaxFalseSuspicions, Default: 0},
+		{Name: "coordinator-crashes", Doc: "number of coordinators that may crash permanently",
+			Min: 0, Max: MaxCoordinatorCrashes, Default: 0},
+		{Name: "participant-crashes", Doc: "total number of resource manager crashes",
+			Min: 0, Max: MaxParticipantCrashes, Default: 0},
+		{Name: "recovery", Doc: "a new coordinator takes over from a crashed one", Switch: true},
+		{Name: "false-suspicions", Doc: "number of takeovers from a live coordinator",
+			Min: 0, Max: MaxFalseSuspicions, Default: 0},
 	},
 	Bugs: []catalog.Bug{
 		{
@@ -35,8 +38,8 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 0, 1, 0),
 		},
 		{
-			Name: AbortPrepared, Doc: "an RM that is prepared aborts on its own when it has waited too long",
-			Rule: "section 3: only an unprepared RM may abort alone", Violates: "DecisionsStable",
+			Name: AbortPrepared, Doc: "a prepared RM aborts unilaterally after a timeout",
+			Rule: "section 3: only an unprepared RM may abort unilaterally", Violates: "DecisionsStable",
 			Exposed: constants(1, 0, 0, 0),
 		},
 		{
@@ -45,19 +48,20 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 1, 0, 1),
 		},
 		{
-			Name: NoFencing, Doc: "RMs obey the old coordinator, whose decision was delayed",
+			Name: NoFencing, Doc: "RMs obey a delayed decision from the old coordinator",
 			Rule: "recovery: an RM that has reported ignores former coordinators", Violates: "TCConsistent",
 			Exposed: constants(2, 1, 0, 1),
 		},
 		{
-			Name: ForgetPromise, Doc: "an RM that restarts obeys the old coordinator again",
+			Name: ForgetPromise, Doc: "a restarted RM obeys the old coordinator again",
 			Rule: "recovery: the promise is durable", Violates: "TCConsistent",
 			Exposed: constants(2, 1, 1, 1),
 		},
 		{
-			Name: LostVote, Doc: "a vote that does not arrive is counted as yes",
-			Rule: "section 3: the TM commits when it has heard from all that they are prepared", Violates: "CommitNeedsAllPrepared",
-			Exposed: constants(2, 0, 0, 0),
+			Name: LostVote, Doc: "a missing vote is counted as yes",
+			Rule:     "section 3: the TM commits only after it has received prepared from every RM",
+			Violates: "CommitNeedsAllPrepared",
+			Exposed:  constants(2, 0, 0, 0),
 		},
 	},
 	TLA: module, Sources: sources,

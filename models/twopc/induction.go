@@ -14,19 +14,19 @@ func (c Config) induction() *spec.Induction[State] {
 		States: c.typeCorrect(),
 		Lemmas: []spec.Lemma[State]{
 			spec.NewLemma("CommitSent", commitSent).Reads("msgs.commit", "tmState").
-				Doc("the TM has said commit only if it has committed"),
+				Doc("the TM has sent commit only if it has committed"),
 			spec.NewLemma("AllCounted", c.allCounted).Reads("tmState", "tmPrepared").
 				Doc("the TM has committed only if it counts all RMs as prepared"),
 			spec.NewLemma("AbortSent", abortSent).Reads("msgs.abort", "tmState").
-				Doc("the TM has said abort only if it has aborted"),
+				Doc("the TM has sent abort only if it has aborted"),
 			spec.LemmaForAll("CountedSent", rms, countedSent).Reads("tmPrepared", "msgs.prepared").
-				Doc("the TM counts an RM as prepared only if the RM has said so"),
+				Doc("the TM counts an RM as prepared only if the RM has sent prepared"),
 			spec.LemmaForAll("PreparedLeftWorking", rms, preparedLeftWorking).Reads("msgs.prepared", "rmState").
-				Doc("an RM that has said that it is prepared works no more"),
+				Doc("an RM that has sent prepared is no longer working"),
 			spec.LemmaForAll("CommittedTold", rms, committedTold).Reads("msgs.commit", "rmState").
-				Doc("an RM has committed only if the TM has said so"),
+				Doc("an RM has committed only if the TM has sent commit"),
 			spec.LemmaForAll("AbortedTold", rms, abortedTold).Reads("msgs.abort", "msgs.prepared", "rmState").
-				Doc("an RM that has said that it is prepared has aborted only if the TM has said so"),
+				Doc("an RM that has sent prepared has aborted only if the TM has sent abort"),
 		},
 		Implies: []string{"TCConsistent"},
 	}
@@ -51,21 +51,21 @@ func (c Config) typeCorrect() []spec.Variable[State] {
 
 func commitSent(s *State) error {
 	if s.Msgs.Commit && s.TMState != TMCommitted {
-		return invariants.Errorf("commit was sent, and the TM is in %v", s.TMState)
+		return invariants.Errorf("commit was sent, but the TM is in state %v", s.TMState)
 	}
 	return nil
 }
 
 func (c Config) allCounted(s *State) error {
 	if s.TMState == TMCommitted && s.TMPrepared.Len() != c.RMs.Len() {
-		return invariants.Errorf("the TM has committed, and counts only %v", s.TMPrepared)
+		return invariants.Errorf("the TM has committed but counts only %v", s.TMPrepared)
 	}
 	return nil
 }
 
 func abortSent(s *State) error {
 	if s.Msgs.Abort && s.TMState != TMAborted {
-		return invariants.Errorf("abort was sent, and the TM is in %v", s.TMState)
+		return invariants.Errorf("abort was sent, but the TM is in state %v", s.TMState)
 	}
 	return nil
 }
@@ -79,21 +79,21 @@ func countedSent(s *State, r RM) error {
 
 func preparedLeftWorking(s *State, r RM) error {
 	if s.Msgs.Prepared.Has(r) && s.RMState.Get(r) == Working {
-		return invariants.Errorf("%v has sent prepared, and is working", r)
+		return invariants.Errorf("%v has sent prepared but is still working", r)
 	}
 	return nil
 }
 
 func committedTold(s *State, r RM) error {
 	if s.RMState.Get(r) == Committed && !s.Msgs.Commit {
-		return invariants.Errorf("%v has committed, and no commit was sent", r)
+		return invariants.Errorf("%v has committed, but no commit was sent", r)
 	}
 	return nil
 }
 
 func abortedTold(s *State, r RM) error {
 	if s.RMState.Get(r) == Aborted && s.Msgs.Prepared.Has(r) && !s.Msgs.Abort {
-		return invariants.Errorf("%v has sent prepared and aborted, and no abort was sent", r)
+		return invariants.Errorf("%v has sent prepared and aborted, but no abort was sent", r)
 	}
 	return nil
 }

@@ -106,7 +106,7 @@ func withLemmas(c catalog.Constants) (spec.Checkable, error) {
 	}
 	m := failing.Model()
 	m.Properties = append(m.Properties, spec.StepInvariant("NothingTakenBack", failing.nothingTakenBack).
-		Doc("votes, reports and decisions stay, and promises are kept"))
+		Doc("votes, reports and decisions are never withdrawn, and promises are kept"))
 	for _, l := range failing.lemmas() {
 		m.Properties = append(m.Properties, l.invariant(failing))
 	}
@@ -124,7 +124,7 @@ func (c Config) stages() []spec.Property[State] {
 				}
 			}
 			return true
-		}).Doc("eventually no RM is working any more"),
+		}).Doc("eventually no RM is still working"),
 		spec.Eventually("TMDecides", func(s *State) bool { return s.TMState != TMInit }).Doc("the TM decides"),
 	}
 }
@@ -139,9 +139,9 @@ func (c RecoveryConfig) blocking() []spec.Property[RecoveryState] {
 		spec.Reachable("OtherAborted", func(s *RecoveryState) bool { return s.TMDown && c.divided(s, Aborted, false) }).
 			Doc("the TM is down, one RM is prepared, and another has aborted"),
 		spec.Reachable("DownCommitted", func(s *RecoveryState) bool { return s.TMDown && c.divided(s, Committed, true) }).
-			Doc("the same, and the one that has committed is down"),
+			Doc("the TM is down, one RM is prepared, and another has committed and is down"),
 		spec.Reachable("DownAborted", func(s *RecoveryState) bool { return s.TMDown && c.divided(s, Aborted, true) }).
-			Doc("the same, and the one that has aborted is down"),
+			Doc("the TM is down, one RM is prepared, and another has aborted and is down"),
 	}
 }
 
@@ -153,7 +153,7 @@ func (c RecoveryConfig) staysBlocked(old, new *RecoveryState, _ spec.Step) error
 	}
 	for r := range c.RMs.All() {
 		if old.RMState.Get(r) == Prepared && new.RMState.Get(r) != Prepared {
-			return fmt.Errorf("%v was blocked, and is %v", r, new.RMState.Get(r))
+			return fmt.Errorf("%v was blocked but is now %v", r, new.RMState.Get(r))
 		}
 	}
 	return nil

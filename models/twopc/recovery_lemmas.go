@@ -19,16 +19,21 @@ type lemma struct {
 // lemmas are the conjuncts of an inductive invariant, in the order of the write-up.
 func (c RecoveryConfig) lemmas() []lemma {
 	return []lemma{
-		{"LogAgrees", "what an RM is is on its disk", logAgrees, []string{"rmState", "rmLog"}},
+		{"LogAgrees", "an RM's state matches its log", logAgrees, []string{"rmState", "rmLog"}},
 		{"VotedOrNot", "an RM has voted if it is prepared or has committed, and not if it is working", votedOrNot, []string{"rmState", "msgs.prepared"}},
-		{"CountedVoted", "the TM counts votes that were cast", countedVoted, []string{"tmPrepared", "msgs.prepared"}},
+		{"CountedVoted", "the TM counts only votes that were cast", countedVoted, []string{"tmPrepared", "msgs.prepared"}},
 		{"Reported", "an RM that has reported has promised; a coordinator that has decided has all reports", reported, []string{"successors", "promised", "reports"}},
-		{"ReportTrue", "what was reported stays true until a coordinator from this one on has decided otherwise", reportTrue, []string{"tmState", "successors", "rmState", "msgs.prepared", "promised", "reports"}},
+		{"ReportTrue", "a report stays true until this or a later coordinator decides otherwise", reportTrue,
+			[]string{"tmState", "successors", "rmState", "msgs.prepared", "promised", "reports"}},
 		{"CommitVoted", "a coordinator has decided to commit only if all RMs have voted", commitVoted, []string{"tmState", "successors", "msgs.prepared"}},
-		{"CommitDecided", "an RM has committed only if a coordinator that it has listened to has decided so", commitDecided, []string{"tmState", "successors", "rmState", "promised"}},
-		{"AbortDecided", "an RM that has voted has aborted only if a coordinator that it has listened to has decided so", abortDecided, []string{"tmState", "successors", "rmState", "msgs.prepared", "promised"}},
-		{"CommitOverruled", "where a coordinator has committed, an RM has aborted only for a later one", commitOverruled, []string{"tmState", "successors", "rmState", "promised"}},
-		{"AbortOverruled", "where a coordinator has aborted, an RM has committed only for a later one", abortOverruled, []string{"tmState", "successors", "rmState", "promised"}},
+		{"CommitDecided", "an RM has committed only if a coordinator that it has obeyed decided to commit", commitDecided,
+			[]string{"tmState", "successors", "rmState", "promised"}},
+		{"AbortDecided", "an RM that has voted has aborted only if a coordinator that it has obeyed decided to abort",
+			abortDecided, []string{"tmState", "successors", "rmState", "msgs.prepared", "promised"}},
+		{"CommitOverruled", "if a coordinator has committed, an RM aborts only on the decision of a later coordinator",
+			commitOverruled, []string{"tmState", "successors", "rmState", "promised"}},
+		{"AbortOverruled", "if a coordinator has aborted, an RM commits only on the decision of a later coordinator",
+			abortOverruled, []string{"tmState", "successors", "rmState", "promised"}},
 	}
 }
 
@@ -49,19 +54,20 @@ func (c RecoveryConfig) nothingTakenBack(old, new *RecoveryState, _ spec.Step) e
 	for r := range c.RMs.All() {
 		switch {
 		case old.voted(r) && !new.voted(r):
-			return fmt.Errorf("the vote of %v is gone", r)
+			return fmt.Errorf("the vote of %v was withdrawn", r)
 		case new.Promised.Get(r) < old.Promised.Get(r):
-			return fmt.Errorf("%v had promised %v to ignore those before, and now listens to %v", r, old.Promised.Get(r), new.Promised.Get(r))
+			return fmt.Errorf("%v promised %v to ignore earlier coordinators but now obeys %v", r, old.Promised.Get(r),
+				new.Promised.Get(r))
 		}
 		for k := range old.last() {
 			if was, is := old.successor(k+1).Reports.Get(r), new.successor(k+1).Reports.Get(r); was != 0 && is != was {
-				return fmt.Errorf("%v had reported to %v that it is %v, and now %v", r, k+1, was, is)
+				return fmt.Errorf("%v changed its report to %v from %v to %v", r, k+1, was, is)
 			}
 		}
 	}
 	for k := range old.last() + 1 {
 		if was, is := old.decision(k), new.decision(k); was != TMInit && is != was {
-			return fmt.Errorf("%v had decided %v, and now %v", k, was, is)
+			return fmt.Errorf("%v changed its decision from %v to %v", k, was, is)
 		}
 	}
 	return nil
@@ -82,7 +88,7 @@ func (s *RecoveryState) voted(r RM) bool { return s.Msgs.Prepared.Has(r) }
 
 func logAgrees(s *RecoveryState, r RM) error {
 	if q, logged := s.RMState.Get(r), s.RMLog.Get(r); q != logged {
-		return invariants.Errorf("%v is %v, and its log says %v", r, q, logged)
+		return invariants.Errorf("%v is %v, but its log says %v", r, q, logged)
 	}
 	return nil
 }
@@ -90,7 +96,7 @@ func logAgrees(s *RecoveryState, r RM) error {
 func votedOrNot(s *RecoveryState, r RM) error {
 	q := s.RMState.Get(r)
 	if q != Aborted && s.voted(r) != (q != Working) {
-		return invariants.Errorf("%v is %v, and that it has voted is %v", r, q, s.voted(r))
+		return invariants.Errorf("%v is %v, but voted = %v", r, q, s.voted(r))
 	}
 	return nil
 }
@@ -107,9 +113,9 @@ func reported(s *RecoveryState, r RM) error {
 		has := s.successor(k).Reports.Get(r) != 0
 		switch {
 		case has && s.Promised.Get(r) < k:
-			return invariants.Errorf("%v has reported to %v, and its promise is to %v", r, k, s.Promised.Get(r))
+			return invariants.Errorf("%v has reported to %v, but its promise is to %v", r, k, s.Promised.Get(r))
 		case !has && s.decision(k) != TMInit:
-			return invariants.Errorf("%v has decided, and %v has not reported", k, r)
+			return invariants.Errorf("%v has decided, but %v has not reported", k, r)
 		}
 	}
 	return nil
@@ -129,7 +135,7 @@ func reportTrue(s *RecoveryState, r RM) error {
 			still = report(q) == p
 		}
 		if !still {
-			return invariants.Errorf("%v has reported to %v that it is %v, and is %v", r, k, p, q)
+			return invariants.Errorf("%v has reported to %v that it is %v, but is %v", r, k, p, q)
 		}
 	}
 	return nil
@@ -138,7 +144,7 @@ func reportTrue(s *RecoveryState, r RM) error {
 func commitVoted(s *RecoveryState, r RM) error {
 	for k := range s.last() + 1 {
 		if s.decision(k) == TMCommitted && !s.voted(r) {
-			return invariants.Errorf("%v has decided to commit, and %v has not voted", k, r)
+			return invariants.Errorf("%v has decided to commit, but %v has not voted", k, r)
 		}
 	}
 	return nil
@@ -146,14 +152,15 @@ func commitVoted(s *RecoveryState, r RM) error {
 
 func commitDecided(s *RecoveryState, r RM) error {
 	if s.RMState.Get(r) == Committed && !s.decidedFor(r, TMCommitted, 0) {
-		return invariants.Errorf("%v has committed, and no coordinator up to %v has decided so", r, s.Promised.Get(r))
+		return invariants.Errorf("%v has committed, but no coordinator up to %v has decided to commit", r, s.Promised.Get(r))
 	}
 	return nil
 }
 
 func abortDecided(s *RecoveryState, r RM) error {
 	if s.RMState.Get(r) == Aborted && s.voted(r) && !s.decidedFor(r, TMAborted, 0) {
-		return invariants.Errorf("%v has voted and aborted, and no coordinator up to %v has decided so", r, s.Promised.Get(r))
+		return invariants.Errorf("%v has voted and aborted, but no coordinator up to %v has decided to abort", r,
+			s.Promised.Get(r))
 	}
 	return nil
 }
@@ -171,7 +178,7 @@ func abortOverruled(s *RecoveryState, r RM) error {
 func overruled(s *RecoveryState, r RM, d, otherwise TMState, other RMState) error {
 	for k := range s.last() + 1 {
 		if s.decision(k) == d && s.RMState.Get(r) == other && !s.decidedFor(r, otherwise, k+1) {
-			return invariants.Errorf("%v has decided %v, and %v is %v without a later coordinator's decision", k, d, r, other)
+			return invariants.Errorf("%v has decided %v, but %v is %v without a later coordinator's decision", k, d, r, other)
 		}
 	}
 	return nil

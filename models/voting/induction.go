@@ -15,7 +15,7 @@ func (c Config) induction() *spec.Induction[State] {
 			spec.LemmaForAll("OneValuePerBallot", c.ballots(), c.oneValueIn).Reads("votes").
 				Doc("all votes in a ballot are for the same value"),
 			spec.LemmaForAll("VotesSafe", c.ballots(), c.votesSafeIn).Reads("votes", "maxBal").
-				Doc("no value but that of a vote was chosen in a lower ballot, or will be"),
+				Doc("no value other than that of a vote was or will be chosen in a lower ballot"),
 		},
 		Implies: []string{"OneValuePerBallot", "VotesSafe", "Agreement"},
 	}

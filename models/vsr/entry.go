@@ -7,7 +7,8 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "replicas that recover without disks (Liskov and Cowling, Viewstamped Replication Revisited, section 4)"
+const doc = "Viewstamped Replication with diskless recovery (Liskov and Cowling, " +
+	"Viewstamped Replication Revisited, section 4)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -20,42 +21,45 @@ var Protocol = catalog.Entry{
 	Doc:    doc,
 	Params: []catalog.Param{
 		{Name: "views", Doc: "views", Min: 1, Max: MaxViews, Default: 2},
-		{Name: "length", Doc: "operations in a log", Min: 1, Max: MaxLength, Default: 1},
-		{Name: "crashes", Doc: "how often replicas can crash", Min: 0, Max: MaxCrashes, Default: 2},
+		{Name: "length", Doc: "maximum number of operations in a log", Min: 1, Max: MaxLength, Default: 1},
+		{Name: "crashes", Doc: "maximum number of replica crashes", Min: 0, Max: MaxCrashes, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: ForgottenViewChange, Doc: "as published: the log that a replica sent to a new primary before it crashed still counts when it has recovered in the old view",
-			Rule: "who answers a replica that recovers ignores what it sent before", Violates: "NothingLost",
-			Exposed: constants(2, 1, 2),
+			Name: ForgottenViewChange,
+			Doc: "as published: a log that a replica sent to a new primary before crashing still " +
+				"counts after the replica recovers in the old view",
+			Rule:     "a replica that responds to a recovery ignores the recovering replica's earlier messages",
+			Violates: "NothingLost",
+			Exposed:  constants(2, 1, 2),
 		},
 		{
-			Name: LengthFirst, Doc: "the new primary takes the longest log, whatever view it is from",
-			Rule: "4.2: the log with the latest normal view counts, and its length only among equals", Violates: "NothingLost",
+			Name: LengthFirst, Doc: "the new primary takes the longest log, regardless of its view",
+			Rule: "4.2: the log with the latest normal view wins; length only breaks ties", Violates: "NothingLost",
 			Exposed: constants(3, 2, 0),
 		},
 		{
 			Name: RecoveringJoins, Doc: "a replica that has lost its log takes part in a view change before it has recovered",
-			Rule: "4.3: a replica that recovers takes no part in view changes", Violates: "NothingLost",
+			Rule: "4.3: a recovering replica does not take part in view changes", Violates: "NothingLost",
 			Exposed: constants(2, 1, 1),
 		},
 		{
-			Name: NoNonce, Doc: "a replica that recovers again accepts answers to its first recovery",
-			Rule: "4.3: answers carry the nonce of the recovery that they are for", Violates: "NothingLost",
+			Name: NoNonce, Doc: "a replica that recovers a second time accepts responses to its first recovery",
+			Rule: "4.3: responses carry the nonce of their recovery request", Violates: "NothingLost",
 			Exposed: constants(2, 1, 2),
 		},
 		{
-			Name: OldPrimary, Doc: "a replica that recovers takes the log of a primary, though another answer is from a later view",
-			Rule: "4.3: the answer of the primary of the latest view counts", Violates: "NothingLost",
+			Name: OldPrimary, Doc: "a recovering replica takes a primary's log although another response is from a later view",
+			Rule: "4.3: the log comes from the primary of the latest view", Violates: "NothingLost",
 			Exposed: constants(2, 1, 1),
 		},
 		{
-			Name: ViewFirst, Doc: "as published: a replica that hears of a later view enters it, and gets the log of that view afterwards",
-			Rule: "a replica is in a view when it has the log with which the view started", Violates: "NothingLost",
+			Name: ViewFirst, Doc: "as published: a replica enters a later view before it has that view's log",
+			Rule: "a replica enters a view only when it has the log with which the view started", Violates: "NothingLost",
 			Exposed: constants(3, 1, 0),
 		},
 		{
-			Name: Gap, Doc: "a backup acknowledges an operation, though it has not got the one before",
+			Name: Gap, Doc: "a backup acknowledges an operation without having the previous one",
 			Rule: "4.1: backups process operations in order", Violates: "NothingLost",
 			Exposed: constants(2, 2, 0),
 		},

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-const doc = "the atomic broadcast of ZooKeeper (Junqueira, Reed and Serafini, Zab, DSN 2011, section 4)"
+const doc = "ZooKeeper's atomic broadcast (Junqueira, Reed and Serafini, Zab, DSN 2011, section 4)"
 
 //go:embed *.go *.tla *.cfg
 var sources embed.FS
@@ -22,16 +22,16 @@ var Protocol = catalog.Entry{
 	Params: []catalog.Param{
 		{Name: "servers", Doc: "servers", Min: 1, Max: MaxServers, Default: 3},
 		{Name: "epochs", Doc: "epochs", Min: 1, Max: MaxEpochs, Default: 3},
-		{Name: "length", Doc: "transactions in a history", Min: 1, Max: MaxLength, Default: 2},
+		{Name: "length", Doc: "maximum number of transactions in a history", Min: 1, Max: MaxLength, Default: 2},
 	},
 	Bugs: []catalog.Bug{
 		{
-			Name: EpochFirst, Doc: "a follower writes the new epoch to its disk before it has the leader's history, and crashes in between",
-			Rule: "phase 2: a follower has an epoch when it has the history of its leader", Violates: "NothingLost",
+			Name: EpochFirst, Doc: "a follower persists the new epoch before the leader's history, and crashes in between",
+			Rule: "phase 2: a follower adopts an epoch only when it has that leader's history", Violates: "NothingLost",
 			Exposed: constants(3, 1),
 		},
 		{
-			Name: ZxidOnly, Doc: "histories are compared by their last transactions, and not by their epochs first",
+			Name: ZxidOnly, Doc: "histories are compared by their last transactions instead of by epoch first",
 			Rule: "phase 1: the history with the greatest epoch is the newest", Violates: "NothingLost",
 			Exposed: constants(4, 2),
 		},
@@ -41,7 +41,7 @@ var Protocol = catalog.Entry{
 			Exposed: constants(2, 1),
 		},
 		{
-			Name: EarlyCommit, Doc: "a leader counts a follower that has its history, and not yet the epoch",
+			Name: EarlyCommit, Doc: "a leader counts a follower that has its history but not yet its epoch",
 			Rule: "phase 2: a leader commits when a quorum has acknowledged NEWLEADER", Violates: "NothingLost",
 			Exposed: constants(3, 1),
 		},
