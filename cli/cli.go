@@ -10,11 +10,9 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -71,7 +69,7 @@ func NewCommand(name, short, long string, run func(ctx context.Context, p *Progr
 	return func(a *app) *cobra.Command {
 		return &cobra.Command{
 			Use: name, Short: short, Long: long, GroupID: groupVerbs, Args: noWords, ValidArgsFunction: cobra.NoFileCompletions,
-			Annotations: map[string]string{unguarded: ""},
+			Annotations: map[string]string{customKey: ""},
 			RunE: func(cmd *cobra.Command, _ []string) error {
 				return run(cmd.Context(), &Program{Models: a.entries, Commands: a.commands, Web: a.web}, a.in, a.out)
 			},
@@ -101,10 +99,13 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 	if a.program = name; len(args) > 0 {
 		name = strings.TrimSuffix(filepath.Base(args[0]), ".exe")
 		a.program, args = command(args[0], name), args[1:]
+		if a.program == name {
+			a.program = safe.ShellWord(name)
+		}
 	}
 	err := a.validate()
 	if err == nil {
-		args = a.withModel(args)
+		args = a.canonical(name, args)
 		a.arguments = args
 		root := a.root(name)
 		root.SetArgs(args)
@@ -155,6 +156,11 @@ func (e *usageError) Unwrap() error { return e.error }
 
 func usagef(format string, args ...any) error { return &usageError{fmt.Errorf(format, args...)} }
 
+// invalidFlag reports that a flag cannot have the given value.
+func invalidFlag(name, value string, cause error) error {
+	return usagef("invalid value %q for --%s: %w", value, name, cause)
+}
+
 func failureStatus(err error) int {
 	if _, ok := errors.AsType[*usageError](err); ok {
 		return statusUsage
@@ -185,173 +191,4 @@ func oneLine(err error) string {
 		}
 	}
 	return safe.Line(strings.ReplaceAll(strings.Join(parts, "; "), "\t", " "))
-}
-
-const groupVerbs = "verbs"
-
-// root makes the tree of commands.
-func (a *app) root(name string) *cobra.Command {
-	root := &cobra.Command{
-		Use:           name + " MODEL",
-		Short:         "check distributed protocols: visit every state that a model can reach",
-		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: a.program},
-		SilenceErrors: true,
-		SilenceUsage:  true,
-	}
-	root.SetIn(a.in)
-	root.SetOut(a.out) // before the command completion is made, which keeps the writer
-	root.SetErr(a.err)
-	root.AddGroup(&cobra.Group{ID: groupVerbs, Title: "Other commands:"})
-	root.SetFlagErrorFunc(flagError)
-	root.PersistentPreRun = func(*cobra.Command, []string) { a.started = true }
-	a.addModels(root, func(a *app, e *catalog.Entry) *cobra.Command { return checkCommand(a, e, false) })
-	for _, v := range verbs {
-		verb := &cobra.Command{Use: v.name + " MODEL", Short: v.short, Long: v.short, GroupID: groupVerbs}
-		a.selects(verb)
-		if slices.Contains(a.arguments, v.name) { // all verbs together have hundreds of commands, which take a while
-			a.addModels(verb, v.command)
-		}
-		root.AddCommand(verb)
-	}
-	root.AddCommand(listCommand(a), versionCommand(a, name), verifyCommand(a), resumeCommand(a, name))
-	for _, command := range a.commands {
-		root.AddCommand(command(a))
-	}
-	a.guardAll(root, "")
-	root.SetHelpCommandGroupID(groupVerbs)
-	root.SetCompletionCommandGroupID(groupVerbs)
-	root.SetHelpCommand(helpCommand(root))
-	root.SetHelpFunc(a.rootHelp(root))
-	root.InitDefaultHelpCmd()
-	root.InitDefaultCompletionCmd()
-	for _, c := range root.Commands() {
-		if c.HasSubCommands() && !c.DisableFlagParsing {
-			a.selects(c)
-		}
-	}
-	a.selects(root)
-	return root
-}
-
-// unguarded annotates a command that decides for itself how to end after an interrupt.
-const unguarded = "unguarded"
-
-func (a *app) guardAll(parent *cobra.Command, verb string) {
-	for _, c := range parent.Commands() {
-		name := cmp.Or(verb, c.Name())
-		if _, own := c.Annotations[unguarded]; c.HasSubCommands() {
-			a.guardAll(c, name)
-		} else if !own && !c.DisableFlagParsing {
-			a.guardCommand(c, name == "sweep" || name == "tlc" || name == "lab")
-		}
-	}
-}
-
-// addModels adds a command for each model to c. Its help names them by topic: a line for each would be too long.
-func (a *app) addModels(c *cobra.Command, command func(*app, *catalog.Entry) *cobra.Command) {
-	var text strings.Builder
-	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	for _, topic := range a.topics() {
-		_, _ = fmt.Fprintf(w, "  %s\t%s\n", topic, strings.Join(a.names(topic), ", "))
-	}
-	for k := range a.entries {
-		e := &a.entries[k]
-		if e.Topic == "" {
-			_, _ = fmt.Fprintf(w, "  %s\t%s\n", e.Name, e.Doc)
-		}
-		one := command(a, e)
-		one.Hidden = true
-		c.AddCommand(one)
-	}
-	_ = w.Flush()
-	c.Long += "\n\nModels:\n" + strings.TrimSuffix(text.String(), "\n")
-}
-
-// verb is a command that takes a model.
-type verb struct {
-	name, short string
-	command     func(*app, *catalog.Entry) *cobra.Command
-}
-
-var verbs = []verb{
-	{"simulate", "walk at random through a model: MODEL --simulate", func(a *app, e *catalog.Entry) *cobra.Command { return checkCommand(a, e, true) }},
-	{"sweep", "check a model at several constants: --nodes 2..3", sweepCommand},
-	{"estimate", "forecast the states, time and memory that a check takes", estimateCommand},
-	{"graph", "draw the state graph of a small model", graphCommand},
-	{"fairness", "find the fairness that a temporal property needs", fairnessCommand},
-	{"induct", "check that a model's invariant is inductive, lemma by lemma", inductCommand},
-	{"prove", "check the steps of a model's written proof", proveCommand},
-	{"explore", "choose the steps of a model yourself, and see what each would do", exploreCommand},
-	{"explain", "say which steps of a counterexample matter, and why", explainCommand},
-	{"export", "write a counterexample for other tools: ITF, TLA+, diagrams, Go", exportCommand},
-	{"replay", "print a saved trace, with what else could happen: MODEL TRACE", replayCommand},
-	{"follow", "explain the log of a running system: MODEL LOG", followCommand},
-	{"report", "check a model and write a report that can be verified", reportCommand},
-	{"tlc", "compare with TLC, on the model's TLA+ module", tlcCommand},
-}
-
-// withModel adds the name of the program's model to a command line that leaves it out, if the
-// program has only one.
-func (a *app) withModel(args []string) []string {
-	if len(a.entries) != 1 {
-		return args
-	}
-	name, at := a.entries[0].Name, 0
-	if len(args) > 0 && slices.ContainsFunc(verbs, func(v verb) bool { return v.name == args[0] }) {
-		at = 1
-	}
-	if len(args) == at || args[at] != name && (at == 1 || strings.HasPrefix(args[at], "-")) {
-		return slices.Insert(slices.Clone(args), at, name)
-	}
-	return args
-}
-
-// flagsOfVerbs are names that no constant can have: flags of other commands than a check, and keys of a link to a
-// state (page.Fragment).
-var flagsOfVerbs = []string{"out", "blind", "format", "pivot-states", "short", "map", "junit", "find", "web", "addr", "model", "path", "step"}
-
-// taken are the names that no model can have.
-func (a *app) taken() map[string]bool {
-	taken := map[string]bool{
-		"": true, "new": true, "list": true, "lab": true, "verify": true, "resume": true, "version": true, "help": true, "completion": true,
-	}
-	for _, v := range verbs {
-		taken[v.name] = true
-	}
-	return taken
-}
-
-// validate finds mistakes of the program in its table of models, which would
-// otherwise panic or hide a command.
-func (a *app) validate() error {
-	seen := a.taken()
-	for k := range a.entries {
-		e := &a.entries[k]
-		if seen[e.Name] || strings.HasPrefix(e.Name, "-") || strings.ContainsAny(e.Name, " \t\n") {
-			return fmt.Errorf("model name %q, want a word that is no command and no other model", e.Name)
-		}
-		seen[e.Name] = true
-		if e.New == nil {
-			return fmt.Errorf("model %s: Entry.New is required", e.Name)
-		}
-		taken := newCheck(a, &catalog.Entry{}, false).flags()
-		for _, name := range flagsOfVerbs {
-			taken.Int(name, 0, "")
-		}
-		for _, p := range e.Params {
-			if p.Name == "" || p.Name == "help" || taken.Lookup(p.Name) != nil {
-				return fmt.Errorf("model %s: constant %q, want a name that no flag has", e.Name, p.Name)
-			}
-			if low, high := p.Range(); p.Default < low || p.Default > high {
-				return fmt.Errorf("model %s: constant %s has the default %d, want %s", e.Name, p.Name, p.Default, p.Wanted())
-			}
-			taken.Int(p.Name, 0, "")
-		}
-		for _, b := range e.Bugs {
-			if _, err := e.Constants(b.Exposed, b.Name); err != nil {
-				return fmt.Errorf("where bug %s is exposed: %w", b.Name, err)
-			}
-		}
-	}
-	return nil
 }

@@ -130,7 +130,7 @@ func TestTableOfModels(t *testing.T) {
 		entries []catalog.Entry
 		want    string
 	}{
-		{[]catalog.Entry{{Name: "", New: made}}, `model name ""`},
+		{[]catalog.Entry{{Name: "", New: made}}, `invalid model name ""`},
 		{[]catalog.Entry{{Name: "two words", New: made}}, `model name "two words"`},
 		{[]catalog.Entry{{Name: "help", New: made}}, `model name "help"`},
 		{[]catalog.Entry{{Name: "a", New: made}, {Name: "a", New: made}}, `model name "a"`},

@@ -21,37 +21,51 @@
 //
 // A catalog.Entry offers a model with constants, which become flags.
 //
+// # Names
+//
+// A model takes precedence over a command with the same name, and a constant over a flag, so a new command or flag
+// never breaks a program. Only a fixed set of names, such as list and --workers, is reserved; Run rejects these.
+// If Entry.Nodes is set, --nodes is another name for the constant that it identifies.
+//
+// # Limits
+//
+// --timeout, --mem and the context apply from the start of a command, also to code that never looks at a context, such
+// as a model's constructor. Run abandons such code, reports INCOMPLETE and returns 3. A goroutine cannot be killed, so
+// the code keeps running until it returns or the process exits. Run never exits the process.
+//
 // # Exit status
 //
 // Scripts may rely on these:
 //
-//	 0  every property holds and the state space was exhausted; what --show asks for was shown; an
+//	 0  every property holds and the search was exhaustive; the witness of --show was found; an
 //	    invariant is inductive
-//	 1  anything not listed here: the model's code fails, a file cannot be read or written
-//	 2  usage: unknown model, flag, bug or property, a value out of range
-//	 3  incomplete: cut by a limit, a time-out or an interrupt, a simulation or a sample; no estimate
+//	 1  any other error: the model's code failed, or a file cannot be read or written
+//	 2  invalid command line: an unknown model, flag, bug or property, or a value out of range
+//	 3  incomplete: a limit or an interrupt ended the run, or it was a simulation or a sample; there
+//	    is no estimate; verify could not re-check a claim
 //	10  an assumption on the constants fails
 //	11  deadlock
-//	12  a safety property is violated, an invariant is not inductive, an obligation of a proof fails, or a
-//	    history cannot be explained
+//	12  a safety property is violated, an invariant is not inductive, a proof obligation fails, or a
+//	    history or log is rejected
 //	13  a liveness property is violated
-//	14  a required witness is unreachable, or the one that --show asks for
-//	15  TLC disagrees with mcheck; a written proof is out of date
-//	16  a report says something else than a run finds
+//	14  a required witness, or the witness of --show, is unreachable
+//	15  TLC disagrees with mcheck, or a written proof is out of date
+//	16  a report is malformed or does not match the repeated run
+//	17  the model has changed, and the report no longer matches it
 //
-// With --continue and several violations, the first of 12, 13, 11, 14 counts.
-// Temporal properties, of which 13 speaks, are checked with --liveness or by name.
+// With --continue and several violations, the first of 12, 13, 11, 14 applies.
+// Temporal properties are checked with --liveness or --property.
 //
-// # Rules of output
+// # Output
 //
-// Results go to standard output, everything else to standard error. An error is
-// one line: what is wrong, the value, what was wanted. No capital initials, no
-// full stops. Once there is a verdict, it is printed, even if a later step fails, such as a
-// drawing.
+// Results go to standard output, and everything else to standard error. An error is one line, in lower case and
+// without a full stop, that names the invalid value and what was expected. Once there is a verdict, it is printed,
+// even if a later step such as a drawing fails. Results are coloured on a terminal unless NO_COLOR is set.
 //
 // # Files
 //
-// Each command has a file with its name. They share the tree of commands (cli.go), the model and its
-// constants as flags (model.go), kinds of flags (flags.go), traces to begin with (trace.go), drawings.go,
-// progress.go, and what to type next (next.go).
+// Each command has a file with its name. They share the command tree (tree.go, commands.go), its help (help.go,
+// examples.go), alternative spellings (arguments.go, nodes.go), usage errors (hints.go), limits (guard.go,
+// guarded.go), a model's constants as flags (model.go), kinds of flags (flags.go), saved traces (trace.go),
+// drawings.go, progress.go, and suggested commands (next.go).
 package cli

@@ -60,12 +60,12 @@ func (d *drawings) creatable() error {
 	seen := map[string]string{}
 	for _, one := range d.wanted() {
 		if other, ok := seen[one.value]; ok {
-			return usagef("--%s = %s, want another file than --%s", one.flag, one.value, other)
+			return usagef("--%s and --%s name the same file %q", other, one.flag, one.value)
 		}
 		seen[one.value] = one.flag
 		if one.value == "-" {
 			if d.out == nil {
-				return usagef("--%s = -, want a file: standard output has the report", one.flag)
+				return invalidFlag(one.flag, "-", errors.New("expected a file, because the result goes to standard output"))
 			}
 			continue
 		}
@@ -87,8 +87,9 @@ func (d *drawings) creatable() error {
 }
 
 // write writes each drawing. One that fails does not keep the others from being
-// written.
+// written. A result is drawn even if a limit or an interrupt has ended ctx.
 func (d *drawings) write(ctx context.Context, dot []byte) error {
+	ctx = context.WithoutCancel(ctx)
 	var errs []error
 	for _, one := range d.wanted() {
 		// In memory first: a drawing that fails leaves the old file alone.

@@ -4,15 +4,41 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/dustin/go-humanize"
+	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/catalog"
 )
+
+// Descriptions of flags that several commands have.
+const (
+	bugHelp     = "inject the bug `NAME`; constants default to values that expose it"
+	onlyHelp    = "check only the property `NAME`; can be repeated"
+	timeoutHelp = "stop after this time, such as 30s or 5m"
+	memHelp     = "stop when memory use exceeds this size, such as 512MiB or 8GiB"
+	jsonHelp    = "print the result as JSON"
+	quietHelp   = "do not show progress"
+)
+
+func addSwitch(f *pflag.FlagSet, o *option[bool], name, usage string) {
+	shorthand := ""
+	if name == "quiet" {
+		shorthand = "q"
+	}
+	f.VarPF(o, name, shorthand, usage).NoOptDefVal = "true"
+}
+
+// addGuardFlags adds --timeout and --mem to a command that leaves their enforcement to the guard.
+func addGuardFlags(f *pflag.FlagSet) {
+	f.Var(duration(), "timeout", timeoutHelp)
+	f.Var(size(), "mem", memHelp)
+}
 
 // option is a flag that refuses bad values while the command line is parsed, with
 // an error that says what was wanted. It implements pflag.Value.
@@ -45,10 +71,18 @@ func number[T int | uint64](low, high T) *option[T] {
 	return &option[T]{kind: "int", parse: func(text string) (T, error) {
 		v, err := strconv.ParseInt(text, 10, 64)
 		if err != nil || v < 0 && low >= 0 || cmp.Compare(T(v), low) < 0 || cmp.Compare(T(v), high) > 0 {
-			return 0, fmt.Errorf("want %d..%d", low, high)
+			return 0, fmt.Errorf("expected %s", integers(low, high))
 		}
 		return T(v), nil
 	}}
+}
+
+// integers describes a range, omitting an upper bound that only the integer type imposes.
+func integers[T int | uint64](low, high T) string {
+	if high >= math.MaxInt32 {
+		return fmt.Sprintf("an integer of at least %d", low)
+	}
+	return fmt.Sprintf("%d..%d", low, high)
 }
 
 // constant accepts the values of a model's constant.
@@ -67,7 +101,7 @@ func boolean() *option[bool] {
 	return &option[bool]{kind: "bool", text: "false", parse: func(text string) (bool, error) {
 		v, err := strconv.ParseBool(text)
 		if err != nil {
-			return false, errors.New("want true or false")
+			return false, errors.New("expected true or false")
 		}
 		return v, nil
 	}}
@@ -88,7 +122,7 @@ func known(what, name string, names []string) error {
 	case len(names) == 0:
 		return fmt.Errorf("there is no %s", what)
 	}
-	return fmt.Errorf("want one of %s%s", strings.Join(names, ", "), didYouMean(name, names))
+	return fmt.Errorf("expected one of %s%s", strings.Join(names, ", "), didYouMean(name, names))
 }
 
 // duration accepts positive durations.
@@ -96,7 +130,7 @@ func duration() *option[time.Duration] {
 	return &option[time.Duration]{kind: "TIME", parse: func(text string) (time.Duration, error) {
 		d, err := time.ParseDuration(text)
 		if err != nil || d <= 0 {
-			return 0, errors.New("want a time above 0, like 30s or 5m")
+			return 0, errors.New("expected a positive duration with a unit, such as 30s or 5m")
 		}
 		return d, nil
 	}}
@@ -110,7 +144,7 @@ func size() *option[uint64] {
 	return &option[uint64]{kind: "SIZE", parse: func(text string) (uint64, error) {
 		n, err := humanize.ParseBytes(text)
 		if err != nil || n < minMemory || n > 1<<62 {
-			return 0, errors.New("want a size of at least 64MiB, like 512MiB or 8GiB")
+			return 0, errors.New("expected a size of at least 64MiB, such as 512MiB or 8GiB")
 		}
 		return n, nil
 	}}
@@ -125,44 +159,8 @@ func name() *option[string] {
 func file() *option[string] {
 	return &option[string]{kind: "FILE", parse: func(text string) (string, error) {
 		if text == "" {
-			return "", errors.New("want a file name")
+			return "", errors.New("expected a path")
 		}
 		return text, nil
 	}}
-}
-
-// didYouMean returns a hint at the name nearest to the given one, or "".
-func didYouMean(name string, names []string) string {
-	best, least := "", 3
-	for _, n := range names {
-		if d := distance(strings.ToLower(name), strings.ToLower(n)); d < least && 2*d <= len(n) {
-			best, least = n, d
-		}
-	}
-	if best == "" {
-		return ""
-	}
-	return fmt.Sprintf("; did you mean %s?", best)
-}
-
-// distance is the Levenshtein distance: how many bytes to insert, delete or
-// replace.
-func distance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range a {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range b {
-			change := diagonal
-			if a[i] != b[j] {
-				change++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(change, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
 }

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 )
 
 // errIncomplete ends a command whose INCOMPLETE result has already been written.
@@ -91,6 +91,7 @@ func outputFlagsOf(flags *pflag.FlagSet) outputFlags {
 
 // reportStop writes the INCOMPLETE result of a stopped command in each format that was requested.
 func (a *app) reportStop(stop *stopError, flags outputFlags) error {
+	out := &remembering{w: a.out.w} // a.out gets closed
 	var errs []error
 	for _, file := range flags.files {
 		errs = append(errs, file.fail(fmt.Errorf("incomplete: %w", stop)))
@@ -99,16 +100,14 @@ func (a *app) reportStop(stop *stopError, flags outputFlags) error {
 	case !a.out.closeIfUnused():
 		_, _ = fmt.Fprintf(a.err, "INCOMPLETE: %s\n", stop.reason) // standard output already holds a document
 	case report != nil:
-		errs = append(errs, (*report)(a.out.w, stop.reason))
+		errs = append(errs, (*report)(out, stop.reason))
 	case flags.json:
-		out := json.NewEncoder(a.out.w)
-		out.SetIndent("", "  ")
-		errs = append(errs, out.Encode(struct {
+		errs = append(errs, writeJSON(out, struct {
 			Verdict explorer.Verdict `json:"verdict"`
 			Reason  string           `json:"reason"`
 		}{explorer.Incomplete, stop.reason}))
 	default:
-		errs = append(errs, writeStop(a.out.w, stop.reason))
+		errs = append(errs, writeStop(out, stop.reason))
 	}
 	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("writing the result: %w", err)
@@ -117,7 +116,7 @@ func (a *app) reportStop(stop *stopError, flags outputFlags) error {
 }
 
 func writeStop(w io.Writer, reason string) error {
-	_, err := fmt.Fprintf(w, "INCOMPLETE: %s\n", reason)
+	_, err := fmt.Fprintf(w, "%s\n", display.Verdict(w, "INCOMPLETE: "+reason))
 	return err
 }
 
@@ -143,6 +142,11 @@ func (r *remembering) Write(b []byte) (int, error) {
 		r.err = err
 	}
 	return n, err
+}
+
+// Color implements display.ColorWriter: results are coloured on a terminal, unless NO_COLOR is set.
+func (r *remembering) Color() bool {
+	return os.Getenv("NO_COLOR") == "" && terminalOf(r.w) >= 0 && interpretsEscapes(r.w)
 }
 
 // failure returns the first error of the underlying writer.

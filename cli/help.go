@@ -1,127 +1,170 @@
 package cli
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
+	"text/tabwriter"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/render"
 )
 
-const rootIntroduction = `Visits every state that a model of a distributed protocol can reach. Answers that the model's
-properties hold, or with a shortest counterexample, or why the search is incomplete.
+const helpWidth = 100
+
+const rootIntroduction = `Checks a model of a distributed protocol by visiting every reachable state. Reports that the
+model's properties hold, or prints a shortest counterexample.
 `
 
-const rootStatuses = `
-Exit status: 0 holds, 3 incomplete, 10 an assumption on constants fails, 11 deadlock, 12 safety
-violated, 13 liveness violated, 14 a required witness is unreachable, 15 TLC disagrees or a written
-proof is out of date, 16 a report is not verified; 2 usage, 1 any other failure.
+const rootStatuses = `Exit status:
+   0  success: the properties hold       12  a safety property is violated
+   1  error                              13  a liveness property is violated
+   2  invalid command line               14  a required witness is unreachable
+   3  incomplete, or not verified        15  TLC disagrees, or a written proof is out of date
+  10  an assumption on constants fails   16  a report is malformed or does not match a new run
+  11  deadlock                           17  the model has changed since the report
 `
 
-// rootHelp returns the help of the program, which fits on a screen. Other commands keep theirs.
-func (a *app) rootHelp(root *cobra.Command) func(*cobra.Command, []string) {
-	usual := root.HelpFunc()
+// help returns the function that prints the help of any command. Cobra's own commands for each shell keep theirs.
+func (a *app) help(cobras func(*cobra.Command, []string)) func(*cobra.Command, []string) {
 	return func(c *cobra.Command, args []string) {
-		if c != root {
-			usual(c, args)
-			return
+		var text strings.Builder
+		switch {
+		case !c.HasParent():
+			a.rootHelp(&text, c)
+		case c.Parent().HasParent() && c.Parent().Name() == "completion":
+			cobras(c, args)
+		default:
+			a.commandHelp(&text, c)
 		}
-		out := c.OutOrStdout()
-		_, _ = fmt.Fprintf(out, "%s\nUsage: %s [flags]\n%s\n%s\n\nCommands:\n", rootIntroduction, c.Use, a.examples, strings.TrimSpace(c.Long))
-		for _, verb := range c.Commands() {
-			if !verb.Hidden && !slices.Contains([]string{"completion", "help", "simulate"}, verb.Name()) {
-				_, _ = fmt.Fprintf(out, "  %-8s  %s\n", verb.Name(), verb.Short)
+		_, _ = io.WriteString(c.OutOrStdout(), safe.Text(text.String())) // a.out remembers errors
+	}
+}
+
+func (a *app) rootHelp(w *strings.Builder, root *cobra.Command) {
+	fmt.Fprintf(w, "%s\nUsage: %s MODEL [flags]\n       %[2]s COMMAND [arguments] [flags]\n", rootIntroduction, a.program)
+	if a.examples != "" {
+		fmt.Fprintf(w, "\nExamples:\n%s\n", strings.TrimRight(a.examples, "\n"))
+	}
+	w.WriteString("\nModels:\n")
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	for _, topic := range a.topics() {
+		_, _ = fmt.Fprintf(table, "  %s\t%s\n", topic, strings.Join(a.names(topic), ", "))
+	}
+	for _, e := range a.entries {
+		if e.Topic == "" {
+			_, _ = fmt.Fprintf(table, "  %s\t%s\n", e.Name, e.Doc)
+		}
+	}
+	_ = table.Flush()
+
+	w.WriteString("\nCommands:\n")
+	rest := slices.DeleteFunc(slices.Clone(root.Commands()), func(c *cobra.Command) bool { return c.Hidden })
+	for _, t := range commandGroups {
+		var group []*cobra.Command
+		for _, name := range t.commands {
+			if c := commandNamed(rest, name); c != nil {
+				group = append(group, c)
 			}
 		}
-		_, _ = fmt.Fprint(out, rootStatuses)
+		rest = slices.DeleteFunc(rest, func(c *cobra.Command) bool { return slices.Contains(group, c) })
+		if t.commands == nil {
+			group = rest
+		}
+		if len(group) > 0 {
+			fmt.Fprintf(w, "  %s\n", t.title)
+		}
+		for _, c := range group {
+			fmt.Fprintf(w, "    %-10s  %s\n", c.Name(), c.Short)
+		}
 	}
+	fmt.Fprintf(w, "\n%s\nFor flags and examples, run: %s help MODEL or %[2]s help COMMAND\n", rootStatuses, a.program)
+}
+
+// commandHelp describes a command: one without a model, a verb, or a verb applied to a model.
+func (a *app) commandHelp(w *strings.Builder, c *cobra.Command) {
+	name, about, usage, flags := c.Name(), cmp.Or(c.Long, sentence(c.Short)), c.UseLine(), c.Flags()
+	v, e := verbNamed(c.Annotations[verbKey]), a.entryNamed(c.Annotations[modelKey])
+	switch {
+	case e != nil && v.name == checkVerb:
+		name, about = v.name, wrapped(e.Name+": "+e.Doc, "")
+	case e != nil:
+		name, about = v.name, v.long+"\n\n"+wrapped(e.Name+": "+e.Doc, "")
+	case v != nil:
+		sample := a.modelCommand(v, &catalog.Entry{Name: "MODEL"})
+		usage, flags = c.CommandPath()+" "+sample.Use, sample.Flags()
+	case !flags.HasAvailableFlags() || usages(flags, false) == "":
+		usage = c.Parent().CommandPath() + " " + c.Use
+	}
+	fmt.Fprintf(w, "%s\n\nUsage: %s\n", strings.TrimSpace(about), usage)
+	section := func(title, text string) {
+		if text != "" {
+			fmt.Fprintf(w, "\n%s:\n%s", title, text)
+		}
+	}
+	if _, custom := c.Annotations[customKey]; !custom || name == "mcp" {
+		section("Examples", a.examplesOf(name, e))
+	}
+	section("Constants", usages(flags, true))
+	if e != nil && len(e.Bugs) > 0 && flags.Lookup("bug") != nil {
+		bugs := (&subject{entry: e}).bugNames()
+		section("Bugs (described by "+a.suggest("list", e.Name)+")", wrapped(strings.Join(bugs, ", "), "  ")+"\n")
+	}
+	section("Flags", usages(flags, false))
+	switch {
+	case e != nil:
+		fmt.Fprintf(w, "\nFor other commands, run: %s help\n", a.program)
+	case v != nil && flags.Lookup("bug") != nil:
+		fmt.Fprintf(w, "\nA model's constants, such as --nodes, are also flags. To see them, run: %s MODEL --help\n",
+			c.CommandPath())
+	}
+}
+
+// usages describes either the flags that set constants or the other ones.
+func usages(flags *pflag.FlagSet, constants bool) string {
+	selected := pflag.NewFlagSet("", pflag.ContinueOnError)
+	selected.SortFlags = false
+	flags.VisitAll(func(f *pflag.Flag) {
+		if _, constant := f.Annotations[constantKey]; constant == constants && f.Name != "help" {
+			selected.AddFlag(f)
+		}
+	})
+	return selected.FlagUsagesWrapped(helpWidth)
+}
+
+func wrapped(text, indent string) string {
+	return indent + strings.Join(render.Lines(text, helpWidth-len(indent)), "\n"+indent)
+}
+
+// sentence turns the one-line summary of a command into a sentence.
+func sentence(summary string) string {
+	if summary == "" || summary[0] < 'a' || summary[0] > 'z' {
+		return summary
+	}
+	return strings.ToUpper(summary[:1]) + summary[1:] + "."
 }
 
 // helpCommand replaces cobra's, which has no error for an unknown name.
 func helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
-		Use:     "help [COMMAND]",
-		Short:   "explain a model or command",
+		Use:     "help [COMMAND] [MODEL]",
+		Short:   "show the flags and examples of a command or model",
 		GroupID: groupVerbs,
 		RunE: func(_ *cobra.Command, args []string) error {
 			c, rest, err := root.Find(args)
 			if err != nil {
 				return err
 			}
-			if len(rest) > 0 {
+			if len(rest) > 0 && c.HasSubCommands() {
 				return c.RunE(c, rest)
 			}
 			return c.Help()
 		},
 	}
-}
-
-// selects makes c a command that only chooses among its subcommands. Cobra would
-// complain of the flags first when it is the name that is unknown.
-func (a *app) selects(c *cobra.Command) {
-	c.DisableFlagParsing = true
-	c.InitDefaultHelpFlag() // or help would show it only after the flag was used
-	c.Args = cobra.ArbitraryArgs
-	c.ValidArgsFunction = func(c *cobra.Command, args []string, begun string) (models []cobra.Completion, _ cobra.ShellCompDirective) {
-		for _, s := range c.Commands() {
-			if s.Hidden && len(args) == 0 && strings.HasPrefix(s.Name(), begun) {
-				models = append(models, cobra.CompletionWithDesc(s.Name(), s.Short))
-			}
-		}
-		return models, cobra.ShellCompDirectiveNoFileComp
-	}
-	c.RunE = func(c *cobra.Command, args []string) error {
-		var names []string
-		of, want, which := c.Name(), "want ", ""
-		for _, s := range c.Commands() {
-			names = append(names, s.Name())
-			if s.Hidden {
-				of, want, which = "model", "want a model, ", a.anyModel()
-			}
-		}
-		if which == "" {
-			which = "one of " + strings.Join(names, ", ")
-		}
-		switch {
-		case len(args) == 0 && !c.HasParent():
-			a.status = statusUsage
-			c.SetOut(a.err)
-			return c.Help()
-		case len(args) == 0:
-			return usagef("%s%s; see %s --help", want, which, c.CommandPath())
-		case args[0] == "-h" || args[0] == "--help":
-			return c.Help()
-		case strings.HasPrefix(args[0], "-"):
-			return usagef("unknown flag %s before the model, want %s MODEL [flags]", args[0], c.CommandPath())
-		}
-		return usagef("unknown %s %q, want %s%s", of, args[0], which, didYouMean(args[0], names))
-	}
-}
-
-// anyModel names the models, or if they are many, the command that does.
-func (a *app) anyModel() string {
-	if names := a.names(""); len(names) <= 10 {
-		return "one of " + strings.Join(names, ", ")
-	}
-	return "one that " + a.program + " list shows"
-}
-
-// flagError says what pflag found in the words of this program.
-func flagError(c *cobra.Command, err error) error {
-	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		return usagef("--%s = %s, %w", bad.GetFlag().Name, bad.GetValue(), bad.Unwrap())
-	}
-	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
-		var names []string
-		c.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
-		name := unknown.GetSpecifiedName()
-		dashes := "--"
-		if unknown.GetSpecifiedShortnames() != "" {
-			dashes = "-"
-		}
-		return usagef("unknown flag %s%s%s; see %s --help", dashes, name, strings.Replace(didYouMean(name, names), "mean ", "mean --", 1), c.CommandPath())
-	}
-	return &usageError{err}
 }

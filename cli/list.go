@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -12,7 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -65,30 +66,28 @@ type listedBug struct {
 func listCommand(a *app) *cobra.Command {
 	asJSON, topic := boolean(), oneOf("topic", a.topics())
 	cmd := &cobra.Command{
-		Use: "list [MODEL]", Short: "show the models by topic, or the constants, properties and bugs of one", GroupID: groupVerbs,
+		Use: "list [MODEL]", Short: "list the models, or the constants, properties and bugs of one model",
+		GroupID: groupVerbs,
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return a.names(""), cobra.ShellCompDirectiveNoFileComp
 		},
 		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) > 1 {
-				return usagef("unexpected word %q, want at most one model", args[1])
-			}
-			if len(args) == 1 && topic.given {
-				return usagef("unexpected word %q, want a model or --topic, not both", args[0])
-			}
-			for _, name := range args {
-				if names := a.names(""); !slices.Contains(names, name) {
-					return usagef("unknown model %q, want %s%s", name, a.anyModel(), didYouMean(name, names))
-				}
+			switch {
+			case len(args) > 0 && a.entryNamed(args[0]) == nil:
+				return a.unknownModel("model", args[0], nil)
+			case len(args) > 1:
+				return usagef("unexpected argument %q: expected at most one model", args[1])
+			case len(args) == 1 && topic.given:
+				return usagef("a model and --topic cannot be used together")
 			}
 			return nil
 		},
 		RunE: func(_ *cobra.Command, args []string) error { return a.list(args, topic.value, asJSON.value) },
 	}
 	if topics := a.topics(); len(topics) > 0 {
-		cmd.Flags().Var(topic, "topic", "list the models of a topic: "+strings.Join(topics, ", "))
+		cmd.Flags().Var(topic, "topic", "list only the models of this topic: "+strings.Join(topics, ", "))
 	}
-	addSwitch(cmd.Flags(), asJSON, "json", "list in JSON")
+	addSwitch(cmd.Flags(), asJSON, "json", "print the list as JSON")
 	return cmd
 }
 
@@ -130,9 +129,7 @@ func (a *app) list(only []string, topic string, asJSON bool) error {
 		}
 	}
 	if asJSON {
-		out := json.NewEncoder(a.out)
-		out.SetIndent("", "  ")
-		return out.Encode(models)
+		return writeJSON(a.out, models)
 	}
 	a.listText(&models[0])
 	return nil
@@ -152,12 +149,13 @@ func (a *app) listLines(only string) error {
 		first := cmp.Or(topic, "others")
 		for _, e := range a.entries {
 			if e.Topic == topic {
-				_, _ = fmt.Fprintf(w, "%s\t%s\t%s\n", first, e.Name, source.ReplaceAllString(e.Doc, ""))
+				_, _ = fmt.Fprintf(w, "%s\t%s\t%s\n",
+					safe.Line(first), safe.Line(e.Name), display.OneLine(source.ReplaceAllString(e.Doc, "")))
 				first = ""
 			}
 		}
 	}
-	_, _ = fmt.Fprintf(w, "\n%s list MODEL shows the constants, properties and bugs of one\n", a.program)
+	_, _ = fmt.Fprintf(w, "\nFor the constants, properties and bugs of a model, run: %s list MODEL\n", a.program)
 	return w.Flush()
 }
 
@@ -230,7 +228,9 @@ func (a *app) columns(rows [][3]string) {
 func (a *app) listText(l *listed) {
 	_, _ = fmt.Fprintln(a.out, strings.Join(render.Lines(l.Name+": "+l.Doc, helpWidth-2), "\n  "))
 	var rows [][3]string
-	row := func(name, what, doc string) { rows = append(rows, [3]string{name, what, doc}) }
+	row := func(name, what, doc string) {
+		rows = append(rows, [3]string{safe.Line(name), display.OneLine(what), doc})
+	}
 	section := func(title string, n int) {
 		a.columns(rows) // each section has columns of its own
 		rows = nil
@@ -246,10 +246,10 @@ func (a *app) listText(l *listed) {
 	for _, p := range l.Properties {
 		doc := p.Doc
 		if p.Needs != "" {
-			doc += " (needs " + p.Needs + ")"
+			doc += " (requires " + p.Needs + ")"
 		}
 		if p.OnRequest {
-			doc += " (checked only if named)"
+			doc += " (checked only with --property)"
 		}
 		kind := p.Kind
 		if kind == machine.KindTemporal.String() {
@@ -259,12 +259,12 @@ func (a *app) listText(l *listed) {
 	}
 	section("fairness", len(l.Fairness))
 	for _, f := range l.Fairness {
-		_, _ = fmt.Fprintf(a.out, "    %s\n", f)
+		_, _ = fmt.Fprintf(a.out, "    %s\n", safe.Line(f))
 	}
-	section("bugs, which --bug NAME builds in at constants that expose them", len(l.Bugs))
+	section("bugs (inject one with --bug NAME)", len(l.Bugs))
 	for _, b := range l.Bugs {
 		_, _ = fmt.Fprintf(a.out, "    %s\n", strings.Join(render.Lines(b.Name+": "+b.Doc, helpWidth-8), "\n        "))
-		breaks := "leads to a deadlock"
+		breaks := "causes a deadlock"
 		if b.Violates != "" {
 			breaks = "violates " + b.Violates
 			if b.with != "" {

@@ -39,7 +39,7 @@ func (r resultFile) add(f *pflag.FlagSet) { f.Var(r, r.flag, "write the result a
 
 // begin writes that the run has not ended, which stands if it is killed. An error is better now than after hours, and
 // what an earlier run has written would be taken for the result of this one.
-func (r resultFile) begin() error { return r.fail(errors.New("it has not ended")) }
+func (r resultFile) begin() error { return r.fail(errors.New("the run did not finish")) }
 
 // fail writes that the run has ended with an error.
 func (r resultFile) fail(err error) error {

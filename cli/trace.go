@@ -25,7 +25,7 @@ func (s *subject) origin(in io.Reader, from *option[string]) (*render.Saved, err
 func (s *subject) saved(in io.Reader, name string) (*render.Saved, error) {
 	title := name
 	if s.source != name {
-		title = s.source + " = " + name
+		title = s.source + " " + name
 	}
 	if name != "-" {
 		f, err := os.Open(name)
@@ -41,11 +41,11 @@ func (s *subject) saved(in io.Reader, name string) (*render.Saved, error) {
 	case failing.err != nil:
 		return nil, s.about(failing.err)
 	case err != nil:
-		return nil, usagef("%s, %w", title, err)
+		return nil, usagef("%s: %w", title, err)
 	case saved.Model != "" && saved.Model != s.entry.Name:
-		return nil, usagef("%s is a trace of model %q, want one of %s", title, oneLine(errors.New(saved.Model)), s.entry.Name)
+		return nil, usagef("%s is a trace of model %q, not of %s", title, saved.Model, s.entry.Name)
 	case len(saved.Labels) == 0 && saved.Model == "" && len(saved.Constants) == 0 && saved.Bug == "":
-		return nil, usagef("%s holds no step, want at least one", title)
+		return nil, usagef("%s contains no steps", title)
 	}
 	s.entry = s.entry.Of(saved.Constants)
 	if saved.Hidden != "" {

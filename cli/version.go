@@ -12,7 +12,8 @@ const modulePath = "github.com/mcheck/mcheck"
 
 func versionCommand(a *app, name string) *cobra.Command {
 	return &cobra.Command{
-		Use: "version", Short: "show the version", GroupID: groupVerbs, Args: noWords, ValidArgsFunction: cobra.NoFileCompletions,
+		Use: "version", Short: "print the version", GroupID: groupVerbs, Args: noWords,
+		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(*cobra.Command, []string) error {
 			info, ok := debug.ReadBuildInfo()
 			if !ok {

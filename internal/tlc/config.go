@@ -49,7 +49,7 @@ func (j *Job) prepare(dir string) error {
 	if j.Symmetry {
 		sets := module.Sets()
 		if len(sets) == 0 {
-			return fmt.Errorf("%s has no set of model values, so no symmetry", module.Module)
+			return fmt.Errorf("cannot use symmetry: %s has no set of model values", module.Module)
 		}
 		var renamings []string
 		for _, set := range sets {
@@ -74,12 +74,12 @@ func copyFile(to string, files fs.FS, name string) error {
 }
 
 func (j *Job) module() (module *catalog.TLAModule, temporal bool, err error) {
-	if j.Entry.TLA == nil {
+	if j.Entry.Module() == nil {
 		return nil, false, fmt.Errorf("model %s has no TLA+ module", j.Entry.Name)
 	}
-	module, temporal = j.Entry.TLA.For(j.Constants, j.Properties)
+	module, temporal = j.Entry.Module().For(j.Constants, j.Properties)
 	if temporal && j.Symmetry {
-		return nil, false, fmt.Errorf("symmetry with %s: want none, or no temporal property", strings.Join(j.Properties, ", "))
+		return nil, false, fmt.Errorf("cannot use symmetry to check a temporal property (%s)", strings.Join(j.Properties, ", "))
 	}
 	return module, temporal, nil
 }
@@ -105,7 +105,7 @@ func (j *Job) Config() (string, error) {
 		return "", err
 	}
 	c := config{wanted: j.Properties, missing: slices.Clone(j.Properties)}
-	if live := j.Entry.TLA.Live; live != nil && !temporal {
+	if live := j.Entry.Module().Live; live != nil && !temporal {
 		c.unwanted = live.Temporal
 	}
 	if c.values, err = module.Values(j.Entry, j.Constants); err != nil {
@@ -147,7 +147,7 @@ func (c *config) line(line string) error {
 		return nil
 	case "CONSTANT", "CONSTANTS", "INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES":
 		if len(words) > 1 {
-			return fmt.Errorf("want each name on a line of its own")
+			return fmt.Errorf("expected one name per line")
 		}
 		c.section = words[0]
 		return nil
@@ -165,7 +165,7 @@ func (c *config) line(line string) error {
 		}
 		c.missing = slices.DeleteFunc(c.missing, func(p string) bool { return p == name })
 	default:
-		return fmt.Errorf("in no section that is known")
+		return fmt.Errorf("line is outside any known section")
 	}
 	c.out.WriteString(c.section + " " + line)
 	return nil

@@ -21,7 +21,8 @@ type TLC struct {
 func Find() (*TLC, error) {
 	classPath := os.Getenv("TLA2TOOLS")
 	if classPath == "" {
-		return nil, errors.New("the environment variable TLA2TOOLS is not set, want the path of tla2tools.jar from github.com/tlaplus/tlaplus/releases, or a class path with TLC")
+		return nil, errors.New("TLA2TOOLS is not set; set it to the path of tla2tools.jar " +
+			"(from github.com/tlaplus/tlaplus/releases) or to a class path that contains TLC")
 	}
 	for _, path := range filepath.SplitList(classPath) {
 		if _, err := os.Stat(path); err != nil {
@@ -34,12 +35,12 @@ func Find() (*TLC, error) {
 	}
 	java, err := exec.LookPath(name)
 	if err != nil {
-		return nil, fmt.Errorf("TLC needs Java, and there is no %s", name)
+		return nil, fmt.Errorf("TLC requires Java, but %s was not found", name)
 	}
 	return &TLC{java, classPath}, nil
 }
 
-// Failure says that TLC ended without a result.
+// Failure says that TLC exited without a result.
 type Failure struct {
 	What   string // the first error that it reported, if any
 	Output string
@@ -48,9 +49,9 @@ type Failure struct {
 // Error implements error.
 func (f *Failure) Error() string {
 	if f.What == "" {
-		return "TLC ended without a result"
+		return "TLC exited without a result"
 	}
-	return "TLC ended without a result: " + f.What
+	return "TLC exited without a result: " + f.What
 }
 
 // Run runs TLC on a module, and returns what it found and its version. When ctx is

@@ -2,7 +2,13 @@
 
 package cli
 
-import "math"
+import (
+	"io"
+	"math"
+)
 
 // canAllocate reports whether size bytes are addressable; this system cannot be asked for more.
 func canAllocate(size uint64) bool { return size <= math.MaxInt }
+
+// interpretsEscapes reports whether a terminal understands the escape sequences for colours.
+func interpretsEscapes(io.Writer) bool { return false }

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"io"
 	"math"
 
 	"golang.org/x/sys/unix"
@@ -16,3 +17,6 @@ func canAllocate(size uint64) bool {
 	pages, err := unix.Mmap(-1, 0, int(size), unix.PROT_READ|unix.PROT_WRITE, unix.MAP_ANON|unix.MAP_PRIVATE)
 	return err == nil && unix.Munmap(pages) == nil
 }
+
+// interpretsEscapes reports whether a terminal understands the escape sequences for colours.
+func interpretsEscapes(io.Writer) bool { return true }

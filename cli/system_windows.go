@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"io"
 	"math"
+	"os"
 
 	"golang.org/x/sys/windows"
 )
@@ -13,4 +15,16 @@ func canAllocate(size uint64) bool {
 	}
 	address, err := windows.VirtualAlloc(0, uintptr(size), windows.MEM_RESERVE|windows.MEM_COMMIT, windows.PAGE_READWRITE)
 	return err == nil && windows.VirtualFree(address, 0, windows.MEM_RELEASE) == nil
+}
+
+// interpretsEscapes reports whether a terminal understands the escape sequences for colours. It enables them.
+func interpretsEscapes(terminal io.Writer) bool {
+	f, ok := terminal.(*os.File)
+	if !ok {
+		return false
+	}
+	var mode uint32
+	console := windows.Handle(f.Fd())
+	return windows.GetConsoleMode(console, &mode) == nil &&
+		windows.SetConsoleMode(console, mode|windows.ENABLE_VIRTUAL_TERMINAL_PROCESSING) == nil
 }

@@ -1,0 +1,256 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/safe"
+)
+
+// selectionError explains why args select none of the subcommands of c.
+func (a *app) selectionError(c *cobra.Command, args []string) error {
+	var commands []string
+	for _, s := range c.Commands() {
+		if !s.Hidden {
+			commands = append(commands, s.Name())
+		}
+	}
+	switch {
+	case c.Name() == "completion" && c.HasParent():
+		if len(args) == 0 {
+			return usagef("missing shell: expected one of %s", strings.Join(commands, ", "))
+		}
+		return usagef("unknown shell %q: %w", args[0], known("shell", args[0], commands))
+	case len(args) == 0 || isFlag(args[0]):
+		return usagef("missing model; usage: %s MODEL [flags]; %s", c.CommandPath(), a.whichModels())
+	case c.HasParent():
+		return a.unknownModel("model", args[0], nil)
+	}
+	if model, ok := resolve(args[min(1, len(args)-1)], a.names("")); ok { // as in "run raft"
+		if hint := didYouMean(args[0], commands); hint != "" {
+			return usagef("unknown command %q%s", args[0], hint)
+		}
+		return usagef("unknown command %q; to check the model, run: %s", args[0], a.suggest(model))
+	}
+	return a.unknownModel("model or command", args[0], commands)
+}
+
+// unknownModel explains that word is neither a model nor one of the commands.
+func (a *app) unknownModel(what, word string, commands []string) error {
+	if topic, ok := resolve(word, a.topics()); ok {
+		return usagef("%q is a topic, not a model; to list its models, run: %s", word, a.suggest("list", "--topic", topic))
+	}
+	if slices.Contains([]string{".go", ".tla", ".cfg"}, filepath.Ext(word)) {
+		return usagef("cannot check the file %q: a model is a Go program that you run with \"go run\"; %s",
+			word, a.whichModels())
+	}
+	if hint := didYouMean(word, append(a.names(""), commands...)); hint != "" {
+		return usagef("unknown %s %q%s", what, word, hint)
+	}
+	var related []string
+	for _, e := range a.entries {
+		if len(word) > 3 && strings.Contains(fold(e.Doc), fold(word)) {
+			related = append(related, e.Name)
+		}
+	}
+	if len(related) > 0 && len(related) <= mostNamed {
+		return usagef("unknown %s %q; related models: %s", what, word, strings.Join(related, ", "))
+	}
+	return usagef("unknown %s %q; %s", what, word, a.whichModels())
+}
+
+// mostNamed is the largest number of models that an error lists.
+const mostNamed = 10
+
+// whichModels names the models, or if they are many, the command that does.
+func (a *app) whichModels() string {
+	if names := a.names(""); len(names) > 0 && len(names) <= mostNamed {
+		return "the models are: " + strings.Join(names, ", ")
+	}
+	return "to see the models, run: " + a.suggest("list")
+}
+
+// suggest returns a command line of this program that a shell reads as the given words.
+func (a *app) suggest(words ...string) string {
+	line := a.program
+	for _, word := range words {
+		line += " " + safe.ShellWord(word)
+	}
+	return line
+}
+
+// notAModel rejects a model's name where the directory of a report is expected.
+func (a *app) notAModel(c *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return nil
+	}
+	model, ok := resolve(args[0], a.names(""))
+	if _, err := os.Lstat(args[0]); !ok || err == nil {
+		return nil
+	}
+	return usagef("%s expects the directory of a report; to check the model, run: %s", c.Name(), a.suggest(model))
+}
+
+// noWords rejects arguments that are not flags.
+func noWords(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return nil
+	}
+	word, flags := args[0], cmd.Flags()
+	name, _, _ := strings.Cut(word, "=")
+	_, notNumber := strconv.Atoi(word)
+	hint := "usage: " + cmd.UseLine()
+	switch bug := flags.Lookup("bug"); {
+	case flags.Lookup(name) != nil:
+		hint = "did you mean " + safe.ShellWord("--"+word) + "?"
+	case notNumber == nil && flags.Lookup(nodesFlag) != nil && !flags.Changed(nodesFlag):
+		hint = "did you mean --nodes " + word + "?"
+	case word == "true" || word == "false":
+		hint = "write a Boolean value as --FLAG=" + word
+	case bug != nil && bug.Value.Set(word) == nil:
+		hint = "did you mean --bug " + safe.ShellWord(word) + "?"
+	}
+	return usagef("unexpected argument %q; %s", word, hint)
+}
+
+// flagSynonyms maps flags that users guess to the flags that exist.
+var flagSynonyms = map[string]string{
+	"n": nodesFlag, "servers": nodesFlag, "replicas": nodesFlag, "processes": nodesFlag, "peers": nodesFlag,
+	"participants": nodesFlag, "threads": "workers", "j": "workers", "depth": "max-depth", "states": "max-states",
+	"verbose": "ledger", "v": "ledger", "output": "out", "o": "out", "invariant": "property", "inject": "bug",
+	"t": "timeout",
+}
+
+// flagError rewords an error of pflag, and adds what the user may have meant.
+func (a *app) flagError(c *cobra.Command, err error) error {
+	e := a.entryNamed(c.Annotations[modelKey])
+	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		name, cause := bad.GetFlag().Name, bad.Unwrap()
+		if d, _ := time.ParseDuration(bad.GetValue()); d > 0 && name == "time" && c.Flags().Lookup("timeout") != nil {
+			cause = fmt.Errorf("%w; --time is a constant of this model, so use --timeout for a time limit", cause)
+		}
+		return invalidFlag(name, bad.GetValue(), cause)
+	}
+	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
+		f := missing.GetFlag()
+		if expected := f.Value.Set(""); expected != nil {
+			return usagef("missing value for --%s: %w", f.Name, expected)
+		}
+		return usagef("missing value for --%s", f.Name)
+	}
+	unknown, ok := errors.AsType[*pflag.NotExistError](err)
+	if !ok {
+		return &usageError{err}
+	}
+	name, dashes := unknown.GetSpecifiedName(), "--"
+	if short := unknown.GetSpecifiedShortnames(); short != "" {
+		name, dashes = a.singleDashFlag(short), "-"
+	}
+	switch {
+	case c.Annotations[verbKey] == "prove" && (name == nodesFlag || e != nil && paramNamed(e, name) != nil):
+		return usagef("prove does not take %s%s: the proof specifies the constants of each instance", dashes, name)
+	case e != nil && name == nodesFlag && c.Flags().Lookup(nodesFlag) == nil:
+		return noNodesError(e)
+	}
+	return usagef("unknown flag %s%s; %s", dashes, name, flagHint(c, name))
+}
+
+// singleDashFlag returns the name of the flag with one dash that ends in rest. pflag reads such a flag as a list of
+// one-letter flags, and reports only those from the first unknown one on.
+func (a *app) singleDashFlag(rest string) string {
+	for _, word := range a.arguments {
+		if isFlag(word) && !isFlag(word[1:]) && strings.HasSuffix(word, rest) {
+			rest = word[1:]
+			break
+		}
+	}
+	name, _, _ := strings.Cut(rest, "=")
+	return name
+}
+
+func flagHint(c *cobra.Command, name string) string {
+	var names []string
+	c.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	for _, guess := range []string{name, flagSynonyms[name], nearest(name, names)} {
+		if c.Flags().Lookup(guess) != nil {
+			return "did you mean --" + guess + "?"
+		}
+	}
+	return "to see the flags, run: " + c.CommandPath() + " --help"
+}
+
+func noNodesError(e *catalog.Entry) error {
+	var flags []string
+	for _, p := range e.Params {
+		flags = append(flags, "--"+p.Name)
+	}
+	if flags == nil {
+		return usagef("model %s does not take --nodes: it has no constants", e.Name)
+	}
+	return usagef("model %s does not take --nodes; its constants are %s", e.Name, strings.Join(flags, ", "))
+}
+
+// didYouMean returns a hint at the name nearest to the given one, or "".
+func didYouMean(name string, names []string) string {
+	if best := nearest(name, names); best != "" {
+		return fmt.Sprintf("; did you mean %s?", best)
+	}
+	return ""
+}
+
+// nearest returns the one of names that name is most likely a misspelling or an abbreviation of, or "".
+func nearest(name string, names []string) string {
+	const shortWord = 3 // one wrong initial makes a word of this length another word
+	name = strings.ToLower(name)
+	best, least := "", 3
+	for _, n := range names {
+		lower := strings.ToLower(n)
+		d := distance(name, lower)
+		if d < least && 2*d <= len(n) && name != "" && (len(name) > shortWord || name[0] == lower[0]) {
+			best, least = n, d
+		}
+	}
+	if best != "" {
+		return best
+	}
+	for _, n := range names {
+		lower := strings.ToLower(n)
+		related := strings.HasPrefix(lower, name) || strings.HasPrefix(name, lower)
+		if related && min(len(name), len(n)) >= shortWord && (best == "" || len(n) < len(best)) {
+			best = n
+		}
+	}
+	return best
+}
+
+// distance is the Levenshtein distance: how many bytes to insert, delete or
+// replace.
+func distance(a, b string) int {
+	row := make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range a {
+		diagonal := row[0]
+		row[0] = i + 1
+		for j := range b {
+			change := diagonal
+			if a[i] != b[j] {
+				change++
+			}
+			diagonal = row[j+1]
+			row[j+1] = min(change, row[j]+1, row[j+1]+1)
+		}
+	}
+	return row[len(b)]
+}
