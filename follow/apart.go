@@ -53,9 +53,7 @@ func (f *follower) apart(lines []*Line) (order []*Line, refused *Line) {
 			f.cut = "too many states"
 			return order, line
 		}
-		if f.over() {
-			return order, line
-		}
+		f.current = line
 		l := f.lanes[f.part(line)]
 		l.waiting = append(l.waiting, line)
 		for {
@@ -156,7 +154,7 @@ func (f *follower) fillLane(l *lane) {
 			}
 		}
 		if len(l.filled) >= mostFilled {
-			f.cut = "too many steps that the log does not tell"
+			f.cut = "too many unlogged steps"
 			return
 		}
 	}

@@ -1,15 +1,18 @@
 package follow
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/budget"
+	"github.com/mcheck/mcheck/internal/input"
 )
 
 // Answer says whether a protocol allows a log.
@@ -31,6 +34,8 @@ type Answer struct {
 	// First is the first wrong line, or nil: that of the refusal, or an earlier one about a message that had an
 	// effect in the system and must not have had one.
 	First *Refusal
+	// BugsUnchecked is the reason why not all known bugs were tried, or empty if all were.
+	BugsUnchecked string
 
 	assumed assumption // the weakest under which the line is refused
 }
@@ -45,6 +50,25 @@ type Mistake struct {
 // entry's model. Constants that are not given are taken from the log. A bug, if it is not empty, is the name of one
 // that the model shall have.
 func Explain(e *catalog.Entry, r io.Reader, patterns *Patterns, given map[string]int, bug string) (*Answer, error) {
+	a, err := validate(context.Background(), e, r, patterns, given, bug)
+	return a, input.Printable(err)
+}
+
+// ExplainContext is like Explain, but returns an undecided answer promptly when ctx is done, even if r is blocked.
+// A deadline of ctx replaces the default time limit of two minutes for each run in the log.
+func ExplainContext(
+	ctx context.Context, e *catalog.Entry, r io.Reader, patterns *Patterns, given map[string]int, bug string,
+) (*Answer, error) {
+	a, err := budget.Run(ctx, grace, func() (*Answer, error) { return validate(ctx, e, r, patterns, given, bug) })
+	if ctx.Err() != nil && (errors.Is(err, budget.ErrAbandoned) || errors.Is(err, context.Cause(ctx))) {
+		return unread(ctx), nil
+	}
+	return a, input.Printable(err)
+}
+
+func validate(
+	ctx context.Context, e *catalog.Entry, r io.Reader, patterns *Patterns, given map[string]int, bug string,
+) (*Answer, error) {
 	e = e.ForLog()
 	constants, err := e.Constants(given, "")
 	if err != nil {
@@ -66,18 +90,21 @@ func Explain(e *catalog.Entry, r io.Reader, patterns *Patterns, given map[string
 	if patterns != nil {
 		patterns.complete = e.Log != nil && e.Log.Told != nil
 	}
+	actionNames := strings.Join(actions, ", ")
 	for _, name := range patterns.actions() {
 		if !slices.Contains(actions, name) {
-			return nil, fmt.Errorf("a pattern names %s, want one of %s", name, strings.Join(actions, ", "))
+			return nil, fmt.Errorf("unknown action %q in a pattern; expected one of %s", name, actionNames)
 		}
 	}
-	log, err := Read(r, actions, patterns)
+	log, err := readLog(ctx, r, actions, patterns)
 	if err != nil {
 		return nil, err
 	}
 	if len(log.Lines) == 0 {
-		return nil, fmt.Errorf("no line tells of a step: want JSON with an event that is one of %s, or text that a pattern is found in", strings.Join(actions, ", "))
+		const text = `no events found; expected text that matches a pattern (see --map), or JSON whose "event" is one of %s`
+		return nil, fmt.Errorf(text, actionNames)
 	}
+	log.limits.ctx = ctx
 	if e.Log != nil {
 		log.batch = e.Log.Batch
 	}
@@ -103,15 +130,18 @@ func Explain(e *catalog.Entry, r io.Reader, patterns *Patterns, given map[string
 
 // compare leaves only mistakes that the runs before the refusal do not refute: all runs are of one program.
 func (a *Answer) compare(e *catalog.Entry, before []*Log, given map[string]int, constants catalog.Constants, crash []string) (err error) {
-	until, all := time.Now().Add(mostTime), len(a.Mistakes)
+	limits, all := a.Log.limits.renew(false), len(a.Mistakes)
 	a.Mistakes = slices.DeleteFunc(a.Mistakes, func(m Mistake) bool {
 		return slices.ContainsFunc(before, func(run *Log) bool {
 			if err != nil {
 				return false
 			}
-			run.until = until
+			run.limits = limits
 			var with *Answer
 			with, err = searched(e, run, given, constants.WithBug(m.Name), crash)
+			if err == nil && with.Stopped {
+				a.BugsUnchecked = with.Undecided
+			}
 			return err == nil && with.Refusal != nil && with.Undecided == ""
 		})
 	})
@@ -124,18 +154,21 @@ func (a *Answer) compare(e *catalog.Entry, before []*Log, given map[string]int, 
 // judgeRun explains the log of one run. If the search reaches no verdict, it starts again without the dispensable
 // lines.
 func judgeRun(e *catalog.Entry, log *Log, given map[string]int, constants catalog.Constants, crash []string) (*Answer, error) {
-	log.until = time.Now().Add(mostTime)
+	log.limits = log.limits.renew(log.hasDispensableLines())
 	a, err := judge(e, log, given, constants, crash)
-	if err != nil || a.Undecided == "" {
+	if err != nil || a.Undecided == "" || log.limits.ctx.Err() != nil {
 		return a, err
 	}
 	rest := *log
-	rest.until = time.Now().Add(mostTime)
+	rest.limits = log.limits.renew(false)
 	rest.Lines = slices.DeleteFunc(slices.Clone(log.Lines), func(l *Line) bool { return l.Dispensable })
 	if len(rest.Lines) == 0 || len(rest.Lines) == len(log.Lines) {
 		return a, nil
 	}
 	less, err := judge(e, &rest, given, constants, crash)
+	if err == nil && less.Stopped && a.Stopped {
+		return less, nil // it reports the caller's limit rather than the share of the first attempt
+	}
 	if err != nil || less.Undecided != "" {
 		return a, err
 	}
@@ -154,7 +187,7 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 		return a, nil
 	}
 	for _, crashes := range []bool{false, true} {
-		if len(a.Mistakes) > 0 || crashes && !a.assumed.crashes {
+		if len(a.Mistakes) > 0 || a.BugsUnchecked != "" || crashes && !a.assumed.crashes {
 			break
 		}
 		for _, b := range e.Bugs {
@@ -164,6 +197,10 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 			r, err := a.by(e, b.Name, assumption{a.Constants, a.assumed.told, crashes})
 			if err != nil {
 				return nil, err
+			}
+			if r.Stopped {
+				a.BugsUnchecked = r.Undecided
+				break
 			}
 			if r.Refusal == nil {
 				a.Mistakes = append(a.Mistakes, Mistake{b, r})
@@ -211,7 +248,7 @@ func (a *Answer) search(e *catalog.Entry, given map[string]int, crash []string) 
 		// If an explanation exists where all nodes tell the same kinds of steps, it is found soon. If none exists,
 		// that proves nothing.
 		r, err := a.by(e, a.Constants.Bug, all[0])
-		if err != nil || r.Refusal == nil || r.f.excess != "" {
+		if err != nil || r.Refusal == nil || r.Stopped || r.f.excess != "" {
 			a.Result = r
 			return err
 		}
@@ -223,6 +260,10 @@ func (a *Answer) search(e *catalog.Entry, given map[string]int, crash []string) 
 		r, err := a.by(e, a.Constants.Bug, assumed)
 		if err != nil {
 			return err
+		}
+		if r.Stopped && (a.Result == nil || a.Log.limits.ctx.Err() != nil) {
+			a.Result = r // a refusal under a narrower assumption is not yet a verdict
+			return nil
 		}
 		// Where one node has told that it crashed, others may have, too.
 		crashed := assumed.crashes && slices.ContainsFunc(a.Log.Lines, func(l *Line) bool { return slices.Contains(crash, l.Kinds[0].Action) })

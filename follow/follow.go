@@ -21,6 +21,9 @@ type Result struct {
 	// Late, if it is not 0, says that the next line may be possible if the log is out of order by so many lines or
 	// more: not all such orders were tried.
 	Late int
+	// Stopped reports that a time limit or the caller's context ended the search. Undecided is set then, and Refusal
+	// holds no more than the first line that was not validated.
+	Stopped bool
 
 	// ignored are the lines about messages that had no effect, each with the reason, the last one first.
 	ignored []*Refusal
@@ -53,11 +56,11 @@ func explain(model spec.Checkable, log *Log, names *Names, assumed assumption) (
 		return nil, err
 	}
 	r, err := followApart(m, log, names, assumed)
-	if err != nil || r.Refusal == nil || len(names.others) == 0 {
+	if err != nil || r.Refusal == nil || r.Stopped || len(names.others) == 0 {
 		return r, err
 	}
 	own := &Names{Count: names.Count, kinds: true} // the log may call the nodes what the model does, such as server
-	if as, err := followApart(m, log, own, assumed); err == nil && as.Explained > r.Explained {
+	if as, err := followApart(m, log, own, assumed); err == nil && (as.Stopped || as.Explained > r.Explained) {
 		*names = *own
 		return as, nil
 	}
@@ -75,8 +78,12 @@ func followApart(m *machine.Machine, log *Log, names *Names, assumed assumption)
 }
 
 func follow(m *machine.Machine, log *Log, names *Names, apart bool, assumed assumption) (r *Result, err error) {
+	f := &follower{assumption: assumed}
 	defer func() {
-		if cause := recover(); cause != nil {
+		cause := recover()
+		if s, ok := cause.(stopped); ok {
+			r = f.undecided(log, s)
+		} else if cause != nil {
 			failed, ok := cause.(error)
 			if !ok {
 				failed = fmt.Errorf("%v", cause)
@@ -84,10 +91,14 @@ func follow(m *machine.Machine, log *Log, names *Names, apart bool, assumed assu
 			err = fmt.Errorf("model %s panicked: %w", m.Name, failed)
 		}
 	}()
-	f := &follower{locals: newLocals(m, log, names, apart, assumed.told), assumption: assumed, until: log.until}
+	f.locals = newLocals(m, log, names, apart, assumed.told)
 	for _, line := range log.Lines {
 		if f.part(line) < 0 {
-			return nil, fmt.Errorf("line %d is of node %q, want one of %s", line.Number, line.Node, names.Text(strings.Join(f.nodes, ", ")))
+			nodes := names.Text(strings.Join(f.nodes, ", "))
+			if line.Node == "" {
+				return nil, fmt.Errorf("line %d: no node is specified; expected one of %s", line.Number, nodes)
+			}
+			return nil, fmt.Errorf("line %d: unknown node %q; expected one of %s", line.Number, line.Node, nodes)
 		}
 	}
 	return f.explain(log.Lines), nil
@@ -119,7 +130,7 @@ func (f *follower) explain(lines []*Line) *Result {
 		n := f.first(order)
 		refused = order[n]
 		if f.together(order[:n+1]); f.limit() != "" {
-			r.Undecided = "each node by itself can do what the log says; whether all together can was not found out: " + f.limit()
+			r.Undecided = "the lines of each node are valid, but could not be validated jointly: " + f.limit()
 		}
 		order = order[:n]
 		at, _ = f.together(order)
@@ -180,7 +191,7 @@ func (f *follower) first(lines []*Line) int {
 // limit says which limit kept the search from finding all explanations, or returns "".
 func (f *follower) limit() string {
 	if f.excess != "" {
-		return f.excess + " is beyond what the model can hold"
+		return f.excess + " exceeds the capacity of the model"
 	}
 	if f.cut == "" && f.thinned {
 		return "too many messages"

@@ -65,10 +65,13 @@ type locals struct {
 	batched  map[batched][]int
 	filed    []int  // by node: how many messages to it are in batched
 	excess   string // what went beyond what the model can hold, if something did
+	limits   limits
+	polls    int // the number of calls to poll
 }
 
 func newLocals(m *machine.Machine, log *Log, names *Names, apart bool, told telling) *locals {
 	g := &locals{m: m, s: m.NewStepper(apart), names: names, tellers: map[teller]bool{}, alike: map[[2]string]bool{}, hearings: map[*Line]*hearing{}, batch: log.batch, batched: map[batched][]int{}}
+	g.limits = log.limits
 	names.nodes, names.known = g.s.Nodes(func(name string) bool {
 		return slices.ContainsFunc(log.Lines, func(l *Line) bool { return l.Node == name })
 	}), map[string]string{}
@@ -166,6 +169,7 @@ func (g *locals) at(node int, state []byte) *local {
 // expand finds the steps from a state. Those that receive known messages come first: where several steps explain a
 // line, one that a message has caused is the likeliest.
 func (g *locals) expand(l *local) {
+	g.poll()
 	to := g.messagesTo(l.node)
 	if l.known == len(to) || g.closed && l.known >= 0 {
 		return
@@ -173,6 +177,7 @@ func (g *locals) expand(l *local) {
 	add := func(t *machine.Taken) { g.add(l, t) }
 	g.s.Load(l.state)
 	for _, m := range to[max(0, l.known):] {
+		g.poll()
 		for _, a := range g.handlers {
 			g.s.Receive(a, m, add)
 		}

@@ -2,16 +2,18 @@ package follow
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/input"
 )
 
 // Log has the lines of a log that tell of steps.
@@ -21,9 +23,9 @@ type Log struct {
 	// Silent is the first of those that name a node all the same, or nil: its text may be unknown.
 	Silent *Line
 
-	until time.Time // when the search for an explanation ends
-	// OneProgram says that all nodes run the same program, and so tell the same kinds of steps. Text is taken for that, and
-	// JSON if an object of it has a "program".
+	limits limits // of the current search
+	// OneProgram reports that all nodes run the same program, and so log the same kinds of event. It is assumed for
+	// text logs, and for JSON logs with a "program" key.
 	OneProgram bool
 
 	batch *catalog.Batch
@@ -59,23 +61,40 @@ type Line struct {
 // colours are what a program writes for a terminal to change the colour of text.
 var colours = regexp.MustCompile(`\x1b\[[\d;]*m`)
 
-// maxLine is the length of the longest line that is read.
-const maxLine = 1 << 20
+// Size limits of a log, in bytes. In addition, JSON values may be nested at most 10,000 levels deep.
+const (
+	MaxLogSize  = 1 << 30
+	MaxLineSize = 1 << 20
+)
+
+// logVersion is the newest format that package trace writes. A log without a version has version 1.
+const logVersion = 1
 
 // Read reads a log: of lines that are JSON objects with an "event" that is one of the actions, and of others
 // by the patterns, which may be nil.
 func Read(r io.Reader, actions []string, patterns *Patterns) (*Log, error) {
-	log, scanner := &Log{}, bufio.NewScanner(r)
-	scanner.Buffer(nil, maxLine)
+	return readLog(context.Background(), r, actions, patterns)
+}
+
+func readLog(ctx context.Context, r io.Reader, actions []string, patterns *Patterns) (*Log, error) {
+	log, lines := &Log{}, bufio.NewReader(input.Limits{File: MaxLogSize, Line: MaxLineSize}.Reader(ctx, r))
 	events := map[string]*Kind{}
 	for _, a := range actions {
 		events[a] = &Kind{Action: a}
 	}
-	n := 0
-	for scanner.Scan() {
-		n++
-		line := &Line{Number: n, Text: colours.ReplaceAllString(strings.TrimRight(scanner.Text(), "\r"), "")}
-		ok, program := line.readJSON(events)
+	for n, atEnd := 1, false; !atEnd; n++ {
+		text, err := lines.ReadString('\n')
+		if atEnd = errors.Is(err, io.EOF); err != nil && !atEnd {
+			return nil, err
+		}
+		if text == "" {
+			break
+		}
+		line := &Line{Number: n, Text: colours.ReplaceAllString(strings.TrimRight(text, "\r\n"), "")}
+		ok, program, err := line.readJSON(events)
+		if err != nil {
+			return nil, fmt.Errorf("line %d: %w", n, err)
+		}
 		if program || patterns.begins(line.Text) {
 			log.runs = append(log.runs, len(log.Lines))
 		}
@@ -105,9 +124,6 @@ func Read(r io.Reader, actions []string, patterns *Patterns) (*Log, error) {
 		}
 		log.Lines = append(log.Lines, line)
 	}
-	if err := scanner.Err(); err != nil {
-		return nil, fmt.Errorf("line %d: %w", n+1, err)
-	}
 	return log, nil
 }
 
@@ -115,22 +131,30 @@ var beginsObject = regexp.MustCompile(`\{\s*"`)
 
 // readJSON reads a line that ends with a JSON object: a test may print where it is before that, or a logger the time. It
 // reports whether it tells of a step, and whether it names the program that has written the log.
-func (l *Line) readJSON(events map[string]*Kind) (step, program bool) {
+func (l *Line) readJSON(events map[string]*Kind) (step, program bool, err error) {
 	var object map[string]json.RawMessage
 	at := beginsObject.FindStringIndex(l.Text)
-	if at == nil || json.Unmarshal([]byte(l.Text[at[0]:]), &object) != nil {
-		return false, false
+	if at == nil {
+		return false, false, nil
+	}
+	if json.Unmarshal([]byte(l.Text[at[0]:]), &object) != nil {
+		return false, false, input.CheckDepth(l.Text[at[0]:], input.MaxDepth)
+	}
+	if version, ok := object[input.FormatKey]; ok {
+		if err := input.CheckVersion("trace log", string(version), logVersion); err != nil {
+			return false, false, err
+		}
 	}
 	kind := events[scalar(object["event"])]
 	if kind == nil {
-		return false, object["program"] != nil
+		return false, object["program"] != nil, nil
 	}
 	delete(object, "event")
 	l.Kinds = []*Kind{kind}
 	for _, name := range slices.Sorted(maps.Keys(object)) {
 		l.Facts = append(l.Facts, Fact{name, scalar(object[name])})
 	}
-	return true, false
+	return true, false, nil
 }
 
 // complete marks the log as written by a program that tells all steps that there are patterns for, each once. It

@@ -92,6 +92,7 @@ func (g *locals) answers(k *likeness, l *local, line *Line) {
 
 // receive returns the step in which a node receives a message; or nil if it does not.
 func (g *locals) receive(l *local, action, message int) (m *move) {
+	g.poll()
 	g.s.Load(l.state)
 	g.s.Receive(action, message, func(t *machine.Taken) {
 		if t.Excess != "" {

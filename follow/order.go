@@ -96,7 +96,7 @@ func (f *follower) arrange(lines []*Line, within int, left *int) (best *arrangem
 	}
 	f.s.Initial(func(state []byte) { add(&arrangement{arranged: arranged{at: f.at(0, state)}}) })
 	all = true
-	for len(open) > 0 && best.first < len(lines) && *left > 0 && !f.over() {
+	for len(open) > 0 && best.first < len(lines) && *left > 0 {
 		states := f.states
 		a := open[len(open)-1]
 		open = open[:len(open)-1]

@@ -1,11 +1,15 @@
 package follow
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
+	"regexp/syntax"
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/mcheck/mcheck/internal/input"
 )
 
 // Patterns say what the lines of a log tell. Each is on a line of its own:
@@ -26,6 +30,8 @@ import (
 // With after, the line tells of no new step, but more about the last step of its node, which was of that action. A
 // line that a pattern with =>? finds is left out if the search reaches no verdict with it. With => anew, the line
 // begins another run, with other nodes.
+//
+// The comment "# mcheck_format: 1" specifies the format version, which is 1 by default.
 type Patterns struct {
 	always []*regexp.Regexp
 	steps  []pattern
@@ -51,17 +57,43 @@ type Kind struct {
 // Fact is a value that a log tells: of a variable, or of a field of a message.
 type Fact struct{ Name, Value string }
 
-// ParsePatterns reads patterns.
+// MaxMapSize is the size limit of a map file, in bytes.
+const MaxMapSize = 1 << 20
+
+// maxExpandedSize limits the total size of all patterns after counted repetitions such as x{1000} are expanded.
+const maxExpandedSize = 1 << 20
+
+// mapVersion is the newest format of map files.
+const mapVersion = 1
+
+var versionComment = regexp.MustCompile(`^\x{FEFF}?#\s*` + input.FormatKey + `:\s*(.*)$`)
+
+// ParsePatterns parses the contents of a map file.
 func ParsePatterns(text string) (*Patterns, error) {
+	if len(text) > MaxMapSize {
+		return nil, input.TooLarge("file", MaxMapSize)
+	}
+	p, err := parsePatterns(text)
+	return p, input.Printable(err)
+}
+
+func parsePatterns(text string) (*Patterns, error) {
 	p := &Patterns{}
-	n := 0
+	n, allowance := 0, maxExpandedSize
 	for line := range strings.Lines(text) {
 		n++
-		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+		line = strings.TrimSpace(line)
+		if found := versionComment.FindStringSubmatch(line); found != nil {
+			if err := input.CheckVersion("map file", found[1], mapVersion); err != nil {
+				return nil, fmt.Errorf("line %d: %w", n, err)
+			}
+			continue
+		}
+		if line == "" || line[0] == '#' {
 			continue
 		}
 		expression, step, tells := strings.Cut(line, "=>")
-		re, err := regexp.Compile(strings.TrimSpace(expression))
+		re, err := compile(strings.TrimSpace(expression), &allowance)
 		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", n, err)
 		}
@@ -91,6 +123,33 @@ func ParsePatterns(text string) (*Patterns, error) {
 	return p, nil
 }
 
+// compile compiles a regular expression and subtracts its expanded size from allowance.
+func compile(expression string, allowance *int) (*regexp.Regexp, error) {
+	tree, err := syntax.Parse(expression, syntax.Perl)
+	if err != nil {
+		return nil, err
+	}
+	if *allowance -= expandedSize(tree); *allowance < 0 {
+		return nil, input.TooLarge("the expansion of counted repetitions", maxExpandedSize)
+	}
+	return regexp.Compile(expression)
+}
+
+// expandedSize estimates the number of instructions in the compiled expression.
+func expandedSize(re *syntax.Regexp) int {
+	size := 1
+	if re.Op == syntax.OpLiteral {
+		size = len(re.Rune)
+	}
+	for _, sub := range re.Sub {
+		size += expandedSize(sub)
+	}
+	if re.Op == syntax.OpRepeat {
+		size = 1 + (size-1)*max(1, re.Min, re.Max)
+	}
+	return size
+}
+
 func parseKind(text string) (*Kind, error) {
 	words := strings.Fields(text)
 	after := len(words) > 1 && words[0] == "after"
@@ -98,13 +157,13 @@ func parseKind(text string) (*Kind, error) {
 		words = words[1:]
 	}
 	if len(words) == 0 {
-		return nil, fmt.Errorf("want the name of an action after => and after |")
+		return nil, errors.New("expected an action name after => and after each |")
 	}
 	kind := &Kind{Action: words[0], After: after}
 	for _, word := range words[1:] {
 		name, value, ok := strings.Cut(word, "=")
 		if !ok || name == "" {
-			return nil, fmt.Errorf("%q, want NAME=VALUE", word)
+			return nil, fmt.Errorf("invalid value %q; expected NAME=VALUE", word)
 		}
 		kind.Facts = append(kind.Facts, Fact{name, value})
 	}

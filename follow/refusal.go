@@ -24,7 +24,7 @@ type Refusal struct {
 // refuse says why a line is not possible in any of some states of its node: the reason that is closest to what
 // the line says.
 func (f *follower) refuse(in []*local, sent func(int) bool, line *Line) *Refusal {
-	best, where := &Refusal{Line: line, Step: line.Kinds[0].Action, Why: "the node has no such step", received: -1, distance: 1 << 20}, in[0]
+	best, where := &Refusal{Line: line, Step: line.Kinds[0].Action, Why: "the action is not enabled for this node", received: -1, distance: 1 << 20}, in[0]
 	for _, l := range in {
 		for _, kind := range line.Kinds {
 			for _, r := range f.reasons(l, kind, sent, line) {
@@ -65,7 +65,7 @@ func (f *follower) reasons(l *local, kind *Kind, sent func(int) bool, line *Line
 			case len(not) > 0:
 				add(f.name(m), f.difference(m, not), m.received, 2*f.distance(m, not, facts)+1)
 			case f.isBatch(line):
-				add(f.name(m), fmt.Sprintf("no message with %d %s begins so", line.count(f.batch.Count), f.batch.Count), m.received, 1)
+				add(f.name(m), fmt.Sprintf("no matching message with %d %s was sent", line.count(f.batch.Count), f.batch.Count), m.received, 1)
 			}
 		}
 	}
@@ -92,7 +92,7 @@ func (f *follower) reasons(l *local, kind *Kind, sent func(int) bool, line *Line
 		}
 	}
 	if len(all) == 0 {
-		add(kind.Action, "no such message was sent", -1, 1000)
+		add(kind.Action, "no matching message was sent", -1, 1000)
 	}
 	return all
 }
@@ -126,7 +126,7 @@ func (f *follower) distance(m *move, not []misfit, facts []Fact) int {
 func (f *follower) difference(m *move, not []misfit) string {
 	name, told := not[0].Name, not[0].Value
 	if not[0].has == nil {
-		return fmt.Sprintf("it has no %s = %s", name, told)
+		return fmt.Sprintf("the step does not have %s = %s", name, told)
 	}
 	is, another := f.received(m)[name]
 	if !another {
@@ -135,7 +135,7 @@ func (f *follower) difference(m *move, not []misfit) string {
 	if slices.Contains(f.names.nodes, is) {
 		told = f.names.in(told)
 	}
-	text := fmt.Sprintf("%s is %s, and not %s", name, is, told)
+	text := fmt.Sprintf("%s is %s in the model but %s in the log", name, is, told)
 	if m.received >= 0 && !another {
 		f.s.Load(m.from.state)
 		if why := f.s.Guard(m.action, m.received); why != "" {

@@ -2,10 +2,8 @@ package follow
 
 import (
 	"encoding/binary"
-	"fmt"
 	"slices"
 	"sort"
-	"time"
 )
 
 // place is a state of the whole model after some lines, with the way to it.
@@ -27,20 +25,20 @@ type step struct {
 
 // Limits of a search.
 const (
-	mostTime   = 2 * time.Minute // for all of a log, and once more without the lines that are dispensable
-	mostPlaces = 500             // that are kept after a line
-	mostFilled = 1000            // that steps lead to which the log does not tell, before a line
+	mostPlaces = 500  // that are kept after a line
+	mostFilled = 1000 // that steps lead to which the log does not tell, before a line
 )
 
 // follower follows one log with one model.
 type follower struct {
 	*locals
 	assumption
-	until time.Time
 	lanes []*lane
 	wide  bool   // before each line, and not only where one is not possible otherwise, all nodes may take steps
 	later int    // see Result.Late
 	cut   string // what kept the search from finding all explanations, if something did
+
+	current *Line // the line that is being validated
 }
 
 // follow returns the places after some lines, as far as these are possible, and the first line that is not, or nil. A
@@ -58,9 +56,7 @@ func (f *follower) follow(lines []*Line) (at []*place, stuck *Line) {
 	})
 	var waiting []int // positions in lines
 	for k := range lines {
-		if f.over() {
-			return at, lines[k]
-		}
+		f.current = lines[k]
 		waiting = append(waiting, k)
 		for i := 0; i < len(waiting); i++ {
 			line := lines[waiting[i]]
@@ -80,15 +76,6 @@ func (f *follower) follow(lines []*Line) (at []*place, stuck *Line) {
 		return at, lines[waiting[0]]
 	}
 	return at, nil
-}
-
-// over reports whether the time limit is reached.
-func (f *follower) over() bool {
-	if time.Now().Before(f.until) {
-		return false
-	}
-	f.cut = fmt.Sprintf("the time limit of %v was reached", mostTime)
-	return true
 }
 
 // after returns the places that a line can lead to. Before it, the line's node may take steps that the log does not
@@ -113,7 +100,7 @@ func (f *follower) after(at []*place, line *Line) (next []*place) {
 		}
 		if next = known.left(next); len(next) > mostPlaces {
 			sort.SliceStable(next, func(i, j int) bool { return next[i].untold < next[j].untold })
-			f.cut, next = "too many explanations", next[:mostPlaces]
+			f.cut, next = "too many candidate behaviours", next[:mostPlaces]
 		}
 		if len(next) > 0 {
 			return next
@@ -170,7 +157,7 @@ func (f *follower) filled(from []*place, node int) []*place {
 			}
 		}
 		if len(all) > mostFilled {
-			f.cut = "too many steps that the log does not tell"
+			f.cut = "too many unlogged steps"
 			break
 		}
 	}

@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"errors"
 	"maps"
 	"math"
 	"slices"
@@ -72,6 +73,9 @@ func (f *follower) way(p *place, most int, wanted map[int]bool) (steps []Step, f
 // Last shows the last steps of the behaviour, at most so many or a few more, and the one that is refused, if one is, each with
 // the line that tells it. The trace begins with the state before them.
 func (r *Result) Last(most int) (trace []explorer.Step, lines []*Line, err error) {
+	if r.Stopped {
+		return nil, nil, errors.New("no steps to show: the search was stopped")
+	}
 	wanted, refused := map[int]bool{}, r.Refusal
 	if refused != nil && r.at.sent.has(refused.received) {
 		wanted[refused.received] = true
@@ -98,7 +102,7 @@ func (r *Result) Last(most int) (trace []explorer.Step, lines []*Line, err error
 	trace, lines, all = all[:1:1], []*Line{nil}, all[1:]
 	for _, s := range steps {
 		if lines = append(lines, s.Line); s.idle != nil {
-			trace = append(trace, r.f.still(trace, r.f.m.Actions[s.idle.action].Name+", without effect", s.Label, s.idle.node, s.idle.received))
+			trace = append(trace, r.f.still(trace, r.f.m.Actions[s.idle.action].Name+" (no effect)", s.Label, s.idle.node, s.idle.received))
 			continue
 		}
 		trace, all = append(trace, all[0]), all[1:]

@@ -41,7 +41,8 @@ func (t *trial) causal(calls []*call) Verdict {
 		return Holds // a conflict is looked for in the answers of one client only
 	}
 	if len(calls) > MaxCausal {
-		t.limits.why = fmt.Errorf("since %d operations are too many for a history that is not sequentially consistent, want at most %d", len(calls), MaxCausal)
+		const text = "causal consistency is checked for at most %d operations unless the history is sequentially consistent"
+		t.limits.why = fmt.Errorf(text, MaxCausal)
 		return Unknown
 	}
 	c := &causal{trial: t, calls: calls, failed: map[string]bool{}}

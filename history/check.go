@@ -8,6 +8,8 @@ import (
 	"slices"
 	"sort"
 	"time"
+
+	"github.com/mcheck/mcheck/internal/input"
 )
 
 // Consistency says in which order operations may have taken effect.
@@ -90,6 +92,7 @@ type Options struct {
 	Consistency Consistency   // Linearizable if empty
 	Timeout     time.Duration // none if 0
 	Memory      uint64        // of the process, in bytes; unlimited if 0
+	Progress    *Progress     // updated during the check, if not nil
 }
 
 // Verdict is an answer.
@@ -114,9 +117,16 @@ type Result struct {
 // Check decides whether the operations can be explained by the specification. The error says that an operation
 // is none of the specification's, or that its code panics.
 func Check(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
+	r, err := checkHistory(ctx, s, operations, o)
+	return r, input.Printable(err)
+}
+
+func checkHistory(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
+	limits := newLimits(ctx, o)
+	defer limits.stop()
 	o.Consistency = cmp.Or(o.Consistency, Linearizable)
 	if !slices.Contains(Consistencies, o.Consistency) {
-		return nil, fmt.Errorf("consistency %s, want one of %v", o.Consistency, Consistencies)
+		return nil, fmt.Errorf("unknown consistency model %q; expected one of %v", o.Consistency, Consistencies)
 	}
 	if s.PerKey {
 		var err error
@@ -134,11 +144,9 @@ func Check(ctx context.Context, s Specification, operations []Operation, o Optio
 	if o.Consistency.inTurn() {
 		forgetLate(operations)
 	}
-	limits := newLimits(ctx, o.Timeout, o.Memory)
-	defer limits.stop(nil)
 	if !slices.ContainsFunc(operations, func(o Operation) bool { return o.Answered() }) {
 		r, err := check(limits, &s, operations, o.Consistency, false)
-		r.Verdict, r.Limit = Unknown, "since no client had an answer"
+		r.Verdict, r.Limit = Unknown, "no operation has a response"
 		return r, err
 	}
 	if placed := inPlaces(operations); placed != nil && o.Consistency != Eventual {
@@ -160,7 +168,12 @@ func Check(ctx context.Context, s Specification, operations []Operation, o Optio
 func check(l *limits, s *Specification, operations []Operation, c Consistency, why bool) (*Result, error) {
 	r := &Result{Verdict: Holds, Consistency: c, Operations: len(operations)}
 	objects, whole := parts(operations, c)
-	for _, part := range objects {
+	l.progress.keys.Store(int64(len(objects)))
+	for k, part := range objects {
+		if l.progress.keysDone.Store(int64(k)); k > 0 && l.Err() != nil {
+			r.Verdict, r.Limit = Unknown, l.reached()
+			return r, nil
+		}
 		of := l
 		if whole != nil {
 			of = l.share(maxDetour)
@@ -185,6 +198,7 @@ func check(l *limits, s *Specification, operations []Operation, c Consistency, w
 	if whole == nil {
 		return r, nil
 	}
+	l.progress.keys.Store(0)
 	var err error
 	if r.Verdict, r.Conflict, err = judge(l, s, whole, c, why); r.Verdict == Unknown {
 		r.Limit = l.reached()

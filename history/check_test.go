@@ -136,9 +136,10 @@ func TestLimits(t *testing.T) {
 		slow  func()
 		limit string
 	}{
-		{"time", history.Options{Timeout: 300 * time.Millisecond}, func() {}, "after 300ms"},
-		{"memory", history.Options{Memory: 64 << 20}, func() {}, "at 64 MiB of memory"},
-		{"a specification that hangs", history.Options{Timeout: 300 * time.Millisecond}, func() { select {} }, "after 300ms"},
+		{"time", history.Options{Timeout: 300 * time.Millisecond}, func() {}, "time limit of 300ms reached"},
+		{"memory", history.Options{Memory: 64 << 20}, func() {}, "memory limit of 64 MiB reached"},
+		{"a specification that hangs", history.Options{Timeout: 300 * time.Millisecond}, func() { select {} },
+			"time limit of 300ms reached"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			begin := time.Now()

@@ -28,8 +28,8 @@ const maxShortening = 10 * time.Second
 // conflict finds the operations that a violation is about. The other operations are not removed, since they may be
 // what explains the rest: they may take effect any number of times, or never.
 func (t *trial) conflict() *Conflict {
-	t.limits = newLimits(t.limits, maxShortening, t.limits.memory)
-	defer t.limits.stop(nil)
+	t.limits = t.limits.within(maxShortening)
+	defer t.limits.stop()
 	calls, certain := t.calls, false // that the last answer is impossible, before others are let go
 	if t.consistency == Linearizable {
 		calls = t.prefix()
@@ -167,7 +167,6 @@ func fewest[T any](t *trial, needed []T, decide func(rest, others []T) Verdict) 
 			to := min(from+size, len(needed))
 			rest, more := slices.Concat(needed[:from], needed[to:]), slices.Concat(others, needed[from:to])
 			t.limits = all.share(maxTrial)
-			t.limits.stop = all.stop // memory that one trial lacks, the next lacks, too
 			switch decide(rest, more) {
 			case Violated:
 				needed, others = rest, more

@@ -8,35 +8,54 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/mcheck/mcheck/internal/input"
 )
 
 // edn reads values of Clojure's data notation (github.com/edn-format/edn) as package json returns those of JSON.
 // Keywords, symbols and characters are strings; lists, vectors and sets are slices; a tag is ignored.
 type edn struct {
-	text string
-	deep int // how many collections are open
+	text     string
+	deep     int  // the number of open collections and discards (#_)
+	scanOnly bool // find the end of the value without constructing it
 }
 
-// maxDeep is how deep values may be, as in package json.
-const maxDeep = 10_000
+// readEDN reads the value at the start of text. The rest is the text that it did not examine.
+// A value that exceeds a limit is rejected before memory is allocated for it.
+func readEDN(text string) (v any, rest string, err error) {
+	window := text[:min(len(text), MaxEventSize+1)]
+	scan := edn{text: window, scanOnly: true}
+	_, err = scan.value()
+	end := len(window) - len(scan.text)
+	if end > MaxEventSize {
+		err = input.TooLarge("event", MaxEventSize)
+	}
+	if err == nil {
+		v, err = (&edn{text: text[:end]}).value()
+	}
+	return v, text[end:], err
+}
 
 // closed is what value returns in place of a value where a collection ends.
 type closed struct{ by byte }
 
-func (closed) Error() string { return "a bracket that nothing opens" }
+func (c closed) Error() string { return fmt.Sprintf("unexpected %q", c.by) }
 
 const delimiters = "()[]{}\";"
 
 // value reads the next value. The error is io.EOF if there is none.
 func (e *edn) value() (any, error) {
-	if e.space(); e.text == "" {
+	if err := e.skipTags(); err != nil {
+		return nil, err
+	}
+	if e.text == "" {
 		return nil, io.EOF
 	}
 	c := e.text[0]
 	switch c {
 	case '(', '[', '{':
 		e.text = e.text[1:]
-		return e.collection(map[byte]byte{'(': ')', '[': ']', '{': '}'}[c], c == '{')
+		return e.collection(")]}"[strings.IndexByte("([{", c)], c == '{')
 	case ')', ']', '}':
 		e.text = e.text[1:]
 		return nil, closed{c}
@@ -47,10 +66,15 @@ func (e *edn) value() (any, error) {
 		word := e.text[1 : 1+size]
 		e.text = e.text[1+size:]
 		return word + e.word(), nil
-	case '#':
-		return e.tagged()
+	case '#': // a set
+		e.text = e.text[2:]
+		return e.collection('}', false)
 	}
-	return atom(e.word()), nil
+	word := e.word()
+	if e.scanOnly {
+		return nil, nil
+	}
+	return atom(word), nil
 }
 
 // space skips what separates values: commas and comments, too.
@@ -77,28 +101,30 @@ func (e *edn) word() string {
 	return word
 }
 
-// tagged reads what begins with #: a set, something to skip, or a value with a tag.
-func (e *edn) tagged() (any, error) {
-	e.text = e.text[1:]
-	switch {
-	case strings.HasPrefix(e.text, "{"):
-		e.text = e.text[1:]
-		return e.collection('}', false)
-	case strings.HasPrefix(e.text, "_"):
-		e.text = e.text[1:]
-		if _, err := e.value(); err != nil {
-			return nil, err
+// skipTags skips white space, tags and discarded values (#_) up to the next value.
+func (e *edn) skipTags() error {
+	for e.space(); strings.HasPrefix(e.text, "#") && !strings.HasPrefix(e.text, "#{"); e.space() {
+		rest, discard := strings.CutPrefix(e.text, "#_")
+		if !discard {
+			e.word()
+			continue
 		}
-	default:
-		e.word()
+		if e.deep++; e.deep > input.MaxDepth {
+			return input.TooDeep(input.MaxDepth)
+		}
+		e.text = rest
+		_, err := e.value()
+		if e.deep--; err != nil {
+			return err
+		}
 	}
-	return e.value()
+	return nil
 }
 
 // collection reads values up to the closing bracket.
 func (e *edn) collection(end byte, pairs bool) (any, error) {
-	if e.deep++; e.deep > maxDeep {
-		return nil, fmt.Errorf("more than %d values inside of each other", maxDeep)
+	if e.deep++; e.deep > input.MaxDepth {
+		return nil, input.TooDeep(input.MaxDepth)
 	}
 	defer func() { e.deep-- }()
 	all := []any{}
@@ -108,18 +134,20 @@ func (e *edn) collection(end byte, pairs bool) (any, error) {
 			break
 		}
 		if errors.Is(err, io.EOF) {
-			err = fmt.Errorf("want %q before the end", end)
+			err = fmt.Errorf("unexpected end of input; expected %q", end)
 		}
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, v)
+		if !e.scanOnly {
+			all = append(all, v)
+		}
 	}
 	if !pairs {
 		return all, nil
 	}
 	if len(all)%2 != 0 {
-		return nil, errors.New("a map whose last key has no value")
+		return nil, errors.New("the last key of a map has no value")
 	}
 	fields := map[string]any{}
 	for k := 0; k < len(all); k += 2 {
@@ -135,14 +163,21 @@ func (e *edn) string() (any, error) {
 		case '\\':
 			end++
 		case '"':
+			quoted := e.text[:end+1]
+			if e.text = e.text[end+1:]; e.scanOnly {
+				return nil, nil
+			}
 			var s string
-			quoted := strings.NewReplacer("\n", `\n`, "\t", `\t`, "\r", `\r`).Replace(e.text[:end+1])
-			e.text = e.text[end+1:]
-			return s, json.Unmarshal([]byte(quoted), &s)
+			err := json.Unmarshal([]byte(escapeWhiteSpace.Replace(quoted)), &s)
+			return s, err
 		}
 	}
-	return nil, errors.New("a string without an end")
+	e.text = ""
+	return nil, errors.New("unterminated string")
 }
+
+// escapeWhiteSpace escapes the characters that a string may contain in EDN but not in JSON.
+var escapeWhiteSpace = strings.NewReplacer("\n", `\n`, "\t", `\t`, "\r", `\r`)
 
 // atom returns what a word means.
 func atom(word string) any {

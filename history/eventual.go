@@ -30,10 +30,10 @@ func (t *trial) eventual(calls []*call, free bool) Verdict {
 	}
 	last := t.lastQuestions(ended)
 	if len(last) == 0 {
-		return t.unknown(errors.New("since no client asks for what is there after the last update"))
+		return t.unknown(errors.New("no client reads after the last update"))
 	}
 	if !t.explore(t.limits, 3_000_000) {
-		return t.unknown(errors.New("since an object can have too many states"))
+		return t.unknown(errors.New("the object has too many states"))
 	}
 	r := &rest{trial: t}
 	for _, questions := range last {
@@ -47,7 +47,8 @@ func (t *trial) eventual(calls []*call, free bool) Verdict {
 	case t.limits.Err() != nil:
 		return Unknown
 	case pending != nil:
-		return t.unknown(fmt.Errorf("since %s of client %s has no end, and may have taken effect between the last answers", pending, pending.Client))
+		const text = "%s (client %s) has no response and may have taken effect between the final reads"
+		return t.unknown(fmt.Errorf(text, pending, pending.Client))
 	}
 	return Violated
 }

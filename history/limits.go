@@ -2,39 +2,49 @@ package history
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"runtime/debug"
-	"runtime/metrics"
+	"sync/atomic"
 	"time"
 
-	"github.com/dustin/go-humanize"
+	"github.com/mcheck/mcheck/internal/budget"
 )
+
+// Progress counts the work of Check. Its methods may be called while Check runs.
+type Progress struct{ steps, keysDone, keys atomic.Int64 }
+
+// Steps returns the number of search steps so far.
+func (p *Progress) Steps() int64 { return p.steps.Load() }
+
+// Keys returns the number of keys that the current pass has checked, and their total. A pass that cannot check
+// keys separately has a total of 0.
+func (p *Progress) Keys() (done, total int64) { return p.keysDone.Load(), p.keys.Load() }
 
 // limits end a search.
 type limits struct {
 	context.Context
-	stop   context.CancelCauseFunc
-	memory uint64
-	steps  int
+	stop     context.CancelFunc
+	progress *Progress
 
 	why     error // there is no answer, if not for time or memory
 	failure error // of the specification's code
 }
 
 // grace is how long a search may take to notice that it is over.
-const grace = time.Second
+const grace = 200 * time.Millisecond
 
-// newLimits returns limits of time, if it is not 0, and of memory.
-func newLimits(ctx context.Context, timeout time.Duration, memory uint64) *limits {
-	ctx, stop := context.WithCancelCause(ctx)
-	l := &limits{Context: ctx, stop: stop, memory: memory}
-	if timeout > 0 {
-		late, cancel := context.WithTimeoutCause(ctx, timeout, fmt.Errorf("after %v", timeout))
-		context.AfterFunc(ctx, cancel)
-		l.Context = late
+// newLimits returns the limits of a whole check.
+func newLimits(ctx context.Context, o Options) *limits {
+	l := &limits{progress: o.Progress}
+	if l.progress == nil {
+		l.progress = &Progress{}
 	}
+	l.Context, l.stop = budget.Start(ctx, o.Timeout, o.Memory)
 	return l
+}
+
+// within returns the limits of a part of the search that may take at most timeout.
+func (l *limits) within(timeout time.Duration) *limits {
+	ctx, stop := budget.Start(l.Context, timeout, 0)
+	return &limits{Context: ctx, stop: stop, progress: l.progress}
 }
 
 // share returns the limits of a search that others have to do without: so long at most, and not more than a part of what
@@ -43,18 +53,12 @@ func (l *limits) share(most time.Duration) *limits {
 	if end, limited := l.Deadline(); limited {
 		most = max(time.Millisecond, min(most, time.Until(end)/4))
 	}
-	return newLimits(l, most.Round(time.Millisecond), l.memory)
+	return l.within(most.Round(time.Millisecond))
 }
 
 // over reports whether the search must end. It is asked before each step.
 func (l *limits) over() bool {
-	const now = 1 << 12 // steps between looks at the memory
-	if l.steps++; l.steps%now == 0 && l.memory > 0 && inUse() > l.memory {
-		debug.FreeOSMemory() // what is held without need does not count
-		if inUse() > l.memory {
-			l.stop(fmt.Errorf("at %s of memory", humanize.IBytes(l.memory)))
-		}
-	}
+	l.progress.steps.Add(1)
 	return l.Err() != nil
 }
 
@@ -63,15 +67,5 @@ func (l *limits) reached() string {
 	if l.why != nil {
 		return l.why.Error()
 	}
-	if cause := context.Cause(l); cause != nil && !errors.Is(cause, context.Canceled) {
-		return cause.Error()
-	}
-	return "when it was interrupted"
-}
-
-// inUse returns how much memory the process holds, in bytes.
-func inUse() uint64 {
-	sample := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
-	metrics.Read(sample)
-	return sample[0].Value.Uint64() - sample[1].Value.Uint64()
+	return budget.Reason(l)
 }

@@ -86,11 +86,11 @@ func newObjects(s *Specification) (*objects, error) {
 		o.number(o.layout.Append(nil, s))
 	}
 	if len(o.states) != 1 {
-		return nil, fmt.Errorf("specification %s: %d initial states, want one", o.name, len(o.states))
+		return nil, fmt.Errorf("specification %s has %d initial states; expected one", o.name, len(o.states))
 	}
 	for _, a := range m.Actions {
 		if a.Receives != nil {
-			return nil, fmt.Errorf("specification %s: %s receives messages, want operations only", o.name, a.Name)
+			return nil, fmt.Errorf("specification %s: action %s receives messages, which is not supported", o.name, a.Name)
 		}
 		o.actions[a.Name] = a
 	}
@@ -127,7 +127,7 @@ func (o *objects) prepare(op *Operation) (*call, error) {
 		if !known {
 			p, err := o.parameters(&s, told)
 			if err != nil {
-				return nil, fmt.Errorf("operation %s of client %s: %w", op, op.Client, err)
+				return nil, fmt.Errorf("client %s: operation %s: %w", op.Client, op, err)
 			}
 			clear(o.later)
 			n = int32(len(o.steps))
@@ -167,14 +167,14 @@ func (o *objects) parameters(s *Step, told bool) (p prepared, err error) {
 			names = append(names, name)
 		}
 		slices.Sort(names)
-		return p, fmt.Errorf("there is no %s, specification %s has %s", s.Name, o.name, strings.Join(names, ", "))
+		return p, fmt.Errorf("unknown operation %q; specification %s has %s", s.Name, o.name, strings.Join(names, ", "))
 	}
 	p = prepared{reflect.ValueOf(a.Update), []reflect.Value{o.state}}
 	types := a.Types()
 	inputs := []json.RawMessage{s.Input}
 	if len(types) > 1 {
 		if err := json.Unmarshal(s.Input, &inputs); err != nil || len(inputs) != len(types) {
-			return p, fmt.Errorf("%s has the argument %s, want a list of %d", s.Name, s.Input, len(types))
+			return p, fmt.Errorf("invalid argument %s; expected a list of %d elements", s.Input, len(types))
 		}
 	}
 	observed := false
@@ -186,14 +186,14 @@ func (o *objects) parameters(s *Step, told bool) (p prepared, err error) {
 			err = unmarshal(inputs[k], v.Interface())
 		}
 		if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-			return p, fmt.Errorf("%s has a %s, want %s", s.Name, wrong.Value, wanted(wrong.Type))
+			return p, fmt.Errorf("unexpected %s; expected %s", wrong.Value, wanted(wrong.Type))
 		} else if err != nil {
-			return p, fmt.Errorf("%s: %w", s.Name, err)
+			return p, err
 		}
 		p.args = append(p.args, v.Elem())
 	}
 	if told && !observed && string(s.Answer) == "false" && string(s.Input) != "false" {
-		return p, fmt.Errorf("%s has the answer false, want the type refused if it was not possible, and no answer otherwise", s.Name)
+		return p, fmt.Errorf("%s returns no value, but the response is false; use type refused for a rejected operation", s.Name)
 	}
 	return p, nil
 }
@@ -202,7 +202,7 @@ func (o *objects) parameters(s *Step, told bool) (p prepared, err error) {
 func wanted(t reflect.Type) string {
 	switch k := t.Kind(); {
 	case t.Size() == 0:
-		return "nothing"
+		return "no value"
 	case k == reflect.Slice, k == reflect.Array:
 		return "a list"
 	case k == reflect.Struct, k == reflect.Map:

@@ -50,9 +50,9 @@ func (o *Operation) precedes(later *Operation) bool {
 func (o *Operation) valid() error {
 	switch {
 	case o.Call < 0:
-		return fmt.Errorf("operation %s of client %s: Call = %d, want at least 0", o, o.Client, o.Call)
+		return fmt.Errorf("client %s: operation %s: Call is %d; expected at least 0", o.Client, o, o.Call)
 	case o.Return < o.Call:
-		return fmt.Errorf("operation %s of client %s: Return = %d, want at least its Call, %d", o, o.Client, o.Return, o.Call)
+		return fmt.Errorf("client %s: operation %s: Return (%d) precedes Call (%d)", o.Client, o, o.Return, o.Call)
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func PerKey(operations []Operation) ([]Operation, error) {
 		s := o.Steps[0]
 		var input, answer []json.RawMessage
 		if err := json.Unmarshal(s.Input, &input); err != nil || len(input) != 2 {
-			return nil, fmt.Errorf("operation %s: want a key and a value, like [%q, 3]", o, "x")
+			return nil, fmt.Errorf("operation %s: expected a key and a value, such as [%q, 3]", o, "x")
 		}
 		s.Key, s.Input = plain(input[0]), input[1]
 		if json.Unmarshal(s.Answer, &answer) == nil && len(answer) == 2 {

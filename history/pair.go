@@ -26,7 +26,8 @@ func arrange(events []event) (note string, err error) {
 	case counted(events), sorted && (unknown >= 0 || ofOneRecorder(events)):
 		return "", nil
 	case unknown >= 0:
-		return "", fmt.Errorf("line %d: an event has no time, and the others are not in the order of their times", events[unknown].line)
+		const text = "line %d: event has no time field, which is required because the other events are not in time order"
+		return "", fmt.Errorf(text, events[unknown].line)
 	}
 	sort.SliceStable(events, func(i, j int) bool { return events[i].time.Cmp(events[j].time) < 0 })
 	for k := range events {
@@ -37,9 +38,9 @@ func arrange(events []event) (note string, err error) {
 	}
 	switch {
 	case !sorted:
-		note = "the events are taken in the order of their times, which is not that of the lines"
+		note = "events were sorted by time, which differs from the line order"
 	case touch(events):
-		note = "events of several clients at the same time are taken to overlap, since no field index counts the lines"
+		note = "events of different clients with equal times are treated as concurrent; add an index field to order them"
 	}
 	return note, nil
 }
@@ -109,7 +110,8 @@ func pair(events []event) (operations []Operation, err error) {
 		case client == nemesis:
 			continue
 		case e.Type == "invoke" && waits && e.Call != nil:
-			return nil, wrong(fmt.Errorf("client %s has two calls with the number %v: clients of joined files need names of their own", client, e.Call))
+			const text = "client %s: duplicate call number %v; use distinct client names in concatenated files"
+			return nil, wrong(fmt.Errorf(text, client, e.Call))
 		case e.Type == "invoke":
 			o := Operation{Client: client, Call: e.at, Return: Never, called: place}
 			if o.Steps, err = stepsOf(&e); err != nil {
@@ -119,9 +121,9 @@ func pair(events []event) (operations []Operation, err error) {
 			operations, names, failed = append(operations, o), append(names, e.F), append(failed, false)
 			continue
 		case !slices.Contains([]string{"ok", "fail", "info", refused}, e.Type):
-			return nil, wrong(fmt.Errorf("type %v, want invoke, ok, fail, info or refused", e.Type))
+			return nil, wrong(fmt.Errorf("invalid type %q; expected invoke, ok, fail, info or refused", e.Type))
 		case !waits || names[k] != e.F:
-			return nil, wrong(fmt.Errorf("client %s has a result of %s, which it does not wait for", client, e.F))
+			return nil, wrong(fmt.Errorf("client %s: response to %s without a pending invocation", client, e.F))
 		}
 		delete(open, call)
 		switch o := &operations[k]; e.Type {
@@ -169,7 +171,7 @@ func accessesOf(e *event) (accesses [][]any, err error) {
 		accesses = append(accesses, access)
 	}
 	if !ok {
-		return nil, fmt.Errorf("transaction %s: want a list of accesses like [r x nil]", encode(e.Value))
+		return nil, fmt.Errorf("invalid transaction %s; expected a list of accesses such as [r x nil]", encode(e.Value))
 	}
 	return accesses, nil
 }
@@ -182,7 +184,7 @@ func (o *Operation) answer(e *event) error {
 	}
 	accesses, err := accessesOf(e)
 	if err == nil && len(accesses) != len(o.Steps) {
-		err = fmt.Errorf("the transaction has %d accesses, and %d in its result", len(o.Steps), len(accesses))
+		err = fmt.Errorf("transaction has %d accesses in its invocation but %d in its response", len(o.Steps), len(accesses))
 	}
 	for k := range accesses {
 		if err == nil {

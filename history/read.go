@@ -1,6 +1,7 @@
 package history
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,29 +10,66 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/mcheck/mcheck/internal/budget"
+	"github.com/mcheck/mcheck/internal/input"
 )
+
+// Size limits of Read, in bytes. In addition, values may be nested at most 10,000 levels deep.
+const (
+	MaxFileSize  = 1 << 30
+	MaxLineSize  = 64 << 20 // one line may hold a list of all events
+	MaxEventSize = 16 << 20
+)
+
+// maxTimeDigits is the longest time or index. Parsing a number takes time quadratic in its length.
+const maxTimeDigits = 1000
+
+// formatVersion is the version that a Recorder writes in its first event. A history without one has version 1.
+const formatVersion = 1
 
 // Read reads a history in any of these formats, which it tells by the content: maps with process, type, f and
 // value as Jepsen, Maelstrom and Porcupine's tests have them, in Clojure's notation or as JSON, one after the
 // other or in one list; or the lines that Jepsen logs. Operations are in the order of their calls. The notes say what
 // a reader of the verdict should know: which lines were passed over, and whether the events were put in order.
 func Read(r io.Reader) (operations []Operation, notes []string, err error) {
-	all, err := io.ReadAll(r)
+	operations, notes, err = readHistory(context.Background(), r)
+	return operations, notes, input.Printable(err)
+}
+
+// ReadContext is like Read, but returns the cause of ctx promptly when ctx is done, even if r is blocked.
+func ReadContext(ctx context.Context, r io.Reader) (operations []Operation, notes []string, err error) {
+	type history struct {
+		operations []Operation
+		notes      []string
+	}
+	h, err := budget.Run(ctx, 0, func() (h history, err error) {
+		h.operations, h.notes, err = readHistory(ctx, r)
+		return h, err
+	})
+	if errors.Is(err, budget.ErrAbandoned) {
+		err = context.Cause(ctx)
+	}
+	return h.operations, h.notes, input.Printable(err)
+}
+
+func readHistory(ctx context.Context, r io.Reader) (operations []Operation, notes []string, err error) {
+	text, err := input.Limits{File: MaxFileSize, Line: MaxLineSize}.ReadAll(ctx, r)
 	if err != nil {
 		return nil, nil, err
 	}
-	text := strings.TrimPrefix(string(all), "\uFEFF")
+	text = strings.TrimPrefix(text, "\uFEFF")
 	if strings.TrimLeft(text, between) == "" {
 		return nil, nil, errors.New("the history is empty")
 	}
 	var events []event
-	if logged.MatchString(text) {
-		events, notes, err = readLog(text)
+	if _, isLog := findLogEvent(text); isLog {
+		events, notes, err = readLog(ctx, text)
 	} else {
-		events, notes, err = readMaps(text)
+		events, notes, err = readMaps(ctx, text)
 	}
 	if err == nil && len(events) == 0 {
-		err = errors.New("no history: want maps with process, type, f and value, in EDN or JSON, or what Jepsen logs")
+		err = errors.New("no events found; expected EDN or JSON maps with process, type, f and value, or a Jepsen log")
 	}
 	if err != nil {
 		return nil, nil, err
@@ -57,7 +95,8 @@ type event struct {
 	Call    any    `json:"call,omitempty"` // tells the client's calls apart, if it goes on before it has an answer
 	Time    int64  `json:"time,omitempty"` // in nanoseconds, where a Recorder writes it
 
-	Recorder string `json:"recorder,omitempty"` // the name of the one that wrote it
+	Recorder string `json:"recorder,omitempty"`      // the name of the one that wrote it
+	Format   int    `json:"mcheck_format,omitempty"` // set in the first event of a Recorder
 
 	line  int        // of the file, from 1
 	index *big.Float // nil if unknown, as the time
@@ -78,27 +117,33 @@ var (
 
 // readMaps reads events that are maps. Other lines are passed over, such as those that a test prints, and a last one that
 // was cut off.
-func readMaps(text string) (events []event, notes []string, err error) {
+func readMaps(ctx context.Context, text string) (events []event, notes []string, err error) {
 	others, line := 0, 1
 	for rest := text; ; {
+		if ctx.Err() != nil {
+			return nil, nil, context.Cause(ctx)
+		}
 		begin := strings.TrimLeft(rest, between)
 		line += strings.Count(rest[:len(rest)-len(begin)], "\n")
 		if rest = begin; rest == "" {
 			break
 		}
-		here, after, _ := strings.Cut(rest, "\n")
 		var v any
+		var after string
 		if beginsMap.MatchString(rest) {
 			v, after, err = readMap(rest)
-			if last := strings.TrimSpace(rest); err != nil && last == strings.TrimSpace(here) && !strings.HasSuffix(last, "}") {
-				notes = append(notes, "the last line is cut off, and was passed over")
+			if err != nil && !input.IsLimit(err) && isTruncated(rest) {
+				notes = append(notes, "skipped the last line, which is truncated")
 				break
 			}
 			if errors.Is(err, io.EOF) { // after what is left out by #_
 				break
 			}
-		} else if here[0] != ';' { // a comment
-			v = mapWithin(here)
+		} else {
+			var here string
+			if here, after, _ = strings.Cut(rest, "\n"); here[0] != ';' { // not a comment
+				v, err = mapWithin(here)
+			}
 		}
 		var e *event
 		if err == nil {
@@ -110,51 +155,76 @@ func readMaps(text string) (events []event, notes []string, err error) {
 		case e != nil:
 			e.line = line
 			events = append(events, *e)
-		case here[0] != ';':
+		case rest[0] != ';':
 			others++
 		}
 		line += strings.Count(rest[:len(rest)-len(after)], "\n")
 		rest = after
 	}
 	if others > 0 {
-		notes = append(notes, fmt.Sprintf("lines passed over that are no events: %d", others))
+		notes = append(notes, fmt.Sprintf("skipped lines that are not events: %d", others))
 	}
 	return events, notes, nil
 }
 
-// readMap reads the map that a text begins with, in either notation, and returns what comes after it.
-func readMap(text string) (v any, rest string, err error) {
-	if !beginsJSON.MatchString(text) {
-		e := edn{text: text}
-		v, err = e.value()
-		return v, e.text, err
-	}
-	d := json.NewDecoder(strings.NewReader(text))
-	d.UseNumber()
-	err = d.Decode(&v)
-	return v, text[d.InputOffset():], err
+// isTruncated reports whether text is the last line of a file and lacks its closing brace.
+func isTruncated(text string) bool {
+	text = strings.TrimSpace(text)
+	return !strings.Contains(text, "\n") && !strings.HasSuffix(text, "}")
 }
 
-// mapWithin returns the event of a line that begins with something else, such as the time; nil if there is none.
-func mapWithin(line string) any {
+// readMap reads the EDN or JSON map at the start of text. The rest is the text that it did not examine.
+func readMap(text string) (v any, rest string, err error) {
+	if !beginsJSON.MatchString(text) {
+		return readEDN(text)
+	}
+	source := strings.NewReader(text[:min(len(text), MaxEventSize)])
+	d := json.NewDecoder(source)
+	d.UseNumber()
+	if err = d.Decode(&v); err == nil {
+		return v, text[d.InputOffset():], nil
+	}
+	examined := int(source.Size()) - source.Len()
+	if tooDeep := input.CheckDepth(text[:examined], input.MaxDepth); tooDeep != nil {
+		err = tooDeep
+	} else if errors.Is(err, io.ErrUnexpectedEOF) && len(text) > MaxEventSize {
+		err = input.TooLarge("event", MaxEventSize)
+	}
+	return nil, text[examined:], err
+}
+
+// mapWithin returns the event in a line that starts with other text, such as a timestamp, or nil if there is none.
+func mapWithin(line string) (any, error) {
+	// Nested maps are scanned once for each level. Bound the total, which is quadratic otherwise.
+	allowance := 1<<20 + 16*len(line)
 	for at, c := range line {
 		if c != '{' || !beginsMap.MatchString(line[at:]) {
 			continue
 		}
-		v, _, err := readMap(line[at:])
-		if err != nil {
-			continue
+		v, rest, err := readMap(line[at:])
+		if input.IsLimit(err) {
+			return nil, err
 		}
-		if e, err := eventOf(v); e != nil || err != nil {
-			return v
+		if err == nil {
+			if e, err := eventOf(v); e != nil || err != nil {
+				return v, nil
+			}
+		}
+		if allowance -= len(line) - at - len(rest); allowance < 0 {
+			return nil, input.LimitError("too many nested or unclosed maps that are not events")
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // eventOf returns the event that a map is, nil if it is about something else.
 func eventOf(v any) (*event, error) {
 	fields, _ := v.(map[string]any)
+	if version, ok := fields[input.FormatKey]; ok {
+		if err := input.CheckVersion("history", fmt.Sprint(version), formatVersion); err != nil {
+			return nil, err
+		}
+	}
 	var missing []string
 	for _, field := range []string{"process", "type", "f"} {
 		if fields[field] == nil && fields["process"] != nemesis {
@@ -164,9 +234,14 @@ func eventOf(v any) (*event, error) {
 	switch len(missing) {
 	case 0:
 	case 1:
-		return nil, fmt.Errorf("an event has no %s, want process, type, f and value", missing[0])
+		return nil, fmt.Errorf("event has no %s field; expected process, type, f and value", missing[0])
 	default:
 		return nil, nil
+	}
+	for _, field := range []string{"index", "time"} {
+		if n, ok := fields[field].(json.Number); ok && len(n) > maxTimeDigits {
+			return nil, input.LimitError(fmt.Sprintf("%s has more than %d digits", field, maxTimeDigits))
+		}
 	}
 	e := &event{
 		Process: fields["process"], Type: fmt.Sprint(fields["type"]), F: fmt.Sprint(fields["f"]),
@@ -190,33 +265,4 @@ func instant(v any) *big.Float {
 		}
 	}
 	return nil
-}
-
-// logged is a line that Jepsen logs, such as "INFO  jepsen.util - 1  :invoke  :read  nil".
-var logged = regexp.MustCompile(`(?m)(?:^|\s)(:nemesis|[^\s:{][^\s{]*)\s+:(invoke|ok|fail|info)\s+:(\S+)[ \t]*(.*)$`)
-
-func readLog(text string) (events []event, notes []string, err error) {
-	line := 0
-	for here := range strings.Lines(text) {
-		line++
-		m := logged.FindStringSubmatch(here)
-		if m == nil {
-			continue
-		}
-		if !strings.HasSuffix(here, "\n") { // 1 may be the beginning of 12
-			notes = append(notes, "the last line does not end, so that it may be cut off, and was passed over")
-			break
-		}
-		rest := edn{text: m[4]}
-		e := event{Process: strings.TrimPrefix(m[1], ":"), Type: m[2], F: m[3], line: line}
-		if e.Value, err = rest.value(); err != nil && !errors.Is(err, io.EOF) {
-			return nil, nil, fmt.Errorf("line %d: %w", line, err)
-		}
-		_, isPair := e.Value.([]any)
-		if _, err := rest.value(); e.Type == "fail" && e.F == "cas" && isPair && errors.Is(err, io.EOF) {
-			e.Type = refused // the value was another; an error would stand there
-		}
-		events = append(events, e)
-	}
-	return events, notes, nil
 }

@@ -39,17 +39,18 @@ lines"`: `"two\nlines"`,
 // What cannot be a history is refused, with the line or the event that is wrong.
 func TestReadErrors(t *testing.T) {
 	const write = `{"process": 0, "type": "invoke", "f": "write", "value": 1}` + "\n"
+	with := func(field string) string { return strings.Replace(write, "}", ", "+field+"}", 1) }
 	for text, want := range map[string]string{
-		write + `{"type": "ok", "f": "write"}`:        "line 2: an event has no process, want process, type, f and value",
+		write + `{"type": "ok", "f": "write"}`:        "line 2: event has no process field; expected process, type",
 		write + `{"process": 0, "type" "ok"}`:         "line 2: invalid character '\"' after object key",
 		write + "{\"process\": 0, \"type\"\n" + write: "line 2: invalid character '{' after object key",
-		strings.Replace(write, "}", `, "time": 7}`, 1) + strings.Replace(write, "}", `, "time": 5}`, 1) + write: "line 3: an event has no time, and the others",
-		strings.Replace(write, "}", `, "time": 7}`, 1) + write + strings.Replace(write, "}", `, "time": 5}`, 1): "line 2: an event has no time, and the others",
-		strings.Repeat(strings.Replace(write, "}", `, "call": 1}`, 1), 2):                                       "line 2: client 0 has two calls with the number 1: clients of joined files",
-		strings.Replace(write, "invoke", "INVOKE", 1):                                                           "line 1: type INVOKE, want invoke, ok, fail, info or refused",
+		with(`"time": 7`) + with(`"time": 5`) + write: "line 3: event has no time field",
+		with(`"time": 7`) + write + with(`"time": 5`): "line 2: event has no time field",
+		strings.Repeat(with(`"call": 1`), 2):          "line 2: client 0: duplicate call number 1; use distinct client names",
+		strings.Replace(write, "invoke", "INVOKE", 1): `line 1: invalid type "INVOKE"; expected invoke, ok, fail`,
 		"[]":               "the history is empty",
-		"PASS\nok kv 0.1s": "no history: want maps",
-		"\n" + strings.Replace(write, "invoke", "ok", 1): "line 2: client 0 has a result of write, which it does not wait for",
+		"PASS\nok kv 0.1s": "no events found; expected EDN or JSON maps",
+		"\n" + strings.Replace(write, "invoke", "ok", 1): "line 2: client 0: response to write without a pending",
 	} {
 		if o, _, err := Read(strings.NewReader(text)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%v, %v, want %s of\n%s", o, err, want, text)

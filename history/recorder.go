@@ -80,6 +80,9 @@ func (r *Recorder) record(e event) {
 		return
 	}
 	e.Recorder = r.name
+	if len(r.events) == 0 {
+		e.Format = formatVersion
+	}
 	e.Time = r.begin.Add(time.Since(r.begin)).UnixNano() // never less than before, even if the clock is set
 	var line []byte
 	if line, r.err = json.Marshal(e); r.err != nil {

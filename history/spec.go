@@ -43,7 +43,7 @@ func (c *Called[In, Out]) observe(input, answer json.RawMessage, known bool) err
 func unmarshal(b json.RawMessage, into any) error {
 	var all []json.RawMessage
 	if t := reflect.TypeOf(into).Elem(); t.Kind() == reflect.Array && json.Unmarshal(b, &all) == nil && len(all) != t.Len() {
-		return fmt.Errorf("want a list of %d", t.Len())
+		return fmt.Errorf("expected a list of %d elements", t.Len())
 	}
 	return json.Unmarshal(b, into)
 }

@@ -25,7 +25,7 @@ func Of[S any](model spec.Model[S]) Specification {
 // Specifications lists those that mcheck has.
 func Specifications() []Specification {
 	kv := Of(Register())
-	kv.Name, kv.Doc, kv.PerKey = "kv", "a register for each key", true
+	kv.Name, kv.Doc, kv.PerKey = "kv", "one register per key", true
 	return []Specification{Of(Register()), kv, Of(Versions()), Of(Queue()), Of(List()), Of(Set()), Of(Lock())}
 }
 
@@ -51,7 +51,7 @@ func begins(seen []Value, text string) bool {
 // Register holds a value. Its operations have the names that Jepsen, Maelstrom and key-value services use.
 func Register() spec.Model[Holder] {
 	return spec.Model[Holder]{
-		Name: "register", Doc: "read, write, cas (compare and set) and append; or get and put",
+		Name: "register", Doc: "read (or get), write (or put), cas (compare-and-set) and append",
 		Init: spec.Only(Holder{}),
 		Actions: []spec.Action[Holder]{
 			Call("read", nil, read), Call("get", nil, read), Call("r", nil, read),
@@ -102,7 +102,7 @@ func (v *Versioned) UnmarshalJSON(b []byte) error {
 // Versions is a register whose put says which version it replaces, and is refused if there is another.
 func Versions() spec.Model[Versioned] {
 	return spec.Model[Versioned]{
-		Name: "versions", Doc: "get and put, of a value and its version: put has the one that it replaces",
+		Name: "versions", Doc: "get and put of [value, version]; put specifies the version that it replaces",
 		Init: spec.Only(Versioned{}),
 		Actions: []spec.Action[Versioned]{
 			Call("get", nil, func(v *Versioned, _ struct{}) Versioned { return *v }),
@@ -164,7 +164,7 @@ func (l *Appended) Forget(seen []Value) {
 func List() spec.Model[Appended] {
 	all := func(l *Appended, _ struct{}) []element { return l.Items }
 	return spec.Model[Appended]{
-		Name: "list", Doc: "append, and read the whole list",
+		Name: "list", Doc: "append and read (returns the whole list)",
 		Init: spec.Only(Appended{}),
 		Actions: []spec.Action[Appended]{
 			spec.ForAll("append", spec.Only[element]("1", "2"), func(l *Appended, e element) bool {
@@ -182,7 +182,7 @@ type Members struct{ Items []Value }
 // Set has each element once.
 func Set() spec.Model[Members] {
 	return spec.Model[Members]{
-		Name: "set", Doc: "add, remove, and read all elements",
+		Name: "set", Doc: "add, remove and read (returns all elements)",
 		Init: spec.Only(Members{}),
 		Actions: []spec.Action[Members]{
 			spec.ForAll("add", someValues, func(s *Members, v Value) bool {

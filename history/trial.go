@@ -32,7 +32,7 @@ func newTrial(l *limits, s *Specification, operations []Operation, c Consistency
 	for k := range operations {
 		one, err := o.prepare(&operations[k])
 		if err == nil && c == Eventual && len(one.steps) > 1 {
-			err = fmt.Errorf("operation %s of client %s: eventual consistency is not about transactions", one, one.Client)
+			err = fmt.Errorf("client %s: operation %s: eventual consistency does not support transactions", one.Client, one)
 		}
 		if err != nil {
 			return nil, err

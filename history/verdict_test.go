@@ -305,9 +305,11 @@ func TestTimes(t *testing.T) {
 		{"two clients that do so at the same time", history.Linearizable,
 			[]history.Operation{operation("0", "write", "1", 5, 5), operation("1", "read", "null", 5, 5), operation("0", "write", "2", 5, 5), operation("1", "read", "2", 5, 5)}, "holds"},
 		{"a call before the beginning", history.Linearizable,
-			[]history.Operation{operation("0", "write", "1", -1, 5)}, "operation write 1 of client 0: Call = -1, want at least 0"},
+			[]history.Operation{operation("0", "write", "1", -1, 5)},
+			"client 0: operation write 1: Call is -1; expected at least 0"},
 		{"an end before the call", history.Linearizable,
-			[]history.Operation{operation("0", "write", "1", 5, 3)}, "operation write 1 of client 0: Return = 3, want at least its Call, 5"},
+			[]history.Operation{operation("0", "write", "1", 5, 3)},
+			"client 0: operation write 1: Return (3) precedes Call (5)"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r, err := history.Check(t.Context(), history.Of(history.Register()), test.operations, history.Options{Consistency: test.consistency})

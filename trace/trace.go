@@ -1,4 +1,4 @@
-// Package trace writes what a running system does, for mcheck follow:
+// Package trace logs the events of a running system for trace validation with mcheck follow:
 //
 //	trace.Event("HandleRequestVoteRequest", "node", rf.me, "from", args.CandidateId, "term", args.Term)
 //
@@ -19,6 +19,9 @@ import (
 // Variable is the environment variable that names the file to write to.
 const Variable = "MCHECK_TRACE"
 
+// formatVersion is the version of the log format. Package follow rejects versions that it does not know.
+const formatVersion = 1
+
 var (
 	on   atomic.Bool
 	lock sync.Mutex // of out
@@ -35,14 +38,16 @@ func init() {
 	}
 }
 
-// To writes all further events to w, one at a time; to nowhere if w is nil. The first line tells that one program has written
-// the others, so that what one of its nodes tells all do. To panics if w cannot be written to.
+// To writes all further events to w, one at a time, or discards them if w is nil. The first line holds the format
+// version and marks the log as written by one program, so mcheck assumes that all nodes log the same kinds of event.
+// To panics if writing to w fails.
 func To(w io.Writer) {
 	lock.Lock()
 	defer lock.Unlock()
 	out = w
 	on.Store(w != nil)
-	write(append(encode(nil, "program", filepath.Base(os.Args[0])), "}\n"...))
+	header := encode(nil, "program", filepath.Base(os.Args[0]))
+	write(append(encode(header, "mcheck_format", formatVersion), "}\n"...))
 }
 
 // write writes a line. The caller has locked out.
@@ -55,9 +60,9 @@ func write(line []byte) {
 	}
 }
 
-// Event tells that an action of the model has happened, and what is known of it: names and their values, in
-// turn. It is to be called while the node's state is locked, so that its lines are in order. It panics if a name
-// is no string, or has no value, and if w cannot be written to.
+// Event logs an action of the model, with values given as alternating names and values. Call it while the node's
+// state is locked, so that the node's lines are in order. It panics if a name is not a string or has no value, or
+// if writing fails.
 func Event(action string, values ...any) {
 	if !on.Load() {
 		return
@@ -66,7 +71,7 @@ func Event(action string, values ...any) {
 	for k := 0; k < len(values); k += 2 {
 		name, ok := values[k].(string)
 		if !ok || k+1 == len(values) {
-			panic(fmt.Sprintf("trace: %s: %v, want a name and a value", action, values[k]))
+			panic(fmt.Sprintf("trace: %s: invalid argument %v; expected pairs of a name and a value", action, values[k]))
 		}
 		line = encode(line, name, values[k+1])
 	}

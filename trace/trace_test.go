@@ -15,7 +15,7 @@ func ExampleEvent() {
 	defer trace.To(nil)
 	trace.Event("HandleRequestVoteResponse", "node", 0, "from", 2, "term", 3, "granted", true)
 	// Output:
-	// {"program":"trace.test"}
+	// {"program":"trace.test","mcheck_format":1}
 	// {"event":"HandleRequestVoteResponse","node":0,"from":2,"term":3,"granted":true}
 }
 

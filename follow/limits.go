@@ -1,0 +1,78 @@
+package follow
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/budget"
+)
+
+const (
+	// defaultSearchTime limits the search of each run in a log when the caller sets no deadline.
+	defaultSearchTime = 2 * time.Minute
+	// grace is how long the code of a model, or a blocked read, may delay the answer after the context is done.
+	grace = 200 * time.Millisecond
+)
+
+// limits end a search. The context belongs to the caller: when it is done, all searches stop. The deadline applies to
+// one attempt, after which a smaller search may follow.
+type limits struct {
+	ctx      context.Context
+	deadline time.Time
+	duration time.Duration // from the start of the attempt to the deadline
+}
+
+// renew returns the limits of a new attempt. If a fallback follows, the attempt gets half of the remaining time.
+func (l limits) renew(fallback bool) limits {
+	l.duration = defaultSearchTime
+	if end, ok := l.ctx.Deadline(); ok {
+		l.duration = time.Until(end) + time.Hour // the context ends the attempt
+		if fallback {
+			l.duration = (time.Until(end) / 2).Round(time.Millisecond)
+		}
+	}
+	l.deadline = time.Now().Add(l.duration)
+	return l
+}
+
+// stopped is the panic value that unwinds a search when a limit is reached. It is recovered in follow.
+type stopped struct{ reason string }
+
+// pollInterval is the number of calls to poll between two checks of the limits.
+const pollInterval = 64
+
+// poll ends the search if a limit is reached. It is called for every state that the search visits, since a single
+// line of a log can take minutes and gigabytes.
+func (g *locals) poll() {
+	if g.polls++; g.polls%pollInterval != 1 {
+		return
+	}
+	if g.limits.ctx.Err() != nil {
+		panic(stopped{budget.Reason(g.limits.ctx)})
+	}
+	if time.Now().After(g.limits.deadline) {
+		panic(stopped{budget.TimeExceeded(g.limits.duration).Error()})
+	}
+}
+
+// undecided returns the result of a search that was stopped. It explains no lines: lines are validated for each
+// node first, and count only when all nodes have been validated jointly.
+func (f *follower) undecided(log *Log, s stopped) *Result {
+	r := &Result{Lines: len(log.Lines), Undecided: s.reason, Stopped: true, f: f}
+	r.Refusal = &Refusal{Line: log.Lines[0], Step: log.Lines[0].Kinds[0].Action, Why: s.reason, received: -1}
+	if f.current != nil {
+		r.Undecided += fmt.Sprintf(" at line %d", f.current.Number)
+	}
+	return r
+}
+
+// unread returns the answer for a log whose validation was stopped before any search produced a result.
+func unread(ctx context.Context) *Answer {
+	return &Answer{Result: &Result{Undecided: budget.Reason(ctx), Stopped: true}, Log: &Log{}, Names: &Names{}}
+}
+
+func (l *Log) hasDispensableLines() bool {
+	return slices.ContainsFunc(l.Lines, func(line *Line) bool { return line.Dispensable })
+}
