@@ -27,5 +27,5 @@ func TestFollow(t *testing.T) {
 
 	trace.Event("HandleRequestVoteRequest", "node", 2, "from", 1, "term", 1, "granted", true)
 	check(t, &recorder{TB: t}, func(t testing.TB) { checktest.Follow(t, raft.Protocol, log.String()) }, true,
-		[]string{"REFUSED: line 11 of the log is no step of raft", "from is s0, and not s1"})
+		[]string{"REFUSED: line 11 of the log is not a valid step of raft", "from is s0 in the model but s1 in the log"})
 }

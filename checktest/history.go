@@ -25,7 +25,7 @@ func Linearizable[S any](t testing.TB, model spec.Model[S], operations []history
 		t.Error(err)
 	}
 	if r.Verdict != history.Holds {
-		t.Fatalf("verdict %q, want %q\n%s", r.Verdict, history.Holds, &text)
+		t.Fatalf("verdict is %q; expected %q\n%s", r.Verdict, history.Holds, &text)
 	}
 	t.Logf("%s", &text)
 	return r

@@ -24,7 +24,8 @@ func TestLinearizable(t *testing.T) {
 		t.Fatal(err)
 	}
 	check(t, &recorder{TB: t}, func(t testing.TB) { checktest.Linearizable(t, history.Queue(), bad) }, true,
-		[]string{`verdict "violated", want "holds"`, "dequeue -> a  5-6", "the history is not linearizable, by the specification queue"})
+		[]string{`verdict is "violated"; expected "holds"`, "dequeue -> a  5-6",
+			"the history is not linearizable (specification queue, 3 operations)"})
 }
 
 // A specification is a model, and can be checked like others.

@@ -61,7 +61,7 @@ func ExplainContext(
 ) (*Answer, error) {
 	a, err := budget.Run(ctx, grace, func() (*Answer, error) { return validate(ctx, e, r, patterns, given, bug) })
 	if ctx.Err() != nil && (errors.Is(err, budget.ErrAbandoned) || errors.Is(err, context.Cause(ctx))) {
-		return unread(ctx), nil
+		return Unfinished(e, given, bug, budget.Reason(ctx)), nil
 	}
 	return a, input.Printable(err)
 }
@@ -261,7 +261,7 @@ func (a *Answer) search(e *catalog.Entry, given map[string]int, crash []string) 
 		if err != nil {
 			return err
 		}
-		if r.Stopped && (a.Result == nil || a.Log.limits.ctx.Err() != nil) {
+		if r.Stopped {
 			a.Result = r // a refusal under a narrower assumption is not yet a verdict
 			return nil
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/budget"
 )
 
@@ -63,14 +64,18 @@ func (f *follower) undecided(log *Log, s stopped) *Result {
 	r := &Result{Lines: len(log.Lines), Undecided: s.reason, Stopped: true, f: f}
 	r.Refusal = &Refusal{Line: log.Lines[0], Step: log.Lines[0].Kinds[0].Action, Why: s.reason, received: -1}
 	if f.current != nil {
-		r.Undecided += fmt.Sprintf(" at line %d", f.current.Number)
+		r.Undecided += fmt.Sprintf(" (at line %d)", f.current.Number)
 	}
 	return r
 }
 
-// unread returns the answer for a log whose validation was stopped before any search produced a result.
-func unread(ctx context.Context) *Answer {
-	return &Answer{Result: &Result{Undecided: budget.Reason(ctx), Stopped: true}, Log: &Log{}, Names: &Names{}}
+// Unfinished returns the answer for a validation that was stopped before any search produced a result.
+func Unfinished(e *catalog.Entry, given map[string]int, bug, reason string) *Answer {
+	a := &Answer{Result: &Result{Undecided: reason, Stopped: true}, Log: &Log{}, Names: &Names{}}
+	if constants, err := e.ForLog().Constants(given, ""); err == nil { // invalid constants are left unset
+		a.Constants = constants.WithBug(bug)
+	}
+	return a
 }
 
 func (l *Log) hasDispensableLines() bool {

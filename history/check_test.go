@@ -136,10 +136,10 @@ func TestLimits(t *testing.T) {
 		slow  func()
 		limit string
 	}{
-		{"time", history.Options{Timeout: 300 * time.Millisecond}, func() {}, "time limit of 300ms reached"},
-		{"memory", history.Options{Memory: 64 << 20}, func() {}, "memory limit of 64 MiB reached"},
+		{"time", history.Options{Timeout: 300 * time.Millisecond}, func() {}, "the time limit of 300ms was reached"},
+		{"memory", history.Options{Memory: 64 << 20}, func() {}, "the memory limit of 64 MiB was reached"},
 		{"a specification that hangs", history.Options{Timeout: 300 * time.Millisecond}, func() { select {} },
-			"time limit of 300ms reached"},
+			"the time limit of 300ms was reached"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			begin := time.Now()

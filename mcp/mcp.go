@@ -10,9 +10,11 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -24,67 +26,128 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explore"
+	"github.com/mcheck/mcheck/internal/budget"
 )
 
-const help = `Answers the requests of a coding agent on standard input, by the Model Context Protocol, until it ends.
-An agent starts it: the command is mcheck, its argument mcp.`
+const help = `Run a Model Context Protocol (MCP) server on standard input and output, until the input ends.
+Configure your coding agent to start the command mcheck with the argument mcp.
+
+A tool call is limited to ` + defaultTimeout + ` and ` + defaultMemory + `, unless it sets timeout or memory.`
 
 // Command is the command mcp.
-var Command = cli.NewCommand("mcp", "offer the models to a coding agent, by the Model Context Protocol", help, serve)
+var Command = cli.NewCommand("mcp", "run a Model Context Protocol server for coding agents", help, serve)
 
 func serve(ctx context.Context, p *cli.Program, in io.Reader, out io.Writer) error {
-	err := newServer(p).Run(ctx, &sdk.IOTransport{Reader: io.NopCloser(in), Writer: unclosed{out}})
+	t := newTools(p)
+	if in == io.Reader(os.Stdin) { // the server is the whole process, so the same command line can start a worker
+		if os.Getenv(workerVariable) != "" {
+			return work(ctx, t, in, out)
+		}
+		t.executable, _ = os.Executable() // if it is unknown, calls run in this process
+	}
+	err := t.server.Run(ctx, newTransport(in, out))
 	if ctx.Err() != nil {
 		return nil // an interrupt is how a server ends
 	}
 	return err
 }
 
-type unclosed struct{ io.Writer }
+const instructions = `mcheck is a model checker for distributed protocols. It visits every reachable state of a small
+configuration and checks the protocol's properties. Call list to see the models, list with a model to see its constants,
+properties and injectable bugs, and then check. A verdict applies only to the constants that were checked.`
 
-func (unclosed) Close() error { return nil }
+// tools answers requests.
+type tools struct {
+	program    *cli.Program
+	server     *sdk.Server
+	handlers   map[string]handler // by the name of the tool
+	running    chan struct{}      // holds one element for each running call
+	executable string             // of workers; if it is empty, calls run in this process
+}
 
-const instructions = `mcheck visits every state that a small configuration of a distributed protocol can reach, and checks the
-protocol's properties in each. Call list for the models, list with a model for its constants, properties and deliberate
-mistakes, then check. A verdict holds for the constants of the run only.`
+// handler implements a tool.
+type handler func(ctx context.Context, arguments json.RawMessage, l limits) (string, error)
 
-// newServer returns a server with a tool for each command that answers questions about a model.
-func newServer(p *cli.Program) *sdk.Server {
+// newTools returns a server with a tool for each command that answers questions about a model.
+func newTools(p *cli.Program) *tools {
 	version := "(devel)"
 	if info, ok := debug.ReadBuildInfo(); ok {
 		version = cmp.Or(info.Main.Version, version)
 	}
-	s, t := sdk.NewServer(&sdk.Implementation{Name: "mcheck", Version: version}, &sdk.ServerOptions{Instructions: instructions}), tools{p, explore.NewService(p.Models)}
-	add(s, "list", "The models by topic; or the constants with their ranges, the properties and the deliberate mistakes (bugs) of one model.", t.list)
-	add(s, "check", "Check a model, correct or with a deliberate mistake. The answer is what mcheck MODEL --json prints: the verdict "+
-		"holds, violated or incomplete, and a shortest counterexample, in which each step lists what it changed.", t.check)
-	add(s, "explain", "Say why a counterexample comes about: which steps matter, what each changes, which one is wrong, and after "+
-		"which the violation can no longer be avoided.", t.explain)
-	add(s, "explore", "Take the steps of a behaviour one at a time. The answer has the steps so far, the state, and what can happen next, "+
-		"with what each step would change and violate. To take one, ask again with its path.", t.explore)
-	return s
+	t := &tools{program: p, handlers: map[string]handler{}, running: make(chan struct{}, maxRunning)}
+	options := &sdk.ServerOptions{Instructions: instructions}
+	t.server = sdk.NewServer(&sdk.Implementation{Name: "mcheck", Version: version}, options)
+	add(t, "list", t.list,
+		"List the models by topic, or describe one model: its constants and their ranges, properties and injectable bugs.")
+	add(t, "check", t.check,
+		"Check a model, optionally with an injected bug. Returns the output of mcheck MODEL --json: the verdict "+
+			"(holds, violated or incomplete) and, for a violation, a shortest counterexample with the changes of each step.")
+	add(t, "explain", t.explain,
+		"Check a model and explain its counterexample: which steps matter, what each one changes, which one deviates "+
+			"from the correct protocol, and when the violation becomes inevitable.")
+	add(t, "explore", t.explore,
+		"Step through a model. Returns the steps so far, the current state, and each enabled step with its changes "+
+			"and the properties that it would violate. To take a step, call explore again with its path.")
+	return t
 }
 
-// add adds a tool that answers with text, and changes nothing.
-func add[Request any](s *sdk.Server, name, doc string, answer func(context.Context, Request) (string, error)) {
+// add adds a read-only tool that returns text.
+func add[Request any](t *tools, name string, run func(context.Context, Request, limits) (string, error), doc string) {
+	t.handlers[name] = func(ctx context.Context, arguments json.RawMessage, l limits) (string, error) {
+		var r Request
+		if err := json.Unmarshal(arguments, &r); err != nil {
+			return "", err
+		}
+		return run(ctx, r, l)
+	}
 	tool := &sdk.Tool{Name: name, Description: doc, Annotations: &sdk.ToolAnnotations{ReadOnlyHint: true}}
-	sdk.AddTool(s, tool, func(ctx context.Context, _ *sdk.CallToolRequest, r Request) (*sdk.CallToolResult, any, error) {
-		text, err := answer(ctx, r)
+	serveCall := func(ctx context.Context, _ *sdk.CallToolRequest, r Request) (*sdk.CallToolResult, any, error) {
+		arguments, err := json.Marshal(r)
+		if err != nil {
+			return nil, nil, err
+		}
+		text, err := t.dispatch(ctx, toolCall{name, arguments})
 		if err != nil {
 			return nil, nil, err
 		}
 		return &sdk.CallToolResult{Content: []sdk.Content{&sdk.TextContent{Text: text}}}, nil, nil
+	}
+	sdk.AddTool(t.server, tool, serveCall)
+}
+
+// dispatch runs a call as soon as fewer than maxRunning others are running. It waits at most the call's time limit.
+func (t *tools) dispatch(ctx context.Context, call toolCall) (string, error) {
+	l, err := call.limits()
+	if err != nil {
+		return "", err
+	}
+	select {
+	case t.running <- struct{}{}:
+		defer func() { <-t.running }()
+	case <-ctx.Done():
+		return "", ctx.Err()
+	case <-time.After(max(l.timeout, time.Second)):
+		return "", fmt.Errorf("the server is busy with %d other calls; try again when one has finished", maxRunning)
+	}
+	if t.executable != "" {
+		return inWorker(ctx, t.executable, call, l)
+	}
+	return t.execute(ctx, call)
+}
+
+// execute runs a call in this process.
+func (t *tools) execute(ctx context.Context, call toolCall) (string, error) {
+	l, err := call.limits()
+	if err != nil {
+		return "", err
+	}
+	return l.enforce(ctx, func(ctx context.Context) (string, error) {
+		return t.handlers[call.Tool](ctx, call.Arguments, l)
 	})
 }
 
-// tools answers requests.
-type tools struct {
-	program *cli.Program
-	steps   *explore.Service
-}
-
 // run runs a command line, and returns what it prints; if that is nothing, the error has what it complains of.
-func (t tools) run(ctx context.Context, words ...string) (string, error) {
+func (t *tools) run(ctx context.Context, words ...string) (string, error) {
 	var out, complaint bytes.Buffer
 	t.program.Run(ctx, append([]string{"mcheck"}, words...), strings.NewReader(""), &out, &complaint)
 	if out.Len() == 0 {
@@ -94,18 +157,15 @@ func (t tools) run(ctx context.Context, words ...string) (string, error) {
 }
 
 type listRequest struct {
-	Model string `json:"model,omitempty" jsonschema:"all about this model"`
+	Model string `json:"model,omitempty" jsonschema:"name of a model to describe"`
 }
 
-func (t tools) list(ctx context.Context, r listRequest) (string, error) {
+func (t *tools) list(ctx context.Context, r listRequest, _ limits) (string, error) {
 	if r.Model == "" {
 		return t.run(ctx, "list")
 	}
 	return t.run(ctx, "list", "--", r.Model)
 }
-
-// defaultTimeout is below the minute after which many clients give up.
-const defaultTimeout = 30 * time.Second
 
 // constants are numbers, names and switches.
 type constants map[string]any
@@ -122,18 +182,18 @@ func (c constants) texts() map[string]string {
 }
 
 type checkRequest struct {
-	Model      string    `json:"model" jsonschema:"the name of a model, from list"`
-	Constants  constants `json:"constants,omitempty" jsonschema:"values for some of the model's constants, like {\"nodes\": 3}; the others are the defaults, or those that expose the bug"`
-	Bug        string    `json:"bug,omitempty" jsonschema:"the deliberate mistake to build in"`
-	Properties []string  `json:"properties,omitempty" jsonschema:"check these only"`
-	Liveness   bool      `json:"liveness,omitempty" jsonschema:"check the temporal properties, too"`
-	Show       string    `json:"show,omitempty" jsonschema:"look for this witness only: the shortest behaviour that gets there"`
-	Timeout    string    `json:"timeout,omitempty" jsonschema:"stop after this time, like 10s or 5m (default 30s); the verdict is incomplete then"`
-	MaxStates  uint64    `json:"max_states,omitempty" jsonschema:"stop when there are more distinct states than this"`
+	Model      string    `json:"model" jsonschema:"name of a model, as returned by list"`
+	Constants  constants `json:"constants,omitempty" jsonschema:"such as {\"nodes\": 3}; the defaults expose the bug"`
+	Bug        string    `json:"bug,omitempty" jsonschema:"name of a bug to inject"`
+	Properties []string  `json:"properties,omitempty" jsonschema:"check only these properties"`
+	Liveness   bool      `json:"liveness,omitempty" jsonschema:"also check temporal properties"`
+	Show       string    `json:"show,omitempty" jsonschema:"find a shortest trace to this witness instead of checking"`
+	MaxStates  uint64    `json:"max_states,omitempty" jsonschema:"stop after this many distinct states"`
+	limitArguments
 }
 
-func (t tools) check(ctx context.Context, r checkRequest) (string, error) {
-	words, err := t.words(ctx, r)
+func (t *tools) check(ctx context.Context, r checkRequest, l limits) (string, error) {
+	words, err := t.words(ctx, r, l)
 	if err != nil {
 		return "", err
 	}
@@ -144,8 +204,8 @@ func (t tools) check(ctx context.Context, r checkRequest) (string, error) {
 	return shorten([]byte(text))
 }
 
-func (t tools) explain(ctx context.Context, r checkRequest) (string, error) {
-	words, err := t.words(ctx, r)
+func (t *tools) explain(ctx context.Context, r checkRequest, l limits) (string, error) {
+	words, err := t.words(ctx, r, l)
 	if err != nil {
 		return "", err
 	}
@@ -153,17 +213,24 @@ func (t tools) explain(ctx context.Context, r checkRequest) (string, error) {
 }
 
 type exploreRequest struct {
-	Model     string    `json:"model" jsonschema:"the name of a model, from list"`
-	Constants constants `json:"constants,omitempty" jsonschema:"as for check"`
-	Bug       string    `json:"bug,omitempty" jsonschema:"the deliberate mistake to build in"`
-	Path      string    `json:"path,omitempty" jsonschema:"of the step to take, from an earlier answer; without one, the beginning"`
-	Find      string    `json:"find,omitempty" jsonschema:"in place of a path: go to the nearest violation of this property, or to this witness, or to anything that is violated"`
+	Model     string    `json:"model" jsonschema:"name of a model, as returned by list"`
+	Constants constants `json:"constants,omitempty" jsonschema:"values of constants, as for check"`
+	Bug       string    `json:"bug,omitempty" jsonschema:"name of a bug to inject"`
+	Path      string    `json:"path,omitempty" jsonschema:"path of a step in an earlier result; omit it to start"`
+	Find      string    `json:"find,omitempty" jsonschema:"property, witness or \"anything\" to search for"`
+	limitArguments
 }
 
-func (t tools) explore(ctx context.Context, r exploreRequest) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, defaultTimeout)
+func (t *tools) explore(ctx context.Context, r exploreRequest, l limits) (string, error) {
+	ctx, cancel := budget.Start(ctx, l.timeout, 0)
 	defer cancel()
-	view, err := t.steps.Answer(ctx, explore.Request{Model: r.Model, Constants: r.Constants.texts(), Bug: r.Bug, Path: r.Path, Find: r.Find})
+	steps := explore.NewService(t.program.Models)
+	steps.Memory = l.memory
+	request := explore.Request{Model: r.Model, Constants: r.Constants.texts(), Bug: r.Bug, Path: r.Path, Find: r.Find}
+	view, err := steps.Answer(ctx, request)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = incomplete(budget.TimeExceeded(l.timeout))
+	}
 	if err != nil {
 		return "", err
 	}
@@ -172,13 +239,14 @@ func (t tools) explore(ctx context.Context, r exploreRequest) (string, error) {
 
 // words returns the model and the flags of a request. Names from the request become flags only if they are constants of
 // the model: other flags write files.
-func (t tools) words(ctx context.Context, r checkRequest) ([]string, error) {
+func (t *tools) words(ctx context.Context, r checkRequest, l limits) ([]string, error) {
 	k := slices.IndexFunc(t.program.Models, func(e catalog.Entry) bool { return e.Name == r.Model })
 	if k < 0 {
 		_, err := t.run(ctx, "list", "--", r.Model)
 		return nil, err
 	}
-	words, given := []string{r.Model, "--quiet", "--timeout=" + cmp.Or(r.Timeout, defaultTimeout.String())}, r.Constants.texts()
+	words := []string{r.Model, "--quiet", fmt.Sprint("--timeout=", l.timeout), fmt.Sprint("--mem=", l.memory)}
+	given := r.Constants.texts()
 	for name, value := range given {
 		words = append(words, "--"+name+"="+value)
 	}

@@ -20,7 +20,7 @@ import (
 // when it has ended.
 func connect(t *testing.T) (*sdk.ClientSession, <-chan bool) {
 	t.Helper()
-	server := newServer(&cli.Program{Models: []catalog.Entry{raft.Protocol, twopc.Protocol}})
+	server := newTools(&cli.Program{Models: []catalog.Entry{raft.Protocol, twopc.Protocol}}).server
 	running := make(chan bool, 100)
 	server.AddReceivingMiddleware(func(next sdk.MethodHandler) sdk.MethodHandler {
 		return func(ctx context.Context, method string, r sdk.Request) (sdk.Result, error) {
@@ -122,7 +122,8 @@ func TestMistakesAreOneLine(t *testing.T) {
 		{arguments{"model": "raft", "constants": arguments{"nodes": 99}}, "raft: nodes = 99, want 1..7"},
 		{arguments{"model": "raft", "constants": arguments{"svg": "drawing.svg"}}, `raft: unknown constant "svg", want one of ["nodes" "terms" "log" "crashes" "timers"]`},
 		{arguments{"model": "twopc", "bug": "x"}, "--bug = x, want one of "},
-		{arguments{"model": "twopc", "timeout": "soon"}, "--timeout = soon, want a time above 0, like 30s or 5m"},
+		{arguments{"model": "twopc", "timeout": "soon"}, `invalid timeout "soon"; expected a positive duration`},
+		{arguments{"model": "twopc", "memory": "1MiB"}, `invalid memory "1MiB"; expected at least 64MiB`},
 	} {
 		text, isError := call(t, session, "check", test.arguments)
 		if !isError || !strings.HasPrefix(text, test.want) || strings.Contains(text, "\n") {

@@ -27,7 +27,7 @@ func shorten(answer []byte) (string, error) {
 			delete(trace[k].(map[string]any), "state")
 		}
 	}
-	object["left_out"] = "the states between the first and the last; explain tells what each step changes"
+	object["left_out"] = "intermediate states are omitted; call explain to see the changes of each step"
 	return encode(object)
 }
 

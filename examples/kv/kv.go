@@ -18,8 +18,8 @@ func init() { gob.Register(Command{}) }
 
 // The errors of Do.
 var (
-	ErrNotLeader = errors.New("another server leads: the command had no effect")
-	ErrNoAnswer  = errors.New("no answer: the command may take effect or not")
+	ErrNotLeader = errors.New("not the leader: the command had no effect")
+	ErrNoAnswer  = errors.New("no response: the command may or may not take effect")
 )
 
 // patience is how long a client waits.

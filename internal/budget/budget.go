@@ -8,8 +8,6 @@ import (
 	"runtime/debug"
 	"time"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/mcheck/mcheck/internal/memory"
 )
 
@@ -59,16 +57,23 @@ func watchMemory(ctx context.Context, cancel context.CancelCauseFunc, limit uint
 			}
 		}
 		if memory.Resident() > limit {
-			cancel(fmt.Errorf("memory limit of %s reached", humanize.IBytes(limit)))
+			cancel(MemoryExceeded(limit))
 			return
 		}
 	}
 }
 
 // TimeExceeded returns the cause of a context that has reached its time limit.
-func TimeExceeded(limit time.Duration) error { return fmt.Errorf("time limit of %v reached", limit) }
+func TimeExceeded(limit time.Duration) error {
+	return fmt.Errorf("the time limit of %v was reached", limit)
+}
 
-// Reason describes why ctx is done, such as "time limit of 5s reached" or "interrupted".
+// MemoryExceeded returns the cause of a context that has reached its memory limit.
+func MemoryExceeded(limit uint64) error {
+	return fmt.Errorf("the memory limit of %d MiB was reached", limit>>20)
+}
+
+// Reason describes why ctx is done, such as "the time limit of 5s was reached" or "interrupted".
 func Reason(ctx context.Context) string {
 	if cause := context.Cause(ctx); cause != nil && !errors.Is(cause, context.Canceled) {
 		return cause.Error()

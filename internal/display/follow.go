@@ -27,23 +27,35 @@ const around = 4
 // FollowedText writes which line is the first that the model does not explain, and why.
 func FollowedText(w io.Writer, f Followed) error {
 	p := &Printer{W: w}
-	if f.Refusal == nil {
-		p.Hanging("EXPLAINED: ", fmt.Sprintf("%s is a behaviour of %s", f.Name, f.Title), 11)
-	} else {
+	switch {
+	case f.Stopped:
+		p.Hanging("NOT DECIDED: ", fmt.Sprintf("could not validate %s against %s", f.Name, f.Title), 13)
+		p.Entry("reason", f.Undecided)
+	case f.Refusal == nil:
+		p.Hanging("EXPLAINED: ", fmt.Sprintf("%s is a valid behaviour of %s", f.Name, f.Title), 11)
+	default:
 		p.unexplained(f)
 	}
-	p.Entry("lines", f.told())
+	if f.Lines > 0 {
+		p.Entry("lines", f.lineCounts())
+	}
 	if s := f.Log.Silent; s != nil && f.Refusal == nil {
-		p.Entry("not read", fmt.Sprintf("line %d and maybe others, for which there is no pattern: %s", s.Number, strings.TrimSpace(s.Text)), "--map FILE says what they mean; until then they are left out")
+		text := shortened(strings.TrimSpace(s.Text), maxLogLine)
+		p.Entry("skipped", fmt.Sprintf("line %d, and possibly others, matched no pattern: %s", s.Number, text),
+			"use --map FILE to add patterns for such lines")
 	}
-	if f.Undecided != "" && !f.Log.OneProgram {
-		p.Entry("hint", `if all nodes run one program, a first line {"program": "NAME"} says so: then they log the same kinds of steps, and this may be decided`)
+	if f.Undecided != "" && f.Lines > 0 && !f.Log.OneProgram {
+		p.Entry("hint", `if all nodes run the same program, start the log with the line {"program": "NAME"}; `+
+			"this narrows the search")
 	}
-	p.Entry("next", LineUp(f.Next)...)
+	p.Next(f.Next)
 	return p.Err
 }
 
-// unexplained tells of a line that has no explanation.
+// maxLogLine is the number of characters that are shown of a line.
+const maxLogLine = 400
+
+// unexplained prints the first line that could not be validated, with its context and the reason.
 func (p *Printer) unexplained(f Followed) {
 	r := f.First
 	at := slices.Index(f.Log.Lines, r.Line)
@@ -52,67 +64,77 @@ func (p *Printer) unexplained(f Followed) {
 		if k == at {
 			mark = ">"
 		}
-		p.Linef("%5d%s %s", f.Log.Lines[k].Number, mark, f.Log.Lines[k].Text)
+		p.Linef("%5d%s %s", f.Log.Lines[k].Number, mark, shortened(f.Log.Lines[k].Text, maxLogLine))
 	}
 	p.Linef("")
 	if f.Undecided != "" {
-		p.Hanging("NOT DECIDED: ", fmt.Sprintf("from line %d of %s on: %s", r.Line.Number, f.Name, f.Undecided), 13)
+		text := fmt.Sprintf("could not validate %s from line %d on: %s", f.Name, r.Line.Number, f.Undecided)
+		p.Hanging("NOT DECIDED: ", text, 13)
 	} else {
-		unless := ", unless lines are missing before it"
+		unless := "unless earlier lines are missing"
 		if f.Sure {
-			unless = ", even if lines are missing"
+			unless = "even if lines are missing"
 		} else if f.Late > 0 {
-			unless += fmt.Sprintf(", or late by %s or more", Count(uint64(f.Late), "line"))
+			unless += fmt.Sprintf(" or delayed by %s or more", Count(uint64(f.Late), "line"))
 		}
-		p.Hanging("REFUSED: ", fmt.Sprintf("line %d of %s is no step of %s%s", r.Line.Number, f.Name, f.Title, unless), 9)
+		text := fmt.Sprintf("line %d of %s is not a valid step of %s, %s", r.Line.Number, f.Name, f.Title, unless)
+		p.Hanging("REFUSED: ", text, 9)
 	}
 	p.reason(f, r)
 	if r != f.Refusal {
-		p.Entry("hence", fmt.Sprintf("line %d is not possible: %s", f.Refusal.Line.Number, f.Names.Text(f.Refusal.Why)))
+		p.Entry("consequence", fmt.Sprintf("line %d is invalid: %s", f.Refusal.Line.Number, f.why(f.Refusal)))
 	} else if i := f.Ignored(r.Line.Node); i != nil {
-		p.Entry("ignored", fmt.Sprintf("line %d, whose message has no effect: %s", i.Line.Number, f.Names.Text(i.Why)))
+		p.Entry("ignored", fmt.Sprintf("the protocol ignores the message in line %d: %s", i.Line.Number, f.why(i)))
 	}
 	for _, m := range f.Mistakes {
-		p.Entry("mistake", fmt.Sprintf("%s explains the whole log: %s", m.Name, m.Doc))
-		p.Entry("breaks", m.Rule)
+		p.Entry("possible bug", fmt.Sprintf("%s matches the whole log: %s", m.Name, m.Doc))
+		p.Entry("violates", m.Rule)
 	}
-	if len(f.Mistakes) == 0 {
-		p.Entry("mistake", "none that is known explains the whole log")
+	if f.BugsUnchecked != "" {
+		p.Entry("known bugs", "not all were tried: "+f.BugsUnchecked)
+	} else if len(f.Mistakes) == 0 && f.Undecided == "" {
+		p.Entry("known bugs", "none matches the whole log")
 	}
 }
 
-// reason tells why a line is refused.
+// why returns the reason for a rejection, with the node names of the log.
+func (f Followed) why(r *follow.Refusal) string {
+	return shortened(f.Names.Text(r.Why), 6*operationText)
+}
+
+// reason prints why a line is rejected.
 func (p *Printer) reason(f Followed, r *follow.Refusal) {
-	p.Entry("the step", f.Names.Text(r.Step))
-	p.Entry("not possible", f.Names.Text(shortened(r.Why, 6*operationText)))
+	p.Entry("step", shortened(f.Names.Text(r.Step), maxLogLine))
+	p.Entry("reason", f.why(r))
 	if r.Rule != "" {
 		p.Entry("rule", r.Rule)
 	}
 	var variables []string
 	for _, v := range r.Before {
 		if text := v.Value.String(); !slices.Contains([]string{"0", "nil", "{}", "<<>>", "false"}, text) {
-			variables = append(variables, v.Name+": "+shortened(text, 2*operationText))
+			variables = append(variables, v.Name+": "+shortened(f.Names.Text(text), 2*operationText))
 		}
 	}
 	if len(variables) > 0 {
-		p.Entry("before it", f.Names.Text("["+strings.Join(variables, ", ")+"]"))
+		p.Entry("state before", "["+strings.Join(variables, ", ")+"]")
 	}
 	if len(r.Possible) > 0 {
-		p.Entry("possible", f.Names.Text(strings.Join(r.Possible[:min(len(r.Possible), around)], ", ")))
+		steps := f.Names.Text(strings.Join(r.Possible[:min(len(r.Possible), around)], ", "))
+		p.Entry("enabled steps", shortened(steps, 2*maxLogLine))
 	}
 }
 
-// told says how many lines tell of steps.
-func (f Followed) told() string {
-	text := fmt.Sprintf("%s explained", Group(uint64(f.Explained)))
+// lineCounts summarises how the lines of the log were used.
+func (f Followed) lineCounts() string {
+	text := fmt.Sprintf("%s validated", Group(uint64(f.Explained)))
 	if left := f.Lines - f.Explained; left > 0 {
-		text += fmt.Sprintf(", %s after them", Group(uint64(left)))
+		text += fmt.Sprintf(", %s remaining", Group(uint64(left)))
 	}
 	if f.Log.Other > 0 {
-		text += fmt.Sprintf(", and %s about other things", Count(uint64(f.Log.Other), "line"))
+		text += fmt.Sprintf(", %s skipped (not events)", Group(uint64(f.Log.Other)))
 	}
 	if f.LeftOut > 0 {
-		text += fmt.Sprintf("; %s left out of account, with which there are too many explanations", Count(uint64(f.LeftOut), "line"))
+		text += fmt.Sprintf(", %s skipped (too ambiguous to validate)", Group(uint64(f.LeftOut)))
 	}
 	return text
 }
@@ -127,12 +149,12 @@ func FollowedDOT(w io.Writer, f Followed) error {
 		return err
 	}
 	var b bytes.Buffer
-	s := &sequence{Printer: &Printer{W: &b}, trace: trace, reached: true, wrong: -1, loop: -1, end: "every line is explained"}
+	s := &sequence{Printer: &Printer{W: &b}, trace: trace, reached: true, wrong: -1, loop: -1, end: "all lines are valid"}
 	switch {
 	case f.Undecided != "":
 		s.end = "not decided: " + f.Undecided
 	case f.Refusal != nil:
-		s.reached, s.end = false, "not possible: "+f.Refusal.Why
+		s.reached, s.end = false, "invalid step: "+shortened(f.Refusal.Why, 6*operationText)
 	}
 	for _, l := range lines {
 		head := "not logged"
@@ -144,7 +166,8 @@ func FollowedDOT(w io.Writer, f Followed) error {
 	if err := s.draw(); err != nil {
 		return err
 	}
-	_, err = w.Write(node.ReplaceAllFunc(b.Bytes(), func(name []byte) []byte { return []byte(escape(f.Names.Text(string(name)))) }))
+	rename := func(name []byte) []byte { return []byte(dotText(shortened(f.Names.Text(string(name)), operationText))) }
+	_, err = w.Write(node.ReplaceAllFunc(b.Bytes(), rename))
 	return err
 }
 

@@ -22,6 +22,8 @@ type followedObject struct {
 	Late      int             `json:"late,omitempty"`  // if some lines are so late, or later, it may be right
 	Hence     *refusalObject  `json:"hence,omitempty"` // the line that shows that the one of the refusal is wrong, if it is another
 	Mistakes  []mistakeObject `json:"mistakes"`        // that explain the whole log
+	// BugsUnchecked is the reason why not all known bugs were tried.
+	BugsUnchecked string `json:"bugs_unchecked,omitempty"`
 	// Nodes has the log's names of the nodes by the model's, which the behaviour uses.
 	Nodes     map[string]string `json:"nodes"`
 	Behaviour wayObject         `json:"behaviour"` // that explains the lines: replay and --from read it
@@ -56,8 +58,8 @@ type lineObject struct {
 func FollowedJSON(w io.Writer, f Followed) error {
 	out := followedObject{
 		Model: f.Model, Params: f.Params, Bug: f.Constants.Bug, Verdict: "explained", Reason: f.Undecided, Lines: f.Lines, Explained: f.Explained, Sure: f.Sure, Late: f.Late,
-		Mistakes:  Convert(f.Mistakes, func(m follow.Mistake) mistakeObject { return mistakeObject{m.Name, m.Doc, m.Rule} }),
-		Nodes:     f.Names.All(),
+		Mistakes: Convert(f.Mistakes, func(m follow.Mistake) mistakeObject { return mistakeObject{m.Name, m.Doc, m.Rule} }),
+		Nodes:    f.Names.All(), BugsUnchecked: f.BugsUnchecked,
 		Behaviour: wayObject{Trace: []lineObject{{Action: "Init"}}},
 	}
 	switch {

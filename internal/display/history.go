@@ -25,14 +25,18 @@ func (h *History) Drawable() bool {
 // HistoryText writes the verdict, after the operations that contradict each other.
 func HistoryText(w io.Writer, h History) error {
 	p := &Printer{W: w}
-	r, operations := h.Result, Count(uint64(h.Result.Operations), "operation")
-	about := fmt.Sprintf("%s, by the specification %s", adjective[r.Consistency], h.Spec.Name)
+	r := h.Result
+	about := fmt.Sprintf("%s (specification %s", adjective[r.Consistency], h.Spec.Name)
+	if r.Operations > 0 {
+		about += ", " + Count(uint64(r.Operations), "operation")
+	}
+	about += ")"
 	switch r.Verdict {
 	case history.Holds:
-		p.Hanging("HOLDS: ", fmt.Sprintf("%s is %s: its %s can be explained", h.File, about, operations), 7)
+		p.Hanging("HOLDS: ", fmt.Sprintf("%s is %s", h.File, about), 7)
 	case history.Unknown:
-		p.Hanging("UNKNOWN: ", fmt.Sprintf("whether %s is %s", h.File, about), 9)
-		p.Entry("limit", fmt.Sprintf("the search of its %s ended %s", operations, r.Limit))
+		p.Hanging("UNKNOWN: ", fmt.Sprintf("could not determine whether %s is %s", h.File, about), 9)
+		p.Entry("reason", shortened(r.Limit, 6*operationText))
 	case history.Violated:
 		if h.Drawable() {
 			p.conflict(r.Conflict)
@@ -41,7 +45,7 @@ func HistoryText(w io.Writer, h History) error {
 		p.Hanging("VIOLATED: ", fmt.Sprintf("%s is not %s", h.File, about), 10)
 		p.contradiction(r)
 	}
-	p.Entry("next", LineUp(h.Next)...)
+	p.Next(h.Next)
 	return p.Err
 }
 
@@ -53,28 +57,33 @@ var adjective = map[history.Consistency]string{
 }
 
 func (p *Printer) contradiction(r *history.Result) {
-	c, all := r.Conflict, Group(uint64(r.Operations))
-	found := fmt.Sprintf("%d of %s operations contradict each other, whether the others took effect or not", len(c.Operations), all)
-	switch len(c.Operations) {
-	case 1:
-		found = fmt.Sprintf("1 of %s operations has an answer that nothing explains, whether the others took effect or not", all)
-	case r.Operations:
-		found = fmt.Sprintf("the %s contradict each other", Count(uint64(r.Operations), "operation"))
+	c := r.Conflict
+	found := Count(uint64(len(c.Operations)), "operation") + " contradict each other"
+	if len(c.Operations) == 1 {
+		found = "1 operation has an impossible response"
 	}
-	p.Entry("found", found)
+	if len(c.Operations) < r.Operations {
+		found += ", whether or not the others took effect"
+	}
+	p.Entry("conflict", found)
 	if c.Impossible >= 0 {
-		last := &c.Operations[c.Impossible]
-		p.Entry("impossible", fmt.Sprintf("%s, by client %s, events %s", shortened(last.String(), 4*operationText), last.Client, events(last)))
+		p.Entry("impossible", describeOperation(&c.Operations[c.Impossible], 4*operationText))
 	}
 	if len(c.Instead) > 0 {
-		p.Entry("instead", shortened(strings.Join(c.Instead, " or "), 4*operationText))
+		p.Entry("could return", shortened(strings.Join(c.Instead, " or "), 4*operationText))
 	}
-	if s := c.Source; s != nil {
-		p.Entry("comes from", fmt.Sprintf("%s, by client %s, events %s", shortened(s.String(), operationText), s.Client, events(s)))
+	if c.Source != nil {
+		p.Entry("value from", describeOperation(c.Source, operationText))
 	}
 	if c.Longer {
-		p.Entry("limit", "there may be a shorter contradiction: the search for it was cut short")
+		p.Entry("note", "a smaller conflict may exist; the search for one stopped early")
 	}
+}
+
+// describeOperation returns an operation, in at most about width characters, with its client and position.
+func describeOperation(o *history.Operation, width int) string {
+	client := shortened(o.Client, operationText)
+	return fmt.Sprintf("%s (client %s, events %s)", shortened(o.String(), width), client, events(o))
 }
 
 // scale tells where the calls and returns of operations are on a line on which nothing else happens.
@@ -116,7 +125,8 @@ func (p *Printer) conflict(c *history.Conflict) {
 		if k == c.Impossible && len(c.Operations) > 1 {
 			bar += " impossible"
 		}
-		rows = append(rows, []string{"  " + o.Client, shortened(o.String(), operationText), events(&o), bar})
+		client := "  " + shortened(o.Client, operationText)
+		rows = append(rows, []string{client, shortened(o.String(), operationText), events(&o), bar})
 	}
 	p.Columns(rows)
 }
@@ -182,7 +192,8 @@ func HistoryDOT(w io.Writer, h History) error {
 	times := scaleOf(operations)
 	var rows []row
 	for k, o := range operations {
-		text := strings.ReplaceAll(escape(shortened(o.String(), operationText)), "-&gt;", "→") + left + "events " + events(&o) + left
+		text := strings.ReplaceAll(dotText(shortened(o.String(), operationText)), "-&gt;", "→")
+		text += left + "events " + events(&o) + left
 		one := drawnOperation{colour: "#FFFFFF", text: text}
 		one.from, one.to = times.span(&o)
 		one.to = max(one.to, one.from+1)
@@ -197,7 +208,7 @@ func HistoryDOT(w io.Writer, h History) error {
 	p.Linef("  node [fontname=%q, fontsize=11, shape=plain];", font)
 	p.Linef(`  conflict [label=<<TABLE BORDER="0" CELLBORDER="0" CELLSPACING="0" CELLPADDING="5">`)
 	for _, r := range rows {
-		line, at := cellOf(1, "#D9E8F5", "<B>client "+escape(r.client)+"</B>"), 0
+		line, at := cellOf(1, "#D9E8F5", "<B>client "+dotText(shortened(r.client, operationText))+"</B>"), 0
 		for _, o := range r.operations {
 			line += blank(o.from-at) + cellOf(o.to-o.from, o.colour, o.text)
 			at = o.to

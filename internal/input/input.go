@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -44,14 +43,6 @@ func TooDeep(limit int) error {
 
 // Limits are the largest accepted sizes, in bytes.
 type Limits struct{ File, Line int }
-
-// CheckSize rejects a regular file that is too large, so that it need not be read.
-func (l Limits) CheckSize(f fs.File) error {
-	if info, err := f.Stat(); err == nil && info.Mode().IsRegular() && info.Size() > int64(l.File) {
-		return TooLarge("file", l.File)
-	}
-	return nil
-}
 
 // Reader returns a reader that fails as soon as r exceeds a limit or ctx is done.
 func (l Limits) Reader(ctx context.Context, r io.Reader) io.Reader {
@@ -132,19 +123,13 @@ func CheckDepth(text string, limit int) error {
 // FormatKey is the JSON key that holds the format version of a trace log or a recorded history.
 const FormatKey = "mcheck_format"
 
-// VersionError reports a format version that this build cannot read.
-type VersionError string
-
-func (e VersionError) Error() string { return string(e) }
-
 // CheckVersion rejects a format version other than 1 to newest. The kind names the format, such as "map file".
 func CheckVersion(kind, version string, newest int) error {
 	switch n, err := strconv.Atoi(version); {
 	case err != nil || n < 1:
-		return VersionError(fmt.Sprintf("invalid %s format %q; expected %d", kind, Excerpt(version, 40), newest))
+		return fmt.Errorf("invalid %s format %q; expected %d", kind, Excerpt(version, 40), newest)
 	case n > newest:
-		const text = "%s format %d is newer than the supported format %d; upgrade mcheck"
-		return VersionError(fmt.Sprintf(text, kind, n, newest))
+		return fmt.Errorf("%s format %d is newer than the supported format %d; upgrade mcheck", kind, n, newest)
 	}
 	return nil
 }
