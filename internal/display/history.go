@@ -125,8 +125,8 @@ func (p *Printer) conflict(c *history.Conflict) {
 		if k == c.Impossible && len(c.Operations) > 1 {
 			bar += " impossible"
 		}
-		client := "  " + shortened(o.Client, operationText)
-		rows = append(rows, []string{client, shortened(o.String(), operationText), events(&o), bar})
+		client, operation := OneLine(shortened(o.Client, operationText)), OneLine(shortened(o.String(), operationText))
+		rows = append(rows, []string{"  " + client, operation, events(&o), bar})
 	}
 	p.Columns(rows)
 }
