@@ -4,8 +4,8 @@
 //		checktest.Run(t, myModel)
 //	}
 //
-// A test that fails shows the counterexample. One that passes logs the ledger: everything on
-// which the verdict rests.
+// A test that fails shows the counterexample. One that passes logs the verdict with its
+// warnings, scope and assumptions.
 package checktest
 
 import (
@@ -18,6 +18,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -31,7 +32,7 @@ func Run(t testing.TB, model spec.Checkable, options ...Option) *explorer.Result
 	t.Helper()
 	r := check(t, model, options)
 	if r.Verdict != explorer.Holds {
-		t.Fatalf("verdict %q, want %q\n%s", r.Verdict, explorer.Holds, text(t, r))
+		t.Fatalf("got verdict %q, expected %q\n%s", r.Verdict, explorer.Holds, text(t, r))
 	}
 	t.Logf("%s", text(t, r))
 	return r
@@ -59,10 +60,10 @@ func Refute(t testing.TB, model spec.Checkable, property string, options ...Opti
 				names = append(names, p.Name)
 			}
 			if !slices.Contains(names, property) {
-				t.Fatalf("the model has no property %q, want one of %q", property, names)
+				t.Fatalf("the model has no property %q; expected one of %q", property, names)
 			}
 		}
-		t.Fatalf("verdict %q, want a violation of %q\n%s", r.Verdict, property, text(t, r))
+		t.Fatalf("got verdict %q, expected a violation of %q\n%s", r.Verdict, property, text(t, r))
 	}
 	t.Logf("%s", text(t, r))
 	return r
@@ -81,7 +82,7 @@ func Show[S any](t testing.TB, model spec.Model[S], witness spec.Property[S], op
 	}
 	r := check(t, model, append(slices.Clip(options), func(o *explorer.CheckOptions) { o.Show, o.Liveness = m.Properties[0].Name, false }))
 	if r.Verdict != explorer.Shown {
-		t.Fatalf("verdict %q, want %q\n%s", r.Verdict, explorer.Shown, text(t, r))
+		t.Fatalf("got verdict %q, expected %q\n%s", r.Verdict, explorer.Shown, text(t, r))
 	}
 	t.Logf("%s", text(t, r))
 	return r
@@ -106,7 +107,7 @@ func check(t testing.TB, model spec.Checkable, options []Option) *explorer.Resul
 			if err := display.Trace(&trace, failed.Trace); err != nil {
 				t.Error(err)
 			}
-			t.Fatalf("%v\n%s%s", err, &trace, failed.Stack)
+			t.Fatalf("%s\n%s%s", safe.Text(err.Error()), &trace, failed.Stack)
 		}
 		t.Fatal(err)
 	}

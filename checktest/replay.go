@@ -12,6 +12,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -54,7 +55,7 @@ func Replay(t testing.TB, model spec.Checkable, steps []Step) {
 	})
 	switch {
 	case errors.Is(err, behaviour.ErrElsewhere):
-		t.Fatalf("%s", strings.Join(first, "\n"))
+		t.Fatalf("%s", safe.Text(strings.Join(first, "\n")))
 	case err != nil:
 		t.Fatal(err)
 	}
@@ -72,13 +73,13 @@ func otherwise(guide *behaviour.Guide, path behaviour.Path, steps []Step) (wrong
 			changes = append(changes, c.String())
 		}
 		if diff := cmp.Diff(want.Changes, changes, equateEmpty); diff != "" {
-			wrong = append(wrong, fmt.Sprintf("%s changes (-want +got):\n%s", want.Label, diff))
+			wrong = append(wrong, fmt.Sprintf("%s made different changes (-want +got):\n%s", want.Label, diff))
 		}
 		if want.Violates != "" && path[k+1].Violated[want.Violates] == "" {
 			wrong = append(wrong, fmt.Sprintf("%s does not violate %s", want.Label, want.Violates))
 		}
 		if want.Shows != "" && path[k+1].Violated[want.Shows] == "" {
-			wrong = append(wrong, fmt.Sprintf("%s does not show %s", want.Label, want.Shows))
+			wrong = append(wrong, fmt.Sprintf("%s does not reach %s", want.Label, want.Shows))
 		}
 		if !want.Deadlock {
 			continue

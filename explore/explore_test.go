@@ -75,11 +75,12 @@ func TestFind(t *testing.T) {
 		t.Errorf("the way to a leader ends in %+v", last)
 	}
 	v = answer(t, s, explore.Request{Model: "mapreduce", Bug: "no-timeout", Find: explore.Anything})
-	if !v.Refuted || !strings.Contains(v.Answer, "nothing more happens") {
+	if !v.Refuted || !strings.Contains(v.Answer, "the system stays in state") {
 		t.Errorf("a mistake that only a temporal property shows is answered by: %s", v.Answer)
 	}
 	v = answer(t, s, explore.Request{Model: "twopc", Find: explore.Anything})
-	if len(v.Steps) != 1 || v.Refuted || v.Answer != "Nothing is violated in any reachable state: it was enough to visit 288 of them. Checked only if asked for by name: Termination." {
+	if len(v.Steps) != 1 || v.Refuted || v.Answer != "No violation in any reachable state (288 distinct states explored). "+
+		"Not checked unless selected: TCommit, Termination." {
 		t.Errorf("%d steps: %s", len(v.Steps), v.Answer)
 	}
 }
@@ -164,15 +165,23 @@ func TestRetrace(t *testing.T) {
 func TestRequests(t *testing.T) {
 	s := explore.NewService(models.All())
 	for want, r := range map[string]explore.Request{
-		`unknown model "rift"`:                     {Model: "rift"},
-		`raft: nodes = 99, want 1..7`:              {Model: "raft", Constants: map[string]string{"nodes": "99"}},
-		`raft: unknown bug "x"`:                    {Model: "raft", Bug: "x"},
-		`step 1 is "77", want one of the 3`:        {Model: "raft", Path: "0.77"},
-		`the model has changed`:                    {Model: "raft", Path: "0.0-000"},
-		`unknown property "Safety", want anything`: {Model: "raft", Find: "Safety"},
+		`unknown model "rift"`:                {Model: "rift"},
+		`1..7`:                                {Model: "raft", Constants: map[string]string{"nodes": "99"}},
+		`raft: unknown bug "x"`:               {Model: "raft", Bug: "x"},
+		`"77", but there are 3 choices`:       {Model: "raft", Path: "0.77"},
+		`the model has changed`:               {Model: "raft", Path: "0.0-000"},
+		`unknown property "Safety"; expected`: {Model: "raft", Find: "Safety"},
 	} {
 		if _, err := s.Answer(t.Context(), r); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "\n") {
 			t.Errorf("%+v: error %v, want %s", r, err, want)
 		}
+	}
+}
+
+func TestLongPathIsRejected(t *testing.T) {
+	r := explore.Request{Model: "several", Path: "0" + strings.Repeat(".0", explore.MaxPathSteps+1)}
+	_, err := explore.NewService([]catalog.Entry{several}).Answer(t.Context(), r)
+	if err == nil || err.Error() != "the path has 10001 steps; the limit is 10000" {
+		t.Errorf("got error %v", err)
 	}
 }

@@ -7,19 +7,24 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/render"
 )
 
+// finding is the result of a search: see View.Answer, View.Refuted and View.Violates.
+type finding struct {
+	answer, violates string
+	refuted          bool
+}
+
 // find looks for the shortest behaviour that violates a property or shows a witness, and takes its steps, or those of
-// the path stay if there is none. The answer says what was found, and refuted whether the model is wrong.
-func (w *walk) find(ctx context.Context, property, stay string, memory uint64) (answer string, refuted bool, err error) {
+// the path stay if there is none.
+func (w *walk) find(ctx context.Context, property, stay string, memory uint64) (finding, error) {
 	if err := w.known(property); err != nil {
-		return "", false, err
+		return finding{}, err
 	}
 	opts := explorer.CheckOptions{Options: explorer.Options{Memory: memory}}
 	switch isWitness := w.properties(func(k machine.Kind) bool { return k == machine.KindReachable })[property]; {
@@ -32,28 +37,33 @@ func (w *walk) find(ctx context.Context, property, stay string, memory uint64) (
 	}
 	model, err := w.entry.New(w.constants)
 	if err != nil {
-		return "", false, err
+		return finding{}, err
 	}
 	if w.entry.Small != nil && len(model.Untyped().Reductions()) > 0 {
 		small := w.entry.Small(w.constants).WithBug(w.constants.Bug)
 		if opts.Small, err = w.entry.New(small); err != nil {
-			return "", false, err
+			return finding{}, err
 		}
 	}
 	result, err := explorer.Check(ctx, model, opts)
 	if err != nil {
-		return "", false, err
+		return finding{}, err
 	}
 	all := result.Behaviours()
 	if len(all) == 0 || len(all[0].Trace) == 0 { // or the time is over, which is an answer, too
-		return w.nothing(result, property), result.Verdict == explorer.Violated, w.follow(context.WithoutCancel(ctx), stay)
+		missed := finding{answer: w.nothing(result, property), refuted: result.Verdict == explorer.Violated}
+		return missed, w.follow(context.WithoutCancel(ctx), stay)
 	}
 	found := all[0]
 	path, err := behaviour.NewGuide(w.machine).Along(found.Trace)
 	if err != nil {
-		return "", false, err
+		return finding{}, err
 	}
-	return Found(found), found.Kind != explorer.Reached, w.along(path)
+	out := finding{answer: Found(found), refuted: found.Kind != explorer.Reached}
+	if found.Kind == explorer.Safety {
+		out.violates = found.Property
+	}
+	return out, w.along(path)
 }
 
 // Found says what a search has found.
@@ -74,31 +84,42 @@ func (s *subject) violates() string {
 	return ""
 }
 
-// nothing says that a search has not found what it was looking for.
+// nothing reports that a search has found no trace, with the caveats of that result.
 func (w *walk) nothing(r *explorer.Result, property string) string {
-	states := humanize.Comma(int64(r.Distinct)) // of those that the reductions leave, which stand for all
-	switch {
-	case r.Verdict == explorer.Incomplete:
-		return fmt.Sprintf("Not found in %s states, which are not all: %s.", states, r.Reason)
-	case r.Verdict == explorer.NotShown:
-		return fmt.Sprintf("No reachable state shows %s: it was enough to visit %s of them.", property, states)
-	case r.Verdict == explorer.Violated: // by what has no trace: a witness that is missing
-		return render.Headline(r.Violation()) + "."
-	case property != Anything:
-		return fmt.Sprintf("%s holds in every reachable state: it was enough to visit %s of them.", property, states)
+	answer := w.verdict(r, property)
+	for _, warning := range r.Warnings {
+		answer += " Warning: " + warning + "."
 	}
-	answer := fmt.Sprintf("Nothing is violated in any reachable state: it was enough to visit %s of them.", states)
-	var unchecked []string
+	if property != Anything || r.Verdict != explorer.Holds {
+		return answer
+	}
+	unchecked := slices.Clone(r.Ledger.Unchecked)
 	for _, t := range r.Ledger.Temporal {
 		if t.Verdict == "" {
 			unchecked = append(unchecked, t.Name)
 		}
 	}
 	if len(unchecked) > 0 {
-		answer += " Checked only if asked for by name: " + strings.Join(unchecked, ", ") + "."
+		answer += " Not checked unless selected: " + strings.Join(unchecked, ", ") + "."
 	}
 	if given := w.given(); w.constants.Bug != "" && len(given) > 0 {
-		answer += fmt.Sprintf(" The mistake shows with other values of %s.", strings.Join(slices.Sorted(maps.Keys(given)), ", "))
+		answer += " The bug appears with other values of " + strings.Join(slices.Sorted(maps.Keys(given)), ", ") + "."
 	}
 	return answer
+}
+
+// verdict describes the result of a search that has found no trace.
+func (w *walk) verdict(r *explorer.Result, property string) string {
+	states := display.Count(r.Distinct, "distinct state")
+	switch {
+	case r.Verdict == explorer.Incomplete:
+		return fmt.Sprintf("Not found in %s: the search is incomplete (%s).", states, r.Reason)
+	case r.Verdict == explorer.NotShown:
+		return fmt.Sprintf("No reachable state satisfies %s (%s explored).", property, states)
+	case r.Verdict == explorer.Violated: // a required witness is unreachable
+		return render.Headline(r.Violation()) + "."
+	case property != Anything:
+		return fmt.Sprintf("%s holds (%s explored).", property, states)
+	}
+	return fmt.Sprintf("No violation in any reachable state (%s explored).", states)
 }

@@ -36,6 +36,14 @@ type Request struct {
 // Anything, as Request.Find, asks for any violation.
 const Anything = "anything"
 
+// Limits of a request, far above what a person explores.
+const (
+	// MaxRequestBytes is the largest encoded request that a server or a page accepts.
+	MaxRequestBytes = 1 << 20
+	// MaxPathSteps is the largest number of steps in Request.Path.
+	MaxPathSteps = 10_000
+)
+
 // Service answers requests about its models. Its methods may be called concurrently.
 type Service struct {
 	// Memory is how many bytes the process may take before a search ends without an answer: a user who waits for one did not
@@ -63,11 +71,14 @@ func (s *Service) Answer(ctx context.Context, r Request) (*View, error) {
 }
 
 func (s *Service) answer(ctx context.Context, r Request, in *walks) (v *View, err error) {
-	w, answer, refuted := &walk{walks: in}, "", false
+	if steps := strings.Count(r.Path, dot); steps > MaxPathSteps {
+		return nil, fmt.Errorf("the path has %d steps; the limit is %d", steps, MaxPathSteps)
+	}
+	w, found := &walk{walks: in}, finding{}
 	if r.Find == "" {
 		err = w.follow(ctx, r.Path)
 	} else {
-		answer, refuted, err = w.find(ctx, r.Find, r.Path, s.Memory)
+		found, err = w.find(ctx, r.Find, r.Path, s.Memory)
 	}
 	if err != nil {
 		return nil, err
@@ -75,7 +86,7 @@ func (s *Service) answer(ctx context.Context, r Request, in *walks) (v *View, er
 	if v, err = w.view(); err != nil {
 		return nil, err
 	}
-	v.Answer, v.Refuted = answer, refuted
+	v.Answer, v.Refuted, v.Violates = found.answer, found.refuted, found.violates
 	return v, nil
 }
 
@@ -141,7 +152,7 @@ type subject struct {
 func (s *Service) subject(r Request) (*subject, error) {
 	k := slices.IndexFunc(s.entries, func(e catalog.Entry) bool { return e.Name == r.Model })
 	if k < 0 {
-		return nil, fmt.Errorf("unknown model %q, want one of %s", r.Model, strings.Join(s.names(), ", "))
+		return nil, fmt.Errorf("unknown model %q; expected one of %s", r.Model, strings.Join(s.names(), ", "))
 	}
 	of := &subject{entry: &s.entries[k]}
 	given, err := of.entry.Parse(r.Constants)
@@ -174,7 +185,7 @@ func (s *Service) names() (names []string) {
 func (s *subject) compile() (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			err = fmt.Errorf("model %s: making it panicked: %v", s.entry.Name, cause)
+			err = fmt.Errorf("model %s: its constructor panicked: %v", s.entry.Name, cause)
 		}
 	}()
 	model, err := s.entry.New(s.constants)
@@ -232,5 +243,6 @@ func (s *subject) known(property string) error {
 	if property == Anything || all[property] {
 		return nil
 	}
-	return fmt.Errorf("unknown property %q, want %s or one of %s", property, Anything, strings.Join(slices.Sorted(maps.Keys(all)), ", "))
+	names := strings.Join(slices.Sorted(maps.Keys(all)), ", ")
+	return fmt.Errorf("unknown property %q; expected %q or one of %s", property, Anything, names)
 }

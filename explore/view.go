@@ -24,6 +24,8 @@ type View struct {
 	// Answer says what Request.Find has found, if that was asked.
 	Answer  string `json:"answer,omitempty"`
 	Refuted bool   `json:"refuted,omitempty"` // the answer is that something is wrong with the model
+	// Violates names the property that Request.Find has found violated, if any.
+	Violates string `json:"violates,omitempty"`
 	// Steps led to the state, the initial state first. There are none where Next offers several initial states.
 	Steps []Step `json:"steps"`
 	// Processes have the variables that are functions of processes, Variables are the others.
@@ -173,7 +175,7 @@ func (w *walk) blame(v *View, trace []explorer.Step) error {
 	if w.wrong[w.last()] = at; at < 0 {
 		return nil
 	}
-	v.Steps[at].Wrong = "does what the protocol without the mistake does not do there"
+	v.Steps[at].Wrong = "differs from the correct protocol"
 	for _, b := range w.entry.Bugs {
 		if b.Name == w.constants.Bug && b.Rule != "" {
 			v.Steps[at].Wrong = "breaks " + b.Rule
@@ -257,11 +259,11 @@ func (w *walk) next(v *View, trace []explorer.Step) error {
 	switch {
 	case len(ahead.Places) > 0:
 	case w.last().Excluded != "":
-		v.End = "A constraint of the model excludes this state: a search does not go on from here."
+		v.End = "A constraint of the model excludes this state, so a search stops here."
 	case ahead.Stuck:
-		v.End = "Deadlock: nothing can happen, and the model does not say that it may end here."
+		v.End = "Deadlock: no step is enabled, and the model does not declare this state as terminal."
 	default:
-		v.End = "Nothing can happen any more."
+		v.End = "No step is enabled."
 	}
 	v.More = max(0, len(ahead.Places)-w.most)
 	for k, p := range ahead.Places[:len(ahead.Places)-v.More] {

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"slices"
@@ -96,12 +97,13 @@ func (w *walk) follow(ctx context.Context, path string) error {
 		}
 		k, err := strconv.Atoi(word)
 		if err != nil || k < 0 || k >= len(ahead.Places) {
-			return fmt.Errorf("path = %s: step %d is %q, want one of the %d that are possible there", path, len(w.path), word, len(ahead.Places))
+			return fmt.Errorf("invalid path: step %d is choice %.20q, but there are %d choices, numbered from 0",
+				len(w.path), word, len(ahead.Places))
 		}
 		w.step(ahead.Places, k)
 	}
 	if checked && want != checksum(w.last()) {
-		return fmt.Errorf("path = %s: it leads to another state than when it was written: the model has changed", path)
+		return errors.New("the path no longer leads to the same state: the model has changed")
 	}
 	return nil
 }

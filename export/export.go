@@ -60,7 +60,7 @@ func Write(w io.Writer, name string, c *Counterexample) error {
 		_, err = io.WriteString(w, text)
 		return err
 	}
-	return fmt.Errorf("format %q, want one of %s", name, strings.Join(Formats(), ", "))
+	return fmt.Errorf("unknown format %q; expected one of %s", name, strings.Join(Formats(), ", "))
 }
 
 // title says in a line of what this is a counterexample.

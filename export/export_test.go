@@ -101,11 +101,11 @@ func TestRefused(t *testing.T) {
 		format, want string
 		of           *export.Counterexample
 	}{
-		{"go", "the test has to name the bug", blind},
+		{"go", "must name the bug", blind},
 		{"go", "Entry.Symbol", nowhere},
-		{"go", "behaviours without end", found(t, &threepc.Protocol, "unnoticed-crash")},
+		{"go", "infinite counterexample", found(t, &threepc.Protocol, "unnoticed-crash")},
 		{"shiviz", "no step receives a message", found(t, &voting.Protocol, "vote-twice")},
-		{"fax", "want one of itf, tla", blind},
+		{"fax", "expected one of itf, tla", blind},
 	} {
 		err := export.Write(&strings.Builder{}, r.format, r.of)
 		if err == nil || !strings.Contains(err.Error(), r.want) {

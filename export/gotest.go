@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -15,13 +16,13 @@ import (
 func goTest(c *Counterexample) (string, error) {
 	switch {
 	case c.Entry.Symbol == "":
-		return "", fmt.Errorf("model %s does not say where a Go program finds it (Entry.Symbol)", c.Entry.Name)
+		return "", fmt.Errorf("model %s does not set Entry.Symbol, which a Go test needs to import it", c.Entry.Name)
 	case c.Blind && c.Constants.Bug != "":
-		return "", fmt.Errorf("the test has to name the bug, which is not to be told")
+		return "", fmt.Errorf("a Go test must name the bug, so it cannot be exported with --blind")
 	case c.Behaviour.Lasso != nil:
-		return "", fmt.Errorf("%s is about behaviours without end, which no test can follow", c.Behaviour.Property)
+		return "", fmt.Errorf("%s has an infinite counterexample, which a test cannot replay", c.Behaviour.Property)
 	case len(c.Behaviour.Trace) == 1 && c.Behaviour.Kind == explorer.Reached:
-		return "", fmt.Errorf("an initial state shows %s: there is no step that a test could take", c.Behaviour.Property)
+		return "", fmt.Errorf("%s holds in an initial state, so there are no steps to replay", c.Behaviour.Property)
 	}
 	dot := strings.LastIndex(c.Entry.Symbol, ".")
 	location, symbol := c.Entry.Symbol[:dot], path.Base(c.Entry.Symbol)
@@ -30,7 +31,7 @@ func goTest(c *Counterexample) (string, error) {
 	p := &printer{}
 	p.linef("package trace_test\n")
 	p.linef("import (\n\t\"testing\"\n\n\t%q\n\t%q\n)\n", imports[0], imports[1])
-	p.linef("// TestTrace takes the steps of a behaviour that mcheck found in")
+	p.linef("// TestTrace replays a trace that mcheck found in")
 	for _, line := range comment(c.title()+".", c.shows()+".") {
 		p.linef("// %s", line)
 	}
@@ -86,7 +87,7 @@ func comment(paragraphs ...string) (lines []string) {
 	const width = 80
 	for _, text := range paragraphs {
 		line := ""
-		for _, word := range strings.Fields(text) {
+		for _, word := range strings.Fields(display.OneLine(text)) {
 			if line != "" && len(line)+1+len(word) > width {
 				lines = append(lines, line)
 				line = ""

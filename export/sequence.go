@@ -7,6 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -44,7 +45,7 @@ func newDiagram(c *Counterexample) *diagram {
 		if len(trace[k].Received) > 0 { // which its arrow shows
 			title = trace[k].Action
 		}
-		r.told = []string{fmt.Sprintf("%d %s", k+1, title)}
+		r.told = []string{fmt.Sprintf("%d %s", k, title)}
 		for _, change := range render.LocalChanges(&trace[k-1], &trace[k]) {
 			r.told = append(r.told, change.String())
 		}
@@ -55,7 +56,7 @@ func newDiagram(c *Counterexample) *diagram {
 			if a.lost = m.Lost(trace, c.loop()); a.lost {
 				a.text += " (never received)"
 			} else {
-				a.text += " (received in the next round)"
+				a.text += " (received in the next iteration)"
 			}
 			d.rows[m.Sent].arrows = append(d.rows[m.Sent].arrows, a)
 		}
@@ -96,15 +97,15 @@ func (r *row) sent() []arrow {
 // closing says what closes the loop.
 func closing(c *Counterexample) string {
 	if c.back() == explorer.Stutters {
-		return "nothing more happens"
+		return "no further step is taken"
 	}
-	return fmt.Sprintf("back to state %d by %s", c.loop()+1, c.back())
+	return fmt.Sprintf("back to state %d by %s", c.loop(), c.back())
 }
 
 // mermaid writes a sequence diagram for Mermaid.
 func mermaid(c *Counterexample) (string, error) {
 	d, p := newDiagram(c), &printer{}
-	p.linef("%%%% %s", c.title())
+	p.linef("%%%% %s", mermaidText(c.title()))
 	p.linef("sequenceDiagram")
 	for k, name := range d.lanes {
 		p.linef("  participant n%d as %s", k, mermaidText(name))
@@ -122,7 +123,7 @@ func mermaid(c *Counterexample) (string, error) {
 	for k := 1; k < len(d.rows); k++ {
 		r := &d.rows[k]
 		if k == c.loop()+1 {
-			p.linef("  loop for ever")
+			p.linef("  loop forever")
 		}
 		draw(r.received())
 		p.linef("  Note over n%d: %s", r.lane, mermaidText(r.told...))
@@ -130,7 +131,7 @@ func mermaid(c *Counterexample) (string, error) {
 	}
 	if c.loop() >= 0 {
 		if c.loop() == len(d.rows)-1 {
-			p.linef("  loop for ever")
+			p.linef("  loop forever")
 		}
 		p.linef("  Note over %s: %s", everywhere, mermaidText(closing(c)))
 		p.linef("  end")
@@ -141,10 +142,10 @@ func mermaid(c *Counterexample) (string, error) {
 
 // mermaidText escapes lines of text: a few characters end a statement, or begin markup.
 func mermaidText(lines ...string) string {
-	escape := strings.NewReplacer("#", "#35;", ";", "#59;", "<", "#lt;", ">", "#gt;", "%", "#37;", "\n", " ")
+	escape := strings.NewReplacer("#", "#35;", ";", "#59;", "<", "#lt;", ">", "#gt;", "%", "#37;")
 	escaped := make([]string, len(lines))
 	for k, l := range lines {
-		escaped[k] = escape.Replace(l)
+		escaped[k] = escape.Replace(display.OneLine(l))
 	}
 	return strings.Join(escaped, "<br/>")
 }
@@ -153,9 +154,9 @@ func mermaidText(lines ...string) string {
 func plantUML(c *Counterexample) (string, error) {
 	d, p := newDiagram(c), &printer{}
 	p.linef("@startuml")
-	p.linef("' %s", c.title())
+	p.linef("' %s", plantText(c.title()))
 	for k, name := range d.lanes {
-		p.linef("participant %q as n%d", name, k)
+		p.linef(`participant "%s" as n%d`, plantText(name), k)
 	}
 	draw := func(arrows []arrow) {
 		for _, a := range arrows {
@@ -177,7 +178,7 @@ func plantUML(c *Counterexample) (string, error) {
 	for k := 1; k < len(d.rows); k++ {
 		r := &d.rows[k]
 		if k == c.loop()+1 {
-			p.linef("loop for ever")
+			p.linef("loop forever")
 		}
 		draw(r.received())
 		note(fmt.Sprintf("n%d", r.lane), r.told...)
@@ -185,7 +186,7 @@ func plantUML(c *Counterexample) (string, error) {
 	}
 	if c.loop() >= 0 {
 		if c.loop() == len(d.rows)-1 {
-			p.linef("loop for ever")
+			p.linef("loop forever")
 		}
 		note(everywhere, closing(c))
 		p.linef("end")
@@ -195,9 +196,18 @@ func plantUML(c *Counterexample) (string, error) {
 	return p.String(), nil
 }
 
-// plantText escapes text: pairs of some characters begin markup.
+// plantEscapes neutralizes PlantUML's markup with a tilde. What its preprocessor or parser would act on before that
+// (backslashes, quotes, block comments, built-in functions) is written as a code point.
+var plantEscapes = strings.NewReplacer(
+	"~", "~~", "<", "~<", "**", "~**", "//", "~//", "__", "~__", "--", "~--", "[[", "~[[",
+	`"`, "<U+0022>", `\`, "<U+005C>", "'", "<U+0027>", "%", "<U+0025>",
+)
+
+// plantText escapes a line of text.
 func plantText(text string) string {
-	return strings.NewReplacer(
-		"~", "~~", "<", "~<", "**", "~**", "//", "~//", "__", "~__", "--", "~--", `""`, `~""`, `\`, `~\`, "\n", " ",
-	).Replace(text)
+	text = strings.TrimSpace(display.OneLine(text))
+	if text != "" && strings.ContainsRune("!@*#=|", rune(text[0])) { // a directive, a list, a heading or a table
+		return fmt.Sprintf("<U+%04X>", text[0]) + plantEscapes.Replace(text[1:])
+	}
+	return plantEscapes.Replace(text)
 }

@@ -7,11 +7,13 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/render"
 )
 
 // errSilent says why there is nothing to show for ShiViz.
-var errSilent = errors.New("no step receives a message of a network that the model declares, so that no event is known to happen before one of another node")
+var errSilent = errors.New("no step receives a message from a declared network, so events of different nodes " +
+	"cannot be ordered")
 
 // clock is a vector clock: how many events of each node happened before or at a point.
 type clock map[string]int
@@ -49,7 +51,7 @@ func shiViz(c *Counterexample) (string, error) {
 			event = append(event, c.shows())
 		}
 		p.linef("%s %s", host(&trace[k]), stamp)
-		p.linef("%s", strings.Join(strings.Fields(strings.Join(event, "; ")), " "))
+		p.linef("%s", strings.Join(strings.Fields(display.OneLine(strings.Join(event, "; "))), " "))
 	}
 	return p.String(), nil
 }
@@ -59,7 +61,7 @@ func host(s *explorer.Step) string {
 	if s.Node == "" {
 		return behaviour.Elsewhere
 	}
-	return strings.Join(strings.Fields(s.Node), "_")
+	return strings.Join(strings.Fields(display.OneLine(s.Node)), "_")
 }
 
 // clocks returns the vector clock of each step but the initial state.

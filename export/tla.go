@@ -6,7 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/safe"
 )
 
 // tla writes a TLA+ module of which the trace is the only behaviour, with a
@@ -20,9 +22,9 @@ func tla(c *Counterexample) (string, error) {
 	}
 	m := &module{vars: names, action: unused("action", names), step: unused("step", names), tuple: unused("vars", names)}
 	m.linef("%s MODULE %s %s", dashes, c.Name, dashes)
-	m.linef(`\* %s`, c.title())
-	m.linef(`\* %s`, c.shows())
-	m.linef(`\* TLC prints it: tlc2.TLC -config %s.tla %s.tla`, c.Name, c.Name)
+	m.linef(`\* %s`, display.OneLine(c.title()))
+	m.linef(`\* %s`, display.OneLine(c.shows()))
+	m.linef(`\* To print the trace: tlc2.TLC -config %s.tla %s.tla`, c.Name, c.Name)
 	m.linef("EXTENDS Integers, Sequences, TLC")
 	m.linef("")
 	all := append([]string{m.step, m.action}, names...)
@@ -96,9 +98,15 @@ func (m *module) steps(loop int) {
 	m.linef("")
 }
 
-// tlaString quotes a string.
+var tlaEscapes = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\t", `\t`)
+
+// tlaString quotes a string. A control character for which TLA+ has no escape sequence is spelled out as in Go.
 func tlaString(s string) string {
-	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\t", `\t`, "\r", `\r`).Replace(s) + `"`
+	parts := strings.Split(s, "\r")
+	for k := range parts {
+		parts[k] = tlaEscapes.Replace(safe.Text(parts[k]))
+	}
+	return `"` + strings.Join(parts, `\r`) + `"`
 }
 
 // tlaValue writes a value. Elements of index types are strings; a bag is the function

@@ -46,13 +46,14 @@ func ExampleCounterexamples() {
 		fmt.Println(err)
 	}
 	// Output:
-	//   1  initially lit = false, presses = <<>>
-	//   2  Press  (the manual, page 1)
+	//   0  initial state: lit = false, presses = <<>>
+	//   1  Press  (the manual, page 1)
 	//        lit false -> true, presses <<>> -> <<click>>
-	//   3  Press
+	//   2  Press
 	//        lit true -> false, presses <<click>> -> <<click, click>>
 	//
-	// VIOLATED: AtMostOnce, after 2 steps and never sooner, in lamp
-	//   found          in state 3, pressed 2 times
-	//   last step      3, Press (the manual, page 1)
+	// VIOLATED: AtMostOnce, after 2 steps (shortest trace)
+	//   model          lamp
+	//   found          in state 2, pressed 2 times
+	//   last step      2, Press (the manual, page 1)
 }

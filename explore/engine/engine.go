@@ -6,6 +6,7 @@ package engine
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"strings"
 	"syscall/js"
 
@@ -34,7 +35,10 @@ func answer(service *explore.Service, request string) string {
 		r   explore.Request
 		out response
 	)
-	err := json.Unmarshal([]byte(request), &r)
+	err := fmt.Errorf("the request exceeds the limit of %d bytes", explore.MaxRequestBytes)
+	if len(request) <= explore.MaxRequestBytes {
+		err = json.Unmarshal([]byte(request), &r)
+	}
 	if err == nil {
 		out.View, err = service.Answer(context.Background(), r)
 	}

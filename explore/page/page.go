@@ -45,6 +45,16 @@ func Literal(value any) string {
 	return string(text)
 }
 
+// A link is a query string after #. Its keys are those in linkKeys, the version, and the model's constants. No
+// constant can begin with a dash, since it must be a valid flag name. page.js reads and writes the same format.
+const (
+	versionKey     = "-v"
+	linkVersion    = "1"  // a link without a version is read as version 1
+	constantPrefix = "--" // before a constant whose name is in linkKeys
+)
+
+var linkKeys = []string{"model", "bug", "path", "step", "find"}
+
 // Fragment returns what a link to the page ends in, after #, if the page is to show what the request asks for.
 func Fragment(r explore.Request) string {
 	var parts []string
@@ -56,9 +66,14 @@ func Fragment(r explore.Request) string {
 	add("model", r.Model)
 	add("bug", r.Bug)
 	for _, name := range slices.Sorted(maps.Keys(r.Constants)) {
-		add(name, r.Constants[name])
+		if slices.Contains(linkKeys, name) {
+			add(constantPrefix+name, r.Constants[name])
+		} else {
+			add(name, r.Constants[name])
+		}
 	}
 	add("path", r.Path)
 	add("find", r.Find)
+	add(versionKey, linkVersion)
 	return strings.Join(parts, "&")
 }

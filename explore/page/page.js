@@ -1,7 +1,9 @@
 "use strict";
 // What is shown is what the address says after #: a model, its bug and constants, a path, and which step of it, if not the last.
-// Whatever is clicked changes the address, so that the browser's back button goes a step back.
+// Whatever is clicked changes the address, so that the browser's back button goes Previous step.
 const named = ["model", "bug", "path", "step", "find"]; // the other names there are constants
+const versionKey = "-v", linkVersion = "1"; // see Fragment in page.go; step=1 in a link is the initial state
+const maxLink = 100000; // characters
 const $ = selector => document.querySelector(selector);
 const answers = new Map(); // by request
 let running = Promise.resolve(); // the backend is asked one thing at a time
@@ -11,16 +13,27 @@ let shown; // {asked, whole: the view of the path's end, first: that of its begi
 let found = {}; // what the last search said, and of which path, as a link
 let turn = 0; // counts what was asked: an answer that comes too late is not shown
 
+// linkProblem returns why the address cannot be read, or "".
+function linkProblem() {
+  if (location.hash.length > maxLink) return `The link is longer than the limit of ${maxLink} characters.`;
+  const version = new URLSearchParams(location.hash.slice(1)).get(versionKey) ?? linkVersion;
+  if (version === linkVersion) return "";
+  return `The link has format version ${version.slice(0, 20)}; this mcheck reads version ${linkVersion}.`;
+}
+
 function read() {
   const asked = {constants: {}};
-  for (const [name, value] of new URLSearchParams(location.hash.slice(1))) {
-    (named.includes(name) ? asked : asked.constants)[name] = value;
+  for (const [name, value] of new URLSearchParams(linkProblem() ? "" : location.hash.slice(1))) {
+    if (named.includes(name)) asked[name] = value;
+    else if (name !== versionKey) asked.constants[name.replace(/^--/, "")] = value;
   }
   return asked.model ? asked : {constants: {}, ...(mcheck.fixed || {model: (models.find(m => m.name === "raft") || models[0]).name})};
 }
 
 function link({model, bug, constants, path, step, find}) {
-  return "#" + new URLSearchParams(Object.entries({model, bug, ...constants, path, step, find}).filter(([, value]) => value));
+  const own = Object.entries(constants || {}).map(([name, value]) => [named.includes(name) ? `--${name}` : name, value]);
+  const all = [...Object.entries({model, bug}), ...own, ...Object.entries({path, step, find}), [versionKey, linkVersion]];
+  return "#" + new URLSearchParams(all.filter(([, value]) => value));
 }
 
 // go asks for something else about the same model, bug and constants, unless others are given.
@@ -47,7 +60,7 @@ async function update() {
   searching = Boolean(asked.find);
   pickers(asked, asked.model === shown?.asked.model && asked.bug === shown.asked.bug ? shown.whole.values : {});
   const busy = setTimeout(() => { if (mine === turn) $("#busy").hidden = false; }, 300);
-  let problem = "";
+  let problem = linkProblem();
   const attempt = asked => look(asked).catch(e => { problem = e.message; });
   const view = await attempt(asked) || shown || await attempt({model: asked.model, bug: asked.bug, constants: asked.constants});
   clearTimeout(busy);
@@ -58,7 +71,10 @@ async function update() {
   $("#problem").textContent = problem;
   $("main").hidden = !view;
   if (!view) return;
-  if (asked.find && !problem) found = {by: link({...view.asked, step: ""}), text: view.whole.answer, refuted: view.whole.refuted};
+  if (asked.find && !problem) {
+    const {answer: text, refuted, violates} = view.whole;
+    found = {by: link({...view.asked, step: ""}), goal: asked.find, text, refuted, violates};
+  }
   shown = view;
   history.replaceState(null, "", link(view.asked));
   pickers(view.asked, view.whole.values);
@@ -124,7 +140,7 @@ function pickers({model: name, bug = "", constants}, values) {
   choose($("#bugs select"), [option("", "none"), ...model.bugs.map(b => option(b.name, `${b.name}: ${b.doc}`))], bug,
     chosen => go({}, {model: model.name, bug: chosen}));
   const mistake = model.bugs.find(b => b.name === bug);
-  $("#doc").replaceChildren($("#models").hidden ? `${model.name}: ` : "", model.doc, ...(mistake ? [". ", make("b", {}, `With a mistake: ${mistake.doc}.`)] : []));
+  $("#doc").replaceChildren($("#models").hidden ? `${model.name}: ` : "", model.doc, ...(mistake ? [". ", make("b", {}, `Injected bug: ${mistake.doc}.`)] : []));
   const value = c => constants[c.name] || values[c.name] || c.default;
   $("#constants").hidden = model.constants.length === 0;
   $("#constants summary").textContent = model.constants.map(c => `${c.name} ${value(c)}`).join(", ");
@@ -139,9 +155,10 @@ function draw() {
   document.title = `${whole.title} - mcheck`;
   searches(whole.properties);
   const [verdict, ...rest] = (found.text || "").split(/(?=[:.] )/);
-  const said = whole.steps.flatMap(s => s.violated || []).some(v => verdict === `${v.property} is violated`); // where it happens
+  const said = whole.steps.flatMap(s => s.violated || []).some(v => v.property === found.violates); // where it happens
   $("#found").hidden = found.by !== link({...shown.asked, step: ""}) || said;
-  const hint = verdict.startsWith("Nothing") && !shown.asked.bug && !$("#bugs").hidden && " Choose a mistake above to see what it would break.";
+  const passed = found.goal === "anything" && !found.refuted;
+  const hint = passed && !shown.asked.bug && !$("#bugs").hidden && " Select a bug above to see what it breaks.";
   $("#found").replaceChildren(make("b", {}, verdict), ...rest, hint || "");
   $("#found").classList.toggle("wrong", Boolean(found.refuted));
   $("nav ol").replaceChildren(...whole.steps.map(taken));
@@ -168,9 +185,9 @@ function searches(properties) {
   const list = (title, all) => all.length > 0 && make("div", {}, make("h2", {}, title),
     make("ul", {}, all.map(p => make("li", {}, search(p.name, p.name), ` ${p.doc || ""}`))));
   $("#find").replaceChildren(
-    search("anything", "Find what goes wrong", "main"),
-    make("details", {}, make("summary", {}, "or something in particular"), make("div", {},
-      list("The shortest way to violate", properties.filter(p => !p.witness)), list("The shortest way to see", properties.filter(p => p.witness)))));
+    search("anything", "Find a violation", "main"),
+    make("details", {}, make("summary", {}, "or search for a specific property"), make("div", {},
+      list("Shortest trace that violates", properties.filter(p => !p.witness)), list("Shortest trace that reaches", properties.filter(p => p.witness)))));
 }
 
 // fresh lists what a step violates that the one before it did not.
@@ -184,8 +201,8 @@ const to = at => () => go({path: shown.whole.path, step: at === shown.whole.step
 
 function taken(step, k) {
   const violated = fresh(step, shown.whole.steps[k - 1]);
-  return make("li", {}, make("button", {onclick: to(k), "aria-current": k === shown.at && "step"}, k === 0 ? "the beginning" : call(step.label),
-    step.wrong && make("em", {}, "the mistake"), violated.length > 0 && make("em", {}, names(violated))));
+  return make("li", {}, make("button", {onclick: to(k), "aria-current": k === shown.at && "step"}, k === 0 ? "initial state" : call(step.label),
+    step.wrong && make("em", {}, "faulty step"), violated.length > 0 && make("em", {}, names(violated))));
 }
 
 // beginnings offers the initial states, each by what is not the same in all.
@@ -198,19 +215,19 @@ function beginnings(all) {
 function state() {
   const {whole, at, here} = shown;
   const step = whole.steps[at];
-  if (!step) return [make("h2", {tabindex: -1}, "Choose how it begins"), beginnings(here.next)];
+  if (!step) return [make("h2", {tabindex: -1}, "Choose an initial state"), beginnings(here.next)];
   const wrong = whole.steps.findIndex(s => s.wrong);
   const violated = whole.steps.findLastIndex((s, k) => fresh(s, whole.steps[k - 1]).length > 0);
   const move = (by, name, sign) => make("button", {onclick: to(at + by), disabled: whole.steps[at + by] ? undefined : "", "aria-label": name, title: name}, sign);
   return [
-    make("div", {class: "move"}, move(-1, "a step back", "←"), move(1, "a step on", "→")),
-    make("h2", {tabindex: -1}, `${at + 1} of ${whole.steps.length}: `, at === 0 ? "the beginning" : call(step.label)),
+    make("div", {class: "move"}, move(-1, "Previous step", "←"), move(1, "Next step", "→")),
+    make("h2", {tabindex: -1}, `State ${at} of ${whole.steps.length - 1}: `, at === 0 ? "initial state" : call(step.label)),
     make("p", {class: "note"}, step.rule || ""),
-    step.wrong && make("div", {class: "wrong"}, make("p", {}, make("b", {}, "This step is the mistake. "), `It ${step.wrong}.`),
-      violated > at && make("button", {onclick: to(violated)}, "See where it leads")),
+    step.wrong && make("div", {class: "wrong"}, make("p", {}, make("b", {}, "This is the faulty step. "), `It ${step.wrong}.`),
+      violated > at && make("button", {onclick: to(violated)}, "Go to the violation")),
     step.violated && make("div", {class: "wrong"},
       step.violated.map(v => make("p", {}, make("b", {}, `${v.property} is violated: `), `${v.message}.`)),
-      wrong >= 0 && wrong < at && make("button", {onclick: to(wrong)}, "See the step that is the mistake")),
+      wrong >= 0 && wrong < at && make("button", {onclick: to(wrong)}, "Go to the faulty step")),
     ...stage(),
   ].filter(Boolean);
 }
@@ -230,14 +247,14 @@ function stage() {
   const flight = messages => messages.length > 0 && make("div", {class: "messages"}, messages);
   const idle = messages.filter(m => m.matches(".idle:not(.new)"));
   return [
-    make("p", {class: "note next"}, here.end || (useful.length > 0 ? "Choose what happens next: a step, or a message that arrives." : "No step changes anything any more.")),
+    make("p", {class: "note next"}, here.end || (useful.length > 0 ? "Choose the next step, or a message to deliver." : "No enabled step changes the state.")),
     make("div", {class: "lanes", style: `--lanes: ${lanes.length}`}, make("div", {class: "processes"}, cards),
       flight(messages.filter(m => !idle.includes(m))),
       idle.length > 0 && make("details", {}, make("summary", {}, `${idle.length} more in the network`), flight(idle))),
     own(""),
     here.variables.length > 0 && make("section", {class: "process"}, variables(here, first)),
-    here.more && make("p", {class: "note"}, `${here.more} more steps are possible.`),
-    here.refused && make("p", {class: "note"}, `Beyond the constants: ${here.refused.join(", ")}.`),
+    here.more && make("p", {class: "note"}, `${here.more} more steps are enabled.`),
+    here.refused && make("p", {class: "note"}, `Excluded by a bound: ${here.refused.join(", ")}.`),
   ];
 }
 

@@ -42,8 +42,8 @@ func (s *screen) draw(columns, rows int) []line {
 // sections shows the state, how it came about, and what can be chosen.
 func (s *screen) sections(columns, rows int) []line {
 	found := s.found(columns)
-	state := &section{lines: s.state(columns), least: 5, hint: ", which s shows"}
-	messages := &section{lines: s.messages(columns), least: 1, hint: ", which s shows"}
+	state := &section{lines: s.state(columns), least: 5, hint: " (press s)"}
+	messages := &section{lines: s.messages(columns), least: 1, hint: " (press s)"}
 	taken := s.taken(columns)
 	choice := s.choice(columns)
 	choice.least = max(6, (rows-len(found))/3)
@@ -66,13 +66,15 @@ func (s *screen) found(columns int) []line {
 	violated := slices.IndexFunc(s.trail, func(t explore.Step) bool { return len(t.Violated) > 0 })
 	if violated >= 0 {
 		for _, v := range s.trail[violated].Violated {
-			lines = append(lines, wrap(fmt.Sprintf("%s is violated in state %d: %s.", v.Property, violated+1, v.Message), alarm, 0, columns)...)
-			if strings.HasPrefix(answer.text, v.Property+" is violated") {
+			message := fmt.Sprintf("%s is violated in state %d: %s.", v.Property, violated, v.Message)
+			lines = append(lines, wrap(message, alarm, 0, columns)...)
+			if v.Property == s.violates {
 				answer.text = ""
 			}
 		}
 		if k := slices.IndexFunc(s.trail, func(t explore.Step) bool { return t.Wrong != "" }); k >= 0 {
-			lines = append(lines, wrap(fmt.Sprintf("Step %d is the mistake: it %s.", k+1, s.trail[k].Wrong), wrong, 0, columns)...)
+			message := fmt.Sprintf("Step %d is the faulty step: it %s.", k, s.trail[k].Wrong)
+			lines = append(lines, wrap(message, wrong, 0, columns)...)
 		}
 	}
 	if answer.text != "" {
@@ -86,16 +88,16 @@ func (s *screen) taken(columns int) *section {
 	if len(s.trail) == 0 {
 		return &section{}
 	}
-	out := &section{lines: []line{{{"Steps so far", heading}}}, least: 3}
+	out := &section{lines: []line{{{"Trace", heading}}}, least: 3}
 	at := len(s.view.Steps) - 1
 	for k, step := range s.trail {
 		r := describe(step, s.before(k))
 		if k == 0 {
-			r.label, r.text = "initially", ""
+			r.label, r.text = "initial state", ""
 		}
-		mark := fmt.Sprintf("%4d  ", k+1)
+		mark := fmt.Sprintf("%4d  ", k)
 		if k == at {
-			mark = fmt.Sprintf(">%3d  ", k+1)
+			mark = fmt.Sprintf(">%3d  ", k)
 			out.first = len(out.lines) - 1
 		}
 		out.lines = append(out.lines, r.lines(mark, k == at && k > 0, k > at, 0, columns)...)
@@ -110,18 +112,18 @@ func (s *screen) taken(columns int) *section {
 func (s *screen) choice(columns int) *section {
 	l := s.list()
 	rows := l.matching()
-	title := fmt.Sprintf("Possible steps: %d", len(l.rows)+s.view.More)
+	title := fmt.Sprintf("Enabled steps: %d", len(l.rows)+s.view.More)
 	if idle := len(s.view.Next) - len(l.rows); idle > 0 {
-		title += fmt.Sprintf(", and %d that change nothing", idle)
+		title += fmt.Sprintf(", plus %d without effect", idle)
 	}
 	if s.view.More > 0 {
 		title += fmt.Sprintf("; the last %d are not listed", s.view.More)
 	}
 	switch {
 	case s.page == goal:
-		title = "Find the shortest way to"
+		title = "Find the shortest trace to"
 	case len(s.view.Steps) == 0:
-		title = fmt.Sprintf("Choose the initial state: %d", len(s.view.Next)+s.view.More)
+		title = fmt.Sprintf("Choose one of %d initial states", len(s.view.Next)+s.view.More)
 	}
 	out := &section{lines: []line{{{title, heading}}}}
 	if l.typing || l.filter != "" {
@@ -148,7 +150,7 @@ func (s *screen) choice(columns int) *section {
 			out.lines = append(out.lines, wrap(s.view.End, strong, 3, columns)...)
 		}
 		if len(s.view.Refused) > 0 {
-			out.lines = append(out.lines, line{{"   A bound of the model refuses " + strings.Join(s.view.Refused, ", "), minor}})
+			out.lines = append(out.lines, line{{"   Excluded by a bound: " + strings.Join(s.view.Refused, ", "), minor}})
 		}
 	}
 	return out
@@ -194,12 +196,13 @@ func (s *screen) bottom(columns int) []line {
 	keys := "↑↓ choose  Enter take step  ← back  → forward  f find  / filter  ? help  q quit"
 	switch {
 	case s.search != nil:
-		lines = wrap(fmt.Sprintf("Looking for the shortest way to %s: %v", s.search.goal, time.Since(s.search.began).Truncate(time.Second)), strong, 0, columns)
+		elapsed := time.Since(s.search.began).Truncate(time.Second)
+		lines = wrap(fmt.Sprintf("Searching for %s: %v", s.search.goal, elapsed), strong, 0, columns)
 		keys = "Esc stop the search"
 	case s.page == help || s.page == whole:
 		keys = "↑↓ scroll  any other key: back"
 	case s.list().typing:
-		keys = "Type what the steps must contain  ↑↓ choose  Enter take step  Esc all steps"
+		keys = "Type to filter  ↑↓ choose  Enter select  Esc clear the filter"
 	case s.page == goal:
 		keys = "↑↓ choose  Enter search  / filter  Esc back"
 	}
@@ -210,22 +213,22 @@ func (s *screen) bottom(columns int) []line {
 }
 
 // helpText explains the keys and the signs.
-const helpText = `You choose what happens next, one step after the other, and see what it does.
+const helpText = `Run the model one step at a time and see how each step changes the state.
 
-↑ ↓ PgUp PgDn  choose a step, and see what it would change and violate
-Enter          take the chosen step
-←, Backspace   go back a step
-→              go forward again, along the steps so far
-Home, End      go to the first or the last of the steps so far
-f              find the shortest way to a violation or a witness
-/              show only the steps that contain what you type
-s              show the whole state, if there was not room for it
-c              show the command that leads here again, as quitting does
-q              quit
+↑ ↓ PgUp PgDn  select a step and preview its changes and violations
+Enter          take the selected step
+←, Backspace   go back one step
+→              go forward one step in the trace
+Home, End      go to the first or last state of the trace
+f              find the shortest trace to a violation or a witness
+/              filter the steps
+s              show the whole state
+c              show the command that reopens this state
+q              quit and print that command
 
-* stands before what the last step has changed or sent.
-> stands before the state where you are, and before the chosen step.
-The mistake is the first step that the protocol without its bug does not take.
+* marks values that the last step changed and messages that it sent.
+> marks the current state and the selected step.
+The faulty step is the first one that the correct protocol cannot take.
 `
 
 func explain(columns int) []line {

@@ -29,8 +29,8 @@ type row struct {
 func describe(s, before explore.Step) row {
 	r := row{path: s.Path, label: short(s.Label), text: s.Changes}
 	if s.Wrong != "" {
-		r.marks = append(r.marks, span{"the mistake", wrong})
-		r.notes = append(r.notes, span{"This step is the mistake: it " + s.Wrong + ".", wrong})
+		r.marks = append(r.marks, span{"faulty step", wrong})
+		r.notes = append(r.notes, span{"This is the faulty step: it " + s.Wrong + ".", wrong})
 	}
 	for _, v := range s.Violated {
 		if !slices.ContainsFunc(before.Violated, func(b explore.Violation) bool { return b.Property == v.Property }) {
@@ -44,7 +44,7 @@ func describe(s, before explore.Step) row {
 		}
 	}
 	if s.Excluded {
-		r.notes = append(r.notes, span{"A constraint of the model excludes the state after it.", minor})
+		r.notes = append(r.notes, span{"A constraint of the model excludes the resulting state.", minor})
 	}
 	if s.Rule != "" {
 		r.notes = append(r.notes, span{s.Rule, minor})

@@ -20,8 +20,10 @@ type screen struct {
 	top    int     // the first row that is seen of a page that is text
 	search *search // that goes on, or nil
 	answer span    // of the last search, until a step leaves what it has found
-	notice string  // until the next key
-	over   bool
+	// violates is the property that the last search has found violated, if any.
+	violates string
+	notice   string // until the next key
+	over     bool
 }
 
 // page is what the screen shows. It decides what the keys do.
@@ -54,7 +56,7 @@ func newScreen(ctx context.Context, service *explore.Service, begin explore.Requ
 		return nil, err
 	}
 	s := &screen{service: service, command: command}
-	s.goals.rows = append(s.goals.rows, row{path: explore.Anything, label: "whatever goes wrong"})
+	s.goals.rows = append(s.goals.rows, row{path: explore.Anything, label: "any violation"})
 	for _, p := range v.Properties {
 		label := "a violation of " + p.Name
 		if p.Witness {
@@ -224,7 +226,7 @@ func (s *screen) finish(a answer) {
 		return
 	}
 	s.arrive(a.view)
-	s.answer = span{a.view.Answer, strong}
+	s.answer, s.violates = span{a.view.Answer, strong}, a.view.Violates
 	if a.view.Refuted {
 		s.answer.style = alarm
 	}

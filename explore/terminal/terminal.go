@@ -26,7 +26,7 @@ func Run(ctx context.Context, service *explore.Service, begin explore.Request, c
 		return begin, err
 	}
 	if err := out.Init(); err != nil {
-		return begin, fmt.Errorf("this terminal cannot be used: %w", err)
+		return begin, fmt.Errorf("cannot initialize the terminal: %w", err)
 	}
 	defer out.Fini()
 	if find != "" {

@@ -105,20 +105,20 @@ func TestKeys(t *testing.T) {
 		at   string // the values of n so far, and those that the user has gone back from
 		want []string
 	}{
-		{"", "", []string{"Choose the initial state: 2", " > Init\n     n = 1"}},
-		{"Down Enter", "2", []string{"State 1 of 1", "Possible steps: 2, and 1 that change nothing", " > Grow\n     n 2 -> 4"}},
-		{"Enter Enter Enter", "1 3 5", []string{"State 3 of 3", "*n = 5", "Small is violated: n = 7."}},
-		{"Enter Enter Enter Enter", "1 3 5 7", []string{"Small is violated in state 4: n = 7."}},
-		{"Enter Enter Enter Enter Left Backspace", "1 3 | 5 7", []string{"State 2 of 4", "Small is violated in state 4", " > Grow"}},
+		{"", "", []string{"Choose one of 2 initial states", " > Init\n     n = 1"}},
+		{"Down Enter", "2", []string{"State 0 of 0", "Enabled steps: 2, plus 1 without effect", " > Grow\n     n 2 -> 4"}},
+		{"Enter Enter Enter", "1 3 5", []string{"State 2 of 2", "*n = 5", "Small is violated: n = 7."}},
+		{"Enter Enter Enter Enter", "1 3 5 7", []string{"Small is violated in state 3: n = 7."}},
+		{"Enter Enter Enter Enter Left Backspace", "1 3 | 5 7", []string{"State 1 of 3", "Small is violated in state 3", " > Grow"}},
 		{"Enter Enter Enter Left Left Right", "1 3 | 5", nil},
 		{"Enter Enter Enter Home End", "1 3 5", nil},
 		{"Enter Enter Enter Left Left Left Enter", "1 | 3 5", nil},
-		{"Enter Enter Enter Left Down Enter", "1 3 2", []string{"State 3 of 3"}},
+		{"Enter Enter Enter Left Down Enter", "1 3 2", []string{"State 2 of 2"}},
 		{"Enter Enter / s h r Enter", "1 3 2", nil},
 		{"Enter Enter / x Enter Esc Enter", "1 3 5", nil},
-		{"f Enter", "2 4 6", []string{"Small is violated in state 3: n = 6."}},
-		{"f Enter f Down Down Enter", "2 4 6", []string{"No reachable state shows Nine: it was enough to visit 7 of them.", "Small is violated in state 3"}},
-		{"Enter Enter f Down Down Enter", "1 3", []string{"No reachable state shows Nine: it was enough to visit 7 of them."}},
+		{"f Enter", "2 4 6", []string{"Small is violated in state 2: n = 6."}},
+		{"f Enter f Down Down Enter", "2 4 6", []string{"satisfies Nine (7 distinct states explored)", "Small is violated in state 2"}},
+		{"Enter Enter f Down Down Enter", "1 3", []string{"satisfies Nine (7 distinct states explored)"}},
 		{"Enter f Esc Enter ? q s q c", "1 3", []string{"path 0.1-"}},
 	} {
 		s, press := open(t, explore.Request{Model: "several"})
@@ -146,7 +146,7 @@ func TestKeys(t *testing.T) {
 func TestStop(t *testing.T) {
 	s, press := open(t, explore.Request{Model: "several", Path: "0"})
 	s.find(t.Context(), explore.Anything)
-	if got := shown(s, 80, 24); !strings.Contains(got, "whatever goes wrong") || !strings.Contains(got, "Esc") {
+	if got := shown(s, 80, 24); !strings.Contains(got, "any violation") || !strings.Contains(got, "Esc") {
 		t.Errorf("a search is not seen:\n%s", got)
 	}
 	s.press(t.Context(), "Enter") // is not meant for what the search will find

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -45,10 +46,11 @@ func (l line) width() (sum int) {
 	return sum
 }
 
-// cut shortens a line to a width.
+// cut escapes the control characters of a line and shortens it to a width. Every line passes through it.
 func (l line) cut(to int) line {
 	var out line
 	for _, s := range l {
+		s.text = display.OneLine(s.text)
 		if n := width(s.text); n > to {
 			const more = "..."
 			keep := max(0, to-len(more))
@@ -130,7 +132,7 @@ func (s *section) visible() []line {
 	}
 	out := append([]line{}, lines[from:from+room]...)
 	if before := from; before > 0 && from < s.first {
-		out[0] = line{{fmt.Sprintf("   ... %d before", before+1), minor}}
+		out[0] = line{{fmt.Sprintf("   ... %d earlier", before+1), minor}}
 	}
 	if after := len(lines) - from - room; after > 0 && from+room > s.last {
 		out[room-1] = line{{fmt.Sprintf("   ... %d more%s", after+1, s.hint), minor}}

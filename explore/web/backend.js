@@ -6,7 +6,7 @@ const mcheck = (() => {
     try {
       reply = await fetch(path, options);
     } catch (e) {
-      throw new Error(e.name === "AbortError" ? "stopped" : "mcheck does not answer any more: is it still running?");
+      throw new Error(e.name === "AbortError" ? "The search was stopped." : "mcheck is not responding. Is it running?");
     }
     const value = await reply.json();
     if (!reply.ok) throw new Error(value.error);

@@ -20,9 +20,6 @@ import (
 //go:embed backend.js
 var backend string
 
-// mostAsked is the length of the longest request, in bytes.
-const mostAsked = 1 << 20
-
 // Serve answers at the listener until the context is cancelled.
 func Serve(ctx context.Context, at net.Listener, s *explore.Service) error {
 	server := &http.Server{
@@ -46,8 +43,9 @@ func Handler(s *explore.Service) http.Handler {
 	mux.HandleFunc("GET /api/models", func(w http.ResponseWriter, _ *http.Request) { reply(w, http.StatusOK, s.Models()) })
 	mux.HandleFunc("POST /api/answer", func(w http.ResponseWriter, r *http.Request) {
 		var asked explore.Request
-		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, mostAsked)).Decode(&asked); err != nil {
-			refuse(w, http.StatusBadRequest, fmt.Errorf("want a request in JSON: %w", err))
+		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, explore.MaxRequestBytes)).Decode(&asked); err != nil {
+			err = fmt.Errorf("expected a JSON request of at most %d bytes: %w", explore.MaxRequestBytes, err)
+			refuse(w, http.StatusBadRequest, err)
 			return
 		}
 		view, err := s.Answer(r.Context(), asked)
@@ -60,7 +58,7 @@ func Handler(s *explore.Service) http.Handler {
 	// Browsers say where a request that may have effects comes from.
 	origin := http.NewCrossOriginProtection()
 	origin.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		refuse(w, http.StatusForbidden, fmt.Errorf("origin = %s, want this page", r.Header.Get("Origin")))
+		refuse(w, http.StatusForbidden, fmt.Errorf("origin %s is not allowed", r.Header.Get("Origin")))
 	}))
 	return local(origin.Handler(mux))
 }
@@ -74,7 +72,7 @@ func local(next http.Handler) http.Handler {
 			host = strings.Trim(r.Host, "[]") // without a port
 		}
 		if host != "localhost" && !net.ParseIP(host).IsLoopback() {
-			refuse(w, http.StatusForbidden, fmt.Errorf("host = %s, want localhost or an address like 127.0.0.1", r.Host))
+			refuse(w, http.StatusForbidden, fmt.Errorf("host %s is not allowed; use localhost or 127.0.0.1", r.Host))
 			return
 		}
 		h := w.Header()

@@ -52,7 +52,7 @@ func Render(ctx context.Context, w io.Writer, dot []byte, format Format) error {
 		}
 		return paint(w, b)
 	}
-	return fmt.Errorf("draw: format %q, want svg or png", format)
+	return fmt.Errorf("draw: unknown format %q; expected svg or png", format)
 }
 
 func layout(ctx context.Context, dot []byte, format graphviz.Format) (out []byte, err error) {
