@@ -89,7 +89,8 @@ func TestGraphCounts(t *testing.T) {
 
 func TestGraphRefuses(t *testing.T) {
 	_, err := render.Graph(compile(t, twopc.Config{RMs: spec.NewDomain[twopc.RM](3)}.Model()), 100)
-	const want = "state graph of twopc: 101 states found up to depth 5 and not all explored, more than the limit of 100: choose smaller constants or a larger limit"
+	const want = "the state graph of twopc exceeds the limit of 100 states (101 found up to depth 5); " +
+		"use smaller constants or a larger limit"
 	if err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
 	}

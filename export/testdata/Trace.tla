@@ -1,7 +1,7 @@
 ---------------- MODULE Trace ----------------
 \* twopc with rms = 1, coordinator-crashes = 0, participant-crashes = 0, recovery = false, false-suspicions = 0, and the bug abort-prepared
-\* DecisionsStable is violated: r1 was aborted and is committed
-\* TLC prints it: tlc2.TLC -config Trace.tla Trace.tla
+\* DecisionsStable is violated: r1 changed from aborted to committed
+\* To print the trace: tlc2.TLC -config Trace.tla Trace.tla
 EXTENDS Integers, Sequences, TLC
 
 VARIABLES step, action, rmState, tmState, tmPrepared, msgs, rmLog, rmDown, promised, tmDown, successors, crashes, suspicions

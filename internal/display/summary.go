@@ -93,7 +93,7 @@ func (p *Printer) scope(run Run) {
 	if l.Bitstate != nil || l.CollisionChance >= notableCollisionChance {
 		p.Entry("hashing", identity(r))
 	}
-	p.Entry("liveness", temporalCaveats(l)...)
+	p.Entry("liveness", temporalCaveats(r)...)
 	p.list("fairness", assumedFairness(l), ", ")
 	p.Entry("refinement", refinements(l)...)
 	p.Entry("not checked", unchecked(run)...)
@@ -234,9 +234,13 @@ func unchecked(run Run) (texts []string) {
 }
 
 // temporalCaveats lists the qualifications of the verdicts on temporal properties.
-func temporalCaveats(l *explorer.Ledger) (texts []string) {
-	for _, t := range l.Temporal {
-		if t.Verdict != "" && t.Why != "" {
+func temporalCaveats(r *explorer.Result) (texts []string) {
+	// After an exhaustive search, the first undecided property is the reason in the verdict line.
+	inHeadline := r.Verdict == explorer.Incomplete && r.Ledger.Exhausted
+	for _, t := range r.Ledger.Temporal {
+		if inHeadline && t.Verdict == explorer.Incomplete {
+			inHeadline = false
+		} else if t.Verdict != "" && t.Why != "" {
 			texts = append(texts, fmt.Sprintf("%s: %s; %s", t.Name, t.Verdict, t.Why))
 		}
 	}

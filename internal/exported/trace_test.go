@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/models/raft"
 )
 
-// TestTrace takes the steps of a behaviour that mcheck found in
+// TestTrace replays a trace that mcheck found in
 // raft with nodes = 3, terms = 1, log = 0, crashes = 0, timers = any, and the bug
 // double-vote.
 // ElectionSafety is violated: s1 and s2 both hold the leadership of term 1.
