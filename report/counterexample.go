@@ -13,9 +13,9 @@ import (
 
 // wrong shows why the first counterexample is one: in a few sentences, and as a diagram.
 func (d *document) wrong() error {
-	title := "Why it is wrong"
+	title := "Explanation"
 	if d.violation.Kind == explorer.Reached {
-		title = "What it shows"
+		title = "Witness"
 	}
 	if len(d.violation.Trace) < 2 { // there is no step to draw
 		d.add(section{ID: "why", Title: title, Text: bullets(d.why())})
@@ -27,7 +27,7 @@ func (d *document) wrong() error {
 	}
 	d.add(section{ID: "why", Title: title, Text: bullets(d.why()), Figures: []*figure{{
 		Name: "sequence", dot: dot.Bytes(),
-		Caption: fmt.Sprintf("The %d states from top to bottom, with a lane for each node and an arrow for each message that is received.", len(d.violation.Trace)),
+		Caption: "The steps from top to bottom, with one lane per node and one arrow per delivered message.",
 	}}})
 	return nil
 }
@@ -43,19 +43,19 @@ func (d *document) counterexamples() error {
 		}
 		if v != d.violation {
 			others++
-			d.fold(section{ID: fmt.Sprintf("other-%d", others), Title: "Found, too: " + render.Headline(v), Text: code(text)})
+			d.fold(section{ID: fmt.Sprintf("other-%d", others), Title: "Also found: " + render.Headline(v), Text: code(text)})
 			continue
 		}
 		var dot bytes.Buffer
 		if err := render.TraceDOT(&dot, d.run, v); err != nil {
 			return err
 		}
-		d.fold(section{ID: "trace", Title: "State by state", Text: code(text), Trace: true})
+		d.fold(section{ID: "trace", Title: "Trace", Text: code(text), Trace: true})
 		if v.Lasso != nil && len(v.Lasso.Fair) > 0 {
-			d.fold(section{ID: "fair", Title: "What fairness says", Text: bullets(render.Fulfilled(v))})
+			d.fold(section{ID: "fair", Title: "Fairness", Text: bullets(render.Fulfilled(v))})
 		}
-		d.fold(section{ID: "graph", Title: "As a graph", Figures: []*figure{{
-			Name: "trace", dot: dot.Bytes(), Caption: "The states, each with the step that led to it and what it changed.",
+		d.fold(section{ID: "graph", Title: "Trace graph", Figures: []*figure{{
+			Name: "trace", dot: dot.Bytes(), Caption: "Each state, with the step that led to it and the variables that changed.",
 		}}})
 	}
 	return nil
@@ -63,8 +63,8 @@ func (d *document) counterexamples() error {
 
 // fair says what the fairness conditions say of a loop, if it is bounded or not.
 var fair = map[bool]string{
-	false: "The behaviour is fair: nothing that fairness demands is put off for ever.",
-	true:  "The behaviour is fair only because of the model's bounds, so that nothing is decided: in the protocol it may not be.",
+	false: "The behaviour is fair: it satisfies every fairness condition of the model.",
+	true:  "The behaviour is fair only because of the model's bounds, so the property is undecided.",
 }
 
 // why says what makes the property false, what it claims, which step is wrong, and what
@@ -75,23 +75,23 @@ func (d *document) why() (sentences []string) {
 	if v.Lasso != nil {
 		say("%s: %s.", capital(render.Repeats(v)), v.Message)
 	} else {
-		say("In state %d, %s.", len(v.Trace), v.Message)
+		say("In state %d, %s.", len(v.Trace)-1, v.Message)
 	}
 	if v.Claim != "" && v.Claim != v.Message {
-		say("%s claims: %s.", v.Property, v.Claim)
+		say("Property %s: %s.", v.Property, v.Claim)
 	}
 	if v.Lasso != nil && len(v.Lasso.Fair) > 0 {
 		say("%s", fair[v.Lasso.Bounded])
 	}
 	if left := d.run.Divergences[v]; left != nil {
-		say("Step %d is wrong: %s. %s", left.At+1, left.Step.Label, instead(left, v.Trace))
+		say("Step %d, %s, deviates from the correct protocol. %s", left.At, left.Step.Label, instead(left, v.Trace))
 	}
 	if d.run.Breaks != "" {
-		say("It breaks %s.", d.run.Breaks)
+		say("Violated rule: %s.", d.run.Breaks)
 	}
 	for _, bug := range d.subject.Entry.Bugs {
 		if bug.Name == d.run.Bug {
-			say("The mistake was built in on purpose: %s.", bug.Doc)
+			say("Injected bug: %s.", bug.Doc)
 		}
 	}
 	return sentences
@@ -105,11 +105,12 @@ func instead(l *behaviour.Divergence, trace []explorer.Step) string {
 	case l.At == 0:
 		return "The correct protocol has no such initial state."
 	case l.Right != nil:
-		return "In the correct protocol it changes this instead: " + strings.Join(changes(trace[l.At-1].State, l.Right.State), "; ") + "."
+		return "In the correct protocol, this step changes: " +
+			strings.Join(changes(trace[l.At-1].State, l.Right.State), "; ") + "."
 	case len(l.Ahead) == 0:
-		return "The correct protocol has no such step there, and no other one of the same node."
+		return "In the correct protocol, this node has no enabled step in that state."
 	}
-	return "The correct protocol has no such step there. The same node can do instead: " + strings.Join(l.Ahead, "; ") + "."
+	return "In the correct protocol, this node can take only these steps: " + strings.Join(l.Ahead, "; ") + "."
 }
 
 func changes(from, to machine.Value) []string {

@@ -76,7 +76,7 @@ func (d *document) write() error {
 		if err != nil {
 			return err
 		}
-		d.add(section{ID: "answer", Title: "What was found", Text: code(found)})
+		d.add(section{ID: "answer", Title: "Result", Text: code(found)})
 	}
 	if err := d.counterexamples(); err != nil {
 		return err
@@ -85,12 +85,12 @@ func (d *document) write() error {
 	if err != nil {
 		return err
 	}
-	d.fold(section{ID: "ledger", Title: "What this rests on", Text: code(ledger)})
+	d.fold(section{ID: "ledger", Title: "Scope and assumptions", Text: code(ledger)})
 	d.coverage()
 	if err := d.proofSection(); err != nil {
 		return err
 	}
-	d.add(section{ID: "again", Title: "How to check this", Text: d.again()})
+	d.add(section{ID: "again", Title: "Verifying this report", Text: d.again()})
 	return nil
 }
 
@@ -109,12 +109,12 @@ func (d *document) Headline() string {
 	case len(all) > 0:
 		return render.Headline(all[0])
 	case d.run.Result.Verdict == explorer.Holds:
-		return "Every property that was checked holds"
+		return "All checked properties hold"
 	}
 	if d.run.Result.Verdict == explorer.NotShown {
-		return "No reachable state shows it"
+		return "The witness is unreachable"
 	}
-	return "Incomplete: nothing is proved"
+	return "Incomplete: no property is established"
 }
 
 // coverage shows what the run counted, in charts and in numbers.
@@ -127,7 +127,10 @@ func (d *document) coverage() {
 	}
 	if len(of.Actions) > 0 {
 		sec.Text += actionTable(of.Actions)
-		sec.Figures = append(sec.Figures, &figure{Name: "actions", dot: barsDOT(actionBars(of.Actions)), Caption: "Steps of each action, and how many of them first reached a state."})
+		sec.Figures = append(sec.Figures, &figure{
+			Name: "actions", dot: barsDOT(actionBars(of.Actions)),
+			Caption: "Steps per action. The dark part counts the steps that reached a new state.",
+		})
 	}
 	d.fold(sec)
 }
@@ -141,7 +144,7 @@ func enumerated(counts []uint64) string {
 }
 
 func actionTable(actions []explorer.ActionCount) string {
-	rows := [][]string{{"action", "steps", "first reached a state"}}
+	rows := [][]string{{"action", "steps", "new states"}}
 	for _, a := range actions {
 		rows = append(rows, []string{a.Name, humanize.Comma(int64(a.Enabled)), humanize.Comma(int64(a.New))})
 	}
@@ -150,13 +153,14 @@ func actionTable(actions []explorer.ActionCount) string {
 
 func (d *document) again() string {
 	var b strings.Builder
-	commands, what := "mcheck verify .", "verifies it"
+	commands, what := "mcheck verify .", "verify the report"
 	if !d.subject.Blind {
-		commands, what = commands+"\nmcheck "+d.subject.command(), "verifies it, and the run itself"
+		commands, what = commands+"\nmcheck "+d.subject.command(), "verify the report and repeat the run"
 	}
-	fmt.Fprintf(&b, "What %s, in the directory of this report, with %s:\n\n%s", what, plain("mcheck "+d.subject.Version), code(commands))
-	b.WriteString("\nWhat else can happen in these states? Choose other steps in [" + exploreFile + "](" + exploreFile + ").\n")
-	b.WriteString("\nNeither the pages nor the figures are evidence: all that is verified is " + EvidenceFile + ".\n")
+	fmt.Fprintf(&b, "To %s, run this in the report's directory (written by %s):\n\n%s",
+		what, plain("mcheck "+d.subject.Version), code(commands))
+	b.WriteString("\nTo try other steps from these states, open [" + exploreFile + "](" + exploreFile + ").\n")
+	b.WriteString("\nVerification covers only " + EvidenceFile + ", not the pages or figures.\n")
 	return b.String()
 }
 
@@ -185,7 +189,7 @@ func (f *figure) drawn(ctx context.Context) (map[string][]byte, error) {
 // markdown puts the sections one after the other.
 func (d *document) markdown() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "# %s\n\nin %s\n", plain(d.Headline()), plain(d.Title))
+	fmt.Fprintf(&b, "# %s\n\nModel: %s\n", plain(d.Headline()), plain(d.Title))
 	for _, s := range d.Sections {
 		fmt.Fprintf(&b, "\n## %s\n\n%s", s.Title, s.Text)
 		for _, f := range s.Figures {

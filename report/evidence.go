@@ -13,11 +13,9 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/stored"
 	"github.com/mcheck/mcheck/render"
 )
-
-// format names the layout of the evidence.
-const format = "mcheck evidence 1"
 
 // evidence is what evidence.json holds.
 type evidence struct {
@@ -52,7 +50,7 @@ type options struct {
 	From        []string       `json:"from"`
 	// States are those that From leads to, the initial one first, as far as they are known.
 	States []json.RawMessage `json:"states,omitempty"`
-	// Limited says that a limit of time or memory was set, which no run repeats.
+	// Limited is set if the run had a time or memory limit or was interrupted, so that it may have stopped anywhere.
 	Limited bool `json:"limited"`
 }
 
@@ -74,19 +72,20 @@ func (o *options) check() explorer.CheckOptions {
 	}
 }
 
-// maxBits is the largest array of --bitstate that is repeated, in bytes: evidence must not
-// make the verifier run out of memory.
+// maxBits is the largest --bitstate array that evidence may have, in bytes. See also Verifier.Memory.
 const maxBits = 1 << 36
 
 // wrong returns an error for options that no run can have.
 func (o *options) wrong() error {
 	switch {
+	case !slices.Contains([]explorer.Order{explorer.BFS, explorer.DFS, explorer.Simulate}, o.Order):
+		return fmt.Errorf("options.order = %s; expected bfs, dfs or simulate", brief(o.Order))
 	case o.MaxDepth < 0:
-		return fmt.Errorf("options.max_depth = %d, want 0 or more", o.MaxDepth)
+		return fmt.Errorf("options.max_depth = %d; expected 0 or more", o.MaxDepth)
 	case o.Bitstate > maxBits:
-		return fmt.Errorf("options.bitstate = %d, want at most %d", o.Bitstate, uint64(maxBits))
+		return fmt.Errorf("options.bitstate = %d; expected at most %d", o.Bitstate, uint64(maxBits))
 	case o.Order != explorer.Simulate && (o.Seed != 0 || o.Walks != 0):
-		return fmt.Errorf("options: seed = %d and walks = %d, want 0 without a simulation", o.Seed, o.Walks)
+		return fmt.Errorf("options: seed = %d and walks = %d; expected 0 unless the run is a simulation", o.Seed, o.Walks)
 	}
 	return nil
 }
@@ -118,12 +117,13 @@ func newEvidence(s *Subject, result *explorer.Result) (*evidence, error) {
 		return nil, err
 	}
 	e := &evidence{
-		Format: format, Version: s.Version, Sources: sources, Options: optionsOf(&s.Options),
+		Format: stored.EvidenceFormat, Version: s.Version, Sources: sources, Options: optionsOf(&s.Options),
 		Digests: []string{}, Result: b.Bytes(),
 	}
 	if e.Proof, err = s.Proof.evidence(); err != nil {
 		return nil, err
 	}
+	e.Options.Limited = e.Options.Limited || s.Interrupted
 	if s.Blind {
 		e.Hidden = hiddenBug(s.Entry.Name, s.Constants.Bug)
 	}
@@ -133,10 +133,13 @@ func newEvidence(s *Subject, result *explorer.Result) (*evidence, error) {
 	return e, nil
 }
 
+// unknownSources stands for the hash of a model that does not embed its sources.
+const unknownSources = "unknown"
+
 // Sources returns the hash of a model's sources, or "unknown".
 func Sources(e *catalog.Entry) (string, error) {
 	if e.Sources == nil {
-		return "unknown", nil
+		return unknownSources, nil
 	}
 	names, err := fs.Glob(e.Sources, "*")
 	if err != nil {
@@ -161,4 +164,17 @@ func Sources(e *catalog.Entry) (string, error) {
 func hiddenBug(model, bug string) string {
 	sum := sha256.Sum256([]byte(model + " --bug " + bug))
 	return hex.EncodeToString(sum[:])
+}
+
+// Unhide finds the bug of a model that a blind report hides.
+func Unhide(e *catalog.Entry, hidden string) (string, error) {
+	if hidden == hiddenBug(e.Name, "") {
+		return "", nil
+	}
+	for _, b := range e.Bugs {
+		if hidden == hiddenBug(e.Name, b.Name) {
+			return b.Name, nil
+		}
+	}
+	return "", fmt.Errorf("hidden = %s matches no bug of %s", brief(hidden), e.Name)
 }

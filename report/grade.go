@@ -8,13 +8,19 @@ import (
 	"github.com/mcheck/mcheck/render"
 )
 
-// JUnit writes findings as a JUnit test suite.
+// JUnit writes findings as a JUnit test suite. A part that was not re-checked is skipped, and one that differs after a
+// change of the model is an error rather than a failure.
 func JUnit(w io.Writer, findings []Finding) error {
 	suite := render.Suite{Name: "mcheck verify"}
 	for _, f := range findings {
-		if len(f.Wrong) > 0 {
+		switch {
+		case f.Changed:
+			suite.Err(f.What, "the model has changed; "+f.Wrong[0])
+		case len(f.Wrong) > 0:
 			suite.Fail(f.What, f.Wrong[0], strings.Join(f.Wrong, "\n"))
-		} else {
+		case f.Skipped:
+			suite.Skip(f.What, f.Note)
+		default:
 			suite.Pass(f.What)
 		}
 	}
@@ -27,13 +33,20 @@ type (
 	list   = []any
 )
 
-// SARIF writes what is wrong as a SARIF 2.1.0 log.
+// SARIF writes findings as a SARIF 2.1.0 log: an error for each mismatch, and a warning for each unchecked claim.
 func SARIF(w io.Writer, version string, findings []Finding) error {
 	results := list{}
 	for _, f := range findings {
-		for _, wrong := range f.Wrong {
+		level, messages := "error", f.Wrong
+		if f.Skipped && f.Partial {
+			level, messages = "warning", []string{f.Note}
+		}
+		for _, message := range messages {
+			if f.Changed {
+				message = "the model has changed; " + message
+			}
 			results = append(results, fields{
-				"ruleId": strings.Fields(f.What)[0], "level": "error", "message": fields{"text": f.What + ": " + wrong},
+				"ruleId": strings.Fields(f.What)[0], "level": level, "message": fields{"text": f.What + ": " + message},
 				"locations": list{fields{"physicalLocation": fields{"artifactLocation": fields{"uri": EvidenceFile}}}},
 			})
 		}

@@ -44,12 +44,12 @@ func (h *htmlWriter) list(changes []string) {
 
 // steps adds a behaviour, through which the page's script steps.
 func (h *htmlWriter) steps(all []shownStep) {
-	h.addf(`<p class="keys">Step with the arrow keys, Home and End. <button type="button" data-by="-1">Back</button>` +
+	h.addf(`<p class="keys">Use the arrow keys, Home and End. <button type="button" data-by="-1">Back</button>` +
 		`<button type="button" data-by="1">Next</button> <span id="position" role="status" aria-live="polite"></span></p>` +
 		"\n<div id=\"steps\">\n")
 	for k, s := range all {
-		h.addf("<article class=\"step\" data-title=\"%s\" aria-label=\"%d: %s\">\n", s.Title, k+1, s.Title)
-		h.addf("<h3>%d&ensp;%s</h3>\n", k+1, s.Title)
+		h.addf("<article class=\"step\" data-title=\"%s\" aria-label=\"%d: %s\">\n", s.Title, k, s.Title)
+		h.addf("<h3>%d&ensp;%s</h3>\n", k, s.Title)
 		h.paragraph("rule", s.Rule)
 		h.list(s.Changes)
 		h.table(&s)
@@ -96,9 +96,9 @@ func (h *htmlWriter) table(s *shownStep) {
 // figure adds a drawing, as an image, which cannot run anything.
 func (h *htmlWriter) figure(f *figure) {
 	h.addf("<figure>\n" +
-		`<p class="keys"><button type="button" data-zoom="1.25" aria-label="enlarge the figure">+</button>` +
-		`<button type="button" data-zoom="0.8" aria-label="shrink the figure">−</button></p>` + "\n")
-	h.addf(`<div class="frame" tabindex="0" role="group" aria-label="%s Plus and minus zoom.">`, f.Caption)
+		`<p class="keys"><button type="button" data-zoom="1.25" aria-label="zoom in">+</button>` +
+		`<button type="button" data-zoom="0.8" aria-label="zoom out">−</button></p>` + "\n")
+	h.addf(`<div class="frame" tabindex="0" role="group" aria-label="%s Press plus or minus to zoom.">`, f.Caption)
 	h.addf("<img src=\"data:image/svg+xml;base64,%s\" alt=\"%s\"></div>\n", base64.StdEncoding.EncodeToString(f.files["svg"]), f.Caption)
 	h.addf("<figcaption>%s</figcaption>\n</figure>\n", f.Caption)
 }

@@ -25,13 +25,14 @@ func WriteLab(ctx context.Context, dir string, l render.Lab) error {
 		return err
 	}
 	d.Figures = []*figure{{
-		Name: "sequence", dot: dot.Bytes(), Caption: "The run from top to bottom, with a lane for each server and an arrow for each message that matters.",
+		Name: "sequence", dot: dot.Bytes(),
+		Caption: "The run from top to bottom, with one lane per server and one arrow per relevant message.",
 	}}
-	d.add(section{ID: "why", Title: "Why it is wrong", Text: code(verdict), Figures: d.Figures})
+	d.add(section{ID: "why", Title: "Explanation", Text: code(verdict), Figures: d.Figures})
 	text, err := written(func(b *bytes.Buffer) error { return render.LabText(b, l) })
 	if err != nil {
 		return err
 	}
-	d.add(section{ID: "trace", Title: "Step by step", Text: code(text), Trace: true})
+	d.add(section{ID: "trace", Title: "Trace", Text: code(text), Trace: true})
 	return d.save(ctx, dir, map[string][]byte{})
 }

@@ -17,7 +17,7 @@ import (
 func (d *document) latex() ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteString("\\documentclass[a4paper]{article}\n\\usepackage[margin=2.2cm]{geometry}\n\\usepackage{graphicx,longtable,array}\n\\begin{document}\n")
-	fmt.Fprintf(&b, "\\section*{%s}\nin %s\n", texEscape(d.Headline()), texEscape(d.Title))
+	fmt.Fprintf(&b, "\\section*{%s}\nModel: %s\n", texEscape(d.Headline()), texEscape(d.Title))
 	for _, s := range d.Sections {
 		fmt.Fprintf(&b, "\n\\subsection*{%s}\n", texEscape(s.Title))
 		if err := texOf(&b, s.Text); err != nil {

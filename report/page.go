@@ -49,7 +49,7 @@ type cell struct {
 // page writes the document as one page that needs no network.
 func (d *document) page() ([]byte, error) {
 	h := &htmlWriter{}
-	h.addf("<h1>%s</h1>\n<p>in %s</p>\n", d.Headline(), d.Title)
+	h.addf("<h1>%s</h1>\n<p>Model: %s</p>\n", d.Headline(), d.Title)
 	for k := range d.Sections {
 		if err := d.section(h, &d.Sections[k]); err != nil {
 			return nil, fmt.Errorf("report: %w", err)
@@ -105,8 +105,11 @@ func (d *document) closed(steps []shownStep) []shownStep {
 	v := d.violation
 	last := &steps[len(steps)-1]
 	if l := v.Lasso; l != nil && l.Back != nil {
-		steps[l.Loop].Note = strings.TrimSpace("The loop begins: " + render.Repeats(v) + ". " + steps[l.Loop].Note)
-		back := shownStep{Title: fmt.Sprintf("%s: back to state %d", l.Back.Label, l.Loop+1), Rule: l.Back.Rule, Node: l.Back.Node, Note: l.Back.Note}
+		steps[l.Loop].Note = strings.TrimSpace("The loop starts here: " + render.Repeats(v) + ". " + steps[l.Loop].Note)
+		back := shownStep{
+			Title: fmt.Sprintf("%s: back to state %d", l.Back.Label, l.Loop),
+			Rule:  l.Back.Rule, Node: l.Back.Node, Note: l.Back.Note,
+		}
 		if l.Raised > 0 {
 			back.Note = strings.TrimPrefix(back.Note+"; "+render.Growth(l), "; ")
 		}
@@ -116,7 +119,7 @@ func (d *document) closed(steps []shownStep) []shownStep {
 		steps = append(steps, back)
 		last = &steps[len(steps)-1]
 	} else if l != nil {
-		last.Note = "Nothing more happens."
+		last.Note = "The system stays in this state forever."
 	}
 	last.Wrong = render.Headline(v) + ": " + v.Message
 	return steps

@@ -2,9 +2,12 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/proof"
@@ -46,25 +49,27 @@ func (d *document) proofSection() error {
 		return err
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s is a proof for all sizes. Its steps were checked on the finite instances below, where that is possible; a row that names a bug says that the proof breaks with it.\n\n", plain(p.Result.WriteUp))
+	fmt.Fprintf(&b, "%s is a proof for all sizes. Where possible, its steps were checked on the finite instances below. "+
+		"A row that names a bug shows where the proof fails with that bug.\n\n", plain(p.Result.WriteUp))
 	fmt.Fprintf(&b, "**%s**\n\n", plain(verdict))
 	for _, defect := range p.Result.Defects {
-		fmt.Fprintf(&b, "Defect of the write-up: %s.\n\n", plain(defect))
+		fmt.Fprintf(&b, "Defect in the written proof: %s.\n\n", plain(defect))
 	}
 	for _, s := range p.Result.Stale {
-		fmt.Fprintf(&b, "%s, %s: the write-up says \"%s\", found was \"%s\".\n\n", plain(s.Step), plain(s.Obligation), plain(s.Says), plain(s.Found))
+		fmt.Fprintf(&b, "%s, %s: the written proof states \"%s\", but the check found \"%s\".\n\n",
+			plain(s.Step), plain(s.Obligation), plain(s.Says), plain(s.Found))
 	}
 	b.WriteString(obligations(p.Result.Rows))
 	if len(p.Result.Unchecked) > 0 {
-		fmt.Fprintf(&b, "\nOnly mathematics covers %s.\n", plain(strings.Join(p.Result.Unchecked, ", ")))
+		fmt.Fprintf(&b, "\nNot machine-checked: %s.\n", plain(strings.Join(p.Result.Unchecked, ", ")))
 	}
-	d.fold(section{ID: "proof", Title: "The proof, and what was checked of it", Text: b.String()})
+	d.fold(section{ID: "proof", Title: "Proof obligations", Text: b.String()})
 	return nil
 }
 
 // obligations returns the rows as a table. A step and its statement are written once for all their rows.
 func obligations(rows []proof.Row) string {
-	table := [][]string{{"step", "statement", "obligation", "checked how", "result"}}
+	table := [][]string{{"step", "statement", "obligation", "method", "result"}}
 	told := ""
 	for _, r := range rows {
 		step, statement := r.Step, r.Statement
@@ -81,24 +86,23 @@ func obligations(rows []proof.Row) string {
 	return tableOf(table)
 }
 
-// proof checks the obligations again, and compares everything.
+// proof repeats the checks of the written proof and matches them with the report's by obligation and instance.
 func (v *Verifier) proof(ctx context.Context, c *claim) (Finding, error) {
 	f := Finding{What: "proof"}
-	claimed, _ := c.proved.(map[string]any)
 	switch {
 	case c.Proof == nil:
-		f.Note = "the evidence says nothing about " + c.entry.Proof.File
+		f.Note, f.Skipped = "the report makes no claim about "+c.entry.Proof.File, true
 		return f, nil
+	case c.entry.Proof == nil:
+		return f.wrong(c, "model "+c.entry.Name+" has no written proof"), nil
 	case v.Quick:
-		f.Note, f.Partial = "NOT checked", true
-		return f, nil
-	case claimed["verdict"] == string(proof.Incomplete):
-		f.Note, f.Partial = "NOT checked: it was cut short, which no run repeats", true
-		return f, nil
+		return f.skip("not re-checked with --quick"), nil
+	case textAt(c.proved, "verdict") == string(proof.Incomplete):
+		return f.skip("not re-checked: the report's proof check stopped early"), nil
 	}
 	result, err := v.Prove(ctx, c.entry, proof.Options{Quick: c.Proof.Quick})
-	if err != nil {
-		return f, err
+	if err = cmp.Or(ctx.Err(), err); err != nil {
+		return f.abandon(err.Error()), err
 	}
 	again, err := (&Proved{Quick: c.Proof.Quick, Result: result}).evidence()
 	if err != nil {
@@ -108,7 +112,40 @@ func (v *Verifier) proof(ctx context.Context, c *claim) (Finding, error) {
 	if err != nil {
 		return f, err
 	}
-	f.Wrong = differences("proof.result", c.proved, found)
-	f.Note = fmt.Sprintf("%d checks of %s repeated, and all compared", len(result.Rows), result.WriteUp)
-	return f, nil
+	var d comparison
+	d.fields("proof.result", c.proved, found, "verdict")
+	unclaimed, current := checksByName(found), checksByName(found)
+	matched := 0
+	for _, check := range listAt(c.proved, "checks") {
+		name := checkName(check)
+		if current[name] == nil {
+			d.remarks = append(d.remarks, "not verified, because the proof has no such check: "+brief(name))
+			continue
+		}
+		matched++
+		delete(unclaimed, name)
+		d.fields("proof.result.checks["+name+"]", check, current[name], "claim", "states", "result")
+	}
+	for _, name := range slices.Sorted(maps.Keys(unclaimed)) {
+		d.remarks = append(d.remarks, "checked now, but not in the report: "+name)
+	}
+	f.Remarks = d.remarks
+	if matched == 0 && len(d.wrong) == 0 {
+		return f.skip("none of the report's checks is part of " + result.WriteUp), nil
+	}
+	f.Note = fmt.Sprintf("%d checks of %s repeated with the same results; verdict %s",
+		matched, result.WriteUp, strings.ToUpper(string(result.Verdict)))
+	return f.wrong(c, slices.Compact(d.wrong)...), nil
+}
+
+func checkName(check any) string {
+	return textAt(check, "obligation") + " in " + textAt(check, "instance")
+}
+
+func checksByName(result any) fields {
+	checks := fields{}
+	for _, check := range listAt(result, "checks") {
+		checks[checkName(check)] = check
+	}
+	return checks
 }

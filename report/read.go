@@ -2,30 +2,74 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
+
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/stored"
 )
 
-// Limits on evidence: far beyond any that Write writes.
-const (
-	maxEvidenceBytes = 16 << 20
-	maxNesting       = 100
-)
+// maxEvidenceBytes limits the size of evidence, in UTF-8.
+const maxEvidenceBytes = 16 << 20
+
+// ReadEvidence returns the evidence of the report in dir. It does not follow symbolic links out of dir.
+func ReadEvidence(dir string) ([]byte, error) {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = root.Close() }()
+	raw, err := readIn(root, EvidenceFile, maxEvidenceBytes+1)
+	if err == nil && len(raw) > maxEvidenceBytes {
+		err = fmt.Errorf("the file is larger than the limit of %d MiB", maxEvidenceBytes>>20)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", filepath.Join(dir, EvidenceFile), err)
+	}
+	return raw, nil
+}
+
+// readIn returns up to limit bytes of a regular file, as UTF-8. Its errors do not name the file.
+func readIn(root *os.Root, name string, limit int64) ([]byte, error) {
+	info, err := root.Stat(name)
+	if err != nil {
+		cause := cmp.Or(errors.Unwrap(err), err)
+		if _, err := root.Readlink(name); err == nil {
+			return nil, fmt.Errorf("symbolic link not followed: %w", cause)
+		}
+		return nil, cause
+	}
+	if !info.Mode().IsRegular() { // opening a named pipe could block forever
+		return nil, errors.New("not a regular file")
+	}
+	f, err := root.Open(name)
+	if err != nil {
+		return nil, cmp.Or(errors.Unwrap(err), err)
+	}
+	defer func() { _ = f.Close() }()
+	return io.ReadAll(io.LimitReader(stored.UTF8(f), limit))
+}
 
 // tree reads JSON as maps, slices, strings, bools, nil and json.Number. Unlike
 // json.Unmarshal it refuses objects with two fields of one name, of which readers see
 // one and programs another, deep nesting, and anything after the value.
 func tree(raw []byte) (any, error) {
 	if len(raw) > maxEvidenceBytes {
-		return nil, fmt.Errorf("longer than %d MB", maxEvidenceBytes>>20)
+		return nil, fmt.Errorf("the JSON is larger than the limit of %d MiB", maxEvidenceBytes>>20)
+	}
+	if err := stored.CheckShape(raw); err != nil {
+		return nil, err
 	}
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()
-	v, err := value(d, 0)
+	v, err := value(d)
 	if err != nil {
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 			return nil, errors.New("the JSON is truncated")
@@ -33,26 +77,23 @@ func tree(raw []byte) (any, error) {
 		return nil, err
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return nil, errors.New("something follows the JSON")
+		return nil, errors.New("unexpected data after the JSON")
 	}
 	return v, nil
 }
 
-func value(d *json.Decoder, depth int) (any, error) {
-	if depth > maxNesting {
-		return nil, fmt.Errorf("nested more than %d deep", maxNesting)
-	}
+func value(d *json.Decoder) (any, error) {
 	token, err := d.Token()
 	if err != nil {
 		return nil, err
 	}
 	switch token {
 	case json.Delim('{'):
-		return object(d, depth)
+		return object(d)
 	case json.Delim('['):
 		list := []any{}
 		for d.More() {
-			e, err := value(d, depth+1)
+			e, err := value(d)
 			if err != nil {
 				return nil, err
 			}
@@ -64,7 +105,7 @@ func value(d *json.Decoder, depth int) (any, error) {
 	return token, nil
 }
 
-func object(d *json.Decoder, depth int) (any, error) {
+func object(d *json.Decoder) (any, error) {
 	fields := map[string]any{}
 	for d.More() {
 		name, err := d.Token()
@@ -73,9 +114,9 @@ func object(d *json.Decoder, depth int) (any, error) {
 		}
 		key := name.(string) // or the decoder had refused it
 		if _, twice := fields[key]; twice {
-			return nil, fmt.Errorf("the field %.40q is there twice", key)
+			return nil, fmt.Errorf("duplicate field %.40q", key)
 		}
-		if fields[key], err = value(d, depth+1); err != nil {
+		if fields[key], err = value(d); err != nil {
 			return nil, err
 		}
 	}
@@ -103,14 +144,14 @@ func differences(path string, claimed, found any) (out []string) {
 		both := maps.Clone(c)
 		maps.Copy(both, f)
 		for _, name := range slices.Sorted(maps.Keys(both)) {
-			at := path + "." + name
+			inner := path + "." + pathElement(name)
 			switch _, claims := c[name]; {
 			case !claims:
-				out = append(out, fmt.Sprintf("%s: not in the evidence, want %s", at, brief(f[name])))
+				out = append(out, missing(inner, f[name]))
 			case !has(f, name):
-				out = append(out, fmt.Sprintf("%s: the evidence has %s, want no such field", at, brief(c[name])))
+				out = append(out, fmt.Sprintf("%s: the report has %s, expected no such field", inner, brief(c[name])))
 			default:
-				out = append(out, differences(at, c[name], f[name])...)
+				out = append(out, differences(inner, c[name], f[name])...)
 			}
 		}
 		return out
@@ -120,7 +161,7 @@ func differences(path string, claimed, found any) (out []string) {
 			break
 		}
 		if len(c) != len(f) {
-			out = append(out, fmt.Sprintf("%s: the evidence has %d elements, want %d", path, len(c), len(f)))
+			out = append(out, otherLength(path, c, f))
 		}
 		for k := range min(len(c), len(f)) {
 			out = append(out, differences(fmt.Sprintf("%s[%d]", path, k), c[k], f[k])...)
@@ -135,7 +176,46 @@ func differences(path string, claimed, found any) (out []string) {
 			}
 		}
 	}
-	return []string{fmt.Sprintf("%s: the evidence has %s, want %s", path, brief(claimed), brief(found))}
+	return []string{fmt.Sprintf("%s: the report has %s, expected %s", path, brief(claimed), brief(found))}
+}
+
+func missing(path string, found any) string {
+	return fmt.Sprintf("%s: missing from the report, expected %s", path, brief(found))
+}
+
+func otherLength(path string, claimed, found list) string {
+	return fmt.Sprintf("%s: the report has %d elements, expected %d", path, len(claimed), len(found))
+}
+
+// pathElement quotes the name of a field unless it is short, plain text.
+func pathElement(name string) string {
+	if shorten(name) == name && safe.Line(name) == name {
+		return name
+	}
+	return fmt.Sprintf("%.40q", name)
+}
+
+// at returns the value at a path of field names, or nil.
+func at(v any, path ...string) any {
+	for _, name := range path {
+		object, _ := v.(fields)
+		v = object[name]
+	}
+	return v
+}
+
+func listAt(v any, path ...string) list { l, _ := at(v, path...).(list); return l }
+
+func textAt(v any, path ...string) string { s, _ := at(v, path...).(string); return s }
+
+// maxCount exceeds every count that a run can reach, and leaves room to add counts without overflow.
+const maxCount = 1 << 42
+
+// countAt returns the non-negative integer at a path, at most maxCount, or 0 if there is none.
+func countAt(v any, path ...string) uint64 {
+	n, _ := at(v, path...).(json.Number)
+	count, _ := n.Int64()
+	return uint64(min(max(count, 0), maxCount))
 }
 
 func has(fields map[string]any, name string) bool { _, ok := fields[name]; return ok }
@@ -144,7 +224,7 @@ func has(fields map[string]any, name string) bool { _, ok := fields[name]; retur
 func brief(v any) string {
 	raw, err := json.Marshal(v)
 	if err != nil {
-		return "something that is no JSON"
+		return "an invalid value"
 	}
-	return shorten(string(raw))
+	return safe.Line(shorten(string(raw)))
 }

@@ -10,111 +10,117 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
-// traces replays every counterexample of the evidence.
-func (v *Verifier) traces(c *claim) ([]Finding, error) {
-	all := []any{c.result["violation"], c.result["witness"]}
-	for _, field := range []string{"violations", "bounded"} {
-		more, _ := c.result[field].([]any)
-		if field == "violations" && len(more) > 0 {
-			more = more[1:] // the first is the violation
+// traces replays every counterexample and witness of the evidence.
+func traces(c *claim) (out []Finding) {
+	for _, b := range behaviours(c.result) {
+		if textAt(b, "kind") == string(explorer.Unreachable) && len(listAt(b, "trace")) == 0 {
+			continue // only a full search shows that a witness is unreachable
 		}
-		all = append(all, more...)
+		out = append(out, replay(c, b, Finding{What: fmt.Sprintf("trace %d", len(out)+1)}))
 	}
-	var out []Finding
-	for _, violation := range all {
-		if violation == nil {
-			continue
-		}
-		f, err := replay(c, violation)
-		if err != nil {
-			return nil, err
-		}
-		f.What = fmt.Sprintf("trace %d", len(out)+1)
-		out = append(out, f)
-	}
-	return out, nil
+	return out
 }
 
-// replay follows one trace.
-func replay(c *claim, violation any) (Finding, error) {
+// behaviours lists the violations, the witness and the bounded lassos of a result.
+func behaviours(result any) list {
+	all := listAt(result, "violations") // starts with the violation
+	if len(all) == 0 {
+		all = list{at(result, "violation")}
+	}
+	all = slices.Concat(all, list{at(result, "witness")}, listAt(result, "bounded"))
+	return slices.DeleteFunc(all, func(b any) bool { return b == nil })
+}
+
+// replay takes the steps of one trace on the model.
+func replay(c *claim, violation any, f Finding) Finding {
 	labels, states, err := stepsOf(violation)
-	if err != nil || len(labels) == 0 {
-		return Finding{Note: "no steps", Wrong: texts(err)}, nil
+	if err != nil {
+		f.Wrong = []string{err.Error()}
+		return f
 	}
 	m, err := compile(c.entry, c.constants, c.Options.Show)
 	if err != nil {
-		return Finding{}, err
+		return f.failed(c, err)
 	}
-	var near []string // how the state that was reached differs
-	// A label that no step has asks for those that can be taken in the end.
-	replayed, err := explorer.Replay(m, append(slices.Clone(labels), ""), unshown(m, states[0]), func(k int, state machine.Value) bool {
+	follow := func(same func(int, machine.Value) bool) (*explorer.Replayed, error) {
+		// No step has the empty label, so Replay reports the steps that are enabled at the end.
+		return explorer.Replay(m, append(slices.Clone(labels), ""), unshown(m, states[0]), same)
+	}
+	step := func(k int) string { return fmt.Sprintf("step %d, %s", k, pathElement(labels[k])) }
+	near := map[int][]string{} // by step, how the model's state differs
+	replayed, err := follow(func(k int, state machine.Value) bool {
 		found, err := treeOf(state)
 		if err != nil {
 			return false
 		}
-		near = differences(fmt.Sprintf("step %d, %s: state", k+1, shorten(labels[k])), states[k], found)
-		return len(near) == 0
+		near[k] = differences(step(k)+": state", states[k], found)
+		return len(near[k]) == 0
 	})
 	if err != nil {
-		return Finding{}, err
+		return f.failed(c, err)
 	}
-	if k := len(replayed.Steps); k < len(labels) {
-		if len(near) == 0 {
-			near = []string{fmt.Sprintf("step %d, %s: the model cannot take it there", k+1, shorten(labels[k]))}
+	k := len(replayed.Steps)
+	if k == len(labels) {
+		f.Note, f.rechecked = fmt.Sprintf("%d steps replayed", k-1), true
+		return f.conclude(c, violation, replayed)
+	}
+	if len(near[k]) == 0 {
+		return f.wrong(c, step(k)+": this step is not enabled")
+	}
+	if c.changed { // the states differ, but the steps may still be possible
+		replayed, err := follow(func(int, machine.Value) bool { return true })
+		if err == nil && len(replayed.Steps) == len(labels) {
+			if loose := f.conclude(c, violation, replayed); len(loose.Wrong) == 0 {
+				f.Remarks = []string{"the same steps replay on the current model with different states" + loose.Note}
+			}
 		}
-		return Finding{Wrong: near}, nil
 	}
-	f := Finding{Note: fmt.Sprintf("%d states replayed", len(labels))}
-	f.conclude(violation.(map[string]any), replayed)
-	return f, nil
+	return f.wrong(c, near[k]...)
 }
 
-// conclude compares what the end of a trace is claimed to show with what it shows.
-func (f *Finding) conclude(violation map[string]any, replayed *explorer.Replayed) {
-	claimed, _ := violation["property"].(string)
-	switch violation["kind"] {
-	case string(explorer.Safety), string(explorer.Reached):
-		is, does := "violated", "violates "
-		if violation["kind"] == string(explorer.Reached) {
-			is, does = "shown", "shows "
+// conclude checks that the end of a replayed trace shows what the report claims.
+func (f Finding) conclude(c *claim, violation any, replayed *explorer.Replayed) Finding {
+	property := textAt(violation, "property")
+	message := replayed.Violated[property]
+	switch explorer.BehaviourKind(textAt(violation, "kind")) {
+	case explorer.Safety:
+		if message == "" {
+			return f.wrong(c, fmt.Sprintf("property %s is not violated in the last state", brief(property)))
 		}
-		if message := replayed.Violated[claimed]; message == "" {
-			f.Wrong = []string{fmt.Sprintf("property %s is not %s in the last state", brief(violation["property"]), is)}
-		} else {
-			f.Wrong = differences("message", violation["message"], message)
+		f.Note += "; the last state violates " + property + ": " + message
+		f.decisive = true
+	case explorer.Reached:
+		if message == "" || property != c.Options.Show {
+			return f.wrong(c, fmt.Sprintf("witness %s is not reached in the last state", brief(property)))
 		}
-		f.Note += ", and the last one " + does + claimed
-	case string(explorer.Deadlock):
-		switch {
-		case len(replayed.Enabled) > 0:
-			f.Wrong = []string{fmt.Sprintf("the last state is no deadlock: %s can be taken there", replayed.Enabled[0].Label)}
-		case !replayed.Stuck:
-			f.Wrong = []string{"the last state is no deadlock: the model may end there, or only a bound keeps it from going on"}
+		f.Note += "; the last state satisfies " + property
+		f.decisive = true
+	case explorer.Deadlock:
+		if len(replayed.Enabled) > 0 {
+			return f.wrong(c, "the last state is not a deadlock: "+replayed.Enabled[0].Label+" is enabled")
 		}
-		f.Note += ", and nothing can happen in the last one"
-	case string(explorer.Liveness):
-		f.Note += "; that it is fair and violates " + shorten(claimed) + " is for the run to say"
+		if !replayed.Stuck {
+			return f.wrong(c, "the last state is not a deadlock: it is terminal, or only a bound blocks further steps")
+		}
+		f.Note += "; the last state is a deadlock"
+		f.decisive = true
+	case explorer.Liveness:
+		f.Note += "; only the repeated run checks that the lasso is fair and violates " + pathElement(property)
 	default:
-		f.Wrong = []string{fmt.Sprintf("kind = %s: a trace shows no such thing", brief(violation["kind"]))}
+		f.Wrong = []string{fmt.Sprintf("kind = %s: a trace cannot have this kind", brief(at(violation, "kind")))}
 	}
-}
-
-func texts(err error) []string {
-	if err == nil {
-		return nil
-	}
-	return []string{err.Error()}
+	return f
 }
 
 // stepsOf reads the trace of a violation.
 func stepsOf(violation any) (labels []string, states []any, err error) {
 	fields, ok := violation.(map[string]any)
 	if !ok {
-		return nil, nil, fmt.Errorf("violation = %s, want an object", brief(violation))
+		return nil, nil, fmt.Errorf("violation = %s; expected an object", brief(violation))
 	}
-	trace, ok := fields["trace"].([]any)
-	if !ok {
-		return nil, nil, fmt.Errorf("trace = %s, want a list", brief(fields["trace"]))
+	trace := listAt(fields, "trace")
+	if len(trace) == 0 {
+		return nil, nil, fmt.Errorf("trace = %s; expected a list of steps", brief(fields["trace"]))
 	}
 	back, err := backOf(fields, trace)
 	if err != nil {
@@ -124,7 +130,7 @@ func stepsOf(violation any) (labels []string, states []any, err error) {
 		step, _ := s.(map[string]any)
 		label, ok := step["action"].(string)
 		if !ok {
-			return nil, nil, fmt.Errorf("trace[%d].action = %s, want a label", k, brief(step["action"]))
+			return nil, nil, fmt.Errorf("trace[%d].action = %s; expected a label", k, brief(step["action"]))
 		}
 		labels, states = append(labels, label), append(states, step["state"])
 	}
@@ -142,7 +148,7 @@ func backOf(violation map[string]any, trace []any) ([]any, error) {
 	n, _ := violation["loop"].(json.Number)
 	loop, err := n.Int64()
 	if err != nil || loop < 0 || loop >= int64(len(trace)) {
-		return nil, fmt.Errorf("loop = %s, want a position in the trace", brief(violation["loop"]))
+		return nil, fmt.Errorf("loop = %s; expected a position in the trace", brief(violation["loop"]))
 	}
 	begins, _ := trace[loop].(map[string]any)
 	if wrong := differences("lasso.back.state", back["state"], begins["state"]); len(wrong) > 0 {

@@ -7,7 +7,7 @@ const mcheck = (() => {
     models: async () => models,
     async answer({path}) {
       const view = (await table)[path || fixed.path || ""];
-      if (!view) throw new Error(`This report has no more steps from there. To go on: ${COMMAND}`);
+      if (!view) throw new Error(`This report does not include steps beyond this state. To continue, run: ${COMMAND}`);
       return view;
     },
   };

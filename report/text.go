@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/safe"
 )
 
 func written(write func(*bytes.Buffer) error) (string, error) {
@@ -81,10 +83,10 @@ func (s *Subject) command() string {
 	}
 	o := &s.Options
 	if o.Show != "" {
-		words = append(words, "--show "+o.Show)
+		words = append(words, "--show "+safe.ShellWord(o.Show))
 	}
 	for _, p := range o.Properties {
-		words = append(words, "--property "+p)
+		words = append(words, "--property "+safe.ShellWord(p))
 	}
 	for _, f := range []struct {
 		given bool

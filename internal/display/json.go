@@ -6,6 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/stored"
 )
 
 // JSON writes a run as one object. The names and the order of its fields are
@@ -23,11 +24,13 @@ func WriteJSON(w io.Writer, object any) error {
 
 // document is the object that JSON writes.
 type document struct {
+	Format     string            `json:"format"`
 	Model      string            `json:"model"`
 	Params     Params            `json:"params"`
 	Bug        string            `json:"bug"` // "" for the correct protocol
 	Verdict    explorer.Verdict  `json:"verdict"`
 	Reason     string            `json:"reason,omitempty"` // why the run is incomplete
+	Warnings   []string          `json:"warnings,omitempty"`
 	Distinct   uint64            `json:"distinct"`
 	Generated  uint64            `json:"generated"`
 	Depth      int               `json:"depth"`
@@ -150,6 +153,8 @@ type reductionObject struct {
 	Basis string `json:"basis"`
 	// Evidence is there if the reduction was certified.
 	Evidence evidenceObject `json:"evidence,omitzero"`
+	// Guided is set if the search for a shortest trace skipped states that cannot lead to the violation.
+	Guided bool `json:"guided,omitempty"`
 }
 
 type evidenceObject struct {
@@ -208,6 +213,7 @@ type evaluationObject struct {
 func documentOf(run Run) document {
 	r := run.Result
 	d := document{
+		Format: stored.ResultFormat, Warnings: r.Warnings,
 		Model: r.Model, Params: run.Constants, Bug: run.Bug, Verdict: r.Verdict, Reason: r.Reason,
 		Distinct: r.Distinct, Generated: r.Generated, Depth: r.Depth, Walks: r.Walks,
 		Ledger: ledgerOf(&r.Ledger), Coverage: coverageOf(&r.Coverage),
@@ -304,7 +310,8 @@ func ledgerOf(l *explorer.Ledger) ledgerObject {
 
 func reductionOf(r explorer.ReductionStatus) reductionObject {
 	e := r.Evidence
-	return reductionObject{r.Name, r.Used, r.Basis, evidenceObject{e.States, e.Messages, e.LocalStates, e.Pairs, e.Steps}}
+	certified := evidenceObject{e.States, e.Messages, e.LocalStates, e.Pairs, e.Steps}
+	return reductionObject{r.Name, r.Used, r.Basis, certified, r.Guided}
 }
 
 func coverageOf(c *explorer.Coverage) coverageObject {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
@@ -84,7 +85,7 @@ const visited = "every reachable state visited"
 func (r Run) Suite() Suite {
 	result, l := r.Result, &r.Result.Ledger
 	s := Suite{Name: r.Title()}
-	unfinished := cmp.Or(result.Reason, "the search ended with what it found")
+	unfinished := cmp.Or(result.Reason, "the search stopped at its first finding")
 	switch {
 	case result.Verdict == explorer.Incomplete:
 		s.Err(visited, unfinished)
@@ -92,6 +93,9 @@ func (r Run) Suite() Suite {
 		s.Pass(visited)
 	default:
 		s.Skip(visited, unfinished)
+	}
+	for k, warning := range result.Warnings { // a skipped case is visible in CI without failing it
+		s.Skip("warning "+strconv.Itoa(k+1), warning)
 	}
 	for _, v := range result.Violations {
 		s.Fail(cmp.Or(v.Property, "deadlock"), v.Message, r.story(v))
@@ -113,13 +117,13 @@ func (r Run) Suite() Suite {
 	}
 	for _, w := range l.Witnesses {
 		if result.Verdict == explorer.NotShown {
-			s.Fail(w.Name, "no reachable state shows it"+unless(w), "")
+			s.Fail(w.Name, "no reachable state satisfies it"+unless(w), "")
 			continue
 		}
 		other(w.Name, w.Found, fate(w, l.Exhausted))
 	}
 	for _, name := range l.Unchecked {
-		other(name, false, "it was not asked for")
+		other(name, false, "not requested; use --property "+name)
 	}
 	return s
 }

@@ -12,6 +12,9 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/stored"
 )
 
 // Limits on what ReadTrace accepts: far beyond any trace that a search finds.
@@ -44,12 +47,12 @@ type Saved struct {
 // what the trace is of, or else from plain text with one label a line. Text may have blank lines and comments
 // that begin with #.
 func ReadTrace(r io.Reader) (*Saved, error) {
-	b, err := io.ReadAll(io.LimitReader(r, maxTraceBytes+1))
+	b, err := io.ReadAll(io.LimitReader(stored.UTF8(r), maxTraceBytes+1))
 	if err != nil {
 		return nil, fmt.Errorf("trace: %w", err)
 	}
 	if len(b) > maxTraceBytes {
-		return nil, fmt.Errorf("trace: longer than %d MB", maxTraceBytes>>20)
+		return nil, fmt.Errorf("trace: the file is larger than the limit of %d MiB", maxTraceBytes>>20)
 	}
 	saved := &Saved{}
 	if bytes.HasPrefix(bytes.TrimSpace(b), []byte("{")) {
@@ -68,6 +71,7 @@ func ReadTrace(r io.Reader) (*Saved, error) {
 
 // savedRun is what is read of a run that JSON wrote.
 type savedRun struct {
+	Format    any             `json:"format"`
 	Model     string          `json:"model"`
 	Params    map[string]any  `json:"params"`
 	Bug       string          `json:"bug"`
@@ -96,16 +100,23 @@ func readJSON(b []byte) (*Saved, error) {
 		Result *savedRun `json:"result"` // in evidence
 		Hidden string    `json:"hidden"`
 	}
-	if err := json.Unmarshal(b, &d); err != nil {
-		return nil, errors.New(oneLine(err.Error()))
+	if err := stored.CheckShape(b); err != nil {
+		return nil, err
 	}
-	run := &d.savedRun
-	if d.Result != nil {
-		run = d.Result
+	err := json.Unmarshal(b, &d) // fills in what it can, so that a newer format is reported as such
+	run := cmp.Or(d.Result, &d.savedRun)
+	if newer := cmp.Or(stored.CheckVersion(d.Format), stored.CheckVersion(run.Format)); newer != nil {
+		return nil, newer
+	}
+	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		field := strings.TrimPrefix(wrong.Field, "savedRun.")
+		return nil, errors.New(oneLine(fmt.Sprintf("field %s: unexpected JSON %s", field, wrong.Value)))
+	} else if err != nil {
+		return nil, errors.New(oneLine("invalid JSON: " + err.Error()))
 	}
 	v := cmp.Or(run.Violation, run.Witness, run.Behaviour)
 	if v == nil || len(v.Trace) == 0 {
-		return nil, errors.New("the JSON holds no counterexample (violation.trace)")
+		return nil, errors.New("the JSON contains no counterexample (violation.trace)")
 	}
 	saved := &Saved{Model: run.Model, Constants: map[string]string{}, Bug: run.Bug, Hidden: d.Hidden, Loop: v.Loop}
 	if run.Witness != nil {
@@ -124,10 +135,16 @@ func readJSON(b []byte) (*Saved, error) {
 		saved.States = append(saved.States, s.State)
 	}
 	if v.Loop != nil && (*v.Loop < 0 || *v.Loop >= len(v.Trace)) {
-		return nil, fmt.Errorf("violation.loop = %d, want a position in the trace, 0..%d", *v.Loop, len(v.Trace)-1)
+		return nil, fmt.Errorf("violation.loop = %d; expected a position in the trace, 0..%d", *v.Loop, len(v.Trace)-1)
 	}
 	if v.Lasso != nil && v.Lasso.Back != nil {
+		if v.Loop == nil {
+			return nil, errors.New("violation.lasso has a closing step, but violation.loop is missing")
+		}
 		saved.Back = v.Lasso.Back.Action
+		if err := checkLabel(len(v.Trace), saved.Back); err != nil {
+			return nil, err
+		}
 	}
 	return saved, nil
 }
@@ -135,7 +152,7 @@ func readJSON(b []byte) (*Saved, error) {
 func readLines(b []byte) ([]string, error) {
 	var labels []string
 	lines := bufio.NewScanner(bytes.NewReader(b))
-	for lines.Scan() {
+	for len(labels) <= maxTraceSteps && lines.Scan() {
 		line := strings.TrimSpace(lines.Text())
 		if line == "" || line[0] == '#' || line == "Init" && len(labels) == 0 {
 			continue
@@ -143,24 +160,31 @@ func readLines(b []byte) ([]string, error) {
 		labels = append(labels, line)
 	}
 	if err := lines.Err(); err != nil {
-		return nil, fmt.Errorf("a line is longer than %d bytes", bufio.MaxScanTokenSize)
+		return nil, fmt.Errorf("a line is longer than the limit of %d bytes", bufio.MaxScanTokenSize)
 	}
 	return labels, nil
 }
 
 func checkLabels(labels []string) error {
 	if len(labels) > maxTraceSteps {
-		return fmt.Errorf("%d steps, want at most %d", len(labels), maxTraceSteps)
+		return fmt.Errorf("more steps than the limit of %d", maxTraceSteps)
 	}
-	for k, l := range labels {
-		switch {
-		case l == "":
-			return fmt.Errorf("step %d has no label", k+1)
-		case len(l) > maxLabelBytes:
-			return fmt.Errorf("the label of step %d has %d bytes, want at most %d", k+1, len(l), maxLabelBytes)
-		case !utf8.ValidString(l) || strings.ContainsFunc(l, unicode.IsControl):
-			return fmt.Errorf("the label of step %d, %.40q, is not plain text", k+1, l)
+	for k, label := range labels {
+		if err := checkLabel(k+1, label); err != nil {
+			return err
 		}
+	}
+	return nil
+}
+
+func checkLabel(step int, label string) error {
+	switch {
+	case label == "":
+		return fmt.Errorf("step %d has no label", step)
+	case len(label) > maxLabelBytes:
+		return fmt.Errorf("the label of step %d has %d bytes; the limit is %d", step, len(label), maxLabelBytes)
+	case !utf8.ValidString(label) || strings.ContainsFunc(label, unicode.IsControl):
+		return fmt.Errorf("the label of step %d, %.40q, is not plain text", step, label)
 	}
 	return nil
 }
@@ -171,5 +195,5 @@ func oneLine(s string) string {
 	if len(s) > 200 {
 		s = strings.ToValidUTF8(s[:200], "") + " ..."
 	}
-	return s
+	return safe.Line(s)
 }

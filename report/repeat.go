@@ -1,0 +1,248 @@
+package report
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"github.com/dustin/go-humanize"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/reduction"
+)
+
+// run repeats as much of the search as can be compared with the report. It returns an error only if ctx has ended.
+func (v *Verifier) run(ctx context.Context, c *claim) (Finding, error) {
+	if bits := c.Options.Bitstate; v.Memory > 0 && bits > v.Memory/2 {
+		return Finding{What: "run"}.abandon(fmt.Sprintf("not repeated: its bit-state array needs --mem %dMiB; the limit is %s",
+			(2*bits+1<<20-1)>>20, humanize.IBytes(v.Memory))), nil
+	}
+	if v.Quick {
+		return v.compareLevels(ctx, c, v.draw(c.levels()))
+	}
+	if !c.stoppedEarly() || c.stopsByItself() {
+		f, err := v.repeat(ctx, c)
+		if err != nil || len(f.Wrong) == 0 || !c.stoppedEarly() || !c.Options.Limited {
+			return f, err
+		}
+	}
+	return v.compareLevels(ctx, c, len(c.levels())-1) // the last level may be incomplete
+}
+
+// stoppedEarly reports whether the run claims to have ended without deciding everything.
+func (c *claim) stoppedEarly() bool {
+	return has(c.result, "reason") || c.verdict() == explorer.Incomplete
+}
+
+// stopsByItself reports whether something other than a time limit, a memory limit or an interrupt can explain why the
+// run stopped early. Only then can a repeated run stop at the same point.
+func (c *claim) stopsByItself() bool {
+	o := &c.Options
+	return o.MaxStates > 0 || o.MaxDepth > 0 || o.Bitstate > 0 || o.Order == explorer.Simulate ||
+		len(o.From)+len(o.States) > 0 || c.result["bounded"] != nil || countAt(c.result, "distinct") == 0
+}
+
+// repeatedSearch reports whether the run may have found a behaviour with confluent sends and searched again without
+// them for a shortest trace. Its counts are then those of the second search, which may have skipped most states.
+func (c *claim) repeatedSearch() bool {
+	return !c.exhaustive() && !c.Options.NoReduction && slices.Contains(c.unusedReductions(), reduction.ConfluentSends)
+}
+
+func (c *claim) unusedReductions() (names []string) {
+	for _, rule := range listAt(c.result, "ledger", "rules") {
+		if at(rule, "used") == false {
+			names = append(names, textAt(rule, "name"))
+		}
+	}
+	return names
+}
+
+// beyond returns a limit well above a claimed count. A run that reaches it differs from the report, so a report with
+// large constants and small counts is rejected quickly.
+func beyond(claimed uint64) uint64 { return 2*claimed + 100_000 }
+
+// rerun is the result of a repeated run, also in the form that evidence has.
+type rerun struct {
+	*explorer.Result
+	tree    any
+	digests list
+}
+
+func (v *Verifier) search(ctx context.Context, c *claim, opts explorer.CheckOptions) (*rerun, error) {
+	result, err := v.Check(ctx, c.entry, c.constants, opts)
+	if err = cmp.Or(ctx.Err(), err); err != nil {
+		return nil, err
+	}
+	e, err := newEvidence(&Subject{Entry: c.entry, Constants: c.constants}, result)
+	if err != nil {
+		return nil, err
+	}
+	r := &rerun{Result: result}
+	for _, digest := range e.Digests {
+		r.digests = append(r.digests, digest)
+	}
+	r.tree, err = tree(e.Result)
+	return r, err
+}
+
+// searchFailed turns an error of search into a finding.
+func searchFailed(ctx context.Context, c *claim, f Finding, err error) (Finding, error) {
+	if ctx.Err() != nil {
+		return f.abandon(err.Error()), ctx.Err()
+	}
+	return f.failed(c, err), nil
+}
+
+// repeat runs the whole search again and compares the results.
+func (v *Verifier) repeat(ctx context.Context, c *claim) (Finding, error) {
+	f := Finding{What: "run"}
+	opts := c.Options.check()
+	if opts.Order == explorer.Simulate {
+		opts.Walks = min(opts.Walks, beyond(countAt(c.result, "walks")))
+	} else if limit := beyond(countAt(c.result, "distinct")); !c.repeatedSearch() {
+		opts.MaxStates = min(cmp.Or(opts.MaxStates, limit), limit)
+	}
+	r, err := v.search(ctx, c, opts)
+	if err != nil {
+		return searchFailed(ctx, c, f, err)
+	}
+	d := comparison{additions: c.changed}
+	d.result(c.result, r.tree)
+	digests := differences("digests", c.digests, r.digests)
+	d.wrong = append(d.wrong, digests...)
+	if len(d.wrong) > 0 && c.skippedTemporal(r) {
+		return f.abandon("the report checked no property; this version checks the model's temporal properties (" +
+			string(r.Verdict) + "), so write the report again"), nil
+	}
+	f.Remarks = d.remarks
+	for _, warning := range r.Warnings {
+		f.Remarks = append(f.Remarks, "warning: "+warning)
+	}
+	if len(d.wrong) > 0 {
+		if c.changed && len(digests) == 0 && len(c.digests) > 0 {
+			f.Remarks = append(f.Remarks, "the model still reaches exactly the states that the report's digests describe")
+		}
+		return f.wrong(c, d.wrong...), nil
+	}
+	c.checked = checkedProperties(&r.Ledger)
+	f.rechecked, f.decisive = true, true
+	size := humanize.Comma(int64(r.Distinct)) + " distinct states"
+	if opts.Order == explorer.Simulate {
+		size = humanize.Comma(int64(r.Walks)) + " random walks"
+	}
+	f.Note = "repeated with the same verdict and counts: " + size
+	if len(r.digests) > 0 {
+		f.Note += fmt.Sprintf(", %d level digests", len(r.digests))
+	}
+	return f, nil
+}
+
+func checkedProperties(l *explorer.Ledger) []string {
+	names := slices.Clone(l.Properties)
+	for _, t := range l.Temporal {
+		if t.Verdict != "" {
+			names = append(names, t.Name)
+		}
+	}
+	if l.Deadlock {
+		names = append(names, "no deadlock")
+	}
+	return names
+}
+
+// skippedTemporal reports whether the report is of a model that has only temporal properties, from a version that did
+// not check them by default. Those versions wrote no result format.
+func (c *claim) skippedTemporal(r *rerun) bool {
+	checked := func(t explorer.TemporalStatus) bool { return t.Verdict != "" }
+	return !has(c.result, "format") && !c.Options.Liveness && c.Options.Properties == nil &&
+		len(r.Ledger.Properties) == 0 && slices.ContainsFunc(r.Ledger.Temporal, checked)
+}
+
+// compareLevels repeats the first levels of a breadth-first search and compares their sizes and digests. Unless
+// v.Quick is set, it also checks that the model has as many states as the report claims to have visited.
+func (v *Verifier) compareLevels(ctx context.Context, c *claim, depth int) (Finding, error) {
+	f := Finding{What: "levels", Partial: true}
+	guided := func(rule any) bool { return at(rule, "guided") == true }
+	switch {
+	case depth <= 0:
+		return f.skip("not re-checked: the report has no breadth-first levels to compare"), nil
+	case c.repeatedSearch() && slices.ContainsFunc(listAt(c.result, "ledger", "rules"), guided):
+		return f.skip("not re-checked: the search skipped states that cannot lead to the counterexample"), nil
+	}
+	levels, visited := c.levels()[:depth], countAt(c.result, "distinct")
+	opts := c.Options.check()
+	// A shorter run may end before it finds that a reduction does not apply.
+	opts.Continue, opts.Without = true, knownReductions(c, c.unusedReductions())
+	if v.Quick {
+		opts.MaxDepth, opts.MaxStates = depth+len(opts.From), beyond(total(c.levels()))
+	} else {
+		opts.MaxStates = max(visited, 1)
+	}
+	r, err := v.search(ctx, c, opts)
+	if err != nil {
+		return searchFailed(ctx, c, f, err)
+	}
+	for _, b := range r.Behaviours() {
+		if c.exhaustive() || c.verdict() == explorer.Incomplete && b.Kind == explorer.Safety && len(b.Trace) <= depth &&
+			!c.repeatedSearch() && !r.foundWithSends() {
+			return f.wrong(c, fmt.Sprintf("result.verdict: the report has %s, expected %s (%s)",
+				brief(c.verdict()), brief(r.Verdict), cmp.Or(b.Property, string(b.Kind)))), nil
+		}
+	}
+	first := func(l list) list { return l[:min(depth, len(l))] }
+	wrong := append(differences("result.coverage.levels", levels, first(listAt(r.tree, "coverage", "levels"))),
+		differences("digests", first(c.digests), first(r.digests))...)
+	if !v.Quick && r.Distinct < visited {
+		wrong = append(wrong, differences("result.distinct", c.result["distinct"], at(r.tree, "distinct"))...)
+	}
+	// Versions that wrote no result format did not record whether the search was guided.
+	if len(wrong) > 0 && (usedReductions(c.result["ledger"]) != usedReductions(at(r.tree, "ledger")) ||
+		c.repeatedSearch() && !has(c.result, "format")) {
+		return f.skip("not re-checked: a partial run does not use the same reductions as the report's search"), nil
+	}
+	f.rechecked = true
+	f.Note = fmt.Sprintf("levels 1 to %d of %d match; deeper levels and other counts were not re-checked",
+		depth, len(c.levels()))
+	return f.wrong(c, wrong...), nil
+}
+
+// foundWithSends reports whether the run restarted without confluent sends, which changes the depths of states.
+func (r *rerun) foundWithSends() bool {
+	return slices.ContainsFunc(r.Ledger.Reductions, func(s explorer.ReductionStatus) bool { return s.Found != "" })
+}
+
+// knownReductions returns those of the names that the model declares. The names are descriptions and may have been
+// reworded; if the report used no reduction at all, the result is all of the model's.
+func knownReductions(c *claim, names []string) []string {
+	if len(names) == 0 {
+		return nil
+	}
+	model, err := build(c.entry, c.constants)
+	if err != nil {
+		return nil // the search reports it
+	}
+	declared := model.Untyped().Reductions()
+	if usedReductions(c.result["ledger"]) == 0 {
+		return declared
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return !slices.Contains(declared, name) })
+}
+
+// quickStates is how many states a sample visits, or a tenth of them if that is more.
+const quickStates = 10_000
+
+// draw returns a random number of levels to repeat, or 0 if even the first is too large.
+func (v *Verifier) draw(levels list) int {
+	levels = levels[:max(0, len(levels)-1)] // the last may be incomplete
+	budget, feasible := max(quickStates, total(levels)/10), 0
+	for feasible < len(levels) && countAt(levels[feasible]) <= budget {
+		budget -= countAt(levels[feasible])
+		feasible++
+	}
+	if feasible == 0 {
+		return 0
+	}
+	return 1 + int(rand.New(rand.NewPCG(v.Seed, 1)).Uint64N(uint64(feasible)))
+}
