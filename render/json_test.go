@@ -71,18 +71,22 @@ func TestReadTraceRoundTrip(t *testing.T) {
 
 func TestReadTraceErrors(t *testing.T) {
 	for _, test := range []struct{ reason, in, want string }{
-		{"no violation", `{"model":"x","violation":null}`, "trace: the JSON holds no counterexample (violation.trace)"},
-		{"truncated", `{"violation":`, "trace: unexpected end of JSON input"},
-		{"trailing data", `{} {}`, "trace: invalid character '{' after top-level value"},
-		{"wrong type", `{"violation":[1]}`, "trace: json: cannot unmarshal array into Go struct field"},
-		{"wrong constants", `{"params":[3]}`, "trace: json: cannot unmarshal array into Go struct field"},
+		{"no violation", `{"model":"x","violation":null}`, "trace: the JSON contains no counterexample (violation.trace)"},
+		{"truncated", `{"violation":`, "trace: invalid JSON: unexpected end of JSON input"},
+		{"trailing data", `{} {}`, "trace: invalid JSON: invalid character '{' after top-level value"},
+		{"wrong type", `{"violation":[1]}`, "trace: field violation: unexpected JSON array"},
+		{"wrong constants", `{"params":[3]}`, "trace: field params: unexpected JSON array"},
 		{"no label", `{"violation":{"trace":[{},{}]}}`, "trace: step 1 has no label"},
 		{"control character", "a\x1b[2J", `trace: the label of step 1, "a\x1b[2J", is not plain text`},
-		{"long line", strings.Repeat("x", 70_000), "trace: a line is longer than 65536 bytes"},
-		{"long label", strings.Repeat("x", 5_000), "trace: the label of step 1 has 5000 bytes, want at most 4096"},
-		{"many steps", strings.Repeat("a\n", 100_001), "trace: 100001 steps, want at most 100000"},
-		{"deep nesting", `{"violation":` + strings.Repeat("[", 100_000), "trace: invalid character '[' exceeded max depth"},
-		{"huge", strings.Repeat(" ", 64<<20+1), "trace: longer than 64 MB"},
+		{"long line", strings.Repeat("x", 70_000), "trace: a line is longer than the limit of 65536 bytes"},
+		{"long label", strings.Repeat("x", 5_000), "trace: the label of step 1 has 5000 bytes; the limit is 4096"},
+		{"many steps", strings.Repeat("a\n", 100_001), "trace: more steps than the limit of 100000"},
+		{"deep nesting", `{"violation":` + strings.Repeat("[", 100_000), "trace: the JSON is nested more than 100 levels"},
+		{"many values", `{"violation":[` + strings.Repeat("0,", 2_000_000), "trace: the JSON has more than 2 million values"},
+		{"newer result", `{"violation":7,"format":"mcheck result 2"}`, `trace: format "mcheck result 2" is newer`},
+		{"newer evidence", `{"format":"mcheck evidence 10"}`, `trace: format "mcheck evidence 10" is newer`},
+		{"no loop", `{"violation":{"trace":[{}],"lasso":{"back":{"action":"A"}}}}`, "trace: violation.lasso has a closing"},
+		{"huge", strings.Repeat(" ", 64<<20+1), "trace: the file is larger than the limit of 64 MiB"},
 	} {
 		t.Run(test.reason, func(t *testing.T) {
 			_, err := render.ReadTrace(strings.NewReader(test.in))

@@ -3,6 +3,7 @@ package report
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
 )
@@ -49,10 +50,11 @@ func (f Finding) abandon(why string) Finding {
 // failed records an error from building or running the model. An error in the model's code is not the report's fault:
 // a later version detects more of them.
 func (f Finding) failed(c *claim, err error) Finding {
+	summary, _, _ := strings.Cut(err.Error(), "\n")
 	if _, ok := errors.AsType[*explorer.ModelError](err); ok {
-		return f.abandon("the model fails: " + err.Error())
+		return f.abandon("the model fails: " + summary)
 	}
-	return f.wrong(c, "cannot be repeated: "+err.Error())
+	return f.wrong(c, "cannot be repeated: "+summary)
 }
 
 // Outcome summarizes the findings of a verification.

@@ -102,7 +102,7 @@ func (v *Verifier) proof(ctx context.Context, c *claim) (Finding, error) {
 	}
 	result, err := v.Prove(ctx, c.entry, proof.Options{Quick: c.Proof.Quick})
 	if err = cmp.Or(ctx.Err(), err); err != nil {
-		return f.abandon(err.Error()), err
+		return f.abandon("not finished: " + cmp.Or(context.Cause(ctx), err).Error()), err
 	}
 	again, err := (&Proved{Quick: c.Proof.Quick, Result: result}).evidence()
 	if err != nil {

@@ -90,7 +90,7 @@ func (v *Verifier) search(ctx context.Context, c *claim, opts explorer.CheckOpti
 // searchFailed turns an error of search into a finding.
 func searchFailed(ctx context.Context, c *claim, f Finding, err error) (Finding, error) {
 	if ctx.Err() != nil {
-		return f.abandon(err.Error()), ctx.Err()
+		return f.abandon("not finished: " + context.Cause(ctx).Error()), ctx.Err()
 	}
 	return f.failed(c, err), nil
 }
@@ -174,7 +174,7 @@ func (v *Verifier) compareLevels(ctx context.Context, c *claim, depth int) (Find
 	levels, visited := c.levels()[:depth], countAt(c.result, "distinct")
 	opts := c.Options.check()
 	// A shorter run may end before it finds that a reduction does not apply.
-	opts.Continue, opts.Without = true, knownReductions(c, c.unusedReductions())
+	opts.Without = knownReductions(c, c.unusedReductions())
 	if v.Quick {
 		opts.MaxDepth, opts.MaxStates = depth+len(opts.From), beyond(total(c.levels()))
 	} else {

@@ -12,11 +12,13 @@ import (
 
 // traces replays every counterexample and witness of the evidence.
 func traces(c *claim) (out []Finding) {
-	for _, b := range behaviours(c.result) {
+	for k, b := range behaviours(c.result) {
 		if textAt(b, "kind") == string(explorer.Unreachable) && len(listAt(b, "trace")) == 0 {
 			continue // only a full search shows that a witness is unreachable
 		}
-		out = append(out, replay(c, b, Finding{What: fmt.Sprintf("trace %d", len(out)+1)}))
+		f := replay(c, b, Finding{What: fmt.Sprintf("trace %d", len(out)+1)})
+		f.decisive = f.decisive && k == 0 // the verdict names the first
+		out = append(out, f)
 	}
 	return out
 }
@@ -96,6 +98,9 @@ func (f Finding) conclude(c *claim, violation any, replayed *explorer.Replayed) 
 		f.Note += "; the last state satisfies " + property
 		f.decisive = true
 	case explorer.Deadlock:
+		if property != "" {
+			return f.wrong(c, fmt.Sprintf("property = %s, but the trace is of a deadlock", brief(property)))
+		}
 		if len(replayed.Enabled) > 0 {
 			return f.wrong(c, "the last state is not a deadlock: "+replayed.Enabled[0].Label+" is enabled")
 		}

@@ -36,9 +36,6 @@ func (v *Verifier) Verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	findings, err := v.verify(ctx, raw)
 	for k := range findings {
 		f := &findings[k]
-		if f.abandoned && ctx.Err() != nil && k == len(findings)-1 {
-			f.Note = "not finished: " + context.Cause(ctx).Error()
-		}
 		f.Note = safe.Line(f.Note)
 		for _, lines := range [][]string{f.Wrong, f.Remarks} {
 			for i := range lines {
@@ -76,7 +73,8 @@ func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	out := append([]Finding{first, sources}, traces(c)...)
 	run, err := v.run(ctx, c)
 	out = append(out, run)
-	if !run.decisive && OutcomeOf(out) != NotVerified {
+	// Agreement with itself is no evidence for a report: this check only classifies one that was put to the test.
+	if !run.decisive && (run.abandoned || OutcomeOf(out) != NotVerified) {
 		if wrong := c.inconsistencies(); len(wrong) > 0 {
 			out = append(out, Finding{What: "consistency", Wrong: wrong})
 		}
@@ -89,7 +87,7 @@ func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	if err != nil {
 		return out, err
 	}
-	return append(out, verdict(c, out)), nil
+	return append(out, v.verdict(c, out)), nil
 }
 
 // sources compares the hash of the model's sources with the report's, and sets c.changed.
@@ -109,13 +107,15 @@ func (v *Verifier) sources(c *claim) (Finding, error) {
 }
 
 // verdict reports whether the other findings confirm the verdict itself, and not only the counts.
-func verdict(c *claim, findings []Finding) Finding {
+func (v *Verifier) verdict(c *claim, findings []Finding) Finding {
 	f := Finding{What: "verdict"}
 	confirms := func(f Finding) bool { return f.decisive && len(f.Wrong) == 0 }
 	if !slices.ContainsFunc(findings, confirms) {
 		if slices.ContainsFunc(findings, func(f Finding) bool { return len(f.Wrong) > 0 }) {
 			return f.skip(c.verdictText() + " was not confirmed")
 		}
+		// Without --quick, only INCOMPLETE may go unconfirmed: it claims nothing about the properties.
+		f.abandoned = !v.Quick && c.verdict() != explorer.Incomplete
 		return f.skip(c.verdictText() + " was not re-checked")
 	}
 	f.Note = c.verdictText() + " confirmed"

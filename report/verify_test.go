@@ -11,7 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/stored"
 	"github.com/mcheck/mcheck/models"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/proof"
@@ -70,17 +70,24 @@ func TestHostile(t *testing.T) {
 		raw  []byte
 		want string
 	}{
-		"empty":          {nil, "truncated"},
-		"cut":            {good[:len(good)/2], "truncated"},
-		"trailing":       {append(bytes.Clone(good), "{}"...), "something follows"},
-		"deep":           {[]byte(strings.Repeat("[", 1_000_000)), "nested more than"},
-		"deep objects":   {[]byte(strings.Repeat(`{"a":`, 1_000_000)), "nested more than"},
-		"a list":         {[]byte("[]"), "cannot be the array"},
-		"null":           {[]byte("null"), "format"},
-		"huge number":    {replaced(`"max_states": 0`, `"max_states": 1e999`), "max_states"},
-		"negative":       {replaced(`"max_depth": 0`, `"max_depth": -99999999999999999999`), "max_depth"},
-		"no such model":  {replaced(`"model": "twopc"`, `"model": "nosuch"`), "there is no such model"},
-		"model number":   {replaced(`"model": "twopc"`, `"model": 1`), "there is no such model"},
+		"empty":         {nil, "truncated"},
+		"cut":           {good[:len(good)/2], "truncated"},
+		"trailing":      {append(bytes.Clone(good), "{}"...), "unexpected data after"},
+		"deep":          {[]byte(strings.Repeat("[", 1_000_000)), "nested more than"},
+		"deep objects":  {[]byte(strings.Repeat(`{"a":`, 1_000_000)), "nested more than"},
+		"a list":        {[]byte("[]"), "unexpected JSON array"},
+		"null":          {[]byte("null"), "format"},
+		"huge number":   {replaced(`"max_states": 0`, `"max_states": 1e999`), "max_states"},
+		"negative":      {replaced(`"max_depth": 0`, `"max_depth": -99999999999999999999`), "max_depth"},
+		"no hash":       {replaced(`"sha256:`, `"sha256:z`), "expected a SHA-256 hash"},
+		"other case":    {replaced(`"verdict":`, `"Verdict": "violated", "verdict":`), `unknown field "Verdict"`},
+		"escapes":       {replaced(`"verdict":`, `"x\u001b[2J\nVERIFIED": 1, "verdict":`), `"x\x1b[2J\nVERIFIED"`},
+		"many values":   {[]byte("[" + strings.Repeat("0,", 2_000_000)), "more than 2 million values"},
+		"no such order": {replaced(`"order": "bfs"`, `"order": "sideways"`), "options.order"},
+		"walks hold":    {replaced(`"order": "bfs"`, `"order": "simulate"`), "cannot establish"},
+		"blind and not": {bytes.Replace(replaced(`"bug": ""`, `"bug": "no-fencing"`),
+			[]byte(`"options":`), []byte(`"hidden": "0", "options":`), 1), "the report is blind"},
+		"model number":   {replaced(`"model": "twopc"`, `"model": 1`), "result.model = 1"},
 		"huge constant":  {replaced(`"rms": 1`, `"rms": 99999999999999999999`), "rms"},
 		"constant typed": {replaced(`"rms": 1`, `"rms": {"a": []}`), "rms"},
 		"bug typed":      {replaced(`"bug": ""`, `"bug": 7`), "result.bug = 7"},
@@ -93,7 +100,7 @@ func TestHostile(t *testing.T) {
 		"other walks":    {replaced(`"walks": 0`, `"walks": 7`), "walks = 7"},
 		"turned over":    {replaced(`"verdict": "holds"`, `"verdict": "violated"`), "result.verdict"},
 		"typed verdict":  {replaced(`"verdict": "holds"`, `"verdict": [1]`), "result.verdict"},
-		"held and cut":   {replaced(`"verdict": "holds"`, `"verdict": "holds", "reason": "no time"`), "cut short"},
+		"held and cut":   {replaced(`"verdict": "holds"`, `"verdict": "holds", "reason": "no time"`), "stopped early"},
 		"held after":     {replaced(`"from": null`, `"from": ["RMPrepare(r1)"]`), "did not begin at the initial states"},
 		"a list proved":  {replaced(`"format":`, `"proof": [], "format":`), "proof"},
 	} {
@@ -108,7 +115,7 @@ func TestHostile(t *testing.T) {
 
 // TestRefusedRun: options that no run can have are the evidence's fault.
 func TestRefusedRun(t *testing.T) {
-	raw := bytes.Replace(evidence(t), []byte(`"order": "bfs"`), []byte(`"order": "sideways"`), 1)
+	raw := bytes.Replace(evidence(t), []byte(`"properties": null`), []byte(`"properties": ["NoSuch"]`), 1)
 	v := verifier()
 	v.Check = func(ctx context.Context, e *catalog.Entry, constants catalog.Constants, opts explorer.CheckOptions) (*explorer.Result, error) {
 		model, err := e.New(constants)
@@ -119,8 +126,8 @@ func TestRefusedRun(t *testing.T) {
 	}
 	for _, v.Quick = range []bool{false, true} {
 		findings, err := v.Verify(t.Context(), raw)
-		if err != nil || !strings.Contains(strings.Join(findings[2].Wrong, ""), `cannot be repeated: explorer: order "sideways"`) {
-			t.Errorf("quick %v: %v, %v, want a finding about the order", v.Quick, findings, err)
+		if err != nil || !strings.Contains(strings.Join(findings[2].Wrong, ""), "NoSuch") {
+			t.Errorf("quick %v: %v, %v, want a finding about the property", v.Quick, findings, err)
 		}
 	}
 }
@@ -138,7 +145,7 @@ func TestBoundedRun(t *testing.T) {
 		"a larger limit":  {`"max_states": 0`, `"max_states": 999999999`, 100_024},
 		"an absurd claim": {`"distinct": 12`, `"distinct": 1e400`, 100_000},
 		"a negative one":  {`"distinct": 12`, `"distinct": -12`, 100_000},
-		"a simulation":    {`"order": "bfs"`, `"order": "simulate"`, 0},
+		"a huge claim":    {`"distinct": 12`, `"distinct": 1099511627777`, 2*1099511627777 + 100_000},
 	} {
 		v, got := verifier(), uint64(0)
 		v.Check = func(_ context.Context, _ *catalog.Entry, _ catalog.Constants, opts explorer.CheckOptions) (*explorer.Result, error) {
@@ -154,14 +161,18 @@ func TestBoundedRun(t *testing.T) {
 // FuzzVerify: no file makes Verify panic.
 func FuzzVerify(f *testing.F) {
 	f.Add(evidence(f))
-	f.Add([]byte(`{"format":"mcheck evidence 1","version":"","sources":"","options":{},"digests":[],"proof":{"quick":true,"result":{"verdict":7}},"result":{"model":"twopc","params":{},"bug":"","violation":{"kind":"liveness","loop":1e9,"lasso":{"back":{"action":"","state":{}}},"trace":[{"action":"Init","state":{}}]}}}`))
-	f.Add([]byte(`{"format":"mcheck evidence 1","version":"","sources":"","options":{},"digests":[],"result":{"model":"twopc","params":{},"bug":"","violation":{"kind":"safety","trace":[{"action":"Init","state":[]}]}}}`))
+	const start = `{"format":"mcheck evidence 1","sources":"unknown","options":{"order":"bfs"},` +
+		`"proof":{"quick":true,"result":{"verdict":7}},` +
+		`"result":{"model":"twopc","params":{},"bug":"","verdict":"violated","violation":`
+	f.Add([]byte(start + `{"kind":"liveness","loop":1e9,"lasso":{"back":{"action":"","state":{}}},` +
+		`"trace":[{"action":"Init","state":{}}]}}}`))
+	f.Add([]byte(start + `{"kind":"safety","trace":[{"action":"Init","state":[]}]}}}`))
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		for _, quick := range []bool{false, true} {
 			v := verifier()
 			v.Quick = quick
 			if _, err := v.Verify(t.Context(), raw); err != nil && !errors.Is(err, errNotRun) {
-				if _, assumption := errors.AsType[*machine.AssumptionError](err); !assumption {
+				if _, newer := errors.AsType[*stored.NewerError](err); !newer {
 					t.Error(err)
 				}
 			}

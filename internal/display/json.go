@@ -1,8 +1,12 @@
 package display
 
 import (
+	"bytes"
 	"encoding/json"
+	"fmt"
 	"io"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
@@ -15,11 +19,27 @@ func JSON(w io.Writer, run Run) error {
 	return WriteJSON(w, documentOf(run))
 }
 
+// WriteJSON writes an object as indented JSON that is safe to print on a terminal.
 func WriteJSON(w io.Writer, object any) error {
-	e := json.NewEncoder(w)
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)
 	e.SetIndent("", "  ")
-	return e.Encode(object)
+	if err := e.Encode(object); err != nil {
+		return err
+	}
+	// Package json leaves these control characters as they are. They can occur only inside strings.
+	raw := func(r rune) bool { return r > '~' && unicode.In(r, unicode.Cc, unicode.Bidi_Control) }
+	var out []byte
+	for text := b.Bytes(); ; {
+		k := bytes.IndexFunc(text, raw)
+		if k < 0 {
+			_, err := w.Write(append(out, text...))
+			return err
+		}
+		r, size := utf8.DecodeRune(text[k:])
+		out, text = fmt.Appendf(append(out, text[:k]...), `\u%04x`, r), text[k+size:]
+	}
 }
 
 // document is the object that JSON writes.

@@ -1,0 +1,117 @@
+package report_test
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/mcheck/mcheck/behaviour"
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/models"
+	"github.com/mcheck/mcheck/models/twopc"
+	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/report"
+)
+
+// twopcProof is computed once: it is the only proof in the fixtures.
+var twopcProof = sync.OnceValues(func() (*proof.Result, error) {
+	return proof.Check(context.Background(), &twopc.Protocol, proof.Options{Quick: true})
+})
+
+// search runs a model as the command line does.
+func search(
+	ctx context.Context, e *catalog.Entry, c catalog.Constants, opts explorer.CheckOptions,
+) (*explorer.Result, error) {
+	model, err := e.New(c)
+	if err == nil && e.Small != nil {
+		opts.Small, err = e.New(e.Small(c).WithBug(c.Bug))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return explorer.Check(ctx, model, opts)
+}
+
+func realVerifier() *report.Verifier {
+	return &report.Verifier{
+		Entries: models.All(), Check: search, Seed: 5,
+		Prove: func(context.Context, *catalog.Entry, proof.Options) (*proof.Result, error) { return twopcProof() },
+	}
+}
+
+func wantOutcome(t *testing.T, v *report.Verifier, raw []byte, want report.Outcome) []report.Finding {
+	t.Helper()
+	findings, err := v.Verify(t.Context(), raw)
+	if got := report.OutcomeOf(findings); err != nil || got != want {
+		t.Errorf("quick %t: outcome %d, error %v; want outcome %d\n%+v", v.Quick, got, err, want, findings)
+	}
+	return findings
+}
+
+func TestReleasedEvidenceVerifies(t *testing.T) {
+	dirs, err := filepath.Glob("testdata/*/*/" + report.EvidenceFile)
+	if err != nil || len(dirs) < 17 {
+		t.Fatalf("%d fixtures, %v; want at least 17", len(dirs), err)
+	}
+	for _, file := range dirs {
+		dir := filepath.Dir(file)
+		t.Run(dir, func(t *testing.T) {
+			raw, err := report.ReadEvidence(dir)
+			if err != nil {
+				t.Fatal(err)
+			}
+			full, quick := report.Verified, report.VerifiedInPart
+			switch filepath.Base(dir) {
+			case "timeout":
+				full = report.VerifiedInPart
+			case "dfs", "simulation": // no trace and no levels
+				quick = report.NotVerified
+			}
+			v := realVerifier()
+			wantOutcome(t, v, raw, full)
+			v.Quick = true
+			wantOutcome(t, v, raw, quick)
+		})
+	}
+}
+
+func TestReleasedTracesReplay(t *testing.T) {
+	files, err := filepath.Glob("testdata/*/traces/*.json")
+	if err != nil || len(files) < 6 {
+		t.Fatalf("%d fixtures, %v; want at least 6", len(files), err)
+	}
+	all := models.All()
+	for _, file := range files {
+		t.Run(file, func(t *testing.T) {
+			saved, err := render.ReadTrace(bytes.NewReader(must(os.ReadFile(file))))
+			if err != nil {
+				t.Fatal(err)
+			}
+			e := all[slices.IndexFunc(all, func(e catalog.Entry) bool { return e.Name == saved.Model })]
+			model := must(e.New(must(e.Constants(must(e.Parse(saved.Constants)), saved.Bug))))
+			guide := behaviour.NewGuide(must(model.Untyped().Compile(machine.CompileOptions{Every: true})))
+			path, _, err := guide.Follow(saved.Labels, saved.States, nil)
+			if err != nil || len(path) != len(saved.States) {
+				t.Fatalf("replayed %d of %d states: %v", len(path), len(saved.States), err)
+			}
+			if saved.Loop == nil && len(path[len(path)-1].Violated) == 0 {
+				t.Error("the last state violates nothing")
+			}
+		})
+	}
+}
+
+// must unwraps the result of a setup step that cannot fail with the committed fixtures.
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
