@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/safe"
 )
 
 // Entry is a model as a command line offers it: its constants with their
@@ -102,7 +104,7 @@ func (p *Param) Flag(v int) string {
 	if p.Switch {
 		return fmt.Sprintf("--%s=%v", p.Name, p.Value(v))
 	}
-	return fmt.Sprintf("--%s %v", p.Name, p.Value(v))
+	return fmt.Sprintf("--%s %s", p.Name, safe.ShellWord(fmt.Sprint(p.Value(v))))
 }
 
 // Range returns the least and the largest value.
