@@ -1,5 +1,9 @@
-# golangci-lint v2. Nothing runs but what is listed; an exclusion says why.
+# golangci-lint v2. Run it with .ci/lint, which reports only on new code.
 version: "2"
+
+run:
+  relative-path-mode: wd
+  allow-serial-runners: true
 
 linters:
   default: none
@@ -7,12 +11,16 @@ linters:
     - errcheck
     - govet
     - ineffassign
+    - lll
     - revive
     - staticcheck
     - unconvert
     - unused
     - usetesting
   settings:
+    lll:
+      line-length: 120
+      tab-width: 1
     staticcheck:
       # QF: suggestions for an editor, not mistakes. ST1000, ST1003, ST1016, ST1020
       # to ST1022: off in staticcheck itself, and revive says the same of comments.
