@@ -195,14 +195,15 @@ func statusIn(t *testing.T, situation string) int {
 	return status
 }
 
-// statusEntry is a counter from 0 to 3 with a choice of faults, and a written proof that cites nothing.
+// statusEntry is a counter from 0 to 3 with a choice of faults, and a written proof that is out of date.
 func statusEntry() catalog.Entry {
 	type state struct{ X int8 }
+	const proof = "### Lemma 1\n\nIt holds.\n\nPROOF: By inspection.\n\nCHECKED: `Safe`: true.\n"
 	faults := []string{"none", "assumption", "deadlock", "safety", "liveness", "unreachable"}
 	return catalog.Entry{
 		Name: "m", Params: []catalog.Param{{Name: "fault", Choices: faults}},
 		Proof: &catalog.Proof{
-			File: "proof.md", Files: fstest.MapFS{"proof.md": {Data: []byte("# Proof\n")}},
+			File: "proof.md", Files: fstest.MapFS{"proof.md": {Data: []byte(proof)}},
 			Obligations: []catalog.Obligation{catalog.Holds("Safe", catalog.Scope{})},
 		},
 		New: func(c catalog.Constants) (spec.Checkable, error) {
@@ -296,16 +297,16 @@ func flagSamples(t *testing.T, command []string, name, usage string) (samples []
 		return []string{name}
 	}
 	choices := strings.Split(regexp.MustCompile(`[\w-]+(\|[\w-]+)+`).FindString(usage), "|")
+	for choice := range shellCompletions(t, append(command, name, "")...) {
+		choices = append(choices, choice)
+	}
 	for _, choice := range choices {
-		if sample := name + "=" + choice; choice != "" && acceptsFlags(t, command, sample) {
+		sample := name + "=" + choice
+		if choice != "" && !slices.Contains(samples, sample) && acceptsFlags(t, command, sample) {
 			samples = append(samples, sample)
 		}
 	}
-	values := []string{"1GiB", "2s", "2", "0.5", "a=b", "127.0.0.1:0", "consensus"}
-	for value := range shellCompletions(t, append(command, name, "")...) {
-		values = append(values, value)
-	}
-	for _, value := range values {
+	for _, value := range []string{"x", "2s", "1GiB", "2", "127.0.0.1:0", "consensus"} {
 		if sample := name + "=" + value; samples == nil && acceptsFlags(t, command, sample) {
 			return []string{sample}
 		}

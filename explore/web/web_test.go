@@ -2,17 +2,21 @@ package web_test
 
 import (
 	"context"
+	"encoding/json"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
-	"time"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explore/web"
 	"github.com/mcheck/mcheck/models"
+	"github.com/mcheck/mcheck/spec"
 )
 
 // TestHandler: the page and its answers are for this machine and this origin, and an error is a line.
@@ -56,17 +60,49 @@ func TestHandler(t *testing.T) {
 	}
 }
 
-// TestCancel: the server ends what the browser does not want to know any more. These would take days, and minutes.
+// TestCancel checks that the server stops working on a request that the browser has abandoned, and reports no result.
 func TestCancel(t *testing.T) {
-	for _, request := range []string{
-		`{"model":"raft","constants":{"nodes":"7","terms":"8"},"find":"anything"}`,
-		`{"model":"raft","path":"0` + strings.Repeat(".0", 400_000) + `"}`,
+	const cancelAt, pathLength, last = 100, 5_000, 1_000_000
+	type counter struct{ N int32 }
+	for _, c := range []struct {
+		name, request string
+		steps         int32 // that the request takes unless it is cancelled
+		status        int
+	}{
+		{"search", `{"model":"counter","find":"anything"}`, last, http.StatusOK},
+		{"path", `{"model":"counter","path":"0` + strings.Repeat(".0", pathLength) + `"}`, pathLength, 422},
 	} {
-		ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
-		defer cancel()
-		r := httptest.NewRequestWithContext(ctx, http.MethodPost, "/api/answer", strings.NewReader(request))
-		r.Host = "localhost"
-		web.Handler(explore.NewService(models.All())).ServeHTTP(httptest.NewRecorder(), r)
+		t.Run(c.name, func(t *testing.T) {
+			ctx, cancel := context.WithCancel(t.Context())
+			defer cancel()
+			var finished atomic.Bool
+			model := spec.Model[counter]{
+				Name: "counter", Init: slices.Values([]counter{{}}),
+				Actions: []spec.Action[counter]{spec.Do("Count", func(s *counter) bool {
+					if s.N == last {
+						return false // a deadlock, which a complete search finds
+					}
+					if s.N++; s.N == cancelAt {
+						cancel()
+					} else if s.N == c.steps {
+						finished.Store(true)
+					}
+					return true
+				})},
+			}
+			r := httptest.NewRequestWithContext(ctx, http.MethodPost, "/api/answer", strings.NewReader(c.request))
+			r.Host = "localhost"
+			w := httptest.NewRecorder()
+			web.Handler(explore.NewService([]catalog.Entry{catalog.Single(model)})).ServeHTTP(w, r)
+
+			if ctx.Err() == nil || finished.Load() {
+				t.Errorf("cancelled: %v, finished: %v; want the work to stop early", ctx.Err(), finished.Load())
+			}
+			var view explore.View
+			if err := json.Unmarshal(w.Body.Bytes(), &view); err != nil || w.Code != c.status || view.Refuted {
+				t.Errorf("got %d %.200s (%v), want status %d and no counterexample", w.Code, w.Body, err, c.status)
+			}
+		})
 	}
 }
 

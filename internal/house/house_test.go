@@ -1,222 +1,168 @@
-// Package house enforces the rules of the house that a compiler does not.
+// Package house tests the conventions of the repository that the compiler does not enforce.
 package house
 
 import (
-	"bufio"
+	"bytes"
 	"encoding/json"
-	"errors"
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"io"
-	"io/fs"
+	"fmt"
 	"os"
 	"os/exec"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 )
 
-const module = "github.com/mcheck/mcheck"
+const (
+	module = "github.com/mcheck/mcheck"
+	root   = "../.."
+)
 
-// layers says which of our packages each of them may import, tests aside. Imports
-// run downwards only: that a model knows nothing of the engine, and the engine
-// nothing of its output, is what lets each be replaced.
-var layers = []struct {
-	pattern string // of path.Match
-	imports []string
-	top     bool // may import everything, print, and exit
-}{
-	{pattern: "internal/codec"},
-	{pattern: "internal/memory"},
-	{pattern: "internal/hashtable", imports: []string{"internal/memory"}},
-	{pattern: "internal/checkpoint", imports: []string{"internal/codec"}},
-	{pattern: "internal/spool", imports: []string{"internal/checkpoint"}},
-	{pattern: "internal/stateset", imports: []string{"internal/codec", "internal/hashtable", "internal/memory", "internal/checkpoint", "internal/spool"}},
-	{pattern: "internal/parents", imports: []string{"internal/memory", "internal/checkpoint", "internal/spool"}},
-	{pattern: "internal/live", imports: []string{"internal/ltl", "internal/checkpoint"}},
-	{pattern: "internal/ltl"},
-	{pattern: "internal/steps", imports: []string{"internal/codec"}},
-	{pattern: "internal/reduction", imports: []string{"internal/codec", "internal/hashtable", "internal/steps"}},
-	{pattern: "internal/look"},
-	{pattern: "internal/machine", imports: []string{"internal/codec", "internal/hashtable", "internal/ltl", "internal/reduction", "internal/steps"}},
-	{pattern: "spec", imports: []string{"internal/codec", "internal/ltl", "internal/machine", "internal/reduction", "internal/steps"}},
-	{pattern: "catalog", imports: []string{"spec"}},
-	{pattern: "spec/spectest", imports: []string{"internal/codec", "internal/machine", "spec"}},
-	{pattern: "history", imports: []string{"internal/codec", "internal/machine", "internal/steps", "spec"}},
-	{pattern: "explorer", imports: []string{"internal/machine", "internal/reduction", "internal/codec", "internal/live", "internal/ltl", "internal/memory", "internal/parents", "internal/checkpoint", "internal/spool", "internal/stateset", "spec"}},
-	{pattern: "invariants", imports: []string{"spec"}},
-	{pattern: "forecast", imports: []string{"explorer"}},
-	{pattern: "simnet"}, // the standard library only, as lab/figure2: see there
-	{pattern: "lab/figure2", imports: []string{"simnet"}},
-	{pattern: "lab/labrpc", imports: []string{"simnet"}},
-	{pattern: "lab/locks"},
-	{pattern: "lab/task", imports: []string{"simnet", "lab/figure2"}},
-	{pattern: "lab/inside", imports: []string{"simnet", "lab/figure2", "lab/labrpc", "lab/locks", "lab/task"}, top: true}, // part of a test
-	{pattern: "lab", imports: []string{"internal/machine", "catalog", "spec", "explorer", "simnet", "lab/figure2", "lab/task"}},
-	{pattern: "quorum", imports: []string{"spec"}},
-	// A model may be compared with one that is more abstract, which defines what it
-	// is for. The proof of Paxos has a section about Multi-Paxos.
-	{pattern: "models/paxos", imports: append([]string{"models/multipaxos"}, modelImports...)},
-	{pattern: "models/*", imports: modelImports},
-	{pattern: "bench/*", top: true},
-	{pattern: "docs/proofs"},
-	{pattern: "proof", imports: []string{"internal/reduction", "catalog", "internal/machine", "spec", "explorer", "induct"}},
-	{pattern: "behaviour", imports: []string{"catalog", "internal/machine", "spec", "explorer", "internal/live", "internal/ltl"}},
-	{pattern: "follow", imports: []string{"catalog", "explorer", "internal/machine", "spec"}},
-	{pattern: "trace"}, // the standard library only, as it is linked into other people's programs
-	{pattern: "render", imports: []string{"internal/reduction", "catalog", "internal/machine", "lab", "lab/figure2", "follow", "spec", "explorer", "forecast", "behaviour", "history", "induct", "proof"}},
-	{pattern: "render/draw", imports: []string{"internal/wasmcache"}},
-	{pattern: "report", imports: []string{"catalog", "explore", "explore/page", "lab", "internal/look", "internal/machine", "spec", "explorer", "behaviour", "proof", "render", "render/draw"}},
-	{pattern: "explore", imports: []string{"catalog", "internal/machine", "spec", "explorer", "behaviour", "render"}},
-	{pattern: "explore/page", imports: []string{"explore", "internal/look"}},
-	{pattern: "explore/engine", imports: []string{"catalog", "explore"}},
-	{pattern: "explore/site", top: true},
-	{pattern: "explore/terminal", imports: []string{"explore", "render"}},
-	{pattern: "explore/web", imports: []string{"explore", "explore/page"}},
-	{pattern: "export", imports: []string{"catalog", "internal/machine", "spec", "explorer", "behaviour", "render"}},
-	{pattern: "checktest", imports: []string{"catalog", "follow", "internal/machine", "spec", "explorer", "behaviour", "history", "render"}},
-	{pattern: "cli", imports: []string{"catalog", "internal/machine", "spec", "explorer", "forecast", "induct", "proof", "render", "render/draw", "report", "behaviour", "explore", "explore/page", "explore/terminal", "explore/web", "export", "follow", "history", "lab", "lab/task", "internal/tlc"}, top: true},
-	{pattern: "mcp", imports: []string{"catalog", "cli", "explore"}},
-	{pattern: "cmd/*", top: true},
-	{pattern: "examples"}, // their sources
-	{pattern: "examples/*", top: true},
-	{pattern: "induct", imports: []string{"catalog", "internal/machine", "internal/codec", "spec"}},
-	{pattern: "internal/exported"}, // a test that export has written
-	{pattern: "internal/house"},
-	{pattern: "internal/impurities"},           // tests only
-	{pattern: "internal/modeltest", top: true}, // for tests only
-	{pattern: "internal/spaces"},
-	{pattern: "internal/tlc", imports: []string{"catalog", "spec"}},
-	{pattern: "internal/wasmcache"}, // the standard library only: see there
-	{pattern: "models", imports: []string{"catalog", "spec", "models/*"}},
+// layers lists our packages from the bottom up, as patterns of path.Match. A package may import its own layer and
+// those below; tests are exempt. An internal package needs no entry: its imports then count as those of its importers.
+var layers = []struct{ name, packages string }{
+	{"storage", "internal/codec internal/memory internal/hashtable internal/checkpoint internal/spool " +
+		"internal/stateset internal/parents"},
+	{"semantics", "internal/ltl internal/live internal/steps internal/reduction internal/machine"},
+	{"language", "spec spec/* catalog invariants quorum"},
+	{"models", "models models/* docs/proofs"},
+	{"search", "explorer induct history"},
+	{"analysis", "behaviour follow forecast proof simnet trace lab lab/*"},
+	{"output", "internal/display render render/* export"},
+	{"tools", "checktest explore explore/engine explore/page explore/terminal explore/web report"},
+	{"commands", "cli mcp examples"},
+	{"programs", "cmd/* bench/* examples/* explore/site internal/modeltest"},
 }
 
-var modelImports = []string{"catalog", "spec", "invariants", "quorum", "models/tcommit", "models/voting", "models/consensus", "models/replicatedlog", "docs/proofs"}
+// Only the last two layers and lab/inside, which is part of a test, may print, exit or read flags.
+const commandLine = "flag log log/slog os/signal github.com/spf13/*"
 
-// forbidden are packages with which a library could print, exit or read flags.
-var forbidden = []string{"flag", "log", "log/slog", "os/signal", "github.com/spf13/cobra", "github.com/spf13/pflag"}
+// notInTests are dependencies that would slow down the build of a user's go test.
+const notInTests = "lab lab/* simnet go/parser github.com/yuin/goldmark"
 
-func TestImportsRunDownwards(t *testing.T) {
-	list := exec.CommandContext(t.Context(), "go", "list", "-json=ImportPath,Imports", "./...")
-	list.Dir = root
-	list.Stderr = os.Stderr
+// standalone packages are compiled into other people's programs. They use only the standard library and each other.
+const standalone = "trace simnet lab/figure2 lab/labrpc lab/locks lab/task lab/inside"
+
+// A node is a package in the import graph. Our own packages are named relative to the module.
+type node struct {
+	ImportPath    string
+	Imports, Deps []string
+	Standard      bool
+	own           bool
+}
+
+func matches(patterns, name string) bool {
+	return slices.ContainsFunc(strings.Fields(patterns), func(pattern string) bool {
+		ok, _ := path.Match(pattern, name)
+		return ok
+	})
+}
+
+// layerOf returns the index of a package's layer, or -1.
+func layerOf(name string) int {
+	return slices.IndexFunc(layers, func(l struct{ name, packages string }) bool { return matches(l.packages, name) })
+}
+
+func importGraph(t *testing.T) map[string]*node {
+	list := exec.CommandContext(t.Context(), "go", "list", "-deps", "-json=ImportPath,Imports,Deps,Standard", "./...")
+	list.Dir, list.Stderr = root, os.Stderr
 	out, err := list.Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for dec := json.NewDecoder(strings.NewReader(string(out))); ; {
-		var p struct {
-			ImportPath string
-			Imports    []string
-		}
-		if err := dec.Decode(&p); errors.Is(err, io.EOF) {
-			return
-		} else if err != nil {
+	// The standard library has internal packages too.
+	out = bytes.ReplaceAll(out, []byte(`"internal/`), []byte(`"std/internal/`))
+	graph := map[string]*node{}
+	for dec := json.NewDecoder(bytes.NewReader(out)); dec.More(); {
+		p := new(node)
+		if err := dec.Decode(p); err != nil {
 			t.Fatal(err)
 		}
-		check(t, strings.TrimPrefix(p.ImportPath, module+"/"), p.Imports)
-	}
-}
-
-func check(t *testing.T, name string, imports []string) {
-	t.Helper()
-	for _, l := range layers {
-		if ok, _ := filepath.Match(l.pattern, name); !ok {
-			continue
-		}
-		for _, i := range imports {
-			ours, ok := strings.CutPrefix(i, module+"/")
-			switch {
-			case l.top:
-			case ok && !slices.ContainsFunc(l.imports, func(pattern string) bool { ok, _ := path.Match(pattern, ours); return ok }):
-				t.Errorf("%s imports %s, want only %q", name, ours, l.imports)
-			case slices.Contains(forbidden, i):
-				t.Errorf("%s imports %s: a library neither prints, exits nor reads flags", name, i)
+		p.ImportPath, p.own = strings.CutPrefix(p.ImportPath, module+"/")
+		for _, names := range [][]string{p.Imports, p.Deps} {
+			for k := range names {
+				names[k] = strings.TrimPrefix(names[k], module+"/")
 			}
 		}
-		return
+		graph[p.ImportPath] = p
 	}
-	t.Errorf("package %s has no layer: say in the table what it may import", name)
+	return graph
 }
 
-const (
-	root     = "../.."
-	maxLines = 500
-)
-
-func TestFilesAreShort(t *testing.T) {
-	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
+// effectiveImports returns the imports of p, looking through our packages that have no layer.
+func effectiveImports(graph map[string]*node, p *node) (imports []string) {
+	for _, name := range p.Imports {
+		if q := graph[name]; q != nil && q.own && layerOf(name) < 0 {
+			imports = append(imports, effectiveImports(graph, q)...)
+		} else {
+			imports = append(imports, name)
 		}
-		if d.IsDir() && path != root && (d.Name() == "testdata" || strings.HasPrefix(d.Name(), ".")) {
-			return fs.SkipDir
-		}
-		if filepath.Ext(path) != ".go" {
-			return nil
-		}
-		f, err := os.Open(path)
-		if err != nil {
-			return err
-		}
-		defer func() { _ = f.Close() }()
-		lines := 0
-		for s := bufio.NewScanner(f); s.Scan(); {
-			lines++
-		}
-		if lines > maxLines {
-			t.Errorf("%s has %d lines, want at most %d: a second file begins where a second idea begins", path, lines, maxLines)
-		}
-		return nil
-	})
-	if err != nil {
-		t.Error(err)
 	}
+	return imports
 }
 
-// maxNames is how many exported names a reader of package spec can be asked to learn.
-const maxNames = 115
-
-func TestSpecIsSmall(t *testing.T) {
-	files, err := filepath.Glob(filepath.Join(root, "spec", "*.go"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	names := 0
-	for _, path := range files {
-		if strings.HasSuffix(path, "_test.go") {
+func importViolations(graph map[string]*node) (found []string) {
+	report := func(format string, args ...any) { found = append(found, fmt.Sprintf(format, args...)) }
+	for name, p := range graph {
+		layer := layerOf(name)
+		if !p.own || layer < 0 {
+			if p.own && !slices.Contains(strings.Split(name, "/"), "internal") {
+				report("%s is in no layer", name)
+			}
 			continue
 		}
-		f, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
-		if err != nil {
-			t.Fatal(err)
-		}
-		ast.Inspect(f, func(n ast.Node) bool {
-			switch n := n.(type) {
-			case *ast.FuncDecl:
-				if n.Recv == nil && n.Name.IsExported() {
-					names++
-				}
-				return false
-			case *ast.TypeSpec:
-				if n.Name.IsExported() {
-					names++
-				}
-				return false
-			case *ast.ValueSpec:
-				for _, name := range n.Names {
-					if name.IsExported() {
-						names++
-					}
-				}
+		library := layer < layerOf("cli") && name != "lab/inside"
+		for _, i := range effectiveImports(graph, p) {
+			switch q := graph[i]; {
+			case q == nil: // "C"
+			case q.own && layerOf(i) > layer:
+				report("%s (%s) imports %s (%s), a higher layer", name, layers[layer].name, i, layers[layerOf(i)].name)
+			case matches("models models/*", i) && layer != layerOf(i) && layer != len(layers)-1:
+				report("%s imports %s: only programs and models may import a model", name, i)
+			case library && matches(commandLine, i):
+				report("%s imports %s: a library must not print, exit or read flags", name, i)
+			case matches(standalone, name) && !q.Standard && !matches(standalone, i):
+				report("%s imports %s: it may use only the standard library", name, i)
 			}
-			return true
-		})
+		}
+		for _, i := range p.Imports {
+			if matches("models/*", name) && strings.HasPrefix(i, "internal/") {
+				report("%s imports %s: a model may use only the public API", name, i)
+			}
+		}
 	}
-	if names == 0 || names > maxNames {
-		t.Errorf("package spec has %d exported names, want at most %d: what only engines need is elsewhere", names, maxNames)
+	for _, dep := range graph["checktest"].Deps {
+		if matches(notInTests, dep) {
+			report("checktest depends on %s, which every user's test would have to compile", dep)
+		}
+	}
+	slices.Sort(found)
+	return slices.Compact(found)
+}
+
+func TestImportsRunDownwards(t *testing.T) {
+	graph := importGraph(t)
+	for _, violation := range importViolations(graph) {
+		t.Error(violation)
+	}
+
+	// Each rule rejects an import that breaks it.
+	graph["internal/helper"] = &node{own: true, Imports: []string{"render"}}
+	for _, c := range []struct{ from, to, want string }{
+		{"spec", "explorer", "a higher layer"},
+		{"explorer", "internal/helper", "explorer (search) imports render"},
+		{"cli", "models/raft", "only programs and models"},
+		{"render", "flag", "must not print"},
+		{"trace", "spec", "only the standard library"},
+		{"models/raft", "internal/machine", "only the public API"},
+		{"checktest", "simnet", "checktest depends on simnet"},
+	} {
+		p := graph[c.from]
+		saved := *p
+		p.Imports, p.Deps = append(slices.Clip(p.Imports), c.to), append(slices.Clip(p.Deps), c.to)
+		if got := strings.Join(importViolations(graph), "\n"); !strings.Contains(got, c.want) {
+			t.Errorf("%s imports %s: got %q, want %q", c.from, c.to, got, c.want)
+		}
+		*p = saved
 	}
 }

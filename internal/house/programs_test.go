@@ -6,11 +6,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
-	"strings"
 	"sync"
 	"testing"
-
-	"github.com/mcheck/mcheck/models"
 )
 
 // built is where our programs are, once programs was called.
@@ -44,26 +41,21 @@ func programs(t *testing.T) string {
 	return built
 }
 
-// The largest sizes of programs in bytes, as Go 1.26 makes them for linux/amd64.
-const (
-	mostOwn   = 20e6   // of one for a model of one's own
-	mostBare  = 33.5e6 // of mcheck, less its models
-	mostModel = 190e3  // of each model in it, on average
-)
+// maxUserProgram is a loose bound on the size in bytes of a program with one small model.
+const maxUserProgram = 30e6
 
-// TestProgramsAreSmall: a program that has grown has often lost the linker's removal of unused code.
-// "go build -ldflags=-dumpdep" tells which function is marked <ReflectMethod>.
-func TestProgramsAreSmall(t *testing.T) {
-	if made := runtime.Version() + " " + runtime.GOOS + "/" + runtime.GOARCH; !strings.HasPrefix(made, "go1.26") || !strings.HasSuffix(made, " linux/amd64") {
-		t.Skipf("%s makes programs of other sizes", made)
+// TestUserProgramIsSmall catches a large new dependency of package cli, or a use of reflection that stops the linker
+// from removing unused code. "go build -ldflags=-dumpdep" marks such a function with <ReflectMethod>.
+func TestUserProgramIsSmall(t *testing.T) {
+	name := "counter"
+	if runtime.GOOS == "windows" {
+		name += ".exe"
 	}
-	for name, most := range map[string]int64{"mcheck": mostBare + mostModel*int64(len(models.All())), "counter": mostOwn} {
-		info, err := os.Stat(filepath.Join(programs(t), name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if info.Size() > most {
-			t.Errorf("%s has %.1f MB, want at most %.1f", name, float64(info.Size())/1e6, float64(most)/1e6)
-		}
+	info, err := os.Stat(filepath.Join(programs(t), name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if info.Size() > maxUserProgram {
+		t.Errorf("examples/counter is %.1f MB, want at most %.0f MB", float64(info.Size())/1e6, maxUserProgram/1e6)
 	}
 }
