@@ -72,10 +72,10 @@ func TestWhyVoteOnce(t *testing.T) {
 	ctx := explore(t, "raft")
 	do(t, ctx, chromedp.SetValue("#bugs select", "double-vote"), chromedp.Evaluate(`document.querySelector("#bugs select").dispatchEvent(new Event("change"))`, nil))
 	until(t, ctx, `document.querySelector("#doc").textContent.includes("grants its vote again")`)
-	click(t, ctx, "Find what goes wrong")
+	click(t, ctx, "Find a violation")
 	until(t, ctx, article+`.includes("s1 and s2 both hold the leadership of term 1")`)
 	picture(t, ctx, "explore", "find")
-	click(t, ctx, "See the step that is the mistake")
+	click(t, ctx, "Go to the faulty step")
 	until(t, ctx, article+`.includes("votedFor is null or candidateId")`)
 	if got := value[string](t, ctx, `document.querySelector(".acted .changed").innerText`); !strings.Contains(got, "votedFor") {
 		t.Errorf("the mistake changes %q, want votedFor", got)
@@ -84,19 +84,20 @@ func TestWhyVoteOnce(t *testing.T) {
 
 	// The browser's button goes back, and the keys go from step to step.
 	do(t, ctx, chromedp.NavigateBack())
-	until(t, ctx, heading+`.startsWith("11 of 11")`)
+	until(t, ctx, heading+`.startsWith("State 10 of 10")`)
 	do(t, ctx, chromedp.KeyEvent(kb.ArrowLeft))
-	until(t, ctx, heading+`.startsWith("10 of 11")`)
+	until(t, ctx, heading+`.startsWith("State 9 of 10")`)
 	do(t, ctx, chromedp.KeyEvent(kb.Home))
-	until(t, ctx, heading+`.startsWith("1 of 11")`)
+	until(t, ctx, heading+`.startsWith("State 0 of 10")`)
 }
 
 // TestDeliver: a click on a message delivers it, and the link to the state after it leads there again.
 func TestDeliver(t *testing.T) {
 	ctx := explore(t, "raft", "--terms", "1")
 	for _, step := range []struct{ click, want string }{
-		{"Timeout s1", "2 of 2: Timeout"}, {"RequestVote s1", "3 of 3: RequestVote"},
-		{"s1 → s2 RequestVoteRequest", "4 of 4: UpdateTerm"}, {"s1 → s2 RequestVoteRequest", "5 of 5: HandleRequestVoteRequest"},
+		{"Timeout s1", "State 1 of 1: Timeout"}, {"RequestVote s1", "State 2 of 2: RequestVote"},
+		{"s1 → s2 RequestVoteRequest", "State 3 of 3: UpdateTerm"},
+		{"s1 → s2 RequestVoteRequest", "State 4 of 4: HandleRequestVoteRequest"},
 	} {
 		click(t, ctx, step.click)
 		until(t, ctx, heading+`.startsWith("`+step.want+`")`)

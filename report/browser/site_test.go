@@ -33,7 +33,7 @@ func TestSite(t *testing.T) {
 	}
 	ctx := open(t, "file://"+filepath.Join(dir, "index.html")+"#model=raft&bug=double-vote")
 	until(t, ctx, `document.querySelector("article h2")`)
-	click(t, ctx, "Find what goes wrong")
+	click(t, ctx, "Find a violation")
 	until(t, ctx, article+`.includes("s1 and s2 both hold the leadership of term 1")`)
 	picture(t, ctx, "site", "find")
 }
@@ -48,9 +48,9 @@ func TestReportExplored(t *testing.T) {
 	ctx := open(t, "file://"+filepath.Join(dir, "explore.html"))
 	until(t, ctx, article+`.includes("s1 and s2 both hold the leadership of term 1")`)
 	do(t, ctx, chromedp.KeyEvent(kb.Home))
-	until(t, ctx, heading+`.startsWith("1 of 11")`)
+	until(t, ctx, heading+`.startsWith("State 0 of 10")`)
 	click(t, ctx, "Timeout s3")
-	until(t, ctx, heading+`.startsWith("2 of 2: Timeout")`)
+	until(t, ctx, heading+`.startsWith("State 1 of 1: Timeout")`)
 	if value[bool](t, ctx, `[...document.querySelectorAll("select, #find button")].some(e => e.checkVisibility())`) {
 		t.Error("the page offers what it has no answers to")
 	}
