@@ -162,6 +162,9 @@ func exampleRange(e *catalog.Entry) string {
 	}
 	p := e.Params[k]
 	low := max(p.Min, p.Default-1)
+	if e.Nodes == (catalog.NodeCount{Param: p.Name}) && paramNamed(e, nodesFlag) == nil {
+		p.Name = nodesFlag
+	}
 	return fmt.Sprintf("--%s %d..%d", p.Name, low, low+1)
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,9 +67,14 @@ func (o *option[T]) String() string { return o.text }
 // Type implements pflag.Value.
 func (o *option[T]) Type() string { return o.kind }
 
-// number accepts integers in a range.
+var groupedDigits = regexp.MustCompile(`^\d{1,3}([,_]\d{3})+$`)
+
+// number accepts integers in a range. Digits may be grouped, as they are in results: 1,000,000.
 func number[T int | uint64](low, high T) *option[T] {
 	return &option[T]{kind: "int", parse: func(text string) (T, error) {
+		if groupedDigits.MatchString(text) {
+			text = strings.NewReplacer(",", "", "_", "").Replace(text)
+		}
 		v, err := strconv.ParseInt(text, 10, 64)
 		if err != nil || v < 0 && low >= 0 || cmp.Compare(T(v), low) < 0 || cmp.Compare(T(v), high) > 0 {
 			return 0, fmt.Errorf("expected %s", integers(low, high))

@@ -26,7 +26,7 @@ const rootStatuses = `Exit status:
    0  success: the properties hold       12  a safety property is violated
    1  error                              13  a liveness property is violated
    2  invalid command line               14  a required witness is unreachable
-   3  incomplete, or not verified        15  TLC disagrees, or a written proof is out of date
+   3  incomplete: there is no verdict    15  TLC disagrees, or a written proof is out of date
   10  an assumption on constants fails   16  a report is malformed or does not match a new run
   11  deadlock                           17  the model has changed since the report
 `
@@ -99,7 +99,9 @@ func (a *app) commandHelp(w *strings.Builder, c *cobra.Command) {
 	case v != nil:
 		sample := a.modelCommand(v, &catalog.Entry{Name: "MODEL"})
 		usage, flags = c.CommandPath()+" "+sample.Use, sample.Flags()
-	case !flags.HasAvailableFlags() || usages(flags, false) == "":
+	case name == "resume" && c.DisableFlagParsing:
+		flags = a.resumeFlags()
+	case usages(flags, false) == "":
 		usage = c.Parent().CommandPath() + " " + c.Use
 	}
 	fmt.Fprintf(w, "%s\n\nUsage: %s\n", strings.TrimSpace(about), usage)
@@ -124,6 +126,17 @@ func (a *app) commandHelp(w *strings.Builder, c *cobra.Command) {
 		fmt.Fprintf(w, "\nA model's constants, such as --nodes, are also flags. To see them, run: %s MODEL --help\n",
 			c.CommandPath())
 	}
+}
+
+// resumeFlags returns the flags of a check that are commonly changed when it is resumed.
+func (a *app) resumeFlags() *pflag.FlagSet {
+	all := a.modelCommand(verbNamed(checkVerb), &catalog.Entry{}).Flags()
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	flags.SortFlags = false
+	for _, name := range strings.Fields("workers max-states timeout mem dir checkpoint-every json quiet svg png dot") {
+		flags.AddFlag(all.Lookup(name))
+	}
+	return flags
 }
 
 // usages describes either the flags that set constants or the other ones.

@@ -31,6 +31,8 @@ func (a *app) selectionError(c *cobra.Command, args []string) error {
 			return usagef("missing shell: expected one of %s", strings.Join(commands, ", "))
 		}
 		return usagef("unknown shell %q: %w", args[0], known("shell", args[0], commands))
+	case len(args) > 0 && isFlag(args[0]) && slices.Contains(commands, strings.TrimLeft(args[0], "-")):
+		return usagef("unknown flag %s; did you mean: %s", args[0], a.suggest(strings.TrimLeft(args[0], "-")))
 	case len(args) == 0 || isFlag(args[0]):
 		return usagef("missing model; usage: %s MODEL [flags]; %s", c.CommandPath(), a.whichModels())
 	case c.HasParent():
@@ -161,6 +163,8 @@ func (a *app) flagError(c *cobra.Command, err error) error {
 		return usagef("prove does not take %s%s: the proof specifies the constants of each instance", dashes, name)
 	case e != nil && name == nodesFlag && c.Flags().Lookup(nodesFlag) == nil:
 		return noNodesError(e)
+	case e != nil && c.Flags().Lookup(name) == nil && (verbNamed(name) != nil || name == "list"):
+		return usagef("unknown flag %s%s; did you mean: %s", dashes, name, a.suggest(name, e.Name))
 	}
 	return usagef("unknown flag %s%s; %s", dashes, name, flagHint(c, name))
 }
