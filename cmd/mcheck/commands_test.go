@@ -1,0 +1,210 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// output returns what a command line that must succeed prints.
+func output(t *testing.T, args ...string) string {
+	t.Helper()
+	var out, errs strings.Builder
+	if status := program.Run(t.Context(), append([]string{"mcheck"}, args...), nil, &out, &errs); status != 0 {
+		t.Fatalf("mcheck %s: status %d: %s", strings.Join(args, " "), status, &errs)
+	}
+	return out.String()
+}
+
+// listedCommand is a line of the program's help.
+type listedCommand struct{ group, name, summary string }
+
+var commandLine = regexp.MustCompile(`^    (\w+) +(.*)$`)
+
+func listedCommands(t *testing.T) (all []listedCommand) {
+	t.Helper()
+	_, text, _ := strings.Cut(output(t, "help"), "\nCommands:\n")
+	text, _, _ = strings.Cut(text, "\n\n")
+	group := ""
+	for line := range strings.SplitSeq(text, "\n") {
+		if m := commandLine.FindStringSubmatch(line); m != nil {
+			all = append(all, listedCommand{group, m[1], m[2]})
+		} else {
+			group = strings.TrimSpace(line)
+		}
+	}
+	return all
+}
+
+func TestHelpListsEveryCommand(t *testing.T) {
+	var listed, completed []string
+	for _, c := range listedCommands(t) {
+		listed = append(listed, c.name)
+		if c.group == "Other" && !slices.Contains([]string{"completion", "help", "mcp", "version"}, c.name) {
+			t.Errorf("%s is in no group of the help", c.name)
+		}
+	}
+	for line := range strings.Lines(output(t, "__complete", "")) {
+		if name, _, ok := strings.Cut(line, "\t"); ok {
+			completed = append(completed, name)
+		}
+	}
+	for _, e := range program.Models {
+		listed = append(listed, e.Name)
+	}
+	if diff := cmp.Diff(slices.Sorted(slices.Values(completed)), slices.Sorted(slices.Values(listed))); diff != "" {
+		t.Errorf("help differs from the command tree (-tree +help):\n%s", diff)
+	}
+}
+
+const referenceIntroduction = `# Command reference
+
+<!-- Generated from the command tree: go test ./cmd/mcheck -run TestCommandReference -update -->
+
+~mcheck MODEL [flags]~ checks a model. Every other task is a command: ~mcheck COMMAND [arguments] [flags]~.
+~mcheck help COMMAND~ prints the text of a section below, and ~mcheck help MODEL~ adds the model's constants and bugs.
+
+## Conventions
+
+- **Model names** ignore case, hyphens and underscores, and common names of protocols work: ~Raft~, ~multi-paxos~,
+  ~2pc~, ~two-phase-commit~. A program with only one model does not need the name.
+- **Constants** are flags, such as ~--terms 3~. ~--nodes N~ sets the number of processes in every model that has one.
+  If the model counts faults instead, N must be a legal size, such as 3f+1.
+- **Name conflicts.** A model takes precedence over a command with the same name, and a constant over a flag. In
+  ~clocks~, for example, ~--time~ is a constant, so only ~--timeout~ sets a time limit.
+- **Limits.** ~--timeout~ (or ~--time~), ~--mem~ and Ctrl-C apply from the start of a command, including while a model
+  is built and input is read. The result is then INCOMPLETE. In ~sweep~ and ~tlc~ the limits apply to each run; in
+  ~lab~ the time excludes compilation. A second Ctrl-C ends the program immediately.
+- **Output.** Results go to standard output; progress and errors go to standard error. ~--quiet~ hides progress.
+  Results are coloured on a terminal, unless ~NO_COLOR~ is set or ~TERM~ is ~dumb~.
+`
+
+// TestCommandReference checks that docs/reference/commands.md is current.
+func TestCommandReference(t *testing.T) {
+	var page strings.Builder
+	page.WriteString(strings.ReplaceAll(referenceIntroduction, "~", "`"))
+	commands := listedCommands(t)
+	page.WriteString("\n## Commands\n\n| Task | Command | Description |\n|---|---|---|\n")
+	for k, c := range commands {
+		if k > 0 && commands[k-1].group == c.group {
+			c.group = ""
+		}
+		fmt.Fprintf(&page, "| %s | [%s](#%[2]s) | %s |\n", c.group, c.name, c.summary)
+	}
+	_, statuses, _ := strings.Cut(output(t, "help"), "\nExit status:\n")
+	statuses, _, _ = strings.Cut(statuses, "\n\n")
+	fmt.Fprintf(&page, "\n## Exit status\n\n```text\n%s\n```\n", statuses)
+	for _, c := range commands {
+		fmt.Fprintf(&page, "\n## %s\n\n```text\n%s```\n", c.name, output(t, c.name, "--help"))
+	}
+
+	const path = "../../docs/reference/commands.md"
+	if *update {
+		if err := os.WriteFile(path, []byte(page.String()), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	stored, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(string(stored), page.String()); diff != "" {
+		t.Errorf("%s is out of date; run this test with -update (-stored +current):\n%s", path, diff)
+	}
+}
+
+// exampleFiles are the input files that examples name.
+var exampleFiles = map[string]string{
+	"system.log": "S1 [T0 F] starting election\nS2 [T1 F] granted vote to S1 T1\n",
+	"history.jsonl": `{"process":0,"type":"invoke","f":"put","key":"x","value":"a"}
+{"process":0,"type":"ok","f":"put","key":"x","value":"a"}
+`,
+	"requests.jsonl": "",
+}
+
+// TestExamples runs the two examples in the help of every command.
+func TestExamples(t *testing.T) {
+	t.Setenv("TLA2TOOLS", "")
+	// These examples need something that the test lacks, and must get as far as reporting that.
+	lacking := map[string]string{"mcheck tlc": "TLA2TOOLS", "mcheck lab": "raft1", "mcheck explore twopc\n": "terminal"}
+	if _, file, _, _ := runtime.Caller(0); !filepath.IsAbs(file) { // built with -trimpath
+		lacking["mcheck new"] = "source code"
+	}
+	for _, c := range listedCommands(t) {
+		_, text, _ := strings.Cut(output(t, c.name, "--help"), "\nExamples:\n")
+		examples := regexp.MustCompile(`(?m)^  # .*\n((?:  mcheck .*\n)+)`).FindAllStringSubmatch(text, -1)
+		if len(examples) != 2 {
+			t.Errorf("%s --help has %d examples, want 2", c.name, len(examples))
+		}
+		for _, example := range examples {
+			t.Run(c.name, func(t *testing.T) {
+				if c.name == "prove" && os.Getenv("MCHECK_FULL") != "1" {
+					example[1] = strings.TrimSpace(example[1]) + " --timeout 200ms\n"
+				}
+				t.Chdir(t.TempDir())
+				for name, text := range exampleFiles {
+					if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+						t.Fatal(err)
+					}
+				}
+				for line := range strings.Lines(example[1]) {
+					status, errs := shell(t, line)
+					works := slices.Contains([]int{0, 3, 12}, status)
+					for prefix, message := range lacking {
+						if strings.HasPrefix(line, "  "+prefix) {
+							works = strings.Contains(errs, message) && !strings.Contains(errs, "flag")
+						}
+					}
+					if !works {
+						t.Errorf("%s: status %d: %s", strings.TrimSpace(line), status, errs)
+					}
+				}
+			})
+		}
+	}
+}
+
+// shell runs a line of mcheck commands with pipes and redirections, and returns the last status and standard error.
+func shell(t *testing.T, line string) (status int, stderr string) {
+	t.Helper()
+	input := ""
+	for command := range strings.SplitSeq(line, " | ") {
+		command, target, _ := strings.Cut(strings.TrimSpace(command), " > ")
+		command, source, _ := strings.Cut(command, " < ")
+		if source != "" {
+			input = exampleFiles[source]
+		}
+		ctx, cancel := context.WithCancel(t.Context())
+		var out, errs strings.Builder
+		var stdout io.Writer = &out
+		if strings.Contains(command, "--web") { // serves until it is interrupted
+			stdout = cancelling(cancel)
+		}
+		status = program.Run(ctx, strings.Fields(command), strings.NewReader(input), stdout, &errs)
+		cancel()
+		input, stderr = out.String(), errs.String()
+		if target != "" {
+			if err := os.WriteFile(target, []byte(input), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	return status, stderr
+}
+
+// cancelling is a writer that cancels a context.
+type cancelling context.CancelFunc
+
+func (c cancelling) Write(b []byte) (int, error) {
+	c()
+	return len(b), nil
+}
