@@ -54,7 +54,7 @@ func TestHelpListsEveryCommand(t *testing.T) {
 		}
 	}
 	for line := range strings.Lines(output(t, "__complete", "")) {
-		if name, _, ok := strings.Cut(line, "\t"); ok {
+		if name, _, ok := strings.Cut(line, "\t"); ok && name != "__complete" {
 			completed = append(completed, name)
 		}
 	}

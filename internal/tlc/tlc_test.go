@@ -96,8 +96,8 @@ func TestConfigRefuses(t *testing.T) {
 	for says, job := range map[string]*Job{
 		"no property Unsafe":                        jobOf(sample, []string{"Unsafe"}),
 		"no line for the constants map[MaxTerm:4]":  jobOf(without, nil),
-		"want each name on a line of its own":       jobOf(several, nil),
-		"in no section that is known":               jobOf("Server = {s1}\n", nil),
+		"expected one name per line":                jobOf(several, nil),
+		"line is outside any known section":         jobOf("Server = {s1}\n", nil),
 		"no CONSTANT of Sample is known for colors": unknown,
 		"model sampled has no TLA+ module":          moduleless,
 		"Sample has no bugs":                        bugless,
