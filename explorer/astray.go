@@ -30,7 +30,8 @@ const fewEnabled = 30
 // Error says why in the first line, and lists the enabled steps on further ones.
 func (e *AstrayError) Error() string {
 	if e.Constraint != "" {
-		return fmt.Sprintf("step %d of the trace, %s, is not possible: the constraint %q excludes the state before it", e.At, e.Label, e.Constraint)
+		return fmt.Sprintf("step %d of the trace, %s, is not possible: constraint %q excludes the preceding state",
+			e.At, e.Label, e.Constraint)
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "step %d of the trace, %s, is not enabled", e.At, e.Label)
@@ -80,7 +81,7 @@ func (n *Navigator) Astray(from *Place, at int, label string) (err error) {
 		for _, a := range n.m.Actions {
 			names = append(names, a.Name)
 		}
-		e.Why = fmt.Sprintf("%s has no such action, only %s", n.m.Name, strings.Join(names, ", "))
+		e.Why = fmt.Sprintf("%s has no such action; its actions are %s", n.m.Name, strings.Join(names, ", "))
 		return e
 	}
 	action := n.m.Actions[why.Step.Action()]
@@ -90,9 +91,9 @@ func (n *Navigator) Astray(from *Place, at int, label string) (err error) {
 	case why.Absent && action.Handler:
 		e.Why = "no such message is in the network"
 	case why.Absent:
-		e.Why = "there are no such parameters in this state"
+		e.Why = "the action does not take these arguments in this state"
 	case why.Bound != "":
-		e.Why = "the bound " + why.Bound + " refuses it"
+		e.Why = "the bound " + why.Bound + " excludes it"
 	case why.Guard != "":
 		e.Why = why.Guard
 	default:

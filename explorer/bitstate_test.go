@@ -102,11 +102,11 @@ func TestBitstateRefuses(t *testing.T) {
 		opts  explorer.CheckOptions
 		want  string
 	}{
-		{m, explorer.CheckOptions{Options: explorer.Options{Bitstate: 100}}, "512 or more"},
+		{m, explorer.CheckOptions{Options: explorer.Options{Bitstate: 100}}, "the minimum is 512"},
 		{m, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20, Exact: true}}, "exact and bitstate"},
 		{m, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20, Order: explorer.Simulate}}, "simulation"},
 		{m, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20}, Certify: true}, "certify"},
-		{temporal, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20}, Liveness: true}, "where a step leads"},
+		{temporal, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20}, Liveness: true}, "does not store the state graph"},
 	} {
 		if _, err := explorer.Check(t.Context(), tt.model, tt.opts); err == nil || !strings.Contains(err.Error(), tt.want) {
 			t.Errorf("%v, want %q", err, tt.want)

@@ -38,7 +38,7 @@ func queues(take bool) spec.Model[queue] {
 // eight of them refused.
 func TestBoundKeepsUpdateFromOverflow(t *testing.T) {
 	for _, o := range searches {
-		r, err := explorer.Check(t.Context(), queues(false), explorer.CheckOptions{Options: o})
+		r, err := explorer.Check(t.Context(), queues(false), explorer.CheckOptions{Options: o, Properties: []string{}})
 		if err != nil {
 			t.Fatal(err)
 		}

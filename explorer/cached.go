@@ -13,7 +13,9 @@ import (
 // newCache returns the transition cache of the worker's interpreter, or nil if the search needs to know more of steps than
 // the states to which they lead.
 func (w *worker) newCache() machine.TransitionCache {
-	if w.search.opts.cacheOff || w.search.opts.guide != nil || w.search.trees != nil || w.search.opts.Order == Simulate || w.search.recording != nil || w.cert != nil || w.search.opts.Variables {
+	s := w.search
+	if s.plan.cacheOff || s.plan.guide != nil || s.trees != nil || s.opts.Order == Simulate || s.recording != nil ||
+		w.cert != nil || s.opts.Variables {
 		return nil
 	}
 	return w.TransitionCache()
@@ -22,7 +24,7 @@ func (w *worker) newCache() machine.TransitionCache {
 // cacheUse is what the ledger says of the cache.
 func (s *search) cacheUse() *CacheUse {
 	switch {
-	case s.opts.cacheOff:
+	case s.plan.cacheOff:
 		return &CacheUse{Dropped: cacheMismatch{}.Error()}
 	case !s.usesCache || s.totals.watched == s.totals.expanded:
 		return nil

@@ -1,23 +1,23 @@
 package explorer
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/goexit"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/reduction"
 	"github.com/mcheck/mcheck/spec"
 )
 
-// CheckOptions tells how to check a model: how to search, and what the verdict
-// may rest on.
+// CheckOptions configures a check: the search, the properties and the reductions.
 type CheckOptions struct {
 	Options
-	// Properties names those to check; nil means all but the temporal ones.
+	// Properties names those to check; nil means all but the temporal ones. If a model has no invariant or
+	// refinement to check, nil includes its temporal properties, unless other options exclude them.
 	Properties []string
 	// Liveness adds all temporal properties. They are decided on a graph of all
 	// states, in memory, without any reduction.
@@ -39,120 +39,77 @@ type CheckOptions struct {
 	Certify bool
 }
 
-// smallStates bounds the search that establishes a certificate before the run.
-const smallStates = 1_000_000
+// Check compiles the model and searches its reachable states. It uses the model's symmetry, and the message
+// reductions that a certificate has shown to be sound. The ledger lists the others, with the reason why they were
+// dropped. If a reduction turns out to be unsound during the search, Check searches again without it.
+func Check(ctx context.Context, model spec.Checkable, opts CheckOptions) (result *Result, err error) {
+	k := &checker{model: model, opts: opts}
+	if goexit.Catch(func() { result, err = k.check(ctx) }) {
+		return nil, exitError(model.Untyped().Name)
+	}
+	return result, err
+}
 
-// Check compiles the model and searches its reachable states. It uses the model's
-// symmetry, and those reductions of messages that a certificate has shown to be sound.
-// The ledger names the others, with the reason why they were dropped. If a reduction
-// turns out to be unfit during the search, Check searches again without it.
-func Check(ctx context.Context, model spec.Checkable, opts CheckOptions) (*Result, error) {
+// checker checks one model, in one or more searches.
+type checker struct {
+	// Fixed once prepare has returned.
+	model     spec.Checkable
+	opts      CheckOptions
+	unasked   []TemporalStatus        // temporal properties that are not checked
+	unreduced string                  // why checking temporal properties disables reductions; empty if none is checked
+	resumed   time.Duration           // time spent before the checkpoint that this check resumes
+	stop      context.CancelCauseFunc // ends the check because a limit was reached
+
+	// What earlier searches and certificates have established. Each restart adds to it.
+	dropped    []ReductionStatus // reductions that the next search does not use
+	asymmetric string            // why the next search does not use symmetry; empty if it does
+	certified  certification     // of the message abstraction in use
+	cacheOff   bool              // the transition cache disagreed with the model
+	fallback   []Outline         // violations found with confluent sends, possibly not by a shortest trace
+	effort     effort            // progress of the search that found fallback
+	guide      *distances        // distances to the violation in fallback; nil if not computed
+}
+
+func (k *checker) check(ctx context.Context) (*Result, error) {
 	began := time.Now()
-	if opts.Timeout > 0 {
+	if k.opts.Timeout > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, opts.Timeout)
+		ctx, cancel = context.WithTimeout(ctx, k.opts.Timeout)
 		defer cancel()
 	}
-	k := &checker{model: model, opts: opts}
-	if err := k.chooseProperties(); err != nil {
-		return nil, err
-	}
-	if err := k.tryPrefix(); err != nil {
-		return nil, err
-	}
-	if err := k.prepareCheckpoints(); err != nil {
-		return nil, err
-	}
-	if err := k.chooseReductions(ctx); err != nil {
+	ctx, k.stop = context.WithCancelCause(ctx)
+	defer k.stop(nil)
+	if err := k.prepare(ctx); err != nil {
 		return nil, err
 	}
 	for {
-		result, err := k.attempt(ctx)
-		if result != nil {
-			result.Elapsed = k.before + time.Since(began) // certificates included
+		out, err := k.searchOnce(ctx)
+		restart, err := k.reconsider(ctx, out, err)
+		if err != nil {
+			return nil, err
 		}
-		if err != nil || result != nil {
-			return result, err
+		if !restart {
+			k.opts.Checkpoints.finish(out, k.opts.Warn)
+			result := k.annotate(out)
+			result.Elapsed = k.resumed + time.Since(began)
+			return result, nil
 		}
+		k.opts.Checkpoints = k.opts.Checkpoints.fresh()
 	}
 }
 
-// checker checks one model, in one or several searches. It knows which reductions the next
-// search does without.
-type checker struct {
-	model spec.Checkable
-	opts  CheckOptions
-	// basis says at which constants the message abstraction was certified, evidence for how many states.
-	basis    string
-	evidence Evidence
-	idle     map[string]bool // see reduction.Certificate
-	dropped  []ReductionStatus
-	fallback []Outline     // violations found with confluent sends, perhaps not by a shortest trace
-	effort   effort        // of the search that found them
-	guide    *distances    // from its states to the violation; nil if they were not computed
-	cacheOff bool          // the transition cache disagreed with the model
-	before   time.Duration // that the runs took before the checkpoint with which this one began
-	liveness
-}
-
-// drop makes the next search do without a reduction.
-func (k *checker) drop(name, why string) {
-	k.dropped = append(k.dropped, ReductionStatus{Name: name, Basis: why})
-}
-
-func (k *checker) dropAll(why string) {
-	k.dropMessageAbstraction(why)
-	k.dropConfluentSends(why)
-}
-
-// dropMessageAbstraction drops all reductions that need a certificate.
-func (k *checker) dropMessageAbstraction(why string) {
-	for _, name := range k.model.Untyped().Reductions() {
-		if name != reduction.ConfluentSends && !k.without(name) {
-			k.drop(name, why)
-		}
+// prepare chooses the properties and the reductions of the first search.
+func (k *checker) prepare(ctx context.Context) error {
+	if err := k.chooseProperties(); err != nil {
+		return err
 	}
-}
-
-// dropConfluentSends drops confluent sends, the only reduction of messages that needs no certificate.
-func (k *checker) dropConfluentSends(why string) {
-	if slices.Contains(k.model.Untyped().Reductions(), reduction.ConfluentSends) && !k.without(reduction.ConfluentSends) {
-		k.drop(reduction.ConfluentSends, why)
+	if err := k.tryPrefix(); err != nil {
+		return err
 	}
-}
-
-func (k *checker) without(name string) bool {
-	for _, d := range k.dropped {
-		if d.Name == name {
-			return true
-		}
+	if err := k.prepareCheckpoints(); err != nil {
+		return err
 	}
-	return false
-}
-
-// What a machine is compiled for. Confluent sends may have been dropped only because traces would not be shortest ones. A
-// search that certifies needs no traces, and uses them all the same.
-const (
-	searching  = false
-	certifying = true
-)
-
-func (k *checker) compile(model spec.Checkable, properties []string, certifying bool) (*machine.Machine, error) {
-	var without []string
-	for _, d := range k.dropped {
-		if d.Found == "" || !certifying {
-			without = append(without, d.Name)
-		}
-	}
-	opts := machine.CompileOptions{Properties: properties, Symmetry: !k.opts.NoReduction, Reduce: !k.opts.NoReduction, Without: without}
-	if len(properties) > 0 {
-		opts.Show = k.opts.Show
-	}
-	m, err := model.Untyped().Compile(opts)
-	if err == nil && k.opts.Show != "" {
-		m.AllowDeadlock = true // else the search would end at the first deadlock
-	}
-	return m, err
+	return k.chooseReductions(ctx)
 }
 
 // tryPrefix returns an error if the model cannot take the steps after which the search is to begin. It comes first,
@@ -168,310 +125,123 @@ func (k *checker) tryPrefix() error {
 	return err
 }
 
-// chooseReductions drops the reductions that the first search cannot use.
-func (k *checker) chooseReductions(ctx context.Context) error {
-	if k.opts.NoReduction {
-		k.dropAll(cmp.Or(k.unreduced, "reductions are off"))
-		return nil
-	}
-	for _, name := range k.opts.Without {
-		if !k.without(name) { // a checkpoint may say so already
-			k.drop(name, "not asked for")
-		}
-	}
-	m, err := k.model.Untyped().Compile(machine.CompileOptions{Properties: k.opts.Properties, Symmetry: true})
-	if err != nil || len(k.model.Untyped().Reductions()) == 0 {
-		return err
-	}
-	switch {
-	case m.Networks != 1:
-		k.dropAll("the model has several networks, and one could be read in place of another")
-	case !m.AllowDeadlock && k.opts.Show == "":
-		k.dropAll("a reduction does not preserve deadlock, which is checked")
-	case k.opts.Order == Simulate:
-		k.dropAll("a simulation gains nothing from it")
-	case k.opts.Certify:
-		return nil
-	case k.opts.Small == nil:
-		k.dropMessageAbstraction("no certificate: ask for one at these constants")
-	default:
-		return k.certifySmall(ctx)
-	}
-	return nil
-}
-
-// certifySmall certifies the reductions of messages at smaller constants. It drops those that are refuted, one by
-// one, until the certificate holds for the others.
-func (k *checker) certifySmall(ctx context.Context) error {
-	purpose := certifying
-	for {
-		m, err := k.compile(k.opts.Small, []string{}, purpose)
-		if err != nil || !abstractsMessages(m) {
-			return err
-		}
-		result, cert, err := runWithCertificate(ctx, m, Options{Workers: 1, MaxStates: smallStates, Exact: k.opts.Exact}, evidence{certificate: true, images: true})
-		if model := readsNetwork(err); model != nil {
-			k.dropAll(fmt.Sprintf("%s reads the network", model.Where))
-			return nil
-		}
-		if k.restartsWithoutSends(err) {
-			purpose = searching
-			continue
-		}
-		if err != nil {
-			return err
-		}
-		if result.Verdict != Holds {
-			k.dropMessageAbstraction(fmt.Sprintf("no certificate: at %s, %s", k.opts.SmallName, result.Reason))
-			return nil
-		}
-		refutation, err := cert.Verify(ctx)
-		if err != nil {
-			k.dropMessageAbstraction("no certificate: " + ended(err, k.opts.Timeout))
-			return nil
-		}
-		if refutation == nil {
-			k.certified("at "+k.opts.SmallName, result, cert)
-			return nil
-		}
-		k.refuted(refutation, "at "+k.opts.SmallName)
-	}
-}
-
-// certified notes at which constants the reductions in use were certified.
-func (k *checker) certified(where string, result *Result, cert *reduction.Certificate) {
-	k.basis = "certified " + where
-	k.evidence = Evidence{States: result.Distinct, Size: cert.Size()}
-	k.idle = cert.Idle()
-}
-
-func (k *checker) refuted(r *reduction.Refutation, where string) {
-	why := fmt.Sprintf("refuted %s: %s", where, r.What)
-	if r.Reduction == "" {
-		k.dropMessageAbstraction(why)
-		return
-	}
-	k.drop(r.Reduction, why)
-}
-
-// attempt searches with the reductions that were not dropped. If one of them turns out to be unfit, it drops that
-// one and returns neither a result nor an error: Check tries again.
-func (k *checker) attempt(ctx context.Context) (*Result, error) {
+// searchOnce searches with the reductions that have not been dropped, and verifies the certificate if the search
+// has collected one.
+func (k *checker) searchOnce(ctx context.Context) (outcome, error) {
 	m, err := k.compile(k.model, k.opts.Properties, searching)
 	if err != nil {
-		return nil, err
+		return outcome{}, err
 	}
-	opts := k.opts.Options
-	opts.dropped, opts.fallback, opts.cacheOff = k.dropped, k.fallback, k.cacheOff
-	opts.withoutDistances, opts.guide = k.statesWithoutDistances(), k.guide
-	var missed []receipt
-	opts.missed = &missed
-	result, cert, err := runWithCertificate(ctx, m, opts, evidence{certificate: k.opts.Certify && abstractsMessages(m), images: k.opts.Certify})
-	if k.opts.Checkpoints != nil { // if there is another attempt, it begins anew
-		c := *k.opts.Checkpoints
-		c.Resume, k.opts.Checkpoints = false, &c
+	out, err := runSearch(ctx, m, k.opts.Options, plan{
+		certificate: k.opts.Certify && abstractsMessages(m),
+		allImages:   k.opts.Certify,
+		dropped:     k.dropped,
+		fallback:    k.fallback,
+		asymmetric:  k.asymmetric,
+		cacheOff:    k.cacheOff,
+		stateBudget: k.statesWithoutDistances(),
+		guide:       k.guide,
+	})
+	if err == nil && out.cert != nil {
+		k.verifyCertificate(ctx, &out)
 	}
-	var replay *ReplayError
-	switch model := readsNetwork(err); {
-	case k.restartsWithoutSends(err):
-		return nil, nil
-	case errors.Is(err, needsDistances{}):
-		return nil, k.measure(ctx)
+	return out, err
+}
+
+// reconsider decides whether the outcome of a search stands. If it does not, reconsider changes what the next
+// search uses and returns true. These are all the reasons for a restart; each removes its own cause, so the number
+// of searches is finite.
+func (k *checker) reconsider(ctx context.Context, out outcome, err error) (restart bool, _ error) {
+	reduced := out.machine != nil && len(out.machine.Reductions) > 0
+	unshortened, foundWithSends := errors.AsType[*unshortenedError](err)
+	asymmetry, asymmetric := errors.AsType[*asymmetryError](err)
+	_, notReplayable := errors.AsType[*ReplayError](err)
+	reader, hidden := readsNetwork(err), k.hiddenDelivery(out)
+	switch {
+	case asymmetric && k.asymmetric == "": // certificates and distances assumed the symmetry, too
+		k.asymmetric, k.guide = asymmetry.Error(), nil
+		return true, k.chooseReductions(ctx)
+	case foundWithSends: // the trace may not be a shortest one
+		k.dropSendsAfter(unshortened)
 	case errors.Is(err, cacheMismatch{}):
 		k.cacheOff = true
-		return nil, nil
-	case model != nil && len(m.Reductions) > 0:
-		k.dropAll(fmt.Sprintf("%s reads the network", model.Where))
-		return nil, nil
-	case errors.As(err, &replay) && len(m.Reductions) > 0:
-		k.dropAll("a counterexample found with it does not replay without it")
-		return nil, nil
+	case reduced && reader != nil:
+		k.dropAll(reader.Where + " reads the network")
+	case reduced && notReplayable:
+		k.dropAll("a counterexample found with this reduction does not replay without it")
 	case err != nil:
-		return nil, err
-	}
-	if k.guide.prunes() && result.Ledger.Exhausted { // it missed the violation: two states without messages had one fingerprint
+		return false, err
+	case out.overBudget: // the shortest trace is long: guide the next search
+		return true, k.measure(ctx)
+	case k.guide.prunes() && out.result.Ledger.Exhausted: // a fingerprint collision misled the guide
 		k.guide = new(distances)
-		return nil, nil
+	case out.refutation != nil:
+		k.refuted(out.refutation, "in this run")
+	case hidden != nil:
+		k.dropAll(fmt.Sprintf("property %s depends on no-op deliveries to %s", hidden.property, hidden.handler))
+	default:
+		return false, nil
 	}
+	return true, nil
+}
+
+// annotate adds to the result of the final search what only the checker knows.
+func (k *checker) annotate(out outcome) *Result {
+	m, r := out.machine, out.result
 	if k.guide.prunes() {
-		k.effort.complete(&result.Ledger)
+		k.effort.complete(&r.Ledger)
 	}
-	if cert != nil {
-		refutation, err := cert.Verify(ctx)
-		switch {
-		case err != nil:
-			result.uncertified(ended(err, k.opts.Timeout) + " while the reductions were being certified")
-			k.basis = "not certified: " + result.Reason
-		case refutation != nil:
-			k.refuted(refutation, "in this run")
-			return nil, nil
-		default:
-			k.certified("in this run", result, cert)
-		}
-	} else if k.opts.Certify && abstractsMessages(m) {
-		k.basis = "not certified: the run did not exhaust the states; a counterexample stands, because it replays without it"
-		for _, v := range result.Violations {
-			v.Unshortened = true // without it there may be a shorter one
-		}
+	k.markUnshortened(out)
+	k.describeReductions(out)
+	k.fallBack(r, m)
+	r.Ledger.Temporal = append(r.Ledger.Temporal, k.unasked...)
+	if k.unreduced != "" && k.model.Untyped().HasSymmetry() {
+		r.Ledger.Asymmetric = k.unreduced
+	} else if k.asymmetric != "" {
+		r.Ledger.Asymmetric = k.asymmetric
 	}
-	for _, m := range missed {
-		if !k.idle[m.handler] {
-			continue
-		}
-		if !m.found {
-			k.dropAll(fmt.Sprintf("%s says something of messages to %s that change nothing", m.property, m.handler))
-			return nil, nil
-		}
-		for _, v := range result.Behaviours() {
-			v.Unshortened = v.Unshortened || v.Property == m.property
-		}
-	}
-	for i := range result.Ledger.Reductions {
-		if r := &result.Ledger.Reductions[i]; r.Name == reduction.ConfluentSends {
-			r.Basis = "by type: an action sees no message except the one that it receives; depths do not count steps that only send"
-		} else {
-			r.Basis, r.Evidence = k.basis, k.evidence
-		}
-	}
-	result.Ledger.Reductions = append(result.Ledger.Reductions, k.dropped...)
-	k.fallBack(result, m)
-	k.note(result)
-	for _, v := range slices.Concat(result.Violations, result.Bounded) {
+	for _, v := range slices.Concat(r.Violations, r.Bounded) {
 		if p := slices.IndexFunc(m.Properties, func(p machine.PropertyInfo) bool { return p.Name == v.Property }); p >= 0 {
 			v.Claim = m.Properties[p].Doc
 		}
 	}
 	if k.opts.Show != "" {
-		result.answer(&m.Properties[0])
+		r.answer(&m.Properties[0])
 	}
-	return result, nil
+	r.Ledger.fillDeprecated()
+	return r
 }
 
-// certificate returns what the workers have collected, or nil.
-func (s *search) certificate() *reduction.Certificate {
-	var all *reduction.Certificate
-	for _, w := range s.workers {
-		if all == nil {
-			all = w.cert
-		} else {
-			all.Merge(w.cert)
+// markUnshortened marks the traces for which message abstraction may have hidden a shorter one.
+func (k *checker) markUnshortened(out outcome) {
+	if k.lacksCertificate(out) {
+		for _, v := range out.result.Violations {
+			v.Unshortened = true
 		}
 	}
-	return all
-}
-
-// abstractsMessages reports whether the machine uses reductions that need a certificate.
-func abstractsMessages(m *machine.Machine) bool {
-	return slices.ContainsFunc(m.Reductions, func(name string) bool { return name != reduction.ConfluentSends })
-}
-
-// receipt is the step of a handler that changes nothing.
-type receipt struct {
-	handler, property string
-	found             bool // the search has found a violation of the property, or the witness, elsewhere
-}
-
-// receipts lists the receipts that would violate a property, or show a witness, in some state that was expanded. The model need not
-// have such steps.
-func (s *search) receipts() []receipt {
-	all := slices.Clone(s.before)
-	for k, p := range s.machine.Properties {
-		for a := range s.machine.Actions {
-			r := receipt{handler: s.machine.Actions[a].Name, property: p.Name}
-			if !slices.Contains(all, r) && slices.ContainsFunc(s.workers, func(w *worker) bool { return w.Missed(a, k) }) {
-				all = append(all, r)
+	for _, missed := range out.missed {
+		for _, v := range out.result.Behaviours() {
+			if k.certified.idle[missed.handler] && v.Property == missed.property {
+				v.Unshortened = true
 			}
 		}
 	}
-	return all
 }
 
-// missed lists the receipts that may show what the search has not found, or not as soon. Message abstraction preserves only steps that change
-// something: see internal/reduction/README.md.
-func (s *search) missed() []receipt {
-	if !abstractsMessages(s.machine) {
-		return nil
-	}
-	all := s.receipts()
-	for k := range all {
-		all[k].found = slices.ContainsFunc(s.findings, func(f finding) bool {
-			return f.property >= 0 && s.machine.Properties[f.property].Name == all[k].property
-		})
-	}
-	return slices.DeleteFunc(all, func(r receipt) bool { return !r.found && !s.finished })
-}
-
-// readsNetwork returns the error if it says that the model has read its network.
-func readsNetwork(err error) *ModelError {
-	var model *ModelError
-	if errors.As(err, &model) && machine.IsNetworkRead(model.Unwrap()) {
-		return model
-	}
-	return nil
-}
-
-// liveness is what a checker knows of the model's temporal properties.
-type liveness struct {
-	unasked   []TemporalStatus // those that are not to be checked
-	unreduced string           // why there are no reductions; empty if no temporal property is checked
-}
-
-// chooseProperties decides which properties are checked: temporal ones only if they are
-// asked for. Then it turns reductions off, since these do not preserve temporal properties.
-func (k *checker) chooseProperties() error {
-	m, err := k.model.Untyped().Compile(machine.CompileOptions{Every: true})
-	if err != nil {
-		return err
-	}
-	if err := k.opts.Conflict(m); err != nil {
-		return fmt.Errorf("explorer: %w", err)
-	}
-	if k.opts.Show != "" {
-		k.opts.Properties = []string{k.opts.Show}
-		return nil
-	}
-	var names []string
-	for i := range m.Properties {
-		p := &m.Properties[i]
-		named := slices.Contains(k.opts.Properties, p.Name)
-		switch {
-		case p.Kind.Temporal() && !named && !k.opts.Liveness:
-			status := statusOf(m, p)
-			status.Why = NotAsked
-			k.unasked = append(k.unasked, status)
-			continue
-		case p.Kind.Temporal():
-			k.unreduced = "temporal properties are decided on the unreduced state graph"
-		case k.opts.Properties != nil && !named, p.OnRequest && !named:
-			continue
-		}
-		names = append(names, p.Name)
-	}
-	for _, name := range k.opts.Properties {
-		if !slices.Contains(names, name) {
-			names = append(names, name) // unknown: Compile returns an error that lists the known ones
+// describeReductions states in the ledger why each reduction was used or dropped.
+func (k *checker) describeReductions(out outcome) {
+	ledger := &out.result.Ledger
+	for i := range ledger.Reductions {
+		switch r := &ledger.Reductions[i]; {
+		case r.Name == reduction.ConfluentSends:
+			r.Basis = "sound by construction: an action sees only the message that it receives; " +
+				"depths do not count send-only steps"
+		case k.lacksCertificate(out):
+			r.Basis = "not certified: the search was not exhaustive; counterexamples are valid, " +
+				"since they are replayed without reductions"
+		default:
+			r.Basis, r.Evidence = k.certified.basis, k.certified.evidence
 		}
 	}
-	k.opts.Properties = names
-	if k.opts.Properties == nil {
-		k.opts.Properties = []string{}
-	}
-	if k.unreduced == "" {
-		return nil
-	}
-	k.opts.NoReduction = true
-	return nil
-}
-
-// note adds to the ledger the temporal properties that were not checked, and that symmetry was not used because of
-// those that were.
-func (k *checker) note(r *Result) {
-	r.Ledger.Temporal = append(r.Ledger.Temporal, k.unasked...)
-	if k.unreduced != "" && k.model.Untyped().HasSymmetry() {
-		r.Ledger.Asymmetric = k.unreduced
-	}
-}
-
-func statusOf(m *machine.Machine, p *machine.PropertyInfo) TemporalStatus {
-	return TemporalStatus{Name: p.Name, Kind: p.Kind, Formula: m.FormulaOf(*p)}
+	ledger.Reductions = append(ledger.Reductions, k.dropped...)
 }

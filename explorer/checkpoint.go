@@ -2,10 +2,8 @@ package explorer
 
 import (
 	"cmp"
-	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 	"unsafe"
 
@@ -15,21 +13,44 @@ import (
 	"github.com/mcheck/mcheck/internal/spool"
 )
 
-// Checkpoints tells where a search saves its progress, so that a later run can
-// continue from there. A search that ends by itself removes its checkpoints; one that is
-// cut short leaves a last one.
+// Checkpoints configures where a search saves its progress, so that a later run can resume it. A check that
+// completes removes its checkpoints; one that stops early leaves a final one.
 type Checkpoints struct {
-	Dir   string        // Check makes it if need be; nothing else may be in it
+	Dir   string        // Check creates it if necessary; it must hold no other checkpoints
 	Every time.Duration // between two checkpoints; 0 means ten minutes
-	// Resume begins with the last checkpoint in Dir that is whole.
+	// Resume starts from the last complete checkpoint in Dir.
 	Resume bool
-	// Resumed, if set, is called with the checkpoint with which a run begins.
+	// Resumed, if set, is called with the checkpoint from which a run starts.
 	Resumed func(Checkpoint)
-	// Facts tell runs apart, besides what the engine knows of the model and options:
-	// a checkpoint with other facts is not resumed.
+	// Facts identify the run, in addition to what the engine knows about the model and the options.
+	// Check refuses to resume a checkpoint with other facts.
 	Facts []Fact
-	// Arguments are of the command line, which resumes with them.
+	// Sources identifies the code of the model, for example by a hash. The states in a checkpoint that has other
+	// sources, another encoding or an older format cannot be reused.
+	Sources string
+	// Restarted, if set, makes Check start from the initial states if the states in the checkpoint cannot be reused,
+	// and is called with the reason. If it is nil, Check returns the reason as an error.
+	Restarted func(reason string)
+	// Arguments are the command line of the run, which mcheck resume repeats.
 	Arguments []string
+}
+
+// fresh returns the configuration for a search that does not resume. The checkpoints in the directory stay until
+// that search has written its own.
+func (c *Checkpoints) fresh() *Checkpoints {
+	if c == nil {
+		return nil
+	}
+	fresh := *c
+	fresh.Resume = false
+	return &fresh
+}
+
+// finish removes the checkpoints after the final search of a check, unless it can be resumed.
+func (c *Checkpoints) finish(out outcome, warn func(string)) {
+	if c != nil && !out.resumable {
+		checkpoint.Dir{Path: c.Dir, Warn: warn}.Clear()
+	}
 }
 
 // Fact is something that a run and the checkpoint that it begins with must agree on.
@@ -44,42 +65,59 @@ type Checkpoint struct {
 	Distinct  uint64
 	Depth     int
 	Elapsed   time.Duration // of all runs so far
+	// Asymmetric is why the run does not use the model's symmetry; empty if that was not dropped.
+	Asymmetric string
+}
+
+// storedHead is the layout of a Checkpoint in a file. Files are encoded by position, so the fields of storedHead,
+// saved, hazards and the types that they contain are fixed by the format version.
+type storedHead struct {
+	Facts     []Fact
+	Arguments []string
+	Dropped   []storedReduction
+	Found     []Outline
+	Distinct  uint64
+	Depth     int
+	Elapsed   time.Duration
+}
+
+type storedReduction struct {
+	Name         string
+	Used         bool
+	Basis, Found string
+	Evidence     Evidence
+}
+
+func readHead(r *checkpoint.Reader) Checkpoint {
+	var h storedHead
+	r.Value(&h)
+	head := Checkpoint{
+		Facts: h.Facts, Arguments: h.Arguments, Found: h.Found, Distinct: h.Distinct, Depth: h.Depth, Elapsed: h.Elapsed,
+	}
+	if r.Format() >= 3 {
+		r.Value(&head.Asymmetric)
+	}
+	for _, d := range h.Dropped {
+		head.Dropped = append(head.Dropped, ReductionStatus{Name: d.Name, Basis: d.Basis, Found: d.Found})
+	}
+	return head
 }
 
 const checkpointEvery = 10 * time.Minute
 
-// ReadCheckpoint returns the head of the last whole checkpoint in a directory.
+// ReadCheckpoint returns the head of the last complete checkpoint in a directory.
 func ReadCheckpoint(dir string) (*Checkpoint, error) {
 	var head Checkpoint
-	err := checkpoint.Dir{Path: dir}.Last(func(r *checkpoint.Reader) error { r.Value(&head); return nil })
+	err := checkpoint.Dir{Path: dir}.Last(func(r *checkpoint.Reader) error { head = readHead(r); return nil })
 	return &head, err
-}
-
-// prepareCheckpoints makes sure that the directory exists, and holds a checkpoint if
-// one is to be resumed, and none if not.
-func (k *checker) prepareCheckpoints() error {
-	c := k.opts.Checkpoints
-	if c == nil {
-		return nil
-	}
-	if c.Resume {
-		head, err := ReadCheckpoint(c.Dir)
-		if err != nil {
-			return err
-		}
-		k.dropped, k.fallback, k.before = head.Dropped, head.Found, head.Elapsed
-	}
-	return checkpoint.Dir{Path: c.Dir}.Open(c.Resume)
 }
 
 // checkpointer writes the checkpoints of a search.
 type checkpointer struct {
 	Checkpoints
-	dir      checkpoint.Dir
-	facts    []Fact
-	dropped  []ReductionStatus
-	fallback []Outline
-	last     time.Time
+	dir   checkpoint.Dir
+	facts []Fact
+	last  time.Time
 }
 
 func newCheckpointer(m *machine.Machine, o *Options) *checkpointer {
@@ -88,54 +126,10 @@ func newCheckpointer(m *machine.Machine, o *Options) *checkpointer {
 	}
 	k := &checkpointer{
 		Checkpoints: *o.Checkpoints, dir: checkpoint.Dir{Path: o.Checkpoints.Dir, Warn: o.Warn},
-		facts: factsOf(m, o), dropped: o.dropped, fallback: o.fallback, last: time.Now(),
+		facts: slices.Concat(runFacts(m, o), codeFacts(m, o), searchFacts(m)), last: time.Now(),
 	}
 	k.Every = cmp.Or(k.Every, checkpointEvery)
 	return k
-}
-
-// factsOf lists what the states that a search has seen so far depend on.
-func factsOf(m *machine.Machine, o *Options) []Fact {
-	var actions, properties []string
-	for _, a := range m.Actions {
-		actions = append(actions, a.Name)
-	}
-	for _, p := range m.Properties {
-		name := p.Name
-		if p.Never {
-			name = "never " + name
-		}
-		properties = append(properties, name)
-	}
-	return append(slices.Clone(o.Checkpoints.Facts), []Fact{
-		{"model", m.Name},
-		{"list of actions", strings.Join(actions, ", ")},
-		{"list of properties", strings.Join(properties, ", ")},
-		{"size of a state", fmt.Sprint(m.StateSize)},
-		{"encoding of states", fmt.Sprintf("%016x", codec.Identity())},
-		{"symmetry", fmt.Sprint(m.Symmetric)},
-		{"list of reductions", fmt.Sprint(m.Reductions)},
-		{"order", string(o.Order)},
-		{"exact", fmt.Sprint(o.Exact)},
-		{"size of the bit array", fmt.Sprint(o.Bitstate)},
-		{"depth limit", fmt.Sprint(o.MaxDepth)},
-		{"continue", fmt.Sprint(o.Continue)},
-		{"start", strings.Join(o.From, "; ")},
-		{"hash of the states up to there", fmt.Sprintf("%016x", codec.Hash(fmt.Appendf(nil, "%s", o.States)))},
-	}...)
-}
-
-// differs returns an error that names the first difference.
-func differs(saved, now []Fact) error {
-	for k, f := range now {
-		if k >= len(saved) || saved[k].Name != f.Name {
-			return fmt.Errorf("the checkpoint says nothing of %s: it was written by another version", f.Name)
-		}
-		if saved[k] != f {
-			return fmt.Errorf("the checkpoint is of another run: its %s is %q, and not %q", f.Name, saved[k].Value, f.Value)
-		}
-	}
-	return nil
 }
 
 // writeCheckpointIfDue writes a checkpoint if the last one is old enough.
@@ -159,7 +153,7 @@ type saved struct {
 	depth, blocks            int
 	levels                   []uint64
 	digests                  []Digest
-	totals                   counts
+	totals                   stepCounts
 	findings                 []finding
 	pending                  []bool
 	disk                     savedDisk
@@ -169,7 +163,8 @@ type saved struct {
 // now returns a copy of what the search consists of now.
 func (s *search) now() *saved {
 	at := &saved{
-		s.rounds, s.tooDeep, s.parents.N, s.depth, len(s.frontier.blocks()), s.levels, s.digests, s.totals, s.findings, s.pending, s.disk.now(s), s.receipts(),
+		s.rounds, s.tooDeep, s.parents.N, s.depth, len(s.frontier.blocks()), s.levels, s.digests,
+		s.totals.stepCounts, s.findings, s.pending, s.disk.now(s), s.receipts(),
 	}
 	layout, err := codec.Of(reflect.TypeFor[saved](), nil)
 	if err != nil {
@@ -186,11 +181,18 @@ func (s *search) write(w *checkpoint.Writer) {
 	if s.disk != nil && s.disk.start != nil {
 		at = s.disk.start
 	}
-	w.Value(Checkpoint{
-		Facts: s.checkpointer.facts, Arguments: s.checkpointer.Arguments, Dropped: s.checkpointer.dropped, Found: s.checkpointer.fallback, Distinct: at.totals.distinct, Depth: at.depth,
-		Elapsed: time.Since(s.began),
-	})
+	head := storedHead{
+		Facts: s.checkpointer.facts, Arguments: s.checkpointer.Arguments, Found: s.plan.fallback,
+		Distinct: at.totals.distinct, Depth: at.depth, Elapsed: time.Since(s.began),
+	}
+	for _, d := range s.plan.dropped {
+		head.Dropped = append(head.Dropped, storedReduction{Name: d.Name, Basis: d.Basis, Found: d.Found})
+	}
+	w.Value(head)
+	w.Value(s.plan.asymmetric)
 	w.Value(*at)
+	w.Value(s.totals.hazards)
+	w.Value(s.resumedFormat2)
 	for _, b := range s.frontier.blocks() {
 		w.Value(*b)
 	}
@@ -218,11 +220,11 @@ func (s *search) resume() error {
 		return nil
 	}
 	return k.dir.Last(func(r *checkpoint.Reader) error {
-		var head Checkpoint
-		if r.Value(&head); r.Err() != nil {
+		head := readHead(r)
+		if r.Err() != nil {
 			return r.Err()
 		}
-		if err := differs(head.Facts, k.facts); err != nil {
+		if err := sameRun(head.Facts, k.facts); err != nil {
 			return err
 		}
 		s.read(r)
@@ -240,7 +242,14 @@ func (s *search) read(r *checkpoint.Reader) {
 		return
 	}
 	s.rounds, s.tooDeep, s.depth = c.rounds, c.tooDeep, c.depth
-	s.levels, s.digests, s.totals, s.findings, s.pending, s.before = c.levels, c.digests, c.totals, c.findings, c.pending, c.receipts
+	s.levels, s.digests, s.totals.stepCounts, s.findings = c.levels, c.digests, c.totals, c.findings
+	s.pending, s.resumedReceipts = c.pending, c.receipts
+	if r.Format() >= 3 {
+		r.Value(&s.totals.hazards)
+		r.Value(&s.resumedFormat2)
+	} else {
+		s.totals.hazards, s.resumedFormat2 = hazards{nearLimit: true, identityRead: true}, true
+	}
 	for _, w := range s.workers {
 		w.Watch(s.pending)
 	}

@@ -56,7 +56,7 @@ func TestKilledWhenDecided(t *testing.T) {
 			kept[file] = content
 		}
 	}
-	s, err := searchStates(t.Context(), m, opts, evidence{}, killed)
+	s, err := searchStates(t.Context(), m, opts, plan{}, killed)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func TestKilledWhenDecided(t *testing.T) {
 		}
 	}
 	opts.Checkpoints.Resume = true
-	resumed, err := searchStates(t.Context(), m, opts, evidence{}, (*search).decideTemporal)
+	resumed, err := searchStates(t.Context(), m, opts, plan{}, (*search).decideTemporal)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,28 +30,28 @@ func (o *CheckOptions) Conflict(m *machine.Machine) error {
 		why   string
 	}{
 		{o.Continue, "continue", walks, "simulate", "a simulation ends at the first violation"},
-		{o.MaxStates > 0, "max-states", walks, "simulate", "a simulation does not know which states are distinct; want a number of walks"},
-		{o.Certify, "certify", walks, "simulate", "a simulation exhausts nothing to certify"},
+		{o.MaxStates > 0, "max-states", walks, "simulate", "a simulation does not count distinct states; use --walks"},
+		{o.Certify, "certify", walks, "simulate", "certification needs an exhaustive search"},
 		{o.Exact, "exact", walks, "simulate", "a simulation does not compare states"},
 		{bits, "bitstate", walks, "simulate", "a simulation does not compare states"},
-		{keeps, "checkpoint", walks, "simulate", "a simulation has nothing to keep"},
-		{o.Exact, "exact", bits, "bitstate", "want one of them"},
-		{o.Certify, "certify", bits, "bitstate", "the run exhausts nothing to certify"},
-		{o.Certify, "certify", o.NoReduction, "no-reduction", "nothing is left to certify"},
+		{keeps, "checkpoint", walks, "simulate", "a simulation has no state to save"},
+		{o.Exact, "exact", bits, "bitstate", "use only one of them"},
+		{o.Certify, "certify", bits, "bitstate", "certification needs an exhaustive search"},
+		{o.Certify, "certify", o.NoReduction, "no-reduction", "there are no reductions to certify"},
 		{keeps, "checkpoint", o.Certify, "certify", "checkpoints do not contain a certificate"},
-		{keeps, "checkpoint", o.Variables, "variables", "checkpoints do not contain the values that were counted"},
+		{keeps, "checkpoint", o.Variables, "variables", "checkpoints do not contain the counted values"},
 		{o.Dir != "", "dir", walks, "simulate", "only a breadth-first search can use the disk"},
 		{o.Dir != "", "dir", o.Order == DFS, "order dfs", "only a breadth-first search can use the disk"},
-		{o.Dir != "", "dir", o.Exact, "exact", "full states are compared in memory; want one of them"},
-		{o.Dir != "", "dir", bits, "bitstate", "want one of them"},
-		{o.Show != "", "show", o.Properties != nil, "property", "want one of them"},
-		{o.Show != "", "show", o.Liveness, "liveness", "a witness is shown by a state or a step, not by an endless behaviour"},
-		{o.Show != "", "show", o.Continue, "continue", "the search ends where the witness is shown"},
-		{loops, temporal, walks, "simulate", "a simulation does not see loops"},
-		{loops, temporal, bits, "bitstate", "bits do not tell where a step leads"},
-		{loops, temporal, o.From != nil || o.States != nil, "from", "a temporal property is about whole behaviours"},
+		{o.Dir != "", "dir", o.Exact, "exact", "full states are compared in memory; use only one of them"},
+		{o.Dir != "", "dir", bits, "bitstate", "use only one of them"},
+		{o.Show != "", "show", o.Properties != nil, "property", "use only one of them"},
+		{o.Show != "", "show", o.Liveness, "liveness", "a witness is a state or a step, not a temporal property"},
+		{o.Show != "", "show", o.Continue, "continue", "the search ends at the witness"},
+		{loops, temporal, walks, "simulate", "a simulation cannot detect cycles"},
+		{loops, temporal, bits, "bitstate", "bit-state hashing does not store the state graph"},
+		{loops, temporal, o.From != nil || o.States != nil, "from", "temporal properties apply to complete behaviours"},
 		{loops, temporal, o.Certify, "certify", "temporal properties are checked without reductions"},
-		{loops, temporal, o.Dir != "", "dir", "temporal properties are decided in memory"},
+		{loops, temporal, o.Dir != "", "dir", "temporal properties are checked in memory"},
 	} {
 		if c.one && c.other {
 			return &Conflict{[2]string{c.name, c.with}, c.why}
@@ -75,10 +75,10 @@ func (o *CheckOptions) Temporal(m *machine.Machine) (option string, asked bool) 
 }
 
 // searchable returns an error if the machine cannot be searched as the options say.
-func searchable(m *machine.Machine, o *Options, collect evidence) error {
-	all := &CheckOptions{Options: *o, Certify: collect.certificate || collect.images}
-	for _, p := range m.Properties {
-		all.Properties = append(all.Properties, p.Name)
+func searchable(m *machine.Machine, o *Options, p plan) error {
+	all := &CheckOptions{Options: *o, Certify: p.certificate || p.allImages}
+	for _, property := range m.Properties {
+		all.Properties = append(all.Properties, property.Name)
 	}
 	if option, loops := all.Temporal(m); loops && (len(m.Symmetric) > 0 || len(m.Reductions) > 0) {
 		return fmt.Errorf("%s: the machine is reduced; compile it without reductions", option)

@@ -31,3 +31,9 @@ type PrefixError = AstrayError
 //
 // Deprecated: Use [HideUnusedHistory].
 func Exorcise(m *Machine, trace []Step) { HideUnusedHistory(m, trace) }
+
+// fillDeprecated copies fields to their deprecated names.
+func (l *Ledger) fillDeprecated() {
+	l.Rules, l.Ghosts = l.Reductions, l.History
+	l.GhostlessStates, l.Remembered = l.StatesWithoutHistory, l.TransitionCache
+}

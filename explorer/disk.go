@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"runtime/debug"
 	"slices"
@@ -84,7 +83,8 @@ func (s *search) spill(ctx context.Context) {
 	s.parents.Store(d.dir)
 	debug.FreeOSMemory()
 	if s.opts.Warn != nil {
-		s.opts.Warn(fmt.Sprintf("%d MiB are not enough: from depth %d on the search is on disk, in %s", s.opts.Memory>>20, d.depth, d.dir.Path()))
+		s.opts.Warn(fmt.Sprintf("%d MiB is not enough: the search continues on disk from depth %d, in %s",
+			s.opts.Memory>>20, d.depth, d.dir.Path()))
 	}
 }
 
@@ -264,11 +264,11 @@ func (d *disk) write(w *checkpoint.Writer, at savedDisk) {
 // readDisk makes the search one on disk, and returns its directory.
 func (s *search) readDisk(r *checkpoint.Reader, at savedDisk) *spool.Dir {
 	if s.opts.Dir == "" {
-		r.Fail(errors.New("the checkpoint is of a search on disk: want a directory for it, and a limit of memory"))
+		r.Fail(errors.New("the checkpoint is from a search on disk; resume it with --dir and --mem"))
 		return nil
 	}
 	// What a process that was killed has left is of no use.
-	if err := os.RemoveAll(filepath.Join(s.opts.Dir, at.dir)); err != nil && s.opts.Warn != nil {
+	if err := spool.RemoveLeftover(s.opts.Dir, at.dir); err != nil && s.opts.Warn != nil {
 		s.opts.Warn(err.Error())
 	}
 	d, err := newDisk(s.opts.Dir)

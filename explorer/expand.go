@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/goexit"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/parents"
 	"github.com/mcheck/mcheck/internal/reduction"
@@ -106,7 +107,7 @@ var strictStates uint32 = 25_000
 
 func newWorker(s *search) *worker {
 	w := &worker{search: s, Worker: s.machine.NewWorker(), filter: new([filterSize]uint64)}
-	if s.evidence.certificate && len(s.machine.Reductions) > 0 {
+	if s.plan.certificate && len(s.machine.Reductions) > 0 {
 		w.cert = s.machine.NewCertificate()
 		w.Observe(w.cert)
 	}
@@ -117,7 +118,7 @@ func newWorker(s *search) *worker {
 	w.counts.reset(s.machine)
 	w.violatedHere = func(property int, _ error) { w.found(w.step, property, false) }
 	w.seenHere = func(property int) { w.found(w.step, property, true) }
-	if s.opts.measure {
+	if s.plan.measure {
 		w.measured = &measured{state: stateset.NoOrdinal}
 	}
 	w.cache = w.newCache()
@@ -136,12 +137,16 @@ func newWorker(s *search) *worker {
 	return w
 }
 
-// guarded runs f and turns a panic of the model's code into a failure.
+// guarded runs f and turns a panic or a Goexit of the model's code into a failure.
 func (w *worker) guarded(f func()) {
+	returned := false
 	defer func() {
+		if returned {
+			return
+		}
 		cause := recover()
 		if cause == nil {
-			return
+			cause = goexit.Err
 		}
 		w.failure = &failure{
 			unit: w.unit, parent: w.parent, step: w.step, reached: w.checking,
@@ -150,6 +155,7 @@ func (w *worker) guarded(f func()) {
 		w.search.endAfter(w.unit)
 	}()
 	f()
+	returned = true
 }
 
 // expand expands every state of b into out.
@@ -180,7 +186,7 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 			w.recorder.open()
 		}
 		switch {
-		case len(w.search.machine.Symmetric) > 0 && (w.search.evidence.images || w.strictly && w.imaged(w.parent)):
+		case len(w.search.machine.Symmetric) > 0 && (w.search.plan.allImages || w.strictly && w.imaged(w.parent)):
 			w.outcomes.begin(w, w.sink)
 			successors := w.Expand(&w.outcomes, w.strictly)
 			w.outcomes.end(successors)
@@ -201,7 +207,7 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 // strict tells whether the worker checks the model's code for side effects while it expands the state. The choice
 // does not depend on the number of workers.
 func (w *worker) strict(ordinal uint32) bool {
-	if w.search.opts.measure { // the same states as before
+	if w.search.plan.measure { // the same states as before
 		return false
 	}
 	if ordinal < strictStates {
@@ -381,7 +387,7 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 			loaded = true
 		}
 		w.Apply(w.step)
-		if w.search.opts.guide.tooFar(w.Worker, w.depth) {
+		if w.search.plan.guide.tooFar(w.Worker, w.depth) {
 			continue
 		}
 		made := w.search.made

@@ -55,16 +55,17 @@ func MinimalFairness(ctx context.Context, model spec.Checkable, property string,
 	}
 	switch {
 	case !m.Properties[0].Kind.Temporal():
-		return nil, fmt.Errorf("explorer: property %s is no temporal one: fairness makes no difference to it", property)
+		return nil, fmt.Errorf("explorer: property %s is not temporal, so fairness does not affect it", property)
 	case len(m.Fairness) > maxConjuncts:
-		return nil, fmt.Errorf("explorer: model %s has %d conjuncts of fairness, want at most %d", m.Name, len(m.Fairness), maxConjuncts)
+		return nil, fmt.Errorf("explorer: model %s has %d fairness conditions; the maximum is %d",
+			m.Name, len(m.Fairness), maxConjuncts)
 	}
 	needs := &FairnessNeeds{Property: property}
 	for _, f := range m.Fairness {
 		needs.Declared = append(needs.Declared, f.Name)
 	}
 	var failed error
-	s, err := searchStates(ctx, m, opts, evidence{}, func(s *search, ctx context.Context) {
+	s, err := searchStates(ctx, m, opts, plan{}, func(s *search, ctx context.Context) {
 		s.decideTemporal(ctx)
 		if len(s.answers) > 0 && s.answers[0].verdict == Holds {
 			failed = (&weakening{temporal: s.temporal, property: &m.Properties[0]}).minimal(needs)
@@ -80,7 +81,9 @@ func MinimalFairness(ctx context.Context, model spec.Checkable, property string,
 	if failed != nil {
 		return nil, failed
 	}
-	needs.Result, err = s.result()
+	if needs.Result, err = s.result(); err == nil {
+		opts.Checkpoints.finish(outcome{resumable: s.reason != ""}, opts.Warn)
+	}
 	return needs, err
 }
 
@@ -279,7 +282,7 @@ func (w *weakening) describe(s strength) (set FairnessSet, err error) {
 			return set, err
 		}
 		if lasso == nil {
-			return set, errors.New("explorer: a set of fairness conditions was taken for minimal and is not: report this")
+			return set, errors.New("explorer: internal error: the set of fairness conditions is not minimal")
 		}
 		under := *w.temporal
 		under.conditions = w.conditionsAt(less)

@@ -110,9 +110,9 @@ func TestMinimalFairnessRefused(t *testing.T) {
 		property string
 		want     string
 	}{
-		{m, "Fine", "property Fine is no temporal one"},
+		{m, "Fine", "property Fine is not temporal"},
 		{m, "Frr", "unknown property"},
-		{many, "Far", "13 conjuncts of fairness, want at most 12"},
+		{many, "Far", "13 fairness conditions; the maximum is 12"},
 	} {
 		if _, err := explorer.MinimalFairness(t.Context(), tt.model, tt.property, explorer.Options{}); err == nil || !strings.Contains(err.Error(), tt.want) {
 			t.Errorf("error %v, want %q", err, tt.want)

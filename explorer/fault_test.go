@@ -199,7 +199,7 @@ func TestFromStartsAfterAPrefix(t *testing.T) {
 
 // TestFromExcluded: the given steps may lead to a state that a constraint excludes, but not go on from there.
 func TestFromExcluded(t *testing.T) {
-	const refused = `step 2 of the trace, Go(3), is not possible: the constraint "Inside" excludes the state before it`
+	const refused = `step 2 of the trace, Go(3), is not possible: constraint "Inside" excludes the preceding state`
 	for _, tt := range []struct {
 		init int
 		from []string
@@ -221,7 +221,7 @@ func TestFromExcluded(t *testing.T) {
 // all states, so that it neither shows that a property holds nor that a witness is missing.
 func TestFromHoldsNothing(t *testing.T) {
 	g := graph{init: []int{1}, edges: append(chain(1, 6), [2]int{1, 7}), bad: []int{7}, wanted: []int{1}, deadlock: true}
-	const visited = "only the states that can be reached after Go(2) were visited"
+	const visited = "only the states reachable after Go(2) were visited"
 	for _, tt := range []struct {
 		o    explorer.Options
 		want string
@@ -229,8 +229,8 @@ func TestFromHoldsNothing(t *testing.T) {
 		{explorer.Options{}, visited},
 		{explorer.Options{Order: explorer.DFS}, visited},
 		{explorer.Options{Continue: true}, visited},
-		{explorer.Options{MaxDepth: 4}, "the depth limit left states unexpanded; the search began after Go(2)"},
-		{explorer.Options{Order: explorer.Simulate}, "a simulation samples behaviours; the search began after Go(2)"},
+		{explorer.Options{MaxDepth: 4}, "the depth limit was reached; the search started after Go(2)"},
+		{explorer.Options{Order: explorer.Simulate}, "a simulation checks only a sample of behaviours; the search started after Go(2)"},
 	} {
 		o := tt.o
 		o.From = []string{"Go(2)"}
@@ -284,7 +284,7 @@ func TestFromRefusesWhatIsNotEnabled(t *testing.T) {
 		}
 	}
 	g := graph{init: []int{1}, edges: chain(1, 6)}
-	check(g.model(), "step 2 of the trace, Go(4), is not enabled: there are no such parameters in this state", "Go(2)", "Go(4)")
+	check(g.model(), "step 2 of the trace, Go(4), is not enabled: the action does not take these arguments in this state", "Go(2)", "Go(4)")
 	check(graph{edges: chain(1, 6)}.model(), "no initial state", "Go(2)")
 	check(counter(spec.Do("Bad", func(s *vertex) bool { boom(s); return false })), "Bad panicked: boom", "Count", "Count", "Count", "Count")
 }
@@ -375,9 +375,9 @@ func TestErrorTexts(t *testing.T) {
 		options explorer.Options
 		want    string
 	}{
-		{explorer.Options{Order: "random"}, `explorer: order "random", want bfs, dfs or simulate`},
-		{explorer.Options{Workers: -1}, "explorer: workers = -1, want 0..1024"},
-		{explorer.Options{MaxDepth: -1}, "explorer: max depth = -1, want 0 or more"},
+		{explorer.Options{Order: "random"}, `explorer: invalid order "random": expected bfs, dfs or simulate`},
+		{explorer.Options{Workers: -1}, "explorer: invalid number of workers -1: expected 0..1024"},
+		{explorer.Options{MaxDepth: -1}, "explorer: invalid maximum depth -1: expected 0 or more"},
 	} {
 		_, err := explorer.Check(context.Background(), counter(), explorer.CheckOptions{Options: tt.options})
 		if fmt.Sprint(err) != tt.want {

@@ -110,8 +110,8 @@ func TestOtherStates(t *testing.T) {
 	g := graph{init: []int{1, 5}, edges: [][2]int{{1, 2}, {2, 3}, {5, 6}, {6, 3}}, deadlock: true}
 	for states, want := range map[string]string{
 		`[{"at":5},{"at":6},{"at":3}]`:             "",
-		`[{"at":5},{"at":7},{"at":3}]`:             "state 2 of the given trace is not one of this model's",
-		`[{"at":5, "more":0},{"at":6},{"at":3.5}]`: "state 1 of the given trace is not one of this model's",
+		`[{"at":5},{"at":7},{"at":3}]`:             "state 1 of the given trace is not a state of this model",
+		`[{"at":5, "more":0},{"at":6},{"at":3.5}]`: "state 0 of the given trace is not a state of this model",
 		`[null, null, null]`:                       "",
 	} {
 		o := explorer.Options{From: []string{"Go(somewhere)", "Go(somewhere)"}}

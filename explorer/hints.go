@@ -8,7 +8,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
+	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
@@ -16,8 +18,9 @@ import (
 type increase struct {
 	name   string
 	to     int64
-	action int // that let it grow at the end of the path, or -1
-	times  int // it was greater than ever before
+	action int    // that let it grow at the end of the path, or -1
+	times  int    // it was greater than ever before
+	state  []byte // at the end of the path
 }
 
 // How many paths growing looks at, and how many states of each, about, if it is a long one.
@@ -29,7 +32,7 @@ const (
 // growing names the integer that was still growing where a search was cut short, and the action that lets it
 // grow: the usual reason why a model has no end of states. It looks at the paths to some of the latest states.
 func (s *search) growing() string {
-	if s.reason == "" || s.hung() || s.opts.Order == Simulate {
+	if s.reason == "" || s.hung() || s.plan.noHints || s.opts.Order == Simulate {
 		return ""
 	}
 	var most increase
@@ -47,12 +50,61 @@ func (s *search) growing() string {
 			break // it takes long, and says enough
 		}
 	}
-	if most.times < 4 {
-		return "" // the small numbers of a protocol grow that much
+	if most.times < 4 || !s.keepsGrowing(most) {
+		return "" // the bounded numbers of a protocol grow a few times, too
 	}
 	action, name := s.machine.Actions[most.action].Name, cmp.Or(most.name, "the state") // which may be an integer itself
-	return fmt.Sprintf("%s has grown to %d, and grows with %s: if there is no end of that, give %s a Bound, like .Bound(\"%s < 4\", ...)", name, most.to, action, action, name)
+	return fmt.Sprintf("%s has grown to %d and keeps growing with %s; if it is unbounded, give %[3]s a Bound, "+
+		"such as .Bound(\"%[1]s < 4\", ...)", name, most.to, action)
 }
+
+// A number counts as unbounded if a walk of at most probeSteps steps increases it probeIncreases more times.
+const (
+	probeSteps     = 2000
+	probeIncreases = 40
+	probeWork      = 1 << 17 // successors generated
+)
+
+// keepsGrowing tests the suspicion that a number is unbounded. It takes a random walk from the end of the path on
+// which the number grew, and prefers the action that increased it.
+func (s *search) keepsGrowing(g increase) (unbounded bool) {
+	defer func() { unbounded = recover() != nil || unbounded }() // it has overflowed its type or its array
+	w, state, increases, work := s.machine.NewWorker(), g.state, 0, 0
+	deadline := time.Now().Add(time.Second) // the search has stopped, and the user is waiting
+	for k := uint64(0); k < probeSteps && work < probeWork && increases < probeIncreases; k++ {
+		if time.Now().After(deadline) {
+			break
+		}
+		var all successors
+		w.Load(state)
+		work += w.Expand(&all, false)
+		random := codec.Mix(k, probeSteps)
+		choices := slices.DeleteFunc(slices.Clone(all.steps), func(i machine.Instance) bool { return i.Action() != g.action })
+		if len(choices) == 0 || random%2 == 0 {
+			choices = all.steps
+		}
+		if len(choices) == 0 {
+			state = g.state // a dead end: try another way
+			continue
+		}
+		w.Load(state)
+		w.Apply(choices[random/2%uint64(len(choices))])
+		w.Fingerprint()
+		state = w.Encode(nil)
+		if n := w.Greatest()[g.name]; n > g.to {
+			g.to, increases = n, increases+1
+		}
+	}
+	return increases == probeIncreases
+}
+
+// successors is a sink that lists the steps within the model's bounds and constraints.
+type successors struct {
+	machine.Ignore
+	steps []machine.Instance
+}
+
+func (s *successors) Successor(step machine.Instance, _ uint64) { s.steps = append(s.steps, step) }
 
 // grown returns what grows until the end of a path, with an action that has no bound, and the size of the state there.
 func (s *search) grown(w machine.Worker, path []uint32) (all []increase, size int) {
@@ -91,6 +143,7 @@ func (s *search) grown(w machine.Worker, path []uint32) (all []increase, size in
 	}
 	for _, name := range slices.Sorted(maps.Keys(greatest)) {
 		if g := greatest[name]; g.action >= 0 && len(s.machine.Actions[g.action].Bounds) == 0 {
+			g.state = state
 			all = append(all, *g)
 		}
 	}
@@ -107,9 +160,9 @@ func (s *search) idle(r *Result) string {
 	for a, info := range s.machine.Actions {
 		effective := func(w *worker) bool { return !w.Idle(a) }
 		if info.Environment == "" && s.totals.enabled[a] > 0 && s.totals.fresh[a] == 0 && !slices.ContainsFunc(s.workers, effective) {
-			return fmt.Sprintf("%s is enabled, and never changes the state. If it should, it writes to a copy of a part of the state, such as Get returns. "+
-				"If it is meant to do nothing, leave it out, as Model.Terminal says which states need no successor, or keep it and list it in Model.Environment: "+
-				"then it is a step that need not happen, and this note is gone", info.Name)
+			return fmt.Sprintf("%s is enabled but never changes the state. It may be writing to a copy, such as "+
+				"the result of Get. If it is meant to do nothing, remove it and declare final states with "+
+				"Model.Terminal, or list it in Model.Environment", info.Name)
 		}
 	}
 	return ""
@@ -120,5 +173,5 @@ func (s *search) unfair(r *Result) string {
 	if len(s.machine.Fairness) > 0 || !slices.ContainsFunc(r.Violations, func(v *Behaviour) bool { return v.Kind == Liveness }) {
 		return ""
 	}
-	return "the model declares no fairness, so that every process may stop at any time: see Model.Fairness, and begin with Fair()"
+	return "the model declares no fairness, so any process may stop at any time; see Model.Fairness and spec.Fair"
 }

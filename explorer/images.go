@@ -25,7 +25,7 @@ func (w *worker) compareImages(state []byte) {
 	if w.parent < thoroughStates {
 		images = 8
 	}
-	w.Permuted(codec.Hash(state), images, !w.search.evidence.images, func() {
+	w.Permuted(codec.Hash(state), images, !w.search.plan.allImages, func() {
 		w.image.begin(w, nil)
 		w.image.end(w.Expand(&w.image, false))
 		if !slices.Equal(w.outcomes.all, w.image.all) {

@@ -139,29 +139,30 @@ func wrong(m *machine.Machine, p *machine.PropertyInfo, q *live.Query, l *live.L
 	is := func(atom, k int) bool { return letters[k]>>atom&1 != 0 }
 	switch p.Kind {
 	case machine.KindEventually:
-		return p.Name + " is true in no state"
+		return p.Name + " is never true"
 	case machine.KindAlwaysEventually:
-		return fmt.Sprintf("%s is never true from state %d on", p.Name, firstFrom(letters, p.Formula.R.R.Atom, l.Loop)+1)
+		return fmt.Sprintf("%s is never true from state %d on", p.Name, firstFrom(letters, p.Formula.R.R.Atom, l.Loop))
 	case machine.KindEventuallyAlways:
 		k := l.Loop
 		for is(p.Formula.R.R.Atom, k) {
 			k++
 		}
 		if len(letters) == l.Loop+1 {
-			return fmt.Sprintf("%s is false from state %d on", p.Name, k+1)
+			return fmt.Sprintf("%s is false from state %d on", p.Name, k)
 		}
-		return fmt.Sprintf("%s is false again and again, in state %d of the loop", p.Name, k+1)
+		return fmt.Sprintf("%s is false infinitely often: in state %d of the loop", p.Name, k)
 	case machine.KindLeadsTo:
 		premise, goal := p.Formula.R.L.L.Atom, p.Formula.R.R.R.Atom
 		for k := firstFrom(letters, goal, l.Loop); k < len(letters); k++ {
 			if is(premise, k) {
-				return fmt.Sprintf("%s is true in state %d, and %s in none from there on", m.Atoms[premise].Name, k+1, m.Atoms[goal].Name)
+				return fmt.Sprintf("%s is true in state %d, but %s is never true from then on",
+					m.Atoms[premise].Name, k, m.Atoms[goal].Name)
 			}
 		}
 	}
-	text := m.FormulaOf(*p) + " is false of this behaviour"
+	text := m.FormulaOf(*p) + " is false for this behaviour"
 	if part, at := p.Formula.Culprit(letters, l.Loop); part != p.Formula {
-		text += fmt.Sprintf(": %s is false in state %d", m.FormulaOf(machine.PropertyInfo{Formula: part}), at+1)
+		text += fmt.Sprintf(": %s is false in state %d", m.FormulaOf(machine.PropertyInfo{Formula: part}), at)
 	}
 	return text
 }

@@ -39,8 +39,8 @@ func TestLimits(t *testing.T) {
 		options      explorer.Options
 		distinct     uint64 // where the limit determines it
 	}{
-		{"depth", "the depth limit left states unexpanded", explorer.Options{MaxDepth: 10}, 55},
-		{"states", "there are more states than the limit of 5000", explorer.Options{MaxStates: 5000}, 0},
+		{"depth", "the depth limit was reached", explorer.Options{MaxDepth: 10}, 55},
+		{"states", "the limit of 5000 states was reached", explorer.Options{MaxStates: 5000}, 0},
 		{"time", "the time limit of 50ms was reached", explorer.Options{Timeout: 50 * time.Millisecond}, 0},
 		{"memory", "the memory limit of 1 MiB was reached", explorer.Options{Memory: 1 << 20}, 1},
 	} {
@@ -179,7 +179,7 @@ func TestSimulation(t *testing.T) {
 	var want *explorer.Result
 	for _, workers := range []int{1, 2, 7} {
 		r := run(t, g.model(), explorer.Options{Order: explorer.Simulate, Workers: workers, Walks: 100, MaxDepth: 20, Seed: 7})
-		if r.Verdict != explorer.Incomplete || !strings.Contains(r.Reason, "samples") || r.Walks != 100 {
+		if r.Verdict != explorer.Incomplete || !strings.Contains(r.Reason, "sample") || r.Walks != 100 {
 			t.Errorf("%s (%s), %d walks", r.Verdict, r.Reason, r.Walks)
 		}
 		want = same(t, want, r)

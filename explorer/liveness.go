@@ -133,7 +133,7 @@ func (t *temporal) decide(f *ltl.Formula) answer {
 		return answer{verdict: Incomplete, why: err.Error()}
 	}
 	if lasso != nil {
-		return answer{verdict: Incomplete, lasso: lasso, why: "a behaviour violates it that is fair only because a bound or constraint cut off a step that fairness demands; where the protocol itself stops there, write that as a condition of the action"}
+		return answer{verdict: Incomplete, lasso: lasso, why: fairOnlyWithinBounds}
 	}
 	fair, err := t.query(falsehood, t.conditions, true).Find()
 	switch {
@@ -157,7 +157,8 @@ func (t *temporal) holds(f *ltl.Formula) answer {
 			return answer{verdict: Incomplete, why: err.Error()}
 		}
 		if lasso == nil {
-			return answer{verdict: Holds, why: "vacuous: its premise " + t.search.machine.FormulaOf(machine.PropertyInfo{Formula: premise}) + " is never met"}
+			formula := t.search.machine.FormulaOf(machine.PropertyInfo{Formula: premise})
+			return answer{verdict: Holds, why: "vacuous: its premise " + formula + " is never true"}
 		}
 	}
 	return answer{verdict: Holds}
@@ -219,11 +220,11 @@ func (t *temporal) worth(p *machine.PropertyInfo) string {
 	if p.Kind == machine.KindLeadsTo {
 		premise := p.Formula.R.L.L.Atom
 		if t.ofStates(premise) && t.counts[premise] == 0 {
-			return "vacuous: " + t.search.machine.Atoms[premise].Name + " is true in no reachable state"
+			return "vacuous: " + t.search.machine.Atoms[premise].Name + " is false in every reachable state"
 		}
 	}
 	if t.cutSteps() > 0 {
-		return fmt.Sprintf("of behaviours within the bounds; what lies beyond was not examined (steps cut off: %d)", t.cutSteps())
+		return fmt.Sprintf("only for behaviours within the bounds (steps excluded by a bound: %d)", t.cutSteps())
 	}
 	return ""
 }
@@ -257,3 +258,6 @@ func (t *temporal) size() GraphSize {
 	steps, stateBytes, stepBytes := t.graph.Size()
 	return GraphSize{States: uint64(t.graph.Len()), Steps: steps, StateBytes: stateBytes + t.search.numbers.OrdinalBytes(), StepBytes: stepBytes}
 }
+
+const fairOnlyWithinBounds = "the only counterexamples stop at a bound or constraint, which excludes a step that " +
+	"fairness requires; if the protocol itself stops there, make that a guard of the action"

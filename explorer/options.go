@@ -21,11 +21,11 @@ const (
 	Simulate Order = "simulate"
 )
 
-// Options tells how to search and when to stop. The zero value exhausts the
-// state space breadth-first with one worker a processor.
+// Options configures a search and its limits. The zero value explores the whole
+// state space breadth-first with one worker per CPU.
 type Options struct {
 	Order   Order // empty means BFS
-	Workers int   // 0 means one a processor
+	Workers int   // 0 means one per CPU
 
 	// Exact keeps and compares full states, not fingerprints. Only the reductions of messages still rest on
 	// hashes: they cache what becomes of a message.
@@ -60,17 +60,6 @@ type Options struct {
 
 	// Checkpoints, if set, says where the search writes checkpoints, with which a later run can continue.
 	Checkpoints *Checkpoints
-	// What the checker knows from earlier searches: reductions that it has dropped, and violations found with them.
-	dropped  []ReductionStatus
-	fallback []Outline
-
-	missed           *[]receipt // where the search puts the result of search.missed
-	withoutDistances uint64     // states after which the search ends with needsDistances; 0 means no limit
-	guide            *distances // or nil
-	measure          bool       // go on after violations, and note what distances need
-
-	// cacheOff turns the transition cache off, since it has disagreed with the model.
-	cacheOff bool
 
 	// Progress, if set, is called about every Interval from another goroutine.
 	Progress func(Progress)
@@ -101,19 +90,19 @@ func (o Options) complete() (Options, error) {
 		o.Order = BFS
 	}
 	if o.Order != BFS && o.Order != DFS && o.Order != Simulate {
-		return o, fmt.Errorf("order %q, want bfs, dfs or simulate", o.Order)
+		return o, fmt.Errorf("invalid order %q: expected bfs, dfs or simulate", o.Order)
 	}
 	if o.Workers < 0 || o.Workers > 1024 {
-		return o, fmt.Errorf("workers = %d, want 0..1024", o.Workers)
+		return o, fmt.Errorf("invalid number of workers %d: expected 0..1024", o.Workers)
 	}
 	if o.MaxDepth < 0 {
-		return o, fmt.Errorf("max depth = %d, want 0 or more", o.MaxDepth)
+		return o, fmt.Errorf("invalid maximum depth %d: expected 0 or more", o.MaxDepth)
 	}
 	if o.Dir != "" && o.Memory == 0 {
-		return o, fmt.Errorf("a directory for a search on disk needs a memory limit")
+		return o, fmt.Errorf("a search on disk needs a memory limit")
 	}
 	if o.Bitstate > 0 && o.Bitstate < stateset.LeastBits {
-		return o, fmt.Errorf("an array of %d bytes for bit-state hashing, want %d or more", o.Bitstate, stateset.LeastBits)
+		return o, fmt.Errorf("the bit-state array has %d bytes; the minimum is %d", o.Bitstate, stateset.LeastBits)
 	}
 	if o.Workers == 0 {
 		o.Workers = runtime.GOMAXPROCS(0)

@@ -71,6 +71,12 @@ func (s *search) collect() {
 
 // counts are what one worker has counted in one phase.
 type counts struct {
+	stepCounts
+	hazards hazards
+}
+
+// stepCounts are the numbers among the counts. Checkpoints store them by position.
+type stepCounts struct {
 	generated, expanded, distinct uint64
 	checked                       uint64 // states on which invariants were evaluated
 	withHistory                   uint64 // states whose history variables are not all zero
@@ -88,13 +94,15 @@ func (c *counts) reset(m *machine.Machine) {
 	for a := range refused {
 		refused[a], barred[a] = make([]uint64, len(m.Actions[a].Bounds)), make([]uint64, len(m.Actions[a].Bounds))
 	}
-	*c = counts{
+	c.hazards = hazards{}
+	c.stepCounts = stepCounts{
 		enabled: make([]uint64, len(m.Actions)), fresh: make([]uint64, len(m.Actions)),
 		refused: refused, barred: barred, cut: make([]uint64, len(m.Constraints)), minOut: -1,
 	}
 }
 
 func (c *counts) add(d *counts) {
+	c.hazards.add(&d.hazards)
 	c.generated += d.generated
 	c.expanded += d.expanded
 	c.distinct += d.distinct

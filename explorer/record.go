@@ -62,8 +62,9 @@ func (e *events) number(of event) uint32 {
 }
 
 // newRecording returns nil if the machine has no temporal properties, and distances are not measured.
-func newRecording(m *machine.Machine, o *Options) *recording {
-	if !o.measure && !slices.ContainsFunc(m.Properties, func(p machine.PropertyInfo) bool { return p.Kind.Temporal() }) {
+func newRecording(m *machine.Machine, p plan) *recording {
+	temporal := func(p machine.PropertyInfo) bool { return p.Kind.Temporal() }
+	if !p.measure && !slices.ContainsFunc(m.Properties, temporal) {
 		return nil
 	}
 	r := &recording{graph: live.NewGraph(), events: events{ids: map[event]uint32{}}}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/goexit"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/memory"
 	"github.com/mcheck/mcheck/internal/parents"
@@ -55,6 +56,12 @@ func (s *search) result() (*Result, error) {
 			r.Ledger.Notes = append(r.Ledger.Notes, note)
 		}
 	}
+	if s.resumedFormat2 {
+		r.Ledger.Notes = append(r.Ledger.Notes,
+			"the states before the checkpoint were checked by an earlier release, which detects fewer integer overflows")
+	}
+	r.Warnings = s.totals.hazards.warnings()
+	r.Ledger.fillDeprecated()
 	r.Elapsed, r.PeakRSS = time.Since(s.began), memory.PeakResident()
 	return r, nil
 }
@@ -70,11 +77,11 @@ func (s *search) conclude(r *Result) error {
 	case s.totals.distinct == 0:
 		r.Reason = "no initial state satisfies the constraints"
 	case s.tooDeep > 0:
-		r.Reason = "the depth limit left states unexpanded"
+		r.Reason = "the depth limit was reached"
 	case s.opts.Bitstate > 0:
-		r.Reason = "bit-state hashing may have taken new states for seen ones"
+		r.Reason = "bit-state hashing may have skipped states"
 	case s.opts.Order == Simulate:
-		r.Reason = "a simulation samples behaviours"
+		r.Reason = "a simulation checks only a sample of behaviours"
 	default:
 		s.finished = len(r.Violations) == 0 || s.opts.Continue
 	}
@@ -82,9 +89,9 @@ func (s *search) conclude(r *Result) error {
 	case s.prefix == nil:
 		r.Ledger.Exhausted = s.finished
 	case r.Reason == "":
-		r.Reason = "only the states that can be reached after " + s.prefix.String() + " were visited"
+		r.Reason = "only the states reachable after " + s.prefix.String() + " were visited"
 	default:
-		r.Reason += "; the search began after " + s.prefix.String()
+		r.Reason += "; the search started after " + s.prefix.String()
 	}
 	if err := s.reportTemporal(r); err != nil {
 		return err
@@ -109,9 +116,9 @@ func (s *search) conclude(r *Result) error {
 
 func unreachable(w Witness) string {
 	if w.Needs == "" {
-		return "no reachable state shows it"
+		return "no reachable state satisfies it"
 	}
-	return "no reachable state shows it, although the constants meet " + w.Needs
+	return "no reachable state satisfies it, although the constants satisfy " + w.Needs
 }
 
 // answer turns a verdict on the claim that nothing shows a witness into the answer to
@@ -122,7 +129,7 @@ func (r *Result) answer(p *machine.PropertyInfo) {
 	case Holds:
 		r.Verdict = NotShown
 	case Incomplete:
-		r.Reason += "; nothing that was visited shows " + p.Name
+		r.Reason += "; no visited state satisfies " + p.Name
 	case Violated:
 		r.Verdict, r.Witness, r.Violations = Shown, r.Violation(), nil
 		if w.Found = true; r.Ledger.Order == BFS {
@@ -220,13 +227,16 @@ func (s *search) pathTo(parent uint32) []uint32 {
 func (s *search) modelError() error {
 	f := s.failure
 	e := &ModelError{Model: s.machine.Name, Where: f.where, Cause: f.cause}
+	if _, ok := errors.AsType[*asymmetryError](e); ok {
+		return e
+	}
 	if endless, ok := errors.AsType[*reduction.EndlessSends](e); ok {
 		return &unshortenedError{why: endless.Error()}
 	}
 	if s.confluentSends() && readsNetwork(e) == nil {
-		return unshortened("an error of the model")
+		return unshortened("an error in the model")
 	}
-	if _, ours := e.finding(); !ours {
+	if _, ours := e.finding(); !ours && !errors.Is(e, goexit.Err) {
 		e.Stack = f.stack
 	}
 	path := s.pathTo(f.parent)
@@ -236,10 +246,12 @@ func (s *search) modelError() error {
 	if len(path) > 0 {
 		// The code that failed may fail again while the trace is replayed; the
 		// error is worth having without its trace.
-		e.Trace, _, _ = s.trace(path, noProperty)
+		goexit.Catch(func() { e.Trace, _, _ = s.trace(path, noProperty) })
 	}
 	if len(s.machine.Symmetric) > 0 && readsNetwork(e) == nil {
-		s.renamed(e)
+		if goexit.Catch(func() { s.renamed(e) }) {
+			e.Where, _, _ = strings.Cut(e.Where, "(") // the arguments may be those of a permuted state
+		}
 	}
 	return e
 }
@@ -276,7 +288,8 @@ func (s *search) ledger() Ledger {
 		l.CollisionChance = collisionChance(s.totals.distinct)
 	}
 	if s.prefix != nil && s.prefix.Unlike >= 0 {
-		l.Notes = append(l.Notes, fmt.Sprintf("state %d of the given trace is not one of this model's: where it differs, the steps alone were followed", s.prefix.Unlike+1))
+		l.Notes = append(l.Notes, fmt.Sprintf(
+			"state %d of the given trace is not a state of this model; only its steps were replayed", s.prefix.Unlike))
 	}
 	for a, info := range m.Actions {
 		for b, name := range info.Bounds {
@@ -343,4 +356,4 @@ func collisionChance(n uint64) float64 {
 }
 
 // noAction is the message of a deadlock, which the model may intend.
-const noAction = "no action is enabled; where that is right, say so with Model.Terminal, or with AllowDeadlock"
+const noAction = "no action is enabled; if that is intended, set Model.Terminal or Model.AllowDeadlock"

@@ -1,11 +1,13 @@
 package explorer
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/goexit"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/reduction"
 	"github.com/mcheck/mcheck/internal/stateset"
@@ -179,6 +181,15 @@ type Ledger struct {
 	NeverEnabled         []string
 	TransitionCache      *CacheUse // nil if the model's code was run for all states
 	Notes                []string
+
+	// Deprecated: Use Reductions.
+	Rules []ReductionStatus `json:"-"`
+	// Deprecated: Use History.
+	Ghosts []string `json:"-"`
+	// Deprecated: Use StatesWithoutHistory.
+	GhostlessStates uint64 `json:"-"`
+	// Deprecated: Use TransitionCache.
+	Remembered *CacheUse `json:"-"`
 }
 
 // CacheUse tells how a search used the transition cache: it ran the model's code once for all states that differ in their
@@ -311,14 +322,22 @@ func (e *ModelError) Error() string {
 	if found, ok := e.finding(); ok {
 		return fmt.Sprintf("model %s: %v", e.Model, found)
 	}
+	if errors.Is(e.Unwrap(), goexit.Err) {
+		return fmt.Sprintf("model %s: %s %v", e.Model, e.Where, e.Cause)
+	}
 	text := fmt.Sprintf("model %s: %s panicked: %v", e.Model, e.Where, e.Cause)
 	if strings.HasSuffix(text, "index out of range [-1]") { // as spec.Fn's methods do
-		text += ": a function has no value at none, the zero value of an index type"
+		text += ": a spec.Fn was indexed with none, the zero value of its index type"
 	}
 	if at := place(e.Stack); at != "" {
 		text += ", at " + at
 	}
 	return text
+}
+
+// exitError reports a call of runtime.Goexit outside the workers of a search.
+func exitError(model string) *ModelError {
+	return &ModelError{Model: model, Where: "a function of the model", Cause: goexit.Err}
 }
 
 // finding returns the cause if the engine has detected the mistake, and false if the

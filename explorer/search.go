@@ -10,62 +10,101 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/goexit"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/memory"
 	"github.com/mcheck/mcheck/internal/parents"
 	"github.com/mcheck/mcheck/internal/reduction"
 	"github.com/mcheck/mcheck/internal/stateset"
 )
 
-// search is the state of one run. Between the phases of a round only the coordinating goroutine
-// changes it. During a phase workers read it, and each changes its own blocks and partitions only.
+// search is the state of one search. Between the phases of a round only the coordinating goroutine changes it.
+// During a phase workers read it, and each changes only its own blocks and partitions.
 type search struct {
-	machine  *machine.Machine
-	opts     Options
-	evidence evidence
-	prefix   *Followed // the steps after which the run starts, or nil
-	// recording is nil unless temporal properties are to be decided, or distances to be measured.
-	recording    *recording
-	refined      []abstractSet // by refinement: the abstract states and steps seen
-	checkpointer *checkpointer // nil unless checkpoints are wanted
-	disk         *disk         // nil unless the search has outgrown its memory
+	// Configuration, fixed before the first round.
+	machine      *machine.Machine
+	opts         Options
+	plan         plan
+	prefix       *Followed     // the steps after which the search starts, or nil
+	checkpointer *checkpointer // nil without Options.Checkpoints
+	workers      []*worker     // set to nil if a worker hangs and is abandoned
+	usesCache    bool          // the workers use the transition cache
+	began        time.Time
 
-	workers     []*worker
-	made        []*machine.Representatives // by each of them, in this round
-	usesCache   bool                       // they use the transition cache
-	frontier    *frontier
-	seen        stateset.Set
-	tables      *stateset.Tables   // seen, if that consists of tables; else nil
-	trees       *stateset.Trees    // seen, if full states are compared; else nil
-	numbers     stateset.Numbering // seen, if it knows ordinals; else nil
-	historyFree stateset.Tables    // fingerprints of states without their history variables: see noteHistory
-	parents     parents.List
-	totals      counts
-	levels      []uint64
-	reported    int      // how many of them Options.Level was called for
-	digests     []Digest // by level
-	depth       int      // of the deepest state
-	rounds      uint64
-	tooDeep     uint64 // states not expanded because of the depth limit
-	initial     *block // where walks begin; nil if this is no simulation, or the initial states decide it
-	walks       uint64
-	before      []receipt // of the run before the checkpoint with which this one began
+	// The state space. It grows with every round.
+	frontier    *frontier          // states that are still to be expanded
+	seen        stateset.Set       // all states found so far
+	tables      *stateset.Tables   // seen, if it consists of fingerprint tables; otherwise nil
+	trees       *stateset.Trees    // seen, if it holds full states; otherwise nil
+	numbers     stateset.Numbering // seen, if it maps states to ordinals; otherwise nil
+	historyFree stateset.Tables    // fingerprints of states without their history variables; see noteHistory
+	parents     parents.List       // the step by which each state was first reached
+	recording   *recording         // the state graph; nil unless temporal properties or distances need it
+	refined     []abstractSet      // the abstract states and steps seen, indexed by refinement
+	disk        *disk              // nil until the search exceeds its memory limit
+	initial     *block             // the states in which walks begin; nil unless simulating
 
-	buffers   [][stateset.Partitions][]stateset.Record // by block of the round
-	newStates [stateset.Partitions][]newState
-	ends      [stateset.Partitions][]int // of each block's new states
-	ordered   []newState                 // of all partitions
+	// Statistics, accumulated over all rounds.
+	totals   counts
+	levels   []uint64 // the number of new states, indexed by depth-1
+	digests  []Digest // the digest of the new states, indexed by depth-1
+	reported int      // the number of levels passed to Options.Level
+	depth    int      // the depth of the deepest state
+	rounds   uint64   // the number of rounds begun
+	tooDeep  uint64   // the number of states not expanded because of the depth limit
+	walks    uint64   // the number of walks begun
 
-	findings  []finding // the least of each property so far
-	pending   []bool    // by property: a witness that was not found yet
-	temporal  *temporal // once the state graph is complete
-	answers   []answer  // about temporal properties
-	failure   *failure
-	reason    string // why the run was cut short
-	finished  bool   // every state that can be reached from where the search began was visited
-	began     time.Time
-	last      atomic.Int64  // the last unit of the phase that workers should do: see endAfter
-	abandoned chan struct{} // closed when the search gives up workers that hang
-	shown     atomic.Pointer[Progress]
+	// Scratch space, reused by every round.
+	made      []*machine.Representatives               // canonical successors, indexed by worker
+	buffers   [][stateset.Partitions][]stateset.Record // successors, indexed by block, then partition
+	newStates [stateset.Partitions][]newState          // new states, indexed by partition
+	ends      [stateset.Partitions][]int               // where each block's new states end in newStates
+	ordered   []newState                               // the new states of all partitions, in order
+
+	// The outcome so far.
+	findings        []finding // the first violation or witness of each property
+	pending         []bool    // whether a witness is still missing, indexed by property
+	resumedReceipts []receipt // no-op deliveries found before the checkpoint that the search resumed
+	resumedFormat2  bool      // some states come from a checkpoint of format 2, which has no hazards
+	temporal        *temporal // set once the state graph is complete
+	answers         []answer  // the verdicts on temporal properties
+	failure         *failure  // the first failure of the model's code, or nil
+	reason          string    // why the search stopped early; empty if it did not
+	overBudget      bool      // it stopped because of plan.stateBudget
+	finished        bool      // every state reachable from the start was visited
+
+	// Shared with other goroutines during a phase.
+	last      atomic.Int64             // the last unit of work that workers should do; see endAfter
+	abandoned chan struct{}            // closed when the search gives up on hanging workers
+	shown     atomic.Pointer[Progress] // the latest counts, for the progress callback
+}
+
+// plan is what the checker asks of one search, beyond the user's options.
+type plan struct {
+	certificate bool // collect a certificate for the message abstraction
+	allImages   bool // compare every state with a permuted copy, not only a sample
+	cacheOff    bool // do not use the transition cache
+	noHints     bool // the result is not shown to the user, so skip the analysis of its notes
+
+	dropped    []ReductionStatus // reductions dropped so far, for checkpoints and progress
+	fallback   []Outline         // violations that earlier searches found with them
+	asymmetric string            // why symmetry was dropped; empty if it was not
+
+	stateBudget uint64     // stop with outcome.overBudget after this many states; 0 means no limit
+	guide       *distances // skip states that are too far from the violation; may be nil
+	measure     bool       // continue after violations, and record what distances need
+}
+
+// outcome is what one search returns to the checker.
+type outcome struct {
+	machine    *machine.Machine
+	result     *Result // nil after an error, or if overBudget
+	overBudget bool    // the search exceeded plan.stateBudget
+	resumable  bool    // the search stopped early, so its checkpoints are still needed
+	missed     []receipt
+
+	cert       *reduction.Certificate // nil unless plan.certificate is set and the search was exhaustive
+	refutation *reduction.Refutation  // set by the checker if cert does not verify
 }
 
 // The size of a round: about so many records, and at most so many states. And of
@@ -83,54 +122,61 @@ const (
 // model's code fails (a *ModelError), or a trace does not replay. A violation in a machine with confluent sends
 // is an error, too: Check then searches without them. If the search was cut short, the result says why.
 func Run(ctx context.Context, m *machine.Machine, opts Options) (*Result, error) {
-	result, _, err := runWithCertificate(ctx, m, opts, evidence{})
-	return result, err
+	var out outcome
+	var err error
+	if goexit.Catch(func() { out, err = runSearch(ctx, m, opts, plan{}) }) {
+		return nil, exitError(m.Name)
+	}
+	if err == nil {
+		opts.Checkpoints.finish(out, opts.Warn)
+	}
+	return out.result, err
 }
 
-// evidence says what a run collects to show that the machine's reductions are sound.
-type evidence struct {
-	certificate bool // for the message abstraction
-	images      bool // renamed images of all states, not just of a sample
-}
-
-// runWithCertificate is Run, which also returns the certificate for the machine's message abstraction. That is nil
-// unless it was asked for, the machine has reductions, and the search has visited every state that it could reach.
-func runWithCertificate(ctx context.Context, m *machine.Machine, opts Options, collect evidence) (*Result, *reduction.Certificate, error) {
-	s, err := searchStates(ctx, m, opts, collect, (*search).decideTemporal)
+// runSearch runs one search to its end and releases its memory.
+func runSearch(ctx context.Context, m *machine.Machine, opts Options, p plan) (outcome, error) {
+	out := outcome{machine: m}
+	s, err := searchStates(ctx, m, opts, p, (*search).decideTemporal)
 	if err != nil {
-		return nil, nil, err
+		return out, err
 	}
 	defer s.free()
-	if s.reason == (needsDistances{}).Error() {
-		return nil, nil, needsDistances{}
+	if s.overBudget {
+		out.overBudget = true
+		return out, nil
 	}
-	result, err := s.result()
-	if err == nil && opts.missed != nil {
-		*opts.missed = s.missed()
+	if out.result, err = s.result(); err != nil {
+		return out, err
 	}
-	if !s.finished {
-		return result, nil, err
+	out.resumable, out.missed = s.reason != "", s.missed()
+	if s.finished {
+		out.cert = s.certificate()
 	}
-	return result, s.certificate(), err
+	return out, nil
 }
 
-// searchStates makes a search and runs it to its end. Then decide, within the same time limit, answers questions about
-// all states together, such as temporal properties.
-func searchStates(ctx context.Context, m *machine.Machine, opts Options, collect evidence, decide func(*search, context.Context)) (*search, error) {
+// searchStates creates a search and runs it to its end. Then decide, within the same time limit, answers questions
+// about the whole state graph, such as temporal properties.
+func searchStates(
+	ctx context.Context, m *machine.Machine, opts Options, p plan, decide func(*search, context.Context),
+) (*search, error) {
 	opts, err := opts.complete()
 	if err == nil {
-		err = searchable(m, &opts, collect)
+		err = searchable(m, &opts, p)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("explorer: %w", err)
 	}
-	s := &search{evidence: collect, machine: m, opts: opts, frontier: newFrontier(opts.Order), began: time.Now(), abandoned: make(chan struct{})}
+	s := &search{
+		machine: m, opts: opts, plan: p, began: time.Now(),
+		frontier: newFrontier(opts.Order), abandoned: make(chan struct{}),
+	}
 	s.last.Store(math.MaxInt64)
 	s.totals.reset(m)
-	for _, p := range m.Properties {
-		s.pending = append(s.pending, p.Kind == machine.KindReachable)
+	for _, property := range m.Properties {
+		s.pending = append(s.pending, property.Kind == machine.KindReachable)
 	}
-	s.recording, s.refined, s.checkpointer = newRecording(m, &opts), newAbstractSets(m), newCheckpointer(m, &opts)
+	s.recording, s.refined, s.checkpointer = newRecording(m, p), newAbstractSets(m), newCheckpointer(m, &opts)
 	s.makeStateSet()
 	for range opts.Workers {
 		w := newWorker(s)
@@ -155,9 +201,6 @@ func searchStates(ctx context.Context, m *machine.Machine, opts Options, collect
 	decide(s, ctx)
 	close(done)
 	helpers.Wait()
-	if s.checkpointer != nil && s.reason == "" && s.failure == nil {
-		s.checkpointer.dir.Clear()
-	}
 	return s, nil
 }
 
@@ -231,17 +274,17 @@ func (s *search) cut(ctx context.Context) string {
 	switch {
 	case s.reason != "" || s.failure != nil:
 	case ctx.Err() != nil:
-		s.reason = ended(ctx.Err(), o.Timeout)
+		s.reason = ended(ctx, o.Timeout)
 	case o.MaxStates > 0 && s.totals.distinct > o.MaxStates && s.frontier.states > 0:
-		s.reason = fmt.Sprintf("there are more states than the limit of %d", o.MaxStates)
-	case o.withoutDistances > 0 && s.totals.distinct > o.withoutDistances:
-		s.reason = needsDistances{}.Error()
+		s.reason = fmt.Sprintf("the limit of %d states was reached", o.MaxStates)
+	case s.plan.stateBudget > 0 && s.totals.distinct > s.plan.stateBudget:
+		s.reason, s.overBudget = "the state budget was reached", true
 	case o.tooLarge():
-		s.reason = fmt.Sprintf("the memory limit of %d MiB was reached", o.Memory>>20)
+		s.reason = memory.LimitError{Bytes: o.Memory}.Error()
 	case s.disk != nil && s.disk.dir.Err() != nil:
 		s.reason = s.disk.dir.Err().Error()
 	case s.parents.N > parents.MaxOrdinal-2*roundRecords:
-		s.reason = fmt.Sprintf("the limit of %d states that a trace can name was reached", parents.MaxOrdinal)
+		s.reason = fmt.Sprintf("the maximum of %d states per search was reached", parents.MaxOrdinal)
 	}
 	if s.failure != nil {
 		return "failed"
@@ -250,8 +293,12 @@ func (s *search) cut(ctx context.Context) string {
 }
 
 // ended says why a context is done. The limit is 0 if it was the caller who set one.
-func ended(err error, limit time.Duration) string {
-	if errors.Is(err, context.DeadlineExceeded) {
+func ended(ctx context.Context, limit time.Duration) string {
+	cause := context.Cause(ctx)
+	if exceeded, ok := errors.AsType[memory.LimitError](cause); ok {
+		return exceeded.Error()
+	}
+	if errors.Is(cause, context.DeadlineExceeded) || errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		if limit == 0 {
 			return "the time limit was reached"
 		}
@@ -266,8 +313,8 @@ func (s *search) decided() bool {
 	for _, f := range s.findings {
 		if f.witness {
 			s.pending[f.property] = false
-		} else if !s.opts.measure && (!s.opts.Continue || s.confluentSends()) { // then the search begins anew without confluent sends
-			return true
+		} else if !s.plan.measure && (!s.opts.Continue || s.confluentSends()) {
+			return true // with confluent sends, the checker restarts without them
 		}
 	}
 	for _, w := range s.workers {

@@ -2,7 +2,6 @@ package explorer
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -33,33 +32,24 @@ type effort struct {
 func (e *unshortenedError) Error() string { return e.why }
 
 func unshortened(what string, violations ...*Behaviour) *unshortenedError {
-	return &unshortenedError{why: what + " was found with them, and the search was repeated without them, for a shortest trace", what: what, violations: violations}
+	why := "found " + what + " with this reduction, then searched again without it for a shortest trace"
+	return &unshortenedError{why: why, what: what, violations: violations}
 }
 
-// restartsWithoutSends reports whether err is an unshortenedError, and then drops confluent sends.
-func (k *checker) restartsWithoutSends(err error) bool {
-	var found *unshortenedError
-	if !errors.As(err, &found) {
-		return false
+// dropSendsAfter drops confluent sends, and keeps what the search with them has found.
+func (k *checker) dropSendsAfter(found *unshortenedError) {
+	if k.without(reduction.ConfluentSends) {
+		return
 	}
-	if !k.without(reduction.ConfluentSends) {
-		k.dropped = append(k.dropped, ReductionStatus{Name: reduction.ConfluentSends, Basis: found.why, Found: found.what})
-		for _, v := range found.violations {
-			k.fallback = append(k.fallback, v.outline())
-		}
-		k.effort = found.effort
+	k.dropped = append(k.dropped, ReductionStatus{Name: reduction.ConfluentSends, Basis: found.why, Found: found.what})
+	for _, v := range found.violations {
+		k.fallback = append(k.fallback, v.outline())
 	}
-	return true
+	k.effort = found.effort
 }
 
-// needsDistances ends a search for a shortest trace that has visited many states: Check computes distances, and searches again
-// with them.
-type needsDistances struct{}
-
-func (needsDistances) Error() string { return "the shortest trace is long" }
-
-// statesWithoutDistances returns how many states the search for a shortest trace may visit before it ends with needsDistances. To
-// compute distances takes about as long as the search before it took. It returns 0, for no limit, where they cannot be computed.
+// statesWithoutDistances returns how many states the search for a shortest trace may visit before it pays to compute
+// distances, which takes about as long as the first search. It returns 0, for no limit, if they cannot be computed.
 func (k *checker) statesWithoutDistances() uint64 {
 	o := &k.opts
 	if len(k.fallback) == 0 || k.guide != nil || o.Order == DFS || o.Continue || o.Exact || o.Bitstate > 0 || o.Checkpoints != nil || o.From != nil || o.States != nil {
@@ -80,8 +70,8 @@ func (k *checker) measure(ctx context.Context) error {
 	}
 	d := &distances{least: map[uint64]uint32{}, most: 1 + len(k.fallback[0].Labels)}
 	opts := k.opts.Options
-	opts.measure, opts.MaxDepth, opts.Dir, opts.dropped = true, k.effort.depth+1, "", k.dropped
-	s, err := searchStates(ctx, m, opts, evidence{}, func(s *search, _ context.Context) { d.read(s) })
+	opts.MaxDepth, opts.Dir = k.effort.depth+1, ""
+	s, err := searchStates(ctx, m, opts, plan{measure: true}, func(s *search, _ context.Context) { d.read(s) })
 	if err != nil {
 		return err
 	}
@@ -138,9 +128,9 @@ func (k *checker) fallBack(r *Result, m *machine.Machine) {
 	for _, d := range k.dropped {
 		if d.Found != "" && r.Verdict == Incomplete {
 			if deeper {
-				r.Reason += ", and " + d.Found + " is deeper"
+				r.Reason += "; " + d.Found + " exists beyond the depth limit"
 			} else {
-				r.Reason += "; but " + d.Found + " was found before, with confluent sends"
+				r.Reason += "; an earlier search with confluent sends found " + d.Found
 			}
 		}
 	}

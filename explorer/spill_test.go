@@ -35,10 +35,10 @@ func sameOnDisk(t *testing.T, m spec.Checkable, o explorer.CheckOptions, moments
 			spilled.Workers = workers
 			moved := false
 			spilled.Options = spilled.SpillAt(dir, moment)
-			spilled.Warn = func(what string) { moved = moved || strings.Contains(what, "the search is on disk") }
+			spilled.Warn = func(what string) { moved = moved || strings.Contains(what, "continues on disk") }
 			got := check(spilled)
 			ignored := cmpopts.IgnoreFields(explorer.Result{}, "Elapsed", "PeakRSS", "Workers")
-			history := cmpopts.IgnoreFields(explorer.Ledger{}, "StatesWithoutHistory") // not counted on disk
+			history := cmpopts.IgnoreFields(explorer.Ledger{}, "StatesWithoutHistory", "GhostlessStates") // not counted on disk
 			if diff := cmp.Diff(want, got, ignored, history, cmp.AllowUnexported()); diff != "" {
 				t.Fatalf("%d workers, on disk at look %d (-in memory +on disk):\n%s", workers, moment, diff)
 			}
@@ -126,7 +126,7 @@ func TestSpillOptions(t *testing.T) {
 		"only a breadth-first":   {Options: explorer.Options{Dir: "x", Memory: 1, Order: explorer.DFS}},
 		"dir and bitstate":       {Options: explorer.Options{Dir: "x", Memory: 1, Bitstate: 1 << 20}},
 		"are compared in memory": {Options: explorer.Options{Dir: "x", Memory: 1, Exact: true}},
-		"decided in memory":      {Options: explorer.Options{Dir: "x", Memory: 1}, Liveness: true},
+		"checked in memory":      {Options: explorer.Options{Dir: "x", Memory: 1}, Liveness: true},
 	} {
 		if _, err := explorer.Check(t.Context(), m, o); err == nil || !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v, want %q", err, want)
@@ -170,7 +170,7 @@ func TestSpillResumed(t *testing.T) {
 			o.Options = o.SpillAt(dir, 3)
 			kept.Resume = k > 0
 			o.Checkpoints = &kept
-			o.Warn = func(what string) { onDisk = onDisk || strings.Contains(what, "the search is on disk") }
+			o.Warn = func(what string) { onDisk = onDisk || strings.Contains(what, "continues on disk") }
 			if got = check(o); got.Reason != "" {
 				stages++
 			}
@@ -179,7 +179,7 @@ func TestSpillResumed(t *testing.T) {
 			t.Fatalf("on disk: %t, cut short %d times: the test shows nothing", onDisk, stages)
 		}
 		ignored := cmpopts.IgnoreFields(explorer.Result{}, "Elapsed", "PeakRSS", "Workers")
-		history := cmpopts.IgnoreFields(explorer.Ledger{}, "StatesWithoutHistory")
+		history := cmpopts.IgnoreFields(explorer.Ledger{}, "StatesWithoutHistory", "GhostlessStates")
 		if diff := cmp.Diff(want, got, ignored, history); diff != "" {
 			t.Errorf("resumed (+), in one go and in memory (-):\n%s", diff)
 		}

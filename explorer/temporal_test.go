@@ -25,18 +25,18 @@ func TestMessages(t *testing.T) {
 		property spec.Property[vertex]
 		want     string
 	}{
-		{spec.Eventually("P", at(7)), "P is true in no state"},
-		{spec.AlwaysEventually("P", at(7)), "P is never true from state 1 on"},
-		{spec.EventuallyAlways("P", at(0)), "P is false again and again, in state 2 of the loop"},
-		{spec.Temporal("P", spec.LeadsTo(is("one", 1), is("x = 7", 7))), "one is true in state 2, and x = 7 in none from there on"},
-		{spec.Temporal("P", spec.Box(is("zero", 0))), "[]zero is false of this behaviour: zero is false in state 2"},
+		{spec.Eventually("P", at(7)), "P is never true"},
+		{spec.AlwaysEventually("P", at(7)), "P is never true from state 0 on"},
+		{spec.EventuallyAlways("P", at(0)), "P is false infinitely often: in state 1 of the loop"},
+		{spec.Temporal("P", spec.LeadsTo(is("one", 1), is("x = 7", 7))), "one is true in state 1, but x = 7 is never true from then on"},
+		{spec.Temporal("P", spec.Box(is("zero", 0))), "[]zero is false for this behaviour: zero is false in state 1"},
 		{
 			spec.Temporal("P", spec.And(spec.Diamond(is("one", 1)), spec.Diamond(is("seven", 7)), spec.Box(is("zero", 0)))),
-			`(<>one /\ <>seven) /\ []zero is false of this behaviour: <>seven is false in state 1`,
+			`(<>one /\ <>seven) /\ []zero is false for this behaviour: <>seven is false in state 0`,
 		},
 		{
 			spec.Temporal("P", spec.And(spec.Diamond(is("one", 1)), spec.Box(spec.Implies(is("one", 1), is("seven", 7))))),
-			`<>one /\ [](one => seven) is false of this behaviour: one => seven is false in state 2`,
+			`<>one /\ [](one => seven) is false for this behaviour: one => seven is false in state 1`,
 		},
 	} {
 		r := live(t, toAndFro(tt.property), explorer.CheckOptions{})
@@ -55,15 +55,15 @@ func TestVacuous(t *testing.T) {
 		claim spec.Formula[vertex]
 		want  string
 	}{
-		{spec.Implies(always(seven), spec.Diamond(one)), "vacuous: its premise []<>seven is never met"},
+		{spec.Implies(always(seven), spec.Diamond(one)), "vacuous: its premise []<>seven is never true"},
 		{spec.Implies(always(zero), spec.Diamond(one)), ""},
-		{spec.Implies(spec.Diamond(spec.Box(zero)), spec.Diamond(seven)), "vacuous: its premise <>[]zero is never met"}, // by fairness
-		{spec.Box(spec.Implies(seven, one)), "vacuous: its premise seven is never met"},
-		{spec.And(spec.Diamond(one), spec.Box(spec.Implies(one, spec.Implies(zero, seven)))), "vacuous: its premise zero is never met"},
+		{spec.Implies(spec.Diamond(spec.Box(zero)), spec.Diamond(seven)), "vacuous: its premise <>[]zero is never true"}, // by fairness
+		{spec.Box(spec.Implies(seven, one)), "vacuous: its premise seven is never true"},
+		{spec.And(spec.Diamond(one), spec.Box(spec.Implies(one, spec.Implies(zero, seven)))), "vacuous: its premise zero is never true"},
 		{spec.LeadsTo(zero, one), ""},
-		{spec.LeadsTo(seven, one), "vacuous: seven is true in no reachable state"},
+		{spec.LeadsTo(seven, one), "vacuous: seven is false in every reachable state"},
 		{spec.LeadsTo(spec.Taken[vertex]("Go"), one), ""},
-		{spec.LeadsTo(spec.StepPred("leap", func(_, new *vertex) bool { return new.At == 7 }), one), "vacuous: its premise <<leap>> is never met"},
+		{spec.LeadsTo(spec.StepPred("leap", func(_, new *vertex) bool { return new.At == 7 }), one), "vacuous: its premise <<leap>> is never true"},
 		{spec.Diamond(one), ""},
 	} {
 		m := toAndFro(spec.Temporal("P", tt.claim))
@@ -172,8 +172,8 @@ func TestLivenessRefused(t *testing.T) {
 		options explorer.CheckOptions
 		want    string
 	}{
-		{explorer.CheckOptions{Options: explorer.Options{Order: explorer.Simulate}, Liveness: true}, "a simulation does not see loops"},
-		{explorer.CheckOptions{Options: explorer.Options{From: []string{"Go(1)"}}, Properties: []string{"Far"}}, "is about whole behaviours"},
+		{explorer.CheckOptions{Options: explorer.Options{Order: explorer.Simulate}, Liveness: true}, "a simulation cannot detect cycles"},
+		{explorer.CheckOptions{Options: explorer.Options{From: []string{"Go(1)"}}, Properties: []string{"Far"}}, "complete behaviours"},
 		{explorer.CheckOptions{Properties: []string{"Fra"}}, "unknown property"},
 	} {
 		if _, err := explorer.Check(t.Context(), m, tt.options); err == nil || !strings.Contains(err.Error(), tt.want) {
@@ -267,7 +267,7 @@ func TestLivenessLedger(t *testing.T) {
 	if g := r.Ledger.Graph; g.States != 3 || g.Steps != 2 {
 		t.Errorf("%+v, want 3 states and 2 steps", g)
 	}
-	if why := r.Ledger.Temporal[0].Why; why != "vacuous: nine is true in no reachable state" {
+	if why := r.Ledger.Temporal[0].Why; why != "vacuous: nine is false in every reachable state" {
 		t.Errorf("why: %q", why)
 	}
 }

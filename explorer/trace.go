@@ -199,7 +199,7 @@ func (s *search) trace(path []uint32, property int) (steps []Step, message strin
 // not panic in the search.
 func (s *search) errorOfPanic(err *error) {
 	if cause := recover(); cause != nil {
-		e := &ModelError{Model: s.machine.Name, Where: "the model's code, run again for the counterexample,", Cause: cause}
+		e := &ModelError{Model: s.machine.Name, Where: "replaying the counterexample", Cause: cause}
 		if _, ours := e.finding(); !ours {
 			e.Stack = modelStack()
 		}
@@ -273,5 +273,6 @@ func (e *ReplayError) Error() string {
 	if e.Step == 0 {
 		where = "the initial state"
 	}
-	return fmt.Sprintf("model %s: %s of the counterexample does not replay: a reduction is wrong, or the model depends on something outside of its state (a map's order, a global, time)", e.Model, where)
+	return fmt.Sprintf("model %s: %s of the counterexample does not replay: a reduction is unsound, or the model "+
+		"depends on something outside its state (map iteration order, a global variable, the clock)", e.Model, where)
 }

@@ -30,8 +30,8 @@ func (s *search) watch(ctx context.Context, done <-chan struct{}) {
 			if p := s.shown.Load(); p != nil && s.opts.Progress != nil {
 				now := *p
 				now.Memory, now.Elapsed = memory.Resident(), time.Since(s.began)
-				for _, d := range s.opts.dropped {
-					if len(s.opts.fallback) > 0 {
+				for _, d := range s.plan.dropped {
+					if len(s.plan.fallback) > 0 {
 						now.Found = cmp.Or(now.Found, d.Found)
 					}
 				}
@@ -110,7 +110,7 @@ func (s *search) suspect(b *block, index int) string {
 			return fmt.Sprintf("%s has not returned for more than %v", *what, s.opts.Stall)
 		}
 	}
-	return fmt.Sprintf("%d states or fewer have taken more than %v", beatEvery, s.opts.Stall)
+	return fmt.Sprintf("expanding at most %d states has taken more than %v", beatEvery, s.opts.Stall)
 }
 
 // publish makes the current counts visible to the watcher.

@@ -159,27 +159,3 @@ func TestTornCheckpoint(t *testing.T) {
 	}
 }
 
-// TestAnotherBuild: a checkpoint that another build of the program has written is refused, since it may mean something else.
-func TestAnotherBuild(t *testing.T) {
-	program, err := exec.LookPath("mcheck")
-	if err != nil {
-		t.Fatal(err)
-	}
-	text, err := os.ReadFile(program)
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	other, kept := filepath.Join(dir, "mcheck"), filepath.Join(dir, "kept")
-	if err := os.WriteFile(other, append(text, 0), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	// The limit of states makes it incomplete, which is an error to Go.
-	_ = exec.Command("mcheck", "twopc", "--rms", "5", "--max-states", "1000", "--checkpoint", kept).Run()
-	if out, err := exec.Command(other, "resume", kept).CombinedOutput(); err == nil || !bytes.Contains(out, []byte("of another run: its version is")) {
-		t.Errorf("%v: %s", err, out)
-	}
-	if out, err := exec.Command("mcheck", "resume", kept, "--max-states", "100000").CombinedOutput(); err != nil {
-		t.Errorf("%v: %s", err, out)
-	}
-}

@@ -1,8 +1,11 @@
 package checkpoint
 
 import (
+	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -26,7 +29,7 @@ func (d Dir) files() ([]string, error) {
 	}
 	var files []string
 	for _, e := range entries {
-		if strings.HasSuffix(e.Name(), suffix) {
+		if strings.HasSuffix(e.Name(), suffix) && !e.IsDir() {
 			files = append(files, filepath.Join(d.Path, e.Name()))
 		}
 	}
@@ -42,7 +45,7 @@ func (d Dir) Open(resume bool) error {
 	}
 	files, err := d.files()
 	if err == nil && len(files) > 0 && !resume {
-		err = fmt.Errorf("%s holds a checkpoint of an earlier run: resume it, or remove it", d.Path)
+		err = fmt.Errorf("%s contains a checkpoint of an earlier run; resume it or remove it", d.Path)
 	}
 	if err != nil {
 		return err
@@ -62,15 +65,23 @@ func (d Dir) Last(use func(*Reader) error) error {
 	if err != nil {
 		return err
 	}
+	var format error // of the newest file that has another format
 	for _, file := range files {
 		begun := false
 		err := Read(file, func(r *Reader) error { begun = true; return use(r) })
+		if _, ok := errors.AsType[*FormatError](err); ok {
+			format = cmp.Or(format, err)
+			continue
+		}
 		if begun || !errors.Is(err, ErrDamaged) {
 			return err
 		}
 		d.warn(fmt.Errorf("checkpoint %w", err))
 	}
-	return fmt.Errorf("%s holds no checkpoint that is whole", d.Path)
+	if format != nil {
+		return format
+	}
+	return fmt.Errorf("%s contains no complete checkpoint", d.Path)
 }
 
 // Write writes a checkpoint, and removes all but the last two.
@@ -84,7 +95,7 @@ func (d Dir) Write(fill func(*Writer)) {
 		err = Write(filepath.Join(d.Path, fmt.Sprintf("%06d%s", number+1, suffix)), fill)
 	}
 	if err != nil {
-		d.warn(fmt.Errorf("no checkpoint was written: %w; earlier ones are as they were", err))
+		d.warn(fmt.Errorf("cannot write a checkpoint: %w; earlier checkpoints are unchanged", err))
 	} else if len(files) > 1 {
 		d.remove(files[1:])
 	}
@@ -109,4 +120,26 @@ func (d Dir) warn(err error) {
 	if d.Warn != nil {
 		d.Warn(err.Error())
 	}
+}
+
+// maxHead limits the size of the value that Heads reads.
+const maxHead = 1 << 20
+
+// Heads returns the encoding of the first value in each checkpoint, newest first, whatever its format and even if
+// the rest of the file is damaged. That value holds the command line of the run.
+func (d Dir) Heads() (heads [][]byte) {
+	files, _ := d.files()
+	for _, name := range files {
+		file, err := os.Open(name)
+		if err != nil {
+			continue
+		}
+		start, _ := io.ReadAll(io.LimitReader(file, maxHead))
+		_ = file.Close()
+		if _, line := formatOf(start); line > 0 && len(start) >= line+8 {
+			size, rest := binary.LittleEndian.Uint64(start[line:]), start[line+8:]
+			heads = append(heads, rest[:min(size, uint64(len(rest)))])
+		}
+	}
+	return heads
 }

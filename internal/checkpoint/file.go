@@ -22,7 +22,9 @@ import (
 )
 
 const (
-	magic      = "mcheck snapshot 2\n"
+	version    = 3 // of the files that Write creates
+	oldest     = 2 // version that Read accepts
+	magic      = "mcheck snapshot 3\n"
 	bufferSize = 1 << 20
 	sumSize    = 8
 )
@@ -31,6 +33,29 @@ var table = crc64.MakeTable(crc64.ECMA)
 
 // ErrDamaged says that a file is not a complete checkpoint.
 var ErrDamaged = errors.New("damaged: the checksum is wrong")
+
+// ErrOtherRun reports that a checkpoint was written with other constants or options.
+var ErrOtherRun = errors.New("the checkpoint belongs to another run")
+
+// FormatError reports that a checkpoint has a format whose states this version cannot read.
+type FormatError struct{ Version int }
+
+// Older reports whether an earlier release wrote the checkpoint.
+func (e *FormatError) Older() bool { return e.Version < oldest }
+
+func (e *FormatError) Error() string {
+	return fmt.Sprintf("it has format %d, and this version of mcheck reads formats %d to %d", e.Version, oldest, version)
+}
+
+// formatOf returns the version that the start of a file declares, and the length of that line. It returns zeros if
+// the file is not a checkpoint.
+func formatOf(start []byte) (format, length int) {
+	line, _, complete := bytes.Cut(start, []byte("\n"))
+	if _, err := fmt.Sscanf(string(line), "mcheck snapshot %d", &format); err != nil || !complete || format < 1 {
+		return 0, 0
+	}
+	return format, len(line) + 1
+}
 
 // Number is what arrays may be of.
 type Number interface {
@@ -113,9 +138,10 @@ func memory[T Number](values []T) []byte {
 // Reader reads values in the order in which they were written. The first error is
 // kept.
 type Reader struct {
-	buf  *bufio.Reader
-	left int64 // bytes
-	err  error
+	buf    *bufio.Reader
+	left   int64 // bytes
+	format int
+	err    error
 }
 
 // Read lets use read the file, if all of it is there. It returns ErrDamaged if not,
@@ -126,14 +152,14 @@ func Read(path string, use func(*Reader) error) error {
 		return err
 	}
 	defer func() { _ = file.Close() }()
-	size, err := whole(file)
+	size, format, err := whole(file)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	if _, err := file.Seek(int64(len(magic)), io.SeekStart); err != nil {
 		return err
 	}
-	r := &Reader{buf: bufio.NewReaderSize(file, bufferSize), left: size - int64(len(magic)) - sumSize}
+	r := &Reader{buf: bufio.NewReaderSize(file, bufferSize), left: size - int64(len(magic)) - sumSize, format: format}
 	if err := use(r); err != nil {
 		return err
 	}
@@ -143,36 +169,41 @@ func Read(path string, use func(*Reader) error) error {
 	return nil
 }
 
-// whole returns the size of the file if it ends with its checksum.
-func whole(file *os.File) (int64, error) {
+// whole returns the size and the format of the file if it ends with its checksum.
+func whole(file *os.File) (size int64, format int, err error) {
 	info, err := file.Stat()
 	if err != nil {
-		return 0, err
+		return 0, 0, err
 	}
-	size := info.Size()
+	size = info.Size()
 	if size < int64(len(magic))+sumSize {
-		return 0, ErrDamaged
+		return 0, 0, ErrDamaged
 	}
-	start := make([]byte, len(magic))
+	start := make([]byte, len(magic)+sumSize)
 	if _, err := file.ReadAt(start, 0); err != nil {
-		return 0, err
+		return 0, 0, err
 	}
-	if string(start) != magic {
-		return 0, ErrDamaged
+	if format, _ = formatOf(start); format == 0 {
+		return 0, 0, ErrDamaged
+	} else if format < oldest || format > version {
+		return 0, 0, &FormatError{format}
 	}
 	sum := crc64.New(table)
 	if _, err := io.CopyN(sum, file, size-sumSize); err != nil {
-		return 0, err
+		return 0, 0, err
 	}
 	end := make([]byte, sumSize)
 	if _, err := io.ReadFull(file, end); err != nil {
-		return 0, err
+		return 0, 0, err
 	}
 	if !bytes.Equal(end, sum.Sum(nil)) {
-		return 0, ErrDamaged
+		return 0, 0, ErrDamaged
 	}
-	return size, nil
+	return size, format, nil
 }
+
+// Format returns the version of the file.
+func (r *Reader) Format() int { return r.format }
 
 func (r *Reader) read(b []byte) {
 	if r.err != nil {

@@ -64,7 +64,7 @@ func (g *Graph) Class(c Class) uint32 {
 	id, known := g.classID[string(key)]
 	if !known {
 		if id = uint32(len(g.classes)); id == maxClasses {
-			panic("live: the steps are of too many sets of actions with fairness, want at most 2^24")
+			panic("live: more than 2^24 distinct sets of fair actions")
 		}
 		g.classID[string(key)] = id
 		g.classes = append(g.classes, Class{c.Atoms, slices.Clone(c.Events)})

@@ -35,7 +35,7 @@ type Lasso struct {
 }
 
 // errTooLarge says that a product cannot be searched.
-var errTooLarge = errors.New("the state graph, times the states of the automaton, has 2^31 nodes or more")
+var errTooLarge = errors.New("the product of the state graph and the automaton has 2^31 nodes or more")
 
 // Find returns a fair behaviour that violates the formula, or nil if there is
 // none. It is a shortest one, unless it takes much effort to find that.
@@ -78,7 +78,7 @@ func (q *Query) verify(l *Lasso) error {
 	word, ok := q.word(l)
 	switch {
 	case !ok:
-		return fmt.Errorf("live: %v has a step that the graph has not", l.States)
+		return fmt.Errorf("live: %v has a step that is not in the graph", l.States)
 	case q.Formula.Holds(word, l.Loop):
 		return fmt.Errorf("live: the formula is true of %v, loop at %d", l.States, l.Loop)
 	case slices.Contains(q.Satisfied(l, q.Fair), Unfair):

@@ -38,7 +38,7 @@ func Translate(f *Formula) (*Automaton, error) {
 	t := &tableau{ids: map[part]int{}, states: map[uint64]int{}}
 	root := t.normal(f, false)
 	if len(t.parts) > maxParts {
-		return nil, fmt.Errorf("the formula has %d parts, want at most %d", len(t.parts), maxParts)
+		return nil, fmt.Errorf("the formula has %d subformulas; the maximum is %d", len(t.parts), maxParts)
 	}
 	a := &Automaton{}
 	for id, p := range t.parts {

@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"unsafe"
@@ -31,6 +33,17 @@ func Make(parent string) (*Dir, error) {
 		return nil, err
 	}
 	return &Dir{path: path, open: map[*File]bool{}}, nil
+}
+
+var madeName = regexp.MustCompile(`^mcheck-\d+$`)
+
+// RemoveLeftover removes a directory that Make created in parent for a process that was killed.
+// The name comes from a checkpoint, so any other name is an error.
+func RemoveLeftover(parent, name string) error {
+	if !madeName.MatchString(name) {
+		return fmt.Errorf("%q is not a temporary directory of mcheck, and was not removed", name)
+	}
+	return os.RemoveAll(filepath.Join(parent, name))
 }
 
 // Path returns where the directory is.
@@ -142,7 +155,7 @@ func (f *File) Rewind() {
 func (f *File) Left() int64 { return f.left }
 
 // Read fills b as far as there is something left, and returns how much that was. A file
-// that has become shorter is an error.
+// that was truncated is an error.
 func (f *File) Read(b []byte) int {
 	n, err := io.ReadFull(f.r, b[:min(int64(len(b)), f.left)])
 	f.left -= int64(n)
@@ -163,7 +176,7 @@ func (f *File) ReadAt(b []byte, offset int64) error {
 // shorter says of the error of a read past the end what it means.
 func (f *File) shorter(err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return fmt.Errorf("%s has become shorter", f.file.Name())
+		return fmt.Errorf("%s was truncated", f.file.Name())
 	}
 	return err
 }

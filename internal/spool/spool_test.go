@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// A file that has become shorter is an error that names it.
+// A file that was truncated is an error that names it.
 func TestShortenedFiles(t *testing.T) {
 	d, err := Make(t.TempDir())
 	if err != nil {
@@ -19,7 +19,7 @@ func TestShortenedFiles(t *testing.T) {
 	if err := os.Truncate(f.file.Name(), 8); err != nil {
 		t.Fatal(err)
 	}
-	want := f.file.Name() + " has become shorter"
+	want := f.file.Name() + " was truncated"
 	if err := f.ReadAt(make([]byte, 4), 7); err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("%v, want %q", err, want)
 	}

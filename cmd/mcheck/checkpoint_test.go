@@ -1,0 +1,121 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/cli"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/models/twopc"
+	"github.com/mcheck/mcheck/spec"
+)
+
+func runEntry(ctx context.Context, e catalog.Entry, args ...string) (status int, stdout, stderr string) {
+	var out, err bytes.Buffer
+	status = cli.Run(ctx, append([]string{"mcheck"}, args...), nil, &out, &err, e)
+	return status, out.String(), err.String()
+}
+
+func copyCheckpoint(t *testing.T, name string) string {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), "kept")
+	if err := os.CopyFS(dir, os.DirFS(filepath.Join("testdata", "checkpoints", name))); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+// The released checkpoints are of "twopc --rms 5 --no-reduction --max-states 1000". TLC finds 8,832 states.
+func TestReleasedCheckpoints(t *testing.T) {
+	for name, reason := range map[string]string{"d54c5a79": "it has format 1", "d95bc500": "source code"} {
+		status, stdout, stderr := mcheck(t, "resume "+copyCheckpoint(t, name)+" --max-states 100000 --json")
+		if status != 0 || found(t, stdout)["distinct"] != 8832.0 || !strings.Contains(stderr, reason) {
+			t.Errorf("%s: status %d, stderr %q, stdout %s", name, status, stderr, stdout)
+		}
+	}
+}
+
+// If the sources are the same, the states in a checkpoint of format 2 are reused.
+func TestReleasedStatesAreReused(t *testing.T) {
+	dir := copyCheckpoint(t, "d95bc500")
+	head, err := explorer.ReadCheckpoint(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	constants, err := twopc.Protocol.Constants(map[string]int{"rms": 5}, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	model, err := twopc.Protocol.New(constants)
+	if err != nil {
+		t.Fatal(err)
+	}
+	resumed := false
+	r, err := explorer.Check(t.Context(), model, explorer.CheckOptions{NoReduction: true, Options: explorer.Options{
+		Checkpoints: &explorer.Checkpoints{ // the facts are the build, the sources, five constants and the bug
+			Dir: dir, Resume: true, Sources: head.Facts[1].Value, Facts: head.Facts[2:8],
+			Resumed: func(explorer.Checkpoint) { resumed = true },
+		},
+	}})
+	if err != nil || !resumed || r.Verdict != explorer.Holds || r.Distinct != 8832 {
+		t.Errorf("resumed %t, result %+v, error %v", resumed, r, err)
+	}
+}
+
+// counting is a model that counts to 50, and whose invariant forbids one number.
+func counting(source string, forbidden int) catalog.Entry {
+	e := catalog.Single(spec.Model[int]{
+		Name: "count", Init: spec.Only(0), AllowDeadlock: true,
+		Actions: []spec.Action[int]{spec.Do("Add", func(n *int) bool { *n = min(*n+1, 50); return true })},
+		Properties: []spec.Property[int]{spec.Invariant("Allowed", func(n *int) error {
+			if *n == forbidden {
+				return os.ErrInvalid
+			}
+			return nil
+		})},
+	})
+	e.Sources = fstest.MapFS{"model.go": {Data: []byte(source)}}
+	return e
+}
+
+// A change that affects only states before the checkpoint is found, because the run starts again.
+func TestChangedModelStartsAgain(t *testing.T) {
+	for source, want := range map[string]struct {
+		forbidden, status int
+		stderr            string
+	}{"old": {-1, 0, "resuming"}, "new": {3, 12, "restarting"}} {
+		dir := t.TempDir()
+		runEntry(t.Context(), counting("old", -1), "count", "--max-states", "10", "--checkpoint", dir)
+		status, _, stderr := runEntry(t.Context(), counting(source, want.forbidden), "resume", dir)
+		if status != want.status || !strings.Contains(stderr, want.stderr) {
+			t.Errorf("%s sources: status %d, stderr %q; want %+v", source, status, stderr, want)
+		}
+	}
+}
+
+func TestUnreadableCheckpointGivesCommand(t *testing.T) {
+	for reason, damage := range map[string]func([]byte) []byte{
+		"no complete checkpoint": func(b []byte) []byte { return b[:2000] },
+		"it has format 9":        func(b []byte) []byte { b[len("mcheck snapshot ")] = '9'; return b },
+	} {
+		dir := copyCheckpoint(t, "d95bc500")
+		file := filepath.Join(dir, "000001.checkpoint")
+		content, err := os.ReadFile(file)
+		if err == nil {
+			err = os.WriteFile(file, damage(content), 0o666)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		status, _, stderr := mcheck(t, "resume "+dir)
+		if status != 1 || !strings.Contains(stderr, reason) || !strings.Contains(stderr, "run: mcheck twopc --rms 5") {
+			t.Errorf("status %d, stderr %q; want %q and the command", status, stderr, reason)
+		}
+	}
+}

@@ -1,0 +1,70 @@
+package explorer
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/machine"
+)
+
+// chooseProperties decides which properties are checked. Temporal properties are checked on request, or if there
+// is nothing else to check. They turn reductions off, since reductions do not preserve them.
+func (k *checker) chooseProperties() error {
+	m, err := k.model.Untyped().Compile(machine.CompileOptions{Every: true})
+	if err != nil {
+		return err
+	}
+	if err := k.opts.Conflict(m); err != nil {
+		return fmt.Errorf("explorer: %w", err)
+	}
+	if k.opts.Show != "" {
+		k.opts.Properties = []string{k.opts.Show}
+		return nil
+	}
+	k.opts.Liveness = k.opts.Liveness || k.opts.impliesLiveness(m)
+	var names []string
+	for i := range m.Properties {
+		p := &m.Properties[i]
+		named := slices.Contains(k.opts.Properties, p.Name)
+		switch {
+		case p.Kind.Temporal() && !named && !k.opts.Liveness:
+			status := statusOf(m, p)
+			status.Why = NotAsked
+			k.unasked = append(k.unasked, status)
+			continue
+		case p.Kind.Temporal():
+			k.unreduced = "temporal properties are checked on the unreduced state graph"
+		case k.opts.Properties != nil && !named, p.OnRequest && !named:
+			continue
+		}
+		names = append(names, p.Name)
+	}
+	for _, name := range k.opts.Properties {
+		if !slices.Contains(names, name) {
+			names = append(names, name) // unknown: Compile returns an error that lists the known ones
+		}
+	}
+	k.opts.Properties = names
+	if k.opts.Properties == nil {
+		k.opts.Properties = []string{}
+	}
+	if k.unreduced == "" {
+		return nil
+	}
+	k.opts.NoReduction = true
+	return nil
+}
+
+// impliesLiveness reports whether the model's temporal properties are the only ones that could be violated, and
+// the other options allow checking them.
+func (o CheckOptions) impliesLiveness(m *machine.Machine) bool {
+	safety := func(p machine.PropertyInfo) bool {
+		return !p.Kind.Temporal() && p.Kind != machine.KindReachable && !p.OnRequest
+	}
+	o.Liveness = true
+	return o.Properties == nil && !slices.ContainsFunc(m.Properties, safety) && o.Conflict(m) == nil
+}
+
+func statusOf(m *machine.Machine, p *machine.PropertyInfo) TemporalStatus {
+	return TemporalStatus{Name: p.Name, Kind: p.Kind, Formula: m.FormulaOf(*p)}
+}
