@@ -8,7 +8,7 @@ GORELEASER = go run github.com/goreleaser/goreleaser/v2@v2.15.1
 RACE = $(shell go list ./... | grep -v -e /cmd/ -e /examples/ -e /models -e /render/draw -e /internal/house -e /simnet -e /internal/impurities)
 COUNT = 6
 
-.PHONY: help test test-full check fmt vet staticcheck race browser site bench bench-peers golden readme tlc release
+.PHONY: help test test-full check fmt vet staticcheck lint race browser site bench bench-peers golden readme tlc release
 
 help:
 	@echo 'usage: make TARGET'
@@ -32,6 +32,9 @@ vet: ## go vet
 
 staticcheck: ## staticcheck, built by go run
 	$(STATICCHECK) ./...
+
+lint: ## linters and type checks for new code, and actionlint
+	.ci/lint
 
 race: ## the race detector, where it is affordable
 	go test -race $(RACE)

@@ -1,9 +1,8 @@
 // Package explorer visits the reachable states of a model and checks its properties.
 //
-// Check does that for a model of package spec, and chooses the reductions. Its Result
-// has the verdict, the counterexamples, and the Ledger: everything on which the verdict
-// rests. Run searches a compiled machine as it is. A Navigator takes single steps, which
-// a user chooses or a trace names.
+// [Check] does that for a model of package spec, and chooses the reductions. Its [Result] has the verdict, the
+// counterexamples, and the [Ledger]: the scope and assumptions of the verdict. [Run] searches a machine from
+// [Compile] as it is. A [Navigator] takes single steps, which a user chooses or a trace names.
 //
 // # The search
 //
