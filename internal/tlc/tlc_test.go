@@ -94,13 +94,13 @@ func TestConfigRefuses(t *testing.T) {
 	bugless := jobOf(sample, nil)
 	bugless.Entry.TLA.Bug = ""
 	for says, job := range map[string]*Job{
-		"no property Unsafe":                        jobOf(sample, []string{"Unsafe"}),
-		"no line for the constants map[MaxTerm:4]":  jobOf(without, nil),
-		"expected one name per line":                jobOf(several, nil),
-		"line is outside any known section":         jobOf("Server = {s1}\n", nil),
-		"no CONSTANT of Sample is known for colors": unknown,
-		"model sampled has no TLA+ module":          moduleless,
-		"Sample has no bugs":                        bugless,
+		"no property Unsafe":                       jobOf(sample, []string{"Unsafe"}),
+		"no line for the constants map[MaxTerm:4]": jobOf(without, nil),
+		"expected one name per line":               jobOf(several, nil),
+		"line is outside any known section":        jobOf("Server = {s1}\n", nil),
+		"has no CONSTANT for parameter colors":     unknown,
+		"model sampled has no TLA+ module":         moduleless,
+		"Sample does not support injected bugs":    bugless,
 	} {
 		if _, err := job.Config(); err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("error %v, want %q in it", err, says)
@@ -146,7 +146,7 @@ func TestLive(t *testing.T) {
 			t.Errorf("%q on %s (-want +got):\n%s", row.job.Properties, row.job.Module(), diff)
 		}
 	}
-	if _, err := lively([]string{"Done"}, 1, true).Config(); err == nil || !strings.Contains(err.Error(), "symmetry with Done") {
+	if _, err := lively([]string{"Done"}, 1, true).Config(); err == nil || !strings.Contains(err.Error(), "symmetry to check a temporal property (Done)") {
 		t.Errorf("error %v, want none of symmetry with a temporal property", err)
 	}
 }
