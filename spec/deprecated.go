@@ -11,8 +11,6 @@ import (
 	"github.com/mcheck/mcheck/internal/reduction"
 )
 
-// Names that moved to package catalog.
-//
 // Deprecated: Use the same names in package catalog.
 type (
 	Entry      = catalog.Entry
@@ -25,8 +23,6 @@ type (
 	Obligation = catalog.Obligation
 )
 
-// Descriptions of a TLA+ module.
-//
 // Deprecated: Use catalog.TLAModule, catalog.LiveModule and catalog.TLAConstant.
 type (
 	Twin         = catalog.TLAModule
@@ -266,8 +262,6 @@ func (in *Interpreter[S]) Encode(s *S) []byte { return in.is.Encode(nil, unsafe.
 // Decode returns the state with the given encoding.
 func (in *Interpreter[S]) Decode(encoded []byte) S { return *(*S)(in.is.Decode(encoded)) }
 
-// Compiled models and views of their states.
-//
 // Deprecated: Use the same names in package explorer.
 type (
 	Machine        = machine.Machine
@@ -289,9 +283,7 @@ const (
 	ArrayValue    = machine.ArrayValue
 )
 
-// Types of the results and errors of packages explorer and induct.
-//
-// Deprecated: These names are kept only for existing programs.
+// Deprecated: These types of results and errors are kept only for existing programs.
 type (
 	AbstractKind    = machine.AbstractKind
 	AbstractView    = machine.AbstractView

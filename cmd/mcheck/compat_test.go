@@ -2,9 +2,9 @@ package main
 
 import (
 	"bytes"
+	"encoding/json"
 	"flag"
 	"fmt"
-	"iter"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -19,11 +19,13 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-// The file api/RELEASE/commands.txt lists the command line of a release, in lines of three kinds:
+// The file api/RELEASE/commands.txt lists the command line of a release, in lines of four kinds:
 //
 //	command WORD... FLAG...  the command accepts each of these flags, with that value
 //	model NAME ITEM...       the model has each of these values of constants, bugs and properties
 //	status N SITUATION       the program exits with status N in the situation
+//	json WORD... --json FIELD...
+//	                         the command prints each field, given as path:type
 var recordCommands = flag.String("record-commands", "", "write the command line of this tree to `FILE`")
 
 func TestReleasedCommandLines(t *testing.T) {
@@ -52,13 +54,14 @@ func TestReleasedCommandLines(t *testing.T) {
 
 func TestCommandLineRemovalsAreCaught(t *testing.T) {
 	for line, want := range map[string][]string{
-		"command twopc --json --gone --order=dfs --order=gone":    {"--gone", "--order=gone"},
-		"command replay twopc --gone":                             {"--gone"},
-		"command gone":                                            {"gone"},
-		"command gone twopc --json":                               {"gone twopc"},
-		"model gone":                                              {"gone"},
-		"model twopc --rms=2 --rms=99 --bug=gone --property=Gone": {"--rms=99", "--bug=gone", "--property=Gone"},
-		"status 12 deadlock":                                      {"status 12, now 11"},
+		"command twopc --json --gone --order=dfs --order=gone":     {"--gone", "--order=gone"},
+		"command replay twopc --gone":                              {"--gone"},
+		"command gone":                                             {"gone"},
+		"command gone twopc --json":                                {"gone twopc"},
+		"model gone":                                               {"gone"},
+		"model twopc --rms=2 --rms=99 --bug=gone --property=Gone":  {"--rms=99", "--bug=gone", "--property=Gone"},
+		"json twopc --json .depth:number .gone:number .model:bool": {".gone:number", ".model:bool"},
+		"status 12 deadlock":                                       {"status 12, now 11"},
 	} {
 		if got := lostFrom(t, line); !slices.Equal(got, want) {
 			t.Errorf("%s: lost %q, want %q", line, got, want)
@@ -80,6 +83,9 @@ func lostFrom(t *testing.T, line string) []string {
 			return words[1:]
 		}
 		return lostItems(t, &program.Models[k], items)
+	case "json":
+		fields := jsonPaths(t, words[1:])
+		return slices.DeleteFunc(items[1:], func(field string) bool { return slices.Contains(fields, field) })
 	case "status":
 		if got := strconv.Itoa(statusIn(t, words[2])); got != words[1] {
 			return []string{"status " + words[1] + ", now " + got}
@@ -154,6 +160,40 @@ func runProgram(t *testing.T, p *cli.Program, args ...string) (status int, stdou
 func acceptsFlags(t *testing.T, command []string, flags ...string) bool {
 	status, _ := runProgram(t, &program, slices.Concat(command, []string{"--help"}, flags)...)
 	return status == 0
+}
+
+// jsonCommands supplement json.txt, which lists structs: they show how objects nest, and the fields of maps.
+var jsonCommands = []string{"twopc", "estimate twopc", "sweep twopc", "list twopc", "induct tcommit"}
+
+// jsonPaths returns the fields that a command prints with --json, other than those that are null.
+func jsonPaths(t *testing.T, command []string) (fields []string) {
+	_, out := runProgram(t, &program, append(slices.Clip(command), "--json")...)
+	var walk func(path string, v any)
+	walk = func(path string, v any) {
+		switch v := v.(type) {
+		case map[string]any:
+			for key, field := range v {
+				walk(path+"."+strings.ReplaceAll(key, " ", "_"), field)
+			}
+		case []any:
+			for _, element := range v {
+				walk(path+"[]", element)
+			}
+		case float64:
+			fields = append(fields, path+":number")
+		case string, bool:
+			fields = append(fields, fmt.Sprintf("%s:%T", path, v))
+		}
+	}
+	for dec := json.NewDecoder(strings.NewReader(out)); dec.More(); {
+		var v any
+		if err := dec.Decode(&v); err != nil {
+			t.Fatalf("%q: %v", command, err)
+		}
+		walk("", v)
+	}
+	slices.Sort(fields)
+	return slices.Compact(fields)
 }
 
 // situations are those in which the exit status is promised, apart from "forged". Each has a command line for
@@ -231,120 +271,5 @@ func statusEntry() catalog.Entry {
 				},
 			}, nil
 		},
-	}
-}
-
-// describeCommandLine returns the text of commands.txt for this tree.
-func describeCommandLine(t *testing.T) string {
-	lines := []string{"# The command line of a release. Generated; see cmd/mcheck/compat_test.go for the format."}
-	for _, s := range append(situations, [2]string{"forged"}) {
-		lines = append(lines, fmt.Sprintf("status %d %s", statusIn(t, s[0]), s[0]))
-	}
-	verbs := [][]string{nil} // a model's name alone is a command too
-	for name := range shellCompletions(t, "") {
-		isModel := slices.ContainsFunc(program.Models, func(e catalog.Entry) bool { return e.Name == name })
-		if !isModel && name != "__complete" {
-			verbs = append(verbs, []string{name})
-		}
-	}
-	for _, verb := range verbs {
-		lines = append(lines, describeCommand(t, verb)...)
-	}
-	for _, e := range program.Models {
-		lines = append(lines, describeModel(t, &e))
-	}
-	return strings.Join(lines, "\n") + "\n"
-}
-
-// describeCommand returns a line for the command, and one for each of its subcommands. Of the models that
-// have the same flags, apart from their constants, only the first is listed.
-func describeCommand(t *testing.T, verb []string) (lines []string) {
-	describe := func(command []string, own []catalog.Param, seen map[string]bool) {
-		var names, flags []string
-		usages := map[string]string{}
-		for name, usage := range shellCompletions(t, append(command, "-")...) {
-			if !slices.ContainsFunc(own, func(p catalog.Param) bool { return "--"+p.Name == name }) {
-				names, usages[name] = append(names, name), usage
-			}
-		}
-		if key := strings.Join(names, " "); !seen[key] {
-			seen[key] = true
-			for _, name := range names {
-				flags = append(flags, flagSamples(t, command, name, usages[name])...)
-			}
-			lines = append(lines, strings.Join(slices.Concat([]string{"command"}, command, flags), " "))
-		}
-	}
-	seen := map[string]bool{}
-	for name := range shellCompletions(t, append(verb, "")...) {
-		k := slices.IndexFunc(program.Models, func(e catalog.Entry) bool { return e.Name == name })
-		switch {
-		case k >= 0 && !slices.Equal(verb, []string{"help"}):
-			describe(append(verb, name), program.Models[k].Params, seen)
-		case slices.Equal(verb, []string{"completion"}):
-			describe(append(verb, name), nil, map[string]bool{})
-		}
-	}
-	if lines == nil {
-		describe(verb, nil, seen)
-	}
-	return lines
-}
-
-// flagSamples returns uses of a flag that the command accepts: one for each choice, or else a single one.
-func flagSamples(t *testing.T, command []string, name, usage string) (samples []string) {
-	if acceptsFlags(t, command, name) {
-		return []string{name}
-	}
-	choices := strings.Split(regexp.MustCompile(`[\w-]+(\|[\w-]+)+`).FindString(usage), "|")
-	for choice := range shellCompletions(t, append(command, name, "")...) {
-		choices = append(choices, choice)
-	}
-	for _, choice := range choices {
-		sample := name + "=" + choice
-		if choice != "" && !slices.Contains(samples, sample) && acceptsFlags(t, command, sample) {
-			samples = append(samples, sample)
-		}
-	}
-	for _, value := range []string{"x", "2s", "1GiB", "2", "127.0.0.1:0", "consensus"} {
-		if sample := name + "=" + value; samples == nil && acceptsFlags(t, command, sample) {
-			return []string{sample}
-		}
-	}
-	if samples == nil {
-		t.Fatalf("%q: found no value for %s", command, name)
-	}
-	return samples
-}
-
-func describeModel(t *testing.T, e *catalog.Entry) string {
-	words := []string{"model", e.Name}
-	for _, p := range e.Params {
-		low, high := p.Range()
-		for v := low; v <= high; v++ {
-			if v == low || v == high || p.Choices != nil {
-				words = append(words, fmt.Sprintf("--%s=%v", p.Name, p.Value(v)))
-			}
-		}
-	}
-	for _, b := range e.Bugs {
-		words = append(words, "--bug="+b.Name)
-	}
-	for _, name := range defaultProperties(t, e) {
-		words = append(words, "--property="+name)
-	}
-	return strings.Join(words, " ")
-}
-
-// shellCompletions yields the completions of the last argument, with their descriptions.
-func shellCompletions(t *testing.T, args ...string) iter.Seq2[string, string] {
-	_, out := runProgram(t, &program, append([]string{"__complete"}, args...)...)
-	return func(yield func(string, string) bool) {
-		for line := range strings.Lines(out) {
-			word, usage, _ := strings.Cut(strings.TrimSpace(line), "\t")
-			if !strings.HasPrefix(word, ":") && !yield(word, usage) {
-				return
-			}
-		}
 	}
 }
