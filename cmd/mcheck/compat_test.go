@@ -163,7 +163,7 @@ func acceptsFlags(t *testing.T, command []string, flags ...string) bool {
 }
 
 // jsonCommands supplement json.txt, which lists structs: they show how objects nest, and the fields of maps.
-var jsonCommands = []string{"twopc", "estimate twopc", "sweep twopc", "list twopc", "induct tcommit"}
+var jsonCommands = []string{"twopc", "estimate twopc", "fairness twopc", "list twopc", "induct twopc"}
 
 // jsonPaths returns the fields that a command prints with --json, other than those that are null.
 func jsonPaths(t *testing.T, command []string) (fields []string) {
@@ -191,6 +191,9 @@ func jsonPaths(t *testing.T, command []string) (fields []string) {
 			t.Fatalf("%q: %v", command, err)
 		}
 		walk("", v)
+	}
+	if len(fields) == 0 {
+		t.Errorf("%q printed no JSON", command)
 	}
 	slices.Sort(fields)
 	return slices.Compact(fields)
