@@ -26,6 +26,9 @@ func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 	p.Hanging("", head+" in "+run.Title(), 2)
 	p.warnings(run.Result)
 	p.Hanging("  ", minimized(e), 2)
+	if e.Moved > 0 {
+		p.Linef("  %d steps were reordered to group them by node.", e.Moved)
+	}
 	p.Linef("")
 	for k := range v.Trace {
 		p.step(v.Trace, k, e.Divergence != nil && e.Divergence.At == k)
@@ -74,9 +77,6 @@ func minimized(e *behaviour.Explanation) string {
 	}
 	if left > 0 {
 		text += " Every step is needed to reach " + goal(e.Behaviour) + "."
-	}
-	if e.Moved > 0 {
-		text += fmt.Sprintf(" %d steps were reordered to group them by node.", e.Moved)
 	}
 	return text
 }

@@ -258,7 +258,7 @@ func properties(r *explorer.Result) []string {
 	return orNone(out)
 }
 
-const noWitness = "none declared, so the properties may hold vacuously"
+const noWitness = "none checked, so the properties may hold vacuously"
 
 func witnesses(l *explorer.Ledger) []string {
 	var out []string

@@ -145,7 +145,7 @@ func wrap(text []rune, width int) (lines []interval) {
 		if k := lastBreak(window, ",;"); k > width/2 {
 			at = k
 		} else if k := lastBreak(window, ""); k > 0 {
-			at = k
+			at = keepFlags(text[from:], k)
 		}
 		to := from + at
 		for to > from && text[to-1] == ' ' {
@@ -154,6 +154,20 @@ func wrap(text []rune, width int) (lines []interval) {
 		lines, from = append(lines, interval{from, to}), from+at
 	}
 	return append(lines, interval{from, len(text)})
+}
+
+// keepFlags moves a line break from the middle of a run of flags, such as "--nodes 3 --log 1", to the start of that
+// run, unless the line would become empty.
+func keepFlags(text []rune, at int) int {
+	for k := at; k > 0; k = lastBreak(text[:k-1], "") {
+		previous := lastBreak(text[:k-1], "")
+		isFlag := func(at int) bool { return at+1 < len(text) && text[at] == '-' && text[at+1] == '-' }
+		inRun := isFlag(previous) || isFlag(k) && previous > 0 && isFlag(lastBreak(text[:previous-1], ""))
+		if !inRun {
+			return k
+		}
+	}
+	return at
 }
 
 // lastBreak returns the position after the last space of text that follows one of the characters in after, or any

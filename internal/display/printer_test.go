@@ -85,6 +85,15 @@ func TestColor(t *testing.T) {
 	}
 }
 
+func TestFlagsStayTogether(t *testing.T) {
+	const flags = "--nodes 3 --exact --log 1"
+	for width := len(flags); width < len(flags)+len("found with "); width++ {
+		if got := display.Lines("found with "+flags, width); len(got) != 2 || got[1] != flags {
+			t.Errorf("width %d: got %q", width, got)
+		}
+	}
+}
+
 func TestCommandsAreNotWrapped(t *testing.T) {
 	line := "mcheck" + strings.Repeat(" --flag value", 20) + " > steps.json"
 	var out strings.Builder

@@ -22,6 +22,8 @@ type Run struct {
 	Breaks string
 	// Divergences has, by violation, the first step that the protocol without the bug does not take.
 	Divergences map[*explorer.Behaviour]*behaviour.Divergence
+	// Selected reports that the user named the properties to check, so that all others were skipped.
+	Selected bool
 	// Next are commands that tell more.
 	Next []Command
 }

@@ -209,10 +209,13 @@ func unchecked(run Run) (texts []string) {
 			parts = append(parts, strings.Join(names, ", ")+" ("+why+")")
 		}
 	}
-	if len(run.Next) > 0 { // a command line, not a test
+	switch {
+	case run.Selected:
+		parts = append(parts, "any property that was not selected")
+	case len(run.Next) > 0: // a command line, not a test
 		add(l.Unchecked, "use --property")
 		add(temporal, "use --liveness")
-	} else {
+	default:
 		add(slices.Concat(l.Unchecked, temporal), "not requested")
 	}
 	var excluded []string

@@ -70,6 +70,15 @@ func TestCaveatsAreVisible(t *testing.T) {
 	}
 }
 
+func TestSelectedProperties(t *testing.T) {
+	r := &explorer.Result{Verdict: explorer.Holds, Ledger: explorer.Ledger{Properties: []string{"P"}}}
+	var out strings.Builder
+	err := display.Summary(&out, display.Run{Result: r, Selected: true})
+	if err != nil || !strings.Contains(out.String(), "not checked    any property that was not selected\n") {
+		t.Errorf("got %v and\n%s", err, &out)
+	}
+}
+
 func TestWarningsFollowTheVerdict(t *testing.T) {
 	r := written(t, "").Result
 	r.Warnings, r.Witness, r.Ledger.Witnesses = []string{"n may overflow"}, r.Violation(), []explorer.Witness{{}}

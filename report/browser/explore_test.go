@@ -71,7 +71,7 @@ const (
 func TestWhyVoteOnce(t *testing.T) {
 	ctx := explore(t, "raft")
 	do(t, ctx, chromedp.SetValue("#bugs select", "double-vote"), chromedp.Evaluate(`document.querySelector("#bugs select").dispatchEvent(new Event("change"))`, nil))
-	until(t, ctx, `document.querySelector("#doc").textContent.includes("grants its vote again")`)
+	until(t, ctx, `document.querySelector("#doc").textContent.includes("votes for two candidates")`)
 	click(t, ctx, "Find a violation")
 	until(t, ctx, article+`.includes("s1 and s2 both hold the leadership of term 1")`)
 	picture(t, ctx, "explore", "find")
