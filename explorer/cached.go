@@ -69,7 +69,7 @@ func (w *worker) expandTwice(state []byte) (successors int) {
 type cacheMismatch struct{}
 
 func (cacheMismatch) Error() string {
-	return "the model has done something else with the same nodes and the same messages"
+	return "the model behaved differently for the same node states and messages"
 }
 
 // transcript is a sink that lists the steps that change the state.
@@ -153,4 +153,5 @@ func (w *worker) compareCached(state []byte) {
 }
 
 // outside says why a model does different things in one state.
-const outside = "the model depends on something outside of its state (a map's order, a global, time)"
+const outside = "the model depends on something outside its state, " +
+	"such as map iteration order, a global variable or the time"

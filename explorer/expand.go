@@ -53,6 +53,11 @@ type worker struct {
 	tallies     []stateset.Table              // the values of each variable, if they are counted
 	historyFree [stateset.Partitions][]uint64 // to be added to search.historyFree
 
+	from      []byte                    // the parent's encoding; nil while making initial states
+	overflows *machine.OverflowDetector // made on first use
+	batch     int                       // the size of the unit, until overflows is reset for it
+	identity  *machine.IdentityWatch    // nil without symmetry
+
 	violatedHere func(property int, _ error) // of the current state, reached by step
 	seenHere     func(property int)          // likewise
 
@@ -121,7 +126,7 @@ func newWorker(s *search) *worker {
 	if s.plan.measure {
 		w.measured = &measured{state: stateset.NoOrdinal}
 	}
-	w.cache = w.newCache()
+	w.cache, w.identity = w.newCache(), s.machine.NewIdentityWatch()
 	s.usesCache = w.cache != nil
 	switch bulky := s.trees == nil && s.opts.Order != Simulate; {
 	case s.recording != nil:
@@ -161,7 +166,7 @@ func (w *worker) guarded(f func()) {
 // expand expands every state of b into out.
 func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset.Record) {
 	w.at, w.slot, w.out = b, slot%stateset.Partitions, out
-	w.depth = b.depth
+	w.depth, w.batch = b.depth, b.Count
 	w.busy.Store(b)
 	if w.recorder != nil {
 		w.recorder.raw = &w.search.recording.blocks[slot]
@@ -175,23 +180,31 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 		}
 		w.index, w.parent = i, b.first+uint32(i)
 		state := b.State(i)
-		if w.strictly = w.strict(w.parent); w.expandCached(state) {
+		w.from, w.strictly = state, w.strict(w.parent)
+		nearLimit := w.search.totals.hazards.nearLimit
+		if nearLimit {
+			w.examineOverflows(state)
+		}
+		if w.expandCached(state) {
 			continue
 		}
 		w.Load(state)
+		if w.strictly && !nearLimit && w.HasLarge() {
+			w.examineOverflows(state)
+		}
 		w.own = w.Loaded()
 		w.tally()
 		w.begin(i)
 		if w.recorder != nil {
 			w.recorder.open()
 		}
+		imaged := w.identity != nil && (w.search.plan.allImages || w.strictly && w.imaged(w.parent))
 		switch {
-		case len(w.search.machine.Symmetric) > 0 && (w.search.plan.allImages || w.strictly && w.imaged(w.parent)):
+		case imaged:
 			w.outcomes.begin(w, w.sink)
 			successors := w.Expand(&w.outcomes, w.strictly)
 			w.outcomes.end(successors)
 			w.end(successors)
-			w.compareImages(state)
 		case w.cache != nil && w.strictly:
 			w.end(w.expandTwice(state))
 		default:
@@ -199,6 +212,9 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 		}
 		if w.recorder != nil {
 			w.recorder.close()
+		}
+		if w.identity != nil {
+			w.checkSymmetry(state, imaged)
 		}
 	}
 	w.busy.Store(nil)
@@ -355,6 +371,7 @@ func keepLeast(findings []finding, f finding) []finding {
 // check evaluates the invariants on the current state, reached by step.
 func (w *worker) check(step machine.Instance) {
 	w.counts.checked++
+	w.watchLimits()
 	w.step, w.checking = step, true
 	w.CheckState(w.strictly, w.violatedHere, w.seenHere)
 	w.checking = false
@@ -363,7 +380,8 @@ func (w *worker) check(step machine.Instance) {
 // rebuild makes the states of a run of new states, checks them and appends them to
 // the block.
 func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
-	w.depth = into.depth - 1
+	w.depth, w.batch = into.depth-1, len(newStates)
+	defer w.watchProperties()
 	last, loaded := newState{block: parents.None}, false
 	into.Reserve(len(newStates), &round[newStates[0].block].States)
 	for i := range newStates {
@@ -377,7 +395,7 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 		if n.block != last.block || n.index != last.index {
 			w.busy.Store(b)
 			w.beat.Store(uint64(n.index))
-			last, loaded = *n, false
+			last, loaded, w.from = *n, false, parent
 		}
 		if w.makeCached(parent, n, into) {
 			continue
@@ -422,6 +440,8 @@ func (w *worker) add(n *newState, into *block) (ordinal uint32) {
 // start makes the initial states: block 0 of the search.
 func (w *worker) start(into *block) {
 	into.depth, w.parent, w.initials, w.strictly = 1, parents.None, 0, true
+	w.from = nil
+	defer w.watchProperties()
 	var seenAt []byte
 	visit := func() {
 		step := uint32(w.initials)

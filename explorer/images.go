@@ -26,12 +26,17 @@ func (w *worker) compareImages(state []byte) {
 		images = 8
 	}
 	w.Permuted(codec.Hash(state), images, !w.search.plan.allImages, func() {
-		w.image.begin(w, nil)
-		w.image.end(w.Expand(&w.image, false))
-		if !slices.Equal(w.outcomes.all, w.image.all) {
-			panic(&reduction.ImpureError{What: fmt.Sprintf("the declared symmetry over %v does not hold: %s treats a state and its image under a renaming differently", w.search.machine.Symmetric, w.unlike(state))})
+		if w.image.collect(w); !slices.Equal(w.outcomes.all, w.image.all) {
+			panic(w.brokenSymmetry(state))
 		}
 	})
+}
+
+// brokenSymmetry returns the error for a state whose outcomes differ from those of the parent, a permutation of it.
+func (w *worker) brokenSymmetry(state []byte) error {
+	return &reduction.ImpureError{What: fmt.Sprintf(
+		"the declared symmetry over %v does not hold: %s treats a state and a permutation of it differently",
+		w.search.machine.Symmetric, w.unlike(state))}
 }
 
 // unlike names the code that has an outcome in the state and not in the parent, which is an image of it, or the other way round.
@@ -64,8 +69,7 @@ func (w *worker) unlike(state []byte) string {
 // whose names, in order, the code that has the outcome in the parent.
 func (w *worker) whose(sum uint64) []string {
 	w.image.sought, w.image.names = sum, nil
-	w.image.begin(w, nil)
-	w.image.end(w.Expand(&w.image, false))
+	w.image.collect(w)
 	slices.Sort(w.image.names)
 	return w.image.names
 }
@@ -103,6 +107,12 @@ func (c *outcomes) begin(w *worker, sink machine.Sink) {
 		c.violatedHere = func(p int, _ error) { c.add(c.property(p), 0, uint64(p)) }
 		c.seenHere = func(p int) { c.add(c.property(p), 6, uint64(p)) }
 	}
+}
+
+// collect expands the parent for its outcomes alone.
+func (c *outcomes) collect(w *worker) {
+	c.begin(w, nil)
+	c.end(w.Expand(c, false))
 }
 
 // end adds what the properties say of the parent. Expand has left a copy of it as the current state.
@@ -145,6 +155,7 @@ func (c *outcomes) Cut(step machine.Instance, constraint int) {
 		c.sink.Cut(step, constraint)
 	}
 	c.add(c.worker.search.machine.Constraints[constraint], 1, uint64(constraint))
+	c.worker.CheckState(false, c.violatedHere, c.seenHere) // this successor never becomes a parent
 }
 
 // Refused implements machine.Sink.

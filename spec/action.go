@@ -19,6 +19,8 @@ import (
 // could be part of a state. Build one with Do, ForAll, ForAll2, ForAll3, ForEach,
 // ForEach2 or Handle.
 type Action[S any] interface {
+	// Name returns the name of the action.
+	Name() string
 	// base returns the action for engines.
 	base(networks) *steps.Action
 	of(*S) // tells whose actions these are

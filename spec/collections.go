@@ -268,7 +268,7 @@ func (b Bits) String() string { return text(b) }
 
 func checkTruncate(n, length int) {
 	if n < 0 || n > length {
-		panic(fmt.Sprintf("spec: first %d elements of a sequence of length %d", n, length))
+		panic(fmt.Sprintf("spec: cannot truncate to %d elements a sequence of length %d", n, length))
 	}
 }
 

@@ -29,9 +29,11 @@ func WithHistory[T, S any](m Model[S], record func(old, new *T, step Step)) Mode
 		Name: m.Name, Doc: m.Doc, Domains: m.Domains, Symmetry: m.Symmetry, Data: m.Data, Assume: m.Assume,
 		Environment: m.Environment, Fairness: m.Fairness, AllowDeadlock: m.AllowDeadlock,
 		// A state of T begins with one of S, so that functions of the one are functions of the other.
-		InFlight: untyped[func(*T) []Envelope](m.InFlight), Constraints: untyped[[]Constraint[T]](slices.Clip(m.Constraints)),
-		Properties: untyped[[]Property[T]](slices.Clip(m.Properties)), Ranks: untyped[*Ranks[T]](m.Ranks), Terminal: untyped[func(*T) bool](m.Terminal),
-		history: addHistory(m.history, reflect.TypeFor[S](), reflect.TypeFor[T](), untyped[recorder](record)),
+		InFlight:    untyped[func(*T) []Envelope](m.inFlight()),
+		Constraints: untyped[[]Constraint[T]](slices.Clip(m.Constraints)),
+		Properties:  untyped[[]Property[T]](slices.Clip(m.Properties)), Ranks: untyped[*Ranks[T]](m.Ranks),
+		Terminal: untyped[func(*T) bool](m.Terminal),
+		history:  addHistory(m.history, reflect.TypeFor[S](), reflect.TypeFor[T](), untyped[recorder](record)),
 	}
 	if m.Init != nil {
 		out.Init = func(yield func(T) bool) {
@@ -71,9 +73,9 @@ type recorder = func(old, new unsafe.Pointer, step machine.Step)
 func addHistory(to *machine.History, of, within reflect.Type, record recorder) *machine.History {
 	switch {
 	case record == nil:
-		return &machine.History{Err: errors.New("the function that records it is nil")}
+		return &machine.History{Err: errors.New("the recording function is nil")}
 	case within.Kind() != reflect.Struct || within.NumField() == 0 || within.Field(0).Type != of:
-		return &machine.History{Err: fmt.Errorf("the first field of %s has to be %s, the state of the model", within, of)}
+		return &machine.History{Err: fmt.Errorf("the first field of %s must be %s, the state of the model", within, of)}
 	case to == nil:
 		return &machine.History{Of: of, Record: record}
 	case to.Err != nil:

@@ -42,13 +42,21 @@ func element[I IndexType](ord int) I {
 func None[I IndexType](i I) bool { return ord(i) == 0 }
 
 // Name returns prefix and a number that tells i from other elements, or "nil"
-// for none. It is meant for String methods: what a model decides must not
-// depend on it.
+// for none. It is meant for String methods: if a model's behaviour depends on the
+// names in a symmetric domain, the search ends with an error.
 func Name[I IndexType](prefix string, i I) string {
 	if None(i) {
 		return "nil"
 	}
+	_, names := codec.ReadsOf(reflect.TypeFor[I]())
+	names.Note()
 	return prefix + strconv.Itoa(ord(i))
+}
+
+// notePosition tells searches with symmetry that the position of an element of I is being read.
+func notePosition[I IndexType]() {
+	positions, _ := codec.ReadsOf(reflect.TypeFor[I]())
+	positions.Note()
 }
 
 // Domain is the finite set of elements of an index type: a CONSTANT such as
@@ -62,7 +70,8 @@ func NewDomain[I IndexType](size int) Domain[I] { return Domain[I]{size} }
 // Len returns the number of elements.
 func (d Domain[I]) Len() int { return d.size }
 
-// All iterates over the elements.
+// All iterates over the elements. If the domain is symmetric, the model must not depend on their order; a search
+// checks that on a sample of the states only.
 func (d Domain[I]) All() iter.Seq[I] {
 	return func(yield func(I) bool) {
 		for k := 1; k <= d.size; k++ {
@@ -74,11 +83,17 @@ func (d Domain[I]) All() iter.Seq[I] {
 }
 
 // Number returns the position of i in the order of All, from 1, for protocols that compare the numbers of
-// processes. A model that uses it must not list the domain in Model.Symmetry.
-func (d Domain[I]) Number(i I) int { return ord(i) }
+// processes. Such a model should not list the domain in Model.Symmetry. If it does, each state in which
+// Number is called is compared with all of its permutations, which is slow; and if they behave
+// differently, the search starts again without symmetry.
+func (d Domain[I]) Number(i I) int {
+	notePosition[I]()
+	return ord(i)
+}
 
 // Next returns the element after i in the order of All, and the first one after the last: a ring.
-func (d Domain[I]) Next(i I) I { return element[I](ord(i)%d.size + 1) }
+// It affects symmetry as Number does.
+func (d Domain[I]) Next(i I) I { return element[I](d.Number(i)%d.size + 1) }
 
 // Others iterates over the elements other than i.
 func (d Domain[I]) Others(i I) iter.Seq[I] {

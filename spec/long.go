@@ -71,7 +71,9 @@ func tableOf(s any) *sequences {
 	slots := of.Elem().Field(2)
 	array, room := slots.Type, roomIn(slots.Type, slots.Offset)
 	if len(room) < numberBytes {
-		panic(fmt.Sprintf("spec: Grow to more than %d elements of type %v, want an array that has %d bytes of numbers, and no slices", array.Len(), array.Elem(), numberBytes))
+		panic(fmt.Sprintf(
+			"spec: Grow to more than %d elements of type %v requires an array with at least %d bytes of numbers and no "+
+				"slices", array.Len(), array.Elem(), numberBytes))
 	}
 	t, _ := tables.LoadOrStore(of, &sequences{known: map[extension]*sequence{}, room: room[:numberBytes]})
 	return t.(*sequences)
@@ -125,7 +127,7 @@ func lengthOf(s any) int {
 
 func elementOf(s any, k int) unsafe.Pointer {
 	if n := lengthOf(s); k > n {
-		panic(fmt.Sprintf("spec: element %d of a sequence of length %d", k, n))
+		panic(fmt.Sprintf("spec: index %d is out of range for a sequence of length %d", k, n))
 	}
 	return unsafe.Pointer(sequenceOf(s).elems.Index(k - 1).UnsafeAddr())
 }
@@ -143,7 +145,9 @@ func sequenceOf(s any) *sequence {
 	table.RLock()
 	defer table.RUnlock()
 	if k %= 1 << (8 * numberBytes); int(k) >= len(table.all) {
-		panic("spec: a search whose states have sequences longer than their arrays, see Vec.Grow, cannot be continued by another process")
+		panic(
+			"spec: a search whose states have sequences longer than their arrays (see Vec.Grow) cannot be resumed by " +
+				"another process")
 	}
 	return table.all[k]
 }
@@ -195,7 +199,7 @@ func (v vec) grow(e reflect.Value) {
 	q := table.known[k]
 	if q == nil {
 		if len(table.all) == 1<<(8*numberBytes) {
-			panic(fmt.Sprintf("spec: Grow has made %d sequences", len(table.all)))
+			panic(fmt.Sprintf("spec: Grow has reached its limit of %d sequences", len(table.all)))
 		}
 		elems := reflect.MakeSlice(reflect.SliceOf(e.Type()), n+1, n+1)
 		reflect.Copy(elems, old)

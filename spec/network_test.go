@@ -144,7 +144,8 @@ func TestFIFODeliversInOrder(t *testing.T) {
 	panics(t, "Send past the network", func() { s.Net.Send(letters[0]) })
 
 	m.Symmetry = m.Domains
-	if _, err := m.Untyped().Compile(machine.CompileOptions{Symmetry: true}); err == nil || !strings.Contains(err.Error(), "drop Model.Symmetry") {
+	if _, err := m.Untyped().Compile(machine.CompileOptions{Symmetry: true}); err == nil ||
+		!strings.Contains(err.Error(), "remove Model.Symmetry") {
 		t.Errorf("FIFO with symmetry: error %v", err)
 	}
 }

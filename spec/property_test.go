@@ -79,7 +79,8 @@ func TestPropertiesOfActions(t *testing.T) {
 	}
 
 	_, err := counter("Sideways").Untyped().Compile(machine.CompileOptions{})
-	agree(t, "unknown action", err.Error(), `model counter: property Never: OfActions names "Sideways", which is no action`)
+	agree(t, "unknown action", err.Error(),
+		`model counter: property Never: OfActions names "Sideways", which is not an action`)
 	m := counter()
 	m.Properties = []spec.Property[int]{spec.Invariant("Always", func(*int) error { return nil }).OfActions("Up")}
 	_, err = m.Untyped().Compile(machine.CompileOptions{})

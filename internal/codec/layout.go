@@ -157,7 +157,7 @@ type builder struct {
 func (b *builder) build(t reflect.Type, path string, open []reflect.Type) (*node, error) {
 	for _, o := range open {
 		if o == t {
-			return nil, fmt.Errorf("%s: recursive type %s has no bounded identity: use an index into a sequence", path, t)
+			return nil, fmt.Errorf("%s: recursive type %s cannot be part of a state; use an index into a sequence", path, t)
 		}
 	}
 	open = append(open, t)
@@ -167,7 +167,8 @@ func (b *builder) build(t reflect.Type, path string, open []reflect.Type) (*node
 		return &node{kind: kIndex, size: 1, dom: dom, typ: t, num: reflect.Uint8, id: b.ids}, err
 	}
 	if t == reflect.TypeFor[Index]() { // what p.Index is of an element p: renamings would pass it by
-		return nil, fmt.Errorf("%s: a spec.Index does not say what it is an element of: use the index type that embeds it, and nothing else", path)
+		return nil, fmt.Errorf(
+			"%s: spec.Index cannot be used directly; use a struct type whose only field is an embedded spec.Index", path)
 	}
 	b.ids++
 	n := &node{typ: t, size: t.Size(), dom: -1, id: b.ids}
@@ -232,7 +233,8 @@ func (b *builder) buildStruct(t reflect.Type, path string, open []reflect.Type) 
 		}
 		size := b.l.domains[dom].Size
 		if size > fn.count {
-			return nil, fmt.Errorf("%s: %s has %d elements, its array holds %d", path, mark.indexType(), size, fn.count)
+			return nil, fmt.Errorf("%s: %s has %d elements, but the array of the spec.Fn holds only %d",
+				path, mark.indexType(), size, fn.count)
 		}
 		fn.count, fn.dom = size, dom
 	case Prefix:
@@ -279,20 +281,22 @@ func refuse(t reflect.Type, path string) error {
 	case reflect.Map:
 		remedy = "a Go map has no canonical order: use spec.Set, spec.Bag or spec.Fn"
 	case reflect.Pointer, reflect.UnsafePointer, reflect.Uintptr:
-		remedy = "a pointer's identity is not its target's: store the value, or an index into a sequence"
+		remedy = "pointers are compared by address: store the value, or an index into a sequence"
 	case reflect.Interface:
-		remedy = "an interface hides its type: use a struct with a kind field"
+		remedy = "an interface has no fixed type: use a struct with a kind field"
 	case reflect.Func, reflect.Chan:
-		remedy = "behaviour is not state: store data and decide in the action"
+		remedy = "functions and channels cannot be compared or copied: store data and branch on it in the action"
 	case reflect.Float32, reflect.Float64, reflect.Complex64, reflect.Complex128:
-		remedy = "floating point has several zeros and NaNs: use integers"
+		remedy = "floating-point zeros and NaNs have several representations: use integers"
 	}
 	return fmt.Errorf("%s: type %s cannot be part of a state: %s", path, t, remedy)
 }
 
-// HasTag reports whether a tag is among those of a field: spec:"history,wraps" has two.
+// HasTag reports whether a tag is among those of a field: spec:"history,wraps" has two. "ghost" is the former
+// spelling of "history".
 func HasTag(f reflect.StructField, tag string) bool {
-	return slices.Contains(strings.Split(f.Tag.Get("spec"), ","), tag)
+	tags := strings.Split(f.Tag.Get("spec"), ",")
+	return slices.Contains(tags, tag) || tag == "history" && slices.Contains(tags, "ghost")
 }
 
 // Field is a field of a struct, or of a struct inside it.

@@ -54,12 +54,12 @@ func TestRefusals(t *testing.T) {
 		{"unsafe pointer", "store the value", reflect.TypeFor[outer[unsafe.Pointer]]()},
 		{"uintptr", "store the value", reflect.TypeFor[outer[uintptr]]()},
 		{"interface", "use a struct with a kind field", reflect.TypeFor[outer[any]]()},
-		{"func", "store data and decide in the action", reflect.TypeFor[outer[func()]]()},
+		{"func", "store data and branch on it", reflect.TypeFor[outer[func()]]()},
 		{"chan", "store data", reflect.TypeFor[outer[chan int]]()},
 		{"float32", "use integers", reflect.TypeFor[outer[float32]]()},
 		{"float64", "use integers", reflect.TypeFor[outer[float64]]()},
 		{"complex", "use integers", reflect.TypeFor[outer[complex128]]()},
-		{"index of no type", "use the index type", reflect.TypeFor[outer[spec.Index]]()},
+		{"index of no type", "an embedded spec.Index", reflect.TypeFor[outer[spec.Index]]()},
 		{"index without domain", "add its domain to Model.Domains", reflect.TypeFor[outer[node]]()},
 		{"subset without domain", "add its domain to Model.Domains", reflect.TypeFor[outer[spec.Subset[node]]]()},
 		{"function without domain", "add its domain to Model.Domains", reflect.TypeFor[outer[spec.Fn[node, int, [2]int]]]()},
@@ -80,7 +80,8 @@ func TestRefusals(t *testing.T) {
 	if _, err := codec.Of(reflect.TypeFor[list](), nil); err == nil || !strings.Contains(err.Error(), "list.Next[]: recursive type") {
 		t.Errorf("recursive type: error %v", err)
 	}
-	if _, err := codec.Of(reflect.TypeFor[spec.Fn[node, int, [2]int]](), domains(3, false)); err == nil || !strings.Contains(err.Error(), "3 elements, its array holds 2") {
+	if _, err := codec.Of(reflect.TypeFor[spec.Fn[node, int, [2]int]](), domains(3, false)); err == nil ||
+		!strings.Contains(err.Error(), "3 elements, but the array of the spec.Fn holds only 2") {
 		t.Errorf("function smaller than its domain: error %v", err)
 	}
 }

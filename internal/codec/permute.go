@@ -193,7 +193,9 @@ func rename(ops []symOp, p unsafe.Pointer, n int, stride uintptr, perm []uint8) 
 // more than it has room for holds something else than elements: then there is nothing to rename.
 func (o *symOp) elements(p unsafe.Pointer) (unsafe.Pointer, int) {
 	if o.kind == kPrefix && o.moves && int(*(*byte)(p)) > o.node.count {
-		panic(fmt.Sprintf("spec: %v is longer than its array, and symmetry cannot rename the elements: give it a larger array, or the model no Symmetry", o.node.typ))
+		panic(fmt.Sprintf(
+			"spec: %v is longer than its array, and symmetry cannot rename the elements: use a larger array or remove "+
+				"Model.Symmetry", o.node.typ))
 	}
 	return o.node.elements(p)
 }

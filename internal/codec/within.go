@@ -124,7 +124,7 @@ func (l *limits) within(first unsafe.Pointer, n int, stride uintptr) error {
 	return nil
 }
 
-var errBeyond = errors.New("a value in a slot of a function beyond the declared domain")
+var errBeyond = errors.New("a spec.Fn has a value beyond the declared domain")
 
 func (l *limit) kept(at unsafe.Pointer) error {
 	switch l.kind {
@@ -151,5 +151,5 @@ func (l *limit) kept(at unsafe.Pointer) error {
 }
 
 func (l *limit) unknown(ord int) error {
-	return fmt.Errorf("element %d of %s, of which there are %d", ord, l.d.Type.Name(), l.d.Size)
+	return fmt.Errorf("element %d of %s, whose domain has size %d", ord, l.d.Type.Name(), l.d.Size)
 }

@@ -161,13 +161,18 @@ func (w *worker) Permuted(seed uint64, n int, quick bool, visit func()) {
 		})
 		w.parentMem.Copy(w.parent, w.was.state)
 		w.renamer.Rename(w.parent, perm)
-		w.reduced, w.steps.Before = nil, nil
-		if loaded && w.isReduced() {
-			w.reduced = w.parent
-		}
-		w.ownNames = !quick || w.reduced == nil
+		w.permuted(loaded, quick)
 		visit()
 	}
+}
+
+// permuted prepares the expansion of a parent that was just renamed. loaded says that it was a representative.
+func (w *worker) permuted(loaded, quick bool) {
+	w.reduced, w.steps.Before = nil, nil
+	if loaded && w.isReduced() {
+		w.reduced = w.parent
+	}
+	w.ownNames = !quick || w.reduced == nil
 }
 
 // isReduced reports whether the message abstractions leave the parent, an image of the loaded representative,

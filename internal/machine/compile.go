@@ -38,6 +38,10 @@ func (m *Model) Compile(opts CompileOptions) (*Machine, error) {
 
 func (m *Model) compile(opts CompileOptions) (*Machine, error) {
 	c := &Machine{Name: m.Name, Doc: m.Doc, AllowDeadlock: m.AllowDeadlock, model: m}
+	for _, d := range m.Domains {
+		positions, _ := codec.ReadsOf(d.Type)
+		positions.Early() // later reads do not belong to the construction of the model
+	}
 	if m.Ranks != nil {
 		c.Ranks = m.Ranks.Of
 	}
@@ -76,23 +80,25 @@ func (c *Machine) compileLayout(opts *CompileOptions) (err error) {
 	var domains []codec.Domain
 	for _, k := range c.model.Domains {
 		if k.Size < 1 || k.Size > codec.MaxIndex {
-			return fmt.Errorf("domain of %s: %d elements, want 1..%d", k.Type, k.Size, codec.MaxIndex)
+			return fmt.Errorf("domain of %s: %d elements; expected 1 to %d", k.Type, k.Size, codec.MaxIndex)
 		}
 		domains = append(domains, k)
 		c.Sizes = append(c.Sizes, sized(k))
 	}
 	for _, d := range c.model.Data {
 		if !slices.Contains(domains, d) {
-			return fmt.Errorf("data of %s: not in Domains with the same size", d.Type)
+			return fmt.Errorf("%s is in Model.Data, but not in Model.Domains with the same size", d.Type)
 		}
 	}
 	for _, d := range c.model.Symmetry {
 		k := slices.Index(domains, d)
 		if k < 0 {
-			return fmt.Errorf("symmetry over %s: not in Domains with the same size", d.Type)
+			return fmt.Errorf("%s is in Model.Symmetry, but not in Model.Domains with the same size", d.Type)
 		}
 		if opts.Symmetry && d.Size > maxSymmetric {
-			return fmt.Errorf("symmetry over %s: %d elements, want at most %d, since elements that look alike are tried in every order", d.Type, d.Size, maxSymmetric)
+			return fmt.Errorf(
+				"symmetry over %s: %d elements; at most %d are supported, because indistinguishable elements are tried in "+
+					"every order", d.Type, d.Size, maxSymmetric)
 		}
 		domains[k].Alike = d.Size > 1
 		if opts.Symmetry && d.Size > 1 {
@@ -103,7 +109,7 @@ func (c *Machine) compileLayout(opts *CompileOptions) (err error) {
 	if c.layout, err = codec.Of(c.model.State, domains); err != nil {
 		return err
 	}
-	c.counters = c.layout.Counters(c.model.Packed)
+	c.counters, c.integers = c.layout.Counters(c.model.Packed), c.layout.Integers(c.model.Packed)
 	c.StateSize, c.Networks = c.layout.FixedSize(), c.layout.Guarded()
 	c.variables = c.model.Variables(domains)
 	for _, v := range c.variables {
@@ -122,7 +128,7 @@ func (c *Machine) compileActions(*CompileOptions) error {
 			return fmt.Errorf("action %d of %d is nil", k+1, len(c.model.Actions))
 		}
 		if act.Name == "" || seen[act.Name] {
-			return fmt.Errorf("action %q: want a name of its own", act.Name)
+			return fmt.Errorf("action %q: the name must be unique and not empty", act.Name)
 		}
 		seen[act.Name] = true
 		if act.Vacant {
@@ -149,7 +155,7 @@ func (c *Machine) compileActions(*CompileOptions) error {
 	c.actions = c.recording(c.model.Actions)
 	c.Networks += len(others)
 	if len(c.actions) > steps.MaxActions {
-		return fmt.Errorf("%d actions, want at most %d", len(c.actions), steps.MaxActions)
+		return fmt.Errorf("%d actions; at most %d are supported", len(c.actions), steps.MaxActions)
 	}
 	return nil
 }
@@ -160,10 +166,10 @@ func (c *Machine) mailbox(act *steps.Action) error {
 		return nil
 	}
 	if c.model.Network != nil {
-		return errors.New("it sees the whole state, and message abstraction is about one kind of node: want a handler, or no Model.Network")
+		return errors.New("spec.Receive cannot be combined with Model.Network; use spec.Handle or remove Model.Network")
 	}
 	if _, kind := act.Mailbox(c.layout.New()); kind == steps.Links && len(c.model.Symmetry) > 0 {
-		return errors.New("a FIFO orders its links by node, which symmetry would rename: drop Model.Symmetry")
+		return errors.New("a FIFO orders its links by node, so it cannot be combined with symmetry; remove Model.Symmetry")
 	}
 	return nil
 }
@@ -177,7 +183,7 @@ func (c *Machine) actionNamed(name string) (int, error) {
 		}
 		names = append(names, a.Name)
 	}
-	return 0, fmt.Errorf("unknown action %q, want one of %q", name, names)
+	return 0, fmt.Errorf("unknown action %q; expected one of %q", name, names)
 }
 
 // compileEnvironment makes sure that the environment's actions exist.
@@ -189,7 +195,7 @@ func (c *Machine) compileEnvironment(*CompileOptions) error {
 		}
 		kind := c.model.Environment[name]
 		if !slices.Contains(eventKinds, kind) {
-			return fmt.Errorf("environment: %s is of kind %q, want one of %q", name, kind, eventKinds)
+			return fmt.Errorf("environment: %s is of kind %q; expected one of %q", name, kind, eventKinds)
 		}
 		c.Actions[k].Environment = kind
 	}
@@ -209,7 +215,7 @@ func (c *Machine) compileProperties(opts *CompileOptions) error {
 	claims := &Atoms{m: c}
 	for _, p := range c.model.Properties {
 		if p == nil || p.Name == "" || slices.Contains(names, p.Name) {
-			return fmt.Errorf("property %q: want a name of its own", p.Copy().Name)
+			return fmt.Errorf("property %q: the name must be unique and not empty", p.Copy().Name)
 		}
 		names = append(names, p.Name)
 		if p.vacant() {
@@ -248,7 +254,7 @@ func (c *Machine) compileProperties(opts *CompileOptions) error {
 	}
 	for _, name := range wanted {
 		if !slices.Contains(names, name) {
-			return fmt.Errorf("unknown property %q, want one of %q", name, names)
+			return fmt.Errorf("unknown property %q; expected one of %q", name, names)
 		}
 	}
 	return nil
@@ -261,7 +267,7 @@ func (c *Machine) named(p *Property) error {
 	}
 	for _, name := range p.Actions {
 		if _, err := c.actionNamed(name); err != nil {
-			return fmt.Errorf("property %s: OfActions names %q, which is no action", p.Name, name)
+			return fmt.Errorf("property %s: OfActions names %q, which is not an action", p.Name, name)
 		}
 	}
 	return nil
@@ -276,7 +282,8 @@ func (c *Machine) compileNetwork(opts *CompileOptions) error {
 		return fmt.Errorf("network: %w", net.Err)
 	}
 	if net.Kind == steps.Links && opts.Symmetry && len(c.model.Symmetry) > 0 {
-		return errors.New("network: a FIFO orders its links by node, which symmetry would rename: drop Model.Symmetry")
+		return errors.New(
+			"network: a FIFO orders its links by node, so it cannot be combined with symmetry; remove Model.Symmetry")
 	}
 	if len(net.Reductions) > 0 && net.Kind != steps.GrowingSet {
 		return errors.New("network: reductions need a channel of type spec.Messages")
@@ -291,7 +298,7 @@ func (c *Machine) compileNetwork(opts *CompileOptions) error {
 			continue
 		}
 		if c.Networks != 1 {
-			return fmt.Errorf("network: its reductions need a model with one network, not %d: one could be read in place of another", c.Networks)
+			return fmt.Errorf("network: reductions require a model with exactly one network, but this one has %d", c.Networks)
 		}
 		if k < len(r.Active) {
 			r.Active[k] = true

@@ -85,10 +85,11 @@ func (m *Machine) demanded(f *Fairness) (actions []int, err error) {
 		}
 	}
 	if len(actions) == 0 && f.Process {
-		return nil, errors.New("want an action, since all are in Model.Environment, of which Fair demands nothing unless they are named")
+		return nil, errors.New(
+			"expected an action name: all actions are in Model.Environment, and Fair covers those only if they are named")
 	}
 	if len(actions) == 0 {
-		return nil, errors.New("want an action")
+		return nil, errors.New("expected at least one action")
 	}
 	return actions, nil
 }
@@ -99,7 +100,9 @@ func (m *Machine) instancesOf(actions []int) error {
 	for _, k := range actions {
 		a := m.actions[k]
 		if !slices.Equal(a.Types(), first.Types()) {
-			return fmt.Errorf("%s and %s have parameters of different types, and so no instance in common; Fair is about each process", first.Name, a.Name)
+			return fmt.Errorf(
+				"%s and %s have parameters of different types, so they have no instance in common; use Fair for fairness per "+
+					"process", first.Name, a.Name)
 		}
 		if err := m.identifiable(a); err != nil {
 			return err
@@ -255,7 +258,9 @@ func (m *Machine) Processes() (question string, err error) {
 		of, action, _ := strings.Cut(of, "\x00")
 		known := types[name]
 		if known != "" && known != of && known != "string" && of != "string" && known != "int" && of != "int" {
-			return "", fmt.Errorf("a %s and a %s are both called %s, and Fair tells processes apart by name: give them String methods", known, of, name)
+			return "", fmt.Errorf(
+				"a %s and a %s are both named %s, but Fair identifies processes by name; give them distinct String methods",
+				known, of, name)
 		}
 		types[name] = of
 		if how == inMessage {
@@ -267,7 +272,9 @@ func (m *Machine) Processes() (question string, err error) {
 	}
 	for _, of := range slices.Sorted(maps.Keys(takers)) {
 		if s := takers[of]; other != "" && !met[of] {
-			return fmt.Sprintf("Fair cannot tell whether %s, which takes the step %s, is one of the processes that messages name, such as %s: %s",
+			return fmt.Sprintf(
+				"Fair cannot determine whether %s, which takes the step %s, is one of the processes named in messages, such "+
+					"as %s: %s",
 				s.process, s.action, other, m.naming(s.action, of)), nil
 		}
 	}
@@ -283,12 +290,14 @@ func (m *Machine) naming(action, of string) string {
 		if t.String() == of {
 			name, of = "p ", ""
 			if codec.IsIndex(t) {
-				data = ", or add the domain of " + t.Name() + " to Model.Data if it is no process"
+				data = ", or add the domain of " + t.Name() + " to Model.Data if it is not a process"
 			}
 		}
 		parameters = append(parameters, name+cmp.Or(t.Name(), t.String()))
 	}
-	return fmt.Sprintf("add .By(func(%s) string { return fmt.Sprint(p) }) to the action, with the name that messages have for it%s", strings.Join(parameters, ", "), data)
+	return fmt.Sprintf(
+		"add .By(func(%s) string { return fmt.Sprint(p) }) to the action, returning the name used in messages%s",
+		strings.Join(parameters, ", "), data)
 }
 
 // has reports whether a key begins with the prefix.

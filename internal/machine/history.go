@@ -89,7 +89,8 @@ func (r *recorder) record(before, after unsafe.Pointer, step steps.Step, strict 
 	reads := seal.Reads()
 	r.model.History.Record(before, after, step)
 	if strict && !r.same(r.without, r.was.state, after, false) {
-		panic(&reduction.ImpureError{What: "history that records " + step.Action + " changed the state of the model, which it may only read"})
+		panic(&reduction.ImpureError{What: "the history recorder for " + step.Action +
+			" changed the state of the model, which it may only read"})
 	}
 	if seal.Reads() != reads || idle && !r.same(r.layout, before, after, true) {
 		seal.Check()

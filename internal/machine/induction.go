@@ -207,7 +207,7 @@ func (m *Model) compileInduction(without []string) (*proof, error) {
 	}
 	for _, p := range c.properties {
 		if p.Kind != KindInvariant {
-			return nil, fmt.Errorf("induction: %s is no invariant, and cannot be implied by lemmas", p.Name)
+			return nil, fmt.Errorf("induction: %s is not an invariant, so it cannot be implied by lemmas", p.Name)
 		}
 	}
 	p := &proof{Inductive: &Inductive{Machine: c}, model: c, induction: m.Induction.without(without)}
@@ -221,13 +221,14 @@ func (m *Model) compileInduction(without []string) (*proof, error) {
 func (p *proof) compile() error {
 	n := p.induction
 	if len(n.States) == 0 || len(n.Lemmas) == 0 || len(n.Lemmas) > MaxLemmas {
-		return fmt.Errorf("%d variables and %d lemmas, want at least one and 1..%d", len(n.States), len(n.Lemmas), MaxLemmas)
+		return fmt.Errorf("%d variables and %d lemmas; expected at least one variable and 1 to %d lemmas",
+			len(n.States), len(n.Lemmas), MaxLemmas)
 	}
 	seen := map[string]bool{}
 	for k := range n.States {
 		v := &n.States[k]
 		if v.Name == "" || seen[v.label()] {
-			return fmt.Errorf("variable %q: want a name of its own", v.label())
+			return fmt.Errorf("variable %q: the name must be unique and not empty", v.label())
 		}
 		seen[v.label()] = true
 		size := -1
@@ -247,7 +248,7 @@ func (p *proof) compile() error {
 	clear(seen)
 	for i, l := range n.Lemmas {
 		if l.Name == "" || seen[l.Name] {
-			return fmt.Errorf("lemma %q: want a name of its own", l.Name)
+			return fmt.Errorf("lemma %q: the name must be unique and not empty", l.Name)
 		}
 		seen[l.Name] = true
 		p.Lemmas = append(p.Lemmas, LemmaInfo{l.Name, l.Doc})
@@ -277,7 +278,7 @@ func (p *proof) decidedAt(l *Lemma, of int) (int, error) {
 			}
 		}
 		if !found {
-			return 0, fmt.Errorf("lemma %s reads %q, which is no variable", l.Name, name)
+			return 0, fmt.Errorf("lemma %s reads %q, which is not a variable", l.Name, name)
 		}
 	}
 	return at, nil
@@ -377,7 +378,8 @@ func (v *prover) Footprint() error {
 	for i, cases := range v.decided {
 		for j, failed := range cases {
 			if err := v.check(decision{i, j}, v.work); (err != nil) != failed {
-				return fmt.Errorf("lemma %s declares that it reads %v only, and depends on more", v.proof.Lemmas[i].Name, v.proof.induction.Lemmas[i].Reads)
+				return fmt.Errorf("lemma %s declares that it reads only %v, but depends on other variables too",
+					v.proof.Lemmas[i].Name, v.proof.induction.Lemmas[i].Reads)
 			}
 		}
 	}

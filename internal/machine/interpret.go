@@ -118,7 +118,7 @@ func newWorker(m *Machine) *worker {
 // being reduced.
 const (
 	model       = "the model"
-	abstraction = "the reductions of messages"
+	abstraction = "the message reductions"
 )
 
 func (w *worker) Where() string {
@@ -370,7 +370,7 @@ func (w *worker) Apply(id Instance) {
 		w.steps.From(w.parent)
 	}
 	if !w.steps.Apply(id) {
-		panic(&reduction.ImpureError{What: w.Where() + " was enabled and is no longer in the same state: " + outside})
+		panic(&reduction.ImpureError{What: w.Where() + " was first enabled and then disabled in the same state: " + outside})
 	}
 }
 

@@ -55,6 +55,7 @@ type Machine struct {
 	variables   []Variable
 	history     []codec.Field
 	counters    *codec.Counters
+	integers    *codec.Integers
 	actions     []*steps.Action
 	properties  []*Property
 	reduction   reduction.Options

@@ -22,7 +22,8 @@ var NetworkReadError error = steps.SealedRead{}
 func IsNetworkRead(err error) bool { return errors.Is(err, NetworkReadError) }
 
 // outside says why a model does different things in one state.
-const outside = "the model depends on something outside of its state (a map's order, a global, time)"
+const outside = "the model depends on something outside its state, " +
+	"such as map iteration order, a global variable or the time"
 
 // snapshot is a copy of a state, to see whether it was changed.
 type snapshot struct {
@@ -55,7 +56,8 @@ func (w *worker) Idle(action int) bool { return !w.effective[action] }
 // untouched panics if an action that is not enabled has changed its copy of the state.
 func (w *worker) untouched() {
 	if !w.equal(w.work, w.was.state) {
-		panic(&reduction.ImpureError{What: "disabled " + w.Where() + " changed the state: guards come before updates, and only an enabled action may change its copy"})
+		panic(&reduction.ImpureError{What: "disabled " + w.Where() +
+			" changed the state: an action that returns false must not change it; put all guards before the first update"})
 	}
 }
 
@@ -63,7 +65,8 @@ func (w *worker) untouched() {
 // part of that would be lost, or taken for something else by renamings.
 func (w *worker) within() {
 	if err := w.layout.Within(w.work); err != nil {
-		panic(&reduction.ImpureError{What: fmt.Sprintf("%s made a value that is no state: %v; Model.Domains says how many elements there are", w.Where(), err)})
+		panic(&reduction.ImpureError{What: fmt.Sprintf("%s produced an invalid state: %v; check the sizes in Model.Domains",
+			w.Where(), err)})
 	}
 }
 
@@ -74,14 +77,18 @@ func (w *worker) proper() {
 	w.within()
 	for _, a := range w.actions {
 		if net := a.Receives; net != nil && net.Kind == steps.Links && !net.InOrder(w.work) {
-			panic(&reduction.ImpureError{What: w.Where() + " sent a message with FIFO.Send, which does not know the links of handlers: use Network.Send"})
+			panic(&reduction.ImpureError{What: w.Where() +
+				" sent a message with FIFO.Send, which does not order messages by link for handlers; use Network.Send"})
 		}
 	}
 	if net := w.model.Network; net != nil && net.Channel(w.work) != net.In(w.work) {
-		panic(&reduction.ImpureError{What: "Network.Channel returns another field of the state after " + w.Where() + ": it has to be the same in all states"})
+		panic(&reduction.ImpureError{What: "Network.Channel returns a different field of the state after " +
+			w.Where() + "; it must return the same field in all states"})
 	}
 	if w.network != nil && !w.network.Grew(w.work, w.parent) {
-		panic(&reduction.ImpureError{What: w.Where() + " took messages out of a network of type Messages, which only grows: use MessageBag, or declare no reductions"})
+		panic(&reduction.ImpureError{What: w.Where() +
+			" removed messages from a network of type Messages, which may only grow; use MessageBag, or declare no " +
+			"reductions"})
 	}
 }
 
@@ -89,8 +96,8 @@ func (w *worker) proper() {
 // would come back to states that it has seen, and end as if there were no more.
 func (w *worker) fits(step Instance) {
 	if c := w.counters.Overflown(w.parent, w.work); c != nil {
-		panic(&reduction.ImpureError{What: fmt.Sprintf("%s takes %s from %v to %v, as an overflow of %v does: bound the action, or use a larger type; a field that holds bits, or is meant to do this, is tagged `spec:%q`",
-			w.Label(step), VariableName(c.Path), c.In(w.parent), c.In(w.work), c.Type, codec.Wraps)})
+		what := fmt.Sprintf("%s takes %s from %v to %v", w.Label(step), VariableName(c.Path), c.In(w.parent), c.In(w.work))
+		panic(&reduction.ImpureError{What: overflowError(what, c.Type)})
 	}
 }
 

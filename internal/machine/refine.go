@@ -59,7 +59,8 @@ type MappingError struct {
 }
 
 func (e *MappingError) Error() string {
-	return fmt.Sprintf("the mapping of %s returned a value that is no state of %s: %v, in %v", e.Property, e.Abstract, e.Err, e.State)
+	return fmt.Sprintf("the mapping of %s returned a value that is not a state of %s: %v, in %v",
+		e.Property, e.Abstract, e.Err, e.State)
 }
 
 // Unwrap returns what is wrong with the state.

@@ -30,7 +30,8 @@ func (r *Refines) fairness(c *Atoms) (all *ltl.Formula, err error) {
 	}
 	for _, fair := range m.Fairness {
 		if fair.Each || fair.Process {
-			return nil, fmt.Errorf("abstract model %s: fairness %s, want WF or SF of whole actions", m.Name, fair.Name)
+			return nil, fmt.Errorf("abstract model %s: fairness %s is not supported; use WF or SF of whole actions",
+				m.Name, fair.Name)
 		}
 		if claim := r.claim(c, m, fair); all == nil {
 			all = claim

@@ -57,7 +57,7 @@ type Taken struct {
 }
 
 // ErrNotLocal says that the nodes of a model are not independent: see Stepper.
-var ErrNotLocal = errors.New("nodes of the model depend on more than messages")
+var ErrNotLocal = errors.New("the nodes of the model interact other than through messages")
 
 // NewStepper returns a stepper of the machine, which must be compiled without reductions. It is local if that is
 // wanted and the network allows it; its methods panic with ErrNotLocal or NetworkReadError if it turns out that the

@@ -52,7 +52,7 @@ func (c *Atoms) Prop(a *Atom) *ltl.Formula {
 	}
 	c.list, c.infos = append(c.list, a), append(c.infos, info)
 	if len(c.list) > ltl.MaxAtoms {
-		c.Fail(fmt.Errorf("the temporal properties have more than %d predicates and actions together", ltl.MaxAtoms))
+		c.Fail(fmt.Errorf("the temporal properties have more than %d predicates and actions in total", ltl.MaxAtoms))
 		return ltl.Prop(0)
 	}
 	return ltl.Prop(len(c.list) - 1)

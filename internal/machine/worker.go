@@ -90,6 +90,8 @@ type States interface {
 	// the parent during the call. Unless quick is set, the message reductions see the images'
 	// own names, which also tests whether the reductions are symmetric, and is slower.
 	Permuted(seed uint64, n int, quick bool, visit func())
+	// Orbit is Permuted for each different image of the parent, a representative, until visit returns false.
+	Orbit(visit func() bool)
 }
 
 // Runner takes steps from the parent.
@@ -145,6 +147,10 @@ type Checker interface {
 	Missed(action, property int) bool
 	// Watch sets which witnesses, by property, are still looked for.
 	Watch(pending []bool)
+	// NearLimit reports whether the current state has an integer near a limit of its type, and HasLarge whether the
+	// parent has a large one: see codec.Magnitude.
+	NearLimit() bool
+	HasLarge() bool
 	// Terminal reports whether the parent may lack successors. If strict, it checks that this changes nothing.
 	Terminal(strict bool) bool
 	// Refinement returns what the worker knows of a property that is a refinement.

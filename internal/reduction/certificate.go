@@ -165,7 +165,7 @@ func (t *Certificate) Load(parent unsafe.Pointer) {
 	// notice that, so it counts as sent now.
 	sent := t.net.Sent(parent)
 	for i := range sent.Len() {
-		t.sendsIn(parent, t.order.At(sent, i), "the reductions have been applied")
+		t.sendsIn(parent, t.order.At(sent, i), "the reductions were applied")
 	}
 }
 
@@ -245,7 +245,8 @@ func (t *Certificate) causal(m, from, to unsafe.Pointer, when string) {
 	}
 	key := string(t.local.layout.Append(t.local.layout.Append(t.messages.layout.Append(nil, m), from), to))
 	if t.refuted == nil || key < t.refuted.key {
-		t.refuted = &impossible{key, fmt.Sprintf("Network.Possible is false of %v after %s, with sender %v and receiver %v", t.net.Text(m), when, t.text(from), t.text(to))}
+		t.refuted = &impossible{key, fmt.Sprintf("Network.Possible is false for %v after %s, with sender %v and receiver %v",
+			t.net.Text(m), when, t.text(from), t.text(to))}
 	}
 }
 

@@ -152,7 +152,9 @@ func (r *Messages) apply(reduction *steps.Reduction, from, to unsafe.Pointer) (k
 	r.one = r.layout.Append(r.one[:0], r.before)
 	kept = reduction.Apply(r.hold, from, to)
 	if r.two = r.layout.Append(r.two[:0], r.before); !bytes.Equal(r.one, r.two) {
-		panic(&ImpureError{What: fmt.Sprintf("the reduction %q writes into a sequence or set of the message, which may be a node's, too: it may only replace it", reduction.Name)})
+		panic(&ImpureError{What: fmt.Sprintf(
+			"the reduction %q modifies a sequence or set of the message, which a node may share; replace it instead",
+			reduction.Name)})
 	}
 	return kept
 }

@@ -161,7 +161,8 @@ func (t *Certificate) results(m uint32, p pair, learn bool) ([]result, *Refutati
 		for _, reply := range o.sends {
 			sent := t.messages.at[reply]
 			if t.net.Sender(sent) != int(p.to)+1 || t.net.To(sent) != int(p.from)+1 {
-				return nil, t.refute(-1, "%s answers %v with %v: certificates cover replies to the sender only", t.names[o.handler], t.net.Text(t.messages.at[m]), t.net.Text(sent))
+				return nil, t.refute(-1, "%s replies to %v with %v, but certificates cover only replies to the sender",
+					t.names[o.handler], t.net.Text(t.messages.at[m]), t.net.Text(sent))
 			}
 			if learn {
 				t.causal(sent, to, from, "replying")
@@ -234,14 +235,17 @@ func (t *Certificate) effect(m uint32, p pair) *Refutation {
 			became = t.net.Text(left)
 			q, ok := t.ends(left, p)
 			if !ok {
-				return t.refute(k, "%q makes %v of %v: a reduction must not change the receiver, nor the sender but to be the receiver too", t.net.Reductions[k].Name, became, t.net.Text(message))
+				return t.refute(k,
+					"%q reduces %v to %v, but a reduction must keep the receiver, and may change the sender only to the receiver",
+					t.net.Reductions[k].Name, t.net.Text(message), became)
 			}
 			if got, r = t.results(t.messages.of(left), q, false); r != nil {
 				return r
 			}
 		}
 		if !sameResults(want, got) {
-			return t.refute(k, "%q makes %v of %s: receiving the message would have had another effect", t.net.Reductions[k].Name, became, t.describe(message, p))
+			return t.refute(k, "%q changes the effect of receiving %s (reduced to %v)",
+				t.net.Reductions[k].Name, t.describe(message, p), became)
 		}
 		if !kept {
 			return nil
@@ -258,7 +262,8 @@ func (t *Certificate) idempotence(m, once unsafe.Pointer, p pair) *Refutation {
 	t.messages.layout.Assign(again, once)
 	for k := range t.net.Reductions {
 		if !t.apply(k, again, t.local.at[q.a], t.local.at[q.b]) || !t.equal(again, once) {
-			return t.refute(k, "%q applies to %v, which the reductions have made of %s", t.net.Reductions[k].Name, t.net.Text(once), t.describe(m, p))
+			return t.refute(k, "%q applies again to %v, the reduced form of %s",
+				t.net.Reductions[k].Name, t.net.Text(once), t.describe(m, p))
 		}
 	}
 	return nil
@@ -272,7 +277,8 @@ func (t *Certificate) persistence(m unsafe.Pointer, v move) *Refutation {
 		return nil
 	}
 	if !t.possible(m, from2, to2) {
-		return &Refutation{Reduction: Causality, What: fmt.Sprintf("Network.Possible holds of %s and not after a step", t.describe(m, v.pair))}
+		return &Refutation{Reduction: Causality, What: fmt.Sprintf("Network.Possible is true for %s, but false after a step",
+			t.describe(m, v.pair))}
 	}
 	early, late := t.one, t.two
 	kept := t.normal(early, m, from, to)
@@ -291,7 +297,7 @@ func (t *Certificate) persistence(m unsafe.Pointer, v move) *Refutation {
 	t.messages.layout.Assign(left, m)
 	for k := range t.net.Reductions {
 		if !t.apply(k, left, from, to) || !t.equal(left, m) {
-			return t.refute(k, "%q applies to %s, but no longer to the same effect once they are %v and %v",
+			return t.refute(k, "%q applies to %s, but gives a different result once the nodes are %v and %v",
 				t.net.Reductions[k].Name, t.describe(m, v.pair), t.text(from2), t.text(to2))
 		}
 	}

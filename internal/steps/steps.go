@@ -205,6 +205,9 @@ func (s *Steps) Apply(step Instance) bool {
 	return step.Value() < s.values && s.apply(step.Value())
 }
 
+// Take is like Apply, but also returns false if a bound refuses the step.
+func (s *Steps) Take(step Instance) bool { return s.Apply(step) && s.refusal(step.Value()) < 0 }
+
 func (s *Steps) apply(k int) bool {
 	params := &s.params[s.action]
 	if !params.Call(s.actions[s.action].Update, s.After, s.copies[s.action].of(params.Value(k))) {
@@ -257,7 +260,7 @@ func (s *Steps) Running() string {
 		return ""
 	}
 	if s.recording {
-		return "history that records " + s.actions[s.action].Name
+		return "the history recorder for " + s.actions[s.action].Name
 	}
 	if s.running != nil {
 		s.culprit(max(0, s.running.From))

@@ -81,7 +81,7 @@ func (w *inspector) walk(limit int) error {
 	}
 	for k, led := range w.first {
 		if w.err == nil && string(w.expand(w.queue[k])) != led {
-			w.failf("state %+v has other successors than it had earlier: %s", w.state(w.queue[k]), impure)
+			w.failf("state %+v has different successors than before: %s", w.state(w.queue[k]), impure)
 		}
 	}
 	if w.err == nil && w.m.Untyped().HasSymmetry() {
@@ -91,8 +91,9 @@ func (w *inspector) walk(limit int) error {
 }
 
 const (
-	impure   = "the model must depend on nothing outside of its state, such as a Go map's order, a global, time or randomness"
-	readOnly = "it may only read the state: update in actions"
+	impure = "the model must not depend on anything outside its state, such as map iteration order, a global variable, " +
+		"the time or randomness"
+	readOnly = "it may only read the state; make updates in actions"
 )
 
 func (w *inspector) failf(format string, args ...any) {
@@ -150,7 +151,8 @@ func (w *inspector) guards(s unsafe.Pointer, t machine.Trial) {
 	switch otherwise, named := t.Guard(); {
 	case !named || t.Enabled == (otherwise == ""):
 	case t.Enabled:
-		w.failf("action %s: is enabled in state %+v, but of its guards one is false: %s", t.Step.Label(), w.state(s), otherwise)
+		w.failf("action %s: is enabled in state %+v, but one of its guards is false: %s",
+			t.Step.Label(), w.state(s), otherwise)
 	default:
 		w.failf("action %s: is not enabled in state %+v, but all of its guards are true", t.Step.Label(), w.state(s))
 	}
@@ -165,11 +167,12 @@ func (w *inspector) repeat(s unsafe.Pointer, led []byte) {
 		w.trial = w.appendTrial(w.trial[:0], s, t)
 		var same bool
 		if led, same = bytes.CutPrefix(led, w.trial); !same {
-			w.failf("action %s: run twice in the same state, it did two different things (state %+v): %s", t.Step.Label(), w.state(s), impure)
+			w.failf("action %s: gave different results when run twice in the same state (state %+v): %s",
+				t.Step.Label(), w.state(s), impure)
 		}
 	})
 	if len(led) > 0 {
-		w.failf("state %+v: a domain yields other values the second time: %s", w.state(s), impure)
+		w.failf("state %+v: a domain yields different values when it is evaluated again: %s", w.state(s), impure)
 	}
 }
 
@@ -192,18 +195,21 @@ func (w *inspector) reach(source func() string, s unsafe.Pointer) unsafe.Pointer
 	w.encoded = w.in.Encode(w.encoded[:0], s)
 	if old, known := w.byCode[string(w.encoded)]; known {
 		if !w.equal(old, s) {
-			w.failf("%s: state %+v has the encoding of another state: a slot outside of a declared domain or length has been written", source(), w.state(s))
+			w.failf(
+				"%s: state %+v has the encoding of another state: a slot outside a declared domain or length has been written",
+				source(), w.state(s))
 		}
 		return old
 	}
 	text, own := identity(w.state(s)), w.in.Clone(s)
 	if w.byText[text] {
-		w.failf("%s: state %+v has two encodings: report this", source(), w.state(s))
+		w.failf("%s: state %+v has two encodings; please report this as a bug in mcheck", source(), w.state(s))
 	}
 	w.byText[text], w.byCode[string(w.encoded)] = true, own
 	back := w.in.Decode(w.encoded)
 	if identity(w.state(back)) != text {
-		w.failf("%s: encoding loses information, %s: a slot outside of a declared domain or length has been written", source(), w.difference(s, back))
+		w.failf("%s: encoding loses information, %s: a slot outside a declared domain or length has been written",
+			source(), w.difference(s, back))
 	}
 	w.reads(s, back)
 	if w.in.Within(own) {

@@ -111,7 +111,7 @@ func TestCheckComparesGuardsWithTheAction(t *testing.T) {
 		g.Need(s.A[k] > 0, "element %d is 0", k) // relies on the one before it
 	}
 	Check(t, takes(3, names))
-	refuted(t, takes(2, names), "Take(0): is enabled", "of its guards one is false: only 2 were counted, want 3")
+	refuted(t, takes(2, names), "Take(0): is enabled", "one of its guards is false: only 2 were counted, want 3")
 	refuted(t, takes(4, names), "Take(0): is not enabled", "all of its guards are true")
 	refuted(t, takes(3, func(s *state, k int, g *spec.Guards) { names(s, k, g); s.Done = true }), "a guard changed the state")
 }
@@ -162,7 +162,7 @@ func TestCheckCatchesMapIteration(t *testing.T) {
 			break
 		}
 		return true
-	})), "Pick", "run twice in the same state", "a Go map's order")
+	})), "Pick", "run twice in the same state", "map iteration order")
 }
 
 func TestCheckCatchesMapIterationInDomain(t *testing.T) {
@@ -177,7 +177,7 @@ func TestCheckCatchesMapIterationInDomain(t *testing.T) {
 	refuted(t, model("shuffled", count, spec.ForEach("Pick", domain, func(s *state, k int) bool {
 		s.A[0] = k
 		return true
-	})), "Pick", "a Go map's order")
+	})), "Pick", "map iteration order")
 }
 
 func TestCheckCatchesGlobalCounter(t *testing.T) {
@@ -196,7 +196,7 @@ func TestCheckCatchesSlowGlobal(t *testing.T) {
 		calls++
 		s.Done = calls > 80
 		return true
-	})), "outside of its state")
+	})), "outside its state")
 }
 
 func TestCheckCatchesImpureReaders(t *testing.T) {
@@ -298,7 +298,7 @@ func TestCheckCatchesWriteOutsideOfDomain(t *testing.T) {
 			*s.Count.At(n) = 1
 			return true
 		})},
-	}, "Outside(n4)", "a slot outside of a declared domain")
+	}, "Outside(n4)", "a slot outside a declared domain")
 }
 
 func TestCheckWantsAModel(t *testing.T) {

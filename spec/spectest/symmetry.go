@@ -25,11 +25,14 @@ func (w *inspector) symmetric(limit int) error {
 		var image string
 		o.worker.Permuted(uint64(k)+1, images, false, func() {
 			if got := o.observe(); !slices.Equal(got, want) && image == "" {
-				image = fmt.Sprintf("%+v differ: only the one %q, only the other %q", o.worker.State(), onlyIn(want, got), onlyIn(got, want))
+				image = fmt.Sprintf("%+v differ: only the first has %q, only the second has %q",
+					o.worker.State(), onlyIn(want, got), onlyIn(got, want))
 			}
 		})
 		if image != "" {
-			return fmt.Errorf("symmetry: state %+v and its image %s: the model must treat the elements of %s alike, or not declare them in Symmetry",
+			return fmt.Errorf(
+				"symmetry: state %+v and its permutation %s: the model must treat all elements of %s the same, or not declare "+
+					"them in Symmetry",
 				w.state(s), image, strings.Join(compiled.Symmetric, ", "))
 		}
 	}

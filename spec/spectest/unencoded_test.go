@@ -23,7 +23,7 @@ func TestUnencodedWrites(t *testing.T) {
 	)
 	third := slices.Collect(spec.NewDomain[worker](3).All())[2]
 	for want, change := range map[string]func(*spec.Model[state]){
-		"a slot outside of a declared domain or length": func(m *spec.Model[state]) {
+		"a slot outside a declared domain or length": func(m *spec.Model[state]) {
 			m.Actions[0] = spec.Do("Finish", func(s *state) bool {
 				s.Jobs.Append(job{Name: "a"})
 				removed := s.Jobs.At(1)
@@ -32,7 +32,7 @@ func TestUnencodedWrites(t *testing.T) {
 				return true
 			})
 		},
-		"it did two different things": func(m *spec.Model[state]) {
+		"gave different results": func(m *spec.Model[state]) {
 			m.Actions[0] = spec.ForAll("Wait", spec.Only([]int{0}), func(*state, []int) bool { return true }).
 				Bound("few", func(_ *state, calls []int) bool { calls[0]++; return calls[0] < 1000 })
 		},

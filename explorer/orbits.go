@@ -1,0 +1,72 @@
+package explorer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/machine"
+)
+
+// This file keeps symmetry sound for models that read the identity of symmetric elements. Such a read is harmless in an
+// error message, and wrong in a guard. To tell which, a state in which one happens is compared with all of its
+// permutations, where images.go compares a sample of states with a few.
+
+// maxOrbit limits the permutations of one state, which are held in memory: those of a domain of 8 elements fit.
+const maxOrbit = 1 << 16
+
+// readIdentity reports whether model code has read an identity since the previous call.
+func (w *worker) readIdentity() bool { return w.identity != nil && w.identity.Take() != machine.NoRead }
+
+// watchProperties is called after new states were checked. They are expanded later, so if their properties have read
+// an identity, all states are suspect from now on.
+func (w *worker) watchProperties() {
+	if w.readIdentity() {
+		w.counts.hazards.identityRead = true
+	}
+}
+
+// checkSymmetry is called after the parent was expanded. imaged says that its outcomes were collected, to be compared
+// with a sample of its permutations. The parent is changed.
+func (w *worker) checkSymmetry(state []byte, imaged bool) {
+	if w.readIdentity() || w.search.totals.hazards.identityRead || w.identity.Built() {
+		w.compareOrbit(state)
+		w.Load(state)
+	}
+	if imaged {
+		w.compareImages(state)
+	}
+}
+
+// compareOrbit compares the parent with all of its permutations if its steps or properties read an identity, and panics
+// if they differ.
+func (w *worker) compareOrbit(state []byte) {
+	w.Observe(nil) // the certificate of the message abstraction is about explored states only
+	defer w.Observe(w.cert)
+	w.Load(state)
+	w.outcomes.collect(w)
+	read := w.identity.Take()
+	if w.identity.Built() {
+		read = machine.PositionRead
+	}
+	if read == machine.NoRead {
+		return
+	}
+	symmetry, size := strings.Join(w.search.machine.Symmetric, ", "), 0
+	w.Orbit(func() bool {
+		if size++; size > maxOrbit {
+			panic(&asymmetryError{fmt.Sprintf("the model reads numbers or names of elements of %s, "+
+				"and a state has too many permutations to check that they do not matter", symmetry)})
+		}
+		switch w.image.collect(w); {
+		case slices.Equal(w.outcomes.all, w.image.all):
+		case read == machine.PositionRead:
+			panic(&asymmetryError{fmt.Sprintf("%s distinguishes the elements of %s by Domain.Number or Domain.Next",
+				w.unlike(state), symmetry)})
+		default:
+			panic(w.brokenSymmetry(state))
+		}
+		return !w.over()
+	})
+	w.readIdentity()
+}
