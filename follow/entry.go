@@ -130,7 +130,7 @@ func validate(
 
 // compare leaves only mistakes that the runs before the refusal do not refute: all runs are of one program.
 func (a *Answer) compare(e *catalog.Entry, before []*Log, given map[string]int, constants catalog.Constants, crash []string) (err error) {
-	limits, all := a.Log.limits.renew(false), len(a.Mistakes)
+	limits, all := a.Log.limits.renew(), len(a.Mistakes)
 	a.Mistakes = slices.DeleteFunc(a.Mistakes, func(m Mistake) bool {
 		return slices.ContainsFunc(before, func(run *Log) bool {
 			if err != nil {
@@ -154,21 +154,18 @@ func (a *Answer) compare(e *catalog.Entry, before []*Log, given map[string]int, 
 // judgeRun explains the log of one run. If the search reaches no verdict, it starts again without the dispensable
 // lines.
 func judgeRun(e *catalog.Entry, log *Log, given map[string]int, constants catalog.Constants, crash []string) (*Answer, error) {
-	log.limits = log.limits.renew(log.hasDispensableLines())
+	log.limits = log.limits.renew()
 	a, err := judge(e, log, given, constants, crash)
 	if err != nil || a.Undecided == "" || log.limits.ctx.Err() != nil {
 		return a, err
 	}
 	rest := *log
-	rest.limits = log.limits.renew(false)
+	rest.limits = log.limits.renew()
 	rest.Lines = slices.DeleteFunc(slices.Clone(log.Lines), func(l *Line) bool { return l.Dispensable })
 	if len(rest.Lines) == 0 || len(rest.Lines) == len(log.Lines) {
 		return a, nil
 	}
 	less, err := judge(e, &rest, given, constants, crash)
-	if err == nil && less.Stopped && a.Stopped {
-		return less, nil // it reports the caller's limit rather than the share of the first attempt
-	}
 	if err != nil || less.Undecided != "" {
 		return a, err
 	}

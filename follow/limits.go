@@ -3,7 +3,6 @@ package follow
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
@@ -17,24 +16,18 @@ const (
 	grace = 200 * time.Millisecond
 )
 
-// limits end a search. The context belongs to the caller: when it is done, all searches stop. The deadline applies to
-// one attempt, after which a smaller search may follow.
+// limits end a search. The context belongs to the caller: when it is done, all searches stop. The default deadline
+// applies to one attempt, after which a smaller search may follow.
 type limits struct {
 	ctx      context.Context
-	deadline time.Time
-	duration time.Duration // from the start of the attempt to the deadline
+	deadline time.Time // zero if ctx has a deadline
 }
 
-// renew returns the limits of a new attempt. If a fallback follows, the attempt gets half of the remaining time.
-func (l limits) renew(fallback bool) limits {
-	l.duration = defaultSearchTime
-	if end, ok := l.ctx.Deadline(); ok {
-		l.duration = time.Until(end) + time.Hour // the context ends the attempt
-		if fallback {
-			l.duration = (time.Until(end) / 2).Round(time.Millisecond)
-		}
+// renew returns the limits of a new attempt.
+func (l limits) renew() limits {
+	if _, ok := l.ctx.Deadline(); !ok {
+		l.deadline = time.Now().Add(defaultSearchTime)
 	}
-	l.deadline = time.Now().Add(l.duration)
 	return l
 }
 
@@ -53,8 +46,8 @@ func (g *locals) poll() {
 	if g.limits.ctx.Err() != nil {
 		panic(stopped{budget.Reason(g.limits.ctx)})
 	}
-	if time.Now().After(g.limits.deadline) {
-		panic(stopped{budget.TimeExceeded(g.limits.duration).Error()})
+	if !g.limits.deadline.IsZero() && time.Now().After(g.limits.deadline) {
+		panic(stopped{budget.TimeExceeded(defaultSearchTime).Error()})
 	}
 }
 
@@ -76,8 +69,4 @@ func Unfinished(e *catalog.Entry, given map[string]int, bug, reason string) *Ans
 		a.Constants = constants.WithBug(bug)
 	}
 	return a
-}
-
-func (l *Log) hasDispensableLines() bool {
-	return slices.ContainsFunc(l.Lines, func(line *Line) bool { return line.Dispensable })
 }

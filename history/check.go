@@ -195,6 +195,7 @@ func check(l *limits, s *Specification, operations []Operation, c Consistency, w
 			r.Verdict, r.Limit = v, of.reached()
 		}
 	}
+	l.progress.keysDone.Store(int64(len(objects)))
 	if whole == nil {
 		return r, nil
 	}

@@ -117,11 +117,13 @@ func TestMistakesAreOneLine(t *testing.T) {
 		arguments arguments
 		want      string
 	}{
-		{arguments{"model": "raftt"}, `unknown model "raftt", want one of raft, twopc; did you mean raft?`},
-		{arguments{"model": "list"}, `unknown model "list", want one of raft, twopc`},
-		{arguments{"model": "raft", "constants": arguments{"nodes": 99}}, "raft: nodes = 99, want 1..7"},
-		{arguments{"model": "raft", "constants": arguments{"svg": "drawing.svg"}}, `raft: unknown constant "svg", want one of ["nodes" "terms" "log" "crashes" "timers"]`},
-		{arguments{"model": "twopc", "bug": "x"}, "--bug = x, want one of "},
+		{arguments{"model": "raftt"}, `unknown model "raftt"; did you mean raft?`},
+		{arguments{"model": "list"}, `unknown model "list"; the models are: raft, twopc`},
+		{arguments{"model": "raft", "constants": arguments{"nodes": 99}},
+			`raft: invalid value "99" for nodes: expected 1..7`},
+		{arguments{"model": "raft", "constants": arguments{"svg": "drawing.svg"}},
+			`raft: unknown constant "svg": expected one of nodes, terms, log, crashes, timers`},
+		{arguments{"model": "twopc", "bug": "x"}, `invalid value "x" for --bug: expected one of `},
 		{arguments{"model": "twopc", "timeout": "soon"}, `invalid timeout "soon"; expected a positive duration`},
 		{arguments{"model": "twopc", "memory": "1MiB"}, `invalid memory "1MiB"; expected at least 64MiB`},
 	} {

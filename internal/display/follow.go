@@ -41,7 +41,7 @@ func FollowedText(w io.Writer, f Followed) error {
 	}
 	if s := f.Log.Silent; s != nil && f.Refusal == nil {
 		text := shortened(strings.TrimSpace(s.Text), maxLogLine)
-		p.Entry("skipped", fmt.Sprintf("line %d, and possibly others, matched no pattern: %s", s.Number, text),
+		p.Entry("skipped", fmt.Sprintf("line %d, and possibly others, did not match an event: %s", s.Number, text),
 			"use --map FILE to add patterns for such lines")
 	}
 	if f.Undecided != "" && f.Lines > 0 && !f.Log.OneProgram {
