@@ -40,4 +40,8 @@
 // mapping would need a prophecy variable. Linearizable looks back, at what clients have seen.
 //
 // Servers that are replaced, which the second paper is about.
+//
+// # Limitations
+//
+// There is one register, and every write writes a different value.
 package abd

@@ -36,4 +36,8 @@
 // Clocks that drift: package reads has them, with the same kind of lease.
 //
 // Clients that can be reached again. What the server has promised to them is still in force, or over.
+//
+// # Limitations
+//
+// There is one file, which clients replace as a whole. All clocks agree.
 package afs

@@ -45,4 +45,8 @@
 // them are correct, but for a small probability.
 //
 // That users return at all. It is likely and not certain, since it depends on the coin.
+//
+// # Limitations
+//
+// All users vote in every step, whereas the real protocol selects committees at random.
 package algorand

@@ -61,4 +61,8 @@
 //
 // Masters that run at the same time. Of one that has lost its lock only its requests are left, and servers
 // refuse them.
+//
+// # Limitations
+//
+// Tablets are never merged, and Chubby does not fail.
 package bigtable

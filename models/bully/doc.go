@@ -32,4 +32,8 @@
 //
 // The task that the leader distributes, and the paper's second assertion, which is about it. The paper's leader begins anew if a
 // process crashes before it has been told, so that the task is distributed among those that are up.
+//
+// # Limitations
+//
+// A call to another process is a single step.
 package bully

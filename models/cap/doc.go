@@ -42,4 +42,8 @@
 // # Left out, and why
 //
 // That no protocol at all has both: this is a theorem, and the model shows two protocols.
+//
+// # Limitations
+//
+// There is one register, and every write writes a different value.
 package cap

@@ -38,4 +38,8 @@
 // between they would only wait.
 //
 // Writes that clients send again because the head has failed: see package rpc.
+//
+// # Limitations
+//
+// There is one register, and every write writes a different value. The master does not fail.
 package chain

@@ -33,4 +33,8 @@
 // # Left out, and why
 //
 // Keys, and how they are looked up: that works if the ring does. Lists of more than two successors.
+//
+// # Limitations
+//
+// Successor lists have two entries, and there are no keys.
 package chord

@@ -27,4 +27,8 @@
 // # Left out, and why
 //
 // A coordinator that fails: it keeps its state in a partition of its own, see package kafka.
+//
+// # Limitations
+//
+// The coordinator does not fail, and commits are never delayed.
 package consumergroup

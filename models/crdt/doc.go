@@ -141,4 +141,10 @@
 //
 // The defaults take less than a second, all types with four updates a few seconds to a
 // minute. The causal types are the smallest, rga and pn-counter the largest.
+//
+// # Limitations
+//
+// Unless --type is given, only the properties of the default type are listed; other types, such as rga, have
+// different ones. The ledger counts the states added by the history variable "history", but not those added by
+// "seen", which is also a history variable in state-based types.
 package crdt

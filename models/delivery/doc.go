@@ -29,4 +29,8 @@
 // The order of messages.
 //
 // A queue that loses messages: see the models of replication.
+//
+// # Limitations
+//
+// The queue is unordered and never loses a message.
 package delivery

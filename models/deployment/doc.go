@@ -23,4 +23,8 @@
 // # Left out, and why
 //
 // Pods that fail. No setting can promise that enough are ready then.
+//
+// # Limitations
+//
+// Pods do not fail.
 package deployment

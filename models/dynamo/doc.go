@@ -30,4 +30,8 @@
 // # Left out, and why
 //
 // Which nodes are the homes of a key: see package hashring. Package merkle has the trees by which they compare many keys.
+//
+// # Limitations
+//
+// There is one key, and nodes never lose their data.
 package dynamo

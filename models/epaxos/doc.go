@@ -38,4 +38,9 @@
 //
 // More replicas. With three, one reply makes a fast quorum. With five, there are two that can differ, and then the leader takes the slow
 // path: it proposes the dependencies of both for phase 2.
+//
+// # Limitations
+//
+// There are three replicas, which respond to a recovery in one step. The model has no sequence numbers and does
+// not execute commands.
 package epaxos

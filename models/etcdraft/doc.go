@@ -42,4 +42,9 @@
 //
 // How a leader finds out which entries a follower lacks: it may send any part of its log at any time, which allows all that the
 // library does. Learners and joint configurations, also in traces. Crashes, but for those that a trace tells: package raft has them.
+//
+// # Limitations
+//
+// The model has no learners or joint configurations. Trace validation needs a log that begins when the cluster
+// starts.
 package etcdraft

@@ -30,4 +30,9 @@
 //
 // How validators choose between branches that are justified as high. They may vote for any branch at any time, so that AccountableSafety
 // holds for every rule, also the one that Ethereum has.
+//
+// # Limitations
+//
+// There is one fork, with one checkpoint at each height of each branch. The model does not specify how
+// validators choose between the branches.
 package ffg

@@ -41,4 +41,8 @@
 //
 // A chunk has a size, and a record that does not fit goes to the next chunk, after padding: a hole like
 // those that failed appends leave.
+//
+// # Limitations
+//
+// There is one chunk. The master does not fail and does not replace replicas.
 package gfs

@@ -34,4 +34,9 @@
 // ("Two Attacks on Proof-of-Stake GHOST/Ethereum", arXiv:2203.01315). So what holds here need not hold there.
 //
 // Finality is the matter of package ffg.
+//
+// # Limitations
+//
+// All validators vote in every slot. Ethereum uses committees, so an adversary can accumulate votes over many
+// slots, which may outweigh the proposer boost.
 package ghost

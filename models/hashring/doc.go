@@ -58,4 +58,8 @@
 // # Left out, and why
 //
 // Nodes that fail: package dynamo has hints for them.
+//
+// # Limitations
+//
+// There is one key, which is written once. Each node has two tokens, and nodes do not fail.
 package hashring

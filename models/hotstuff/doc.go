@@ -34,4 +34,8 @@
 // # Left out, and why
 //
 // Time-outs, and with them the proof that views end: the paper leaves them to a pacemaker.
+//
+// # Limitations
+//
+// The model makes a single decision and has no timeouts. A search with three views takes minutes.
 package hotstuff

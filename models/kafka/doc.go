@@ -36,4 +36,8 @@
 // replicas for it.
 //
 // Producers that send a record again.
+//
+// # Limitations
+//
+// There is one partition, and brokers never lose their logs.
 package kafka

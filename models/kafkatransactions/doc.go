@@ -36,4 +36,8 @@
 //
 // The replication of partitions: see package kafka. The offsets that a consumer commits within a transaction are records of one more
 // partition.
+//
+// # Limitations
+//
+// There is one producer, and the coordinator never loses its state.
 package kafkatransactions

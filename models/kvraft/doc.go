@@ -45,4 +45,8 @@
 // answer them; package reads has what it must do.
 //
 // Sessions that expire: the table has an entry for each client for ever.
+//
+// # Limitations
+//
+// There is one key and a log of at most four slots. Each client alternates between append and get.
 package kvraft

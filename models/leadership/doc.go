@@ -31,4 +31,8 @@
 //
 // A leader that gives up handing over, and accepts requests again: a late TimeoutNow is then an
 // election as any other. Commitment, which package raft is about.
+//
+// # Limitations
+//
+// The model has links instead of messages, and assumes that communication is faster than any timer.
 package leadership

@@ -43,4 +43,8 @@
 //
 // Map output on the disks of workers. The coordinator would have to give out map tasks that
 // were done; the bug local-files shows why.
+//
+// # Limitations
+//
+// Workers share a disk, and the coordinator does not crash.
 package mapreduce

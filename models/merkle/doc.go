@@ -44,4 +44,8 @@
 // Sessions at the same time. Each of them gives replicas newer versions only.
 //
 // Versions that contradict each other: here the later write is newer. Package dynamo has them.
+//
+// # Limitations
+//
+// Each tree has four keys, and only one session runs at a time.
 package merkle

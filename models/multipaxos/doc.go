@@ -84,4 +84,9 @@
 //
 // Changes of the set of acceptors, and the bound on how far a leader may run ahead
 // that they need (section 3, end).
+//
+// # Limitations
+//
+// Each ballot has its own leader; the model has no process that leads several ballots. A search with three
+// ballots and two slots takes about a minute, even with one command.
 package multipaxos

@@ -18,4 +18,8 @@
 //
 // Links lose nothing, and neither do processes stop: the paper assumes both. That a link keeps the order
 // is an assumption, too, and the bug overtake tells what it is good for.
+//
+// # Limitations
+//
+// No process fails and no message is lost, as the paper assumes.
 package mutex

@@ -41,4 +41,9 @@
 //
 // Difficulty: all blocks take the same work here. Where it varies the chain with the most work counts, and not the one with the most blocks,
 // as the bug easy-blocks shows.
+//
+// # Limitations
+//
+// The model shows what an adversary can do with a given number of blocks. The probability of finding that many
+// blocks is given in the table above and is not part of the verdict.
 package nakamoto

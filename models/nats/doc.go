@@ -40,4 +40,8 @@
 // Leaders that do not know that they were replaced: package raft has them.
 //
 // How to process a message once that is delivered twice: see package delivery.
+//
+// # Limitations
+//
+// There is one subscriber. A replaced leader always knows that it was replaced.
 package nats

@@ -88,4 +88,8 @@
 //
 // A proposer that gives up a ballot when it hears of a higher one, and acceptors
 // that tell it so (section 2.2, last paragraph): they remove behaviours.
+//
+// # Limitations
+//
+// Each ballot has its own leader; the model has no process that leads several ballots.
 package paxos

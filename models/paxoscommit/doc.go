@@ -58,4 +58,8 @@
 // a majority has to accept "aborted". One RM is enough to see that, and takes a second:
 //
 //	mcheck paxoscommit --rms 1 --ballots 3
+//
+// # Limitations
+//
+// The model allows at most four resource managers and three ballots.
 package paxoscommit

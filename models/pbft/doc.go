@@ -160,4 +160,10 @@
 // Message authentication codes in place of signatures (section 5.2, and Castro and
 // Liskov's journal version, ACM TOCS 20(4), 2002): they cannot be shown to others, so that
 // view changes need another protocol.
+//
+// # Limitations
+//
+// The model has no checkpoints, and its certificates consist of signatures. With message authentication codes,
+// as in the journal version, view changes use a different protocol. The state space for two sequence numbers and
+// two conflicting requests has not been explored completely.
 package pbft

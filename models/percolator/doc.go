@@ -32,4 +32,8 @@
 // # Left out, and why
 //
 // Notifications, the other half of the paper: they start transactions.
+//
+// # Limitations
+//
+// Transactions that wait for each other's locks stop.
 package percolator

@@ -46,4 +46,8 @@
 //
 // Servers that restart and have lost their value. Package rpc is about these, and tells more of requests
 // that arrive again (--bug no-table, and --bug value-only for a backup that has not got the table).
+//
+// # Limitations
+//
+// There is one register, and every write writes a different value. The view service does not fail.
 package primarybackup

@@ -41,4 +41,8 @@
 // # Left out, and why
 //
 // A disk that fails: quorum queues replicate messages by Raft.
+//
+// # Limitations
+//
+// There is one queue on one broker.
 package rabbitmq

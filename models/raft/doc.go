@@ -227,4 +227,9 @@
 //
 // Storage that fails or lies: currentTerm, votedFor and log survive a crash
 // whole, and a server writes them before it answers, both in the same step.
+//
+// # Limitations
+//
+// The model has no snapshots or membership changes (see the models snapshots and membership), no clients that
+// wait for responses, and no faulty disks. The sections above explain how each omission affects the results.
 package raft

@@ -44,4 +44,8 @@
 //
 // What a leader has sent is lost when it is deposed. Only the request to stand for election could
 // still do something, if its sender has restarted; there is no lease then.
+//
+// # Limitations
+//
+// The model has no logs and a single read. No clock runs more than twice as fast as another.
 package reads

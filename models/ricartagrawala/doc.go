@@ -16,4 +16,8 @@
 //
 // Messages are not lost or repeated, and no process stops, which the paper assumes as well. They can
 // overtake each other.
+//
+// # Limitations
+//
+// No process fails and no message is lost, as the paper assumes.
 package ricartagrawala

@@ -19,4 +19,8 @@
 // whose numbers of states this model has.
 //
 // Messages are not lost, and nodes do not stop: either would end the election without a leader.
+//
+// # Limitations
+//
+// No process fails and no message is lost, as the paper assumes.
 package ring

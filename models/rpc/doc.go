@@ -45,4 +45,8 @@
 //
 // The server never discards the entry of a client that is gone. It may do so when none of
 // the client's requests can arrive any more, which takes a clock.
+//
+// # Limitations
+//
+// Each client has at most one outstanding call.
 package rpc

@@ -36,4 +36,8 @@
 //
 //	mcheck saga --bug give-up
 //	mcheck saga --bug cannot-undo
+//
+// # Limitations
+//
+// The model runs a single saga.
 package saga

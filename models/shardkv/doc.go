@@ -26,4 +26,8 @@
 // The order of requests to a shard: one group at a time serves it, and kvraft is about that group.
 //
 // The lab of 2025, where the controller moves the shards.
+//
+// # Limitations
+//
+// A group of servers is modelled as one process that does not fail. Each client makes one request to each shard.
 package shardkv

@@ -47,4 +47,8 @@
 // The chunks in which a snapshot is sent: the receiver uses none of them before it has all. The table
 // of clients in a snapshot: package kvraft has it. What was committed before all servers have
 // restarted: package raft has history for that.
+//
+// # Limitations
+//
+// Only snapshot transfers are modelled as messages.
 package snapshots

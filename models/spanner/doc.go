@@ -33,4 +33,8 @@
 // # Left out, and why
 //
 // Transactions that wait for each other's locks: they stop here, and Spanner aborts one.
+//
+// # Limitations
+//
+// Transactions that wait for each other's locks stop. Groups do not fail.
 package spanner

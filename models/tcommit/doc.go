@@ -15,4 +15,8 @@
 //
 // It has 34 states with three resource managers, and is checked in no time with as
 // many as there may be.
+//
+// # Limitations
+//
+// The model declares no symmetry, so that its state counts match the published specification.
 package tcommit

@@ -36,4 +36,8 @@
 //
 // Time-outs, and with them the proof that a round comes in which all goes well. They grow with each round, since the limit to delays is not
 // known: package detector has the same rule, and the bug fixed-timeout.
+//
+// # Limitations
+//
+// The model makes a single decision and has no timeouts.
 package tendermint

@@ -99,4 +99,8 @@
 //
 // The default, three RMs and two crashes, takes well below a second, and three crashes
 // take a second.
+//
+// # Limitations
+//
+// The model allows at most five resource managers and three crashes.
 package threepc

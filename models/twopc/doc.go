@@ -116,4 +116,10 @@
 // The basic form has 288 states with three RMs, and ten million with nine. With
 // failures two RMs are a matter of milliseconds; three RMs and one failure of each
 // kind, of seconds.
+//
+// # Limitations
+//
+// Without failures the model declares no symmetry, so that its state counts match the published specification.
+// DecisionsStable is checked only in the form with failures, which includes all steps of the basic form; the
+// basic form is the engine's benchmark.
 package twopc

@@ -38,4 +38,8 @@
 //
 // Clients, and state transfer: a replica has the log of a view from the primary that starts it, and then one operation after the other. No more than one replica is down
 // or recovers at a time, as the paper assumes of three.
+//
+// # Limitations
+//
+// There are three replicas, and at most one is down or recovering at a time.
 package vsr

@@ -31,4 +31,8 @@
 //
 // Messages, and so the three points that the specification of ZooKeeper found open in the paper: whether a follower that is about to join is
 // sent new proposals, which transactions COMMITLD commits, and what a proposal means that comes twice.
+//
+// # Limitations
+//
+// The model has no explicit messages.
 package zab
