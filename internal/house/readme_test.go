@@ -2,12 +2,15 @@ package house
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
-	"github.com/dustin/go-humanize"
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/mcheck/mcheck/catalog"
@@ -20,14 +23,19 @@ import (
 const (
 	tableBegins = "<!-- begin: make readme -->\n"
 	tableEnds   = "<!-- end: make readme -->\n"
-	tableHead   = "| model | what | constants, from..to (default) | properties | bugs | distinct | generated | depth | takes |\n" +
-		"|---|---|---|---|---|---|---|---|---|\n"
+	topicHead   = "| model | description | constants (default) |\n|---|---|---|\n"
+	sizesHead   = `
+## Properties and state counts
+
+All figures are for the default constants, with the default [reductions](reductions.md). A witness is a situation that
+the search must be able to reach. The depth is the number of breadth-first levels.
+
+| model | properties | bugs | distinct states | generated states | depth |
+|---|---|--:|--:|--:|--:|
+`
 
 	// A search that visits more states runs only under MCHECK_FULL.
 	fewStates = 30_000
-	// Models differ in speed, by about ten: a search that generates more states takes
-	// minutes, or nearly.
-	secondsGenerated = 10_000_000
 )
 
 // TestModelTable: the table of models in docs/reference/models.md is what the models say of
@@ -41,10 +49,16 @@ func TestModelTable(t *testing.T) {
 		t.Fatalf("%s has no lines %q and %q", path, tableBegins, tableEnds)
 	}
 	var table strings.Builder
-	table.WriteString(tableHead)
+	byTopic := map[string]string{}
 	for _, e := range models.All() {
-		row := about(t, &e)
-		table.WriteString(row + sizes(t, &e, row, old))
+		byTopic[e.Topic] += about(&e)
+	}
+	for _, topic := range slices.Sorted(maps.Keys(byTopic)) {
+		fmt.Fprintf(&table, "\n## %s\n\n%s%s", strings.ToUpper(topic[:1])+topic[1:], topicHead, byTopic[topic])
+	}
+	table.WriteString(sizesHead)
+	for _, e := range models.All() {
+		fmt.Fprintf(&table, "| `%s` | %s | %d |%s", e.Name, properties(t, &e), len(e.Bugs), sizes(t, &e, old))
 	}
 	if modeltest.Updating() {
 		if err := os.WriteFile(path, []byte(before+tableBegins+table.String()+tableEnds+after), 0o666); err != nil {
@@ -57,16 +71,15 @@ func TestModelTable(t *testing.T) {
 	}
 }
 
-// about returns the cells that need no search.
-func about(t *testing.T, e *catalog.Entry) string {
-	t.Helper()
+// about returns a model's row in the table of its topic. The description omits the citation that follows it.
+func about(e *catalog.Entry) string {
 	var constants []string
 	for _, p := range e.Params {
-		values := strings.TrimPrefix(p.Wanted(), "one of ")
-		constants = append(constants, fmt.Sprintf("`--%s` %s (%v)", p.Name, values, p.Value(p.Default)))
+		constants = append(constants, fmt.Sprintf("`--%s` (%v)", p.Name, p.Value(p.Default)))
 	}
-	return fmt.Sprintf("| [`%s`](../models/%s/doc.go) | %s | %s | %s | %d |",
-		e.Name, e.Name, e.Doc, strings.Join(constants, "<br>"), properties(t, e), len(e.Bugs))
+	description, _, _ := strings.Cut(e.Doc, " (")
+	return fmt.Sprintf("| [`%s`](../../models/%s/doc.go) | %s | %s |\n",
+		e.Name, e.Name, description, strings.Join(constants, ", "))
 }
 
 // properties counts those at the default constants.
@@ -99,29 +112,26 @@ func properties(t *testing.T, e *catalog.Entry) string {
 	return strings.Join(parts, ", ")
 }
 
-// sizes returns the cells with what the default constants lead to; where that is
-// large, those that follow the row in the old table.
-func sizes(t *testing.T, e *catalog.Entry, row, old string) string {
+// sizes returns the cells with the state counts at the default constants. Without MCHECK_FULL it copies the counts
+// of a large model from the old table.
+func sizes(t *testing.T, e *catalog.Entry, old string) string {
 	t.Helper()
 	var opts explorer.CheckOptions
 	if os.Getenv("MCHECK_FULL") == "" {
 		opts.MaxStates = fewStates
+		row := regexp.MustCompile("(?m)^\\| `" + e.Name + "`.*\\|( ([0-9,]+) \\| [0-9,]+ \\| [0-9]+ \\|\n)")
+		if m := row.FindStringSubmatch(old); m != nil {
+			if distinct, err := strconv.Atoi(strings.ReplaceAll(m[2], ",", "")); err == nil && distinct > fewStates {
+				return m[1]
+			}
+		}
 	}
 	r := modeltest.Check(t, e, modeltest.Constants(t, e, nil, ""), opts)
 	switch r.Verdict {
 	case explorer.Incomplete:
-		for line := range strings.Lines(old) {
-			if sizes, ok := strings.CutPrefix(line, row); ok {
-				return sizes
-			}
-		}
-		return " large: MCHECK_FULL=1 make readme | | | |\n"
+		t.Errorf("%s is too large to count here; run MCHECK_FULL=1 make readme", e.Name)
 	case explorer.Violated:
 		t.Errorf("%s: %s at the default constants", e.Name, modeltest.Found(r))
 	}
-	takes := "seconds"
-	if r.Generated > secondsGenerated {
-		takes = "minutes"
-	}
-	return fmt.Sprintf(" %s | %s | %d | %s |\n", humanize.Comma(int64(r.Distinct)), humanize.Comma(int64(r.Generated)), r.Depth, takes)
+	return fmt.Sprintf(" %s | %s | %d |\n", comma(r.Distinct), comma(r.Generated), r.Depth)
 }

@@ -20,7 +20,8 @@ import (
 	"github.com/mcheck/mcheck/models"
 )
 
-const reductionsHead = "| model | all states | up to symmetry | message abstraction | confluent sends | all of these | fewer by |\n|---|---|---|---|---|---|---|\n"
+const reductionsHead = "| model | no reduction | symmetry | message abstraction | confluent sends | all | factor |\n" +
+	"|---|--:|--:|--:|--:|--:|--:|\n"
 
 // reducible are constants of models whose defaults have too many states without
 // reductions.
@@ -137,10 +138,10 @@ func comma(n uint64) string { return humanize.Comma(int64(n)) }
 // fewer says by which factor there are fewer states.
 func fewer(all, least uint64) string {
 	if 10*least > 9*all {
-		return "nothing, or less than 10 %"
+		return "about 1"
 	}
 	if all >= 100*least {
-		return "a factor of " + comma(all/least)
+		return comma(all/least)
 	}
-	return fmt.Sprintf("a factor of %.3g", float64(all)/float64(least))
+	return fmt.Sprintf("%.3g", float64(all)/float64(least))
 }
