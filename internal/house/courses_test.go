@@ -24,7 +24,7 @@ func TestCourses(t *testing.T) {
 		case strings.Contains(command, " --show "):
 			want = "\nSHOWN: "
 		}
-		if out := execute(t, bin, t.TempDir(), command); !strings.Contains(out, want) {
+		if out := execute(t, bin, t.TempDir(), command); !strings.Contains("\n"+out, want) {
 			t.Errorf("%s: want%s\n%s", command, want, out)
 		}
 	}

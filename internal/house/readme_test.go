@@ -71,15 +71,16 @@ func TestModelTable(t *testing.T) {
 	}
 }
 
-// about returns a model's row in the table of its topic. The description omits the citation that follows it.
+var citation = regexp.MustCompile(` \([^)]*\)`)
+
+// about returns a model's row in the table of its topic, without the citations in its description.
 func about(e *catalog.Entry) string {
 	var constants []string
 	for _, p := range e.Params {
 		constants = append(constants, fmt.Sprintf("`--%s` (%v)", p.Name, p.Value(p.Default)))
 	}
-	description, _, _ := strings.Cut(e.Doc, " (")
 	return fmt.Sprintf("| [`%s`](../../models/%s/doc.go) | %s | %s |\n",
-		e.Name, e.Name, description, strings.Join(constants, ", "))
+		e.Name, e.Name, citation.ReplaceAllString(e.Doc, ""), strings.Join(constants, ", "))
 }
 
 // properties counts those at the default constants.
