@@ -89,12 +89,14 @@ func TestOutcomes(t *testing.T) {
 		says   []string
 	}{
 		{"holds", func(t testing.TB) { checktest.Run(t, counter(9)) }, false, []string{"HOLDS", "4 distinct"}},
-		{"violated", func(t testing.TB) { checktest.Run(t, counter(2)) }, true, []string{`"violated", expected "holds"`, "x 1 -> 2", "x = 2, want below 2"}},
+		{"violated", func(t testing.TB) { checktest.Run(t, counter(2)) }, true,
+			[]string{`"violated", expected "holds"`, "x 1 -> 2", "x = 2, want below 2"}},
 		{"incomplete", func(t testing.TB) { checktest.Run(t, counter(9), depth) }, true, []string{`verdict "incomplete"`}},
 		{"panics", func(t testing.TB) { checktest.Run(t, counter(-1)) }, true, []string{"panicked: out of order", "x = 0", "checktest_test.go"}},
 		{"unknown property", func(t testing.TB) { checktest.Run(t, counter(9), unknown) }, true, []string{`unknown property "Above"`}},
 		{"refuted", func(t testing.TB) { checktest.Refute(t, counter(2), "Below") }, false, []string{"VIOLATED: Below"}},
-		{"not refuted", func(t testing.TB) { checktest.Refute(t, counter(9), "Below") }, true, []string{`"holds", expected a violation of "Below"`}},
+		{"not refuted", func(t testing.TB) { checktest.Refute(t, counter(9), "Below") }, true,
+			[]string{`"holds", expected a violation of "Below"`}},
 		{"refuted later than another", func(t testing.TB) {
 			m := counter(1)
 			m.Properties = append(m.Properties, spec.Invariant("Few", func(s *State) error {
@@ -106,7 +108,8 @@ func TestOutcomes(t *testing.T) {
 			checktest.Refute(t, m, "Few")
 		}, false, []string{"VIOLATED: Few"}},
 		{"shown", func(t testing.TB) { checktest.Show(t, counter(1), reaches(2)) }, false, []string{"SHOWN: Reached, after 2 steps", "x 1 -> 2"}},
-		{"not shown", func(t testing.TB) { checktest.Show(t, counter(1), reaches(4)) }, true, []string{`"unreachable", expected "shown"`}},
+		{"not shown", func(t testing.TB) { checktest.Show(t, counter(1), reaches(4)) }, true,
+			[]string{`"unreachable", expected "shown"`}},
 		{"replayed", func(t testing.TB) { checktest.Replay(t, counter(2), steps("x: 1 -> 2", "Below")) }, false, nil},
 		{"replayed to a witness", func(t testing.TB) {
 			m := counter(9)
@@ -116,7 +119,8 @@ func TestOutcomes(t *testing.T) {
 			checktest.Replay(t, m, shows)
 		}, false, nil},
 		{"no such step", func(t testing.TB) { checktest.Replay(t, counter(2), []checktest.Step{{Label: "Leap"}}) }, true, []string{"Leap, is not enabled"}},
-		{"other changes", func(t testing.TB) { checktest.Replay(t, counter(2), steps("x: 1 -> 3", "Below")) }, true, []string{"Step made different changes", "x: 1 -> 2"}},
+		{"other changes", func(t testing.TB) { checktest.Replay(t, counter(2), steps("x: 1 -> 3", "Below")) }, true,
+			[]string{"Step made different changes", "x: 1 -> 2"}},
 		{"repaired", func(t testing.TB) { checktest.Replay(t, counter(9), steps("x: 1 -> 2", "Below")) }, true, []string{"Step does not violate Below"}},
 		{"no deadlock", func(t testing.TB) { checktest.Replay(t, counter(9), []checktest.Step{{Label: "Step", Deadlock: true}}) }, true, []string{"does not lead to a deadlock"}},
 		{"refuted elsewhere", func(t testing.TB) { checktest.Refute(t, counter(2), "") }, true, []string{"x = 2, want below 2"}},

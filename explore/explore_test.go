@@ -79,8 +79,9 @@ func TestFind(t *testing.T) {
 		t.Errorf("a mistake that only a temporal property shows is answered by: %s", v.Answer)
 	}
 	v = answer(t, s, explore.Request{Model: "twopc", Find: explore.Anything})
-	if len(v.Steps) != 1 || v.Refuted || v.Answer != "No violation in any reachable state (288 distinct states explored). "+
-		"Not checked unless selected: TCommit, Termination." {
+	if len(v.Steps) != 1 || v.Refuted ||
+		v.Answer != "No violation in any reachable state (288 distinct states explored). "+
+			"Not checked unless selected: TCommit, Termination." {
 		t.Errorf("%d steps: %s", len(v.Steps), v.Answer)
 	}
 }

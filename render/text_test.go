@@ -45,7 +45,8 @@ func TestUnchecked(t *testing.T) {
 		t.Fatal(err)
 	}
 	said := text(t, func(b *strings.Builder) error { return render.Text(b, render.Run{Result: r}) })
-	if !strings.Contains(said, ": there are more states than the limit of 1\n") || strings.Contains(said, "not requested") {
+	if !strings.Contains(said, ": there are more states than the limit of 1\n") ||
+		strings.Contains(said, "not requested") {
 		t.Errorf("it says\n%s", said)
 	}
 }
@@ -53,7 +54,8 @@ func TestUnchecked(t *testing.T) {
 func TestCost(t *testing.T) {
 	r := &explorer.Result{Generated: 5_000_000, Elapsed: 2500 * time.Millisecond, PeakRSS: 1 << 30, Workers: 2}
 	got := text(t, func(b *strings.Builder) error { return render.Ledger(b, render.Run{Result: r}) })
-	if want := "2.5s, 2,000,000 states generated per second, 1,024 MiB of memory, 2 workers"; !strings.Contains(got, want) {
+	want := "2.5s, 2,000,000 states generated per second, 1,024 MiB of memory, 2 workers"
+	if !strings.Contains(got, want) {
 		t.Errorf("the ledger is\n%s\nwant %q in it", got, want)
 	}
 }

@@ -91,7 +91,8 @@ func TraceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
 		p.Linef("  >];")
 	}
 	for k, s := range v.Trace[min(1, len(v.Trace)):] {
-		p.Linef("  s%d -> s%d [color=%q, penwidth=1.5, label=<%s>];", k+1, k+2, all.colour(s.Node).back, edgeText(s.Action, s.Rule))
+		p.Linef("  s%d -> s%d [color=%q, penwidth=1.5, label=<%s>];", k+1, k+2, all.colour(s.Node).back,
+			edgeText(s.Action, s.Rule))
 	}
 	if v.Lasso != nil {
 		p.closing(v, &all)
@@ -142,7 +143,8 @@ func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 		frame = fmt.Sprintf(` BORDER="3" COLOR="%s"`, end.back)
 	}
 	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3">`, frame)
-	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s"><B>%d   %s</B></FONT></TD></TR>`,
+	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT">`+
+		`<FONT COLOR="%s"><B>%d   %s</B></FONT></TD></TR>`,
 		c.back, c.text, k, paragraphIn(stepTitle(k, s)))
 	if k == 0 {
 		for _, x := range Variables(s.State) {
@@ -176,7 +178,8 @@ func (p *Printer) row(name, value, attributes string) {
 		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT"><I>%s</I></TD></TR>`, dotText(name))
 		return
 	}
-	p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP"%s>%s</TD><TD ALIGN="LEFT" BALIGN="LEFT"%s>%s</TD></TR>`, attributes, dotText(name), attributes, value)
+	p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP"%s>%s</TD><TD ALIGN="LEFT" BALIGN="LEFT"%s>%s</TD></TR>`, attributes,
+		dotText(name), attributes, value)
 }
 
 // effectIn shows a change with its new value in bold.

@@ -157,7 +157,8 @@ func (g *StateGraph) DOT(w io.Writer) error {
 }
 
 func (g *StateGraph) caption() string {
-	text := fmt.Sprintf("<B>%s</B>: %s, %s", dotText(g.Model), Count(uint64(len(g.States)), "state"), Count(uint64(len(g.Edges)), "step"))
+	text := fmt.Sprintf("<B>%s</B>: %s, %s", dotText(g.Model), Count(uint64(len(g.States)), "state"),
+		Count(uint64(len(g.Edges)), "step"))
 	if g.Cut > 0 {
 		text += fmt.Sprintf("; not drawn: %s excluded by constraints", Count(g.Cut, "successor"))
 	}
@@ -178,10 +179,12 @@ func (p *Printer) graphState(k int, s *GraphState) {
 		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="black"><FONT COLOR="white"><B>initial</B></FONT></TD></TR>`)
 	}
 	for _, v := range Variables(s.State) {
-		p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP">%s</TD><TD ALIGN="LEFT" BALIGN="LEFT">%s</TD></TR>`, dotText(v.VariableName), paragraphIn(v.VariableValue))
+		p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP">%s</TD><TD ALIGN="LEFT" BALIGN="LEFT">%s</TD></TR>`,
+			dotText(v.VariableName), paragraphIn(v.VariableValue))
 	}
 	for _, text := range s.Wrong {
-		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD></TR>`, alarm.back, alarm.text, paragraphIn("× "+text))
+		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD></TR>`,
+			alarm.back, alarm.text, paragraphIn("× "+text))
 	}
 	p.Linef(`    </TABLE>`)
 	p.Linef(`  >];`)

@@ -111,7 +111,8 @@ func (p *Printer) closing(v *explorer.Behaviour, all *lanes) {
 	if v.Lasso.Raised > 0 {
 		title += ", " + Growth(v.Lasso)
 	}
-	p.Linef("  s%d -> s%d [color=%q, penwidth=2.5, label=<%s>];", last, v.Lasso.Loop+1, all.colour(b.Node).back, edgeText(title, b.Rule))
+	p.Linef("  s%d -> s%d [color=%q, penwidth=2.5, label=<%s>];", last, v.Lasso.Loop+1, all.colour(b.Node).back,
+		edgeText(title, b.Rule))
 }
 
 // lassoObject is how JSON shows the end of a lasso.
@@ -137,9 +138,10 @@ func lassoOf(v *explorer.Behaviour) *lassoObject {
 	if v.Lasso == nil {
 		return nil
 	}
-	out := &lassoObject{Ranks: v.Lasso.Ranks, Raised: v.Lasso.Raised, Fair: Convert(v.Lasso.Fair, func(f explorer.FairOnLoop) fairnessProof {
+	out := &lassoObject{Ranks: v.Lasso.Ranks, Raised: v.Lasso.Raised}
+	out.Fair = Convert(v.Lasso.Fair, func(f explorer.FairOnLoop) fairnessProof {
 		return fairnessProof{f.Condition, f.Conjunct, f.How, f.At}
-	})}
+	})
 	if v.Lasso.Back != nil {
 		back := stepOf(v.Lasso.Back, &v.Trace[len(v.Trace)-1])
 		out.Back = &back

@@ -193,7 +193,8 @@ func grounded(names []string, s explorer.ReductionStatus) []string {
 
 func evidence(e explorer.Evidence) string {
 	return fmt.Sprintf("%s, %s, %s in %s, %s",
-		Count(e.States, "state"), Count(e.Messages, "message"), Count(e.LocalStates, "local state"), Count(e.Pairs, "pair"), Count(e.Steps, "step"))
+		Count(e.States, "state"), Count(e.Messages, "message"), Count(e.LocalStates, "local state"), Count(e.Pairs, "pair"),
+		Count(e.Steps, "step"))
 }
 
 func historyVariables(r *explorer.Result) string {
@@ -295,7 +296,8 @@ func outDegree(r *explorer.Result) string {
 	for _, a := range c.Actions {
 		steps += a.Enabled
 	}
-	return fmt.Sprintf("%d to %d successors per state, %.2f on average", c.MinOut, c.MaxOut, float64(steps)/float64(c.Expanded))
+	return fmt.Sprintf("%d to %d successors per state, %.2f on average", c.MinOut, c.MaxOut,
+		float64(steps)/float64(c.Expanded))
 }
 
 // actions writes the table of what each action did.

@@ -105,7 +105,8 @@ func (p *Printer) abstractBox(v *explorer.Behaviour, k int) {
 		c, frame = alarm, fmt.Sprintf(` BORDER="3" COLOR="%s"`, alarm.back)
 	}
 	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3" BGCOLOR="#F2F2F2">`, frame)
-	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s"><B>%s: %s</B></FONT></TD></TR>`,
+	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT">`+
+		`<FONT COLOR="%s"><B>%s: %s</B></FONT></TD></TR>`,
 		c.back, c.text, dotText(v.Abstract), paragraphIn(abstractTitle(s, k)))
 	changed := map[string]bool{}
 	for _, x := range abstractChanges(v.Trace, k) {

@@ -78,7 +78,9 @@ func TestColor(t *testing.T) {
 	if plain := colors.ReplaceAllString(tty.String(), ""); plain != pipe.String() {
 		t.Errorf("colour changed the text:\n%s\nexpected:\n%s", plain, &pipe)
 	}
-	for _, want := range []string{"\x1b[1;31mVIOLATED\x1b[0m: ", "-> \x1b[36mv long", "long\x1b[0m\n         \x1b[36mlong"} {
+	for _, want := range []string{
+		"\x1b[1;31mVIOLATED\x1b[0m: ", "-> \x1b[36mv long", "long\x1b[0m\n         \x1b[36mlong",
+	} {
 		if !strings.Contains(tty.String(), want) {
 			t.Errorf("%q is missing from %q", want, tty.String())
 		}

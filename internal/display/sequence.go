@@ -67,7 +67,8 @@ func (s *sequence) draw() error {
 	s.route()
 	s.Linef("digraph sequence {")
 	s.Linef("  graph [rankdir=TB, ranksep=0.12, nodesep=0.2, splines=line, outputorder=edgesfirst];")
-	s.Linef("  node [fontname=%q, fontsize=10, shape=plain]; edge [arrowhead=none, penwidth=1.5, headclip=false, tailclip=false];", font)
+	s.Linef("  node [fontname=%q, fontsize=10, shape=plain]; "+
+		"edge [arrowhead=none, penwidth=1.5, headclip=false, tailclip=false];", font)
 	for k := range s.levels {
 		s.level(k)
 	}
