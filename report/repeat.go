@@ -100,7 +100,7 @@ func (v *Verifier) repeat(ctx context.Context, c *claim) (Finding, error) {
 	f := Finding{What: "run"}
 	opts := c.Options.check()
 	if opts.Order == explorer.Simulate {
-		opts.Walks = min(opts.Walks, beyond(countAt(c.result, "walks")))
+		opts.Walks = min(opts.Walks, 2*countAt(c.result, "walks")+1) // enough to differ from a false count
 	} else if limit := beyond(countAt(c.result, "distinct")); !c.repeatedSearch() {
 		opts.MaxStates = min(cmp.Or(opts.MaxStates, limit), limit)
 	}
