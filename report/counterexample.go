@@ -78,16 +78,16 @@ func (d *document) why() (sentences []string) {
 		say("In state %d, %s.", len(v.Trace)-1, v.Message)
 	}
 	if v.Claim != "" && v.Claim != v.Message {
-		say("Property %s: %s.", v.Property, v.Claim)
+		say("Property %s (%s).", v.Property, v.Claim)
 	}
 	if v.Lasso != nil && len(v.Lasso.Fair) > 0 {
 		say("%s", fair[v.Lasso.Bounded])
 	}
 	if left := d.run.Divergences[v]; left != nil {
-		say("Step %d, %s, deviates from the correct protocol. %s", left.At, left.Step.Label, instead(left, v.Trace))
+		say("The faulty step is step %d, %s. %s", left.At, left.Step.Label, instead(left, v.Trace))
 	}
 	if d.run.Breaks != "" {
-		say("Violated rule: %s.", d.run.Breaks)
+		say("Broken rule: %s.", d.run.Breaks)
 	}
 	for _, bug := range d.subject.Entry.Bugs {
 		if bug.Name == d.run.Bug {
