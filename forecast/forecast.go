@@ -43,15 +43,15 @@ var widths = []struct {
 func Of(levels []explorer.Level) (states, left Interval, err error) {
 	seen := statesIn(levels)
 	if len(levels) < 6 || seen < 1000 {
-		return states, left, errors.New("too few states to tell")
+		return states, left, errors.New("too few states have been explored")
 	}
 	rest, ok := trend(levels)
 	if !ok {
-		return states, left, errors.New("the levels do not yet grow less from one to the next")
+		return states, left, errors.New("the growth rate of the BFS levels is not falling yet")
 	}
 	part := seen / (seen + rest)
 	if part < widths[0].seen {
-		return states, left, errors.New("a small part has been seen, and the forecast would be too wide to tell anything")
+		return states, left, errors.New("too little of the state space has been explored")
 	}
 	w := widths[0]
 	for _, next := range widths {

@@ -3,7 +3,6 @@ package induct
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"math/big"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/modelcall"
 )
 
 // Options of a run. The zero value makes every state, with one worker a processor.
@@ -30,6 +30,8 @@ type Options struct {
 	// MaxReachable bounds the search that finds out whether the states of
 	// counterexamples are reachable, in states; 0 means a million.
 	MaxReachable uint64
+	// Observer, if not nil, receives progress reports.
+	Observer Observer
 }
 
 // Defaults of the bounds in Options.
@@ -51,7 +53,8 @@ func (e *TooLargeError) Error() string {
 	if e.Space != nil {
 		space = Approximately(e.Space)
 	}
-	return fmt.Sprintf("model %s has %s type-correct states, and more than %d partial ones remain after pruning: choose smaller constants, a larger limit, or a sample", e.Model, space, e.Limit)
+	return fmt.Sprintf("model %s has %s type-correct states, and more than %d partial states remain after pruning; "+
+		"use smaller constants, a higher limit or sampling", e.Model, space, e.Limit)
 }
 
 // ModelError says that code of the model failed on a type-correct state.
@@ -64,7 +67,10 @@ type ModelError struct {
 }
 
 func (e *ModelError) Error() string {
-	return fmt.Sprintf("model %s: %s panicked in a type-correct state: %v, in %v", e.Model, e.Where, e.Cause, e.State)
+	if e.Cause == modelcall.ErrGoexit {
+		return fmt.Sprintf("model %s: %s %v in the type-correct state %v", e.Model, e.Where, e.Cause, e.State)
+	}
+	return fmt.Sprintf("model %s: %s panicked in a type-correct state: %v; state: %v", e.Model, e.Where, e.Cause, e.State)
 }
 
 // Unwrap returns the cause, if it is an error.
@@ -81,7 +87,7 @@ type FootprintError struct {
 }
 
 func (e *FootprintError) Error() string {
-	return fmt.Sprintf("model %s: %v, as in %v", e.Model, e.Err, e.State)
+	return fmt.Sprintf("model %s: %v; state: %v", e.Model, e.Err, e.State)
 }
 
 // Unwrap returns what is wrong with the lemma.
@@ -131,7 +137,11 @@ func check(ctx context.Context, n *machine.Inductive, opts Options, all uint64) 
 	if err != nil {
 		return nil, err
 	}
-	result := r.result(ctx, total)
+	var result *Result
+	// Describing a counterexample runs the model's code again.
+	if failure := modelcall.Run(func() { result = r.result(ctx, total) }); failure != nil {
+		return nil, fmt.Errorf("model %s: while a counterexample was replayed, the model %w", n.Machine.Name, failure)
+	}
 	result.Elapsed = time.Since(began)
 	return result, nil
 }
@@ -155,15 +165,4 @@ func space(n *machine.Inductive) *big.Int {
 		size.Mul(size, big.NewInt(int64(v.Values)))
 	}
 	return size
-}
-
-// why says why a run ended early.
-func why(ctx context.Context, opts Options) string {
-	switch {
-	case ctx.Err() == nil:
-		return ""
-	case errors.Is(ctx.Err(), context.DeadlineExceeded) && opts.Timeout > 0:
-		return fmt.Sprintf("the time limit of %v was reached", opts.Timeout)
-	}
-	return "interrupted"
 }

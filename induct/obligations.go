@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/modelcall"
 )
 
 // report turns what was found into a result.
@@ -35,7 +36,7 @@ func (r *run) result(ctx context.Context, total *tally) *Result {
 	}
 	p.Supported, p.FailingOne = r.mode == All || total.supported, total.failingOne
 	p.rows()
-	p.conclude(why(ctx, r.opts))
+	p.conclude(modelcall.StopReason(ctx, r.opts.Timeout))
 	p.reach(ctx)
 	return p.Result
 }
@@ -74,7 +75,7 @@ func (p *report) typeCell(column int) *Cell {
 		c.Vacuous = p.Result.Actions[column-1].Steps == 0
 	}
 	if w := p.total.outsideAt[column]; w != nil {
-		x := &Counterexample{Row: "type-correct", Message: "the state is none of those that Induction.States makes"}
+		x := &Counterexample{Row: "type-correct", Message: "Induction.States does not generate this state"}
 		if column > 0 {
 			x.Action = p.Result.Actions[column-1].Name
 		}
@@ -146,7 +147,11 @@ func (p *report) conclude(cut string) {
 	case cut != "":
 		p.Verdict, p.Reason = Incomplete, cut
 	case p.mode == Sampled:
-		p.Verdict, p.Reason = Incomplete, "a sample proves nothing about the states that were not drawn"
+		p.Verdict, p.Reason = Incomplete, "only a sample of the states was checked"
+	case p.total.initials == 0:
+		p.Verdict, p.Reason = Incomplete, "the model has no initial state"
+	case p.total.satisfying == 0:
+		p.Verdict, p.Reason = Incomplete, "no state within the bounds satisfies the lemmas"
 	default:
 		p.Verdict = Proved
 		for i, name := range p.Result.Lemmas {
@@ -178,6 +183,9 @@ func (p *report) reach(ctx context.Context) {
 	if len(targets) == 0 {
 		return
 	}
+	if p.opts.Observer != nil {
+		p.opts.Observer.Observe(Progress{Phase: "checking whether counterexamples are reachable"})
+	}
 	depths, others := search(ctx, p.Machine, targets, p.opts.MaxReachable)
 	for k, x := range p.Counterexamples {
 		x.Reachable = others
@@ -193,11 +201,14 @@ func (p *report) reach(ctx context.Context) {
 func search(ctx context.Context, m *machine.Machine, targets [][]byte, limit uint64) (depths []int, others Reachability) {
 	s := &searcher{worker: m.NewWorker(), seen: map[uint64]bool{}, targets: targets, depths: make([]int, len(targets)), depth: 1}
 	// Code that fails on reachable states is reported by a search of the model.
-	defer func() {
-		if recover() != nil {
-			depths, others = s.depths, Unknown
-		}
-	}()
+	if modelcall.Run(func() { others = s.explore(ctx, limit) }) != nil {
+		others = Unknown
+	}
+	return s.depths, others
+}
+
+// explore runs the search, and returns what is known about the targets that it did not see.
+func (s *searcher) explore(ctx context.Context, limit uint64) Reachability {
 	s.worker.Keep(true)
 	s.worker.Initial(func() {
 		if s.worker.Within(false) < 0 {
@@ -212,16 +223,16 @@ func search(ctx context.Context, m *machine.Machine, targets [][]byte, limit uin
 		s.depth++
 		for _, state := range level {
 			if uint64(len(s.seen)) > limit || ctx.Err() != nil || s.open() == 0 {
-				return s.depths, Unknown
+				return Unknown
 			}
 			s.worker.Load(state)
 			s.worker.Expand(s, false)
 		}
 	}
 	if s.bounded {
-		return s.depths, Unreached
+		return Unreached
 	}
-	return s.depths, Unreachable
+	return Unreachable
 }
 
 type searcher struct {

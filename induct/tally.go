@@ -10,6 +10,7 @@ import (
 type tally struct {
 	made, satisfying, partial, abandoned, failed uint64
 	steps, refused                               uint64
+	initials                                     uint64
 	taken                                        []uint64     // by action
 	initial                                      []family     // by lemma: that initial states satisfy it
 	kept                                         [][]family   // by lemma and action: that the action preserves it
@@ -54,6 +55,7 @@ func (t *tally) merge(o *tally) {
 	t.abandoned += o.abandoned
 	t.failed += o.failed
 	t.steps += o.steps
+	t.initials += o.initials
 	t.refused += o.refused
 	for a := range t.taken {
 		t.taken[a] += o.taken[a]

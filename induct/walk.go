@@ -6,12 +6,12 @@ import (
 	"math"
 	"math/bits"
 	"math/rand/v2"
-	"runtime/debug"
 	"sync"
 	"sync/atomic"
 
 	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/modelcall"
 )
 
 // budget is what the workers of a walk share: units of work, taken in order, and when
@@ -20,6 +20,7 @@ type budget struct {
 	next     atomic.Int64 // the next unit
 	last     atomic.Int64 // the last unit that is worth while: one failed
 	made     atomic.Uint64
+	complete atomic.Uint64 // states; for progress reports only
 	exceeded atomic.Bool
 	stopped  atomic.Bool // by the context
 }
@@ -39,6 +40,7 @@ type walker struct {
 	within  uint64    // partial states of the unit that were given up
 	before  uint64    // partial states that were given up before units begin
 	pending int       // states made since the budget was told
+	visited uint64    // complete states since the budget was updated
 	at      int       // how many variables are assigned
 	found   []finding // in the steps from the state at hand
 	failing uint64    // lemmas that the state at hand fails
@@ -61,12 +63,13 @@ func (r *run) walk(ctx context.Context) (*tally, error) {
 	if r.mode == All {
 		slack = math.MaxInt
 	}
-	total, err := r.pass(ctx, pass{slack: slack, most: r.opts.MaxStates})
+	total, err := r.pass(ctx, pass{phase: "checking obligations", slack: slack, most: r.opts.MaxStates})
 	if err != nil || r.mode == Sampled || ctx.Err() != nil {
 		return total, err
 	}
 	if outside := total.outside(); len(outside) > 0 {
-		again, err := r.pass(ctx, pass{slack: slack, most: r.opts.MaxStates, hunted: outside})
+		hunt := pass{phase: "locating type errors", slack: slack, most: r.opts.MaxStates, hunted: outside}
+		again, err := r.pass(ctx, hunt)
 		if err != nil {
 			return nil, err
 		}
@@ -86,7 +89,7 @@ func (r *run) walk(ctx context.Context) (*tally, error) {
 // support makes the states that fail one lemma for one element, too, if they are not
 // too many: they tell what lemmas are needed for.
 func (r *run) support(ctx context.Context, total *tally) error {
-	more, err := r.pass(ctx, pass{slack: 1, most: r.opts.MaxSupport})
+	more, err := r.pass(ctx, pass{phase: "finding lemma dependencies", slack: 1, most: r.opts.MaxSupport})
 	if _, ok := errors.AsType[*TooLargeError](err); ok {
 		return nil
 	}
@@ -103,7 +106,7 @@ const maxTested = 100_000
 // footprints tests on all states what lemmas declare to read, if it turns out that there are few:
 // of states that were given up only some have been completed.
 func (r *run) footprints(ctx context.Context) error {
-	_, err := r.pass(ctx, pass{slack: math.MaxInt, most: maxTested, testing: true})
+	_, err := r.pass(ctx, pass{phase: "testing lemma read sets", slack: math.MaxInt, most: maxTested, testing: true})
 	if _, ok := errors.AsType[*TooLargeError](err); ok {
 		return nil
 	}
@@ -112,6 +115,7 @@ func (r *run) footprints(ctx context.Context) error {
 
 // pass tells what one pass over the states is for.
 type pass struct {
+	phase   string          // for progress reports
 	slack   int             // of how many elements lemmas may be false
 	most    uint64          // partial states
 	hunted  map[uint64]bool // states to find a way to, in place of everything else
@@ -123,6 +127,7 @@ func (r *run) pass(ctx context.Context, p pass) (*tally, error) {
 	r.limit = budget{}
 	r.limit.last.Store(math.MaxInt64)
 	defer context.AfterFunc(ctx, func() { r.limit.stopped.Store(true) })()
+	defer r.observe(p)()
 	split := r.split()
 	var walkers []*walker
 	var group sync.WaitGroup
@@ -178,14 +183,14 @@ func (w *walker) work() {
 
 func (w *walker) claim() { w.unit = w.limit.next.Add(1) - 1 }
 
-// guarded runs f and turns a panic of the model's code into an error.
+// guarded runs f and turns a panic or runtime.Goexit in the model's code into an error.
 func (w *walker) guarded(f func()) {
-	defer func() {
-		if cause := recover(); cause != nil {
-			w.fail(&ModelError{Model: w.Machine.Name, Where: w.prover.Where(), Cause: cause, State: w.prover.Made(w.at), Stack: debug.Stack()})
-		}
-	}()
-	f()
+	if failure := modelcall.Run(f); failure != nil {
+		w.fail(&ModelError{
+			Model: w.Machine.Name, Where: w.prover.Where(), State: w.prover.Made(w.at),
+			Cause: failure.Cause, Stack: failure.Stack,
+		})
+	}
 }
 
 // fail ends the work, but for units before this one, so that it is the first failure
@@ -206,7 +211,8 @@ func (w *walker) over() bool {
 func (w *walker) spend() {
 	w.partial++
 	if w.pending++; w.pending == 1<<10 {
-		w.pending = 0
+		w.limit.complete.Add(w.visited)
+		w.pending, w.visited = 0, 0
 		if w.limit.made.Add(1<<10) > w.most && w.mode != Sampled {
 			w.limit.exceeded.Store(true)
 		}
@@ -304,6 +310,7 @@ func (w *walker) checkFootprint() {
 
 // state looks at a complete state that fails the given lemmas.
 func (w *walker) state(failing uint64) {
+	w.visited++
 	w.prover.Complete()
 	w.checkFootprint()
 	if w.testing || w.err != nil || !w.prover.Inside() {
@@ -388,6 +395,7 @@ func (w *walker) successor(step machine.Instance, fp uint64) {
 // begin looks at the initial states.
 func (w *walker) begin() {
 	w.prover.Initial(func() {
+		w.initials++
 		fp := w.prover.Fingerprint()
 		if w.hunted != nil {
 			if w.hunted[fp] && w.outsideAt[0] == nil {

@@ -30,14 +30,17 @@ func (d *Document) Disagreements(e *catalog.Entry) (found []string) {
 	declared, cited := map[string]bool{}, map[string]bool{}
 	for _, o := range e.Proof.Obligations {
 		if declared[o.Name()] {
-			found = append(found, fmt.Sprintf("the code has two obligations %q", o.Name()))
+			found = append(found, fmt.Sprintf("obligation %q is declared twice", o.Name()))
+		}
+		if len(o.Scopes) == 0 {
+			found = append(found, fmt.Sprintf("obligation %q has no scope, so it is never checked", o.Name()))
 		}
 		declared[o.Name()] = true
 	}
 	for _, c := range d.citations() {
 		cited[c.Obligation] = true
 		if !declared[c.Obligation] {
-			found = append(found, fmt.Sprintf("%s: the code has no obligation %q", c.at, c.Obligation))
+			found = append(found, fmt.Sprintf("%s: obligation %q is not declared in the code", c.at, c.Obligation))
 		}
 	}
 	for _, o := range e.Proof.Obligations {
@@ -52,14 +55,14 @@ func (d *Document) bugDisagreements(e *catalog.Entry) (found []string) {
 	for _, b := range e.Bugs {
 		k := slices.IndexFunc(d.Bugs, func(s *BugSection) bool { return s.Bug == b.Name })
 		if k < 0 {
-			found = append(found, fmt.Sprintf("no section says where the proof breaks with %s", b.Name))
+			found = append(found, fmt.Sprintf("missing section on where the proof fails with bug %s", b.Name))
 			continue
 		}
 		found = append(found, d.bugDisagreement(e, d.Bugs[k], b)...)
 	}
 	for _, s := range d.Bugs {
 		if !slices.ContainsFunc(e.Bugs, func(b catalog.Bug) bool { return b.Name == s.Bug }) {
-			found = append(found, fmt.Sprintf("%s: there is no such bug", s.Bug))
+			found = append(found, fmt.Sprintf("%s: unknown bug", s.Bug))
 		}
 	}
 	return found
@@ -69,14 +72,14 @@ func (d *Document) bugDisagreements(e *catalog.Entry) (found []string) {
 // the bug, and of a property that is checked of the step that fails.
 func (d *Document) bugDisagreement(e *catalog.Entry, s *BugSection, b catalog.Bug) (found []string) {
 	if !slices.ContainsFunc(s.Checks, func(c Citation) bool { return c.Obligation == b.Violates+" under "+b.Name }) {
-		found = append(found, fmt.Sprintf("%s: no %s `%s under %s`", s.Bug, markChecked, b.Violates, b.Name))
+		found = append(found, fmt.Sprintf("%s: missing %s `%s under %s`", s.Bug, markChecked, b.Violates, b.Name))
 	}
 	step := d.find(s.FailsAt, d.Claims)
 	if step == nil {
-		return append(found, fmt.Sprintf("%s: %s %q, want a step that exists", s.Bug, markFails, s.FailsAt))
+		return append(found, fmt.Sprintf("%s: %s %q does not name a step", s.Bug, markFails, s.FailsAt))
 	}
 	if len(d.failing(e, s)) == 0 {
-		found = append(found, fmt.Sprintf("%s: nothing that is checked of %s is checked to be violated", s.Bug, s.FailsAt))
+		found = append(found, fmt.Sprintf("%s: no property of %s is checked for a violation", s.Bug, s.FailsAt))
 	}
 	return found
 }

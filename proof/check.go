@@ -1,6 +1,7 @@
 package proof
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/modelcall"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -21,6 +23,14 @@ type Options struct {
 	Obligations []string      // names; nil means all
 	// Quick leaves out the scopes that take long.
 	Quick bool
+	// Progress, if not nil, is called before each check.
+	Progress func(Progress)
+}
+
+// Progress describes the check that is about to start.
+type Progress struct {
+	Done, Total       int
+	Obligation, Scope string
 }
 
 // Check reads the write-up of the entry's proof, and checks its obligations, those of
@@ -38,16 +48,20 @@ func Check(ctx context.Context, e *catalog.Entry, opts Options) (*Result, error)
 	}
 	c := &checker{
 		entry: e, document: d, opts: opts,
-		searches: map[string]*explorer.Result{}, inductions: map[string]*induct.Result{},
+		searches: map[string]*explorer.Result{}, inductions: map[string]*induct.Result{}, started: map[string]bool{},
 	}
 	r := &Result{
 		Model: e.Name, WriteUp: e.Proof.File, Found: map[string]string{},
 		Defects: append(d.Defects(), d.Disagreements(e)...), Unchecked: d.Unchecked(),
 	}
-	outcomes, err := c.outcomes(ctx)
+	var outcomes map[string][]Outcome
+	if failure := modelcall.Run(func() { outcomes, err = c.outcomes(ctx) }); failure != nil {
+		return nil, fmt.Errorf("%s: model %s %w", c.current, e.Name, failure)
+	}
 	if err != nil {
 		return nil, err
 	}
+	r.Warnings = c.warnings
 	for _, o := range e.Proof.Obligations {
 		if all := outcomes[o.Name()]; len(all) > 0 && len(all) == len(o.Scopes) {
 			r.Found[o.Name()] = sentence(all)
@@ -68,7 +82,7 @@ func (r *Result) report(d *Document, e *catalog.Entry, outcomes map[string][]Out
 		for _, outcome := range all {
 			r.Rows = append(r.Rows, Row{Step: at.at, Statement: at.statement, Obligation: at.Obligation, Claim: o.Claim, Outcome: outcome})
 		}
-		if found := sentence(all); len(all) > 0 && !says(at.Found, all, len(all) == len(o.Scopes)) {
+		if found := sentence(all); len(all) > 0 && !says(upgrade(at.Found), all, len(all) == len(o.Scopes)) {
 			r.Stale = append(r.Stale, Stale{Step: at.at, Obligation: at.Obligation, Says: at.Found, Found: found})
 		}
 	}
@@ -96,16 +110,32 @@ type checker struct {
 	opts       Options
 	searches   map[string]*explorer.Result
 	inductions map[string]*induct.Result
+	started    map[string]bool // the scopes whose model was built
+	current    string          // the obligation that is being checked
+	warnings   []string
 }
 
 // outcomes checks what was asked for.
 func (c *checker) outcomes(ctx context.Context) (map[string][]Outcome, error) {
 	all := map[string][]Outcome{}
+	var progress Progress
+	for _, o := range c.asked() {
+		progress.Total += len(c.scopes(o))
+	}
 	for _, o := range c.asked() {
 		for _, s := range c.scopes(o) {
+			c.current = o.Name()
+			if c.opts.Progress != nil {
+				progress.Obligation, progress.Scope = o.Name(), c.words(s)
+				c.opts.Progress(progress)
+				progress.Done++
+			}
 			outcome, err := c.outcome(ctx, o, s)
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", o.Name(), err)
+			}
+			if outcome.Verdict == Incomplete && ctx.Err() != nil {
+				outcome.Reason = modelcall.StopReason(ctx, c.opts.Timeout)
 			}
 			if outcome.Verdict != Holds {
 				outcome.How = ""
@@ -131,6 +161,11 @@ func (c *checker) scopes(o catalog.Obligation) []catalog.Scope {
 }
 
 func (c *checker) outcome(ctx context.Context, o catalog.Obligation, s catalog.Scope) (Outcome, error) {
+	words := c.words(s)
+	if ctx.Err() != nil && !c.started[words] { // building a model can take long, and no earlier run has the answer
+		return Outcome{Scope: words, Verdict: Incomplete}, nil
+	}
+	c.started[words] = true
 	in, err := c.instance(s)
 	if err != nil {
 		return Outcome{}, err
@@ -155,7 +190,7 @@ type instance struct {
 }
 
 func (c *checker) instance(s catalog.Scope) (*instance, error) {
-	in := &instance{Scope: s, entry: s.Entry}
+	in := &instance{Scope: s, entry: s.Entry, words: c.words(s)}
 	switch {
 	case in.entry == nil:
 		in.entry = c.entry
@@ -170,17 +205,40 @@ func (c *checker) instance(s catalog.Scope) (*instance, error) {
 	if in.constants, err = in.entry.Constants(s.Values, s.Bug); err != nil {
 		return nil, err
 	}
-	in.words = in.entry.Name
-	for _, p := range in.entry.Params {
+	in.model, err = in.make(in.constants)
+	return in, err
+}
+
+// words returns a scope as it is written on the command line.
+func (c *checker) words(s catalog.Scope) string {
+	entry := cmp.Or(s.Entry, c.entry)
+	words := entry.Name
+	for _, p := range entry.Params {
+		// A value out of range has no flag text; instance reports it.
 		if v, ok := s.Values[p.Name]; ok {
-			in.words += " " + p.Flag(v)
+			if low, high := p.Range(); low <= v && v <= high {
+				words += " " + p.Flag(v)
+			}
 		}
 	}
 	if s.Bug != "" {
-		in.words += " --bug " + s.Bug
+		words += " --bug " + s.Bug
 	}
-	in.model, err = in.make(in.constants)
-	return in, err
+	return words
+}
+
+// explore runs a search in the scope, and keeps its warnings.
+func (c *checker) explore(ctx context.Context, in *instance, opts explorer.CheckOptions) (*explorer.Result, error) {
+	r, err := explorer.Check(ctx, in.model, opts)
+	if err != nil {
+		return nil, err
+	}
+	for _, warning := range r.Warnings {
+		if warning = in.words + ": " + warning; !slices.Contains(c.warnings, warning) {
+			c.warnings = append(c.warnings, warning)
+		}
+	}
+	return r, nil
 }
 
 // options are those of a search in the scope.

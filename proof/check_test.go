@@ -116,10 +116,10 @@ func TestOutcomes(t *testing.T) {
 	}{
 		{catalog.Holds("Below", here), proof.Holds, 5, "true in all 5 states of `counter`"},
 		{catalog.Holds("Below", three), proof.Holds, 4, "true in all 4 states of `counter --n 3`"},
-		{catalog.Holds("Below", catalog.Scope{Bug: "far"}), proof.Fails, 10, "violated in 7 states: x = 6"},
+		{catalog.Holds("Below", catalog.Scope{Bug: "far"}), proof.Fails, 10, "violated after 6 steps: x = 6"},
 		{catalog.Holds("Grows", here), proof.Holds, 5, "true of every step from all 5 states of `counter`"},
-		{catalog.Holds("Three", here), proof.Holds, 5, "reached in `counter`, in state 4 of a shortest behaviour"},
-		{catalog.Holds("Far", here), proof.Fails, 5, "it is not reachable"},
+		{catalog.Holds("Three", here), proof.Holds, 5, "reached in `counter` by a shortest trace of 3 steps"},
+		{catalog.Holds("Far", here), proof.Fails, 5, "not reachable"},
 		{catalog.Holds("Arrives", here), proof.Holds, 5, "true of all fair behaviours in all 5 states of `counter`"},
 		{catalog.ByInduction("Small", here), proof.Holds, 10, "checked from all 10 type-correct states of `counter`"},
 		{catalog.ByInduction("Small", here).Case("Step"), proof.Holds, 10, "checked from all 10 type-correct states of `counter`"},
@@ -129,13 +129,14 @@ func TestOutcomes(t *testing.T) {
 		{catalog.ByInduction(catalog.Inv, here), proof.Fails, 10, "x = 1 is odd"},
 		{catalog.ByInduction("Even", here), proof.Fails, 10, "x = 1 is odd"},
 		{catalog.ByInduction("Below", here), proof.Holds, 10, "with `Small`"},
-		{catalog.Violated("Below", catalog.Scope{Bug: "far"}), proof.Holds, 7, "a shortest counterexample in `counter --bug far` has 7 states and ends with `Step`"},
+		{catalog.Violated("Below", catalog.Scope{Bug: "far"}), proof.Holds, 7,
+			"a shortest counterexample in `counter --bug far` has 6 steps and ends with `Step`"},
 		{catalog.Violated("Below", catalog.Scope{Bug: "far", From: []string{"Step"}}), proof.Holds, 6, "a counterexample in"},
 		{catalog.Violated("Grows", catalog.Scope{Bug: "far", From: []string{"Step"}}), proof.Incomplete, 9, "after Step"},
 		{catalog.Holds("Below", catalog.Scope{From: []string{"Step"}}), proof.Incomplete, 4, "after Step"},
 		{catalog.Holds("Far", catalog.Scope{From: []string{"Step"}}), proof.Incomplete, 4, "after Step"},
-		{catalog.Holds("Three", catalog.Scope{From: []string{"Step"}}), proof.Holds, 4, "in state 4 of a behaviour"},
-		{catalog.Violated("Grows", catalog.Scope{Bug: "far"}), proof.Fails, 10, "it is not violated"},
+		{catalog.Holds("Three", catalog.Scope{From: []string{"Step"}}), proof.Holds, 4, "by a trace of 3 steps"},
+		{catalog.Violated("Grows", catalog.Scope{Bug: "far"}), proof.Fails, 10, "but found none"},
 	} {
 		r := run(t, entry(cites(c.o), c.o), proof.Options{})
 		row := r.Rows[0]
@@ -222,14 +223,14 @@ func TestDisagreements(t *testing.T) {
 		want           string
 	}{
 		{name: "none"},
-		{name: "unknown obligation", old: "`Below`", new: "`Above`", want: `Lemma 1: the code has no obligation "Above"`},
+		{name: "unknown obligation", old: "`Below`", new: "`Above`", want: `Lemma 1: obligation "Above" is not declared`},
 		{name: "uncited obligation", more: []catalog.Obligation{catalog.Holds("Three", catalog.Scope{})}, want: `no step cites the obligation "Three"`},
-		{name: "repeated obligation", more: obligations[:1], want: `two obligations "Below"`},
-		{name: "no section", old: "### `far`", new: "### Far", want: "no section says where the proof breaks with far"},
-		{name: "no such bug", old: "### `far`", new: "### `near`", want: "near: there is no such bug"},
-		{name: "no such step", old: "FAILS AT: Lemma 1", new: "FAILS AT: Lemma 9", want: `far: FAILS AT: "Lemma 9", want a step that exists`},
-		{name: "no counterexample", old: "CHECKED: `Below under far`", want: "far: no CHECKED: `Below under far`"},
-		{name: "another property", old: "CHECKED: `Below`", new: "", want: "nothing that is checked of Lemma 1 is checked to be violated"},
+		{name: "repeated obligation", more: obligations[:1], want: `"Below" is declared twice`},
+		{name: "no section", old: "### `far`", new: "### Far", want: "where the proof fails with bug far"},
+		{name: "no such bug", old: "### `far`", new: "### `near`", want: "near: unknown bug"},
+		{name: "no such step", old: "FAILS AT: Lemma 1", new: "FAILS AT: Lemma 9", want: `far: FAILS AT: "Lemma 9" does not name a step`},
+		{name: "no counterexample", old: "CHECKED: `Below under far`", want: "far: missing CHECKED: `Below under far`"},
+		{name: "another property", old: "CHECKED: `Below`", new: "", want: "no property of Lemma 1 is checked for a violation"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := run(t, entry(strings.Replace(good, c.old, c.new, 1), append(c.more, obligations...)...), proof.Options{})
@@ -251,7 +252,8 @@ func TestFirst(t *testing.T) {
 	text := cites(strict) + strings.TrimPrefix(strings.Replace(cites(loose), "Lemma 1", "Lemma 2", 1), "# Counter\n") + bugSection
 	r := run(t, entry(text, strict, loose, bug), proof.Options{})
 	last := r.Rows[len(r.Rows)-1]
-	if want := "Strict, which an earlier step says, is violated before, in 6 states"; last.Verdict != proof.Fails || last.Reason != want {
+	const want = "Strict, from an earlier proof step, is violated first, after 5 steps"
+	if last.Verdict != proof.Fails || last.Reason != want {
 		t.Errorf("%+v, want that %s", last.Outcome, want)
 	}
 }

@@ -139,11 +139,11 @@ func (r *reader) isStep(item ast.Node) bool {
 
 func (r *reader) steps(parent *Step, list *ast.List) error {
 	if len(parent.Steps) > 0 {
-		return fmt.Errorf("%s: its steps are two lists, want one", parent.Path())
+		return fmt.Errorf("%s: the steps are split into two lists; use one list", parent.Path())
 	}
 	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
 		if !r.isStep(item) {
-			return fmt.Errorf("%s: the list of its steps has an item without a number: %.60q", parent.Path(), plain(item, r.source))
+			return fmt.Errorf("%s: step without a number: %.60q", parent.Path(), plain(item, r.source))
 		}
 		s := &Step{Name: stepNumber.FindStringSubmatch(plain(item.FirstChild(), r.source))[1], Parent: parent}
 		parent.Steps = append(parent.Steps, s)
@@ -205,7 +205,7 @@ func (r *reader) check(n ast.Node) (Citation, error) {
 	rest := strings.TrimSpace(strings.TrimPrefix(raw, markChecked))
 	quoted, found, ok := strings.Cut(strings.TrimPrefix(rest, "`"), "`")
 	if !strings.HasPrefix(rest, "`") || !ok {
-		return c, fmt.Errorf("%q, want %s and the name of an obligation in backquotes", raw, markChecked)
+		return c, fmt.Errorf("%q: expected %s followed by an obligation name in backquotes", raw, markChecked)
 	}
 	c.Obligation, c.Found = quoted, strings.Join(strings.Fields(found), " ")
 	for c.end > c.begin && r.source[c.end-1] == '\n' {

@@ -29,7 +29,7 @@ func (c *checker) holds(ctx context.Context, o catalog.Obligation, in *instance)
 	out := Outcome{Scope: in.words, States: r.Distinct, Verdict: Holds}
 	for _, v := range r.Violations {
 		if v.Property == o.Property {
-			out.Verdict, out.Reason = Fails, fmt.Sprintf("violated in %d states: %s", len(v.Trace), v.Message)
+			out.Verdict, out.Reason = Fails, fmt.Sprintf("violated after %s: %s", steps(len(v.Trace)), v.Message)
 		}
 	}
 	if kind == machine.KindReachable {
@@ -51,7 +51,7 @@ func (c *checker) holds(ctx context.Context, o catalog.Obligation, in *instance)
 var how = map[machine.Kind]string{
 	machine.KindInvariant:     "true in %s",
 	machine.KindStepInvariant: "true of every step from %s",
-	machine.KindRefinement:    "every step from %s is an abstract step or changes nothing there",
+	machine.KindRefinement:    "every step from %s is an abstract step or a stuttering step",
 }
 
 // states says how many states of what were explored.
@@ -78,10 +78,10 @@ func witnessed(out Outcome, r *explorer.Result, in *instance, property string) O
 		switch {
 		case w.Name != property:
 		case w.Found:
-			out.How = fmt.Sprintf("reached in `%s`, in state %d of a %sbehaviour", out.Scope, w.Depth, in.shortest())
+			out.How = fmt.Sprintf("reached in `%s` by a %strace of %s", out.Scope, in.shortest(), steps(w.Depth))
 			out.Verdict, out.Reason = Holds, ""
 		case r.Ledger.Exhausted:
-			out.Verdict, out.Reason = Fails, "it is not reachable"
+			out.Verdict, out.Reason = Fails, "not reachable"
 		default:
 			out.Verdict, out.Reason = Incomplete, r.Reason
 		}
@@ -100,11 +100,8 @@ func (c *checker) search(ctx context.Context, in *instance, temporal bool) (*exp
 	var properties []string
 	for _, o := range c.asked() {
 		for _, s := range c.scopes(o) {
-			other, err := c.instance(s)
-			if err != nil {
-				return nil, err
-			}
-			if o.Claim != catalog.ClaimHolds || fmt.Sprint(other.words, other.From, temporal) != key || slices.Contains(properties, o.Property) {
+			sameRun := o.Claim == catalog.ClaimHolds && fmt.Sprint(c.words(s), s.From, temporal) == key
+			if !sameRun || slices.Contains(properties, o.Property) {
 				continue
 			}
 			if kind, err := in.kind(o.Property); err != nil {
@@ -119,7 +116,7 @@ func (c *checker) search(ctx context.Context, in *instance, temporal bool) (*exp
 		return nil, err
 	}
 	opts.Continue = true
-	r, err := explorer.Check(ctx, in.model, opts)
+	r, err := c.explore(ctx, in, opts)
 	if err == nil {
 		c.searches[key] = r
 	}
@@ -152,11 +149,12 @@ func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *insta
 		switch {
 		case !cell.Holds:
 			out.Verdict, out.Reason = Fails, r.Counterexamples[cell.Counterexample].Message
-		case cell.Vacuous && o.Action != "":
+		case cell.Vacuous && o.Action != "" && r.Reason == "":
 			out.Verdict, out.Reason = Fails, "the action is never taken from a state that satisfies the lemmas"
 		}
 	}
-	if out.Verdict == Holds && r.Verdict == induct.Incomplete {
+	// A run that refuted another lemma may also have stopped early.
+	if out.Verdict == Holds && r.Reason != "" {
 		out.Verdict, out.Reason = Incomplete, r.Reason
 	}
 	out.How = inductively(r, in) + support(cells, o.Property)
@@ -184,7 +182,7 @@ func obligations(r *induct.Result, o catalog.Obligation) (cells []*induct.Cell, 
 		}
 	}
 	if len(cells) == 0 {
-		return nil, fmt.Errorf("there is nothing to prove of %s", o.Name())
+		return nil, fmt.Errorf("%s matches no lemma, invariant or action of the inductive invariant", o.Name())
 	}
 	return cells, nil
 }
@@ -244,7 +242,7 @@ func (c *checker) violated(ctx context.Context, o catalog.Obligation, in *instan
 	if err != nil {
 		return out, err
 	}
-	r, err := explorer.Check(ctx, in.model, opts)
+	r, err := c.explore(ctx, in, opts)
 	if err != nil {
 		return out, err
 	}
@@ -257,17 +255,19 @@ func (c *checker) violated(ctx context.Context, o catalog.Obligation, in *instan
 	case r.Verdict == explorer.Incomplete:
 		out.Verdict, out.Reason = Incomplete, r.Reason
 	default:
-		out.Verdict, out.Reason = Fails, "it is not violated"
+		out.Verdict, out.Reason = Fails, "expected a violation, but found none"
 	}
 	return out, nil
 }
 
 func counterexample(v *explorer.Behaviour, in *instance) string {
 	if v.Kind == explorer.Liveness {
-		return fmt.Sprintf("a %scounterexample in `%s` has %d states, and goes on for ever", in.shortest(), in.words, len(v.Trace))
+		return fmt.Sprintf("a %scounterexample in `%s` has %d states and then repeats forever",
+			in.shortest(), in.words, len(v.Trace))
 	}
 	last := v.Trace[len(v.Trace)-1].Label
-	return fmt.Sprintf("a %scounterexample in `%s` has %d states and ends with `%s`", in.shortest(), in.words, len(v.Trace), last)
+	return fmt.Sprintf("a %scounterexample in `%s` has %s and ends with `%s`",
+		in.shortest(), in.words, steps(len(v.Trace)), last)
 }
 
 // shortest is the word for what a search finds first, unless it begins after given steps.
@@ -290,13 +290,14 @@ func (c *checker) first(ctx context.Context, o catalog.Obligation, in *instance,
 		return out, err
 	}
 	opts.MaxDepth = length - 1
-	r, err := explorer.Check(ctx, in.model, opts)
+	r, err := c.explore(ctx, in, opts)
 	if err != nil {
 		return out, err
 	}
 	if v := r.Violation(); v != nil && v.Kind == explorer.Safety {
 		out.Verdict = Fails
-		out.Reason = fmt.Sprintf("%s, which an earlier step says, is violated before, in %d states", v.Property, len(v.Trace))
+		out.Reason = fmt.Sprintf("%s, from an earlier proof step, is violated first, after %s",
+			v.Property, steps(len(v.Trace)))
 	} else if ctx.Err() != nil {
 		out.Verdict, out.Reason = Incomplete, r.Reason
 	}
@@ -316,6 +317,9 @@ func (c *checker) before(o catalog.Obligation, in *instance) (names []string, er
 			break
 		}
 		earlier, _ := obligation(c.entry, at.Obligation)
+		if len(earlier.Scopes) == 0 { // reported as a defect
+			continue
+		}
 		if earlier.Claim != catalog.ClaimHolds || earlier.Scopes[0].Entry != nil || earlier.Property == o.Property || slices.Contains(names, earlier.Property) {
 			continue
 		}

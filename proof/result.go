@@ -31,6 +31,8 @@ type Result struct {
 	Defects []string
 	// Unchecked are the steps that only mathematics covers, see Document.Unchecked.
 	Unchecked []string
+	// Warnings are those of the searches, such as a possible integer overflow, each with its scope.
+	Warnings []string
 	// Stale says that the figures in the write-up are not those found.
 	Stale []Stale
 	// Found is what was found about each obligation that was checked in all its scopes, as
@@ -72,6 +74,9 @@ func sentence(outcomes []Outcome) string {
 // conclude sums up: a write-up with defects proves nothing.
 func (r *Result) conclude() {
 	r.Verdict = Holds
+	if len(r.Rows) == 0 { // nothing was checked
+		r.Verdict = Incomplete
+	}
 	if len(r.Defects) > 0 {
 		r.Verdict = Fails
 	}

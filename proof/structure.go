@@ -19,11 +19,11 @@ func (d *Document) Defects() (defects []string) {
 		defects = append(defects, at+": "+fmt.Sprintf(format, args...))
 	}
 	if len(d.Claims) == 0 {
-		report("the write-up", "it has no heading Lemma 1 or Theorem 1")
+		report("the write-up", "missing heading such as Lemma 1 or Theorem 1")
 	}
 	for k, claim := range d.Claims {
 		if slices.ContainsFunc(d.Claims[:k], func(c *Step) bool { return c.Name == claim.Name }) {
-			report(claim.Name, "there are two of this name")
+			report(claim.Name, "duplicate name")
 		}
 		claim.all(func(s *Step) {
 			s.form(report)
@@ -43,19 +43,19 @@ type reporter func(at, format string, args ...any)
 // with Q.E.D.
 func (s *Step) form(report reporter) {
 	if s.Statement == "" {
-		report(s.Path(), "it states nothing")
+		report(s.Path(), "missing statement")
 	}
 	switch {
 	case len(s.Steps) == 0 && len(s.Proof) == 0:
-		report(s.Path(), "it has neither a paragraph %s nor steps", markProof)
+		report(s.Path(), "missing %s paragraph or substeps", markProof)
 	case len(s.Steps) > 0 && len(s.Proof) > 0:
-		report(s.Path(), "it has both a paragraph %s and steps", markProof)
+		report(s.Path(), "has both a %s paragraph and substeps", markProof)
 	case len(s.Steps) > 0 && !s.Steps[len(s.Steps)-1].concludes():
-		report(s.Path(), "its last step is not Q.E.D.")
+		report(s.Path(), "the last step is not Q.E.D.")
 	}
 	for k, below := range s.Steps {
 		if want := fmt.Sprintf("⟨%d⟩%d", s.level()+1, k+1); below.Name != want {
-			report(below.Path(), "want the number %s", want)
+			report(below.Path(), "expected the number %s", want)
 		}
 		if below.concludes() && k+1 < len(s.Steps) {
 			report(below.Path(), "Q.E.D. is not the last step")
@@ -72,16 +72,16 @@ func (d *Document) references(s *Step, k int, report reporter) {
 			earlier := d.find(name, d.Claims[:k])
 			switch {
 			case earlier == nil && strings.HasPrefix(name+" ", s.root().Name+" "):
-				report(s.Path(), "it refers to %s, which is what is being proved", name)
+				report(s.Path(), "refers to %s, which is the claim being proved", name)
 			case earlier == nil:
-				report(s.Path(), "it refers to %s, and there is nothing of this name before", name)
+				report(s.Path(), "refers to %s, which is not defined earlier", name)
 			case earlier.level() > 1:
-				report(s.Path(), "it refers to %s, which is internal to another proof", name)
+				report(s.Path(), "refers to %s, which is internal to another proof", name)
 			}
 		}
 		for _, name := range stepReference.FindAllString(claimReference.ReplaceAllString(words, ""), -1) {
 			if !s.mayUse(name) {
-				report(s.Path(), "it refers to %s, which is no earlier step of this or a surrounding proof, nor an assumption above it", name)
+				report(s.Path(), "refers to %s, which is not an earlier step or an assumption in scope", name)
 			}
 		}
 	}
@@ -124,11 +124,11 @@ func (d *Document) exist(at string, texts []string, report reporter) {
 	for _, words := range texts {
 		for _, name := range claimReference.FindAllString(words, -1) {
 			if d.find(name, d.Claims) == nil {
-				report(at, "it refers to %s, which does not exist", name)
+				report(at, "refers to %s, which does not exist", name)
 			}
 		}
 		if name := stepReference.FindString(claimReference.ReplaceAllString(words, "")); name != "" {
-			report(at, "it refers to %s, want the lemma or theorem too", name)
+			report(at, "refers to %s without naming its lemma or theorem", name)
 		}
 	}
 }

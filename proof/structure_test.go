@@ -60,25 +60,25 @@ CHECKED: ` + "`Below under bug`" + `
 func TestDefects(t *testing.T) {
 	for _, c := range []struct{ name, old, new, want string }{
 		{"none", "", "", ""},
-		{"no claims", sound, "# Nothing", "the write-up: it has no heading Lemma 1 or Theorem 1"},
-		{"same name", "### Theorem 2", "### Lemma 1", "Lemma 1: there are two of this name"},
-		{"no proof", "  PROOF: Obvious.\n\n  And more of it.\n", "", "Lemma 1 ⟨1⟩1: it has neither a paragraph PROOF: nor steps"},
-		{"two proofs", "PROVE: B.", "PROVE: B.\n\n  PROOF: Obvious.", "Lemma 1 ⟨1⟩2: it has both a paragraph PROOF: and steps"},
-		{"no statement", "- **⟨1⟩1.** One.", "- **⟨1⟩1.**", "Lemma 1 ⟨1⟩1: it states nothing"},
-		{"no end", "- **⟨1⟩3.** Q.E.D.", "- **⟨1⟩3.** Three.", "Lemma 1: its last step is not Q.E.D."},
+		{"no claims", sound, "# Nothing", "the write-up: missing heading such as Lemma 1 or Theorem 1"},
+		{"same name", "### Theorem 2", "### Lemma 1", "Lemma 1: duplicate name"},
+		{"no proof", "  PROOF: Obvious.\n\n  And more of it.\n", "", "Lemma 1 ⟨1⟩1: missing PROOF: paragraph or substeps"},
+		{"two proofs", "PROVE: B.", "PROVE: B.\n\n  PROOF: Obvious.", "Lemma 1 ⟨1⟩2: has both a PROOF: paragraph and substeps"},
+		{"no statement", "- **⟨1⟩1.** One.", "- **⟨1⟩1.**", "Lemma 1 ⟨1⟩1: missing statement"},
+		{"no end", "- **⟨1⟩3.** Q.E.D.", "- **⟨1⟩3.** Three.", "Lemma 1: the last step is not Q.E.D."},
 		{"early end", "- **⟨1⟩1.** One.", "- **⟨1⟩1.** Q.E.D.", "Lemma 1 ⟨1⟩1: Q.E.D. is not the last step"},
-		{"gap", "- **⟨1⟩3.**", "- **⟨1⟩4.**", "Lemma 1 ⟨1⟩4: want the number ⟨1⟩3"},
-		{"wrong level", "- **⟨2⟩1.** CASE", "- **⟨3⟩1.** CASE", "Lemma 1 ⟨1⟩2 ⟨3⟩1: want the number ⟨2⟩1"},
-		{"later step", "By ⟨1⟩2.", "By ⟨1⟩3.", "Lemma 1 ⟨1⟩3: it refers to ⟨1⟩3, which is no earlier step"},
-		{"no such step", "By ⟨1⟩2.", "By ⟨1⟩7.", "Lemma 1 ⟨1⟩3: it refers to ⟨1⟩7, which is no earlier step"},
-		{"inner step", "By ⟨1⟩2.", "By ⟨2⟩1.", "Lemma 1 ⟨1⟩3: it refers to ⟨2⟩1, which is no earlier step"},
-		{"no assumption", "ASSUME: A. PROVE: B.", "B.", "Lemma 1 ⟨1⟩2 ⟨2⟩1: it refers to ⟨1⟩2, which is no earlier step"},
-		{"own name", "By ⟨1⟩2.", "By Lemma 1.", "Lemma 1 ⟨1⟩3: it refers to Lemma 1, which is what is being proved"},
-		{"later claim", "By ⟨1⟩2.", "By Theorem 2.", "Lemma 1 ⟨1⟩3: it refers to Theorem 2, and there is nothing of this name before"},
-		{"inner step of another", "Lemma 1 ⟨1⟩1.", "Lemma 1 ⟨1⟩2 ⟨2⟩1.", "Theorem 2: it refers to Lemma 1 ⟨1⟩2 ⟨2⟩1, which is internal"},
-		{"prose", "Text, of Lemma 1", "Text, of Lemma 3", "the text: it refers to Lemma 3 ⟨1⟩2 ⟨2⟩1, which does not exist"},
-		{"prose without claim", "Text, of Lemma 1", "Text, of", "the text: it refers to ⟨1⟩2, want the lemma or theorem too"},
-		{"bug", "FAILS AT: Lemma 1", "FAILS AT: Lemma 4", "bug: it refers to Lemma 4 ⟨1⟩2 ⟨2⟩1, which does not exist"},
+		{"gap", "- **⟨1⟩3.**", "- **⟨1⟩4.**", "Lemma 1 ⟨1⟩4: expected the number ⟨1⟩3"},
+		{"wrong level", "- **⟨2⟩1.** CASE", "- **⟨3⟩1.** CASE", "Lemma 1 ⟨1⟩2 ⟨3⟩1: expected the number ⟨2⟩1"},
+		{"later step", "By ⟨1⟩2.", "By ⟨1⟩3.", "Lemma 1 ⟨1⟩3: refers to ⟨1⟩3, which is not an earlier step"},
+		{"no such step", "By ⟨1⟩2.", "By ⟨1⟩7.", "Lemma 1 ⟨1⟩3: refers to ⟨1⟩7, which is not an earlier step"},
+		{"inner step", "By ⟨1⟩2.", "By ⟨2⟩1.", "Lemma 1 ⟨1⟩3: refers to ⟨2⟩1, which is not an earlier step"},
+		{"no assumption", "ASSUME: A. PROVE: B.", "B.", "Lemma 1 ⟨1⟩2 ⟨2⟩1: refers to ⟨1⟩2, which is not an earlier step"},
+		{"own name", "By ⟨1⟩2.", "By Lemma 1.", "Lemma 1 ⟨1⟩3: refers to Lemma 1, which is the claim being proved"},
+		{"later claim", "By ⟨1⟩2.", "By Theorem 2.", "Lemma 1 ⟨1⟩3: refers to Theorem 2, which is not defined earlier"},
+		{"inner step of another", "Lemma 1 ⟨1⟩1.", "Lemma 1 ⟨1⟩2 ⟨2⟩1.", "Theorem 2: refers to Lemma 1 ⟨1⟩2 ⟨2⟩1, which is internal"},
+		{"prose", "Text, of Lemma 1", "Text, of Lemma 3", "the text: refers to Lemma 3 ⟨1⟩2 ⟨2⟩1, which does not exist"},
+		{"prose without claim", "Text, of Lemma 1", "Text, of", "the text: refers to ⟨1⟩2 without naming its lemma or theorem"},
+		{"bug", "FAILS AT: Lemma 1", "FAILS AT: Lemma 4", "bug: refers to Lemma 4 ⟨1⟩2 ⟨2⟩1, which does not exist"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			text := strings.Replace(sound, c.old, c.new, 1)
@@ -125,12 +125,12 @@ func TestParse(t *testing.T) {
 
 func TestParseErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"### Lemma 1\n\nCHECKED: nothing\n":                                     "want CHECKED: and the name of an obligation in backquotes",
-		"### Lemma 1\n\nCHECKED: `open\n":                                       "want CHECKED: and the name of an obligation in backquotes",
-		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n- Two.\n":                           "an item without a number",
-		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n* **⟨1⟩2.** Two.\n":                 "its steps are two lists",
-		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n  CHECKED: bare\n":                  "want CHECKED: and the name",
-		"### Lemma 1\n\nIt is.\n\nPROOF: By\nnothing.\n\n### `b`\n\nCHECKED: x": "want CHECKED: and the name",
+		"### Lemma 1\n\nCHECKED: nothing\n":                                     "expected CHECKED: followed by an obligation name in backquotes",
+		"### Lemma 1\n\nCHECKED: `open\n":                                       "expected CHECKED: followed by an obligation name in backquotes",
+		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n- Two.\n":                           "step without a number",
+		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n* **⟨1⟩2.** Two.\n":                 "split into two lists",
+		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n  CHECKED: bare\n":                  "expected CHECKED: followed by",
+		"### Lemma 1\n\nIt is.\n\nPROOF: By\nnothing.\n\n### `b`\n\nCHECKED: x": "expected CHECKED: followed by",
 	} {
 		if _, err := proof.Parse([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %s", text, err, want)

@@ -33,9 +33,9 @@ func WriteEstimate(w io.Writer, e *Estimate) error {
 	visited := fmt.Sprintf("%s in %s, %s", display.Count(r.Distinct, "state"), display.Count(uint64(len(r.Coverage.Levels)), "level"), display.Brief(r.Elapsed))
 	switch {
 	case r.Ledger.Exhausted:
-		p.Linef("exhausted already: %s, %s", visited, Memory(*e.Bytes))
+		p.Linef("search finished: %s, %s", visited, Memory(*e.Bytes))
 	case r.Violation() != nil:
-		p.Hanging("", fmt.Sprintf("over already, %s: %s, %s", Headline(r.Violation()), visited, Memory(*e.Bytes)), 2)
+		p.Hanging("", fmt.Sprintf("search finished, %s: %s, %s", Headline(r.Violation()), visited, Memory(*e.Bytes)), 2)
 	case e.States == nil:
 		p.Hanging("", "no forecast: "+e.Why, 2)
 		p.Linef("  visited: %s", visited)
@@ -46,8 +46,9 @@ func WriteEstimate(w io.Writer, e *Estimate) error {
 		}
 		p.Linef("%s\n  visited: %s", text, visited)
 	}
+	p.warnings(r.Warnings)
 	if len(e.Smaller) > 0 {
-		p.Linef("\nwith less, about")
+		p.Linef("\napproximate size of smaller checks")
 	}
 	for _, s := range e.Smaller {
 		p.Linef("  %s: %s states", s.By, Number(*s.States))
@@ -62,11 +63,11 @@ func (p *printer) spent(r *explorer.Result) {
 	if c.Expanded == 0 {
 		return
 	}
-	p.Linef("\nvalues of variables, in %s", display.Count(c.Expanded, "state"))
+	p.Linef("\ndistinct values per variable, in %s", display.Count(c.Expanded, "state"))
 	for _, v := range c.Variables {
 		p.Linef("%13s  %s", display.Group(v.Values), v.Name)
 	}
-	p.Linef("\nsteps a state   new states  by action")
+	p.Linef("\n  steps/state   new states  action")
 	for _, a := range c.Actions {
 		p.Linef("%13.2f  %11s  %s", float64(a.Enabled)/float64(c.Expanded), display.Group(a.New), a.Name)
 	}
@@ -87,6 +88,9 @@ func EstimateJSON(w io.Writer, e *Estimate) error {
 	}
 	if v := e.Result.Violation(); v != nil {
 		o["violated"] = v.Property
+	}
+	if len(e.Result.Warnings) > 0 {
+		o["warnings"] = e.Result.Warnings
 	}
 	smaller, variables, actions := []object{}, []object{}, []object{}
 	for _, s := range e.Smaller {

@@ -47,7 +47,7 @@ func TestEstimate(t *testing.T) {
 forecast: 200 thousand to 3 million states, 2 s to 1.5 min
   visited: 130,431 states in 0 levels, 1.00 s
 
-with less, about
+approximate size of smaller checks
   --n 4: 100 thousand to 1 million states
 `
 	if out.String() != want {

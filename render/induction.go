@@ -51,7 +51,7 @@ func failure(x *induct.Counterexample) string {
 	case x.Action == "":
 		return x.Row + " does not follow from the lemmas"
 	case x.Row == typeRow:
-		return x.Action + " leads out of the type-correct states"
+		return x.Action + " leads to a state that is not type-correct"
 	}
 	return x.Row + " is not preserved by " + x.Action
 }
@@ -85,17 +85,18 @@ func reachability(x *induct.Counterexample) string {
 	text := "a state that satisfies all lemmas"
 	switch x.Reachable {
 	case induct.Reachable:
-		what := x.Row + " is no invariant"
+		what := x.Row + " is not an invariant"
 		if x.Row == typeRow {
-			what = "not all type-correct states are made"
+			what = "Induction.States is incomplete"
 		}
-		return fmt.Sprintf("%s, and is REACHABLE, at depth %d, so that %s:", text, x.Depth, what)
+		steps := display.Count(uint64(max(0, x.Depth-1)), "step")
+		return fmt.Sprintf("%s and is REACHABLE in %s, so %s:", text, steps, what)
 	case induct.Unreachable:
-		return text + ", and is not reachable, so that the lemmas are too weak:"
+		return text + " but is not reachable, so the lemmas are too weak:"
 	case induct.Unreached:
-		return text + ", and is not reached within the model's bounds; whether it is reachable without them is not known:"
+		return text + " and is not reachable within the model's bounds; it may be reachable beyond them:"
 	}
-	return text + "; whether it is reachable is not known:"
+	return text + "; its reachability is unknown:"
 }
 
 func (p *printer) proved(i Induction) {
@@ -109,13 +110,21 @@ func (p *printer) proved(i Induction) {
 	what := display.Count(uint64(len(r.Lemmas)), "lemma")
 	switch r.Verdict {
 	case induct.Proved:
-		do := "hold initially, and are preserved by every step"
+		hold, are, imply := "hold", "are", "imply"
+		if len(r.Lemmas) == 1 {
+			hold, are, imply = "holds", "is", "implies"
+		}
+		do := fmt.Sprintf("%s initially and %s preserved by every step", hold, are)
 		if len(implied) > 0 {
-			do = "hold initially, are preserved by every step, and imply " + strings.Join(implied, ", ")
+			do = fmt.Sprintf("%s initially, %s preserved by every step, and %s %s",
+				hold, are, imply, strings.Join(implied, ", "))
 		}
 		p.Hanging("PROVED: ", fmt.Sprintf("%s of %s %s", what, i.title(), do), 8)
 	case induct.Refuted:
 		p.Hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(len(r.Counterexamples)), what, i.title()), 9)
+		if r.Reason != "" {
+			p.Entry("stopped early", r.Reason+"; more obligations may fail")
+		}
 	case induct.Incomplete:
 		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%s, so nothing is proved about the %s of %s", r.Reason, what, i.title()), 12)
 	}
@@ -129,11 +138,12 @@ func failed(n int) string {
 }
 
 func examined(r *induct.Result) string {
-	text := fmt.Sprintf("%s made", display.Count(r.Made, "type-correct state"))
+	text := fmt.Sprintf("%s generated", display.Count(r.Made, "type-correct state"))
 	if r.Mode == induct.Sampled {
-		text = fmt.Sprintf("%s drawn, %s different", display.Count(r.Samples, "state"), display.Group(r.Distinct))
+		text = fmt.Sprintf("%s sampled, %s distinct", display.Count(r.Samples, "state"), display.Group(r.Distinct))
 	}
-	return fmt.Sprintf("%s; %s that satisfy all lemmas have %s", text, display.Group(r.Satisfying), display.Count(r.Steps, "step"))
+	return fmt.Sprintf("%s; %s checked from the %s that satisfy all lemmas",
+		text, display.Count(r.Steps, "step"), display.Group(r.Satisfying))
 }
 
 // letter names the k-th lemma in the matrix: a to z, a1 to z1 and so on.
@@ -192,18 +202,18 @@ func (p *printer) matrix(r *induct.Result) {
 
 func legend(r *induct.Result) []string {
 	out := []string{"ok: holds."}
-	if r.Verdict == induct.Incomplete {
-		out[0] = "ok: no counterexample among the states that were looked at."
+	if r.Verdict == induct.Incomplete || r.Reason != "" || r.Mode == induct.Sampled {
+		out[0] = "ok: no counterexample among the states checked."
 	}
 	if len(r.Counterexamples) > 0 {
-		out[0] += " #1: the counterexample above."
+		out[0] += " #N: counterexample N above."
 	}
 	switch r.Mode {
 	case induct.All:
-		out = append(out, "Letters: a smallest set of lemmas that the obligation rests on; -: it rests on none.")
+		out = append(out, "Letters: a smallest set of lemmas that proves the obligation; -: no lemma is needed.")
 	case induct.Pruned:
 		if r.Supported {
-			out = append(out, "Letters with +: lemmas without each of which the obligation fails; it may rest on others, too.")
+			out = append(out, "Letters with +: lemmas that the obligation needs; it may also need others.")
 		}
 	}
 	return out
@@ -256,11 +266,12 @@ func (p *printer) table(rows [][]string) {
 
 func (p *printer) proofLedger(i Induction) {
 	r := i.Result
-	p.Linef("What this rests on")
+	p.Linef("Scope and assumptions")
 	p.Entry("model", i.title())
 	p.Entry("explored", examined(r))
 	if r.Elapsed > 0 {
-		p.Entry("took", fmt.Sprintf("%v, %s made, %s", r.Elapsed.Round(time.Millisecond), display.Count(r.Partial, "partial state"), display.Count(uint64(r.Workers), "worker")))
+		p.Entry("took", fmt.Sprintf("%v, %s generated, %s", r.Elapsed.Round(time.Millisecond),
+			display.Count(r.Partial, "partial state"), display.Count(uint64(r.Workers), "worker")))
 	}
 	p.Entry("states", madeFrom(r)...)
 	p.Entry("variables", valuesOf(r)...)
@@ -268,7 +279,7 @@ func (p *printer) proofLedger(i Induction) {
 		p.Entry("bounds", "states: "+strings.Join(r.Within, ", ")+i.argued())
 	}
 	if r.Refused > 0 {
-		p.Entry("bounds", "actions: refused "+display.Count(r.Refused, "step")+", which are not checked")
+		p.Entry("bounds", "actions: "+display.Count(r.Refused, "step")+" beyond a bound, not checked")
 	}
 	if r.Verdict == induct.Proved && len(r.Lemmas) > 1 {
 		p.Entry("lemmas", needed(r)...)
@@ -288,21 +299,21 @@ func (i Induction) argued() string {
 	if but == nil {
 		return ""
 	}
-	return "; that this suffices is argued for the model " + strings.Join(but, " and ") + " only"
+	return "; the argument that these bounds suffice applies only to the model " + strings.Join(but, " and ")
 }
 
 // needed says whether each lemma is known to be needed.
 func needed(r *induct.Result) (out []string) {
 	switch {
 	case !r.Supported:
-		return []string{"whether each is needed is not known: too many states fail one of them"}
+		return []string{"not checked for redundancy: too many states (see --max-support)"}
 	case len(r.Redundant) > 0:
-		out = append(out, "no other lemma was found to need these, so that perhaps any one of them can be left out: "+strings.Join(r.Redundant, ", "))
+		out = append(out, "possibly redundant, one at a time: "+strings.Join(r.Redundant, ", "))
 	default:
-		out = append(out, "each is needed for another lemma or a property")
+		out = append(out, "each is needed by another lemma or a property")
 	}
 	if r.Mode == induct.Pruned {
-		out = append(out, "known from "+display.Count(r.FailingOne, "state")+" that fail one lemma for one element")
+		out = append(out, "based on "+display.Count(r.FailingOne, "state")+" in which one lemma fails for one element")
 	}
 	return out
 }
@@ -313,21 +324,24 @@ func madeFrom(r *induct.Result) []string {
 	if r.Space != nil {
 		space = induct.Approximately(r.Space)
 	}
-	switch r.Mode {
-	case induct.All:
-		return []string{fmt.Sprintf("all %s that are type-correct, reachable or not", display.Group(r.Made))}
-	case induct.Pruned:
+	switch {
+	case r.Mode != induct.Sampled && r.Reason != "":
+		return []string{fmt.Sprintf("%s of %s type-correct states, reachable or not", display.Group(r.Made), space)}
+	case r.Mode == induct.All:
+		return []string{fmt.Sprintf("all %s type-correct states, reachable or not", display.Group(r.Made))}
+	case r.Mode == induct.Pruned:
 		return []string{
-			fmt.Sprintf("all of %s type-correct ones, reachable or not, that satisfy the lemmas", space),
-			fmt.Sprintf("%s were given up when a lemma failed; what lemmas declare to read was tested by completing some at random",
+			fmt.Sprintf("all that satisfy the lemmas, reachable or not, out of %s type-correct states", space),
+			fmt.Sprintf("%s pruned because a lemma failed; the lemmas' Reads declarations were tested on a sample of them",
 				display.Count(r.Abandoned, "partial state")),
 		}
 	}
-	out := []string{fmt.Sprintf("%s drawn with seed %d, %s of them different, of at most %s type-correct ones", display.Count(r.Samples, "sample"), r.Seed, display.Group(r.Distinct), space)}
+	out := []string{fmt.Sprintf("%s with seed %d (%s distinct), out of %s type-correct states",
+		display.Count(r.Samples, "sample"), r.Seed, display.Group(r.Distinct), space)}
 	if r.Failed > 0 {
-		out = append(out, fmt.Sprintf("%s ended without a state", display.Count(r.Failed, "sample")))
+		out = append(out, fmt.Sprintf("%s produced no state", display.Count(r.Failed, "sample")))
 	}
-	return append(out, "not uniformly: variable by variable, in the order below")
+	return append(out, "not uniform: variables are sampled in the order below")
 }
 
 // valuesOf lists the variables, those with as many values in a row together.
@@ -345,7 +359,7 @@ func valuesOf(r *induct.Result) []string {
 		}
 		values := display.Count(uint64(max(0, r.Variables[k].Values)), "value")
 		if r.Variables[k].Values < 0 {
-			values = "values that depend on those before"
+			values, each = "values depend on earlier variables", ""
 		}
 		out = append(out, strings.Join(names, ", ")+": "+values+each)
 		k = same

@@ -10,3 +10,10 @@ import (
 type printer struct{ display.Printer }
 
 func newPrinter(w io.Writer) *printer { return &printer{display.Printer{W: w}} }
+
+// warnings writes findings that may invalidate the verdict above them.
+func (p *printer) warnings(all []string) {
+	for _, warning := range all {
+		p.Hanging("warning: ", warning, 9)
+	}
+}

@@ -32,7 +32,7 @@ func ProofText(w io.Writer, r *proof.Result) error {
 	p.disagreements(r)
 	p.stepsProved(r)
 	if len(r.Unchecked) > 0 {
-		p.Hanging("", "only mathematics covers "+strings.Join(r.Unchecked, ", "), 2)
+		p.Hanging("", "not machine-checked: "+strings.Join(r.Unchecked, ", "), 2)
 	}
 	return p.Err
 }
@@ -87,7 +87,8 @@ func (p *printer) disagreements(r *proof.Result) {
 		p.Hanging("DEFECT: ", fmt.Sprintf("%s: %s", r.WriteUp, d), 8)
 	}
 	for _, s := range r.Stale {
-		p.Hanging("STALE: ", fmt.Sprintf("%s, %s: %s says %q, found was %q", s.Step, s.Obligation, r.WriteUp, s.Says, s.Found), 7)
+		p.Hanging("STALE: ", fmt.Sprintf("%s, %s: %s has %q, but the check found %q", s.Step, s.Obligation, r.WriteUp,
+			strings.TrimPrefix(s.Says, ": "), strings.TrimPrefix(s.Found, ": ")), 7)
 	}
 }
 
@@ -105,7 +106,12 @@ func (p *printer) stepsProved(r *proof.Result) {
 	}
 	what := fmt.Sprintf("%s of %s", display.Count(uint64(len(r.Rows)), "check"), r.WriteUp)
 	if r.LeftOut > 0 {
-		what += fmt.Sprintf(" that were made; %d were left out", r.LeftOut)
+		what += fmt.Sprintf(" (%d more skipped)", r.LeftOut)
+	}
+	defer p.warnings(r.Warnings)
+	if r.Verdict == proof.Incomplete && len(r.Rows) == 0 {
+		p.Hanging("INCOMPLETE: ", fmt.Sprintf("nothing in %s was checked (%d skipped)", r.WriteUp, r.LeftOut), 12)
+		return
 	}
 	switch r.Verdict {
 	case proof.Holds:
@@ -113,7 +119,7 @@ func (p *printer) stepsProved(r *proof.Result) {
 	case proof.Fails:
 		p.Hanging("FAILS: ", fmt.Sprintf("%d of %s, %s", tally[proof.Fails], what, display.Count(uint64(len(r.Defects)), "defect")), 7)
 	case proof.Incomplete:
-		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%d of %s", tally[proof.Incomplete], what), 12)
+		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%d of %s did not finish", tally[proof.Incomplete], what), 12)
 	}
 }
 
@@ -123,7 +129,7 @@ func ProofJSON(w io.Writer, r *proof.Result) error {
 	return display.WriteJSON(w, stepsObject{
 		Model: r.Model, WriteUp: r.WriteUp, Verdict: r.Verdict,
 		Checks: display.Convert(r.Rows, checkOf), LeftOut: r.LeftOut, Defects: display.Convert(r.Defects, display.Same), Stale: display.Convert(r.Stale, staleOf), Unchecked: display.Convert(r.Unchecked, display.Same),
-		ElapsedS: r.Elapsed.Seconds(),
+		ElapsedS: r.Elapsed.Seconds(), Warnings: r.Warnings,
 	})
 }
 
@@ -137,6 +143,7 @@ type stepsObject struct {
 	Stale     []staleObject `json:"stale"`
 	Unchecked []string      `json:"unchecked"` // steps that only mathematics covers
 	ElapsedS  float64       `json:"elapsed_s"`
+	Warnings  []string      `json:"warnings,omitempty"`
 }
 
 type checkObject struct {

@@ -12,7 +12,7 @@ import (
 // without it. The run is that of needs.Result.
 func Fairness(w io.Writer, run Run, needs *explorer.FairnessNeeds) error {
 	p := &Printer{W: w}
-	if needs.Result.Verdict != explorer.Holds {
+	if needs.Result.Verdict != explorer.Holds || len(needs.Minimal) == 0 {
 		return Text(w, run)
 	}
 	for k, set := range needs.Minimal {
@@ -29,7 +29,7 @@ func Fairness(w io.Writer, run Run, needs *explorer.FairnessNeeds) error {
 func (p *Printer) dropped(needs *explorer.FairnessNeeds, k int, d explorer.FairnessDropped) {
 	head := "Without " + d.Conjunct
 	if d.Instead != "" {
-		head = fmt.Sprintf("With %s in place of %s", d.Instead, d.Conjunct)
+		head = fmt.Sprintf("With %s instead of %s", d.Instead, d.Conjunct)
 	}
 	if len(needs.Minimal) > 1 {
 		head = fmt.Sprintf("Set %d: %s", k+1, head)
@@ -45,9 +45,9 @@ func (p *Printer) needs(run Run, needs *explorer.FairnessNeeds) {
 	case len(needs.Minimal[0].Conjuncts) == 0:
 		p.Hanging("", head+" without any fairness", 2)
 	case len(needs.Minimal) == 1:
-		p.Hanging("", head+" under this fairness, and needs all of it:", 2)
+		p.Hanging("", head+" and needs all of these fairness conditions:", 2)
 	default:
-		p.Hanging("", fmt.Sprintf("%s under each of %d minimal sets of fairness:", head, len(needs.Minimal)), 2)
+		p.Hanging("", fmt.Sprintf("%s under each of %d minimal sets of fairness conditions:", head, len(needs.Minimal)), 2)
 	}
 	for k, set := range needs.Minimal {
 		number := "  "
@@ -61,6 +61,9 @@ func (p *Printer) needs(run Run, needs *explorer.FairnessNeeds) {
 	}
 	for _, name := range needs.Unneeded {
 		p.Hanging("not needed: ", name, 12)
+	}
+	for _, warning := range needs.Result.Warnings {
+		p.Hanging("warning: ", warning, 9)
 	}
 }
 
@@ -77,6 +80,7 @@ type needsObject struct {
 	Unneeded []string         `json:"unneeded"`
 	// Violation is what violates the property under all of the fairness.
 	Violation *violationObject `json:"violation"`
+	Warnings  []string         `json:"warnings,omitempty"`
 }
 
 type setObject struct {
@@ -95,7 +99,7 @@ func FairnessJSON(w io.Writer, run Run, needs *explorer.FairnessNeeds) error {
 	r := needs.Result
 	out := needsObject{
 		Model: r.Model, Params: run.Constants, Bug: run.Bug, Property: needs.Property, Verdict: r.Verdict, Reason: r.Reason,
-		Declared: Convert(needs.Declared, Same), Unneeded: Convert(needs.Unneeded, Same),
+		Declared: Convert(needs.Declared, Same), Unneeded: Convert(needs.Unneeded, Same), Warnings: r.Warnings,
 		Minimal: Convert(needs.Minimal, func(s explorer.FairnessSet) setObject {
 			return setObject{Convert(s.Conjuncts, Same), Convert(s.Without, func(d explorer.FairnessDropped) droppedObject {
 				return droppedObject{d.Conjunct, d.Instead, violationOf(d.Violation)}

@@ -40,8 +40,8 @@ func NewSweep(w io.Writer, e *catalog.Entry, bug string, names []string, planned
 		if slices.Contains(names, p.Name) {
 			width := len(p.Name)
 			low, high := p.Range()
-			for v := low; v <= high; v++ {
-				width = max(width, utf8.RuneCountInString(fmt.Sprint(p.Value(v))))
+			for _, value := range append([]string{fmt.Sprint(p.Value(low)), fmt.Sprint(p.Value(high))}, p.Choices...) {
+				width = max(width, utf8.RuneCountInString(value))
 			}
 			t.widths = append(t.widths, width)
 		}
@@ -93,6 +93,9 @@ func (t *SweepTable) Add(s Swept) error {
 			depth = fmt.Sprint(r.Depth)
 		}
 		t.row(values, Group(r.Distinct), Group(r.Generated), depth, Brief(r.Elapsed), s.verdict())
+		for _, warning := range r.Warnings {
+			t.p.Hanging("  warning: ", warning, 11)
+		}
 	}
 	return t.p.Err
 }
@@ -138,10 +141,10 @@ func (t *SweepTable) End() error {
 		return t.json()
 	}
 	t.p.Linef("")
-	t.extremes("the smallest that fail: ", explorer.Violated)
-	t.extremes("the largest that hold: ", explorer.Holds)
+	t.extremes("smallest failing: ", explorer.Violated)
+	t.extremes("largest passing: ", explorer.Holds)
 	if left := t.planned - len(t.runs); left > 0 {
-		t.p.Linef("%s not made", Count(uint64(left), "run"))
+		t.p.Linef("%s skipped", Count(uint64(left), "run"))
 	}
 	return t.p.Err
 }
@@ -165,6 +168,8 @@ func (t *SweepTable) extremes(head string, verdict explorer.Verdict) {
 			line := head + Run{Constants: shown}.constants()
 			if verdict == explorer.Violated {
 				line += ": " + s.verdict()
+			} else if len(s.Result.Warnings) > 0 {
+				line += " (see the warning above)"
 			}
 			t.p.Hanging("", line, 2)
 			head = strings.Repeat(" ", len(head))
@@ -223,6 +228,7 @@ type sweptObject struct {
 	Depth      int              `json:"depth"`
 	ElapsedS   float64          `json:"elapsed_s"`
 	Mark       string           `json:"mark"` // "smallest that fails", "largest that holds" or ""
+	Warnings   []string         `json:"warnings,omitempty"`
 }
 
 func (t *SweepTable) json() error {
@@ -234,6 +240,7 @@ func (t *SweepTable) json() error {
 			o.Assumption = s.Assumption.Error()
 		} else {
 			o.Verdict, o.Reason, o.Distinct, o.Generated, o.Depth, o.ElapsedS = r.Verdict, r.Reason, r.Distinct, r.Generated, r.Depth, r.Elapsed.Seconds()
+			o.Warnings = r.Warnings
 			for _, v := range r.Violations {
 				o.Violated = append(o.Violated, v.Property)
 			}
