@@ -31,8 +31,8 @@ const repetitions = 5
 func (p *Program) Repeat(ctx context.Context, r task.Report, o Options) (*Failure, error) {
 	f := &Failure{}
 	for f.Times < repetitions {
-		wish := task.Task{First: r.Seed, Runs: repetitions - f.Times, Plan: r.Plan, Test: r.Test, Fields: o.Fields, Events: true}
-		err := p.do(ctx, wish, func(again task.Report) bool {
+		wish := task.Task{First: r.Seed, Runs: repetitions - f.Times, Plan: r.Plan, Test: r.Test, Events: true}
+		err := p.do(ctx, o, wish, func(again task.Report) bool {
 			f.Times++
 			if what(again) == what(r) {
 				if f.Again++; f.Again == 1 {
@@ -52,6 +52,14 @@ func (p *Program) Repeat(ctx context.Context, r task.Report, o Options) (*Failur
 	if f.Again == 0 {
 		return nil, nil
 	}
+	return p.decode(f)
+}
+
+// Recorded returns a failure as it was first recorded, without running it again. It lacks the servers' variables.
+func (p *Program) Recorded(r task.Report) (*Failure, error) { return p.decode(&Failure{Report: r}) }
+
+// decode fills in the parts of f that derive from its report.
+func (p *Program) decode(f *Failure) (*Failure, error) {
 	if len(f.Deadlocks) > 0 {
 		f.Wants, f.Holds = p.frames(f.Deadlocks[0].Wants), p.frames(f.Deadlocks[0].Holds)
 	}
@@ -75,7 +83,7 @@ func (p *Program) Retell(ctx context.Context, r task.Report, o Options) (*Failur
 			return f, err
 		}
 	}
-	return nil, fmt.Errorf("seed %d showed this once and not again, so that it cannot be told: %s", r.Seed, what(r))
+	return nil, fmt.Errorf("seed %d failed once (%s), but the failure could not be reproduced", r.Seed, what(r))
 }
 
 // tries is how many smaller runs are tried.
@@ -83,8 +91,8 @@ const tries = 400
 
 // Shrink looks for a smaller run that fails as r does.
 func (p *Program) Shrink(ctx context.Context, r task.Report, o Options) (task.Report, error) {
-	wish := task.Task{First: r.Seed, Runs: 1, Plan: r.Plan, Shrink: tries, Fields: o.Fields}
-	err := p.do(ctx, wish, func(smaller task.Report) bool {
+	wish := task.Task{First: r.Seed, Runs: 1, Plan: r.Plan, Shrink: tries}
+	err := p.do(ctx, o, wish, func(smaller task.Report) bool {
 		if what(smaller) == what(r) {
 			r = smaller
 		}

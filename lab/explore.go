@@ -19,8 +19,9 @@ type Options struct {
 	Time    time.Duration // to look for
 	Seed    uint64        // the first one
 	Fields  map[string]string
+	Memory  uint64 // limit for each process, in bytes; 0 means none
 
-	// Progress, if set, is called after each run.
+	// Progress, if set, is called after each run. RunTests fills in only Result.Runs.
 	Progress func(Result)
 }
 
@@ -75,9 +76,10 @@ func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
 	defer cancel()
 	var mu sync.Mutex
 	result := &Result{Unclear: map[string]int{}}
+	var firstErr error // the others follow from the cancellation
 	run := func(first uint64, runs int) error {
-		wish := task.Task{First: first, Step: 1, Runs: runs, Limits: limits, Fields: o.Fields}
-		err := p.do(ctx, wish, func(r task.Report) bool {
+		wish := task.Task{First: first, Step: 1, Runs: runs, Limits: limits}
+		err := p.do(ctx, o, wish, func(r task.Report) bool {
 			mu.Lock()
 			defer mu.Unlock()
 			if result.Failure == nil {
@@ -94,6 +96,7 @@ func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
 		if err != nil {
 			mu.Lock()
 			defer mu.Unlock()
+			firstErr = cmp.Or(firstErr, err)
 			if result.Trouble == nil {
 				errors.As(err, &result.Trouble)
 			}
@@ -119,6 +122,7 @@ func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
 		})
 	}
 	err = cmp.Or(err, group.Wait())
+	err = cmp.Or(firstErr, err)
 	if errors.Is(err, context.DeadlineExceeded) || result.Failure != nil || result.Trouble != nil {
 		err = nil
 	}

@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -217,9 +218,14 @@ func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
 	}
 	build := exec.CommandContext(ctx, "go", append(args, ".")...)
 	build.Dir = t.Package.Dir
+	// If it is killed, the go command leaves its work directory behind, and compilers that hold its output open.
+	build.Env, build.WaitDelay = append(os.Environ(), "GOTMPDIR="+dir), time.Second
 	var out bytes.Buffer
 	build.Stdout, build.Stderr = &out, &out
 	if err := build.Run(); err != nil {
+		if interrupted(ctx) {
+			return nil, ctx.Err()
+		}
 		text := out.String()
 		for at, file := range o.Replace {
 			if file != "" {

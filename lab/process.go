@@ -31,16 +31,31 @@ type Program struct {
 const patience = 30 * time.Second
 
 // errKept ends a process that could have done one run, and not several. It is no mistake of the lab's.
-var errKept = errors.New("a variable of a package keeps a channel, a timer or a WaitGroup from one run to the next, which simulated time does not allow: let Make make a new one")
+var errKept = errors.New("a package-level variable keeps a channel, timer or WaitGroup from one run to the next, " +
+	"which simulated time does not support; create it in Make instead")
+
+// ErrMemory reports that a process exceeded Options.Memory.
+var ErrMemory = errors.New("the memory limit was reached")
+
+// interrupted reports whether ctx has ended or is about to. Ctrl-C reaches all processes of the terminal at once, so
+// a child may die of it just before ctx is cancelled.
+func interrupted(ctx context.Context) bool {
+	select {
+	case <-ctx.Done():
+		return true
+	case <-time.After(250 * time.Millisecond):
+		return false
+	}
+}
 
 // failure is what package testing prints of a test that fails.
 var failure = regexp.MustCompile(`^\s+(\S+\.go:\d+: .*)`)
 
 // do lets a process do a task, and passes on its reports until one returns false.
-func (p *Program) do(ctx context.Context, asked task.Task, report func(task.Report) bool) error {
+func (p *Program) do(ctx context.Context, o Options, asked task.Task, report func(task.Report) bool) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	asked.Service = p.service
+	asked.Service, asked.Fields, asked.Memory = p.service, o.Fields, o.Memory
 	wish, err := json.Marshal(asked)
 	if err != nil {
 		return err
@@ -78,7 +93,7 @@ func (p *Program) do(ctx context.Context, asked task.Task, report func(task.Repo
 		if text, ok := bytes.CutPrefix(line, []byte(task.Mark)); err == nil && ok && !enough { // a process that is killed leaves half a line
 			var r task.Report
 			if err := json.Unmarshal(text, &r); err != nil {
-				return fmt.Errorf("a report of the program: %w", err)
+				return fmt.Errorf("reading a report from the test process: %w", err)
 			}
 			running, told = r.Seed+asked.Step, r.Fatal != ""
 			runs++
@@ -101,8 +116,10 @@ func (p *Program) do(ctx context.Context, asked task.Task, report func(task.Repo
 	switch err := c.Wait(); {
 	case err == nil || enough || runs == asked.Runs: // a test that fails makes the status 1
 		return nil
-	case ctx.Err() != nil:
+	case ctx.Err() != nil, !lastWords.Match(output.b) && interrupted(ctx):
 		return ctx.Err()
+	case asked.Memory > 0 && c.ProcessState.ExitCode() == task.StatusMemory:
+		return ErrMemory
 	}
 	t := p.trouble(string(output.b), stuck.Load())
 	if strings.Contains(t.Text, "synctest") && len(t.Where) > 0 {

@@ -151,7 +151,7 @@ func (s *story) tell() {
 			}
 			if now := partition(s.run[:at+1]); now != apart {
 				apart = now
-				add(background, "%s", cmp.Or(now, "the network is whole again"))
+				add(background, "%s", cmp.Or(now, "the partition heals"))
 				s.told[len(s.told)-1].node = simnet.NoNode
 			}
 		case simnet.Sent:
@@ -159,19 +159,20 @@ func (s *story) tell() {
 			switch v := e.Value.(type) {
 			case figure2.RequestVote:
 				if first(v.Term, false) || s.marked[at] {
-					add(about(v.Term, election), "s%d stands for election in term %d", e.Node, v.Term)
+					add(about(v.Term, election), "s%d starts an election for term %d", e.Node, v.Term)
 				}
 			case figure2.AppendEntries:
 				if first(v.Term, true) {
-					add(about(v.Term, turn), "s%d leads term %d", e.Node, v.Term)
+					add(about(v.Term, turn), "s%d becomes leader of term %d", e.Node, v.Term)
 				} else if n := len(v.Entries); n > 0 && s.marked[at] {
-					add(decisive, "s%d sends s%d entries %d to %d, and that those up to %d are committed", e.Node, e.Peer, v.PrevLogIndex+1, v.PrevLogIndex+n, v.LeaderCommit)
+					add(decisive, "s%d sends s%d entries %d to %d with commit index %d",
+						e.Node, e.Peer, v.PrevLogIndex+1, v.PrevLogIndex+n, v.LeaderCommit)
 				} else if s.marked[at] {
-					add(decisive, "s%d tells s%d that entries up to %d are committed", e.Node, e.Peer, v.LeaderCommit)
+					add(decisive, "s%d sends s%d commit index %d", e.Node, e.Peer, v.LeaderCommit)
 				}
 			case figure2.InstallSnapshot:
 				if first(v.Term, true) || s.marked[at] {
-					add(about(v.Term, turn), "s%d leads term %d, and sends s%d a snapshot", e.Node, v.Term, e.Peer)
+					add(about(v.Term, turn), "s%d, leader of term %d, sends s%d a snapshot", e.Node, v.Term, e.Peer)
 				}
 			}
 		case simnet.ReplySent:
@@ -184,7 +185,7 @@ func (s *story) tell() {
 				if q, ok := requests[e.Call].(figure2.AppendEntries); ok && v.Success {
 					s.stores(at, e, q, stored, add)
 				} else if ok && s.marked[at] {
-					add(decisive, "s%d refuses entries of s%d in term %d", e.Node, e.Peer, v.Term)
+					add(decisive, "s%d rejects entries from s%d in term %d", e.Node, e.Peer, v.Term)
 				}
 			}
 		case simnet.Effect:
@@ -212,11 +213,11 @@ func (s *story) stores(at int, e simnet.Event, q figure2.AppendEntries, stored m
 	}
 	switch end := q.PrevLogIndex + len(q.Entries); {
 	case ofInterest != "":
-		add(entry, "s%d stores %s, which s%d sends as entry %d", e.Node, ofInterest, e.Peer, s.index)
+		add(entry, "s%d stores %s from s%d as entry %d", e.Node, ofInterest, e.Peer, s.index)
 	case fresh > 0:
-		add(background, "s%d stores entries up to %d, which s%d sends", e.Node, end, e.Peer)
+		add(background, "s%d stores entries up to %d from s%d", e.Node, end, e.Peer)
 	case s.marked[at]:
-		add(decisive, "s%d acknowledges that its log is like s%d's up to %d", e.Node, e.Peer, end)
+		add(decisive, "s%d acknowledges that its log matches s%d's up to entry %d", e.Node, e.Peer, end)
 	}
 }
 
@@ -229,13 +230,13 @@ func (s *story) effect(e simnet.Event, add func(int, string, ...any)) {
 	}
 	switch v := e.Value.(type) {
 	case figure2.Proposed:
-		add(at(v.Index, entry), "s%d takes the command %s, as entry %d of term %d", e.Node, v.Command, v.Index, v.Term)
+		add(at(v.Index, entry), "s%d accepts command %s as entry %d of term %d", e.Node, v.Command, v.Index, v.Term)
 	case figure2.Applied:
 		if v.Index == s.index {
-			add(turn, "s%d applies %s at %d", e.Node, v.Command, v.Index)
+			add(turn, "s%d applies %s at index %d", e.Node, v.Command, v.Index)
 		}
 	case figure2.SnapshotApplied:
-		add(at(v.Index, entry), "s%d applies a snapshot up to %d", e.Node, v.Index)
+		add(at(v.Index, entry), "s%d applies a snapshot up to index %d", e.Node, v.Index)
 	}
 }
 
@@ -247,13 +248,13 @@ func other(e simnet.Event) string {
 	}
 	switch e.Kind {
 	case simnet.Delivered:
-		return fmt.Sprintf("s%d receives %s of s%d", e.Node, what, e.Peer)
+		return fmt.Sprintf("s%d receives %s from s%d", e.Node, what, e.Peer)
 	case simnet.ReplyDelivered:
-		return fmt.Sprintf("s%d hears s%d's reply to %s", e.Node, e.Peer, what)
+		return fmt.Sprintf("s%d receives s%d's reply to %s", e.Node, e.Peer, what)
 	case simnet.Sent:
 		return fmt.Sprintf("s%d sends s%d %s", e.Node, e.Peer, what)
 	case simnet.ReplySent:
-		return fmt.Sprintf("s%d answers %s of s%d", e.Node, what, e.Peer)
+		return fmt.Sprintf("s%d replies to %s from s%d", e.Node, what, e.Peer)
 	}
 	return fmt.Sprintf("s%d: %s", e.Node, what)
 }
@@ -293,7 +294,7 @@ func partition(run []simnet.Event) string {
 		}
 		groups = append(groups, strings.Join(group, " "))
 	}
-	return "the network is apart: " + strings.Join(groups, " | ")
+	return "the network is partitioned: " + strings.Join(groups, " | ")
 }
 
 // shorten leaves out what the story misses least, and what was before its beginning.

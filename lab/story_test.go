@@ -93,7 +93,7 @@ func TestStoryIndexes(t *testing.T) {
 	for _, s := range story.Trace {
 		labels = append(labels, s.Label)
 	}
-	if want := "s1 stores a of term 1, which s0 sends as entry 1"; !slices.Contains(labels, want) {
+	if want := "s1 stores a of term 1 from s0 as entry 1"; !slices.Contains(labels, want) {
 		t.Errorf("%q is not in %q", want, labels)
 	}
 }

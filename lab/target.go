@@ -52,9 +52,13 @@ func Find(ctx context.Context, dir, pattern string) (*Target, error) {
 	list := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-json=Dir,ImportPath,Name,GoFiles,TestGoFiles,Imports,Module,Error", pattern)
 	list.Dir = dir
 	out, err := list.Output()
+	if err != nil && interrupted(ctx) {
+		return nil, ctx.Err()
+	}
 	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) {
 		if strings.Contains(string(exit.Stderr), "go.mod file not found") {
-			return nil, fmt.Errorf(`%s is in no module, as the course's labs were until 2020: run "go mod init 6.824" in the folder above labrpc, and import "6.824/labrpc" in the place of "../labrpc"`, pattern)
+			return nil, fmt.Errorf(`%s is not in a Go module (for a lab from 2020 or earlier, run "go mod init 6.824" `+
+				`in the parent directory of labrpc, and import "6.824/labrpc" instead of "../labrpc")`, pattern)
 		}
 		return nil, fmt.Errorf("go list %s: %s", pattern, strings.TrimSpace(string(exit.Stderr)))
 	} else if err != nil {
@@ -79,7 +83,7 @@ func Find(ctx context.Context, dir, pattern string) (*Target, error) {
 		return nil, fmt.Errorf("%s: %s", pattern, t.Package.Error.Err)
 	}
 	if t.Package.Module == nil {
-		return nil, fmt.Errorf("%s is in no module", pattern)
+		return nil, fmt.Errorf("%s is not in a Go module", pattern)
 	}
 	for _, p := range all {
 		if p.Module != nil && p.Module.Path == t.Package.Module.Path {
@@ -134,7 +138,8 @@ func (t *Target) findMake() error {
 			}
 		}
 	}
-	return fmt.Errorf("%s has no function Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg), nor has what it imports", t.Package.ImportPath)
+	return fmt.Errorf("neither %s nor its imports define "+
+		"Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)", t.Package.ImportPath)
 }
 
 // diskOfMake returns the type of the third parameter of Make, or nil if d is not that function.
@@ -163,5 +168,5 @@ func (t *Target) findPersister(file *ast.File, name string) error {
 			}
 		}
 	}
-	return fmt.Errorf("%s: the package %s of its Persister was not found", t.Package.ImportPath, name)
+	return fmt.Errorf("%s: cannot find package %s, which defines the Persister", t.Package.ImportPath, name)
 }

@@ -33,26 +33,38 @@ func (t *Target) Select(text string) ([]string, error) {
 	}
 	names := slices.DeleteFunc(slices.Clone(t.Tests), func(name string) bool { return !strings.Contains(name, text) })
 	if len(names) == 0 {
-		return nil, fmt.Errorf("no test of %s has %q in its name, want part of one of %s", t.Package.ImportPath, text, strings.Join(t.Tests, ", "))
+		return nil, fmt.Errorf("no test in %s has %q in its name; the tests are %s",
+			t.Package.ImportPath, text, strings.Join(t.Tests, ", "))
 	}
 	return names, nil
 }
 
-// RunTests runs each test so many times, each time with another seed.
+// RunTests runs each test so many times, each time with another seed. If it returns an error, the results hold
+// the runs that finished.
 func (p *Program) RunTests(ctx context.Context, names []string, times int, o Options, done func(TestResult)) ([]TestResult, error) {
 	results := make([]TestResult, len(names))
 	var mu sync.Mutex
+	finished := 0
+	count := func(r *TestResult, run task.Report) {
+		r.add(run)
+		mu.Lock()
+		defer mu.Unlock()
+		if finished++; o.Progress != nil {
+			o.Progress(Result{Runs: finished})
+		}
+	}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(o.Workers)
 	for i, name := range names {
 		group.Go(func() error {
-			r := TestResult{Name: name, Departures: map[string]int{}}
+			results[i] = TestResult{Name: name, Departures: map[string]int{}}
+			r := &results[i]
 			next, most := o.Seed, batch
 			for r.Runs < times {
-				wish := task.Task{First: next, Step: 1, Runs: min(times-r.Runs, most), Test: name, Fields: o.Fields}
-				err := p.do(ctx, wish, func(run task.Report) bool {
+				wish := task.Task{First: next, Step: 1, Runs: min(times-r.Runs, most), Test: name}
+				err := p.do(ctx, o, wish, func(run task.Report) bool {
 					next = run.Seed + 1
-					r.add(run)
+					count(r, run)
 					return true
 				})
 				if errors.Is(err, errKept) && most > 1 {
@@ -63,7 +75,7 @@ func (p *Program) RunTests(ctx context.Context, names []string, times int, o Opt
 						if run.Open = trouble.Checks; !run.Open {
 							run.Failed, run.Fatal = true, trouble.Error()
 						}
-						r.add(run)
+						count(r, run)
 						next++
 					}
 				} else if err != nil {
@@ -72,9 +84,8 @@ func (p *Program) RunTests(ctx context.Context, names []string, times int, o Opt
 			}
 			mu.Lock()
 			defer mu.Unlock()
-			results[i] = r
 			if done != nil {
-				done(r)
+				done(*r)
 			}
 			return nil
 		})

@@ -40,9 +40,9 @@ var (
 
 // trouble reads what the runtime has printed.
 func (p *Program) trouble(output string, stuck bool) *Trouble {
-	t := &Trouble{Text: "the program ended before its runs did"}
+	t := &Trouble{Text: "the process exited in the middle of a run"}
 	if stuck {
-		t.Text = "a loop goes on without ever blocking"
+		t.Text = "a loop runs without ever blocking"
 		t.Checks = strings.Contains(output, "porcupine.checkSingle(")
 		if at := running.FindStringIndex(output); at != nil {
 			output = "\n" + output[at[0]:]

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -22,7 +23,7 @@ import (
 	inside %[2]q
 )
 
-// TestMcheckRun runs what has failed before, and fails if it does so again.
+// TestMcheckRun replays a run that failed, and fails if the bug is still present.
 func TestMcheckRun(t *testing.T) { inside.Replay(t, Make, %[3]s) }
 `
 
@@ -55,5 +56,9 @@ func (t *Target) WriteTest(dir string, plan *simnet.Plan) (command string, err e
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprintf("cd %s && go test -run TestMcheckRun %s .", t.Raft.Dir, strings.Join(flags(file), " ")), nil
+	words := []string{"cd", safe.ShellWord(t.Raft.Dir), "&&", "go test -run TestMcheckRun"}
+	for _, flag := range flags(file) {
+		words = append(words, safe.ShellWord(flag))
+	}
+	return strings.Join(append(words, "."), " "), nil
 }

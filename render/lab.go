@@ -22,6 +22,7 @@ type Lab struct {
 	Took    time.Duration
 	Result  *lab.Result
 	Failure *lab.Failure // the failure that is told, or nil
+	Stopped string       // why the work ended early, if it did
 	Next    []Command
 }
 
@@ -37,7 +38,10 @@ func LabText(w io.Writer, l Lab) error {
 		p.labFailure(l.Package, l.Failure)
 	}
 	p.labLimits(l)
-	p.Entry("next", display.LineUp(l.Next)...)
+	if l.Stopped != "" && l.Result.Runs > 0 {
+		p.Entry("stopped early", l.Stopped)
+	}
+	p.Next(l.Next)
 	return p.Err
 }
 
@@ -74,30 +78,32 @@ func (p *printer) labVerdict(name string, f *lab.Failure, story *explorer.Behavi
 	switch violations := f.Verdict.Violations; {
 	case len(violations) > 0:
 		p.Hanging("VIOLATED: ", violations[0].Name+", "+in, 10)
-		p.Entry("claim", violations[0].Rule)
-		p.Entry("found", fmt.Sprintf("in state %d, %s", len(story.Trace), violations[0].Text))
+		p.Entry("property", violations[0].Rule)
+		p.Entry("found", fmt.Sprintf("in state %d, %s", len(story.Trace)-1, violations[0].Text))
 	case len(f.Deadlocks) > 0:
 		p.Hanging("DEADLOCK: ", "a lock is never released, "+in, 10)
-		p.frames("wants it", f.Wants)
-		p.frames("holds it", f.Holds)
+		p.frames("waiting", f.Wants)
+		p.frames("holding", f.Holds)
 	case f.Failed || f.Fatal != "":
-		p.Hanging("FAILED: ", cmp.Or(f.Fatal, "the test fails"), 8)
+		p.Hanging("FAILED: ", cmp.Or(f.Fatal, "the test failed"), 8)
 	default:
-		p.Hanging("DEPARTURE: ", "no violation, and a rule of Figure 2 was broken, "+in, 11)
+		p.Hanging("DEPARTURE: ", "a rule of Figure 2 was broken without a safety violation, "+in, 11)
 	}
 	if departures := f.Verdict.Departures; len(departures) > 0 {
 		d := departures[0]
 		at := d.Text
 		if wrong >= 0 {
-			at = fmt.Sprintf("%d, %s", wrong+1, d.Text)
+			at = fmt.Sprintf("%d, %s", wrong, d.Text)
 		}
-		p.Entry("wrong step", at)
-		p.Entry("breaks", d.Rule)
+		p.Entry("faulty step", at)
+		p.Entry("broken rule", d.Rule)
 		if d.Bug != "" {
 			p.Entry("in the model", "mcheck raft --bug "+d.Bug)
 		}
 	}
-	p.Entry("repeated", fmt.Sprintf("%d of %d times", f.Again, f.Times))
+	if f.Times > 0 {
+		p.Entry("reproduced", fmt.Sprintf("%d of %d times", f.Again, f.Times))
+	}
 }
 
 // frames writes where a goroutine is.
@@ -120,12 +126,12 @@ func Story(w io.Writer, story *explorer.Behaviour, wrong int) error {
 // story writes a step in a line, what it changes in another, and what its server has logged.
 func (p *printer) story(trace []explorer.Step, wrong int) {
 	for k, s := range trace {
-		head := fmt.Sprintf("%3d  ", k+1)
+		head := fmt.Sprintf("%3d  ", k)
 		if k == wrong {
-			head = fmt.Sprintf("%3d> ", k+1)
+			head = fmt.Sprintf("%3d> ", k)
 		}
 		if k == 0 {
-			p.Linef("%sinitially", head)
+			p.Linef("%sinitial state", head)
 			for _, v := range display.Variables(s.State) {
 				if v.VariableValue == "[]" {
 					continue // no variables are known
@@ -162,14 +168,15 @@ func LabDOT(w io.Writer, f *lab.Failure) error {
 func (p *printer) labQuiet(l Lab) {
 	r := l.Result
 	if r.Runs == 0 {
-		p.Hanging("", fmt.Sprintf("No run of %s ended within %v: nothing was judged.", l.Package, l.Took.Round(time.Second)), 0)
+		reason := cmp.Or(l.Stopped, "the time limit was reached")
+		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%s before any run of %s finished; nothing was checked", reason, l.Package), 12)
 		return
 	}
 	if l.Failure != nil {
 		p.labStory(l.Failure)
 	}
-	p.Hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time in %v. That is no proof.",
-		display.Count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Minute), l.Took.Round(time.Second)), 0)
+	p.Hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time in %v. This is not a proof.",
+		display.Count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Second), l.Took.Round(time.Second)), 0)
 	for _, d := range r.Departures {
 		p.labDeparture(d, r.Runs)
 	}
@@ -179,12 +186,18 @@ func (p *printer) labDeparture(d lab.Departure, runs int) {
 	i := slices.IndexFunc(d.First.Verdict.Departures, func(f figure2.Finding) bool { return f.Name == d.Name })
 	f := d.First.Verdict.Departures[i]
 	p.Linef("")
-	p.Hanging("", fmt.Sprintf("Departure from Figure 2 in %d of %s: %s", d.Runs, display.Count(uint64(runs), "run"), d.Name), 0)
+	p.Hanging("", fmt.Sprintf("Deviation from Figure 2 in %d of %s: %s",
+		d.Runs, display.Count(uint64(runs), "run"), deviationTitle(d.Name)), 0)
 	p.Entry("found", fmt.Sprintf("with seed %d, %s", d.First.Seed, f.Text))
-	p.Entry("rule", f.Rule)
+	p.Entry("broken rule", f.Rule)
 	if f.Bug != "" {
-		p.Entry("why it matters", "mcheck raft --bug "+f.Bug+" shows how Raft breaks without it")
+		p.Entry("why it matters", "mcheck raft --bug "+f.Bug+" shows how Raft fails without this rule")
 	}
+}
+
+// deviationTitle returns the text for the name of a deviation. The names are fixed, since programs match on them.
+func deviationTitle(name string) string {
+	return strings.NewReplacer("behind a snapshot", "after a snapshot", "goes on", "does not step down").Replace(name)
 }
 
 // labLimits says what was not run or not understood.
@@ -194,21 +207,22 @@ func (p *printer) labLimits(l Lab) {
 		return
 	}
 	if r.Calm && !r.Leads && len(r.Unread) == 0 {
-		p.Entry("note", "no leader: no server has sent AppendEntries, with a whole network and all servers up for twenty election time-outs")
+		p.Entry("note", "no leader was elected: in a run without faults, no server sent AppendEntries "+
+			"within 20 election timeouts")
 	}
 	if len(r.Left) > 0 {
-		p.Entry("note", "goroutines go on after Kill: "+strings.Join(r.Left, ", "))
+		p.Entry("note", "goroutines still running after Kill: "+strings.Join(r.Left, ", "))
 	}
 	if !r.Persists {
-		p.Entry("left out", "crashes and restarts: nothing is persisted yet")
+		p.Entry("not tested", "crashes and restarts, because the code persists nothing yet")
 	}
 	for _, field := range slices.Sorted(maps.Keys(r.Unclear)) {
 		if r.Failure == nil && 2*r.Unclear[field] > r.Runs {
-			p.Entry("not compared", field+" with the indexes of entries: most runs do not show how your code counts it")
+			p.Entry("not compared", field+" with entry indexes: most runs do not show whether it starts at 0 or 1")
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Unread)) {
-		p.Entry("not understood", fmt.Sprintf("%s has no field %s of Figure 2 that is known: name it with --field %s=NAME",
+		p.Entry("missing field", fmt.Sprintf("cannot identify the fields of %s that Figure 2 calls %s; use --field %s=NAME",
 			name, strings.Join(r.Unread[name], ", "), r.Unread[name][0]))
 	}
 }
@@ -218,17 +232,18 @@ type LabTests struct {
 	Package string
 	Results []lab.TestResult
 	Failure *lab.Failure // the worst run, repeated, or nil
+	Stopped string       // why the work ended early, if it did
 	Next    []Command
 }
 
 // LabTestsText writes a line for each test, and the story of the worst run.
 func LabTestsText(w io.Writer, l LabTests) error {
 	p := newPrinter(w)
-	rows := [][]string{{"test", "runs", "failed", "departures from Figure 2", "seed"}}
+	rows := [][]string{{"test", "runs", "failed", "deviations from Figure 2", "seed"}}
 	for _, r := range l.Results {
 		broke, seed := "-", "-"
 		if names := slices.Sorted(maps.Keys(r.Departures)); len(names) > 0 {
-			broke = strings.Join(names, ", ")
+			broke = strings.Join(display.Convert(names, deviationTitle), ", ")
 		}
 		if r.Broken > 0 {
 			broke = fmt.Sprintf("Figure 3 violated in %s that passed; %s", display.Count(uint64(r.Broken), "run"), broke)
@@ -247,12 +262,12 @@ func LabTestsText(w io.Writer, l LabTests) error {
 	}
 	if len(l.Next) == 0 {
 		p.Linef("")
-		if open == nil {
-			p.Linef("Every run has passed, and none shows a departure from Figure 2. That is no proof.")
+		if open == nil && l.Stopped == "" {
+			p.Linef("All runs passed, with no deviation from Figure 2. This is not a proof.")
 		}
 	}
 	if open != nil {
-		p.Entry("not judged", "whether the history is linearizable, as the check took too long: "+strings.Join(open, ", "))
+		p.Entry("not checked", "linearizability, because the check took too long: "+strings.Join(open, ", "))
 	}
 	for _, r := range l.Results {
 		if l.Failure == nil && r.Failed > 0 { // it has not failed again
@@ -264,6 +279,9 @@ func LabTestsText(w io.Writer, l LabTests) error {
 		p.Linef("%s with seed %d", l.Failure.Test, l.Failure.Seed)
 		p.labFailure(l.Package, l.Failure)
 	}
-	p.Entry("next", display.LineUp(l.Next)...)
+	p.Next(l.Next)
+	if l.Stopped != "" {
+		p.Hanging("INCOMPLETE: ", l.Stopped+"; only the runs listed above finished", 12)
+	}
 	return p.Err
 }

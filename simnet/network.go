@@ -143,7 +143,7 @@ func (n *Network) Start(id int) *Node {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.up[id] != nil {
-		panic("simnet: a node was started that is up")
+		panic("simnet: cannot start a node that is already running")
 	}
 	p := &Node{net: n, id: id, crashed: make(chan struct{}), labels: labels(id)}
 	n.up[id] = p

@@ -178,10 +178,11 @@ func (j *judge) commits(server, index int) {
 	s.known = index
 	if s.leading < s.leader {
 		if index <= s.mistaken {
-			j.depart(Unmatched, nil, "%v commits entry %d, and its log does not match the leader's there", id(server), index)
+			j.depart(Unmatched, nil, "%v commits entry %d, where its log does not match the leader's", id(server), index)
 			return
 		}
-		j.depart(Unchecked, nil, "%v commits entry %d, and has compared its log with the leader's up to entry %d", id(server), index, known)
+		j.depart(Unchecked, nil, "%v commits entry %d, but has matched its log with the leader's only up to entry %d",
+			id(server), index, known)
 		return
 	}
 	n := s.count(s.leading, len(j.servers))
@@ -189,16 +190,17 @@ func (j *judge) commits(server, index int) {
 		Mistake
 		text string
 	}{
-		oldEntry:  {OldEntry, "which is of an older term"},
-		unmatched: {Unmatched, "and counts a server whose log does not match its own"},
-		oldReply:  {OldReply, "and counts what a server has acknowledged in an older term"},
+		oldEntry:  {OldEntry, "although the entry is from an older term"},
+		unmatched: {Unmatched, "counting a server whose log does not match its own"},
+		oldReply:  {OldReply, "counting an acknowledgement from an older term"},
 	} {
 		if kind != ownEntry && n.majority(kind, server) >= index {
 			j.depart(why.Mistake, nil, "%v commits entry %d in term %d, %s", id(server), index, s.leading, why.text)
 			return
 		}
 	}
-	j.depart(Unacknowledged, nil, "%v commits entry %d in term %d; a majority has acknowledged entries up to %d", id(server), index, s.leading, n.majority(oldReply, server))
+	j.depart(Unacknowledged, nil, "%v commits entry %d in term %d, but a majority has acknowledged only up to entry %d",
+		id(server), index, s.leading, n.majority(oldReply, server))
 }
 
 // applies: a server hands a command to its service. A follower shows so that its commit index is at least that of the
@@ -213,7 +215,7 @@ func (j *judge) applies(server int, a Applied) {
 		j.violate(StateMachineSafety, []int{first.at}, "%v applies %s at index %d, where %v has applied %s", id(server), a.Command, a.Index, id(first.server), first.text)
 	}
 	if s.lastApplied > 0 && a.Index != j.next(s.lastApplied) && (s.offered == 0 || a.Index != j.next(s.offered)) {
-		j.depart(OutOfOrder, nil, "%v applies the command at index %d after that at %d", id(server), a.Index, s.lastApplied)
+		j.depart(OutOfOrder, nil, "%v applies index %d after index %d", id(server), a.Index, s.lastApplied)
 	}
 	s.lastApplied = a.Index
 }

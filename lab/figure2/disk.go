@@ -15,13 +15,14 @@ func (s *server) askedFirst(c *call, q RequestVote) string {
 // code that never writes anything nothing is expected yet.
 func (j *judge) savesVote(c *call, q RequestVote) {
 	if s := &j.servers[c.to]; j.persists && s.state == c.state {
-		j.depart(ForgottenVote, nil, "%v votes for %v in term %d, and has not written that to its disk", id(c.to), id(c.from), q.Term)
+		j.depart(ForgottenVote, nil, "%v votes for %v in term %d without persisting the vote", id(c.to), id(c.from), q.Term)
 	}
 }
 
 // savesEntries: likewise for entries that c.to was never sent before.
 func (j *judge) savesEntries(c *call, q AppendEntries) {
 	if s := &j.servers[c.to]; j.persists && c.news && s.state == c.state {
-		j.depart(NotStored, nil, "%v acknowledges new entries up to index %d, and on its disk nothing has changed", id(c.to), q.PrevLogIndex+len(q.Entries))
+		j.depart(NotStored, nil, "%v acknowledges new entries up to index %d without persisting them",
+			id(c.to), q.PrevLogIndex+len(q.Entries))
 	}
 }

@@ -63,7 +63,7 @@ func Read(r io.Reader) ([]simnet.Event, error) {
 		if l.Type != "" {
 			t, ok := types[l.Type]
 			if !ok {
-				return nil, fmt.Errorf("event %d has a value of type %q, which is unknown", len(run), l.Type)
+				return nil, fmt.Errorf("event %d has a value of unknown type %q", len(run), l.Type)
 			}
 			value := reflect.New(t)
 			if err := json.Unmarshal(l.Value, value.Interface()); err != nil {

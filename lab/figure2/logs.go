@@ -37,7 +37,7 @@ var (
 	}
 	Moved = Mistake{
 		Name: "entry sent with another index",
-		Rule: `Figure 13, lastIncludedIndex: "the snapshot replaces all entries up through and including this index"; those behind it keep theirs`,
+		Rule: `Figure 13, lastIncludedIndex: "the snapshot replaces all entries up through and including this index"; later entries keep their indexes`,
 	}
 )
 
@@ -129,7 +129,8 @@ func (j *judge) stores(c *call, q AppendEntries, r AppendEntriesReply) {
 		// It may say so by mistake, and store nothing. The leader believes it only if the
 		// reply has no newer term.
 		if wrote := c.news && c.state != s.state; wrote || r.Term <= q.Term {
-			j.depart(OldLeader, nil, "%v stores entries of the leader of term %d, although it has been in term %d", id(c.to), q.Term, c.term)
+			j.depart(OldLeader, nil, "%v accepts entries from the leader of term %d, although it has reached term %d",
+				id(c.to), q.Term, c.term)
 		}
 		return
 	}
@@ -138,7 +139,7 @@ func (j *judge) stores(c *call, q AppendEntries, r AppendEntriesReply) {
 		// A heartbeat does no harm yet: see committer.
 		c.unmatched = true
 		if len(q.Entries) > 0 {
-			j.depart(Unmatched, nil, "%v stores entries behind %v, which it does not have", id(c.to), prev)
+			j.depart(Unmatched, nil, "%v appends entries after %v, which it does not have", id(c.to), prev)
 		}
 		return
 	}
@@ -174,7 +175,7 @@ func (j *judge) refuses(c *call, q AppendEntries, r AppendEntriesReply) {
 	case r.Term != q.Term || s.newest > q.Term || s.latest != c.number:
 	case prev.index <= s.covered || prev.index < s.known || len(q.Entries) == 0:
 	default:
-		j.loses(c.to, a, "%v has not %v any longer, which it has acknowledged", id(c.to), prev)
+		j.loses(c.to, a, "%v no longer has %v, which it acknowledged", id(c.to), prev)
 	}
 }
 
@@ -183,7 +184,8 @@ func (j *judge) refuses(c *call, q AppendEntries, r AppendEntriesReply) {
 func (j *judge) standsWithShorterLog(c *call, q RequestVote) {
 	s, end := &j.servers[c.from], position{q.LastLogIndex, q.LastLogTerm}
 	if a := s.last; a.leader > 0 && a.leader < q.Term && a.index > s.covered && j.isBehind(end, a) {
-		j.loses(c.from, a, "%v stands for election with a log up to %v, and has acknowledged %v", id(c.from), end, a.position)
+		j.loses(c.from, a, "%v starts an election with a log that ends at %v, but acknowledged %v earlier",
+			id(c.from), end, a.position)
 	}
 }
 
@@ -192,7 +194,8 @@ func (j *judge) standsWithShorterLog(c *call, q RequestVote) {
 func (j *judge) votesForOlderLog(c *call, q RequestVote) {
 	s, end := &j.servers[c.to], position{q.LastLogIndex, q.LastLogTerm}
 	if a := c.last; a.leader > 0 && a.leader == s.leader && (a.at > s.started || j.savesLogs) && j.isBehind(end, a) {
-		j.depart(OlderLog, []int{a.at}, "%v votes for %v, whose log ends with %v, and has %v itself", id(c.to), id(c.from), end, a.position)
+		j.depart(OlderLog, []int{a.at}, "%v votes for %v, whose log ends at %v, although its own log contains %v",
+			id(c.to), id(c.from), end, a.position)
 	}
 }
 
@@ -225,12 +228,13 @@ func (j *judge) sendsEntries(c *call, q AppendEntries) {
 		if first, ok := j.places[e]; !ok {
 			j.places[e] = place{p.index, j.now}
 		} else if first.index != p.index && j.proposed[e.Command] == 1 {
-			j.depart(Moved, []int{first.at}, "%v sends %v of term %d as entry %d, which was entry %d", id(c.from), e.Command, e.Term, p.index, first.index)
+			j.depart(Moved, []int{first.at}, "%v sends %v of term %d as entry %d, but earlier it was entry %d",
+				id(c.from), e.Command, e.Term, p.index, first.index)
 		}
 		if first, ok := j.entries[p]; !ok {
 			j.entries[p] = command{e.Command, event{c.from, j.now}}
 		} else if first.text != e.Command {
-			j.depart(Overwritten, []int{first.at}, "%v sends %v as %v, which was %v", id(c.from), e.Command, p, first.text)
+			j.depart(Overwritten, []int{first.at}, "%v sends %v as %v, which earlier held %v", id(c.from), e.Command, p, first.text)
 		}
 	}
 }

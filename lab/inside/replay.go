@@ -26,7 +26,7 @@ func Replay[P, M, R any](t *testing.T, newRaft func([]*labrpc.ClientEnd, int, P,
 			continue
 		}
 		if len(v.Departures) > 0 {
-			t.Logf("first departure from Figure 2: %s\n%s", v.Departures[0].Text, v.Departures[0].Rule)
+			t.Logf("first deviation from Figure 2: %s\n%s", v.Departures[0].Text, v.Departures[0].Rule)
 		}
 		t.Fatalf("%s is violated: %s", v.Violations[0].Name, v.Violations[0].Text)
 	}

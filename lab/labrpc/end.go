@@ -38,7 +38,7 @@ func (rn *Network) MakeEnd(endname any) *ClientEnd {
 	rn.mu.Lock()
 	defer rn.mu.Unlock()
 	if rn.ends[endname] != nil {
-		panic("labrpc: MakeEnd: there is an end of that name")
+		panic("labrpc: MakeEnd: an end with this name already exists")
 	}
 	e := &ClientEnd{net: rn, name: endname}
 	rn.ends[endname] = e

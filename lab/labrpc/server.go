@@ -55,11 +55,11 @@ func (rs *Server) method(svcMeth string) reflect.Value {
 	name, method, _ := strings.Cut(svcMeth, ".")
 	svc := rs.services[name]
 	if svc == nil {
-		panic(fmt.Sprintf("labrpc: call of %s, but the server has no service %s", svcMeth, name))
+		panic(fmt.Sprintf("labrpc: call to %s, but the server has no service %s", svcMeth, name))
 	}
 	f, ok := svc.methods[method]
 	if !ok {
-		panic(fmt.Sprintf("labrpc: call of %s, which no method can serve: want func (%s) %s(args, *reply)", svcMeth, name, method))
+		panic(fmt.Sprintf("labrpc: call to %s matches no method; expected func (%s) %s(args, *reply)", svcMeth, name, method))
 	}
 	return f
 }

@@ -15,6 +15,9 @@ const Variable = "MCHECK_LAB"
 // Mark is how the lines with reports begin: the lab's own code may write to the standard output, too.
 const Mark = "mcheck: "
 
+// StatusMemory is the exit status of a process that has exceeded Task.Memory.
+const StatusMemory = 77
+
 // A Task is what a process is to do: Runs runs, with the seeds First, First + Step, and
 // so on.
 type Task struct {
@@ -33,6 +36,9 @@ type Task struct {
 	// Shrink is how many plans are tried in order to find a smaller one that fails as
 	// Plan does.
 	Shrink int
+
+	// Memory limits the memory of the process, in bytes; 0 means no limit.
+	Memory uint64
 
 	Fields map[string]string // what some of Fields are called in the messages
 	Events bool              // whether reports always have events, and variables among them
