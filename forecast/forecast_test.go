@@ -42,8 +42,8 @@ func TestOf(t *testing.T) {
 	}
 	for want, levels := range map[string][]explorer.Level{
 		"too few states":  levelsOf(1, 2, 4, 7, 11, 16, 20),
-		"do not yet grow": levelsOf(1, 4, 16, 64, 256, 1024, 4096),
-		"too wide":        levelsOf(1, 4, 16, 64, 250, 970, 3700),
+		"not falling yet": levelsOf(1, 4, 16, 64, 256, 1024, 4096),
+		"too little":        levelsOf(1, 4, 16, 64, 250, 970, 3700),
 	} {
 		if _, _, err := Of(levels); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: %v, want %q", levels, err, want)

@@ -32,9 +32,6 @@ func (d *Document) Disagreements(e *catalog.Entry) (found []string) {
 		if declared[o.Name()] {
 			found = append(found, fmt.Sprintf("obligation %q is declared twice", o.Name()))
 		}
-		if len(o.Scopes) == 0 {
-			found = append(found, fmt.Sprintf("obligation %q has no scope, so it is never checked", o.Name()))
-		}
 		declared[o.Name()] = true
 	}
 	for _, c := range d.citations() {

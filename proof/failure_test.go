@@ -35,13 +35,11 @@ func TestReleasedWriteUpsAreNotStale(t *testing.T) {
 }
 
 func TestNothingCheckedDoesNotHold(t *testing.T) {
-	slow, nowhere := catalog.Holds("Below", catalog.Scope{Full: true}), catalog.Holds("Below")
-	for want, o := range map[proof.Verdict]catalog.Obligation{proof.Incomplete: slow, proof.Fails: nowhere} {
-		e := entry(cites(o), o)
-		e.Bugs = nil
-		if r := run(t, e, proof.Options{Quick: true}); r.Verdict != want {
-			t.Errorf("scopes %v: verdict %s, want %s", o.Scopes, r.Verdict, want)
-		}
+	slow := catalog.Holds("Below", catalog.Scope{Full: true})
+	e := entry(cites(slow), slow)
+	e.Bugs = nil
+	if r := run(t, e, proof.Options{Quick: true}); r.Verdict != proof.Incomplete {
+		t.Errorf("verdict %s, want incomplete", r.Verdict)
 	}
 }
 

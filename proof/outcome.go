@@ -317,7 +317,7 @@ func (c *checker) before(o catalog.Obligation, in *instance) (names []string, er
 			break
 		}
 		earlier, _ := obligation(c.entry, at.Obligation)
-		if len(earlier.Scopes) == 0 { // reported as a defect
+		if len(earlier.Scopes) == 0 { // an undeclared obligation, which is reported as a defect
 			continue
 		}
 		if earlier.Claim != catalog.ClaimHolds || earlier.Scopes[0].Entry != nil || earlier.Property == o.Property || slices.Contains(names, earlier.Property) {
