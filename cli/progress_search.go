@@ -14,7 +14,8 @@ import (
 
 // searchProgress is what a progress remembers of a search, to compute its rate and a forecast.
 type searchProgress struct {
-	last   explorer.Progress
+	last   explorer.Progress // the snapshot from which the rate is measured
+	rate   uint64            // distinct states per second
 	levels []explorer.Level
 	start  uint64 // bytes of memory at the first snapshot
 }
@@ -23,8 +24,8 @@ type searchProgress struct {
 func (p *progress) show(now explorer.Progress) {
 	p.mu.Lock()
 	p.start = cmp.Or(p.start, now.Memory)
+	p.measure(now)
 	texts := p.describeSearch(now)
-	p.last = now
 	p.mu.Unlock()
 	p.update(work{texts: texts})
 }
@@ -39,17 +40,30 @@ func (p *progress) level(l explorer.Level) {
 	p.levels = append(p.levels, l)
 }
 
+// rateWindow is the time over which the rate is averaged: a search publishes its counts in bursts.
+const rateWindow = 2 * time.Second
+
+// measure updates the rate.
+func (s *searchProgress) measure(now explorer.Progress) {
+	if now.Distinct < s.last.Distinct || now.Elapsed < s.last.Elapsed { // the search has restarted
+		s.last, s.rate = explorer.Progress{}, 0
+	}
+	d := now.Elapsed - s.last.Elapsed
+	if d >= rateWindow || d > 0 && s.last.Elapsed == 0 {
+		s.rate = uint64(float64(now.Distinct-s.last.Distinct) / d.Seconds())
+	}
+	if d >= rateWindow {
+		s.last = now
+	}
+}
+
 // describeSearch returns alternative descriptions of a snapshot, longest first.
 func (s *searchProgress) describeSearch(now explorer.Progress) []string {
-	var rate uint64
-	if d := now.Elapsed - s.last.Elapsed; d > 0 && now.Distinct >= s.last.Distinct {
-		rate = uint64(float64(now.Distinct-s.last.Distinct) / d.Seconds())
-	}
 	elapsed, memory := now.Elapsed.Round(time.Second).String(), humanize.IBytes(now.Memory)
 	full := fmt.Sprintf("level %d, %s distinct (%s/s), %s generated, %s queued, %s, %s",
-		now.Depth, comma(now.Distinct), comma(rate), comma(now.Generated), comma(now.Queue), memory, elapsed)
+		now.Depth, comma(now.Distinct), comma(s.rate), comma(now.Generated), comma(now.Queue), memory, elapsed)
 	states := comma(now.Distinct) + " states"
-	speed := fmt.Sprintf("%s (%s/s)", states, comma(rate))
+	speed := fmt.Sprintf("%s (%s/s)", states, comma(s.rate))
 	if now.Found != "" {
 		found := "found " + now.Found + "; searching for the shortest trace (Ctrl-C shows the current one): "
 		return []string{

@@ -115,7 +115,10 @@ func (p *printer) stepsProved(r *proof.Result) {
 	}
 	switch r.Verdict {
 	case proof.Holds:
-		p.Hanging("HOLD: ", "all "+what, 6)
+		if len(r.Rows) > 1 {
+			what = "all " + what
+		}
+		p.Hanging("HOLD: ", what, 6)
 	case proof.Fails:
 		p.Hanging("FAILS: ", fmt.Sprintf("%d of %s, %s", tally[proof.Fails], what, display.Count(uint64(len(r.Defects)), "defect")), 7)
 	case proof.Incomplete:
