@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/goexit"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/modelcall"
 )
@@ -67,8 +68,8 @@ type ModelError struct {
 }
 
 func (e *ModelError) Error() string {
-	if e.Cause == modelcall.ErrGoexit {
-		return fmt.Sprintf("model %s: %s %v in the type-correct state %v", e.Model, e.Where, e.Cause, e.State)
+	if e.Cause == goexit.Err {
+		return fmt.Sprintf("model %s: %s %v; state: %v", e.Model, e.Where, e.Cause, e.State)
 	}
 	return fmt.Sprintf("model %s: %s panicked in a type-correct state: %v; state: %v", e.Model, e.Where, e.Cause, e.State)
 }

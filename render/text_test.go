@@ -89,7 +89,8 @@ func TestLabNotJudged(t *testing.T) {
 	if err := render.LabTestsText(&out, render.LabTests{Results: []lab.TestResult{{Name: "TestBasic", Runs: 2, Open: 1}}}); err != nil {
 		t.Fatal(err)
 	}
-	if text := out.String(); strings.Contains(text, "Every run has passed") || !strings.Contains(text, "not judged") || !strings.Contains(text, "TestBasic (1 run)") {
+	if text := out.String(); strings.Contains(text, "All runs passed") || !strings.Contains(text, "not checked") ||
+		!strings.Contains(text, "TestBasic (1 run)") {
 		t.Error(text)
 	}
 }

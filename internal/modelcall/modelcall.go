@@ -7,43 +7,38 @@ import (
 	"fmt"
 	"runtime/debug"
 	"time"
-)
 
-// ErrGoexit is the cause of a Failure whose code called runtime.Goexit, as testing.T.FailNow does.
-var ErrGoexit = errors.New("called runtime.Goexit")
+	"github.com/mcheck/mcheck/internal/goexit"
+)
 
 // Failure describes code that did not return.
 type Failure struct {
-	Cause any // the value passed to panic, or ErrGoexit
+	Cause any // the value passed to panic, or goexit.Err
 	Stack []byte
 }
 
 func (f *Failure) Error() string {
-	if f.Cause == ErrGoexit {
-		return ErrGoexit.Error()
+	if f.Cause == goexit.Err {
+		return goexit.Err.Error()
 	}
 	return fmt.Sprintf("panicked: %v", f.Cause)
 }
 
-// Run calls f and returns nil if f returns. It uses a separate goroutine, because runtime.Goexit cannot be recovered.
-func Run(f func()) *Failure {
-	ended := make(chan *Failure)
-	go func() {
+// Run calls f in a new goroutine and waits for it. It returns nil if f returns.
+func Run(f func()) (failure *Failure) {
+	goexit.Catch(func() {
 		returned := false
 		defer func() {
-			switch cause := recover(); {
-			case returned:
-				ended <- nil
-			case cause == nil:
-				ended <- &Failure{ErrGoexit, debug.Stack()}
-			default:
-				ended <- &Failure{cause, debug.Stack()}
+			if cause := recover(); cause != nil {
+				failure = &Failure{cause, debug.Stack()}
+			} else if !returned {
+				failure = &Failure{goexit.Err, debug.Stack()}
 			}
 		}()
 		f()
 		returned = true
-	}()
-	return <-ended
+	})
+	return failure
 }
 
 // StopReason returns why ctx has ended, or "" if it has not. The timeout is the one that the caller put on ctx, or 0.
