@@ -116,7 +116,7 @@ type commandGroup struct {
 	commands []string
 }
 
-// commandGroups orders the commands by task, the most used first. Commands that are not listed here belong to the last group.
+// commandGroups orders the commands by task, the most used first. Any other command is in the last group.
 var commandGroups = []commandGroup{
 	{"Check a model", []string{checkVerb, "list", "simulate", "sweep", "estimate", "resume"}},
 	{"Understand a result", []string{"explain", "explore", "replay", "graph", "export"}},

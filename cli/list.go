@@ -272,7 +272,7 @@ func (a *app) listText(l *listed) {
 			}
 		}
 		if b.Rule != "" {
-			breaks += "; breaks " + b.Rule
+			breaks += "; broken rule: " + b.Rule
 		}
 		_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines(breaks, helpWidth-8), "\n        "))
 	}

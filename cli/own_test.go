@@ -41,11 +41,20 @@ func TestOwnModel(t *testing.T) {
 		status int
 		want   string
 	}{
-		"a bug leads to a deadlock":    {entry(stuck("")), "--bug stuck", statusDeadlock, "VIOLATED: deadlock"},
-		"and is listed so":             {entry(stuck("")), "list light", statusHolds, "stuck: it stays on causes a deadlock"},
-		"a bug does something else":    {entry(stuck("Fine")), "--bug stuck", statusDeadlock, "bug stuck is declared to violate Fine, but this violation was found first"},
-		"a bug is misspelt":            {entry([]catalog.Bug{{Name: "stuk", Violates: "Fine"}}), "--bug stuk", statusHolds, "check that the model tests for this bug name"},
-		"a constant has no range":      {entry(nil, catalog.Param{Name: "lamps", Default: 2}), "", statusFailed, "model light: constant lamps has the default 2; expected 0..0"},
+		"a bug leads to a deadlock": {entry(stuck("")), "--bug stuck", statusDeadlock, "VIOLATED: deadlock"},
+		"and is listed so":          {entry(stuck("")), "list light", statusHolds, "stuck: it stays on causes a deadlock"},
+		"a bug does something else": {
+			entry(stuck("Fine")), "--bug stuck", statusDeadlock,
+			"bug stuck is declared to violate Fine, but this violation was found first",
+		},
+		"a bug is misspelt": {
+			entry([]catalog.Bug{{Name: "stuk", Violates: "Fine"}}), "--bug stuk", statusHolds,
+			"check that the model tests for this bug name",
+		},
+		"a constant has no range": {
+			entry(nil, catalog.Param{Name: "lamps", Default: 2}), "", statusFailed,
+			"model light: constant lamps has the default 2; expected 0..0",
+		},
 		"one temporal property is all": {entry(nil), "fairness --quiet", statusHolds, "Shines holds in light"},
 		"a walk is taken again":        {entry(stuck("")), "--bug stuck --simulate --walks 7 --quiet", statusDeadlock, "light explain --bug stuck --simulate --walks 7"},
 		"a witness has a long name": {

@@ -10,7 +10,7 @@ import (
 
 func TestLock(t *testing.T) {
 	model := lock{clients: spec.NewDomain[Client](3)}.model()
-	spectest.Check(t, model) // the model itself: that actions leave alone what they do not change
+	spectest.Check(t, model) // checks the model's own code, such as that a disabled action changes nothing
 	checktest.Run(t, model)
 }
 
@@ -18,7 +18,7 @@ func TestCareless(t *testing.T) {
 	checktest.Refute(t, lock{spec.NewDomain[Client](2), "careless"}.model(), "MutualExclusion")
 }
 
-// served: whenever the client waits for the lock, it gets it eventually.
+// served: whenever the client waits for the lock, it eventually gets it.
 func served(c Client) spec.Formula[State] {
 	return spec.LeadsTo(
 		spec.Pred(c.String()+" waits", func(s *State) bool { return s.Waiting.Has(c) }),
@@ -34,6 +34,6 @@ func TestEveryClientIsServed(t *testing.T) {
 	model.Fairness = []spec.Fairness{spec.Fair()} // no process stops
 	checktest.Refute(t, model, "EveryClientIsServed")
 
-	model.Fairness = append(model.Fairness, spec.SFEach("Grant")) // and no client is passed over for ever
+	model.Fairness = append(model.Fairness, spec.SFEach("Grant")) // and no client is starved
 	checktest.Run(t, model)
 }

@@ -79,7 +79,8 @@ func (j *Job) module() (module *catalog.TLAModule, temporal bool, err error) {
 	}
 	module, temporal = j.Entry.Module().For(j.Constants, j.Properties)
 	if temporal && j.Symmetry {
-		return nil, false, fmt.Errorf("cannot use symmetry to check a temporal property (%s)", strings.Join(j.Properties, ", "))
+		return nil, false, fmt.Errorf("cannot use symmetry to check a temporal property (%s)",
+			strings.Join(j.Properties, ", "))
 	}
 	return module, temporal, nil
 }

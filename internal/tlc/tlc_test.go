@@ -146,7 +146,8 @@ func TestLive(t *testing.T) {
 			t.Errorf("%q on %s (-want +got):\n%s", row.job.Properties, row.job.Module(), diff)
 		}
 	}
-	if _, err := lively([]string{"Done"}, 1, true).Config(); err == nil || !strings.Contains(err.Error(), "symmetry to check a temporal property (Done)") {
+	_, err := lively([]string{"Done"}, 1, true).Config()
+	if err == nil || !strings.Contains(err.Error(), "symmetry to check a temporal property (Done)") {
 		t.Errorf("error %v, want none of symmetry with a temporal property", err)
 	}
 }
