@@ -63,7 +63,8 @@ func TestOwnModel(t *testing.T) {
 		},
 		"a model has no end of states": { // of which an estimate would say nothing
 			catalog.Single(spec.Model[int32]{Name: "ticks", Init: spec.Only(int32(0)), Actions: []spec.Action[int32]{spec.Do("Tick", func(n *int32) bool { *n++; return true })}}),
-			"--max-states 1000 --quiet", statusIncomplete, `give Tick a Bound, like .Bound("the state < 4", ...) next light --max-states 1000 --ledger`,
+			"--max-states 1000 --quiet", statusIncomplete,
+			`give Tick a Bound, such as .Bound("the state < 4", ...) next light --max-states 1000 --ledger`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
