@@ -30,7 +30,8 @@ func TestGoexitIsAModelError(t *testing.T) {
 		for mode, check := range checks {
 			for _, o := range []induct.Options{{Workers: 1}, {Workers: 3}, {Samples: 50}} {
 				r, err := check(t.Context(), proof, o)
-				if _, ok := errors.AsType[*induct.ModelError](err); !ok || !strings.Contains(err.Error(), "runtime.Goexit") {
+				e, ok := errors.AsType[*induct.ModelError](err)
+				if !ok || !strings.Contains(e.Error(), "runtime.Goexit") || name != "Init" && !strings.Contains(e.Where, "Exit") {
 					t.Errorf("%s, %s, %+v: result %+v, error %v; want a ModelError", name, mode, o, r, err)
 				}
 			}
@@ -49,7 +50,8 @@ func TestGoexitWhileSearchingForACounterexample(t *testing.T) {
 		return false
 	}))
 	r := try(t, induct.Check, m, induct.Options{})
-	if last := r.Counterexamples[len(r.Counterexamples)-1]; r.Verdict != induct.Refuted || last.Reachable != induct.Unknown {
+	last := r.Counterexamples[len(r.Counterexamples)-1]
+	if r.Verdict != induct.Refuted || last.Reachable != induct.Unknown {
 		t.Errorf("verdict %s, reachability %s; want refuted and unknown", r.Verdict, last.Reachable)
 	}
 }

@@ -185,12 +185,17 @@ func (w *walker) claim() { w.unit = w.limit.next.Add(1) - 1 }
 
 // guarded runs f and turns a panic or runtime.Goexit in the model's code into an error.
 func (w *walker) guarded(f func()) {
-	if failure := modelcall.Run(f); failure != nil {
-		w.fail(&ModelError{
-			Model: w.Machine.Name, Where: w.prover.Where(), State: w.prover.Made(w.at),
-			Cause: failure.Cause, Stack: failure.Stack,
-		})
+	failure := modelcall.Run(f)
+	if failure == nil {
+		return
 	}
+	err := &ModelError{Model: w.Machine.Name, Where: "an action", Cause: failure.Cause, Stack: failure.Stack}
+	describe := func() { err.State, err.Where = w.prover.Made(w.at), w.prover.Where() }
+	// Finding the failed step runs its action again. If that exits too, a second call names only the action.
+	if modelcall.Run(describe) != nil {
+		modelcall.Run(describe)
+	}
+	w.fail(err)
 }
 
 // fail ends the work, but for units before this one, so that it is the first failure
