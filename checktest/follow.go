@@ -23,7 +23,8 @@ func Follow(t testing.TB, model catalog.Entry, log string) {
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	if err := display.FollowedText(&text, display.Followed{Answer: answer, Name: "the log", Title: model.Name}); err != nil {
+	shown := display.Followed{Answer: answer, Name: "the log", Title: model.Name}
+	if err := display.FollowedText(&text, shown); err != nil {
 		t.Error(err)
 	}
 	if answer.Refusal != nil {

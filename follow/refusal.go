@@ -24,7 +24,9 @@ type Refusal struct {
 // refuse says why a line is not possible in any of some states of its node: the reason that is closest to what
 // the line says.
 func (f *follower) refuse(in []*local, sent func(int) bool, line *Line) *Refusal {
-	best, where := &Refusal{Line: line, Step: line.Kinds[0].Action, Why: "the action is not enabled for this node", received: -1, distance: 1 << 20}, in[0]
+	const notEnabled = "the action is not enabled for this node"
+	best := &Refusal{Line: line, Step: line.Kinds[0].Action, Why: notEnabled, received: -1, distance: 1 << 20}
+	where := in[0]
 	for _, l := range in {
 		for _, kind := range line.Kinds {
 			for _, r := range f.reasons(l, kind, sent, line) {
@@ -65,7 +67,8 @@ func (f *follower) reasons(l *local, kind *Kind, sent func(int) bool, line *Line
 			case len(not) > 0:
 				add(f.name(m), f.difference(m, not), m.received, 2*f.distance(m, not, facts)+1)
 			case f.isBatch(line):
-				add(f.name(m), fmt.Sprintf("no matching message with %d %s was sent", line.count(f.batch.Count), f.batch.Count), m.received, 1)
+				why := fmt.Sprintf("no matching message with %d %s was sent", line.count(f.batch.Count), f.batch.Count)
+				add(f.name(m), why, m.received, 1)
 			}
 		}
 	}

@@ -102,7 +102,8 @@ func (r *Result) Last(most int) (trace []explorer.Step, lines []*Line, err error
 	trace, lines, all = all[:1:1], []*Line{nil}, all[1:]
 	for _, s := range steps {
 		if lines = append(lines, s.Line); s.idle != nil {
-			trace = append(trace, r.f.still(trace, r.f.m.Actions[s.idle.action].Name+" (no effect)", s.Label, s.idle.node, s.idle.received))
+			action := r.f.m.Actions[s.idle.action].Name + " (no effect)"
+			trace = append(trace, r.f.still(trace, action, s.Label, s.idle.node, s.idle.received))
 			continue
 		}
 		trace, all = append(trace, all[0]), all[1:]

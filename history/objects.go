@@ -193,7 +193,8 @@ func (o *objects) parameters(s *Step, told bool) (p prepared, err error) {
 		p.args = append(p.args, v.Elem())
 	}
 	if told && !observed && string(s.Answer) == "false" && string(s.Input) != "false" {
-		return p, fmt.Errorf("%s returns no value, but the response is false; use type refused for a rejected operation", s.Name)
+		const text = "%s returns no value, but the response is false; use type refused for a rejected operation"
+		return p, fmt.Errorf(text, s.Name)
 	}
 	return p, nil
 }

@@ -9,7 +9,8 @@ import (
 	"github.com/mcheck/mcheck/history"
 )
 
-// TestPairs: the histories of TestSeparate tell any two consistencies apart, as the table of docs/reference/consistency.md says.
+// TestPairs: the histories of TestSeparate tell any two consistencies apart, as the table of
+// docs/reference/consistency.md says.
 func TestPairs(t *testing.T) {
 	document, err := os.ReadFile("../docs/reference/consistency.md")
 	if err != nil {

@@ -39,7 +39,9 @@ func TestCheckDepth(t *testing.T) {
 }
 
 func TestExcerpt(t *testing.T) {
-	for text, want := range map[string]string{"a\x1b\nb": `a\x1b\nb`, "0123456789": "012...789", "äöüäöü": "ä...ü"} {
+	for text, want := range map[string]string{
+		"a\x1b\nb": `a\x1b\nb`, "0123456789": "012...789", "äöüäöü": "ä...ü",
+	} {
 		if got := input.Excerpt(text, 6); got != want {
 			t.Errorf("Excerpt(%q, 6) = %q; expected %q", text, got, want)
 		}
