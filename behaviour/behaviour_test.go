@@ -201,7 +201,8 @@ func TestFollow(t *testing.T) {
 		want   string
 	}{
 		{[]string{"Burn"}, "step 1 of the trace, Burn, is not enabled\nit may depend on:\n  fire = 0\n  raised = false\n  cat = 0\nenabled:\n  Kindle"},
-		{[]string{"Kindle", "Grow", "Flee"}, "step 3 of the trace, Flee, is not enabled: the bound no way out refuses it\nenabled:\n  Burn"},
+		{[]string{"Kindle", "Grow", "Flee"},
+			"step 3 of the trace, Flee, is not enabled: the bound no way out excludes it\nenabled:\n  Burn"},
 		{[]string{"Kindle", "Grow", "Burn", "Burn"}, "step 4 of the trace, Burn, is not enabled\nit may depend on:\n  fire = 3\n  raised = false\n  cat = 0\nno step is enabled"},
 	} {
 		if _, _, err := guide.Follow(f.labels, nil, nil); err == nil || err.Error() != f.want {

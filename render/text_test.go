@@ -45,7 +45,7 @@ func TestUnchecked(t *testing.T) {
 		t.Fatal(err)
 	}
 	said := text(t, func(b *strings.Builder) error { return render.Text(b, render.Run{Result: r}) })
-	if !strings.Contains(said, ": there are more states than the limit of 1\n") ||
+	if !strings.Contains(said, "not checked    Settled: "+r.Reason+"\n") ||
 		strings.Contains(said, "not requested") {
 		t.Errorf("it says\n%s", said)
 	}

@@ -107,7 +107,7 @@ func TestErrors(t *testing.T) {
 		format      draw.Format
 		want        string
 	}{
-		{"unknown format", "digraph {}", "pdf", `draw: format "pdf", want svg or png`},
+		{"unknown format", "digraph {}", "pdf", `draw: unknown format "pdf"; expected svg or png`},
 		{"syntax", "digraph {", draw.SVG, "draw: syntax error"},
 		{"empty", "", draw.SVG, "draw: "},
 	} {
