@@ -2,6 +2,7 @@ package explorer_test
 
 import (
 	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -249,5 +250,31 @@ func TestRareWraparound(t *testing.T) {
 			!strings.Contains(lines[0], "delay from 128 to 0") || !strings.Contains(lines[1], "log[i] from 0 to 255") {
 			t.Errorf("%d workers: %s", workers, got)
 		}
+	}
+}
+
+// TestWraparoundAgainstIntegers compares random steps x*factor + term on a narrow type with the same steps on int. A
+// model is reported if it overflows, and not if a guard or the arithmetic keeps it in range.
+func TestWraparoundAgainstIntegers(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	for range 60 {
+		compareWithInt[uint8](t, r, 0, math.MaxUint8)
+		compareWithInt[int8](t, r, math.MinInt8, math.MaxInt8)
+	}
+}
+
+func compareWithInt[T uint8 | int8](t *testing.T, r *rand.Rand, least, greatest int) {
+	t.Helper()
+	first, factor, term := least+r.IntN(256), max(1, r.IntN(12)-3), r.IntN(121)-60
+	guarded := r.IntN(3) == 0
+	fits := func(x int) bool { return least <= x*factor+term && x*factor+term <= greatest }
+	overflows := false
+	for x, n := first, 0; n < 256 && !guarded && !overflows; x, n = x*factor+term, n+1 {
+		overflows = !fits(x)
+	}
+	m := mapping(spec.SeqOf(T(first)), func(s spec.Seq[T]) spec.Seq[T] { return spec.SeqOf(s.Head()*T(factor) + T(term)) },
+		func(s spec.Seq[T]) bool { return !guarded || fits(int(s.Head())) })
+	if got := overflowsOf(t, m, explorer.CheckOptions{Options: explorer.Options{Workers: 1}}); overflows != (got != "") {
+		t.Errorf("%T from %d, x*%d%+d, guarded %t: overflows %t, got %q", T(0), first, factor, term, guarded, overflows, got)
 	}
 }
