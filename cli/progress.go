@@ -101,7 +101,11 @@ func (p *progress) draw() {
 	if p.stop != nil {
 		return
 	}
-	container := mpb.New(mpb.WithOutput(p.w), mpb.WithRefreshRate(terminalInterval))
+	out := p.w
+	if width, height, err := term.GetSize(p.fd); err != nil || width <= 0 || height <= 0 {
+		out = struct{ io.Writer }{out} // mpb draws nothing on a terminal without a size; this makes it assume 80 columns
+	}
+	container := mpb.New(mpb.WithOutput(out), mpb.ForceTTY(), mpb.WithAutoRefresh(), mpb.WithRefreshRate(terminalInterval))
 	line := newProgressLine(os.Getenv("NO_COLOR") == "")
 	bar, err := container.Add(0, mpb.BarFillerFunc(func(w io.Writer, stat decor.Statistics) error {
 		if stat.Aborted {

@@ -349,7 +349,8 @@ func TestErrors(t *testing.T) {
 	var large *induct.TooLargeError
 	for _, workers := range []int{1, 3} {
 		_, err = induct.CheckPruned(t.Context(), proof, induct.Options{MaxStates: 3, Workers: workers})
-		if want := "model clock has 12 type-correct states, and more than 3 partial states remain after pruning"; !errors.As(err, &large) || !strings.HasPrefix(err.Error(), want) {
+		const want = "model clock has 12 type-correct states, and more than 3 partial states remain after pruning"
+		if !errors.As(err, &large) || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("error %v, want %s", err, want)
 		}
 	}
@@ -358,7 +359,8 @@ func TestErrors(t *testing.T) {
 	if proof, err = m.Untyped().CompileInduction(); err != nil {
 		t.Fatal(err)
 	}
-	want := "model clock: Strike panicked in a type-correct state: runtime error: index out of range [1] with length 1; state: [hour: 1, fast: true]"
+	want := "model clock: Strike panicked in a type-correct state: " +
+		"runtime error: index out of range [1] with length 1; state: [hour: 1, fast: true]"
 	for range 100 { // the first failure, whichever worker is faster
 		_, err = induct.Check(t.Context(), proof, induct.Options{Workers: 4})
 		if err == nil || err.Error() != want {

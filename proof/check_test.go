@@ -228,9 +228,12 @@ func TestDisagreements(t *testing.T) {
 		{name: "repeated obligation", more: obligations[:1], want: `"Below" is declared twice`},
 		{name: "no section", old: "### `far`", new: "### Far", want: "where the proof fails with bug far"},
 		{name: "no such bug", old: "### `far`", new: "### `near`", want: "near: unknown bug"},
-		{name: "no such step", old: "FAILS AT: Lemma 1", new: "FAILS AT: Lemma 9", want: `far: FAILS AT: "Lemma 9" does not name a step`},
+		{
+			name: "no such step", old: "FAILS AT: Lemma 1", new: "FAILS AT: Lemma 9",
+			want: `far: FAILS AT: "Lemma 9" does not name a step`,
+		},
 		{name: "no counterexample", old: "CHECKED: `Below under far`", want: "far: missing CHECKED: `Below under far`"},
-		{name: "another property", old: "CHECKED: `Below`", new: "", want: "no property of Lemma 1 is checked for a violation"},
+		{name: "another property", old: "CHECKED: `Below`", want: "no property of Lemma 1 is checked for a violation"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := run(t, entry(strings.Replace(good, c.old, c.new, 1), append(c.more, obligations...)...), proof.Options{})

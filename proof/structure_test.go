@@ -63,7 +63,8 @@ func TestDefects(t *testing.T) {
 		{"no claims", sound, "# Nothing", "the write-up: missing heading such as Lemma 1 or Theorem 1"},
 		{"same name", "### Theorem 2", "### Lemma 1", "Lemma 1: duplicate name"},
 		{"no proof", "  PROOF: Obvious.\n\n  And more of it.\n", "", "Lemma 1 ⟨1⟩1: missing PROOF: paragraph or substeps"},
-		{"two proofs", "PROVE: B.", "PROVE: B.\n\n  PROOF: Obvious.", "Lemma 1 ⟨1⟩2: has both a PROOF: paragraph and substeps"},
+		{"two proofs", "PROVE: B.", "PROVE: B.\n\n  PROOF: Obvious.",
+			"Lemma 1 ⟨1⟩2: has both a PROOF: paragraph and substeps"},
 		{"no statement", "- **⟨1⟩1.** One.", "- **⟨1⟩1.**", "Lemma 1 ⟨1⟩1: missing statement"},
 		{"no end", "- **⟨1⟩3.** Q.E.D.", "- **⟨1⟩3.** Three.", "Lemma 1: the last step is not Q.E.D."},
 		{"early end", "- **⟨1⟩1.** One.", "- **⟨1⟩1.** Q.E.D.", "Lemma 1 ⟨1⟩1: Q.E.D. is not the last step"},
@@ -75,9 +76,11 @@ func TestDefects(t *testing.T) {
 		{"no assumption", "ASSUME: A. PROVE: B.", "B.", "Lemma 1 ⟨1⟩2 ⟨2⟩1: refers to ⟨1⟩2, which is not an earlier step"},
 		{"own name", "By ⟨1⟩2.", "By Lemma 1.", "Lemma 1 ⟨1⟩3: refers to Lemma 1, which is the claim being proved"},
 		{"later claim", "By ⟨1⟩2.", "By Theorem 2.", "Lemma 1 ⟨1⟩3: refers to Theorem 2, which is not defined earlier"},
-		{"inner step of another", "Lemma 1 ⟨1⟩1.", "Lemma 1 ⟨1⟩2 ⟨2⟩1.", "Theorem 2: refers to Lemma 1 ⟨1⟩2 ⟨2⟩1, which is internal"},
+		{"inner step of another", "Lemma 1 ⟨1⟩1.", "Lemma 1 ⟨1⟩2 ⟨2⟩1.",
+			"Theorem 2: refers to Lemma 1 ⟨1⟩2 ⟨2⟩1, which is internal"},
 		{"prose", "Text, of Lemma 1", "Text, of Lemma 3", "the text: refers to Lemma 3 ⟨1⟩2 ⟨2⟩1, which does not exist"},
-		{"prose without claim", "Text, of Lemma 1", "Text, of", "the text: refers to ⟨1⟩2 without naming its lemma or theorem"},
+		{"prose without claim", "Text, of Lemma 1", "Text, of",
+			"the text: refers to ⟨1⟩2 without naming its lemma or theorem"},
 		{"bug", "FAILS AT: Lemma 1", "FAILS AT: Lemma 4", "bug: refers to Lemma 4 ⟨1⟩2 ⟨2⟩1, which does not exist"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -124,9 +127,10 @@ func TestParse(t *testing.T) {
 }
 
 func TestParseErrors(t *testing.T) {
+	const wantName = "expected CHECKED: followed by an obligation name in backquotes"
 	for text, want := range map[string]string{
-		"### Lemma 1\n\nCHECKED: nothing\n":                                     "expected CHECKED: followed by an obligation name in backquotes",
-		"### Lemma 1\n\nCHECKED: `open\n":                                       "expected CHECKED: followed by an obligation name in backquotes",
+		"### Lemma 1\n\nCHECKED: nothing\n":                                     wantName,
+		"### Lemma 1\n\nCHECKED: `open\n":                                       wantName,
 		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n- Two.\n":                           "step without a number",
 		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n* **⟨1⟩2.** Two.\n":                 "split into two lists",
 		"### Lemma 1\n\n- **⟨1⟩1.** One.\n\n  CHECKED: bare\n":                  "expected CHECKED: followed by",

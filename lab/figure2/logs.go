@@ -37,7 +37,8 @@ var (
 	}
 	Moved = Mistake{
 		Name: "entry sent with another index",
-		Rule: `Figure 13, lastIncludedIndex: "the snapshot replaces all entries up through and including this index"; later entries keep their indexes`,
+		Rule: `Figure 13, lastIncludedIndex: "the snapshot replaces all entries up through and including ` +
+			`this index"; later entries keep their indexes`,
 	}
 )
 
@@ -234,7 +235,8 @@ func (j *judge) sendsEntries(c *call, q AppendEntries) {
 		if first, ok := j.entries[p]; !ok {
 			j.entries[p] = command{e.Command, event{c.from, j.now}}
 		} else if first.text != e.Command {
-			j.depart(Overwritten, []int{first.at}, "%v sends %v as %v, which earlier held %v", id(c.from), e.Command, p, first.text)
+			j.depart(Overwritten, []int{first.at}, "%v sends %v as %v, which earlier held %v",
+				id(c.from), e.Command, p, first.text)
 		}
 	}
 }
