@@ -107,3 +107,12 @@ func TestWindowsEncodings(t *testing.T) {
 		}
 	}
 }
+
+func TestTextTraceLineEndings(t *testing.T) {
+	for _, end := range []string{"\n", "\r\n", "\r"} {
+		saved, err := render.ReadTrace(strings.NewReader("# comment" + end + "A" + end + "B"))
+		if err != nil || strings.Join(saved.Labels, ",") != "A,B" {
+			t.Errorf("line ending %q: trace %v, %v; want A and B", end, saved, err)
+		}
+	}
+}

@@ -151,7 +151,7 @@ func readJSON(b []byte) (*Saved, error) {
 
 func readLines(b []byte) ([]string, error) {
 	var labels []string
-	lines := bufio.NewScanner(bytes.NewReader(b))
+	lines := bufio.NewScanner(bytes.NewReader(bytes.ReplaceAll(b, []byte("\r"), []byte("\n"))))
 	for len(labels) <= maxTraceSteps && lines.Scan() {
 		line := strings.TrimSpace(lines.Text())
 		if line == "" || line[0] == '#' || line == "Init" && len(labels) == 0 {
