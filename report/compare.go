@@ -28,8 +28,8 @@ func (d *comparison) result(claimed, found any) {
 	d.named("result.coverage", claimed, found, "evaluations", "name", "count")
 }
 
-// behaviour compares a counterexample or witness. Replaying a finite trace validates it, so any trace of the same length
-// will do. Replay does not establish that a lasso is fair and violates its property, so a lasso must be the same.
+// behaviour compares a counterexample or witness. Replaying a finite trace validates it, so any trace of the same
+// length will do. Replay does not establish that a lasso is fair and violates its property, so it must be the same.
 func (d *comparison) behaviour(path string, claimed, found any) {
 	d.fields(path, claimed, found, "kind", "property", "loop")
 	sameSoFar := true

@@ -25,7 +25,8 @@ func put(dir, name string, content []byte) string {
 func writeReport(t *testing.T, dir string) error {
 	constants := must(twopc.Protocol.Constants(map[string]int{"rms": 1}, ""))
 	result := must(search(t.Context(), &twopc.Protocol, constants, explorer.CheckOptions{}))
-	return report.Write(t.Context(), dir, report.Subject{Entry: &twopc.Protocol, Constants: constants, Short: true}, result)
+	subject := report.Subject{Entry: &twopc.Protocol, Constants: constants, Short: true}
+	return report.Write(t.Context(), dir, subject, result)
 }
 
 func TestWriteKeepsOtherFiles(t *testing.T) {

@@ -16,8 +16,9 @@ import (
 // run repeats as much of the search as can be compared with the report. It returns an error only if ctx has ended.
 func (v *Verifier) run(ctx context.Context, c *claim) (Finding, error) {
 	if bits := c.Options.Bitstate; v.Memory > 0 && bits > v.Memory/2 {
-		return Finding{What: "run"}.abandon(fmt.Sprintf("not repeated: its bit-state array needs --mem %dMiB; the limit is %s",
-			(2*bits+1<<20-1)>>20, humanize.IBytes(v.Memory))), nil
+		why := fmt.Sprintf("not repeated: its bit-state array needs --mem %dMiB; the limit is %s",
+			(2*bits+1<<20-1)>>20, humanize.IBytes(v.Memory))
+		return Finding{What: "run"}.abandon(why), nil
 	}
 	if v.Quick {
 		return v.compareLevels(ctx, c, v.draw(c.levels()))

@@ -66,6 +66,7 @@ func (s *Subject) run(result *explorer.Result) (render.Run, error) {
 	shown := *result
 	shown.Workers, shown.Elapsed, shown.PeakRSS = 0, 0, 0
 	run := render.Run{Result: &shown, Constants: render.Constants(s.Entry, s.Constants), Bug: s.Constants.Bug}
+	run.Selected = s.Options.Properties != nil
 	err := run.Blame(s.Entry, s.Constants)
 	if s.Blind {
 		shown.Ledger.Notes = nil // they name the bug

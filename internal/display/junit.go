@@ -53,7 +53,8 @@ func JUnit(w io.Writer, suites ...Suite) error {
 	p.Linef("<testsuites>")
 	for _, s := range suites {
 		name := escape(s.Name)
-		p.Linef(`  <testsuite name="%s" tests="%d" failures="%d" errors="%d" skipped="%d">`, name, len(s.cases), s.count("failure"), s.count("error"), s.count("skipped"))
+		p.Linef(`  <testsuite name="%s" tests="%d" failures="%d" errors="%d" skipped="%d">`,
+			name, len(s.cases), s.count("failure"), s.count("error"), s.count("skipped"))
 		for _, c := range s.cases {
 			if c.element == "" {
 				p.Linef(`    <testcase name="%s" classname="%s"></testcase>`, escape(c.name), name)
