@@ -33,7 +33,7 @@ func TestLargestConstants(t *testing.T) {
 				}
 			}
 			out, errs := runExits(t, args)
-			for len(out) == 0 && rejectedConstants.MatchString(errs) && len(args) > fixed {
+			for len(out) == 0 && len(args) > fixed && rejectedConstants.MatchString(errs) {
 				args = args[:len(args)-2] // the constants conflict, so the last one keeps its default
 				out, errs = runExits(t, args)
 			}
@@ -62,4 +62,5 @@ func runExits(t *testing.T, args []string) (stdout []byte, stderr string) {
 	return stdout, errs.String()
 }
 
-var rejectedConstants = regexp.MustCompile(`^mcheck: model .*\n.*exited with (2|10), `)
+// rejectedConstants matches an error about the values of constants, but not a panic or a crash.
+var rejectedConstants = regexp.MustCompile(`^mcheck: model .*(expected|at most) .*\n.*exited with (1|2|10), `)
