@@ -30,6 +30,10 @@ linters:
       # old and new are the states before and after a step, as x and x' in TLA+.
       - linters: [revive]
         text: redefinition of the built-in function new
+      # One Deprecated comment covers each group of aliases.
+      - linters: [revive]
+        path: deprecated\.go$
+        text: exported type \w+ should have comment
 
 issues:
   max-issues-per-linter: 0

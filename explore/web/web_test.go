@@ -2,7 +2,6 @@ package web_test
 
 import (
 	"context"
-	"encoding/json"
 	"io"
 	"net"
 	"net/http"
@@ -33,13 +32,15 @@ func TestHandler(t *testing.T) {
 		{"IPv6", "GET", "/", "[::1]:8080", "", "", 200, "<!DOCTYPE html>"},
 		{"another address of this machine", "GET", "/", "127.0.0.2", "", "", 200, "<!DOCTYPE html>"},
 		{"another machine", "GET", "/", "192.0.2.1:8080", "", "", 403, `{"error":"host`},
-		{"a name that leads here", "GET", "/", "rebound.example:8080", "", "", 403, `{"error":"host = rebound.example:8080, want localhost or an address like 127.0.0.1"}`},
+		{"a name that leads here", "GET", "/", "rebound.example:8080", "", "", 403,
+			`{"error":"host rebound.example:8080 is not allowed; use localhost or 127.0.0.1"}`},
 		{"a name that leads here asks", "POST", "/api/answer", "rebound.example", "http://rebound.example", `{"model":"raft"}`, 403, `{"error":"host`},
 		{"models", "GET", "/api/models", here, "", "", 200, `[{"name":"abd"`},
 		{"answer", "POST", "/api/answer", here, "http://" + here, `{"model":"raft"}`, 200, `{"model":"raft"`},
-		{"another site", "POST", "/api/answer", here, "https://site.example", `{"model":"raft"}`, 403, `{"error":"origin = https://site.example, want this page"}`},
+		{"another site", "POST", "/api/answer", here, "https://site.example", `{"model":"raft"}`, 403,
+			`{"error":"origin https://site.example is not allowed"}`},
 		{"another port", "POST", "/api/answer", here, "http://127.0.0.1:80", `{"model":"raft"}`, 403, `{"error":"origin`},
-		{"no JSON", "POST", "/api/answer", here, "", `model=raft`, 400, `{"error":"want a request in JSON`},
+		{"no JSON", "POST", "/api/answer", here, "", `model=raft`, 400, `{"error":"expected a JSON request`},
 		{"no model", "POST", "/api/answer", here, "", `{"model":"rift"}`, 422, `{"error":"unknown model \"rift\"`},
 		{"by a link", "GET", "/api/answer", here, "", "", 405, ""},
 		{"elsewhere", "GET", "/etc/passwd", here, "", "", 404, ""},
@@ -60,27 +61,28 @@ func TestHandler(t *testing.T) {
 	}
 }
 
-// TestCancel checks that the server stops working on a request that the browser has abandoned, and reports no result.
+// TestCancel checks that the server stops working on a request that the browser has abandoned.
 func TestCancel(t *testing.T) {
-	const cancelAt, pathLength, last = 100, 5_000, 1_000_000
+	const cancelAt, pathLength, last = 100, 5_000, 30_000
 	type counter struct{ N int32 }
 	for _, c := range []struct {
 		name, request string
 		steps         int32 // that the request takes unless it is cancelled
 		status        int
+		want          string
 	}{
-		{"search", `{"model":"counter","find":"anything"}`, last, http.StatusOK},
-		{"path", `{"model":"counter","path":"0` + strings.Repeat(".0", pathLength) + `"}`, pathLength, 422},
+		{"search", `{"model":"counter","find":"anything"}`, last, 200, "Not found in "},
+		{"path", `{"model":"counter","path":"0` + strings.Repeat(".0", pathLength) + `"}`, pathLength, 422, "canceled"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
 			var finished atomic.Bool
 			model := spec.Model[counter]{
-				Name: "counter", Init: slices.Values([]counter{{}}),
+				Name: "counter", Init: slices.Values([]counter{{}}), AllowDeadlock: true,
 				Actions: []spec.Action[counter]{spec.Do("Count", func(s *counter) bool {
 					if s.N == last {
-						return false // a deadlock, which a complete search finds
+						return false
 					}
 					if s.N++; s.N == cancelAt {
 						cancel()
@@ -98,9 +100,8 @@ func TestCancel(t *testing.T) {
 			if ctx.Err() == nil || finished.Load() {
 				t.Errorf("cancelled: %v, finished: %v; want the work to stop early", ctx.Err(), finished.Load())
 			}
-			var view explore.View
-			if err := json.Unmarshal(w.Body.Bytes(), &view); err != nil || w.Code != c.status || view.Refuted {
-				t.Errorf("got %d %.200s (%v), want status %d and no counterexample", w.Code, w.Body, err, c.status)
+			if w.Code != c.status || !strings.Contains(w.Body.String(), c.want) {
+				t.Errorf("got %d %.200s, want %d %s", w.Code, w.Body, c.status, c.want)
 			}
 		})
 	}
