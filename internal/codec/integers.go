@@ -130,6 +130,7 @@ type lane struct {
 	off    uintptr
 	signed uint64    // the bits of signed integers
 	masks  [2]uint64 // by Magnitude
+	halves []uint64  // masks[Large], by integer
 }
 
 // Integers returns the integers of the layout's values.
@@ -197,6 +198,7 @@ func (s *Integers) addLanes(r, part *region, base uintptr) {
 		l := &r.lanes[len(r.lanes)-1]
 		shift := 8 * (at - l.off) // little endian
 		l.masks[Large] |= f.mask(Large) << shift
+		l.halves = append(l.halves, f.mask(Large)<<shift)
 		l.masks[NearLimit] |= f.mask(NearLimit) << shift
 		if f.Signed {
 			l.signed |= f.mask(Large) << shift
@@ -264,14 +266,19 @@ func (r *region) any(m Magnitude, p unsafe.Pointer, n int) bool {
 }
 
 // SumOfLarge hashes the upper halves of the Large integers of the value at p. It is 0 if there are none. The hash is
-// a sum, so the difference of two depends only on the words that differ.
+// a sum, so the difference of two depends only on the integers that differ.
 func (s *Integers) SumOfLarge(p unsafe.Pointer) uint64 { return s.root.sum(p, 0) }
 
 func (r *region) sum(p unsafe.Pointer, salt uint64) (sum uint64) {
 	for i := range r.lanes {
 		l := &r.lanes[i]
-		if x := l.high(Large, loadInteger(unsafe.Add(p, l.off), r.width)); x != 0 {
-			sum += Mix(x, salt+uint64(l.off))
+		x := loadInteger(unsafe.Add(p, l.off), r.width)
+		high := l.high(Large, x)
+		for k := 0; high != 0; k++ {
+			if half := l.halves[k]; high&half != 0 {
+				sum += Mix(x&half, salt+uint64(l.off)*wordSize+uint64(k))
+				high &^= half
+			}
 		}
 	}
 	for _, part := range r.slices {
