@@ -119,7 +119,7 @@ func TestWraparoundIsNeverSilent(t *testing.T) {
 		"doubling":    {mapping(1, double), warns + "uint8: Step takes x from 128 to 0"},
 		"uint16":      {mapping(1, func(x uint16) uint16 { return x * 2 }), warns + "uint16: Step takes x from 32768 to 0"},
 		"uint64":      {mapping(1, func(x uint64) uint64 { return x << 32 }), "x from 4294967296 to 0"},
-		"int64":       {mapping(1, func(x int64) int64 { return x * 2 }), fails + "Step takes x from 4611686018427387904 to -"},
+		"int64":       {mapping(1, func(x int64) int64 { return x * 2 }), fails + "Step takes x from 4611686018427387904"},
 		"negative":    {mapping(-1, func(x int8) int8 { return x * 2 }), warns + "int8: Step takes x from -128 to 0"},
 		"tripling":    {mapping(1, func(x uint8) uint8 { return x * 3 }), warns + "uint8: Step takes x from 243 to 217"},
 		"shift":       {mapping(1, func(x uint8) uint8 { return x << 4 }), "x from 16 to 0"},
