@@ -92,7 +92,7 @@ func TestActionByReflection(t *testing.T) {
 		return !reflect.DeepEqual(old.Net, s.Net)
 	})
 	r := search(t, m)
-	if r.Ledger.TransitionCache == nil || !strings.Contains(r.Ledger.TransitionCache.Dropped, "something else with the same nodes") {
+	if r.Ledger.TransitionCache == nil || !strings.Contains(r.Ledger.TransitionCache.Dropped, "behaved differently") {
 		t.Errorf("remembered: %+v", r.Ledger.TransitionCache)
 	}
 	if r.Distinct != want.Distinct || r.Depth != want.Depth || r.Generated >= want.Generated {

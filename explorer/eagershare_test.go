@@ -120,7 +120,7 @@ func TestBlankMayNotWrite(t *testing.T) {
 			*m.Log.At(1) = 0
 		}
 	})
-	if err == nil || !strings.Contains(err.Error(), `reduction "who has written may not have" writes into a sequence`) {
+	if err == nil || !strings.Contains(err.Error(), `reduction "who has written may not have" modifies a sequence`) {
 		t.Errorf("error %v, want that the reduction writes where it may not", err)
 	}
 	result, err := check(func(m *scroll, _, _ *writer) { m.Log = spec.Seq[uint8]{} })

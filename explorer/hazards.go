@@ -3,6 +3,8 @@ package explorer
 import (
 	"cmp"
 	"slices"
+
+	"github.com/mcheck/mcheck/internal/overflow"
 )
 
 // hazards records what a search has seen that could make its verdict unsound. It is part of the counts: workers fill
@@ -11,6 +13,7 @@ type hazards struct {
 	nearLimit    bool              // a state has an integer near a limit of its type
 	identityRead bool              // a state property has read the identity of an element of a symmetric domain
 	overflows    []overflowWarning // at most one per field, sorted by field
+	moves        []overflow.Move   // how steps have changed large integers; a sample once merged
 }
 
 // overflowWarning describes a step that may overflow a field.
@@ -24,6 +27,9 @@ type overflowWarning struct {
 func (h *hazards) add(other *hazards) {
 	h.nearLimit = h.nearLimit || other.nearLimit
 	h.identityRead = h.identityRead || other.identityRead
+	if len(other.moves) > 0 {
+		h.moves = overflow.Sample(append(h.moves, other.moves...))
+	}
 	for _, o := range other.overflows {
 		h.addOverflow(o)
 	}

@@ -21,7 +21,7 @@ func TestEngineCatchesUpdateBeforeGuard(t *testing.T) {
 			s.At = 9
 		}
 		return false
-	})), "Hasty", "disabled Hasty changed the state: guards come before updates", []int{1, 2, 3})
+	})), "Hasty", "disabled Hasty changed the state: an action that returns false", []int{1, 2, 3})
 }
 
 func TestEngineCatchesGlobalCounter(t *testing.T) {
@@ -43,7 +43,7 @@ func TestEngineCatchesGlobalGuard(t *testing.T) {
 		}
 		s.At = 100
 		return true
-	})), "Once", "Once was enabled and is no longer in the same state", []int{1, 2, 3})
+	})), "Once", "Once was first enabled and then disabled in the same state", []int{1, 2, 3})
 }
 
 func TestEngineCatchesInvariantThatUpdates(t *testing.T) {

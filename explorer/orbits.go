@@ -29,7 +29,7 @@ func (w *worker) watchProperties() {
 // checkSymmetry is called after the parent was expanded. imaged says that its outcomes were collected, to be compared
 // with a sample of its permutations. The parent is changed.
 func (w *worker) checkSymmetry(state []byte, imaged bool) {
-	if w.readIdentity() || w.search.totals.hazards.identityRead || w.identity.Built() {
+	if w.readIdentity() || w.search.totals.hazards.identityRead || w.identity.PositionsKnown() {
 		w.compareOrbit(state)
 		w.Load(state)
 	}
@@ -46,7 +46,7 @@ func (w *worker) compareOrbit(state []byte) {
 	w.Load(state)
 	w.outcomes.collect(w)
 	read := w.identity.Take()
-	if w.identity.Built() {
+	if w.identity.PositionsKnown() {
 		read = machine.PositionRead
 	}
 	if read == machine.NoRead {

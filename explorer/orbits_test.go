@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
@@ -89,10 +90,32 @@ func TestNumberInATable(t *testing.T) {
 	}
 }
 
+// A table counts even if it is filled on first use, and after an earlier check with the same index type.
+func TestNumberInALateTable(t *testing.T) {
+	defer explorer.SetStrictStates(explorer.SetStrictStates(0))
+	type late struct{ spec.Index }
+	d := spec.NewDomain[late](3)
+	rank := sync.OnceValue(func() map[late]int {
+		table := map[late]int{}
+		for p := range d.All() {
+			table[p] = d.Number(p)
+		}
+		return table
+	})
+	for k := range 4 { // no element has the number 0
+		m := cornered(d, "action", func(p late) bool { return k > 0 && rank()[p] == k })
+		r, err := explorer.Check(t.Context(), m, explorer.CheckOptions{})
+		if err != nil || (r.Verdict == explorer.Violated) != (k > 0) {
+			t.Errorf("element %d: %+v, %v", k, r, err)
+		}
+	}
+}
+
 func TestNameThatMatters(t *testing.T) {
 	defer explorer.SetStrictStates(explorer.SetStrictStates(0))
 	for _, name := range []string{"1", "2", "3"} {
-		m := cornered(spec.NewDomain[seat](3), "action", func(p seat) bool { return spec.Name("", p) == name })
+		type named struct{ spec.Index } // whose numbers no other test reads
+		m := cornered(spec.NewDomain[named](3), "action", func(p named) bool { return spec.Name("", p) == name })
 		_, err := explorer.Check(t.Context(), m, explorer.CheckOptions{})
 		if err == nil || !strings.Contains(err.Error(), "does not hold: Break treats") {
 			t.Errorf("element %s: error %v", name, err)

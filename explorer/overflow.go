@@ -1,6 +1,12 @@
 package explorer
 
-import "github.com/mcheck/mcheck/internal/reduction"
+import (
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/overflow"
+	"github.com/mcheck/mcheck/internal/parents"
+	"github.com/mcheck/mcheck/internal/reduction"
+)
 
 // This file decides from which states the steps are examined for overflows that the check of each step misses. That
 // takes longer than to expand them. So it is done for all states only once an integer has come near a limit of its
@@ -20,7 +26,7 @@ func (w *worker) watchLimits() {
 	}
 }
 
-// examineOverflows examines the steps from the parent, whose encoding is state. It panics if one overflows for certain.
+// examineOverflows examines the steps from the parent, whose encoding is state.
 func (w *worker) examineOverflows(state []byte) {
 	if w.overflows == nil {
 		w.overflows = w.search.machine.NewOverflowDetector()
@@ -29,10 +35,35 @@ func (w *worker) examineOverflows(state []byte) {
 		w.overflows.Reset(w.batch, w.parent < thoroughOverflowStates)
 		w.batch = 0
 	}
-	for _, o := range w.overflows.Examine(state) {
-		if o.Certain {
-			panic(&reduction.ImpureError{What: o.Text})
+	h := &w.counts.hazards
+	moves, found := w.overflows.Examine(state)
+	for _, o := range found {
+		h.addOverflow(overflowWarning{field: o.Field, depth: w.depth, text: o.Text})
+	}
+	for _, m := range moves {
+		m.Depth, m.Parent = w.depth, w.parent
+		if len(h.moves) == cap(h.moves) && len(h.moves) >= unsampledMoves {
+			h.moves = overflow.Sample(h.moves)
+			h.moves = slices.Grow(h.moves, len(h.moves)+unsampledMoves)
 		}
-		w.counts.hazards.addOverflow(overflowWarning{field: o.Field, depth: w.depth, text: o.Text})
+		h.moves = append(h.moves, m)
+	}
+}
+
+// unsampledMoves is how many moves a worker collects before it reduces them to a sample.
+const unsampledMoves = 1 << 12
+
+// judgeOverflows turns the moves that the search has seen into warnings. An overflow that is certain is a failure of
+// the model, unless there is a counterexample: that is worth having, and the warning appears with it.
+func (s *search) judgeOverflows() {
+	violated := slices.ContainsFunc(s.findings, func(f finding) bool { return !f.witness })
+	for _, o := range s.machine.Overflows(s.totals.hazards.moves) {
+		s.totals.hazards.addOverflow(overflowWarning{field: o.Field, depth: o.Depth, text: o.Text})
+		if o.Certain && !violated && !s.broken() {
+			s.failure = &failure{parent: o.Parent, cause: &reduction.ImpureError{What: o.Text}}
+			if s.opts.Order == Simulate { // later walks have reused the ordinal
+				s.failure.parent = parents.None
+			}
+		}
 	}
 }

@@ -105,7 +105,7 @@ func TestReceive(t *testing.T) {
 	post := spec.ForAll2("Post", nodes.Pairs(), func(s *depots, from, to node) bool { s.Bag.Send(parcel{from, to, 0}); return true })
 	base := spec.Model[depots]{Name: "depots", Domains: []spec.AnyDomain{nodes}, Init: spec.Only(depots{})}
 	for want, change := range map[string]func(*spec.Model[depots]){
-		"message abstraction is about one kind of node": func(m *spec.Model[depots]) {
+		"cannot be combined with Model.Network": func(m *spec.Model[depots]) {
 			m.Network = &spec.Network[depots, node, depot, parcel]{}
 			m.Actions = []spec.Action[depots]{receive(bag)}
 		},

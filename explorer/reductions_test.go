@@ -93,7 +93,7 @@ func TestRuleIsCertified(t *testing.T) {
 // another node, and yet it is another node's state that it changes.
 func TestRuleMustKeepTheEnds(t *testing.T) {
 	s := fate(t, greeters(abstraction{Name: "to oneself", Normalize: func(m *greeting, _, _ *friendState) { m.To = m.From }}))
-	if s.Used || !strings.Contains(s.Basis, "must not change the receiver") {
+	if s.Used || !strings.Contains(s.Basis, "must keep the receiver") {
 		t.Errorf("used = %v, %s; want it refuted", s.Used, s.Basis)
 	}
 }
@@ -110,7 +110,7 @@ func TestRuleMayForgetTheSender(t *testing.T) {
 		out.Send(greeting{From: m.To, To: m.From})
 		return true
 	})
-	if s := fate(t, m); s.Used || !strings.Contains(s.Basis, "another effect") {
+	if s := fate(t, m); s.Used || !strings.Contains(s.Basis, "changes the effect") {
 		t.Errorf("used = %v, %s; want it refuted, since the receiver answers", s.Used, s.Basis)
 	}
 }
@@ -123,7 +123,7 @@ func TestRuleForgetsTheSenderTooLate(t *testing.T) {
 			m.From = m.To
 		}
 	}}
-	if s := fate(t, greeters(late)); s.Used || !strings.Contains(s.Basis, "no longer to the same effect") {
+	if s := fate(t, greeters(late)); s.Used || !strings.Contains(s.Basis, "gives a different result") {
 		t.Errorf("used = %v, %s; want it refuted", s.Used, s.Basis)
 	}
 }
@@ -190,7 +190,7 @@ func TestMissingWitnessNeedsCertificate(t *testing.T) {
 			return false
 		}),
 	}
-	if s := fate(t, m); s.Used || !strings.Contains(s.Basis, "another effect") {
+	if s := fate(t, m); s.Used || !strings.Contains(s.Basis, "changes the effect") {
 		t.Errorf("used = %v, %s; want it refuted", s.Used, s.Basis)
 	}
 }

@@ -259,13 +259,13 @@ func TestMappingErrors(t *testing.T) {
 				return chosen{last(3)}
 			}
 			return chosen{}
-		}, "the mapping of Refined returned a value that is no state of choice: element 3 of friend, of which there are 2, in [friend: f3]"},
+		}, "the mapping of Refined returned a value that is not a state of choice: element 3 of friend, whose domain has size 2, in [friend: f3]"},
 		{"not type-correct", func(s *vertex) chosen {
 			if s.At == 2 {
 				return chosen{last(2)}
 			}
 			return chosen{}
-		}, "the mapping of Refined returned a value that is no state of choice: f2 is never chosen, in [friend: f2]"},
+		}, "the mapping of Refined returned a value that is not a state of choice: f2 is never chosen, in [friend: f2]"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			m := graph{init: []int{0}, edges: chain(0, 3), deadlock: true}.model()

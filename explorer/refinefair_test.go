@@ -62,8 +62,8 @@ func TestFairnessOfIgnoresBounds(t *testing.T) {
 func TestFairnessOfRefused(t *testing.T) {
 	for want, fair := range map[string][]spec.Fairness{
 		"has no fairness": nil,
-		"fairness WFEach(Go), want WF or SF of whole actions": {spec.WFEach("Go")},
-		`unknown action "Stop"`:                               {spec.WF("Stop")},
+		"fairness WFEach(Go) is not supported; use WF or SF of whole actions": {spec.WFEach("Go")},
+		`unknown action "Stop"`: {spec.WF("Stop")},
 	} {
 		y := system{init: []int{0}, acts: []act{{"Go", [][2]int{{0, 1}}}}}
 		above := y

@@ -56,23 +56,23 @@ func TestHistoryKeepsReductionsSound(t *testing.T) {
 			if step.Action == "Receive" {
 				new.Count++
 			}
-		}, 2, "history that records Receive reads the network"},
+		}, 2, "the history recorder for Receive reads the network"},
 		{"answered", func(_, new *remembering, step spec.Step) {
 			if step.Action == "Answer" {
 				new.Count++
 			}
-		}, 1, "history that records Answer reads the network"}, // one of the two answers is no new message
+		}, 1, "the history recorder for Answer reads the network"}, // one of the two answers is no new message
 		{"the message", func(_, new *remembering, step spec.Step) {
 			if step.Action == "Receive" && step.Args()[0].(greeting).From != (friend{}) {
 				new.Count++
 			}
-		}, 2, "history that records Receive reads the network"},
+		}, 2, "the history recorder for Receive reads the network"},
 		{"the label", func(_, new *remembering, step spec.Step) {
 			if strings.HasPrefix(step.Label(), "Receive({f1") {
 				new.Count++
 			}
-		}, 1, "history that records Receive reads the network"},
-		{"messages", func(_, new *remembering, _ spec.Step) { new.Count = int8(new.Messages.Len()) }, 2, "history that records Greet reads the network"},
+		}, 1, "the history recorder for Receive reads the network"},
+		{"messages", func(_, new *remembering, _ spec.Step) { new.Count = int8(new.Messages.Len()) }, 2, "the history recorder for Greet reads the network"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			for _, reductions := range [][]abstraction{{}, {finished}} {
@@ -127,7 +127,7 @@ func TestHistoryKnowsTheHandler(t *testing.T) {
 	if err != nil || r.Verdict != explorer.Holds {
 		t.Fatalf("%v, %+v", err, r)
 	}
-	if s := r.Ledger.Reductions[1]; s.Name != anonymous.Name || !strings.Contains(s.Basis, "another effect") {
+	if s := r.Ledger.Reductions[1]; s.Name != anonymous.Name || !strings.Contains(s.Basis, "changes the effect") {
 		t.Errorf("%+v, want it refuted", s)
 	}
 }
@@ -165,9 +165,9 @@ func TestHistoryIsRefused(t *testing.T) {
 		friendsState
 	}
 	for want, m := range map[string]spec.Checkable{
-		"the first field of explorer_test.elsewhere has to be explorer_test.friendsState": spec.WithHistory(greeters(), func(_, _ *elsewhere, _ spec.Step) {}),
-		"the function that records it is nil":                                             spec.WithHistory[remembering](greeters(), nil),
-		"history that records Greet changed the state of the model":                       spec.WithHistory(greeters(), func(_, new *remembering, _ spec.Step) { new.Messages = spec.Messages[greeting]{} }),
+		"the first field of explorer_test.elsewhere must be explorer_test.friendsState": spec.WithHistory(greeters(), func(_, _ *elsewhere, _ spec.Step) {}),
+		"the recording function is nil":                                 spec.WithHistory[remembering](greeters(), nil),
+		"the history recorder for Greet changed the state of the model": spec.WithHistory(greeters(), func(_, new *remembering, _ spec.Step) { new.Messages = spec.Messages[greeting]{} }),
 	} {
 		if _, err := explorer.Check(context.Background(), m, explorer.CheckOptions{}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)

@@ -30,7 +30,7 @@ func (s *search) result() (*Result, error) {
 	case Simulate:
 		r.Distinct = 0
 	}
-	if s.failure != nil {
+	if s.judgeOverflows(); s.failure != nil {
 		return nil, s.modelError()
 	}
 	err := s.violations(r)

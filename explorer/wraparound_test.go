@@ -116,20 +116,22 @@ func TestWraparoundIsNeverSilent(t *testing.T) {
 		model spec.Checkable
 		want  string
 	}{
-		"doubling":    {mapping(1, double), warns + "uint8: Step takes x from 128 to 0"},
-		"uint16":      {mapping(1, func(x uint16) uint16 { return x * 2 }), warns + "uint16: Step takes x from 32768 to 0"},
-		"uint64":      {mapping(1, func(x uint64) uint64 { return x << 32 }), "x from 4294967296 to 0"},
-		"int64":       {mapping(1, func(x int64) int64 { return x * 2 }), fails + "Step takes x from 4611686018427387904"},
-		"negative":    {mapping(-1, func(x int8) int8 { return x * 2 }), warns + "int8: Step takes x from -128 to 0"},
-		"tripling":    {mapping(1, func(x uint8) uint8 { return x * 3 }), warns + "uint8: Step takes x from 243 to 217"},
-		"shift":       {mapping(1, func(x uint8) uint8 { return x << 4 }), "x from 16 to 0"},
-		"square":      {mapping(2, func(x uint8) uint8 { return x * x }), "x from 16 to 0"},
-		"fixed point": {mapping(1, func(x uint8) uint8 { return 2*x + 1 }), "sets x to 255 when x is 255"},
-		"by half":     {mapping(64, func(x uint8) uint8 { return x * 3 / 2 }), "x from 96 to 16"},
-		"capped late": {mapping(1, func(x uint8) uint8 { return min(x*2, 200) }), "x from 128 to 0"},
-		"deposit":     {mapping(0, func(x int8) int8 { return x + 50 }), fails + "Step takes x from 100 to -106"},
-		"withdrawal":  {mapping(0, func(x int8) int8 { return x - 50 }), fails + "Step takes x from -100 to 106"},
-		"large term":  {mapping(0, func(x uint8) uint8 { return x + 100 }), "x from 200 to 44"},
+		"doubling":     {mapping(1, double), warns + "uint8: Step takes x from 128 to 0"},
+		"uint16":       {mapping(1, func(x uint16) uint16 { return x * 2 }), warns + "uint16: Step takes x from 32768 to 0"},
+		"uint64":       {mapping(1, func(x uint64) uint64 { return x << 32 }), "x from 4294967296 to 0"},
+		"int64":        {mapping(1, func(x int64) int64 { return x * 2 }), fails + "Step takes x from 4611686018427387904"},
+		"negative":     {mapping(-1, func(x int8) int8 { return x * 2 }), warns + "int8: Step takes x from -128 to 0"},
+		"tripling":     {mapping(1, func(x uint8) uint8 { return x * 3 }), warns + "uint8: Step takes x from 243 to 217"},
+		"shift":        {mapping(1, func(x uint8) uint8 { return x << 4 }), "x from 16 to 0"},
+		"square":       {mapping(2, func(x uint8) uint8 { return x * x }), "x from 16 to 0"},
+		"fixed point":  {mapping(1, func(x uint8) uint8 { return 2*x + 1 }), "sets x to 255 when x is 255"},
+		"by half":      {mapping(64, func(x uint8) uint8 { return x * 3 / 2 }), "x from 96 to 16"},
+		"capped below": {mapping(1, func(x int8) int8 { return max(1, min(x*2, 100)) }), "x from 64 to 1"},
+		"exponent":     {stepping(pair{}, func(s *pair) { s.A = min(s.A+1, 12); s.B = 1 << s.A }), "b from 128 to 0"},
+		"capped late":  {mapping(1, func(x uint8) uint8 { return min(x*2, 200) }), "x from 128 to 0"},
+		"deposit":      {mapping(0, func(x int8) int8 { return x + 50 }), fails + "Step takes x from 100 to -106"},
+		"withdrawal":   {mapping(0, func(x int8) int8 { return x - 50 }), fails + "Step takes x from -100 to 106"},
+		"large term":   {mapping(0, func(x uint8) uint8 { return x + 100 }), "x from 200 to 44"},
 		"underflow": {
 			mapping(3, func(x uint8) uint8 { return x - 50 }, func(x uint8) bool { return x < 10 }), "x from 3 to 209",
 		},
@@ -172,26 +174,25 @@ func TestNoWraparound(t *testing.T) {
 	below := func(n uint8) func(uint8) bool { return func(x uint8) bool { return x < n } }
 	reset := mapping(1, double, below(128))
 	reset.Actions = append(reset.Actions, spec.Do("Reset", func(s *holding[uint8]) bool { s.X = 1; return true }))
+	independent := stepping(pair{}, func(s *pair) { s.A = min(s.A+1, 200) })
+	independent.Actions = append(independent.Actions, spec.Do("B", func(s *pair) bool { s.B = (s.B + 1) % 70; return true }))
 	for name, m := range map[string]spec.Checkable{
-		"counter":    mapping(0, increment, below(255)),
-		"reset":      reset,
-		"ring":       mapping(0, func(x uint8) uint8 { return (x + 1) % 200 }),
-		"reload":     mapping(0, func(x uint8) uint8 { return min(x-1, 200) }),
-		"halving":    mapping(200, func(x uint8) uint8 { return x / 2 }),
-		"mirror":     mapping(40, func(x uint8) uint8 { return 200 - x }),
-		"growth":     mapping(16, func(x uint8) uint8 { return x + x/8 }, below(226)),
-		"withdrawal": mapping(250, func(x uint8) uint8 { return x - 200 }, func(x uint8) bool { return x >= 200 }),
-		"negation":   mapping(80, func(x int8) int8 { return -x }),
-		"infinity":   mapping(math.MaxInt64, func(x int64) int64 { return min(x, 3) }),
-		"sentinel":   inSeq(255, func(x uint8) uint8 { return min(x, 2) }),
-		"remainder":  stepping(pair{}, func(s *pair) { s.A, s.B = min(s.A+1, 220), s.A%10 }),
-		"sum":        stepping([3]uint8{200, 20}, func(s *[3]uint8) { s[2] = s[0] + s[1] }),
-		"swap":       stepping(pair{200, 40}, func(s *pair) { s.A, s.B = s.B, s.A }),
-		"tagged":     stepping(tagged{1, spec.SeqOf[uint8](0)}, func(s *tagged) { s.X *= 2; *s.Log.At(1)++ }),
-		"bits":       inSeq(spec.Bits(1), func(b spec.Bits) spec.Bits { return b << 1 }),
-		"panic in a probe": mapping(128, func(x uint8) uint8 {
-			return map[uint8]*holding[uint8]{128: {64}, 64: {128}}[x].X
-		}),
+		"counter":     mapping(0, increment, below(255)),
+		"reset":       reset,
+		"ring":        mapping(0, func(x uint8) uint8 { return (x + 1) % 200 }),
+		"halving":     mapping(200, func(x uint8) uint8 { return x / 2 }),
+		"mirror":      mapping(40, func(x uint8) uint8 { return 200 - x }),
+		"growth":      mapping(16, func(x uint8) uint8 { return x + x/8 }, below(226)),
+		"negation":    mapping(80, func(x int8) int8 { return -x }),
+		"infinity":    mapping(math.MaxInt64, func(x int64) int64 { return min(x, 3) }),
+		"remainder":   stepping(pair{}, func(s *pair) { s.A, s.B = min(s.A+1, 220), s.A%10 }),
+		"swap":        stepping(pair{200, 40}, func(s *pair) { s.A, s.B = s.B, s.A }),
+		"tagged":      stepping(tagged{1, spec.SeqOf[uint8](0)}, func(s *tagged) { s.X *= 2; *s.Log.At(1)++ }),
+		"bits":        inSeq(spec.Bits(1), func(b spec.Bits) spec.Bits { return b << 1 }),
+		"short ring":  mapping(0, func(x uint8) uint8 { return (x + 1) % 65 }),
+		"backoff":     mapping(1, func(x uint8) uint8 { return max(1, x*2%128) }),
+		"countdown":   mapping(255, func(x uint8) uint8 { return x - 1 }, func(x uint8) bool { return x > 0 }),
+		"independent": independent,
 	} {
 		if got := overflowsOf(t, m, explorer.CheckOptions{}); got != "" {
 			t.Errorf("%s: %s", name, got)
@@ -202,8 +203,12 @@ func TestNoWraparound(t *testing.T) {
 // TestResetIsNoError: these models do not overflow, but behave as if they did.
 func TestResetIsNoError(t *testing.T) {
 	for name, m := range map[string]spec.Checkable{
-		"unsigned": mapping(1, func(x uint8) uint8 { return uint8(int(x) * 2 % 256) }),
-		"seq":      inSeq(0, func(x uint8) uint8 { return uint8((int(x) + 1) % 256) }),
+		"unsigned":   mapping(1, func(x uint8) uint8 { return uint8(int(x) * 2 % 256) }),
+		"sum":         stepping([3]uint8{200, 20}, func(s *[3]uint8) { s[2] = s[0] + s[1] }),
+		"reload":     mapping(0, func(x uint8) uint8 { return min(x-1, 200) }),
+		"withdrawal": mapping(250, func(x uint8) uint8 { return x - 200 }, func(x uint8) bool { return x >= 200 }),
+		"sentinel":   inSeq(255, func(x uint8) uint8 { return min(x, 2) }),
+		"seq":        inSeq(0, func(x uint8) uint8 { return uint8((int(x) + 1) % 256) }),
 		"signed": mapping(1, func(x int8) int8 {
 			if x >= 64 || x < 0 {
 				return math.MinInt8
@@ -214,6 +219,19 @@ func TestResetIsNoError(t *testing.T) {
 		if got := overflowsOf(t, m, explorer.CheckOptions{}); !strings.HasPrefix(got, "possible overflow") {
 			t.Errorf("%s: got %q, want a warning", name, got)
 		}
+	}
+}
+
+// A model's code need not be defined on unreachable states, so the search must not run it there.
+func TestOnlyReachableStatesAreExamined(t *testing.T) {
+	m := mapping(128, func(x uint8) uint8 {
+		if x != 128 && x != 100 {
+			t.Errorf("the action was called with %d", x)
+		}
+		return 228 - x
+	})
+	if got := overflowsOf(t, m, explorer.CheckOptions{}); got != "" {
+		t.Error(got)
 	}
 }
 
@@ -254,10 +272,11 @@ func TestRareWraparound(t *testing.T) {
 }
 
 // TestWraparoundAgainstIntegers compares random steps x*factor + term on a narrow type with the same steps on int. A
-// model is reported if it overflows, and not if a guard or the arithmetic keeps it in range.
+// model is reported if it overflows after two steps from large values, which show its arithmetic. It is not if it stays
+// in range and no step moves by half the range or more.
 func TestWraparoundAgainstIntegers(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	for range 60 {
+	for range 300 {
 		compareWithInt[uint8](t, r, 0, math.MaxUint8)
 		compareWithInt[int8](t, r, math.MinInt8, math.MaxInt8)
 	}
@@ -268,13 +287,22 @@ func compareWithInt[T uint8 | int8](t *testing.T, r *rand.Rand, least, greatest 
 	first, factor, term := least+r.IntN(256), max(1, r.IntN(12)-3), r.IntN(121)-60
 	guarded := r.IntN(3) == 0
 	fits := func(x int) bool { return least <= x*factor+term && x*factor+term <= greatest }
-	overflows := false
-	for x, n := first, 0; n < 256 && !guarded && !overflows; x, n = x*factor+term, n+1 {
-		overflows = !fits(x)
+	overflows, jumps, shown := false, false, 0
+	for x, n := first, 0; n < 256; x, n = x*factor+term, n+1 {
+		if !fits(x) {
+			overflows = !guarded
+			break
+		}
+		jumps = jumps || max(x*factor+term-x, x-x*factor-term) >= 128
+		if x >= 16 || x < -16 {
+			shown++
+		}
 	}
 	m := mapping(spec.SeqOf(T(first)), func(s spec.Seq[T]) spec.Seq[T] { return spec.SeqOf(s.Head()*T(factor) + T(term)) },
 		func(s spec.Seq[T]) bool { return !guarded || fits(int(s.Head())) })
-	if got := overflowsOf(t, m, explorer.CheckOptions{Options: explorer.Options{Workers: 1}}); overflows != (got != "") {
+	got := overflowsOf(t, m, explorer.CheckOptions{Options: explorer.Options{Workers: 1}})
+	missed, accused := overflows && shown >= 2 && got == "", !overflows && strings.HasPrefix(got, "error")
+	if missed || accused || !overflows && !jumps && shown >= 3 && got != "" {
 		t.Errorf("%T from %d, x*%d%+d, guarded %t: overflows %t, got %q", T(0), first, factor, term, guarded, overflows, got)
 	}
 }

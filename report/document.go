@@ -9,6 +9,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/render/draw"
 )
@@ -108,6 +109,8 @@ func (d *document) Headline() string {
 	switch all := d.run.Result.Behaviours(); {
 	case len(all) > 0:
 		return render.Headline(all[0])
+	case display.ChecksNoProperty(d.run):
+		return "No property was checked"
 	case d.run.Result.Verdict == explorer.Holds:
 		return "All checked properties hold"
 	}

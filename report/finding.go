@@ -26,6 +26,7 @@ type Finding struct {
 	rechecked bool // a claim about the run was confirmed on the model
 	decisive  bool // the verdict follows from this part alone
 	abandoned bool // the check could not be completed
+	warnings []string // of the repeated run
 }
 
 // wrong adds mismatches between the report and the model.

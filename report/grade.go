@@ -2,6 +2,7 @@ package report
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"strings"
 
@@ -22,6 +23,9 @@ func JUnit(w io.Writer, findings []Finding) error {
 			suite.Skip(f.What, f.Note)
 		default:
 			suite.Pass(f.What)
+		}
+		for k, warning := range f.warnings {
+			suite.Skip(fmt.Sprintf("%s: warning %d", f.What, k+1), warning)
 		}
 	}
 	return render.JUnit(w, suite)

@@ -117,7 +117,7 @@ func (v *Verifier) repeat(ctx context.Context, c *claim) (Finding, error) {
 		return f.abandon("the report checked no property; this version checks the model's temporal properties (" +
 			string(r.Verdict) + "), so write the report again"), nil
 	}
-	f.Remarks = d.remarks
+	f.Remarks, f.warnings = d.remarks, r.Warnings
 	for _, warning := range r.Warnings {
 		f.Remarks = append(f.Remarks, "warning: "+warning)
 	}

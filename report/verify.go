@@ -95,6 +95,8 @@ func (v *Verifier) sources(c *claim) (Finding, error) {
 	f := Finding{What: "sources of the model", Note: "unchanged"}
 	now, err := Sources(c.entry)
 	switch c.changed = now != c.Sources; {
+	case c.changed && reworded(c.Sources, now):
+		f.Note, c.changed = "differ from an earlier release in wording only", false
 	case c.changed:
 		f.Note, f.Skipped = "the source hash differs from the report's; only the results are compared", true
 	case now == unknownSources:
@@ -120,10 +122,10 @@ func (v *Verifier) verdict(c *claim, findings []Finding) Finding {
 	}
 	f.Note = c.verdictText() + " confirmed"
 	if c.verdict() == explorer.Holds { // the list comes from the repeated run, not from the report
-		f.Note += "; properties: " + strings.Join(c.checked, ", ")
 		if len(c.checked) == 0 {
-			f.Note += "none"
+			return f.skip("the run was repeated, but it checks no property")
 		}
+		f.Note += "; properties: " + strings.Join(c.checked, ", ")
 	}
 	return f
 }

@@ -83,8 +83,8 @@ func (d Domain[I]) All() iter.Seq[I] {
 }
 
 // Number returns the position of i in the order of All, from 1, for protocols that compare the numbers of
-// processes. Such a model should not list the domain in Model.Symmetry. If it does, each state in which
-// Number is called is compared with all of its permutations, which is slow; and if they behave
+// processes. Such a model should not list the domain in Model.Symmetry. If it does, then once Number has
+// been called every state is compared with all of its permutations, which is slow; and if they behave
 // differently, the search starts again without symmetry.
 func (d Domain[I]) Number(i I) int {
 	notePosition[I]()

@@ -74,7 +74,7 @@ func TestCertificate(t *testing.T) {
 		{"vote", config(3, ""), vote, ""},
 		{"request, double vote", config(3, DoubleVote), request, "another effect"},
 		{"vote, double vote", config(3, DoubleVote), vote, ""},
-		{"vote, everything possible", careless, vote, "no longer to the same effect"},
+		{"vote, everything possible", careless, vote, "gives a different result"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			s := certified(t, row.model, row.rule)

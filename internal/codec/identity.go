@@ -12,9 +12,8 @@ import (
 // to check more, never a finding.
 type Reads struct {
 	// state is odd from a Mark until the next read. Reads that nobody waits for write nothing, so they do not contend.
-	// It starts at 0, which counts as marked.
 	state atomic.Uint64
-	early atomic.Uint32 // 0 before the first call of Early, then 1 for false or 2 for true
+	ever  atomic.Bool
 }
 
 var reads [1 << 11][2]Reads
@@ -28,8 +27,11 @@ func ReadsOf(t reflect.Type) (positions, names *Reads) {
 
 // Note records a read.
 func (r *Reads) Note() {
-	if s := r.state.Load(); s&1 == 1 || s == 0 {
-		r.state.CompareAndSwap(s, s|1+1)
+	if !r.ever.Load() {
+		r.ever.Store(true)
+	}
+	if s := r.state.Load(); s&1 == 1 {
+		r.state.CompareAndSwap(s, s+1)
 	}
 }
 
@@ -45,8 +47,5 @@ func (r *Reads) Mark() uint64 {
 // Since reports whether there was a read after Mark returned mark.
 func (r *Reads) Since(mark uint64) bool { return r.state.Load() != mark }
 
-// Early reports whether there was a read before the first call of Early, which precedes all calls of Mark.
-func (r *Reads) Early() bool {
-	r.early.CompareAndSwap(0, 1+uint32(min(r.state.Load(), 1)))
-	return r.early.Load() == 2
-}
+// Ever reports whether there has been a read in this process.
+func (r *Reads) Ever() bool { return r.ever.Load() }

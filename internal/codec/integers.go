@@ -331,12 +331,3 @@ func (s *Integers) List(buf []Integer, p unsafe.Pointer) []Integer {
 	slices.SortFunc(buf, s.Compare)
 	return buf
 }
-
-// Replace sets to v those integers of the value at p for which match is true. It does not sort sets again.
-func (s *Integers) Replace(p unsafe.Pointer, match func(Integer) bool, v uint64) {
-	s.root.visit(p, func(field int, at unsafe.Pointer) {
-		if match(s.at(field, at)) {
-			move(at, unsafe.Pointer(&v), uintptr(s.Fields[field].Bits/8)) // little endian
-		}
-	})
-}

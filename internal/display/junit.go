@@ -98,6 +98,9 @@ func (r Run) Suite() Suite {
 	for k, warning := range result.Warnings { // a skipped case is visible in CI without failing it
 		s.Skip("warning "+strconv.Itoa(k+1), warning)
 	}
+	if ChecksNoProperty(r) {
+		s.Skip("properties", "no property was checked")
+	}
 	for _, v := range result.Violations {
 		s.Fail(cmp.Or(v.Property, "deadlock"), v.Message, r.story(v))
 	}
@@ -140,4 +143,9 @@ func (r Run) story(v *explorer.Behaviour) string {
 	p.Hanging("VIOLATED: ", soon(r.Result, v), 10)
 	p.reasons(r, v)
 	return b.String()
+}
+
+// ChecksNoProperty reports whether the run's verdict is HOLDS although no property was checked.
+func ChecksNoProperty(r Run) bool {
+	return r.Result.Verdict == explorer.Holds && len(held(&r.Result.Ledger)) == 0
 }

@@ -157,6 +157,9 @@ func readLines(b []byte) ([]string, error) {
 		if line == "" || line[0] == '#' || line == "Init" && len(labels) == 0 {
 			continue
 		}
+		if !utf8.ValidString(line) || strings.ContainsFunc(line, unicode.IsControl) { // JSON can hold any label
+			return nil, fmt.Errorf("the label of step %d, %.40q, is not plain text", len(labels)+1, line)
+		}
 		labels = append(labels, line)
 	}
 	if err := lines.Err(); err != nil {
@@ -183,8 +186,6 @@ func checkLabel(step int, label string) error {
 		return fmt.Errorf("step %d has no label", step)
 	case len(label) > maxLabelBytes:
 		return fmt.Errorf("the label of step %d has %d bytes; the limit is %d", step, len(label), maxLabelBytes)
-	case !utf8.ValidString(label) || strings.ContainsFunc(label, unicode.IsControl):
-		return fmt.Errorf("the label of step %d, %.40q, is not plain text", step, label)
 	}
 	return nil
 }

@@ -38,10 +38,6 @@ func (m *Model) Compile(opts CompileOptions) (*Machine, error) {
 
 func (m *Model) compile(opts CompileOptions) (*Machine, error) {
 	c := &Machine{Name: m.Name, Doc: m.Doc, AllowDeadlock: m.AllowDeadlock, model: m}
-	for _, d := range m.Domains {
-		positions, _ := codec.ReadsOf(d.Type)
-		positions.Early() // later reads do not belong to the construction of the model
-	}
 	if m.Ranks != nil {
 		c.Ranks = m.Ranks.Of
 	}

@@ -1,6 +1,8 @@
 package machine
 
 import (
+	"slices"
+
 	"github.com/mcheck/mcheck/internal/codec"
 )
 
@@ -18,7 +20,6 @@ const (
 // of other goroutines.
 type IdentityWatch struct {
 	reads []watchedReads
-	built bool
 }
 
 type watchedReads struct {
@@ -35,7 +36,6 @@ func (m *Machine) NewIdentityWatch() *IdentityWatch {
 	w := new(IdentityWatch)
 	for _, d := range m.layout.Domains() {
 		if positions, names := codec.ReadsOf(d.Type); d.Symmetric {
-			w.built = w.built || positions.Early()
 			w.reads = append(w.reads, watchedReads{Reads: positions, kind: PositionRead})
 			w.reads = append(w.reads, watchedReads{Reads: names, kind: NameRead})
 		}
@@ -44,9 +44,11 @@ func (m *Machine) NewIdentityWatch() *IdentityWatch {
 	return w
 }
 
-// Built reports whether positions were read while the model was built. Its code may then have them in a table, and
-// use them in any state without another read.
-func (w *IdentityWatch) Built() bool { return w.built }
+// PositionsKnown reports whether a position has ever been read. The model may then have it in a table, filled by its
+// constructor or on first use, and use it in any state without another read.
+func (w *IdentityWatch) PositionsKnown() bool {
+	return slices.ContainsFunc(w.reads, func(r watchedReads) bool { return r.kind == PositionRead && r.Ever() })
+}
 
 // Take returns what was read since the previous call.
 func (w *IdentityWatch) Take() (read IdentityRead) {

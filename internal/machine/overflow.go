@@ -6,10 +6,11 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/overflow"
 	"github.com/mcheck/mcheck/internal/steps"
 )
 
-// This file selects the steps and integers to probe for overflow; probe.go judges them. See README.md.
+// This file lists how steps change large integers; package overflow judges that. See README.md.
 
 // Overflow describes a step in which an integer wraps around, or seems to.
 type Overflow struct {
@@ -17,36 +18,35 @@ type Overflow struct {
 	Text  string // what happens, and what to do about it
 	// Certain is false if a deliberate reset or a modulo operation could have the same effect.
 	Certain bool
+	Depth   int    // of the state before the step
+	Parent  uint32 // the ordinal of that state
 }
 
-// OverflowDetector finds the overflows that the check of each step (worker.fits) misses: those by multiplication or by
-// a large term, and those inside collections. It has its own copies of states, and serves one goroutine.
+// OverflowDetector collects the evidence for overflows that the check of each step (worker.fits) misses: those by
+// multiplication or by a large term, and those inside collections. It has its own copies of states, and serves one
+// goroutine.
 type OverflowDetector struct {
 	m      *Machine
 	ints   *codec.Integers
 	steps  *steps.Steps // from parent
-	trial  *steps.Steps // from altered
 	parent stage
-	// altered is the parent with other values for an integer.
-	altered stage
-	found   []Overflow
+	moves  []overflow.Move
+	found  []Overflow
 
-	tried map[uint64]struct{} // keys of what was probed since Reset
-	// An integer that a step replaces is always probed. Others are probed while these budgets last, which count the
-	// integers visited: one for peaks, and one for all inputs of a step.
-	peakBudget, inputBudget int
+	tried map[uint64]struct{} // keys of the steps examined since Reset
+	// A step that changes a large integer is always examined. Others are examined while this budget lasts, which
+	// counts the integers visited.
+	budget int
 
 	// Lists in the order of Integers.Compare.
 	before, after  []codec.Integer // of the parent, and of the successor
 	removed, added []codec.Integer // their differences
 	peaks          []codec.Integer // the large extremes of each field of the parent
-	listed         bool            // after, removed and added are those of the current step
-	from, to       []codec.Integer // scratch of run
 }
 
 // Limits of the effort.
 const (
-	maxInputs      = 32 // integers that are probed for one step
+	maxInputs      = 8 // values of one field that are paired for one step
 	budgetPerBatch = 1 << 10
 	budgetPerState = 1 << 3
 	thoroughFactor = 1 << 4
@@ -55,25 +55,25 @@ const (
 // NewOverflowDetector returns a detector for the machine's states.
 func (m *Machine) NewOverflowDetector() *OverflowDetector {
 	return &OverflowDetector{
-		m: m, ints: m.integers, steps: steps.New(m.layout, m.actions), trial: steps.New(m.layout, m.actions),
-		parent: newStage(m.layout), altered: newStage(m.layout), tried: map[uint64]struct{}{},
+		m: m, ints: m.integers, steps: steps.New(m.layout, m.actions), parent: newStage(m.layout),
+		tried: map[uint64]struct{}{},
 	}
 }
 
-// Reset begins a batch of so many states. Within a batch, similar steps are probed once. What is found in a batch does
-// not depend on earlier ones, and hence not on which goroutine gets it. A thorough batch has larger budgets.
+// Reset begins a batch of so many states. Within a batch, similar steps are examined once. What is found in a batch does
+// not depend on earlier ones, and hence not on which goroutine gets it. A thorough batch has a larger budget.
 func (d *OverflowDetector) Reset(states int, thorough bool) {
 	clear(d.tried)
-	budget := budgetPerBatch + budgetPerState*states
+	d.budget = budgetPerBatch + budgetPerState*states
 	if thorough {
-		budget *= thoroughFactor
+		d.budget *= thoroughFactor
 	}
-	d.peakBudget, d.inputBudget = budget, budget
 }
 
-// Examine returns the overflows in the steps from an encoded state. The result is valid until the next call.
-func (d *OverflowDetector) Examine(state []byte) []Overflow {
-	d.found = d.found[:0]
+// Examine returns the moves of the steps from an encoded state, without their depth and parent, and the overflows that
+// the state itself shows. Both are valid until the next call.
+func (d *OverflowDetector) Examine(state []byte) ([]overflow.Move, []Overflow) {
+	d.moves, d.found = d.moves[:0], d.found[:0]
 	d.parent.mem.Decode(d.parent.s, state)
 	d.before, d.peaks = d.before[:0], d.peaks[:0]
 	large := d.ints.SumOfLarge(d.parent.s)
@@ -82,7 +82,7 @@ func (d *OverflowDetector) Examine(state []byte) []Overflow {
 		d.examineFields()
 	}
 	d.examineSteps(large, int(codec.Hash(state)%uint64(len(d.m.actions))))
-	return d.found
+	return d.moves, d.found
 }
 
 // examineFields finds the peaks of the parent, and the collections whose values go all the way round.
@@ -99,14 +99,14 @@ func (d *OverflowDetector) examineFields() {
 			d.peaks = append(d.peaks, least)
 		}
 		if f.InSlice && f.Is(codec.NearLimit, greatest.Value) && fullCircle(f, values) {
-			d.report(f, false, fmt.Sprintf("%s has values over the whole range from %v to %v",
-				nameOf(f), f.Big(least.Value), f.Big(greatest.Value)))
+			d.found = append(d.found, newOverflow(f, false, fmt.Sprintf("%s has values over the whole range from %v to %v",
+				nameOf(f), f.Big(least.Value), f.Big(greatest.Value))))
 		}
 	}
 }
 
 // fullCircle reports whether the greatest of a field's sorted values are evenly spaced, and the next in that series
-// wraps around to one of the others. That is how a counter ends in a collection that only grows. Probes cannot see it
+// wraps around to one of the others. That is how a counter ends in a collection that only grows. Moves do not show it
 // there, because every value that a step adds is present already.
 func fullCircle(f *codec.IntegerField, values []codec.Integer) bool {
 	top := make([]uint64, 0, 4)
@@ -124,7 +124,7 @@ func fullCircle(f *codec.IntegerField, values []codec.Integer) bool {
 }
 
 // examineSteps examines the steps from the parent, whose SumOfLarge is large. The action to begin with varies, so that
-// the budgets are not always spent on the same ones.
+// the budget is not always spent on the same ones.
 func (d *OverflowDetector) examineSteps(large uint64, first int) {
 	defer func() { _ = recover() }() // the search runs the same steps, and reports their panics
 	d.steps.From(d.parent.s)
@@ -137,49 +137,66 @@ func (d *OverflowDetector) examineSteps(large uint64, first int) {
 	}
 }
 
-// examineStep probes the current step. change identifies what the step does to large integers, and is 0 if nothing.
+// examineStep lists the moves of the current step. change identifies what the step does to large integers, and is 0 if
+// nothing.
 func (d *OverflowDetector) examineStep(change uint64) {
-	d.listed = false
 	key := codec.Mix(uint64(d.steps.Instance), change)
-	if change != 0 && d.first(key) {
-		d.examineChange()
-	}
-	// A large integer may also flow into another field, or overflow to its own value.
-	for _, in := range d.peaks {
-		if d.peakBudget > 0 && d.first(codec.Mix(key+uint64(in.Field), in.Value)) {
-			d.peakBudget -= d.probeCost()
-			d.list()
-			d.probe(in)
+	if change == 0 || !d.first(key) {
+		// A large integer may also flow into a small one, or overflow to its own value.
+		for _, in := range d.peaks {
+			key = codec.Mix(key+uint64(in.Field), in.Value)
 		}
+		if len(d.peaks) == 0 || d.budget <= 0 || !d.first(key) {
+			return
+		}
+		d.budget -= len(d.before) + 8
 	}
-}
-
-// examineChange probes a step that adds, removes or changes a large integer.
-func (d *OverflowDetector) examineChange() {
 	d.list()
-	for _, in := range distinct(d.removed) {
-		results, f := ofField(d.added, in.Field), d.field(in)
-		if len(results) == 0 || d.probe(in) || !f.Is(codec.NearLimit, in.Value) {
-			continue
-		}
-		// The step is disabled for the neighbouring values, so the size of the jump is all there is to go by.
-		for _, out := range results {
-			if f.FarApart(in.Value, out.Value) {
-				d.reportStep(in, out, true, false)
+	for rest := d.added; len(rest) > 0; {
+		results := ofField(rest, rest[0].Field)
+		rest = rest[len(results):]
+		replaced := distinct(ofField(d.removed, results[0].Field))
+		for _, out := range distinct(results) {
+			for _, in := range replaced {
+				d.replacement(in, out)
+			}
+			for _, in := range d.peaks {
+				if in.Field != out.Field || len(replaced) == 0 {
+					d.move(in, out, overflow.Derived)
+				}
 			}
 		}
 	}
-	// A value in the upper half of an unsigned type may be a negative difference of any small integers.
-	upper := func(n codec.Integer) bool { return !d.field(n).Signed && n.Value >= d.field(n).Half() }
-	if d.inputBudget > 0 && (slices.ContainsFunc(d.added, upper) || slices.ContainsFunc(d.removed, upper)) {
-		for _, in := range distinct(d.before) {
-			d.inputBudget -= d.probeCost()
-			d.probe(in)
+	for _, in := range d.peaks {
+		if len(ofField(d.added, in.Field))+len(ofField(d.removed, in.Field)) == 0 {
+			d.move(in, in, overflow.Derived)
 		}
 	}
 }
 
-func (d *OverflowDetector) probeCost() int { return len(d.before) + 8 }
+// replacement records that the current step replaces in by out, unless both are small or out is a copy.
+func (d *OverflowDetector) replacement(in, out codec.Integer) {
+	f := d.field(in)
+	large := f.Is(codec.Large, out.Value)
+	copied := func(n codec.Integer) bool { return n.Value == out.Value && n.Field != out.Field }
+	switch {
+	case !large && !f.Is(codec.Large, in.Value):
+	case large && slices.ContainsFunc(d.before, copied):
+		d.move(in, out, overflow.Derived)
+	case f.FarApart(in.Value, out.Value):
+		d.move(in, out, overflow.Jump)
+	case f.Rank(out.Value) > f.Rank(in.Value):
+		d.move(in, out, overflow.Rise)
+	default:
+		d.move(in, out, overflow.Fall)
+	}
+}
+
+func (d *OverflowDetector) move(in, out codec.Integer, kind overflow.Kind) {
+	d.moves = append(d.moves, overflow.Move{
+		Action: d.steps.Instance.Action(), From: in.Field, To: out.Field, Kind: kind, In: in.Value, Out: out.Value,
+	})
+}
 
 // first reports whether the key is new in this batch.
 func (d *OverflowDetector) first(key uint64) bool {
@@ -192,13 +209,10 @@ func (d *OverflowDetector) first(key uint64) bool {
 
 // list lists the integers before and after the current step.
 func (d *OverflowDetector) list() {
-	if d.listed {
-		return
-	}
 	if len(d.before) == 0 {
 		d.before = d.ints.List(d.before, d.parent.s)
 	}
-	d.after, d.listed = d.ints.List(d.after, d.steps.After), true
+	d.after = d.ints.List(d.after, d.steps.After)
 	d.removed, d.added = d.minus(d.removed[:0], d.before, d.after), d.minus(d.added[:0], d.after, d.before)
 }
 
@@ -241,24 +255,29 @@ func (d *OverflowDetector) field(n codec.Integer) *codec.IntegerField { return &
 
 func nameOf(f *codec.IntegerField) string { return cmp.Or(VariableName(f.Path), "the state") }
 
-// reportStep reports that the current step computes out from in. The text has no arguments of the action, since under
-// symmetry they may differ from those in a trace.
-func (d *OverflowDetector) reportStep(in, out codec.Integer, inPlace, certain bool) {
-	action, from, to := d.m.actions[d.steps.Instance.Action()].Name, d.field(in), d.field(out)
-	what := fmt.Sprintf("%s sets %s to %v when %s is %v",
-		action, nameOf(to), to.Big(out.Value), nameOf(from), from.Big(in.Value))
-	if inPlace {
-		what = fmt.Sprintf("%s takes %s from %v to %v", action, nameOf(to), from.Big(in.Value), to.Big(out.Value))
+// Overflows judges a sample of moves, and returns the overflows, the earliest first. The texts have no arguments of
+// actions, since under symmetry they may differ from those in a trace.
+func (m *Machine) Overflows(sample []overflow.Move) (all []Overflow) {
+	for _, found := range overflow.Judge(sample, m.integers.Fields) {
+		action, from, to := m.actions[found.Action].Name, &m.integers.Fields[found.From], &m.integers.Fields[found.To]
+		in, out := from.Big(found.In), to.Big(found.Out)
+		what := fmt.Sprintf("%s takes %s from %v to %v", action, nameOf(to), in, out)
+		if found.Kind == overflow.Derived {
+			what = fmt.Sprintf("%s sets %s to %v when %s is %v", action, nameOf(to), out, nameOf(from), in)
+		}
+		o := newOverflow(to, found.Certain, what)
+		o.Depth, o.Parent = found.Depth, found.Parent
+		all = append(all, o)
 	}
-	d.report(to, certain, what)
+	return all
 }
 
-func (d *OverflowDetector) report(f *codec.IntegerField, certain bool, what string) {
+func newOverflow(f *codec.IntegerField, certain bool, what string) Overflow {
 	text := fmt.Sprintf("possible overflow of %v: %s; %s", f.Type, what, overflowAdvice)
 	if certain {
 		text = overflowError(what, f.Type)
 	}
-	d.found = append(d.found, Overflow{Field: nameOf(f), Text: text, Certain: certain})
+	return Overflow{Field: nameOf(f), Text: text, Certain: certain}
 }
 
 const overflowAdvice = "bound the action or use a larger type, or tag the field `spec:\"" + codec.Wraps +

@@ -1,0 +1,20 @@
+package report
+
+import (
+	_ "embed"
+	"strings"
+)
+
+//go:embed reworded.txt
+var rewordedSources string
+
+// reworded reports whether two source hashes are of the same built-in model, with the same behaviour. A report with
+// the released hash that does not verify is then wrong, and not merely old.
+func reworded(released, current string) bool {
+	for line := range strings.Lines(rewordedSources) {
+		if f := strings.Fields(line); len(f) == 3 && f[1] == released && f[2] == current {
+			return true
+		}
+	}
+	return false
+}
