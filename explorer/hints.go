@@ -160,9 +160,9 @@ func (s *search) idle(r *Result) string {
 	for a, info := range s.machine.Actions {
 		effective := func(w *worker) bool { return !w.Idle(a) }
 		if info.Environment == "" && s.totals.enabled[a] > 0 && s.totals.fresh[a] == 0 && !slices.ContainsFunc(s.workers, effective) {
-			return fmt.Sprintf("%s is enabled but never changes the state. It may be writing to a copy, such as "+
-				"the result of Get. If it is meant to do nothing, remove it and declare final states with "+
-				"Model.Terminal, or list it in Model.Environment", info.Name)
+			return fmt.Sprintf("%s is enabled but never changes the state. If this is your model, check whether "+
+				"the action writes to a copy, such as the result of Get; if it is meant to do nothing, use "+
+				"Model.Terminal instead, or list it in Model.Environment", info.Name)
 		}
 	}
 	return ""

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slow"
 	"github.com/mcheck/mcheck/models"
 )
 
@@ -43,7 +44,7 @@ func TestOf(t *testing.T) {
 	for want, levels := range map[string][]explorer.Level{
 		"too few states":  levelsOf(1, 2, 4, 7, 11, 16, 20),
 		"not falling yet": levelsOf(1, 4, 16, 64, 256, 1024, 4096),
-		"too little":        levelsOf(1, 4, 16, 64, 250, 970, 3700),
+		"too little":      levelsOf(1, 4, 16, 64, 250, 970, 3700),
 	} {
 		if _, _, err := Of(levels); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: %v, want %q", levels, err, want)
@@ -57,6 +58,7 @@ var large = strings.Fields("chainedhotstuff kafka membership multipaxos paxoscom
 // TestHeld forecasts runs of real models at each of their levels: nine of ten forecasts hold the number of
 // states that there are, on average over the models.
 func TestHeld(t *testing.T) {
+	slow.Test(t)
 	held, runs := 0.0, 0.0
 	for _, e := range models.All() {
 		if slices.Contains(large, e.Name) {

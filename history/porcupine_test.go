@@ -10,10 +10,12 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/history"
+	"github.com/mcheck/mcheck/internal/slow"
 )
 
 // TestPorcupinesData: the histories that Porcupine is tested with have the verdicts that its tests demand.
 func TestPorcupinesData(t *testing.T) {
+	slow.Test(t)
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Dir}}", "github.com/anishathalye/porcupine").Output()
 	dir := strings.TrimSpace(string(out))
 	if err != nil || dir == "" {

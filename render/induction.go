@@ -119,7 +119,8 @@ func (p *printer) proved(i Induction) {
 			do = fmt.Sprintf("%s initially, %s preserved by every step, and %s %s",
 				hold, are, imply, strings.Join(implied, ", "))
 		}
-		p.Hanging("PROVED: ", fmt.Sprintf("%s of %s %s", what, i.title(), do), 8)
+		p.Hanging("PROVED: ", what+" "+do, 8)
+		p.Entry("model", i.title())
 	case induct.Refuted:
 		p.Hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(len(r.Counterexamples)), what, i.title()), 9)
 		if r.Reason != "" {

@@ -121,7 +121,7 @@ func TestManyInstances(t *testing.T) {
 		Properties: []spec.Property[bulb]{spec.Eventually("On", func(s *bulb) bool { return s.On })},
 	}
 	out := text(t, func(b *strings.Builder) error { return render.Text(b, lively(t, m)) })
-	if want := "- WFEach(Wear) for 20 instances: never enabled in the loop\n"; !strings.Contains(out, want) {
+	if want := "- WFEach(Wear) for 20 instances: not enabled in any repeated state\n"; !strings.Contains(out, want) {
 		t.Errorf("no %q in\n%s", want, out)
 	}
 }

@@ -78,7 +78,7 @@ func (d *document) why() (sentences []string) {
 		say("In state %d, %s.", len(v.Trace)-1, v.Message)
 	}
 	if v.Claim != "" && v.Claim != v.Message {
-		say("Property %s (%s).", v.Property, v.Claim)
+		say("Definition of %s: %s.", v.Property, v.Claim)
 	}
 	if v.Lasso != nil && len(v.Lasso.Fair) > 0 {
 		say("%s", fair[v.Lasso.Bounded])
@@ -105,7 +105,7 @@ func instead(l *behaviour.Divergence, trace []explorer.Step) string {
 	case l.At == 0:
 		return "The correct protocol has no such initial state."
 	case l.Right != nil:
-		return "In the correct protocol, this step changes: " +
+		return "In the correct protocol, the effect of this step is " +
 			strings.Join(changes(trace[l.At-1].State, l.Right.State), "; ") + "."
 	case len(l.Ahead) == 0:
 		return "In the correct protocol, this node has no enabled step in that state."

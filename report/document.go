@@ -86,6 +86,7 @@ func (d *document) write() error {
 	if err != nil {
 		return err
 	}
+	_, ledger, _ = strings.Cut(ledger, "\n") // its heading is that of the section
 	d.fold(section{ID: "ledger", Title: "Scope and assumptions", Text: code(ledger)})
 	d.coverage()
 	if err := d.proofSection(); err != nil {
@@ -160,8 +161,8 @@ func (d *document) again() string {
 	if !d.subject.Blind {
 		commands, what = commands+"\nmcheck "+d.subject.command(), "verify the report and repeat the run"
 	}
-	fmt.Fprintf(&b, "To %s, run this in the report's directory (written by %s):\n\n%s",
-		what, plain("mcheck "+d.subject.Version), code(commands))
+	fmt.Fprintf(&b, "This report was written by %s. To %s, run this in its directory:\n\n%s",
+		plain("mcheck "+d.subject.Version), what, code(commands))
 	b.WriteString("\nTo try other steps from these states, open [" + exploreFile + "](" + exploreFile + ").\n")
 	b.WriteString("\nVerification covers only " + EvidenceFile + ", not the pages or figures.\n")
 	return b.String()

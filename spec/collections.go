@@ -238,7 +238,7 @@ type Bits uint64
 // Add adds k. It panics unless 0 <= k <= 63.
 func (b *Bits) Add(k int) {
 	if uint(k) > 63 {
-		panic("spec: Bits.Add: want 0..63")
+		panic("spec: Bits.Add: element out of range 0..63")
 	}
 	*b |= 1 << k
 }

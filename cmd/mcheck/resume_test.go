@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/mcheck/mcheck/internal/slow"
 )
 
 // found is what a run prints with --json, but for what it cost.
@@ -40,6 +42,7 @@ func mcheck(t *testing.T, line string) (status int, stdout []byte, stderr string
 // A run that is cut short again and again, and gone on with by other numbers of workers,
 // finds what it finds in one go.
 func TestResume(t *testing.T) {
+	slow.Test(t)
 	lines := []string{
 		"twopc --rms 5",
 		"twopc --rms 5 --order dfs",
@@ -91,6 +94,7 @@ func TestResume(t *testing.T) {
 
 // Whenever the process is killed, another one goes on.
 func TestKilled(t *testing.T) {
+	slow.Test(t)
 	kills := 4
 	if os.Getenv("MCHECK_FULL") != "" {
 		kills = 20
@@ -158,4 +162,3 @@ func TestTornCheckpoint(t *testing.T) {
 		t.Errorf("resumed (+), in one go (-):\n%s", diff)
 	}
 }
-

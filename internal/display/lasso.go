@@ -78,7 +78,7 @@ func wayOf(f explorer.FairOnLoop) string {
 	case explorer.CutOff:
 		return "requires a step that a bound or constraint excludes"
 	}
-	return "never enabled in the loop"
+	return "not enabled in any repeated state"
 }
 
 // conditions names conditions; of many about instances of the same action, it tells

@@ -239,7 +239,7 @@ func bitstate(b *explorer.Bitstate) string {
 	default:
 		omitted = Count(uint64(math.Round(b.Omitted)), "state")
 	}
-	return fmt.Sprintf("bit-state hashing with %d bits per state in %s, %.2g%% full at the end (false-match "+
+	return fmt.Sprintf("bit-state hashing with %d bits per state in %s, %.2f%% full at the end (false-match "+
 		"probability %.1e); expected to be missed: %s, plus any states reachable only through them",
 		b.Bits, humanize.IBytes(b.Bytes), 100*b.Occupancy, b.Chance, omitted)
 }

@@ -97,7 +97,11 @@ func (p *Printer) scope(run Run) {
 	p.list("fairness", assumedFairness(l), ", ")
 	p.Entry("refinement", refinements(l)...)
 	p.Entry("not checked", unchecked(run)...)
-	p.list("never enabled", slices.DeleteFunc(slices.Clone(l.NeverEnabled), excludedByBound(l)), ", ")
+	never := "never enabled"
+	if !l.Exhausted {
+		never = "not yet taken"
+	}
+	p.list(never, slices.DeleteFunc(slices.Clone(l.NeverEnabled), excludedByBound(l)), ", ")
 	if r.Verdict == explorer.Incomplete {
 		p.list("not reached", missingWitnesses(l), ", ")
 	}

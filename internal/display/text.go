@@ -116,11 +116,11 @@ func (p *Printer) steps(run Run, v *explorer.Behaviour) {
 		wrong = d.At
 	}
 	for k := range v.Trace {
+		p.step(v.Trace, k, k == wrong)
+		p.abstract(v.Trace, k, v.Abstract)
 		if v.Lasso != nil && v.Lasso.Back != nil && k == v.Lasso.Loop {
 			p.Linef("  *  loop starts here: %s", Repeats(v))
 		}
-		p.step(v.Trace, k, k == wrong)
-		p.abstract(v.Trace, k, v.Abstract)
 	}
 	if v.Lasso != nil {
 		p.lasso(v)

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/mcheck/mcheck/internal/slow"
 )
 
 // run runs a command in a folder, and returns what it prints.
@@ -24,6 +26,7 @@ func run(t *testing.T, dir, command string, args ...string) string {
 
 // TestNew: what mcheck new writes compiles, and holds, in a module of its own.
 func TestNew(t *testing.T) {
+	slow.Test(t)
 	bin, dir := programs(t), t.TempDir()
 	for name, flags := range map[string][]string{"lock-server": nil, "shared": {"--no-messages"}} {
 		module := filepath.Join(dir, name)
@@ -41,6 +44,7 @@ var skill = regexp.MustCompile("(?s)```sh\nmcheck new (\\S+).*?\ncd (\\S+)\n(.*?
 // TestSkill: the commands that docs/skill teaches end as it says, and its model compiles, and holds, beside the one that
 // mcheck new has written.
 func TestSkill(t *testing.T) {
+	slow.Test(t)
 	text := read(t, filepath.Join(root, "docs", "skill", "SKILL.md"))
 	m := skill.FindStringSubmatch(text)
 	if m == nil || m[1] != m[2] {

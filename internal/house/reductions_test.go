@@ -17,6 +17,7 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/modeltest"
 	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/slow"
 	"github.com/mcheck/mcheck/models"
 )
 
@@ -53,6 +54,7 @@ var reducible = map[string]map[string]int{
 // TestReductions: docs/reference/reductions.md says how many states each model has with and
 // without each reduction. Without MCHECK_FULL the numbers of large models are believed.
 func TestReductions(t *testing.T) {
+	slow.Test(t)
 	path := filepath.Join(root, "docs/reference/reductions.md")
 	before, old, found := strings.Cut(read(t, path), reductionsHead)
 	if !found {
@@ -141,7 +143,7 @@ func fewer(all, least uint64) string {
 		return "about 1"
 	}
 	if all >= 100*least {
-		return comma(all/least)
+		return comma(all / least)
 	}
 	return fmt.Sprintf("%.3g", float64(all)/float64(least))
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slow"
 	"github.com/mcheck/mcheck/internal/spaces"
 	"github.com/mcheck/mcheck/internal/tlc"
 )
@@ -41,6 +42,9 @@ func Spaces(t *testing.T, entry *catalog.Entry) {
 			if j.row.Run == "full" && !all {
 				t.Skip("large: set MCHECK_FULL to run it")
 			}
+			if j.row.Distinct == 0 || j.row.Generated > quickSteps { // a row with a violation has no counts
+				slow.Test(t)
+			}
 			for workers := range 2 {
 				if all || workers == k%2 {
 					j.run(t, 1+workers)
@@ -50,6 +54,9 @@ func Spaces(t *testing.T, entry *catalog.Entry) {
 		})
 	}
 }
+
+// quickSteps is the size of the largest rows that run under -short, in generated states.
+const quickSteps = 10_000
 
 // job is a row of the table, and what TLC is to do about it.
 type job struct {

@@ -20,7 +20,7 @@ func (c Config) induction() *spec.Induction[State] {
 	return &spec.Induction[State]{
 		States: c.typeCorrect(),
 		Within: []spec.Constraint[State]{
-			{Name: "all is requested", Holds: func(s *State) bool { return s.Requested.Len() == c.Requests.Len() }},
+			{Name: "all requests were sent", Holds: func(s *State) bool { return s.Requested.Len() == c.Requests.Len() }},
 		},
 		Lemmas: []spec.Lemma[State]{
 			spec.LemmaForAll("OneAccepted", c.seats(), c.oneAccepted).Reads("accepted").

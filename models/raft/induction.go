@@ -33,7 +33,7 @@ func (c *Config) electing() *spec.Induction[State] {
 		States: c.typeCorrect(),
 		Within: []spec.Constraint[State]{
 			{Name: fmt.Sprintf("Cardinality(messages) <= %d", maxMessages), Holds: func(s *State) bool { return s.Messages.Len() <= maxMessages }},
-			{Name: "one message at most is no vote", Holds: func(s *State) bool { return s.Messages.Len()-len(s.votes()) <= 1 }},
+			{Name: "at most 1 non-vote message", Holds: func(s *State) bool { return s.Messages.Len()-len(s.votes()) <= 1 }},
 		},
 		Lemmas:  c.electionLemmas(),
 		Implies: []string{"ElectionSafety"},

@@ -28,9 +28,9 @@ func (c *Config) maxVotes() int {
 func (c *Config) matchingBounds() []spec.Constraint[State] {
 	return []spec.Constraint[State]{
 		{Name: fmt.Sprintf("%d votes at most", c.maxVotes()), Holds: func(s *State) bool { return len(s.votes()) <= c.maxVotes() }},
-		{Name: "one other message is told and one received at most", Holds: c.fewMessages},
-		{Name: "messages without votes and entries in one form", Holds: c.plainMessages},
-		{Name: "currentTerm falls from server to server", Holds: c.termsFall},
+		{Name: "at most 2 non-vote messages (at most 1 to be received)", Holds: c.fewMessages},
+		{Name: "messages without a vote or an entry are in canonical form", Holds: c.plainMessages},
+		{Name: "servers are sorted by descending currentTerm", Holds: c.termsFall},
 		{Name: "followers have sent their votes", Holds: c.votesTold},
 		{Name: "nextIndex is the same for all followers", Holds: c.sameNextIndex},
 		{Name: "nextIndex is 1 if a message is received", Holds: c.firstNextIndex},

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slow"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -22,4 +23,7 @@ func TestSpaces(t *testing.T) { modeltest.Spaces(t, &raft.Protocol) }
 // TestTLABugs: the bugs that the command line offers are those of Raft.tla.
 func TestTLABugs(t *testing.T) { modeltest.TLABugs(t, &raft.Protocol, "Raft.tla") }
 
-func TestEveryPropertyFails(t *testing.T) { modeltest.EveryPropertyFails(t, &raft.Protocol, "TypeOK") }
+func TestEveryPropertyFails(t *testing.T) {
+	slow.Test(t)
+	modeltest.EveryPropertyFails(t, &raft.Protocol, "TypeOK")
+}
