@@ -133,17 +133,18 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 
 // app is one run of the program.
 type app struct {
-	entries   []catalog.Entry
-	commands  []Command
-	examples  string
-	web       func(context.Context, net.Listener, *explore.Service) error
-	in        io.Reader
-	out       *remembering
-	err       io.Writer
-	arguments []string
-	program   string // how it is started
-	started   bool   // the command line is in order as far as cobra can tell
-	status    int
+	entries     []catalog.Entry
+	commands    []Command
+	examples    string
+	web         func(context.Context, net.Listener, *explore.Service) error
+	in          io.Reader
+	out         *remembering
+	err         io.Writer
+	arguments   []string
+	resumeNotes []string // printed once the checkpoint is accepted
+	program     string   // how it is started
+	started     bool     // the command line is in order as far as cobra can tell
+	status      int
 
 	cancel     context.CancelFunc // cancels the context of the command
 	stopReport atomic.Pointer[stopReport]

@@ -9,12 +9,12 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // TestLab goes from a checkout with a mistake to the page about it.
 func TestLab(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	source, page := t.TempDir(), filepath.Join(t.TempDir(), "page")
 	if err := os.CopyFS(source, os.DirFS("../examples/lab/src")); err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -65,7 +65,7 @@ func hopping[S any, P interface {
 
 // The second and the third token, at k, have 49-k steps, in 2500 states of the others.
 func TestExpandInBulk(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	const (
 		states = 50 * 50 * 50
 		hops   = 2500 * 49 * 50 / 2
@@ -100,7 +100,7 @@ func TestExpandInBulk(t *testing.T) {
 
 // Code that panics in bulk is named as elsewhere.
 func TestPanicInBulk(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	m, err := hopping[tokens12](true).Untyped().Compile(machine.CompileOptions{})
 	if err != nil {
 		t.Fatal(err)

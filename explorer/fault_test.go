@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -335,7 +335,7 @@ func TestWatchdogNamesAnAction(t *testing.T) {
 }
 
 func TestWatchdogNamesInit(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	hang(t, "Init", func(wait func()) spec.Model[vertex] {
 		m := counter()
 		m.Init = func(yield func(vertex) bool) {
@@ -348,7 +348,7 @@ func TestWatchdogNamesInit(t *testing.T) {
 }
 
 func TestWatchdogNamesAnInvariant(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	hang(t, "Endless", func(wait func()) spec.Model[vertex] {
 		m := counter()
 		m.Properties = []spec.Property[vertex]{spec.Invariant("Endless", func(s *vertex) error {
@@ -362,7 +362,7 @@ func TestWatchdogNamesAnInvariant(t *testing.T) {
 }
 
 func TestWatchdogNamesADomain(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	hang(t, "domain of Hang", func(wait func()) spec.Model[vertex] {
 		g := graph{}
 		return counter(spec.ForEach("Hang", func(s *vertex) iter.Seq[int] {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -46,7 +46,7 @@ func (d *reader) read(list []int8, by int8) bool {
 // What an action does to its parameters changes nothing but its step: a model that writes to their slices is the one that
 // clones them first.
 func TestParametersAreValues(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	nodes := spec.NewDomain[node](2)
 	type clone = func([]int8) []int8
 	lists := func(own clone) iter.Seq[[]int8] {

@@ -14,7 +14,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/reduction"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -156,7 +156,7 @@ func TestRefinementOfTheUnbounded(t *testing.T) {
 
 // TestRefinementOracle compares random graphs with the definition.
 func TestRefinementOracle(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	rng := rand.New(rand.NewPCG(5, 7))
 	found := map[string]int{}
 	for range 300 {

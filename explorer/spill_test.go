@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
@@ -55,7 +55,7 @@ func sameOnDisk(t *testing.T, m spec.Checkable, o explorer.CheckOptions, moments
 }
 
 func TestSpillTwoPhase(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	o := explorer.CheckOptions{NoReduction: true}
 	r := sameOnDisk(t, twopc.Config{RMs: spec.NewDomain[twopc.RM](5)}.Model(), o, 1, 2, 9)
 	if r.Distinct != 8_832 || r.Generated != 58_146 || r.Depth != 17 {
@@ -70,7 +70,7 @@ func TestSpillTwoPhase(t *testing.T) {
 
 // States of different sizes, history variables, a counterexample.
 func TestSpillReplicatedData(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	for _, bug := range []string{"", crdt.NoTags} {
 		constants, err := crdt.Protocol.Constants(nil, bug)
 		if err != nil {
@@ -140,7 +140,7 @@ func TestSpillOptions(t *testing.T) {
 // A search on disk that is cut short again and again, by other numbers of workers, finds
 // what it finds in one go.
 func TestSpillResumed(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	constants, err := crdt.Protocol.Constants(nil, crdt.NoTags)
 	if err != nil {
 		t.Fatal(err)

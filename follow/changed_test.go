@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/follow"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 )
 
@@ -45,7 +45,7 @@ func cut(lines []string, random *rand.Rand) []string {
 // TestChanged: what happens to logs on their way does not make them wrong. Where lines are missing, a refusal says that it
 // rests on them.
 func TestChanged(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	seeds := uint64(10)
 	if os.Getenv("MCHECK_FULL") != "" {
 		seeds = 120

@@ -15,7 +15,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/follow"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 )
 
@@ -157,7 +157,7 @@ var (
 
 // TestCorrect: logs of the correct protocol are never refused, whatever they tell.
 func TestCorrect(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	seeds, crashes := 25, 0
 	if os.Getenv("MCHECK_FULL") != "" {
 		seeds, crashes = 3400, 2
@@ -201,7 +201,7 @@ func wrong(t testing.TB, given map[string]int, trace []explorer.Step) int {
 // TestMistakes: each mistake is found at the step that the correct protocol does not take, in a log that tells
 // messages and the state of s1 only. docs/guides/logs.md has the table.
 func TestMistakes(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	doc, err := os.ReadFile("../docs/guides/logs.md")
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 )
 
@@ -49,7 +49,7 @@ func steady(terms, commands int) (lines []string) {
 // TestLong: logs and terms are as long as the system's, and where they are longer than the model can hold that is
 // what is said.
 func TestLong(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	if a := explain(t, &raft.Protocol, steady(10, 8), nil); a.Refusal != nil {
 		t.Errorf("80 entries: line %d is refused: %s", a.Refusal.Line.Number, a.Refusal.Why)
 	}

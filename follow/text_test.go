@@ -8,14 +8,14 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/follow"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 )
 
 // TestText: logs of labs' Rafts with a mistake. Two are of examples/lab/src: with the patch old-votes.diff, which elects two
 // leaders in term 11, and with previous-term.diff, where S2 commits an entry that is another one than its leader's.
 func TestText(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	for _, test := range []struct {
 		name string
 		line int

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models"
 )
 
@@ -58,7 +58,7 @@ var large = strings.Fields("chainedhotstuff kafka membership multipaxos paxoscom
 // TestHeld forecasts runs of real models at each of their levels: nine of ten forecasts hold the number of
 // states that there are, on average over the models.
 func TestHeld(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	held, runs := 0.0, 0.0
 	for _, e := range models.All() {
 		if slices.Contains(large, e.Name) {

@@ -10,12 +10,12 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/history"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // TestPorcupinesData: the histories that Porcupine is tested with have the verdicts that its tests demand.
 func TestPorcupinesData(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Dir}}", "github.com/anishathalye/porcupine").Output()
 	dir := strings.TrimSpace(string(out))
 	if err != nil || dir == "" {

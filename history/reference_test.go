@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/history"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // world is two registers and a queue; 0 is nothing.
@@ -305,7 +305,7 @@ func (r *request) operation() history.Operation {
 
 // TestReference compares each consistency with its definition, on random histories for which all orders can be tried.
 func TestReference(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	for _, d := range []struct {
 		consistency history.Consistency
 		histories   int

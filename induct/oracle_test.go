@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -143,7 +143,7 @@ func (s system) least(obligation func(int) bool) (size int, essential []string) 
 
 // TestOracle compares random systems with the definitions.
 func TestOracle(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	rng := rand.New(rand.NewPCG(11, 3))
 	proved, refuted := 0, 0
 	for range 400 {

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 const example = "../examples/lab"
@@ -78,7 +78,7 @@ func explore(t *testing.T, p *Program, d time.Duration) *Result {
 
 // TestCorrect: nothing is said of correct code, be it as the paper has it or full of liberties.
 func TestCorrect(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	d := 2 * time.Second
 	if os.Getenv("MCHECK_FULL") != "" {
 		d = time.Minute
@@ -169,7 +169,7 @@ func patch(t *testing.T, diff []byte) func(source string) {
 
 // TestMistakes: each mistake of the example is found, and named before anything else.
 func TestMistakes(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	mistakes, err := filepath.Glob(filepath.Join(example, "mistakes", "*.diff"))
 	if err != nil || len(mistakes) == 0 {
 		t.Fatal(mistakes, err)

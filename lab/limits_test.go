@@ -6,12 +6,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // A leader that allocates 1 GiB is stopped by the limit, and is not reported as a crash.
 func TestMemoryLimit(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	p := build(t, func(source string) {
 		edit(t, filepath.Join(source, "raft1", "election.go"), "",
 			"package raft\n", "package raft\n\nimport \"runtime\"\n\nvar hoard [][]byte\n",

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // service uses the Raft of examples/lab: each server has the last command that was applied.
@@ -209,7 +209,7 @@ func buildService(t *testing.T) *Program {
 
 // TestService: the tests of a service run in simulated time, on the Raft that it imports.
 func TestService(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	p := buildService(t)
 	results, err := p.RunTests(t.Context(), []string{"TestAll", "TestWrong", "TestSpeed", "TestNoServers", "TestAgain"}, 2, Options{Workers: 2, Seed: 1}, nil)
 	if err != nil {
@@ -230,7 +230,7 @@ func TestService(t *testing.T) {
 
 // TestHistories: the limit of a check comes, so that a violation is found beside a key that takes long; and what it has left open did not pass.
 func TestHistories(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	results, err := buildService(t).RunTests(t.Context(), []string{"TestLong", "TestStale"}, 2, Options{Workers: 1, Seed: 1}, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -16,7 +16,7 @@ import (
 // TestStory: a double vote is shrunk, comes back, and is told in a few steps, with the
 // variables of the servers and the wrong step marked.
 func TestStory(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	diff, err := os.ReadFile(filepath.Join(example, "mistakes", "double-vote.diff"))
 	if err != nil {
 		t.Fatal(err)

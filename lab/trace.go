@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -15,12 +16,13 @@ import (
 // trace returns the story as a trace: a step for each event that is told.
 func (s *story) trace(servers int) []explorer.Step {
 	now := make([]figure2.Variables, servers)
+	earlier := make([]figure2.Variables, servers) // before each server's last change
 	next := 0
 	look := func(until int) {
 		for ; next <= until && next < len(s.run); next++ {
 			if e := s.run[next]; e.Node >= 0 && e.Node < servers {
 				if v, ok := e.Value.(figure2.Variables); ok {
-					now[e.Node] = v
+					earlier[e.Node], now[e.Node] = now[e.Node], v
 				}
 			}
 		}
@@ -29,6 +31,13 @@ func (s *story) trace(servers int) []explorer.Step {
 		look(s.told[0].at - 1)
 	}
 	states := [][]figure2.Variables{slices.Clone(now)}
+	if len(s.told) > 0 && s.told[0].node >= 0 && s.told[0].node < servers {
+		// A server changes its variables before it sends the message that makes the first step visible.
+		first := s.told[0]
+		if look(first.at + 1); reflect.DeepEqual(now[first.node], states[0][first.node]) && earlier[first.node] != nil {
+			states[0][first.node] = earlier[first.node]
+		}
+	}
 	steps := []explorer.Step{{}}
 	letters := s.letters()
 	for _, t := range s.told {

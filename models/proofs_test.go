@@ -8,7 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/modeltest"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/proof"
 )
 
@@ -16,7 +16,7 @@ import (
 // write-up says what was found. With -update it is made to say so. Without MCHECK_FULL
 // what takes long is believed.
 func TestProofs(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	each(t, func(t *testing.T, e *catalog.Entry) {
 		if e.Proof == nil {
 			return // the README's table says which models have one

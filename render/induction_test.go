@@ -51,7 +51,7 @@ func TestInduction(t *testing.T) {
 // TestInductionWords: what is said if there are no invariants to imply, and of a state beyond the model's bounds.
 func TestInductionWords(t *testing.T) {
 	for want, r := range map[string]*induct.Result{
-		"PROVED: 1 lemma of m holds initially and is preserved by every step\n": {Verdict: induct.Proved},
+		"PROVED: 1 lemma holds initially and is preserved by every step\n": {Verdict: induct.Proved},
 		"and is not reachable within the model's bounds":                        {Verdict: induct.Refuted, Counterexamples: []*induct.Counterexample{{Reachable: induct.Unreached}}},
 	} {
 		r.Model, r.Mode, r.Lemmas = "m", induct.All, []string{"L"}

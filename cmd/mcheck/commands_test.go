@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // output returns what a command line that must succeed prints.
@@ -135,7 +135,7 @@ var exampleFiles = map[string]string{
 
 // TestExamples runs the two examples in the help of every command.
 func TestExamples(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	t.Setenv("TLA2TOOLS", "")
 	// These examples need something that the test lacks, and must get as far as reporting that.
 	lacking := map[string]string{"mcheck tlc": "TLA2TOOLS", "mcheck lab": "raft1", "mcheck explore twopc\n": "terminal"}

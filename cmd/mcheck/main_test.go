@@ -24,7 +24,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explore/web"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files; only commit the changes if you understand what caused them")
@@ -225,7 +225,7 @@ var proposal = regexp.MustCompile(`(?m)^  (?:next|    )  +mcheck (.*?)(?:  .*)?$
 
 // TestProposals: what an answer proposes to type next is another command, which works.
 func TestProposals(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	run := func(line string) (status int, out string) {
 		var b, complaint strings.Builder
 		status = program.Run(t.Context(), append([]string{"mcheck"}, strings.Fields(line)...), strings.NewReader(""), &b, &complaint)

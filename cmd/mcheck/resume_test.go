@@ -15,7 +15,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // found is what a run prints with --json, but for what it cost.
@@ -42,7 +42,7 @@ func mcheck(t *testing.T, line string) (status int, stdout []byte, stderr string
 // A run that is cut short again and again, and gone on with by other numbers of workers,
 // finds what it finds in one go.
 func TestResume(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	lines := []string{
 		"twopc --rms 5",
 		"twopc --rms 5 --order dfs",
@@ -94,7 +94,7 @@ func TestResume(t *testing.T) {
 
 // Whenever the process is killed, another one goes on.
 func TestKilled(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	kills := 4
 	if os.Getenv("MCHECK_FULL") != "" {
 		kills = 20

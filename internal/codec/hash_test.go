@@ -9,7 +9,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -79,7 +79,7 @@ func isqrt(n int) int {
 }
 
 func TestHashSpreadsStructuredInputs(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	const million = 1_000_000
 	buf := make([]byte, 64)
 	at := func(offset, length, shift int) func(uint64) []byte {

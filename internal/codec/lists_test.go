@@ -6,7 +6,7 @@ import (
 	"testing"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -87,7 +87,7 @@ func (s *listed) mutate(rng *rand.Rand) {
 // Values have the same fingerprint if and only if they have the same encoding. What is
 // decoded into memory that held something else, copied, or made step by step is alike.
 func TestHashOfLists(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	l := layout[listed](t, domains(3, false))
 	rng := rand.New(rand.NewPCG(1, 2))
 	var buf []byte

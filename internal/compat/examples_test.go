@@ -13,7 +13,7 @@ import (
 	// The examples import these, so a change in them must invalidate the cached result of this test.
 	_ "github.com/mcheck/mcheck/checktest"
 	_ "github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // examples holds unmodified copies of the example programs of release d54c5a79.
@@ -55,12 +55,12 @@ func goUpgraded(t *testing.T, verb string, args ...string) {
 }
 
 func TestOldExamplesPassTheirTests(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	goUpgraded(t, "test", "-vet=off")
 }
 
 func TestOldExamplesRun(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	bin := t.TempDir()
 	goUpgraded(t, "build", "-o", bin+string(filepath.Separator))
 	// The counts of election are TLC's, from its spaces.txt.

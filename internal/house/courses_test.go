@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models"
 )
 
@@ -14,7 +14,7 @@ var course = regexp.MustCompile("(?m)^\\| (\\w+) \\|.*\\| `(mcheck (\\w+)[^`]*)`
 
 // TestCourses: docs/reference/courses.md has all models under their topics, and each command answers what it is there for.
 func TestCourses(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	bin, topics := programs(t), map[string]string{}
 	for _, row := range course.FindAllStringSubmatch(read(t, filepath.Join(root, "docs/reference/courses.md")), -1) {
 		topic, command, model := row[1], row[2], row[3]

@@ -14,7 +14,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/modeltest"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models"
 )
 
@@ -127,7 +127,7 @@ var (
 // TestSessions: the commands that a document shows print what it says that they
 // print, but for what is left out with "...". Those marked full take long.
 func TestSessions(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	bin := programs(t)
 	printed := map[string]string{}
 	n := 0
@@ -203,7 +203,7 @@ var pictures = map[string]string{
 // TestPictures: the pictures in the documentation are what the commands beside them
 // draw.
 func TestPictures(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	bin := programs(t)
 	for name, command := range pictures {
 		drawn := filepath.Join(t.TempDir(), "drawn.svg")

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // run runs a command in a folder, and returns what it prints.
@@ -26,13 +26,14 @@ func run(t *testing.T, dir, command string, args ...string) string {
 
 // TestNew: what mcheck new writes compiles, and holds, in a module of its own.
 func TestNew(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	bin, dir := programs(t), t.TempDir()
 	for name, flags := range map[string][]string{"lock-server": nil, "shared": {"--no-messages"}} {
 		module := filepath.Join(dir, name)
 		run(t, root, filepath.Join(bin, "mcheck"), append([]string{"new", module}, flags...)...)
 		run(t, module, "go", "mod", "tidy")
-		if out := run(t, module, "go", "run", "."); !strings.Contains(out, "HOLDS: in every reachable state of "+name) || !strings.Contains(out, "go run . --ledger") {
+		out := run(t, module, "go", "run", ".")
+		if !strings.Contains(out, "HOLDS: no violation in "+name) || !strings.Contains(out, " go run . --") {
 			t.Errorf("go run . in %s prints\n%s", name, out)
 		}
 		run(t, module, "go", "test", ".")
@@ -44,7 +45,7 @@ var skill = regexp.MustCompile("(?s)```sh\nmcheck new (\\S+).*?\ncd (\\S+)\n(.*?
 // TestSkill: the commands that docs/skill teaches end as it says, and its model compiles, and holds, beside the one that
 // mcheck new has written.
 func TestSkill(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	text := read(t, filepath.Join(root, "docs", "skill", "SKILL.md"))
 	m := skill.FindStringSubmatch(text)
 	if m == nil || m[1] != m[2] {
@@ -59,7 +60,7 @@ func TestSkill(t *testing.T) {
 		}
 		out := run(t, module, "sh", "-c", command)
 		for _, verdict := range regexp.MustCompile("[A-Z]{5,}").FindAllString(ends, -1) {
-			if !strings.Contains(out, "\n"+verdict+": ") {
+			if !strings.Contains("\n"+out, "\n"+verdict+": ") {
 				t.Errorf("%s does not end with %s\n%s", command, verdict, out)
 			}
 		}

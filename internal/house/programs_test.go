@@ -8,6 +8,8 @@ import (
 	"runtime"
 	"sync"
 	"testing"
+
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // built is where our programs are, once programs was called.
@@ -47,6 +49,7 @@ const maxUserProgram = 30e6
 // TestUserProgramIsSmall catches a large new dependency of package cli, or a use of reflection that stops the linker
 // from removing unused code. "go build -ldflags=-dumpdep" marks such a function with <ReflectMethod>.
 func TestUserProgramIsSmall(t *testing.T) {
+	slowtest.Skip(t)
 	name := "counter"
 	if runtime.GOOS == "windows" {
 		name += ".exe"

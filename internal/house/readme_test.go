@@ -17,7 +17,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/modeltest"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models"
 )
 
@@ -43,7 +43,7 @@ the search must be able to reach. The depth is the number of breadth-first level
 // themselves, and what their default constants lead to. Without MCHECK_FULL the
 // numbers of large models are believed.
 func TestModelTable(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	path := filepath.Join(root, "docs/reference/models.md")
 	before, rest, begins := strings.Cut(read(t, path), tableBegins)
 	old, after, ends := strings.Cut(rest, tableEnds)

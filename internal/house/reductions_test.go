@@ -17,7 +17,7 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/modeltest"
 	"github.com/mcheck/mcheck/internal/reduction"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models"
 )
 
@@ -54,7 +54,7 @@ var reducible = map[string]map[string]int{
 // TestReductions: docs/reference/reductions.md says how many states each model has with and
 // without each reduction. Without MCHECK_FULL the numbers of large models are believed.
 func TestReductions(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	path := filepath.Join(root, "docs/reference/reductions.md")
 	before, old, found := strings.Cut(read(t, path), reductionsHead)
 	if !found {

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -48,7 +48,7 @@ func check(t *testing.T, m spec.Checkable, o explorer.CheckOptions) (string, err
 }
 
 func TestMistakes(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	for _, m := range slices.Concat(diskMistakes(), poolMistakes(), queueMistakes(), logMistakes(), gossipMistakes()) {
 		t.Run(m.name, func(t *testing.T) {
 			verdict, err := check(t, m.model, m.options)

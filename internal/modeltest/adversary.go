@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -18,7 +18,7 @@ import (
 // says what the correct replicas can do in one of them and not in the other, or what is violated or witnessed in one only.
 func Adversary[S any](t *testing.T, free, explicit spec.Model[S], honest func(*S) S) error {
 	t.Helper()
-	slow.Test(t)
+	slowtest.Skip(t)
 	const refinement = "Free"
 	explicit.Properties = append(slices.Clone(explicit.Properties), spec.Refines(refinement, free, honest))
 	without, with := exhaust(t, free), exhaust(t, explicit)

@@ -13,7 +13,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -227,7 +227,7 @@ func ShowsAsSoon(t *testing.T, entry *catalog.Entry, c catalog.Constants, unredu
 // checked: which of two that are violated in one level comes first is open.
 func ReducedAsUnreduced(t *testing.T, entry *catalog.Entry, given ...map[string]int) {
 	t.Helper()
-	slow.Test(t)
+	slowtest.Skip(t)
 	compare := func(name string, c catalog.Constants, properties []string) {
 		t.Run(name, func(t *testing.T) {
 			reduced := Check(t, entry, c, explorer.CheckOptions{Properties: properties})

@@ -5,7 +5,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -25,7 +25,7 @@ func Induction(t *testing.T, model spec.Checkable) *induct.Result {
 // constants that leave some actions idle.
 func Proved(t *testing.T, model spec.Checkable, opts induct.Options, idle ...string) *induct.Result {
 	t.Helper()
-	slow.Test(t)
+	slowtest.Skip(t)
 	r := prove(t, model, opts)
 	if r.Verdict != induct.Proved {
 		t.Fatalf("%s (%s): %v", r.Verdict, r.Reason, describe(r))
@@ -55,7 +55,7 @@ func EachNeeded(t *testing.T, model spec.Checkable, samples uint64) {
 // Needed is EachNeeded for some of the lemmas, among all states if samples is 0.
 func Needed(t *testing.T, model spec.Checkable, samples uint64, lemmas ...string) {
 	t.Helper()
-	slow.Test(t)
+	slowtest.Skip(t)
 	for _, name := range lemmas {
 		if r := prove(t, model, induct.Options{Samples: samples, MaxSupport: 1, MaxReachable: 1}, name); r.Verdict != induct.Refuted {
 			t.Errorf("without %s: %s, want it refuted", name, r.Verdict)
@@ -67,7 +67,7 @@ func Needed(t *testing.T, model spec.Checkable, samples uint64, lemmas ...string
 // fails at the given constants.
 func BugsBreakInduction(t *testing.T, entry *catalog.Entry, given map[string]int, exempt ...string) {
 	t.Helper()
-	slow.Test(t)
+	slowtest.Skip(t)
 	harmless := set(exempt)
 	for _, bug := range entry.Bugs {
 		r := prove(t, Model(t, entry, Constants(t, entry, given, bug.Name)), induct.Options{MaxSupport: 1})

@@ -8,7 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/internal/spaces"
 	"github.com/mcheck/mcheck/internal/tlc"
 )
@@ -43,7 +43,7 @@ func Spaces(t *testing.T, entry *catalog.Entry) {
 				t.Skip("large: set MCHECK_FULL to run it")
 			}
 			if j.row.Distinct == 0 || j.row.Generated > quickSteps { // a row with a violation has no counts
-				slow.Test(t)
+				slowtest.Skip(t)
 			}
 			for workers := range 2 {
 				if all || workers == k%2 {

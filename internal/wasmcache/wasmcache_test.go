@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	_ "github.com/mcheck/mcheck/render/draw"
 )
 
@@ -23,7 +23,7 @@ func TestMain(m *testing.M) {
 // TestStart: a program that draws leaves the directory for temporary files alone, keeps
 // what it compiles in a directory of the user's own, or nowhere, and starts in any case.
 func TestStart(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/modeltest"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
 )
@@ -42,7 +42,7 @@ func TestTLABugs(t *testing.T) { modeltest.TLABugs(t, &Protocol, "CRDT.tla") }
 // tags needs more elements than there are by default, to be seen to fail: spaces.txt
 // has rows for that.
 func TestEveryPropertyFails(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	modeltest.EveryPropertyFails(t, &Protocol, "TypeOK", "g-set MergeAssociates", "2p-set MergeAssociates")
 }
 
@@ -54,7 +54,7 @@ func TestReducedAsUnreduced(t *testing.T) {
 
 // TestLaws: of every type, with its bugs but for those that make the states infinite, or very many.
 func TestLaws(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	for _, typ := range Types {
 		spectest.Check(t, typ.Model(config(3, 2, 1)))
 		for _, bug := range typ.Bugs {

@@ -114,7 +114,7 @@ func TestWrongReductions(t *testing.T) {
 				Name: "every append response is stale",
 				Drop: func(m *raft.Message, _, _ *raft.ServerState) bool { return m.Type == raft.AppendEntriesResponse },
 			},
-			why: "another effect",
+			why: "changes the effect",
 		},
 		{
 			model: config(2, 1, 1, 0, ""),
@@ -122,7 +122,7 @@ func TestWrongReductions(t *testing.T) {
 				Name:      "all append requests are heartbeats",
 				Normalize: func(m *raft.Message, _, _ *raft.ServerState) { m.Entry = raft.Entry{} },
 			},
-			why: "another effect",
+			why: "changes the effect",
 		},
 		{
 			// What a server knows to be committed it forgets in a crash.

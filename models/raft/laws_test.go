@@ -10,7 +10,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
@@ -18,7 +18,7 @@ import (
 
 // TestLaws: the model keeps what engines rely on.
 func TestLaws(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	models := map[string]spec.Model[raft.State]{
 		"one server":    config(1, 3, 2, 1, ""),
 		"two servers":   config(2, 2, 1, 1, ""),
@@ -95,7 +95,7 @@ func TestEveryActionHappens(t *testing.T) {
 // TestDeterministic: the number of workers changes nothing but the time, and which
 // of several reasons to drop a reduction is the one that the ledger gives.
 func TestDeterministic(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	for name, c := range map[string]catalog.Constants{
 		"correct": constants(t, map[string]int{"nodes": 3, "terms": 2, "log": 1}, ""),
 		"bug":     constants(t, nil, raft.StaleAppend),

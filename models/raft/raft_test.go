@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/modeltest"
-	"github.com/mcheck/mcheck/internal/slow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -24,6 +24,6 @@ func TestSpaces(t *testing.T) { modeltest.Spaces(t, &raft.Protocol) }
 func TestTLABugs(t *testing.T) { modeltest.TLABugs(t, &raft.Protocol, "Raft.tla") }
 
 func TestEveryPropertyFails(t *testing.T) {
-	slow.Test(t)
+	slowtest.Skip(t)
 	modeltest.EveryPropertyFails(t, &raft.Protocol, "TypeOK")
 }
