@@ -106,7 +106,8 @@ func TestBitstateRefuses(t *testing.T) {
 		{m, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20, Exact: true}}, "exact and bitstate"},
 		{m, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20, Order: explorer.Simulate}}, "simulation"},
 		{m, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20}, Certify: true}, "certify"},
-		{temporal, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20}, Liveness: true}, "does not store the state graph"},
+		{temporal, explorer.CheckOptions{Options: explorer.Options{Bitstate: 1 << 20}, Liveness: true},
+			"does not store the state graph"},
 	} {
 		if _, err := explorer.Check(t.Context(), tt.model, tt.opts); err == nil || !strings.Contains(err.Error(), tt.want) {
 			t.Errorf("%v, want %q", err, tt.want)

@@ -46,7 +46,8 @@ func TestNothingBeyondTheDomain(t *testing.T) {
 					Name: "pew", Domains: []spec.AnyDomain{two, halls}, Symmetry: symmetry, Init: init, AllowDeadlock: true,
 					Actions: []spec.Action[pew]{spec.Do("Sit", func(s *pew) bool { *s = full; return true })},
 				}
-				if _, err := explorer.Check(t.Context(), m, explorer.CheckOptions{}); err == nil || !strings.Contains(err.Error(), "produced an invalid state") {
+				if _, err := explorer.Check(t.Context(), m, explorer.CheckOptions{}); err == nil ||
+					!strings.Contains(err.Error(), "produced an invalid state") {
 					t.Errorf("%s from %s, symmetry over %d domains: error %v, want that it is no state", name, from, len(symmetry), err)
 				}
 			}

@@ -231,7 +231,8 @@ func TestFromHoldsNothing(t *testing.T) {
 		{explorer.Options{Order: explorer.DFS}, visited},
 		{explorer.Options{Continue: true}, visited},
 		{explorer.Options{MaxDepth: 4}, "the depth limit was reached; the search started after Go(2)"},
-		{explorer.Options{Order: explorer.Simulate}, "a simulation checks only a sample of behaviours; the search started after Go(2)"},
+		{explorer.Options{Order: explorer.Simulate},
+			"a simulation checks only a sample of behaviours; the search started after Go(2)"},
 	} {
 		o := tt.o
 		o.From = []string{"Go(2)"}
@@ -285,7 +286,8 @@ func TestFromRefusesWhatIsNotEnabled(t *testing.T) {
 		}
 	}
 	g := graph{init: []int{1}, edges: chain(1, 6)}
-	check(g.model(), "step 2 of the trace, Go(4), is not enabled: the action does not take these arguments in this state", "Go(2)", "Go(4)")
+	check(g.model(), "step 2 of the trace, Go(4), is not enabled: the action does not take these arguments in this "+
+		"state", "Go(2)", "Go(4)")
 	check(graph{edges: chain(1, 6)}.model(), "no initial state", "Go(2)")
 	check(counter(spec.Do("Bad", func(s *vertex) bool { boom(s); return false })), "Bad panicked: boom", "Count", "Count", "Count", "Count")
 }

@@ -193,7 +193,8 @@ func TestGraphs(t *testing.T) {
 		{"witness found", graph{init: []int{1}, edges: chain(1, 3), terminal: []int{3}, wanted: []int{2}}, explorer.Holds, 3, 3, 3, nil},
 		{"witness in a cut state", graph{init: []int{1}, edges: append(chain(1, 3), [2]int{2, 2}), cut: []int{3}, wanted: []int{3}}, explorer.Holds, 2, 4, 2, nil},
 		{"witness missing", graph{init: []int{1}, edges: chain(1, 3), terminal: []int{3}, wanted: []int{9}}, explorer.Violated, 3, 3, 3,
-			[]violation{{explorer.Unreachable, "Shown", nil, "no reachable state satisfies it, although the constants satisfy n > 1"}}},
+			[]violation{{explorer.Unreachable, "Shown", nil,
+				"no reachable state satisfies it, although the constants satisfy n > 1"}}},
 		{"witness not applicable", graph{init: []int{1}, edges: chain(1, 3), terminal: []int{3}, wanted: []int{9}, unmet: true}, explorer.Holds, 3, 3, 3, nil},
 	} {
 		t.Run(tt.name, func(t *testing.T) {

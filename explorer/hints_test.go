@@ -55,7 +55,8 @@ func TestIdle(t *testing.T) {
 			Actions: []spec.Action[desk]{spec.ForAll(name, friends.All(), act)},
 		}
 		found := notes(t, m, explorer.CheckOptions{})
-		if accused := strings.HasPrefix(found, "Want is enabled but never changes the state"); accused != (name == "Want") || !accused && found != "" {
+		if accused := strings.HasPrefix(found,
+			"Want is enabled but never changes the state"); accused != (name == "Want") || !accused && found != "" {
 			t.Errorf("%s: notes %q", name, found)
 		}
 		// The author can answer, as the note says.

@@ -97,7 +97,8 @@ func TestFairnessErrors(t *testing.T) {
 	}{
 		{spec.WF("Goo"), y.property, `model system: fairness WF(Goo): unknown action "Goo"; expected one of ["Go"]`},
 		{spec.SFEach(), y.property, `model system: fairness SFEach(Next): expected at least one action`},
-		{spec.WF("Go"), spec.Temporal("P", spec.Diamond(spec.Taken[vertex]("Run"))), `model system: property P: unknown action "Run"; expected one of ["Go"]`},
+		{spec.WF("Go"), spec.Temporal("P", spec.Diamond(spec.Taken[vertex]("Run"))),
+			`model system: property P: unknown action "Run"; expected one of ["Go"]`},
 	} {
 		y.fair, y.property = []spec.Fairness{tt.fair}, tt.property
 		if _, err := y.model().Untyped().Compile(machine.CompileOptions{}); err == nil || err.Error() != tt.want {
@@ -108,7 +109,8 @@ func TestFairnessErrors(t *testing.T) {
 		spec.ForAll2("Send", spec.Product(spec.Range(0, 1), spec.Range(0, 1)), func(*vertex, int, int) bool { return false }),
 		spec.ForAll("Rest", spec.Range(0, 1), func(*vertex, int) bool { return false }),
 	}}
-	const remedy = "fairness WFEach(Send, Rest): Send and Rest have parameters of different types, so they have no instance in common; use Fair for fairness per process"
+	const remedy = "fairness WFEach(Send, Rest): Send and Rest have parameters of different types, so they have no " +
+		"instance in common; use Fair for fairness per process"
 	if _, err := pairs.Untyped().Compile(machine.CompileOptions{}); err == nil || !strings.Contains(err.Error(), remedy) {
 		t.Errorf("error %v, want %s", err, remedy)
 	}

@@ -105,7 +105,8 @@ func TestGrowing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := "next[i] has grown to "; len(r.Ledger.Notes) != 1 || !strings.HasPrefix(r.Ledger.Notes[0], want) || !strings.Contains(r.Ledger.Notes[0], `give Renew a Bound, such as .Bound("next[i] < 4"`) {
+	if want := "next[i] has grown to "; len(r.Ledger.Notes) != 1 || !strings.HasPrefix(r.Ledger.Notes[0], want) ||
+		!strings.Contains(r.Ledger.Notes[0], `give Renew a Bound, such as .Bound("next[i] < 4"`) {
 		t.Errorf("notes %q, want that %s...", r.Ledger.Notes, want)
 	}
 }

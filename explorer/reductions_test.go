@@ -290,11 +290,13 @@ func TestEagerSendsAreRefused(t *testing.T) {
 		m    spec.Model[gossipState]
 		opts explorer.CheckOptions
 	}{
-		"deadlock is checked":           {stuck, explorer.CheckOptions{}},
-		"Few reads the network":         {reads, explorer.CheckOptions{}},
-		"disabled by an option":         {patient().model(), explorer.CheckOptions{Without: []string{reduction.ConfluentSends}}},
-		"reductions are off":            {patient().model(), explorer.CheckOptions{NoReduction: true}},
-		"a simulation does not benefit": {patient().model(), explorer.CheckOptions{Options: explorer.Options{Order: explorer.Simulate, Walks: 10}}},
+		"deadlock is checked":   {stuck, explorer.CheckOptions{}},
+		"Few reads the network": {reads, explorer.CheckOptions{}},
+		"disabled by an option": {patient().model(),
+			explorer.CheckOptions{Without: []string{reduction.ConfluentSends}}},
+		"reductions are off": {patient().model(), explorer.CheckOptions{NoReduction: true}},
+		"a simulation does not benefit": {patient().model(),
+			explorer.CheckOptions{Options: explorer.Options{Order: explorer.Simulate, Walks: 10}}},
 	} {
 		result, err := explorer.Check(context.Background(), c.m, c.opts)
 		if err != nil {

@@ -261,7 +261,8 @@ func TestMappingErrors(t *testing.T) {
 				return chosen{last(3)}
 			}
 			return chosen{}
-		}, "the mapping of Refined returned a value that is not a state of choice: element 3 of friend, whose domain has size 2, in [friend: f3]"},
+		}, "the mapping of Refined returned a value that is not a state of choice: element 3 of friend, whose domain has " +
+			"size 2, in [friend: f3]"},
 		{"not type-correct", func(s *vertex) chosen {
 			if s.At == 2 {
 				return chosen{last(2)}

@@ -72,7 +72,8 @@ func TestHistoryKeepsReductionsSound(t *testing.T) {
 				new.Count++
 			}
 		}, 1, "the history recorder for Receive reads the network"},
-		{"messages", func(_, new *remembering, _ spec.Step) { new.Count = int8(new.Messages.Len()) }, 2, "the history recorder for Greet reads the network"},
+		{"messages", func(_, new *remembering, _ spec.Step) { new.Count = int8(new.Messages.Len()) }, 2,
+			"the history recorder for Greet reads the network"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			for _, reductions := range [][]abstraction{{}, {finished}} {
@@ -165,9 +166,11 @@ func TestHistoryIsRefused(t *testing.T) {
 		friendsState
 	}
 	for want, m := range map[string]spec.Checkable{
-		"the first field of explorer_test.elsewhere must be explorer_test.friendsState": spec.WithHistory(greeters(), func(_, _ *elsewhere, _ spec.Step) {}),
-		"the recording function is nil":                                 spec.WithHistory[remembering](greeters(), nil),
-		"the history recorder for Greet changed the state of the model": spec.WithHistory(greeters(), func(_, new *remembering, _ spec.Step) { new.Messages = spec.Messages[greeting]{} }),
+		"the first field of explorer_test.elsewhere must be explorer_test.friendsState": spec.WithHistory(greeters(),
+			func(_, _ *elsewhere, _ spec.Step) {}),
+		"the recording function is nil": spec.WithHistory[remembering](greeters(), nil),
+		"the history recorder for Greet changed the state of the model": spec.WithHistory(greeters(),
+			func(_, new *remembering, _ spec.Step) { new.Messages = spec.Messages[greeting]{} }),
 	} {
 		if _, err := explorer.Check(context.Background(), m, explorer.CheckOptions{}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)

@@ -28,7 +28,8 @@ func TestMessages(t *testing.T) {
 		{spec.Eventually("P", at(7)), "P is never true"},
 		{spec.AlwaysEventually("P", at(7)), "P is never true from state 0 on"},
 		{spec.EventuallyAlways("P", at(0)), "P is false infinitely often: in state 1 of the loop"},
-		{spec.Temporal("P", spec.LeadsTo(is("one", 1), is("x = 7", 7))), "one is true in state 1, but x = 7 is never true from then on"},
+		{spec.Temporal("P", spec.LeadsTo(is("one", 1), is("x = 7", 7))),
+			"one is true in state 1, but x = 7 is never true from then on"},
 		{spec.Temporal("P", spec.Box(is("zero", 0))), "[]zero is false for this behaviour: zero is false in state 1"},
 		{
 			spec.Temporal("P", spec.And(spec.Diamond(is("one", 1)), spec.Diamond(is("seven", 7)), spec.Box(is("zero", 0)))),
@@ -57,13 +58,16 @@ func TestVacuous(t *testing.T) {
 	}{
 		{spec.Implies(always(seven), spec.Diamond(one)), "vacuous: its premise []<>seven is never true"},
 		{spec.Implies(always(zero), spec.Diamond(one)), ""},
-		{spec.Implies(spec.Diamond(spec.Box(zero)), spec.Diamond(seven)), "vacuous: its premise <>[]zero is never true"}, // by fairness
+		{spec.Implies(spec.Diamond(spec.Box(zero)), spec.Diamond(seven)), "vacuous: its premise <>[]zero is never true"},
+		// by fairness
 		{spec.Box(spec.Implies(seven, one)), "vacuous: its premise seven is never true"},
-		{spec.And(spec.Diamond(one), spec.Box(spec.Implies(one, spec.Implies(zero, seven)))), "vacuous: its premise zero is never true"},
+		{spec.And(spec.Diamond(one), spec.Box(spec.Implies(one, spec.Implies(zero, seven)))),
+			"vacuous: its premise zero is never true"},
 		{spec.LeadsTo(zero, one), ""},
 		{spec.LeadsTo(seven, one), "vacuous: seven is false in every reachable state"},
 		{spec.LeadsTo(spec.Taken[vertex]("Go"), one), ""},
-		{spec.LeadsTo(spec.StepPred("leap", func(_, new *vertex) bool { return new.At == 7 }), one), "vacuous: its premise <<leap>> is never true"},
+		{spec.LeadsTo(spec.StepPred("leap", func(_, new *vertex) bool { return new.At == 7 }), one),
+			"vacuous: its premise <<leap>> is never true"},
 		{spec.Diamond(one), ""},
 	} {
 		m := toAndFro(spec.Temporal("P", tt.claim))
@@ -172,8 +176,10 @@ func TestLivenessRefused(t *testing.T) {
 		options explorer.CheckOptions
 		want    string
 	}{
-		{explorer.CheckOptions{Options: explorer.Options{Order: explorer.Simulate}, Liveness: true}, "a simulation cannot detect cycles"},
-		{explorer.CheckOptions{Options: explorer.Options{From: []string{"Go(1)"}}, Properties: []string{"Far"}}, "complete behaviours"},
+		{explorer.CheckOptions{Options: explorer.Options{Order: explorer.Simulate}, Liveness: true},
+			"a simulation cannot detect cycles"},
+		{explorer.CheckOptions{Options: explorer.Options{From: []string{"Go(1)"}}, Properties: []string{"Far"}},
+			"complete behaviours"},
 		{explorer.CheckOptions{Properties: []string{"Fra"}}, "unknown property"},
 	} {
 		if _, err := explorer.Check(t.Context(), m, tt.options); err == nil || !strings.Contains(err.Error(), tt.want) {

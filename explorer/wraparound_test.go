@@ -175,7 +175,8 @@ func TestNoWraparound(t *testing.T) {
 	reset := mapping(1, double, below(128))
 	reset.Actions = append(reset.Actions, spec.Do("Reset", func(s *holding[uint8]) bool { s.X = 1; return true }))
 	independent := stepping(pair{}, func(s *pair) { s.A = min(s.A+1, 200) })
-	independent.Actions = append(independent.Actions, spec.Do("B", func(s *pair) bool { s.B = (s.B + 1) % 70; return true }))
+	independent.Actions = append(independent.Actions,
+		spec.Do("B", func(s *pair) bool { s.B = (s.B + 1) % 70; return true }))
 	for name, m := range map[string]spec.Checkable{
 		"counter":     mapping(0, increment, below(255)),
 		"reset":       reset,
@@ -204,7 +205,7 @@ func TestNoWraparound(t *testing.T) {
 func TestResetIsNoError(t *testing.T) {
 	for name, m := range map[string]spec.Checkable{
 		"unsigned":   mapping(1, func(x uint8) uint8 { return uint8(int(x) * 2 % 256) }),
-		"sum":         stepping([3]uint8{200, 20}, func(s *[3]uint8) { s[2] = s[0] + s[1] }),
+		"sum":        stepping([3]uint8{200, 20}, func(s *[3]uint8) { s[2] = s[0] + s[1] }),
 		"reload":     mapping(0, func(x uint8) uint8 { return min(x-1, 200) }),
 		"withdrawal": mapping(250, func(x uint8) uint8 { return x - 200 }, func(x uint8) bool { return x >= 200 }),
 		"sentinel":   inSeq(255, func(x uint8) uint8 { return min(x, 2) }),

@@ -285,7 +285,8 @@ func TestFootprints(t *testing.T) {
 			}
 			_, err = check(t.Context(), proof, induct.Options{})
 			var footprint *induct.FootprintError
-			if !errors.As(err, &footprint) || !strings.Contains(err.Error(), "lemma Lies declares that it reads only [hour], but depends on") {
+			if !errors.As(err, &footprint) ||
+				!strings.Contains(err.Error(), "lemma Lies declares that it reads only [hour], but depends on") {
 				t.Errorf("%s, %v: error %v", name, when, err)
 			}
 		}
@@ -382,11 +383,15 @@ func TestDeclarations(t *testing.T) {
 		change func(*spec.Induction[clock])
 		want   string
 	}{
-		{func(n *spec.Induction[clock]) { n.Lemmas = nil }, "induction: 2 variables and 0 lemmas; expected at least one variable and 1 to 64 lemmas"},
-		{func(n *spec.Induction[clock]) { n.Lemmas = append(n.Lemmas, slow) }, `induction: lemma "Slow": the name must be unique and not empty`},
-		{func(n *spec.Induction[clock]) { n.States = append(n.States, fast) }, `induction: variable "fast": the name must be unique and not empty`},
+		{func(n *spec.Induction[clock]) { n.Lemmas = nil },
+			"induction: 2 variables and 0 lemmas; expected at least one variable and 1 to 64 lemmas"},
+		{func(n *spec.Induction[clock]) { n.Lemmas = append(n.Lemmas, slow) },
+			`induction: lemma "Slow": the name must be unique and not empty`},
+		{func(n *spec.Induction[clock]) { n.States = append(n.States, fast) },
+			`induction: variable "fast": the name must be unique and not empty`},
 		{func(n *spec.Induction[clock]) { n.States[0] = hour(spec.Range(1, 0)) }, "induction: variable hour has no values"},
-		{func(n *spec.Induction[clock]) { n.Lemmas[0] = n.Lemmas[0].Reads("minute") }, `induction: lemma IsEven reads "minute", which is not a variable`},
+		{func(n *spec.Induction[clock]) { n.Lemmas[0] = n.Lemmas[0].Reads("minute") },
+			`induction: lemma IsEven reads "minute", which is not a variable`},
 		{func(n *spec.Induction[clock]) { n.Implies = []string{"Odd"} }, `unknown property "Odd", want one of ["Even"]`},
 	} {
 		m := even(isEven, slow)

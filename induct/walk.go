@@ -193,7 +193,7 @@ func (w *walker) guarded(f func()) {
 	describe := func() { err.State, err.Where = w.prover.Made(w.at), w.prover.Where() }
 	// Finding the failed step runs its action again. If that exits too, a second call names only the action.
 	if modelcall.Run(describe) != nil {
-		modelcall.Run(describe)
+		_ = modelcall.Run(describe)
 	}
 	w.fail(err)
 }

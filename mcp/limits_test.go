@@ -39,7 +39,7 @@ func TestMain(m *testing.M) {
 		entry("hangs", func() { time.Sleep(time.Hour) }),
 		entry("recurses", func() {
 			debug.SetMaxStack(1 << 20)
-			recurse(0)
+			debug.SetMaxStack(recurse(0))
 		}),
 		entry("allocates", func() {
 			var kept []string

@@ -30,7 +30,8 @@ func WriteEstimate(w io.Writer, e *Estimate) error {
 	r := e.Result
 	p.Hanging("", e.Title(), 2)
 	p.Linef("")
-	visited := fmt.Sprintf("%s in %s, %s", display.Count(r.Distinct, "state"), display.Count(uint64(len(r.Coverage.Levels)), "level"), display.Brief(r.Elapsed))
+	visited := fmt.Sprintf("%s in %s, %s", display.Count(r.Distinct, "state"),
+		display.Count(uint64(len(r.Coverage.Levels)), "level"), display.Brief(r.Elapsed))
 	switch {
 	case r.Ledger.Exhausted:
 		p.Linef("search finished: %s, %s", visited, Memory(*e.Bytes))
@@ -83,7 +84,8 @@ func EstimateJSON(w io.Writer, e *Estimate) error {
 		}
 	}
 	o := object{
-		"model": e.Result.Model, "params": display.Params(e.Constants), "bug": e.Bug, "exhausted": e.Result.Ledger.Exhausted, "violated": "",
+		"model": e.Result.Model, "params": display.Params(e.Constants), "bug": e.Bug,
+		"exhausted": e.Result.Ledger.Exhausted, "violated": "",
 		"states": ends(e.States), "seconds": ends(e.Seconds), "bytes": ends(e.Bytes), "why": e.Why, "visited": run(e.Run),
 	}
 	if v := e.Result.Violation(); v != nil {

@@ -63,7 +63,7 @@ func (p *printer) obligationFails(k int, x *induct.Counterexample) {
 	p.Linef("%s\n%s", head, strings.Repeat("=", len([]rune(head))))
 	p.Hanging("     ", reachability(x), 5)
 	for _, v := range display.Variables(x.From) {
-		p.Hanging("       "+v.VariableName+" = ", v.VariableValue, 11)
+		p.Hanging("       "+v.Name+" = ", v.Value, 11)
 	}
 	if x.Label != "" {
 		p.Linef("")

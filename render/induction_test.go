@@ -52,7 +52,8 @@ func TestInduction(t *testing.T) {
 func TestInductionWords(t *testing.T) {
 	for want, r := range map[string]*induct.Result{
 		"PROVED: 1 lemma holds initially and is preserved by every step\n": {Verdict: induct.Proved},
-		"and is not reachable within the model's bounds":                        {Verdict: induct.Refuted, Counterexamples: []*induct.Counterexample{{Reachable: induct.Unreached}}},
+		"and is not reachable within the model's bounds": {Verdict: induct.Refuted,
+			Counterexamples: []*induct.Counterexample{{Reachable: induct.Unreached}}},
 	} {
 		r.Model, r.Mode, r.Lemmas = "m", induct.All, []string{"L"}
 		got := text(t, func(b *strings.Builder) error { return render.InductionText(b, render.Induction{Result: r}) })

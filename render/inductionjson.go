@@ -87,14 +87,16 @@ type refutationObject struct {
 func proofOf(i Induction) proofObject {
 	r := i.Result
 	o := proofObject{
-		Model: r.Model, Params: i.Constants, Bug: i.Bug, Without: display.Convert(i.Without, display.Same), Verdict: r.Verdict, Reason: r.Reason, Mode: r.Mode,
+		Model: r.Model, Params: i.Constants, Bug: i.Bug, Without: display.Convert(i.Without, display.Same),
+		Verdict: r.Verdict, Reason: r.Reason, Mode: r.Mode,
 		Made: r.Made, Satisfying: r.Satisfying, Partial: r.Partial, Abandoned: r.Abandoned, Steps: r.Steps, Refused: r.Refused,
 		Variables:   display.Convert(r.Variables, func(v machine.VariableInfo) variableObject { return variableObject(v) }),
 		Within:      display.Convert(r.Within, display.Same),
 		Lemmas:      display.Convert(r.Lemmas, display.Same),
 		Actions:     display.Convert(r.Actions, func(a induct.Action) takenObject { return takenObject(a) }),
 		Obligations: []obligationObject{}, Counterexamples: display.Convert(r.Counterexamples, refutationOf),
-		Supported: r.Supported, FailingOne: r.FailingOne, Redundant: display.Convert(r.Redundant, display.Same), Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(),
+		Supported: r.Supported, FailingOne: r.FailingOne, Redundant: display.Convert(r.Redundant, display.Same),
+		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(),
 	}
 	if r.Space != nil {
 		o.Space = r.Space.String()
@@ -116,7 +118,8 @@ func proofOf(i Induction) proofObject {
 }
 
 func obligationOf(row induct.Row, action string, c *induct.Cell) obligationObject {
-	o := obligationObject{Kind: row.Kind, Name: row.Name, Action: action, Holds: c.Holds, Support: display.Convert(c.Support, display.Same), Exact: c.Exact, Vacuous: c.Vacuous}
+	o := obligationObject{Kind: row.Kind, Name: row.Name, Action: action, Holds: c.Holds,
+		Support: display.Convert(c.Support, display.Same), Exact: c.Exact, Vacuous: c.Vacuous}
 	if !c.Holds {
 		o.Counterexample = &c.Counterexample
 	}

@@ -133,11 +133,11 @@ func (p *printer) story(trace []explorer.Step, wrong int) {
 		if k == 0 {
 			p.Linef("%sinitial state", head)
 			for _, v := range display.Variables(s.State) {
-				if v.VariableValue == "[]" {
+				if v.Value == "[]" {
 					continue // no variables are known
 				}
-				servers := strings.TrimSuffix(strings.TrimPrefix(v.VariableName, "servers["), "]")
-				p.Hanging("       ", servers+" = "+v.VariableValue, 9)
+				servers := strings.TrimSuffix(strings.TrimPrefix(v.Name, "servers["), "]")
+				p.Hanging("       ", servers+" = "+v.Value, 9)
 			}
 			continue
 		}

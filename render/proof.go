@@ -120,7 +120,8 @@ func (p *printer) stepsProved(r *proof.Result) {
 		}
 		p.Hanging("HOLD: ", what, 6)
 	case proof.Fails:
-		p.Hanging("FAILS: ", fmt.Sprintf("%d of %s, %s", tally[proof.Fails], what, display.Count(uint64(len(r.Defects)), "defect")), 7)
+		p.Hanging("FAILS: ", fmt.Sprintf("%d of %s, %s", tally[proof.Fails], what,
+			display.Count(uint64(len(r.Defects)), "defect")), 7)
 	case proof.Incomplete:
 		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%d of %s did not finish", tally[proof.Incomplete], what), 12)
 	}
@@ -131,7 +132,8 @@ func (p *printer) stepsProved(r *proof.Result) {
 func ProofJSON(w io.Writer, r *proof.Result) error {
 	return display.WriteJSON(w, stepsObject{
 		Model: r.Model, WriteUp: r.WriteUp, Verdict: r.Verdict,
-		Checks: display.Convert(r.Rows, checkOf), LeftOut: r.LeftOut, Defects: display.Convert(r.Defects, display.Same), Stale: display.Convert(r.Stale, staleOf), Unchecked: display.Convert(r.Unchecked, display.Same),
+		Checks: display.Convert(r.Rows, checkOf), LeftOut: r.LeftOut, Defects: display.Convert(r.Defects, display.Same),
+		Stale: display.Convert(r.Stale, staleOf), Unchecked: display.Convert(r.Unchecked, display.Same),
 		ElapsedS: r.Elapsed.Seconds(), Warnings: r.Warnings,
 	})
 }

@@ -271,13 +271,13 @@ func without(a, b []machine.Value) []machine.Value {
 func Whole(state machine.Value) string {
 	var all []string
 	for _, v := range Variables(state) {
-		all = append(all, v.VariableName+" = "+v.VariableValue)
+		all = append(all, v.Name+" = "+v.Value)
 	}
 	return strings.Join(all, ", ")
 }
 
-// variable is a line of a state shown whole.
-type variable struct{ VariableName, VariableValue string }
+// Variable is a line of a state shown whole.
+type Variable struct{ Name, Value string }
 
 // ofRecords reports whether a value is a function to records, such as the servers of Raft.
 func ofRecords(v machine.Value) bool {
@@ -287,14 +287,14 @@ func ofRecords(v machine.Value) bool {
 // Variables lists the variables of a state. A function to records, such as the
 // servers of Raft, has a line for each element, and those with equal values share
 // one.
-func Variables(state machine.Value) []variable {
+func Variables(state machine.Value) []Variable {
 	if state.Kind != machine.RecordValue {
-		return []variable{{"state", state.String()}}
+		return []Variable{{"state", state.String()}}
 	}
-	var out []variable
+	var out []Variable
 	for _, f := range state.Fields {
 		if !ofRecords(f.Value) {
-			out = append(out, variable{f.Name, f.Value.String()})
+			out = append(out, Variable{f.Name, f.Value.String()})
 			continue
 		}
 		var order []string
@@ -307,7 +307,7 @@ func Variables(state machine.Value) []variable {
 			names[text] = append(names[text], e.Name)
 		}
 		for _, text := range order {
-			out = append(out, variable{f.Name + "[" + strings.Join(names[text], ", ") + "]", text})
+			out = append(out, Variable{f.Name + "[" + strings.Join(names[text], ", ") + "]", text})
 		}
 	}
 	return out

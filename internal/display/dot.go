@@ -148,7 +148,7 @@ func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 		c.back, c.text, k, paragraphIn(stepTitle(k, s)))
 	if k == 0 {
 		for _, x := range Variables(s.State) {
-			p.row(x.VariableName, paragraphIn(x.VariableValue), "")
+			p.row(x.Name, paragraphIn(x.Value), "")
 		}
 	} else {
 		changes := Changes(v.Trace[k-1].State, s.State)

@@ -180,7 +180,7 @@ func (p *Printer) graphState(k int, s *GraphState) {
 	}
 	for _, v := range Variables(s.State) {
 		p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP">%s</TD><TD ALIGN="LEFT" BALIGN="LEFT">%s</TD></TR>`,
-			dotText(v.VariableName), paragraphIn(v.VariableValue))
+			dotText(v.Name), paragraphIn(v.Value))
 	}
 	for _, text := range s.Wrong {
 		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD></TR>`,

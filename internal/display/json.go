@@ -266,6 +266,7 @@ func Convert[A, B any](in []A, f func(A) B) []B {
 	return out
 }
 
+// Same returns its argument. With Convert, it turns a nil list into an empty one.
 func Same(s string) string { return s }
 
 func violationOf(v *explorer.Behaviour) violationObject {

@@ -115,10 +115,10 @@ func (p *Printer) abstractBox(v *explorer.Behaviour, k int) {
 	}
 	for _, x := range Variables(s.State) {
 		attributes := ""
-		if name, _, _ := strings.Cut(x.VariableName, "["); changed[name] {
+		if name, _, _ := strings.Cut(x.Name, "["); changed[name] {
 			attributes = ` BGCOLOR="#FFF8DC"`
 		}
-		p.row(x.VariableName, paragraphIn(x.VariableValue), attributes)
+		p.row(x.Name, paragraphIn(x.Value), attributes)
 	}
 	p.Linef(`    </TABLE>`)
 }

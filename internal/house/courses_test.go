@@ -12,7 +12,8 @@ import (
 
 var course = regexp.MustCompile("(?m)^\\| (\\w+) \\|.*\\| `(mcheck (\\w+)[^`]*)` \\|")
 
-// TestCourses: docs/reference/courses.md has all models under their topics, and each command answers what it is there for.
+// TestCourses: docs/reference/courses.md has all models under their topics, and each command answers what it is
+// there for.
 func TestCourses(t *testing.T) {
 	slowtest.Skip(t)
 	bin, topics := programs(t), map[string]string{}

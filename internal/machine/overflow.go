@@ -60,7 +60,8 @@ func (m *Machine) NewOverflowDetector() *OverflowDetector {
 	}
 }
 
-// Reset begins a batch of so many states. Within a batch, similar steps are examined once. What is found in a batch does
+// Reset begins a batch of so many states. Within a batch, similar steps are examined once. What is found in a batch
+// does
 // not depend on earlier ones, and hence not on which goroutine gets it. A thorough batch has a larger budget.
 func (d *OverflowDetector) Reset(states int, thorough bool) {
 	clear(d.tried)

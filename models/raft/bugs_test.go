@@ -75,7 +75,8 @@ func TestFigure8(t *testing.T) {
 		Options:    explorer.Options{From: opts.From},
 		Properties: []string{"ElectionSafety", "LogMatching", "LeaderCompleteness", "StateMachineSafety"},
 	}
-	if r := check(t, c, opts); r.Verdict != explorer.Incomplete || !strings.HasPrefix(r.Reason, "only the states reachable after the 28 given steps") {
+	if r := check(t, c, opts); r.Verdict != explorer.Incomplete ||
+		!strings.HasPrefix(r.Reason, "only the states reachable after the 28 given steps") {
 		t.Errorf("correct protocol: %s (%s), want that nothing is violated from here on", found(r), r.Reason)
 	}
 }

@@ -83,7 +83,10 @@ func (c Config[E]) batches(n int) iter.Seq[PerSlot[E]] {
 		return true
 	}
 	return func(yield func(PerSlot[E]) bool) {
-		for length := 1; length <= n && extend(PerSlot[E]{}, length, yield); length++ {
+		for length := 1; length <= n; length++ {
+			if !extend(PerSlot[E]{}, length, yield) {
+				return
+			}
 		}
 	}
 }
