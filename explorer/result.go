@@ -11,6 +11,7 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/reduction"
 	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/picture"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -110,6 +111,12 @@ type Step struct {
 	InFlight []spec.Envelope
 	// Abstract is the abstract level of the step, in a counterexample to a refinement.
 	Abstract *machine.AbstractView
+	// Sentence describes the step in words, such as "s2 votes for s1 in term 1". It is empty if the action has none.
+	Sentence string
+	// Bookkeeping marks a step that pictures fold into the step that it serves.
+	Bookkeeping bool
+	// Picture shows the state after the step. It is nil if the model does not draw its states.
+	Picture *picture.State
 }
 
 // Result is the answer of a run, with the evidence for it.

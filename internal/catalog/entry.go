@@ -157,6 +157,8 @@ type Bug struct {
 	Rule     string         // the rule of the paper that it breaks
 	Violates string         // the property that is reported; empty for a deadlock
 	Exposed  map[string]int // constants, where they differ from the defaults, at which it is found
+	// Why explains in two or three sentences why the protocol needs the rule. It may be empty.
+	Why string
 }
 
 // Constants are values for an Entry's parameters, and the bug to build in.

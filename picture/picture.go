@@ -1,0 +1,25 @@
+// Package picture is the vocabulary in which a model draws a state: rows of coloured cells, badges and marks.
+package picture
+
+// State is the picture of one state.
+type State struct {
+	Columns []string // headings of the cells, such as log indexes or ballots; may be empty
+	Rows    []Row
+}
+
+// Row shows one node.
+type Row struct {
+	Name   string   // the node's name, as in steps and messages
+	Role   string   // such as "leader"; it colours the row and the node's lifeline
+	Badges []string // short facts, such as "term 2"
+	Cells  []Cell
+	Down   bool // the node has crashed
+	Faulty bool // the node is Byzantine
+}
+
+// Cell is a box in a row. The zero value is an empty position.
+type Cell struct {
+	Text   string
+	Color  int  // cells with the same positive number have the same colour; 0 is uncoloured
+	Marked bool // the value is final: committed, chosen or decided
+}
