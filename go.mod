@@ -23,6 +23,11 @@ require (
 	golang.org/x/text v0.42.0
 )
 
+require (
+	codeberg.org/go-fonts/dejavu v0.4.0 // indirect
+	codeberg.org/go-pdf/fpdf v0.11.1 // indirect
+)
+
 // Test dependencies.
 require github.com/rogpeppe/go-internal v1.16.0
 
