@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"slices"
 	"sort"
-	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
 )
@@ -153,19 +152,3 @@ func (d *Document) Unchecked() (paths []string) {
 }
 
 func (s *Step) covered() bool { return s != nil && (len(s.Checks) > 0 || s.Parent.covered()) }
-
-// Compose returns the write-up with what was found written behind each obligation that
-// the results know.
-func (d *Document) Compose(found map[string]string) []byte {
-	var b strings.Builder
-	at := 0
-	for _, c := range d.citations() {
-		if text, ok := found[c.Obligation]; ok {
-			b.Write(d.source[at:c.begin])
-			fmt.Fprintf(&b, "%s `%s`%s", markChecked, c.Obligation, text)
-			at = c.end
-		}
-	}
-	b.Write(d.source[at:])
-	return []byte(b.String())
-}

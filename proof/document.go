@@ -14,8 +14,16 @@ import (
 type Document struct {
 	Claims []*Step // lemmas and theorems, in order
 	Bugs   []*BugSection
-	source []byte
-	prose  []string // paragraphs outside of claims
+	// Title is the first heading, and Intro is the Markdown below it, without a table of contents.
+	Title, Intro string
+	// Sketch is the section "Proof sketch", or nil.
+	Sketch *Sketch
+	// Sections holds the other sections in order, except for the generated appendix.
+	Sections []*Section
+
+	source   []byte
+	prose    []string  // paragraphs outside of claims
+	appendix *appendix // nil if results are stored in the CHECKED paragraphs
 }
 
 // Step is a step of a proof. A lemma or theorem is a step, too, without a parent.
@@ -26,6 +34,10 @@ type Step struct {
 	Steps     []*Step
 	Checks    []Citation
 	Parent    *Step
+	// Text is the statement as Markdown, without the step's number.
+	Text string
+	// Argument is the justification as Markdown, without "PROOF:". It is empty if the step has substeps.
+	Argument string
 }
 
 // Path names the step with those above it, as in Lemma 1 ⟨1⟩4 ⟨2⟩3: there may be another
@@ -65,6 +77,7 @@ type BugSection struct {
 	Bug     string
 	FailsAt string // the path of a step
 	Checks  []Citation
+	Text    string // the explanation as Markdown, without the FAILS AT and CHECKED paragraphs
 	prose   []string
 }
 
@@ -84,10 +97,15 @@ func Parse(source []byte) (*Document, error) {
 	r := &reader{Document: &Document{source: source}}
 	root := goldmark.DefaultParser().Parse(text.NewReader(source))
 	for n := root.FirstChild(); n != nil; n = n.NextSibling() {
+		if r.appendixBlock(n) {
+			continue
+		}
 		if err := r.block(n); err != nil {
 			return nil, err
 		}
+		r.outline(n)
 	}
+	r.resolveMarks()
 	return r.Document, nil
 }
 
@@ -96,6 +114,9 @@ type reader struct {
 	*Document
 	claim *Step
 	bug   *BugSection
+
+	text       *string // receives the Markdown of the current section
+	inAppendix bool
 }
 
 func (r *reader) block(n ast.Node) error {
@@ -161,6 +182,7 @@ func (r *reader) part(s *Step, n ast.Node) error {
 	if list, ok := n.(*ast.List); ok && r.isStep(list.FirstChild()) {
 		return r.steps(s, list)
 	}
+	s.addMarkdown(n, r.source)
 	return r.paragraph(s, n)
 }
 
