@@ -115,7 +115,7 @@ func (n *Navigator) Show(p *Place, hidden []string) (step Step, err error) {
 		step.Label = Stutters
 	case p.before != nil:
 		n.w.LoadRaw(p.before.raw)
-		step = n.describe(p.step)
+		step = n.narrate(p.step, p.raw)
 	}
 	step = n.arrive(step, p.raw)
 	step.State.Fields = slices.DeleteFunc(step.State.Fields, func(f machine.Field) bool { return slices.Contains(hidden, f.Name) })

@@ -69,7 +69,7 @@ func (r *replayer) reached(step machine.Instance) bool {
 func (r *replayer) take(step machine.Instance) {
 	r.found = true
 	r.raw = r.w.EncodeRaw(nil)
-	r.step = r.describe(step)
+	r.step = r.narrate(step, r.raw)
 	if r.abstract != nil {
 		view := r.abstract.Step()
 		r.step.Abstract = &view
@@ -84,6 +84,13 @@ func (r *replayer) describe(step machine.Instance) Step {
 		out.Args = append(out.Args, fmt.Sprint(a))
 	}
 	out.Received = r.w.Received(step)
+	return out
+}
+
+// narrate is describe with the step's sentence, which also depends on the raw state after the step.
+func (r *replayer) narrate(step machine.Instance, after []byte) Step {
+	out := r.describe(step)
+	out.Sentence, out.Bookkeeping = r.w.Sentence(step, after), r.m.IsBookkeeping(out.Action)
 	return out
 }
 
@@ -147,6 +154,7 @@ const initialLabel = "Init"
 func (r *replayer) arrive(step Step, raw []byte) Step {
 	r.w.LoadRaw(raw)
 	step.State, step.InFlight = r.w.State(), r.w.InFlight()
+	step.Picture = r.m.Picture(raw)
 	return step
 }
 

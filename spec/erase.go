@@ -7,6 +7,7 @@ import (
 	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/steps"
+	"github.com/mcheck/mcheck/picture"
 )
 
 // Types end here: engines are compiled once, and see states as memory. What this package hands them are
@@ -40,6 +41,12 @@ func erase(model unsafe.Pointer, state reflect.Type, init func(yield predicate))
 		Induction: untyped[*machine.Induction](m.Induction),
 		Terminal:  untyped[predicate](m.Terminal), Domains: sizes(m.Domains), Symmetry: sizes(m.Symmetry), Data: sizes(m.Data), Packed: packed,
 		Variables: func(domains []codec.Domain) []machine.Variable { return variablesOf(state, domains) },
+	}
+	out.Narration = machine.Narration{
+		Sentences:   m.Sentences,
+		Describe:    untyped[func(old, new unsafe.Pointer, step machine.Step) string](m.Describe),
+		Bookkeeping: m.Bookkeeping,
+		Picture:     untyped[func(unsafe.Pointer) picture.State](m.Picture),
 	}
 	out.View = viewer(out.Domains).of
 	for k, a := range m.Actions {

@@ -8,6 +8,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/picture"
 )
 
 // WithHistory returns the model with history variables (Abadi and Lamport 1991): they remember what has
@@ -35,6 +36,9 @@ func WithHistory[T, S any](m Model[S], record func(old, new *T, step Step)) Mode
 		Terminal: untyped[func(*T) bool](m.Terminal),
 		history:  addHistory(m.history, reflect.TypeFor[S](), reflect.TypeFor[T](), untyped[recorder](record)),
 	}
+	out.Sentences, out.Bookkeeping = m.Sentences, slices.Clip(m.Bookkeeping)
+	out.Describe = untyped[func(old, new *T, step Step) string](m.Describe)
+	out.Picture = untyped[func(*T) picture.State](m.Picture)
 	if m.Init != nil {
 		out.Init = func(yield func(T) bool) {
 			m.Init(func(s S) bool {

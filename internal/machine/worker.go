@@ -166,6 +166,8 @@ type Describer interface {
 	// Label formats a step from the parent; Args returns its parameters.
 	Label(step Instance) string
 	Args(step Instance) []any
+	// Sentence describes in words a step from the parent to the state with the given raw encoding, or returns "".
+	Sentence(step Instance, after []byte) string
 	// Node names the node that takes a step from the parent: the receiver of a message, or else
 	// the node that the action declares, or else the first argument of an index type that is not in Model.Data.
 	Node(step Instance) string

@@ -309,6 +309,11 @@ func (s *Steps) StepOf(i Instance) Step {
 	return Step{s.actions[i.Action()].Name, Arguments{list: s.params[i.Action()].Args, k: uint32(i.Value())}}
 }
 
+// StepWith returns a step with the given arguments.
+func StepWith(action string, args []any) Step {
+	return Step{action, Arguments{list: func(int) []any { return args }}}
+}
+
 // Receipt returns a step in which a handler receives a message that is not known: it has no arguments.
 func Receipt(handler string, seal Seal) Step {
 	return Step{handler, Arguments{list: func(int) []any { return nil }, Seal: seal}}

@@ -119,6 +119,9 @@ func (c Config) LiveModel() spec.Model[LiveState] {
 		},
 		Ranks:         &spec.Ranks[LiveState]{Of: "terms", Lowered: c.lowered},
 		AllowDeadlock: true,
+		Sentences:     liveSentences(),
+		Bookkeeping:   []string{"AppendEntries"},
+		Picture:       c.livePicture,
 	}
 	if c.MaxLog > 0 {
 		m.Properties = append(m.Properties,
