@@ -19,7 +19,8 @@ help:
 
 # GOGC=400 makes the compiler and the tests collect garbage less often, which saves a seventh of the time.
 test: ## the quick tests; a few minutes
-	GOGC=400 go test -short -vet=off $(QUICK)
+	@echo go test -short
+	@GOGC=400 go test -short -vet=off $(QUICK)
 
 test-slow: ## all tests but the largest state spaces
 	GOGC=400 go test -vet=off -timeout 30m ./...

@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // TestDistances: a search that is guided by distances finds traces that are as short as those of one without any
 // reduction.
 func TestDistances(t *testing.T) {
+	slowtest.Skip(t)
 	r := rand.New(rand.NewPCG(3, 14))
 	guided := 0
 	for range 250 {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -198,6 +199,7 @@ func (t *tables) explore(represent func(naive) naive) explored {
 // naive one, and reaches the same states of the nodes as without; a violation has a
 // trace that is as short as without.
 func TestEagerSends(t *testing.T) {
+	slowtest.Skip(t)
 	r := rand.New(rand.NewPCG(11, 23))
 	fewer := 0
 	for n := range 400 {

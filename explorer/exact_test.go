@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
 )
@@ -100,6 +101,7 @@ type herd struct {
 
 // Representatives are compared in full, too: there are as many as multisets.
 func TestExactWithSymmetry(t *testing.T) {
+	slowtest.Skip(t)
 	players := spec.NewDomain[player](8)
 	m := spec.Model[herd]{
 		Name: "herd", Init: spec.Only(herd{Blind: blindEncoding}), AllowDeadlock: true,

@@ -326,6 +326,7 @@ func deref(s *string) string {
 }
 
 func TestWatchdogNamesAnAction(t *testing.T) {
+	slowtest.Skip(t)
 	hang(t, "Hang(7)", func(wait func()) spec.Model[vertex] {
 		return counter(spec.ForAll("Hang", spec.Only(7), func(s *vertex, _ int) bool {
 			if s.At == 4 {

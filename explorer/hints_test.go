@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -109,6 +110,7 @@ func TestUnfair(t *testing.T) {
 
 // TestGrowingEndsSoon: what grows in large states is found without taking all their steps again and again.
 func TestGrowingEndsSoon(t *testing.T) {
+	slowtest.Skip(t)
 	type state struct{ Mail spec.MessageBag[int] }
 	var steps atomic.Int64
 	m := spec.Model[state]{Name: "mail", Init: spec.Only(state{}), Actions: []spec.Action[state]{

@@ -102,6 +102,7 @@ func TestSpillRaft(t *testing.T) {
 }
 
 func TestSpillRandomGraphs(t *testing.T) {
+	slowtest.Skip(t)
 	verdicts := map[explorer.Verdict]int{}
 	for k, b := range random(60) {
 		r := sameOnDisk(t, decode(b).model(), explorer.CheckOptions{Options: explorer.Options{Continue: k%2 == 0}}, 1)

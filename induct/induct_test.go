@@ -312,7 +312,8 @@ func TestRareFootprints(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, check := range checks {
-		if _, err := check(t.Context(), proof, induct.Options{}); err == nil || !strings.Contains(err.Error(), "lemma L declares that it reads [fast] only") {
+		if _, err := check(t.Context(), proof, induct.Options{}); err == nil ||
+			!strings.Contains(err.Error(), "lemma L declares that it reads only [fast]") {
 			t.Errorf("%s: error %v", name, err)
 		}
 	}
@@ -392,7 +393,7 @@ func TestDeclarations(t *testing.T) {
 		{func(n *spec.Induction[clock]) { n.States[0] = hour(spec.Range(1, 0)) }, "induction: variable hour has no values"},
 		{func(n *spec.Induction[clock]) { n.Lemmas[0] = n.Lemmas[0].Reads("minute") },
 			`induction: lemma IsEven reads "minute", which is not a variable`},
-		{func(n *spec.Induction[clock]) { n.Implies = []string{"Odd"} }, `unknown property "Odd", want one of ["Even"]`},
+		{func(n *spec.Induction[clock]) { n.Implies = []string{"Odd"} }, `unknown property "Odd"; expected one of ["Even"]`},
 	} {
 		m := even(isEven, slow)
 		tt.change(m.Induction)

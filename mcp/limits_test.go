@@ -17,6 +17,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -61,6 +62,7 @@ func recurse(depth int) int {
 }
 
 func TestServerSurvivesModels(t *testing.T) {
+	slowtest.Skip(t)
 	executable, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -23,10 +23,10 @@ type Finding struct {
 	// Remarks are observations that do not affect the outcome.
 	Remarks []string
 
-	rechecked bool // a claim about the run was confirmed on the model
-	decisive  bool // the verdict follows from this part alone
-	abandoned bool // the check could not be completed
-	warnings []string // of the repeated run
+	rechecked bool     // a claim about the run was confirmed on the model
+	decisive  bool     // the verdict follows from this part alone
+	abandoned bool     // the check could not be completed
+	warnings  []string // of the repeated run
 }
 
 // wrong adds mismatches between the report and the model.

@@ -10,11 +10,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // TestLargestConstants runs each model at its largest constants under small limits. Without MCHECK_FULL=1 it runs
 // only the models whose construction or certification takes the most memory.
 func TestLargestConstants(t *testing.T) {
+	slowtest.Skip(t)
 	const (
 		limitMiB = 100
 		mostMiB  = 3 * limitMiB

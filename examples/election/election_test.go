@@ -72,7 +72,7 @@ func TestCertificate(t *testing.T) {
 	}{
 		{"request", config(3, ""), request, ""},
 		{"vote", config(3, ""), vote, ""},
-		{"request, double vote", config(3, DoubleVote), request, "another effect"},
+		{"request, double vote", config(3, DoubleVote), request, "changes the effect"},
 		{"vote, double vote", config(3, DoubleVote), vote, ""},
 		{"vote, everything possible", careless, vote, "gives a different result"},
 	} {

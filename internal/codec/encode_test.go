@@ -7,6 +7,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -140,6 +141,7 @@ func FuzzRoundTrip(f *testing.F) {
 }
 
 func TestEqualEncodingsIffEqualValues(t *testing.T) {
+	slowtest.Skip(t)
 	l := layout[everything](t, domains(3, false))
 	codes, texts := map[string]string{}, map[string]string{}
 	for _, b := range samples(20_000) {

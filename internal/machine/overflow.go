@@ -26,12 +26,14 @@ type Overflow struct {
 // multiplication or by a large term, and those inside collections. It has its own copies of states, and serves one
 // goroutine.
 type OverflowDetector struct {
-	m      *Machine
-	ints   *codec.Integers
-	steps  *steps.Steps // from parent
-	parent stage
-	moves  []overflow.Move
-	found  []Overflow
+	m       *Machine
+	ints    *codec.Integers
+	steps   *steps.Steps // from parent
+	parent  stage
+	state   []byte // the encoding of parent
+	moves   []overflow.Move
+	found   []Overflow
+	enabled int // the number of steps from parent
 
 	tried map[uint64]struct{} // keys of the steps examined since Reset
 	// A step that changes a large integer is always examined. Others are examined while this budget lasts, which
@@ -75,6 +77,7 @@ func (d *OverflowDetector) Reset(states int, thorough bool) {
 // the state itself shows. Both are valid until the next call.
 func (d *OverflowDetector) Examine(state []byte) ([]overflow.Move, []Overflow) {
 	d.moves, d.found = d.moves[:0], d.found[:0]
+	d.state = state
 	d.parent.mem.Decode(d.parent.s, state)
 	d.before, d.peaks = d.before[:0], d.peaks[:0]
 	large := d.ints.SumOfLarge(d.parent.s)
@@ -82,8 +85,24 @@ func (d *OverflowDetector) Examine(state []byte) ([]overflow.Move, []Overflow) {
 		d.before = d.ints.List(d.before, d.parent.s)
 		d.examineFields()
 	}
+	d.enabled = 0
 	d.examineSteps(large, int(codec.Hash(state)%uint64(len(d.m.actions))))
 	return d.moves, d.found
+}
+
+// Repeatable reports whether the state that was examined last has the same number of steps when they are run again.
+// Otherwise the additional run of Examine could hide impure code from the search's own checks.
+func (d *OverflowDetector) Repeatable() (same bool) {
+	defer func() { same = recover() != nil || same }() // the search runs the same steps, and reports their panics
+	n := 0
+	d.parent.mem.Decode(d.parent.s, d.state)
+	d.steps.From(d.parent.s)
+	for a := range d.m.actions {
+		for d.steps.Of(a); d.steps.Next(); {
+			n++
+		}
+	}
+	return n == d.enabled
 }
 
 // examineFields finds the peaks of the parent, and the collections whose values go all the way round.
@@ -106,9 +125,9 @@ func (d *OverflowDetector) examineFields() {
 	}
 }
 
-// fullCircle reports whether the greatest of a field's sorted values are evenly spaced, and the next in that series
-// wraps around to one of the others. That is how a counter ends in a collection that only grows. Moves do not show it
-// there, because every value that a step adds is present already.
+// fullCircle reports whether the greatest of a field's sorted values form an arithmetic or geometric series,
+// whose next term wraps around to one of the others. That is how a counter ends in a collection that only grows.
+// Moves do not show it there, because every value that a step adds is present already.
 func fullCircle(f *codec.IntegerField, values []codec.Integer) bool {
 	top := make([]uint64, 0, 4)
 	for k := len(values) - 1; k >= 0 && len(top) < cap(top); k-- {
@@ -119,9 +138,14 @@ func fullCircle(f *codec.IntegerField, values []codec.Integer) bool {
 	if len(top) < cap(top) {
 		return false
 	}
-	gap := top[0] - top[1]
-	next := codec.Integer{Field: values[0].Field, Value: f.Wrap(top[0] + gap)}
-	return top[1]-top[2] == gap && top[2]-top[3] == gap && slices.Contains(values, next)
+	has := func(v uint64) bool {
+		return slices.Contains(values, codec.Integer{Field: values[0].Field, Value: f.Wrap(v)})
+	}
+	if gap := top[0] - top[1]; top[1]-top[2] == gap && top[2]-top[3] == gap {
+		return has(top[0] + gap)
+	}
+	factor := top[0] / max(top[1], 1)
+	return top[0] == factor*top[1] && top[1] == factor*top[2] && top[2] == factor*top[3] && has(top[0]*factor)
 }
 
 // examineSteps examines the steps from the parent, whose SumOfLarge is large. The action to begin with varies, so that
@@ -131,7 +155,7 @@ func (d *OverflowDetector) examineSteps(large uint64, first int) {
 	d.steps.From(d.parent.s)
 	for a := range d.m.actions {
 		for d.steps.Of((first + a) % len(d.m.actions)); d.steps.Next(); {
-			if d.steps.Refused < 0 {
+			if d.enabled++; d.steps.Refused < 0 {
 				d.examineStep(d.ints.SumOfLarge(d.steps.After) - large)
 			}
 		}

@@ -124,6 +124,9 @@ func (l *line) established() bool { return l.support >= 2+l.chance }
 
 // judge reports whether a move may overflow, and whether it certainly does.
 func (g *group) judge(m Move) (suspect, certain bool) {
+	if m.Kind != Derived && g.follows(m) {
+		return false, false
+	}
 	fell := g.to.Rank(m.Out) < g.to.Rank(m.In)
 	explained, usual := false, false
 	for _, l := range g.lines {
@@ -138,7 +141,7 @@ func (g *group) judge(m Move) (suspect, certain bool) {
 			suspect, certain = true, certain || g.certain(l, m)
 		case matches:
 			usual = usual || l.usual
-		case l.established() && l.divisor.Cmp(one) == 0 && m.In != m.Out && fell == (exit > 0) && !g.follows(m):
+		case l.established() && l.divisor.Cmp(one) == 0 && m.In != m.Out && fell == (exit > 0):
 			suspect = true // the value turns back just where it would leave the type
 		}
 	}
@@ -150,12 +153,18 @@ func (g *group) judge(m Move) (suspect, certain bool) {
 	return usual || powerOfTwoToZero || m.Kind == Jump && !negated, false
 }
 
-// follows reports whether an established line gives the move's result without an overflow.
+// follows reports whether an established line gives the move's result without an overflow, and no line that fits more
+// moves gives it with one.
 func (g *group) follows(m Move) bool {
-	return slices.ContainsFunc(g.lines, func(l *line) bool {
-		exit, matches := g.apply(l, m)
-		return exit == 0 && matches && l.established() && l.slope.Sign() != 0
-	})
+	within, wrapped := -1, 0
+	for _, l := range g.lines {
+		if exit, matches := g.apply(l, m); matches && exit != 0 {
+			wrapped = max(wrapped, l.support+l.wraps)
+		} else if matches && l.established() && l.slope.Sign() != 0 {
+			within = max(within, l.support+l.wraps)
+		}
+	}
+	return within >= wrapped
 }
 
 // certain reports whether a move that wraps around on a line can be nothing but an overflow: a signed integer changes
@@ -163,7 +172,7 @@ func (g *group) follows(m Move) bool {
 // would choose. An unsigned integer never qualifies, since a remainder would have the same effect.
 func (g *group) certain(l *line, m Move) bool {
 	f := g.to
-	if !f.Signed || m.Out == 0 || f.Negative(m.In) == f.Negative(m.Out) || l.divisor.Cmp(one) != 0 || g.follows(m) {
+	if !f.Signed || m.Out == 0 || f.Negative(m.In) == f.Negative(m.Out) || l.divisor.Cmp(one) != 0 {
 		return false
 	}
 	if (m.Out == f.Min() || m.Out == f.Max()) && l.wraps < 2 {

@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -85,6 +86,7 @@ func TestAcceptedSafeIsNeeded(t *testing.T) {
 // lemma, but where no lemma speaks of what the bug breaks: Validity, the order of three
 // views, and liveness.
 func TestBugsBreakInduction(t *testing.T) {
+	slowtest.Skip(t)
 	given := map[string]int{"faults": 1, "views": 2, "seqs": 1, "requests": 2, "faulty-primaries": 0}
 	harmless := map[string]bool{ForgedRequest: true, EarliestView: true, NoJoin: true}
 	for _, bug := range Protocol.Bugs {

@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/pbft"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
@@ -25,6 +26,7 @@ func TestSpaces(t *testing.T) { modeltest.Spaces(t, &pbft.Protocol) }
 
 // TestBugs begins, where three views are needed, in the second.
 func TestBugs(t *testing.T) {
+	slowtest.Skip(t)
 	modeltest.Bugs(t, &pbft.Protocol, map[string][]string{pbft.EarliestView: {
 		"ClientRequest(x1)", "ClientRequest(x2)", "Prepare(r4, 1, x1)", "Prepare(r2, 1, x1)",
 		"ViewChange(r2)", "ViewChange(r3)", "NewView(r2, <<>>)",
@@ -50,6 +52,7 @@ func TestReducedAsUnreduced(t *testing.T) {
 // TestHarmless: see the package's documentation for the reason. Certificates of
 // different views do not meet before the third view.
 func TestHarmless(t *testing.T) {
+	slowtest.Skip(t)
 	modeltest.Harmless(t, &pbft.Protocol, nil, pbft.ExecuteUnprepared)
 	modeltest.Harmless(t, &pbft.Protocol, map[string]int{"views": 2}, pbft.EarliestView)
 }
@@ -74,6 +77,7 @@ func TestLaws(t *testing.T) {
 // TestWitnesses: a verdict of holds is not vacuous, and what cannot happen with the
 // constants given is not demanded.
 func TestWitnesses(t *testing.T) {
+	slowtest.Skip(t)
 	for _, row := range []struct {
 		views, seqs, requests int
 		found                 map[string]bool // of those that apply

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -58,6 +59,7 @@ func visited(t *testing.T, c Config, look func(*LiveState) error) map[LiveState]
 // in it, is one of the model whose terms grow, and the other way round. All states
 // that the model with ranks has are among those looked at.
 func TestRanks(t *testing.T) {
+	slowtest.Skip(t)
 	for _, row := range []struct {
 		nodes, log   int
 		stored, real Term

@@ -13,6 +13,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
@@ -22,6 +23,7 @@ import (
 // same, a violation is equally deep, and the same states of the servers are
 // reached, but for the names of the servers.
 func TestReducedAsUnreduced(t *testing.T) {
+	slowtest.Skip(t)
 	type row struct {
 		nodes        int
 		terms        raft.Term

@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
@@ -35,6 +36,7 @@ func TestRecoveryTable(t *testing.T) {
 }
 
 func TestRecoveryLaws(t *testing.T) {
+	slowtest.Skip(t)
 	spectest.Check(t, failing(2, 1, 1, true).Model())
 	for _, bug := range twopc.Protocol.Bugs {
 		c := failing(2, 1, 1, true)
