@@ -1,0 +1,92 @@
+package figure
+
+import (
+	"maps"
+	"slices"
+)
+
+// panelCount is the number of states in a strip, if the behaviour has as many different ones.
+const panelCount = 5
+
+// fact is something that a picture shows about a node.
+type fact struct {
+	node   string
+	column int // -1 for a fact about the whole node
+	text   string
+	color  int
+	weight float64
+}
+
+// facts lists what the picture of state k shows. Data in cells counts most, then failures, roles and badges.
+func (s *story) facts(k int) map[fact]bool {
+	all := map[fact]bool{}
+	for _, row := range s.pictures[k].Rows {
+		all[fact{row.Name, -1, row.Role, 0, 1}] = true
+		if row.Down {
+			all[fact{row.Name, -1, "", 0, 3}] = true
+		}
+		for _, badge := range row.Badges {
+			all[fact{row.Name, -1, badge, 0, 0.25}] = true
+		}
+		for column, c := range row.Cells {
+			if c.Text != "" || c.Color != 0 {
+				all[fact{row.Name, column, c.Text, c.Color, 4}] = true
+			}
+			if c.Marked {
+				all[fact{row.Name, column, "", 0, 5}] = true
+			}
+		}
+	}
+	return all
+}
+
+// novelty returns the weight of the facts that neither of two other states shows.
+func novelty(facts, a, b map[fact]bool) (sum float64) {
+	for f := range facts {
+		if !a[f] && !b[f] {
+			sum += f.weight
+		}
+	}
+	return sum
+}
+
+// choose returns the states of the strip. It starts with all states whose picture differs from the one before,
+// and repeatedly drops the least informative: the one whose step adds the least, and which shows the least that its
+// neighbours in the strip do not. The faulty step, the start of a loop and the last state always stay.
+func (s *story) choose() []int {
+	kept := func(k int) bool { return s.faulty(k) || k == s.loop || k == s.last() }
+	facts := make([]map[fact]bool, len(s.steps))
+	added := make([]float64, len(s.steps))
+	var chosen []int
+	for k := range s.steps {
+		if facts[k] = s.facts(k); k > 0 {
+			added[k] = novelty(facts[k], facts[k-1], nil)
+		}
+		if k == 0 || kept(k) || !maps.Equal(facts[k], facts[k-1]) {
+			chosen = append(chosen, k)
+		}
+	}
+	if len(chosen) > panelCount && !kept(0) {
+		chosen = chosen[1:]
+	}
+	for len(chosen) > panelCount {
+		drop, least := -1, 0.0
+		for i, k := range chosen {
+			if kept(k) {
+				continue
+			}
+			before := 0
+			if i > 0 {
+				before = chosen[i-1]
+			}
+			after := chosen[i+1]
+			// The last term spreads equally informative states over the trace.
+			value := added[k] + novelty(facts[k], facts[before], facts[after]) + float64(after-before)/float64(len(facts))
+			if drop < 0 || value < least {
+				drop, least = i, value
+			}
+		}
+		chosen = slices.Delete(chosen, drop, drop+1)
+	}
+	return chosen
+}

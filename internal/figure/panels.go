@@ -1,0 +1,310 @@
+package figure
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/picture"
+)
+
+// Panels lays out about five states of a behaviour side by side, each with a caption. The strip continues on
+// further lines if the states are wide. The result has several parts if these lines exceed o.MaxHeight, and none if
+// the trace is empty.
+func Panels(v *explorer.Behaviour, o Options) []Figure {
+	if len(v.Trace) == 0 {
+		return nil
+	}
+	s := newStory(v, o)
+	p := newStrip(s, s.choose())
+	blank := Figure{Width: s.Width, Height: margin, Title: strings.TrimSpace("Selected states. " + s.Rename(s.Ending))}
+	parts := []Figure{blank}
+	legend := p.legend(&Figure{}, 0)
+	for first := 0; first < len(p.states); first += p.across {
+		f := &parts[len(parts)-1]
+		if s.MaxHeight > 0 && first > 0 && p.drawLine(&Figure{}, first, f.Height)+legend+margin > s.MaxHeight {
+			parts = append(parts, blank)
+			f = &parts[len(parts)-1]
+		}
+		f.Height = p.drawLine(f, first, f.Height) + margin
+	}
+	f := &parts[len(parts)-1]
+	f.Height += p.legend(f, f.Height-margin)
+	return parts
+}
+
+// State lays out the last state of a trace, without a caption.
+func State(trace []explorer.Step, width float64) Figure {
+	s := newStory(&explorer.Behaviour{Trace: trace}, Options{Width: width, Unfinished: true})
+	p := newStrip(s, []int{s.last()})
+	f := Figure{Width: s.Width, Title: "The current state"}
+	f.Height = p.drawState(&f, 0, Point{margin, margin}, p.rowHeights(0, 1)) + margin
+	f.Height += p.legend(&f, f.Height-margin)
+	return f
+}
+
+const (
+	padding  = 4.0 // inside a panel
+	panelGap = 5.0
+	cellSize = 17.0
+	maxCell  = 90.0
+	maxName  = 60.0
+)
+
+// strip is the layout that all panels share.
+type strip struct {
+	*story
+	states     []int
+	across     int       // panels on a line
+	panelWidth float64   // including the padding
+	nameWidth  float64   // of the box with a node's name
+	columns    []float64 // the widths of the cells
+	beside     bool      // role and badges stand beside the cells, not below
+}
+
+var (
+	nameStyle    = style{bodySize - 0.5, true, ink}
+	cellStyle    = style{bodySize, false, ink}
+	headingStyle = style{smallSize, false, grey}
+)
+
+func newStrip(s *story, states []int) *strip {
+	p := &strip{story: s, states: states, nameWidth: cellSize}
+	widen := func(column int, b block) {
+		for len(p.columns) <= column {
+			p.columns = append(p.columns, cellSize)
+		}
+		p.columns[column] = max(p.columns[column], b.width+6)
+	}
+	notes := 0.0 // the width of the longest role and badges
+	for _, k := range states {
+		for column, heading := range s.pictures[k].Columns {
+			widen(column, headingStyle.wrap(s.Rename(heading), maxCell))
+		}
+		for _, row := range s.pictures[k].Rows {
+			p.nameWidth = max(p.nameWidth, nameStyle.wrap(s.Rename(row.Name), maxName).width+6)
+			notes = max(notes, TextWidth(strings.Join(notesOf(row), ", "), smallSize, false))
+			for column, c := range row.Cells {
+				widen(column, cellStyle.wrap(s.Rename(c.Text), maxCell))
+			}
+		}
+	}
+	cells := 0.0
+	for _, w := range p.columns {
+		cells += w
+	}
+	need := max(p.nameWidth+3+cells, min(notes/2, 200), 78) + 2*padding
+	if len(p.columns) == 0 {
+		need = max(need, p.nameWidth+3+min(max(notes/3, 52), 150)+2*padding)
+	}
+	room := s.Width - 2*margin + panelGap
+	fit := max(1, int(room/(need+panelGap)))
+	lines := math.Ceil(float64(len(states)) / float64(fit))
+	p.across = int(math.Ceil(float64(len(states)) / lines))
+	p.panelWidth = room/float64(p.across) - panelGap
+	p.beside = len(p.columns) == 0 || p.nameWidth+cells+8+min(notes, 130) <= p.panelWidth-2*padding
+	return p
+}
+
+// notesOf returns what is written about a node, other than its name and cells.
+func notesOf(row picture.Row) []string {
+	var notes []string
+	if row.Faulty {
+		notes = append(notes, "Byzantine")
+	}
+	if row.Down {
+		notes = append(notes, "down")
+	}
+	if row.Role != "" && !slices.Contains(notes, row.Role) {
+		notes = append(notes, row.Role)
+	}
+	return append(notes, row.Badges...)
+}
+
+// drawLine draws the panels of one line of the strip at y, and returns where they end.
+func (p *strip) drawLine(f *Figure, first int, y float64) (bottom float64) {
+	end := min(first+p.across, len(p.states))
+	heights := p.rowHeights(first, end)
+	for i := first; i < end; i++ {
+		at := Point{margin + float64(i-first)*(p.panelWidth+panelGap), y}
+		below := p.drawState(f, i, at, heights) + 3
+		caption := p.caption(i)
+		f.write(caption, at.X+1, below)
+		bottom = max(bottom, below+caption.height+3)
+	}
+	return bottom
+}
+
+func (p *strip) caption(i int) block {
+	const size = 7.5
+	k, width := p.states[i], p.panelWidth-2
+	title := "step " + p.number(k)
+	switch {
+	case k < len(p.Numbers):
+		title = p.number(k)
+	case p.loop >= 0 && k == p.last():
+		title = fmt.Sprintf("back to state %d", p.loop)
+	case k == 0:
+		title = "state 0"
+	}
+	b := style{bodySize, true, ink}.wrap(fmt.Sprintf("(%c) %s", 'a'+i, title), width)
+	b.append(style{size, false, ink}, p.Rename(Sentence(p.steps, k)), width)
+	if k == p.loop {
+		b.append(style{size, true, violet}, "The loop starts here", width)
+	}
+	p.remarks(&b, k, size, width)
+	return b
+}
+
+// rowHeights returns the height of the headings and of each row, so that rows line up across the given panels.
+func (p *strip) rowHeights(first, end int) []float64 {
+	heights := []float64{0}
+	for i := first; i < end; i++ {
+		state := p.pictures[p.states[i]]
+		heights[0] = max(heights[0], p.drawHeadings(&Figure{}, state.Columns, Point{}))
+		for r, row := range state.Rows {
+			if r+1 == len(heights) {
+				heights = append(heights, 0)
+			}
+			heights[r+1] = max(heights[r+1], p.drawRow(&Figure{}, i, row, Point{})+4)
+		}
+	}
+	return heights
+}
+
+// drawState draws the frame and contents of panel i, and returns where it ends.
+func (p *strip) drawState(f *Figure, i int, at Point, heights []float64) float64 {
+	frame := Rect{at.X, at.Y, p.panelWidth, 2 * padding, white, silver, 0.7}
+	for _, h := range heights {
+		frame.H += h
+	}
+	if color, _, ok := p.highlight(p.states[i]); ok {
+		frame.Stroke, frame.Width = color, 1.5
+	}
+	f.add(frame)
+	state := p.pictures[p.states[i]]
+	at = Point{at.X + padding, at.Y + padding}
+	p.drawHeadings(f, state.Columns, at)
+	for r, row := range state.Rows {
+		at.Y += heights[r]
+		p.drawRow(f, i, row, Point{at.X, at.Y + 2})
+	}
+	return frame.Y + frame.H
+}
+
+// flow places n cells to the right of the names, on several lines if necessary. It calls draw with the box of
+// each, and returns their height.
+func (p *strip) flow(n int, at Point, height float64, draw func(column int, box Rect)) float64 {
+	if n == 0 {
+		return 0
+	}
+	left := at.X + p.nameWidth + 3
+	x, y := left, at.Y
+	for column, w := range p.columns[:n] {
+		if x > left && x+w > at.X+p.panelWidth-2*padding+0.01 {
+			x, y = left, y+height
+		}
+		draw(column, Rect{X: x, Y: y, W: w, H: height})
+		x += w
+	}
+	return y + height - at.Y
+}
+
+func (r Rect) middle() Point { return Point{r.X + r.W/2, r.Y + r.H/2} }
+
+func (p *strip) drawHeadings(f *Figure, headings []string, at Point) float64 {
+	texts, height := make([]block, len(headings)), 0.0
+	for column, heading := range headings {
+		texts[column] = headingStyle.wrap(p.Rename(heading), maxCell)
+		height = max(height, texts[column].height)
+	}
+	return p.flow(len(texts), at, height, func(column int, box Rect) { f.center(texts[column], box.middle()) })
+}
+
+// drawRow draws one node of panel i, and returns its height.
+func (p *strip) drawRow(f *Figure, i int, row picture.Row, at Point) float64 {
+	name := nameStyle.wrap(p.Rename(row.Name), maxName)
+	height, notesLeft := max(cellSize-2, name.height+3), 0.0
+	texts := make([]block, len(row.Cells))
+	for column, c := range row.Cells {
+		texts[column] = cellStyle.wrap(p.Rename(c.Text), maxCell)
+		height = max(height, texts[column].height+3)
+	}
+	if row.Name != "" {
+		box := Rect{X: at.X, Y: at.Y, W: p.nameWidth, H: height, Fill: tint(p.palette.colors[row.Role])}
+		if row.Down || row.Faulty {
+			box.Fill, box.Stroke, box.Width = pink, red, 1
+		}
+		f.add(box)
+		f.center(name, box.middle())
+		notesLeft = p.nameWidth + 4
+	}
+	var marked []Shape // drawn last, so that no neighbour covers their outline
+	height = max(height, p.flow(len(texts), at, height, func(column int, box Rect) {
+		c := row.Cells[column]
+		if box.Stroke, box.Width = grey, 0.6; c == (picture.Cell{}) {
+			box.Stroke = rgb(0xE2E4E8)
+		}
+		if c.Color > 0 {
+			box.Fill = cellColors[(c.Color-1)%len(cellColors)]
+		}
+		f.add(box)
+		f.center(texts[column], box.middle())
+		if c.Marked {
+			marked = append(marked, Rect{box.X, box.Y, box.W, box.H, Color{}, ink, 2})
+		}
+	}))
+	f.add(marked...)
+	if !p.beside {
+		notes := p.notes(i, row, p.panelWidth-2*padding)
+		f.write(notes, at.X, at.Y+height+1)
+		return height + 1 + notes.height
+	}
+	for _, w := range p.columns {
+		notesLeft += w + 2/float64(len(p.columns))
+	}
+	notes := p.notes(i, row, p.panelWidth-2*padding-notesLeft)
+	f.write(notes, at.X+notesLeft, at.Y+max(0, height-notes.height)/2)
+	return max(height, notes.height)
+}
+
+// notes lays out a node's role and badges. In a derived picture each has its own line, and is grey unless it differs
+// from the previous panel.
+func (p *strip) notes(i int, row picture.Row, width float64) (b block) {
+	if !p.derived {
+		return style{smallSize, false, ink}.wrap(p.Rename(strings.Join(notesOf(row), ", ")), width)
+	}
+	before := 0
+	if i > 0 {
+		before = p.states[i-1]
+	}
+	for _, note := range notesOf(row) {
+		st := style{smallSize, true, ink}
+		if slices.Contains(notesOf(p.node(before, row.Name)), note) {
+			st = style{smallSize, false, grey}
+		}
+		b.append(st, p.Rename(note), width)
+	}
+	return b
+}
+
+// tint lightens a colour so that black text is readable on it.
+func tint(c Color) Color {
+	lighten := func(v uint8) uint8 { return v + (255-v)/3 }
+	return Color{R: lighten(c.R), G: lighten(c.G), B: lighten(c.B), A: 255}
+}
+
+// legend explains marked cells, if there are any, and returns its height.
+func (p *strip) legend(f *Figure, y float64) float64 {
+	for _, k := range p.states {
+		for _, row := range p.pictures[k].Rows {
+			if slices.ContainsFunc(row.Cells, func(c picture.Cell) bool { return c.Marked }) {
+				symbol := func(at Point) []Shape { return []Shape{Rect{at.X - 4, at.Y - 4, 8, 8, white, ink, 2}} }
+				return f.writeLegend([]key{{"final: committed, chosen or decided", symbol}}, y, p.Width)
+			}
+		}
+	}
+	return 0
+}
