@@ -53,7 +53,7 @@ func (s *story) neighbour(k, direction int) int {
 
 // interrupted reports whether the node that takes step k crashes or restarts in it.
 func (s *story) interrupted(k int) bool {
-	event := s.steps[k].Event
+	event := s.event(k)
 	return event == spec.Crash || event == spec.Restart
 }
 
@@ -88,7 +88,7 @@ func (s *story) arrows(messages []*behaviour.Message, host []int, lanes []string
 			all = append(all, a)
 		}
 		for _, k := range m.Received {
-			if s.steps[k].Event == spec.Loss {
+			if s.event(k) == spec.Loss {
 				continue
 			}
 			if a.received = host[k]; m.Unsent {
@@ -107,7 +107,7 @@ func (s *story) fateOf(m *behaviour.Message) fate {
 	switch {
 	case m.Unsent:
 		return forged
-	case slices.ContainsFunc(m.Received, func(k int) bool { return s.steps[k].Event != spec.Loss }):
+	case slices.ContainsFunc(m.Received, func(k int) bool { return s.event(k) != spec.Loss }):
 		return delivered
 	case len(m.Received) == 0 && (m.Later(s.steps, s.loop) || slices.ContainsFunc(s.steps[s.last()].InFlight, inNetwork)):
 		return pending

@@ -283,7 +283,7 @@ func (p *sheet) drawEvent(r row) {
 			color, _, ok := p.highlight(r.step)
 			if ok {
 				p.Figure.add(Circle{at, dotRadius + 2.5, white, color, 1.2})
-			} else if p.steps[r.step].Event == spec.Fault {
+			} else if p.event(r.step) == spec.Fault {
 				color = red
 			}
 			p.Figure.add(Circle{at, dotRadius, color, white, 0.6})

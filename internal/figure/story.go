@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/picture"
+	"github.com/mcheck/mcheck/spec"
 )
 
 // Options adjust a figure. The zero value suits a counterexample on an A4 page.
@@ -134,3 +135,6 @@ func Sentence(trace []explorer.Step, k int) string {
 	}
 	return step.Label
 }
+
+// event returns the kind of environment step that step k is, if it is one.
+func (s *story) event(int) spec.EventKind { return "" }
