@@ -89,11 +89,19 @@ func (d *Document) failing(e *catalog.Entry, s *BugSection) (all []catalog.Oblig
 	}
 	for _, c := range s.Checks {
 		o, ok := obligation(e, c.Obligation)
-		if ok && o.Claim == catalog.ClaimViolated && slices.Contains(properties(e, step), o.Property) {
+		if ok && o.Claim == catalog.ClaimViolated && slices.Contains(properties(e, step.nearestChecked()), o.Property) {
 			all = append(all, o)
 		}
 	}
 	return all
+}
+
+// nearestChecked returns the innermost step that cites a check and is or encloses s, or else the claim.
+func (s *Step) nearestChecked() *Step {
+	for len(s.Checks) == 0 && s.Parent != nil {
+		s = s.Parent
+	}
+	return s
 }
 
 // properties are those that are checked of a step.
@@ -140,10 +148,13 @@ func (d *Document) citations() (all []located) {
 
 // Unchecked are the steps that only mathematics covers: those without steps of their
 // own where nothing is checked of them, nor of a step or claim that they are part of.
-func (d *Document) Unchecked() (paths []string) {
+func (d *Document) Unchecked() (paths []string) { return d.unchecked(nil) }
+
+// unchecked is like Unchecked, but the witnesses among the rows do not cover the substeps of the step that cites them.
+func (d *Document) unchecked(rows []Row) (paths []string) {
 	for _, claim := range d.Claims {
 		claim.all(func(s *Step) {
-			if len(s.Steps) == 0 && !s.concludes() && !s.covered() {
+			if len(s.Steps) == 0 && !s.concludes() && len(s.Checks) == 0 && !s.Parent.covers(rows) {
 				paths = append(paths, s.Path())
 			}
 		})
@@ -151,4 +162,9 @@ func (d *Document) Unchecked() (paths []string) {
 	return paths
 }
 
-func (s *Step) covered() bool { return s != nil && (len(s.Checks) > 0 || s.Parent.covered()) }
+func (s *Step) covers(rows []Row) bool {
+	general := func(c Citation) bool {
+		return !slices.ContainsFunc(rows, func(r Row) bool { return r.Obligation == c.Obligation && r.Witness })
+	}
+	return s != nil && (slices.ContainsFunc(s.Checks, general) || s.Parent.covers(rows))
+}

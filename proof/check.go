@@ -52,7 +52,7 @@ func Check(ctx context.Context, e *catalog.Entry, opts Options) (*Result, error)
 	}
 	r := &Result{
 		Model: e.Name, WriteUp: e.Proof.File, Found: map[string]string{},
-		Defects: append(d.Defects(), d.Disagreements(e)...), Unchecked: d.Unchecked(),
+		Defects: append(d.Defects(), d.Disagreements(e)...),
 	}
 	var outcomes map[string][]Outcome
 	if failure := modelcall.Run(func() { outcomes, err = c.outcomes(ctx) }); failure != nil {
@@ -68,6 +68,7 @@ func Check(ctx context.Context, e *catalog.Entry, opts Options) (*Result, error)
 		}
 	}
 	r.report(d, e, outcomes)
+	r.Unchecked = d.unchecked(r.Rows)
 	r.conclude()
 	r.Elapsed = time.Since(began)
 	return r, nil

@@ -17,6 +17,12 @@
 // Instead of a paragraph PROOF a step may have a list of steps one level deeper, which
 // ends with Q.E.D. A heading that is the name of a bug in code, `double-vote`, begins a
 // section about where the proof breaks: a paragraph "FAILS AT: Lemma 1 ⟨1⟩1." and
-// CHECKED what becomes of it. What follows the name of an obligation in its paragraph
-// is what a machine found: Compose writes it, and Check compares it.
+// CHECKED what becomes of it.
+//
+// A write-up stores the result of each check: [Document.Compose] writes it, and [Check] compares it. The results are
+// listed under the heading "Appendix: machine checks", and a CHECKED paragraph names only the instances. Without that
+// heading, each result follows the name of its obligation.
+//
+// For typesetting, a [Document] has the Markdown of its [Sketch], sections and steps. [Document.Mark] says what
+// supports a step, and [Document.Broken] returns the step that a bug breaks.
 package proof

@@ -14,6 +14,7 @@ type Status string
 // The statuses of a step.
 const (
 	Checked    Status = "machine-checked"    // a check of the step holds, and none fails
+	Witnessed  Status = "example found"      // the only checks that hold are witnesses, which find one state
 	Refuted    Status = "check failed"       // a check of the step fails
 	NotRun     Status = "check not run"      // the step cites a check that was skipped or did not finish
 	Argued     Status = "argued only"        // the step cites no check
@@ -65,21 +66,32 @@ func (d *Document) Mark(s *Step, r *Result) Mark {
 	case len(s.Checks) == 0:
 		return Mark{Status: Argued}
 	}
-	labels := map[Verdict][]string{}
+	labels := map[Status][]string{}
 	for _, in := range d.Instances(r) {
 		for _, row := range r.Rows {
 			if row.Step == s.Path() && row.Scope == in.Scope {
-				labels[row.Verdict] = append(labels[row.Verdict], in.Label)
+				labels[row.status()] = append(labels[row.status()], in.Label)
 			}
 		}
 	}
-	switch {
-	case len(labels[Fails]) > 0:
-		return Mark{Status: Refuted, Instances: slices.Compact(labels[Fails])}
-	case len(labels[Holds]) > 0:
-		return Mark{Status: Checked, Instances: slices.Compact(labels[Holds])}
+	for _, status := range []Status{Refuted, Checked, Witnessed} {
+		if len(labels[status]) > 0 {
+			return Mark{Status: status, Instances: slices.Compact(labels[status])}
+		}
 	}
 	return Mark{Status: NotRun}
+}
+
+func (o Outcome) status() Status {
+	switch {
+	case o.Verdict == Fails:
+		return Refuted
+	case o.Verdict != Holds:
+		return NotRun
+	case o.Witness:
+		return Witnessed
+	}
+	return Checked
 }
 
 // Break says where a bug breaks the proof.

@@ -86,7 +86,7 @@ func witnessed(out Outcome, r *explorer.Result, in *instance, property string) O
 			out.Verdict, out.Reason = Incomplete, r.Reason
 		}
 	}
-	out.States = r.Distinct
+	out.States, out.Witness = r.Distinct, true
 	return out
 }
 
@@ -312,8 +312,9 @@ func (c *checker) before(o catalog.Obligation, in *instance) (names []string, er
 	if k < 0 || !slices.ContainsFunc(d.failing(c.entry, d.Bugs[k]), func(f catalog.Obligation) bool { return f.Name() == o.Name() }) {
 		return nil, nil
 	}
+	failing := d.find(d.Bugs[k].FailsAt, d.Claims).nearestChecked()
 	for _, at := range d.citations() {
-		if at.step == nil || at.at == d.Bugs[k].FailsAt {
+		if at.step == nil || at.step == failing {
 			break
 		}
 		earlier, _ := obligation(c.entry, at.Obligation)

@@ -29,6 +29,8 @@ const sketchTitle = "Proof sketch"
 
 var (
 	boldNumber = regexp.MustCompile(`^[*_]*⟨\d+⟩\d+[*_]*\.[*_]*\s*`)
+	// notText matches a block that is one HTML image or comment.
+	notText    = regexp.MustCompile(`(?s)^(<img\s("[^"]*"|[^">])*>|<!--.*-->)$`)
 	proofLabel = regexp.MustCompile(`^[*_]*PROOF[*_]*:[*_]*\s*`)
 )
 
@@ -45,6 +47,7 @@ func (r *reader) outline(n ast.Node) {
 	image, isImage := n.FirstChild().(*ast.Image)
 	switch list, isList := n.(*ast.List); {
 	case isList && (r.claim != nil && r.isStep(list.FirstChild()) || isContents(list)):
+	case n.Kind() == ast.KindHTMLBlock && notText.MatchString(markdown(n, r.source)):
 	case r.claim != nil && len(r.claim.Steps) == 0:
 		r.claim.addMarkdown(n, r.source)
 	case r.bug != nil && (strings.HasPrefix(words, markChecked) || words == markFails+" "+r.bug.FailsAt+"."):

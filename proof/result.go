@@ -57,6 +57,8 @@ type Outcome struct {
 	States  uint64 // explored, or made; 0 if the claim is about a single behaviour
 	Verdict Verdict
 	Reason  string // if it does not hold
+	// Witness reports that the check looks for an example, and so says nothing about all states.
+	Witness bool
 }
 
 // Stale is a paragraph of the write-up that differs from the outcome.
