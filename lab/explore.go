@@ -43,6 +43,10 @@ type Result struct {
 	Persists bool
 	Unread   map[string][]string
 
+	// Unobserved and Inferred are those of all reports.
+	Unobserved, Inferred []string
+	DiskUnobserved       bool
+
 	// Unclear has, by message field, the number of runs that do not show whether its indexes count from 0, from 1 or
 	// from elsewhere: see figure2.Align.
 	Unclear map[string]int
@@ -131,6 +135,8 @@ func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
 
 func (r *Result) add(run task.Report) {
 	r.Runs++
+	r.DiskUnobserved = r.DiskUnobserved || run.DiskUnobserved
+	r.Unobserved, r.Inferred = union(r.Unobserved, run.Unobserved), union(r.Inferred, run.Inferred)
 	for _, field := range run.Verdict.Unclear {
 		r.Unclear[field]++
 	}

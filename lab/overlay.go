@@ -1,8 +1,6 @@
 package lab
 
 import (
-	"bytes"
-	"context"
 	"embed"
 	"encoding/json"
 	"errors"
@@ -10,12 +8,10 @@ import (
 	"go/ast"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -32,12 +28,14 @@ const (
 // another, which need not exist.
 type overlay struct {
 	dir     string // of the files that are read
+	files   int
 	Replace map[string]string
 }
 
 // add lets the compiler read content at a path of the student's module.
 func (o *overlay) add(at string, content []byte) error {
-	file := filepath.Join(o.dir, fmt.Sprintf("%d-%s", len(o.Replace), filepath.Base(at)))
+	file := filepath.Join(o.dir, fmt.Sprintf("%d-%s", o.files, filepath.Base(at)))
+	o.files++
 	o.Replace[at] = file
 	return os.WriteFile(file, content, 0o666)
 }
@@ -106,7 +104,13 @@ var mcheckHistory = inside.InRealTime(porcupine.CheckOperationsVerbose)
 
 import inside %[2]q
 
-func mcheckSaved(p *Persister) { inside.Saved(p) }
+func mcheckSaved(p interface{}) { inside.Saved(p) }
+`
+	constructor = `package %[1]s
+
+import inside %[2]q
+
+func init() { inside.NewPersister = func() interface{} { return MakePersister() } }
 `
 	test = `//go:debug asynctimerchan=0
 //go:debug randseednop=0
@@ -121,7 +125,7 @@ import (
 )
 
 func TestMcheckLab(t *testing.T) {
-	inside.Main(t, %[5]sMake, map[string]func(*testing.T){%[3]s})
+	inside.Main(t, %[5]s, map[string]func(*testing.T){%[3]s})
 }
 `
 	watched = `package %[1]s
@@ -149,7 +153,7 @@ func (o *overlay) addHarness(t *Target) error {
 			if calls, path := checking(file); len(calls) > 0 {
 				changes, checks = append(changes, calls...), path
 			}
-			changes = append(changes, t.locking(file)...)
+			changes = slices.Concat(changes, t.locking(file), t.importing(p, file))
 			if p.Dir == t.persister.Dir {
 				changes = append(changes, saving(file)...)
 			}
@@ -168,16 +172,26 @@ func (o *overlay) addHarness(t *Target) error {
 			}
 		}
 	}
-	if err := errors.Join(add(t.persister, "mcheck_saved.go", saved), add(t.Raft, "mcheck_make.go", watched)); err != nil {
-		return err
+	if t.Raft.Dir != "" {
+		err := errors.Join(add(t.persister, "mcheck_saved.go", saved), add(t.Raft, "mcheck_make.go", watched))
+		if err != nil {
+			return err
+		}
+	}
+	if t.hasMakeDisk {
+		if err := add(t.persister, "mcheck_disk.go", constructor); err != nil {
+			return err
+		}
 	}
 	var table strings.Builder
 	for _, name := range t.Tests {
 		fmt.Fprintf(&table, "%q: %s, ", name, name)
 	}
-	imports, raft := "", ""
-	if t.Raft.Dir != t.Package.Dir {
-		imports, raft = fmt.Sprintf("mcheckraft %q", t.Raft.ImportPath), "mcheckraft."
+	imports, raft := "", "Make"
+	if t.Raft.Dir == "" {
+		raft = "inside.NoRaft"
+	} else if t.Raft.Dir != t.Package.Dir {
+		imports, raft = fmt.Sprintf("mcheckraft %q", t.Raft.ImportPath), "mcheckraft.Make"
 	}
 	return add(t.Package, "mcheck_lab_test.go", test, table.String(), imports, raft)
 }
@@ -195,45 +209,4 @@ func (o *overlay) write() (string, error) {
 	}
 	file := filepath.Join(o.dir, "overlay.json")
 	return file, os.WriteFile(file, content, 0o666)
-}
-
-// Build compiles the tests of the target with our packages into a program in dir, where
-// the program may also write.
-func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
-	o := &overlay{dir: dir, Replace: map[string]string{}}
-	if err := errors.Join(o.addPackages(t), o.addHarness(t)); err != nil {
-		return nil, err
-	}
-	file, err := o.write()
-	if err != nil {
-		return nil, err
-	}
-	program := filepath.Join(dir, "lab.exe") // Windows starts no program of another name
-
-	// Program.frames knows the module's files by their directory.
-	args := append([]string{"test", "-c", "-trimpath=false", "-o", program}, flags(file)...)
-	args = append(args, "-ldflags=-checklinkname=0 -s -w") // without tables for debuggers it links in half the time
-	if t.Race {
-		args = append(args, "-race")
-	}
-	build := exec.CommandContext(ctx, "go", append(args, ".")...)
-	build.Dir = t.Package.Dir
-	// If it is killed, the go command leaves its work directory behind, and compilers that hold its output open.
-	build.Env, build.WaitDelay = append(os.Environ(), "GOTMPDIR="+dir), time.Second
-	var out bytes.Buffer
-	build.Stdout, build.Stderr = &out, &out
-	if err := build.Run(); err != nil {
-		if interrupted(ctx) {
-			return nil, ctx.Err()
-		}
-		text := out.String()
-		for at, file := range o.Replace {
-			if file != "" {
-				text = strings.ReplaceAll(text, file, at)
-			}
-		}
-		lines := slices.DeleteFunc(strings.Split(strings.TrimSpace(text), "\n"), func(line string) bool { return strings.HasPrefix(line, "#") })
-		return nil, fmt.Errorf("%s does not compile: %s", t.Package.ImportPath, strings.Join(lines, "; "))
-	}
-	return &Program{path: program, dir: dir, module: filepath.ToSlash(t.Package.Module.Dir), service: t.Raft.Dir != t.Package.Dir}, nil
 }

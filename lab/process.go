@@ -23,6 +23,9 @@ import (
 type Program struct {
 	path, dir string
 	module    string // the directory of the student's
+	work      string // the working directory of the processes
+	labrpc    string // the directory of that package
+	skip      string // why the course's tests cannot run, if so
 	service   bool   // the target uses the Raft of another package
 }
 
@@ -61,7 +64,7 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 		return err
 	}
 	c := exec.CommandContext(ctx, p.path, "-test.run=^TestMcheckLab$", "-test.v", "-test.timeout=0")
-	c.Dir = p.dir
+	c.Dir, c.WaitDelay = p.work, time.Second
 	c.Env = append(os.Environ(), task.Variable+"="+string(wish), "TMPDIR="+p.dir, "TMP="+p.dir, "GOMAXPROCS=1", "GORACE=halt_on_error=1",
 		"GODEBUG=asynctimerchan=0,randseednop=0,asyncpreemptoff=1,tracebacklabels=1")
 	output := &head{}
@@ -75,6 +78,8 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 	if err := c.Start(); err != nil {
 		return err
 	}
+	defer context.AfterFunc(ctx, func() { _ = stdout.Close() })() // a child of the process may hold it open
+	var panicked *task.Report                                     // held back until it is known whose panic it is
 	var stuck atomic.Bool
 	silence := time.AfterFunc(patience, func() {
 		stuck.Store(true)
@@ -101,7 +106,9 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 				r.Fatal = said
 			}
 			said = ""
-			if !report(r) {
+			if strings.HasPrefix(r.Fatal, "panic") {
+				panicked = &r
+			} else if !report(r) {
 				enough = true
 				cancel()
 			}
@@ -113,7 +120,14 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 			break
 		}
 	}
-	switch err := c.Wait(); {
+	err = c.Wait()
+	if ours := p.harnessPanic(string(output.b)); err != nil && ours != nil {
+		return ours
+	}
+	if panicked != nil && ctx.Err() == nil {
+		enough = !report(*panicked)
+	}
+	switch {
 	case err == nil || enough || runs == asked.Runs: // a test that fails makes the status 1
 		return nil
 	case ctx.Err() != nil, !lastWords.Match(output.b) && interrupted(ctx):

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -29,7 +30,7 @@ func (o *overlay) rewrite(p goPackage, apply func(*ast.File) []insertion) error 
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, source, parser.SkipObjectResolution)
 		if err != nil {
-			return err
+			return fmt.Errorf("%s does not compile: %w", p.ImportPath, err)
 		}
 		changes := apply(file)
 		if len(changes) == 0 {
@@ -113,17 +114,23 @@ func saving(file *ast.File) []insertion {
 	var changes []insertion
 	for _, d := range file.Decls {
 		f, ok := d.(*ast.FuncDecl)
-		if !ok || f.Recv == nil || f.Body == nil || !strings.HasPrefix(f.Name.Name, "Save") || len(f.Recv.List[0].Names) == 0 {
+		if !ok || f.Recv == nil || f.Body == nil || !mayWrite(f) || len(f.Recv.List[0].Names) == 0 {
 			continue
 		}
 		if star, ok := f.Recv.List[0].Type.(*ast.StarExpr); ok {
-			if name, ok := star.X.(*ast.Ident); ok && name.Name == "Persister" {
+			if name, ok := star.X.(*ast.Ident); ok && name.Name == "Persister" && f.Recv.List[0].Names[0].Name != "_" {
 				after := at(f.Body.Lbrace) + 1
 				changes = append(changes, insertion{after, after, " defer mcheckSaved(" + f.Recv.List[0].Names[0].Name + ");"})
 			}
 		}
 	}
 	return changes
+}
+
+// mayWrite reports whether a method of the Persister may be one that saves, whatever its name.
+func mayWrite(f *ast.FuncDecl) bool {
+	return strings.HasPrefix(f.Name.Name, "Save") ||
+		f.Name.IsExported() && f.Type.Params.NumFields() > 0 && !strings.HasPrefix(f.Name.Name, "Read")
 }
 
 // making lets calls of Make in a file of package p go to the function that watches it.
@@ -141,7 +148,7 @@ func (t *Target) making(p goPackage, file *ast.File) []insertion {
 				name = f
 			}
 		case *ast.SelectorExpr:
-			if t.isRaft(file, f.X) {
+			if q, ok := t.named(p, file, f.X); ok && q.Dir == t.Raft.Dir {
 				name = f.Sel
 			}
 		}
@@ -151,12 +158,4 @@ func (t *Target) making(p goPackage, file *ast.File) []insertion {
 		return true
 	})
 	return changes
-}
-
-// isRaft reports whether x is the name by which a file knows the package with Make.
-func (t *Target) isRaft(file *ast.File, x ast.Expr) bool {
-	name, ok := x.(*ast.Ident)
-	return ok && slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool {
-		return strings.Trim(i.Path.Value, `"`) == t.Raft.ImportPath && (i.Name != nil && i.Name.Name == name.Name || i.Name == nil && name.Name == t.Raft.Name)
-	})
 }

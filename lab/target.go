@@ -2,20 +2,16 @@ package lab
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"io"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 )
 
-// A goPackage is what go list tells of a package.
+// A goPackage is a package of the checkout.
 type goPackage struct {
 	Dir         string
 	ImportPath  string
@@ -24,20 +20,31 @@ type goPackage struct {
 	TestGoFiles []string
 	Imports     []string
 	Module      *struct{ Path, Dir string }
-	Error       *struct{ Err string }
+
+	externalTests []string
+	local         map[string]string // directories of the imports that are in the checkout, by import path
 }
 
 // A Target is a package with a lab's Raft, or one whose servers use such a Raft.
 type Target struct {
 	Package goPackage
-	Raft    goPackage // the one with Make, which may be Package
+	Raft    goPackage // the one with Make, which may be Package; zero in a lab without Raft
 	Tests   []string  // the course's, in the order of the source
 	Race    bool      // whether to look for data races, which takes longer
 	labrpc  goPackage
 	module  []goPackage // all of its module that it needs, itself included
 
 	persister goPackage // the one with the Persister, which may be Raft
+
+	layout       *layout
+	hasMakeDisk  bool // whether persister defines MakePersister()
+	hasProcesses bool // whether the course's tester starts servers as processes
 }
+
+const makeSignature = "Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)"
+
+// IsModule reports whether the target is compiled in its own Go module, without rewriting its imports.
+func (t *Target) IsModule() bool { return !t.layout.synthetic }
 
 // ours returns the import path that a package of ours has in the module of the target.
 func (t *Target) ours(name string) string {
@@ -47,54 +54,34 @@ func (t *Target) ours(name string) string {
 	return t.Package.Module.Path + "/" + directory + "/" + name
 }
 
-// Find looks for a lab's Raft in the package that pattern names, seen from dir.
+// Find loads the package that pattern names, seen from dir: a directory or an import path.
 func Find(ctx context.Context, dir, pattern string) (*Target, error) {
-	list := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-json=Dir,ImportPath,Name,GoFiles,TestGoFiles,Imports,Module,Error", pattern)
-	list.Dir = dir
-	out, err := list.Output()
-	if err != nil && interrupted(ctx) {
-		return nil, ctx.Err()
-	}
-	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) {
-		if strings.Contains(string(exit.Stderr), "go.mod file not found") {
-			return nil, fmt.Errorf(`%s is not in a Go module (for a lab from 2020 or earlier, run "go mod init 6.824" `+
-				`in the parent directory of labrpc, and import "6.824/labrpc" instead of "../labrpc")`, pattern)
+	name := absolute(dir, pattern)
+	if !exists(name) {
+		out, err := goOutput(ctx, dir, "list", "-find", "-f", "{{.Dir}}", "--", pattern)
+		if ctx.Err() != nil {
+			return nil, ctx.Err()
 		}
-		return nil, fmt.Errorf("go list %s: %s", pattern, strings.TrimSpace(string(exit.Stderr)))
-	} else if err != nil {
+		if name = strings.TrimSpace(string(out)); err != nil || !exists(name) {
+			return nil, fmt.Errorf("%s is neither a directory nor the import path of a package", pattern)
+		}
+	}
+	name, err := realPath(name)
+	if err != nil {
 		return nil, err
 	}
-	t := &Target{}
-	var all []goPackage
-	for dec := json.NewDecoder(strings.NewReader(string(out))); ; {
-		var p goPackage
-		if err := dec.Decode(&p); errors.Is(err, io.EOF) {
-			break
-		} else if err != nil {
-			return nil, err
-		}
-		all = append(all, p) // dependencies come first
+	l, err := readLayout(ctx, name)
+	if err != nil {
+		return nil, err
 	}
-	if len(all) == 0 {
-		return nil, fmt.Errorf("%s matches no package", pattern)
-	}
-	t.Package = all[len(all)-1]
-	if t.Package.Error != nil {
-		return nil, fmt.Errorf("%s: %s", pattern, t.Package.Error.Err)
-	}
-	if t.Package.Module == nil {
-		return nil, fmt.Errorf("%s is not in a Go module", pattern)
-	}
-	for _, p := range all {
-		if p.Module != nil && p.Module.Path == t.Package.Module.Path {
-			t.module = append(t.module, p)
-			if p.Name == "labrpc" {
-				t.labrpc = p
-			}
+	t := &Target{layout: l, module: l.packages, Package: l.packages[len(l.packages)-1]}
+	for _, p := range t.module {
+		if p.Name == "labrpc" {
+			t.labrpc = p
 		}
 	}
 	if t.labrpc.Dir == "" {
-		return nil, fmt.Errorf("%s does not import the course's package labrpc", t.Package.ImportPath)
+		return nil, fmt.Errorf("%s does not import the course's package labrpc, or it is not in the checkout", pattern)
 	}
 	if err := t.findTests(); err != nil {
 		return nil, err
@@ -118,9 +105,10 @@ func (t *Target) findTests() error {
 	return nil
 }
 
-// findMake looks for the lab's function Make, and the type of its third parameter: in the package,
-// or else in those that it imports.
+// findMake looks for the lab's function Make and the type of its third parameter: in the package, or else in those
+// that it imports. It also notes the functions of the course that mcheck adapts to.
 func (t *Target) findMake() error {
+	constructors := map[string]bool{}
 	for _, p := range slices.Backward(t.module) {
 		for _, name := range p.GoFiles {
 			file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, name), nil, 0)
@@ -128,18 +116,27 @@ func (t *Target) findMake() error {
 				return err
 			}
 			for _, d := range file.Decls {
-				if pointer := diskOfMake(d); pointer != nil {
+				if f, ok := d.(*ast.FuncDecl); ok && f.Recv == nil {
+					constructors[p.Dir] = constructors[p.Dir] || f.Name.Name == "MakePersister" &&
+						f.Type.Params.NumFields() == 0 && f.Type.Results.NumFields() == 1
+					t.hasProcesses = t.hasProcesses || f.Name.Name == "runDaemon" && slices.Contains(p.Imports, "os/exec")
+				}
+				if pointer := diskOfMake(d); pointer != nil && t.Raft.Dir == "" {
 					t.Raft, t.persister = p, p
 					if qualified, ok := pointer.X.(*ast.SelectorExpr); ok {
-						return t.findPersister(file, qualified.X.(*ast.Ident).Name)
+						if t.persister, ok = t.named(p, file, qualified.X); !ok {
+							return fmt.Errorf("%s: the package of the Persister is not in the checkout", p.ImportPath)
+						}
 					}
-					return nil
 				}
 			}
 		}
 	}
-	return fmt.Errorf("neither %s nor its imports define "+
-		"Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)", t.Package.ImportPath)
+	t.hasMakeDisk = constructors[t.persister.Dir]
+	if t.Raft.Dir == "" && len(t.Tests) == 0 {
+		return fmt.Errorf("neither %s nor its imports define %s", t.Package.ImportPath, makeSignature)
+	}
+	return nil
 }
 
 // diskOfMake returns the type of the third parameter of Make, or nil if d is not that function.
@@ -158,15 +155,14 @@ func diskOfMake(d ast.Decl) *ast.StarExpr {
 	return pointer
 }
 
-// findPersister finds the package that file knows by a name.
-func (t *Target) findPersister(file *ast.File, name string) error {
-	for _, p := range t.module {
-		for _, i := range file.Imports {
-			if strings.Trim(i.Path.Value, `"`) == p.ImportPath && (i.Name != nil && i.Name.Name == name || i.Name == nil && p.Name == name) {
-				t.persister = p
-				return nil
-			}
+// named returns the package of the checkout that a file of p calls x.
+func (t *Target) named(p goPackage, file *ast.File, x ast.Expr) (goPackage, bool) {
+	name, ok := x.(*ast.Ident)
+	for _, i := range file.Imports {
+		q, local := t.imported(p, i)
+		if ok && local && (i.Name != nil && i.Name.Name == name.Name || i.Name == nil && q.Name == name.Name) {
+			return q, true
 		}
 	}
-	return fmt.Errorf("%s: cannot find package %s, which defines the Persister", t.Package.ImportPath, name)
+	return goPackage{}, false
 }

@@ -23,6 +23,9 @@ type TestResult struct {
 	First  *task.Report // the first of the worst runs: see severity
 	Text   string       // what the test has said when it failed first
 
+	Skipped    string   // why not all runs were made, if so
+	Unobserved []string // what mcheck could not check, and why
+
 	Departures map[string]int // from Figure 2, by name: in how many runs
 }
 
@@ -39,12 +42,18 @@ func (t *Target) Select(text string) ([]string, error) {
 	return names, nil
 }
 
+// DefaultMemory limits each process that runs a test if Options.Memory is 0.
+const DefaultMemory = 2 << 30
+
 // RunTests runs each test so many times, each time with another seed. If it returns an error, the results hold
 // the runs that finished.
 func (p *Program) RunTests(ctx context.Context, names []string, times int, o Options, done func(TestResult)) ([]TestResult, error) {
 	results := make([]TestResult, len(names))
 	var mu sync.Mutex
-	finished := 0
+	finished, limited := 0, o.Memory > 0
+	if !limited {
+		o.Memory = DefaultMemory
+	}
 	count := func(r *TestResult, run task.Report) {
 		r.add(run)
 		mu.Lock()
@@ -57,10 +66,10 @@ func (p *Program) RunTests(ctx context.Context, names []string, times int, o Opt
 	group.SetLimit(o.Workers)
 	for i, name := range names {
 		group.Go(func() error {
-			results[i] = TestResult{Name: name, Departures: map[string]int{}}
+			results[i] = TestResult{Name: name, Skipped: p.skip, Departures: map[string]int{}}
 			r := &results[i]
 			next, most := o.Seed, batch
-			for r.Runs < times {
+			for r.Runs < times && r.Skipped == "" {
 				wish := task.Task{First: next, Step: 1, Runs: min(times-r.Runs, most), Test: name}
 				err := p.do(ctx, o, wish, func(run task.Report) bool {
 					next = run.Seed + 1
@@ -69,6 +78,10 @@ func (p *Program) RunTests(ctx context.Context, names []string, times int, o Opt
 				})
 				if errors.Is(err, errKept) && most > 1 {
 					most = 1
+				} else if errors.Is(err, ErrMemory) && !limited {
+					if wish.Runs == 1 || next == wish.First { // otherwise earlier runs may have used it up
+						r.Skipped = fmt.Sprintf("the run with seed %d needs more than %d GiB; use --mem", next, o.Memory>>30)
+					}
 				} else if trouble := (*Trouble)(nil); errors.As(err, &trouble) {
 					if !trouble.Told && r.Runs < times {
 						run := task.Report{Seed: trouble.Seed, Test: name}
@@ -96,6 +109,7 @@ func (p *Program) RunTests(ctx context.Context, names []string, times int, o Opt
 // add counts a run.
 func (r *TestResult) add(run task.Report) {
 	r.Runs++
+	r.Unobserved = union(r.Unobserved, run.Unobserved)
 	bad := run.Failed || run.Fatal != ""
 	broken := len(run.Verdict.Violations) > 0
 	switch {
@@ -115,6 +129,10 @@ func (r *TestResult) add(run task.Report) {
 	if severity(&run) > severity(r.First) {
 		r.First = &run
 	}
+}
+
+func union(a, b []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
 }
 
 // severity orders runs: what breaks Raft is worse than what fails a test.

@@ -1,7 +1,9 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
+	"path"
 	"regexp"
 	"strings"
 )
@@ -64,12 +66,49 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 	return t
 }
 
+// isOurs reports whether a file is one that mcheck has added to the student's module.
+func (p *Program) isOurs(file string) bool {
+	return strings.HasPrefix(file, p.module+"/"+directory+"/") ||
+		strings.HasPrefix(file, cmp.Or(p.labrpc, p.module+"/labrpc")+"/")
+}
+
+// misuse matches the panics by which our packages report what the originals would also reject.
+var misuse = regexp.MustCompile(`^panic: (sync: |labrpc: |deadlock: )|synctest`)
+
+// harnessPanic returns an error if output has a panic that was raised in our code, and nil otherwise.
+func (p *Program) harnessPanic(output string) error {
+	at := message.FindStringIndex(output)
+	if at == nil {
+		return nil
+	}
+	text := strings.TrimSuffix(output[at[0]:at[1]], " [recovered, repanicked]")
+	if !strings.HasPrefix(text, "panic: ") || misuse.MatchString(text) {
+		return nil
+	}
+	_, stack, _ := strings.Cut(output[at[1]:], "\ngoroutine ")
+	stack, _, _ = strings.Cut(stack, "\n\n")
+	stack = stack[max(0, strings.LastIndex(stack, "\npanic(")):] // deferred functions may have raised it again
+	for _, f := range frame.FindAllStringSubmatch(stack, -1) {
+		if p.isOurs(f[2]) && strings.Contains(f[2], "/lab/locks/") { // such as a nil pointer to a lock
+			continue
+		}
+		if p.isOurs(f[2]) {
+			return fmt.Errorf("the simulator stopped at %s: %s; %w",
+				path.Base(f[2]), strings.TrimPrefix(text, "panic: "), ErrHarness)
+		}
+		if strings.HasPrefix(f[2], p.module+"/") {
+			break
+		}
+	}
+	return nil
+}
+
 // frames lists the places of a traceback that are in the student's module, ours aside.
 func (p *Program) frames(traceback string) []Frame {
 	var frames []Frame
 	for _, f := range frame.FindAllStringSubmatch(traceback, -1) {
 		place, ok := strings.CutPrefix(f[2], p.module+"/")
-		if ok && !strings.HasPrefix(place, directory+"/") && !strings.HasPrefix(place, "labrpc/") {
+		if ok && !p.isOurs(f[2]) {
 			frames = append(frames, Frame{f[1][strings.LastIndex(f[1], "/")+1:], place})
 		}
 	}

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"go/ast"
 	"path/filepath"
@@ -30,6 +31,9 @@ func TestMcheckRun(t *testing.T) { inside.Replay(t, Make, %[3]s) }
 // WriteTest writes a failing run as a test into a directory, and returns the command that
 // runs it on the student's code as it is then, in the student's module.
 func (t *Target) WriteTest(dir string, plan *simnet.Plan) (command string, err error) {
+	if !t.IsModule() {
+		return "", errors.New("the lab must be a single Go module")
+	}
 	o := &overlay{dir: dir, Replace: map[string]string{}}
 	if err := o.addPackages(t); err != nil {
 		return "", err

@@ -213,7 +213,13 @@ func (p *printer) labLimits(l Lab) {
 	if len(r.Left) > 0 {
 		p.Entry("note", "goroutines still running after Kill: "+strings.Join(r.Left, ", "))
 	}
-	if !r.Persists {
+	for _, gap := range r.Unobserved {
+		p.Entry("not checked", gap)
+	}
+	if len(r.Inferred) > 0 {
+		p.Entry("inferred", strings.Join(r.Inferred, ", ")+"; use --field if that is wrong")
+	}
+	if !r.Persists && !r.DiskUnobserved {
 		p.Entry("not tested", "crashes and restarts, because the code persists nothing yet")
 	}
 	for _, field := range slices.Sorted(maps.Keys(r.Unclear)) {
@@ -254,17 +260,28 @@ func LabTestsText(w io.Writer, l LabTests) error {
 		rows = append(rows, []string{r.Name, fmt.Sprint(r.Runs), fmt.Sprint(r.Failed), broke, seed})
 	}
 	p.Columns(rows)
-	var open []string
+	var open, gaps []string
+	skipped := map[string][]string{} // tests, by reason
 	for _, r := range l.Results {
+		gaps = append(gaps, r.Unobserved...)
+		if r.Skipped != "" {
+			skipped[r.Skipped] = append(skipped[r.Skipped], r.Name)
+		}
 		if r.Open > 0 {
 			open = append(open, fmt.Sprintf("%s (%s)", r.Name, display.Count(uint64(r.Open), "run")))
 		}
 	}
 	if len(l.Next) == 0 {
 		p.Linef("")
-		if open == nil && l.Stopped == "" {
+		if open == nil && l.Stopped == "" && len(skipped) == 0 {
 			p.Linef("All runs passed, with no deviation from Figure 2. This is not a proof.")
 		}
+	}
+	for _, why := range slices.Sorted(maps.Keys(skipped)) {
+		p.Entry("skipped", strings.Join(skipped[why], ", ")+": "+why)
+	}
+	for _, gap := range slices.Compact(slices.Sorted(slices.Values(gaps))) {
+		p.Entry("not checked", gap)
 	}
 	if open != nil {
 		p.Entry("not checked", "linearizability, because the check took too long: "+strings.Join(open, ", "))

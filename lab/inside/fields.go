@@ -100,7 +100,11 @@ func newReader(v reflect.Value) *reader {
 }
 
 func (r *reader) field(name string, want func(reflect.Value) bool) reflect.Value {
-	if i, ok := r.shape[name]; ok {
+	i := r.shape[name]
+	if i == nil {
+		i = r.infer(name)
+	}
+	if i != nil {
 		if f, err := r.v.FieldByIndexErr(i); err == nil && want(f) {
 			return f
 		}

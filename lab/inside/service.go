@@ -25,6 +25,11 @@ type Lab[P, M, R any] struct {
 
 // newPersister returns an empty disk: P is a pointer to a struct, whose zero value it is.
 func (l Lab[P, M, R]) newPersister() P {
+	if NewPersister != nil {
+		if p, ok := NewPersister().(P); ok {
+			return p
+		}
+	}
 	return reflect.New(reflect.TypeFor[P]().Elem()).Interface().(P)
 }
 
@@ -50,13 +55,16 @@ func (l Lab[P, M, R]) Run(t *testing.T, plan *simnet.Plan, provoke func(simnet.E
 			End: func() {
 				deadlocks = lastingDeadlocks(n, plan.Nodes)
 				if calm {
+					for _, d := range disk {
+						copyOf(d, l.newPersister()) // tests whether crashes can be simulated
+					}
 					left = afterKill(servers)
 				}
 			},
 			Start: func(node *simnet.Node) {
 				applied := make(chan M)
 				s := &service{node: node}
-				s.restore(any(disk[node.ID()]).(Persister).ReadSnapshot())
+				s.restore(snapshotOf(disk[node.ID()]))
 				raft := Watch(l.Make)(labrpc.Ends(node, plan.Nodes), node.ID(), disk[node.ID()], applied)
 				s.raft = raft
 				go node.Do(func() {
@@ -127,6 +135,9 @@ func (l Lab[P, M, R]) tryCalm(t *testing.T) task.Report {
 	r := task.Report{}
 	look(&r, l.Run(t, plan, nil))
 	r.Calm, r.Left = true, left
+	qualify(&r, nil)
+	refuteGuesses()
+	r.Persists = r.Persists && !hasGap(gapDisk)
 	return r
 }
 
@@ -157,19 +168,6 @@ func afterKill(servers []*service) []string {
 	return slices.Compact(functions)
 }
 
-// copyOf returns a disk with the present content of another, which its server may
-// write to even when it has crashed.
-func copyOf[P any](from, to P) P {
-	p := any(from).(Persister)
-	switch d := any(to).(type) {
-	case interface{ Save(state, snapshot []byte) }:
-		d.Save(p.ReadRaftState(), p.ReadSnapshot())
-	case interface{ SaveStateAndSnapshot(state, snapshot []byte) }:
-		d.SaveStateAndSnapshot(p.ReadRaftState(), p.ReadSnapshot())
-	}
-	return to
-}
-
 // A service is what the lab calls a server: it applies commands, one life long.
 type service struct {
 	node    *simnet.Node
@@ -182,7 +180,12 @@ func (s *service) propose(command int) {
 	if !s.node.Up() {
 		return
 	}
-	index, term, leader := s.raft.(interface{ Start(any) (int, int, bool) }).Start(command)
+	raft, ok := s.raft.(interface{ Start(any) (int, int, bool) })
+	if !ok {
+		gaps.Store(gapStart, nil)
+		return
+	}
+	index, term, leader := raft.Start(command)
 	if leader && index > 0 {
 		s.node.Record(simnet.Event{Kind: simnet.Effect, Name: "Start", Value: figure2.Proposed{Index: index, Term: term, Command: Text(command)}})
 	}
@@ -203,7 +206,9 @@ func (s *service) apply(m reflect.Value) {
 		s.index, s.history = effect.Index, Digest([]byte(s.history+effect.Command))
 		// Before 2021 a server handed over no snapshots, and its method of that name was the student's own.
 		r, ok := s.raft.(interface{ Snapshot(int, []byte) })
-		if ok && m.FieldByName("SnapshotValid").IsValid() && s.index%snapshotEvery == 0 {
+		if !ok || !m.FieldByName("SnapshotValid").IsValid() {
+			gaps.Store(gapSnap, nil)
+		} else if s.index%snapshotEvery == 0 {
 			b := s.snapshot()
 			s.node.Record(simnet.Event{Kind: simnet.Effect, Name: "Snapshot", Value: figure2.SnapshotTaken{Index: s.index, Snapshot: Digest(b)}})
 			r.Snapshot(s.index, b)

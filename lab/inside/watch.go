@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/mcheck/mcheck/lab/figure2"
@@ -19,19 +20,23 @@ type Persister interface {
 }
 
 var (
-	disks   sync.Map // to which node a Persister belongs
+	disks   sync.Map // *usedDisk, by Persister
 	servers sync.Map // what Make has returned last for each node, by its number
 	groups  bool     // the present run has several groups of servers, each with terms of its own
 )
 
+// A usedDisk is a Persister that a server uses.
+type usedDisk struct {
+	node     *simnet.Node
+	recorded atomic.Pointer[figure2.Persisted] // its contents after the last write that was seen
+}
+
 // Saved is called when a server has written to its Persister.
-func Saved(p Persister) {
-	if node, ok := disks.Load(p); ok {
-		e := figure2.Persisted{State: Digest(p.ReadRaftState())}
-		if s := p.ReadSnapshot(); len(s) > 0 {
-			e.Snapshot = Digest(s)
-		}
-		node.(*simnet.Node).Record(simnet.Event{Kind: simnet.Effect, Name: "Persist", Value: e})
+func Saved(p any) {
+	if d, ok := disks.Load(p); ok {
+		e := contents(p)
+		d.(*usedDisk).recorded.Store(&e)
+		d.(*usedDisk).node.Record(simnet.Event{Kind: simnet.Effect, Name: "Persist", Value: e})
 	}
 }
 
@@ -46,9 +51,10 @@ func Watch[P, M, R any](newRaft func([]*labrpc.ClientEnd, int, P, chan M) R) fun
 		if runtime.GOMAXPROCS(0) > 1 {
 			runtime.GOMAXPROCS(1)
 		}
-		if _, ok := any(persister).(Persister); ok {
-			disks.Store(persister, node)
-		}
+		d, initial := &usedDisk{node: node}, contents(persister)
+		d.recorded.Store(&initial)
+		disks.Store(persister, d)
+		applyMsg(reflect.New(reflect.TypeFor[M]()).Elem()) // notes a type that cannot be read, even if none is sent
 		fromRaft := make(chan M)
 		_, asked := any(*new(R)).(conditional)
 		go func() {
@@ -73,21 +79,4 @@ func Watch[P, M, R any](newRaft func([]*labrpc.ClientEnd, int, P, chan M) R) fun
 		}
 		return r
 	}
-}
-
-// applyMsg reads the lab's ApplyMsg, whose fields the course has named.
-func applyMsg(m reflect.Value) any {
-	get := func(name string) reflect.Value {
-		if f := m.FieldByName(name); f.IsValid() {
-			return f
-		}
-		return reflect.Zero(reflect.TypeFor[int]())
-	}
-	switch {
-	case m.FieldByName("CommandValid").IsValid() && get("CommandValid").Bool():
-		return figure2.Applied{Index: int(get("CommandIndex").Int()), Command: Text(get("Command").Interface())}
-	case m.FieldByName("SnapshotValid").IsValid() && get("SnapshotValid").Bool():
-		return figure2.SnapshotApplied{Index: int(get("SnapshotIndex").Int()), Term: int(get("SnapshotTerm").Int()), Snapshot: Digest(get("Snapshot").Bytes())}
-	}
-	return nil
 }

@@ -37,13 +37,13 @@ type Service struct {
 }
 
 // MakeService returns a service of all methods of rcvr that take arguments and a
-// pointer to a reply, and return nothing. It has the name of rcvr's type.
+// pointer to a reply. It has the name of rcvr's type.
 func MakeService(rcvr any) *Service {
 	v := reflect.ValueOf(rcvr)
 	svc := &Service{name: reflect.Indirect(v).Type().Name(), methods: map[string]reflect.Value{}}
 	for i := range v.NumMethod() {
 		m := v.Method(i)
-		if t := m.Type(); t.NumIn() == 2 && t.In(1).Kind() == reflect.Pointer && t.NumOut() == 0 {
+		if t := m.Type(); t.NumIn() == 2 && t.In(1).Kind() == reflect.Pointer {
 			svc.methods[v.Type().Method(i).Name] = m
 		}
 	}
@@ -87,7 +87,11 @@ func (rs *Server) dispatch(svcMeth string, request reflect.Value) reflect.Value 
 		args = args.Elem()
 	}
 	reply := reflect.New(f.Type().In(1).Elem())
-	f.Call([]reflect.Value{args, reply})
+	for _, result := range f.Call([]reflect.Value{args, reply}) { // a changed labrpc may allow results
+		if result.Type() != reflect.TypeFor[error]() || !result.IsNil() {
+			panic(fmt.Sprintf("%s returned %v, and the course's labrpc defines no meaning for that", svcMeth, result))
+		}
+	}
 	sent := reflect.New(reply.Type().Elem())
 	convey(reply, sent) // the method's goroutines may go on writing to reply
 	return sent

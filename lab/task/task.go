@@ -64,6 +64,10 @@ type Report struct {
 
 	Unread map[string][]string
 
+	// Unobserved lists what mcheck could not check, and why. Inferred lists the fields that no name identifies.
+	Unobserved, Inferred []string
+	DiskUnobserved       bool // some of Unobserved is about the Persister
+
 	Deadlocks []Deadlock // at the end of the run
 
 	Failed bool   // the course's test failed

@@ -1,0 +1,113 @@
+package lab
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"go/ast"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+)
+
+// ErrHarness marks a failure of mcheck itself, or code that it does not support. It says nothing about the lab.
+var ErrHarness = errors.New("this is a limitation of mcheck, not a finding about the lab")
+
+// ErrCompile marks code that go test does not compile either.
+var ErrCompile = errors.New("does not compile")
+
+// Build compiles the tests of the target with our packages into a program in dir, where
+// the program may also write.
+func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
+	o := &overlay{dir: dir, Replace: map[string]string{}}
+	if err := errors.Join(o.addModule(t), o.addPackages(t), o.addHarness(t)); err != nil {
+		return nil, err
+	}
+	program := filepath.Join(dir, "lab.exe") // Windows starts no program of another name
+	problems, err := t.compile(ctx, o, program)
+	if err != nil {
+		return nil, err
+	}
+	if problems != "" {
+		return nil, t.blame(ctx, dir, problems)
+	}
+	work, err := t.copyModule(dir)
+	if err != nil {
+		return nil, err
+	}
+	p := &Program{
+		path: program, dir: dir, work: work, module: filepath.ToSlash(t.Package.Module.Dir),
+		labrpc: filepath.ToSlash(t.labrpc.Dir), service: t.Raft.Dir != t.Package.Dir,
+	}
+	if t.hasProcesses {
+		p.skip = "this tester starts servers as processes, which cannot run in simulated time"
+	}
+	return p, nil
+}
+
+// blame compiles the target without our packages, to tell whose fault the problems of the build with them are.
+func (t *Target) blame(ctx context.Context, dir, problems string) error {
+	o := &overlay{dir: dir, Replace: map[string]string{}}
+	err := o.addModule(t)
+	for _, p := range t.module {
+		err = errors.Join(err, o.rewrite(p, func(file *ast.File) []insertion { return t.importing(p, file) }))
+	}
+	if err != nil {
+		return err
+	}
+	own, err := t.compile(ctx, o, filepath.Join(dir, "plain.exe"))
+	switch {
+	case err != nil:
+		return err
+	case own != "":
+		return fmt.Errorf("%s %w: %s", t.Package.ImportPath, ErrCompile, own)
+	case strings.Contains(problems, "labrpc.") || strings.Contains(problems, ".Call"):
+		return fmt.Errorf("the changes to package labrpc are not supported, because mcheck replaces it: %s; %w",
+			problems, ErrHarness)
+	}
+	return fmt.Errorf("%s compiles with go test, but not with the simulator: %s; %w",
+		t.Package.ImportPath, problems, ErrHarness)
+}
+
+// compile builds the test binary and returns the errors of the compiler, if any.
+func (t *Target) compile(ctx context.Context, o *overlay, program string) (problems string, err error) {
+	file, err := o.write()
+	if err != nil {
+		return "", err
+	}
+	// Program.frames knows the module's files by their directory.
+	args := append([]string{"test", "-c", "-trimpath=false", "-o", program}, flags(file)...)
+	args = append(args, "-ldflags=-checklinkname=0 -s -w") // without tables for debuggers it links in half the time
+	if t.Race {
+		args = append(args, "-race")
+	}
+	// If it is killed, the go command leaves its work directory behind, and compilers that hold its output open.
+	env := append(os.Environ(), "GOTMPDIR="+o.dir, "GO111MODULE=on", "PWD="+t.Package.Dir)
+	if t.layout.synthetic {
+		args, env = append(args, "-mod=readonly"), append(env, "GOWORK=off")
+	}
+	build := exec.CommandContext(ctx, "go", append(args, ".")...)
+	build.Dir, build.Env, build.WaitDelay = t.Package.Dir, env, time.Second
+	out, err := build.CombinedOutput()
+	switch {
+	case err == nil:
+		return "", nil
+	case interrupted(ctx):
+		return "", ctx.Err()
+	case len(out) == 0:
+		return "", fmt.Errorf("go test: %w", err)
+	}
+	text := string(out)
+	for at, file := range o.Replace {
+		if rel, err := filepath.Rel(build.Dir, file); file != "" && err == nil {
+			text = strings.NewReplacer(rel, at, file, at).Replace(text)
+		}
+	}
+	lines := slices.DeleteFunc(strings.Split(strings.TrimSpace(text), "\n"), func(line string) bool {
+		return strings.HasPrefix(line, "#") || strings.HasPrefix(line, "FAIL")
+	})
+	return strings.Join(lines, "; "), nil
+}

@@ -1,0 +1,24 @@
+package inside
+
+import (
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/mcheck/mcheck/lab/labrpc"
+)
+
+// testLimit is the simulated time after which a course test fails. The course allows two minutes.
+const testLimit = 5 * time.Minute
+
+// limitTest ends the process if the current test does not finish in time. It must be called in the test's bubble.
+func limitTest() (stop func() bool) {
+	return time.AfterFunc(testLimit, func() {
+		deadlocks = findDeadlocks()
+		fatal(fmt.Sprintf("the test did not finish in %v of simulated time", testLimit))
+		os.Exit(1)
+	}).Stop
+}
+
+// NoRaft takes the place of Make in a lab without Raft, of which only the tests are run.
+var NoRaft func([]*labrpc.ClientEnd, int, *struct{}, chan struct{}) struct{}
