@@ -11,16 +11,36 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/figure"
+	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/render/draw"
 )
 
 // drawings are the files that a command draws.
 type drawings struct {
 	dot, svg, png *option[string]
+	picture       *option[string]
 	out           io.Writer // for "-", which is refused if nil
 }
 
-func newDrawings() drawings { return drawings{dot: file(), svg: file(), png: file()} }
+// The values of --picture.
+const (
+	tracePicture     = "trace"
+	spaceTimePicture = "space-time"
+	statesPicture    = "states"
+)
+
+func newDrawings() drawings {
+	picture := oneOf("picture", []string{tracePicture, spaceTimePicture, statesPicture})
+	return drawings{dot: file(), svg: file(), png: file(), picture: picture}
+}
+
+// addPicture adds the flag that chooses among the pictures of a counterexample.
+func (d *drawings) addPicture(f *pflag.FlagSet) {
+	f.Var(d.picture, "picture", "`KIND` of drawing: trace, space-time or states (default trace)")
+}
 
 func (d *drawings) add(f *pflag.FlagSet, what string) {
 	f.Var(d.svg, "svg", what+" SVG")
@@ -31,13 +51,12 @@ func (d *drawings) add(f *pflag.FlagSet, what string) {
 // drawing is one of these files.
 type drawing struct {
 	*option[string]
-	flag    string
-	convert func(ctx context.Context, w io.Writer, dot []byte) error
+	flag string
 }
 
 // wanted lists those that were asked for.
 func (d *drawings) wanted() (wanted []drawing) {
-	for _, one := range []drawing{{d.svg, "svg", drawn(draw.SVG)}, {d.png, "png", drawn(draw.PNG)}, {d.dot, "dot", plain}} {
+	for _, one := range []drawing{{d.svg, "svg"}, {d.png, "png"}, {d.dot, "dot"}} {
 		if one.given {
 			wanted = append(wanted, one)
 		}
@@ -45,18 +64,28 @@ func (d *drawings) wanted() (wanted []drawing) {
 	return wanted
 }
 
-func plain(_ context.Context, w io.Writer, dot []byte) error {
-	_, err := w.Write(dot)
-	return err
-}
-
-func drawn(as draw.Format) func(context.Context, io.Writer, []byte) error {
-	return func(ctx context.Context, w io.Writer, dot []byte) error { return draw.Render(ctx, w, dot, as) }
+func (d drawing) convert(ctx context.Context, w io.Writer, dot []byte, figures []figure.Figure) error {
+	switch format := draw.Format(d.flag); {
+	case d.flag == "dot":
+		_, err := w.Write(dot)
+		return err
+	case len(figures) == 0:
+		return draw.Render(ctx, w, dot, format)
+	case format == draw.SVG:
+		return figures[0].SVG(w)
+	}
+	return figures[0].PNG(w)
 }
 
 // creatable returns an error if a drawing could not be written, so that this is
 // known before the search rather than after it.
 func (d *drawings) creatable() error {
+	switch {
+	case d.picture.given && len(d.wanted()) == 0:
+		return usagef("--picture requires --svg, --png or --dot")
+	case d.picture.value == statesPicture && d.dot.given:
+		return usagef("--picture states has no DOT form; use --svg or --png")
+	}
 	seen := map[string]string{}
 	for _, one := range d.wanted() {
 		if other, ok := seen[one.value]; ok {
@@ -86,15 +115,59 @@ func (d *drawings) creatable() error {
 	return nil
 }
 
-// write writes each drawing. One that fails does not keep the others from being
-// written. A result is drawn even if a limit or an interrupt has ended ctx.
-func (d *drawings) write(ctx context.Context, dot []byte) error {
+// writeCounterexample draws a behaviour as --picture asks.
+func (d *drawings) writeCounterexample(ctx context.Context, run render.Run, v *explorer.Behaviour) error {
+	asDOT, figures := render.TraceDOT, []figure.Figure(nil)
+	switch d.picture.value {
+	case spaceTimePicture:
+		asDOT, figures = render.SequenceDOT, figure.SpaceTime(v, figure.Blame(run, v))
+	case statesPicture:
+		figures = figure.Panels(v, figure.Blame(run, v))
+	}
+	var dot bytes.Buffer
+	if err := asDOT(&dot, run, v); err != nil {
+		return err
+	}
+	return d.write(ctx, dot.Bytes(), figures...)
+}
+
+// writeFailure draws the failing run of a lab as a space-time diagram, if it has steps to show.
+func (d *drawings) writeFailure(ctx context.Context, f *lab.Failure) error {
+	story, faulty := lab.Story(f.Servers, f.Run, f.Verdict)
+	if story == nil {
+		return nil
+	}
+	var dot bytes.Buffer
+	if err := render.LabDOT(&dot, f); err != nil {
+		return err
+	}
+	return d.write(ctx, dot.Bytes(), figure.SpaceTime(story, figure.Options{Faulty: faulty})...)
+}
+
+// writeFollowed draws the end of a validated log as a space-time diagram.
+func (d *drawings) writeFollowed(ctx context.Context, f render.Followed) error {
+	e, err := f.Excerpt()
+	if err != nil {
+		return err
+	}
+	var dot bytes.Buffer
+	if err := e.DOT(&dot); err != nil {
+		return err
+	}
+	options := figure.Options{Ending: e.Ending, Numbers: e.Numbers, Rename: e.Rename}
+	return d.write(ctx, dot.Bytes(), figure.SpaceTime(e.Behaviour, options)...)
+}
+
+// write writes each drawing. SVG and PNG show the figure if there is one, and otherwise Graphviz's layout of dot.
+// A drawing that fails does not keep the others from being written. A result is drawn even if a limit or an
+// interrupt has ended ctx.
+func (d *drawings) write(ctx context.Context, dot []byte, figures ...figure.Figure) error {
 	ctx = context.WithoutCancel(ctx)
 	var errs []error
 	for _, one := range d.wanted() {
 		// In memory first: a drawing that fails leaves the old file alone.
 		var buf bytes.Buffer
-		err := one.convert(ctx, &buf, dot)
+		err := one.convert(ctx, &buf, dot, figures)
 		switch {
 		case err != nil:
 		case one.value == "-":

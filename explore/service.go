@@ -31,6 +31,8 @@ type Request struct {
 	// Find asks for the shortest behaviour that violates the named property or shows the named witness. Path is
 	// where to stay if there is none. Anything asks for whatever a check finds first.
 	Find string `json:"find,omitempty"`
+	// Draw asks for View.Drawings.
+	Draw bool `json:"draw,omitempty"`
 }
 
 // Anything, as Request.Find, asks for any violation.
@@ -85,6 +87,11 @@ func (s *Service) answer(ctx context.Context, r Request, in *walks) (v *View, er
 	}
 	if v, err = w.view(); err != nil {
 		return nil, err
+	}
+	if r.Draw {
+		if v.Drawings, err = w.drawings(v); err != nil {
+			return nil, err
+		}
 	}
 	v.Answer, v.Refuted, v.Violates = found.answer, found.refuted, found.violates
 	return v, nil

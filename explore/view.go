@@ -40,6 +40,8 @@ type View struct {
 	// End says why nothing can happen next: the model may end here, it is a deadlock, or a constraint excludes the state.
 	End        string     `json:"end,omitempty"`
 	Properties []Property `json:"properties"` // that Request.Find can ask for
+	// Drawings is set if Request.Draw asks for it and an initial state has been chosen.
+	Drawings *Drawings `json:"drawings,omitempty"`
 }
 
 // Step is a step, taken or possible, and what it does.
@@ -48,6 +50,8 @@ type Step struct {
 	Label   string `json:"label"` // the action with its arguments; Init for an initial state
 	Rule    string `json:"rule,omitempty"`
 	Process string `json:"process,omitempty"` // that takes it
+	// Sentence describes the step in words, if the model does.
+	Sentence string `json:"sentence,omitempty"`
 	// Receives has the positions in View.Messages of the messages that a possible step receives.
 	Receives []int `json:"receives,omitempty"`
 	// Changes says what becomes of the variables, such as s1: votedFor nil -> s2, role follower -> candidate.
@@ -137,7 +141,7 @@ func (w *walks) describe(before, after explorer.Step, to *explorer.Place) Step {
 	}
 	s := Step{
 		Label: after.Label, Rule: after.Rule, Process: after.Node, Shown: to.Shown, Excluded: to.Excluded != "",
-		Changes: render.SideBySide(render.Changes(before.State, after.State), after.State),
+		Changes: render.SideBySide(render.Changes(before.State, after.State), after.State), Sentence: after.Sentence,
 	}
 	if after.Action == "" {
 		s.Changes = render.Whole(after.State)

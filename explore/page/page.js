@@ -11,6 +11,8 @@ let searching = false;
 let models = [];
 let shown; // {asked, whole: the view of the path's end, first: that of its beginning, at: a position in its steps, here: the view of that}
 let found = {}; // what the last search said, and of which path, as a link
+let playing; // the timer that advances through the trace, while it is played
+let diagrams = false; // the diagrams of the trace are shown instead of the nodes
 let turn = 0; // counts what was asked: an answer that comes too late is not shown
 
 // linkProblem returns why the address cannot be read, or "".
@@ -46,7 +48,7 @@ function go(to, {model, bug, constants} = shown.asked) {
 async function answer({model, bug, constants, path, find}) {
   const key = JSON.stringify([model, bug, constants, path, find]);
   if (!answers.has(key)) {
-    const reply = running = running.catch(() => {}).then(() => mcheck.answer({model, bug, constants, path, find}));
+    const reply = running = running.catch(() => {}).then(() => mcheck.answer({model, bug, constants, path, find, draw: true}));
     answers.set(key, await reply);
   }
   return answers.get(key);
@@ -121,6 +123,28 @@ function call(label) {
   return strong(`${name} ${rest.length > 0 && name.endsWith(first) ? rest.join(" ") : given}`);
 }
 
+// sentence describes a step in the model's words, or else by its label.
+const sentence = step => step.sentence || call(step.label);
+
+// drawing shows an SVG document as an image, in which nothing can run.
+const drawing = (svg, alt) => svg ? make("img", {src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt}) : undefined;
+
+const playInterval = 1200; // milliseconds per step
+
+// play advances through the trace, from its start if the last state is shown.
+function play() {
+  const atEnd = () => shown.at === shown.whole.steps.length - 1;
+  playing = setInterval(() => atEnd() ? pause() : to(shown.at + 1)(), playInterval);
+  to(atEnd() ? 0 : shown.at + 1)();
+}
+
+function pause() {
+  if (!playing) return;
+  clearInterval(playing);
+  playing = undefined;
+  $("#play")?.replaceChildren("Play");
+}
+
 function choose(select, options, chosen, onchange) {
   select.replaceChildren(...options);
   select.value = chosen;
@@ -162,9 +186,11 @@ function draw() {
   $("#found").replaceChildren(make("b", {}, verdict), ...rest, hint || "");
   $("#found").classList.toggle("wrong", Boolean(found.refuted));
   $("nav ol").replaceChildren(...whole.steps.map(taken));
+  $("#picture").replaceChildren(drawing(shown.here.drawings?.state, "Picture of the current state") ?? "");
+  if (at === whole.steps.length - 1) pause();
   $("article").replaceChildren(...state());
   fit();
-  if (!focused.isConnected) $("article h2").focus({preventScroll: true});
+  if (!focused.isConnected) (document.getElementById(focused.id) ?? $("article h2")).focus({preventScroll: true});
   $("article .wrong")?.scrollIntoView({block: "nearest"});
   $("#said").textContent = [$("article h2"), ...document.querySelectorAll(".wrong p")].map(e => e.textContent).join(". ");
   const list = $("nav ol"), current = $("nav [aria-current]");
@@ -201,7 +227,7 @@ const to = at => () => go({path: shown.whole.path, step: at === shown.whole.step
 
 function taken(step, k) {
   const violated = fresh(step, shown.whole.steps[k - 1]);
-  return make("li", {}, make("button", {onclick: to(k), "aria-current": k === shown.at && "step"}, k === 0 ? "initial state" : call(step.label),
+  return make("li", {}, make("button", {onclick: to(k), "aria-current": k === shown.at && "step"}, k === 0 ? "initial state" : sentence(step),
     step.wrong && make("em", {}, "faulty step"), violated.length > 0 && make("em", {}, names(violated))));
 }
 
@@ -218,17 +244,24 @@ function state() {
   if (!step) return [make("h2", {tabindex: -1}, "Choose an initial state"), beginnings(here.next)];
   const wrong = whole.steps.findIndex(s => s.wrong);
   const violated = whole.steps.findLastIndex((s, k) => fresh(s, whole.steps[k - 1]).length > 0);
+  const drawn = here.drawings?.spaceTime;
   const move = (by, name, sign) => make("button", {onclick: to(at + by), disabled: whole.steps[at + by] ? undefined : "", "aria-label": name, title: name}, sign);
   return [
-    make("div", {class: "move"}, move(-1, "Previous step", "←"), move(1, "Next step", "→")),
-    make("h2", {tabindex: -1}, `State ${at} of ${whole.steps.length - 1}: `, at === 0 ? "initial state" : call(step.label)),
-    make("p", {class: "note"}, step.rule || ""),
+    make("div", {class: "move"},
+      drawn && make("button", {id: "diagrams", onclick: () => { diagrams = !diagrams; draw(); }}, diagrams ? "Show nodes" : "Show diagrams"),
+      move(-1, "Previous step", "←"),
+      make("button", {id: "play", onclick: () => playing ? pause() : play(), disabled: whole.steps.length < 2 && ""}, playing ? "Pause" : "Play"),
+      move(1, "Next step", "→")),
+    make("h2", {tabindex: -1}, `State ${at} of ${whole.steps.length - 1}: `, at === 0 ? "initial state" : sentence(step)),
+    make("p", {class: "note"}, [step.sentence && arrows(step.label), step.rule].filter(Boolean).join(" · ")),
     step.wrong && make("div", {class: "wrong"}, make("p", {}, make("b", {}, "This is the faulty step. "), `It ${step.wrong}.`),
       violated > at && make("button", {onclick: to(violated)}, "Go to the violation")),
     step.violated && make("div", {class: "wrong"},
       step.violated.map(v => make("p", {}, make("b", {}, `${v.property} is violated: `), `${v.message}.`)),
       wrong >= 0 && wrong < at && make("button", {onclick: to(wrong)}, "Go to the faulty step")),
-    ...stage(),
+    ...(diagrams && drawn
+      ? [make("div", {class: "diagrams"}, drawing(drawn, "Space-time diagram of the trace"), drawing(here.drawings.panels, "Selected states of the trace"))]
+      : stage()),
   ].filter(Boolean);
 }
 
@@ -288,7 +321,7 @@ function choice(next, text) {
   const violated = fresh(next, whole.steps[at]);
   return make("button", {class: next.path === whole.steps[at + 1]?.path ? "choice ahead" : "choice", onclick: () => take(next)}, make("span", {}, text || call(next.label)),
     violated.length > 0 && make("em", {}, names(violated)),
-    make("span", {class: "effect"}, text && make("span", {}, make("b", {}, next.label.split("(")[0])), arrows(next.changes).split("; ").map(c => make("span", {}, c)),
+    make("span", {class: "effect"}, (text || next.sentence) && make("span", {}, make("b", {}, next.sentence || next.label.split("(")[0])), arrows(next.changes).split("; ").map(c => make("span", {}, c)),
       violated.map(v => make("em", {}, `${v.property}: ${v.message}`))));
 }
 
@@ -318,6 +351,9 @@ $("#busy button").addEventListener("click", () => mcheck.cancel?.());
 $("#busy button").hidden = !mcheck.cancel;
 addEventListener("hashchange", update);
 addEventListener("resize", fit);
+for (const event of ["click", "change"]) { // any other choice takes over from playback
+  document.addEventListener(event, e => { if (!e.target.closest("#play, #diagrams, summary")) pause(); }, true);
+}
 for (const event of ["pointerover", "focusin"]) { // what a step would do is shown where there is room
   document.addEventListener(event, e => {
     const choice = e.target.closest(".choice");
@@ -330,6 +366,7 @@ document.addEventListener("keydown", e => {
   const at = {ArrowRight: shown.at + 1, ArrowLeft: shown.at - 1, Home: 0, End: last}[e.key];
   if (at === undefined || at < 0 || at > last) return;
   e.preventDefault();
+  pause();
   to(at)();
 });
 document.body.classList.toggle("fixed", Boolean(mcheck.fixed));

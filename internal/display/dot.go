@@ -1,6 +1,7 @@
 package display
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -145,7 +146,7 @@ func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3">`, frame)
 	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT">`+
 		`<FONT COLOR="%s"><B>%d   %s</B></FONT></TD></TR>`,
-		c.back, c.text, k, paragraphIn(stepTitle(k, s)))
+		c.back, c.text, k, paragraphIn(cmp.Or(s.Sentence, stepTitle(k, s))))
 	if k == 0 {
 		for _, x := range Variables(s.State) {
 			p.row(x.Name, paragraphIn(x.Value), "")

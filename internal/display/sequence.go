@@ -1,6 +1,7 @@
 package display
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -59,6 +60,57 @@ func SequenceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
 		s.wrong = d.At
 	}
 	return s.draw()
+}
+
+// Excerpt is the end of a validated log, prepared for drawing.
+type Excerpt struct {
+	Behaviour *explorer.Behaviour
+	Numbers   []string // the line of each step
+	Ending    string
+	Rename    func(string) string // replaces the model's names of nodes by the log's
+}
+
+// Excerpt returns the last steps that explain the log, and the rejected step if there is one.
+func (f Followed) Excerpt() (Excerpt, error) {
+	trace, lines, err := f.Last(drawn)
+	if err != nil {
+		return Excerpt{}, err
+	}
+	e := Excerpt{Behaviour: &explorer.Behaviour{Kind: explorer.Reached, Trace: trace}, Ending: "all lines are valid"}
+	switch {
+	case f.Undecided != "":
+		e.Ending = "not decided: " + f.Undecided
+	case f.Refusal != nil:
+		e.Behaviour, e.Ending = &explorer.Behaviour{Trace: trace}, "invalid step: "+shortened(f.Refusal.Why, 6*operationText)
+	}
+	for _, l := range lines {
+		number := "not logged"
+		if l != nil {
+			number = fmt.Sprintf("line %d", l.Number)
+		}
+		e.Numbers = append(e.Numbers, number)
+	}
+	e.Rename = func(text string) string {
+		return node.ReplaceAllStringFunc(text, func(name string) string {
+			return shortened(f.Names.Text(name), operationText)
+		})
+	}
+	return e, nil
+}
+
+// DOT writes the excerpt as a sequence diagram.
+func (e Excerpt) DOT(w io.Writer) error {
+	var b strings.Builder
+	s := &sequence{
+		Printer: &Printer{W: &b}, trace: e.Behaviour.Trace, heads: e.Numbers, wrong: -1, loop: -1,
+		reached: e.Behaviour.Kind == explorer.Reached, end: e.Ending,
+	}
+	if err := s.draw(); err != nil {
+		return err
+	}
+	rename := func(name string) string { return dotText(e.Rename(name)) }
+	_, err := io.WriteString(w, node.ReplaceAllStringFunc(b.String(), rename))
+	return err
 }
 
 // draw writes the drawing.
@@ -243,6 +295,7 @@ func (s *sequence) step(row int) string {
 	if len(step.Received) == 1 && strings.Contains(step.Label, "("+step.Received[0].Text) {
 		title = step.Action // the message is on the next line
 	}
+	title = cmp.Or(step.Sentence, title)
 	head := fmt.Sprint(row)
 	if s.loop >= 0 && row == len(s.trace)-1 {
 		head, title = fmt.Sprint(s.loop), title+": back to state "+fmt.Sprint(s.loop)

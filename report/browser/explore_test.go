@@ -95,9 +95,9 @@ func TestWhyVoteOnce(t *testing.T) {
 func TestDeliver(t *testing.T) {
 	ctx := explore(t, "raft", "--terms", "1")
 	for _, step := range []struct{ click, want string }{
-		{"Timeout s1", "State 1 of 1: Timeout"}, {"RequestVote s1", "State 2 of 2: RequestVote"},
-		{"s1 → s2 RequestVoteRequest", "State 3 of 3: UpdateTerm"},
-		{"s1 → s2 RequestVoteRequest", "State 4 of 4: HandleRequestVoteRequest"},
+		{"Timeout s1", "State 1 of 1: s1 "}, {"RequestVote s1", "State 2 of 2: s1 "},
+		{"s1 → s2 RequestVoteRequest", "State 3 of 3: s2 "},
+		{"s1 → s2 RequestVoteRequest", "State 4 of 4: s2 votes for s1"},
 	} {
 		click(t, ctx, step.click)
 		until(t, ctx, heading+`.startsWith("`+step.want+`")`)
@@ -155,4 +155,45 @@ func TestEveryModel(t *testing.T) {
 			picture(t, ctx, fmt.Sprintf("%s-%d", model, width), "find")
 		}
 	}
+}
+
+// TestPlay checks that Play runs through the trace, and that Pause stops it.
+func TestPlay(t *testing.T) {
+	ctx := explore(t, "raft", "--bug", "double-vote", "--find", "anything")
+	click(t, ctx, "Play")
+	until(t, ctx, heading+`.startsWith("State 1 of 10")`)
+	click(t, ctx, "Pause")
+	time.Sleep(500 * time.Millisecond) // a step may have been under way
+	paused := value[string](t, ctx, heading)
+	time.Sleep(1500 * time.Millisecond)
+	if got := value[string](t, ctx, heading); got != paused {
+		t.Errorf("paused at %q, but went on to %q", paused, got)
+	}
+	do(t, ctx, chromedp.KeyEvent(kb.End))
+	until(t, ctx, heading+`.startsWith("State 10 of 10")`)
+	do(t, ctx, chromedp.KeyEvent(kb.ArrowLeft))
+	until(t, ctx, heading+`.startsWith("State 9 of 10")`)
+	click(t, ctx, "Play")
+	until(t, ctx, heading+`.startsWith("State 10 of 10") && document.querySelector("#play").textContent === "Play"`)
+}
+
+// TestLaptop checks that each state of the double vote shows its nodes and messages without scrolling.
+func TestLaptop(t *testing.T) {
+	ctx := explore(t, "raft", "--bug", "double-vote", "--find", "anything")
+	do(t, ctx, chromedp.EmulateViewport(1366, 650)) // what a browser leaves of 1366 x 768
+	for state := 10; state >= 0; state-- {
+		until(t, ctx, fmt.Sprintf(`%s.startsWith("State %d of 10")`, heading, state))
+		if height := value[int](t, ctx, `document.documentElement.scrollHeight`); height > 650 {
+			t.Errorf("state %d: the page is %d high in a window of 650", state, height)
+		}
+		if state == 5 {
+			picture(t, ctx, "explore-laptop", "find")
+		}
+		do(t, ctx, chromedp.KeyEvent(kb.ArrowLeft))
+	}
+	do(t, ctx, chromedp.KeyEvent(kb.End))
+	until(t, ctx, heading+`.startsWith("State 10 of 10")`)
+	click(t, ctx, "Show diagrams")
+	until(t, ctx, `[...document.querySelectorAll(".diagrams img")].filter(i => i.naturalWidth > 0).length === 2`)
+	picture(t, ctx, "explore-diagrams", "find")
 }

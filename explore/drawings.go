@@ -1,0 +1,53 @@
+package explore
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/figure"
+)
+
+// Drawings are SVG documents that show a view.
+type Drawings struct {
+	State     string `json:"state,omitempty"`     // the last state, if the model draws its states
+	SpaceTime string `json:"spaceTime,omitempty"` // the path as a space-time diagram, unless it is too long
+	Panels    string `json:"panels,omitempty"`    // selected states of the path, unless it is too long
+}
+
+// maxDrawnSteps is the length of the longest path that is drawn.
+const maxDrawnSteps = 200
+
+// drawings draws the walk, of which v is the view.
+func (w *walk) drawings(v *View) (*Drawings, error) {
+	if len(w.path) == 0 {
+		return nil, nil
+	}
+	var trace []explorer.Step
+	for _, p := range w.path {
+		step, err := w.show(p)
+		if err != nil {
+			return nil, err
+		}
+		trace = append(trace, step)
+	}
+	svg := func(f figure.Figure) string {
+		var b strings.Builder
+		_ = f.SVG(&b) // a Builder does not fail
+		return b.String()
+	}
+	last, d := len(trace)-1, &Drawings{}
+	if trace[last].Picture != nil {
+		d.State = svg(figure.State(trace[last:], 240))
+	}
+	if last > maxDrawnSteps {
+		return d, nil
+	}
+	faulty := slices.IndexFunc(v.Steps, func(s Step) bool { return s.Wrong != "" })
+	b, options := &explorer.Behaviour{Trace: trace}, figure.Options{Faulty: faulty, Unfinished: true}
+	if violated := v.Steps[last].Violated; len(violated) > 0 {
+		b.Property, b.Message, options.Unfinished = violated[0].Property, violated[0].Message, false
+	}
+	d.SpaceTime, d.Panels = svg(figure.SpaceTime(b, options)[0]), svg(figure.Panels(b, options)[0])
+	return d, nil
+}
