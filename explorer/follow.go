@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/machine"
 )
@@ -176,7 +177,10 @@ func (n *Navigator) next(from []*Place, label string) (next []*Place, err error)
 		if label != Stutters {
 			n.only = &label
 			ahead, err = n.Ahead(p)
-			if n.only = nil; err != nil {
+			if n.only = nil; err == nil && len(ahead.Places) == 0 && strings.Contains(label, " ") {
+				ahead, err = n.described(p, label)
+			}
+			if err != nil {
 				return nil, err
 			}
 		}
@@ -191,6 +195,25 @@ func (n *Navigator) next(from []*Place, label string) (next []*Place, err error)
 		}
 	}
 	return next, nil
+}
+
+// described returns the steps from p that have the given sentence, which a printed trace shows in place of the label.
+func (n *Navigator) described(p *Place, sentence string) (*Ahead, error) {
+	all, err := n.Ahead(p)
+	if err != nil {
+		return nil, err
+	}
+	matching := new(Ahead)
+	for _, q := range all.Places {
+		step, err := n.Show(q, nil)
+		if err != nil {
+			return nil, err
+		}
+		if step.Sentence == sentence {
+			matching.Places = append(matching.Places, q)
+		}
+	}
+	return matching, nil
 }
 
 // tracedTo adds to an error of the model's code the trace that led to it.

@@ -108,7 +108,7 @@ func (t *temporal) violationOf(p *machine.PropertyInfo, l *live.Lasso, q *live.Q
 		if next == l.States[k] && k+1 == len(l.States) {
 			return v, nil
 		}
-		step := Step{Label: Stutters, State: v.Trace[k].State, InFlight: v.Trace[k].InFlight}
+		step := Step{Label: Stutters, State: v.Trace[k].State, InFlight: v.Trace[k].InFlight, Picture: v.Trace[k].Picture}
 		f.lowered = 0
 		if next != l.States[k] {
 			if step, err = f.follow(raw, next, taken[k]); err != nil {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
@@ -15,6 +16,7 @@ func itf(c *Counterexample) (string, error) {
 	trace := c.Behaviour.Trace
 	var states []any
 	var vars []string
+	types := map[string]*itfType{}
 	for k, s := range trace {
 		state := object{{"#meta", object{{"index", k}, {"action", s.Label}}}}
 		for _, v := range variables(s.State) {
@@ -22,13 +24,18 @@ func itf(c *Counterexample) (string, error) {
 			if k == 0 {
 				vars = append(vars, v.Name)
 			}
+			types[v.Name] = types[v.Name].including(v.Value)
 		}
 		states = append(states, state)
+	}
+	varTypes := object{}
+	for _, name := range vars {
+		varTypes = append(varTypes, member{name, types[name].String()})
 	}
 	document := object{
 		{"#meta", object{
 			{"format", "ITF"}, {"format-description", "https://apalache-mc.org/docs/adr/015adr-trace.html"},
-			{"source", c.title()}, {"description", c.shows()},
+			{"source", c.title()}, {"description", c.shows()}, {"varTypes", varTypes}, {"mcheck", c.origin()},
 		}},
 		{"params", []string{}}, {"vars", vars},
 	}
@@ -36,6 +43,30 @@ func itf(c *Counterexample) (string, error) {
 		document = append(document, member{"loop", loop})
 	}
 	return indented(append(document, member{"states", states}))
+}
+
+// origin returns what mcheck replay needs besides the labels of the steps, with the keys of a JSON result.
+func (c *Counterexample) origin() object {
+	params := object{}
+	for _, p := range c.Entry.Params {
+		params = append(params, member{p.Name, p.Value(c.Constants.Int(p.Name))})
+	}
+	origin := object{{"model", c.Entry.Name}, {"params", params}}
+	if !c.Blind {
+		origin = append(origin, member{"bug", c.Constants.Bug})
+	}
+	// The initial state tells apart behaviours that have the same steps.
+	shown := object{{"property", c.Behaviour.Property}, {"trace", []object{{{"state", c.Behaviour.Trace[0].State}}}}}
+	if lasso := c.Behaviour.Lasso; lasso != nil {
+		shown = append(shown, member{"loop", lasso.Loop})
+		if lasso.Back != nil {
+			shown = append(shown, member{"lasso", object{{"back", object{{"action", lasso.Back.Label}}}}})
+		}
+	}
+	if c.Behaviour.Kind == explorer.Reached {
+		return append(origin, member{"witness", shown})
+	}
+	return append(origin, member{"violation", shown})
 }
 
 func itfValue(v machine.Value) any {

@@ -25,6 +25,7 @@ func tla(c *Counterexample) (string, error) {
 	m.linef(`\* %s`, display.OneLine(c.title()))
 	m.linef(`\* %s`, display.OneLine(c.shows()))
 	m.linef(`\* To print the trace: tlc2.TLC -config %s.tla %s.tla`, c.Name, c.Name)
+	m.linef(`\* TLC 1.7 needs the CONFIG lines below in %s.cfg: tlc2.TLC %s.tla`, c.Name, c.Name)
 	m.linef("EXTENDS Integers, Sequences, TLC")
 	m.linef("")
 	all := append([]string{m.step, m.action}, names...)
@@ -49,12 +50,14 @@ func tla(c *Counterexample) (string, error) {
 	m.linef("%s", strings.Repeat("=", 2*len(dashes)+len(" MODULE  ")+len(c.Name)))
 	m.linef("")
 	m.linef("%s CONFIG %s %s", dashes, c.Name, dashes)
-	m.linef("SPECIFICATION Spec")
-	m.linef("INVARIANT NotTheEnd")
-	m.linef("CHECK_DEADLOCK FALSE")
+	m.WriteString(TLAConfig)
 	m.linef("%s", strings.Repeat("=", 2*len(dashes)+len(" CONFIG  ")+len(c.Name)))
 	return m.String(), nil
 }
+
+// TLAConfig is the TLC configuration of an exported module. The module contains it, but TLC before 1.8 reads it only
+// from a .cfg file.
+const TLAConfig = "SPECIFICATION Spec\nINVARIANT NotTheEnd\nCHECK_DEADLOCK FALSE\n"
 
 const dashes = "----------------"
 

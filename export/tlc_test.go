@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/export"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/threepc"
 	"github.com/mcheck/mcheck/models/twopc"
@@ -31,8 +32,11 @@ func TestTLC(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "Trace.tla"), []byte(written(t, "tla", found(t, of.entry, bug))), 0o666); err != nil {
 			t.Fatal(err)
 		}
+		if err := os.WriteFile(filepath.Join(dir, "Trace.cfg"), []byte(export.TLAConfig), 0o666); err != nil {
+			t.Fatal(err)
+		}
 		cmd := exec.CommandContext(t.Context(), "java", "-XX:+UseSerialGC", "-cp", classPath, "tlc2.TLC",
-			"-workers", "1", "-noGenerateSpecTE", "-config", "Trace.tla", "Trace.tla")
+			"-workers", "1", "Trace.tla")
 		cmd.Dir = dir
 		out, err := cmd.CombinedOutput()
 		for _, want := range []string{"Invariant NotTheEnd is violated", of.want} {

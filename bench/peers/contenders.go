@@ -81,7 +81,7 @@ func (w *work) contenders(dir string) []*contender {
 	}, &contender{
 		name: "TLC, 2 workers", dir: dir, states: "distinct states found",
 		build: func(context.Context) error { return w.tla.build(dir) },
-		command: []string{"java", "-XX:+UseParallelGC", "-cp", os.Getenv("TLA2TOOLS"), "tlc2.TLC", "-workers", "2", "-noGenerateSpecTE",
+		command: []string{"java", "-XX:+UseParallelGC", "-cp", os.Getenv("TLA2TOOLS"), "tlc2.TLC", "-workers", "2",
 			"-metadir", in("tlc"), "-config", w.tla.modules[0] + ".cfg", w.tla.modules[0] + ".tla"},
 	})
 	return all

@@ -2,6 +2,7 @@
 \* twopc with rms = 1, coordinator-crashes = 0, participant-crashes = 0, recovery = false, false-suspicions = 0, and the bug abort-prepared
 \* DecisionsStable is violated: r1 changed from aborted to committed
 \* To print the trace: tlc2.TLC -config Trace.tla Trace.tla
+\* TLC 1.7 needs the CONFIG lines below in Trace.cfg: tlc2.TLC Trace.tla
 EXTENDS Integers, Sequences, TLC
 
 VARIABLES step, action, rmState, tmState, tmPrepared, msgs, rmLog, rmDown, promised, tmDown, successors, crashes, suspicions

@@ -41,11 +41,14 @@ type Saved struct {
 	// if it does not. If Back is empty, nothing more happens.
 	Loop *int
 	Back string
+	// Property names the property that the trace is a counterexample to, if the file says so.
+	Property string
+	// Printed is set if the file is terminal output, in which Labels may be the sentences of steps.
+	Printed bool
 }
 
-// ReadTrace reads a trace: from what JSON wrote or the evidence of a report, with
-// what the trace is of, or else from plain text with one label a line. Text may have blank lines and comments
-// that begin with #.
+// ReadTrace reads a trace from a JSON result, the evidence of a report, an exported ITF file, the numbered lines that
+// mcheck prints, or plain text with one label per line. Plain text may have blank lines and comments that begin with #.
 func ReadTrace(r io.Reader) (*Saved, error) {
 	b, err := io.ReadAll(io.LimitReader(stored.UTF8(r), maxTraceBytes+1))
 	if err != nil {
@@ -57,6 +60,8 @@ func ReadTrace(r io.Reader) (*Saved, error) {
 	saved := &Saved{}
 	if bytes.HasPrefix(bytes.TrimSpace(b), []byte("{")) {
 		saved, err = readJSON(b)
+	} else if numberedLine.Match(b) {
+		saved = readPrinted(string(b))
 	} else {
 		saved.Labels, err = readLines(b)
 	}
@@ -99,12 +104,18 @@ func readJSON(b []byte) (*Saved, error) {
 		savedRun
 		Result *savedRun `json:"result"` // in evidence
 		Hidden string    `json:"hidden"`
+		Meta   *itfMeta  `json:"#meta"`
 	}
 	if err := stored.CheckShape(b); err != nil {
 		return nil, err
 	}
 	err := json.Unmarshal(b, &d) // fills in what it can, so that a newer format is reported as such
 	run := cmp.Or(d.Result, &d.savedRun)
+	if d.Meta != nil { // ITF has a field "params" of its own
+		if run, err = d.Meta.run(b); err != nil {
+			return nil, err
+		}
+	}
 	if newer := cmp.Or(stored.CheckVersion(d.Format), stored.CheckVersion(run.Format)); newer != nil {
 		return nil, newer
 	}
@@ -121,6 +132,8 @@ func readJSON(b []byte) (*Saved, error) {
 	saved := &Saved{Model: run.Model, Constants: map[string]string{}, Bug: run.Bug, Hidden: d.Hidden, Loop: v.Loop}
 	if run.Witness != nil {
 		saved.Witness = run.Witness.Property
+	} else {
+		saved.Property = v.Property
 	}
 	for name, value := range run.Params {
 		if n, ok := value.(float64); ok {

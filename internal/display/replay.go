@@ -24,6 +24,8 @@ type Replay struct {
 	Excluded string
 	// Witness is a property that is shown where Violated names it.
 	Witness string
+	// Property is the property that the trace was saved as a counterexample to; it may be empty.
+	Property string
 }
 
 // Text writes the behaviour from beginning to end.
@@ -34,6 +36,10 @@ func (r *Replay) Text(w io.Writer) error {
 	for k := range r.Trace {
 		p.replayed(r, k)
 		p.Linef("")
+	}
+	if r.Loop != nil && r.Property != "" {
+		p.Hanging("", "This behaviour was saved as a counterexample to "+r.Property+
+			". To check the property and the fairness of the loop, use explain --from.", 0)
 	}
 	return p.Err
 }

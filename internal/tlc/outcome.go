@@ -73,3 +73,13 @@ func read(text string) (o Outcome, ok bool) {
 	o.Depth, err3 = strconv.Atoi(depth[1])
 	return o, err1 == nil && err2 == nil && err3 == nil
 }
+
+// nameTemporal adds the name of the violated temporal property to the output of TLC 1.7, which does not print it.
+// That is possible only if one property was checked.
+func nameTemporal(output string, checked []string) string {
+	const unnamed = "Error: Temporal properties were violated."
+	if len(checked) != 1 {
+		return strings.Replace(output, unnamed, unnamed+" This version does not say which; select one with --property", 1)
+	}
+	return strings.Replace(output, unnamed, "Error: Temporal property "+checked[0]+" was violated.", 1)
+}

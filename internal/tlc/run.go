@@ -1,6 +1,7 @@
 package tlc
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -25,7 +26,7 @@ func Find() (*TLC, error) {
 			"(from github.com/tlaplus/tlaplus/releases) or to a class path that contains TLC")
 	}
 	for _, path := range filepath.SplitList(classPath) {
-		if _, err := os.Stat(path); err != nil {
+		if _, err := os.Stat(path); err != nil && path != "" {
 			return nil, fmt.Errorf("TLA2TOOLS: %w", err)
 		}
 	}
@@ -65,23 +66,31 @@ func (t *TLC) Run(ctx context.Context, job *Job) (found Outcome, version string,
 	if err := job.prepare(dir); err != nil {
 		return found, "", err
 	}
-	// One worker: with more, neither the depth nor the trace is sure to be shortest.
-	cmd := exec.CommandContext(ctx, t.java, "-XX:+UseParallelGC", "-cp", t.classPath, "tlc2.TLC",
-		"-workers", "1", "-noGenerateSpecTE", "-metadir", filepath.Join(dir, "states"), "-config", root+".cfg", root+".tla")
-	cmd.Dir = dir
-	cmd.WaitDelay = time.Second
-	out, err := cmd.CombinedOutput()
+	out, err := t.start(ctx, dir, "-noGenerateSpecTE")
+	if bytes.Contains(out, []byte("unrecognized option")) { // TLC before 1.8 writes no trace specification anyway
+		out, err = t.start(ctx, dir)
+	}
 	if ctx.Err() != nil {
 		return found, "", ctx.Err()
 	}
 	if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {
 		return found, "", err
 	}
-	found, ok := read(string(out))
+	found, ok := read(nameTemporal(string(out), job.Properties))
 	if !ok {
 		return found, "", failure(string(out))
 	}
 	return found, versionOf(string(out)), nil
+}
+
+// start runs TLC on the files in dir and returns its output.
+func (t *TLC) start(ctx context.Context, dir string, options ...string) ([]byte, error) {
+	// One worker: with more, neither the depth nor the trace is sure to be shortest.
+	args := append([]string{"-XX:+UseParallelGC", "-cp", t.classPath, "tlc2.TLC", "-workers", "1"}, options...)
+	args = append(args, "-metadir", filepath.Join(dir, "states"), "-config", root+".cfg", root+".tla")
+	cmd := exec.CommandContext(ctx, t.java, args...)
+	cmd.Dir, cmd.WaitDelay = dir, time.Second
+	return cmd.CombinedOutput()
 }
 
 func failure(output string) *Failure {

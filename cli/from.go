@@ -1,0 +1,50 @@
+package cli
+
+import (
+	"slices"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/render"
+)
+
+// startFrom applies --from. A search starts after a finite trace. A liveness counterexample has no end, and whether
+// it is fair depends on the state graph, so the check that found it is repeated instead.
+func (c *check) startFrom(from *render.Saved, m *machine.Machine, opts *explorer.CheckOptions) error {
+	asked := c.liveness.value || slices.Contains(c.properties, from.Property) ||
+		c.presents && c.properties == nil && !c.show.given
+	lasso := from.Loop != nil && slices.Contains(temporalNames(m), from.Property) && asked
+	if !lasso {
+		opts.From, opts.States = from.Labels, from.States
+	}
+	if !lasso && !from.Printed {
+		return nil
+	}
+	followed, err := explorer.NewNavigator(m).Find(from.Labels, from.States)
+	switch {
+	case err != nil:
+		return err
+	case !lasso: // reports and checkpoints store labels, not sentences
+		opts.From = nil
+		for _, p := range followed.Path()[1:] {
+			opts.From = append(opts.From, p.Label)
+		}
+	case c.properties == nil:
+		opts.Properties, opts.Liveness = []string{from.Property}, false
+	}
+	return nil
+}
+
+// lassoNotes warns if repeating the check of a saved liveness counterexample has found another one.
+func lassoNotes(from *render.Saved, opts *explorer.CheckOptions, r *explorer.Result) []string {
+	if from.Loop == nil || opts.From != nil || opts.States != nil {
+		return nil
+	}
+	for _, v := range r.Behaviours() {
+		same := func(s explorer.Step, label string) bool { return s.Label == label }
+		if v.Lasso != nil && v.Lasso.Loop == *from.Loop && slices.EqualFunc(v.Trace[1:], from.Labels, same) {
+			return nil
+		}
+	}
+	return []string{"the check of " + from.Property + " was repeated, and did not give the saved counterexample"}
+}
