@@ -150,11 +150,11 @@ func (d *Document) citations() (all []located) {
 // own where nothing is checked of them, nor of a step or claim that they are part of.
 func (d *Document) Unchecked() (paths []string) { return d.unchecked(nil) }
 
-// unchecked is like Unchecked, but the witnesses among the rows do not cover the substeps of the step that cites them.
-func (d *Document) unchecked(rows []Row) (paths []string) {
+// unchecked is like Unchecked, but the given witnesses do not cover the substeps of the step that cites them.
+func (d *Document) unchecked(witnesses map[string]bool) (paths []string) {
 	for _, claim := range d.Claims {
 		claim.all(func(s *Step) {
-			if len(s.Steps) == 0 && !s.concludes() && len(s.Checks) == 0 && !s.Parent.covers(rows) {
+			if len(s.Steps) == 0 && !s.concludes() && len(s.Checks) == 0 && !s.Parent.covers(witnesses) {
 				paths = append(paths, s.Path())
 			}
 		})
@@ -162,9 +162,7 @@ func (d *Document) unchecked(rows []Row) (paths []string) {
 	return paths
 }
 
-func (s *Step) covers(rows []Row) bool {
-	general := func(c Citation) bool {
-		return !slices.ContainsFunc(rows, func(r Row) bool { return r.Obligation == c.Obligation && r.Witness })
-	}
-	return s != nil && (slices.ContainsFunc(s.Checks, general) || s.Parent.covers(rows))
+func (s *Step) covers(witnesses map[string]bool) bool {
+	general := func(c Citation) bool { return !witnesses[c.Obligation] }
+	return s != nil && (slices.ContainsFunc(s.Checks, general) || s.Parent.covers(witnesses))
 }

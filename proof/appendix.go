@@ -24,7 +24,7 @@ type appendix struct {
 }
 
 var (
-	instanceItem = regexp.MustCompile("^(I\\d+): (.*)$")
+	instanceItem = regexp.MustCompile(`^(I\d+): (.*)$`)
 	resultItem   = regexp.MustCompile("^`([^`]+)`(: .*)$")
 	// An instance follows one of these phrases, in full or as a label. Counterexamples name theirs in full.
 	fullInstance  = regexp.MustCompile("(states of |reached in )(`[^`]+`(?: \\([a-z, ]+\\))?)")

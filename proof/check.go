@@ -49,6 +49,7 @@ func Check(ctx context.Context, e *catalog.Entry, opts Options) (*Result, error)
 	c := &checker{
 		entry: e, document: d, opts: opts,
 		searches: map[string]*explorer.Result{}, inductions: map[string]*induct.Result{}, started: map[string]bool{},
+		witnesses: map[string]bool{},
 	}
 	r := &Result{
 		Model: e.Name, WriteUp: e.Proof.File, Found: map[string]string{},
@@ -68,7 +69,7 @@ func Check(ctx context.Context, e *catalog.Entry, opts Options) (*Result, error)
 		}
 	}
 	r.report(d, e, outcomes)
-	r.Unchecked = d.unchecked(r.Rows)
+	r.Unchecked = d.unchecked(c.witnesses)
 	r.conclude()
 	r.Elapsed = time.Since(began)
 	return r, nil
@@ -114,6 +115,8 @@ type checker struct {
 	started    map[string]bool // the scopes whose model was built
 	current    string          // the obligation that is being checked
 	warnings   []string
+	// witnesses holds the obligation names of the witnesses of all models built so far, including skipped ones.
+	witnesses map[string]bool
 }
 
 // outcomes checks what was asked for.
@@ -188,10 +191,11 @@ type instance struct {
 	model     spec.Checkable
 	words     string // as on the command line
 	make      func(catalog.Constants) (spec.Checkable, error)
+	witnesses map[string]bool // the checker's
 }
 
 func (c *checker) instance(s catalog.Scope) (*instance, error) {
-	in := &instance{Scope: s, entry: s.Entry, words: c.words(s)}
+	in := &instance{Scope: s, entry: s.Entry, words: c.words(s), witnesses: c.witnesses}
 	switch {
 	case in.entry == nil:
 		in.entry = c.entry
@@ -259,11 +263,16 @@ func (c *checker) options(ctx context.Context, in *instance, properties ...strin
 	return opts, err
 }
 
-// kind returns the kind of a property in the scope.
+// kind returns the kind of a property in the scope, and records the model's witnesses.
 func (in *instance) kind(property string) (machine.Kind, error) {
 	m, err := in.model.Untyped().Compile(machine.CompileOptions{Every: true})
 	if err != nil {
 		return 0, err
+	}
+	for _, p := range m.Properties {
+		if p.Kind == machine.KindReachable {
+			in.witnesses[catalog.Holds(p.Name, in.Scope).Name()] = true
+		}
 	}
 	for _, p := range m.Properties {
 		if p.Name == property {

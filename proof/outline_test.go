@@ -146,8 +146,10 @@ func TestMarks(t *testing.T) {
 	if got := d.Instances(quick); !slices.Equal(got, want) {
 		t.Errorf("got instances %v, want %v", got, want)
 	}
-	if !slices.Equal(full.Unchecked, []string{"Theorem 1 ⟨1⟩2"}) {
-		t.Errorf("got unchecked steps %v; the theorem's witness must not cover ⟨1⟩2", full.Unchecked)
+	for _, r := range []*proof.Result{full, run(t, proved(writeUp), proof.Options{Obligations: []string{"Strict"}})} {
+		if !slices.Equal(r.Unchecked, []string{"Theorem 1 ⟨1⟩2"}) {
+			t.Errorf("got unchecked steps %v; the theorem's witness must not cover ⟨1⟩2", r.Unchecked)
+		}
 	}
 }
 
@@ -160,7 +162,8 @@ func TestBroken(t *testing.T) {
 	if r := run(t, e, proof.Options{}); r.Verdict != proof.Holds {
 		t.Errorf("got %s with defects %v", r.Verdict, r.Defects)
 	}
-	if d.Broken(e, "near") != nil || parse(t, strings.Replace(writeUp, "AT: Theorem 1", "AT:", 1)).Broken(e, "far") != nil {
+	unnamed := parse(t, strings.Replace(writeUp, "AT: Theorem 1", "AT:", 1))
+	if d.Broken(e, "near") != nil || unnamed.Broken(e, "far") != nil {
 		t.Error("got a step for a bug that has none")
 	}
 }
