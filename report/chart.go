@@ -2,14 +2,39 @@ package report
 
 import (
 	"fmt"
-	"html"
-	"math"
 	"strings"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/figure"
 )
+
+// coverage shows what the run counted, in numbers and in charts.
+func (d *document) coverage() {
+	if d.subject.Short {
+		return
+	}
+	var blocks []doc.Block
+	of := d.run.Result.Coverage
+	if len(of.Levels) > 0 {
+		var counts []string
+		for _, n := range of.Levels {
+			counts = append(counts, display.Group(n))
+		}
+		blocks = append(blocks, sentence("New states at each depth from 1 to %d: %s.", len(counts), strings.Join(counts, "; ")))
+		blocks = append(blocks, d.drawn("levels", "New states at each depth.", chart(levelBars(of.Levels)))...)
+	}
+	if len(of.Actions) > 0 {
+		rows := [][]string{{"Action", "Steps", "New states"}}
+		for _, a := range of.Actions {
+			rows = append(rows, []string{a.Name, display.Group(a.Enabled), display.Group(a.New)})
+		}
+		const caption = "Steps per action. The dark part counts the steps that reached a new state."
+		blocks = append(append(blocks, tableOf(rows)), d.drawn("actions", caption, chart(actionBars(of.Actions)))...)
+	}
+	d.detail("coverage", "Coverage", blocks...)
+}
 
 // bar is a row of a chart: a number, and the part of it that is drawn darker.
 type bar struct {
@@ -44,29 +69,28 @@ func actionBars(actions []explorer.ActionCount) (bars []bar) {
 	return bars
 }
 
-// barsDOT draws horizontal bars, as a table in the DOT language.
-func barsDOT(bars []bar) []byte {
-	const longest, number = 400, 80 // points
-	most := 1.0
+// chart lays out horizontal bars, each between its name and its number.
+func chart(bars []bar) (f figure.Figure) {
+	const longest, size, pitch, gap = 280, 8, 12, 5 // points
+	var (
+		ink   = figure.Color{R: 0x1a, G: 0x1a, B: 0x1a, A: 0xff}
+		dark  = figure.Color{R: 0x00, G: 0x72, B: 0xb2, A: 0xff}
+		light = figure.Color{R: 0xa6, G: 0xcd, B: 0xe6, A: 0xff}
+	)
+	most, left := 1.0, 0.0
 	for _, b := range bars {
-		most = max(most, float64(b.all))
+		most, left = max(most, float64(b.all)), max(left, figure.TextWidth(b.name, size, false)+2*gap)
 	}
-	var out strings.Builder
-	var left float64 // of a row: Graphviz would stretch its cells
-	cell := func(colour string, n uint64) {
-		if width := math.Round(float64(n) / most * longest); width > 0 {
-			left -= width
-			fmt.Fprintf(&out, `<TD FIXEDSIZE="TRUE" WIDTH="%.0f" HEIGHT="12" BGCOLOR="%s"></TD>`, width, colour)
-		}
+	f.Title, f.Height = "Bar chart", pitch*float64(len(bars))+2*gap
+	for k, b := range bars {
+		y, width, number := gap+pitch*float64(k), float64(b.all)/most*longest, display.Group(b.all)
+		name := figure.Text{Y: y + size, Size: size, Color: ink, Text: b.name}
+		name.X = left - gap - name.Bounds().W
+		f.Shapes = append(f.Shapes, name,
+			figure.Rect{X: left, Y: y + 1, W: width, H: size, Fill: light},
+			figure.Rect{X: left, Y: y + 1, W: float64(b.dark) / most * longest, H: size, Fill: dark},
+			figure.Text{X: left + width + gap, Y: y + size, Size: size, Color: ink, Text: number})
+		f.Width = max(f.Width, left+width+figure.TextWidth(number, size, false)+2*gap)
 	}
-	out.WriteString(`digraph chart { node [shape=plain, fontname=Courier, fontsize=11]; bars [label=<<TABLE BORDER="0" CELLSPACING="4" CELLPADDING="0">` + "\n")
-	for _, b := range bars {
-		left = longest + number
-		fmt.Fprintf(&out, `<TR><TD ALIGN="RIGHT">%s</TD><TD ALIGN="LEFT"><TABLE BORDER="0" CELLSPACING="0" CELLPADDING="0"><TR>`, html.EscapeString(b.name))
-		cell("#0072B2", b.dark)
-		cell("#A6CDE6", b.all-b.dark)
-		fmt.Fprintf(&out, `<TD ALIGN="LEFT" WIDTH="%.0f"> %s</TD></TR></TABLE></TD></TR>`+"\n", left, humanize.Comma(int64(b.all)))
-	}
-	out.WriteString("</TABLE>>]; }\n")
-	return []byte(out.String())
+	return f
 }

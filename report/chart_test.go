@@ -1,11 +1,13 @@
 package report
 
 import (
+	"io"
 	"math"
 	"slices"
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/figure"
 )
 
 // TestCharts: whatever a run counted can be drawn.
@@ -16,9 +18,14 @@ func TestCharts(t *testing.T) {
 		"huge":        actionBars([]explorer.ActionCount{{Name: "<Step> & more", Enabled: math.MaxInt64, New: 1}, {Name: "Never"}}),
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := figure{dot: barsDOT(bars)}
-			if _, err := f.drawn(t.Context()); err != nil || len(bars) > 40 {
+			f := chart(bars)
+			if err := f.PNG(io.Discard); err != nil || len(bars) > 40 {
 				t.Errorf("%d bars, %v", len(bars), err)
+			}
+			for _, s := range f.Shapes {
+				if text, ok := s.(figure.Text); ok && (text.X < 0 || text.X+text.Bounds().W > f.Width) {
+					t.Errorf("%q is outside the chart", text.Text)
+				}
 			}
 		})
 	}

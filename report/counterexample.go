@@ -2,63 +2,93 @@ package report
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/behaviour"
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/figure"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/picture"
 	"github.com/mcheck/mcheck/render"
 )
 
-// wrong shows why the first counterexample is one: in a few sentences, and as a diagram.
-func (d *document) wrong() error {
-	title := "Explanation"
-	if d.violation.Kind == explorer.Reached {
+// counterexample composes the report of a run with a trace: the explanation, the pictures, and the broken proof step.
+func (d *document) counterexample(ctx context.Context) {
+	v, faulty := d.violation, -1
+	if left := d.run.Divergences[v]; left != nil {
+		faulty = left.At
+	}
+	title, blocks := "What went wrong", []doc.Block{sentence("%s", strings.Join(d.story(faulty), " "))}
+	if v.Kind == explorer.Reached {
 		title = "Witness"
 	}
-	if len(d.violation.Trace) < 2 { // there is no step to draw
-		d.add(section{ID: "why", Title: title, Text: bullets(d.why())})
-		return nil
+	if why := d.bug().Why; why != "" && faulty >= 0 {
+		blocks = append(blocks, labelled("Why the rule exists.", why))
 	}
-	var dot bytes.Buffer
-	if err := render.SequenceDOT(&dot, d.run, d.violation); err != nil {
-		return err
+	d.add("why", title, append(blocks, d.spaceTime(v, figure.Blame(d.run, v), "The run, step by step.")...)...)
+	if !d.subject.Short {
+		d.add("states", "The states", d.panels(v, figure.Blame(d.run, v))...)
 	}
-	d.add(section{ID: "why", Title: title, Text: bullets(d.why()), Figures: []*figure{{
-		Name: "sequence", dot: dot.Bytes(),
-		Caption: "The steps from top to bottom, with one lane per node and one arrow per delivered message.",
-	}}})
-	return nil
+	if !d.subject.Short && faulty >= 0 {
+		d.add("broken", "Where the proof breaks", d.brokenStep()...)
+	}
+	blocks = d.verdict()
+	for _, other := range d.run.Result.Behaviours() {
+		if other != v {
+			blocks = append(blocks, labelled("Also found:", render.Headline(other)+": "+period(other.Message)))
+		}
+	}
+	d.add("again", "Result", append(blocks, d.verification())...)
+	if !d.subject.Short {
+		d.add("proof", "Appendix: machine checks of the proof", d.proofChecks()...)
+	}
+	d.traces(ctx)
+	d.detail("ledger", "Scope and assumptions", d.ledger())
+	d.coverage()
 }
 
-// counterexamples shows the first state by state and as a graph, and of the others the
-// states.
-func (d *document) counterexamples() error {
+// traces adds the details: every trace state by state, and the first one also as a graph.
+func (d *document) traces(ctx context.Context) {
+	if d.subject.Short {
+		return
+	}
 	others := 0
 	for _, v := range d.run.Result.Behaviours() {
-		text, err := written(func(b *bytes.Buffer) error { return render.Behaviour(b, v) })
-		if err != nil {
-			return err
-		}
+		blocks := []doc.Block{doc.Code(d.printed(func(b *bytes.Buffer) error { return render.Behaviour(b, v) }))}
 		if v != d.violation {
 			others++
-			d.fold(section{ID: fmt.Sprintf("other-%d", others), Title: "Also found: " + render.Headline(v), Text: code(text)})
+			d.detail(fmt.Sprintf("other-%d", others), "Also found: "+render.Headline(v), blocks...)
 			continue
 		}
-		var dot bytes.Buffer
-		if err := render.TraceDOT(&dot, d.run, v); err != nil {
-			return err
+		if left := d.run.Divergences[v]; left != nil {
+			intro := sentence("The faulty step is step %d, %s. %s", left.At, left.Step.Label, instead(left, v.Trace))
+			blocks = slices.Insert(blocks, 0, doc.Block(intro))
 		}
-		d.fold(section{ID: "trace", Title: "Trace", Text: code(text), Trace: true})
+		d.detail(traceSection, "Trace", blocks...)
 		if v.Lasso != nil && len(v.Lasso.Fair) > 0 {
-			d.fold(section{ID: "fair", Title: "Fairness", Text: bullets(render.Fulfilled(v))})
+			d.detail("fair", "Fairness", doc.Bullets(render.Fulfilled(v)))
 		}
-		d.fold(section{ID: "graph", Title: "Trace graph", Figures: []*figure{{
-			Name: "trace", dot: dot.Bytes(), Caption: "Each state, with the step that led to it and the variables that changed.",
-		}}})
+		d.detail("graph", "Trace graph", d.traceGraph(ctx, v))
 	}
-	return nil
+}
+
+// bug returns the injected bug, or the zero value if there is none or it is hidden.
+func (d *document) bug() catalog.Bug {
+	for _, bug := range d.subject.Entry.Bugs {
+		if bug.Name == d.run.Bug {
+			return bug
+		}
+	}
+	return catalog.Bug{}
 }
 
 // fair says what the fairness conditions say of a loop, if it is bounded or not.
@@ -67,37 +97,100 @@ var fair = map[bool]string{
 	true:  "The behaviour is fair only because of the model's bounds, so the property is undecided.",
 }
 
-// why says what makes the property false, what it claims, which step is wrong, and what
-// rule that breaks.
-func (d *document) why() (sentences []string) {
-	v := d.violation
-	say := func(format string, args ...any) { sentences = append(sentences, fmt.Sprintf(format, args...)) }
-	if v.Lasso != nil {
-		say("%s: %s.", capital(render.Repeats(v)), v.Message)
-	} else {
-		say("In state %d, %s.", len(v.Trace)-1, v.Message)
-	}
+// story tells the counterexample in about five sentences: what the property states, what leads to the faulty step,
+// that step, the rule that it breaks, and what follows. faulty is negative if no step is known to be faulty.
+func (d *document) story(faulty int) (sentences []string) {
+	v, bug := d.violation, d.bug()
+	say := func(format string, args ...any) { sentences = append(sentences, period(fmt.Sprintf(format, args...))) }
 	if v.Claim != "" && v.Claim != v.Message {
-		say("Definition of %s: %s.", v.Property, v.Claim)
+		say("%s states: %s", v.Property, v.Claim)
+	}
+	if before := leadUp(v.Trace, 1, faulty); before != "" {
+		say("Before the fault, %s", before)
+	}
+	if faulty >= 0 {
+		say("The faulty step is step %d, in which %s", faulty, told(v.Trace, faulty))
+	}
+	switch {
+	case bug.Rule != "" && faulty >= 0:
+		say("The injected bug (%s) breaks this rule: %s", bug.Doc, bug.Rule)
+	case bug.Name != "":
+		say("Injected bug: %s", cmp.Or(bug.Doc, bug.Name))
+	}
+	end := fmt.Sprintf("in state %d, %s", len(v.Trace)-1, v.Message)
+	if v.Lasso != nil {
+		end = render.Repeats(v) + ": " + v.Message
+	}
+	switch after := leadUp(v.Trace, max(faulty, 0)+1, len(v.Trace)); {
+	case after == "":
+		say("%s", capital(end))
+	case faulty >= 0:
+		say("Later, %s; so %s", after, end)
+	default:
+		say("In this run, %s", after)
+		say("%s", capital(end))
 	}
 	if v.Lasso != nil && len(v.Lasso.Fair) > 0 {
 		say("%s", fair[v.Lasso.Bounded])
 	}
-	if left := d.run.Divergences[v]; left != nil {
-		say("The faulty step is step %d, %s. %s", left.At, left.Step.Label, instead(left, v.Trace))
-	}
-	if d.run.Breaks != "" {
-		say("Broken rule: %s.", d.run.Breaks)
-	}
-	for _, bug := range d.subject.Entry.Bugs {
-		if bug.Name == d.run.Bug {
-			say("Injected bug: %s.", bug.Doc)
-		}
-	}
 	return sentences
 }
 
-func capital(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
+// leadUp tells the three most telling steps of trace[from:to], in order: later steps rank above earlier ones, and
+// those that show in the state pictures above those that do not.
+func leadUp(trace []explorer.Step, from, to int) string {
+	var steps []int
+	for k := from; k < to; k++ {
+		if !trace[k].Bookkeeping {
+			steps = append(steps, k)
+		}
+	}
+	rank := func(k int) int {
+		if k == steps[len(steps)-1] && to == len(trace) {
+			return 4 // it ends the run
+		}
+		return visibility(trace[k-1].Picture, trace[k].Picture)
+	}
+	ranked := slices.Clone(steps)
+	slices.SortFunc(ranked, func(a, b int) int { return cmp.Or(rank(b)-rank(a), b-a) })
+	var parts []string
+	for _, k := range slices.Sorted(slices.Values(ranked[:min(3, len(ranked))])) {
+		parts = append(parts, fmt.Sprintf("%s (step %d)", told(trace, k), k))
+	}
+	if last := len(parts) - 1; last > 0 {
+		parts[last] = "and " + parts[last]
+	}
+	return strings.Join(parts, ", ")
+}
+
+// visibility is 2 if a cell differs between two pictures, 1 if anything else does, and otherwise 0.
+func visibility(before, after *picture.State) (level int) {
+	if before == nil || after == nil {
+		return 0
+	}
+	for k, row := range after.Rows[:min(len(after.Rows), len(before.Rows))] {
+		if !slices.Equal(row.Cells, before.Rows[k].Cells) {
+			return 2
+		}
+		if !reflect.DeepEqual(row, before.Rows[k]) {
+			level = 1
+		}
+	}
+	return level
+}
+
+// told returns a step as a clause.
+func told(trace []explorer.Step, k int) string {
+	if k == 0 {
+		return "the initial state is chosen"
+	}
+	return cmp.Or(trace[k].Sentence, trace[k].Label+" happens")
+}
+
+func capital(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	return string(unicode.ToUpper(first)) + text[size:]
+}
 
 // instead says what the correct protocol does in place of a step.
 func instead(l *behaviour.Divergence, trace []explorer.Step) string {

@@ -2,7 +2,6 @@ package report
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,11 +10,12 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
+
+	"github.com/mcheck/mcheck/internal/pdf"
 )
 
-// figureNames lists the figures that a report can have.
-var figureNames = []string{"sequence", "trace", "levels", "actions"}
+// figureFile matches the files that a report can have in figureDir. Its group is the name without the suffix.
+var figureFile = regexp.MustCompile(`^((?:sequence|states)(?:-\d+)?|sketch|trace|levels|actions)\.(?:dot|svg|png)$`)
 
 // The start of the evidence and of the page identifies an earlier report of any version. The report of a lab run has a
 // page but no evidence.
@@ -39,16 +39,24 @@ func CheckDir(dir string) error {
 		head, err := readIn(root, name, 1024)
 		return err == nil && pattern.Match(head)
 	}
-	if starts(EvidenceFile, evidenceStart) {
-		return nil
+	var names []string
+	if content, err := readIn(root, pdfFile, maxPDFBytes); err != nil || !pdf.IsOurs(content) {
+		names = append(names, pdfFile)
 	}
-	names := []string{EvidenceFile, latexFile, exploreFile}
-	if !starts(pageFile, pageStart) {
+	complete := starts(EvidenceFile, evidenceStart)
+	if !complete {
+		names = append(names, EvidenceFile, latexFile, exploreFile)
+	}
+	earlier := complete || starts(pageFile, pageStart)
+	if !earlier {
 		names = append(names, pageFile, markdownFile)
-		for _, figure := range figureNames {
-			for _, suffix := range []string{".dot", ".svg", ".png"} {
-				names = append(names, filepath.Join(figureDir, figure+suffix))
-			}
+	}
+	// A figure is part of an earlier report if that shows it, or was cut short before its Markdown was written.
+	markdown, err := readIn(root, markdownFile, maxEvidenceBytes)
+	figures, _ := fs.ReadDir(root.FS(), figureDir) // writing reports a directory that cannot be read
+	for _, f := range figures {
+		if m := figureFile.FindStringSubmatch(f.Name()); m != nil && (!earlier || err == nil && !shows(markdown, m[1])) {
+			names = append(names, filepath.Join(figureDir, f.Name()))
 		}
 	}
 	for _, name := range names {
@@ -60,27 +68,36 @@ func CheckDir(dir string) error {
 	return nil
 }
 
-// save writes the page, its Markdown version, the figures and the given files into a directory.
-func (d *document) save(ctx context.Context, dir string, files map[string][]byte) (err error) {
-	if err := d.draw(ctx); err != nil {
-		return err
+// maxPDFBytes limits how much of an existing PDF is read to identify it.
+const maxPDFBytes = 64 << 20
+
+// shows reports whether the Markdown of a report includes a figure.
+func shows(markdown []byte, figure string) bool {
+	return bytes.Contains(markdown, []byte("]("+link(figure)+")"))
+}
+
+// save writes the PDF, the page, the Markdown and the document's other files into a directory, and returns their paths.
+func (d *document) save(dir string) (paths []string, err error) {
+	if d.err != nil {
+		return nil, d.err
 	}
-	files[markdownFile] = []byte(d.markdown())
-	for _, f := range d.Figures {
-		for suffix, content := range f.files {
-			files[filepath.Join(figureDir, f.Name+"."+suffix)] = content
-		}
-	}
-	if files[pageFile], err = d.page(); err != nil {
-		return err
+	d.files[markdownFile], d.files[pageFile] = d.Markdown(), d.page()
+	if d.files[pdfFile], err = pdf.Render(&d.Document, d.subject.Short || d.violation != nil); err != nil {
+		return nil, err
 	}
 	if err := CheckDir(dir); err != nil {
-		return err
+		return nil, err
 	}
-	if err := writeFiles(dir, files); err != nil {
-		return fmt.Errorf("writing the report to %s: %w", dir, err)
+	if err := writeFiles(dir, d.files); err != nil {
+		return nil, fmt.Errorf("writing the report to %s: %w", dir, err)
 	}
-	return nil
+	first := []string{pdfFile, pageFile, exploreFile, markdownFile, latexFile, EvidenceFile}
+	for _, name := range slices.Concat(first, slices.Sorted(maps.Keys(d.files))) {
+		if path := filepath.Join(dir, name); d.files[name] != nil && !slices.Contains(paths, path) {
+			paths = append(paths, path)
+		}
+	}
+	return paths, nil
 }
 
 // writeFiles writes files into dir without following symbolic links out of it.
@@ -118,8 +135,7 @@ func removeFigures(root *os.Root) error {
 	}
 	figures, err := fs.ReadDir(root.FS(), figureDir)
 	for _, f := range figures {
-		name, _, _ := strings.Cut(f.Name(), ".")
-		if slices.Contains(figureNames, name) && bytes.Contains(old, []byte("]("+link(name)+")")) {
+		if m := figureFile.FindStringSubmatch(f.Name()); m != nil && shows(old, m[1]) {
 			err = errors.Join(err, root.Remove(filepath.Join(figureDir, f.Name())))
 		}
 	}

@@ -2,111 +2,85 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
 
-	"github.com/dustin/go-humanize"
-
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
-	"github.com/mcheck/mcheck/render/draw"
 )
 
-const figureDir = "figures"
-
-// document is what all pages show.
+// document is the content of a report, from which all formats are written.
 type document struct {
+	doc.Document
 	subject   Subject
 	run       render.Run
-	Title     string
-	Sections  []section
-	Figures   []*figure
 	violation *explorer.Behaviour // the first with a trace; nil if there is none
+	writeUp   *proof.Document     // nil if the model has none, and in a blind report
+	files     map[string][]byte   // by path in the report's directory
+	err       error               // the first error in composing the document
 }
 
-// section is a part of the document, in Markdown.
-type section struct {
-	ID, Title, Text string
-	Figures         []*figure
-	// Trace says that the page shows the trace here, to step through; the Markdown
-	// text of it stays out of the page.
-	Trace bool
-	// Folded says that the page shows the title only, until it is asked for more; a short
-	// report leaves the section out.
-	Folded bool
-}
-
-// figure is a drawing with what it shows in words.
-type figure struct {
-	Name, Caption string
-	dot           []byte            // in the DOT language
-	files         map[string][]byte // by suffix
-}
-
-func newDocument(s Subject, result *explorer.Result) (*document, error) {
+func newDocument(ctx context.Context, s Subject, result *explorer.Result) (*document, error) {
 	run, err := s.run(result)
 	if err != nil {
 		return nil, err
 	}
-	d := &document{subject: s, run: run, Title: run.Title()}
+	d := &document{subject: s, run: run, files: map[string][]byte{}}
+	if s.Blind {
+		d.run.Divergences = nil // finding the faulty step is the exercise
+	} else if s.Entry.Proof != nil {
+		if d.writeUp, err = proof.Open(s.Entry); err != nil {
+			return nil, err
+		}
+	}
 	for _, v := range result.Behaviours() {
 		if len(v.Trace) > 0 && d.violation == nil {
 			d.violation = v
 		}
 	}
-	if err := d.write(); err != nil {
-		return nil, err
+	d.Title, d.Author, d.Subtitle = d.headline(), s.Author, "Model: "+run.Title()
+	if strings.TrimSpace(s.Title) != "" {
+		d.Title, d.Subtitle = s.Title, d.Title+". "+d.Subtitle
 	}
-	for _, sec := range d.Sections {
-		d.Figures = append(d.Figures, sec.Figures...)
-	}
-	return d, nil
-}
-
-// write composes the sections: first why something is wrong, or what was found, and then
-// what only some readers ask for.
-func (d *document) write() error {
 	if d.violation != nil {
-		if err := d.wrong(); err != nil {
-			return err
-		}
+		d.counterexample(ctx)
 	} else {
-		found, err := written(func(b *bytes.Buffer) error { return render.Summary(b, d.run) })
-		if err != nil {
-			return err
-		}
-		d.add(section{ID: "answer", Title: "Result", Text: code(found)})
+		d.result(ctx)
 	}
-	if err := d.counterexamples(); err != nil {
-		return err
-	}
-	ledger, err := written(func(b *bytes.Buffer) error { return render.Ledger(b, d.run) })
-	if err != nil {
-		return err
-	}
-	_, ledger, _ = strings.Cut(ledger, "\n") // its heading is that of the section
-	d.fold(section{ID: "ledger", Title: "Scope and assumptions", Text: code(ledger)})
-	d.coverage()
-	if err := d.proofSection(); err != nil {
-		return err
-	}
-	d.add(section{ID: "again", Title: "Verifying this report", Text: d.again()})
-	return nil
+	return d, d.err
 }
 
-func (d *document) add(s section) { d.Sections = append(d.Sections, s) }
+// check records the first error.
+func (d *document) check(err error) { d.err = cmp.Or(d.err, err) }
 
-// fold adds a section that a short report leaves out.
-func (d *document) fold(s section) {
-	if s.Folded = true; !d.subject.Short {
-		d.add(s)
+// printed returns what write prints for a terminal.
+func (d *document) printed(write func(*bytes.Buffer) error) string {
+	var b bytes.Buffer
+	d.check(write(&b))
+	return b.String()
+}
+
+// add adds a section, unless it is empty.
+func (d *document) add(id, title string, blocks ...doc.Block) {
+	if len(blocks) > 0 {
+		d.Sections = append(d.Sections, doc.Section{ID: id, Title: title, Blocks: blocks})
 	}
 }
 
-// Headline says in a few words what was found.
-func (d *document) Headline() string {
+// detail adds a section of reference material, which a short report omits.
+func (d *document) detail(id, title string, blocks ...doc.Block) {
+	if len(blocks) > 0 && !d.subject.Short {
+		d.Sections = append(d.Sections, doc.Section{ID: id, Title: title, Blocks: blocks, Detail: true})
+	}
+}
+
+// headline says in a few words what was found.
+func (d *document) headline() string {
 	switch all := d.run.Result.Behaviours(); {
 	case len(all) > 0:
 		return render.Headline(all[0])
@@ -114,91 +88,67 @@ func (d *document) Headline() string {
 		return "No property was checked"
 	case d.run.Result.Verdict == explorer.Holds:
 		return "All checked properties hold"
-	}
-	if d.run.Result.Verdict == explorer.NotShown {
+	case d.run.Result.Verdict == explorer.NotShown:
 		return "The witness is unreachable"
 	}
 	return "Incomplete: no property is established"
 }
 
-// coverage shows what the run counted, in charts and in numbers.
-func (d *document) coverage() {
-	of := d.run.Result.Coverage
-	sec := section{ID: "coverage", Title: "Coverage"}
-	if len(of.Levels) > 0 {
-		sec.Text = fmt.Sprintf("New states at each depth from 1 to %d: %s.\n\n", len(of.Levels), enumerated(of.Levels))
-		sec.Figures = append(sec.Figures, &figure{Name: "levels", dot: barsDOT(levelBars(of.Levels)), Caption: "New states at each depth."})
+// verdict states the verdict, with its warnings and caveats.
+func (d *document) verdict() []doc.Block {
+	blocks := []doc.Block{sentence("%s", display.Conclusion(d.run))}
+	for _, w := range d.run.Result.Warnings {
+		blocks = append(blocks, labelled("Warning:", period(w)))
 	}
-	if len(of.Actions) > 0 {
-		sec.Text += actionTable(of.Actions)
-		sec.Figures = append(sec.Figures, &figure{
-			Name: "actions", dot: barsDOT(actionBars(of.Actions)),
-			Caption: "Steps per action. The dark part counts the steps that reached a new state.",
-		})
+	var caveats doc.Text
+	for _, c := range display.Caveats(d.run) {
+		caveats = append(caveats, doc.Span{Text: c.Label + ": ", Style: doc.Italic}, doc.Span{Text: period(c.Text) + " "})
 	}
-	d.fold(sec)
+	if caveats != nil {
+		blocks = append(blocks, doc.Para(caveats))
+	}
+	return blocks
 }
 
-func enumerated(counts []uint64) string {
-	var parts []string
-	for _, n := range counts {
-		parts = append(parts, humanize.Comma(int64(n)))
-	}
-	return strings.Join(parts, "; ")
+// ledger lists the scope and assumptions of the run.
+func (d *document) ledger() doc.Block {
+	text := d.printed(func(b *bytes.Buffer) error { return render.Ledger(b, d.run) })
+	_, text, _ = strings.Cut(text, "\n") // its heading is that of the section
+	return doc.Code(text)
 }
 
-func actionTable(actions []explorer.ActionCount) string {
-	rows := [][]string{{"action", "steps", "new states"}}
-	for _, a := range actions {
-		rows = append(rows, []string{a.Name, humanize.Comma(int64(a.Enabled)), humanize.Comma(int64(a.New))})
-	}
-	return tableOf(rows)
-}
-
-func (d *document) again() string {
-	var b strings.Builder
-	commands, what := "mcheck verify .", "verify the report"
+// verification says how to verify the report.
+func (d *document) verification() doc.Block {
+	text := doc.Plain("Written by " + strings.TrimSpace("mcheck "+d.subject.Version) + ". To verify it, run ")
+	text = append(text, doc.WithCode("`mcheck verify .` in its directory, which checks only "+EvidenceFile+". ")...)
 	if !d.subject.Blind {
-		commands, what = commands+"\nmcheck "+d.subject.command(), "verify the report and repeat the run"
+		text = append(text, doc.Span{Text: "To repeat the run: "},
+			doc.Span{Text: "mcheck " + d.subject.command(), Style: doc.Mono}, doc.Span{Text: ". "})
 	}
-	fmt.Fprintf(&b, "This report was written by %s. To %s, run this in its directory:\n\n%s",
-		plain("mcheck "+d.subject.Version), what, code(commands))
-	b.WriteString("\nTo try other steps from these states, open [" + exploreFile + "](" + exploreFile + ").\n")
-	b.WriteString("\nVerification covers only " + EvidenceFile + ", not the pages or figures.\n")
-	return b.String()
+	return doc.Para(text, doc.Plain("To try other steps, open "),
+		doc.Text{{Text: exploreFile, Link: exploreFile}, {Text: "."}})
 }
 
-// draw lays the figures out.
-func (d *document) draw(ctx context.Context) (err error) {
-	for _, f := range d.Figures {
-		if f.files, err = f.drawn(ctx); err != nil {
-			return fmt.Errorf("figure %s: %w", f.Name, err)
-		}
-	}
-	return nil
+func sentence(format string, args ...any) doc.Paragraph {
+	return doc.Para(doc.Plain(fmt.Sprintf(format, args...)))
 }
 
-func (f *figure) drawn(ctx context.Context) (map[string][]byte, error) {
-	files := map[string][]byte{"dot": f.dot}
-	for _, as := range []draw.Format{draw.SVG, draw.PNG} {
-		var b bytes.Buffer
-		if err := draw.Render(ctx, &b, f.dot, as); err != nil {
-			return nil, err
-		}
-		files[string(as)] = b.Bytes()
-	}
-	return files, nil
+// labelled returns a paragraph that begins with a label in bold.
+func labelled(label, text string) doc.Paragraph {
+	return doc.Para(doc.Styled(doc.Bold, label), doc.Plain(" "+text))
 }
 
-// markdown puts the sections one after the other.
-func (d *document) markdown() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "# %s\n\nModel: %s\n", plain(d.Headline()), plain(d.Title))
-	for _, s := range d.Sections {
-		fmt.Fprintf(&b, "\n## %s\n\n%s", s.Title, s.Text)
-		for _, f := range s.Figures {
-			fmt.Fprintf(&b, "![%s](%s)\n", f.Caption, link(f.Name))
+// period ends text with a full stop.
+func period(text string) string { return strings.TrimSuffix(text, ".") + "." }
+
+// tableOf returns a table whose first row is the head. Text between backquotes is code.
+func tableOf(rows [][]string) doc.Table {
+	var cells [][]doc.Text
+	for k, row := range rows {
+		cells = append(cells, nil)
+		for _, text := range row {
+			cells[k] = append(cells[k], doc.WithCode(text))
 		}
 	}
-	return b.String()
+	return doc.Table{Head: cells[0], Rows: cells[1:]}
 }

@@ -59,7 +59,7 @@ func (d *document) explorable(ctx context.Context, evidence []byte) ([]byte, err
 	if s.Blind {
 		r.Bug = ""
 		for _, v := range near {
-			v.Bug, v.Constants, v.Title = "", nil, d.Title // which constants differ from the usual ones depends on the bug
+			v.Bug, v.Constants, v.Title = "", nil, d.run.Title() // which constants differ from the usual ones depends on the bug
 			for k := range v.Steps {
 				v.Steps[k].Wrong = ""
 			}

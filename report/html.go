@@ -1,7 +1,6 @@
 package report
 
 import (
-	"encoding/base64"
 	"fmt"
 	"html"
 	"strings"
@@ -50,6 +49,7 @@ func (h *htmlWriter) steps(all []shownStep) {
 	for k, s := range all {
 		h.addf("<article class=\"step\" data-title=\"%s\" aria-label=\"%d: %s\">\n", s.Title, k, s.Title)
 		h.addf("<h3>%d&ensp;%s</h3>\n", k, s.Title)
+		h.paragraph("sentence", s.Sentence)
 		h.paragraph("rule", s.Rule)
 		h.list(s.Changes)
 		h.table(&s)
@@ -91,14 +91,4 @@ func (h *htmlWriter) table(s *shownStep) {
 		h.addf("</tr>\n")
 	}
 	h.addf("</tbody>\n</table>\n")
-}
-
-// figure adds a drawing, as an image, which cannot run anything.
-func (h *htmlWriter) figure(f *figure) {
-	h.addf("<figure>\n" +
-		`<p class="keys"><button type="button" data-zoom="1.25" aria-label="zoom in">+</button>` +
-		`<button type="button" data-zoom="0.8" aria-label="zoom out">−</button></p>` + "\n")
-	h.addf(`<div class="frame" tabindex="0" role="group" aria-label="%s Press plus or minus to zoom.">`, f.Caption)
-	h.addf("<img src=\"data:image/svg+xml;base64,%s\" alt=\"%s\"></div>\n", base64.StdEncoding.EncodeToString(f.files["svg"]), f.Caption)
-	h.addf("<figcaption>%s</figcaption>\n</figure>\n", f.Caption)
 }

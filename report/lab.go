@@ -3,36 +3,52 @@ package report
 import (
 	"bytes"
 	"context"
+	"errors"
+	"fmt"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/figure"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/render"
 )
 
-// WriteLab writes the page of a failing run of a lab's Raft into a directory, which it makes: the
-// verdict, the messages as a sequence diagram, and the story to step through.
-func WriteLab(ctx context.Context, dir string, l render.Lab) error {
-	story, _ := lab.Story(l.Failure.Servers, l.Failure.Run, l.Failure.Verdict)
-	d := &document{Title: l.Package, violation: story, run: render.Run{Result: &explorer.Result{
+// WriteLab writes the report of a failing run of a lab's Raft into a directory, which it creates: the explanation,
+// the pictures, and the trace to step through.
+func WriteLab(_ context.Context, dir string, l render.Lab) error {
+	_, err := SaveLab(dir, l)
+	return err
+}
+
+// SaveLab is like WriteLab, and returns the paths of the files that it wrote, the PDF first.
+func SaveLab(dir string, l render.Lab) ([]string, error) {
+	f := l.Failure
+	story, faulty := lab.Story(f.Servers, f.Run, f.Verdict)
+	if story == nil {
+		return nil, errors.New("the run has no violation or deviation to report")
+	}
+	d := &document{violation: story, files: map[string][]byte{}, run: render.Run{Result: &explorer.Result{
 		Verdict: explorer.Violated, Violations: []*explorer.Behaviour{story},
 	}}}
-	verdict, err := written(func(b *bytes.Buffer) error { return render.LabVerdict(b, l) })
-	if err != nil {
-		return err
+	d.Title = d.headline()
+	d.Subtitle = fmt.Sprintf("Package %s with %s", l.Package, display.Count(uint64(f.Servers), "server"))
+	var blocks []doc.Block
+	if found := f.Verdict.Violations; len(found) > 0 {
+		blocks = append(blocks, sentence("%s states: %s In state %d, %s",
+			found[0].Name, period(found[0].Rule), len(story.Trace)-1, period(found[0].Text)))
 	}
-	var dot bytes.Buffer
-	if err := render.LabDOT(&dot, l.Failure); err != nil {
-		return err
+	if found := f.Verdict.Departures; len(found) > 0 {
+		label := "Faulty step:"
+		if faulty >= 0 {
+			label = fmt.Sprintf("Faulty step %d:", faulty)
+		}
+		blocks = append(blocks, labelled(label, period(found[0].Text)), labelled("Broken rule:", period(found[0].Rule)))
 	}
-	d.Figures = []*figure{{
-		Name: "sequence", dot: dot.Bytes(),
-		Caption: "The run from top to bottom, with one lane per server and one arrow per relevant message.",
-	}}
-	d.add(section{ID: "why", Title: "Explanation", Text: code(verdict), Figures: d.Figures})
-	text, err := written(func(b *bytes.Buffer) error { return render.LabText(b, l) })
-	if err != nil {
-		return err
-	}
-	d.add(section{ID: "trace", Title: "Trace", Text: code(text), Trace: true})
-	return d.save(ctx, dir, map[string][]byte{})
+	options := figure.Options{Faulty: max(faulty, 0)}
+	d.add("why", "What went wrong", append(blocks, d.spaceTime(story, options, "The relevant events of the run.")...)...)
+	d.add("states", "The states", d.panels(story, options)...)
+	d.add("again", "Result", doc.Code(d.printed(func(b *bytes.Buffer) error { return render.LabVerdict(b, l) })))
+	d.detail(traceSection, "Trace", doc.Code(d.printed(func(b *bytes.Buffer) error { return render.LabText(b, l) })))
+	return d.save(dir)
 }

@@ -3,13 +3,10 @@ package report
 import (
 	_ "embed"
 	"fmt"
-	"html"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/doc"
 	"github.com/mcheck/mcheck/internal/look"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/render"
@@ -18,12 +15,13 @@ import (
 //go:embed page.html
 var frame string
 
-// dialect is the Markdown that our documents are written in.
-var dialect = goldmark.New(goldmark.WithExtensions(extension.Table))
+// traceSection is the section in which the page shows the trace to step through, in place of its text.
+const traceSection = "trace"
 
 // shownStep is a step as the page shows it.
 type shownStep struct {
 	Title, Rule, Node string
+	Sentence          string
 	Changes           []string
 	Nodes             []string // heads of the columns
 	Rows              []row
@@ -47,37 +45,35 @@ type cell struct {
 }
 
 // page writes the document as one page that needs no network.
-func (d *document) page() ([]byte, error) {
-	h := &htmlWriter{}
-	h.addf("<h1>%s</h1>\n<p>Model: %s</p>\n", d.Headline(), d.Title)
-	for k := range d.Sections {
-		if err := d.section(h, &d.Sections[k]); err != nil {
-			return nil, fmt.Errorf("report: %w", err)
-		}
+func (d *document) page() []byte {
+	h, title := &htmlWriter{}, doc.Plain(d.Title).HTML()
+	h.WriteString("<h1>" + title + "</h1>\n")
+	for _, line := range d.Byline() {
+		h.WriteString(`<p class="byline">` + line.HTML() + "</p>\n")
 	}
-	return []byte(strings.NewReplacer("{{look}}", look.CSS, "{{title}}", html.EscapeString(d.Title), "{{main}}", h.String()).Replace(frame)), nil
+	for _, s := range d.Sections {
+		d.section(h, s)
+	}
+	return []byte(strings.NewReplacer("{{look}}", look.CSS, "{{title}}", title, "{{main}}", h.String()).Replace(frame))
 }
 
-func (d *document) section(h *htmlWriter, s *section) error {
+func (d *document) section(h *htmlWriter, s doc.Section) {
 	h.addf("<section id=\"%s\">\n", s.ID)
-	if s.Folded {
+	if s.Detail {
 		h.addf("<details><summary><h2>%s</h2></summary>\n", s.Title)
 	} else {
 		h.addf("<h2>%s</h2>\n", s.Title)
 	}
-	if s.Trace {
+	if s.ID == traceSection {
+		h.WriteString(doc.HTML(s.Blocks[:len(s.Blocks)-1]))
 		h.steps(d.steps())
-	} else if err := dialect.Convert([]byte(s.Text), h); err != nil { // which leaves raw HTML out
-		return err
+	} else {
+		h.WriteString(doc.HTML(s.Blocks))
 	}
-	for _, f := range s.Figures {
-		h.figure(f)
-	}
-	if s.Folded {
+	if s.Detail {
 		h.addf("</details>\n")
 	}
 	h.addf("</section>\n")
-	return nil
 }
 
 func (d *document) steps() (out []shownStep) {
@@ -87,7 +83,7 @@ func (d *document) steps() (out []shownStep) {
 	trace := d.violation.Trace
 	for k := range trace {
 		s := shownStep{Title: trace[k].Label, Rule: trace[k].Rule, Node: trace[k].Node, Note: trace[k].Note}
-		if k == 0 {
+		if s.Sentence = trace[k].Sentence; k == 0 {
 			s.Title = "initial state"
 		} else {
 			s.Changes = changes(trace[k-1].State, trace[k].State)

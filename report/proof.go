@@ -38,54 +38,6 @@ func (p *Proved) evidence() (*provedEvidence, error) {
 	return &provedEvidence{Quick: p.Quick, Result: b.Bytes()}, err
 }
 
-// proofSection shows the obligations of the proof as a table.
-func (d *document) proofSection() error {
-	p := d.subject.Proof
-	if p == nil {
-		return nil
-	}
-	verdict, err := written(func(b *bytes.Buffer) error { return render.ProofVerdict(b, p.Result) })
-	if err != nil {
-		return err
-	}
-	var b strings.Builder
-	fmt.Fprintf(&b, "%s is a proof for all sizes. Where possible, its steps were checked on the finite instances below. "+
-		"A row that names a bug shows where the proof fails with that bug.\n\n", plain(p.Result.WriteUp))
-	fmt.Fprintf(&b, "**%s**\n\n", plain(verdict))
-	for _, defect := range p.Result.Defects {
-		fmt.Fprintf(&b, "Defect in the written proof: %s.\n\n", plain(defect))
-	}
-	for _, s := range p.Result.Stale {
-		fmt.Fprintf(&b, "%s, %s: the written proof states \"%s\", but the check found \"%s\".\n\n",
-			plain(s.Step), plain(s.Obligation), plain(s.Says), plain(s.Found))
-	}
-	b.WriteString(obligations(p.Result.Rows))
-	if len(p.Result.Unchecked) > 0 {
-		fmt.Fprintf(&b, "\nNot machine-checked: %s.\n", plain(strings.Join(p.Result.Unchecked, ", ")))
-	}
-	d.fold(section{ID: "proof", Title: "Proof obligations", Text: b.String()})
-	return nil
-}
-
-// obligations returns the rows as a table. A step and its statement are written once for all their rows.
-func obligations(rows []proof.Row) string {
-	table := [][]string{{"step", "statement", "obligation", "method", "result"}}
-	told := ""
-	for _, r := range rows {
-		step, statement := r.Step, r.Statement
-		if r.Step+r.Statement == told {
-			step, statement = "", ""
-		}
-		told = r.Step + r.Statement
-		how := r.How
-		if r.Verdict != proof.Holds {
-			how = fmt.Sprintf("%s, in `%s`", r.Reason, r.Scope)
-		}
-		table = append(table, []string{step, statement, r.Obligation, how, string(r.Verdict)})
-	}
-	return tableOf(table)
-}
-
 // proof repeats the checks of the written proof and matches them with the report's by obligation and instance.
 func (v *Verifier) proof(ctx context.Context, c *claim) (Finding, error) {
 	f := Finding{What: "proof"}

@@ -18,6 +18,8 @@ type Subject struct {
 	Options   explorer.CheckOptions
 	Version   string // of the program
 	Explore   string // the command line that explores the model in a browser
+	// Title replaces the heading that states the result, and Author is shown below it. Both may be empty.
+	Title, Author string
 	// Proof is what was found about the model's written proof; nil if that was not asked.
 	Proof *Proved
 	// Blind hides which bug is built in.
@@ -30,22 +32,25 @@ type Subject struct {
 
 // Write writes the bundle of a run into a directory, which it creates. See CheckDir for when it refuses.
 func Write(ctx context.Context, dir string, subject Subject, result *explorer.Result) error {
+	_, err := Save(ctx, dir, subject, result)
+	return err
+}
+
+// Save is like Write, and returns the paths of the files that it wrote, the PDF first.
+func Save(ctx context.Context, dir string, subject Subject, result *explorer.Result) ([]string, error) {
 	evidence, err := evidenceOf(subject, result)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d, err := newDocument(subject, result)
+	d, err := newDocument(ctx, subject, result)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	files := map[string][]byte{EvidenceFile: evidence}
-	if files[latexFile], err = d.latex(); err != nil {
-		return err
+	d.files[EvidenceFile], d.files[latexFile] = evidence, d.LaTeX()
+	if d.files[exploreFile], err = d.explorable(ctx, evidence); err != nil {
+		return nil, err
 	}
-	if files[exploreFile], err = d.explorable(ctx, evidence); err != nil {
-		return err
-	}
-	return d.save(ctx, dir, files)
+	return d.save(dir)
 }
 
 // link is the path of a figure, seen from the pages of a report.
@@ -58,6 +63,8 @@ const (
 	pageFile     = "index.html"
 	markdownFile = "report.md"
 	latexFile    = "report.tex"
+	pdfFile      = "report.pdf"
+	figureDir    = "figures"
 )
 
 // run returns the result with its constants, but without its time, memory and workers. In a blind report the bug is

@@ -1,0 +1,91 @@
+package display
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+)
+
+// Held names the properties that hold in a run without violations.
+func Held(run Run) []string { return held(&run.Result.Ledger) }
+
+// Conclusion states the verdict of a run in sentences, for a document.
+func Conclusion(run Run) string {
+	r, l := run.Result, &run.Result.Ledger
+	explored := " Explored: " + extent(r) + "."
+	switch r.Verdict {
+	case explorer.Holds:
+		visited := "HOLDS: mcheck visited every reachable state of " + run.Title()
+		switch names := held(l); {
+		case len(names) > 0 && l.Deadlock:
+			return visited + ", and found no deadlock and no violation of " + series(names, "or") + "." + explored
+		case len(names) > 0:
+			return visited + ", and found no violation of " + series(names, "or") + "." + explored
+		case l.Deadlock:
+			return visited + ", and found no deadlock. No property was checked." + explored
+		}
+		return "HOLDS, but no property was checked, so this proves nothing about " + run.Title() + "." + explored
+	case explorer.Violated:
+		var found []string
+		for _, v := range r.Violations {
+			found = append(found, soon(r, v))
+		}
+		return "VIOLATED: " + strings.Join(found, "; ") + "." + explored
+	case explorer.Shown:
+		return "SHOWN: " + soon(r, r.Witness) + "." + explored
+	case explorer.NotShown:
+		return "NOT REACHABLE: no reachable state satisfies " + l.Witnesses[0].Name + unless(l.Witnesses[0]) + "." + explored
+	}
+	if names := held(l); l.Exhausted && len(names) > 0 {
+		return "INCOMPLETE: " + r.Reason + ". These properties hold: " + series(names, "and") + "." + explored
+	}
+	return "INCOMPLETE: " + r.Reason + ". Nothing is proved." + explored
+}
+
+// Caveat is something that limits a verdict.
+type Caveat struct{ Label, Text string }
+
+// Caveats lists what the summary on a terminal says about the limits of a verdict, apart from the warnings.
+func Caveats(run Run) (all []Caveat) {
+	r, l := run.Result, &run.Result.Ledger
+	add := func(label string, texts ...string) {
+		if len(texts) > 0 {
+			all = append(all, Caveat{label, strings.Join(texts, "; ")})
+		}
+	}
+	if len(l.From) > 0 {
+		add("Start", "after "+Count(uint64(len(l.From)), "given step"), "other behaviours were not searched")
+	}
+	add("Note", l.Notes...)
+	if r.Verdict == explorer.Shown || r.Verdict == explorer.Violated && !l.Exhausted {
+		return all // the trace was replayed without reductions, so it depends on no assumption
+	}
+	add("Bounds", activeBounds(l)...)
+	add("Constraints", activeConstraints(l)...)
+	add("Reductions", reductions(l)...)
+	if l.Bitstate != nil || l.CollisionChance >= notableCollisionChance {
+		add("Hashing", identity(r))
+	}
+	add("Liveness", temporalCaveats(r)...)
+	add("Fairness", assumedFairness(l)...)
+	add("Refinement", refinements(l)...)
+	add("Not checked", unchecked(run)...)
+	add("Actions never taken", slices.DeleteFunc(slices.Clone(l.NeverEnabled), excludedByBound(l))...)
+	if r.Verdict == explorer.Incomplete {
+		add("Not reached", missingWitnesses(l)...)
+	}
+	if r.Verdict == explorer.Holds && len(l.Witnesses) == 0 && len(held(l)) > 0 {
+		add("Witnesses", noWitness)
+	}
+	return all
+}
+
+// series joins names as in "a, b or c".
+func series(names []string, conjunction string) string {
+	last := len(names) - 1
+	if last < 1 {
+		return strings.Join(names, "")
+	}
+	return strings.Join(names[:last], ", ") + " " + conjunction + " " + names[last]
+}

@@ -1,0 +1,174 @@
+package doc
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+const latexPreamble = `\documentclass[a4paper]{article}
+\usepackage[margin=2.2cm]{geometry}
+\usepackage{graphicx,longtable,array,amssymb}
+\setlength{\parindent}{0pt}
+\setlength{\parskip}{.5em}
+\sloppy
+\begin{document}
+`
+
+// LaTeX returns the document in ASCII, using only packages that every distribution has.
+func (d *Document) LaTeX() []byte {
+	var b strings.Builder
+	b.WriteString(latexPreamble + `\section*{` + latexText(Plain(d.Title)) + "}\n")
+	for _, line := range d.Byline() {
+		b.WriteString(latexText(line) + "\n\n")
+	}
+	for _, s := range d.Sections {
+		b.WriteString(`\subsection*{` + latexText(Plain(s.Title)) + "}\n" + latexBlocks(s.Blocks))
+	}
+	return []byte(b.String() + "\\end{document}\n")
+}
+
+func latexBlocks(blocks []Block) string {
+	var out strings.Builder
+	for _, b := range blocks {
+		out.WriteString(latexBlock(b) + "\n\n")
+	}
+	return out.String()
+}
+
+func latexBlock(b Block) string {
+	switch b := b.(type) {
+	case Heading:
+		if b.Level > 1 {
+			return `\paragraph*{` + latexText(b.Text) + `}\mbox{}\par\nopagebreak`
+		}
+		return `\subsubsection*{` + latexText(b.Text) + "}"
+	case Paragraph:
+		return latexText(b.Text)
+	case List:
+		items := ""
+		for k, item := range b.Items {
+			labels := [...]string{Bulleted: `$\bullet$`, Numbered: fmt.Sprintf("%d.", b.Start+k), Steps: ""}
+			items += `\item[` + labels[b.Marker] + "] " + latexBlocks(item)
+		}
+		if items == "" {
+			return ""
+		}
+		return "\\begin{list}{}{\\leftmargin=1.5em}\n" + items + `\end{list}`
+	case Quote:
+		return "\\begin{quote}\n" + latexBlocks(b.Blocks) + `\end{quote}`
+	case Code:
+		var lines []string
+		for _, line := range b.Lines() {
+			lines = append(lines, `\mbox{}`+strings.ReplaceAll(latexEscape(line), " ", `\ `))
+		}
+		return "\\begin{flushleft}\\ttfamily\\scriptsize\n" + strings.Join(lines, "\\\\\n") + "\n\\end{flushleft}"
+	case Table:
+		return latexTable(b)
+	case *Figure:
+		return `\begin{center}\includegraphics[width=\linewidth,height=.6\textheight,keepaspectratio]{` + b.Path +
+			".png}\\\\*\n{\\small " + latexText(Plain(b.Caption)) + `}\end{center}`
+	}
+	return ""
+}
+
+// latexTable gives each column room for its longest word, and shares the rest by the square roots of the longest texts.
+func latexTable(t Table) string {
+	const usable, character = 0.88, 1.0 / 110 // fractions of the line
+	rows := t.Rows
+	if t.Head != nil {
+		rows = append([][]Text{t.Head}, rows...)
+	}
+	if len(rows) == 0 {
+		return ""
+	}
+	words, texts := make([]float64, len(rows[0])), make([]float64, len(rows[0]))
+	var body strings.Builder
+	for i, row := range rows {
+		var cells []string
+		for k, c := range row {
+			cells = append(cells, latexText(c))
+			texts[k] = max(texts[k], 1, math.Sqrt(float64(len(c.String()))))
+			for w := range strings.FieldsSeq(c.String()) {
+				words[k] = max(words[k], character*float64(min(len(w), 20)))
+			}
+		}
+		body.WriteString(`\relax ` + strings.Join(cells, " & ") + "\\\\\n")
+		if i == 0 && t.Head != nil {
+			body.WriteString("\\hline\\endhead\n")
+		}
+	}
+	left, total, columns := usable, 0.0, ""
+	for k := range words {
+		left -= words[k]
+		total += texts[k]
+	}
+	for k := range words {
+		columns += fmt.Sprintf(`>{\raggedright\arraybackslash}p{%.3f\linewidth}`, words[k]+max(0, left)*texts[k]/total)
+	}
+	return `{\footnotesize\begin{longtable}{` + columns + "}\n" + body.String() + `\end{longtable}}`
+}
+
+// latexStyles has the opening of the group for each bit of a Style.
+var latexStyles = []string{`\textbf{`, `\emph{`, `\texttt{`, `{\footnotesize\sffamily `, `{\footnotesize\sffamily `}
+
+func latexText(t Text) string {
+	var b strings.Builder
+	for _, s := range t.Clean() {
+		text := latexEscape(s.Text)
+		for bit, open := range latexStyles {
+			if s.Style&(1<<bit) != 0 {
+				text = open + text + "}"
+			}
+		}
+		b.WriteString(text)
+	}
+	return b.String()
+}
+
+var latexCharacters = map[rune]string{
+	'\\': `\textbackslash{}`, '{': `\{`, '}': `\}`, '$': `\$`, '&': `\&`, '#': `\#`, '%': `\%`, '_': `\_`,
+	'^': `\textasciicircum{}`, '~': `\textasciitilde{}`, '<': `\textless{}`, '>': `\textgreater{}`, '|': `\textbar{}`,
+	'"': "''", '`': "{`}", '…': `\ldots{}`, '—': `\textemdash{}`, '–': `\textendash{}`,
+	'“': "``", '”': "''", '‘': "`", '’': "'", '§': `\S{}`,
+	'ß': `\ss{}`, 'ø': `\o{}`, 'Ø': `\O{}`, 'ł': `\l{}`, 'Ł': `\L{}`, 'æ': `\ae{}`, 'Æ': `\AE{}`, 'ı': `\i{}`,
+	'−': "$-$", '′': "$'$",
+}
+
+// latexSymbols names the commands of mathematical symbols.
+var latexSymbols = map[rune]string{
+	'→': "to", '←': "gets", '↦': "mapsto", '⇒': "Rightarrow", '⇔': "Leftrightarrow", '×': "times", '·': "cdot",
+	'⟨': "langle", '⟩': "rangle", '∨': "lor", '∧': "land", '¬': "lnot", '∃': "exists", '∀': "forall", '∈': "in",
+	'∉': "notin", '⊆': "subseteq", '⊂': "subset", '⊄': `not\subset`, '∪': "cup", '∩': "cap", '∅': "emptyset",
+	'≤': "le", '≥': "ge", '≠': "ne", '≪': "ll", '⊥': "bot", '⊔': "sqcup", '⊑': "sqsubseteq", '□': "Box", '◇': "Diamond",
+	'✓': "checkmark", '•': "bullet", 'ℓ': "ell", 'α': "alpha", 'β': "beta", 'γ': "gamma", 'δ': "delta", 'λ': "lambda",
+	'μ': "mu", 'π': "pi", 'σ': "sigma", 'τ': "tau", 'φ': "phi", 'Δ': "Delta", 'Σ': "Sigma",
+}
+
+// latexAccents names the commands of combining marks.
+var latexAccents = map[rune]string{
+	0x300: "`", 0x301: "'", 0x302: "^", 0x303: "~", 0x304: "=", 0x306: "u", 0x307: ".", 0x308: `"`, 0x30a: "r",
+	0x30b: "H", 0x30c: "v", 0x327: "c",
+}
+
+// latexEscape writes a character that LaTeX has no command for as its code point.
+func latexEscape(text string) string {
+	var b strings.Builder
+	for _, r := range norm.NFC.String(text) {
+		switch parts := []rune(norm.NFD.String(string(r))); {
+		case latexCharacters[r] != "":
+			b.WriteString(latexCharacters[r])
+		case latexSymbols[r] != "":
+			b.WriteString(`$\` + latexSymbols[r] + "$")
+		case r <= '~':
+			b.WriteRune(r)
+		case len(parts) == 2 && parts[0] <= 'z' && latexAccents[parts[1]] != "":
+			fmt.Fprintf(&b, `\%s{%c}`, latexAccents[parts[1]], parts[0])
+		default:
+			fmt.Fprintf(&b, "{[%U]}", r)
+		}
+	}
+	return strings.ReplaceAll(b.String(), "--", "-{}-") // or they would form a dash
+}

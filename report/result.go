@@ -1,0 +1,164 @@
+package report
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/figure"
+)
+
+// result composes the report of a run without a trace: the verdict, a typical run, and the proof.
+func (d *document) result(ctx context.Context) {
+	blocks := d.verdict()
+	for _, v := range d.run.Result.Behaviours() {
+		blocks = append(blocks, labelled(display.Headline(v)+":", period(v.Message)))
+	}
+	holds := d.run.Result.Verdict == explorer.Holds
+	if holds {
+		blocks = append(blocks, d.generality()...)
+	}
+	if d.subject.Short {
+		d.add("answer", "Result", append(blocks, d.verification())...)
+		if d.proves() {
+			d.sketch()
+		}
+		return
+	}
+	if holds {
+		blocks = append(blocks, d.properties()...)
+	}
+	d.add("answer", "Result", blocks...)
+	if holds {
+		d.typicalRun(ctx)
+	}
+	if d.proves() {
+		d.sketch()
+		d.writtenProof()
+	}
+	d.add("again", "Verifying this report", d.verification())
+	d.add("proof", "Appendix: machine checks of the proof", d.proofChecks()...)
+	d.add("ledger", "Appendix: scope and assumptions", d.ledger())
+	d.coverage()
+}
+
+// proves reports whether the report presents the write-up, which is about the model without a bug.
+func (d *document) proves() bool {
+	return d.writeUp != nil && d.run.Result.Verdict == explorer.Holds && d.subject.Constants.Bug == ""
+}
+
+// generality says what is known beyond the constants of the run.
+func (d *document) generality() []doc.Block {
+	const limit = "The search covers only these constants. "
+	switch {
+	case d.subject.Entry.Proof == nil:
+		return []doc.Block{sentence(limit + "This model has no written proof, so nothing is claimed for other sizes.")}
+	case d.subject.Blind:
+		return []doc.Block{sentence(limit + "A blind report omits the written proof.")}
+	case !d.proves():
+		return []doc.Block{sentence(limit + "The written proof is omitted, because it is about the model without the bug.")}
+	}
+	text := limit + "The written proof below argues the general case, under the assumptions that it states."
+	if d.subject.Short && d.writeUp.Sketch == nil {
+		text = limit + "The written proof has no sketch; the full report contains the proof."
+	} else if d.subject.Short {
+		text = limit + "The sketch below outlines the written proof of the general case."
+	}
+	if d.subject.Proof == nil {
+		return []doc.Block{sentence("%s Its machine checks were not run for this report.", text)}
+	}
+	return []doc.Block{sentence("%s Machine checks of its steps: %s", text, d.proofVerdict())}
+}
+
+// properties lists what the properties that hold state.
+func (d *document) properties() []doc.Block {
+	m, err := compile(d.subject.Entry, d.subject.Constants, "")
+	if d.check(err); err != nil {
+		return nil
+	}
+	var list doc.List
+	for _, p := range m.Properties {
+		if p.Doc != "" && slices.Contains(display.Held(d.run), p.Name) {
+			list.Items = append(list.Items, []doc.Block{labelled(p.Name+":", period(p.Doc))})
+		}
+	}
+	if list.Items == nil {
+		return nil
+	}
+	return []doc.Block{list}
+}
+
+// typicalRun draws a behaviour in which the protocol does its work.
+func (d *document) typicalRun(ctx context.Context) {
+	v, what := d.witnessed(ctx), "One run of the model, chosen at random."
+	if v != nil {
+		what = "A run that reaches " + v.Property + ": " + period(strings.TrimSpace(v.Claim))
+		if v.Claim == "" {
+			what = "A run that reaches " + v.Property + "."
+		}
+	} else if v = d.walk(); v == nil {
+		return
+	}
+	d.add("typical", "A typical run", d.spaceTime(v, figure.Options{Unfinished: v.Property == ""}, what)...)
+}
+
+// witnessed returns a shortest behaviour that reaches a witness, or nil. Models list their basic witnesses before
+// their corner cases, so it prefers the deeper of the first two.
+func (d *document) witnessed(ctx context.Context) *explorer.Behaviour {
+	const maxStates = 200_000
+	found := slices.DeleteFunc(slices.Clone(d.run.Result.Ledger.Witnesses), func(w explorer.Witness) bool {
+		return !w.Found
+	})
+	found = found[:min(2, len(found))]
+	slices.SortStableFunc(found, func(a, b explorer.Witness) int { return b.Depth - a.Depth })
+	for _, w := range found {
+		model, err := build(d.subject.Entry, d.subject.Constants)
+		if d.check(err); err != nil {
+			return nil
+		}
+		of := &d.subject.Options
+		result, err := explorer.Check(ctx, model, explorer.CheckOptions{
+			Options: explorer.Options{Workers: of.Workers, MaxStates: maxStates},
+			Show:    w.Name, NoReduction: of.NoReduction, Small: of.Small, SmallName: of.SmallName,
+		})
+		// The picture is an illustration: failing to find one must not cost the user the result.
+		if err == nil && result.Witness != nil && len(result.Witness.Trace) > 1 {
+			return result.Witness
+		}
+	}
+	return nil
+}
+
+// walk returns a short behaviour that repeats no state, or nil if the model takes no step.
+func (d *document) walk() *explorer.Behaviour {
+	const maxSteps = 12
+	m, err := compile(d.subject.Entry, d.subject.Constants, "")
+	if d.check(err); err != nil {
+		return nil
+	}
+	var (
+		n       = explorer.NewNavigator(m)
+		v       = &explorer.Behaviour{Kind: explorer.Reached}
+		visited = map[string]bool{}
+		random  = rand.NewPCG(1, 1)
+	)
+	for places, err := n.Initial(); err == nil && len(places) > 0 && len(v.Trace) <= maxSteps; {
+		at := places[random.Uint64()%uint64(len(places))]
+		visited[at.Key()] = true
+		step, showErr := n.Show(at, nil)
+		ahead, aheadErr := n.Ahead(at)
+		if showErr != nil || aheadErr != nil {
+			break
+		}
+		v.Trace = append(v.Trace, step)
+		places = slices.DeleteFunc(ahead.Places, func(p *explorer.Place) bool { return visited[p.Key()] })
+	}
+	if len(v.Trace) < 2 {
+		return nil
+	}
+	return v
+}

@@ -1,0 +1,193 @@
+package report
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/render"
+)
+
+// checked returns the machine checks of the written proof, or nil if none were run.
+func (d *document) checked() *proof.Result {
+	if d.subject.Proof == nil {
+		return nil
+	}
+	return d.subject.Proof.Result
+}
+
+// sketch adds the summary with which a write-up begins.
+func (d *document) sketch() {
+	s := d.writeUp.Sketch
+	if s == nil {
+		return
+	}
+	blocks := doc.Parse(s.Text)
+	d.add("sketch", "Proof sketch", slices.Insert(blocks, min(1, len(blocks)), d.sketchFigure(s)...)...)
+}
+
+// writtenProof adds the write-up, with a mark on each step.
+func (d *document) writtenProof() {
+	blocks := append(doc.Parse(d.writeUp.Intro), d.legend()...)
+	for _, s := range d.writeUp.Sections {
+		blocks = append(blocks, doc.Heading{Level: max(1, s.Level-1), Text: doc.WithCode(s.Title)})
+		switch {
+		case s.Claim != nil:
+			blocks = append(blocks, stepBlocks(s.Claim, "", d.mark)...)
+		case s.Bug != nil && s.Bug.FailsAt != "":
+			blocks = append(blocks, sentence("The proof fails at %s.", s.Bug.FailsAt))
+			fallthrough
+		case s.Bug != nil:
+			blocks = append(blocks, doc.Parse(s.Bug.Text)...)
+		}
+		blocks = append(blocks, doc.Parse(s.Text)...)
+	}
+	d.add("written", "The proof", blocks...)
+}
+
+// legend explains the marks, and lists the instances that they refer to.
+func (d *document) legend() []doc.Block {
+	blocks := []doc.Block{doc.Para(
+		doc.Styled(doc.Bold, "Marks."), doc.Plain(" Each step ends with a mark, unless its substeps carry the marks. "),
+		doc.Styled(doc.Checked, "["+string(proof.Checked)+"]"),
+		doc.Plain(" means that mcheck checked the statement on the finite instances named; "+
+			"the argument for all sizes is not machine-checked. "),
+		doc.Styled(doc.Checked, "["+string(proof.Witnessed)+"]"),
+		doc.Plain(" means that it found a behaviour that illustrates the statement. "),
+		doc.Styled(doc.Remark, "["+string(proof.Argued)+"]"), doc.Plain(" means that the step has no check, and "),
+		doc.Styled(doc.Remark, "["+string(proof.NotRun)+"]"),
+		doc.Plain(" that its check was skipped or did not finish for this report."),
+	)}
+	rows := [][]string{{"Instance", "Model and constants"}}
+	for _, in := range d.writeUp.Instances(d.checked()) {
+		rows = append(rows, []string{in.Label, "`" + in.Scope + "`"})
+	}
+	if len(rows) > 1 {
+		blocks = append(blocks, tableOf(rows))
+	}
+	return blocks
+}
+
+// mark returns the mark of a step, or nil if its substeps have the marks.
+func (d *document) mark(s *proof.Step) doc.Text {
+	m, style := d.writeUp.Mark(s, d.checked()), doc.Remark
+	switch m.Status {
+	case proof.BySubsteps:
+		return nil
+	case proof.Checked, proof.Witnessed:
+		style = doc.Checked
+	case proof.Refuted:
+		style = doc.Bold
+	}
+	return doc.Text{{Text: " "}, {Text: "[" + m.String() + "]", Style: style}}
+}
+
+// stepBlocks returns the statement of a step after its label, its mark, and its argument or substeps.
+func stepBlocks(s *proof.Step, label string, mark func(*proof.Step) doc.Text) []doc.Block {
+	blocks := prefixed(doc.Styled(doc.Bold, label), doc.Parse(s.Text))
+	if m := mark(s); m != nil {
+		if p, ok := blocks[len(blocks)-1].(doc.Paragraph); ok {
+			blocks[len(blocks)-1] = doc.Para(p.Text, m)
+		} else {
+			blocks = append(blocks, doc.Paragraph{Text: m, Attached: true})
+		}
+	}
+	if s.Argument != "" {
+		blocks = append(blocks, prefixed(doc.Styled(doc.Italic, "Proof."), doc.Parse(s.Argument))...)
+	}
+	if len(s.Steps) > 0 {
+		steps := doc.List{Marker: doc.Steps}
+		for _, below := range s.Steps {
+			steps.Items = append(steps.Items, stepBlocks(below, below.Name+".", mark))
+		}
+		blocks = append(blocks, steps)
+	}
+	return blocks
+}
+
+// prefixed puts a label at the start of the first paragraph, and attaches that to the block before it.
+func prefixed(label doc.Text, blocks []doc.Block) []doc.Block {
+	first := doc.Paragraph{Text: label, Attached: true}
+	if len(blocks) > 0 {
+		if p, ok := blocks[0].(doc.Paragraph); ok {
+			first.Text, blocks = slices.Concat(label, doc.Plain(" "), p.Text), blocks[1:]
+		}
+	}
+	return append([]doc.Block{first}, blocks...)
+}
+
+// brokenStep quotes the step of the written proof that the injected bug makes false.
+func (d *document) brokenStep() []doc.Block {
+	if d.writeUp == nil || d.run.Bug == "" {
+		return nil
+	}
+	broken := d.writeUp.Broken(d.subject.Entry, d.run.Bug)
+	if broken == nil {
+		return []doc.Block{sentence("The written proof names no step that this bug breaks.")}
+	}
+	s, label := broken.Step, ""
+	quote := []doc.Block{doc.Para(doc.Styled(doc.Bold, d.writeUp.Section(s).Title))}
+	for above := s.Parent; above != nil; above = above.Parent { // they introduce the names that the step uses
+		context := prefixed(nil, doc.Parse(above.Text))
+		if above.Parent != nil {
+			context = prefixed(doc.Styled(doc.Bold, above.Name+"."), doc.Parse(above.Text))
+		}
+		quote, label = slices.Insert(quote, 1, context...), s.Name+"."
+	}
+	quote = append(quote, stepBlocks(s, label, func(*proof.Step) doc.Text { return nil })...)
+	return slices.Concat(
+		[]doc.Block{
+			sentence("The written proof of the correct protocol relies on %s, which this bug breaks:", s.Path()),
+			doc.Quote{Blocks: quote},
+		},
+		prefixed(doc.Styled(doc.Bold, "With the bug."), doc.Parse(broken.Why)),
+	)
+}
+
+// proofVerdict says in a sentence what the machine checks found.
+func (d *document) proofVerdict() string {
+	text := d.printed(func(b *bytes.Buffer) error { return render.ProofVerdict(b, d.checked()) })
+	return period(strings.TrimSpace(strings.ReplaceAll(text, "\nwarning:", ". Warning:")))
+}
+
+// proofChecks lists the machine checks of the written proof.
+func (d *document) proofChecks() []doc.Block {
+	r := d.checked()
+	if r == nil || d.writeUp == nil {
+		return nil
+	}
+	blocks := []doc.Block{sentence("%s A row that names a bug shows where the proof fails with that bug.", d.proofVerdict())}
+	for _, defect := range r.Defects {
+		blocks = append(blocks, labelled("Defect in the written proof:", period(defect)))
+	}
+	for _, s := range r.Stale {
+		blocks = append(blocks, sentence("%s, %s: the written proof states “%s”, but the check found “%s”.",
+			s.Step, s.Obligation, s.Says, s.Found))
+	}
+	if !d.proves() {
+		blocks = append(blocks, sentence("These checks are about the written proof, not about the run of this report."))
+	}
+	table, previous := [][]string{{"Step", "Obligation", "What was found", "Result"}}, ""
+	for _, row := range r.Rows {
+		step, found := row.Step, row.How
+		if step == previous {
+			step = ""
+		}
+		if previous = row.Step; row.Verdict != proof.Holds {
+			found = fmt.Sprintf("%s, in `%s`", row.Reason, row.Scope)
+		} else if d.proves() { // the legend defines the labels
+			for _, in := range d.writeUp.Instances(r) {
+				found = strings.ReplaceAll(found, "`"+in.Scope+"`", in.Label)
+			}
+		}
+		table = append(table, []string{step, row.Obligation, found, string(row.Verdict)})
+	}
+	blocks = append(blocks, tableOf(table))
+	if len(r.Unchecked) > 0 {
+		blocks = append(blocks, sentence("Not machine-checked: %s.", strings.Join(r.Unchecked, ", ")))
+	}
+	return blocks
+}
