@@ -115,6 +115,8 @@ type Step struct {
 	Sentence string
 	// Bookkeeping marks a step that pictures fold into the step that it serves.
 	Bookkeeping bool
+	// Event is the kind of the action in the model's Environment; empty for a step of the protocol itself.
+	Event spec.EventKind
 	// Picture shows the state after the step. It is nil if the model does not draw its states.
 	Picture *picture.State
 }

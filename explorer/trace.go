@@ -83,7 +83,7 @@ func (r *replayer) describe(step machine.Instance) Step {
 	for _, a := range r.w.Args(step) {
 		out.Args = append(out.Args, fmt.Sprint(a))
 	}
-	out.Received = r.w.Received(step)
+	out.Received, out.Event = r.w.Received(step), info.Environment
 	return out
 }
 

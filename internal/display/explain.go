@@ -31,7 +31,7 @@ func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 	}
 	p.Linef("")
 	for k := range v.Trace {
-		p.step(v.Trace, k, e.Divergence != nil && e.Divergence.At == k)
+		p.stepAs(v.Trace, k, e.Divergence != nil && e.Divergence.At == k, false)
 		if e.Environment[k] != "" {
 			p.Linef("     [environment: %s]", e.Environment[k])
 		}
@@ -61,6 +61,9 @@ func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 	}
 	if e.Same != "" {
 		p.Hanging("No faulty step: ", e.Same, 2)
+	}
+	if run.Bug != "" && run.Why != "" {
+		p.Hanging("", "Why the rule exists: "+run.Why, 2)
 	}
 	return p.Err
 }
@@ -147,6 +150,9 @@ func (p *Printer) divergence(e *behaviour.Explanation) {
 		p.Linef("     It does not have this initial state.")
 	case d.Right != nil:
 		p.Linef("     It takes the same step, but with these changes:")
+		if d.Right.Sentence != "" && d.Right.Sentence != d.Step.Sentence {
+			p.Hanging("       ", d.Right.Sentence, 9)
+		}
 		p.Changes(e.Behaviour.Trace[d.At-1].State, d.Right.State)
 	case len(d.Ahead) > 0:
 		p.Linef("     It cannot take this step. The same node can take these steps instead:")

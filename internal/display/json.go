@@ -93,12 +93,13 @@ type violationObject struct {
 }
 
 type stepObject struct {
-	Action  string        `json:"action"` // the label, "Init" for an initial state
-	Rule    string        `json:"rule"`
-	Node    string        `json:"node"` // which takes the step, "" if none does
-	State   machine.Value `json:"state"`
-	Changed []string      `json:"changed"` // paths of what differs from the state before
-	Note    string        `json:"note,omitempty"`
+	Action   string        `json:"action"`             // the label, "Init" for an initial state
+	Sentence string        `json:"sentence,omitempty"` // for display only
+	Rule     string        `json:"rule"`
+	Node     string        `json:"node"` // which takes the step, "" if none does
+	State    machine.Value `json:"state"`
+	Changed  []string      `json:"changed"` // paths of what differs from the state before
+	Note     string        `json:"note,omitempty"`
 	// Abstract is the level of the abstract model, in a counterexample to a refinement.
 	Abstract *abstractObject `json:"abstract,omitempty"`
 }
@@ -286,7 +287,10 @@ func violationOf(v *explorer.Behaviour) violationObject {
 }
 
 func stepOf(s, before *explorer.Step) stepObject {
-	return stepObject{Action: s.Label, Rule: s.Rule, Node: s.Node, State: s.State, Changed: paths(Changes(before.State, s.State)), Note: s.Note}
+	return stepObject{
+		Action: s.Label, Sentence: s.Sentence, Rule: s.Rule, Node: s.Node, State: s.State,
+		Changed: paths(Changes(before.State, s.State)), Note: s.Note,
+	}
 }
 
 // paths lists where changes are, each path once.

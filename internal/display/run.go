@@ -20,6 +20,8 @@ type Run struct {
 	Bug       string // the deliberate mistake built in; empty if there is none
 	// Breaks is the rule of the paper that the bug breaks.
 	Breaks string
+	// Why explains why the protocol needs that rule. It is not shown if Bug is empty, as in a blind report.
+	Why string
 	// Divergences has, by violation, the first step that the protocol without the bug does not take.
 	Divergences map[*explorer.Behaviour]*behaviour.Divergence
 	// Selected reports that the user named the properties to check, so that all others were skipped.
@@ -33,7 +35,7 @@ type Run struct {
 func (r *Run) Blame(e *catalog.Entry, c catalog.Constants) (err error) {
 	for _, b := range e.Bugs {
 		if b.Name == c.Bug {
-			r.Breaks = b.Rule
+			r.Breaks, r.Why = b.Rule, b.Why
 		}
 	}
 	r.Divergences, err = behaviour.Divergences(e, c, r.Result.Behaviours())

@@ -313,9 +313,9 @@ func (p *Printer) reasons(run Run, v *explorer.Behaviour) {
 	}
 	p.Entry("found", at+v.Message)
 	if d := run.Divergences[v]; d != nil {
-		p.Entry("faulty step", fmt.Sprintf("%d, %s", d.At, stepTitle(d.At, *d.Step)))
+		p.Entry("faulty step", fmt.Sprintf("%d, %s", d.At, inWords(d.At, d.Step)))
 	} else if last > 0 && v.Kind == explorer.Safety {
-		text := fmt.Sprintf("%d, %s", last, v.Trace[last].Label)
+		text := fmt.Sprintf("%d, %s", last, inWords(last, &v.Trace[last]))
 		if rule := v.Trace[last].Rule; rule != "" {
 			text += " (" + rule + ")"
 		}
@@ -323,6 +323,9 @@ func (p *Printer) reasons(run Run, v *explorer.Behaviour) {
 	}
 	if run.Breaks != "" {
 		p.Entry("broken rule", run.Breaks)
+	}
+	if run.Bug != "" && run.Why != "" {
+		p.Entry("why", run.Why)
 	}
 }
 

@@ -1,11 +1,13 @@
 package display
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
@@ -134,7 +136,10 @@ func (p *Printer) trace(steps []explorer.Step) {
 }
 
 // step writes the k-th step of a behaviour, with a mark if it is a wrong one.
-func (p *Printer) step(steps []explorer.Step, k int, wrong bool) {
+func (p *Printer) step(steps []explorer.Step, k int, wrong bool) { p.stepAs(steps, k, wrong, p.cites) }
+
+// stepAs is step. With wholeLabel, it writes the whole label even if that does not fit beside the sentence.
+func (p *Printer) stepAs(steps []explorer.Step, k int, wrong, wholeLabel bool) {
 	s := &steps[k]
 	head := fmt.Sprintf("%3d  ", k)
 	if wrong {
@@ -143,11 +148,38 @@ func (p *Printer) step(steps []explorer.Step, k int, wrong bool) {
 	if k == 0 {
 		p.Hanging(head, "initial state: "+Whole(s.State), 9)
 	} else {
-		p.title(head, s.Label, uncited(steps[:k], s))
+		title := captioned(s, Width-hangingIndent)
+		if wholeLabel && !strings.Contains(title, s.Label) {
+			p.Hanging(head, s.Sentence, hangingIndent)
+			head, title = "     ", "["+s.Label+"]"
+		}
+		p.title(head, title, uncited(steps[:k], s))
 		p.Changes(steps[k-1].State, s.State)
 	}
 	p.note(s)
 }
+
+// hangingIndent is the indentation of the continuation lines of a step.
+const hangingIndent = 9
+
+// captioned returns a step's sentence followed by its label, or only the label if it has no sentence. The label's
+// arguments are elided if the text would be wider than room; replay and the JSON output have them.
+func captioned(s *explorer.Step, room int) string {
+	if s.Sentence == "" {
+		return s.Label
+	}
+	text := s.Sentence + "  [" + s.Label + "]"
+	if utf8.RuneCountInString(text) > room && len(s.Args) > 0 {
+		text = s.Sentence + "  [" + s.Action + "(...)]"
+	}
+	if utf8.RuneCountInString(text) > room {
+		return s.Sentence
+	}
+	return text
+}
+
+// inWords is stepTitle with the step's sentence, if it has one, in place of its label.
+func inWords(k int, s *explorer.Step) string { return cmp.Or(s.Sentence, stepTitle(k, *s)) }
 
 // title writes what is done, and the rule that it cites if the reader is to know, on the
 // same line if there is room.

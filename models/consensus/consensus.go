@@ -63,6 +63,8 @@ func (c Config) Model() spec.Model[State] {
 			spec.Reachable("SomeChosen", func(s *State) bool { return s.Chosen.Len() > 0 }).Doc("a value is chosen"),
 		},
 		AllowDeadlock: true, // when a value is chosen, all is done
+
+		Sentences: sentences(),
 	}
 }
 

@@ -43,6 +43,8 @@ func (m *machine) object(begin Value) spec.Model[Object] {
 				}),
 		},
 		AllowDeadlock: true, // all updates are made
+
+		Sentences: spec.Sentences{"Call": "{0} executes {1}"},
 	}
 }
 

@@ -30,6 +30,8 @@ func (c Config) linearizableMap() spec.Model[Map] {
 			spec.ForAll("Return", requests, (*Map).giveBack),
 		},
 		AllowDeadlock: true,
+
+		Sentences: sentences(),
 	}
 }
 

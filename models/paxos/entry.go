@@ -30,51 +30,72 @@ var Protocol = catalog.Entry{
 			Name: ForgetPromise, Doc: "a restarted acceptor forgets its promise",
 			Rule: "section 2.5: an acceptor must remember its promises even if it fails", Violates: "Agreement",
 			Exposed: constants(2, 1),
+			Why: "A leader picks its value on the assumption that its quorum will cast no more votes in lower ballots. An " +
+				"acceptor that forgets its promise can cast such a vote, so the two ballots can choose different values.",
 		},
 		{
 			Name: ForgetVote, Doc: "a restarted acceptor forgets its vote",
 			Rule: "section 2.5: an acceptor must remember what it has accepted even if it fails", Violates: "Agreement",
 			Exposed: constants(2, 1),
+			Why: "Any two majorities share an acceptor, so a later leader hears of a chosen value from at least one of its " +
+				"voters. If that acceptor has forgotten its vote, the leader is free to propose a different value.",
 		},
 		{
 			Name: AcceptBelow, Doc: "an acceptor votes in a ballot below its promise",
 			Rule: "section 2.2, Phase 2(b): unless it has already responded to a prepare request with a greater number", Violates: "Agreement",
 			Exposed: constants(2, 0),
+			Why: "A promise guarantees that the acceptor's report about lower ballots is final. A later vote in a lower " +
+				"ballot can choose a value that the higher ballot's leader never heard of.",
 		},
 		{
 			Name: VoteNoPromise, Doc: "voting in a ballot does not imply a promise to ignore lower ballots",
 			Rule: "section 2.2, Phase 1(b): report the highest-numbered proposal accepted", Violates: "Agreement",
 			Exposed: constants(3, 0),
+			Why: "An acceptor reports only its last vote, which must be its highest. If it can vote in a lower ballot " +
+				"after a higher one, the lower vote hides the higher one, and the next leader can miss a chosen value.",
 		},
 		{
 			Name: FreeValue, Doc: "a leader proposes any value, ignoring the reported votes",
 			Rule: "section 2.2, Phase 2(a): the value of the highest-numbered proposal among the responses", Violates: "Agreement",
 			Exposed: constants(2, 0),
+			Why: "Any two majorities share an acceptor, so if a value is chosen, every later leader hears of a vote for " +
+				"it. Proposing the value of the highest reported vote keeps all later ballots on that value.",
 		},
 		{
 			Name: LowestVote, Doc: "a leader proposes the value of the lowest-numbered reported vote",
 			Rule: "section 2.2, Phase 2(a): the value of the highest-numbered proposal among the responses", Violates: "Agreement",
 			Exposed: constants(3, 0),
+			Why: "Once a value is chosen, all higher ballots propose it, but lower ballots may have votes for other " +
+				"values. Only the highest reported vote is certain to be for the chosen value.",
 		},
 		{
 			Name: MinorityQuorum, Doc: "a quorum is one acceptor short of a majority, so quorums may not intersect",
 			Rule: "section 2.1: any two majorities have at least one acceptor in common", Violates: "Agreement",
 			Exposed: constants(2, 0),
+			Why: "A later leader learns of a chosen value from an acceptor that is in both quorums. Quorums smaller than a " +
+				"majority can be disjoint, so each can choose its own value.",
 		},
 		{
 			Name: SharedBallot, Doc: "two proposers use the same ballot",
 			Rule: "section 2.5: different proposers choose their numbers from disjoint sets", Violates: "Agreement",
 			Exposed: constants(2, 0),
+			Why: "Acceptors vote for any proposal in a ballot that is not below their promise, so each ballot must have " +
+				"only one proposal. If two proposers share a ballot, a majority can vote for both of their values.",
 		},
 		{
 			Name: LearnMinority, Doc: "a learner treats a value as chosen without votes from a majority",
 			Rule: "section 2.3: a learner must find out that a proposal has been accepted by a majority", Violates: "Agreement",
 			Exposed: constants(2, 0),
+			Why: "Only a value with the votes of a majority is certain to be reported to every later leader. A later " +
+				"quorum can miss the votes of a minority and choose another value.",
 		},
 		{
 			Name: KeepFirstValue, Doc: "an acceptor keeps voting for its first value, regardless of the proposal",
 			Rule: "section 2.2, Phase 2(b): it accepts the proposal", Violates: "Validity",
 			Exposed: constants(2, 0),
+			Why: "An acceptor's first vote may be for a value that was never chosen, so it must be able to vote for a " +
+				"later proposal. If it repeats its old value instead, it casts a vote for a value that the ballot's " +
+				"leader did not propose.",
 		},
 	},
 	TLA: module, Sources: sources,

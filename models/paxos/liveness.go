@@ -72,6 +72,7 @@ func (c LiveConfig) Model() spec.Model[LiveState] {
 			spec.ForAll2("Phase2b", pairs, c.livePhase2b).
 				Cites("section 2.2, Phase 2(b): accept unless a higher number was promised"),
 		},
+		Sentences:   liveSentences(),
 		Environment: spec.Environment{"Phase1a": spec.Timeout},
 		Properties: []spec.Property[LiveState]{
 			spec.Eventually("EventuallyChosen", c.chosen).

@@ -45,61 +45,95 @@ var Protocol = catalog.Entry{
 		{
 			Name: TooFewReplicas, Doc: "there are only 3f replicas, so two quorums may intersect in faulty replicas only",
 			Rule: "section 4: |R| = 3f + 1", Violates: "PreparedUnique",
+			Why: "A quorum must be reachable while f replicas stay silent, so it has at most n - f members. With n = 3f + " +
+				"1, two quorums share f + 1 replicas, one of them correct. With 3f they may share only faulty replicas, " +
+				"which vote for both requests.",
 		},
 		{
 			Name: SmallQuorum, Doc: "2f replicas make a prepared or a committed certificate",
 			Rule: "section 4.2: 2f prepares besides the pre-prepare; 2f + 1 commits", Violates: "PreparedUnique",
+			Why: "Two sets of 2f + 1 replicas share a correct one, which accepts only one request per view and sequence " +
+				"number. Two sets of 2f need not share a correct replica, so conflicting requests can both get " +
+				"certificates.",
 		},
 		{
 			Name: SmallViewChangeQuorum, Doc: "2f view-changes suffice for a new view",
 			Rule: "section 4.4: 2f view-changes from other replicas, and the primary's own", Violates: "ViewChangesMeetCommits",
+			Why: "An executed request is prepared at f + 1 correct replicas, and any 2f + 1 view-changes include one of " +
+				"them. A set of 2f can miss them all, so the new view can lose the request.",
 		},
 		{
 			Name: AcceptTwice, Doc: "a backup accepts conflicting pre-prepares",
 			Rule:     "section 4.2: it has not accepted a pre-prepare for view v and sequence number n containing a different digest",
 			Violates: "PreparedUnique",
+			Why: "A faulty primary can give one sequence number to two requests. Their certificates would share a correct " +
+				"replica, so only one can form as long as correct replicas accept only one pre-prepare.",
 		},
 		{
 			Name: ForgedRequest, Doc: "a backup does not verify the client's signature",
 			Rule: "section 4.2: the signatures in the request and the pre-prepare message are correct", Violates: "Validity",
+			Why: "A faulty primary can put anything into a pre-prepare. Only the client's signature shows that a client " +
+				"sent the request, so without the check correct replicas can execute an invented one.",
 		},
 		{
 			Name: NoPreparePhase, Doc: "a replica sends a commit on the primary's pre-prepare alone",
 			Rule: "section 4.2: multicast a commit when prepared(m, v, n, i) becomes true", Violates: "Agreement",
+			Why: "A faulty primary can send different pre-prepares to different backups. The prepare phase shows that a " +
+				"quorum accepted the same request, and yields the certificate that carries it into later views.",
 		},
 		{
 			Name: NoCommitPhase, Doc: "a replica executes a request as soon as it is prepared",
 			Rule: "section 4.2: execute after committed-local(m, v, n, i) is true", Violates: "ExecutedPrepared",
+			Why: "A replica that is prepared may be the only one, and a view change can then miss its certificate. The " +
+				"commit phase shows that f + 1 correct replicas are prepared, so every view change hears of the request.",
 		},
 		{
 			Name: NoViewNumber, Doc: "prepares and commits omit their view, so they count in every view",
 			Rule: "section 4.2: prepares match the pre-prepare by their view, sequence number and digest", Violates: "ExecutedPrepared",
+			Why: "A correct replica may support different requests in different views. A certificate proves something only " +
+				"if all of its votes are from one view; votes collected across views can make up a quorum that never " +
+				"existed.",
 		},
 		{
 			Name: VoteAfterViewChange, Doc: "a replica keeps taking part in the old view after sending a view-change",
 			Rule: "section 4.4: it stops accepting messages other than checkpoint, view-change, and new-view", Violates: "Agreement",
+			Why: "A view-change lists everything that the replica has prepared, and the new primary treats that list as " +
+				"final. If the replica keeps voting in the old view, a request can commit there that the new view does " +
+				"not know.",
 		},
 		{
 			Name: NoCertificates, Doc: "view-changes omit prepared requests",
 			Rule: "section 4.4: P contains a set P_m for each request m that prepared at i", Violates: "Agreement",
+			Why: "Some replicas may have executed a request before the view changes. Prepared certificates are the only " +
+				"way for the new primary to learn of it; without them it can give the same sequence number to another " +
+				"request.",
 		},
 		{
 			Name: UnverifiedClaims, Doc: "a view-change's claim that a request is prepared is accepted without a certificate",
 			Rule: "section 4.4: each set P_m contains a valid pre-prepare and 2f matching, valid prepares", Violates: "Validity",
+			Why: "A faulty replica can claim that any request is prepared. A certificate contains signatures of correct " +
+				"replicas and cannot be forged, so it keeps invented requests out of the new view.",
 		},
 		{
 			Name: UnverifiedNewView, Doc: "a backup does not compute O from the view-changes in V",
 			Rule: "section 4.4: it accepts a new-view if the set O is correct", Violates: "Validity",
+			Why: "The new primary may itself be faulty. Backups recompute the carried-over requests from the signed view- " +
+				"changes, so that it cannot drop, replace or invent one.",
 		},
 		{
 			Name: EarliestView, Doc: "the certificate from the earliest view takes precedence",
 			Rule: "section 4.4: the pre-prepare with the highest view number in V", Violates: "Agreement",
 			Exposed: map[string]int{"views": 3}, // from two views, there are certificates of the first only
+			Why: "Once a request commits, all later views carry it over, but earlier views may have certificates for other " +
+				"requests. Only the certificate of the latest view is certain to be for the committed request.",
 		},
 		{
 			Name: NoJoin, Doc: "a replica that has executed all requests does not join a view change",
 			Rule: "section 4.5.2: it sends a view-change if f + 1 others have, even if its timer has not expired", Violates: "RequestExecuted",
 			Exposed: map[string]int{"faulty-primaries": 1, "requests": 1},
+			Why: "A new view needs 2f + 1 view-changes, so if the faulty replicas stay silent it needs every correct one. " +
+				"A replica with nothing left to execute has no timer running, so it must join when f + 1 others ask, one " +
+				"of which is correct.",
 		},
 	},
 	TLA: module, Sources: sources,

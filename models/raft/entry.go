@@ -24,74 +24,105 @@ var Protocol = catalog.Entry{
 			Name: DoubleVote, Doc: "a server votes for two candidates in the same term",
 			Rule: "Figure 2, RequestVote RPC, receiver 2: votedFor is null or candidateId", Violates: "ElectionSafety",
 			Exposed: constants(3, 1, 0, 0),
+			Why: "A leader needs the votes of a majority, and any two majorities share a server. If that server votes only " +
+				"once per term, at most one candidate can win the term.",
 		},
 		{
 			Name: ForgetVote, Doc: "votedFor is lost on restart",
 			Rule: "Figure 2, State: votedFor is persistent", Violates: "ElectionSafety",
 			Exposed: constants(3, 1, 0, 1),
+			Why: "Any two majorities share a server, so one vote per term allows at most one leader. A server that forgets " +
+				"its vote in a crash can vote again in the same term, and so help to elect a second leader.",
 		},
 		{
 			Name: NoLogCheck, Doc: "a vote is granted to a candidate whose log is out of date",
 			Rule: "Figure 2, RequestVote RPC, receiver 2: candidate's log is at least as up-to-date (section 5.4.1)", Violates: "LeaderCompleteness",
 			Exposed: constants(3, 2, 1, 0),
+			Why: "A committed entry is on a majority, so every election includes a server that has it. That server refuses " +
+				"candidates whose logs are less up to date than its own, so every later leader has the entry.",
 		},
 		{
 			Name: CommitOldTerm, Doc: "a leader commits an entry of an earlier term by counting replicas",
 			Rule: "Figure 2, Leaders: log[N].term = currentTerm (section 5.4.2, Figure 8)", Violates: "LeaderCompleteness",
 			Exposed: constants(3, 4, 1, 0),
+			Why: "Elections compare the terms of the last entries, so an old entry on a majority can still be overwritten " +
+				"by a leader whose last entry has a later term. Once an entry of the current term is on a majority, no " +
+				"candidate without it can win. Committing that entry also commits all entries before it.",
 		},
 		{
 			Name: NoPrevLogCheck, Doc: "entries are appended without checking the previous entry; an entry beyond " +
 				"the end of the log is placed at the end",
 			Rule: "Figure 2, AppendEntries RPC, receiver 2: log contains an entry at prevLogIndex of term prevLogTerm", Violates: "LogMatching",
 			Exposed: constants(3, 2, 2, 0),
+			Why: "A follower accepts an entry only if its log matches the leader's at the previous index. By induction, " +
+				"two logs that agree on one entry agree on all earlier ones. Without the check, a new entry can follow " +
+				"entries that the leader never had.",
 		},
 		{
 			Name: TruncateAlways, Doc: "a follower truncates its log on every append request, not only on a conflict",
 			Rule: "Figure 2, AppendEntries RPC, receiver 3: if an existing entry conflicts", Violates: "CommitIndexInLog",
 			Exposed: constants(3, 1, 1, 0),
+			Why: "Requests can be delayed or duplicated, so an old request can arrive after a newer one. Truncating on " +
+				"such a request deletes entries that the follower has acknowledged, and that may already be committed.",
 		},
 		{
 			Name: MinorityQuorum, Doc: "a quorum is one server short of a majority",
 			Rule: "Figure 2, Candidates: votes received from majority of servers", Violates: "ElectionSafety",
 			Exposed: constants(3, 1, 0, 0),
+			Why: "Any two majorities share a server, so one vote per term allows at most one leader. Smaller quorums can " +
+				"be disjoint, and each can elect its own leader in the same term.",
 		},
 		{
 			Name: StaleResponse, Doc: "a candidate counts votes from an older term",
 			Rule: "Figure 2, Candidates: votes of the election it has started in its current term (section 5.2)", Violates: "ElectionSafety",
 			Exposed: constants(3, 2, 0, 0),
+			Why: "A vote is valid only for the term in which it was cast. In a later term the voter is free to vote for " +
+				"another candidate, so counting its old vote can give two candidates a majority.",
 		},
 		{
 			Name: StaleAppend, Doc: "append requests from an older term are not rejected",
 			Rule: "Figure 2, AppendEntries RPC, receiver 1: reply false if term < currentTerm", Violates: "LeaderAppendOnly",
 			Exposed: constants(3, 2, 1, 0),
+			Why: "A deposed leader may not know that it was replaced, and its requests may arrive late. Rejecting older " +
+				"terms keeps it from overwriting the entries of a newer leader.",
 		},
 		{
 			Name: BlindCommit,
 			Doc:  "a follower advances its commit index to the end of its own log, beyond the entries that the leader confirmed",
 			Rule: "Figure 2, AppendEntries RPC, receiver 5: min(leaderCommit, index of last new entry)", Violates: "StateMachineSafety",
 			Exposed: constants(3, 2, 1, 0),
+			Why: "A request proves that the follower's log matches the leader's only up to the last entry that the request " +
+				"covers. Later entries may be left over from an old leader, and committing them applies commands that the " +
+				"leader never committed.",
 		},
 		{
 			Name: KeepVote, Doc: "a server keeps its old vote when it adopts a newer term",
 			Rule: "Figure 2, State: votedFor is the candidate that received vote in current term (or null if none)", Violates: "EventuallyLeader",
 			Exposed: map[string]int{"nodes": 2, "log": 0, "timers": int(SettlingTimers)},
+			Why: "A vote belongs to one term, and each new term needs a fresh election. Servers that keep their old votes " +
+				"refuse other candidates in later terms, so a split vote may never be resolved.",
 		},
 		{
 			Name: IgnoreTerm, Doc: "a server does not adopt a newer term when it sees one",
 			Rule: "Figure 2, All Servers: if RPC request or response contains term T > currentTerm, set currentTerm = T", Violates: "EventuallyLeader",
 			Exposed: map[string]int{"nodes": 2, "log": 0, "timers": int(SettlingTimers)},
+			Why: "A server votes only in its current term, so it must catch up with a candidate's term before it can vote. " +
+				"If servers never adopt newer terms, their terms can stay apart and no candidate gets a majority.",
 		},
 		{
 			Name: ResetAlways,
 			Doc:  "a server resets its election timer on every message, including vote requests that it rejects",
 			Rule: "Figure 2, Followers: only an AppendEntries RPC from the current leader and a granted vote reset the election timer", Violates: "EventuallyLeader",
 			Exposed: map[string]int{"nodes": 2, "terms": 4, "log": 3, "timers": int(SettlingTimers)},
+			Why: "A candidate with an outdated log cannot win, but it keeps asking for votes. If its rejected requests " +
+				"reset the others' timers, a server that could win may never start an election.",
 		},
 		{
 			Name: SameTimeout, Doc: "all servers have the same election timeout",
 			Rule: "section 5.2: election timeouts are chosen randomly from a fixed interval", Violates: "EventuallyLeader",
 			Exposed: map[string]int{"nodes": 2, "log": 0, "timers": int(SettlingTimers)},
+			Why: "Servers that time out together each vote for themselves, and none gets a majority. Random timeouts let " +
+				"one server start first and win; equal timeouts can repeat the split vote forever.",
 		},
 	},
 	Instance: map[string]int{"terms": 2, "log": 0},

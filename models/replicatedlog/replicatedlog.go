@@ -141,6 +141,8 @@ func (c Config[E]) model(choose *spec.Action2[State[E], int, PerSlot[E]]) spec.M
 		},
 		Properties:    properties,
 		AllowDeadlock: true, // when the log is full, all is done
+
+		Sentences: sentences(),
 	}
 }
 

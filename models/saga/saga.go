@@ -142,6 +142,8 @@ func (c Config) Model() spec.Model[State] {
 		},
 		Fairness:      []spec.Fairness{spec.WF()}, // as SagaLive.tla has it
 		AllowDeadlock: true,                       // all steps are done, or undone
+
+		Sentences: sentences(),
 	}
 }
 

@@ -31,37 +31,52 @@ var Protocol = catalog.Entry{
 			Name: CommitBeforeLog, Doc: "an RM commits before its commit record is durable",
 			Rule: "recovery: a decision survives a crash", Violates: "DecisionsStable",
 			Exposed: constants(2, 0, 1, 0),
+			Why: "Once a participant commits, it releases its locks and others can see the result. If the commit record is " +
+				"not on disk, a crash takes the participant back to prepared and undoes a decision that was already " +
+				"visible.",
 		},
 		{
 			Name: VoteBeforeLog, Doc: "an RM votes before its prepare record is durable",
 			Rule: "recovery: an RM that has voted to commit can commit after a crash", Violates: "CommitNeedsAllPrepared",
 			Exposed: constants(2, 0, 1, 0),
+			Why: "A yes vote is a promise to commit if asked, even after a crash. A participant without a prepare record " +
+				"restarts as if it had never voted, while the coordinator can still commit on its vote.",
 		},
 		{
 			Name: AbortPrepared, Doc: "a prepared RM aborts unilaterally after a timeout",
 			Rule: "section 3: only an unprepared RM may abort unilaterally", Violates: "DecisionsStable",
 			Exposed: constants(1, 0, 0, 0),
+			Why: "After voting yes, a participant cannot know whether the coordinator has already committed. If it aborts " +
+				"on its own, the decision may still be commit, so it must wait.",
 		},
 		{
 			Name: AbortCommitted, Doc: "recovery aborts although a participant has committed",
 			Rule: "recovery: commit if any has committed", Violates: "TCConsistent",
 			Exposed: constants(2, 1, 0, 1),
+			Why: "A participant that has committed proves that an earlier coordinator decided to commit. That decision " +
+				"cannot be undone, so the new coordinator must bring the others to the same outcome.",
 		},
 		{
 			Name: NoFencing, Doc: "RMs obey a delayed decision from the old coordinator",
 			Rule: "recovery: an RM that has reported ignores former coordinators", Violates: "TCConsistent",
 			Exposed: constants(2, 1, 0, 1),
+			Why: "A new coordinator decides from the states that the participants report. If one of them later obeys a " +
+				"delayed decision of the old coordinator, its report is out of date, and the two decisions can differ.",
 		},
 		{
 			Name: ForgetPromise, Doc: "a restarted RM obeys the old coordinator again",
 			Rule: "recovery: the promise is durable", Violates: "TCConsistent",
 			Exposed: constants(2, 1, 1, 1),
+			Why: "The new coordinator relies on each participant to ignore the old one. A participant that forgets this in " +
+				"a crash can obey a delayed old decision while the others obey the opposite new one.",
 		},
 		{
 			Name: LostVote, Doc: "a missing vote is counted as yes",
 			Rule:     "section 3: the TM commits only after it has received prepared from every RM",
 			Violates: "CommitNeedsAllPrepared",
 			Exposed:  constants(2, 0, 0, 0),
+			Why: "A participant that has not voted yes may still abort, or may have aborted already. Silence does not tell " +
+				"the coordinator which, so it may commit only with a yes from every participant.",
 		},
 	},
 	TLA: module, Sources: sources,

@@ -1,0 +1,16 @@
+package hashring
+
+import "github.com/mcheck/mcheck/spec"
+
+func sentences() spec.Sentences {
+	return spec.Sentences{
+		"Join":     "{0} joins the ring",
+		"Leave":    "{0} leaves the ring",
+		"Redirect": "{0} redirects the client to {1}",
+		"Gossip":   "{1} learns of a newer ring from {0}",
+		"Put":      "a client puts the key through {0}",
+		"Accept":   "{0} accepts the put and stores the key",
+		"Transfer": "{0} copies the key to {1}",
+		"Drop":     "{0} deletes its copy of the key",
+	}
+}

@@ -1,0 +1,96 @@
+package paxos
+
+import (
+	"fmt"
+
+	"github.com/mcheck/mcheck/picture"
+	"github.com/mcheck/mcheck/spec"
+)
+
+func sentences() spec.Sentences {
+	return spec.Sentences{
+		"Phase1a": "the leader of ballot {0} asks for promises",
+		"Phase1b": "{0} promises ballot {1} and reports no vote",
+		"Phase2a": "the leader of ballot {0} proposes {1}, with promises from {2.Quorum}",
+		"Phase2b": "{0} votes for {2} in ballot {1}",
+		"Restart": "{0} crashes and restarts",
+	}
+}
+
+// liveSentences name no ballots, because the model for liveness stores them as ranks.
+func liveSentences() spec.Sentences {
+	return spec.Sentences{
+		"Phase1a": "{0} starts a higher ballot and asks for promises",
+		"Phase1b": "{0} promises {1}'s ballot",
+		"Phase2a": "{0} proposes a value, with promises from a quorum",
+		"Phase2b": "{0} votes for {1}'s proposal",
+		"Elect":   "{0} is elected as the only proposer",
+	}
+}
+
+// describe returns the sentences that depend on the states.
+func describe(old, new *State, step spec.Step) string {
+	args := step.Args()
+	a, ok := args[0].(Acceptor)
+	if !ok {
+		return ""
+	}
+	promised, voted, value := old.MaxBal.Get(a), old.MaxVBal.Get(a), old.MaxVal.Get(a)
+	switch action := step.Action; {
+	case action == "Phase1b" && voted != NoBallot:
+		return fmt.Sprintf("%v promises ballot %v and reports its vote for %v in ballot %v", a, args[1], value, voted)
+	case action == "Phase2b" && new.MaxVal.Get(a) != args[2]:
+		return fmt.Sprintf("%v votes for %v in ballot %v, where %v was proposed", a, new.MaxVal.Get(a), args[1], args[2])
+	case action == "Phase2b" && args[1].(Ballot) < promised:
+		return fmt.Sprintf("%v votes for %v in ballot %v, after promising ballot %v", a, args[2], args[1], promised)
+	case action == "Restart" && new.MaxBal.Get(a) != promised:
+		return fmt.Sprintf("%v restarts and forgets its promise of ballot %v", a, promised)
+	case action == "Restart" && new.MaxVBal.Get(a) != voted:
+		return fmt.Sprintf("%v restarts and forgets its vote for %v", a, value)
+	}
+	return ""
+}
+
+// picture shows acceptors by ballots. A cell is a promise (P) or a vote, coloured by value and marked if the value is
+// chosen in that ballot.
+func (c Config) picture(s *State) (p picture.State) {
+	for b := range c.ballots() {
+		p.Columns = append(p.Columns, fmt.Sprint("b", b))
+	}
+	for a := range c.Acceptors.All() {
+		row := picture.Row{Name: a.String(), Role: "acceptor"}
+		if b := s.MaxBal.Get(a); b != NoBallot {
+			row.Badges = []string{fmt.Sprint("promised ", b)}
+		}
+		for b := range c.ballots() {
+			row.Cells = append(row.Cells, c.cell(&s.Msgs[b], a))
+		}
+		p.Rows = append(p.Rows, row)
+	}
+	return p
+}
+
+// cell shows what an acceptor has sent in one ballot.
+func (c Config) cell(sent *Sent, a Acceptor) (cell picture.Cell) {
+	color := 0
+	for v := range c.Values.All() {
+		color++
+		var voters spec.Subset[Acceptor]
+		for voter := range c.Acceptors.All() {
+			if sent.Phase2b.Get(voter).Has(v) {
+				voters.Add(voter)
+			}
+		}
+		if !voters.Has(a) {
+			continue
+		}
+		if cell.Text != "" { // two proposers share the ballot
+			cell.Text += ","
+		}
+		cell = picture.Cell{Text: cell.Text + v.String(), Color: color, Marked: cell.Marked || c.learners().Has(voters)}
+	}
+	if cell.Text == "" && sent.Phase1b.At(a).sent() {
+		cell.Text = "P"
+	}
+	return cell
+}
