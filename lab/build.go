@@ -22,12 +22,18 @@ var ErrCompile = errors.New("does not compile")
 // Build compiles the tests of the target with our packages into a program in dir, where
 // the program may also write.
 func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
-	o := &overlay{dir: dir, Replace: map[string]string{}}
-	if err := errors.Join(o.addModule(t), o.addPackages(t), o.addHarness(t)); err != nil {
-		return nil, err
-	}
 	program := filepath.Join(dir, "lab.exe") // Windows starts no program of another name
-	problems, err := t.compile(ctx, o, program)
+	skip := map[string]string{}
+	for _, name := range t.measuring {
+		skip[name] = "the test measures memory, which would include that of the simulator"
+	}
+	problems, err := t.buildWith(ctx, dir, program, t.daemonFile != "")
+	if problems != "" && t.daemonFile != "" { // random runs do not need the tester
+		for _, name := range t.Tests {
+			skip[name] = "this tester starts servers as processes in a way that mcheck cannot replace"
+		}
+		problems, err = t.buildWith(ctx, dir, program, false)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -38,14 +44,24 @@ func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Program{
+	return &Program{
 		path: program, dir: dir, work: work, module: filepath.ToSlash(t.Package.Module.Dir),
-		labrpc: filepath.ToSlash(t.labrpc.Dir), service: t.Raft.Dir != t.Package.Dir,
+		labrpc: filepath.ToSlash(t.labrpc.Dir), service: t.Raft.Dir != t.Package.Dir, skip: skip,
+	}, nil
+}
+
+// buildWith compiles the target with our packages, and with in-process servers if daemons is set.
+func (t *Target) buildWith(ctx context.Context, dir, program string, daemons bool) (problems string, err error) {
+	o := &overlay{dir: dir, Replace: map[string]string{}}
+	if err := errors.Join(o.addModule(t), o.addPackages(t), o.addHarness(t)); err != nil {
+		return "", err
 	}
-	if t.hasProcesses {
-		p.skip = "this tester starts servers as processes, which cannot run in simulated time"
+	if daemons {
+		if err := o.addDaemons(t); err != nil {
+			return err.Error(), nil
+		}
 	}
-	return p, nil
+	return t.compile(ctx, o, program)
 }
 
 // blame compiles the target without our packages, to tell whose fault the problems of the build with them are.

@@ -30,7 +30,7 @@ func (o *overlay) rewrite(p goPackage, apply func(*ast.File) []insertion) error 
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, source, parser.SkipObjectResolution)
 		if err != nil {
-			return fmt.Errorf("%s does not compile: %w", p.ImportPath, err)
+			return fmt.Errorf("%s %w: %w", p.ImportPath, ErrCompile, err)
 		}
 		changes := apply(file)
 		if len(changes) == 0 {

@@ -36,9 +36,10 @@ type Target struct {
 
 	persister goPackage // the one with the Persister, which may be Raft
 
-	layout       *layout
-	hasMakeDisk  bool // whether persister defines MakePersister()
-	hasProcesses bool // whether the course's tester starts servers as processes
+	layout      *layout
+	hasMakeDisk bool     // whether persister defines MakePersister()
+	daemonFile  string   // the file of the course's tester that starts servers as processes, if it does
+	measuring   []string // the tests that measure the memory of the process
 }
 
 const makeSignature = "Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)"
@@ -99,10 +100,33 @@ func (t *Target) findTests() error {
 		for _, d := range file.Decls {
 			if f, ok := d.(*ast.FuncDecl); ok && f.Recv == nil && strings.HasPrefix(f.Name.Name, "Test") && f.Name.Name != "TestMain" && f.Type.Params.NumFields() == 1 {
 				t.Tests = append(t.Tests, f.Name.Name)
+				if measuresMemory(f, file) {
+					t.measuring = append(t.measuring, f.Name.Name)
+				}
 			}
 		}
 	}
 	return nil
+}
+
+// measuresMemory reports whether f, or a function of its file that it calls, reads the size of the heap.
+func measuresMemory(f *ast.FuncDecl, file *ast.File) bool {
+	used := map[string]bool{}
+	var visit func(f *ast.FuncDecl)
+	visit = func(f *ast.FuncDecl) {
+		for n := range ast.Preorder(f) {
+			if name, ok := n.(*ast.Ident); ok && !used[name.Name] {
+				used[name.Name] = true
+				for _, d := range file.Decls {
+					if g, ok := d.(*ast.FuncDecl); ok && g.Name.Name == name.Name {
+						visit(g)
+					}
+				}
+			}
+		}
+	}
+	visit(f)
+	return used["ReadMemStats"] || used["MemSize"]
 }
 
 // findMake looks for the lab's function Make and the type of its third parameter: in the package, or else in those
@@ -119,7 +143,9 @@ func (t *Target) findMake() error {
 				if f, ok := d.(*ast.FuncDecl); ok && f.Recv == nil {
 					constructors[p.Dir] = constructors[p.Dir] || f.Name.Name == "MakePersister" &&
 						f.Type.Params.NumFields() == 0 && f.Type.Results.NumFields() == 1
-					t.hasProcesses = t.hasProcesses || f.Name.Name == "runDaemon" && slices.Contains(p.Imports, "os/exec")
+					if f.Name.Name == "runDaemon" && slices.Contains(p.Imports, "os/exec") {
+						t.daemonFile = filepath.Join(p.Dir, name)
+					}
 				}
 				if pointer := diskOfMake(d); pointer != nil && t.Raft.Dir == "" {
 					t.Raft, t.persister = p, p

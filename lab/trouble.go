@@ -68,7 +68,8 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 
 // isOurs reports whether a file is one that mcheck has added to the student's module.
 func (p *Program) isOurs(file string) bool {
-	return strings.HasPrefix(file, p.module+"/"+directory+"/") ||
+	return path.Base(file[:max(0, strings.LastIndex(file, ":"))]) == "mcheck_daemon.go" ||
+		strings.HasPrefix(file, p.module+"/"+directory+"/") ||
 		strings.HasPrefix(file, cmp.Or(p.labrpc, p.module+"/labrpc")+"/")
 }
 

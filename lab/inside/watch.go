@@ -28,6 +28,7 @@ var (
 // A usedDisk is a Persister that a server uses.
 type usedDisk struct {
 	node     *simnet.Node
+	frozen   atomic.Bool
 	recorded atomic.Pointer[figure2.Persisted] // its contents after the last write that was seen
 }
 
@@ -37,6 +38,16 @@ func Saved(p any) {
 		e := contents(p)
 		d.(*usedDisk).recorded.Store(&e)
 		d.(*usedDisk).node.Record(simnet.Event{Kind: simnet.Effect, Name: "Persist", Value: e})
+		if d.(*usedDisk).frozen.Load() {
+			select {}
+		}
+	}
+}
+
+// Freeze stops a server that has no Kill method at its next write to p, where it usually holds its lock.
+func Freeze(p any) {
+	if d, ok := disks.Load(p); ok {
+		d.(*usedDisk).frozen.Store(true)
 	}
 }
 

@@ -41,6 +41,17 @@ func (rn *Network) LookupEnd(endname any) *ClientEnd {
 	return rn.ends[endname]
 }
 
+// Host makes the next AddServer for the server to which e leads add rs, instead of one that forwards to a process.
+// The course's package has no such method.
+func (rn *Network) Host(e *ClientEnd, rs *Server) {
+	rn.mu.Lock()
+	defer rn.mu.Unlock()
+	if rn.hosted == nil {
+		rn.hosted = map[int]*Server{}
+	}
+	rn.hosted[e.to] = rs
+}
+
 // Forward sends an encoded call.
 func (e *ClientEnd) Forward(svcMeth string, args []byte) ([]byte, bool) {
 	reply, ok := e.client().Call(e.to, svcMeth, args)

@@ -24,6 +24,7 @@ type Network struct {
 	servers     map[any]*Server
 	ids         map[any]int          // of servers, by their names, in the order of Connect
 	lives       map[int]*simnet.Node // the present ones, by their numbers
+	hosted      map[int]*Server      // what AddServer is to add next, by number: see Host
 	strangers   int                  // how many ends have called that belong to no server
 	reliable    bool
 	longDelays  bool

@@ -101,8 +101,12 @@ func (rs *Server) dispatch(svcMeth string, request reflect.Value) reflect.Value 
 func (rn *Network) AddServer(servername any, rs *Server) {
 	rn.mu.Lock()
 	defer rn.mu.Unlock()
-	rn.servers[servername] = rs
 	id := rn.id(servername)
+	if hosted := rn.hosted[id]; hosted != nil {
+		rs = hosted
+		delete(rn.hosted, id)
+	}
+	rn.servers[servername] = rs
 	if rn.lives[id] == nil {
 		rn.lives[id] = rn.sim.Start(id)
 	}
