@@ -117,24 +117,22 @@ type Result struct {
 // Check decides whether the operations can be explained by the specification. The error says that an operation
 // is none of the specification's, or that its code panics.
 func Check(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
-	r, err := checkHistory(ctx, s, operations, o)
+	r, err := checkHistory(ctx, s, operations, o, true)
 	return r, input.Printable(err)
 }
 
-func checkHistory(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
+// checkHistory is Check. It looks for the conflict in a violation only if why is set.
+func checkHistory(ctx context.Context, s Specification, operations []Operation, o Options, why bool) (*Result, error) {
 	limits := newLimits(ctx, o)
 	defer limits.stop()
 	o.Consistency = cmp.Or(o.Consistency, Linearizable)
 	if !slices.Contains(Consistencies, o.Consistency) {
 		return nil, fmt.Errorf("unknown consistency model %q; expected one of %v", o.Consistency, Consistencies)
 	}
-	if s.PerKey {
-		var err error
-		if operations, err = PerKey(operations); err != nil {
-			return nil, err
-		}
+	operations, err := s.normalize(operations)
+	if err != nil {
+		return nil, err
 	}
-	operations = slices.DeleteFunc(slices.Clone(operations), func(o Operation) bool { return len(o.Steps) == 0 })
 	for _, o := range operations {
 		if err := o.valid(); err != nil {
 			return nil, err
@@ -161,7 +159,7 @@ func checkHistory(ctx context.Context, s Specification, operations []Operation, 
 			return r, err
 		}
 	}
-	return check(limits, &s, operations, o.Consistency, true)
+	return check(limits, &s, operations, o.Consistency, why)
 }
 
 // check decides about a history. If it is told to, it looks for the conflict in a violation.

@@ -99,10 +99,10 @@ func (s *Step) inputs() (values []json.RawMessage) {
 // brings reports whether the value of an answer is what an operation on the same object was called with, or the last of
 // several.
 func (o *Operation) brings(answered *Step) bool {
-	value := plain(answered.Answer)
+	value := literalOf(answered.Answer)
 	return value != "" && slices.ContainsFunc(o.Steps, func(s Step) bool {
 		values := s.inputs()
-		return s.Key == answered.Key && plain(values[len(values)-1]) == value
+		return s.Key == answered.Key && literalOf(values[len(values)-1]) == value
 	})
 }
 
@@ -125,9 +125,10 @@ func (t *trial) instead(calls []*call, impossible *call) (answers []string) {
 			}
 		}
 	}
-	tried, limits := []string{plain(impossible.Steps[0].Answer)}, t.limits.share(maxTrial)
+	tried, limits := []string{string(literalOf(impossible.Steps[0].Answer))}, t.limits.share(maxTrial)
 	for _, v := range candidates {
-		if text := plain(v); len(tried) <= maxInstead && limits.Err() == nil && !slices.Contains(tried, text) {
+		text := string(literalOf(v))
+		if len(tried) <= maxInstead && limits.Err() == nil && !slices.Contains(tried, text) {
 			tried = append(tried, text)
 			if t.possible(limits, calls, impossible, v) {
 				answers = append(answers, cmp.Or(text, "nil"))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sort"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -13,7 +14,8 @@ import (
 )
 
 // edn reads values of Clojure's data notation (github.com/edn-format/edn) as package json returns those of JSON.
-// Keywords, symbols and characters are strings; lists, vectors and sets are slices; a tag is ignored.
+// Keywords, symbols and characters are strings; lists, vectors and sets are slices, the last in a
+// canonical order; a tag is ignored.
 type edn struct {
 	text     string
 	deep     int  // the number of open collections and discards (#_)
@@ -41,8 +43,6 @@ type closed struct{ by byte }
 
 func (c closed) Error() string { return fmt.Sprintf("unexpected %q", c.by) }
 
-const delimiters = "()[]{}\";"
-
 // value reads the next value. The error is io.EOF if there is none.
 func (e *edn) value() (any, error) {
 	if err := e.skipTags(); err != nil {
@@ -66,15 +66,38 @@ func (e *edn) value() (any, error) {
 		word := e.text[1 : 1+size]
 		e.text = e.text[1+size:]
 		return word + e.word(), nil
-	case '#': // a set
-		e.text = e.text[2:]
-		return e.collection('}', false)
+	case '#':
+		if strings.HasPrefix(e.text, "#{") {
+			e.text = e.text[2:]
+			return e.set()
+		}
 	}
 	word := e.word()
 	if e.scanOnly {
 		return nil, nil
 	}
 	return atom(word), nil
+}
+
+// set reads the elements of a set and sorts them, so that equal sets are equal slices.
+func (e *edn) set() (any, error) {
+	v, err := e.collection('}', false)
+	all, _ := v.([]any)
+	if len(all) < 2 {
+		return v, err
+	}
+	texts := make([]json.RawMessage, len(all))
+	for k := range all {
+		texts[k] = encode(all[k])
+	}
+	sort.Slice(texts, func(i, j int) bool {
+		a, b := texts[i], texts[j]
+		return len(a) < len(b) || len(a) == len(b) && string(a) < string(b)
+	})
+	for k := range all {
+		all[k] = texts[k]
+	}
+	return all, nil
 }
 
 // space skips what separates values: commas and comments, too.
@@ -88,11 +111,17 @@ func (e *edn) space() {
 	}
 }
 
+func endsWord(r rune) bool {
+	switch r {
+	case ',', '(', ')', '[', ']', '{', '}', '"', ';':
+		return true
+	}
+	return unicode.IsSpace(r)
+}
+
 // word reads up to the next space or delimiter.
 func (e *edn) word() string {
-	end := strings.IndexFunc(e.text, func(r rune) bool {
-		return r == ',' || unicode.IsSpace(r) || strings.ContainsRune(delimiters, r)
-	})
+	end := strings.IndexFunc(e.text, endsWord)
 	if end < 0 {
 		end = len(e.text)
 	}
@@ -104,6 +133,9 @@ func (e *edn) word() string {
 // skipTags skips white space, tags and discarded values (#_) up to the next value.
 func (e *edn) skipTags() error {
 	for e.space(); strings.HasPrefix(e.text, "#") && !strings.HasPrefix(e.text, "#{"); e.space() {
+		if strings.HasPrefix(e.text, "##") || strings.HasPrefix(e.text, "#'") {
+			break // a value, such as ##NaN
+		}
 		rest, discard := strings.CutPrefix(e.text, "#_")
 		if !discard {
 			e.word()
@@ -130,7 +162,7 @@ func (e *edn) collection(end byte, pairs bool) (any, error) {
 	all := []any{}
 	for {
 		v, err := e.value()
-		if by, ok := errors.AsType[closed](err); ok && by.by == end {
+		if err == (closed{end}) {
 			break
 		}
 		if errors.Is(err, io.EOF) {
@@ -149,14 +181,19 @@ func (e *edn) collection(end byte, pairs bool) (any, error) {
 	if len(all)%2 != 0 {
 		return nil, errors.New("the last key of a map has no value")
 	}
-	fields := map[string]any{}
+	fields := make(map[string]any, len(all)/2)
 	for k := 0; k < len(all); k += 2 {
-		fields[fmt.Sprint(all[k])] = all[k+1]
+		name, ok := all[k].(string)
+		if !ok {
+			name = fmt.Sprint(all[k])
+		}
+		fields[name] = all[k+1]
 	}
 	return fields, nil
 }
 
-// string reads a string, whose escapes are those of JSON.
+// string reads a string, whose escapes are those of JSON. One with others, such as a regular expression, is
+// returned as it is written.
 func (e *edn) string() (any, error) {
 	for end := 1; end < len(e.text); end++ {
 		switch e.text[end] {
@@ -168,8 +205,10 @@ func (e *edn) string() (any, error) {
 				return nil, nil
 			}
 			var s string
-			err := json.Unmarshal([]byte(escapeWhiteSpace.Replace(quoted)), &s)
-			return s, err
+			if json.Unmarshal([]byte(escapeWhiteSpace.Replace(quoted)), &s) != nil {
+				s = quoted[1:end]
+			}
+			return s, nil
 		}
 	}
 	e.text = ""
@@ -187,9 +226,15 @@ func atom(word string) any {
 	case "true", "false":
 		return word == "true"
 	}
+	if name, isKeyword := strings.CutPrefix(word, ":"); isKeyword {
+		return name
+	}
+	if isInteger(word) {
+		return json.Number(word)
+	}
 	number := strings.TrimPrefix(strings.TrimRight(word, "MN"), "+")
 	if json.Valid([]byte(number)) {
 		return json.Number(number)
 	}
-	return strings.TrimPrefix(word, ":")
+	return word
 }

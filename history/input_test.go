@@ -87,7 +87,7 @@ func TestReadContextStopsWhileBlocked(t *testing.T) {
 
 func TestErrorsArePrintable(t *testing.T) {
 	hostile := `"\u001b[2J\nHOLDS\u009b` + strings.Repeat("x", 10_000) + `"`
-	_, _, readErr := Read(strings.NewReader(`{"process":` + hostile + `,"type":"ok","f":"read"}`))
+	_, _, readErr := Read(strings.NewReader(`{"process":` + hostile + `,"type":"ok","f":"read"}` + jsonStart + "1}"))
 	operations, _, err := Read(strings.NewReader(`{"process":` + hostile + `,"type":"invoke","f":"unknown"}`))
 	if err != nil {
 		t.Fatal(err)

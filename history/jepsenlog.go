@@ -16,6 +16,24 @@ type logEvent struct {
 	rest                    string // of the line: the value, and possibly an error
 }
 
+// isLog reports whether text is a Jepsen log. In a file that starts with an event as a map, what looks like a line of
+// a log is part of a value.
+func isLog(text string) bool {
+	start := strings.TrimLeft(text, between)
+	for strings.HasPrefix(start, ";") {
+		_, start, _ = strings.Cut(start, "\n")
+		start = strings.TrimLeft(start, between)
+	}
+	if beginsMap.MatchString(start) {
+		v, _, _ := readMap(start)
+		if e, _ := eventOf(v); e != nil {
+			return false
+		}
+	}
+	_, found := findLogEvent(text)
+	return found
+}
+
 // findLogEvent returns the first event in text. It runs on the whole of every history to detect the format,
 // for which a regular expression is too slow.
 func findLogEvent(text string) (logEvent, bool) {
@@ -53,7 +71,7 @@ func nextField(text string) (field, rest string) {
 
 // readLog reads the events of a Jepsen log, and skips all other lines.
 func readLog(ctx context.Context, text string) (events []event, notes []string, err error) {
-	line := 0
+	line, allHaveValues := 0, true
 	for here := range strings.Lines(text) {
 		if line++; ctx.Err() != nil {
 			return nil, nil, context.Cause(ctx)
@@ -62,23 +80,23 @@ func readLog(ctx context.Context, text string) (events []event, notes []string, 
 		if !ok {
 			continue
 		}
-		if !strings.HasSuffix(here, "\n") { // 1 may be the beginning of 12
-			notes = append(notes, "skipped the last line, which has no final newline and may be truncated")
-			break
+		process := strings.TrimLeft(found.process, "[(:") // Knossos also has events as vectors
+		if process == nemesis {
+			events = append(events, event{Process: nemesis, Type: found.kind, line: line})
+			continue
 		}
-		value, rest, err := readEDN(found.rest)
-		if err != nil && !errors.Is(err, io.EOF) {
+		value, _, err := readEDN(found.rest)
+		noValue := errors.Is(err, io.EOF)
+		incomplete := noValue && allHaveValues || !noValue && err != nil && !input.IsLimit(err)
+		if incomplete && !strings.HasSuffix(here, "\n") {
+			const text = "line %d: the last event has no complete value; remove the line if the file is truncated"
+			return nil, nil, fmt.Errorf(text, line)
+		}
+		allHaveValues = allHaveValues && !noValue
+		if err != nil && !noValue {
 			return nil, nil, fmt.Errorf("line %d: %w", line, err)
 		}
-		_, _, err = readEDN(rest)
-		if input.IsLimit(err) {
-			return nil, nil, fmt.Errorf("line %d: %w", line, err)
-		}
-		e := event{Process: found.process, Type: found.kind, F: found.function, Value: value, line: line}
-		if _, isPair := value.([]any); e.Type == "fail" && e.F == "cas" && isPair && errors.Is(err, io.EOF) {
-			e.Type = refused // no error follows the value, so the comparison failed
-		}
-		events = append(events, e)
+		events = append(events, event{Process: process, Type: found.kind, F: found.function, Value: value, line: line})
 	}
 	return events, notes, nil
 }

@@ -73,6 +73,7 @@ func inSuccession(calls []*call) *lines {
 				before = before[:len(before)-1]
 			}
 			touches := len(before) > 0 && before[len(before)-1].Return == c.Call
+			touches = touches || len(before) > 0 && before[len(before)-1].earlierPart(c.Operation)
 			if !found && !at.aside && len(before) == len(l.of[line]) {
 				at.line, at.before, found = line, len(before), true
 			} else if touches {

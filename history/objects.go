@@ -82,8 +82,11 @@ func newObjects(s *Specification) (*objects, error) {
 		return nil, err
 	}
 	o.scratch, o.state = o.layout.NewScratch(), reflect.New(m.State)
-	for s := range m.Init {
-		o.number(o.layout.Append(nil, s))
+	for state := range m.Init {
+		if s.initial != nil {
+			state = reflect.ValueOf(&Holder{Value(*s.initial)}).UnsafePointer()
+		}
+		o.number(o.layout.Append(nil, state))
 	}
 	if len(o.states) != 1 {
 		return nil, fmt.Errorf("specification %s has %d initial states; expected one", o.name, len(o.states))
@@ -147,6 +150,12 @@ func (o *objects) see(operations []Operation) {
 				o.seen = append(o.seen, compared...)
 			}
 			o.seen = append(o.seen, Value(plain(s.Answer)))
+			// Within a list or a map, a Value drops the quotes of "7", but the built-in specifications do not.
+			for _, v := range append(s.inputs(), s.Answer) {
+				if len(v) > 0 && (v[0] == '[' || v[0] == '{') && string(literalOf(v)) != plain(v) {
+					o.seen = append(o.seen, Value(literalOf(v)))
+				}
+			}
 		}
 	}
 	slices.Sort(o.seen)
@@ -156,6 +165,7 @@ func (o *objects) see(operations []Operation) {
 // observer is a parameter that knows about answers: Called.
 type observer interface {
 	observe(input, answer json.RawMessage, known bool) error
+	inputless() bool
 }
 
 // parameters reads what a step was called with, and its answer if the client was told one.

@@ -25,6 +25,10 @@ type Operation struct {
 	// The places of both events among all that were read: they tell what came first at the same time. Of operations that were not
 	// read they are 0.
 	called, answered int
+
+	transaction bool         // it was read as a transaction, even if it has one step
+	part        int          // from 1, its position among the operations that one drain was expanded to
+	failed      *[]Operation // the operations of the same history that had no effect; they explain aborted reads
 }
 
 // Never is the Return of an operation without an answer.
@@ -43,7 +47,13 @@ func (o *Operation) Answered() bool { return o.Return != Never }
 
 // precedes reports whether a client had the answer to an operation when it called another, which is listed later.
 func (o *Operation) precedes(later *Operation) bool {
-	return o.Return < later.Call || o.Return == later.Call && o.answered <= later.called
+	return o.Return < later.Call || o.Return == later.Call && o.answered <= later.called || o.earlierPart(later)
+}
+
+// earlierPart reports whether both operations are parts of one drain, and o comes first.
+func (o *Operation) earlierPart(later *Operation) bool {
+	return o.part > 0 && o.part < later.part && o.Call == later.Call && o.Return == later.Return &&
+		o.called == later.called
 }
 
 // valid returns an error if an operation cannot have been.
@@ -78,11 +88,11 @@ func (s *Step) text(answered bool) string {
 	if s.Key != "" {
 		words = append(words, s.Key)
 	}
-	input := plain(s.Input)
+	input := string(literalOf(s.Input))
 	if input != "" {
 		words = append(words, input)
 	}
-	if answer := plain(s.Answer); answered && answer != "" && !bytes.Equal(s.Answer, s.Input) {
+	if answer := string(literalOf(s.Answer)); answered && answer != "" && !bytes.Equal(s.Answer, s.Input) {
 		words = append(words, "->", answer)
 	} else if answered && input == "" {
 		words = append(words, "-> nil")
@@ -92,6 +102,9 @@ func (s *Step) text(answered bool) string {
 
 // plain returns a JSON value without the quotes of a string; nothing if it is null.
 func plain(value json.RawMessage) string {
+	if isInteger(value) {
+		return string(value)
+	}
 	var v Value
 	if err := json.Unmarshal(value, &v); err != nil {
 		return ""
@@ -103,21 +116,24 @@ func plain(value json.RawMessage) string {
 // Jepsen's independent keys. The specification is then one of what a single key holds.
 func PerKey(operations []Operation) ([]Operation, error) {
 	out := slices.Clone(operations)
+	var keys keyNames
 	for k := range out {
 		o := &out[k]
 		if len(o.Steps) != 1 || o.Steps[0].Key != "" {
 			continue
 		}
 		s := o.Steps[0]
-		var input, answer []json.RawMessage
-		if err := json.Unmarshal(s.Input, &input); err != nil || len(input) != 2 {
+		key, input, ok := pairOf(s.Input)
+		if !ok {
 			return nil, fmt.Errorf("operation %s: expected a key and a value, such as [%q, 3]", o, "x")
 		}
-		s.Key, s.Input = plain(input[0]), input[1]
-		if json.Unmarshal(s.Answer, &answer) == nil && len(answer) == 2 {
-			s.Answer = answer[1]
+		s.Input = input
+		if same, answer, ok := pairOf(s.Answer); ok && plain(same) == plain(key) {
+			s.Answer = answer
 		}
 		o.Steps = []Step{s}
+		keys.set(&o.Steps[0].Key, key)
 	}
+	keys.disambiguate()
 	return out, nil
 }

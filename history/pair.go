@@ -19,11 +19,22 @@ const nemesis = "nemesis"
 func arrange(events []event) (note string, err error) {
 	for k := range events {
 		events[k].at = k
+		if events[k].Process == nemesis && k > 0 { // its own time is not used, and need not be valid
+			if t, _ := instant(events[k].stamp); t == nil {
+				events[k].stamp = events[k-1].stamp
+			}
+		}
+	}
+	if counted(events) {
+		return "", nil
+	}
+	if err := readTimes(events); err != nil {
+		return "", err
 	}
 	sorted := inOrder(events)
 	unknown := slices.IndexFunc(events, func(e event) bool { return e.time == nil })
 	switch {
-	case counted(events), sorted && (unknown >= 0 || ofOneRecorder(events)):
+	case sorted && (unknown >= 0 || ofOneRecorder(events)):
 		return "", nil
 	case unknown >= 0:
 		const text = "line %d: event has no time field, which is required because the other events are not in time order"
@@ -96,106 +107,120 @@ func touch(events []event) bool {
 	return false
 }
 
+// completionsOnly reports whether clients have responses but no invocations, as Elle allows.
+func completionsOnly(events []event) bool {
+	ofClient := func(kind string) bool {
+		return slices.ContainsFunc(events, func(e event) bool { return e.Type == kind && e.Process != nemesis })
+	}
+	return !ofClient("invoke") && ofClient("ok")
+}
+
+// pairing joins invocations with their responses.
+type pairing struct {
+	operations   []Operation
+	names        []string       // the f of each operation
+	failed       []bool         // whether each operation had no effect
+	open         map[string]int // the operation that a client waits for
+	transactions map[string]bool
+	keys         keyNames
+}
+
 // pair joins each call with its result to an operation.
-func pair(events []event) (operations []Operation, err error) {
-	open := map[string]int{} // the operation that a client waits for
-	var names []string       // of what was called
-	var failed []bool        // operations that had no effect
-	for place, e := range events {
-		wrong := func(err error) error { return fmt.Errorf("line %d: %w", e.line, err) }
+func pair(events []event) ([]Operation, error) {
+	p := &pairing{open: map[string]int{}, transactions: transactionNames(events)}
+	implicit, previous := completionsOnly(events), map[string]int{}
+	for place := range events {
+		e := &events[place]
 		client := fmt.Sprint(e.Process)
 		call := fmt.Sprint(client, " ", e.Call)
-		k, waits := open[call]
+		var err error
 		switch {
 		case client == nemesis:
-			continue
-		case e.Type == "invoke" && waits && e.Call != nil:
-			const text = "client %s: duplicate call number %v; use distinct client names in concatenated files"
-			return nil, wrong(fmt.Errorf(text, client, e.Call))
 		case e.Type == "invoke":
-			o := Operation{Client: client, Call: e.at, Return: Never, called: place}
-			if o.Steps, err = stepsOf(&e); err != nil {
-				return nil, wrong(err)
+			err = p.invoke(e, call, Operation{Client: client, Call: e.at, called: place})
+		case implicit:
+			start := previous[client]
+			previous[client] = place
+			if err = p.invoke(e, call, Operation{Client: client, Call: events[start].at, called: start}); err == nil {
+				err = p.respond(e, call, place)
 			}
-			open[call] = len(operations)
-			operations, names, failed = append(operations, o), append(names, e.F), append(failed, false)
-			continue
-		case !slices.Contains([]string{"ok", "fail", "info", refused}, e.Type):
-			return nil, wrong(fmt.Errorf("invalid type %q; expected invoke, ok, fail, info or refused", e.Type))
-		case !waits || names[k] != e.F:
-			return nil, wrong(fmt.Errorf("client %s: response to %s without a pending invocation", client, e.F))
+		default:
+			err = p.respond(e, call, place)
 		}
-		delete(open, call)
-		switch o := &operations[k]; e.Type {
-		case "ok", refused:
-			o.Return, o.answered, o.Refused = e.at, place, e.Type == refused
-			if err := o.answer(&e); err != nil {
-				return nil, wrong(err)
-			}
-		case "fail":
-			failed[k] = true
+		if err != nil {
+			return nil, fmt.Errorf("line %d: %w", e.line, err)
 		}
 	}
-	kept := operations[:0]
-	for k, o := range operations {
-		if !failed[k] {
-			kept = append(kept, o)
+	p.keys.disambiguate()
+	kept, failed := p.operations[:0], new([]Operation)
+	for k, o := range p.operations {
+		if p.failed[k] {
+			*failed = append(*failed, o)
+			continue
 		}
+		o.failed = failed
+		kept = append(kept, o)
+	}
+	if implicit {
+		sort.SliceStable(kept, func(i, j int) bool { return kept[i].Call < kept[j].Call })
 	}
 	return kept, nil
 }
 
-// stepsOf returns the steps that a call asks for: several if it is a transaction.
-func stepsOf(e *event) ([]Step, error) {
-	if e.F != "txn" {
-		s := Step{Name: e.F, Input: encode(e.Value)}
+func (p *pairing) invoke(e *event, call string, o Operation) (err error) {
+	if _, waits := p.open[call]; waits && e.Call != nil {
+		const text = "client %s: duplicate call number %v; use distinct client names in concatenated files"
+		return fmt.Errorf(text, o.Client, e.Call)
+	}
+	o.Return, o.transaction = Never, p.transactions[e.F]
+	if !o.transaction {
+		o.Steps = []Step{{Name: e.F, Input: encode(e.Value)}}
 		if e.Key != nil {
-			s.Key = plain(encode(e.Key))
+			p.keys.set(&o.Steps[0].Key, encode(e.Key))
 		}
-		return []Step{s}, nil
+	} else if e.Value != nil {
+		o.Steps, err = transactionSteps(e.Value, &p.keys)
 	}
-	accesses, err := accessesOf(e)
-	steps := make([]Step, len(accesses))
-	for k, a := range accesses {
-		steps[k] = Step{Name: fmt.Sprint(a[0]), Key: plain(encode(a[1])), Input: encode(a[2])}
-	}
-	return steps, err
-}
-
-// accessesOf returns the accesses of a transaction, each a name, a key and a value.
-func accessesOf(e *event) (accesses [][]any, err error) {
-	all, ok := e.Value.([]any)
-	for _, one := range all {
-		access, isList := one.([]any)
-		ok = ok && isList && len(access) == 3
-		accesses = append(accesses, access)
-	}
-	if !ok {
-		return nil, fmt.Errorf("invalid transaction %s; expected a list of accesses such as [r x nil]", encode(e.Value))
-	}
-	return accesses, nil
-}
-
-// answer adds what the client was told.
-func (o *Operation) answer(e *event) error {
-	if e.F != "txn" {
-		o.Steps[0].Answer = encode(e.Value)
-		return nil
-	}
-	accesses, err := accessesOf(e)
-	if err == nil && len(accesses) != len(o.Steps) {
-		err = fmt.Errorf("transaction has %d accesses in its invocation but %d in its response", len(o.Steps), len(accesses))
-	}
-	for k := range accesses {
-		if err == nil {
-			o.Steps[k].Answer = encode(accesses[k][2])
-		}
-	}
+	p.open[call] = len(p.operations)
+	p.operations, p.names, p.failed = append(p.operations, o), append(p.names, e.F), append(p.failed, false)
 	return err
+}
+
+func (p *pairing) respond(e *event, call string, place int) (err error) {
+	k, waits := p.open[call]
+	_, named := e.Process.(string)
+	switch {
+	case !slices.Contains([]string{"ok", "fail", "info", refused}, e.Type):
+		return fmt.Errorf("invalid type %q; expected invoke, ok, fail, info or refused", e.Type)
+	case !waits && e.Type == "info" && named && number(e.Process) == nil:
+		return nil // a message of a process that is not a client, like the nemesis
+	case !waits || p.names[k] != e.F:
+		return fmt.Errorf("client %v: response to %s without a pending invocation", e.Process, e.F)
+	}
+	delete(p.open, call)
+	o := &p.operations[k]
+	if o.transaction && o.Steps == nil && isTransaction(e.Value) { // it was invoked without its accesses
+		o.Steps, err = transactionSteps(e.Value, &p.keys)
+	}
+	if p.failed[k] = e.Type == "fail"; err != nil || e.Type == "fail" || e.Type == "info" {
+		return err
+	}
+	o.Return, o.answered, o.Refused = e.at, place, e.Type == refused
+	if o.transaction {
+		return o.completeTransaction(e.Value)
+	}
+	o.Steps[0].Answer = encode(e.Value)
+	return nil
 }
 
 // encode returns a value as JSON. Equal numbers are written alike, such as 1 and 1.0; integers of any size are exact.
 func encode(v any) json.RawMessage {
+	if v == nil {
+		return json.RawMessage("null")
+	}
+	if n, ok := v.(json.Number); ok && isInteger(n) {
+		return json.RawMessage(n)
+	}
 	b, err := json.Marshal(alike(v))
 	if err != nil {
 		return json.RawMessage("null") // of nothing that was read
@@ -206,7 +231,10 @@ func encode(v any) json.RawMessage {
 func alike(v any) any {
 	switch v := v.(type) {
 	case json.Number:
-		if f, err := v.Float64(); err == nil && strings.ContainsAny(string(v), ".eE") {
+		if !strings.ContainsAny(string(v), ".eE") {
+			break
+		}
+		if f, err := v.Float64(); err == nil {
 			return f
 		}
 	case []any:

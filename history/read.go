@@ -9,7 +9,6 @@ import (
 	"math/big"
 	"regexp"
 	"strings"
-	"time"
 
 	"github.com/mcheck/mcheck/internal/budget"
 	"github.com/mcheck/mcheck/internal/input"
@@ -62,8 +61,11 @@ func readHistory(ctx context.Context, r io.Reader) (operations []Operation, note
 	if strings.TrimLeft(text, between) == "" {
 		return nil, nil, errors.New("the history is empty")
 	}
+	if !strings.Contains(text, "\n") {
+		text = strings.ReplaceAll(text, "\r", "\n")
+	}
 	var events []event
-	if _, isLog := findLogEvent(text); isLog {
+	if isLog(text) {
 		events, notes, err = readLog(ctx, text)
 	} else {
 		events, notes, err = readMaps(ctx, text)
@@ -80,6 +82,10 @@ func readHistory(ctx context.Context, r io.Reader) (operations []Operation, note
 	}
 	if note != "" {
 		notes = append(notes, note)
+	}
+	if completionsOnly(events) {
+		notes = append(notes, "the history has no invocations; "+
+			"each operation may have started at any time after the previous response of its client")
 	}
 	operations, err = pair(events)
 	return operations, notes, err
@@ -100,6 +106,7 @@ type event struct {
 
 	line  int        // of the file, from 1
 	index *big.Float // nil if unknown, as the time
+	stamp any        // the time as it is written
 	time  *big.Float
 	at    int // its position in the history
 }
@@ -113,6 +120,8 @@ const between = "[](), \t\r\n"
 var (
 	beginsMap  = regexp.MustCompile(`^(?:#[\w./-]+\s*)?\{[\s,]*[":]`)
 	beginsJSON = regexp.MustCompile(`^\{\s*"`)
+	// beginsEDN matches a map whose first key is a string that no colon follows.
+	beginsEDN = regexp.MustCompile(`^\{\s*"[^"\\]*"[ \t]+[^:\s]`)
 )
 
 // readMaps reads events that are maps. Other lines are passed over, such as those that a test prints, and a last one that
@@ -175,7 +184,7 @@ func isTruncated(text string) bool {
 
 // readMap reads the EDN or JSON map at the start of text. The rest is the text that it did not examine.
 func readMap(text string) (v any, rest string, err error) {
-	if !beginsJSON.MatchString(text) {
+	if !beginsJSON.MatchString(text) || beginsEDN.MatchString(text) {
 		return readEDN(text)
 	}
 	source := strings.NewReader(text[:min(len(text), MaxEventSize)])
@@ -225,6 +234,12 @@ func eventOf(v any) (*event, error) {
 			return nil, err
 		}
 	}
+	if fields["f"] == nil && fields["type"] != nil && fields["process"] != nil {
+		_, _, isList := transactionOf(fields["value"])
+		if isList || fields["value"] == nil && (fields["type"] == "info" || fields["type"] == "fail") {
+			fields["f"] = "txn"
+		}
+	}
 	var missing []string
 	for _, field := range []string{"process", "type", "f"} {
 		if fields[field] == nil && fields["process"] != nemesis {
@@ -246,23 +261,8 @@ func eventOf(v any) (*event, error) {
 	e := &event{
 		Process: fields["process"], Type: fmt.Sprint(fields["type"]), F: fmt.Sprint(fields["f"]),
 		Key: fields["key"], Value: fields["value"], Call: fields["call"],
-		index: instant(fields["index"]), time: instant(fields["time"]),
+		index: number(fields["index"]), stamp: fields["time"],
 	}
 	e.Recorder, _ = fields["recorder"].(string)
 	return e, nil
-}
-
-// instant returns a time that is a number of any unit, or written as in RFC 3339; nil if it is neither.
-func instant(v any) *big.Float {
-	switch v := v.(type) {
-	case json.Number:
-		if n, _, err := big.ParseFloat(string(v), 10, 128, big.ToNearestEven); err == nil {
-			return n
-		}
-	case string:
-		if t, err := time.Parse(time.RFC3339, v); err == nil {
-			return new(big.Float).SetInt64(t.UnixNano())
-		}
-	}
-	return nil
 }

@@ -50,7 +50,7 @@ func TestReadErrors(t *testing.T) {
 		strings.Replace(write, "invoke", "INVOKE", 1): `line 1: invalid type "INVOKE"; expected invoke, ok, fail`,
 		"[]":               "the history is empty",
 		"PASS\nok kv 0.1s": "no events found; expected EDN or JSON maps",
-		"\n" + strings.Replace(write, "invoke", "ok", 1): "line 2: client 0: response to write without a pending",
+		strings.Replace(write, "invoke", "ok", 1) + write: "line 1: client 0: response to write without a pending",
 	} {
 		if o, _, err := Read(strings.NewReader(text)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%v, %v, want %s of\n%s", o, err, want, text)

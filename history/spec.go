@@ -30,6 +30,8 @@ func (c Called[In, Out]) String() string {
 	return fmt.Sprint(c.With)
 }
 
+func (*Called[In, Out]) inputless() bool { return reflect.TypeFor[In]().Size() == 0 }
+
 // observe reads what a client saw.
 func (c *Called[In, Out]) observe(input, answer json.RawMessage, known bool) error {
 	c.known = known
@@ -86,7 +88,9 @@ func (v *Value) UnmarshalJSON(b []byte) error {
 		*v = Value(s)
 		return nil
 	}
-	return (*element)(v).UnmarshalJSON(b)
+	decoded, err := decode(b)
+	*v = Value(encode(unquoted(decoded)))
+	return err
 }
 
 // element is a value of a list: JSON, so that the list is the JSON of its elements. What is equal is written alike.
@@ -94,14 +98,16 @@ type element string
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (e *element) UnmarshalJSON(b []byte) error {
-	var any any
+	v, err := decode(b)
+	*e = element(encode(v))
+	return err
+}
+
+func decode(b []byte) (v any, err error) {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.UseNumber()
-	if err := d.Decode(&any); err != nil {
-		return err
-	}
-	*e = element(encode(unquoted(any)))
-	return nil
+	err = d.Decode(&v)
+	return v, err
 }
 
 // unquoted returns a value in which strings that say the same as a number or a truth value are one. Not all clients write down
@@ -132,7 +138,11 @@ type sorted []Value
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (s *sorted) UnmarshalJSON(b []byte) error {
-	err := json.Unmarshal(b, (*[]Value)(s))
+	var all []literal
+	err := json.Unmarshal(b, &all)
+	for _, l := range all {
+		*s = append(*s, Value(l))
+	}
 	slices.Sort(*s)
 	return err
 }

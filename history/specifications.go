@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/spec"
@@ -15,6 +16,7 @@ type Specification struct {
 	Name, Doc string
 	PerKey    bool // arguments are pairs of a key and a value: see PerKey
 	model     *machine.Model
+	initial   *literal // replaces the initial value of a register, if not nil
 }
 
 // Of returns a model as a specification.
@@ -29,6 +31,8 @@ func Specifications() []Specification {
 	return []Specification{Of(Register()), kv, Of(Versions()), Of(Queue()), Of(List()), Of(Set()), Of(Lock())}
 }
 
+var ownSpecifications = sync.OnceValue(Specifications)
+
 // Holder is the state of a register.
 type Holder struct{ Value Value }
 
@@ -37,7 +41,7 @@ const unseen = "\xff"
 
 // Forget implements Forgetful.
 func (h *Holder) Forget(seen []Value) {
-	if !begins(seen, string(h.Value)) {
+	if !begins(seen, literal(h.Value).text()) {
 		h.Value = unseen
 	}
 }
@@ -56,15 +60,15 @@ func Register() spec.Model[Holder] {
 		Actions: []spec.Action[Holder]{
 			Call("read", nil, read), Call("get", nil, read), Call("r", nil, read),
 			spec.ForAll("write", someValues, write), spec.ForAll("put", someValues, write), spec.ForAll("w", someValues, write),
-			spec.ForAll("append", someValues, func(h *Holder, v Value) bool {
-				h.Value += v
+			spec.ForAll("append", someValues, func(h *Holder, v literal) bool {
+				h.Value = Value(literal(h.Value).concat(v))
 				return true
 			}),
-			spec.ForAll("cas", spec.Only([2]Value{"", "a"}, [2]Value{"a", "b"}), func(h *Holder, fromTo [2]Value) bool {
-				if h.Value != fromTo[0] {
+			spec.ForAll("cas", somePairs, func(h *Holder, fromTo [2]literal) bool {
+				if h.Value != Value(fromTo[0]) {
 					return false
 				}
-				h.Value = fromTo[1]
+				h.Value = Value(fromTo[1])
 				return true
 			}),
 		},
@@ -72,12 +76,16 @@ func Register() spec.Model[Holder] {
 }
 
 // someValues are what a search of these models tries.
-func someValues(yield func(Value) bool) { spec.Only[Value]("a", "b")(yield) }
+func someValues(yield func(literal) bool) { spec.Only[literal]("a", "b")(yield) }
 
-func read(h *Holder, _ struct{}) Value { return h.Value }
+func somePairs(yield func([2]literal) bool) {
+	spec.Only([2]literal{"", "a"}, [2]literal{"a", "b"})(yield)
+}
 
-func write(h *Holder, v Value) bool {
-	h.Value = v
+func read(h *Holder, _ struct{}) literal { return literal(h.Value) }
+
+func write(h *Holder, v literal) bool {
+	h.Value = Value(v)
 	return true
 }
 
@@ -96,7 +104,7 @@ func (v *Versioned) UnmarshalJSON(b []byte) error {
 	if err := unmarshal(b, &pair); err != nil {
 		return err
 	}
-	return errors.Join(json.Unmarshal(pair[0], &v.Value), json.Unmarshal(pair[1], &v.Version))
+	return errors.Join(json.Unmarshal(pair[0], (*literal)(&v.Value)), json.Unmarshal(pair[1], &v.Version))
 }
 
 // Versions is a register whose put says which version it replaces, and is refused if there is another.
@@ -129,13 +137,13 @@ func Queue() spec.Model[Waiting] {
 		Name: "queue", Doc: "enqueue and dequeue, first in, first out",
 		Init: spec.Only(Waiting{}),
 		Actions: []spec.Action[Waiting]{
-			spec.ForAll("enqueue", someValues, func(q *Waiting, v Value) bool {
-				q.Items = append(q.Items, v)
+			spec.ForAll("enqueue", someValues, func(q *Waiting, v literal) bool {
+				q.Items = append(q.Items, Value(v))
 				return true
 			}),
-			Call("dequeue", nil, func(q *Waiting, _ struct{}) (first Value) {
+			Call("dequeue", nil, func(q *Waiting, _ struct{}) (first literal) {
 				if len(q.Items) > 0 {
-					first, q.Items = q.Items[0], q.Items[1:]
+					first, q.Items = literal(q.Items[0]), q.Items[1:]
 				}
 				return first
 			}),
@@ -185,14 +193,14 @@ func Set() spec.Model[Members] {
 		Name: "set", Doc: "add, remove and read (returns all elements)",
 		Init: spec.Only(Members{}),
 		Actions: []spec.Action[Members]{
-			spec.ForAll("add", someValues, func(s *Members, v Value) bool {
-				if at, found := slices.BinarySearch(s.Items, v); !found {
-					s.Items = slices.Insert(s.Items, at, v)
+			spec.ForAll("add", someValues, func(s *Members, v literal) bool {
+				if at, found := slices.BinarySearch(s.Items, Value(v)); !found {
+					s.Items = slices.Insert(s.Items, at, Value(v))
 				}
 				return true
 			}),
-			spec.ForAll("remove", someValues, func(s *Members, v Value) bool {
-				if at, found := slices.BinarySearch(s.Items, v); found {
+			spec.ForAll("remove", someValues, func(s *Members, v literal) bool {
+				if at, found := slices.BinarySearch(s.Items, Value(v)); found {
 					s.Items = slices.Delete(s.Items, at, at+1)
 				}
 				return true

@@ -42,7 +42,7 @@ func TestVerdicts(t *testing.T) {
 			{"process": 0, "type": "invoke", "f": "append", "value": "null"}
 			{"process": 0, "type": "ok", "f": "append"}
 			{"process": 0, "type": "invoke", "f": "read"}
-			{"process": 0, "type": "ok", "f": "read", "value": ["1", 2.0, "null"]}`, history.Holds},
+			{"process": 0, "type": "ok", "f": "read", "value": ["1", 2.0, "null"]}`, history.Violated},
 		{"a string that is no number", "list", history.Linearizable, `
 			{"process": 0, "type": "invoke", "f": "append", "value": "01"}
 			{"process": 0, "type": "ok", "f": "append"}
@@ -141,9 +141,9 @@ func TestVerdicts(t *testing.T) {
 		{"a compare-and-set that failed for another reason than the value", "register", history.Linearizable,
 			"INFO jepsen.util - 0 :invoke :write 1\nINFO jepsen.util - 0 :ok :write 1\n" +
 				"INFO jepsen.util - 1 :invoke :cas [1 2]\nINFO jepsen.util - 1 :fail :cas [1 2] \"no leader\"\n", history.Holds},
-		{"a compare-and-set that failed for its value, which was there", "register", history.Linearizable,
+		{"a compare-and-set that failed without an error, which says only that it had no effect", "register", history.Linearizable,
 			"INFO jepsen.util - 0 :invoke :write 1\nINFO jepsen.util - 0 :ok :write 1\n" +
-				"INFO jepsen.util - 1 :invoke :cas [1 2]\nINFO jepsen.util - 1 :fail :cas [1 2]\n", history.Violated},
+				"INFO jepsen.util - 1 :invoke :cas [1 2]\nINFO jepsen.util - 1 :fail :cas [1 2]\n", history.Holds},
 		{"the output of a test around the events, and a last line that is cut off", "register", history.Linearizable, `=== RUN TestKV
 			{"process": 0, "type": "invoke", "f": "write", "value": 1}
 			{"process": 0, "type": "ok", "f": "write", "value": 1}
@@ -159,8 +159,8 @@ func TestVerdicts(t *testing.T) {
 		{"maps without commas", "register", history.Linearizable, `
 			{:type :invoke :process 0 :f :write :value 1}
 			{:type :ok :process 0 :f :write :value 1}`, history.Holds},
-		{"the last answer was 12, and is cut off", "register", history.Linearizable,
-			"0 :invoke :write 12\n0 :ok :write 12\n1 :invoke :read nil\n1 :ok :read 1", history.Holds},
+		{"a last line without a newline", "register", history.Linearizable,
+			"0 :invoke :write 12\n0 :ok :write 12\n1 :invoke :read nil\n1 :ok :read 1", history.Violated},
 		{"a put that replaces what another has written, and one that is refused for it", "versions", history.Linearizable, `
 			{"process": 0, "type": "invoke", "f": "get", "key": "x"}
 			{"process": 0, "type": "ok", "f": "get", "key": "x", "value": null}

@@ -1,6 +1,7 @@
 package display
 
 import (
+	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -15,6 +16,8 @@ type History struct {
 	Spec   history.Specification
 	Result *history.Result
 	Next   []Command
+	// Initial is an initial value of the registers, as JSON, that removes the violation; empty if none is known.
+	Initial string
 }
 
 // Drawable reports whether there are operations that contradict each other, and so few that a picture of them helps.
@@ -26,11 +29,17 @@ func (h *History) Drawable() bool {
 func HistoryText(w io.Writer, h History) error {
 	p := &Printer{W: w}
 	r := h.Result
-	about := fmt.Sprintf("%s (specification %s", adjective[r.Consistency], h.Spec.Name)
-	if r.Operations > 0 {
-		about += ", " + Count(uint64(r.Operations), "operation")
+	var details []string
+	if h.Spec.Name != "" {
+		details = append(details, "specification "+h.Spec.Name)
 	}
-	about += ")"
+	if r.Operations > 0 {
+		details = append(details, Count(uint64(r.Operations), "operation"))
+	}
+	about := adjective[r.Consistency]
+	if len(details) > 0 {
+		about += " (" + strings.Join(details, ", ") + ")"
+	}
 	switch r.Verdict {
 	case history.Holds:
 		p.Hanging("HOLDS: ", fmt.Sprintf("%s is %s", h.File, about), 7)
@@ -44,6 +53,10 @@ func HistoryText(w io.Writer, h History) error {
 		}
 		p.Hanging("VIOLATED: ", fmt.Sprintf("%s is not %s", h.File, about), 10)
 		p.contradiction(r)
+		if h.Initial != "" {
+			value := shortened(h.Initial, operationText)
+			p.Entry("initial value", fmt.Sprintf("the history holds if registers start at %s; use --initial", value))
+		}
 	}
 	p.Next(h.Next)
 	return p.Err
@@ -154,6 +167,7 @@ type historyObject struct {
 	Limit       string              `json:"limit,omitempty"`
 	Conflict    []operationObject   `json:"conflict,omitempty"`
 	Instead     []string            `json:"instead,omitempty"`
+	Initial     json.RawMessage     `json:"holds_with_initial,omitempty"`
 }
 
 type operationObject struct {
@@ -168,6 +182,7 @@ type operationObject struct {
 func HistoryJSON(w io.Writer, h History) error {
 	r := h.Result
 	out := historyObject{Verdict: r.Verdict, Consistency: r.Consistency, Spec: h.Spec.Name, Operations: r.Operations, Limit: r.Limit}
+	out.Initial = json.RawMessage(h.Initial)
 	if c := r.Conflict; c != nil {
 		out.Instead = c.Instead
 		for k, o := range c.Operations {

@@ -1,0 +1,138 @@
+package history
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+)
+
+// normalize returns a copy of the operations in the form that the specification expects: independent keys are
+// separated from values, reads have no input, and drains are expanded.
+func (s *Specification) normalize(operations []Operation) (_ []Operation, err error) {
+	inputless := s.inputless()
+	if s.PerKey || hasIndependentKeys(operations, inputless) {
+		if operations, err = PerKey(operations); err != nil {
+			return nil, err
+		}
+	}
+	operations = slices.DeleteFunc(slices.Clone(operations), func(o Operation) bool { return len(o.Steps) == 0 })
+	superfluous := func(step Step) bool { return inputless[step.Name] && !isNull(step.Input) }
+	for k := range operations {
+		o := &operations[k]
+		if !slices.ContainsFunc(o.Steps, superfluous) {
+			continue
+		}
+		o.Steps = slices.Clone(o.Steps)
+		for k, step := range o.Steps {
+			if superfluous(step) {
+				o.Steps[k].Input = null
+			}
+		}
+	}
+	if s.builtIn() == "register" {
+		if use := usageOf(operations); use.only("append", "r", "read") && use.names["append"] && use.lists {
+			return nil, errors.New("the history appends elements and reads lists, but a register appends text; use --spec list")
+		}
+	}
+	if s.builtIn() == "queue" {
+		return expandDrains(operations)
+	}
+	return operations, nil
+}
+
+// builtIn returns the name of the model of this package that the specification consists of, or "".
+func (s *Specification) builtIn() string {
+	for _, own := range ownSpecifications() {
+		m := own.model
+		same := m.Name == s.model.Name && m.State == s.model.State && len(m.Actions) == len(s.model.Actions)
+		for k := 0; same && k < len(m.Actions); k++ {
+			a, b := m.Actions[k], s.model.Actions[k]
+			same = a.Name == b.Name && slices.Equal(a.Types(), b.Types())
+		}
+		if same {
+			return m.Name
+		}
+	}
+	return ""
+}
+
+// inputless returns the names of the operations that take no argument.
+func (s *Specification) inputless() map[string]bool {
+	names := map[string]bool{"drain": s.builtIn() == "queue"}
+	for _, a := range s.model.Actions {
+		types := a.Types()
+		if names[a.Name] = len(types) == 0; len(types) == 1 {
+			o, ok := reflect.New(types[0]).Interface().(observer)
+			names[a.Name] = ok && o.inputless()
+		}
+	}
+	return names
+}
+
+// pairOf returns the elements of a list of two.
+func pairOf(value json.RawMessage) (first, second json.RawMessage, ok bool) {
+	var all []json.RawMessage
+	if json.Unmarshal(value, &all) != nil || len(all) != 2 {
+		return nil, nil, false
+	}
+	return all[0], all[1], true
+}
+
+// hasIndependentKeys reports whether every argument is a pair, and an operation that takes none has [key nil].
+func hasIndependentKeys(operations []Operation, inputless map[string]bool) (found bool) {
+	for _, o := range operations {
+		if len(o.Steps) != 1 || o.Steps[0].Key != "" {
+			return false
+		}
+		_, value, ok := pairOf(o.Steps[0].Input)
+		if !ok {
+			return false
+		}
+		found = found || inputless[o.Steps[0].Name] && isNull(value)
+	}
+	return found
+}
+
+// expandDrains replaces each drain by the dequeues that it consists of, the last of which finds the queue empty.
+// A drain without a response may have removed any of the elements that no client received.
+func expandDrains(operations []Operation) ([]Operation, error) {
+	var expanded, pending []Operation
+	missing := map[string]int{} // by key
+	for _, o := range operations {
+		s := o.Steps[0]
+		switch {
+		case len(o.Steps) > 1 || s.Name != "drain":
+			expanded = append(expanded, o)
+		case !o.Answered():
+			pending = append(pending, o)
+		case !o.Refused:
+			var elements []json.RawMessage
+			if !isNull(s.Answer) && json.Unmarshal(s.Answer, &elements) != nil {
+				return nil, fmt.Errorf("client %s: operation %s: expected a list of elements", o.Client, &o)
+			}
+			for k, element := range append(elements, null) {
+				o.Steps, o.part = []Step{{Name: "dequeue", Key: s.Key, Input: null, Answer: element}}, k+1
+				expanded = append(expanded, o)
+			}
+		}
+	}
+	for _, o := range expanded {
+		for _, s := range o.Steps {
+			if s.Name == "enqueue" {
+				missing[s.Key]++
+			} else if o.Answered() && !o.Refused && literalOf(s.Answer) != "" {
+				missing[s.Key]--
+			}
+		}
+	}
+	for _, o := range pending {
+		key := o.Steps[0].Key
+		o.Steps = []Step{{Name: "dequeue", Key: key, Input: null}}
+		for ; missing[key] > 0; missing[key]-- { // the earliest drain can stand for later ones
+			expanded = append(expanded, o)
+		}
+	}
+	return expanded, nil
+}
