@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"sort"
+	"strings"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/input"
@@ -34,10 +35,18 @@ const (
 	// Eventual: each object comes to rest in a state that all clients know, and to which all updates lead in some order. It is
 	// judged by the last answers that clients had after all updates of the object had ended.
 	Eventual Consistency = "eventual"
+	// ReadCommitted is Adya's PL-2: transactions read only final, committed writes, and information does not flow in a
+	// cycle. It is decided for lists and registers to which each value is written once.
+	ReadCommitted Consistency = "read-committed"
+	// ReadUncommitted is Adya's PL-1: the writes of transactions are ordered consistently. It is decided for the same
+	// histories as ReadCommitted.
+	ReadUncommitted Consistency = "read-uncommitted"
 )
 
 // Consistencies lists them.
-var Consistencies = []Consistency{Linearizable, Sequential, Serializable, Snapshot, Causal, Eventual}
+var Consistencies = []Consistency{
+	Linearizable, Sequential, Serializable, Snapshot, Causal, Eventual, ReadCommitted, ReadUncommitted,
+}
 
 // stronger lists, for each consistency, those that imply it and are decided sooner.
 var stronger = map[Consistency][]Consistency{
@@ -45,7 +54,13 @@ var stronger = map[Consistency][]Consistency{
 	Serializable: {Linearizable, Sequential},
 	Snapshot:     {Linearizable, Sequential, Serializable},
 	Causal:       {Linearizable, Sequential},
+
+	ReadCommitted:   {Linearizable, Serializable, Snapshot},
+	ReadUncommitted: {Linearizable, Serializable, Snapshot},
 }
+
+// graphOnly reports whether the model is defined by the dependency graph, and has no search of its own.
+func (c Consistency) graphOnly() bool { return c == ReadCommitted || c == ReadUncommitted }
 
 // inTurn reports whether the operations of each client keep their order.
 func (c Consistency) inTurn() bool { return c == Sequential || c == Causal }
@@ -112,6 +127,7 @@ type Result struct {
 	Operations  int       // in the history
 	Limit       string    // that ended the search, if the verdict is Unknown
 	Conflict    *Conflict // of a violation
+	Anomaly     *Anomaly  // of a violation that the dependency graph shows; Conflict then lists its transactions
 }
 
 // Check decides whether the operations can be explained by the specification. The error says that an operation
@@ -143,23 +159,49 @@ func checkHistory(ctx context.Context, s Specification, operations []Operation, 
 		forgetLate(operations)
 	}
 	if !slices.ContainsFunc(operations, func(o Operation) bool { return o.Answered() }) {
-		r, err := check(limits, &s, operations, o.Consistency, false)
-		r.Verdict, r.Limit = Unknown, "no operation has a response"
+		r, err := check(limits, &s, operations, Linearizable, false)
+		r.Verdict, r.Consistency, r.Limit = Unknown, o.Consistency, "no operation has a response"
 		return r, err
 	}
-	if placed := inPlaces(operations); placed != nil && o.Consistency != Eventual {
-		r, err := check(limits.share(maxDetour), &s, placed, Linearizable, false)
-		if r.Consistency = o.Consistency; err != nil || r.Verdict == Holds {
+	if !suitsGraph(&s, operations, o.Consistency) {
+		return search(limits, &s, operations, o.Consistency, why)
+	}
+	graph := checkGraph(limits, &s, operations, o.Consistency)
+	if graph.Verdict == Unknown && limits.Err() != nil {
+		graph.Limit = limits.reached()
+	}
+	if graph.Verdict != Unknown || limits.Err() != nil {
+		return graph, nil
+	}
+	// Real time says most about the order of writes, so a stronger model may be easier to establish.
+	if o.Consistency != Linearizable && checkGraph(limits, &s, operations, Linearizable).Verdict == Holds {
+		return &Result{Verdict: Holds, Consistency: o.Consistency, Operations: len(operations)}, nil
+	}
+	r, err := search(limits, &s, operations, o.Consistency, why)
+	if err == nil && r.Verdict == Unknown {
+		r.Limit = strings.TrimPrefix(r.Limit+"; "+graph.Limit, "; ")
+	}
+	return r, err
+}
+
+// search decides by looking for an order of the operations. It tries easier questions first.
+func search(limits *limits, s *Specification, operations []Operation, c Consistency, why bool) (*Result, error) {
+	if placed := inPlaces(operations); placed != nil && c != Eventual {
+		r, err := check(limits.share(maxDetour), s, placed, Linearizable, false)
+		if r.Consistency = c; err != nil || r.Verdict == Holds {
 			return r, err
 		}
 	}
-	for _, stronger := range stronger[o.Consistency] {
-		r, err := check(limits.share(maxDetour), &s, operations, stronger, false)
-		if r.Consistency = o.Consistency; err != nil || r.Verdict == Holds {
+	for _, stronger := range stronger[c] {
+		r, err := check(limits.share(maxDetour), s, operations, stronger, false)
+		if r.Consistency = c; err != nil || r.Verdict == Holds {
 			return r, err
 		}
 	}
-	return check(limits, &s, operations, o.Consistency, why)
+	if c.graphOnly() {
+		return &Result{Verdict: Unknown, Consistency: c, Operations: len(operations)}, nil
+	}
+	return check(limits, s, operations, c, why)
 }
 
 // check decides about a history. If it is told to, it looks for the conflict in a violation.

@@ -30,6 +30,9 @@
 //
 // # How it is decided
 //
+// Transactions on lists, and on registers with unique writes, are checked through their dependency graph, in about
+// linear time (see Anomaly). Everything else, and whatever the graph leaves open, is decided by a search.
+//
 // Porcupine (github.com/anishathalye/porcupine) looks for an order of operations, between their calls and returns, in
 // which each is possible in the state that it comes to. Most other consistency models are reduced to that question:
 // all operations are under way at the same time, and the state also says whose turn it is (lines), or which

@@ -51,6 +51,9 @@ func (u usage) only(names ...string) bool {
 func Infer(operations []Operation) (Specification, error) {
 	inputless := map[string]bool{"dequeue": true, "drain": true, "acquire": true, "release": true}
 	maps.Copy(inputless, readNames)
+	if len(operations) > 0 {
+		operations = slices.Concat(operations, operations[0].failed)
+	}
 	if hasIndependentKeys(operations, inputless) {
 		operations, _ = PerKey(operations) // all arguments are pairs
 	}

@@ -26,9 +26,9 @@ type Operation struct {
 	// read they are 0.
 	called, answered int
 
-	transaction bool         // it was read as a transaction, even if it has one step
-	part        int          // from 1, its position among the operations that one drain was expanded to
-	failed      *[]Operation // the operations of the same history that had no effect; they explain aborted reads
+	transaction bool        // it was read as a transaction, even if it has one step
+	part        int         // from 1, its position among the operations that one drain was expanded to
+	failed      []Operation // the operations of the same history that had no effect; they explain aborted reads
 }
 
 // Never is the Return of an operation without an answer.

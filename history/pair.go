@@ -152,14 +152,17 @@ func pair(events []event) ([]Operation, error) {
 		}
 	}
 	p.keys.disambiguate()
-	kept, failed := p.operations[:0], new([]Operation)
+	var failed []Operation
+	kept := p.operations[:0]
 	for k, o := range p.operations {
 		if p.failed[k] {
-			*failed = append(*failed, o)
-			continue
+			failed = append(failed, o)
+		} else {
+			kept = append(kept, o)
 		}
-		o.failed = failed
-		kept = append(kept, o)
+	}
+	for k := range kept {
+		kept[k].failed = failed
 	}
 	if implicit {
 		sort.SliceStable(kept, func(i, j int) bool { return kept[i].Call < kept[j].Call })

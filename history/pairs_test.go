@@ -16,6 +16,7 @@ func TestPairs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	models := history.Consistencies[:6] // TestAnomalies separates read committed and read uncommitted
 	apart := map[[2]history.Consistency]bool{}
 	for _, name := range []string{
 		"sequential-not-linearizable", "serializable-not-sequential", "causal-not-sequential", "eventual-not-causal", "snapshot-not-serializable",
@@ -30,7 +31,7 @@ func TestPairs(t *testing.T) {
 			t.Fatal(err)
 		}
 		verdicts, row := map[history.Consistency]history.Verdict{}, fmt.Sprintf("| %s |", strings.ReplaceAll(name, "-not-", ", not "))
-		for _, c := range history.Consistencies {
+		for _, c := range models {
 			if c == history.Eventual && len(operations[0].Steps) > 1 { // it is not about transactions
 				row += " – |"
 				continue
@@ -53,7 +54,7 @@ func TestPairs(t *testing.T) {
 			}
 		}
 	}
-	if n := len(history.Consistencies); len(apart) != n*(n-1) {
+	if n := len(models); len(apart) != n*(n-1) {
 		t.Errorf("%d ordered pairs are told apart, want %d", len(apart), n*(n-1))
 	}
 }

@@ -22,6 +22,9 @@ type History struct {
 
 // Drawable reports whether there are operations that contradict each other, and so few that a picture of them helps.
 func (h *History) Drawable() bool {
+	if a := h.Result.Anomaly; a != nil {
+		return len(a.Transactions) <= maxConflict
+	}
 	return h.Result.Conflict != nil && len(h.Result.Conflict.Operations) <= maxConflict
 }
 
@@ -47,7 +50,9 @@ func HistoryText(w io.Writer, h History) error {
 		p.Hanging("UNKNOWN: ", fmt.Sprintf("could not determine whether %s is %s", h.File, about), 9)
 		p.Entry("reason", shortened(r.Limit, 6*operationText))
 	case history.Violated:
-		if h.Drawable() {
+		if r.Anomaly != nil {
+			p.anomaly(r.Anomaly)
+		} else if h.Drawable() {
 			p.conflict(r.Conflict)
 			p.Linef("")
 		}
@@ -66,10 +71,16 @@ func HistoryText(w io.Writer, h History) error {
 var adjective = map[history.Consistency]string{
 	history.Linearizable: "linearizable", history.Sequential: "sequentially consistent", history.Serializable: "serializable",
 	history.Snapshot: "consistent with snapshot isolation", history.Causal: "causally consistent",
-	history.Eventual: "eventually consistent",
+	history.Eventual:        "eventually consistent",
+	history.ReadCommitted:   "consistent with read committed",
+	history.ReadUncommitted: "consistent with read uncommitted",
 }
 
 func (p *Printer) contradiction(r *history.Result) {
+	if r.Anomaly != nil {
+		p.anomalyEntries(r.Anomaly)
+		return
+	}
 	c := r.Conflict
 	found := Count(uint64(len(c.Operations)), "operation") + " contradict each other"
 	if len(c.Operations) == 1 {
@@ -167,6 +178,7 @@ type historyObject struct {
 	Limit       string              `json:"limit,omitempty"`
 	Conflict    []operationObject   `json:"conflict,omitempty"`
 	Instead     []string            `json:"instead,omitempty"`
+	Anomaly     *anomalyObject      `json:"anomaly,omitempty"`
 	Initial     json.RawMessage     `json:"holds_with_initial,omitempty"`
 }
 
@@ -182,7 +194,7 @@ type operationObject struct {
 func HistoryJSON(w io.Writer, h History) error {
 	r := h.Result
 	out := historyObject{Verdict: r.Verdict, Consistency: r.Consistency, Spec: h.Spec.Name, Operations: r.Operations, Limit: r.Limit}
-	out.Initial = json.RawMessage(h.Initial)
+	out.Anomaly, out.Initial = anomalyJSON(r.Anomaly), json.RawMessage(h.Initial)
 	if c := r.Conflict; c != nil {
 		out.Instead = c.Instead
 		for k, o := range c.Operations {
@@ -200,6 +212,10 @@ func HistoryJSON(w io.Writer, h History) error {
 // to right. In grey it has the operation that the impossible answer comes from.
 func HistoryDOT(w io.Writer, h History) error {
 	p, c := &Printer{W: w}, h.Result.Conflict
+	if a := h.Result.Anomaly; a != nil {
+		p.anomalyDOT(a)
+		return p.Err
+	}
 	operations, impossible := c.Operations, c.Impossible
 	if c.Source != nil {
 		operations, impossible = slices.Concat([]history.Operation{*c.Source}, operations), impossible+1
