@@ -23,8 +23,8 @@ const (
 var layers = []struct{ name, packages string }{
 	{"storage", "internal/codec internal/memory internal/hashtable internal/checkpoint internal/spool " +
 		"internal/stateset internal/parents"},
-	{"semantics", "internal/ltl internal/live internal/steps internal/reduction internal/machine"},
-	{"language", "spec spec/* catalog invariants quorum picture"},
+	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine"},
+	{"language", "spec spec/* catalog invariants quorum"},
 	{"models", "models models/* docs/proofs"},
 	{"search", "explorer induct history"},
 	{"analysis", "behaviour follow forecast proof simnet trace lab lab/*"},
