@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -27,7 +28,7 @@ func (d *document) counterexample(ctx context.Context) {
 	if left := d.run.Divergences[v]; left != nil {
 		faulty = left.At
 	}
-	title, blocks := "What went wrong", []doc.Block{sentence("%s", strings.Join(d.story(faulty), " "))}
+	title, blocks := "What went wrong", []doc.Block{doc.Bullets(d.story(faulty))}
 	if v.Kind == explorer.Reached {
 		title = "Witness"
 	}
@@ -40,6 +41,8 @@ func (d *document) counterexample(ctx context.Context) {
 	}
 	if !d.subject.Short && faulty >= 0 {
 		d.add("broken", "Where the proof breaks", d.brokenStep()...)
+		last := &d.Sections[len(d.Sections)-1]
+		last.Attached = last.ID == "broken" // it is read beside the states
 	}
 	blocks = d.verdict()
 	for _, other := range d.run.Result.Behaviours() {
@@ -103,7 +106,7 @@ func (d *document) story(faulty int) (sentences []string) {
 	v, bug := d.violation, d.bug()
 	say := func(format string, args ...any) { sentences = append(sentences, period(fmt.Sprintf(format, args...))) }
 	if v.Claim != "" && v.Claim != v.Message {
-		say("%s states: %s", v.Property, v.Claim)
+		say("%s", definition(v.Property, v.Claim))
 	}
 	if before := leadUp(v.Trace, 1, faulty); before != "" {
 		say("Before the fault, %s", before)
@@ -113,7 +116,7 @@ func (d *document) story(faulty int) (sentences []string) {
 	}
 	switch {
 	case bug.Rule != "" && faulty >= 0:
-		say("The injected bug (%s) breaks this rule: %s", bug.Doc, bug.Rule)
+		say("This is the injected bug (%s), and it breaks the rule “%s”", bug.Doc, bug.Rule)
 	case bug.Name != "":
 		say("Injected bug: %s", cmp.Or(bug.Doc, bug.Name))
 	}
@@ -136,25 +139,35 @@ func (d *document) story(faulty int) (sentences []string) {
 	return sentences
 }
 
-// leadUp tells the three most telling steps of trace[from:to], in order: later steps rank above earlier ones, and
-// those that show in the state pictures above those that do not.
+// citation matches a source at the start of a property's description, as in "Figure 3: at most one leader".
+var citation = regexp.MustCompile(`^((?i:figure|section|theorem|lemma|definition)s? [^:]{1,30}): (.+)`)
+
+// definition says what a property states.
+func definition(property, claim string) string {
+	if m := citation.FindStringSubmatch(claim); m != nil {
+		property, claim = property+" ("+m[1]+")", m[2]
+	}
+	return property + " states: " + period(claim)
+}
+
+// leadUp tells up to four steps of trace[from:to], in order. It prefers the step that ends the run, the last one that
+// shows in the state pictures, others that show there, and later steps to earlier ones.
 func leadUp(trace []explorer.Step, from, to int) string {
 	var steps []int
+	ranks, lastVisible := map[int]int{}, 0
 	for k := from; k < to; k++ {
-		if !trace[k].Bookkeeping {
-			steps = append(steps, k)
+		if trace[k].Bookkeeping {
+			continue
+		}
+		steps, ranks[k] = append(steps, k), visibility(trace[k-1].Picture, trace[k].Picture)
+		if ranks[k] > 0 {
+			lastVisible = k
 		}
 	}
-	rank := func(k int) int {
-		if k == steps[len(steps)-1] && to == len(trace) {
-			return 4 // it ends the run
-		}
-		return visibility(trace[k-1].Picture, trace[k].Picture)
-	}
-	ranked := slices.Clone(steps)
-	slices.SortFunc(ranked, func(a, b int) int { return cmp.Or(rank(b)-rank(a), b-a) })
+	ranks[lastVisible], ranks[len(trace)-1] = 3, 4
+	slices.SortFunc(steps, func(a, b int) int { return cmp.Or(ranks[b]-ranks[a], b-a) })
 	var parts []string
-	for _, k := range slices.Sorted(slices.Values(ranked[:min(3, len(ranked))])) {
+	for _, k := range slices.Sorted(slices.Values(steps[:min(4, len(steps))])) {
 		parts = append(parts, fmt.Sprintf("%s (step %d)", told(trace, k), k))
 	}
 	if last := len(parts) - 1; last > 0 {

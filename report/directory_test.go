@@ -32,6 +32,7 @@ func writeReport(t *testing.T, dir string) error {
 func TestWriteKeepsOtherFiles(t *testing.T) {
 	for _, name := range []string{
 		"report.tex", "report.md", "index.html", "explore.html", "evidence.json", "figures/trace.svg",
+		"report.pdf", "figures/states-2.png",
 	} {
 		dir := t.TempDir()
 		path := put(dir, name, []byte("mine"))

@@ -35,8 +35,8 @@ func SaveLab(dir string, l render.Lab) ([]string, error) {
 	d.Subtitle = fmt.Sprintf("Package %s with %s", l.Package, display.Count(uint64(f.Servers), "server"))
 	var blocks []doc.Block
 	if found := f.Verdict.Violations; len(found) > 0 {
-		blocks = append(blocks, sentence("%s states: %s In state %d, %s",
-			found[0].Name, period(found[0].Rule), len(story.Trace)-1, period(found[0].Text)))
+		blocks = append(blocks, sentence("%s In state %d, %s",
+			definition(found[0].Name, found[0].Rule), len(story.Trace)-1, period(found[0].Text)))
 	}
 	if found := f.Verdict.Departures; len(found) > 0 {
 		label := "Faulty step:"

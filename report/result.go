@@ -71,7 +71,7 @@ func (d *document) generality() []doc.Block {
 	if d.subject.Proof == nil {
 		return []doc.Block{sentence("%s Its machine checks were not run for this report.", text)}
 	}
-	return []doc.Block{sentence("%s Machine checks of its steps: %s", text, d.proofVerdict())}
+	return []doc.Block{sentence("%s Its machine checks, on finite instances, report: %s", text, d.proofVerdict())}
 }
 
 // properties lists what the properties that hold state.
@@ -83,7 +83,7 @@ func (d *document) properties() []doc.Block {
 	var list doc.List
 	for _, p := range m.Properties {
 		if p.Doc != "" && slices.Contains(display.Held(d.run), p.Name) {
-			list.Items = append(list.Items, []doc.Block{labelled(p.Name+":", period(p.Doc))})
+			list.Items = append(list.Items, []doc.Block{sentence("%s", definition(p.Name, p.Doc))})
 		}
 	}
 	if list.Items == nil {

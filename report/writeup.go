@@ -138,13 +138,16 @@ func (d *document) brokenStep() []doc.Block {
 		quote, label = slices.Insert(quote, 1, context...), s.Name+"."
 	}
 	quote = append(quote, stepBlocks(s, label, func(*proof.Step) doc.Text { return nil })...)
-	return slices.Concat(
-		[]doc.Block{
-			sentence("The written proof of the correct protocol relies on %s, which this bug breaks:", s.Path()),
-			doc.Quote{Blocks: quote},
-		},
-		prefixed(doc.Styled(doc.Bold, "With the bug."), doc.Parse(broken.Why)),
-	)
+	// Later paragraphs of the explanation may describe another counterexample than the one in this report.
+	why := doc.Parse(broken.Why)
+	blocks := []doc.Block{
+		sentence("The written proof of the correct protocol relies on %s, which this bug breaks:", s.Path()),
+		doc.Quote{Blocks: quote},
+	}
+	if len(why) > 0 {
+		blocks = append(blocks, prefixed(doc.Styled(doc.Bold, "With the bug."), why[:1])...)
+	}
+	return blocks
 }
 
 // proofVerdict says in a sentence what the machine checks found.

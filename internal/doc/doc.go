@@ -26,6 +26,8 @@ type Section struct {
 	Blocks    []Block
 	// Detail marks reference material. The HTML page collapses it, and the PDF omits it.
 	Detail bool
+	// Attached keeps the start of the section on the same page as the end of the preceding one.
+	Attached bool
 }
 
 // Block is one of Heading, Paragraph, List, Quote, Code, Table and *Figure.

@@ -39,6 +39,7 @@ func (col column) document(d *doc.Document) []row {
 	}
 	for _, s := range d.Sections {
 		if !s.Detail {
+			rows[len(rows)-1].keep = rows[len(rows)-1].keep || s.Attached
 			rows = append(rows, col.heading(doc.Heading{Text: doc.Plain(s.Title)})...)
 			rows = append(rows, col.blocks(s.Blocks, 0.5)...)
 		}
@@ -63,7 +64,7 @@ func (col column) blocks(blocks []doc.Block, gap float64) (rows []row) {
 		case doc.List:
 			next = col.list(b)
 		case doc.Quote:
-			next = col.shaded(col.inset().blocks(b.Blocks, 0.35))
+			next = col.quote(b)
 		case doc.Code:
 			next = col.shaded(col.inset().code(b))
 		case doc.Table:
@@ -202,6 +203,16 @@ func (col column) shaded(rows []row) []row {
 	// The extra height hides the seams that viewers show between adjacent rectangles.
 	backdrop(rows, func(c *canvas, y, height float64) { c.fill(col.x, y, col.width, height+0.5, pale) })
 	return rows
+}
+
+// quote lays out a quotation, on one page if it is short.
+func (col column) quote(q doc.Quote) []row {
+	const short = 15 // lines
+	rows := col.inset().blocks(q.Blocks, 0.35)
+	if len(rows) <= short {
+		kept(rows)
+	}
+	return col.shaded(rows)
 }
 
 func (col column) code(code doc.Code) (rows []row) {

@@ -1,0 +1,90 @@
+package report_test
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/models/raft"
+	"github.com/mcheck/mcheck/models/twopc"
+	"github.com/mcheck/mcheck/report"
+)
+
+// saved checks a model, writes its report, and returns the files that Save lists, by name.
+func saved(t *testing.T, s report.Subject, values map[string]int, bug string) map[string][]byte {
+	t.Helper()
+	s.Constants = must(s.Entry.Constants(values, bug))
+	result := must(search(t.Context(), s.Entry, s.Constants, explorer.CheckOptions{}))
+	files := map[string][]byte{}
+	for _, path := range must(report.Save(t.Context(), t.TempDir(), s, result)) {
+		files[filepath.Base(path)] = must(os.ReadFile(path))
+	}
+	return files
+}
+
+func pageCount(pdf []byte) int { return bytes.Count(pdf, []byte("<</Type /Page\n")) }
+
+// wantInTextFormats checks that HTML, Markdown and LaTeX all contain the texts, or that none does.
+func wantInTextFormats(t *testing.T, files map[string][]byte, present bool, texts ...string) {
+	t.Helper()
+	for _, name := range []string{"index.html", "report.md", "report.tex"} {
+		for _, text := range texts {
+			if bytes.Contains(files[name], []byte(text)) != present {
+				t.Errorf("%s contains %q: %v; want %v", name, text, !present, present)
+			}
+		}
+	}
+}
+
+func TestViolationReport(t *testing.T) {
+	slowtest.Skip(t)
+	s := report.Subject{Entry: &raft.Protocol, Title: "Homework 3", Author: "A. Student"}
+	files := saved(t, s, nil, raft.DoubleVote)
+	if n := pageCount(files["report.pdf"]); n < 1 || n > 2 {
+		t.Errorf("the PDF has %d pages; want 1 or 2", n)
+	}
+	revealing := []string{"double-vote", "The faulty step is step 5", "Lemma 2 (Votes)", "votedFor is null or candidateId"}
+	wantInTextFormats(t, files, true, append(revealing, "Homework 3", "A. Student")...)
+	if again := saved(t, s, nil, raft.DoubleVote); !bytes.Equal(files["report.pdf"], again["report.pdf"]) {
+		t.Error("the same run gives two different PDFs")
+	}
+	s.Blind = true
+	wantInTextFormats(t, saved(t, s, nil, raft.DoubleVote), false, append(revealing, "Why the rule exists")...)
+}
+
+func TestReportOfProof(t *testing.T) {
+	slowtest.Skip(t)
+	small := map[string]int{"rms": 1}
+	files := saved(t, report.Subject{Entry: &twopc.Protocol}, small, "")
+	wantInTextFormats(t, files, true, "A typical run", "Proof sketch", "Theorem 2", "[argued only]", "were not run")
+	wantInTextFormats(t, files, false, "CHECKED:", "machine-checked on I") // this report ran no check
+
+	files = saved(t, report.Subject{Entry: &twopc.Protocol, Short: true}, small, "")
+	wantInTextFormats(t, files, true, "HOLDS", "Proof sketch")
+	if n := pageCount(files["report.pdf"]); n != 1 {
+		t.Errorf("the short PDF has %d pages; want 1", n)
+	}
+
+	unproved := twopc.Protocol
+	unproved.Proof = nil
+	wantInTextFormats(t, saved(t, report.Subject{Entry: &unproved}, small, ""), true, "has no written proof")
+}
+
+// An earlier report does not make every file beside it ours: its author may have compiled report.tex.
+func TestForeignFileBesideReport(t *testing.T) {
+	for _, name := range []string{"report.pdf", "figures/states.svg"} {
+		dir := t.TempDir()
+		must(0, writeReport(t, dir))
+		path := put(dir, name, []byte("%PDF-1.5 mine\n%%EOF"))
+		if err := writeReport(t, dir); err == nil || !strings.Contains(err.Error(), path) {
+			t.Errorf("%s: error %v; want one that names the file", name, err)
+		}
+		if !bytes.Contains(must(os.ReadFile(path)), []byte("mine")) {
+			t.Errorf("%s was overwritten", name)
+		}
+	}
+}
