@@ -77,7 +77,7 @@ func (s *Subject) run(result *explorer.Result) (render.Run, error) {
 	err := run.Blame(s.Entry, s.Constants)
 	if s.Blind {
 		shown.Ledger.Notes = nil // they name the bug
-		run.Bug, run.Breaks = "", ""
+		run.Bug, run.Breaks, run.Why = "", "", ""
 	}
 	return run, err
 }

@@ -28,7 +28,7 @@ func (col column) figure(f *doc.Figure) []row {
 		return caption
 	}
 	height := d.Height * min(1, col.width/d.Width, MaxFigureHeight/d.Height)
-	drawing := row{height: height, least: min(height, shrinkTo*d.Height), keep: true}
+	drawing := row{height: height, least: shrinkTo * height, keep: true}
 	drawing.draw = func(c *canvas, y, height float64) {
 		scale := height / d.Height
 		at := placement{c, col.x + (col.width-scale*d.Width)/2, y, scale}

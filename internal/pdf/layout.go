@@ -15,6 +15,8 @@ type row struct {
 	keep  bool  // the next row belongs on the same page
 	head  []row // repeated if the row starts a page
 	draw  func(c *canvas, y, height float64)
+	// attached puts the row on the same page as the one before it, if a page can hold all that belongs to both.
+	attached bool
 	// behind draws backgrounds and rules, which also cover the space above the row.
 	behind []func(c *canvas, y, height float64)
 }
@@ -39,8 +41,9 @@ func (col column) document(d *doc.Document) []row {
 	}
 	for _, s := range d.Sections {
 		if !s.Detail {
-			rows[len(rows)-1].keep = rows[len(rows)-1].keep || s.Attached
-			rows = append(rows, col.heading(doc.Heading{Text: doc.Plain(s.Title)})...)
+			title := col.heading(doc.Heading{Text: doc.Plain(s.Title)})
+			title[0].attached = s.Attached
+			rows = append(rows, title...)
 			rows = append(rows, col.blocks(s.Blocks, 0.5)...)
 		}
 	}

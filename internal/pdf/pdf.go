@@ -86,13 +86,9 @@ func paginate(rows []row) [][]placed {
 		}
 	}
 	for len(rows) > 0 {
-		n := 1
-		for n < len(rows) && rows[n-1].keep {
-			n++
-		}
-		group := slices.Clone(rows[:n])
-		rows = rows[n:]
-		if !fit(group, textHeight-used) && fit(slices.Clone(group), textHeight) && used > 0 {
+		group := slices.Clone(rows[:together(rows)])
+		rows = rows[len(group):]
+		if !fit(group, textHeight-used) && used > 0 {
 			turn(group[0])
 			fit(group, textHeight-used)
 		}
@@ -104,6 +100,20 @@ func paginate(rows []row) [][]placed {
 		}
 	}
 	return pages
+}
+
+// together returns how many of the first rows belong on one page.
+func together(rows []row) int {
+	n := 1
+	for n < len(rows) && rows[n-1].keep {
+		n++
+	}
+	if n < len(rows) && rows[n].attached {
+		if both := n + together(rows[n:]); fit(slices.Clone(rows[:both]), textHeight) {
+			return both
+		}
+	}
+	return n
 }
 
 // fit reports whether rows fit a height, and shrinks their figures if that is what it takes.
