@@ -139,13 +139,13 @@ func (p *sheet) placeLabel(s segment, all []segment) (text block, box Rect, ok b
 		for step := 2; step <= 18; step++ {
 			t := float64(step) / 20
 			at := between(s.start, s.end, t)
-			for _, side := range []float64{0, -1, 1} {
+			for _, side := range []float64{0, -1, 1, -1.6, 1.6} {
 				r := Rect{X: at.X - b.width/2 - 1, Y: at.Y - b.height/2 + side*(b.height/2+1), W: b.width + 2, H: b.height}
 				if r.X < 0 || r.X+r.W > p.numberLeft || r.Y < p.top || r.Y+r.H > p.bottom ||
 					slices.ContainsFunc(p.taken, r.Overlaps) {
 					continue
 				}
-				cost := 1.5*float64(rank) + 2*math.Abs(t-0.6) + 1.2*math.Abs(side) + p.hidden(r, s, all)
+				cost := 1.2*float64(rank) + 2*math.Abs(t-0.6) + 0.9*math.Abs(side) + p.hidden(r, s, all)
 				if cost < best {
 					best, text, box, ok = cost, b, r, true
 				}
@@ -155,8 +155,14 @@ func (p *sheet) placeLabel(s segment, all []segment) (text block, box Rect, ok b
 	return text, box, ok
 }
 
-// hidden weighs the lines that a label of arrow s would cover.
+// hidden weighs the lines that a label of arrow s would cover, including s itself.
 func (p *sheet) hidden(r Rect, s segment, all []segment) (cost float64) {
+	const samples = 20
+	for k := range samples {
+		if r.crossedBy(between(s.start, s.end, float64(k)/samples), between(s.start, s.end, float64(k+1)/samples)) {
+			cost += 5.0 / samples
+		}
+	}
 	for _, o := range all {
 		if o == s || !r.crossedBy(o.start, o.end) {
 			continue

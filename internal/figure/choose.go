@@ -17,11 +17,16 @@ type fact struct {
 	weight float64
 }
 
-// facts lists what the picture of state k shows. Data in cells counts most, then failures, roles and badges.
+// facts lists what the picture of state k shows. Data in cells counts most, then failures, a leading role,
+// other roles and badges.
 func (s *story) facts(k int) map[fact]bool {
 	all := map[fact]bool{}
 	for _, row := range s.pictures[k].Rows {
-		all[fact{row.Name, -1, row.Role, 0, 1}] = true
+		role := fact{row.Name, -1, row.Role, 0, 1}
+		if s.palette.colors[row.Role] == usualRoles["leader"] {
+			role.weight = 2.5
+		}
+		all[role] = true
 		if row.Down {
 			all[fact{row.Name, -1, "", 0, 3}] = true
 		}

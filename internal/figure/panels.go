@@ -21,17 +21,17 @@ func Panels(v *explorer.Behaviour, o Options) []Figure {
 	p := newStrip(s, s.choose())
 	blank := Figure{Width: s.Width, Height: margin, Title: strings.TrimSpace("Selected states. " + s.Rename(s.Ending))}
 	parts := []Figure{blank}
-	legend := p.legend(&Figure{}, 0)
+	footer := p.footer(&Figure{}, 0)
 	for first := 0; first < len(p.states); first += p.across {
 		f := &parts[len(parts)-1]
-		if s.MaxHeight > 0 && first > 0 && p.drawLine(&Figure{}, first, f.Height)+legend+margin > s.MaxHeight {
+		if s.MaxHeight > 0 && first > 0 && p.drawLine(&Figure{}, first, f.Height)+footer+margin > s.MaxHeight {
 			parts = append(parts, blank)
 			f = &parts[len(parts)-1]
 		}
 		f.Height = p.drawLine(f, first, f.Height) + margin
 	}
 	f := &parts[len(parts)-1]
-	f.Height += p.legend(f, f.Height-margin)
+	f.Height += p.footer(f, f.Height-margin)
 	return parts
 }
 
@@ -154,7 +154,9 @@ func (p *strip) caption(i int) block {
 	if k == p.loop {
 		b.append(style{size, true, violet}, "The loop starts here", width)
 	}
-	p.remarks(&b, k, size, width)
+	if p.faulty(k) {
+		b.append(style{size, true, brown}, "Faulty step", width)
+	}
 	return b
 }
 
@@ -294,6 +296,17 @@ func (p *strip) notes(i int, row picture.Row, width float64) (b block) {
 func tint(c Color) Color {
 	lighten := func(v uint8) uint8 { return v + (255-v)/3 }
 	return Color{R: lighten(c.R), G: lighten(c.G), B: lighten(c.B), A: 255}
+}
+
+// footer says what the last panel shows, adds the legend, and returns their height.
+func (p *strip) footer(f *Figure, y float64) float64 {
+	var ending block
+	if color, _, _ := p.highlight(p.last()); !p.Unfinished {
+		text := fmt.Sprintf("(%c) %s", 'a'+len(p.states)-1, p.Rename(p.Ending))
+		ending = style{bodySize, true, color}.wrap(text, p.Width-2*margin-2)
+	}
+	f.write(ending, margin+1, y)
+	return ending.height + p.legend(f, y+ending.height)
 }
 
 // legend explains marked cells, if there are any, and returns its height.

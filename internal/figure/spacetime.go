@@ -78,7 +78,48 @@ func newDiagram(s *story) *diagram {
 			d.addRow(-1, style{bodySize, true, violet}.wrap(text, d.textWidth()))
 		}
 	}
+	d.placeRows()
 	return d
+}
+
+// placeRows gives the arrows room. A short diagram gets taller rows, and a row is moved if an arrow that only
+// crosses a lifeline would pass through its step, and so seem to end there.
+func (d *diagram) placeRows() {
+	const tallRow, comfortable, nudge, maxNudges = 28.0, 480.0, 4.0, 4
+	least := max(rowHeight, min(tallRow, comfortable/float64(len(d.rows))))
+	for k := range d.rows {
+		if len(d.arrows) > 0 && d.rows[k].step >= 0 {
+			d.rows[k].height = max(d.rows[k].height, least)
+		}
+	}
+	d.stackRows()
+	for k := range d.rows {
+		for n := 0; n < maxNudges && d.grazed(k); n++ {
+			d.rows[k-1].height += nudge
+			d.stackRows()
+		}
+	}
+}
+
+func (d *diagram) stackRows() {
+	for k := 1; k < len(d.rows); k++ {
+		d.rows[k].top = d.rows[k-1].bottom()
+	}
+}
+
+// grazed reports whether an arrow between other rows passes through the mark of row k.
+func (d *diagram) grazed(k int) bool {
+	if d.rows[k].step < 0 {
+		return false
+	}
+	const clear = dotRadius + 2
+	lane := laneOf(d.lanes, d.steps[d.rows[k].step].Node)
+	mark := Rect{X: d.x(lane) - clear, Y: d.rows[k].middle() - clear, W: 2 * clear, H: 2 * clear}
+	return slices.ContainsFunc(d.arrows, func(a arrow) bool {
+		first, last := d.rowOf[a.sent], d.rowOf[a.received]
+		return first < k && k < last && lane != a.from && lane != a.to &&
+			mark.crossedBy(Point{d.x(a.from), d.rows[first].middle()}, Point{d.x(a.to), d.rows[last].middle()})
+	})
 }
 
 func (d *diagram) x(lane int) float64 { return d.left + float64(lane)*d.gap }
@@ -140,19 +181,17 @@ func (d *diagram) describe(k int) block {
 		}
 		b.append(style{smallSize, false, grey}, d.Rename(strings.ReplaceAll(detail, " -> ", " → ")), width)
 	}
-	d.remarks(&b, k, bodySize, width)
+	if d.faulty(k) {
+		b.append(style{bodySize, true, brown}, "Faulty step: the correct protocol differs here", width)
+	}
+	if color, _, _ := d.highlight(k); d.final(k) {
+		b.append(style{bodySize, true, color}, d.Rename(d.Ending), width)
+	}
 	return b
 }
 
 func (d *diagram) addRow(step int, text block) {
-	r := row{step: step, text: text, height: text.height + 5}
-	if len(d.arrows) > 0 && step >= 0 {
-		r.height = max(r.height, rowHeight)
-	}
-	if len(d.rows) > 0 {
-		r.top = d.rows[len(d.rows)-1].bottom()
-	}
-	d.rows = append(d.rows, r)
+	d.rows = append(d.rows, row{step: step, text: text, height: text.height + 5})
 }
 
 // sheet is one part of a diagram while it is drawn.
@@ -217,7 +256,7 @@ func (p *sheet) drawRow(k int) {
 	f.write(r.text, p.column, y-r.text.height/2)
 }
 
-// stateAfter returns the last state before the next row, which includes the effects of folded steps.
+// stateAfter returns the state that holds below row k.
 func (d *diagram) stateAfter(k int) int {
 	if k < 0 {
 		return 0

@@ -113,17 +113,6 @@ func (s *story) highlight(k int) (text, back Color, ok bool) {
 	return ink, Color{}, false
 }
 
-// remarks adds to b what makes step k stand out.
-func (s *story) remarks(b *block, k int, size, width float64) {
-	if s.faulty(k) {
-		b.append(style{size, true, brown}, "Faulty step: the correct protocol differs here", width)
-	}
-	if s.final(k) {
-		text, _, _ := s.highlight(k)
-		b.append(style{size, true, text}, s.Rename(s.Ending), width)
-	}
-}
-
 // Sentence describes step k of a trace: by the model's sentence, or else by the step's label.
 func Sentence(trace []explorer.Step, k int) string {
 	step := &trace[k]
