@@ -36,6 +36,10 @@ func (p *sheet) drawArrows() (drawn []segment) {
 		if p.faulty(a.received) && a.fate == delivered {
 			s.color = brown
 		}
+		if a.sent > 0 && a.fate != forged && first >= p.first && laneOf(p.lanes, p.steps[a.sent].Node) != a.from {
+			p.Figure.add(Circle{s.start, dotRadius - 1, ink, Color{}, 0}) // the step is not the sender's own
+			p.taken = append(p.taken, Rect{X: s.start.X - 4, Y: s.start.Y - 4, W: 8, H: 8})
+		}
 		whole := s
 		if s.start.Y < p.top {
 			s.start = between(whole.start, whole.end, (p.top-whole.start.Y)/(whole.end.Y-whole.start.Y))
@@ -136,6 +140,10 @@ func (p *sheet) labels(s segment) []block {
 func (p *sheet) placeLabel(s segment, all []segment) (text block, box Rect, ok bool) {
 	best := math.Inf(1)
 	for rank, b := range p.labels(s) {
+		worse := 1.2 * float64(rank)
+		if rank > 0 && len(b.lines) > 1 { // the type is broken
+			worse += 2
+		}
 		for step := 2; step <= 18; step++ {
 			t := float64(step) / 20
 			at := between(s.start, s.end, t)
@@ -145,7 +153,7 @@ func (p *sheet) placeLabel(s segment, all []segment) (text block, box Rect, ok b
 					slices.ContainsFunc(p.taken, r.Overlaps) {
 					continue
 				}
-				cost := 1.2*float64(rank) + 2*math.Abs(t-0.6) + 0.9*math.Abs(side) + p.hidden(r, s, all)
+				cost := worse + 2*math.Abs(t-0.6) + 0.9*math.Abs(side) + p.hidden(r, s, all)
 				if cost < best {
 					best, text, box, ok = cost, b, r, true
 				}

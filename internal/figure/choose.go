@@ -23,7 +23,7 @@ func (s *story) facts(k int) map[fact]bool {
 	all := map[fact]bool{}
 	for _, row := range s.pictures[k].Rows {
 		role := fact{row.Name, -1, row.Role, 0, 1}
-		if s.palette.colors[row.Role] == usualRoles["leader"] {
+		if usualRoles[row.Role] == usualRoles["leader"] {
 			role.weight = 2.5
 		}
 		all[role] = true

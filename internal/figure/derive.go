@@ -101,7 +101,7 @@ func derive(parts []variable, nodes []string, state machine.Value, shown func(va
 		return &p.Rows[k]
 	}
 	for _, v := range parts {
-		if v.owner == "" || !shown(v) && !slices.Contains(nodes, v.owner) {
+		if v.owner == "" || !shown(v) && !slices.Contains(nodes, v.owner) && !named(roleNames, v.name) {
 			continue
 		}
 		row := rowOf(v.owner)

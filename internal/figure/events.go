@@ -53,7 +53,7 @@ func (s *story) neighbour(k, direction int) int {
 
 // interrupted reports whether the node that takes step k crashes or restarts in it.
 func (s *story) interrupted(k int) bool {
-	event := s.event(k)
+	event := s.steps[k].Event
 	return event == spec.Crash || event == spec.Restart
 }
 
@@ -88,7 +88,7 @@ func (s *story) arrows(messages []*behaviour.Message, host []int, lanes []string
 			all = append(all, a)
 		}
 		for _, k := range m.Received {
-			if s.event(k) == spec.Loss {
+			if s.steps[k].Event == spec.Loss {
 				continue
 			}
 			if a.received = host[k]; m.Unsent {
@@ -107,7 +107,7 @@ func (s *story) fateOf(m *behaviour.Message) fate {
 	switch {
 	case m.Unsent:
 		return forged
-	case slices.ContainsFunc(m.Received, func(k int) bool { return s.event(k) != spec.Loss }):
+	case slices.ContainsFunc(m.Received, func(k int) bool { return s.steps[k].Event != spec.Loss }):
 		return delivered
 	case len(m.Received) == 0 && (m.Later(s.steps, s.loop) || slices.ContainsFunc(s.steps[s.last()].InFlight, inNetwork)):
 		return pending
@@ -120,7 +120,8 @@ func laneOf(lanes []string, node string) int {
 }
 
 // lanes names the lifelines: the nodes that act or communicate, and those in the model's picture, in its order.
-func (s *story) lanes() []string {
+// The environment has one only if it takes part in a message, or if there is no node.
+func (s *story) lanes(messages []*behaviour.Message) []string {
 	var lanes []string
 	add := func(name string) {
 		if name != "" && !slices.Contains(lanes, name) {
@@ -138,8 +139,13 @@ func (s *story) lanes() []string {
 			add(row.Name)
 		}
 	}
+	anonymous := slices.ContainsFunc(messages, func(m *behaviour.Message) bool {
+		return m.From == "" || m.From == behaviour.Elsewhere || m.To == behaviour.Elsewhere
+	})
 	for _, name := range active {
-		add(name)
+		if name != behaviour.Elsewhere || anonymous {
+			add(name)
+		}
 	}
 	if len(lanes) == 0 {
 		add(behaviour.Elsewhere)

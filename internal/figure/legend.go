@@ -54,11 +54,15 @@ func (d *diagram) legend(f *Figure, y float64) float64 {
 	if crash {
 		keys = append(keys, key{"crash or restart", bolt})
 	}
+	origin := "sent by a Byzantine node"
+	if slices.ContainsFunc(d.arrows, func(a arrow) bool { return a.fate == forged && !d.everFaulty(d.lanes[a.from]) }) {
+		origin = "received, but sent in no step"
+	}
 	for _, kind := range []struct {
 		fate  fate
 		text  string
 		color Color
-	}{{forged, "received, but sent in no step", red}, {lost, "lost", grey}, {pending, "not delivered", grey}} {
+	}{{forged, origin, red}, {lost, "lost", grey}, {pending, "not yet received", grey}} {
 		if slices.ContainsFunc(d.arrows, func(a arrow) bool { return a.fate == kind.fate }) {
 			keys = append(keys, key{kind.text, func(at Point) []Shape {
 				from, to := ends(at)

@@ -30,7 +30,7 @@ func counterexample(t *testing.T, e *catalog.Entry, bug catalog.Bug, from ...str
 		options.Properties = []string{bug.Violates}
 	}
 	if from != nil {
-		options.From = from
+		options.From, options.MaxStates, options.NoReduction = from, 0, false
 	}
 	result, err := explorer.Check(t.Context(), model, options)
 	if err != nil {
@@ -50,12 +50,17 @@ func counterexample(t *testing.T, e *catalog.Entry, bug catalog.Bug, from ...str
 	return all[0], Options{}
 }
 
-// TestModels checks the geometry of the figures of every bug that a small search finds. If FIGURES names a
-// directory, it writes them there as PNG.
+var mainModels = []string{"raft", "paxos", "twopc", "pbft", "crdt"}
+
+// TestModels checks the geometry of the figures of each model's first bugs, or with MCHECK_FULL of all, if a small
+// search finds them. If FIGURES names a directory, it writes them there as PNG.
 func TestModels(t *testing.T) {
 	slowtest.Skip(t)
 	for _, e := range models.All() {
-		for _, bug := range e.Bugs {
+		for k, bug := range e.Bugs {
+			if os.Getenv("MCHECK_FULL") == "" && (k > 2 || k > 0 && !slices.Contains(mainModels, e.Name)) {
+				break
+			}
 			t.Run(e.Name+"/"+bug.Name, func(t *testing.T) {
 				v, o := counterexample(t, &e, bug)
 				if v == nil {

@@ -37,7 +37,8 @@ var roleColors = []Color{
 // usualRoles gives the roles that many protocols share the same colour in every figure.
 var usualRoles = map[string]Color{
 	"leader": roleColors[0], "primary": roleColors[0], "coordinator": roleColors[0],
-	"candidate": roleColors[1], "follower": silver, "backup": silver,
+	"candidate": roleColors[1], "follower": silver, "backup": silver, "working": silver, "idle": silver,
+	"prepared": roleColors[1], "committed": roleColors[2], "aborted": roleColors[4],
 }
 
 // palette colours the roles of a behaviour.

@@ -99,6 +99,9 @@ func newStrip(s *story, states []int) *strip {
 	if len(p.columns) == 0 {
 		need = max(need, p.nameWidth+3+min(max(notes/3, 52), 150)+2*padding)
 	}
+	if s.derived { // its notes are on separate lines, and may wrap
+		need = min(need, 150)
+	}
 	room := s.Width - 2*margin + panelGap
 	fit := max(1, int(room/(need+panelGap)))
 	lines := math.Ceil(float64(len(states)) / float64(fit))

@@ -63,8 +63,8 @@ func (r row) bottom() float64 { return r.top + r.height }
 func (r row) middle() float64 { return r.top + r.height/2 }
 
 func newDiagram(s *story) *diagram {
-	d := &diagram{story: s, lanes: s.lanes(), rowOf: map[int]int{}}
 	messages := behaviour.Messages(s.steps)
+	d := &diagram{story: s, lanes: s.lanes(messages), rowOf: map[int]int{}}
 	host := s.fold(messages)
 	d.arrows = s.arrows(messages, host, d.lanes)
 	d.placeColumns()
@@ -117,7 +117,7 @@ func (d *diagram) grazed(k int) bool {
 	mark := Rect{X: d.x(lane) - clear, Y: d.rows[k].middle() - clear, W: 2 * clear, H: 2 * clear}
 	return slices.ContainsFunc(d.arrows, func(a arrow) bool {
 		first, last := d.rowOf[a.sent], d.rowOf[a.received]
-		return first < k && k < last && lane != a.from && lane != a.to &&
+		return first < k && k < last && lane >= 0 && lane != a.from && lane != a.to &&
 			mark.crossedBy(Point{d.x(a.from), d.rows[first].middle()}, Point{d.x(a.to), d.rows[last].middle()})
 	})
 }
@@ -322,7 +322,7 @@ func (p *sheet) drawEvent(r row) {
 			color, _, ok := p.highlight(r.step)
 			if ok {
 				p.Figure.add(Circle{at, dotRadius + 2.5, white, color, 1.2})
-			} else if p.event(r.step) == spec.Fault {
+			} else if p.steps[r.step].Event == spec.Fault {
 				color = red
 			}
 			p.Figure.add(Circle{at, dotRadius, color, white, 0.6})

@@ -9,7 +9,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/picture"
-	"github.com/mcheck/mcheck/spec"
 )
 
 // Options adjust a figure. The zero value suits a counterexample on an A4 page.
@@ -52,7 +51,11 @@ func newStory(v *explorer.Behaviour, o Options) *story {
 		s.Rename = func(text string) string { return text }
 	}
 	if s.Ending == "" && !s.Unfinished {
-		s.Ending = strings.TrimSuffix(display.Headline(v)+": "+v.Message, ": ")
+		message := v.Message
+		if rest, ok := strings.CutPrefix(message, v.Property+" is "); ok {
+			message = "it is " + rest
+		}
+		s.Ending = strings.TrimSuffix(display.Headline(v)+": "+message, ": ")
 		if v.Lasso != nil {
 			s.Ending += "; " + display.Repeats(v)
 		}
@@ -124,6 +127,3 @@ func Sentence(trace []explorer.Step, k int) string {
 	}
 	return step.Label
 }
-
-// event returns the kind of environment step that step k is, if it is one.
-func (s *story) event(int) spec.EventKind { return "" }

@@ -2,6 +2,7 @@ package house
 
 import (
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -200,12 +201,25 @@ var pictures = map[string]string{
 	"twopc-no-fencing.svg":            "mcheck twopc --bug no-fencing --quiet --svg",
 }
 
+// figures are drawn with --picture space-time and --picture states, whose value ends the file's name.
+var figures = map[string]string{
+	"double-vote": "mcheck raft --bug double-vote",
+	"raft-figure8": "mcheck raft --bug commit-old-term --from models/raft/testdata/figure8c.txt " +
+		"--property LeaderCompleteness",
+}
+
 // TestPictures: the pictures in the documentation are what the commands beside them
 // draw.
 func TestPictures(t *testing.T) {
 	slowtest.Skip(t)
 	bin := programs(t)
-	for name, command := range pictures {
+	all := maps.Clone(pictures)
+	for name, command := range figures {
+		for _, kind := range []string{"space-time", "states"} {
+			all[name+"-"+kind+".svg"] = command + " --quiet --picture " + kind + " --svg"
+		}
+	}
+	for name, command := range all {
 		drawn := filepath.Join(t.TempDir(), "drawn.svg")
 		execute(t, bin, root, command+" "+drawn)
 		committed := filepath.Join(root, "docs", "img", name)
