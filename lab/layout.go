@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
-	"go/build"
+	gobuild "go/build"
 	"os"
 	"os/exec"
 	"path"
@@ -132,7 +132,7 @@ func (l *layout) load(dir string, tests bool) error {
 		return nil
 	}
 	l.seen[dir] = true
-	b, err := build.ImportDir(dir, 0)
+	b, err := gobuild.ImportDir(dir, 0)
 	if err != nil {
 		return err
 	}
@@ -173,7 +173,7 @@ func (l *layout) resolve(from, name string) string {
 	}
 	var candidates []string
 	switch {
-	case build.IsLocalImport(name):
+	case gobuild.IsLocalImport(name):
 		candidates = []string{filepath.Join(from, name)}
 	case hasGoFiles(filepath.Join(l.goroot, "src", name)):
 		return ""

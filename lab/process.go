@@ -23,7 +23,7 @@ import (
 type Program struct {
 	path, dir string
 	module    string            // the directory of the student's
-	work      string            // the working directory of the processes
+	work      string            // the path of the package in the copy of the module
 	labrpc    string            // the directory of that package
 	skip      map[string]string // why a test of the course cannot run, by its name
 	service   bool              // the target uses the Raft of another package
@@ -64,7 +64,15 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 		return err
 	}
 	c := exec.CommandContext(ctx, p.path, "-test.run=^TestMcheckLab$", "-test.v", "-test.timeout=0")
-	c.Dir, c.WaitDelay = p.work, time.Second
+	root, err := os.MkdirTemp(p.dir, "process-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(root) }()
+	if c.Dir, err = p.workDir(root); err != nil {
+		return err
+	}
+	c.WaitDelay = time.Second
 	c.Env = append(os.Environ(), task.Variable+"="+string(wish), "TMPDIR="+p.dir, "TMP="+p.dir, "GOMAXPROCS=1", "GORACE=halt_on_error=1",
 		"GODEBUG=asynctimerchan=0,randseednop=0,asyncpreemptoff=1,tracebacklabels=1")
 	output := &head{}

@@ -55,6 +55,8 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 			t.Text = "data race"
 		}
 		output = output[at[1]:]
+	} else if last := strings.TrimSpace(output); last != "" {
+		t.Text += fmt.Sprintf(" after printing %.200q", last[strings.LastIndex(last, "\n")+1:])
 	}
 	if !strings.HasPrefix(t.Text, "data race") { // whose report has two goroutines
 		begin := max(strings.Index(output, "\ngoroutine "), 0)
