@@ -60,6 +60,7 @@ type listedBug struct {
 	Violates string         `json:"violates"`
 	Exposed  map[string]any `json:"exposed"`
 
+	Why  string `json:"why,omitempty"`
 	with string // the constants that the property needs, if the defaults lack it
 }
 
@@ -175,7 +176,9 @@ func describe(e *catalog.Entry) listed {
 				exposed[p.Name] = p.Value(v)
 			}
 		}
-		l.Bugs = append(l.Bugs, listedBug{Name: b.Name, Doc: b.Doc, Rule: b.Rule, Violates: b.Violates, Exposed: exposed})
+		l.Bugs = append(l.Bugs, listedBug{
+			Name: b.Name, Doc: b.Doc, Rule: b.Rule, Why: b.Why, Violates: b.Violates, Exposed: exposed,
+		})
 	}
 	s := newSubject(e)
 	m, err := s.machine()
@@ -275,6 +278,9 @@ func (a *app) listText(l *listed) {
 			breaks += "; broken rule: " + b.Rule
 		}
 		_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines(breaks, helpWidth-8), "\n        "))
+		if b.Why != "" {
+			_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines("why: "+b.Why, helpWidth-8), "\n        "))
+		}
 	}
 	if l.Error != "" {
 		_, _ = fmt.Fprintf(a.out, "  error\n    %s\n", l.Error)
