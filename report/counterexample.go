@@ -32,14 +32,14 @@ func (d *document) counterexample(ctx context.Context) {
 	if v.Kind == explorer.Reached {
 		title = "Witness"
 	}
-	if why := d.bug().Why; why != "" && faulty >= 0 {
+	if why := d.bug().Why; why != "" && v.Kind != explorer.Reached {
 		blocks = append(blocks, labelled("Why the rule exists.", why))
 	}
 	d.add("why", title, append(blocks, d.spaceTime(v, figure.Blame(d.run, v), "The run, step by step.")...)...)
 	if !d.subject.Short {
 		d.add("states", "The states", d.panels(v, figure.Blame(d.run, v))...)
 	}
-	if !d.subject.Short && faulty >= 0 {
+	if !d.subject.Short && v.Kind != explorer.Reached {
 		d.add("broken", "Where the proof breaks", d.brokenStep()...)
 		last := &d.Sections[len(d.Sections)-1]
 		last.Attached = last.ID == "broken" // it is read beside the states
@@ -117,6 +117,8 @@ func (d *document) story(faulty int) (sentences []string) {
 	switch {
 	case bug.Rule != "" && faulty >= 0:
 		say("This is the injected bug (%s), and it breaks the rule “%s”", bug.Doc, bug.Rule)
+	case bug.Rule != "": // it changes no single step, but a quorum size or a fairness condition, for example
+		say("The injected bug (%s) breaks the rule “%s”", bug.Doc, bug.Rule)
 	case bug.Name != "":
 		say("Injected bug: %s", cmp.Or(bug.Doc, bug.Name))
 	}

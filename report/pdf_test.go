@@ -9,6 +9,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/models/pbft"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/report"
@@ -54,6 +55,13 @@ func TestViolationReport(t *testing.T) {
 	}
 	s.Blind = true
 	wantInTextFormats(t, saved(t, s, nil, raft.DoubleVote), false, append(revealing, "Why the rule exists")...)
+}
+
+// A smaller quorum changes no single step of this counterexample, but the report still explains the bug.
+func TestBugWithoutFaultyStep(t *testing.T) {
+	slowtest.Skip(t)
+	files := saved(t, report.Subject{Entry: &pbft.Protocol}, nil, "small-quorum")
+	wantInTextFormats(t, files, true, "breaks the rule", "Why the rule exists", "which this bug breaks")
 }
 
 func TestReportOfProof(t *testing.T) {

@@ -16,14 +16,14 @@ func Conclusion(run Run) string {
 	explored := " Explored: " + extent(r) + "."
 	switch r.Verdict {
 	case explorer.Holds:
-		visited := "HOLDS: mcheck visited every reachable state of " + run.Title()
+		searched := "HOLDS: mcheck searched " + run.Title()
 		switch names := held(l); {
 		case len(names) > 0 && l.Deadlock:
-			return visited + ", and found no deadlock and no violation of " + series(names, "or") + "." + explored
+			return searched + ", and found no deadlock and no violation of " + series(names, "or") + "." + explored
 		case len(names) > 0:
-			return visited + ", and found no violation of " + series(names, "or") + "." + explored
+			return searched + ", and found no violation of " + series(names, "or") + "." + explored
 		case l.Deadlock:
-			return visited + ", and found no deadlock. No property was checked." + explored
+			return searched + ", and found no deadlock. No property was checked." + explored
 		}
 		return "HOLDS, but no property was checked, so this proves nothing about " + run.Title() + "." + explored
 	case explorer.Violated:
