@@ -19,6 +19,16 @@ type Failure struct {
 	// Wants and Holds are where the two goroutines of a deadlock are, if there is one.
 	Wants, Holds []Frame
 
+	// Locked is where the holder acquired the lock. HolderSends says that it is blocked sending on a channel.
+	Locked      []Frame
+	HolderSends bool
+
+	// Trouble is the panic that ends Run, or nil.
+	Trouble *Trouble
+
+	// Quotes show the code behind the conclusion.
+	Quotes []Quote
+
 	// Again is how many of Times repetitions went wrong in the same way.
 	Again, Times int
 }
@@ -62,16 +72,26 @@ func (p *Program) Recorded(r task.Report) (*Failure, error) { return p.decode(&F
 func (p *Program) decode(f *Failure) (*Failure, error) {
 	if len(f.Deadlocks) > 0 {
 		f.Wants, f.Holds = p.frames(f.Deadlocks[0].Wants), p.frames(f.Deadlocks[0].Holds)
+		state, _, _ := strings.Cut(f.Deadlocks[0].Holds, "\n")
+		f.Locked, f.HolderSends = p.frames(f.Deadlocks[0].Locked), strings.Contains(state, "[chan send")
+		f.Verdict.Stall = nil // the deadlock explains it
 	}
 	var err error
-	f.Run, err = figure2.Read(strings.NewReader(f.Events))
-	return f, err
+	if f.Run, err = figure2.Read(strings.NewReader(f.Events)); err != nil {
+		return f, err
+	}
+	if len(f.Run) == 0 {
+		f.Verdict.Departures = nil // they refer to events that were not recorded
+	}
+	p.resolveSites(f.Run)
+	f.Quotes = p.blame(f)
+	return f, nil
 }
 
 // Retell shrinks a failure and repeats it. It returns an error if it never comes back.
 func (p *Program) Retell(ctx context.Context, r task.Report, o Options) (*Failure, error) {
 	runs := []task.Report{r}
-	if len(r.Verdict.Violations) > 0 || len(r.Verdict.Departures) > 0 {
+	if len(r.Verdict.Violations) > 0 || len(r.Verdict.Departures) > 0 && r.Verdict.Stall == nil && len(r.Deadlocks) == 0 {
 		smaller, err := p.Shrink(ctx, r, o)
 		if err != nil {
 			return nil, err
@@ -113,6 +133,8 @@ func what(r task.Report) string {
 		return "deadlock"
 	case r.Failed || r.Fatal != "":
 		return "failed"
+	case r.Verdict.Stall != nil:
+		return "no agreement"
 	case len(r.Verdict.Departures) > 0:
 		return r.Verdict.Departures[0].Name
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -56,11 +57,18 @@ type Result struct {
 	Leads, Calm bool
 	Left        []string
 
-	// Failure is the first run with a violation of Figure 3 or a deadlock, or nil.
+	// Failure is the first run with a violation of Figure 3 or a deadlock, or else Stalled.
 	Failure *task.Report
 
-	// Trouble ended a process, or is nil. Nothing else was looked for after it.
-	Trouble *Trouble
+	// Stalled is a run in which the servers did not recover, or nil. Stalls counts such runs without a departure.
+	Stalled *task.Report
+	Stalls  int
+
+	// Troubles are the distinct reasons why processes ended. The search continues after a panic. Trouble is the first
+	// of them unless there is a Failure, and TroubleRun has its events if it is a panic that repeats.
+	Troubles   []*Trouble
+	Trouble    *Trouble
+	TroubleRun *Failure
 
 	// Departures are runs with a departure from Figure 2, the first of each kind, and
 	// how many there were.
@@ -74,39 +82,81 @@ type Departure struct {
 	First task.Report
 }
 
+// The search ends early after so many stalls, or so many panics if no run has finished. It goes on before that because
+// a violation is the more important finding.
+const enoughStalls, enoughPanics = 5, 10
+
 // Explore runs seed after seed until something is violated or the time is over.
 func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
+	result, err := p.search(ctx, o)
+	if result.Failure == nil && len(result.Troubles) > 0 {
+		if result.Trouble = result.Troubles[0]; result.Trouble.isPanic() {
+			result.TroubleRun = p.tracePanic(ctx, result.Trouble, o)
+		}
+	} else if result.Failure == nil {
+		result.Failure = result.Stalled
+	}
+	return result, err
+}
+
+func (p *Program) search(ctx context.Context, o Options) (*Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, o.Time)
 	defer cancel()
 	var mu sync.Mutex
 	result := &Result{Unclear: map[string]int{}}
 	var firstErr error // the others follow from the cancellation
-	run := func(first uint64, runs int) error {
-		wish := task.Task{First: first, Step: 1, Runs: runs, Limits: limits}
-		err := p.do(ctx, o, wish, func(r task.Report) bool {
-			mu.Lock()
-			defer mu.Unlock()
-			if result.Failure == nil {
-				result.add(r)
-				if o.Progress != nil {
-					o.Progress(*result)
-				}
+	finished, panics := 0, 0
+	see := func(r task.Report) bool {
+		mu.Lock()
+		defer mu.Unlock()
+		if result.Failure == nil {
+			result.add(r)
+			if o.Progress != nil {
+				o.Progress(*result)
 			}
-			if result.Failure != nil {
-				cancel()
-			}
-			return result.Failure == nil
-		})
-		if err != nil {
-			mu.Lock()
-			defer mu.Unlock()
-			firstErr = cmp.Or(firstErr, err)
-			if result.Trouble == nil {
-				errors.As(err, &result.Trouble)
-			}
+		}
+		if r.Fatal == "" {
+			finished++
+		}
+		if result.Failure != nil || result.Stalls >= enoughStalls {
 			cancel()
 		}
-		return err
+		return result.Failure == nil
+	}
+	// goesOn records why a process has ended, and reports whether the search continues.
+	goesOn := func(err error, t *Trouble) bool {
+		mu.Lock()
+		defer mu.Unlock()
+		if t != nil && !slices.ContainsFunc(result.Troubles, t.same) {
+			result.Troubles = append(result.Troubles, t)
+		}
+		if panics++; t != nil && t.isPanic() && (finished > 0 || panics < enoughPanics) {
+			return true
+		}
+		firstErr = cmp.Or(firstErr, err)
+		cancel()
+		return false
+	}
+	run := func(first uint64, runs int) error {
+		for end := first + uint64(runs); first < end; {
+			var last task.Report
+			wish := task.Task{First: first, Step: 1, Runs: int(end - first), Limits: limits}
+			err := p.do(ctx, o, wish, func(r task.Report) bool { last = r; return see(r) })
+			if err == nil && last.Fatal != "" { // the process died in its last run, which counts as finished
+				first, wish.Step, wish.Runs = max(first, last.Seed), 0, 2
+				wish.First = first
+				err = p.do(ctx, o, wish, func(task.Report) bool { return true })
+			}
+			var t *Trouble
+			if errors.As(err, &t) {
+				t.Seed = max(t.Seed, first) // the run without faults has no seed
+			}
+			if err == nil || !goesOn(err, t) {
+				return err
+			}
+			first = t.Seed + 1
+		}
+		return nil
 	}
 	err := run(o.Seed, 1) // by itself: the result of the seed that was asked for is shown, whatever others find sooner
 	next := o.Seed + 1
@@ -127,7 +177,11 @@ func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
 	}
 	err = cmp.Or(err, group.Wait())
 	err = cmp.Or(firstErr, err)
-	if errors.Is(err, context.DeadlineExceeded) || result.Failure != nil || result.Trouble != nil {
+	if errors.Is(err, ErrHarness) {
+		return result, err
+	}
+	if errors.Is(err, context.DeadlineExceeded) || result.Failure != nil || len(result.Troubles) > 0 ||
+		result.Stalls >= enoughStalls {
 		err = nil
 	}
 	return result, err
@@ -149,6 +203,14 @@ func (r *Result) add(run task.Report) {
 	}
 	if len(run.Verdict.Violations) > 0 || len(run.Deadlocks) > 0 {
 		r.Failure = &run
+	} else if run.Verdict.Stall != nil {
+		clean := len(run.Verdict.Departures) == 0
+		if r.Stalled == nil || clean && r.Stalls == 0 {
+			r.Stalled = &run
+		}
+		if clean {
+			r.Stalls++
+		}
 	}
 search:
 	for _, f := range run.Verdict.Departures {

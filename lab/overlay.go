@@ -157,6 +157,9 @@ func (o *overlay) addHarness(t *Target) error {
 			if p.Dir == t.persister.Dir {
 				changes = append(changes, saving(file)...)
 			}
+			if p.Dir == t.Raft.Dir {
+				changes = append(changes, tracking(file)...)
+			}
 			return append(changes, t.making(p, file)...)
 		}); err != nil {
 			return err
@@ -173,7 +176,8 @@ func (o *overlay) addHarness(t *Target) error {
 		}
 	}
 	if t.Raft.Dir != "" {
-		err := errors.Join(add(t.persister, "mcheck_saved.go", saved), add(t.Raft, "mcheck_make.go", watched))
+		err := errors.Join(add(t.persister, "mcheck_saved.go", saved), add(t.Raft, "mcheck_make.go", watched),
+			add(t.Raft, "mcheck_assigned.go", assigned))
 		if err != nil {
 			return err
 		}

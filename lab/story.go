@@ -23,6 +23,8 @@ type told struct {
 	label  string
 	weight int // of 0 to 4: how much the story would miss it
 	call   int // whose request the node has received, if any
+
+	change bool // it is a step only because it changes a displayed variable
 }
 
 const (
@@ -34,10 +36,17 @@ const (
 )
 
 // Story tells a run as a behaviour like that of a model: the steps that lead to the first
-// violation, or else to the first departure, with the servers' own variables. Wrong is the
+// violation, or else to a panic, a stall or the first departure, with the servers' own variables. Wrong is the
 // position of the step that departs from Figure 2, or -1.
 func Story(servers int, run []simnet.Event, verdict figure2.Verdict) (b *explorer.Behaviour, wrong int) {
-	findings := slices.Concat(verdict.Violations, verdict.Departures)
+	first := func(all []figure2.Finding) []figure2.Finding { return all[:min(len(all), 1)] }
+	findings := slices.Concat(first(verdict.Violations), first(verdict.Departures))
+	evidence := cmp.Or(panicked(run), verdict.Stall) // a finding that only its own events explain
+	if len(verdict.Violations) > 0 {
+		evidence = nil
+	} else if evidence != nil {
+		findings, verdict.Departures = []figure2.Finding{*evidence}, nil
+	}
 	if len(findings) == 0 {
 		return nil, -1
 	}
@@ -50,7 +59,7 @@ func Story(servers int, run []simnet.Event, verdict figure2.Verdict) (b *explore
 		}
 	}
 	s := &story{run: run[:until], marked: map[int]bool{}, terms: map[int]bool{}}
-	for _, f := range findings[:min(len(findings), 2)] {
+	for _, f := range findings {
 		for _, at := range append(f.Because, f.At) {
 			s.mark(at)
 		}
@@ -59,7 +68,11 @@ func Story(servers int, run []simnet.Event, verdict figure2.Verdict) (b *explore
 		return slices.Contains([]string{figure2.OldReply.Name, figure2.Unacknowledged.Name}, f.Name)
 	})
 	s.tell()
+	if s.evidence = evidence != nil; s.evidence {
+		s.told = slices.DeleteFunc(s.told, func(t told) bool { return t.weight < decisive })
+	}
 	s.shorten()
+	s.addChanges(servers)
 	b = &explorer.Behaviour{Kind: explorer.Safety, Property: end.Name, Message: end.Text, Trace: s.trace(servers)}
 	wrong = -1
 	if len(verdict.Departures) > 0 {
@@ -76,6 +89,8 @@ type story struct {
 	index  int          // at which they are applied, or 0
 	counts bool         // it is about what a leader counts
 	told   []told
+
+	evidence bool // it is about a stall or a panic, and shows all variables
 }
 
 // mark makes an event decisive, and its term or index interesting.
@@ -158,7 +173,9 @@ func (s *story) tell() {
 			requests[e.Call] = e.Value
 			switch v := e.Value.(type) {
 			case figure2.RequestVote:
-				if first(v.Term, false) || s.marked[at] {
+				if stood := !first(v.Term, false); stood && s.marked[at] {
+					add(decisive, "s%d asks s%d for its vote in term %d", e.Node, e.Peer, v.Term)
+				} else if !stood {
 					add(about(v.Term, election), "s%d starts an election for term %d", e.Node, v.Term)
 				}
 			case figure2.AppendEntries:
@@ -168,7 +185,8 @@ func (s *story) tell() {
 					add(decisive, "s%d sends s%d entries %d to %d with commit index %d",
 						e.Node, e.Peer, v.PrevLogIndex+1, v.PrevLogIndex+n, v.LeaderCommit)
 				} else if s.marked[at] {
-					add(decisive, "s%d sends s%d commit index %d", e.Node, e.Peer, v.LeaderCommit)
+					add(decisive, "s%d sends s%d a heartbeat after entry %d with commit index %d",
+						e.Node, e.Peer, v.PrevLogIndex, v.LeaderCommit)
 				}
 			case figure2.InstallSnapshot:
 				if first(v.Term, true) || s.marked[at] {
@@ -246,7 +264,29 @@ func other(e simnet.Event) string {
 	if _, method, ok := strings.Cut(e.Name, "."); ok {
 		what = method
 	}
+	switch v := e.Value.(type) {
+	case figure2.Expired:
+		if v.Test {
+			return "the test fails"
+		}
+		return "the time for agreement is over"
+	case figure2.RequestVoteReply:
+		if e.Kind == simnet.ReplySent && !v.VoteGranted {
+			return fmt.Sprintf("s%d rejects the vote request of s%d in term %d", e.Node, e.Peer, v.Term)
+		}
+	case figure2.Persisted:
+		return fmt.Sprintf("s%d writes to its disk", e.Node)
+	case figure2.SnapshotTaken:
+		return fmt.Sprintf("s%d takes a snapshot up to index %d", e.Node, v.Index)
+	case figure2.Applied:
+		return fmt.Sprintf("s%d applies %s at index %d", e.Node, v.Command, v.Index)
+	}
 	switch e.Kind {
+	case simnet.Panicked:
+		if e.Node == simnet.NoNode {
+			return e.Text
+		}
+		return fmt.Sprintf("s%d: %s", e.Node, e.Text)
 	case simnet.Delivered:
 		return fmt.Sprintf("s%d receives %s from s%d", e.Node, what, e.Peer)
 	case simnet.ReplyDelivered:

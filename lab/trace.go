@@ -2,7 +2,6 @@ package lab
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -15,37 +14,28 @@ import (
 
 // trace returns the story as a trace: a step for each event that is told.
 func (s *story) trace(servers int) []explorer.Step {
-	now := make([]figure2.Variables, servers)
-	earlier := make([]figure2.Variables, servers) // before each server's last change
-	next := 0
-	look := func(until int) {
-		for ; next <= until && next < len(s.run); next++ {
-			if e := s.run[next]; e.Node >= 0 && e.Node < servers {
-				if v, ok := e.Value.(figure2.Variables); ok {
-					earlier[e.Node], now[e.Node] = now[e.Node], v
-				}
-			}
+	initial := make([]figure2.Variables, servers)
+	for node := range initial {
+		if len(s.told) == 0 {
+			break
 		}
-	}
-	if len(s.told) > 0 {
-		look(s.told[0].at - 1)
-	}
-	states := [][]figure2.Variables{slices.Clone(now)}
-	if len(s.told) > 0 && s.told[0].node >= 0 && s.told[0].node < servers {
+		initial[node] = s.variables(node, s.told[0].at)
 		// A server changes its variables before it sends the message that makes the first step visible.
-		first := s.told[0]
-		if look(first.at + 1); reflect.DeepEqual(now[first.node], states[0][first.node]) && earlier[first.node] != nil {
-			states[0][first.node] = earlier[first.node]
+		if earlier := s.variables(node, s.before()); node == s.told[0].node && earlier != nil {
+			initial[node] = earlier
 		}
 	}
+	states := [][]figure2.Variables{initial}
 	steps := []explorer.Step{{}}
 	letters := s.letters()
-	for _, t := range s.told {
-		look(t.at + 1) // the variables are told right after the event
+	for i, t := range s.told {
 		step := explorer.Step{Action: t.label, Label: t.label}
+		if place := s.place(t); place != "" {
+			step.Label += " (" + place + ")"
+		}
 		shown := slices.Clone(states[len(states)-1])
 		if t.node >= 0 && t.node < servers {
-			shown[t.node] = now[t.node]
+			shown[t.node] = s.variables(t.node, s.after(i))
 			step.Node, step.Note = fmt.Sprintf("s%d", t.node), s.logged(t)
 		}
 		for _, l := range letters {
@@ -165,6 +155,7 @@ func (s *story) changing() map[string]bool {
 	if len(s.told) == 0 {
 		return names
 	}
+	begin := s.before()
 	for at, e := range s.run {
 		v, _ := e.Value.(figure2.Variables)
 		for _, x := range v {
@@ -172,7 +163,7 @@ func (s *story) changing() map[string]bool {
 				continue
 			}
 			key, text := [2]any{e.Node, x.Name}, fmt.Sprint(x.Text, x.Items)
-			if before, ok := last[key]; ok && before != text && at >= s.told[0].at {
+			if before, ok := last[key]; s.evidence || ok && before != text && at > begin {
 				names[x.Name] = true
 			}
 			last[key] = text
@@ -185,6 +176,9 @@ func (s *story) changing() map[string]bool {
 // what the servers' logs hold, or what a leader counts.
 func (s *story) hides(name string) bool {
 	has := func(part string) bool { return strings.Contains(strings.ToLower(name), part) }
+	if s.evidence {
+		return isEntries(strings.ToLower(name))
+	}
 	if s.index == 0 {
 		return has("index") || has("applied") || isLog(name)
 	}

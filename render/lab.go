@@ -37,6 +37,7 @@ func LabText(w io.Writer, l Lab) error {
 	default:
 		p.labFailure(l.Package, l.Failure)
 	}
+	p.labOthers(l.Result)
 	p.labLimits(l)
 	if l.Stopped != "" && l.Result.Runs > 0 {
 		p.Entry("stopped early", l.Stopped)
@@ -46,6 +47,10 @@ func LabText(w io.Writer, l Lab) error {
 }
 
 func (p *printer) labTrouble(l Lab) {
+	if f := l.Result.TroubleRun; f != nil {
+		p.labFailure(l.Package, f)
+		return
+	}
 	t := l.Result.Trouble
 	p.Hanging("FAILED: ", fmt.Sprintf("%s, in %s", t.Text, l.Package), 8)
 	p.frames("at", t.Where)
@@ -82,14 +87,25 @@ func (p *printer) labVerdict(name string, f *lab.Failure, story *explorer.Behavi
 		p.Entry("found", fmt.Sprintf("in state %d, %s", len(story.Trace)-1, violations[0].Text))
 	case len(f.Deadlocks) > 0:
 		p.Hanging("DEADLOCK: ", "a lock is never released, "+in, 10)
-		p.frames("waiting", f.Wants)
-		p.frames("holding", f.Holds)
+		p.labDeadlock(f)
+	case f.Trouble != nil:
+		p.Hanging("FAILED: ", fmt.Sprintf("%s, in %s", f.Trouble.Text, name), 8)
+		p.frames("at", f.Trouble.Where)
 	case f.Failed || f.Fatal != "":
 		p.Hanging("FAILED: ", cmp.Or(f.Fatal, "the test failed"), 8)
+		p.labStall(f)
+	case f.Verdict.Stall != nil:
+		p.Hanging("VIOLATED: ", "Liveness, "+in, 10)
+		p.Entry("property", fmt.Sprintf("once all servers are up and the network is reliable, every server applies "+
+			"a new command within %v", f.Plan.Recovery))
+		p.labStall(f)
 	default:
 		p.Hanging("DEPARTURE: ", "a rule of Figure 2 was broken without a safety violation, "+in, 11)
 	}
-	if departures := f.Verdict.Departures; len(departures) > 0 {
+	unrelated := len(f.Verdict.Violations) == 0 && (f.Verdict.Stall != nil || len(f.Deadlocks) > 0)
+	if departures := f.Verdict.Departures; len(departures) > 0 && unrelated {
+		p.Entry("also found", "a deviation from Figure 2: "+departures[0].Text)
+	} else if len(departures) > 0 {
 		d := departures[0]
 		at := d.Text
 		if wrong >= 0 {
@@ -104,6 +120,7 @@ func (p *printer) labVerdict(name string, f *lab.Failure, story *explorer.Behavi
 	if f.Times > 0 {
 		p.Entry("reproduced", fmt.Sprintf("%d of %d times", f.Again, f.Times))
 	}
+	p.labQuotes(f.Quotes)
 }
 
 // frames writes where a goroutine is.
@@ -178,7 +195,12 @@ func (p *printer) labQuiet(l Lab) {
 	p.Hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time in %v. This is not a proof.",
 		display.Count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Second), l.Took.Round(time.Second)), 0)
 	for _, d := range r.Departures {
+		var quotes []lab.Quote
+		if f := l.Failure; f != nil && len(f.Verdict.Departures) > 0 && f.Verdict.Departures[0].Name == d.Name {
+			d.First.Verdict, quotes = f.Verdict, f.Quotes // the conclusion is that of the trace above
+		}
 		p.labDeparture(d, r.Runs)
+		p.labQuotes(quotes)
 	}
 }
 

@@ -30,7 +30,13 @@ type Event struct {
 	// Value is the message or the effect itself, for judges. It is the same for
 	// Sent, Delivered and Lost. It is not changed after the event.
 	Value any `json:"value,omitempty"`
+
+	// Site says which code caused the event, if that is known. See Network.Locate.
+	Site string `json:"site,omitempty"`
 }
+
+// An Annotation is the Value of an event that only describes a run. Recording it does not influence the run.
+type Annotation interface{ Annotation() }
 
 // NoNode stands for the node of an event that has none.
 const NoNode = -1

@@ -19,6 +19,10 @@ type Network struct {
 	// are to be recorded after it. It must not use the network.
 	Watch func(Event) []Event
 
+	// Locate, if set, returns the Site of an event that has none. It is called by the goroutine that causes the
+	// event, and must not use the network.
+	Locate func(Event) string
+
 	// Panicked, if set, is called after a panic was recorded, which ends the process.
 	Panicked func()
 
@@ -37,6 +41,7 @@ type Network struct {
 	provoke    func(Event) []Step
 	provoked   chan []Step
 	events     []Event
+	counted    uint64 // the number of events, without annotations and those of Watch
 }
 
 // maxProvoked is how many events of one moment can provoke steps.
@@ -66,12 +71,18 @@ func (n *Network) Record(e Event) {
 
 func (n *Network) record(e Event) {
 	e.At = time.Since(n.begin)
+	if n.Locate != nil && e.Site == "" {
+		e.Site = n.Locate(e)
+	}
 	n.events = append(n.events, e)
 	if n.Watch != nil {
 		for _, more := range n.Watch(e) {
 			more.At = e.At
 			n.events = append(n.events, more)
 		}
+	}
+	if _, ok := e.Value.(Annotation); ok {
+		return
 	}
 	if n.provoke != nil {
 		if steps := n.provoke(e); len(steps) > 0 {
@@ -84,7 +95,8 @@ func (n *Network) record(e Event) {
 			}
 		}
 	}
-	reseed(n.seed + uint64(len(n.events))<<32)
+	n.counted++
+	reseed(n.seed + n.counted<<32)
 }
 
 // Events returns what has happened so far. The caller must not change it.

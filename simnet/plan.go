@@ -16,6 +16,9 @@ type Plan struct {
 	Length     time.Duration `json:"length"`
 	Conditions Conditions    `json:"conditions"`
 	Steps      []Step        `json:"steps"` // in the order of their times
+
+	// Recovery, if positive, is how long the system has after Length to become available again. See System.Recover.
+	Recovery time.Duration `json:"recovery,omitempty"`
 }
 
 // A Step of a plan happens at its time.
@@ -50,6 +53,10 @@ type System struct {
 	// Request makes a client's request, the i-th of the run from 1. It must not
 	// block.
 	Request func(i int)
+
+	// Recover, if set, is called after Length if the plan has a Recovery. By then all nodes are up, and the network is
+	// whole, fast and reliable. The argument makes a client's request.
+	Recover func(request func())
 
 	// End, if set, is called when the time of the run is over.
 	End func()
@@ -91,6 +98,9 @@ func (p *Plan) Run(t *testing.T, prepare func(*Network) System) []Event {
 			case <-time.After(next - time.Since(n.begin)):
 			}
 			if next == p.Length {
+				if p.Recovery > 0 && s.Recover != nil {
+					r.recover()
+				}
 				if s.End != nil {
 					s.End()
 				}
@@ -117,6 +127,16 @@ func (r *running) start(ids []int) {
 			r.Start(r.net.Start(id))
 		}
 	}
+}
+
+// recover ends all faults and lets the system recover.
+func (r *running) recover() {
+	r.net.SetConditions(Conditions{
+		MinDelay: time.Millisecond, MaxDelay: 5 * time.Millisecond, GiveUp: 100 * time.Millisecond,
+	})
+	r.take(Step{Do: Heal})
+	r.start(r.nodes)
+	r.Recover(func() { r.take(Step{Do: Request}) })
 }
 
 func (r *running) take(s Step) {

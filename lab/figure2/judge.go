@@ -15,8 +15,12 @@ type Verdict struct {
 
 	// Departures are from rules of Figure 2 without which Raft breaks: those that the first
 	// event with any shows, which is mostly one. Later ones, and all after a violation, may
-	// only follow from what went wrong before.
+	// only follow from what went wrong before. If there is a violation, departures that cannot
+	// cause it are ignored.
 	Departures []Finding
+
+	// Stall explains why the servers made no progress although they could communicate, or is nil.
+	Stall *Finding `json:",omitempty"`
 
 	// Unclear are indexes in messages of which the run does not show how they count: see Align.
 	// No departure rests on comparing them with those of entries.
@@ -58,18 +62,30 @@ type Mistake struct {
 var Mistakes = []Mistake{
 	ElectionSafety, StateMachineSafety,
 	SecondVote, ForgottenVote, OlderLog, OldVotes, NoElection, NoMajority,
-	Unmatched, OldLeader, Truncated, NotStored, Discarded, Overwritten, Moved,
+	Unmatched, OldLeader, Truncated, NotStored, Discarded, Overwritten, Moved, LostSnapshot,
 	OldEntry, OldReply, Unacknowledged, Unchecked, OutOfOrder,
 }
 
 // Judge looks at a run of servers 0 to servers - 1 from its start.
 func Judge(servers int, run []simnet.Event) Verdict {
 	j := newJudge(servers, run)
+	j.seeAll()
+	if v := j.verdict; len(v.Violations) > 0 && len(v.Departures) > 0 {
+		j = newJudge(servers, run)
+		j.violation = &v.Violations[0]
+		j.seeAll()
+	}
+	if len(j.verdict.Violations) == 0 {
+		j.verdict.Stall = stall(servers, j.run, j.verdict.Unclear)
+	}
+	return j.verdict
+}
+
+func (j *judge) seeAll() {
 	for i, e := range j.run {
 		j.now = i
 		j.see(e)
 	}
-	return j.verdict
 }
 
 // judge goes through a run once, and keeps what is known about each server.
@@ -79,6 +95,8 @@ type judge struct {
 	calls   map[int]*call // by their numbers
 	now     int           // the index of the event that is looked at
 	verdict Verdict
+
+	violation *Finding // if set, only departures that can cause it are reported
 
 	leaders   map[int]event        // by term: the first server that sent as its leader
 	applied   map[int]command      // by index: what is applied there first
@@ -93,6 +111,7 @@ type judge struct {
 	unread    bool                 // some field of a message about logs was not found
 
 	unreadVotes bool // likewise of a vote
+	snapshots   bool // some server sends or persists a snapshot
 }
 
 // server is what is known about a server.
@@ -101,6 +120,7 @@ type server struct {
 	term    int    // it has acted in this term, and is in none before it
 	newest  int    // the newest term that it was told, which it may be in
 	state   string // what is on its disk
+	disk
 	voter
 	follower
 	committer
@@ -167,6 +187,7 @@ func (j *judge) see(e simnet.Event) {
 	switch e.Kind {
 	case simnet.Started:
 		s.started, s.term, s.lastApplied, s.offered = j.now, 0, 0, 0
+		s.restarts()
 	case simnet.Sent:
 		j.sent(c)
 	case simnet.Delivered:
@@ -178,8 +199,10 @@ func (j *judge) see(e simnet.Event) {
 	case simnet.Effect:
 		switch v := e.Value.(type) {
 		case Applied:
+			j.resumes(e.Node, v)
 			j.applies(e.Node, v)
 		case SnapshotApplied:
+			j.restores(e.Node, v)
 			if v.Offered {
 				s.offered = v.Index
 			} else {
@@ -188,7 +211,7 @@ func (j *judge) see(e simnet.Event) {
 		case SnapshotTaken:
 			s.covered = max(s.covered, v.Index)
 		case Persisted:
-			s.state = v.State
+			s.state, s.saved, s.hasSnapshot = v.State, j.now, v.Snapshot != ""
 		}
 	}
 }
@@ -280,6 +303,9 @@ func (j *judge) violate(m Mistake, because []int, format string, args ...any) {
 // different entries of the same index and term, for example.
 func (j *judge) depart(m Mistake, because []int, format string, args ...any) {
 	if !j.votes || j.unreadVotes || j.unread && !m.votes || j.isOver(j.verdict.Departures) || j.isOver(j.verdict.Violations) {
+		return
+	}
+	if j.violation != nil && !j.canCause(m, because) {
 		return
 	}
 	j.find(&j.verdict.Departures, m, because, format, args)

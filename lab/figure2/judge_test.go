@@ -421,6 +421,8 @@ var runs = []struct {
 		r.effect(0, Applied{Index: 4, Command: "d"})
 		r.effect(0, Applied{Index: 6, Command: "f"})
 	}},
+	{"restarts without its snapshot", LostSnapshot.Name, func(r *run) { restartAfterSnapshot(r, "") }},
+	{"restarts with its snapshot", "", func(r *run) { restartAfterSnapshot(r, "digest") }},
 	{"goes on behind a snapshot", "", func(r *run) {
 		r.effect(0, Applied{Index: 1, Command: "a"})
 		r.effect(0, SnapshotApplied{Index: 5, Term: 1})

@@ -103,6 +103,14 @@ type (
 		Snapshot string // empty if there is none
 	}
 
+	// Healed says that all faults have ended. It belongs to no server.
+	Healed struct{}
+
+	// Expired says that the servers have not recovered in time after Healed, or that a test has failed.
+	Expired struct {
+		Test bool
+	}
+
 	// Variables are those of a server's own code, for people. Judges do not look at
 	// them.
 	Variables []Variable
@@ -115,3 +123,6 @@ type (
 		Items []string
 	}
 )
+
+// Annotation implements simnet.Annotation.
+func (Variables) Annotation() {}

@@ -20,6 +20,7 @@ func (j *judge) survey(at int, e simnet.Event) {
 			j.unread = j.unread || q.TermOnly
 			j.firstLeader(event{e.Node, at}, q.Term)
 		case InstallSnapshot:
+			j.snapshots = true
 			j.unread = j.unread || q.TermOnly
 			j.firstLeader(event{e.Node, at}, q.Term)
 		}
@@ -37,7 +38,7 @@ func (j *judge) survey(at int, e simnet.Event) {
 		switch v := e.Value.(type) {
 		case Persisted:
 			j.persists = j.persists || s.state != "" && s.state != v.State
-			s.state = v.State
+			s.state, j.snapshots = v.State, j.snapshots || v.Snapshot != ""
 		case Proposed:
 			j.proposed[v.Command]++
 		case Applied:

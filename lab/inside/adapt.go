@@ -62,7 +62,7 @@ func qualify(r *task.Report, run []simnet.Event) {
 	}
 	if hasGap(gapWrites) {
 		r.Verdict.Departures = slices.DeleteFunc(r.Verdict.Departures, func(f figure2.Finding) bool {
-			return f.Name == figure2.ForgottenVote.Name || f.Name == figure2.NotStored.Name
+			return f.Mistake == figure2.ForgottenVote || f.Mistake == figure2.NotStored || f.Mistake == figure2.LostSnapshot
 		})
 	}
 	r.Unobserved, r.Inferred = keys(&gaps), keys(&inferred)

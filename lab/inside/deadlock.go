@@ -21,7 +21,7 @@ var deadlocks []task.Deadlock
 // lastingDeadlocks looks for deadlocks that remain when the network is whole again: before that, a goroutine that
 // holds a lock may only be repeating a call until it succeeds.
 func lastingDeadlocks(n *simnet.Network, nodes int) []task.Deadlock {
-	found := findDeadlocks()
+	found := findDeadlocks(inVain)
 	if len(found) == 0 {
 		return nil
 	}
@@ -31,13 +31,13 @@ func lastingDeadlocks(n *simnet.Network, nodes int) []task.Deadlock {
 		}
 	}
 	time.Sleep(2 * inVain)
-	return findDeadlocks()
+	return findDeadlocks(inVain)
 }
 
 // findDeadlocks looks for goroutines that wait for a lock in vain. Those of crashed servers do not count, since
 // crashed servers hold their locks for ever.
-func findDeadlocks() []task.Deadlock {
-	waits := locks.Waits(inVain)
+func findDeadlocks(long time.Duration) []task.Deadlock {
+	waits := locks.Waits(long)
 	if len(waits) == 0 {
 		return nil
 	}
@@ -52,7 +52,7 @@ func findDeadlocks() []task.Deadlock {
 	}
 	var found []task.Deadlock
 	for _, w := range waits {
-		found = append(found, task.Deadlock{Wants: stack(w.Waiter), Holds: stack(w.Holder)})
+		found = append(found, task.Deadlock{Wants: stack(w.Waiter), Holds: stack(w.Holder), Locked: traceback(w.Locked)})
 	}
 	return found
 }

@@ -14,7 +14,7 @@ const testLimit = 5 * time.Minute
 // limitTest ends the process if the current test does not finish in time. It must be called in the test's bubble.
 func limitTest() (stop func() bool) {
 	return time.AfterFunc(testLimit, func() {
-		deadlocks = findDeadlocks()
+		testFailed()
 		fatal(fmt.Sprintf("the test did not finish in %v of simulated time", testLimit))
 		os.Exit(1)
 	}).Stop

@@ -52,6 +52,7 @@ func (l Lab[P, M, R]) Run(t *testing.T, plan *simnet.Plan, provoke func(simnet.E
 		}
 		return simnet.System{
 			Provoke: provoke,
+			Recover: func(request func()) { awaitRecovery(n, plan, request) },
 			End: func() {
 				deadlocks = lastingDeadlocks(n, plan.Nodes)
 				if calm {
@@ -107,7 +108,7 @@ func prepare(n *simnet.Network, seed uint64) {
 	groups = false
 	locks.Forget()
 	if watched {
-		n.Watch = watcher()
+		n.Watch, n.Locate = watcher(), locate
 	}
 	present.Store(n)
 	seedTimers(seed)
@@ -131,9 +132,8 @@ var (
 func (l Lab[P, M, R]) tryCalm(t *testing.T) task.Report {
 	defer func(w bool) { calm, watched = false, w }(watched)
 	calm, watched = true, false
-	plan := &simnet.Plan{Nodes: 3, Length: 20 * longestTimeout, Steps: []simnet.Step{{At: 10 * longestTimeout, Do: simnet.Request}}}
 	r := task.Report{}
-	look(&r, l.Run(t, plan, nil))
+	look(&r, l.Run(t, calmPlan(), nil))
 	r.Calm, r.Left = true, left
 	qualify(&r, nil)
 	refuteGuesses()

@@ -23,21 +23,65 @@ var shown = []string{
 	"nextindex", "matchindex", "state", "role", "status", "lastincludedindex", "lastincludedterm",
 }
 
+// recorded has the variables of each server as they were last recorded in the current run.
+var recorded map[int]figure2.Variables
+
 // watcher returns a function for simnet.Network.Watch that tells of the variables of the
 // servers when they have changed.
 func watcher() func(simnet.Event) []simnet.Event {
-	last := map[int]figure2.Variables{}
-	return func(e simnet.Event) []simnet.Event {
-		server, ok := servers.Load(e.Node)
-		if !ok || e.Kind == simnet.Delivered || e.Kind == simnet.Crashed || e.Kind == simnet.Started {
-			return nil
+	recorded = map[int]figure2.Variables{}
+	keep := openJournal()
+	return func(e simnet.Event) (more []simnet.Event) {
+		if v, ok := e.Value.(figure2.Variables); ok {
+			recorded[e.Node] = v
+		} else if e.Kind != simnet.Delivered && e.Kind != simnet.Crashed && e.Kind != simnet.Started {
+			more = changes(e.Node)
 		}
-		now := variables(server)
-		if reflect.DeepEqual(last[e.Node], now) {
-			return nil
+		for i := range more {
+			more[i].At = e.At
 		}
-		last[e.Node] = now
-		return []simnet.Event{{Kind: simnet.Effect, Node: e.Node, Name: "Variables", Value: now}}
+		keep(append([]simnet.Event{e}, more...))
+		return more
+	}
+}
+
+// changes returns an event with the variables of a server if they have changed.
+func changes(node int) []simnet.Event {
+	server, ok := servers.Load(node)
+	if !ok {
+		return nil
+	}
+	now := variables(server)
+	if reflect.DeepEqual(recorded[node], now) {
+		return nil
+	}
+	recorded[node] = now
+	return []simnet.Event{{Kind: simnet.Effect, Node: node, Name: "Variables", Value: now}}
+}
+
+// Assigned is called by the lab's code after each assignment to a field. It records where variables change.
+func Assigned() {
+	if !watched {
+		return
+	}
+	n := present.Load()
+	if n == nil || n.Watch == nil {
+		return
+	}
+	var nodes []int
+	if node := n.Running(); node != nil {
+		nodes = append(nodes, node.ID())
+	} else { // the function of a timer
+		servers.Range(func(node, _ any) bool {
+			nodes = append(nodes, node.(int))
+			return true
+		})
+	}
+	for _, node := range nodes {
+		for _, e := range changes(node) {
+			e.Site = callers()
+			n.Record(e)
+		}
 	}
 }
 
@@ -88,6 +132,10 @@ func fields(all figure2.Variables, prefix string, v reflect.Value) figure2.Varia
 // atom formats a number, a text, or a struct of these.
 func atom(v reflect.Value) (text string, ok bool) {
 	if v.Kind() == reflect.Interface {
+		v = v.Elem()
+	}
+	if v.Kind() == reflect.Pointer && v.Elem().Kind() == reflect.Struct && shapeOf(v.Type().Elem())["Command"] != nil &&
+		shapeOf(v.Type().Elem())["Term"] != nil { // an entry, which is formatted without following further pointers
 		v = v.Elem()
 	}
 	switch {

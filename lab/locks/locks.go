@@ -57,11 +57,27 @@ type RWMutex struct {
 	mu      sync.Mutex // held for some instructions only
 	writer  bool
 	readers int
-	writers int             // that wait: new readers let them pass
+	writers int       // that wait: new readers let them pass
+	holder  int64     // the goroutine that has locked it last, if Trace is set
+	moved   time.Time // when it was unlocked last while a goroutine waited
+	*lists
+}
+
+// lists are behind a pointer so that locks are comparable, like those of package sync.
+type lists struct {
 	queue   []*Wait         // the goroutines that wait, first come, first served
 	waiting []chan struct{} // closed when it is worth to try again
-	holder  int64           // the goroutine that has locked it last, if Trace is set
-	moved   time.Time       // when it was unlocked last while a goroutine waited
+	locked  []uintptr       // the call stack that has locked it last, if Trace is set
+}
+
+var _ = map[Mutex]bool{}
+
+// enter locks rw.mu.
+func (rw *RWMutex) enter() {
+	rw.mu.Lock()
+	if rw.lists == nil {
+		rw.lists = &lists{}
+	}
 }
 
 // patience is after how many locks at the same simulated time a goroutine sleeps. Without that a loop that only
@@ -84,7 +100,7 @@ func rest() {
 // Lock locks rw for writing.
 func (rw *RWMutex) Lock() {
 	rest()
-	rw.mu.Lock()
+	rw.enter()
 	rw.writers++
 	rw.wait(func() bool { return !rw.writer && rw.readers == 0 })
 	rw.writers--
@@ -96,7 +112,7 @@ func (rw *RWMutex) Lock() {
 // RLock locks rw for reading.
 func (rw *RWMutex) RLock() {
 	rest()
-	rw.mu.Lock()
+	rw.enter()
 	rw.wait(rw.readable)
 	rw.readers++
 	rw.trace()
@@ -136,7 +152,7 @@ func (rw *RWMutex) wait(free func() bool) {
 		rw.waiting = append(rw.waiting, again)
 		rw.mu.Unlock()
 		<-again
-		rw.mu.Lock()
+		rw.enter()
 	}
 	rw.queue = slices.DeleteFunc(rw.queue, func(other *Wait) bool { return other == w })
 }
@@ -149,7 +165,7 @@ func (rw *RWMutex) starves(w *Wait) bool {
 // TryLock locks rw for writing if it need not wait.
 func (rw *RWMutex) TryLock() bool {
 	rest()
-	rw.mu.Lock()
+	rw.enter()
 	defer rw.mu.Unlock()
 	if rw.writer || rw.readers > 0 || rw.starves(nil) {
 		return false
@@ -161,7 +177,7 @@ func (rw *RWMutex) TryLock() bool {
 // TryRLock locks rw for reading if it need not wait.
 func (rw *RWMutex) TryRLock() bool {
 	rest()
-	rw.mu.Lock()
+	rw.enter()
 	defer rw.mu.Unlock()
 	if !rw.readable() {
 		return false
@@ -186,7 +202,7 @@ func (rw *RWMutex) RUnlock() {
 
 // unlock takes one writer or one reader away, if there is one, and wakes those that wait.
 func (rw *RWMutex) unlock(writers int) bool {
-	rw.mu.Lock()
+	rw.enter()
 	defer rw.mu.Unlock()
 	switch {
 	case writers == 1 && rw.writer:

@@ -2,7 +2,9 @@ package locks
 
 import (
 	"bytes"
+	"cmp"
 	"runtime"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -19,7 +21,8 @@ var Alive = func() func() bool { return func() bool { return true } }
 // A Wait is a goroutine that waits for a lock. Goroutines have the numbers of tracebacks.
 type Wait struct {
 	Since          time.Time
-	Waiter, Holder int64 // 0 if it is not known
+	Waiter, Holder int64     // 0 if it is not known
+	Locked         []uintptr // the call stack that acquired the lock, if Trace is set
 	lock           *RWMutex
 	alive          func() bool
 }
@@ -35,11 +38,12 @@ func Waits(long time.Duration) []Wait {
 		w.lock.mu.Lock()
 		defer w.lock.mu.Unlock()
 		if time.Since(w.Since) >= long && time.Since(w.lock.moved) >= long && w.alive() {
-			w.Holder = w.lock.holder
+			w.Holder, w.Locked = w.lock.holder, w.lock.locked
 			list = append(list, w)
 		}
 		return true
 	})
+	slices.SortFunc(list, func(a, b Wait) int { return cmp.Or(a.Since.Compare(b.Since), cmp.Compare(a.Waiter, b.Waiter)) })
 	return list
 }
 
@@ -48,7 +52,8 @@ func Forget() { waits.Clear() }
 
 func (rw *RWMutex) trace() {
 	if Trace {
-		rw.holder = goroutine()
+		stack := make([]uintptr, 8)
+		rw.holder, rw.locked = goroutine(), stack[:runtime.Callers(3, stack)]
 	}
 }
 

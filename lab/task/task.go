@@ -40,6 +40,10 @@ type Task struct {
 	// Memory limits the memory of the process, in bytes; 0 means no limit.
 	Memory uint64
 
+	// Journal names a file that receives the events of the current run as they happen, so that they survive a panic.
+	// It requires Events.
+	Journal string
+
 	Fields map[string]string // what some of Fields are called in the messages
 	Events bool              // whether reports always have events, and variables among them
 }
@@ -81,6 +85,8 @@ type Report struct {
 type Deadlock struct {
 	Wants string // its traceback
 	Holds string // that of the goroutine that holds the lock, or empty if it is not known
+
+	Locked string // the traceback of the call that acquired the lock, or empty if it is not known
 }
 
 // Fields are those of Figure 2, of its RPCs and of the log.

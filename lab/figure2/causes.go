@@ -1,0 +1,31 @@
+package figure2
+
+import (
+	"slices"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// canCause reports whether a departure at the current event can be a cause of j.violation.
+func (j *judge) canCause(m Mistake, because []int) bool {
+	e := j.run[j.now]
+	unsaved := len(because) == 0 && (m == ForgottenVote || m == NotStored)
+	if unsaved && !j.crashesBeforeViolation(e.Node) {
+		return false // the state was never lost
+	}
+	if j.violation.Name == ElectionSafety.Name {
+		// Two leaders of a term depend on the votes of that term only.
+		c := j.calls[e.Call]
+		return m.votes && c != nil && term(c.request) == term(j.run[j.violation.At].Value)
+	}
+	if a, ok := e.Value.(Applied); ok && m == OutOfOrder {
+		return j.disputed[a.Index] // otherwise the command is the right one for its index
+	}
+	return true
+}
+
+func (j *judge) crashesBeforeViolation(server int) bool {
+	return j.now < j.violation.At && slices.ContainsFunc(j.run[j.now:j.violation.At], func(e simnet.Event) bool {
+		return e.Kind == simnet.Crashed && e.Node == server
+	})
+}

@@ -1,0 +1,88 @@
+package lab
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/lab/figure2"
+	"github.com/mcheck/mcheck/lab/task"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// isPanic reports whether the runtime has ended the process.
+func (t *Trouble) isPanic() bool {
+	return strings.HasPrefix(t.Text, "panic: ") || strings.HasPrefix(t.Text, "fatal error: ")
+}
+
+// same reports whether two troubles are one finding. The text of a panic varies with the values in it.
+func (t *Trouble) same(other *Trouble) bool {
+	if len(t.Where) == 0 || len(other.Where) == 0 {
+		return t.Text == other.Text
+	}
+	return t.Where[0] == other.Where[0]
+}
+
+// tracePanic repeats the run of a panic and returns its events up to the panic, or nil if it does not repeat.
+func (p *Program) tracePanic(ctx context.Context, t *Trouble, o Options) *Failure {
+	journal := filepath.Join(p.dir, "journal")
+	// With a single run, a process that reports the run before it dies would count as finished.
+	wish := task.Task{First: t.Seed, Runs: 2, Limits: limits, Events: true, Journal: journal}
+	var again *Trouble
+	if err := p.do(ctx, o, wish, func(task.Report) bool { return true }); !errors.As(err, &again) || !again.same(t) {
+		return nil
+	}
+	content, err := os.ReadFile(journal)
+	if err != nil {
+		return nil
+	}
+	run, err := figure2.Read(bytes.NewReader(content))
+	if err != nil || len(run) == 0 {
+		return nil
+	}
+	again.Seed = t.Seed
+	p.resolveSites(run)
+	end := simnet.Event{At: run[len(run)-1].At, Kind: simnet.Panicked, Node: simnet.NoNode}
+	if at := slices.IndexFunc(run, func(e simnet.Event) bool { return e.Kind == simnet.Panicked }); at >= 0 {
+		run, end = run[:at], run[at]
+	}
+	end.Text, end.Site = again.Text, places(again.Where)
+	f := &Failure{Report: task.Report{Seed: t.Seed, Fatal: again.Text}, Run: append(run, end), Trouble: again}
+	for _, e := range run {
+		if e.Kind == simnet.Started {
+			f.Servers = max(f.Servers, e.Node+1)
+		}
+	}
+	f.Quotes = p.blame(f)
+	return f
+}
+
+// lastSteps is how many messages and effects before a panic its trace shows.
+const lastSteps = 8
+
+// panicked returns the panic at the end of a run as a finding, or nil.
+func panicked(run []simnet.Event) *figure2.Finding {
+	at := len(run) - 1
+	if at < 0 || run[at].Kind != simnet.Panicked {
+		return nil
+	}
+	f := &figure2.Finding{Mistake: figure2.Mistake{Name: "No panic"}, Text: run[at].Text, At: at}
+	node := run[at].Node
+	for i := at - 1; i >= 0 && len(f.Because) < lastSteps; i-- {
+		switch e := run[i]; e.Value.(type) {
+		case figure2.Variables, figure2.Persisted, figure2.Healed, nil:
+		default:
+			if node == simnet.NoNode {
+				node = e.Node // the last server that has run is the most likely one
+			}
+			if e.Node == node && e.Kind != simnet.Lost && e.Kind != simnet.ReplyLost {
+				f.Because = append(f.Because, i)
+			}
+		}
+	}
+	return f
+}

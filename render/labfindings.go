@@ -1,0 +1,71 @@
+package render
+
+import (
+	"fmt"
+
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/lab"
+)
+
+// labStall writes why the servers made no progress.
+func (p *printer) labStall(f *lab.Failure) {
+	if s := f.Verdict.Stall; s != nil {
+		p.Entry("diagnosis", s.Name)
+		p.Entry("found", s.Text)
+		p.Entry("rule", s.Rule)
+	}
+}
+
+// labDeadlock writes who waits for a lock and who holds it.
+func (p *printer) labDeadlock(f *lab.Failure) {
+	p.frames("waiting", f.Wants)
+	p.frames("holding", f.Holds)
+	switch {
+	case f.HolderSends:
+		p.Entry("cause", "the holder is blocked sending on a channel; release the lock before sending on applyCh")
+	case len(f.Holds) == 0 && len(f.Locked) > 0:
+		p.Entry("holding", f.Locked[0].Place+"  "+f.Locked[0].Function)
+		p.Entry("cause", "the goroutine that acquired the lock has ended without calling Unlock")
+	}
+}
+
+// labQuotes writes excerpts of the student's source, with a mark at the line in question.
+func (p *printer) labQuotes(quotes []lab.Quote) {
+	for _, q := range quotes {
+		p.Linef("")
+		p.Hanging("  ", q.Place+": "+q.What, 4)
+		for i, line := range q.Lines {
+			mark := " "
+			if q.First+i == q.Line {
+				mark = ">"
+			}
+			if line != "" {
+				line = " " + line
+			}
+			p.Linef("  %s %4d |%s", mark, q.First+i, safe.Line(line))
+		}
+		for _, caller := range q.Callers {
+			p.Linef("    called from %s", safe.Line(caller))
+		}
+	}
+	if len(quotes) > 0 {
+		p.Linef("")
+	}
+}
+
+// labOthers lists the findings of a search other than the one that was explained.
+func (p *printer) labOthers(r *lab.Result) {
+	for _, t := range r.Troubles {
+		if t != r.Trouble {
+			p.Entry("also found", t.Error())
+		}
+	}
+	if s := r.Stalled; s != nil && s != r.Failure {
+		p.Entry("also found", fmt.Sprintf("seed %d: no agreement: %s", s.Seed, s.Verdict.Stall.Name))
+	}
+	if r.Trouble != nil {
+		for _, d := range r.Departures {
+			p.Entry("also found", fmt.Sprintf("seed %d: deviation from Figure 2: %s", d.First.Seed, deviationTitle(d.Name)))
+		}
+	}
+}
