@@ -27,7 +27,7 @@ func Follow(t testing.TB, model catalog.Entry, log string) {
 	if err := display.FollowedText(&text, shown); err != nil {
 		t.Error(err)
 	}
-	if answer.Refusal != nil {
+	if answer.Refusal != nil || answer.Undecided != "" {
 		t.Fatalf("%s", text.String())
 	}
 	t.Logf("%s", text.String())

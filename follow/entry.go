@@ -37,6 +37,17 @@ type Answer struct {
 	// BugsUnchecked is the reason why not all known bugs were tried, or empty if all were.
 	BugsUnchecked string
 
+	// Conflict is a pair of lines that contradict an invariant by themselves, or nil. It is a violation unless the
+	// answer is undecided.
+	Conflict *Conflict
+	// Guesses are the readings on which a contradiction depends, if that is why the answer is undecided.
+	Guesses []Guess
+	// Evidence describes what was checked.
+	Evidence Evidence
+	// Starter is a map file for the commonest unread lines, if the answer is undecided for lack of evidence.
+	Starter []string
+
+	doubted bool       // a rejection was made undecided, because it is not certain
 	assumed assumption // the weakest under which the line is refused
 }
 
@@ -46,8 +57,8 @@ type Mistake struct {
 	*Result
 }
 
-// Explain reads a log by the patterns, or by those of the entry's protocol if patterns is nil, and explains it by the
-// entry's model. Constants that are not given are taken from the log. A bug, if it is not empty, is the name of one
+// Explain reads a log by the patterns, which may be nil, and then by those of the entry's protocol. It validates it by
+// the entry's model. Constants that are not given are taken from the log. A bug, if it is not empty, is the name of one
 // that the model shall have.
 func Explain(e *catalog.Entry, r io.Reader, patterns *Patterns, given map[string]int, bug string) (*Answer, error) {
 	a, err := validate(context.Background(), e, r, patterns, given, bug)
@@ -82,25 +93,28 @@ func validate(
 	if err != nil {
 		return nil, err
 	}
-	if patterns == nil && e.Log != nil {
-		if patterns, err = ParsePatterns(e.Log.Patterns); err != nil {
+	builtIn := &Patterns{}
+	if e.Log != nil {
+		if builtIn, err = ParsePatterns(e.Log.Patterns); err != nil {
 			return nil, err
 		}
-	}
-	if patterns != nil {
-		patterns.complete = e.Log != nil && e.Log.Told != nil
+		builtIn.complete = e.Log.Told != nil
 	}
 	actionNames := strings.Join(actions, ", ")
-	for _, name := range patterns.actions() {
+	for _, name := range slices.Concat(patterns.actions(), builtIn.actions()) {
 		if !slices.Contains(actions, name) {
 			return nil, fmt.Errorf("unknown action %q in a pattern; expected one of %s", name, actionNames)
 		}
 	}
-	log, err := readLog(ctx, r, actions, patterns)
+	log, err := readLog(ctx, r, actions, patterns, builtIn)
 	if err != nil {
 		return nil, err
 	}
-	if len(log.Lines) == 0 {
+	if log.empty() && len(log.Faults) > 0 {
+		f := log.Faults[0]
+		return nil, fmt.Errorf("no events found: line %d %s (events: %s)", f.Line.Number, f.Problem, actionNames)
+	}
+	if log.empty() && len(log.unread) == 0 {
 		const text = `no events found; expected text that matches a pattern (see --map), or JSON whose "event" is one of %s`
 		return nil, fmt.Errorf(text, actionNames)
 	}
@@ -108,35 +122,29 @@ func validate(
 	if e.Log != nil {
 		log.batch = e.Log.Batch
 	}
-	if e.Log != nil && e.Log.Told != nil {
+	if log.batch != nil && log.batch.Index == "prevLogIndex" {
+		log.rebase()
+	}
+	if builtIn.complete {
 		told := *e
-		told.New, e = e.Log.Told(log.complete(patterns)), &told
+		told.New, e = e.Log.Told(log.complete(patterns.orEmpty(), builtIn)), &told
 	}
-	var a *Answer
-	explained, leftOut, runs := 0, 0, log.split()
-	for k, run := range runs {
-		if a, err = judgeRun(e, run, given, constants.WithBug(bug), crash); err != nil {
-			return nil, err
-		}
-		leftOut += a.LeftOut
-		if explained += a.Explained; a.Refusal != nil {
-			err = a.compare(e, runs[:k], given, constants, crash)
-			break
-		}
+	v := &validator{
+		entry: e, given: given, constants: constants.WithBug(bug), crash: crash, actions: actions,
+		ownNodes: patterns.orEmpty().nameNodes(),
 	}
-	a.Lines, a.Explained, a.LeftOut = len(log.Lines)-leftOut, explained, leftOut
-	return a, err
+	return v.validate(log)
 }
 
 // compare leaves only mistakes that the runs before the refusal do not refute: all runs are of one program.
 func (a *Answer) compare(e *catalog.Entry, before []*Log, given map[string]int, constants catalog.Constants, crash []string) (err error) {
-	limits, all := a.Log.limits.renew(), len(a.Mistakes)
+	limits, all := a.Log.limits.renew(0), len(a.Mistakes)
 	a.Mistakes = slices.DeleteFunc(a.Mistakes, func(m Mistake) bool {
 		return slices.ContainsFunc(before, func(run *Log) bool {
 			if err != nil {
 				return false
 			}
-			run.limits = limits
+			run.limits = limits.renew(run.allowance())
 			var with *Answer
 			with, err = searched(e, run, given, constants.WithBug(m.Name), crash)
 			if err == nil && with.Stopped {
@@ -154,13 +162,13 @@ func (a *Answer) compare(e *catalog.Entry, before []*Log, given map[string]int, 
 // judgeRun explains the log of one run. If the search reaches no verdict, it starts again without the dispensable
 // lines.
 func judgeRun(e *catalog.Entry, log *Log, given map[string]int, constants catalog.Constants, crash []string) (*Answer, error) {
-	log.limits = log.limits.renew()
+	log.limits = log.limits.renew(log.allowance())
 	a, err := judge(e, log, given, constants, crash)
 	if err != nil || a.Undecided == "" || log.limits.ctx.Err() != nil {
 		return a, err
 	}
 	rest := *log
-	rest.limits = log.limits.renew()
+	rest.limits = log.limits.renew(log.allowance())
 	rest.Lines = slices.DeleteFunc(slices.Clone(log.Lines), func(l *Line) bool { return l.Dispensable })
 	if len(rest.Lines) == 0 || len(rest.Lines) == len(log.Lines) {
 		return a, nil
@@ -180,7 +188,7 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 		return nil, err
 	}
 	a.raise(e)
-	if a.First = a.Refusal; a.Refusal == nil || a.Undecided != "" {
+	if a.First = a.Refusal; a.Refusal == nil || a.Undecided != "" || log.guessesBefore(a.Refusal.Line) != nil {
 		return a, nil
 	}
 	for _, crashes := range []bool{false, true} {
@@ -191,6 +199,7 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 			if b.Name == constants.Bug {
 				continue
 			}
+			log.refill()
 			r, err := a.by(e, b.Name, assumption{a.Constants, a.assumed.told, crashes})
 			if err != nil {
 				return nil, err
@@ -257,6 +266,9 @@ func (a *Answer) search(e *catalog.Entry, given map[string]int, crash []string) 
 		r, err := a.by(e, a.Constants.Bug, assumed)
 		if err != nil {
 			return err
+		}
+		if a.Result != nil && a.Log.limits.spent() && !a.Log.explicit() {
+			return nil // the refusal under a narrower assumption stands, subject to validator.doubt
 		}
 		if r.Stopped {
 			a.Result = r // a refusal under a narrower assumption is not yet a verdict

@@ -21,14 +21,65 @@ const (
 type limits struct {
 	ctx      context.Context
 	deadline time.Time // zero if ctx has a deadline
+	work     *int      // the units of work that the attempt has left; nil if there is no such limit
 }
 
-// renew returns the limits of a new attempt.
-func (l limits) renew() limits {
+// Units of work. One unit is a call to poll; the other costs also reflect the memory that the search retains.
+const (
+	moveCost  = 3
+	placeCost = 6
+	stateCost = 20
+
+	// An attempt on text that the built-in patterns read gets textWork, shared by the runs of the log. An attempt on
+	// JSON or mapped lines gets explicitWork, and explicitWorkPerLine for each event.
+	textWork            = 4_000_000
+	explicitWork        = 20_000_000
+	explicitWorkPerLine = 2000
+)
+
+// workExceeded is the reason of a search that has used up its work.
+const workExceeded = "the log leaves too many steps open for the search"
+
+// renew returns the limits of a new attempt with this many units of work, or with unlimited work if it is 0.
+func (l limits) renew(work int) limits {
 	if _, ok := l.ctx.Deadline(); !ok {
 		l.deadline = time.Now().Add(defaultSearchTime)
 	}
+	if l.work = nil; work > 0 {
+		l.work = &work
+	}
 	return l
+}
+
+// allowance returns the work for one attempt on a run. A deadline lifts the limit for JSON and mapped lines.
+func (l *Log) allowance() int {
+	if !l.explicit() {
+		return textWork / min(l.parts, 16)
+	}
+	if _, ok := l.limits.ctx.Deadline(); ok {
+		return 0
+	}
+	return explicitWork + explicitWorkPerLine*len(l.Lines)
+}
+
+// refill restores the work of the log's limits, without extending the time.
+func (l *Log) refill() {
+	if l.limits.work != nil {
+		*l.limits.work = l.allowance()
+	}
+}
+
+// spent reports whether the attempt has used up its work.
+func (l limits) spent() bool { return l.work != nil && *l.work < 0 }
+
+// spend counts work, and ends the search if none is left.
+func (g *locals) spend(units int) {
+	if g.limits.work == nil {
+		return
+	}
+	if *g.limits.work -= units; *g.limits.work < 0 {
+		panic(stopped{workExceeded})
+	}
 }
 
 // stopped is the panic value that unwinds a search when a limit is reached. It is recovered in follow.
@@ -40,6 +91,7 @@ const pollInterval = 64
 // poll ends the search if a limit is reached. It is called for every state that the search visits, since a single
 // line of a log can take minutes and gigabytes.
 func (g *locals) poll() {
+	g.spend(1)
 	if g.polls++; g.polls%pollInterval != 1 {
 		return
 	}

@@ -162,6 +162,7 @@ func (g *locals) at(node int, state []byte) *local {
 		l = &local{number: g.states, node: node, state: string(state), known: -1, values: map[holder]any{}, likeness: map[*Line]*likeness{}, holds: map[holding]bool{}, from: map[int][]*local{}, likes: map[int]int{}}
 		g.all[node][l.state] = l
 		g.states++
+		g.spend(stateCost)
 	}
 	return l
 }
@@ -191,6 +192,7 @@ func (g *locals) expand(l *local) {
 }
 
 func (g *locals) add(l *local, t *machine.Taken) {
+	g.spend(moveCost)
 	if t.Excess != "" {
 		g.excess = t.Excess
 		return

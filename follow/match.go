@@ -141,6 +141,7 @@ func (g *locals) hears(line *Line, l *local) []int {
 // step receives, or of one that it sends, or of a variable of its node, before or after the step: a log is written
 // somewhere in between. A value whose name none of these has is ignored.
 func (g *locals) fits(m *move, facts []Fact) bool {
+	g.poll()
 	var room [8]Fact
 	open := room[:0]
 	for _, fact := range facts {
@@ -304,7 +305,7 @@ func fields(text string) map[string]string {
 // the fields. Of a set or a sequence the log may tell the number of elements. An empty set matches any number, since
 // the model may clear sets that mean nothing in the node's present role.
 func (g *locals) is(v machine.Value, told string) bool {
-	if number.MatchString(told) && v.Kind != machine.AtomValue && v.Kind != machine.RecordValue && v.Kind != machine.FunctionValue {
+	if told = canonical(told); number.MatchString(told) && v.Kind != machine.AtomValue && v.Kind != machine.RecordValue && v.Kind != machine.FunctionValue {
 		return told == strconv.Itoa(len(v.Elems)) || v.Kind == machine.SetValue && len(v.Elems) == 0
 	}
 	if !strings.HasPrefix(told, "[") && !strings.HasPrefix(told, "{") {
@@ -354,8 +355,8 @@ func (g *locals) same(log, model string) bool {
 func (g *locals) compare(log, model string) bool {
 	switch {
 	case slices.Contains(g.names.nodes, model): // S3 of the log may be s4
-		return g.names.in(log) == model
-	case log == model:
+		return g.names.in(canonical(log)) == model
+	case canonical(log) == canonical(model):
 		return true
 	case slices.Contains(none, model):
 		return slices.Contains(none, strings.ToLower(log)) || log == "0" && g.names.first > 0

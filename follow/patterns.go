@@ -31,18 +31,28 @@ import (
 // line that a pattern with =>? finds is left out if the search reaches no verdict with it. With => anew, the line
 // begins another run, with other nodes.
 //
+// With "=> states leader", the line is not a step but a statement that is checked against Raft's invariants directly.
+// The other statements are vote, candidate, term, applied and start; docs/guides/logs.md lists their groups.
+//
+// In the built-in patterns of a model, those after the comment "# mcheck_guesses" are guesses. No rejection rests on
+// a line that one of them matches.
+//
 // The comment "# mcheck_format: 1" specifies the format version, which is 1 by default.
 type Patterns struct {
-	always []*regexp.Regexp
+	always []expression
 	steps  []pattern
-	anew   []*regexp.Regexp
+	anew   []pattern
+	// guesses reports whether some patterns are guesses.
+	guesses bool
 	// complete says that the lines are of a program that tells all its steps, each once: see catalog.Log.Told.
 	complete bool
 }
 
 // pattern is one that tells of a step.
 type pattern struct {
-	*regexp.Regexp
+	expression
+	states      string // the kind of statement, if the line is not a step
+	guess       bool
 	kinds       []*Kind
 	dispensable bool
 }
@@ -82,18 +92,19 @@ func parsePatterns(text string) (*Patterns, error) {
 	n, allowance := 0, maxExpandedSize
 	for line := range strings.Lines(text) {
 		n++
-		line = strings.TrimSpace(line)
+		line = strings.TrimSpace(strings.TrimPrefix(line, "\uFEFF"))
 		if found := versionComment.FindStringSubmatch(line); found != nil {
 			if err := input.CheckVersion("map file", found[1], mapVersion); err != nil {
 				return nil, fmt.Errorf("line %d: %w", n, err)
 			}
 			continue
 		}
+		p.guesses = p.guesses || line == "# mcheck_guesses"
 		if line == "" || line[0] == '#' {
 			continue
 		}
-		expression, step, tells := strings.Cut(line, "=>")
-		re, err := compile(strings.TrimSpace(expression), &allowance)
+		written, step, tells := strings.Cut(line, "=>")
+		re, err := compile(strings.TrimSpace(written), &allowance)
 		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", n, err)
 		}
@@ -101,11 +112,19 @@ func parsePatterns(text string) (*Patterns, error) {
 			p.always = append(p.always, re)
 			continue
 		}
+		one := pattern{expression: re, guess: p.guesses}
 		if strings.TrimSpace(step) == "anew" {
-			p.anew = append(p.anew, re)
+			p.anew = append(p.anew, one)
 			continue
 		}
-		one := pattern{Regexp: re}
+		if words := strings.Fields(step); len(words) == 2 && words[0] == "states" {
+			if one.states = words[1]; !slices.Contains(statementKinds, one.states) {
+				const text = "line %d: unknown statement %q; expected one of %s"
+				return nil, fmt.Errorf(text, n, one.states, strings.Join(statementKinds, ", "))
+			}
+			p.steps = append(p.steps, one)
+			continue
+		}
 		step, one.dispensable = strings.CutPrefix(step, "?")
 		if strings.TrimSpace(step) == "" {
 			p.steps = append(p.steps, one)
@@ -124,15 +143,25 @@ func parsePatterns(text string) (*Patterns, error) {
 }
 
 // compile compiles a regular expression and subtracts its expanded size from allowance.
-func compile(expression string, allowance *int) (*regexp.Regexp, error) {
-	tree, err := syntax.Parse(expression, syntax.Perl)
+func compile(text string, allowance *int) (expression, error) {
+	tree, err := syntax.Parse(text, syntax.Perl)
 	if err != nil {
-		return nil, err
+		return expression{}, err
 	}
 	if *allowance -= expandedSize(tree); *allowance < 0 {
-		return nil, input.TooLarge("the expansion of counted repetitions", maxExpandedSize)
+		return expression{}, input.TooLarge("the expansion of counted repetitions", maxExpandedSize)
 	}
-	return regexp.Compile(expression)
+	re, err := regexp.Compile(text)
+	return expression{re, newFilter(tree)}, err
+}
+
+func mustCompile(text string) expression {
+	allowance := maxExpandedSize
+	e, err := compile(text, &allowance)
+	if err != nil {
+		panic(err)
+	}
+	return e
 }
 
 // expandedSize estimates the number of instructions in the compiled expression.
@@ -183,62 +212,48 @@ func (p *Patterns) actions() (names []string) {
 	return names
 }
 
-// read reads a line of text, and reports whether it tells of a step.
-func (p *Patterns) read(line *Line) bool {
-	for _, one := range p.steps {
-		found := one.FindStringSubmatch(line.Text)
-		if found == nil {
-			continue
-		}
-		if len(one.kinds) == 0 {
-			return false
-		}
-		for _, re := range p.always {
-			line.Facts = appendFacts(line.Facts, re, re.FindStringSubmatch(line.Text))
-		}
-		line.Facts = appendFacts(line.Facts, one.Regexp, found)
-		line.Prose, line.Kinds, line.Dispensable = true, one.kinds, one.dispensable
-		return p.complete || !line.toItself()
+func (p *Patterns) orEmpty() *Patterns {
+	if p == nil {
+		return &Patterns{}
 	}
-	return false
+	return p
+}
+
+// match returns the first pattern with => that matches, or nil.
+func (p *Patterns) match(s subject) (*pattern, []capture) {
+	for k := range p.steps {
+		if captures, ok := p.steps[k].find(s); ok {
+			return &p.steps[k], captures
+		}
+	}
+	return nil, nil
+}
+
+// captures returns the values of the patterns without =>.
+func (p *Patterns) captures(s subject) (all []capture) {
+	for _, e := range p.always {
+		found, _ := e.find(s)
+		all = append(all, found...)
+	}
+	return all
 }
 
 // toItself reports whether a line is about a message from a node to itself, such as a candidate's own vote. The model
 // has no such message.
 func (l *Line) toItself() bool {
-	number := func(name string) string {
-		k := slices.IndexFunc(l.Facts, func(f Fact) bool { return f.Name == name })
-		if k < 0 {
-			return ""
-		}
-		return strings.TrimLeftFunc(l.Facts[k].Value, unicode.IsLetter)
-	}
-	return number("from") != "" && number("from") == number("node")
+	from := strings.TrimLeftFunc(l.fact("from"), unicode.IsLetter)
+	return from != "" && from == strings.TrimLeftFunc(l.Node, unicode.IsLetter)
 }
 
 // begins reports whether a line begins another run.
-func (p *Patterns) begins(text string) bool {
-	return p != nil && slices.ContainsFunc(p.anew, func(re *regexp.Regexp) bool { return re.MatchString(text) })
+func (p *Patterns) begins(s subject, guess bool) bool {
+	return slices.ContainsFunc(p.anew, func(one pattern) bool {
+		_, ok := one.find(s)
+		return ok && (guess || !one.guess)
+	})
 }
 
 // nameNodes reports whether the patterns find out which node a line is of.
 func (p *Patterns) nameNodes() bool {
-	return slices.ContainsFunc(p.always, func(re *regexp.Regexp) bool { return slices.Contains(re.SubexpNames(), "node") })
-}
-
-// names reports whether a line names a node.
-func (p *Patterns) names(text string) bool {
-	return p != nil && slices.ContainsFunc(p.always, func(re *regexp.Regexp) bool {
-		return slices.ContainsFunc(appendFacts(nil, re, re.FindStringSubmatch(text)), func(f Fact) bool { return f.Name == "node" })
-	})
-}
-
-// appendFacts appends the values of the groups that have names.
-func appendFacts(facts []Fact, re *regexp.Regexp, found []string) []Fact {
-	for k, value := range found {
-		if name := re.SubexpNames()[k]; name != "" && value != "" {
-			facts = append(facts, Fact{name, value})
-		}
-	}
-	return facts
+	return slices.ContainsFunc(p.always, func(e expression) bool { return slices.Contains(e.SubexpNames(), "node") })
 }

@@ -175,6 +175,7 @@ func (f *follower) untold(m *move) bool {
 
 // arrive returns the place that a step leads to.
 func (f *follower) arrive(p *place, s *step) *place {
+	f.spend(placeCost)
 	q := &place{at: slices.Clone(p.at), sent: p.sent.with(s.sent), before: p, step: s, untold: p.untold}
 	if s.line == nil {
 		q.untold++
@@ -193,6 +194,7 @@ func (f *follower) settle(p *place) *place {
 		news = false
 		for _, l := range p.at {
 			f.expand(l)
+			f.spend(len(l.sends) / 16)
 			for _, m := range l.sends {
 				if (m.received < 0 || p.sent.has(m.received)) && !m.bound && !p.sent.hasAll(m.sent) {
 					p.sends, p.sent, news = append(p.sends, m), p.sent.with(m.sent), true

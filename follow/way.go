@@ -70,11 +70,14 @@ func (f *follower) way(p *place, most int, wanted map[int]bool) (steps []Step, f
 	return steps, p, slices.Sorted(maps.Keys(wanted))
 }
 
+// Drawable reports whether the result has a behaviour for Last to show.
+func (r *Result) Drawable() bool { return !r.Stopped && r.at != nil }
+
 // Last shows the last steps of the behaviour, at most so many or a few more, and the one that is refused, if one is, each with
 // the line that tells it. The trace begins with the state before them.
 func (r *Result) Last(most int) (trace []explorer.Step, lines []*Line, err error) {
-	if r.Stopped {
-		return nil, nil, errors.New("no steps to show: the search was stopped")
+	if !r.Drawable() {
+		return nil, nil, errors.New("no steps to show: the search did not produce any")
 	}
 	wanted, refused := map[int]bool{}, r.Refusal
 	if refused != nil && r.at.sent.has(refused.received) {

@@ -28,23 +28,25 @@ const around = 4
 func FollowedText(w io.Writer, f Followed) error {
 	p := &Printer{W: w}
 	switch {
-	case f.Stopped:
+	case f.Conflict != nil && !f.Drawable():
+		p.conflicting(f)
+	case f.Stopped, f.Undecided != "" && f.Refusal == nil:
 		p.Hanging("NOT DECIDED: ", fmt.Sprintf("could not validate %s against %s", f.Name, f.Title), 13)
 		p.Entry("reason", f.Undecided)
+	case f.Refusal == nil && f.Evidence.StatedOnly > 0:
+		text := fmt.Sprintf("the terms, leaders, votes and entries that %s states satisfy the invariants of %s",
+			f.Name, f.Model)
+		p.Hanging("EXPLAINED: ", text, 11)
 	case f.Refusal == nil:
 		p.Hanging("EXPLAINED: ", fmt.Sprintf("%s is a valid behaviour of %s", f.Name, f.Title), 11)
 	default:
 		p.unexplained(f)
 	}
-	if f.Lines > 0 {
+	if f.Lines > 0 || f.Log.Other > 0 {
 		p.Entry("lines", f.lineCounts())
 	}
-	if s := f.Log.Silent; s != nil && f.Refusal == nil {
-		text := shortened(strings.TrimSpace(s.Text), maxLogLine)
-		p.Entry("skipped", fmt.Sprintf("line %d, and possibly others, did not match an event: %s", s.Number, text),
-			"use --map FILE to add patterns for such lines")
-	}
-	if f.Undecided != "" && f.Lines > 0 && !f.Log.OneProgram {
+	p.logEvidence(f)
+	if f.Undecided != "" && len(f.Log.Lines) > 0 && !f.Log.OneProgram && f.Log.Faulty == 0 {
 		p.Entry("hint", `if all nodes run the same program, start the log with the line {"program": "NAME"}; `+
 			"this narrows the search")
 	}
@@ -85,6 +87,9 @@ func (p *Printer) unexplained(f Followed) {
 		p.Entry("consequence", fmt.Sprintf("line %d is invalid: %s", f.Refusal.Line.Number, f.why(f.Refusal)))
 	} else if i := f.Ignored(r.Line.Node); i != nil {
 		p.Entry("ignored", fmt.Sprintf("the protocol ignores the message in line %d: %s", i.Line.Number, f.why(i)))
+	}
+	if c := f.Conflict; c != nil {
+		p.Entry("invariant", fmt.Sprintf("%s: %s", c.Invariant, shortened(c.Why, maxLogLine)))
 	}
 	for _, m := range f.Mistakes {
 		p.Entry("possible bug", fmt.Sprintf("%s matches the whole log: %s", m.Name, m.Doc))
@@ -132,6 +137,9 @@ func (f Followed) lineCounts() string {
 	}
 	if f.Log.Other > 0 {
 		text += fmt.Sprintf(", %s skipped (not events)", Group(uint64(f.Log.Other)))
+	}
+	if f.Evidence.StatedOnly > 0 {
+		text += fmt.Sprintf(", %s checked against the invariants only", Group(uint64(f.Evidence.StatedOnly)))
 	}
 	if f.LeftOut > 0 {
 		text += fmt.Sprintf(", %s skipped (too ambiguous to validate)", Group(uint64(f.LeftOut)))

@@ -24,6 +24,7 @@ type followedObject struct {
 	Mistakes  []mistakeObject `json:"mistakes"`        // that explain the whole log
 	// BugsUnchecked is the reason why not all known bugs were tried.
 	BugsUnchecked string `json:"bugs_unchecked,omitempty"`
+	logEvidenceObject
 	// Nodes has the log's names of the nodes by the model's, which the behaviour uses.
 	Nodes     map[string]string `json:"nodes"`
 	Behaviour wayObject         `json:"behaviour"` // that explains the lines: replay and --from read it
@@ -62,6 +63,7 @@ func FollowedJSON(w io.Writer, f Followed) error {
 		Nodes:    f.Names.All(), BugsUnchecked: f.BugsUnchecked,
 		Behaviour: wayObject{Trace: []lineObject{{Action: "Init"}}},
 	}
+	out.logEvidenceObject = f.logEvidenceObject()
 	switch {
 	case f.Undecided != "":
 		out.Verdict = "undecided"

@@ -54,6 +54,16 @@ var log = &catalog.Log{
 "name":"ReceiveAppendEntriesResponse".*"MsgAppResp","term":(?<term>\d+),"from":"(?<from>\d+)".*"index":(?<index>\d+).*"reject":false  => HandleAppendEntriesResponse success=true
 "name":"ReceiveAppendEntriesResponse".*"MsgAppResp","term":(?<term>\d+),"from":"(?<from>\d+)".*"index":(?<index>\d+).*"reject":true   => HandleAppendEntriesResponse success=false
 "name":"Receive            => Stay
+
+# the default text log, of which only statements are checked
+\b(?<node>[0-9a-f]+) became leader at term (?<term>\d+)     => states leader
+\b(?<node>[0-9a-f]+) became candidate at term (?<term>\d+)  => states candidate
+\b(?<node>[0-9a-f]+) became (?:follower|pre-candidate) at term (?<term>\d+)  => states term
+\b(?<node>[0-9a-f]+) \[.*\] cast MsgVote for (?<from>[0-9a-f]+) \[.*\] at term (?<term>\d+)  => states vote
+\b(?<from>[0-9a-f]+) received MsgVoteResp from (?<about>[0-9a-f]+) at term (?<term>\d+)     => states vote
+raft\.node: \w+ (?:elected leader|changed leader from \w+ to) (?<about>\w+) at term (?<term>\d+)  => states leader
+newRaft (?<node>[0-9a-f]+) \[peers: \[.*\], term: 0,  => states start
+\bMsg(?:Pre)?Vote|switched to configuration           =>
 `,
 }
 

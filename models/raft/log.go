@@ -23,45 +23,7 @@ var log = &catalog.Log{
 		"terms": {"term+1", "currentTerm+1", "lastLogTerm+1", "prevLogTerm+1"}, // one that the log does not tell
 		"log":   {"log", "lastLogIndex", "prevLogIndex+1", "commitIndex", "leaderCommit", "index"},
 	},
-	Patterns: `
-# who, in which term and role
-\b(?<node>S\d+)\b
-(?:\b(?:[Ss]erver|[Nn]ode|[Pp]eer|[Rr]aft|me)[ =]?|\[)(?<node>\d+)\b
-\[T:?(?<currentTerm>\d+)[ ,]+(?<role>[FCL])[a-z]*\]
-^[\W\d]*(?:S|(?:[Ss]erver|[Nn]ode|[Pp]eer|[Rr]aft|rf\.me|me)[ =]?|\[)\d+\W*(?:T|[Tt]erm)[ :=]*(?<currentTerm>\d+)
-(?i)\b(?:prev ?log ?index|PLI)[:= ]+(?<prevLogIndex>\d+)
-(?i)\b(?:prev ?log ?term|PLT)[:= ]+(?<prevLogTerm>\d+)
-(?i)\b(?:leader ?commit|LC)[:= ]+(?<leaderCommit>\d+)
-(?i)\b(?:N|entries|len\(entries\))[:= ]+(?<entries>\d+)\b
-
-# another test has other servers
-^(?:=== RUN|Test \(\w+\):)  => anew
-
-# elections
-(?i)-> *(?<to>S\d+)\b.*request ?vote\D*T:?(?<term>\d+)                      => RequestVote
-(?i)request ?vote from (?<from>S\d+)\D*T:?(?<term>\d+).*newer                => UpdateTerm type=RequestVoteRequest
-(?i)(?:refus|den|reject)\w* (?:\w+ )?vote (?:to|for) (?:server |node |peer )?(?<from>S?\d+)\b(?:\D*T(?:erm)?[ :=]*(?<term>\d+))?  => HandleRequestVoteRequest granted=false
-(?i)(?:\bnot?|\bcannot|n't) (?:grant\w* (?:\w+ )?vote (?:to|for)|vot(?:e|ing) for) (?:server |node |peer )?(?<from>S?\d+)\b(?:\D*T(?:erm)?[ :=]*(?<term>\d+))?  => HandleRequestVoteRequest granted=false
-(?i)(?:already |\bha(?:s|ve|d) |'ve |\b(?:as|since|because) (?:\w+ )?|[,(] ?)voted for  =>
-(?i)(?:grant\w* (?:\w+ )?vote (?:to|for)|\bvot(?:e|es|ed|ing) for) (?:server |node |peer )?(?<from>S?\d+)\b(?:\D*T(?:erm)?[ :=]*(?<term>\d+))?  => HandleRequestVoteRequest granted=true
-(?i)<- *(?<from>S\d+)\b.*got vote                                           => HandleRequestVoteResponse granted=true
-(?i)(?:request|ask|refus|den|reject)\w* (?:for )?(?:an? |the )?votes? from  =>
-(?i)\bvote from (?:server |node |peer )?(?<from>S?\d+)\W+(?:(?:was |is )?(?:not granted|denied|rejected|refused)|(?:granted\W+)?false)  => HandleRequestVoteResponse granted=false
-(?i)(?:\bvote from|vote granted by) (?:server |node |peer )?(?<from>S?\d+)(?:.*have (?<votesGranted>\d+)/)?  => HandleRequestVoteResponse granted=true
-(?i)(?:\bnot|\bcannot|n't) start\w* (?:an |new |a new )?election|start\w* (?:\w+ )?election time  =>
-(?i)start\w* (?:an |new |a new )?election|(?:becom|became|convert)\w* (?:to )?(?:a )?candidate(?:.*\bT:?(?<currentTerm>\d+))? => Timeout
-(?i)(?:set|stop|new|random\w*) (?:\w+ ){0,2}election time|election time(?:out|r)(?: (?:re)?set| ignored| is|[ :=(]*\d) =>
-(?i)election time(?:out|r (?:expire|elapse|fire))                           => Timeout
-(?i)majority for T:?(?<currentTerm>\d+)                                     => BecomeLeader
-(?i)(?:\bnot|\bcannot|n't|fail\w* to|\b(?:that|sees|saw) (?:\w+ )?S?\d+) (?:has )?(?:becom|became|convert)\w* (?:to )?(?:the |a )?leader  =>
-(?i)(?:becom|became|convert)\w* (?:to )?(?:the |a )?leader                        => BecomeLeader
-
-# replication
-(?i)-> *(?<to>S\d+)\b.*(?:sending|append ?entries|heart ?beat)               =>? AppendEntries
-(?i)<- *(?<from>S\d+)\b.*\bok\b.*\bappend(?:.*\b(?:MI|match ?index)[:= ]+(?<index>\d+))?  =>? HandleAppendEntriesResponse success=true
-(?i)(?:receiv\w*|recv|got) (?:an? )?(?:append ?entries|heart ?beat)(?: from (?:server |leader |node |peer )?(?<from>S?\d+)\b)?  =>? HandleAppendEntriesRequest
-(?i)commit ?(?:index|idx) (?:is |set |updated |advanced )?(?:now|to) (?<commitIndex>\d+)  =>? AdvanceCommitIndex | after HandleAppendEntriesRequest
-`,
+	Patterns: logPatterns,
 }
 
 // A system sends again whatever it takes for lost, several entries at once, and has its own ways to find out where

@@ -1,0 +1,263 @@
+package follow
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/input"
+)
+
+// reader turns the lines of a log into events and statements.
+type reader struct {
+	log           *Log
+	events        map[string]*Kind // by action
+	user, builtIn *Patterns        // not nil
+	raft          bool             // the model has leaders, terms and votes, so its events imply statements
+	run           *run             // the current run
+}
+
+// Read reads a log. A line is an event if it is a JSON object whose "event" is one of the actions, or if it matches
+// one of the patterns, which may be nil.
+func Read(r io.Reader, actions []string, patterns *Patterns) (*Log, error) {
+	return readLog(context.Background(), r, actions, patterns, nil)
+}
+
+func readLog(ctx context.Context, in io.Reader, actions []string, user, builtIn *Patterns) (*Log, error) {
+	r := &reader{log: &Log{}, events: map[string]*Kind{}, user: user.orEmpty(), builtIn: builtIn.orEmpty()}
+	r.raft = slices.ContainsFunc(r.builtIn.steps, func(p pattern) bool { return p.states != "" })
+	for _, a := range actions {
+		r.events[a] = &Kind{Action: a}
+	}
+	r.beginRun()
+	lines := bufio.NewReader(input.Limits{File: MaxLogSize, Line: MaxLineSize}.Reader(ctx, in))
+	for n, atEnd := 0, false; !atEnd; {
+		text, err := lines.ReadString('\n')
+		if atEnd = errors.Is(err, io.EOF); err != nil && !atEnd {
+			return nil, err
+		}
+		if text == "" {
+			break
+		}
+		for part := range strings.SplitSeq(strings.TrimRight(text, "\r\n"), "\r") {
+			n++
+			if strings.Contains(part, "\x1b") {
+				part = colours.ReplaceAllString(part, "")
+			}
+			if err := r.read(&Line{Number: n, Text: strings.TrimPrefix(part, "\uFEFF")}); err != nil {
+				return nil, fmt.Errorf("line %d: %w", n, err)
+			}
+		}
+	}
+	return r.log, nil
+}
+
+func (r *reader) beginRun() {
+	r.run = &run{}
+	r.log.runs = append(r.log.runs, r.run)
+}
+
+// colours are the escape sequences that change the colour of text in a terminal.
+var colours = regexp.MustCompile(`\x1b\[[\d;]*m`)
+
+func (r *reader) read(line *Line) error {
+	if strings.TrimSpace(line.Text) == "" {
+		r.log.Other++
+		return nil
+	}
+	object, broken, err := parseObject(line.Text)
+	if err != nil {
+		return err
+	}
+	event := scalar(object["event"])
+	if kind := r.events[event]; kind != nil {
+		r.readJSON(line, kind, object)
+		return nil
+	}
+	if object["program"] != nil {
+		r.beginRun()
+		r.log.OneProgram = true
+		return nil
+	}
+	own := newSubject(line.Text)
+	text := r.normalise(line, object != nil)
+	begins := r.user.begins(own, false) || r.builtIn.begins(text, !r.run.explicit)
+	if begins {
+		r.beginRun()
+	}
+	if r.raft {
+		r.run.notice(line, text)
+	}
+	p, captures := r.user.match(own)
+	switch {
+	case p != nil:
+		line.source = mapped
+	case broken && (strings.Contains(own.lower, `"event`) || strings.HasPrefix(strings.TrimSpace(own.text), "{")):
+		r.log.report(line, "is not valid JSON", true, true)
+		return nil
+	case bytes.HasPrefix(object["event"], []byte(`"`)):
+		r.unknownEvent(line, event)
+		return nil
+	default:
+		if p, captures = r.builtIn.match(text); p != nil && p.guess {
+			line.source = guessed
+		} else if line.source = dialect; !r.builtIn.guesses && p != nil && p.states == "" {
+			line.source = structured
+		}
+	}
+	if p != nil && p.kinds == nil && p.states == "" || p == nil && begins {
+		r.log.Other++
+		return nil
+	}
+	r.capture(line, captures, own, text)
+	if p == nil || !r.readText(line, p) {
+		r.log.skip(line, r.run)
+	}
+	return nil
+}
+
+// normalise returns the text for the built-in patterns, and sets the line's group.
+func (r *reader) normalise(line *Line, isJSON bool) subject {
+	text := line.Text
+	var compact bytes.Buffer
+	if isJSON && r.raft && json.Compact(&compact, []byte(text)) == nil {
+		text = compact.String()
+	}
+	if r.builtIn.guesses {
+		text = strings.Join(strings.Fields(text), " ")
+	}
+	line.matched = text
+	s := newSubject(text)
+	if !r.raft {
+		return s
+	}
+	if found, ok := groupMarker.find(s); ok {
+		marker := found[0]
+		line.group = found[1].Value
+		s = newSubject(text[:marker.from] + strings.Repeat(" ", marker.to-marker.from) + text[marker.to:])
+	}
+	return s
+}
+
+// capture collects the values of a line. The map file takes precedence over the built-in patterns.
+func (r *reader) capture(line *Line, ofPattern []capture, own, text subject) {
+	user, builtIn := r.user.captures(own), r.builtIn.captures(text)
+	switch line.source {
+	case mapped:
+		line.captures = append(user, ofPattern...)
+		line.certain = len(line.captures)
+		line.captures = append(line.captures, without(builtIn, line.captures)...)
+		return
+	case dialect: // the pattern describes the whole line
+		builtIn = without(builtIn, ofPattern)
+	}
+	line.captures = slices.Concat(user, without(slices.Concat(builtIn, ofPattern), user))
+	line.certain = len(line.captures)
+}
+
+// without returns the captures whose names do not occur in others.
+func without(captures, others []capture) []capture {
+	return slices.DeleteFunc(captures, func(c capture) bool { return captured(others, c.Name) != "" })
+}
+
+// readText records the event or statement of a line that matches a pattern. It reports false if values are missing.
+func (r *reader) readText(line *Line, p *pattern) bool {
+	if p.states != "" {
+		return r.state(line, p.states)
+	}
+	line.Node = canonical(captured(line.captures, "node"))
+	if line.Node == "" && (r.user.nameNodes() || r.builtIn.nameNodes()) {
+		return false // it is about somebody's steps, as a test's report may be
+	}
+	for k, c := range line.captures {
+		if c.Name != "node" && c.Name != anyTerm {
+			line.Facts = append(line.Facts, Fact{c.Name, canonical(c.Value)})
+			if k >= line.certain {
+				line.guessedFacts++
+			}
+		}
+	}
+	line.Prose, line.Kinds, line.Dispensable = true, p.kinds, p.dispensable
+	if !r.builtIn.complete && line.toItself() {
+		r.log.Other++
+		return true
+	}
+	r.log.OneProgram = true
+	r.add(line)
+	return true
+}
+
+func (r *reader) add(line *Line) {
+	r.log.Lines, r.run.lines = append(r.log.Lines, line), append(r.run.lines, line)
+	r.run.explicit = r.run.explicit || line.explicit()
+	if r.raft {
+		r.imply(line)
+	}
+}
+
+var beginsObject = regexp.MustCompile(`\{\s*"`)
+
+// parseObject parses the JSON object that ends a line; a logger may print the time before it.
+func parseObject(text string) (object map[string]json.RawMessage, broken bool, err error) {
+	at := beginsObject.FindStringIndex(text)
+	if at == nil {
+		return nil, strings.HasPrefix(strings.TrimSpace(text), "{") && strings.Contains(text, "event"), nil
+	}
+	if json.Unmarshal([]byte(text[at[0]:]), &object) != nil {
+		return nil, true, input.CheckDepth(text[at[0]:], input.MaxDepth)
+	}
+	if version, ok := object[input.FormatKey]; ok {
+		err = input.CheckVersion("trace log", canonical(string(version)), logVersion)
+	}
+	return object, false, err
+}
+
+func (r *reader) readJSON(line *Line, kind *Kind, object map[string]json.RawMessage) {
+	line.Kinds, line.Node = []*Kind{kind}, canonical(scalar(object["node"]))
+	for _, name := range slices.Sorted(maps.Keys(object)) {
+		value := canonical(scalar(object[name]))
+		switch {
+		case r.raft && (name == "group" || name == "gid"):
+			line.group = value
+		case name != "event" && name != "node":
+			line.Facts = append(line.Facts, Fact{name, value})
+		}
+	}
+	r.add(line)
+}
+
+// unknownEvent reports an event that is not an action. Programs may log events of their own, so it affects the
+// verdict only if it resembles an action.
+func (r *reader) unknownEvent(line *Line, event string) {
+	fold := strings.NewReplacer("_", "", "-", "", " ", "")
+	name, closest, least := fold.Replace(strings.ToLower(event)), "", 3
+	for _, action := range slices.Sorted(maps.Keys(r.events)) {
+		if d := editDistance(name, strings.ToLower(action), least); d < least && 3*d < len(action) {
+			closest, least = action, d
+		}
+	}
+	if closest == "" {
+		r.log.report(line, fmt.Sprintf("has the event %.60q, which the model does not have", event), false, false)
+		return
+	}
+	r.log.report(line, fmt.Sprintf("has the unknown event %.60q; did you mean %s?", event, closest), false, true)
+}
+
+// editDistance returns the Levenshtein distance of two strings, or limit if it is larger.
+func editDistance(a, b string, limit int) int {
+	for a != "" && b != "" && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	if a == "" || b == "" || limit == 0 {
+		return min(limit, len(a)+len(b))
+	}
+	return 1 + min(editDistance(a[1:], b, limit-1), editDistance(a, b[1:], limit-1), editDistance(a[1:], b[1:], limit-1))
+}

@@ -1,0 +1,298 @@
+package follow
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// This file checks what lines state about terms, leaders, votes and applied entries against Raft's invariants. It
+// needs no steps, and takes one pass over the log.
+
+// The kinds of statement.
+const (
+	statesLeader    = "leader"
+	statesVote      = "vote"
+	statesCandidate = "candidate"
+	statesTerm      = "term"
+	statesApplied   = "applied"
+	statesStart     = "start"
+)
+
+var statementKinds = []string{statesLeader, statesVote, statesCandidate, statesTerm, statesApplied, statesStart}
+
+// anyTerm names a term that occurs somewhere in a line. It is used only for guessed statements.
+const anyTerm = "anyTerm"
+
+// noTerm is the term of a statement that has none.
+const noTerm = -1
+
+// statement is a claim that a line makes about a node.
+type statement struct {
+	kind      string
+	line      *Line
+	node      string // empty if the line does not say
+	term      int
+	candidate string // of a vote; empty if the line does not say
+	index     string // of an applied entry
+	value     string // of an applied entry
+	hearsay   bool   // another node wrote the line, possibly much later
+	guess     bool
+}
+
+var serverName = regexp.MustCompile(`^[Ss]?0*(\d+)$`)
+
+// identity returns the same string for all spellings of a node, such as S1 and 1.
+func identity(node string) string { return serverName.ReplaceAllString(node, "$1") }
+
+func parseTerm(text string) int {
+	if n, err := strconv.Atoi(canonical(text)); err == nil && n >= 0 {
+		return n
+	}
+	return noTerm
+}
+
+// state records the statement of a line that matches a "states" pattern. It reports false if values are missing.
+func (r *reader) state(line *Line, kind string) bool {
+	get := func(names ...string) string { return captured(line.captures, names...) }
+	s := &statement{
+		kind: kind, line: line, node: get("about", "node"), hearsay: get("about") != "", candidate: get("from"),
+		term: parseTerm(get("term", "currentTerm", anyTerm)), index: canonical(get("index")),
+		value: canonical(get("value")), guess: line.source == guessed,
+	}
+	if kind == statesApplied && s.value == "" && s.term != noTerm {
+		s.index, s.value = s.index+" ", fmt.Sprint("an entry of term ", s.term) // not comparable with a command
+	}
+	if s.term != noTerm && captured(line.captures[:line.certain], "term", "currentTerm") == "" && kind != statesApplied {
+		s.guess = true
+	}
+	switch {
+	case s.node == "" && (kind != statesLeader || s.term == noTerm || s.guess),
+		kind == statesApplied && (s.index == "" || s.value == "" || strings.Contains(s.value, "0xc0")), // or a pointer
+		s.term == noTerm && (kind == statesVote || kind == statesCandidate || kind == statesTerm):
+		return false
+	}
+	r.run.statements = append(r.run.statements, s)
+	return true
+}
+
+// imply records the statement that an event implies, if any.
+func (r *reader) imply(line *Line) {
+	s := &statement{line: line, node: line.Node, guess: line.source == guessed}
+	names := []string{"currentTerm", "term"}
+	switch action := line.Kinds[0].Action; {
+	case line.Node == "", len(line.Kinds) > 1, line.Kinds[0].After:
+		return
+	case action == "BecomeLeader":
+		s.kind = statesLeader
+	case action == "Timeout":
+		s.kind = statesCandidate
+	case action == "HandleRequestVoteRequest" && strings.EqualFold(line.fact("granted"), "true"):
+		s.kind, s.candidate = statesVote, line.fact("from")
+		if names = []string{"term"}; s.candidate == "" {
+			return
+		}
+	default:
+		return
+	}
+	certain := Line{Kinds: line.Kinds, Facts: line.Facts[:len(line.Facts)-line.guessedFacts]}
+	s.term = parseTerm(cmp.Or(certain.fact(names[0]), certain.fact(names[len(names)-1])))
+	if s.term == noTerm && line.source != structured {
+		// In a vote, currentTerm may be the term before the request. The search allows for that in mapped lines.
+		if s.kind == statesVote && line.source == mapped && certain.fact("currentTerm") != "" {
+			return
+		}
+		s.term, s.guess = parseTerm(captured(line.captures, "term", "currentTerm", anyTerm)), true
+	}
+	if s.term != noTerm || s.kind == statesLeader && s.guess {
+		r.run.statements = append(r.run.statements, s)
+	}
+}
+
+// Conflict is a pair of lines that contradict an invariant, whatever steps lie between them.
+type Conflict struct {
+	Earlier, Later *Line
+	Invariant      string
+	Why            string
+
+	statements [2]*statement
+	guess      bool // it depends on a guessed reading
+}
+
+// The invariants that statements are checked against.
+const (
+	electionSafety     = "ElectionSafety (at most one leader per term)"
+	oneVote            = "one vote per server and term"
+	stateMachineSafety = "StateMachineSafety (all servers apply the same entry at an index)"
+	monotonicTerms     = "a server's term never decreases"
+)
+
+// audit is the result of checking the statements of one run.
+type audit struct {
+	conflict *Conflict    // the first certain conflict, or else the first one
+	checked  []*statement // those that had enough values to be checked
+	restart  string       // the first sign that another test began without a header, or empty
+	since    int          // the line of that sign
+
+	first     map[claim]*statement
+	nodes     map[string]*nodeAudit
+	restarted map[string]bool
+}
+
+// claim identifies something that has only one value, such as the leader of a term.
+type claim struct {
+	kind, of string
+	term     int
+	// Statements without a value are compared only with each other. Certain ones are also compared separately, so
+	// that a guess does not hide a violation.
+	anonymous, certain bool
+}
+
+type nodeAudit struct {
+	latest    *statement // with the highest term
+	candidacy *statement // the last one, until the node becomes leader
+	settled   int        // the highest term in which the node has voted for another or been leader
+	stale     bool       // the candidacy is not for a later term than that
+	started   bool
+}
+
+func auditRun(r *run) *audit {
+	a := &audit{first: map[claim]*statement{}, nodes: map[string]*nodeAudit{}, restarted: map[string]bool{}}
+	for _, s := range r.statements {
+		node := identity(s.node)
+		if a.nodes[node] == nil {
+			a.nodes[node] = &nodeAudit{settled: noTerm}
+		}
+		if !s.hearsay && s.node != "" {
+			a.track(a.nodes[node], s)
+		}
+		switch {
+		case s.kind == statesApplied:
+			a.unique(claim{kind: s.kind, of: s.index}, s)
+		case s.term == noTerm, s.kind == statesStart:
+			continue
+		case s.kind == statesLeader:
+			a.unique(claim{kind: s.kind, term: s.term, anonymous: s.node == ""}, s)
+			if s.node != "" { // a leader has voted for itself
+				a.unique(claim{kind: statesVote, of: node, term: s.term}, s)
+			}
+		case s.kind == statesVote:
+			a.unique(claim{kind: s.kind, of: node, term: s.term, anonymous: s.candidate == ""}, s)
+		}
+		a.checked = append(a.checked, s)
+	}
+	return a
+}
+
+// track follows the term of a node through its own statements.
+func (a *audit) track(n *nodeAudit, s *statement) {
+	switch s.kind {
+	case statesApplied:
+		return
+	case statesStart:
+		if n.started || n.latest != nil {
+			a.suspect(s, fmt.Sprintf("%s starts again", s.node), false)
+		}
+		n.started = true
+		return
+	case statesCandidate:
+		n.candidacy, n.stale = s, s.term <= n.settled
+	case statesLeader:
+		if c := n.candidacy; c != nil && s.term == noTerm {
+			s.term, s.guess = c.term, s.guess || c.guess
+		} else if c != nil && n.stale && c.term == s.term {
+			a.suspect(c, fmt.Sprintf("%s enters term %d again", s.node, s.term), !s.line.explicit())
+		}
+		n.candidacy, n.settled = nil, max(n.settled, s.term)
+	case statesVote:
+		if identity(s.candidate) != identity(s.node) {
+			n.settled = max(n.settled, s.term)
+		}
+	}
+	switch {
+	case s.term == noTerm:
+	case n.latest == nil || s.term >= n.latest.term:
+		n.latest = s
+	default:
+		why := fmt.Sprintf("%s goes back from term %d to term %d", s.node, n.latest.term, s.term)
+		a.suspect(s, why, !s.line.explicit())
+		a.record(n.latest, s, monotonicTerms, why, false)
+	}
+}
+
+// suspect records that a node seems to have lost its state. That suggests another test if it is decisive, or if it
+// happens to a second node.
+func (a *audit) suspect(s *statement, why string, decisive bool) {
+	a.restarted[identity(s.node)] = true
+	if a.restart == "" && (decisive || len(a.restarted) > 1) {
+		a.restart, a.since = fmt.Sprintf("%s in line %d", why, s.line.Number), s.line.Number
+	}
+}
+
+// unique checks that a statement agrees with the first one about the same claim.
+func (a *audit) unique(c claim, s *statement) {
+	for _, c.certain = range []bool{false, true} {
+		if c.certain && s.guess {
+			break
+		}
+		first := a.first[c]
+		if first == nil {
+			a.first[c] = s
+			continue
+		}
+		x, y := first.answer(c.kind), s.answer(c.kind)
+		switch {
+		case c.anonymous && c.kind == statesLeader:
+			a.record(first, s, electionSafety, fmt.Sprintf("the election of term %d is won twice", s.term), true)
+		case c.anonymous:
+			a.record(first, s, oneVote, fmt.Sprintf("%s grants two votes in term %d", s.node, s.term), true)
+		case identity(x) == identity(y):
+		case c.kind == statesLeader:
+			a.record(first, s, electionSafety, fmt.Sprintf("two leaders in term %d, %s and %s", s.term, x, y), false)
+		case c.kind == statesVote:
+			a.record(first, s, oneVote, fmt.Sprintf("%s votes for both %s and %s in term %d", s.node, x, y, s.term), false)
+		default:
+			index := strings.TrimSpace(s.index)
+			why := fmt.Sprintf("%s applies %s at index %s, but %s applies %s", first.node, x, index, s.node, y)
+			a.record(first, s, stateMachineSafety, why, false)
+		}
+	}
+}
+
+// answer returns the value that a statement gives to a claim of this kind.
+func (s *statement) answer(kind string) string {
+	switch {
+	case kind == statesApplied:
+		return s.value
+	case s.kind == statesVote:
+		return s.candidate
+	}
+	return s.node
+}
+
+// record keeps the first certain conflict, or else the first one.
+func (a *audit) record(x, y *statement, invariant, why string, guess bool) {
+	guess = guess || x.guess || y.guess
+	if a.conflict == nil || a.conflict.guess && !guess {
+		a.conflict = &Conflict{x.line, y.line, invariant, why, [2]*statement{x, y}, guess}
+	}
+}
+
+// mixedAt returns the reason why the lines up to this one may belong to several tests, or "". Nodes of another test
+// may show that only some lines later.
+func (a *audit) mixedAt(line *Line) string {
+	if line.Number+window < a.since {
+		return ""
+	}
+	return a.restart
+}
+
+// leaderBefore reports whether a leader was elected before the line.
+func (a *audit) leaderBefore(line *Line) bool {
+	return slices.ContainsFunc(a.checked, func(s *statement) bool {
+		return s.kind == statesLeader && s.line.Number < line.Number
+	})
+}

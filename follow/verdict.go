@@ -1,0 +1,263 @@
+package follow
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/mcheck/mcheck/catalog"
+)
+
+// validator decides the verdict on a log from the audit of its statements and the search for its steps.
+type validator struct {
+	entry     *catalog.Entry
+	given     map[string]int
+	constants catalog.Constants
+	actions   []string
+	crash     []string // the actions by which a node crashes
+	ownNodes  bool     // the map file finds the node of a line without the built-in patterns
+
+	evidence     Evidence
+	statedEvents int // the number of events that were checked only as statements
+	checked      int // the number of lines that the evidence covers
+}
+
+// validate returns the answer for the first rejected run, or else for the first undecided one, or else for the last.
+func (v *validator) validate(log *Log) (*Answer, error) {
+	var runs []*run
+	for _, r := range log.runs {
+		runs = append(runs, r.split()...)
+	}
+	log.parts = len(runs)
+	v.evidence = Evidence{Steps: map[string]int{}, Statements: map[string]int{}}
+	answer := v.blank(log)
+	var valid []*Log
+	explained, leftOut := 0, 0
+	for k, r := range runs {
+		part := log.with(r.lines)
+		a, err := v.validateRun(part, r, k > 0)
+		if err != nil {
+			return nil, err
+		}
+		explained, leftOut = explained+a.Explained, leftOut+a.LeftOut
+		if a.rejected() {
+			answer = a
+			if err := a.compare(v.entry, valid, v.given, v.constants, v.crash); err != nil {
+				return nil, err
+			}
+			break
+		}
+		if a.Undecided == "" && a.Drawable() {
+			valid = append(valid, a.Log)
+		}
+		if answer.Undecided == "" {
+			answer = a
+		}
+		if log.limits.ctx.Err() != nil && a.Stopped {
+			break
+		}
+	}
+	answer.Lines, answer.Explained, answer.LeftOut = len(log.Lines)-leftOut-v.statedEvents, explained, leftOut
+	answer.Evidence = v.evidence
+	v.requireEvidence(answer, log)
+	return answer, nil
+}
+
+func (a *Answer) rejected() bool { return a.Refusal != nil && a.Undecided == "" }
+
+// blank returns an answer without steps.
+func (v *validator) blank(log *Log) *Answer {
+	return &Answer{Result: &Result{}, Log: log, Names: &Names{}, Constants: v.constants}
+}
+
+// requireEvidence makes an answer undecided if events were lost, or if too little of a text log was checked.
+func (v *validator) requireEvidence(a *Answer, log *Log) {
+	explicit := slices.ContainsFunc(log.runs, func(r *run) bool { return r.explicit })
+	if a.exhausted() && a.Conflict == nil && !explicit && log.limits.ctx.Err() == nil {
+		a.Starter = log.starter(v.actions)
+	}
+	if a.Undecided != "" || a.Conflict != nil {
+		return
+	}
+	if f := log.lostEvent(); f != nil {
+		last := len(log.Lines) > 0 && f.Line.Number > log.Lines[len(log.Lines)-1].Number
+		truncated := last && f.broken && log.Faulty == 1 // the end of a log may be missing
+		if a.Refusal == nil && !truncated || a.Refusal != nil && !a.Sure && f.Line.Number < a.Refusal.Line.Number+window {
+			a.Undecided = fmt.Sprintf("line %d %s", f.Line.Number, f.Problem)
+			return
+		}
+	}
+	if a.Refusal != nil || explicit {
+		return
+	}
+	if a.Undecided = log.insufficient(&v.evidence, v.checked); a.Undecided != "" {
+		a.Starter = log.starter(v.actions)
+	}
+}
+
+// validateRun validates one run. If later is set, another run precedes it.
+func (v *validator) validateRun(log *Log, r *run, later bool) (*Answer, error) {
+	audit := auditRun(r)
+	if v.constants.Bug != "" { // a model with a bug need not satisfy the invariants
+		audit.conflict = nil
+	}
+	a, err := v.search(log, r)
+	if err != nil {
+		return nil, err
+	}
+	if a.rejected() {
+		v.doubt(a, r, audit, later)
+	}
+	switch c := audit.conflict; {
+	case c == nil:
+		if a.exhausted() && !r.explicit && log.limits.ctx.Err() == nil && votesAudited(r, audit) {
+			v.evidence.Unsearched = cmp.Or(v.evidence.Unsearched, a.Undecided)
+			a = v.blank(log)
+			a.LeftOut = len(log.Lines)
+		}
+	case a.rejected() && a.First.Line.Number <= c.Later.Number:
+		if !c.guess && audit.mixedAt(c.Later) == "" {
+			a.Conflict, a.Sure = c, a.Sure || a.First.Line.Number == c.Later.Number
+		}
+	default:
+		if stated := v.conflict(log, c, cmp.Or(r.mixed, audit.mixedAt(c.Later))); stated.rejected() || !a.rejected() {
+			a = stated
+		}
+	}
+	v.count(a, audit)
+	return a, nil
+}
+
+// exhausted reports whether the search ended without a verdict because of its own limits.
+func (a *Answer) exhausted() bool { return a.Undecided != "" && !a.doubted }
+
+// votesAudited reports whether the audit covers the run well enough to stand in for the search: it has checked
+// something, including every line that grants a vote.
+func votesAudited(r *run, a *audit) bool {
+	checked := map[*Line]bool{}
+	for _, s := range a.checked {
+		checked[s.line] = true
+	}
+	return len(checked) > 0 && !slices.ContainsFunc(r.lines, func(l *Line) bool {
+		return l.Kinds[0].Action == "HandleRequestVoteRequest" && l.fact("granted") == "true" && !checked[l]
+	})
+}
+
+// search looks for the steps of a run. If guessed lines prevent a valid behaviour, and the run also has JSON or
+// mapped lines, it searches again without the guesses.
+func (v *validator) search(log *Log, r *run) (*Answer, error) {
+	if len(log.Lines) == 0 {
+		return v.blank(log), nil
+	}
+	a, err := judgeRun(v.entry, log, v.given, v.constants, v.crash)
+	if err != nil && (!r.explicit || !log.explicit()) { // for example, more nodes than the model can have
+		a = v.blank(log)
+		a.Undecided, err = "the recognised lines do not fit the model: "+err.Error(), nil
+	}
+	if err == nil && a.Undecided != "" && a.Log.limits.spent() && log.explicit() {
+		a.Undecided += "; --timeout lifts this limit"
+	}
+	if err != nil || a.Refusal == nil && a.Undecided == "" || !r.explicit || log.explicit() {
+		return a, err
+	}
+	// JSON events, and a map that has its own pattern for nodes, describe the log without the built-in patterns.
+	selfContained := v.ownNodes || slices.ContainsFunc(log.Lines, func(l *Line) bool { return l.source == structured })
+	rest := log.withoutGuesses(selfContained)
+	certain, err := judgeRun(v.entry, rest, v.given, v.constants, v.crash)
+	if err != nil {
+		return nil, err
+	}
+	certain.LeftOut += len(log.Lines) - len(rest.Lines)
+	if selfContained || len(rest.Lines) == len(log.Lines) || certain.rejected() && !mayBeLogged(log, certain) {
+		return certain, nil
+	}
+	return a, nil
+}
+
+// mayBeLogged reports whether a rejection may be due to steps that only guessed lines record.
+func mayBeLogged(log *Log, a *Answer) bool {
+	actions := map[string]bool{}
+	for _, l := range a.Log.Lines {
+		actions[l.Kinds[0].Action] = true
+	}
+	return !a.Sure && slices.ContainsFunc(log.guessesBefore(a.Refusal.Line), func(l *Line) bool {
+		return l.source == guessed && actions[l.Kinds[0].Action]
+	})
+}
+
+const mayMix = "the log may mix several tests or Raft groups: "
+
+// doubt makes a rejection by the search undecided unless it rests on certain lines of one group in one test.
+func (v *validator) doubt(a *Answer, r *run, audit *audit, later bool) {
+	line := a.Refusal.Line
+	guesses, mixed := a.Log.guessesBefore(line), cmp.Or(r.mixed, audit.mixedAt(line))
+	switch {
+	case mixed != "":
+		a.Undecided = mayMix + mixed
+	case guesses != nil:
+		a.Undecided, a.Guesses = "the contradiction depends on guessed readings", stepGuesses(guesses)
+	case r.explicit:
+	case later && (line.Dispensable || !audit.leaderBefore(line)):
+		a.Undecided = "a node of the previous test may have written the line; validate this test alone"
+	case a.Sure:
+	case len(v.crash) > 0 && !a.assumed.crashes:
+		a.Undecided = "a restart that the log does not record may explain the line"
+	case len(audit.checked) > 0 && audit.checked[0].term > 1:
+		a.Undecided = fmt.Sprintf("the log begins in term %d, so earlier lines may be missing", audit.checked[0].term)
+	case r.relevant != nil && r.relevant.Number < line.Number+window:
+		a.Undecided = "the contradiction depends on unread lines not being events"
+		a.Guesses = stepGuesses([]*Line{line})
+		a.Guesses = append(a.Guesses, Guess{r.relevant, "not an event", r.relevant.shape(nil) + " =>"})
+	}
+	if a.doubted = a.Undecided != ""; a.doubted {
+		a.First, a.Mistakes, a.BugsUnchecked, a.Sure = a.Refusal, nil, "", false
+	}
+}
+
+// conflict returns the answer for two lines that contradict each other.
+func (v *validator) conflict(log *Log, c *Conflict, mixed string) *Answer {
+	a := v.blank(log)
+	a.Conflict = c
+	step := "states " + c.statements[1].kind
+	a.Refusal = &Refusal{Line: c.Later, Step: step, Why: c.Why, Rule: c.Invariant, received: -1}
+	a.First = a.Refusal
+	switch {
+	case mixed != "":
+		a.Undecided = mayMix + mixed
+	case c.guess:
+		a.Undecided, a.Guesses = "the contradiction depends on guessed readings", c.guesses()
+		if a.Guesses == nil {
+			a.Undecided = "the lines do not name the candidate, so one may repeat the other"
+		}
+	default:
+		a.Sure = true
+	}
+	return a
+}
+
+// count adds what was checked in a run to the evidence.
+func (v *validator) count(a *Answer, audit *audit) {
+	validated := map[int]bool{}
+	add := func(l *Line) {
+		if v.checked++; l.source == guessed {
+			v.evidence.Guessed++
+		}
+	}
+	if a.Drawable() {
+		for _, l := range a.Log.Lines[:min(a.Explained, len(a.Log.Lines))] {
+			validated[l.Number] = true
+			v.evidence.Steps[l.Kinds[0].Action]++
+			add(l)
+		}
+	}
+	for _, s := range audit.checked {
+		if v.evidence.Statements[s.kind]++; !validated[s.line.Number] && a.Refusal == nil {
+			v.evidence.StatedOnly++
+			add(s.line)
+			if s.line.Kinds != nil && a.LeftOut > 0 {
+				a.LeftOut--
+				v.statedEvents++
+			}
+		}
+	}
+}
