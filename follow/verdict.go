@@ -65,6 +65,12 @@ func (v *validator) validate(log *Log) (*Answer, error) {
 
 func (a *Answer) rejected() bool { return a.Refusal != nil && a.Undecided == "" }
 
+// covers reports whether the search has found a behaviour that matches the currentTerm of an explicit line.
+func (a *Answer) covers(l *Line) bool {
+	return a.Refusal == nil && a.Drawable() && a.LeftOut == 0 && l.explicit() && l.Kinds != nil &&
+		l.fact("currentTerm") != ""
+}
+
 // blank returns an answer without steps.
 func (v *validator) blank(log *Log) *Answer {
 	return &Answer{Result: &Result{}, Log: log, Names: &Names{}, Constants: v.constants}
@@ -104,6 +110,9 @@ func (v *validator) validateRun(log *Log, r *run, later bool) (*Answer, error) {
 	a, err := v.search(log, r)
 	if err != nil {
 		return nil, err
+	}
+	if c := audit.conflict; c != nil && c.Invariant == monotonicTerms && a.covers(c.Earlier) && a.covers(c.Later) {
+		audit.conflict = nil // the model allows it, for example after a restart that loses an unsaved term
 	}
 	if a.rejected() {
 		v.doubt(a, r, audit, later)

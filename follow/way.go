@@ -122,6 +122,7 @@ func (r *Result) Last(most int) (trace []explorer.Step, lines []*Line, err error
 func (f *follower) still(after []explorer.Step, action, label, node string, received int) explorer.Step {
 	before := after[len(after)-1]
 	s := explorer.Step{Action: action, Label: label, Node: node, State: before.State, InFlight: before.InFlight}
+	s.Picture = before.Picture
 	if received >= 0 {
 		s.Received = []spec.Envelope{f.s.Messages[received].Envelope}
 	}

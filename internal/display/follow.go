@@ -1,7 +1,6 @@
 package display
 
 import (
-	"bytes"
 	"fmt"
 	"io"
 	"regexp"
@@ -152,31 +151,11 @@ const drawn = 12
 
 // FollowedDOT draws the last steps that explain the log, and the one that is refused, if one is.
 func FollowedDOT(w io.Writer, f Followed) error {
-	trace, lines, err := f.Last(drawn)
+	e, err := f.Excerpt()
 	if err != nil {
 		return err
 	}
-	var b bytes.Buffer
-	s := &sequence{Printer: &Printer{W: &b}, trace: trace, reached: true, wrong: -1, loop: -1, end: "all lines are valid"}
-	switch {
-	case f.Undecided != "":
-		s.end = "not decided: " + f.Undecided
-	case f.Refusal != nil:
-		s.reached, s.end = false, "invalid step: "+shortened(f.Refusal.Why, 6*operationText)
-	}
-	for _, l := range lines {
-		head := "not logged"
-		if l != nil {
-			head = fmt.Sprintf("line %d", l.Number)
-		}
-		s.heads = append(s.heads, head)
-	}
-	if err := s.draw(); err != nil {
-		return err
-	}
-	rename := func(name []byte) []byte { return []byte(dotText(shortened(f.Names.Text(string(name)), operationText))) }
-	_, err = w.Write(node.ReplaceAllFunc(b.Bytes(), rename))
-	return err
+	return e.DOT(w)
 }
 
 // node matches what may be a node's name.

@@ -15,8 +15,10 @@ var logPatterns = strings.NewReplacer(
 	"{end}", `\)?[.!]*$`,
 	"{leads}", `(?:became|becomes|(?:was |is )?elected(?: as)?|has become) (?:the )?(?:new )?leader`,
 	"{grants}", `(?:vote[ds] for|grant(?:s|ed|ing) (?:its |a )?vote to)`,
-	"{applies}", `(?:applied|applies|committed)`,
+	"{applies}", `appl(?:ied|ies)`,
+	"{literal}", `(?<value>-?[\d.]*\d|"[^"]*")`,
 	"{command}", `(?:command|cmd|value)[ :=]+`,
+	"{atIndex}", `index[ :=]+(?<index>\d+)`,
 	"{id}", `[0-9a-f]+`,
 	"{etcd}", `(?:(?:INFO:?|\bI \||\braft:|\binfo) |"msg":"|\.go:\d+:? |^)(?<node>[0-9a-f]+)`,
 	// Parts of guesses.
@@ -27,6 +29,7 @@ var logPatterns = strings.NewReplacer(
 	"{word}", `(?:[Ss]erver|[Nn]ode|[Pp]eer|[Rr]aft|me)`,
 	"{stop}", `(?:$|[,.!:(]| (?:now|in|at|for|of|with|term)\b)`,
 	"{starts}", `(?:(?:re)?start(?:ed|ing)|initiali[sz]\w+|init|created|make|boot\w*)`,
+	"{stores}", `\b(?:appl(?:y|ie[ds]|ying)|committed)\b`,
 	"{match}", `(?:.*\b(?:MI|match ?index)[:= ]+(?<index>-?\d+))?`,
 	"{changed}", `(?:is |set |updated |advanced )?`,
 	"{grant}", "HandleRequestVoteRequest granted=",
@@ -96,9 +99,9 @@ const certainPatterns = `
 (?i){begin}{self} start(?:s|ed|ing) (?:an |the )?election{in}(?<currentTerm>\d+){end}  => Timeout
 (?i){begin}{self} is (?:now )?(?:the )?leader{in}(?<term>\d+){end}    => states leader
 (?i){begin}{self} bec(?:ame|omes) (?:a )?follower{in}(?<term>\d+){end}  => states term
-(?i){begin}{self} {applies} (?:{command}|entry )?(?<value>\S+) at index[ :=]+(?<index>\d+){end}  => states applied
-(?i){begin}{self} {applies} (?:entry )?(?:at )?index[ :=]+(?<index>\d+),? {command}(?<value>\S+)$  => states applied
-(?i){begin}{self} {applies} (?:entry|index) (?<index>\d+): (?:{command})?(?<value>\S+)$          => states applied
+(?i){begin}{self} {applies} (?:{command}(?<value>\S+)|(?:entry )?{literal}) at {atIndex}{end}  => states applied
+(?i){begin}{self} {applies} (?:entry )?(?:at )?{atIndex}[,:]? {command}(?<value>\S+)$  => states applied
+(?i){begin}{self} {applies} (?:entry|index) (?<index>\d+): (?:{command}(?<value>\S+)|{literal})$  => states applied
 (?i){begin}{self} {applies} entry (?:at )?(?:index )?(?<index>\d+) (?:of|with) term (?<term>\d+){end}  => states applied
 `
 
@@ -141,7 +144,10 @@ const guessPatterns = `
 (?i)\b(?:vot(?:e|es|ed|ing)|grant\w*(?: \w+)?) (?:to|for|->) {anyPeer}  => states vote
 (?i)\b(?:is|am|'m|as|to|now|elected) (?:now )?(?:the |a )?(?:new )?leader{stop}  => states leader
 (?i)\bw[io]ns? (?:the )?election                                      => states leader
-(?i)\bappl(?:y|ie[ds]|ying)\b.*\bindex[ :=]+(?<index>\d+).*\b{command}(?<value>\w+)  => states applied
-(?i)\bappl(?:y|ie[ds]|ying)\b.*\b{command}(?<value>\w+).*\bindex[ :=]+(?<index>\d+)  => states applied
+(?i){stores} (?:an? )?(?:snapshot|entry|entries|log|command) at       =>
+(?i){stores}.*\b{atIndex}.*\b{command}(?<value>\w+)  => states applied
+(?i){stores}.*\b{command}(?<value>\w+).*\b{atIndex}  => states applied
+(?i){stores} (?:entry )?(?<value>\S+) at {atIndex}                    => states applied
+(?i){stores} (?:entry|index) (?<index>\d+): (?<value>.+)              => states applied
 (?i)\d\W* (?:is |was )?{starts}(?: up)?{stop}  => states start
 `
