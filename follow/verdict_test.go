@@ -87,7 +87,7 @@ func TestVerdicts(t *testing.T) {
 func TestConfirmGuesses(t *testing.T) {
 	slowtest.Skip(t)
 	for _, log := range []string{
-		"S0 starts election;S1 starts election;S2 starts election;S0 becomes leader",
+		"S0 T0 starts election;S2 T0 starts election;S1 votes for S0;S1 votes for S2",
 		"[1] term=4: I vote for 0, hooray;[1] term=4: I vote for 2, hooray",
 	} {
 		a, got := validate(t, log, "")
