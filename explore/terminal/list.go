@@ -21,13 +21,18 @@ type row struct {
 	path  string // to the state after a step, or what explore.Request.Find is to be
 	label string
 	text  string // that explains the label: what a step changes
-	marks []span // what must be seen without selecting the row
-	notes []span // what else there is to say, a line each
+	// hidden is the label of a step that is shown by its sentence. The filter matches it, and the notes show it.
+	hidden string
+	marks  []span // what must be seen without selecting the row
+	notes  []span // what else there is to say, a line each
 }
 
 // describe makes the row of a step. It leaves out what was violated or reached before it.
 func describe(s, before explore.Step) row {
 	r := row{path: s.Path, label: short(s.Label), text: s.Changes}
+	if s.Sentence != "" {
+		r.label, r.hidden = s.Sentence, s.Label
+	}
 	if s.Wrong != "" {
 		r.marks = append(r.marks, span{"faulty step", wrong})
 		r.notes = append(r.notes, span{"This is the faulty step: it " + s.Wrong + ".", wrong})
@@ -49,6 +54,9 @@ func describe(s, before explore.Step) row {
 	if s.Rule != "" {
 		r.notes = append(r.notes, span{s.Rule, minor})
 	}
+	if r.hidden != "" {
+		r.notes = append(r.notes, span{r.hidden, minor})
+	}
 	return r
 }
 
@@ -65,7 +73,7 @@ func short(label string) string {
 func (l *list) matching() []row {
 	var rows []row
 	for _, r := range l.rows {
-		if text := r.label + " " + r.text; strings.Contains(strings.ToLower(text), strings.ToLower(l.filter)) {
+		if text := r.label + " " + r.hidden + " " + r.text; strings.Contains(strings.ToLower(text), strings.ToLower(l.filter)) {
 			rows = append(rows, r)
 		}
 	}
