@@ -23,6 +23,9 @@ func TestSentences(t *testing.T) {
 	each(t, func(t *testing.T, e *catalog.Entry) {
 		drawn := slices.Contains(illustrated, e.Name)
 		checkSentences(t, e, catalog.Bug{}, drawn)
+		if e.Name == "paxos" { // no bug selects its model for liveness
+			checkSentences(t, e, catalog.Bug{Exposed: map[string]int{"proposers": 2, "elect": 1}}, drawn)
+		}
 		for _, b := range e.Bugs {
 			checkSentences(t, e, b, drawn)
 			if n := strings.Count(b.Why, ". ") + 1; drawn && (n < 2 || n > 3) {
@@ -51,6 +54,9 @@ func checkSentences(t *testing.T, e *catalog.Entry, bug catalog.Bug, drawn bool)
 			t.Errorf("%v: action %s has no sentence", c, a.Name)
 		}
 	}
+	if bug.Name != "" && !drawn {
+		return // templates do not depend on the bug
+	}
 	m, err := model.Compile(machine.CompileOptions{Properties: []string{}})
 	if err != nil {
 		t.Fatal(err)
@@ -59,7 +65,7 @@ func checkSentences(t *testing.T, e *catalog.Entry, bug catalog.Bug, drawn bool)
 		if s.Sentence == "" || malformed.MatchString(s.Sentence) {
 			t.Errorf("%v: %s has the sentence %q", c, s.Label, s.Sentence)
 		}
-		if drawn && model.Ranks == nil && (s.Picture == nil || len(s.Picture.Rows) == 0) {
+		if drawn && (s.Picture == nil || len(s.Picture.Rows) == 0) {
 			t.Errorf("%v: no picture after %s", c, s.Label)
 		}
 	}

@@ -73,6 +73,7 @@ func (c LiveConfig) Model() spec.Model[LiveState] {
 				Cites("section 2.2, Phase 2(b): accept unless a higher number was promised"),
 		},
 		Sentences:   liveSentences(),
+		Picture:     c.livePicture,
 		Environment: spec.Environment{"Phase1a": spec.Timeout},
 		Properties: []spec.Property[LiveState]{
 			spec.Eventually("EventuallyChosen", c.chosen).

@@ -94,3 +94,29 @@ func (c Config) cell(sent *Sent, a Acceptor) (cell picture.Cell) {
 	}
 	return cell
 }
+
+// livePicture shows the proposers' current ballots, and each acceptor's promise and latest vote. Ballots are ranks.
+func (c LiveConfig) livePicture(s *LiveState) picture.State {
+	p := picture.State{Columns: []string{"ballot", "value"}}
+	add := func(name fmt.Stringer, role string, b Ballot, value Choice) {
+		row := picture.Row{Name: name.String(), Role: role, Cells: make([]picture.Cell, 2)}
+		if b != NoBallot {
+			row.Cells[0].Text = fmt.Sprint(b)
+		}
+		color := 0
+		for owner := range c.Proposers.All() {
+			if color++; value.Has(owner) {
+				row.Cells[1] = picture.Cell{Text: owner.String(), Color: color}
+			}
+		}
+		p.Rows = append(p.Rows, row)
+	}
+	for proposer := range c.Proposers.All() {
+		attempt := s.Proposer.At(proposer)
+		add(proposer, "proposer", attempt.Bal, attempt.Value)
+	}
+	for a := range c.Acceptors.All() {
+		add(a, "acceptor", s.MaxBal.Get(a), s.MaxVal.Get(a))
+	}
+	return p
+}
