@@ -7,7 +7,7 @@ package spec
 //		"HandleVote": "{0.To} learns that {0.From} {0.Granted?granted|refused} its vote",
 //	}
 //
-// {0}, {1} and {2} are the arguments of the step; a handler's only argument is the message. {0.From} selects an exported
-// field. {0.Granted?a|b} is b if the value is false or zero, and a otherwise. A placeholder that does not fit the action
-// is printed unchanged. Names that are not actions are ignored, so the variants of a model can share one table.
+// {0}, {1} and {2} are the arguments of the step; a handler's only argument is the message. {0.From} selects an
+// exported field. {0.Granted?a|b} is b if the value is false or zero, and a otherwise. A placeholder that does not fit
+// the action is printed unchanged. Names that are not actions are ignored, so variants of a model can share one table.
 type Sentences map[string]string

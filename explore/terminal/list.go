@@ -73,7 +73,8 @@ func short(label string) string {
 func (l *list) matching() []row {
 	var rows []row
 	for _, r := range l.rows {
-		if text := r.label + " " + r.hidden + " " + r.text; strings.Contains(strings.ToLower(text), strings.ToLower(l.filter)) {
+		text := r.label + " " + r.hidden + " " + r.text
+		if strings.Contains(strings.ToLower(text), strings.ToLower(l.filter)) {
 			rows = append(rows, r)
 		}
 	}

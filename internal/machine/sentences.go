@@ -77,7 +77,7 @@ func (m *Model) CheckSentences() error {
 // placeholder matches {0}, {0.Field.Field} and {0.Field?text|text}.
 var placeholder = regexp.MustCompile(`\{(\d+)((?:\.\w+)*)(\?[^{}|]*\|[^{}|]*)?\}`)
 
-// fillTemplate replaces the placeholders of a template. It leaves those that do not fit the arguments, and reports them.
+// fillTemplate replaces the placeholders of a template. It leaves and reports those that do not fit.
 func fillTemplate(template string, args []any) (text string, err error) {
 	text = placeholder.ReplaceAllStringFunc(template, func(match string) string {
 		parts := placeholder.FindStringSubmatch(match)
