@@ -132,7 +132,7 @@ func TestMcheckLab(t *testing.T) {
 
 import inside %[2]q
 
-var McheckMake = inside.Watch(Make)
+var McheckMake = inside.Watch(%[3]s)
 `
 )
 
@@ -176,7 +176,7 @@ func (o *overlay) addHarness(t *Target) error {
 		}
 	}
 	if t.Raft.Dir != "" {
-		err := errors.Join(add(t.persister, "mcheck_saved.go", saved), add(t.Raft, "mcheck_make.go", watched),
+		err := errors.Join(add(t.persister, "mcheck_saved.go", saved), add(t.Raft, "mcheck_make.go", watched, t.makeExpr("")),
 			add(t.Raft, "mcheck_assigned.go", assigned))
 		if err != nil {
 			return err
@@ -191,11 +191,11 @@ func (o *overlay) addHarness(t *Target) error {
 	for _, name := range t.Tests {
 		fmt.Fprintf(&table, "%q: %s, ", name, name)
 	}
-	imports, raft := "", "Make"
+	imports, raft := "", t.makeExpr("")
 	if t.Raft.Dir == "" {
 		raft = "inside.NoRaft"
 	} else if t.Raft.Dir != t.Package.Dir {
-		imports, raft = fmt.Sprintf("mcheckraft %q", t.Raft.ImportPath), "mcheckraft.Make"
+		imports, raft = fmt.Sprintf("mcheckraft %q", t.Raft.ImportPath), t.makeExpr("mcheckraft.")
 	}
 	return add(t.Package, "mcheck_lab_test.go", test, table.String(), imports, raft)
 }

@@ -37,6 +37,7 @@ type Target struct {
 	persister goPackage // the one with the Persister, which may be Raft
 
 	layout      *layout
+	variadic    bool     // whether Make has optional parameters of the student's
 	hasMakeDisk bool     // whether persister defines MakePersister()
 	daemonFile  string   // the file of the course's tester that starts servers as processes, if it does
 	measuring   []string // the tests that measure the memory of the process
@@ -148,7 +149,7 @@ func (t *Target) findMake() error {
 					}
 				}
 				if pointer := diskOfMake(d); pointer != nil && t.Raft.Dir == "" {
-					t.Raft, t.persister = p, p
+					t.Raft, t.persister, t.variadic = p, p, isVariadic(d.(*ast.FuncDecl))
 					if qualified, ok := pointer.X.(*ast.SelectorExpr); ok {
 						if t.persister, ok = t.named(p, file, qualified.X); !ok {
 							return fmt.Errorf("%s: the package of the Persister is not in the checkout", p.ImportPath)
@@ -168,7 +169,10 @@ func (t *Target) findMake() error {
 // diskOfMake returns the type of the third parameter of Make, or nil if d is not that function.
 func diskOfMake(d ast.Decl) *ast.StarExpr {
 	f, ok := d.(*ast.FuncDecl)
-	if !ok || f.Name.Name != "Make" || f.Recv != nil || f.Type.Params.NumFields() != 4 {
+	if !ok || f.Name.Name != "Make" || f.Recv != nil {
+		return nil
+	}
+	if n := f.Type.Params.NumFields(); n != 4 && (n != 5 || !isVariadic(f)) {
 		return nil
 	}
 	var types []ast.Expr
@@ -179,6 +183,20 @@ func diskOfMake(d ast.Decl) *ast.StarExpr {
 	}
 	pointer, _ := types[2].(*ast.StarExpr)
 	return pointer
+}
+
+func isVariadic(f *ast.FuncDecl) bool {
+	params := f.Type.Params.List
+	_, is := params[len(params)-1].Type.(*ast.Ellipsis)
+	return is
+}
+
+// makeExpr returns an expression for Make with the course's four parameters. The qualifier is "" or ends in a dot.
+func (t *Target) makeExpr(qualifier string) string {
+	if t.variadic {
+		return "inside.WithoutOptions(" + qualifier + "Make)"
+	}
+	return qualifier + "Make"
 }
 
 // named returns the package of the checkout that a file of p calls x.

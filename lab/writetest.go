@@ -25,7 +25,7 @@ import (
 )
 
 // TestMcheckRun replays a run that failed, and fails if the bug is still present.
-func TestMcheckRun(t *testing.T) { inside.Replay(t, Make, %[3]s) }
+func TestMcheckRun(t *testing.T) { inside.Replay(t, %[4]s, %[3]s) }
 `
 
 // WriteTest writes a failing run as a test into a directory, and returns the command that
@@ -53,7 +53,8 @@ func (t *Target) WriteTest(dir string, plan *simnet.Plan) (command string, err e
 	if err != nil {
 		return "", err
 	}
-	if err := o.add(filepath.Join(t.Raft.Dir, "mcheck_run_test.go"), fmt.Appendf(nil, replay, t.Raft.Name, t.ours("lab/inside"), "`"+string(run)+"`")); err != nil {
+	source := fmt.Appendf(nil, replay, t.Raft.Name, t.ours("lab/inside"), "`"+string(run)+"`", t.makeExpr(""))
+	if err := o.add(filepath.Join(t.Raft.Dir, "mcheck_run_test.go"), source); err != nil {
 		return "", err
 	}
 	file, err := o.write()

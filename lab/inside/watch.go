@@ -51,6 +51,13 @@ func Freeze(p any) {
 	}
 }
 
+// WithoutOptions adapts a Make to which the student has added a variadic parameter.
+func WithoutOptions[P, M, R, O any](
+	newRaft func([]*labrpc.ClientEnd, int, P, chan M, ...O) R,
+) func([]*labrpc.ClientEnd, int, P, chan M) R {
+	return func(ends []*labrpc.ClientEnd, me int, p P, applied chan M) R { return newRaft(ends, me, p, applied) }
+}
+
 // Watch returns newRaft, the lab's function Make, with its effects recorded.
 func Watch[P, M, R any](newRaft func([]*labrpc.ClientEnd, int, P, chan M) R) func([]*labrpc.ClientEnd, int, P, chan M) R {
 	return func(ends []*labrpc.ClientEnd, me int, persister P, applied chan M) R {
