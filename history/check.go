@@ -173,10 +173,6 @@ func checkHistory(ctx context.Context, s Specification, operations []Operation, 
 	if graph.Verdict != Unknown || limits.Err() != nil {
 		return graph, nil
 	}
-	// Real time says most about the order of writes, so a stronger model may be easier to establish.
-	if o.Consistency != Linearizable && checkGraph(limits, &s, operations, Linearizable).Verdict == Holds {
-		return &Result{Verdict: Holds, Consistency: o.Consistency, Operations: len(operations)}, nil
-	}
 	r, err := search(limits, &s, operations, o.Consistency, why)
 	if err == nil && r.Verdict == Unknown {
 		r.Limit = strings.TrimPrefix(r.Limit+"; "+graph.Limit, "; ")

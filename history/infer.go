@@ -1,7 +1,6 @@
 package history
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -59,7 +58,7 @@ func Infer(operations []Operation) (Specification, error) {
 	}
 	name, u := "", usageOf(operations)
 	switch {
-	case u.only("r", "read", "get") && !u.lists && len(u.names) > 0:
+	case u.only("r", "read", "get") && !u.lists:
 		name = "register"
 	case u.only("r", "read", "get"):
 	case u.only("enqueue", "dequeue", "drain"):
@@ -83,7 +82,7 @@ func Infer(operations []Operation) (Specification, error) {
 			return s, nil
 		}
 	}
-	names := cmp.Or(strings.Join(slices.Sorted(maps.Keys(u.names)), ", "), "none")
+	names := strings.Join(slices.Sorted(maps.Keys(u.names)), ", ")
 	return Specification{}, fmt.Errorf("cannot infer the specification from the operations (%s)", names)
 }
 
@@ -120,6 +119,9 @@ func FindInitial(ctx context.Context, s Specification, operations []Operation, v
 	defer cancel()
 	// The initial value can resolve the conflict only if one of its operations observes that value.
 	var tried []string
+	if s.initial == nil {
+		tried = append(tried, "null")
+	}
 	for _, o := range violation.Conflict.Operations {
 		for _, step := range o.Steps {
 			observed, _, _ := pairOf(step.Input)
@@ -127,7 +129,7 @@ func FindInitial(ctx context.Context, s Specification, operations []Operation, v
 				observed = step.Answer
 			}
 			value := string(observed)
-			if !readNames[step.Name] && step.Name != "cas" || isNull(observed) || slices.Contains(tried, value) {
+			if !readNames[step.Name] && step.Name != "cas" || value == "" || slices.Contains(tried, value) {
 				continue
 			}
 			if tried = append(tried, value); len(tried) > maxInitialValues || ctx.Err() != nil {

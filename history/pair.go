@@ -2,6 +2,7 @@ package history
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math/big"
 	"slices"
@@ -174,6 +175,9 @@ func (p *pairing) invoke(e *event, call string, o Operation) (err error) {
 	if _, waits := p.open[call]; waits && e.Call != nil {
 		const text = "client %s: duplicate call number %v; use distinct client names in concatenated files"
 		return fmt.Errorf(text, o.Client, e.Call)
+	}
+	if _, waits := p.open[call]; waits && o.Client == anonymous {
+		return errors.New("event has no process field, which is required because transactions overlap")
 	}
 	o.Return, o.transaction = Never, p.transactions[e.F]
 	if !o.transaction {

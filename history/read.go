@@ -114,6 +114,9 @@ type event struct {
 // refused is the type of events that say that an operation was not possible, where others say fail.
 const refused = "refused"
 
+// anonymous is the process of transactions that have none, as in some of Elle's examples.
+const anonymous = "nil"
+
 // between are characters around the maps of a history: also those of lists that they are in.
 const between = "[](), \t\r\n"
 
@@ -233,6 +236,9 @@ func eventOf(v any) (*event, error) {
 		if err := input.CheckVersion("history", fmt.Sprint(version), formatVersion); err != nil {
 			return nil, err
 		}
+	}
+	if fields["process"] == nil && fields["type"] != nil && isTransaction(fields["value"]) {
+		fields["process"] = anonymous
 	}
 	if fields["f"] == nil && fields["type"] != nil && fields["process"] != nil {
 		_, _, isList := transactionOf(fields["value"])

@@ -121,8 +121,9 @@ func Check(ctx context.Context, h History, level Level) Result {
 	if level < Snapshot || h.Lists && level > Snapshot {
 		return Result{Holds: true}
 	}
+	c.completion = completionOrder(c.Txns)
 	for round := 0; ctx.Err() == nil; round++ {
-		if c.schedule() {
+		if c.findSchedule() {
 			return Result{Holds: true}
 		}
 		if round == maxRounds || !c.inferOrder() {
@@ -151,6 +152,8 @@ type checker struct {
 	nodes   int // transactions, followed by auxiliary nodes that keep the number of edges linear
 	edges   []edge
 	ordered map[[2]*version]bool // pairs whose order was inferred
+
+	completion []int // by transaction: see completionOrder
 }
 
 // key is a list or a register.

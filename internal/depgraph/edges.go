@@ -44,7 +44,7 @@ func (c *checker) findCycle() *Anomaly {
 		c.addClientOrder()
 	}
 	if c.level == Strict {
-		c.addRealTime()
+		c.addRealTime(func(int) bool { return true })
 	}
 	return c.shortestCycle()
 }
@@ -102,11 +102,11 @@ func (c *checker) addClientOrder() {
 	}
 }
 
-// addRealTime orders transactions through a chain with one auxiliary node for each time of completion.
-func (c *checker) addRealTime() {
+// addRealTime orders the included transactions through a chain with one auxiliary node for each time of completion.
+func (c *checker) addRealTime(included func(t int) bool) {
 	var times []int
-	for _, txn := range c.Txns {
-		if txn.Status == Committed {
+	for t, txn := range c.Txns {
+		if txn.Status == Committed && included(t) {
 			times = append(times, txn.Return)
 		}
 	}
@@ -118,6 +118,9 @@ func (c *checker) addRealTime() {
 		c.add(edge{from: first + i - 1, to: first + i, kind: RealTime})
 	}
 	for t, txn := range c.Txns {
+		if !included(t) {
+			continue
+		}
 		if txn.Status == Committed {
 			c.add(edge{from: t, to: first + sort.SearchInts(times, txn.Return), kind: RealTime})
 		}
