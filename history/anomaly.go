@@ -33,16 +33,20 @@ var isolationLevels = map[Consistency]depgraph.Level{
 	Serializable: depgraph.Serializable, Sequential: depgraph.Sequential, Linearizable: depgraph.Strict,
 }
 
-// maxSearchedList is the number of single operations on lists up to which the search is used, since it also finds the
-// responses that would have been valid.
-const maxSearchedList = 500
+// maxSearched is the number of operations up to which a history without transactions is left to the search, which also
+// finds the responses that would have been valid.
+const maxSearched = 500
 
 // suitsGraph reports whether the dependency graph should be tried before the search.
 func suitsGraph(s *Specification, operations []Operation, c Consistency) bool {
 	_, isLevel := isolationLevels[c]
+	name := s.builtIn()
+	if !isLevel || name != "list" && name != "register" {
+		return c.graphOnly()
+	}
+	slowSearch := len(operations) > maxSearched && (name == "list" || c != Linearizable)
 	isTransaction := func(o Operation) bool { return o.transaction || len(o.Steps) > 1 }
-	return isLevel && (c.graphOnly() || slices.ContainsFunc(operations, isTransaction) ||
-		len(operations) > maxSearchedList && s.builtIn() == "list")
+	return c.graphOnly() || slowSearch || slices.ContainsFunc(operations, isTransaction)
 }
 
 // checkGraph decides by the dependency graph. If the verdict is Unknown, the limit says why.

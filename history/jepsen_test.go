@@ -100,6 +100,7 @@ func TestTimeSpellings(t *testing.T) {
 		"line 1: cannot read the time \"20":  history("2026-03-01 10:00:0%d CST"),
 		"line 2: the time \"2026":            strings.Replace(history("2026-03-01T10:00:0%dZ"), "6Z", "6", 1),
 		"line 3: the time \"00:":             strings.Replace(history("23:59:5%d"), "23:59:51", "00:00:01", 1),
+		"line 1: invalid character":          `[{"process": 0, "type": "invoke", "f": "write", "value": NaN}]`,
 		"line 2: the last event has no":      "0 :invoke :read nil\n0 :ok :read",
 	} {
 		if _, _, err := Read(strings.NewReader(text)); err == nil || !strings.HasPrefix(err.Error(), want) {

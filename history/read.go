@@ -181,8 +181,7 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 
 // isTruncated reports whether text is the last line of a file and lacks its closing brace.
 func isTruncated(text string) bool {
-	text = strings.TrimSpace(text)
-	return !strings.Contains(text, "\n") && !strings.HasSuffix(text, "}")
+	return !strings.Contains(strings.TrimSpace(text), "\n") && !strings.HasSuffix(strings.TrimRight(text, between), "}")
 }
 
 // readMap reads the EDN or JSON map at the start of text. The rest is the text that it did not examine.
