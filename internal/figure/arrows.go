@@ -147,13 +147,16 @@ func (p *sheet) placeLabel(s segment, all []segment) (text block, box Rect, ok b
 		for step := 2; step <= 18; step++ {
 			t := float64(step) / 20
 			at := between(s.start, s.end, t)
-			for _, side := range []float64{0, -1, 1, -1.6, 1.6} {
-				r := Rect{X: at.X - b.width/2 - 1, Y: at.Y - b.height/2 + side*(b.height/2+1), W: b.width + 2, H: b.height}
+			for _, side := range []float64{0, -1, 1, -4, 4} { // how far above or below the arrow it begins
+				r := Rect{X: at.X - b.width/2 - 1, Y: at.Y - b.height/2, W: b.width + 2, H: b.height}
+				if side != 0 {
+					r.Y += side + math.Copysign(b.height/2, side)
+				}
 				if r.X < 0 || r.X+r.W > p.numberLeft || r.Y < p.top || r.Y+r.H > p.bottom ||
 					slices.ContainsFunc(p.taken, r.Overlaps) {
 					continue
 				}
-				cost := worse + 2*math.Abs(t-0.6) + 0.9*math.Abs(side) + p.hidden(r, s, all)
+				cost := worse + 2*math.Abs(t-0.6) + 0.6*math.Sqrt(math.Abs(side)) + p.hidden(r, s, all)
 				if cost < best {
 					best, text, box, ok = cost, b, r, true
 				}
@@ -171,12 +174,16 @@ func (p *sheet) hidden(r Rect, s segment, all []segment) (cost float64) {
 			cost += 5.0 / samples
 		}
 	}
+	around := Rect{X: r.X - 2, Y: r.Y - 3, W: r.W + 4, H: r.H + 6}
 	for _, o := range all {
-		if o == s || !r.crossedBy(o.start, o.end) {
-			continue
-		}
-		if cost++; o.fate != pending {
-			cost += 3
+		switch {
+		case o == s || !around.crossedBy(o.start, o.end):
+		case o.fate == pending:
+			cost += 0.7
+		case r.crossedBy(o.start, o.end):
+			cost += 5
+		default: // the label might be taken for that of o
+			cost += 1.5
 		}
 	}
 	for lane := range p.lanes {

@@ -67,6 +67,9 @@ func (s *story) choose() []int {
 		if facts[k] = s.facts(k); k > 0 {
 			added[k] = novelty(facts[k], facts[k-1], nil)
 		}
+		if s.steps[k].Bookkeeping {
+			added[k] /= 4
+		}
 		if k == 0 || kept(k) || !maps.Equal(facts[k], facts[k-1]) {
 			chosen = append(chosen, k)
 		}
@@ -85,8 +88,9 @@ func (s *story) choose() []int {
 				before = chosen[i-1]
 			}
 			after := chosen[i+1]
-			// The last term spreads equally informative states over the trace.
-			value := added[k] + novelty(facts[k], facts[before], facts[after]) + float64(after-before)/float64(len(facts))
+			// Among equally informative states, prefer those that are spread over the trace.
+			spread := float64(after-before) / float64(len(facts))
+			value := added[k] + novelty(facts[k], facts[before], facts[after])/2 + spread
 			if drop < 0 || value < least {
 				drop, least = i, value
 			}

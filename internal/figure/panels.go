@@ -85,7 +85,7 @@ func newStrip(s *story, states []int) *strip {
 		}
 		for _, row := range s.pictures[k].Rows {
 			p.nameWidth = max(p.nameWidth, nameStyle.wrap(s.Rename(row.Name), maxName).width+6)
-			notes = max(notes, TextWidth(strings.Join(notesOf(row), ", "), smallSize, false))
+			notes = max(notes, TextWidth(strings.Join(p.notesOf(row), ", "), smallSize, false))
 			for column, c := range row.Cells {
 				widen(column, cellStyle.wrap(s.Rename(c.Text), maxCell))
 			}
@@ -111,8 +111,8 @@ func newStrip(s *story, states []int) *strip {
 	return p
 }
 
-// notesOf returns what is written about a node, other than its name and cells.
-func notesOf(row picture.Row) []string {
+// notesOf returns what is written about a node, other than its name and cells. A role that all have goes unsaid.
+func (p *strip) notesOf(row picture.Row) []string {
 	var notes []string
 	if row.Faulty {
 		notes = append(notes, "Byzantine")
@@ -120,7 +120,7 @@ func notesOf(row picture.Row) []string {
 	if row.Down {
 		notes = append(notes, "down")
 	}
-	if row.Role != "" && !slices.Contains(notes, row.Role) {
+	if row.Role != "" && (len(p.palette.roles) > 1 || p.derived) && !slices.Contains(notes, row.Role) {
 		notes = append(notes, row.Role)
 	}
 	return append(notes, row.Badges...)
@@ -265,7 +265,7 @@ func (p *strip) drawRow(f *Figure, i int, row picture.Row, at Point) float64 {
 	if !p.beside {
 		notes := p.notes(i, row, p.panelWidth-2*padding)
 		f.write(notes, at.X, at.Y+height+1)
-		return height + 1 + notes.height
+		return height + notes.height + min(notes.height, 2.5)
 	}
 	for _, w := range p.columns {
 		notesLeft += w + 2/float64(len(p.columns))
@@ -279,15 +279,15 @@ func (p *strip) drawRow(f *Figure, i int, row picture.Row, at Point) float64 {
 // from the previous panel.
 func (p *strip) notes(i int, row picture.Row, width float64) (b block) {
 	if !p.derived {
-		return style{smallSize, false, ink}.wrap(p.Rename(strings.Join(notesOf(row), ", ")), width)
+		return style{smallSize, false, ink}.wrap(p.Rename(strings.Join(p.notesOf(row), ", ")), width)
 	}
 	before := 0
 	if i > 0 {
 		before = p.states[i-1]
 	}
-	for _, note := range notesOf(row) {
+	for _, note := range p.notesOf(row) {
 		st := style{smallSize, true, ink}
-		if slices.Contains(notesOf(p.node(before, row.Name)), note) {
+		if slices.Contains(p.notesOf(p.node(before, row.Name)), note) {
 			st = style{smallSize, false, grey}
 		}
 		b.append(st, p.Rename(note), width)

@@ -182,7 +182,7 @@ func (d *diagram) describe(k int) block {
 		b.append(style{smallSize, false, grey}, d.Rename(strings.ReplaceAll(detail, " -> ", " → ")), width)
 	}
 	if d.faulty(k) {
-		b.append(style{bodySize, true, brown}, "Faulty step: the correct protocol differs here", width)
+		b.append(style{bodySize, true, brown}, "Faulty step: the correct protocol differs", width)
 	}
 	if color, _, _ := d.highlight(k); d.final(k) {
 		b.append(style{bodySize, true, color}, d.Rename(d.Ending), width)
