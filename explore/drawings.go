@@ -38,7 +38,7 @@ func (w *walk) drawings(v *View) (*Drawings, error) {
 	}
 	last, d := len(trace)-1, &Drawings{}
 	if trace[last].Picture != nil {
-		d.State = svg(figure.State(trace[last:], 240))
+		d.State = svg(figure.State(trace[last:], 190))
 	}
 	if last > maxDrawnSteps {
 		return d, nil

@@ -25,7 +25,7 @@ func (p *sheet) drawArrows() (drawn []segment) {
 		s.end = Point{p.x(a.to), p.rows[last].middle() + p.shift}
 		switch {
 		case a.fate >= lost: // it stops short of the receiver
-			s.end = Point{s.end.X - math.Copysign(0.4*p.gap, s.end.X-s.start.X), s.end.Y + 0.42*rowHeight}
+			s.end = Point{s.end.X - math.Copysign(0.4*p.narrowGap, s.end.X-s.start.X), s.end.Y + 0.42*rowHeight}
 			s.color = grey
 		case a.fate == forged:
 			s.start.Y -= 0.42 * rowHeight

@@ -48,8 +48,9 @@ type diagram struct {
 	heads      []block
 	headHeight float64
 
-	left, gap          float64 // the position of the first lifeline, and the distance to the next
-	numberLeft, column float64 // where step numbers and sentences begin
+	lifelines          []float64 // their positions
+	gap, narrowGap     float64   // the distance between lifelines, and that where no message passes
+	numberLeft, column float64   // where step numbers and sentences begin
 }
 
 // row is a step that is drawn, or the start of a loop.
@@ -122,13 +123,13 @@ func (d *diagram) grazed(k int) bool {
 	})
 }
 
-func (d *diagram) x(lane int) float64 { return d.left + float64(lane)*d.gap }
+func (d *diagram) x(lane int) float64 { return d.lifelines[lane] }
 
 func (d *diagram) textWidth() float64 { return d.Width - d.column - 2*margin }
 
 // placeColumns divides the width among the lifelines, the step numbers and the sentences.
 func (d *diagram) placeColumns() {
-	const minGap, maxGap, maxHead, minText = 40.0, 130.0, 66.0, 170.0
+	const maxHead, minText = 66.0, 170.0
 	name, widest := style{bodySize, true, ink}, 0.0
 	for _, lane := range d.lanes {
 		widest = max(widest, name.wrap(d.Rename(lane), maxHead).width)
@@ -136,11 +137,8 @@ func (d *diagram) placeColumns() {
 			widest = max(widest, TextWidth("Byzantine", smallSize, true))
 		}
 	}
-	head, gaps := max(widest+8, 26), float64(len(d.lanes)-1)
-	d.left, d.gap = margin+head/2, head+6
-	if len(d.arrows) > 0 {
-		d.gap = max(d.gap, minGap, min(maxGap, (0.54*d.Width-head)/gaps))
-	}
+	head := max(widest+8, 26)
+	d.placeLifelines(head)
 	for _, lane := range d.lanes {
 		b := name.wrap(d.Rename(lane), maxHead)
 		if d.everFaulty(lane) {
@@ -153,6 +151,33 @@ func (d *diagram) placeColumns() {
 		d.column = max(d.column, d.numberLeft+TextWidth(d.number(k), smallSize, true)+6)
 	}
 	d.Width = max(d.Width, d.column+minText)
+}
+
+// placeLifelines spaces lifelines with names of the given width. The gaps that labelled arrows cross share the room.
+func (d *diagram) placeLifelines(head float64) {
+	const minGap, maxGap = 44.0, 180.0
+	if d.narrowGap = head + 6; len(d.arrows) > 0 {
+		d.narrowGap = max(d.narrowGap, minGap)
+	}
+	crossed, wide := make([]bool, len(d.lanes)-1), 0
+	for k := range crossed {
+		crossed[k] = slices.ContainsFunc(d.arrows, func(a arrow) bool {
+			return a.fate != pending && min(a.from, a.to) <= k && k < max(a.from, a.to)
+		})
+		if crossed[k] {
+			wide++
+		}
+	}
+	room := 0.54*d.Width - head - float64(len(crossed)-wide)*d.narrowGap
+	d.gap = max(d.narrowGap, min(maxGap, room/float64(max(wide, 1))))
+	d.lifelines = []float64{margin + head/2}
+	for k := range crossed {
+		gap := d.narrowGap
+		if crossed[k] {
+			gap = d.gap
+		}
+		d.lifelines = append(d.lifelines, d.lifelines[k]+gap)
+	}
 }
 
 func (d *diagram) everFaulty(lane string) bool {

@@ -46,7 +46,7 @@ type story struct {
 
 func newStory(v *explorer.Behaviour, o Options) *story {
 	s := &story{Options: o, steps: v.Trace, loop: -1, good: v.Kind == explorer.Reached}
-	s.Width = max(cmp.Or(s.Width, 480), 240)
+	s.Width = max(cmp.Or(s.Width, 480), 160)
 	if s.Rename == nil {
 		s.Rename = func(text string) string { return text }
 	}
