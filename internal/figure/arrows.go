@@ -113,7 +113,7 @@ func (p *sheet) labels(s segment) []block {
 	if k := strings.IndexAny(text, " ({"); k > 0 && !strings.ContainsAny(text[:k], "[<:") {
 		kind, fields = text[:k], text[k:]
 	}
-	width := max(p.gap-12, 50)
+	width := min(max(p.gap-12, 50), 105)
 	var ways []block
 	full := st.wrap(kind+fields, width)
 	if len(full.lines) > 1 {

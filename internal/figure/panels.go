@@ -249,8 +249,9 @@ func (p *strip) drawRow(f *Figure, i int, row picture.Row, at Point) float64 {
 	var marked []Shape // drawn last, so that no neighbour covers their outline
 	height = max(height, p.flow(len(texts), at, height, func(column int, box Rect) {
 		c := row.Cells[column]
-		if box.Stroke, box.Width = grey, 0.6; c == (picture.Cell{}) {
-			box.Stroke = rgb(0xE2E4E8)
+		box.Stroke, box.Width = grey, 0.6
+		if c == (picture.Cell{}) { // inset, so that it leaves the outlines of its neighbours alone
+			box = Rect{box.X + 0.7, box.Y + 0.7, box.W - 1.4, box.H - 1.4, Color{}, rgb(0xE2E4E8), 0.6}
 		}
 		if c.Color > 0 {
 			box.Fill = cellColors[(c.Color-1)%len(cellColors)]
