@@ -22,7 +22,8 @@ func (d *document) coverage() {
 		for _, n := range of.Levels {
 			counts = append(counts, display.Group(n))
 		}
-		blocks = append(blocks, sentence("New states at each depth from 1 to %d: %s.", len(counts), strings.Join(counts, "; ")))
+		blocks = append(blocks, sentence("New states at each depth from 1 to %d: %s.",
+			len(counts), strings.Join(counts, "; ")))
 		blocks = append(blocks, d.drawn("levels", "New states at each depth.", chart(levelBars(of.Levels)))...)
 	}
 	if len(of.Actions) > 0 {

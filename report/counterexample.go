@@ -130,7 +130,7 @@ func (d *document) story(faulty int) (sentences []string) {
 	case after == "":
 		say("%s", capital(end))
 	case faulty >= 0:
-		say("Later, %s; so %s", after, end)
+		say("Later, %s. So %s", after, end)
 	default:
 		say("In this run, %s", after)
 		say("%s", capital(end))
@@ -175,7 +175,7 @@ func leadUp(trace []explorer.Step, from, to int) string {
 	if last := len(parts) - 1; last > 0 {
 		parts[last] = "and " + parts[last]
 	}
-	return strings.Join(parts, ", ")
+	return strings.Join(parts, "; ") // a sentence may contain commas
 }
 
 // visibility is 2 if a cell differs between two pictures, 1 if anything else does, and otherwise 0.

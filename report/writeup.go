@@ -162,7 +162,9 @@ func (d *document) proofChecks() []doc.Block {
 	if r == nil || d.writeUp == nil {
 		return nil
 	}
-	blocks := []doc.Block{sentence("%s A row that names a bug shows where the proof fails with that bug.", d.proofVerdict())}
+	blocks := []doc.Block{
+		sentence("%s A row that names a bug shows where the proof fails with that bug.", d.proofVerdict()),
+	}
 	for _, defect := range r.Defects {
 		blocks = append(blocks, labelled("Defect in the written proof:", period(defect)))
 	}
