@@ -62,8 +62,8 @@ func (o *labOutcome) setFailure(f *lab.Failure) {
 		o.Verdict, o.Property, o.Message = labViolated, v.Violations[0].Name, v.Violations[0].Text
 	case o.Status == statusDeadlock:
 		o.Verdict, o.Message = labDeadlock, "a lock is never released"
-	case o.Status == statusLiveness:
-		o.Verdict, o.Message = labStalled, "no progress after the network healed"
+	case o.Status == statusLiveness && v.Stall != nil:
+		o.Verdict, o.Property, o.Message = labStalled, v.Stall.Name, v.Stall.Text
 	default:
 		o.Message = cmp.Or(o.Message, f.Fatal)
 	}
