@@ -36,12 +36,19 @@ type Failure struct {
 // repetitions is how often a run is repeated before it is reported.
 const repetitions = 5
 
+// stallRepetitions takes its place for a stall, whose run is five times as long.
+const stallRepetitions = 2
+
 // Repeat runs a failure again, with the variables of the servers among its events. It returns nil if the failure
 // never comes back.
 func (p *Program) Repeat(ctx context.Context, r task.Report, o Options) (*Failure, error) {
 	f := &Failure{}
-	for f.Times < repetitions {
-		wish := task.Task{First: r.Seed, Runs: repetitions - f.Times, Plan: r.Plan, Test: r.Test, Events: true}
+	times := repetitions
+	if r.Verdict.Stall != nil {
+		times = stallRepetitions
+	}
+	for f.Times < times {
+		wish := task.Task{First: r.Seed, Runs: times - f.Times, Plan: r.Plan, Test: r.Test, Events: true}
 		err := p.do(ctx, o, wish, func(again task.Report) bool {
 			f.Times++
 			if what(again) == what(r) {

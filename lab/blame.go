@@ -145,8 +145,8 @@ func harmful(run []simnet.Event, d figure2.Finding) []write {
 	}
 	switch d.Name {
 	case figure2.SecondVote.Name:
-		if run[since].Kind == simnet.Sent { // as a leader, whose first vote was for itself
-			since = candidacy(run[:since], e.Node)
+		if e.Kind == simnet.Sent || run[since].Kind == simnet.Sent { // as a leader, whose first vote was for itself
+			since = candidacy(run[:d.At], e.Node)
 		}
 		all := of(named("vote"))
 		if i := slices.IndexFunc(all, func(w write) bool { return w.at > since }); i >= 0 {

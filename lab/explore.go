@@ -84,7 +84,7 @@ type Departure struct {
 
 // The search ends early after so many stalls, or so many panics if no run has finished. It goes on before that because
 // a violation is the more important finding.
-const enoughStalls, enoughPanics = 5, 10
+const enoughStalls, enoughPanics = 3, 10
 
 // Explore runs seed after seed until something is violated or the time is over.
 func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
