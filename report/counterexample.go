@@ -142,7 +142,7 @@ func (d *document) story(faulty int) (sentences []string) {
 }
 
 // citation matches a source at the start of a property's description, as in "Figure 3: at most one leader".
-var citation = regexp.MustCompile(`^((?i:figure|section|theorem|lemma|definition)s? [^:]{1,30}): (.+)`)
+var citation = regexp.MustCompile(`^([^:\d]{1,20}\d[^:]{0,25}): (.+)`)
 
 // definition says what a property states.
 func definition(property, claim string) string {

@@ -27,6 +27,9 @@ func (d *document) sketch() {
 	}
 	blocks := doc.Parse(s.Text)
 	d.add("sketch", "Proof sketch", slices.Insert(blocks, min(1, len(blocks)), d.sketchFigure(s)...)...)
+	if last := &d.Sections[len(d.Sections)-1]; last.ID == "sketch" {
+		last.Unbroken = true
+	}
 }
 
 // writtenProof adds the write-up, with a mark on each step.
@@ -38,8 +41,8 @@ func (d *document) writtenProof() {
 		case s.Claim != nil:
 			blocks = append(blocks, stepBlocks(s.Claim, "", d.mark)...)
 		case s.Bug != nil && s.Bug.FailsAt != "":
-			blocks = append(blocks, sentence("The proof fails at %s.", s.Bug.FailsAt))
-			fallthrough
+			fails := doc.Plain("The proof fails at " + s.Bug.FailsAt + ".")
+			blocks = append(blocks, prefixed(fails, doc.Parse(s.Bug.Text))...)
 		case s.Bug != nil:
 			blocks = append(blocks, doc.Parse(s.Bug.Text)...)
 		}

@@ -28,6 +28,8 @@ type Section struct {
 	Detail bool
 	// Attached keeps the start of the section on the same page as the end of the preceding one.
 	Attached bool
+	// Unbroken keeps the section on one page.
+	Unbroken bool
 }
 
 // Block is one of Heading, Paragraph, List, Quote, Code, Table and *Figure.

@@ -2,6 +2,7 @@ package pdf
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/doc"
@@ -43,8 +44,11 @@ func (col column) document(d *doc.Document) []row {
 		if !s.Detail {
 			title := col.heading(doc.Heading{Text: doc.Plain(s.Title)})
 			title[0].attached = s.Attached
-			rows = append(rows, title...)
-			rows = append(rows, col.blocks(s.Blocks, 0.5)...)
+			body := col.blocks(s.Blocks, 0.5)
+			if s.Unbroken && len(body) > 0 && fit(slices.Concat(title, body), textHeight) {
+				kept(body[:len(body)-1])
+			}
+			rows = slices.Concat(rows, title, body)
 		}
 	}
 	return rows
