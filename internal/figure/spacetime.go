@@ -113,9 +113,9 @@ func (d *diagram) grazed(k int) bool {
 	if d.rows[k].step < 0 {
 		return false
 	}
-	const clear = dotRadius + 2
+	const reach = dotRadius + 2
 	lane := laneOf(d.lanes, d.steps[d.rows[k].step].Node)
-	mark := Rect{X: d.x(lane) - clear, Y: d.rows[k].middle() - clear, W: 2 * clear, H: 2 * clear}
+	mark := Rect{X: d.x(lane) - reach, Y: d.rows[k].middle() - reach, W: 2 * reach, H: 2 * reach}
 	return slices.ContainsFunc(d.arrows, func(a arrow) bool {
 		first, last := d.rowOf[a.sent], d.rowOf[a.received]
 		return first < k && k < last && lane >= 0 && lane != a.from && lane != a.to &&

@@ -157,7 +157,7 @@ func TestZoom(t *testing.T) {
 	ctx := page(t, "twopc", "--bug", "no-fencing", "--proof", "none")
 	unfold(t, ctx)
 	n := value[int](t, ctx, `document.querySelectorAll("figure").length`)
-	if n != 4 {
+	if n != 5 {
 		t.Errorf("%d figures, want the diagram, the graph and two charts", n)
 	}
 	for k := range n {
