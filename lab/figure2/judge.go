@@ -247,6 +247,7 @@ func (j *judge) delivered(c *call) {
 	case InstallSnapshot:
 		s.follows(c, q.Term)
 		s.hearsSnapshot(q)
+		s.bare = 0 // it may pass this snapshot to its service in a way that is not observed
 	}
 }
 

@@ -422,6 +422,13 @@ var runs = []struct {
 		r.effect(0, Applied{Index: 6, Command: "f"})
 	}},
 	{"restarts without its snapshot", LostSnapshot.Name, func(r *run) { restartAfterSnapshot(r, "") }},
+	{"restarts without a snapshot, and is sent one", "", func(r *run) {
+		r.elect(1)
+		r.effect(0, Applied{Index: 1, Command: "a"})
+		r.restart(1)
+		r.call(0, 1, InstallSnapshot{Term: 1, LastIncludedIndex: 5, LastIncludedTerm: 1}, InstallSnapshotReply{Term: 1})
+		r.effect(1, Applied{Index: 6, Command: "f"})
+	}},
 	{"restarts with its snapshot", "", func(r *run) { restartAfterSnapshot(r, "digest") }},
 	{"goes on behind a snapshot", "", func(r *run) {
 		r.effect(0, Applied{Index: 1, Command: "a"})

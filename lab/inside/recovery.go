@@ -58,6 +58,9 @@ func awaitRecovery(n *simnet.Network, plan *simnet.Plan, request func()) {
 // testFailed collects what may explain the failure of a course test.
 func testFailed() {
 	deadlocks = findDeadlocks(blockedInTest)
+	if hasGap(gapApplies) {
+		return
+	}
 	expired := figure2.Expired{Test: true}
 	present.Load().Record(simnet.Event{Kind: simnet.Effect, Node: simnet.NoNode, Name: "Expired", Value: expired})
 }
