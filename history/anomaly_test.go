@@ -216,7 +216,8 @@ func TestGraphAgreesWithSearch(t *testing.T) {
 		}
 		l.stop()
 	}
-	if t.Log(verdicts); verdicts[Holds] < histories || verdicts[Violated] < histories/2 || verdicts[Unknown] > histories/4 {
+	t.Log(verdicts)
+	if verdicts[Holds] < histories || verdicts[Violated] < histories/2 || verdicts[Unknown] > histories/4 {
 		t.Errorf("verdicts of the graph: %v; expected many of both kinds, and few that are unknown", verdicts)
 	}
 }

@@ -50,9 +50,10 @@ func TestJepsenConventions(t *testing.T) {
 		"transaction, any f":      {write("[[:append x 1]]") + done("read", "[[:r x]]", "[[:r x []]]"), "list", Violated},
 		"transaction, no f":       {strings.ReplaceAll(write("[[:w x 1] [:r x 1]]"), ":f :write,", ""), "kv", Holds},
 		"transaction, no process": {"{:type :ok, :value [[:append x 1] [:r x []]]}", "list", Violated},
-		"independent txns":        {write("[1 [[:w x 1]]]") + done("txn", "[2 [[:r x nil]]]", "[2 [[:r x nil]]]"), "kv", Holds},
-		"completions overlap":     {ednEvents("0 ok write 1", "1 ok read nil"), "register", Holds},
-		"completions in turn":     {ednEvents("0 ok write 1", "0 ok read nil"), "register", Violated},
+		"independent txns": {
+			write("[1 [[:w x 1]]]") + done("txn", "[2 [[:r x nil]]]", "[2 [[:r x nil]]]"), "kv", Holds},
+		"completions overlap": {ednEvents("0 ok write 1", "1 ok read nil"), "register", Holds},
+		"completions in turn": {ednEvents("0 ok write 1", "0 ok read nil"), "register", Violated},
 		"unused EDN": {
 			write("1") + ednEvents(`:nemesis info x [##NaN ##-Inf #"\d" #'a/b 1/2 \( n1 :ok :up {"a" #{}}]`,
 				":monitor info x nil") + `{"n1" 3}` + "\n" + read("2"), "register", Violated},

@@ -141,7 +141,7 @@ func TestVerdicts(t *testing.T) {
 		{"a compare-and-set that failed for another reason than the value", "register", history.Linearizable,
 			"INFO jepsen.util - 0 :invoke :write 1\nINFO jepsen.util - 0 :ok :write 1\n" +
 				"INFO jepsen.util - 1 :invoke :cas [1 2]\nINFO jepsen.util - 1 :fail :cas [1 2] \"no leader\"\n", history.Holds},
-		{"a compare-and-set that failed without an error, which says only that it had no effect", "register", history.Linearizable,
+		{"a compare-and-set that failed without an error, and so had no effect", "register", history.Linearizable,
 			"INFO jepsen.util - 0 :invoke :write 1\nINFO jepsen.util - 0 :ok :write 1\n" +
 				"INFO jepsen.util - 1 :invoke :cas [1 2]\nINFO jepsen.util - 1 :fail :cas [1 2]\n", history.Holds},
 		{"the output of a test around the events, and a last line that is cut off", "register", history.Linearizable, `=== RUN TestKV
