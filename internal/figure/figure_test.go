@@ -117,6 +117,9 @@ func randomBehaviour(r *rand.Rand) *explorer.Behaviour {
 		row.Role, row.Down, row.Badges = fmt.Sprint("role", r.IntN(12)), r.IntN(9) == 0, []string{text(3)}
 		row.Cells = append(slices.Clone(row.Cells), picture.Cell{Text: text(2), Color: k, Marked: r.IntN(2) == 0})
 		row.Cells = row.Cells[:min(len(row.Cells), 5)]
+		if r.IntN(8) == 0 {
+			step.Node, step.Event = "", spec.Loss
+		}
 		step.InFlight, step.Picture = slices.Clone(network), &picture.State{Rows: slices.Clone(rows)}
 		v.Trace = append(v.Trace, step)
 	}

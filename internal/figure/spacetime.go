@@ -115,10 +115,13 @@ func (d *diagram) grazed(k int) bool {
 	}
 	const reach = dotRadius + 2
 	lane := laneOf(d.lanes, d.steps[d.rows[k].step].Node)
+	if lane < 0 { // a step of the environment has no mark
+		return false
+	}
 	mark := Rect{X: d.x(lane) - reach, Y: d.rows[k].middle() - reach, W: 2 * reach, H: 2 * reach}
 	return slices.ContainsFunc(d.arrows, func(a arrow) bool {
 		first, last := d.rowOf[a.sent], d.rowOf[a.received]
-		return first < k && k < last && lane >= 0 && lane != a.from && lane != a.to &&
+		return first < k && k < last && lane != a.from && lane != a.to &&
 			mark.crossedBy(Point{d.x(a.from), d.rows[first].middle()}, Point{d.x(a.to), d.rows[last].middle()})
 	})
 }

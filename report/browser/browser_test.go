@@ -158,7 +158,7 @@ func TestZoom(t *testing.T) {
 	unfold(t, ctx)
 	n := value[int](t, ctx, `document.querySelectorAll("figure").length`)
 	if n != 5 {
-		t.Errorf("%d figures, want the diagram, the graph and two charts", n)
+		t.Errorf("%d figures, want the diagram, the states, the graph and two charts", n)
 	}
 	for k := range n {
 		figure := fmt.Sprintf(`document.querySelectorAll("figure")[%d]`, k)
