@@ -69,6 +69,9 @@ func (r *reader) state(line *Line, kind string) bool {
 	if s.term != noTerm && captured(line.captures[:line.certain], "term", "currentTerm") == "" && kind != statesApplied {
 		s.guess = true
 	}
+	if s.guess && kind == statesLeader && s.term == 0 { // it is the term of something else, such as an entry
+		s.term = noTerm
+	}
 	switch {
 	case s.node == "" && (kind != statesLeader || s.term == noTerm || s.guess),
 		kind == statesApplied && (s.index == "" || s.value == "" || strings.Contains(s.value, "0xc0")), // or a pointer
@@ -137,6 +140,7 @@ type audit struct {
 	restart  string       // the first sign that another test began without a header, or empty
 	since    int          // the line of that sign
 
+	explicit  bool // the run has JSON or mapped events, so guessed terms are not tracked
 	first     map[claim]*statement
 	nodes     map[string]*nodeAudit
 	restarted map[string]bool
@@ -161,6 +165,7 @@ type nodeAudit struct {
 
 func auditRun(r *run) *audit {
 	a := &audit{first: map[claim]*statement{}, nodes: map[string]*nodeAudit{}, restarted: map[string]bool{}}
+	a.explicit = r.explicit
 	for _, s := range r.statements {
 		node := identity(s.node)
 		if a.nodes[node] == nil {
@@ -213,7 +218,7 @@ func (a *audit) track(n *nodeAudit, s *statement) {
 		}
 	}
 	switch {
-	case s.term == noTerm:
+	case s.term == noTerm, s.guess && a.explicit:
 	case n.latest == nil || s.term >= n.latest.term:
 		n.latest = s
 	default:
@@ -278,6 +283,30 @@ func (a *audit) record(x, y *statement, invariant, why string, guess bool) {
 	guess = guess || x.guess || y.guess
 	if a.conflict == nil || a.conflict.guess && !guess {
 		a.conflict = &Conflict{x.line, y.line, invariant, why, [2]*statement{x, y}, guess}
+	}
+}
+
+// checkCandidates checks that no candidate votes for another server in its own term, which the search would also
+// find. It applies only if candidates log their new term, as a leader with the term of its candidacy shows.
+func (a *audit) checkCandidates() {
+	candidacies, newTerms := map[claim]*statement{}, false
+	key := func(s *statement) claim { return claim{of: identity(s.node), term: s.term} }
+	for _, s := range a.checked {
+		if s.kind == statesCandidate {
+			candidacies[key(s)] = s
+		}
+		newTerms = newTerms || s.kind == statesLeader && candidacies[key(s)] != nil
+	}
+	for _, s := range a.checked {
+		c := candidacies[key(s)]
+		if !newTerms || c == nil || s.kind != statesVote || s.candidate == "" || identity(s.candidate) == key(s).of {
+			continue
+		}
+		why := fmt.Sprintf("%s votes for %s in term %d, in which it is a candidate", s.node, s.candidate, s.term)
+		if c.line.Number > s.line.Number {
+			c, s = s, c
+		}
+		a.record(c, s, oneVote, why, true)
 	}
 }
 

@@ -104,12 +104,15 @@ func (v *validator) requireEvidence(a *Answer, log *Log) {
 // validateRun validates one run. If later is set, another run precedes it.
 func (v *validator) validateRun(log *Log, r *run, later bool) (*Answer, error) {
 	audit := auditRun(r)
-	if v.constants.Bug != "" { // a model with a bug need not satisfy the invariants
-		audit.conflict = nil
-	}
 	a, err := v.search(log, r)
 	if err != nil {
 		return nil, err
+	}
+	if !r.explicit && (!a.Drawable() || a.Undecided != "") {
+		audit.checkCandidates()
+	}
+	if v.constants.Bug != "" { // a model with a bug need not satisfy the invariants
+		audit.conflict = nil
 	}
 	if c := audit.conflict; c != nil && c.Invariant == monotonicTerms && a.covers(c.Earlier) && a.covers(c.Later) {
 		audit.conflict = nil // the model allows it, for example after a restart that loses an unsaved term
@@ -119,7 +122,8 @@ func (v *validator) validateRun(log *Log, r *run, later bool) (*Answer, error) {
 	}
 	switch c := audit.conflict; {
 	case c == nil:
-		if a.exhausted() && !r.explicit && log.limits.ctx.Err() == nil && votesAudited(r, audit) {
+		mayFallBack := !r.explicit && v.constants.Bug == "" && log.limits.ctx.Err() == nil
+		if a.exhausted() && mayFallBack && votesAudited(r, audit) {
 			v.evidence.Unsearched = cmp.Or(v.evidence.Unsearched, a.Undecided)
 			a = v.blank(log)
 			a.LeftOut = len(log.Lines)
@@ -232,11 +236,11 @@ func (v *validator) conflict(log *Log, c *Conflict, mixed string) *Answer {
 	a.First = a.Refusal
 	switch {
 	case mixed != "":
-		a.Undecided = mayMix + mixed
+		a.Undecided, a.Guesses = mayMix+mixed, c.guesses()
 	case c.guess:
 		a.Undecided, a.Guesses = "the contradiction depends on guessed readings", c.guesses()
 		if a.Guesses == nil {
-			a.Undecided = "the lines do not name the candidate, so one may repeat the other"
+			a.Undecided = "they do not state both votes or leaders in full"
 		}
 	default:
 		a.Sure = true
@@ -258,6 +262,9 @@ func (v *validator) count(a *Answer, audit *audit) {
 			v.evidence.Steps[l.Kinds[0].Action]++
 			add(l)
 		}
+	}
+	if v.constants.Bug != "" {
+		return
 	}
 	for _, s := range audit.checked {
 		if v.evidence.Statements[s.kind]++; !validated[s.line.Number] && a.Refusal == nil {

@@ -73,6 +73,8 @@ func TestVerdicts(t *testing.T) {
 		{"hashicorp", fmt.Sprintf(hashicorp, 3), "", explained},
 		{"hashicorp, two leaders", fmt.Sprintf(hashicorp, 2), "", refused},
 		{"etcd", cast + "INFO: b2 became leader at term 2", "", explained},
+		{"etcd, candidate votes", "INFO: a1 became candidate at term 2;INFO: b2 became candidate at term 2;" + cast +
+			"INFO: b2 became leader at term 2", "", undecided},
 		{"etcd, double vote", cast + "INFO: c3 received MsgVoteResp from a1 at term 2", "", refused},
 	} {
 		t.Run(test.name, func(t *testing.T) {
