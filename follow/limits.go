@@ -106,7 +106,7 @@ func (g *locals) poll() {
 // undecided returns the result of a search that was stopped. It explains no lines: lines are validated for each
 // node first, and count only when all nodes have been validated jointly.
 func (f *follower) undecided(log *Log, s stopped) *Result {
-	r := &Result{Lines: len(log.Lines), Undecided: s.reason, Stopped: true, f: f}
+	r := &Result{Lines: len(log.Lines), Undecided: s.reason, Stopped: true}
 	r.Refusal = &Refusal{Line: log.Lines[0], Step: log.Lines[0].Kinds[0].Action, Why: s.reason, received: -1}
 	if f.current != nil {
 		r.Undecided += fmt.Sprintf(" (at line %d)", f.current.Number)

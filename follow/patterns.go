@@ -90,7 +90,7 @@ func ParsePatterns(text string) (*Patterns, error) {
 func parsePatterns(text string) (*Patterns, error) {
 	p := &Patterns{}
 	n, allowance := 0, maxExpandedSize
-	for line := range strings.Lines(text) {
+	for line := range strings.Lines(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)) {
 		n++
 		line = strings.TrimSpace(strings.TrimPrefix(line, "\uFEFF"))
 		if found := versionComment.FindStringSubmatch(line); found != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
 )
@@ -87,7 +88,9 @@ func (v *validator) requireEvidence(a *Answer, log *Log) {
 	}
 	if f := log.lostEvent(); f != nil {
 		last := len(log.Lines) > 0 && f.Line.Number > log.Lines[len(log.Lines)-1].Number
-		truncated := last && f.broken && log.Faulty == 1 // the end of a log may be missing
+		// The end of a log may be missing.
+		unclosed := strings.Count(f.Line.Text, "{") > strings.Count(f.Line.Text, "}")
+		truncated := last && unclosed && f.broken && log.Faulty == 1
 		if a.Refusal == nil && !truncated || a.Refusal != nil && !a.Sure && f.Line.Number < a.Refusal.Line.Number+window {
 			a.Undecided = fmt.Sprintf("line %d %s", f.Line.Number, f.Problem)
 			return

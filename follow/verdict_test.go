@@ -68,6 +68,7 @@ func TestVerdicts(t *testing.T) {
 		{"float", `{"event":"Timeout","node":0.0,"currentTerm":1.0}`, "", explained},
 		{"broken JSON", `{"event":"Timeout","node":1;` + timeout, "", undecided},
 		{"truncated JSON", timeout + `;{"event":"Time`, "", explained},
+		{"broken last line", timeout + `;{"event":"Timeout",}`, "", undecided},
 		{"misspelt event", timeout + `;{"event":"BecomeLeadr","node":0}`, "", undecided},
 		{"own event", timeout + `;{"event":"Flush","node":0}`, "", explained},
 		{"hashicorp", fmt.Sprintf(hashicorp, 3), "", explained},
