@@ -31,7 +31,7 @@ const (
 	stateCost = 20
 
 	// An attempt on text that the built-in patterns read gets textWork, shared by the runs of the log. An attempt on
-	// JSON or mapped lines gets explicitWork, and explicitWorkPerLine for each event.
+	// mapped lines gets textWork, and one on JSON explicitWork; both also get explicitWorkPerLine for each event.
 	textWork            = 4_000_000
 	explicitWork        = 20_000_000
 	explicitWorkPerLine = 2000
@@ -58,6 +58,9 @@ func (l *Log) allowance() int {
 	}
 	if _, ok := l.limits.ctx.Deadline(); ok {
 		return 0
+	}
+	if l.Lines[0].Prose {
+		return textWork + explicitWorkPerLine*len(l.Lines)
 	}
 	return explicitWork + explicitWorkPerLine*len(l.Lines)
 }

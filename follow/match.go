@@ -305,7 +305,8 @@ func fields(text string) map[string]string {
 // the fields. Of a set or a sequence the log may tell the number of elements. An empty set matches any number, since
 // the model may clear sets that mean nothing in the node's present role.
 func (g *locals) is(v machine.Value, told string) bool {
-	if told = canonical(told); number.MatchString(told) && v.Kind != machine.AtomValue && v.Kind != machine.RecordValue && v.Kind != machine.FunctionValue {
+	told = canonical(told)
+	if number.MatchString(told) && v.Kind != machine.AtomValue && v.Kind != machine.RecordValue && v.Kind != machine.FunctionValue {
 		return told == strconv.Itoa(len(v.Elems)) || v.Kind == machine.SetValue && len(v.Elems) == 0
 	}
 	if !strings.HasPrefix(told, "[") && !strings.HasPrefix(told, "{") {
