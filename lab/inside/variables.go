@@ -134,6 +134,9 @@ func atom(v reflect.Value) (text string, ok bool) {
 	if v.Kind() == reflect.Interface {
 		v = v.Elem()
 	}
+	if v.Kind() == reflect.Pointer && v.IsNil() {
+		return "nil", true // such as the placeholder at index 0 of a log
+	}
 	if v.Kind() == reflect.Pointer && v.Elem().Kind() == reflect.Struct && shapeOf(v.Type().Elem())["Command"] != nil &&
 		shapeOf(v.Type().Elem())["Term"] != nil { // an entry, which is formatted without following further pointers
 		v = v.Elem()
