@@ -40,11 +40,11 @@ func CheckDir(dir string) error {
 		return err == nil && pattern.Match(head)
 	}
 	var names []string
-	if content, err := readIn(root, pdfFile, maxPDFBytes); err != nil || !pdf.IsOurs(content) {
-		names = append(names, pdfFile)
-	}
 	complete := starts(EvidenceFile, evidenceStart)
-	if !complete {
+	if !complete { // in a complete report, the PDF may also have been compiled from report.tex
+		if content, err := readIn(root, pdfFile, maxPDFBytes); err != nil || !pdf.IsOurs(content) {
+			names = append(names, pdfFile)
+		}
 		names = append(names, EvidenceFile, latexFile, exploreFile)
 	}
 	earlier := complete || starts(pageFile, pageStart)
