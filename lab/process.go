@@ -59,6 +59,9 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	asked.Service, asked.Fields, asked.Memory = p.service, o.Fields, o.Memory
+	if asked.Plan == nil && asked.Test == "" { // also to repeat the run without faults, whose report has no plan
+		asked.Limits = limits
+	}
 	wish, err := json.Marshal(asked)
 	if err != nil {
 		return err
