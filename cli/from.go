@@ -21,14 +21,15 @@ func (c *check) startFrom(from *render.Saved, m *machine.Machine, opts *explorer
 		return nil
 	}
 	followed, err := explorer.NewNavigator(m).Find(from.Labels, from.States)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case !lasso: // reports and checkpoints store labels, not sentences
-		opts.From = nil
-		for _, p := range followed.Path()[1:] {
-			opts.From = append(opts.From, p.Label)
-		}
+	}
+	for k, p := range followed.Path()[1:] { // reports and checkpoints store labels, not sentences
+		from.Labels[k] = p.Label
+	}
+	switch {
+	case !lasso:
+		opts.From = from.Labels
 	case c.properties == nil:
 		opts.Properties, opts.Liveness = []string{from.Property}, false
 	}

@@ -38,7 +38,8 @@ func (w *worker) examineOverflows(state []byte) {
 	h := &w.counts.hazards
 	moves, found := w.overflows.Examine(state)
 	if w.strictly && !w.overflows.Repeatable() {
-		panic(&reduction.ImpureError{What: "the same state had different steps enabled when it was expanded again: " + outside})
+		panic(&reduction.ImpureError{What: "the same state had different steps enabled when it was expanded again: " +
+			outside})
 	}
 	for _, o := range found {
 		h.addOverflow(overflowWarning{field: o.Field, depth: w.depth, text: o.Text})

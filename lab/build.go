@@ -46,7 +46,7 @@ func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
 	}
 	return &Program{
 		path: program, dir: dir, work: work, module: filepath.ToSlash(t.Package.Module.Dir),
-		labrpc: filepath.ToSlash(t.labrpc.Dir), service: t.Raft.Dir != t.Package.Dir, skip: skip,
+		labrpc: filepath.ToSlash(t.labrpc.Dir), service: t.Raft.Dir != t.Package.Dir, skip: &skip,
 	}, nil
 }
 

@@ -104,7 +104,7 @@ var mcheckHistory = inside.InRealTime(porcupine.CheckOperationsVerbose)
 
 import inside %[2]q
 
-func mcheckSaved(p interface{}) { inside.Saved(p) }
+func mcheckSaved(p interface{}) { inside.Wrote(p) }
 `
 	constructor = `package %[1]s
 

@@ -22,11 +22,11 @@ import (
 // A Program is a target that was compiled, with a directory for what it writes.
 type Program struct {
 	path, dir string
-	module    string            // the directory of the student's
-	work      string            // the path of the package in the copy of the module
-	labrpc    string            // the directory of that package
-	skip      map[string]string // why a test of the course cannot run, by its name
-	service   bool              // the target uses the Raft of another package
+	module    string             // the directory of the student's
+	work      string             // the path of the package in the copy of the module
+	labrpc    string             // the directory of that package
+	skip      *map[string]string // why a test cannot run, by name; a pointer keeps Program comparable
+	service   bool               // the target uses the Raft of another package
 }
 
 // patience is how long a process may be silent before it is taken to be stuck. It writes

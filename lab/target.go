@@ -20,6 +20,7 @@ type goPackage struct {
 	TestGoFiles []string
 	Imports     []string
 	Module      *struct{ Path, Dir string }
+	Error       *struct{ Err string } // always nil: a package that cannot be loaded is an error
 
 	externalTests []string
 	local         map[string]string // directories of the imports that are in the checkout, by import path

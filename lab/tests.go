@@ -66,7 +66,7 @@ func (p *Program) RunTests(ctx context.Context, names []string, times int, o Opt
 	group.SetLimit(o.Workers)
 	for i, name := range names {
 		group.Go(func() error {
-			results[i] = TestResult{Name: name, Skipped: p.skip[name], Departures: map[string]int{}}
+			results[i] = TestResult{Name: name, Skipped: (*p.skip)[name], Departures: map[string]int{}}
 			r := &results[i]
 			next, most := o.Seed, batch
 			for r.Runs < times && r.Skipped == "" {

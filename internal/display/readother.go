@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"regexp"
+	"strconv"
 	"strings"
 )
 
@@ -15,7 +16,10 @@ var (
 	stepLine     = regexp.MustCompile(`^ *\d+[> ] +(\S.*)`)
 	// captionedLine is a sentence and a label. The label's arguments may be elided.
 	captionedLine = regexp.MustCompile(`^(.*?)  \[(.*)\]$`)
-	verdictLine   = regexp.MustCompile(`^[A-Z ]{5,}: |^Scope and assumptions|^What this rests on|^2 of \d+: `)
+	// printedLasso matches the end of a loop, with its first state and closing step, and the violated property.
+	printedLasso = regexp.MustCompile(`(?ms)^ +\* +(?:back to state (\d+) by ([^\n]*(?:\n {9}\S[^\n]*)*)|no further)` +
+		`.*?^VIOLATED: (\S+) \((?:states? |the system )`)
+	verdictLine = regexp.MustCompile(`^[A-Z ]{5,}: |^Scope and assumptions|^What this rests on|^2 of \d+: `)
 )
 
 // continuation is the indentation of the second and later lines of a step's title.
@@ -51,6 +55,13 @@ func readPrinted(text string) *Saved {
 			}
 		}
 		saved.Labels = append(saved.Labels, title)
+	}
+	if m := printedLasso.FindStringSubmatch(text); m != nil && !strings.Contains(text, "\n2 of ") {
+		loop := len(saved.Labels)
+		if back, err := strconv.Atoi(m[1]); err == nil {
+			loop, saved.Back = min(back, loop), strings.Join(strings.Fields(m[2]), " ")
+		}
+		saved.Loop, saved.Property = &loop, m[3]
 	}
 	return saved
 }

@@ -32,8 +32,11 @@ type usedDisk struct {
 	recorded atomic.Pointer[figure2.Persisted] // its contents after the last write that was seen
 }
 
-// Saved is called when a server has written to its Persister.
-func Saved(p any) {
+// Saved is Wrote for a Persister with the current course's methods.
+func Saved(p Persister) { Wrote(p) }
+
+// Wrote is called when a server has written to its Persister.
+func Wrote(p any) {
 	if d, ok := disks.Load(p); ok {
 		e := contents(p)
 		d.(*usedDisk).recorded.Store(&e)
