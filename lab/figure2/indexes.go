@@ -109,7 +109,9 @@ func prevOffset(run []simnet.Event) (offset int, ok bool) {
 	case len(found) > 0:
 		return most(found)
 	case len(places) == 0: // all entries were sent with no other before them
-		return min(-first, sent-greatest), true
+		// A heartbeat beyond them shows nothing: either indexes count from elsewhere, or the leader has entries that it
+		// created in an earlier term and never sent.
+		return -first, greatest-first <= sent
 	}
 	return -first, first == 0
 }

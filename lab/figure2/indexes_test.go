@@ -39,3 +39,30 @@ func TestIndexes(t *testing.T) {
 		}
 	}
 }
+
+// A correct leader may send a heartbeat after entries that it never sent. That must not shift the other indexes.
+func TestHeartbeatAfterUnsentEntries(t *testing.T) {
+	for unsent := range 4 {
+		var r run
+		r.vote(0, 1, 1, none)
+		r.effect(0, Proposed{Index: 1, Term: 1, Command: "a"})
+		r.effect(0, Proposed{Index: 2, Term: 1, Command: "b"})
+		r.entries(0, 1, 1, none, 2, 0)
+		r.entries(0, 2, 1, none, 2, 0)
+		r.entries(0, 2, 1, position{2, 1}, 0, 2)
+		for i := range unsent {
+			r.effect(0, Proposed{Index: 3 + i, Term: 1, Command: string(rune('c' + i))})
+		}
+		r.restart(0)
+		r.vote(2, 1, 2, position{2, 1})
+		r.entries(2, 1, 2, position{2, 1}, 0, 2)
+		r.effect(1, Applied{Index: 1, Command: "a"})
+		r.effect(1, Applied{Index: 2, Command: "b"})
+		end := position{2 + unsent, 1}
+		r.vote(0, 1, 3, end)
+		r.call(0, 1, entries(3, end, 0, 0), AppendEntriesReply{Term: 3, Success: unsent == 0})
+		if v := Judge(3, r.events); len(v.Departures) > 0 {
+			t.Errorf("%d unsent entries: %s", unsent, v.Departures[0].Text)
+		}
+	}
+}
