@@ -55,6 +55,7 @@ func (s *story) trace(servers int) []explorer.Step {
 	for i, now := range states {
 		steps[i].State = state(now, names)
 	}
+	s.draw(steps, servers)
 	return steps
 }
 
