@@ -146,6 +146,9 @@ func checkHistory(ctx context.Context, s Specification, operations []Operation, 
 		return nil, fmt.Errorf("unknown consistency model %q; expected one of %v", o.Consistency, Consistencies)
 	}
 	operations, err := s.normalize(operations)
+	if err == nil {
+		err = s.rejectSets(operations, o.Consistency)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -100,6 +100,16 @@ func (e *edn) set() (any, error) {
 	return all, nil
 }
 
+// isSet reports whether v was read from a set of several elements. Only those hold encoded elements.
+func isSet(v any) bool {
+	all, _ := v.([]any)
+	if len(all) == 0 {
+		return false
+	}
+	_, encoded := all[0].(json.RawMessage)
+	return encoded
+}
+
 // space skips what separates values: commas and comments, too.
 func (e *edn) space() {
 	for {

@@ -46,18 +46,27 @@ func (u usage) only(names ...string) bool {
 	return true
 }
 
+// list returns the names of the operations, for a message.
+func (u usage) list() string { return strings.Join(slices.Sorted(maps.Keys(u.names)), ", ") }
+
 // Infer returns the one of Specifications that the operations belong to. It fails if none fits, or several do.
 func Infer(operations []Operation) (Specification, error) {
 	inputless := map[string]bool{"dequeue": true, "drain": true, "acquire": true, "release": true}
 	maps.Copy(inputless, readNames)
-	if len(operations) > 0 {
+	keyed := hasIndependentKeys(operations, inputless, true)
+	if len(operations) > 0 && (!keyed || allPairs(operations[0].failed)) {
 		operations = slices.Concat(operations, operations[0].failed)
 	}
-	if hasIndependentKeys(operations, inputless) {
+	if keyed {
 		operations, _ = PerKey(operations) // all arguments are pairs
 	}
 	name, u := "", usageOf(operations)
+	observes := slices.ContainsFunc(slices.Collect(maps.Keys(u.names)), func(n string) bool { return inputless[n] })
+	writes := u.names["w"] || u.names["write"] || u.names["put"]
 	switch {
+	case !keyed && observes && allPairs(operations), writes && !u.plainWrites && !u.keys:
+		const text = "cannot infer the specification from the operations (%s): a pair may be one value or a key and a value"
+		return Specification{}, fmt.Errorf(text, u.list())
 	case u.only("r", "read", "get") && !u.lists:
 		name = "register"
 	case u.only("r", "read", "get"):
@@ -70,7 +79,6 @@ func Infer(operations []Operation) (Specification, error) {
 	case u.only("append", "r", "read") && !u.scalars:
 		name = "list"
 	case u.only("get", "put") && !u.plainWrites: // a pair may be a value, a key and a value, or a value and a version
-	case u.only("r", "read", "get", "w", "write") && !u.plainWrites && !u.keys:
 	case u.only("r", "read", "get", "w", "write", "put", "cas", "append") && !(u.lists && u.names["append"]):
 		name = "register"
 	}
@@ -82,8 +90,7 @@ func Infer(operations []Operation) (Specification, error) {
 			return s, nil
 		}
 	}
-	names := strings.Join(slices.Sorted(maps.Keys(u.names)), ", ")
-	return Specification{}, fmt.Errorf("cannot infer the specification from the operations (%s)", names)
+	return Specification{}, fmt.Errorf("cannot infer the specification from the operations (%s)", u.list())
 }
 
 // WithInitial returns a specification of registers that start with a value, written in EDN or JSON.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/input"
@@ -69,15 +70,39 @@ func nextField(text string) (field, rest string) {
 	return text[start:end], text[end:]
 }
 
-// readLog reads the events of a Jepsen log, and skips all other lines.
+// resemblesEvent reports whether a line that is no event seems to be a misspelt or incomplete one. Maps are not
+// examined, because Jepsen prints operations as maps in its analysis.
+func resemblesEvent(line string, clients map[string]bool) bool {
+	line, _, _ = strings.Cut(line, "{")
+	fields := append(strings.Fields(line), "", "")
+	for k := range len(fields) - 2 {
+		process, kind := strings.TrimLeft(fields[k], "[("), fields[k+1]
+		if !clients[process] && !isInteger(process) || k > 0 && strings.HasPrefix(fields[k-1], ":") {
+			continue
+		}
+		name, isKeyword := strings.CutPrefix(strings.ToLower(strings.TrimRight(kind, ",")), ":")
+		isKind := slices.Contains([]string{"invoke", "ok", "fail", "info"}, name)
+		hasFunction := strings.HasPrefix(fields[k+2], ":")
+		if isKeyword && (isKind || hasFunction) || isKind && hasFunction || k == 0 && (isKeyword || isKind) {
+			return true
+		}
+	}
+	return false
+}
+
+// readLog reads the events of a Jepsen log, and skips lines that do not resemble one.
 func readLog(ctx context.Context, text string) (events []event, notes []string, err error) {
-	line, allHaveValues := 0, true
+	line, allHaveValues, clients := 0, true, map[string]bool{}
 	for here := range strings.Lines(text) {
 		if line++; ctx.Err() != nil {
 			return nil, nil, context.Cause(ctx)
 		}
 		found, ok := findLogEvent(here)
 		if !ok {
+			if resemblesEvent(here, clients) {
+				const text = "line %d: malformed event; expected a process, then :invoke, :ok, :fail or :info, then :function"
+				return nil, nil, fmt.Errorf(text, line)
+			}
 			continue
 		}
 		process := strings.TrimLeft(found.process, "[(:") // Knossos also has events as vectors
@@ -96,7 +121,11 @@ func readLog(ctx context.Context, text string) (events []event, notes []string, 
 		if err != nil && !noValue {
 			return nil, nil, fmt.Errorf("line %d: %w", line, err)
 		}
-		events = append(events, event{Process: process, Type: found.kind, F: found.function, Value: value, line: line})
+		clients[process] = true
+		prefix, _, _ := strings.Cut(here, ":"+found.kind)
+		events = append(events, event{
+			Process: process, Type: found.kind, F: found.function, Value: value, line: line, hints: prefixHints(prefix),
+		})
 	}
 	return events, notes, nil
 }

@@ -12,7 +12,7 @@ import (
 // separated from values, reads have no input, and drains are expanded.
 func (s *Specification) normalize(operations []Operation) (_ []Operation, err error) {
 	inputless := s.inputless()
-	if s.PerKey || hasIndependentKeys(operations, inputless) {
+	if s.PerKey || hasIndependentKeys(operations, inputless, s.builtIn() != "") {
 		if operations, err = PerKey(operations); err != nil {
 			return nil, err
 		}
@@ -40,6 +40,18 @@ func (s *Specification) normalize(operations []Operation) (_ []Operation, err er
 		return expandDrains(operations)
 	}
 	return operations, nil
+}
+
+// rejectSets returns an error if the check would depend on the order of the elements of a set in a response.
+func (s *Specification) rejectSets(operations []Operation, c Consistency) error {
+	at := slices.IndexFunc(operations, func(o Operation) bool { return o.readsSet })
+	// These models take the order of a client's operations from the order in which they are listed.
+	listed := c == Sequential || c == Causal || c == Eventual
+	if at < 0 || s.builtIn() != "list" && (s.builtIn() != "queue" || !listed) {
+		return nil
+	}
+	const text = "client %s: the response in event %d is a set, but this check needs the order of the elements"
+	return fmt.Errorf(text, operations[at].Client, operations[at].answered+1)
 }
 
 // builtIn returns the name of the model of this package that the specification consists of, or "".
@@ -80,22 +92,50 @@ func pairOf(value json.RawMessage) (first, second json.RawMessage, ok bool) {
 	return all[0], all[1], true
 }
 
-// hasIndependentKeys reports whether every argument is a pair, and an operation that takes none has [key nil].
-func hasIndependentKeys(operations []Operation, inputless map[string]bool) (found bool) {
-	for _, o := range operations {
+// allPairs reports whether every operation is a single step without a key whose argument is a pair.
+func allPairs(operations []Operation) bool {
+	return !slices.ContainsFunc(operations, func(o Operation) bool {
 		if len(o.Steps) != 1 || o.Steps[0].Key != "" {
-			return false
+			return true
 		}
-		_, value, ok := pairOf(o.Steps[0].Input)
-		if !ok {
-			return false
-		}
-		found = found || inputless[o.Steps[0].Name] && isNull(value)
+		_, _, ok := pairOf(o.Steps[0].Input)
+		return !ok
+	})
+}
+
+// hasIndependentKeys reports whether every argument is a pair, and some operation, even a failed one, makes sense only
+// if the pair is a key and a value. That is so if an operation that takes no argument has [key nil]. In the built-in
+// specifications, it is also so for a cas of [key [from to]], and for a collection of pairs that is read as [key all].
+func hasIndependentKeys(operations []Operation, inputless map[string]bool, builtIn bool) bool {
+	if len(operations) == 0 || !allPairs(operations) {
+		return false
 	}
-	return found
+	isAtom := func(v json.RawMessage) bool { return !isNull(v) && v[0] != '[' }
+	collects, readsKey := false, false
+	for _, o := range slices.Concat(operations, operations[0].failed) {
+		if len(o.Steps) != 1 {
+			continue
+		}
+		s := o.Steps[0]
+		key, value, ok := pairOf(s.Input)
+		if ok && inputless[s.Name] && isNull(value) {
+			return true
+		}
+		if !ok || !builtIn {
+			continue
+		}
+		if _, _, fromTo := pairOf(value); s.Name == "cas" && fromTo && isAtom(key) {
+			return true
+		}
+		same, _, _ := pairOf(s.Answer)
+		collects = collects || s.Name == "add" || s.Name == "append"
+		readsKey = readsKey || readNames[s.Name] && isAtom(key) && string(same) == string(key)
+	}
+	return collects && readsKey
 }
 
 // expandDrains replaces each drain by the dequeues that it consists of, the last of which finds the queue empty.
+// The elements of a set are dequeued in any order.
 // A drain without a response may have removed any of the elements that no client received.
 func expandDrains(operations []Operation) ([]Operation, error) {
 	var expanded, pending []Operation
@@ -114,6 +154,9 @@ func expandDrains(operations []Operation) ([]Operation, error) {
 			}
 			for k, element := range append(elements, null) {
 				o.Steps, o.part = []Step{{Name: "dequeue", Key: s.Key, Input: null, Answer: element}}, k+1
+				if o.readsSet && k < len(elements) {
+					o.part = 1
+				}
 				expanded = append(expanded, o)
 			}
 		}

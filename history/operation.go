@@ -27,7 +27,9 @@ type Operation struct {
 	called, answered int
 
 	transaction bool        // it was read as a transaction, even if it has one step
-	part        int         // from 1, its position among the operations that one drain was expanded to
+	part        int         // from 1, its position among the operations that one drain was expanded to; may be shared
+	readsSet    bool        // the response is an EDN set of several elements, whose order means nothing
+	pairsSet    bool        // the response is a pair whose second element is such a set
 	failed      []Operation // the operations of the same history that had no effect; they explain aborted reads
 }
 
@@ -47,13 +49,19 @@ func (o *Operation) Answered() bool { return o.Return != Never }
 
 // precedes reports whether a client had the answer to an operation when it called another, which is listed later.
 func (o *Operation) precedes(later *Operation) bool {
-	return o.Return < later.Call || o.Return == later.Call && o.answered <= later.called || o.earlierPart(later)
+	if o.sameDrain(later) {
+		return o.part < later.part
+	}
+	return o.Return < later.Call || o.Return == later.Call && o.answered <= later.called
 }
 
 // earlierPart reports whether both operations are parts of one drain, and o comes first.
 func (o *Operation) earlierPart(later *Operation) bool {
-	return o.part > 0 && o.part < later.part && o.Call == later.Call && o.Return == later.Return &&
-		o.called == later.called
+	return o.sameDrain(later) && o.part < later.part
+}
+
+func (o *Operation) sameDrain(other *Operation) bool {
+	return o.part > 0 && other.part > 0 && o.Call == other.Call && o.Return == other.Return && o.called == other.called
 }
 
 // valid returns an error if an operation cannot have been.
@@ -129,7 +137,7 @@ func PerKey(operations []Operation) ([]Operation, error) {
 		}
 		s.Input = input
 		if same, answer, ok := pairOf(s.Answer); ok && plain(same) == plain(key) {
-			s.Answer = answer
+			s.Answer, o.readsSet = answer, o.pairsSet
 		}
 		o.Steps = []Step{s}
 		keys.set(&o.Steps[0].Key, key)

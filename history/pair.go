@@ -13,101 +13,6 @@ import (
 // nemesis is the process that injects faults, in histories of Jepsen.
 const nemesis = "nemesis"
 
-// arrange gives each event its position in the history. That is the position of its line if an index counts the
-// lines, if the lines have no times, or if one recorder wrote them all. Otherwise the lines may come from several
-// files, even if they are in the order of their times: then the times decide, and events at the same time have the
-// same position. The note says so if that can matter. The error says that an event has no time then.
-func arrange(events []event) (note string, err error) {
-	for k := range events {
-		events[k].at = k
-		if events[k].Process == nemesis && k > 0 { // its own time is not used, and need not be valid
-			if t, _ := instant(events[k].stamp); t == nil {
-				events[k].stamp = events[k-1].stamp
-			}
-		}
-	}
-	if counted(events) {
-		return "", nil
-	}
-	if err := readTimes(events); err != nil {
-		return "", err
-	}
-	sorted := inOrder(events)
-	unknown := slices.IndexFunc(events, func(e event) bool { return e.time == nil })
-	switch {
-	case sorted && (unknown >= 0 || ofOneRecorder(events)):
-		return "", nil
-	case unknown >= 0:
-		const text = "line %d: event has no time field, which is required because the other events are not in time order"
-		return "", fmt.Errorf(text, events[unknown].line)
-	}
-	sort.SliceStable(events, func(i, j int) bool { return events[i].time.Cmp(events[j].time) < 0 })
-	for k := range events {
-		events[k].at = k
-		if k > 0 && events[k].time.Cmp(events[k-1].time) == 0 {
-			events[k].at = events[k-1].at
-		}
-	}
-	switch {
-	case !sorted:
-		note = "events were sorted by time, which differs from the line order"
-	case touch(events):
-		note = "events of different clients with equal times are treated as concurrent; add an index field to order them"
-	}
-	return note, nil
-}
-
-// inOrder reports whether the times that are known never go back from line to line.
-func inOrder(events []event) bool {
-	var last *big.Float
-	for _, e := range events {
-		if e.time == nil {
-			continue
-		}
-		if last != nil && e.time.Cmp(last) < 0 {
-			return false
-		}
-		last = e.time
-	}
-	return true
-}
-
-// counted reports whether the events have an index that goes up from line to line: that of joined files begins again.
-func counted(events []event) bool {
-	for k, e := range events {
-		if e.index == nil || k > 0 && e.index.Cmp(events[k-1].index) <= 0 {
-			return false
-		}
-	}
-	return true
-}
-
-// ofOneRecorder reports whether one Recorder wrote all events, which it does in their order.
-func ofOneRecorder(events []event) bool {
-	return !slices.ContainsFunc(events, func(e event) bool { return e.Recorder == "" || e.Recorder != events[0].Recorder })
-}
-
-// touch reports whether a client called after the line of another's answer, at the same position.
-func touch(events []event) bool {
-	const several = nemesis // who has no answers
-	at, answered := -1, ""
-	for _, e := range events {
-		if e.at != at {
-			at, answered = e.at, ""
-		}
-		switch client := fmt.Sprint(e.Process); {
-		case client == nemesis || answered == "" && e.Type == "invoke":
-		case answered == "":
-			answered = client
-		case answered != client && e.Type == "invoke":
-			return true
-		case answered != client:
-			answered = several
-		}
-	}
-	return false
-}
-
 // completionsOnly reports whether clients have responses but no invocations, as Elle allows.
 func completionsOnly(events []event) bool {
 	ofClient := func(kind string) bool {
@@ -213,8 +118,16 @@ func (p *pairing) respond(e *event, call string, place int) (err error) {
 		return err
 	}
 	o.Return, o.answered, o.Refused = e.at, place, e.Type == refused
+	elements, _ := e.Value.([]any)
 	if o.transaction {
+		o.readsSet = slices.ContainsFunc(elements, func(v any) bool {
+			access, _ := v.([]any)
+			return len(access) == 3 && isSet(access[2]) && readNames[fmt.Sprint(access[0])]
+		})
 		return o.completeTransaction(e.Value)
+	}
+	if readNames[e.F] || e.F == "drain" {
+		o.readsSet, o.pairsSet = isSet(e.Value), len(elements) == 2 && isSet(elements[1])
 	}
 	o.Steps[0].Answer = encode(e.Value)
 	return nil
@@ -238,8 +151,13 @@ func encode(v any) json.RawMessage {
 func alike(v any) any {
 	switch v := v.(type) {
 	case json.Number:
-		if !strings.ContainsAny(string(v), ".eE") {
+		if !strings.ContainsAny(string(v), ".eE") && v != "-0" {
 			break
+		}
+		if len(v) <= maxTimeDigits && decimal.MatchString(string(v)) { // the exponent has at most three digits
+			if r, ok := new(big.Rat).SetString(string(v)); ok && r.IsInt() {
+				return json.Number(r.Num().String())
+			}
 		}
 		if f, err := v.Float64(); err == nil {
 			return f

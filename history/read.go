@@ -108,7 +108,8 @@ type event struct {
 	index *big.Float // nil if unknown, as the time
 	stamp any        // the time as it is written
 	time  *big.Float
-	at    int // its position in the history
+	hints []hint // if it has no time
+	at    int    // its position in the history
 }
 
 // refused is the type of events that say that an operation was not possible, where others say fail.
@@ -141,7 +142,7 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 			break
 		}
 		var v any
-		var after string
+		var prefix, after string
 		if beginsMap.MatchString(rest) {
 			v, after, err = readMap(rest)
 			if err != nil && !input.IsLimit(err) && isTruncated(rest) {
@@ -154,7 +155,11 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 		} else {
 			var here string
 			if here, after, _ = strings.Cut(rest, "\n"); here[0] != ';' { // not a comment
-				v, err = mapWithin(here)
+				v, prefix, err = onlyMapWithin(here)
+			}
+			if errors.As(err, new(brokenEvent)) && isTruncated(rest) {
+				notes = append(notes, "skipped the last line, which is truncated")
+				break
 			}
 		}
 		var e *event
@@ -165,7 +170,7 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 		case err != nil:
 			return nil, nil, fmt.Errorf("line %d: %w", line, err)
 		case e != nil:
-			e.line = line
+			e.line, e.hints = line, append(e.hints, prefixHints(prefix)...)
 			events = append(events, *e)
 		case rest[0] != ';':
 			others++
@@ -204,28 +209,59 @@ func readMap(text string) (v any, rest string, err error) {
 	return nil, text[examined:], err
 }
 
-// mapWithin returns the event in a line that starts with other text, such as a timestamp, or nil if there is none.
-func mapWithin(line string) (any, error) {
+// brokenEvent is the syntax error of a map that follows other text and has the fields of an event.
+type brokenEvent struct{ error }
+
+// eventFields matches the start of a map with a process and the type of an event, in either order.
+var eventFields = regexp.MustCompile(`^\{[^{]*(?:` + processField + `.*` + typeField + `|` +
+	typeField + `.*` + processField + `)`)
+
+const (
+	processField = `[":]process\b`
+	typeField    = `[":]type[":\s]+(?:invoke|ok|fail|info|refused)\b`
+)
+
+// onlyMapWithin returns the event in a line that starts with other text, such as a timestamp, and that text.
+// The event is nil if there is none.
+func onlyMapWithin(line string) (v any, prefix string, err error) {
+	v, prefix, rest, err := mapWithin(line)
+	if v == nil {
+		return nil, "", err
+	}
+	if second, _, _, _ := mapWithin(rest); second != nil {
+		return nil, "", errors.New("several events follow other text; write one event per line")
+	}
+	return v, prefix, nil
+}
+
+// mapWithin returns the first event in a line, or nil, and the text before and after it.
+func mapWithin(line string) (v any, prefix, rest string, err error) {
 	// Nested maps are scanned once for each level. Bound the total, which is quadratic otherwise.
 	allowance := 1<<20 + 16*len(line)
+	var broken error
+	examined := false
 	for at, c := range line {
 		if c != '{' || !beginsMap.MatchString(line[at:]) {
 			continue
 		}
 		v, rest, err := readMap(line[at:])
 		if input.IsLimit(err) {
-			return nil, err
+			return nil, "", "", err
 		}
 		if err == nil {
 			if e, err := eventOf(v); e != nil || err != nil {
-				return v, nil
+				return v, line[:at], rest, nil
+			}
+		} else if !examined {
+			if examined = true; eventFields.MatchString(line[at:]) {
+				broken = brokenEvent{err}
 			}
 		}
 		if allowance -= len(line) - at - len(rest); allowance < 0 {
-			return nil, input.LimitError("too many nested or unclosed maps that are not events")
+			return nil, "", "", input.LimitError("too many nested or unclosed maps that are not events")
 		}
 	}
-	return nil, nil
+	return nil, "", "", broken
 }
 
 // eventOf returns the event that a map is, nil if it is about something else.
@@ -267,6 +303,9 @@ func eventOf(v any) (*event, error) {
 		Process: fields["process"], Type: fmt.Sprint(fields["type"]), F: fmt.Sprint(fields["f"]),
 		Key: fields["key"], Value: fields["value"], Call: fields["call"],
 		index: number(fields["index"]), stamp: fields["time"],
+	}
+	if e.stamp == nil {
+		e.hints = fieldHints(fields)
 	}
 	e.Recorder, _ = fields["recorder"].(string)
 	return e, nil

@@ -23,7 +23,9 @@ var (
 	decimal = regexp.MustCompile(`^[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d{1,3})?$`)
 	// timestamp matches the date, time, offset and zone name of ISO 8601 and of what Go, Python, Java and SQL print.
 	timestamp = regexp.MustCompile(`^(?:(\d{4}[-/.]\d\d?[-/.]\d\d?)[T_ ] *)?(\d\d?:\d\d:\d\d(?:[.,]\d+)?) *` +
-		`(Z|UTC|GMT|[-+]\d\d(?::?\d\d)?)?(?: [A-Z]{3,5}| [-+]\d+|\[[\w/+-]+\])?(?: M=[-+][\d.]+)?$`)
+		`(Z|UTC|GMT|[-+]\d\d(?::?\d\d)?)?( [A-Z]{3,5}| [-+]\d+|\[[\w/+-]+\])?(?: M=[-+][\d.]+)?$`)
+	// namedOffset matches an offset after the name of its reference, as in "GMT+0100".
+	namedOffset    = regexp.MustCompile(`(?:UTC|GMT) *([-+]\d\d:?\d\d)(?: \([A-Z ]+\))?$`)
 	dateSeparators = strings.NewReplacer("/", "-", ".", "-")
 	otherLayouts   = []struct {
 		layout string
@@ -61,7 +63,11 @@ func instant(v any) (*big.Float, clock) {
 }
 
 func parseTime(text string) (time.Time, clock) {
-	m := timestamp.FindStringSubmatch(strings.ToUpper(text))
+	upper := strings.ToUpper(text)
+	if strings.Contains(upper, "GMT") || strings.Contains(upper, "UTC") {
+		upper = namedOffset.ReplaceAllString(upper, "$1")
+	}
+	m := timestamp.FindStringSubmatch(upper)
 	if m == nil {
 		for _, other := range otherLayouts {
 			if t, err := time.Parse(other.layout, text); err == nil {
@@ -74,6 +80,8 @@ func parseTime(text string) (time.Time, clock) {
 	switch {
 	case zone == "" && !strings.HasSuffix(m[0], m[2]), zone != "" && date == "":
 		return time.Time{}, "" // a zone name such as CST is ambiguous
+	case contradicts(zone, m[4]):
+		return time.Time{}, ""
 	case date == "":
 		date, c = "2000-1-1", timeOfDay
 	case zone == "":
@@ -87,6 +95,18 @@ func parseTime(text string) (time.Time, clock) {
 		return t, ""
 	}
 	return t, c
+}
+
+// contradicts reports whether the text after a time zone may mean another zone. Go prints "+0300 +03" and "+0100 CET".
+func contradicts(zone, after string) bool {
+	name, spaced := strings.CutPrefix(after, " ")
+	switch {
+	case !spaced || zone == "":
+		return false
+	case name[0] == '+' || name[0] == '-':
+		return strings.TrimRight(name, "0") != strings.TrimRight(zone, "0")
+	}
+	return zone[0] != '+' && zone[0] != '-' && name != "UTC" && name != "GMT"
 }
 
 // readTimes parses the times of the events. It rejects a time that cannot be read or compared with the others.
