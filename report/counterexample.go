@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -28,16 +29,17 @@ func (d *document) counterexample(ctx context.Context) {
 	if left := d.run.Divergences[v]; left != nil {
 		faulty = left.At
 	}
-	title, blocks := "What went wrong", []doc.Block{doc.Bullets(d.story(faulty))}
+	shown := d.plain(v)
+	title, blocks := "What went wrong", []doc.Block{doc.Bullets(d.story(shown, faulty))}
 	if v.Kind == explorer.Reached {
 		title = "Witness"
 	}
 	if why := d.bug().Why; why != "" && v.Kind != explorer.Reached {
 		blocks = append(blocks, labelled("Why the rule exists.", why))
 	}
-	d.add("why", title, append(blocks, d.spaceTime(v, figure.Blame(d.run, v), "The run, step by step.")...)...)
+	d.add("why", title, append(blocks, d.spaceTime(shown, figure.Blame(d.run, v), "The run, step by step.")...)...)
 	if !d.subject.Short {
-		d.add("states", "The states", d.panels(v, figure.Blame(d.run, v))...)
+		d.add("states", "The states", d.panels(shown, figure.Blame(d.run, v))...)
 	}
 	if !d.subject.Short && v.Kind != explorer.Reached {
 		d.add("broken", "Where the proof breaks", d.brokenStep()...)
@@ -47,7 +49,7 @@ func (d *document) counterexample(ctx context.Context) {
 	blocks = d.verdict()
 	for _, other := range d.run.Result.Behaviours() {
 		if other != v {
-			blocks = append(blocks, labelled("Also found:", render.Headline(other)+": "+period(other.Message)))
+			blocks = append(blocks, labelled("Also found:", render.Headline(other)+": "+period(d.plain(other).Message)))
 		}
 	}
 	d.add("again", "Result", append(blocks, d.verification())...)
@@ -73,7 +75,8 @@ func (d *document) traces(ctx context.Context) {
 			continue
 		}
 		if left := d.run.Divergences[v]; left != nil {
-			intro := sentence("The faulty step is step %d, %s. %s", left.At, left.Step.Label, instead(left, v.Trace))
+			intro := sentence("Step %d, %s, is the first that the correct protocol does not take. %s",
+				left.At, left.Step.Label, instead(left, v.Trace))
 			blocks = slices.Insert(blocks, 0, doc.Block(intro))
 		}
 		d.detail(traceSection, "Trace", blocks...)
@@ -102,23 +105,24 @@ var fair = map[bool]string{
 
 // story tells the counterexample in about five sentences: what the property states, what leads to the faulty step,
 // that step, the rule that it breaks, and what follows. faulty is negative if no step is known to be faulty.
-func (d *document) story(faulty int) (sentences []string) {
-	v, bug := d.violation, d.bug()
+func (d *document) story(v *explorer.Behaviour, faulty int) (sentences []string) {
+	bug := d.bug()
 	say := func(format string, args ...any) { sentences = append(sentences, period(fmt.Sprintf(format, args...))) }
 	if v.Claim != "" && v.Claim != v.Message {
 		say("%s", definition(v.Property, v.Claim))
 	}
 	if before := leadUp(v.Trace, 1, faulty); before != "" {
-		say("Before the fault, %s", before)
+		say("At first, %s", before)
 	}
 	if faulty >= 0 {
-		say("The faulty step is step %d, in which %s", faulty, told(v.Trace, faulty))
+		say("Step %d is the first that the correct protocol does not take: %s%s",
+			faulty, told(v.Trace, faulty), recurrences(v.Trace, faulty))
 	}
 	switch {
 	case bug.Rule != "" && faulty >= 0:
-		say("This is the injected bug (%s), and it breaks the rule “%s”", bug.Doc, bug.Rule)
+		say("The difference is the injected bug (%s), which breaks the rule “%s”%s", bug.Doc, bug.Rule, ofPaper(bug.Rule))
 	case bug.Rule != "": // it changes no single step, but a quorum size or a fairness condition, for example
-		say("The injected bug (%s) breaks the rule “%s”", bug.Doc, bug.Rule)
+		say("The injected bug (%s) breaks the rule “%s”%s", bug.Doc, bug.Rule, ofPaper(bug.Rule))
 	case bug.Name != "":
 		say("Injected bug: %s", cmp.Or(bug.Doc, bug.Name))
 	}
@@ -141,13 +145,33 @@ func (d *document) story(faulty int) (sentences []string) {
 	return sentences
 }
 
+// recurrences names the later steps of the same action as step k, in a sentence that follows another. The first step
+// that differs from the correct protocol need not be the one that causes the violation.
+func recurrences(trace []explorer.Step, k int) string {
+	var later []string
+	for n := k + 1; n < len(trace); n++ {
+		if trace[n].Action == trace[k].Action {
+			later = append(later, strconv.Itoa(n))
+		}
+	}
+	if later == nil {
+		return ""
+	}
+	last := len(later) - 1
+	steps := "step " + later[last]
+	if last > 0 {
+		steps = "steps " + strings.Join(later[:last], ", ") + " and " + later[last]
+	}
+	return fmt.Sprintf(". The same action occurs again in %s, so step %d need not be the cause of the violation", steps, k)
+}
+
 // citation matches a source at the start of a property's description, as in "Figure 3: at most one leader".
 var citation = regexp.MustCompile(`^([^:\d]{1,20}\d[^:]{0,25}): (.+)`)
 
 // definition says what a property states.
 func definition(property, claim string) string {
 	if m := citation.FindStringSubmatch(claim); m != nil {
-		property, claim = property+" ("+m[1]+")", m[2]
+		property, claim = property+" ("+m[1]+ofPaper(m[1])+")", m[2]
 	}
 	return property + " states: " + period(claim)
 }

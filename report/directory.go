@@ -82,7 +82,13 @@ func (d *document) save(dir string) (paths []string, err error) {
 		return nil, d.err
 	}
 	d.files[markdownFile], d.files[pageFile] = d.Markdown(), d.page()
-	if d.files[pdfFile], err = pdf.Render(&d.Document, d.subject.Short || d.violation != nil); err != nil {
+	density := pdf.Regular
+	if d.subject.Short {
+		density = pdf.OnePage
+	} else if d.violation != nil {
+		density = pdf.Compact
+	}
+	if d.files[pdfFile], err = pdf.Render(&d.Document, density); err != nil {
 		return nil, err
 	}
 	if err := CheckDir(dir); err != nil {

@@ -101,7 +101,7 @@ func (d *document) verdict() []doc.Block {
 		blocks = append(blocks, labelled("Warning:", period(w)))
 	}
 	var caveats doc.Text
-	for _, c := range display.Caveats(d.run) {
+	for _, c := range display.Caveats(withoutAdvice(d.run)) {
 		caveats = append(caveats, doc.Span{Text: c.Label + ": ", Style: doc.Italic}, doc.Span{Text: period(c.Text) + " "})
 	}
 	if caveats != nil {

@@ -43,7 +43,8 @@ func SaveLab(dir string, l render.Lab) ([]string, error) {
 		if faulty >= 0 {
 			label = fmt.Sprintf("Faulty step %d:", faulty)
 		}
-		blocks = append(blocks, labelled(label, period(found[0].Text)), labelled("Broken rule:", period(found[0].Rule)))
+		blocks = append(blocks, labelled(label, period(found[0].Text)),
+			labelled("Broken rule"+ofPaper(found[0].Rule)+":", period(found[0].Rule)))
 	}
 	options := figure.Options{Faulty: max(faulty, 0)}
 	d.add("why", "What went wrong", append(blocks, d.spaceTime(story, options, "The relevant events of the run.")...)...)

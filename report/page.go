@@ -117,7 +117,7 @@ func (d *document) closed(steps []shownStep) []shownStep {
 	} else if l != nil {
 		last.Note = "The system stays in this state forever."
 	}
-	last.Wrong = render.Headline(v) + ": " + v.Message
+	last.Wrong = render.Headline(v) + ": " + d.plain(v).Message
 	return steps
 }
 

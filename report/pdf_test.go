@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/pbft"
 	"github.com/mcheck/mcheck/models/raft"
@@ -19,7 +18,13 @@ import (
 func saved(t *testing.T, s report.Subject, values map[string]int, bug string) map[string][]byte {
 	t.Helper()
 	s.Constants = must(s.Entry.Constants(values, bug))
-	result := must(search(t.Context(), s.Entry, s.Constants, explorer.CheckOptions{}))
+	return savedRun(t, s)
+}
+
+// savedRun is like saved, with the constants and options of the subject.
+func savedRun(t *testing.T, s report.Subject) map[string][]byte {
+	t.Helper()
+	result := must(search(t.Context(), s.Entry, s.Constants, s.Options))
 	files := map[string][]byte{}
 	for _, path := range must(report.Save(t.Context(), t.TempDir(), s, result)) {
 		files[filepath.Base(path)] = must(os.ReadFile(path))
@@ -48,7 +53,7 @@ func TestViolationReport(t *testing.T) {
 	if n := pageCount(files["report.pdf"]); n < 1 || n > 2 {
 		t.Errorf("the PDF has %d pages; want 1 or 2", n)
 	}
-	revealing := []string{"double-vote", "The faulty step is step 5", "Lemma 2 (Votes)", "votedFor is null or candidateId"}
+	revealing := []string{"double-vote", "Step 5 is the first", "Lemma 2 (Votes)", "votedFor is null or candidateId"}
 	wantInTextFormats(t, files, true, append(revealing, "Homework 3", "A. Student")...)
 	if again := saved(t, s, nil, raft.DoubleVote); !bytes.Equal(files["report.pdf"], again["report.pdf"]) {
 		t.Error("the same run gives two different PDFs")
@@ -69,6 +74,7 @@ func TestReportOfProof(t *testing.T) {
 	small := map[string]int{"rms": 1}
 	files := saved(t, report.Subject{Entry: &twopc.Protocol}, small, "")
 	wantInTextFormats(t, files, true, "A typical run", "Proof sketch", "Theorem 2", "[argued only]", "were not run")
+	wantInTextFormats(t, files, true, "no instances or results to list")
 	wantInTextFormats(t, files, false, "CHECKED:", "machine-checked on I") // this report ran no check
 
 	files = saved(t, report.Subject{Entry: &twopc.Protocol, Short: true}, small, "")
@@ -82,17 +88,18 @@ func TestReportOfProof(t *testing.T) {
 	wantInTextFormats(t, saved(t, report.Subject{Entry: &unproved}, small, ""), true, "has no written proof")
 }
 
-// An earlier report does not make every file beside it ours: its author may have compiled report.tex.
+// An earlier report does not make every file beside it ours, but its PDF may have been compiled from report.tex.
 func TestForeignFileBesideReport(t *testing.T) {
-	for _, name := range []string{"report.pdf", "figures/states.svg"} {
+	for name, protected := range map[string]bool{"report.pdf": false, "figures/states.svg": true} {
 		dir := t.TempDir()
 		must(0, writeReport(t, dir))
-		path := put(dir, name, []byte("%PDF-1.5 mine\n%%EOF"))
-		if err := writeReport(t, dir); err == nil || !strings.Contains(err.Error(), path) {
-			t.Errorf("%s: error %v; want one that names the file", name, err)
+		const mine = "%PDF-1.5 mine\n%%EOF"
+		path := put(dir, name, []byte(mine))
+		if err := writeReport(t, dir); (err != nil) != protected || protected && !strings.Contains(err.Error(), path) {
+			t.Errorf("%s: error %v; want one that names the file: %v", name, err, protected)
 		}
-		if !bytes.Contains(must(os.ReadFile(path)), []byte("mine")) {
-			t.Errorf("%s was overwritten", name)
+		if kept := string(must(os.ReadFile(path))) == mine; kept != protected {
+			t.Errorf("%s was kept: %v; want %v", name, kept, protected)
 		}
 	}
 }

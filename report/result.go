@@ -71,7 +71,11 @@ func (d *document) generality() []doc.Block {
 	if d.subject.Proof == nil {
 		return []doc.Block{sentence("%s Its machine checks were not run for this report.", text)}
 	}
-	return []doc.Block{sentence("%s Its machine checks, on finite instances, report: %s", text, d.proofVerdict())}
+	text += " Its machine checks, on finite instances, report: " + d.proofVerdict()
+	if d.checked().LeftOut > 0 && !d.subject.Short {
+		text += " The appendix names the skipped checks."
+	}
+	return []doc.Block{sentence("%s", text)}
 }
 
 // properties lists what the properties that hold state.

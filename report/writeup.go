@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/doc"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
@@ -64,6 +65,14 @@ func (d *document) legend() []doc.Block {
 		doc.Styled(doc.Remark, "["+string(proof.NotRun)+"]"),
 		doc.Plain(" that its check was skipped or did not finish for this report."),
 	)}
+	if d.checked() == nil {
+		return append(blocks, sentence("No check was run for this report, so it lists no instances."))
+	}
+	return append(blocks, d.instances()...)
+}
+
+// instances lists the instances to which the marks refer.
+func (d *document) instances() (blocks []doc.Block) {
 	rows := [][]string{{"Instance", "Model and constants"}}
 	for _, in := range d.writeUp.Instances(d.checked()) {
 		rows = append(rows, []string{in.Label, "`" + in.Scope + "`"})
@@ -162,12 +171,18 @@ func (d *document) proofVerdict() string {
 // proofChecks lists the machine checks of the written proof.
 func (d *document) proofChecks() []doc.Block {
 	r := d.checked()
+	if r == nil && d.proves() { // the write-up refers to this appendix
+		return []doc.Block{doc.Para(doc.WithCode("The checks were not run, so there are no instances or results to list. " +
+			"A report written with `--proof quick` or `--proof all` has them here."))}
+	}
 	if r == nil || d.writeUp == nil {
 		return nil
 	}
 	blocks := []doc.Block{
-		sentence("%s A row that names a bug shows where the proof fails with that bug.", d.proofVerdict()),
+		sentence("%s A row that names a bug checks that the bug does break the proof, so it expects a counterexample.",
+			d.proofVerdict()),
 	}
+	blocks = append(blocks, d.skipped()...)
 	for _, defect := range r.Defects {
 		blocks = append(blocks, labelled("Defect in the written proof:", period(defect)))
 	}
@@ -175,7 +190,9 @@ func (d *document) proofChecks() []doc.Block {
 		blocks = append(blocks, sentence("%s, %s: the written proof states “%s”, but the check found “%s”.",
 			s.Step, s.Obligation, s.Says, s.Found))
 	}
-	if !d.proves() {
+	if d.proves() {
+		blocks = append(blocks, d.instances()...)
+	} else {
 		blocks = append(blocks, sentence("These checks are about the written proof, not about the run of this report."))
 	}
 	table, previous := [][]string{{"Step", "Obligation", "What was found", "Result"}}, ""
@@ -191,11 +208,49 @@ func (d *document) proofChecks() []doc.Block {
 				found = strings.ReplaceAll(found, "`"+in.Scope+"`", in.Label)
 			}
 		}
-		table = append(table, []string{step, row.Obligation, found, string(row.Verdict)})
+		table = append(table, []string{step, row.Obligation, found, outcome(row)})
 	}
 	blocks = append(blocks, tableOf(table))
 	if len(r.Unchecked) > 0 {
-		blocks = append(blocks, sentence("Not machine-checked: %s.", strings.Join(r.Unchecked, ", ")))
+		blocks = append(blocks, sentence("A step without a check of its own is argued only. These have no check, "+
+			"and are not part of a step that has one either (Q.E.D. steps are not listed): %s.",
+			strings.Join(r.Unchecked, ", ")))
 	}
 	return blocks
+}
+
+// outcome returns the result of a check. A check that succeeds by finding a trace does not show that something holds.
+func outcome(row proof.Row) string {
+	switch {
+	case row.Verdict == proof.Holds && row.Witness:
+		return string(proof.Witnessed)
+	case row.Verdict == proof.Holds && row.Claim == catalog.ClaimViolated:
+		return "violated, as expected"
+	case row.Verdict == proof.Fails:
+		return string(proof.Refuted)
+	}
+	return string(row.Verdict)
+}
+
+// skipped names the obligations that were not checked on all of their instances.
+func (d *document) skipped() (blocks []doc.Block) {
+	r := d.checked()
+	if r.LeftOut == 0 {
+		return nil
+	}
+	var wholly, partly []string
+	for _, o := range d.subject.Entry.Proof.Obligations {
+		if !slices.ContainsFunc(r.Rows, func(row proof.Row) bool { return row.Obligation == o.Name() }) {
+			wholly = append(wholly, o.Name())
+		} else if _, complete := r.Found[o.Name()]; !complete {
+			partly = append(partly, o.Name())
+		}
+	}
+	if wholly != nil {
+		blocks = append(blocks, labelled("Skipped:", period(strings.Join(wholly, "; "))))
+	}
+	if partly != nil {
+		blocks = append(blocks, labelled("Skipped on some instances:", period(strings.Join(partly, "; "))))
+	}
+	return append(blocks, doc.Para(doc.WithCode("A report written with `--proof all` runs the skipped checks too.")))
 }

@@ -2,6 +2,7 @@ package pdf
 
 import (
 	"fmt"
+	"slices"
 	"sync"
 	"unicode"
 
@@ -13,6 +14,8 @@ import (
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/sfnt"
 	"golang.org/x/image/math/fixed"
+
+	"github.com/mcheck/mcheck/internal/doc"
 )
 
 // typeface is an embedded TrueType font.
@@ -109,6 +112,18 @@ func (p pen) shape(text string) (out []glyph) {
 		out = append(out, g)
 	}
 	return out
+}
+
+// Unprintable returns the characters of a title or byline that the PDF shows as code points, each once.
+func Unprintable(text string) (chars []rune) {
+	for _, face := range []*typeface{serifBold, serif} {
+		for _, g := range (pen{face, 1, black}).styled(doc.Plain(text)) {
+			if g.missing && !slices.Contains(chars, g.char) {
+				chars = append(chars, g.char)
+			}
+		}
+	}
+	return chars
 }
 
 func widthOf(glyphs []glyph) (width float64) {

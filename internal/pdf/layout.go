@@ -223,9 +223,11 @@ func (col column) quote(q doc.Quote) []row {
 }
 
 func (col column) code(code doc.Code) (rows []row) {
-	p := pen{mono, 0.8 * col.size, black}
+	p := pen{mono, 0.78 * col.size, black} // a line of terminal output, 100 columns, fits
 	for _, line := range code.Lines() {
-		rows = append(rows, col.lines(p.size, p.shape(line))...)
+		text := strings.TrimLeft(line, " ") // a longer line continues at its own indentation
+		indent := min(widthOf(p.shape(line[:len(line)-len(text)])), col.width/2)
+		rows = append(rows, column{col.x + indent, col.width - indent, col.size}.lines(p.size, p.shape(text))...)
 	}
 	kept(rows[:min(len(rows), 3)])
 	return rows

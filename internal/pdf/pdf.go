@@ -22,19 +22,59 @@ const (
 // textSizes are the sizes of body text, in order of preference.
 var textSizes = []float64{10, 9.5, 9, 8.5}
 
-// Render typesets a document. If compact is set, it uses smaller text where that saves a page.
-func Render(d *doc.Document, compact bool) ([]byte, error) {
-	var pages [][]placed
+// Density says how far Render goes to save pages.
+type Density int
+
+// The densities.
+const (
+	Regular Density = iota
+	Compact         // smaller text, where that saves a page
+	OnePage         // like Compact, and smaller figures too if the document then fits one page
+)
+
+// onePageScales are the factors by which figures may shrink to fit a document on one page, in order of preference.
+var onePageScales = []float64{0.9, 0.8, 0.7, 0.6}
+
+// onePage returns the rows of a document, shrunk to fit one page, or nil if they would become illegible.
+func onePage(d *doc.Document) []row {
+	for _, scale := range onePageScales {
+		for _, size := range textSizes {
+			rows := column{marginSide, textWidth, size}.document(d)
+			for k, r := range rows {
+				if r.least > 0 {
+					rows[k].least = scale * r.height
+				}
+			}
+			if fit(rows, textHeight-1) { // the spare point absorbs rounding errors
+				return rows
+			}
+		}
+	}
+	return nil
+}
+
+// pagesOf lays out a document and distributes it over pages.
+func pagesOf(d *doc.Document, density Density) (pages [][]placed) {
+	if density == OnePage {
+		if rows := onePage(d); rows != nil {
+			return paginate(rows)
+		}
+	}
 	for _, size := range textSizes {
 		tried := paginate(column{marginSide, textWidth, size}.document(d))
 		if pages == nil || len(tried) < len(pages) {
 			pages = tried
 		}
-		if !compact || len(pages) == 1 {
+		if density == Regular || len(pages) == 1 {
 			break
 		}
 	}
-	c := newCanvas(d)
+	return pages
+}
+
+// Render typesets a document.
+func Render(d *doc.Document, density Density) ([]byte, error) {
+	pages, c := pagesOf(d, density), newCanvas(d)
 	for k, page := range pages {
 		c.AddPage()
 		for _, p := range page {

@@ -76,17 +76,23 @@ func TestPagination(t *testing.T) {
 	}
 }
 
+func TestUnprintable(t *testing.T) {
+	if got := string(Unprintable("Zoë 王\tЖ 😀 王")); got != "王😀" {
+		t.Errorf("got %q; want %q", got, "王😀")
+	}
+}
+
 func TestRender(t *testing.T) {
 	const text = `(ℓ ≪ σ) \ Tj ⟨1⟩2 王 😀`
 	d := &doc.Document{Title: "Title 😀", Author: "Zoë", Sections: []doc.Section{
 		{Title: "Shown", Blocks: []doc.Block{doc.Para(doc.Plain(text)), doc.Code("code")}},
 		{Title: "Omitted", Detail: true},
 	}}
-	first, err := Render(d, false)
+	first, err := Render(d, Regular)
 	if err != nil || !IsOurs(first) {
 		t.Fatalf("error %v, or the file is not recognized", err)
 	}
-	if again, err := Render(d, false); err != nil || !bytes.Equal(first, again) {
+	if again, err := Render(d, Regular); err != nil || !bytes.Equal(first, again) {
 		t.Errorf("error %v, or the second file differs", err)
 	}
 	if IsOurs(fmt.Appendf(bytes.Clone(first), "annotations\n%%%%EOF\n")) {

@@ -1,0 +1,61 @@
+package report
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/render"
+)
+
+// plain returns a copy of a behaviour whose message suits a reader who knows neither Go nor temporal logic. The
+// reference sections and the evidence keep the original.
+func (d *document) plain(v *explorer.Behaviour) *explorer.Behaviour {
+	shown := *v
+	switch {
+	case d.subject.Entry == nil: // the run of a lab has no model, and its own wording
+	case v.Kind == explorer.Deadlock:
+		shown.Message = "no node can take a step"
+	case v.Kind == explorer.Liveness && v.Claim != "" && d.quotesFormula(v):
+		shown.Message = "this run contradicts “" + strings.TrimSuffix(v.Claim, ".") + "”"
+	}
+	return &shown
+}
+
+// quotesFormula reports whether the message of a liveness violation contains the formula of its property.
+func (d *document) quotesFormula(v *explorer.Behaviour) bool {
+	m, err := compile(d.subject.Entry, d.subject.Constants, "")
+	if d.check(err); err != nil {
+		return false
+	}
+	return slices.ContainsFunc(m.Properties, func(p machine.PropertyInfo) bool {
+		return p.Name == v.Property && p.Formula != nil && strings.Contains(v.Message, m.FormulaOf(p))
+	})
+}
+
+// advice matches the end of a note, from the first clause that names a part of the Go API.
+var advice = regexp.MustCompile(`[.;] [^.;]*\b(?:Model|spec)\.[A-Z].*`)
+
+// withoutAdvice returns a run whose notes lack the advice to the author of the model.
+func withoutAdvice(run render.Run) render.Run {
+	result := *run.Result
+	result.Ledger.Notes = nil
+	for _, note := range run.Result.Ledger.Notes {
+		result.Ledger.Notes = append(result.Ledger.Notes, advice.ReplaceAllString(note, ""))
+	}
+	run.Result = &result
+	return run
+}
+
+// paperPart matches a text that begins by citing a numbered part of a paper without naming the paper.
+var paperPart = regexp.MustCompile(`^(?i:figure|table|section)s? \d`)
+
+// ofPaper returns the words that say whose figure, table or section a text cites, or "" if it cites none.
+func ofPaper(text string) string {
+	if paperPart.MatchString(text) {
+		return " of the protocol's paper"
+	}
+	return ""
+}

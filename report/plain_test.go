@@ -1,0 +1,52 @@
+package report_test
+
+import (
+	"bytes"
+	"testing"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/models/chain"
+	"github.com/mcheck/mcheck/models/crdt"
+	"github.com/mcheck/mcheck/models/paxos"
+	"github.com/mcheck/mcheck/models/raft"
+	"github.com/mcheck/mcheck/models/ricartagrawala"
+	"github.com/mcheck/mcheck/models/twopc"
+	"github.com/mcheck/mcheck/report"
+)
+
+// A short report fits one page, and explains the violation without Go or temporal logic.
+func TestShortReportIsPlain(t *testing.T) {
+	slowtest.Skip(t)
+	live := explorer.CheckOptions{Liveness: true}
+	for _, c := range []struct {
+		entry   *catalog.Entry
+		bug     string
+		options explorer.CheckOptions
+		want    string
+	}{
+		{&twopc.Protocol, "vote-before-log", explorer.CheckOptions{}, "again in step 3, so step 1 need not be the cause"},
+		{&paxos.Protocol, "forget-vote", explorer.CheckOptions{}, "Step 9 is the first that the correct protocol"},
+		{&raft.Protocol, "no-log-check", explorer.CheckOptions{}, "Figure 3 of the protocol's paper"},
+		{&chain.Protocol, "forget-version", explorer.CheckOptions{Properties: []string{"Linearizable"}}, "no node can take"},
+		{&crdt.Protocol, "unfair-gossip", live, "any process may stop at any time."},
+		{&ricartagrawala.Protocol, "own-first", live, "contradicts “every request is granted"},
+	} {
+		s := report.Subject{Entry: c.entry, Constants: must(c.entry.Constants(nil, c.bug)), Options: c.options, Short: true}
+		files := savedRun(t, s)
+		if !bytes.Contains(files["report.md"], []byte(c.want)) {
+			t.Errorf("%s: the report lacks %q", c.bug, c.want)
+		}
+		for _, name := range []string{"report.md", "sequence.svg"} {
+			for _, jargon := range []string{"Model.Terminal", "Model.Fairness", "~>", "~&gt;", `~\>`} {
+				if bytes.Contains(files[name], []byte(jargon)) {
+					t.Errorf("%s: %s contains %q", c.bug, name, jargon)
+				}
+			}
+		}
+		if n := pageCount(files["report.pdf"]); n != 1 {
+			t.Errorf("%s: the PDF has %d pages; want 1", c.bug, n)
+		}
+	}
+}
