@@ -5,6 +5,8 @@ package picture
 type State struct {
 	Columns []string // headings of the cells, such as log indexes or ballots; may be empty
 	Rows    []Row
+	Key     []string // sentences that explain how to read the picture; a figure prints each once, below its panels
+	Warning string   // what is at stake in this state, if anything; it is added to the caption
 }
 
 // Row shows one node.

@@ -33,9 +33,6 @@ func (p *sheet) drawArrows() (drawn []segment) {
 		case a.sent == 0: // it is in the network initially
 			s.start.Y = p.rows[0].top + p.shift - stub
 		}
-		if p.faulty(a.received) && a.fate == delivered {
-			s.color = brown
-		}
 		if a.sent > 0 && a.fate != forged && first >= p.first && laneOf(p.lanes, p.steps[a.sent].Node) != a.from {
 			p.Figure.add(Circle{s.start, dotRadius - 1, ink, Color{}, 0}) // the step is not the sender's own
 			p.taken = append(p.taken, Rect{X: s.start.X - 4, Y: s.start.Y - 4, W: 8, H: 8})

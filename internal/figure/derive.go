@@ -4,26 +4,29 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/picture"
 )
 
-// pictures returns the picture of each state. If the model draws none, they are derived from the variables that
-// change in the trace: a row for each node, and one for each variable that belongs to no node.
-func pictures(steps []explorer.Step) (all []picture.State, derived bool) {
-	if slices.ContainsFunc(steps, func(s explorer.Step) bool { return s.Picture != nil }) {
-		var current picture.State
-		for _, step := range steps {
-			if step.Picture != nil {
-				current = *step.Picture
-			}
-			all = append(all, current)
-		}
-		return all, false
+// drawn returns the model's picture of each state, or nil if it draws none.
+func drawn(steps []explorer.Step) (all []picture.State) {
+	if !slices.ContainsFunc(steps, func(s explorer.Step) bool { return s.Picture != nil }) {
+		return nil
 	}
-	nodes := behaviour.Lanes(steps)
+	var current picture.State
+	for _, step := range steps {
+		if step.Picture != nil {
+			current = *step.Picture
+		}
+		all = append(all, current)
+	}
+	return all
+}
+
+// pictures derives the picture of each state from the variables that change in the trace: a row for each node, and
+// one for the variables that belong to no node. A node that never changes shows the variables that change in its peers.
+func pictures(steps []explorer.Step, nodes []string) (all []picture.State) {
 	states := make([][]variable, len(steps))
 	first, varies := map[[2]string]machine.Value{}, map[[2]string]bool{}
 	for k := range steps {
@@ -36,12 +39,19 @@ func pictures(steps []explorer.Step) (all []picture.State, derived bool) {
 			}
 		}
 	}
+	changes, inPeers := map[string]bool{}, map[[2]string]bool{}
+	for key, changed := range varies {
+		if owner, name := key[0], key[1]; changed && stem(owner) != "" {
+			changes[owner], inPeers[[2]string{stem(owner), name}] = true, true
+		}
+	}
 	for k, state := range states {
 		all = append(all, derive(state, nodes, steps[k].State, func(v variable) bool {
-			return varies[v.key()] || len(steps) == 1
+			idle := slices.Contains(nodes, v.owner) && !changes[v.owner]
+			return varies[v.key()] || len(steps) == 1 || idle && inPeers[[2]string{stem(v.owner), v.name}]
 		}))
 	}
-	return all, true
+	return all
 }
 
 // variable is a part of a state. Its owner is a node, or empty.
@@ -118,6 +128,11 @@ func derive(parts []variable, nodes []string, state machine.Value, shown func(va
 			row.Faulty = flag
 		case shown(v):
 			row.Badges = append(row.Badges, strings.TrimPrefix(v.name+" = ", " = ")+v.value.String())
+		}
+	}
+	for _, node := range nodes {
+		if stem(node) != "" {
+			rowOf(node) // even if it has no variables of its own
 		}
 	}
 	for _, f := range state.Fields {

@@ -119,7 +119,7 @@ func laneOf(lanes []string, node string) int {
 	return slices.Index(lanes, cmp.Or(node, behaviour.Elsewhere))
 }
 
-// lanes names the lifelines: the nodes that act or communicate, and those in the model's picture, in its order.
+// lanes names the lifelines: the nodes that act or communicate, and those in the picture, in its order.
 // The environment has one only if it takes part in a message, or if there is no node.
 func (s *story) lanes(messages []*behaviour.Message) []string {
 	var lanes []string
@@ -138,6 +138,9 @@ func (s *story) lanes(messages []*behaviour.Message) []string {
 		if !s.derived && (row.Role != "" || row.Faulty || slices.Contains(active, row.Name)) {
 			add(row.Name)
 		}
+	}
+	for _, name := range s.nodes {
+		add(name)
 	}
 	anonymous := slices.ContainsFunc(messages, func(m *behaviour.Message) bool {
 		return m.From == "" || m.From == behaviour.Elsewhere || m.To == behaviour.Elsewhere

@@ -29,6 +29,9 @@ func counterexample(t *testing.T, e *catalog.Entry, bug catalog.Bug, from ...str
 	if bug.Violates != "" {
 		options.Properties = []string{bug.Violates}
 	}
+	if slices.Contains(mainModels, e.Name) {
+		options.MaxStates, options.NoReduction = 30000, false
+	}
 	if from != nil {
 		options.From, options.MaxStates, options.NoReduction = from, 0, false
 	}
@@ -52,13 +55,13 @@ func counterexample(t *testing.T, e *catalog.Entry, bug catalog.Bug, from ...str
 
 var mainModels = []string{"raft", "paxos", "twopc", "pbft", "crdt"}
 
-// TestModels checks the geometry of the figures of each model's first bugs, or with MCHECK_FULL of all, if a small
-// search finds them. If FIGURES names a directory, it writes them there as PNG.
+// TestModels checks the geometry of the figures of the main models' bugs and each other model's first, or with
+// MCHECK_FULL of all, if a small search finds them. If FIGURES names a directory, it writes them there as PNG.
 func TestModels(t *testing.T) {
 	slowtest.Skip(t)
 	for _, e := range models.All() {
 		for k, bug := range e.Bugs {
-			if os.Getenv("MCHECK_FULL") == "" && (k > 2 || k > 0 && !slices.Contains(mainModels, e.Name)) {
+			if os.Getenv("MCHECK_FULL") == "" && k > 0 && !slices.Contains(mainModels, e.Name) {
 				break
 			}
 			t.Run(e.Name+"/"+bug.Name, func(t *testing.T) {
@@ -95,23 +98,11 @@ func save(t *testing.T, f Figure, name string) {
 	}
 }
 
-func raftBug(t *testing.T, name string, from ...string) (*explorer.Behaviour, Options) {
-	t.Helper()
-	all := models.All()
-	e := &all[slices.IndexFunc(all, func(e catalog.Entry) bool { return e.Name == "raft" })]
-	v, o := counterexample(t, e, e.Bugs[slices.IndexFunc(e.Bugs, func(b catalog.Bug) bool { return b.Name == name })],
-		from...)
-	if v == nil {
-		t.Fatal("no counterexample")
-	}
-	return v, o
-}
-
 // The text area of an A4 page, in points.
 const pageWidth, pageHeight = 490, 730
 
 func TestDoubleVote(t *testing.T) {
-	v, o := raftBug(t, "double-vote")
+	v, o := mustFind(t, "raft", "double-vote")
 	f := SpaceTime(v, o)[0]
 	if f.Width > pageWidth || f.Height > pageHeight/2 {
 		t.Errorf("the diagram is %.0f x %.0f, more than half a page", f.Width, f.Height)
@@ -133,9 +124,15 @@ func TestFigure8(t *testing.T) {
 		t.Fatal(err)
 	}
 	steps := slices.DeleteFunc(strings.Split(string(script), "\n"), func(s string) bool { return s == "" || s[0] == '#' })
-	v, o := raftBug(t, "commit-old-term", steps...)
+	v, o := mustFind(t, "raft", "commit-old-term", steps...)
 	if f := SpaceTime(v, o)[0]; f.Width > pageWidth || f.Height > pageHeight {
 		t.Errorf("the diagram is %.0f x %.0f, more than a page", f.Width, f.Height)
+	}
+	text := words(Panels(v, o)...)
+	for _, want := range []string{"show its term", "s3 lacks committed entry 1 of term 1", "overwrite it on s1 and s2"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the strip does not say %q", want)
+		}
 	}
 	s := newStory(v, o)
 	var got []string

@@ -160,6 +160,9 @@ func (p *strip) caption(i int) block {
 	if p.faulty(k) {
 		b.append(style{size, true, brown}, "Faulty step", width)
 	}
+	if warning := p.pictures[k].Warning; warning != "" {
+		b.append(style{size, true, red}, p.Rename(warning), width)
+	}
 	return b
 }
 
@@ -313,8 +316,28 @@ func (p *strip) footer(f *Figure, y float64) float64 {
 	return ending.height + p.legend(f, y+ending.height)
 }
 
-// legend explains marked cells, if there are any, and returns its height.
+// legend draws the model's key and that of marked cells, and returns their height.
 func (p *strip) legend(f *Figure, y float64) float64 {
+	var sentences []string
+	for _, k := range p.states {
+		for _, sentence := range p.pictures[k].Key {
+			if !slices.Contains(sentences, sentence) {
+				sentences = append(sentences, sentence)
+			}
+		}
+	}
+	height := 0.0
+	if len(sentences) > 0 {
+		const gap = 3.0
+		text := style{smallSize, false, ink}.wrap(p.Rename(strings.Join(sentences, " ")), p.Width-2*margin-2)
+		f.write(text, margin+1, y+gap)
+		height = gap + text.height
+	}
+	return height + p.explainMarks(f, y+height)
+}
+
+// explainMarks explains marked cells, if there are any, and returns the height that it takes.
+func (p *strip) explainMarks(f *Figure, y float64) float64 {
 	for _, k := range p.states {
 		for _, row := range p.pictures[k].Rows {
 			if slices.ContainsFunc(row.Cells, func(c picture.Cell) bool { return c.Marked }) {

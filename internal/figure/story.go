@@ -39,6 +39,7 @@ type story struct {
 	steps    []explorer.Step // the trace, followed by the step that closes a loop
 	pictures []picture.State // by step
 	derived  bool            // the model does not draw its states
+	nodes    []string        // of a derived picture
 	palette  palette
 	loop     int // the state to which the last step returns, or -1
 	good     bool
@@ -63,7 +64,10 @@ func newStory(v *explorer.Behaviour, o Options) *story {
 	if v.Lasso != nil && v.Lasso.Back != nil {
 		s.steps, s.loop = append(slices.Clone(v.Trace), *v.Lasso.Back), v.Lasso.Loop
 	}
-	s.pictures, s.derived = pictures(s.steps)
+	if s.pictures = drawn(s.steps); s.pictures == nil {
+		s.derived, s.nodes = true, nodesOf(s.steps, v.Message)
+		s.pictures = pictures(s.steps, s.nodes)
+	}
 	var roles []string
 	for _, p := range s.pictures {
 		for _, row := range p.Rows {

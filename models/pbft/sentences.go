@@ -2,6 +2,7 @@ package pbft
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/picture"
@@ -9,7 +10,7 @@ import (
 )
 
 // describe returns the sentence of a step. An action named Fair takes the same steps as its namesake.
-func describe(old, new *State, step spec.Step) string {
+func (c Config) describe(old, new *State, step spec.Step) string {
 	args := step.Args()
 	r, ok := args[0].(Replica)
 	if !ok {
@@ -24,19 +25,112 @@ func describe(old, new *State, step spec.Step) string {
 	case "PrePrepare":
 		return fmt.Sprintf("%v, primary of view %d, pre-prepares %v", r, view, args[1])
 	case "Prepare":
-		return fmt.Sprintf("%v accepts %v as number %v in view %d and sends a prepare", r, args[2], args[1], view)
+		return fmt.Sprintf("%v accepts %v%s as number %v in view %d and sends a prepare",
+			r, args[2], fromFaulty(old, view), args[1], view)
 	case "Commit":
-		return fmt.Sprintf("%v sends a commit for %s as number %v in view %d", r, args[2].(Request).text(), args[1], view)
+		n, x := args[1].(int), args[2].(Request)
+		return fmt.Sprintf("%v sends a commit for %s as number %d in view %d%s",
+			r, x.text(), n, view, c.faultyPrepares(old, view, n, x))
 	case "Execute":
-		return fmt.Sprintf("%v executes %s as number %d", r, args[1].(Request).text(), l.Executed.Len())
+		n, x := l.Executed.Len(), args[1].(Request)
+		text := fmt.Sprintf("%v executes %s as number %d", r, x.text(), n)
+		if c.Bug != NoCommitPhase && !c.sentOnly().committed(old, view, n, x) {
+			text += ", counting a commit from " + faultyOnes(old)
+		}
+		return text
 	case "ViewChange":
 		return fmt.Sprintf("%v sends a view-change for view %d", r, l.View)
 	case "NewView":
-		return fmt.Sprintf("%v starts view %d as its primary, with %s", r, l.View, args[1].(Orders).text())
+		o := args[1].(Orders)
+		return fmt.Sprintf("%v starts view %d as its primary, with %s%s",
+			r, l.View, o.text(), c.describeClaims(old, l.View, o, r))
 	case "AcceptNewView":
-		return fmt.Sprintf("%v enters view %d, with %s", r, l.View, args[1].(Orders).text())
+		o, from := args[1].(Orders), fromFaulty(old, l.View)
+		if from == "" {
+			return fmt.Sprintf("%v enters view %d, with %s", r, l.View, o.text())
+		}
+		text := fmt.Sprintf("%v enters view %d on a new-view%s, with %s", r, l.View, from, o.text())
+		if c.Bug != UnverifiedNewView {
+			text += c.describeClaims(old, l.View, o, Replica{})
+		}
+		return text
 	}
 	return ""
+}
+
+// sentOnly returns constants under which only the messages in the state count: those of correct replicas.
+func (c Config) sentOnly() Config {
+	c.explicit = true
+	return c
+}
+
+// faultyOnes names the senders of the messages that are not in the state. Of several, a step may need only some.
+func faultyOnes(s *State) string {
+	if all := slices.Collect(s.Faulty.All()); len(all) == 1 {
+		return fmt.Sprint("Byzantine ", all[0])
+	}
+	return "one or more Byzantine replicas"
+}
+
+// fromFaulty names the primary of view v if it is faulty.
+func fromFaulty(s *State, v View) string {
+	if !s.Faulty.Has(s.primary(v)) {
+		return ""
+	}
+	return fmt.Sprint(" from Byzantine ", s.primary(v))
+}
+
+// faultyPrepares says which messages of faulty replicas the prepared certificate for (v, n, x) needs.
+func (c Config) faultyPrepares(s *State, v View, n int, x Request) string {
+	if c.Bug == NoPreparePhase || c.sentOnly().prepared(s, v, n, x) {
+		return ""
+	}
+	votes := c.sentOnly().voters(s, &s.Prepare, v, n, x)
+	if votes.Add(s.primary(v)); c.voteQuorum().Has(votes) {
+		return ", counting a pre-prepare" + fromFaulty(s, v)
+	}
+	return ", counting a prepare from " + faultyOnes(s)
+}
+
+// describeClaims says which view-changes of faulty replicas the orders o for view w need. If several would do, it
+// describes the most innocent: the one with the fewest false claims, and then the fewest claims.
+func (c Config) describeClaims(s *State, w View, o Orders, must Replica) string {
+	faulty := slices.Collect(s.Faulty.All())
+	if len(faulty) == 0 || c.sentOnly().justified(s, w, o, must) {
+		return ""
+	}
+	lie := func(p Certificate) bool { return !c.prepared(s, p.View, int(p.Seq), p.Request) }
+	guilt := func(m ViewChange) (sum int) {
+		for p := range m.P.All() {
+			if sum++; lie(p) {
+				sum += MaxSeqs
+			}
+		}
+		return sum
+	}
+	possible := c.viewChanges(s, w, faulty[0])
+	slices.SortStableFunc(possible, func(a, b ViewChange) int { return guilt(a) - guilt(b) })
+	text := ", counting a view-change from " + faultyOnes(s)
+	for _, m := range possible {
+		with, sent := *s, slices.Collect(s.ViewChanges.All())
+		for _, m.From = range faulty {
+			sent = append(sent, m)
+		}
+		if with.ViewChanges = spec.SetOf(sent...); !c.sentOnly().justified(&with, w, o, must) {
+			continue
+		}
+		joint := " that"
+		for p := range m.P.All() {
+			verb := "claims"
+			if lie(p) {
+				verb = "falsely claims"
+			}
+			text += fmt.Sprintf("%s %s %s prepared in view %d", joint, verb, p.Request.text(), p.View)
+			joint = " and"
+		}
+		break
+	}
+	return text
 }
 
 func (x Request) text() string {

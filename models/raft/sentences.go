@@ -3,6 +3,7 @@ package raft
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/mcheck/mcheck/picture"
 	"github.com/mcheck/mcheck/spec"
@@ -132,6 +133,7 @@ func describeAppend(was, n *ServerState, m Message) string {
 
 // draw shows the logs as in Figures 7 and 8: one box per entry, coloured by term, with committed entries marked.
 func (c *Config) draw(servers *PerServer[ServerState]) (p picture.State) {
+	ambiguous := c.ambiguousTerms(servers)
 	for i := range c.Servers.All() {
 		n := servers.At(i)
 		row := picture.Row{Name: i.String(), Role: n.Role.String(), Badges: []string{fmt.Sprint("term ", n.CurrentTerm)}}
@@ -139,17 +141,93 @@ func (c *Config) draw(servers *PerServer[ServerState]) (p picture.State) {
 			row.Badges = append(row.Badges, fmt.Sprint("voted for ", n.VotedFor))
 		}
 		for k := 1; k <= n.Log.Len(); k++ {
-			term := int(n.Log.Get(k).Term)
-			row.Cells = append(row.Cells, picture.Cell{Text: strconv.Itoa(term), Color: term, Marked: k <= int(n.CommitIndex)})
+			e := n.Log.Get(k)
+			cell := picture.Cell{Text: fmt.Sprint(e.Term), Color: int(e.Term), Marked: k <= int(n.CommitIndex)}
+			if ambiguous[e.Term] {
+				cell.Text = e.String()
+			}
+			row.Cells = append(row.Cells, cell)
 			if k > len(p.Columns) {
 				p.Columns = append(p.Columns, strconv.Itoa(k))
 			}
 		}
 		p.Rows = append(p.Rows, row)
 	}
+	if len(p.Columns) > 0 {
+		p.Key = []string{"Each box is a log entry. Its number and colour show its term; its index is above the column."}
+	}
+	if len(ambiguous) > 0 {
+		p.Key = append(p.Key, "Where two leaders created entries in one term, a box also names the entry's creator.")
+	}
 	return p
 }
 
-func (c *Config) picture(s *State) picture.State { return c.draw(&s.Server) }
+// ambiguousTerms returns the terms of which the logs have entries by different leaders.
+func (c *Config) ambiguousTerms(servers *PerServer[ServerState]) map[Term]bool {
+	creator, ambiguous := map[Term]Server{}, map[Term]bool{}
+	for i := range c.Servers.All() {
+		for e := range servers.At(i).Log.Values() {
+			if other, ok := creator[e.Term]; ok && other != e.Leader {
+				ambiguous[e.Term] = true
+			}
+			creator[e.Term] = e.Leader
+		}
+	}
+	return ambiguous
+}
+
+// atStake describes the first committed entry that a leader lacks, or returns "" if there is none. A deposed leader
+// may lack entries that were committed after its term.
+func (c *Config) atStake(s *State) string {
+	for i := range c.Servers.All() {
+		n := s.Server.At(i)
+		if n.Role != Leader {
+			continue
+		}
+		lacks := func(k int, e Entry) bool { return k > n.Log.Len() || n.Log.Get(k) != e }
+		for k, was := range s.Committed.All() {
+			if was.By < n.CurrentTerm && lacks(k, was.Entry) {
+				return c.describeLoss(s, i, k, was.Entry)
+			}
+		}
+		for j := range c.Servers.Others(i) {
+			o := s.Server.At(j)
+			for k := 1; o.CurrentTerm < n.CurrentTerm && k <= min(int(o.CommitIndex), o.Log.Len()); k++ {
+				if lacks(k, o.Log.Get(k)) {
+					return c.describeLoss(s, i, k, o.Log.Get(k))
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// describeLoss says what the leader i can do to the committed entry e at index k, which it lacks.
+func (c *Config) describeLoss(s *State, i Server, k int, e Entry) string {
+	n := s.Server.At(i)
+	var holders []string
+	for j := range c.Servers.Others(i) {
+		if o := s.Server.At(j); o.CurrentTerm <= n.CurrentTerm && k <= o.Log.Len() && o.Log.Get(k) == e {
+			holders = append(holders, j.String())
+		}
+	}
+	text := fmt.Sprintf("%v lacks committed entry %d of term %d", i, k, e.Term)
+	if len(holders) == 0 {
+		return text
+	}
+	own := "its next entry"
+	if k <= n.Log.Len() {
+		own = fmt.Sprint("its entry of term ", n.Log.Get(k).Term)
+	} else if k > n.Log.Len()+1 {
+		own = "a new entry"
+	}
+	return fmt.Sprintf("%s, and can now overwrite it on %s with %s", text, strings.Join(holders, " and "), own)
+}
+
+func (c *Config) picture(s *State) picture.State {
+	p := c.draw(&s.Server)
+	p.Warning = c.atStake(s)
+	return p
+}
 
 func (c *Config) livePicture(s *LiveState) picture.State { return c.draw(&s.Server) }
