@@ -31,6 +31,10 @@ const maxFaults = 5
 
 func (l *Log) report(line *Line, problem string, broken, lost bool) {
 	l.Other++
+	l.fault(line, problem, broken, lost)
+}
+
+func (l *Log) fault(line *Line, problem string, broken, lost bool) {
 	l.Faulty++
 	alike := 0
 	for _, f := range l.Faults {
@@ -59,26 +63,46 @@ type Unread struct {
 	First *Line
 	Count int
 
-	relevant bool // it mentions something that the model has
-	voting   bool // it mentions votes
-	grant    bool // it may grant a vote
+	relevant bool   // it mentions something that the model has
+	voting   bool   // it mentions votes
+	records  string // what it may record that the audit would check, such as "a vote", or empty
 }
 
 // maxShapes limits the number of different shapes that are counted.
 const maxShapes = 5000
 
 var (
-	relevantWords = mustCompile(`(?i)vot|grant|elect|candid|leader|append|commit|restart|crash|票|选举`)
+	relevantWords = mustCompile(`(?i)vot|grant|elect|candid|leader|append|commit|restart|crash|install|transfer|catch|票|选举`)
 	voteWords     = mustCompile(`(?i)vot|grant|票`)
-	grantWords    = mustCompile(`(?i)grant|\bvot(?:e|es|ed|ing) +(?:to|for|on|yes)\b|\bvoted\b|投`)
-	denialWords   = mustCompile(`(?i)\bno|n't|refus|reject|den[yi]|already|false|fail|timer|self`)
+	grantWords    = mustCompile(`(?i)grant|\bvot(?:e|es|ed|ing) +(?:to|for|on|yes)\b|\bvoted\b|投|` +
+		`\b(?:yes|accept|approv|agree|giv|gave|cast).*vot`)
+	denialWords  = mustCompile(`(?i)\b(?:no|not|cannot|never)\b|n't|refus|reject|den[yi]|already|false|fail`)
+	ownVoteWords = mustCompile(`(?i)timer|self`)
+	electedWords = mustCompile(`(?i)(?:[>→]|\b(?:bec[oa]m\w*|now|new|into|candidate\W+to))\W*(?:the |a |state)?` +
+		`leader\b|\belected|\bw[io]ns?\b|当选|成为`)
+	leaderWords  = mustCompile(`(?i)(?:\b|_|state|become)lead(?:er|ership|s|ing)\b`)
+	routineWords = mustCompile(`(?i)sen[dt]|rec[ev]|heart|append|commit|entr[yi]|index|snap|command|repl[yi]|follower`)
+	applyWords   = mustCompile(`(?i)(?:\b|_)(?:appl(?:y|ie[ds]|ying)(?:\b|_|msg|log|entr|command)|execut).*\d`)
 )
+
+// mayRecord returns what an unread line may record that the audit would check, or "".
+func mayRecord(s subject) string {
+	switch denied := denialWords.matches(s); {
+	case !denied && grantWords.matches(s) && !ownVoteWords.matches(s):
+		return "a vote"
+	case !denied && (electedWords.matches(s) || leaderWords.matches(s) && !routineWords.matches(s)):
+		return "a new leader"
+	case applyWords.matches(s) && !snapshotWords.matches(s):
+		return "an applied entry"
+	}
+	return ""
+}
 
 // skip counts a line that no pattern reads.
 func (l *Log) skip(line *Line, r *run) {
 	l.Other++
-	if l.Silent == nil && captured(line.captures, "node") != "" {
-		l.Silent = line
+	if node := identity(captured(line.captures, "node")); node != "" && r.unreadOf[node] == nil {
+		l.Silent, r.unreadOf[node] = cmp.Or(l.Silent, line), line
 	}
 	if l.unread == nil {
 		l.unread = map[string]*Unread{}
@@ -87,10 +111,8 @@ func (l *Log) skip(line *Line, r *run) {
 	u := l.unread[key]
 	if u == nil {
 		s := newSubject(line.matched)
-		has := func(e expression) bool { _, ok := e.find(s); return ok }
-		u = &Unread{First: line, relevant: has(relevantWords), voting: has(voteWords)}
-		u.grant = has(grantWords) && !has(denialWords)
-		if len(l.unread) < maxShapes || u.grant && len(l.unread) < 2*maxShapes {
+		u = &Unread{First: line, relevant: relevantWords.matches(s), voting: voteWords.matches(s), records: mayRecord(s)}
+		if len(l.unread) < maxShapes || u.records != "" && len(l.unread) < 2*maxShapes {
 			l.unread[key] = u
 		}
 	}
@@ -109,9 +131,9 @@ func digitless(text string) string {
 	}, text[:min(len(text), 2*maxShape)])
 }
 
-// commonest returns the shapes of unread lines: those that may grant votes, then relevant ones, then by frequency.
+// commonest returns the shapes of unread lines: those that may be statements, then relevant ones, then by frequency.
 func (l *Log) commonest() []*Unread {
-	rank := func(u *Unread) int { return slices.Index([]bool{u.grant, u.relevant, true}, true) }
+	rank := func(u *Unread) int { return slices.Index([]bool{u.records != "", u.relevant, true}, true) }
 	return slices.SortedFunc(maps.Values(l.unread), func(a, b *Unread) int {
 		return cmp.Or(rank(a)-rank(b), b.Count-a.Count, a.First.Number-b.First.Number)
 	})
@@ -157,8 +179,8 @@ func (l *Log) insufficient(e *Evidence, checked int) string {
 	leaders := max(e.Statements[statesLeader], e.Steps["BecomeLeader"])
 	unread := 0
 	for _, u := range l.commonest() {
-		if u.grant || u.voting && votes == 0 {
-			return fmt.Sprintf("line %d may record a vote, but no pattern reads it", u.First.Number)
+		if u.records != "" || u.voting && votes == 0 {
+			return fmt.Sprintf("line %d may record %s, but no pattern reads it", u.First.Number, cmp.Or(u.records, "a vote"))
 		}
 		unread += u.Count
 	}
@@ -167,6 +189,18 @@ func (l *Log) insufficient(e *Evidence, checked int) string {
 		return "too little to check: fewer than two lines were recognised as a vote, a new leader or an applied entry"
 	case checked <= 5 && unread > 4*checked:
 		return fmt.Sprintf("too little to check: %d lines were recognised, and %d were not", checked, unread)
+	}
+	return ""
+}
+
+// insufficientJSON is like insufficient, for JSON events. It does not apply to logs that package trace wrote.
+func (l *Log) insufficientJSON(e *Evidence, checked int) string {
+	switch {
+	case !l.raft || l.traced || slices.ContainsFunc(l.Lines, func(l *Line) bool { return l.source != structured }):
+	case checked < 2:
+		return "too little to check: the log has only one event"
+	case checked <= 5 && checked == e.Steps["Timeout"]:
+		return "too little to check: the log has only timeouts"
 	}
 	return ""
 }
@@ -210,7 +244,7 @@ func assignments(facts []Fact) (text string) {
 // guesses returns the guessed readings of the two lines.
 func (c *Conflict) guesses() (all []Guess) {
 	for _, s := range c.statements {
-		if !s.guess {
+		if !s.guess || s.doubt != "" {
 			continue
 		}
 		reading := fmt.Sprintf("%s is %s in term %d", s.node, s.kind, s.term)

@@ -65,6 +65,10 @@ func (e expression) find(s subject) (captures []capture, ok bool) {
 	return captures, at != nil
 }
 
+func (e expression) matches(s subject) bool {
+	return (e.filter == nil || e.filter(s.lower)) && e.MatchString(s.text)
+}
+
 // captured returns the first value with one of the names, which are tried in order, or "".
 func captured(captures []capture, names ...string) string {
 	for _, name := range names {

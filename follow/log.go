@@ -30,6 +30,8 @@ type Log struct {
 	Faulty int
 
 	unread map[string]*Unread // by shape
+	raft   bool               // the model has leaders, terms and votes, so its events imply statements
+	traced bool               // it has a "program" line, as package trace writes
 }
 
 // Line is a line that tells of a step.
@@ -49,6 +51,8 @@ type Line struct {
 	captures     []capture // of the patterns
 	certain      int       // the captures from this position on are guesses, although the line is mapped
 	guessedFacts int       // likewise, the number of guesses at the end of Facts
+
+	labels map[string]string // the values of unknown JSON keys, which may name a test or group
 }
 
 // source is the origin of a line's meaning.

@@ -3,6 +3,7 @@ package follow
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -21,7 +22,6 @@ type reader struct {
 	log           *Log
 	events        map[string]*Kind // by action
 	user, builtIn *Patterns        // not nil
-	raft          bool             // the model has leaders, terms and votes, so its events imply statements
 	run           *run             // the current run
 }
 
@@ -33,7 +33,7 @@ func Read(r io.Reader, actions []string, patterns *Patterns) (*Log, error) {
 
 func readLog(ctx context.Context, in io.Reader, actions []string, user, builtIn *Patterns) (*Log, error) {
 	r := &reader{log: &Log{}, events: map[string]*Kind{}, user: user.orEmpty(), builtIn: builtIn.orEmpty()}
-	r.raft = slices.ContainsFunc(r.builtIn.steps, func(p pattern) bool { return p.states != "" })
+	r.log.raft = slices.ContainsFunc(r.builtIn.steps, func(p pattern) bool { return p.states != "" })
 	for _, a := range actions {
 		r.events[a] = &Kind{Action: a}
 	}
@@ -61,7 +61,7 @@ func readLog(ctx context.Context, in io.Reader, actions []string, user, builtIn 
 }
 
 func (r *reader) beginRun() {
-	r.run = &run{}
+	r.run = &run{unreadOf: map[string]*Line{}}
 	r.log.runs = append(r.log.runs, r.run)
 }
 
@@ -84,7 +84,7 @@ func (r *reader) read(line *Line) error {
 	}
 	if object["program"] != nil {
 		r.beginRun()
-		r.log.OneProgram = true
+		r.log.OneProgram, r.log.traced = true, true
 		return nil
 	}
 	own := newSubject(line.Text)
@@ -93,10 +93,14 @@ func (r *reader) read(line *Line) error {
 	if begins {
 		r.beginRun()
 	}
-	if r.raft {
+	if r.log.raft {
 		r.run.notice(line, text)
 	}
 	p, captures := r.user.match(own)
+	// A map file may declare that a snapshot is not an event, but the snapshot still changes the node's log.
+	if r.log.raft && r.run.snapshot == nil && !begins && (p == nil || p.kinds == nil) && snapshotWords.matches(own) {
+		r.run.snapshot = line
+	}
 	switch {
 	case p != nil:
 		line.source = mapped
@@ -104,9 +108,12 @@ func (r *reader) read(line *Line) error {
 		r.log.report(line, "is not valid JSON", true, true)
 		return nil
 	case bytes.HasPrefix(object["event"], []byte(`"`)):
-		r.unknownEvent(line, event)
+		r.unknownEvent(line, event, object)
+		return nil
+	case r.misspeltEventKey(line, object):
 		return nil
 	default:
+		line.labels = labels(object)
 		if p, captures = r.builtIn.match(text); p != nil && p.guess {
 			line.source = guessed
 		} else if line.source = dialect; !r.builtIn.guesses && p != nil && p.states == "" {
@@ -120,6 +127,9 @@ func (r *reader) read(line *Line) error {
 	r.capture(line, captures, own, text)
 	if p == nil || !r.readText(line, p) {
 		r.log.skip(line, r.run)
+		if r.log.raft {
+			r.run.noticeBoundary(line, captured(line.captures, "node"))
+		}
 	}
 	return nil
 }
@@ -128,7 +138,7 @@ func (r *reader) read(line *Line) error {
 func (r *reader) normalise(line *Line, isJSON bool) subject {
 	text := line.Text
 	var compact bytes.Buffer
-	if isJSON && r.raft && json.Compact(&compact, []byte(text)) == nil {
+	if isJSON && r.log.raft && json.Compact(&compact, []byte(text)) == nil {
 		text = compact.String()
 	}
 	if r.builtIn.guesses {
@@ -136,7 +146,7 @@ func (r *reader) normalise(line *Line, isJSON bool) subject {
 	}
 	line.matched = text
 	s := newSubject(text)
-	if !r.raft {
+	if !r.log.raft {
 		return s
 	}
 	if found, ok := groupMarker.find(s); ok {
@@ -198,7 +208,7 @@ func (r *reader) readText(line *Line, p *pattern) bool {
 func (r *reader) add(line *Line) {
 	r.log.Lines, r.run.lines = append(r.log.Lines, line), append(r.run.lines, line)
 	r.run.explicit = r.run.explicit || line.explicit()
-	if r.raft {
+	if r.log.raft {
 		r.imply(line)
 	}
 }
@@ -225,27 +235,83 @@ func (r *reader) readJSON(line *Line, kind *Kind, object map[string]json.RawMess
 	for _, name := range slices.Sorted(maps.Keys(object)) {
 		value := canonical(scalar(object[name]))
 		switch {
-		case r.raft && (name == "group" || name == "gid"):
+		case r.log.raft && (name == "group" || name == "gid"):
 			line.group = value
 		case name != "event" && name != "node":
 			line.Facts = append(line.Facts, Fact{name, value})
 		}
 	}
 	r.add(line)
+	if r.log.raft {
+		line.labels = labels(object)
+		r.misspeltKeys(line, object)
+	}
 }
 
+const misspeltKey = "has the key %.60q; did you mean %q?"
+
+// misspeltKeys reports the keys of an event that the search ignores because of their spelling. The statement that the
+// event would imply with the right spelling is checked as a guess.
+func (r *reader) misspeltKeys(line *Line, object map[string]json.RawMessage) {
+	meant, problem := *line, ""
+	for _, f := range line.Facts {
+		if name := raftKeys[fold(f.Name)]; name != "" && object[name] == nil {
+			meant.Facts = append(slices.Clip(meant.Facts), Fact{name, f.Value})
+			problem = cmp.Or(problem, fmt.Sprintf(misspeltKey, f.Name, name))
+		}
+	}
+	if problem != "" {
+		r.log.fault(line, problem, false, !r.log.traced)
+		r.suppose(line, &meant, problem)
+	}
+}
+
+// suppose records the statement that a line would imply if it were the other one, as a guess.
+func (r *reader) suppose(line, meant *Line, problem string) {
+	n := len(r.run.statements)
+	r.imply(meant)
+	for _, s := range r.run.statements[n:] {
+		s.line, s.guess, s.doubt = line, true, fmt.Sprintf("line %d %s", line.Number, problem)
+	}
+}
+
+// misspeltEventKey reports an object that names an action under a key such as "Event".
+func (r *reader) misspeltEventKey(line *Line, object map[string]json.RawMessage) bool {
+	for _, key := range slices.Sorted(maps.Keys(object)) {
+		if r.builtIn.guesses && fold(key) == "event" && r.events[scalar(object[key])] != nil {
+			r.log.report(line, fmt.Sprintf(misspeltKey, key, "event"), false, !r.log.traced)
+			return true
+		}
+	}
+	return false
+}
+
+var (
+	auditedEvents = regexp.MustCompile(`leader|elect|vot|appl(?:y|ie)`)
+	electedEvents = regexp.MustCompile(`^(?:leaderelected|elected(?:leader)?|wonelection|electionwon)$`)
+)
+
 // unknownEvent reports an event that is not an action. Programs may log events of their own, so it affects the
-// verdict only if it resembles an action.
-func (r *reader) unknownEvent(line *Line, event string) {
-	fold := strings.NewReplacer("_", "", "-", "", " ", "")
-	name, closest, least := fold.Replace(strings.ToLower(event)), "", 3
+// verdict only if it resembles an action or, unless package trace wrote the log, mentions what the audit checks.
+func (r *reader) unknownEvent(line *Line, event string, object map[string]json.RawMessage) {
+	name, closest, least := fold(event), "", 3
 	for _, action := range slices.Sorted(maps.Keys(r.events)) {
 		if d := editDistance(name, strings.ToLower(action), least); d < least && 3*d < len(action) {
 			closest, least = action, d
 		}
 	}
 	if closest == "" {
-		r.log.report(line, fmt.Sprintf("has the event %.60q, which the model does not have", event), false, false)
+		problem := fmt.Sprintf("has the event %.60q, which the model does not have", event)
+		r.log.report(line, problem, false, r.log.raft && !r.log.traced && auditedEvents.MatchString(name))
+		if !r.log.raft {
+			return
+		}
+		node := canonical(scalar(object["node"]))
+		r.run.noticeBoundary(line, node)
+		if electedEvents.MatchString(name) && object["leader"] == nil {
+			term := Fact{"term", cmp.Or(scalar(object["currentTerm"]), scalar(object["term"]))}
+			r.suppose(line, &Line{Kinds: []*Kind{{Action: "BecomeLeader"}}, Node: node, Facts: []Fact{term}}, problem)
+		}
 		return
 	}
 	r.log.report(line, fmt.Sprintf("has the unknown event %.60q; did you mean %s?", event, closest), false, true)

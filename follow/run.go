@@ -15,6 +15,11 @@ type run struct {
 	parallel   *Line // the first line that shows tests running in parallel
 	// mixed is the reason why the run may mix groups or tests, or empty. Nothing in such a run is certain.
 	mixed string
+
+	boundaries []*Line          // the unread lines that may begin another test
+	unreadOf   map[string]*Line // the first unread line of each node
+	snapshot   *Line            // the first line that mentions a snapshot
+	oldTerms   string           // the reason why votes may show an outdated term, or empty
 }
 
 var (
@@ -42,7 +47,9 @@ func (r *run) split() (parts []*run) {
 	byGroup, marker := map[string]*run{}, r.groups
 	part := func(l *Line) *run {
 		if byGroup[l.group] == nil {
-			byGroup[l.group] = &run{explicit: r.explicit, relevant: r.relevant, mixed: r.mixed}
+			group := *r
+			group.lines, group.statements = nil, nil
+			byGroup[l.group] = &group
 			parts = append(parts, byGroup[l.group])
 		}
 		if marker == nil && l.group != "" {

@@ -41,7 +41,11 @@ type statement struct {
 	value     string // of an applied entry
 	hearsay   bool   // another node wrote the line, possibly much later
 	guess     bool
+	doubt     string // the reason why it is a guess, if a map file cannot confirm it
 }
+
+// pointer matches an address, which differs between servers that apply the same command.
+var pointer = regexp.MustCompile(`(?i)(?:0x|@)[0-9a-f]{5,}`)
 
 var serverName = regexp.MustCompile(`^[Ss]?0*(\d+)$`)
 
@@ -74,7 +78,7 @@ func (r *reader) state(line *Line, kind string) bool {
 	}
 	switch {
 	case s.node == "" && (kind != statesLeader || s.term == noTerm || s.guess),
-		kind == statesApplied && (s.index == "" || s.value == "" || strings.Contains(s.value, "0xc0")), // or a pointer
+		kind == statesApplied && (s.index == "" || s.value == "" || pointer.MatchString(s.value)),
 		s.term == noTerm && (kind == statesVote || kind == statesCandidate || kind == statesTerm):
 		return false
 	}

@@ -90,22 +90,26 @@ func (v *validator) requireEvidence(a *Answer, log *Log) {
 		last := len(log.Lines) > 0 && f.Line.Number > log.Lines[len(log.Lines)-1].Number
 		// The end of a log may be missing.
 		unclosed := strings.Count(f.Line.Text, "{") > strings.Count(f.Line.Text, "}")
-		truncated := last && unclosed && f.broken && log.Faulty == 1
+		only := !slices.ContainsFunc(log.Faults, func(other Fault) bool { return other.lost && other.Line != f.Line })
+		truncated := last && unclosed && f.broken && only
 		if a.Refusal == nil && !truncated || a.Refusal != nil && !a.Sure && f.Line.Number < a.Refusal.Line.Number+window {
 			a.Undecided = fmt.Sprintf("line %d %s", f.Line.Number, f.Problem)
 			return
 		}
 	}
-	if a.Refusal != nil || explicit {
+	if a.Refusal != nil {
 		return
 	}
-	if a.Undecided = log.insufficient(&v.evidence, v.checked); a.Undecided != "" {
+	if explicit {
+		a.Undecided = log.insufficientJSON(&v.evidence, v.checked)
+	} else if a.Undecided = log.insufficient(&v.evidence, v.checked); a.Undecided != "" {
 		a.Starter = log.starter(v.actions)
 	}
 }
 
 // validateRun validates one run. If later is set, another run precedes it.
 func (v *validator) validateRun(log *Log, r *run, later bool) (*Answer, error) {
+	r.doubtVoteTerms()
 	audit := auditRun(r)
 	a, err := v.search(log, r)
 	if err != nil {
@@ -136,7 +140,7 @@ func (v *validator) validateRun(log *Log, r *run, later bool) (*Answer, error) {
 			a.Conflict, a.Sure = c, a.Sure || a.First.Line.Number == c.Later.Number
 		}
 	default:
-		if stated := v.conflict(log, c, cmp.Or(r.mixed, audit.mixedAt(c.Later))); stated.rejected() || !a.rejected() {
+		if stated := v.conflict(log, c, r, audit); stated.rejected() || !a.rejected() {
 			a = stated
 		}
 	}
@@ -207,11 +211,22 @@ const mayMix = "the log may mix several tests or Raft groups: "
 func (v *validator) doubt(a *Answer, r *run, audit *audit, later bool) {
 	line := a.Refusal.Line
 	guesses, mixed := a.Log.guessesBefore(line), cmp.Or(r.mixed, audit.mixedAt(line))
+	at := slices.IndexFunc(r.lines, func(l *Line) bool { return l.Number == line.Number })
+	separation, boundary := r.separation(r.lines[:at+1], line)
+	unread := r.unreadBefore(line)
 	switch {
 	case mixed != "":
 		a.Undecided = mayMix + mixed
 	case guesses != nil:
 		a.Undecided, a.Guesses = "the contradiction depends on guessed readings", stepGuesses(guesses)
+	case separation != "":
+		a.Undecided, a.Guesses = mayMix+separation, boundary
+	case r.snapshot != nil && r.snapshot.Number < line.Number+window:
+		a.Undecided = fmt.Sprintf("line %d mentions a snapshot, and the model has no snapshots", r.snapshot.Number)
+	case r.oldTerms != "":
+		a.Undecided = r.oldTerms
+	case !line.explicit() && line.Kinds[0].Action == "AppendEntries" && r.ledBefore(line):
+		a.Undecided = "the node may have prepared the request earlier, and logged it late"
 	case r.explicit:
 	case later && (line.Dispensable || !audit.leaderBefore(line)):
 		a.Undecided = "a node of the previous test may have written the line; validate this test alone"
@@ -220,10 +235,10 @@ func (v *validator) doubt(a *Answer, r *run, audit *audit, later bool) {
 		a.Undecided = "a restart that the log does not record may explain the line"
 	case len(audit.checked) > 0 && audit.checked[0].term > 1:
 		a.Undecided = fmt.Sprintf("the log begins in term %d, so earlier lines may be missing", audit.checked[0].term)
-	case r.relevant != nil && r.relevant.Number < line.Number+window:
+	case unread != nil:
 		a.Undecided = "the contradiction depends on unread lines not being events"
 		a.Guesses = stepGuesses([]*Line{line})
-		a.Guesses = append(a.Guesses, Guess{r.relevant, "not an event", r.relevant.shape(nil) + " =>"})
+		a.Guesses = append(a.Guesses, Guess{unread, "not an event", unread.shape(nil) + " =>"})
 	}
 	if a.doubted = a.Undecided != ""; a.doubted {
 		a.First, a.Mistakes, a.BugsUnchecked, a.Sure = a.Refusal, nil, "", false
@@ -231,15 +246,21 @@ func (v *validator) doubt(a *Answer, r *run, audit *audit, later bool) {
 }
 
 // conflict returns the answer for two lines that contradict each other.
-func (v *validator) conflict(log *Log, c *Conflict, mixed string) *Answer {
+func (v *validator) conflict(log *Log, c *Conflict, r *run, audit *audit) *Answer {
+	mixed, doubt := cmp.Or(r.mixed, audit.mixedAt(c.Later)), cmp.Or(c.statements[1].doubt, c.statements[0].doubt)
+	separation, boundary := r.separation([]*Line{c.Earlier}, c.Later)
 	a := v.blank(log)
 	a.Conflict = c
 	step := "states " + c.statements[1].kind
 	a.Refusal = &Refusal{Line: c.Later, Step: step, Why: c.Why, Rule: c.Invariant, received: -1}
 	a.First = a.Refusal
 	switch {
+	case doubt != "":
+		a.Undecided = doubt
 	case mixed != "":
 		a.Undecided, a.Guesses = mayMix+mixed, c.guesses()
+	case separation != "":
+		a.Undecided, a.Guesses = mayMix+separation, append(boundary, c.guesses()...)
 	case c.guess:
 		a.Undecided, a.Guesses = "the contradiction depends on guessed readings", c.guesses()
 		if a.Guesses == nil {

@@ -39,7 +39,7 @@ func TestVerdicts(t *testing.T) {
 	slowtest.Skip(t)
 	const (
 		first, second = "S0 became leader in term 1", "S1 became leader in term 1"
-		timeout       = `{"event":"Timeout","node":0,"currentTerm":1}`
+		timeout       = `{"event":"Timeout","node":0,"currentTerm":1};{"event":"BecomeLeader","node":0}`
 		hashicorp     = `raft: entering candidate state: node="Node at a [Candidate]" term=2;` +
 			`raft: entering leader state: leader="Node at a [Leader]";` +
 			`raft: entering candidate state: node="Node at b [Candidate]" term=%d;` +
@@ -65,7 +65,7 @@ func TestVerdicts(t *testing.T) {
 		{"too little", "S0 starting election", "", undecided},
 		{"map adds", first + ";" + second, `became leader in term (?<currentTerm>\d+) => BecomeLeader`, refused},
 		{"map overrides", first + ";" + second + ";S2 became leader in term 2", "S1 became =>", explained},
-		{"float", `{"event":"Timeout","node":0.0,"currentTerm":1.0}`, "", explained},
+		{"float", `{"event":"Timeout","node":0.0,"currentTerm":1.0};{"event":"BecomeLeader","node":0}`, "", explained},
 		{"broken JSON", `{"event":"Timeout","node":1;` + timeout, "", undecided},
 		{"truncated JSON", timeout + `;{"event":"Time`, "", explained},
 		{"broken last line", timeout + `;{"event":"Timeout",}`, "", undecided},

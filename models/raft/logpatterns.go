@@ -18,6 +18,7 @@ var logPatterns = strings.NewReplacer(
 	"{applies}", `appl(?:ied|ies)`,
 	"{literal}", `(?<value>-?[\d.]*\d|"[^"]*")`,
 	"{command}", `(?:command|cmd|value)[ :=]+`,
+	"{value}", `(?<value>\S+|[\w.&]*\{.*\}|"[^"]*")`,
 	"{atIndex}", `index[ :=]+(?<index>\d+)`,
 	"{id}", `[0-9a-f]+`,
 	"{etcd}", `(?:(?:INFO:?|\bI \||\braft:|\binfo) |"msg":"|\.go:\d+:? |^)(?<node>[0-9a-f]+)`,
@@ -50,7 +51,7 @@ const valuePatterns = `
 (?i)\b(?:leader ?commit|LC)[:= ]+(?<leaderCommit>-?\d+)
 (?i)\b(?:N|entries|len\(entries\))[:= ]+(?<entries>\d+)\b
 
-^(?:=== RUN|Test \(\w+\):)  => anew
+(?:^|\s)(?:=== RUN|Test \(\w+\):)  => anew
 `
 
 // libraryPatterns read the default logs of etcd's Raft and of hashicorp/raft. Both have steps that the model lacks,
@@ -99,9 +100,9 @@ const certainPatterns = `
 (?i){begin}{self} start(?:s|ed|ing) (?:an |the )?election{in}(?<currentTerm>\d+){end}  => Timeout
 (?i){begin}{self} is (?:now )?(?:the )?leader{in}(?<term>\d+){end}    => states leader
 (?i){begin}{self} bec(?:ame|omes) (?:a )?follower{in}(?<term>\d+){end}  => states term
-(?i){begin}{self} {applies} (?:{command}(?<value>\S+)|(?:entry )?{literal}) at {atIndex}{end}  => states applied
-(?i){begin}{self} {applies} (?:entry )?(?:at )?{atIndex}[,:]? {command}(?<value>\S+)$  => states applied
-(?i){begin}{self} {applies} (?:entry|index) (?<index>\d+): (?:{command}(?<value>\S+)|{literal})$  => states applied
+(?i){begin}{self} {applies} (?:{command}{value}|(?:entry )?{literal}) at {atIndex}{end}  => states applied
+(?i){begin}{self} {applies} (?:entry )?(?:at )?{atIndex}[,:]? {command}{value}$  => states applied
+(?i){begin}{self} {applies} (?:entry|index) (?<index>\d+): (?:{command}{value}|{literal})$  => states applied
 (?i){begin}{self} {applies} entry (?:at )?(?:index )?(?<index>\d+) (?:of|with) term (?<term>\d+){end}  => states applied
 `
 
@@ -144,10 +145,12 @@ const guessPatterns = `
 (?i)\b(?:vot(?:e|es|ed|ing)|grant\w*(?: \w+)?) (?:to|for|->) {anyPeer}  => states vote
 (?i)\b(?:is|am|'m|as|to|now|elected) (?:now )?(?:the |a )?(?:new )?leader{stop}  => states leader
 (?i)\bw[io]ns? (?:the )?election                                      => states leader
-(?i){stores} (?:an? )?(?:snapshot|entry|entries|log|command) at       =>
-(?i){stores}.*\b{atIndex}.*\b{command}(?<value>\w+)  => states applied
-(?i){stores}.*\b{command}(?<value>\w+).*\b{atIndex}  => states applied
-(?i){stores} (?:entry )?(?<value>\S+) at {atIndex}                    => states applied
+(?i){stores} (?:an? )?snapshot at                                     =>
+(?i){stores}.*\b{atIndex}.*\b{command}(?<value>.+)                    => states applied
+(?i){stores} (?:an? )?(?:entry|log|command) at {atIndex}: (?<value>.+)  => states applied
+(?i){stores} (?:an? )?(?:entry|entries|log|command) at                =>
+(?i){stores}.*\b{command}(?<value>.+?)[ ,]*(?: at )?\b{atIndex}       => states applied
+(?i){stores} (?:entry )?(?<value>.+?) at {atIndex}                    => states applied
 (?i){stores} (?:entry|index) (?<index>\d+): (?<value>.+)              => states applied
 (?i)\d\W* (?:is |was )?{starts}(?: up)?{stop}  => states start
 `
