@@ -72,9 +72,10 @@ type Unread struct {
 const maxShapes = 5000
 
 var (
-	relevantWords = mustCompile(`(?i)vot|grant|elect|candid|leader|append|commit|restart|crash|install|transfer|catch|票|选举`)
-	voteWords     = mustCompile(`(?i)vot|grant|票`)
-	grantWords    = mustCompile(`(?i)grant|\bvot(?:e|es|ed|ing) +(?:to|for|on|yes)\b|\bvoted\b|投|` +
+	relevantWords = mustCompile(`(?i)vot|grant|elect|candid|leader|append|commit|restart|crash|票|选举|` +
+		`install|transfer|catch`)
+	voteWords  = mustCompile(`(?i)vot|grant|票`)
+	grantWords = mustCompile(`(?i)grant|\bvot(?:e|es|ed|ing) +(?:to|for|on|yes)\b|\bvoted\b|投|` +
 		`\b(?:yes|accept|approv|agree|giv|gave|cast).*vot`)
 	denialWords  = mustCompile(`(?i)\b(?:no|not|cannot|never)\b|n't|refus|reject|den[yi]|already|false|fail`)
 	ownVoteWords = mustCompile(`(?i)timer|self`)
