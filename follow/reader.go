@@ -113,7 +113,9 @@ func (r *reader) read(line *Line) error {
 	case r.misspeltEventKey(line, object):
 		return nil
 	default:
-		line.labels = labels(object)
+		if r.log.raft {
+			line.labels = labels(object)
+		}
 		if p, captures = r.builtIn.match(text); p != nil && p.guess {
 			line.source = guessed
 		} else if line.source = dialect; !r.builtIn.guesses && p != nil && p.states == "" {
