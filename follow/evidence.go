@@ -197,7 +197,7 @@ func (l *Log) insufficient(e *Evidence, checked int) string {
 // insufficientJSON is like insufficient, for JSON events. It does not apply to logs that package trace wrote.
 func (l *Log) insufficientJSON(e *Evidence, checked int) string {
 	switch {
-	case !l.raft || l.traced || slices.ContainsFunc(l.Lines, func(l *Line) bool { return l.source != structured }):
+	case !l.basic || l.traced || slices.ContainsFunc(l.Lines, func(l *Line) bool { return l.source != structured }):
 	case checked < 2:
 		return "too little to check: the log has only one event"
 	case checked <= 5 && checked == e.Steps["Timeout"]:

@@ -31,6 +31,7 @@ type Log struct {
 
 	unread map[string]*Unread // by shape
 	raft   bool               // the model has leaders, terms and votes, so its events imply statements
+	basic  bool               // and it is basic Raft, with the names in raftKeys and without snapshots
 	traced bool               // it has a "program" line, as package trace writes
 }
 

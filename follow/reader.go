@@ -34,6 +34,7 @@ func Read(r io.Reader, actions []string, patterns *Patterns) (*Log, error) {
 func readLog(ctx context.Context, in io.Reader, actions []string, user, builtIn *Patterns) (*Log, error) {
 	r := &reader{log: &Log{}, events: map[string]*Kind{}, user: user.orEmpty(), builtIn: builtIn.orEmpty()}
 	r.log.raft = slices.ContainsFunc(r.builtIn.steps, func(p pattern) bool { return p.states != "" })
+	r.log.basic = r.log.raft && !slices.ContainsFunc(actions, func(a string) bool { return strings.Contains(a, "Snap") })
 	for _, a := range actions {
 		r.events[a] = &Kind{Action: a}
 	}
@@ -98,7 +99,7 @@ func (r *reader) read(line *Line) error {
 	}
 	p, captures := r.user.match(own)
 	// A map file may declare that a snapshot is not an event, but the snapshot still changes the node's log.
-	if r.log.raft && r.run.snapshot == nil && !begins && (p == nil || p.kinds == nil) && snapshotWords.matches(own) {
+	if r.log.basic && r.run.snapshot == nil && !begins && (p == nil || p.kinds == nil) && snapshotWords.matches(own) {
 		r.run.snapshot = line
 	}
 	switch {
@@ -113,7 +114,7 @@ func (r *reader) read(line *Line) error {
 	case r.misspeltEventKey(line, object):
 		return nil
 	default:
-		if r.log.raft {
+		if r.log.basic {
 			line.labels = labels(object)
 		}
 		if p, captures = r.builtIn.match(text); p != nil && p.guess {
@@ -129,7 +130,7 @@ func (r *reader) read(line *Line) error {
 	r.capture(line, captures, own, text)
 	if p == nil || !r.readText(line, p) {
 		r.log.skip(line, r.run)
-		if r.log.raft {
+		if r.log.basic || r.log.raft && object == nil {
 			r.run.noticeBoundary(line, captured(line.captures, "node"))
 		}
 	}
@@ -244,7 +245,7 @@ func (r *reader) readJSON(line *Line, kind *Kind, object map[string]json.RawMess
 		}
 	}
 	r.add(line)
-	if r.log.raft {
+	if r.log.basic {
 		line.labels = labels(object)
 		r.misspeltKeys(line, object)
 	}
@@ -280,7 +281,7 @@ func (r *reader) suppose(line, meant *Line, problem string) {
 // misspeltEventKey reports an object that names an action under a key such as "Event".
 func (r *reader) misspeltEventKey(line *Line, object map[string]json.RawMessage) bool {
 	for _, key := range slices.Sorted(maps.Keys(object)) {
-		if r.builtIn.guesses && fold(key) == "event" && r.events[scalar(object[key])] != nil {
+		if r.log.basic && fold(key) == "event" && r.events[scalar(object[key])] != nil {
 			r.log.report(line, fmt.Sprintf(misspeltKey, key, "event"), false, !r.log.traced)
 			return true
 		}
@@ -304,8 +305,8 @@ func (r *reader) unknownEvent(line *Line, event string, object map[string]json.R
 	}
 	if closest == "" {
 		problem := fmt.Sprintf("has the event %.60q, which the model does not have", event)
-		r.log.report(line, problem, false, r.log.raft && !r.log.traced && auditedEvents.MatchString(name))
-		if !r.log.raft {
+		r.log.report(line, problem, false, r.log.basic && !r.log.traced && auditedEvents.MatchString(name))
+		if !r.log.basic {
 			return
 		}
 		node := canonical(scalar(object["node"]))
