@@ -63,7 +63,7 @@ var log = &catalog.Log{
 \b(?<from>[0-9a-f]+) received MsgVoteResp from (?<about>[0-9a-f]+) at term (?<term>\d+)     => states vote
 raft\.node: \w+ (?:elected leader|changed leader from \w+ to) (?<about>\w+) at term (?<term>\d+)  => states leader
 newRaft (?<node>[0-9a-f]+) \[peers: \[.*\], term: 0,  => states start
-\bMsg(?:Pre)?Vote|switched to configuration           =>
+\bMsg(?:Pre)?Vote|switched to configuration|raft\.node: \w+ lost leader  =>
 `,
 }
 
