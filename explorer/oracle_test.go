@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
@@ -18,6 +19,7 @@ import (
 // TLC's counts for TwoPhase (tlaplus/Examples, transaction_commit), and for the
 // sizes not in its manifest those on which other checkers agree.
 func TestTwoPhaseCountsAsTLC(t *testing.T) {
+	slowtest.Skip(t)
 	for _, tt := range []struct {
 		rms                 int
 		distinct, generated uint64
@@ -334,6 +336,7 @@ func valid(t *testing.T, g graph, v *explorer.Behaviour) {
 // A level may take several rounds. It is completed although the first of them
 // finds a violation: counts are those of whole levels.
 func TestLevelIsCompleted(t *testing.T) {
+	slowtest.Skip(t)
 	const wide = 3_000
 	m := spec.Model[vertex]{
 		Name: "wide", Init: spec.Only(vertex{0}), AllowDeadlock: true,

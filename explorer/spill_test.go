@@ -87,6 +87,7 @@ func TestSpillReplicatedData(t *testing.T) {
 // Symmetry and sends at once: the trace is that of the states as they were before
 // anything was renamed or left out.
 func TestSpillRaft(t *testing.T) {
+	slowtest.Skip(t)
 	constants, err := raft.Protocol.Constants(nil, raft.ForgetVote)
 	if err != nil {
 		t.Fatal(err)

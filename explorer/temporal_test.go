@@ -12,6 +12,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -365,6 +366,7 @@ func TestLassoDoesNotDependOnWorkers(t *testing.T) {
 // TestRandomSystemsAgainstOracle compares with all short lassos of small systems,
 // with bounds and constraints, decided from the definitions.
 func TestRandomSystemsAgainstOracle(t *testing.T) {
+	slowtest.Skip(t)
 	r := rand.New(rand.NewPCG(7, 8))
 	verdicts := map[explorer.Verdict]int{}
 	for range 1500 {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/trace"
@@ -95,6 +96,7 @@ func TestStopWhileBlocked(t *testing.T) {
 
 // Whichever search a limit ends, the answer is undecided, or a rejection that admits which bugs were not tried.
 func TestStopInEachSearch(t *testing.T) {
+	slowtest.Skip(t)
 	// The third election cannot start in term 1 or lead to it.
 	log := `{"program":"p"}` + strings.Repeat("\n"+`{"event":"Timeout","node":0,"currentTerm":1}`, 3)
 	undecided, partial := 0, 0

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/afs"
 	"github.com/mcheck/mcheck/models/consumergroup"
 	"github.com/mcheck/mcheck/models/delivery"
@@ -31,6 +32,7 @@ func TestOthers(t *testing.T) {
 
 // TestOthersLate: there, too, lines of different nodes may be late.
 func TestOthersLate(t *testing.T) {
+	slowtest.Skip(t)
 	for _, e := range []*catalog.Entry{&twopc.Protocol, &paxos.Protocol, &multipaxos.Protocol} {
 		t.Run(e.Name, func(t *testing.T) {
 			for seed := range uint64(20) {

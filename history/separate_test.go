@@ -13,6 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/history"
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // TestSeparate finds the smallest history that has one consistency, and lacks another: the fewest accesses, by the fewest clients, to
@@ -22,6 +23,7 @@ import (
 // orders more, and values that tell more, leave fewer explanations to the consistency that is lacking. The other has an order
 // of its own, in which the operations can be written down, or judges only how they end.
 func TestSeparate(t *testing.T) {
+	slowtest.Skip(t)
 	for _, pair := range []struct {
 		has, lacks   history.Consistency
 		transactions bool

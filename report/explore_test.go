@@ -13,6 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/report"
@@ -61,6 +62,7 @@ func explored(t *testing.T, s report.Subject, opts explorer.CheckOptions) (begin
 
 // TestBlindExplored: nothing in the page depends on what only the bug can tell, such as the constants that expose it.
 func TestBlindExplored(t *testing.T) {
+	slowtest.Skip(t)
 	constants, err := raft.Protocol.Constants(map[string]int{"terms": 2}, raft.DoubleVote)
 	if err != nil {
 		t.Fatal(err)
@@ -83,6 +85,7 @@ func TestBlindExplored(t *testing.T) {
 
 // TestLassoExplored: the page says why a behaviour is wrong none of whose states is.
 func TestLassoExplored(t *testing.T) {
+	slowtest.Skip(t)
 	constants, err := twopc.Protocol.Constants(map[string]int{"rms": 1, "coordinator-crashes": 1}, "")
 	if err != nil {
 		t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/report"
@@ -14,6 +15,7 @@ import (
 
 // TestLaTeX: a stock LaTeX compiles a report with everything that there can be in one.
 func TestLaTeX(t *testing.T) {
+	slowtest.Skip(t)
 	latex, err := exec.LookPath("pdflatex")
 	if err != nil {
 		t.Skip("pdflatex is not installed")

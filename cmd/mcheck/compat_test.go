@@ -16,6 +16,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -29,6 +30,7 @@ import (
 var recordCommands = flag.String("record-commands", "", "write the command line of this tree to `FILE`")
 
 func TestReleasedCommandLines(t *testing.T) {
+	slowtest.Skip(t)
 	if *recordCommands != "" {
 		if err := os.WriteFile(*recordCommands, []byte(describeCommandLine(t)), 0o666); err != nil {
 			t.Fatal(err)

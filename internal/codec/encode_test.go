@@ -124,6 +124,7 @@ func checkRoundTrip(t *testing.T, l *codec.Layout, scratch *codec.Scratch, dst *
 }
 
 func TestRoundTrip(t *testing.T) {
+	slowtest.Skip(t)
 	l := layout[everything](t, domains(3, false))
 	scratch, dst := l.NewScratch(), new(everything)
 	for _, b := range samples(5_000) {

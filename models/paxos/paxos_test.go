@@ -5,6 +5,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
@@ -21,7 +22,10 @@ func TestTable(t *testing.T) { modeltest.Table(t, config(3, 2, 1, ""), "Paxos.tl
 
 func TestSpaces(t *testing.T) { modeltest.Spaces(t, &paxos.Protocol) }
 
-func TestBugs(t *testing.T) { modeltest.Bugs(t, &paxos.Protocol, nil) }
+func TestBugs(t *testing.T) {
+	slowtest.Skip(t)
+	modeltest.Bugs(t, &paxos.Protocol, nil)
+}
 
 func TestTLABugs(t *testing.T) {
 	modeltest.TLABugs(t, &paxos.Protocol, "Paxos.tla", paxos.PromiseRepeated)

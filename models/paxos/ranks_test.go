@@ -7,6 +7,7 @@ import (
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
 )
@@ -44,6 +45,7 @@ func (c LiveConfig) steps() (all []step) {
 // one is the renaming of the other, and the property is true of both or of neither. All
 // states are looked at in which ballots are below a bound.
 func TestRanks(t *testing.T) {
+	slowtest.Skip(t)
 	for _, size := range []struct{ acceptors, proposers, ballots int }{{2, 2, 5}, {3, 1, 3}, {3, 2, 3}} {
 		ranked := liveConfig(size.acceptors, size.proposers, size.ballots)
 		plain := ranked

@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/render"
@@ -18,6 +19,7 @@ import (
 
 // TestBugs begins Figure 8 in its last steps; see TestFigure8IsShortest.
 func TestBugs(t *testing.T) {
+	slowtest.Skip(t)
 	modeltest.Bugs(t, &raft.Protocol, map[string][]string{raft.CommitOldTerm: labels(t, "commit-old-term.trace")[:28]})
 }
 
@@ -62,6 +64,7 @@ func labels(t *testing.T, file string) []string {
 // TestFigure8: from (c) on, the search finds (d), with and without reductions and
 // equally soon. In the correct protocol the same prefix leads to no violation.
 func TestFigure8(t *testing.T) {
+	slowtest.Skip(t)
 	c := constants(t, nil, raft.CommitOldTerm)
 	opts := explorer.CheckOptions{Options: explorer.Options{From: labels(t, "figure8c.txt"), MaxStates: 500_000}}
 	reduced := check(t, c, opts)
