@@ -39,7 +39,7 @@ func NewRecorder(w io.Writer) *Recorder {
 // Pending is a call that has no answer yet.
 type Pending struct {
 	recorder *Recorder
-	event    event
+	event    *event
 }
 
 // Call notes that a client, such as 3, asks for an operation. The key is that of the object, or empty if there is only
@@ -54,7 +54,7 @@ func (r *Recorder) Call(client any, operation, key string, input any) *Pending {
 	r.calls++
 	e.Call = r.calls
 	r.record(e)
-	return &Pending{r, e}
+	return &Pending{r, &e}
 }
 
 // Return notes the answer, nil if there is nothing to tell but that it was done.
@@ -67,7 +67,7 @@ func (p *Pending) Refuse() { p.end(refused, p.event.Value) }
 func (p *Pending) Fail() { p.end("fail", p.event.Value) }
 
 func (p *Pending) end(as string, value any) {
-	e := p.event
+	e := *p.event
 	e.Type, e.Value = as, value
 	p.recorder.mu.Lock()
 	defer p.recorder.mu.Unlock()
