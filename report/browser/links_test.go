@@ -13,7 +13,7 @@ func TestLinkVersions(t *testing.T) {
 	const problem = `document.querySelector("#problem").textContent`
 
 	visit(`"#model=raft&bug=double-vote&terms=2&path=0.0.1&step=2"`) // as d95bc500 wrote links
-	until(t, ctx, heading+`.startsWith("State 1 of 2: Timeout")`)
+	until(t, ctx, heading+`.startsWith("State 1 of 2: s1 times out")`)
 	until(t, ctx, `location.hash === "#model=raft&bug=double-vote&terms=2&path=0.0.1&step=2&-v=1"`)
 
 	visit(`"#model=raft&--terms=1&-v=1"`)
