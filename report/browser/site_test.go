@@ -50,7 +50,7 @@ func TestReportExplored(t *testing.T) {
 	do(t, ctx, chromedp.KeyEvent(kb.Home))
 	until(t, ctx, heading+`.startsWith("State 0 of 10")`)
 	click(t, ctx, "Timeout s3")
-	until(t, ctx, heading+`.startsWith("State 1 of 1: s1 times out")`)
+	until(t, ctx, heading+`.startsWith("State 1 of 1: s3 times out")`)
 	if value[bool](t, ctx, `[...document.querySelectorAll("select, #find button")].some(e => e.checkVisibility())`) {
 		t.Error("the page offers what it has no answers to")
 	}
