@@ -16,6 +16,8 @@ type Spec struct {
 	// Strings lists the string literals, field names and identifiers in the order in which TLC first reads them,
 	// which decides its order of strings.
 	Strings []string
+	// Warnings lists doubtful input that SANY accepts too, such as two extended modules that define the same name.
+	Warnings []*source.Error
 }
 
 // Assume is an ASSUME statement. Name may be empty.
@@ -57,6 +59,9 @@ type Def struct {
 	// Recursive marks a definition that may refer to itself, directly or through others.
 	Recursive bool
 }
+
+// Lambda is the name of an anonymous operator. Such a definition belongs to the Operator or the Let that holds it.
+const Lambda = "LAMBDA"
 
 // Expr is an expression: a pointer to one of the types below.
 type Expr interface{ Pos() source.Pos }
@@ -180,7 +185,8 @@ type (
 	// configuration depends on it.
 	Refused struct {
 		Node
-		Err *source.Error
+		Err   *source.Error
+		Level Level
 	}
 )
 
