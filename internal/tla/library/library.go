@@ -1,0 +1,47 @@
+// Package library holds the built-in TLA+ modules and the native implementations of their operators.
+package library
+
+import (
+	"embed"
+
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+//go:embed standard community
+var files embed.FS
+
+// Module returns the text of a built-in module. A user's file takes precedence over a module that is not standard.
+func Module(name string) (text string, standard, ok bool) {
+	if b, err := files.ReadFile("standard/" + name + ".tla"); err == nil {
+		return string(b), true, true
+	}
+	b, err := files.ReadFile("community/" + name + ".tla")
+	return string(b), false, err == nil
+}
+
+// Env is what a native operator needs from its caller.
+type Env struct {
+	Names *value.Names
+	Print func(line string) // receives the output of Print and PrintT; may be nil
+}
+
+// Op is an argument that is an operator. It must not retain args.
+type Op func(args ...value.Value) value.Value
+
+// Operator is a native operator. Exactly one of F1, F2, F and Refused is set. Errors are panics with a *value.Error.
+type Operator struct {
+	F1 func(a value.Value) value.Value
+	F2 func(a, b value.Value) value.Value
+	// F takes any other signature, including no arguments. The arguments that are values are in args, and those that
+	// are operators in ops, each in their order. F retains neither.
+	F func(env *Env, args []value.Value, ops []Op) value.Value
+	// Refused names an operator that mcheck does not implement, for source.Unsupported.
+	Refused string
+	// Effect reports that the operator prints, so a call must not be evaluated ahead of time.
+	Effect bool
+}
+
+// Native returns the native implementation of an operator of a built-in module, or nil if its body is to be used.
+func Native(module, name string) *Operator { return natives[module][name] }
+
+var natives = map[string]map[string]*Operator{}
