@@ -43,7 +43,7 @@ type CheckOptions struct {
 // reductions that a certificate has shown to be sound. The ledger lists the others, with the reason why they were
 // dropped. If a reduction turns out to be unsound during the search, Check searches again without it.
 func Check(ctx context.Context, model spec.Checkable, opts CheckOptions) (result *Result, err error) {
-	k := &checker{model: model, opts: opts}
+	k := &checker{model: model, opts: opts, view: !opts.NoReduction}
 	if goexit.Catch(func() { result, err = k.check(ctx) }) {
 		return nil, exitError(model.Untyped().Name)
 	}
@@ -55,6 +55,7 @@ type checker struct {
 	// Fixed once prepare has returned.
 	model     spec.Checkable
 	opts      CheckOptions
+	view      bool                    // the model's view is used, even for temporal properties
 	unasked   []TemporalStatus        // temporal properties that are not checked
 	unreduced string                  // why checking temporal properties disables reductions; empty if none is checked
 	resumed   time.Duration           // time spent before the checkpoint that this check resumes
@@ -194,6 +195,7 @@ func (k *checker) annotate(out outcome) *Result {
 	r.FirstSearch = k.effort.states
 	k.markUnshortened(out)
 	k.describeReductions(out)
+	k.describeView(out)
 	k.fallBack(r, m)
 	r.Ledger.Temporal = append(r.Ledger.Temporal, k.unasked...)
 	if k.unreduced != "" && k.model.Untyped().HasSymmetry() {

@@ -211,6 +211,7 @@ func (s *search) write(w *checkpoint.Writer) {
 		w.Value(s.recording.events.list)
 		s.recording.graph.Write(w)
 	}
+	s.writeValues(w)
 }
 
 // resume makes the search what it was when the last checkpoint was written, if it is to continue from there.
@@ -228,6 +229,7 @@ func (s *search) resume() error {
 			return err
 		}
 		s.read(r)
+		s.readValues(r)
 		s.began = s.began.Add(-head.Elapsed)
 		if k.Resumed != nil {
 			k.Resumed(head)

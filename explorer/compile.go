@@ -20,6 +20,7 @@ type Machine = machine.Machine
 //	Symmetry   bool     // use the model's declared symmetry
 //	Reduce     bool     // use the reductions of messages
 //	Without    []string // the reductions of messages to leave out
+//	View       bool     // use the VIEW of a TLA+ module
 type CompileOptions = machine.CompileOptions
 
 // Compile checks that a model is well formed and prepares it for a search. Most programs need only [Check], which

@@ -22,6 +22,7 @@ func (c *Conflict) Error() string {
 func (o *CheckOptions) Conflict(m *machine.Machine) error {
 	walks, keeps, bits := o.Order == Simulate, o.Checkpoints != nil, o.Bitstate > 0
 	temporal, loops := o.Temporal(m)
+	viewed := m.Interpreted != nil && m.Interpreted.View != "" && !o.NoReduction
 	for _, c := range []struct {
 		one   bool
 		name  string
@@ -52,6 +53,7 @@ func (o *CheckOptions) Conflict(m *machine.Machine) error {
 		{loops, temporal, o.From != nil || o.States != nil, "from", "temporal properties apply to complete behaviours"},
 		{loops, temporal, o.Certify, "certify", "temporal properties are checked without reductions"},
 		{loops, temporal, o.Dir != "", "dir", "temporal properties are checked in memory"},
+		{loops && viewed, temporal, o.Exact, "exact", "with a VIEW, the state graph is built from fingerprints"},
 	} {
 		if c.one && c.other {
 			return &Conflict{[2]string{c.name, c.with}, c.why}
@@ -76,7 +78,8 @@ func (o *CheckOptions) Temporal(m *machine.Machine) (option string, asked bool) 
 
 // searchable returns an error if the machine cannot be searched as the options say.
 func searchable(m *machine.Machine, o *Options, p plan) error {
-	all := &CheckOptions{Options: *o, Certify: p.certificate || p.allImages}
+	all := &CheckOptions{Options: *o, Certify: p.certificate || p.allImages, NoReduction: m.View == ""}
+	all.NoReduction = all.NoReduction && !all.Certify
 	for _, property := range m.Properties {
 		all.Properties = append(all.Properties, property.Name)
 	}

@@ -118,7 +118,7 @@ func newWorker(s *search) *worker {
 		w.Observe(w.cert)
 	}
 	if s.trees != nil {
-		w.outbox = s.trees.NewOutbox(w.Worker)
+		w.outbox = s.trees.NewOutbox(keys{w.Worker})
 		w.Whole()
 	}
 	w.counts.reset(s.machine)
@@ -224,7 +224,7 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 // strict tells whether the worker checks the model's code for side effects while it expands the state. The choice
 // does not depend on the number of workers.
 func (w *worker) strict(ordinal uint32) bool {
-	if w.search.plan.measure { // the same states as before
+	if w.search.plan.measure || w.search.machine.Interpreted != nil { // the same states as before, or no Go code
 		return false
 	}
 	if ordinal < strictStates {
@@ -405,7 +405,7 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 			w.Load(parent)
 			loaded = true
 		}
-		w.Apply(w.step)
+		w.Remake(w.search.made, w.step)
 		if w.search.plan.guide.tooFar(w.Worker, w.depth) {
 			continue
 		}
@@ -454,13 +454,13 @@ func (w *worker) start(into *block) {
 			return
 		}
 		fp := w.Fingerprint()
-		seenAt = w.Encode(seenAt[:0])
+		seenAt = w.EncodeKey(seenAt[:0])
 		if !w.search.seen.First(fp, seenAt) {
 			return
 		}
 		ordinal := w.search.parents.Grow(1)
 		w.search.parents.Set(uint32(ordinal), parents.None, step)
-		into.Data = append(into.Data, seenAt...)
+		into.Data = w.Encode(into.Data)
 		into.Close(w.search.machine.StateSize)
 		into.digest.add(fp)
 		w.counts.distinct++

@@ -173,5 +173,9 @@ func (s *search) unfair(r *Result) string {
 	if len(s.machine.Fairness) > 0 || !slices.ContainsFunc(r.Violations, func(v *Behaviour) bool { return v.Kind == Liveness }) {
 		return ""
 	}
+	if s.machine.Interpreted != nil {
+		return "the specification has no fairness, so a behaviour may stop at any time; add WF_vars(Next) or other " +
+			"fairness conditions to the formula that SPECIFICATION names"
+	}
 	return "the model declares no fairness, so any process may stop at any time; see Model.Fairness and spec.Fair"
 }

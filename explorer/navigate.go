@@ -144,8 +144,13 @@ func (n *Navigator) Successor(step machine.Instance, _ uint64) { n.arriveBy(step
 // Cut implements machine.Sink.
 func (n *Navigator) Cut(step machine.Instance, constraint int) { n.arriveBy(step, constraint) }
 
+// wanted reports whether a step is looked for. A label without the number of a choice stands for all choices.
+func (n *Navigator) wanted(label string) bool {
+	return label == *n.only || n.m.WithoutChoice(label) == *n.only
+}
+
 func (n *Navigator) arriveBy(step machine.Instance, cut int) {
-	if n.only != nil && n.w.Label(step) != *n.only {
+	if n.only != nil && !n.wanted(n.w.Label(step)) {
 		n.seen = nil
 		return
 	}
@@ -169,7 +174,11 @@ func (n *Navigator) Refused(step machine.Instance, _ int) {
 // caught turns a panic of the model's code into an error.
 func (n *Navigator) caught(err *error) {
 	if cause := recover(); cause != nil {
-		*err = &ModelError{Model: n.m.Name, Where: n.w.Where(), Cause: cause, Stack: modelStack()}
+		e := &ModelError{Model: n.m.Name, Where: n.w.Where(), Cause: cause}
+		if _, interpreted := cause.(*machine.EvaluationError); !interpreted {
+			e.Stack = modelStack()
+		}
+		*err = e
 	}
 }
 

@@ -55,14 +55,15 @@ func (k *checker) chooseProperties() error {
 	return nil
 }
 
-// impliesLiveness reports whether the model's temporal properties are the only ones that could be violated, and
-// the other options allow checking them.
+// impliesLiveness reports whether the model's temporal properties are the only ones that could be violated, or are
+// those of a TLA+ configuration, and the other options allow checking them.
 func (o CheckOptions) impliesLiveness(m *machine.Machine) bool {
 	safety := func(p machine.PropertyInfo) bool {
 		return !p.Kind.Temporal() && p.Kind != machine.KindReachable && !p.OnRequest
 	}
 	o.Liveness = true
-	return o.Properties == nil && !slices.ContainsFunc(m.Properties, safety) && o.Conflict(m) == nil
+	return o.Properties == nil && (m.Interpreted != nil || !slices.ContainsFunc(m.Properties, safety)) &&
+		o.Conflict(m) == nil
 }
 
 func statusOf(m *machine.Machine, p *machine.PropertyInfo) TemporalStatus {

@@ -192,7 +192,7 @@ func (k *checker) compile(model spec.Checkable, properties []string, certifying 
 	reduce := !k.opts.NoReduction
 	symmetry := reduce && k.asymmetric == ""
 	opts := machine.CompileOptions{Properties: properties, Symmetry: symmetry, Reduce: reduce, Without: without}
-	if len(properties) > 0 {
+	if opts.View = k.view; len(properties) > 0 {
 		opts.Show = k.opts.Show
 	}
 	m, err := model.Untyped().Compile(opts)

@@ -203,7 +203,11 @@ func (s *search) show(f finding) ([]Step, string, error) {
 
 func (s *search) violation(property int, trace []Step, message string) *Behaviour {
 	if property < 0 {
-		return &Behaviour{Kind: Deadlock, Trace: trace, Message: noAction}
+		v := &Behaviour{Kind: Deadlock, Trace: trace, Message: noAction}
+		if s.machine.Interpreted != nil {
+			v.Message = "no action is enabled; if that is intended, add CHECK_DEADLOCK FALSE to the configuration"
+		}
+		return v
 	}
 	info := s.machine.Properties[property]
 	v := &Behaviour{Kind: Safety, Property: info.Name, Trace: trace, Message: message}
@@ -248,7 +252,7 @@ func (s *search) modelError() error {
 		// error is worth having without its trace.
 		goexit.Catch(func() { e.Trace, _, _ = s.trace(path, noProperty) })
 	}
-	if len(s.machine.Symmetric) > 0 && readsNetwork(e) == nil {
+	if len(s.machine.Symmetric) > 0 && s.machine.Interpreted == nil && readsNetwork(e) == nil {
 		if goexit.Catch(func() { s.renamed(e) }) {
 			e.Where, _, _ = strings.Cut(e.Where, "(") // the arguments may be those of a permuted state
 		}
@@ -280,6 +284,9 @@ func (s *search) ledger() Ledger {
 		Order: s.opts.Order, From: s.opts.From, Symmetry: m.Symmetric, SymmetryImages: s.totals.images, Asymmetric: m.Asymmetric,
 		Deadlock: !m.AllowDeadlock, Unchecked: m.Unchecked, History: s.writtenHistory(), StatesWithoutHistory: s.historyFreeStates(),
 		Exact: s.opts.Exact, Refinements: s.refinements(), TransitionCache: s.cacheUse(),
+	}
+	if m.Interpreted != nil {
+		l.Notes, l.SymmetryAssumed = slices.Clone(m.Interpreted.Notes), len(m.Symmetric) > 0
 	}
 	if bits, is := s.seen.(*stateset.Bits); is {
 		l.Bitstate = bits.Report()

@@ -175,6 +175,7 @@ type Ledger struct {
 	Constraints          []Cut
 	Symmetry             []string // index types, with their sizes
 	SymmetryImages       uint64   // permuted images compared with their originals
+	SymmetryAssumed      bool     // the symmetry is that of a TLA+ configuration, which is not checked
 	Asymmetric           string   // why the declared symmetry was not used, if it could have been
 	Reductions           []ReductionStatus
 	History              []string
@@ -331,6 +332,9 @@ type ModelError struct {
 }
 
 func (e *ModelError) Error() string {
+	if fault, ok := e.Cause.(*machine.EvaluationError); ok {
+		return fmt.Sprintf("%v (while evaluating %s)", fault, e.Where)
+	}
 	if found, ok := e.finding(); ok {
 		return fmt.Sprintf("model %s: %v", e.Model, found)
 	}
@@ -359,6 +363,8 @@ func (e *ModelError) finding() (error, bool) {
 	case *reduction.ImpureError:
 		return cause, true
 	case *machine.MappingError:
+		return cause, true
+	case *machine.EvaluationError:
 		return cause, true
 	}
 	return nil, false

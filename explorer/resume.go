@@ -63,7 +63,7 @@ func searchFacts(m *machine.Machine) []Fact {
 	return []Fact{
 		{"list of properties", strings.Join(properties, ", ")},
 		{"symmetry", fmt.Sprint(m.Symmetric)},
-		{"list of reductions", fmt.Sprint(m.Reductions)},
+		{"list of reductions", fmt.Sprint(reductionsOf(m))},
 	}
 }
 

@@ -136,6 +136,9 @@ func symmetry(r *explorer.Result) []string {
 	if len(l.Symmetry) == 0 {
 		return []string{"none used"}
 	}
+	if l.SymmetryAssumed {
+		return []string{strings.Join(l.Symmetry, ", "), "declared by the configuration, and assumed without a check"}
+	}
 	evidence := "not cross-checked in this run"
 	if l.SymmetryImages > 0 {
 		evidence = fmt.Sprintf("cross-checked by permuting %s of %s", Group(l.SymmetryImages), Count(r.Distinct, "state"))

@@ -31,7 +31,7 @@ const (
 // prepare makes room for expansions in bulk, if they are possible.
 func (w *worker) prepare() {
 	w.plain = w.simple && w.layout.Flat() && len(slices.Concat(w.ofSteps...)) == 0 && len(w.model.Constraints) == 0 && w.steps.Plain()
-	if w.plain {
+	if w.plain = w.plain && w.session == nil; w.plain {
 		size := w.layout.Type.Size()
 		n := max(1, min(MaxSteps, copiesSize/int(max(1, size))))
 		copies := reflect.MakeSlice(reflect.SliceOf(w.layout.Type), n, n).UnsafePointer()

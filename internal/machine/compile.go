@@ -66,6 +66,7 @@ func (m *Model) compile(opts CompileOptions) (*Machine, error) {
 		}
 		c.Constraints = append(c.Constraints, k.Name)
 	}
+	c.compileInterpreter(&opts)
 	return c, nil
 }
 

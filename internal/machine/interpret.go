@@ -64,6 +64,7 @@ type worker struct {
 	enc          []byte
 	now, then    []byte
 
+	session     Session // nil unless the model is interpreted
 	cert        *reduction.Certificate
 	valuer      valuer
 	ofVariables []*codec.Layout // made by VariableValues, which few searches call
@@ -80,8 +81,14 @@ const recentAlone = 1 << 19
 const defaultCaches = 8 << 20
 
 func newWorker(m *Machine) *worker {
+	var session Session
+	actions := m.actions
+	if in := m.Interpreted; in != nil {
+		session = in.NewSession()
+		actions = in.bound(actions, session)
+	}
 	w := &worker{
-		Machine: m, steps: steps.New(m.layout, m.actions), parent: m.layout.New(), image: m.layout.New(),
+		Machine: m, session: session, steps: steps.New(m.layout, actions), parent: m.layout.New(), image: m.layout.New(),
 		parentMem: m.layout.NewScratch(), imageMem: m.layout.NewScratch(),
 		was: m.newSnapshot(), checked: m.newSnapshot(), sealing: steps.NewSeal(), argsSeal: steps.NewSeal(),
 		simple: !m.reduces && !m.layout.Symmetric(), doing: model, pending: make([]bool, len(m.properties)), missed: make([][]bool, len(m.actions)),
@@ -203,6 +210,7 @@ func (w *worker) Observe(c *reduction.Certificate) { w.cert = c }
 func (w *worker) Whole()                           { w.whole = true }
 func (w *worker) Keep(on bool)                     { w.keep = on }
 func (w *worker) EncodeRaw(buf []byte) []byte      { return w.layout.Append(buf, w.work) }
+func (w *worker) EncodeKey(buf []byte) []byte      { return w.Encode(buf) }
 func (w *worker) Encode(buf []byte) []byte {
 	if w.simple {
 		return w.EncodeRaw(buf)

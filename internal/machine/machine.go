@@ -49,6 +49,9 @@ type Machine struct {
 	Networks int
 	// StateSize is the length of every encoded state, or 0 if lengths vary.
 	StateSize int
+	// Interpreted is that of the model, or nil. View is its view, if that is in use.
+	Interpreted *Interpretation
+	View        string
 
 	model       *Model
 	layout      *codec.Layout
@@ -112,6 +115,8 @@ type CompileOptions struct {
 	// may also name Causality.
 	Reduce  bool
 	Without []string
+	// View turns on the view of a TLA+ module.
+	View bool
 }
 
 // AssumptionError says that the constants fail Model.Assume.
@@ -140,7 +145,12 @@ func elementsOf(d codec.Domain) (names []string) {
 }
 
 // NewWorker returns an interpreter of the machine for one goroutine.
-func (m *Machine) NewWorker() Worker { return newWorker(m) }
+func (m *Machine) NewWorker() Worker {
+	if m.Interpreted != nil {
+		return newInterpreted(m)
+	}
+	return newWorker(m)
+}
 
 // NewCertificate returns an empty certificate for the reductions in force.
 func (m *Machine) NewCertificate() *reduction.Certificate {

@@ -11,6 +11,7 @@ type Representatives struct {
 	used    int               // how many of the chunks are in use
 	size    int               // of what is held, in bytes, about
 	limit   int               // of size; a worker makes the other representatives again
+	log     stepLog           // of an interpreted model, in place of the above
 }
 
 type representative struct {
@@ -27,6 +28,7 @@ const (
 // Clear forgets all of them.
 func (r *Representatives) Clear() {
 	r.numbers.Clear()
+	r.log.clear()
 	r.all, r.used, r.size = r.all[:0], 0, 0
 }
 
@@ -52,6 +54,8 @@ func (r *Representatives) add(successor, fingerprint uint64, encoding []byte) {
 }
 
 func (w *worker) Representatives() *Representatives { return &w.made }
+
+func (w *worker) Remake(_ []*Representatives, step Instance) { w.Apply(step) }
 
 func (w *worker) Recall(made []*Representatives, expected uint64) uint64 {
 	if w.simple || len(made) == 0 {

@@ -77,6 +77,9 @@ type States interface {
 	// Encode appends the encoding of the current state's representative, after
 	// Fingerprint was called.
 	Encode(buf []byte) []byte
+	// EncodeKey is like Encode, but appends what a set of full states compares. The two differ for an interpreted
+	// model with reductions, in which each state is its own representative.
+	EncodeKey(buf []byte) []byte
 	// EncodeRaw appends the encoding of the current state itself.
 	EncodeRaw(buf []byte) []byte
 	// Whole lets Sink.Successor call Encode, as after Fingerprint. The worker then makes the
@@ -108,6 +111,8 @@ type Runner interface {
 	Keep(bool)
 	// Apply makes the result of a step from the parent current.
 	Apply(step Instance)
+	// Remake is Apply for a step that one of the workers that own made has taken since they were cleared.
+	Remake(made []*Representatives, step Instance)
 	// Moves reports whether the refused step that Expand reports would change the
 	// state. One whose update panics counts as if it did.
 	Moves() bool
