@@ -19,6 +19,7 @@ import (
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -107,7 +108,7 @@ func check(t testing.TB, model spec.Checkable, options []Option) *explorer.Resul
 			if err := display.Trace(&trace, failed.Trace); err != nil {
 				t.Error(err)
 			}
-			t.Fatalf("%s\n%s%s", safe.Text(err.Error()), &trace, failed.Stack)
+			t.Fatalf("%s\n%s%s%s", safe.Text(err.Error()), tlafiles.Excerpt(err), &trace, failed.Stack)
 		}
 		t.Fatal(err)
 	}

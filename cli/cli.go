@@ -22,6 +22,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -58,6 +59,9 @@ type Program struct {
 
 	// Web answers browsers for explore --web: web.Serve of explore/web. It brings net/http, which makes a program 4 MB larger.
 	Web func(ctx context.Context, at net.Listener, s *explore.Service) error
+
+	// TLA loads TLA+ modules: set it to tla.Load. Commands then accept the path of a module in place of a model.
+	TLA func(module string, opts tlafiles.Options) (*catalog.Entry, error)
 }
 
 // Command is an optional command, such as History.
@@ -71,7 +75,8 @@ func NewCommand(name, short, long string, run func(ctx context.Context, p *Progr
 			Use: name, Short: short, Long: long, GroupID: groupVerbs, Args: noWords, ValidArgsFunction: cobra.NoFileCompletions,
 			Annotations: map[string]string{customKey: ""},
 			RunE: func(cmd *cobra.Command, _ []string) error {
-				return run(cmd.Context(), &Program{Models: a.entries, Commands: a.commands, Web: a.web}, a.in, a.out)
+				p := &Program{Models: a.entries, Commands: a.commands, Web: a.web, TLA: a.loadTLA}
+				return run(cmd.Context(), p, a.in, a.out)
 			},
 		}
 	}
@@ -92,7 +97,7 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 	stderr, detach := detachable(stderr)
 	defer detach()
 	a := &app{
-		entries: p.Models, commands: p.Commands, examples: p.Examples, web: p.Web,
+		entries: p.Models, commands: p.Commands, examples: p.Examples, web: p.Web, loadTLA: p.TLA,
 		in: stdin, out: &remembering{w: stdout}, err: stderr,
 	}
 	name := "mcheck"
@@ -105,7 +110,7 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 	}
 	err := a.validate()
 	if err == nil {
-		args = a.canonical(name, args)
+		args = a.canonical(name, a.withModule(args))
 		a.arguments = args
 		root := a.root(name)
 		root.SetArgs(args)
@@ -125,7 +130,7 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 		if _, ok := errors.AsType[*explorer.AstrayError](err); ok {
 			text = safe.Text(err.Error()) // which lists what is possible
 		}
-		_, _ = fmt.Fprintf(stderr, "%s: %s\n", safe.Line(name), text)
+		_, _ = fmt.Fprintf(stderr, "%s: %s\n%s", safe.Line(name), text, safe.Text(details(err)))
 		return failureStatus(err)
 	}
 	return a.status
@@ -137,6 +142,8 @@ type app struct {
 	commands    []Command
 	examples    string
 	web         func(context.Context, net.Listener, *explore.Service) error
+	loadTLA     tlafiles.Loader
+	module      *module // that the command line names, or nil
 	in          io.Reader
 	out         *remembering
 	err         io.Writer
@@ -163,6 +170,9 @@ func invalidFlag(name, value string, cause error) error {
 }
 
 func failureStatus(err error) int {
+	if _, ok := errors.AsType[*explorer.ModelError](err); ok && tlafiles.Located(err) != nil {
+		return statusFailed // an evaluation error, whichever command met it
+	}
 	if _, ok := errors.AsType[*usageError](err); ok {
 		return statusUsage
 	}

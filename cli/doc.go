@@ -21,6 +21,13 @@
 //
 // A catalog.Entry offers a model with constants, which become flags.
 //
+// # TLA+ modules
+//
+// If Program.TLA is set, the path of a module can take the place of a model's name:
+//
+//	prog Spec.tla --config Small.cfg
+//	prog explore Spec.tla
+//
 // # Names
 //
 // A model takes precedence over a command with the same name, and a constant over a flag, so a new command or flag
@@ -39,8 +46,9 @@
 //
 //	 0  every property holds and the search was exhaustive; the witness of --show was found; an
 //	    invariant is inductive
-//	 1  any other error: the model's code failed, or a file cannot be read or written
-//	 2  invalid command line: an unknown model, flag, bug or property, or a value out of range
+//	 1  any other error: the model's code or a TLA+ expression failed, or a file cannot be read or written
+//	 2  invalid command line: an unknown model, flag, bug or property, or a value out of range; an
+//	    invalid or unsupported TLA+ module or configuration
 //	 3  incomplete: a limit or an interrupt ended the run, or it was a simulation or a sample; there
 //	    is no estimate; verify could not re-check a claim
 //	10  an assumption on the constants fails
@@ -67,5 +75,5 @@
 // Each command has a file with its name. They share the command tree (tree.go, commands.go), its help (help.go,
 // examples.go), alternative spellings (arguments.go, nodes.go), usage errors (hints.go), limits (guard.go,
 // guarded.go), a model's constants as flags (model.go), kinds of flags (flags.go), saved traces (trace.go),
-// drawings.go, progress.go, and suggested commands (next.go).
+// TLA+ modules (module.go, moduleerrors.go), drawings.go, progress.go, and suggested commands (next.go).
 package cli

@@ -134,6 +134,9 @@ func (a *app) examplesOf(command string, e *catalog.Entry) string {
 	if !ok {
 		return ""
 	}
+	if e != nil && a.isModule(e) {
+		return "" // the examples inject bugs and set constants
+	}
 	if command != checkVerb || e == nil { // not every model supports the other commands
 		e = cmp.Or(a.entryNamed(cmp.Or(exampleModels[command], "twopc")), e)
 	}

@@ -156,6 +156,13 @@ func (r *remembering) failure() error {
 	return r.err
 }
 
+// isUsed reports whether anything has been written.
+func (r *remembering) isUsed() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.used
+}
+
 // closeIfUnused closes r unless something has been written, and reports whether it is closed.
 func (r *remembering) closeIfUnused() bool {
 	r.mu.Lock()

@@ -49,6 +49,9 @@ func (a *app) help(cobras func(*cobra.Command, []string)) func(*cobra.Command, [
 
 func (a *app) rootHelp(w *strings.Builder, root *cobra.Command) {
 	fmt.Fprintf(w, "%s\nUsage: %s MODEL [flags]\n       %[2]s COMMAND [arguments] [flags]\n", rootIntroduction, a.program)
+	if a.loadTLA != nil {
+		w.WriteString("\nA MODEL is one of those below, or a TLA+ module: Spec.tla [--config Spec.cfg] [--library DIR]\n")
+	}
 	if a.examples != "" {
 		fmt.Fprintf(w, "\nExamples:\n%s\n", strings.TrimRight(a.examples, "\n"))
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // selectionError explains why args select none of the subcommands of c.
@@ -52,7 +53,11 @@ func (a *app) unknownModel(what, word string, commands []string) error {
 	if topic, ok := resolve(word, a.topics()); ok {
 		return usagef("%q is a topic, not a model; to list its models, run: %s", word, a.suggest("list", "--topic", topic))
 	}
-	if slices.Contains([]string{".go", ".tla", ".cfg"}, filepath.Ext(word)) {
+	switch ext := filepath.Ext(word); {
+	case a.loadTLA == nil && (ext == tlafiles.ModuleExt || ext == tlafiles.ConfigExt):
+		return usagef("cannot check the file %q: this program does not read TLA+; use mcheck, "+
+			"or set TLA: tla.Load in its cli.Program", word)
+	case ext == ".go":
 		return usagef("cannot check the file %q: a model is a Go program that you run with \"go run\"; %s",
 			word, a.whichModels())
 	}
@@ -113,6 +118,8 @@ func noWords(cmd *cobra.Command, args []string) error {
 	_, notNumber := strconv.Atoi(word)
 	hint := "usage: " + cmd.UseLine()
 	switch bug := flags.Lookup("bug"); {
+	case flags.Lookup("config") != nil && filepath.Ext(word) == tlafiles.ConfigExt:
+		hint = "did you mean --config " + safe.ShellWord(word) + "?"
 	case flags.Lookup(name) != nil:
 		hint = "did you mean " + safe.ShellWord("--"+word) + "?"
 	case notNumber == nil && flags.Lookup(nodesFlag) != nil && !flags.Changed(nodesFlag):
@@ -131,6 +138,21 @@ var flagSynonyms = map[string]string{
 	"participants": nodesFlag, "threads": "workers", "j": "workers", "depth": "max-depth", "states": "max-states",
 	"verbose": "ledger", "v": "ledger", "output": "out", "o": "out", "invariant": "property", "inject": "bug",
 	"t": "timeout",
+}
+
+// tlcFlags advises users of a TLA+ module on flags of TLC, and of Go models, that have no namesake.
+var tlcFlags = map[string]string{
+	"deadlock":   "to allow deadlocks, add CHECK_DEADLOCK FALSE to the configuration",
+	"coverage":   "use --ledger, which counts the steps of each action",
+	"dump":       "to draw the state graph, use the graph command",
+	"dumpTrace":  "to save a counterexample, use --json or the export command",
+	"recover":    "to continue from a checkpoint, use the resume command",
+	"metadir":    "use --checkpoint DIR for checkpoints, and --dir DIR with --mem to search on disk",
+	"dfid":       "for a depth-first search, use --order dfs",
+	"difftrace":  "a trace always shows only what changes",
+	"modelcheck": "model checking is the default",
+	"cleanup":    "a run leaves no files behind",
+	nodesFlag:    "the configuration sets the constants of a TLA+ module",
 }
 
 // flagError rewords an error of pflag, and adds what the user may have meant.
@@ -159,12 +181,14 @@ func (a *app) flagError(c *cobra.Command, err error) error {
 		name, dashes = a.singleDashFlag(short), "-"
 	}
 	switch {
+	case e != nil && a.isModule(e) && tlcFlags[name] != "":
+		return usagef("unknown flag %s%s; %s", dashes, name, tlcFlags[name])
 	case c.Annotations[verbKey] == "prove" && (name == nodesFlag || e != nil && paramNamed(e, name) != nil):
 		return usagef("prove does not take %s%s: the proof specifies the constants of each instance", dashes, name)
 	case e != nil && name == nodesFlag && c.Flags().Lookup(nodesFlag) == nil:
 		return noNodesError(e)
 	case e != nil && c.Flags().Lookup(name) == nil && (verbNamed(name) != nil || name == "list"):
-		return usagef("unknown flag %s%s; did you mean: %s", dashes, name, a.suggest(name, e.Name))
+		return usagef("unknown flag %s%s; did you mean: %s", dashes, name, a.suggest(name)+" "+a.selector(e))
 	}
 	return usagef("unknown flag %s%s; %s", dashes, name, flagHint(c, name))
 }

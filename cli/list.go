@@ -89,6 +89,9 @@ func listCommand(a *app) *cobra.Command {
 		cmd.Flags().Var(topic, "topic", "list only the models of this topic: "+strings.Join(topics, ", "))
 	}
 	addSwitch(cmd.Flags(), asJSON, "json", "print the list as JSON")
+	if a.module != nil {
+		a.loadsModule(cmd, "list")
+	}
 	return cmd
 }
 

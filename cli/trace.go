@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/transform"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
@@ -47,6 +48,12 @@ func (s *subject) saved(in io.Reader, name string) (*render.Saved, error) {
 		return nil, usagef("%s is a trace of model %q, not of %s", title, saved.Model, s.entry.Name)
 	case len(saved.Labels) == 0 && saved.Model == "" && len(saved.Constants) == 0 && saved.Bug == "":
 		return nil, usagef("%s contains no steps", title)
+	}
+	if files := tlafiles.Of(s.entry); files != nil {
+		if difference := constantsDiffer(files, saved.Constants); difference != "" {
+			return nil, usagef("%s is a trace of another configuration: %s", title, difference)
+		}
+		saved.Constants = nil // they are not flags
 	}
 	s.entry = s.entry.Stable().Of(saved.Constants)
 	if saved.Hidden != "" {

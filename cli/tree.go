@@ -95,6 +95,9 @@ func (a *app) addModels(parent *cobra.Command, v *verb) {
 func (a *app) modelCommand(v *verb, e *catalog.Entry) *cobra.Command {
 	c := v.command(a, e)
 	c.Annotations = map[string]string{verbKey: v.name, modelKey: e.Name}
+	if a.isModule(e) {
+		a.loadsModule(c, v.name)
+	}
 	a.equip(c, v.name)
 	return c
 }

@@ -16,17 +16,16 @@ import (
 	"io"
 	"os"
 	"runtime/debug"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/internal/budget"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 const help = `Run a Model Context Protocol (MCP) server on standard input and output, until the input ends.
@@ -59,6 +58,7 @@ properties and injectable bugs, and then check. A verdict applies only to the co
 // tools answers requests.
 type tools struct {
 	program    *cli.Program
+	loadTLA    tlafiles.Loader // nil if the program does not read TLA+
 	server     *sdk.Server
 	handlers   map[string]handler // by the name of the tool
 	running    chan struct{}      // holds one element for each running call
@@ -74,8 +74,15 @@ func newTools(p *cli.Program) *tools {
 	if info, ok := debug.ReadBuildInfo(); ok {
 		version = cmp.Or(info.Main.Version, version)
 	}
-	t := &tools{program: p, handlers: map[string]handler{}, running: make(chan struct{}, maxRunning)}
+	withoutFiles := *p // a model's name from a call must not be taken for a path
+	withoutFiles.TLA = nil
+	t := &tools{
+		program: &withoutFiles, loadTLA: p.TLA, handlers: map[string]handler{}, running: make(chan struct{}, maxRunning),
+	}
 	options := &sdk.ServerOptions{Instructions: instructions}
+	if p.TLA != nil {
+		options.Instructions += moduleInstructions
+	}
 	t.server = sdk.NewServer(&sdk.Implementation{Name: "mcheck", Version: version}, options)
 	add(t, "list", t.list,
 		"List the models by topic, or describe one model: its constants and their ranges, properties and injectable bugs.")
@@ -182,17 +189,22 @@ func (c constants) texts() map[string]string {
 }
 
 type checkRequest struct {
-	Model      string    `json:"model" jsonschema:"name of a model, as returned by list"`
+	Model      string    `json:"model" jsonschema:"name of a model, as returned by list, or of a TLA+ module in files"`
 	Constants  constants `json:"constants,omitempty" jsonschema:"such as {\"nodes\": 3}; the defaults expose the bug"`
 	Bug        string    `json:"bug,omitempty" jsonschema:"name of a bug to inject"`
 	Properties []string  `json:"properties,omitempty" jsonschema:"check only these properties"`
 	Liveness   bool      `json:"liveness,omitempty" jsonschema:"also check temporal properties"`
 	Show       string    `json:"show,omitempty" jsonschema:"find a shortest trace to this witness instead of checking"`
 	MaxStates  uint64    `json:"max_states,omitempty" jsonschema:"stop after this many distinct states"`
+	moduleArguments
 	limitArguments
 }
 
 func (t *tools) check(ctx context.Context, r checkRequest, l limits) (string, error) {
+	t, err := t.withModule(r.Model, r.moduleArguments)
+	if err != nil {
+		return "", err
+	}
 	words, err := t.words(ctx, r, l)
 	if err != nil {
 		return "", err
@@ -205,6 +217,10 @@ func (t *tools) check(ctx context.Context, r checkRequest, l limits) (string, er
 }
 
 func (t *tools) explain(ctx context.Context, r checkRequest, l limits) (string, error) {
+	t, err := t.withModule(r.Model, r.moduleArguments)
+	if err != nil {
+		return "", err
+	}
 	words, err := t.words(ctx, r, l)
 	if err != nil {
 		return "", err
@@ -213,15 +229,20 @@ func (t *tools) explain(ctx context.Context, r checkRequest, l limits) (string, 
 }
 
 type exploreRequest struct {
-	Model     string    `json:"model" jsonschema:"name of a model, as returned by list"`
+	Model     string    `json:"model" jsonschema:"name of a model, as returned by list, or of a TLA+ module in files"`
 	Constants constants `json:"constants,omitempty" jsonschema:"values of constants, as for check"`
 	Bug       string    `json:"bug,omitempty" jsonschema:"name of a bug to inject"`
 	Path      string    `json:"path,omitempty" jsonschema:"path of a step in an earlier result; omit it to start"`
 	Find      string    `json:"find,omitempty" jsonschema:"property, witness or \"anything\" to search for"`
+	moduleArguments
 	limitArguments
 }
 
 func (t *tools) explore(ctx context.Context, r exploreRequest, l limits) (string, error) {
+	t, err := t.withModule(r.Model, r.moduleArguments)
+	if err != nil {
+		return "", err
+	}
 	ctx, cancel := budget.Start(ctx, l.timeout, 0)
 	defer cancel()
 	steps := explore.NewService(t.program.Models)
@@ -232,7 +253,7 @@ func (t *tools) explore(ctx context.Context, r exploreRequest, l limits) (string
 		err = incomplete(budget.TimeExceeded(l.timeout))
 	}
 	if err != nil {
-		return "", err
+		return "", withExcerpt(err)
 	}
 	return encode(view)
 }
@@ -240,8 +261,8 @@ func (t *tools) explore(ctx context.Context, r exploreRequest, l limits) (string
 // words returns the model and the flags of a request. Names from the request become flags only if they are constants of
 // the model: other flags write files.
 func (t *tools) words(ctx context.Context, r checkRequest, l limits) ([]string, error) {
-	k := slices.IndexFunc(t.program.Models, func(e catalog.Entry) bool { return e.Name == r.Model })
-	if k < 0 {
+	entry := t.entryNamed(r.Model)
+	if entry == nil {
 		_, err := t.run(ctx, "list", "--", r.Model)
 		return nil, err
 	}
@@ -250,7 +271,7 @@ func (t *tools) words(ctx context.Context, r checkRequest, l limits) ([]string, 
 	for name, value := range given {
 		words = append(words, "--"+name+"="+value)
 	}
-	if _, err := t.program.Models[k].Parse(given); err != nil {
+	if _, err := entry.Parse(given); err != nil {
 		return nil, err
 	}
 	for _, name := range r.Properties {

@@ -14,6 +14,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/stored"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // claim is well-formed evidence. None of its values can be trusted yet.
@@ -29,6 +30,8 @@ type claim struct {
 	changed   bool     // the source hash is not the model's
 	added     []string // the properties that the model has gained since, which entry leaves out
 	checked   []string // the properties that the repeated run checked
+
+	selfContained bool // entry was loaded from the TLA+ files in the evidence
 }
 
 var (
@@ -70,6 +73,8 @@ func readClaim(raw []byte) (*claim, error) {
 		return nil, fmt.Errorf("sources = %s; expected a SHA-256 hash", brief(c.Sources))
 	case textAt(c.result, "model") == "":
 		return nil, fmt.Errorf("result.model = %s; expected a name", brief(c.result["model"]))
+	case c.TLA != nil && c.TLA.Module != textAt(c.result, "model"):
+		return nil, fmt.Errorf("tla.module = %s, but result.model = %s", brief(c.TLA.Module), brief(c.result["model"]))
 	case !hasParams:
 		return nil, fmt.Errorf("result.params = %s; expected an object", brief(c.result["params"]))
 	case !hasBug:
@@ -191,6 +196,12 @@ func (c *claim) resolve() error {
 	params, _ := c.result["params"].(fields)
 	for name, value := range params {
 		given[name] = fmt.Sprint(value)
+	}
+	if files := tlafiles.Of(c.entry); files != nil {
+		if err := sameConstants(files, given); err != nil {
+			return err
+		}
+		given = nil // they are not parameters
 	}
 	c.entry = c.entry.Of(given)
 	values, err := c.entry.Parse(given)

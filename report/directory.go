@@ -95,6 +95,9 @@ func (d *document) save(dir string) (paths []string, err error) {
 	if err := CheckDir(dir); err != nil {
 		return nil, err
 	}
+	if err := replaceModules(dir, d.files); err != nil {
+		return nil, err
+	}
 	if err := writeFiles(dir, d.files); err != nil {
 		return nil, fmt.Errorf("writing the report to %s: %w", dir, err)
 	}
@@ -125,6 +128,9 @@ func writeFiles(dir string, files map[string][]byte) error {
 	}
 	// The evidence sorts first, so CheckDir recognizes a report whose writing failed halfway.
 	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if err := root.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+			return err
+		}
 		if err := root.WriteFile(name, files[name], 0o666); err != nil {
 			return err
 		}

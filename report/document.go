@@ -52,6 +52,7 @@ func newDocument(ctx context.Context, s Subject, result *explorer.Result) (*docu
 	} else {
 		d.result(ctx)
 	}
+	d.specification()
 	return d, d.err
 }
 

@@ -30,6 +30,7 @@ type evidence struct {
 	Digests []string        `json:"digests"` // of the states of each level
 	Result  json.RawMessage `json:"result"`  // as --json reports it, without time, memory and workers
 	Proof   *provedEvidence `json:"proof,omitempty"`
+	TLA     *tlaEvidence    `json:"tla,omitempty"` // the model itself, if it is a TLA+ module
 }
 
 // options are the flags that a result depends on.
@@ -121,6 +122,9 @@ func newEvidence(s *Subject, result *explorer.Result) (*evidence, error) {
 		Digests: []string{}, Result: b.Bytes(),
 	}
 	if e.Proof, err = s.Proof.evidence(); err != nil {
+		return nil, err
+	}
+	if e.TLA, err = tlaEvidenceOf(s.Entry); err != nil {
 		return nil, err
 	}
 	e.Options.Limited = e.Options.Limited || s.Interrupted

@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/doc"
 	"github.com/mcheck/mcheck/internal/figure"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // result composes the report of a run without a trace: the verdict, a typical run, and the proof.
@@ -55,6 +56,8 @@ func (d *document) proves() bool {
 func (d *document) generality() []doc.Block {
 	const limit = "The search covers only these constants. "
 	switch {
+	case tlafiles.Of(d.subject.Entry) != nil:
+		return []doc.Block{sentence(limit + "Nothing is claimed for other values, and proofs in the modules are not checked.")}
 	case d.subject.Entry.Proof == nil:
 		return []doc.Block{sentence(limit + "This model has no written proof, so nothing is claimed for other sizes.")}
 	case d.subject.Blind:

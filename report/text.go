@@ -5,11 +5,15 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // command returns the command line that repeats the run, without the program's name.
 func (s *Subject) command() string {
 	words := []string{s.Entry.Name}
+	if files := tlafiles.Of(s.Entry); files != nil {
+		words = moduleArguments(files)
+	}
 	for _, p := range s.Entry.Params {
 		words = append(words, p.Flag(s.Constants.Int(p.Name)))
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/internal/stored"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/proof"
 )
 
@@ -22,6 +23,9 @@ type Verifier struct {
 	Check func(context.Context, *catalog.Entry, catalog.Constants, explorer.CheckOptions) (*explorer.Result, error)
 	// Prove checks the steps of a model's written proof.
 	Prove func(context.Context, *catalog.Entry, proof.Options) (*proof.Result, error)
+	// TLA loads the TLA+ module that evidence contains: tla.Load. If it is nil, such evidence is verified only against
+	// an entry with the same name.
+	TLA func(module string, opts tlafiles.Options) (*catalog.Entry, error)
 	// Quick asks for the traces and a sample of the levels only; Seed chooses it.
 	Quick bool
 	Seed  uint64
@@ -57,11 +61,18 @@ func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	}
 	name := textAt(c.result, "model")
 	k := slices.IndexFunc(v.Entries, func(e catalog.Entry) bool { return e.Name == name })
-	if k < 0 {
+	switch {
+	case k >= 0:
+		c.entry = v.Entries[k].Stable()
+	case c.TLA != nil && v.TLA != nil:
+		if c.entry, err = c.TLA.load(v.TLA); err != nil {
+			return []Finding{first.abandon("its TLA+ module cannot be loaded: " + err.Error())}, nil
+		}
+		c.selfContained = true
+	default:
 		why := fmt.Sprintf("this program has no model %s; use the program that wrote the report", brief(name))
 		return []Finding{first.abandon(why)}, nil
 	}
-	c.entry = v.Entries[k].Stable()
 	sources, err := v.sources(c)
 	if err != nil {
 		return nil, err
@@ -100,7 +111,12 @@ func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 func (v *Verifier) sources(c *claim) (Finding, error) {
 	f := Finding{What: "sources of the model", Note: "unchanged"}
 	now, err := Sources(c.entry)
-	switch c.changed = now != c.Sources; {
+	switch c.changed = now != c.Sources && !c.selfContained; {
+	case c.selfContained && now != c.Sources:
+		f.Wrong = []string{"the files in tla.files do not have the hash in sources"}
+	case c.selfContained:
+		f.Note = "taken from the report, so check that they specify what you expect: " +
+			strings.Join(tlafiles.Of(c.entry).Names, ", ")
 	case c.changed && reworded(c.Sources, now):
 		f.Note, c.changed = "differ from an earlier release in wording only", false
 	case c.changed:

@@ -287,6 +287,11 @@ func violationOf(v *explorer.Behaviour) violationObject {
 	return out
 }
 
+// TraceObjects returns a trace in the form that it has in a result.
+func TraceObjects(trace []explorer.Step) any {
+	return violationOf(&explorer.Behaviour{Trace: trace}).Trace
+}
+
 func stepOf(s, before *explorer.Step) stepObject {
 	return stepObject{
 		Action: s.Label, Sentence: s.Sentence, Rule: s.Rule, Node: s.Node, State: s.State,

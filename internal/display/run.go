@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // Run is what there is to say about a run: its result, and the model's constants,
@@ -53,9 +54,14 @@ type Constant struct {
 	Value any
 }
 
-// Constants lists the constants of an entry in the order of its parameters.
+// Constants lists the constants of an entry in the order of its parameters, or of its TLA+ configuration.
 func Constants(e *catalog.Entry, c catalog.Constants) []Constant {
 	var out []Constant
+	if files := tlafiles.Of(e); files != nil {
+		for _, c := range files.Constants {
+			out = append(out, Constant{Name: c.Name, Value: c.Value})
+		}
+	}
 	for _, p := range e.Params {
 		out = append(out, Constant{Name: p.Name, Value: p.Value(c.Int(p.Name))})
 	}

@@ -49,6 +49,15 @@ func Trace(w io.Writer, steps []explorer.Step) error {
 	return p.Err
 }
 
+// Assumptions writes the verdict on a TLA+ module that has only assumptions to check.
+func Assumptions(w io.Writer, run Run, count int) error {
+	p := &Printer{W: w}
+	p.Hanging("HOLDS: ", "no assumption is false in "+run.Title(), len("HOLDS: "))
+	p.warnings(run.Result)
+	p.Entry("evaluated", Count(uint64(count), "assumption"))
+	return p.Err
+}
+
 // Summary writes the verdict, and what it rests on in a few lines.
 func Summary(w io.Writer, run Run) error {
 	p := &Printer{W: w}

@@ -24,7 +24,7 @@ var layers = []struct{ name, packages string }{
 	{"storage", "internal/codec internal/memory internal/hashtable internal/checkpoint internal/spool " +
 		"internal/stateset internal/parents"},
 	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine"},
-	{"language", "spec spec/* catalog invariants quorum"},
+	{"language", "spec spec/* catalog invariants quorum tla"},
 	{"models", "models models/* docs/proofs"},
 	{"search", "explorer induct history"},
 	{"analysis", "behaviour follow forecast proof simnet trace lab lab/*"},
@@ -39,6 +39,10 @@ const commandLine = "flag log log/slog os/signal github.com/spf13/*"
 
 // notInTests are dependencies that would slow down the build of a user's go test.
 const notInTests = "lab lab/* simnet go/parser github.com/yuin/goldmark"
+
+// withoutTLA are the packages that a user's program imports for a Go model. They must not depend on the TLA+ front
+// end, except for the type of its errors.
+const withoutTLA = "spec spec/* catalog checktest cli mcp explore/web report"
 
 // standalone packages are compiled into other people's programs. They use only the standard library and each other.
 const standalone = "trace simnet lab/figure2 lab/labrpc lab/locks lab/task lab/inside"
@@ -136,6 +140,14 @@ func importViolations(graph map[string]*node) (found []string) {
 			report("checktest depends on %s, which every user's test would have to compile", dep)
 		}
 	}
+	for name, p := range graph {
+		for _, dep := range p.Deps {
+			frontEnd := matches("tla internal/tla internal/tla/*", dep) && dep != "internal/tla/source"
+			if frontEnd && p.own && matches(withoutTLA, name) {
+				report("%s depends on %s, which a program without TLA+ modules must not link", name, dep)
+			}
+		}
+	}
 	slices.Sort(found)
 	return slices.Compact(found)
 }
@@ -156,6 +168,7 @@ func TestImportsRunDownwards(t *testing.T) {
 		{"trace", "spec", "only the standard library"},
 		{"models/raft", "internal/machine", "only the public API"},
 		{"checktest", "simnet", "checktest depends on simnet"},
+		{"cli", "internal/tla", "must not link"},
 	} {
 		p := graph[c.from]
 		saved := *p

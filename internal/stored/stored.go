@@ -16,6 +16,7 @@ import (
 const (
 	ResultFormat   = "mcheck result 1"
 	EvidenceFormat = "mcheck evidence 1"
+	ErrorFormat    = "mcheck error 1" // of a command on a TLA+ module that has no result
 )
 
 // Limits on JSON. Together with a limit on the file size they bound the memory that decoding takes.

@@ -1,0 +1,276 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/render"
+)
+
+// libraryVariable is the environment variable that lists directories of TLA+ modules.
+const libraryVariable = "TLA_PATH"
+
+// module is the TLA+ module that a command line names in place of a model. It is loaded only when the command runs,
+// so that --timeout and --mem apply.
+type module struct {
+	word      string // as given: the path of the module or of its configuration
+	path      string // of the module
+	entry     *catalog.Entry
+	config    *option[string]
+	libraries []string
+}
+
+// notForModules gives the reason why a command does not apply to a TLA+ module.
+var notForModules = map[string]string{
+	"sweep":  "its configuration sets the constants; use one configuration for each size, with --config",
+	"induct": "it needs the types and lemmas of a Go model",
+	"prove":  "it checks the written proof of a Go model, and proofs in a module are skipped",
+	"tlc":    "it compares a Go model with its TLA+ module; run TLC on the module itself",
+	"mirror": "it compares a Go model with its TLA+ module; name the Go model",
+}
+
+// withModule adds the module that a command line names, if any, to the models. It returns the command line with the
+// model's name in place of the path.
+func (a *app) withModule(args []string) []string {
+	at := a.moduleIndex(args)
+	if at < 0 {
+		return args
+	}
+	m := &module{word: args[at], path: args[at], config: file()}
+	if base, ok := strings.CutSuffix(m.word, tlafiles.ConfigExt); ok {
+		m.path = base + tlafiles.ModuleExt
+	} else if !strings.HasSuffix(m.word, tlafiles.ModuleExt) {
+		m.path += tlafiles.ModuleExt
+	}
+	name := strings.TrimLeft(strings.Join(strings.Fields(filepath.Base(m.path)), "_"), "-") // one word, for cobra
+	others := slices.DeleteFunc(slices.Clone(a.entries), func(e catalog.Entry) bool { return e.Name == name })
+	a.entries = append(others, catalog.Entry{Name: name, Doc: "a TLA+ module"})
+	a.module, m.entry = m, &a.entries[len(a.entries)-1]
+
+	rest := slices.Delete(slices.Clone(args), at, at+1)
+	before := slices.IndexFunc(args, isFlag) // the model precedes the flags
+	if before < 0 || before > at {
+		before = at
+	}
+	return slices.Insert(rest, before, name)
+}
+
+// moduleIndex returns the position of the word that names a module, or -1. The program's own names take precedence.
+func (a *app) moduleIndex(args []string) int {
+	if a.loadTLA == nil {
+		return -1
+	}
+	at := 0
+	for at < len(args) && a.entryNamed(args[at]) == nil &&
+		(verbNamed(args[at]) != nil || args[at] == "help" || args[at] == "list") {
+		at++
+	}
+	if at == len(args) || a.entryNamed(args[at]) != nil {
+		return -1
+	}
+	word := args[at]
+	if !isFlag(word) {
+		ext := filepath.Ext(word)
+		_, isModel := resolve(word, a.names(""))
+		isCommand := commandNamed(a.topCommands(a.program), word) != nil
+		if ext == tlafiles.ModuleExt || ext == tlafiles.ConfigExt ||
+			!isModel && !isCommand && isFile(word+tlafiles.ModuleExt) {
+			return at
+		}
+		return -1
+	}
+	for k := at + 1; k < len(args); k++ { // the flags come first, as for TLC
+		if strings.HasSuffix(args[k], tlafiles.ModuleExt) && !isFlag(args[k]) && args[k-1] != "--out" {
+			return k
+		}
+	}
+	return -1
+}
+
+// isModule reports whether e is the module that the command line names.
+func (a *app) isModule(e *catalog.Entry) bool {
+	return a.module != nil && e.Name == a.module.entry.Name
+}
+
+// selector returns the words that select a model on a command line, quoted for a shell.
+func (a *app) selector(e *catalog.Entry) string {
+	if !a.isModule(e) {
+		return quoted(e.Name)
+	}
+	words := []string{fileArgument(a.module.path)}
+	if config := a.module.configPath(); config != tlafiles.DefaultConfig(a.module.path) {
+		words = append(words, "--config", fileArgument(config))
+	}
+	for _, dir := range a.module.libraries {
+		words = append(words, "--library", fileArgument(dir))
+	}
+	return strings.Join(words, " ")
+}
+
+// configPath returns the path of the configuration. As for TLC, its extension is optional.
+func (m *module) configPath() string {
+	switch given := m.config.value; {
+	case given == "":
+		return tlafiles.DefaultConfig(m.path)
+	case !exists(given) && isFile(given+tlafiles.ConfigExt):
+		return given + tlafiles.ConfigExt
+	default:
+		return given
+	}
+}
+
+func (m *module) searchPath() []string {
+	path := slices.Concat(m.libraries, filepath.SplitList(os.Getenv(libraryVariable)))
+	return slices.DeleteFunc(path, func(dir string) bool { return dir == "" })
+}
+
+// typedArguments returns the command line with the path of the module, if it names one.
+func (a *app) typedArguments() []string {
+	args := slices.Clone(a.arguments)
+	if at := slices.IndexFunc(args, func(w string) bool { return a.module != nil && w == a.module.entry.Name }); at >= 0 {
+		args[at] = a.module.path
+	}
+	return args
+}
+
+// absoluteArguments returns a command line that names the same files in any directory and environment.
+func (m *module) absoluteArguments(args []string) (out []string) {
+	for k := 0; k < len(args); k++ {
+		switch flag, _, hasValue := strings.Cut(args[k], "="); {
+		case flag == "--config" || flag == "--library":
+			if !hasValue {
+				k++
+			}
+		case k == slices.Index(args, m.entry.Name):
+			out = append(out, absolute(m.path))
+		default:
+			out = append(out, args[k])
+		}
+	}
+	if m.config.given {
+		out = append(out, "--config", absolute(m.configPath()))
+	}
+	for _, dir := range m.searchPath() {
+		if exists(dir) {
+			out = append(out, "--library", absolute(dir))
+		}
+	}
+	return out
+}
+
+func absolute(path string) string {
+	abs, _ := filepath.Abs(path)
+	return cmp.Or(abs, path)
+}
+
+// loadsModule gives a command the flags of a module, and makes it load the module first.
+func (a *app) loadsModule(c *cobra.Command, verb string) {
+	m, f, run := a.module, c.Flags(), c.RunE
+	if why := notForModules[verb]; why != "" {
+		c.DisableFlagParsing, c.Args = true, cobra.ArbitraryArgs
+		c.RunE = func(*cobra.Command, []string) error {
+			return usagef("%s does not apply to a TLA+ module: %s", verb, why)
+		}
+		return
+	}
+	f.Var(m.config, "config", "read the configuration from `FILE` (default: the module's name with .cfg)")
+	f.StringArrayVar(&m.libraries, "library", m.libraries,
+		"also look for modules in `DIR`, before those of $"+libraryVariable+"; can be repeated")
+	for _, name := range []string{"bug", "show", "certify", "blind", "proof"} { // only Go models have these
+		if flag := f.Lookup(name); flag != nil {
+			flag.Hidden = true
+		}
+	}
+	c.RunE = func(c *cobra.Command, args []string) error {
+		guardOf(c.Context()).allow(whileBuilding) // evaluating a constant never looks at the context
+		err := a.loadModule()
+		flags := outputFlagsOf(f)
+		if err == nil {
+			guardOf(c.Context()).allow(whileWorking)
+			err = run(c, args)
+		} else if !flagValue[bool](f, "resume") { // which writes no file until its checkpoint is accepted
+			for _, file := range flags.files {
+				err = errors.Join(err, file.fail(err))
+			}
+		}
+		_, stopped := errors.AsType[*stopError](err)
+		if err != nil && !stopped && flags.json && c.Context().Err() == nil && !a.out.isUsed() {
+			return errors.Join(err, writeModuleError(a.out, m.entry.Name, err))
+		}
+		return err
+	}
+}
+
+// loadModule replaces the module's entry with the loaded one.
+func (a *app) loadModule() error {
+	m := a.module
+	if err := a.findFiles(); err != nil {
+		return &usageError{err}
+	}
+	loaded, err := a.loadTLA(m.path, tlafiles.Options{Config: m.configPath(), Libraries: m.searchPath(), Output: a.err})
+	_, unreadable := errors.AsType[*fs.PathError](err)
+	_, falseAssumption := errors.AsType[*machine.AssumptionError](err)
+	switch {
+	case unreadable || falseAssumption:
+		return err
+	case err != nil:
+		return &usageError{err}
+	}
+	*m.entry = *loaded
+	return nil
+}
+
+// checkAssumptions reports on a module whose configuration specifies no behaviours. Loading it has evaluated them.
+func (c *check) checkAssumptions(files *tlafiles.Files) error {
+	missing := files.Config + " has no SPECIFICATION, or INIT and NEXT"
+	if files.Assumptions == 0 {
+		return usagef("nothing to check: %s, and %s has no ASSUME", missing, files.Module)
+	}
+	run := render.Run{Constants: render.Constants(c.entry, catalog.Constants{}), Result: &explorer.Result{
+		Model: c.entry.Name, Verdict: explorer.Holds, Warnings: []string{"no states were explored: " + missing},
+	}}
+	return errors.Join(c.printAssumptions(run, files.Assumptions), c.junit.write(junitOf(run)))
+}
+
+// selectTemporal applies the rule that every PROPERTY of a module is checked. Only --property, --liveness=false or a
+// search that cannot report HOLDS leaves one out.
+func (c *check) selectTemporal(m *machine.Machine, opts *explorer.CheckOptions) error {
+	temporal := temporalNames(m)
+	switch {
+	case tlafiles.Of(c.entry) == nil || len(temporal) == 0 || c.properties != nil || c.liveness.value:
+	case c.liveness.given:
+		others := slices.DeleteFunc(properties(m), func(name string) bool { return slices.Contains(temporal, name) })
+		opts.Properties = append([]string{}, others...)
+	case c.dir.given:
+		return usagef("--dir cannot be used with the temporal property %s, which is checked in memory; "+
+			"add --liveness=false to check only the other properties", temporal[0])
+	}
+	return nil
+}
+
+// omitsTemporal reports whether --liveness=false has left out properties of a module.
+func (c *check) omitsTemporal(found *outcome) bool {
+	return c.liveness.given && !c.liveness.value && found.opts.Properties != nil
+}
+
+// constantsDiffer returns a note if a trace was saved with other constants than those of a module's configuration.
+func constantsDiffer(files *tlafiles.Files, saved map[string]string) string {
+	for _, c := range files.Constants {
+		if was, ok := saved[c.Name]; ok && was != c.Value {
+			return fmt.Sprintf("it was saved with %s = %s, but %s has %[1]s = %[4]s", c.Name, was, files.Config, c.Value)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,199 @@
+package report
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/tlafiles"
+)
+
+// moduleDir is the directory of a report that has copies of the TLA+ files in its evidence.
+const moduleDir = "modules"
+
+// tlaEvidence holds the modules and the configuration of a TLA+ model, so that a report can be verified elsewhere.
+type tlaEvidence struct {
+	Module string    `json:"module"`
+	Config string    `json:"config"`
+	Files  []tlaFile `json:"files"`
+}
+
+type tlaFile struct {
+	Name string `json:"name"`
+	Text string `json:"text,omitempty"`
+	// Bytes replaces Text if the file is not valid UTF-8, which a JSON string cannot hold.
+	Bytes []byte `json:"base64,omitempty"`
+}
+
+func (f *tlaFile) content() string { return f.Text + string(f.Bytes) }
+
+// tlaEvidenceOf returns the files of an entry, or nil if it is a Go model.
+func tlaEvidenceOf(e *catalog.Entry) (*tlaEvidence, error) {
+	files := tlafiles.Of(e)
+	if files == nil {
+		return nil, nil
+	}
+	out := &tlaEvidence{Module: files.Module, Config: files.Config}
+	for _, name := range files.Names {
+		content, err := fs.ReadFile(files, name)
+		switch {
+		case err != nil:
+			return nil, err
+		case utf8.Valid(content):
+			out.Files = append(out.Files, tlaFile{Name: name, Text: string(content)})
+		default:
+			out.Files = append(out.Files, tlaFile{Name: name, Bytes: content})
+		}
+	}
+	return out, nil
+}
+
+// load loads the model from the evidence alone. It reads no file.
+func (t *tlaEvidence) load(load tlafiles.Loader) (*catalog.Entry, error) {
+	texts := map[string]string{}
+	for _, f := range t.Files {
+		if _, twice := texts[f.Name]; twice {
+			return nil, fmt.Errorf("tla.files has two files named %s", brief(f.Name))
+		}
+		texts[f.Name] = f.content()
+	}
+	dir, err := tlafiles.InMemory(texts)
+	if err != nil {
+		return nil, err
+	}
+	return load(t.Module, tlafiles.Options{Config: t.Config, FS: dir})
+}
+
+// sameConstants returns an error unless a result names the constants that the configuration sets.
+func sameConstants(files *tlafiles.Files, claimed map[string]string) error {
+	configured := map[string]string{}
+	for _, c := range files.Constants {
+		configured[c.Name] = c.Value
+	}
+	if !maps.Equal(claimed, configured) {
+		return fmt.Errorf("result.params = %s, but %s has %s", brief(claimed), files.Config, brief(configured))
+	}
+	return nil
+}
+
+// moduleArguments returns the words that select a module in the directory of its report.
+func moduleArguments(files *tlafiles.Files) []string {
+	words := []string{safe.ShellWord(path.Join(moduleDir, files.Module))}
+	if files.Config != tlafiles.DefaultConfig(files.Module) {
+		words = append(words, "--config", safe.ShellWord(path.Join(moduleDir, files.Config)))
+	}
+	return words
+}
+
+// specification adds the files of a TLA+ model to the report, and its configuration to the document.
+func (d *document) specification() {
+	t, err := tlaEvidenceOf(d.subject.Entry)
+	if d.check(err); t == nil {
+		return
+	}
+	var config string
+	for _, f := range t.Files {
+		d.files[path.Join(moduleDir, f.Name)] = []byte(f.content())
+		if f.Name == t.Config {
+			config = strings.TrimSpace(strings.ReplaceAll(strings.TrimPrefix(f.content(), "\ufeff"), "\r", ""))
+		}
+	}
+	if !d.subject.Short {
+		names := strings.Join(tlafiles.Of(d.subject.Entry).Names, ", ")
+		intro := sentence("The evidence and the directory %s contain the files that were checked: %s. "+
+			"The configuration is:", moduleDir, safe.Line(names))
+		d.add("specification", "Appendix: configuration", intro, doc.Code(safe.Text(config)+"\n"))
+	}
+}
+
+// storedModules returns the TLA+ files in evidence by their paths in its report, or nil.
+func storedModules(raw []byte) map[string]string {
+	var e struct {
+		TLA *tlaEvidence `json:"tla"`
+	}
+	if json.Unmarshal(raw, &e) != nil || e.TLA == nil {
+		return nil
+	}
+	files := map[string]string{}
+	for _, f := range e.TLA.Files {
+		files[moduleDir+"/"+path.Base(f.Name)] = f.content()
+	}
+	return files
+}
+
+// readCopy returns the exact bytes of a regular file in a report.
+func readCopy(root *os.Root, name string) ([]byte, error) {
+	info, err := root.Stat(name)
+	if err != nil {
+		return nil, err
+	}
+	if !info.Mode().IsRegular() || info.Size() > maxEvidenceBytes {
+		return nil, errors.New("not a regular file of a report's size")
+	}
+	return root.ReadFile(name)
+}
+
+// replaceModules removes the copies of TLA+ files that an earlier report left in dir and that the new files do not
+// include. It returns an error if one of the new files would overwrite anything else.
+func replaceModules(dir string, files map[string][]byte) error {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return nil // there is nothing to overwrite, or writing reports the error
+	}
+	defer func() { _ = root.Close() }()
+	raw, _ := readIn(root, EvidenceFile, maxEvidenceBytes)
+	earlier := storedModules(raw)
+	isCopy := func(name string) bool {
+		content, err := readCopy(root, name)
+		was, ok := earlier[name]
+		return err == nil && (ok && was == string(content) || files[name] != nil && bytes.Equal(files[name], content))
+	}
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if _, err := root.Lstat(name); err == nil && path.Dir(name) == moduleDir && !isCopy(name) {
+			return fmt.Errorf("%s exists and is not part of an earlier report; move it or use another directory",
+				filepath.Join(dir, name))
+		}
+	}
+	for name := range earlier {
+		if files[name] == nil && isCopy(name) {
+			err = errors.Join(err, root.Remove(name))
+		}
+	}
+	return err
+}
+
+// CompareModules checks that the TLA+ files in the directory of a report, which a reader takes for what was verified,
+// are those in its evidence. It returns false if the directory has no such files.
+func CompareModules(dir string, evidence []byte) (f Finding, compared bool) {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return f, false
+	}
+	defer func() { _ = root.Close() }()
+	f = Finding{What: "files in " + moduleDir, Note: "the same as in the evidence"}
+	stored := storedModules(evidence)
+	for _, name := range slices.Sorted(maps.Keys(stored)) {
+		content, err := readCopy(root, name)
+		if errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		compared = true
+		// Git may convert line endings.
+		if err != nil || strings.ReplaceAll(string(content), "\r", "") != strings.ReplaceAll(stored[name], "\r", "") {
+			f.Wrong = append(f.Wrong, safe.Line(name)+" differs from the file in the evidence")
+		}
+	}
+	return f, compared
+}

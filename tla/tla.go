@@ -1,0 +1,106 @@
+// Package tla loads TLA+ specifications as models. It needs neither Java nor TLC.
+//
+// To check a specification in a test:
+//
+//	func TestSpec(t *testing.T) {
+//		model, err := tla.Model("TwoPhase.tla", tla.Options{})
+//		if err != nil {
+//			t.Fatal(err)
+//		}
+//		checktest.Run(t, model)
+//	}
+//
+// To let a program accept the path of a module wherever it accepts the name of a model:
+//
+//	program := cli.Program{Models: models, TLA: tla.Load}
+//
+// Only programs that import this package contain the parser and the evaluator.
+package tla
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/tla"
+	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// Options specifies where the files of a specification are. The zero value reads them from the module's directory.
+//
+//	Config    string    // path of the configuration; the default is the module's path with the extension .cfg
+//	Libraries []string  // further directories that contain modules
+//	FS        fs.FS     // holds all these paths; nil means the operating system's files
+//	Output    io.Writer // receives the output of Print and PrintT; nil discards it
+type Options = tlafiles.Options
+
+// Load reads a module, such as "specs/TwoPhase.tla", with its configuration, and evaluates its assumptions. The entry
+// has the name of the module's file, and no parameters: the configuration sets the constants.
+//
+// An error about the content of a file begins with file:line:column.
+func Load(module string, opts Options) (*catalog.Entry, error) {
+	loaded, err := load(module, opts)
+	if err != nil {
+		return nil, err
+	}
+	files := &tlafiles.Files{
+		FS: loaded.Sources(), Constants: constants(loaded.Config),
+		Assumptions: loaded.Assumptions, Behaviours: loaded.HasBehaviours(),
+	}
+	for _, f := range loaded.Files {
+		files.Names = append(files.Names, filepath.Base(f.Name))
+	}
+	files.Module, files.Config = files.Names[0], files.Names[len(files.Names)-1]
+	model := named{*loaded.Untyped()}
+	model.Name = files.Module
+	return &catalog.Entry{
+		Name: model.Name, Doc: "a TLA+ module with the configuration " + files.Config, Sources: files,
+		New: func(catalog.Constants) (spec.Checkable, error) {
+			if !files.Behaviours {
+				return nil, fmt.Errorf("%s has no SPECIFICATION, or INIT and NEXT, so there are no states", files.Config)
+			}
+			return &model, nil
+		},
+	}, nil
+}
+
+// Model is like [Load], but returns the model itself, as packages checktest and explorer take it.
+func Model(module string, opts Options) (spec.Checkable, error) {
+	entry, err := Load(module, opts)
+	if err != nil {
+		return nil, err
+	}
+	return entry.New(catalog.Constants{})
+}
+
+func load(module string, opts Options) (*tla.Module, error) {
+	with := tla.Options{Config: opts.Config, Path: opts.Libraries}
+	if opts.FS != nil {
+		return tla.Load(opts.FS, module, with)
+	}
+	return tla.LoadFile(module, with)
+}
+
+// named is a model under the name of its file, which cannot be mistaken for that of a Go model.
+type named struct{ machine.Model }
+
+// Untyped implements spec.Checkable.
+func (n *named) Untyped() *machine.Model { return &n.Model }
+
+// constants lists the values that a configuration gives to constants. It leaves out overrides, and constants that only
+// stand for themselves, as in None = None.
+func constants(c *config.Config) (list []tlafiles.Constant) {
+	for _, b := range c.Constants {
+		if b.Value == nil || len(b.Args) > 0 || b.Module.Text != "" {
+			continue
+		}
+		if text := strings.Join(strings.Fields(b.Value.Pos().Text()), " "); text != b.Name.Text {
+			list = append(list, tlafiles.Constant{Name: b.Name.Text, Value: text})
+		}
+	}
+	return list
+}
