@@ -193,7 +193,7 @@ func (f *ownSteps) query() *live.Query {
 		for _, e := range edges {
 			b.Step(e.to, graph.Class(live.Class{Events: []uint32{e.event}}))
 		}
-		b.State(uint32(n), atoms)
+		b.State(uint32(n), ltl.Letter{First: atoms})
 	}
 	b.End()
 	q := &live.Query{Graph: graph, Stop: f.ctx.Err}

@@ -53,8 +53,9 @@ func MinimalFairness(ctx context.Context, model spec.Checkable, property string,
 	if err != nil {
 		return nil, err
 	}
+	index := slices.IndexFunc(m.Properties, func(p machine.PropertyInfo) bool { return p.Kind.Temporal() })
 	switch {
-	case !m.Properties[0].Kind.Temporal():
+	case index < 0:
 		return nil, fmt.Errorf("explorer: property %s is not temporal, so fairness does not affect it", property)
 	case len(m.Fairness) > maxConjuncts:
 		return nil, fmt.Errorf("explorer: model %s has %d fairness conditions; the maximum is %d",
@@ -68,7 +69,7 @@ func MinimalFairness(ctx context.Context, model spec.Checkable, property string,
 	s, err := searchStates(ctx, m, opts, plan{}, func(s *search, ctx context.Context) {
 		s.decideTemporal(ctx)
 		if len(s.answers) > 0 && s.answers[0].verdict == Holds {
-			failed = (&weakening{temporal: s.temporal, property: &m.Properties[0]}).minimal(needs)
+			failed = (&weakening{temporal: s.temporal, property: &m.Properties[index]}).minimal(needs)
 		}
 	})
 	if err != nil {

@@ -170,6 +170,9 @@ func (s *search) idle(r *Result) string {
 
 // unfair tells of a temporal property that is violated where no process has to do anything.
 func (s *search) unfair(r *Result) string {
+	if s.machine.Assumed() != nil {
+		return ""
+	}
 	if len(s.machine.Fairness) > 0 || !slices.ContainsFunc(r.Violations, func(v *Behaviour) bool { return v.Kind == Liveness }) {
 		return ""
 	}

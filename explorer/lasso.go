@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/live"
+	"github.com/mcheck/mcheck/internal/ltl"
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
@@ -36,7 +37,7 @@ func (f *follower) Successor(step machine.Instance, fp uint64) {
 func (f *follower) met(step machine.Instance) (met uint64) {
 	events := f.search.recording.events.list
 	for k := range min(64, len(f.conditions)) {
-		if f.wanted>>k&1 == 0 {
+		if f.wanted>>k&1 == 0 || f.conditions[k].Taken != nil {
 			continue
 		}
 		e := events[f.conditions[k].Event]
@@ -136,7 +137,10 @@ var fulfilments = map[live.Fulfilment]Fulfilment{live.Taken: Taken, live.Disable
 // wrong says in what way a behaviour violates a temporal property.
 func wrong(m *machine.Machine, p *machine.PropertyInfo, q *live.Query, l *live.Lasso) string {
 	letters := q.Letters(l)
-	is := func(atom, k int) bool { return letters[k]>>atom&1 != 0 }
+	is := func(atom, k int) bool { return letters[k].Has(atom) }
+	if m.Specification() != nil {
+		return wrongConjunct(p.Formula, letters, l.Loop)
+	}
 	switch p.Kind {
 	case machine.KindEventually:
 		return p.Name + " is never true"
@@ -169,9 +173,9 @@ func wrong(m *machine.Machine, p *machine.PropertyInfo, q *live.Query, l *live.L
 
 // firstFrom returns the first position from which on the atom, which is false on
 // the loop, stays false.
-func firstFrom(letters []uint64, atom, loop int) int {
+func firstFrom(letters []ltl.Letter, atom, loop int) int {
 	k := loop
-	for k > 0 && letters[k-1]>>atom&1 == 0 {
+	for k > 0 && !letters[k-1].Has(atom) {
 		k--
 	}
 	return k

@@ -18,8 +18,9 @@ type temporal struct {
 	search     *search
 	graph      *live.Graph
 	conditions []condition
-	truncated  bool // something that fairness demands was cut off
-	counts     [ltl.MaxAtoms]uint64
+	truncated  bool       // something that fairness demands was cut off
+	ever       ltl.Letter // the atoms that are true in some state
+	inhabited  bool       // a fair behaviour is known to exist
 	stop       func() error
 }
 
@@ -74,7 +75,7 @@ func (s *search) decideTemporal(ctx context.Context) {
 // process together. So a violation is real, whichever names belong together.
 func (s *search) newTemporal(ctx context.Context, open bool) *temporal {
 	g := s.recording.graph
-	t := &temporal{search: s, graph: g, truncated: g.Truncated(), counts: g.Count()}
+	t := &temporal{search: s, graph: g, truncated: g.Truncated(), ever: g.Ever()}
 	t.stop = func() error {
 		if reason := s.cut(ctx); reason != "" {
 			return errors.New(reason)
@@ -95,12 +96,21 @@ func (s *search) newTemporal(ctx context.Context, open bool) *temporal {
 		a, b := t.conditions[i], t.conditions[j]
 		return cmp.Or(cmp.Compare(a.conjunct, b.conjunct), cmp.Compare(a.name, b.name)) < 0
 	})
+	for k, f := range s.machine.Fairness {
+		for _, i := range s.machine.Instances(k) {
+			if i.Enabled.Of(t.ever) {
+				c := live.Condition{Strong: f.Strong, Enabled: i.Enabled, Taken: i.Taken}
+				t.conditions = append(t.conditions, condition{Condition: c, conjunct: k, name: i.Name})
+			}
+		}
+	}
 	return t
 }
 
 // query asks for a behaviour that violates the formula and meets the conditions.
 func (t *temporal) query(f *ltl.Formula, conditions []condition, cutEnables bool) *live.Query {
 	q := &live.Query{Graph: t.graph, Formula: f, CutEnables: cutEnables, Stop: t.stop}
+	q.Assumed, q.Split = t.search.machine.Assumed(), t.search.machine.Specification() != nil
 	for _, c := range conditions {
 		q.Fair = append(q.Fair, c.Condition)
 	}
@@ -123,8 +133,14 @@ func (t *temporal) decide(f *ltl.Formula) answer {
 	if err != nil {
 		return answer{verdict: Incomplete, why: err.Error()}
 	}
+	if why := t.distorted(f, lasso != nil); why != "" {
+		return answer{verdict: Incomplete, why: why}
+	}
 	if lasso != nil {
 		return answer{verdict: Violated, lasso: lasso}
+	}
+	if t.search.machine.Specification() != nil {
+		return t.holdsOfModule(f)
 	}
 	if !t.truncated {
 		return t.holds(f)
@@ -217,16 +233,20 @@ func (s *search) reportTemporal(r *Result) error {
 
 // worth says what to make of a property that holds.
 func (t *temporal) worth(p *machine.PropertyInfo) string {
-	if p.Kind == machine.KindLeadsTo {
+	if p.Kind == machine.KindLeadsTo && t.search.machine.Specification() == nil {
 		premise := p.Formula.R.L.L.Atom
-		if t.ofStates(premise) && t.counts[premise] == 0 {
+		if t.ofStates(premise) && !t.ever.Has(premise) {
 			return "vacuous: " + t.search.machine.Atoms[premise].Name + " is false in every reachable state"
 		}
 	}
-	if t.cutSteps() > 0 {
+	switch {
+	case t.cutSteps() == 0:
+		return ""
+	case t.search.machine.Specification() != nil:
+		return fmt.Sprintf("only for behaviours that stay within the constraints (steps excluded: %d)", t.cutSteps())
+	default:
 		return fmt.Sprintf("only for behaviours within the bounds (steps excluded by a bound: %d)", t.cutSteps())
 	}
-	return ""
 }
 
 // cutSteps counts the steps that bounds and constraints cut off.

@@ -25,7 +25,7 @@ func (k *checker) chooseProperties() error {
 	var names []string
 	for i := range m.Properties {
 		p := &m.Properties[i]
-		named := slices.Contains(k.opts.Properties, p.Name)
+		named := slices.Contains(k.opts.Properties, p.Name) || p.PartOf != "" && slices.Contains(k.opts.Properties, p.PartOf)
 		switch {
 		case p.Kind.Temporal() && !named && !k.opts.Liveness:
 			status := statusOf(m, p)

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/mcheck/mcheck/internal/live"
+	"github.com/mcheck/mcheck/internal/ltl"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/stateset"
 )
@@ -23,8 +24,8 @@ type recording struct {
 // rawBlock holds the steps from the states of a block.
 type rawBlock struct {
 	steps []rawStep
-	ends  []int    // by state: where its steps end
-	atoms []uint64 // by state
+	ends  []int        // by state: where its steps end
+	atoms []ltl.Letter // by state
 }
 
 // rawStep is a step on its way into the graph. A fingerprint of 0 stands for a
@@ -41,6 +42,10 @@ type event struct {
 	conjunct int
 	value    uint32
 }
+
+// These events record that a view has made the graph inexact: a step that an atom is true of looks like stuttering,
+// or two steps that atoms distinguish look like one. No step has them.
+var hiddenStep, mergedSteps = event{conjunct: -1}, event{conjunct: -2}
 
 // events numbers the events that have been seen.
 type events struct {
@@ -70,7 +75,7 @@ func newRecording(m *machine.Machine, p plan) *recording {
 	r := &recording{graph: live.NewGraph(), events: events{ids: map[event]uint32{}}}
 	for k, a := range m.Atoms {
 		if a.Action != machine.NoAction || a.Step {
-			r.graph.StepAtoms |= 1 << k
+			r.graph.StepAtoms = r.graph.StepAtoms.With(k)
 		}
 	}
 	return r
@@ -82,7 +87,7 @@ func newRecording(m *machine.Machine, p plan) *recording {
 type observation struct {
 	action         int
 	value, process uint32
-	truth          uint64
+	truth          ltl.Letter
 }
 
 // recorder notes the steps that a worker finds.
@@ -100,12 +105,13 @@ type recorder struct {
 	// observed holds the classes that depend on processes, or on predicates on steps.
 	observed map[observation]uint32
 	observes bool // there are predicates on steps
+	viewed   bool // different states may have the same fingerprint
 	touch    uint64
 }
 
 // actionClass tells what a step of an action is a step of.
 type actionClass struct {
-	atoms uint64
+	atoms ltl.Letter
 	fair  []int // the conjuncts of fairness
 	// each is one of them that is about single instances, process one about processes, if
 	// there are such.
@@ -113,7 +119,7 @@ type actionClass struct {
 }
 
 // matters reports whether some fairness or temporal property is about the action.
-func (a *actionClass) matters() bool { return a.atoms != 0 || a.fair != nil }
+func (a *actionClass) matters() bool { return a.atoms != ltl.Letter{} || a.fair != nil }
 
 func newRecorder(w *worker) *recorder {
 	m := w.search.machine
@@ -122,11 +128,12 @@ func newRecorder(w *worker) *recorder {
 		plain: make([]uint32, len(m.Actions)), classes: make([][]uint32, len(m.Actions)), observed: map[observation]uint32{},
 		observes: slices.ContainsFunc(m.Atoms, func(a machine.AtomInfo) bool { return a.Step }),
 	}
+	r.viewed = m.View != ""
 	for a := range r.actions {
 		c := &r.actions[a]
 		for k, atom := range m.Atoms {
 			if atom.Action == a {
-				c.atoms |= 1 << k
+				c.atoms = c.atoms.With(k)
 			}
 		}
 		for k := range m.Fairness {
@@ -162,6 +169,12 @@ func (r *recorder) open() {
 // step between the two states is one of both actions.
 func (r *recorder) close() {
 	allowed := r.raw.steps[r.first:]
+	for k := 0; r.viewed && k < len(allowed); k++ {
+		s := allowed[k]
+		if slices.ContainsFunc(allowed[:k], func(a rawStep) bool { return a.fp == s.fp && a.class != s.class }) {
+			r.worker.search.recording.events.number(mergedSteps)
+		}
+	}
 	for _, s := range r.refused {
 		if k := slices.IndexFunc(allowed, func(a rawStep) bool { return a.fp == s.fp && a.fp != 0 }); k >= 0 {
 			s.index = allowed[k].index
@@ -186,7 +199,7 @@ func (r *recorder) class(step machine.Instance) uint32 {
 	}
 	switch c := &r.actions[a]; {
 	case c.process != nil:
-		return r.classOf(step, 0)
+		return r.classOf(step, ltl.Letter{})
 	case c.each == nil:
 		r.plain[a] = r.newClass(observation{action: a})
 		return r.plain[a]
@@ -204,14 +217,14 @@ func (r *recorder) class(step machine.Instance) uint32 {
 
 // observe returns the class of a step that changes the state to the current one.
 func (r *recorder) observe(step machine.Instance) uint32 {
-	if truth := r.worker.StepAtoms(r.worker.strictly); truth != 0 {
+	if truth := r.worker.StepAtoms(r.worker.strictly); truth != (ltl.Letter{}) {
 		return r.classOf(step, truth)
 	}
 	return r.class(step)
 }
 
 // classOf returns the class of a step. truth has the predicates on steps that are true of it.
-func (r *recorder) classOf(step machine.Instance, truth uint64) uint32 {
+func (r *recorder) classOf(step machine.Instance, truth ltl.Letter) uint32 {
 	o := observation{action: step.Action(), truth: truth}
 	if a := &r.actions[o.action]; a.each != nil {
 		o.value = r.worker.Value(a.each, step)
@@ -229,7 +242,8 @@ func (r *recorder) classOf(step machine.Instance, truth uint64) uint32 {
 
 func (r *recorder) newClass(o observation) uint32 {
 	a := &r.actions[o.action]
-	c := live.Class{Atoms: a.atoms | o.truth}
+	atoms := a.atoms.Union(o.truth)
+	c := live.Class{Atoms: atoms.First, More: atoms.More}
 	for _, k := range a.fair {
 		e := event{conjunct: k}
 		switch f := &r.worker.search.machine.Fairness[k]; {
@@ -250,6 +264,9 @@ func (r *recorder) Successor(step machine.Instance, fp uint64) {
 	index, stays := r.sentAt(fp)
 	switch {
 	case stays:
+		if r.viewed && r.observes && r.worker.Moves() && r.observe(step) != 0 {
+			r.worker.search.recording.events.number(hiddenStep)
+		}
 	case r.observes:
 		r.raw.steps = append(r.raw.steps, rawStep{fp, r.observe(step), index})
 	default:

@@ -3,6 +3,8 @@ package live
 import (
 	"encoding/binary"
 	"slices"
+
+	"github.com/mcheck/mcheck/internal/ltl"
 )
 
 // Builder writes records of states into a graph. Each goroutine has its own.
@@ -43,7 +45,7 @@ func (b *Builder) Cut(class uint32) { b.cut = b.union(b.cut, class) }
 // State completes the record of the state at hand, whose number and atoms are
 // given. It drops steps from the state to itself, which are stuttering steps, and
 // joins steps to the same state into one step of both classes.
-func (b *Builder) State(number uint32, atoms uint64) {
+func (b *Builder) State(number uint32, atoms ltl.Letter) {
 	slices.Sort(b.steps)
 	kept := b.steps[:0]
 	for _, s := range b.steps {
@@ -56,7 +58,7 @@ func (b *Builder) State(number uint32, atoms uint64) {
 		}
 	}
 	b.g.at.set(number, uint64(b.number)<<32|uint64(len(b.chunk)))
-	b.g.kind.set(number, b.kind(Kind{atoms, b.cut}))
+	b.g.kind.set(number, b.kind(Kind{atoms.First, b.cut, atoms.More}))
 	b.chunk = binary.AppendUvarint(b.chunk, uint64(len(kept)))
 	for _, s := range kept {
 		b.chunk = binary.LittleEndian.AppendUint32(b.chunk, s.to())

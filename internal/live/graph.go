@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"slices"
 	"sync"
+
+	"github.com/mcheck/mcheck/internal/ltl"
 )
 
 // Graph is a state graph in compact form: 12 bytes a state and two more of
@@ -12,7 +14,7 @@ type Graph struct {
 	// Initial lists the initial states.
 	Initial []uint32
 	// StepAtoms are those atoms that speak of steps.
-	StepAtoms uint64
+	StepAtoms ltl.Letter
 
 	at     segments[uint64] // by state: the chunk that holds its record, and where
 	kind   segments[uint32] // by state: an index of kinds
@@ -32,15 +34,24 @@ type Graph struct {
 type Class struct {
 	Atoms  uint64   // of the formulas, among Graph.StepAtoms
 	Events []uint32 // that fairness is about, sorted
+	More   string   // the atoms from 64 on, as in ltl.Letter
 }
+
+func (c *Class) letter() ltl.Letter { return ltl.Letter{First: c.Atoms, More: c.More} }
 
 // Kind is what a graph stores once for all states that have it in common.
 type Kind struct {
 	Atoms uint64
 	// Cut is the class of all steps that exist in the model but not in the graph,
 	// because a bound or a constraint cut them off.
-	Cut uint32
+	Cut  uint32
+	More string // the atoms from 64 on, as in ltl.Letter
 }
+
+func (k *Kind) letter() ltl.Letter { return ltl.Letter{First: k.Atoms, More: k.More} }
+
+// letter returns the atoms that are true in a state.
+func (g *Graph) letter(s uint32) ltl.Letter { return g.kinds[g.kind.get(s)].letter() }
 
 // NewGraph returns a graph without states.
 func NewGraph() *Graph {
@@ -54,8 +65,9 @@ const maxClasses = 1 << 24
 
 // Class returns the number of a class. It may be called concurrently.
 func (g *Graph) Class(c Class) uint32 {
-	key := make([]byte, 8, 8+4*len(c.Events))
+	key := make([]byte, 8, 12+len(c.More)+4*len(c.Events))
 	binary.LittleEndian.PutUint64(key, c.Atoms)
+	key = append(binary.AppendUvarint(key, uint64(len(c.More))), c.More...)
 	for _, e := range c.Events {
 		key = binary.LittleEndian.AppendUint32(key, e)
 	}
@@ -67,7 +79,7 @@ func (g *Graph) Class(c Class) uint32 {
 			panic("live: more than 2^24 distinct sets of fair actions")
 		}
 		g.classID[string(key)] = id
-		g.classes = append(g.classes, Class{c.Atoms, slices.Clone(c.Events)})
+		g.classes = append(g.classes, Class{c.Atoms, slices.Clone(c.Events), c.More})
 	}
 	return id
 }
@@ -79,7 +91,8 @@ func (g *Graph) union(a, b uint32) uint32 {
 	g.mu.Unlock()
 	events := slices.Concat(x.Events, y.Events)
 	slices.Sort(events)
-	return g.Class(Class{x.Atoms | y.Atoms, slices.Compact(events)})
+	atoms := x.letter().Union(y.letter())
+	return g.Class(Class{atoms.First, slices.Compact(events), atoms.More})
 }
 
 func (g *Graph) kindOf(k Kind) uint32 {
@@ -118,18 +131,12 @@ func (g *Graph) Size() (steps, stateBytes, stepBytes uint64) {
 	return g.steps, stateBytes - stepBytes + uint64(g.n)*(8+4), stepBytes
 }
 
-// Count returns the number of states in which each atom is true.
-func (g *Graph) Count() (counts [64]uint64) {
-	byKind := make([]uint64, len(g.kinds))
-	for s := range uint32(g.n) {
-		byKind[g.kind.get(s)]++
+// Ever returns the atoms that are true in some state.
+func (g *Graph) Ever() (atoms ltl.Letter) {
+	for k := range g.kinds {
+		atoms = atoms.Union(g.kinds[k].letter())
 	}
-	for k, n := range byKind {
-		for a := range counts {
-			counts[a] += n * (g.kinds[k].Atoms >> a & 1)
-		}
-	}
-	return counts
+	return atoms
 }
 
 // Truncated reports whether steps were cut off.

@@ -18,6 +18,8 @@ type plain struct {
 	formula *ltl.Formula
 	fair    []Condition
 	cuts    bool // enable
+	split   bool
+	assumed *ltl.Formula
 }
 
 type plainStep struct {
@@ -30,23 +32,23 @@ const stepAtom = 2 // atoms 0 and 1 are of states, this one is of steps
 
 func (p *plain) query() *Query {
 	g := NewGraph()
-	g.Initial, g.StepAtoms = p.initial, 1<<stepAtom
+	g.Initial, g.StepAtoms = p.initial, ltl.Letter{First: 1 << stepAtom}
 	g.Grow(len(p.atoms), 1)
 	b := NewBuilder(g)
 	b.Begin(0)
 	for s := range uint32(len(p.atoms)) {
 		for _, step := range p.steps {
 			if step.from == s {
-				b.Step(step.to, g.Class(Class{step.atoms, step.events}))
+				b.Step(step.to, g.Class(Class{Atoms: step.atoms, Events: step.events}))
 			}
 		}
 		if len(p.cut[s]) > 0 {
 			b.Cut(g.Class(Class{Events: p.cut[s]}))
 		}
-		b.State(s, p.atoms[s])
+		b.State(s, ltl.Letter{First: p.atoms[s]})
 	}
 	b.End()
-	return &Query{Graph: g, Formula: p.formula, Fair: p.fair, CutEnables: p.cuts}
+	return &Query{Graph: g, Formula: p.formula, Fair: p.fair, CutEnables: p.cuts, Split: p.split, Assumed: p.assumed}
 }
 
 // between returns what the step from s to t is a step of: of all there are.
@@ -80,27 +82,30 @@ func (p *plain) bad(states []uint32, loop int) bool {
 		}
 		return states[k+1]
 	}
-	var word []uint64
+	var word []ltl.Letter
 	for k, s := range states {
 		atoms, _, ok := p.between(s, next(k))
 		if !ok {
 			return false
 		}
-		word = append(word, p.atoms[s]|atoms)
+		word = append(word, ltl.Letter{First: p.atoms[s] | atoms})
 	}
 	for _, c := range p.fair {
 		taken, always, once := false, true, false
 		for k := loop; k < len(states); k++ {
 			_, events, _ := p.between(states[k], next(k))
-			taken = taken || slices.Contains(events, c.Event)
-			on := p.enabled(states[k], c.Event)
+			on, now := p.enabled(states[k], c.Event), slices.Contains(events, c.Event)
+			if c.Enabled != nil {
+				on, now = c.Enabled.Of(word[k]), c.Taken.Of(word[k])
+			}
+			taken = taken || now
 			always, once = always && on, once || on
 		}
 		if !taken && (c.Strong && once || !c.Strong && always) {
 			return false
 		}
 	}
-	return !p.formula.Holds(word, loop)
+	return !p.formula.Holds(word, loop) && (p.assumed == nil || p.assumed.Holds(word, loop))
 }
 
 // shortest tries all lassos of at most max states, and returns the length of the
@@ -153,7 +158,7 @@ func randomPlain(r *rand.Rand) *plain {
 	}
 	for e := range uint32(3) {
 		if r.IntN(2) == 0 {
-			p.fair = append(p.fair, Condition{e, r.IntN(2) == 0})
+			p.fair = append(p.fair, Condition{Event: e, Strong: r.IntN(2) == 0})
 		}
 	}
 	p.formula = randomFormula(r, 1+r.IntN(6))
@@ -215,6 +220,31 @@ func TestAgainstOracle(t *testing.T) {
 	t.Log(outcomes)
 	if outcomes["violated false"] < 1000 || outcomes["violated true, shortest"] < 10*outcomes["violated true"] {
 		t.Errorf("%v: the test says little, or lassos are long", outcomes)
+	}
+}
+
+// Split queries, with assumptions and with conditions that are given by predicates.
+func TestSplitAgainstOracle(t *testing.T) {
+	outcomes := map[string]int{}
+	r := rand.New(rand.NewPCG(9, 10))
+	for range 4000 {
+		p := randomPlain(r)
+		p.split = true
+		enabled, taken := ltl.Prop(r.IntN(2)), ltl.Prop(stepAtom)
+		switch r.IntN(5) {
+		case 0:
+			p.assumed = randomFormula(r, 3)
+		case 1:
+			p.assumed = ltl.Either(ltl.Diamond(ltl.Box(enabled)), ltl.Box(ltl.Diamond(taken)))
+		case 2, 3:
+			p.fair = append(p.fair, Condition{Strong: r.IntN(2) == 0, Enabled: enabled, Taken: taken})
+		}
+		if outcomes[againstOracle(t, p)]++; t.Failed() {
+			return
+		}
+	}
+	if outcomes["violated false"] < 1000 || outcomes["violated true, shortest"] < 1000 {
+		t.Errorf("%v: the test says little", outcomes)
 	}
 }
 

@@ -10,76 +10,31 @@ import (
 // state of the automaton that is about to read the letter of the former.
 type product struct {
 	*Query
+	*fairness
 	auto  *ltl.Automaton
-	words int      // of a set of conditions
-	weak  set      // the conditions of weak fairness
-	sets  []uint64 // by class: the conditions whose events a step is of
-	live  []bool   // by class: whether there are any
-	ticks int
+	steps uint64 // the automaton's atoms that are about steps
+	// The automaton's atoms that are true, by kind of state and by class of step.
+	ofKind, ofClass []uint64
 }
 
-func (q *Query) newProduct(auto *ltl.Automaton) *product {
+func (q *Query) newProduct(auto *ltl.Automaton, c *ltl.Case, f *fairness) *product {
 	g := q.Graph
-	p := &product{Query: q, auto: auto, words: (len(q.Fair) + 63) / 64, live: make([]bool, len(g.classes))}
-	p.weak = p.newSet()
-	of := map[uint32][]int{}
-	for k, c := range q.Fair {
-		of[c.Event] = append(of[c.Event], k)
-		if !c.Strong {
-			p.weak[k/64] |= 1 << (k % 64)
-		}
+	p := &product{
+		Query: q, fairness: f, auto: auto, steps: c.Steps,
+		ofKind: make([]uint64, len(g.kinds)), ofClass: make([]uint64, len(g.classes)),
 	}
-	p.sets = make([]uint64, p.words*len(g.classes))
-	for c := range g.classes {
-		for _, e := range g.classes[c].Events {
-			for _, k := range of[e] {
-				p.of(uint32(c))[k/64] |= 1 << (k % 64)
-				p.live[c] = true
+	for a, atom := range c.Atoms {
+		truth, letter := p.ofKind, func(k int) ltl.Letter { return g.kinds[k].letter() }
+		if c.Steps>>a&1 != 0 {
+			truth, letter = p.ofClass, func(k int) ltl.Letter { return g.classes[k].letter() }
+		}
+		for k := range truth {
+			if atom.Of(letter(k)) {
+				truth[k] |= 1 << a
 			}
 		}
 	}
 	return p
-}
-
-func (p *product) newSet() set { return make(set, p.words) }
-
-// of returns the conditions whose events a step of the class is of.
-func (p *product) of(class uint32) set {
-	return p.sets[int(class)*p.words : int(class+1)*p.words]
-}
-
-// cut returns the class of the steps of s that were cut off.
-func (p *product) cut(s uint32) uint32 {
-	if !p.CutEnables {
-		return 0
-	}
-	return p.Graph.kinds[p.Graph.kind.get(s)].Cut
-}
-
-// enabledIn sets into to the conditions whose events are possible in s.
-func (p *product) enabledIn(s uint32, into set) {
-	clear(into)
-	into.add(p.of(p.cut(s)))
-	steps := p.Graph.out(s)
-	for k := range len(steps) / stepSize {
-		if _, class := stepAt(steps, k); p.live[class] {
-			into.add(p.of(class))
-		}
-	}
-}
-
-// idle reports that no event of a condition is possible in s.
-func (p *product) idle(s uint32) bool {
-	if p.live[p.cut(s)] {
-		return false
-	}
-	steps := p.Graph.out(s)
-	for k := range len(steps) / stepSize {
-		if _, class := stepAt(steps, k); p.live[class] {
-			return false
-		}
-	}
-	return true
 }
 
 // tick lets the search be stopped.
@@ -103,15 +58,20 @@ func (m *move) takes(step uint64) bool { return step&m.pos == m.pos && step&m.ne
 // moves returns the automaton's transitions between the given states, by kind of
 // state and then by origin, as positions in states.
 func (p *product) moves(states []int) [][]move {
-	g := p.Graph
-	out := make([][]move, len(g.kinds)*len(states))
-	for k, kind := range g.kinds {
+	out := make([][]move, len(p.ofKind)*len(states))
+	first := map[uint64]int{} // the first kind with a letter
+	for k, letter := range p.ofKind {
+		row := out[k*len(states):][:len(states)]
+		if like, known := first[letter]; known {
+			copy(row, out[like*len(states):])
+			continue
+		}
+		first[letter] = k
 		for local, q := range states {
 			for _, e := range p.auto.States[q] {
 				to := slices.Index(states, e.To)
-				if state := (ltl.Edge{Pos: e.Pos &^ g.StepAtoms, Neg: e.Neg &^ g.StepAtoms}); to >= 0 && state.Reads(kind.Atoms) {
-					at := k*len(states) + local
-					out[at] = append(out[at], move{to, e.Pos & g.StepAtoms, e.Neg & g.StepAtoms, e.Marks})
+				if state := (ltl.Edge{Pos: e.Pos &^ p.steps, Neg: e.Neg &^ p.steps}); to >= 0 && state.Reads(letter) {
+					row[local] = append(row[local], move{to, e.Pos & p.steps, e.Neg & p.steps, e.Marks})
 				}
 			}
 		}
@@ -149,7 +109,7 @@ func (w *walker) next(v uint32, moves []move, steps []byte, pos int) (t transiti
 		if pos >= n {
 			to, class = stepAt(steps, pos/n-1)
 		}
-		if m.pos|m.neg == 0 || m.takes(w.Graph.classes[class].Atoms) {
+		if m.pos|m.neg == 0 || m.takes(w.ofClass[class]) {
 			return transition{w.node(to, m.to), class, m.marks}, pos + 1, true
 		}
 	}

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -13,6 +14,9 @@ import (
 type Condition struct {
 	Event  uint32
 	Strong bool
+	// Enabled and Taken, if they are set, replace the event. They have no temporal operators, and are about the
+	// atoms of states and of steps. The graph need not have a step that meets the condition where it is enabled.
+	Enabled, Taken *ltl.Formula
 }
 
 // Query asks for a fair behaviour of the graph that violates a formula.
@@ -20,10 +24,18 @@ type Query struct {
 	Graph   *Graph
 	Formula *ltl.Formula
 	Fair    []Condition
+	// Assumed, if set, must be true of the behaviour, too.
+	Assumed *ltl.Formula
+	// Split says to search for each way to violate the formula separately, as is done anyway for large formulas.
+	Split bool
+	// Any says that the behaviour need not be short.
+	Any bool
 	// CutEnables says that a step that was cut off makes its events possible.
 	CutEnables bool
 	// Stop, if set, is called from time to time; its error ends the search.
 	Stop func() error
+
+	ticks int
 }
 
 // Lasso is a behaviour: states, of which those from Loop on are repeated for ever.
@@ -39,15 +51,68 @@ var errTooLarge = errors.New("the product of the state graph and the automaton h
 
 // Find returns a fair behaviour that violates the formula, or nil if there is
 // none. It is a shortest one, unless it takes much effort to find that.
-func (q *Query) Find() (*Lasso, error) {
-	auto, err := ltl.Translate(ltl.Negate(q.Formula))
+func (q *Query) Find() (best *Lasso, failed error) {
+	cases, room := q.cases(), 0
+	for _, c := range cases {
+		room = max(room, len(c.Fair))
+	}
+	fair, found := q.newFairness(room), 0
+	for k := range cases {
+		l, err := q.find(&cases[k], fair)
+		if err != nil {
+			failed = cmp.Or(failed, err)
+			if q.Stop != nil && q.Stop() != nil {
+				break
+			}
+			continue
+		}
+		if l == nil {
+			continue
+		}
+		if best == nil || len(l.States) < len(best.States) {
+			best = l
+		}
+		if found++; found == fewCases || q.Any {
+			break
+		}
+	}
+	if best == nil {
+		return nil, failed
+	}
+	return best, nil
+}
+
+// fewCases is the number of violated cases among which the shortest behaviour is chosen.
+const fewCases = 8
+
+// cases returns the ways to violate the formula.
+func (q *Query) cases() []ltl.Case {
+	violated := ltl.Negate(q.Formula)
+	if q.Assumed != nil {
+		violated = ltl.Both(q.Assumed, violated)
+	}
+	if !q.Split {
+		if whole, fits := ltl.Whole(violated, q.Graph.StepAtoms); fits {
+			return []ltl.Case{whole}
+		}
+	}
+	return ltl.Cases(violated, q.Graph.StepAtoms)
+}
+
+// find returns a fair behaviour of one case, or nil.
+func (q *Query) find(c *ltl.Case, fair *fairness) (*Lasso, error) {
+	auto, err := ltl.Translate(c.Rest)
 	if err != nil {
 		return nil, err
 	}
 	if uint64(q.Graph.n)*uint64(len(auto.States)) >= done {
 		return nil, errTooLarge
 	}
-	p := q.newProduct(auto)
+	var more []Condition
+	for _, f := range c.Fair {
+		more = append(more, Condition{Strong: f.Strong, Enabled: f.Enabled, Taken: f.Taken})
+	}
+	p := q.newProduct(auto, c, fair.with(more))
 	var regions []*region
 	for _, c := range auto.Components() {
 		r := p.newRegion(c)
@@ -65,9 +130,11 @@ func (q *Query) Find() (*Lasso, error) {
 	if l == nil || err != nil {
 		return nil, err
 	}
-	q.dropStutter(l)
-	if l, err = p.shortest(l, regions); err != nil {
-		return nil, err
+	if !q.Any {
+		q.dropStutter(l)
+		if l, err = p.shortest(l, regions); err != nil {
+			return nil, err
+		}
 	}
 	return l, q.verify(l)
 }
@@ -81,6 +148,8 @@ func (q *Query) verify(l *Lasso) error {
 		return fmt.Errorf("live: %v has a step that is not in the graph", l.States)
 	case q.Formula.Holds(word, l.Loop):
 		return fmt.Errorf("live: the formula is true of %v, loop at %d", l.States, l.Loop)
+	case q.Assumed != nil && !q.Assumed.Holds(word, l.Loop):
+		return fmt.Errorf("live: the assumption is false of %v, loop at %d", l.States, l.Loop)
 	case slices.Contains(q.Satisfied(l, q.Fair), Unfair):
 		return fmt.Errorf("live: %v, loop at %d, is not fair", l.States, l.Loop)
 	}
@@ -88,13 +157,13 @@ func (q *Query) verify(l *Lasso) error {
 }
 
 // word returns the letters of a lasso, and whether it is a behaviour.
-func (q *Query) word(l *Lasso) (word []uint64, ok bool) {
+func (q *Query) word(l *Lasso) (word []ltl.Letter, ok bool) {
 	for k, s := range l.States {
 		class, ok := q.Graph.step(s, l.After(k))
 		if !ok {
 			return nil, false
 		}
-		word = append(word, q.Graph.kinds[q.Graph.kind.get(s)].Atoms|q.Graph.classes[class].Atoms)
+		word = append(word, q.Graph.letter(s).Union(q.Graph.classes[class].letter()))
 	}
 	return word, true
 }
@@ -140,10 +209,9 @@ func (q *Query) Satisfied(l *Lasso, conditions []Condition) []Fulfilment {
 	for k, c := range conditions {
 		somewhere, everywhere := false, true
 		for at := l.Loop; at < len(l.States); at++ {
-			enabled := slices.Contains(q.enabled(l.States[at]), c.Event)
+			enabled := q.enables(l.States[at], c)
 			somewhere, everywhere = somewhere || enabled, everywhere && enabled
-			class, _ := q.Graph.step(l.States[at], l.After(at))
-			if slices.Contains(q.Graph.classes[class].Events, c.Event) {
+			if q.takes(l, at, c) {
 				out[k] = Taken
 			}
 		}
@@ -156,6 +224,23 @@ func (q *Query) Satisfied(l *Lasso, conditions []Condition) []Fulfilment {
 		}
 	}
 	return out
+}
+
+// takes reports whether the step from a position of the lasso meets the condition.
+func (q *Query) takes(l *Lasso, at int, c Condition) bool {
+	class, _ := q.Graph.step(l.States[at], l.After(at))
+	if c.Taken != nil {
+		return c.Taken.Of(q.Graph.classes[class].letter())
+	}
+	return slices.Contains(q.Graph.classes[class].Events, c.Event)
+}
+
+// enables reports whether the condition is enabled in s.
+func (q *Query) enables(s uint32, c Condition) bool {
+	if c.Enabled != nil {
+		return c.Enabled.Of(q.Graph.letter(s))
+	}
+	return slices.Contains(q.enabled(s), c.Event)
 }
 
 // enabled lists the events that are possible in s.
@@ -176,10 +261,7 @@ func (q *Query) enabled(s uint32) []uint32 {
 // before a step, or of a state where the event is impossible.
 func (q *Query) Where(l *Lasso, c Condition, how Fulfilment) int {
 	for at := l.Loop; at < len(l.States); at++ {
-		class, _ := q.Graph.step(l.States[at], l.After(at))
-		switch {
-		case how == Taken && slices.Contains(q.Graph.classes[class].Events, c.Event),
-			how == Disabled && !slices.Contains(q.enabled(l.States[at]), c.Event):
+		if how == Taken && q.takes(l, at, c) || how == Disabled && !q.enables(l.States[at], c) {
 			return at
 		}
 	}
@@ -187,52 +269,7 @@ func (q *Query) Where(l *Lasso, c Condition, how Fulfilment) int {
 }
 
 // Letters returns the atoms that are true at each position of a lasso.
-func (q *Query) Letters(l *Lasso) []uint64 {
+func (q *Query) Letters(l *Lasso) []ltl.Letter {
 	word, _ := q.word(l)
 	return word
-}
-
-// set is a set of the query's conditions, by position.
-type set []uint64
-
-func (s set) add(t set) {
-	for k := range s {
-		s[k] |= t[k]
-	}
-}
-
-func (s set) retain(t set) {
-	for k := range s {
-		s[k] &= t[k]
-	}
-}
-
-func (s set) remove(t set) {
-	for k := range s {
-		s[k] &^= t[k]
-	}
-}
-
-func (s set) meets(t set) bool {
-	for k := range s {
-		if s[k]&t[k] != 0 {
-			return true
-		}
-	}
-	return false
-}
-
-func (s set) empty() bool {
-	for _, word := range s {
-		if word != 0 {
-			return false
-		}
-	}
-	return true
-}
-
-func (s set) fill() {
-	for k := range s {
-		s[k] = ^uint64(0)
-	}
 }

@@ -147,7 +147,7 @@ func (r *region) quiet(v uint32) bool {
 	var marks uint64
 	loops := false
 	for _, m := range r.movesFrom(v) {
-		if r.node(r.state(v), m.to) == v && m.takes(0) {
+		if r.node(r.state(v), m.to) == v && m.takes(r.ofClass[0]) {
 			loops, marks = true, marks|m.marks
 		}
 	}

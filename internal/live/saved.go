@@ -2,6 +2,7 @@ package live
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/checkpoint"
 )
@@ -9,14 +10,47 @@ import (
 // Write writes the graph, which must not be built at the same time.
 func (g *Graph) Write(w *checkpoint.Writer) {
 	checkpoint.Put(w, g.Initial)
-	checkpoint.Put(w, []uint64{uint64(g.n), g.steps, uint64(len(g.chunks))})
+	classes, kinds, more := g.stored()
+	sizes := []uint64{uint64(g.n), g.steps, uint64(len(g.chunks))}
+	if more != nil {
+		sizes = append(sizes, uint64(len(more)))
+	}
+	checkpoint.Put(w, sizes)
 	g.at.write(w, g.n)
 	g.kind.write(w, g.n)
 	for _, c := range g.chunks {
 		checkpoint.Put(w, c)
 	}
-	w.Value(g.classes)
-	w.Value(g.kinds)
+	w.Value(classes)
+	w.Value(kinds)
+	if more != nil {
+		w.Value(more)
+	}
+}
+
+// A file has the first 64 atoms of each class and kind. The others follow only if there are any.
+type (
+	storedClass struct {
+		Atoms  uint64
+		Events []uint32
+	}
+	storedKind struct {
+		Atoms uint64
+		Cut   uint32
+	}
+)
+
+func (g *Graph) stored() (classes []storedClass, kinds []storedKind, more []string) {
+	for _, c := range g.classes {
+		classes, more = append(classes, storedClass{c.Atoms, c.Events}), append(more, c.More)
+	}
+	for _, k := range g.kinds {
+		kinds, more = append(kinds, storedKind{k.Atoms, k.Cut}), append(more, k.More)
+	}
+	if slices.Max(more) == "" {
+		more = nil
+	}
+	return classes, kinds, more
 }
 
 // Read reads what Write has written into a new graph.
@@ -33,15 +67,22 @@ func (g *Graph) Read(r *checkpoint.Reader) {
 	for k := range g.chunks {
 		g.chunks[k] = slices.Clone(checkpoint.Get[byte](r)) // as long as it was, and as large: see Size
 	}
-	var classes []Class
-	var kinds []Kind
+	var classes []storedClass
+	var kinds []storedKind
 	r.Value(&classes)
 	r.Value(&kinds)
-	for _, c := range classes {
-		g.Class(c)
+	more := make([]string, len(classes)+len(kinds))
+	if len(sizes) > 3 {
+		r.Value(&more)
 	}
-	for _, k := range kinds {
-		g.kindOf(k)
+	if r.Err() != nil {
+		return
+	}
+	for i, c := range classes {
+		g.Class(Class{c.Atoms, c.Events, strings.Clone(more[i])})
+	}
+	for i, k := range kinds {
+		g.kindOf(Kind{k.Atoms, k.Cut, strings.Clone(more[len(classes)+i])})
 	}
 }
 

@@ -125,7 +125,7 @@ func (s *shortener) out(from uint32, visit func(to, class uint32)) {
 func (s *shortener) read(from, class, q uint32, visit func(*move)) {
 	moves := s.movesFrom(s.node(from, int(q)))
 	for k := range moves {
-		if moves[k].takes(s.Graph.classes[class].Atoms) {
+		if moves[k].takes(s.ofClass[class]) {
 			visit(&moves[k])
 		}
 	}

@@ -2,6 +2,7 @@ package ltl
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math/bits"
 	"slices"
@@ -29,6 +30,13 @@ func (e *Edge) Reads(letter uint64) bool { return letter&e.Pos == e.Pos && lette
 // maxParts is the largest number of different subformulas.
 const maxParts = 64
 
+// Limits of the translation, which may take exponential time: the states of an automaton, and the pairs of
+// transitions that are compared.
+const (
+	maxStates = 1 << 13
+	maxEffort = 1 << 33
+)
+
 // Translate returns an automaton that accepts exactly the words of which f is
 // true. It is the classical tableau: a state of the automaton is a set of
 // formulas that are to be true from here on; a transition reads what they claim
@@ -49,7 +57,9 @@ func Translate(f *Formula) (*Automaton, error) {
 	a.Marks = 1<<bits.OnesCount64(t.untils) - 1
 	t.state(1 << root)
 	for k := 0; k < len(t.sets); k++ {
-		a.States = append(a.States, t.edges(t.sets[k]))
+		if a.States = append(a.States, t.edges(t.sets[k])); t.effort > maxEffort || len(t.sets) > maxStates {
+			return nil, errors.New("the automaton for the formula is too large")
+		}
 	}
 	a.minimise()
 	return a, nil
@@ -70,6 +80,7 @@ type tableau struct {
 	untils uint64
 	states map[uint64]int // sets of parts
 	sets   []uint64
+	effort uint64
 }
 
 // normal numbers the subformulas of f, or of its negation, pushing negations down
@@ -133,7 +144,10 @@ func (t *tableau) edges(set uint64) []Edge {
 		c := open[len(open)-1]
 		open = open[:len(open)-1]
 		if c.todo == 0 {
-			found = append(found, c)
+			if found = append(found, c); t.effort > maxEffort {
+				return nil
+			}
+			t.effort += 2 * uint64(len(found))
 			continue
 		}
 		id := bits.TrailingZeros64(c.todo)

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// MaxAtoms is the number of atoms that a letter can tell apart.
+// MaxAtoms is the number of atoms that an automaton can tell apart.
 const MaxAtoms = 64
 
 // Op is the outermost operator of a formula.
@@ -28,6 +28,7 @@ type Formula struct {
 	Op   Op
 	Atom int      // which one, for Atom
 	L, R *Formula // Not has L only
+	Text string   // how the formula is written in a module, if it is from one
 }
 
 // Prop returns the formula that atom k is true now.
@@ -53,6 +54,39 @@ func Box(f *Formula) *Formula {
 	return &Formula{Op: Release, L: Negate(&Formula{Op: True}), R: f}
 }
 
+// Join returns the conjunction or disjunction of formulas, as a balanced tree. op is And or Or.
+func Join(op Op, fs []*Formula) *Formula {
+	switch {
+	case len(fs) == 1:
+		return fs[0]
+	case len(fs) > 1:
+		return &Formula{Op: op, L: Join(op, fs[:len(fs)/2]), R: Join(op, fs[len(fs)/2:])}
+	case op == And:
+		return &Formula{Op: True}
+	}
+	return Negate(&Formula{Op: True})
+}
+
+// Conjuncts flattens nested conjunctions.
+func (f *Formula) Conjuncts() []*Formula {
+	if f.Op != And {
+		return []*Formula{f}
+	}
+	return append(f.L.Conjuncts(), f.R.Conjuncts()...)
+}
+
+// Under returns what remains of f without the given leading operators, of which Until stands for <> and Release for
+// []. It returns nil if f does not begin with them.
+func (f *Formula) Under(ops ...Op) *Formula {
+	for _, op := range ops {
+		if f.Op != op || !f.unary() {
+			return nil
+		}
+		f = f.R
+	}
+	return f
+}
+
 // Format writes f in TLA+'s notation, with the given names of atoms.
 func (f *Formula) Format(names []string) string {
 	in := func(g *Formula) string {
@@ -63,6 +97,8 @@ func (f *Formula) Format(names []string) string {
 		return text
 	}
 	switch p, q := f.LeadsTo(); {
+	case f.Text != "":
+		return f.Text
 	case p != nil:
 		return in(p) + " ~> " + in(q)
 	case f.Op == True:
@@ -139,7 +175,7 @@ func (f *Formula) premises(whole func(*Formula) *Formula, yield func(premise, wi
 // Culprit returns the part of f because of which f is false of a word, as Holds has it, and the
 // position where it is false: of a conjunction one of the conjuncts, and of what is always to be
 // true where it first is not.
-func (f *Formula) Culprit(word []uint64, loop int) (part *Formula, at int) {
+func (f *Formula) Culprit(word []Letter, loop int) (part *Formula, at int) {
 	for part = f; ; {
 		switch {
 		case part.Op == And && !part.L.truth(word, loop)[at]:
@@ -173,10 +209,10 @@ func (f *Formula) unary() bool {
 // Holds reports whether f is true of the word whose letters from position loop
 // on are repeated for ever. It follows the definitions and nothing else, so that
 // it can judge what is found by way of automata.
-func (f *Formula) Holds(word []uint64, loop int) bool { return f.truth(word, loop)[0] }
+func (f *Formula) Holds(word []Letter, loop int) bool { return f.truth(word, loop)[0] }
 
 // truth returns the truth of f at every position.
-func (f *Formula) truth(word []uint64, loop int) []bool {
+func (f *Formula) truth(word []Letter, loop int) []bool {
 	out := make([]bool, len(word))
 	var l, r []bool
 	if f.L != nil {
@@ -200,7 +236,7 @@ func (f *Formula) truth(word []uint64, loop int) []bool {
 	case True:
 		each(func(int) bool { return true })
 	case Atom:
-		each(func(k int) bool { return word[k]>>f.Atom&1 != 0 })
+		each(func(k int) bool { return word[k].Has(f.Atom) })
 	case Not:
 		each(func(k int) bool { return !l[k] })
 	case And:

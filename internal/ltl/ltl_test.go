@@ -107,7 +107,7 @@ func TestTranslationAgreesWithDefinitions(t *testing.T) {
 				word[k] = r.Uint64N(8)
 			}
 			loop := r.IntN(len(word))
-			want := f.Holds(word, loop)
+			want := f.Holds(letters(word), loop)
 			truth[want]++
 			if got := accepts(a, word, loop); got != want {
 				t.Fatalf("%s on %b, loop at %d: the automaton says %v, the definition %v", f.Format([]string{"p", "q", "r"}), word, loop, got, want)
@@ -176,7 +176,7 @@ func TestFormatSaysWhatIsMeant(t *testing.T) {
 	for _, f := range slices.Concat(formulas...) {
 		truth := ""
 		for k, word := range words {
-			truth += fmt.Sprint(f.Holds(word, k%len(word)), " ")
+			truth += fmt.Sprint(f.Holds(letters(word), k%len(word)), " ")
 		}
 		text := f.Format([]string{"p", "q"})
 		if other, known := meant[text]; known && other != truth {
@@ -217,7 +217,7 @@ func TestHolds(t *testing.T) {
 		{&Formula{Op: Release, L: q, R: p}, []uint64{nq, np | nq, 0}, 2, true},
 		{&Formula{Op: Release, L: q, R: p}, []uint64{nq, np, 0}, 2, false},
 	} {
-		if got := tt.f.Holds(tt.word, tt.loop); got != tt.want {
+		if got := tt.f.Holds(letters(tt.word), tt.loop); got != tt.want {
 			t.Errorf("%s on %b, loop at %d: %v, want %v", tt.f.Format([]string{"p", "q"}), tt.word, tt.loop, got, tt.want)
 		}
 	}

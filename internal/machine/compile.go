@@ -204,7 +204,8 @@ func (o *CompileOptions) checks(p *Property) bool {
 	if o.Properties == nil {
 		return o.Every || !p.OnRequest
 	}
-	return slices.Contains(o.Properties, p.Name) || p.Name == o.Show
+	return slices.Contains(o.Properties, p.Name) || p.Name == o.Show ||
+		p.PartOf != "" && slices.Contains(o.Properties, p.PartOf)
 }
 
 func (c *Machine) compileProperties(opts *CompileOptions) error {
@@ -241,8 +242,11 @@ func (c *Machine) compileProperties(opts *CompileOptions) error {
 		c.properties = append(c.properties, p)
 		c.Properties = append(c.Properties, PropertyInfo{
 			Name: p.Name, Doc: p.Doc, Kind: kind, History: p.ReadsHistory, Needs: p.Needs, OnRequest: p.OnRequest, Never: p.Name == opts.Show,
-			Required: required, Formula: formula,
+			Required: required, Formula: formula, Initial: p.Initial, PartOf: p.PartOf,
 		})
+	}
+	if err := claims.assume(); err != nil {
+		return err
 	}
 	c.atoms, c.Atoms = claims.list, claims.infos
 	wanted := opts.Properties
@@ -250,7 +254,8 @@ func (c *Machine) compileProperties(opts *CompileOptions) error {
 		wanted = append(slices.Clone(wanted), opts.Show)
 	}
 	for _, name := range wanted {
-		if !slices.Contains(names, name) {
+		whole := func(p PropertyInfo) bool { return p.PartOf != "" && p.PartOf == name }
+		if !slices.Contains(names, name) && !slices.ContainsFunc(c.Properties, whole) {
 			return fmt.Errorf("unknown property %q; expected one of %q", name, names)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/ltl"
 	"github.com/mcheck/mcheck/internal/steps"
 )
 
@@ -20,6 +21,28 @@ type Fairness struct {
 	Name                  string // as it is written
 	Strong, Each, Process bool
 	Actions               []string
+	// Instances, if there are any, replace the actions: the conjunct is the fairness of each.
+	Instances []FairInstance
+}
+
+// FairInstance is the fairness of an arbitrary action <<A>>_v, whose steps need not be steps of the model.
+type FairInstance struct {
+	Name           string
+	Enabled, Taken *Atom // ENABLED <<A>>_v and <<A>>_v
+}
+
+// FairFormulas is a FairInstance whose atoms are numbered.
+type FairFormulas struct {
+	Name           string
+	Enabled, Taken *ltl.Formula
+}
+
+// Instances returns those of a conjunct of fairness, if a temporal property is checked.
+func (m *Machine) Instances(conjunct int) []FairFormulas {
+	if m.instances == nil {
+		return nil
+	}
+	return m.instances[conjunct]
 }
 
 // FairnessInfo describes a conjunct of a model's fairness.
@@ -57,6 +80,10 @@ func (m *Machine) compileFairness(*CompileOptions) error {
 	m.values, m.parameters = &values{ids: map[string]uint32{}}, map[reflect.Type]parameter{}
 	for _, f := range m.model.Fairness {
 		info := FairnessInfo{Name: f.Name, Strong: f.Strong, Each: f.Each, Process: f.Process}
+		if len(f.Instances) > 0 {
+			m.Fairness = append(m.Fairness, info)
+			continue
+		}
 		var err error
 		if info.Actions, err = m.demanded(&f); err == nil && f.Each {
 			err = m.instancesOf(info.Actions)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/hashtable"
+	"github.com/mcheck/mcheck/internal/ltl"
 	"github.com/mcheck/mcheck/internal/reduction"
 	"github.com/mcheck/mcheck/internal/steps"
 )
@@ -67,6 +68,8 @@ type worker struct {
 	session     Session // nil unless the model is interpreted
 	cert        *reduction.Certificate
 	valuer      valuer
+	observer    Observer
+	speller     ltl.Speller
 	ofVariables []*codec.Layout // made by VariableValues, which few searches call
 }
 
@@ -369,6 +372,8 @@ func (w *worker) CheckState(strict bool, violated func(int, error), seen func(in
 	for _, k := range w.ofStates {
 		p := w.properties[k]
 		switch {
+		case p.Initial && !w.starting:
+			continue
 		case p.State != nil:
 			w.doing = p.Name
 			if err := p.State(w.work); err != nil {
@@ -445,7 +450,7 @@ func (w *worker) Probe(report func(string)) {
 			}
 			for k, p := range w.properties {
 				report(p.Name)
-				if p.State != nil {
+				if p.State != nil && !p.Initial {
 					_ = p.State(w.work)
 				} else if p.Step != nil {
 					_ = w.CheckStep(w.steps.Instance, k)

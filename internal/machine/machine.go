@@ -62,7 +62,9 @@ type Machine struct {
 	actions     []*steps.Action
 	properties  []*Property
 	reduction   reduction.Options
-	reduces     bool                       // some reduction of the network is in force
+	reduces     bool             // some reduction of the network is in force
+	instances   [][]FairFormulas // by conjunct of fairness
+	assumed     *ltl.Formula
 	atoms       []*Atom                    // of the temporal properties
 	refinements []*refinement              // by property, nil for others
 	parameters  map[reflect.Type]parameter // of actions whose instances are fair each
@@ -96,6 +98,10 @@ type PropertyInfo struct {
 	Never bool
 	// OnRequest says that the property is checked only where it is named.
 	OnRequest bool
+	// Initial says that the invariant is about initial states only.
+	Initial bool
+	// PartOf, if set, is a name that selects this property together with others.
+	PartOf string
 	// Abstract is the abstract model of a refinement.
 	Abstract *Machine
 }

@@ -2,6 +2,7 @@ package machine
 
 import (
 	"fmt"
+	"slices"
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/ltl"
@@ -10,7 +11,7 @@ import (
 // AtomInfo describes an atom of the temporal properties.
 type AtomInfo struct {
 	Name     string
-	Property string // the one that it occurs in
+	Property string // the first one that it occurs in
 	Action   int    // the ordinal of the action whose steps it is true of, or NoAction
 	Step     bool   // a predicate on steps
 }
@@ -27,22 +28,67 @@ type Atom struct {
 	Action string
 }
 
+// Specification holds what a model that comes from a TLA+ module adds to the checking of temporal properties. Its
+// fairness is given by Fairness.Instances. As in TLC, a step that a constraint excludes only counts as enabled.
+type Specification struct {
+	// Assumed, if set, is true of all behaviours of the model, in addition to its fairness.
+	Assumed Formula
+	// NewObserver, if set, returns the observer of one worker for the atoms, which are numbered by their positions.
+	NewObserver func(atoms []*Atom) Observer
+}
+
+// Observer evaluates all atoms at once, which may be faster than calling their functions.
+type Observer interface {
+	// State adds the predicates on states that are true of s.
+	State(s unsafe.Pointer, truth *ltl.Speller)
+	// Step adds the predicates on steps that are true of a step from the state that State was last called with.
+	Step(old, new unsafe.Pointer, truth *ltl.Speller)
+}
+
+// Specification returns that of the model, or nil if the model does not come from a module.
+func (m *Machine) Specification() *Specification { return m.model.Specification }
+
+// Assumed returns the formula of Specification.Assumed, or nil if there is none.
+func (m *Machine) Assumed() *ltl.Formula { return m.assumed }
+
+// assume compiles the formulas that all temporal properties depend on.
+func (c *Atoms) assume() error {
+	if !slices.ContainsFunc(c.m.Properties, func(p PropertyInfo) bool { return p.Formula != nil }) {
+		return nil
+	}
+	c.m.instances = make([][]FairFormulas, len(c.m.model.Fairness))
+	for k, f := range c.m.model.Fairness {
+		c.property = f.Name
+		for _, i := range f.Instances {
+			c.m.instances[k] = append(c.m.instances[k], FairFormulas{i.Name, c.Prop(i.Enabled), c.Prop(i.Taken)})
+		}
+	}
+	if s := c.m.model.Specification; s != nil && s.Assumed != nil {
+		c.property = "the specification"
+		c.m.assumed = s.Assumed(c)
+	}
+	return c.err
+}
+
 // Atoms collects the atoms of the properties of a model.
 type Atoms struct {
 	m        *Machine
 	property string
 	list     []*Atom
 	infos    []AtomInfo
+	numbers  map[*Atom]int
 	err      error
 }
 
 // Prop numbers an atom.
 func (c *Atoms) Prop(a *Atom) *ltl.Formula {
-	for k := range c.list {
-		if c.infos[k].Property == c.property && c.list[k] == a {
-			return ltl.Prop(k)
-		}
+	if k, known := c.numbers[a]; known {
+		return ltl.Prop(k)
 	}
+	if c.numbers == nil {
+		c.numbers = map[*Atom]int{}
+	}
+	c.numbers[a] = len(c.list)
 	info := AtomInfo{Name: a.Name, Property: c.property, Action: NoAction, Step: a.Step != nil}
 	if a.Holds == nil && a.Step == nil {
 		var err error
@@ -51,10 +97,6 @@ func (c *Atoms) Prop(a *Atom) *ltl.Formula {
 		}
 	}
 	c.list, c.infos = append(c.list, a), append(c.infos, info)
-	if len(c.list) > ltl.MaxAtoms {
-		c.Fail(fmt.Errorf("the temporal properties have more than %d predicates and actions in total", ltl.MaxAtoms))
-		return ltl.Prop(0)
-	}
 	return ltl.Prop(len(c.list) - 1)
 }
 
@@ -94,13 +136,13 @@ func (m *Machine) FormulaOf(p PropertyInfo) string {
 
 // TemporalChecker evaluates the predicates of temporal properties, and tells which steps fairness distinguishes.
 type TemporalChecker interface {
-	// Atoms returns those state predicates that are true of the parent, as the bits
-	// of their numbers in Machine.Atoms. If strict, it checks that they change
+	// Atoms returns those state predicates that are true of the parent, by
+	// their numbers in Machine.Atoms. If strict, it checks that they change
 	// nothing, and panics with a *ImpureError otherwise.
-	Atoms(strict bool) uint64
+	Atoms(strict bool) ltl.Letter
 	// StepAtoms returns those predicates on steps that are true of the step from the
 	// parent to the current state, which must be that of the model: see Runner.Keep.
-	StepAtoms(strict bool) uint64
+	StepAtoms(strict bool) ltl.Letter
 	// Value returns the number of the step's parameters, if the conjunct is about every
 	// single instance, or of the process that takes the step, if it is about every process.
 	// Machine.Condition names what has the number. Value returns 0 if the conjunct is about
@@ -122,11 +164,24 @@ func (w *worker) Leads() uint64 {
 	return w.Fingerprint()
 }
 
-func (w *worker) Atoms(strict bool) uint64     { return w.truth(w.parent, strict, false) }
-func (w *worker) StepAtoms(strict bool) uint64 { return w.truth(w.work, strict, true) }
+func (w *worker) Atoms(strict bool) ltl.Letter     { return w.truth(w.parent, strict, false) }
+func (w *worker) StepAtoms(strict bool) ltl.Letter { return w.truth(w.work, strict, true) }
 
 // truth returns the predicates that hold, on states or on steps. If strict, none may change s.
-func (w *worker) truth(s unsafe.Pointer, strict, ofSteps bool) (truth uint64) {
+func (w *worker) truth(s unsafe.Pointer, strict, ofSteps bool) ltl.Letter {
+	truth := &w.speller
+	if spec := w.model.Specification; spec != nil && spec.NewObserver != nil {
+		if w.observer == nil {
+			w.observer = spec.NewObserver(w.atoms)
+		}
+		if w.doing = "a temporal formula"; ofSteps {
+			w.observer.Step(w.parent, w.work, truth)
+		} else {
+			w.observer.State(w.parent, truth)
+		}
+		w.doing = ""
+		return truth.Letter()
+	}
 	if strict {
 		w.checked.take(s)
 	}
@@ -136,12 +191,12 @@ func (w *worker) truth(s unsafe.Pointer, strict, ofSteps bool) (truth uint64) {
 		}
 		w.doing = w.Machine.Atoms[k].Property
 		if ofSteps && a.Step(w.parent, w.work) || !ofSteps && a.Holds(w.parent) {
-			truth |= 1 << k
+			truth.Add(k)
 		}
 		if strict {
 			w.readOnly(s, &w.checked)
 		}
 	}
 	w.doing = ""
-	return truth
+	return truth.Letter()
 }

@@ -85,6 +85,7 @@ type Evaluation struct {
 func (in *Interpreter) CheckState(s unsafe.Pointer, visit func(Evaluation)) {
 	for _, p := range in.Machine.properties {
 		switch {
+		case p.Initial:
 		case p.State != nil:
 			visit(Evaluation{Property: p.Name, Kind: p.Kind, Err: p.State(s)})
 		case p.Seen != nil:
