@@ -3,13 +3,24 @@ package tla
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing/fstest"
 
 	"github.com/mcheck/mcheck/internal/catalog"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/library"
+	"github.com/mcheck/mcheck/internal/tla/resolve"
 	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
 // Options says where to find the configuration and the modules that are not beside the root module.
@@ -20,17 +31,25 @@ type Options struct {
 	ConfigText string
 	// Path lists further directories in which to look for modules.
 	Path []string
+	// Print, unless it is nil, receives the output of Print and PrintT. It must be safe for concurrent use.
+	Print func(line string)
 }
 
-// Module is a TLA+ module whose constants a configuration has bound. It is a catalog.Checkable.
+// Module is a TLA+ module whose constants a configuration has bound. It is a catalog.Checkable, and may be checked
+// many times, also concurrently. The values of all states that were generated stay in memory as long as it does.
 type Module struct {
 	Spec   *ir.Spec
 	Config *config.Config
+	// Program evaluates expressions of Spec, and Names makes its strings and model values.
+	Program *eval.Program
+	Names   *value.Names
 	// Files lists the user's files that were read: the root module, the modules that it depends on, and last the
 	// configuration. Their names are the paths from which they were read.
 	Files []*source.File
 	// Assumptions is the number of ASSUME statements, all of which are true.
 	Assumptions int
+	// Warnings lists doubtful input that TLC accepts too. The ledger repeats them as notes.
+	Warnings []*source.Error
 
 	model *machine.Model
 }
@@ -38,23 +57,106 @@ type Module struct {
 // Load reads a module, such as "specs/TwoPhase.tla", from a file system; the extension is optional. It binds the
 // configuration, evaluates the assumptions and compiles what the configuration names.
 //
-// A fault in the input is a *source.Error. For a false assumption it is wrapped in a *machine.AssumptionError.
+// A fault in the input is a *source.Error, or wraps one. For a false assumption it is a *machine.AssumptionError.
 func Load(fsys fs.FS, module string, opts Options) (*Module, error) {
-	return nil, errors.ErrUnsupported
+	read := func(name string) ([]byte, error) { return fs.ReadFile(fsys, name) }
+	return load(files{read, path.Dir, path.Join}, module, opts)
 }
 
 // LoadFile is Load for paths of the operating system.
-func LoadFile(module string, opts Options) (*Module, error) { return nil, errors.ErrUnsupported }
+func LoadFile(module string, opts Options) (*Module, error) {
+	return load(files{os.ReadFile, filepath.Dir, filepath.Join}, module, opts)
+}
+
+// files is a file system and the syntax of its paths.
+type files struct {
+	read func(name string) ([]byte, error)
+	dir  func(name string) string
+	join func(parts ...string) string
+}
+
+func (f files) open(name string) (*source.File, error) {
+	text, err := f.read(name)
+	if err != nil {
+		return nil, err
+	}
+	return &source.File{Name: name, Text: string(text)}, nil
+}
+
+func load(from files, module string, opts Options) (*Module, error) {
+	base := strings.TrimSuffix(module, ".tla")
+	root, err := from.open(base + ".tla")
+	if err != nil {
+		return nil, err
+	}
+	cfg := &source.File{Name: opts.Config, Text: opts.ConfigText}
+	if cfg.Name == "" {
+		cfg.Name = base + ".cfg"
+	}
+	if cfg.Text == "" {
+		if cfg, err = from.open(cfg.Name); err != nil {
+			return nil, fmt.Errorf("cannot read the configuration: %w", err)
+		}
+	}
+	return Read(root, cfg, func(module string) (*source.File, error) {
+		for _, dir := range append([]string{from.dir(root.Name)}, opts.Path...) {
+			if file, err := from.open(from.join(dir, module+".tla")); !errors.Is(err, fs.ErrNotExist) {
+				return file, err
+			}
+		}
+		return nil, nil
+	}, opts)
+}
+
+// Read is Load for files that the caller reads. The function find returns the user's file of a module, or nil if there
+// is none. Of the options, only Print is used.
+func Read(root, cfg *source.File, find func(module string) (*source.File, error), opts Options) (*Module, error) {
+	spec, err := resolve.Load(root, func(module string) (*source.File, bool, error) {
+		text, standard, builtIn := library.Module(module)
+		if !standard {
+			if file, err := find(module); file != nil || err != nil || !builtIn {
+				return file, false, err
+			}
+		}
+		return &source.File{Name: module + ".tla", Text: text}, true, nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	m := &Module{Spec: spec, Files: append(slices.Clone(spec.Files), cfg), Assumptions: len(spec.Assumes)}
+	if m.Config, err = config.Parse(cfg); err != nil {
+		return nil, err
+	}
+	warnings, err := m.Config.Bind(spec)
+	if err != nil {
+		return nil, err
+	}
+	m.Warnings = slices.Concat(spec.Warnings, warnings)
+	m.Names = value.NewNames(slices.Concat(m.Config.Strings, spec.Strings))
+	table := value.NewTable()
+	m.Program = eval.New(spec, eval.Options{Names: m.Names, Table: table, Print: opts.Print})
+	b := &builder{Module: m, evaluator: newEvaluator(m.Program, table, len(spec.Variables))}
+	if m.model, err = b.build(); err != nil {
+		return nil, err
+	}
+	return m, nil
+}
 
 // HasBehaviours reports whether the configuration has SPECIFICATION, or INIT and NEXT. If it does not, Load has
 // checked all that there is to check, and the model does not compile.
 func (m *Module) HasBehaviours() bool { return m.model.Init != nil }
 
-// Untyped returns the model. Temporal properties are checked as for any model: only with CheckOptions.Liveness.
+// Untyped returns the model.
 func (m *Module) Untyped() *machine.Model { return m.model }
 
 // Sources returns Files under their base names, in one directory. Load reads the same model from it.
-func (m *Module) Sources() fs.FS { return nil }
+func (m *Module) Sources() fs.FS {
+	all := fstest.MapFS{}
+	for _, f := range m.Files {
+		all[filepath.Base(f.Name)] = &fstest.MapFile{Data: []byte(f.Text)}
+	}
+	return all
+}
 
 // Entry returns the model as an entry without constants or bugs. Its name is that of the module.
 func (m *Module) Entry() catalog.Entry {

@@ -19,8 +19,6 @@ type Config struct {
 	Constants []Binding // in the order of the file
 	// CheckDeadlock is true unless the file has CHECK_DEADLOCK FALSE.
 	CheckDeadlock bool
-	// ModelValues lists the model values in the order in which they first occur.
-	ModelValues []string
 	// Strings lists the strings and model values in the order in which they occur.
 	Strings []string
 }
@@ -37,4 +35,6 @@ type Binding struct {
 	Name, Module, By Name
 	Args             []ir.Expr
 	Value            ir.Expr // nil for an override
+	// Text is the source text after the = or the <-.
+	Text string
 }

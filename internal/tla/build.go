@@ -1,0 +1,255 @@
+package tla
+
+import (
+	"fmt"
+	"io"
+	"iter"
+	"slices"
+	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/eval"
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/tla/temporal"
+)
+
+// builder makes the model of a module whose configuration is bound.
+type builder struct {
+	*Module
+	*evaluator
+	levels ir.Analysis
+	in     *machine.Interpretation
+}
+
+func (b *builder) build() (*machine.Model, error) {
+	if err := b.assume(); err != nil {
+		return nil, err
+	}
+	spec, err := b.specification()
+	if spec == nil {
+		return &machine.Model{Name: b.Spec.Name}, err
+	}
+	b.in = &machine.Interpretation{
+		Words: max(1, b.variables), Save: b.table.Save, Load: func(r io.Reader) error { return b.table.Load(r, b.Names) },
+	}
+	for _, w := range b.Warnings {
+		b.in.Notes = append(b.in.Notes, w.Error())
+	}
+	model, err := b.behaviours(spec)
+	if err != nil {
+		return nil, err
+	}
+	if err := b.invariants(model); err != nil {
+		return nil, err
+	}
+	if err := b.constraints(model); err != nil {
+		return nil, err
+	}
+	return model, b.properties(model, spec)
+}
+
+// assume evaluates the assumptions.
+func (b *builder) assume() error {
+	for _, a := range b.Spec.Assumes {
+		if level := b.levels.Level(a.Body); level != ir.ConstantLevel {
+			return source.Errorf(a.Body.Pos(), "the assumption is %v; expected %v", level, ir.ConstantLevel)
+		}
+		holds, err := b.Truth(a.Body)
+		if err != nil {
+			return err
+		}
+		if !holds {
+			return &machine.AssumptionError{Err: (&falsehood{ev: b.evaluator, predicate: a.Body}).locate()}
+		}
+	}
+	return nil
+}
+
+// definition returns the operator that a statement names. It has no parameters, and at most the given level.
+func (b *builder) definition(keyword string, n config.Name, most ir.Level) (*ir.Def, error) {
+	d, err := config.Lookup(b.Spec, n)
+	if err != nil {
+		return nil, err
+	}
+	if len(d.Params) > 0 {
+		return nil, source.Errorf(n.At, "%s has parameters; %s needs a definition without any", n.Text, keyword)
+	}
+	level := b.levels.Level(reference(d))
+	if level <= most {
+		return d, nil
+	}
+	e := source.Errorf(n.At, "%s is %v; %s needs %v", n.Text, level, keyword, most)
+	switch {
+	case keyword == "INVARIANT" && level == ir.TemporalLevel:
+		e.Message += "; list it under PROPERTY"
+	case keyword == "INVARIANT":
+		e.Message += fmt.Sprintf("; list a definition of [][%s]_vars under PROPERTY", n.Text)
+	case keyword == "CONSTRAINT" && level == ir.ActionLevel:
+		e.Message += "; list it under ACTION_CONSTRAINT"
+	case keyword == "INIT" && level == ir.TemporalLevel:
+		e.Message += "; use SPECIFICATION"
+	}
+	return nil, e
+}
+
+func reference(d *ir.Def) ir.Expr { return &ir.Apply{Node: ir.Node{At: d.At}, Def: d} }
+
+// expression is like definition, but returns a reference to the operator.
+func (b *builder) expression(keyword string, n config.Name, most ir.Level) (ir.Expr, error) {
+	d, err := b.definition(keyword, n, most)
+	if err != nil {
+		return nil, err
+	}
+	return reference(d), nil
+}
+
+// specification returns the behaviours that the configuration selects, or nil if there are only assumptions.
+func (b *builder) specification() (spec *temporal.Spec, err error) {
+	c := b.Config
+	switch start := (source.Pos{File: c.File}); {
+	case c.Specification.Text != "" && c.Init.Text+c.Next.Text != "":
+		return nil, source.Errorf(c.Specification.At, "SPECIFICATION cannot be combined with INIT or NEXT")
+	case c.Specification.Text != "":
+		d, err := b.definition("SPECIFICATION", c.Specification, ir.TemporalLevel)
+		if err != nil {
+			return nil, err
+		}
+		return temporal.Split(d, b.evaluator)
+	case c.Init.Text != "" && c.Next.Text == "":
+		return nil, source.Errorf(c.Init.At, "the configuration has INIT but no NEXT")
+	case c.Init.Text == "" && c.Next.Text != "":
+		return nil, source.Errorf(c.Next.At, "the configuration has NEXT but no INIT")
+	case c.Init.Text == "" && b.variables+len(c.Invariants)+len(c.Properties) > 0:
+		return nil, source.Errorf(start, "the configuration selects no behaviours; add SPECIFICATION, or INIT and NEXT")
+	case c.Init.Text == "":
+		return nil, nil
+	}
+	spec = new(temporal.Spec)
+	if spec.Init, err = b.expression("INIT", c.Init, ir.StateLevel); err != nil {
+		return nil, err
+	}
+	if spec.Next, err = b.expression("NEXT", c.Next, ir.ActionLevel); err != nil {
+		return nil, err
+	}
+	return spec, nil
+}
+
+// behaviours returns the model with its initial states, its actions and their reductions.
+func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
+	init, err := b.Program.CompileInit(spec.Init)
+	if err != nil {
+		return nil, err
+	}
+	actions, err := b.Program.CompileNext(spec.Next)
+	if err != nil {
+		return nil, err
+	}
+	reductions, err := b.reductions()
+	if err != nil {
+		return nil, err
+	}
+	ev := b.evaluator
+	b.in.NewSession = func() machine.Session { return &session{ev: ev, actions: actions, reductions: reductions} }
+	shown, err := b.display()
+	if err != nil {
+		return nil, err
+	}
+	var names []string
+	for _, a := range actions {
+		names = append(names, unique(a.Name, names))
+	}
+	model := b.in.NewModel(shown.variables, names, shown.state, shown.variable)
+	model.Name, model.Init, model.AllowDeadlock = b.Spec.Name, ev.initial(init), !b.Config.CheckDeadlock
+	return model, nil
+}
+
+// unique returns a name that is not taken. Local definitions of different modules may have the same name.
+func unique(name string, taken []string) string {
+	free := name
+	for n := 2; slices.Contains(taken, free); n++ {
+		free = fmt.Sprintf("%s_%d", name, n)
+	}
+	return free
+}
+
+func (ev *evaluator) initial(init *eval.Init) iter.Seq[unsafe.Pointer] {
+	return func(yield func(unsafe.Pointer) bool) {
+		hashes, f := make([]uint64, max(1, ev.variables)), ev.frame()
+		fail(f.Initial(init, func(s eval.State) bool {
+			for k, v := range s {
+				hashes[k] = v.Hash()
+			}
+			return yield(unsafe.Pointer(&hashes[0]))
+		}))
+		ev.frames.Put(f)
+	}
+}
+
+func (b *builder) invariants(model *machine.Model) error {
+	ev := b.evaluator
+	for _, n := range b.Config.Invariants {
+		e, err := b.expression("INVARIANT", n, ir.StateLevel)
+		if err != nil {
+			return err
+		}
+		holds, err := ev.State(e)
+		if err != nil {
+			return err
+		}
+		check := func(s unsafe.Pointer) error {
+			if holds(s) {
+				return nil
+			}
+			return ev.Explain(e, s, nil)
+		}
+		model.Properties = append(model.Properties, &machine.Property{Name: n.Text, State: check})
+	}
+	return nil
+}
+
+func (b *builder) constraints(model *machine.Model) error {
+	for _, n := range b.Config.Constraints {
+		e, err := b.expression("CONSTRAINT", n, ir.StateLevel)
+		if err != nil {
+			return err
+		}
+		holds, err := b.State(e)
+		if err != nil {
+			return err
+		}
+		model.Constraints = append(model.Constraints, machine.Constraint{Name: n.Text, Holds: holds})
+	}
+	for _, n := range b.Config.ActionConstraints {
+		e, err := b.expression("ACTION_CONSTRAINT", n, ir.ActionLevel)
+		if err != nil {
+			return err
+		}
+		holds, err := b.Step(e)
+		if err != nil {
+			return err
+		}
+		b.in.StepConstraints = append(b.in.StepConstraints, machine.StepConstraint{Name: n.Text, Holds: holds})
+	}
+	return nil
+}
+
+func (b *builder) properties(model *machine.Model, spec *temporal.Spec) error {
+	var defs []*ir.Def
+	for _, n := range b.Config.Properties {
+		d, err := b.definition("PROPERTY", n, ir.TemporalLevel)
+		if err != nil {
+			return err
+		}
+		defs = append(defs, d)
+	}
+	notes, err := spec.Add(model, defs, b.evaluator)
+	b.in.Notes = append(b.in.Notes, notes...)
+	var names []string
+	for _, p := range model.Properties { // one definition may be both an INVARIANT and a PROPERTY
+		p.Name = unique(p.Name, names)
+		names = append(names, p.Name)
+	}
+	return err
+}

@@ -1,0 +1,245 @@
+package config
+
+import (
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/source"
+)
+
+// Lookup returns the operator in the scope of the root module that a name refers to.
+func Lookup(spec *ir.Spec, n Name) (*ir.Def, error) {
+	if d := spec.Names[n.Text]; d != nil {
+		return d, nil
+	}
+	if slices.ContainsFunc(spec.Variables, func(v *ir.Var) bool { return v.Name == n.Text }) {
+		return nil, source.Errorf(n.At, "%s is a variable; expected the name of a definition", n.Text)
+	}
+	hint := source.Suggest(n.Text, slices.Collect(maps.Keys(spec.Names)))
+	if hint == "" {
+		hint = SuggestKeyword(n.Text)
+	}
+	return nil, source.Errorf(n.At, "module %s does not define %s%s", spec.Name, n.Text, hint)
+}
+
+type binder struct {
+	spec     *ir.Spec
+	cases    map[*ir.Def]*ir.Case // of operators that are given point by point
+	warnings []*source.Error
+	unknown  []Name // names that are given a value, but are not in the specification
+}
+
+// Bind gives the constants of a specification their values, and replaces the definitions that are overridden. It
+// returns warnings about bindings without effect. Its errors are of type *source.Error.
+func (c *Config) Bind(spec *ir.Spec) (warnings []*source.Error, err error) {
+	b := &binder{spec: spec, cases: map[*ir.Def]*ir.Case{}}
+	var overridden []func() error
+	for _, overrides := range []bool{false, true} { // as in TLC, an override takes precedence over a value
+		for _, binding := range c.Constants {
+			if overrides != (binding.Value == nil) {
+				continue
+			}
+			defs, err := b.bind(binding)
+			if err != nil {
+				return nil, err
+			}
+			if overrides {
+				overridden = append(overridden, func() error { return circular(defs, binding) })
+			}
+		}
+	}
+	for _, check := range overridden {
+		if err := check(); err != nil {
+			return nil, err
+		}
+	}
+	return b.warnings, b.complete(c)
+}
+
+// complete returns an error if a constant has no value.
+func (b *binder) complete(c *Config) error {
+	for _, d := range b.spec.Constants {
+		if d.Body != nil {
+			continue
+		}
+		for _, n := range b.unknown {
+			if hint := source.Suggest(n.Text, []string{d.Name}); hint != "" {
+				return source.Errorf(n.At, "module %s has no constant %s%s", b.spec.Name, n.Text, hint)
+			}
+		}
+		how := "= VALUE"
+		if len(d.Params) > 0 {
+			how = "<- OPERATOR"
+		}
+		return source.Errorf(d.At, "constant %s has no value; add CONSTANT %[1]s %s to %s", d.Name, how, c.File.Name)
+	}
+	return nil
+}
+
+// targets returns the definition that a binding names, followed by its copies in instances.
+func (b *binder) targets(binding Binding) ([]*ir.Def, error) {
+	named, err := Lookup(b.spec, binding.Name)
+	if binding.Module.Text != "" {
+		named, err = b.inModule(binding)
+	}
+	if err != nil {
+		return nil, err
+	}
+	defs := []*ir.Def{named}
+	if named.Prefix != "" && binding.Module.Text == "" || slices.Contains(b.spec.Constants, named) {
+		return defs, nil
+	}
+	for _, d := range b.spec.Defs {
+		if d != named && d.At == named.At && d.Name == named.Name {
+			defs = append(defs, d)
+		}
+	}
+	return defs, nil
+}
+
+// inModule finds the Op of Op <- [M] X. M defines it, or else inherits it from the only module that does.
+func (b *binder) inModule(binding Binding) (*ir.Def, error) {
+	name, module := binding.Name, binding.Module
+	var modules, names []string
+	var others []*ir.Def
+	for _, f := range b.spec.Files {
+		modules = append(modules, strings.TrimSuffix(filepath.Base(f.Name), ".tla"))
+	}
+	for _, d := range slices.Concat(b.spec.Constants, b.spec.Defs) {
+		modules, names = append(modules, d.Module), append(names, d.Name)
+		switch {
+		case d.Name != name.Text:
+		case d.Module == module.Text:
+			return d, nil
+		case !slices.ContainsFunc(others, func(o *ir.Def) bool { return o.At == d.At }):
+			others = append(others, d)
+		}
+	}
+	switch {
+	case !slices.Contains(modules, module.Text):
+		return nil, source.Errorf(module.At, "the specification has no module %s%s",
+			module.Text, source.Suggest(module.Text, modules))
+	case len(others) == 0:
+		return nil, source.Errorf(name.At, "module %s does not define %s%s",
+			module.Text, name.Text, source.Suggest(name.Text, names))
+	case len(others) > 1:
+		return nil, source.Errorf(module.At, "modules %s and %s both define %s; name one of them instead of %s",
+			others[0].Module, others[1].Module, name.Text, module.Text)
+	}
+	return others[0], nil
+}
+
+func (b *binder) bind(binding Binding) ([]*ir.Def, error) {
+	defs, err := b.targets(binding)
+	if err != nil && binding.Value != nil && binding.Module.Text == "" {
+		b.ignore(binding, err)
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	var by *ir.Def
+	arity := len(binding.Args)
+	if binding.Value == nil {
+		if by, err = Lookup(b.spec, binding.By); err != nil {
+			return nil, err
+		}
+		arity = len(by.Params)
+	}
+	// The parameters of an instance come first, so the copy with the fewest has only the operator's own.
+	own := slices.MinFunc(defs, func(a, b *ir.Def) int { return len(a.Params) - len(b.Params) }).Params
+	if len(own) != arity {
+		return nil, source.Errorf(binding.Name.At, "%s and its replacement have different numbers of parameters: %d and %d",
+			binding.Name.Text, len(own), arity)
+	}
+	for _, d := range defs {
+		params := d.Params[len(d.Params)-arity:]
+		switch {
+		case by != nil:
+			d.Body, err = forward(by, params, binding.By.At)
+		case arity > 0:
+			d.Body = b.point(d, params, binding)
+		default:
+			d.Body = binding.Value
+		}
+		if d.Library = false; err != nil {
+			return nil, err
+		}
+	}
+	return defs, nil
+}
+
+// ignore accepts a value for a name that the specification does not have, as TLC does. It warns of it, unless it
+// only declares a model value.
+func (b *binder) ignore(binding Binding, cause error) {
+	b.unknown = append(b.unknown, binding.Name)
+	if e, ok := cause.(*source.Error); ok && binding.Text != binding.Name.Text {
+		b.warnings = append(b.warnings, source.Errorf(e.Pos, "this value is not used: %s", e.Message))
+	}
+}
+
+// forward returns the application of an operator to parameters.
+func forward(to *ir.Def, params []*ir.Param, at source.Pos) (ir.Expr, error) {
+	node := ir.Node{At: at}
+	apply := &ir.Apply{Node: node, Def: to}
+	for k, p := range params {
+		if p.Arity != to.Params[k].Arity {
+			return nil, source.Errorf(at, "parameter %d of %s has arity %d; expected %d",
+				k+1, to.Name, to.Params[k].Arity, p.Arity)
+		}
+		ref := &ir.ParamRef{Node: node, Param: p}
+		if p.Arity == 0 {
+			apply.Args = append(apply.Args, ref)
+			continue
+		}
+		lambda := &ir.Def{Name: p.Name, Module: to.Module, At: at, Nested: true, Body: ref}
+		for range p.Arity {
+			arg := &ir.Param{Name: "_", At: at}
+			lambda.Params, ref.Args = append(lambda.Params, arg), append(ref.Args, &ir.ParamRef{Node: node, Param: arg})
+		}
+		apply.Args = append(apply.Args, &ir.Operator{Node: node, Def: lambda})
+	}
+	return apply, nil
+}
+
+// point adds Op(args) = value to the body of an operator.
+func (b *binder) point(d *ir.Def, params []*ir.Param, binding Binding) ir.Expr {
+	node := ir.Node{At: binding.Name.At}
+	if b.cases[d] == nil {
+		b.cases[d] = &ir.Case{Node: node}
+	}
+	guard := &ir.Builtin{Node: node, Op: ir.And}
+	for k, p := range params {
+		operands := []ir.Expr{&ir.ParamRef{Node: node, Param: p}, binding.Args[k]}
+		guard.Args = append(guard.Args, &ir.Builtin{Node: node, Op: ir.Eq, Args: operands})
+	}
+	c := b.cases[d]
+	c.Guards, c.Values = append(c.Guards, guard), append(c.Values, binding.Value)
+	return c
+}
+
+// circular returns an error if an override depends on the definition that it replaces.
+func circular(defs []*ir.Def, binding Binding) error {
+	for _, d := range defs {
+		found := false
+		if !d.Recursive {
+			ir.Reach(d.Body, func(e ir.Expr) bool {
+				switch e := e.(type) {
+				case *ir.Apply:
+					found = found || e.Def == d
+				case *ir.Operator:
+					found = found || e.Def == d
+				}
+				return !found
+			})
+		}
+		if found {
+			return source.Errorf(binding.By.At, "%s cannot replace %s, because it is defined in terms of %[2]s",
+				binding.By.Text, binding.Name.Text)
+		}
+	}
+	return nil
+}

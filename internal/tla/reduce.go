@@ -1,0 +1,171 @@
+package tla
+
+import (
+	"fmt"
+	"math/bits"
+
+	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/tla/eval"
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+// reductions are the SYMMETRY and the VIEW of a configuration.
+type reductions struct {
+	group []*value.Perm // the first is nil, for the identity
+	view  *eval.Expr
+	at    source.Pos // to which failures of operations on values are attributed
+}
+
+func (b *builder) reductions() (*reductions, error) {
+	r := new(reductions)
+	if n := b.Config.Symmetry; n.Text != "" {
+		e, err := b.expression("SYMMETRY", n, ir.ConstantLevel)
+		if err != nil {
+			return nil, err
+		}
+		set, err := b.value(e, nil, nil)
+		if err != nil {
+			return nil, err
+		}
+		group, err := value.Group(set)
+		if err != nil {
+			return nil, source.Errorf(n.At, "SYMMETRY %s: %v", n.Text, err)
+		}
+		if r.group, r.at = append([]*value.Perm{nil}, group...), n.At; len(group) > 0 {
+			b.in.Symmetry = fmt.Sprintf("%s (%d permutations)", n.Text, len(r.group))
+		}
+	}
+	if n := b.Config.View; n.Text != "" {
+		e, err := b.expression("VIEW", n, ir.StateLevel)
+		if err != nil {
+			return nil, err
+		}
+		if r.view, err = b.Program.Compile(e); err != nil {
+			return nil, err
+		}
+		b.in.View, r.at = "VIEW "+n.Text, n.At
+	}
+	return r, nil
+}
+
+// Key is the least permutation of the state, or the view of that.
+//
+// Without a view any order of states gives the same classes, so the order is that of the hashes, and no permuted value
+// is built. With a view the classes depend on the order, which is then TLC's.
+func (s *session) Key(key, hashes []uint64, by machine.Reductions) {
+	r, f := s.reductions, s.frame()
+	state := s.ev.decode(f.next, f.cur, hashes)
+	if by.Symmetry && !by.View && !by.Exact {
+		s.images.least(r.group, state, key, false)
+		return
+	}
+	fail(try(r.at, func() {
+		if by.Symmetry {
+			state = s.images.permute(r.group, state, s.images.least(r.group, state, key, by.View))
+		}
+		if by.View {
+			view, err := f.Value(r.view, state, nil)
+			fail(err)
+			state = append(s.images.state[:0], view.Norm())
+			s.images.state = state
+			clear(key)
+		}
+		for k, v := range state {
+			if key[k] = v.Hash(); by.Exact {
+				s.ev.table.Put(v)
+			}
+		}
+	}))
+}
+
+// imagesSize is how many permuted values a session remembers, at most.
+const imagesSize = 1 << 19
+
+// images remembers the permutations of recent values. Each value has a row with a place for each permutation, which is
+// filled on demand.
+type images struct {
+	owners     []uint64      // the hash of the value that has each row
+	hashes     []uint64      // 0 if not known
+	values     []value.Value // nil until one is needed
+	candidates []int
+	state      eval.State
+}
+
+// row returns where the row of a value starts.
+func (m *images) row(v value.Value, width int) int {
+	if m.owners == nil {
+		rows := 1 << bits.Len(uint(imagesSize/2/width))
+		m.owners, m.hashes = make([]uint64, rows), make([]uint64, rows*width)
+	}
+	row := int(codec.Mix(v.Hash(), 0) & uint64(len(m.owners)-1))
+	at := row * width
+	if m.owners[row] != v.Hash() {
+		clear(m.hashes[at : at+width])
+		if m.values != nil {
+			clear(m.values[at : at+width])
+		}
+		m.owners[row], m.hashes[at] = v.Hash(), v.Hash()
+	}
+	return at
+}
+
+// image returns v under the p-th permutation.
+func (m *images) image(group []*value.Perm, v value.Value, p int) value.Value {
+	if p == 0 || !v.HasModel() {
+		return v
+	}
+	at := m.row(v, len(group)) + p
+	if m.values == nil {
+		m.values = make([]value.Value, len(m.hashes))
+	}
+	if m.values[at].IsZero() {
+		m.values[at] = group[p].Apply(v)
+	}
+	return m.values[at]
+}
+
+// least returns a permutation that makes the state least, variable by variable, and puts the hashes of the result into
+// key. The order is TLC's if ordered is set, and otherwise that of the hashes.
+func (m *images) least(group []*value.Perm, state eval.State, key []uint64, ordered bool) int {
+	candidates := m.candidates[:0]
+	for p := range group {
+		candidates = append(candidates, p)
+	}
+	m.candidates = candidates
+	for k, v := range state {
+		if key[k] = v.Hash(); !v.HasModel() {
+			continue
+		}
+		at, tied := m.row(v, len(group)), 0
+		row := m.hashes[at : at+len(group)]
+		for _, p := range candidates {
+			if row[p] == 0 && p > 0 {
+				row[p] = group[p].Hash(v)
+			}
+			switch h := row[p]; {
+			case tied > 0 && h == key[k]:
+			case tied == 0, !ordered && h < key[k],
+				ordered && value.Compare(m.image(group, v, p), m.image(group, v, candidates[0])) < 0:
+				key[k], tied = h, 0
+			default:
+				continue
+			}
+			candidates[tied] = p
+			tied++
+		}
+		candidates = candidates[:tied]
+	}
+	return candidates[0]
+}
+
+// permute returns the state under the p-th permutation. The result is valid until the next call.
+func (m *images) permute(group []*value.Perm, state eval.State, p int) eval.State {
+	m.state = m.state[:0]
+	for _, v := range state {
+		m.state = append(m.state, m.image(group, v, p))
+	}
+	return m.state
+}

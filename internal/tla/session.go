@@ -1,0 +1,46 @@
+package tla
+
+import (
+	"github.com/mcheck/mcheck/internal/tla/eval"
+)
+
+// session implements machine.Session.
+type session struct {
+	ev         *evaluator
+	actions    []*eval.Action
+	reductions *reductions
+
+	own    *frame // made on first use, since many workers only print states
+	images images
+}
+
+func (s *session) frame() *frame {
+	if s.own == nil {
+		s.own = s.ev.newFrame()
+	}
+	return s.own
+}
+
+func (s *session) Successors(to []uint64, action int, from []uint64) []uint64 {
+	f := s.frame()
+	steps, err := f.Successors(s.actions[action], s.ev.decode(f.cur, f.next, from))
+	fail(err)
+	for _, step := range steps {
+		at := len(to)
+		to = append(to, from...)
+		for _, c := range step.Changes {
+			to[at+c.Var], f.next[c.Var] = c.Value.Hash(), c.Value
+		}
+	}
+	return to
+}
+
+func (s *session) Args(action int, from []uint64) (args [][]any) {
+	f := s.frame()
+	steps, err := f.Steps(s.actions[action], s.ev.decode(f.cur, f.next, from))
+	fail(err)
+	for _, step := range steps {
+		args = append(args, boxed(step.Args))
+	}
+	return args
+}
