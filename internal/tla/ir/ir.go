@@ -52,6 +52,8 @@ type Def struct {
 	Doc    string // the comment that precedes it
 	Params []*Param
 	Body   Expr // nil for a constant that has no value yet
+	// InstanceParams is the number of leading Params that belong to instances.
+	InstanceParams int
 	// Library marks a definition of a built-in module. It may have a native implementation, which then replaces Body.
 	Library bool
 	// Nested marks a definition in a LET, or a LAMBDA. Its body may use the parameters of enclosing expressions.
@@ -208,36 +210,36 @@ type Op uint8
 
 // The operators, with their arguments a, b and c.
 const (
-	And         Op = iota + 1 // any number of arguments
-	Or                        // any number of arguments
-	Not                       // ~a
-	Implies                   // a => b
-	Equiv                     // a <=> b
-	Eq                        // a = b
-	Ne                        // a # b
-	In                        // a \in b
-	NotIn                     // a \notin b
-	SubsetEq                  // a \subseteq b
-	Cup                       // a \cup b
-	Cap                       // a \cap b
-	Minus                     // a \ b
-	PowerSet                  // SUBSET a
-	Union                     // UNION a
-	Domain                    // DOMAIN a
-	Booleans                  // BOOLEAN
-	Strings                   // STRING
-	Set                       // {a, b, ...}
-	Tuple                     // <<a, b, ...>>
-	Product                   // a \X b \X ...
-	Functions                 // [a -> b]
-	Index                     // a[b]; r.f has the literal "f" as b, and f[x, y] a tuple
-	If                        // IF a THEN b ELSE c
-	Prime                     // a'
-	Unchanged                 // UNCHANGED a
-	Square                    // [a]_b
-	Angle                     // <<a>>_b
-	Compose                   // a \cdot b
-	Always                    // []a
-	Eventually                // <>a
-	LeadsTo                   // a ~> b
+	And        Op = iota + 1 // any number of arguments
+	Or                       // any number of arguments
+	Not                      // ~a
+	Implies                  // a => b
+	Equiv                    // a <=> b
+	Eq                       // a = b
+	Ne                       // a # b
+	In                       // a \in b
+	NotIn                    // a \notin b
+	SubsetEq                 // a \subseteq b
+	Cup                      // a \cup b
+	Cap                      // a \cap b
+	Minus                    // a \ b
+	PowerSet                 // SUBSET a
+	Union                    // UNION a
+	Domain                   // DOMAIN a
+	Booleans                 // BOOLEAN
+	Strings                  // STRING
+	Set                      // {a, b, ...}
+	Tuple                    // <<a, b, ...>>
+	Product                  // a \X b \X ...
+	Functions                // [a -> b]
+	Index                    // a[b]; r.f has the literal "f" as b, and f[x, y] a tuple
+	If                       // IF a THEN b ELSE c
+	Prime                    // a'
+	Unchanged                // UNCHANGED a
+	Square                   // [a]_b
+	Angle                    // <<a>>_b
+	Compose                  // a \cdot b
+	Always                   // []a
+	Eventually               // <>a
+	LeadsTo                  // a ~> b
 )

@@ -72,3 +72,14 @@ func Errorf(at Pos, format string, args ...any) *Error {
 func Unsupported(at Pos, what string) *Error {
 	return &Error{Pos: at, Message: what + " is not supported", Unsupported: true}
 }
+
+// Catch, when it is deferred, turns a panic with an *Error into the error result of the function.
+func Catch(err *error) {
+	switch r := recover().(type) {
+	case nil:
+	case *Error:
+		*err = r
+	default:
+		panic(r)
+	}
+}
