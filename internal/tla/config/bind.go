@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/library"
 	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
@@ -224,22 +225,33 @@ func (b *binder) point(d *ir.Def, params []*ir.Param, binding Binding) ir.Expr {
 // circular returns an error if an override depends on the definition that it replaces.
 func circular(defs []*ir.Def, binding Binding) error {
 	for _, d := range defs {
-		found := false
-		if !d.Recursive {
-			ir.Reach(d.Body, func(e ir.Expr) bool {
-				switch e := e.(type) {
-				case *ir.Apply:
-					found = found || e.Def == d
-				case *ir.Operator:
-					found = found || e.Def == d
-				}
-				return !found
-			})
-		}
-		if found {
+		if used := map[*ir.Def]bool{}; !d.Recursive && uses(d, used)[d] {
 			return source.Errorf(binding.By.At, "%s cannot replace %s, because it is defined in terms of %[2]s",
 				binding.By.Text, binding.Name.Text)
 		}
 	}
 	return nil
+}
+
+// uses adds the operators that evaluating d may apply to a set, and returns the set.
+func uses(d *ir.Def, used map[*ir.Def]bool) map[*ir.Def]bool {
+	if d.Body == nil || d.Library && library.Native(d.Module, d.Name) != nil {
+		return used
+	}
+	ir.Walk(d.Body, func(e ir.Expr) bool {
+		var next *ir.Def
+		switch e := e.(type) {
+		case *ir.Apply:
+			next = e.Def
+		case *ir.Operator:
+			next = e.Def
+		}
+		if next != nil && !used[next] {
+			if used[next] = true; !next.Nested { // Walk enters nested definitions itself
+				uses(next, used)
+			}
+		}
+		return true
+	})
+	return used
 }
