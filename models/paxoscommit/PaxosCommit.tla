@@ -33,6 +33,7 @@ Bugs ==
     "same-ballot",           \* A second leader proposes in the same ballot.
     "accept-below-promise",  \* An acceptor accepts in a ballot below its promise.
     "lowest-ballot",         \* A leader takes the vote of the lowest ballot.
+    "mixed-ballots",         \* Votes of different ballots make a majority.
     "commit-some",           \* One prepared instance is enough to commit.
     "abort-committed" }      \* An RM that has committed aborts on its own.
 
@@ -160,11 +161,12 @@ Votes(b, r, Q) == {m.vote : m \in Answers(b, r, Q)} \ {None}
 
 Free(b, r, Q) == IF Bug = "free-value" THEN TRUE ELSE Votes(b, r, Q) = {}
 
-Latest(b, r, Q) ==
-  LET votes == Votes(b, r, Q)
-      last  == CHOOSE c \in {v.bal : v \in votes} : \A v \in votes :
-                 IF Bug = "lowest-ballot" THEN v.bal >= c ELSE v.bal <= c
+LatestOf(votes) ==
+  LET last == CHOOSE c \in {v.bal : v \in votes} : \A v \in votes :
+                IF Bug = "lowest-ballot" THEN v.bal >= c ELSE v.bal <= c
   IN  IF [bal |-> last, val |-> "prepared"] \in votes THEN "prepared" ELSE "aborted"
+
+Latest(b, r, Q) == LatestOf(Votes(b, r, Q))
 
 Proposal(b, r, Q) ==
   IF Free(b, r, Q)
@@ -184,7 +186,8 @@ Phase2a(b, r, Q) ==
 (***************************************************************************)
 Chosen(r, v, b, Q) ==
   \A a \in Q :
-    [type |-> "phase2b", ins |-> r, bal |-> b, acc |-> a, val |-> v] \in msgs
+    {[type |-> "phase2b", ins |-> r, bal |-> c, acc |-> a, val |-> v] :
+        c \in IF Bug = "mixed-ballots" THEN 0 .. b ELSE {b}} \cap msgs # {}
 
 (***************************************************************************)
 (* A leader knows what was chosen, and announces the decision.  It can do  *)
@@ -261,5 +264,17 @@ DecisionsStable ==
   \A r \in RM : rmState[r] \in {"committed", "aborted"} => rmState'[r] = rmState[r]
 
 DecisionsStableProp == [][DecisionsStable]_vars
+
+(***************************************************************************)
+(* Once a decision is announced, the votes of any quorum lead a new leader *)
+(* to the same decision.                                                   *)
+(***************************************************************************)
+Recovered(r, Q) ==
+  LET votes == {aState[r][a].vote : a \in Q} \ {None}
+  IN  IF votes = {} THEN "aborted" ELSE LatestOf(votes)
+
+DecisionRecoverable ==
+  /\ [type |-> "Commit"] \in msgs => \A r \in RM, Q \in Quorum : Recovered(r, Q) = "prepared"
+  /\ [type |-> "Abort"] \in msgs => \E r \in RM : \A Q \in Quorum : Recovered(r, Q) = "aborted"
 
 ===============================================================================

@@ -37,6 +37,9 @@
 // proposes "prepared" where no leader has before, so that "prepared" is chosen for no RM
 // that is not.
 //
+// DecisionRecoverable is the induction step of that proof: after a decision, a leader of any later ballot reaches the
+// same one. The bug mixed-ballots violates it with three ballots; conflicting decisions would take a fourth.
+//
 // # Abstractions, and why they lose nothing
 //
 // Messages to leaders are not received one by one: what a leader does because it has

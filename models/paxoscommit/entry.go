@@ -61,6 +61,12 @@ var Protocol = catalog.Entry{
 			Rule: "section 4.2: propose the value accepted in the highest ballot", Violates: "DecisionsStable",
 			Exposed: constants(1, 3, 3),
 		},
+		{
+			Name: MixedBallots, Doc: "a leader counts votes from different ballots towards one majority",
+			Rule:     "section 4.1: a value is chosen when a majority accepts it in the same ballot",
+			Violates: "DecisionRecoverable",
+			Exposed:  constants(1, 3, 3),
+		},
 	},
 	TLA: module, Sources: sources,
 	New: func(c catalog.Constants) (spec.Checkable, error) {

@@ -90,20 +90,22 @@ func rcvProposal(_ *State, a Acceptor, p Proposal) []spec.Envelope {
 	return []spec.Envelope{p.to(a)}
 }
 
-func rcvPrepared(_ *State, e Evidence) (all []spec.Envelope) {
+func rcvPrepared(s *State, e Evidence) (all []spec.Envelope) {
 	for one := range e.Values() {
-		all = append(all, rcvAccepted(Proposal{one.RM, one.Bal, ValPrepared}, one.Quorum)...)
+		all = append(all, rcvAccepted(s, Proposal{one.RM, one.Bal, ValPrepared}, one.Quorum)...)
 	}
 	return all
 }
 
-func rcvAborted(_ *State, r RM, b Ballot, q Quorum) []spec.Envelope {
-	return rcvAccepted(Proposal{r, b, ValAborted}, q)
+func rcvAborted(s *State, r RM, b Ballot, q Quorum) []spec.Envelope {
+	return rcvAccepted(s, Proposal{r, b, ValAborted}, q)
 }
 
-func rcvAccepted(p Proposal, q Quorum) (all []spec.Envelope) {
+func rcvAccepted(s *State, p Proposal, q Quorum) (all []spec.Envelope) {
 	for a := range q.All() {
-		all = append(all, p.accepted(a))
+		if vote, ok := s.acceptedUpTo(p, a); ok {
+			all = append(all, vote.accepted(a))
+		}
 	}
 	return all
 }

@@ -13,5 +13,5 @@ func TestImplements(t *testing.T) {
 	given := map[string]int{"rms": 2, "acceptors": 1, "ballots": 2}
 	c := modeltest.Constants(t, &paxoscommit.Protocol, given, "")
 	modeltest.Implements(t, modeltest.Model(t, &paxoscommit.Protocol, c), "TCommit", 12)
-	modeltest.BugsViolate(t, &paxoscommit.Protocol, "TCommit")
+	modeltest.BugsViolate(t, &paxoscommit.Protocol, "TCommit", paxoscommit.MixedBallots) // it would need four ballots
 }

@@ -52,6 +52,7 @@ Bugs ==
     "unverified-claims",        \* View-changes are believed without certificates.
     "unverified-new-view",      \* A new-view is believed without view-changes.
     "earliest-view",            \* Of certificates the earliest prevails.
+    "short-new-view",           \* O ends at the lowest prepared sequence number.
     "no-join",                  \* See module PBFTLive.
     "execute-unprepared" }      \* A replica executes what others committed to.
 
@@ -290,7 +291,9 @@ Proofs(w) ==
 (* the highest view.                                                       *)
 (***************************************************************************)
 Latest(V, n) ==
-  LET all == { c \in UNION { m.P : m \in V } : c.seq = n }
+  LET held == UNION { m.P : m \in V }
+      all  == IF Bug = "short-new-view" /\ \E c \in held : c.seq < n THEN {}
+              ELSE { c \in held : c.seq = n }
   IN  { c.req : c \in { d \in all :
           IF Bug = "earliest-view" THEN \A e \in all : d.view <= e.view
                                    ELSE \A e \in all : d.view >= e.view } }
@@ -395,5 +398,13 @@ ViewChangesMeetCommits ==
     IN  \A A \in SUBSET commits, B \in SUBSET changes :
           (/\ Cardinality(A \cup faulty) >= VoteQuorum
            /\ Cardinality(B \cup faulty) >= ViewChangeQuorum) => A \cap B # {}
+
+(***************************************************************************)
+(* A committed request keeps its sequence number in every later view that  *)
+(* a correct replica enters.                                               *)
+(***************************************************************************)
+CommittedCarriedOver ==
+  \A r \in Replica, v \in View, n \in SeqNum, x \in Order :
+    (~ waiting[r] /\ v < view[r] /\ Committed(v, n, x)) => x \in Accepted(r, view[r], n)
 
 ===============================================================================

@@ -76,12 +76,16 @@
 //
 // # Properties
 //
-// Agreement and Validity are what the algorithm is for. The other three are steps of its
+// Agreement and Validity are what the algorithm is for. Three others are steps of its
 // proof, and say that certificates have a correct replica in common: two prepared
 // certificates of a view (PreparedUnique), what is executed and f + 1 correct replicas
 // that are prepared (ExecutedPrepared), and a committed certificate and the view-changes
 // of a later view (ViewChangesMeetCommits). Each bug but forged-request violates
 // Agreement, too, some of them later than what they are reported for (spaces.txt).
+//
+// CommittedCarriedOver is the purpose of a view change: a committed request keeps its sequence number in later views.
+// It can fail with one request, so it tests new-views with two sequence numbers (the bug short-new-view) at a size
+// that can be searched to the end.
 //
 // # Liveness
 //

@@ -21,6 +21,7 @@ const (
 	UnverifiedClaims      = "unverified-claims"
 	UnverifiedNewView     = "unverified-new-view"
 	EarliestView          = "earliest-view"
+	ShortNewView          = "short-new-view"
 )
 
 // ExecuteUnprepared is a change that does no harm: a replica executes what 2f + 1
@@ -144,6 +145,14 @@ var Protocol = catalog.Entry{
 			Why: "A correct replica accepts one request per sequence number, but different requests for different numbers. " +
 				"If its votes count for every number, a faulty primary can collect certificates for two requests with " +
 				"the same one.",
+		},
+		{
+			Name: ShortNewView, Doc: "a new-view ends at the lowest prepared sequence number instead of the highest",
+			Rule:     "section 4.4: max-s is the highest sequence number in a prepare message in V",
+			Violates: "CommittedCarriedOver",
+			Exposed:  map[string]int{"seqs": 2, "requests": 1},
+			Why: "Several requests can commit in one view, and some replicas may have executed all of them. A sequence " +
+				"number that the new-view leaves out is free again, so the new primary can give it to another request.",
 		},
 	},
 	TLA: module, Sources: sources,

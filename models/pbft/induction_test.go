@@ -89,7 +89,7 @@ func TestBugsBreakInduction(t *testing.T) {
 	slowtest.Skip(t)
 	given := map[string]int{"faults": 1, "views": 2, "seqs": 1, "requests": 2, "faulty-primaries": 0}
 	harmless := map[string]bool{ForgedRequest: true, EarliestView: true, NoJoin: true}
-	harmless[NoSequenceNumber] = true // it changes nothing with one sequence number
+	harmless[NoSequenceNumber], harmless[ShortNewView] = true, true // they change nothing with one sequence number
 	for _, bug := range Protocol.Bugs {
 		all, err := modeltest.Model(t, &Protocol, modeltest.Constants(t, &Protocol, given, bug.Name)).Untyped().CompileInduction()
 		if err != nil {

@@ -122,6 +122,9 @@ func (c Config) latest(v []ViewChange, n int) (requests []Request) {
 	var view View
 	for k := range v {
 		for cert := range v[k].P.All() {
+			if int(cert.Seq) < n && c.Bug == ShortNewView {
+				return nil
+			}
 			if int(cert.Seq) != n {
 				continue
 			}

@@ -68,6 +68,7 @@ func bugObligations() (all []catalog.Obligation) {
 		{bug: UnverifiedClaims, lemma: "ClaimsPrepared", property: "Validity"},
 		{bug: UnverifiedNewView, lemma: "EnteredJustified", property: "Validity"},
 		{bug: EarliestView, lemma: "EnteredJustified", property: "Agreement", full: true, from: earliestViewBegins},
+		{bug: ShortNewView, lemma: "EnteredJustified", property: "CommittedCarriedOver"},
 		{bug: NoJoin, lemma: "LastViewReached", property: "RequestExecuted", full: true},
 	} {
 		all = append(all, catalog.Violated(b.lemma, catalog.Scope{Bug: b.bug, From: b.from, Full: len(b.from) > 0}),

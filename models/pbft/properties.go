@@ -145,6 +145,32 @@ func (c Config) apart(s *State, commits, changes spec.Subset[Replica]) (a, b spe
 	return a, b, false
 }
 
+// committedCarriedOver is CommittedCarriedOver. Unlike Agreement, it can fail with a single request. It is checked only
+// on request with the other bugs, so that their counterexamples show the properties that they are listed for.
+func (c Config) committedCarriedOver() spec.Property[State] {
+	p := spec.Invariant("CommittedCarriedOver", func(s *State) error {
+		for r := range c.replicas().All() {
+			l := s.Replica.At(r)
+			if l.Waiting || l.View == 0 {
+				continue
+			}
+			for v, n := range c.slots() {
+				for x := range c.orderable() {
+					if v < l.View && c.committed(s, v, n, x) && !accepted(s, r, l.View, n, x) {
+						return fmt.Errorf("%v is committed with sequence number %d in view %d, but %v has entered view %d without it",
+							x, n, v, r, l.View)
+					}
+				}
+			}
+		}
+		return nil
+	}).Doc("section 4.5: a committed request keeps its sequence number in every later view that a correct replica enters")
+	if c.Bug != "" && c.Bug != ShortNewView {
+		return p.OnRequest()
+	}
+	return p
+}
+
 // equivocation is the witness Equivocation.
 func (c Config) equivocation(s *State) bool {
 	for v, n := range c.slots() {

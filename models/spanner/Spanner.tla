@@ -19,7 +19,7 @@ CONSTANTS
 
 Bugs ==
   { "no-wait", "wait-for-latest", "wrong-clock", "ignore-prepared",
-    "read-locked", "apply-early" }
+    "read-locked", "apply-early", "early-read" }
 
 ASSUME Bug \in Bugs \cup {"none"}
 
@@ -125,7 +125,7 @@ Saw(g, at) == {t \in group[g].applied : txn[t].stamp <= at}
 Newest(S) == IF S = {} THEN 0 ELSE txn[CHOOSE t \in S : \A u \in S : txn[u].stamp <= txn[t].stamp].stamp
 
 Read(g, at) ==
-  /\ at \in Latest
+  /\ IF Bug = "early-read" /\ at + Uncertainty \in Latest THEN TRUE ELSE at \in Latest
   /\ IF group[g].holder = Nil \/ Bug = "read-locked" THEN TRUE ELSE group[g].prepared > at
   /\ group' = [group EXCEPT ![g].last = Max(@, at), ![g].read = [at |-> at, after |-> shown, saw |-> Saw(g, at)]]
   /\ shown' = Max(shown, Newest(Saw(g, at)))

@@ -19,6 +19,7 @@ const (
 	IgnorePrepared = "ignore-prepared"
 	ReadLocked     = "read-locked"
 	ApplyEarly     = "apply-early"
+	EarlyRead      = "early-read"
 )
 
 // latest reports whether a clock's interval can end at the timestamp.
@@ -115,7 +116,10 @@ func (c Config) apply(s *State, t Txn, g Group) bool {
 // read: a client, whose clock's interval ends at the timestamp, reads in group g.
 func (c Config) read(s *State, g Group, at int) bool {
 	shard := s.Groups.At(g)
-	if !c.latest(s, at) || !spec.None(shard.Holder) && int(shard.Prepared) <= at && c.Bug != ReadLocked {
+	if !c.latest(s, at) && (c.Bug != EarlyRead || !c.latest(s, at+c.Uncertainty)) {
+		return false
+	}
+	if !spec.None(shard.Holder) && int(shard.Prepared) <= at && c.Bug != ReadLocked {
 		return false
 	}
 	shard.Last = max(shard.Last, uint8(at))

@@ -32,6 +32,9 @@
 //	mcheck spanner --bug no-wait
 //	mcheck spanner --bug no-wait --property ExternalConsistency
 //
+// Time advances in whole ticks, so commit wait ends at least one tick after the timestamp. That hides a read timestamp
+// that is one tick too early: the bug early-read needs --uncertainty 2.
+//
 // # Abstractions
 //
 // A clock gives an interval that contains the time. Only the end that matters is chosen, and a clock

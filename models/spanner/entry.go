@@ -59,6 +59,11 @@ var Protocol = catalog.Entry{
 			Rule: "a group exposes a transaction only after commit wait", Violates: "CurrentRead",
 			Exposed: constants(1, 1),
 		},
+		{
+			Name: EarlyRead, Doc: "a read may use any timestamp in the clock's interval, not only its end",
+			Rule: "a read's timestamp is the end of the clock's interval", Violates: "CurrentRead",
+			Exposed: map[string]int{"txns": 1, "groups": 1, "uncertainty": 2, "time": 3},
+		},
 	},
 	TLA: &catalog.TLAModule{
 		Module: "Spanner", Files: sources, Bug: "Bug",

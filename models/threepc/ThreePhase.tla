@@ -33,6 +33,7 @@ CONSTANTS
 Bugs ==
   { "skip-precommit",      \* The TM commits as soon as it has all votes.
     "skip-acks",           \* A coordinator commits before all know that it will.
+    "majority-acks",       \* A coordinator commits when a majority knows.
     "recover-at-once",     \* A new coordinator commits without the second phase.
     "abort-uncertain",     \* A new coordinator aborts if any RM is uncertain.
     "no-fencing",          \* An RM obeys a coordinator that it was to ignore.
@@ -171,7 +172,8 @@ CanCommit(c) ==
   IF Bug = "skip-precommit" /\ c = 1
     THEN AllVotes
     ELSE /\ "precommit" \in Said(c)
-         /\ IF Bug = "skip-acks"
+         /\ IF \/ Bug = "skip-acks"
+               \/ Bug = "majority-acks" /\ 2 * Cardinality(coordinators[c].acks) > Cardinality(RM)
               THEN TRUE
               ELSE \A r \in RM : IF r \in coordinators[c].acks THEN TRUE
                                                                ELSE Gone(Host(c), r)

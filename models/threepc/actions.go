@@ -20,6 +20,7 @@ const (
 	LostVote       = "lost-vote"
 	ForgetDecision = "forget-decision"
 	UnnoticedCrash = "unnoticed-crash"
+	MajorityAcks   = "majority-acks"
 
 	PreCommitUnprepared   = "precommit-unprepared"    // harmless
 	PreCommitDespiteAbort = "precommit-despite-abort" // harmless
@@ -92,6 +93,9 @@ func (c Config) commit(s *State, k Number) bool {
 func (c Config) canCommit(s *State, k Number) bool {
 	if c.Bug == SkipPreCommit && k == 1 {
 		return c.allVotes(s)
+	}
+	if c.Bug == MajorityAcks && 2*s.at(k).Acks.Len() > c.RMs.Len() {
+		return true
 	}
 	return s.at(k).PreCommit && (c.Bug == SkipAcks || c.allHave(s, k, s.at(k).Acks.Has))
 }

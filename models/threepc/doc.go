@@ -109,5 +109,6 @@
 // # Sizes
 //
 // The default, three RMs and two crashes, takes well below a second, and three crashes
-// take a second.
+// take a second. The bug majority-acks needs the third crash: the coordinator and both RMs that
+// acknowledged must fail before the remaining RM aborts.
 package threepc

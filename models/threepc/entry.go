@@ -70,6 +70,11 @@ var Protocol = catalog.Entry{
 			Rule: "termination: every crash is eventually detected", Violates: "Termination",
 			Exposed: constants(2, 1, 0),
 		},
+		{
+			Name: MajorityAcks, Doc: "a coordinator commits when a majority of the RMs have acknowledged the precommit",
+			Rule: "phase 3: commit when all live RMs have acknowledged", Violates: "TCConsistent",
+			Exposed: constants(3, 3, 0),
+		},
 	},
 	TLA: module, Sources: sources,
 	New: func(c catalog.Constants) (spec.Checkable, error) {
