@@ -3,6 +3,8 @@ package library
 
 import (
 	"embed"
+	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
@@ -42,6 +44,62 @@ type Operator struct {
 }
 
 // Native returns the native implementation of an operator of a built-in module, or nil if its body is to be used.
-func Native(module, name string) *Operator { return natives[module][name] }
+func Native(module, name string) *Operator {
+	if op := natives[module][name]; op != nil {
+		return op
+	}
+	if slices.Contains(strings.Fields(refused[module]), name) {
+		return &Operator{Refused: "the operator " + name + " of module " + module}
+	}
+	return nil
+}
 
-var natives = map[string]map[string]*Operator{}
+var natives = map[string]map[string]*Operator{
+	"Naturals":         naturals,
+	"Integers":         integers,
+	"Sequences":        sequences,
+	"FiniteSets":       finiteSets,
+	"Bags":             bags,
+	"TLC":              tlc,
+	"TLCExt":           tlcExt,
+	"Json":             jsonOperators,
+	"IOUtils":          ioUtils,
+	"Folds":            folds,
+	"Functions":        functions,
+	"FiniteSetsExt":    finiteSetsExt,
+	"SequencesExt":     sequencesExt,
+	"Apalache":         apalache,
+	"Bitwise":          bitwise,
+	"Combinatorics":    combinatorics,
+	"DyadicRationals":  dyadicRationals,
+	"Relation":         relation,
+	"Graphs":           graphs,
+	"UndirectedGraphs": graphs,
+}
+
+// refused lists the operators that need real numbers, randomness, files, pictures or the internals of TLC.
+var refused = map[string]string{
+	"Reals": "Real / Infinity",
+	"TLC":   "JavaTime TLCSet RandomElement Any",
+	"TLCExt": "AssertError TLCGetOrDefault TLCGetAndSet Trace CounterExample ToTrace TLCDefer PickSuccessor TLCFP " +
+		"TLCEvalDefinition",
+	"Toolbox":       "_TETrace _TEPosition",
+	"Randomization": "RandomSubset RandomSetOfSubsets TestRandomSetOfSubsets",
+	"Json":          "JsonSerialize JsonDeserialize ndJsonSerialize ndJsonDeserialize",
+	"IOUtils": "IOSerialize IODeserialize Serialize Deserialize IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate " +
+		"IOEnv",
+	"CSV": "CSVWrite CSVWriteRecord CSVRead CSVRecords",
+	"SVG": "SVGElem Line Circle Rect Text Image Group Svg SVGDoc SVGElemToString NodeOfRingNetwork " +
+		"NodesOfDirectedMultiGraph PointOnLine SVGSerialize",
+	"GraphViz":     "DotDiGraph",
+	"Statistics":   "ChiSquare",
+	"VectorClocks": "CausalOrder",
+	"Apalache":     "Gen",
+}
+
+// val abbreviates the signatures of the implementations.
+type val = value.Value
+
+func constant(v val) *Operator {
+	return &Operator{F: func(*Env, []val, []Op) val { return v }}
+}

@@ -1,0 +1,7 @@
+---- MODULE Bitwise ----
+x & y == "native"
+x | y == "native"
+x ^^ y == "native"
+Not(x) == "native"
+shiftR(x, n) == "native"
+====

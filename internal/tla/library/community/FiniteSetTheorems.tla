@@ -1,0 +1,5 @@
+---- MODULE FiniteSetTheorems ----
+EXTENDS FiniteSets, Integers, Functions, WellFoundedInduction
+FiniteSubsetsOf(S) == {T \in SUBSET S : IsFiniteSet(T)}
+StrictSubsetOrdering(S) == OpToRel(LAMBDA T, U : T # U /\ T \subseteq U, SUBSET S)
+====

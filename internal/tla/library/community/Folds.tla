@@ -1,0 +1,3 @@
+---- MODULE Folds ----
+MapThenFoldSet(op(_, _), base, f(_), choose(_), S) == "native"
+====

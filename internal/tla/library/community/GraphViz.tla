@@ -1,0 +1,3 @@
+---- MODULE GraphViz ----
+DotDiGraph(G, nodeLabel(_), edgeLabel(_)) == "native"
+====

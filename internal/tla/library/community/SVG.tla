@@ -1,0 +1,16 @@
+---- MODULE SVG ----
+SVGElem(name, attrs, children, text) == "native"
+Line(x1, y1, x2, y2, attrs) == "native"
+Circle(x, y, r, attrs) == "native"
+Rect(x, y, w, h, attrs) == "native"
+Text(x, y, text, attrs) == "native"
+Image(x, y, w, h, href, attrs) == "native"
+Group(children, attrs) == "native"
+Svg(children, attrs) == "native"
+SVGDoc(children, x, y, w, h, attrs) == "native"
+SVGElemToString(elem) == "native"
+NodeOfRingNetwork(x, y, r, n, m) == "native"
+NodesOfDirectedMultiGraph(nodes, edges, options) == "native"
+PointOnLine(from, to, segment) == "native"
+SVGSerialize(svg, prefix, frame) == "native"
+====

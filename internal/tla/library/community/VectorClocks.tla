@@ -1,0 +1,10 @@
+---- MODULE VectorClocks ----
+EXTENDS Naturals, Sequences, Functions
+\* Each entry has a component that is ahead of that of every earlier entry. Missing components are 0.
+IsCausalOrder(log, clock(_)) ==
+    \A j \in 2..Len(log) : \A i \in 1..(j - 1) :
+        LET early == clock(log[i])
+            late == clock(log[j])
+        IN  \E n \in DOMAIN late : late[n] > IF n \in DOMAIN early THEN early[n] ELSE 0
+CausalOrder(log, clock(_), node(_), domain(_)) == "native"
+====

@@ -1,0 +1,6 @@
+---- MODULE Reals ----
+EXTENDS Integers
+Real == "native"
+a / b == "native"
+Infinity == "native"
+====

@@ -1,0 +1,4 @@
+---- MODULE Toolbox ----
+_TETrace == "native"
+_TEPosition == "native"
+====
