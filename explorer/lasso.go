@@ -23,7 +23,7 @@ type follower struct {
 
 // Successor implements machine.Sink.
 func (f *follower) Successor(step machine.Instance, fp uint64) {
-	if f.search.numbers.OrdinalOf(fp, f.w.Encode(nil)) != f.to {
+	if f.search.numbers.OrdinalOf(fp, f.w.EncodeKey(nil)) != f.to {
 		return
 	}
 	// Several steps may lead to the state: show one that fairness has waited for.
@@ -71,7 +71,7 @@ func (f *follower) follow(raw []byte, to uint32, wanted uint64) (Step, error) {
 // start returns the encoding of the initial state with the given number.
 func (f *follower) start(number uint32) (raw []byte) {
 	f.w.Initial(func() {
-		if raw == nil && f.search.numbers.OrdinalOf(f.w.Fingerprint(), f.w.Encode(nil)) == number {
+		if raw == nil && f.search.numbers.OrdinalOf(f.w.Fingerprint(), f.w.EncodeKey(nil)) == number {
 			raw = f.w.EncodeRaw(nil)
 		}
 	})

@@ -104,7 +104,19 @@ func (s *splitter) normal(f *Formula, negated bool) *Formula {
 	if op == And || op == Or {
 		return s.merge(op, s.operands(&Formula{Op: op, L: l, R: r}, op))
 	}
-	return &Formula{Op: op, L: l, R: r}
+	g := &Formula{Op: op, L: l, R: r}
+	if g.unary() && r.limit() {
+		return r
+	}
+	return g
+}
+
+// limit reports whether f is built from formulas <>[]a and []<>a, so that no finite prefix of a behaviour affects it.
+func (f *Formula) limit() bool {
+	if f.Op == And || f.Op == Or {
+		return f.L.limit() && f.R.limit()
+	}
+	return f.Under(Until, Release) != nil || f.Under(Release, Until) != nil
 }
 
 // operands flattens nested conjunctions or disjunctions down to their pure parts.
@@ -152,8 +164,7 @@ func (s *splitter) merge(op Op, fs []*Formula) *Formula {
 	return Join(op, others)
 }
 
-// term is a conjunction. The formulas in limit are of the form <>[]a or []<>a, so that no finite prefix of a
-// behaviour affects them.
+// term is a conjunction. No finite prefix of a behaviour affects its parts, except those in now.
 type term struct {
 	fair       []Fair
 	limit, now []*Formula
@@ -174,7 +185,7 @@ func (s *splitter) terms(f *Formula) (out []term) {
 		return append(s.terms(f.L), s.terms(f.R)...)
 	case f.Op == And:
 		return s.product(s.operands(f, And))
-	case f.Under(Until, Release) != nil || f.Under(Release, Until) != nil:
+	case f.limit():
 		return []term{{limit: []*Formula{f}}}
 	case f.Under(Until) != nil:
 		out = s.terms(f.R)
