@@ -1,8 +1,8 @@
 package temporal
 
 import (
-	"errors"
 	"slices"
+	"strings"
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/ltl"
@@ -84,28 +84,50 @@ type parts struct {
 }
 
 type stateCheck struct {
-	holds    func(s unsafe.Pointer) bool
-	violated error
+	holds func(s unsafe.Pointer) bool
+	claim
 }
 
 type stepCheck struct {
-	holds    func(old, next unsafe.Pointer) bool
-	violated error
+	holds func(old, next unsafe.Pointer) bool
+	claim
+}
+
+// claim is a conjunct that is checked on single states or steps.
+type claim struct {
+	e         ir.Expr
+	violation string
+}
+
+// violation is the error of a claim. The cause is costly to format, and most violations are discarded.
+type violation struct {
+	text  string
+	cause error
+}
+
+func (v violation) Error() string {
+	cause := v.cause.Error()
+	if strings.HasSuffix(cause, ": "+v.text) {
+		return cause
+	}
+	return v.text + ": " + cause
 }
 
 func (p *parts) add(t term) error {
+	states := func(t term, where string) stateCheck {
+		return stateCheck{must(p.ev.State(t.closed())), claim{t.closed(), t.located() + " is false" + where}}
+	}
 	switch level := p.Level(t.e); {
 	case level <= ir.StateLevel:
-		violated := errors.New(t.located() + " is false in the initial state")
-		p.initial = append(p.initial, stateCheck{must(p.ev.State(t.closed())), violated})
+		p.initial = append(p.initial, states(t, " in the initial state"))
 	case !is(t.e, ir.Always) || p.Level(t.arg(0).e) == ir.TemporalLevel:
 		p.live = append(p.live, p.formula(t))
 	case p.Level(t.arg(0).e) == ir.ActionLevel:
-		violated := errors.New(t.locate(t.arg(0).text()) + " is false for the last step")
-		p.steps = append(p.steps, stepCheck{p.square(must(p.subscripted(t.arg(0), ir.Square))), violated})
+		square := must(p.subscripted(t.arg(0), ir.Square))
+		text := t.arg(0).located() + " is false for the last step"
+		p.steps = append(p.steps, stepCheck{p.square(square), claim{square.closed(), text}})
 	default:
-		violated := errors.New(t.locate(t.arg(0).text()) + " is false")
-		p.invariants = append(p.invariants, stateCheck{must(p.ev.State(t.arg(0).closed())), violated})
+		p.invariants = append(p.invariants, states(t.arg(0), ""))
 	}
 	return nil
 }
@@ -134,22 +156,22 @@ func differ(a, b []uint64, vars []int) bool {
 	return false
 }
 
-func checkStates(checks []stateCheck) func(unsafe.Pointer) error {
+func (p *parts) checkStates(checks []stateCheck) func(unsafe.Pointer) error {
 	return func(s unsafe.Pointer) error {
 		for _, c := range checks {
 			if !c.holds(s) {
-				return c.violated
+				return violation{c.violation, p.ev.Explain(c.e, s, nil)}
 			}
 		}
 		return nil
 	}
 }
 
-func checkSteps(checks []stepCheck) func(old, next unsafe.Pointer, _ machine.Step) error {
+func (p *parts) checkSteps(checks []stepCheck) func(old, next unsafe.Pointer, _ machine.Step) error {
 	return func(old, next unsafe.Pointer, _ machine.Step) error {
 		for _, c := range checks {
 			if !c.holds(old, next) {
-				return c.violated
+				return violation{c.violation, p.ev.Explain(c.e, old, next)}
 			}
 		}
 		return nil
@@ -160,13 +182,14 @@ func checkSteps(checks []stepCheck) func(old, next unsafe.Pointer, _ machine.Ste
 func (p *parts) addTo(model *machine.Model, def *ir.Def) {
 	var all []*machine.Property
 	if p.initial != nil || p.invariants == nil && p.steps == nil && p.live == nil {
-		all = append(all, &machine.Property{Name: "initial states", Initial: true, State: checkStates(p.initial)})
+		all = append(all, &machine.Property{Name: "initial states", Initial: true, State: p.checkStates(p.initial)})
 	}
 	if p.invariants != nil {
-		all = append(all, &machine.Property{Name: "invariant", State: checkStates(p.invariants)})
+		all = append(all, &machine.Property{Name: "invariant", State: p.checkStates(p.invariants)})
 	}
 	if p.steps != nil {
-		all = append(all, &machine.Property{Name: "steps", Kind: machine.KindStepInvariant, Step: checkSteps(p.steps)})
+		check := p.checkSteps(p.steps)
+		all = append(all, &machine.Property{Name: "steps", Kind: machine.KindStepInvariant, Step: check})
 	}
 	if p.live != nil {
 		f := ltl.Join(ltl.And, p.live)

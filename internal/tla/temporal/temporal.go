@@ -26,6 +26,9 @@ type Evaluator interface {
 	State(e ir.Expr) (func(s unsafe.Pointer) bool, error)
 	// Step compiles an action as a predicate on steps. The result is safe for concurrent use.
 	Step(e ir.Expr) (func(old, next unsafe.Pointer) bool, error)
+	// Explain returns an error that names the part of a false predicate that makes it false. next is nil unless the
+	// predicate is an action.
+	Explain(e ir.Expr, old, next unsafe.Pointer) error
 	// Runtime returns the program, and the table that has the values of all states.
 	Runtime() (*eval.Program, *value.Table)
 }
