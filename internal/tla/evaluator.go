@@ -181,3 +181,6 @@ func (ev *evaluator) values(hashes []uint64) eval.State {
 	state := make(eval.State, ev.variables)
 	return ev.decode(state, state, hashes)
 }
+
+// Runtime returns the program, and the table that has the values of all states.
+func (ev *evaluator) Runtime() (*eval.Program, *value.Table) { return ev.program, ev.table }
