@@ -150,11 +150,9 @@ func (b *binder) bind(binding Binding) ([]*ir.Def, error) {
 		}
 		arity = len(by.Params)
 	}
-	// The parameters of an instance come first, so the copy with the fewest has only the operator's own.
-	own := slices.MinFunc(defs, func(a, b *ir.Def) int { return len(a.Params) - len(b.Params) }).Params
-	if len(own) != arity {
+	if own := len(defs[0].Params) - defs[0].InstanceParams; own != arity {
 		return nil, source.Errorf(binding.Name.At, "%s and its replacement have different numbers of parameters: %d and %d",
-			binding.Name.Text, len(own), arity)
+			binding.Name.Text, own, arity)
 	}
 	for _, d := range defs {
 		params := d.Params[len(d.Params)-arity:]
