@@ -120,7 +120,7 @@ func (a *Analysis) compute(e Expr) (n Info) {
 		n = a.builtin(e)
 	case *Binder:
 		n = a.Info(e.Body)
-		if e.Kind != ForAll && e.Kind != Exists {
+		if e.Kind != ForAll && e.Kind != Exists && e.Kind != Function {
 			n = n.through(plain(nil, ActionLevel))
 		}
 		for _, b := range slices.Backward(e.Bounds) {

@@ -13,8 +13,8 @@ type Spec struct {
 	Names     map[string]*Def // the operators and constants in the root module's scope, including I!Op
 	Defs      []*Def          // all module-level definitions, including LOCAL ones and those of instances
 	Assumes   []Assume        // of the root module and the modules that it extends
-	// Strings lists the string literals, field names and identifiers in the order in which TLC first reads them,
-	// which decides its order of strings.
+	// Strings lists the identifiers, field names and string literals in the order in which TLC first reads them,
+	// which decides its order of strings. The strings and model values of the configuration come before them.
 	Strings []string
 	// Warnings lists doubtful input that SANY accepts too, such as two extended modules that define the same name.
 	Warnings []*source.Error

@@ -21,6 +21,17 @@ func (r *resolver) limitLevel(e ir.Expr, limit ir.Level, what string) {
 	r.checks = append(r.checks, func(a *ir.Analysis) { atMost(a, e, limit, what) })
 }
 
+// requireLeibniz requires that op, which what describes, depends only on the current values of its arguments.
+func (r *resolver) requireLeibniz(op *ir.Operator, what string) {
+	r.checks = append(r.checks, func(a *ir.Analysis) {
+		for _, p := range op.Def.Params[op.Def.InstanceParams:] {
+			if use, _ := a.Def(op.Def).Use(p); use.Primed && use.Max == ir.StateLevel {
+				fail(op.At, "%s cannot prime its arguments", what)
+			}
+		}
+	})
+}
+
 // checkLater requires that the levels of the parts of e fit together.
 func (r *resolver) checkLater(e ir.Expr) {
 	r.checks = append(r.checks, func(a *ir.Analysis) { checkTree(a, e) })
@@ -56,8 +67,8 @@ func checkTree(a *ir.Analysis, e ir.Expr) {
 		for _, b := range e.Bounds {
 			atMost(a, b.Set, limit, what)
 		}
-		if e.Kind != ir.ForAll && e.Kind != ir.Exists {
-			atMost(a, e.Body, ir.ActionLevel, "a set, a function or a CHOOSE")
+		if e.Kind != ir.ForAll && e.Kind != ir.Exists && e.Kind != ir.Function {
+			atMost(a, e.Body, ir.ActionLevel, "a set or a CHOOSE")
 		}
 	case *ir.Enabled:
 		atMost(a, e.Action, ir.ActionLevel, "the argument of ENABLED")

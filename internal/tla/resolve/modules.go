@@ -140,7 +140,11 @@ func (v *env) instance(u *syntax.Unit) {
 		v.checkNew(u.Ident)
 		c.prefix += u.Name + "!"
 	}
-	c.params = slices.Clone(v.context.params)
+	outer := v.context.params
+	if v.let != nil {
+		outer = v.hidden
+	}
+	c.params = slices.Clone(outer)
 	for _, d := range u.Decls {
 		c.params = append(c.params, &ir.Param{Name: d.Name, Arity: d.Arity, At: d.At})
 		c.from.bind(d.Ident, &symbol{at: d.At, arities: make([]int, d.Arity), slot: len(c.params)})
@@ -154,7 +158,7 @@ func (v *env) instance(u *syntax.Unit) {
 		return
 	}
 	v.spend(len(exports)+1, u.At)
-	v.add(u.Ident, &symbol{at: u.At, arities: aritiesOf(u.Decls), hidden: len(v.context.params), members: members}, u.Local)
+	v.add(u.Ident, &symbol{at: u.At, arities: aritiesOf(u.Decls), hidden: len(outer), members: members}, u.Local)
 }
 
 // finish completes an instance after its module has been resolved.
@@ -190,6 +194,9 @@ func (v *env) declare(d syntax.Decl, variable bool, doc string) {
 		c.declared = append(c.declared, d.Name)
 		if !variable {
 			s.alias = target
+			if op, ok := value.(*ir.Operator); ok {
+				v.requireLeibniz(op, "the operator substituted for "+d.Name)
+			}
 			c.constants = append(c.constants, substituted{d.Name, value})
 			break
 		}

@@ -2,22 +2,59 @@ package resolve
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/tla/syntax"
 )
 
-// internedStrings returns the words of all modules in the order in which TLC first reads them.
+// tlcWords lists the identifiers that TLC meets in its own standard modules. Ours use other names for parameters, but
+// it is these that decide the order of strings such as "a" and "n".
+var tlcWords = map[string]string{
+	"Naturals":   "Nat a b n",
+	"Integers":   "Int a 0",
+	"Reals":      "Real a b m Infinity i r",
+	"Sequences":  "Seq S 1 n Len s t i Append e Head Tail SubSeq m SelectSeq Test F 0",
+	"FiniteSets": "IsFiniteSet S seq s n 1 Cardinality CS T 0 x",
+	"TLC": "Print out val PrintT Assert v JavaTime n TLCGet i TLCSet d e x f g Permutations S w SortSeq s Op Perm p 1 j " +
+		"RandomElement Any ToString a b TLCEval",
+	"Bags": "IsABag B n 0 BagToSet SetToBag S e 1 BagIn EmptyBag B1 B2 d Sum f DSum elt BagUnion SubBag RemoveFromDom x y " +
+		"Combine BagSet i Biggest Range r s RSB BB BagOfAll F BagCardinality CopiesIn",
+}
+
+// internedStrings returns names and strings in the order in which TLC first reads them: the words of each module as it
+// is parsed, and then the string literals of each module, after those of the modules that it needs.
 func (r *resolver) internedStrings() []string {
 	var words []string
 	seen := map[string]bool{}
-	for _, m := range r.readingOrder() {
-		for _, word := range m.Words {
+	add := func(list []string) {
+		for _, word := range list {
 			if !seen[word] {
 				seen[word] = true
 				words = append(words, word)
 			}
 		}
 	}
+	add([]string{"STRING", "FALSE", "TRUE", "BOOLEAN"})
+	for _, m := range r.readingOrder() {
+		if theirs, ok := tlcWords[m.Name]; ok && m.library {
+			add(strings.Fields(theirs))
+		} else {
+			add(m.Words)
+		}
+	}
+	done := map[*module]bool{nil: true}
+	var analyze func(m *module)
+	analyze = func(m *module) {
+		if done[m] {
+			return
+		}
+		done[m] = true
+		for _, id := range slices.Concat(allExtends(m.Module), m.Instances) {
+			analyze(r.modules[id.Name])
+		}
+		add(m.Strings)
+	}
+	analyze(r.root)
 	return words
 }
 

@@ -54,6 +54,9 @@ type selector struct {
 // selection resolves a name such as Op(a)!2!(b). The result is a copy of the subexpression.
 func (v env) selection(at ir.Node, s *symbol, hidden []ir.Expr, head syntax.Step, steps []syntax.Step,
 	arity int) ir.Expr {
+	if steps[0].Name == "=" {
+		fail(steps[0].At, "!= is not an operator; use # or /= for inequality")
+	}
 	if s.def == nil || s.declared {
 		fail(steps[0].At, "%s is not an instance or a definition, so ! cannot select a part of it", shown(head.Ident))
 	}

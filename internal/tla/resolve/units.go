@@ -149,6 +149,7 @@ func (v env) defineRecursive(u *syntax.Unit, s *symbol) {
 		}
 	}
 	v.complete(s.def, u)
+	v.requireLeibniz(&ir.Operator{Node: ir.Node{At: u.At}, Def: s.def}, "a RECURSIVE operator")
 	if v.let == nil && !u.Local {
 		v.scope.exports[u.Name] = s
 	}

@@ -22,7 +22,8 @@ type Module struct {
 	// The remaining fields cover the module together with its inner modules, and are set for the outermost one only.
 
 	Instances []Ident    // the modules named after INSTANCE
-	Words     []string   // the distinct names, numbers and strings, in order of appearance
+	Words     []string   // the distinct names, keywords and numbers, in order of appearance
+	Strings   []string   // the string literals in order of appearance, but in {e : x \in S} those of S first
 	Algorithm source.Pos // the start of a PlusCal algorithm in a comment, if there is one
 	End       int        // the offset at which the module ends
 }

@@ -1,5 +1,7 @@
 package syntax
 
+import "slices"
+
 // primary parses a literal or an expression in brackets of some kind.
 func (p *parser) primary() *Expr {
 	t := p.peek()
@@ -10,6 +12,7 @@ func (p *parser) primary() *Expr {
 		p.next += 2
 		return &Expr{Kind: Number, At: p.since(t.start), Text: p.since(t.start).Text()}
 	case t.kind == quoted:
+		p.strings = append(p.strings, t.text)
 		return &Expr{Kind: String, At: p.pos(p.take()), Text: t.text}
 	case p.accept("("):
 		e := p.expr()
@@ -61,6 +64,7 @@ func asBound(e *Expr) (Bound, bool) {
 
 func (p *parser) braces(open *token) *Expr {
 	e := &Expr{Kind: Set}
+	before := len(p.strings)
 	if !p.is("}") {
 		e.Args = commas(p, p.expr)
 	}
@@ -68,7 +72,10 @@ func (p *parser) braces(open *token) *Expr {
 		if b, ok := asBound(e.Args[0]); ok {
 			e.Kind, e.Bounds, e.Args[0] = Filter, []Bound{b}, p.expr()
 		} else {
+			inBody := slices.Clone(p.strings[before:])
+			p.strings = p.strings[:before]
 			e.Kind, e.Bounds = Map, p.bounds(true)
+			p.strings = append(p.strings, inBody...)
 		}
 	}
 	p.match("}", open)

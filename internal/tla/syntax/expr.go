@@ -161,7 +161,7 @@ func (p *parser) junction() *Expr {
 func (p *parser) name() *Expr {
 	first := p.take()
 	path := []Step{{Ident: p.identOf(first), Args: p.arguments()}}
-	for p.is("!") && !p.ahead(1).is("=") {
+	for p.is("!") && (!p.ahead(1).is("=") || p.ahead(2).is("(")) {
 		p.take()
 		t := p.peek()
 		s := Step{Ident: p.identOf(t), Selector: true}

@@ -24,7 +24,8 @@ func Parse(file *source.File) (*Module, error) {
 // ParseAppended parses the module with the given name that follows offset from in a file of several modules. It
 // returns nil if there is none.
 func ParseAppended(file *source.File, from int, name string) (*Module, error) {
-	m := regexp.MustCompile(header.String() + `\s*` + regexp.QuoteMeta(name) + `\s*----`).FindStringIndex(file.Text[from:])
+	named := regexp.MustCompile(header.String() + `\s*` + regexp.QuoteMeta(name) + `\s*----`)
+	m := named.FindStringIndex(file.Text[from:])
 	if m == nil {
 		return nil, nil
 	}
@@ -38,6 +39,7 @@ type parser struct {
 	bullet    *token // of the innermost open item of a list, or nil
 	depth     int
 	instances []Ident
+	strings   []string
 }
 
 func parseAt(file *source.File, from int) (m *Module, err error) {
@@ -45,15 +47,15 @@ func parseAt(file *source.File, from int) (m *Module, err error) {
 	l := lexer{text: file.Text}
 	p := parser{file: file, tokens: l.scan(from)}
 	m = p.module()
-	m.Instances, m.End = p.instances, p.tokens[p.next-1].end
+	m.Instances, m.Strings, m.End = p.instances, p.strings, p.tokens[p.next-1].end
 	if l.algorithm > 0 {
 		m.Algorithm = source.Pos{File: file, Start: l.algorithm, End: l.algorithm + 2}
 	}
 	seen := map[string]bool{}
 	for _, t := range p.tokens {
-		if (t.kind == identifier || t.kind == number || t.kind == quoted) && !seen[t.text] {
-			seen[t.text] = true
-			m.Words = append(m.Words, t.text)
+		if word := p.pos(&t).Text(); word != "" && isWord(word[0]) && !seen[word] {
+			seen[word] = true
+			m.Words = append(m.Words, word)
 		}
 	}
 	return m, nil

@@ -49,6 +49,9 @@ func (p *parser) unit() *Unit {
 		p.unexpected("a line of ==== that ends the module")
 	default:
 		local := p.accept("LOCAL")
+		if local && p.is("RECURSIVE") {
+			p.unexpected("a definition or INSTANCE after LOCAL")
+		}
 		if p.is("INSTANCE") {
 			p.instance(u)
 		} else {
