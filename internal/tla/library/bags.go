@@ -12,8 +12,8 @@ var bags = map[string]*Operator{
 	}},
 	"BagIn":    {F2: func(x, b val) val { return value.Bool(copies(x, b).Int() > 0) }},
 	"CopiesIn": {F2: copies},
-	"(+)":      {F2: bagSum},
-	"(-)": {F2: func(a, b val) val {
+	`\oplus`:   {F2: bagSum},
+	`\ominus`: {F2: func(a, b val) val {
 		var keys, left []val
 		for i, n := range a.Vals() {
 			if n = value.Sub(n, copies(a.KeyAt(i), b)); n.Int() > 0 {

@@ -17,8 +17,8 @@ var naturals = map[string]*Operator{
 	`\div`: {F2: value.Div},
 	"<":    {F2: func(a, b val) val { return value.Bool(a.Int() < b.Int()) }},
 	">":    {F2: func(a, b val) val { return value.Bool(a.Int() > b.Int()) }},
-	"<=":   {F2: func(a, b val) val { return value.Bool(a.Int() <= b.Int()) }},
-	">=":   {F2: func(a, b val) val { return value.Bool(a.Int() >= b.Int()) }},
+	`\leq`: {F2: func(a, b val) val { return value.Bool(a.Int() <= b.Int()) }},
+	`\geq`: {F2: func(a, b val) val { return value.Bool(a.Int() >= b.Int()) }},
 	"..":   {F2: func(a, b val) val { return value.Range(a.Int(), b.Int()) }},
 }
 
