@@ -248,14 +248,18 @@ func (c *check) checkAssumptions(files *tlafiles.Files) error {
 // search that cannot report HOLDS leaves one out.
 func (c *check) selectTemporal(m *machine.Machine, opts *explorer.CheckOptions) error {
 	temporal := temporalNames(m)
+	samples := opts.Order == explorer.Simulate || c.bitstate.value || c.from.given
 	switch {
 	case tlafiles.Of(c.entry) == nil || len(temporal) == 0 || c.properties != nil || c.liveness.value:
 	case c.liveness.given:
 		others := slices.DeleteFunc(properties(m), func(name string) bool { return slices.Contains(temporal, name) })
 		opts.Properties = append([]string{}, others...)
-	case c.dir.given:
-		return usagef("--dir cannot be used with the temporal property %s, which is checked in memory; "+
-			"add --liveness=false to check only the other properties", temporal[0])
+	case !samples && opts.Conflict(m) == nil:
+		opts.Liveness = true
+		if conflict, ok := errors.AsType[*explorer.Conflict](opts.Conflict(m)); ok {
+			return usagef("--%s cannot be used with the property %s: %s; add --liveness=false to check only the others",
+				conflict.Options[1], temporal[0], conflict.Why)
+		}
 	}
 	return nil
 }

@@ -18,6 +18,13 @@ import (
 // are JSON: an explore.Request, and an object with the explore.View, or with an error in a line.
 func Run(entries ...catalog.Entry) {
 	service := explore.NewService(entries)
+	serve(func([]byte) (*explore.Service, error) { return service, nil })
+}
+
+// serviceFor returns the service that answers a request.
+type serviceFor func(request []byte) (*explore.Service, error)
+
+func serve(service serviceFor) {
 	js.Global().Set("answer", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go args[1].Invoke(answer(service, args[0].String()))
 		return nil
@@ -30,14 +37,18 @@ type response struct {
 	Error string        `json:"error,omitempty"`
 }
 
-func answer(service *explore.Service, request string) string {
+func answer(serviceOf serviceFor, request string) string {
 	var (
-		r   explore.Request
-		out response
+		r       explore.Request
+		service *explore.Service
+		out     response
 	)
 	err := fmt.Errorf("the request exceeds the limit of %d bytes", explore.MaxRequestBytes)
 	if len(request) <= explore.MaxRequestBytes {
 		err = json.Unmarshal([]byte(request), &r)
+	}
+	if err == nil {
+		service, err = serviceOf([]byte(request))
 	}
 	if err == nil {
 		out.View, err = service.Answer(context.Background(), r)

@@ -4,6 +4,7 @@
 const engines = {}; // by topic: the programs, packed and in base64
 const mcheck = (() => {
   const models = MODELS, source = WORKER;
+  if (pasted) models.push(pasted.model);
   let worker, topic, stop;
   const load = name => new Promise((loaded, failed) => {
     const script = document.createElement("script");
@@ -34,7 +35,8 @@ const mcheck = (() => {
         const {view, error} = JSON.parse(data);
         view ? done(view) : failed(new Error(error));
       };
-      worker.postMessage(JSON.stringify(request));
+      const files = request.model === pasted?.model.name ? pasted.files : undefined;
+      worker.postMessage(JSON.stringify({...request, files}));
     });
   }
   return {models: async () => models, answer, cancel};

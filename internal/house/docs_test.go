@@ -149,7 +149,11 @@ func TestSessions(t *testing.T) {
 					continue
 				}
 				if _, known := printed[line]; !known {
-					printed[line] = execute(t, bin, t.TempDir(), line)
+					dir := t.TempDir()
+					if strings.Contains(line, " examples/tla/") { // these commands only read files
+						dir = root
+					}
+					printed[line] = execute(t, bin, dir, line)
 				}
 				if missing, ok := excerpt(want, printed[line]); !ok {
 					t.Errorf("%s: %s does not print, or not in this order:\n%s", doc, line, missing)
