@@ -1,6 +1,5 @@
 // Answers the page's requests by WebAssembly. There is a program for the models of each topic, which is loaded when one of them
 // is asked about.
-"use strict";
 const engines = {}; // by topic: the programs, packed and in base64
 const mcheck = (() => {
   const models = MODELS, source = WORKER;

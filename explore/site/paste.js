@@ -1,5 +1,4 @@
 // Adds a form to the page for pasting a TLA+ module and its configuration. The texts stay in the browser tab.
-"use strict";
 
 /** @typedef {{name: string, doc: string, topic: string, constants: never[], bugs: never[]}} PastedModel */
 
