@@ -201,17 +201,18 @@ func (w *walk) variables(v *View, trace []explorer.Step) {
 	before := trace[max(0, len(trace)-2)]
 	processes := w.machine.ProcessNames()
 	of := map[string][]Variable{}
-	for k, f := range last.State.Fields {
-		was := before.State.Fields[k].Value
-		if f.Value.Messages { // shown by themselves
+	for _, f := range last.State.Fields {
+		was, _ := before.State.At(f.Name) // by name, since the shape of a TLA+ value may change
+		if f.Value.Messages {             // shown by themselves
 			continue
 		}
-		if f.Value.Kind != machine.FunctionValue || len(f.Value.Fields) == 0 || !slices.Contains(processes, f.Value.Fields[0].Name) {
+		parts := byProcess(f.Value, processes)
+		if parts == nil {
 			v.Variables = append(v.Variables, variable(f.Name, f.Value, was))
-			continue
 		}
-		for i, own := range f.Value.Fields {
-			of[own.Name] = append(of[own.Name], owned(f.Name, own.Value, was.Fields[i].Value)...)
+		for _, own := range parts {
+			ownWas, _ := machine.Value{Fields: byProcess(was, processes)}.At(own.Name)
+			of[own.Name] = append(of[own.Name], owned(f.Name, own.Value, ownWas)...)
 		}
 	}
 	for _, name := range processes {
@@ -229,14 +230,24 @@ func (w *walk) variables(v *View, trace []explorer.Step) {
 	}
 }
 
+// byProcess returns the value of a variable for each process, or nil if it is not a function of the processes.
+func byProcess(v machine.Value, processes []string) []machine.Field {
+	isGo := v.Kind == machine.FunctionValue && v.Keys == nil
+	if isGo && len(v.Fields) > 0 && slices.Contains(processes, v.Fields[0].Name) {
+		return v.Fields
+	}
+	return v.ByNode
+}
+
 // owned lists what a process has of a function: the fields of a record one by one.
 func owned(name string, value, was machine.Value) []Variable {
 	if value.Kind != machine.RecordValue || value.Text != "" {
 		return []Variable{variable(name, value, was)}
 	}
 	var all []Variable
-	for k, f := range value.Fields {
-		all = append(all, variable(f.Name, f.Value, was.Fields[k].Value))
+	for _, f := range value.Fields {
+		old, _ := was.At(f.Name)
+		all = append(all, variable(f.Name, f.Value, old))
 	}
 	return all
 }

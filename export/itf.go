@@ -79,8 +79,8 @@ func itfValue(v machine.Value) any {
 		return out
 	case machine.FunctionValue:
 		pairs := [][2]any{}
-		for _, f := range v.Fields {
-			pairs = append(pairs, [2]any{f.Name, itfValue(f.Value)})
+		for k, f := range v.Fields {
+			pairs = append(pairs, [2]any{itfValue(key(v, k)), itfValue(f.Value)})
 		}
 		return object{{"#map", pairs}}
 	case machine.SetValue:

@@ -127,8 +127,8 @@ func tlaValue(v machine.Value) string {
 		return "[" + strings.Join(fields, ", ") + "]"
 	case machine.FunctionValue:
 		var pairs []string
-		for _, f := range v.Fields {
-			pairs = append(pairs, tlaString(f.Name)+" :> "+tlaValue(f.Value))
+		for k, f := range v.Fields {
+			pairs = append(pairs, tlaValue(key(v, k))+" :> "+tlaValue(f.Value))
 		}
 		return tlaFunction(pairs)
 	case machine.BagValue:
@@ -157,6 +157,14 @@ func tlaValue(v machine.Value) string {
 		return tlaString(atom)
 	}
 	return fmt.Sprint(v.Atom)
+}
+
+// key returns an argument of a function. Those of a Go model are names.
+func key(f machine.Value, k int) machine.Value {
+	if f.Keys != nil {
+		return f.Keys[k]
+	}
+	return machine.Value{Atom: f.Fields[k].Name}
 }
 
 func tlaValues(elems []machine.Value) string {

@@ -88,7 +88,9 @@ func follow(m *machine.Machine, log *Log, names *Names, apart bool, assumed assu
 			if !ok {
 				failed = fmt.Errorf("%v", cause)
 			}
-			err = fmt.Errorf("model %s panicked: %w", m.Name, failed)
+			if err = failed; m.Interpreted == nil {
+				err = fmt.Errorf("model %s panicked: %w", m.Name, failed)
+			}
 		}
 	}()
 	f.locals = newLocals(m, log, names, apart, assumed.told)

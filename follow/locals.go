@@ -47,6 +47,7 @@ type locals struct {
 	s        *machine.Stepper
 	names    *Names
 	nodes    []string // the model's; a single "" if they depend on each other by more than messages
+	foreign  []string // of a TLA+ module: the nodes that only the log has
 	tellers  map[teller]bool
 	handlers []int // the actions that receive messages, if nodes are followed one by one
 	others   []int
@@ -75,6 +76,9 @@ func newLocals(m *machine.Machine, log *Log, names *Names, apart bool, told tell
 	names.nodes, names.known = g.s.Nodes(func(name string) bool {
 		return slices.ContainsFunc(log.Lines, func(l *Line) bool { return l.Node == name })
 	}), map[string]string{}
+	if m.Interpreted != nil {
+		g.foreign = adoptModuleNames(names, log)
+	}
 	if g.nodes = []string{""}; g.s.Local {
 		g.nodes = names.nodes
 	}
@@ -176,6 +180,9 @@ func (g *locals) expand(l *local) {
 		return
 	}
 	add := func(t *machine.Taken) { g.add(l, t) }
+	if g.m.Interpreted != nil {
+		add = func(t *machine.Taken) { g.addForEachNode(l, t) }
+	}
 	g.s.Load(l.state)
 	for _, m := range to[max(0, l.known):] {
 		g.poll()
@@ -231,7 +238,8 @@ func (g *locals) tells(m *move) bool {
 	if m.told == nil {
 		told := false
 		for by := range g.tellers {
-			told = told || by.node == m.node && g.action(by.kind) == m.action && g.fits(m, by.kind.Facts)
+			mine := by.node == m.node || slices.Contains(g.foreign, by.node) // which may take any step
+			told = told || mine && g.action(by.kind) == m.action && g.fits(m, by.kind.Facts)
 		}
 		m.told = &told
 	}

@@ -184,7 +184,10 @@ func (g *locals) holds(l *local, fact Fact, node string) bool {
 	is, known := l.holds[key]
 	if !known {
 		value, ok := g.variable(l, fact.Name, node)
-		is = ok && g.is(value, fact.Value)
+		if is = ok && g.is(value, fact.Value); ok && !is && g.m.Interpreted != nil {
+			whole, _ := g.variable(l, fact.Name, "") // the log may have the values of all nodes
+			is = g.is(whole, fact.Value)
+		}
 		l.holds[key] = is
 	}
 	return is
@@ -263,7 +266,7 @@ func (g *locals) received(m *move) map[string]string {
 	if m.received >= 0 {
 		return g.fieldsOf(m.received)
 	}
-	if m.fields == nil {
+	if m.fields == nil && g.m.Interpreted == nil {
 		_, message, _ := strings.Cut(strings.TrimSuffix(m.label, ")"), "(")
 		m.fields = fields(message)
 	}
@@ -305,6 +308,9 @@ func fields(text string) map[string]string {
 // the fields. Of a set or a sequence the log may tell the number of elements. An empty set matches any number, since
 // the model may clear sets that mean nothing in the node's present role.
 func (g *locals) is(v machine.Value, told string) bool {
+	if g.m.Interpreted != nil {
+		return g.isValue(v, told)
+	}
 	told = canonical(told)
 	if number.MatchString(told) && v.Kind != machine.AtomValue && v.Kind != machine.RecordValue && v.Kind != machine.FunctionValue {
 		return told == strconv.Itoa(len(v.Elems)) || v.Kind == machine.SetValue && len(v.Elems) == 0

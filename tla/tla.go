@@ -19,11 +19,13 @@ package tla
 
 import (
 	"fmt"
+	"io"
 	"path/filepath"
-	"strings"
+	"sync"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/internal/tla"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tlafiles"
@@ -79,6 +81,14 @@ func Model(module string, opts Options) (spec.Checkable, error) {
 
 func load(module string, opts Options) (*tla.Module, error) {
 	with := tla.Options{Config: opts.Config, Path: opts.Libraries}
+	if opts.Output != nil {
+		var mu sync.Mutex
+		with.Print = func(line string) {
+			mu.Lock()
+			defer mu.Unlock()
+			_, _ = io.WriteString(opts.Output, safe.Text(line)+"\n") // debugging output must not end a search
+		}
+	}
 	if opts.FS != nil {
 		return tla.Load(opts.FS, module, with)
 	}
@@ -98,8 +108,8 @@ func constants(c *config.Config) (list []tlafiles.Constant) {
 		if b.Value == nil || len(b.Args) > 0 || b.Module.Text != "" {
 			continue
 		}
-		if text := strings.Join(strings.Fields(b.Value.Pos().Text()), " "); text != b.Name.Text {
-			list = append(list, tlafiles.Constant{Name: b.Name.Text, Value: text})
+		if b.Text != b.Name.Text {
+			list = append(list, tlafiles.Constant{Name: b.Name.Text, Value: b.Text})
 		}
 	}
 	return list

@@ -124,6 +124,9 @@ func changes(path string, from, to machine.Value) (out []Change) {
 	if from.Equal(to) {
 		return nil
 	}
+	if !sameShape(from, to) && isFunction(from) && isFunction(to) {
+		return remapped(path, from, to)
+	}
 	if !sameShape(from, to) {
 		return replaced(strings.TrimPrefix(path, "."), from, to)
 	}
@@ -140,6 +143,27 @@ func changes(path string, from, to machine.Value) (out []Change) {
 	}
 	for k, e := range from.Elems {
 		out = append(out, changes(fmt.Sprintf("%s[%d]", path, first+k), e, to.Elems[k])...)
+	}
+	return out
+}
+
+// isFunction reports whether a value is a TLA+ function that is neither a record nor a sequence, or is the empty one.
+func isFunction(v machine.Value) bool { return v.Keys != nil || v.Text == "<<>>" }
+
+// remapped lists the changes of a TLA+ function whose domain has changed, such as a bag of messages.
+func remapped(path string, from, to machine.Value) (out []Change) {
+	pair := func(f machine.Field) machine.Value { return machine.Value{Text: f.Name + " :> " + f.Value.String()} }
+	for _, f := range from.Fields {
+		if now, ok := to.At(f.Name); ok {
+			out = append(out, changes(path+"["+f.Name+"]", f.Value, now)...)
+		} else {
+			out = append(out, Change{Path: strings.TrimPrefix(path, "."), Op: Removed, From: pair(f)})
+		}
+	}
+	for _, f := range to.Fields {
+		if _, ok := from.At(f.Name); !ok {
+			out = append(out, Change{Path: strings.TrimPrefix(path, "."), Op: Added, To: pair(f)})
+		}
 	}
 	return out
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // summary writes the verdict, the caveats that could change its meaning, and what to try next.
@@ -105,11 +106,14 @@ func (p *Printer) scope(run Run) {
 	if r.Verdict == explorer.Incomplete {
 		p.list("not reached", missingWitnesses(l), ", ")
 	}
-	if r.Verdict == explorer.Holds && len(l.Witnesses) == 0 && len(held(l)) > 0 {
+	if r.Verdict == explorer.Holds && len(l.Witnesses) == 0 && len(held(l)) > 0 && !isModule(r) {
 		p.Entry("witnesses", noWitness)
 	}
 	p.notCovered(run, false)
 }
+
+// isModule reports whether a result is that of a TLA+ module, which cannot declare witnesses.
+func isModule(r *explorer.Result) bool { return strings.HasSuffix(r.Model, tlafiles.ModuleExt) }
 
 // notableCollisionChance is the probability of a fingerprint collision from which the summary mentions it.
 const notableCollisionChance = 1e-4

@@ -68,6 +68,10 @@ func variables(step *explorer.Step, nodes []string) (all []variable) {
 	walk = func(owner, name string, v machine.Value) {
 		switch {
 		case v.Messages:
+		case v.ByNode != nil:
+			for _, f := range v.ByNode {
+				walk(f.Name, name, f.Value)
+			}
 		case v.Kind == machine.RecordValue && v.Text == "":
 			for _, f := range v.Fields {
 				if owner == "" && slices.Contains(nodes, f.Name) {

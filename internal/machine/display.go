@@ -141,12 +141,23 @@ func (w *worker) caller(params steps.Params, id Instance) (name string, argument
 	if a.Node != nil {
 		return w.ask(a.Node, args).(string), nil
 	}
+	if nodes := w.nodesAmong(args); len(nodes) > 0 {
+		return nodes[0], nil
+	}
 	for _, arg := range args {
 		if codec.IsIndex(reflect.TypeOf(arg)) && !w.isData(arg) {
 			return fmt.Sprint(arg), arg
 		}
 	}
 	return "", nil
+}
+
+// nodesAmong names the nodes among the arguments of a step of an interpreted model.
+func (m *Machine) nodesAmong(args []any) []string {
+	if m.Interpreted == nil || m.Interpreted.NodesAmong == nil {
+		return nil
+	}
+	return m.Interpreted.NodesAmong(args)
 }
 
 // isData reports whether a parameter is a value, and no process.

@@ -22,6 +22,9 @@ type Interpretation struct {
 	Symmetry, View string
 	// StepConstraints exclude steps as Model.Constraints exclude states.
 	StepConstraints []StepConstraint
+	// Nodes names the processes, and NodesAmong those among the arguments of a step. They are a guess, for display.
+	Nodes      func() []string
+	NodesAmong func(args []any) []string
 	// Notes are added to the ledger.
 	Notes []string
 	// Save writes the table of values. Load adds what Save wrote to the table.

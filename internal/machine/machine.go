@@ -135,6 +135,9 @@ func (e *AssumptionError) Unwrap() error { return e.Err }
 
 // ProcessNames lists the elements of those index types whose elements take steps: all that are not in Model.Data.
 func (m *Machine) ProcessNames() (names []string) {
+	if m.Interpreted != nil && m.Interpreted.Nodes != nil {
+		return m.Interpreted.Nodes()
+	}
 	for _, d := range m.model.Domains {
 		if !slices.ContainsFunc(m.model.Data, func(data codec.Domain) bool { return data.Type == d.Type }) {
 			names = append(names, elementsOf(d)...)

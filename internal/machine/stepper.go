@@ -51,6 +51,8 @@ type Taken struct {
 	Bound    string // that refuses it, or empty
 	Excess   string // what of the state that it leads to is beyond what the model can hold, or empty
 
+	Nodes []string // among its arguments, if the model is interpreted
+
 	Still bool   // it receives a message that is kept apart, and changes no state
 	State []byte // that it leads to, if it is not Still; valid during the visit only
 	Sent  []int  // the numbers of the messages that it sends; the visitor may keep them
@@ -105,6 +107,9 @@ func (s *Stepper) Act(action int, node string, visit func(*Taken)) {
 			continue
 		} else {
 			s.taken = Taken{Label: s.w.Label(st.Instance), Action: action, Node: taker, Received: -1}
+		}
+		if s.w.Interpreted != nil {
+			s.taken.Nodes = s.w.nodesAmong(s.w.Args(st.Instance))
 		}
 		if st.Refused >= 0 {
 			s.taken.Bound = s.w.actions[action].Bounds[st.Refused].Name
@@ -226,6 +231,9 @@ func (s *Stepper) number(m unsafe.Pointer) int {
 // elements of the first domain that has a name for which named is true, since other domains may be data; or, if there is none,
 // of the first domain.
 func (s *Stepper) Nodes(named func(string) bool) (nodes []string) {
+	if s.w.Interpreted != nil {
+		return s.w.ProcessNames()
+	}
 	for _, d := range s.w.model.Domains {
 		switch net, all := s.w.model.Network, elementsOf(d); {
 		case net != nil && d.Type == net.Name, net == nil && slices.ContainsFunc(all, named):
@@ -251,8 +259,8 @@ func (s *Stepper) Variable(name, node string) (v Value, ok bool) {
 			continue
 		}
 		v = s.w.model.View(reflect.NewAt(of.Type, unsafe.Add(s.w.parent, of.At[at])).Elem())
-		if k := slices.IndexFunc(v.Fields, func(f Field) bool { return f.Name == node }); v.Kind == FunctionValue && k >= 0 {
-			v = v.Fields[k].Value
+		if own, ok := v.At(node); ok && (v.Kind == FunctionValue || s.w.Interpreted != nil) {
+			v = own
 		}
 		return v, true
 	}
@@ -266,6 +274,9 @@ func (s *Stepper) Variables(node string) (fields []Field) {
 			if v, ok := s.Variable(name, node); ok {
 				fields = append(fields, Field{name, v})
 			}
+		} else if s.w.Interpreted != nil {
+			v, _ := s.Variable(of.Name, "")
+			fields = append(fields, Field{of.Name, v})
 		}
 	}
 	return fields

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -26,6 +27,22 @@ type Value struct {
 	// Text is what the String method of the value's own type returns, if the
 	// value is no atom and no collection of this package.
 	Text string
+	// Keys holds the arguments of a TLA+ function, of which Fields has only the names.
+	Keys []Value
+	// ByNode is set for a TLA+ variable that has a value for each node. It holds a record of that value's parts for
+	// each of them.
+	ByNode []Field
+}
+
+// At returns the value of a record, a function or a sequence for the field, argument or index with this name.
+func (v Value) At(name string) (Value, bool) {
+	if k := slices.IndexFunc(v.Fields, func(f Field) bool { return f.Name == name }); k >= 0 {
+		return v.Fields[k].Value, true
+	}
+	if k, err := strconv.Atoi(name); err == nil && v.Kind == SequenceValue && k >= 1 && k <= len(v.Elems) {
+		return v.Elems[k-1], true
+	}
+	return Value{}, false
 }
 
 // Field is a named component of a Value.

@@ -5,6 +5,7 @@ import (
 	"io"
 	"iter"
 	"slices"
+	"sync"
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/machine"
@@ -156,6 +157,9 @@ func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
 	if err != nil {
 		return nil, err
 	}
+	shown.nodes = sync.OnceValue(func() *nodes { return guessNodes(ev, init, shown.variables, b.Config.Strings) })
+	b.in.Nodes = func() []string { return shown.nodes().names() }
+	b.in.NodesAmong = func(args []any) []string { return shown.nodes().among(args) }
 	var names []string
 	for _, a := range actions {
 		names = append(names, unique(a.Name, names))

@@ -20,6 +20,7 @@ type display struct {
 	alias     *eval.Expr // or nil
 	aliasAt   source.Pos
 	order     []string // of the fields of the alias, as written
+	nodes     func() *nodes
 }
 
 // display compiles the ALIAS. It cannot change a verdict, so what is not supported in it only causes a note.
@@ -87,7 +88,9 @@ func (d *display) state(hashes []uint64) machine.Value {
 	}
 	shown := machine.Value{Kind: machine.RecordValue}
 	for k, name := range d.variables {
-		shown.Fields = append(shown.Fields, machine.Field{Name: name, Value: viewOf(state[k])})
+		view := viewOf(state[k])
+		view.ByNode = d.nodes().split(name, state[k])
+		shown.Fields = append(shown.Fields, machine.Field{Name: name, Value: view})
 	}
 	if err != nil {
 		shown.Fields = append(shown.Fields, machine.Field{Name: "ALIAS", Value: machine.Value{Atom: err.Error()}})
@@ -133,6 +136,7 @@ func viewOf(v value.Value) machine.Value {
 		view.Kind, view.Fields = machine.RecordValue, fieldsOf(v, value.Value.Text)
 	default:
 		view.Kind, view.Fields = machine.FunctionValue, fieldsOf(v, value.Value.String)
+		view.Keys = viewsOf(v.Domain().Elems())
 	}
 	return view
 }

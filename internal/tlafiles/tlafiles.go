@@ -60,12 +60,19 @@ func Located(err error) *source.Error {
 	return nil
 }
 
-// Excerpt returns the source line of an error with a caret below it, safe for a terminal and ending in a newline. It
-// returns "" if the error has no position.
+// Excerpt returns the source line of an error with a caret below it, safe for a terminal and ending in a newline. For
+// an evaluation error, the enclosing definitions follow. It returns "" if the error has no position.
 func Excerpt(err error) string {
 	located := Located(err)
 	if located == nil {
 		return ""
 	}
-	return safe.Text(strings.TrimRight(source.Excerpt(located.Pos), "\n")) + "\n"
+	text := source.Excerpt(located.Pos)
+	var evaluation interface{ Detail() []string }
+	if errors.As(err, &evaluation) {
+		for _, line := range evaluation.Detail() {
+			text += "  " + line + "\n"
+		}
+	}
+	return safe.Text(text)
 }
