@@ -1,16 +1,33 @@
 // Package eval compiles resolved TLA+ to closures, and evaluates expressions, initial predicates and actions as TLC
-// does (Specifying Systems, chapter 14).
+// does (Specifying Systems, chapter 14). README.md describes how.
 package eval
 
 import (
+	"slices"
+	"sync"
+
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/library"
 	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
 // Program compiles the expressions of one specification. The configuration must be bound before it is created.
 // Its methods are safe for concurrent use, also while contexts evaluate.
-type Program struct{}
+type Program struct {
+	spec  *ir.Spec
+	opts  Options
+	spare sync.Pool // of *Context, for constants and lazy values
+
+	mu        sync.Mutex // held while compiling
+	analysis  ir.Analysis
+	weights   map[ir.Expr]int
+	branching map[ir.Expr]bool
+	constants map[ir.Expr]*constant
+	defining  map[*ir.Binder]int // the functions whose bodies are being compiled
+	units     int
+	sites     uint64
+}
 
 // Options configures a Program.
 type Options struct {
@@ -25,23 +42,57 @@ type Options struct {
 }
 
 // New returns the program of a specification.
-func New(spec *ir.Spec, opts Options) *Program { return &Program{} }
+func New(spec *ir.Spec, opts Options) *Program {
+	if opts.Names == nil {
+		opts.Names = value.NewNames(spec.Strings)
+	}
+	p := &Program{
+		spec: spec, opts: opts, weights: map[ir.Expr]int{}, branching: map[ir.Expr]bool{},
+		constants: map[ir.Expr]*constant{}, defining: map[*ir.Binder]int{},
+	}
+	p.analysis.Volatile = func(d *ir.Def) bool {
+		op := native(d)
+		return op != nil && op.Effect
+	}
+	p.spare.New = func() any { return p.NewContext() }
+	return p
+}
+
+// native returns the native implementation of an operator, or nil.
+func native(d *ir.Def) *library.Operator {
+	if !d.Library {
+		return nil
+	}
+	return library.Native(d.Module, d.Name)
+}
 
 // State holds the value of each variable, indexed by ir.Var.Index.
 type State = []value.Value
 
 // Expr is a compiled expression of constant, state or action level.
-type Expr struct{}
+type Expr struct{ entry *entry }
 
 // Compile compiles a closed expression. ENABLED A is compiled like any other, as an ir.Enabled. The error is a
 // *source.Error.
-func (p *Program) Compile(e ir.Expr) (*Expr, error) { panic("not yet") }
+func (p *Program) Compile(e ir.Expr) (*Expr, error) {
+	en, err := p.newEntry(e.Pos(), func(u *compiler) pred { return u.expression(e) })
+	if err != nil {
+		return nil, err
+	}
+	return &Expr{en}, nil
+}
 
 // Init is a compiled initial predicate.
-type Init struct{}
+type Init struct{ entry *entry }
 
 // CompileInit compiles an initial predicate.
-func (p *Program) CompileInit(e ir.Expr) (*Init, error) { panic("not yet") }
+func (p *Program) CompileInit(e ir.Expr) (*Init, error) {
+	en, err := p.newEntry(e.Pos(), func(u *compiler) pred { return u.initial(e) })
+	if err != nil {
+		return nil, err
+	}
+	return &Init{en}, nil
+}
 
 // Action holds the disjuncts of a next-state relation that belong to one operator.
 type Action struct {
@@ -49,10 +100,31 @@ type Action struct {
 	Def    *ir.Def     // nil if no operator encloses the disjuncts
 	Params []*ir.Param // the parameters of Def that are not operators, in the order of Successor.Args
 	At     source.Pos
+
+	plain, withArgs *entry
 }
 
 // CompileNext splits a next-state relation into actions, in the order of their first appearance.
-func (p *Program) CompileNext(e ir.Expr) ([]*Action, error) { panic("not yet") }
+func (p *Program) CompileNext(e ir.Expr) ([]*Action, error) {
+	defs, err := actionsOf(e)
+	if err != nil {
+		return nil, err
+	}
+	actions := make([]*Action, len(defs))
+	for i, d := range defs {
+		a := &Action{Name: "Next", Def: d, At: e.Pos()}
+		if d != nil {
+			a.Name, a.At = d.Prefix+d.Name, d.At
+			a.Params = slices.DeleteFunc(slices.Clone(d.Params), func(p *ir.Param) bool { return p.Arity > 0 })
+		}
+		if a.plain, err = p.newEntry(a.At, func(u *compiler) pred { return u.next(e, a, false) }); err != nil {
+			return nil, err
+		}
+		a.withArgs = p.lazyEntry(a.At, func(u *compiler) pred { return u.next(e, a, true) })
+		actions[i] = a
+	}
+	return actions, nil
+}
 
 // Successor is a step from a state.
 type Successor struct {
@@ -70,58 +142,45 @@ type Change struct {
 	Value value.Value
 }
 
-// Context holds the stack and the caches of one goroutine. It is expensive, so keep it. The errors of its methods
-// are of type *Error, and leave it usable.
-type Context struct{}
-
-// NewContext returns a context, which can evaluate everything that p has compiled or will compile.
-func (p *Program) NewContext() *Context { return &Context{} }
-
-// Value evaluates an expression. It takes nil for next unless e is an action, and also for cur if e is
-// a constant.
-func (c *Context) Value(e *Expr, cur, next State) (value.Value, error) { panic("not yet") }
+// Value evaluates an expression. It takes nil for next unless e is an action, and also for cur if e is a constant.
+func (c *Context) Value(e *Expr, cur, next State) (value.Value, error) {
+	if err := c.run(e.entry, cur, next); err != nil {
+		return value.Value{}, err
+	}
+	return c.result, nil
+}
 
 // Holds evaluates a predicate on the same terms as Value.
-func (c *Context) Holds(e *Expr, cur, next State) (bool, error) { panic("not yet") }
+func (c *Context) Holds(e *Expr, cur, next State) (bool, error) {
+	if err := c.run(e.entry, cur, next); err != nil {
+		return false, err
+	}
+	if c.result.Kind() != value.KindBool {
+		return false, &Error{Pos: e.entry.at, Message: "expected a Boolean, found " + c.result.Brief()}
+	}
+	return c.result.Bool(), nil
+}
 
 // Initial calls yield for each initial state, including duplicates, until it returns false. The state is valid only
-// during the call. Yield may call Value and Holds.
-func (c *Context) Initial(init *Init, yield func(State) bool) error { panic("not yet") }
+// during the call. Yield may use c.
+func (c *Context) Initial(init *Init, yield func(State) bool) error {
+	own := c.program.NewContext()
+	own.yield = yield
+	return own.run(init.entry, nil, nil)
+}
 
 // Successors returns the steps that an action can take from cur, including duplicates, in a fixed order. The result
 // must not be modified, and is valid until the next call of Successors or Steps.
-func (c *Context) Successors(a *Action, cur State) ([]Successor, error) { panic("not yet") }
+func (c *Context) Successors(a *Action, cur State) ([]Successor, error) {
+	if u := a.plain.fast; u.cacheable {
+		return c.cachedSuccessors(a.plain, u, cur)
+	}
+	return c.successors(a.plain, cur)
+}
 
 // Steps returns the same steps as Successors in the same order, with their arguments. It is not cached, and the
 // caller owns the result.
-func (c *Context) Steps(a *Action, cur State) ([]Successor, error) { panic("not yet") }
-
-// Error is a failure to evaluate an expression.
-type Error struct {
-	Pos     source.Pos
-	Message string // one line that includes the offending values
-	// Unsupported reports a limit of mcheck, as opposed to a fault in the specification.
-	Unsupported bool
-	// Assertion reports that Assert failed.
-	Assertion bool
-	// Stack lists the operators that were being evaluated, the innermost first.
-	Stack []Frame
+func (c *Context) Steps(a *Action, cur State) ([]Successor, error) {
+	list, err := c.successors(a.withArgs, cur)
+	return cloneSuccessors(list), err
 }
-
-// Frame is an application of an operator.
-type Frame struct {
-	Name     string
-	At       source.Pos // of the application
-	Bindings []Binding  // the parameters and bound identifiers whose values are known
-}
-
-// Binding is an identifier and the text of its value.
-type Binding struct{ Name, Value string }
-
-// Error returns one line: the position and the message.
-func (e *Error) Error() string {
-	return (&source.Error{Pos: e.Pos, Message: e.Message}).Error()
-}
-
-// Detail returns Stack as lines of text.
-func (e *Error) Detail() []string { panic("not yet") }

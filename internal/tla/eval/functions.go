@@ -1,0 +1,230 @@
+package eval
+
+import (
+	"slices"
+	"sync/atomic"
+
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+func (u *compiler) record(e *ir.Record, v env) code {
+	names := make([]value.Value, len(e.Fields))
+	for i, f := range e.Fields {
+		names[i] = u.opts.Names.String(f)
+	}
+	dom := value.Set(names...)
+	fields, places := u.operands(e.Values, v), make([]int, len(names))
+	for i, name := range names {
+		places[i] = slices.Index(dom.Elems(), name)
+	}
+	build, n := value.Func, len(dom.Elems())
+	if e.Set {
+		build = value.RecordSet
+	}
+	return code{fn: func(c *Context) value.Value {
+		base := len(c.stack)
+		c.stack = slices.Grow(c.stack, n)[:base+n]
+		for i := range fields {
+			x := fields[i].get(c)
+			c.stack[base+places[i]] = x
+		}
+		c.work += 4
+		return build(dom, c.pop(base)...)
+	}}
+}
+
+// domain compiles the domain of [x \in S, ... |-> e].
+func (u *compiler) domain(e *ir.Binder, v env) code {
+	if len(e.Bounds) == 1 {
+		return u.set(e.Bounds[0], v)
+	}
+	sets := make([]operand, len(e.Bounds))
+	for i, b := range e.Bounds {
+		sets[i] = u.set(b, v).operand()
+	}
+	return code{fn: func(c *Context) value.Value { return value.Product(c.pop(c.pushAll(sets))...) }}
+}
+
+// point compiles the body of a function, for the element of the domain that is assigned to the pattern.
+func (u *compiler) point(e *ir.Binder, v env) (*pattern, code, env) {
+	u.defining[e]++
+	defer func() { u.defining[e]-- }()
+	if len(e.Bounds) == 1 {
+		p, w := u.bind(e.Bounds[0], v)
+		return p, u.compile(e.Body, w), w
+	}
+	whole, v := u.bind(ir.Bound{}, v)
+	parts := make([]*pattern, len(e.Bounds))
+	for i, b := range e.Bounds {
+		parts[i], v = u.bind(b, v)
+	}
+	body := u.operand(e.Body, v)
+	return whole, code{fn: func(c *Context) value.Value {
+		for i, x := range c.slots[whole.slot].Vals() {
+			parts[i].assign(c, x)
+		}
+		return body.get(c)
+	}}, v
+}
+
+// function compiles [x \in S |-> e].
+func (u *compiler) function(e *ir.Binder, v env) code {
+	dom := u.domain(e, v).operand()
+	p, k, _ := u.point(e, v)
+	body := k.operand()
+	each := collector(body)
+	lazy := u.escape(func(c *Context, x value.Value) value.Value {
+		p.assign(c, x)
+		return body.get(c)
+	})
+	return code{fn: func(c *Context) value.Value {
+		d := dom.get(c)
+		if isLarge(d) {
+			return value.LazyFunc(d, lazy(c))
+		}
+		base := len(c.stack)
+		p.search(c, d, each, true)
+		c.work += 4
+		return value.Func(d, c.pop(base)...)
+	}}
+}
+
+// lazyFunction compiles a recursive function that its own body uses as a whole.
+func (u *compiler) lazyFunction(e *ir.Binder, v env) code {
+	dom, lazy := u.domain(e, v).operand(), u.escape(u.pointwise(e, v).apply)
+	return code{fn: func(c *Context) value.Value { return value.LazyFunc(dom.get(c), lazy(c)) }}
+}
+
+// pointwise returns the procedure that computes one value of a function.
+func (u *compiler) pointwise(e *ir.Binder, v env) *procedure {
+	d := u.depsOf(e, v)
+	p, fresh := u.procedure(procedureKey{body: e, scope: v.scope, views: d.views(v)}, nil)
+	if !fresh {
+		return p
+	}
+	p.name = "a function"
+	if owner := v.scope.owner; owner != nil {
+		p.name += " in " + owner.Name
+	}
+	u.define(p, func() {
+		v.loop, v.folded = p.region, false
+		arg := u.newSlot(p.region)
+		p.params = []int{arg}
+		dom := u.domain(e, v).operand()
+		has := func(c *Context, x value.Value) bool { return dom.get(c).Has(x) }
+		if b := e.Bounds[0]; len(e.Bounds) == 1 && b.Set != nil {
+			has = u.member(b.Set, v)
+		}
+		pat, k, _ := u.point(e, v)
+		body := k.operand()
+		k = code{fn: func(c *Context) value.Value {
+			x := c.slots[arg]
+			if !has(c, x) {
+				value.Fail("%v is not in the domain %v of the function", x, dom.get(c))
+			}
+			pat.assign(c, x)
+			return body.get(c)
+		}}
+		if p.reentrant || u.weight(e.Body) > 3 {
+			key := *d
+			key.slots = append(slices.Clone(d.slots), arg)
+			k = u.cached(k, &key, v, site{base: 2, always: p.reentrant})
+		}
+		p.value = k.function()
+	})
+	return p
+}
+
+// index compiles f[x].
+func (u *compiler) index(f, x ir.Expr, v env) code {
+	k := u.compile(x, v)
+	key := k.operand()
+	if def, w := u.resolve(f, v); isFunction(def) {
+		// As in TLC, only the value that is asked for is computed, since the others may be undefined.
+		p := u.pointwise(def.(*ir.Binder), w)
+		if p.reentrant || p.value == nil || u.traced || !u.depsOf(f, v).constant() {
+			return code{fn: func(c *Context) value.Value { return p.apply(c, key.get(c)) }}
+		}
+		v.folded = false
+		return tabulated(u.compile(f, v).function(), p, key)
+	}
+	fun := u.operand(f, v)
+	if lit := k.lit; !lit.IsZero() {
+		return code{fn: func(c *Context) value.Value { return fun.get(c).Apply(lit) }}
+	}
+	if a, b := fun.slot, key.slot; fun.fn == nil && key.fn == nil {
+		return code{fn: func(c *Context) value.Value { return c.slots[a].Apply(c.slots[b]) }}
+	}
+	return code{fn: func(c *Context) value.Value { return fun.get(c).Apply(key.get(c)) }}
+}
+
+// tabulated applies a constant function through its table of values, if all of them can be computed.
+func tabulated(whole fn, p *procedure, key operand) code {
+	var table atomic.Pointer[value.Value]
+	return code{fn: func(c *Context) value.Value {
+		t := table.Load()
+		if t == nil {
+			f, _ := c.try(whole)
+			t = &f
+			table.Store(t)
+		}
+		if t.IsZero() || t.IsLazy() {
+			return p.apply(c, key.get(c))
+		}
+		return t.Apply(key.get(c))
+	}}
+}
+
+// update is one clause of an EXCEPT.
+type update struct {
+	path  []operand
+	old   *pattern
+	value operand
+}
+
+func (u *compiler) except(e *ir.Except, v env) code {
+	base := u.operand(e.Base, v)
+	updates := make([]update, len(e.Updates))
+	for i, up := range e.Updates {
+		path := u.operands(up.Path, v)
+		var b ir.Bound
+		if up.Old != nil {
+			b.Params = []*ir.Param{up.Old}
+		}
+		old, w := u.bind(b, v)
+		w.loop, w.folded = v.loop, v.folded
+		updates[i] = update{path, old, u.operand(up.Value, w)}
+	}
+	return code{fn: func(c *Context) value.Value {
+		f := base.get(c)
+		for i := range updates {
+			f = updates[i].apply(c, f, 0)
+		}
+		return f
+	}}
+}
+
+// apply returns f with the rest of the path, from position i, replaced. Outside the domain nothing changes.
+func (up *update) apply(c *Context, f value.Value, i int) value.Value {
+	key, at := up.path[i].get(c), -1
+	var x value.Value
+	if f.IsLazy() {
+		x, _ = f.Lookup(key)
+	} else if at = f.Find(key); at >= 0 {
+		x = f.At(at)
+	}
+	switch {
+	case x.IsZero():
+		return f
+	case i+1 < len(up.path):
+		x = up.apply(c, x, i+1)
+	default:
+		up.old.assign(c, x)
+		x = up.value.get(c)
+	}
+	if c.work += 4; at < 0 {
+		return f.Except(key, x)
+	}
+	return f.Replace(at, x)
+}

@@ -1,0 +1,336 @@
+package eval
+
+import (
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+// largest is the size up to which a filter of a lazy set, and a function, is computed at once. Beyond it they are
+// lazy values.
+const largest = 1 << 16
+
+// pattern is the identifiers of one bound.
+type pattern struct {
+	region *region
+	slot   int   // receives the element
+	parts  []int // receive its components, for <<x, y>> \in S
+}
+
+// bind adds the identifiers of b to the environment, in a new region.
+func (u *compiler) bind(b ir.Bound, v env) (*pattern, env) {
+	p := &pattern{region: u.newRegion()}
+	p.slot = u.newSlot(p.region)
+	for _, name := range b.Params {
+		slot := p.slot
+		if b.Tuple {
+			slot = u.newSlot(p.region)
+			p.parts = append(p.parts, slot)
+		}
+		v.scope = v.scope.bind(name, &binding{slot: slot, region: p.region})
+	}
+	v.loop, v.folded = p.region, false
+	return p, v
+}
+
+func (p *pattern) assign(c *Context, x value.Value) {
+	c.slots[p.slot] = x
+	if p.parts != nil || p.region.memos != nil {
+		p.spread(c, x)
+	}
+}
+
+func (p *pattern) spread(c *Context, x value.Value) {
+	p.region.reset(c)
+	if p.parts == nil {
+		return
+	}
+	if !x.IsSeq() || len(x.Vals()) != len(p.parts) {
+		value.Fail("expected a tuple of %d elements, found %v", len(p.parts), x)
+	}
+	for i, part := range x.Vals() {
+		c.slots[p.parts[i]] = part
+	}
+}
+
+// search binds p to each element of a set in turn, and reports whether body returned stop for one.
+func (p *pattern) search(c *Context, set value.Value, body pred, stop bool) bool {
+	if set.IsLazy() {
+		return p.searchLazy(c, set, body, stop)
+	}
+	for _, x := range set.Elems() {
+		c.work++
+		if p.assign(c, x); body(c) == stop {
+			return true
+		}
+	}
+	return false
+}
+
+func (p *pattern) searchLazy(c *Context, set value.Value, body pred, stop bool) (found bool) {
+	set.Each(func(x value.Value) bool {
+		c.work += 2
+		p.assign(c, x)
+		found = body(c) == stop
+		return !found
+	})
+	return found
+}
+
+// bounds returns a and b if e is a..b.
+func bounds(e ir.Expr) (lo, hi ir.Expr, ok bool) {
+	if a, ok := e.(*ir.Apply); ok && a.Def.Name == ".." && native(a.Def) != nil {
+		return a.Args[0], a.Args[1], true
+	}
+	return nil, nil, false
+}
+
+func unbounded(b ir.Bound) code {
+	return fails(failure("cannot try every value of %[1]s; write %[1]s \\in S with a finite set S, or replace the "+
+		"definition in the configuration, for example by a model value", b.Params[0].Name))
+}
+
+// set compiles the set of a bound.
+func (u *compiler) set(b ir.Bound, v env) code {
+	if b.Set == nil {
+		return unbounded(b)
+	}
+	return u.compile(b.Set, v)
+}
+
+// loop compiles nested loops over bounds. The code reports whether the body returned stop, which ends them.
+func (u *compiler) loop(list []ir.Bound, v env, stop bool, body func(env) pred) pred {
+	b := list[0]
+	var lo, hi, set operand
+	var leaf *region
+	x, y, isRange := bounds(b.Set)
+	w := v
+	if v.target != nil {
+		w, leaf = u.leaf(v)
+	}
+	if isRange = isRange && !u.depsOf(b.Set, v).constant(); isRange {
+		lo, hi = u.operand(x, w), u.operand(y, w)
+	} else {
+		set = u.set(b, w).operand()
+	}
+	p, v := u.bind(b, v)
+	var each pred
+	if len(list) == 1 {
+		each = body(v)
+	} else {
+		each, stop = u.loop(list[1:], v, stop, body), true
+	}
+	if !isRange {
+		return entering(leaf, func(c *Context) bool { return p.search(c, set.get(c), each, stop) })
+	}
+	return entering(leaf, func(c *Context) bool {
+		for i, last := lo.get(c).Int(), hi.get(c).Int(); i <= last; i++ {
+			c.work++
+			if p.assign(c, value.Int(i)); each(c) == stop {
+				return true
+			}
+			if i == last {
+				break
+			}
+		}
+		return false
+	})
+}
+
+func (u *compiler) binder(e *ir.Binder, v env) code {
+	test := func(w env) pred { return u.pred(e.Body, w) }
+	switch e.Kind {
+	case ir.Exists:
+		return code{test: u.loop(e.Bounds, v, true, test)}
+	case ir.ForAll:
+		return code{test: not(u.loop(e.Bounds, v, false, test))}
+	case ir.Choose:
+		return u.choose(e, v)
+	case ir.Filter:
+		return u.filter(e, v)
+	case ir.Map:
+		return u.image(e, v, value.Set)
+	}
+	return u.function(e, v)
+}
+
+func (u *compiler) choose(e *ir.Binder, v env) code {
+	set := u.set(e.Bounds[0], v).operand()
+	p, v := u.bind(e.Bounds[0], v)
+	test := u.pred(e.Body, v)
+	return code{fn: func(c *Context) value.Value {
+		s := set.get(c)
+		if !p.search(c, s, test, true) {
+			value.Fail("no element of %v satisfies the condition of this CHOOSE", s)
+		}
+		return c.slots[p.slot]
+	}}
+}
+
+// isLarge reports whether a set is too large to enumerate without need.
+func isLarge(set value.Value) (large bool) {
+	if !set.IsLazy() {
+		return false
+	}
+	return !set.IsFinite() || value.Try(func() { large = set.Card() > largest }) != nil || large
+}
+
+func (u *compiler) filter(e *ir.Binder, v env) code {
+	set := u.set(e.Bounds[0], v).operand()
+	p, v := u.bind(e.Bounds[0], v)
+	test := u.pred(e.Body, v)
+	keep := func(c *Context) bool {
+		if test(c) {
+			c.push(c.slots[p.slot])
+		}
+		return false
+	}
+	lazy := u.escape(func(c *Context, x value.Value) value.Value {
+		p.assign(c, x)
+		return value.Bool(test(c))
+	})
+	return code{fn: func(c *Context) value.Value {
+		s := set.get(c)
+		if isLarge(s) {
+			f := lazy(c)
+			return value.Filter(s, func(x value.Value) bool { return f(x).Bool() })
+		}
+		base := len(c.stack)
+		p.search(c, s, keep, true)
+		kept := c.pop(base)
+		if !s.IsLazy() && len(kept) == len(s.Elems()) {
+			return s
+		}
+		c.work += 3
+		return value.SortedSet(kept)
+	}}
+}
+
+// image compiles {e : x \in S}, and passes the values of e to build.
+func (u *compiler) image(e *ir.Binder, v env, build func(...value.Value) value.Value) code {
+	run := u.loop(e.Bounds, v, true, func(w env) pred { return collector(u.operand(e.Body, w)) })
+	return code{fn: func(c *Context) value.Value {
+		base := len(c.stack)
+		run(c)
+		c.work += 3 + len(c.stack) - base
+		return build(c.pop(base)...)
+	}}
+}
+
+func collector(x operand) pred {
+	return func(c *Context) bool {
+		if c.push(x.get(c)); len(c.stack) > 4*value.MaxSize {
+			err := failure("a set or function has more than %d elements, which is the limit", value.MaxSize)
+			err.Unsupported = true
+			panic(err)
+		}
+		return false
+	}
+}
+
+// union compiles UNION e, without putting infinite or large sets into a set.
+func (u *compiler) union(e ir.Expr, v env) code {
+	if args, ok := operation(e, ir.Set); ok {
+		return u.variadic(value.UnionOf, args, v)
+	}
+	if m, ok := e.(*ir.Binder); ok && m.Kind == ir.Map {
+		return u.cached(u.image(m, v, value.UnionOf), u.depsOf(e, v), v, site{})
+	}
+	return u.unary(value.Flatten, e, v)
+}
+
+// in compiles x \in set.
+func (u *compiler) in(x, set ir.Expr, v env) pred {
+	elem := u.operand(x, v)
+	if has := u.structural(set, v); has != nil {
+		return func(c *Context) bool { return has(c, elem.get(c)) }
+	}
+	s := u.operand(set, v)
+	return func(c *Context) bool {
+		c.work++
+		x := elem.get(c)
+		return s.get(c).Has(x)
+	}
+}
+
+// membership tests whether a value is an element of some set.
+type membership = func(*Context, value.Value) bool
+
+func (u *compiler) member(set ir.Expr, v env) membership {
+	if has := u.structural(set, v); has != nil {
+		return has
+	}
+	s := u.operand(set, v)
+	return func(c *Context, x value.Value) bool { return s.get(c).Has(x) }
+}
+
+// structural compiles a test of membership that does not build the set, or returns nil.
+func (u *compiler) structural(set ir.Expr, v env) membership {
+	if u.depsOf(set, v).constant() && !v.folded || u.nesting > maxNesting || u.nodes > inlineBudget {
+		return nil
+	}
+	u.nesting++
+	defer func() { u.nesting-- }()
+	if x, y, ok := bounds(set); ok {
+		lo, hi := u.operand(x, v), u.operand(y, v)
+		return func(c *Context, x value.Value) bool {
+			a, b := lo.get(c).Int(), hi.get(c).Int()
+			if x.IsInt() {
+				return a <= x.Int() && x.Int() <= b
+			}
+			return value.Range(a, b).Has(x)
+		}
+	}
+	switch e := set.(type) {
+	case *ir.Apply:
+		// A name without arguments is memoized, so it is cheaper to use its value.
+		if len(e.Args) > 0 && !u.traced {
+			if body, w, ok := u.open(e, v); ok {
+				return u.structural(body, w)
+			}
+		}
+	case *ir.Binder:
+		if b := e.Bounds[0]; e.Kind == ir.Filter && b.Set != nil {
+			has := u.member(b.Set, v)
+			p, w := u.bind(b, v)
+			test := u.pred(e.Body, w)
+			return func(c *Context, x value.Value) bool {
+				if !has(c, x) {
+					return false
+				}
+				p.assign(c, x)
+				return test(c)
+			}
+		}
+	case *ir.Builtin:
+		return u.structuralBuiltin(e, v)
+	}
+	return nil
+}
+
+func (u *compiler) structuralBuiltin(e *ir.Builtin, v env) membership {
+	switch e.Op {
+	case ir.Cup:
+		a, b := u.member(e.Args[0], v), u.member(e.Args[1], v)
+		return func(c *Context, x value.Value) bool { return a(c, x) || b(c, x) }
+	case ir.Cap, ir.Minus:
+		a, b, want := u.member(e.Args[0], v), u.member(e.Args[1], v), e.Op == ir.Cap
+		return func(c *Context, x value.Value) bool { return a(c, x) && b(c, x) == want }
+	case ir.Set:
+		list := u.operands(e.Args, v)
+		return func(c *Context, x value.Value) bool {
+			return slices.ContainsFunc(list, func(o operand) bool { return value.Equal(x, o.get(c)) })
+		}
+	case ir.Domain:
+		if f, _ := u.resolve(e.Args[0], v); isFunction(f) {
+			return nil
+		}
+		fun := u.operand(e.Args[0], v)
+		return func(c *Context, x value.Value) bool {
+			f := fun.get(c)
+			return !f.IsLazy() && f.Find(x) >= 0 || f.IsLazy() && f.Domain().Has(x)
+		}
+	}
+	return nil
+}
