@@ -69,7 +69,7 @@ func TestVerdicts(t *testing.T) {
 		spec, property, config, want string
 	}{
 		{4, "Safe", "x = 0", "", "holds"},
-		{4, "Safe", "x = 1", "", "violated P in 1 states: x = 1 is false in the initial state"},
+		{4, "Safe", "x = 1", "", "violated P in 1 states: P is false in the initial state: M.tla:18:6: x = 1 is"},
 		{4, "Safe", `\A i \in 2..3 : [](x # i)`, "", "violated P in 3 states: x # 2 is false"},
 		{4, "Safe", `b = 0 /\ [][x' >= x]_x`, "", "violated P (steps) in 5 states: [x' >= x]_x is false for the last"},
 		{4, "Safe", `[][x' = x]_b`, "", "holds"},
