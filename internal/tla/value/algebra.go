@@ -127,6 +127,9 @@ func Intersect(a, b Value) Value {
 
 // Minus returns a \ b.
 func Minus(a, b Value) Value {
+	if a.isDifference() && a.lazy().args[0].isDifference() {
+		a = a.settle(reuseLimit) // A recursion that removes one element at a time must not build a chain.
+	}
 	switch a, b = operands(a, b); {
 	case b.n == setSeed:
 		return a
@@ -137,6 +140,8 @@ func Minus(a, b Value) Value {
 	}
 	return a.sift(b, false)
 }
+
+func (v Value) isDifference() bool { return v.IsLazy() && v.lazy().op == opMinus }
 
 // sift returns the elements of an enumerated set whose membership in other is as given.
 func (v Value) sift(other Value, member bool) Value {

@@ -152,5 +152,6 @@ func (v Value) noun() string {
 	case !v.IsLazy() && v.IsRecord():
 		return "the record"
 	}
-	return "the " + [...]string{"missing value", "model value", "Boolean", "integer", "string", "set", "function"}[v.Kind()]
+	nouns := [...]string{"missing value", "model value", "Boolean", "integer", "string", "set", "function"}
+	return "the " + nouns[v.Kind()]
 }

@@ -8,7 +8,7 @@ IsUndirectedGraph(G) ==
 IsLoopFreeUndirectedGraph(G) == IsUndirectedGraph(G) /\ \A e \in G.edge : Cardinality(e) = 2
 UndirectedGraphs(S) == [node : {S}, edge : SUBSET {{m, n} : m, n \in S}]
 UndirectedSubgraph(G) ==
-    UNION {[node : {S}, edge : SUBSET {e \in G.edge : Cardinality(e) \in {1, 2} /\ e \subseteq S}] : S \in SUBSET G.node}
+    UNION {[node : {S}, edge : SUBSET {e \in G.edge : Cardinality(e) \in 1..2 /\ e \subseteq S}] : S \in SUBSET G.node}
 
 LOCAL Reach(S, next(_)) == "native"
 LOCAL Walks(S, next(_)) == "native"
