@@ -133,10 +133,10 @@ var arithmetic = map[string]func(a, b operand) code{
 	">": func(a, b operand) code {
 		return code{test: func(c *Context) bool { return a.get(c).Int() > b.get(c).Int() }}
 	},
-	"<=": func(a, b operand) code {
+	`\leq`: func(a, b operand) code {
 		return code{test: func(c *Context) bool { return a.get(c).Int() <= b.get(c).Int() }}
 	},
-	">=": func(a, b operand) code {
+	`\geq`: func(a, b operand) code {
 		return code{test: func(c *Context) bool { return a.get(c).Int() >= b.get(c).Int() }}
 	},
 }
