@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/syntax"
 )
 
@@ -28,11 +29,16 @@ func (v env) exprs(list []*syntax.Expr) []ir.Expr {
 	return out
 }
 
-func (v env) expr(e *syntax.Expr) ir.Expr {
-	v.spend(1, e.At)
-	if v.depth++; v.depth > syntax.MaxDepth {
-		panic(syntax.TooDeep(e.At))
+// descend counts an expression against the limits; the caller decrements depth when it is done.
+func (r *resolver) descend(at source.Pos) {
+	r.spend(1, at)
+	if r.depth++; r.depth > syntax.MaxDepth {
+		panic(syntax.TooDeep(at))
 	}
+}
+
+func (v env) expr(e *syntax.Expr) ir.Expr {
+	v.descend(e.At)
 	x := v.translate(e)
 	v.depth--
 	return x
@@ -42,7 +48,7 @@ func (v env) translate(e *syntax.Expr) ir.Expr {
 	at := ir.Node{At: e.At}
 	switch e.Kind {
 	case syntax.Name:
-		return v.name(e, 0)
+		return (&path{env: v}).name(e)
 	case syntax.Number:
 		return number(at, e.Text)
 	case syntax.String:
@@ -160,87 +166,5 @@ func (v env) binder(e *syntax.Expr) ir.Expr {
 		}
 	}
 	x.Body = inner.expr(e.Args[0])
-	return x
-}
-
-// argument resolves an expression if arity is 0, and otherwise an operator with that many parameters.
-func (v env) argument(e *syntax.Expr, arity int) ir.Expr {
-	switch {
-	case arity == 0:
-		return v.expr(e)
-	case e.Kind == syntax.Name && len(e.Path[len(e.Path)-1].Args) == 0:
-		return v.name(e, arity)
-	case e.Kind != syntax.Lambda:
-		fail(e.At, "expected an operator with %s, found an expression; use the name of an operator, or LAMBDA",
-			count(arity, "parameter"))
-	case len(e.Names) != arity:
-		fail(e.At, "expected an operator with %s, but this LAMBDA has %d", count(arity, "parameter"), len(e.Names))
-	}
-	d := &ir.Def{Name: ir.Lambda, Module: v.module.Name, At: e.At, Nested: true}
-	for _, id := range e.Names {
-		d.Params = append(d.Params, v.bindParam(id, 0))
-	}
-	d.Body = v.expr(e.Args[0])
-	return &ir.Operator{Node: ir.Node{At: e.At}, Def: d}
-}
-
-// arguments resolves the arguments of one step of a name.
-func (v env) arguments(step syntax.Step, arities []int) []ir.Expr {
-	if len(step.Args) != len(arities) {
-		advice := ""
-		if len(arities) == 0 {
-			advice = "; to apply a function, use square brackets"
-		}
-		fail(step.At, "%s takes %s, but is given %d%s", shown(step.Ident), count(len(arities), "argument"),
-			len(step.Args), advice)
-	}
-	var args []ir.Expr
-	for i, arg := range step.Args {
-		args = append(args, v.argument(arg, arities[i]))
-	}
-	return args
-}
-
-// name resolves a name with its arguments and selectors. If arity is positive, the result is an operator.
-func (v env) name(e *syntax.Expr, arity int) ir.Expr {
-	at, step, rest := ir.Node{At: e.At}, e.Path[0], e.Path[1:]
-	s := v.lookup(step.Name)
-	if s == nil {
-		v.unknown(step.Ident)
-	}
-	hidden := v.hiddenArgs(at)
-	for s.members != nil {
-		if len(rest) == 0 || rest[0].Selector {
-			fail(step.At, "%s is an instance of a module; use one of its definitions, as in %[1]s!Name", step.Name)
-		}
-		hidden = append(hidden[:s.hidden:s.hidden], v.arguments(step, s.arities)...)
-		s = v.member(s, step.Name, rest[0].Ident)
-		step, rest = rest[0], rest[1:]
-	}
-	switch {
-	case len(rest) > 0:
-		return v.selection(at, s, hidden, step, rest, arity)
-	case arity == 0:
-		return v.call(s, at, hidden, v.arguments(step, s.arities))
-	case len(s.arities) != arity:
-		fail(step.At, "expected an operator with %s, but %s has %d", count(arity, "parameter"), shown(step.Ident),
-			len(s.arities))
-	case slices.Max(s.arities) > 0:
-		fail(step.At, "%s cannot be an argument, because it has an operator as a parameter", shown(step.Ident))
-	}
-	for s.alias != nil {
-		s = s.alias
-	}
-	if s.def != nil && s.hidden == 0 {
-		return &ir.Operator{Node: at, Def: s.def}
-	}
-	return v.wrap(at, arity, func(args []ir.Expr) ir.Expr { return v.call(s, at, hidden, args) })
-}
-
-func (v env) call(s *symbol, at ir.Node, hidden, args []ir.Expr) ir.Expr {
-	x := s.apply(at, hidden, args)
-	if enabled, ok := x.(*ir.Enabled); ok && s.builtin != nil {
-		v.fillOver(&enabled.Over)
-	}
 	return x
 }

@@ -20,7 +20,8 @@ type context struct {
 
 	// The remaining fields are set for an instance.
 	unit      *syntax.Unit
-	from      env // where the instance stands, with its parameters in scope
+	from      env       // where the instance stands, with its parameters in scope
+	active    []*module // those that are being resolved there
 	declared  []string
 	variables []*ir.Var
 	over      []*[]*ir.Var // the lists that receive variables when it is complete
@@ -101,8 +102,8 @@ func (v env) merge(names map[string]*symbol, from syntax.Ident, local bool) {
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		s, old := names[name], v.scope.names[name]
 		if old != nil && old.at != s.at {
-			conflict := source.Errorf(from.At, "module %s defines %s %s, but it is already defined %s",
-				from.Name, name, v.where(s), v.where(old))
+			conflict := source.Errorf(from.At, "module %s brings in %s, which is already defined %s", from.Name, name,
+				v.where(old))
 			if old.declared != s.declared || (old.variable == nil) != (s.variable == nil) ||
 				(old.members == nil) != (s.members == nil) || len(old.arities) != len(s.arities) {
 				panic(conflict)
@@ -132,7 +133,7 @@ func (v env) innerModule(inner *syntax.Module) {
 
 func (v *env) instance(u *syntax.Unit) {
 	c := v.newContext()
-	c.unit, c.from, c.prefix = u, *v, v.context.prefix
+	c.unit, c.from, c.active, c.prefix = u, *v, slices.Clip(v.active), v.context.prefix
 	if c.let = v.let; c.let == nil {
 		c.let = v.context.let
 	}
@@ -217,6 +218,8 @@ func (v *env) declare(d syntax.Decl, variable bool, doc string) {
 func (v env) substitute(d syntax.Decl) (*symbol, ir.Expr) {
 	c := v.context
 	from, at := c.from, c.unit.Target.At
+	defer func(active []*module) { v.active = active }(v.active)
+	v.active = c.active
 	value := &syntax.Expr{Kind: syntax.Name, At: at, Path: []syntax.Step{{Ident: syntax.Ident{Name: d.Name, At: at}}}}
 	if i := slices.IndexFunc(c.unit.With, func(w syntax.Substitution) bool { return w.Name == d.Name }); i >= 0 {
 		value = c.unit.With[i].Value

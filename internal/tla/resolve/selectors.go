@@ -43,7 +43,7 @@ func (v env) label(e *syntax.Expr) ir.Expr {
 
 // selector walks from the body of a definition to one of its subexpressions.
 type selector struct {
-	env
+	*path
 	at      ir.Expr
 	labels  labels                // that can be selected next
 	with    map[*ir.Param]ir.Expr // the arguments for the parameters and bound identifiers on the way
@@ -52,62 +52,57 @@ type selector struct {
 }
 
 // selection resolves a name such as Op(a)!2!(b). The result is a copy of the subexpression.
-func (v env) selection(at ir.Node, s *symbol, hidden []ir.Expr, head syntax.Step, steps []syntax.Step,
-	arity int) ir.Expr {
-	if steps[0].Name == "=" {
-		fail(steps[0].At, "!= is not an operator; use # or /= for inequality")
-	}
-	if s.def == nil || s.declared {
-		fail(steps[0].At, "%s is not an instance or a definition, so ! cannot select a part of it", shown(head.Ident))
-	}
-	refused := func(what string) ir.Expr {
-		if arity == 0 {
-			return refuse(at, what, ir.ConstantLevel)
-		}
-		return v.wrap(at, arity, func([]ir.Expr) ir.Expr { return refuse(at, what, ir.ConstantLevel) })
+func (p *path) selection(at ir.Node, s *symbol, hidden []ir.Expr, head syntax.Step, steps []syntax.Step) ir.Expr {
+	refused := func(x ir.Expr) ir.Expr {
+		p.taken = len(p.supply)
+		return x
 	}
 	switch {
-	case arity > 0:
-		return refused("a subexpression as an operator argument")
+	case steps[0].Name == "=":
+		fail(steps[0].At, "!= is not an operator; use # or /= for inequality")
+	case s.def == nil || s.declared:
+		fail(steps[0].At, "%s is not an instance or a definition, so ! cannot select a part of it", shown(head.Ident))
 	case s.def.Body == nil:
-		return refused("a subexpression of a definition that is not complete")
+		return refused(refuse(at, "a subexpression of a definition that is not complete", ir.ConstantLevel))
 	case s.def.Library:
-		return refused("a subexpression of a built-in operator")
+		return refused(refuse(at, "a subexpression of a built-in operator", ir.ConstantLevel))
 	}
-	w := &selector{env: v, with: map[*ir.Param]ir.Expr{}}
-	w.open(s.def, append(hidden[:s.hidden:s.hidden], v.arguments(head, s.arities)...))
+	w := &selector{path: p, with: map[*ir.Param]ir.Expr{}}
+	w.open(s.def, append(hidden[:s.hidden:s.hidden], p.arguments(head, s.arities)...))
 	for len(steps) > 0 {
-		if _, ok := w.at.(*ir.Refused); ok {
-			return w.at
-		}
-		if steps[0].Name == "@" {
-			return refused("the selector !@")
+		if whole, ok := w.at.(*ir.Refused); ok {
+			return refused(&ir.Refused{Node: at, Err: whole.Err})
 		}
 		steps = w.step(steps)
 	}
-	x := w.at
+	// The subexpression is substituted before a LET is put around it, since it may come from one of the definitions.
+	x := w.copy(w.at, at)
 	for _, let := range slices.Backward(w.lets) {
-		x = &ir.Let{Node: ir.Node{At: x.Pos()}, Defs: let.Defs, Body: x}
+		x = w.copy(&ir.Let{Node: ir.Node{At: x.Pos()}, Defs: let.Defs, Body: x}, at)
 	}
-	x = ir.Substitute(x, w.with)
 	free := false
-	w.measure(x, 0, at.At, func(e ir.Expr) {
+	ir.Walk(x, func(e ir.Expr) bool {
 		ref, ok := e.(*ir.ParamRef)
 		free = free || ok && slices.Contains(w.unbound, ref.Param)
+		return !free
 	})
 	if free {
-		return refused("a subexpression with a bound identifier that has no argument")
+		return refuse(at, "a subexpression with a bound identifier that has no argument", ir.ConstantLevel)
 	}
 	return x
 }
 
-// measure counts a copied expression against the limits, and visits its parts.
-func (w *selector) measure(e ir.Expr, depth int, at source.Pos, visit func(ir.Expr)) {
-	if w.spend(1, at); w.depth+depth > syntax.MaxDepth {
-		panic(syntax.TooDeep(at))
+// copy substitutes the arguments in e, and counts the result against the limits.
+func (w *selector) copy(e ir.Expr, at ir.Node) ir.Expr {
+	var measure func(ir.Expr)
+	measure = func(e ir.Expr) {
+		w.descend(at.At)
+		ir.Children(e, measure)
+		w.depth--
 	}
-	visit(e)
-	ir.Children(e, func(x ir.Expr) { w.measure(x, depth+1, at, visit) })
+	e = ir.Substitute(e, w.with)
+	measure(e)
+	return e
 }
 
 func (w *selector) assign(params []*ir.Param, args []ir.Expr) {
@@ -130,7 +125,7 @@ func (w *selector) step(steps []syntax.Step) []syntax.Step {
 		return steps[1:]
 	case step.Name == ":":
 		return steps[1:]
-	case step.Name == "":
+	case step.Name == "" || step.Name == "@":
 		binder, ok := w.at.(*ir.Binder)
 		if !ok {
 			fail(step.At, "this selector needs an expression that binds identifiers, but the one at %s does not", w.at.Pos())
@@ -183,9 +178,8 @@ func (w *selector) position(step syntax.Step, n int) int {
 
 // named selects a label, or a definition of a LET.
 func (w *selector) named(step syntax.Step) {
-	if l := w.labels[step.Name]; l != nil && w.descend(w.at, l.body) {
+	if l := w.labels[step.Name]; l != nil && w.approach(w.at, l.body) {
 		w.assign(l.params, w.arguments(step, make([]int, len(l.params))))
-		w.unbound = slices.DeleteFunc(w.unbound, func(p *ir.Param) bool { return w.with[p] != nil })
 		w.at, w.labels = l.body, l.inner
 		return
 	}
@@ -198,13 +192,8 @@ func (w *selector) named(step syntax.Step) {
 			for _, p := range d.Params {
 				arities = append(arities, p.Arity)
 			}
-			// The body is copied here, since the LET around it still holds the definition.
-			args := w.arguments(step, arities)
 			w.lets = append(w.lets, let)
-			w.at, w.labels = ir.Expand(&ir.Apply{Def: d, Args: args}), nil
-			if len(args) == 0 {
-				w.labels = w.env.labels[d]
-			}
+			w.open(d, w.arguments(step, arities))
 			return
 		}
 	}
@@ -212,8 +201,8 @@ func (w *selector) named(step syntax.Step) {
 		source.Suggest(step.Name, slices.Collect(maps.Keys(w.labels))))
 }
 
-// descend reports whether e contains target, and records what lies between them.
-func (w *selector) descend(e, target ir.Expr) bool {
+// approach reports whether e contains target, and records what lies between them.
+func (w *selector) approach(e, target ir.Expr) bool {
 	if e == target {
 		return true
 	}
@@ -231,7 +220,7 @@ func (w *selector) descend(e, target ir.Expr) bool {
 		}
 	}
 	found := false
-	ir.Children(e, func(x ir.Expr) { found = found || w.descend(x, target) })
+	ir.Children(e, func(x ir.Expr) { found = found || w.approach(x, target) })
 	if !found {
 		w.lets, w.unbound = w.lets[:lets], w.unbound[:unbound]
 	}

@@ -16,7 +16,7 @@ func Excerpt(at Pos) string {
 	}
 	const lead, width = 80, 110
 	text := at.File.Text
-	from, to := strings.LastIndexByte(text[:at.Start], '\n')+1, len(text)
+	from, to := strings.LastIndexAny(text[:at.Start], "\r\n")+1, len(text)
 	if i := strings.IndexAny(text[at.Start:], "\r\n"); i >= 0 {
 		to = at.Start + i
 	}

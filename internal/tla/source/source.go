@@ -2,7 +2,11 @@
 // position.
 package source
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+)
 
 // File is a module or a configuration.
 type File struct {
@@ -29,13 +33,9 @@ func (p Pos) LineColumn() (line, column int) {
 	if p.File == nil {
 		return 0, 0
 	}
-	line, column = 1, 1
-	for _, r := range p.File.Text[:p.Start] {
-		if column++; r == '\n' {
-			line, column = line+1, 1
-		}
-	}
-	return line, column
+	before := strings.TrimPrefix(p.File.Text[:p.Start], "\ufeff")
+	line = 1 + strings.Count(before, "\n") + strings.Count(before, "\r") - strings.Count(before, "\r\n")
+	return line, 1 + utf8.RuneCountInString(before[strings.LastIndexAny(before, "\r\n")+1:])
 }
 
 // String returns file:line:column, or "" if there is no position.
