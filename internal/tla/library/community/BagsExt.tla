@@ -11,5 +11,5 @@ MapThenFoldBag(op(_, _), base, f(_), choose(_), B) ==
     IN  MapThenFoldSet(op, base, Copies, LAMBDA S : CHOOSE x \in S : TRUE, DOMAIN B)
 FoldBag(op(_, _), base, B) == FoldSet(LAMBDA x, y : FoldSet(LAMBDA i, z : op(z, x), y, 1..B[x]), base, DOMAIN B)
 SumBag(B) == MapThenSumSet(LAMBDA x : x * B[x], DOMAIN B)
-ProductBag(B) == FoldSet(LAMBDA x, y : (x ^ B[x]) * y, 1, DOMAIN B)
+ProductBag(B) == FoldBag(LAMBDA x, y : x * y, 1, B)
 ====
