@@ -11,8 +11,9 @@ import (
 )
 
 var testLibrary = map[string]string{
-	"Naturals": "Nat == {} a + b == 0",
-	"Integers": "EXTENDS Naturals -. a == 0",
+	"Naturals":  "Nat == {} a + b == 0",
+	"Integers":  "EXTENDS Naturals -. a == 0",
+	"Functions": "Range(f) == 0",
 }
 
 // loadText loads module M. The text is its body, followed by those of other modules, each after a line "# Name".

@@ -21,6 +21,7 @@ const (
 var meanings = [][2]string{
 	{`e == {\hff, \b101, \o17, 010, "s", TRUE}`, "set(255 5 15 10 s true)"},
 	{"EXTENDS Integers\ne == -1 + 2", "+(-.(1) 2)"},
+	{"EXTENDS Functions\nRange(a, b) == {a, b} e == Range(1, 2)", "set(1 2)"},
 	{`r == 0 e == [r EXCEPT !.a = [@ EXCEPT ![@] = @.b]]`, "Except(0 a Except(@ @ at(@ b)))"},
 	{`Twice(F(_), a) == F(F(a)) Box(b) == {b} e == Twice(Box, Twice(LAMBDA x : x = 1, 2))`, "set(set(eq(eq(2 1) 1)))"},
 	{`Two(_ ++ _) == 1 ++ 2 Pass(G(_, _)) == Two(G) e == Pass(=)`, "eq(1 2)"},

@@ -71,11 +71,20 @@ func (v env) lookup(name string) *symbol {
 	return builtins[name]
 }
 
-// checkNew reports a name that is in use: TLA+ has no shadowing.
+// checkNew reports a name that is in use: TLA+ has no shadowing. The exception is an operator of a built-in community
+// module, because what those export differs between their releases.
 func (v env) checkNew(id syntax.Ident) {
-	if old := v.lookup(id.Name); old != nil {
+	if old := v.lookup(id.Name); old != nil && !old.fromCommunity() {
 		fail(id.At, "%s is already defined %s; choose another name", id.At.Text(), v.where(old))
 	}
+}
+
+func (s *symbol) fromCommunity() bool {
+	if s.def == nil || !s.def.Library {
+		return false
+	}
+	_, standard := tlcWords[s.def.Module]
+	return !standard
 }
 
 // where tells where a symbol is defined.
