@@ -22,6 +22,7 @@ import (
 //	Sources   fs.FS                                   // source files, hashed in reports and checkpoints
 //	Symbol    string                                  // the variable that holds the entry: "import/path.Name"
 //	Preferred map[string]int                          // defaults of the command line, if not Param.Default
+//	States    func(Constants) uint64                  // the known size of the state space, or 0
 //
 // The method Constants completes given values with defaults and checks their ranges. The result is the argument
 // of New.

@@ -67,6 +67,8 @@ func TestNotCovered(t *testing.T) {
 	recorded := stairs()
 	recorded.Bugs[0].Missed = []map[string]int{{"top": 2}, {"top": 5}}
 	recorded.Bugs[0].Found = []map[string]int{{"top": 1}}
+	long := stairs()
+	long.States = func(c catalog.Constants) uint64 { return uint64(c.Int("top")) * 1_400_000 }
 	const rest = "bug overstep; witness High is out of reach run: stairs --top 3"
 	for _, tt := range []struct {
 		entry           catalog.Entry
@@ -80,6 +82,8 @@ func TestNotCovered(t *testing.T) {
 		{stairs(), "--max-states 1", "INCOMPLETE", "not covered"},
 		{stairs(), "--bug overstep --top 2", "HOLDS", "not covered"},
 		{stairs(), "--json", `"name": "overstep", "status": "unknown", "params": { "top": 3,`, "too_small"},
+		{long, "", "run: stairs --top 3 # 4 million states", "covers"},
+		{long, "--json", `"states": 4200000`, "million"},
 		{recorded, "--top 1", "witness High is out of reach", "expose"},
 		{recorded, "--top 4", "HOLDS", "not covered"},
 		{recorded, "--top 5", "these constants are unable to expose bug overstep", "too small"},

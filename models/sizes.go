@@ -2,7 +2,9 @@ package models
 
 import (
 	_ "embed"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
@@ -13,7 +15,7 @@ import (
 //go:embed sizes.txt
 var sizes string
 
-// withSizes fills in Bug.Found and Bug.Missed. It ignores rows that no longer fit their model.
+// withSizes fills in Entry.States, Bug.Found and Bug.Missed. It ignores rows that no longer fit their model.
 func withSizes(entries []catalog.Entry) []catalog.Entry {
 	for line := range strings.Lines(sizes) {
 		row := strings.Fields(line) // model, constants, states, found=BUGS, missed=BUGS
@@ -29,6 +31,17 @@ func withSizes(entries []catalog.Entry) []catalog.Entry {
 		values, err := e.Parse(given)
 		if err != nil || len(values) != len(e.Params) {
 			continue
+		}
+		states, _ := strconv.ParseUint(row[2], 10, 64) // 0 means unknown
+		others := e.States
+		e.States = func(c catalog.Constants) uint64 {
+			switch {
+			case maps.Equal(c.Values, values):
+				return states
+			case others != nil:
+				return others(c)
+			}
+			return 0
 		}
 		found := strings.Split(strings.TrimPrefix(row[3], "found="), ",")
 		missed := strings.Split(strings.TrimPrefix(row[4], "missed="), ",")

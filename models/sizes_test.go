@@ -80,21 +80,23 @@ func measureSizes(t *testing.T, e *catalog.Entry) (rows []string) {
 	if len(bugs) == 0 {
 		return nil
 	}
-	row, missed := measureRow(t, e, defaults, bugs)
+	row, missed := measureRow(t, e, defaults, bugs, fullStates)
 	rows = append(rows, row)
 	measured := map[string]bool{}
 	for _, bug := range missed {
-		if slices.Contains(tooLarge, e.Name+" "+bug) {
+		at := modeltest.Constants(t, e, nil, bug).WithBug("")
+		if slices.Contains(longSearches, e.Name+" "+bug) {
+			row, _ := measureRow(t, e, at, []string{bug}, 0)
+			rows = append(rows, row)
 			continue
 		}
-		at := modeltest.Constants(t, e, nil, bug).WithBug("")
 		smaller := slices.DeleteFunc(slices.Clone(missed), func(other string) bool {
 			c := modeltest.Constants(t, e, nil, other)
 			return maps.Equal(c.Values, at.Values) || !adequacy.Within(e, c, at)
 		})
 		if key := constantsText(e, at); len(smaller) > 0 && !measured[key] {
 			measured[key] = true
-			row, _ := measureRow(t, e, at, smaller)
+			row, _ := measureRow(t, e, at, smaller, fullStates)
 			rows = append(rows, row)
 		}
 	}
@@ -122,9 +124,12 @@ func applies(e *catalog.Entry, exposed, c catalog.Constants) bool {
 	})
 }
 
-func measureRow(t *testing.T, e *catalog.Entry, c catalog.Constants, bugs []string) (row string, missed []string) {
+// measureRow searches at most limit states per run, or all if limit is 0.
+func measureRow(
+	t *testing.T, e *catalog.Entry, c catalog.Constants, bugs []string, limit uint64,
+) (row string, missed []string) {
 	t.Helper()
-	opts := explorer.CheckOptions{Options: explorer.Options{Workers: 1, MaxStates: fullStates}}
+	opts := explorer.CheckOptions{Options: explorer.Options{Workers: 1, MaxStates: limit}}
 	correct := modeltest.Check(t, e, c, opts)
 	if correct.Verdict != explorer.Holds {
 		t.Fatalf("the correct protocol at %s: %s %s", constantsText(e, c), modeltest.Found(correct), correct.Reason)
@@ -176,9 +181,9 @@ func TestSizesAreComplete(t *testing.T) {
 	})
 }
 
-// tooLarge lists the bugs at whose constants the correct protocol has more than fullStates states. Only the
-// first states are searched there.
-var tooLarge = []string{
+// longSearches lists the bugs at whose constants the correct protocol has more than fullStates states. TestSizes
+// searches them exhaustively and records their size, so TestCorrectAtBugConstants searches only their first states.
+var longSearches = []string{
 	"hotstuff first-lock",
 	"epaxos indirect-deps", "epaxos no-slow-path", "pbft earliest-view", "snapshots keep-conflict",
 }
@@ -197,7 +202,7 @@ func TestCorrectAtBugConstants(t *testing.T) {
 				if temporal[b.Violates] {
 					opts.Properties = []string{b.Violates}
 				}
-				partial := !full() || slices.Contains(tooLarge, e.Name+" "+b.Name)
+				partial := !full() || slices.Contains(longSearches, e.Name+" "+b.Name)
 				if partial {
 					opts.MaxStates, opts.NoReduction = quickStates, true
 				}

@@ -54,6 +54,9 @@ type Entry struct {
 	Nodes NodeCount
 	// Preferred holds the defaults of the command line, where they differ from Param.Default. See Current.
 	Preferred map[string]int
+	// States returns the number of distinct states of the correct protocol at the constants, or 0 if it is not known.
+	// A verdict uses it to warn that a recommended search is long. It may be nil.
+	States func(Constants) uint64
 
 	stable *Entry // the entry that Current was called on
 }

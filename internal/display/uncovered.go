@@ -17,6 +17,9 @@ const (
 	maxNames    = 4
 )
 
+// longSearch is the number of states from which a recommended command is shown with its size.
+const longSearch = 1_000_000
+
 // uncovered is what the constants of a HOLDS verdict leave out. Its fields are those of the JSON result.
 type uncovered struct {
 	Bugs      []uncoveredBug `json:"bugs"`
@@ -28,6 +31,8 @@ type uncoveredBug struct {
 	Status  adequacy.Status `json:"status"`
 	Params  Params          `json:"params"`  // at which the bug is found
 	Command string          `json:"command"` // checks the correct protocol at Params
+	// States is the number of distinct states that Command searches, if it is known.
+	States uint64 `json:"states,omitempty"`
 }
 
 // Assess records which known bugs and witnesses are out of reach of a run of the correct protocol that holds. command
@@ -40,7 +45,11 @@ func (r *Run) Assess(e *catalog.Entry, c catalog.Constants, command string) {
 	u := &uncovered{Bugs: []uncoveredBug{}, Witnesses: []string{}}
 	for _, gap := range adequacy.Gaps(e, c, r.Result, r.Selected) {
 		line := strings.Join(append([]string{command}, gap.Flags...), " ")
-		u.Bugs = append(u.Bugs, uncoveredBug{gap.Bug, gap.Status, Constants(e, gap.At), line})
+		bug := uncoveredBug{Name: gap.Bug, Status: gap.Status, Params: Constants(e, gap.At), Command: line}
+		if e.States != nil {
+			bug.States = e.States(gap.At)
+		}
+		u.Bugs = append(u.Bugs, bug)
 	}
 	for _, w := range r.Result.Ledger.Witnesses {
 		if !w.Found {
@@ -137,11 +146,24 @@ func (p *Printer) notCovered(run Run, full bool) {
 	p.Entry("not covered", text)
 	for _, c := range commands {
 		line := "run: " + c.Line
-		if len(commands) > 1 && (full || ledgerIndent+len(line+"  # "+c.Tells) <= Width) {
-			line += "  # " + c.Tells
+		size := run.uncovered.warning(c.Line)
+		comment := strings.TrimSuffix(c.Tells+"; "+size, "; ")
+		if len(commands) > 1 && (full || ledgerIndent+len(line+"  # "+comment) <= Width) {
+			line += "  # " + comment
+		} else if size != "" {
+			line += "  # " + size
 		}
 		p.Verbatim("", line)
 	}
+}
+
+// warning returns the size of the search that a command starts, if it is known to be long.
+func (u *uncovered) warning(command string) string {
+	k := slices.IndexFunc(u.Bugs, func(b uncoveredBug) bool { return b.Command == command && b.States >= longSearch })
+	if k < 0 {
+		return ""
+	}
+	return fmt.Sprintf("%.0f million states", float64(u.Bugs[k].States)/1e6)
 }
 
 // prose returns the same for a document.
