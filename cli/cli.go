@@ -170,8 +170,8 @@ func invalidFlag(name, value string, cause error) error {
 }
 
 func failureStatus(err error) int {
-	if _, ok := errors.AsType[*explorer.ModelError](err); ok && tlafiles.Located(err) != nil {
-		return statusFailed // an evaluation error, whichever command met it
+	if _, ok := errors.AsType[*machine.EvaluationError](err); ok {
+		return statusFailed // whichever command met it
 	}
 	if _, ok := errors.AsType[*usageError](err); ok {
 		return statusUsage

@@ -223,6 +223,8 @@ func (a *app) columns(rows [][3]string) {
 		if len(r[1]) <= middle {
 			second[0] = strings.TrimRight(fmt.Sprintf("%-*s  %s", middle, r[1], third[0]), " ")
 			third = third[1:]
+		} else if r[2] == "" {
+			third = nil
 		}
 		for _, line := range third {
 			second = append(second, strings.Repeat(" ", middle+2)+line)

@@ -193,6 +193,12 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 			flag.Hidden = true
 		}
 	}
+	if flag := f.Lookup("liveness"); flag != nil {
+		flag.Usage = "check the temporal properties; --liveness=false leaves them out (default true)"
+	}
+	if flag := f.Lookup("no-reduction"); flag != nil {
+		flag.Usage = "ignore SYMMETRY and VIEW"
+	}
 	c.RunE = func(c *cobra.Command, args []string) error {
 		guardOf(c.Context()).allow(whileBuilding) // evaluating a constant never looks at the context
 		err := a.loadModule()

@@ -123,6 +123,9 @@ func details(err error) string {
 	if advised, ok := errors.AsType[*advisedError](err); ok {
 		return advised.advice
 	}
+	if located := tlafiles.Located(err); located != nil && located.MissingModule {
+		return tlafiles.Excerpt(err) + "If the module is in another directory, add --library DIR.\n"
+	}
 	return tlafiles.Excerpt(err)
 }
 
@@ -148,6 +151,8 @@ func writeModuleError(w io.Writer, model string, err error) error {
 	}
 	if failed, ok := errors.AsType[*explorer.ModelError](err); ok {
 		e.Kind, e.Trace = "evaluation", display.TraceObjects(failed.Trace)
+	} else if _, ok := errors.AsType[*machine.EvaluationError](err); ok {
+		e.Kind = "evaluation"
 	} else if _, ok := errors.AsType[*machine.AssumptionError](err); ok {
 		e.Kind = "assumption"
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -15,6 +16,8 @@ import (
 // demands what they change and that the last one violates the property, or shows it.
 func goTest(c *Counterexample) (string, error) {
 	switch {
+	case tlafiles.Of(c.Entry) != nil:
+		return "", fmt.Errorf("%s is a TLA+ module, and a Go test needs a Go model", c.Entry.Name)
 	case c.Entry.Symbol == "":
 		return "", fmt.Errorf("model %s does not set Entry.Symbol, which a Go test needs to import it", c.Entry.Name)
 	case c.Blind && c.Constants.Bug != "":

@@ -225,7 +225,7 @@ func (c *claim) command() string {
 	switch {
 	case c.Hidden != "":
 		s.Constants.Bug, extra = "", ", bug hidden by --blind"
-	case c.constants.Bug == "":
+	case c.constants.Bug == "" && tlafiles.Of(c.entry) == nil:
 		extra = ", no injected bug"
 	}
 	if n := len(c.Options.From); n > 0 {

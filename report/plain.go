@@ -7,6 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -16,6 +17,10 @@ func (d *document) plain(v *explorer.Behaviour) *explorer.Behaviour {
 	shown := *v
 	switch {
 	case d.subject.Entry == nil: // the run of a lab has no model, and its own wording
+	case tlafiles.Of(d.subject.Entry) != nil: // the reader knows TLA+, and Claim is only the comment on the definition
+		if shown.Claim = ""; v.Kind == explorer.Deadlock {
+			shown.Message = "no action is enabled"
+		}
 	case v.Kind == explorer.Deadlock:
 		shown.Message = "no node can take a step"
 	case v.Kind == explorer.Liveness && v.Claim != "" && d.quotesFormula(v):

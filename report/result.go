@@ -84,7 +84,7 @@ func (d *document) generality() []doc.Block {
 // properties lists what the properties that hold state.
 func (d *document) properties() []doc.Block {
 	m, err := compile(d.subject.Entry, d.subject.Constants, "")
-	if d.check(err); err != nil {
+	if d.check(err); err != nil || m.Interpreted != nil { // a comment in a module need not state its property
 		return nil
 	}
 	var list doc.List

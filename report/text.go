@@ -11,7 +11,8 @@ import (
 // command returns the command line that repeats the run, without the program's name.
 func (s *Subject) command() string {
 	words := []string{s.Entry.Name}
-	if files := tlafiles.Of(s.Entry); files != nil {
+	files := tlafiles.Of(s.Entry)
+	if files != nil {
 		words = moduleArguments(files)
 	}
 	for _, p := range s.Entry.Params {
@@ -20,7 +21,8 @@ func (s *Subject) command() string {
 	if s.Constants.Bug != "" {
 		words = append(words, "--bug "+s.Constants.Bug)
 	}
-	o := &s.Options
+	o := s.Options
+	o.Liveness = o.Liveness && (files == nil || o.Properties != nil) // it is the default for a module
 	if o.Show != "" {
 		words = append(words, "--show "+safe.ShellWord(o.Show))
 	}

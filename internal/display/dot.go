@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -217,8 +218,19 @@ func breakLines(text, with string) string {
 	return strings.Join(ls, with)
 }
 
-// dotText escapes text for an HTML-like label, in which Graphviz expands backslash sequences such as \N.
-func dotText(text string) string { return escape(strings.ReplaceAll(OneLine(text), `\`, `\\`)) }
+// dotSequence matches the backslash sequences that Graphviz expands in the labels of graphs and nodes, such as \N.
+var dotSequence = regexp.MustCompile(`\\[GNLHT\\]`)
+
+// dotText escapes text for an HTML-like label. Graphviz prints a doubled backslash as it is, so those of TLA+, as in
+// /\ and \E, stay single.
+func dotText(text string) string {
+	double := func(s string) string { return strings.ReplaceAll(s, `\`, `\\`) }
+	text = dotSequence.ReplaceAllStringFunc(OneLine(text), double)
+	if strings.HasSuffix(text, `\`) {
+		text += " "
+	}
+	return escape(text)
+}
 
 // escape makes text safe inside of an HTML-like label: expat accepts neither
 // markup characters nor control characters nor invalid UTF-8.

@@ -40,7 +40,7 @@ func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 		}
 		if e.PointOfNoReturn != nil && e.PointOfNoReturn.At == k {
 			p.Linef("     ^^^ POINT OF NO RETURN")
-			p.Hanging("     ", noReturn(e), 5)
+			p.Hanging("     ", noReturn(run, e), 5)
 		}
 	}
 	if v.Lasso != nil {
@@ -54,7 +54,7 @@ func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 	}
 	p.Linef("")
 	p.Hanging(fmt.Sprintf("%s state %d: ", mark(v), len(v.Trace)-1), head+": "+v.Message, 12)
-	p.noPointOfNoReturn(e)
+	p.noPointOfNoReturn(run, e)
 	if e.Missing != nil {
 		steps := strings.Join(e.Missing.Steps, ", ")
 		p.Hanging("", fmt.Sprintf("In state %d, the correct protocol could continue with: %s", e.Missing.At, steps), 2)
@@ -85,10 +85,13 @@ func minimized(e *behaviour.Explanation) string {
 }
 
 // noReturn says what the point of no return is, and how it can be avoided.
-func noReturn(e *behaviour.Explanation) string {
+func noReturn(run Run, e *behaviour.Explanation) string {
 	at := e.PointOfNoReturn.At
 	target := goal(e.Behaviour)
 	text := "From this state on, every fair behaviour reaches " + target + ", even with no further environment steps."
+	if isModule(run.Result) { // which has no environment, and whose own fairness conditions play no part here
+		text = "From this state on, every behaviour that keeps taking the enabled steps reaches " + target + "."
+	}
 	label := e.Behaviour.Trace[at].Label
 	switch {
 	case at == 0:
@@ -103,12 +106,14 @@ func noReturn(e *behaviour.Explanation) string {
 }
 
 // noPointOfNoReturn says why none is marked, or what may come before it.
-func (p *Printer) noPointOfNoReturn(e *behaviour.Explanation) {
+func (p *Printer) noPointOfNoReturn(run Run, e *behaviour.Explanation) {
 	v := e.PointOfNoReturn
 	if v == nil {
 		return
 	}
-	if v.At < 0 && len(v.Undecided) == 0 {
+	if v.At < 0 && len(v.Undecided) == 0 && isModule(run.Result) {
+		p.Hanging("", "There is no point of no return: until the last step, "+goal(e.Behaviour)+" can be avoided.", 2)
+	} else if v.At < 0 && len(v.Undecided) == 0 {
 		p.Hanging("", "There is no point of no return: until the last step, the protocol can avoid "+goal(e.Behaviour)+
 			" if the environment takes no further steps.", 2)
 	}

@@ -71,7 +71,10 @@ type grapher struct {
 
 func (g *grapher) explore() (err error) {
 	defer func() {
-		if r := recover(); r != nil {
+		r := recover()
+		if failed, ok := r.(*machine.EvaluationError); ok {
+			err = failed
+		} else if r != nil {
 			err = fmt.Errorf("state graph of %s: %s: %v", g.m.Name, g.w.Where(), r)
 		}
 	}()

@@ -43,17 +43,22 @@ func (p *Printer) ledger(run Run) {
 	p.Linef("Scope and assumptions")
 	p.Entry("model", run.Title())
 	p.Entry("explored", explored(r)...)
-	p.Entry("bounds", orNone(cuts(l.Bounds, "excluded", "step"))...)
+	ofGoModel := func(label string, texts ...string) {
+		if !isModule(r) {
+			p.Entry(label, texts...)
+		}
+	}
+	ofGoModel("bounds", orNone(cuts(l.Bounds, "excluded", "step"))...)
 	p.Entry("constraints", orNone(cuts(l.Constraints, "excluded", "successor"))...)
 	p.Entry("symmetry", symmetry(r)...)
 	p.Entry("reductions", messageReductions(l)...)
-	p.Entry("history", historyVariables(r))
+	ofGoModel("history", historyVariables(r))
 	p.Entry("hashing", identity(r))
 	p.Entry("cache", transitionCache(l)...)
 	p.Entry("properties", properties(r)...)
 	p.liveness(l)
 	p.Entry("refinement", refinements(l)...)
-	p.Entry("witnesses", witnesses(l)...)
+	ofGoModel("witnesses", witnesses(l)...)
 	p.notCovered(run, true)
 	p.Entry("never enabled", orNone(l.NeverEnabled)...)
 	p.Entry("out-degree", outDegree(r))

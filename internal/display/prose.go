@@ -75,7 +75,7 @@ func Caveats(run Run) (all []Caveat) {
 	if r.Verdict == explorer.Incomplete {
 		add("Not reached", missingWitnesses(l)...)
 	}
-	if r.Verdict == explorer.Holds && len(l.Witnesses) == 0 && len(held(l)) > 0 {
+	if r.Verdict == explorer.Holds && len(l.Witnesses) == 0 && len(held(l)) > 0 && !isModule(r) {
 		add("Witnesses", noWitness)
 	}
 	add("Not covered", run.uncovered.prose()...)

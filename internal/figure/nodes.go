@@ -38,6 +38,7 @@ func nodesOf(steps []explorer.Step, violation string) []string {
 		last := steps[len(steps)-1].State
 		inStates = namesIn(last, namesIn(steps[0].State, nil))
 		for _, v := range last.Fields {
+			nodes = withOwners(nodes, v.Value)
 			for _, f := range v.Value.Fields {
 				if v.Value.Kind == machine.FunctionValue && f.Value.Kind == machine.RecordValue &&
 					slices.Contains(mentioned, f.Name) && !slices.Contains(nodes, f.Name) {
@@ -51,6 +52,20 @@ func nodesOf(steps []explorer.Step, violation string) []string {
 		return all
 	}
 	return nodes
+}
+
+// withOwners adds the nodes for which a TLA+ variable has a value, unless they are too many.
+func withOwners(nodes []string, v machine.Value) []string {
+	all := slices.Clone(nodes)
+	for _, f := range v.ByNode {
+		if !slices.Contains(all, f.Name) {
+			all = append(all, f.Name)
+		}
+	}
+	if len(all) > maxNodes {
+		return nodes
+	}
+	return all
 }
 
 // withPeers returns the nodes and those of the names that have the stem of one, sorted.

@@ -121,8 +121,10 @@ func (r *resolver) open(id syntax.Ident) *module {
 		fail(id.At, "cannot read module %s: %v", id.Name, err)
 	}
 	if parsed == nil {
-		fail(id.At, "cannot find module %s: it is not built in, and there is no file %[1]s.tla%s", id.Name,
-			source.Suggest(id.Name, wellKnown))
+		missing := source.Errorf(id.At, "cannot find module %s: it is not built in, and there is no file %[1]s.tla%s",
+			id.Name, source.Suggest(id.Name, wellKnown))
+		missing.MissingModule = true
+		panic(missing)
 	}
 	checkName(parsed, id.Name)
 	m := &module{Module: parsed, library: library}

@@ -53,6 +53,8 @@ type Error struct {
 	Message string
 	// Unsupported reports that the input is valid TLA+ that mcheck does not implement.
 	Unsupported bool
+	// MissingModule reports that a module was not found.
+	MissingModule bool
 }
 
 // Error returns one line: the position and the message.
