@@ -91,6 +91,7 @@ type images struct {
 	hashes     []uint64      // 0 if not known
 	values     []value.Value // nil until one is needed
 	candidates []int
+	hasher     value.PermHasher
 	state      eval.State
 }
 
@@ -143,7 +144,7 @@ func (m *images) least(group []*value.Perm, state eval.State, key []uint64, orde
 		row := m.hashes[at : at+len(group)]
 		for _, p := range candidates {
 			if row[p] == 0 && p > 0 {
-				row[p] = group[p].Hash(v)
+				row[p] = m.hasher.Hash(group[p], v)
 			}
 			switch h := row[p]; {
 			case tied > 0 && h == key[k]:

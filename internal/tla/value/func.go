@@ -137,7 +137,7 @@ func Merge(f, g Value) Value {
 
 // function returns the enumerated object of a function.
 func (v Value) function() *header {
-	if v.p != nil && v.p.kind == KindFunc && v.p.flags&isLazy == 0 {
+	if v.n != unhashed && v.p != nil && v.p.kind == KindFunc {
 		return v.p
 	}
 	return v.enumerateFunc()
@@ -146,6 +146,9 @@ func (v Value) function() *header {
 func (v Value) enumerateFunc() *header {
 	if v.Kind() != KindFunc {
 		v.expected("a function, record or sequence")
+	}
+	if !v.IsLazy() {
+		return v.p
 	}
 	return v.lazy().enumerate().p
 }
@@ -172,10 +175,13 @@ func (v Value) Vals() []Value { return v.function().items() }
 
 // Seq returns the elements of a sequence. The caller must not modify them.
 func (v Value) Seq() []Value {
-	if v.Kind() != KindFunc || v.function().aux != nil {
-		v.expected("a sequence")
+	if v.Kind() == KindFunc {
+		if h := v.function(); h.aux == nil {
+			return h.items()
+		}
 	}
-	return v.function().items()
+	v.expected("a sequence")
+	return nil
 }
 
 // At returns v.Vals()[i].

@@ -7,8 +7,9 @@ const MaxGroup = 1 << 20
 
 // Perm is a permutation of model values.
 type Perm struct {
-	from *header // the set of the model values that the group moves
-	to   []Value
+	from   *header // the set of the model values that the group moves
+	to     []Value
+	number uint64 // the position in the group
 }
 
 // Group returns the permutations that a set of functions on model values generates, without the identity. Their
@@ -36,7 +37,7 @@ func generateGroup(funcs []Value) []*Perm {
 	moved = slices.CompactFunc(moved, Same)
 	from := SortedSet(moved).p
 
-	group := []*Perm{{from, moved}}
+	group := []*Perm{{from: from, to: moved}}
 	seen := map[uint64][]*Perm{Tuple(moved...).n: group}
 	isNew := func(to []Value) bool {
 		return !slices.ContainsFunc(seen[Tuple(to...).n], func(p *Perm) bool { return slices.EqualFunc(p.to, to, Same) })
@@ -59,7 +60,7 @@ func generateGroup(funcs []Value) []*Perm {
 		for i := 0; i < len(group); i++ {
 			for _, g := range generators {
 				if to := after(g, group[i]); isNew(to) {
-					p, hash := &Perm{from, to}, Tuple(to...).n
+					p, hash := &Perm{from, to, uint64(len(group))}, Tuple(to...).n
 					group, seen[hash] = append(group, p), append(slices.Clip(seen[hash]), p)
 				}
 			}
@@ -78,31 +79,52 @@ func (p *Perm) image(model Value) Value {
 	return model
 }
 
-// Hash returns p.Apply(v).Hash() without building the value.
-func (p *Perm) Hash(v Value) uint64 { return p.hash(v.Norm()) }
-
-func (p *Perm) hash(v Value) uint64 {
-	if v.p.flags&hasModel == 0 {
-		return v.n
-	}
-	return p.rehash(v)
+// PermHasher computes the hashes of permuted values without building them. It remembers recent results, also those
+// for parts of values. The zero value is ready for use by one goroutine.
+type PermHasher struct {
+	recent []struct{ key, hash uint64 }
 }
 
-func (p *Perm) rehash(v Value) uint64 {
-	h := v.p
-	switch h.kind {
-	case KindModel:
+const permHasherSize = 1 << 16
+
+// Hash returns p.Apply(v).Hash(). All permutations must come from one call of Group.
+func (c *PermHasher) Hash(p *Perm, v Value) uint64 {
+	if v = v.Norm(); v.p.kind < KindSet || v.p.flags&hasModel == 0 {
+		return c.part(p, v)
+	}
+	return c.whole(p, v.p)
+}
+
+func (c *PermHasher) part(p *Perm, v Value) uint64 {
+	switch {
+	case v.p.flags&hasModel == 0:
+		return v.n
+	case v.p.kind == KindModel:
 		return p.image(v).n
-	case KindSet:
+	case c.recent == nil:
+		c.recent = make([]struct{ key, hash uint64 }, permHasherSize)
+	}
+	// The entries of one value are adjacent, and the position of an entry tells the rest of the number.
+	key := v.n + p.number/permHasherSize*keyFactor
+	entry := &c.recent[(v.n+p.number)%permHasherSize]
+	if entry.key != key {
+		hash := c.whole(p, v.p)
+		entry.key, entry.hash = key, hash
+	}
+	return entry.hash
+}
+
+func (c *PermHasher) whole(p *Perm, h *header) uint64 {
+	if h.kind == KindSet {
 		hash := uint64(setSeed)
 		for _, e := range h.items() {
-			hash += elemTerm(p.hash(e))
+			hash += elemTerm(c.part(p, e))
 		}
 		return hash
 	}
 	hash := uint64(funcSeed)
 	for i, x := range h.items() {
-		hash += pairTerm(p.hash(h.key(i)), p.hash(x))
+		hash += pairTerm(c.part(p, h.key(i)), c.part(p, x))
 	}
 	return hash
 }

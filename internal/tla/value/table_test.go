@@ -100,6 +100,7 @@ func TestPermutations(t *testing.T) {
 	if err != nil || len(group) != 5 {
 		t.Fatalf("two transpositions generate %d other permutations, %v; expected 5", len(group), err)
 	}
+	var hasher PermHasher
 	var reference func(p *Perm, v Value) Value
 	each := func(p *Perm, vs []Value) (out []Value) {
 		for _, v := range vs {
@@ -120,7 +121,7 @@ func TestPermutations(t *testing.T) {
 	}
 	forRandomTypes(2000, func(r *rand.Rand, next func() Value) {
 		p, v := group[r.IntN(len(group))], next()
-		if expected := reference(p, v); !Same(p.Apply(v), expected) || p.Hash(v) != expected.Hash() {
+		if expected := reference(p, v); !Same(p.Apply(v), expected) || hasher.Hash(p, v) != expected.Hash() {
 			t.Fatalf("%v is permuted to %v; expected %v", v, p.Apply(v), expected)
 		}
 	})
