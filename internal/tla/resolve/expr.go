@@ -86,8 +86,9 @@ func (v env) translate(e *syntax.Expr) ir.Expr {
 	case syntax.Lambda:
 		fail(e.At, "LAMBDA is allowed only as the argument for a parameter such as F(_)")
 	case syntax.Hiding:
-		v.binder(e)
-		return refuse(at, "the temporal quantifier "+e.Text, ir.TemporalLevel)
+		x := refuse(at, "the temporal quantifier "+e.Text, ir.TemporalLevel)
+		v.hiding[x] = v.binder(e)
+		return x
 	case syntax.AssumeProve:
 		return refuse(at, "ASSUME ... PROVE as an expression", ir.ConstantLevel)
 	}

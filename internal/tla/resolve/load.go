@@ -44,6 +44,7 @@ type resolver struct {
 	shared  *context           // of closed modules
 	active  []*module          // being resolved, outermost first
 	labels  map[*ir.Def]labels
+	hiding  map[ir.Expr]ir.Expr  // for each refused \EE and \AA, a binder with its parts, which can be selected
 	checks  []func(*ir.Analysis) // of levels, which run when all definitions are complete
 	size    int
 	limit   int
@@ -66,7 +67,8 @@ func load(root *source.File, find Finder, limit int) (_ *ir.Spec, err error) {
 		checkName(parsed, name)
 	}
 	r := &resolver{
-		find: find, root: &module{Module: parsed}, labels: map[*ir.Def]labels{}, limit: limit,
+		find: find, root: &module{Module: parsed}, limit: limit,
+		labels: map[*ir.Def]labels{}, hiding: map[ir.Expr]ir.Expr{},
 		spec: &ir.Spec{Name: parsed.Name, Files: []*source.File{root}, Names: map[string]*ir.Def{}},
 	}
 	r.modules = map[string]*module{parsed.Name: r.root}

@@ -57,6 +57,7 @@ var meanings = [][2]string{
 	{sample + "e == Op(5)!1!>>!(6, 7)", "set(5 6 7)"},
 	{sample + "e == Op(5)!lab(6, 7)!:!G(8)!2", "8"},
 	{sample + "H(F(_, _, _, _)) == F(1, 2, 3, 4) e == H(Op!1!2!@!G)", "set(1 4 3)"},
+	{`Op == \EE x : {x} e == Op!(1)`, "set(1)"},
 	{"Op == CASE 1 -> 2 [] OTHER -> 3 e == {Op!1!1, Op!2!2}", "set(1 3)"},
 	{"VARIABLE v I(c) == INSTANCE N\ne == I(4)!Use!1" + moduleN, "0"},
 	{`Op == \A x : lab :: x e == Op!lab`, "a subexpression with a bound identifier that has no argument is not supported"},

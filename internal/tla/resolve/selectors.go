@@ -70,6 +70,9 @@ func (p *path) selection(at ir.Node, s *symbol, hidden []ir.Expr, head syntax.St
 	w := &selector{path: p, with: map[*ir.Param]ir.Expr{}}
 	w.open(s.def, append(hidden[:s.hidden:s.hidden], p.arguments(head, s.arities)...))
 	for len(steps) > 0 {
+		if binder := p.hiding[w.at]; binder != nil && steps[0].Name != ":" {
+			w.at = binder
+		}
 		if whole, ok := w.at.(*ir.Refused); ok {
 			return refused(&ir.Refused{Node: at, Err: whole.Err})
 		}
