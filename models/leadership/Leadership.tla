@@ -23,7 +23,8 @@ CONSTANTS
 
 Bugs ==
   { "early-term", "ignore-leader", "leader-grants", "silent-refusal", "no-check-quorum",
-    "accept-requests", "transfer-early", "transfer-prevote", "no-log-check", "minority-elects" }
+    "accept-requests", "transfer-early", "transfer-prevote", "no-log-check", "minority-elects",
+    "double-vote" }
 
 ASSUME /\ MaxTerm \in Nat
        /\ MaxLog \in Nat
@@ -137,7 +138,7 @@ CheckQuorum(i) ==
 (***************************************************************************)
 Campaign(j) ==
   LET term    == currentTerm[j] + 1
-      reached == {i \in Linked(j) : currentTerm[i] < term}
+      reached == {i \in Linked(j) : currentTerm[i] < term \/ (Bug = "double-vote" /\ currentTerm[i] = term)}
       voters  == {i \in reached : AcceptsLog(i, j)}
   IN  /\ term <= MaxTerm
       /\ Follow(reached \cup {j}, term, voters)

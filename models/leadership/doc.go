@@ -33,7 +33,7 @@
 //
 // # What these mistakes do not do
 //
-// Apart from no-log-check and minority-elects, which break the election itself, none of them loses an entry.
+// Apart from no-log-check, minority-elects and double-vote, which break the election itself, none loses an entry.
 // PreVote and TimeoutNow only decide when a server stands for election,
 // and in package raft each may do so at any time. A server that is told to take over before it has all
 // entries, or while the leader accepts more, is not elected, or is elected rightly; in the meantime

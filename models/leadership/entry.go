@@ -80,6 +80,11 @@ var Protocol = catalog.Entry{
 			Rule: "section 3.4: a candidate wins with the votes of a majority", Violates: "ElectionSafety",
 			Exposed: map[string]int{"nodes": 5, "terms": 2, "log": 0, "changes": 1},
 		},
+		{
+			Name: DoubleVote, Doc: "a server that has already voted in a term also votes for the target of a late transfer",
+			Rule: "section 3.4: a server votes for at most one candidate in a term", Violates: "ElectionSafety",
+			Exposed: map[string]int{"nodes": 5, "terms": 2, "log": 0},
+		},
 	},
 	TLA: &catalog.TLAModule{
 		Module: "Leadership", Files: sources, Bug: "Bug",

@@ -29,6 +29,7 @@ Bugs ==
     "one-majority",          \* A majority of all servers of a joint configuration suffices.
     "elect-by-new",          \* A majority of the new servers of it elects a leader.
     "add-all",               \* All remaining servers are added in one change.
+    "count-removed",         \* A leader that is no longer a member counts itself.
     "no-match-check" }       \* An entry is appended whatever the one before it is.
 
 ASSUME /\ MaxTerm \in Nat
@@ -159,7 +160,9 @@ AdvanceCommitIndex(i, stored) ==
   /\ leads[i]
   /\ ~ IsCommitted(i, n)
   /\ Bug # "commit-old-term" => LastTerm(i) = currentTerm[i]
-  /\ Majority(i, stored)
+  /\ IF Bug = "count-removed" /\ i \notin Members(i)
+     THEN stored \ Members(i) = {i} /\ 2 * Cardinality(stored) > Cardinality(Members(i))
+     ELSE Majority(i, stored)
   /\ \A j \in stored :
        /\ currentTerm[j] <= currentTerm[i]
        /\ n <= Len(log[j])

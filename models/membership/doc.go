@@ -9,8 +9,9 @@
 //
 //   - There are no messages. An election is one step, and so is committing a log, so split votes and delayed requests
 //     do not occur. Servers do not track a commit index: a leader knows at once what is committed.
-//   - A server votes only for members of its own configuration, and a leader cannot remove itself. The dissertation
-//     allows both for availability (sections 4.1 and 4.2.2); their safety is not checked here.
+//   - A server votes only for members of its own configuration, and a leader cannot propose its own removal. The
+//     dissertation allows both for availability (sections 4.1 and 4.2.2); their safety is not checked here. With
+//     --joint, a leader can complete an earlier leader's change that removes it.
 //   - New servers have no catch-up phase (section 4.2.1), and disruptive servers (section 4.2.3) are not treated.
 //     Availability is not checked.
 //   - LeaderCompleteness is checked only with --property LeaderCompleteness.

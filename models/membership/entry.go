@@ -74,6 +74,12 @@ var Protocol = catalog.Entry{
 			Rule: "section 4.1: only one server is added or removed at a time", Violates: "QuorumOverlap",
 			Exposed: constants(3, 1, 3),
 		},
+		{
+			Name: CountRemoved, Doc: "a leader that is not in the new configuration counts itself when it commits",
+			Rule:     "section 4.2.2: a leader that is being removed does not count itself in majorities",
+			Violates: "CommittedSafety",
+			Exposed:  joint(3, 3, 3),
+		},
 	},
 	TLA: &catalog.TLAModule{
 		Module: "Membership", Files: sources, Bug: "Bug",

@@ -26,7 +26,8 @@ CONSTANTS
 (***************************************************************************)
 Bugs ==
   { "skip-phase1", "accept-below", "noop-over-vote", "latest-ballot-only",
-    "learn-minority", "learn-gap", "lowest-vote", "first-skips-phase1" }
+    "learn-minority", "learn-gap", "lowest-vote", "most-votes",
+    "learn-across-ballots", "first-skips-phase1" }
 
 ASSUME /\ Noop \notin Command \cup {Nil}
        /\ Nil \notin Command
@@ -149,6 +150,12 @@ Adopted(promises) ==
   IN  [s \in 1 .. length |->
          IF respected(s) /\ believed(s) THEN Latest(promises, s).val ELSE Noop]
 
+Heeded(promises) ==
+  LET slots(m) == Cardinality({s \in Slot : m.votes[s] # NoVote})
+  IN  IF Bug = "most-votes"
+        THEN {m \in promises : \A n \in promises : slots(n) <= slots(m)}
+        ELSE promises
+
 MaySkipPhase1(b) ==
   \/ Bug = "skip-phase1" /\ b > 1
   \/ Bug = "first-skips-phase1" /\ b = 1
@@ -163,7 +170,7 @@ BecomeLeader(b) ==
     IN  /\ ~ leading[b]
         /\ IF MaySkipPhase1(b) THEN TRUE ELSE {m.acc : m \in promises} = Q
         /\ leading' = [leading EXCEPT ![b] = TRUE]
-        /\ log'     = [log EXCEPT ![b] = Adopted(promises)]
+        /\ log'     = [log EXCEPT ![b] = Adopted(Heeded(promises))]
         /\ UNCHANGED << maxBal, votes, learned, msgs >>
 
 (***************************************************************************)
@@ -193,10 +200,15 @@ Phase2b(a, b, s) ==
 Voters(b, s) ==
   {a \in Acceptor : [type |-> "2b", bal |-> b, acc |-> a, slot |-> s] \in msgs}
 
+Counted(b, s) ==
+  LET same == {d \in Ballot : s <= Len(log[d]) /\ log[d][s] = log[b][s]}
+  IN  IF Bug = "learn-across-ballots" THEN UNION {Voters(d, s) : d \in same}
+                                      ELSE Voters(b, s)
+
 Learn(l, b, s) ==
   /\ IF Bug = "learn-gap" THEN s > Len(learned[l]) ELSE s = Len(learned[l]) + 1
   /\ s <= Len(log[b])
-  /\ Cardinality(Voters(b, s)) >= Learnable
+  /\ Cardinality(Counted(b, s)) >= Learnable
   /\ learned' = [learned EXCEPT ![l] = Append(@, log[b][s])]
   /\ UNCHANGED << maxBal, votes, leading, log, msgs >>
 
@@ -240,5 +252,12 @@ ChosenLog ==
 PrefixConsistency ==
   /\ \A l, k \in Learner : Agree(learned[l], learned[k])
   /\ \A l \in Learner : Agree(learned[l], ChosenLog)
+
+(***************************************************************************)
+(* A learner learns an entry only if it has been chosen.                   *)
+(***************************************************************************)
+LearnedChosen ==
+  \A l \in Learner : \A s \in DOMAIN learned[l] :
+    \E b \in Ballot : ChosenIn(b, s) /\ log[b][s] = learned[l][s]
 
 ===============================================================================

@@ -15,6 +15,7 @@
 //   - Only safety is checked. There is no leader election, and there are no crashes or changes of the set of
 //     acceptors (see "Left out, and why").
 //   - A new leader adopts and fills all slots in one step. Commands are not executed, and clients get no responses.
+//   - LearnedChosen is checked by default with three ballots, and otherwise only with --property LearnedChosen.
 //
 // # Actions
 //

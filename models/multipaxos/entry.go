@@ -56,6 +56,17 @@ var Protocol = catalog.Entry{
 			Violates: "SlotAgreement",
 			Exposed:  constants(3, 2, 3, 1),
 		},
+		{
+			Name: MostVotes, Doc: "a new leader adopts only the reports that have votes in the most slots",
+			Rule: "section 3: phase 1 determines the value of each instance separately", Violates: "SlotAgreement",
+			Exposed: constants(3, 1, 2, 3),
+		},
+		{
+			Name: LearnAcross, Doc: "a learner adds up the votes for an entry from different ballots",
+			Rule:     "section 2.2: a value is chosen when a single proposal with that value is accepted by a majority",
+			Violates: "LearnedChosen",
+			Exposed:  constants(3, 2, 3, 1),
+		},
 	},
 	TLA: module, Sources: sources,
 	New: func(c catalog.Constants) (spec.Checkable, error) {

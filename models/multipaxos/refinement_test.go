@@ -15,5 +15,6 @@ import (
 func TestImplementsReplicatedLog(t *testing.T) {
 	modeltest.ImplementsPart(t, config(2, 2, 2, ""), "ReplicatedLog",
 		explorer.Part{Seen: 12, Of: 16}, explorer.Part{Seen: 17, Of: 24})
-	modeltest.BugsViolate(t, &multipaxos.Protocol, "ReplicatedLog")
+	// It takes a fourth ballot to choose another entry than the one that was learned across ballots.
+	modeltest.BugsViolate(t, &multipaxos.Protocol, "ReplicatedLog", multipaxos.LearnAcross)
 }

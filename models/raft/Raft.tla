@@ -37,6 +37,7 @@ CONSTANTS
 Bugs ==
   { "double-vote",       \* A server votes for every candidate that asks.
     "forget-vote",       \* votedFor does not survive a restart.
+    "forget-log",        \* The log does not survive a restart.
     "no-log-check",      \* A vote does not depend on the candidate's log.
     "commit-old-term",   \* An entry of an older term is committed by counting.
     "no-prevlog-check",  \* A follower does not look at the previous entry.
@@ -501,8 +502,9 @@ Restart(i) ==
   /\ matchIndex'   = [matchIndex EXCEPT ![i] = Zero]
   /\ votedFor'     = IF Bug = "forget-vote" THEN [votedFor EXCEPT ![i] = Nil]
                                             ELSE votedFor
+  /\ log'          = IF Bug = "forget-log" THEN [log EXCEPT ![i] = << >>] ELSE log
   /\ restarts'     = [restarts EXCEPT ![i] = @ + 1]
-  /\ UNCHANGED << currentTerm, log, messages, historyVars >>
+  /\ UNCHANGED << currentTerm, messages, historyVars >>
 
 -------------------------------------------------------------------------------
 (***************************************************************************)

@@ -33,6 +33,7 @@ const (
 	IgnoreTerm     = "ignore-term"
 	ResetAlways    = "reset-always"
 	SameTimeout    = "same-timeout"
+	ForgetLog      = "forget-log"
 )
 
 // isQuorum reports whether so many servers are a majority.
@@ -103,6 +104,9 @@ func (c *Config) restart(s *State, i Server) bool {
 	}
 	if c.Bug == ForgetVote {
 		n.VotedFor = Server{}
+	}
+	if c.Bug == ForgetLog {
+		n.Log.Truncate(0)
 	}
 	return true
 }

@@ -124,6 +124,13 @@ var Protocol = catalog.Entry{
 			Why: "Servers that time out together each vote for themselves, and none gets a majority. Random timeouts let " +
 				"one server start first and win; equal timeouts can repeat the split vote forever.",
 		},
+		{
+			Name: ForgetLog, Doc: "the log is lost on restart",
+			Rule: "Figure 2, State: the log is persistent", Violates: "LeaderCompleteness",
+			Exposed: constants(3, 2, 1, 1),
+			Why: "A committed entry is on a majority, so every election includes a server that has it. If that server " +
+				"loses its log in a crash, it can vote for a candidate that lacks the entry.",
+		},
 	},
 	Instance: map[string]int{"terms": 2, "log": 0},
 	TLA:      module, Sources: sources, Log: log,

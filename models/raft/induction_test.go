@@ -64,7 +64,7 @@ func TestBugsBreakInduction(t *testing.T) {
 	}
 	modeltest.BugsBreakInduction(t, &raft.Protocol, withoutLogs(1), raft.StaleResponse, raft.ForgetVote,
 		raft.NoLogCheck, raft.CommitOldTerm, raft.NoPrevLogCheck, raft.TruncateAlways, raft.StaleAppend, raft.BlindCommit,
-		raft.KeepVote, raft.IgnoreTerm, raft.ResetAlways, raft.SameTimeout)
+		raft.KeepVote, raft.IgnoreTerm, raft.ResetAlways, raft.SameTimeout, raft.ForgetLog)
 }
 
 // TestNoInduction: nothing is claimed where there are crashes.

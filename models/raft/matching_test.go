@@ -50,5 +50,6 @@ func TestBugsBreakLogMatching(t *testing.T) {
 		t.Skip("set MCHECK_FULL=1")
 	}
 	modeltest.BugsBreakInduction(t, &raft.Protocol, withLogs(2, 2, 2), raft.ForgetVote, raft.KeepVote, raft.IgnoreTerm,
-		raft.ResetAlways, raft.SameTimeout, raft.NoLogCheck, raft.TruncateAlways, raft.CommitOldTerm, raft.BlindCommit)
+		raft.ResetAlways, raft.SameTimeout, raft.NoLogCheck, raft.TruncateAlways, raft.CommitOldTerm, raft.BlindCommit,
+		raft.ForgetLog)
 }

@@ -110,6 +110,7 @@ func bugObligations() (all []catalog.Obligation) {
 		{bug: TruncateAlways, lemma: "OnlyConflictsDeleted", property: "CommitIndexInLog"},
 		{bug: NoLogCheck, lemma: "VotesUpToDate", property: "LeaderCompleteness", full: true},
 		{bug: BlindCommit, lemma: "CommittedInLeader", property: "StateMachineSafety", full: true},
+		{bug: ForgetLog, lemma: "OnlyConflictsDeleted", property: "LeaderCompleteness", full: true},
 		{bug: KeepVote, property: "EventuallyLeader"},
 		{bug: IgnoreTerm, property: "EventuallyLeader"},
 		{bug: ResetAlways, property: "EventuallyLeader"},
