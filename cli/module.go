@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/spf13/cobra"
 
@@ -30,6 +32,30 @@ type module struct {
 	entry     *catalog.Entry
 	config    *option[string]
 	libraries []string
+	printed   printed
+}
+
+// printed receives the output of Print and PrintT. It passes on only that of loading and searching: a report or a
+// display evaluates the same steps many times.
+type printed struct {
+	to      io.Writer
+	enabled atomic.Bool
+}
+
+func (p *printed) Write(b []byte) (int, error) {
+	if !p.enabled.Load() {
+		return len(b), nil
+	}
+	return p.to.Write(b)
+}
+
+// printing lets the module print, if there is one, until the returned function is called.
+func (a *app) printing() (stop func()) {
+	if a.module == nil {
+		return func() {}
+	}
+	a.module.printed.enabled.Store(true)
+	return func() { a.module.printed.enabled.Store(false) }
 }
 
 // notForModules gives the reason why a command does not apply to a TLA+ module.
@@ -48,7 +74,7 @@ func (a *app) withModule(args []string) []string {
 	if at < 0 {
 		return args
 	}
-	m := &module{word: args[at], path: args[at], config: file()}
+	m := &module{word: args[at], path: args[at], config: file(), printed: printed{to: a.err}}
 	if base, ok := strings.CutSuffix(m.word, tlafiles.ConfigExt); ok {
 		m.path = base + tlafiles.ModuleExt
 	} else if !strings.HasSuffix(m.word, tlafiles.ModuleExt) {
@@ -225,7 +251,9 @@ func (a *app) loadModule() error {
 	if err := a.findFiles(); err != nil {
 		return &usageError{err}
 	}
-	loaded, err := a.loadTLA(m.path, tlafiles.Options{Config: m.configPath(), Libraries: m.searchPath(), Output: a.err})
+	defer a.printing()()
+	opts := tlafiles.Options{Config: m.configPath(), Libraries: m.searchPath(), Output: &m.printed}
+	loaded, err := a.loadTLA(m.path, opts)
 	_, unreadable := errors.AsType[*fs.PathError](err)
 	_, falseAssumption := errors.AsType[*machine.AssumptionError](err)
 	switch {

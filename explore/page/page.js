@@ -113,7 +113,7 @@ function make(tag, attributes, ...children) {
   return e;
 }
 
-const arrows = text => text.replaceAll("->", "→");
+const arrows = text => text.replace(/(?<!\|)->/g, "→"); // but not the |-> of TLA+
 
 // strong sets the first word apart: the kind of a message, or the name of an action. It may break where a capital begins.
 function strong(text) {
@@ -123,9 +123,9 @@ function strong(text) {
 
 // call writes a step. An action that handles a message is often named after it, which is said once.
 function call(label) {
-  const [, name, given] = label.match(/^([^(]*)\(?(.*?)\)?$/s);
+  const [, name, given, choice = ""] = label.match(/^([^(]*)\(?(.*?)\)?(#\d+)?$/s);
   const [first, ...rest] = given.split(" ");
-  return strong(`${name} ${rest.length > 0 && name.endsWith(first) ? rest.join(" ") : given}`);
+  return strong(`${name} ${rest.length > 0 && name.endsWith(first) ? rest.join(" ") : given} ${choice}`.trimEnd());
 }
 
 // sentence describes a step in the model's words, or else by its label.

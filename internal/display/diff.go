@@ -91,7 +91,7 @@ func SideBySide(changes []Change, state machine.Value) string {
 func effects(changes []Change) (out []effect) {
 	for k, c := range changes {
 		e := effect{part: c.Path, change: c.effect("->")}
-		if dot := strings.LastIndex(c.Path, "."); dot >= 0 {
+		if dot := lastField(c.Path); dot >= 0 {
 			e.record, e.part = c.Path[:dot], c.Path[dot+1:]
 		}
 		if part, at, ok := strings.Cut(e.part, "["); ok && strings.HasSuffix(at, "]") {
@@ -111,6 +111,22 @@ func effects(changes []Change) (out []effect) {
 		out = append(out, e)
 	}
 	return out
+}
+
+// lastField returns the position of the last dot in a path that is not part of an index, or -1.
+func lastField(path string) int {
+	last, depth := -1, 0
+	for k, c := range path {
+		switch {
+		case c == '[':
+			depth++
+		case c == ']':
+			depth--
+		case c == '.' && depth == 0:
+			last = k
+		}
+	}
+	return last
 }
 
 // Changes lists the differences between two states of a model, in the order of the state's

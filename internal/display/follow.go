@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // Followed is what a model says of a log.
@@ -96,7 +97,7 @@ func (p *Printer) unexplained(f Followed) {
 	}
 	if f.BugsUnchecked != "" {
 		p.Entry("known bugs", "not all were tried: "+f.BugsUnchecked)
-	} else if len(f.Mistakes) == 0 && f.Undecided == "" {
+	} else if len(f.Mistakes) == 0 && f.Undecided == "" && !strings.HasSuffix(f.Model, tlafiles.ModuleExt) {
 		p.Entry("known bugs", "none matches the whole log")
 	}
 }

@@ -198,8 +198,8 @@ func reductions(l *explorer.Ledger) (texts []string) {
 			texts = append(texts, text)
 		}
 	}
-	if texts == nil && len(l.Symmetry) > 0 {
-		return []string{"symmetric states were merged: " + strings.Join(l.Symmetry, ", ")}
+	if (texts == nil || l.SymmetryAssumed) && len(l.Symmetry) > 0 {
+		return append(texts, "symmetric states were merged: "+strings.Join(l.Symmetry, ", "))
 	}
 	return texts
 }
