@@ -3,6 +3,7 @@ package config
 import (
 	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -154,6 +155,9 @@ func (b *binder) bind(binding Binding) ([]*ir.Def, error) {
 		return nil, source.Errorf(binding.Name.At, "%s and its replacement have different numbers of parameters: %d and %d",
 			binding.Name.Text, own, arity)
 	}
+	if binding.Module.Text == "" && !strings.Contains(binding.Name.Text, "!") {
+		b.keepQualified(defs)
+	}
 	for _, d := range defs {
 		params := d.Params[len(d.Params)-arity:]
 		switch {
@@ -169,6 +173,70 @@ func (b *binder) bind(binding Binding) ([]*ir.Def, error) {
 		}
 	}
 	return defs, nil
+}
+
+// keepQualified makes the references I!Op use the definitions as they are before Op is replaced. TLC does not override
+// them, which lets a replacement use the original.
+func (b *binder) keepQualified(defs []*ir.Def) {
+	if slices.Contains(b.spec.Constants, defs[0]) {
+		return
+	}
+	qualified := regexp.MustCompile(`(?s)^(\w+\s*(\(.*\))?\s*!\s*)+` + regexp.QuoteMeta(defs[0].Name) + `\b`)
+	originals, seen := map[*ir.Def]*ir.Def{}, map[*ir.Def]bool{}
+	var lets []*ir.Let
+	var walk func(ir.Expr)
+	enter := func(d **ir.Def, at source.Pos) {
+		if target := *d; !seen[target] && !target.Nested { // Children enters nested definitions
+			seen[target] = true
+			walk(target.Body)
+		}
+		if !slices.Contains(defs, *d) || isUnboundedChoice((*d).Body) || !qualified.MatchString(at.Text()) {
+			return
+		}
+		if originals[*d] == nil {
+			original := **d
+			originals[*d] = &original
+		}
+		*d = originals[*d]
+	}
+	walk = func(e ir.Expr) {
+		switch e := e.(type) {
+		case nil:
+			return
+		case *ir.Let:
+			lets = append(lets, e)
+		case *ir.Apply:
+			enter(&e.Def, e.At)
+		case *ir.Operator:
+			enter(&e.Def, e.At)
+		}
+		ir.Children(e, walk)
+	}
+	for _, d := range b.spec.Defs {
+		enter(&d, source.Pos{})
+	}
+	for _, a := range b.spec.Assumes {
+		walk(a.Body)
+	}
+	for d, original := range originals {
+		for _, let := range lets { // that declares an instance
+			if k := slices.Index(let.Defs, d); k >= 0 {
+				let.Defs = slices.Insert(let.Defs, k, original)
+			}
+		}
+		// The original keeps its parameters.
+		d.Params = slices.Clone(d.Params)
+		for k, p := range d.Params {
+			own := *p
+			d.Params[k] = &own
+		}
+	}
+}
+
+// isUnboundedChoice reports whether e is CHOOSE x : P, which has no value unless the configuration gives it one.
+func isUnboundedChoice(e ir.Expr) bool {
+	b, ok := e.(*ir.Binder)
+	return ok && b.Kind == ir.Choose && b.Bounds[0].Set == nil
 }
 
 // ignore accepts a value for a name that the specification does not have, as TLC does. It warns of it, unless it
@@ -224,8 +292,8 @@ func (b *binder) point(d *ir.Def, params []*ir.Param, binding Binding) ir.Expr {
 func circular(defs []*ir.Def, binding Binding) error {
 	for _, d := range defs {
 		if used := map[*ir.Def]bool{}; !d.Recursive && uses(d, used)[d] {
-			return source.Errorf(binding.By.At, "%s cannot replace %s, because it is defined in terms of %[2]s",
-				binding.By.Text, binding.Name.Text)
+			return source.Errorf(binding.By.At, "%s cannot replace %s, because it is defined in terms of %[2]s; "+
+				"use the original through an instance of its module, as I!%[2]s", binding.By.Text, binding.Name.Text)
 		}
 	}
 	return nil
@@ -236,20 +304,24 @@ func uses(d *ir.Def, used map[*ir.Def]bool) map[*ir.Def]bool {
 	if d.Body == nil || d.Library && library.Native(d.Module, d.Name) != nil {
 		return used
 	}
-	ir.Walk(d.Body, func(e ir.Expr) bool {
+	var visit func(ir.Expr) bool
+	visit = func(e ir.Expr) bool {
 		var next *ir.Def
 		switch e := e.(type) {
+		case *ir.Let: // not all of its definitions are used
+			ir.Walk(e.Body, visit)
+			return false
 		case *ir.Apply:
 			next = e.Def
 		case *ir.Operator:
 			next = e.Def
 		}
 		if next != nil && !used[next] {
-			if used[next] = true; !next.Nested { // Walk enters nested definitions itself
-				uses(next, used)
-			}
+			used[next] = true
+			uses(next, used)
 		}
 		return true
-	})
+	}
+	ir.Walk(d.Body, visit)
 	return used
 }
