@@ -184,6 +184,7 @@ func TestSizesAreComplete(t *testing.T) {
 // longSearches lists the bugs at whose constants the correct protocol has more than fullStates states. TestSizes
 // searches them exhaustively and records their size, so TestCorrectAtBugConstants searches only their first states.
 var longSearches = []string{
+	"multipaxos most-votes",
 	"hotstuff first-lock",
 	"epaxos indirect-deps", "epaxos no-slow-path", "pbft earliest-view", "snapshots keep-conflict",
 }
