@@ -170,6 +170,9 @@ func invalidFlag(name, value string, cause error) error {
 }
 
 func failureStatus(err error) int {
+	if located := tlafiles.Located(err); located != nil && located.Unsupported {
+		return statusUsage // even if it was met only in the search
+	}
 	if _, ok := errors.AsType[*machine.EvaluationError](err); ok {
 		return statusFailed // whichever command met it
 	}

@@ -55,7 +55,8 @@
 //	11  deadlock
 //	12  a safety property is violated, an invariant is not inductive, a proof obligation fails, or a
 //	    history or log is rejected
-//	13  a liveness property is violated
+//	13  a liveness property is violated; or, as for TLC, a PROPERTY of a TLA+ module about steps or
+//	    initial states
 //	14  a required witness, or the witness of --show, is unreachable
 //	15  TLC disagrees with mcheck, or a written proof is out of date
 //	16  a report is malformed or does not match the repeated run

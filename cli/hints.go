@@ -58,6 +58,8 @@ func (a *app) unknownModel(what, word string, commands []string) error {
 	case a.loadTLA == nil && (ext == tlafiles.ModuleExt || ext == tlafiles.ConfigExt):
 		return usagef("cannot check the file %q: this program does not read TLA+; use mcheck, "+
 			"or set TLA: tla.Load in its cli.Program", word)
+	case a.loadTLA != nil && strings.EqualFold(ext, tlafiles.ModuleExt) && ext != tlafiles.ModuleExt:
+		return usagef("cannot check the file %q: the name of a TLA+ module must end in .tla, in lower case", word)
 	case ext == ".go":
 		return usagef("cannot check the file %q: a model is a Go program that you run with \"go run\"; %s",
 			word, a.whichModels())

@@ -303,6 +303,17 @@ func (c *check) omitsTemporal(found *outcome) bool {
 	return c.liveness.given && !c.liveness.value && found.opts.Properties != nil
 }
 
+// violatesOnlyProperties reports whether all safety violations of a module are of a PROPERTY about steps or initial
+// states. TLC exits with the status of a liveness violation for those, and scripts that call it rely on that.
+func violatesOnlyProperties(found *outcome) bool {
+	ofInvariant := func(v *explorer.Behaviour) bool {
+		return slices.ContainsFunc(found.machine.Properties, func(p machine.PropertyInfo) bool {
+			return p.Name == v.Property && p.Kind == machine.KindInvariant && !p.Initial
+		})
+	}
+	return found.machine.Interpreted != nil && !slices.ContainsFunc(found.result.Violations, ofInvariant)
+}
+
 // constantsDiffer returns a note if a trace was saved with other constants than those of a module's configuration.
 func constantsDiffer(files *tlafiles.Files, saved map[string]string) string {
 	for _, c := range files.Constants {

@@ -145,9 +145,6 @@ func writeModuleError(w io.Writer, model string, err error) error {
 	if located := tlafiles.Located(err); located != nil {
 		e.Kind, e.Message, e.File = "input", located.Message, located.Pos.File.Name
 		e.Line, e.Column = located.Pos.LineColumn()
-		if located.Unsupported {
-			e.Kind = "unsupported"
-		}
 	}
 	if failed, ok := errors.AsType[*explorer.ModelError](err); ok {
 		e.Kind, e.Trace = "evaluation", display.TraceObjects(failed.Trace)
@@ -155,6 +152,9 @@ func writeModuleError(w io.Writer, model string, err error) error {
 		e.Kind = "evaluation"
 	} else if _, ok := errors.AsType[*machine.AssumptionError](err); ok {
 		e.Kind = "assumption"
+	}
+	if located := tlafiles.Located(err); located != nil && located.Unsupported {
+		e.Kind = "unsupported"
 	}
 	return display.WriteJSON(w, struct {
 		Format string      `json:"format"`

@@ -48,10 +48,11 @@ func TestChecktest(t *testing.T) {
 
 // A program can embed a module as one of its models. It then reads no files, and verifies its own reports.
 func TestEmbeddedModule(t *testing.T) {
+	config := strings.Split("INIT Init NEXT Next INVARIANT TypeOK", "")
 	files := fstest.MapFS{
 		"specs/Bit.tla": {Data: []byte("\\* caf\xe9\n---- MODULE Bit ----\nVARIABLE x\nInit == x = TRUE\n" +
 			"Next == x' = ~x\nTypeOK == x \\in BOOLEAN\n====\n")},
-		"specs/Bit.cfg": {Data: []byte("INIT Init NEXT Next INVARIANT TypeOK")},
+		"specs/Bit.cfg": {Data: []byte("\xff\xfe" + strings.Join(config, "\x00") + "\x00")}, // UTF-16
 	}
 	entry, err := tla.Load("specs/Bit.tla", tla.Options{FS: files})
 	if err != nil {

@@ -2,8 +2,10 @@
 package tla
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -14,6 +16,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/catalog"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/stored"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
@@ -79,6 +82,11 @@ func (f files) open(name string) (*source.File, error) {
 	text, err := f.read(name)
 	if err != nil {
 		return nil, err
+	}
+	if bytes.HasPrefix(text, []byte("\xff\xfe")) || bytes.HasPrefix(text, []byte("\xfe\xff")) { // as PowerShell writes it
+		if text, err = io.ReadAll(stored.UTF8(bytes.NewReader(text))); err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
 	}
 	return &source.File{Name: name, Text: string(text)}, nil
 }

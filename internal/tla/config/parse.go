@@ -86,7 +86,9 @@ func (p *parser) statement() (err error) {
 	}
 	if p.more() {
 		e := p.expected("a keyword such as SPECIFICATION, CONSTANT or INVARIANT")
-		e.Message += SuggestKeyword(p.rest[0].Text)
+		if e.Message += SuggestKeyword(p.rest[0].Text); p.rest[0].Text == "#" || p.rest[0].Text == "/" {
+			e.Message += `; a comment starts with \*`
+		}
 		return e
 	}
 	keyword := p.take()
