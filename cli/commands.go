@@ -98,6 +98,13 @@ reports the first line that does not. LOG is a file; - reads standard input.`,
 		reportCommand,
 	},
 	{
+		"mirror", "compare a model with its TLA+ module, step by step",
+		`Searches the model and its TLA+ module without reductions, and compares their steps, the properties
+that both have, and their numbers of states. Reports AGREE, DIFFER with a shortest behaviour that
+shows the difference, or INCOMPLETE if a limit was reached. Does not require Java.`,
+		mirrorCommand,
+	},
+	{
 		"tlc", "compare the result with TLC's result for the model's TLA+ module",
 		`Runs this checker on the model and TLC on its TLA+ module, and compares verdicts and state counts.
 Requires Java. Set the environment variable TLA2TOOLS to the path of tla2tools.jar.`,
@@ -122,6 +129,6 @@ var commandGroups = []commandGroup{
 	{"Understand a result", []string{"explain", "explore", "replay", "graph", "export"}},
 	{"Test an implementation", []string{"lab", "history", "follow"}},
 	{"Write and verify reports", []string{"report", "verify"}},
-	{"Develop a model", []string{"new", "fairness", "induct", "prove", "tlc"}},
+	{"Develop a model", []string{"new", "fairness", "induct", "prove", "mirror", "tlc"}},
 	{"Other", nil},
 }

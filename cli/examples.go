@@ -101,6 +101,10 @@ var examples = map[string][2]example{
 		{"Check the obligations, skipping slow instances", "$ prove {model} --quick"},
 		{"Check all instances, for at most ten minutes", "$ prove {model} --timeout 10m"},
 	},
+	"mirror": {
+		{"Compare the model with the module that it declares", "$ mirror {model}"},
+		{"Compare the model with another module", "$ mirror {model} --module Spec.tla --config Small.cfg"},
+	},
 	"tlc": {
 		{"Compare verdicts and state counts", "$ tlc {model}"},
 		{"Compare the lengths of the counterexamples", "$ tlc {model} {bug}"},

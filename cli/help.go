@@ -26,7 +26,7 @@ const rootStatuses = `Exit status:
    0  success: the properties hold       12  a safety property is violated
    1  error                              13  a liveness property is violated
    2  invalid command line               14  a required witness is unreachable
-   3  incomplete: there is no verdict    15  TLC disagrees, or a written proof is out of date
+   3  incomplete: there is no verdict    15  a TLA+ module or TLC disagrees, or a proof is out of date
   10  an assumption on constants fails   16  a report is malformed or does not match a new run
   11  deadlock                           17  the model has changed since the report
 `

@@ -254,16 +254,21 @@ func (a *app) loadModule() error {
 	defer a.printing()()
 	opts := tlafiles.Options{Config: m.configPath(), Libraries: m.searchPath(), Output: &m.printed}
 	loaded, err := a.loadTLA(m.path, opts)
-	_, unreadable := errors.AsType[*fs.PathError](err)
-	_, falseAssumption := errors.AsType[*machine.AssumptionError](err)
-	switch {
-	case unreadable || falseAssumption:
-		return err
-	case err != nil:
-		return &usageError{err}
+	if err != nil {
+		return loadError(err)
 	}
 	*m.entry = *loaded
 	return nil
+}
+
+// loadError marks a fault in the text of a module or configuration as a usage error.
+func loadError(err error) error {
+	_, unreadable := errors.AsType[*fs.PathError](err)
+	_, falseAssumption := errors.AsType[*machine.AssumptionError](err)
+	if err == nil || unreadable || falseAssumption {
+		return err
+	}
+	return &usageError{err}
 }
 
 // checkAssumptions reports on a module whose configuration specifies no behaviours. Loading it has evaluated them.

@@ -57,7 +57,7 @@ func Load(module string, opts Options) (*catalog.Entry, error) {
 		files.Names = append(files.Names, filepath.Base(f.Name))
 	}
 	files.Module, files.Config = files.Names[0], files.Names[len(files.Names)-1]
-	model := named{*loaded.Untyped()}
+	model := named{*loaded.Untyped(), loaded}
 	model.Name = files.Module
 	return &catalog.Entry{
 		Name: model.Name, Doc: "a TLA+ module with the configuration " + files.Config, Sources: files,
@@ -96,7 +96,15 @@ func load(module string, opts Options) (*tla.Module, error) {
 }
 
 // named is a model under the name of its file, which cannot be mistaken for that of a Go model.
-type named struct{ machine.Model }
+type named struct {
+	machine.Model
+	module *tla.Module
+}
+
+// Relabelled lets a comparison with a Go model name the steps after that model's actions.
+func (n *named) Relabelled(operators []string) (*machine.Model, error) {
+	return n.module.Relabelled(operators)
+}
 
 // Untyped implements spec.Checkable.
 func (n *named) Untyped() *machine.Model { return &n.Model }

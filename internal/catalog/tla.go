@@ -24,6 +24,12 @@ type TLAModule struct {
 	Live *LiveModule
 	// Variant, if not nil, returns the module that replaces this one at the constants, or nil to keep it.
 	Variant func(Constants) *TLAModule
+	// Actions maps an action of the model to the operators that stand for it, if it is not the operator of the same
+	// name. Several actions may share an operator. Only mcheck mirror uses it.
+	Actions map[string][]string
+	// ByName lists the actions whose arguments mcheck mirror must not compare, because they look like those of the
+	// operator but mean something else.
+	ByName []string
 }
 
 // At returns the module that specifies the model at the constants: a variant, or t.
@@ -47,6 +53,9 @@ type LiveModule struct {
 	// Alone, if not nil, reports whether this module specifies the model at the constants, also
 	// for its other properties: a form of the protocol that exists for liveness.
 	Alone func(Constants) bool
+	// Actions and ByName are as in TLAModule. They apply where Alone is true.
+	Actions map[string][]string
+	ByName  []string
 }
 
 // For returns the module to ask about the properties at the constants, and whether one of
@@ -61,7 +70,10 @@ func (t *TLAModule) For(c Constants, properties []string) (module *TLAModule, te
 	if !temporal && (live.Alone == nil || !live.Alone(c)) {
 		return t, false
 	}
-	module = &TLAModule{Module: live.Module, Files: t.Files, Constants: live.Constants, Bug: t.Bug}
+	module = &TLAModule{
+		Module: live.Module, Files: t.Files, Constants: live.Constants, Bug: t.Bug,
+		Actions: live.Actions, ByName: live.ByName,
+	}
 	if module.Constants == nil {
 		module.Constants = t.Constants
 	}

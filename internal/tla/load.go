@@ -54,7 +54,9 @@ type Module struct {
 	// Warnings lists doubtful input that TLC accepts too. The ledger repeats them as notes.
 	Warnings []*source.Error
 
-	model *machine.Model
+	model  *machine.Model
+	next   ir.Expr // nil if there are no behaviours
+	values *value.Table
 }
 
 // Load reads a module, such as "specs/TwoPhase.tla", from a file system; the extension is optional. It binds the
@@ -142,6 +144,7 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	m.Warnings = slices.Concat(spec.Warnings, warnings)
 	m.Names = value.NewNames(slices.Concat(m.Config.Strings, spec.Strings))
 	table := value.NewTable()
+	m.values = table
 	m.Program = eval.New(spec, eval.Options{Names: m.Names, Table: table, Print: opts.Print})
 	b := &builder{Module: m, evaluator: newEvaluator(m.Program, table, len(spec.Variables))}
 	if m.model, err = b.build(); err != nil {

@@ -1,0 +1,199 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/mirror"
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/render"
+)
+
+// mirroring is one command that compares a Go model with its TLA+ module.
+type mirroring struct {
+	*app
+	subject
+	modulePath, config         *option[string]
+	libraries, renamed, byName []string
+	maxStates, maxDepth        *option[int]
+	ignoreCounts, quiet, json  *option[bool]
+}
+
+// defaultMirrorStates ends a comparison within about a minute. Default constants may be meant for a reduced search.
+const defaultMirrorStates = 200_000
+
+func mirrorCommand(a *app, e *catalog.Entry) *cobra.Command {
+	o := &mirroring{
+		app: a, subject: newSubject(e), modulePath: file(), config: file(),
+		maxStates: number(1, math.MaxInt32/16), maxDepth: number(1, math.MaxInt32),
+		ignoreCounts: boolean(), quiet: boolean(), json: boolean(),
+	}
+	o.maxStates.value, o.maxStates.text = defaultMirrorStates, fmt.Sprint(defaultMirrorStates)
+	cmd := &cobra.Command{Use: e.Name + " [flags]", Short: e.Doc, Args: noWords}
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return o.run(cmd.Context()) }
+	f := pflag.NewFlagSet("", pflag.ContinueOnError)
+	f.SortFlags = false
+	f.Var(o.bug, "bug", bugHelp)
+	f.Var(o.modulePath, "module", "compare with the module in `FILE`, at the constants of its configuration")
+	f.Var(o.config, "config", "read the configuration of --module from `FILE` (default: its name with .cfg)")
+	f.StringArrayVar(&o.libraries, "library", nil,
+		"also look for modules in `DIR`, before those of $"+libraryVariable+"; can be repeated")
+	f.StringArrayVar(&o.renamed, "action", nil, "match names that differ, as `ACTION=OPERATOR`; can be repeated")
+	f.StringArrayVar(&o.byName, "by-name", nil, "do not compare the arguments of `ACTION`; can be repeated")
+	addSwitch(f, o.ignoreCounts, "ignore-counts", "accept different numbers of distinct states")
+	f.Var(o.maxStates, "max-states", "stop when either side has more states than this")
+	f.Var(o.maxDepth, "max-depth", "compare only behaviours of at most this many steps")
+	addGuardFlags(f)
+	addSwitch(f, o.json, "json", jsonHelp)
+	addSwitch(f, o.quiet, "quiet", quietHelp)
+	o.attach(cmd, f)
+	return cmd
+}
+
+// mirrored is what the command reports.
+type mirrored struct {
+	Model     string            `json:"model"`
+	Params    map[string]any    `json:"params"`
+	Bug       string            `json:"bug"` // "" for the correct protocol
+	Module    string            `json:"module"`
+	Constants map[string]string `json:"module_constants"`
+	*mirror.Result
+}
+
+func (o *mirroring) run(ctx context.Context) error {
+	opts, err := o.options()
+	if err != nil {
+		return err
+	}
+	guardOf(ctx).allow(whileBuilding)
+	model, constants, err := o.build(&render.Saved{})
+	if err != nil {
+		return err
+	}
+	if _, err := o.compile(model); err != nil {
+		return err
+	}
+	loaded, err := o.load(constants)
+	if err != nil {
+		return err
+	}
+	module, err := loaded.New(catalog.Constants{})
+	if err != nil {
+		return &usageError{err}
+	}
+	if declared := o.entry.Module(); !o.modulePath.given || declared != nil && o.isCopyOf(declared, constants) {
+		opts = opts.Declared(o.entry, constants)
+	}
+	guardOf(ctx).allow(whileSearching)
+	live := newProgress(o.err, o.quiet.value)
+	opts.Progress = func(depth, states int) {
+		live.update(work{label: "comparing", done: uint64(states), unit: "states", detail: fmt.Sprint("depth ", depth)})
+	}
+	r, err := mirror.Compare(ctx, model, module, opts)
+	live.clear()
+	if _, ok := errors.AsType[*mirror.NameError](err); ok {
+		return usagef("%w; if only the names differ, use --action ACTION=OPERATOR", err)
+	} else if _, ok := errors.AsType[*mirror.OptionError](err); ok {
+		return &usageError{err}
+	} else if err != nil {
+		return err
+	}
+	return o.report(r, loaded, constants)
+}
+
+func (o *mirroring) options() (mirror.Options, error) {
+	opts := mirror.Options{
+		Actions: map[string][]string{}, ByName: o.byName, IgnoreCounts: o.ignoreCounts.value,
+		MaxStates: o.maxStates.value, MaxDepth: o.maxDepth.value,
+	}
+	for _, pair := range o.renamed {
+		action, operator, _ := strings.Cut(pair, "=")
+		if action == "" || operator == "" {
+			return opts, invalidFlag("action", pair, errors.New("expected ACTION=OPERATOR"))
+		}
+		opts.Actions[action] = append(opts.Actions[action], operator)
+	}
+	switch {
+	case o.loadTLA == nil:
+		return opts, usagef("this program cannot read TLA+; set TLA: tla.Load in its cli.Program")
+	case !o.modulePath.given && (o.config.given || o.libraries != nil):
+		return opts, usagef("--config and --library need --module")
+	case !o.modulePath.given && o.entry.Module() == nil:
+		return opts, usagef("model %s declares no TLA+ module; use --module FILE", o.entry.Name)
+	}
+	return opts, nil
+}
+
+// isCopyOf reports whether --module has the name of the declared module, whose actions it then presumably has.
+func (o *mirroring) isCopyOf(declared *catalog.TLAModule, constants catalog.Constants) bool {
+	module, _ := declared.For(constants, nil)
+	return strings.TrimSuffix(filepath.Base(o.modulePath.value), tlafiles.ModuleExt) == module.Module
+}
+
+func (o *mirroring) load(constants catalog.Constants) (*catalog.Entry, error) {
+	if !o.modulePath.given {
+		loaded, err := mirror.Load(o.loadTLA, o.entry, constants)
+		return loaded, loadError(err)
+	}
+	path := strings.TrimSuffix(o.modulePath.value, tlafiles.ModuleExt) + tlafiles.ModuleExt
+	if _, err := os.Stat(path); errors.Is(err, os.ErrNotExist) {
+		return nil, usagef("--module %s: no such file%s", o.modulePath.value, similarFiles(path))
+	}
+	m := &module{path: path, config: o.config, libraries: o.libraries}
+	if config := m.configPath(); !exists(config) {
+		return nil, usagef("%s has no configuration %s; use --config FILE%s", path, config, similarFiles(config))
+	}
+	loaded, err := o.loadTLA(path, tlafiles.Options{Config: m.configPath(), Libraries: m.searchPath()})
+	return loaded, loadError(err)
+}
+
+func (o *mirroring) report(r *mirror.Result, loaded *catalog.Entry, constants catalog.Constants) error {
+	o.status = map[mirror.Verdict]int{mirror.Differ: statusDiffers, mirror.Incomplete: statusIncomplete}[r.Verdict]
+	report := mirrored{
+		Model: o.entry.Name, Params: map[string]any{}, Bug: constants.Bug, Module: loaded.Name,
+		Constants: map[string]string{}, Result: r,
+	}
+	for _, p := range render.Constants(o.entry, constants) {
+		report.Params[p.Name] = p.Value
+	}
+	var given []string
+	for _, c := range render.Constants(loaded, catalog.Constants{}) {
+		report.Constants[c.Name] = fmt.Sprint(c.Value)
+		given = append(given, fmt.Sprintf("%s = %v", c.Name, c.Value))
+	}
+	if o.json.value {
+		return writeJSON(o.out, report)
+	}
+	title := o.title(constants) + " and " + loaded.Name
+	if o.modulePath.given && given != nil { // the user must see to it that the constants correspond
+		title += " with " + strings.Join(given, ", ")
+	}
+	if err := r.Text(o.out, title); err != nil {
+		return err
+	}
+	_, err := io.WriteString(o.out, safe.Text(o.advice(r)))
+	return err
+}
+
+func (o *mirroring) advice(r *mirror.Result) string {
+	switch d := r.Difference; {
+	case r.Verdict == mirror.Incomplete:
+		return "\nTo compare all states, use smaller constants or a higher limit.\n"
+	case d != nil && d.ByName != nil:
+		return "\nOnly arguments differ. If they are meant to, add: --by-name " + strings.Join(d.ByName, " --by-name ") + "\n"
+	case d != nil && d.Kind == mirror.KindStates:
+		return "\nIf one side is meant to record more than the other, add --ignore-counts.\n"
+	}
+	return ""
+}
