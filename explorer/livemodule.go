@@ -115,8 +115,14 @@ func reasonFalse(f *ltl.Formula, word []ltl.Letter, loop int) string {
 		k := loop + slices.IndexFunc(word[loop:], ltl.Negate(p).Of)
 		return fmt.Sprintf("%s is false in state %d, which is repeated forever", p.Text, k)
 	}
+	if part, at := f.Culprit(word, loop); part != f && part.Text != "" {
+		return fmt.Sprintf("%s is false in state %d", part.Text, at)
+	}
 	if f.Op != ltl.Or {
 		return ""
+	}
+	if f.L.Op == ltl.Not && f.L.Text == "" {
+		return "its premise is true, but " + wrongConjunct(f.R, word, loop)
 	}
 	// WF and SF are []<>~enabled \/ []<>taken and <>[]~enabled \/ []<>taken.
 	disabled, taken := f.L.Under(ltl.Release, ltl.Until), f.R.Under(ltl.Release, ltl.Until)

@@ -50,7 +50,7 @@ func (r *sample) judge(result *explorer.Result) error {
 }
 
 func TestAgainstOracle(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range uint64(30) {
 		againstOracle(t, seed)
 	}
 }

@@ -74,6 +74,8 @@ func TestVerdicts(t *testing.T) {
 		{4, "Safe", `b = 0 /\ [][x' >= x]_x`, "", "violated P (steps) in 5 states: [x' >= x]_x is false for the last"},
 		{4, "Safe", `[][x' = x]_b`, "", "holds"},
 		{4, "Safe", "<>(x = 1)", "", "violated P in 1 states: <>(x = 1) is false: x = 1 is never true"},
+		{4, "Safe", "x = 0 => <>(x = 1)", "", "violated P in 1 states: x = 0 => <>(x = 1) is false: its premise is true"},
+		{4, turns, "[](x = 1 => []Low)", "", "violated P in 4 states: [](x = 1 => []Low) is false: x = 1 => []Low is"},
 		{4, turns, "Visits(0)", "", "holds"},
 		{4, turns, `\A i \in 0..N : x = 0 ~> x = i`, "", "violated P in 4 states: x = 0 ~> x = 4 is false: x = 0 is true"},
 		{4, turns, `\A i \in 0..N : i < N => []<>(x = i)`, "", "holds"},
