@@ -76,17 +76,36 @@ func (u *compiler) action(e ir.Expr, v env, k pred) pred {
 // ways compiles the number of ways in which TLC satisfies a condition that assigns nothing: it generates a state
 // once for each true disjunct and each witness.
 func (u *compiler) ways(e ir.Expr, v env) func(*Context) int {
+	if !u.branches(e, v.scope) {
+		holds := u.guard(e, v)
+		return func(c *Context) int {
+			if holds(c) {
+				return 1
+			}
+			return 0
+		}
+	}
 	slot := u.newSlot(v.loop)
 	run := u.solve(e, v, func(c *Context) bool {
 		c.slots[slot] = value.Int(min(c.slots[slot].Int()+int64(c.times), MaxSuccessors+1))
 		return false
 	})
-	return func(c *Context) int {
+	count := func(c *Context) value.Value {
 		times := c.times
 		c.slots[slot], c.times = value.Int(0), 1
 		run(c)
 		c.times = times
-		return int(c.slots[slot].Int())
+		return c.slots[slot]
+	}
+	cached, n := count, len(u.spec.Variables)
+	if _, ok := e.(*ir.Binder); ok {
+		cached = u.cached(code{fn: count}, u.depsOf(e, v), v, site{}).fn
+	}
+	return func(c *Context) int {
+		if c.assigned == n {
+			return int(count(c).Int()) // a different number: see alternatives
+		}
+		return int(cached(c).Int())
 	}
 }
 
@@ -185,7 +204,7 @@ func (u *compiler) solveForm(e ir.Expr, v env, k pred) pred {
 		switch e.Kind {
 		case ir.Exists:
 			return u.alternatives(v, k, func(k pred) pred {
-				return u.loop(e.Bounds, v, true, func(w env) pred { return u.action(e.Body, w, k) })
+				return u.loop(e.Bounds, conditions(e), v, true, func(w env) pred { return u.action(e.Body, w, k) })
 			})
 		case ir.ForAll:
 			return u.every(e.Bounds, e.Body, v, k)
@@ -276,7 +295,7 @@ func (u *compiler) every(list []ir.Bound, body ir.Expr, v env, k pred) pred {
 	if !u.touches(whole, v) {
 		// The number of ways is a product, which need not be enumerated.
 		slot := u.newSlot(v.loop)
-		run := u.loop(list, v, true, func(w env) pred {
+		run := u.loop(list, conditions(whole), v, true, func(w env) pred {
 			ways := u.ways(body, w)
 			return func(c *Context) bool {
 				n := multiply(ways(c), int(c.slots[slot].Int()))

@@ -141,7 +141,8 @@ func (u *compiler) logic(e *ir.Builtin, v env) pred {
 	case ir.Unchanged:
 		return u.same(a[0], v)
 	case ir.Square:
-		return some([]pred{u.pred(a[0], v), u.same(a[1], v)})
+		// Stuttering is the usual case in a refinement, and cheap to test.
+		return some([]pred{u.compare(a[1], v, identical), u.pred(a[0], v), u.same(a[1], v)})
 	case ir.Angle:
 		return all([]pred{u.pred(a[0], v), not(u.same(a[1], v))})
 	case ir.Compose:
@@ -203,9 +204,15 @@ func some(list []pred) pred {
 func equal(x, y code, want bool) pred {
 	a, b := x.operand(), y.operand()
 	if lit := y.lit; !lit.IsZero() {
-		return func(c *Context) bool { return value.Equal(a.get(c), lit) == want }
+		return func(c *Context) bool {
+			v := a.get(c)
+			return (v == lit || !value.Apart(v, lit) && value.Equal(v, lit)) == want
+		}
 	}
-	return func(c *Context) bool { return value.Equal(a.get(c), b.get(c)) == want }
+	return func(c *Context) bool {
+		v, w := a.get(c), b.get(c)
+		return (v == w || !value.Apart(v, w) && value.Equal(v, w)) == want
+	}
 }
 
 // component is a part of a tuple of variables.
@@ -232,6 +239,20 @@ func (u *compiler) components(e ir.Expr, v env) []component {
 
 // same compiles e' = e, without building the tuple that e usually is.
 func (u *compiler) same(e ir.Expr, v env) pred {
+	return u.compare(e, v, func(x, y code) pred { return equal(x, y, true) })
+}
+
+// identical is a test that implies equality, and accepts values of any types.
+func identical(x, y code) pred {
+	a, b := x.operand(), y.operand()
+	return func(c *Context) bool {
+		v, w := a.get(c), b.get(c)
+		return v.IsNorm() && value.Same(v, w)
+	}
+}
+
+// compare compiles the conjunction of a test of the current and next value of each component of e.
+func (u *compiler) compare(e ir.Expr, v env, test func(x, y code) pred) pred {
 	if v.next == nil {
 		return u.refuse(noNext(e)).pred()
 	}
@@ -239,7 +260,7 @@ func (u *compiler) same(e ir.Expr, v env) pred {
 	for _, x := range u.components(e, v.primed()) {
 		before := x.env
 		before.cur = v.cur
-		list = append(list, equal(u.compile(x.expr, before), u.compile(x.expr, x.env), true))
+		list = append(list, test(u.compile(x.expr, before), u.compile(x.expr, x.env)))
 	}
 	return all(list)
 }

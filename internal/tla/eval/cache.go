@@ -90,7 +90,7 @@ type siteStats struct {
 }
 
 // The costs of using a cache, in the unit of Context.work.
-const lookupCost, missCost = 2, 5
+const lookupCost, missCost = 3, 10
 
 func (s *siteStats) record(hit bool, work int) {
 	s.lookups++
@@ -116,7 +116,9 @@ func (s *siteStats) judge() {
 
 // site configures the cache of one expression.
 type site struct {
-	base   int  // the work of the expression that Context.work does not count
+	base int // the work of the expression that Context.work does not count
+	// expr, if set, is the expression. Its copies then share their results, in both states and in all units.
+	expr   ir.Expr
 	always bool // the cache memoizes a recursive function, which may take exponential time without it
 }
 
@@ -147,6 +149,12 @@ func (u *compiler) cached(k code, d *deps, v env, opts site) code {
 	}
 	id, salt, f := u.unit.sites, u.newSalt(), k.function()
 	u.unit.sites++
+	if e := opts.expr; e != nil && !d.next && len(u.analysis.Info(e).Free) == 0 {
+		if u.salts[e] == 0 {
+			u.salts[e] = salt
+		}
+		salt = u.salts[e]
+	}
 	lookup := func(c *Context) value.Value {
 		key := keyOf(salt, c.slots, slots)
 		if key == 0 {

@@ -237,7 +237,7 @@ func (u *compiler) compound(e ir.Expr, d *deps, v env) code {
 	case *ir.Builtin:
 		return u.builtin(e, v)
 	case *ir.Binder:
-		return u.cached(u.binder(e, v), d, v, site{})
+		return u.cached(u.binder(e, v), d, v, site{expr: e})
 	case *ir.Record:
 		return u.record(e, v)
 	case *ir.Except:
@@ -335,8 +335,12 @@ func (u *compiler) reference(b *binding, v env) code {
 		// A constant definition is evaluated once even if it prints.
 		k = u.fold(b.expr, v)
 	default:
+		k = u.compile(b.expr, v)
+		if _, own := b.expr.(*ir.Binder); !own && b.def != nil && !b.def.Nested && u.weight(b.expr) >= 10 {
+			k = u.cached(k, d, v, site{expr: b.expr, base: 4})
+		}
 		var peek fn
-		if k, peek = u.memoize(u.compile(b.expr, v), v.loop); b.peek == nil {
+		if k, peek = u.memoize(k, v.loop); b.peek == nil {
 			b.peek = peek
 		}
 	}

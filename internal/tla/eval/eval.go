@@ -25,6 +25,7 @@ type Program struct {
 	branching map[ir.Expr]bool
 	constants map[ir.Expr]*constant
 	defining  map[*ir.Binder]int // the functions whose bodies are being compiled
+	salts     map[ir.Expr]uint64
 	units     int
 	sites     uint64
 }
@@ -48,7 +49,7 @@ func New(spec *ir.Spec, opts Options) *Program {
 	}
 	p := &Program{
 		spec: spec, opts: opts, weights: map[ir.Expr]int{}, branching: map[ir.Expr]bool{},
-		constants: map[ir.Expr]*constant{}, defining: map[*ir.Binder]int{},
+		constants: map[ir.Expr]*constant{}, defining: map[*ir.Binder]int{}, salts: map[ir.Expr]uint64{},
 	}
 	p.analysis.Volatile = func(d *ir.Def) bool {
 		op := native(d)

@@ -8,29 +8,77 @@ import (
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
-func (u *compiler) record(e *ir.Record, v env) code {
+// fields is the operands of a record or tuple.
+type fields struct {
+	dom    value.Value // the zero Value for a tuple
+	values []operand
+	places []int // of each operand in the order of the domain
+}
+
+func (u *compiler) fields(e *ir.Record, v env) *fields {
 	names := make([]value.Value, len(e.Fields))
 	for i, f := range e.Fields {
 		names[i] = u.opts.Names.String(f)
 	}
-	dom := value.Set(names...)
-	fields, places := u.operands(e.Values, v), make([]int, len(names))
-	for i, name := range names {
-		places[i] = slices.Index(dom.Elems(), name)
+	k := &fields{dom: value.Set(names...), values: u.operands(e.Values, v)}
+	for _, name := range names {
+		k.places = append(k.places, slices.Index(k.dom.Elems(), name))
 	}
-	build, n := value.Func, len(dom.Elems())
+	return k
+}
+
+// push evaluates the fields onto the stack, after one free place, whose position it returns.
+func (k *fields) push(c *Context) int {
+	base, n := len(c.stack), 1+len(k.values)
+	c.stack = slices.Grow(c.stack, n)[:base+n]
+	for i, o := range k.values {
+		x := o.get(c)
+		c.stack[base+1+k.places[i]] = x
+	}
+	c.work += 2
+	return base
+}
+
+// pop returns the value whose fields push evaluated, for one look-up in a set or function.
+func (k *fields) pop(c *Context, base int, in value.Value) value.Value {
+	switch block := c.pop(base); {
+	case !in.IsLazy():
+		return value.Borrow(k.dom, block)
+	case k.dom.IsZero():
+		return value.Tuple(block[1:]...)
+	default:
+		return value.Func(k.dom, block[1:]...)
+	}
+}
+
+// transient compiles a record or tuple that is only looked up, and so need not be allocated. It returns nil for any
+// other expression.
+func (u *compiler) transient(e ir.Expr, v env) *fields {
+	if u.depsOf(e, v).constant() {
+		return nil
+	}
+	if r, ok := e.(*ir.Record); ok && !r.Set {
+		return u.fields(r, v)
+	}
+	args, ok := operation(e, ir.Tuple)
+	if !ok {
+		return nil
+	}
+	k := &fields{values: u.operands(args, v)}
+	for i := range args {
+		k.places = append(k.places, i)
+	}
+	return k
+}
+
+func (u *compiler) record(e *ir.Record, v env) code {
+	k, build := u.fields(e, v), value.Func
 	if e.Set {
 		build = value.RecordSet
 	}
 	return code{fn: func(c *Context) value.Value {
-		base := len(c.stack)
-		c.stack = slices.Grow(c.stack, n)[:base+n]
-		for i := range fields {
-			x := fields[i].get(c)
-			c.stack[base+places[i]] = x
-		}
-		c.work += 4
-		return build(dom, c.pop(base)...)
+		c.work += 3
+		return build(k.dom, c.pop(k.push(c))[1:]...)
 	}}
 }
 
@@ -138,11 +186,9 @@ func (u *compiler) pointwise(e *ir.Binder, v env) *procedure {
 
 // index compiles f[x].
 func (u *compiler) index(f, x ir.Expr, v env) code {
-	k := u.compile(x, v)
-	key := k.operand()
 	if def, w := u.resolve(f, v); isFunction(def) {
 		// As in TLC, only the value that is asked for is computed, since the others may be undefined.
-		p := u.pointwise(def.(*ir.Binder), w)
+		p, key := u.pointwise(def.(*ir.Binder), w), u.operand(x, v)
 		if p.reentrant || p.value == nil || u.traced || !u.depsOf(f, v).constant() {
 			return code{fn: func(c *Context) value.Value { return p.apply(c, key.get(c)) }}
 		}
@@ -150,6 +196,14 @@ func (u *compiler) index(f, x ir.Expr, v env) code {
 		return tabulated(u.compile(f, v).function(), p, key)
 	}
 	fun := u.operand(f, v)
+	if k := u.transient(x, v); k != nil {
+		return code{fn: func(c *Context) value.Value {
+			in := fun.get(c)
+			return in.Apply(k.pop(c, k.push(c), in))
+		}}
+	}
+	k := u.compile(x, v)
+	key := k.operand()
 	if lit := k.lit; !lit.IsZero() {
 		return code{fn: func(c *Context) value.Value { return fun.get(c).Apply(lit) }}
 	}

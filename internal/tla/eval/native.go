@@ -74,18 +74,15 @@ func (u *compiler) intrinsic(d *ir.Def, args []ir.Expr, v env) (code, bool) {
 			return build(u.operand(args[0], v), u.operand(args[1], v)), true
 		}
 	case "FiniteSets":
-		if f, ok := args[0].(*ir.Binder); ok && d.Name == "Cardinality" && f.Kind == ir.Filter {
+		if d.Name != "Cardinality" {
+			break
+		}
+		if f, ok := args[0].(*ir.Binder); ok && f.Kind == ir.Filter {
 			return u.cached(u.count(f, v), u.depsOf(f, v), v, site{}), true
 		}
 	case "TLC":
-		switch d.Name {
-		case "Assert":
+		if d.Name == "Assert" {
 			return code{test: assertion(u.pred(args[0], v), u.operand(args[1], v))}, true
-		case "TLCGet":
-			// Modules that compose actions ask whether TLC's option for that is set.
-			if key, ok := args[0].(*ir.Literal); ok && key.Value == "-Dtlc2.tool.impl.Tool.cdot" {
-				return code{lit: u.opts.Names.String("true")}, true
-			}
 		}
 	}
 	return code{}, false
@@ -102,7 +99,7 @@ func assertion(holds pred, message operand) pred {
 
 // count compiles Cardinality({x \in S : P}).
 func (u *compiler) count(e *ir.Binder, v env) code {
-	run := u.loop(e.Bounds, v, true, func(w env) pred {
+	run := u.loop(e.Bounds, conditions(e), v, true, func(w env) pred {
 		test := u.pred(e.Body, w)
 		return func(c *Context) bool {
 			if test(c) {

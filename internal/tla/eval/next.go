@@ -149,7 +149,8 @@ func (u *compiler) next(e ir.Expr, a *Action, withArgs bool) pred {
 		}
 		u.nodes++
 		if b, ok := e.(*ir.Binder); ok {
-			return trace(u, e, v, u.loop(b.Bounds, v, true, func(w env) pred { return compile(b.Body, owner, w) }))
+			body := func(w env) pred { return compile(b.Body, owner, w) }
+			return trace(u, e, v, u.loop(b.Bounds, conditions(b), v, true, body))
 		}
 		_, w, _ := u.open(e, v)
 		var list []pred

@@ -100,7 +100,8 @@ func (u *compiler) set(b ir.Bound, v env) code {
 }
 
 // loop compiles nested loops over bounds. The code reports whether the body returned stop, which ends them.
-func (u *compiler) loop(list []ir.Bound, v env, stop bool, body func(env) pred) pred {
+// The body has no effect for elements that fail one of conds.
+func (u *compiler) loop(list []ir.Bound, conds []ir.Expr, v env, stop bool, body func(env) pred) pred {
 	b := list[0]
 	var lo, hi, set operand
 	var leaf *region
@@ -111,6 +112,8 @@ func (u *compiler) loop(list []ir.Bound, v env, stop bool, body func(env) pred) 
 	}
 	if isRange = isRange && !u.depsOf(b.Set, v).constant(); isRange {
 		lo, hi = u.operand(x, w), u.operand(y, w)
+	} else if len(list) == 1 {
+		set = u.narrowed(b, conds, w).operand()
 	} else {
 		set = u.set(b, w).operand()
 	}
@@ -119,7 +122,7 @@ func (u *compiler) loop(list []ir.Bound, v env, stop bool, body func(env) pred) 
 	if len(list) == 1 {
 		each = body(v)
 	} else {
-		each, stop = u.loop(list[1:], v, stop, body), true
+		each, stop = u.loop(list[1:], conds, v, stop, body), true
 	}
 	if !isRange {
 		return entering(leaf, func(c *Context) bool { return p.search(c, set.get(c), each, stop) })
@@ -142,9 +145,9 @@ func (u *compiler) binder(e *ir.Binder, v env) code {
 	test := func(w env) pred { return u.pred(e.Body, w) }
 	switch e.Kind {
 	case ir.Exists:
-		return code{test: u.loop(e.Bounds, v, true, test)}
+		return code{test: u.loop(e.Bounds, conditions(e), v, true, test)}
 	case ir.ForAll:
-		return code{test: not(u.loop(e.Bounds, v, false, test))}
+		return code{test: not(u.loop(e.Bounds, conditions(e), v, false, test))}
 	case ir.Choose:
 		return u.choose(e, v)
 	case ir.Filter:
@@ -156,7 +159,7 @@ func (u *compiler) binder(e *ir.Binder, v env) code {
 }
 
 func (u *compiler) choose(e *ir.Binder, v env) code {
-	set := u.set(e.Bounds[0], v).operand()
+	set := u.narrowed(e.Bounds[0], conditions(e), v).operand()
 	p, v := u.bind(e.Bounds[0], v)
 	test := u.pred(e.Body, v)
 	return code{fn: func(c *Context) value.Value {
@@ -177,15 +180,10 @@ func isLarge(set value.Value) (large bool) {
 }
 
 func (u *compiler) filter(e *ir.Binder, v env) code {
-	set := u.set(e.Bounds[0], v).operand()
+	set := u.narrowed(e.Bounds[0], conditions(e), v).operand()
 	p, v := u.bind(e.Bounds[0], v)
 	test := u.pred(e.Body, v)
-	keep := func(c *Context) bool {
-		if test(c) {
-			c.push(c.slots[p.slot])
-		}
-		return false
-	}
+	sift := p.sifter(test)
 	lazy := u.escape(func(c *Context, x value.Value) value.Value {
 		p.assign(c, x)
 		return value.Bool(test(c))
@@ -196,20 +194,13 @@ func (u *compiler) filter(e *ir.Binder, v env) code {
 			f := lazy(c)
 			return value.Filter(s, func(x value.Value) bool { return f(x).Bool() })
 		}
-		base := len(c.stack)
-		p.search(c, s, keep, true)
-		kept := c.pop(base)
-		if !s.IsLazy() && len(kept) == len(s.Elems()) {
-			return s
-		}
-		c.work += 3
-		return value.SortedSet(kept)
+		return sift(c, s)
 	}}
 }
 
 // image compiles {e : x \in S}, and passes the values of e to build.
 func (u *compiler) image(e *ir.Binder, v env, build func(...value.Value) value.Value) code {
-	run := u.loop(e.Bounds, v, true, func(w env) pred { return collector(u.operand(e.Body, w)) })
+	run := u.loop(e.Bounds, conditions(e), v, true, func(w env) pred { return collector(u.operand(e.Body, w)) })
 	return code{fn: func(c *Context) value.Value {
 		base := len(c.stack)
 		run(c)
@@ -242,11 +233,19 @@ func (u *compiler) union(e ir.Expr, v env) code {
 
 // in compiles x \in set.
 func (u *compiler) in(x, set ir.Expr, v env) pred {
-	elem := u.operand(x, v)
 	if has := u.structural(set, v); has != nil {
+		elem := u.operand(x, v)
 		return func(c *Context) bool { return has(c, elem.get(c)) }
 	}
 	s := u.operand(set, v)
+	if k := u.transient(x, v); k != nil {
+		return func(c *Context) bool {
+			base := k.push(c)
+			in := s.get(c)
+			return in.Has(k.pop(c, base, in))
+		}
+	}
+	elem := u.operand(x, v)
 	return func(c *Context) bool {
 		c.work++
 		x := elem.get(c)

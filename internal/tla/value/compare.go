@@ -6,6 +6,12 @@ import "cmp"
 // Two sets, or two functions, whose hashes differ are unequal whatever the kinds of their elements.
 func Equal(a, b Value) bool { return a == b || equal(a, b) }
 
+// Apart is a quick test that implies that Equal is false and does not fail. Neither value may be the zero Value.
+func Apart(a, b Value) bool {
+	k := a.p.kind
+	return a.n != b.n && k == b.p.kind && (k-KindBool <= KindString-KindBool || k == KindModel && a.atom().class == 0)
+}
+
 func equal(a, b Value) bool {
 	if a.p == b.p && a.p.kind <= KindInt {
 		return false

@@ -309,3 +309,12 @@ func (v Value) Except(key, x Value) Value {
 	}
 	return v
 }
+
+// Borrow is like Func, or like Tuple if dom is the zero Value, for the values block[1:]. It allocates nothing: the
+// result lives in block, and overwrites block[0]. It may only be looked up in a set or function that is not lazy.
+func Borrow(dom Value, block []Value) Value {
+	block[0] = Value{}
+	h := (*header)(unsafe.Pointer(&block[0]))
+	h.kind, h.len = KindFunc, uint32(len(block)-1)
+	return sealFunc(h, dom.p)
+}
