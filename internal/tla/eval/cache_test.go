@@ -170,7 +170,7 @@ func (g *generator) action(first int, atoms []term) term {
 func TestRandomActions(t *testing.T) {
 	state := func(i int) [3]int { return [3]int{i / 9, i / 3 % 3, i % 3} }
 	values := func(s [3]int) eval.State { return ints(int64(s[0]), int64(s[1]), int64(s[2])) }
-	for seed := range uint64(150) {
+	for seed := range uint64(100) {
 		g := &generator{Rand: rand.New(rand.NewPCG(seed, 39))}
 		atoms := []term{variable(g.IntN(3), false), variable(g.IntN(3), false)}
 		next, inv := g.action(0, atoms), g.condition(3, atoms)

@@ -20,7 +20,9 @@ type Context struct {
 	calls    []call
 	depth    int // of the evaluation on whose behalf this context runs
 	deferred []deferredError
-	trail    []*mark // the expressions being evaluated, in a traced unit
+	trail    []*mark   // the expressions being evaluated, in a traced unit
+	active   **Context // in a traced unit, holds the context that ran last: this one, or that of a lazy value
+	overflow bool      // the recursion is too deep, which try must not intercept
 
 	assigned int    // the number of variables that the action or initial predicate has assigned
 	kept     []bool // for each assigned variable, whether UNCHANGED assigned it
@@ -143,6 +145,7 @@ func (c *Context) run(en *entry, cur, next State) error {
 		return nil
 	}
 	again := c.program.NewContext()
+	again.active = new(again)
 	again.library.Print, again.yield = nil, func(State) bool { return true }
 	if exact := again.attempt(en.traced(), cur, next); exact != nil {
 		err = exact
@@ -157,7 +160,7 @@ func (c *Context) attempt(u *unit, cur, next State) (err *Error) {
 	done := false
 	defer func() {
 		if !done {
-			err = c.explain(recover())
+			err, c.overflow = c.explain(recover()), false
 			c.stack, c.calls, c.deferred, c.trail, c.returns = c.stack[:0], c.calls[:0], nil, nil, nil
 		}
 	}()
@@ -178,10 +181,11 @@ func (c *Context) try(f fn) (v value.Value, err *Error) {
 	assigned, times, returns := c.assigned, c.times, c.returns
 	done := false
 	defer func() {
-		if done {
+		if done || c.overflow {
 			return
 		}
 		if err = c.explain(recover()); err.tooDeep {
+			c.overflow = true
 			panic(err)
 		}
 		for len(c.calls) > calls {
@@ -189,6 +193,9 @@ func (c *Context) try(f fn) (v value.Value, err *Error) {
 		}
 		c.stack, c.deferred, c.trail = c.stack[:stack], c.deferred[:deferred], c.trail[:trail]
 		c.assigned, c.times, c.returns = assigned, times, returns
+		if c.active != nil {
+			*c.active = c
+		}
 	}()
 	v = f(c)
 	done = true
@@ -212,22 +219,17 @@ func (p *Program) borrow(u *unit, depth int, f fn) value.Value {
 // escape makes a function that outlives the evaluation in progress, for a lazy value. The function runs f on a copy
 // of the slots, and any goroutine may call it.
 func (u *compiler) escape(f func(*Context, value.Value) value.Value) func(*Context) func(value.Value) value.Value {
-	p, unit, traced := u.Program, u.unit, u.traced
+	p, unit := u.Program, u.unit
 	return func(c *Context) func(value.Value) value.Value {
 		slots, depth := slices.Clone(c.slots[:unit.size]), c.depth+len(c.calls)
-		deferred := slices.Clone(c.deferred)
+		deferred, active := slices.Clone(c.deferred), c.active
 		return func(x value.Value) value.Value {
 			return p.borrow(unit, depth, func(c *Context) value.Value {
-				if traced {
-					defer func() {
-						if r := recover(); r != nil {
-							panic(c.explain(r))
-						}
-					}()
-				}
 				copy(c.slots, slots)
-				c.deferred = append(c.deferred[:0], deferred...)
-				return f(c, x)
+				c.deferred, c.active = append(c.deferred[:0], deferred...), active
+				v := f(c, x)
+				c.active = nil
+				return v
 			})
 		}
 	}

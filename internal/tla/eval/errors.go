@@ -91,9 +91,9 @@ func trace[T any](u *compiler, e ir.Expr, v env, f func(*Context) T) func(*Conte
 	}
 	m := &mark{e, v.scope}
 	return func(c *Context) T {
-		c.trail = append(c.trail, m)
+		c.trail, *c.active = append(c.trail, m), c
 		result := f(c)
-		c.trail = c.trail[:len(c.trail)-1]
+		c.trail, *c.active = c.trail[:len(c.trail)-1], c
 		return result
 	}
 }
@@ -108,6 +108,9 @@ func (c *Context) explain(r any) *Error {
 		e = &Error{Message: r.Message, Unsupported: r.Limit || r.Unsupported}
 	default:
 		panic(r)
+	}
+	if c.active != nil {
+		c = *c.active
 	}
 	if e.located || len(c.trail) == 0 {
 		return e

@@ -17,7 +17,8 @@ func TestExpressions(t *testing.T) {
 	const defs = `
 Ite(c, a, b) == IF c THEN a ELSE b
 Twice(F(_), a) == F(F(a))
-RECURSIVE Fold(_, _, _), Even(_), Odd(_), Pick(_, _)
+RECURSIVE Fold(_, _, _), Even(_), Odd(_), Pick(_, _), Last(_, _, _)
+Last(g, i, n) == IF n = 0 THEN g[i] ELSE Last(g, i, n - 1)
 Fold(F(_, _), base, s) == IF s = <<>> THEN base ELSE F(Head(s), Fold(F, base, Tail(s)))
 Even(n) == n = 0 \/ Odd(n - 1)
 Odd(n) == n # 0 /\ Even(n - 1)
@@ -67,7 +68,7 @@ Times(n) == [i \in Int |-> i * n]
 		{`LET RECURSIVE F(_) F(n) == LET d == n * 2 IN IF n = 0 THEN 0 ELSE d + F(n - 1) + d IN F(N)`, `24`},
 		{`fib[N * 30]`, `2880067194370816120`},
 		{`LET f[i \in 1..N] == IF i = 1 THEN 1 ELSE i * f[i - 1] IN f`, `<<1, 2, 6>>`},
-		{`LET f[i \in 1..N] == IF i = 1 THEN 1 ELSE Fold(LAMBDA g, s : g[i - 1] + s, i, <<f>>) IN f[N]`, `6`},
+		{`LET f[i \in 1..N] == IF i = 1 THEN 1 ELSE Last(f, i - 1, 2) + i IN f[N]`, `6`},
 		// Lazy values outlive the evaluation of their operator.
 		{`LET s == <<Above(N), Above(N + 2)>> IN <<5 \in s[1], 5 \in s[2]>>`, `<<TRUE, FALSE>>`},
 		{`LET s == [n \in 1..N |-> Times(n)] IN Head(Tail(s))[7] + Head(s)[7]`, `21`},
@@ -111,6 +112,7 @@ func TestErrors(t *testing.T) {
 		{text: "f[i \\in Int] == f[i - 1]\nE == f[x]", message: "more than 20000 calls deep"},
 		{text: "RECURSIVE C\nC == C + 1\nE == C + x", message: "more than 20000 calls deep"},
 		{text: "S == {i \\in Nat : 6 \\div i = 2}\nE == x - 3 \\in S", at: `6 \div i`},
+		{text: `E == TLCGet("level") > x`, at: `TLCGet("level")`, message: `TLCGet("level") is not supported`},
 		{text: `E == x' = 1`, message: "contains primed variables"},
 	} {
 		m := load(t, "VARIABLE x\nOK == x + 1 "+tc.text, eval.Options{})
@@ -135,7 +137,6 @@ func TestRefusals(t *testing.T) {
 	for text, want := range map[string]string{
 		`E == [](x = 1)`:           "a temporal formula",
 		"CONSTANT K\nE == x + K":   "the constant K has no value",
-		`E == TLCGet("level") > x`: "TLCGet",
 		`E == RandomElement(1..x)`: "RandomElement",
 		"RECURSIVE F(_, _)\nF(G(_), n) == IF n = 0 THEN G(0) ELSE F(LAMBDA i : G(i + n), n - 1)\n" +
 			"E == F(LAMBDA i : i, x)": "passes a new operator",

@@ -144,10 +144,11 @@ func (v env) defineRecursive(u *syntax.Unit, s *symbol) {
 			len(s.arities), s.at)
 	}
 	for _, d := range u.Decls {
-		if d.Arity > 0 {
-			fail(d.At, "a RECURSIVE operator cannot have an operator as a parameter")
+		if d.Arity > 0 && s.used {
+			fail(d.At, "a RECURSIVE operator with an operator as a parameter cannot be used before its definition")
 		}
 	}
+	s.arities = aritiesOf(u.Decls)
 	v.complete(s.def, u)
 	v.requireLeibniz(&ir.Operator{Node: ir.Node{At: u.At}, Def: s.def}, "a RECURSIVE operator")
 	if v.let == nil && !u.Local {
