@@ -54,6 +54,10 @@ type Def struct {
 	Body   Expr // nil for a constant that has no value yet
 	// InstanceParams is the number of leading Params that belong to instances.
 	InstanceParams int
+	// Via is the INSTANCE statement that provides this definition to the module around it, if any. The definitions of
+	// the instantiated module refer to a twin that has the same Params and Body, but not this Via. TLC overrides them
+	// separately.
+	Via source.Pos
 	// Library marks a definition of a built-in module. It may have a native implementation, which then replaces Body.
 	Library bool
 	// Nested marks a definition in a LET, or a LAMBDA. Its body may use the parameters of enclosing expressions.

@@ -1,6 +1,8 @@
 package resolve
 
 import (
+	"slices"
+
 	"github.com/mcheck/mcheck/internal/tla/ir"
 )
 
@@ -28,6 +30,26 @@ func (r *resolver) requireLeibniz(op *ir.Operator, what string) {
 			if use, _ := a.Def(op.Def).Use(p); use.Primed && use.Max == ir.StateLevel {
 				fail(op.At, "%s cannot prime its arguments", what)
 			}
+		}
+	})
+}
+
+// refuseCapture refuses an argument that brings an action of an instance, which has the given variables, under an
+// ENABLED of the same instance. That ENABLED must not bind the argument's variables, but ir.Mapped cannot say so.
+func (r *resolver) refuseCapture(call *ir.Apply, variables []*ir.Var) {
+	r.checks = append(r.checks, func(a *ir.Analysis) {
+		for i, x := range call.Args {
+			use, _ := a.Def(call.Def).Use(call.Def.Params[i])
+			if use.Raises || use.Max != ir.ActionLevel || a.Level(x) != ir.ActionLevel {
+				continue
+			}
+			ir.Reach(x, func(e ir.Expr) bool {
+				if m, ok := e.(*ir.Mapped); ok && slices.Contains(variables, m.Var) {
+					call.Args[i] = refuse(ir.Node{At: x.Pos()},
+						"passing an action of an instance to an ENABLED of the same instance", ir.ActionLevel)
+				}
+				return call.Args[i] == x
+			})
 		}
 	})
 }

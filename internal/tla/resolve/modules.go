@@ -153,13 +153,36 @@ func (v *env) instance(u *syntax.Unit) {
 	exports := v.resolve(v.moduleNamed(u.Target), c, u.Target.At).exports
 	c.finish()
 	members := maps.Clone(exports)
-	maps.DeleteFunc(members, func(_ string, s *symbol) bool { return s.declared })
+	for _, name := range slices.Sorted(maps.Keys(exports)) {
+		if s := exports[name]; s.declared {
+			delete(members, name)
+		} else if s.def != nil && (u.Name != "" || !s.shared) {
+			members[name] = v.provide(s, c)
+		}
+	}
 	if u.Name == "" {
 		v.merge(members, u.Target, u.Local)
 		return
 	}
 	v.spend(len(exports)+1, u.At)
 	v.add(u.Ident, &symbol{at: u.At, arities: aritiesOf(u.Decls), hidden: len(outer), members: members}, u.Local)
+}
+
+// provide returns the twin of a definition through which the instance c is used from outside.
+func (v env) provide(s *symbol, c *context) *symbol {
+	twin := new(*s)
+	twin.def, twin.instance, twin.shared = new(*s.def), c, v.context == v.shared
+	d := twin.def
+	if d.Via = c.unit.Target.At; !strings.HasPrefix(d.Prefix, c.prefix) {
+		d.Prefix = c.prefix
+	}
+	if l := v.labels[s.def]; l != nil {
+		v.labels[d] = l
+	}
+	if v.spec.Defs = append(v.spec.Defs, d); d.Nested {
+		c.let.Defs = append(c.let.Defs, d)
+	}
+	return twin
 }
 
 // finish completes an instance after its module has been resolved.

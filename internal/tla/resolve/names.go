@@ -105,5 +105,8 @@ func (p *path) name(e *syntax.Expr) ir.Expr {
 	if enabled, ok := x.(*ir.Enabled); ok && s.builtin != nil {
 		p.fillOver(&enabled.Over)
 	}
+	if call, ok := x.(*ir.Apply); ok && s.instance != nil && len(step.Args) > 0 {
+		p.refuseCapture(call, s.instance.variables)
+	}
 	return x
 }

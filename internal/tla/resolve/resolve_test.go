@@ -47,6 +47,8 @@ var meanings = [][2]string{
 	{"I(F(_)) == INSTANCE O\ne == I(LAMBDA x : {x})!Call" + moduleO, "set(1)"},
 	{"I(p) == INSTANCE O WITH F <- LAMBDA x : LET J(q) == INSTANCE O WITH F <- LAMBDA y : {p, q, x} IN J(3)!Call\n" +
 		"e == I(2)!Call" + moduleO, "set(2 3 1)"},
+	{"VARIABLE v I == INSTANCE E\ne == I!En(I!A)\n# E\nVARIABLE v A == v' En(a) == ENABLED a",
+		"Enabled:v(passing an action of an instance to an ENABLED of the same instance is not supported)"},
 	{"I(p) == INSTANCE Naturals\ne == I(0)!+(1, 2)", "+(1 2)"},
 	{"CONSTANT k\n---- MODULE In ----\nCONSTANT d\nBoth == {k, d}\n====\nI(d) == INSTANCE In\ne == I(1)!Both", "set(k 1)"},
 	{"EXTENDS A, B\ne == {a, b}\n# A\nEXTENDS C\na == c\n# B\nEXTENDS C\nb == c\n# C\nVARIABLE c", "set(c c)"},
@@ -170,7 +172,7 @@ func TestSpec(t *testing.T) {
 	if copied == original || copied.At != original.At || copied.Prefix != "I!" || copied.InstanceParams != 1 {
 		t.Errorf("the instance's copy of %+v is %+v", original, copied)
 	}
-	if plus := spec.Names["+"]; !plus.Library || plus != spec.Names["K!+"] || spec.Names["Own"] != nil {
+	if plus := spec.Names["+"]; !plus.Library || plus.Body != spec.Names["K!+"].Body || spec.Names["Own"] != nil {
 		t.Errorf("got names %v", spec.Names)
 	}
 	spec = mustLoad(t, "EXTENDS A, B\n# A\ne == 1\n# B\ne == 2")

@@ -15,6 +15,8 @@ type symbol struct {
 	hidden   int   // how many parameters of the enclosing instances it takes before them
 	declared bool  // by CONSTANT or VARIABLE
 	used     bool
+	shared   bool     // it belongs to a closed module
+	instance *context // that provides it
 
 	def      *ir.Def
 	param    *ir.Param

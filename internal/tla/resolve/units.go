@@ -83,7 +83,7 @@ func (v env) newDef(id syntax.Ident) *ir.Def {
 
 func (v env) newSymbol(id syntax.Ident, arities []int) *symbol {
 	d := v.newDef(id)
-	return &symbol{at: id.At, arities: arities, hidden: d.InstanceParams, def: d}
+	return &symbol{at: id.At, arities: arities, hidden: d.InstanceParams, def: d, shared: v.context == v.shared}
 }
 
 // inside returns the place of the body of d.
