@@ -60,9 +60,9 @@ func TestBindings(t *testing.T) {
 		{`I(b) == INSTANCE Inner WITH Base <- b ASSUME I(4)!Top = 9`, `CONSTANT Limit = [Inner] 5`},
 		{`Limit == 1 I == INSTANCE Inner WITH Base <- 0 ASSUME Limit = 7 /\ I!Top = 100`, `CONSTANT Limit = 7`},
 		{`INSTANCE Inner WITH Base <- 0 I == INSTANCE Inner WITH Base <- 1 Twice == 2 * I!Limit
-ASSUME Limit = 200 /\ I!Limit = 100 /\ I!Top = 201`, `CONSTANT Limit <- Twice`},
+ASSUME Limit = 200 /\ I!Limit = 100 /\ I!Top = 101 /\ Top = 100`, `CONSTANT Limit <- Twice`},
 		{`INSTANCE Inner WITH Base <- 0 Twice == LET I == INSTANCE Inner WITH Base <- 1 IN 2 * I!Limit
-ASSUME Top = 200`, `CONSTANT Limit <- Twice`},
+ASSUME Limit = 200 /\ Top = 100`, `CONSTANT Limit <- Twice`},
 		{`CONSTANT N One == 1 ASSUME N = 1`, `CONSTANT N <- One N = 2`},
 	} {
 		if m, err := load(c.body, c.config); err != nil || m.HasBehaviours() || m.Assumptions != 1 {

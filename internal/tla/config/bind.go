@@ -3,7 +3,6 @@ package config
 import (
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -94,8 +93,11 @@ func (b *binder) targets(binding Binding) ([]*ir.Def, error) {
 	if named.Prefix != "" && binding.Module.Text == "" || slices.Contains(b.spec.Constants, named) {
 		return defs, nil
 	}
+	// As in TLC, replacing Op leaves I!Op alone, so that a replacement can use the original; and replacing an Op that
+	// comes from an instance does not affect the instantiated module.
+	everywhere := binding.Module.Text != "" || isUnboundedChoice(named.Body)
 	for _, d := range b.spec.Defs {
-		if d != named && d.At == named.At && d.Name == named.Name {
+		if d != named && d.At == named.At && d.Name == named.Name && (everywhere || d.Via == named.Via) {
 			defs = append(defs, d)
 		}
 	}
@@ -155,9 +157,6 @@ func (b *binder) bind(binding Binding) ([]*ir.Def, error) {
 		return nil, source.Errorf(binding.Name.At, "%s and its replacement have different numbers of parameters: %d and %d",
 			binding.Name.Text, own, arity)
 	}
-	if binding.Module.Text == "" && !strings.Contains(binding.Name.Text, "!") {
-		b.keepQualified(defs)
-	}
 	for _, d := range defs {
 		params := d.Params[len(d.Params)-arity:]
 		switch {
@@ -173,64 +172,6 @@ func (b *binder) bind(binding Binding) ([]*ir.Def, error) {
 		}
 	}
 	return defs, nil
-}
-
-// keepQualified makes the references I!Op use the definitions as they are before Op is replaced. TLC does not override
-// them, which lets a replacement use the original.
-func (b *binder) keepQualified(defs []*ir.Def) {
-	if slices.Contains(b.spec.Constants, defs[0]) {
-		return
-	}
-	qualified := regexp.MustCompile(`(?s)^(\w+\s*(\(.*\))?\s*!\s*)+` + regexp.QuoteMeta(defs[0].Name) + `\b`)
-	originals, seen := map[*ir.Def]*ir.Def{}, map[*ir.Def]bool{}
-	var lets []*ir.Let
-	var walk func(ir.Expr)
-	enter := func(d **ir.Def, at source.Pos) {
-		if target := *d; !seen[target] && !target.Nested { // Children enters nested definitions
-			seen[target] = true
-			walk(target.Body)
-		}
-		if !slices.Contains(defs, *d) || isUnboundedChoice((*d).Body) || !qualified.MatchString(at.Text()) {
-			return
-		}
-		if originals[*d] == nil {
-			original := **d
-			originals[*d] = &original
-		}
-		*d = originals[*d]
-	}
-	walk = func(e ir.Expr) {
-		switch e := e.(type) {
-		case nil:
-			return
-		case *ir.Let:
-			lets = append(lets, e)
-		case *ir.Apply:
-			enter(&e.Def, e.At)
-		case *ir.Operator:
-			enter(&e.Def, e.At)
-		}
-		ir.Children(e, walk)
-	}
-	for _, d := range b.spec.Defs {
-		enter(&d, source.Pos{})
-	}
-	for _, a := range b.spec.Assumes {
-		walk(a.Body)
-	}
-	for d, original := range originals {
-		for _, let := range lets { // that declares an instance
-			if k := slices.Index(let.Defs, d); k >= 0 {
-				let.Defs = slices.Insert(let.Defs, k, original)
-			}
-		}
-		// The original keeps its parameters.
-		d.Params = slices.Clone(d.Params)
-		for k, p := range d.Params {
-			own := *p
-			d.Params[k] = &own
-		}
-	}
 }
 
 // isUnboundedChoice reports whether e is CHOOSE x : P, which has no value unless the configuration gives it one.
@@ -262,7 +203,7 @@ func forward(to *ir.Def, params []*ir.Param, at source.Pos) (ir.Expr, error) {
 			apply.Args = append(apply.Args, ref)
 			continue
 		}
-		lambda := &ir.Def{Name: p.Name, Module: to.Module, At: at, Nested: true, Body: ref}
+		lambda := &ir.Def{Name: ir.Lambda, Module: to.Module, At: at, Nested: true, Body: ref}
 		for range p.Arity {
 			arg := &ir.Param{Name: "_", At: at}
 			lambda.Params, ref.Args = append(lambda.Params, arg), append(ref.Args, &ir.ParamRef{Node: node, Param: arg})
