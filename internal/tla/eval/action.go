@@ -158,6 +158,10 @@ func (u *compiler) hasBranch(e ir.Expr) bool {
 			parts = e.Args
 		case ir.If, ir.Implies:
 			parts = e.Args[1:]
+		case ir.Index:
+			if f := u.lazyDefinition(e.Args[0]); f != nil {
+				parts = []ir.Expr{f.Body}
+			}
 		}
 	case *ir.Binder:
 		if e.Kind == ir.Exists {
@@ -254,6 +258,10 @@ func (u *compiler) solveBuiltin(e *ir.Builtin, v env, k pred) pred {
 		return branch(u.guard(a[0], v), u.action(a[1], v, k), u.action(a[2], v, k))
 	case ir.Implies:
 		return branch(u.guard(a[0], v), u.action(a[1], v, k), k)
+	case ir.Index:
+		if f := u.lazyDefinition(a[0]); f != nil {
+			return u.callAction(e, u.asOperator(a[0], f, v), a[1:], v, k)
+		}
 	case ir.Unchanged:
 		return u.unchanged(a[0], v, k)
 	case ir.Compose:

@@ -44,10 +44,12 @@ var steps = [][2]string{
 	{`(\E i \in 1..3 : i > x) /\ (x = 1 \/ y = 2) /\ UNCHANGED vars`, "1,2 1,2 1,2 1,2"},
 	{`(\A i \in 1..2 : \E j \in 1..3 : j >= i) /\ x' = 0 /\ y' = 0`, "0,0 0,0 0,0 0,0 0,0 0,0"},
 	{`Guarded(x = 1 \/ y = 2) /\ UNCHANGED vars`, "1,2 1,2"},
+	{`LET f[i \in 0..2] == IF i = 0 THEN TRUE ELSE f[i - 1] \/ x = 1 IN f[2] /\ x' = 0 /\ y' = 0`, "0,0 0,0 0,0"},
 	// except inside a value, and once all variables are assigned.
 	{`~~(x = 1 \/ y = 2) /\ UNCHANGED vars`, "1,2"},
 	{`UNCHANGED vars /\ (x = 1 \/ y = 2) /\ \E i \in 1..3 : i >= x'`, "1,2"},
 	{`x' = 1 /\ (x = 1 \/ y = 2) /\ y' = 2 /\ (x' = 1 \/ 1 \div 0 = 1)`, "1,2 1,2"},
+	{`LET f[i, j \in 1..2] == x' \in {i, j + 4} IN f[1, 2] /\ y' = 0`, "1,0 6,0"},
 	// \A is a conjunction of actions.
 	{`\A i \in 1..2 : \E j \in {i, i + 5} : IF i = 1 THEN x' = j ELSE y' = j`, "1,2 1,7 6,2 6,7"},
 	{`(\A i \in {} : x' = 1) /\ UNCHANGED vars`, "1,2"},

@@ -133,11 +133,7 @@ func (u *compiler) logic(e *ir.Builtin, v env) pred {
 	case ir.NotIn:
 		return not(u.in(a[0], a[1], v))
 	case ir.SubsetEq:
-		x, y := u.operand(a[0], v), u.operand(a[1], v)
-		return func(c *Context) bool {
-			c.work += 4
-			return value.SubsetEq(x.get(c), y.get(c))
-		}
+		return u.subset(a[0], a[1], v)
 	case ir.Unchanged:
 		return u.same(a[0], v)
 	case ir.Square:

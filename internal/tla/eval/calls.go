@@ -264,3 +264,44 @@ func (u *compiler) callAction(e ir.Expr, b *binding, args []ir.Expr, v env, k pr
 		return stop
 	}
 }
+
+// lazyDefinition returns the function that e names, if TLC treats the body of the function as a part of an action
+// that applies it. That excludes the constants of a module, which TLC computes beforehand.
+func (u *compiler) lazyDefinition(e ir.Expr) *ir.Binder {
+	a, ok := e.(*ir.Apply)
+	if !ok || len(a.Args) > 0 || !isFunction(a.Def.Body) || !a.Def.Nested && u.analysis.Level(a) == ir.ConstantLevel {
+		return nil
+	}
+	f := a.Def.Body.(*ir.Binder)
+	if slices.ContainsFunc(f.Bounds, func(b ir.Bound) bool { return b.Set == nil || b.Tuple && len(f.Bounds) > 1 }) {
+		return nil
+	}
+	return f
+}
+
+// asOperator turns the function name == [x \in S |-> e] into the operator
+// F(key) == IF key \in S THEN \E x \in {key} : e ELSE ~~name[key], of which the last branch reports the error.
+func (u *compiler) asOperator(name ir.Expr, f *ir.Binder, v env) *binding {
+	b, _ := u.use(name, v.scope)
+	if b.operator != nil {
+		return b.operator
+	}
+	op := func(op ir.Op, args ...ir.Expr) ir.Expr { return &ir.Builtin{Node: f.Node, Op: op, Args: args} }
+	key := &ir.ParamRef{Node: f.Node, Param: &ir.Param{}}
+	bound := ir.Bound{Tuple: f.Bounds[0].Tuple || len(f.Bounds) > 1, Set: op(ir.Set, key)}
+	var sets []ir.Expr
+	for _, x := range f.Bounds {
+		bound.Params, sets = append(bound.Params, x.Params...), append(sets, x.Set)
+	}
+	dom := sets[0]
+	if len(sets) > 1 {
+		dom = op(ir.Product, sets...)
+	}
+	d := new(*b.def)
+	d.Params, d.Recursive = []*ir.Param{key.Param}, true
+	d.Body = op(ir.If, op(ir.In, key, dom),
+		&ir.Binder{Node: f.Node, Kind: ir.Exists, Bounds: []ir.Bound{bound}, Body: f.Body},
+		op(ir.Not, op(ir.Not, op(ir.Index, name, key))))
+	b.operator = &binding{def: d, scope: b.scope}
+	return b.operator
+}

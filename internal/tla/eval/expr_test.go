@@ -69,6 +69,8 @@ Times(n) == [i \in Int |-> i * n]
 		{`fib[N * 30]`, `2880067194370816120`},
 		{`LET f[i \in 1..N] == IF i = 1 THEN 1 ELSE i * f[i - 1] IN f`, `<<1, 2, 6>>`},
 		{`LET f[i \in 1..N] == IF i = 1 THEN 1 ELSE Last(f, i - 1, 2) + i IN f[N]`, `6`},
+		{`LET s == {i \in 1..N : 6 \div (i - 1) > 0} IN <<2 \in s, 4 \in s, {2, 3} \subseteq s, {4} \subseteq s>>`,
+			`<<TRUE, FALSE, TRUE, FALSE>>`},
 		// Lazy values outlive the evaluation of their operator.
 		{`LET s == <<Above(N), Above(N + 2)>> IN <<5 \in s[1], 5 \in s[2]>>`, `<<TRUE, FALSE>>`},
 		{`LET s == [n \in 1..N |-> Times(n)] IN Head(Tail(s))[7] + Head(s)[7]`, `21`},

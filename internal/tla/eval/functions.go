@@ -128,7 +128,7 @@ func (u *compiler) function(e *ir.Binder, v env) code {
 	})
 	return code{fn: func(c *Context) value.Value {
 		d := dom.get(c)
-		if isLarge(d) {
+		if isLarge(d, largestFunction) {
 			return value.LazyFunc(d, lazy(c))
 		}
 		base := len(c.stack)

@@ -42,9 +42,10 @@ type binding struct {
 	region  *region // that assigns the slot
 	mayFail bool    // the slot is empty if the evaluation of the argument failed
 
-	deps  *deps
-	codes map[views]code
-	peek  fn // returns the value if it has been computed, for error messages
+	operator *binding // for a function: the operator that applies it as an action
+	deps     *deps
+	codes    map[views]code
+	peek     fn // returns the value if it has been computed, for error messages
 }
 
 func (s *scope) bind(p *ir.Param, b *binding) *scope {
@@ -80,10 +81,12 @@ func define(d *ir.Def, s *scope) *binding {
 	return b
 }
 
-func isFunction(e ir.Expr) bool {
-	f, ok := e.(*ir.Binder)
-	return ok && f.Kind == ir.Function
+func isBinder(e ir.Expr, kind ir.BinderKind) bool {
+	b, ok := e.(*ir.Binder)
+	return ok && b.Kind == kind
 }
+
+func isFunction(e ir.Expr) bool { return isBinder(e, ir.Function) }
 
 // definition returns the binding of an operator.
 func (u *compiler) definition(d *ir.Def, s *scope) *binding {

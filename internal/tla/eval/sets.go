@@ -7,9 +7,9 @@ import (
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
-// largest is the size up to which a filter of a lazy set, and a function, is computed at once. Beyond it they are
-// lazy values.
-const largest = 1 << 16
+// The sizes of a lazy set up to which a filter of it, and a function on it, is computed at once. Beyond them the
+// result is lazy too.
+const largestFilter, largestFunction = 1 << 12, 1 << 16
 
 // pattern is the identifiers of one bound.
 type pattern struct {
@@ -172,7 +172,7 @@ func (u *compiler) choose(e *ir.Binder, v env) code {
 }
 
 // isLarge reports whether a set is too large to enumerate without need.
-func isLarge(set value.Value) (large bool) {
+func isLarge(set value.Value, largest int64) (large bool) {
 	if !set.IsLazy() {
 		return false
 	}
@@ -190,7 +190,7 @@ func (u *compiler) filter(e *ir.Binder, v env) code {
 	})
 	return code{fn: func(c *Context) value.Value {
 		s := set.get(c)
-		if isLarge(s) {
+		if isLarge(s, largestFilter) {
 			f := lazy(c)
 			return value.Filter(s, func(x value.Value) bool { return f(x).Bool() })
 		}
@@ -253,6 +253,22 @@ func (u *compiler) in(x, set ir.Expr, v env) pred {
 	}
 }
 
+// subset compiles x \subseteq set.
+func (u *compiler) subset(x, set ir.Expr, v env) pred {
+	a := u.operand(x, v)
+	if last, _ := u.resolve(set, v); isBinder(last, ir.Filter) {
+		has := u.member(set, v)
+		return func(c *Context) bool {
+			return !slices.ContainsFunc(a.get(c).Elems(), func(x value.Value) bool { return !has(c, x) })
+		}
+	}
+	b := u.operand(set, v)
+	return func(c *Context) bool {
+		c.work += 4
+		return value.SubsetEq(a.get(c), b.get(c))
+	}
+}
+
 // membership tests whether a value is an element of some set.
 type membership = func(*Context, value.Value) bool
 
@@ -281,14 +297,15 @@ func (u *compiler) structural(set ir.Expr, v env) membership {
 			return value.Range(a, b).Has(x)
 		}
 	}
-	switch e := set.(type) {
-	case *ir.Apply:
-		// A name without arguments is memoized, so it is cheaper to use its value.
-		if len(e.Args) > 0 && !u.traced {
-			if body, w, ok := u.open(e, v); ok {
-				return u.structural(body, w)
-			}
+	if body, w, ok := u.open(set, v); ok {
+		// A name without arguments is memoized, so its value is cheaper, unless that takes a test of every element.
+		_, args := u.use(set, v.scope)
+		if last, _ := u.resolve(set, v); isBinder(last, ir.Filter) || len(args) > 0 {
+			return u.structural(body, w)
 		}
+		return nil
+	}
+	switch e := set.(type) {
 	case *ir.Binder:
 		if b := e.Bounds[0]; e.Kind == ir.Filter && b.Set != nil {
 			has := u.member(b.Set, v)
