@@ -17,8 +17,8 @@ var tlcWords = map[string]string{
 	"FiniteSets": "IsFiniteSet S seq s n 1 Cardinality CS T 0 x",
 	"TLC": "Print out val PrintT Assert v JavaTime n TLCGet i TLCSet d e x f g Permutations S w SortSeq s Op Perm p 1 j " +
 		"RandomElement Any ToString a b TLCEval",
-	"Bags": "IsABag B n 0 BagToSet SetToBag S e 1 BagIn EmptyBag B1 B2 d Sum f DSum elt BagUnion SubBag RemoveFromDom x y " +
-		"Combine BagSet i Biggest Range r s RSB BB BagOfAll F BagCardinality CopiesIn",
+	"Bags": "IsABag B n 0 BagToSet SetToBag S e 1 BagIn EmptyBag B1 B2 d Sum f DSum elt BagUnion SubBag RemoveFromDom " +
+		"x y Combine BagSet i Biggest Range r s RSB BB BagOfAll F BagCardinality CopiesIn",
 }
 
 // internedStrings returns names and strings in the order in which TLC first reads them: the words of each module as it

@@ -110,7 +110,8 @@ var faults = [][2]string{
 	{"(*--fair algorithm A *) VARIABLE x e == y", "unknown name y"},
 	{"EXTENDS A Inv == pc\n# A\n(*--fair algorithm A *)", "A.tla:2:3: this PlusCal algorithm"},
 
-	{"VARIABLE x e == x''", "2:17: a primed expression cannot contain primes or temporal operators, but this is an action"},
+	{"VARIABLE x e == x''",
+		"2:17: a primed expression cannot contain primes or temporal operators, but this is an action"},
 	{"VARIABLE x f(a) == a' g(b) == f({b}) e == g(x')", "the argument for parameter b of g cannot contain primes"},
 	{"VARIABLE x ASSUME x", "an assumption cannot depend on variables"},
 	{"VARIABLE x e == [](x' = x)", "an action after [] must have the form [A]_v"},

@@ -75,7 +75,7 @@ func Unsupported(at Pos, what string) *Error {
 	return &Error{Pos: at, Message: what + " is not supported", Unsupported: true}
 }
 
-// Catch, when it is deferred, turns a panic with an *Error into the error result of the function.
+// Catch turns a panic with an *Error into the error result of the function that defers it.
 func Catch(err *error) {
 	switch r := recover().(type) {
 	case nil:
