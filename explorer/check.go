@@ -197,7 +197,7 @@ func (k *checker) annotate(out outcome) *Result {
 	k.describeReductions(out)
 	k.describeView(out)
 	k.fallBack(r, m)
-	r.Ledger.Temporal = append(r.Ledger.Temporal, k.unasked...)
+	k.addUnchecked(r)
 	if k.unreduced != "" && k.model.Untyped().HasSymmetry() {
 		r.Ledger.Asymmetric = k.unreduced
 	} else if k.asymmetric != "" {

@@ -68,7 +68,7 @@ func (o *CheckOptions) Temporal(m *machine.Machine) (option string, asked bool) 
 		if !p.Kind.Temporal() {
 			continue
 		}
-		if slices.Contains(o.Properties, p.Name) {
+		if slices.Contains(o.Properties, p.Name) || p.PartOf != "" && slices.Contains(o.Properties, p.PartOf) {
 			return "property " + p.Name, true
 		}
 		asked = asked || o.Liveness

@@ -1,6 +1,7 @@
 package explorer
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -29,7 +30,7 @@ func (k *checker) chooseProperties() error {
 		switch {
 		case p.Kind.Temporal() && !named && !k.opts.Liveness:
 			status := statusOf(m, p)
-			status.Why = NotAsked
+			status.Why = k.opts.whyUnchecked(m)
 			k.unasked = append(k.unasked, status)
 			continue
 		case p.Kind.Temporal():
@@ -64,6 +65,27 @@ func (o CheckOptions) impliesLiveness(m *machine.Machine) bool {
 	o.Liveness = true
 	return o.Properties == nil && (m.Interpreted != nil || !slices.ContainsFunc(m.Properties, safety)) &&
 		o.Conflict(m) == nil
+}
+
+// whyUnchecked says why a temporal property is not checked. A TLA+ configuration asks for all that it lists.
+func (o CheckOptions) whyUnchecked(m *machine.Machine) string {
+	o.Liveness = true
+	c, ok := errors.AsType[*Conflict](o.Conflict(m))
+	if !ok || m.Interpreted == nil || o.Properties != nil || o.From != nil || o.States != nil {
+		return NotAsked
+	}
+	return fmt.Sprintf("it cannot be checked with --%s: %s", c.Options[1], c.Why)
+}
+
+// addUnchecked lists the temporal properties that were not checked. If one of them was asked for, the result is
+// incomplete.
+func (k *checker) addUnchecked(r *Result) {
+	r.Ledger.Temporal = append(r.Ledger.Temporal, k.unasked...)
+	for _, t := range k.unasked {
+		if t.Why != NotAsked && r.Verdict == Holds {
+			r.Verdict, r.Reason = Incomplete, t.Name+": "+t.Why+"; the other properties hold"
+		}
+	}
 }
 
 func statusOf(m *machine.Machine, p *machine.PropertyInfo) TemporalStatus {

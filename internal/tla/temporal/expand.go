@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/library"
 	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
@@ -63,7 +63,10 @@ type expander struct {
 }
 
 func newExpander(ev Evaluator) *expander {
-	volatile := func(d *ir.Def) bool { return strings.HasPrefix(d.Name, "TLC") && d.Name != "TLCEval" }
+	volatile := func(d *ir.Def) bool {
+		op := library.Native(d.Module, d.Name)
+		return op != nil && op.Effect
+	}
 	return &expander{Analysis: ir.Analysis{Volatile: volatile}, ev: ev}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -175,5 +176,44 @@ func TestMinimalFairness(t *testing.T) {
 	if len(needs.Minimal) != 1 || fmt.Sprint(needs.Minimal[0].Conjuncts, needs.Unneeded) !=
 		"[WF_vars(Step(i))] [SF_vars(Flip)]" {
 		t.Errorf("%+v", needs)
+	}
+}
+
+// The counterexample of a property with more than 64 atoms does not depend on how the states are searched.
+func TestSearchOptions(t *testing.T) {
+	files := ring(70, `Safe /\ \A i \in 0..N-2 : WF_vars(Step(i))`, `\A i \in 0..N-1 : x = i ~> x # i`, "")
+	dir := t.TempDir()
+	for _, tt := range []struct {
+		opts explorer.Options
+		want string
+	}{
+		{explorer.Options{Workers: 2}, "violated P in 70 states: x = 69 ~> x # 69"},
+		{explorer.Options{Exact: true}, "violated P in 70 states: x = 69 ~> x # 69"},
+		{explorer.Options{MaxStates: 100, Checkpoints: &explorer.Checkpoints{Dir: dir}}, "incomplete"},
+		{explorer.Options{Checkpoints: &explorer.Checkpoints{Dir: dir, Resume: true}}, "violated P in 70 states: x = 69"},
+	} {
+		r, err := check(files, explorer.CheckOptions{Options: tt.opts})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := outcome(r); !strings.HasPrefix(got, tt.want) {
+			t.Errorf("%+v: got %s, want %s", tt.opts, got, tt.want)
+		}
+		if kept, _ := os.ReadDir(dir); (len(kept) > 0) != (r.Verdict == explorer.Incomplete) {
+			t.Errorf("%+v: %d checkpoints are left", tt.opts, len(kept))
+		}
+	}
+}
+
+// An option that rules out liveness checking must not turn a violated property into a success.
+func TestUncheckedPropertyIsIncomplete(t *testing.T) {
+	for _, opts := range []explorer.Options{{Dir: t.TempDir()}, {Exact: true}} {
+		r, err := check(ring(4, "Safe", "<>(x = 1)", "VIEW Counter"), explorer.CheckOptions{Options: opts})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Verdict != explorer.Incomplete || !strings.HasPrefix(r.Reason, "P: it cannot be checked with --") {
+			t.Errorf("%+v: %s, %q", opts, r.Verdict, r.Reason)
+		}
 	}
 }
