@@ -207,7 +207,7 @@ func TestSearchOptions(t *testing.T) {
 
 // An option that rules out liveness checking must not turn a violated property into a success.
 func TestUncheckedPropertyIsIncomplete(t *testing.T) {
-	for _, opts := range []explorer.Options{{Dir: t.TempDir()}, {Exact: true}} {
+	for _, opts := range []explorer.Options{{Dir: t.TempDir(), Memory: 1 << 30}, {Exact: true}} {
 		r, err := check(ring(4, "Safe", "<>(x = 1)", "VIEW Counter"), explorer.CheckOptions{Options: opts})
 		if err != nil {
 			t.Fatal(err)
