@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/ltl"
+	"github.com/mcheck/mcheck/internal/slowtest"
 )
 
 // plain is a state graph with everything written out: what the oracle looks at.
@@ -225,6 +226,7 @@ func TestAgainstOracle(t *testing.T) {
 
 // Split queries, with assumptions and with conditions that are given by predicates.
 func TestSplitAgainstOracle(t *testing.T) {
+	slowtest.Skip(t)
 	outcomes := map[string]int{}
 	r := rand.New(rand.NewPCG(9, 10))
 	for range 4000 {

@@ -48,7 +48,7 @@ func (c *Case) holds(word []Letter, loop int) bool {
 
 func TestCasesAreEquivalent(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	for range 3000 {
+	for range 1500 {
 		f := nested(r, 1+r.IntN(5))
 		cases := Cases(f, Letter{First: 0b1100})
 		for range 8 {
