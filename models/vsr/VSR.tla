@@ -94,7 +94,7 @@ Commit(p) ==
 StartViewChange(r, v) ==
   /\ view[r] < v
   /\ Bug # "recovering-joins" => view[r] > 0
-  /\ v > view[r] + 1 => {StartViewChangeOf(q, v) : q \in Replica} \cap messages # {}
+  /\ v > view[r] + 1 => {StartViewChangeOf(q, v) : q \in Replica \ {r}} \cap messages # {}
   /\ view' = [view EXCEPT ![r] = v]
   /\ messages' = messages \cup {StartViewChangeOf(r, v)}
   /\ UNCHANGED << last, log, committed, committedIn, crashes >>
