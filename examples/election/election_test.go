@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/modeltest"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
+	"github.com/mcheck/mcheck/tla"
 )
 
 func config(servers int, bug string) spec.Model[State] {
@@ -20,7 +22,15 @@ func TestTable(t *testing.T) { modeltest.Table(t, config(3, ""), "Election.tla")
 
 func TestSpaces(t *testing.T) { modeltest.Spaces(t, &Protocol) }
 
+func TestMirror(t *testing.T) { checktest.MirrorEntry(t, &Protocol, catalog.Constants{}, tla.Load) }
+
 func TestLaws(t *testing.T) { spectest.Check(t, config(3, "")) }
+
+func TestBugsAreMirrored(t *testing.T) {
+	for _, bug := range Protocol.Bugs {
+		checktest.MirrorEntry(t, &Protocol, catalog.Constants{Values: map[string]int{"servers": 2}, Bug: bug.Name}, tla.Load)
+	}
+}
 
 func TestHolds(t *testing.T) {
 	checktest.Run(t, config(4, ""), func(o *explorer.CheckOptions) { o.Certify = true })

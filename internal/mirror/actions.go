@@ -3,6 +3,7 @@ package mirror
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -147,6 +148,12 @@ func plain(arg string) string {
 	}, arg))
 }
 
+// element matches the name of an element of an index type, such as s1.
+var element = regexp.MustCompile(`\b[a-z]+([0-9]+)\b`)
+
+// numbered is like plain, and also reduces elements to their numbers, for modules in which processes are numbers.
+func numbered(arg string) string { return element.ReplaceAllString(plain(arg), "$1") }
+
 // usage is how one side's steps use a group of actions.
 type usage struct {
 	steps  int
@@ -173,7 +180,7 @@ func (a *actions) usage(side int, g *graph) []usage {
 			if i == len(u.values) {
 				u.values = append(u.values, map[string]bool{})
 			}
-			u.values[i][plain(arg)] = true
+			u.values[i][arg] = true
 		}
 	}
 	return all
@@ -194,14 +201,30 @@ func (a *actions) describe(graphs [2]*graph) (all []Action) {
 		}
 		if !g.byName && !x.uneven && !y.uneven && len(x.values) == len(y.values) {
 			for i := range x.values {
-				if subset(x.values[i], y.values[i]) || subset(y.values[i], x.values[i]) {
-					action.Arguments = append(action.Arguments, i+1)
+				if form := commonForm(x.values[i], y.values[i]); form != nil {
+					action.Arguments, action.forms = append(action.Arguments, i+1), append(action.forms, form)
 				}
 			}
 		}
 		all = append(all, action)
 	}
 	return all
+}
+
+// commonForm returns the most exact form in which one set of arguments includes the other, or nil.
+func commonForm(x, y map[string]bool) func(string) string {
+	for _, form := range []func(string) string{plain, numbered} {
+		sets := [2]map[string]bool{{}, {}}
+		for side, args := range []map[string]bool{x, y} {
+			for arg := range args {
+				sets[side][form(arg)] = true
+			}
+		}
+		if subset(sets[0], sets[1]) || subset(sets[1], sets[0]) {
+			return form
+		}
+	}
+	return nil
 }
 
 func subset(a, b map[string]bool) bool {
@@ -225,9 +248,9 @@ func (a *actions) move(side int, l *label, described []Action) move {
 		return move{group: initialAction, violated: l.violated}
 	}
 	m := move{group: a.of[side][l.action], violated: l.violated}
-	for _, i := range described[m.group].Arguments {
+	for k, i := range described[m.group].Arguments {
 		if i <= len(l.args) { // a label of an unfinished level may have fewer
-			m.args += plain(l.args[i-1]) + "\x00"
+			m.args += described[m.group].forms[k](l.args[i-1]) + "\x00"
 		}
 	}
 	return m

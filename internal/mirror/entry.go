@@ -41,13 +41,27 @@ func Load(load tlafiles.Loader, e *catalog.Entry, c catalog.Constants) (*catalog
 // Declared returns the options with what the entry declares about the actions of its module at the constants. Where
 // both map an action, the options win.
 func (o Options) Declared(e *catalog.Entry, c catalog.Constants) Options {
-	if e.Module() == nil {
-		return o
+	if e.Module() != nil {
+		o.declared, _ = e.Module().For(c, nil)
 	}
-	module, _ := e.Module().For(c, nil)
-	actions := map[string][]string{}
-	maps.Copy(actions, module.Actions)
-	maps.Copy(actions, o.Actions)
-	o.Actions, o.ByName = actions, slices.Concat(module.ByName, o.ByName)
 	return o
+}
+
+// addDeclared applies the declarations about the given actions. Others may be about actions that the model has only at
+// other constants.
+func (o *Options) addDeclared(actions []string) {
+	if o.declared == nil {
+		return
+	}
+	renamed := map[string][]string{}
+	for _, name := range actions {
+		if operators := o.declared.Actions[name]; operators != nil {
+			renamed[name] = operators
+		}
+		if slices.Contains(o.declared.ByName, name) {
+			o.ByName = append(slices.Clip(o.ByName), name)
+		}
+	}
+	maps.Copy(renamed, o.Actions)
+	o.Actions = renamed
 }

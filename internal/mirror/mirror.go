@@ -30,6 +30,8 @@ type Options struct {
 	MaxStates, MaxDepth int
 	// Progress, if not nil, is called now and then with the depth and the number of states of one side.
 	Progress func(depth, states int)
+
+	declared *catalog.TLAModule // or nil
 }
 
 // Verdict is the outcome of a comparison.
@@ -82,6 +84,8 @@ type Action struct {
 	// counting from 1.
 	Parameters int   `json:"parameters"`
 	Arguments  []int `json:"arguments"`
+
+	forms []func(string) string // in which each of Arguments is compared
 }
 
 // Property names a property of one side.
@@ -147,8 +151,9 @@ func Compare(ctx context.Context, model, module catalog.Checkable, opts Options)
 }
 
 func newComparison(model, module catalog.Checkable, opts Options) (c *comparison, err error) {
-	c = &comparison{Options: opts}
 	models := [2]*machine.Model{model.Untyped(), module.Untyped()}
+	opts.addDeclared(actionNames(models[0]))
+	c = &comparison{Options: opts}
 	if r, ok := module.(Relabeller); ok {
 		if models[1], err = r.Relabelled(operators(models[0], opts.Actions)); err != nil {
 			return nil, err

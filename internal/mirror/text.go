@@ -147,7 +147,7 @@ func (p *page) behaviour(title string, steps []Step) {
 	p.line("")
 	p.line("%s:", title)
 	for k, s := range steps {
-		if p.line("%4d  %s", k, s.Model); plain(s.Model) != plain(s.Module) {
+		if p.line("%4d  %s", k, s.Model); numbered(s.Model) != numbered(s.Module) {
 			p.line("      module: %s", s.Module)
 		}
 	}

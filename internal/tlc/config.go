@@ -142,16 +142,17 @@ func (c *config) line(line string) error {
 		return nil
 	}
 	switch words[0] {
-	case "SPECIFICATION", "CONSTRAINT", "CHECK_DEADLOCK":
+	case "SPECIFICATION", "INIT", "NEXT", "CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS",
+		"CHECK_DEADLOCK":
 		c.section = ""
 		c.out.WriteString(line)
 		return nil
 	case "CONSTANT", "CONSTANTS", "INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES":
-		if len(words) > 1 {
+		if len(words) > 2 && !slices.Contains([]string{"=", "<-", `\*`}, words[2]) {
 			return fmt.Errorf("expected one name per line")
 		}
 		c.section = words[0]
-		return nil
+		return c.line(strings.Join(words[1:], " ") + "\n")
 	}
 	switch c.section {
 	case "CONSTANT", "CONSTANTS":

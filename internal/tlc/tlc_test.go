@@ -86,7 +86,7 @@ func TestConfig(t *testing.T) {
 func TestConfigRefuses(t *testing.T) {
 	without := strings.Replace(sample, "  MaxTerm = 2\n", "", 1)
 	several := strings.Replace(sample, "  TypeOK\n", "", 1)
-	several = strings.Replace(several, "INVARIANTS\n", "INVARIANTS TypeOK\n", 1)
+	several = strings.Replace(several, "INVARIANTS\n", "INVARIANTS TypeOK Safe\n", 1)
 	unknown := jobOf(sample, nil)
 	unknown.Entry.Params = append(unknown.Entry.Params, catalog.Param{Name: "colors"})
 	moduleless := jobOf(sample, nil)

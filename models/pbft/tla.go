@@ -19,5 +19,10 @@ var module = &catalog.TLAModule{
 
 		"faulty-primaries": catalog.AsValue("FaultyPrimaries"),
 	},
+	// Each of these actions has those steps of an operator that fairness is about.
+	Actions: map[string][]string{
+		"FairPrepare": {"Prepare"}, "FairCommit": {"Commit"}, "FairExecute": {"Execute"},
+		"FairViewChange": {"ViewChange"}, "FairNewView": {"NewView"}, "FairAcceptNewView": {"AcceptNewView"},
+	},
 	Live: &catalog.LiveModule{Module: "PBFTLive", Temporal: []string{"RequestExecuted"}},
 }
