@@ -219,8 +219,11 @@ func (c *comparison) result(last bool) (*Result, error) {
 	return r, nil
 }
 
-// onlyArguments returns actions without whose arguments the graphs have the same behaviours, or nil if there are none.
+// onlyArguments returns actions without whose arguments the graphs agree, or nil if there are none.
 func (c *comparison) onlyArguments(actions []Action) (names []string) {
+	if !c.IgnoreCounts && !slices.Equal(c.graphs[0].levels, c.graphs[1].levels) {
+		return nil
+	}
 	relaxed := slices.Clone(actions)
 	for k := range relaxed {
 		relaxed[k].Arguments = nil
