@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -60,18 +61,24 @@ func TestReportExplored(t *testing.T) {
 // TestPastedModule: the site checks a TLA+ module that is pasted into it, and shows where a faulty one is wrong.
 func TestPastedModule(t *testing.T) {
 	dir := t.TempDir()
-	build := exec.Command("go", "run", "./explore/site", dir, "tla")
+	build := exec.Command("go", "run", "./explore/site", dir, "tla", "transactions")
 	build.Dir = filepath.Join("..", "..")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	ctx := open(t, "file://"+filepath.Join(dir, "index.html")+"#model=none")
+	ctx := open(t, "file://"+filepath.Join(dir, "index.html")+"#model=twopc")
+	until(t, ctx, `document.querySelector("article h2")`)
 	paste := func(config string) {
 		const modules = "---- MODULE Top ----\nEXTENDS Base\nSmall == x < 2\n====\n" +
 			"---- MODULE Base ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1\n====\n"
-		do(t, ctx, chromedp.Evaluate(`document.querySelector("#paste").open = true`, nil),
-			chromedp.SetValue(`#paste [name=modules]`, modules), chromedp.SetValue(`#paste [name=config]`, config),
-			chromedp.Click(`#paste button`), chromedp.WaitNotPresent(`#paste[open]`))
+		submit := fmt.Sprintf(`{
+			const form = document.querySelector("#paste form");
+			[form.modules.value, form.config.value] = [%q, %q];
+			setTimeout(() => form.requestSubmit());
+		}`, modules, config)
+		if _, err := chromedp.RunResponse(ctx, chromedp.Evaluate(submit, nil)); err != nil { // the page reloads
+			t.Fatal(err)
+		}
 	}
 	paste("INIT Init NEXT Next INVARIANT Smal")
 	until(t, ctx, `document.querySelector("#problem")?.textContent.includes("Top.cfg:1:31")`)
@@ -79,5 +86,6 @@ func TestPastedModule(t *testing.T) {
 	until(t, ctx, `document.querySelector("article h2")`)
 	click(t, ctx, "Find a violation")
 	until(t, ctx, heading+`.startsWith("State 2 of 2")`)
-	picture(t, ctx, "site", "pasted")
+	unfold(t, ctx)
+	picture(t, ctx, "site", "paste")
 }
