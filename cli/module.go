@@ -99,6 +99,9 @@ func (a *app) moduleIndex(args []string) int {
 		return -1
 	}
 	at := 0
+	if len(args) > 1 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
+		at, args = 1, args[:len(args)-1] // the last word is being completed
+	}
 	for at < len(args) && a.entryNamed(args[at]) == nil &&
 		(verbNamed(args[at]) != nil || args[at] == "help" || args[at] == "list") {
 		at++

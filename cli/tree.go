@@ -148,7 +148,7 @@ func addDurationAlias(flags *pflag.FlagSet, name, alias string) {
 func (a *app) selects(c *cobra.Command) {
 	c.DisableFlagParsing = true
 	c.Args = cobra.ArbitraryArgs
-	c.ValidArgsFunction = completeModels
+	c.ValidArgsFunction = a.completeModels
 	c.RunE = func(c *cobra.Command, args []string) error {
 		switch {
 		case len(args) == 0 && !c.HasParent():
@@ -162,12 +162,17 @@ func (a *app) selects(c *cobra.Command) {
 	}
 }
 
-func completeModels(c *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
+func (a *app) completeModels(
+	c *cobra.Command, args []string, prefix string,
+) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var models []cobra.Completion
 	for _, s := range c.Commands() {
 		if s.Hidden && len(args) == 0 && strings.HasPrefix(s.Name(), prefix) {
 			models = append(models, cobra.CompletionWithDesc(s.Name(), s.Short))
 		}
+	}
+	if models == nil && len(args) == 0 && a.loadTLA != nil {
+		return nil, cobra.ShellCompDirectiveDefault // the path of a module
 	}
 	return models, cobra.ShellCompDirectiveNoFileComp
 }

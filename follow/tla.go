@@ -64,14 +64,23 @@ func (g *locals) isValue(v machine.Value, logged string) bool {
 	case json.Unmarshal([]byte(logged), &elems) == nil:
 		return g.hasElements(v, elems)
 	case json.Unmarshal([]byte(logged), &fields) == nil:
-		for name, field := range fields {
-			if part, ok := v.At(g.names.in(name)); ok && !g.isValue(part, scalar(field)) {
-				return false
-			}
-		}
-		return v.Kind != machine.SetValue
+		return g.hasFields(v, fields)
 	}
 	return false
+}
+
+// hasFields reports whether a value agrees with a JSON object in the fields that both have. There must be one, unless
+// both are empty.
+func (g *locals) hasFields(v machine.Value, logged map[string]json.RawMessage) bool {
+	shared := len(logged)+len(v.Fields)+len(v.Elems) == 0
+	for name, field := range logged {
+		part, ok := v.At(g.names.in(name))
+		if ok && !g.isValue(part, scalar(field)) {
+			return false
+		}
+		shared = shared || ok
+	}
+	return shared
 }
 
 func isNone(text string) bool { return slices.Contains(none, strings.ToLower(text)) }

@@ -11,6 +11,7 @@ import (
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/tla"
 )
 
@@ -48,6 +49,7 @@ func TestChecktest(t *testing.T) {
 
 // A program can embed a module as one of its models. It then reads no files, and verifies its own reports.
 func TestEmbeddedModule(t *testing.T) {
+	slowtest.Skip(t)
 	config := strings.Split("INIT Init NEXT Next INVARIANT TypeOK", "")
 	files := fstest.MapFS{
 		"specs/Bit.tla": {Data: []byte("\\* caf\xe9\n---- MODULE Bit ----\nVARIABLE x\nInit == x = TRUE\n" +
