@@ -469,7 +469,11 @@ func (w *worker) start(into *block) {
 		w.check(machine.Instance(step))
 		w.noted()
 	}
-	w.search.prefix.starts(w, visit)
+	w.search.prefix.starts(w, func() {
+		if visit(); w.over() || len(w.findings) > 0 && !w.search.opts.Continue && !w.findings[0].witness {
+			w.Enough()
+		}
+	})
 	w.prefixViolations()
 }
 

@@ -29,10 +29,18 @@ const (
 	sampledStates = 64
 )
 
+// manyInitial is the number of initial states beyond which growing says nothing about an interpreted model.
+const manyInitial = 10_000
+
 // growing names the integer that was still growing where a search was cut short, and the action that lets it
 // grow: the usual reason why a model has no end of states. It looks at the paths to some of the latest states.
 func (s *search) growing() string {
 	if s.reason == "" || s.hung() || s.plan.noHints || s.opts.Order == Simulate {
+		return ""
+	}
+	// Each path begins with making the initial states again, and an interpreter may be slow at that.
+	interpreted, deadline := s.machine.Interpreted != nil, time.Now().Add(time.Second)
+	if interpreted && (len(s.levels) < 2 || s.levels[0] > manyInitial) {
 		return ""
 	}
 	var most increase
@@ -46,7 +54,7 @@ func (s *search) growing() string {
 				most = g
 			}
 		}
-		if work += len(path) * (size + 1<<10); work > 1<<26 {
+		if work += len(path) * (size + 1<<10); work > 1<<26 || interpreted && time.Now().After(deadline) {
 			break // it takes long, and says enough
 		}
 	}
@@ -54,6 +62,10 @@ func (s *search) growing() string {
 		return "" // the bounded numbers of a protocol grow a few times, too
 	}
 	action, name := s.machine.Actions[most.action].Name, cmp.Or(most.name, "the state") // which may be an integer itself
+	if interpreted {
+		return fmt.Sprintf("%s has grown to %d and keeps growing with %s; if it is unbounded, limit it with a "+
+			"CONSTRAINT in the configuration", name, most.to, action)
+	}
 	return fmt.Sprintf("%s has grown to %d and keeps growing with %s; if it is unbounded, give %[3]s a Bound, "+
 		"such as .Bound(\"%[1]s < 4\", ...)", name, most.to, action)
 }
@@ -68,7 +80,8 @@ const (
 // keepsGrowing tests the suspicion that a number is unbounded. It takes a random walk from the end of the path on
 // which the number grew, and prefers the action that increased it.
 func (s *search) keepsGrowing(g increase) (unbounded bool) {
-	defer func() { unbounded = recover() != nil || unbounded }() // it has overflowed its type or its array
+	// A panic of a Go model means that the number has overflowed its type or its array.
+	defer func() { unbounded = recover() != nil && s.machine.Interpreted == nil || unbounded }()
 	w, state, increases, work := s.machine.NewWorker(), g.state, 0, 0
 	deadline := time.Now().Add(time.Second) // the search has stopped, and the user is waiting
 	for k := uint64(0); k < probeSteps && work < probeWork && increases < probeIncreases; k++ {
@@ -115,6 +128,7 @@ func (s *search) grown(w machine.Worker, path []uint32) (all []increase, size in
 		if initial == path[0] {
 			w.Fingerprint()
 			state = w.Encode(nil)
+			w.Enough()
 		}
 		initial++
 	})

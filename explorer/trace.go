@@ -140,6 +140,7 @@ func (r *replayer) begin(raw []byte, visit func()) {
 	r.w.Initial(func() {
 		if bytes.Equal(r.w.EncodeRaw(nil), raw) {
 			visit()
+			r.w.Enough()
 		}
 	})
 }
@@ -170,6 +171,7 @@ func (s *search) targets(w machine.Worker, path []uint32) (raw []byte, reps [][]
 		if k == path[0] {
 			raw = w.EncodeRaw(nil)
 			keep()
+			w.Enough()
 		}
 		k++
 	}

@@ -50,6 +50,7 @@ type worker struct {
 	properties []*Property // the machine's, refinements evaluated by this worker
 	refiners   []*refiner
 	starting   bool     // the current state is an initial one
+	enough     bool     // and the last one to be visited
 	ofStates   []int    // the properties of states
 	ofSteps    [][]int  // and of steps, by action
 	missed     [][]bool // by action and property: see Missed
@@ -165,8 +166,14 @@ func (w *worker) Initial(visit func()) {
 		visit()
 		w.starting = false
 		w.doing = "Init"
+		if w.enough {
+			w.enough = false
+			return
+		}
 	}
 }
+
+func (w *worker) Enough() { w.enough = w.starting && w.session != nil }
 
 func (w *worker) Restore(raw []byte) {
 	w.steps.Memory.Decode(w.work, raw)

@@ -2,6 +2,7 @@ package machine
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"unsafe"
@@ -238,6 +239,41 @@ func (w *interpreted) labels(action int) []string {
 		}
 	}
 	return labels
+}
+
+// Greatest also has the sizes of sequences and sets, which TLA+ does not limit.
+func (w *interpreted) Greatest() map[string]int64 {
+	greatest := map[string]int64{}
+	note := func(name string, n int64) {
+		if known, ok := greatest[name]; !ok || n > known {
+			greatest[name] = n
+		}
+	}
+	var walk func(name string, v Value)
+	walk = func(name string, v Value) {
+		switch n, number := v.Atom.(int64); {
+		case number:
+			note(name, n)
+		case v.Kind == SetValue:
+			note("Cardinality("+name+")", int64(len(v.Elems)))
+		case v.Kind == SequenceValue:
+			note("Len("+name+")", int64(len(v.Elems)))
+			for _, e := range v.Elems {
+				walk(name+"[i]", e)
+			}
+		}
+		for _, f := range v.Fields {
+			if v.Kind == RecordValue {
+				walk(name+"."+f.Name, f.Value)
+			} else {
+				walk(name+"[i]", f.Value)
+			}
+		}
+	}
+	for k, v := range w.variables {
+		walk(v.Name, w.model.View(reflect.ValueOf(word(w.to[k]))))
+	}
+	return greatest
 }
 
 func (w *interpreted) WhyNot(label string) WhyNot { return w.worker.WhyNot(w.WithoutChoice(label)) }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/tla/source"
@@ -249,5 +250,30 @@ Kept == v33 = 33 /\ v69 = 69`, strings.Join(names, ", "), strings.Join(init, ` /
 	if r := check(t, body, "INIT Init NEXT Next INVARIANT Kept", explorer.Options{}); r.Distinct != 12 ||
 		r.Verdict != explorer.Holds {
 		t.Error(counts(r))
+	}
+}
+
+func TestUnboundedVariableIsNamed(t *testing.T) {
+	for next, want := range map[string]string{
+		`x' = [x EXCEPT !.n = @ + 1]`:          "x.n has grown",
+		`x' = [x EXCEPT !.s = Append(@, "a")]`: "Len(x.s) has grown",
+	} {
+		r := check(t, "VARIABLE x Init == x = [n |-> 0, s |-> <<>>] Next == "+next, "INIT Init NEXT Next",
+			explorer.Options{MaxStates: 40})
+		if notes := strings.Join(r.Ledger.Notes, ""); !strings.HasPrefix(notes, want) || !strings.Contains(notes, "CONSTR") {
+			t.Errorf("%s: %s", next, notes)
+		}
+	}
+}
+
+func TestEndlessInit(t *testing.T) {
+	const body = `VARIABLES x, y, z S == 1..9999 Small == z < 5
+Init == x \in S /\ y \in S /\ z \in S Next == UNCHANGED <<x, y, z>>`
+	r := check(t, body, "INIT Init NEXT Next", explorer.Options{Timeout: time.Second / 20})
+	if r.Verdict != explorer.Incomplete || !strings.Contains(r.Reason, "time limit") {
+		t.Errorf("got %s: %s", r.Verdict, r.Reason)
+	}
+	if got := counts(check(t, body, "INIT Init NEXT Next INVARIANT Small", explorer.Options{})); got != "violated 5 5" {
+		t.Error(got)
 	}
 }
