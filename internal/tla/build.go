@@ -52,8 +52,14 @@ func (b *builder) build() (*machine.Model, error) {
 	return model, b.properties(model, spec)
 }
 
-// assume evaluates the assumptions.
+// assume checks that the constants are constant, and evaluates the assumptions.
 func (b *builder) assume() error {
+	for _, d := range b.Spec.Constants {
+		if len(d.Params) == 0 && b.levels.Level(d.Body) != ir.ConstantLevel {
+			return source.Errorf(d.Body.Pos(), "%s cannot replace the constant %s, because it depends on variables",
+				d.Body.Pos().Text(), d.Name)
+		}
+	}
 	for _, a := range b.Spec.Assumes {
 		if level := b.levels.Level(a.Body); level != ir.ConstantLevel {
 			return source.Errorf(a.Body.Pos(), "the assumption is %v; expected %v", level, ir.ConstantLevel)

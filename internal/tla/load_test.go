@@ -63,6 +63,8 @@ func TestBindings(t *testing.T) {
 ASSUME Limit = 200 /\ I!Limit = 100 /\ I!Top = 101 /\ Top = 100`, `CONSTANT Limit <- Twice`},
 		{`INSTANCE Inner WITH Base <- 0 Twice == LET I == INSTANCE Inner WITH Base <- 1 IN 2 * I!Limit
 ASSUME Limit = 200 /\ Top = 100`, `CONSTANT Limit <- Twice`},
+		{`CONSTANT _ ++ _, F(_, _) Sub(a, b) == a - b ASSUME F(5 ++ 3, 1) = 3`, `CONSTANT F <- + ++<-Sub`},
+		{`ASSUME 1 \o 2 = 3`, `CONSTANT \circ <- +`},
 		{`CONSTANT N One == 1 ASSUME N = 1`, `CONSTANT N <- One N = 2`},
 	} {
 		if m, err := load(c.body, c.config); err != nil || m.HasBehaviours() || m.Assumptions != 1 {
@@ -88,6 +90,7 @@ TypeOK == x \in Nat Op(a) == a Bigger == TypeOK /\ x > 0`
 		base + "INVARIANT Spec":            "list it under PROPERTY",
 		base + "CONSTRAINT Next":           "list it under ACTION_CONSTRAINT",
 		base + "SYMMETRY Size":             "M.cfg:1:47: SYMMETRY Size",
+		base + "CONSTANT Size <- Init":     "Init cannot replace the constant Size",
 		base + "CONSTANT Op <- TypeOK":     "different numbers of parameters: 1 and 0",
 		base + "CONSTANT TypeOK <- Bigger": "Bigger cannot replace TypeOK",
 		base + "CONSTANT Op <- [N] Op":     "has no module N",

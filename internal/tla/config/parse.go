@@ -7,6 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/tla/syntax"
 )
 
 // maxNesting limits the depth of sets in a value.
@@ -129,6 +130,14 @@ func (p *parser) name(what string) (n Name, err error) {
 	}
 }
 
+// operator is like name, but also reads a symbol such as ++.
+func (p *parser) operator(what string) (Name, error) {
+	if t := p.rest[0]; isSymbol(t.Text) && t.Text != "=" {
+		return Name{syntax.Canonical(p.take().Text), t.At}, nil
+	}
+	return p.name(what)
+}
+
 func (p *parser) names(list *[]Name, keyword string) error {
 	for p.more() {
 		n, err := p.name("the name of a definition after " + keyword)
@@ -144,7 +153,7 @@ func (p *parser) names(list *[]Name, keyword string) error {
 
 func (p *parser) binding() (err error) {
 	var b Binding
-	if b.Name, err = p.name("the name of a constant"); err != nil {
+	if b.Name, err = p.operator("the name of a constant"); err != nil {
 		return err
 	}
 	if p.accept("(") {
@@ -169,11 +178,11 @@ func (p *parser) binding() (err error) {
 		}
 	}
 	if override {
-		b.By, err = p.name("the name of a definition after <-")
+		b.By, err = p.operator("the name of a definition after <-")
 	} else {
 		b.Value, err = p.value(0)
 	}
-	if err == nil && p.more() && !isWord(p.rest[0].Text) {
+	if err == nil && p.more() && !isWord(p.rest[0].Text) && p.rest[1].Text != "<-" {
 		err = p.notValue("the next constant or a keyword")
 	}
 	if text.End = p.last.At.End; err == nil {

@@ -30,10 +30,14 @@ func tokens(file *source.File) (all []Name, err error) {
 			if n = stringLength(rest); n < 0 {
 				return nil, source.Errorf(source.Pos{File: file, Start: at, End: at + 1}, "the string has no closing quote")
 			}
-		case strings.HasPrefix(rest, "<-"), strings.HasPrefix(rest, "<<"):
+		case strings.HasPrefix(rest, "<-"):
 			n = 2
-		case isWord(rest), r == '-' && len(rest) > 1 && isDigit(rest[1]):
+		case isWord(rest), r == '-' && len(rest) > 1 && isDigit(rest[1]), r == '\\' && isWord(rest[1:]):
 			for isWord(rest[n:]) {
+				n++
+			}
+		case r != '=' && isSymbol(rest):
+			for isSymbol(rest[n:]) {
 				n++
 			}
 		}
@@ -55,6 +59,12 @@ func isWord(text string) bool {
 	}
 	c := text[0]
 	return c == '_' || isDigit(c) || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z'
+}
+
+// isSymbol reports whether text starts with a character of an operator symbol, such as ++.
+func isSymbol(text string) bool {
+	return text != "" && strings.IndexByte(`+-*/|&%^#$@?:<>~\.=`, text[0]) >= 0 &&
+		!strings.HasPrefix(text, "<-") && !strings.HasPrefix(text, `\*`)
 }
 
 // commentLength returns the length of the comment with which text starts, or -1. Comments nest.
