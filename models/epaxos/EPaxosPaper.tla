@@ -17,14 +17,16 @@ CONSTANTS
 
 Bugs ==
   { "one-ballot", "own-deps", "leader-alone", "ask-all", "no-reply",
-    "indirect-deps", "no-wait", "ignore-promise", "no-slow-path", "no-seq" }
+    "indirect-deps", "no-wait", "ignore-promise", "no-slow-path", "no-seq",
+    "fast-majority" }
 
 ASSUME Commands \in 1 .. 3 /\ Recoveries \in Nat /\ Replicas \in 3 .. 5 /\ Bug \in Bugs \cup {"none"}
 
 Replica    == 1 .. Replicas
 Command    == 1 .. Commands
 Majority   == {Q \in SUBSET Replica : Cardinality(Q) = Replicas \div 2 + 1}
-FastQuorum == {Q \in SUBSET Replica : Cardinality(Q) = IF Bug = "no-reply" THEN 1 ELSE Replicas - 1}
+FastQuorum == IF Bug = "fast-majority" THEN Majority
+              ELSE {Q \in SUBSET Replica : Cardinality(Q) = IF Bug = "no-reply" THEN 1 ELSE Replicas - 1}
 
 VARIABLES
   log,        \* log[r][c] is what r knows of c, and stands for its last message about c.
@@ -163,10 +165,9 @@ Prepare(r, c) ==
   /\ recoveries' = recoveries + 1
   /\ UNCHANGED << asked, after >>
 
-(* If a member of Q has committed c, the recovery is a step of Learn.      *)
-Recover(l, c, Q) ==
-  LET b           == recoveries + 1
-      Reported(r) == IF Bug = "one-ballot" THEN log[r][c].ballot ELSE log[r][c].from
+(* The attributes that a recovery with Q must propose: a set of at most one. *)
+Forced(c, Q) ==
+  LET Reported(r) == IF Bug = "one-ballot" THEN log[r][c].ballot ELSE log[r][c].from
       known       == {r \in Q : log[r][c].phase # "none"}
       from        == Max({Reported(r) : r \in known})
       latest      == {r \in known : Reported(r) = from}
@@ -174,10 +175,16 @@ Recover(l, c, Q) ==
       fast        == {r \in latest :
                         /\ from = 0 /\ (c \in latest => Bug = "leader-alone")
                         /\ Cardinality({p \in latest : log[p][c].value = log[r][c].value}) >= Replicas \div 2}
-      slot        == CASE accepted # {} -> Lead("accepted", log[Min(accepted)][c].value, b)
-                       [] accepted = {} /\ fast # {} -> Lead("accepted", log[Min(fast)][c].value, b)
-                       [] known = {} -> Lead("accepted", Noop, b)
-                       [] OTHER -> Lead("pre-accepted", Attributes(l, c), b)
+  IN  CASE accepted # {} -> {log[Min(accepted)][c].value}
+        [] accepted = {} /\ fast # {} -> {log[Min(fast)][c].value}
+        [] known = {} -> {Noop}
+        [] OTHER -> {}
+
+(* If a member of Q has committed c, the recovery is a step of Learn.      *)
+Recover(l, c, Q) ==
+  LET b    == recoveries + 1
+      slot == IF Forced(c, Q) = {} THEN Lead("pre-accepted", Attributes(l, c), b)
+              ELSE Lead("accepted", CHOOSE v \in Forced(c, Q) : TRUE, b)
   IN  /\ CanRecover(c) /\ l \in Q /\ Q \cap Committers(c) = {}
       /\ Idle
       /\ log' = [r \in Replica |-> IF r = l THEN [log[r] EXCEPT ![c] = slot]
@@ -202,6 +209,10 @@ Spec == Init /\ [][Next]_vars
 
 -------------------------------------------------------------------------------
 Agreement == \A c \in Command : Cardinality(Values(c, Committers(c))) <= 1
+
+CommitRecoverable ==
+  \A c \in Command, Q \in Majority :
+    Committers(c) # {} /\ Q \cap Committers(c) = {} => Forced(c, Q) = {Committed(c)}
 
 First(c, d) == \E r \in Replica : Position(r, c) < Position(r, d)
 

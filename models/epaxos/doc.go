@@ -5,9 +5,10 @@
 //
 //   - A fast quorum is all replicas but one. The optimized protocol, with smaller quorums and TryPreAccept, is left
 //     out.
-//   - With three or four replicas a fast quorum is a simple majority, so these sizes do not test that it must be
-//     larger. With five, committing after replies from a majority violates Agreement, but two commands and a recovery
-//     are then too large to search.
+//   - With three or four replicas a fast quorum is a simple majority, so the bug fast-majority needs five. It violates
+//     Agreement with two commands and a recovery, which are too large to search. With one command it violates
+//     CommitRecoverable, which applies the recovery rule to every majority. That property is checked by default with
+//     five replicas, and otherwise only with --property CommitRecoverable.
 //   - Each replica proposes at most one command. Either all commands conflict, or the first --reads of them are reads,
 //     which conflict only with the others. Both cases are explored.
 //   - A replica's slot for a command also stands for its last message about it. A message can be delayed or lost, but

@@ -97,6 +97,11 @@ var Protocol = catalog.Entry{
 			Rule: "execution: a cycle is executed by sequence number", Violates: "RealTimeOrder",
 			Exposed: onPaper(3, 0, 3),
 		},
+		{
+			Name: FastMajority, Doc: "the leader commits on the fast path after identical replies from a simple majority",
+			Rule: "phase 1: a fast quorum of the basic protocol is all replicas but one", Violates: "CommitRecoverable",
+			Exposed: onPaper(1, 1, 5),
+		},
 	},
 	TLA: &catalog.TLAModule{
 		Module: "EPaxos", Files: sources, Bug: "Bug",
@@ -120,7 +125,7 @@ var Protocol = catalog.Entry{
 		switch {
 		case c.Values["variant"] != 0:
 			return config.PaperModel(), nil
-		case c.Bug == IgnorePromise || c.Bug == NoSlowPath || c.Bug == NoSeq:
+		case c.Bug == IgnorePromise || c.Bug == NoSlowPath || c.Bug == NoSeq || c.Bug == FastMajority:
 			return nil, fmt.Errorf("bug %s requires --variant paper", c.Bug)
 		case config.Replicas.Len() != Replicas:
 			return nil, fmt.Errorf("replicas = %d requires --variant paper", config.Replicas.Len())

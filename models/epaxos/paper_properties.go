@@ -2,7 +2,9 @@ package epaxos
 
 import (
 	"fmt"
+	"slices"
 
+	"github.com/mcheck/mcheck/quorum"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -13,6 +15,7 @@ func (m *paper) properties() []spec.Property[PaperState] {
 		spec.Invariant("Ordered", m.ordered).Doc("all replicas execute conflicting commands in the same order"),
 		spec.Invariant("RealTimeOrder", m.realTimeOrder).ReadsHistory().
 			Doc("a command that was committed before a conflicting one was proposed is executed first"),
+		m.commitRecoverable(),
 		spec.Reachable("Cycle", m.cycle).Doc("a replica executes two commands that depend on each other").
 			Needs("commands >= 2", two),
 		spec.Reachable("Reordered", m.reordered).
@@ -38,6 +41,45 @@ func (m *paper) agreement(s *PaperState) error {
 			if l := s.slot(r, k); l.Phase == Committed && l.Value != first {
 				return fmt.Errorf("%v commits %v as (%v), but another replica as (%v)", r, k, l.Value, first)
 			}
+		}
+	}
+	return nil
+}
+
+// commitRecoverable is the induction step in the proof of Agreement. It is on request below five replicas, where other
+// bugs would violate it before the properties for which they are listed.
+func (m *paper) commitRecoverable() spec.Property[PaperState] {
+	majorities := slices.Collect(quorum.Majority(m.Replicas).Minimal())
+	p := spec.Invariant("CommitRecoverable", func(s *PaperState) error {
+		for _, k := range m.commands {
+			if err := m.recovers(s, k, majorities); err != nil {
+				return err
+			}
+		}
+		return nil
+	}).Doc("a recovery of a committed command, with any majority, must propose the committed attributes")
+	if len(m.replicas) < 5 {
+		return p.OnRequest()
+	}
+	return p
+}
+
+// recovers checks that the reports of each majority would bind a recovery of k to what is committed, if anything is.
+func (m *paper) recovers(s *PaperState, k Command, majorities []spec.Subset[Replica]) error {
+	committed, ok := m.committed(s, k)
+	if !ok {
+		return nil
+	}
+	for _, q := range majorities {
+		latest, from, ok := m.reports(s, k, q)
+		if !ok {
+			continue
+		}
+		switch a, bound := m.bound(s, k, latest, from); {
+		case !bound:
+			return fmt.Errorf("%v is committed as (%v), but a recovery with %v would restart phase 1", k, committed, q)
+		case a != committed:
+			return fmt.Errorf("%v is committed as (%v), but a recovery with %v would propose (%v)", k, committed, q, a)
 		}
 	}
 	return nil

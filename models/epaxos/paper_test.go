@@ -43,3 +43,22 @@ func TestSizes(t *testing.T) {
 		}
 	}
 }
+
+// TestFastMajorityBreaksAgreement: with a second command, the recovery that CommitRecoverable warns of commits other
+// attributes.
+func TestFastMajorityBreaksAgreement(t *testing.T) {
+	entry := epaxos.Protocol.Current()
+	c := modeltest.Constants(t, entry, map[string]int{"commands": 2}, epaxos.FastMajority)
+	r := modeltest.Check(t, entry, c, explorer.CheckOptions{
+		Properties: []string{"Agreement"},
+		Options: explorer.Options{MaxStates: 1000, From: []string{
+			"Propose(r1, c1)", "Propose(r2, c2)", "PreAccept(r3, c1, r1)", "PreAccept(r4, c1, r1)",
+			"FastPath(r1, c1, {r1, r3, r4})", "Execute(r1, c1)", "Recover(r2, c1, {r2, r4, r5})",
+			"PreAccept(r3, c1, r2)", "PreAccept(r4, c1, r2)", "SlowPath(r2, c1, {r2, r3, r4})",
+			"Accept(r3, c1, r2)", "Accept(r4, c1, r2)",
+		}},
+	})
+	if got, want := modeltest.Found(r), "violated: Agreement after 14 states"; got != want {
+		t.Errorf("%s, want %s", got, want)
+	}
+}
