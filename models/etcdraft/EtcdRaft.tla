@@ -26,7 +26,7 @@ CONSTANTS
 
 Bugs ==
   { "double-vote", "no-log-check", "blind-heartbeat", "old-snapshot", "no-match-check",
-    "two-pending", "campaign-unapplied", "commit-old-term" }
+    "two-pending", "campaign-unapplied", "commit-old-term", "vote-by-length" }
 
 ASSUME /\ Members \subseteq Server
        /\ MaxTerm \in Nat
@@ -235,11 +235,16 @@ UpdateTerm(m) ==
   /\ matchIndex'  = [matchIndex EXCEPT ![m.to] = NoMatch]
   /\ UNCHANGED << logVars, messages >>
 
+(***************************************************************************)
+(* A log with this last term and index is as up to date as that of i.      *)
+(***************************************************************************)
+UpToDate(i, term, index) ==
+  IF Bug = "vote-by-length" THEN index >= Len(log[i])
+  ELSE term > LastTerm(log[i]) \/ (term = LastTerm(log[i]) /\ index >= Len(log[i]))
+
 HandleRequestVoteRequest(m) ==
   LET i        == m.to
-      upToDate == \/ m.lastLogTerm > LastTerm(log[i])
-                  \/ m.lastLogTerm = LastTerm(log[i]) /\ m.lastLogIndex >= Len(log[i])
-                  \/ Bug = "no-log-check"
+      upToDate == UpToDate(i, m.lastLogTerm, m.lastLogIndex) \/ Bug = "no-log-check"
       granted  == upToDate /\ (votedFor[i] \in {Nil, m.from} \/ Bug = "double-vote")
   IN  /\ m.type = "RequestVoteRequest"
       /\ m.term = currentTerm[i]
@@ -389,6 +394,16 @@ OnePendingChange ==
 
 CandidateApplied ==
   \A i \in Server : role[i] = "candidate" => \A k \in Changes(log[i], applied[i]) : k > commitIndex[i]
+
+(***************************************************************************)
+(* A server that knows an entry of its term to be committed would not vote *)
+(* for a server that lacks it (section 5.4.3 of the paper).                *)
+(***************************************************************************)
+CommitDefended ==
+  \A i, j \in Server :
+    LET k == commitIndex[j]
+    IN  k > 0 /\ TermAt(log[j], k) = currentTerm[j] /\ UpToDate(j, LastTerm(log[i]), Len(log[i]))
+          => TermAt(log[i], k) = TermAt(log[j], k)
 
 (***************************************************************************)
 (* A leader advances its commit index only to an entry of its own term.    *)

@@ -18,9 +18,9 @@
 //     rests: OnePendingChange (from --log 2), and CandidateApplied and CommitOwnTerm (from --terms 2 --log 1), which
 //     restate their rules. That these properties suffice for safety with more servers is not checked here. For
 //     the consequences, see the bugs commit-old-term in package raft and overlapping-changes in package membership.
-//   - The default constants do not test that a voter compares the terms of the last entries before the lengths of the
-//     logs. Comparing lengths alone loses a committed entry with three members and three terms, which is too large to
-//     search. Package raft detects it at its defaults.
+//   - The bug vote-by-length loses a committed entry with three members and three terms, which is too large to search.
+//     At the default constants it violates CommitDefended, a step in the proof of LeaderCompleteness that applies the
+//     voter's comparison to the log of every other server.
 //   - A new leader is not required to append an empty entry. PreVote, ReadIndex and leadership transfer are not
 //     modelled, and CheckQuorum is only a leader that may step down at any time.
 //   - There are no learners or joint configurations, and traces that contain them are rejected. A trace must begin

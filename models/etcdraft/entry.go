@@ -67,6 +67,12 @@ var Protocol = catalog.Entry{
 			Rule: "log.go, maybeCommit: the entry must be of the leader's term", Violates: "CommitOwnTerm",
 			Exposed: map[string]int{"terms": 2},
 		},
+		{
+			Name: VoteByLength, Doc: "a voter compares the lengths of the logs and ignores the terms of their last entries",
+			Rule:     "log.go, isUpToDate: the log with the later last term is more up to date, whatever its length",
+			Violates: "CommitDefended",
+			Exposed:  map[string]int{"members": 2, "terms": 2, "log": 2},
+		},
 	},
 	TLA: &catalog.TLAModule{
 		Module: "EtcdRaft", Files: sources, Bug: "Bug",

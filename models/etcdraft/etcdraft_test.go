@@ -2,9 +2,12 @@ package etcdraft_test
 
 import (
 	_ "embed"
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/follow"
 	"github.com/mcheck/mcheck/internal/modeltest"
 	"github.com/mcheck/mcheck/models/etcdraft"
@@ -22,7 +25,26 @@ func TestSpaces(t *testing.T) { modeltest.Spaces(t, &etcdraft.Protocol) }
 
 func TestLaws(t *testing.T) { spectest.Check(t, config()) }
 
-func TestBugs(t *testing.T) { modeltest.Bugs(t, &etcdraft.Protocol, nil) }
+// TestBugs gives the first steps for vote-by-length: s1 commits its own removal, and keeps a further entry to itself.
+func TestBugs(t *testing.T) {
+	const request = "(RequestVoteRequest s1->%s term=1 lastLogTerm=0 lastLogIndex=0)"
+	modeltest.Bugs(t, &etcdraft.Protocol, map[string][]string{etcdraft.VoteByLength: {
+		"Timeout(s1)", "RequestVote(s1)", fmt.Sprintf("HandleRequestVoteRequest"+request, "s1"),
+		fmt.Sprintf("UpdateTerm"+request, "s2"), fmt.Sprintf("HandleRequestVoteRequest"+request, "s2"),
+		"HandleRequestVoteResponse(RequestVoteResponse s1->s1 term=1 granted=true)",
+		"HandleRequestVoteResponse(RequestVoteResponse s2->s1 term=1 granted=true)",
+		"BecomeLeader(s1)", "ChangeConfig(s1, server=s1 member=false)",
+		"AppendEntries(s1, 1..1)", "AcknowledgeOwn(s1)", "ClientRequest(s1)",
+		"HandleAppendEntriesRequest(AppendEntriesRequest s1->s2 term=1 prevLogIndex=0 prevLogTerm=0 entries=1 " +
+			"new=<<1-s1>> leaderCommit=0)",
+		"HandleAppendEntriesResponse(AppendEntriesResponse s1->s1 term=1 success=true index=1)",
+		"HandleAppendEntriesResponse(AppendEntriesResponse s2->s1 term=1 success=true index=1)",
+		"AdvanceCommitIndex(s1)", "Heartbeat(s1)", "HandleHeartbeat(Heartbeat s1->s2 term=1 leaderCommit=1)",
+		"ApplyConfChange(s2)", "Timeout(s2)", "RequestVote(s2)",
+		"HandleRequestVoteRequest(RequestVoteRequest s2->s2 term=2 lastLogTerm=1 lastLogIndex=1)",
+		"HandleRequestVoteResponse(RequestVoteResponse s2->s2 term=2 granted=true)", "BecomeLeader(s2)",
+	}})
+}
 
 func TestTLABugs(t *testing.T) { modeltest.TLABugs(t, &etcdraft.Protocol, "EtcdRaft.tla") }
 
@@ -35,8 +57,13 @@ func TestStateMachineSafety(t *testing.T) {
 	modeltest.SomeBugsViolate(t, &etcdraft.Protocol, "StateMachineSafety", etcdraft.NoMatchCheck)
 }
 
+// TestReducedAsUnreduced leaves out vote-by-length, whose 28 steps are out of reach without reductions.
 func TestReducedAsUnreduced(t *testing.T) {
-	modeltest.ReducedAsUnreduced(t, &etcdraft.Protocol, nil, map[string]int{"members": 2, "log": 0})
+	entry := etcdraft.Protocol
+	entry.Bugs = slices.DeleteFunc(slices.Clone(entry.Bugs), func(b catalog.Bug) bool {
+		return b.Name == etcdraft.VoteByLength
+	})
+	modeltest.ReducedAsUnreduced(t, &entry, nil, map[string]int{"members": 2, "log": 0})
 }
 
 // trace is what etcd's Raft 3.7.0 writes, with the tag with_tla, of three servers: two stand for election in one term, the
