@@ -11,6 +11,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -21,6 +22,7 @@ import (
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/memory"
 	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/render"
@@ -89,6 +91,15 @@ func (p *Program) Main() {
 		time.Sleep(time.Second / 2) // timeout(1) sends its signal twice in a row
 		stop()                      // another one ends the program at once
 	})
+	if load := p.TLA; load != nil {
+		// Evaluating TLA+ makes many short-lived values. Only Main may tune the collector: it owns the process.
+		tune := sync.OnceFunc(func() { memory.KeepHeadroom(128 << 20) })
+		p = new(*p)
+		p.TLA = func(module string, opts tlafiles.Options) (*catalog.Entry, error) {
+			tune()
+			return load(module, opts)
+		}
+	}
 	os.Exit(p.Run(ctx, os.Args, os.Stdin, os.Stdout, os.Stderr))
 }
 

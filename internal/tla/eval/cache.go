@@ -119,6 +119,7 @@ type site struct {
 	base int // the work of the expression that Context.work does not count
 	// expr, if set, is the expression. Its copies then share their results, in both states and in all units.
 	expr   ir.Expr
+	settle bool // the result is a lazy set, to be enumerated if it is small
 	always bool // the cache memoizes a recursive function, which may take exponential time without it
 }
 
@@ -167,6 +168,11 @@ func (u *compiler) cached(k code, d *deps, v env, opts site) code {
 		}
 		before := c.work
 		result := f(c)
+		if opts.settle && result.IsLazy() && !isLarge(result, 1<<10) {
+			if result = result.Settle(); result.IsNorm() {
+				c.work += 5 * sizeOf(result)
+			}
+		}
 		if c.work += opts.base; !opts.always {
 			c.stats[id].record(false, c.work-before)
 		}

@@ -96,8 +96,12 @@ func (c *Context) leave() {
 
 // apply calls a procedure of one argument.
 func (p *procedure) apply(c *Context, x value.Value) value.Value {
-	base := len(c.stack)
 	c.push(x)
+	return p.call(c, len(c.stack)-1)
+}
+
+// call calls a procedure whose arguments are on the stack from position base, and removes them.
+func (p *procedure) call(c *Context, base int) value.Value {
 	c.begin(p, base)
 	v := p.value(c)
 	c.leave()
@@ -128,10 +132,8 @@ func (u *compiler) apply(e ir.Expr, b *binding, args []ir.Expr, v env) code {
 	return code{fn: func(c *Context) value.Value {
 		base, deferred := len(c.stack), len(c.deferred)
 		pass(c)
-		c.begin(p, base)
-		result := p.value(c)
-		c.leave()
-		c.stack, c.deferred = c.stack[:base], c.deferred[:deferred]
+		result := p.call(c, base)
+		c.deferred = c.deferred[:deferred]
 		return result
 	}}
 }

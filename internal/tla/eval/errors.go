@@ -161,8 +161,7 @@ func (m *mark) applies(d *ir.Def) bool {
 		return b != nil && b.def == d
 	case *ir.Builtin:
 		if e.Op == ir.Index {
-			f, ok := e.Args[0].(*ir.Apply)
-			return ok && f.Def == d
+			return (&mark{e.Args[0], m.scope}).applies(d)
 		}
 	}
 	return false

@@ -71,6 +71,8 @@ Times(n) == [i \in Int |-> i * n]
 		{`LET f[i \in 1..N] == IF i = 1 THEN 1 ELSE Last(f, i - 1, 2) + i IN f[N]`, `6`},
 		{`LET s == {i \in 1..N : 6 \div (i - 1) > 0} IN <<2 \in s, 4 \in s, {2, 3} \subseteq s, {4} \subseteq s>>`,
 			`<<TRUE, FALSE, TRUE, FALSE>>`},
+		{`LET g[i \in 0..N] == [j \in 0..i |-> IF j = 0 THEN i ELSE g[i][j - 1] * 2] IN <<g[N][2], g[2][1]>>`,
+			`<<12, 4>>`},
 		// Lazy values outlive the evaluation of their operator.
 		{`LET s == <<Above(N), Above(N + 2)>> IN <<5 \in s[1], 5 \in s[2]>>`, `<<TRUE, FALSE>>`},
 		{`LET s == [n \in 1..N |-> Times(n)] IN Head(Tail(s))[7] + Head(s)[7]`, `21`},

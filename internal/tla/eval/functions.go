@@ -94,33 +94,32 @@ func (u *compiler) domain(e *ir.Binder, v env) code {
 	return code{fn: func(c *Context) value.Value { return value.Product(c.pop(c.pushAll(sets))...) }}
 }
 
-// point compiles the body of a function, for the element of the domain that is assigned to the pattern.
-func (u *compiler) point(e *ir.Binder, v env) (*pattern, code, env) {
-	u.defining[e]++
-	defer func() { u.defining[e]-- }()
+// bindAll adds the identifiers of a function to the environment. The pattern takes an element of its domain.
+func (u *compiler) bindAll(e *ir.Binder, v env) (*pattern, env) {
 	if len(e.Bounds) == 1 {
-		p, w := u.bind(e.Bounds[0], v)
-		return p, u.compile(e.Body, w), w
+		return u.bind(e.Bounds[0], v)
 	}
 	whole, v := u.bind(ir.Bound{}, v)
-	parts := make([]*pattern, len(e.Bounds))
-	for i, b := range e.Bounds {
-		parts[i], v = u.bind(b, v)
+	for _, b := range e.Bounds {
+		var part *pattern
+		part, v = u.bind(b, v)
+		whole.parts = append(whole.parts, part)
 	}
-	body := u.operand(e.Body, v)
-	return whole, code{fn: func(c *Context) value.Value {
-		for i, x := range c.slots[whole.slot].Vals() {
-			parts[i].assign(c, x)
-		}
-		return body.get(c)
-	}}, v
+	return whole, v
+}
+
+// within compiles a part of the body of a function.
+func (u *compiler) within(f *ir.Binder, e ir.Expr, v env) operand {
+	u.defining[f]++
+	defer func() { u.defining[f]-- }()
+	return u.operand(e, v)
 }
 
 // function compiles [x \in S |-> e].
 func (u *compiler) function(e *ir.Binder, v env) code {
 	dom := u.domain(e, v).operand()
-	p, k, _ := u.point(e, v)
-	body := k.operand()
+	p, w := u.bindAll(e, v)
+	body := u.within(e, e.Body, w)
 	each := collector(body)
 	lazy := u.escape(func(c *Context, x value.Value) value.Value {
 		p.assign(c, x)
@@ -140,14 +139,16 @@ func (u *compiler) function(e *ir.Binder, v env) code {
 
 // lazyFunction compiles a recursive function that its own body uses as a whole.
 func (u *compiler) lazyFunction(e *ir.Binder, v env) code {
-	dom, lazy := u.domain(e, v).operand(), u.escape(u.pointwise(e, v).apply)
+	dom, lazy := u.domain(e, v).operand(), u.escape(u.pointwise([]*ir.Binder{e}, v).apply)
 	return code{fn: func(c *Context) value.Value { return value.LazyFunc(dom.get(c), lazy(c)) }}
 }
 
-// pointwise returns the procedure that computes one value of a function.
-func (u *compiler) pointwise(e *ir.Binder, v env) *procedure {
-	d := u.depsOf(e, v)
-	p, fresh := u.procedure(procedureKey{body: e, scope: v.scope, views: d.views(v)}, nil)
+// pointwise returns the procedure that computes f[x], or f[x][y] and so on if each function is the body of the one
+// before.
+func (u *compiler) pointwise(chain []*ir.Binder, v env) *procedure {
+	f, last := chain[0], chain[len(chain)-1]
+	d := *u.depsOf(f, v)
+	p, fresh := u.procedure(procedureKey{body: last, scope: v.scope, views: d.views(v)}, nil)
 	if !fresh {
 		return p
 	}
@@ -157,39 +158,75 @@ func (u *compiler) pointwise(e *ir.Binder, v env) *procedure {
 	}
 	u.define(p, func() {
 		v.loop, v.folded = p.region, false
-		arg := u.newSlot(p.region)
-		p.params = []int{arg}
-		dom := u.domain(e, v).operand()
-		has := func(c *Context, x value.Value) bool { return dom.get(c).Has(x) }
-		if b := e.Bounds[0]; len(e.Bounds) == 1 && b.Set != nil {
-			has = u.member(b.Set, v)
+		for range chain {
+			p.params = append(p.params, u.newSlot(p.region))
 		}
-		pat, k, _ := u.point(e, v)
-		body := k.operand()
-		k = code{fn: func(c *Context) value.Value {
-			x := c.slots[arg]
-			if !has(c, x) {
-				value.Fail("%v is not in the domain %v of the function", x, dom.get(c))
+		var enter []func(*Context)
+		w := v
+		for i, e := range chain {
+			dom := u.domain(e, w).operand()
+			has := func(c *Context, x value.Value) bool { return dom.get(c).Has(x) }
+			if b := e.Bounds[0]; len(e.Bounds) == 1 && b.Set != nil {
+				has = u.member(b.Set, w)
 			}
-			pat.assign(c, x)
+			var names *pattern
+			names, w = u.bindAll(e, w)
+			enter = append(enter, func(c *Context) {
+				x := c.slots[p.params[i]]
+				if !has(c, x) {
+					value.Fail("%v is not in the domain %v of the function", x, dom.get(c))
+				}
+				names.assign(c, x)
+			})
+		}
+		body := u.within(f, last.Body, w)
+		k := code{fn: func(c *Context) value.Value {
+			for _, step := range enter {
+				step(c)
+			}
 			return body.get(c)
 		}}
-		if p.reentrant || u.weight(e.Body) > 3 {
-			key := *d
-			key.slots = append(slices.Clone(d.slots), arg)
-			k = u.cached(k, &key, v, site{base: 2, always: p.reentrant})
+		if p.reentrant || u.weight(last.Body) > 3 {
+			d.slots = slices.Concat(d.slots, p.params)
+			k = u.cached(k, &d, v, site{base: 2, always: p.reentrant})
 		}
 		p.value = k.function()
 	})
 	return p
 }
 
+// curried compiles f[x][y]..., if f is a recursive function whose body is a function. The inner functions may refer
+// to their own values, so they cannot be computed as a whole.
+func (u *compiler) curried(f ir.Expr, keys []ir.Expr, v env) (code, bool) {
+	if args, ok := operation(f, ir.Index); ok {
+		return u.curried(args[0], append([]ir.Expr{args[1]}, keys...), v)
+	}
+	a, ok := f.(*ir.Apply)
+	if !ok || !a.Def.Recursive || len(keys) < 2 {
+		return code{}, false
+	}
+	body, w := u.resolve(f, v)
+	var chain []*ir.Binder
+	for i := range keys {
+		if !isFunction(body) {
+			return code{}, false
+		}
+		chain = append(chain, body.(*ir.Binder))
+		body = chain[i].Body
+	}
+	p, args := u.pointwise(chain, w), u.operands(keys, v)
+	return code{fn: func(c *Context) value.Value { return p.call(c, c.pushAll(args)) }}, true
+}
+
 // index compiles f[x].
 func (u *compiler) index(f, x ir.Expr, v env) code {
+	if k, ok := u.curried(f, []ir.Expr{x}, v); ok {
+		return k
+	}
 	if def, w := u.resolve(f, v); isFunction(def) {
 		// As in TLC, only the value that is asked for is computed, since the others may be undefined.
-		p, key := u.pointwise(def.(*ir.Binder), w), u.operand(x, v)
-		if p.reentrant || p.value == nil || u.traced || !u.depsOf(f, v).constant() {
+		p, key := u.pointwise([]*ir.Binder{def.(*ir.Binder)}, w), u.operand(x, v)
+		if p.reentrant || p.open || u.traced || !u.depsOf(f, v).constant() {
 			return code{fn: func(c *Context) value.Value { return p.apply(c, key.get(c)) }}
 		}
 		v.folded = false

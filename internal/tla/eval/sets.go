@@ -14,8 +14,8 @@ const largestFilter, largestFunction = 1 << 12, 1 << 16
 // pattern is the identifiers of one bound.
 type pattern struct {
 	region *region
-	slot   int   // receives the element
-	parts  []int // receive its components, for <<x, y>> \in S
+	slot   int        // receives the element
+	parts  []*pattern // receive its components, for <<x, y>> \in S
 }
 
 // bind adds the identifiers of b to the environment, in a new region.
@@ -26,7 +26,7 @@ func (u *compiler) bind(b ir.Bound, v env) (*pattern, env) {
 		slot := p.slot
 		if b.Tuple {
 			slot = u.newSlot(p.region)
-			p.parts = append(p.parts, slot)
+			p.parts = append(p.parts, &pattern{region: p.region, slot: slot})
 		}
 		v.scope = v.scope.bind(name, &binding{slot: slot, region: p.region})
 	}
@@ -50,7 +50,7 @@ func (p *pattern) spread(c *Context, x value.Value) {
 		value.Fail("expected a tuple of %d elements, found %v", len(p.parts), x)
 	}
 	for i, part := range x.Vals() {
-		c.slots[p.parts[i]] = part
+		p.parts[i].assign(c, part)
 	}
 }
 
@@ -96,7 +96,17 @@ func (u *compiler) set(b ir.Bound, v env) code {
 	if b.Set == nil {
 		return unbounded(b)
 	}
-	return u.compile(b.Set, v)
+	k := u.compile(b.Set, v)
+	// A small lazy set is worth enumerating once for many states.
+	x, _ := u.resolve(b.Set, v)
+	r, isRecord := x.(*ir.Record)
+	e, isBuiltin := x.(*ir.Builtin)
+	if isRecord && r.Set || isBuiltin && (e.Op == ir.PowerSet || e.Op == ir.Functions || e.Op == ir.Product) {
+		if d := u.depsOf(b.Set, v); !d.constant() {
+			return u.cached(k, d, v, site{settle: true})
+		}
+	}
+	return k
 }
 
 // loop compiles nested loops over bounds. The code reports whether the body returned stop, which ends them.
