@@ -57,7 +57,7 @@ func (d *document) generality() []doc.Block {
 	const limit = "The search covers only these constants. "
 	switch {
 	case tlafiles.Of(d.subject.Entry) != nil:
-		return []doc.Block{sentence(limit + "Nothing is claimed for other values, and proofs in the modules are not checked.")}
+		return []doc.Block{sentence(limit + "Nothing is claimed for other values. Proofs in the modules are not checked.")}
 	case d.subject.Entry.Proof == nil:
 		return []doc.Block{sentence(limit + "This model has no written proof, so nothing is claimed for other sizes.")}
 	case d.subject.Blind:

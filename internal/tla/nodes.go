@@ -11,8 +11,8 @@ import (
 // maxNodes is the size above which the domain of a variable is taken for data.
 const maxNodes = 16
 
-// nodes are the processes of a specification. TLA+ does not declare them, so they are a guess that arranges diagrams and
-// never affects a verdict: the domains of the variables that are functions in the first initial state.
+// nodes are the processes of a specification. TLA+ does not declare them, so they are a guess that arranges diagrams
+// and never affects a verdict: the domains of the variables that are functions in the first initial state.
 type nodes struct {
 	all     []value.Value
 	domains map[string]value.Value // of the variables that have a value for each node, by name
