@@ -1,0 +1,153 @@
+package eval
+
+import (
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+// target is a variable of the state under construction.
+type target struct {
+	slot  int
+	index int // of the variable if the frame is counted, or -1
+}
+
+func (u *compiler) assignee(e ir.Expr, v env) *target {
+	e, w := u.resolve(e, v)
+	if w.cur == nil || w.cur.frame != v.target {
+		return nil
+	}
+	var x *ir.Var
+	switch e := e.(type) {
+	case *ir.VarRef:
+		x = e.Var
+	case *ir.Mapped:
+		x = e.Var
+	default:
+		return nil
+	}
+	t := &target{u.slotOf(v.target, x), -1}
+	if v.target.counted {
+		t.index = x.Index
+	}
+	return t
+}
+
+// with runs k with x assigned to t.
+func (t *target) with(c *Context, x value.Value, k pred) bool {
+	if t.index < 0 {
+		c.slots[t.slot] = x
+		stop := k(c)
+		c.slots[t.slot] = value.Value{}
+		return stop
+	}
+	c.slots[t.slot], c.kept[t.index] = x.Norm(), false
+	c.assigned++
+	stop := k(c)
+	c.assigned--
+	c.slots[t.slot] = value.Value{}
+	return stop
+}
+
+// given returns the value that t already has, in order to test it.
+func (t *target) given(c *Context) value.Value {
+	if t.index >= 0 && c.kept[t.index] {
+		c.tainted = true
+	}
+	return c.slots[t.slot]
+}
+
+// assign compiles t = rhs, t \in rhs or t \subseteq rhs.
+func (u *compiler) assign(t *target, op ir.Op, rhs operand, k pred) pred {
+	if op == ir.Eq {
+		return func(c *Context) bool {
+			x := rhs.get(c)
+			if c.slots[t.slot].IsZero() {
+				return t.with(c, x, k)
+			}
+			return value.Equal(t.given(c), x) && k(c)
+		}
+	}
+	return func(c *Context) bool {
+		set := rhs.get(c)
+		if op == ir.SubsetEq {
+			set = value.PowerSet(set)
+		}
+		if !c.slots[t.slot].IsZero() {
+			return set.Has(t.given(c)) && k(c)
+		}
+		stop := false
+		set.Each(func(x value.Value) bool {
+			c.work++
+			stop = t.with(c, x, k)
+			return !stop
+		})
+		return stop
+	}
+}
+
+// unchanged compiles UNCHANGED e as an action.
+func (u *compiler) unchanged(e ir.Expr, v env, k pred) pred {
+	if v.next == nil {
+		return u.refuse(noNext(e)).pred()
+	}
+	var kept []int
+	flush := func() {
+		if kept != nil {
+			slices.Reverse(kept)
+			k, kept = keep(kept, len(u.spec.Variables), k), nil
+		}
+	}
+	for _, x := range slices.Backward(u.components(e, v.primed())) {
+		before := x.env
+		before.cur, before.next = v.cur, v.next
+		t := u.assignee(x.expr, x.env)
+		if t != nil && t.index >= 0 && v.cur.region == nil {
+			u.keeps[t.index], kept = true, append(kept, t.index)
+			continue
+		}
+		if flush(); t != nil {
+			k = u.assign(t, ir.Eq, u.value(x.expr, before), k)
+		} else {
+			w, r := u.leaf(before)
+			k = then(entering(r, u.same(x.expr, w)), k)
+		}
+	}
+	flush()
+	return k
+}
+
+// keep compiles UNCHANGED for variables of the state that the unit generates, of which there are n.
+func keep(vars []int, n int, k pred) pred {
+	const most = 64
+	if len(vars) > most {
+		vars, k = vars[:most], keep(vars[most:], n, k)
+	}
+	return func(c *Context) bool {
+		cur, next := c.slots[:n], c.slots[n:2*n]
+		var fresh uint64
+		count, holds := 0, true
+		for j, i := range vars {
+			if next[i].IsZero() {
+				next[i], c.kept[i] = cur[i], true
+				fresh |= 1 << j
+				count++
+			} else if !c.kept[i] {
+				c.tainted = true
+				if holds = value.Equal(cur[i], next[i]); !holds {
+					break
+				}
+			}
+		}
+		c.assigned += count
+		stop := holds && k(c)
+		c.assigned -= count
+		for j, i := range vars {
+			if fresh&(1<<j) != 0 {
+				next[i] = value.Value{}
+			}
+		}
+		return stop
+	}
+}
