@@ -193,7 +193,7 @@ func TestNames(t *testing.T) {
 		actions map[string][]string
 	}{
 		{renamed, map[string][]string{"Reset": {"Clear"}}},
-		{module(t, next, `One == Add(1)  Two == Add(2)  Next == One \/ Two \/ Reset`), map[string][]string{"Add": {"One", "Two"}}},
+		{module(t, next, `A == Add(1)  B == Add(2)  Next == A \/ B \/ Reset`), map[string][]string{"Add": {"A", "B"}}},
 		{module(t), map[string][]string{"Add": {"Next"}, "Reset": {"Next"}}},
 	} {
 		if r := compare(t, counting(), c.module, mirror.Options{Actions: c.actions}); r.Verdict != mirror.Agree {
@@ -223,7 +223,8 @@ func TestLimitsAreNeverSuccess(t *testing.T) {
 		{mirror.Options{MaxStates: 6}, mirror.Incomplete, 1, 3},
 		{mirror.Options{MaxStates: 8}, mirror.Agree, 3, 8},
 	} {
-		if r := compare(t, counting(), module(t), c.opts); r.Verdict != c.want || r.Depth != c.depth || r.ModelStates != c.states {
+		r := compare(t, counting(), module(t), c.opts)
+		if r.Verdict != c.want || r.Depth != c.depth || r.ModelStates != c.states {
 			t.Errorf("with %+v, got depth %d and\n%s", c.opts, r.Depth, text(t, r))
 		}
 	}

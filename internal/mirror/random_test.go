@@ -144,7 +144,8 @@ func TestRandomSystemsAgainstTheDefinition(t *testing.T) {
 		d, k := got.Difference, distance(x, y)
 		within, sizesDiffer := k >= 0 && k <= depth, !slices.Equal(x.sizes(depth), y.sizes(depth))
 		if d == nil {
-			exhausted := x.sizes(depth + 1)[depth+1] == x.sizes(depth)[depth] && y.sizes(depth + 1)[depth+1] == y.sizes(depth)[depth]
+			xs, ys := x.sizes(depth+1), y.sizes(depth+1)
+			exhausted := xs[depth+1] == xs[depth] && ys[depth+1] == ys[depth]
 			if within || sizesDiffer || exhausted && k >= 0 || exhausted != (got.Verdict == mirror.Agree) {
 				t.Fatalf("seed %d: got %s at distance %d and depth %d", seed, got.Verdict, k, depth)
 			}
