@@ -23,6 +23,9 @@ func (c Config) later(a, b Stamped) bool {
 	if a.Time != b.Time {
 		return a.Time > b.Time
 	}
+	if spec.None(a.ID.By) || spec.None(b.ID.By) {
+		return !spec.None(a.ID.By)
+	}
 	return a.ID.By != b.ID.By && c.follows(a.ID.By, b.ID.By)
 }
 
