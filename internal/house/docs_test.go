@@ -150,7 +150,7 @@ func TestSessions(t *testing.T) {
 				}
 				if _, known := printed[line]; !known {
 					dir := t.TempDir()
-					if strings.Contains(line, " examples/tla/") { // these commands only read files
+					if strings.Contains(line, " examples/tla/") || strings.Contains(line, " --module ") { // they only read files
 						dir = root
 					}
 					printed[line] = execute(t, bin, dir, line)
