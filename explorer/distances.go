@@ -18,6 +18,7 @@ import (
 type distances struct {
 	least map[uint64]uint32 // by the fingerprint that states have without their messages
 	most  int               // states that a trace may have
+	deep  bool              // a search to that depth was tried
 }
 
 // tooFar reports whether every trace through the current state is longer than the known one. before is the number of states

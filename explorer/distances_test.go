@@ -14,6 +14,12 @@ import (
 // reduction.
 func TestDistances(t *testing.T) {
 	slowtest.Skip(t)
+	t.Run("measured once", compareGuidedTraces)
+	defer explorer.SetWeakGuide(3)()
+	t.Run("measured twice", compareGuidedTraces)
+}
+
+func compareGuidedTraces(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 14))
 	guided := 0
 	for range 250 {

@@ -26,3 +26,11 @@ func SetCacheSize(bytes uint64) (undo func()) {
 	leastCaches, mostCaches = bytes, bytes
 	return func() { leastCaches, mostCaches = least, most }
 }
+
+// SetWeakGuide sets after how many states a guided search asks for better distances, and returns a function that
+// undoes that.
+func SetWeakGuide(states uint64) (undo func()) {
+	factor, least := weakGuideFactor, weakGuideStates
+	weakGuideFactor, weakGuideStates = 0, states
+	return func() { weakGuideFactor, weakGuideStates = factor, least }
+}

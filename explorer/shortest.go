@@ -52,17 +52,25 @@ func (k *checker) dropSendsAfter(found *unshortenedError) {
 // distances, which takes about as long as the first search. It returns 0, for no limit, if they cannot be computed.
 func (k *checker) statesWithoutDistances() uint64 {
 	o := &k.opts
+	if k.guide.prunes() && !k.guide.deep {
+		return max(weakGuideFactor*k.effort.states, weakGuideStates)
+	}
 	if len(k.fallback) == 0 || k.guide != nil || o.Order == DFS || o.Continue || o.Exact || o.Bitstate > 0 || o.Checkpoints != nil || o.From != nil || o.States != nil {
 		return 0
 	}
 	return k.effort.states / 2
 }
 
+// A guided search that visits this many times the states of the first search, and at least this many, is given up for
+// one with better distances. That happens if many steps of the trace only send.
+var weakGuideFactor, weakGuideStates uint64 = 8, 100_000
+
 // Guided is in the basis of confluent sends if the search for a shortest trace has left out states from which none leads to a
 // violation: it visits fewer than the search before it did.
 const Guided = "among the states that can lead to one of"
 
-// measure computes the distances. It repeats the search with confluent sends for that, one level further.
+// measure computes the distances. It repeats the search with confluent sends for that: one level further the first
+// time, and to the length of the known trace the second time.
 func (k *checker) measure(ctx context.Context) error {
 	m, err := k.compile(k.model, k.opts.Properties, certifying)
 	if err != nil {
@@ -71,14 +79,25 @@ func (k *checker) measure(ctx context.Context) error {
 	d := &distances{least: map[uint64]uint32{}, most: 1 + len(k.fallback[0].Labels)}
 	opts := k.opts.Options
 	opts.MaxDepth, opts.Dir = k.effort.depth+1, ""
+	if d.deep = k.guide != nil; d.deep {
+		opts.MaxDepth = d.most
+		if spent := k.statesWithoutDistances(); opts.MaxStates == 0 || opts.MaxStates > spent {
+			opts.MaxStates = spent // at most doubles the work so far
+		}
+	}
 	s, err := searchStates(ctx, m, opts, plan{measure: true}, func(s *search, _ context.Context) { d.read(s) })
 	if err != nil {
 		return err
 	}
+	cut := d.deep && s.totals.distinct > opts.MaxStates
 	s.free()
+	if cut { // distances in a part of the graph can be too large, so the first ones stay
+		k.guide.deep = true
+		return nil
+	}
 	k.guide = d
 	for i := range k.dropped {
-		if r := &k.dropped[i]; r.Found != "" {
+		if r := &k.dropped[i]; r.Found != "" && !r.Guided {
 			r.Basis += fmt.Sprintf(", "+Guided+" %d states", d.most)
 			r.Guided = true
 		}
