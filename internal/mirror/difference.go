@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/machine"
@@ -26,7 +27,7 @@ type Difference struct {
 	ModelState  machine.Value `json:"model_state"`
 	ModuleState machine.Value `json:"module_state"`
 	// Ambiguous reports that a step of the behaviour has several counterparts. None of them removes the difference,
-	// and the behaviour has the one that agrees longest.
+	// and the behaviour has the one that agrees longest, and then the one that has the most similar steps.
 	Ambiguous bool `json:"ambiguous"`
 
 	// Step is the step that the other side lacks, and Enabled lists the steps of the other side.
@@ -106,7 +107,8 @@ func (p *partition) behavioural() *Difference {
 		best := answers[0]
 		for _, both := range answers {
 			d.Ambiguous = d.Ambiguous || both.nodes() != answers[0].nodes()
-			if p.separation(both.nodes()) > p.separation(best.nodes()) {
+			later := cmp.Compare(p.separation(both.nodes()), p.separation(best.nodes()))
+			if later > 0 || later == 0 && p.unshared(both.nodes()) < p.unshared(best.nodes()) {
 				best = both
 			}
 		}
@@ -114,6 +116,26 @@ func (p *partition) behavioural() *Difference {
 	}
 	d.ModelState, d.ModuleState = p.graphs[0].view(at[0]), p.graphs[1].view(at[1])
 	return d
+}
+
+// unshared counts the moves that only one of two nodes has. Of the counterparts that agree equally long, the one with
+// the fewest is most likely the intended one; any other would put the blame on an action that is correct.
+func (p *partition) unshared(at [2]int32) (count int) {
+	sides := map[int32]int{}
+	for side, g := range p.graphs {
+		if at[side] >= g.expanded() {
+			return 0
+		}
+		for _, e := range g.from(at[side]) {
+			sides[p.move[side][e.label]] |= 1 << side
+		}
+	}
+	for _, has := range sides {
+		if has != 1<<0|1<<1 {
+			count++
+		}
+	}
+	return count
 }
 
 // unanswered describes an edge that the other side lacks, or has only with other violations. It returns the nodes at
