@@ -94,8 +94,8 @@ func effects(changes []Change) (out []effect) {
 		if dot := lastField(c.Path); dot >= 0 {
 			e.record, e.part = c.Path[:dot], c.Path[dot+1:]
 		}
-		if part, at, ok := strings.Cut(e.part, "["); ok && strings.HasSuffix(at, "]") {
-			e.part, e.at = part, []string{strings.TrimSuffix(at, "]")}
+		if open := lastIndex(e.part); open >= 0 {
+			e.part, e.at = e.part[:open], []string{e.part[open+1 : len(e.part)-1]}
 		}
 		if k > 0 {
 			last := &out[len(out)-1]
@@ -111,6 +111,24 @@ func effects(changes []Change) (out []effect) {
 		out = append(out, e)
 	}
 	return out
+}
+
+// lastIndex returns the position of the bracket that opens the index with which a path ends, or -1.
+func lastIndex(path string) int {
+	if !strings.HasSuffix(path, "]") {
+		return -1
+	}
+	for k, depth := len(path)-1, 0; k >= 0; k-- {
+		switch path[k] {
+		case ']':
+			depth++
+		case '[':
+			if depth--; depth == 0 {
+				return k
+			}
+		}
+	}
+	return -1
 }
 
 // lastField returns the position of the last dot in a path that is not part of an index, or -1.
