@@ -187,6 +187,7 @@ func CompareModules(dir string, evidence []byte) (f Finding, compared bool) {
 	for _, name := range slices.Sorted(maps.Keys(stored)) {
 		content, err := readCopy(root, name)
 		if errors.Is(err, fs.ErrNotExist) {
+			f.Wrong = append(f.Wrong, safe.Line(name)+" is missing, but is part of the evidence")
 			continue
 		}
 		compared = true
@@ -195,5 +196,16 @@ func CompareModules(dir string, evidence []byte) (f Finding, compared bool) {
 			f.Wrong = append(f.Wrong, safe.Line(name)+" differs from the file in the evidence")
 		}
 	}
-	return f, compared
+	var others []string
+	entries, _ := fs.ReadDir(root.FS(), moduleDir) // without the directory, there is nothing to mistake for evidence
+	for _, e := range entries {
+		_, known := stored[moduleDir+"/"+e.Name()]
+		if ext := path.Ext(e.Name()); !known && (ext == tlafiles.ModuleExt || ext == tlafiles.ConfigExt) {
+			others = append(others, safe.Line(e.Name()))
+		}
+	}
+	if others != nil {
+		f.Note += "; not part of it, and not verified: " + strings.Join(others, ", ")
+	}
+	return f, compared || stored != nil && others != nil
 }
