@@ -273,6 +273,8 @@ func (w *walk) next(v *View, trace []explorer.Step) error {
 	}
 	switch {
 	case len(ahead.Places) > 0:
+	case w.last() == nil:
+		v.End = "The model has no initial state."
 	case w.last().Excluded != "":
 		v.End = "A constraint of the model excludes this state, so a search stops here."
 	case ahead.Stuck:

@@ -94,6 +94,11 @@ func follow(m *machine.Machine, log *Log, names *Names, apart bool, assumed assu
 		}
 	}()
 	f.locals = newLocals(m, log, names, apart, assumed.told)
+	starts := false
+	f.s.Initial(func([]byte) { starts = true })
+	if !starts {
+		return nil, fmt.Errorf("model %s has no initial state", m.Name)
+	}
 	for _, line := range log.Lines {
 		if f.part(line) < 0 {
 			nodes := names.Text(strings.Join(f.nodes, ", "))

@@ -112,8 +112,8 @@ func (n *named) Untyped() *machine.Model { return &n.Model }
 // constants lists the values that a configuration gives to constants. It leaves out overrides, and constants that only
 // stand for themselves, as in None = None.
 func constants(c *config.Config) (list []tlafiles.Constant) {
-	for _, b := range c.Constants {
-		if b.Value == nil || len(b.Args) > 0 || b.Module.Text != "" {
+	for k, b := range c.Constants {
+		if b.Value == nil || len(b.Args) > 0 || b.Module.Text != "" || config.Replaced(c.Constants, k) {
 			continue
 		}
 		if b.Text != b.Name.Text {

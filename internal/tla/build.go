@@ -5,6 +5,7 @@ import (
 	"io"
 	"iter"
 	"slices"
+	"strings"
 	"sync"
 	"unsafe"
 
@@ -69,10 +70,29 @@ func (b *builder) assume() error {
 			return err
 		}
 		if !holds {
-			return &machine.AssumptionError{Err: (&falsehood{ev: b.evaluator, predicate: a.Body}).locate()}
+			return &machine.AssumptionError{Err: b.falseAssumption(a.Body)}
 		}
 	}
 	return nil
+}
+
+// falseAssumption names the false part of an assumption, and the values of the constants in that part.
+func (b *builder) falseAssumption(e ir.Expr) error {
+	part, err := (&falsehood{ev: b.evaluator, predicate: e}).find()
+	var values []string
+	ir.Walk(part, func(e ir.Expr) bool {
+		if a, ok := e.(*ir.Apply); ok && len(a.Args) == 0 && slices.Contains(b.Spec.Constants, a.Def) {
+			v, failed := b.value(a, nil, nil)
+			if text := a.Def.Name + " = " + v.Brief(); failed == nil && !slices.Contains(values, text) {
+				values = append(values, text)
+			}
+		}
+		return true
+	})
+	if values != nil {
+		err.Message += " with " + strings.Join(values, ", ")
+	}
+	return err
 }
 
 // definition returns the operator that a statement names. It has no parameters, and at most the given level.
@@ -252,6 +272,10 @@ func (b *builder) properties(model *machine.Model, spec *temporal.Spec) error {
 		d, err := b.definition("PROPERTY", n, ir.TemporalLevel)
 		if err != nil {
 			return err
+		}
+		if b.levels.Level(reference(d)) == ir.StateLevel {
+			b.in.Notes = append(b.in.Notes, fmt.Sprintf("PROPERTY %s is not temporal, so it is checked only in the initial "+
+				"states; to check it in all states, list it under INVARIANT", n.Text))
 		}
 		defs = append(defs, d)
 	}

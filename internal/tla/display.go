@@ -116,8 +116,23 @@ func (d *display) aliased(state eval.State) (shown machine.Value, err error) {
 	return shown, nil
 }
 
-// viewOf returns the structure of a value, with the TLA+ text of each part.
+// Limits of a value that is shown in full. Values share their parts, so one that is small in memory may exceed them.
+const (
+	maxShownSize  = 100_000
+	maxShownDepth = 200
+)
+
+// viewOf returns the structure of a value, or the beginning of its text if it is too large.
 func viewOf(v value.Value) machine.Value {
+	if v.Fits(maxShownSize, maxShownDepth) {
+		return structure(v)
+	}
+	text := fmt.Sprintf("%s (too large to show; hash %016x)", v.Brief(), v.Hash())
+	return machine.Value{Text: text, Atom: text}
+}
+
+// structure returns the structure of a value, with the TLA+ text of each part.
+func structure(v value.Value) machine.Value {
 	view := machine.Value{Text: v.String()}
 	switch kind := v.Kind(); {
 	case kind == value.KindBool:
@@ -143,14 +158,14 @@ func viewOf(v value.Value) machine.Value {
 
 func viewsOf(values []value.Value) (views []machine.Value) {
 	for _, v := range values {
-		views = append(views, viewOf(v))
+		views = append(views, structure(v))
 	}
 	return views
 }
 
 func fieldsOf(f value.Value, name func(value.Value) string) (fields []machine.Field) {
 	for k, v := range f.Vals() {
-		fields = append(fields, machine.Field{Name: name(f.KeyAt(k)), Value: viewOf(v)})
+		fields = append(fields, machine.Field{Name: name(f.KeyAt(k)), Value: structure(v)})
 	}
 	return fields
 }

@@ -30,10 +30,13 @@ func (ev *evaluator) Explain(e ir.Expr, old, next unsafe.Pointer) error {
 	return &falsehood{ev, e, ev.state(old), ev.state(next)}
 }
 
-func (f *falsehood) Error() string { return f.locate().Error() }
+func (f *falsehood) Error() string {
+	_, err := f.find()
+	return err.Error()
+}
 
-// locate descends through conjunctions, universal quantifiers, implications and definitions.
-func (f *falsehood) locate() *source.Error {
+// find returns the false part. It descends through conjunctions, universal quantifiers, implications and definitions.
+func (f *falsehood) find() (ir.Expr, *source.Error) {
 	d := &descent{falsehood: f}
 	e := f.predicate
 	for part := e; part != nil && d.probes < maxProbes; part = d.part(e) {
@@ -48,7 +51,7 @@ func (f *falsehood) locate() *source.Error {
 	if len(d.bindings) > 0 {
 		message += " for " + strings.Join(d.bindings, ", ")
 	}
-	return &source.Error{Pos: e.Pos(), Message: message}
+	return e, &source.Error{Pos: e.Pos(), Message: message}
 }
 
 type descent struct {

@@ -109,7 +109,8 @@ TypeOK == x \in Nat Op(a) == a Bigger == TypeOK /\ x > 0`
 func TestFalseAssumption(t *testing.T) {
 	_, err := load("CONSTANT N\nASSUME N \\in Nat /\\ N > 2", "CONSTANT N = 2")
 	_, failed := errors.AsType[*machine.AssumptionError](err)
-	if e, ok := errors.AsType[*source.Error](err); !ok || !failed || e.Error() != "M.tla:4:21: N > 2 is false" {
+	const want = "M.tla:4:21: N > 2 is false with N = 2"
+	if e, ok := errors.AsType[*source.Error](err); !ok || !failed || e.Error() != want {
 		t.Errorf("got %v", err)
 	}
 }

@@ -37,6 +37,7 @@ type binder struct {
 // returns warnings about bindings without effect. Its errors are of type *source.Error.
 func (c *Config) Bind(spec *ir.Spec) (warnings []*source.Error, err error) {
 	b := &binder{spec: spec, cases: map[*ir.Def]*ir.Case{}}
+	b.doubt(c.Constants)
 	var overridden []func() error
 	for _, overrides := range []bool{false, true} { // as in TLC, an override takes precedence over a value
 		for _, binding := range c.Constants {
@@ -58,6 +59,37 @@ func (c *Config) Bind(spec *ir.Spec) (warnings []*source.Error, err error) {
 		}
 	}
 	return b.warnings, b.complete(c)
+}
+
+// doubt warns of values that TLC accepts, but that are rarely meant.
+func (b *binder) doubt(bindings []Binding) {
+	warn := func(at source.Pos, format string, args ...any) {
+		b.warnings = append(b.warnings, source.Errorf(at, format, args...))
+	}
+	for k, binding := range bindings {
+		if binding.Value == nil {
+			continue
+		}
+		if Replaced(bindings, k) {
+			warn(binding.Name.At, "this value is not used: the configuration sets %s again", binding.Name.Text)
+		}
+		if upper := strings.ToUpper(binding.Text); upper != binding.Text && (upper == "TRUE" || upper == "FALSE") &&
+			binding.Text != binding.Name.Text {
+			warn(binding.Value.Pos(), "%s is a model value, not a Boolean; did you mean %s?", binding.Text, upper)
+		}
+	}
+}
+
+// Replaced reports whether an override or a later value takes the place of the value bindings[k].
+func Replaced(bindings []Binding, k int) bool {
+	own := bindings[k]
+	for j, other := range bindings {
+		same := other.Name.Text == own.Name.Text && other.Module.Text == own.Module.Text
+		if same && (other.Value == nil || j > k && len(own.Args) == 0) {
+			return true
+		}
+	}
+	return false
 }
 
 // complete returns an error if a constant has no value.

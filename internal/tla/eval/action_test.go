@@ -92,7 +92,7 @@ func TestActionErrors(t *testing.T) {
 		`Next == y' = x' /\ x' = 1`:                                   "T.tla:10:14: x' is used before it has a value",
 		`Next == x' \in Nat /\ y' = 1`:                                "T.tla:10:9: cannot enumerate Nat",
 		`Next == (x = 1 \/ x) /\ x' = 1`:                              "T.tla:10:19: expected a Boolean, found 1",
-		`Next == (\A i \in 1..40 : x = 1 \/ y = 2) /\ UNCHANGED vars`: "more than 10000000 states",
+		`Next == (\A i \in 1..40 : x = 1 \/ y = 2) /\ UNCHANGED vars`: "more than 4194304 states",
 	} {
 		m := load(t, actionDefs+text, eval.Options{})
 		if _, err := m.successors(m.actions(), ints(1, 2)); err == nil || !strings.Contains(err.Error(), want) {

@@ -15,7 +15,7 @@ const (
 	// MaxDepth limits the nesting of recursive calls.
 	MaxDepth = 20_000
 	// MaxSuccessors limits the steps that one action generates from one state, including duplicates.
-	MaxSuccessors = 10_000_000
+	MaxSuccessors = 1 << 22
 )
 
 // Error is a failure to evaluate an expression.
@@ -38,6 +38,8 @@ type Frame struct {
 	Name     string     // empty for an expression outside any operator
 	At       source.Pos // of the application
 	Bindings []Binding  // the parameters and bound identifiers whose values are known
+
+	root bool // the configuration applies the operator, so At is its definition
 }
 
 // Binding is an identifier and the text of its value.
@@ -56,7 +58,7 @@ func (e *Error) Detail() []string {
 		if f.Name != "" {
 			parts = append(parts, "in "+f.Name)
 		}
-		if f.At.File != nil {
+		if f.At.File != nil && !f.root {
 			parts = append(parts, "used at "+f.At.String())
 		}
 		for _, b := range f.Bindings {
@@ -131,6 +133,7 @@ func (c *Context) explain(r any) *Error {
 		for i--; i >= 0; i-- {
 			if s.owner != nil && c.trail[i].applies(s.owner) {
 				f.At = c.trail[i].expr.Pos()
+				f.root = f.At == s.owner.At
 				break
 			}
 		}

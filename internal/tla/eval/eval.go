@@ -18,6 +18,8 @@ type Program struct {
 	spec  *ir.Spec
 	opts  Options
 	spare sync.Pool // of *Context, for constants and lazy values
+	// warned holds the source.Pos of each warning that was printed.
+	warned sync.Map
 
 	mu        sync.Mutex // held while compiling
 	analysis  ir.Analysis
@@ -36,7 +38,7 @@ type Options struct {
 	Names *value.Names
 	// Table, unless it is nil, receives the values of initial states and successors, which then hold its copies.
 	Table *value.Table
-	// Print, unless it is nil, receives the output of Print and PrintT. It must be safe for concurrent use.
+	// Print, unless it is nil, receives the output of Print and PrintT, and warnings. It must be safe for concurrent use.
 	Print func(line string)
 	// NoCache turns off the caches of results that are keyed by the hashes of variables.
 	NoCache bool

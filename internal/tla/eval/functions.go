@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
@@ -272,6 +273,7 @@ type update struct {
 	path  []operand
 	old   *pattern
 	value operand
+	at    []ir.Expr // the path in the source
 }
 
 func (u *compiler) except(e *ir.Except, v env) code {
@@ -285,7 +287,7 @@ func (u *compiler) except(e *ir.Except, v env) code {
 		}
 		old, w := u.bind(b, v)
 		w.loop, w.folded = v.loop, v.folded
-		updates[i] = update{path, old, u.operand(up.Value, w)}
+		updates[i] = update{path, old, u.operand(up.Value, w), up.Path}
 	}
 	return code{fn: func(c *Context) value.Value {
 		f := base.get(c)
@@ -307,6 +309,7 @@ func (up *update) apply(c *Context, f value.Value, i int) value.Value {
 	}
 	switch {
 	case x.IsZero():
+		c.warnOutside(up.at[i].Pos(), f, key)
 		return f
 	case i+1 < len(up.path):
 		x = up.apply(c, x, i+1)
@@ -318,4 +321,15 @@ func (up *update) apply(c *Context, f value.Value, i int) value.Value {
 		return f.Except(key, x)
 	}
 	return f.Replace(at, x)
+}
+
+// warnOutside warns, once for each place, of an EXCEPT that has no effect. That is valid, but usually a misspelt field.
+func (c *Context) warnOutside(at source.Pos, f, key value.Value) {
+	if c.library.Print == nil || !slices.Contains(c.program.spec.Files, at.File) {
+		return
+	}
+	if _, warned := c.program.warned.LoadOrStore(at, true); !warned {
+		c.library.Print("warning: " + source.Errorf(at, "this EXCEPT changes nothing: %s is not in the domain of %s",
+			key.Brief(), f.Brief()).Error())
+	}
 }

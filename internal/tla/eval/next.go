@@ -23,7 +23,7 @@ func (u *compiler) start(base int, body pred) pred {
 	}
 }
 
-// unassigned returns the error for a state that lacks values.
+// unassigned returns the error for a state that lacks values. In the advice, $ stands for the first such variable.
 func (p *Program) unassigned(state State, at source.Pos, what, prime, advice string) *Error {
 	var names []string
 	for i, x := range state {
@@ -31,6 +31,7 @@ func (p *Program) unassigned(state State, at source.Pos, what, prime, advice str
 			names = append(names, p.spec.Variables[i].Name+prime)
 		}
 	}
+	advice = strings.ReplaceAll(advice, "$", strings.TrimSuffix(names[0], prime))
 	err := failure("%s does not give a value to %s; %s", what, strings.Join(names, ", "), advice)
 	err.Pos = at
 	return err
@@ -52,7 +53,7 @@ func (u *compiler) initial(e ir.Expr) pred {
 	return u.start(0, u.action(e, v, func(c *Context) bool {
 		state := c.slots[:n:n]
 		if c.assigned < n {
-			panic(p.unassigned(state, e.Pos(), "the initial predicate", "", "add a conjunct x = e or x \\in S"))
+			panic(p.unassigned(state, e.Pos(), "the initial predicate", "", "add a conjunct $ = e or $ \\in S"))
 		}
 		if c.times > MaxSuccessors {
 			panic(tooMany("the initial predicate"))
@@ -200,7 +201,7 @@ func (u *compiler) emit(a *Action, args []fn) pred {
 	return func(c *Context) bool {
 		next := c.slots[n : 2*n]
 		if c.assigned < n {
-			panic(p.unassigned(next, a.At, "the action "+a.Name, "'", "add a conjunct x' = e or UNCHANGED x"))
+			panic(p.unassigned(next, a.At, "the action "+a.Name, "'", "add a conjunct $' = e or UNCHANGED $"))
 		}
 		if len(c.out)+c.times > MaxSuccessors {
 			panic(tooMany("the action " + a.Name))

@@ -15,6 +15,7 @@ var sequences = map[string]*Operator{
 	`\o`: {F: func(env *Env, args []val, _ []Op) val {
 		s, t := args[0], args[1]
 		if isString(s) {
+			value.CheckLength(len(text(s)) + len(text(t)))
 			return env.Names.String(text(s) + text(t))
 		}
 		switch a, b := s.Seq(), t.Seq(); {

@@ -63,6 +63,9 @@ func (v env) unknown(id syntax.Ident) {
 		}
 	}
 	if module := v.definingModule(id.Name); module != "" {
+		if id.Name == "/" {
+			fail(id.At, `/ divides real numbers, which are not supported; use \div for integers`)
+		}
 		if id.Name == "-." {
 			name = "unary minus"
 		}

@@ -1,5 +1,7 @@
 package syntax
 
+import "strings"
+
 // node returns an expression that reaches from first to the last token taken.
 func (p *parser) node(kind Kind, first *token, args ...*Expr) *Expr {
 	return &Expr{Kind: kind, At: p.since(first.start), Args: args}
@@ -54,6 +56,12 @@ func (p *parser) endsOperand(left, right *token) bool {
 	advice := "add parentheses"
 	if left.op.low == 3 {
 		advice += ", or align the bullets of a list"
+	}
+	switch between := a.File.Text[a.Start:b.End]; { // && and || bind more tightly than comparisons
+	case strings.Contains(between, "&&"):
+		advice += `, or write /\ instead of &&`
+	case strings.Contains(between, "||"):
+		advice += `, or write \/ instead of ||`
 	}
 	line, column := a.LineColumn()
 	fail(b, "%s and the %s at %d:%d have conflicting precedence; %s", b.Text(), a.Text(), line, column, advice)

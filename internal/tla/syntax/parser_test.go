@@ -186,6 +186,7 @@ func TestTextAroundTheModule(t *testing.T) {
 func TestErrors(t *testing.T) {
 	for _, c := range [][2]string{
 		{`e == a /\ b \/ c`, `2:13: \/ and the /\ at 2:8 have conflicting precedence`},
+		{`e == a < 1 && b < 1`, `2:17: < and the < at 2:8 have conflicting precedence; add parentheses, or write /\`},
 		{`e == a = b = c`, `2:12: = and the = at 2:8 have conflicting`},
 		{`e == a % b + c`, `2:12: + and the % at 2:8 have conflicting`},
 		{"e == /\\ (a\n     /\\ b)",

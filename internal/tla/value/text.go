@@ -30,6 +30,33 @@ func (v Value) Brief() string {
 	return string(p.out[:end]) + "..."
 }
 
+// Fits reports whether v has at most size parts and characters, nested at most depth levels. A shared part counts each
+// time that it occurs, and a lazy value counts as one. The cost is proportional to size at most.
+func (v Value) Fits(size, depth int) bool { return v.remaining(size, depth) >= 0 }
+
+// remaining returns size minus that of v, or a negative number if v does not fit.
+func (v Value) remaining(size, depth int) int {
+	switch kind := v.Kind(); {
+	case kind == KindString:
+		return size - 1 - len(v.Text())
+	case kind < KindSet || v.IsLazy():
+		return size - 1
+	case depth == 0:
+		return -1
+	}
+	size--
+	for i, x := range v.p.items() {
+		if v.p.kind == KindFunc && v.p.aux != nil && v.p.key(i).Kind() >= KindSet {
+			size = v.p.key(i).remaining(size, depth-1)
+		}
+		if size < 0 {
+			break
+		}
+		size = x.remaining(size, depth-1)
+	}
+	return size
+}
+
 type printer struct {
 	out   []byte
 	limit int

@@ -95,6 +95,13 @@ func checkSize(n int) {
 	}
 }
 
+// CheckLength fails if a string of n bytes would exceed MaxSize.
+func CheckLength(n int) {
+	if n > MaxSize {
+		failLimit("a string has more than %d bytes, which is the limit", MaxSize)
+	}
+}
+
 // items returns the elements of an enumerated set, or the values of an enumerated function.
 func (h *header) items() []Value {
 	return unsafe.Slice((*Value)(unsafe.Pointer(h)), int(h.len)+1)[1:]
