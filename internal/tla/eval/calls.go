@@ -212,9 +212,11 @@ func (u *compiler) mayAssign(e ir.Expr, v env) bool {
 	if v.target == nil || !u.touches(e, v) {
 		return false
 	}
-	switch x, _ := u.resolve(e, v); x := x.(type) {
+	switch x, w := u.resolve(e, v); x := x.(type) {
 	case *ir.VarRef, *ir.Mapped, *ir.Case:
 		return true
+	case *ir.Apply, *ir.ParamRef:
+		return u.callMayAssign(x, w)
 	case *ir.Binder:
 		return x.Kind == ir.Exists || x.Kind == ir.ForAll
 	case *ir.Builtin:
@@ -222,6 +224,18 @@ func (u *compiler) mayAssign(e ir.Expr, v env) bool {
 			ir.Square, ir.Angle, ir.Compose}, x.Op)
 	}
 	return false
+}
+
+// callMayAssign is mayAssign for an application that cannot be inlined. A recursive operator may be an action if it has
+// primes of its own or is given an action. One that only computes with variables, as Sum(x') does, is a value.
+func (u *compiler) callMayAssign(e ir.Expr, v env) bool {
+	b, args := u.use(e, v.scope)
+	if b == nil || b.def == nil || !b.def.Recursive || native(b.def) != nil {
+		return false
+	}
+	return u.bindingDeps(b).next || slices.ContainsFunc(args, func(a ir.Expr) bool {
+		return u.assignee(a, v) == nil && u.mayAssign(a, v)
+	})
 }
 
 // continuation is what follows the call of a recursive action.
