@@ -29,3 +29,15 @@ func TestReachOfOverrides(t *testing.T) {
 		}
 	}
 }
+
+// A value or a predefined name replaces an operator whatever its parameters.
+func TestOverrideByValue(t *testing.T) {
+	_, err := tla.Load(fstest.MapFS{
+		"M.tla": {Data: []byte("---- MODULE M ----\nCONSTANTS Flag, Values, Allowed(_)\nAct(a, b) == TRUE Op(a) == a\n" +
+			"ASSUME <<Flag, Values, Allowed(1), Act(1, 2), Op(1)>> = <<TRUE, {FALSE, TRUE}, TRUE, FALSE, 7>>\n====")},
+		"M.cfg": {Data: []byte("CONSTANTS Flag <- TRUE Values <- BOOLEAN Allowed <- TRUE Act <- FALSE Op = 7")},
+	}, "M", tla.Options{})
+	if err != nil {
+		t.Error(err)
+	}
+}

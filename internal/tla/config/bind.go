@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -177,6 +178,13 @@ func (b *binder) bind(binding Binding) ([]*ir.Def, error) {
 	if err != nil {
 		return nil, err
 	}
+	// As in TLC, a value replaces an operator with any number of parameters, so Action <- FALSE disables an action.
+	if constant := cmp.Or(binding.Value, predefined(binding.By)); constant != nil && binding.Args == nil {
+		for _, d := range defs {
+			d.Body, d.Library = constant, false
+		}
+		return defs, nil
+	}
 	var by *ir.Def
 	arity := len(binding.Args)
 	if binding.Value == nil {
@@ -191,19 +199,29 @@ func (b *binder) bind(binding Binding) ([]*ir.Def, error) {
 	}
 	for _, d := range defs {
 		params := d.Params[len(d.Params)-arity:]
-		switch {
-		case by != nil:
+		if by != nil {
 			d.Body, err = forward(by, params, binding.By.At)
-		case arity > 0:
+		} else {
 			d.Body = b.point(d, params, binding)
-		default:
-			d.Body = binding.Value
 		}
 		if d.Library = false; err != nil {
 			return nil, err
 		}
 	}
 	return defs, nil
+}
+
+// predefined returns the value of TRUE, FALSE or BOOLEAN, and nil for any other name.
+func predefined(n Name) ir.Expr {
+	node := ir.Node{At: n.At}
+	truth := func(b bool) ir.Expr { return &ir.Literal{Node: node, Value: b} }
+	switch n.Text {
+	case "TRUE", "FALSE":
+		return truth(n.Text == "TRUE")
+	case "BOOLEAN":
+		return &ir.Builtin{Node: node, Op: ir.Set, Args: []ir.Expr{truth(false), truth(true)}}
+	}
+	return nil
 }
 
 // isUnboundedChoice reports whether e is CHOOSE x : P, which has no value unless the configuration gives it one.
