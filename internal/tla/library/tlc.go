@@ -31,7 +31,11 @@ var tlc = map[string]*Operator{
 		if isString(args[0]) && args[0].Text() == "-Dtlc2.tool.impl.Tool.cdot" {
 			return env.Names.String("true")
 		}
-		panic(&value.Error{Message: "TLCGet(" + args[0].Brief() + ") is not supported", Unsupported: true})
+		message := "TLCGet(" + args[0].Brief() + ") is not supported"
+		if isString(args[0]) && args[0].Text() == "level" {
+			message += "; to limit the depth of the search, use --max-depth"
+		}
+		panic(&value.Error{Message: message, Unsupported: true})
 	}},
 	":>":           {F2: singleton},
 	"@@":           {F2: value.Merge},

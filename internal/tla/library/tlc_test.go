@@ -78,6 +78,7 @@ func TestErrors(t *testing.T) {
 		"1 / 2":                     "/ of module Reals is not supported",
 		"RandomElement({1})":        "RandomElement of module TLC is not supported",
 		`TLCGet("duration")`:        "not supported",
+		`TLCGet("level")`:           "use --max-depth",
 		`IOExec(<<"true">>)`:        "IOExec of module IOUtils is not supported",
 		`IsFiniteSet(Nat \ Int)`:    "cannot decide",
 		"choose(100, 50)":           "overflows",
