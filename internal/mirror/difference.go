@@ -42,6 +42,8 @@ type Difference struct {
 
 	// ByName, if not empty, lists actions such that the sides agree if the arguments of these are ignored.
 	ByName []string `json:"agree_by_name,omitempty"`
+
+	initial [2]int // the numbers of initial states of the model and of the module
 }
 
 // Step is a step as each side labels it.

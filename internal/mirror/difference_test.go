@@ -2,6 +2,7 @@ package mirror_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -43,5 +44,12 @@ Next == \E k \in {1, 2} : Use(k) \/ Drop(k)
 		if d == nil || d.Side != mirror.Module || d.Step != "Drop(1)" && d.Step != "Drop(2)" {
 			t.Errorf("from %v: got %+v", initial, d)
 		}
+	}
+}
+
+func TestDifferentNumbersOfInitialStatesAreStated(t *testing.T) {
+	got := text(t, compare(t, counting(), module(t, "Init == n = 0", `Init == n \in {0, 4}`), mirror.Options{}))
+	if !strings.Contains(got, "The model has 1 initial state, and the module has 2.") {
+		t.Errorf("got\n%s", got)
 	}
 }

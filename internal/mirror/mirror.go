@@ -216,6 +216,9 @@ func (c *comparison) result(last bool) (*Result, error) {
 	} else if last && !c.IgnoreCounts {
 		r.Difference = p.split()
 	}
+	if d := r.Difference; d != nil && r.Depth >= 0 {
+		d.initial = [2]int{int(model.levels[1]) - 1, int(module.levels[1]) - 1}
+	}
 	return r, nil
 }
 

@@ -125,6 +125,9 @@ func (d *Difference) write(p *page) {
 	if d.Message != "" {
 		p.line("  %s", d.Message)
 	}
+	if d.initial[0] != d.initial[1] {
+		p.line("The model has %s, and the module has %d.", count(d.initial[0], "initial state"), d.initial[1])
+	}
 	p.behaviour("Behaviour", d.Behaviour)
 	if d.Ambiguous {
 		p.line("Some of these steps can be matched in several ways. All of them lead to a difference.")
