@@ -144,6 +144,9 @@ func (c *Context) run(en *entry, cur, next State) error {
 	if err == nil {
 		return nil
 	}
+	if err.located { // repeating the run would add nothing
+		return err
+	}
 	again := c.program.NewContext()
 	again.active = new(again)
 	again.library.Print, again.yield = nil, func(State) bool { return true }

@@ -204,7 +204,10 @@ func (u *compiler) emit(a *Action, args []fn) pred {
 			panic(p.unassigned(next, a.At, "the action "+a.Name, "'", "add a conjunct $' = e or UNCHANGED $"))
 		}
 		if len(c.out)+c.times > MaxSuccessors {
-			panic(tooMany("the action " + a.Name))
+			err := tooMany("the action " + a.Name)
+			err.Pos, err.located = a.At, true
+			c.out, c.changes = nil, nil
+			panic(err)
 		}
 		first := len(c.changes)
 		for i, x := range next {
