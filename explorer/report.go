@@ -358,6 +358,9 @@ func (s *search) coverage() Coverage {
 // collisionChance bounds the probability that two of n different states share a
 // 64-bit fingerprint, so that one of them was never explored.
 func collisionChance(n uint64) float64 {
+	if n < 2 {
+		return 0
+	}
 	x := float64(n)
 	return -math.Expm1(-x * (x - 1) / 2 / (1 << 63) / 2)
 }

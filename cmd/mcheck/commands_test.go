@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -142,6 +143,14 @@ func TestExamples(t *testing.T) {
 	if _, file, _, _ := runtime.Caller(0); !filepath.IsAbs(file) { // built with -trimpath
 		lacking["mcheck new"] = "source code"
 	}
+	files := maps.Clone(exampleFiles)
+	for name, original := range map[string]string{"Spec.tla": "TwoPhase.tla", "Small.cfg": "TwoPhase.cfg"} {
+		text, err := os.ReadFile(filepath.Join("../../models/twopc", original))
+		if err != nil {
+			t.Fatal(err)
+		}
+		files[name] = strings.Replace(string(text), "MODULE TwoPhase", "MODULE Spec", 1)
+	}
 	for _, c := range listedCommands(t) {
 		_, text, _ := strings.Cut(output(t, c.name, "--help"), "\nExamples:\n")
 		examples := regexp.MustCompile(`(?m)^  # .*\n((?:  mcheck .*\n)+)`).FindAllStringSubmatch(text, -1)
@@ -154,7 +163,7 @@ func TestExamples(t *testing.T) {
 					example[1] = strings.TrimSpace(example[1]) + " --timeout 200ms\n"
 				}
 				t.Chdir(t.TempDir())
-				for name, text := range exampleFiles {
+				for name, text := range files {
 					if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
 						t.Fatal(err)
 					}
