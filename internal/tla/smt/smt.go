@@ -1,0 +1,99 @@
+// Package smt proves invariants of a TLA+ module for all values of its constants, with an SMT solver.
+package smt
+
+import (
+	"time"
+
+	"github.com/mcheck/mcheck/internal/tla/ir"
+)
+
+// Problem says what to prove. The inductive invariant is the conjunction of TypeOK and Lemmas. All names are those of
+// definitions without parameters in the scope of the root module.
+type Problem struct {
+	// Spec is a resolved module to which no configuration has been bound, so that no bound becomes a hypothesis.
+	Spec *ir.Spec
+	// Init, Next and TypeOK default to these words. TypeOK must have a conjunct x \in S or x \subseteq S for each
+	// variable.
+	Init, Next, TypeOK string
+	Lemmas             []string
+	// Steps are state predicates that follow from the invariant and the earlier steps. Each is proved, and is then a
+	// hypothesis about the current state in the obligations of actions and goals.
+	Steps []string
+	// Goals are the state predicates that the invariant must imply.
+	Goals []string
+	// Fixed gives values to constants, such as config.Binding.Value. The proof covers only these values. A model value
+	// makes a constant, or a definition, differ from every other value.
+	Fixed map[string]ir.Expr
+}
+
+// Options says how to run the solver.
+type Options struct {
+	// Solver is "z3" or "cvc5". By default those on the PATH are tried in this order.
+	Solver string
+	// Timeout limits the time spent on one obligation by one solver. The default is 10 seconds.
+	Timeout time.Duration
+	// StopAtFailure ends the run at the first obligation that is not proved. The rest are unknown.
+	StopAtFailure bool
+	// Progress, unless it is nil, is called with each obligation when it has been decided.
+	Progress func(Obligation)
+	// Dir, unless it is empty, is an existing directory that receives the SMT-LIB text of each query.
+	Dir string
+}
+
+// Status is the outcome of an obligation.
+type Status string
+
+// The outcomes.
+const (
+	Proved  Status = "proved"
+	Refuted Status = "refuted"
+	Unknown Status = "unknown"
+)
+
+// Kind tells what an obligation states.
+type Kind string
+
+// The kinds of obligations.
+const (
+	Initial     Kind = "initial"     // Init implies Lemma
+	Preserved   Kind = "preserved"   // the invariant and Action imply Lemma in the next state
+	Step        Kind = "step"        // the invariant implies Lemma, which is one of Problem.Steps
+	Implication Kind = "implication" // the invariant implies Lemma, which is one of Problem.Goals
+)
+
+// Obligation is one statement for the solver, and its outcome.
+type Obligation struct {
+	Kind   Kind   `json:"kind"`
+	Lemma  string `json:"lemma"`
+	Action string `json:"action,omitempty"`
+	Status Status `json:"status"`
+	// Reason says why the status is Unknown.
+	Reason string `json:"reason,omitempty"`
+	// Model is a counterexample, as lines of the form "name = value". It need not be reachable.
+	Model  []string `json:"model,omitempty"`
+	Solver string   `json:"solver,omitempty"`
+}
+
+// Result is the outcome of all obligations.
+type Result struct {
+	Actions     []string     `json:"actions"`
+	Obligations []Obligation `json:"obligations"`
+	// Assumptions are sentences that state what the proof assumes about the constants.
+	Assumptions []string `json:"assumptions"`
+	// Consistent is Proved if the assumptions and Init are satisfiable, and Refuted if they are not.
+	Consistent Status `json:"consistent"`
+	// Solvers names the solvers that were available, with their versions.
+	Solvers []string `json:"solvers"`
+	// CPU is the CPU time of the solvers.
+	CPU time.Duration `json:"-"`
+}
+
+// Proved reports whether the goals hold for all sizes: every obligation is proved, and not vacuously.
+func (r *Result) Proved() bool {
+	for _, o := range r.Obligations {
+		if o.Status != Proved {
+			return false
+		}
+	}
+	return r.Consistent == Proved && len(r.Obligations) > 0
+}
