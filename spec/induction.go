@@ -30,6 +30,8 @@ type Induction[S any] struct {
 	// Implies names the invariants that follow from the lemmas; nil means all of the
 	// model's.
 	Implies []string
+	// Predicates are offered to mcheck induct --find. They have no effect on other commands.
+	Predicates []Predicate[S]
 
 	_ struct{}
 }

@@ -18,6 +18,21 @@ type Induction struct {
 	Within  []Constraint
 	Lemmas  []*Lemma
 	Implies []string
+
+	Predicates []*Predicate
+}
+
+// Predicate is a named condition for the search for lemmas: see spec.Predicate.
+type Predicate struct {
+	Name   string
+	Params []PredicateParam
+	Holds  func(s unsafe.Pointer, args []any) bool
+}
+
+// PredicateParam is a parameter of a Predicate.
+type PredicateParam struct {
+	Type   reflect.Type
+	Values func() []any
 }
 
 // Choice is a part of the state, and the values of its type.
@@ -94,6 +109,8 @@ func (l *Lemma) Copy() *Lemma {
 type LemmaCase struct {
 	At    Place
 	Check func(s unsafe.Pointer) error
+	// After, if not 0, says that the case reads only the first After variables. It overrides Lemma.Reads.
+	After int
 }
 
 // Inductive is an inductive invariant compiled for an engine, which sees variables,
@@ -265,6 +282,9 @@ func (p *proof) compile() error {
 
 // decidedAt returns the last variable that a case of a lemma reads.
 func (p *proof) decidedAt(l *Lemma, of int) (int, error) {
+	if after := l.Cases[of].After; after > 0 {
+		return min(after, len(p.Variables)) - 1, nil
+	}
 	if l.Reads == nil {
 		return len(p.Variables) - 1, nil
 	}
