@@ -1,0 +1,127 @@
+// Package infer searches for an inductive invariant of a finite instance of a model. It does not depend on the
+// model's language: it sees states only through the predicates of a Problem. See README.md for the method.
+package infer
+
+import (
+	"context"
+	"math/rand/v2"
+)
+
+// A State is a state of the model. The search never looks into it or changes it.
+type State = any
+
+// A Sort is a finite set that lemmas quantify over. Its elements are 0 to Size-1.
+type Sort struct {
+	Name string
+	Size int
+	// Ordered says that the order of the elements matters, as for terms and ballots. Lemmas may then use Less.
+	Ordered bool
+	// Majorities says that the model counts elements, as it does servers. Lemmas may then use Majority.
+	Majorities bool
+}
+
+// A Predicate is a family of facts about a state, one for each tuple of arguments.
+type Predicate struct {
+	Name   string // unique in the problem, and the same at every size
+	Params []int  // positions in Problem.Sorts; at most five
+	// Holds must be defined on every type-correct state, and must not keep or change args.
+	Holds func(s State, args []int) bool
+	// Static says that Holds ignores the state. A static predicate with two parameters of different sorts is taken
+	// as "the first is a member of the second", such as a server of a quorum.
+	Static bool
+	// Cost makes the search prefer other predicates. It is usually 0; 2 is about as bad as one more literal.
+	Cost int
+}
+
+// A Problem is one finite instance of a model. Its functions are called from one goroutine.
+type Problem struct {
+	Sorts      []Sort
+	Predicates []Predicate
+	Initial    []State
+	// Next calls yield for each successor within the model's bounds. The search keeps the states.
+	Next func(s State, yield func(label string, to State))
+	// Key identifies a state, for example by a hash.
+	Key func(s State) uint64
+	// Violated returns the name of a safety property that is false in s, or "". The properties are conjuncts of
+	// the invariant, next to the lemmas that are found.
+	Violated func(s State) string
+	// Mutate returns a type-correct state that differs from s in one small, random way: one field of one server, or
+	// one message more or less. Repeated calls should be able to reach every type-correct state. It may return nil.
+	Mutate func(s State, r *rand.Rand) State
+	// Confirm, if not nil, checks the conjunction of the properties and lemmas with an independent checker. It is
+	// called whenever sampling finds no more counterexamples, and the search continues with those that it returns.
+	Confirm func(ctx context.Context, lemmas []Lemma) (Confirmation, error)
+	// Larger, if not nil, is the next size. Sorts and predicates are matched by name. Lemmas must also hold in a
+	// sample of its reachable states, and the result is tried on it. Its Confirm is not used.
+	Larger *Problem
+}
+
+// A Confirmation is the answer of Problem.Confirm.
+type Confirmation struct {
+	// From has states that satisfy the properties and lemmas and have a successor that does not.
+	From []State
+	// Exhaustive says that every state was checked and all obligations hold.
+	Exhaustive bool
+}
+
+// Options limit a search, as does the deadline of its context. The zero value selects the defaults.
+type Options struct {
+	Seed         uint64
+	MaxReachable int // reachable states to collect; default 100,000
+	MaxLiterals  int // in a lemma, apart from comparisons of its variables; default 6
+	Samples      int // mutations without a counterexample after which sampling ends; default 30,000
+	// Progress, if not nil, is called after each lemma that is added.
+	Progress func(lemmas, counterexamples int)
+}
+
+// An Outcome says how a search ended.
+type Outcome string
+
+// The outcomes.
+const (
+	Found   Outcome = "found"   // no counterexample to induction is left; see Result.Exhaustive
+	Unsafe  Outcome = "unsafe"  // a reachable state violates a property; see Result.Trace
+	Stuck   Outcome = "stuck"   // no candidate excludes Result.Open
+	Stopped Outcome = "stopped" // the context ended; the lemmas are not inductive
+)
+
+// A Step is a state of a trace, with the label of the step that leads to it.
+type Step struct {
+	Label string // empty for the initial state
+	State State
+}
+
+// A Counterexample to induction is a step from a state that satisfies an invariant to one that does not.
+type Counterexample struct {
+	From, To State
+	Label    string
+	Property string // the property that is false in To, or "" if it is a lemma
+	Lemma    int    // the position in Result.Lemmas of the lemma that is false in To, or -1
+}
+
+// A Result is what Find found.
+type Result struct {
+	Outcome Outcome
+	Lemmas  []Lemma
+	// Removes has, if the outcome is Found, a counterexample for each lemma: From satisfies the properties and all
+	// other lemmas, but not this one.
+	Removes []*Counterexample
+	// Exhaustive says that Confirm checked every state. Otherwise the lemmas were only tested on samples.
+	Exhaustive bool
+	Open       *Counterexample // if Stuck
+	Violated   string          // if Unsafe
+	Trace      []Step          // if Unsafe
+	Reachable  int             // reachable states collected
+	Complete   bool            // whether those are all
+	Sampled    int             // states that satisfy the final lemmas and whose successors were tested
+	Larger     *Trial          // if the outcome is Found and the problem has a next size
+}
+
+// A Trial is the result of testing the lemmas on samples of the next size. It proves nothing.
+type Trial struct {
+	Sampled int
+	// Counterexample is nil if none was found. Its states belong to the larger problem.
+	Counterexample *Counterexample
+	// Skipped says why there was no trial, if there was none.
+	Skipped string
+}
