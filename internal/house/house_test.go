@@ -26,7 +26,7 @@ var layers = []struct{ name, packages string }{
 	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine"},
 	{"language", "spec spec/* catalog invariants quorum tla"},
 	{"models", "models models/* docs/proofs"},
-	{"search", "explorer induct history"},
+	{"search", "internal/statespace explorer induct history"},
 	{"analysis", "behaviour follow forecast proof simnet trace lab lab/*"},
 	{"output", "internal/display render render/* export"},
 	{"tools", "checktest explore explore/engine explore/page explore/terminal explore/web report"},

@@ -124,6 +124,10 @@ type Inductive struct {
 	Lemmas    []LemmaInfo
 	// Within names the bounds on the states that are made.
 	Within []string
+	// Space is where the states come from. Model and Given are the model and the lemmas that were compiled.
+	Space *Space
+	Model *Model
+	Given []*Lemma
 
 	newProver func() Prover
 }
@@ -163,6 +167,8 @@ type Prover interface {
 	// Complete makes the state that all variables make the worker's parent, and its
 	// current state.
 	Complete()
+	// Current returns the memory of the current state. It must not be changed, and is valid until the next step.
+	Current() unsafe.Pointer
 	// Failing returns the lemmas that the current state fails.
 	Failing() uint64
 	// Explain returns why the current state fails a lemma, or nil.
@@ -209,7 +215,11 @@ func (m *Model) compileInduction(without []string) (*proof, error) {
 			return nil, fmt.Errorf("induction: unknown lemma %q", name)
 		}
 	}
-	implied := m.Induction.Implies
+	return m.compileProof(m.DeclaredSpace(), m.Induction.without(without))
+}
+
+func (m *Model) compileProof(space *Space, n *Induction) (*proof, error) {
+	implied := n.Implies
 	if implied == nil {
 		implied = []string{}
 		for _, p := range m.Properties {
@@ -227,7 +237,7 @@ func (m *Model) compileInduction(without []string) (*proof, error) {
 			return nil, fmt.Errorf("induction: %s is not an invariant, so it cannot be implied by lemmas", p.Name)
 		}
 	}
-	p := &proof{Inductive: &Inductive{Machine: c}, model: c, induction: m.Induction.without(without)}
+	p := &proof{Inductive: &Inductive{Machine: c, Space: space, Model: m, Given: n.Lemmas}, model: c, induction: n}
 	if err := p.compile(); err != nil {
 		return nil, fmt.Errorf("induction: %w", err)
 	}
@@ -306,7 +316,8 @@ func (p *proof) decidedAt(l *Lemma, of int) (int, error) {
 
 // prover interprets a proof.
 type prover struct {
-	*worker
+	Worker
+	base    *worker
 	proof   *proof
 	choices []Choices
 	partial []unsafe.Pointer // after each variable; 0 is before the first
@@ -315,7 +326,8 @@ type prover struct {
 }
 
 func newProver(p *proof) *prover {
-	v := &prover{worker: newWorker(p.model), proof: p, partial: make([]unsafe.Pointer, len(p.Variables)+1)}
+	v := &prover{Worker: p.model.NewWorker(), proof: p, partial: make([]unsafe.Pointer, len(p.Variables)+1)}
+	v.base = baseOf(v.Worker)
 	for k := range p.induction.States {
 		v.choices = append(v.choices, p.induction.States[k].Values())
 	}
@@ -330,12 +342,12 @@ func newProver(p *proof) *prover {
 }
 
 func (v *prover) Choices(k int) int {
-	v.doing = v.proof.listing[k]
+	v.base.doing = v.proof.listing[k]
 	return v.choices[k].Load(v.partial[k])
 }
 
 func (v *prover) Assign(k, value int) {
-	v.doing = v.proof.assigning[k]
+	v.base.doing = v.proof.assigning[k]
 	v.mem[k+1].Copy(v.partial[k+1], v.partial[k])
 	v.choices[k].Set(v.partial[k+1], value)
 }
@@ -354,16 +366,31 @@ func (v *prover) Decided(k int) (failing uint64, cases int) {
 
 func (v *prover) check(d decision, s unsafe.Pointer) error {
 	l := v.proof.induction.Lemmas[d.lemma]
-	v.doing = l.Name
+	v.base.doing = l.Name
 	return l.Cases[d.of].Check(s)
 }
 
-func (v *prover) Made(k int) Value { return v.view(v.partial[k]) }
+func (v *prover) Made(k int) Value { return v.base.view(v.partial[k]) }
 
 func (v *prover) Complete() {
-	v.parentMem.Copy(v.parent, v.partial[len(v.partial)-1])
-	v.steps.From(v.parent)
-	v.reduced = nil
+	v.base.parentMem.Copy(v.base.parent, v.partial[len(v.partial)-1])
+	v.base.steps.From(v.base.parent)
+	v.base.reduced = nil
+	if w, ok := v.Worker.(*interpreted); ok {
+		w.own = 0
+		copy(w.to, w.from)
+	}
+}
+
+func (v *prover) Current() unsafe.Pointer { return v.base.work }
+
+// Expand leaves the parent as the current state, also if the model is interpreted.
+func (v *prover) Expand(sink Sink, strict bool) int {
+	n := v.Worker.Expand(sink, strict)
+	if w, ok := v.Worker.(*interpreted); ok {
+		copy(w.to, w.from)
+	}
+	return n
 }
 
 func (v *prover) Failing() (failing uint64) {
@@ -377,7 +404,7 @@ func (v *prover) Failing() (failing uint64) {
 
 func (v *prover) Explain(lemma int) error {
 	for j := range v.proof.induction.Lemmas[lemma].Cases {
-		if err := v.check(decision{lemma, j}, v.work); err != nil {
+		if err := v.check(decision{lemma, j}, v.base.work); err != nil {
 			return err
 		}
 	}
@@ -386,8 +413,8 @@ func (v *prover) Explain(lemma int) error {
 
 func (v *prover) Inside() bool {
 	for _, k := range v.proof.induction.Within {
-		v.doing = k.Name
-		if !k.Holds(v.work) {
+		v.base.doing = k.Name
+		if !k.Holds(v.base.work) {
 			return false
 		}
 	}
@@ -397,7 +424,7 @@ func (v *prover) Inside() bool {
 func (v *prover) Footprint() error {
 	for i, cases := range v.decided {
 		for j, failed := range cases {
-			if err := v.check(decision{i, j}, v.work); (err != nil) != failed {
+			if err := v.check(decision{i, j}, v.base.work); (err != nil) != failed {
 				return fmt.Errorf("lemma %s declares that it reads only %v, but depends on other variables too",
 					v.proof.Lemmas[i].Name, v.proof.induction.Lemmas[i].Reads)
 			}

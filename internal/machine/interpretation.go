@@ -30,6 +30,8 @@ type Interpretation struct {
 	// Save writes the table of values. Load adds what Save wrote to the table.
 	Save func(io.Writer) error
 	Load func(io.Reader) error
+	// Space derives the type-correct states, and compiles the lemmas that the request names.
+	Space func(SpaceRequest) (*Space, []*Lemma, error)
 }
 
 // StepConstraint excludes the steps of which it is false. Their results are still checked.
