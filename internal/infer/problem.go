@@ -26,6 +26,8 @@ type Predicate struct {
 	Params []int  // positions in Problem.Sorts; at most five
 	// Holds must be defined on every type-correct state, and must not keep or change args.
 	Holds func(s State, args []int) bool
+	// Digest, if not nil, returns a hash of the part of the state that Holds reads. Results are cached by it.
+	Digest func(s State) uint64
 	// Static says that Holds ignores the state. A static predicate with two parameters of different sorts is taken
 	// as "the first is a member of the second", such as a server of a quorum.
 	Static bool
@@ -67,9 +69,9 @@ type Confirmation struct {
 // Options limit a search, as does the deadline of its context. The zero value selects the defaults.
 type Options struct {
 	Seed         uint64
-	MaxReachable int // reachable states to collect; default 100,000
+	MaxReachable int // reachable states to collect; default 40,000
 	MaxLiterals  int // in a lemma, apart from comparisons of its variables; default 6
-	Samples      int // mutations without a counterexample after which sampling ends; default 30,000
+	Samples      int // mutations without a counterexample after which sampling ends; default 40,000
 	// Progress, if not nil, is called after each lemma that is added.
 	Progress func(lemmas, counterexamples int)
 }
@@ -122,6 +124,9 @@ type Trial struct {
 	Sampled int
 	// Counterexample is nil if none was found. Its states belong to the larger problem.
 	Counterexample *Counterexample
+	// Violated names a property that a reachable state of the next size violates; Trace leads to that state.
+	Violated string
+	Trace    []Step
 	// Skipped says why there was no trial, if there was none.
 	Skipped string
 }
