@@ -109,7 +109,7 @@ func (p *report) add(c *Cell, x *Counterexample, w *witness, lemma int) {
 	c.Holds, c.Counterexample = false, len(p.Counterexamples)
 	x.Initial, x.Reachable = w.first, Unknown
 	p.w.LoadRaw(w.from)
-	x.From = p.w.State()
+	x.From, x.Encoded = p.w.State(), w.from
 	switch {
 	case x.Action != "":
 		p.step(x, w.step, lemma)

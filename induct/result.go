@@ -127,4 +127,6 @@ type Counterexample struct {
 	// depth 1.
 	Reachable Reachability
 	Depth     int
+	// Encoded is From in the model's encoding, without reductions.
+	Encoded []byte
 }
