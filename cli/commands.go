@@ -61,7 +61,8 @@ every action.`,
 	},
 	{
 		"prove", "check the obligations of a model's written proof",
-		`Checks each obligation of the model's written proof on the finite instances that the proof names.`,
+		`Checks each obligation of the model's written proof on the finite instances that the proof names.
+--init starts a proof of your own in proof.md. The reasoning in a proof is not checked.`,
 		proveCommand,
 	},
 	{

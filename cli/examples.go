@@ -98,8 +98,8 @@ var examples = map[string][2]example{
 		{"Check only a random sample of states", "$ induct {model} --sample 1000"},
 	},
 	"prove": {
+		{"Start your own proof in proof.md", "$ prove {model} --init"},
 		{"Check the obligations, skipping slow instances", "$ prove {model} --quick"},
-		{"Check all instances, for at most ten minutes", "$ prove {model} --timeout 10m"},
 	},
 	"mirror": {
 		{"Compare the model with the module that it declares", "$ mirror {model}"},

@@ -188,8 +188,6 @@ func (a *app) flagError(c *cobra.Command, err error) error {
 		return usagef("unknown flag %s%s; %s", dashes, name, tlcFlags[name])
 	case e != nil && a.isModule(e) && len(name) > 0 && unicode.IsUpper(rune(name[0])):
 		return usagef("unknown flag %s%s; %s", dashes, name, tlcFlags[nodesFlag])
-	case c.Annotations[verbKey] == "prove" && (name == nodesFlag || e != nil && paramNamed(e, name) != nil):
-		return usagef("prove does not take %s%s: the proof specifies the constants of each instance", dashes, name)
 	case e != nil && name == nodesFlag && c.Flags().Lookup(nodesFlag) == nil:
 		return noNodesError(e)
 	case e != nil && c.Flags().Lookup(name) == nil && (verbNamed(name) != nil || name == "list"):

@@ -95,6 +95,9 @@ func newTools(p *cli.Program) *tools {
 	add(t, "explore", t.explore,
 		"Step through a model. Returns the steps so far, the current state, and each enabled step with its changes "+
 			"and the properties that it would violate. To take a step, call explore again with its path.")
+	add(t, "induct", t.induct,
+		"Check that a model's lemmas are an inductive invariant on one finite instance, or search for such lemmas. "+
+			"Returns the output of mcheck induct: which lemmas each action needs, or a counterexample to induction.")
 	return t
 }
 

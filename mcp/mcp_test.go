@@ -64,7 +64,7 @@ func TestTools(t *testing.T) {
 	for _, tool := range list.Tools {
 		names += tool.Name + " "
 	}
-	if names != "check explain explore list " {
+	if names != "check explain explore induct list " {
 		t.Errorf("the tools are %s", names)
 	}
 	for _, test := range []struct {
@@ -72,6 +72,11 @@ func TestTools(t *testing.T) {
 		arguments arguments
 		want      []string
 	}{
+		{"induct", arguments{"model": "twopc", "constants": arguments{"rms": 1}}, []string{"PROVED: 7 lemmas"}},
+		{
+			"induct", arguments{"model": "twopc", "constants": arguments{"rms": 1}, "without": []string{"PreparedLeftWorking"}},
+			[]string{"AbortedTold is not preserved by RMChooseToAbort"},
+		},
 		{"list", nil, []string{"raft", "twopc"}},
 		{"list", arguments{"model": "raft"}, []string{"--nodes", "1..7", "ElectionSafety", "double-vote"}},
 		{"check", arguments{"model": "twopc", "constants": arguments{"rms": 2}}, []string{`"rms":2`, `"verdict":"holds"`}},

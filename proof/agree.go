@@ -50,11 +50,11 @@ func (d *Document) Disagreements(e *catalog.Entry) (found []string) {
 func (d *Document) bugDisagreements(e *catalog.Entry) (found []string) {
 	for _, b := range e.Bugs {
 		k := slices.IndexFunc(d.Bugs, func(s *BugSection) bool { return s.Bug == b.Name })
-		if k < 0 {
+		if k >= 0 {
+			found = append(found, d.bugDisagreement(e, d.Bugs[k], b)...)
+		} else if !d.selfContained() {
 			found = append(found, fmt.Sprintf("missing section on where the proof fails with bug %s", b.Name))
-			continue
 		}
-		found = append(found, d.bugDisagreement(e, d.Bugs[k], b)...)
 	}
 	for _, s := range d.Bugs {
 		if !slices.ContainsFunc(e.Bugs, func(b catalog.Bug) bool { return b.Name == s.Bug }) {

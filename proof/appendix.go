@@ -1,6 +1,7 @@
 package proof
 
 import (
+	"bytes"
 	"fmt"
 	"regexp"
 	"slices"
@@ -21,6 +22,7 @@ type appendix struct {
 	begin, end int               // of the text below the heading
 	instances  map[string]string // by label, such as I1
 	results    map[string]string // by obligation, with labels in place of instances
+	foreign    string            // the last text in the section that is not generated
 }
 
 var (
@@ -37,11 +39,14 @@ func (r *reader) appendixBlock(n ast.Node) bool {
 		start := h.Lines().At(0).Start
 		if r.inAppendix {
 			r.appendix.end, r.inAppendix = strings.LastIndex(string(r.source[:start]), "\n"), false
+			if r.appendix.end > r.appendix.begin && r.source[r.appendix.end-1] == '\r' {
+				r.appendix.end--
+			}
 		}
 		if r.appendix == nil && plain(h, r.source) == appendixTitle {
 			line, _, _ := strings.Cut(string(r.source[start:]), "\n")
 			r.appendix = &appendix{
-				begin: start + len(line), end: len(r.source),
+				begin: start + len(strings.TrimSuffix(line, "\r")), end: len(r.source),
 				instances: map[string]string{}, results: map[string]string{},
 			}
 			r.inAppendix = true
@@ -54,7 +59,14 @@ func (r *reader) appendixBlock(n ast.Node) bool {
 				r.appendix.instances[m[1]] = m[2]
 			} else if m := resultItem.FindStringSubmatch(text); m != nil {
 				r.appendix.results[m[1]] = m[2]
+			} else {
+				r.appendix.foreign = text
 			}
+		}
+	} else if r.inAppendix && n.Kind() != ast.KindHeading {
+		text := oneLine(markdown(n, r.source))
+		if !slices.Contains([]string{appendixIntro, "**Instances**", "**Results**"}, text) {
+			r.appendix.foreign = text
 		}
 	}
 	return r.inAppendix
@@ -109,8 +121,10 @@ type edit struct {
 // Compose returns the write-up with the given results, by obligation; other obligations keep their stored results.
 // If the write-up has the heading "Appendix: machine checks", the results go below it and each CHECKED paragraph is a
 // short mark. Otherwise each result follows the obligation's name.
-func (d *Document) Compose(found map[string]string) []byte {
-	var edits []edit
+func (d *Document) Compose(found map[string]string) []byte { return d.compose(found, nil) }
+
+// compose is like Compose, and also makes the given edits.
+func (d *Document) compose(found map[string]string, edits []edit) []byte {
 	var listed listing
 	for _, c := range d.citations() {
 		result, ok := found[c.Obligation]
@@ -130,8 +144,14 @@ func (d *Document) Compose(found map[string]string) []byte {
 	}
 	slices.SortFunc(edits, func(a, b edit) int { return a.begin - b.begin })
 	var out []byte
-	at := 0
+	if d.marked {
+		out = []byte(byteOrderMark)
+	}
+	at, crlf := 0, bytes.Contains(d.source, []byte("\r\n"))
 	for _, e := range edits {
+		if crlf {
+			e.text = strings.ReplaceAll(e.text, "\n", "\r\n")
+		}
 		out = append(append(out, d.source[at:e.begin]...), e.text...)
 		at = e.end
 	}

@@ -36,22 +36,36 @@ type Progress struct {
 // Check reads the write-up of the entry's proof, and checks its obligations, those of
 // one scope in one run.
 func Check(ctx context.Context, e *catalog.Entry, opts Options) (*Result, error) {
-	began := time.Now()
+	ctx, cancel := opts.limit(ctx)
+	defer cancel()
+	return newChecker(e, opts).check(ctx)
+}
+
+// limit applies the timeout.
+func (o Options) limit(ctx context.Context) (context.Context, context.CancelFunc) {
+	if o.Timeout > 0 {
+		return context.WithTimeout(ctx, o.Timeout)
+	}
+	return context.WithCancel(ctx)
+}
+
+func newChecker(e *catalog.Entry, opts Options) *checker {
+	return &checker{
+		entry: e, opts: opts,
+		searches: map[string]*explorer.Result{}, inductions: map[string]*induct.Result{}, started: map[string]bool{},
+		witnesses: map[string]bool{}, derived: map[string]bool{},
+	}
+}
+
+func (c *checker) check(ctx context.Context) (*Result, error) {
+	began, e := time.Now(), c.entry
 	d, err := Open(e)
 	if err != nil {
 		return nil, err
 	}
-	if opts.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, opts.Timeout)
-		defer cancel()
-	}
-	c := &checker{
-		entry: e, document: d, opts: opts,
-		searches: map[string]*explorer.Result{}, inductions: map[string]*induct.Result{}, started: map[string]bool{},
-		witnesses: map[string]bool{},
-	}
+	c.document = d
 	r := &Result{
+		Unproved: d.Unproved(), document: d,
 		Model: e.Name, WriteUp: e.Proof.File, Found: map[string]string{},
 		Defects: append(d.Defects(), d.Disagreements(e)...),
 	}
@@ -69,6 +83,10 @@ func Check(ctx context.Context, e *catalog.Entry, opts Options) (*Result, error)
 		}
 	}
 	r.report(d, e, outcomes)
+	if d.selfContained() {
+		r.Source, r.Defects = string(d.source), append(r.Defects, c.missingCases()...)
+		c.refresh(r)
+	}
 	r.Unchecked = d.unchecked(c.witnesses)
 	r.conclude()
 	r.Elapsed = time.Since(began)
@@ -113,8 +131,10 @@ type checker struct {
 	searches   map[string]*explorer.Result
 	inductions map[string]*induct.Result
 	started    map[string]bool // the scopes whose model was built
+	derived    map[string]bool // the scopes whose type-correct states the model does not declare
 	current    string          // the obligation that is being checked
 	warnings   []string
+	invariant  *machine.Inductive // of the first instance that was checked by induction
 	// witnesses holds the obligation names of the witnesses of all models built so far, including skipped ones.
 	witnesses map[string]bool
 }

@@ -23,6 +23,9 @@
 // listed under the heading "Appendix: machine checks", and a CHECKED paragraph names only the instances. Without that
 // heading, each result follows the name of its obligation.
 //
+// A write-up with a paragraph "INSTANCE: `model --constant 3`" is self-contained: [Adopt] derives its obligations from
+// the text. [Skeleton] starts such a write-up, and [Result.Updated] refreshes its generated text.
+//
 // For typesetting, a [Document] has the Markdown of its [Sketch], sections and steps. [Document.Mark] says what
 // supports a step, and [Document.Broken] returns the step that a bug breaks.
 package proof

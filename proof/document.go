@@ -1,6 +1,8 @@
 package proof
 
 import (
+	"bytes"
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -24,6 +26,10 @@ type Document struct {
 	source   []byte
 	prose    []string  // paragraphs outside of claims
 	appendix *appendix // nil if results are stored in the CHECKED paragraphs
+
+	marked    bool     // the source began with a byte order mark
+	instances []string // of the INSTANCE lines, as on the command line
+	misplaced []string // defects of the layout
 }
 
 // Step is a step of a proof. A lemma or theorem is a step, too, without a parent.
@@ -38,6 +44,10 @@ type Step struct {
 	Text string
 	// Argument is the justification as Markdown, without "PROOF:". It is empty if the step has substeps.
 	Argument string
+	// Needs is the generated list of the lemmas that the step needs, as Markdown, without "NEEDS:". It may be empty.
+	Needs string
+
+	needs *edit // the range of the NEEDS paragraph, or nil
 }
 
 // Path names the step with those above it, as in Lemma 1 ⟨1⟩4 ⟨2⟩3: there may be another
@@ -85,19 +95,38 @@ const (
 	markProof   = "PROOF:"
 	markChecked = "CHECKED:"
 	markFails   = "FAILS AT:"
+
+	markNeeds    = "NEEDS:"
+	markInstance = "INSTANCE:"
+
+	byteOrderMark = "\ufeff"
 )
+
+var errEncoding = errors.New("the file is not UTF-8 text; save it as UTF-8")
 
 var (
 	claimHeading = regexp.MustCompile(`^(Lemma|Theorem) \d+`)
 	stepNumber   = regexp.MustCompile(`^(⟨\d+⟩\d+)\.\s*`)
+	// typedNumber matches the other ways to type a step's number, such as <1>2.
+	typedNumber = regexp.MustCompile(`(^|[^\pL\pN])(?:\\?<|&lt;|\x{2329}|\x{3008})(\d+)(?:\\?>|&gt;|\x{232a}|\x{3009})(\d)`)
 )
+
+// numbered writes all step numbers of a text with angle brackets.
+func numbered(text string) string { return typedNumber.ReplaceAllString(text, "$1⟨$2⟩$3") }
 
 // Parse reads a write-up.
 func Parse(source []byte) (*Document, error) {
-	r := &reader{Document: &Document{source: source}}
+	if bytes.IndexByte(source, 0) >= 0 {
+		return nil, errEncoding
+	}
+	if bytes.IndexByte(source, '\n') < 0 && bytes.IndexByte(source, '\r') >= 0 {
+		return nil, errors.New("the lines end with CR; save the file with LF or CRLF line endings")
+	}
+	source, marked := bytes.CutPrefix(source, []byte(byteOrderMark))
+	r := &reader{Document: &Document{source: source, marked: marked}}
 	root := goldmark.DefaultParser().Parse(text.NewReader(source))
 	for n := root.FirstChild(); n != nil; n = n.NextSibling() {
-		if r.appendixBlock(n) {
+		if r.appendixBlock(n) || r.instanceBlock(n) {
 			continue
 		}
 		if err := r.block(n); err != nil {
@@ -134,6 +163,7 @@ func (r *reader) block(n ast.Node) error {
 		case r.bug != nil:
 			return r.bugParagraph(n)
 		}
+		r.stray(n)
 	}
 	r.prose = append(r.prose, plain(n, r.source))
 	return nil
@@ -155,12 +185,12 @@ func (r *reader) heading(n *ast.Heading) error {
 
 // isStep reports whether an item of a list begins with a step's number.
 func (r *reader) isStep(item ast.Node) bool {
-	return item != nil && stepNumber.MatchString(plain(item.FirstChild(), r.source))
+	return item != nil && item.FirstChild() != nil && stepNumber.MatchString(plain(item.FirstChild(), r.source))
 }
 
 func (r *reader) steps(parent *Step, list *ast.List) error {
 	if len(parent.Steps) > 0 {
-		return fmt.Errorf("%s: the steps are split into two lists; use one list", parent.Path())
+		return fmt.Errorf("%s: the steps are split into two lists; use one list, and indent each paragraph of a step", parent.Path())
 	}
 	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
 		if !r.isStep(item) {
@@ -182,14 +212,21 @@ func (r *reader) part(s *Step, n ast.Node) error {
 	if list, ok := n.(*ast.List); ok && r.isStep(list.FirstChild()) {
 		return r.steps(s, list)
 	}
-	s.addMarkdown(n, r.source)
+	if !r.isNeeds(s, n) {
+		s.addMarkdown(n, r.source)
+	}
 	return r.paragraph(s, n)
 }
 
 // paragraph reads a block of a step or claim that holds no steps.
 func (r *reader) paragraph(s *Step, n ast.Node) error {
 	words := plain(n, r.source)
+	r.layout(s, n)
 	switch {
+	case r.isNeeds(s, n):
+		begin, end := r.extent(n)
+		s.Needs = oneLine(strings.TrimPrefix(markdown(n, r.source), markNeeds))
+		s.needs = &edit{begin: begin, end: end}
 	case strings.HasPrefix(words, markChecked):
 		check, err := r.check(n)
 		s.Checks = append(s.Checks, check)
@@ -221,19 +258,32 @@ var failingStep = regexp.MustCompile(`(Lemma|Theorem) \d+( ⟨\d+⟩\d+)*`)
 // check reads a paragraph that cites an obligation: CHECKED: `name`, and what was
 // found.
 func (r *reader) check(n ast.Node) (Citation, error) {
-	lines := n.Lines()
-	c := Citation{begin: lines.At(0).Start, end: lines.At(lines.Len() - 1).Stop}
-	raw := string(lines.Value(r.source))
+	var c Citation
+	if n.Lines().Len() == 0 { // a list or a quotation
+		return c, fmt.Errorf("%.60q: expected %s in a paragraph of its own", plain(n, r.source), markChecked)
+	}
+	c.begin, c.end = r.extent(n)
+	raw := string(n.Lines().Value(r.source))
 	rest := strings.TrimSpace(strings.TrimPrefix(raw, markChecked))
 	quoted, found, ok := strings.Cut(strings.TrimPrefix(rest, "`"), "`")
 	if !strings.HasPrefix(rest, "`") || !ok {
 		return c, fmt.Errorf("%q: expected %s followed by an obligation name in backquotes", raw, markChecked)
 	}
 	c.Obligation, c.Found = quoted, strings.Join(strings.Fields(found), " ")
-	for c.end > c.begin && r.source[c.end-1] == '\n' {
-		c.end--
-	}
 	return c, nil
+}
+
+// extent returns the range of a paragraph's text in the source.
+func (r *reader) extent(n ast.Node) (begin, end int) {
+	lines := n.Lines()
+	begin, end = lines.At(0).Start, lines.At(lines.Len()-1).Stop
+	return begin, begin + len(bytes.TrimRight(r.source[begin:end], "\r\n"))
+}
+
+// isNeeds reports whether the block is the NEEDS paragraph of a step.
+func (r *reader) isNeeds(s *Step, n ast.Node) bool {
+	return r.selfContained() && s.Parent != nil && s.needs == nil && n.Kind() == ast.KindParagraph &&
+		strings.HasPrefix(markdown(n, r.source), markNeeds)
 }
 
 // plain returns the text of a node without markup.
@@ -260,5 +310,5 @@ func plain(n ast.Node, source []byte) string {
 		}
 		return ast.WalkContinue, nil
 	})
-	return strings.TrimSpace(b.String())
+	return numbered(strings.TrimSpace(b.String()))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/statespace"
 )
 
 // holds answers whether a property holds in a scope. Temporal properties, which forbid
@@ -125,20 +126,9 @@ func (c *checker) search(ctx context.Context, in *instance, temporal bool) (*exp
 
 // inductive answers whether a lemma is inductive in a scope.
 func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *instance) (Outcome, error) {
-	r := c.inductions[in.words]
-	if r == nil {
-		n, err := in.model.Untyped().CompileInduction()
-		if err != nil {
-			return Outcome{}, err
-		}
-		opts := induct.Options{Workers: c.opts.Workers}
-		if !all(n) {
-			opts.MaxSupport = 1 // what lemmas rest on would not be known exactly
-		}
-		if r, err = induct.Check(ctx, n, opts); err != nil {
-			return Outcome{}, err
-		}
-		c.inductions[in.words] = r
+	r, err := c.induction(ctx, in)
+	if err != nil {
+		return Outcome{}, err
 	}
 	out := Outcome{Scope: in.words, States: r.Made, Verdict: Holds}
 	cells, err := obligations(r, o)
@@ -153,12 +143,55 @@ func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *insta
 			out.Verdict, out.Reason = Fails, "the action is never taken from a state that satisfies the lemmas"
 		}
 	}
+	// Inv is not inductive if a step leaves the states that were generated.
+	for _, row := range r.Obligations {
+		for _, cell := range obligationsOf(row, r.Actions, o.Action) {
+			if row.Kind == induct.TypeCorrect && o.Property == catalog.Inv && !cell.Holds && out.Verdict == Holds {
+				out.Verdict, out.Reason = Fails, r.Counterexamples[cell.Counterexample].Message
+			}
+		}
+	}
 	// A run that refuted another lemma may also have stopped early.
 	if out.Verdict == Holds && r.Reason != "" {
 		out.Verdict, out.Reason = Incomplete, r.Reason
 	}
-	out.How = inductively(r, in) + support(cells, o.Property)
+	out.How = inductively(r, in)
+	if c.derived[in.words] {
+		out.How += " (types derived from reachable states)"
+	}
+	if o.Property != catalog.Inv || !c.document.selfContained() { // which has NEEDS paragraphs for Inv
+		out.How += support(cells, o.Property)
+	}
 	return out, nil
+}
+
+// induction checks the lemmas in a scope, or returns what it found before.
+func (c *checker) induction(ctx context.Context, in *instance) (*induct.Result, error) {
+	if r := c.inductions[in.words]; r != nil {
+		return r, nil
+	}
+	n, err := statespace.Compile(ctx, in.model.Untyped(), statespace.Options{})
+	if err != nil {
+		return nil, err
+	}
+	opts := induct.Options{Workers: c.opts.Workers}
+	if !all(n) && !c.document.selfContained() { // only NEEDS paragraphs use dependencies that are not exact
+		opts.MaxSupport = 1
+	}
+	r, err := induct.Check(ctx, n, opts)
+	if err != nil {
+		return nil, err
+	}
+	c.derived[in.words] = n.Space != nil && n.Space.Derived()
+	if c.inductions[in.words] = r; c.invariant == nil {
+		c.invariant = n
+	}
+	return r, nil
+}
+
+// covers reports whether the obligation is about the row.
+func covers(o catalog.Obligation, row induct.Row) bool {
+	return row.Name == o.Property || o.Property == catalog.Inv && row.Kind == induct.LemmaRow
 }
 
 // all reports whether there are so few type-correct states that all of them are made.
@@ -177,7 +210,7 @@ func all(n *machine.Inductive) bool {
 // obligations returns the cells that the obligation is about.
 func obligations(r *induct.Result, o catalog.Obligation) (cells []*induct.Cell, err error) {
 	for _, row := range r.Obligations {
-		if row.Name == o.Property || o.Property == catalog.Inv && row.Kind == induct.LemmaRow {
+		if covers(o, row) {
 			cells = append(cells, obligationsOf(row, r.Actions, o.Action)...)
 		}
 	}

@@ -130,7 +130,7 @@ func markdown(n ast.Node, source []byte) string {
 	case *ast.List:
 		return listMarkdown(n, source)
 	}
-	return lines
+	return numbered(lines)
 }
 
 func childMarkdown(n ast.Node, source []byte) (text string) {

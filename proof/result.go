@@ -39,6 +39,13 @@ type Result struct {
 	// the write-up is to have it.
 	Found   map[string]string
 	Elapsed time.Duration
+	// Unproved are the steps whose PROOF paragraph is empty. With any, the verdict is not Holds.
+	Unproved []string
+	// Source is the text of the write-up if it is self-contained, see [Adopt]; otherwise it is empty.
+	Source string
+
+	document *Document
+	edits    []edit // that refresh the NEEDS paragraphs and the list of lemmas
 }
 
 // Row is what was found about an obligation in one scope.
@@ -76,7 +83,7 @@ func sentence(outcomes []Outcome) string {
 // conclude sums up: a write-up with defects proves nothing.
 func (r *Result) conclude() {
 	r.Verdict = Holds
-	if len(r.Rows) == 0 { // nothing was checked
+	if len(r.Rows) == 0 || len(r.Unproved) > 0 {
 		r.Verdict = Incomplete
 	}
 	if len(r.Defects) > 0 {

@@ -34,7 +34,7 @@ func (d *Document) Defects() (defects []string) {
 		d.exist(b.Bug, b.prose, report)
 	}
 	d.exist("the text", d.prose, report)
-	return defects
+	return append(defects, d.misplaced...)
 }
 
 type reporter func(at, format string, args ...any)
@@ -63,7 +63,9 @@ func (s *Step) form(report reporter) {
 	}
 }
 
-func (s *Step) concludes() bool { return strings.HasPrefix(s.Statement, "Q.E.D.") }
+func (s *Step) concludes() bool {
+	return strings.HasPrefix(s.Statement, "Q.E.D.") || strings.HasPrefix(s.Statement, "QED")
+}
 
 // references checks those of a step in the k-th claim.
 func (d *Document) references(s *Step, k int, report reporter) {

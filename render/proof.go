@@ -31,9 +31,13 @@ func ProofText(w io.Writer, r *proof.Result) error {
 	p.Linef("")
 	p.disagreements(r)
 	p.stepsProved(r)
+	if len(r.Unproved) > 0 {
+		p.Hanging("", "unproved: "+strings.Join(r.Unproved, ", "), 2)
+	}
 	if len(r.Unchecked) > 0 {
 		p.Hanging("", "not machine-checked: "+strings.Join(r.Unchecked, ", "), 2)
 	}
+	p.Linef("The checks test statements on finite instances. The reasoning in PROOF paragraphs is not checked.")
 	return p.Err
 }
 
@@ -113,6 +117,11 @@ func (p *printer) stepsProved(r *proof.Result) {
 		p.Hanging("INCOMPLETE: ", fmt.Sprintf("nothing in %s was checked (%d skipped)", r.WriteUp, r.LeftOut), 12)
 		return
 	}
+	if r.Verdict == proof.Incomplete && tally[proof.Incomplete] == 0 && len(r.Unproved) > 0 {
+		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%s has %s with an empty PROOF paragraph; no check failed",
+			r.WriteUp, display.Count(uint64(len(r.Unproved)), "unproved step")), 12)
+		return
+	}
 	switch r.Verdict {
 	case proof.Holds:
 		if len(r.Rows) > 1 {
@@ -134,7 +143,7 @@ func ProofJSON(w io.Writer, r *proof.Result) error {
 		Model: r.Model, WriteUp: r.WriteUp, Verdict: r.Verdict,
 		Checks: display.Convert(r.Rows, checkOf), LeftOut: r.LeftOut, Defects: display.Convert(r.Defects, display.Same),
 		Stale: display.Convert(r.Stale, staleOf), Unchecked: display.Convert(r.Unchecked, display.Same),
-		ElapsedS: r.Elapsed.Seconds(), Warnings: r.Warnings,
+		ElapsedS: r.Elapsed.Seconds(), Warnings: r.Warnings, Unproved: r.Unproved,
 	})
 }
 
@@ -149,6 +158,7 @@ type stepsObject struct {
 	Unchecked []string      `json:"unchecked"` // steps that only mathematics covers
 	ElapsedS  float64       `json:"elapsed_s"`
 	Warnings  []string      `json:"warnings,omitempty"`
+	Unproved  []string      `json:"unproved,omitempty"` // steps with an empty PROOF paragraph
 }
 
 type checkObject struct {

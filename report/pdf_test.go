@@ -75,7 +75,7 @@ func TestReportOfProof(t *testing.T) {
 	files := saved(t, report.Subject{Entry: &twopc.Protocol}, small, "")
 	wantInTextFormats(t, files, true, "A typical run", "Proof sketch", "Theorem 2", "[argued only]", "were not run")
 	wantInTextFormats(t, files, true, "no instances or results to list")
-	wantInTextFormats(t, files, false, "CHECKED:", "machine-checked on I") // this report ran no check
+	wantInTextFormats(t, files, false, "CHECKED:", "statement checked on I") // this report ran no check
 
 	files = saved(t, report.Subject{Entry: &twopc.Protocol, Short: true}, small, "")
 	wantInTextFormats(t, files, true, "HOLDS", "Proof sketch")

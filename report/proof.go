@@ -25,6 +25,8 @@ type Proved struct {
 type provedEvidence struct {
 	Quick  bool            `json:"quick"`
 	Result json.RawMessage `json:"result"` // as mcheck prove --json reports it, less what it cost
+	// Source is the text of a write-up that the program does not contain.
+	Source string `json:"source,omitempty"`
 }
 
 func (p *Proved) evidence() (*provedEvidence, error) {
@@ -35,24 +37,30 @@ func (p *Proved) evidence() (*provedEvidence, error) {
 	timeless.Elapsed = 0
 	var b bytes.Buffer
 	err := render.ProofJSON(&b, &timeless)
-	return &provedEvidence{Quick: p.Quick, Result: b.Bytes()}, err
+	return &provedEvidence{Quick: p.Quick, Result: b.Bytes(), Source: p.Result.Source}, err
 }
 
 // proof repeats the checks of the written proof and matches them with the report's by obligation and instance.
 func (v *Verifier) proof(ctx context.Context, c *claim) (Finding, error) {
-	f := Finding{What: "proof"}
+	f, entry := Finding{What: "proof"}, c.entry
+	if c.Proof != nil && c.Proof.Source != "" {
+		var err error
+		if entry, err = proof.Adopt(entry, textAt(c.proved, "write_up"), []byte(c.Proof.Source)); err != nil {
+			return f.wrong(c, shorten(err.Error())), nil
+		}
+	}
 	switch {
 	case c.Proof == nil:
 		f.Note, f.Skipped = "the report makes no claim about "+c.entry.Proof.File, true
 		return f, nil
-	case c.entry.Proof == nil:
+	case entry.Proof == nil:
 		return f.wrong(c, "model "+c.entry.Name+" has no written proof"), nil
 	case v.Quick:
 		return f.skip("not re-checked with --quick"), nil
-	case textAt(c.proved, "verdict") == string(proof.Incomplete):
+	case stoppedEarly(c.proved):
 		return f.skip("not re-checked: the report's proof check stopped early"), nil
 	}
-	result, err := v.Prove(ctx, c.entry, proof.Options{Quick: c.Proof.Quick})
+	result, err := v.Prove(ctx, entry, proof.Options{Quick: c.Proof.Quick})
 	if err = cmp.Or(ctx.Err(), err); err != nil {
 		return f.abandon("not finished: " + cmp.Or(context.Cause(ctx), err).Error()), err
 	}
@@ -66,6 +74,10 @@ func (v *Verifier) proof(ctx context.Context, c *claim) (Finding, error) {
 	}
 	var d comparison
 	d.fields("proof.result", c.proved, found, "verdict")
+	if claimed := len(listAt(c.proved, "unproved")); claimed != len(result.Unproved) {
+		d.wrong = append(d.wrong,
+			fmt.Sprintf("the report lists %d unproved steps, but the proof has %d", claimed, len(result.Unproved)))
+	}
 	unclaimed, current := checksByName(found), checksByName(found)
 	matched := 0
 	for _, check := range listAt(c.proved, "checks") {
@@ -87,7 +99,17 @@ func (v *Verifier) proof(ctx context.Context, c *claim) (Finding, error) {
 	}
 	f.Note = fmt.Sprintf("%d checks of %s repeated with the same results; verdict %s",
 		matched, result.WriteUp, strings.ToUpper(string(result.Verdict)))
+	if result.Source != "" {
+		f.Note += "; its text is taken from the report, and its reasoning is not checked"
+	}
 	return f.wrong(c, slices.Compact(d.wrong)...), nil
+}
+
+// stoppedEarly reports whether a result is incomplete because of its checks, and not only because of unproved steps.
+func stoppedEarly(result any) bool {
+	unfinished := func(check any) bool { return textAt(check, "result") == string(proof.Incomplete) }
+	return textAt(result, "verdict") == string(proof.Incomplete) &&
+		(len(listAt(result, "unproved")) == 0 || slices.ContainsFunc(listAt(result, "checks"), unfinished))
 }
 
 func checkName(check any) string {

@@ -71,10 +71,14 @@ func (d *document) generality() []doc.Block {
 	} else if d.subject.Short {
 		text = limit + "The sketch below outlines the written proof of the general case."
 	}
+	if n := len(d.writeUp.Unproved()); n > 0 {
+		text = limit + "The written proof has " + display.Count(uint64(n), "unproved step") +
+			", so nothing is claimed for other sizes."
+	}
 	if d.subject.Proof == nil {
 		return []doc.Block{sentence("%s Its machine checks were not run for this report.", text)}
 	}
-	text += " Its machine checks, on finite instances, report: " + d.proofVerdict()
+	text += " Its reasoning is not checked. The checks of its statements, on finite instances, report: " + d.proofVerdict()
 	if d.checked().LeftOut > 0 && !d.subject.Short {
 		text += " The appendix names the skipped checks."
 	}

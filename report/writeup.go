@@ -56,9 +56,9 @@ func (d *document) writtenProof() {
 func (d *document) legend() []doc.Block {
 	blocks := []doc.Block{doc.Para(
 		doc.Styled(doc.Bold, "Marks."), doc.Plain(" Each step ends with a mark, unless its substeps carry the marks. "),
-		doc.Styled(doc.Checked, "["+string(proof.Checked)+"]"),
+		doc.Styled(doc.Checked, "["+statementChecked+"]"),
 		doc.Plain(" means that mcheck checked the statement on the finite instances named; "+
-			"the argument for all sizes is not machine-checked. "),
+			"the reasoning in the proof is the author's, and is not checked. "),
 		doc.Styled(doc.Checked, "["+string(proof.Witnessed)+"]"),
 		doc.Plain(" means that it found a behaviour that illustrates the statement. "),
 		doc.Styled(doc.Remark, "["+string(proof.Argued)+"]"), doc.Plain(" means that the step has no check, and "),
@@ -94,8 +94,17 @@ func (d *document) mark(s *proof.Step) doc.Text {
 	case proof.Refuted:
 		style = doc.Bold
 	}
-	return doc.Text{{Text: " "}, {Text: "[" + m.String() + "]", Style: style}}
+	text := strings.Replace(m.String(), string(proof.Checked), statementChecked, 1)
+	if s.Unproved() && m.Status == proof.Argued {
+		text, style = "unproved", doc.Bold
+	} else if s.Unproved() {
+		text, style = "unproved; "+text, doc.Bold
+	}
+	return doc.Text{{Text: " "}, {Text: "[" + text + "]", Style: style}}
 }
+
+// statementChecked is how a report names [proof.Checked]: beside a proof, "machine-checked" would suggest more.
+const statementChecked = "statement checked"
 
 // stepBlocks returns the statement of a step after its label, its mark, and its argument or substeps.
 func stepBlocks(s *proof.Step, label string, mark func(*proof.Step) doc.Text) []doc.Block {
@@ -107,7 +116,12 @@ func stepBlocks(s *proof.Step, label string, mark func(*proof.Step) doc.Text) []
 			blocks = append(blocks, doc.Paragraph{Text: m, Attached: true})
 		}
 	}
-	if s.Argument != "" {
+	if s.Needs != "" {
+		blocks = append(blocks, prefixed(doc.Styled(doc.Italic, "Lemmas needed:"), doc.Parse(s.Needs))...)
+	}
+	if s.Unproved() {
+		blocks = append(blocks, prefixed(doc.Styled(doc.Italic, "Proof."), doc.Parse("Not written."))...)
+	} else if s.Argument != "" {
 		blocks = append(blocks, prefixed(doc.Styled(doc.Italic, "Proof."), doc.Parse(s.Argument))...)
 	}
 	if len(s.Steps) > 0 {
@@ -181,6 +195,9 @@ func (d *document) proofChecks() []doc.Block {
 	blocks := []doc.Block{
 		sentence("%s A row that names a bug checks that the bug does break the proof, so it expects a counterexample.",
 			d.proofVerdict()),
+	}
+	if len(d.writeUp.Bugs) == 0 {
+		blocks[0] = sentence("%s", d.proofVerdict())
 	}
 	blocks = append(blocks, d.skipped()...)
 	for _, defect := range r.Defects {

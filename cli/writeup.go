@@ -1,0 +1,184 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/statespace"
+	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/render"
+)
+
+const (
+	defaultWriteUp = "proof.md"
+	writeUpHelp    = "the written proof is in `FILE` (default " + defaultWriteUp + ", or the model's own)"
+	maxWriteUp     = 4 << 20 // bytes
+)
+
+// writeUp is the written proof that a command uses.
+type writeUp struct {
+	entry  *catalog.Entry // its Proof is nil if there is no written proof
+	path   string         // empty unless the text is that of a file that the user can edit
+	source []byte
+}
+
+// findWriteUp returns the proof in the given file. Without a file, it returns the one in proof.md if that is about the
+// model, or else the one that the model declares.
+func findWriteUp(e *catalog.Entry, given string) (w writeUp, err error) {
+	w.path = cmp.Or(given, defaultWriteUp)
+	w.source, err = readWriteUp(w.path)
+	if given != "" && err != nil {
+		return w, usagef("--write-up: %w", err)
+	}
+	if given != "" || err == nil && proof.ModelOf(w.source) == e.Name {
+		w.entry, err = proof.Adopt(e, filepath.Base(w.path), w.source)
+		return w, err
+	}
+	if e.Proof != nil && e.Proof.Files != nil {
+		declared, err := fs.ReadFile(e.Proof.Files, e.Proof.File)
+		if onDisk, diskErr := readWriteUp(e.Proof.File); err == nil && diskErr == nil && bytes.Equal(declared, onDisk) {
+			return writeUp{entry: e, path: e.Proof.File, source: onDisk}, nil
+		}
+	}
+	return writeUp{entry: e}, nil
+}
+
+func readWriteUp(path string) ([]byte, error) {
+	switch info, err := os.Stat(path); {
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular():
+		return nil, fmt.Errorf("%s is not a regular file", path)
+	case info.Size() > maxWriteUp:
+		return nil, fmt.Errorf("%s is larger than %d MiB", path, maxWriteUp>>20)
+	}
+	return os.ReadFile(path)
+}
+
+// noWriteUp explains why a model has no written proof.
+func (p *proving) noWriteUp() error {
+	if source, err := readWriteUp(defaultWriteUp); err == nil {
+		why := fmt.Sprintf("has no line such as INSTANCE: `%s`", p.entry.Name)
+		if other := proof.ModelOf(source); other != "" {
+			why = fmt.Sprintf("is about the model %.40q", other)
+		}
+		return usagef("model %s has no written proof: %s %s", p.entry.Name, defaultWriteUp, why)
+	}
+	return usagef("model %s has no written proof; to start one, run: %s", p.entry.Name, p.again("--init"))
+}
+
+// again returns the command line of prove for the same write-up.
+func (p *proving) again(flags ...string) string {
+	if p.file.given {
+		flags = append(flags, "--write-up", quoted(p.file.value))
+	}
+	return p.line("prove", p.entry, flags...)
+}
+
+// create writes the skeleton of a proof to a new file.
+func (p *proving) create(ctx context.Context, opts proof.Options) error {
+	path := cmp.Or(p.file.value, defaultWriteUp)
+	exists := usagef("%s already exists; refresh it with --update, or name a new file with --write-up", path)
+	if _, err := os.Lstat(path); err == nil {
+		return exists
+	}
+	_, constants, err := p.size.build(&render.Saved{})
+	if err != nil {
+		return err
+	}
+	text, err := proof.Skeleton(ctx, p.size.entry, constants.Values, opts)
+	switch {
+	case errors.Is(err, statespace.ErrNoLemmas):
+		return &usageError{err}
+	case errors.Is(err, proof.ErrNotInductive):
+		return fmt.Errorf("%w; to see why, run: %s (add --find to search for lemmas)",
+			err, p.line("induct", p.entry, p.givenConstants()...))
+	case err != nil:
+		return p.proofFailed(err)
+	}
+	d, err := proof.Parse(text)
+	if err != nil {
+		return err
+	}
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	if errors.Is(err, fs.ErrExist) {
+		return exists
+	} else if err != nil {
+		return err
+	}
+	_, err = f.Write(text)
+	if err = cmp.Or(err, f.Close()); err != nil {
+		return errors.Join(err, os.Remove(path))
+	}
+	_, err = fmt.Fprintf(p.out, "Created %s with %s. Write your arguments there, then run:\n\n  %s\n",
+		safe.Line(path), display.Count(uint64(len(d.Unproved())), "empty PROOF paragraph"), p.again())
+	return err
+}
+
+// givenConstants returns the flags of the constants on the command line.
+func (p *proving) givenConstants() (flags []string) {
+	for _, param := range p.size.entry.Params {
+		if o := p.size.constants[param.Name]; o.given {
+			flags = append(flags, constantFlag(&param, o.value))
+		}
+	}
+	return flags
+}
+
+// update refreshes the generated text of the file, and returns a line that says what it did.
+func (w writeUp) update(r *proof.Result) (string, error) {
+	text, err := r.Updated()
+	switch {
+	case errors.Is(err, proof.ErrNotHeld):
+		return fmt.Sprintf("%s was not updated: %v", w.path, err), nil
+	case err != nil:
+		return "", fmt.Errorf("%s was not updated: %w", w.path, err)
+	case bytes.Equal(text, w.source):
+		return w.path + " is unchanged", nil
+	}
+	if now, err := readWriteUp(w.path); err != nil || !bytes.Equal(now, w.source) {
+		return "", fmt.Errorf("%s was not updated: it changed during the check; run the command again", w.path)
+	}
+	if err := replaceFile(w.path, text); err != nil {
+		return "", fmt.Errorf("%s was not updated: %w", w.path, err)
+	}
+	r.Refreshed()
+	return "updated " + w.path, nil
+}
+
+// replaceFile replaces the contents of a writable file, completely or not at all.
+func replaceFile(path string, text []byte) error {
+	path, err := filepath.EvalSymlinks(path)
+	if err != nil {
+		return err
+	}
+	old, err := os.OpenFile(path, os.O_WRONLY, 0) // a rename would ignore that it is read-only
+	if err != nil {
+		return err
+	}
+	info, err := old.Stat()
+	if err = cmp.Or(err, old.Close()); err != nil {
+		return err
+	}
+	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(text)
+	if err = cmp.Or(err, f.Sync(), f.Close(), os.Chmod(f.Name(), info.Mode().Perm())); err == nil {
+		err = os.Rename(f.Name(), path)
+	}
+	if err != nil {
+		return errors.Join(err, os.Remove(f.Name()))
+	}
+	return nil
+}

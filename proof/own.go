@@ -1,0 +1,202 @@
+package proof
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing/fstest"
+	"unicode/utf8"
+
+	"github.com/yuin/goldmark/ast"
+
+	"github.com/mcheck/mcheck/catalog"
+)
+
+// A self-contained write-up names its instances in INSTANCE lines, and its CHECKED paragraphs are its obligations. The
+// code declares nothing.
+var instanceLine = regexp.MustCompile("(?m)^[ \t]*" + markInstance + "[\\s\u00a0]*`([^`\n]+)`\\.?")
+
+// selfContained reports whether the write-up names its own instances.
+func (d *Document) selfContained() bool { return len(d.instances) > 0 }
+
+// instanceBlock reads a top-level block if it consists of INSTANCE lines, and reports whether it does.
+func (r *reader) instanceBlock(n ast.Node) bool {
+	if n.Kind() != ast.KindParagraph || r.claim != nil {
+		return false
+	}
+	text := markdown(n, r.source)
+	if strings.TrimSpace(instanceLine.ReplaceAllString(text, "")) != "" {
+		return false
+	}
+	for _, m := range instanceLine.FindAllStringSubmatch(text, -1) {
+		r.instances = append(r.instances, m[1])
+	}
+	return true
+}
+
+// ModelOf returns the model that the first INSTANCE line of a write-up names, or "" if it has no such line.
+func ModelOf(source []byte) string {
+	// Without its zero bytes, UTF-16 is recognised too, and Parse then says what is wrong with it.
+	text := strings.NewReplacer("\x00", "", byteOrderMark, "", "\r", "\n").Replace(string(source))
+	if m := instanceLine.FindStringSubmatch(text); m != nil {
+		if words := strings.Fields(m[1]); len(words) > 0 {
+			return words[0]
+		}
+	}
+	return ""
+}
+
+// Adopt returns a copy of the entry whose written proof is the given write-up. The name is a file name without a
+// directory. If the write-up has INSTANCE lines, its obligations are those that it cites; otherwise they are those
+// that the entry declares.
+func Adopt(e *catalog.Entry, name string, source []byte) (*catalog.Entry, error) {
+	d, err := Parse(source)
+	var p catalog.Proof
+	switch {
+	case err != nil:
+	case !utf8.Valid(source):
+		err = errEncoding
+	case d.selfContained():
+		p.Obligations, err = d.obligations(e)
+	case e.Proof != nil && ModelOf(source) == "":
+		p = *e.Proof
+	default:
+		err = fmt.Errorf("expected a paragraph such as %s `%s` before the first lemma", markInstance, e.Name)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	p.Files, p.File = fstest.MapFS{name: {Data: source}}, name
+	adopted := *e
+	adopted.Proof = &p
+	return &adopted, nil
+}
+
+// obligations returns the obligations that the write-up cites, on its instances.
+func (d *Document) obligations(e *catalog.Entry) (all []catalog.Obligation, err error) {
+	var scopes []catalog.Scope
+	for _, words := range d.instances {
+		s, err := parseScope(e, words)
+		if err != nil {
+			return nil, fmt.Errorf("%s `%s`: %w", markInstance, words, err)
+		}
+		scopes = append(scopes, s)
+	}
+	for _, c := range d.citations() {
+		if !slices.ContainsFunc(all, func(o catalog.Obligation) bool { return o.Name() == c.Obligation }) {
+			all = append(all, parseObligation(c.Obligation, scopes))
+		}
+	}
+	return all, nil
+}
+
+// parseScope reads a model and its constants as they are written on the command line.
+func parseScope(e *catalog.Entry, text string) (catalog.Scope, error) {
+	words := strings.Fields(text)
+	if len(words) == 0 || words[0] != e.Name {
+		return catalog.Scope{}, errors.New("expected the model " + e.Name)
+	}
+	given := map[string]string{}
+	for k := 1; k < len(words); k++ {
+		flag, ok := strings.CutPrefix(words[k], "--")
+		if !ok {
+			return catalog.Scope{}, fmt.Errorf("unexpected %q; expected --CONSTANT VALUE", words[k])
+		}
+		name, value, hasValue := strings.Cut(flag, "=")
+		switch {
+		case hasValue:
+		case k+1 < len(words) && !strings.HasPrefix(words[k+1], "--"):
+			k++
+			value = words[k]
+		default:
+			value = "true"
+		}
+		given[name] = strings.Trim(value, `'"`)
+	}
+	values, err := e.Parse(given)
+	return catalog.Scope{Values: values}, err
+}
+
+// parseObligation is the inverse of [catalog.Obligation.Name]. A bug is injected at the constants that expose it.
+func parseObligation(name string, scopes []catalog.Scope) catalog.Obligation {
+	if lemma, action, ok := strings.Cut(name, " by induction, "); ok {
+		return catalog.ByInduction(lemma, scopes...).Case(action)
+	}
+	if lemma, ok := strings.CutSuffix(name, " by induction"); ok {
+		return catalog.ByInduction(lemma, scopes...)
+	}
+	if property, bug, ok := strings.Cut(name, " under "); ok {
+		return catalog.Violated(property, catalog.Scope{Bug: bug})
+	}
+	if property, ok := strings.CutPrefix(name, "not "); ok {
+		return catalog.Violated(property, scopes[0])
+	}
+	return catalog.Holds(name, scopes...)
+}
+
+// missingCases reports the cases that a proof of Inv by cases leaves out, as it does after the model gains an action.
+func (c *checker) missingCases() (defects []string) {
+	cited := map[string]bool{}
+	var byCases *catalog.Obligation
+	for _, o := range c.entry.Proof.Obligations {
+		if o.Claim == catalog.ClaimInductive && o.Property == catalog.Inv && o.Action != "" {
+			byCases = &o
+		}
+		if o.Claim == catalog.ClaimInductive && (o.Action != "" || o.Property == catalog.Inv) {
+			cited[o.Action] = true
+		}
+	}
+	if byCases == nil || cited[""] {
+		return nil
+	}
+	cases := []string{initial}
+	for _, s := range byCases.Scopes {
+		if r := c.inductions[c.words(s)]; r != nil {
+			for _, a := range r.Actions {
+				if a.Steps > 0 && !slices.Contains(cases, a.Name) {
+					cases = append(cases, a.Name)
+				}
+			}
+		}
+	}
+	for _, name := range cases {
+		if !cited[name] {
+			defects = append(defects, fmt.Sprintf("no step covers the case %s; add one with %s `%s`",
+				name, markChecked, byCases.Case(name).Name()))
+		}
+	}
+	return defects
+}
+
+var (
+	buriedMark = regexp.MustCompile(`\n\s*(` + markChecked + `|` + markProof + `|` + markNeeds + `)`)
+	looseStep  = regexp.MustCompile(`^[*_]*⟨\d+⟩\d+[*_]*\.[*_]+`)
+)
+
+// layout reports text that looks like part of the structure but is not read as such. With declared obligations, the
+// obligation that is then not cited reveals it; a self-contained write-up would silently lose a check or a step.
+func (r *reader) layout(s *Step, n ast.Node) {
+	if !r.selfContained() || n.Kind() != ast.KindParagraph && n.Kind() != ast.KindTextBlock {
+		return
+	}
+	text := markdown(n, r.source)
+	if m := buriedMark.FindStringSubmatch(text); m != nil {
+		r.misplaced = append(r.misplaced, fmt.Sprintf("%s: expected an empty line before %s", s.Path(), m[1]))
+	}
+	if looseStep.MatchString(text) && (s.Parent == nil || n.PreviousSibling() != nil) {
+		r.misplaced = append(r.misplaced, fmt.Sprintf("%s: the step %s is not a list item; begin it with \"- \"",
+			s.Path(), stepReference.FindString(text)))
+	}
+}
+
+// stray reports a paragraph of a step that follows the list of steps, because it is not indented.
+func (r *reader) stray(n ast.Node) {
+	words := plain(n, r.source)
+	for _, mark := range []string{markChecked, markProof, markNeeds} {
+		if r.selfContained() && strings.HasPrefix(words, mark) {
+			r.misplaced = append(r.misplaced, fmt.Sprintf("%.40q belongs to no step; indent it like its step", words))
+		}
+	}
+}
