@@ -52,14 +52,19 @@ func Total(check func(unsafe.Pointer) error) func(unsafe.Pointer) error {
 	}
 }
 
-// UnknownLemmaError says that a model has no lemma or invariant of a name.
-type UnknownLemmaError struct {
-	Name  string
-	Known []string
-}
+// SelectionError says that the lemmas or the type invariant that the caller selects cannot be used.
+type SelectionError struct{ Err error }
 
-func (e *UnknownLemmaError) Error() string {
-	return fmt.Sprintf("unknown lemma %q; expected one of %s", e.Name, strings.Join(e.Known, ", "))
+func (e *SelectionError) Error() string { return e.Err.Error() }
+
+// Unwrap returns the cause.
+func (e *SelectionError) Unwrap() error { return e.Err }
+
+func unknownLemma(name string, known []string) error {
+	if len(known) == 0 {
+		return &SelectionError{fmt.Errorf("unknown lemma %q; there are none", name)}
+	}
+	return &SelectionError{fmt.Errorf("unknown lemma %q; expected one of %s", name, strings.Join(known, ", "))}
 }
 
 // selected returns the named lemmas and invariants of a Go model, or the default ones.
@@ -86,7 +91,7 @@ func selected(m *machine.Model, names []string) (lemmas []*machine.Lemma, err er
 	for _, name := range names {
 		k := slices.Index(known, name)
 		if k < 0 {
-			return nil, &UnknownLemmaError{name, slices.Compact(slices.Sorted(slices.Values(known)))}
+			return nil, unknownLemma(name, slices.Compact(slices.Sorted(slices.Values(known))))
 		}
 		if !slices.Contains(lemmas, all[k]) {
 			lemmas = append(lemmas, all[k])

@@ -24,12 +24,13 @@ type Options struct {
 	// Lemmas names definitions of a module, or lemmas and invariants of a Go model. The default is the model's
 	// declared lemmas, or else its invariants.
 	Lemmas []string
-	// MaxReachable limits the reachable states from which values are taken; 0 means 20,000.
+	// MaxReachable limits the reachable states from which values are taken; 0 means 20,000, or 5,000 for a module.
 	MaxReachable int
 }
 
 const (
 	defaultReachable = 20_000
+	moduleReachable  = 5_000
 	maxSeeds         = 2_000
 )
 
@@ -44,9 +45,11 @@ func Of(ctx context.Context, m *machine.Model, opts Options) (*machine.Space, []
 	if err != nil {
 		return nil, nil, err
 	}
-	seen := sync.OnceValue(func() *reachable {
-		return reach(ctx, compiled, cmp.Or(opts.MaxReachable, defaultReachable))
-	})
+	limit := defaultReachable
+	if m.Interpreted != nil {
+		limit = moduleReachable
+	}
+	seen := sync.OnceValue(func() *reachable { return reach(ctx, compiled, cmp.Or(opts.MaxReachable, limit)) })
 	space, lemmas, err := derive(m, opts, seen)
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, nil, err
@@ -69,11 +72,11 @@ func Compile(ctx context.Context, m *machine.Model, opts Options, without ...str
 	}
 	for _, name := range without {
 		if !slices.Contains(known, name) {
-			return nil, &UnknownLemmaError{name, known}
+			return nil, unknownLemma(name, known)
 		}
 	}
 	if len(lemmas)+len(space.Lemmas) == 0 && space.Type == "" {
-		return nil, fmt.Errorf("model %s: %w", m.Name, ErrNoLemmas)
+		return nil, &SelectionError{fmt.Errorf("model %s has no invariants or lemmas", m.Name)}
 	}
 	lemmas = slices.DeleteFunc(lemmas, func(l *machine.Lemma) bool { return slices.Contains(without, l.Name) })
 	if len(lemmas)+len(space.Lemmas) == 0 && space.Derived() {
@@ -81,9 +84,6 @@ func Compile(ctx context.Context, m *machine.Model, opts Options, without ...str
 	}
 	return m.CompileLemmas(space, lemmas, Implied(m))
 }
-
-// ErrNoLemmas says that there is nothing to check.
-var ErrNoLemmas = errors.New("the model has no invariants or lemmas")
 
 // Widened returns the same proof on a derived space that also has the given states, or nil.
 func Widened(n *machine.Inductive, states []unsafe.Pointer) *machine.Inductive {
@@ -119,9 +119,15 @@ func derive(m *machine.Model, opts Options, seen func() *reachable) (*machine.Sp
 		if m.Interpreted.Space == nil {
 			return nil, nil, fmt.Errorf("model %s: cannot derive its type-correct states", m.Name)
 		}
-		return m.Interpreted.Space(machine.SpaceRequest{
-			Type: opts.Type, Lemmas: opts.Lemmas, Reachable: func() []unsafe.Pointer { return seen().states },
+		searched := false
+		space, lemmas, err := m.Interpreted.Space(machine.SpaceRequest{
+			Type: opts.Type, Lemmas: opts.Lemmas,
+			Reachable: func() []unsafe.Pointer { searched = true; return seen().states },
 		})
+		if err != nil && !searched {
+			err = &SelectionError{err}
+		}
+		return space, lemmas, err
 	}
 	lemmas, err := selected(m, opts.Lemmas)
 	if err != nil || len(seen().states) == 0 {
