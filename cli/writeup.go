@@ -13,7 +13,6 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/safe"
-	"github.com/mcheck/mcheck/internal/statespace"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
 )
@@ -97,8 +96,6 @@ func (p *proving) create(ctx context.Context, opts proof.Options) error {
 	}
 	text, err := proof.Skeleton(ctx, p.size.entry, constants.Values, opts)
 	switch {
-	case errors.Is(err, statespace.ErrNoLemmas):
-		return &usageError{err}
 	case errors.Is(err, proof.ErrNotInductive):
 		return fmt.Errorf("%w; to see why, run: %s (add --find to search for lemmas)",
 			err, p.line("induct", p.entry, p.givenConstants()...))
