@@ -62,7 +62,6 @@ func (a *app) printing() (stop func()) {
 var notForModules = map[string]string{
 	"sweep":  "its configuration sets the constants; use one configuration for each size, with --config",
 	"induct": "it needs the types and lemmas of a Go model",
-	"prove":  "it checks the written proof of a Go model, and proofs in a module are skipped",
 	"tlc":    "it compares a Go model with its TLA+ module; run TLC on the module itself",
 	"mirror": "it compares a Go model with its TLA+ module; name the Go model",
 }

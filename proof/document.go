@@ -44,6 +44,8 @@ type Step struct {
 	Text string
 	// Argument is the justification as Markdown, without "PROOF:". It is empty if the step has substeps.
 	Argument string
+	// AllSizes lists the TLA+ invariants, each as Module!Name, that state the step for mcheck prove --all-sizes.
+	AllSizes []string
 	// Needs is the generated list of the lemmas that the step needs, as Markdown, without "NEEDS:". It may be empty.
 	Needs string
 
@@ -231,6 +233,8 @@ func (r *reader) paragraph(s *Step, n ast.Node) error {
 		check, err := r.check(n)
 		s.Checks = append(s.Checks, check)
 		return err
+	case strings.HasPrefix(words, markAllSizes):
+		return s.citeAllSizes(words)
 	case strings.HasPrefix(words, markProof) || len(s.Proof) > 0:
 		s.Proof = append(s.Proof, words)
 	default:

@@ -94,7 +94,7 @@ func isContents(list *ast.List) bool {
 func (s *Step) addMarkdown(n ast.Node, source []byte) {
 	words, text := plain(n, source), markdown(n, source)
 	switch {
-	case strings.HasPrefix(words, markChecked):
+	case strings.HasPrefix(words, markChecked), strings.HasPrefix(words, markAllSizes):
 	case strings.HasPrefix(words, markProof) || len(s.Proof) > 0:
 		appendBlock(&s.Argument, proofLabel.ReplaceAllString(text, ""))
 	default:

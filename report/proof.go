@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/allsizes"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
 )
@@ -19,6 +20,8 @@ type Proved struct {
 	// Quick says that the instances that take long were left out.
 	Quick  bool
 	Result *proof.Result
+
+	allSizes *allsizes.Summary // nil unless a solver was run
 }
 
 // provedEvidence is the part of the evidence about the proof.
@@ -36,8 +39,11 @@ func (p *Proved) evidence() (*provedEvidence, error) {
 	timeless := *p.Result // without the time that it took
 	timeless.Elapsed = 0
 	var b bytes.Buffer
-	err := render.ProofJSON(&b, &timeless)
-	return &provedEvidence{Quick: p.Quick, Result: b.Bytes(), Source: p.Result.Source}, err
+	if err := render.ProofJSON(&b, &timeless); err != nil {
+		return nil, err
+	}
+	result, err := withAllSizes(b.Bytes(), p.allSizes.Proves())
+	return &provedEvidence{Quick: p.Quick, Result: result, Source: p.Result.Source}, err
 }
 
 // proof repeats the checks of the written proof and matches them with the report's by obligation and instance.

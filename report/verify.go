@@ -101,6 +101,11 @@ func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 		proved, err = v.proof(ctx, c)
 		out = append(out, proved)
 	}
+	if err == nil && at(c.proved, allSizesField) != nil {
+		var proved Finding
+		proved, err = v.allSizes(ctx, c)
+		out = append(out, proved)
+	}
 	if err != nil {
 		return out, err
 	}

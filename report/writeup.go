@@ -65,6 +65,7 @@ func (d *document) legend() []doc.Block {
 		doc.Styled(doc.Remark, "["+string(proof.NotRun)+"]"),
 		doc.Plain(" that its check was skipped or did not finish for this report."),
 	)}
+	blocks = append(blocks, d.allSizesLegend()...)
 	if d.checked() == nil {
 		return append(blocks, sentence("No check was run for this report, so it lists no instances."))
 	}
@@ -88,7 +89,7 @@ func (d *document) mark(s *proof.Step) doc.Text {
 	m, style := d.writeUp.Mark(s, d.checked()), doc.Remark
 	switch m.Status {
 	case proof.BySubsteps:
-		return nil
+		return d.allSizesMark(s)
 	case proof.Checked, proof.Witnessed:
 		style = doc.Checked
 	case proof.Refuted:
@@ -100,7 +101,7 @@ func (d *document) mark(s *proof.Step) doc.Text {
 	} else if s.Unproved() {
 		text, style = "unproved; "+text, doc.Bold
 	}
-	return doc.Text{{Text: " "}, {Text: "[" + text + "]", Style: style}}
+	return append(doc.Text{{Text: " "}, {Text: "[" + text + "]", Style: style}}, d.allSizesMark(s)...)
 }
 
 // statementChecked is how a report names [proof.Checked]: beside a proof, "machine-checked" would suggest more.
@@ -227,7 +228,7 @@ func (d *document) proofChecks() []doc.Block {
 		}
 		table = append(table, []string{step, row.Obligation, found, outcome(row)})
 	}
-	blocks = append(blocks, tableOf(table))
+	blocks = append(append(blocks, tableOf(table)), d.allSizesChecks()...)
 	if len(r.Unchecked) > 0 {
 		blocks = append(blocks, sentence("A step without a check of its own is argued only. These have no check, "+
 			"and are not part of a step that has one either (Q.E.D. steps are not listed): %s.",

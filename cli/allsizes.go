@@ -1,0 +1,152 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/tlafiles"
+)
+
+// unbounded is the command prove with --all-sizes.
+type unbounded struct {
+	*app
+	entry                *catalog.Entry
+	asked                *option[bool]
+	lemmas, steps        []string
+	bug, solver, queries *option[string]
+	solverTimeout        *option[time.Duration]
+	own                  *pflag.FlagSet
+}
+
+// sharedWithAllSizes lists the other flags that --all-sizes accepts.
+var sharedWithAllSizes = []string{"timeout", "mem", "json", "quiet", "config", "library"}
+
+// allSizesFlags adds --all-sizes and its options to the flags of prove, and takes the command over if it is given.
+func allSizesFlags(a *app, e *catalog.Entry, cmd *cobra.Command, f *pflag.FlagSet) {
+	u := &unbounded{
+		app: a, entry: e, asked: boolean(), bug: newSubject(e).bug, solver: oneOf("solver", []string{"z3", "cvc5"}),
+		queries: file(), solverTimeout: duration(), own: pflag.NewFlagSet("", pflag.ContinueOnError),
+	}
+	u.own.SortFlags = false
+	addSwitch(u.own, u.asked, "all-sizes", "prove the invariants of the TLA+ module for all sizes, with an SMT solver")
+	u.own.StringArrayVar(&u.lemmas, "lemma", nil,
+		"with --all-sizes, make the definition `NAME` part of the inductive invariant; can be repeated")
+	u.own.StringArrayVar(&u.steps, "step", nil,
+		"with --all-sizes, first derive the definition `NAME` from the lemmas; can be repeated")
+	u.own.Var(u.bug, "bug", "with --all-sizes, inject this bug")
+	u.own.Var(u.solver, "solver", "with --all-sizes, use only z3 or only cvc5 (default: each that is installed)")
+	u.own.Var(u.solverTimeout, "solver-timeout", "with --all-sizes, the time for one obligation (default 10s)")
+	u.own.Var(u.queries, "queries", "with --all-sizes, write the SMT-LIB queries to `DIR`")
+	f.AddFlagSet(u.own)
+	finite := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := u.checkFlags(cmd.Flags()); err != nil {
+			return err
+		}
+		if u.asked.value {
+			return u.run(cmd.Context(), cmd.Flags())
+		}
+		return finite(cmd, args)
+	}
+}
+
+func (u *unbounded) checkFlags(flags *pflag.FlagSet) (err error) {
+	if !u.asked.value && u.isModule(u.entry) {
+		return usagef("a TLA+ module has no written proof; add --all-sizes to prove its invariants with an SMT solver")
+	}
+	flags.Visit(func(f *pflag.Flag) {
+		switch own := u.own.Lookup(f.Name) == f; {
+		case f.Name == "all-sizes" || slices.Contains(sharedWithAllSizes, f.Name):
+		case own && !u.asked.value:
+			err = usagef("--%s requires --all-sizes", f.Name)
+		case !own && u.asked.value:
+			err = usagef("--%s cannot be used with --all-sizes", f.Name)
+		}
+	})
+	return err
+}
+
+func (u *unbounded) run(ctx context.Context, flags *pflag.FlagSet) error {
+	if u.queries.given {
+		if err := os.MkdirAll(u.queries.value, 0o777); err != nil {
+			return fmt.Errorf("--queries: %w", err)
+		}
+	}
+	live, done := newProgress(u.err, flagValue[bool](flags, "quiet")), uint64(0)
+	summary, err := u.prove(ctx, allsizes.Request{
+		Lemmas: u.lemmas, Steps: u.steps, Solver: u.solver.value, Timeout: u.solverTimeout.value, Dir: u.queries.value,
+		Progress: func(o allsizes.Obligation) {
+			done++
+			live.update(work{label: "proving", done: done, unit: "obligations", detail: o.Statement()})
+		},
+	})
+	live.clear()
+	if wrong, ok := errors.AsType[*allsizes.RequestError](err); ok {
+		if wrong.Name != "" {
+			return usagef("%w%s", err, didYouMean(wrong.Name, wrong.Known))
+		}
+		return &usageError{err}
+	} else if tlafiles.Located(err) != nil {
+		return loadError(err)
+	} else if err != nil {
+		return err
+	}
+	u.status = allSizesStatus(summary)
+	if flagValue[bool](flags, "json") {
+		return writeJSON(u.out, summary)
+	}
+	return u.show(summary)
+}
+
+func (u *unbounded) prove(ctx context.Context, req allsizes.Request) (*allsizes.Summary, error) {
+	e, bug := u.entry, u.bug.value
+	if tlafiles.Of(e) != nil {
+		r, err := allsizes.Module(ctx, e, req)
+		if err != nil {
+			return nil, err
+		}
+		return allsizes.Summarize(e.Name, "", r), nil
+	}
+	proofs := allsizes.Declared(e)
+	switch {
+	case proofs == nil && e.Module() == nil:
+		return nil, usagef("--all-sizes needs a TLA+ module, and model %s declares none", e.Name)
+	case proofs == nil:
+		return nil, usagef("model %s has no lemmas in TLA+; add NAME%s.tla, which defines Inv, and NAME%[2]s.cfg to its "+
+			"TLA+ files", e.Name, allsizes.Suffix)
+	case u.loadTLA == nil:
+		return nil, usagef("this program cannot read TLA+; set TLA: tla.Load in its cli.Program")
+	case bug == "" && u.lemmas == nil && u.steps == nil:
+		proofs = allsizes.Related(e)
+	}
+	summary, err := allsizes.Model(ctx, u.loadTLA, e.Name, proofs, bug, req)
+	if errors.Is(err, allsizes.ErrNoSuchBug) {
+		var modules []string
+		for _, d := range proofs {
+			modules = append(modules, d.Module)
+		}
+		return nil, usagef("--bug %s: the proof for all sizes (%s) leaves out the part of the protocol that this bug "+
+			"changes", bug, strings.Join(modules, ", "))
+	}
+	return summary, err
+}
+
+func allSizesStatus(s *allsizes.Summary) int {
+	switch s.Verdict {
+	case allsizes.Proved:
+		return statusHolds
+	case allsizes.Refuted:
+		return statusSafety
+	}
+	return statusIncomplete
+}

@@ -1,0 +1,197 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/proof"
+)
+
+// maxUndecided is how many obligations that are not proved the text lists for one module.
+const maxUndecided = 8
+
+// show prints, for each module, the matrix, the obligations that are not proved, the verdict and its ledger.
+func (u *unbounded) show(s *allsizes.Summary) error {
+	p := &display.Printer{W: u.out}
+	for k, r := range s.Proofs {
+		if k > 0 {
+			p.Linef("")
+		}
+		showMatrix(p, r)
+		showFailures(p, r)
+		p.Linef("")
+		showVerdict(p, r)
+		u.showLedger(p, r)
+	}
+	return errors.Join(u.showSteps(p, s), p.Err)
+}
+
+// showSteps names the steps of the written proof whose invariants are proved, and those that cite something else.
+func (u *unbounded) showSteps(p *display.Printer, s *allsizes.Summary) error {
+	if u.entry.Proof == nil || s.Verdict != allsizes.Proved || s.Bug != "" || u.lemmas != nil || u.steps != nil {
+		return nil
+	}
+	d, err := proof.Open(u.entry)
+	if err != nil || len(d.AllSizes()) == 0 {
+		return err
+	}
+	var proved []string
+	p.Linef("")
+	for _, step := range d.AllSizes() {
+		if step.ProvedBy(s.Proves()) {
+			proved = append(proved, step.Path())
+			continue
+		}
+		u.status = statusDiffers
+		p.Hanging("STALE: ", fmt.Sprintf("%s cites %s for all sizes, which is not among the proved invariants",
+			step.Path(), strings.Join(step.AllSizes, ", ")), 7)
+	}
+	if proved != nil {
+		p.Hanging("", "Steps of "+u.entry.Proof.File+" whose invariants this proves: "+strings.Join(proved, ", "), 2)
+	}
+	return nil
+}
+
+// showMatrix has a row for the initial states and for each action, and a column for each lemma.
+func showMatrix(p *display.Printer, r *allsizes.Result) {
+	marks := map[allsizes.Status]string{allsizes.Proved: "+", allsizes.Refuted: "X", allsizes.Unknown: "?"}
+	type cell struct {
+		kind          allsizes.Kind
+		action, lemma string
+	}
+	cells := map[cell]string{}
+	for _, o := range r.Obligations {
+		c := cell{o.Kind, o.Action, o.Lemma}
+		if o.Kind == allsizes.Initial {
+			c.action = r.Init
+		}
+		if old := cells[c]; old == "" || old == marks[allsizes.Proved] || o.Status == allsizes.Refuted {
+			cells[c] = marks[o.Status]
+		}
+	}
+	head, legend := []string{""}, []string(nil)
+	for k, lemma := range r.Lemmas {
+		head = append(head, strconv.Itoa(k+1))
+		legend = append(legend, fmt.Sprintf("%d=%s", k+1, lemma))
+	}
+	rows := [][]string{head}
+	add := func(kind allsizes.Kind, action string) {
+		row := []string{"  " + action}
+		for _, lemma := range r.Lemmas {
+			row = append(row, cmp.Or(cells[cell{kind, action, lemma}], marks[allsizes.Unknown]))
+		}
+		rows = append(rows, row)
+	}
+	add(allsizes.Initial, r.Init)
+	for _, action := range r.Actions {
+		add(allsizes.Preserved, action)
+	}
+	p.Hanging("", "Lemmas of "+r.Module+": "+strings.Join(legend, ", "), 2)
+	p.Linef("")
+	p.Columns(rows)
+	p.Linef("")
+	for _, o := range r.Obligations {
+		if o.Kind == allsizes.Step || o.Kind == allsizes.Implication {
+			p.Linef("  %s %s", marks[o.Status], o.Statement())
+		}
+	}
+	p.Linef("  (+ proved, X refuted, ? unknown)")
+}
+
+// showFailures prints the first counterexample, and names the other obligations that are not proved.
+func showFailures(p *display.Printer, r *allsizes.Result) {
+	failed := slices.DeleteFunc(slices.Clone(r.Obligations), func(o allsizes.Obligation) bool {
+		return o.Status == allsizes.Proved
+	})
+	if len(failed) > 0 {
+		p.Linef("")
+	}
+	explained := false
+	for _, o := range failed[:min(len(failed), maxUndecided)] {
+		text := o.Statement()
+		if o.Reason != "" {
+			text += " (" + o.Reason + ")"
+		}
+		p.Hanging(string(o.Status)+": ", text, 9)
+		if !explained && len(o.Model) > 0 {
+			explained = true
+			p.Linef("  counterexample:")
+			for _, line := range o.Model {
+				p.Hanging("    ", line, 8)
+			}
+		}
+	}
+	if more := len(failed) - maxUndecided; more > 0 {
+		p.Linef("and %d more; --json lists all", more)
+	}
+}
+
+func showVerdict(p *display.Printer, r *allsizes.Result) {
+	total := display.Count(uint64(len(r.Obligations)), "obligation")
+	say := func(word, format string, args ...any) {
+		p.Hanging(word+": ", fmt.Sprintf(format, args...), utf8.RuneCountInString(word)+2)
+	}
+	switch unknown := r.Count(allsizes.Unknown); {
+	case r.Verdict == allsizes.Proved:
+		names := r.Properties
+		if len(names) == 0 {
+			names = r.Lemmas
+		}
+		say("PROVED", "%s in module %s, for all sizes (%s)", strings.Join(names, ", "), r.Module, total)
+	case r.Verdict == allsizes.Refuted:
+		say("NOT PROVED", "%d of %s of module %s refuted, %d unknown. A counterexample need not be reachable: "+
+			"either the protocol is wrong, or a lemma or an ASSUME is missing.",
+			r.Count(allsizes.Refuted), total, r.Module, unknown)
+	case r.Consistent == allsizes.Refuted:
+		say("NOT PROVED", "the assumptions and %s of module %s contradict each other, so they imply anything",
+			r.Init, r.Module)
+	case unknown == 0:
+		say("UNKNOWN", "all %s of module %s are proved, but the solver could not show that the assumptions and %s "+
+			"are satisfiable", total, r.Module, r.Init)
+	default:
+		say("UNKNOWN", "%d of %s of module %s undecided; nothing is proved", unknown, total, r.Module)
+	}
+}
+
+func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
+	entry := func(label string, texts ...string) {
+		for _, text := range texts {
+			if text != "" {
+				p.Hanging(fmt.Sprintf("  %-15s", label), text, 17)
+				label = ""
+			}
+		}
+	}
+	entry("scope", r.Scope)
+	entry("assumptions", r.Assumptions...)
+	entry("fixed", strings.Join(r.Fixed, ", "))
+	declared := tlafiles.Of(u.entry) == nil
+	if !declared {
+		entry("not assumed", strings.Join(r.Ignored, ", "))
+	}
+	entry("not covered", strings.Join(r.NotCovered, ", "))
+	if b := u.bug.value; b != "" {
+		for _, bug := range u.entry.Bugs {
+			if bug.Name == b {
+				entry("bug", b+", which violates "+bug.Violates)
+			}
+		}
+	}
+	entry("trusted", "mcheck's translation to SMT-LIB, and the solver ("+strings.Join(r.Solvers, ", ")+")")
+	if declared {
+		entry("", "that the module specifies the Go model, which can be tested only on finite instances")
+	}
+	if !declared && r.Verdict == allsizes.Refuted && u.lemmas == nil {
+		entry("next", "name the lemmas of an inductive invariant with --lemma NAME")
+	} else if r.Verdict == allsizes.Unknown && r.Consistent != allsizes.Refuted {
+		entry("next", "raise --solver-timeout, or name an intermediate step with --step NAME")
+	}
+}

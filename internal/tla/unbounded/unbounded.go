@@ -1,0 +1,80 @@
+// Package unbounded derives a proof for all sizes from a module and its configuration. The configuration names the
+// behaviours and the invariants. Its sizes, overrides and constraints are never hypotheses.
+package unbounded
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/tla"
+	"github.com/mcheck/mcheck/internal/tla/smt"
+	"github.com/mcheck/mcheck/internal/tla/source"
+)
+
+// Prove asks a solver for each obligation of the proof.
+func Prove(ctx context.Context, m *tla.Module, req allsizes.Request) (*allsizes.Result, error) {
+	problem, r, err := derive(m, req)
+	if err != nil {
+		return nil, err
+	}
+	opts := smt.Options{Solver: req.Solver, Timeout: req.Timeout, StopAtFailure: req.StopAtFailure, Dir: req.Dir}
+	if req.Progress != nil {
+		opts.Progress = func(o smt.Obligation) { req.Progress(obligation(o)) }
+	}
+	found, err := smt.Prove(ctx, problem, opts)
+	if errors.Is(err, smt.ErrNoSolver) && req.Solver == "" {
+		return nil, allsizes.ErrNoSolver
+	} else if err != nil {
+		return nil, err
+	}
+	r.Actions, r.Solvers, r.Consistent = found.Actions, found.Solvers, allsizes.Status(found.Consistent)
+	r.Assumptions = append([]string{}, found.Assumptions...)
+	for _, o := range found.Obligations {
+		r.Obligations = append(r.Obligations, obligation(o))
+	}
+	switch {
+	case found.Proved():
+		r.Verdict = allsizes.Proved
+	case r.Count(allsizes.Refuted) > 0:
+		r.Verdict = allsizes.Refuted
+	default:
+		r.Verdict = allsizes.Unknown
+	}
+	return r, nil
+}
+
+func obligation(o smt.Obligation) allsizes.Obligation {
+	return allsizes.Obligation{
+		Kind: allsizes.Kind(o.Kind), Lemma: o.Lemma, Action: o.Action, Status: allsizes.Status(o.Status),
+		Reason: o.Reason, Model: o.Model, Solver: o.Solver,
+	}
+}
+
+// derive returns the problem for the solver, and the part of the result that describes it.
+func derive(m *tla.Module, req allsizes.Request) (smt.Problem, *allsizes.Result, error) {
+	spec, err := smt.Resolve(m.Files[0], func(module string) (*source.File, error) {
+		k := slices.IndexFunc(m.Files, func(f *source.File) bool { return filepath.Base(f.Name) == module+".tla" })
+		if k < 0 {
+			return nil, nil
+		}
+		return m.Files[k], nil
+	})
+	if err != nil {
+		return smt.Problem{}, nil, err
+	}
+	d := &derivation{config: m.Config, problem: smt.Problem{Spec: spec}, result: &allsizes.Result{
+		Module: spec.Name, Properties: []string{}, Steps: []string{}, Conjunctions: []string{},
+		Fixed: []string{}, Ignored: []string{}, NotCovered: []string{},
+	}}
+	if err := d.behaviours(); err != nil {
+		return smt.Problem{}, nil, err
+	}
+	if err := d.invariants(req); err != nil {
+		return smt.Problem{}, nil, err
+	}
+	d.constants()
+	return d.problem, d.result, nil
+}

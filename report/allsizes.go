@@ -1,0 +1,180 @@
+package report
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/proof"
+)
+
+// allSizesField lists, in the evidence's proof.result, the invariants that are proved for all sizes. Earlier releases
+// ignore a field there, but reject one beside it.
+const allSizesField = "all_sizes"
+
+// The marks of a step that cites invariants for all sizes.
+const (
+	markAllSizes    = "[%s proved for all sizes]"
+	markNotAllSizes = "[%s not proved for all sizes in this report]"
+)
+
+// ProveAllSizes runs the entry's proofs for all sizes, so that the report can mark the steps that they prove. The
+// function load is tla.Load. Without it, or without a solver, nothing is proved, and the report says so.
+func (p *Proved) ProveAllSizes(
+	ctx context.Context, e *catalog.Entry, load func(module string, opts tlafiles.Options) (*catalog.Entry, error),
+) (err error) {
+	if proofs := allsizes.Related(e); load != nil && proofs != nil {
+		p.allSizes, err = allsizes.Model(ctx, load, e.Name, proofs, "", allsizes.Request{StopAtFailure: true})
+	}
+	if errors.Is(err, allsizes.ErrNoSolver) {
+		return nil
+	}
+	return err
+}
+
+// withAllSizes adds the proved invariants, if any, to a JSON object that has fields.
+func withAllSizes(object []byte, proved []string) ([]byte, error) {
+	if len(proved) == 0 {
+		return object, nil
+	}
+	names, err := json.Marshal(proved)
+	open := bytes.TrimSuffix(bytes.TrimSpace(object), []byte("}"))
+	return fmt.Appendf(open, ",%q:%s}", allSizesField, names), err
+}
+
+func (d *document) provedForAllSizes() *allsizes.Summary {
+	if d.subject.Proof == nil {
+		return nil
+	}
+	return d.subject.Proof.allSizes
+}
+
+// allSizesMark relies only on what the solver proved for this report, and never on the write-up's word.
+func (d *document) allSizesMark(s *proof.Step) doc.Text {
+	var names []string
+	for _, cited := range s.AllSizes {
+		_, name, _ := strings.Cut(cited, "!")
+		names = append(names, name)
+	}
+	mark, style := markNotAllSizes, doc.Remark
+	if names == nil {
+		return nil
+	} else if s.ProvedBy(d.provedForAllSizes().Proves()) {
+		mark, style = markAllSizes, doc.Checked
+	}
+	return doc.Text{{Text: " "}, {Text: fmt.Sprintf(mark, strings.Join(names, ", ")), Style: style}}
+}
+
+func (d *document) allSizesLegend() []doc.Block {
+	if len(d.writeUp.AllSizes()) == 0 {
+		return nil
+	}
+	summary := d.provedForAllSizes()
+	blocks := []doc.Block{doc.Para(
+		doc.Styled(doc.Checked, fmt.Sprintf(markAllSizes, "P")),
+		doc.Plain(" means that an SMT solver proved the invariant P of a TLA+ module, for any number of processes. "+
+			"P may cover only part of the statement, and the solver does not read the argument. "),
+		doc.Styled(doc.Remark, fmt.Sprintf(markNotAllSizes, "P")),
+		doc.Plain(" means that no solver was run, or that it did not succeed."),
+	)}
+	if summary == nil {
+		return blocks
+	}
+	for _, r := range summary.Proofs {
+		if r.Scope != "" {
+			blocks = append(blocks, labelled("Scope of "+r.Module+":", period(r.Scope)))
+		}
+	}
+	return blocks
+}
+
+// allSizesChecks states what the solver found, and what that rests on.
+func (d *document) allSizesChecks() (blocks []doc.Block) {
+	summary := d.provedForAllSizes()
+	if summary == nil {
+		return nil
+	}
+	for _, r := range summary.Proofs {
+		text := fmt.Sprintf("Not proved; the result is %s.", r.Verdict)
+		if r.Verdict == allsizes.Proved {
+			text = fmt.Sprintf("Proved, in %s: %s.",
+				display.Count(uint64(len(r.Obligations)), "obligation"), strings.Join(r.Invariants(), ", "))
+		}
+		for _, assumption := range r.Assumptions {
+			text += " Assumed: " + period(assumption)
+		}
+		if len(r.Fixed) > 0 {
+			text += " Fixed: " + period(strings.Join(r.Fixed, ", "))
+		}
+		text += fmt.Sprintf(" Trusted: mcheck's translation to SMT-LIB, the solver (%s), and that the module "+
+			"specifies the model.", strings.Join(r.Solvers, ", "))
+		blocks = append(blocks, labelled("Module "+r.Module+", for all sizes:", text))
+	}
+	return blocks
+}
+
+// allSizes repeats the proofs for all sizes that the report claims.
+func (v *Verifier) allSizes(ctx context.Context, c *claim) (Finding, error) {
+	f := Finding{What: "proof for all sizes"}
+	claimed := map[string][]string{} // by module
+	names := listAt(c.proved, allSizesField)
+	if len(names) == 0 {
+		return f.wrong(c, "proof.result."+allSizesField+": expected a list of invariants"), nil
+	}
+	proofs := allsizes.Related(c.entry)
+	for _, name := range names {
+		text, _ := name.(string)
+		module, invariant, _ := strings.Cut(text, "!")
+		if !slices.ContainsFunc(proofs, func(d allsizes.Declaration) bool { return d.Module == module }) {
+			return f.wrong(c, "model "+c.entry.Name+" has no proof of "+brief(name)), nil
+		}
+		claimed[module] = append(claimed[module], invariant)
+	}
+	switch {
+	case v.Quick:
+		return f.skip("not re-checked with --quick"), nil
+	case v.TLA == nil:
+		return f.skip("not re-checked: this program cannot read TLA+"), nil
+	}
+	proofs = slices.DeleteFunc(proofs, func(d allsizes.Declaration) bool { return claimed[d.Module] == nil })
+	summary, err := allsizes.Model(ctx, v.TLA, c.entry.Name, proofs, "", allsizes.Request{StopAtFailure: true})
+	switch err = cmp.Or(ctx.Err(), err); {
+	case errors.Is(err, allsizes.ErrNoSolver):
+		return f.skip("not re-checked: " + err.Error()), nil
+	case ctx.Err() != nil:
+		return f.abandon("not finished: " + context.Cause(ctx).Error()), err
+	case err != nil:
+		return f.skip("not re-checked: " + err.Error()), nil
+	}
+	var undecided []string
+	for _, r := range summary.Proofs {
+		known := slices.Concat(r.Properties, r.Lemmas, r.Steps, r.Conjunctions)
+		for _, name := range claimed[r.Module] {
+			if !slices.Contains(known, name) {
+				f = f.wrong(c, "module "+r.Module+" proves no invariant "+brief(name))
+			}
+		}
+		switch r.Verdict {
+		case allsizes.Refuted:
+			f = f.wrong(c, "the solver refutes an obligation of module "+r.Module)
+		case allsizes.Unknown: // this depends on the solver's version and on the machine, and accuses no one
+			undecided = append(undecided, r.Module)
+		}
+	}
+	if undecided != nil && f.Wrong == nil {
+		return f.skip("not confirmed: the solver left " + strings.Join(undecided, ", ") + " undecided"), nil
+	}
+	f.Note = fmt.Sprintf("%s proved again by %s",
+		display.Count(uint64(len(names)), "invariant"), strings.Join(summary.Proofs[0].Solvers, ", "))
+	return f, nil
+}

@@ -1,0 +1,13 @@
+package tla
+
+import (
+	"context"
+
+	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/tla/unbounded"
+)
+
+// ProveAllSizes implements allsizes.Prover.
+func (n *named) ProveAllSizes(ctx context.Context, req allsizes.Request) (*allsizes.Result, error) {
+	return unbounded.Prove(ctx, n.module, req)
+}
