@@ -60,9 +60,12 @@ every action.`,
 		inductCommand,
 	},
 	{
-		"prove", "check the obligations of a model's written proof",
+		"prove", "check a model's written proof, or prove invariants for all sizes",
 		`Checks each obligation of the model's written proof on the finite instances that the proof names.
---init starts a proof of your own in proof.md. The reasoning in a proof is not checked.`,
+--init starts a proof of your own in proof.md. The reasoning in a proof is not checked.
+
+--all-sizes instead proves the invariants of a TLA+ module for any number of processes and values.
+It needs an inductive invariant, and the SMT solver z3 or cvc5 on the PATH.`,
 		proveCommand,
 	},
 	{
