@@ -100,7 +100,6 @@ var examples = map[string][2]example{
 	"prove": {
 		{"Start your own proof in proof.md", "$ prove {model} --init"},
 		{"Check the obligations, skipping slow instances", "$ prove {model} --quick"},
-		{"Prove the invariants for all sizes", "$ prove {model} --all-sizes"},
 	},
 	"mirror": {
 		{"Compare the model with the module that it declares", "$ mirror {model}"},
