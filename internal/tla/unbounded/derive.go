@@ -192,9 +192,9 @@ func (d *derivation) constants() {
 	d.problem.Fixed = map[string]ir.Expr{}
 	for k, b := range c.Constants {
 		switch {
-		case config.Replaced(c.Constants, k):
 		case b.Value == nil:
 			r.Ignored = append(r.Ignored, b.Name.Text+" <- "+b.By.Text)
+		case config.Replaced(c.Constants, k):
 		case len(b.Args) == 0 && b.Module.Text == "" && d.isVariant(b.Value):
 			d.problem.Fixed[b.Name.Text] = b.Value
 			r.Fixed = append(r.Fixed, b.Name.Text+" = "+b.Text)
