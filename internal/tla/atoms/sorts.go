@@ -1,0 +1,258 @@
+// Package atoms derives from a TLA+ module what the search for lemmas needs: the sets to quantify over, predicates
+// about the parts of its variables, and random changes of a state. It also writes lemmas in TLA+.
+package atoms
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/infer"
+	"github.com/mcheck/mcheck/internal/tla/eval"
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+// A State is an infer.State of a module.
+type State struct {
+	Values eval.State
+	// Failed names an action that cannot be evaluated. It is set in a stand-in for the successor.
+	Failed string
+}
+
+// Input describes a module.
+type Input struct {
+	Spec    *ir.Spec
+	Program *eval.Program
+	Names   *value.Names
+	// Uses lists the behaviours and invariants. Lemmas may quantify over the constant sets that these mention.
+	Uses []ir.Expr
+	Type ir.Expr // the type invariant, or nil
+	// Samples are reachable states. They supply what the type invariant does not say.
+	Samples []*State
+	// Predicates names operators, as NAME or as NAME(Set1, Set2).
+	Predicates []string
+}
+
+// A Vocabulary has the sorts and predicates of a module. It must be used by one goroutine.
+type Vocabulary struct {
+	Sorts      []infer.Sort
+	Predicates []infer.Predicate
+	// Named repeats Input.Predicates, each with the sets of its parameters.
+	Named []string
+
+	in       Input
+	context  *eval.Context
+	levels   ir.Analysis
+	sets     []*sort           // all that could be sorts
+	used     []*sort           // by position in Sorts
+	spelling map[uint64]string // constants that name model values
+	shapes   []*shape          // of the variables
+	texts    []text            // by position in Predicates
+	numbers  []term            // the parts of the state that are always integers
+}
+
+// A sort is a finite set with a TLA+ expression for it.
+type sort struct {
+	text     string
+	elements []value.Value
+	members  *sort // if the elements are subsets of another sort, such as quorums
+	index    int   // in Vocabulary.Sorts, or -1
+}
+
+const maxSort = 32
+
+func (s *sort) has(x value.Value) bool { return contains(s.elements, x) }
+
+func contains(values []value.Value, x value.Value) bool {
+	return slices.ContainsFunc(values, func(y value.Value) bool { return value.Same(x, y) })
+}
+
+func subset(a, b []value.Value) bool {
+	return !slices.ContainsFunc(a, func(x value.Value) bool { return !contains(b, x) })
+}
+
+// New derives the vocabulary of a module.
+func New(in Input) (*Vocabulary, error) {
+	v := &Vocabulary{in: in, context: in.Program.NewContext(), spelling: map[uint64]string{}}
+	v.findSets()
+	for range in.Spec.Variables {
+		v.shapes = append(v.shapes, &shape{})
+	}
+	v.declare(in.Type)
+	for k, variable := range in.Spec.Variables {
+		seen := map[uint64]bool{}
+		for _, s := range in.Samples {
+			if x := s.Values[k]; !seen[x.Hash()] {
+				seen[x.Hash()] = true
+				v.shapes[k].absorb(x)
+			}
+		}
+		v.describe(term{text: variable.Name, variable: k}, v.shapes[k])
+	}
+	v.compare()
+	for _, name := range in.Predicates {
+		if err := v.named(name); err != nil {
+			return nil, err
+		}
+	}
+	for _, s := range v.sets {
+		if s.members != nil && s.members.index >= 0 {
+			v.add(membership, []*sort{s.members, s}, infer.Predicate{
+				Static: true,
+				Holds: func(_ infer.State, args []int) bool {
+					return contains(s.elements[args[1]].Elems(), s.members.elements[args[0]])
+				},
+			})
+		}
+	}
+	return v, nil
+}
+
+// constant returns the value of a constant expression, or the zero value if it is not one or fails.
+func (v *Vocabulary) constant(e ir.Expr) value.Value {
+	if v.levels.Level(e) != ir.ConstantLevel {
+		return value.Value{}
+	}
+	compiled, err := v.in.Program.Compile(e)
+	if err != nil {
+		return value.Value{}
+	}
+	x, err := v.context.Value(compiled, nil, nil)
+	if err != nil {
+		return value.Value{}
+	}
+	return x
+}
+
+// elements returns the elements of x if it is a set with at most limit of them.
+func elements(x value.Value, limit int64) (all []value.Value) {
+	if x.Kind() != value.KindSet {
+		return nil
+	}
+	if value.Try(func() {
+		if x.IsFinite() && x.Card() <= limit {
+			all = x.Norm().Elems()
+		}
+	}) != nil {
+		return nil
+	}
+	return all
+}
+
+func scalar(x value.Value) bool { return x.Kind() != value.KindSet && x.Kind() != value.KindFunc }
+
+// findSets collects the constants, and the constant definitions in use, that are sets of scalars or of quorums.
+func (v *Vocabulary) findSets() {
+	defs, seen := slices.Clone(v.in.Spec.Constants), map[*ir.Def]bool{}
+	var visit func(e ir.Expr) bool
+	visit = func(e ir.Expr) bool {
+		if a, ok := e.(*ir.Apply); ok && !seen[a.Def] && !a.Def.Library && a.Def.Body != nil {
+			seen[a.Def], defs = true, append(defs, a.Def)
+			ir.Walk(a.Def.Body, visit)
+		}
+		return true
+	}
+	for _, e := range v.in.Uses {
+		ir.Walk(e, visit)
+	}
+	var families []*sort
+	for k, d := range defs {
+		name := d.Prefix + d.Name
+		if len(d.Params) > 0 || v.in.Spec.Names[name] != d || slices.Index(defs, d) < k {
+			continue
+		}
+		x := v.constant(&ir.Apply{Node: ir.Node{At: d.At}, Def: d})
+		if x.Kind() == value.KindModel && v.spelling[x.Hash()] == "" {
+			v.spelling[x.Hash()] = name
+		}
+		s := &sort{text: name, elements: elements(x, maxSort), index: -1}
+		switch {
+		case len(s.elements) == 0:
+		case !slices.ContainsFunc(s.elements, func(x value.Value) bool { return x.Kind() != value.KindSet }):
+			families = append(families, s)
+		case slices.ContainsFunc(s.elements, func(x value.Value) bool { return !scalar(x) }):
+		case k < len(v.in.Spec.Constants) || s.elements[0].Kind() != value.KindString:
+			v.sets = append(v.sets, s)
+		}
+	}
+	for _, family := range families {
+		for _, s := range v.sets {
+			outside := func(x value.Value) bool { return x.IsEmpty() || !subset(x.Elems(), s.elements) }
+			if family.members == nil && !slices.ContainsFunc(family.elements, outside) {
+				family.members, v.sets = s, append(v.sets, family)
+			}
+		}
+	}
+}
+
+// use returns the position of a set among the sorts.
+func (v *Vocabulary) use(s *sort) int {
+	if s.index < 0 {
+		defined := v.in.Spec.Names
+		number := !slices.ContainsFunc(s.elements, func(x value.Value) bool { return !x.IsInt() })
+		s.index, v.used = len(v.Sorts), append(v.used, s)
+		v.Sorts = append(v.Sorts, infer.Sort{
+			Name: s.text, Size: len(s.elements), Ordered: number && defined["<"] != nil,
+			Majorities: !number && s.members == nil && defined["Cardinality"] != nil && defined["*"] != nil,
+		})
+	}
+	return s.index
+}
+
+// split divides values into sorts and the remaining constants. Keys says that the values index a function.
+func (v *Vocabulary) split(values []value.Value, keys bool) (sorts []*sort, rest []value.Value) {
+	var numbers []value.Value
+	for _, x := range values {
+		if x.IsInt() {
+			numbers = append(numbers, x)
+		} else {
+			rest = append(rest, x)
+		}
+	}
+	for _, whole := range []bool{true, false} {
+		for _, s := range v.sets {
+			unnamed := func(x value.Value) bool { return s.has(x) && v.spell(x) == "" }
+			if subset(s.elements, rest) || !whole && slices.ContainsFunc(rest, unnamed) {
+				sorts, rest = append(sorts, s), slices.DeleteFunc(rest, s.has)
+			}
+		}
+	}
+	if len(numbers) == 0 || len(numbers) > maxSort {
+		return sorts, rest
+	}
+	numbers = value.Set(numbers...).Elems()
+	var best *sort // a set of the same numbers, or of all but the least, which then stands for "none"
+	for _, s := range v.sets {
+		if subset(s.elements, numbers) && subset(numbers[1:], s.elements) && (len(s.elements) > 1 || keys) &&
+			(best == nil || numbers[0].Int() >= 0 && len(s.elements) > len(best.elements)) {
+			best = s
+		}
+	}
+	if best == nil && len(numbers) <= 2 && !keys {
+		return sorts, append(rest, numbers...)
+	}
+	if best == nil {
+		best = &sort{text: value.Set(numbers...).String(), elements: numbers, index: -1}
+		if lo, hi := numbers[0].Int(), numbers[len(numbers)-1].Int(); hi-lo+1 == int64(len(numbers)) &&
+			lo >= 0 && v.in.Spec.Names[".."] != nil {
+			best.text = fmt.Sprintf("%d..%d", lo, hi)
+		}
+		v.sets = append(v.sets, best)
+	}
+	if !keys || !best.has(numbers[0]) {
+		rest = append(rest, numbers[0])
+	}
+	return append(sorts, best), rest
+}
+
+// spell returns a value in TLA+, or "" if it has a model value that no constant names.
+func (v *Vocabulary) spell(x value.Value) string {
+	switch {
+	case x.Kind() == value.KindModel:
+		return v.spelling[x.Hash()]
+	case !scalar(x):
+		return ""
+	}
+	return strings.ReplaceAll(x.String(), "$", "$$")
+}

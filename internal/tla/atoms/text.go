@@ -1,0 +1,142 @@
+package atoms
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/mcheck/mcheck/internal/infer"
+	"github.com/mcheck/mcheck/internal/tla/ir"
+)
+
+// A text has a predicate and its negation in TLA+. Both bind more tightly than a conjunction.
+type text struct{ is, not string }
+
+// fill replaces $0 to $9 by arguments, and $$ by dollar.
+func fill(template string, argument func(k int) string, dollar string) string {
+	var b strings.Builder
+	for k := 0; k < len(template); k++ {
+		if template[k] != '$' || k+1 == len(template) {
+			b.WriteByte(template[k])
+		} else if k++; template[k] == '$' {
+			b.WriteString(dollar)
+		} else {
+			b.WriteString(argument(int(template[k] - '0')))
+		}
+	}
+	return b.String()
+}
+
+// Phrase returns a predicate, or its negation, in TLA+.
+func (v *Vocabulary) Phrase(pred int, args []string, not bool) string {
+	template := v.texts[pred].is
+	if not {
+		template = v.texts[pred].not
+	}
+	return fill(template, func(k int) string { return args[k] }, "$")
+}
+
+// fresh returns an identifier that is neither taken nor declared in the module.
+func (v *Vocabulary) fresh(base string, taken []string) string {
+	for n, name := 2, base; ; n, name = n+1, fmt.Sprint(base, n) {
+		variable := slices.ContainsFunc(v.in.Spec.Variables, func(x *ir.Var) bool { return x.Name == name })
+		if !variable && v.in.Spec.Names[name] == nil && !slices.Contains(taken, name) {
+			return name
+		}
+	}
+}
+
+// TLA returns a lemma as an expression on one line, for the module's own scope.
+func (v *Vocabulary) TLA(l infer.Lemma) string {
+	w := writer{v, l, nil}
+	for _, sort := range l.Vars {
+		base := "k"
+		if first := rune(v.Sorts[sort].Name[0]); unicode.IsLetter(first) {
+			base = string(unicode.ToLower(first))
+		}
+		w.names = append(w.names, v.fresh(base, append([]string{v.fresh("m", nil)}, w.names...)))
+	}
+	var bounds []string
+	for k := range l.Universal {
+		if sort := l.Vars[k]; slices.Index(l.Vars, sort) == k {
+			var names []string
+			for other, name := range w.names[:l.Universal] {
+				if l.Vars[other] == sort {
+					names = append(names, name)
+				}
+			}
+			bounds = append(bounds, strings.Join(names, ", ")+` \in `+v.Sorts[sort].Name)
+		}
+	}
+	var body string
+	switch premise, conclusion := w.list(l.If, ` /\ `), w.list(l.Then, ` \/ `); {
+	case premise == "":
+		body = conclusion
+	case conclusion != "":
+		body = premise + " => " + conclusion
+	case len(l.If) == 1:
+		body = w.literal(negated(l.If[0]))
+	default:
+		body = "~(" + premise + ")"
+	}
+	if len(bounds) == 0 {
+		return body
+	}
+	return `\A ` + strings.Join(bounds, ", ") + " : " + body
+}
+
+func negated(x infer.Literal) infer.Literal {
+	x.Not = !x.Not
+	return x
+}
+
+type writer struct {
+	*Vocabulary
+	lemma infer.Lemma
+	names []string
+}
+
+func (w writer) list(body []infer.Literal, separator string) string {
+	var parts []string
+	for _, x := range body {
+		parts = append(parts, w.literal(x))
+	}
+	return strings.Join(parts, separator)
+}
+
+func (w writer) literal(x infer.Literal) string {
+	var args []string
+	for _, v := range x.Args {
+		args = append(args, w.names[v])
+	}
+	choose := func(is, not string) string {
+		if x.Not {
+			return not
+		}
+		return is
+	}
+	switch x.Kind {
+	case infer.Atom:
+		return w.Phrase(x.Pred, args, x.Not)
+	case infer.Equal:
+		return args[0] + choose(" = ", " # ") + args[1]
+	case infer.Less:
+		return args[0] + choose(" < ", " >= ") + args[1]
+	}
+	name, set := w.names[x.Var], w.Sorts[w.lemma.Vars[x.Var]].Name
+	switch x.Kind {
+	case infer.Majority:
+		return fmt.Sprintf(`2 * Cardinality({%s \in %s : %s}) %s Cardinality(%[2]s)`,
+			name, set, w.list(x.Body, ` /\ `), choose(">", "<="))
+	case infer.Exists:
+		return fmt.Sprintf(`%s(\E %s \in %s : %s)`, choose("", "~"), name, set, w.list(x.Body, ` /\ `))
+	}
+	if first := x.Body[0]; len(x.Body) > 1 && first.Not && w.texts[first.Pred].is == membership.is {
+		set, x.Body = w.names[first.Args[1]], x.Body[1:]
+	}
+	return fmt.Sprintf(`%s(\A %s \in %s : %s)`, choose("", "~"), name, set, w.list(x.Body, ` \/ `))
+}
+
+// membership is the text of the predicate that relates a quorum to its members.
+var membership = text{`$0 \in $1`, `$0 \notin $1`}
