@@ -118,7 +118,7 @@ func (v *Vocabulary) operator(d *ir.Def, name string, params []*sort, certain bo
 	}
 	v.Named = append(v.Named, request)
 	v.add(text{is, "~" + is}, params, infer.Predicate{
-		Static: level == ir.ConstantLevel, Digest: digest(reads(d)...),
+		Static: level == ir.ConstantLevel, Digest: digest(v.levels.Info(calls[0]).Reads.Indexes()...),
 		Holds: func(s infer.State, args []int) bool {
 			number := 0
 			for k, arg := range args {
@@ -148,31 +148,4 @@ func (v *Vocabulary) fits(calls []*eval.Expr, params []*sort) (bool, error) {
 		}
 	}
 	return !slices.Contains(matters, false), nil
-}
-
-// reads returns the variables that a definition mentions, directly or through others.
-func reads(d *ir.Def) (variables []int) {
-	seen := map[*ir.Def]bool{}
-	var visit func(e ir.Expr) bool
-	enter := func(d *ir.Def) {
-		if !seen[d] && d.Body != nil {
-			seen[d] = true
-			ir.Walk(d.Body, visit)
-		}
-	}
-	visit = func(e ir.Expr) bool {
-		switch e := e.(type) {
-		case *ir.VarRef:
-			if !slices.Contains(variables, e.Var.Index) {
-				variables = append(variables, e.Var.Index)
-			}
-		case *ir.Apply:
-			enter(e.Def)
-		case *ir.Operator:
-			enter(e.Def)
-		}
-		return true
-	}
-	enter(d)
-	return variables
 }

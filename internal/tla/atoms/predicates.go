@@ -339,7 +339,10 @@ func mix(h, x uint64) uint64 {
 
 // Key implements infer.Problem.Key.
 func Key(s infer.State) uint64 {
-	h := uint64(len(s.(*State).Failed))
+	h := 2 * uint64(len(s.(*State).Failed))
+	if s.(*State).Cut {
+		h++
+	}
 	for _, x := range s.(*State).Values {
 		h = mix(h, x.Hash())
 	}

@@ -301,5 +301,5 @@ func (v *Vocabulary) Mutate(s infer.State, r *rand.Rand) *State {
 	if value.Try(func() { values[k] = v.shapes[k].mutate(values[k], r).Norm() }) != nil {
 		return nil
 	}
-	return &State{Values: values}
+	return &State{Values: values, Owner: s.(*State).Owner}
 }

@@ -16,8 +16,12 @@ import (
 // A State is an infer.State of a module.
 type State struct {
 	Values eval.State
+	// Owner tells the states of different instances apart. Mutate keeps it.
+	Owner any
 	// Failed names an action that cannot be evaluated. It is set in a stand-in for the successor.
 	Failed string
+	// Cut says that an action constraint excludes the step to this state, so that it has no successors.
+	Cut bool
 }
 
 // Input describes a module.

@@ -1,0 +1,208 @@
+package tla
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/infer"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/statespace"
+	"github.com/mcheck/mcheck/internal/tla/atoms"
+	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+// Limits of the confirmation: the partial states of an exhaustive check by default, and the samples that replace it.
+const (
+	confirmedStates  = 2_000_000
+	confirmedSamples = 2_000
+)
+
+// confirm checks the lemmas as the user would: it adds their text to the module, and runs induct on the result.
+func (f *finder) confirm(ctx context.Context, lemmas []infer.Lemma) (answer infer.Confirmation, err error) {
+	f.checked = nil
+	var definitions string
+	selected := slices.Clone(f.properties)
+	for k, l := range lemmas {
+		name := fmt.Sprint("FoundLemma", k+1)
+		for f.Spec.Names[name] != nil {
+			name += "_"
+		}
+		definitions, selected = definitions+"\n"+name+" == "+f.TLA(l), append(selected, name)
+	}
+	m, err := f.extended(definitions, selected[len(selected)-1])
+	if err != nil {
+		return answer, fmt.Errorf("cannot add the lemmas to the module: %w", err)
+	}
+	n, err := statespace.Compile(ctx, m.model, statespace.Options{Type: f.typeName, Lemmas: selected})
+	if err != nil {
+		return answer, err
+	}
+	opts := f.options
+	opts.MaxStates, opts.MaxSupport, opts.MaxReachable = cmp.Or(opts.MaxStates, confirmedStates), 1, 1
+	r, err := induct.Check(ctx, n, opts)
+	if _, large := errors.AsType[*induct.TooLargeError](err); large {
+		opts.Samples = confirmedSamples
+		r, err = induct.Check(ctx, n, opts)
+	}
+	if failed, ok := errors.AsType[*induct.ModelError](err); ok && len(failed.State.Fields) == len(f.Spec.Variables) {
+		return infer.Confirmation{From: []infer.State{f.stateOf(failed.State)}}, nil
+	}
+	if err != nil {
+		return answer, err
+	}
+	f.checked, answer.Exhaustive = r, r.Verdict == induct.Proved
+	for _, c := range r.Counterexamples {
+		answer.From = append(answer.From, f.stateOf(c.From))
+	}
+	return answer, nil
+}
+
+var (
+	moduleEnd = regexp.MustCompile(`====+`)
+	alias     = regexp.MustCompile(`\bALIAS\s+\w+`)
+)
+
+// extended returns the module with more definitions at its end, one of which has the given name, and without ALIAS.
+func (m *Module) extended(definitions, name string) (extended *Module, err error) {
+	root := m.Files[0].Text
+	for _, at := range moduleEnd.FindAllStringIndex(root, -1) { // it may be in a comment, or end an inner module
+		extended, err = m.reread(root[:at[0]]+definitions+"\n"+root[at[0]:], alias.ReplaceAllString(m.Config.File.Text, ""))
+		if err == nil && extended.Spec.Names[name] != nil {
+			return extended, nil
+		}
+	}
+	return nil, cmp.Or(err, errors.New("its end was not found"))
+}
+
+// reread loads the module again, with other texts for the root module and the configuration.
+func (m *Module) reread(root, cfg string) (*Module, error) {
+	return Read(&source.File{Name: m.Files[0].Name, Text: root}, &source.File{Name: m.Config.File.Name, Text: cfg},
+		func(module string) (*source.File, error) {
+			for _, file := range m.Files[1:] {
+				if filepath.Base(file.Name) == module+".tla" {
+					return &source.File{Name: file.Name, Text: file.Text}, nil
+				}
+			}
+			return nil, nil
+		}, Options{})
+}
+
+// stateOf returns the state that a view shows.
+func (f *finder) stateOf(view machine.Value) infer.State {
+	s := &atoms.State{Owner: f}
+	for _, field := range view.Fields {
+		s.Values = append(s.Values, f.valueOf(field.Value))
+	}
+	return s
+}
+
+// valueOf is the inverse of structure.
+func (f *finder) valueOf(view machine.Value) value.Value {
+	var keys, parts []value.Value
+	for _, e := range view.Elems {
+		parts = append(parts, f.valueOf(e))
+	}
+	for k, field := range view.Fields {
+		if parts = append(parts, f.valueOf(field.Value)); view.Kind == machine.RecordValue {
+			keys = append(keys, f.Names.String(field.Name))
+		} else {
+			keys = append(keys, f.valueOf(view.Keys[k]))
+		}
+	}
+	switch atom := view.Atom.(type) {
+	case bool:
+		return value.Bool(atom)
+	case int64:
+		return value.Int(atom)
+	case string:
+		if atom == view.Text {
+			return f.Names.Model(atom)
+		}
+		return f.Names.String(atom)
+	}
+	switch view.Kind {
+	case machine.SetValue:
+		return value.Set(parts...)
+	case machine.SequenceValue:
+		return value.Tuple(parts...)
+	}
+	return value.FromPairs(keys, parts)
+}
+
+// larger returns the module with one more element in each constant that is a set of two or more model values, and the
+// new constants. A constant that lists the majorities of such a set grows with it. If there is no such set, or
+// another constant has its elements, larger returns nil.
+func (m *Module) larger() (*Module, string) {
+	ev := newEvaluator(m.Program, m.values, len(m.Spec.Variables))
+	sets, families := map[string][]value.Value{}, map[string][]value.Value{}
+	var order, changed []string
+	for k, b := range m.Config.Constants {
+		if b.Value == nil || len(b.Args) > 0 || b.Module.Text != "" || config.Replaced(m.Config.Constants, k) {
+			continue
+		}
+		all, err := ev.elements(b.Value, nil, nil)
+		switch {
+		case err != nil || len(all) == 0:
+		case len(all) > 1 && !slices.ContainsFunc(all, func(x value.Value) bool { return x.Kind() != value.KindModel }):
+			sets[b.Name.Text], order = all, append(order, b.Name.Text)
+		case value.Set(all...).HasModel() && all[0].Kind() == value.KindSet:
+			families[b.Name.Text], order = all, append(order, b.Name.Text)
+		}
+	}
+	grown, taken := map[string][]value.Value{}, slices.Concat(m.Config.Strings, m.Spec.Strings)
+	for _, name := range order {
+		all := sets[name]
+		if all == nil {
+			continue
+		}
+		for other, elements := range sets {
+			if other != name && !value.Intersect(value.Set(all...), value.Set(elements...)).IsEmpty() {
+				return nil, ""
+			}
+		}
+		extra := all[0].Text()
+		for n := len(all) + 1; slices.Contains(taken, extra); n++ {
+			extra = fmt.Sprint(strings.TrimRight(all[0].Text(), "0123456789"), n)
+		}
+		grown[name], taken = value.Set(all...).With(m.Names.Model(extra)).Elems(), append(taken, extra)
+	}
+	for _, name := range order {
+		if family := families[name]; family != nil {
+			k := slices.IndexFunc(order, func(set string) bool { return majorities(family, sets[set]) })
+			if k < 0 {
+				return nil, ""
+			}
+			value.Subsets(grown[order[k]], len(grown[order[k]])/2+1, func(quorum value.Value) bool {
+				grown[name] = append(grown[name], quorum)
+				return true
+			})
+		}
+		changed = append(changed, name+" = "+value.Set(grown[name]...).String())
+	}
+	if changed == nil {
+		return nil, ""
+	}
+	larger, err := m.reread(m.Files[0].Text, m.Config.File.Text+"\nCONSTANTS\n"+strings.Join(changed, "\n")+"\n")
+	if err != nil {
+		return nil, ""
+	}
+	return larger, strings.Join(changed, ", ")
+}
+
+// majorities reports whether a family has all smallest majorities of a small set, and only majorities.
+func majorities(family, set []value.Value) bool {
+	minority := func(q value.Value) bool {
+		return q.Kind() != value.KindSet || 2*len(q.Elems()) <= len(set) || !value.SubsetEq(q, value.Set(set...))
+	}
+	return len(set) > 0 && len(set) < 6 && !slices.ContainsFunc(family, minority) &&
+		value.Subsets(set, len(set)/2+1, value.Set(family...).Has)
+}
