@@ -25,11 +25,12 @@ type Options struct {
 	MaxStates uint64
 	// MaxSupport is how many states to make at most in order to find out what lemmas
 	// are needed for: all type-correct ones, or else partial ones that fail a lemma for
-	// one element. 0 means 4 million.
+	// one element. 0 means 4 million; for derived states 1 million, or 100,000 of a module.
 	MaxSupport uint64
 	Timeout    time.Duration // 0 means no limit
 	// MaxReachable bounds the search that finds out whether the states of
-	// counterexamples are reachable, in states; 0 means a million.
+	// counterexamples are reachable, in states; 0 means a million; for derived
+	// states 200,000, or 30,000 of a module.
 	MaxReachable uint64
 	// Observer, if not nil, receives progress reports.
 	Observer Observer
@@ -107,8 +108,29 @@ func Approximately(n *big.Int) string {
 
 // Check tries to establish the inductive invariant of a model.
 func Check(ctx context.Context, n *machine.Inductive, opts Options) (*Result, error) {
+	began := time.Now()
+	if opts.Timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, opts.Timeout)
+		defer cancel()
+	}
+	switch {
+	case n.Machine.Interpreted != nil:
+		opts.MaxSupport, opts.MaxReachable = cmp.Or(opts.MaxSupport, moduleSupport), cmp.Or(opts.MaxReachable, moduleReachable)
+	case n.Space.Derived():
+		opts.MaxSupport, opts.MaxReachable = cmp.Or(opts.MaxSupport, derivedSupport), cmp.Or(opts.MaxReachable, derivedReachable)
+	}
 	opts = opts.complete()
-	return check(ctx, n, opts, opts.MaxSupport)
+	if hopeless(ctx, n, opts) {
+		return nil, &TooLargeError{Model: n.Machine.Name, Space: space(n), Limit: opts.MaxStates}
+	}
+	result, err := check(ctx, n, opts, opts.MaxSupport)
+	if err != nil {
+		return nil, err
+	}
+	result = widen(ctx, n, opts, result)
+	result.Elapsed = time.Since(began)
+	return result, nil
 }
 
 func (o Options) complete() Options {
@@ -121,12 +143,6 @@ func (o Options) complete() Options {
 
 // check is Check with complete options. It makes all states if there are at most all.
 func check(ctx context.Context, n *machine.Inductive, opts Options, all uint64) (*Result, error) {
-	began := time.Now()
-	if opts.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, opts.Timeout)
-		defer cancel()
-	}
 	r := &run{Inductive: n, opts: opts, space: space(n), mode: Pruned}
 	switch {
 	case opts.Samples > 0:
@@ -143,7 +159,6 @@ func check(ctx context.Context, n *machine.Inductive, opts Options, all uint64) 
 	if failure := modelcall.Run(func() { result = r.result(ctx, total) }); failure != nil {
 		return nil, fmt.Errorf("model %s: while a counterexample was replayed, the model %w", n.Machine.Name, failure)
 	}
-	result.Elapsed = time.Since(began)
 	return result, nil
 }
 

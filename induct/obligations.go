@@ -2,7 +2,9 @@ package induct
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/machine"
@@ -22,7 +24,7 @@ func (r *run) result(ctx context.Context, total *tally) *Result {
 	p := &report{run: r, total: total, w: r.NewProver(), Result: &Result{
 		Model: r.Machine.Name, Mode: r.mode, Variables: r.Inductive.Variables, Within: r.Inductive.Within, Space: r.space,
 		Made: total.made, Satisfying: total.satisfying, Partial: total.partial, Abandoned: total.abandoned,
-		Steps: total.steps, Refused: total.refused, Workers: r.opts.Workers,
+		Stopped: ctx.Err() != nil, Steps: total.steps, Refused: total.refused, Workers: r.opts.Workers,
 	}}
 	for _, l := range r.Inductive.Lemmas {
 		p.Result.Lemmas = append(p.Result.Lemmas, l.Name)
@@ -35,7 +37,12 @@ func (r *run) result(ctx context.Context, total *tally) *Result {
 		p.Distinct = uint64(len(total.states.settle()))
 	}
 	p.Supported, p.FailingOne = r.mode == All || total.supported, total.failingOne
+	if r.Inductive.Space.Derived() {
+		p.Source, p.Coverage = r.Inductive.Space.Source, r.Inductive.Space.Coverage
+		p.TypeInvariant, p.strays = r.Inductive.Space.Type, total.strays
+	}
 	p.rows()
+	p.undecided()
 	p.conclude(modelcall.StopReason(ctx, r.opts.Timeout))
 	p.reach(ctx)
 	return p.Result
@@ -43,7 +50,7 @@ func (r *run) result(ctx context.Context, total *tally) *Result {
 
 // rows fills in the matrix.
 func (p *report) rows() {
-	if p.mode != Sampled { // a sample does not know what else could have been made
+	if p.mode != Sampled || p.Source != "" { // a sample does not know what else could have been made
 		types := Row{Kind: TypeCorrect, Name: "type-correct", Initial: p.typeCell(0)}
 		for a := range p.Result.Actions {
 			types.Actions = append(types.Actions, p.typeCell(a+1))
@@ -80,6 +87,17 @@ func (p *report) typeCell(column int) *Cell {
 			x.Action = p.Result.Actions[column-1].Name
 		}
 		p.add(c, x, w, -1)
+		if p.Source != "" {
+			p.w.LoadRaw(w.from)
+			if w.first {
+				p.w.Restore(w.from)
+			} else {
+				p.w.Apply(w.step)
+			}
+			if at, ok := errors.AsType[*machine.Outside](p.Inductive.Space.Locate(p.w.Current(), nil)); ok {
+				x.Undecided, x.Field, x.Message = true, at.Field, at.Error()
+			}
+		}
 	}
 	return c
 }
@@ -142,12 +160,16 @@ func (p *report) step(x *Counterexample, step machine.Instance, lemma int) {
 // conclude sets the verdict.
 func (p *report) conclude(cut string) {
 	switch {
-	case len(p.Counterexamples) > 0:
-		p.Verdict, p.Reason = Refuted, cut
+	case slices.ContainsFunc(p.Counterexamples, func(x *Counterexample) bool { return !x.Undecided }):
+		if p.Verdict, p.Reason = Refuted, cut; p.total.faultAt[0] != nil {
+			p.Reason = cmp.Or(cut, p.whyUndecided())
+		}
 	case cut != "":
 		p.Verdict, p.Reason = Incomplete, cut
 	case p.mode == Sampled:
 		p.Verdict, p.Reason = Incomplete, "only a sample of the states was checked"
+	case len(p.Counterexamples) > 0:
+		p.Verdict, p.Reason = Incomplete, p.whyUndecided()
 	case p.total.initials == 0:
 		p.Verdict, p.Reason = Incomplete, "the model has no initial state"
 	case p.total.satisfying == 0:
@@ -155,7 +177,7 @@ func (p *report) conclude(cut string) {
 	default:
 		p.Verdict = Proved
 		for i, name := range p.Result.Lemmas {
-			if p.Supported && len(p.Result.Lemmas) > 1 && !p.needed(i) {
+			if p.Supported && len(p.Result.Lemmas) > 1 && name != p.TypeInvariant && !p.needed(i) {
 				p.Redundant = append(p.Redundant, name)
 			}
 		}

@@ -60,6 +60,16 @@ type Result struct {
 	Redundant []string
 	Workers   int
 	Elapsed   time.Duration
+
+	// Source says what the type-correct states are derived from, and Coverage which values they have. Both are empty
+	// if the model declares the states. TypeInvariant names the lemma that gives the types of a module, if any.
+	Source        string
+	Coverage      []machine.Coverage
+	TypeInvariant string
+	// Stopped says that the run was cut short, by its time limit or its context.
+	Stopped bool
+
+	strays strays
 }
 
 // Action is an action, and how often it was taken from states that satisfy the lemmas.
@@ -113,6 +123,9 @@ const (
 	Unknown     Reachability = "unknown"
 )
 
+// EvaluationRow is the Row of a counterexample in whose state, a derived one, the model's code fails.
+const EvaluationRow = "evaluation"
+
 // Counterexample shows an obligation that fails.
 type Counterexample struct {
 	Row     string
@@ -127,6 +140,10 @@ type Counterexample struct {
 	// depth 1.
 	Reachable Reachability
 	Depth     int
+	// Undecided says that no lemma is refuted. Either the state or its successor is outside a derived space, because
+	// of Field; or Row is EvaluationRow.
+	Undecided bool
+	Field     string
 	// Encoded is From in the model's encoding, without reductions.
 	Encoded []byte
 }

@@ -2,6 +2,7 @@ package induct
 
 import (
 	"math/bits"
+	"slices"
 
 	"github.com/mcheck/mcheck/internal/machine"
 )
@@ -25,6 +26,10 @@ type tally struct {
 
 	// led holds, by lemma, where steps lead from states that fail only this one, if no other fails there.
 	led []fingerprints
+
+	// Of a derived space: the states outside it, and the first state in which the model's code fails.
+	strays  strays
+	faultAt []*witness
 }
 
 // witness locates a counterexample.
@@ -32,7 +37,8 @@ type witness struct {
 	unit  int64
 	from  []byte // the state before the step, or the state itself
 	step  machine.Instance
-	first bool // an initial state
+	first bool   // an initial state
+	cause string // of the model's failure
 }
 
 func newTally(n *machine.Inductive) *tally {
@@ -40,7 +46,7 @@ func newTally(n *machine.Inductive) *tally {
 	t := &tally{
 		taken: make([]uint64, actions), initial: make([]family, lemmas), implied: make([]family, implied),
 		initialAt: make([]*witness, lemmas), impliedAt: make([]*witness, implied), outsideAt: make([]*witness, actions+1),
-		led: make([]fingerprints, lemmas),
+		led: make([]fingerprints, lemmas), strays: strays{}, faultAt: make([]*witness, 1),
 	}
 	for range lemmas {
 		t.kept, t.keptAt = append(t.kept, make([]family, actions)), append(t.keptAt, make([]*witness, actions))
@@ -74,8 +80,16 @@ func (t *tally) merge(o *tally) {
 	earliest(t.initialAt, o.initialAt)
 	earliest(t.impliedAt, o.impliedAt)
 	earliest(t.outsideAt, o.outsideAt)
+	earliest(t.faultAt, o.faultAt)
+	t.strays.merge(o.strays)
 	t.states.merge(&o.states)
 	t.reached.merge(&o.reached)
+}
+
+// refuted reports whether a lemma or an invariant has a counterexample.
+func (t *tally) refuted() bool {
+	all := slices.Concat(slices.Concat(t.keptAt...), t.initialAt, t.impliedAt)
+	return slices.ContainsFunc(all, func(w *witness) bool { return w != nil })
 }
 
 // earliest keeps of each two counterexamples the one that comes first in the order of

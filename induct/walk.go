@@ -9,7 +9,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/modelcall"
 )
@@ -76,6 +75,9 @@ func (r *run) walk(ctx context.Context) (*tally, error) {
 		total.outsideAt = again.outsideAt
 	}
 	if r.mode == All {
+		return total, nil
+	}
+	if r.Space.Derived() && total.refuted() { // the letters are not worth a second pass
 		return total, nil
 	}
 	if r.space == nil { // known ones are all made if they are few
@@ -280,6 +282,9 @@ const maxDoubts = 1000
 // random: lemmas that were found false must be false of the complete state. The few
 // that stand for the most states are completed the most often.
 func (w *walker) doubt(k int) {
+	if w.Machine.Interpreted != nil { // what a lemma of a module reads is known
+		return
+	}
 	if k < w.split {
 		w.before++
 		rng := rand.New(rand.NewPCG(0, w.before))
@@ -308,6 +313,9 @@ func (w *walker) finish(rng *rand.Rand, k int) {
 }
 
 func (w *walker) checkFootprint() {
+	if w.Machine.Interpreted != nil {
+		return
+	}
 	if err := w.prover.Footprint(); err != nil && w.err == nil {
 		w.fail(&FootprintError{Model: w.Machine.Name, Err: err, State: w.prover.State()})
 	}
@@ -318,10 +326,18 @@ func (w *walker) state(failing uint64) {
 	w.visited++
 	w.prover.Complete()
 	w.checkFootprint()
+	w.examine(failing)
+}
+
+// examine checks the obligations in the parent.
+func (w *walker) examine(failing uint64) {
+	w.failing = failing
+	if w.Space.Derived() {
+		defer w.tolerate()
+	}
 	if w.testing || w.err != nil || !w.prover.Inside() {
 		return
 	}
-	w.failing = failing
 	w.made++
 	if failing == 0 {
 		w.satisfying++
@@ -387,8 +403,8 @@ func (w *walker) successor(step machine.Instance, fp uint64) {
 	if w.failing == 0 {
 		w.steps++
 		w.taken[a]++
-		if after == 0 && w.prover.Inside() {
-			w.reached.add(fp)
+		if after == 0 && w.arrive(fp) {
+			w.counterexample(&w.outsideAt[a+1], step)
 		}
 	}
 	// Whether a state that fails a lemma for several elements is type-correct is known only if all are made.
@@ -415,61 +431,23 @@ func (w *walker) begin() {
 				w.initialAt[i] = w.initialState()
 			}
 		}
-		if failing == 0 && w.prover.Inside() {
-			w.reached.add(fp)
+		if failing == 0 && w.arrive(fp) && w.outsideAt[0] == nil {
+			w.outsideAt[0] = w.initialState()
 		}
 	})
 }
 
-func (w *walker) initialState() *witness { return &witness{from: w.prover.EncodeRaw(nil), first: true} }
-
-// sample draws one state that satisfies all lemmas, if it can.
-func (w *walker) sample() {
-	rng := rand.New(rand.NewPCG(codec.Mix(w.opts.Seed, uint64(w.unit)), w.opts.Seed))
-	if tries := maxTries; !w.draw(rng, 0, &tries) {
-		w.failed++
-	}
-}
-
-// Limits of a sample: partial states, and values of one variable that are tried.
-const (
-	maxTries  = 100_000
-	maxValues = 256
-)
-
-// draw gives the variables from the k-th on values in random order until a state is
-// complete.
-func (w *walker) draw(rng *rand.Rand, k int, tries *int) bool {
-	if k == len(w.Variables) {
-		w.state(0)
-		return true
-	}
-	n := w.prover.Choices(k)
-	for _, v := range order(rng, n) {
-		if *tries--; *tries < 0 || w.over() {
-			return false
-		}
-		w.assign(k, v)
-		w.spend()
-		if failing, _ := w.prover.Decided(k); failing != 0 {
-			w.abandoned++
-			continue
-		}
-		if w.draw(rng, k+1, tries) {
-			return true
-		}
+// arrive notes that the current state, which satisfies the lemmas, must be type-correct unless a bound excludes it.
+// It reports whether the state is already known not to be.
+func (w *walker) arrive(fp uint64) bool {
+	switch {
+	case !w.prover.Inside():
+	case w.Space.Derived():
+		return w.outside(fp)
+	default:
+		w.reached.add(fp)
 	}
 	return false
 }
 
-// order returns the numbers below n in random order, or some if they are many.
-func order(rng *rand.Rand, n int) []int {
-	if n <= maxValues {
-		return rng.Perm(n)
-	}
-	some := make([]int, maxValues)
-	for k := range some {
-		some[k] = rng.IntN(n)
-	}
-	return some
-}
+func (w *walker) initialState() *witness { return &witness{from: w.prover.EncodeRaw(nil), first: true} }

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -19,6 +20,7 @@ type Induction struct {
 	Constants []Constant
 	Bug       string
 	Without   []string // lemmas that were left out
+	Size      []string // notes on how the constants, or sampling, were chosen
 }
 
 func (i Induction) title() string {
@@ -46,6 +48,10 @@ func InductionText(w io.Writer, i Induction) error {
 // failure says in a line what a counterexample shows.
 func failure(x *induct.Counterexample) string {
 	switch {
+	case x.Undecided && x.Row == induct.EvaluationRow:
+		return "the model cannot be evaluated"
+	case x.Undecided:
+		return cmp.Or(x.Action, "Init") + " gives " + x.Field + " a value that is not covered"
 	case x.Initial:
 		return x.Row + " does not hold initially"
 	case x.Action == "":
@@ -83,6 +89,12 @@ func reachability(x *induct.Counterexample) string {
 		return "an initial state:"
 	}
 	text := "a state that satisfies all lemmas"
+	if x.Undecided {
+		known := map[induct.Reachability]string{
+			induct.Reachable: " and is reachable", induct.Unreachable: " but is not reachable",
+		}
+		return text + known[x.Reachable] + ":"
+	}
 	switch x.Reachable {
 	case induct.Reachable:
 		what := x.Row + " is not an invariant"
@@ -121,17 +133,27 @@ func (p *printer) proved(i Induction) {
 		}
 		p.Hanging("PROVED: ", what+" "+do, 8)
 		p.Entry("model", i.title())
+		if r.Source != "" {
+			p.Entry("covers", covers(r))
+		}
 	case induct.Refuted:
-		p.Hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(len(r.Counterexamples)), what, i.title()), 9)
+		p.Hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(r.Counterexamples), what, i.title()), 9)
 		if r.Reason != "" {
 			p.Entry("stopped early", r.Reason+"; more obligations may fail")
 		}
 	case induct.Incomplete:
 		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%s, so nothing is proved about the %s of %s", r.Reason, what, i.title()), 12)
+		if text := advice(r); text != "" && r.Mode != induct.Sampled {
+			p.Entry("next", text)
+		}
+	}
+	if len(i.Size) > 0 {
+		p.Entry("size", i.Size...)
 	}
 }
 
-func failed(n int) string {
+func failed(all []*induct.Counterexample) string {
+	n := len(slices.DeleteFunc(slices.Clone(all), func(x *induct.Counterexample) bool { return x.Undecided }))
 	if n == 1 {
 		return "1 obligation fails"
 	}
@@ -275,7 +297,12 @@ func (p *printer) proofLedger(i Induction) {
 			display.Count(r.Partial, "partial state"), display.Count(uint64(r.Workers), "worker")))
 	}
 	p.Entry("states", madeFrom(r)...)
-	p.Entry("variables", valuesOf(r)...)
+	if r.Source == "" {
+		p.Entry("variables", valuesOf(r)...)
+	} else {
+		p.Entry("derived from", r.Source)
+		p.Entry("values", covered(r)...)
+	}
 	if len(r.Within) > 0 {
 		p.Entry("bounds", "states: "+strings.Join(r.Within, ", ")+i.argued())
 	}
@@ -297,7 +324,7 @@ func (i Induction) argued() string {
 	if len(i.Without) > 0 {
 		but = append(but, "with all lemmas")
 	}
-	if but == nil {
+	if but == nil || i.Result.Source != "" {
 		return ""
 	}
 	return "; the argument that these bounds suffice applies only to the model " + strings.Join(but, " and ")
@@ -326,10 +353,12 @@ func madeFrom(r *induct.Result) []string {
 		space = induct.Approximately(r.Space)
 	}
 	switch {
-	case r.Mode != induct.Sampled && r.Reason != "":
+	case r.Mode != induct.Sampled && r.Reason != "" && (r.Source == "" || r.Stopped):
 		return []string{fmt.Sprintf("%s of %s type-correct states, reachable or not", display.Group(r.Made), space)}
 	case r.Mode == induct.All:
 		return []string{fmt.Sprintf("all %s type-correct states, reachable or not", display.Group(r.Made))}
+	case r.Mode == induct.Pruned && r.Source != "":
+		return []string{fmt.Sprintf("all that satisfy the lemmas, reachable or not, out of %s type-correct states", space)}
 	case r.Mode == induct.Pruned:
 		return []string{
 			fmt.Sprintf("all that satisfy the lemmas, reachable or not, out of %s type-correct states", space),
@@ -341,6 +370,9 @@ func madeFrom(r *induct.Result) []string {
 		display.Count(r.Samples, "sample"), r.Seed, display.Group(r.Distinct), space)}
 	if r.Failed > 0 {
 		out = append(out, fmt.Sprintf("%s produced no state", display.Count(r.Failed, "sample")))
+	}
+	if r.Source != "" {
+		return append(out, "not uniform: most are reachable states with some values changed at random")
 	}
 	return append(out, "not uniform: variables are sampled in the order below")
 }

@@ -41,6 +41,20 @@ type proofObject struct {
 	Redundant       []string           `json:"redundant"`
 	Workers         int                `json:"workers"`
 	ElapsedS        float64            `json:"elapsed_s"`
+	Derived         *derivedObject     `json:"derived,omitempty"`
+	Size            []string           `json:"size,omitempty"` // notes on how the constants, or sampling, were chosen
+}
+
+type derivedObject struct {
+	From          string           `json:"from"`
+	TypeInvariant string           `json:"type_invariant"`
+	Fields        []coverageObject `json:"fields"`
+}
+
+type coverageObject struct {
+	Field  string `json:"field"`
+	Values string `json:"values"`
+	Seen   bool   `json:"seen_only"`
 }
 
 type sampleObject struct {
@@ -82,6 +96,8 @@ type refutationObject struct {
 	To         *machine.Value      `json:"to"`
 	Reachable  induct.Reachability `json:"reachable"`
 	Depth      int                 `json:"depth"`
+	Undecided  bool                `json:"undecided,omitempty"`
+	Field      string              `json:"field,omitempty"` // that has a value outside a derived space
 }
 
 func proofOf(i Induction) proofObject {
@@ -96,7 +112,11 @@ func proofOf(i Induction) proofObject {
 		Actions:     display.Convert(r.Actions, func(a induct.Action) takenObject { return takenObject(a) }),
 		Obligations: []obligationObject{}, Counterexamples: display.Convert(r.Counterexamples, refutationOf),
 		Supported: r.Supported, FailingOne: r.FailingOne, Redundant: display.Convert(r.Redundant, display.Same),
-		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(),
+		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), Size: i.Size,
+	}
+	if r.Source != "" {
+		fields := display.Convert(r.Coverage, func(c machine.Coverage) coverageObject { return coverageObject(c) })
+		o.Derived = &derivedObject{r.Source, r.TypeInvariant, fields}
 	}
 	if r.Space != nil {
 		o.Space = r.Space.String()
@@ -129,7 +149,7 @@ func obligationOf(row induct.Row, action string, c *induct.Cell) obligationObjec
 func refutationOf(x *induct.Counterexample) refutationObject {
 	o := refutationObject{
 		Obligation: x.Row, Action: x.Action, Step: x.Label, Rule: x.Rule, Message: x.Message, From: x.From,
-		Reachable: x.Reachable, Depth: x.Depth,
+		Reachable: x.Reachable, Depth: x.Depth, Undecided: x.Undecided, Field: x.Field,
 	}
 	if x.Label != "" {
 		o.To = &x.To

@@ -76,7 +76,7 @@ func Compile(ctx context.Context, m *machine.Model, opts Options, without ...str
 		}
 	}
 	if len(lemmas)+len(space.Lemmas) == 0 && space.Type == "" {
-		return nil, &SelectionError{fmt.Errorf("model %s has no invariants or lemmas", m.Name)}
+		return nil, &SelectionError{fmt.Errorf("model %s: %w", m.Name, ErrNoLemmas)}
 	}
 	lemmas = slices.DeleteFunc(lemmas, func(l *machine.Lemma) bool { return slices.Contains(without, l.Name) })
 	if len(lemmas)+len(space.Lemmas) == 0 && space.Derived() {
@@ -84,6 +84,9 @@ func Compile(ctx context.Context, m *machine.Model, opts Options, without ...str
 	}
 	return m.CompileLemmas(space, lemmas, Implied(m))
 }
+
+// ErrNoLemmas says that there is nothing to check.
+var ErrNoLemmas = errors.New("the model has no invariants or lemmas")
 
 // Widened returns the same proof on a derived space that also has the given states, or nil.
 func Widened(n *machine.Inductive, states []unsafe.Pointer) *machine.Inductive {

@@ -1,0 +1,111 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/machine"
+)
+
+// instance is a proof for some constants.
+type instance struct {
+	proof     *machine.Inductive
+	constants catalog.Constants
+	samples   uint64   // 0 to enumerate the states
+	notes     []string // on how they were chosen
+}
+
+// How many states are sampled where there are too many, for a Go model and for a module.
+const (
+	goSamples     = 10_000
+	moduleSamples = 2_000
+)
+
+// leastSize is the value below which a constant is not lowered: with one node or one value most protocols are trivial.
+const leastSize = 2
+
+// maxSizes is how many sizes are tried.
+const maxSizes = 12
+
+// fit returns an instance that a run can finish. It lowers the constants if none was given. If that does not help, it
+// samples, unless the model declares its states and the size is the user's: Check refuses that.
+func (i *induction) fit(ctx context.Context, given instance) instance {
+	derived := given.proof.Space.Derived()
+	if i.samples.given || i.maxMade.given || derived && induct.Quick(ctx, given.proof) {
+		return given
+	}
+	chosen := slices.ContainsFunc(i.entry.Params, func(p catalog.Param) bool { return isSize(p) && i.constants[p.Name].given })
+	if !derived && (chosen || induct.Feasible(ctx, given.proof)) {
+		return given
+	}
+	if !chosen {
+		if smaller, ok := i.shrink(ctx, given); ok {
+			return smaller
+		}
+	}
+	given.samples = goSamples
+	if given.proof.Machine.Interpreted != nil {
+		given.samples = moduleSamples
+	}
+	given.notes = []string{"sampled, because enumerating the states would take too long; " +
+		"use smaller constants, or --max-states N to enumerate them"}
+	return given
+}
+
+func isSize(p catalog.Param) bool { return p.Choices == nil && !p.Switch }
+
+// shrink looks for a size that is quick. It starts from the smallest, and raises the constants in their order towards
+// the defaults. It keeps those that a bug needs.
+func (i *induction) shrink(ctx context.Context, given instance) (best instance, ok bool) {
+	var exposed map[string]int
+	if k := slices.Index(i.bugNames(), given.constants.Bug); k >= 0 {
+		exposed = i.entry.Bugs[k].Exposed
+	}
+	sizes := slices.DeleteFunc(slices.Clone(i.entry.Params), func(p catalog.Param) bool {
+		_, needed := exposed[p.Name]
+		return needed || !isSize(p)
+	})
+	least, lowered := given.constants, false
+	for again := true; again; { // lowering one constant may let another go lower
+		again = false
+		for _, p := range sizes {
+			for v := max(p.Min, leastSize); v < least.Int(p.Name); v++ {
+				if model, err := i.make(least.With(p.Name, v)); err == nil && i.assumes(model) == nil {
+					least, lowered, again = least.With(p.Name, v), true, true
+				}
+			}
+		}
+	}
+	tries := 0
+	try := func(constants catalog.Constants) bool {
+		model, err := i.make(constants)
+		if tries++; err != nil || tries > maxSizes {
+			return false
+		}
+		proof, err := i.proofOf(ctx, model)
+		if err != nil || !induct.Quick(ctx, proof) {
+			return false
+		}
+		best = instance{proof: proof, constants: constants}
+		return true
+	}
+	if !lowered || !try(least) {
+		return best, false
+	}
+	var changes []string
+	for _, p := range sizes {
+		for best.constants.Int(p.Name) < given.constants.Int(p.Name) {
+			if !try(best.constants.With(p.Name, best.constants.Int(p.Name)+1)) {
+				changes = append(changes,
+					fmt.Sprintf("%s (default %d)", p.Flag(best.constants.Int(p.Name)), given.constants.Int(p.Name)))
+				break
+			}
+		}
+	}
+	best.notes = []string{"chose " + strings.Join(changes, ", ") + ", because the default size has too many states"}
+	return best, true
+}

@@ -1,0 +1,134 @@
+package induct
+
+import (
+	"cmp"
+	"context"
+	"math/rand/v2"
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/modelcall"
+)
+
+// cost is the work of enumerating the states that satisfy the lemmas.
+type cost struct{ partial, complete float64 }
+
+// What takes some seconds, for a Go model and for a module.
+var (
+	quickGo     = cost{partial: 20e6, complete: 1e6}
+	quickModule = cost{partial: 4e6, complete: 3e5}
+)
+
+// Quick estimates whether Check can enumerate the states in seconds, as opposed to minutes. The answer does not
+// depend on the machine.
+func Quick(ctx context.Context, n *machine.Inductive) bool {
+	most := quickGo
+	if n.Machine.Interpreted != nil {
+		most = quickModule
+	}
+	c := estimate(ctx, n, most.partial)
+	return c.partial <= most.partial && c.complete <= most.complete
+}
+
+// Feasible estimates whether Check can enumerate the states within the default of Options.MaxStates.
+func Feasible(ctx context.Context, n *machine.Inductive) bool {
+	return estimate(ctx, n, defaultStates).partial <= defaultStates
+}
+
+// worthEstimating is the limit on states from which a run that exceeds it wastes more time than an estimate takes.
+const worthEstimating = 1_000_000
+
+// hopeless reports whether an enumeration is expected to exceed its limit by far. A run with a time limit is not
+// refused, since it may find counterexamples meanwhile.
+func hopeless(ctx context.Context, n *machine.Inductive, opts Options) bool {
+	if opts.Samples > 0 || opts.Timeout > 0 || opts.MaxStates < worthEstimating {
+		return false
+	}
+	if size := space(n); size != nil && size.IsUint64() && size.Uint64() <= opts.MaxStates {
+		return false
+	}
+	limit := 2 * float64(opts.MaxStates)
+	return estimate(ctx, n, limit).partial > limit
+}
+
+// An estimate keeps this many partial states of each length, and tries about this many extensions of them.
+const (
+	population = 1000
+	extensions = 50 * population
+)
+
+// estimate predicts the cost by stochastic enumeration: it extends a random population of partial states by one
+// variable at a time, and multiplies the shares that survive. It stops when the partial states exceed limit. If the
+// model's code fails, it returns what it has, so that the real run reports the failure.
+func estimate(ctx context.Context, n *machine.Inductive, limit float64) (c cost) {
+	_ = modelcall.Run(func() {
+		e := &estimator{prover: n.NewProver(), rng: rand.New(rand.NewPCG(1, 2))}
+		level, states := [][]int{nil}, 1.0
+		for k := 0; k < len(n.Variables) && len(level) > 0; k++ {
+			if c.partial > limit || ctx.Err() != nil {
+				return
+			}
+			var tried, kept float64
+			weight := states / float64(len(level))
+			level, tried, kept = e.extend(level, k)
+			c.partial, states = c.partial+weight*tried, weight*kept
+		}
+		c.complete = states
+	})
+	return c
+}
+
+type estimator struct {
+	prover   machine.Prover
+	rng      *rand.Rand
+	assigned []int // the choices that the prover has
+}
+
+// extend returns a sample of the extensions of a level that no lemma rejects, and estimates how many extensions there
+// are in all, and how many of those.
+func (e *estimator) extend(level [][]int, k int) (next [][]int, tried, kept float64) {
+	type child struct {
+		parent, value int
+		key           float64
+	}
+	var children []child
+	for parent, choices := range level {
+		e.assign(choices)
+		n := e.prover.Choices(k)
+		some := min(n, extensions/len(level))
+		tried += float64(n)
+		for v := range some {
+			if some < n {
+				v = e.rng.IntN(n)
+			}
+			e.prover.Assign(k, v)
+			if failing, _ := e.prover.Decided(k); failing == 0 {
+				weight := float64(n) / float64(some)
+				kept += weight
+				children = append(children, child{parent, v, e.rng.ExpFloat64() / weight})
+			}
+		}
+	}
+	if len(children) > population {
+		slices.SortFunc(children, func(a, b child) int { return cmp.Compare(a.key, b.key) })
+		children = children[:population]
+		slices.SortStableFunc(children, func(a, b child) int { return a.parent - b.parent })
+	}
+	for _, c := range children {
+		next = append(next, append(slices.Clip(level[c.parent]), c.value))
+	}
+	return next, tried, kept
+}
+
+// assign gives the prover a partial state. It keeps the choices that this shares with the last one.
+func (e *estimator) assign(choices []int) {
+	same := 0
+	for same < min(len(choices), len(e.assigned)) && choices[same] == e.assigned[same] {
+		same++
+	}
+	for k := same; k < len(choices); k++ {
+		e.prover.Choices(k)
+		e.prover.Assign(k, choices[k])
+	}
+	e.assigned = choices
+}
