@@ -56,7 +56,8 @@ and --dot is required.`,
 	{
 		"induct", "check that a model's invariant is inductive",
 		`Checks, lemma by lemma, that the model's inductive invariant holds initially and is preserved by
-every action.`,
+every action. The lemmas default to the model's invariants. If the model does not declare its
+type-correct states, they are derived from TypeOK, or from the state's type and the values seen.`,
 		inductCommand,
 	},
 	{

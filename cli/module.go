@@ -61,7 +61,6 @@ func (a *app) printing() (stop func()) {
 // notForModules gives the reason why a command does not apply to a TLA+ module.
 var notForModules = map[string]string{
 	"sweep":  "its configuration sets the constants; use one configuration for each size, with --config",
-	"induct": "it needs the types and lemmas of a Go model",
 	"tlc":    "it compares a Go model with its TLA+ module; run TLC on the module itself",
 	"mirror": "it compares a Go model with its TLA+ module; name the Go model",
 }

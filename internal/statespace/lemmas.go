@@ -19,6 +19,14 @@ func Invariants(m *machine.Model) (lemmas []*machine.Lemma) {
 	return lemmas
 }
 
+// Lemmas returns the lemmas that a Go model declares, or else its invariants.
+func Lemmas(m *machine.Model) []*machine.Lemma {
+	if m.Induction != nil && len(m.Induction.Lemmas) > 0 {
+		return slices.Clone(m.Induction.Lemmas)
+	}
+	return Invariants(m)
+}
+
 // Implied names the invariants that the lemmas of a model should imply.
 func Implied(m *machine.Model) []string {
 	if m.Induction != nil && (m.Induction.Implies != nil || m.DeclaredSpace() != nil) {
@@ -74,10 +82,7 @@ func selected(m *machine.Model, names []string) (lemmas []*machine.Lemma, err er
 		all = slices.Clone(m.Induction.Lemmas)
 	}
 	if names == nil {
-		if len(all) == 0 {
-			return Invariants(m), nil
-		}
-		return all, nil
+		return Lemmas(m), nil
 	}
 	for _, p := range m.Properties {
 		if isInvariant(p) {
