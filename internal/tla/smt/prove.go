@@ -1,14 +1,235 @@
 package smt
 
 import (
+	"cmp"
 	"context"
-	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
 )
 
-// ErrNoSolver is returned if no solver is installed.
-var ErrNoSolver = errors.New("no SMT solver found on the PATH; install z3 (apt install z3, or brew install z3) or cvc5")
+// largestInstance is the greatest size of the constant sets at which a counterexample is sought.
+const largestInstance = 4
+
+// prover decides obligations. A proof comes only from the general translation, and a counterexample only from a
+// finite instance, whose translation is exact.
+type prover struct {
+	ctx     context.Context
+	opts    Options
+	solvers []solver
+	general *system
+	finite  map[int]*system // nil if the instance cannot be translated
+	result  Result
+	written int
+	err     error // from writing a query
+}
 
 // Prove decides the obligations of a problem. A construct outside the fragment is a *source.Error.
-func Prove(context.Context, Problem, Options) (*Result, error) {
-	return nil, errors.New("the translation to SMT-LIB is not implemented")
+func Prove(ctx context.Context, problem Problem, opts Options) (*Result, error) {
+	plan, err := newPlan(problem)
+	if err != nil {
+		return nil, err
+	}
+	opts.Timeout = cmp.Or(max(opts.Timeout, 0), 10*time.Second)
+	p := &prover{ctx: ctx, opts: opts, finite: map[int]*system{}}
+	if p.solvers, err = findSolvers(opts.Solver); err != nil {
+		return nil, err
+	}
+	if p.general, err = newSystem(plan, 0); err != nil {
+		return nil, err
+	}
+	r := &p.result
+	p.list()
+	queries := make([][]query, len(r.Obligations))
+	for i, o := range r.Obligations { // so that a refusal comes before any result
+		if queries[i], err = p.general.queries(o); err != nil {
+			return nil, err
+		}
+	}
+	r.Assumptions = p.general.assumptions()
+	for _, s := range p.solvers {
+		r.Solvers = append(r.Solvers, s.version(ctx))
+	}
+	r.Consistent = p.consistency()
+	skipped := ""
+	if r.Consistent == Refuted {
+		skipped = "not tried, because no initial state satisfies the assumptions"
+	}
+	for i := range r.Obligations {
+		o := &r.Obligations[i]
+		if skipped != "" {
+			o.Status, o.Reason = Unknown, skipped
+			continue
+		}
+		p.decide(o, queries[i])
+		if err := cmp.Or(ctx.Err(), p.err); err != nil {
+			return nil, err
+		}
+		if opts.Progress != nil {
+			opts.Progress(*o)
+		}
+		if opts.StopAtFailure && o.Status != Proved {
+			skipped = "not tried, because an earlier obligation failed"
+		}
+	}
+	return r, nil
+}
+
+func (p *prover) list() {
+	add := func(kind Kind, action string, lemmas []string) {
+		for _, lemma := range lemmas {
+			p.result.Obligations = append(p.result.Obligations, Obligation{Kind: kind, Lemma: lemma, Action: action})
+		}
+	}
+	s := p.general
+	add(Initial, "", s.invariant)
+	add(Step, "", s.steps)
+	for _, a := range s.actions {
+		p.result.Actions = append(p.result.Actions, a.name)
+		add(Preserved, a.name, s.invariant)
+	}
+	add(Implication, "", s.goals)
+}
+
+// consistency looks for constants that satisfy the assumptions and have an initial state.
+func (p *prover) consistency() Status {
+	o := Obligation{Kind: Initial}
+	for size := 1; size <= 2*largestInstance; size++ {
+		if p.refute(&o, size, true, p.opts.Timeout) {
+			return Proved
+		}
+		if size == 1 {
+			queries, err := p.general.queries(o)
+			if err == nil && len(p.unproved(&o, queries, attempt{solver: p.solvers[0], share: 5})) == 0 {
+				return Refuted
+			}
+		}
+	}
+	return Unknown
+}
+
+// attempt is one way to run a solver.
+type attempt struct {
+	solver solver
+	share  time.Duration // it may take 1/share of the time limit
+	alone  bool          // leave out the other lemmas
+	flags  []string
+}
+
+func (p *prover) decide(o *Obligation, open []query) {
+	first := p.solvers[0]
+	open = p.unproved(o, open, attempt{solver: first, share: 5})
+	for size := 1; size <= largestInstance && len(open) > 0; size++ {
+		if size == 3 { // the larger instances cost more than most proofs
+			open = p.unproved(o, open, attempt{solver: first, share: 10, alone: true})
+			for _, s := range p.solvers[1:] {
+				open = p.unproved(o, open, attempt{solver: s, share: 5})
+			}
+		}
+		if len(open) > 0 && p.refute(o, size, true, p.opts.Timeout/4) {
+			o.Status, o.Reason = Refuted, ""
+			return
+		}
+	}
+	for _, s := range p.solvers {
+		a := attempt{solver: s, share: 1}
+		if s.name == "z3" {
+			a.flags = []string{"smt.random_seed=1"}
+		}
+		open = p.unproved(o, open, a)
+	}
+	if len(open) == 0 {
+		o.Status, o.Reason = Proved, ""
+		return
+	}
+	o.Status = Unknown
+	for size := 1; size < largestInstance; size++ {
+		if p.refute(o, size, false, p.opts.Timeout/4) {
+			o.Reason = "it depends on an unspecified value, such as that of a function outside its domain or of a CHOOSE"
+			return
+		}
+	}
+}
+
+// unproved returns the queries from the first that an attempt does not prove.
+func (p *prover) unproved(o *Obligation, open []query, a attempt) []query {
+	for i, q := range open {
+		facts := q.terms(false)
+		if a.alone {
+			if len(q.others) == 0 {
+				return open[i:]
+			}
+			for _, k := range q.others {
+				facts[k] = yes
+			}
+		}
+		got := p.solve(a.solver, *o, 0, p.general.script(facts, nil), p.opts.Timeout/a.share, a.flags...)
+		o.Solver = a.solver.name
+		switch {
+		case got.verdict == unsat:
+			continue
+		case a.alone:
+		case got.verdict == sat:
+			o.Reason = "it does not follow from the axioms, but no small counterexample was found"
+		default:
+			o.Reason = a.solver.name + " " + got.verdict
+		}
+		return open[i:]
+	}
+	return nil
+}
+
+// refute looks for a counterexample in a finite instance. Unless it must be certain, it may rest on undefined values.
+func (p *prover) refute(o *Obligation, size int, certain bool, limit time.Duration) bool {
+	s, tried := p.finite[size]
+	if !tried {
+		var err error
+		if s, err = newSystem(p.general.plan, size); err != nil {
+			s = nil
+		}
+		p.finite[size] = s
+	}
+	if s == nil || p.ctx.Err() != nil {
+		return false
+	}
+	queries, err := s.queries(*o)
+	if err != nil {
+		return false
+	}
+	for _, q := range queries {
+		facts, m := q.terms(certain), &model{}
+		if slices.Contains(facts, no) || !certain && slices.Equal(facts, q.terms(true)) {
+			continue
+		}
+		lines := func() []string { return nil }
+		if o.Lemma != "" {
+			lines = s.describe(q, *o, m)
+		}
+		got := p.solve(p.solvers[0], *o, size, s.script(facts, m.wanted), limit)
+		if got.verdict == timedOut {
+			return false
+		}
+		if got.verdict != sat {
+			continue
+		}
+		for i := range min(len(m.wanted), len(got.values)) {
+			m.values[m.wanted[i]] = got.values[i]
+		}
+		o.Model, o.Solver = lines(), p.solvers[0].name
+		return true
+	}
+	return false
+}
+
+func (p *prover) solve(s solver, o Obligation, size int, script string, limit time.Duration, flags ...string) answer {
+	if p.opts.Dir != "" && p.err == nil {
+		p.written++
+		name := fmt.Sprintf("%04d-%s-%s-%s-%d.smt2", p.written, o.Kind, plain(o.Lemma), plain(o.Action), size)
+		p.err = os.WriteFile(filepath.Join(p.opts.Dir, name), []byte(script), 0o644)
+	}
+	got := s.solve(p.ctx, script, limit, flags...)
+	p.result.CPU += got.cpu
+	return got
 }

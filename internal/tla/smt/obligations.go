@@ -1,0 +1,238 @@
+package smt
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/source"
+)
+
+// plan is a problem whose names have been looked up.
+type plan struct {
+	spec     *ir.Spec
+	analysis ir.Analysis
+	fixed    map[*ir.Def]ir.Expr
+	uses     map[*ir.Def]kind
+
+	formulas     map[string]ir.Expr
+	init, next   string
+	invariant    []string // TypeOK is the first
+	steps, goals []string
+}
+
+func newPlan(p Problem) (*plan, error) {
+	if p.Spec == nil {
+		return nil, errors.New("no module to prove")
+	}
+	for _, d := range p.Spec.Constants {
+		if d.Body != nil {
+			return nil, fmt.Errorf("a configuration has given %s a value; expected a module without one", d.Name)
+		}
+	}
+	out := &plan{
+		spec: p.Spec, fixed: map[*ir.Def]ir.Expr{}, uses: inferUses(p.Spec), formulas: map[string]ir.Expr{},
+		init: cmp.Or(p.Init, "Init"), next: cmp.Or(p.Next, "Next"), steps: distinct(p.Steps), goals: distinct(p.Goals),
+		invariant: distinct(append([]string{cmp.Or(p.TypeOK, "TypeOK")}, p.Lemmas...)),
+	}
+	lookup := func(name string) (*ir.Def, error) {
+		if d := p.Spec.Names[name]; d == nil {
+			hint := source.Suggest(name, slices.Collect(maps.Keys(p.Spec.Names)))
+			return nil, fmt.Errorf("module %s does not define %s%s", p.Spec.Name, name, hint)
+		} else if len(d.Params) > 0 {
+			return nil, source.Errorf(d.At, "%s has parameters; expected a definition without any", name)
+		}
+		return p.Spec.Names[name], nil
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.Fixed)) {
+		d, err := lookup(name)
+		if err != nil {
+			return nil, err
+		}
+		out.fixed[d] = p.Fixed[name]
+	}
+	for _, name := range slices.Concat([]string{out.next, out.init}, out.invariant, out.steps, out.goals) {
+		d, err := lookup(name)
+		if err != nil {
+			return nil, err
+		}
+		out.formulas[name] = &ir.Apply{Node: ir.Node{At: d.At}, Def: d}
+		if level := out.analysis.Level(out.formulas[name]); level > ir.StateLevel && name != out.next {
+			return nil, source.Errorf(d.At, "%s is %v; expected a state predicate", name, level)
+		}
+	}
+	return out, nil
+}
+
+func distinct(names []string) (out []string) {
+	for _, name := range names {
+		if !slices.Contains(out, name) {
+			out = append(out, name)
+		}
+	}
+	return out
+}
+
+// system is a module as one translator sees it.
+type system struct {
+	*translator
+	assumes []truth // the module's assumptions
+	state   *frame  // any state that has the type
+	actions []action
+	ways    map[string][]branch // by the name of the action; those of Init are under ""
+}
+
+func newSystem(p *plan, size int) (*system, error) {
+	s := &system{translator: newTranslator(p, size), ways: map[string][]branch{}}
+	return s, s.attempt(func() {
+		for _, a := range p.spec.Assumes {
+			s.assumes = append(s.assumes, s.test(a.Body, nil, &frame{}))
+		}
+		s.state = s.anyState()
+		parts, _ := s.split(p.formulas[p.next], p.next)
+		for _, a := range parts {
+			if i := slices.IndexFunc(s.actions, func(b action) bool { return b.name == a.name }); i >= 0 {
+				either := []ir.Expr{s.actions[i].expr, a.expr}
+				s.actions[i].expr = &ir.Builtin{Node: ir.Node{At: a.expr.Pos()}, Op: ir.Or, Args: either}
+			} else {
+				s.actions = append(s.actions, a)
+			}
+		}
+	})
+}
+
+// anyState returns unknowns that cover all states in which TypeOK holds.
+func (s *system) anyState() *frame {
+	vars, typeOK := make([]*value, len(s.spec.Variables)), s.formulas[s.invariant[0]]
+	s.conjuncts(typeOK, nil, func(e ir.Expr, env *binding) {
+		b, known := relation(e), &frame{vars: slices.Clone(vars)}
+		if b == nil {
+			return
+		}
+		if i := s.unassigned(b.Args[0], env, branch{frame: known}, false); i >= 0 {
+			of, bad := s.typing(b, env, known)
+			vars[i] = new(s.pick(of, s.fresh(s.spec.Variables[i].Name), nil).unless(bad))
+		}
+	})
+	if i := slices.Index(vars, nil); i >= 0 {
+		s.at = typeOK.Pos()
+		s.fail("%s does not give the type of variable %s; add a conjunct %[2]s \\in S",
+			s.invariant[0], s.spec.Variables[i].Name)
+	}
+	return &frame{vars: vars}
+}
+
+// waysOf returns the branches of an action, or of Init if the name is empty.
+func (s *system) waysOf(name string) []branch {
+	if _, done := s.ways[name]; !done {
+		blank := &frame{vars: make([]*value, len(s.spec.Variables))}
+		if i := slices.IndexFunc(s.actions, func(a action) bool { return a.name == name }); i >= 0 {
+			s.ways[name] = s.branches(s.actions[i], &frame{vars: s.state.vars, next: blank})
+		} else {
+			s.ways[name] = s.branches(action{s.init, s.formulas[s.init]}, blank)
+		}
+	}
+	return s.ways[name]
+}
+
+// query is one case of an obligation, which holds if the facts cannot all be true.
+type query struct {
+	facts []truth
+	// others are the positions in facts of the lemmas and steps other than TypeOK and the one to prove.
+	others []int
+	branch branch
+}
+
+// terms returns the facts as a proof may assume them, or as a counterexample must satisfy them.
+func (q query) terms(counterexample bool) []term {
+	out := make([]term, len(q.facts))
+	for i, f := range q.facts {
+		if out[i] = f.may; counterexample {
+			out[i] = f.must
+		}
+	}
+	return out
+}
+
+// queries returns the cases of an obligation. An initial obligation without a lemma says that Init is unsatisfiable.
+func (s *system) queries(o Obligation) (list []query, err error) {
+	err = s.attempt(func() {
+		base := query{facts: slices.Clone(s.assumes)}
+		var known []string
+		ways := []branch{{condition: exactly(yes), frame: s.state}}
+		switch o.Kind {
+		case Initial:
+			ways = s.waysOf("")
+		case Preserved:
+			known, ways = slices.Concat(s.invariant, s.steps), s.waysOf(o.Action)
+		case Step:
+			known = slices.Concat(s.invariant, s.steps[:slices.Index(s.steps, o.Lemma)])
+		case Implication:
+			known = slices.Concat(s.invariant, s.steps)
+		}
+		for i, name := range known {
+			if i > 0 && name != o.Lemma {
+				base.others = append(base.others, len(base.facts))
+			}
+			base.facts = append(base.facts, s.test(s.formulas[name], nil, s.state))
+		}
+		for _, b := range ways {
+			q := query{append(slices.Clone(base.facts), b.condition), base.others, b}
+			if o.Lemma != "" {
+				if slices.Contains(known, o.Lemma) && s.keeps(b, s.formulas[o.Lemma]) {
+					continue
+				}
+				q.facts = append(q.facts, s.test(s.formulas[o.Lemma], nil, b.target()).not())
+			}
+			if and(q.terms(false)...) != no {
+				list = append(list, q)
+			}
+		}
+	})
+	return list, err
+}
+
+// keeps reports whether a branch leaves the variables of a formula as they are.
+func (s *system) keeps(b branch, e ir.Expr) bool {
+	return !slices.ContainsFunc(s.analysis.Info(e).Reads.Indexes(), func(i int) bool {
+		return !identical(*b.target().vars[i], *s.state.vars[i])
+	})
+}
+
+func identical(a, b value) bool { return a.bad == b.bad && slices.Equal(a.alts, b.alts) }
+
+// describe returns a function that writes the counterexample to a query once the solver has answered.
+func (s *system) describe(q query, o Obligation, m *model) func() []string {
+	var shown []named
+	for _, d := range s.spec.Constants {
+		if v := s.constants[d]; v != nil && s.fixed[d] == nil {
+			shown = append(shown, named{d.Name, *v})
+		}
+	}
+	for i, v := range s.spec.Variables {
+		shown = append(shown, named{v.Name, *q.branch.frame.vars[i]})
+	}
+	shown = append(shown, q.branch.choices...)
+	for i, v := range s.spec.Variables {
+		if next := *q.branch.target().vars[i]; o.Kind == Preserved && !identical(next, *s.state.vars[i]) {
+			shown = append(shown, named{v.Name + "'", next})
+		}
+	}
+	texts := make([]func() string, len(shown))
+	for i, x := range shown {
+		if s.attempt(func() { texts[i] = s.show(x.value, m) }) != nil {
+			texts[i] = func() string { return "?" }
+		}
+	}
+	return func() (lines []string) {
+		for i, x := range shown {
+			if text := texts[i](); text != x.name {
+				lines = append(lines, x.name+" = "+text)
+			}
+		}
+		return lines
+	}
+}

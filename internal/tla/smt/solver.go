@@ -1,0 +1,135 @@
+package smt
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"strings"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/safe"
+)
+
+// ErrNoSolver is returned if no solver is installed.
+var ErrNoSolver = errors.New("no SMT solver found on the PATH; install z3 (apt install z3, or brew install z3) or cvc5")
+
+type solver struct{ name, path string }
+
+// findSolvers returns the installed solvers, or only the one that is named.
+func findSolvers(only string) (list []solver, err error) {
+	if only != "" && only != "z3" && only != "cvc5" {
+		return nil, fmt.Errorf("unknown solver %q; use z3 or cvc5", only)
+	}
+	for _, name := range []string{"z3", "cvc5"} {
+		if path, err := exec.LookPath(name); err == nil && (only == "" || only == name) {
+			list = append(list, solver{name, path})
+		}
+	}
+	switch {
+	case len(list) > 0:
+		return list, nil
+	case only != "":
+		return nil, fmt.Errorf("cannot run %s: %w", only, ErrNoSolver)
+	}
+	return nil, ErrNoSolver
+}
+
+func (s solver) version(ctx context.Context) string {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, s.path, "--version")
+	cmd.WaitDelay = time.Second
+	out, _ := cmd.Output() // the name is enough
+	_, rest, _ := strings.Cut(string(out), "version ")
+	if words := strings.Fields(rest); len(words) > 0 {
+		return s.name + " " + safe.Line(words[0])
+	}
+	return s.name
+}
+
+// answer is what a solver said.
+type answer struct {
+	verdict string // sat, unsat, or why it is neither
+	values  []term // after sat, one for each get-value; "?" if it failed
+	cpu     time.Duration
+}
+
+const (
+	sat      = "sat"
+	unsat    = "unsat"
+	timedOut = "ran out of time"
+)
+
+// solve runs a script. Only a verdict that nothing precedes counts, since a solver skips commands that it rejects.
+func (s solver) solve(ctx context.Context, script string, limit time.Duration, flags ...string) answer {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	// The solver's own limit ends it even if this process is killed.
+	seconds := int(limit/time.Second) + 2
+	args := []string{"-in", "-smt2", "-memory:2048", fmt.Sprintf("-T:%d", seconds)}
+	if s.name == "cvc5" {
+		args = []string{"--lang=smt2", "--full-saturate-quant", fmt.Sprintf("--tlimit=%d", 1000*seconds)}
+	}
+	var stdout, stderr bytes.Buffer
+	cmd := exec.CommandContext(ctx, s.path, append(args, flags...)...)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = strings.NewReader(script), &stdout, &stderr, time.Second
+	err := cmd.Run()
+	var a answer
+	if cmd.ProcessState != nil {
+		a.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
+	}
+	first, rest, _ := strings.Cut(stdout.String(), "\n")
+	switch first = strings.TrimSpace(first); {
+	case first == sat || first == unsat:
+		a.verdict, a.values = first, readValues(rest)
+	case first == "unknown":
+		a.verdict = "gave up"
+	case ctx.Err() != nil || first == "timeout":
+		a.verdict = timedOut
+	default:
+		message, _, _ := strings.Cut(strings.TrimSpace(first+"\n"+stderr.String()), "\n")
+		if message == "" && err != nil {
+			message = err.Error()
+		}
+		a.verdict = "failed: " + safe.Line(message[:min(len(message), 200)])
+	}
+	return a
+}
+
+// readValues returns the value in each answer ((term value)).
+func readValues(text string) (values []term) {
+	depth, start, quoted := 0, 0, false
+	for i, c := range text {
+		switch {
+		case c == '"':
+			quoted = !quoted
+		case quoted:
+		case c == '(':
+			if depth++; depth == 1 {
+				start = i
+			}
+		case c == ')' && depth > 0:
+			if depth--; depth == 0 {
+				values = append(values, lastValue(text[start:i+1]))
+			}
+		}
+	}
+	return values
+}
+
+func lastValue(pair string) term {
+	words := strings.FieldsFunc(pair, func(r rune) bool { return isDelimiter(r) || r == '\n' || r == '\r' })
+	if !strings.HasPrefix(pair, "((") || len(words) < 2 {
+		return "?"
+	}
+	last := term(words[len(words)-1])
+	switch negative := app("-", last); {
+	case strings.HasSuffix(pair, string(negative)+"))"):
+		return term(safe.Line(string(negative)))
+	case strings.HasSuffix(pair, ")))"):
+		return "?"
+	}
+	return term(safe.Line(string(last)))
+}

@@ -1,0 +1,181 @@
+package smt
+
+import "slices"
+
+// This file has all the axioms. Each is true if a sort of sets is read as the set of all sets of its elements, and a
+// symbol as what it is named after. A query includes an axiom only if it mentions the symbol to which it is attached.
+
+// setSort returns the sort of the sets of a type.
+func (t *translator) setSort(elem typ) string {
+	key := "sort " + elem.String()
+	if t.names[key] == "" {
+		t.names[key] = "P!" + t.fresh("set")
+		t.setSorts = append(t.setSorts, t.names[key])
+	}
+	return t.names[key]
+}
+
+// denoted returns the set for which a term stands.
+func (t *translator) denoted(elem typ, handle term) *set {
+	h := leaf{handle, t.setSort(elem)}
+	s := t.unknownSet(elem, h.sort, []leaf{h})
+	s.handle = h
+	return s
+}
+
+// handle returns a term for those elements of s that have the type.
+func (t *translator) handle(s *set, elem typ) leaf {
+	sort := t.setSort(elem)
+	if s.handle.sort == sort {
+		return s.handle
+	}
+	name, args, isNew := t.identify("set", elem, s.has)
+	h := t.call(name, args, sort)
+	if isNew {
+		named := t.denoted(elem, h)
+		t.axiom(name, whenever(args, h, t.everyOfType(elem, func(x *shape) term {
+			return same(named.has(x), s.has(x))
+		})))
+	}
+	return leaf{h, sort}
+}
+
+func (t *translator) everySet(elem typ, body func(*set) term) term {
+	return t.everyOfType(typ{{head{kind: setKind}, []typ{elem}}}, func(x *shape) term { return body(x.set) })
+}
+
+// canonical prepares a set for use as an argument: sets with the same elements must be the same term.
+func (t *translator) canonical(h leaf, elem typ) leaf {
+	if key := "extensional " + h.sort; t.names[key] == "" && t.symbols[h.term.operator()].isDefined() {
+		t.names[key] = key
+		t.axioms = append(t.axioms, t.everySet(elem, func(a *set) term {
+			return t.everySet(elem, func(b *set) term {
+				return implies(t.equalSets(a, b), same(a.handle.term, b.handle.term))
+			})
+		}))
+	}
+	return h
+}
+
+// cardinality is Cardinality(s).
+func (t *translator) cardinality(s *set) *shape {
+	if !s.listed && !s.elem.finite() {
+		t.refuse("Cardinality of a set that contains numbers")
+	}
+	n := intShape("0")
+	switch {
+	case t.size > 0 && s.elem.finite():
+		for _, x := range t.enumerate(s.elem) {
+			n.term = plus(n.term, ite(s.has(x), "1", "0"))
+		}
+	case s.listed:
+		for i, a := range s.items {
+			n.term = plus(n.term, ite(and(a.guard, not(t.listOf(s.items[:i]).has(a.shape))), "1", "0"))
+		}
+	default:
+		n.term, n.counts = t.count(s), s
+	}
+	return n
+}
+
+func (t *translator) count(s *set) term {
+	name := t.setSort(s.elem) + ".card"
+	card := func(a *set) term { return t.call(name, []leaf{t.handle(a, s.elem)}, intSort) }
+	if t.symbols[name] != nil {
+		return card(s)
+	}
+	everything := t.universe(s.elem)
+	total := card(everything)
+	t.axiom(name, t.everySet(s.elem, func(a *set) term {
+		return and(atMost("0", card(a)), atMost(card(a), total), same(less("0", card(a)), t.atLeast(a, 1)),
+			implies(same(card(a), total), t.subset(everything, a)))
+	}))
+	t.axiom(name, t.everySet(s.elem, func(a *set) term {
+		return t.everySet(s.elem, func(b *set) term { // the pigeonhole principle, from which majorities intersect
+			return implies(less(total, plus(card(a), card(b))), t.someOf(a, b.has))
+		})
+	}))
+	t.axiom(name, t.everySet(s.elem, func(a *set) term {
+		return t.everySet(s.elem, func(b *set) term { return implies(t.subset(a, b), atMost(card(a), card(b))) })
+	}))
+	return card(s)
+}
+
+// atLeast says that s has n different elements.
+func (t *translator) atLeast(s *set, n int64) term {
+	if n <= 0 {
+		return yes
+	}
+	return t.someOf(s, func(x *shape) term {
+		return t.atLeast(filter(s, func(y *shape) term { return not(t.equalShapes(x, y)) }), n-1)
+	})
+}
+
+// numbersInOrder is a <= b. A comparison of a cardinality with a small number is spelled out.
+func (t *translator) numbersInOrder(a, b *shape) term {
+	if n, known := b.term.number(); known && n <= 2 && a.counts != nil {
+		return not(t.atLeast(a.counts, n+1))
+	}
+	if n, known := a.term.number(); known && n <= 3 && b.counts != nil {
+		return t.atLeast(b.counts, n)
+	}
+	return atMost(a.term, b.term)
+}
+
+// choose is CHOOSE x \in s : p(x). Nothing is assumed about which element it is. In a finite instance it is undefined
+// unless there is only one, so that no counterexample depends on the choice.
+func (t *translator) choose(s *set, p func(*shape) term) value {
+	candidates := filter(s, p)
+	var v value
+	if t.size > 0 && candidates.listed {
+		v = undefined
+		for _, a := range candidates.items {
+			v = merge(a.guard, a.value(), v)
+		}
+	} else {
+		name, args, isNew := t.identify("choice", s.elem, candidates.has)
+		v = t.unknown(s.elem, name, args)
+		found := candidates.contains(v)
+		if isNew {
+			possible := or(append(t.extremes(s, candidates), t.atLeast(candidates, 1))...)
+			t.constrain(v, args, implies(possible, found))
+		}
+		v = v.unless(not(found))
+	}
+	if t.size > 0 {
+		v = v.unless(t.someOf(candidates, func(x *shape) term { return not(t.equal(v, x.value())) }))
+	}
+	return v
+}
+
+// constrain attaches an axiom to the symbols of an unknown.
+func (t *translator) constrain(v value, args []leaf, fact term) {
+	if len(v.alts) == 1 && v.alts[0].term != "" {
+		t.axiom(v.alts[0].term.operator(), whenever(args, v.alts[0].term, fact))
+		return
+	}
+	t.axioms = append(t.axioms, quantified("forall", args, fact))
+}
+
+// extremes returns the conditions that the least and the greatest number in s are candidates. That a bounded set has
+// them takes induction, which a solver does not do.
+func (t *translator) extremes(s, candidates *set) (list []term) {
+	for i, bounded := range []bool{s.below, s.above} {
+		if !bounded {
+			continue
+		}
+		name, args, isNew := t.identify([]string{"least", "greatest"}[i], integers, s.has)
+		m := intShape(t.call(name, args, intSort))
+		if isNew {
+			t.constrain(m.value(), args, t.every(s, func(x *shape) term {
+				pair := []term{m.term, x.term}
+				if i == 1 {
+					slices.Reverse(pair)
+				}
+				return and(s.has(m), atMost(pair[0], pair[1]))
+			}))
+		}
+		list = append(list, candidates.has(m))
+	}
+	return list
+}
