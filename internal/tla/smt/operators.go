@@ -184,9 +184,9 @@ func (t *translator) numeric(name string, args []value) *value {
 	case "%", `\div`:
 		op := map[string]string{"%": "mod", `\div`: "div"}[name]
 		return new(intShape(arithmetic(op, n[0].term, n[1].term)).value().unless(bad, atMost(n[1].term, "0")))
-	case "<=":
+	case `\leq`:
 		return relation(t.numbersInOrder(n[0], n[1]))
-	case ">=":
+	case `\geq`:
 		return relation(t.numbersInOrder(n[1], n[0]))
 	case "<":
 		return relation(not(t.numbersInOrder(n[1], n[0])))
