@@ -32,7 +32,8 @@ func (c Config) induction() *spec.Induction[State] {
 			spec.LemmaForAll("ProposalSafe", c.ballots(), c.proposalSafe).Reads("2a", "2b", "maxBal").
 				Doc("no value other than the proposed one was or will be chosen in a lower ballot"),
 		},
-		Implies: []string{"Agreement", "Validity"},
+		Implies:    []string{"Agreement", "Validity"},
+		Predicates: []spec.Predicate[State]{spec.NewPredicate2("SafeAt", c.ballots(), c.Values.All(), c.safe)},
 	}
 }
 

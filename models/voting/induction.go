@@ -17,7 +17,8 @@ func (c Config) induction() *spec.Induction[State] {
 			spec.LemmaForAll("VotesSafe", c.ballots(), c.votesSafeIn).Reads("votes", "maxBal").
 				Doc("no value other than that of a vote was or will be chosen in a lower ballot"),
 		},
-		Implies: []string{"OneValuePerBallot", "VotesSafe", "Agreement"},
+		Implies:    []string{"OneValuePerBallot", "VotesSafe", "Agreement"},
+		Predicates: []spec.Predicate[State]{spec.NewPredicate2("SafeAt", c.ballots(), c.Values.All(), c.safeAt)},
 	}
 }
 
@@ -47,4 +48,14 @@ func (c Config) ballotsOrNone() iter.Seq[Ballot] {
 		for b := NoBallot; b < Ballot(c.Ballots) && yield(b); b++ {
 		}
 	}
+}
+
+// safeAt is SafeAt(b, v): no value other than v was or will be chosen in a ballot below b.
+func (c Config) safeAt(s *State, b Ballot, v Value) bool {
+	for lower := range b {
+		if !c.noneOtherChoosableAt(s, lower, v) {
+			return false
+		}
+	}
+	return true
 }

@@ -1,0 +1,294 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/found"
+	"github.com/mcheck/mcheck/internal/infer"
+	"github.com/mcheck/mcheck/internal/infer/gostate"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/memory"
+	"github.com/mcheck/mcheck/internal/modelcall"
+	"github.com/mcheck/mcheck/render"
+)
+
+// finding holds the flags of induct --find.
+type finding struct {
+	find       *option[bool]
+	out, print *option[string]
+	goals      []string
+	flags      *pflag.FlagSet
+}
+
+func (f *finding) addFlags(flags *pflag.FlagSet) {
+	f.find, f.out, f.print, f.flags = boolean(), file(), oneOf("language", []string{"go", "tla"}), flags
+	addSwitch(flags, f.find, "find", "search for lemmas that make the invariants inductive")
+	flags.StringArrayVar(&f.goals, "goal", nil, "with --find, prove only the invariant `NAME`; may be repeated")
+	flags.Var(f.out, "out", "with --find, write the lemmas to this .go or .tla file")
+	flags.Var(f.print, "print", "with --find, print only the lemmas, in this language: go or tla")
+}
+
+func (f *finding) wanted() bool {
+	return f.find.value || f.out.given || f.print.given || f.goals != nil
+}
+
+// checkFindFlags refuses flags that do not go together, before the search.
+func (i *induction) checkFindFlags() error {
+	f := &i.finding
+	if !f.find.value {
+		return usagef("--goal, --out and --print require --find")
+	}
+	for _, name := range []string{"without", "sample", "lemma", "max-support"} {
+		if f.flags.Changed(name) {
+			return usagef("--find and --%s cannot be used together", name)
+		}
+	}
+	if f.print.given && i.json.value {
+		return usagef("--print and --json cannot be used together")
+	}
+	if !f.out.given {
+		return nil
+	}
+	if extension := filepath.Ext(f.out.value); extension != ".go" && extension != ".tla" {
+		return usagef("--out %s: expected a file name that ends in .go or .tla", f.out.value)
+	}
+	if _, err := os.Stat(filepath.Dir(f.out.value)); err != nil {
+		return usagef("--out: %w", err)
+	}
+	return replaceable(f.out.value)
+}
+
+// lemmaSearch is one run of induct --find.
+type lemmaSearch struct {
+	*induction
+	*found.Subject
+	goModel   *gostate.Model // nil for a module
+	constants catalog.Constants
+	live      *progress
+}
+
+func (i *induction) find(ctx context.Context) (err error) {
+	if err := i.checkFindFlags(); err != nil {
+		return err
+	}
+	began := time.Now()
+	ctx, stop := memory.WithLimit(ctx, i.mem.value)
+	defer stop()
+	if i.timeout.given {
+		ctx, stop = context.WithTimeout(ctx, i.timeout.value)
+		defer stop()
+	}
+	s := &lemmaSearch{induction: i, live: newProgress(i.err, i.quiet.value)}
+	defer s.live.clear()
+	var r *found.Report
+	if failure := modelcall.Run(func() { r, err = s.search(ctx) }); failure != nil {
+		err = fmt.Errorf("model %s %w", i.entry.Name, failure)
+	}
+	s.live.clear()
+	if err != nil {
+		return i.failed(err)
+	}
+	r.ElapsedS = time.Since(began).Seconds()
+	i.status = map[found.Verdict]int{
+		found.Proved: statusHolds, found.Violated: statusSafety, found.Incomplete: statusIncomplete,
+	}[r.Verdict]
+	return s.deliver(r)
+}
+
+// setUp builds the model and its next size.
+func (s *lemmaSearch) setUp(ctx context.Context) error {
+	s.live.update(work{label: "building the model"})
+	model, constants, err := s.build(&render.Saved{})
+	if err != nil {
+		return err
+	}
+	s.constants = constants
+	m, opts := model.Untyped(), induct.Options{Workers: s.workers.value, MaxStates: s.maxMade.value}
+	var invariants []string
+	for _, p := range m.Properties {
+		if p != nil && p.Kind == machine.KindInvariant {
+			invariants = append(invariants, p.Name)
+		}
+	}
+	for _, name := range s.finding.goals {
+		if err := known("invariant of "+s.entry.Name, name, invariants); err != nil {
+			return usagef("--goal %s: %w", name, err)
+		}
+	}
+	if m.Interpreted != nil {
+		return usagef("--find is not available for TLA+ modules")
+	}
+	goals := slices.Compact(slices.Sorted(slices.Values(s.finding.goals)))
+	if s.goModel, err = gostate.New(ctx, m, gostate.Options{Properties: goals, Check: opts}); err != nil {
+		return err
+	}
+	s.Subject = &s.goModel.Subject
+	if larger, name := s.nextSize(); name != "" {
+		// A next size at which the model cannot be made is not tried.
+		if model, err := s.make(larger); err == nil {
+			_ = s.goModel.SetLarger(ctx, model.Untyped(), name)
+		}
+	}
+	return nil
+}
+
+// nextSize returns the constants with one more process, or else with one more of the first number that can grow.
+func (s *lemmaSearch) nextSize() (larger catalog.Constants, name string) {
+	nodes := cmp.Or(s.entry.Nodes.Param, "nodes")
+	k := slices.IndexFunc(s.entry.Params, func(p catalog.Param) bool { return p.Name == nodes })
+	if k < 0 {
+		k = slices.IndexFunc(s.entry.Params, func(p catalog.Param) bool { return p.Choices == nil && !p.Switch })
+	}
+	if k < 0 || s.constants.Int(s.entry.Params[k].Name) >= s.entry.Params[k].Max {
+		return larger, ""
+	}
+	p := &s.entry.Params[k]
+	value := s.constants.Int(p.Name) + 1
+	return s.constants.With(p.Name, value), p.Flag(value)
+}
+
+func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
+	if err := s.setUp(ctx); err != nil {
+		return nil, err
+	}
+	s.live.update(work{label: "searching for lemmas"})
+	result, err := infer.Find(ctx, s.Problem, infer.Options{
+		Seed: s.seed.value, MaxReachable: int(s.maxReachable.value),
+		Progress: func(lemmas, _ int) {
+			s.live.update(work{label: "searching for lemmas: " + display.Count(uint64(lemmas), "candidate") + " so far"})
+		},
+	})
+	if err != nil {
+		return nil, err
+	}
+	if result.Violated == gostate.Panics {
+		return nil, fmt.Errorf("model %s panics in a reachable state; use the check command to see where", s.entry.Name)
+	}
+	alone := s.goModel != nil && result.Outcome == infer.Found && result.Exhaustive &&
+		s.goModel.Suffice(ctx, result.Lemmas)
+	r := s.Report(result)
+	r.Model, r.Params, r.Bug = s.entry.Name, render.Constants(s.entry, s.constants), s.constants.Bug
+	r.Title = s.title(s.constants)
+	if alone {
+		r.Conjuncts = []string{}
+	}
+	switch result.Outcome {
+	case infer.Stopped:
+		r.Reason = cmp.Or(modelcall.StopReason(ctx, s.timeout.value), r.Reason)
+	case infer.Stuck:
+		if s.goModel != nil {
+			r.Next = []string{"add a predicate that tells this state from reachable ones to Induction.Predicates"}
+		}
+	case infer.Found:
+		err = s.translate(r, result.Lemmas)
+	}
+	return r, err
+}
+
+// translate adds the lemmas as code, and says how to use it.
+func (s *lemmaSearch) translate(r *found.Report, lemmas []infer.Lemma) error {
+	r.TLA = r.Definitions()
+	out := s.finding.out
+	if s.goModel == nil {
+		r.Next = []string{"use --print tla to print the lemmas as definitions for the module"}
+	} else {
+		source, err := s.goModel.Go(lemmas, r.Conjuncts, "// "+foundBy)
+		if err != nil {
+			return err
+		}
+		r.Go = source.Text
+		r.Next = []string{"use --out lemmas.go to write the lemmas as Go, or --print tla to print them as TLA+"}
+		if filepath.Ext(out.value) == ".go" {
+			r.Next = []string{
+				"wrote " + out.value + "; add this field to the spec.Model, with its own values as arguments:",
+				"Induction: " + source.Call + ",",
+			}
+		}
+	}
+	if filepath.Ext(out.value) == ".tla" {
+		r.Next = []string{"wrote " + out.value + "; copy its definitions into the module"}
+	}
+	return nil
+}
+
+// deliver prints the report, and writes the file of --out if lemmas were found.
+func (s *lemmaSearch) deliver(r *found.Report) error {
+	code := map[string]string{"go": r.Go, "tla": r.TLA}
+	var written error
+	if out := s.finding.out; out.given && r.TLA != "" {
+		text := code[filepath.Ext(out.value)[1:]]
+		if filepath.Ext(out.value) == ".tla" {
+			text = `\* ` + foundBy + "\n\n" + text
+		}
+		if written = writeFound(out.value, text); written != nil {
+			r.Next = nil
+		}
+	}
+	var err error
+	switch text := code[s.finding.print.value]; {
+	case s.json.value:
+		err = display.WriteJSON(s.out, r)
+	case text != "":
+		if _, err = io.WriteString(s.out, text); r.Verdict != found.Proved {
+			(&display.Printer{W: s.err}).Hanging("INCOMPLETE: ", r.Reason, 12)
+		}
+	case s.finding.print.given:
+		err = r.Text(s.err)
+	default:
+		err = r.Text(s.out)
+	}
+	return cmp.Or(written, err)
+}
+
+// foundBy is the first line of a written file. A checksum of the other lines is appended to it, so that a file is
+// replaced only if nobody has edited it.
+const foundBy = "Found by mcheck induct --find. You may edit this file."
+
+func signed(first, rest string) string {
+	sum := sha256.Sum256([]byte(rest))
+	return fmt.Sprintf("%s Checksum: %x\n%s", first, sum[:6], rest)
+}
+
+// replaceable returns an error unless a file is absent, or as --out wrote it.
+func replaceable(path string) error {
+	old, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return usagef("--out: %w", err)
+	}
+	first, rest, _ := bytes.Cut(old, []byte("\n"))
+	if first, _, _ = bytes.Cut(first, []byte(" Checksum: ")); signed(string(first), string(rest)) != string(old) {
+		return usagef("--out %s: the file has content that --find did not write; remove it or use another name", path)
+	}
+	return nil
+}
+
+func writeFound(path, text string) error {
+	if err := replaceable(path); err != nil {
+		return err
+	}
+	first, rest, _ := strings.Cut(text, "\n")
+	if err := os.WriteFile(path, []byte(signed(first, rest)), 0o666); err != nil {
+		return fmt.Errorf("--out: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,301 @@
+package gostate
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"math/big"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"unsafe"
+
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/found"
+	"github.com/mcheck/mcheck/internal/infer"
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/statespace"
+)
+
+// unpruned is the size of the largest space in which the checker generates every state.
+const unpruned = 100_000
+
+var errFalse = errors.New("the lemma is false")
+
+// confirm implements infer.Problem.Confirm with the checker of package induct.
+func (g *Model) confirm(ctx context.Context, lemmas []infer.Lemma) (infer.Confirmation, error) {
+	result, err := g.check(ctx, lemmas, true)
+	if large, ok := errors.AsType[*induct.TooLargeError](err); ok {
+		g.checked = &induct.Result{Verdict: induct.Incomplete, Reason: large.Error()}
+		return infer.Confirmation{}, nil
+	}
+	if err != nil {
+		return infer.Confirmation{}, err
+	}
+	g.checked = result
+	answer := infer.Confirmation{Exhaustive: result.Verdict == induct.Proved}
+	for _, x := range result.Counterexamples {
+		if x.Initial || x.Encoded == nil {
+			result.Reason = "an initial state is not " + found.TypeCorrect
+			if x.Row != found.TypeCorrect {
+				result.Reason = x.Row + " does not hold initially"
+			}
+			return infer.Confirmation{}, nil
+		}
+		from := &state{at: g.in.Decode(x.Encoded), of: g, confirmed: true}
+		answer.From = append(answer.From, from)
+		if x.Row == found.TypeCorrect {
+			g.closed = g.space.Derived()
+			g.steps(from.at, func(t machine.Trial) {
+				if t.Step.Label() == x.Label {
+					g.outside[g.key(&state{at: t.After})] = true
+				}
+			})
+		}
+	}
+	return answer, nil
+}
+
+// Suffice reports whether the lemmas are inductive without the properties, and imply them.
+func (g *Model) Suffice(ctx context.Context, lemmas []infer.Lemma) bool {
+	if len(lemmas) == 0 || g.checked == nil {
+		return false
+	}
+	limit := g.options.MaxStates
+	g.options.MaxStates = 4*g.checked.Partial + unpruned
+	result, err := g.check(ctx, lemmas, false)
+	g.options.MaxStates = limit
+	if err != nil || result.Verdict != induct.Proved {
+		return false
+	}
+	g.checked = result
+	return true
+}
+
+// check runs the checker on the lemmas, and on the properties as further lemmas if they are conjuncts.
+func (g *Model) check(ctx context.Context, lemmas []infer.Lemma, conjuncts bool) (*induct.Result, error) {
+	size := statespace.Size(g.space)
+	small := size != nil && size.Cmp(big.NewInt(unpruned)) <= 0
+	result, err := g.checkPruned(ctx, lemmas, conjuncts, !small)
+	if _, ok := errors.AsType[*induct.FootprintError](err); ok && !small {
+		return g.checkPruned(ctx, lemmas, conjuncts, false)
+	}
+	return result, err
+}
+
+func (g *Model) checkPruned(ctx context.Context, lemmas []infer.Lemma, conjuncts, prune bool) (*induct.Result, error) {
+	var all []*machine.Lemma
+	if prune {
+		g.learnReads(lemmas)
+	}
+	for k, name := range g.Names(lemmas) {
+		all = append(all, g.compile(name, lemmas[k], prune))
+	}
+	for _, p := range g.properties {
+		if conjuncts {
+			all = append(all, &machine.Lemma{Name: p.Name, Cases: []machine.LemmaCase{{Check: statespace.Total(p.State)}}})
+		}
+	}
+	proof, err := g.model.CompileLemmas(g.space, all, g.Properties)
+	if err != nil {
+		return nil, err
+	}
+	opts := g.options
+	opts.MaxSupport, opts.MaxReachable = 1, 1
+	return induct.Check(ctx, proof, opts)
+}
+
+// A ground formula is a literal whose variables have values. It holds if its atom does, or else if at least need of
+// its parts hold; not negates that.
+type ground struct {
+	holds func(unsafe.Pointer, []int) bool
+	args  []int
+	parts []ground
+	need  int
+	not   bool
+}
+
+func (x *ground) eval(s unsafe.Pointer) bool {
+	if x.holds != nil {
+		return x.holds(s, x.args) != x.not
+	}
+	need := x.need
+	for k := 0; need > 0 && need <= len(x.parts)-k; k++ {
+		if x.parts[k].eval(s) {
+			need--
+		}
+	}
+	return (need <= 0) != x.not
+}
+
+// variables is a set of variables of the space.
+type variables = *big.Int
+
+// instances visits the instances of a lemma that the values of its variables do not make true, with the variables of
+// the space that each one reads.
+func (g *Model) instances(l infer.Lemma, visit func(env []int, clause ground, reads variables)) {
+	env := make([]int, len(l.Vars))
+	var reads variables
+	var literal func(x infer.Literal) ground
+	literal = func(x infer.Literal) ground {
+		out := ground{not: x.Not}
+		for _, v := range x.Args {
+			out.args = append(out.args, env[v])
+		}
+		switch x.Kind {
+		case infer.Atom:
+			out.holds = g.atoms[x.Pred].holds
+			if known := g.reads[x.Pred]; known != nil {
+				reads.Or(reads, known[position(g.atoms[x.Pred].params, out.args)])
+			}
+			return out
+		case infer.Equal:
+			return ground{not: (out.args[0] == out.args[1]) == x.Not}
+		case infer.Less:
+			return ground{not: (out.args[0] < out.args[1]) == x.Not}
+		}
+		size, each := g.sorts[l.Vars[x.Var]].size(), len(x.Body)
+		out.need = map[infer.Kind]int{infer.Exists: 1, infer.Forall: size, infer.Majority: size/2 + 1}[x.Kind]
+		if x.Kind == infer.Forall {
+			each = 1
+		}
+		for env[x.Var] = 0; env[x.Var] < size; env[x.Var]++ {
+			part := ground{need: each}
+			for _, y := range x.Body {
+				part.parts = append(part.parts, literal(y))
+			}
+			out.parts = append(out.parts, part)
+		}
+		return out
+	}
+	var universal []*sort
+	for _, k := range l.Vars[:l.Universal] {
+		universal = append(universal, g.sorts[k])
+	}
+	for _, tuple := range tuples(universal) {
+		copy(env, tuple)
+		reads = new(big.Int)
+		clause, trivial := ground{need: 1}, false
+		for k, x := range slices.Concat(l.If, l.Then) {
+			x.Not = x.Not != (k < len(l.If))
+			part := literal(x)
+			clause.parts = append(clause.parts, part)
+			trivial = trivial || (x.Kind == infer.Equal || x.Kind == infer.Less) && !part.not
+		}
+		if !trivial {
+			visit(tuple, clause, reads)
+		}
+	}
+}
+
+// compile returns a lemma for the checker. With pruning, its instances are grouped by the last variable that they read.
+func (g *Model) compile(name string, l infer.Lemma, prune bool) *machine.Lemma {
+	groups := map[int][]ground{}
+	g.instances(l, func(_ []int, clause ground, reads variables) {
+		after := 0
+		if prune {
+			after = max(1, reads.BitLen())
+		}
+		groups[after] = append(groups[after], clause)
+	})
+	out := &machine.Lemma{Name: name}
+	for _, after := range slices.Sorted(maps.Keys(groups)) {
+		all := &ground{parts: groups[after], need: len(groups[after])}
+		out.Cases = append(out.Cases, machine.LemmaCase{After: after, Check: func(s unsafe.Pointer) error {
+			if !all.eval(s) {
+				return errFalse
+			}
+			return nil
+		}})
+	}
+	return out
+}
+
+// tuples lists the tuples of elements of the sorts, in the order of position.
+func tuples(of []*sort) [][]int {
+	all := [][]int{nil}
+	for _, s := range of {
+		var longer [][]int
+		for _, t := range all {
+			for k := range s.size() {
+				longer = append(longer, append(slices.Clip(t), k))
+			}
+		}
+		all = longer
+	}
+	return all
+}
+
+func position(of []*sort, tuple []int) (at int) {
+	for k, s := range of {
+		at = at*s.size() + tuple[k]
+	}
+	return at
+}
+
+// learnReads finds out which variables of the space the atoms of the lemmas depend on. It generates states and notes
+// after which assignments an atom changes: each value of each variable among first values, and random states. The
+// checker tests the answer as it tests a declaration by Lemma.Reads.
+func (g *Model) learnReads(lemmas []infer.Lemma) {
+	type watch struct {
+		ground
+		reads variables
+		was   bool
+	}
+	var watched []watch
+	for _, l := range lemmas {
+		for _, pred := range l.Predicates() {
+			if g.reads[pred] != nil {
+				continue
+			}
+			for _, args := range tuples(g.atoms[pred].params) {
+				w := watch{ground: ground{holds: g.atoms[pred].holds, args: args}, reads: new(big.Int)}
+				g.reads[pred], watched = append(g.reads[pred], w.reads), append(watched, w)
+			}
+		}
+	}
+	if len(watched) == 0 {
+		return
+	}
+	const randomStates, valuesEach = 2000, 256
+	run := func(choose func(variable, n int) int) {
+		at := reflect.New(g.model.State).UnsafePointer()
+		var before, after []byte
+		note := func(variable int) {
+			if before, after = after, g.in.Encode(before[:0], at); variable >= 0 && slices.Equal(before, after) {
+				return
+			}
+			for k := range watched {
+				w := &watched[k]
+				is := w.eval(at)
+				if is != w.was && variable >= 0 {
+					w.reads.SetBit(w.reads, variable, 1)
+				}
+				w.was = is
+			}
+		}
+		note(-1)
+		g.generate(at, choose, note)
+	}
+	for only := range g.choices {
+		for value, count := 0, 1; value < min(count, valuesEach); value++ {
+			run(func(variable, n int) int {
+				if variable != only {
+					return 0
+				}
+				count = n
+				return value % n
+			})
+		}
+	}
+	r := rand.New(rand.NewPCG(2, 2))
+	for range randomStates {
+		share := 2 * r.Float64() * r.Float64()
+		run(func(_, n int) int {
+			if r.Float64() < share {
+				return r.IntN(n)
+			}
+			return 0
+		})
+	}
+}
