@@ -34,12 +34,21 @@ type finding struct {
 	find       *option[bool]
 	out, print *option[string]
 	goals      []string
+	predicates []string
 	flags      *pflag.FlagSet
 }
 
-func (f *finding) addFlags(flags *pflag.FlagSet) {
+func (f *finding) addFlags(flags *pflag.FlagSet, module bool) {
 	f.find, f.out, f.print, f.flags = boolean(), file(), oneOf("language", []string{"go", "tla"}), flags
 	addSwitch(flags, f.find, "find", "search for lemmas that make the invariants inductive")
+	if module {
+		f.print = oneOf("language", []string{"tla"})
+		flags.StringArrayVar(&f.predicates, "predicate", nil,
+			"with --find, let lemmas use the operator `NAME`, or NAME(Set1, Set2) if it has parameters; may be repeated")
+		flags.Var(f.out, "out", "with --find, write the lemmas to this .tla file")
+		flags.Var(f.print, "print", "with --find, print only the lemmas, in this language: tla")
+		return
+	}
 	flags.StringArrayVar(&f.goals, "goal", nil, "with --find, prove only the invariant `NAME`; may be repeated")
 	flags.Var(f.out, "out", "with --find, write the lemmas to this .go or .tla file")
 	flags.Var(f.print, "print", "with --find, print only the lemmas, in this language: go or tla")
