@@ -161,6 +161,9 @@ OnceElected ==
     /\ Remembers(i, i, t)
     /\ \A j \in Server : Sent(i, j, t) => j = i
 
+LeaderRecorded ==
+  \A i \in Server : state[i] = "Leader" => << currentTerm[i], i >> \in elected
+
 Inv ==
   /\ TypeOK
   /\ OneVote
@@ -169,5 +172,16 @@ Inv ==
   /\ VotesGiven
   /\ LeaderElected
   /\ OnceElected
+  /\ LeaderRecorded
+
+(***************************************************************************)
+(* Intermediate steps from the lemmas to ElectionSafety.                   *)
+(***************************************************************************)
+VotersMeet ==
+  \A t \in Term, i, j \in Server :
+    << t, i >> \in elected /\ << t, j >> \in elected =>
+      \E k \in Server : (k = i \/ Sent(k, i, t)) /\ (k = j \/ Sent(k, j, t))
+
+Steps == VotersMeet
 
 ===============================================================================
