@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/found"
@@ -26,6 +27,7 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/memory"
 	"github.com/mcheck/mcheck/internal/modelcall"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -54,20 +56,27 @@ func (f *finding) addFlags(flags *pflag.FlagSet, module bool) {
 	flags.Var(f.print, "print", "with --find, print only the lemmas, in this language: go or tla")
 }
 
+// wanted reports whether any of the flags is given.
 func (f *finding) wanted() bool {
-	return f.find.value || f.out.given || f.print.given || f.goals != nil
+	return f.find.value || f.given("goal", "predicate", "out", "print") != ""
+}
+
+// given returns the first of the flags that is on the command line, or "".
+func (f *finding) given(names ...string) string {
+	if k := slices.IndexFunc(names, f.flags.Changed); k >= 0 {
+		return names[k]
+	}
+	return ""
 }
 
 // checkFindFlags refuses flags that do not go together, before the search.
 func (i *induction) checkFindFlags() error {
 	f := &i.finding
 	if !f.find.value {
-		return usagef("--goal, --out and --print require --find")
+		return usagef("--%s requires --find", f.given("goal", "predicate", "out", "print"))
 	}
-	for _, name := range []string{"without", "sample", "lemma", "max-support"} {
-		if f.flags.Changed(name) {
-			return usagef("--find and --%s cannot be used together", name)
-		}
+	if name := f.given("without", "sample", "lemma", "type", "max-support"); name != "" {
+		return usagef("--find and --%s cannot be used together", name)
 	}
 	if f.print.given && i.json.value {
 		return usagef("--print and --json cannot be used together")
@@ -77,6 +86,9 @@ func (i *induction) checkFindFlags() error {
 	}
 	if extension := filepath.Ext(f.out.value); extension != ".go" && extension != ".tla" {
 		return usagef("--out %s: expected a file name that ends in .go or .tla", f.out.value)
+	}
+	if filepath.Ext(f.out.value) == ".go" && tlafiles.Of(i.entry) != nil {
+		return usagef("--out %s: the lemmas of a module cannot be written as Go; use a .tla file", f.out.value)
 	}
 	if _, err := os.Stat(filepath.Dir(f.out.value)); err != nil {
 		return usagef("--out: %w", err)
@@ -90,7 +102,13 @@ type lemmaSearch struct {
 	*found.Subject
 	goModel   *gostate.Model // nil for a module
 	constants catalog.Constants
+	notes     []string // on how they were chosen
 	live      *progress
+}
+
+// searchable is implemented by a loaded TLA+ module. The interface keeps the front end out of other programs.
+type searchable interface {
+	LemmaSubject(ctx context.Context, predicates []string, opts induct.Options) (*found.Subject, error)
 }
 
 func (i *induction) find(ctx context.Context) (err error) {
@@ -142,7 +160,23 @@ func (s *lemmaSearch) setUp(ctx context.Context) error {
 		}
 	}
 	if m.Interpreted != nil {
-		return usagef("--find is not available for TLA+ modules")
+		var module searchable
+		if loaded, ok := model.(interface{ Module() any }); ok {
+			module, _ = loaded.Module().(searchable)
+		}
+		if module == nil {
+			return usagef("--find needs the module itself; name its file in place of %s", s.entry.Name)
+		}
+		s.Subject, err = module.LemmaSubject(ctx, s.finding.predicates, opts)
+		return err
+	}
+	if m.DeclaredSpace() != nil && len(m.Induction.Lemmas) > 0 {
+		// The model's own lemmas tell at which size an invariant can be confirmed. They have no other use here.
+		if proof, err := s.proofOf(ctx, model); err == nil {
+			if chosen := s.fit(ctx, instance{proof: proof, constants: constants}); chosen.samples == 0 {
+				s.constants, s.notes, m = chosen.constants, chosen.notes, chosen.proof.Model
+			}
+		}
 	}
 	goals := slices.Compact(slices.Sorted(slices.Values(s.finding.goals)))
 	if s.goModel, err = gostate.New(ctx, m, gostate.Options{Properties: goals, Check: opts}); err != nil {
@@ -194,7 +228,8 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 		s.goModel.Suffice(ctx, result.Lemmas)
 	r := s.Report(result)
 	r.Model, r.Params, r.Bug = s.entry.Name, render.Constants(s.entry, s.constants), s.constants.Bug
-	r.Title = s.title(s.constants)
+	r.Title = render.Run{Result: &explorer.Result{Model: r.Model}, Constants: r.Params, Bug: r.Bug}.Title()
+	r.Size = s.notes
 	if alone {
 		r.Conjuncts = []string{}
 	}
@@ -202,6 +237,7 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	case infer.Stopped:
 		r.Reason = cmp.Or(modelcall.StopReason(ctx, s.timeout.value), r.Reason)
 	case infer.Stuck:
+		r.Next = []string{"define an operator that tells this state from reachable ones, and name it with --predicate"}
 		if s.goModel != nil {
 			r.Next = []string{"add a predicate that tells this state from reachable ones to Induction.Predicates"}
 		}

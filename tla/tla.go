@@ -101,6 +101,9 @@ type named struct {
 	module *tla.Module
 }
 
+// Module gives the search for lemmas the loaded module. Package cli cannot name its type.
+func (n *named) Module() any { return n.module }
+
 // Relabelled lets a comparison with a Go model name the steps after that model's actions.
 func (n *named) Relabelled(operators []string) (*machine.Model, error) {
 	return n.module.Relabelled(operators)

@@ -44,6 +44,7 @@ type Report struct {
 	NextSize  *NextSize       `json:"next_size"`
 	TLA       string          `json:"tla,omitempty"`
 	Go        string          `json:"go,omitempty"`
+	Size      []string        `json:"size,omitempty"` // how the constants were chosen
 	ElapsedS  float64         `json:"elapsed_s"`
 
 	Title string   `json:"-"`
@@ -78,7 +79,10 @@ type Checked struct {
 	Steps      uint64   `json:"steps"`
 	Refused    uint64   `json:"refused"`
 	Within     []string `json:"within"`
-	States     string   `json:"states"` // where the type-correct states come from
+	// DerivedFrom says where the type-correct states come from. It is empty if the model declares them.
+	DerivedFrom string `json:"derived_from"`
+	// Limited describes the fields that have only the values that were observed.
+	Limited []string `json:"limited"`
 }
 
 // NextSize is the result of the trial on a larger instance.
@@ -131,7 +135,12 @@ func (s *Subject) Report(r *infer.Result) *Report {
 	}
 	if s.Checked != nil && r.Outcome == infer.Found {
 		if c := s.Checked(); c != nil && c.Verdict == induct.Proved && r.Exhaustive {
-			out.Checked = &Checked{c.Satisfying, c.Steps, c.Refused, append([]string{}, c.Within...), s.States}
+			out.Checked = &Checked{c.Satisfying, c.Steps, c.Refused, append([]string{}, c.Within...), c.Source, []string{}}
+			for _, field := range c.Coverage {
+				if field.Seen {
+					out.Checked.Limited = append(out.Checked.Limited, field.Field+": "+field.Values)
+				}
+			}
 		} else if c != nil && c.Reason != "" && !r.Exhaustive {
 			out.Reason += " (" + c.Reason + ")"
 		}
@@ -212,12 +221,14 @@ func (r *Report) Text(w io.Writer) error {
 func (r *Report) ledger(p *display.Printer) {
 	p.Linef("Scope and assumptions")
 	p.Entry("model", r.Title+"; nothing is proved for other sizes")
+	p.Entry("size", r.Size...)
 	p.Entry("searched", fmt.Sprintf("%s; took %.1fs", display.Count(uint64(r.Reachable), "reachable state"), r.ElapsedS))
 	if c := r.Checked; c != nil {
 		p.Entry("checked", fmt.Sprintf("every type-correct state that satisfies the invariant: %s and %s",
 			display.Count(c.Satisfying, "state"), display.Count(c.Steps, "step")))
-		if c.States != "" {
-			p.Entry("states", c.States)
+		if c.DerivedFrom != "" {
+			p.Entry("derived from", c.DerivedFrom)
+			p.Entry("limited to", c.Limited...)
 		}
 		if len(c.Within) > 0 {
 			p.Entry("bounds", "states: "+strings.Join(c.Within, ", ")+"; states beyond them were only sampled")

@@ -25,8 +25,6 @@ type Subject struct {
 	Label func(from, to infer.State) string
 	// Checked returns the result of the latest call of Problem.Confirm, or nil. It may be nil.
 	Checked func() *induct.Result
-	// States says where the type-correct states come from. It may be empty.
-	States string
 	// Larger describes the constants of Problem.Larger, such as "RM = {r1, r2, r3, r4}".
 	Larger string
 }

@@ -113,10 +113,6 @@ func prepare(ctx context.Context, m *machine.Model, space *machine.Space, opts O
 		Phrase:  func(pred int, args []string, not bool) string { return g.atoms[pred].say.with(args, not) },
 		Word:    func(pred int) string { return g.atoms[pred].word },
 		Checked: func() *induct.Result { return g.checked },
-		States:  "declared by the model",
-	}
-	if space.Derived() {
-		g.States = "derived from " + space.Source
 	}
 	if g.Properties == nil {
 		g.Properties = Goals(m)
