@@ -94,7 +94,7 @@ func (c *cube) uses(v int) (n int) {
 func (c *cube) weight(features []feature) int {
 	n := len(c.vars)
 	for _, l := range c.literals {
-		n += 3 * features[l.feature].cost
+		n += 3 * features[l.feature].costAs(l.not)
 	}
 	for b := range c.vars {
 		for _, o := range c.compare[b][:b] {
@@ -123,14 +123,12 @@ func (c *cube) widen(sorts []Sort, valid func(*cube) bool) *cube {
 	for k := range c.literals {
 		for at := range c.literals[k].args {
 			v := c.literals[k].args[at]
-			if len(c.vars) == maxVars-1 || c.uses(v) == 1 || tuples(sorts, c.vars)*sorts[c.vars[v]].Size > maxInstances/8 {
+			if len(c.vars) == maxVars || c.uses(v) == 1 || tuples(sorts, c.vars)*sorts[c.vars[v]].Size > maxInstances/8 {
 				continue
 			}
-			if len(c.vars) < maxVars {
-				d := c.clone()
-				if d.literals[k].args[at] = d.newVar(c.vars[v]); valid(d) {
-					c = d
-				}
+			d := c.clone()
+			if d.literals[k].args[at] = d.newVar(c.vars[v]); valid(d) {
+				c = d
 			}
 		}
 	}

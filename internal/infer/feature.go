@@ -13,6 +13,17 @@ type feature struct {
 	cost   int
 	// conclusion restricts the feature to the conclusions of lemmas. As a premise it would add nothing.
 	conclusion bool
+	// counts says that the feature holds of all elements of a set, or of most. Such a premise tends to make a lemma
+	// that is too weak at other sizes: "no server votes for all values" instead of "for two values".
+	counts bool
+}
+
+// costAs returns the cost of the feature as a conclusion, which a cube negates, or as a premise.
+func (f *feature) costAs(conclusion bool) int {
+	if f.counts && !conclusion {
+		return f.cost + 2
+	}
+	return f.cost
 }
 
 // A literal applies a feature to variables.
@@ -111,7 +122,7 @@ type place struct {
 
 // quantify binds the given places by one variable. All other parameters become parameters of the result.
 func quantify(all []feature, kind Kind, cost int, places ...place) feature {
-	f := feature{kind: kind, cost: cost}
+	f := feature{kind: kind, cost: cost, counts: kind != Exists || all[places[0].feature].counts}
 	bound := 0
 	for _, x := range places {
 		bound += len(all[x.feature].params) - 1

@@ -7,20 +7,19 @@ import (
 
 // A groundAtom is a feature applied to elements.
 type groundAtom struct {
-	feature, number, cost int
-	elements              []int
+	feature, number int
+	elements        []int
 }
 
-// groundAtoms lists all ground atoms, the cheapest first.
+// groundAtoms lists all ground atoms.
 func groundAtoms(in *instance) (all []groundAtom) {
 	for k, f := range in.features {
 		elements := make([]int, len(f.params))
 		for number := range tuples(in.Sorts, f.params) {
-			all = append(all, groundAtom{k, number, f.cost, slices.Clone(elements)})
+			all = append(all, groundAtom{k, number, slices.Clone(elements)})
 			advance(elements, f.params, in.Sorts)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b groundAtom) int { return a.cost - b.cost })
 	return all
 }
 
@@ -28,6 +27,7 @@ func groundAtoms(in *instance) (all []groundAtom) {
 type fact struct {
 	column
 	*groundAtom
+	cost   int
 	banned bool // it is in the cube, or all cubes with it have been tried
 }
 
@@ -41,7 +41,7 @@ type word struct {
 type generaliser struct {
 	ctx         context.Context
 	tables      []*table // reachable states: of the problem, and then of the next size
-	facts       []fact
+	facts       []fact   // the cheapest first
 	maxLiterals int
 	work        int // what is left; about one unit for each word that is read
 
@@ -61,11 +61,13 @@ func (s *search) generaliser(state State, tables []*table) *generaliser {
 		f := fact{column: column{bits: tables[0].atom(a.feature, a.number)}, groundAtom: a}
 		if own.atom(a.feature, a.number)[0]&1 == 0 {
 			f.flip = ^f.flip
-		} else if def := s.features[a.feature]; def.conclusion {
+		} else if s.features[a.feature].conclusion {
 			continue
 		}
+		f.cost = s.features[a.feature].costAs(f.flip != 0)
 		g.facts = append(g.facts, f)
 	}
+	slices.SortStableFunc(g.facts, func(a, b fact) int { return a.cost - b.cost })
 	return g
 }
 

@@ -31,7 +31,7 @@ func (s *search) explore(limit int) (e *exploration, states []State, complete bo
 		moves += e.walk(searched)
 	}
 	for k, step := range e.steps {
-		if complete || k < limit/8 || k >= searched || s.rand.IntN(4) == 0 {
+		if complete || k < max(limit/8, len(s.Initial)) || k >= searched || s.rand.IntN(4) == 0 {
 			states = append(states, step.State)
 		}
 	}

@@ -76,8 +76,8 @@ func parameter(s *sort, before []*sort) pattern {
 }
 
 // patterns returns patterns for the values of a shape, as far as these have no sets and functions in them.
-func (v *Vocabulary) patterns(s *shape, before []*sort, keys bool) (all []pattern) {
-	sorts, constants := v.split(s.scalars, keys)
+func (v *Vocabulary) patterns(s *shape, before []*sort, as role) (all []pattern) {
+	sorts, constants := v.split(s, as)
 	for _, sort := range sorts {
 		if len(before) < maxParams {
 			all = append(all, parameter(sort, before))
@@ -108,7 +108,7 @@ func (v *Vocabulary) compounds(of *variant, before []*sort, selected func(part i
 				longer = append(longer, p)
 				continue
 			}
-			for _, part := range v.patterns(shape, p.params, true) {
+			for _, part := range v.patterns(shape, p.params, asElement) {
 				q := p
 				q.params, q.parts = part.params, append(p.parts[:k:k], &part)
 				longer = append(longer, q)
@@ -151,7 +151,7 @@ func (v *Vocabulary) describe(t term, s *shape) {
 		})
 		return
 	}
-	for _, p := range v.patterns(s, t.params, false) {
+	for _, p := range v.patterns(s, t.params, asValue) {
 		v.about(t, text{t.text + " = " + p.text, t.text + " # " + p.text}, p.params, 0, p.matches)
 		switch {
 		case p.sort == nil || s.alternatives() > 1:
@@ -198,7 +198,7 @@ func (v *Vocabulary) describeParts(t term, s *shape) {
 		for _, key := range of.domain.Elems() {
 			keys.absorb(key)
 		}
-		for _, key := range v.patterns(keys, t.params, true) {
+		for _, key := range v.patterns(keys, t.params, asKey) {
 			guard := ""
 			if key.count() > len(of.parts) || len(keys.variants) > 1 {
 				guard = key.text + ` \in DOMAIN ` + t.text + ` /\ `
@@ -232,7 +232,7 @@ func (v *Vocabulary) members(t term, element *shape) {
 				slices.ContainsFunc(x.Elems(), func(e value.Value) bool { return p.matches(e, args) })
 		}
 	}
-	for _, p := range v.patterns(element, t.params, true) {
+	for _, p := range v.patterns(element, t.params, asElement) {
 		v.about(t, text{p.text + ` \in ` + t.text, p.text + ` \notin ` + t.text}, p.params, 0, some(p))
 	}
 	// Records with many or nested fields are described by up to three fields at a time.

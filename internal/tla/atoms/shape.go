@@ -15,6 +15,7 @@ type shape struct {
 	scalars  []value.Value // and quorums, which are treated as scalars
 	element  *shape        // sets of these
 	variants []*variant
+	listed   bool   // the type invariant lists the scalars
 	item     *shape // in a sequence, the shape that all positions share
 }
 
@@ -179,6 +180,7 @@ func (v *Vocabulary) admit(s *shape, set ir.Expr) {
 		}
 	}
 	for _, x := range elements(v.constant(set), 4096) {
+		s.listed = true
 		s.absorb(x)
 	}
 }

@@ -53,6 +53,7 @@ type Vocabulary struct {
 	spelling map[uint64]string // constants that name model values
 	shapes   []*shape          // of the variables
 	texts    []text            // by position in Predicates
+	counts   bool              // the module uses Cardinality, and lemmas can state majorities
 	numbers  []term            // the parts of the state that are always integers
 }
 
@@ -148,22 +149,21 @@ func scalar(x value.Value) bool { return x.Kind() != value.KindSet && x.Kind() !
 
 // findSets collects the constants, and the constant definitions in use, that are sets of scalars or of quorums.
 func (v *Vocabulary) findSets() {
-	defs, seen := slices.Clone(v.in.Spec.Constants), map[*ir.Def]bool{}
-	var visit func(e ir.Expr) bool
-	visit = func(e ir.Expr) bool {
-		if a, ok := e.(*ir.Apply); ok && !seen[a.Def] && !a.Def.Library && a.Def.Body != nil {
-			seen[a.Def], defs = true, append(defs, a.Def)
-			ir.Walk(a.Def.Body, visit)
-		}
-		return true
+	defs := slices.Clone(v.in.Spec.Constants)
+	for _, use := range v.in.Uses {
+		ir.Reach(use, func(e ir.Expr) bool {
+			a, ok := e.(*ir.Apply)
+			if ok && !slices.Contains(defs, a.Def) {
+				defs = append(defs, a.Def)
+			}
+			return true
+		})
 	}
-	for _, e := range v.in.Uses {
-		ir.Walk(e, visit)
-	}
+	v.counts = slices.Contains(defs, v.in.Spec.Names["Cardinality"]) && v.in.Spec.Names["*"] != nil
 	var families []*sort
 	for k, d := range defs {
 		name := d.Prefix + d.Name
-		if len(d.Params) > 0 || v.in.Spec.Names[name] != d || slices.Index(defs, d) < k {
+		if len(d.Params) > 0 || v.in.Spec.Names[name] != d || d.Library {
 			continue
 		}
 		x := v.constant(&ir.Apply{Node: ir.Node{At: d.At}, Def: d})
@@ -193,21 +193,29 @@ func (v *Vocabulary) findSets() {
 // use returns the position of a set among the sorts.
 func (v *Vocabulary) use(s *sort) int {
 	if s.index < 0 {
-		defined := v.in.Spec.Names
 		number := !slices.ContainsFunc(s.elements, func(x value.Value) bool { return !x.IsInt() })
 		s.index, v.used = len(v.Sorts), append(v.used, s)
 		v.Sorts = append(v.Sorts, infer.Sort{
-			Name: s.text, Size: len(s.elements), Ordered: number && defined["<"] != nil,
-			Majorities: !number && s.members == nil && defined["Cardinality"] != nil && defined["*"] != nil,
+			Name: s.text, Size: len(s.elements), Ordered: number && v.in.Spec.Names["<"] != nil,
+			Majorities: !number && s.members == nil && v.counts,
 		})
 	}
 	return s.index
 }
 
-// split divides values into sorts and the remaining constants. Keys says that the values index a function.
-func (v *Vocabulary) split(values []value.Value, keys bool) (sorts []*sort, rest []value.Value) {
+// A role says where a value stands.
+type role uint8
+
+const (
+	asValue   role = iota // of a variable, a field or a function
+	asElement             // in a set
+	asKey                 // in the domain of a function
+)
+
+// split divides the scalars of a shape into sorts and constants. Some integers may be in both.
+func (v *Vocabulary) split(of *shape, as role) (sorts []*sort, rest []value.Value) {
 	var numbers []value.Value
-	for _, x := range values {
+	for _, x := range of.scalars {
 		if x.IsInt() {
 			numbers = append(numbers, x)
 		} else {
@@ -228,12 +236,12 @@ func (v *Vocabulary) split(values []value.Value, keys bool) (sorts []*sort, rest
 	numbers = value.Set(numbers...).Elems()
 	var best *sort // a set of the same numbers, or of all but the least, which then stands for "none"
 	for _, s := range v.sets {
-		if subset(s.elements, numbers) && subset(numbers[1:], s.elements) && (len(s.elements) > 1 || keys) &&
+		if subset(s.elements, numbers) && subset(numbers[1:], s.elements) && (len(s.elements) > 1 || as != asValue) &&
 			(best == nil || numbers[0].Int() >= 0 && len(s.elements) > len(best.elements)) {
 			best = s
 		}
 	}
-	if best == nil && len(numbers) <= 2 && !keys {
+	if best == nil && len(numbers) <= 2 && as != asKey {
 		return sorts, append(rest, numbers...)
 	}
 	if best == nil {
@@ -244,7 +252,10 @@ func (v *Vocabulary) split(values []value.Value, keys bool) (sorts []*sort, rest
 		}
 		v.sets = append(v.sets, best)
 	}
-	if !keys || !best.has(numbers[0]) {
+	// Few numbers without a name, which the type lists, may be an enumeration such as a program counter.
+	if as != asKey && len(numbers) <= 8 && v.in.Spec.Names[best.text] == nil && (of.listed || v.in.Type == nil) {
+		rest = append(rest, numbers...)
+	} else if as == asValue || !best.has(numbers[0]) {
 		rest = append(rest, numbers[0])
 	}
 	return append(sorts, best), rest
