@@ -21,7 +21,7 @@ type feature struct {
 // costAs returns the cost of the feature as a conclusion, which a cube negates, or as a premise.
 func (f *feature) costAs(conclusion bool) int {
 	if f.counts && !conclusion {
-		return f.cost + 2
+		return f.cost + 3
 	}
 	return f.cost
 }

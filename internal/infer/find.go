@@ -180,7 +180,7 @@ func (s *search) exclude(open []int) *Counterexample {
 const (
 	maxWork     = 30_000_000
 	maxTargets  = 6
-	maxWidening = 5
+	maxWidening = 8
 )
 
 // invent returns a cheap cube that matches many targets and no state of the tables, or nil if it finds none for the
