@@ -24,7 +24,7 @@ type derived struct {
 type leaf struct {
 	*shape
 	name     string
-	offset   uintptr
+	address  address
 	first    int // variable
 	values   *values
 	expected string
@@ -43,7 +43,7 @@ func spanning(m *machine.Model, states []unsafe.Pointer, source string) *machine
 	root := (&deriver{model: m, layouts: map[reflect.Type]*codec.Layout{}}).shapeOf(m.State)
 	root.spread(states)
 	d := &derived{Space: machine.Space{Source: source}, names: map[string]int{}}
-	d.split(root, "", "", 0)
+	d.split(root, "", "", address{0})
 	if len(d.States) == 0 { // the state has no fields
 		d.variable("state", 1, func(unsafe.Pointer, int) {})
 	}
@@ -55,37 +55,95 @@ func spanning(m *machine.Model, states []unsafe.Pointer, source string) *machine
 	return &d.Space
 }
 
-// spread observes values without recording whole records, of which only the fields become variables.
+// maxRow is the greatest length of a slice that is treated like an array.
+const maxRow = 64
+
+// spread observes all values of a field at once. It does not record whole records or arrays, of which only the parts
+// become variables.
 func (s *shape) spread(all []unsafe.Pointer) {
-	if s.kind != product {
+	var inner []unsafe.Pointer
+	switch n := s.sameLength(all); {
+	case n > 0 && n <= maxRow:
+		s.kind, s.most, s.elem = row, n, s.shapeOf(s.elem.typ)
+		for _, p := range all {
+			for k := range n {
+				inner = append(inner, s.elements(p).Index(k).Addr().UnsafePointer())
+			}
+		}
+		s.elem.spread(inner)
+	case s.kind == product:
+		for k, part := range s.parts {
+			for _, p := range all {
+				inner = append(inner, unsafe.Add(p, part.offset))
+			}
+			if !part.slot || k == len(s.parts)-1 {
+				part.spread(inner)
+				inner = inner[:0]
+			}
+		}
+	default:
 		for _, p := range all {
 			s.observe(p)
 		}
-		return
-	}
-	inner := make([]unsafe.Pointer, len(all))
-	for _, part := range s.parts {
-		for k, p := range all {
-			inner[k] = unsafe.Add(p, part.offset)
-		}
-		part.spread(inner)
 	}
 }
 
+// sameLength returns the length of some slices if it is the same for all, and otherwise 0.
+func (s *shape) sameLength(all []unsafe.Pointer) int {
+	if s.kind != sequence || s.vec {
+		return 0
+	}
+	n := s.elements(all[0]).Len()
+	if slices.ContainsFunc(all, func(p unsafe.Pointer) bool { return s.elements(p).Len() != n }) {
+		return 0
+	}
+	return n
+}
+
+// address locates a field in a state. The first offset is in the state, and each further one is in the elements of the
+// slice at the one before it.
+type address []uintptr
+
+func (a address) plus(offset uintptr) address {
+	a = slices.Clone(a)
+	a[len(a)-1] += offset
+	return a
+}
+
+func (a address) in(s unsafe.Pointer) unsafe.Pointer {
+	p := unsafe.Add(s, a[0])
+	for _, offset := range a[1:] {
+		p = unsafe.Add(*(*unsafe.Pointer)(p), offset)
+	}
+	return p
+}
+
 // split adds the variables of a field. Its general name has [i] in place of arguments.
-func (d *derived) split(s *shape, name, general string, offset uintptr) {
+func (d *derived) split(s *shape, name, general string, at address) {
 	if s.kind == product {
 		for _, p := range s.parts {
 			step := p.name
 			if p.slot {
 				step = "[i]"
 			}
-			d.split(p.shape, name+p.name, general+step, offset+p.offset)
+			d.split(p.shape, name+p.name, general+step, at.plus(p.offset))
 		}
 		return
 	}
 	plain := func(name string) string { return cmp.Or(strings.TrimPrefix(name, "."), "state") }
-	l := leaf{shape: s, name: plain(name), offset: offset, first: len(d.States)}
+	l := leaf{shape: s, name: plain(name), address: at, first: len(d.States)}
+	if s.kind == row {
+		l.expected = fmt.Sprintf("a sequence of length %d", s.most)
+		d.variable(l.name, 1, func(p unsafe.Pointer, _ int) {
+			s.value(at.in(p)).Set(reflect.MakeSlice(s.typ, s.most, s.most))
+		})
+		d.add(l, plain(general))
+		for k := range s.most {
+			element := append(slices.Clip(at), uintptr(k)*s.elem.typ.Size())
+			d.split(s.elem, fmt.Sprintf("%s[%d]", name, k+s.base), general+"[i]", element)
+		}
+		return
+	}
 	if s.kind == set || s.kind == bag {
 		d.members(&l)
 	} else {
@@ -93,17 +151,21 @@ func (d *derived) split(s *shape, name, general string, offset uintptr) {
 		l.expected = s.describe()
 		d.variable(l.name, len(l.values.list), l.setter())
 	}
+	d.add(l, plain(general))
+}
+
+func (d *derived) add(l leaf, field string) {
 	d.leaves = append(d.leaves, l)
-	c := machine.Coverage{Field: plain(general), Values: l.expected}
-	c.Seen = s.kind != boolean && s.kind != subset && (s.kind != index || len(l.values.list) < s.size(s.typ))
+	c := machine.Coverage{Field: field, Values: l.expected}
+	c.Seen = l.kind != boolean && l.kind != subset && (l.kind != index || len(l.values.list) < l.size(l.typ))
 	if !slices.Contains(d.Coverage, c) {
 		d.Coverage = append(d.Coverage, c)
 	}
 }
 
 func (l *leaf) setter() func(unsafe.Pointer, int) {
-	list, layout, offset := l.values.list, l.layout, l.offset
-	return func(s unsafe.Pointer, k int) { layout.Assign(unsafe.Add(s, offset), list[k].Addr().UnsafePointer()) }
+	list, layout, at := l.values.list, l.layout, l.address
+	return func(s unsafe.Pointer, k int) { layout.Assign(at.in(s), list[k].Addr().UnsafePointer()) }
 }
 
 // members adds a variable for each possible element of a set or bag. Its value is the number of copies. The elements
@@ -118,11 +180,11 @@ func (d *derived) members(l *leaf) {
 	default:
 		l.expected = fmt.Sprintf("any bag with 0..%d copies of each element, which is %s", l.most, l.elem.describe())
 	}
-	order, offset := codec.OrderOfType(l.elem.typ), l.offset+l.at
+	order, at := codec.OrderOfType(l.elem.typ), l.address.plus(l.at)
 	for _, e := range l.values.list {
 		element := e.Addr().UnsafePointer()
 		d.variable(fmt.Sprintf("%s{%v}", l.name, l.model.View(e)), l.most+1, func(s unsafe.Pointer, copies int) {
-			slice := (*codec.Slice)(unsafe.Add(s, offset))
+			slice := (*codec.Slice)(at.in(s))
 			for range copies {
 				order.Insert(slice, slice.Len(), element)
 			}
@@ -147,7 +209,13 @@ func (d *derived) locate(s unsafe.Pointer, choices []int) error {
 	clear(choices)
 	for k := range d.leaves {
 		l := &d.leaves[k]
-		p := unsafe.Add(s, l.offset)
+		p := l.address.in(s)
+		if l.kind == row {
+			if (*codec.Slice)(p).Len() != l.most {
+				return &machine.Outside{Field: l.name, Value: l.model.View(l.value(p)).String(), Expected: l.expected}
+			}
+			continue
+		}
 		if l.kind == set || l.kind == bag {
 			if err := l.locateMembers(p, choices, buf); err != nil {
 				return err

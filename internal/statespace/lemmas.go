@@ -68,11 +68,15 @@ func (e *SelectionError) Error() string { return e.Err.Error() }
 // Unwrap returns the cause.
 func (e *SelectionError) Unwrap() error { return e.Err }
 
-func unknownLemma(name string, known []string) error {
-	if len(known) == 0 {
-		return &SelectionError{fmt.Errorf("unknown lemma %q; there are none", name)}
-	}
-	return &SelectionError{fmt.Errorf("unknown lemma %q; expected one of %s", name, strings.Join(known, ", "))}
+// UnknownLemmaError says that a name is not that of a lemma. It is wrapped in a SelectionError.
+type UnknownLemmaError struct {
+	Name    string
+	Known   []string
+	Omitted bool // the lemma was to be left out
+}
+
+func (e *UnknownLemmaError) Error() string {
+	return fmt.Sprintf("unknown lemma %q; expected one of %q", e.Name, e.Known)
 }
 
 // selected returns the named lemmas and invariants of a Go model, or the default ones.
@@ -96,7 +100,8 @@ func selected(m *machine.Model, names []string) (lemmas []*machine.Lemma, err er
 	for _, name := range names {
 		k := slices.Index(known, name)
 		if k < 0 {
-			return nil, unknownLemma(name, slices.Compact(slices.Sorted(slices.Values(known))))
+			known = slices.Compact(slices.Sorted(slices.Values(known)))
+			return nil, &SelectionError{&UnknownLemmaError{Name: name, Known: known}}
 		}
 		if !slices.Contains(lemmas, all[k]) {
 			lemmas = append(lemmas, all[k])

@@ -24,6 +24,7 @@ const (
 	set                  // all sets of elements
 	bag                  // all bags with at most as many copies of an element as were seen
 	sequence             // all sequences that are no longer than those seen
+	row                  // a slice that always has the same length, which is treated like an array
 )
 
 // maxValues is the largest number of values that are generated for one variable, and maxElements for the elements of
@@ -45,6 +46,7 @@ type shape struct {
 	at     uintptr // of a collection's slice, or of a Vec's array
 	length uintptr // the offset of a Vec's length
 	vec    bool
+	base   int // the index of a sequence's first element
 	most   int // the greatest length of a sequence, or number of copies in a bag
 
 	seen     values
@@ -89,7 +91,7 @@ func markedAs(t reflect.Type, name string) bool {
 		t.Field(0).Type.PkgPath() == reflect.TypeFor[codec.Prefix]().PkgPath()
 }
 
-// shapeOf returns the empty shape of a part of the state. An element of a collection is split into variants.
+// shapeOf returns the empty shape of a part of the state.
 func (d *deriver) shapeOf(t reflect.Type) *shape {
 	if d.layouts[t] == nil {
 		d.layouts[t], _ = codec.Of(t, d.model.Domains) // the whole state has a layout
@@ -147,7 +149,9 @@ func (s *shape) fields() {
 			continue
 		}
 		p := part{name: "." + machine.VariableName(f.Name), offset: f.Offset, shape: s.shapeOf(f.Type)}
-		if f.Anonymous && p.kind == product || strings.HasPrefix(s.typ.Name(), "Seq[") && f.Name == "elems" {
+		if strings.HasPrefix(s.typ.Name(), "Seq[") && f.Name == "elems" {
+			p.name, p.base = "", 1
+		} else if f.Anonymous && p.kind == product {
 			p.name = ""
 		}
 		s.parts = append(s.parts, p)

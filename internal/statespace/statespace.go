@@ -72,7 +72,7 @@ func Compile(ctx context.Context, m *machine.Model, opts Options, without ...str
 	}
 	for _, name := range without {
 		if !slices.Contains(known, name) {
-			return nil, unknownLemma(name, known)
+			return nil, &SelectionError{&UnknownLemmaError{Name: name, Known: known, Omitted: true}}
 		}
 	}
 	if len(lemmas)+len(space.Lemmas) == 0 && space.Type == "" {

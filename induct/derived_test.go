@@ -1,0 +1,157 @@
+package induct_test
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/statespace"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// pair counts X up to 3, and Y along with it.
+type pair struct{ X, Y int }
+
+func claim(name string, holds func(*pair) bool) spec.Property[pair] {
+	return spec.Invariant(name, func(s *pair) error {
+		if !holds(s) {
+			return errors.New("false")
+		}
+		return nil
+	})
+}
+
+var (
+	yIsSmall = claim("Small", func(s *pair) bool { return s.Y <= 3 })
+	areEqual = claim("Equal", func(s *pair) bool { return s.X == s.Y })
+	anything = claim("Anything", func(*pair) bool { return true })
+)
+
+func counting(s *pair) bool {
+	if s.X >= 3 {
+		return false
+	}
+	s.X, s.Y = s.X+1, s.Y+1
+	return true
+}
+
+func pairs(step func(*pair) bool, properties ...spec.Property[pair]) spec.Model[pair] {
+	return spec.Model[pair]{
+		Name: "pair", Init: spec.Only(pair{}), Actions: []spec.Action[pair]{spec.Do("Step", step)}, Properties: properties,
+	}
+}
+
+func checkDerived(t *testing.T, m spec.Checkable, opts induct.Options) *induct.Result {
+	t.Helper()
+	n, err := statespace.Compile(t.Context(), m.Untyped(), statespace.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := induct.Check(t.Context(), n, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestInvariantsAreTheLemmasOfADerivedSpace(t *testing.T) {
+	r := checkDerived(t, pairs(counting, yIsSmall), induct.Options{})
+	if r.Verdict != induct.Refuted || r.Made != 16 || r.Counterexamples[0].From.String() != "[x: 0, y: 3]" ||
+		r.Counterexamples[0].Reachable != induct.Unreachable {
+		t.Errorf("Small alone: %s on %d states, %+v", r.Verdict, r.Made, r.Counterexamples)
+	}
+	if r = checkDerived(t, pairs(counting, yIsSmall, areEqual), induct.Options{}); r.Verdict != induct.Proved ||
+		r.Satisfying != 4 || !r.Coverage[0].Seen || r.Coverage[0].Values != "in 0..3" {
+		t.Errorf("with Equal: %s, %d states, %+v", r.Verdict, r.Satisfying, r.Coverage)
+	}
+}
+
+func TestSuccessorOutsideADerivedSpaceIsNeverProved(t *testing.T) {
+	// Y is unbounded, since the second action lets X start again. The states seen have Y below 10,000 only.
+	m := pairs(counting, claim("NotHuge", func(s *pair) bool { return s.Y != 10_000 }))
+	m.Actions = append(m.Actions, spec.Do("Again", func(s *pair) bool { s.X = 0; return true }))
+	n, err := statespace.Compile(t.Context(), m.Untyped(), statespace.Options{MaxReachable: 20})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := induct.Check(t.Context(), n, induct.Options{MaxReachable: 10})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Verdict != induct.Incomplete || len(r.Counterexamples) != 1 {
+		t.Fatalf("%s, %+v", r.Verdict, r.Counterexamples)
+	}
+	if x := r.Counterexamples[0]; !x.Undecided || x.Field != "y" || x.Action != "Step" || !strings.HasPrefix(r.Reason, "y ") {
+		t.Errorf("%s: %+v", r.Reason, x)
+	}
+}
+
+func TestDerivedSpaceIsWidenedUntilItIsClosed(t *testing.T) {
+	// From Y = 3 and X = 0, three steps lead to Y = 6. But then X = 0 and Y = 6 is in the space too, so Y must stop.
+	step := func(s *pair) bool { return s.Y < 5 && counting(s) }
+	results := [2]*induct.Result{}
+	for k := range results {
+		results[k] = checkDerived(t, pairs(step, anything), induct.Options{Workers: 1 + 3*k})
+		results[k].Elapsed, results[k].Workers = 0, 0
+	}
+	if r := results[0]; r.Verdict != induct.Proved || r.Made != 4*6 || r.Coverage[1].Values != "in 0..5" {
+		t.Errorf("%s on %d states, %+v", r.Verdict, r.Made, r.Coverage)
+	}
+	if !reflect.DeepEqual(results[0], results[1]) {
+		t.Errorf("the result depends on the workers:\n%+v\n%+v", results[0], results[1])
+	}
+}
+
+func TestPanicInADerivedStateIsUndecided(t *testing.T) {
+	step := func(s *pair) bool {
+		if s.X != s.Y {
+			panic("out of step")
+		}
+		return counting(s)
+	}
+	r := checkDerived(t, pairs(step, anything), induct.Options{})
+	if r.Verdict != induct.Incomplete || len(r.Counterexamples) != 1 || r.Counterexamples[0].Row != induct.EvaluationRow ||
+		r.Counterexamples[0].Message != "out of step" || r.Counterexamples[0].From.String() != "[x: 0, y: 1]" {
+		t.Errorf("%s, %+v", r.Verdict, r.Counterexamples)
+	}
+	if r = checkDerived(t, pairs(step, areEqual), induct.Options{}); r.Verdict != induct.Proved || r.Steps != 3 {
+		t.Errorf("with a lemma that excludes those states: %s, %d steps", r.Verdict, r.Steps)
+	}
+}
+
+func TestSampleOfADerivedSpace(t *testing.T) {
+	opts := induct.Options{Samples: 200}
+	if r := checkDerived(t, pairs(counting, areEqual), opts); r.Verdict != induct.Incomplete || r.Distinct != 4 {
+		t.Errorf("%s with %d distinct states", r.Verdict, r.Distinct)
+	}
+	if r := checkDerived(t, pairs(counting, yIsSmall), opts); r.Verdict != induct.Refuted {
+		t.Errorf("Small alone: %s", r.Verdict)
+	}
+}
+
+func TestHopelessSizeIsRefusedWithoutEnumerating(t *testing.T) {
+	type wide struct{ Bits [60]bool }
+	evaluations := 0
+	var variables []spec.Variable[wide]
+	for k := range 60 {
+		variables = append(variables,
+			spec.Choose(fmt.Sprint("bit", k), spec.Only(false, true), func(s *wide, b bool) { s.Bits[k] = b }))
+	}
+	m := spec.Model[wide]{
+		Name: "wide", Init: spec.Only(wide{}), Actions: []spec.Action[wide]{spec.Do("Stay", func(*wide) bool { return true })},
+		Induction: &spec.Induction[wide]{States: variables, Lemmas: []spec.Lemma[wide]{
+			spec.NewLemma("Any", func(*wide) error { evaluations++; return nil }),
+		}},
+	}
+	n, err := m.Untyped().CompileInduction()
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = induct.Check(t.Context(), n, induct.Options{Workers: 1})
+	if _, ok := errors.AsType[*induct.TooLargeError](err); !ok || evaluations > 0 || induct.Quick(t.Context(), n) {
+		t.Errorf("%v after %d evaluations", err, evaluations)
+	}
+}
