@@ -38,7 +38,9 @@ func (i *induction) fit(ctx context.Context, given instance) instance {
 	if i.samples.given || i.maxMade.given || derived && induct.Quick(ctx, given.proof) {
 		return given
 	}
-	chosen := slices.ContainsFunc(i.entry.Params, func(p catalog.Param) bool { return isSize(p) && i.constants[p.Name].given })
+	chosen := slices.ContainsFunc(i.entry.Params, func(p catalog.Param) bool {
+		return isSize(p) && i.constants[p.Name].given
+	})
 	if !derived && (chosen || induct.Feasible(ctx, given.proof)) {
 		return given
 	}
@@ -51,10 +53,29 @@ func (i *induction) fit(ctx context.Context, given instance) instance {
 	if given.proof.Machine.Interpreted != nil {
 		given.samples = moduleSamples
 	}
-	given.notes = []string{"sampled, because enumerating the states would take too long; " +
-		"use smaller constants, or --max-states N to enumerate them"}
+	given.notes = []string{tooMany}
 	return given
 }
+
+// confirm samples the default size after a proof at a smaller one, where the lemmas may hold for a trivial reason. It
+// returns the instance and the result to report.
+func confirm(ctx context.Context, usual, small instance, proved *induct.Result, opts induct.Options,
+) (instance, *induct.Result) {
+	opts.Samples = goSamples
+	sampled, err := induct.Check(ctx, usual.proof, opts)
+	if err != nil || sampled.Stopped {
+		return small, proved
+	}
+	if sampled.Verdict == induct.Refuted {
+		usual.notes = []string{tooMany}
+		return usual, sampled
+	}
+	small.notes = append(small.notes, "a sample of the states at the default size has no counterexample")
+	return small, proved
+}
+
+const tooMany = "sampled, because enumerating the states would take too long; " +
+	"use smaller constants, or --max-states N to enumerate them"
 
 func isSize(p catalog.Param) bool { return p.Choices == nil && !p.Switch }
 

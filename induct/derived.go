@@ -22,10 +22,21 @@ const (
 // Limits for derived spaces, in place of defaultReachable and defaultSupport. A module is several times slower than Go.
 const (
 	derivedReachable = 200_000
-	derivedSupport   = 1_000_000
+	derivedSupport   = 500_000
 	moduleReachable  = 30_000
 	moduleSupport    = 100_000
 )
+
+// forDerived fills in the limits whose defaults differ for a derived space.
+func (o Options) forDerived(n *machine.Inductive) Options {
+	switch {
+	case n.Machine.Interpreted != nil:
+		o.MaxSupport, o.MaxReachable = cmp.Or(o.MaxSupport, moduleSupport), cmp.Or(o.MaxReachable, moduleReachable)
+	case n.Space.Derived():
+		o.MaxSupport, o.MaxReachable = cmp.Or(o.MaxSupport, derivedSupport), cmp.Or(o.MaxReachable, derivedReachable)
+	}
+	return o
+}
 
 // stray is a state that satisfies the lemmas, but is outside a derived space.
 type stray struct {
@@ -85,13 +96,13 @@ func (w *walker) tolerate() {
 
 // widen repeats a run whose only fault is that successors are outside the derived space, with their values added. It
 // returns the first result that decides the obligations, or else the one given.
-func widen(ctx context.Context, n *machine.Inductive, opts Options, first *Result) *Result {
+func widen(ctx context.Context, n *machine.Inductive, opts Options, first *Result, outside strays) *Result {
 	last := first
 	for range maxWidenings {
-		if last.Verdict != Incomplete || last.Mode == Sampled || len(last.strays) == 0 || len(last.strays) > maxStrays {
+		if last.Verdict != Incomplete || last.Mode == Sampled || len(outside) == 0 || len(outside) > maxStrays {
 			break
 		}
-		found := slices.Collect(maps.Values(last.strays))
+		found := slices.Collect(maps.Values(outside))
 		slices.SortFunc(found, func(a, b stray) int { return cmp.Compare(a.fingerprint, b.fingerprint) })
 		var states []unsafe.Pointer
 		for _, x := range found {
@@ -101,7 +112,7 @@ func widen(ctx context.Context, n *machine.Inductive, opts Options, first *Resul
 			break
 		}
 		var err error
-		if last, err = check(ctx, n, opts, opts.MaxSupport); err != nil {
+		if last, outside, err = check(ctx, n, opts, opts.MaxSupport); err != nil {
 			break
 		}
 		if last.Verdict != Incomplete {

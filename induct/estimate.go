@@ -10,13 +10,14 @@ import (
 	"github.com/mcheck/mcheck/internal/modelcall"
 )
 
-// cost is the work of enumerating the states that satisfy the lemmas.
+// cost is the work of enumerating the states that satisfy the lemmas: the partial states, and the complete states and
+// their successors, in which all lemmas are evaluated.
 type cost struct{ partial, complete float64 }
 
 // What takes some seconds, for a Go model and for a module.
 var (
-	quickGo     = cost{partial: 20e6, complete: 1e6}
-	quickModule = cost{partial: 4e6, complete: 3e5}
+	quickGo     = cost{partial: 20e6, complete: 8e6}
+	quickModule = cost{partial: 4e6, complete: 4e6}
 )
 
 // Quick estimates whether Check can enumerate the states in seconds, as opposed to minutes. The answer does not
@@ -74,6 +75,7 @@ func estimate(ctx context.Context, n *machine.Inductive, limit float64) (c cost)
 			c.partial, states = c.partial+weight*tried, weight*kept
 		}
 		c.complete = states
+		c.complete *= 1 + e.successors(level)
 	})
 	return c
 }
@@ -118,6 +120,16 @@ func (e *estimator) extend(level [][]int, k int) (next [][]int, tried, kept floa
 		next = append(next, append(slices.Clip(level[c.parent]), c.value))
 	}
 	return next, tried, kept
+}
+
+// successors returns the mean number of successors of some complete states.
+func (e *estimator) successors(level [][]int) (mean float64) {
+	for _, choices := range level {
+		e.assign(choices)
+		e.prover.Complete()
+		_ = modelcall.Run(func() { mean += float64(e.prover.Expand(machine.Ignore{}, false)) / float64(len(level)) })
+	}
+	return mean
 }
 
 // assign gives the prover a partial state. It keeps the choices that this shares with the last one.

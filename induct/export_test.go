@@ -8,5 +8,6 @@ import (
 
 // CheckPruned is Check, which gives up states however few there are.
 func CheckPruned(ctx context.Context, n *machine.Inductive, opts Options) (*Result, error) {
-	return check(ctx, n, opts.complete(), 0)
+	result, _, err := check(ctx, n, opts.complete(), 0)
+	return result, err
 }

@@ -25,7 +25,7 @@ type Options struct {
 	MaxStates uint64
 	// MaxSupport is how many states to make at most in order to find out what lemmas
 	// are needed for: all type-correct ones, or else partial ones that fail a lemma for
-	// one element. 0 means 4 million; for derived states 1 million, or 100,000 of a module.
+	// one element. 0 means 4 million; for derived states 500,000, or 100,000 of a module.
 	MaxSupport uint64
 	Timeout    time.Duration // 0 means no limit
 	// MaxReachable bounds the search that finds out whether the states of
@@ -114,21 +114,15 @@ func Check(ctx context.Context, n *machine.Inductive, opts Options) (*Result, er
 		ctx, cancel = context.WithTimeout(ctx, opts.Timeout)
 		defer cancel()
 	}
-	switch {
-	case n.Machine.Interpreted != nil:
-		opts.MaxSupport, opts.MaxReachable = cmp.Or(opts.MaxSupport, moduleSupport), cmp.Or(opts.MaxReachable, moduleReachable)
-	case n.Space.Derived():
-		opts.MaxSupport, opts.MaxReachable = cmp.Or(opts.MaxSupport, derivedSupport), cmp.Or(opts.MaxReachable, derivedReachable)
-	}
-	opts = opts.complete()
+	opts = opts.forDerived(n).complete()
 	if hopeless(ctx, n, opts) {
 		return nil, &TooLargeError{Model: n.Machine.Name, Space: space(n), Limit: opts.MaxStates}
 	}
-	result, err := check(ctx, n, opts, opts.MaxSupport)
+	result, outside, err := check(ctx, n, opts, opts.MaxSupport)
 	if err != nil {
 		return nil, err
 	}
-	result = widen(ctx, n, opts, result)
+	result = widen(ctx, n, opts, result, outside)
 	result.Elapsed = time.Since(began)
 	return result, nil
 }
@@ -141,8 +135,9 @@ func (o Options) complete() Options {
 	return o
 }
 
-// check is Check with complete options. It makes all states if there are at most all.
-func check(ctx context.Context, n *machine.Inductive, opts Options, all uint64) (*Result, error) {
+// check is one run with complete options. It makes all states if there are at most all. It also returns the successors
+// that are outside a derived space.
+func check(ctx context.Context, n *machine.Inductive, opts Options, all uint64) (*Result, strays, error) {
 	r := &run{Inductive: n, opts: opts, space: space(n), mode: Pruned}
 	switch {
 	case opts.Samples > 0:
@@ -152,14 +147,15 @@ func check(ctx context.Context, n *machine.Inductive, opts Options, all uint64) 
 	}
 	total, err := r.walk(ctx)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	var result *Result
 	// Describing a counterexample runs the model's code again.
 	if failure := modelcall.Run(func() { result = r.result(ctx, total) }); failure != nil {
-		return nil, fmt.Errorf("model %s: while a counterexample was replayed, the model %w", n.Machine.Name, failure)
+		return nil, nil, fmt.Errorf("model %s: while a counterexample was replayed, the model %w",
+			n.Machine.Name, failure)
 	}
-	return result, nil
+	return result, total.strays, nil
 }
 
 // run is what the workers of a run share.

@@ -39,7 +39,7 @@ func (r *run) result(ctx context.Context, total *tally) *Result {
 	p.Supported, p.FailingOne = r.mode == All || total.supported, total.failingOne
 	if r.Inductive.Space.Derived() {
 		p.Source, p.Coverage = r.Inductive.Space.Source, r.Inductive.Space.Coverage
-		p.TypeInvariant, p.strays = r.Inductive.Space.Type, total.strays
+		p.TypeInvariant = r.Inductive.Space.Type
 	}
 	p.rows()
 	p.undecided()

@@ -68,8 +68,6 @@ type Result struct {
 	TypeInvariant string
 	// Stopped says that the run was cut short, by its time limit or its context.
 	Stopped bool
-
-	strays strays
 }
 
 // Action is an action, and how often it was taken from states that satisfy the lemmas.

@@ -138,8 +138,13 @@ func (p *printer) proved(i Induction) {
 		}
 	case induct.Refuted:
 		p.Hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(r.Counterexamples), what, i.title()), 9)
-		if r.Reason != "" {
+		if r.Reason != "" && r.Source != "" && !r.Stopped {
+			p.Entry("undecided", r.Reason+"; more obligations may fail")
+		} else if r.Reason != "" {
 			p.Entry("stopped early", r.Reason+"; more obligations may fail")
+		}
+		if r.Source != "" && !slices.ContainsFunc(r.Counterexamples, isViolation) {
+			p.Entry("next", "no reachable counterexample was found, so the lemmas may only be too weak; add more, or use --find")
 		}
 	case induct.Incomplete:
 		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%s, so nothing is proved about the %s of %s", r.Reason, what, i.title()), 12)

@@ -42,6 +42,11 @@ func covers(r *induct.Result) string {
 	return text
 }
 
+// isViolation reports whether a counterexample shows that a lemma or an invariant is false in a reachable state.
+func isViolation(x *induct.Counterexample) bool {
+	return x.Initial && !x.Undecided || x.Reachable == induct.Reachable
+}
+
 // advice says how to decide what a run on a derived space left undecided.
 func advice(r *induct.Result) string {
 	for _, x := range r.Counterexamples {

@@ -73,8 +73,8 @@ Inv == TypeOK /\ Mutex /\ Free`
 
 func TestLemmasOfAModule(t *testing.T) {
 	r := induction(t, lock, "INVARIANT Mutex")
-	if x := r.Counterexamples; r.Verdict != induct.Refuted || len(x) != 1 || x[0].Label != "Take(b)" ||
-		x[0].From.String() != "[held: {a}, free: TRUE]" || x[0].Reachable != induct.Unreachable {
+	if x := r.Counterexamples; r.Verdict != induct.Refuted || len(x) != 1 || x[0].Label != "Take(a)" ||
+		x[0].From.String() != "[held: {b}, free: TRUE]" || x[0].Reachable != induct.Unreachable {
 		t.Errorf("Mutex alone: %s, %+v", r.Verdict, x[0])
 	}
 	r = induction(t, lock, "INVARIANT Mutex", "Inv")
