@@ -214,7 +214,11 @@ func (t *translator) flattenSet(s *set, elem typ) (fits term, leaves []leaf) {
 		fits = t.subset(s, t.universe(elem))
 	}
 	if t.size == 0 {
-		return fits, []leaf{t.canonical(t.handle(s, elem), elem)}
+		h := t.handle(s, elem)
+		if h != s.handle {
+			t.extensional(elem)
+		}
+		return fits, []leaf{h}
 	}
 	for _, x := range t.bits(elem) {
 		leaves = append(leaves, leaf{s.has(x), boolSort})

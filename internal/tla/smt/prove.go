@@ -115,12 +115,13 @@ type attempt struct {
 	solver solver
 	share  time.Duration // it may take 1/share of the time limit
 	alone  bool          // leave out the other lemmas
+	guided bool
 	flags  []string
 }
 
 func (p *prover) decide(o *Obligation, open []query) {
 	first := p.solvers[0]
-	open = p.unproved(o, open, attempt{solver: first, share: 5})
+	open = p.unproved(o, open, attempt{solver: first, share: 5, guided: true})
 	for size := 1; size <= largestInstance && len(open) > 0; size++ {
 		if size == 3 { // the larger instances cost more than most proofs
 			open = p.unproved(o, open, attempt{solver: first, share: 10, alone: true})
@@ -165,7 +166,7 @@ func (p *prover) unproved(o *Obligation, open []query, a attempt) []query {
 				facts[k] = yes
 			}
 		}
-		got := p.solve(a.solver, *o, 0, p.general.script(facts, nil), p.opts.Timeout/a.share, a.flags...)
+		got := p.solve(a.solver, *o, 0, p.general.script(facts, nil, a.guided), p.opts.Timeout/a.share, a.flags...)
 		o.Solver = a.solver.name
 		switch {
 		case got.verdict == unsat:
@@ -207,7 +208,7 @@ func (p *prover) refute(o *Obligation, size int, certain bool, limit time.Durati
 		if o.Lemma != "" {
 			lines = s.describe(q, *o, m)
 		}
-		got := p.solve(p.solvers[0], *o, size, s.script(facts, m.wanted), limit)
+		got := p.solve(p.solvers[0], *o, size, s.script(facts, m.wanted, false), limit)
 		if got.verdict == timedOut {
 			return false
 		}

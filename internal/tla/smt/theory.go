@@ -44,9 +44,9 @@ func (t *translator) everySet(elem typ, body func(*set) term) term {
 	return t.everyOfType(typ{{head{kind: setKind}, []typ{elem}}}, func(x *shape) term { return body(x.set) })
 }
 
-// canonical prepares a set for use as an argument: sets with the same elements must be the same term.
-func (t *translator) canonical(h leaf, elem typ) leaf {
-	if key := "extensional " + h.sort; t.names[key] == "" && t.symbols[h.term.operator()].isDefined() {
+// extensional adds the axiom that sets with the same elements are the same term.
+func (t *translator) extensional(elem typ) {
+	if key := "extensional " + t.setSort(elem); t.names[key] == "" {
 		t.names[key] = key
 		t.axioms = append(t.axioms, t.everySet(elem, func(a *set) term {
 			return t.everySet(elem, func(b *set) term {
@@ -54,7 +54,6 @@ func (t *translator) canonical(h leaf, elem typ) leaf {
 			})
 		}))
 	}
-	return h
 }
 
 // cardinality is Cardinality(s).

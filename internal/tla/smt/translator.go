@@ -36,10 +36,9 @@ type translator struct {
 
 type symbol struct {
 	declaration string
+	constantOf  string // the sort of a symbol without arguments
 	axioms      []term
 }
-
-func (s *symbol) isDefined() bool { return s != nil && len(s.axioms) > 0 }
 
 func newTranslator(p *plan, size int) *translator {
 	return &translator{
@@ -108,6 +107,9 @@ func (t *translator) call(name string, args []leaf, sort string) term {
 		t.symbols[name] = &symbol{
 			declaration: fmt.Sprintf("(declare-fun %s (%s) %s)\n", name, strings.Join(sorts, " "), sort),
 		}
+		if len(args) == 0 {
+			t.symbols[name].constantOf = sort
+		}
 	}
 	return app(name, terms...)
 }
@@ -126,8 +128,9 @@ func (a term) operator() string {
 	return ""
 }
 
-// script returns a query: whether the facts are satisfiable, and if so the values of some terms.
-func (t *translator) script(facts, wanted []term) string {
+// script returns a query: whether the facts are satisfiable, and if so the values of some terms. A guided query
+// has patterns for its quantifiers.
+func (t *translator) script(facts, wanted []term, guided bool) string {
 	var head, body strings.Builder
 	head.WriteString("(set-option :produce-models true)\n(set-logic ALL)\n")
 	for _, name := range t.carriers {
@@ -152,16 +155,24 @@ func (t *translator) script(facts, wanted []term) string {
 			if s := t.symbols[word]; s != nil && !declared[s] {
 				declared[s], pending = true, append(pending, s.axioms...)
 				head.WriteString(s.declaration)
+				if guided && s.constantOf != "" && s.constantOf != boolSort {
+					pending = append(pending, t.marked(leaf{term(word), s.constantOf}))
+				}
 			}
 		}
 	}
 	for _, x := range wanted {
 		declare(x)
 	}
+	var p parser
 	for i := 0; i < len(pending); i++ {
-		if pending[i] != yes {
-			declare(pending[i])
-			fmt.Fprintf(&body, "(assert %s)\n", pending[i])
+		fact := pending[i]
+		if guided {
+			fact = t.guide(p.parse(fact).normal(false))
+		}
+		if fact != yes {
+			declare(fact)
+			fmt.Fprintf(&body, "(assert %s)\n", fact)
 		}
 	}
 	body.WriteString("(check-sat)\n")

@@ -338,6 +338,9 @@ func (t *translator) equalShapes(a, b *shape) term {
 		return and(t.equalSets(a.set, b.set), t.agree(a, b))
 	case a.head != b.head:
 		return t.differ(a.head, b.head)
+	case a.kind == setKind && a.set.handle.sort != "" && a.set.handle.sort == b.set.handle.sort:
+		t.extensional(a.set.elem)
+		return same(a.set.handle.term, b.set.handle.term)
 	case a.kind == setKind:
 		return t.equalSets(a.set, b.set)
 	}
