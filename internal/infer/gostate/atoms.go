@@ -38,8 +38,10 @@ func hole(k int) string { return "«" + strconv.Itoa(k) + "»" }
 
 // An atom is a predicate of the state, with its text in Go, in TLA+ and in words.
 type atom struct {
-	params         []*sort
-	holds          func(s unsafe.Pointer, args []int) bool
+	params []*sort
+	holds  func(s unsafe.Pointer, args []int) bool
+	// cached, if not nil, is a faster holds for one goroutine and for states that never change.
+	cached         func(s unsafe.Pointer, args []int) bool
 	code, tla, say form
 	word           string // for the names of lemmas
 	cost           int
@@ -131,13 +133,17 @@ type deriver struct {
 
 // add adds an atom about a place. Its parameters are those of the place, and then its own.
 func (d *deriver) add(p place, a atom, test func(at unsafe.Pointer, own []int) bool) {
+	a.params, a.word, a.holds = slices.Concat(p.params, a.params), cmp.Or(a.word, p.word), p.test(test)
+	d.guarded(a, p.guards, p.domains)
+}
+
+// test turns a test of the place into one of the state.
+func (p place) test(test func(at unsafe.Pointer, own []int) bool) func(unsafe.Pointer, []int) bool {
 	n, at := len(p.params), p.at
-	a.params, a.word = slices.Concat(p.params, a.params), cmp.Or(a.word, p.word)
-	a.holds = func(s unsafe.Pointer, args []int) bool {
+	return func(s unsafe.Pointer, args []int) bool {
 		q := at(s, args)
 		return q != nil && test(q, args[n:])
 	}
-	d.guarded(a, p.guards, p.domains)
 }
 
 func (d *deriver) guarded(a atom, guards, domains []string) {

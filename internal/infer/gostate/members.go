@@ -218,14 +218,48 @@ func (p place) exists(condition string) string {
 	return fmt.Sprintf(`(\E m \in %s : %s)`, all, condition)
 }
 
-func (p place) has(at unsafe.Pointer, t *pattern, args []int) bool {
-	first, n := p.span(at)
-	for k := range n {
-		if t.matches(p.nth(first, k), args) {
-			return true
+// has returns the test that a collection has an element that matches.
+func (s *shape) has(t pattern) func(at unsafe.Pointer, args []int) bool {
+	return func(at unsafe.Pointer, args []int) bool {
+		first, n := s.span(at)
+		for k := range n {
+			if t.matches(s.nth(first, k), args) {
+				return true
+			}
 		}
+		return false
 	}
-	return false
+}
+
+// hasCached is like has, but answers for all arguments at once and remembers that for the latest collection.
+func (s *shape) hasCached(t pattern) func(at unsafe.Pointer, args []int) bool {
+	var latest unsafe.Pointer
+	var present []int // positions of tuples of arguments
+	kind := pattern{fixed: t.fixed, values: t.values}
+	return func(at unsafe.Pointer, args []int) bool {
+		if at != latest {
+			latest, present = at, present[:0]
+			first, n := s.span(at)
+			for k := range n {
+				if e := s.nth(first, k); kind.matches(e, nil) {
+					present = append(present, t.position(e))
+				}
+			}
+		}
+		return len(present) > 0 && slices.Contains(present, position(t.sorts, args))
+	}
+}
+
+// position returns that of the arguments for which an element matches, or -1 if they are outside their sorts.
+func (t *pattern) position(e unsafe.Pointer) (at int) {
+	for k, of := range t.sorts {
+		v := t.free[k].of(e)
+		if v < of.low || v > of.high {
+			return -1
+		}
+		at = at*of.size() + int(v-of.low)
+	}
+	return at
 }
 
 func (d *deriver) contains(p place, t pattern, cost int) {
@@ -237,8 +271,8 @@ func (d *deriver) contains(p place, t pattern, cost int) {
 	d.add(p, atom{
 		params: t.sorts, word: word, cost: cost,
 		code: form{p.counting(code) + " > 0", p.counting(code) + " == 0"}, tla: form{p.exists(tla), "~" + p.exists(tla)},
-		say: form{p.tla + " contains " + say, negative},
-	}, func(at unsafe.Pointer, args []int) bool { return p.has(at, &t, args) })
+		say: form{p.tla + " contains " + say, negative}, cached: p.test(p.hasCached(t)),
+	}, p.has(t))
 }
 
 // repeats adds the atom that a bag has two copies of a matching element, or that a list has two matching elements.
@@ -285,15 +319,17 @@ func (d *deriver) quorum(p place, t pattern) {
 		"Cardinality("+of.name()+")")
 	who := fmt.Sprintf("%s and the peers for which %s contains %s are ", self, p.tla, say)
 	a.params, a.word, a.say, a.cost = t.sorts[1:], word+"Majority", form{who + "a majority", who + "not a majority"}, 1
-	d.add(p, a, func(at unsafe.Pointer, own []int) bool {
-		var args [maxParams]int
+	majority := func(has func(unsafe.Pointer, []int) bool, args *[maxParams]int, at unsafe.Pointer, own []int) bool {
 		copy(args[1:], own)
 		count := 0
 		for args[0] = 0; args[0] < of.size(); args[0]++ {
-			if args[0] == args[1] || p.has(at, &t, args[:]) {
+			if args[0] == args[1] || has(at, args[:]) {
 				count++
 			}
 		}
 		return 2*count > of.size()
-	})
+	}
+	plain, cached, buffer := p.has(t), p.hasCached(t), new([maxParams]int)
+	a.cached = p.test(func(at unsafe.Pointer, own []int) bool { return majority(cached, buffer, at, own) })
+	d.add(p, a, func(at unsafe.Pointer, own []int) bool { return majority(plain, new([maxParams]int), at, own) })
 }

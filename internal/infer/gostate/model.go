@@ -222,9 +222,13 @@ func (g *Model) derive() error {
 	}
 	names := map[string]bool{}
 	for _, a := range d.atoms {
+		holds := a.holds
+		if a.cached != nil {
+			holds = a.cached
+		}
 		p := infer.Predicate{
 			Name: a.tla.yes, Cost: a.cost,
-			Holds: func(s infer.State, args []int) bool { return a.holds(s.(*state).at, args) },
+			Holds: func(s infer.State, args []int) bool { return holds(s.(*state).at, args) },
 		}
 		for _, of := range a.params {
 			p.Params = append(p.Params, of.number)

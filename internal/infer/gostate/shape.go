@@ -46,7 +46,10 @@ type shape struct {
 	typ   reflect.Type
 	field reflect.StructField // if it is a field of a record
 	index reflect.Type        // of an element, a subset or a function
-	size  int                 // of that domain
+	size  int                 // of that domain; the capacity of an array or a vector
+
+	basic reflect.Kind // of typ
+	bytes uintptr      // the size of typ
 
 	fields []*shape
 	elem   *shape
@@ -69,7 +72,7 @@ type member struct {
 // shapeOf describes a type. Unexported fields are ignored unless they belong to the package home, since the generated
 // code could not read them.
 func shapeOf(t reflect.Type, home string, domains []codec.Domain) *shape {
-	s := &shape{typ: t}
+	s := &shape{typ: t, basic: t.Kind(), bytes: t.Size()}
 	over := func(k kind, index reflect.Type) {
 		s.kind, s.index = k, index
 		for _, d := range domains {
@@ -103,6 +106,7 @@ func shapeOf(t reflect.Type, home string, domains []codec.Domain) *shape {
 		of(function, t.Field(1).Type.Elem(), t.Field(1).Offset)
 	case name == "Vec":
 		of(vector, t.Field(2).Type.Elem(), t.Field(2).Offset)
+		s.size = t.Field(2).Type.Len()
 	case lists[name] != ignored:
 		inner, data := t, uintptr(0)
 		for inner.Kind() == reflect.Struct {
@@ -122,6 +126,7 @@ func shapeOf(t reflect.Type, home string, domains []codec.Domain) *shape {
 		}
 	case k == reflect.Array:
 		of(array, t.Elem(), 0)
+		s.size = t.Len()
 	case k == reflect.Slice:
 		of(slice, t.Elem(), 0)
 	case k == reflect.Bool:
@@ -146,7 +151,7 @@ func (s *shape) value(p unsafe.Pointer) int64 {
 	case text:
 		return int64(slices.Index(s.strings, *(*string)(p)))
 	}
-	switch s.typ.Kind() {
+	switch s.basic {
 	case reflect.Int8:
 		return int64(*(*int8)(p))
 	case reflect.Uint8:
@@ -183,18 +188,16 @@ func (s *shape) in(p unsafe.Pointer) reflect.Value { return reflect.NewAt(s.typ,
 func (s *shape) span(p unsafe.Pointer) (first unsafe.Pointer, n int) {
 	first = unsafe.Add(p, s.data)
 	switch s.kind {
-	case function:
+	case function, array:
 		return first, s.size
-	case array:
-		return first, s.typ.Len()
 	case vector:
-		return first, min(int(*(*uint8)(p)), s.typ.Field(2).Type.Len())
+		return first, min(int(*(*uint8)(p)), s.size)
 	}
 	return *(*unsafe.Pointer)(first), (*codec.Slice)(first).Len()
 }
 
 func (s *shape) nth(first unsafe.Pointer, k int) unsafe.Pointer {
-	return unsafe.Add(first, uintptr(k)*s.elem.typ.Size())
+	return unsafe.Add(first, uintptr(k)*s.elem.bytes)
 }
 
 // observe records the values in a part of a state, which must not change afterwards.
