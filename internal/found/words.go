@@ -175,6 +175,8 @@ func (s *Subject) name(l infer.Lemma) string {
 		name = left + "Unique"
 	case left != "":
 		name = left + "Ordered"
+	case right != "" && !strings.HasPrefix(right, "Not"):
+		name = "Always" + right // the word alone may be the name of a type or of a predicate
 	}
 	if name != "" && name[0] <= '9' {
 		return ""

@@ -20,14 +20,20 @@ import (
 // unpruned is the size of the largest space in which the checker generates every state.
 const unpruned = 100_000
 
+// checkerSamples is how many states the checker draws if it cannot generate them all.
+const checkerSamples = 10_000
+
 var errFalse = errors.New("the lemma is false")
 
 // confirm implements infer.Problem.Confirm with the checker of package induct.
 func (g *Model) confirm(ctx context.Context, lemmas []infer.Lemma) (infer.Confirmation, error) {
-	result, err := g.check(ctx, lemmas, true)
-	if large, ok := errors.AsType[*induct.TooLargeError](err); ok {
-		g.checked = &induct.Result{Verdict: induct.Incomplete, Reason: large.Error()}
-		return infer.Confirmation{}, nil
+	result, err := g.check(ctx, lemmas, true, g.options)
+	if _, ok := errors.AsType[*induct.TooLargeError](err); ok {
+		// Lemmas that are too weak leave many states. The checker's samples are unlike those of the search.
+		sampling := induct.Options{Workers: g.options.Workers, Samples: checkerSamples}
+		if result, err = g.check(ctx, lemmas, true, sampling); err == nil {
+			result.Reason = "too many states satisfy them; use smaller constants or a larger --max-states"
+		}
 	}
 	if err != nil {
 		return infer.Confirmation{}, err
@@ -61,10 +67,9 @@ func (g *Model) Suffice(ctx context.Context, lemmas []infer.Lemma) bool {
 	if len(lemmas) == 0 || g.checked == nil {
 		return false
 	}
-	limit := g.options.MaxStates
-	g.options.MaxStates = 4*g.checked.Partial + unpruned
-	result, err := g.check(ctx, lemmas, false)
-	g.options.MaxStates = limit
+	opts := g.options
+	opts.MaxStates = 4*g.checked.Partial + unpruned
+	result, err := g.check(ctx, lemmas, false, opts)
 	if err != nil || result.Verdict != induct.Proved {
 		return false
 	}
@@ -73,17 +78,21 @@ func (g *Model) Suffice(ctx context.Context, lemmas []infer.Lemma) bool {
 }
 
 // check runs the checker on the lemmas, and on the properties as further lemmas if they are conjuncts.
-func (g *Model) check(ctx context.Context, lemmas []infer.Lemma, conjuncts bool) (*induct.Result, error) {
+func (g *Model) check(
+	ctx context.Context, lemmas []infer.Lemma, conjuncts bool, opts induct.Options,
+) (*induct.Result, error) {
 	size := statespace.Size(g.space)
 	small := size != nil && size.Cmp(big.NewInt(unpruned)) <= 0
-	result, err := g.checkPruned(ctx, lemmas, conjuncts, !small)
+	result, err := g.checkPruned(ctx, lemmas, conjuncts, !small, opts)
 	if _, ok := errors.AsType[*induct.FootprintError](err); ok && !small {
-		return g.checkPruned(ctx, lemmas, conjuncts, false)
+		return g.checkPruned(ctx, lemmas, conjuncts, false, opts)
 	}
 	return result, err
 }
 
-func (g *Model) checkPruned(ctx context.Context, lemmas []infer.Lemma, conjuncts, prune bool) (*induct.Result, error) {
+func (g *Model) checkPruned(
+	ctx context.Context, lemmas []infer.Lemma, conjuncts, prune bool, opts induct.Options,
+) (*induct.Result, error) {
 	var all []*machine.Lemma
 	if prune {
 		g.learnReads(lemmas)
@@ -100,7 +109,6 @@ func (g *Model) checkPruned(ctx context.Context, lemmas []infer.Lemma, conjuncts
 	if err != nil {
 		return nil, err
 	}
-	opts := g.options
 	opts.MaxSupport, opts.MaxReachable = 1, 1
 	return induct.Check(ctx, proof, opts)
 }
