@@ -54,7 +54,7 @@ func (m *Module) LemmaSubject(ctx context.Context, predicates []string, opts ind
 	f.options = opts
 	s := &found.Subject{
 		Problem: f.problem(), Properties: f.properties, TLA: f.TLA, Phrase: f.Phrase, View: f.view, Label: f.label,
-		Checked: func() *induct.Result { return f.checked },
+		Word: f.Word, Checked: func() *induct.Result { return f.checked },
 	}
 	s.Problem.Confirm = f.confirm
 	// The next size is a courtesy: an assumption or a definition may well rule it out.

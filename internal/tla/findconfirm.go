@@ -20,11 +20,8 @@ import (
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
-// Limits of the confirmation: the partial states of an exhaustive check by default, and the samples that replace it.
-const (
-	confirmedStates  = 2_000_000
-	confirmedSamples = 2_000
-)
+// confirmedSamples is the number of states that the checker draws if there are too many to enumerate.
+const confirmedSamples = 2_000
 
 // confirm checks the lemmas as the user would: it adds their text to the module, and runs induct on the result.
 func (f *finder) confirm(ctx context.Context, lemmas []infer.Lemma) (answer infer.Confirmation, err error) {
@@ -47,21 +44,22 @@ func (f *finder) confirm(ctx context.Context, lemmas []infer.Lemma) (answer infe
 		return answer, err
 	}
 	opts := f.options
-	opts.MaxStates, opts.MaxSupport, opts.MaxReachable = cmp.Or(opts.MaxStates, confirmedStates), 1, 1
+	if opts.MaxSupport, opts.MaxReachable = 1, 1; opts.MaxStates == 0 && !induct.Quick(ctx, n) {
+		opts.Samples = confirmedSamples
+	}
 	r, err := induct.Check(ctx, n, opts)
 	if _, large := errors.AsType[*induct.TooLargeError](err); large {
 		opts.Samples = confirmedSamples
 		r, err = induct.Check(ctx, n, opts)
-	}
-	if failed, ok := errors.AsType[*induct.ModelError](err); ok && len(failed.State.Fields) == len(f.Spec.Variables) {
-		return infer.Confirmation{From: []infer.State{f.stateOf(failed.State)}}, nil
 	}
 	if err != nil {
 		return answer, err
 	}
 	f.checked, answer.Exhaustive = r, r.Verdict == induct.Proved
 	for _, c := range r.Counterexamples {
-		answer.From = append(answer.From, f.stateOf(c.From))
+		if !c.Undecided || c.Row == induct.EvaluationRow { // the other steps only leave the states that were derived
+			answer.From = append(answer.From, f.stateOf(c.From))
+		}
 	}
 	return answer, nil
 }

@@ -2,6 +2,7 @@ package atoms
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -35,6 +36,30 @@ func (v *Vocabulary) Phrase(pred int, args []string, not bool) string {
 		template = v.texts[pred].not
 	}
 	return fill(template, func(k int) string { return args[k] }, "$")
+}
+
+var words = regexp.MustCompile(`\\?[A-Za-z][A-Za-z0-9]*`)
+
+// Word returns a short name of a predicate, from the first and the last of its identifiers and strings.
+func (v *Vocabulary) Word(pred int) string {
+	var parts []string
+	for _, w := range words.FindAllString(v.texts[pred].is, -1) {
+		if len(w) > 1 && w[0] != '\\' && !slices.Contains([]string{"DOMAIN", "type", "mtype"}, w) {
+			parts = append(parts, strings.ToUpper(w[:1])+w[1:])
+		}
+	}
+	if len(parts) == 0 { // they all have one letter
+		for _, w := range words.FindAllString(v.texts[pred].is, -1) {
+			if w[0] != '\\' {
+				return strings.ToUpper(w)
+			}
+		}
+		return "Member"
+	}
+	if len(parts) > 2 {
+		parts = []string{parts[0], parts[len(parts)-1]}
+	}
+	return strings.Join(parts, "")
 }
 
 // fresh returns an identifier that is neither taken nor declared in the module.
