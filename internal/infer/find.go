@@ -22,6 +22,7 @@ type search struct {
 	steps  *pool
 	cubes  []*cube // the lemmas
 	spare  []*cube // lemmas that were dropped as unnecessary
+	trials int     // of lighter sets of lemmas
 }
 
 const maxGroundAtoms = 100_000
@@ -83,7 +84,7 @@ func (p *Problem) validate() error {
 
 // run adds lemmas until there is no counterexample, and sets the outcome.
 func (s *search) run(r *Result) error {
-	for rebuilt := false; s.ctx.Err() == nil; {
+	for s.ctx.Err() == nil {
 		if open := s.steps.open(s.cubes); len(open) > 0 {
 			if r.Open = s.exclude(open); r.Open != nil {
 				r.Outcome = Stuck
@@ -91,17 +92,12 @@ func (s *search) run(r *Result) error {
 			}
 			continue
 		}
-		// Lemmas that only support each other cannot be dropped one by one, so they are all chosen again, once.
-		budget := s.Samples
-		if !rebuilt {
-			budget /= 4
-		} else {
-			s.prune()
-		}
-		found, tested := s.sample(budget)
-		if len(found) == 0 && !rebuilt {
-			s.spare, s.cubes, rebuilt = s.cubes, nil, true
+		found, tested := s.sample(s.Samples / 8)
+		if len(found) == 0 && (s.lighten() || s.prune()) {
 			continue
+		}
+		if len(found) == 0 {
+			found, tested = s.sample(s.Samples)
 		}
 		if len(found) == 0 && s.Confirm != nil && s.ctx.Err() == nil {
 			var err error
@@ -151,11 +147,8 @@ func (s *search) exclude(open []int) *Counterexample {
 	}
 	targets := s.table(states)
 	best := s.best(s.spare, targets)
-	if best == nil && s.larger != nil {
-		best = s.invent(targets, s.good, s.larger)
-	}
 	if best == nil {
-		best = s.invent(targets, s.good)
+		best = s.invent(open, targets)
 	}
 	switch first := s.steps.steps[open[0]]; {
 	case best != nil:
@@ -174,101 +167,4 @@ func (s *search) exclude(open []int) *Counterexample {
 		s.cubes, s.spare = slices.DeleteFunc(s.cubes, violated), slices.DeleteFunc(s.spare, violated)
 	}
 	return nil
-}
-
-// Limits on the search for one lemma.
-const (
-	maxWork     = 30_000_000
-	maxTargets  = 6
-	maxWidening = 8
-)
-
-// invent returns a cheap cube that matches many targets and no state of the tables, or nil if it finds none for the
-// first target.
-func (s *search) invent(targets *table, tables ...*table) *cube {
-	var generalisers []*generaliser
-	for k := 0; k < len(targets.states); k += 1 + len(targets.states)/maxTargets {
-		generalisers = append(generalisers, s.generaliser(targets.states[k], tables))
-	}
-	var candidates []*cube
-	for budget, last := 2*literalCost, literalCost*(s.MaxLiterals+1); budget <= last; budget++ {
-		if budget > 4*literalCost {
-			generalisers = generalisers[:1]
-		}
-		had := len(candidates)
-		for _, g := range generalisers {
-			work := maxWork / len(generalisers)
-			if had > 0 {
-				work /= 16
-			}
-			candidates = append(candidates, g.cubes(budget, work)...)
-		}
-		if had > 0 {
-			break
-		}
-	}
-	valid := func(c *cube) bool {
-		return !slices.ContainsFunc(tables, func(t *table) bool {
-			state, _ := t.witness(c)
-			return state >= 0
-		})
-	}
-	candidates = s.rank(candidates, targets)
-	candidates = candidates[:min(len(candidates), maxWidening)]
-	for k, c := range candidates {
-		candidates[k] = c.widen(s.Sorts, valid)
-	}
-	return s.best(candidates, targets)
-}
-
-// rank sorts the cubes that match a target by the number of those, relative to their weight. Of cubes that have the
-// same weight and match the same targets it keeps one.
-func (s *search) rank(cubes []*cube, targets *table) (ranked []*cube) {
-	scores, seen := map[*cube]float64{}, map[string]bool{}
-	for _, c := range cubes {
-		matched, weight := targets.excluded(c), float64(c.weight(s.features))
-		if key := fmt.Sprint(matched, weight); matched.count() > 0 && !seen[key] {
-			seen[key], scores[c], ranked = true, float64(matched.count())/(weight*weight), append(ranked, c)
-		}
-	}
-	slices.SortStableFunc(ranked, func(a, b *cube) int { return cmp.Compare(scores[b], scores[a]) })
-	return ranked
-}
-
-func (s *search) best(cubes []*cube, targets *table) *cube {
-	if ranked := s.rank(cubes, targets); len(ranked) > 0 {
-		return ranked[0]
-	}
-	return nil
-}
-
-// prune drops lemmas without which no known step is a counterexample, the heaviest first.
-func (s *search) prune() {
-	for again := true; again; {
-		again = false
-		order := slices.Clone(s.cubes)
-		slices.SortStableFunc(order, func(a, b *cube) int { return b.weight(s.features) - a.weight(s.features) })
-		for _, c := range order {
-			if k := slices.Index(s.cubes, c); s.removes(k) == nil {
-				s.cubes, s.spare, again = slices.Delete(s.cubes, k, k+1), append(s.spare, c), true
-			}
-		}
-	}
-}
-
-// removes returns a known step that is a counterexample without lemma k, or nil. It prefers one that violates a
-// property.
-func (s *search) removes(k int) *Counterexample {
-	open := s.steps.open(slices.Delete(slices.Clone(s.cubes), k, k+1))
-	if len(open) == 0 {
-		return nil
-	}
-	at := max(0, slices.IndexFunc(open, func(k int) bool { return s.steps.steps[k].Property != "" }))
-	step := s.steps.steps[open[at]]
-	for other, c := range s.cubes {
-		if other != k && step.Property == "" && step.Lemma < 0 && s.steps.mask(c)[1].has(open[at]) {
-			step.Lemma = other
-		}
-	}
-	return &step
 }

@@ -51,20 +51,30 @@ type generaliser struct {
 	found   []*cube
 }
 
-const maxCandidates = 40
+const (
+	maxCandidates  = 40
+	incidentalCost = 3 // is added for a fact that does not seem to matter
+)
 
-func (s *search) generaliser(state State, tables []*table) *generaliser {
+// generaliser returns a generaliser for the first state of own. Facts that the other states lack cost more.
+func (s *search) generaliser(own *table, tables []*table) *generaliser {
 	g := &generaliser{ctx: s.ctx, tables: tables, maxLiterals: s.MaxLiterals, buffers: make([][]word, s.MaxLiterals+1)}
-	own := s.table([]State{state})
 	for k := range s.atoms {
 		a := &s.atoms[k]
 		f := fact{column: column{bits: tables[0].atom(a.feature, a.number)}, groundAtom: a}
-		if own.atom(a.feature, a.number)[0]&1 == 0 {
+		values := own.atom(a.feature, a.number)
+		if values[0]&1 == 0 {
 			f.flip = ^f.flip
 		} else if s.features[a.feature].conclusion {
 			continue
 		}
 		f.cost = s.features[a.feature].costAs(f.flip != 0)
+		for w, bits := range values {
+			if ^(bits^f.flip)&own.mask(w) != 0 {
+				f.cost += incidentalCost
+				break
+			}
+		}
 		g.facts = append(g.facts, f)
 	}
 	slices.SortStableFunc(g.facts, func(a, b fact) int { return a.cost - b.cost })

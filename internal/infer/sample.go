@@ -1,9 +1,12 @@
 package infer
 
+import "math/bits"
+
 // A pool holds steps that were counterexamples to induction for some set of lemmas.
 type pool struct {
 	steps    []Counterexample
 	from, to *table
+	unsafe   set              // the steps that violate a property
 	masks    map[*cube][2]set // the steps whose first and second states a cube matches
 }
 
@@ -13,7 +16,13 @@ func (in *instance) pool() *pool {
 
 func (p *pool) add(steps []Counterexample) {
 	for _, step := range steps {
-		p.steps = append(p.steps, step)
+		k := len(p.steps)
+		if p.steps = append(p.steps, step); k%64 == 0 {
+			p.unsafe = append(p.unsafe, 0)
+		}
+		if step.Property != "" {
+			p.unsafe[k/64] |= 1 << (k % 64)
+		}
 		p.from.add(step.From)
 		p.to.add(step.To)
 	}
@@ -38,9 +47,9 @@ func (p *pool) open(cubes []*cube) (open []int) {
 			from[w], to[w] = from[w]|m[0][w], to[w]|m[1][w]
 		}
 	}
-	for k, step := range p.steps {
-		if !from.has(k) && (to.has(k) || step.Property != "") {
-			open = append(open, k)
+	for w := range from {
+		for left := (to[w] | p.unsafe[w]) &^ from[w]; left != 0; left &= left - 1 {
+			open = append(open, 64*w+bits.TrailingZeros64(left))
 		}
 	}
 	return open
