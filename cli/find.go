@@ -212,7 +212,13 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 		return nil, err
 	}
 	s.live.update(work{label: "searching for lemmas"})
-	result, err := infer.Find(ctx, s.Problem, infer.Options{
+	find := func(ctx context.Context, opts infer.Options) (*infer.Result, error) {
+		return infer.Find(ctx, s.Problem, opts)
+	}
+	if s.goModel != nil {
+		find = s.goModel.Find
+	}
+	result, err := find(ctx, infer.Options{
 		Seed: s.seed.value, MaxReachable: int(s.maxReachable.value),
 		Progress: func(lemmas, _ int) {
 			s.live.update(work{label: "searching for lemmas: " + display.Count(uint64(lemmas), "candidate") + " so far"})

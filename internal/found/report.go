@@ -96,6 +96,10 @@ type NextSize struct {
 // TypeCorrect is the name of the obligation that steps do not leave the type-correct states.
 const TypeCorrect = "type-correct"
 
+// Surplus takes the place of a property in a counterexample that is only a state, and is excluded so that the checker
+// has fewer states to generate.
+const Surplus = "surplus"
+
 // Report describes a result. The caller fills in the model, its constants and the time.
 func (s *Subject) Report(r *infer.Result) *Report {
 	out := &Report{
@@ -187,7 +191,10 @@ func (r *Report) Text(w io.Writer) error {
 	for k, l := range r.Lemmas {
 		p.Linef("%d. %s", k+1, l.Name)
 		p.Hanging("   ", l.Sentence, 3)
-		if l.Removes != nil {
+		if x := l.Removes; x != nil && x.Violates == Surplus {
+			p.Linef("   It reduces the number of states to check, and excludes this one:")
+			variables(p, x.From)
+		} else if x != nil {
 			l.Removes.text(p, "   Without it, a step from this state violates %s:")
 		}
 		p.Linef("")
@@ -251,7 +258,11 @@ func (r *Report) ledger(p *display.Printer) {
 }
 
 func (x *Counterexample) text(p *display.Printer, format string) {
-	p.Linef(format, x.Violates)
+	if x.Violates == TypeCorrect {
+		p.Linef(strings.Replace(format, "violates", "leaves the", 1), TypeCorrect+" states")
+	} else {
+		p.Linef(format, x.Violates)
+	}
 	variables(p, x.From)
 	if x.Label != "" {
 		p.Hanging("     ", x.Label, 9)

@@ -20,20 +20,13 @@ import (
 // unpruned is the size of the largest space in which the checker generates every state.
 const unpruned = 100_000
 
-// checkerSamples is how many states the checker draws if it cannot generate them all.
-const checkerSamples = 10_000
-
 var errFalse = errors.New("the lemma is false")
 
 // confirm implements infer.Problem.Confirm with the checker of package induct.
 func (g *Model) confirm(ctx context.Context, lemmas []infer.Lemma) (infer.Confirmation, error) {
 	result, err := g.check(ctx, lemmas, true, g.options)
 	if _, ok := errors.AsType[*induct.TooLargeError](err); ok {
-		// Lemmas that are too weak leave many states. The checker's samples are unlike those of the search.
-		sampling := induct.Options{Workers: g.options.Workers, Samples: checkerSamples}
-		if result, err = g.check(ctx, lemmas, true, sampling); err == nil {
-			result.Reason = "too many states satisfy them; use smaller constants or a larger --max-states"
-		}
+		return g.crowded(lemmas)
 	}
 	if err != nil {
 		return infer.Confirmation{}, err

@@ -6,6 +6,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
+	"math/bits"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -54,7 +56,11 @@ type Model struct {
 	// outside a derived space, closed is set. Lemmas must then exclude the steps that lead there.
 	outside map[uint64]bool
 	closed  bool
-	buffer  []byte
+	// surplus has the states that lemmas must exclude only so that the checker can finish; see crowd.go.
+	surplus   map[uint64]bool
+	rounds    int             // in which it has grown, or -1 if it must not
+	reachable map[uint64]bool // the states that were observed
+	buffer    []byte
 }
 
 // A state is a state of the model. If broken is set, it stands for a step that fails in that way.
@@ -107,7 +113,10 @@ func (g *Model) SetLarger(ctx context.Context, m *machine.Model, constants strin
 }
 
 func prepare(ctx context.Context, m *machine.Model, space *machine.Space, opts Options) (*Model, error) {
-	g := &Model{model: m, space: space, options: opts.Check, reads: map[int][]variables{}, outside: map[uint64]bool{}}
+	g := &Model{
+		model: m, space: space, options: opts.Check, reads: map[int][]variables{},
+		outside: map[uint64]bool{}, surplus: map[uint64]bool{}, reachable: map[uint64]bool{},
+	}
 	g.Subject = found.Subject{
 		Properties: opts.Properties, TLA: g.tla, View: view, Label: label,
 		Phrase:  func(pred int, args []string, not bool) string { return g.atoms[pred].say.with(args, not) },
@@ -150,7 +159,7 @@ func prepare(ctx context.Context, m *machine.Model, space *machine.Space, opts O
 // former in breadth-first order, and then prefers recent states.
 func (g *Model) observe(ctx context.Context) {
 	r := rand.New(rand.NewPCG(1, 1))
-	seen := map[uint64]bool{}
+	seen := g.reachable
 	var open []*state
 	visit := func(_ string, s infer.State) {
 		if key := g.key(s); !seen[key] && s.(*state).broken == "" {
@@ -279,6 +288,9 @@ func (g *Model) next(s infer.State, yield func(label string, to infer.State)) {
 	}) {
 		all = append(all, step{"", &state{at: from.at, of: g, broken: Panics}})
 	}
+	if len(g.surplus) > 0 && g.surplus[g.key(from)] {
+		yield("", &state{at: from.at, of: g, broken: found.Surplus})
+	}
 	closed := g.closed && g.space.Locate(from.at, nil) == nil
 	for _, x := range all {
 		yield(x.action, x.to)
@@ -319,11 +331,33 @@ func (g *Model) mutate(s infer.State, r *rand.Rand) (out infer.State) {
 	}
 	defer func() { _ = recover() }() // a setter need not cope with a variable that has a value already
 	if k := r.IntN(len(sites) + variables); k < variables {
-		g.choices[k].Set(at, r.IntN(g.choices[k].Load(at)))
+		at = g.reassign(at, g.choices[k], r)
 	} else {
 		sites[k-variables].change(r)
 	}
 	return &state{at: at, of: g}
+}
+
+// reassign returns a copy of a state in which a variable has a random value. If there are many, it draws several and
+// takes the one that changes the least, since lemmas reject most large changes.
+func (g *Model) reassign(from unsafe.Pointer, c machine.Choices, r *rand.Rand) (best unsafe.Pointer) {
+	n, old, least := c.Load(from), g.in.Encode(nil, from), math.MaxInt
+	for range 1 + r.IntN(min(n/4+1, 8)) {
+		at := g.in.Clone(from)
+		c.Set(at, r.IntN(n))
+		g.buffer = g.in.Encode(g.buffer[:0], at)
+		distance := 8 * max(len(old)-len(g.buffer), len(g.buffer)-len(old))
+		for k := range min(len(old), len(g.buffer)) {
+			distance += bits.OnesCount8(old[k] ^ g.buffer[k])
+		}
+		if distance == 0 {
+			distance = math.MaxInt
+		}
+		if distance <= least {
+			best, least = at, distance
+		}
+	}
+	return best
 }
 
 func view(s infer.State) machine.Value {
@@ -334,9 +368,10 @@ func view(s infer.State) machine.Value {
 // label returns the label of the first step between two states, or "".
 func label(from, to infer.State) (text string) {
 	g := from.(*state).of
-	key := g.key(&state{at: to.(*state).at})
+	key, broken := g.key(&state{at: to.(*state).at}), to.(*state).broken
+	isStep := broken != Panics && broken != found.Surplus
 	g.steps(from.(*state).at, func(t machine.Trial) {
-		if text == "" && to.(*state).broken != Panics && g.key(&state{at: t.After}) == key {
+		if text == "" && isStep && g.key(&state{at: t.After}) == key {
 			text = t.Step.Label()
 		}
 	})

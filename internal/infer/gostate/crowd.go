@@ -1,0 +1,72 @@
+package gostate
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"slices"
+
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/found"
+	"github.com/mcheck/mcheck/internal/infer"
+	"github.com/mcheck/mcheck/internal/machine"
+)
+
+// A minimal invariant may hold in too many states for the checker, although a stronger one does not. The search is then
+// given some arbitrary states that satisfy it as if they were counterexamples, so that it adds lemmas that exclude them.
+
+// Limits on that strengthening.
+const (
+	maxRounds     = 12
+	statesInRound = 8
+	walkLength    = 600
+)
+
+var errCrowded = errors.New("too many states satisfy the lemmas")
+
+// Find runs the search. If no invariant that it finds is small enough for the checker, it returns a minimal one.
+func (g *Model) Find(ctx context.Context, opts infer.Options) (*infer.Result, error) {
+	result, err := infer.Find(ctx, g.Problem, opts)
+	if errors.Is(err, errCrowded) || err == nil && result.Open != nil && result.Open.Property == found.Surplus {
+		g.rounds, g.surplus = -1, nil
+		return infer.Find(ctx, g.Problem, opts)
+	}
+	return result, err
+}
+
+// crowded is the answer of Confirm if the checker has refused the lemmas for the number of their states.
+func (g *Model) crowded(lemmas []infer.Lemma) (answer infer.Confirmation, err error) {
+	g.checked = &induct.Result{
+		Verdict: induct.Incomplete, Reason: "too many states satisfy them; use smaller constants or a larger --max-states",
+	}
+	if g.rounds < 0 {
+		return answer, nil
+	}
+	if g.rounds++; g.rounds > maxRounds {
+		return answer, errCrowded
+	}
+	var cases []machine.LemmaCase
+	for _, l := range lemmas {
+		cases = append(cases, g.compile("", l, false).Cases...)
+	}
+	satisfies := func(s infer.State) bool {
+		fails := func(c machine.LemmaCase) bool { return c.Check(s.(*state).at) != nil }
+		return s != nil && !slices.ContainsFunc(cases, fails) && g.violated(s) == ""
+	}
+	r := rand.New(rand.NewPCG(3, uint64(g.rounds)))
+	for range statesInRound {
+		s := g.Problem.Initial[r.IntN(len(g.Problem.Initial))]
+		for range walkLength {
+			if next := g.mutate(s, r); satisfies(next) {
+				s = next
+			}
+		}
+		if key := g.key(s); !g.reachable[key] {
+			g.surplus[key], answer.From = true, append(answer.From, &state{at: s.(*state).at, of: g, confirmed: true})
+		}
+	}
+	if len(answer.From) == 0 {
+		return answer, errCrowded
+	}
+	return answer, nil
+}
