@@ -90,13 +90,13 @@ func (p *proving) create(ctx context.Context, opts proof.Options) error {
 	if _, err := os.Lstat(path); err == nil {
 		return exists
 	}
-	_, constants, err := p.size.build(&render.Saved{})
+	chosen, err := p.instance(ctx)
 	if err != nil {
 		return err
 	}
-	text, err := proof.Skeleton(ctx, p.size.entry, constants.Values, opts)
+	text, err := proof.Skeleton(ctx, p.size.entry, chosen.constants.Values, opts)
 	switch {
-	case errors.Is(err, proof.ErrNotInductive):
+	case errors.Is(err, proof.ErrNotInductive), errors.Is(err, proof.ErrUndecided):
 		return fmt.Errorf("%w; to see why, run: %s (add --find to search for lemmas)",
 			err, p.line("induct", p.entry, p.givenConstants()...))
 	case err != nil:
@@ -116,9 +116,30 @@ func (p *proving) create(ctx context.Context, opts proof.Options) error {
 	if err = cmp.Or(err, f.Close()); err != nil {
 		return errors.Join(err, os.Remove(path))
 	}
+	for _, note := range chosen.notes {
+		_, _ = fmt.Fprintf(p.err, "note: %s\n", safe.Line(note))
+	}
 	_, err = fmt.Fprintf(p.out, "Created %s with %s. Write your arguments there, then run:\n\n  %s\n",
 		safe.Line(path), display.Count(uint64(len(d.Unproved())), "empty PROOF paragraph"), p.again())
 	return err
+}
+
+// instance returns the size at which induct would check the lemmas.
+func (p *proving) instance(ctx context.Context) (chosen instance, err error) {
+	model, constants, err := p.size.build(&render.Saved{})
+	if err != nil {
+		return chosen, err
+	}
+	i := &induction{app: p.app, subject: p.size, samples: &option[uint64]{}, maxMade: &option[uint64]{}}
+	lemmas, err := i.proofOf(ctx, model)
+	if err != nil {
+		return chosen, err
+	}
+	if chosen = i.fit(ctx, instance{proof: lemmas, constants: constants}); chosen.samples > 0 {
+		return chosen, usagef("model %s has too many type-correct states to check them all; use smaller constants",
+			p.entry.Name)
+	}
+	return chosen, nil
 }
 
 // givenConstants returns the flags of the constants on the command line.

@@ -53,7 +53,7 @@ func newChecker(e *catalog.Entry, opts Options) *checker {
 	return &checker{
 		entry: e, opts: opts,
 		searches: map[string]*explorer.Result{}, inductions: map[string]*induct.Result{}, started: map[string]bool{},
-		witnesses: map[string]bool{}, derived: map[string]bool{},
+		witnesses: map[string]bool{},
 	}
 }
 
@@ -131,7 +131,6 @@ type checker struct {
 	searches   map[string]*explorer.Result
 	inductions map[string]*induct.Result
 	started    map[string]bool // the scopes whose model was built
-	derived    map[string]bool // the scopes whose type-correct states the model does not declare
 	current    string          // the obligation that is being checked
 	warnings   []string
 	invariant  *machine.Inductive // of the first instance that was checked by induction

@@ -135,20 +135,20 @@ func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *insta
 	if err != nil {
 		return out, err
 	}
-	for _, cell := range cells {
-		switch {
-		case !cell.Holds:
-			out.Verdict, out.Reason = Fails, r.Counterexamples[cell.Counterexample].Message
-		case cell.Vacuous && o.Action != "" && r.Reason == "":
-			out.Verdict, out.Reason = Fails, "the action is never taken from a state that satisfies the lemmas"
+	decisive := slices.Clone(cells)
+	for _, row := range r.Obligations { // Inv is not inductive if a step leaves the states that were generated
+		if row.Kind == induct.TypeCorrect && o.Property == catalog.Inv {
+			decisive = append(obligationsOf(row, r.Actions, o.Action), decisive...)
 		}
 	}
-	// Inv is not inductive if a step leaves the states that were generated.
-	for _, row := range r.Obligations {
-		for _, cell := range obligationsOf(row, r.Actions, o.Action) {
-			if row.Kind == induct.TypeCorrect && o.Property == catalog.Inv && !cell.Holds && out.Verdict == Holds {
-				out.Verdict, out.Reason = Fails, r.Counterexamples[cell.Counterexample].Message
-			}
+	for _, cell := range decisive {
+		switch {
+		case !cell.Holds && !r.Counterexamples[cell.Counterexample].Undecided:
+			out.Verdict, out.Reason = Fails, r.Counterexamples[cell.Counterexample].Message
+		case !cell.Holds && out.Verdict == Holds:
+			out.Verdict, out.Reason = Incomplete, r.Counterexamples[cell.Counterexample].Message
+		case cell.Holds && cell.Vacuous && o.Action != "" && r.Reason == "":
+			out.Verdict, out.Reason = Fails, "the action is never taken from a state that satisfies the lemmas"
 		}
 	}
 	// A run that refuted another lemma may also have stopped early.
@@ -156,7 +156,7 @@ func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *insta
 		out.Verdict, out.Reason = Incomplete, r.Reason
 	}
 	out.How = inductively(r, in)
-	if c.derived[in.words] {
+	if r.Source != "" {
 		out.How += " (types derived from reachable states)"
 	}
 	if o.Property != catalog.Inv || !c.document.selfContained() { // which has NEEDS paragraphs for Inv
@@ -182,7 +182,6 @@ func (c *checker) induction(ctx context.Context, in *instance) (*induct.Result, 
 	if err != nil {
 		return nil, err
 	}
-	c.derived[in.words] = n.Space != nil && n.Space.Derived()
 	if c.inductions[in.words] = r; c.invariant == nil {
 		c.invariant = n
 	}

@@ -87,7 +87,7 @@ func TestSkeleton(t *testing.T) {
 	text := relaySkeleton(t)
 	for _, want := range []string{
 		"INSTANCE: `relay --size 2`", "- `CAfterA`: C implies A\n- `BAfterA`\n",
-		"The step is `SetC`.\n\n    NEEDS: to preserve `CAfterA`: `BAfterA`.\n\n    PROOF:\n",
+		"The step is `SetC`.\n\n    NEEDS: `BAfterA` to preserve `CAfterA`.\n\n    PROOF:\n",
 		"Inv implies `Ordered`.\n\n  NEEDS: `CAfterA`.\n",
 	} {
 		if !strings.Contains(text, want) {

@@ -14,6 +14,9 @@ import (
 // ErrNotInductive is the error of [Skeleton] if the lemmas are not an inductive invariant that implies the properties.
 var ErrNotInductive = errors.New("the lemmas are not inductive, or do not imply the invariants")
 
+// ErrUndecided is the error of [Skeleton] if the check of the lemmas is incomplete.
+var ErrUndecided = errors.New("the check of the lemmas is incomplete")
+
 // Skeleton checks the model's lemmas by induction at the given constants, and returns a self-contained write-up: a step
 // for the initial states, for each action and for each implied invariant, with the lemmas that the step needs and an
 // empty PROOF paragraph.
@@ -54,7 +57,7 @@ func (c *checker) skeleton(ctx context.Context, constants map[string]int) (strin
 	case r.Verdict == induct.Refuted:
 		return "", ErrNotInductive
 	case r.Verdict != induct.Proved:
-		return "", fmt.Errorf("the check of the lemmas did not finish: %s", r.Reason)
+		return "", fmt.Errorf("%w: %s", ErrUndecided, r.Reason)
 	}
 	var implied []string
 	for _, row := range r.Obligations {

@@ -26,7 +26,7 @@ const (
 	needsItself   = "no lemma but the one being preserved"
 	needsUnknown  = "not known for an instance of this size"
 	needsPerhaps  = "; perhaps others"
-	needsPreserve = "to preserve "
+	needsPreserve = " to preserve "
 )
 
 var (
@@ -37,13 +37,17 @@ var (
 	generatedCheck = regexp.MustCompile(`^(|\.|on I\d+(, I\d+)*\.|: [^.]*\.)$`)
 )
 
-// needs returns the text of the NEEDS paragraph of an obligation that holds by induction.
+// needs returns the text of the NEEDS paragraph of an obligation that holds by induction, a clause per line.
 func needs(r *induct.Result, o catalog.Obligation) string {
 	if !r.Supported {
 		return needsUnknown + "."
 	}
 	var parts []string
+	preserved := map[string][]string{} // by part
 	none, perhaps := needsNothing, ""
+	if r.Source != "" { // a lemma that all derived states satisfy is never found to be needed
+		perhaps = needsPerhaps
+	}
 	// An invariant may also be a lemma. The step is then about the implication.
 	implied := o.Action == "" && slices.ContainsFunc(r.Obligations, func(row induct.Row) bool {
 		return row.Kind == induct.ImpliedRow && row.Name == o.Property
@@ -65,13 +69,19 @@ func needs(r *induct.Result, o catalog.Obligation) string {
 				}
 			}
 		}
-		if list := strings.Join(names, ", "); list != "" && o.Property == catalog.Inv {
-			parts = append(parts, needsPreserve+"`"+row.Name+"`: "+list)
-		} else if list != "" {
-			parts = append(parts, list)
+		if list := strings.Join(names, ", "); list != "" {
+			if preserved[list] == nil {
+				parts = append(parts, list)
+			}
+			preserved[list] = append(preserved[list], "`"+row.Name+"`")
 		}
 	}
-	return cmp.Or(strings.Join(parts, "; "), none) + perhaps + "."
+	for k, list := range parts {
+		if o.Property == catalog.Inv {
+			parts[k] += needsPreserve + strings.Join(preserved[list], ", ")
+		}
+	}
+	return cmp.Or(strings.Join(parts, ";\n"), none) + perhaps + "."
 }
 
 var markup = regexp.MustCompile(`[\\*_]|<[A-Za-z/!]|\]\(`)
@@ -124,9 +134,12 @@ func (c *checker) refresh(r *Result) {
 		if run == nil || run.Verdict != induct.Proved {
 			continue
 		}
-		if found := needs(run, o); found != at.step.Needs {
-			r.Stale = append(r.Stale, Stale{Step: at.at, Obligation: at.Obligation, Says: at.step.Needs, Found: found})
-			r.edits = append(r.edits, edit{at.step.needs.begin, at.step.needs.end, markNeeds + " " + found})
+		if found := needs(run, o); oneLine(found) != at.step.Needs {
+			r.Stale = append(r.Stale, Stale{Step: at.at, Obligation: at.Obligation, Says: at.step.Needs, Found: oneLine(found)})
+			e := *at.step.needs
+			indent := d.source[bytes.LastIndexByte(d.source[:e.begin], '\n')+1 : e.begin]
+			e.text = markNeeds + " " + strings.ReplaceAll(found, "\n", "\n"+string(indent))
+			r.edits = append(r.edits, e)
 		}
 	}
 }

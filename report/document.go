@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
 )
@@ -125,6 +126,9 @@ func (d *document) verification() doc.Block {
 	if !d.subject.Blind {
 		text = append(text, doc.Span{Text: "To repeat the run: "},
 			doc.Span{Text: "mcheck " + d.subject.command(), Style: doc.Mono}, doc.Span{Text: ". "})
+	}
+	if e := d.subject.Entry; e.Symbol == "" && tlafiles.Of(e) == nil {
+		text = append(text, doc.WithCode("In place of `mcheck`, use the program that defines this model. ")...)
 	}
 	return doc.Para(text, doc.Plain("To try other steps, open "),
 		doc.Text{{Text: exploreFile, Link: exploreFile}, {Text: "."}})

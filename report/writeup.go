@@ -58,7 +58,7 @@ func (d *document) legend() []doc.Block {
 		doc.Styled(doc.Bold, "Marks."), doc.Plain(" Each step ends with a mark, unless its substeps carry the marks. "),
 		doc.Styled(doc.Checked, "["+statementChecked+"]"),
 		doc.Plain(" means that mcheck checked the statement on the finite instances named; "+
-			"the reasoning in the proof is the author's, and is not checked. "),
+			"the reasoning is not checked, and neither is the author's claim that the check matches the statement. "),
 		doc.Styled(doc.Checked, "["+string(proof.Witnessed)+"]"),
 		doc.Plain(" means that it found a behaviour that illustrates the statement. "),
 		doc.Styled(doc.Remark, "["+string(proof.Argued)+"]"), doc.Plain(" means that the step has no check, and "),

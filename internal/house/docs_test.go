@@ -133,6 +133,9 @@ func TestSessions(t *testing.T) {
 	printed := map[string]string{}
 	n := 0
 	for _, doc := range documents(t) {
+		if filepath.Base(doc) == firstProof { // its commands depend on each other, see TestFirstProof
+			continue
+		}
 		for _, m := range session.FindAllStringSubmatch(read(t, doc), -1) {
 			if m[1] != "" && os.Getenv("MCHECK_FULL") == "" {
 				continue
