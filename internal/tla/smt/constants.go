@@ -18,7 +18,8 @@ func (p *plan) isConstant(d *ir.Def) bool {
 		return false
 	}
 	outside, ok := choice.Body.(*ir.Builtin)
-	return ok && outside.Op == ir.NotIn && refersTo(outside.Args[0], choice.Bounds[0].Params[0])
+	return ok && outside.Op == ir.NotIn && refersTo(outside.Args[0], choice.Bounds[0].Params[0]) &&
+		p.analysis.Level(outside) == ir.ConstantLevel
 }
 
 func refersTo(e ir.Expr, p *ir.Param) bool {
@@ -79,7 +80,7 @@ func (t *translator) constant(d *ir.Def) value {
 			t.notes[d] = d.Name + " = " + text + "."
 		}
 	} else if d.Body != nil {
-		v = t.literal(ir.ModelValue(d.Prefix + d.Name))
+		v = t.literal(ir.ModelValue(d.Name))
 	} else if assumed := t.assumed(d); assumed != nil {
 		v = *assumed
 	} else {

@@ -107,16 +107,18 @@ func newSystem(p *plan, size int) (*system, error) {
 // anyState returns unknowns that cover all states in which TypeOK holds.
 func (s *system) anyState() *frame {
 	vars, typeOK := make([]*value, len(s.spec.Variables)), s.formulas[s.invariant[0]]
-	s.conjuncts(typeOK, nil, func(e ir.Expr, env *binding) {
-		b, known := relation(e), &frame{vars: slices.Clone(vars)}
-		if b == nil {
-			return
-		}
-		if i := s.unassigned(b.Args[0], env, branch{frame: known}, false); i >= 0 {
-			of, bad := s.typing(b, env, known)
-			vars[i] = new(s.pick(of, s.fresh(s.spec.Variables[i].Name), nil).unless(bad))
-		}
-	})
+	for range vars { // the type of one variable may depend on another
+		s.conjuncts(typeOK, nil, func(e ir.Expr, env *binding) {
+			b, known := relation(e), branch{frame: &frame{vars: slices.Clone(vars)}}
+			if b == nil || s.assigns(b.Args[1], env, known) {
+				return
+			}
+			if i := s.unassigned(b.Args[0], env, known, false); i >= 0 {
+				of, bad := s.typing(b, env, known.frame)
+				vars[i] = new(s.pick(of, s.fresh(s.spec.Variables[i].Name), nil).unless(bad))
+			}
+		})
+	}
 	if i := slices.Index(vars, nil); i >= 0 {
 		s.at = typeOK.Pos()
 		s.fail("%s does not give the type of variable %s; add a conjunct %[2]s \\in S",
@@ -202,7 +204,7 @@ func (s *system) keeps(b branch, e ir.Expr) bool {
 	})
 }
 
-func identical(a, b value) bool { return a.bad == b.bad && slices.Equal(a.alts, b.alts) }
+func identical(a, b value) bool { return a.bad == no && b.bad == no && slices.Equal(a.alts, b.alts) }
 
 // describe returns a function that writes the counterexample to a query once the solver has answered.
 func (s *system) describe(q query, o Obligation, m *model) func() []string {

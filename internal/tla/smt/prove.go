@@ -102,7 +102,7 @@ func (p *prover) consistency() Status {
 		}
 		if size == 1 {
 			queries, err := p.general.queries(o)
-			if err == nil && len(p.unproved(&o, queries, attempt{solver: p.solvers[0], share: 5})) == 0 {
+			if _, verdict := p.unproved(&o, queries, p.attempts(8)[1]); err == nil && verdict == unsat {
 				return Refuted
 			}
 		}
@@ -115,33 +115,59 @@ type attempt struct {
 	solver solver
 	share  time.Duration // it may take 1/share of the time limit
 	alone  bool          // leave out the other lemmas
-	guided bool
+	guided bool          // supply patterns
 	flags  []string
 }
 
+// attempts returns the ways to run the solvers, each of which proves some obligations that the others do not.
+func (p *prover) attempts(share time.Duration) (list []attempt) {
+	for _, s := range p.solvers {
+		if s.name != "z3" {
+			list = append(list, attempt{solver: s, share: share, guided: true}, attempt{solver: s, share: share})
+			continue
+		}
+		matching := func(eager, lazy string) attempt {
+			return attempt{solver: s, share: share, guided: true, flags: []string{
+				"auto_config=false", "smt.mbqi=false", "smt.qi.eager_threshold=" + eager, "smt.qi.lazy_threshold=" + lazy,
+			}}
+		}
+		list = append(list, matching("4", "6"), attempt{solver: s, share: share}, matching("3", "20"),
+			attempt{solver: s, share: share, flags: []string{"smt.pull_nested_quantifiers=true"}})
+	}
+	return list
+}
+
+// decide alternates between proof and refutation, with growing effort.
 func (p *prover) decide(o *Obligation, open []query) {
-	first := p.solvers[0]
-	open = p.unproved(o, open, attempt{solver: first, share: 5, guided: true})
-	for size := 1; size <= largestInstance && len(open) > 0; size++ {
-		if size == 3 { // the larger instances cost more than most proofs
-			open = p.unproved(o, open, attempt{solver: first, share: 10, alone: true})
-			for _, s := range p.solvers[1:] {
-				open = p.unproved(o, open, attempt{solver: s, share: 5})
+	hopeless := false // a solver has found a model of the axioms in which the obligation is false
+	try := func(list ...attempt) {
+		for _, a := range list {
+			if len(open) == 0 || hopeless {
+				return
+			}
+			var verdict string
+			open, verdict = p.unproved(o, open, a)
+			if hopeless = verdict == sat && !a.alone; hopeless {
+				o.Reason = "it does not follow from the axioms, but no small counterexample was found"
+			} else if !a.alone && (o.Reason == "" || a.solver == p.solvers[0] && verdict == timedOut) {
+				o.Reason = a.solver.name + " " + verdict
 			}
 		}
-		if len(open) > 0 && p.refute(o, size, true, p.opts.Timeout/4) {
+	}
+	quick := p.attempts(8)
+	try(quick[:2]...)
+	for size := 1; size <= largestInstance && len(open) > 0; size++ {
+		if size == 3 { // the larger instances cost more than most proofs
+			alone := quick[1]
+			alone.alone = true
+			try(append(quick[2:], alone)...)
+		}
+		if len(open) > 0 && p.refute(o, size, true, p.opts.Timeout/2) {
 			o.Status, o.Reason = Refuted, ""
 			return
 		}
 	}
-	for _, s := range p.solvers {
-		a := attempt{solver: s, share: 1}
-		if s.name == "z3" {
-			a.flags = []string{"smt.random_seed=1"}
-		}
-		open = p.unproved(o, open, a)
-	}
-	if len(open) == 0 {
+	if try(p.attempts(1)...); len(open) == 0 {
 		o.Status, o.Reason = Proved, ""
 		return
 	}
@@ -154,32 +180,25 @@ func (p *prover) decide(o *Obligation, open []query) {
 	}
 }
 
-// unproved returns the queries from the first that an attempt does not prove.
-func (p *prover) unproved(o *Obligation, open []query, a attempt) []query {
+// unproved returns the queries from the first that an attempt does not prove, and the solver's verdict on that one.
+func (p *prover) unproved(o *Obligation, open []query, a attempt) ([]query, string) {
 	for i, q := range open {
 		facts := q.terms(false)
 		if a.alone {
-			if len(q.others) == 0 {
-				return open[i:]
-			}
 			for _, k := range q.others {
 				facts[k] = yes
 			}
 		}
-		got := p.solve(a.solver, *o, 0, p.general.script(facts, nil, a.guided), p.opts.Timeout/a.share, a.flags...)
-		o.Solver = a.solver.name
-		switch {
-		case got.verdict == unsat:
-			continue
-		case a.alone:
-		case got.verdict == sat:
-			o.Reason = "it does not follow from the axioms, but no small counterexample was found"
-		default:
-			o.Reason = a.solver.name + " " + got.verdict
+		var script string
+		if err := p.general.attempt(func() { script = p.general.script(facts, nil, a.guided) }); err != nil {
+			return open[i:], "was not run: " + err.Error()
 		}
-		return open[i:]
+		got := p.solve(a.solver, *o, 0, script, p.opts.Timeout/a.share, a.flags...)
+		if o.Solver = a.solver.name; got.verdict != unsat {
+			return open[i:], got.verdict
+		}
 	}
-	return nil
+	return nil, unsat
 }
 
 // refute looks for a counterexample in a finite instance. Unless it must be certain, it may rest on undefined values.

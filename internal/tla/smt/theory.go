@@ -80,23 +80,38 @@ func (t *translator) cardinality(s *set) *shape {
 func (t *translator) count(s *set) term {
 	name := t.setSort(s.elem) + ".card"
 	card := func(a *set) term { return t.call(name, []leaf{t.handle(a, s.elem)}, intSort) }
-	if t.symbols[name] != nil {
-		return card(s)
+	pairs := func(body func(a, b *set) term) term {
+		return t.everySet(s.elem, func(a *set) term { return t.everySet(s.elem, func(b *set) term { return body(a, b) }) })
 	}
-	everything := t.universe(s.elem)
+	isNew, everything := t.symbols[name] == nil, t.universe(s.elem)
 	total := card(everything)
-	t.axiom(name, t.everySet(s.elem, func(a *set) term {
-		return and(atMost("0", card(a)), atMost(card(a), total), same(less("0", card(a)), t.atLeast(a, 1)),
-			implies(same(card(a), total), t.subset(everything, a)))
-	}))
-	t.axiom(name, t.everySet(s.elem, func(a *set) term {
-		return t.everySet(s.elem, func(b *set) term { // the pigeonhole principle, from which majorities intersect
+	if isNew {
+		t.axiom(name, t.everySet(s.elem, func(a *set) term {
+			n := card(a)
+			return and(atMost("0", n), atMost(n, total), implies(same(n, total), t.subset(everything, a)),
+				implies(less("0", n), t.atLeast(a, 1)), implies(t.atLeast(a, 1), less("0", n)))
+		}))
+		t.axiom(name, pairs(func(a, b *set) term { // the pigeonhole principle, from which majorities intersect
 			return implies(less(total, plus(card(a), card(b))), t.someOf(a, b.has))
-		})
-	}))
-	t.axiom(name, t.everySet(s.elem, func(a *set) term {
-		return t.everySet(s.elem, func(b *set) term { return implies(t.subset(a, b), atMost(card(a), card(b))) })
-	}))
+		}))
+	}
+	// Monotonicity, and the pigeonhole principle within a subset, are costly and help only with computed sets.
+	if h := t.handle(s, s.elem); h != s.handle && h != t.handle(everything, s.elem) {
+		key := "monotone " + name
+		if t.names[key] == "" {
+			t.names[key] = string(and(
+				pairs(func(a, b *set) term { return implies(t.subset(a, b), atMost(card(a), card(b))) }),
+				pairs(func(a, b *set) term {
+					return t.everySet(s.elem, func(c *set) term {
+						crowded := and(less(card(c), plus(card(a), card(b))), t.subset(a, c), t.subset(b, c))
+						return implies(crowded, t.someOf(a, b.has))
+					})
+				})))
+		}
+		if owner := t.symbols[h.term.operator()]; owner != nil && !slices.Contains(owner.axioms, term(t.names[key])) {
+			owner.axioms = append(owner.axioms, term(t.names[key]))
+		}
+	}
 	return card(s)
 }
 

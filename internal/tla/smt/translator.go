@@ -167,6 +167,9 @@ func (t *translator) script(facts, wanted []term, guided bool) string {
 	var p parser
 	for i := 0; i < len(pending); i++ {
 		fact := pending[i]
+		if slices.Contains(pending[:i], fact) {
+			continue
+		}
 		if guided {
 			fact = t.guide(p.parse(fact).normal(false))
 		}

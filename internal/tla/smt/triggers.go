@@ -84,6 +84,9 @@ func (n *node) normal(negated bool) *node {
 	switch {
 	case op == "not":
 		return n.args[0].normal(!negated)
+	case op == "forall" && n.args[0].op == "!" && !negated:
+		n.args[0].args[0] = n.args[0].args[0].normal(false)
+		return n
 	case duals[op] == "" || n.args[0].op == "!":
 		if negated {
 			return &node{op: "not", args: []*node{n}}
@@ -125,8 +128,11 @@ func (t *translator) marked(v leaf) term { return t.call("mark!"+v.sort, []leaf{
 
 // guide writes a formula in normal form with patterns and marks.
 func (t *translator) guide(n *node) term {
-	if duals[n.op] == "" || n.args[0].op == "!" {
+	if duals[n.op] == "" {
 		return n.term()
+	}
+	if own := n.args[0]; own.op == "!" { // an axiom that has its pattern
+		return quantified(n.op, n.vars, app("!", t.guide(own.args[0]), ":pattern", own.args[2].term()))
 	}
 	args := make([]term, len(n.args))
 	for i, a := range n.args {
@@ -181,7 +187,8 @@ func (t *translator) patterns(vars []leaf, body *node) (list []term) {
 		marks[i] = t.marked(v)
 	}
 	for i, first := range slices.Concat(candidates, marks[:1]) {
-		if i > 0 && count(first) < len(vars) && (i >= 4 || i == len(candidates)) {
+		whole := count(first) == len(vars)
+		if i > 0 && !whole && (i >= 4 || i == len(candidates) || count(candidates[0]) == len(vars)) {
 			break
 		}
 		parts := []string{string(first)}
@@ -194,9 +201,6 @@ func (t *translator) patterns(vars []leaf, body *node) (list []term) {
 		if p := term("(" + strings.Join(parts, " ") + ")"); !slices.Contains(list, p) {
 			list = append(list, p)
 		}
-	}
-	if len(vars) == 1 && len(candidates) > 0 {
-		list = append(list, "("+marks[0]+")")
 	}
 	return list
 }
