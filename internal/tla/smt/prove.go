@@ -114,7 +114,7 @@ func (p *prover) consistency() Status {
 type attempt struct {
 	solver solver
 	share  time.Duration // it may take 1/share of the time limit
-	alone  bool          // leave out the other lemmas
+	omit   [2]int        // leave out the other lemmas from one of their halves up to another
 	guided bool          // supply patterns
 	flags  []string
 }
@@ -147,22 +147,27 @@ func (p *prover) decide(o *Obligation, open []query) {
 			}
 			var verdict string
 			open, verdict = p.unproved(o, open, a)
-			if hopeless = verdict == sat && !a.alone; hopeless {
+			complete := a.omit == [2]int{}
+			if hopeless = verdict == sat && complete; hopeless {
 				o.Reason = "it does not follow from the axioms, but no small counterexample was found"
-			} else if !a.alone && (o.Reason == "" || a.solver == p.solvers[0] && verdict == timedOut) {
+			} else if complete && (o.Reason == "" || a.solver == p.solvers[0] && verdict == timedOut) {
 				o.Reason = a.solver.name + " " + verdict
 			}
 		}
 	}
-	quick := p.attempts(8)
+	quick := p.attempts(25)
 	try(quick[:2]...)
 	for size := 1; size <= largestInstance && len(open) > 0; size++ {
 		if size == 3 { // the larger instances cost more than most proofs
-			alone := quick[1]
-			alone.alone = true
-			try(append(quick[2:], alone)...)
+			try(quick[2:]...)
+			for _, omit := range [][2]int{{0, 2}, {0, 1}, {1, 2}} { // a lemma that is not needed can lead a solver astray
+				for _, a := range quick[:2] {
+					a.omit = omit
+					try(a)
+				}
+			}
 		}
-		if len(open) > 0 && p.refute(o, size, true, p.opts.Timeout/2) {
+		if len(open) > 0 && p.refute(o, size, true, p.opts.Timeout/5) {
 			o.Status, o.Reason = Refuted, ""
 			return
 		}
@@ -173,7 +178,7 @@ func (p *prover) decide(o *Obligation, open []query) {
 	}
 	o.Status = Unknown
 	for size := 1; size < largestInstance; size++ {
-		if p.refute(o, size, false, p.opts.Timeout/4) {
+		if p.refute(o, size, false, p.opts.Timeout/5) {
 			o.Reason = "it depends on an unspecified value, such as that of a function outside its domain or of a CHOOSE"
 			return
 		}
@@ -184,10 +189,8 @@ func (p *prover) decide(o *Obligation, open []query) {
 func (p *prover) unproved(o *Obligation, open []query, a attempt) ([]query, string) {
 	for i, q := range open {
 		facts := q.terms(false)
-		if a.alone {
-			for _, k := range q.others {
-				facts[k] = yes
-			}
+		for _, k := range q.others[(a.omit[0]*len(q.others)+1)/2 : (a.omit[1]*len(q.others)+1)/2] {
+			facts[k] = yes
 		}
 		var script string
 		if err := p.general.attempt(func() { script = p.general.script(facts, nil, a.guided) }); err != nil {

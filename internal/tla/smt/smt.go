@@ -30,7 +30,8 @@ type Problem struct {
 type Options struct {
 	// Solver is "z3" or "cvc5". By default those on the PATH are tried in this order.
 	Solver string
-	// Timeout limits one run of a solver. An obligation may take several. The default is 10 seconds.
+	// Timeout limits one run of a solver, in CPU time on Linux. An obligation may take several runs. The default is
+	// 10 seconds.
 	Timeout time.Duration
 	// StopAtFailure ends the run at the first obligation that is not proved. The rest are unknown.
 	StopAtFailure bool

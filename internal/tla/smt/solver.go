@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"os/exec"
+	"strconv"
 	"strings"
 	"time"
 
@@ -64,10 +66,14 @@ const (
 
 // solve runs a script. Only a verdict that nothing precedes counts, since a solver skips commands that it rejects.
 func (s solver) solve(ctx context.Context, script string, limit time.Duration, flags ...string) answer {
-	ctx, cancel := context.WithTimeout(ctx, limit)
+	wall := limit
+	if _, known := cpuTime(os.Getpid()); known {
+		wall = max(limit, limit*patience)
+	}
+	ctx, cancel := context.WithTimeout(ctx, wall)
 	defer cancel()
 	// The solver's own limit ends it even if this process is killed.
-	seconds := int(limit/time.Second) + 2
+	seconds := int(min(wall, 500*time.Hour)/time.Second) + 2
 	args := []string{"-in", "-smt2", "-memory:2048", fmt.Sprintf("-T:%d", seconds)}
 	if s.name == "cvc5" {
 		args = []string{"--lang=smt2", "--full-saturate-quant", fmt.Sprintf("--tlimit=%d", 1000*seconds)}
@@ -75,7 +81,11 @@ func (s solver) solve(ctx context.Context, script string, limit time.Duration, f
 	var stdout, stderr bytes.Buffer
 	cmd := exec.CommandContext(ctx, s.path, append(args, flags...)...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = strings.NewReader(script), &stdout, &stderr, time.Second
-	err := cmd.Run()
+	err := cmd.Start()
+	if err == nil {
+		go watch(ctx, cmd.Process.Pid, limit, cancel)
+		err = cmd.Wait()
+	}
 	var a answer
 	if cmd.ProcessState != nil {
 		a.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
@@ -96,6 +106,35 @@ func (s solver) solve(ctx context.Context, script string, limit time.Duration, f
 		a.verdict = "failed: " + safe.Line(message[:min(len(message), 200)])
 	}
 	return a
+}
+
+// patience is how much longer than its limit of CPU time a solver may run on a busy machine.
+const patience = 10
+
+// cpuTime returns the CPU time of a running process, where the system tells it.
+func cpuTime(pid int) (time.Duration, bool) {
+	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
+	if err != nil || len(fields) < 13 {
+		return 0, false
+	}
+	user, errUser := strconv.Atoi(fields[11])
+	system, errSystem := strconv.Atoi(fields[12])
+	return time.Duration(user+system) * 10 * time.Millisecond, errUser == nil && errSystem == nil
+}
+
+// watch calls stop when a process has used its CPU time, so that results depend little on the load of the machine.
+func watch(ctx context.Context, pid int, limit time.Duration, stop func()) {
+	for ticks := time.Tick(50 * time.Millisecond); ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticks:
+			if used, _ := cpuTime(pid); used >= limit {
+				stop()
+			}
+		}
+	}
 }
 
 // readValues returns the value in each answer ((term value)).
