@@ -10,6 +10,11 @@ import (
 	"github.com/mcheck/mcheck/internal/tla/ir"
 )
 
+const (
+	maxSignatures = 300 // choices of sets that are tried for the parameters of an operator
+	maxCalls      = 4096
+)
+
 // named adds an operator of the module as a predicate. If the request does not give the sets of its parameters, named
 // uses all for which the operator can be evaluated and depends on each argument.
 func (v *Vocabulary) named(request string) error {
@@ -44,7 +49,9 @@ func (v *Vocabulary) named(request string) error {
 					}
 				}
 			}
-			signatures = longer
+			if signatures = longer; len(signatures) > maxSignatures {
+				signatures = nil
+			}
 		}
 	}
 	found := false
@@ -92,7 +99,9 @@ func (v *Vocabulary) operator(d *ir.Def, name string, params []*sort, certain bo
 				longer = append(longer, &ir.Apply{Node: at, Def: d, Args: args})
 			}
 		}
-		if calls = longer; len(calls) > 4096 {
+		if calls = longer; len(calls) > maxCalls && certain {
+			return false, fmt.Errorf("it has more than %d tuples of arguments; use smaller constants", maxCalls)
+		} else if len(calls) > maxCalls {
 			return false, nil
 		}
 		holes, sets = append(holes, fmt.Sprint("$", k)), append(sets, s.text)

@@ -2,6 +2,7 @@ package atoms
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -89,7 +90,8 @@ func (v *Vocabulary) patterns(s *shape, before []*sort, as role) (all []pattern)
 		}
 	}
 	for _, variant := range s.variants {
-		if !variant.uniform {
+		odd := func(key value.Value) bool { return !key.IsInt() && selector(key)[0] != '.' }
+		if !variant.uniform && !slices.ContainsFunc(variant.domain.Elems(), odd) {
 			all = append(all, v.compounds(variant, before, func(int) bool { return true })...)
 		}
 	}
@@ -133,11 +135,13 @@ func (v *Vocabulary) compounds(of *variant, before []*sort, selected func(part i
 
 // selector returns the text that selects a field or a position.
 func selector(key value.Value) string {
-	if key.Kind() == value.KindString {
+	if key.Kind() == value.KindString && identifier.MatchString(key.Text()) {
 		return "." + key.Text()
 	}
-	return "[" + key.String() + "]"
+	return "[" + strings.ReplaceAll(key.String(), "$", "$$") + "]"
 }
+
+var identifier = regexp.MustCompile(`^[A-Za-z]\w*$`)
 
 // describe adds the predicates about a term.
 func (v *Vocabulary) describe(t term, s *shape) {
