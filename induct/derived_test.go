@@ -84,13 +84,14 @@ func TestSuccessorOutsideADerivedSpaceIsNeverProved(t *testing.T) {
 	if r.Verdict != induct.Incomplete || len(r.Counterexamples) != 1 {
 		t.Fatalf("%s, %+v", r.Verdict, r.Counterexamples)
 	}
-	if x := r.Counterexamples[0]; !x.Undecided || x.Field != "y" || x.Action != "Step" || !strings.HasPrefix(r.Reason, "y ") {
+	x := r.Counterexamples[0]
+	if !x.Undecided || x.Field != "y" || x.Action != "Step" || !strings.HasPrefix(r.Reason, "y ") {
 		t.Errorf("%s: %+v", r.Reason, x)
 	}
 }
 
 func TestDerivedSpaceIsWidenedUntilItIsClosed(t *testing.T) {
-	// From Y = 3 and X = 0, three steps lead to Y = 6. But then X = 0 and Y = 6 is in the space too, so Y must stop.
+	// Y is at most 3 in reachable states. From X = 0 and Y = 3 it grows to 4, and then to 5.
 	step := func(s *pair) bool { return s.Y < 5 && counting(s) }
 	results := [2]*induct.Result{}
 	for k := range results {
@@ -141,7 +142,8 @@ func TestHopelessSizeIsRefusedWithoutEnumerating(t *testing.T) {
 			spec.Choose(fmt.Sprint("bit", k), spec.Only(false, true), func(s *wide, b bool) { s.Bits[k] = b }))
 	}
 	m := spec.Model[wide]{
-		Name: "wide", Init: spec.Only(wide{}), Actions: []spec.Action[wide]{spec.Do("Stay", func(*wide) bool { return true })},
+		Name: "wide", Init: spec.Only(wide{}),
+		Actions: []spec.Action[wide]{spec.Do("Stay", func(*wide) bool { return true })},
 		Induction: &spec.Induction[wide]{States: variables, Lemmas: []spec.Lemma[wide]{
 			spec.NewLemma("Any", func(*wide) error { evaluations++; return nil }),
 		}},

@@ -16,7 +16,7 @@ type cost struct{ partial, complete float64 }
 
 // What takes some seconds, for a Go model and for a module.
 var (
-	quickGo     = cost{partial: 20e6, complete: 8e6}
+	quickGo     = cost{partial: 6e6, complete: 8e6}
 	quickModule = cost{partial: 4e6, complete: 4e6}
 )
 

@@ -50,12 +50,10 @@ func (r *run) result(ctx context.Context, total *tally) *Result {
 
 // rows fills in the matrix.
 func (p *report) rows() {
-	if p.mode != Sampled || p.Source != "" { // a sample does not know what else could have been made
-		types := Row{Kind: TypeCorrect, Name: "type-correct", Initial: p.typeCell(0)}
-		for a := range p.Result.Actions {
-			types.Actions = append(types.Actions, p.typeCell(a+1))
-		}
-		p.Obligations = append(p.Obligations, types)
+	if p.Source != "" {
+		defer p.typeRow() // counterexamples to the lemmas come before the states that are merely not covered
+	} else if p.mode != Sampled { // a sample does not know what else could have been made
+		p.typeRow()
 	}
 	for i, name := range p.Result.Lemmas {
 		row := Row{Kind: LemmaRow, Name: name, Initial: p.cell(&p.total.initial[i], p.total.initialAt[i], i, name, "")}
@@ -72,6 +70,15 @@ func (p *report) rows() {
 			Kind: ImpliedRow, Name: info.Name, Implied: p.cell(&p.total.implied[k], p.total.impliedAt[k], -1, info.Name, ""),
 		})
 	}
+}
+
+// typeRow adds the first row of the matrix.
+func (p *report) typeRow() {
+	types := Row{Kind: TypeCorrect, Name: "type-correct", Initial: p.typeCell(0)}
+	for a := range p.Result.Actions {
+		types.Actions = append(types.Actions, p.typeCell(a+1))
+	}
+	p.Obligations = slices.Insert(p.Obligations, 0, types)
 }
 
 // typeCell is the obligation that what an action leads to, 0 being the initial states,

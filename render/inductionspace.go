@@ -1,9 +1,11 @@
 package render
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/machine"
 )
 
 // covered describes the values of each field in a derived space.
@@ -22,12 +24,7 @@ func covered(r *induct.Result) (out []string) {
 }
 
 func isLimited(r *induct.Result) bool {
-	for _, c := range r.Coverage {
-		if c.Seen {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.Coverage, func(c machine.Coverage) bool { return c.Seen })
 }
 
 // covers says in the verdict which states a proof on a derived space is about.

@@ -98,6 +98,8 @@ func every(list []value.Value, is func(value.Value) bool) bool {
 	return !slices.ContainsFunc(list, func(v value.Value) bool { return !is(v) })
 }
 
+func hasKindSet(v value.Value) bool { return v.Kind() == value.KindSet }
+
 // constant evaluates a set, or returns the zero Value.
 func (n *inducer) constant(set ir.Expr) value.Value {
 	if set == nil {
@@ -155,7 +157,7 @@ func (n *inducer) formOf(set ir.Expr, seen []value.Value, limit int) *form {
 		return f
 	}
 	args, isSet := builtin(set, ir.PowerSet)
-	if (isSet || set == nil && len(seen) > 0) && every(seen, func(v value.Value) bool { return v.Kind() == value.KindSet }) {
+	if (isSet || set == nil && len(seen) > 0) && every(seen, hasKindSet) {
 		var elements []value.Value
 		for _, v := range seen {
 			elements = append(elements, v.Elems()...)
@@ -238,7 +240,7 @@ func (n *inducer) bounded(set ir.Expr, seen []value.Value, limit int) (all []val
 	_, isSet := builtin(set, ir.PowerSet)
 	if f := n.function(set, seen, limit); f != nil {
 		return f.all(limit), ""
-	} else if isSet && every(seen, func(v value.Value) bool { return v.Kind() == value.KindSet }) {
+	} else if isSet && every(seen, hasKindSet) {
 		return n.formOf(set, seen, limit).all(limit), ""
 	}
 	if len(seen) > 0 && every(seen, value.Value.IsInt) {
