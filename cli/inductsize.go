@@ -19,8 +19,9 @@ type instance struct {
 	notes     []string // on how they were chosen
 }
 
-// How many states are sampled where there are too many, for a Go model and for a module.
+// How many states are sampled where there are too many, for a Go model and for a module, and at first.
 const (
+	firstSamples  = 300
 	goSamples     = 10_000
 	moduleSamples = 2_000
 )
@@ -55,6 +56,18 @@ func (i *induction) fit(ctx context.Context, given instance) instance {
 	}
 	given.notes = []string{tooMany}
 	return given
+}
+
+// check is induct.Check. If it samples unasked, it stops after the first few samples where those refute the lemmas.
+func (i *induction) check(ctx context.Context, proof *machine.Inductive, opts induct.Options) (*induct.Result, error) {
+	if opts.Samples > 0 && !i.samples.given {
+		few := opts
+		few.Samples = firstSamples
+		if r, err := induct.Check(ctx, proof, few); err != nil || r.Stopped || r.Verdict == induct.Refuted {
+			return r, err
+		}
+	}
+	return induct.Check(ctx, proof, opts)
 }
 
 // confirm samples the default size after a proof at a smaller one, where the lemmas may hold for a trivial reason. It
