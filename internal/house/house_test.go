@@ -23,10 +23,10 @@ const (
 var layers = []struct{ name, packages string }{
 	{"storage", "internal/codec internal/memory internal/hashtable internal/checkpoint internal/spool " +
 		"internal/stateset internal/parents"},
-	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine"},
+	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine internal/statespace"},
 	{"language", "spec spec/* catalog invariants quorum tla"},
 	{"models", "models models/* docs/proofs"},
-	{"search", "internal/statespace explorer induct history"},
+	{"search", "explorer induct history"},
 	{"analysis", "behaviour follow forecast proof simnet trace lab lab/*"},
 	{"output", "internal/display render render/* export"},
 	{"tools", "checktest explore explore/engine explore/page explore/terminal explore/web report"},
