@@ -110,7 +110,8 @@ var (
 	claimHeading = regexp.MustCompile(`^(Lemma|Theorem) \d+`)
 	stepNumber   = regexp.MustCompile(`^(⟨\d+⟩\d+)\.\s*`)
 	// typedNumber matches the other ways to type a step's number, such as <1>2.
-	typedNumber = regexp.MustCompile(`(^|[^\pL\pN])(?:\\?<|&lt;|\x{2329}|\x{3008})(\d+)(?:\\?>|&gt;|\x{232a}|\x{3009})(\d)`)
+	typedNumber = regexp.MustCompile(
+		`(^|[^\pL\pN])(?:\\?<|&lt;|\x{2329}|\x{3008})(\d+)(?:\\?>|&gt;|\x{232a}|\x{3009})(\d)`)
 )
 
 // numbered writes all step numbers of a text with angle brackets.
@@ -192,7 +193,8 @@ func (r *reader) isStep(item ast.Node) bool {
 
 func (r *reader) steps(parent *Step, list *ast.List) error {
 	if len(parent.Steps) > 0 {
-		return fmt.Errorf("%s: the steps are split into two lists; use one list, and indent each paragraph of a step", parent.Path())
+		return fmt.Errorf("%s: the steps are split into two lists; use one list, and indent each paragraph of a step",
+			parent.Path())
 	}
 	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
 		if !r.isStep(item) {

@@ -98,7 +98,7 @@ func (c *checker) meaning(property string) string {
 // outliner writes the paragraphs of a skeleton.
 type outliner struct{ strings.Builder }
 
-func (w *outliner) text(format string, args ...any) { fmt.Fprintf(w, format+"\n\n", args...) }
+func (w *outliner) text(format string, args ...any) { _, _ = fmt.Fprintf(w, format+"\n\n", args...) }
 
 // step writes a step with its paragraphs.
 func (w *outliner) step(level, number int, statement string, paragraphs ...string) {
