@@ -230,7 +230,7 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	if result.Violated == gostate.Panics {
 		return nil, fmt.Errorf("model %s panics in a reachable state; use the check command to see where", s.entry.Name)
 	}
-	alone := s.goModel != nil && result.Outcome == infer.Found && result.Exhaustive &&
+	alone := s.goModel != nil && result.Outcome == infer.Found && result.Exhaustive && !s.goModel.Bounded() &&
 		s.goModel.Suffice(ctx, result.Lemmas)
 	r := s.Report(result)
 	r.Model, r.Params, r.Bug = s.entry.Name, render.Constants(s.entry, s.constants), s.constants.Bug

@@ -140,6 +140,12 @@ func (s *Subject) Report(r *infer.Result) *Report {
 	if s.Checked != nil && r.Outcome == infer.Found {
 		if c := s.Checked(); c != nil && c.Verdict == induct.Proved && r.Exhaustive {
 			out.Checked = &Checked{c.Satisfying, c.Steps, c.Refused, append([]string{}, c.Within...), c.Source, []string{}}
+			if c.Source == "" && len(c.Within) > 0 {
+				// That such bounds hide no counterexample must be argued for each set of lemmas: see package induct.
+				out.Verdict = Incomplete
+				out.Reason = "the lemmas are inductive within the bounds of Induction.Within and on samples beyond them, " +
+					"but nothing shows that these bounds suffice for them"
+			}
 			for _, field := range c.Coverage {
 				if field.Seen {
 					out.Checked.Limited = append(out.Checked.Limited, field.Field+": "+field.Values)
@@ -238,7 +244,7 @@ func (r *Report) ledger(p *display.Printer) {
 			p.Entry("limited to", c.Limited...)
 		}
 		if len(c.Within) > 0 {
-			p.Entry("bounds", "states: "+strings.Join(c.Within, ", ")+"; states beyond them were only sampled")
+			p.Entry("bounds", "states: "+strings.Join(c.Within, ", "))
 		}
 		if c.Refused > 0 {
 			p.Entry("bounds", "actions: "+display.Count(c.Refused, "step")+" beyond a bound, not checked")

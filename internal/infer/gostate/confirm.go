@@ -5,8 +5,6 @@ import (
 	"errors"
 	"maps"
 	"math/big"
-	"math/rand/v2"
-	"reflect"
 	"slices"
 	"unsafe"
 
@@ -16,9 +14,6 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/statespace"
 )
-
-// unpruned is the size of the largest space in which the checker generates every state.
-const unpruned = 100_000
 
 var errFalse = errors.New("the lemma is false")
 
@@ -55,6 +50,9 @@ func (g *Model) confirm(ctx context.Context, lemmas []infer.Lemma) (infer.Confir
 	return answer, nil
 }
 
+// Bounded reports whether the model declares a space with bounds, so that the checker does not see all states.
+func (g *Model) Bounded() bool { return !g.space.Derived() && len(g.space.Within) > 0 }
+
 // Suffice reports whether the lemmas are inductive without the properties, and imply them.
 func (g *Model) Suffice(ctx context.Context, lemmas []infer.Lemma) bool {
 	if len(lemmas) == 0 || g.checked == nil {
@@ -74,8 +72,7 @@ func (g *Model) Suffice(ctx context.Context, lemmas []infer.Lemma) bool {
 func (g *Model) check(
 	ctx context.Context, lemmas []infer.Lemma, conjuncts bool, opts induct.Options,
 ) (*induct.Result, error) {
-	size := statespace.Size(g.space)
-	small := size != nil && size.Cmp(big.NewInt(unpruned)) <= 0
+	small := g.small()
 	result, err := g.checkPruned(ctx, lemmas, conjuncts, !small, opts)
 	if _, ok := errors.AsType[*induct.FootprintError](err); ok && !small {
 		return g.checkPruned(ctx, lemmas, conjuncts, false, opts)
@@ -88,7 +85,11 @@ func (g *Model) checkPruned(
 ) (*induct.Result, error) {
 	var all []*machine.Lemma
 	if prune {
-		g.learnReads(lemmas)
+		var unknown []int
+		for _, l := range lemmas {
+			unknown = append(unknown, slices.DeleteFunc(l.Predicates(), func(k int) bool { return g.reads[k] != nil })...)
+		}
+		maps.Copy(g.reads, g.learnReads(unknown, 2000))
 	}
 	for k, name := range g.Names(lemmas) {
 		all = append(all, g.compile(name, lemmas[k], prune))
@@ -232,71 +233,4 @@ func position(of []*sort, tuple []int) (at int) {
 		at = at*s.size() + tuple[k]
 	}
 	return at
-}
-
-// learnReads finds out which variables of the space the atoms of the lemmas depend on. It generates states and notes
-// after which assignments an atom changes: each value of each variable among first values, and random states. The
-// checker tests the answer as it tests a declaration by Lemma.Reads.
-func (g *Model) learnReads(lemmas []infer.Lemma) {
-	type watch struct {
-		ground
-		reads variables
-		was   bool
-	}
-	var watched []watch
-	for _, l := range lemmas {
-		for _, pred := range l.Predicates() {
-			if g.reads[pred] != nil {
-				continue
-			}
-			for _, args := range tuples(g.atoms[pred].params) {
-				w := watch{ground: ground{holds: g.atoms[pred].holds, args: args}, reads: new(big.Int)}
-				g.reads[pred], watched = append(g.reads[pred], w.reads), append(watched, w)
-			}
-		}
-	}
-	if len(watched) == 0 {
-		return
-	}
-	const randomStates, valuesEach = 2000, 256
-	run := func(choose func(variable, n int) int) {
-		at := reflect.New(g.model.State).UnsafePointer()
-		var before, after []byte
-		note := func(variable int) {
-			if before, after = after, g.in.Encode(before[:0], at); variable >= 0 && slices.Equal(before, after) {
-				return
-			}
-			for k := range watched {
-				w := &watched[k]
-				is := w.eval(at)
-				if is != w.was && variable >= 0 {
-					w.reads.SetBit(w.reads, variable, 1)
-				}
-				w.was = is
-			}
-		}
-		note(-1)
-		g.generate(at, choose, note)
-	}
-	for only := range g.choices {
-		for value, count := 0, 1; value < min(count, valuesEach); value++ {
-			run(func(variable, n int) int {
-				if variable != only {
-					return 0
-				}
-				count = n
-				return value % n
-			})
-		}
-	}
-	r := rand.New(rand.NewPCG(2, 2))
-	for range randomStates {
-		share := 2 * r.Float64() * r.Float64()
-		run(func(_, n int) int {
-			if r.Float64() < share {
-				return r.IntN(n)
-			}
-			return 0
-		})
-	}
 }

@@ -13,13 +13,13 @@ import (
 )
 
 // A minimal invariant may hold in too many states for the checker, although a stronger one does not. The search is then
-// given some arbitrary states that satisfy it as if they were counterexamples, so that it adds lemmas that exclude them.
+// given arbitrary states that satisfy it as if they were counterexamples, and adds lemmas that exclude them.
 
 // Limits on that strengthening.
 const (
 	maxRounds     = 12
 	statesInRound = 8
-	walkLength    = 600
+	walkLength    = 1500
 )
 
 var errCrowded = errors.New("too many states satisfy the lemmas")
@@ -55,9 +55,13 @@ func (g *Model) crowded(lemmas []infer.Lemma) (answer infer.Confirmation, err er
 	}
 	r := rand.New(rand.NewPCG(3, uint64(g.rounds)))
 	for range statesInRound {
-		s := g.Problem.Initial[r.IntN(len(g.Problem.Initial))]
+		s := g.starts[r.IntN(len(g.starts))]
 		for range walkLength {
-			if next := g.mutate(s, r); satisfies(next) {
+			next := g.mutate(s, r)
+			for next != nil && r.IntN(2) == 0 {
+				next = g.mutate(next, r)
+			}
+			if satisfies(next) {
 				s = next
 			}
 		}

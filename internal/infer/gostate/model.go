@@ -60,6 +60,7 @@ type Model struct {
 	surplus   map[uint64]bool
 	rounds    int             // in which it has grown, or -1 if it must not
 	reachable map[uint64]bool // the states that were observed
+	starts    []infer.State   // some of them
 	buffer    []byte
 }
 
@@ -100,7 +101,11 @@ func New(ctx context.Context, m *machine.Model, opts Options) (*Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	return prepare(ctx, m, space, opts)
+	g, err := prepare(ctx, m, space, opts)
+	if err == nil && !space.Derived() && !g.small() {
+		g.discourageLate()
+	}
+	return g, err
 }
 
 // SetLarger makes the search try its lemmas on another instance of the same model, which has these constants.
@@ -165,6 +170,9 @@ func (g *Model) observe(ctx context.Context) {
 		if key := g.key(s); !seen[key] && s.(*state).broken == "" {
 			seen[key], open = true, append(open, s.(*state))
 			g.root.observe(s.(*state).at, true)
+			if len(seen)%16 == 1 {
+				g.starts = append(g.starts, s)
+			}
 		}
 	}
 	g.in.Init(func(at unsafe.Pointer) {

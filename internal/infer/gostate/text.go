@@ -17,7 +17,6 @@ import (
 	"github.com/mcheck/mcheck/internal/found"
 	"github.com/mcheck/mcheck/internal/infer"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/statespace"
 )
 
 // tla returns a lemma in TLA+. Variables are named as in traces, and each sort is a constant with its type's name.
@@ -330,7 +329,7 @@ func (g *Model) declaredReads(l infer.Lemma) (call string, outer int) {
 			names[strconv.Quote(name)] = true
 		}
 	}
-	if size := statespace.Size(g.space); len(names) == 0 || size != nil && size.Cmp(big.NewInt(unpruned)) <= 0 {
+	if len(names) == 0 || g.small() {
 		return "", -1
 	}
 	return ".Reads(" + strings.Join(slices.Sorted(maps.Keys(names)), ", ") + ")", slices.Index(local, 1)
