@@ -23,7 +23,8 @@ const (
 var layers = []struct{ name, packages string }{
 	{"storage", "internal/codec internal/memory internal/hashtable internal/checkpoint internal/spool " +
 		"internal/stateset internal/parents"},
-	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine internal/statespace"},
+	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine " +
+		"internal/statespace"},
 	{"language", "spec spec/* catalog invariants quorum tla"},
 	{"models", "models models/* docs/proofs"},
 	{"search", "explorer induct history"},
