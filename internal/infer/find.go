@@ -17,12 +17,13 @@ type search struct {
 	rand  *rand.Rand
 	atoms []groundAtom
 	// good has the states in which every lemma must hold: reachable ones, and those that no candidate excludes.
-	good   *table
-	larger *table // reachable states of the next size, or nil
-	steps  *pool
-	cubes  []*cube // the lemmas
-	spare  []*cube // lemmas that were dropped as unnecessary
-	trials int     // of lighter sets of lemmas
+	good    *table
+	larger  *table // reachable states of the next size, or nil
+	steps   *pool
+	cubes   []*cube // the lemmas
+	spare   []*cube // lemmas that were dropped as unnecessary
+	reserve []*cube // candidates that were not chosen
+	trials  int     // of lighter sets of lemmas
 }
 
 const maxGroundAtoms = 100_000

@@ -26,12 +26,16 @@ func (s *search) invent(open []int, targets *table) *cube {
 		variants := s.variants(s.steps.counterexample(open[k], s.cubes))
 		generalisers = append(generalisers, s.generaliser(s.table(variants), tables))
 	}
-	best := s.cheapest(generalisers, targets)
+	best := s.cheapest(generalisers, targets, s.maxCost())
+	// A very short lemma about incidental facts may later replace several others.
+	s.cheapest([]*generaliser{s.generaliser(s.table(targets.states[:1:1]), tables)}, targets, 2*literalCost)
 	for ; best == nil && len(tables) > 0 && s.ctx.Err() == nil; tables = tables[:len(tables)-1] {
-		best = s.cheapest([]*generaliser{s.generaliser(s.table(targets.states[:1:1]), tables)}, targets)
+		best = s.cheapest([]*generaliser{s.generaliser(s.table(targets.states[:1:1]), tables)}, targets, s.maxCost())
 	}
 	return best
 }
+
+func (s *search) maxCost() int { return literalCost * (s.MaxLiterals + 1) }
 
 // variants returns the first state of a counterexample, and mutations of it from which the same action causes the
 // same violation. A fact that one of them lacks probably does not matter.
@@ -68,9 +72,9 @@ func (s *search) variants(c *Counterexample) []State {
 }
 
 // cheapest raises the budget until a generaliser finds cubes, and once more. It returns the best of these, or nil.
-func (s *search) cheapest(generalisers []*generaliser, targets *table) *cube {
+func (s *search) cheapest(generalisers []*generaliser, targets *table, most int) *cube {
 	var candidates []*cube
-	for budget, had := 2*literalCost, false; budget <= literalCost*(s.MaxLiterals+1) && !had; budget++ {
+	for budget, had := 2*literalCost, false; budget <= most && !had; budget++ {
 		had = len(candidates) > 0
 		for _, g := range generalisers {
 			work := maxWork / len(generalisers)
@@ -91,6 +95,7 @@ func (s *search) cheapest(generalisers []*generaliser, targets *table) *cube {
 	for k, c := range candidates {
 		candidates[k] = c.widen(s.Sorts, valid)
 	}
+	s.reserve = append(s.reserve, candidates...)
 	return s.best(candidates, targets)
 }
 

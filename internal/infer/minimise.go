@@ -1,17 +1,21 @@
 package infer
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+)
 
 // Limits on the choice of a small set of lemmas: how many sets are sampled, and how many are considered for each.
 const (
-	maxTrials = 300
-	attempts  = 12
+	maxTrials  = 300
+	attempts   = 12
+	maxReserve = 32
 )
 
 // lighten looks among all lemmas that were found for lighter sets that sampling does not refute. Unlike prune, it can
 // drop lemmas that only support each other. It reports whether it has come across a counterexample to the current set.
 func (s *search) lighten() (refuted bool) {
-	all := slices.Concat(s.cubes, s.spare)
+	all := s.candidates()
 	for ; !refuted && s.trials < maxTrials && s.ctx.Err() == nil; s.trials++ {
 		kept := s.cubes
 		if s.cubes = s.lightest(all); s.weight(s.cubes) == s.weight(kept) {
@@ -24,6 +28,23 @@ func (s *search) lighten() (refuted bool) {
 	}
 	s.spare = slices.DeleteFunc(all, func(c *cube) bool { return slices.Contains(s.cubes, c) })
 	return refuted
+}
+
+// candidates returns the lemmas that were chosen at some time, and the lightest others that differ from them.
+func (s *search) candidates() []*cube {
+	all, seen := slices.Concat(s.cubes, s.spare), map[string]bool{}
+	for _, c := range all {
+		seen[fmt.Sprint(s.steps.mask(c))] = true
+	}
+	slices.SortStableFunc(s.reserve, func(a, b *cube) int { return a.weight(s.features) - b.weight(s.features) })
+	most := len(all) + maxReserve
+	for _, c := range s.reserve {
+		if key := fmt.Sprint(s.steps.mask(c)); len(all) < most && !seen[key] && s.good.excluded(c).count() == 0 {
+			seen[key], all = true, append(all, c)
+		}
+	}
+	s.reserve = nil
+	return all
 }
 
 func (s *search) weight(cubes []*cube) (n int) {
