@@ -91,6 +91,11 @@ func (s *Subject) Sentence(l infer.Lemma) string {
 		case infer.Exists:
 			return quantified("(for some %s, %s)", "(there is no %s such that %s)", " and ")
 		case infer.Forall:
+			if guard := x.Body[0]; len(x.Body) > 1 && guard.Not && !x.Not {
+				guard.Not = false
+				return fmt.Sprintf("(for every %s %s with %s, %s)",
+					noun(x.Var), names[x.Var], say(guard), Join(x.Body[1:], " or ", say))
+			}
 			return quantified("(for every %s, %s)", "(it is false that for every %s, %s)", " or ")
 		case infer.Majority:
 			return quantified("(for a majority of choices of %s, %s)", "(for no majority of choices of %s, %s)", " and ")
@@ -154,6 +159,9 @@ func (s *Subject) name(l infer.Lemma) string {
 	word = func(x infer.Literal) string {
 		switch x.Kind {
 		case infer.Atom:
+			if s.Problem.Predicates[x.Pred].Static && x.Not { // the guard of "for all members of a quorum"
+				return "Quorum"
+			}
 			return Either(x, "", "Not") + s.Word(x.Pred)
 		case infer.Equal, infer.Less:
 			return ""
