@@ -161,9 +161,10 @@ func (p *prover) decide(o *Obligation, open []query) {
 		if size == 3 { // the larger instances cost more than most proofs
 			try(quick[2:]...)
 			for _, omit := range [][2]int{{0, 2}, {0, 1}, {1, 2}} { // a lemma that is not needed can lead a solver astray
-				for _, a := range quick[:2] {
-					a.omit = omit
-					try(a)
+				for _, a := range quick {
+					if a.omit = omit; a.solver == p.solvers[0] && len(open) > 0 && len(open[0].others) > 1 {
+						try(a)
+					}
 				}
 			}
 		}

@@ -104,21 +104,21 @@ func (n *node) normal(negated bool) *node {
 		}
 	}
 	if out.vars != nil {
-		out.args[0] = out.absorb(out.args[0])
+		out.args[0] = absorb(out, out.args[0])
 	}
 	return out
 }
 
 // absorb moves to q the variables of the quantifiers of its kind among the disjuncts of a universal quantifier's body,
 // or the conjuncts of an existential one's.
-func (q *node) absorb(n *node) *node {
+func absorb(q, n *node) *node {
 	switch {
 	case n.op == q.op && n.args[0].op != "!":
 		q.vars = append(q.vars, n.vars...)
 		return n.args[0]
 	case n.op == "or" && q.op == "forall" || n.op == "and" && q.op == "exists":
 		for i, a := range n.args {
-			n.args[i] = q.absorb(a)
+			n.args[i] = absorb(q, a)
 		}
 	}
 	return n
