@@ -172,7 +172,6 @@ func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
 	}
 	entry("scope", r.Scope)
 	entry("assumptions", r.Assumptions...)
-	entry("fixed", strings.Join(r.Fixed, ", "))
 	declared := tlafiles.Of(u.entry) == nil
 	if !declared {
 		entry("not assumed", strings.Join(r.Ignored, ", "))

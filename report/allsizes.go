@@ -110,11 +110,8 @@ func (d *document) allSizesChecks() (blocks []doc.Block) {
 			text = fmt.Sprintf("Proved, in %s: %s.",
 				display.Count(uint64(len(r.Obligations)), "obligation"), strings.Join(r.Invariants(), ", "))
 		}
-		for _, assumption := range r.Assumptions {
-			text += " Assumed: " + period(assumption)
-		}
-		if len(r.Fixed) > 0 {
-			text += " Fixed: " + period(strings.Join(r.Fixed, ", "))
+		if len(r.Assumptions) > 0 {
+			text += " Assumptions: " + strings.Join(r.Assumptions, " ")
 		}
 		text += fmt.Sprintf(" Trusted: mcheck's translation to SMT-LIB, the solver (%s), and that the module "+
 			"specifies the model.", strings.Join(r.Solvers, ", "))

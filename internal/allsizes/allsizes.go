@@ -102,7 +102,7 @@ type Result struct {
 	Obligations  []Obligation `json:"obligations"`
 	// Consistent is Proved if the assumptions and the initial predicate are satisfiable, and Refuted if they are not.
 	Consistent  Status   `json:"consistent"`
-	Assumptions []string `json:"assumptions"`
+	Assumptions []string `json:"assumptions"` // sentences, which also state Fixed
 	Fixed       []string `json:"fixed"`       // constants with their values
 	Ignored     []string `json:"ignored"`     // statements of the configuration that the proof does not use
 	NotCovered  []string `json:"not_covered"` // its temporal and action properties

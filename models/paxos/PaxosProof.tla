@@ -55,4 +55,17 @@ Inv ==
   /\ VoteProposed
   /\ ProposalSafe
 
+(***************************************************************************)
+(* Intermediate steps from the lemmas to Agreement, as in Theorem 6 of the *)
+(* written proof.                                                          *)
+(***************************************************************************)
+ChosenProposed ==
+  \A b \in Ballot, v \in Value : ChosenAt(b, v) => Proposed(b, v)
+
+LaterProposalsAgree ==
+  \A b, c \in Ballot, v, w \in Value :
+    Proposed(b, v) /\ c < b /\ ChosenAt(c, w) => v = w
+
+Steps == ChosenProposed /\ LaterProposalsAgree
+
 ===============================================================================
