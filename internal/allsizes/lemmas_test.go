@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io/fs"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -128,7 +127,7 @@ func compareLemmas[S any](
 		}
 	}
 	text := fmt.Sprintf("---- MODULE Compare ----\nEXTENDS %s, TLC, Naturals\nVARIABLE sample\nFew == 0..2\n"+
-		"Samples ==\n%sStay == UNCHANGED <<vars, sample>>\n", module, &initial)
+		"FewTerms == 1..2\nSamples ==\n%sStay == UNCHANGED <<vars, sample>>\n", module, &initial)
 	config := "INIT Samples NEXT Stay CONSTANTS " + constants + " INVARIANTS"
 	for _, lemma := range induction.Lemmas {
 		if n := len(trueIn[lemma.Name]); n < 5 || n > samples-5 {
@@ -147,22 +146,24 @@ func compareLemmas[S any](
 
 func TestLemmasOfTwoPhaseCommitAgree(t *testing.T) {
 	compareLemmas(t, &twopc.Protocol, map[string]int{"rms": 3}, "TwoPhaseProof", `RM = {"r1", "r2", "r3"}`,
-		func(s *twopc.State) string {
-			v := values{}
-			for r := range spec.NewDomain[twopc.RM](3).All() {
-				v.add("rmState", `"%v" :> "%v"`, r, s.RMState.Get(r))
-				if s.Msgs.Prepared.Has(r) {
-					v.add("msgs", `[type |-> "Prepared", rm |-> "%v"]`, r)
-				}
-			}
-			if s.Msgs.Commit {
-				v.add("msgs", `[type |-> "Commit"]`)
-			}
-			if s.Msgs.Abort {
-				v.add("msgs", `[type |-> "Abort"]`)
-			}
-			return v.state("rmState", "msgs", fmt.Sprintf(`tmState = "%v"`, s.TMState), "tmPrepared = "+setOf(s.TMPrepared))
-		})
+		func(s *twopc.State) string { return twoPhase(s, spec.NewDomain[twopc.RM](3)) })
+}
+
+func twoPhase(s *twopc.State, rms spec.Domain[twopc.RM]) string {
+	v := values{}
+	for r := range rms.All() {
+		v.add("rmState", `"%v" :> "%v"`, r, s.RMState.Get(r))
+		if s.Msgs.Prepared.Has(r) {
+			v.add("msgs", `[type |-> "Prepared", rm |-> "%v"]`, r)
+		}
+	}
+	if s.Msgs.Commit {
+		v.add("msgs", `[type |-> "Commit"]`)
+	}
+	if s.Msgs.Abort {
+		v.add("msgs", `[type |-> "Abort"]`)
+	}
+	return v.state("rmState", "msgs", fmt.Sprintf(`tmState = "%v"`, s.TMState), "tmPrepared = "+setOf(s.TMPrepared))
 }
 
 const ballotConstants = `Acceptor = {"a1", "a2", "a3"} Value = {"v1", "v2"} Bug = "none" Ballot <- Few`
@@ -230,43 +231,53 @@ func addBallot(v values, b int, sent *paxos.Sent) {
 }
 
 func TestLemmasOfElectionsAgree(t *testing.T) {
-	compareLemmas(t, &raft.Protocol, map[string]int{"nodes": 3, "terms": 2, "log": 0}, "ElectionsProof",
-		`Server = {"s1", "s2", "s3"} Nil = Nil Bug = "none"`, func(s *raft.State) string {
+	const (
+		constants = `Server = {"s1", "s2", "s3"} Nil = Nil Bug = "none" History = FALSE Term <- FewTerms Index <- FewTerms`
+		vote      = `[type |-> "RequestVoteResponse", from |-> "%v", to |-> "%v", term |-> %d, granted |-> %s]`
+		unread    = `log = [i \in Server |-> <<>>] /\ commitIndex = Zero /\ restarts = Zero /\ ` +
+			`nextIndex = [i \in Server |-> Zero] /\ matchIndex = nextIndex /\ ` +
+			`leaderOf = [t \in Term |-> Nil] /\ committed = leaderOf`
+	)
+	roles := map[raft.Role]string{raft.Follower: "Follower", raft.Candidate: "Candidate", raft.Leader: "Leader"}
+	compareLemmas(t, &raft.Protocol, map[string]int{"nodes": 3, "terms": 2, "log": 0}, "RaftProof", constants,
+		func(s *raft.State) string {
 			v := values{}
 			for i := range spec.NewDomain[raft.Server](3).All() {
 				n := s.Server.At(i)
-				role := slices.Index([]raft.Role{raft.Follower, raft.Candidate, raft.Leader}, n.Role)
 				v.add("currentTerm", `"%v" :> %d`, i, n.CurrentTerm)
 				v.add("votedFor", `"%v" :> %s`, i, orNone(n.VotedFor, "Nil"))
-				v.add("state", `"%v" :> %q`, i, []string{"Follower", "Candidate", "Leader"}[role])
+				v.add("state", `"%v" :> %s`, i, roles[n.Role])
 				v.add("votesGranted", `"%v" :> %s`, i, setOf(n.VotesGranted))
 			}
 			for m := range s.Messages.All() {
-				if m.Granted {
-					v.add("votes", `[from |-> "%v", to |-> "%v", term |-> %d]`, m.From, m.To, m.Term)
+				if m.Type == raft.RequestVoteResponse {
+					v.add("messages", vote, m.From, m.To, m.Term, strings.ToUpper(fmt.Sprint(m.Granted)))
 				}
 			}
-			return v.state("currentTerm votedFor state votesGranted", "votes elected")
+			return v.state("currentTerm votedFor state votesGranted", "messages", unread)
 		})
 }
 
-func TestRaftRefinesItsElections(t *testing.T) {
-	slowtest.Skip(t)
-	three := []string{"{s1, s2}", "{s1, s2, s3}", "MaxTerm       = 2", "MaxTerm = 1", "MaxLog        = 1", "MaxLog = 0"}
-	for name, c := range map[string]struct {
-		changes []string
-		verdict explorer.Verdict
-	}{
-		"two servers with logs": {nil, explorer.Holds},
-		"three servers":         {three, explorer.Holds},
-		"double-vote":           {slices.Concat(three, []string{`"none"`, `"double-vote"`}), explorer.Violated},
-	} {
-		files := filesOf(t, &raft.Protocol)
-		config := files["RaftElections.cfg"]
-		config.Data = []byte(strings.NewReplacer(c.changes...).Replace(string(config.Data)))
-		r := check(t, files, "RaftElections.tla")
-		if t.Logf("%s: %d states", name, r.Distinct); r.Verdict != c.verdict {
-			t.Errorf("%s: got %v, expected %v", name, r.Verdict, c.verdict)
+func TestLemmasOfRecoveryAgree(t *testing.T) {
+	sizes := map[string]int{"rms": 2, "coordinator-crashes": 2, "participant-crashes": 1, "recovery": 1}
+	const constants = `RM = {"r1", "r2"} CoordinatorCrashes = 2 ParticipantCrashes = 1 FalseSuspicions = 0 ` +
+		`Recovery = TRUE Bug = "none"`
+	rms := spec.NewDomain[twopc.RM](2)
+	compareLemmas(t, &twopc.Protocol, sizes, "TwoPhaseRecoveryProof", constants, func(s *twopc.RecoveryState) string {
+		v := values{}
+		for r := range rms.All() {
+			v.add("rmLog", `"%v" :> "%v"`, r, s.RMLog.Get(r))
+			v.add("promised", `"%v" :> %d`, r, s.Promised.Get(r))
 		}
-	}
+		for _, c := range s.Successors.All() {
+			of := values{}
+			for r := range rms.All() {
+				of.add("reports", `"%v" :> "%v"`, r, c.Reports.Get(r))
+			}
+			v.add("successors", `[state |-> "%v", down |-> FALSE, reports |-> %s]`,
+				c.State, strings.Join(of["reports"], " @@ "))
+		}
+		return v.state("rmLog promised", "rmDown", twoPhase(&s.State, rms), `tmDown = FALSE /\ crashes = 0`,
+			"suspicions = 0", "successors = <<"+strings.Join(v["successors"], ", ")+">>")
+	})
 }
