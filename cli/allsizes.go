@@ -45,7 +45,7 @@ func allSizesFlags(a *app, e *catalog.Entry, cmd *cobra.Command, f *pflag.FlagSe
 		"with --all-sizes, first derive the definition `NAME` from the lemmas; can be repeated")
 	u.own.Var(u.bug, "bug", "with --all-sizes, inject this bug")
 	u.own.Var(u.solver, "solver", "with --all-sizes, use only z3 or only cvc5 (default: each that is installed)")
-	u.own.Var(u.solverTimeout, "solver-timeout", "with --all-sizes, the time for one obligation (default 10s)")
+	u.own.Var(u.solverTimeout, "solver-timeout", "with --all-sizes, the time for one query (default 10s)")
 	u.own.Var(u.queries, "queries", "with --all-sizes, write the SMT-LIB queries to `DIR`")
 	f.AddFlagSet(u.own)
 	finite := cmd.RunE

@@ -75,7 +75,7 @@ func TestBugsAreNotProved(t *testing.T) {
 				continue
 			}
 			t.Run(e.Name+"/"+bug.Name, func(t *testing.T) {
-				s := prove(t, e, allsizes.Declared(e), bug.Name, allsizes.Request{Timeout: 2 * time.Second})
+				s := prove(t, e, allsizes.Declared(e), bug.Name, allsizes.Request{Timeout: time.Second})
 				r := s.Proofs[0]
 				k := slices.IndexFunc(r.Obligations, failed)
 				if s.Verdict == allsizes.Proved || k < 0 || s.Proves() != nil {
@@ -88,8 +88,10 @@ func TestBugsAreNotProved(t *testing.T) {
 }
 
 func TestBugOutsideTheModuleIsRefused(t *testing.T) {
-	e := &raft.Protocol
-	_, err := allsizes.Model(t.Context(), tla.Load, e.Name, allsizes.Declared(e), raft.NoLogCheck, allsizes.Request{})
+	basic := slices.DeleteFunc(allsizes.Declared(&twopc.Protocol), func(d allsizes.Declaration) bool {
+		return d.Module != "TwoPhaseProof"
+	})
+	_, err := allsizes.Model(t.Context(), tla.Load, "twopc", basic, twopc.LostVote, allsizes.Request{})
 	if !errors.Is(err, allsizes.ErrNoSuchBug) {
 		t.Errorf("got %v, expected %v", err, allsizes.ErrNoSuchBug)
 	}

@@ -65,7 +65,7 @@ VotersMeet ==
   \A i, j \in Server : Wins(i) /\ leaderOf[currentTerm[i]] = j =>
     \E k \in votesGranted[i] : k = j \/ Sent(k, j, currentTerm[i])
 
-NoRival == \A i \in Server : Wins(i) => leaderOf[currentTerm[i]] \in {Nil, i}
+NoRival == \A i, j \in Server : Wins(i) /\ leaderOf[currentTerm[i]] = j => i = j
 
 Steps == VotersMeet /\ NoRival
 

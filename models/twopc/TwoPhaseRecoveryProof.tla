@@ -4,7 +4,66 @@
 (* for "mcheck prove twopc --all-sizes".  The lemmas are those of          *)
 (* recovery_lemmas.go.                                                     *)
 (***************************************************************************)
-EXTENDS TwoPhaseRecovery
+EXTENDS Naturals, Sequences
+
+CONSTANTS RM, CoordinatorCrashes, ParticipantCrashes, Recovery, FalseSuspicions, Bug
+
+VARIABLES rmState, tmState, tmPrepared, msgs,
+          rmLog, rmDown, promised, tmDown, successors, crashes, suspicions
+
+R == INSTANCE TwoPhaseRecovery
+
+ASSUME {CoordinatorCrashes, ParticipantCrashes, FalseSuspicions} \subseteq Nat
+
+vars == R!vars
+Init == R!Init
+
+(***************************************************************************)
+(* The actions are those of TwoPhaseRecovery, except that any number of    *)
+(* coordinators may crash: TMCrash does not count them.  TypeOK has no     *)
+(* bounds either.                                                          *)
+(***************************************************************************)
+TMCrash(c) ==
+  /\ R!Exists(c)
+  /\ IF c = 0 THEN tmDown' = TRUE /\ UNCHANGED successors
+              ELSE successors' = [successors EXCEPT ![c].down = TRUE] /\ UNCHANGED tmDown
+  /\ UNCHANGED << rmState, tmState, tmPrepared, msgs,
+                  rmLog, rmDown, promised, crashes, suspicions >>
+
+Next ==
+  \/ R!TMCommit
+  \/ R!TMAbort
+  \/ \E r \in RM : R!TMRcvPrepared(r)
+  \/ \E r \in RM : R!RMPrepare(r)
+  \/ \E r \in RM : R!RMChooseToAbort(r)
+  \/ \E r \in RM, c \in R!Coordinator : R!RMRcvCommitMsg(r, c)
+  \/ \E r \in RM, c \in R!Coordinator : R!RMRcvAbortMsg(r, c)
+  \/ \E r \in RM : R!RMCrash(r)
+  \/ \E r \in RM : R!RMRestart(r)
+  \/ \E c \in R!Coordinator : TMCrash(c)
+  \/ R!TakeOver
+  \/ R!TakeOverEarly
+  \/ \E r \in RM, c \in R!Coordinator \ {0} : R!RMPromise(r, c)
+  \/ \E c \in R!Coordinator \ {0} : R!RecoverCommit(c)
+  \/ \E c \in R!Coordinator \ {0} : R!RecoverAbort(c)
+
+Spec == Init /\ [][Next]_vars
+
+TypeOK ==
+  /\ R!Basic!TypeOK
+  /\ rmLog \in [RM -> {"working", "prepared", "committed", "aborted"}]
+  /\ rmDown \subseteq RM
+  /\ successors \in Seq(R!Successor)
+  /\ promised \in [RM -> 0 .. Len(successors)]
+  /\ tmDown \in BOOLEAN
+  /\ crashes \in Nat
+  /\ suspicions \in Nat
+
+TCConsistent           == R!TCConsistent
+CommitNeedsAllPrepared == R!CommitNeedsAllPrepared
+
+-------------------------------------------------------------------------------
+Decision(c) == R!Decision(c)
 
 Voted(r) == [type |-> "Prepared", rm |-> r] \in msgs
 
@@ -51,10 +110,12 @@ CommitOverruled == Overruled("committed", "aborted")
 
 AbortOverruled == Overruled("aborted", "committed")
 
+NoConflict == \A r, q \in RM : rmState[r] = "committed" => rmState[q] # "aborted"
+
 (***************************************************************************)
-(* TCConsistent follows from the other lemmas by considering the last      *)
+(* NoConflict follows from the other lemmas by considering the last        *)
 (* coordinator that has decided.  A solver does not find that argument,    *)
-(* but does show that TCConsistent is preserved.                           *)
+(* but does show that NoConflict is preserved.                             *)
 (***************************************************************************)
 Inv ==
   /\ TypeOK
@@ -68,6 +129,6 @@ Inv ==
   /\ AbortDecided
   /\ CommitOverruled
   /\ AbortOverruled
-  /\ TCConsistent
+  /\ NoConflict
 
 ===============================================================================
