@@ -25,12 +25,12 @@ var layers = []struct{ name, packages string }{
 		"internal/stateset internal/parents"},
 	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine " +
 		"internal/statespace"},
-	{"language", "spec spec/* catalog invariants quorum tla"},
+	{"language", "spec spec/* catalog invariants quorum"},
 	{"models", "models models/* docs/proofs"},
 	{"search", "explorer induct history"},
 	{"analysis", "behaviour follow forecast proof simnet trace lab lab/*"},
 	{"output", "internal/display render render/* export"},
-	{"tools", "checktest explore explore/engine explore/page explore/terminal explore/web report"},
+	{"tools", "checktest explore explore/engine explore/page explore/terminal explore/web report tla"},
 	{"commands", "cli mcp examples"},
 	{"programs", "cmd/* bench/* examples/* explore/site internal/modeltest"},
 }
