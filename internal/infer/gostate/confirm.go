@@ -15,11 +15,18 @@ import (
 	"github.com/mcheck/mcheck/internal/statespace"
 )
 
+// comfortable is the number of partial states beyond which strengthening the lemmas is quicker than checking them.
+const comfortable = 10_000_000
+
 var errFalse = errors.New("the lemma is false")
 
 // confirm implements infer.Problem.Confirm with the checker of package induct.
 func (g *Model) confirm(ctx context.Context, lemmas []infer.Lemma) (infer.Confirmation, error) {
-	result, err := g.check(ctx, lemmas, true, g.options)
+	opts := g.options
+	if opts.MaxStates == 0 && g.rounds >= 0 && !g.Bounded() {
+		opts.MaxStates = comfortable
+	}
+	result, err := g.check(ctx, lemmas, true, opts)
 	if _, ok := errors.AsType[*induct.TooLargeError](err); ok {
 		return g.crowded(lemmas)
 	}

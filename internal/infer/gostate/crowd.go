@@ -28,7 +28,7 @@ var errCrowded = errors.New("too many states satisfy the lemmas")
 func (g *Model) Find(ctx context.Context, opts infer.Options) (*infer.Result, error) {
 	result, err := infer.Find(ctx, g.Problem, opts)
 	if errors.Is(err, errCrowded) || err == nil && result.Open != nil && result.Open.Property == found.Surplus {
-		g.rounds, g.surplus = -1, nil
+		g.rounds = -1
 		return infer.Find(ctx, g.Problem, opts)
 	}
 	return result, err
@@ -51,7 +51,8 @@ func (g *Model) crowded(lemmas []infer.Lemma) (answer infer.Confirmation, err er
 	}
 	satisfies := func(s infer.State) bool {
 		fails := func(c machine.LemmaCase) bool { return c.Check(s.(*state).at) != nil }
-		return s != nil && !slices.ContainsFunc(cases, fails) && g.violated(s) == ""
+		// The properties are ignored: the checker evaluates them last, so they do not prune.
+		return s != nil && !slices.ContainsFunc(cases, fails)
 	}
 	r := rand.New(rand.NewPCG(3, uint64(g.rounds)))
 	for range statesInRound {
@@ -65,8 +66,8 @@ func (g *Model) crowded(lemmas []infer.Lemma) (answer infer.Confirmation, err er
 				s = next
 			}
 		}
-		if key := g.key(s); !g.reachable[key] {
-			g.surplus[key], answer.From = true, append(answer.From, &state{at: s.(*state).at, of: g, confirmed: true})
+		if !g.reachable[g.key(s)] {
+			answer.From = append(answer.From, &state{at: s.(*state).at, of: g, surplus: true})
 		}
 	}
 	if len(answer.From) == 0 {

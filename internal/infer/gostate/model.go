@@ -56,9 +56,8 @@ type Model struct {
 	// outside a derived space, closed is set. Lemmas must then exclude the steps that lead there.
 	outside map[uint64]bool
 	closed  bool
-	// surplus has the states that lemmas must exclude only so that the checker can finish; see crowd.go.
-	surplus   map[uint64]bool
-	rounds    int             // in which it has grown, or -1 if it must not
+
+	rounds    int             // of strengthening so far, or -1 if there are to be none; see crowd.go
 	reachable map[uint64]bool // the states that were observed
 	starts    []infer.State   // some of them
 	buffer    []byte
@@ -71,6 +70,8 @@ type state struct {
 	broken string
 	// confirmed says that it comes from the checker, which also expands states beyond the model's constraints.
 	confirmed bool
+	// surplus says that lemmas must exclude it only so that the checker can finish; see crowd.go.
+	surplus bool
 }
 
 // Panics is what Problem.Violated returns for a step in which the model panics.
@@ -120,7 +121,7 @@ func (g *Model) SetLarger(ctx context.Context, m *machine.Model, constants strin
 func prepare(ctx context.Context, m *machine.Model, space *machine.Space, opts Options) (*Model, error) {
 	g := &Model{
 		model: m, space: space, options: opts.Check, reads: map[int][]variables{},
-		outside: map[uint64]bool{}, surplus: map[uint64]bool{}, reachable: map[uint64]bool{},
+		outside: map[uint64]bool{}, reachable: map[uint64]bool{},
 	}
 	g.Subject = found.Subject{
 		Properties: opts.Properties, TLA: g.tla, View: view, Label: label,
@@ -283,6 +284,10 @@ func (g *Model) steps(from unsafe.Pointer, visit func(machine.Trial)) (completed
 
 func (g *Model) next(s infer.State, yield func(label string, to infer.State)) {
 	from := s.(*state)
+	if from.surplus {
+		yield("", &state{at: from.at, of: g, broken: found.Surplus})
+		return
+	}
 	if from.broken != "" || !from.confirmed && !g.within(from.at, g.model.Constraints) {
 		return
 	}
@@ -295,9 +300,6 @@ func (g *Model) next(s infer.State, yield func(label string, to infer.State)) {
 		all = append(all, step{t.Step.Action, &state{at: g.in.Clone(t.After), of: g}})
 	}) {
 		all = append(all, step{"", &state{at: from.at, of: g, broken: Panics}})
-	}
-	if len(g.surplus) > 0 && g.surplus[g.key(from)] {
-		yield("", &state{at: from.at, of: g, broken: found.Surplus})
 	}
 	closed := g.closed && g.space.Locate(from.at, nil) == nil
 	for _, x := range all {
@@ -315,7 +317,7 @@ func (g *Model) within(s unsafe.Pointer, bounds []machine.Constraint) (within bo
 }
 
 func (g *Model) violated(s infer.State) string {
-	if broken := s.(*state).broken; broken != "" {
+	if broken := s.(*state).broken; broken != "" || s.(*state).surplus {
 		return broken
 	}
 	for _, p := range g.properties {
