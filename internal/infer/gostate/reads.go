@@ -36,8 +36,8 @@ func (g *Model) discourageLate() {
 	}
 }
 
-// learnReads finds out which variables of the space the instances of predicates depend on. It generates states and notes
-// after which assignments an atom changes: each value of each variable among first values, and random states. The
+// learnReads finds out which variables of the space the instances of predicates depend on. It notes after which
+// assignments each one changes, in random states and in those where one variable does not have its first value. The
 // checker tests the answer as it tests a declaration by Lemma.Reads.
 func (g *Model) learnReads(predicates []int, randomStates int) map[int][]variables {
 	type watch struct {

@@ -179,7 +179,8 @@ func TestLockServer(t *testing.T) {
 	slowtest.Skip(t)
 	const lock = "../../../examples/lock"
 	out := filepath.Join(t.TempDir(), "lemmas.go")
-	if text := run(t, nil, lock, "induct", "--find", "--out", out); !strings.Contains(text, "Induction: lemmas(clients),") {
+	text := run(t, nil, lock, "induct", "--find", "--out", out)
+	if !strings.Contains(text, "Induction: lemmas(clients),") {
 		t.Fatalf("unexpected output:\n%s", text)
 	}
 	files := map[string]string{}
