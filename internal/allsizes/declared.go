@@ -1,6 +1,7 @@
 package allsizes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,12 +63,14 @@ func Related(e *catalog.Entry) []Declaration {
 // ErrNoSuchBug is returned if no module of a proof specifies the bug.
 var ErrNoSuchBug = errors.New("the bug is not specified")
 
-// Model runs the given proofs of an entry. With a bug, it runs those whose modules specify the bug.
+// Model runs the given proofs of an entry. It leaves out the modules that lack the bug, or a lemma that the request
+// names.
 func Model(
 	ctx context.Context, load tlafiles.Loader, name string, proofs []Declaration, bug string, req Request,
 ) (*Summary, error) {
 	req.Declared = true
 	var results []*Result
+	var undefined error
 	for _, d := range proofs {
 		loaded, scope, err := d.Load(load, bug)
 		if errors.Is(err, ErrNoSuchBug) {
@@ -76,14 +79,17 @@ func Model(
 			return nil, err
 		}
 		r, err := Module(ctx, loaded, req)
-		if err != nil {
+		if wrong, ok := errors.AsType[*RequestError](err); ok && wrong.Name != "" {
+			undefined = cmp.Or(undefined, err)
+			continue
+		} else if err != nil {
 			return nil, err
 		}
 		r.Scope = scope
 		results = append(results, r)
 	}
-	if bug != "" && results == nil {
-		return nil, ErrNoSuchBug
+	if results == nil && (undefined != nil || bug != "") {
+		return nil, cmp.Or(undefined, ErrNoSuchBug)
 	}
 	return Summarize(name, bug, results...), nil
 }
