@@ -30,6 +30,7 @@ type finder struct {
 	checks     []*eval.Expr // by property
 	bounds     []*eval.Expr
 	stepBounds []*eval.Expr
+	unsafe     bool  // a sample violates a property
 	failure    error // the latest failure to evaluate an action
 
 	options induct.Options
@@ -111,6 +112,9 @@ func (m *Module) finder(ctx context.Context, predicates []string) (*finder, erro
 	if in.Samples, err = f.samples(ctx); err != nil {
 		return nil, err
 	}
+	if f.unsafe { // the result will be a trace, and there may be too few samples to tell the parameters' sets
+		in.Predicates = nil
+	}
 	if failed := try(spec.Init.Pos(), func() { f.Vocabulary, err = atoms.New(in) }); failed != nil {
 		return nil, failed
 	}
@@ -143,11 +147,10 @@ func (f *finder) start(predicate ir.Expr) error {
 func (f *finder) samples(ctx context.Context) (all []*atoms.State, err error) {
 	var queue []infer.State
 	seen, r := map[uint64]bool{}, rand.New(rand.NewPCG(1, 1))
-	unsafe := false
 	add := func(_ string, s infer.State) {
 		if key := atoms.Key(s); !seen[key] {
 			seen[key], queue = true, append(queue, s)
-			if unsafe = unsafe || s.(*atoms.State).Failed == "" && f.violated(s) != ""; f.inside(s.(*atoms.State)) {
+			if f.unsafe = f.unsafe || s.(*atoms.State).Failed == "" && f.violated(s) != ""; f.inside(s.(*atoms.State)) {
 				all = append(all, s.(*atoms.State))
 			}
 		}
@@ -155,7 +158,7 @@ func (f *finder) samples(ctx context.Context) (all []*atoms.State, err error) {
 	for k := 0; k < len(f.initial); k += 1 + 4*len(f.initial)/maxSamples {
 		add("", f.initial[k])
 	}
-	for depth := 0; len(queue) > 0 && len(all) < maxSamples && !unsafe && ctx.Err() == nil; depth++ {
+	for depth := 0; len(queue) > 0 && len(all) < maxSamples && !f.unsafe && ctx.Err() == nil; depth++ {
 		k := r.IntN(len(queue))
 		if depth%24 > 0 {
 			k = max(k, len(queue)-1-r.IntN(4))

@@ -121,7 +121,7 @@ func TestTheNextSizeOfAModuleHasItsOwnQuorums(t *testing.T) {
 }
 
 func TestDisjointQuorumsGetATraceAndNoLemmas(t *testing.T) {
-	s, err := subjectOf(t, ballotBox, ballotBoxConstants+"{{n1}, {n2}}")
+	s, err := subjectOf(t, ballotBox, ballotBoxConstants+"{{n1}, {n2}}", "Chosen")
 	if err != nil {
 		t.Fatal(err)
 	}
