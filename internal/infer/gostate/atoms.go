@@ -41,11 +41,20 @@ type atom struct {
 	params []*sort
 	holds  func(s unsafe.Pointer, args []int) bool
 	// cached, if not nil, is a faster holds for one goroutine and for states that never change.
-	cached         func(s unsafe.Pointer, args []int) bool
+	cached func(s unsafe.Pointer, args []int) bool
+	// fixed, if not nil, splits holds for a place that is always at the same offset.
+	fixed          *fixedTest
 	code, tla, say form
 	word           string // for the names of lemmas
 	cost           int
 	named          *machine.Predicate // if the author has supplied it
+}
+
+// A fixedTest is a test of a place, which has the first n arguments.
+type fixedTest struct {
+	at   func(s unsafe.Pointer, args []int) unsafe.Pointer
+	test func(at unsafe.Pointer, own []int) bool
+	n    int
 }
 
 // A place is a part of the state, given the arguments of the functions and the positions on the way to it.
@@ -58,6 +67,7 @@ type place struct {
 	guards    []string // in Go, that the positions exist
 	domains   []string // the same in TLA+
 	word      string
+	moves     bool // it is inside a list, so its offset or its existence depends on the state
 }
 
 func (p place) part(f *shape) place {
@@ -104,6 +114,7 @@ func (p place) element(by *sort) place {
 		guard(fmt.Sprintf("%s >= 1 && %[1]s <= %s.Len()", k, p.code), k+` \in DOMAIN `+p.tla)
 		p.code += method + k + ")"
 	}
+	p.moves = p.moves || list.kind != function && list.kind != array
 	p.shape, p.params, p.tla = list.elem, append(slices.Clip(p.params), by), p.tla+"["+k+"]"
 	p.at = func(s unsafe.Pointer, args []int) unsafe.Pointer {
 		if q := outer(s, args); q != nil {
@@ -134,6 +145,9 @@ type deriver struct {
 // add adds an atom about a place. Its parameters are those of the place, and then its own.
 func (d *deriver) add(p place, a atom, test func(at unsafe.Pointer, own []int) bool) {
 	a.params, a.word, a.holds = slices.Concat(p.params, a.params), cmp.Or(a.word, p.word), p.test(test)
+	if !p.moves {
+		a.fixed = &fixedTest{p.at, test, len(p.params)}
+	}
 	d.guarded(a, p.guards, p.domains)
 }
 

@@ -3,8 +3,10 @@ package gostate
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"math/big"
+	"reflect"
 	"slices"
 	"unsafe"
 
@@ -16,7 +18,7 @@ import (
 )
 
 // comfortable is the number of partial states beyond which strengthening the lemmas is quicker than checking them.
-const comfortable = 10_000_000
+const comfortable = 4_000_000
 
 var errFalse = errors.New("the lemma is false")
 
@@ -117,16 +119,18 @@ func (g *Model) checkPruned(
 // A ground formula is a literal whose variables have values. It holds if its atom does, or else if at least need of
 // its parts hold; not negates that.
 type ground struct {
-	holds func(unsafe.Pointer, []int) bool
-	args  []int
-	parts []ground
-	need  int
-	not   bool
+	holds  func(unsafe.Pointer, []int) bool
+	args   []int
+	offset uintptr // of the part of the state that holds takes
+	key    string  // identifies an atom with its arguments and its sign
+	parts  []ground
+	need   int
+	not    bool
 }
 
 func (x *ground) eval(s unsafe.Pointer) bool {
 	if x.holds != nil {
-		return x.holds(s, x.args) != x.not
+		return x.holds(unsafe.Add(s, x.offset), x.args) != x.not
 	}
 	need := x.need
 	for k := 0; need > 0 && need <= len(x.parts)-k; k++ {
@@ -143,7 +147,7 @@ type variables = *big.Int
 // instances visits the instances of a lemma that the values of its variables do not make true, with the variables of
 // the space that each one reads.
 func (g *Model) instances(l infer.Lemma, visit func(env []int, clause ground, reads variables)) {
-	env := make([]int, len(l.Vars))
+	env, zero := make([]int, len(l.Vars)), reflect.New(g.model.State).UnsafePointer()
 	var reads variables
 	var literal func(x infer.Literal) ground
 	literal = func(x infer.Literal) ground {
@@ -153,9 +157,16 @@ func (g *Model) instances(l infer.Lemma, visit func(env []int, clause ground, re
 		}
 		switch x.Kind {
 		case infer.Atom:
-			out.holds = g.atoms[x.Pred].holds
+			out.holds, out.key = g.atoms[x.Pred].holds, fmt.Sprint(x.Pred, out.args, x.Not)
 			if known := g.reads[x.Pred]; known != nil {
 				reads.Or(reads, known[position(g.atoms[x.Pred].params, out.args)])
+			}
+			if f := g.atoms[x.Pred].fixed; f != nil {
+				at := f.at(zero, out.args)
+				if at == nil {
+					return ground{not: !x.Not}
+				}
+				out.holds, out.args, out.offset = f.test, out.args[f.n:], uintptr(at)-uintptr(zero)
 			}
 			return out
 		case infer.Equal:
@@ -188,8 +199,11 @@ func (g *Model) instances(l infer.Lemma, visit func(env []int, clause ground, re
 		for k, x := range slices.Concat(l.If, l.Then) {
 			x.Not = x.Not != (k < len(l.If))
 			part := literal(x)
-			clause.parts = append(clause.parts, part)
-			trivial = trivial || (x.Kind == infer.Equal || x.Kind == infer.Less) && !part.not
+			if part.holds != nil || part.parts != nil {
+				clause.parts = append(clause.parts, part)
+			} else if !part.not {
+				trivial = true
+			}
 		}
 		if !trivial {
 			visit(tuple, clause, reads)
@@ -209,7 +223,7 @@ func (g *Model) compile(name string, l infer.Lemma, prune bool) *machine.Lemma {
 	})
 	out := &machine.Lemma{Name: name}
 	for _, after := range slices.Sorted(maps.Keys(groups)) {
-		all := &ground{parts: groups[after], need: len(groups[after])}
+		all := factor(groups[after])
 		out.Cases = append(out.Cases, machine.LemmaCase{After: after, Check: func(s unsafe.Pointer) error {
 			if !all.eval(s) {
 				return errFalse
@@ -218,6 +232,34 @@ func (g *Model) compile(name string, l infer.Lemma, prune bool) *machine.Lemma {
 		}})
 	}
 	return out
+}
+
+// factor returns the conjunction of clauses. Those that begin with the same atom evaluate it only once.
+func factor(clauses []ground) ground {
+	var all []ground
+	var rests [][]ground // by position in all
+	positions := map[string]int{}
+	for _, c := range clauses {
+		if len(c.parts) == 0 || c.parts[0].key == "" {
+			all, rests = append(all, c), append(rests, nil)
+			continue
+		}
+		k, known := positions[c.parts[0].key]
+		if !known {
+			k, positions[c.parts[0].key] = len(all), len(all)
+			all, rests = append(all, c.parts[0]), append(rests, nil)
+		}
+		rests[k] = append(rests[k], ground{parts: c.parts[1:], need: 1})
+	}
+	for k, rest := range rests {
+		if rest != nil {
+			all[k] = ground{parts: []ground{all[k], factor(rest)}, need: 1}
+		}
+	}
+	if len(all) == 1 {
+		return all[0]
+	}
+	return ground{parts: all, need: len(all)}
 }
 
 // tuples lists the tuples of elements of the sorts, in the order of position.

@@ -92,7 +92,7 @@ func TestTLAResolves(t *testing.T) {
 	g, lemmas := everyLemma(t)
 	report := g.Report(&infer.Result{Outcome: infer.Found, Lemmas: lemmas})
 	dir := t.TempDir()
-	write(t, filepath.Join(dir, "M.cfg"), "")
+	write(t, filepath.Join(dir, "M.cfg"), "INIT Fine NEXT Fine")
 	write(t, filepath.Join(dir, "M.tla"), `---- MODULE M ----
 EXTENDS Integers, Sequences, FiniteSets
 VARIABLES nodes, flag, count, bits, lists, queue, set, sent, flight
