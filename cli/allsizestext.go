@@ -146,6 +146,9 @@ func showVerdict(p *display.Printer, r *allsizes.Result) {
 			names = r.Lemmas
 		}
 		say("PROVED", "%s in module %s, for all sizes (%s)", strings.Join(names, ", "), r.Module, total)
+	case r.Violated != "":
+		say("NOT PROVED", "%s is violated in the configured instance of module %s. The obligations are proved only under "+
+			"the assumptions below and without overrides, which excludes that instance.", r.Violated, r.Module)
 	case r.Verdict == allsizes.Refuted:
 		say("NOT PROVED", "%d of %s of module %s refuted, %d unknown. A counterexample need not be reachable: "+
 			"either the protocol is wrong, or a lemma or an ASSUME is missing.",
@@ -188,7 +191,9 @@ func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
 	if declared {
 		entry("", "that the module specifies the Go model, which can be tested only on finite instances")
 	}
-	if !declared && r.Verdict == allsizes.Refuted && u.lemmas == nil {
+	if r.Violated != "" {
+		entry("next", "run mcheck on the module for a counterexample; state how the constants are related with ASSUME")
+	} else if !declared && r.Verdict == allsizes.Refuted && u.lemmas == nil {
 		entry("next", "name the lemmas of an inductive invariant with --lemma NAME")
 	} else if r.Verdict == allsizes.Unknown && r.Consistent != allsizes.Refuted {
 		entry("next", "raise --solver-timeout, or name an intermediate step with --step NAME")

@@ -89,6 +89,9 @@ type Result struct {
 	Module string `json:"module"`
 	// Verdict is Proved only if every obligation is proved and the assumptions are satisfiable.
 	Verdict Status `json:"verdict"`
+	// Violated names an invariant that is false in the configured instance although every obligation is proved. That
+	// instance does not satisfy Assumptions, or overrides a definition. Verdict is then Refuted.
+	Violated string `json:"violated,omitempty"`
 	// Scope says how a module that a model declares differs from the model.
 	Scope      string   `json:"scope,omitempty"`
 	Init       string   `json:"init"`

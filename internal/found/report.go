@@ -227,6 +227,14 @@ func (r *Report) Text(w io.Writer) error {
 		p.Hanging("PROVED: ", "found an inductive invariant of "+lemmas+" together with "+properties, 8)
 	}
 	p.Entry("model", r.Title)
+	if c := r.Checked; r.Verdict == Proved && c != nil {
+		if len(c.Limited) > 0 {
+			p.Entry("covers", `only the states with the values under "limited to" above`)
+		}
+		if len(c.Within) > 0 {
+			p.Entry("covers", "only the states within the constraints "+strings.Join(c.Within, ", "))
+		}
+	}
 	p.Verbatim("next", r.Next...)
 	return p.Err
 }

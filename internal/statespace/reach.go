@@ -3,6 +3,7 @@ package statespace
 import (
 	"context"
 	"math/rand/v2"
+	"slices"
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/machine"
@@ -31,6 +32,29 @@ func reach(ctx context.Context, m *machine.Machine, limit int) *reachable {
 	}
 	r.worker, r.seen, r.open = nil, nil, nil
 	return r
+}
+
+// Violated returns the name of an invariant that is false in one of about limit reachable states, or "". An invariant
+// that cannot be evaluated does not count.
+func Violated(ctx context.Context, m *machine.Model, limit int) (string, error) {
+	compiled, err := m.Compile(machine.CompileOptions{Properties: []string{}})
+	if err != nil {
+		return "", err
+	}
+	states := reach(ctx, compiled, limit).states
+	for _, p := range m.Properties {
+		if !isInvariant(p) || p.OnRequest {
+			continue
+		}
+		isFalse := false
+		failure := modelcall.Run(func() {
+			isFalse = slices.ContainsFunc(states, func(s unsafe.Pointer) bool { return ctx.Err() == nil && p.State(s) != nil })
+		})
+		if failure == nil && isFalse {
+			return p.Name, nil
+		}
+	}
+	return "", ctx.Err()
 }
 
 func (r *reachable) search(ctx context.Context, limit int) {

@@ -25,6 +25,8 @@ type inducer struct {
 	levels ir.Analysis
 	typeOK *claim // nil if there is no type invariant
 	order  []int  // the variables, in the order in which they get values
+	// pointwise lists the variables whose type, in the last result of types, leaves the domain of a function open.
+	pointwise []int
 }
 
 // claim is a lemma whose conjuncts are compiled separately, so that each can prune.

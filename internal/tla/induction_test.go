@@ -103,3 +103,15 @@ func TestSuccessorsOutsideTheTypesOfAModule(t *testing.T) {
 		t.Errorf("Nat with a constraint: %s on %d states", r.Verdict, r.Made)
 	}
 }
+
+func TestTypeThatLeavesADomainOpenIsNotCoveredInFull(t *testing.T) {
+	for typeOK, limited := range map[string]bool{
+		`\A i \in 1..2 : x[i] \in 0..1`: true, // <<0, 0, 0>> satisfies it too
+		`x \in [1..2 -> 0..1]`:          false,
+	} {
+		r := induction(t, "VARIABLE x\nTypeOK == "+typeOK+"\nInit == x = <<0, 0>>\nNext == x' = x", "")
+		if slices.ContainsFunc(r.Coverage, func(c machine.Coverage) bool { return c.Seen }) != limited {
+			t.Errorf("%s: %+v; expected limited = %v", typeOK, r.Coverage, limited)
+		}
+	}
+}

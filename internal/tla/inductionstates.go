@@ -47,6 +47,12 @@ func (n *inducer) generator(types map[int]ir.Expr, states []unsafe.Pointer, clai
 	for v, f := range g.forms {
 		g.cover(n.Spec.Variables[v].Name, f)
 	}
+	for _, v := range n.pointwise {
+		g.Coverage = append(g.Coverage, machine.Coverage{
+			Field: n.Spec.Variables[v].Name, Seen: true,
+			Values: "no arguments besides those that " + n.typeOK.name + " mentions",
+		})
+	}
 	g.Source = "the values in reachable states, since no type invariant was found (see --type)"
 	if n.typeOK != nil {
 		g.Type, g.Source, g.Lemmas = n.typeOK.name, n.typeOK.name, []*machine.Lemma{g.lemma(n.typeOK)}

@@ -20,6 +20,7 @@ const (
 // types returns the sets of which a type invariant says that the variables are elements, by their indexes.
 func (n *inducer) types(typeOK ir.Expr) map[int]ir.Expr {
 	types := map[int]ir.Expr{}
+	n.pointwise = nil
 	if typeOK == nil {
 		return types
 	}
@@ -31,9 +32,23 @@ func (n *inducer) types(typeOK ir.Expr) map[int]ir.Expr {
 		}
 		if info := n.levels.Info(set); info.Level == ir.ConstantLevel && len(info.Free) == 0 {
 			types[v.Var.Index] = set
+			if isPointwise(unfold(part)) {
+				n.pointwise = append(n.pointwise, v.Var.Index)
+			}
 		}
 	}
 	return types
+}
+
+// isPointwise reports whether a formula that membership accepts has a part \A i \in D : x[i] \in S.
+func isPointwise(e ir.Expr) bool {
+	all, ok := e.(*ir.Binder)
+	if !ok {
+		return false
+	}
+	inner, _ := membership(unfold(all.Body))
+	_, indexed := builtin(inner, ir.Index)
+	return indexed || isPointwise(unfold(all.Body))
 }
 
 // membership reads x \in S, x \subseteq S, \A e \in x : e \in S and \A i \in D : x[i] \in S as x \in set. The last

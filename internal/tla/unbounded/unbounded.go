@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/statespace"
 	"github.com/mcheck/mcheck/internal/tla"
 	"github.com/mcheck/mcheck/internal/tla/smt"
 	"github.com/mcheck/mcheck/internal/tla/source"
@@ -43,7 +44,25 @@ func Prove(ctx context.Context, m *tla.Module, req allsizes.Request) (*allsizes.
 	default:
 		r.Verdict = allsizes.Unknown
 	}
+	if r.Verdict == allsizes.Proved && !req.Declared {
+		if err := confront(ctx, m, r); err != nil {
+			return nil, err
+		}
+	}
 	return r, nil
+}
+
+// confronted is how many reachable states of the configured instance are tested against a proof.
+const confronted = 5_000
+
+// confront withdraws a proof that the configured instance contradicts. Such an instance lies outside the assumptions:
+// its sets overlap, are empty or contain numbers, or it overrides a definition. An instance that cannot be searched
+// contradicts nothing.
+func confront(ctx context.Context, m *tla.Module, r *allsizes.Result) error {
+	if name, err := statespace.Violated(ctx, m.Untyped(), confronted); err == nil && name != "" {
+		r.Verdict, r.Violated = allsizes.Refuted, name
+	}
+	return ctx.Err()
 }
 
 func obligation(o smt.Obligation) allsizes.Obligation {
