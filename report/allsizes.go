@@ -18,8 +18,7 @@ import (
 	"github.com/mcheck/mcheck/proof"
 )
 
-// allSizesField lists, in the evidence's proof.result, the invariants that are proved for all sizes. Earlier releases
-// ignore a field there, but reject one beside it.
+// allSizesField lists, in the evidence's proof.result, the invariants that are proved for all sizes.
 const allSizesField = "all_sizes"
 
 // The marks of a step that cites invariants for all sizes.

@@ -281,3 +281,16 @@ func TestLemmasOfRecoveryAgree(t *testing.T) {
 			"suspicions = 0", "successors = <<"+strings.Join(v["successors"], ", ")+">>")
 	})
 }
+
+// TwoPhaseRecoveryProof repeats Next, so an action that is added to the module must be added there too.
+func TestProofOfRecoveryCoversTheModule(t *testing.T) {
+	slowtest.Skip(t)
+	files := filesOf(t, &twopc.Protocol)
+	files["Covers.tla"] = &fstest.MapFile{Data: []byte(
+		"---- MODULE Covers ----\nEXTENDS TwoPhaseRecoveryProof\nBounded == R!Spec\n====\n")}
+	files["Covers.cfg"] = &fstest.MapFile{Data: []byte(`SPECIFICATION Bounded PROPERTY Spec CHECK_DEADLOCK FALSE
+CONSTANTS RM = {r1} CoordinatorCrashes = 2 ParticipantCrashes = 1 FalseSuspicions = 1 Recovery = TRUE Bug = "none"`)}
+	if r := check(t, files, "Covers.tla"); r.Verdict != explorer.Holds {
+		t.Errorf("%v: %+v", r.Verdict, r.Violation())
+	}
+}
