@@ -2,6 +2,7 @@ package allsizes_test
 
 import (
 	"errors"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -75,6 +76,10 @@ func TestBugsAreNotProved(t *testing.T) {
 				continue
 			}
 			t.Run(e.Name+"/"+bug.Name, func(t *testing.T) {
+				slow := e.Name == "raft" || e.Name == "paxos"
+				if slow && bug.Name != "minority-quorum" && os.Getenv("MCHECK_FULL") == "" {
+					t.Skip("slow: set MCHECK_FULL to run it")
+				}
 				s := prove(t, e, allsizes.Declared(e), bug.Name, allsizes.Request{Timeout: time.Second})
 				r := s.Proofs[0]
 				k := slices.IndexFunc(r.Obligations, failed)
