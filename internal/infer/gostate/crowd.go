@@ -39,7 +39,7 @@ func (g *Model) crowded(lemmas []infer.Lemma) (answer infer.Confirmation, err er
 	g.checked = &induct.Result{
 		Verdict: induct.Incomplete, Reason: "too many states satisfy them; use smaller constants or a larger --max-states",
 	}
-	if g.rounds < 0 {
+	if g.rounds < 0 || g.Bounded() {
 		return answer, nil
 	}
 	if g.rounds++; g.rounds > maxRounds {

@@ -34,6 +34,8 @@ type Options struct {
 	Properties []string
 	// Check configures the checker that confirms the lemmas.
 	Check induct.Options
+
+	smaller []unsafe.Pointer // reachable states of a smaller instance, so that this one has the same predicates
 }
 
 // A Model is one instance of a Go model, prepared for the search.
@@ -57,9 +59,10 @@ type Model struct {
 	outside map[uint64]bool
 	closed  bool
 
-	rounds    int             // of strengthening so far, or -1 if there are to be none; see crowd.go
-	reachable map[uint64]bool // the states that were observed
-	starts    []infer.State   // some of them
+	rounds    int              // of strengthening so far, or -1 if there are to be none; see crowd.go
+	reachable map[uint64]bool  // the states that were observed
+	starts    []infer.State    // some of them
+	observed  []unsafe.Pointer // all of them
 	buffer    []byte
 }
 
@@ -111,7 +114,7 @@ func New(ctx context.Context, m *machine.Model, opts Options) (*Model, error) {
 
 // SetLarger makes the search try its lemmas on another instance of the same model, which has these constants.
 func (g *Model) SetLarger(ctx context.Context, m *machine.Model, constants string) error {
-	larger, err := prepare(ctx, m, m.DeclaredSpace(), Options{Properties: g.Properties})
+	larger, err := prepare(ctx, m, m.DeclaredSpace(), Options{Properties: g.Properties, smaller: g.observed})
 	if err == nil {
 		g.Problem.Larger, g.Larger = larger.Problem, constants
 	}
@@ -148,6 +151,9 @@ func prepare(ctx context.Context, m *machine.Model, space *machine.Space, opts O
 		}
 	}
 	g.in, g.root = compiled.NewInterpreter(), shapeOf(m.State, m.State.PkgPath(), m.Domains)
+	for _, s := range opts.smaller {
+		g.root.observe(s, true)
+	}
 	g.Problem = &infer.Problem{Next: g.next, Key: g.key, Violated: g.violated, Mutate: g.mutate, Confirm: g.confirm}
 	if failure := modelcall.Run(func() { g.observe(ctx); err = g.derive() }); failure != nil {
 		return nil, fmt.Errorf("model %s %w", m.Name, failure)
@@ -171,6 +177,7 @@ func (g *Model) observe(ctx context.Context) {
 		if key := g.key(s); !seen[key] && s.(*state).broken == "" {
 			seen[key], open = true, append(open, s.(*state))
 			g.root.observe(s.(*state).at, true)
+			g.observed = append(g.observed, s.(*state).at)
 			if len(seen)%16 == 1 {
 				g.starts = append(g.starts, s)
 			}
