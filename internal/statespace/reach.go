@@ -21,6 +21,7 @@ type reachable struct {
 	worker  machine.Worker
 	seen    map[uint64]bool
 	open    [][]byte
+	budget  int // if positive, the number of successors after which the search panics, even within a step
 }
 
 // reach visits about limit reachable states. It expands the first half in breadth-first order, and then prefers
@@ -41,7 +42,9 @@ func Violated(ctx context.Context, m *machine.Model, limit int) (string, error) 
 	if err != nil {
 		return "", err
 	}
-	states := reach(ctx, compiled, limit).states
+	r := &reachable{machine: compiled, worker: compiled.NewWorker(), seen: map[uint64]bool{}, budget: 20 * limit}
+	_ = modelcall.Run(func() { r.search(ctx, limit) }) // the states before a failure are reachable too
+	states := r.states
 	for _, p := range m.Properties {
 		if !isInvariant(p) || p.OnRequest {
 			continue
@@ -93,6 +96,9 @@ func (r *reachable) search(ctx context.Context, limit int) {
 
 // Successor implements machine.Sink.
 func (r *reachable) Successor(_ machine.Instance, fp uint64) {
+	if r.budget--; r.budget == 0 {
+		panic("too many successors")
+	}
 	if !r.seen[fp] {
 		r.seen[fp] = true
 		r.states = append(r.states, r.machine.Clone(machine.Current(r.worker)))

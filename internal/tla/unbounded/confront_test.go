@@ -50,3 +50,24 @@ func TestConfiguredInstanceCanWithdrawAProof(t *testing.T) {
 		}
 	}
 }
+
+func TestSearchOfTheConfiguredInstanceEndsWithinAStep(t *testing.T) {
+	slowtest.Skip(t)
+	const text = `---- MODULE M ----
+EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == \E a, b, c \in 1..10000 : x' = a
+Small == x < 5
+====`
+	m, err := tla.Load(fstest.MapFS{"M.tla": {Data: []byte(text)}}, "M",
+		tla.Options{ConfigText: "INIT Init NEXT Next INVARIANT Small"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	// The first 100,000 of the 10^12 successors all have x = 1.
+	r := &allsizes.Result{Verdict: allsizes.Proved}
+	if err := confront(t.Context(), m, r); err != nil || r.Verdict != allsizes.Proved {
+		t.Errorf("got %s and %v; expected the proof to stand", r.Verdict, err)
+	}
+}
