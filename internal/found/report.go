@@ -91,6 +91,7 @@ type NextSize struct {
 	Sampled        int             `json:"sampled"`
 	Counterexample *Counterexample `json:"counterexample"`
 	Skipped        string          `json:"skipped,omitempty"`
+	Violated       string          `json:"violated,omitempty"` // a property that a reachable state violates
 }
 
 // TypeCorrect is the name of the obligation that steps do not leave the type-correct states.
@@ -125,7 +126,7 @@ func (s *Subject) Report(r *infer.Result) *Report {
 	}
 	out.Open = s.counterexample(r.Open, names)
 	if t := r.Larger; t != nil {
-		out.NextSize = &NextSize{s.Larger, t.Sampled, s.counterexample(t.Counterexample, names), t.Skipped}
+		out.NextSize = &NextSize{s.Larger, t.Sampled, s.counterexample(t.Counterexample, names), t.Skipped, t.Violated}
 	}
 	switch {
 	case r.Outcome == infer.Stuck:
@@ -225,6 +226,11 @@ func (r *Report) Text(w io.Writer) error {
 		p.Hanging("PROVED: ", "found an inductive invariant of "+lemmas+" that implies "+properties, 8)
 	default:
 		p.Hanging("PROVED: ", "found an inductive invariant of "+lemmas+" together with "+properties, 8)
+	}
+	if n := r.NextSize; n != nil && n.Violated != "" {
+		p.Hanging("warning: ", n.Violated+" is violated at the next size: "+n.Constants, 9)
+	} else if n != nil && n.Counterexample != nil {
+		p.Hanging("warning: ", "the invariant is not inductive at the next size: "+n.Constants, 9)
 	}
 	p.Entry("model", r.Title)
 	if c := r.Checked; r.Verdict == Proved && c != nil {
