@@ -46,12 +46,12 @@ type proofObject struct {
 }
 
 type derivedObject struct {
-	From          string           `json:"from"`
-	TypeInvariant string           `json:"type_invariant"`
-	Fields        []coverageObject `json:"fields"`
+	From          string        `json:"from"`
+	TypeInvariant string        `json:"type_invariant"`
+	Fields        []fieldValues `json:"fields"`
 }
 
-type coverageObject struct {
+type fieldValues struct {
 	Field  string `json:"field"`
 	Values string `json:"values"`
 	Seen   bool   `json:"seen_only"`
@@ -115,7 +115,7 @@ func proofOf(i Induction) proofObject {
 		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), Size: i.Size,
 	}
 	if r.Source != "" {
-		fields := display.Convert(r.Coverage, func(c machine.Coverage) coverageObject { return coverageObject(c) })
+		fields := display.Convert(r.Coverage, func(c machine.Coverage) fieldValues { return fieldValues(c) })
 		o.Derived = &derivedObject{r.Source, r.TypeInvariant, fields}
 	}
 	if r.Space != nil {
