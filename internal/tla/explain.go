@@ -1,6 +1,7 @@
 package tla
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"unsafe"
@@ -30,8 +31,12 @@ func (ev *evaluator) Explain(e ir.Expr, old, next unsafe.Pointer) error {
 	return &falsehood{ev, e, ev.state(old), ev.state(next)}
 }
 
+// Error names the file without its directory, because the text goes into diagrams and reports.
 func (f *falsehood) Error() string {
 	_, err := f.find()
+	if file := err.Pos.File; file != nil {
+		err.Pos.File = &source.File{Name: filepath.Base(file.Name), Text: file.Text}
+	}
 	return err.Error()
 }
 
