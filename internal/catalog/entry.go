@@ -57,6 +57,9 @@ type Entry struct {
 	// States returns the number of distinct states of the correct protocol at the constants, or 0 if it is not known.
 	// A verdict uses it to warn that a recommended search is long. It may be nil.
 	States func(Constants) uint64
+	// Original is the model that this one is an edited copy of, or nil. Counterexamples are compared with it to find
+	// their faulty step, and its bugs show which constants are too small to expose an edit.
+	Original *Entry
 
 	stable *Entry // the entry that Current was called on
 }
