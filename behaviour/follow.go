@@ -66,7 +66,8 @@ func (g *Guide) Returns(path Path, to int, label string) error {
 	if labelled(ahead.Places, label) == nil {
 		return g.nav.Astray(path[len(path)-1], len(path), label)
 	}
-	if !slices.ContainsFunc(ahead.Places, func(p *explorer.Place) bool { return p.Label == label && p.Key() == path[to].Key() }) {
+	closes := func(p *explorer.Place) bool { return p.Label == label && g.nav.Recurs(path[to], p) }
+	if !slices.ContainsFunc(ahead.Places, closes) {
 		return fmt.Errorf("the loop of the trace does not close: %s does not lead back to state %d", label, to)
 	}
 	return nil

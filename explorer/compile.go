@@ -21,6 +21,7 @@ type Machine = machine.Machine
 //	Reduce     bool     // use the reductions of messages
 //	Without    []string // the reductions of messages to leave out
 //	View       bool     // use the VIEW of a TLA+ module
+//	CapGaps    bool     // store the order of the model's counters instead of their values
 type CompileOptions = machine.CompileOptions
 
 // Compile checks that a model is well formed and prepares it for a search. Most programs need only [Check], which

@@ -49,7 +49,7 @@ const maxConjuncts = 12
 // MinimalFairness finds the minimal sets of conjuncts of the model's fairness under
 // which a temporal property holds. It searches the states once.
 func MinimalFairness(ctx context.Context, model spec.Checkable, property string, opts Options) (*FairnessNeeds, error) {
-	m, err := model.Untyped().Compile(machine.CompileOptions{Properties: []string{property}})
+	m, err := model.Untyped().Compile(machine.CompileOptions{Properties: []string{property}, CapGaps: true})
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func MinimalFairness(ctx context.Context, model spec.Checkable, property string,
 	}
 	var failed error
 	s, err := searchStates(ctx, m, opts, plan{}, func(s *search, ctx context.Context) {
-		s.decideTemporal(ctx)
+		s.decide(ctx)
 		if len(s.answers) > 0 && s.answers[0].verdict == Holds {
 			failed = (&weakening{temporal: s.temporal, property: &m.Properties[index]}).minimal(needs)
 		}

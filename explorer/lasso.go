@@ -85,7 +85,8 @@ func (t *temporal) violationOf(p *machine.PropertyInfo, l *live.Lasso, q *live.Q
 	f := &follower{replayer: newReplayer(t.search.machine), search: t.search, conditions: t.conditions}
 	raw := f.start(l.States[0])
 	v = &Behaviour{
-		Kind: Liveness, Property: p.Name, Message: wrong(t.search.machine, p, q, l), Lasso: &Lasso{Loop: l.Loop, Bounded: !q.CutEnables, Ranks: t.search.machine.Ranks},
+		Kind: Liveness, Property: p.Name, Message: wrong(t.search.machine, p, q.Letters(l), l.Loop),
+		Lasso: &Lasso{Loop: l.Loop, Bounded: !q.CutEnables, Ranks: t.search.machine.Ranks},
 		Trace: []Step{f.beginning(raw)},
 	}
 	how := q.Satisfied(l, q.Fair)
@@ -135,29 +136,28 @@ const Stutters = "stutters"
 var fulfilments = map[live.Fulfilment]Fulfilment{live.Taken: Taken, live.Disabled: Disabled, live.Never: Never}
 
 // wrong says in what way a behaviour violates a temporal property.
-func wrong(m *machine.Machine, p *machine.PropertyInfo, q *live.Query, l *live.Lasso) string {
-	letters := q.Letters(l)
+func wrong(m *machine.Machine, p *machine.PropertyInfo, letters []ltl.Letter, loop int) string {
 	is := func(atom, k int) bool { return letters[k].Has(atom) }
 	if m.Specification() != nil {
-		return wrongConjunct(p.Formula, letters, l.Loop)
+		return wrongConjunct(p.Formula, letters, loop)
 	}
 	switch p.Kind {
 	case machine.KindEventually:
 		return p.Name + " is never true"
 	case machine.KindAlwaysEventually:
-		return fmt.Sprintf("%s is never true from state %d on", p.Name, firstFrom(letters, p.Formula.R.R.Atom, l.Loop))
+		return fmt.Sprintf("%s is never true from state %d on", p.Name, firstFrom(letters, p.Formula.R.R.Atom, loop))
 	case machine.KindEventuallyAlways:
-		k := l.Loop
+		k := loop
 		for is(p.Formula.R.R.Atom, k) {
 			k++
 		}
-		if len(letters) == l.Loop+1 {
+		if len(letters) == loop+1 {
 			return fmt.Sprintf("%s is false from state %d on", p.Name, k)
 		}
 		return fmt.Sprintf("%s is false infinitely often: in state %d of the loop", p.Name, k)
 	case machine.KindLeadsTo:
 		premise, goal := p.Formula.R.L.L.Atom, p.Formula.R.R.R.Atom
-		for k := firstFrom(letters, goal, l.Loop); k < len(letters); k++ {
+		for k := firstFrom(letters, goal, loop); k < len(letters); k++ {
 			if is(premise, k) {
 				return fmt.Sprintf("%s is true in state %d, but %s is never true from then on",
 					m.Atoms[premise].Name, k, m.Atoms[goal].Name)
@@ -165,7 +165,7 @@ func wrong(m *machine.Machine, p *machine.PropertyInfo, q *live.Query, l *live.L
 		}
 	}
 	text := m.FormulaOf(*p) + " is false for this behaviour"
-	if part, at := p.Formula.Culprit(letters, l.Loop); part != p.Formula {
+	if part, at := p.Formula.Culprit(letters, loop); part != p.Formula {
 		text += fmt.Sprintf(": %s is false in state %d", m.FormulaOf(machine.PropertyInfo{Formula: part}), at)
 	}
 	return text

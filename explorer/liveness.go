@@ -3,7 +3,6 @@ package explorer
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sort"
@@ -21,6 +20,7 @@ type temporal struct {
 	truncated  bool       // something that fairness demands was cut off
 	ever       ltl.Letter // the atoms that are true in some state
 	inhabited  bool       // a fair behaviour is known to exist
+	open       bool       // see newTemporal
 	stop       func() error
 }
 
@@ -37,6 +37,7 @@ type answer struct {
 	verdict  Verdict
 	why      string
 	lasso    *live.Lasso // for Violated, and for Incomplete if Bounded
+	replayed *Behaviour  // the lasso with real values, if counters are renamed
 }
 
 // decideTemporal decides the temporal properties, if the search was exhaustive and
@@ -62,6 +63,7 @@ func (s *search) decideTemporal(ctx context.Context) {
 		} else if a = s.temporal.decide(p.Formula); question != "" && a.verdict != Violated {
 			a = answer{verdict: Incomplete, why: question}
 		}
+		a = s.temporal.confirm(&p, a)
 		a.property = k
 		s.answers = append(s.answers, a)
 		if a.verdict == Violated && !s.opts.Continue {
@@ -75,13 +77,7 @@ func (s *search) decideTemporal(ctx context.Context) {
 // process together. So a violation is real, whichever names belong together.
 func (s *search) newTemporal(ctx context.Context, open bool) *temporal {
 	g := s.recording.graph
-	t := &temporal{search: s, graph: g, truncated: g.Truncated(), ever: g.Ever()}
-	t.stop = func() error {
-		if reason := s.cut(ctx); reason != "" {
-			return errors.New(reason)
-		}
-		return nil
-	}
+	t := &temporal{search: s, graph: g, truncated: g.Truncated(), ever: g.Ever(), open: open, stop: s.stopper(ctx)}
 	seen := g.Events()
 	for id, e := range s.recording.events.list {
 		if !seen[uint32(id)] {
@@ -149,7 +145,7 @@ func (t *temporal) decide(f *ltl.Formula) answer {
 		return answer{verdict: Incomplete, why: err.Error()}
 	}
 	if lasso != nil {
-		return answer{verdict: Incomplete, lasso: lasso, why: fairOnlyWithinBounds}
+		return answer{verdict: Incomplete, lasso: lasso, why: fairOnlyWithinBounds + t.counterAdvice()}
 	}
 	fair, err := t.query(falsehood, t.conditions, true).Find()
 	switch {
@@ -217,7 +213,10 @@ func (s *search) reportTemporal(r *Result) error {
 			r.Reason = p.Name + ": " + a.why
 		}
 		if a.lasso != nil {
-			v, err := t.violationOf(p, a.lasso, t.query(p.Formula, t.conditions, a.verdict == Violated))
+			v, err := a.replayed, error(nil)
+			if v == nil {
+				v, err = t.violationOf(p, a.lasso, t.query(p.Formula, t.conditions, a.verdict == Violated))
+			}
 			if err != nil {
 				return err
 			}

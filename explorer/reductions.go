@@ -55,6 +55,8 @@ func (k *checker) chooseReductions(ctx context.Context) error {
 		k.dropAll("deadlock is checked, and reductions do not preserve it")
 	case k.opts.Order == Simulate:
 		k.dropAll("a simulation does not benefit from it")
+	case len(m.Counters) > 0:
+		k.dropAll("the model declares counters")
 	case k.opts.Certify:
 	case k.opts.Small == nil:
 		k.dropMessageAbstraction("no certificate: use --certify to certify it at these constants")
@@ -192,6 +194,7 @@ func (k *checker) compile(model spec.Checkable, properties []string, certifying 
 	reduce := !k.opts.NoReduction
 	symmetry := reduce && k.asymmetric == ""
 	opts := machine.CompileOptions{Properties: properties, Symmetry: symmetry, Reduce: reduce, Without: without}
+	opts.CapGaps = k.opts.Order != Simulate
 	if opts.View = k.view; len(properties) > 0 {
 		opts.Show = k.opts.Show
 	}

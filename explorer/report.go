@@ -19,6 +19,7 @@ import (
 
 // result says what the search has found.
 func (s *search) result() (*Result, error) {
+	s.confirmWitnesses()
 	r := &Result{
 		Model: s.machine.Name, Generated: s.totals.generated, Distinct: s.totals.distinct, Walks: s.walks,
 		Workers: s.opts.Workers, Ledger: s.ledger(), Coverage: s.coverage(),
@@ -31,7 +32,9 @@ func (s *search) result() (*Result, error) {
 		r.Distinct = 0
 	}
 	if s.judgeOverflows(); s.failure != nil {
-		return nil, s.modelError()
+		if err := s.modelError(); !s.spuriousFailure(err) {
+			return nil, err
+		}
 	}
 	err := s.violations(r)
 	if what := s.foundWithSends(); what != "" && (err != nil || s.opts.Order == BFS || s.opts.Continue) {
@@ -51,7 +54,7 @@ func (s *search) result() (*Result, error) {
 	for _, v := range r.Violations {
 		s.hideUnusedHistory(v)
 	}
-	for _, note := range []string{s.growing(), s.idle(r), s.unfair(r)} {
+	for _, note := range []string{s.growing(), s.idle(r), s.unfair(r), s.counterNote()} {
 		if note != "" {
 			r.Ledger.Notes = append(r.Ledger.Notes, note)
 		}
@@ -82,6 +85,10 @@ func (s *search) conclude(r *Result) error {
 		r.Reason = "bit-state hashing may have skipped states"
 	case s.opts.Order == Simulate:
 		r.Reason = "a simulation checks only a sample of behaviours"
+	case s.unproved() != "" && s.prefix == nil:
+		if !slices.ContainsFunc(s.answers, func(a answer) bool { return a.verdict == Incomplete }) {
+			r.Reason = s.renaming.inexact // empty if a violation has ended the search
+		}
 	default:
 		s.finished = len(r.Violations) == 0 || s.opts.Continue
 	}
@@ -179,6 +186,9 @@ func (s *search) violations(r *Result) error {
 			continue
 		}
 		trace, message, err := s.show(f)
+		if s.spurious(f, err) {
+			continue
+		}
 		if err != nil {
 			return err
 		}

@@ -61,13 +61,15 @@ type Lasso struct {
 	// Loop is the position in the trace of the state to which the behaviour returns
 	// after the last state. If it is the last state itself, nothing more happens.
 	Loop int
-	// Back is the step that returns; its State is that of Trace[Loop]. It is nil if
-	// nothing more happens.
+	// Back is the step that returns; its State is that of Trace[Loop], apart from the values of counters if Turns is
+	// not 0. It is nil if nothing more happens.
 	Back *Step
 	// Ranks names the numbers that are stored as ranks, if any are, and Raised tells by
 	// how much they grow in each round.
 	Ranks  string
 	Raised int
+	// Turns is how often the loop was replayed with real values, if it changes counters (spec.NewCounter).
+	Turns int
 	// Fair tells how the loop meets each fairness condition.
 	Fair []FairOnLoop
 	// Bounded says that some condition is met only because a bound or a constraint

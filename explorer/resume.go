@@ -38,6 +38,9 @@ func codeFacts(m *machine.Machine, o *Options) (facts []Fact) {
 	if sources := o.Checkpoints.Sources; sources != "" {
 		facts = append(facts, Fact{sourcesFact, sources})
 	}
+	if len(m.Counters) > 0 {
+		facts = append(facts, Fact{"list of counters", declaredCounters(m)})
+	}
 	var actions []string
 	for _, a := range m.Actions {
 		actions = append(actions, a.Name)

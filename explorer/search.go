@@ -68,6 +68,7 @@ type search struct {
 	resumedFormat2  bool      // some states come from a checkpoint of format 2, which has no hazards
 	temporal        *temporal // set once the state graph is complete
 	answers         []answer  // the verdicts on temporal properties
+	renaming        renaming  // of counters
 	failure         *failure  // the first failure of the model's code, or nil
 	reason          string    // why the search stopped early; empty if it did not
 	overBudget      bool      // it stopped because of plan.stateBudget
@@ -136,7 +137,7 @@ func Run(ctx context.Context, m *machine.Machine, opts Options) (*Result, error)
 // runSearch runs one search to its end and releases its memory.
 func runSearch(ctx context.Context, m *machine.Machine, opts Options, p plan) (outcome, error) {
 	out := outcome{machine: m}
-	s, err := searchStates(ctx, m, opts, p, (*search).decideTemporal)
+	s, err := searchStates(ctx, m, opts, p, (*search).decide)
 	if err != nil {
 		return out, err
 	}

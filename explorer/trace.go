@@ -195,6 +195,9 @@ func (s *search) trace(path []uint32, property int) (steps []Step, message strin
 		}
 	} else {
 		for _, rep := range reps[1:] {
+			if s.machine.CapsGaps && s.recording != nil {
+				rep = s.machine.NewGauge().Narrowed(rep) // real states have no twins
+			}
 			goals = append(goals, goal{rep: rep})
 		}
 	}

@@ -155,6 +155,9 @@ func backOf(violation map[string]any, trace []any) ([]any, error) {
 	if err != nil || loop < 0 || loop >= int64(len(trace)) {
 		return nil, fmt.Errorf("loop = %s; expected a position in the trace", brief(violation["loop"]))
 	}
+	if has(lasso, "turns") { // counters have other values; the repeated run checks the lasso
+		return []any{back}, nil
+	}
 	begins, _ := trace[loop].(map[string]any)
 	if wrong := differences("lasso.back.state", back["state"], begins["state"]); len(wrong) > 0 {
 		return nil, errors.New(wrong[0])

@@ -5,6 +5,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/gaps"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/steps"
 	"github.com/mcheck/mcheck/picture"
@@ -42,6 +43,7 @@ func erase(model unsafe.Pointer, state reflect.Type, init func(yield predicate))
 		Terminal:  untyped[predicate](m.Terminal), Domains: sizes(m.Domains), Symmetry: sizes(m.Symmetry), Data: sizes(m.Data), Packed: packed,
 		Variables: func(domains []codec.Domain) []machine.Variable { return variablesOf(state, domains) },
 	}
+	out.Counters = untyped[[]gaps.Counter](m.Counters)
 	out.Narration = machine.Narration{
 		Sentences:   m.Sentences,
 		Describe:    untyped[func(old, new unsafe.Pointer, step machine.Step) string](m.Describe),

@@ -31,6 +31,9 @@ func (p *Printer) lasso(v *explorer.Behaviour) {
 		if l.Raised > 0 {
 			p.Linef("       (%s)", Growth(l))
 		}
+		if l.Turns > 0 {
+			p.Linef("     The counters keep their order; %d turns of the loop were replayed with real values.", l.Turns)
+		}
 	}
 	if len(l.Fair) > 0 {
 		if l.Bounded {
@@ -125,6 +128,8 @@ type lassoObject struct {
 	// they grow in each round.
 	Ranks  string `json:"ranks,omitempty"`
 	Raised int    `json:"raised,omitempty"`
+	// Turns is how often the loop was replayed with real values, if it changes counters.
+	Turns int `json:"turns,omitempty"`
 }
 
 type fairnessProof struct {
@@ -138,7 +143,7 @@ func lassoOf(v *explorer.Behaviour) *lassoObject {
 	if v.Lasso == nil {
 		return nil
 	}
-	out := &lassoObject{Ranks: v.Lasso.Ranks, Raised: v.Lasso.Raised}
+	out := &lassoObject{Ranks: v.Lasso.Ranks, Raised: v.Lasso.Raised, Turns: v.Lasso.Turns}
 	out.Fair = Convert(v.Lasso.Fair, func(f explorer.FairOnLoop) fairnessProof {
 		return fairnessProof{f.Condition, f.Conjunct, f.How, f.At}
 	})

@@ -22,7 +22,7 @@ const (
 // those below; tests are exempt. An internal package needs no entry: its imports then count as those of its importers.
 var layers = []struct{ name, packages string }{
 	{"storage", "internal/codec internal/memory internal/hashtable internal/checkpoint internal/spool " +
-		"internal/stateset internal/parents"},
+		"internal/stateset internal/parents internal/gaps"},
 	{"semantics", "picture internal/ltl internal/live internal/steps internal/reduction internal/machine " +
 		"internal/statespace"},
 	{"language", "spec spec/* catalog invariants quorum"},

@@ -19,6 +19,9 @@ func (w *worker) Fingerprint() uint64 {
 		return codec.Hash(w.enc)
 	}
 	s := w.copied()
+	if w.capping != nil {
+		w.capGaps(s)
+	}
 	if w.network == nil {
 		w.arrange(s)
 	} else {
@@ -37,7 +40,7 @@ func (w *worker) successor() uint64 {
 	switch {
 	case w.simple && w.reduced != nil && w.layout.Equal(w.work, w.parent, 0, 0):
 		return w.loadedFingerprint
-	case w.simple || w.whole:
+	case w.simple || w.whole || w.capping != nil:
 		return w.Fingerprint()
 	case w.reduced != nil && w.idle():
 		return w.loadedFingerprint
@@ -202,6 +205,9 @@ func (w *worker) WithoutHistory() (uint64, bool) {
 	}
 	for _, f := range w.history {
 		f.In(s).SetZero()
+	}
+	if w.capping != nil {
+		w.capping.Cap(s)
 	}
 	if w.simple {
 		return w.layout.Hash(s, &w.enc), true

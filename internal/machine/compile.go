@@ -54,7 +54,8 @@ func (m *Model) compile(opts CompileOptions) (*Machine, error) {
 		opts.Symmetry = c.Asymmetric == ""
 	}
 	for _, compile := range []func(*CompileOptions) error{
-		c.compileLayout, c.compileHistory, c.compileActions, c.compileEnvironment, c.compileProperties, c.compileFairness, c.compileRefinements, c.compileNetwork,
+		c.compileLayout, c.compileCounters,
+		c.compileHistory, c.compileActions, c.compileEnvironment, c.compileProperties, c.compileFairness, c.compileRefinements, c.compileNetwork,
 	} {
 		if err := compile(&opts); err != nil {
 			return nil, err

@@ -24,6 +24,7 @@ type worker struct {
 	parentMem, imageMem *codec.Scratch
 
 	cached            *transitionCache // or nil
+	capping           *capping         // or nil
 	renamer           *codec.Renamer
 	network           *reduction.Messages   // nil if it is not reduced
 	receipts          *receipts             // nil if handlers are always run
@@ -98,6 +99,9 @@ func newWorker(m *Machine) *worker {
 		simple: !m.reduces && !m.layout.Symmetric(), doing: model, pending: make([]bool, len(m.properties)), missed: make([][]bool, len(m.actions)),
 	}
 	w.work, w.reads = w.steps.After, w.sealing.Reads()
+	if w.capping = m.newCapping(); w.capping != nil {
+		w.simple = false
+	}
 	w.bind()
 	w.ofSteps, w.effective = make([][]int, len(m.actions)), make([]bool, len(m.actions))
 	for a := range w.missed {
@@ -199,6 +203,7 @@ func (w *worker) seal(s unsafe.Pointer) {
 func (w *worker) Load(state []byte) {
 	w.LoadRaw(state)
 	w.loaded, w.reduced = state, w.parent
+	w.capping.load(state)
 	if w.network != nil {
 		w.network.Load(w.parent)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/gaps"
 	"github.com/mcheck/mcheck/internal/ltl"
 	"github.com/mcheck/mcheck/internal/reduction"
 	"github.com/mcheck/mcheck/internal/steps"
@@ -44,6 +45,9 @@ type Machine struct {
 	Atoms    []AtomInfo
 	// Ranks names the numbers that are stored as ranks, if any are.
 	Ranks string
+	// Counters are those that the model declares. CapsGaps says that representatives have their gaps capped.
+	Counters []gaps.Counter
+	CapsGaps bool
 	// Networks is the number of fields of the state that hold a network, plus that of networks
 	// other than Model.Network from which handlers receive.
 	Networks int
@@ -123,6 +127,8 @@ type CompileOptions struct {
 	Without []string
 	// View turns on the view of a TLA+ module.
 	View bool
+	// CapGaps turns on the renaming of the model's counters, and turns off the reductions of messages if it has any.
+	CapGaps bool
 }
 
 // AssumptionError says that the constants fail Model.Assume.
