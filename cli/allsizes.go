@@ -40,7 +40,7 @@ func allSizesFlags(a *app, e *catalog.Entry, cmd *cobra.Command, f *pflag.FlagSe
 	u.own.SortFlags = false
 	addSwitch(u.own, u.asked, "all-sizes", "prove the invariants of the TLA+ module for all sizes, with an SMT solver")
 	u.own.StringArrayVar(&u.lemmas, "lemma", nil,
-		"with --all-sizes, make the definition `NAME` part of the inductive invariant; can be repeated")
+		"with --all-sizes, or --init for a module, use the definition `NAME` as a lemma; can be repeated")
 	u.own.StringArrayVar(&u.steps, "step", nil,
 		"with --all-sizes, first derive the definition `NAME` from the lemmas; can be repeated")
 	u.own.Var(u.bug, "bug", "with --all-sizes, inject this bug")
@@ -61,12 +61,10 @@ func allSizesFlags(a *app, e *catalog.Entry, cmd *cobra.Command, f *pflag.FlagSe
 }
 
 func (u *unbounded) checkFlags(flags *pflag.FlagSet) (err error) {
-	if !u.asked.value && u.isModule(u.entry) {
-		return usagef("a TLA+ module has no written proof; add --all-sizes to prove its invariants with an SMT solver")
-	}
 	flags.Visit(func(f *pflag.Flag) {
 		switch own := u.own.Lookup(f.Name) == f; {
 		case f.Name == "all-sizes" || slices.Contains(sharedWithAllSizes, f.Name):
+		case f.Name == "lemma" && u.isModule(u.entry): // --init takes it too
 		case own && !u.asked.value:
 			err = usagef("--%s requires --all-sizes", f.Name)
 		case !own && u.asked.value:

@@ -72,6 +72,9 @@ func (p *proving) noWriteUp() error {
 		}
 		return usagef("model %s has no written proof: %s %s", p.entry.Name, defaultWriteUp, why)
 	}
+	if p.isModule(p.entry) {
+		return usagef("%s has no written proof; add --init to start one, or add --all-sizes to use a solver", p.entry.Name)
+	}
 	return usagef("model %s has no written proof; to start one, run: %s", p.entry.Name, p.again("--init"))
 }
 
@@ -98,7 +101,7 @@ func (p *proving) create(ctx context.Context, opts proof.Options) error {
 	switch {
 	case errors.Is(err, proof.ErrNotInductive), errors.Is(err, proof.ErrUndecided):
 		return fmt.Errorf("%w; to see why, run: %s (add --find to search for lemmas)",
-			err, p.line("induct", p.entry, p.givenConstants()...))
+			err, p.line("induct", p.entry, append(p.givenConstants(), p.selection()...)...))
 	case err != nil:
 		return p.proofFailed(err)
 	}
@@ -131,6 +134,7 @@ func (p *proving) instance(ctx context.Context) (chosen instance, err error) {
 		return chosen, err
 	}
 	i := &induction{app: p.app, subject: p.size, samples: &option[uint64]{}, maxMade: &option[uint64]{}}
+	i.lemmas, i.typeOK = p.lemmas, p.typeOK
 	lemmas, err := i.proofOf(ctx, model)
 	if err != nil {
 		return chosen, err
@@ -148,6 +152,17 @@ func (p *proving) givenConstants() (flags []string) {
 		if o := p.size.constants[param.Name]; o.given {
 			flags = append(flags, constantFlag(&param, o.value))
 		}
+	}
+	return flags
+}
+
+// selection returns the flags that select the lemmas of a module.
+func (p *proving) selection() (flags []string) {
+	if p.typeOK != "" {
+		flags = append(flags, "--type", quoted(p.typeOK))
+	}
+	for _, name := range p.lemmas {
+		flags = append(flags, "--lemma", quoted(name))
 	}
 	return flags
 }

@@ -126,6 +126,14 @@ func (p *report) cell(f *family, w *witness, lemma int, row, action string) *Cel
 	for _, i := range lemmasIn(support) {
 		c.Support = append(c.Support, p.Result.Lemmas[i])
 	}
+	if lemma >= 0 && c.Exact {
+		support = f.given(lemma).smallest()
+	}
+	for _, i := range lemmasIn(support) {
+		if i != lemma {
+			c.Others = append(c.Others, p.Result.Lemmas[i])
+		}
+	}
 	return c
 }
 

@@ -104,6 +104,8 @@ type Cell struct {
 	// set that suffices; otherwise each of them is needed, and others may be.
 	Support []string
 	Exact   bool
+	// Others is like Support for a proof that assumes the row's own lemma anyway, so it never has that lemma.
+	Others []string
 	// Vacuous says that the action is never taken from a state that satisfies the
 	// lemmas.
 	Vacuous bool

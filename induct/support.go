@@ -31,6 +31,11 @@ func (f *family) merge(g *family) {
 // needs reports whether the obligation fails without the lemma.
 func (f *family) needs(lemma int) bool { return slices.Contains(f.sets, 1<<lemma) }
 
+// given returns the members that remain to be met if the lemma is assumed.
+func (f *family) given(lemma int) *family {
+	return &family{slices.DeleteFunc(slices.Clone(f.sets), func(s uint64) bool { return s&(1<<lemma) != 0 })}
+}
+
 // essential returns the lemmas without each of which the obligation fails.
 func (f *family) essential() (lemmas uint64) {
 	for _, s := range f.sets {

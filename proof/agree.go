@@ -53,7 +53,8 @@ func (d *Document) bugDisagreements(e *catalog.Entry) (found []string) {
 		if k >= 0 {
 			found = append(found, d.bugDisagreement(e, d.Bugs[k], b)...)
 		} else if !d.selfContained() {
-			found = append(found, fmt.Sprintf("missing section on where the proof fails with bug %s", b.Name))
+			found = append(found, fmt.Sprintf("missing section on where the proof fails with bug %s "+
+				"(optional if the file begins with a line such as %s `%s`)", b.Name, markInstance, e.Name))
 		}
 	}
 	for _, s := range d.Bugs {

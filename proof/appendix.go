@@ -55,11 +55,13 @@ func (r *reader) appendixBlock(n ast.Node) bool {
 	if list, ok := n.(*ast.List); ok && r.inAppendix {
 		for item := list.FirstChild(); item != nil; item = item.NextSibling() {
 			text := strings.Join(strings.Fields(childMarkdown(item, r.source)), " ")
+			known := false
 			if m := instanceItem.FindStringSubmatch(text); m != nil {
-				r.appendix.instances[m[1]] = m[2]
+				r.appendix.instances[m[1]], known = m[2], generated(generatedInstance, m[2])
 			} else if m := resultItem.FindStringSubmatch(text); m != nil {
-				r.appendix.results[m[1]] = m[2]
-			} else {
+				r.appendix.results[m[1]], known = m[2], generated(generatedCheck, m[2])
+			}
+			if !known {
 				r.appendix.foreign = text
 			}
 		}

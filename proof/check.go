@@ -25,6 +25,10 @@ type Options struct {
 	Quick bool
 	// Progress, if not nil, is called before each check.
 	Progress func(Progress)
+	// Lemmas and Type name the definitions that [Skeleton] uses as the lemmas and the type invariant of a TLA+ module.
+	// The defaults are the invariants of its configuration, and TypeOK or a similar name.
+	Lemmas []string
+	Type   string
 }
 
 // Progress describes the check that is about to start.
@@ -85,6 +89,7 @@ func (c *checker) check(ctx context.Context) (*Result, error) {
 	r.report(d, e, outcomes)
 	if d.selfContained() {
 		r.Source, r.Defects = string(d.source), append(r.Defects, c.missingCases()...)
+		r.Warnings = append(r.Warnings, c.missingTheorems()...)
 		c.refresh(r)
 	}
 	r.Unchecked = d.unchecked(c.witnesses)
@@ -236,7 +241,7 @@ func (c *checker) instance(s catalog.Scope) (*instance, error) {
 // words returns a scope as it is written on the command line.
 func (c *checker) words(s catalog.Scope) string {
 	entry := cmp.Or(s.Entry, c.entry)
-	words := entry.Name
+	words := entry.Name + configured(entry)
 	for _, p := range entry.Params {
 		// A value out of range has no flag text; instance reports it.
 		if v, ok := s.Values[p.Name]; ok {

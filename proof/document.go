@@ -108,7 +108,7 @@ var errEncoding = errors.New("the file is not UTF-8 text; save it as UTF-8")
 
 var (
 	claimHeading = regexp.MustCompile(`^(Lemma|Theorem) \d+`)
-	stepNumber   = regexp.MustCompile(`^(⟨\d+⟩\d+)\.\s*`)
+	stepNumber   = regexp.MustCompile(`^(⟨\d+⟩\d+)(\.|\s)\s*`)
 	// typedNumber matches the other ways to type a step's number, such as <1>2.
 	typedNumber = regexp.MustCompile(
 		`(^|[^\pL\pN])(?:\\?<|&lt;|\x{2329}|\x{3008})(\d+)(?:\\?>|&gt;|\x{232a}|\x{3009})(\d)`)
@@ -186,10 +186,28 @@ func (r *reader) heading(n *ast.Heading) error {
 	return nil
 }
 
-// isStep reports whether an item of a list begins with a step's number.
+// isStep reports whether an item of a list begins with a step's number. Without a period the number may be a
+// reference, so the item must then have a proof too.
 func (r *reader) isStep(item ast.Node) bool {
-	return item != nil && item.FirstChild() != nil && stepNumber.MatchString(plain(item.FirstChild(), r.source))
+	if item == nil || item.FirstChild() == nil {
+		return false
+	}
+	m := stepNumber.FindStringSubmatch(plain(item.FirstChild(), r.source))
+	for n := item.FirstChild(); m != nil && n != nil; n = n.NextSibling() {
+		if m[2] == "." || labelled(n, r.source, markProof) || n.Kind() == ast.KindList && r.isStep(n.FirstChild()) {
+			return true
+		}
+	}
+	return false
 }
+
+// labelled reports whether a block begins with the mark. In a code block, a mark is only text.
+func labelled(n ast.Node, source []byte, mark string) bool {
+	return n.Kind() != ast.KindFencedCodeBlock && strings.HasPrefix(plain(n, source), mark)
+}
+
+// begins reports whether a block of the step is the one with its number.
+func (s *Step) begins(n ast.Node) bool { return s.Parent != nil && n.PreviousSibling() == nil }
 
 func (r *reader) steps(parent *Step, list *ast.List) error {
 	if len(parent.Steps) > 0 {
@@ -231,16 +249,18 @@ func (r *reader) paragraph(s *Step, n ast.Node) error {
 		begin, end := r.extent(n)
 		s.Needs = oneLine(strings.TrimPrefix(markdown(n, r.source), markNeeds))
 		s.needs = &edit{begin: begin, end: end}
-	case strings.HasPrefix(words, markChecked):
+	case labelled(n, r.source, markChecked):
 		check, err := r.check(n)
 		s.Checks = append(s.Checks, check)
 		return err
-	case strings.HasPrefix(words, markAllSizes):
+	case labelled(n, r.source, markAllSizes):
 		return s.citeAllSizes(words)
-	case strings.HasPrefix(words, markProof) || len(s.Proof) > 0:
+	case labelled(n, r.source, markProof) || len(s.Proof) > 0:
 		s.Proof = append(s.Proof, words)
+	case s.begins(n):
+		s.Statement = stepNumber.ReplaceAllString(words, "")
 	default:
-		s.Statement = strings.TrimSpace(s.Statement + " " + stepNumber.ReplaceAllString(words, ""))
+		s.Statement = strings.TrimSpace(s.Statement + " " + words)
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package proof
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -147,17 +148,19 @@ func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *insta
 			out.Verdict, out.Reason = Fails, r.Counterexamples[cell.Counterexample].Message
 		case !cell.Holds && out.Verdict == Holds:
 			out.Verdict, out.Reason = Incomplete, r.Counterexamples[cell.Counterexample].Message
-		case cell.Holds && cell.Vacuous && o.Action != "" && r.Reason == "":
-			out.Verdict, out.Reason = Fails, "the action is never taken from a state that satisfies the lemmas"
 		}
+	}
+	taken := func(cell *induct.Cell) bool { return !cell.Holds || !cell.Vacuous }
+	if o.Action != "" && r.Reason == "" && !slices.ContainsFunc(decisive, taken) {
+		out.Verdict, out.Reason = Fails, "the action is never taken from a state that satisfies the lemmas"
 	}
 	// A run that refuted another lemma may also have stopped early.
 	if out.Verdict == Holds && r.Reason != "" {
 		out.Verdict, out.Reason = Incomplete, r.Reason
 	}
 	out.How = inductively(r, in)
-	if r.Source != "" {
-		out.How += " (types derived from reachable states)"
+	if limited(r) {
+		out.How += " (" + derivedTypes + ")"
 	}
 	if o.Property != catalog.Inv || !c.document.selfContained() { // which has NEEDS paragraphs for Inv
 		out.How += support(cells, o.Property)
@@ -165,12 +168,23 @@ func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *insta
 	return out, nil
 }
 
+const derivedTypes = "types derived from reachable states"
+
+// limited reports whether a run had, for some field, only the values of reachable states.
+func limited(r *induct.Result) bool {
+	return slices.ContainsFunc(r.Coverage, func(c machine.Coverage) bool { return c.Seen })
+}
+
 // induction checks the lemmas in a scope, or returns what it found before.
 func (c *checker) induction(ctx context.Context, in *instance) (*induct.Result, error) {
 	if r := c.inductions[in.words]; r != nil {
 		return r, nil
 	}
-	n, err := statespace.Compile(ctx, in.model.Untyped(), statespace.Options{})
+	selection, err := c.document.selection(in.entry)
+	if err != nil {
+		return nil, err
+	}
+	n, err := statespace.Compile(ctx, in.model.Untyped(), selection)
 	if err != nil {
 		return nil, err
 	}
@@ -214,7 +228,7 @@ func obligations(r *induct.Result, o catalog.Obligation) (cells []*induct.Cell, 
 		}
 	}
 	if len(cells) == 0 {
-		return nil, fmt.Errorf("%s matches no lemma, invariant or action of the inductive invariant", o.Name())
+		return nil, errors.New("it matches no lemma, invariant or action of the model; correct it, or remove the step")
 	}
 	return cells, nil
 }

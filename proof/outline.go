@@ -28,7 +28,7 @@ type Sketch struct {
 const sketchTitle = "Proof sketch"
 
 var (
-	boldNumber = regexp.MustCompile(`^[*_]*⟨\d+⟩\d+[*_]*\.[*_]*\s*`)
+	boldNumber = regexp.MustCompile(`^[*_]*⟨\d+⟩\d+[*_]*\.?[*_]*\s*`)
 	// notText matches a block that is one HTML image or comment.
 	notText    = regexp.MustCompile(`(?s)^(<img\s("[^"]*"|[^">])*>|<!--.*-->)$`)
 	proofLabel = regexp.MustCompile(`^[*_]*PROOF[*_]*:[*_]*\s*`)
@@ -50,7 +50,7 @@ func (r *reader) outline(n ast.Node) {
 	case n.Kind() == ast.KindHTMLBlock && notText.MatchString(markdown(n, r.source)):
 	case r.claim != nil && len(r.claim.Steps) == 0:
 		r.claim.addMarkdown(n, r.source)
-	case r.bug != nil && (strings.HasPrefix(words, markChecked) || words == markFails+" "+r.bug.FailsAt+"."):
+	case r.bug != nil && (labelled(n, r.source, markChecked) || words == markFails+" "+r.bug.FailsAt+"."):
 	case isImage && n.ChildCount() == 1 && r.Sketch != nil && r.text == &r.Sketch.Text && r.Sketch.Figure == "":
 		r.Sketch.Figure, r.Sketch.Caption = string(image.Destination), words
 	default:
@@ -92,13 +92,15 @@ func isContents(list *ast.List) bool {
 
 // addMarkdown adds a block to the statement or the argument.
 func (s *Step) addMarkdown(n ast.Node, source []byte) {
-	words, text := plain(n, source), markdown(n, source)
+	text := markdown(n, source)
 	switch {
-	case strings.HasPrefix(words, markChecked), strings.HasPrefix(words, markAllSizes):
-	case strings.HasPrefix(words, markProof) || len(s.Proof) > 0:
+	case labelled(n, source, markChecked), labelled(n, source, markAllSizes):
+	case labelled(n, source, markProof) || len(s.Proof) > 0:
 		appendBlock(&s.Argument, proofLabel.ReplaceAllString(text, ""))
-	default:
+	case s.begins(n):
 		appendBlock(&s.Text, boldNumber.ReplaceAllString(text, ""))
+	default:
+		appendBlock(&s.Text, text)
 	}
 }
 

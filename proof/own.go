@@ -12,11 +12,14 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // A self-contained write-up names its instances in INSTANCE lines, and its CHECKED paragraphs are its obligations. The
 // code declares nothing.
 var instanceLine = regexp.MustCompile("(?m)^[ \t]*" + markInstance + "[\\s\u00a0]*`([^`\n]+)`\\.?")
+
+const misplacedInstance = markInstance + " lines must be in a paragraph without other text, before the first lemma"
 
 // selfContained reports whether the write-up names its own instances.
 func (d *Document) selfContained() bool { return len(d.instances) > 0 }
@@ -62,6 +65,8 @@ func Adopt(e *catalog.Entry, name string, source []byte) (*catalog.Entry, error)
 		p.Obligations, err = d.obligations(e)
 	case e.Proof != nil && ModelOf(source) == "":
 		p = *e.Proof
+	case ModelOf(source) != "":
+		err = errors.New(misplacedInstance)
 	default:
 		err = fmt.Errorf("expected a paragraph such as %s `%s` before the first lemma", markInstance, e.Name)
 	}
@@ -76,6 +81,9 @@ func Adopt(e *catalog.Entry, name string, source []byte) (*catalog.Entry, error)
 
 // obligations returns the obligations that the write-up cites, on its instances.
 func (d *Document) obligations(e *catalog.Entry) (all []catalog.Obligation, err error) {
+	if _, err := d.selection(e); err != nil {
+		return nil, err
+	}
 	var scopes []catalog.Scope
 	for _, words := range d.instances {
 		s, err := parseScope(e, words)
@@ -94,17 +102,32 @@ func (d *Document) obligations(e *catalog.Entry) (all []catalog.Obligation, err 
 
 // parseScope reads a model and its constants as they are written on the command line.
 func parseScope(e *catalog.Entry, text string) (catalog.Scope, error) {
-	words := strings.Fields(text)
-	if len(words) == 0 || words[0] != e.Name {
-		return catalog.Scope{}, errors.New("expected the model " + e.Name)
+	flags, err := parseFlags(e, text)
+	if err != nil || tlafiles.Of(e) != nil {
+		return catalog.Scope{}, err
 	}
 	given := map[string]string{}
+	for _, f := range flags {
+		given[f.name] = f.value
+	}
+	values, err := e.Parse(given)
+	return catalog.Scope{Values: values}, err
+}
+
+type flag struct{ name, value string }
+
+// parseFlags returns the flags that follow the name of the model.
+func parseFlags(e *catalog.Entry, text string) (flags []flag, err error) {
+	words := strings.Fields(text)
+	if len(words) == 0 || words[0] != e.Name {
+		return nil, errors.New("expected the model " + e.Name)
+	}
 	for k := 1; k < len(words); k++ {
-		flag, ok := strings.CutPrefix(words[k], "--")
+		word, ok := strings.CutPrefix(words[k], "--")
 		if !ok {
-			return catalog.Scope{}, fmt.Errorf("unexpected %q; expected --CONSTANT VALUE", words[k])
+			return nil, fmt.Errorf("unexpected %q; expected --NAME VALUE", words[k])
 		}
-		name, value, hasValue := strings.Cut(flag, "=")
+		name, value, hasValue := strings.Cut(word, "=")
 		switch {
 		case hasValue:
 		case k+1 < len(words) && !strings.HasPrefix(words[k+1], "--"):
@@ -113,10 +136,9 @@ func parseScope(e *catalog.Entry, text string) (catalog.Scope, error) {
 		default:
 			value = "true"
 		}
-		given[name] = strings.Trim(value, `'"`)
+		flags = append(flags, flag{name, strings.Trim(value, `'"`)})
 	}
-	values, err := e.Parse(given)
-	return catalog.Scope{Values: values}, err
+	return flags, nil
 }
 
 // parseObligation is the inverse of [catalog.Obligation.Name]. A bug is injected at the constants that expose it.
@@ -136,43 +158,9 @@ func parseObligation(name string, scopes []catalog.Scope) catalog.Obligation {
 	return catalog.Holds(name, scopes...)
 }
 
-// missingCases reports the cases that a proof of Inv by cases leaves out, as it does after the model gains an action.
-func (c *checker) missingCases() (defects []string) {
-	cited := map[string]bool{}
-	var byCases *catalog.Obligation
-	for _, o := range c.entry.Proof.Obligations {
-		if o.Claim == catalog.ClaimInductive && o.Property == catalog.Inv && o.Action != "" {
-			byCases = &o
-		}
-		if o.Claim == catalog.ClaimInductive && (o.Action != "" || o.Property == catalog.Inv) {
-			cited[o.Action] = true
-		}
-	}
-	if byCases == nil || cited[""] {
-		return nil
-	}
-	cases := []string{initial}
-	for _, s := range byCases.Scopes {
-		if r := c.inductions[c.words(s)]; r != nil {
-			for _, a := range r.Actions {
-				if a.Steps > 0 && !slices.Contains(cases, a.Name) {
-					cases = append(cases, a.Name)
-				}
-			}
-		}
-	}
-	for _, name := range cases {
-		if !cited[name] {
-			defects = append(defects, fmt.Sprintf("no step covers the case %s; add one with %s `%s`",
-				name, markChecked, byCases.Case(name).Name()))
-		}
-	}
-	return defects
-}
-
 var (
 	buriedMark = regexp.MustCompile(`\n\s*(` + markChecked + `|` + markProof + `|` + markNeeds + `)`)
-	looseStep  = regexp.MustCompile(`^[*_]*⟨\d+⟩\d+[*_]*\.[*_]+`)
+	looseStep  = regexp.MustCompile(`^[*_]*⟨\d+⟩\d+([*_]*\.([*_]|\s)|[*_]+\s)`)
 )
 
 // layout reports text that looks like part of the structure but is not read as such. With declared obligations, the
@@ -185,7 +173,10 @@ func (r *reader) layout(s *Step, n ast.Node) {
 	if m := buriedMark.FindStringSubmatch(text); m != nil {
 		r.misplaced = append(r.misplaced, fmt.Sprintf("%s: expected an empty line before %s", s.Path(), m[1]))
 	}
-	if looseStep.MatchString(text) && (s.Parent == nil || n.PreviousSibling() != nil) {
+	if instanceLine.MatchString(text) {
+		r.misplaced = append(r.misplaced, s.Path()+": "+misplacedInstance)
+	}
+	if looseStep.MatchString(text) && !s.begins(n) {
 		r.misplaced = append(r.misplaced, fmt.Sprintf("%s: the step %s is not a list item; begin it with \"- \"",
 			s.Path(), stepReference.FindString(text)))
 	}
@@ -194,6 +185,9 @@ func (r *reader) layout(s *Step, n ast.Node) {
 // stray reports a paragraph of a step that follows the list of steps, because it is not indented.
 func (r *reader) stray(n ast.Node) {
 	words := plain(n, r.source)
+	if r.selfContained() && instanceLine.MatchString(markdown(n, r.source)) {
+		r.misplaced = append(r.misplaced, misplacedInstance)
+	}
 	for _, mark := range []string{markChecked, markProof, markNeeds} {
 		if r.selfContained() && strings.HasPrefix(words, mark) {
 			r.misplaced = append(r.misplaced, fmt.Sprintf("%.40q belongs to no step; indent it like its step", words))

@@ -46,6 +46,7 @@ type Result struct {
 
 	document *Document
 	edits    []edit // that refresh the NEEDS paragraphs and the list of lemmas
+	edited   string // a line of the author's in the list of lemmas, which the edits would remove
 }
 
 // Row is what was found about an obligation in one scope.

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/modelcall"
+	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
 // ErrNotInductive is the error of [Skeleton] if the lemmas are not an inductive invariant that implies the properties.
@@ -26,7 +28,10 @@ func Skeleton(ctx context.Context, e *catalog.Entry, constants map[string]int, o
 	blank := *e
 	blank.Proof = &catalog.Proof{}
 	c := newChecker(&blank, opts)
-	c.document = &Document{instances: []string{e.Name}}
+	if tlafiles.Of(e) == nil && (opts.Lemmas != nil || opts.Type != "") {
+		return nil, fmt.Errorf("model %s is not a TLA+ module, so it declares its own lemmas and types", e.Name)
+	}
+	c.document = &Document{instances: []string{moduleLine(e, opts)}}
 	var text string
 	var err error
 	if failure := modelcall.Run(func() { text, err = c.skeleton(ctx, constants) }); failure != nil {
@@ -55,34 +60,61 @@ func (c *checker) skeleton(ctx context.Context, constants map[string]int) (strin
 	case err != nil:
 		return "", err
 	case r.Verdict == induct.Refuted:
-		return "", ErrNotInductive
+		return "", fmt.Errorf("%w: %s", ErrNotInductive, refutation(r))
 	case r.Verdict != induct.Proved:
 		return "", fmt.Errorf("%w: %s", ErrUndecided, r.Reason)
 	}
-	var implied []string
-	for _, row := range r.Obligations {
-		if row.Kind == induct.ImpliedRow {
-			implied = append(implied, row.Name)
-		}
+	w, instance := &outliner{inv: conjunctionName(r)}, in.words
+	if tlafiles.Of(c.entry) != nil {
+		instance = c.document.instances[0]
 	}
-	w := &outliner{}
-	w.text("# A proof for the model %s", c.entry.Name)
-	if c.entry.Doc != "" {
+	w.text("# A proof for the model %s", literal(c.entry.Name))
+	if c.entry.Doc != "" && tlafiles.Of(c.entry) == nil {
 		w.text("This proof is about the model `%s`: %s.", c.entry.Name, literal(strings.TrimSuffix(c.entry.Doc, ".")))
 	}
 	w.text("<!-- Write your argument after each PROOF label. Indent further paragraphs like the label.\n"+
 		"The NEEDS and CHECKED paragraphs are generated: \"prove --update\" refreshes them. -->\n\n%s `%s`",
-		markInstance, in.words)
-	w.text("## The invariant\n\nInv is the conjunction of these lemmas:\n\n%s\n%s", lemmasBegin, lemmasEnd)
-	w.invariance(r.Actions)
-	for k, name := range implied {
+		markInstance, instance)
+	w.text("## The invariant\n\n%s is the conjunction of these lemmas:\n\n%s", w.inv, framed(""))
+	w.invariance(cases(r))
+	for k, name := range implied(r) {
 		w.text("## Theorem %d (%s)", k+2, literal(name))
 		w.text("`%s` is true in every reachable state%s.", name, c.meaning(name))
-		w.open(1, 1, "Inv implies `"+name+"`.", name+" by induction", true)
+		w.open(1, 1, w.inv+" implies `"+name+"`.", name+" by induction", true)
 		w.conclusion(1, 2, "By Lemma 1 and <1>1.")
 	}
 	w.text("## %s", appendixTitle)
 	return w.String(), nil
+}
+
+// refutation names an obligation that fails in a refuted run.
+func refutation(r *induct.Result) string {
+	x := r.Counterexamples[max(0, slices.IndexFunc(r.Counterexamples, func(x *induct.Counterexample) bool {
+		return !x.Undecided
+	}))]
+	typed := slices.ContainsFunc(r.Obligations, func(row induct.Row) bool {
+		return row.Name == x.Row && row.Kind == induct.TypeCorrect
+	})
+	switch {
+	case typed && x.Initial:
+		return "an initial state is not type-correct"
+	case typed:
+		return x.Action + " leaves the type-correct states"
+	case x.Initial:
+		return x.Row + " is false in an initial state"
+	case x.Action != "":
+		return x.Action + " does not preserve " + x.Row
+	}
+	return x.Row + " is not implied"
+}
+
+// conjunctionName returns the name of the inductive invariant in the text: Inv, unless the model uses that name.
+func conjunctionName(r *induct.Result) string {
+	name := catalog.Inv
+	for slices.ContainsFunc(r.Obligations, func(row induct.Row) bool { return row.Name == name }) {
+		name = "Ind" + name
+	}
+	return name
 }
 
 // meaning returns the documentation of a property in parentheses, if it has any.
@@ -96,7 +128,10 @@ func (c *checker) meaning(property string) string {
 }
 
 // outliner writes the paragraphs of a skeleton.
-type outliner struct{ strings.Builder }
+type outliner struct {
+	strings.Builder
+	inv string // the name of the inductive invariant
+}
 
 func (w *outliner) text(format string, args ...any) { _, _ = fmt.Fprintf(w, format+"\n\n", args...) }
 
@@ -125,9 +160,9 @@ func (w *outliner) conclusion(level, number int, argument string) {
 // invariance writes the proof of Inv, with a case for each action.
 func (w *outliner) invariance(actions []induct.Action) {
 	const byInduction = catalog.Inv + " by induction, "
-	w.text("## Lemma 1 (Inv is an invariant)\n\nInv is true in every reachable state.")
-	w.open(1, 1, "Inv is true in every initial state.", byInduction+initial, false)
-	w.step(1, 2, "ASSUME: Inv is true before a step. PROVE: Inv is true after it.")
+	w.text("## Lemma 1 (%s is an invariant)\n\n%[1]s is true in every reachable state.", w.inv)
+	w.open(1, 1, w.inv+" is true in every initial state.", byInduction+initial, false)
+	w.step(1, 2, "ASSUME: "+w.inv+" is true before a step. PROVE: "+w.inv+" is true after it.")
 	for k, a := range actions {
 		statement := "CASE: The step is `" + a.Name + "`."
 		if a.Steps == 0 { // nothing can be checked, but other sizes may enable it

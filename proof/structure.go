@@ -34,7 +34,7 @@ func (d *Document) Defects() (defects []string) {
 		d.exist(b.Bug, b.prose, report)
 	}
 	d.exist("the text", d.prose, report)
-	return append(defects, d.misplaced...)
+	return slices.Concat(d.misplaced, defects) // a fault of the layout often causes the others
 }
 
 type reporter func(at, format string, args ...any)

@@ -14,12 +14,6 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
-// The list of lemmas is generated between these comments.
-const (
-	lemmasBegin = "<!-- generated: the lemmas of the model -->"
-	lemmasEnd   = "<!-- end of generated text -->"
-)
-
 // The phrases of a NEEDS paragraph.
 const (
 	needsNothing  = "no lemma"
@@ -27,14 +21,6 @@ const (
 	needsUnknown  = "not known for an instance of this size"
 	needsPerhaps  = "; perhaps others"
 	needsPreserve = " to preserve "
-)
-
-var (
-	codeSpan = regexp.MustCompile("`[^`]*`")
-	// These match generated text without its code spans. Any other text is the author's, and is never replaced.
-	generatedNeeds = regexp.MustCompile(`^(` +
-		strings.Join([]string{needsItself, needsNothing, needsUnknown, needsPerhaps, needsPreserve}, "|") + `|[ ,:;.])*$`)
-	generatedCheck = regexp.MustCompile(`^(|\.|on I\d+(, I\d+)*\.|: [^.]*\.)$`)
 )
 
 // needs returns the text of the NEEDS paragraph of an obligation that holds by induction, a clause per line.
@@ -45,15 +31,13 @@ func needs(r *induct.Result, o catalog.Obligation) string {
 	var parts []string
 	preserved := map[string][]string{} // by part
 	none, perhaps := needsNothing, ""
-	if r.Source != "" { // a lemma that all derived states satisfy is never found to be needed
+	if limited(r) { // a lemma that all derived states satisfy is never found to be needed
 		perhaps = needsPerhaps
 	}
 	// An invariant may also be a lemma. The step is then about the implication.
-	implied := o.Action == "" && slices.ContainsFunc(r.Obligations, func(row induct.Row) bool {
-		return row.Kind == induct.ImpliedRow && row.Name == o.Property
-	})
+	implication := o.Action == "" && slices.Contains(implied(r), o.Property)
 	for _, row := range r.Obligations {
-		if !covers(o, row) || implied && row.Kind != induct.ImpliedRow {
+		if !covers(o, row) || implication && row.Kind != induct.ImpliedRow {
 			continue
 		}
 		var names []string
@@ -61,10 +45,11 @@ func needs(r *induct.Result, o catalog.Obligation) string {
 			if !cell.Exact && cell != row.Initial {
 				perhaps = needsPerhaps
 			}
-			for _, name := range cell.Support {
-				if name == row.Name && row.Kind == induct.LemmaRow {
-					none = needsItself
-				} else if quoted := "`" + name + "`"; !slices.Contains(names, quoted) {
+			if len(cell.Support) > 0 {
+				none = needsItself
+			}
+			for _, name := range cell.Others {
+				if quoted := "`" + name + "`"; !slices.Contains(names, quoted) {
 					names = append(names, quoted)
 				}
 			}
@@ -77,7 +62,7 @@ func needs(r *induct.Result, o catalog.Obligation) string {
 		}
 	}
 	for k, list := range parts {
-		if o.Property == catalog.Inv {
+		if o.Property == catalog.Inv && !implication {
 			parts[k] += needsPreserve + strings.Join(preserved[list], ", ")
 		}
 	}
@@ -105,22 +90,17 @@ func lemmaList(lemmas []machine.LemmaInfo) string {
 	return "\n\n" + b.String() + "\n"
 }
 
-// lemmaRange returns the range of the generated list of lemmas, if the write-up has one.
-func (d *Document) lemmaRange() (begin, end int, ok bool) {
-	before, rest, _ := bytes.Cut(d.source, []byte(lemmasBegin))
-	list, _, ok := bytes.Cut(rest, []byte(lemmasEnd))
-	begin = len(before) + len(lemmasBegin)
-	return begin, begin + len(list), ok
-}
-
 // refresh compares the NEEDS paragraphs and the list of lemmas with what was found, and records the differences.
 func (c *checker) refresh(r *Result) {
 	d := c.document
-	if begin, end, ok := d.lemmaRange(); ok && c.invariant != nil {
-		says, found := oneLine(string(d.source[begin:end])), lemmaList(c.invariant.Lemmas)
-		if says != oneLine(found) {
+	switch stored := d.lemmas(); {
+	case stored == nil && bytes.Contains(d.source, []byte(lemmasBegin)):
+		r.Defects = append(r.Defects, "the list of lemmas does not end with "+lemmasEnd)
+	case stored != nil && c.invariant != nil:
+		found := lemmaList(c.invariant.Lemmas)
+		if says := oneLine(stored.list); says != oneLine(found) {
 			r.Stale = append(r.Stale, Stale{Step: "the lemmas", Obligation: catalog.Inv, Says: says, Found: oneLine(found)})
-			r.edits = append(r.edits, edit{begin, end, found})
+			r.edits, r.edited = append(r.edits, edit{stored.begin, stored.end, framed(found)}), stored.lostBy(found)
 		}
 	}
 	var done *Step
@@ -154,25 +134,8 @@ func (r *Result) Updated() ([]byte, error) {
 	if d == nil || len(r.Rows) == 0 || slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Verdict != Holds }) {
 		return nil, ErrNotHeld
 	}
-	const advice = "has text that is not generated; move it to a paragraph of its own"
-	for _, at := range d.citations() {
-		if !generatedCheck.MatchString(codeSpan.ReplaceAllString(at.Found, "")) {
-			return nil, fmt.Errorf("%s: the %s paragraph %s", at.at, markChecked, advice)
-		}
-		if at.step != nil && !generatedNeeds.MatchString(codeSpan.ReplaceAllString(at.step.Needs, "")) {
-			return nil, fmt.Errorf("%s: the %s paragraph %s", at.at, markNeeds, advice)
-		}
-	}
-	if d.appendix != nil && d.appendix.foreign != "" {
-		return nil, fmt.Errorf("the appendix has text that is not generated, %.40q; give it a heading of its own",
-			d.appendix.foreign)
-	}
-	if begin, end, ok := d.lemmaRange(); ok {
-		for line := range strings.SplitSeq(string(d.source[begin:end]), "\n") {
-			if strings.TrimSpace(line) != "" && !strings.HasPrefix(line, "- `") && !strings.HasPrefix(line, "  ") {
-				return nil, fmt.Errorf("the list of lemmas has text that is not generated, %.40q; move it below the list", line)
-			}
-		}
+	if err := r.authorsText(); err != nil {
+		return nil, err
 	}
 	return d.compose(r.Found, slices.Clone(r.edits)), nil
 }

@@ -122,6 +122,11 @@ func (p *printer) stepsProved(r *proof.Result) {
 			r.WriteUp, display.Count(uint64(len(r.Unproved)), "unproved step")), 12)
 		return
 	}
+	if r.Verdict == proof.Fails && tally[proof.Fails] == 0 {
+		p.Hanging("FAILS: ", fmt.Sprintf("%s has %s; no check failed",
+			r.WriteUp, display.Count(uint64(len(r.Defects)), "defect")), 7)
+		return
+	}
 	switch r.Verdict {
 	case proof.Holds:
 		if len(r.Rows) > 1 {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
 )
@@ -103,8 +104,8 @@ func (v *Verifier) proof(ctx context.Context, c *claim) (Finding, error) {
 	if matched == 0 && len(d.wrong) == 0 {
 		return f.skip("none of the report's checks is part of " + result.WriteUp), nil
 	}
-	f.Note = fmt.Sprintf("%d checks of %s repeated with the same results; verdict %s",
-		matched, result.WriteUp, strings.ToUpper(string(result.Verdict)))
+	f.Note = fmt.Sprintf("%s of %s repeated with the same results; verdict %s",
+		display.Count(uint64(matched), "check"), result.WriteUp, strings.ToUpper(string(result.Verdict)))
 	if result.Source != "" {
 		f.Note += "; its text is taken from the report, and its reasoning is not checked"
 	}

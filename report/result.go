@@ -11,6 +11,7 @@ import (
 	"github.com/mcheck/mcheck/internal/doc"
 	"github.com/mcheck/mcheck/internal/figure"
 	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/proof"
 )
 
 // result composes the report of a run without a trace: the verdict, a typical run, and the proof.
@@ -56,7 +57,7 @@ func (d *document) proves() bool {
 func (d *document) generality() []doc.Block {
 	const limit = "The search covers only these constants. "
 	switch {
-	case tlafiles.Of(d.subject.Entry) != nil:
+	case tlafiles.Of(d.subject.Entry) != nil && d.subject.Entry.Proof == nil:
 		return []doc.Block{sentence(limit + "Nothing is claimed for other values. Proofs in the modules are not checked.")}
 	case d.subject.Entry.Proof == nil:
 		return []doc.Block{sentence(limit + "This model has no written proof, so nothing is claimed for other sizes.")}
@@ -74,6 +75,9 @@ func (d *document) generality() []doc.Block {
 	if n := len(d.writeUp.Unproved()); n > 0 {
 		text = limit + "The written proof has " + display.Count(uint64(n), "unproved step") +
 			", so nothing is claimed for other sizes."
+	}
+	if r := d.checked(); r != nil && r.Verdict == proof.Fails {
+		text = limit + "The written proof fails its checks, so nothing is claimed for other sizes."
 	}
 	if d.subject.Proof == nil {
 		return []doc.Block{sentence("%s Its machine checks were not run for this report.", text)}

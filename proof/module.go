@@ -1,0 +1,69 @@
+package proof
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/statespace"
+	"github.com/mcheck/mcheck/internal/tlafiles"
+)
+
+// A TLA+ module declares no lemmas, and its configuration sets its constants. Its INSTANCE line therefore has the flags
+// with which mcheck induct selects the lemmas.
+
+// selection returns the lemmas and the type invariant that the write-up selects. It is empty for a Go model.
+func (d *Document) selection(e *catalog.Entry) (s statespace.Options, err error) {
+	if tlafiles.Of(e) == nil || !d.selfContained() {
+		return s, nil
+	}
+	if len(d.instances) > 1 {
+		return s, errors.New("expected one " + markInstance + " line, because the configuration sets the constants")
+	}
+	flags, err := parseFlags(e, d.instances[0])
+	for _, f := range flags {
+		switch f.name {
+		case "lemma":
+			s.Lemmas = append(s.Lemmas, f.value)
+		case "type":
+			s.Type = f.value
+		default:
+			err = fmt.Errorf("unexpected --%s; expected --lemma or --type, and the constants in the configuration", f.name)
+		}
+	}
+	if err != nil {
+		return s, fmt.Errorf("%s `%s`: %w", markInstance, d.instances[0], err)
+	}
+	return s, nil
+}
+
+// moduleLine returns the text of the INSTANCE line of a module.
+func moduleLine(e *catalog.Entry, opts Options) string {
+	line := e.Name
+	if opts.Type != "" {
+		line += " --type " + opts.Type
+	}
+	for _, name := range opts.Lemmas {
+		line += " --lemma " + name
+	}
+	return line
+}
+
+// configured returns the constants of a module as they follow its name in a result, or "" for a Go model.
+func configured(e *catalog.Entry) string {
+	files := tlafiles.Of(e)
+	if files == nil || len(files.Constants) == 0 {
+		return ""
+	}
+	var parts []string
+	for _, c := range files.Constants {
+		if c.Value != c.Name { // a model value
+			parts = append(parts, c.Name+" = "+c.Value)
+		}
+	}
+	if parts == nil {
+		return ""
+	}
+	return " with " + strings.ReplaceAll(oneLine(strings.Join(parts, ", ")), "`", "'") // it is shown in a code span
+}
