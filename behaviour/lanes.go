@@ -31,6 +31,9 @@ func Lanes(trace []explorer.Step) (lanes []string) {
 			add(m.To)
 		}
 	}
+	if k := slices.Index(lanes, Elsewhere); k >= 0 { // it takes part in a message
+		lanes, alone = slices.Delete(lanes, k, k+1), true
+	}
 	slices.Sort(lanes)
 	if alone {
 		lanes = append(lanes, Elsewhere)
@@ -47,6 +50,7 @@ type Message struct {
 	// a faulty node sends what it likes, or the sender has a bug.
 	Unsent bool
 	stated spec.Envelope // as the network has it
+	gone   bool          // it has left the network without being received
 }
 
 // Lost reports whether the message is never received in a behaviour that returns to the
@@ -86,6 +90,15 @@ func Messages(trace []explorer.Step) (all []*Message) {
 				all = append(all, sentIn(trace, row, m))
 			}
 		}
+		for _, m := range trace[row].Received {
+			have[m]--
+		}
+		for _, m := range all {
+			if have[m.stated] > 0 && !m.gone && len(m.Received) == 0 {
+				have[m.stated]--
+				m.gone = true
+			}
+		}
 	}
 	return all
 }
@@ -98,14 +111,14 @@ func sentIn(trace []explorer.Step, row int, m spec.Envelope) *Message {
 	return sent
 }
 
-// received finds the message that is received: the first copy that was not received
-// before, or else the last copy again.
+// received finds the message that is received: the first copy that was neither received
+// nor lost before, or else the last copy again.
 func received(all []*Message, m spec.Envelope) (found *Message) {
 	for _, sent := range all {
-		if sent.stated != m || sent.Unsent {
+		if sent.stated != m || sent.Unsent || sent.gone && found != nil {
 			continue
 		}
-		if found = sent; len(sent.Received) == 0 {
+		if found = sent; len(sent.Received) == 0 && !sent.gone {
 			break
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/traffic"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -33,7 +34,7 @@ type arrow struct {
 }
 
 func newDiagram(c *Counterexample) *diagram {
-	trace := c.Behaviour.Trace
+	trace, _ := traffic.Infer(c.Behaviour.Trace)
 	d := &diagram{trace: trace, lanes: behaviour.Lanes(trace), rows: make([]row, len(trace))}
 	if len(d.lanes) == 0 {
 		d.lanes = []string{behaviour.Elsewhere}

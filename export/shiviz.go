@@ -8,6 +8,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/traffic"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -28,7 +29,7 @@ func (c clock) merge(o clock) {
 // of executions, and two lines an event. An event is a step of a node; a receipt
 // happens after the step that sent the message.
 func shiViz(c *Counterexample) (string, error) {
-	trace := c.Behaviour.Trace
+	trace, _ := traffic.Infer(c.Behaviour.Trace)
 	if !slices.ContainsFunc(trace, func(s explorer.Step) bool { return len(s.Received) > 0 }) {
 		return "", errSilent
 	}

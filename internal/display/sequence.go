@@ -10,6 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/traffic"
 )
 
 // sequence is a counterexample as a sequence diagram, of which Graphviz makes the layout. A
@@ -115,17 +116,33 @@ func (e Excerpt) DOT(w io.Writer) error {
 
 // draw writes the drawing.
 func (s *sequence) draw() error {
+	var hints []string
+	s.trace, hints = traffic.Infer(s.trace)
 	s.lanes = behaviour.Lanes(s.trace)
 	s.route()
 	s.Linef("digraph sequence {")
 	s.Linef("  graph [rankdir=TB, ranksep=0.12, nodesep=0.2, splines=line, outputorder=edgesfirst];")
 	s.Linef("  node [fontname=%q, fontsize=10, shape=plain]; "+
 		"edge [arrowhead=none, penwidth=1.5, headclip=false, tailclip=false];", font)
+	if len(hints) > 0 {
+		s.Linef("  graph [fontname=%q, fontsize=9, label=<%s>];", font, hintText(hints))
+	}
 	for k := range s.levels {
 		s.level(k)
 	}
 	s.Linef("}")
 	return s.Err
+}
+
+// hintText formats hints as the label of a graph.
+func hintText(hints []string) string {
+	var lines []string
+	for _, hint := range hints {
+		for _, line := range Lines(hint, 2*stepText) {
+			lines = append(lines, dotText(line))
+		}
+	}
+	return strings.Join(lines, "<BR/>")
 }
 
 // laneOf returns the lane of a node.

@@ -122,7 +122,7 @@ func derive(parts []variable, nodes []string, state machine.Value, shown func(va
 		word, isWord := v.value.Atom.(string)
 		switch flag, isFlag := v.value.Atom.(bool); {
 		case isWord && row.Role == "" && named(roleNames, v.name):
-			if strings.Trim(word, "0123456789") == "" { // a lab's roles are numbers
+			if word != "" && strings.Trim(word, "0123456789") == "" { // a lab's roles are numbers
 				word = v.name + " " + word
 			}
 			row.Role, row.Down = word, row.Down || named(downNames, word)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/traffic"
 	"github.com/mcheck/mcheck/picture"
 )
 
@@ -40,6 +41,7 @@ type story struct {
 	pictures []picture.State // by step
 	derived  bool            // the model does not draw its states
 	nodes    []string        // of a derived picture
+	hints    []string        // which declarations would give the lanes and arrows that are missing
 	palette  palette
 	loop     int // the state to which the last step returns, or -1
 	good     bool
@@ -63,6 +65,9 @@ func newStory(v *explorer.Behaviour, o Options) *story {
 	}
 	if v.Lasso != nil && v.Lasso.Back != nil {
 		s.steps, s.loop = append(slices.Clone(v.Trace), *v.Lasso.Back), v.Lasso.Loop
+	}
+	if s.steps, s.hints = traffic.Infer(s.steps); s.Unfinished {
+		s.hints = nil // later steps may supply what is missing
 	}
 	if s.pictures = drawn(s.steps); s.pictures == nil {
 		s.derived, s.nodes = true, nodesOf(s.steps, v.Message)

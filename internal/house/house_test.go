@@ -28,7 +28,7 @@ var layers = []struct{ name, packages string }{
 	{"language", "spec spec/* catalog invariants quorum"},
 	{"models", "models models/* docs/proofs"},
 	{"search", "explorer induct history"},
-	{"analysis", "behaviour follow forecast proof simnet trace lab lab/*"},
+	{"analysis", "behaviour internal/traffic follow forecast proof simnet trace lab lab/*"},
 	{"output", "internal/display render render/* export"},
 	{"tools", "checktest explore explore/engine explore/page explore/terminal explore/web report tla"},
 	{"commands", "cli mcp examples"},
