@@ -85,7 +85,17 @@ func Single[S any](m spec.Model[S]) Entry {
 //	Bug       string                 // the CONSTANT that names the bug, if any
 //	Live      *LiveModule            // the module with fairness, if any
 //	Variant   func(Constants) *TLAModule // the module that replaces this one at some constants; nil keeps it
+//	Instances map[string]TLAInstance     // for each module NAMEProof, where its lemmas are compared with the model's
 type TLAModule = catalog.TLAModule
+
+// TLAInstance is a finite instance on which mcheck prove --all-sizes compares the lemmas of a model with the TLA+
+// definitions of the same names, in random states of the model's Induction.
+//
+//	Params      map[string]int         // the parameters of the model; others keep their defaults
+//	Constants   string                 // the same instance as the CONSTANTS of a configuration: RM = {"r1", "r2"}
+//	Definitions string                 // TLA+ definitions that Constants and State may use
+//	State       func(state any) string // formats a *S as a conjunction with x = value for each variable of the module
+type TLAInstance = catalog.TLAInstance
 
 // LiveModule is a TLA+ module with fairness conditions, temporal properties and its own configuration.
 //

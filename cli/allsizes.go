@@ -142,6 +142,9 @@ func (u *unbounded) prove(ctx context.Context, req allsizes.Request) (*allsizes.
 func allSizesStatus(s *allsizes.Summary) int {
 	switch s.Verdict {
 	case allsizes.Proved:
+		if slices.ContainsFunc(s.Proofs, (*allsizes.Result).Differs) {
+			return statusDiffers
+		}
 		return statusHolds
 	case allsizes.Refuted:
 		return statusSafety

@@ -29,6 +29,7 @@ func (u *unbounded) show(s *allsizes.Summary) error {
 		showFailures(p, r)
 		p.Linef("")
 		showVerdict(p, r)
+		showDifferences(p, r)
 		u.showLedger(p, r)
 	}
 	return errors.Join(u.showSteps(p, s), p.Err)
@@ -146,9 +147,9 @@ func showVerdict(p *display.Printer, r *allsizes.Result) {
 			names = r.Lemmas
 		}
 		say("PROVED", "%s in module %s, for all sizes (%s)", strings.Join(names, ", "), r.Module, total)
-	case r.Violated != "":
-		say("NOT PROVED", "%s is violated in the configured instance of module %s. The obligations are proved only under "+
-			"the assumptions below and without overrides, which excludes that instance.", r.Violated, r.Module)
+	case r.Uncovered != nil:
+		say("UNKNOWN", "the proof does not cover the configured instance of module %s: %s",
+			r.Module, strings.Join(r.Uncovered, "; "))
 	case r.Verdict == allsizes.Refuted:
 		say("NOT PROVED", "%d of %s of module %s refuted, %d unknown. A counterexample need not be reachable: "+
 			"either the protocol is wrong, or a lemma or an ASSUME is missing.",
@@ -162,6 +163,33 @@ func showVerdict(p *display.Printer, r *allsizes.Result) {
 	default:
 		say("UNKNOWN", "%d of %s of module %s undecided; nothing is proved", unknown, total, r.Module)
 	}
+}
+
+// showDifferences names the Go lemmas that the proof is not about, and shows a state for the first.
+func showDifferences(p *display.Printer, r *allsizes.Result) {
+	if r.Comparison == nil {
+		return
+	}
+	for k, d := range r.Comparison.Differences {
+		p.Hanging("DIFFER: ", fmt.Sprintf("%s of the Go model is not proved. In %s it is %t, and %s!%[1]s is %[5]t.",
+			d.Lemma, display.Count(uint64(d.States), "sampled state"), d.InModel, r.Module, !d.InModel), 8)
+		if k == 0 {
+			p.Hanging("  for example    ", d.State, 17)
+		}
+	}
+}
+
+// coverage says how the configured instance relates to a proof that covers it.
+func coverage(r *allsizes.Result) string {
+	text := "The configured constants satisfy the assumptions."
+	if r.Renamed != nil {
+		text += " The proof also covers the numbers or strings in " + strings.Join(r.Renamed, ", ") +
+			", because it compares them with no value that they could equal."
+	}
+	if r.Overrides != nil {
+		text += " The proof holds both without and with " + strings.Join(r.Overrides, ", ") + "."
+	}
+	return text
 }
 
 func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
@@ -178,7 +206,11 @@ func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
 	declared := tlafiles.Of(u.entry) == nil
 	if !declared {
 		entry("not assumed", strings.Join(r.Ignored, ", "))
+		if r.Verdict == allsizes.Proved {
+			entry("instance", coverage(r))
+		}
 	}
+	entry("Go lemmas", r.Comparison.Sentences()...)
 	entry("not covered", strings.Join(r.NotCovered, ", "))
 	if b := u.bug.value; b != "" {
 		for _, bug := range u.entry.Bugs {
@@ -191,8 +223,9 @@ func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
 	if declared {
 		entry("", "that the module specifies the Go model, which can be tested only on finite instances")
 	}
-	if r.Violated != "" {
-		entry("next", "run mcheck on the module for a counterexample; state how the constants are related with ASSUME")
+	if r.Uncovered != nil {
+		entry("next", "run mcheck on the module to check that instance. For a proof, state the types of the constants "+
+			"with ASSUME, or use --config with distinct model values and no overrides; a proof needs no bounds.")
 	} else if !declared && r.Verdict == allsizes.Refuted && u.lemmas == nil {
 		entry("next", "name the lemmas of an inductive invariant with --lemma NAME")
 	} else if r.Verdict == allsizes.Unknown && r.Consistent != allsizes.Refuted {

@@ -112,6 +112,9 @@ func (d *document) allSizesChecks() (blocks []doc.Block) {
 		if len(r.Assumptions) > 0 {
 			text += " Assumptions: " + strings.Join(r.Assumptions, " ")
 		}
+		if r.Comparison != nil {
+			text += " Go lemmas: " + strings.Join(r.Comparison.Sentences(), " ")
+		}
 		text += fmt.Sprintf(" Trusted: mcheck's translation to SMT-LIB, the solver (%s), and that the module "+
 			"specifies the model.", strings.Join(r.Solvers, ", "))
 		blocks = append(blocks, labelled("Module "+r.Module+", for all sizes:", text))
@@ -158,6 +161,8 @@ func (v *Verifier) allSizes(ctx context.Context, c *claim) (Finding, error) {
 		for _, name := range claimed[r.Module] {
 			if !slices.Contains(known, name) {
 				f = f.wrong(c, "module "+r.Module+" proves no invariant "+brief(name))
+			} else if r.Verdict == allsizes.Proved && !slices.Contains(r.Invariants(), name) {
+				f = f.wrong(c, brief(name)+" of module "+r.Module+" differs from that of the Go model")
 			}
 		}
 		switch r.Verdict {

@@ -87,11 +87,20 @@ func (o Obligation) Statement() string {
 // Result is the outcome of the proof about one module.
 type Result struct {
 	Module string `json:"module"`
-	// Verdict is Proved only if every obligation is proved and the assumptions are satisfiable.
+	// Verdict is Proved only if every obligation is proved, the assumptions are satisfiable, and the proof covers the
+	// configured instance.
 	Verdict Status `json:"verdict"`
-	// Violated names an invariant that is false in the configured instance although every obligation is proved. That
-	// instance does not satisfy Assumptions, or overrides a definition. Verdict is then Refuted.
-	Violated string `json:"violated,omitempty"`
+	// Uncovered says why the proof does not cover the configured instance, although every obligation is proved. Verdict
+	// is then Unknown.
+	Uncovered []string `json:"uncovered,omitempty"`
+	// Overrides lists the statements of the configuration that replace a definition on which the proof depends. The
+	// proof is repeated with them.
+	Overrides []string `json:"overrides,omitempty"`
+	// Renamed names the constants whose configured values are numbers or strings, which the proof covers in place of
+	// model values because it compares them with no value that they could equal.
+	Renamed []string `json:"renamed,omitempty"`
+	// Comparison is nil unless a model declares the module, and it is proved.
+	Comparison *Comparison `json:"comparison,omitempty"`
 	// Scope says how a module that a model declares differs from the model.
 	Scope      string   `json:"scope,omitempty"`
 	Init       string   `json:"init"`
@@ -112,12 +121,18 @@ type Result struct {
 	Solvers     []string `json:"solvers"`
 }
 
-// Invariants returns the definitions that are proved to be invariants for all sizes.
+// Invariants returns the definitions that are proved to be invariants for all sizes. It leaves out those that differ
+// from their namesakes in the model, and then also the conjunctions, which no longer stand for the model's lemmas.
 func (r *Result) Invariants() (names []string) {
 	if r.Verdict != Proved {
 		return nil
 	}
 	names = slices.Concat(r.Properties, r.Lemmas, r.Steps, r.Conjunctions)
+	if c := r.Comparison; c != nil && len(c.Differences)+len(c.Missing) > 0 {
+		names = slices.DeleteFunc(names, func(name string) bool {
+			return slices.Contains(r.Conjunctions, name) || name == invariantName || c.differs(name)
+		})
+	}
 	slices.Sort(names)
 	return slices.Compact(names)
 }

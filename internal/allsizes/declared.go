@@ -20,9 +20,13 @@ import (
 // configuration among its TLA+ files.
 const Suffix = "Proof"
 
+// invariantName is the definition of the inductive invariant in such a module.
+const invariantName = "Inv"
+
 // Declaration is a proof that a model declares.
 type Declaration struct {
 	Module string
+	entry  *catalog.Entry
 	owner  *catalog.TLAModule
 }
 
@@ -34,7 +38,7 @@ func Declared(e *catalog.Entry) (all []Declaration) {
 	}
 	configs, _ := fs.Glob(owner.Files, "*"+Suffix+tlafiles.ConfigExt) // the pattern is well-formed
 	for _, name := range configs {
-		all = append(all, Declaration{strings.TrimSuffix(name, tlafiles.ConfigExt), owner})
+		all = append(all, Declaration{strings.TrimSuffix(name, tlafiles.ConfigExt), e, owner})
 	}
 	return all
 }
@@ -85,7 +89,11 @@ func Model(
 		} else if err != nil {
 			return nil, err
 		}
-		r.Scope = scope
+		if r.Scope = scope; r.Verdict == Proved && bug == "" {
+			if r.Comparison = d.Compare(ctx, load, r); ctx.Err() != nil {
+				return nil, ctx.Err()
+			}
+		}
 		results = append(results, r)
 	}
 	if results == nil && (undefined != nil || bug != "") {
@@ -97,17 +105,26 @@ func Model(
 // scopeComment matches the comment at the start of a configuration that says what the module leaves out.
 var scopeComment = regexp.MustCompile(`\A\\\* Scope:(.*\n(?:\\\*.*\n)*)`)
 
+// files returns the text of the model's modules, and of the proof's configuration.
+func (d Declaration) files() (map[string]string, error) {
+	names, _ := fs.Glob(d.owner.Files, "*"+tlafiles.ModuleExt) // the pattern is well-formed
+	files := map[string]string{}
+	for _, name := range append(names, d.Module+tlafiles.ConfigExt) {
+		text, err := fs.ReadFile(d.owner.Files, name)
+		if err != nil {
+			return nil, err
+		}
+		files[name] = string(text)
+	}
+	return files, nil
+}
+
 // Load loads the module of a proof with a bug, or "", and returns it with the scope that its configuration states.
 func (d Declaration) Load(load tlafiles.Loader, bug string) (loaded *catalog.Entry, scope string, err error) {
 	config := d.Module + tlafiles.ConfigExt
-	names, _ := fs.Glob(d.owner.Files, "*"+tlafiles.ModuleExt) // the pattern is well-formed
-	files := map[string]string{}
-	for _, name := range append(names, config) {
-		text, err := fs.ReadFile(d.owner.Files, name)
-		if err != nil {
-			return nil, "", err
-		}
-		files[name] = string(text)
+	files, err := d.files()
+	if err != nil {
+		return nil, "", err
 	}
 	if m := scopeComment.FindStringSubmatch(files[config]); m != nil {
 		scope = strings.Join(strings.Fields(strings.ReplaceAll(m[1], `\*`, "")), " ")

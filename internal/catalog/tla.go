@@ -30,6 +30,16 @@ type TLAModule struct {
 	// ByName lists the actions whose arguments mcheck mirror must not compare, because they look like those of the
 	// operator but mean something else.
 	ByName []string
+	// Instances holds, by the name of a module that states a proof, the instance on which its lemmas are compared with
+	// those of the model.
+	Instances map[string]TLAInstance
+}
+
+// TLAInstance is a finite instance of both a model and a module: see catalog.TLAInstance.
+type TLAInstance struct {
+	Params                 map[string]int
+	Constants, Definitions string
+	State                  func(state any) string
 }
 
 // At returns the module that specifies the model at the constants: a variant, or t.

@@ -10,7 +10,7 @@ import (
 var sources embed.FS
 
 var module = &catalog.TLAModule{
-	Module: "MCRaft", Files: sources, Bug: "Bug",
+	Module: "MCRaft", Files: sources, Bug: "Bug", Instances: instances,
 	Constants: map[string]catalog.TLAConstant{
 		"nodes":   catalog.AsSet("Server", "s"),
 		"terms":   catalog.AsValue("MaxTerm"),

@@ -10,7 +10,7 @@ import (
 var sources embed.FS
 
 var module = &catalog.TLAModule{
-	Module: "TwoPhaseRecovery", Files: sources, Bug: "Bug",
+	Module: "TwoPhaseRecovery", Files: sources, Bug: "Bug", Instances: instances,
 	Constants: map[string]catalog.TLAConstant{
 		"rms":                 catalog.AsSet("RM", "r"),
 		"coordinator-crashes": catalog.AsValue("CoordinatorCrashes"),

@@ -10,7 +10,7 @@ import (
 var sources embed.FS
 
 var module = &catalog.TLAModule{
-	Module: "MCVoting", Files: sources, Bug: "Bug",
+	Module: "MCVoting", Files: sources, Bug: "Bug", Instances: instances,
 	Constants: map[string]catalog.TLAConstant{
 		"acceptors": catalog.AsSet("Acceptor", "a"),
 		"values":    catalog.AsSet("Value", "v"),

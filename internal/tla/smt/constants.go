@@ -76,11 +76,12 @@ func (t *translator) constant(d *ir.Def) value {
 	var v value
 	if e := t.fixed[d]; e != nil {
 		v = t.eval(e, nil, &frame{})
+		t.premises.add(premise{def: d, fixed: e})
 		if text := t.show(v, &model{})(); text != d.Name {
 			t.notes[d] = d.Name + " = " + text + "."
 		}
 	} else if d.Body != nil {
-		v = t.literal(ir.ModelValue(d.Name))
+		v = t.outsider(d.Name, d)
 	} else if assumed := t.assumed(d); assumed != nil {
 		v = *assumed
 	} else {
@@ -88,6 +89,16 @@ func (t *translator) constant(d *ir.Def) value {
 	}
 	t.constants[d] = &v
 	return v
+}
+
+// outsider returns the value of d, which lies outside all constant sets. If d is nil, it is the model value itself.
+func (t *translator) outsider(name string, d *ir.Def) value {
+	if !slices.Contains(t.lone, name) {
+		t.lone = append(t.lone, name)
+	}
+	h := head{loneKind, name}
+	t.premises.add(premise{def: d, head: h})
+	return (&shape{head: h}).value()
 }
 
 // assumed looks for c \in S, c \subseteq S, c = e and \A x \in c : x \subseteq S among the assumptions.
@@ -143,16 +154,18 @@ func (t *translator) inferred(d *ir.Def) value {
 	switch k {
 	case setKind:
 		t.carriers = append(t.carriers, d.Name)
+		t.premises.add(premise{def: d, head: head{atomKind, d.Name}})
 		return t.scalars(head{atomKind, d.Name}, always).value()
 	case loneKind:
-		return t.literal(ir.ModelValue(d.Name))
+		return t.outsider(d.Name, d)
 	}
+	t.premises.add(premise{def: d, head: head{kind: k}})
 	t.notes[d] = d.Name + " is " + map[kind]string{integerKind: "an integer", booleanKind: "a Boolean"}[k] + "."
 	return t.unknown(typ{{head: head{kind: k}}}, t.fresh(d.Name), nil)
 }
 
 // inferUses finds the constants that are used as sets, numbers or Booleans, and those of which an assumption says
-// only that they are outside a set. A wrong guess is harmless, because the result states each as an assumption.
+// only that they are outside a set. A wrong guess is harmless, because each becomes one of the Premises.
 func inferUses(spec *ir.Spec) map[*ir.Def]kind {
 	uses := map[*ir.Def]kind{}
 	mark := func(k kind, list ...ir.Expr) {

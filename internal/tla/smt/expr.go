@@ -175,10 +175,7 @@ func (t *translator) literal(x any) value {
 	case string:
 		return stringShape(x).value()
 	case ir.ModelValue:
-		if !slices.Contains(t.lone, string(x)) {
-			t.lone = append(t.lone, string(x))
-		}
-		return (&shape{head: head{loneKind, string(x)}}).value()
+		return t.outsider(string(x), nil)
 	}
 	t.refuse("a value from a configuration")
 	return undefined

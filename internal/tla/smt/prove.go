@@ -48,7 +48,7 @@ func Prove(ctx context.Context, problem Problem, opts Options) (*Result, error) 
 			return nil, err
 		}
 	}
-	r.Assumptions = p.general.assumptions()
+	r.Assumptions, r.Premises = p.general.assumptions(), p.general.premises
 	for _, s := range p.solvers {
 		r.Solvers = append(r.Solvers, s.version(ctx))
 	}

@@ -81,6 +81,8 @@ type Result struct {
 	Obligations []Obligation `json:"obligations"`
 	// Assumptions are sentences that state what the proof assumes about the constants.
 	Assumptions []string `json:"assumptions"`
+	// Premises tests the same assumptions on an instance.
+	Premises *Premises `json:"-"`
 	// Consistent is Proved if the assumptions and Init are satisfiable, and Refuted if they are not.
 	Consistent Status `json:"consistent"`
 	// Solvers names the solvers that were available, with their versions.

@@ -28,6 +28,7 @@ type translator struct {
 	constants map[*ir.Def]*value // nil while it is being determined
 	lone      []string           // the model values outside the constant sets
 	notes     map[*ir.Def]string // what is assumed about a constant
+	premises  *Premises
 
 	scope []leaf
 	at    source.Pos
@@ -43,7 +44,7 @@ type symbol struct {
 func newTranslator(p *plan, size int) *translator {
 	return &translator{
 		plan: p, size: size, symbols: map[string]*symbol{}, names: map[string]string{},
-		constants: map[*ir.Def]*value{}, notes: map[*ir.Def]string{},
+		constants: map[*ir.Def]*value{}, notes: map[*ir.Def]string{}, premises: &Premises{unlike: map[[2]head]bool{}},
 	}
 }
 

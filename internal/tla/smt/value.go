@@ -311,6 +311,7 @@ func (t *translator) differ(a, b head) term {
 	if a.kind != b.kind && !modelValue(a.kind) && !modelValue(b.kind) && (!a.kind.applicable() || !b.kind.applicable()) {
 		t.refuse("a comparison of " + a.kind.String() + " with " + b.kind.String())
 	}
+	t.premises.unlike[[2]head{a, b}], t.premises.unlike[[2]head{b, a}] = true, true
 	return no
 }
 

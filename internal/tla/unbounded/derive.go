@@ -3,6 +3,7 @@ package unbounded
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/allsizes"
 	"github.com/mcheck/mcheck/internal/tla/config"
@@ -29,8 +30,9 @@ func (d *derivation) nameOf(e ir.Expr) (string, bool) {
 		return "", false
 	}
 	name := a.Def.Prefix + a.Def.Name
+	// A value for a name that an instance provides does not affect the uses inside the instantiated module.
 	known := d.problem.Spec.Names[name]
-	return name, known != nil && known.Body == a.Def.Body
+	return name, known == a.Def || known != nil && known.Body == a.Def.Body && d.problem.Fixed[name] == nil
 }
 
 func operands(e ir.Expr, op ir.Op) []ir.Expr {
@@ -89,8 +91,20 @@ func (d *derivation) split(formula ir.Expr, inits, nexts *[]ir.Expr) {
 			*inits = append(*inits, e)
 		case always != nil && operands(always[0], ir.Square) != nil:
 			*nexts = append(*nexts, operands(always[0], ir.Square)[0])
+			d.subscript(operands(always[0], ir.Square)[1])
 		case applied && len(a.Args) == 0 && a.Def.Body != nil && !a.Def.Recursive:
 			d.split(a.Def.Body, inits, nexts)
+		}
+	}
+}
+
+// subscript notes the variables that [][A]_v leaves free in a stuttering step. A search does not change them either.
+func (d *derivation) subscript(v ir.Expr) {
+	reads := d.levels.Info(v).Reads.Indexes()
+	for k, variable := range d.problem.Spec.Variables {
+		if !slices.Contains(reads, k) {
+			d.result.Assumptions = append(d.result.Assumptions, fmt.Sprintf(
+				"Stuttering steps leave %s unchanged, although the subscript %s omits it.", variable.Name, v.Pos().Text()))
 		}
 	}
 }
@@ -159,7 +173,7 @@ func (d *derivation) expand(list, names []string) (_ []string, err error) {
 			}
 			parts = append(parts, part)
 		}
-		if parts == nil || def.Recursive {
+		if parts == nil || def.Recursive || d.problem.Fixed[name] != nil {
 			list = append(list, name)
 			continue
 		}
@@ -191,15 +205,13 @@ func (d *derivation) constants() {
 	c, r := d.config, d.result
 	d.problem.Fixed = map[string]ir.Expr{}
 	for k, b := range c.Constants {
-		switch {
-		case b.Value == nil:
-			r.Ignored = append(r.Ignored, b.Name.Text+" <- "+b.By.Text)
-		case config.Replaced(c.Constants, k):
-		case len(b.Args) == 0 && b.Module.Text == "" && d.isVariant(b.Value):
+		switch def := d.problem.Spec.Names[b.Name.Text]; {
+		case b.Value != nil && config.Replaced(c.Constants, k):
+		case def != nil && len(def.Params) == 0 && b.Module.Text == "" && d.isVariant(b.Value):
 			d.problem.Fixed[b.Name.Text] = b.Value
-			r.Fixed = append(r.Fixed, b.Name.Text+" = "+b.Text)
+			r.Fixed = append(r.Fixed, statement(b))
 		default:
-			r.Ignored = append(r.Ignored, b.Name.Text+" = "+b.Text)
+			r.Ignored = append(r.Ignored, statement(b))
 		}
 	}
 	for _, n := range c.Constraints {
@@ -211,6 +223,21 @@ func (d *derivation) constants() {
 	for _, n := range c.Properties {
 		r.NotCovered = append(r.NotCovered, n.Text)
 	}
+}
+
+// statement returns a binding as the configuration has it.
+func statement(b config.Binding) string {
+	switch {
+	case b.Value == nil:
+		return b.Name.Text + " <- " + b.Text
+	case b.Args != nil:
+		var args []string
+		for _, a := range b.Args {
+			args = append(args, a.Pos().Text())
+		}
+		return b.Name.Text + "(" + strings.Join(args, ", ") + ") = " + b.Text
+	}
+	return b.Name.Text + " = " + b.Text
 }
 
 // isVariant reports whether a value is a Boolean, or a string or model value that no other constant mentions. In

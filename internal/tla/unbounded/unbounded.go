@@ -1,5 +1,6 @@
 // Package unbounded derives a proof for all sizes from a module and its configuration. The configuration names the
-// behaviours and the invariants. Its sizes, overrides and constraints are never hypotheses.
+// behaviours and the invariants. Its sizes, overrides and constraints are never hypotheses, but a proof counts only
+// if it covers the configured instance.
 package unbounded
 
 import (
@@ -9,8 +10,9 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/allsizes"
-	"github.com/mcheck/mcheck/internal/statespace"
 	"github.com/mcheck/mcheck/internal/tla"
+	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/smt"
 	"github.com/mcheck/mcheck/internal/tla/source"
 )
@@ -32,7 +34,7 @@ func Prove(ctx context.Context, m *tla.Module, req allsizes.Request) (*allsizes.
 		return nil, err
 	}
 	r.Actions, r.Solvers, r.Consistent = found.Actions, found.Solvers, allsizes.Status(found.Consistent)
-	r.Assumptions = append([]string{}, found.Assumptions...)
+	r.Assumptions = append(r.Assumptions, found.Assumptions...)
 	for _, o := range found.Obligations {
 		r.Obligations = append(r.Obligations, obligation(o))
 	}
@@ -44,25 +46,16 @@ func Prove(ctx context.Context, m *tla.Module, req allsizes.Request) (*allsizes.
 	default:
 		r.Verdict = allsizes.Unknown
 	}
-	if r.Verdict == allsizes.Proved && !req.Declared {
-		if err := confront(ctx, m, r); err != nil {
-			return nil, err
-		}
+	if r.Verdict != allsizes.Proved {
+		return r, nil
+	}
+	if err := cover(ctx, m, req, opts, problem.Spec, found, r); err != nil {
+		return nil, err
+	}
+	if r.Uncovered != nil {
+		r.Verdict = allsizes.Unknown
 	}
 	return r, nil
-}
-
-// confronted is how many reachable states of the configured instance are tested against a proof.
-const confronted = 5_000
-
-// confront withdraws a proof that the configured instance contradicts. Such an instance lies outside the assumptions:
-// its sets overlap, are empty or contain numbers, or it overrides a definition. An instance that cannot be searched
-// contradicts nothing.
-func confront(ctx context.Context, m *tla.Module, r *allsizes.Result) error {
-	if name, err := statespace.Violated(ctx, m.Untyped(), confronted); err == nil && name != "" {
-		r.Verdict, r.Violated = allsizes.Refuted, name
-	}
-	return ctx.Err()
 }
 
 func obligation(o smt.Obligation) allsizes.Obligation {
@@ -72,28 +65,37 @@ func obligation(o smt.Obligation) allsizes.Obligation {
 	}
 }
 
-// derive returns the problem for the solver, and the part of the result that describes it.
-func derive(m *tla.Module, req allsizes.Request) (smt.Problem, *allsizes.Result, error) {
-	spec, err := smt.Resolve(m.Files[0], func(module string) (*source.File, error) {
+// unbound reads a module again, without its configuration.
+func unbound(m *tla.Module) (*ir.Spec, error) {
+	return smt.Resolve(m.Files[0], func(module string) (*source.File, error) {
 		k := slices.IndexFunc(m.Files, func(f *source.File) bool { return filepath.Base(f.Name) == module+".tla" })
 		if k < 0 {
 			return nil, nil
 		}
 		return m.Files[k], nil
 	})
+}
+
+// derive returns the problem for the solver, and the part of the result that describes it.
+func derive(m *tla.Module, req allsizes.Request) (smt.Problem, *allsizes.Result, error) {
+	spec, err := unbound(m)
 	if err != nil {
 		return smt.Problem{}, nil, err
 	}
-	d := &derivation{config: m.Config, problem: smt.Problem{Spec: spec}, result: &allsizes.Result{
+	return deriveFrom(spec, m.Config, req)
+}
+
+func deriveFrom(spec *ir.Spec, c *config.Config, req allsizes.Request) (smt.Problem, *allsizes.Result, error) {
+	d := &derivation{config: c, problem: smt.Problem{Spec: spec}, result: &allsizes.Result{
 		Module: spec.Name, Properties: []string{}, Steps: []string{}, Conjunctions: []string{},
-		Fixed: []string{}, Ignored: []string{}, NotCovered: []string{},
+		Assumptions: []string{}, Fixed: []string{}, Ignored: []string{}, NotCovered: []string{},
 	}}
+	d.constants()
 	if err := d.behaviours(); err != nil {
 		return smt.Problem{}, nil, err
 	}
 	if err := d.invariants(req); err != nil {
 		return smt.Problem{}, nil, err
 	}
-	d.constants()
 	return d.problem, d.result, nil
 }

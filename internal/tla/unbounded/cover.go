@@ -1,0 +1,171 @@
+package unbounded
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/tla"
+	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/eval"
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/smt"
+	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+// cover records in r whether the proof of a module as it is written covers the configured instance. It visits no state.
+//
+// The instance differs from the module in the values of its constants, and in the definitions that it overrides. If
+// the proof depends on such a definition, it is repeated with the overrides. The premises of the last proof are then
+// evaluated on the constants. Loading the module has done the same for its ASSUME statements.
+func cover(
+	ctx context.Context, m *tla.Module, req allsizes.Request, opts smt.Options, spec *ir.Spec, proof *smt.Result,
+	r *allsizes.Result,
+) error {
+	changed, replaced, err := overridden(m)
+	if err != nil {
+		return err
+	}
+	if r.Overrides = overrides(changed, replaced, m.Config, r); r.Overrides != nil {
+		var fault string
+		if proof, fault, err = repeat(ctx, changed, m.Config, req, opts); err != nil {
+			return err
+		}
+		if spec = changed; fault != "" {
+			r.Uncovered = []string{"with " + strings.Join(r.Overrides, " and ") + ", " + fault}
+			return nil
+		}
+	}
+	fit := proof.Premises.Test(&instance{Module: m, unbound: spec, context: m.Program.NewContext()})
+	r.Uncovered, r.Renamed = fit.Broken, fit.Renamed
+	return nil
+}
+
+// overridden returns the module with the definitions that the configuration replaces, and the set of these. Its
+// declared constants have no values.
+func overridden(m *tla.Module) (spec *ir.Spec, replaced map[*ir.Def]bool, err error) {
+	if spec, err = unbound(m); err != nil {
+		return nil, nil, err
+	}
+	written := map[*ir.Def]ir.Expr{}
+	for _, d := range spec.Defs {
+		written[d] = d.Body
+	}
+	for _, d := range spec.Names {
+		written[d] = d.Body
+	}
+	if _, err := m.Config.Bind(spec); err != nil {
+		return nil, nil, err
+	}
+	for _, d := range spec.Constants {
+		d.Body = nil
+	}
+	replaced = map[*ir.Def]bool{}
+	for d, body := range written {
+		replaced[d] = d.Body != body
+	}
+	return spec, replaced, nil
+}
+
+// overrides returns the statements that replace a definition on which a proof depends, unless it has fixed that value.
+func overrides(spec *ir.Spec, replaced map[*ir.Def]bool, c *config.Config, r *allsizes.Result) (list []string) {
+	roots := &ir.Builtin{Op: ir.And}
+	for _, a := range spec.Assumes {
+		roots.Args = append(roots.Args, a.Body)
+	}
+	behaviours := []string{c.Specification.Text, r.Init, r.Next}
+	for _, name := range slices.Concat(behaviours, r.Properties, r.Lemmas, r.Steps, r.Conjunctions) {
+		if d := spec.Names[name]; d != nil {
+			roots.Args = append(roots.Args, &ir.Apply{Def: d})
+		}
+	}
+	ir.Reach(roots, func(e ir.Expr) bool {
+		var d *ir.Def
+		switch e := e.(type) {
+		case *ir.Apply:
+			d = e.Def
+		case *ir.Operator:
+			d = e.Def
+		}
+		if !replaced[d] {
+			return true
+		}
+		for k, b := range c.Constants {
+			text, name := statement(b), b.Name.Text
+			fixed := spec.Names[name] == d && slices.Contains(r.Fixed, text)
+			unused := b.Value != nil && config.Replaced(c.Constants, k)
+			// This includes every binding that can affect d: Op, I!Op and Op in a module all end in the name of d.
+			named := name == d.Name || strings.HasSuffix(name, "!"+d.Name)
+			if named && !fixed && !unused && !slices.Contains(list, text) {
+				list = append(list, text)
+			}
+		}
+		return true
+	})
+	return list
+}
+
+// repeat runs a proof on the module with its overrides, or says why that fails.
+func repeat(
+	ctx context.Context, spec *ir.Spec, c *config.Config, req allsizes.Request, opts smt.Options,
+) (proof *smt.Result, fault string, err error) {
+	if opts.StopAtFailure = true; opts.Dir != "" {
+		opts.Dir = filepath.Join(opts.Dir, "overrides")
+		if err := os.MkdirAll(opts.Dir, 0o777); err != nil {
+			return nil, "", err
+		}
+	}
+	problem, _, err := deriveFrom(spec, c, req)
+	if err == nil {
+		proof, err = smt.Prove(ctx, problem, opts)
+	}
+	_, refused := errors.AsType[*source.Error](err)
+	if _, unfit := errors.AsType[*allsizes.RequestError](err); refused || unfit {
+		return nil, fmt.Sprintf("the module cannot be translated (%v)", err), nil
+	} else if err != nil {
+		return nil, "", err
+	}
+	if proof.Consistent == smt.Refuted {
+		return nil, "there is no initial state", nil
+	}
+	for _, o := range proof.Obligations {
+		if o.Status != smt.Proved {
+			return nil, fmt.Sprintf("the obligation %q is %s", obligation(o).Statement(), o.Status), nil
+		}
+	}
+	return proof, "", nil
+}
+
+// instance implements smt.Instance.
+type instance struct {
+	*tla.Module
+	unbound *ir.Spec // the same files, whose definitions are in the same order
+	context *eval.Context
+}
+
+func (in *instance) Constant(d *ir.Def) (value.Value, error) {
+	all := slices.Concat(in.Spec.Constants, in.Spec.Defs)
+	k := slices.Index(slices.Concat(in.unbound.Constants, in.unbound.Defs), d)
+	if k < 0 || k >= len(all) || all[k].Name != d.Name || all[k].Prefix != d.Prefix {
+		return value.Value{}, errors.New("the configured module does not define it")
+	}
+	e := &ir.Apply{Node: ir.Node{At: d.At}, Def: all[k]}
+	if new(ir.Analysis).Level(e) != ir.ConstantLevel {
+		return value.Value{}, errors.New("it depends on variables")
+	}
+	return in.Literal(e)
+}
+
+func (in *instance) Literal(e ir.Expr) (value.Value, error) {
+	compiled, err := in.Program.Compile(e)
+	if err != nil {
+		return value.Value{}, err
+	}
+	return in.context.Value(compiled, nil, nil)
+}
