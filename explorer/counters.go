@@ -10,12 +10,10 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/counters"
+	"github.com/mcheck/mcheck/internal/goexit"
 	"github.com/mcheck/mcheck/internal/live"
 	"github.com/mcheck/mcheck/internal/machine"
 )
-
-// counterEffort is the effort of counters.Exact. Tests lower it.
-var counterEffort = counters.Effort
 
 // renaming is what is known about the renaming of counters in a search.
 type renaming struct {
@@ -24,7 +22,11 @@ type renaming struct {
 	inexact  string // why it is not exact; empty if that is not known
 }
 
-const notExact = "the renaming of counters is not exact: "
+// The beginnings of reasons why a result is incomplete.
+const (
+	notExact    = "the renaming of counters is not exact: "
+	notRepeated = "a counterexample with renamed counters does not repeat with real values: "
+)
 
 // stopper returns a function that returns an error once the search must end.
 func (s *search) stopper(ctx context.Context) func() error {
@@ -60,7 +62,7 @@ func (s *search) claimsAbsence() bool {
 }
 
 func (s *search) testExactness(ctx context.Context) {
-	evidence, err := counters.Exact(s.machine, counterEffort, s.stopper(ctx))
+	evidence, err := counters.Exact(s.machine, s.stopper(ctx))
 	switch {
 	case err == nil:
 		s.renaming = renaming{exact: true, evidence: evidence}
@@ -105,10 +107,22 @@ func (s *search) spuriousFailure(err error) bool {
 	if !ok || !s.machine.CapsGaps || len(s.pathTo(s.failure.parent)) == 0 {
 		return false
 	}
-	if _, ours := e.finding(); ours || len(e.Trace) > 0 {
-		return false
+	if len(e.Trace) > 0 {
+		var again *ModelError
+		if goexit.Catch(func() { again = NewNavigator(s.machine).fail(e.Trace) }) {
+			return false
+		}
+		if again != nil {
+			e.Where, e.Cause = again.Where, again.Cause // with the values of the trace
+			return false
+		}
+		// A navigator neither evaluates temporal properties nor makes all of the engine's checks.
+		atom := func(a machine.AtomInfo) bool { return a.Property == e.Where }
+		if _, ours := e.finding(); ours || slices.ContainsFunc(s.machine.Atoms, atom) {
+			return false
+		}
 	}
-	s.refute(fmt.Sprintf("%s fails (%v) after a trace that does not replay with real values", e.Where, e.Cause))
+	s.refute(fmt.Sprintf("%s fails (%v), but the failure does not replay with real values", e.Where, e.Cause))
 	return true
 }
 
@@ -161,7 +175,7 @@ func (t *temporal) confirm(p *machine.PropertyInfo, a answer) answer {
 		return a
 	}
 	if a.verdict == Violated {
-		a.why = "a counterexample with renamed counters does not repeat with real values: " + err.Error()
+		a.why = notRepeated + err.Error()
 	}
 	return answer{verdict: Incomplete, why: a.why}
 }
@@ -173,13 +187,18 @@ func (t *temporal) replay(p *machine.PropertyInfo, l *live.Lasso, cutEnables boo
 	f := &follower{replayer: newReplayer(s.machine), search: s}
 	stored := &counters.Lasso{
 		Start: f.start(l.States[0]), Loop: l.Loop, Formula: p.Formula, CutEnables: cutEnables, Stop: t.stop,
+		Strong: map[int]bool{},
 	}
 	for _, state := range l.States {
 		_, reps := s.targets(f.w, s.parents.Path(state))
 		stored.States = append(stored.States, reps[len(reps)-1])
 	}
-	for _, fair := range s.machine.Fairness {
-		stored.Strong = append(stored.Strong, fair.Strong || fair.Process && t.open)
+	for k, fair := range s.machine.Fairness {
+		if t.weakened == nil {
+			stored.Strong[k] = fair.Strong || fair.Process && t.open
+		} else if t.weakened[k] != absent {
+			stored.Strong[k] = t.weakened[k] == strong
+		}
 	}
 	replayed, err := counters.Confirm(s.machine, stored)
 	if err != nil {
@@ -218,7 +237,7 @@ func (t *temporal) fairOnTurn(l *counters.Lasso, turn []counters.Move) (out []Fa
 		events = append(events, counters.Event{Conjunct: c.conjunct, Value: t.search.recording.events.list[c.Event].value})
 	}
 	for _, e := range counters.Events(turn) {
-		if !slices.Contains(events, e) { // an instance with a counter as its argument
+		if _, assumed := l.Strong[e.Conjunct]; assumed && !slices.Contains(events, e) { // an instance with a counter as its argument
 			events = append(events, e)
 		}
 	}
@@ -227,6 +246,9 @@ func (t *temporal) fairOnTurn(l *counters.Lasso, turn []counters.Move) (out []Fa
 	for _, e := range events {
 		fair, met := &m.Fairness[e.Conjunct], counters.Meets(turn, e, l.Strong[e.Conjunct], true)
 		f := FairOnLoop{Condition: m.Condition(fair, e.Value), Conjunct: fair.Name, How: Never}
+		if !l.Strong[e.Conjunct] {
+			f.Condition = weakly(f.Condition)
+		}
 		switch {
 		case met.Taken:
 			f.How, f.At = Taken, l.Loop+met.At
@@ -242,7 +264,7 @@ func (t *temporal) fairOnTurn(l *counters.Lasso, turn []counters.Move) (out []Fa
 
 // counterAdvice ends the reason of a liveness check that a bound has left undecided.
 func (t *temporal) counterAdvice() string {
-	if len(t.search.machine.Counters) > 0 {
+	if m := t.search.machine; len(m.Counters) > 0 || m.Ranks != "" {
 		return ""
 	}
 	return "; if it limits a counter, such as a token or an epoch, remove it and list the counter's type in " +

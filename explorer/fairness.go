@@ -286,7 +286,7 @@ func (w *weakening) describe(s strength) (set FairnessSet, err error) {
 			return set, errors.New("explorer: internal error: the set of fairness conditions is not minimal")
 		}
 		under := *w.temporal
-		under.conditions = w.conditionsAt(less)
+		under.conditions, under.weakened = w.conditionsAt(less), less
 		if dropped.Violation, err = under.violationOf(w.property, lasso, q); err != nil {
 			return set, err
 		}

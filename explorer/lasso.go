@@ -81,6 +81,12 @@ func (f *follower) start(number uint32) (raw []byte) {
 // violationOf turns a lasso of the state graph, the answer to q, into a behaviour of
 // the model.
 func (t *temporal) violationOf(p *machine.PropertyInfo, l *live.Lasso, q *live.Query) (v *Behaviour, err error) {
+	if t.search.machine.CapsGaps {
+		if v, err = t.replay(p, l, q.CutEnables); err != nil {
+			return nil, fmt.Errorf("%s%w", notRepeated, err)
+		}
+		return v, nil
+	}
 	defer t.search.errorOfPanic(&err)
 	f := &follower{replayer: newReplayer(t.search.machine), search: t.search, conditions: t.conditions}
 	raw := f.start(l.States[0])

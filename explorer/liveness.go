@@ -21,6 +21,7 @@ type temporal struct {
 	ever       ltl.Letter // the atoms that are true in some state
 	inhabited  bool       // a fair behaviour is known to exist
 	open       bool       // see newTemporal
+	weakened   strength   // that conditions have, if it is not the declared one
 	stop       func() error
 }
 

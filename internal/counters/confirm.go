@@ -23,8 +23,8 @@ type Lasso struct {
 	States  [][]byte // the representatives; equal neighbours are a stuttering step
 	Loop    int
 	Formula *ltl.Formula
-	// Strong says, by conjunct, whether fairness is strong. CutEnables is as in live.Query.
-	Strong     []bool
+	// Strong has the conjuncts of fairness that are assumed, and whether each is strong. CutEnables is as in live.Query.
+	Strong     map[int]bool
 	CutEnables bool
 	Stop       func() error
 }
@@ -166,7 +166,7 @@ func (r *runner) turn(first []Move) ([]Move, error) {
 		return nil, errors.New("a predicate of a temporal property has another value than in the first turn")
 	}
 	for _, e := range Events(moves) {
-		if Meets(moves, e, r.Strong[e.Conjunct], r.CutEnables).Unfair {
+		if strong, assumed := r.Strong[e.Conjunct]; assumed && Meets(moves, e, strong, r.CutEnables).Unfair {
 			return nil, fmt.Errorf("%w to %s", errUnfair, r.m.Condition(&r.m.Fairness[e.Conjunct], e.Value))
 		}
 	}

@@ -17,8 +17,8 @@ const (
 	far        = 1<<20 + 7
 )
 
-// Effort is the usual number of widened states that Exact tries, unless leastSweep needs more.
-const Effort = 1 << 15
+// effort is the number of widened states that Exact tries, unless leastSweep needs more.
+const effort = 1 << 15
 
 // Evidence says what Exact has tested.
 type Evidence struct {
@@ -28,7 +28,7 @@ type Evidence struct {
 
 // Exact tests whether each state that a search with capped gaps visits behaves like the states that it stands for. It
 // returns the first difference as an error. It calls stop from time to time, and returns its error.
-func Exact(m *machine.Machine, effort int, stop func() error) (Evidence, error) {
+func Exact(m *machine.Machine, stop func() error) (Evidence, error) {
 	p := &prober{observer: newObserver(m), seen: map[string]bool{}, stop: stop}
 	if err := p.enumerate(); err != nil || p.capped == 0 {
 		return Evidence{}, err
