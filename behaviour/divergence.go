@@ -2,12 +2,12 @@ package behaviour
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/original"
 )
 
 // Divergence is the step of a trace that the correct protocol does not take.
@@ -100,15 +100,15 @@ func findMissing(m, correct *machine.Machine, v *explorer.Behaviour) (*Missing, 
 	return nil, nil
 }
 
-// Divergences finds for each violation where it leaves the entry's protocol without its bug.
-// There are none if there is no bug, or traces cannot be compared.
+// Divergences finds for each violation where it leaves the entry's protocol without its bug, or the
+// entry's Original. There are none if there is neither, or traces cannot be compared.
 func Divergences(e *catalog.Entry, c catalog.Constants, violations []*explorer.Behaviour) (map[*explorer.Behaviour]*Divergence, error) {
-	if c.Bug == "" || len(violations) == 0 {
+	if len(violations) == 0 {
 		return nil, nil
 	}
-	model, err := e.WithoutBug(c)
-	if err != nil {
-		return nil, fmt.Errorf("model %s without its bug: %w", e.Name, err)
+	model, err := original.Of(e, c)
+	if model == nil {
+		return nil, err
 	}
 	correct, err := model.Untyped().Compile(machine.CompileOptions{Properties: []string{}})
 	if err != nil {

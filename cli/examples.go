@@ -87,7 +87,7 @@ var examples = map[string][2]example{
 	},
 	"new": {
 		{"Start from a lock server that exchanges messages", "$ new my-protocol"},
-		{"Start from a shared counter", "$ new my-counter --no-messages"},
+		{"Start from an editable copy of Raft", "$ new my-raft --from raft"},
 	},
 	"fairness": {
 		{"Analyse the model's temporal property", "$ fairness {model}"},

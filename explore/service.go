@@ -17,6 +17,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/original"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -199,11 +200,11 @@ func (s *subject) compile() (err error) {
 	if err != nil {
 		return fmt.Errorf("model %s: %w", s.entry.Name, err)
 	}
-	if s.machine, err = model.Untyped().Compile(machine.CompileOptions{Every: true}); err != nil || s.constants.Bug == "" {
+	if s.machine, err = model.Untyped().Compile(machine.CompileOptions{Every: true}); err != nil {
 		return err
 	}
-	if model, err = s.entry.WithoutBug(s.constants); err != nil {
-		return fmt.Errorf("model %s without its bug: %w", s.entry.Name, err)
+	if model, err = original.Of(s.entry, s.constants); model == nil {
+		return err
 	}
 	s.correct, err = model.Untyped().Compile(machine.CompileOptions{Properties: []string{}})
 	return err

@@ -127,7 +127,10 @@ func (d *document) verification() doc.Block {
 		text = append(text, doc.Span{Text: "To repeat the run: "},
 			doc.Span{Text: "mcheck " + d.subject.command(), Style: doc.Mono}, doc.Span{Text: ". "})
 	}
-	if e := d.subject.Entry; e.Symbol == "" && tlafiles.Of(e) == nil {
+	if p := d.subject.program(); p != nil {
+		text = append(text, doc.WithCode("In place of `mcheck`, use `go run "+p.Package+
+			"` in the Go module that defines this model, and give `verify` the path of this report. ")...)
+	} else if e := d.subject.Entry; e.Symbol == "" && tlafiles.Of(e) == nil {
 		text = append(text, doc.WithCode("In place of `mcheck`, use the program that defines this model. ")...)
 	}
 	return doc.Para(text, doc.Plain("To try other steps, open "),

@@ -31,6 +31,8 @@ type evidence struct {
 	Result  json.RawMessage `json:"result"`  // as --json reports it, without time, memory and workers
 	Proof   *provedEvidence `json:"proof,omitempty"`
 	TLA     *tlaEvidence    `json:"tla,omitempty"` // the model itself, if it is a TLA+ module
+	// Program defines the model, if mcheck does not.
+	Program *programEvidence `json:"program,omitempty"`
 }
 
 // options are the flags that a result depends on.
@@ -119,7 +121,7 @@ func newEvidence(s *Subject, result *explorer.Result) (*evidence, error) {
 	}
 	e := &evidence{
 		Format: stored.EvidenceFormat, Version: s.Version, Sources: sources, Options: optionsOf(&s.Options),
-		Digests: []string{}, Result: b.Bytes(),
+		Digests: []string{}, Result: b.Bytes(), Program: s.program(),
 	}
 	if e.Proof, err = s.Proof.evidence(); err != nil {
 		return nil, err

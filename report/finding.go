@@ -22,6 +22,8 @@ type Finding struct {
 	Changed bool
 	// Remarks are observations that do not affect the outcome.
 	Remarks []string
+	// Command is set if only the program that wrote the report can verify it. It does so when run in that program's module.
+	Command string
 
 	rechecked bool     // a claim about the run was confirmed on the model
 	decisive  bool     // the verdict follows from this part alone

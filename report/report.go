@@ -3,6 +3,7 @@ package report
 import (
 	"context"
 	"fmt"
+	"runtime/debug"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
@@ -29,6 +30,8 @@ type Subject struct {
 	Short bool
 	// Interrupted records that the run was canceled, so that verification does not expect it to stop at the same point.
 	Interrupted bool
+	// Build describes the program. If the model is not built into mcheck, the report records it. It may be nil.
+	Build *debug.BuildInfo
 }
 
 // Write writes the bundle of a run into a directory, which it creates. See CheckDir for when it refuses.

@@ -19,6 +19,7 @@ import (
 type Verifier struct {
 	Entries []catalog.Entry
 	Version string // of the program
+	Dir     string // of the report, for Finding.Command; it may be empty
 	// Check runs a model as the program does that wrote the evidence.
 	Check func(context.Context, *catalog.Entry, catalog.Constants, explorer.CheckOptions) (*explorer.Result, error)
 	// Prove checks the steps of a model's written proof.
@@ -40,7 +41,7 @@ func (v *Verifier) Verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	findings, err := v.verify(ctx, raw)
 	for k := range findings {
 		f := &findings[k]
-		f.Note = safe.Line(f.Note)
+		f.Note, f.Command = safe.Line(f.Note), safe.Line(f.Command)
 		for _, lines := range [][]string{f.Wrong, f.Remarks} {
 			for i := range lines {
 				lines[i] = safe.Line(lines[i])
@@ -62,6 +63,8 @@ func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	name := textAt(c.result, "model")
 	k := slices.IndexFunc(v.Entries, func(e catalog.Entry) bool { return e.Name == name })
 	switch {
+	case c.Program != nil && (k < 0 || builtIn(&v.Entries[k])): // an author may reuse the name of a built-in model
+		return []Finding{c.Program.elsewhere(name, v.Dir)}, nil
 	case k >= 0:
 		c.entry = v.Entries[k].Stable()
 	case c.TLA != nil && v.TLA != nil:

@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/original"
 	"github.com/mcheck/mcheck/internal/tlafiles"
 )
 
@@ -31,6 +32,8 @@ type Run struct {
 	Next []Command
 
 	uncovered *uncovered // set by Assess
+	// original says how the faulty steps of an edited copy were found, or why they were not. It is set by Blame.
+	original struct{ name, incomparable string }
 }
 
 // Blame finds which steps of the counterexamples the bug is to blame for, and the rule that
@@ -41,8 +44,34 @@ func (r *Run) Blame(e *catalog.Entry, c catalog.Constants) (err error) {
 			r.Breaks, r.Why = b.Rule, b.Why
 		}
 	}
+	if e.Original != nil && c.Bug == "" && len(r.Result.Behaviours()) > 0 {
+		r.original.name = e.Original.Name
+		if err := original.Incomparable(e, c); err != nil {
+			r.original.incomparable = err.Error()
+		}
+	}
 	r.Divergences, err = behaviour.Divergences(e, c, r.Result.Behaviours())
 	return err
+}
+
+// comparison says how a violation of an edited copy relates to the original. It is empty for other models.
+func (r Run) comparison(v *explorer.Behaviour) string {
+	d, name := r.Divergences[v], r.original.name
+	switch {
+	case name == "":
+		return ""
+	case r.original.incomparable != "":
+		return "not compared with " + name + ": " + r.original.incomparable
+	case d == nil:
+		return name + " takes the same steps; look for an edit that disables a step or changes a property"
+	case d.At == 0:
+		return name + " does not have this initial state"
+	case d.Right == nil:
+		return fmt.Sprintf("%s cannot take step %d", name, d.At)
+	case d.Right.Sentence != "" && d.Right.Sentence != d.Step.Sentence:
+		return fmt.Sprintf("in step %d of %s, %s", d.At, name, d.Right.Sentence)
+	}
+	return fmt.Sprintf("in %s, step %d has a different effect", name, d.At)
 }
 
 // Command is a command line, and what it shows.

@@ -329,6 +329,12 @@ func (p *Printer) reasons(run Run, v *explorer.Behaviour) {
 		}
 		p.Entry("last step", text)
 	}
+	if text := run.comparison(v); text != "" && v.Kind != explorer.Reached && len(v.Trace) > 0 {
+		p.Entry("original", text)
+		if d := run.Divergences[v]; d != nil && d.Step.Rule != "" {
+			p.Entry("rule", d.Step.Rule)
+		}
+	}
 	if run.Breaks != "" {
 		p.Entry("broken rule", run.Breaks)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/adequacy"
+	"github.com/mcheck/mcheck/internal/original"
 )
 
 // The summary shows at most this many commands for sizes, as many for switches, and this many names in a list. The
@@ -24,6 +25,8 @@ const longSearch = 1_000_000
 type uncovered struct {
 	Bugs      []uncoveredBug `json:"bugs"`
 	Witnesses []string       `json:"witnesses"`
+
+	edits bool // the bugs are those of the model's original
 }
 
 type uncoveredBug struct {
@@ -43,6 +46,11 @@ func (r *Run) Assess(e *catalog.Entry, c catalog.Constants, command string) {
 		return
 	}
 	u := &uncovered{Bugs: []uncoveredBug{}, Witnesses: []string{}}
+	if e.Original != nil && len(e.Bugs) == 0 { // an edit may need the constants that one of the original's bugs needs
+		if shared, err := original.Constants(e, c); err == nil {
+			e, c, u.edits = e.Original, shared, true
+		}
+	}
 	for _, gap := range adequacy.Gaps(e, c, r.Result, r.Selected) {
 		line := strings.Join(append([]string{command}, gap.Flags...), " ")
 		bug := uncoveredBug{Name: gap.Bug, Status: gap.Status, Params: Constants(e, gap.At), Command: line}
@@ -101,7 +109,11 @@ func (u *uncovered) describe(full bool) (text string, commands []Command) {
 			names, covered[b.Command] = append(names, b.Name), append(covered[b.Command], b.Name)
 		}
 		if names != nil {
-			clauses = append(clauses, g.phrase+" "+nameList("bug", "bugs", names, full))
+			one, many := "bug", "bugs"
+			if u.edits {
+				one, many = "an edit like the original's bug", "edits like the original's bugs"
+			}
+			clauses = append(clauses, g.phrase+" "+nameList(one, many, names, full))
 		}
 	}
 	if clauses != nil {

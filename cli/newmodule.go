@@ -1,0 +1,87 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"runtime/debug"
+	"strconv"
+	"strings"
+)
+
+// dependency says where a new module gets mcheck from. One of its fields is set.
+type dependency struct {
+	version string // to download
+	clone   string // the directory of a development build
+}
+
+// goMod returns the go.mod of a new module.
+func (d dependency) goMod(name string) string {
+	text := fmt.Sprintf("module %s\n\ngo 1.26.0\n\nrequire %s ", name, modulePath)
+	if d.clone == "" {
+		return text + d.version + "\n"
+	}
+	dir := d.clone
+	if strings.ContainsAny(dir, " \t\"'`()[]{},") {
+		dir = strconv.Quote(dir)
+	}
+	return fmt.Sprintf("%sv0.0.0\n\nreplace %s => %s\n", text, modulePath, dir)
+}
+
+var (
+	// A version with a suffix such as +dirty does not identify the code.
+	exactVersion  = regexp.MustCompile(`^v\d+\.\d+\.\d+(-[0-9A-Za-z.-]+)?$`)
+	pseudoVersion = regexp.MustCompile(`[-.]\d{14}-[0-9a-f]{12}$`)
+)
+
+// dependencyOf chooses the dependency for a build. clone returns the directory of mcheck's source code, or "".
+//
+// A downloaded or tagged version can be downloaded again. An untagged commit may never have been pushed, so its clone
+// is preferred.
+func dependencyOf(info *debug.BuildInfo, clone func() string) (dependency, error) {
+	var ours debug.Module
+	for _, m := range append([]*debug.Module{&info.Main}, info.Deps...) {
+		if m.Path == modulePath && m.Replace == nil {
+			ours = *m
+		}
+	}
+	exact := exactVersion.MatchString(ours.Version)
+	if exact && (ours.Sum != "" || !pseudoVersion.MatchString(ours.Version)) {
+		return dependency{version: ours.Version}, nil
+	}
+	if dir := clone(); dir != "" {
+		return dependency{clone: dir}, nil
+	}
+	if exact {
+		return dependency{version: ours.Version}, nil
+	}
+	return dependency{}, errors.New(
+		"this development build cannot find the mcheck source code, which a model imports; run it in a clone of mcheck")
+}
+
+// findClone returns the directory that the program was built from: by the name of this file, unless that was trimmed,
+// or as the go command sees it from the working directory. It returns "" if there is none.
+func findClone(ctx context.Context) string {
+	if _, file, _, ok := runtime.Caller(0); ok && filepath.IsAbs(file) {
+		if dir := filepath.Dir(filepath.Dir(file)); isFile(filepath.Join(dir, "go.mod")) {
+			return dir
+		}
+	}
+	const outsideCache = "{{if .Main}}{{.Dir}}{{else if .Replace}}{{if not .Replace.Version}}{{.Dir}}{{end}}{{end}}"
+	out, err := exec.CommandContext(ctx, "go", "list", "-m", "-f", outsideCache, modulePath).Output()
+	if err != nil {
+		return ""
+	}
+	return strings.TrimSpace(string(out))
+}
+
+// tidy completes the go.mod of a new module and writes its go.sum.
+func (a *app) tidy(ctx context.Context, dir string) error {
+	cmd := exec.CommandContext(ctx, "go", "mod", "tidy")
+	cmd.Dir, cmd.Stderr = dir, a.err
+	return cmd.Run()
+}

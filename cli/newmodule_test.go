@@ -1,0 +1,36 @@
+package cli
+
+import (
+	"runtime/debug"
+	"strings"
+	"testing"
+)
+
+func TestDependencyOfABuild(t *testing.T) {
+	const pseudo = "v0.0.0-20260102030405-0123456789ab"
+	ours := func(version, sum string) debug.Module {
+		return debug.Module{Path: modulePath, Version: version, Sum: sum}
+	}
+	replaced := ours("v1.2.3", "")
+	replaced.Replace = &debug.Module{Path: "../mcheck"}
+	for name, test := range map[string]struct {
+		info        debug.BuildInfo
+		clone, want string // want is the end of go.mod, or "" for an error
+	}{
+		"installed tag":       {debug.BuildInfo{Main: ours("v1.2.3", "h1:x")}, "/cache", "mcheck v1.2.3\n"},
+		"installed commit":    {debug.BuildInfo{Main: ours(pseudo, "h1:x")}, "/cache", "mcheck " + pseudo + "\n"},
+		"release archive":     {debug.BuildInfo{Main: ours("v1.2.3-rc.1", "")}, "", "mcheck v1.2.3-rc.1\n"},
+		"snapshot archive":    {debug.BuildInfo{Main: ours(pseudo, "")}, "", "mcheck " + pseudo + "\n"},
+		"commit in a clone":   {debug.BuildInfo{Main: ours(pseudo, "")}, "/src", "=> /src\n"},
+		"edited tag":          {debug.BuildInfo{Main: ours("v1.2.3+dirty", "")}, "/my src", "=> \"/my src\"\n"},
+		"go run":              {debug.BuildInfo{Main: ours("(devel)", "")}, "/src", "=> /src\n"},
+		"no clone":            {debug.BuildInfo{Main: ours(pseudo+"+dirty", "")}, "", ""},
+		"another program":     {debug.BuildInfo{Deps: []*debug.Module{new(ours("v1.2.3", "h1:x"))}}, "", "mcheck v1.2.3\n"},
+		"replaced dependency": {debug.BuildInfo{Deps: []*debug.Module{&replaced}}, "/src", "=> /src\n"},
+	} {
+		d, err := dependencyOf(&test.info, func() string { return test.clone })
+		if (err != nil) != (test.want == "") || !strings.HasSuffix(d.goMod("mine"), test.want) {
+			t.Errorf("%s: got %q, %v; want it to end in %q", name, d.goMod("mine"), err, test.want)
+		}
+	}
+}

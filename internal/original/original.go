@@ -1,0 +1,107 @@
+// Package original chooses the model that counterexamples are compared with to find their faulty step: the same model
+// without its injected bug, or the model that it is an edited copy of.
+package original
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// Of returns the model to compare with at the given constants, or nil if there is none.
+func Of(e *catalog.Entry, c catalog.Constants) (spec.Checkable, error) {
+	switch {
+	case c.Bug != "":
+		model, err := e.WithoutBug(c)
+		if err != nil {
+			return nil, fmt.Errorf("model %s without its bug: %w", e.Name, err)
+		}
+		return model, nil
+	case e.Original != nil:
+		model, _ := copied(e, c) // Incomparable reports the reason
+		return model, nil
+	}
+	return nil, nil
+}
+
+// Incomparable returns the reason why an edited copy cannot be compared with its original. It returns nil if it can, or
+// if e is not a copy.
+func Incomparable(e *catalog.Entry, c catalog.Constants) error {
+	if e.Original == nil || c.Bug != "" {
+		return nil
+	}
+	_, err := copied(e, c)
+	return err
+}
+
+// Constants returns c without the constants that a copy has added. It fails if the original does not accept the rest.
+func Constants(e *catalog.Entry, c catalog.Constants) (catalog.Constants, error) {
+	shared := map[string]int{}
+	for _, p := range e.Original.Params {
+		v, ok := c.Values[p.Name]
+		if !ok {
+			return c, fmt.Errorf("the constant %s was removed", p.Name)
+		}
+		shared[p.Name] = v
+	}
+	return e.Original.Constants(shared, "")
+}
+
+func copied(e *catalog.Entry, c catalog.Constants) (spec.Checkable, error) {
+	shared, err := Constants(e, c)
+	if err != nil {
+		return nil, err
+	}
+	model, err := e.Original.New(shared)
+	if err != nil {
+		return nil, err
+	}
+	edited, err := e.New(c)
+	if err != nil {
+		return nil, err
+	}
+	untyped := model.Untyped()
+	if untyped.Assume != nil {
+		if err := untyped.Assume(); err != nil {
+			return nil, err
+		}
+	}
+	// Every state would differ from the original's, and the first step would take the blame.
+	if !sameLayout(edited.Untyped().State, untyped.State, map[[2]reflect.Type]bool{}) {
+		return nil, errors.New("the variables or their types were changed")
+	}
+	return model, nil
+}
+
+// sameLayout reports whether two types are the same but for their names.
+func sameLayout(a, b reflect.Type, seen map[[2]reflect.Type]bool) bool {
+	if a == b || seen[[2]reflect.Type{a, b}] {
+		return true
+	}
+	if a == nil || b == nil || a.Kind() != b.Kind() {
+		return false
+	}
+	seen[[2]reflect.Type{a, b}] = true
+	switch a.Kind() {
+	case reflect.Struct:
+		if a.NumField() != b.NumField() {
+			return false
+		}
+		for k := range a.NumField() {
+			x, y := a.Field(k), b.Field(k)
+			if x.Name != y.Name || x.Tag != y.Tag || !sameLayout(x.Type, y.Type, seen) {
+				return false
+			}
+		}
+	case reflect.Array:
+		return a.Len() == b.Len() && sameLayout(a.Elem(), b.Elem(), seen)
+	case reflect.Map:
+		return sameLayout(a.Key(), b.Key(), seen) && sameLayout(a.Elem(), b.Elem(), seen)
+	case reflect.Slice, reflect.Pointer:
+		return sameLayout(a.Elem(), b.Elem(), seen)
+	}
+	return true
+}
