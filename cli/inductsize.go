@@ -19,11 +19,13 @@ type instance struct {
 	notes     []string // on how they were chosen
 }
 
-// How many states are sampled where there are too many, for a Go model and for a module, and at first.
+// How many states are sampled where there are too many, for a Go model and for a module, and at first; and how many
+// declared states are sampled to confirm a proof.
 const (
-	firstSamples  = 300
-	goSamples     = 10_000
-	moduleSamples = 2_000
+	firstSamples    = 300
+	goSamples       = 10_000
+	moduleSamples   = 2_000
+	declaredSamples = 1_000
 )
 
 // leastSize is the value below which a constant is not lowered: with one node or one value most protocols are trivial.
@@ -42,11 +44,19 @@ func (i *induction) fit(ctx context.Context, given instance) instance {
 	chosen := slices.ContainsFunc(i.entry.Params, func(p catalog.Param) bool {
 		return isSize(p) && i.constants[p.Name].given
 	})
-	if !derived && (chosen || induct.Feasible(ctx, given.proof)) {
+	// A bug or a choice of lemmas asks for a counterexample, which a smaller size may not have. That is worth the wait.
+	fits := induct.Quick
+	if given.constants.Bug != "" || len(i.without)+len(i.lemmas) > 0 {
+		fits = induct.Feasible
+	}
+	if !derived && (chosen || fits(ctx, given.proof)) {
 		return given
 	}
 	if !chosen {
 		if smaller, ok := i.shrink(ctx, given); ok {
+			return smaller
+		}
+		if smaller, ok := i.single(ctx, given); ok {
 			return smaller
 		}
 	}
@@ -54,7 +64,7 @@ func (i *induction) fit(ctx context.Context, given instance) instance {
 	if given.proof.Machine.Interpreted != nil {
 		given.samples = moduleSamples
 	}
-	given.notes = []string{tooMany}
+	given.notes = []string{i.tooMany()}
 	return given
 }
 
@@ -72,23 +82,62 @@ func (i *induction) check(ctx context.Context, proof *machine.Inductive, opts in
 
 // confirm samples the default size after a proof at a smaller one, where the lemmas may hold for a trivial reason. It
 // returns the instance and the result to report.
-func confirm(ctx context.Context, usual, small instance, proved *induct.Result, opts induct.Options,
+func (i *induction) confirm(
+	ctx context.Context, usual, small instance, proved *induct.Result, opts induct.Options,
 ) (instance, *induct.Result) {
-	opts.Samples = goSamples
+	if opts.Samples = goSamples; !usual.proof.Space.Derived() {
+		opts.Samples = declaredSamples
+	}
 	sampled, err := induct.Check(ctx, usual.proof, opts)
 	if err != nil || sampled.Stopped {
 		return small, proved
 	}
 	if sampled.Verdict == induct.Refuted {
-		usual.notes = []string{tooMany}
+		usual.notes = []string{i.tooMany()}
 		return usual, sampled
 	}
 	small.notes = append(small.notes, "a sample of the states at the default size has no counterexample")
 	return small, proved
 }
 
-const tooMany = "sampled, because enumerating the states would take too long; " +
-	"use smaller constants, or --max-states N to enumerate them"
+// tooMany says why the states were sampled.
+func (i *induction) tooMany() string {
+	const why = "sampled, because enumerating the states would take too long; use "
+	if slices.ContainsFunc(i.entry.Params, isSize) || i.app.isModule(i.entry) {
+		return why + "smaller constants, or --max-states N to enumerate them"
+	}
+	return why + "--max-states N to enumerate them"
+}
+
+// single is the last resort for declared states. It sets one constant to 1, other than the number of nodes.
+func (i *induction) single(ctx context.Context, given instance) (instance, bool) {
+	if given.proof.Space.Derived() || given.constants.Bug != "" || len(i.without)+len(i.lemmas) > 0 {
+		return given, false
+	}
+	for _, p := range slices.Backward(i.entry.Params) {
+		usual := given.constants.Int(p.Name)
+		if !isSize(p) || p.Name == i.entry.Nodes.Param || p.Min > 1 || usual <= 1 {
+			continue
+		}
+		if smaller, ok := i.quickAt(ctx, given, given.constants.With(p.Name, 1)); ok {
+			smaller.notes = []string{fmt.Sprintf("chose %s, because the default size has too many states; "+
+				"lemmas can hold trivially at this size, so use %s for a full check", p.Flag(1), p.Flag(usual))}
+			return smaller, true
+		}
+	}
+	return given, false
+}
+
+// quickAt returns the given proof at other constants, if it is quick there. A model may declare its lemmas for some
+// constants only; a proof of its invariants in their place would be another proof.
+func (i *induction) quickAt(ctx context.Context, given instance, constants catalog.Constants) (instance, bool) {
+	model, err := i.make(constants)
+	if err != nil || i.assumes(model) != nil || (model.Untyped().DeclaredSpace() == nil) != given.proof.Space.Derived() {
+		return given, false
+	}
+	proof, err := i.proofOf(ctx, model)
+	return instance{proof: proof, constants: constants}, err == nil && induct.Quick(ctx, proof)
+}
 
 func isSize(p catalog.Param) bool { return p.Choices == nil && !p.Switch }
 
@@ -116,16 +165,14 @@ func (i *induction) shrink(ctx context.Context, given instance) (best instance, 
 	}
 	tries := 0
 	try := func(constants catalog.Constants) bool {
-		model, err := i.make(constants)
-		if tries++; err != nil || tries > maxSizes {
+		if tries++; tries > maxSizes {
 			return false
 		}
-		proof, err := i.proofOf(ctx, model)
-		if err != nil || !induct.Quick(ctx, proof) {
-			return false
+		next, ok := i.quickAt(ctx, given, constants)
+		if ok {
+			best = next
 		}
-		best = instance{proof: proof, constants: constants}
-		return true
+		return ok
 	}
 	if !lowered || !try(least) {
 		return best, false

@@ -13,10 +13,12 @@ import (
 	"github.com/mcheck/mcheck/internal/statespace"
 )
 
-// Limits of widening a derived space: how often, and by how many different values at a time.
+// Limits of widening a derived space: how often, by how many different values at a time, and how many states are
+// sampled from a space that has become too large.
 const (
-	maxWidenings = 4
-	maxStrays    = 1 << 12
+	maxWidenings   = 4
+	maxStrays      = 1 << 12
+	widenedSamples = 2_000
 )
 
 // Limits for derived spaces, in place of defaultReachable and defaultSupport. A module is several times slower than Go.
@@ -25,10 +27,14 @@ const (
 	derivedSupport   = 500_000
 	moduleReachable  = 30_000
 	moduleSupport    = 100_000
+	derivedBrief     = 30_000
 )
 
 // forDerived fills in the limits whose defaults differ for a derived space.
 func (o Options) forDerived(n *machine.Inductive) Options {
+	if n.Space.Derived() {
+		o.briefReachable = cmp.Or(o.MaxReachable, derivedBrief)
+	}
 	switch {
 	case n.Machine.Interpreted != nil:
 		o.MaxSupport, o.MaxReachable = cmp.Or(o.MaxSupport, moduleSupport), cmp.Or(o.MaxReachable, moduleReachable)
@@ -95,31 +101,45 @@ func (w *walker) tolerate() {
 }
 
 // widen repeats a run whose only fault is that successors are outside the derived space, with their values added. It
-// returns the first result that decides the obligations, or else the one given.
-func widen(ctx context.Context, n *machine.Inductive, opts Options, first *Result, outside strays) *Result {
-	last := first
+// returns the first run that decides the obligations, or else the one given. All runs together are Quick. If the ranges
+// may be assumed, larger spaces are still sampled, so that the assumption does not hide a counterexample close by.
+func (r *run) widen(ctx context.Context, first *tally) (*run, *tally) {
+	n, opts, total, left := r.Inductive, r.opts, first, quick(r.Inductive)
+	if first.refuted() || r.mode == Sampled {
+		return r, first
+	}
 	for range maxWidenings {
-		if last.Verdict != Incomplete || last.Mode == Sampled || len(outside) == 0 || len(outside) > maxStrays {
+		if len(total.strays) == 0 || len(total.strays) > maxStrays || ctx.Err() != nil {
 			break
 		}
-		found := slices.Collect(maps.Values(outside))
-		slices.SortFunc(found, func(a, b stray) int { return cmp.Compare(a.fingerprint, b.fingerprint) })
-		var states []unsafe.Pointer
-		for _, x := range found {
-			states = append(states, x.state)
-		}
-		if n = statespace.Widened(n, states); n == nil || ctx.Err() != nil || !Quick(ctx, n) {
+		if n = statespace.Widened(n, total.strays.states()); n == nil {
 			break
 		}
+		if opts.Samples == 0 && !left.spend(estimate(ctx, n, 0, left.partial)) {
+			if !opts.AssumeRanges {
+				break
+			}
+			opts.Samples = widenedSamples
+		}
+		wider := newRun(n, opts)
 		var err error
-		if last, outside, err = check(ctx, n, opts, opts.MaxSupport); err != nil {
+		if total, err = wider.walk(ctx); err != nil {
 			break
 		}
-		if last.Verdict != Incomplete {
-			return last
+		if total.refuted() || wider.mode != Sampled && len(total.witnesses()) == 0 && ctx.Err() == nil {
+			return wider, total
 		}
 	}
-	return first
+	return r, first
+}
+
+// states returns the strays in an order that does not depend on the workers.
+func (s strays) states() (states []unsafe.Pointer) {
+	byFingerprint := func(a, b stray) int { return cmp.Compare(a.fingerprint, b.fingerprint) }
+	for _, x := range slices.SortedFunc(maps.Values(s), byFingerprint) {
+		states = append(states, x.state)
+	}
+	return states
 }
 
 // undecided describes the first state in which the model's code failed.
@@ -129,10 +149,7 @@ func (p *report) undecided() {
 		return
 	}
 	p.w.LoadRaw(w.from)
-	p.Counterexamples = append(p.Counterexamples, &Counterexample{
-		Row: EvaluationRow, Undecided: true, Message: w.cause, From: p.w.State(), Encoded: w.from, Reachable: Unknown,
-	})
-	p.places = append(p.places, w)
+	p.list(&Counterexample{Row: EvaluationRow, Undecided: true, Message: w.cause, From: p.w.State(), Encoded: w.from}, w)
 }
 
 // whyUndecided says what keeps a run without counterexamples from being a proof, or returns "".

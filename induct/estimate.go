@@ -23,17 +23,26 @@ var (
 // Quick estimates whether Check can enumerate the states in seconds, as opposed to minutes. The answer does not
 // depend on the machine.
 func Quick(ctx context.Context, n *machine.Inductive) bool {
-	most := quickGo
+	most := quick(n)
+	return most.spend(estimate(ctx, n, 0, most.partial))
+}
+
+func quick(n *machine.Inductive) cost {
 	if n.Machine.Interpreted != nil {
-		most = quickModule
+		return quickModule
 	}
-	c := estimate(ctx, n, most.partial)
-	return c.partial <= most.partial && c.complete <= most.complete
+	return quickGo
+}
+
+// spend deducts some work from a budget, and reports whether the budget sufficed.
+func (c *cost) spend(work cost) bool {
+	c.partial, c.complete = c.partial-work.partial, c.complete-work.complete
+	return c.partial >= 0 && c.complete >= 0
 }
 
 // Feasible estimates whether Check can enumerate the states within the default of Options.MaxStates.
 func Feasible(ctx context.Context, n *machine.Inductive) bool {
-	return estimate(ctx, n, defaultStates).partial <= defaultStates
+	return estimate(ctx, n, 0, defaultStates).partial <= defaultStates
 }
 
 // worthEstimating is the limit on states from which a run that exceeds it wastes more time than an estimate takes.
@@ -49,7 +58,15 @@ func hopeless(ctx context.Context, n *machine.Inductive, opts Options) bool {
 		return false
 	}
 	limit := 2 * float64(opts.MaxStates)
-	return estimate(ctx, n, limit).partial > limit
+	return estimate(ctx, n, 0, limit).partial > limit
+}
+
+// supportHopeless reports whether the pass that finds lemma dependencies would exceed its limit, and so be in vain. It
+// generates at least the partial states of the first pass.
+func (r *run) supportHopeless(ctx context.Context, first uint64) bool {
+	const few = 10_000 // for so few partial states, trying takes no longer than estimating
+	limit := 1.25 * float64(r.opts.MaxSupport)
+	return first > r.opts.MaxSupport || first > few && estimate(ctx, r.Inductive, 1, limit).partial > limit
 }
 
 // An estimate keeps this many partial states of each length, and tries about this many extensions of them.
@@ -60,10 +77,11 @@ const (
 
 // estimate predicts the cost by stochastic enumeration: it extends a random population of partial states by one
 // variable at a time, and multiplies the shares that survive. It stops when the partial states exceed limit. If the
-// model's code fails, it returns what it has, so that the real run reports the failure.
-func estimate(ctx context.Context, n *machine.Inductive, limit float64) (c cost) {
+// model's code fails, it returns what it has, so that the real run reports the failure. A state
+// survives if lemmas are false for at most slack elements.
+func estimate(ctx context.Context, n *machine.Inductive, slack int, limit float64) (c cost) {
 	_ = modelcall.Run(func() {
-		e := &estimator{prover: n.NewProver(), rng: rand.New(rand.NewPCG(1, 2))}
+		e := &estimator{prover: n.NewProver(), rng: rand.New(rand.NewPCG(1, 2)), slack: slack, cases: []int{0}}
 		level, states := [][]int{nil}, 1.0
 		for k := 0; k < len(n.Variables) && len(level) > 0; k++ {
 			if c.partial > limit || ctx.Err() != nil {
@@ -84,14 +102,16 @@ type estimator struct {
 	prover   machine.Prover
 	rng      *rand.Rand
 	assigned []int // the choices that the prover has
+	slack    int
+	cases    []int // for each state of the current level, the number of false cases
 }
 
 // extend returns a sample of the extensions of a level that no lemma rejects, and estimates how many extensions there
 // are in all, and how many of those.
 func (e *estimator) extend(level [][]int, k int) (next [][]int, tried, kept float64) {
 	type child struct {
-		parent, value int
-		key           float64
+		parent, value, cases int
+		key                  float64
 	}
 	var children []child
 	for parent, choices := range level {
@@ -104,10 +124,10 @@ func (e *estimator) extend(level [][]int, k int) (next [][]int, tried, kept floa
 				v = e.rng.IntN(n)
 			}
 			e.prover.Assign(k, v)
-			if failing, _ := e.prover.Decided(k); failing == 0 {
+			if _, cases := e.prover.Decided(k); e.cases[parent]+cases <= e.slack {
 				weight := float64(n) / float64(some)
 				kept += weight
-				children = append(children, child{parent, v, e.rng.ExpFloat64() / weight})
+				children = append(children, child{parent, v, e.cases[parent] + cases, e.rng.ExpFloat64() / weight})
 			}
 		}
 	}
@@ -116,7 +136,9 @@ func (e *estimator) extend(level [][]int, k int) (next [][]int, tried, kept floa
 		children = children[:population]
 		slices.SortStableFunc(children, func(a, b child) int { return a.parent - b.parent })
 	}
+	e.cases = e.cases[:0]
 	for _, c := range children {
+		e.cases = append(e.cases, c.cases)
 		next = append(next, append(slices.Clip(level[c.parent]), c.value))
 	}
 	return next, tried, kept

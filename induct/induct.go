@@ -30,10 +30,15 @@ type Options struct {
 	Timeout    time.Duration // 0 means no limit
 	// MaxReachable bounds the search that finds out whether the states of
 	// counterexamples are reachable, in states; 0 means a million; for derived
-	// states 200,000, or 30,000 of a module.
+	// states 200,000, or 30,000 of a module or where the search cannot give a proof.
 	MaxReachable uint64
+	// AssumeRanges allows a proof although steps leave a derived space, if a search finds that all reachable states are
+	// in it. The lemmas are then inductive relative to the ranges of the space; see Result.Enclosed.
+	AssumeRanges bool
 	// Observer, if not nil, receives progress reports.
 	Observer Observer
+
+	briefReachable uint64 // replaces MaxReachable where the search cannot give a proof
 }
 
 // Defaults of the bounds in Options.
@@ -118,11 +123,17 @@ func Check(ctx context.Context, n *machine.Inductive, opts Options) (*Result, er
 	if hopeless(ctx, n, opts) {
 		return nil, &TooLargeError{Model: n.Machine.Name, Space: space(n), Limit: opts.MaxStates}
 	}
-	result, outside, err := check(ctx, n, opts, opts.MaxSupport)
+	r := newRun(n, opts)
+	total, err := r.walk(ctx)
 	if err != nil {
 		return nil, err
 	}
-	result = widen(ctx, n, opts, result, outside)
+	r, total = r.widen(ctx, total)
+	var result *Result
+	// Describing a counterexample runs the model's code again.
+	if failure := modelcall.Run(func() { result = r.result(ctx, total) }); failure != nil {
+		return nil, fmt.Errorf("model %s: while a counterexample was replayed, the model %w", n.Machine.Name, failure)
+	}
 	result.Elapsed = time.Since(began)
 	return result, nil
 }
@@ -132,30 +143,20 @@ func (o Options) complete() Options {
 	o.MaxStates = cmp.Or(o.MaxStates, defaultStates)
 	o.MaxSupport = cmp.Or(o.MaxSupport, defaultSupport)
 	o.MaxReachable = cmp.Or(o.MaxReachable, defaultReachable)
+	o.briefReachable = cmp.Or(o.briefReachable, o.MaxReachable)
 	return o
 }
 
-// check is one run with complete options. It makes all states if there are at most all. It also returns the successors
-// that are outside a derived space.
-func check(ctx context.Context, n *machine.Inductive, opts Options, all uint64) (*Result, strays, error) {
+// newRun prepares a run with complete options.
+func newRun(n *machine.Inductive, opts Options) *run {
 	r := &run{Inductive: n, opts: opts, space: space(n), mode: Pruned}
 	switch {
 	case opts.Samples > 0:
 		r.mode = Sampled
-	case r.space != nil && r.space.IsUint64() && r.space.Uint64() <= all:
+	case r.space != nil && r.space.IsUint64() && r.space.Uint64() <= opts.MaxSupport:
 		r.mode = All
 	}
-	total, err := r.walk(ctx)
-	if err != nil {
-		return nil, nil, err
-	}
-	var result *Result
-	// Describing a counterexample runs the model's code again.
-	if failure := modelcall.Run(func() { result = r.result(ctx, total) }); failure != nil {
-		return nil, nil, fmt.Errorf("model %s: while a counterexample was replayed, the model %w",
-			n.Machine.Name, failure)
-	}
-	return result, total.strays, nil
+	return r
 }
 
 // run is what the workers of a run share.

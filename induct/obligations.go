@@ -1,7 +1,6 @@
 package induct
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -17,7 +16,7 @@ type report struct {
 	*Result
 	total  *tally
 	w      machine.Prover
-	places []*witness // of the counterexamples
+	survey survey
 }
 
 func (r *run) result(ctx context.Context, total *tally) *Result {
@@ -41,10 +40,12 @@ func (r *run) result(ctx context.Context, total *tally) *Result {
 		p.Source, p.Coverage = r.Inductive.Space.Source, r.Inductive.Space.Coverage
 		p.TypeInvariant = r.Inductive.Space.Type
 	}
+	cut := modelcall.StopReason(ctx, r.opts.Timeout)
+	p.survey = r.search(ctx, total)
 	p.rows()
 	p.undecided()
-	p.conclude(modelcall.StopReason(ctx, r.opts.Timeout))
-	p.reach(ctx)
+	p.Unchecked = p.unchecked()
+	p.conclude(cut)
 	return p.Result
 }
 
@@ -140,7 +141,7 @@ func (p *report) cell(f *family, w *witness, lemma int, row, action string) *Cel
 // add describes a counterexample.
 func (p *report) add(c *Cell, x *Counterexample, w *witness, lemma int) {
 	c.Holds, c.Counterexample = false, len(p.Counterexamples)
-	x.Initial, x.Reachable = w.first, Unknown
+	x.Initial = w.first
 	p.w.LoadRaw(w.from)
 	x.From, x.Encoded = p.w.State(), w.from
 	switch {
@@ -157,7 +158,15 @@ func (p *report) add(c *Cell, x *Counterexample, w *witness, lemma int) {
 			}
 		}, nil)
 	}
-	p.Counterexamples, p.places = append(p.Counterexamples, x), append(p.places, w)
+	p.list(x, w)
+}
+
+// list adds a counterexample to the result, with its reachability.
+func (p *report) list(x *Counterexample, w *witness) {
+	if x.Reachable = p.survey.others; w.depth > 0 {
+		x.Reachable, x.Depth = Reachable, w.depth
+	}
+	p.Counterexamples = append(p.Counterexamples, x)
 }
 
 // step describes the step of a counterexample.
@@ -183,6 +192,8 @@ func (p *report) conclude(cut string) {
 		p.Verdict, p.Reason = Incomplete, cut
 	case p.mode == Sampled:
 		p.Verdict, p.Reason = Incomplete, "only a sample of the states was checked"
+	case len(p.Counterexamples) > 0 && p.opts.AssumeRanges && p.survey.enclosed > 0 && p.total.faultAt[0] == nil:
+		p.Verdict, p.Enclosed = Proved, p.survey.enclosed
 	case len(p.Counterexamples) > 0:
 		p.Verdict, p.Reason = Incomplete, p.whyUndecided()
 	case p.total.initials == 0:
@@ -211,107 +222,13 @@ func (p *report) needed(lemma int) bool {
 		len(p.total.led[lemma].missing(&p.total.states)) > 0
 }
 
-// reach finds out which states of counterexamples are reachable.
-func (p *report) reach(ctx context.Context) {
-	var targets [][]byte
-	for _, w := range p.places {
-		targets = append(targets, w.from)
-	}
-	if len(targets) == 0 {
-		return
-	}
-	if p.opts.Observer != nil {
-		p.opts.Observer.Observe(Progress{Phase: "checking whether counterexamples are reachable"})
-	}
-	depths, others := search(ctx, p.Machine, targets, p.opts.MaxReachable)
-	for k, x := range p.Counterexamples {
-		x.Reachable = others
-		if depths[k] > 0 {
-			x.Reachable, x.Depth = Reachable, depths[k]
+// unchecked names the properties that a search checks by default, but that are neither lemmas nor implied.
+func (p *report) unchecked() (names []string) {
+	for _, q := range p.Inductive.Model.Properties {
+		covered := slices.ContainsFunc(p.Obligations, func(row Row) bool { return row.Name == q.Name })
+		if !covered && !q.OnRequest && q.Kind != machine.KindReachable {
+			names = append(names, q.Name)
 		}
 	}
+	return names
 }
-
-// search visits the reachable states breadth-first, until it has seen all targets or
-// more states than the limit. It returns at which depth it saw each target, 0 meaning
-// not at all, and what is known of those that it did not see.
-func search(ctx context.Context, m *machine.Machine, targets [][]byte, limit uint64) (depths []int, others Reachability) {
-	s := &searcher{worker: m.NewWorker(), seen: map[uint64]bool{}, targets: targets, depths: make([]int, len(targets)), depth: 1}
-	// Code that fails on reachable states is reported by a search of the model.
-	if modelcall.Run(func() { others = s.explore(ctx, limit) }) != nil {
-		others = Unknown
-	}
-	return s.depths, others
-}
-
-// explore runs the search, and returns what is known about the targets that it did not see.
-func (s *searcher) explore(ctx context.Context, limit uint64) Reachability {
-	s.worker.Keep(true)
-	s.worker.Initial(func() {
-		if s.worker.Within(false) < 0 {
-			s.visit(s.worker.Fingerprint())
-		} else {
-			s.bounded = true
-		}
-	})
-	for len(s.next) > 0 {
-		level := s.next
-		s.next = nil
-		s.depth++
-		for _, state := range level {
-			if uint64(len(s.seen)) > limit || ctx.Err() != nil || s.open() == 0 {
-				return Unknown
-			}
-			s.worker.Load(state)
-			s.worker.Expand(s, false)
-		}
-	}
-	if s.bounded {
-		return Unreached
-	}
-	return Unreachable
-}
-
-type searcher struct {
-	machine.Ignore
-	worker  machine.Worker
-	seen    map[uint64]bool
-	next    [][]byte
-	targets [][]byte
-	depths  []int
-	depth   int
-	bounded bool // a bound has excluded a state
-}
-
-// open counts the targets that were not seen.
-func (s *searcher) open() (n int) {
-	for _, d := range s.depths {
-		if d == 0 {
-			n++
-		}
-	}
-	return n
-}
-
-func (s *searcher) visit(fp uint64) {
-	if s.seen[fp] {
-		return
-	}
-	s.seen[fp] = true
-	raw := s.worker.EncodeRaw(nil)
-	s.next = append(s.next, raw)
-	for k, t := range s.targets {
-		if bytes.Equal(t, raw) {
-			s.depths[k] = s.depth
-		}
-	}
-}
-
-// Successor implements machine.Sink.
-func (s *searcher) Successor(_ machine.Instance, fp uint64) { s.visit(fp) }
-
-// Cut implements machine.Sink.
-func (s *searcher) Cut(machine.Instance, int) { s.bounded = true }
-
-// Refused implements machine.Sink.
-func (s *searcher) Refused(machine.Instance, int) { s.bounded = s.bounded || s.worker.Moves() }

@@ -68,6 +68,11 @@ type Result struct {
 	TypeInvariant string
 	// Stopped says that the run was cut short, by its time limit or its context.
 	Stopped bool
+	// Enclosed, if not 0, says that the proof rests on Options.AssumeRanges. It is the number of reachable states, all of
+	// which are in the derived space. Counterexamples then holds the steps from other states that leave the space.
+	Enclosed uint64
+	// Unchecked names the model's default properties that the run says nothing about.
+	Unchecked []string
 }
 
 // Action is an action, and how often it was taken from states that satisfy the lemmas.

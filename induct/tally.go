@@ -39,6 +39,7 @@ type witness struct {
 	step  machine.Instance
 	first bool   // an initial state
 	cause string // of the model's failure
+	depth int    // at which a search saw the state, or 0
 }
 
 func newTally(n *machine.Inductive) *tally {
@@ -90,6 +91,12 @@ func (t *tally) merge(o *tally) {
 func (t *tally) refuted() bool {
 	all := slices.Concat(slices.Concat(t.keptAt...), t.initialAt, t.impliedAt)
 	return slices.ContainsFunc(all, func(w *witness) bool { return w != nil })
+}
+
+// witnesses returns all counterexamples, also those that decide nothing.
+func (t *tally) witnesses() []*witness {
+	all := slices.Concat(slices.Concat(t.keptAt...), t.initialAt, t.impliedAt, t.outsideAt, t.faultAt)
+	return slices.DeleteFunc(all, func(w *witness) bool { return w == nil })
 }
 
 // earliest keeps of each two counterexamples the one that comes first in the order of

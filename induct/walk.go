@@ -80,7 +80,7 @@ func (r *run) walk(ctx context.Context) (*tally, error) {
 	if r.Space.Derived() && total.refuted() { // the letters are not worth a second pass
 		return total, nil
 	}
-	if r.space == nil { // known ones are all made if they are few
+	if r.space == nil && total.partial <= maxTested { // known ones are all made if they are few
 		if err := r.footprints(ctx); err != nil {
 			return nil, err
 		}
@@ -91,6 +91,9 @@ func (r *run) walk(ctx context.Context) (*tally, error) {
 // support makes the states that fail one lemma for one element, too, if they are not
 // too many: they tell what lemmas are needed for.
 func (r *run) support(ctx context.Context, total *tally) error {
+	if r.supportHopeless(ctx, total.partial) {
+		return nil
+	}
 	more, err := r.pass(ctx, pass{phase: "finding lemma dependencies", slack: 1, most: r.opts.MaxSupport})
 	if _, ok := errors.AsType[*TooLargeError](err); ok {
 		return nil

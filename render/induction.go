@@ -35,6 +35,11 @@ func (i Induction) title() string {
 func InductionText(w io.Writer, i Induction) error {
 	p := newPrinter(w)
 	for k, x := range i.Result.Counterexamples {
+		if x.Undecided && x.Row != induct.EvaluationRow && i.Result.Verdict != induct.Incomplete {
+			p.Hanging(fmt.Sprintf("#%d  ", k+1), failure(x)+": "+x.Message, 4) // the verdict does not rest on its state
+			p.Linef("")
+			continue
+		}
 		p.obligationFails(k, x)
 	}
 	p.matrix(i.Result)
@@ -131,11 +136,15 @@ func (p *printer) proved(i Induction) {
 			do = fmt.Sprintf("%s initially, %s preserved by every step, and %s %s",
 				hold, are, imply, strings.Join(implied, ", "))
 		}
+		if r.Enclosed > 0 {
+			do += ", given the ranges of the fields"
+		}
 		p.Hanging("PROVED: ", what+" "+do, 8)
 		p.Entry("model", i.title())
 		if r.Source != "" {
 			p.Entry("covers", covers(r))
 		}
+		p.provisos(r)
 	case induct.Refuted:
 		p.Hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(r.Counterexamples), what, i.title()), 9)
 		if r.Reason != "" && r.Source != "" && !r.Stopped {
@@ -143,12 +152,15 @@ func (p *printer) proved(i Induction) {
 		} else if r.Reason != "" {
 			p.Entry("stopped early", r.Reason+"; more obligations may fail")
 		}
-		if r.Source != "" && !slices.ContainsFunc(r.Counterexamples, isViolation) {
+		if k := slices.IndexFunc(r.Counterexamples, isViolation); r.Source != "" && k >= 0 {
+			p.Entry("next", fmt.Sprintf("%s is false in a reachable state (#%d), so no further lemma can help; "+
+				"fix it or the model", r.Counterexamples[k].Row, k+1))
+		} else if r.Source != "" {
 			p.Entry("next", "no reachable counterexample was found, so the lemmas may only be too weak; add more, or use --find")
 		}
 	case induct.Incomplete:
 		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%s, so nothing is proved about the %s of %s", r.Reason, what, i.title()), 12)
-		if text := advice(r); text != "" && r.Mode != induct.Sampled {
+		if text := advice(r); text != "" {
 			p.Entry("next", text)
 		}
 	}

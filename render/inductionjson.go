@@ -42,13 +42,16 @@ type proofObject struct {
 	Workers         int                `json:"workers"`
 	ElapsedS        float64            `json:"elapsed_s"`
 	Derived         *derivedObject     `json:"derived,omitempty"`
-	Size            []string           `json:"size,omitempty"` // notes on how the constants, or sampling, were chosen
+	Size            []string           `json:"size,omitempty"`      // notes on how the constants, or sampling, were chosen
+	Unchecked       []string           `json:"unchecked,omitempty"` // properties that the run says nothing about
 }
 
 type derivedObject struct {
 	From          string        `json:"from"`
 	TypeInvariant string        `json:"type_invariant"`
 	Fields        []fieldValues `json:"fields"`
+	// Enclosed is the number of reachable states, if the proof assumes the ranges and a search confirmed them.
+	Enclosed uint64 `json:"ranges_confirmed_in,omitempty"`
 }
 
 type fieldValues struct {
@@ -112,11 +115,11 @@ func proofOf(i Induction) proofObject {
 		Actions:     display.Convert(r.Actions, func(a induct.Action) takenObject { return takenObject(a) }),
 		Obligations: []obligationObject{}, Counterexamples: display.Convert(r.Counterexamples, refutationOf),
 		Supported: r.Supported, FailingOne: r.FailingOne, Redundant: display.Convert(r.Redundant, display.Same),
-		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), Size: i.Size,
+		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), Size: i.Size, Unchecked: r.Unchecked,
 	}
 	if r.Source != "" {
 		fields := display.Convert(r.Coverage, func(c machine.Coverage) fieldValues { return fieldValues(c) })
-		o.Derived = &derivedObject{r.Source, r.TypeInvariant, fields}
+		o.Derived = &derivedObject{r.Source, r.TypeInvariant, fields, r.Enclosed}
 	}
 	if r.Space != nil {
 		o.Space = r.Space.String()

@@ -1,10 +1,12 @@
 package render
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
@@ -30,8 +32,11 @@ func isLimited(r *induct.Result) bool {
 // covers says in the verdict which states a proof on a derived space is about.
 func covers(r *induct.Result) string {
 	text := "all states that satisfy " + r.Source
-	if isLimited(r) || r.TypeInvariant == "" {
-		text = `only the states with the values under "values" above; no step leaves them`
+	if isLimited(r) || r.TypeInvariant == "" || r.Enclosed > 0 {
+		text = `only the states with the values under "values" above`
+		if r.Enclosed == 0 && r.Refused == 0 && len(r.Within) == 0 {
+			text += "; no step leaves them"
+		}
 	}
 	if len(r.Within) > 0 {
 		text += "; within the constraints " + strings.Join(r.Within, ", ")
@@ -39,9 +44,35 @@ func covers(r *induct.Result) string {
 	return text
 }
 
+// provisos writes what a proof assumes and what it leaves out.
+func (p *printer) provisos(r *induct.Result) {
+	if r.Enclosed > 0 {
+		p.Entry("assumes", fmt.Sprintf("these ranges, which a search confirmed in every reachable state (%s); "+
+			"they are not inductive, since %s (#1)", display.Group(r.Enclosed), failure(r.Counterexamples[0])))
+	}
+	var omitted, idle []string
+	if r.Refused > 0 {
+		omitted = append(omitted, display.Count(r.Refused, "step")+" beyond the bound of an action")
+	}
+	if r.Source != "" {
+		omitted = append(omitted, r.Unchecked...)
+		for _, a := range r.Actions {
+			if a.Steps == 0 {
+				idle = append(idle, a.Name)
+			}
+		}
+	}
+	if len(omitted) > 0 {
+		p.Entry("not checked", strings.Join(omitted, ", "))
+	}
+	if len(idle) > 0 {
+		p.Entry("never taken", strings.Join(idle, ", ")+"; the proof says nothing about such steps")
+	}
+}
+
 // isViolation reports whether a counterexample shows that a lemma or an invariant is false in a reachable state.
 func isViolation(x *induct.Counterexample) bool {
-	return x.Initial && !x.Undecided || x.Reachable == induct.Reachable
+	return !x.Undecided && (x.Initial || x.Reachable == induct.Reachable)
 }
 
 // advice says how to decide what a run on a derived space left undecided.
@@ -50,12 +81,15 @@ func advice(r *induct.Result) string {
 		switch {
 		case x.Undecided && x.Reachable == induct.Reachable && x.Row == induct.EvaluationRow:
 			return "fix the model: it fails in a reachable state"
-		case x.Undecided && x.Row == induct.EvaluationRow:
+		case x.Undecided && x.Reachable == induct.Reachable:
+			return x.Field + " has further values in reachable states; if it grows without limit, bound it with a " +
+				"state constraint"
+		case x.Undecided && x.Row == induct.EvaluationRow && r.Mode != induct.Sampled:
 			return "add a lemma that excludes the state above"
 		}
 	}
 	for _, x := range r.Counterexamples {
-		if x.Undecided {
+		if x.Undecided && r.Mode != induct.Sampled {
 			return "bound " + x.Field + " with a lemma or a state constraint"
 		}
 	}

@@ -32,9 +32,15 @@ type leaf struct {
 
 // fromType derives the space of a Go model from the type of its state and the given states.
 func fromType(m *machine.Model, seen *reachable) *machine.Space {
-	source := fmt.Sprintf("the state's type and the values in %d of the reachable states", len(seen.states))
-	if seen.all {
-		source = fmt.Sprintf("the state's type and the values in all %d reachable states", len(seen.states))
+	n := len(seen.states)
+	source := "the state's type and the values in "
+	switch {
+	case !seen.all:
+		source += fmt.Sprintf("%d of the reachable states", n)
+	case n == 1:
+		source += "the only reachable state"
+	default:
+		source += fmt.Sprintf("all %d reachable states", n)
 	}
 	return spanning(m, seen.states, source)
 }
