@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/statespace"
 )
 
 // instance is a proof for some constants.
@@ -41,12 +42,10 @@ func (i *induction) fit(ctx context.Context, given instance) instance {
 	if i.samples.given || i.maxMade.given || derived && induct.Quick(ctx, given.proof) {
 		return given
 	}
-	chosen := slices.ContainsFunc(i.entry.Params, func(p catalog.Param) bool {
-		return isSize(p) && i.constants[p.Name].given
-	})
+	chosen := i.sizeGiven()
 	// A bug or a choice of lemmas asks for a counterexample, which a smaller size may not have. That is worth the wait.
 	fits := induct.Quick
-	if given.constants.Bug != "" || len(i.without)+len(i.lemmas) > 0 {
+	if i.altered(given) {
 		fits = induct.Feasible
 	}
 	if !derived && (chosen || fits(ctx, given.proof)) {
@@ -66,6 +65,29 @@ func (i *induction) fit(ctx context.Context, given instance) instance {
 	}
 	given.notes = []string{i.tooMany()}
 	return given
+}
+
+func (i *induction) sizeGiven() bool {
+	return slices.ContainsFunc(i.entry.Params, func(p catalog.Param) bool {
+		return isSize(p) && i.constants[p.Name].given
+	})
+}
+
+// altered reports whether the flags inject a bug or change the lemmas.
+func (i *induction) altered(given instance) bool {
+	return given.constants.Bug != "" || len(i.without)+len(i.lemmas) > 0
+}
+
+// supportLimit returns induct.Options.MaxSupport. Unless the user chose the size, finding the dependencies of lemmas
+// must be quick too. Where all states can be generated, the dependencies come with the proof.
+func (i *induction) supportLimit(proof *machine.Inductive) uint64 {
+	const all, quick = 4_000_000, 500_000
+	size := statespace.Size(proof.Space)
+	few := size != nil && size.IsUint64() && size.Uint64() <= all
+	if few || i.maxSupport.given || i.maxMade.given || i.sizeGiven() || proof.Space.Derived() {
+		return i.maxSupport.value
+	}
+	return quick
 }
 
 // check is induct.Check. If it samples unasked, it stops after the first few samples where those refute the lemmas.
@@ -111,7 +133,7 @@ func (i *induction) tooMany() string {
 
 // single is the last resort for declared states. It sets one constant to 1, other than the number of nodes.
 func (i *induction) single(ctx context.Context, given instance) (instance, bool) {
-	if given.proof.Space.Derived() || given.constants.Bug != "" || len(i.without)+len(i.lemmas) > 0 {
+	if given.proof.Space.Derived() || i.altered(given) {
 		return given, false
 	}
 	for _, p := range slices.Backward(i.entry.Params) {

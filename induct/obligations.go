@@ -183,6 +183,7 @@ func (p *report) step(x *Counterexample, step machine.Instance, lemma int) {
 
 // conclude sets the verdict.
 func (p *report) conclude(cut string) {
+	assumed := p.opts.AssumeRanges && p.survey.enclosed > 0 && p.total.faultAt[0] == nil
 	switch {
 	case slices.ContainsFunc(p.Counterexamples, func(x *Counterexample) bool { return !x.Undecided }):
 		if p.Verdict, p.Reason = Refuted, cut; p.total.faultAt[0] != nil {
@@ -192,16 +193,14 @@ func (p *report) conclude(cut string) {
 		p.Verdict, p.Reason = Incomplete, cut
 	case p.mode == Sampled:
 		p.Verdict, p.Reason = Incomplete, "only a sample of the states was checked"
-	case len(p.Counterexamples) > 0 && p.opts.AssumeRanges && p.survey.enclosed > 0 && p.total.faultAt[0] == nil:
-		p.Verdict, p.Enclosed = Proved, p.survey.enclosed
-	case len(p.Counterexamples) > 0:
+	case len(p.Counterexamples) > 0 && !assumed:
 		p.Verdict, p.Reason = Incomplete, p.whyUndecided()
 	case p.total.initials == 0:
 		p.Verdict, p.Reason = Incomplete, "the model has no initial state"
 	case p.total.satisfying == 0:
 		p.Verdict, p.Reason = Incomplete, "no state within the bounds satisfies the lemmas"
 	default:
-		p.Verdict = Proved
+		p.Verdict, p.Enclosed = Proved, p.survey.enclosed
 		for i, name := range p.Result.Lemmas {
 			if p.Supported && len(p.Result.Lemmas) > 1 && name != p.TypeInvariant && !p.needed(i) {
 				p.Redundant = append(p.Redundant, name)

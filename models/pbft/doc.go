@@ -126,7 +126,7 @@
 // The quorum argument is also stated as an inductive invariant (induction.go), for one
 // sequence number and one view change.
 //
-//	mcheck induct pbft
+//	mcheck induct pbft --requests 2
 //
 // It is established in all states of four replicas and two requests, which takes a minute:
 // 1,004,884 satisfy the lemmas. Each lemma is needed. Within a view: a correct replica

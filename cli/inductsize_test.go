@@ -1,0 +1,73 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/spec"
+)
+
+func runInduct(t *testing.T, e catalog.Entry, status int, args string, wanted ...string) string {
+	t.Helper()
+	var out strings.Builder
+	got := Run(t.Context(), append([]string{"model", "induct", "-q"}, strings.Fields(args)...), nil, &out, &out, e)
+	text := strings.Join(strings.Fields(out.String()), " ")
+	for _, want := range wanted {
+		if got != status || !strings.Contains(text, want) {
+			t.Errorf("induct %s: status %d; expected %d and %q in:\n%s", args, got, status, want, &out)
+		}
+	}
+	return text
+}
+
+func TestInductSaysWhatAProofLeavesOut(t *testing.T) {
+	type state struct{ N int }
+	e := catalog.Entry{Name: "count", Doc: "a counter",
+		Bugs: []catalog.Bug{{Name: "far", Doc: "it counts further", Violates: "Small"}},
+		New: func(c catalog.Constants) (spec.Checkable, error) {
+			return spec.Model[state]{
+				Name: "count", Init: spec.Only(state{}),
+				Actions: []spec.Action[state]{
+					spec.Do("Inc", func(s *state) bool { s.N++; return true }).
+						Bound("limit", func(s *state) bool { return s.N < 3 || c.Bug != "" && s.N < 9 }),
+					spec.Do("Idle", func(*state) bool { return false }),
+				},
+				Properties: []spec.Property[state]{
+					spec.Invariant("Small", func(s *state) error {
+						if s.N > 3 {
+							return errors.New("large")
+						}
+						return nil
+					}),
+					spec.StepInvariant("Falls", func(_, _ *state, _ spec.Step) error { return errors.New("it grows") }),
+				},
+			}, nil
+		}}
+	text := runInduct(t, e, statusHolds, "", "not checked 1 step beyond the bound of an action, Falls", "never taken Idle")
+	if strings.Contains(text, "no step leaves") {
+		t.Errorf("the refused step leaves the range: %s", text)
+	}
+	runInduct(t, e, statusSafety, "--bug far", "REACHABLE in 3 steps", "Small is false in a reachable state (#1)")
+}
+
+func TestInductLowersADeclaredSizeToOne(t *testing.T) {
+	type state struct{ Bits [24]bool }
+	e := catalog.Entry{Name: "wide", Doc: "many bits",
+		Params: []catalog.Param{{Name: "rounds", Doc: "rounds", Min: 1, Max: 2, Default: 2}},
+		New: func(c catalog.Constants) (spec.Checkable, error) {
+			n := &spec.Induction[state]{Lemmas: []spec.Lemma[state]{spec.NewLemma("Any", func(*state) error { return nil })}}
+			for k := range 22*c.Int("rounds") - 20 { // 4 states, or 16 million
+				n.States = append(n.States,
+					spec.Choose(fmt.Sprint("bit", k), spec.Only(false, true), func(s *state, b bool) { s.Bits[k] = b }))
+			}
+			flip := spec.Do("Flip", func(s *state) bool { s.Bits[0] = !s.Bits[0]; return true })
+			return spec.Model[state]{
+				Name: "wide", Init: spec.Only(state{}), Actions: []spec.Action[state]{flip}, Induction: n,
+			}, nil
+		}}
+	runInduct(t, e, statusHolds, "",
+		"PROVED", "chose --rounds 1", "use --rounds 2 for a full check", "a sample of the states")
+}
