@@ -34,6 +34,7 @@ import (
 // finding holds the flags of induct --find.
 type finding struct {
 	find       *option[bool]
+	thisSize   *option[bool]
 	out, print *option[string]
 	goals      []string
 	predicates []string
@@ -43,6 +44,8 @@ type finding struct {
 func (f *finding) addFlags(flags *pflag.FlagSet, module bool) {
 	f.find, f.out, f.print, f.flags = boolean(), file(), oneOf("language", []string{"go", "tla"}), flags
 	addSwitch(flags, f.find, "find", "search for lemmas that make the invariants inductive")
+	f.thisSize = boolean()
+	addSwitch(flags, f.thisSize, "this-size", "with --find, do not try larger constants")
 	if module {
 		f.print = oneOf("language", []string{"tla"})
 		flags.StringArrayVar(&f.predicates, "predicate", nil,
@@ -56,9 +59,12 @@ func (f *finding) addFlags(flags *pflag.FlagSet, module bool) {
 	flags.Var(f.print, "print", "with --find, print only the lemmas, in this language: go or tla")
 }
 
+// findFlags are the flags that require --find.
+var findFlags = []string{"goal", "predicate", "out", "print", "this-size"}
+
 // wanted reports whether any of the flags is given.
 func (f *finding) wanted() bool {
-	return f.find.value || f.given("goal", "predicate", "out", "print") != ""
+	return f.find.value || f.given(findFlags...) != ""
 }
 
 // given returns the first of the flags that is on the command line, or "".
@@ -73,7 +79,7 @@ func (f *finding) given(names ...string) string {
 func (i *induction) checkFindFlags() error {
 	f := &i.finding
 	if !f.find.value {
-		return usagef("--%s requires --find", f.given("goal", "predicate", "out", "print"))
+		return usagef("--%s requires --find", f.given(findFlags...))
 	}
 	if name := f.given("without", "sample", "lemma", "type", "max-support"); name != "" {
 		return usagef("--find and --%s cannot be used together", name)
@@ -104,6 +110,9 @@ type lemmaSearch struct {
 	constants catalog.Constants
 	notes     []string // on how they were chosen
 	live      *progress
+	model     *machine.Model // nil for a module
+	next      larger         // the next size of a Go model
+	searches  []found.Search
 }
 
 // searchable is implemented by a loaded TLA+ module. The interface keeps the front end out of other programs.
@@ -167,7 +176,9 @@ func (s *lemmaSearch) setUp(ctx context.Context) error {
 		if module == nil {
 			return usagef("--find needs the module itself; name its file in place of %s", s.entry.Name)
 		}
-		s.Subject, err = module.LemmaSubject(ctx, s.finding.predicates, opts)
+		if s.Subject, err = module.LemmaSubject(ctx, s.finding.predicates, opts); err == nil && s.finding.thisSize.value {
+			s.Problem.Larger = nil
+		}
 		return err
 	}
 	if m.DeclaredSpace() != nil && len(m.Induction.Lemmas) > 0 {
@@ -182,34 +193,26 @@ func (s *lemmaSearch) setUp(ctx context.Context) error {
 	if s.goModel, err = gostate.New(ctx, m, gostate.Options{Properties: goals, Check: opts}); err != nil {
 		return err
 	}
-	s.Subject = &s.goModel.Subject
-	if larger, name := s.nextSize(); name != "" {
+	s.Subject, s.model = &s.goModel.Subject, m
+	if sizes := s.largerSizes(); len(sizes) > 0 && sizes[0].processes {
 		// A next size at which the model cannot be made is not tried.
-		if model, err := s.make(larger); err == nil {
-			_ = s.goModel.SetLarger(ctx, model.Untyped(), name)
+		if model, err := s.make(sizes[0].constants); err == nil {
+			s.next = sizes[0]
+			_ = s.goModel.SetLarger(ctx, model.Untyped(), s.next.flag)
 		}
 	}
 	return nil
 }
 
-// nextSize returns the constants with one more process, or else with one more of the first number that can grow.
-func (s *lemmaSearch) nextSize() (larger catalog.Constants, name string) {
-	nodes := cmp.Or(s.entry.Nodes.Param, "nodes")
-	k := slices.IndexFunc(s.entry.Params, func(p catalog.Param) bool { return p.Name == nodes })
-	if k < 0 {
-		k = slices.IndexFunc(s.entry.Params, func(p catalog.Param) bool { return p.Choices == nil && !p.Switch })
-	}
-	if k < 0 || s.constants.Int(s.entry.Params[k].Name) >= s.entry.Params[k].Max {
-		return larger, ""
-	}
-	p := &s.entry.Params[k]
-	value := s.constants.Int(p.Name) + 1
-	return s.constants.With(p.Name, value), p.Flag(value)
-}
-
 func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	if err := s.setUp(ctx); err != nil {
 		return nil, err
+	}
+	if s.goModel != nil {
+		if r := s.lookForBugs(ctx, s.model); r != nil {
+			r.Properties = s.Properties
+			return s.describe(r), nil
+		}
 	}
 	s.live.update(work{label: "searching for lemmas"})
 	find := func(ctx context.Context, opts infer.Options) (*infer.Result, error) {
@@ -233,13 +236,14 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	alone := s.goModel != nil && result.Outcome == infer.Found && result.Exhaustive && !s.goModel.Bounded() &&
 		s.goModel.Suffice(ctx, result.Lemmas)
 	r := s.Report(result)
-	r.Model, r.Params, r.Bug = s.entry.Name, render.Constants(s.entry, s.constants), s.constants.Bug
-	r.Title = render.Run{Result: &explorer.Result{Model: r.Model}, Constants: r.Params, Bug: r.Bug}.Title()
-	r.Size = s.notes
+	if r.ViolatedAt != "" && s.goModel != nil {
+		s.constants = s.next.constants
+	}
+	s.describe(r)
 	if alone {
 		r.Conjuncts = []string{}
 	}
-	switch result.Outcome {
+	switch r.Outcome {
 	case infer.Stopped:
 		r.Reason = cmp.Or(modelcall.StopReason(ctx, s.timeout.value), r.Reason)
 	case infer.Stuck:
@@ -247,25 +251,46 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 		if s.goModel != nil {
 			r.Next = []string{"add a predicate that tells this state from reachable ones to Induction.Predicates"}
 		}
+		if !result.Complete {
+			r.Next = slices.Insert(r.Next, 0, "check the model first: the state may be reachable")
+		}
 	case infer.Found:
 		err = s.translate(r, result.Lemmas)
 	}
 	return r, err
 }
 
+// describe adds what the report does not know of the run.
+func (s *lemmaSearch) describe(r *found.Report) *found.Report {
+	r.Model, r.Params, r.Bug = s.entry.Name, render.Constants(s.entry, s.constants), s.constants.Bug
+	r.Title = render.Run{Result: &explorer.Result{Model: r.Model}, Constants: r.Params, Bug: r.Bug}.Title()
+	r.Size, r.Searches = s.notes, s.searches
+	if r.Verdict == found.Violated {
+		r.Next = s.adviceOnViolation(r)
+	} else if s.goModel != nil {
+		r.Unproved = slices.DeleteFunc(safetyProperties(s.model), func(name string) bool { return slices.Contains(r.Properties, name) })
+	}
+	return r
+}
+
 // translate adds the lemmas as code, and says how to use it.
 func (s *lemmaSearch) translate(r *found.Report, lemmas []infer.Lemma) error {
+	r.TLAUnchecked = s.goModel != nil
 	r.TLA = r.Definitions()
 	out := s.finding.out
 	if s.goModel == nil {
 		r.Next = []string{"use --print tla to print the lemmas as definitions for the module"}
 	} else {
-		source, err := s.goModel.Go(lemmas, r.Conjuncts, "// "+foundBy)
+		header := "// " + foundBy
+		if r.Verdict != found.Proved {
+			header += "\n// " + found.Unconfirmed
+		}
+		source, err := s.goModel.Go(lemmas, r.Conjuncts, header)
 		if err != nil {
 			return err
 		}
 		r.Go = source.Text
-		r.Next = []string{"use --out lemmas.go to write the lemmas as Go, or --print tla to print them as TLA+"}
+		r.Next = []string{"use --out lemmas.go to write the lemmas as Go, or --print tla for unchecked TLA+"}
 		if filepath.Ext(out.value) == ".go" {
 			r.Next = []string{
 				"wrote " + out.value + "; add this field to the spec.Model, with its own values as arguments:",
@@ -275,6 +300,9 @@ func (s *lemmaSearch) translate(r *found.Report, lemmas []infer.Lemma) error {
 	}
 	if filepath.Ext(out.value) == ".tla" {
 		r.Next = []string{"wrote " + out.value + "; copy its definitions into the module"}
+		if r.TLAUnchecked {
+			r.Next = []string{"wrote " + out.value + "; it is unchecked, so adapt it to your module and run induct on that"}
+		}
 	}
 	return nil
 }

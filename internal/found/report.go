@@ -2,8 +2,6 @@ package found
 
 import (
 	"cmp"
-	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -37,15 +35,22 @@ type Report struct {
 	Lemmas    []Lemma         `json:"lemmas"`
 	Open      *Counterexample `json:"open"`
 	Violated  string          `json:"violated,omitempty"`
-	Trace     []Step          `json:"trace,omitempty"`
-	Reachable int             `json:"reachable"`
-	Sampled   int             `json:"sampled"`
-	Checked   *Checked        `json:"checked"`
-	NextSize  *NextSize       `json:"next_size"`
-	TLA       string          `json:"tla,omitempty"`
-	Go        string          `json:"go,omitempty"`
-	Size      []string        `json:"size,omitempty"` // how the constants were chosen
-	ElapsedS  float64         `json:"elapsed_s"`
+	// ViolatedAt names the constants that were raised to get the trace, if any were.
+	ViolatedAt string `json:"violated_at,omitempty"`
+	// Searches are the searches for violations that came first. Unproved names the other safety properties.
+	Searches  []Search  `json:"searches,omitempty"`
+	Unproved  []string  `json:"unproved,omitempty"`
+	Trace     []Step    `json:"trace,omitempty"`
+	Reachable int       `json:"reachable"`
+	Sampled   int       `json:"sampled"`
+	Checked   *Checked  `json:"checked"`
+	NextSize  *NextSize `json:"next_size"`
+	TLA       string    `json:"tla,omitempty"`
+	// TLAUnchecked says that the TLA+ text is a translation that was not evaluated against a module.
+	TLAUnchecked bool     `json:"tla_unchecked,omitempty"`
+	Go           string   `json:"go,omitempty"`
+	Size         []string `json:"size,omitempty"` // how the constants were chosen
+	ElapsedS     float64  `json:"elapsed_s"`
 
 	Title string   `json:"-"`
 	Next  []string `json:"-"` // what the user can do now
@@ -83,6 +88,23 @@ type Checked struct {
 	DerivedFrom string `json:"derived_from"`
 	// Limited describes the fields that have only the values that were observed.
 	Limited []string `json:"limited"`
+	// Messages is set if a bound on the messages was lifted.
+	Messages *Messages `json:"messages,omitempty"`
+}
+
+// Messages describes a check of all sets of messages.
+type Messages struct {
+	All int `json:"all"` // the type-correct messages
+	// Ambient is how many of them no lemma mentions. They were left out of the states, and were received in all.
+	Ambient int `json:"ambient"`
+}
+
+// A Search is a breadth-first search for a violation of the safety properties.
+type Search struct {
+	Constants string `json:"constants"` // those that were raised; empty at the model's own size
+	States    uint64 `json:"states"`
+	Complete  bool   `json:"complete"`
+	Violated  string `json:"violated,omitempty"`
 }
 
 // NextSize is the result of the trial on a larger instance.
@@ -101,21 +123,41 @@ const TypeCorrect = "type-correct"
 // has fewer states to generate.
 const Surplus = "surplus"
 
+// Violation returns the report of a trace that violates a property.
+func Violation(property string, trace []Step) *Report {
+	return &Report{
+		Verdict: Violated, Outcome: infer.Unsafe, Properties: []string{}, Conjuncts: []string{}, Lemmas: []Lemma{},
+		Violated: property, Trace: trace,
+	}
+}
+
+func (s *Subject) violation(property string, steps []infer.Step, reachable int) *Report {
+	var trace []Step
+	for k, step := range steps {
+		if k > 0 && s.Label != nil {
+			step.Label = s.Label(steps[k-1].State, step.State)
+		}
+		trace = append(trace, Step{step.Label, s.View(step.State)})
+	}
+	out := Violation(property, trace)
+	out.Properties, out.Reachable = s.Properties, reachable
+	return out
+}
+
 // Report describes a result. The caller fills in the model, its constants and the time.
 func (s *Subject) Report(r *infer.Result) *Report {
+	if r.Outcome == infer.Unsafe {
+		return s.violation(r.Violated, r.Trace, r.Reachable)
+	}
+	// A model that merely cannot be evaluated at the next size violates no property there.
+	if t := r.Larger; t != nil && slices.Contains(s.Properties, t.Violated) {
+		out := s.violation(t.Violated, t.Trace, r.Reachable)
+		out.ViolatedAt = s.Larger
+		return out
+	}
 	out := &Report{
 		Verdict: Incomplete, Outcome: r.Outcome, Properties: s.Properties, Conjuncts: s.Properties, Lemmas: []Lemma{},
-		Reachable: r.Reachable, Sampled: r.Sampled, Violated: r.Violated,
-	}
-	if r.Outcome == infer.Unsafe {
-		out.Verdict = Violated
-		for k, step := range r.Trace {
-			if k > 0 && s.Label != nil {
-				step.Label = s.Label(r.Trace[k-1].State, step.State)
-			}
-			out.Trace = append(out.Trace, Step{step.Label, s.View(step.State)})
-		}
-		return out
+		Reachable: r.Reachable, Sampled: r.Sampled,
 	}
 	names := s.Names(r.Lemmas)
 	for k, l := range r.Lemmas {
@@ -140,7 +182,10 @@ func (s *Subject) Report(r *infer.Result) *Report {
 	}
 	if s.Checked != nil && r.Outcome == infer.Found {
 		if c := s.Checked(); c != nil && c.Verdict == induct.Proved && r.Exhaustive {
-			out.Checked = &Checked{c.Satisfying, c.Steps, c.Refused, append([]string{}, c.Within...), c.Source, []string{}}
+			out.Checked = &Checked{
+				Satisfying: c.Satisfying, Steps: c.Steps, Refused: c.Refused, Within: append([]string{}, c.Within...),
+				DerivedFrom: c.Source, Limited: []string{}, Messages: s.Messages,
+			}
 			if c.Source == "" && len(c.Within) > 0 {
 				// That such bounds hide no counterexample must be argued for each set of lemmas: see package induct.
 				out.Verdict = Incomplete
@@ -173,10 +218,24 @@ func (s *Subject) counterexample(x *infer.Counterexample, names []string) *Count
 	return out
 }
 
+const uncheckedTLA = `\* UNCHECKED: this is a translation from a Go model, with the names of its traces. It was not
+\* evaluated against a module. Adapt it, then run: mcheck induct MODULE.tla --lemma FoundInvariant
+
+`
+
+// Unconfirmed is a comment for code whose lemmas were not confirmed.
+const Unconfirmed = "INCOMPLETE: these lemmas were not shown to be inductive."
+
 // Definitions returns the lemmas and their conjunction as TLA+ definitions.
 func (r *Report) Definitions() string {
 	var b strings.Builder
 	all := slices.Clone(r.Conjuncts)
+	if r.TLAUnchecked {
+		b.WriteString(uncheckedTLA)
+	}
+	if r.Verdict != Proved {
+		b.WriteString(`\* ` + Unconfirmed + "\n\n")
+	}
 	for _, l := range r.Lemmas {
 		for _, line := range display.Lines(display.OneLine(l.Sentence), display.Width) {
 			b.WriteString(`\* ` + line + "\n")
@@ -186,128 +245,4 @@ func (r *Report) Definitions() string {
 	}
 	b.WriteString("FoundInvariant ==\n    /\\ " + strings.Join(all, "\n    /\\ ") + "\n")
 	return b.String()
-}
-
-// Text writes the lemmas with their counterexamples, what the answer rests on, and the verdict.
-func (r *Report) Text(w io.Writer) error {
-	p := &display.Printer{W: w}
-	if r.Verdict == Violated {
-		r.trace(p)
-		return p.Err
-	}
-	for k, l := range r.Lemmas {
-		p.Linef("%d. %s", k+1, l.Name)
-		p.Hanging("   ", l.Sentence, 3)
-		if x := l.Removes; x != nil && x.Violates == Surplus {
-			p.Linef("   It reduces the number of states to check, and excludes this one:")
-			variables(p, x.From)
-		} else if x != nil {
-			l.Removes.text(p, "   Without it, a step from this state violates %s:")
-		}
-		p.Linef("")
-	}
-	if r.Open != nil {
-		r.Open.text(p, "No candidate lemma excludes this state, from which a step violates %s:")
-		p.Linef("")
-	}
-	if r.NextSize != nil && r.NextSize.Counterexample != nil {
-		r.NextSize.Counterexample.text(p, "At the next size, this step violates %s:")
-		p.Linef("")
-	}
-	r.ledger(p)
-	p.Linef("")
-	properties, lemmas := strings.Join(r.Properties, ", "), display.Count(uint64(len(r.Lemmas)), "lemma")
-	switch {
-	case r.Verdict != Proved:
-		p.Hanging("INCOMPLETE: ", r.Reason+", so nothing is proved about "+properties, 12)
-	case len(r.Lemmas) == 0:
-		p.Hanging("PROVED: ", "no lemma is needed; "+strings.Join(r.Properties, " and ")+" is already inductive", 8)
-	case len(r.Conjuncts) == 0:
-		p.Hanging("PROVED: ", "found an inductive invariant of "+lemmas+" that implies "+properties, 8)
-	default:
-		p.Hanging("PROVED: ", "found an inductive invariant of "+lemmas+" together with "+properties, 8)
-	}
-	if n := r.NextSize; n != nil && n.Violated != "" {
-		p.Hanging("warning: ", n.Violated+" is violated at the next size: "+n.Constants, 9)
-	} else if n != nil && n.Counterexample != nil {
-		p.Hanging("warning: ", "the invariant is not inductive at the next size: "+n.Constants, 9)
-	}
-	p.Entry("model", r.Title)
-	if c := r.Checked; r.Verdict == Proved && c != nil {
-		if len(c.Limited) > 0 {
-			p.Entry("covers", `only the states with the values under "limited to" above`)
-		}
-		if len(c.Within) > 0 {
-			p.Entry("covers", "only the states within the constraints "+strings.Join(c.Within, ", "))
-		}
-	}
-	p.Verbatim("next", r.Next...)
-	return p.Err
-}
-
-func (r *Report) ledger(p *display.Printer) {
-	p.Linef("Scope and assumptions")
-	p.Entry("model", r.Title+"; nothing is proved for other sizes")
-	p.Entry("size", r.Size...)
-	p.Entry("searched", fmt.Sprintf("%s; took %.1fs", display.Count(uint64(r.Reachable), "reachable state"), r.ElapsedS))
-	if c := r.Checked; c != nil {
-		p.Entry("checked", fmt.Sprintf("every type-correct state that satisfies the invariant: %s and %s",
-			display.Count(c.Satisfying, "state"), display.Count(c.Steps, "step")))
-		if c.DerivedFrom != "" {
-			p.Entry("derived from", c.DerivedFrom)
-			p.Entry("limited to", c.Limited...)
-		}
-		if len(c.Within) > 0 {
-			p.Entry("bounds", "states: "+strings.Join(c.Within, ", "))
-		}
-		if c.Refused > 0 {
-			p.Entry("bounds", "actions: "+display.Count(c.Refused, "step")+" beyond a bound, not checked")
-		}
-	} else if r.Sampled > 0 {
-		p.Entry("sampled", display.Count(uint64(r.Sampled), "state"))
-	}
-	switch n := r.NextSize; {
-	case n == nil:
-	case n.Skipped != "":
-		p.Entry("next size", "not tried: "+n.Skipped)
-	case n.Counterexample != nil:
-		p.Entry("next size", n.Constants+": the invariant is NOT inductive there; search at that size")
-	default:
-		p.Entry("next size", n.Constants+": no counterexample in "+display.Count(uint64(n.Sampled), "sampled state"))
-	}
-}
-
-func (x *Counterexample) text(p *display.Printer, format string) {
-	if x.Violates == TypeCorrect {
-		p.Linef(strings.Replace(format, "violates", "leaves the", 1), TypeCorrect+" states")
-	} else {
-		p.Linef(format, x.Violates)
-	}
-	variables(p, x.From)
-	if x.Label != "" {
-		p.Hanging("     ", x.Label, 9)
-		p.Changes(x.From, x.To)
-	}
-}
-
-func variables(p *display.Printer, state machine.Value) {
-	for _, v := range display.Variables(state) {
-		p.Hanging("       "+v.Name+" = ", v.Value, 11)
-	}
-}
-
-func (r *Report) trace(p *display.Printer) {
-	for k, step := range r.Trace {
-		p.Hanging(fmt.Sprintf("%3d  ", k), cmp.Or(step.Label, "initial state"), 9)
-		if k == 0 {
-			variables(p, step.State)
-		} else {
-			p.Changes(r.Trace[k-1].State, step.State)
-		}
-	}
-	p.Linef("")
-	p.Hanging("VIOLATED: ", fmt.Sprintf("%s is false after %s, so no inductive invariant implies it",
-		r.Violated, display.Count(uint64(max(0, len(r.Trace)-1)), "step")), 10)
-	p.Entry("model", r.Title)
-	p.Verbatim("next", r.Next...)
 }

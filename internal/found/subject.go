@@ -25,6 +25,8 @@ type Subject struct {
 	Label func(from, to infer.State) string
 	// Checked returns the result of the latest call of Problem.Confirm, or nil. It may be nil.
 	Checked func() *induct.Result
+	// Messages is not nil if that result covers all sets of messages, although the model's space does not.
+	Messages *Messages
 	// Larger describes the constants of Problem.Larger, such as "RM = {r1, r2, r3, r4}".
 	Larger string
 }

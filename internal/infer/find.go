@@ -58,7 +58,7 @@ func Find(ctx context.Context, p *Problem, opts Options) (*Result, error) {
 			r.Removes = append(r.Removes, s.removes(k))
 		}
 	}
-	if r.Outcome == Found {
+	if r.Outcome == Found || trial != nil && trial.Violated != "" {
 		if r.Larger = trial; next != nil {
 			next.try(s.cubes, trial)
 		}

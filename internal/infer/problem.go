@@ -116,7 +116,7 @@ type Result struct {
 	Reachable  int             // reachable states collected
 	Complete   bool            // whether those are all
 	Sampled    int             // states that satisfy the final lemmas and whose successors were tested
-	Larger     *Trial          // if the outcome is Found and the problem has a next size
+	Larger     *Trial          // if there is a next size, and the outcome is Found or that size is unsafe
 }
 
 // A Trial is the result of testing the lemmas on samples of the next size. It proves nothing.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math/bits"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -48,6 +49,9 @@ type atom struct {
 	word           string // for the names of lemmas
 	cost           int
 	named          *machine.Predicate // if the author has supplied it
+	// An atom about a growing set depends only on the elements of this type that match kind.
+	element reflect.Type
+	kind    pattern
 }
 
 // A fixedTest is a test of a place, which has the first n arguments.

@@ -24,6 +24,12 @@ var errFalse = errors.New("the lemma is false")
 
 // confirm implements infer.Problem.Confirm with the checker of package induct.
 func (g *Model) confirm(ctx context.Context, lemmas []infer.Lemma) (infer.Confirmation, error) {
+	if g.open != nil {
+		if answer, err := g.confirmOpen(ctx, lemmas); g.open != nil {
+			return answer, err
+		}
+	}
+	g.Messages = nil
 	opts := g.options
 	if opts.MaxStates == 0 && g.rounds >= 0 && !g.Bounded() {
 		opts.MaxStates = comfortable
@@ -35,6 +41,11 @@ func (g *Model) confirm(ctx context.Context, lemmas []infer.Lemma) (infer.Confir
 	if err != nil {
 		return infer.Confirmation{}, err
 	}
+	return g.answer(result, func(from unsafe.Pointer) []unsafe.Pointer { return []unsafe.Pointer{from} }), nil
+}
+
+// answer translates a result of the checker. The function origins lists the states that one of the checker stands for.
+func (g *Model) answer(result *induct.Result, origins func(unsafe.Pointer) []unsafe.Pointer) infer.Confirmation {
 	g.checked = result
 	answer := infer.Confirmation{Exhaustive: result.Verdict == induct.Proved}
 	for _, x := range result.Counterexamples {
@@ -43,20 +54,22 @@ func (g *Model) confirm(ctx context.Context, lemmas []infer.Lemma) (infer.Confir
 			if x.Row != found.TypeCorrect {
 				result.Reason = x.Row + " does not hold initially"
 			}
-			return infer.Confirmation{}, nil
+			return infer.Confirmation{}
 		}
-		from := &state{at: g.in.Decode(x.Encoded), of: g, confirmed: true}
-		answer.From = append(answer.From, from)
-		if x.Row == found.TypeCorrect {
+		for _, from := range origins(g.in.Decode(x.Encoded)) {
+			answer.From = append(answer.From, &state{at: from, of: g, confirmed: true})
+			if x.Row != found.TypeCorrect {
+				continue
+			}
 			g.closed = g.space.Derived()
-			g.steps(from.at, func(t machine.Trial) {
+			g.steps(from, func(t machine.Trial) {
 				if t.Step.Label() == x.Label {
 					g.outside[g.key(&state{at: t.After})] = true
 				}
 			})
 		}
 	}
-	return answer, nil
+	return answer
 }
 
 // Bounded reports whether the model declares a space with bounds, so that the checker does not see all states.
@@ -94,11 +107,7 @@ func (g *Model) checkPruned(
 ) (*induct.Result, error) {
 	var all []*machine.Lemma
 	if prune {
-		var unknown []int
-		for _, l := range lemmas {
-			unknown = append(unknown, slices.DeleteFunc(l.Predicates(), func(k int) bool { return g.reads[k] != nil })...)
-		}
-		maps.Copy(g.reads, g.learnReads(unknown, 2000))
+		g.learn(lemmas)
 	}
 	for k, name := range g.Names(lemmas) {
 		all = append(all, g.compile(name, lemmas[k], prune))
@@ -114,6 +123,15 @@ func (g *Model) checkPruned(
 	}
 	opts.MaxSupport, opts.MaxReachable = 1, 1
 	return induct.Check(ctx, proof, opts)
+}
+
+// learn finds out which variables of the space the predicates of the lemmas read.
+func (g *Model) learn(lemmas []infer.Lemma) {
+	var unknown []int
+	for _, l := range lemmas {
+		unknown = append(unknown, slices.DeleteFunc(l.Predicates(), func(k int) bool { return g.reads[k] != nil })...)
+	}
+	maps.Copy(g.reads, g.learnReads(unknown, 2000))
 }
 
 // A ground formula is a literal whose variables have values. It holds if its atom does, or else if at least need of

@@ -27,9 +27,17 @@ var errCrowded = errors.New("too many states satisfy the lemmas")
 // Find runs the search. If no invariant that it finds is small enough for the checker, it returns a minimal one.
 func (g *Model) Find(ctx context.Context, opts infer.Options) (*infer.Result, error) {
 	result, err := infer.Find(ctx, g.Problem, opts)
+	if err == nil && g.open != nil && result.Open != nil && result.Open.Property == found.TypeCorrect {
+		g.open = nil // the bounds of the space limit more than the number of messages
+		clear(g.outside)
+		result, err = infer.Find(ctx, g.Problem, opts)
+	}
 	if errors.Is(err, errCrowded) || err == nil && result.Open != nil && result.Open.Property == found.Surplus {
 		g.rounds = -1
-		return infer.Find(ctx, g.Problem, opts)
+		result, err = infer.Find(ctx, g.Problem, opts)
+	}
+	if err == nil {
+		g.shrink(result)
 	}
 	return result, err
 }

@@ -2,6 +2,7 @@ package gostate
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"unsafe"
@@ -61,6 +62,9 @@ func (t pattern) fix(l leaf, v int64) pattern {
 	t.fixed, t.values = append(slices.Clip(t.fixed), l), append(slices.Clip(t.values), v)
 	return t
 }
+
+// kind returns the pattern without its arguments.
+func (t pattern) kind() pattern { return pattern{fixed: t.fixed, values: t.values} }
 
 func (t *pattern) matches(e unsafe.Pointer, args []int) bool {
 	for k := range t.fixed {
@@ -177,7 +181,7 @@ func (d *deriver) members(p place) {
 			d.repeats(p, t)
 		}
 		if len(t.free) > 0 {
-			d.contains(p, pattern{fixed: t.fixed, values: t.values}, 1)
+			d.contains(p, t.kind(), 1)
 		}
 		if len(t.free) > 1 && t.sorts[0] == t.sorts[1] && t.sorts[0].counted && t.sorts[0].size() > 2 {
 			d.quorum(p, t)
@@ -220,6 +224,10 @@ func (p place) exists(condition string) string {
 
 // has returns the test that a collection has an element that matches.
 func (s *shape) has(t pattern) func(at unsafe.Pointer, args []int) bool {
+	wide := func(l leaf) bool { return l.bytes != 1 || l.basic == reflect.Int8 }
+	if !slices.ContainsFunc(slices.Concat(t.fixed, t.free), wide) {
+		return s.hasBytes(t)
+	}
 	return func(at unsafe.Pointer, args []int) bool {
 		first, n := s.span(at)
 		for k := range n {
@@ -231,11 +239,45 @@ func (s *shape) has(t pattern) func(at unsafe.Pointer, args []int) bool {
 	}
 }
 
+// hasBytes is has for the usual case that each field is an unsigned byte. The checker spends most of its time here.
+func (s *shape) hasBytes(t pattern) func(at unsafe.Pointer, args []int) bool {
+	type probe struct {
+		offset uintptr
+		value  int // for a free field, that of argument 0
+	}
+	var free, fixed []probe
+	for k, l := range t.free {
+		free = append(free, probe{l.offset, int(t.sorts[k].low)})
+	}
+	for k, l := range t.fixed {
+		fixed = append(fixed, probe{l.offset, int(t.values[k])})
+	}
+	return func(at unsafe.Pointer, args []int) bool {
+		first, n := s.span(at)
+	elements:
+		for k := range n {
+			e := s.nth(first, k)
+			for i, p := range free {
+				if int(*(*uint8)(unsafe.Add(e, p.offset))) != p.value+args[i] {
+					continue elements
+				}
+			}
+			for _, p := range fixed {
+				if int(*(*uint8)(unsafe.Add(e, p.offset))) != p.value {
+					continue elements
+				}
+			}
+			return true
+		}
+		return false
+	}
+}
+
 // hasCached is like has, but answers for all arguments at once and remembers that for the latest collection.
 func (s *shape) hasCached(t pattern) func(at unsafe.Pointer, args []int) bool {
 	var latest unsafe.Pointer
 	var present []int // positions of tuples of arguments
-	kind := pattern{fixed: t.fixed, values: t.values}
+	kind := t.kind()
 	return func(at unsafe.Pointer, args []int) bool {
 		if at != latest {
 			latest, present = at, present[:0]
@@ -272,6 +314,7 @@ func (d *deriver) contains(p place, t pattern, cost int) {
 		params: t.sorts, word: word, cost: cost,
 		code: form{p.counting(code) + " > 0", p.counting(code) + " == 0"}, tla: form{p.exists(tla), "~" + p.exists(tla)},
 		say: form{p.tla + " contains " + say, negative}, cached: p.test(p.hasCached(t)),
+		element: p.elem.typ, kind: t.kind(),
 	}, p.has(t))
 }
 
@@ -319,6 +362,7 @@ func (d *deriver) quorum(p place, t pattern) {
 		"Cardinality("+of.name()+")")
 	who := fmt.Sprintf("%s and the peers for which %s contains %s are ", self, p.tla, say)
 	a.params, a.word, a.say, a.cost = t.sorts[1:], word+"Majority", form{who + "a majority", who + "not a majority"}, 1
+	a.element, a.kind = p.elem.typ, t.kind()
 	majority := func(has func(unsafe.Pointer, []int) bool, args *[maxParams]int, at unsafe.Pointer, own []int) bool {
 		copy(args[1:], own)
 		count := 0

@@ -58,6 +58,7 @@ type Model struct {
 	// outside a derived space, closed is set. Lemmas must then exclude the steps that lead there.
 	outside map[uint64]bool
 	closed  bool
+	open    *openNetwork // nil unless a bound on messages can be lifted; see ambient.go
 
 	rounds    int              // of strengthening so far, or -1 if there are to be none; see crowd.go
 	reachable map[uint64]bool  // the states that were observed
@@ -73,6 +74,8 @@ type state struct {
 	broken string
 	// confirmed says that it comes from the checker, which also expands states beyond the model's constraints.
 	confirmed bool
+	// mutated says that it is, or follows from, the result of a mutation.
+	mutated bool
 	// surplus says that lemmas must exclude it only so that the checker can finish; see crowd.go.
 	surplus bool
 }
@@ -108,6 +111,9 @@ func New(ctx context.Context, m *machine.Model, opts Options) (*Model, error) {
 	g, err := prepare(ctx, m, space, opts)
 	if err == nil && !space.Derived() && !g.small() {
 		g.discourageLate()
+	}
+	if err == nil && g.Bounded() {
+		g.open = g.openNetwork()
 	}
 	return g, err
 }
@@ -304,15 +310,18 @@ func (g *Model) next(s infer.State, yield func(label string, to infer.State)) {
 	}
 	var all []step
 	if !g.steps(from.at, func(t machine.Trial) {
-		all = append(all, step{t.Step.Action, &state{at: g.in.Clone(t.After), of: g}})
+		all = append(all, step{t.Step.Action, &state{at: g.in.Clone(t.After), of: g, mutated: from.mutated}})
 	}) {
 		all = append(all, step{"", &state{at: from.at, of: g, broken: Panics}})
 	}
-	closed := g.closed && g.space.Locate(from.at, nil) == nil
+	// A reachable step that leaves the space violates nothing, so only the other steps are marked.
+	marked := from.mutated || from.confirmed
+	closed := marked && g.closed && g.space.Locate(from.at, nil) == nil
+	open := marked && g.open != nil && g.open.typeCorrect(from.at)
 	for _, x := range all {
 		yield(x.action, x.to)
 		if closed && g.space.Locate(x.to.at, nil) != nil && g.within(x.to.at, g.space.Within) ||
-			len(g.outside) > 0 && g.outside[g.key(x.to)] {
+			open && !g.open.typeCorrect(x.to.at) || marked && len(g.outside) > 0 && g.outside[g.key(x.to)] {
 			yield(x.action, &state{at: x.to.at, of: g, broken: found.TypeCorrect})
 		}
 	}
@@ -352,7 +361,7 @@ func (g *Model) mutate(s infer.State, r *rand.Rand) (out infer.State) {
 	} else {
 		sites[k-variables].change(r)
 	}
-	return &state{at: at, of: g}
+	return &state{at: at, of: g, mutated: true}
 }
 
 // reassign returns a copy of a state in which a variable has a random value. If there are many, it draws several and

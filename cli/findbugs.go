@@ -1,0 +1,142 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/found"
+	"github.com/mcheck/mcheck/internal/machine"
+)
+
+// How many states of a Go model are searched for a violation before lemmas are: at its size, and at each larger one.
+const (
+	statesForBugs       = 300_000
+	largerStatesForBugs = 50_000
+)
+
+// A larger instance has one constant raised by one.
+type larger struct {
+	constants catalog.Constants
+	flag      string
+	// processes says that the constant counts processes. Another one may well be a limit that the protocol assumes,
+	// such as the number of faulty servers.
+	processes bool
+}
+
+// largerSizes lists the larger instances. The number of processes comes first: if the model does not name that
+// constant, it is taken to be the first number.
+func (s *lemmaSearch) largerSizes() (all []larger) {
+	if s.finding.thisSize.value {
+		return nil
+	}
+	params, name := s.entry.Params, cmp.Or(s.entry.Nodes.Param, "nodes")
+	nodes := slices.IndexFunc(params, func(p catalog.Param) bool { return p.Name == name })
+	if nodes < 0 {
+		nodes = slices.IndexFunc(params, isSize)
+	}
+	for k, p := range params {
+		if value := s.constants.Int(p.Name) + 1; isSize(p) && value <= p.Max {
+			at := len(all)
+			if k == nodes {
+				at = 0
+			}
+			all = slices.Insert(all, at, larger{s.constants.With(p.Name, value), p.Flag(value), k == nodes})
+		}
+	}
+	return all
+}
+
+// safetyProperties returns the names of the safety properties that a check would examine.
+func safetyProperties(m *machine.Model) (names []string) {
+	for _, p := range m.Properties {
+		if p != nil && p.Kind != machine.KindReachable && !p.Kind.Temporal() && !p.OnRequest &&
+			!slices.Contains(names, p.Name) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+// lookForBugs searches reachable states of a Go model for a violation of any safety property, or of those that --goal
+// names. It returns a report if it finds one that rules out an invariant.
+func (s *lemmaSearch) lookForBugs(ctx context.Context, m *machine.Model) *found.Report {
+	s.live.update(work{label: "searching for violations"})
+	result := s.violation(ctx, m, cmp.Or(s.maxReachable.value, statesForBugs))
+	if result == nil {
+		return nil
+	}
+	if len(result.Violations) > 0 {
+		return violatedBy(result.Violations[0])
+	}
+	s.searches = []found.Search{searchOf("", result)}
+	for _, size := range s.largerSizes() {
+		model, err := s.make(size.constants)
+		if err != nil { // the constants do not go together
+			continue
+		}
+		switch result := s.violation(ctx, model.Untyped(), cmp.Or(s.maxReachable.value, largerStatesForBugs)); {
+		case result == nil:
+		case len(result.Violations) > 0 && (size.processes || s.constants.Bug != ""):
+			r := violatedBy(result.Violations[0])
+			r.ViolatedAt, s.constants = size.flag, size.constants
+			return r
+		default:
+			s.searches = append(s.searches, searchOf(size.flag, result))
+		}
+	}
+	return nil
+}
+
+// violation runs one search. It returns nil if the model's code fails, which the search for lemmas reports if it
+// happens at the model's own size.
+func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states uint64) *explorer.Result {
+	names := safetyProperties(m)
+	if goals := s.finding.goals; len(goals) > 0 {
+		names = slices.Compact(slices.Sorted(slices.Values(goals)))
+	}
+	tolerant := *m
+	tolerant.AllowDeadlock = true
+	compiled, err := tolerant.Compile(machine.CompileOptions{Properties: names})
+	if err != nil || len(names) == 0 {
+		return nil
+	}
+	result, err := explorer.Run(ctx, compiled, explorer.Options{Workers: s.workers.value, MaxStates: states})
+	if err != nil {
+		return nil
+	}
+	return result
+}
+
+func searchOf(flag string, r *explorer.Result) found.Search {
+	search := found.Search{Constants: flag, States: r.Distinct, Complete: r.Ledger.Exhausted}
+	if len(r.Violations) > 0 {
+		search.Violated = r.Violations[0].Property
+	}
+	return search
+}
+
+func violatedBy(b *explorer.Behaviour) *found.Report {
+	var trace []found.Step
+	for k, step := range b.Trace {
+		if k == 0 {
+			step.Label = ""
+		}
+		trace = append(trace, found.Step{Label: step.Label, State: step.State})
+	}
+	return found.Violation(b.Property, trace)
+}
+
+// adviceOnViolation says how to get an invariant despite a violation, where that is possible.
+func (s *lemmaSearch) adviceOnViolation(r *found.Report) (next []string) {
+	if r.ViolatedAt != "" {
+		next = append(next, "if the model is not meant for that size, use --this-size")
+	}
+	if s.goModel != nil && !slices.Contains(r.Properties, r.Violated) {
+		next = append(next, fmt.Sprintf("use --goal %s to prove only that invariant", r.Properties[0]))
+	}
+	return next
+}
