@@ -43,7 +43,7 @@ func (d *comparison) behaviour(path string, claimed, found any) {
 		}
 	})
 	claimed, found, path = at(claimed, "lasso"), at(found, "lasso"), path+".lasso"
-	d.fields(path, claimed, found, "raised")
+	d.fields(path, claimed, found, "raised", "turns")
 	d.fields(path+".back", at(claimed, "back"), at(found, "back"), "action", "state")
 	d.ordered(path, claimed, found, "fair", "how", "at")
 }

@@ -37,6 +37,8 @@ type Move struct {
 	Letter   ltl.Letter // the atoms that are true of the state and the step
 	// The events that are possible in the state, within the bounds or at all, and those that the step is.
 	Allowed, Enabled, Taken []Event
+
+	node string // that takes the step
 }
 
 // Replayed is a lasso with real values.
@@ -77,7 +79,7 @@ type runner struct {
 
 func (r *runner) replay() (*Replayed, error) {
 	r.at = r.Start
-	stem, err := r.walk(0, r.Loop, 1)
+	stem, err := r.walk(0, r.Loop, 1, nil)
 	if err != nil {
 		return nil, fmt.Errorf("before the loop, %w", err)
 	}
@@ -158,7 +160,7 @@ func (r *runner) extrapolate(before []byte, first []Move) error {
 
 // turn replays the loop once, and compares it with the first turn unless that is nil.
 func (r *runner) turn(first []Move) ([]Move, error) {
-	moves, err := r.walk(r.Loop, len(r.States), r.laps)
+	moves, err := r.walk(r.Loop, len(r.States), r.laps, first)
 	if err != nil {
 		return nil, err
 	}
@@ -173,8 +175,9 @@ func (r *runner) turn(first []Move) ([]Move, error) {
 	return moves, nil
 }
 
-// walk follows the steps from the stored states in a range, several times.
-func (r *runner) walk(from, to, times int) (moves []Move, err error) {
+// walk follows the steps from the stored states in a range, several times. If first is not nil, each step has the
+// action and the node that it has there, so that the loop which is shown is the one that repeats.
+func (r *runner) walk(from, to, times int, first []Move) (moves []Move, err error) {
 	var taken []Event
 	for i := range (to - from) * times {
 		k := from + i%(to-from)
@@ -194,11 +197,14 @@ func (r *runner) walk(from, to, times int) (moves []Move, err error) {
 			}
 		}
 		if !move.Stutters {
-			s := choose(v, r.narrowed[next], taken)
+			s := choose(v, r.narrowed[next], taken, func(id machine.Instance) bool {
+				return first == nil || id.Action() == first[i].Instance.Action() && r.w.Node(id) == first[i].node
+			})
 			if s == nil {
 				return nil, r.missing(v, k, next)
 			}
 			move.Instance, move.Letter, move.Taken = s.instance, v.atoms.Union(s.atoms), s.events
+			move.node = r.w.Node(s.instance)
 			r.at, taken = s.raw, union(taken, s.events)
 		}
 		moves = append(moves, move)
@@ -206,11 +212,11 @@ func (r *runner) walk(from, to, times int) (moves []Move, err error) {
 	return moves, nil
 }
 
-// choose returns the step to a stored state with the most events that are not yet taken, or nil if there is none.
-func choose(v *view, to []byte, taken []Event) (best *step) {
+// choose returns the eligible step to a stored state with the most events that are not yet taken, or nil.
+func choose(v *view, to []byte, taken []Event, eligible func(machine.Instance) bool) (best *step) {
 	for i := range v.steps {
 		s := &v.steps[i]
-		if s.moves && bytes.Equal(s.stored, to) &&
+		if s.moves && bytes.Equal(s.stored, to) && eligible(s.instance) &&
 			(best == nil || len(union(taken, s.events)) > len(union(taken, best.events))) {
 			best = s
 		}
@@ -224,7 +230,7 @@ func (r *runner) missing(v *view, from, to int) error {
 	if err != nil {
 		return err
 	}
-	s := choose(stored, r.narrowed[to], nil)
+	s := choose(stored, r.narrowed[to], nil, func(machine.Instance) bool { return true })
 	if s == nil {
 		return errors.New("a step is not possible")
 	}

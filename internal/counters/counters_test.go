@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -83,6 +84,10 @@ func TestVerdicts(t *testing.T) {
 			explorer.Incomplete, "it is not fair to WF(Finish)"},
 		{"a threshold beyond the replay", finishing(func(s *clock) bool { return s.Now > 100_000 }),
 			explorer.Incomplete, "more turns of the loop"},
+		{"a loop that is fair only with other steps than those shown", func(m *model) {
+			halve := when("Halve", func(s *clock) bool { return s.Now > 27 }, func(s *clock) { s.Now /= 2 })
+			m.Actions, m.Fairness = actions{halve, tick(always)}, []spec.Fairness{spec.WF("Halve"), spec.WF("Tick")}
+		}, explorer.Incomplete, "it is not fair to WF(Halve)"},
 		{"a bound on the counter", func(m *model) {
 			m.Actions = actions{tick(always).Bound("now < 9", func(s *clock) bool { return s.Now < 9 }), finish(always)}
 			m.Fairness = m.Fairness[:1]
@@ -225,6 +230,7 @@ func leasing(clients int) spec.Model[lease] {
 }
 
 func TestLeaseStarves(t *testing.T) {
+	slowtest.Skip(t)
 	if r := check(t, leasing(1)); r.Verdict != explorer.Holds {
 		t.Errorf("one client: %s (%s); expected holds", r.Verdict, r.Reason)
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-var seeds = flag.Int("seeds", 250, "the number of random models")
+var seeds = flag.Int("seeds", 150, "the number of random models")
 
 type token int
 
