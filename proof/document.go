@@ -149,13 +149,19 @@ type reader struct {
 
 	text       *string // receives the Markdown of the current section
 	inAppendix bool
+	inLemmas   bool // in the generated list, whose text is the model's and refers to no step
 }
 
 func (r *reader) block(n ast.Node) error {
 	switch n := n.(type) {
 	case *ast.Heading:
 		return r.heading(n)
+	case *ast.HTMLBlock:
+		r.inLemmas = strings.HasPrefix(markdown(n, r.source), lemmasBegin)
 	case *ast.List:
+		if r.inLemmas && r.claim == nil {
+			return nil
+		}
 		if r.claim != nil && r.isStep(n.FirstChild()) {
 			return r.steps(r.claim, n)
 		}
@@ -174,7 +180,7 @@ func (r *reader) block(n ast.Node) error {
 
 func (r *reader) heading(n *ast.Heading) error {
 	title := plain(n, r.source)
-	r.claim, r.bug = nil, nil
+	r.claim, r.bug, r.inLemmas = nil, nil, false
 	switch code, only := n.FirstChild().(*ast.CodeSpan); {
 	case claimHeading.MatchString(title):
 		r.claim = &Step{Name: claimHeading.FindString(title)}

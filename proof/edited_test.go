@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -22,6 +23,7 @@ func replaced(t *testing.T, text, old, now string) string {
 
 // A remark at the end of any line, or on a line of its own, is kept, or else the update is refused.
 func TestUpdateLosesNoRemark(t *testing.T) {
+	slowtest.Skip(t)
 	lines := strings.Split(relayProof(t), "\n")
 	for k := range lines {
 		for _, remark := range []string{" (mine)", ": mine.", "\n- `X`: mine.", "\n  mine", "\n- I2: mine"} {
@@ -52,19 +54,27 @@ func TestUpdateFollowsTheLemmas(t *testing.T) {
 			}
 			return nil
 		})
-		m.Induction.Lemmas = append(m.Induction.Lemmas, spec.NewLemma("Added", func(*relayState) error { return nil }))
+		m.Induction.Lemmas = append(m.Induction.Lemmas, spec.NewLemma("Added", func(*relayState) error { return nil }).
+			Doc("as in Lemma 7"))
 	})
 	changed, err := checkOwn(t, renamed, text).Updated()
 	if got := string(changed); err != nil || strings.Contains(got, "BAfterA") ||
-		!strings.Contains(got, "- `Renamed`\n- `Added`\n") || !strings.Contains(got, "NEEDS: `Renamed` to preserve") {
+		!strings.Contains(got, "- `Renamed`\n- `Added`: as in Lemma 7\n") || !strings.Contains(got, "NEEDS: `Renamed` to preserve") {
 		t.Fatalf("%v\n%s", err, got)
+	}
+	if r := checkOwn(t, renamed, string(changed)); r.Verdict != proof.Holds || len(r.Stale) > 0 {
+		t.Errorf("after the update: %s, stale %q, defects %q", r.Verdict, r.Stale, r.Defects)
+	}
+	byHand := strings.ReplaceAll(string(changed), "Renamed", "Mine")
+	if _, err := checkOwn(t, renamed, byHand).Updated(); err == nil {
+		t.Error("an edited list of lemmas was replaced")
 	}
 	if back, err := checkOwn(t, relay(nil), string(changed)).Updated(); err != nil || string(back) != text {
 		t.Errorf("after the model was changed back: %v\n%s", err, back)
 	}
 }
 
-// SetA cannot make a lemma false that was true, although other lemmas also exclude the states in which it is false.
+// Idle preserves each lemma given only that lemma, although an equivalent one would do as well.
 func TestNeedsAssumesTheLemmaItself(t *testing.T) {
 	e := relay(func(m *relayModel) {
 		again := spec.NewLemma("Again", func(s *relayState) error {

@@ -99,7 +99,8 @@ func (r *Result) authorsText() error {
 		}
 	}
 	if r.edited != "" {
-		return fmt.Errorf("the list of lemmas was edited; move your text below it, and delete the line %.60q", r.edited)
+		return fmt.Errorf("the list of lemmas was edited, and the line %.40q would be lost; "+
+			"move your text below the list, and delete its items", r.edited)
 	}
 	return nil
 }

@@ -100,6 +100,8 @@ func (c *checker) refresh(r *Result) {
 		found := lemmaList(c.invariant.Lemmas)
 		if says := oneLine(stored.list); says != oneLine(found) {
 			r.Stale = append(r.Stale, Stale{Step: "the lemmas", Obligation: catalog.Inv, Says: says, Found: oneLine(found)})
+		}
+		if stored.checksum != checksum(found) || stored.checksum != checksum(stored.list) {
 			r.edits, r.edited = append(r.edits, edit{stored.begin, stored.end, framed(found)}), stored.lostBy(found)
 		}
 	}

@@ -188,6 +188,9 @@ func (g *generator) choice(name string, n int, setter func() func(unsafe.Pointer
 // lemma decides each conjunct of a claim as soon as its variables have values.
 func (g *generator) lemma(c *claim) *machine.Lemma {
 	l := &machine.Lemma{Name: c.name}
+	if d := g.Spec.Names[c.name]; d != nil {
+		l.Doc = d.Doc
+	}
 	for _, part := range c.conjuncts {
 		after := 1
 		for _, v := range part.reads {
