@@ -146,6 +146,9 @@ func (t *translator) library(e *ir.Apply, env *binding, f *frame) value {
 		switch e.Def.Module {
 		case "Naturals", "Integers":
 			v = t.numeric(name, t.evalAll(exprs, env, f))
+			if name == ".." && t.analysis.Level(e) == ir.ConstantLevel && len(t.analysis.Info(e).Free) == 0 {
+				t.addRange(v.alts[0].set)
+			}
 		case "FiniteSets":
 			v = t.finiteSets(name, t.eval(exprs[0], env, f))
 		case "Sequences":
@@ -199,7 +202,7 @@ func (t *translator) numeric(name string, args []value) *value {
 func (t *translator) finiteSets(name string, arg value) *value {
 	s, bad := t.asSet(arg)
 	if name == "Cardinality" {
-		return new(t.cardinality(s).value().unless(bad))
+		return new(t.cardinality(s).unless(bad))
 	}
 	return new(formula(truth{boolTerm(s.listed || s.elem.finite() || s.below && s.above), yes}.unless(bad)))
 }

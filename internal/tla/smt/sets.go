@@ -12,6 +12,7 @@ type set struct {
 	items        []alt
 	handle       leaf // the set as a term
 	below, above bool // it is a set of numbers that has a lower bound, or an upper bound
+	size         term // the cardinality of an interval
 	// pick returns an unknown that can be any element. Equal names and arguments give the same unknown.
 	pick func(name string, args []leaf) value
 }
@@ -91,7 +92,7 @@ func always(term) term { return yes }
 
 func (t *translator) interval(low, high term) *set {
 	s := t.scalars(head{kind: integerKind}, func(n term) term { return and(atMost(low, n), atMost(n, high)) })
-	s.below, s.above = true, true
+	s.below, s.above, s.size = true, true, ite(less(high, low), "0", plus(minus(high, low), "1"))
 	m, knownLow := low.number()
 	n, knownHigh := high.number()
 	if s.listed = knownLow && knownHigh && n-m < 8; s.listed {

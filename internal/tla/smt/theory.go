@@ -57,9 +57,11 @@ func (t *translator) extensional(elem typ) {
 }
 
 // cardinality is Cardinality(s).
-func (t *translator) cardinality(s *set) *shape {
-	if !s.listed && !s.elem.finite() {
-		t.refuse("Cardinality of a set that contains numbers")
+func (t *translator) cardinality(s *set) value {
+	if s.size != "" {
+		return intShape(s.size).value()
+	} else if !s.listed && !s.elem.finite() {
+		return t.countNumbers(s)
 	}
 	n := intShape("0")
 	switch {
@@ -74,7 +76,58 @@ func (t *translator) cardinality(s *set) *shape {
 	default:
 		n.term, n.counts = t.count(s), s
 	}
-	return n
+	return n.value()
+}
+
+func (t *translator) addRange(s *set) {
+	x := intShape("x")
+	if !slices.ContainsFunc(t.ranges, func(r *set) bool { return r.has(x) == s.has(x) }) {
+		t.ranges = append(t.ranges, s)
+	}
+}
+
+// countNumbers is the cardinality of a set of numbers. Such a set may be infinite, so the axioms are about the subsets
+// of constant intervals, and the cardinality of any other set is undefined.
+func (t *translator) countNumbers(s *set) value {
+	if s.elem.String() != integers.String() || len(t.ranges) == 0 {
+		t.refuse("Cardinality of a set that contains numbers, other than a subset of a constant interval such as 1..N,")
+	} else if t.size > 0 {
+		return t.countListed(s)
+	}
+	name := t.setSort(integers) + ".card"
+	card := func(a *set) term { return t.call(name, []leaf{t.handle(a, integers)}, intSort) }
+	n, inside := intShape(card(s)), no
+	n.counts = s
+	for k, r := range t.ranges {
+		inside = or(inside, t.subset(s, r))
+		if key := numbered("counted "+name, k); t.names[key] == "" {
+			t.names[key] = key
+			subsets := func(body func(*set) term) term {
+				return t.everySet(integers, func(a *set) term { return implies(t.subset(a, r), body(a)) })
+			}
+			t.axiom(name, subsets(func(a *set) term {
+				n := card(a)
+				return and(atMost("0", n), atMost(n, r.size), same(same(n, r.size), t.subset(r, a)),
+					same(less("0", n), t.atLeast(a, 1)))
+			}))
+			t.axiom(name, subsets(func(a *set) term {
+				return subsets(func(b *set) term {
+					return and(implies(less(r.size, plus(card(a), card(b))), t.someOf(a, b.has)),
+						implies(t.subset(a, b), atMost(card(a), card(b))))
+				})
+			}))
+		}
+	}
+	return n.value().unless(not(inside))
+}
+
+// countListed is countNumbers in a finite instance. It is undefined unless the set has only a few small numbers.
+func (t *translator) countListed(s *set) value {
+	n := term("0")
+	for k := range int64(t.size + 2) {
+		n = plus(n, ite(s.has(intShape(numeral(k))), "1", "0"))
+	}
+	return intShape(n).value().unless(not(t.subset(s, t.interval("0", numeral(int64(t.size+1))))))
 }
 
 func (t *translator) count(s *set) term {

@@ -29,6 +29,7 @@ type translator struct {
 	lone      []string           // the model values outside the constant sets
 	notes     map[*ir.Def]string // what is assumed about a constant
 	premises  *Premises
+	ranges    []*set // the constant intervals so far, whose subsets can be counted
 
 	scope []leaf
 	at    source.Pos
