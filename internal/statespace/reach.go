@@ -3,7 +3,6 @@ package statespace
 import (
 	"context"
 	"math/rand/v2"
-	"slices"
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/machine"
@@ -21,7 +20,6 @@ type reachable struct {
 	worker  machine.Worker
 	seen    map[uint64]bool
 	open    [][]byte
-	budget  int // if positive, the number of successors after which the search panics, even within a step
 }
 
 // reach visits about limit reachable states. It expands the first half in breadth-first order, and then prefers
@@ -33,31 +31,6 @@ func reach(ctx context.Context, m *machine.Machine, limit int) *reachable {
 	}
 	r.worker, r.seen, r.open = nil, nil, nil
 	return r
-}
-
-// Violated returns the name of an invariant that is false in one of about limit reachable states, or "". An invariant
-// that cannot be evaluated does not count.
-func Violated(ctx context.Context, m *machine.Model, limit int) (string, error) {
-	compiled, err := m.Compile(machine.CompileOptions{Properties: []string{}})
-	if err != nil {
-		return "", err
-	}
-	r := &reachable{machine: compiled, worker: compiled.NewWorker(), seen: map[uint64]bool{}, budget: 20 * limit}
-	_ = modelcall.Run(func() { r.search(ctx, limit) }) // the states before a failure are reachable too
-	states := r.states
-	for _, p := range m.Properties {
-		if !isInvariant(p) || p.OnRequest {
-			continue
-		}
-		isFalse := false
-		failure := modelcall.Run(func() {
-			isFalse = slices.ContainsFunc(states, func(s unsafe.Pointer) bool { return ctx.Err() == nil && p.State(s) != nil })
-		})
-		if failure == nil && isFalse {
-			return p.Name, nil
-		}
-	}
-	return "", ctx.Err()
 }
 
 func (r *reachable) search(ctx context.Context, limit int) {
@@ -96,9 +69,6 @@ func (r *reachable) search(ctx context.Context, limit int) {
 
 // Successor implements machine.Sink.
 func (r *reachable) Successor(_ machine.Instance, fp uint64) {
-	if r.budget--; r.budget == 0 {
-		panic("too many successors")
-	}
 	if !r.seen[fp] {
 		r.seen[fp] = true
 		r.states = append(r.states, r.machine.Clone(machine.Current(r.worker)))
