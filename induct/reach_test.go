@@ -2,6 +2,7 @@ package induct_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/mcheck/mcheck/induct"
@@ -85,6 +86,21 @@ func TestProofRelativeToTheRanges(t *testing.T) {
 	m = pairs(drifting, claim("NotSix", func(s *pair) bool { return s.Y != 6 }))
 	if r = checkDerived(t, m, induct.Options{AssumeRanges: true}); r.Verdict != induct.Refuted {
 		t.Errorf("a lemma that fails just outside the ranges: %s", r.Verdict)
+	}
+}
+
+func TestVariableWithEndlessValuesIsRefused(t *testing.T) {
+	m := pairs(counting, anything)
+	m.Induction = &spec.Induction[pair]{States: []spec.Variable[pair]{
+		spec.Choose("x", func(yield func(bool) bool) {
+			for yield(true) {
+				continue
+			}
+		}, func(*pair, bool) {}),
+	}}
+	_, err := statespace.Compile(t.Context(), m.Untyped(), statespace.Options{})
+	if err == nil || !strings.Contains(err.Error(), "variable x has more than 4194304 values") {
+		t.Error(err)
 	}
 }
 

@@ -42,8 +42,7 @@ type proofObject struct {
 	Workers         int                `json:"workers"`
 	ElapsedS        float64            `json:"elapsed_s"`
 	Derived         *derivedObject     `json:"derived,omitempty"`
-	Size            []string           `json:"size,omitempty"`      // notes on how the constants, or sampling, were chosen
-	Unchecked       []string           `json:"unchecked,omitempty"` // properties that the run says nothing about
+	Size            []string           `json:"size,omitempty"` // notes on how the constants, or sampling, were chosen
 }
 
 type derivedObject struct {
@@ -51,7 +50,8 @@ type derivedObject struct {
 	TypeInvariant string        `json:"type_invariant"`
 	Fields        []fieldValues `json:"fields"`
 	// Enclosed is the number of reachable states, if the proof assumes the ranges and a search confirmed them.
-	Enclosed uint64 `json:"ranges_confirmed_in,omitempty"`
+	Enclosed  uint64   `json:"ranges_confirmed_in,omitempty"`
+	Unchecked []string `json:"unchecked,omitempty"` // properties that the run says nothing about
 }
 
 type fieldValues struct {
@@ -115,11 +115,11 @@ func proofOf(i Induction) proofObject {
 		Actions:     display.Convert(r.Actions, func(a induct.Action) takenObject { return takenObject(a) }),
 		Obligations: []obligationObject{}, Counterexamples: display.Convert(r.Counterexamples, refutationOf),
 		Supported: r.Supported, FailingOne: r.FailingOne, Redundant: display.Convert(r.Redundant, display.Same),
-		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), Size: i.Size, Unchecked: r.Unchecked,
+		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), Size: i.Size,
 	}
 	if r.Source != "" {
 		fields := display.Convert(r.Coverage, func(c machine.Coverage) fieldValues { return fieldValues(c) })
-		o.Derived = &derivedObject{r.Source, r.TypeInvariant, fields, r.Enclosed}
+		o.Derived = &derivedObject{r.Source, r.TypeInvariant, fields, r.Enclosed, r.Unchecked}
 	}
 	if r.Space != nil {
 		o.Space = r.Space.String()

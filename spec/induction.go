@@ -77,7 +77,8 @@ func ChooseFromAt[S, I, V any](name string, i I, values func(*S) iter.Seq[V], se
 //go:noinline
 func choose[P, V any](name string, values iter.Seq[V], set func(P, V)) machine.Choice {
 	var all []V
-	return enumerated(name, memory(&all), func() { all = valuesOf(nil, nil, values, math.MaxInt) }, func(s unsafe.Pointer, k int) { set(state[P](s), all[k]) })
+	collect := func() { all = valuesOf(nil, nil, values, machine.MaxChoices) }
+	return enumerated(name, memory(&all), collect, func(s unsafe.Pointer, k int) { set(state[P](s), all[k]) })
 }
 
 // enumerated is a variable whose values collect puts into a slice.

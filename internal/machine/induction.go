@@ -144,6 +144,9 @@ type LemmaInfo struct{ Name, Doc string }
 // MaxLemmas is the largest number of lemmas: sets of lemmas are words.
 const MaxLemmas = 64
 
+// MaxChoices is the largest number of values of a variable. They are all kept in memory.
+const MaxChoices = 1 << 22
+
 // NewProver returns an interpreter of the proof for one goroutine.
 func (n *Inductive) NewProver() Prover { return n.newProver() }
 
@@ -264,6 +267,9 @@ func (p *proof) compile() error {
 		}
 		if size == 0 {
 			return fmt.Errorf("variable %s has no values", v.label())
+		}
+		if size > MaxChoices {
+			return fmt.Errorf("variable %s has more than %d values; use smaller constants", v.label(), MaxChoices)
 		}
 		p.Variables = append(p.Variables, VariableInfo{v.label(), size})
 		p.listing, p.assigning = append(p.listing, "the values of "+v.label()), append(p.assigning, "assigning "+v.label())
