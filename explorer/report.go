@@ -295,6 +295,7 @@ func (s *search) ledger() Ledger {
 		Deadlock: !m.AllowDeadlock, Unchecked: m.Unchecked, History: s.writtenHistory(), StatesWithoutHistory: s.historyFreeStates(),
 		Exact: s.opts.Exact, Refinements: s.refinements(), TransitionCache: s.cacheUse(),
 	}
+	l.State = m.StateNotes()
 	if m.Interpreted != nil {
 		l.Notes, l.SymmetryAssumed = slices.Clone(m.Interpreted.Notes), len(m.Symmetric) > 0
 	}

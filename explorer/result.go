@@ -196,6 +196,8 @@ type Ledger struct {
 	NeverEnabled         []string
 	TransitionCache      *CacheUse // nil if the model's code was run for all states
 	Notes                []string
+	// State lists the assumptions about a state that has maps or ignored fields.
+	State []string
 
 	// Deprecated: Use Reductions.
 	Rules []ReductionStatus `json:"-"`

@@ -81,6 +81,9 @@ func newObjects(s *Specification) (*objects, error) {
 	if o.layout, err = codec.Of(m.State, m.Domains); err != nil {
 		return nil, err
 	}
+	if err := m.LearnIgnored(o.layout); err != nil {
+		return nil, err
+	}
 	o.scratch, o.state = o.layout.NewScratch(), reflect.New(m.State)
 	for state := range m.Init {
 		if s.initial != nil {

@@ -69,7 +69,7 @@ func Call[S, In, Out any](name string, inputs iter.Seq[In], run func(*S, In) Out
 // equality returns what reports whether two values of a type are one and the same to a model.
 func equality(t reflect.Type) func(a, b unsafe.Pointer) bool {
 	layout, err := codec.Of(t, nil)
-	if err != nil {
+	if err != nil || layout.Graph() {
 		return func(a, b unsafe.Pointer) bool {
 			return reflect.DeepEqual(reflect.NewAt(t, a).Elem().Interface(), reflect.NewAt(t, b).Elem().Interface())
 		}

@@ -8,8 +8,8 @@
 // The state is a plain Go value, here the struct mutex; its fields are the
 // module's VARIABLES. Structs, arrays, slices, strings and integers will do,
 // and the collections of this package: Set, Seq, Bag, Bits, and Vec, a sequence
-// of limited length. Pointers, maps, functions and interfaces are refused when
-// the model is compiled, with the field's path. No model writes a hash or an
+// of limited length. So will maps, pointers and interfaces, which are slower.
+// Functions and channels are refused when the model is compiled. No model writes a hash or an
 // equality: the engine derives both from the type.
 //
 // Processes, servers, replicas are elements of an index type, here process, which

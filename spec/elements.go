@@ -89,9 +89,9 @@ var brackets = map[machine.ValueKind][2]string{machine.SetValue: {"{", "}"}, mac
 func (e elements) String() string {
 	var parts []string
 	for k := range e.all.Len() {
-		part := fmt.Sprint(e.all.Index(k))
+		part := codec.Sprint(e.all.Index(k).Interface())
 		if e.kind == machine.FunctionValue {
-			if part == fmt.Sprint(reflect.Zero(e.all.Type().Elem())) { // as text, in which an empty slice is like nil
+			if part == codec.Sprint(reflect.Zero(e.all.Type().Elem()).Interface()) { // as text: an empty slice is like nil
 				continue
 			}
 			part = fmt.Sprintf("%v: %s", codec.IndexOf(e.index, k+1), part)

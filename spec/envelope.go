@@ -3,6 +3,7 @@ package spec
 import (
 	"fmt"
 
+	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
@@ -16,7 +17,7 @@ type Envelope = machine.Envelope
 
 // Enveloped returns the Envelope of a message. It formats its arguments like fmt.Sprint.
 func Enveloped(from, to, message any) Envelope {
-	return Envelope{From: fmt.Sprint(from), To: fmt.Sprint(to), Text: fmt.Sprint(message)}
+	return Envelope{From: fmt.Sprint(from), To: fmt.Sprint(to), Text: codec.Sprint(message)}
 }
 
 // By names the node that takes the step.

@@ -15,7 +15,7 @@ func variablesOf(t reflect.Type, domains []codec.Domain) (all []machine.Variable
 		return []machine.Variable{{Name: "state", At: []uintptr{0}, Type: t}}
 	}
 	for f := range t.Fields() {
-		if f.Name == "_" {
+		if f.Name == "_" || codec.Ignored(t, f) {
 			continue
 		}
 		name, inner, at := machine.VariableName(f.Name), f.Type, []uintptr{f.Offset}
@@ -28,7 +28,7 @@ func variablesOf(t reflect.Type, domains []codec.Domain) (all []machine.Variable
 			name += "[i]"
 			inner, at = f.Type.Field(1).Type.Elem(), slots(f.Type, e.index, f.Offset, domains)
 		}
-		if plain(inner) {
+		if plain(inner) && inner.PkgPath() != "sync/atomic" {
 			for _, v := range variablesOf(inner, domains) {
 				all = append(all, inside(v, name, at))
 			}

@@ -33,6 +33,9 @@ func (d viewer) size(t reflect.Type) int {
 // of views an addressable value.
 func (d viewer) of(v reflect.Value) machine.Value {
 	t := v.Type()
+	if codec.IsGraph(t) {
+		return d.ofGraph(v)
+	}
 	if e, ok := elementsOf(v); ok {
 		return e.view(d)
 	}
@@ -42,10 +45,13 @@ func (d viewer) of(v reflect.Value) machine.Value {
 	if p, ok := v.Interface().(Displayed); ok {
 		return d.of(addressable(p.Display()))
 	}
+	if atom, ok := libraryAtom(v); ok {
+		return machine.Value{Atom: atom}
+	}
 	text := textOf(v)
 	switch v.Kind() {
 	case reflect.Struct:
-		return machine.Value{Kind: machine.RecordValue, Fields: d.fields(nil, v), Text: text}
+		return machine.Value{Kind: machine.RecordValue, Fields: d.fields(v), Text: text}
 	case reflect.Array, reflect.Slice:
 		out := machine.Value{Kind: machine.ArrayValue, Text: text}
 		for k := range v.Len() {
@@ -66,22 +72,27 @@ func (d viewer) of(v reflect.Value) machine.Value {
 	return machine.Value{Atom: v.Uint()}
 }
 
-// fields appends the fields of a struct, those of embedded structs among them.
-func (d viewer) fields(out []machine.Field, v reflect.Value) []machine.Field {
+// fields views the fields of a struct.
+func (d viewer) fields(v reflect.Value) (out []machine.Field) {
+	visitFields(v, func(name string, f reflect.Value) { out = append(out, machine.Field{Name: name, Value: d.of(f)}) })
+	return out
+}
+
+// visitFields visits those fields of an addressable struct that are shown, those of embedded structs among them.
+func visitFields(v reflect.Value, visit func(name string, f reflect.Value)) {
 	for k := range v.NumField() {
-		info, f := v.Type().Field(k), v.Field(k)
-		if info.Name == "_" {
+		info := v.Type().Field(k)
+		if info.Name == "_" || codec.Ignored(v.Type(), info) {
 			continue
 		}
 		// Through its address a field can be read whether it is exported or not.
-		f = reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Elem()
-		if info.Anonymous && plain(f.Type()) {
-			out = d.fields(out, f)
+		f := reflect.NewAt(codec.FieldType(v.Type(), info), v.Field(k).Addr().UnsafePointer()).Elem()
+		if _, atom := libraryAtom(f); info.Anonymous && plain(f.Type()) && !atom {
+			visitFields(f, visit)
 			continue
 		}
-		out = append(out, machine.Field{Name: machine.VariableName(info.Name), Value: d.of(f)})
+		visit(machine.VariableName(info.Name), f)
 	}
-	return out
 }
 
 func viewIndex(v reflect.Value) machine.Value {

@@ -67,6 +67,9 @@ func (n *node) same(p, q unsafe.Pointer) bool {
 	if n.kind == kString {
 		return *(*string)(p) == *(*string)(q)
 	}
+	if n.kind == kGraph {
+		return n.graph.compare(p, q) == 0
+	}
 	a, length := n.elements(p)
 	b, other := n.elements(q)
 	if length != other || n.kind == kPrefix && *(*byte)(p) != *(*byte)(q) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"time"
 	"unsafe"
 )
 
@@ -76,6 +77,9 @@ func (c *Counters) add(l *Layout, n *node, path string, base uintptr, packed fun
 			c.add(l, n.elem, fmt.Sprintf("%s[%v]", path, index), at+uintptr(k)*n.stride, packed)
 		}
 	case kStruct:
+		if n.typ == reflect.TypeFor[time.Time]() { // its integers hold bits
+			return
+		}
 		for k, f := range n.fields {
 			if marked(n.typ) { // a collection, whose fields are private
 				c.add(l, f, path, at, packed)

@@ -198,6 +198,8 @@ func appendDyn(buf []byte, n *node, p unsafe.Pointer) []byte {
 		return append(binary.AppendUvarint(buf, uint64(len(s))), s...)
 	case kPrefix:
 		return n.appendElems(append(buf, *(*byte)(p)), unsafe.Add(p, n.data-n.off), n.length(*(*byte)(p)))
+	case kGraph:
+		return n.graph.append(buf, p, nil)
 	default:
 		h := sliceAt(p)
 		buf = binary.AppendUvarint(buf, uint64(h.len))
@@ -223,6 +225,7 @@ type Scratch struct {
 	l       *Layout
 	arenas  []arena
 	strings map[string]string
+	graph   *decoder // made on first use
 }
 
 type arena struct {
@@ -243,12 +246,12 @@ func (l *Layout) NewScratch() *Scratch {
 }
 
 // ScratchOf returns the buffers for a value of a type that need not be part of a state, such as a parameter. It returns nil if
-// the type has no slices, or has something that no state can have, such as a pointer. Its values are copied by assignment.
+// the type has no slices, is a graph type, or has something that no state can have. Its values are copied by assignment.
 func ScratchOf(t reflect.Type) *Scratch {
 	known, ok := ofParameters.Load(t)
 	if !ok {
 		b := builder{l: &Layout{Type: t}, lenient: true}
-		if root, err := b.build(t, t.String(), nil); err != nil || len(b.l.arenas) == 0 {
+		if root := b.build(t, placeOf(t), nil); b.err() != nil || b.graph || len(b.l.arenas) == 0 {
 			b.l = nil
 		} else {
 			b.l.owns, b.l.copies = owning(compile(root)), memoryOf(t)
@@ -390,6 +393,8 @@ func (s *Scratch) decode(groups []group, p unsafe.Pointer, b []byte) []byte {
 			}
 			*(*byte)(at) = b[0]
 			b = s.decodeElems(n, data, count, b[1:])
+		case kGraph:
+			b = s.decoder().decode(b, part{n.graph.root, at})
 		default:
 			size, w := binary.Uvarint(b)
 			h := sliceAt(at)

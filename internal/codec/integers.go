@@ -99,6 +99,7 @@ type Integer struct {
 type Integers struct {
 	Fields []IntegerField
 	root   *region
+	route  *route // used instead of root, which is then empty, for a graph type with integers
 }
 
 // region describes the memory of a state, or of an element of one of its collections.
@@ -136,6 +137,10 @@ type lane struct {
 // Integers returns the integers of the layout's values.
 func (l *Layout) Integers(packed func(reflect.Type) bool) *Integers {
 	s := new(Integers)
+	if l.graph != nil {
+		s.root, s.route = new(region), (&router{s, packed, map[*node]*route{}}).to(l.root, IntegerField{})
+		return s
+	}
 	s.root = s.newRegion(l.root, l.Type.Size(), IntegerField{}, packed)
 	return s
 }
@@ -158,12 +163,7 @@ func (s *Integers) add(r *region, n *node, base uintptr, f IntegerField, packed 
 		if n.num == reflect.Bool || packed(n.typ) {
 			return
 		}
-		f.Path, f.Type = strings.TrimPrefix(f.Path, "."), n.typ
-		f.Bits, f.Signed = 8*uint(n.size), n.num <= reflect.Int64
-		if !slices.Contains(s.Fields, f) {
-			s.Fields = append(s.Fields, f)
-		}
-		r.cells = append(r.cells, cell{at, slices.Index(s.Fields, f)})
+		r.cells = append(r.cells, cell{at, s.fieldOf(n, f)})
 	case kArray:
 		f.Path += "[i]"
 		for k := range uintptr(n.count) {
@@ -186,6 +186,16 @@ func (s *Integers) add(r *region, n *node, base uintptr, f IntegerField, packed 
 			s.add(r, child, at, inner, packed)
 		}
 	}
+}
+
+// fieldOf returns the index in Fields of the integer n, of which f has the Path and InSlice.
+func (s *Integers) fieldOf(n *node, f IntegerField) int {
+	f.Path, f.Type = strings.TrimPrefix(f.Path, "."), n.typ
+	f.Bits, f.Signed = 8*uint(n.size), n.num <= reflect.Int64
+	if !slices.Contains(s.Fields, f) {
+		s.Fields = append(s.Fields, f)
+	}
+	return slices.Index(s.Fields, f)
 }
 
 // addLanes adds to the lanes and slices of r those of a region that is stored inside it, at base.
@@ -233,6 +243,10 @@ func (l *lane) high(m Magnitude, x uint64) uint64 { return (x ^ x<<1&l.signed) &
 
 // Any reports whether the value at p has an integer of at least the magnitude.
 func (s *Integers) Any(m Magnitude, p unsafe.Pointer) bool {
+	if s.route != nil {
+		_, found := s.sumOfGraph(m, p)
+		return found
+	}
 	return len(s.Fields) > 0 && s.root.any(m, p, 1)
 }
 
@@ -267,7 +281,13 @@ func (r *region) any(m Magnitude, p unsafe.Pointer, n int) bool {
 
 // SumOfLarge hashes the upper halves of the Large integers of the value at p. It is 0 if there are none. The hash is
 // a sum, so the difference of two depends only on the integers that differ.
-func (s *Integers) SumOfLarge(p unsafe.Pointer) uint64 { return s.root.sum(p, 0) }
+func (s *Integers) SumOfLarge(p unsafe.Pointer) uint64 {
+	if s.route != nil {
+		sum, _ := s.sumOfGraph(Large, p)
+		return sum
+	}
+	return s.root.sum(p, 0)
+}
 
 func (r *region) sum(p unsafe.Pointer, salt uint64) (sum uint64) {
 	for i := range r.lanes {
@@ -327,7 +347,12 @@ func (s *Integers) Compare(a, b Integer) int {
 // List returns the integers of the value at p in the order of Compare. It reuses buf.
 func (s *Integers) List(buf []Integer, p unsafe.Pointer) []Integer {
 	buf = buf[:0]
-	s.root.visit(p, func(field int, at unsafe.Pointer) { buf = append(buf, s.at(field, at)) })
+	add := func(field int, at unsafe.Pointer) { buf = append(buf, s.at(field, at)) }
+	if s.route != nil {
+		s.route.visit(p, add)
+	} else {
+		s.root.visit(p, add)
+	}
 	slices.SortFunc(buf, s.Compare)
 	return buf
 }

@@ -19,6 +19,15 @@ const (
 	kSlice              // a slice header; sorted if it must stay in order
 	kString             // a string header
 	kStruct             // a sequence of children
+
+	// The remaining kinds occur only in graph types: see graph.go.
+	kPointer   // to elem
+	kMap       // from key to elem
+	kInterface // its dynamic type has a layout of its own
+	kIgnored   // a field that is not part of the state
+	kZone      // a *time.Location
+	kAgain     // a type inside itself, described by elem
+	kGraph     // a whole value of a graph type
 )
 
 // node is one step of a type's layout. Offsets are relative to the enclosing
@@ -48,6 +57,12 @@ type node struct {
 	dense    bool      // an element's encoding is its memory
 	pointers bool      // an element holds pointers
 	memory   *comparer // of such an element
+
+	// For graph types.
+	key        *node
+	at         place
+	keepsEmpty bool // kSlice: an empty slice differs from nil
+	graph      *graph
 }
 
 // Domain states that index type Type has Size elements, and whether renaming
@@ -82,6 +97,7 @@ type Layout struct {
 	arenas  []reflect.Type
 	symOff  []int // first global ordinal of each domain among the symmetric ones, or -1
 	symTot  int
+	graph   *graph // nil unless the type is a graph type
 }
 
 // Flat reports whether a value of the type holds no pointers, so that plain
@@ -92,7 +108,7 @@ func (l *Layout) Flat() bool { return l.flat }
 func (l *Layout) Symmetric() bool { return l.symTot > 0 }
 
 // Shares reports whether two fields of a value may share memory, because an action has assigned a slice of one to the other.
-func (l *Layout) Shares() bool { return l.slices > 0 }
+func (l *Layout) Shares() bool { return l.slices > 0 || l.graph != nil }
 
 // Guarded returns how many guarded structs the type has fields for.
 func (l *Layout) Guarded() int { return l.guarded }
@@ -111,8 +127,8 @@ func Of(t reflect.Type, domains []Domain) (*Layout, error) {
 		}
 	}
 	b := builder{l: l}
-	root, err := b.build(t, t.String(), nil)
-	if err != nil {
+	root := b.build(t, placeOf(t), nil)
+	if err := b.err(); err != nil {
 		return nil, err
 	}
 	for _, messages := range b.networks {
@@ -120,7 +136,9 @@ func Of(t reflect.Type, domains []Domain) (*Layout, error) {
 			OrderOfType(messages).kept.Store(true)
 		}
 	}
-	l.root = root
+	if l.root = root; b.graph {
+		return l.asGraph(b.newGraph(root)), nil
+	}
 	l.ops, l.limits = compile(root), l.newLimits(root)
 	l.owns, l.groups = owning(l.ops), grouped(l.ops)
 	l.fixed = fixedSize(l.ops)
@@ -152,80 +170,82 @@ type builder struct {
 	ids     uint64
 
 	networks []reflect.Type // of their messages
+
+	graph, maps bool // see IsGraph and Layout.HasMaps
+	targets     map[reflect.Type]*node
+	ignored     []fieldID
+	refused     []refused
+	problems    []string
 }
 
-func (b *builder) build(t reflect.Type, path string, open []reflect.Type) (*node, error) {
-	for _, o := range open {
-		if o == t {
-			return nil, fmt.Errorf("%s: recursive type %s cannot be part of a state; use an index into a sequence", path, t)
-		}
+// build returns the node of a type, which is inside the open ones. It is of no use if the builder has problems.
+func (b *builder) build(t reflect.Type, at place, open []reflect.Type) *node {
+	b.ids++
+	n := &node{typ: t, size: t.Size(), dom: -1, id: b.ids}
+	if slices.Contains(open, t) {
+		b.graph, n.kind, n.at, n.elem = true, kAgain, at, b.target(t, at)
+		return n
 	}
 	open = append(open, t)
 	if IsIndex(t) {
-		dom, err := b.domain(t, path)
-		b.ids++
-		return &node{kind: kIndex, size: 1, dom: dom, typ: t, num: reflect.Uint8, id: b.ids}, err
+		n.kind, n.dom, n.num = kIndex, b.domain(t, at), reflect.Uint8
+		return n
 	}
 	if t == reflect.TypeFor[Index]() { // what p.Index is of an element p: renamings would pass it by
-		return nil, fmt.Errorf(
-			"%s: spec.Index cannot be used directly; use a struct type whose only field is an embedded spec.Index", path)
+		b.report(t, at, at.path+
+			": spec.Index cannot be used directly; use a struct type whose only field is an embedded spec.Index")
+		return n
 	}
-	b.ids++
-	n := &node{typ: t, size: t.Size(), dom: -1, id: b.ids}
+	if remedy := remedyFor(t); remedy != "" {
+		b.refuse(t, at, remedy)
+		return n
+	}
 	switch t.Kind() {
-	case reflect.Bool, reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64,
-		reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64:
-		n.kind, n.num = kBytes, t.Kind()
-		return n, nil
 	case reflect.String:
 		b.l.flat = false
 		n.kind = kString
-		return n, nil
 	case reflect.Slice:
 		b.l.flat = false
-		elem, err := b.build(t.Elem(), path+"[]", open)
-		if err != nil {
-			return nil, err
-		}
+		elem := b.build(t.Elem(), at.inside("[]"), open)
 		n.kind, n.elem, n.stride, n.arena = kSlice, elem, t.Elem().Size(), len(b.l.arenas)
+		n.at, n.keepsEmpty = at, t.Elem() == reflect.TypeFor[byte]()
 		b.l.arenas = append(b.l.arenas, t.Elem())
 		b.l.slices++
-		return n, nil
 	case reflect.Array:
-		elem, err := b.build(t.Elem(), path+"[]", open)
-		if err != nil {
-			return nil, err
-		}
-		n.kind, n.elem, n.count, n.stride = kArray, elem, t.Len(), t.Elem().Size()
-		return n, nil
+		n.kind, n.elem, n.count, n.stride = kArray, b.build(t.Elem(), at.inside("[]"), open), t.Len(), t.Elem().Size()
 	case reflect.Struct:
-		return b.buildStruct(t, path, open)
+		b.buildStruct(n, at, open)
+	case reflect.Pointer, reflect.Map, reflect.Interface:
+		b.buildReference(n, at)
+	default:
+		n.kind, n.num = kBytes, t.Kind()
 	}
-	return nil, refuse(t, path)
+	return n
 }
 
-func (b *builder) buildStruct(t reflect.Type, path string, open []reflect.Type) (*node, error) {
-	n := &node{kind: kStruct, typ: t, size: t.Size(), dom: -1}
+func (b *builder) buildStruct(n *node, at place, open []reflect.Type) {
+	t := n.typ
+	n.kind, n.id = kStruct, 0
 	for f := range t.Fields() {
-		child, err := b.build(f.Type, path+"."+f.Name, open)
-		if err != nil {
-			return nil, err
+		var child *node
+		if Ignored(t, f) {
+			child = b.buildIgnored(t, f, at.in(t, f))
+		} else {
+			child = b.build(FieldType(t, f), at.in(t, f), open)
 		}
-		child.off = f.Offset
+		child.off, child.keepsEmpty = f.Offset, child.keepsEmpty && !isCollection(t)
 		n.fields = append(n.fields, child)
 	}
-	if t.NumField() == 0 {
-		return n, nil
+	if !marked(t) {
+		return
 	}
 	switch mark := reflect.Zero(t.Field(0).Type).Interface().(type) {
 	case indexMark:
-		dom, err := b.domain(mark.indexType(), path)
-		if err != nil {
-			return nil, err
-		}
+		dom := b.domain(mark.indexType(), at)
 		if n.fields[1].kind != kArray {
 			b.ids++
-			return &node{kind: kSubset, off: n.fields[1].off, size: 2, dom: dom, typ: t, num: reflect.Uint16, id: b.ids}, nil
+			*n = node{kind: kSubset, off: n.fields[1].off, size: 2, dom: dom, typ: t, num: reflect.Uint16, id: b.ids}
+			break
 		}
 		fn := n.fields[1]
 		if dom < 0 {
@@ -233,8 +253,8 @@ func (b *builder) buildStruct(t reflect.Type, path string, open []reflect.Type) 
 		}
 		size := b.l.domains[dom].Size
 		if size > fn.count {
-			return nil, fmt.Errorf("%s: %s has %d elements, but the array of the spec.Fn holds only %d",
-				path, mark.indexType(), size, fn.count)
+			b.report(t, at, fmt.Sprintf("%s: %s has %d elements, but the array of the spec.Fn holds only %d",
+				at.path, mark.indexType(), size, fn.count))
 		}
 		fn.count, fn.dom = size, dom
 	case Prefix:
@@ -258,38 +278,33 @@ func (b *builder) buildStruct(t reflect.Type, path string, open []reflect.Type) 
 		_, repeats := mark.(Repeats)
 		for _, f := range n.fields {
 			f.sorted, f.grows = f.kind == kSlice, repeats
+			if f.sorted && f.elem.kind == kPointer && !inNetwork(open) {
+				b.refuse(t, at, "its elements are compared by content, so it would confuse two equal objects; "+
+					"store values or IDs, or use a slice")
+			}
 		}
 	}
-	return n, nil
 }
 
-func (b *builder) domain(t reflect.Type, path string) (int, error) {
+// inNetwork reports whether the last of the open types is a field of a network.
+func inNetwork(open []reflect.Type) bool {
+	if len(open) < 2 {
+		return false
+	}
+	outer := open[len(open)-2]
+	return outer.Kind() == reflect.Struct && outer.Field(0).Type == reflect.TypeFor[Guarded]()
+}
+
+func (b *builder) domain(t reflect.Type, at place) int {
 	for k, d := range b.l.domains {
 		if d.Type == t {
-			return k, nil
+			return k
 		}
 	}
-	if b.lenient {
-		return -1, nil
+	if !b.lenient {
+		b.report(t, place{}, fmt.Sprintf("%s: index type %s has no size: add its domain to Model.Domains", at.path, t))
 	}
-	return -1, fmt.Errorf("%s: index type %s has no size: add its domain to Model.Domains", path, t)
-}
-
-func refuse(t reflect.Type, path string) error {
-	remedy := "use a struct of integers, arrays, strings, slices and spec collections"
-	switch t.Kind() {
-	case reflect.Map:
-		remedy = "a Go map has no canonical order: use spec.Set, spec.Bag or spec.Fn"
-	case reflect.Pointer, reflect.UnsafePointer, reflect.Uintptr:
-		remedy = "pointers are compared by address: store the value, or an index into a sequence"
-	case reflect.Interface:
-		remedy = "an interface has no fixed type: use a struct with a kind field"
-	case reflect.Func, reflect.Chan:
-		remedy = "functions and channels cannot be compared or copied: store data and branch on it in the action"
-	case reflect.Float32, reflect.Float64, reflect.Complex64, reflect.Complex128:
-		remedy = "floating-point zeros and NaNs have several representations: use integers"
-	}
-	return fmt.Errorf("%s: type %s cannot be part of a state: %s", path, t, remedy)
+	return -1
 }
 
 // HasTag reports whether a tag is among those of a field: spec:"history,wraps" has two. "ghost" is the former

@@ -35,10 +35,6 @@ func layout[T any](t testing.TB, d []codec.Domain) *codec.Layout {
 
 func encode[T any](l *codec.Layout, v *T) string { return string(l.Append(nil, unsafe.Pointer(v))) }
 
-type list struct {
-	Next []list
-}
-
 func TestRefusals(t *testing.T) {
 	type inner[T any] struct{ Bad T }
 	type outer[T any] struct {
@@ -49,11 +45,10 @@ func TestRefusals(t *testing.T) {
 		name, remedy string
 		typ          reflect.Type
 	}{
-		{"map", "use spec.Set, spec.Bag or spec.Fn", reflect.TypeFor[outer[map[int]bool]]()},
-		{"pointer", "store the value, or an index into a sequence", reflect.TypeFor[outer[*int]]()},
+		{"map with pointer keys", "use an ID or a name as the key", reflect.TypeFor[outer[map[*int]bool]]()},
+		{"set of pointers", "store values or IDs", reflect.TypeFor[outer[spec.Set[*int]]]()},
 		{"unsafe pointer", "store the value", reflect.TypeFor[outer[unsafe.Pointer]]()},
 		{"uintptr", "store the value", reflect.TypeFor[outer[uintptr]]()},
-		{"interface", "use a struct with a kind field", reflect.TypeFor[outer[any]]()},
 		{"func", "store data and branch on it", reflect.TypeFor[outer[func()]]()},
 		{"chan", "store data", reflect.TypeFor[outer[chan int]]()},
 		{"float32", "use integers", reflect.TypeFor[outer[float32]]()},
@@ -77,9 +72,6 @@ func TestRefusals(t *testing.T) {
 		})
 	}
 
-	if _, err := codec.Of(reflect.TypeFor[list](), nil); err == nil || !strings.Contains(err.Error(), "list.Next[]: recursive type") {
-		t.Errorf("recursive type: error %v", err)
-	}
 	if _, err := codec.Of(reflect.TypeFor[spec.Fn[node, int, [2]int]](), domains(3, false)); err == nil ||
 		!strings.Contains(err.Error(), "3 elements, but the array of the spec.Fn holds only 2") {
 		t.Errorf("function smaller than its domain: error %v", err)

@@ -10,7 +10,7 @@ import (
 // collector must see these writes, and then the whole as bytes, which leaves the pointers as they are.
 type memory struct {
 	size     uintptr
-	pointers []uintptr // offsets of the pointers in slices and strings
+	pointers []uintptr // their offsets
 }
 
 func memoryOf(t reflect.Type) memory { return memory{t.Size(), pointersIn(t, 0)} }
@@ -19,6 +19,10 @@ func pointersIn(t reflect.Type, at uintptr) (all []uintptr) {
 	switch t.Kind() {
 	case reflect.Slice, reflect.String:
 		return []uintptr{at} // of a header's words the first is the pointer
+	case reflect.Pointer, reflect.Map, reflect.Func, reflect.Chan, reflect.UnsafePointer:
+		return []uintptr{at}
+	case reflect.Interface:
+		return []uintptr{at, at + unsafe.Sizeof(at)}
 	case reflect.Array:
 		for _, first := range pointersIn(t.Elem(), at) {
 			for k := range uintptr(t.Len()) {
@@ -51,7 +55,11 @@ func (l *Layout) Assign(dst, src unsafe.Pointer) { l.copies.assign(dst, src) }
 // Copy deep-copies *src to *dst, whose former content it forgets.
 func (s *Scratch) Copy(dst, src unsafe.Pointer) {
 	s.l.copies.assign(dst, src)
-	if !s.l.flat {
+	switch {
+	case s.l.flat:
+	case s.l.graph != nil:
+		s.copyGraph(dst, src, nil)
+	default:
 		s.Own(dst)
 	}
 }
@@ -98,6 +106,13 @@ func (o *Order) Search(s *Slice, e unsafe.Pointer) (at int, found bool) {
 			lo = mid + 1
 		default:
 			hi = mid
+		}
+	}
+	if o.graph != nil { // a write through a pointer may have changed the order
+		for k := range s.len {
+			if o.Compare(o.At(s, k), e) == 0 {
+				return k, true
+			}
 		}
 	}
 	return lo, false

@@ -30,6 +30,8 @@ type Order struct {
 	// kept says that some type of states has several networks with these elements. One may be a copy of another, so Add
 	// copies the slice before it changes it.
 	kept atomic.Bool
+	// graph is set for a graph type, whose values are ordered by their encodings.
+	graph *graph
 }
 
 // cmpOp compares a run of single bytes (num == Uint8), one number, or a value
@@ -57,7 +59,10 @@ func OrderOfType(t reflect.Type) *Order {
 	if o := latest.Load(); o != nil && o.of == t {
 		return o
 	}
-	o := orderOfType(t)
+	o, err := tryOrder(t)
+	if err != nil {
+		panic(fmt.Sprintf("spec: %v", err))
+	}
 	latest.Store(o)
 	return o
 }
@@ -65,19 +70,31 @@ func OrderOfType(t reflect.Type) *Order {
 // latestOrders is a cache of orders by the address of the type, which saves most look-ups in the map.
 var latestOrders [64]atomic.Pointer[Order]
 
-func orderOfType(t reflect.Type) *Order {
+// Ordered reports whether OrderOfType accepts t.
+func Ordered(t reflect.Type) bool {
+	_, err := tryOrder(t)
+	return err == nil
+}
+
+func tryOrder(t reflect.Type) (*Order, error) {
 	if o, ok := orders.Load(t); ok {
-		return o.(*Order)
+		return o.(*Order), nil
 	}
 	b := builder{l: &Layout{flat: true}, lenient: true}
-	root, err := b.build(t, t.String(), nil)
-	if err != nil {
-		panic(fmt.Sprintf("spec: %v", err))
+	root := b.build(t, placeOf(t), nil)
+	if err := b.err(); err != nil {
+		return nil, err
 	}
-	made := orderOf(root)
+	var made *Order
+	if b.graph {
+		g := b.newGraph(root)
+		made = &Order{graph: g, cmp: []cmpOp{{dyn: &node{kind: kGraph, graph: g}}}}
+	} else {
+		made = orderOf(root)
+	}
 	made.of, made.flat, made.copies, made.list = t, b.l.flat, memoryOf(t), reflect.SliceOf(t)
 	o, _ := orders.LoadOrStore(t, made)
-	return o.(*Order)
+	return o.(*Order), nil
 }
 
 func orderOf(root *node) *Order {
@@ -266,6 +283,9 @@ func (o *cmpOp) compareDyn(a, b unsafe.Pointer) int {
 	n := o.dyn
 	if n.kind == kString {
 		return strings.Compare(*(*string)(a), *(*string)(b))
+	}
+	if n.kind == kGraph {
+		return n.graph.compare(a, b)
 	}
 	da, la := n.elements(a)
 	db, lb := n.elements(b)

@@ -85,7 +85,7 @@ func TestOrderOfUnidentifiableTypePanics(t *testing.T) {
 			t.Errorf("panicked with %q", r)
 		}
 	}()
-	codec.OrderOf[map[int]int]()
+	codec.OrderOf[func()]()
 }
 
 // Sort has a way of its own for few values of 8 to 16 bytes, and one for large values.

@@ -131,6 +131,8 @@ type Renamer struct {
 
 	tables []*table // by renaming, made on first use; nil if the layout has none
 
+	mem *Scratch // for renaming a graph; made on first use
+
 	// See closed.go.
 	closed, open []symOp  // together they are ops
 	uncolored    []bool   // by global ordinal: Arrange leaves the color zero; nil if no function is closed
@@ -141,7 +143,10 @@ type Renamer struct {
 
 // NewRenamer returns a renamer for values of the layout's type.
 func (l *Layout) NewRenamer() *Renamer {
-	ops := l.symProgram(l.root)
+	var ops []symOp // a graph has none, so that all its elements tie
+	if l.graph == nil {
+		ops = l.symProgram(l.root)
+	}
 	r := &Renamer{
 		l: l, ops: ops, moving: moving(ops), memo: make([]memo, memoSize), twin: make([]int, l.symTot),
 		perm: make([]uint8, l.symTot), color: make([]uint64, l.symTot), next: make([]uint64, l.symTot), rank: make([]int, l.symTot),
@@ -166,8 +171,15 @@ func (r *Renamer) Types(visit func(first, size int)) {
 // Rename applies perm (global ordinal -> new ordinal, 1-based within its type)
 // to the value at p, which must be a private copy.
 func (r *Renamer) Rename(p unsafe.Pointer, perm []uint8) {
-	if types := r.renames(perm); types != 0 {
+	switch types := r.renames(perm); {
+	case types == 0:
+	case r.l.graph == nil:
 		rename(r.moving, p, 1, 0, perm, types)
+	default:
+		if r.mem == nil {
+			r.mem = r.l.NewScratch()
+		}
+		r.mem.copyGraph(p, p, perm)
 	}
 }
 

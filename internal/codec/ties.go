@@ -12,7 +12,7 @@ import (
 // breakTies returns the least encoding over all orders that the colors allow. fresh returns a copy of the value
 // at p.
 func (r *Renamer) breakTies(p unsafe.Pointer, fresh func() unsafe.Pointer) []byte {
-	if r.tables != nil { // they only read the value
+	if r.tables != nil || r.l.graph != nil { // they only read the value
 		fresh = func() unsafe.Pointer { return p }
 	}
 	r.best = r.best[:0]
@@ -58,6 +58,9 @@ func (r *Renamer) renamed(buf []byte, fresh func() unsafe.Pointer) []byte {
 	p := fresh()
 	if r.tables != nil {
 		return r.table().append(buf[:0], p)
+	}
+	if g := r.l.graph; g != nil {
+		return g.append(buf[:0], p, r.perm)
 	}
 	r.Rename(p, r.perm)
 	return r.l.Append(buf[:0], p)

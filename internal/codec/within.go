@@ -140,6 +140,8 @@ func (l *limit) kept(at unsafe.Pointer) error {
 		if slots := bytesAt(at, l.n); slots[0] != 0 || !bytes.Equal(slots[1:], slots[:l.n-1]) { // each is like the one before
 			return errBeyond
 		}
+	case kGraph:
+		return l.node.graph.within(at)
 	default:
 		if l.kind == kPrefix && int(*(*byte)(at)) > l.node.count {
 			return nil // the slots hold something else than elements: see length

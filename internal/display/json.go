@@ -138,6 +138,7 @@ type ledgerObject struct {
 	NeverEnabled         []string           `json:"never_enabled"`
 	Remembered           *rememberedObject  `json:"remembered,omitempty"`
 	Notes                []string           `json:"notes"`
+	State                []string           `json:"state,omitempty"`
 }
 
 // rememberedObject describes the use of the transition cache.
@@ -335,7 +336,7 @@ func ledgerOf(l *explorer.Ledger) ledgerObject {
 		Refinements: Convert(l.Refinements, func(r explorer.Refinement) refinementObject {
 			return refinementObject{r.Property, r.Abstract, Convert(r.Sizes, Same), partObject(r.States), partObject(r.Steps)}
 		}),
-		NeverEnabled: Convert(l.NeverEnabled, Same), Notes: Convert(l.Notes, Same),
+		NeverEnabled: Convert(l.NeverEnabled, Same), Notes: Convert(l.Notes, Same), State: l.State,
 	}
 }
 

@@ -53,6 +53,7 @@ func (p *Printer) ledger(run Run) {
 	p.Entry("symmetry", symmetry(r)...)
 	p.Entry("reductions", messageReductions(l)...)
 	ofGoModel("history", historyVariables(r))
+	p.Entry("state", l.State...)
 	p.Entry("hashing", identity(r))
 	p.Entry("cache", transitionCache(l)...)
 	p.Entry("properties", properties(r)...)

@@ -64,6 +64,7 @@ func Caveats(run Run) (all []Caveat) {
 	add("Bounds", activeBounds(l)...)
 	add("Constraints", activeConstraints(l)...)
 	add("Reductions", reductions(l)...)
+	add("State", l.State...)
 	if l.Bitstate != nil || l.CollisionChance >= notableCollisionChance {
 		add("Hashing", identity(r))
 	}

@@ -94,6 +94,7 @@ func (p *Printer) scope(run Run) {
 	if l.Bitstate != nil || l.CollisionChance >= notableCollisionChance {
 		p.Entry("hashing", identity(r))
 	}
+	p.Entry("state", l.State...)
 	p.Entry("liveness", temporalCaveats(r)...)
 	p.list("fairness", assumedFairness(l), ", ")
 	p.Entry("refinement", refinements(l)...)

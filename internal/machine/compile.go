@@ -15,7 +15,7 @@ import (
 // Reductions names the reductions of the model's network: those that it declares, and ConfluentSends, which
 // is one of every growing set of messages.
 func (m *Model) Reductions() (names []string) {
-	if m.Network == nil {
+	if m.Network == nil || codec.IsGraph(m.State) { // reductions assume that nodes share no memory
 		return nil
 	}
 	for _, r := range m.Network.Reductions {
@@ -105,6 +105,9 @@ func (c *Machine) compileLayout(opts *CompileOptions) (err error) {
 		}
 	}
 	if c.layout, err = codec.Of(c.model.State, domains); err != nil {
+		return err
+	}
+	if err := c.model.LearnIgnored(c.layout); err != nil {
 		return err
 	}
 	c.counters, c.integers = c.layout.Counters(c.model.Packed), c.layout.Integers(c.model.Packed)

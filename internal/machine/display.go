@@ -87,12 +87,12 @@ func (w *worker) InFlight() (out []Envelope) {
 // addressed returns the envelope of a message whose method Ends returns its sender and receiver.
 func addressed(message any) Envelope {
 	from, to := message.(interface{ Ends() (from, to any) }).Ends()
-	return Envelope{fmt.Sprint(from), fmt.Sprint(to), fmt.Sprint(message)}
+	return Envelope{fmt.Sprint(from), fmt.Sprint(to), codec.Sprint(message)}
 }
 
 func envelope(net *steps.Network, message any) Envelope {
 	m := pointerTo(message)
-	return Envelope{fmt.Sprint(net.NameOf(net.From(m))), fmt.Sprint(net.NameOf(net.To(m))), fmt.Sprint(message)}
+	return Envelope{fmt.Sprint(net.NameOf(net.From(m))), fmt.Sprint(net.NameOf(net.To(m))), codec.Sprint(message)}
 }
 
 // pointerTo returns a pointer to a copy of a value.

@@ -148,6 +148,10 @@ func (m *Machine) identifiable(a *steps.Action) error {
 		if err != nil {
 			return fmt.Errorf("a parameter of %s: %w", a.Name, err)
 		}
+		if layout.Graph() {
+			return fmt.Errorf("a parameter of %s has type %s, whose maps or pointers do not identify an instance from "+
+				"state to state; use a key or an index", a.Name, t)
+		}
 		if layout.Guarded() > 0 {
 			return errors.New("a parameter holds a network")
 		}

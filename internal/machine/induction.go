@@ -222,6 +222,9 @@ func (m *Model) compileInduction(without []string) (*proof, error) {
 }
 
 func (m *Model) compileProof(space *Space, n *Induction) (*proof, error) {
+	if err := m.Enumerable(); err != nil {
+		return nil, err
+	}
 	implied := n.Implies
 	if implied == nil {
 		implied = []string{}

@@ -73,6 +73,7 @@ type worker struct {
 	observer    Observer
 	speller     ltl.Speller
 	ofVariables []*codec.Layout // made by VariableValues, which few searches call
+	repetition  repetition
 }
 
 // recentSize is how many fingerprints of successors a worker remembers where it also has those of reduced states. So
@@ -245,6 +246,9 @@ func (w *worker) Expand(sink Sink, strict bool) int {
 	if bulk, ok := sink.(BulkSink); ok && w.plain && w.reduced != nil && !w.keep && !strict && w.cert == nil {
 		return w.expandInBulk(bulk)
 	}
+	if strict && w.layout.HasMaps() {
+		w.repeatSteps()
+	}
 	w.steps.From(w.parent)
 	for _, r := range w.refiners {
 		r.parent = nil
@@ -379,6 +383,9 @@ func (w *worker) Apply(id Instance) {
 
 func (w *worker) CheckState(strict bool, violated func(int, error), seen func(int)) {
 	if strict {
+		if w.layout.HasMaps() {
+			w.repeatInvariants()
+		}
 		w.checked.take(w.work)
 	}
 	for _, k := range w.ofStates {

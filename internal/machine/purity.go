@@ -65,6 +65,9 @@ func (w *worker) untouched() {
 // part of that would be lost, or taken for something else by renamings.
 func (w *worker) within() {
 	if err := w.layout.Within(w.work); err != nil {
+		if _, refused := errors.AsType[*codec.Refusal](err); refused {
+			panic(&reduction.ImpureError{What: fmt.Sprintf("%s produced an invalid state: %v", w.Where(), err)})
+		}
 		panic(&reduction.ImpureError{What: fmt.Sprintf("%s produced an invalid state: %v; check the sizes in Model.Domains",
 			w.Where(), err)})
 	}

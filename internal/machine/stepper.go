@@ -71,6 +71,7 @@ func (m *Machine) NewStepper(local bool) *Stepper {
 			s.elems[fmt.Sprint(codec.IndexOf(d.Type, k+1).Interface())] = k
 		}
 	}
+	local = local && !m.layout.Graph() // nodes may share memory
 	if net := m.model.Network; local && net != nil && net.Kind == steps.GrowingSet && m.Networks == 1 && net.Messages.Flat() && m.model.History == nil {
 		var all [][]byte
 		s.Initial(func(state []byte) { all = append(all, slices.Clone(state)) })

@@ -27,7 +27,7 @@ type Value struct {
 	// Text is what the String method of the value's own type returns, if the
 	// value is no atom and no collection of this package.
 	Text string
-	// Keys holds the arguments of a TLA+ function, of which Fields has only the names.
+	// Keys holds the arguments of a TLA+ function or the keys of a Go map, of which Fields has only the names.
 	Keys []Value
 	// ByNode is set for a TLA+ variable that has a value for each node. It holds a record of that value's parts for
 	// each of them.

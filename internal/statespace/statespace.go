@@ -37,6 +37,9 @@ const (
 // Of returns the declared or derived space of a model, and the lemmas that the options select. Pass both, or other
 // lemmas, to Model.CompileLemmas.
 func Of(ctx context.Context, m *machine.Model, opts Options) (*machine.Space, []*machine.Lemma, error) {
+	if err := m.Enumerable(); err != nil {
+		return nil, nil, fmt.Errorf("model %s: %w", m.Name, err)
+	}
 	if space := m.DeclaredSpace(); space != nil {
 		lemmas, err := selected(m, opts.Lemmas)
 		return space, lemmas, err

@@ -114,6 +114,9 @@ type Values struct {
 	Args  func(k int) []any
 	// Call calls f, the update or a bound, on a state with a value.
 	Call func(f any, s, value unsafe.Pointer) bool
+
+	// deliver is Call for a handler, with the copy of the message that the handler gets; nil for other actions.
+	deliver func(s, m, own unsafe.Pointer) bool
 }
 
 // copies makes the copies of parameter values that updates get: an update may change their slices, and keep them in the

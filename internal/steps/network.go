@@ -145,7 +145,8 @@ type Handler func(node, m unsafe.Pointer, out *Outbox) bool
 // receive returns the parameters of a handler: the messages that can be received.
 func receive(n *Network, handler Handler) Params {
 	r := &receiver{net: n, handler: handler, copies: copiesOf(n.Message)}
-	return Params{r.load, r.run, &Values{Value: r.message, Call: r.call, Args: func(k int) []any { return []any{n.Text(r.message(k))} }}}
+	args := func(k int) []any { return []any{n.Text(r.message(k))} }
+	return Params{r.load, r.run, &Values{Value: r.message, Call: r.call, Args: args, deliver: r.deliver}}
 }
 
 type receiver struct {
@@ -186,10 +187,12 @@ func (r *receiver) message(k int) unsafe.Pointer {
 }
 
 // call delivers a message: a handler has no other function, and no bounds.
-func (r *receiver) call(_ any, s, m unsafe.Pointer) bool {
+func (r *receiver) call(_ any, s, m unsafe.Pointer) bool { return r.deliver(s, m, r.copies.of(m)) }
+
+func (r *receiver) deliver(s, m, own unsafe.Pointer) bool {
 	n := r.net
 	r.out.Sent.Truncate(0)
-	if !r.handler(n.Local(s, n.To(m)), r.copies.of(m), &r.out) {
+	if !r.handler(n.Local(s, n.To(m)), own, &r.out) {
 		return false
 	}
 	channel := n.In(s)
@@ -206,7 +209,7 @@ func (r *receiver) run(b *Batch) {
 		n = len(r.picks)
 	}
 	for k := b.From; k < n; k++ {
-		if r.call(nil, b.After, r.message(k)) { // the batch has room for one step
+		if m := r.message(k); r.deliver(b.After, m, r.copies.of(m)) { // the batch has room for one step
 			b.Steps[0], b.N, b.From = b.Action+Instance(k), 1, k+1
 			return
 		}

@@ -49,6 +49,8 @@ type Steps struct {
 
 	recorders []Recorder // by action, nil for those without
 	recording bool       // one is running
+
+	referring []*referring // by action: see references.go
 }
 
 // New returns an enumeration of the actions' steps between states of the given layout.
@@ -59,8 +61,13 @@ func New(layout *codec.Layout, actions []*Action) *Steps {
 		if a.Fixed {
 			fixed = params.Load(nil)
 		}
+		var refers *referring
+		if layout.Graph() {
+			params, refers = adapt(layout, a, params)
+		}
 		copies := copiesOf(params.Of)
-		s.copies, s.direct = append(s.copies, copies), append(s.direct, len(a.Bounds) == 0 && copies.mem == nil)
+		direct := len(a.Bounds) == 0 && copies.mem == nil && refers == nil && params.Run != nil
+		s.copies, s.direct, s.referring = append(s.copies, copies), append(s.direct, direct), append(s.referring, refers)
 		var record Recorder
 		if a.History != nil {
 			record = a.History()
@@ -217,6 +224,9 @@ func (s *Steps) Stay(step Instance) {
 func (s *Steps) Take(step Instance) bool { return s.Apply(step) && s.refusal(step.Value()) < 0 }
 
 func (s *Steps) apply(k int) bool {
+	if r := s.referring[s.action]; r != nil {
+		return s.applyReferring(r, k)
+	}
 	params := &s.params[s.action]
 	if !params.Call(s.actions[s.action].Update, s.After, s.copies[s.action].of(params.Value(k))) {
 		return false
@@ -347,7 +357,7 @@ func Label(name string, args []any) string {
 	}
 	parts := make([]string, len(args))
 	for i, a := range args {
-		parts[i] = fmt.Sprint(a)
+		parts[i] = codec.Sprint(a)
 	}
 	return name + "(" + strings.Join(parts, ", ") + ")"
 }

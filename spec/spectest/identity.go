@@ -11,6 +11,9 @@ import (
 
 // identity returns a text that two states share exactly when they are equal.
 func identity(state reflect.Value) string {
+	if codec.IsGraph(state.Type()) && state.CanAddr() {
+		return codec.Key(state)
+	}
 	return string(appendValue(make([]byte, 0, 4*state.Type().Size()), state))
 }
 
@@ -24,6 +27,10 @@ func appendValue(b []byte, v reflect.Value) []byte {
 		return strconv.AppendUint(b, v.Uint(), 10)
 	case reflect.String:
 		return strconv.AppendQuote(b, v.String())
+	case reflect.Map, reflect.Pointer, reflect.Interface:
+		if v.CanAddr() {
+			return append(b, codec.Sprint(reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Elem().Interface())...)
+		}
 	case reflect.Slice, reflect.Array:
 		b = append(b, '[')
 		for k := range v.Len() {
@@ -86,7 +93,7 @@ func hasSlices(t reflect.Type) bool {
 	has := t.Kind() == reflect.Slice || t.Kind() == reflect.Array && hasSlices(t.Elem())
 	if t.Kind() == reflect.Struct {
 		for f := range t.Fields() {
-			has = has || hasSlices(f.Type)
+			has = has || !codec.Ignored(t, f) && hasSlices(f.Type)
 		}
 	}
 	withSlices.Store(t, has)
@@ -103,7 +110,7 @@ func spans(found []span, path string, v reflect.Value) []span {
 	switch v.Kind() {
 	case reflect.Struct:
 		for k := range v.NumField() {
-			if f := v.Type().Field(k); hasSlices(f.Type) {
+			if f := v.Type().Field(k); !codec.Ignored(v.Type(), f) && hasSlices(f.Type) {
 				found = spans(found, path+"."+f.Name, v.Field(k))
 			}
 		}

@@ -1,0 +1,154 @@
+package codec
+
+import (
+	"encoding/binary"
+	"fmt"
+	"reflect"
+	"sync"
+	"time"
+	"unsafe"
+)
+
+// This file encodes the types of the values in interfaces, and time zones. Both are encoded by name, so that another
+// process can read them from a checkpoint.
+
+// dynamicType is the type of a value in an interface.
+type dynamicType struct {
+	id   uint64
+	node *node
+	// ignored lists the ignored fields of its values.
+	ignored []fieldID
+}
+
+var typesByID sync.Map // uint64 -> reflect.Type
+
+// dynamicOf returns the layout of a type that was found at a place. It panics with a *Refusal if there is none.
+func (g *graph) dynamicOf(t reflect.Type, at place) *dynamicType {
+	if d, ok := g.dynamic.Load(t); ok {
+		return d.(*dynamicType)
+	}
+	b := builder{l: &Layout{domains: g.domains}, lenient: g.lenient}
+	d := &dynamicType{id: typeID(t), node: b.build(t, at.inside(".("+t.String()+")"), nil)}
+	if err := b.err(); err != nil {
+		panic(err)
+	}
+	for { // types that are declared inside functions can have the same name and fields
+		if known, _ := typesByID.LoadOrStore(d.id, t); known == t {
+			break
+		}
+		d.id = nonzero(d.id + 1)
+	}
+	d.ignored = b.ignored
+	g.dynamic.Store(t, d)
+	return d
+}
+
+// typeID hashes the name and the fields of a type.
+func typeID(t reflect.Type) uint64 {
+	name := []byte(t.String())
+	for t.Name() == "" && (t.Kind() == reflect.Pointer || t.Kind() == reflect.Slice || t.Kind() == reflect.Map) {
+		t = t.Elem()
+	}
+	name = fmt.Append(name, " ", t.PkgPath(), " ", t.Kind())
+	if t.Kind() == reflect.Struct {
+		for f := range t.Fields() {
+			name = fmt.Append(name, " ", f.Name, " ", f.Type.String())
+		}
+	}
+	return Hash(name)
+}
+
+// dynamicWith returns the layout of the type with the given ID.
+func (g *graph) dynamicWith(id uint64) *dynamicType {
+	if t, ok := typesByID.Load(id); ok {
+		return g.dynamicOf(t.(reflect.Type), place{})
+	}
+	if found := linkedTypes()[id]; len(found) == 1 { // another process has written the encoding
+		return g.dynamicOf(found[0], place{})
+	}
+	panic(&Refusal{[]string{"a stored state has an interface value whose type this program cannot identify; " +
+		"start the search again without the checkpoint"}})
+}
+
+// The runtime keeps these two functions available to other packages: see go.dev/issue/67401.
+
+//go:linkname typelinks reflect.typelinks
+func typelinks() (sections []unsafe.Pointer, offsets [][]int32)
+
+//go:linkname rtypeOff reflect.rtypeOff
+func rtypeOff(section unsafe.Pointer, offset int32) unsafe.Pointer
+
+// linkedTypes returns the program's types by ID. The linker lists the unnamed types, among them *T for a named type T.
+var linkedTypes = sync.OnceValue(func() map[uint64][]reflect.Type {
+	all, seen := map[uint64][]reflect.Type{}, map[reflect.Type]bool{}
+	add := func(t reflect.Type) {
+		if id := typeID(t); !seen[t] {
+			all[id], seen[t] = append(all[id], t), true
+		}
+	}
+	sections, offsets := typelinks()
+	for k, section := range sections {
+		for _, offset := range offsets[k] {
+			empty := [2]unsafe.Pointer{rtypeOff(section, offset)} // the first word of an interface is its type
+			t := reflect.TypeOf(*(*any)(unsafe.Pointer(&empty)))
+			if add(t); t.Kind() == reflect.Pointer {
+				add(t.Elem())
+			}
+		}
+	}
+	return all
+})
+
+// The first number in the encoding of a *time.Location. Package time recognises UTC and Local by their addresses, so
+// locations are never copied.
+const (
+	zoneNil = iota
+	zoneUTC
+	zoneLocal
+	zoneNamed
+)
+
+type zoneKey struct {
+	name   string
+	offset int // at the Unix epoch
+}
+
+var zones sync.Map // zoneKey -> *time.Location
+
+func offsetOf(l *time.Location) int {
+	_, offset := time.Unix(0, 0).In(l).Zone()
+	return offset
+}
+
+func (e *encoder) zone(l *time.Location) {
+	switch l {
+	case nil:
+		e.number(zoneNil)
+	case time.UTC:
+		e.number(zoneUTC)
+	case time.Local:
+		e.number(zoneLocal)
+	default:
+		key := zoneKey{l.String(), offsetOf(l)}
+		zones.LoadOrStore(key, l)
+		e.number(zoneNamed)
+		e.text(key.name)
+		e.buf = binary.LittleEndian.AppendUint64(e.buf, uint64(key.offset))
+	}
+}
+
+func (d *decoder) zone() *time.Location {
+	if kind := d.number(); kind != zoneNamed {
+		return [...]*time.Location{zoneUTC: time.UTC, zoneLocal: time.Local}[kind]
+	}
+	key := zoneKey{d.text(), int(d.word())}
+	known, ok := zones.Load(key)
+	if !ok {
+		l, err := time.LoadLocation(key.name)
+		if err != nil || l == time.UTC || l == time.Local || offsetOf(l) != key.offset {
+			l = time.FixedZone(key.name, key.offset)
+		}
+		known, _ = zones.LoadOrStore(key, l)
+	}
+	return known.(*time.Location)
+}

@@ -1,0 +1,23 @@
+package codec
+
+import (
+	"reflect"
+	"testing"
+	"unsafe"
+)
+
+type prepare struct{ Ballot int }
+
+// A process that resumes from a checkpoint decodes types that it has not encoded.
+func TestTypesOfAnotherProcess(t *testing.T) {
+	for _, value := range []any{prepare{1}, &prepare{2}, []prepare{{3}}, map[string]prepare{"a": {4}}, 5, "six"} {
+		writer, _ := Of(reflect.TypeFor[any](), nil)
+		encoded := writer.Append(nil, unsafe.Pointer(&value))
+		typesByID.Clear()
+		reader, _ := Of(reflect.TypeFor[any](), nil)
+		var got any
+		if reader.NewScratch().Decode(unsafe.Pointer(&got), encoded); !reflect.DeepEqual(got, value) {
+			t.Errorf("decoded %#v, expected %#v", got, value)
+		}
+	}
+}

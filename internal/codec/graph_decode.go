@@ -1,0 +1,231 @@
+package codec
+
+import (
+	"encoding/binary"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"time"
+	"unsafe"
+)
+
+// Insertion is the order in which a Scratch inserts the entries of maps. Go iterates over a small map in the order of
+// insertion, starting at a random entry, so repeating a loop would show few of the possible orders.
+type Insertion uint8
+
+// The orders.
+const (
+	Canonical Insertion = iota
+	Reversed
+	Shuffled
+)
+
+// Insert sets the order for the following copies.
+func (s *Scratch) Insert(order Insertion) { s.decoder().order = order }
+
+// decoder reads what an encoder has written. It allocates all objects afresh.
+type decoder struct {
+	s     *Scratch
+	order Insertion
+
+	b       []byte
+	inKey   int
+	objects []unsafe.Pointer
+	temps   temporaries
+	stores  []store // in the order in which their values were complete
+	sets    []part
+
+	interiors bool
+	visited   []unsafe.Pointer
+	pending   []*unsafe.Pointer
+}
+
+// store is the copying of a value into a map, or into an interface if there is no key. It is put off until the
+// pointers in the value are known.
+type store struct{ into, key, value reflect.Value }
+
+func (s *Scratch) decoder() *decoder {
+	if s.graph == nil {
+		s.graph = &decoder{s: s}
+	}
+	return s.graph
+}
+
+// decode overwrites the parts, and returns the rest of b.
+func (d *decoder) decode(b []byte, parts ...part) []byte {
+	d.temps.reset()
+	d.b, d.interiors, d.inKey, d.objects = b[1:], b[0] != 0, 0, append(d.objects[:0], parts[0].at)
+	d.stores, d.sets, d.visited, d.pending = d.stores[:0], d.sets[:0], d.visited[:0], d.pending[:0]
+	for _, p := range parts {
+		valueAt(p.node.typ, p.at).SetZero()
+		d.value(p.node, p.at)
+	}
+	if d.interiors {
+		for id := d.word(); id != 0; id = d.word() {
+			d.pointer(d.s.l.graph.dynamicWith(id).node, new(unsafe.Pointer))
+		}
+		for _, p := range d.pending {
+			*p = d.visited[d.number()]
+		}
+	}
+	d.complete()
+	return d.b
+}
+
+// complete fills the maps and interfaces, and sorts the sets.
+func (d *decoder) complete() {
+	entries := d.stores[:0]
+	for _, s := range d.stores {
+		if s.key.IsValid() {
+			entries = append(entries, s)
+		} else {
+			s.into.Set(s.value)
+		}
+	}
+	switch d.order {
+	case Reversed:
+		slices.Reverse(entries)
+	case Shuffled:
+		rand.Shuffle(len(entries), func(i, j int) { entries[i], entries[j] = entries[j], entries[i] })
+	}
+	for _, s := range entries {
+		s.into.SetMapIndex(s.key, s.value)
+	}
+	for _, set := range d.sets {
+		OrderOfType(set.node.elem.typ).Sort(sliceAt(set.at))
+	}
+}
+
+func (d *decoder) take(n int) (b []byte) {
+	b, d.b = d.b[:n], d.b[n:]
+	return b
+}
+
+func (d *decoder) number() uint64 {
+	n, width := binary.Uvarint(d.b)
+	d.b = d.b[width:]
+	return n
+}
+
+func (d *decoder) word() uint64 { return binary.LittleEndian.Uint64(d.take(wordSize)) }
+
+func (d *decoder) text() string { return d.s.intern(d.take(int(d.number()))) }
+
+// value decodes the value of n into the memory at base, which is zero.
+func (d *decoder) value(n *node, base unsafe.Pointer) {
+	at := unsafe.Add(base, n.off)
+	if d.interiors && d.inKey == 0 {
+		d.visited = append(d.visited, at)
+	}
+	switch n.kind {
+	case kBytes, kIndex, kSubset:
+		d.integer(at, n.size)
+	case kString:
+		*(*string)(at) = d.text()
+	case kStruct:
+		for _, f := range n.fields {
+			d.value(f, at)
+		}
+	case kArray:
+		d.elements(n, at, n.count)
+	case kPrefix:
+		*(*byte)(at) = d.take(1)[0]
+		data, count := n.elements(at)
+		d.elements(n, data, count)
+	case kSlice:
+		d.slice(n, at)
+	case kPointer:
+		d.pointer(n, (*unsafe.Pointer)(at))
+	case kMap:
+		d.entries(n, at)
+	case kInterface:
+		if d.number() != refNil {
+			dynamic := d.s.l.graph.dynamicWith(d.word())
+			d.stores = append(d.stores, store{into: valueAt(n.typ, at), value: d.temporary(dynamic.node)})
+		}
+	case kIgnored:
+		d.s.l.graph.restore(n, at)
+	case kZone:
+		*(**time.Location)(at) = d.zone()
+	case kAgain:
+		d.value(n.elem, at)
+	}
+}
+
+func (d *decoder) integer(at unsafe.Pointer, size uintptr) {
+	switch size {
+	case 1:
+		*(*byte)(at) = d.take(1)[0]
+	case 2:
+		*(*uint16)(at) = uint16(d.number())
+	case 4:
+		*(*uint32)(at) = uint32(d.number())
+	default:
+		*(*uint64)(at) = d.number()
+	}
+}
+
+func (d *decoder) elements(n *node, data unsafe.Pointer, count int) {
+	for k := range uintptr(count) {
+		d.value(n.elem, unsafe.Add(data, k*n.stride))
+	}
+}
+
+func (d *decoder) slice(n *node, at unsafe.Pointer) {
+	count := int(d.number()) - 1
+	if count < 0 {
+		return
+	}
+	data := reflect.MakeSlice(n.typ, count, count).UnsafePointer()
+	*sliceAt(at) = Slice{data, count, count}
+	if n.ofBytes() && !d.interiors {
+		copy(bytesAt(data, uintptr(count)), d.take(count))
+	} else {
+		d.elements(n, data, count)
+	}
+	if n.sorted && count > 1 {
+		d.sets = append(d.sets, part{n, at})
+	}
+}
+
+func (d *decoder) pointer(n *node, p *unsafe.Pointer) {
+	switch ref := d.number(); ref {
+	case refNil:
+	case refInside:
+		d.pending = append(d.pending, p)
+	case refNew:
+		if *p = reflect.New(n.elem.typ).UnsafePointer(); n.elem.typ.Size() > 0 {
+			d.objects = append(d.objects, *p)
+			d.value(n.elem, *p)
+		}
+	default:
+		*p = d.objects[ref-refSeen]
+	}
+}
+
+func (d *decoder) entries(n *node, at unsafe.Pointer) {
+	switch ref := d.number(); ref {
+	case refNil:
+	case refNew:
+		count := int(d.number())
+		m := reflect.MakeMapWithSize(n.typ, count)
+		*(*unsafe.Pointer)(at) = m.UnsafePointer()
+		d.objects = append(d.objects, m.UnsafePointer())
+		for range count {
+			d.inKey++
+			key := d.temporary(n.key)
+			d.inKey--
+			value := d.temporary(n.elem)
+			d.stores = append(d.stores, store{m, key, value})
+		}
+	default:
+		*(*unsafe.Pointer)(at) = d.objects[ref-refSeen]
+	}
+}
+
+func (d *decoder) temporary(n *node) reflect.Value {
+	v, at := d.temps.get(n.typ)
+	v.SetZero()
+	d.value(n, at)
+	return v
+}

@@ -1,0 +1,91 @@
+package codec
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"sort"
+	"strings"
+)
+
+// Sprint formats a value as fmt.Sprint does, but prints the target of a nested pointer instead of its address, which
+// differs from copy to copy. It omits ignored fields.
+func Sprint(value any) string {
+	if value == nil || !IsGraph(reflect.TypeOf(value)) {
+		return fmt.Sprint(value)
+	}
+	return new(printer).sprint(reflect.ValueOf(value))
+}
+
+// printer holds the objects that are being printed.
+type printer struct{ open []uintptr }
+
+// maxPrinted is the number of nested objects after which Sprint writes "...".
+const maxPrinted = 4
+
+func (p *printer) sprint(v reflect.Value) string {
+	if !v.IsValid() {
+		return "<nil>"
+	}
+	switch value := v.Interface().(type) {
+	case fmt.Stringer, fmt.Formatter, error:
+		return fmt.Sprint(value)
+	}
+	own := reflect.New(v.Type()).Elem()
+	own.Set(v)
+	if k := v.Kind(); k == reflect.Pointer || k == reflect.Map {
+		if len(p.open) == maxPrinted || slices.Contains(p.open, v.Pointer()) {
+			return "..."
+		}
+		p.open = append(p.open, v.Pointer())
+		defer func() { p.open = p.open[:len(p.open)-1] }()
+	}
+	var parts []string
+	switch v.Kind() {
+	case reflect.Interface:
+		return p.sprint(v.Elem())
+	case reflect.Pointer:
+		if v.IsNil() {
+			return "<nil>"
+		}
+		return "&" + p.sprint(v.Elem())
+	case reflect.Struct:
+		for f, field := range own.Fields() {
+			if !Ignored(v.Type(), f) {
+				parts = append(parts, p.sprint(valueAt(FieldType(v.Type(), f), field.Addr().UnsafePointer())))
+			}
+		}
+		return "{" + strings.Join(parts, " ") + "}"
+	case reflect.Slice, reflect.Array:
+		for k := range v.Len() {
+			parts = append(parts, p.sprint(own.Index(k)))
+		}
+		return "[" + strings.Join(parts, " ") + "]"
+	case reflect.Map:
+		for _, key := range SortedKeys(v) {
+			parts = append(parts, p.sprint(key)+":"+p.sprint(v.MapIndex(key)))
+		}
+		return "map[" + strings.Join(parts, " ") + "]"
+	}
+	return fmt.Sprint(v.Interface())
+}
+
+// SortedKeys returns addressable copies of the keys of a map: numbers by value, structs field by field, and keys of
+// graph types by their text.
+func SortedKeys(m reflect.Value) (keys []reflect.Value) {
+	t := m.Type().Key()
+	for it := m.MapRange(); it.Next(); {
+		key := reflect.New(t).Elem()
+		key.SetIterKey(it)
+		keys = append(keys, key)
+	}
+	text := func(k int) string { return fmt.Sprintf("%s %T", Sprint(keys[k].Interface()), keys[k].Interface()) }
+	less := func(i, j int) bool { return text(i) < text(j) }
+	if order, err := tryOrder(t); err == nil && order.graph == nil {
+		less = func(i, j int) bool {
+			return order.Compare(keys[i].Addr().UnsafePointer(), keys[j].Addr().UnsafePointer()) < 0
+		}
+	}
+	sort.Slice(keys, less)
+	return keys
+}
