@@ -59,7 +59,8 @@ func TestUpdateFollowsTheLemmas(t *testing.T) {
 	})
 	changed, err := checkOwn(t, renamed, text).Updated()
 	if got := string(changed); err != nil || strings.Contains(got, "BAfterA") ||
-		!strings.Contains(got, "- `Renamed`\n- `Added`: as in Lemma 7\n") || !strings.Contains(got, "NEEDS: `Renamed` to preserve") {
+		!strings.Contains(got, "- `Renamed`\n- `Added`: as in Lemma 7\n") ||
+		!strings.Contains(got, "NEEDS: `Renamed` to preserve") {
 		t.Fatalf("%v\n%s", err, got)
 	}
 	if r := checkOwn(t, renamed, string(changed)); r.Verdict != proof.Holds || len(r.Stale) > 0 {
@@ -136,7 +137,8 @@ func TestProofFollowsTheModel(t *testing.T) {
 		t.Errorf("with an action that is never enabled: defects %q", r.Defects)
 	}
 	withInv := func(m *relayModel) { m.Properties = append(m.Properties, spec.Invariant("Inv", always)) }
-	if r := checkOwn(t, relay(withInv), text); !slices.Equal(r.Warnings, []string{"no step of own.md has a check of Inv"}) {
+	warnings := []string{"no step of own.md has a check of Inv"}
+	if r := checkOwn(t, relay(withInv), text); !slices.Equal(r.Warnings, warnings) {
 		t.Errorf("with a new invariant: warnings %q", r.Warnings)
 	}
 
