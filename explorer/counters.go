@@ -237,7 +237,8 @@ func (t *temporal) fairOnTurn(l *counters.Lasso, turn []counters.Move) (out []Fa
 		events = append(events, counters.Event{Conjunct: c.conjunct, Value: t.search.recording.events.list[c.Event].value})
 	}
 	for _, e := range counters.Events(turn) {
-		if _, assumed := l.Strong[e.Conjunct]; assumed && !slices.Contains(events, e) { // an instance with a counter as its argument
+		// An instance with a counter as its argument may not occur in the stored states.
+		if _, assumed := l.Strong[e.Conjunct]; assumed && !slices.Contains(events, e) {
 			events = append(events, e)
 		}
 	}

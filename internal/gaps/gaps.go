@@ -85,7 +85,7 @@ func (r *Ruler) Measure(state unsafe.Pointer) []Gap {
 }
 
 // Set changes the state that was just measured so that it has the given gaps, which differ from its own in width only.
-// No two slices of the state may share memory.
+// Unless its type has references (codec.IsGraph), no two of its slices may share memory.
 func (r *Ruler) Set(gaps []Gap) {
 	for k, c := range r.counters {
 		own, at := gaps[:len(r.values[k])-1], zero(c.Type)

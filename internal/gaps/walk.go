@@ -8,7 +8,7 @@ import (
 	"github.com/mcheck/mcheck/internal/codec"
 )
 
-// Occurs reports whether a value of type in can hold a value of type t.
+// Occurs reports whether a value of type in can hold a value of type t. Any interface can.
 func Occurs(t, in reflect.Type) bool { return occurs(t, in, map[reflect.Type]bool{}) }
 
 func occurs(t, in reflect.Type, seen map[reflect.Type]bool) bool {
@@ -17,22 +17,21 @@ func occurs(t, in reflect.Type, seen map[reflect.Type]bool) bool {
 	}
 	seen[in] = true
 	switch in.Kind() {
+	case reflect.Interface:
+		return true
 	case reflect.Map:
 		return occurs(t, in.Key(), seen) || occurs(t, in.Elem(), seen)
 	case reflect.Array, reflect.Slice, reflect.Pointer:
 		return occurs(t, in.Elem(), seen)
 	case reflect.Struct:
 		for f := range in.Fields() {
-			if !ignored(f) && occurs(t, f.Type, seen) {
+			if !codec.Ignored(in, f) && occurs(t, f.Type, seen) {
 				return true
 			}
 		}
 	}
 	return false
 }
-
-// ignored reports whether a field is not part of the state.
-func ignored(f reflect.StructField) bool { return codec.HasTag(f, "-") }
 
 // walker visits each counter of a state once, and can replace it. Sets stay sorted, since replacements keep the order.
 type walker struct {
@@ -42,20 +41,23 @@ type walker struct {
 
 	replace func(counter int, at uint64) uint64
 	changes int
-	seen    map[object]bool
+	seen    map[object]bool // nil if the state has no references, so that no counter can be reached twice
 }
 
 // visitor walks the value at p.
 type visitor func(p unsafe.Pointer)
 
-// object is the target of a pointer, or a map.
+// object is a counter, an interface, a map or the target of a pointer.
 type object struct {
 	at unsafe.Pointer
 	of reflect.Type
 }
 
 func newWalker(state reflect.Type, counters []Counter) *walker {
-	w := &walker{counters: counters, visitors: map[reflect.Type]*visitor{}, seen: map[object]bool{}}
+	w := &walker{counters: counters, visitors: map[reflect.Type]*visitor{}}
+	if codec.IsGraph(state) {
+		w.seen = map[object]bool{}
+	}
 	w.root = w.of(state)
 	return w
 }
@@ -77,11 +79,16 @@ func (w *walker) first(at unsafe.Pointer, of reflect.Type) bool {
 
 // of returns the visitor of a type, or nil if the type holds no counter.
 func (w *walker) of(t reflect.Type) visitor {
-	if !slices.ContainsFunc(w.counters, func(c Counter) bool { return Occurs(c.Type, t) }) {
+	switch v, known := w.visitors[t]; {
+	case known && v == nil:
 		return nil
-	}
-	if v := w.visitors[t]; v != nil { // still nil if the type is recursive
+	case known && *v != nil:
+		return *v
+	case known: // a recursive type, whose visitor is being built
 		return func(p unsafe.Pointer) { (*v)(p) }
+	case !slices.ContainsFunc(w.counters, func(c Counter) bool { return Occurs(c.Type, t) }):
+		w.visitors[t] = nil
+		return nil
 	}
 	v := new(visitor)
 	w.visitors[t] = v
@@ -95,14 +102,16 @@ func (w *walker) of(t reflect.Type) visitor {
 		each := w.ofElements(t)
 		*v = func(p unsafe.Pointer) { each(*(*unsafe.Pointer)(p), len(*(*[]struct{})(p))) }
 	case reflect.Pointer:
-		target := w.of(t.Elem())
+		target, pointer := w.of(t.Elem()), reflect.PointerTo(t.Elem())
 		*v = func(p unsafe.Pointer) {
-			if to := *(*unsafe.Pointer)(p); w.first(to, t.Elem()) {
+			if to := *(*unsafe.Pointer)(p); w.first(to, pointer) {
 				target(to)
 			}
 		}
 	case reflect.Map:
 		*v = w.ofMap(t)
+	case reflect.Interface:
+		*v = w.ofInterface(t)
 	default:
 		*v = w.ofCounter(t)
 	}
@@ -129,7 +138,10 @@ func (w *walker) ofStruct(t reflect.Type) visitor {
 	var offsets []uintptr
 	var fields []visitor
 	for f := range t.Fields() {
-		if v := w.of(f.Type); v != nil && !ignored(f) {
+		if codec.Ignored(t, f) {
+			continue
+		}
+		if v := w.of(f.Type); v != nil {
 			offsets, fields = append(offsets, f.Offset), append(fields, v)
 		}
 	}
@@ -169,6 +181,22 @@ func (w *walker) ofMap(t reflect.Type) visitor {
 	}
 }
 
+// ofInterface walks a copy of the value in an interface, which cannot be changed in place.
+func (w *walker) ofInterface(t reflect.Type) visitor {
+	return func(p unsafe.Pointer) {
+		holder := reflect.NewAt(t, p).Elem()
+		if holder.IsNil() || !w.first(p, reflect.TypeFor[any]()) {
+			return
+		}
+		if v := w.of(holder.Elem().Type()); v != nil {
+			value := reflect.New(holder.Elem().Type())
+			value.Elem().Set(holder.Elem())
+			v(value.UnsafePointer())
+			holder.Set(value.Elem())
+		}
+	}
+}
+
 func (w *walker) ofCounter(t reflect.Type) visitor {
 	counter := slices.IndexFunc(w.counters, func(c Counter) bool { return c.Type == t })
 	of := [...][2]func(*walker, int, uint64) visitor{
@@ -184,6 +212,9 @@ type sized interface {
 
 func integer[T sized](w *walker, counter int, origin uint64) visitor {
 	return func(p unsafe.Pointer) {
+		if w.seen != nil && !w.first(p, nil) {
+			return
+		}
 		at := uint64(*(*T)(p)) + origin
 		if to := w.replace(counter, at); to != at {
 			*(*T)(p) = T(to - origin)
