@@ -201,11 +201,12 @@ func (g *graphViewer) entries(s slot, m reflect.Value) {
 		return
 	}
 	*s.out = machine.Value{Kind: machine.FunctionValue, Fields: make([]machine.Field, len(keys))}
+	s.out.Keys = make([]machine.Value, len(keys))
 	for k, key := range keys {
 		value := reflect.New(m.Type().Elem()).Elem()
 		value.Set(m.MapIndex(key))
 		g.entry(s, k, key, value)
-		s.out.Keys = append(s.out.Keys, g.of(key))
+		s.out.Keys[k] = g.of(key)
 	}
 }
 

@@ -246,7 +246,7 @@ func (l *Layout) NewScratch() *Scratch {
 }
 
 // ScratchOf returns the buffers for a value of a type that need not be part of a state, such as a parameter. It returns nil if
-// the type has no slices, is a graph type, or has something that no state can have. Its values are copied by assignment.
+// the type has no slices, is a graph type, or cannot be part of a state. Its values are copied by assignment.
 func ScratchOf(t reflect.Type) *Scratch {
 	known, ok := ofParameters.Load(t)
 	if !ok {

@@ -85,7 +85,8 @@ func TestCopyOfLibraryTypes(t *testing.T) {
 	s.Cell.Store(&seven)
 	s.Mu.Lock()
 	c := copyOf(t, s)
-	if first := c.Last.Prev(); first.Value != "a" || first.Prev() != nil || first.Next() != c.Last || c.Last.Next() != nil {
+	first := c.Last.Prev()
+	if first.Value != "a" || first.Prev() != nil || first.Next() != c.Last || c.Last.Next() != nil {
 		t.Error("the list differs")
 	}
 	if c.Mu.TryLock() || c.Times != s.Times || c.Big.Cmp(s.Big) != 0 || *c.Cell.Load() != 7 || c.Cell.Load() == &seven {

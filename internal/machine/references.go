@@ -37,6 +37,7 @@ func (m *Machine) StateNotes() (notes []string) {
 	if !m.layout.Graph() {
 		return nil
 	}
+	notes = []string{"copied for each step, so no pointer equals a global's address and no slices overlap"}
 	if m.layout.HasMaps() {
 		notes = append(notes,
 			"independence of map iteration order was sampled by repeating steps with reordered maps, not proved")
@@ -65,10 +66,10 @@ const mapOrder = "when repeated in the same state, probably because it depends o
 	"(a global variable, a random number or the time can also cause this)"
 
 // A worker repeats the steps of each state that it watches with reversed maps, and those of its first states also with
-// shuffled ones.
+// shuffled ones. Where the step itself fills a map of two entries, Go reverses it in only one of eight runs.
 const (
-	shuffledStates = 200
-	shuffles       = 6
+	shuffledStates = 40
+	shuffles       = 30
 )
 
 // attempt is the result of running an instance of an action.
