@@ -13,7 +13,8 @@ import (
 // define resolves a module with the variables x, y and z, which have the indexes 0, 1 and 2.
 func define(t *testing.T, definitions string) *ir.Spec {
 	t.Helper()
-	file := &source.File{Name: "M.tla", Text: "---- MODULE M ----\nCONSTANT c\nVARIABLES x, y, z\n" + definitions + "\n===="}
+	const head = "---- MODULE M ----\nCONSTANT c\nVARIABLES x, y, z\n"
+	file := &source.File{Name: "M.tla", Text: head + definitions + "\n===="}
 	spec, err := resolve.Load(file, func(string) (*source.File, bool, error) { return nil, false, nil })
 	if err != nil {
 		t.Fatal(err)
