@@ -23,7 +23,7 @@ import (
 //	Symbol    string                                  // the variable that holds the entry: "import/path.Name"
 //	Preferred map[string]int                          // defaults of the command line, if not Param.Default
 //	States    func(Constants) uint64                  // the known size of the state space, or 0
-//	Original  *Entry                                  // the model that this is an edited copy of, for finding faulty steps
+//	Original  *Entry                                  // the model that this is an edited copy of
 //
 // The method Constants completes given values with defaults and checks their ranges. The result is the argument
 // of New.

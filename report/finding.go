@@ -22,7 +22,7 @@ type Finding struct {
 	Changed bool
 	// Remarks are observations that do not affect the outcome.
 	Remarks []string
-	// Command is set if only the program that wrote the report can verify it. It does so when run in that program's module.
+	// Command is set if only the program that wrote the report can verify it. Run it in that program's module.
 	Command string
 
 	rechecked bool     // a claim about the run was confirmed on the model

@@ -197,7 +197,7 @@ func foldSwitch(f *file, n *ast.SwitchStmt) {
 	}
 }
 
-// inline replaces n by the statements of one of its branches. They keep a block if later code could see their variables.
+// inline replaces n by the statements of one of its branches. They keep a block if they declare variables.
 func (f *file) inline(n ast.Node, list []ast.Stmt, text string) {
 	switch text = strings.TrimSpace(text); {
 	case len(list) == 0:

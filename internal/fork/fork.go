@@ -1,7 +1,7 @@
 // Package fork turns the sources of a built-in model into those of an editable copy, for mcheck new --from.
 //
 // The copy is derived from the sources that the model embeds, so it cannot drift from the model. It is the same code
-// specialised to the correct protocol: every test for an injected bug is evaluated, and whatever only proofs, induction,
+// specialised to the correct protocol: every test for an injected bug is evaluated, and what only proofs, induction,
 // trace validation or the TLA+ module need is removed.
 //
 // The rewriting is syntactic, because an installed program has no type information for the packages that a model

@@ -127,7 +127,7 @@ func TestCopies(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	cmd := exec.CommandContext(t.Context(), "go", "run", "-mod=mod", "-gcflags=copies/...=-N -l", ".")
+	cmd := exec.CommandContext(t.Context(), "go", "run", "-mod=mod", ".")
 	cmd.Dir = dir
 	out, err := cmd.CombinedOutput()
 	if err != nil || strings.Count(string(out), ": same\n") != strings.Count(calls, "\n") {

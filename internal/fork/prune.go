@@ -178,7 +178,7 @@ func dropImports(p *program) {
 	}
 }
 
-// dropStrayComments removes the comments that belong to no declaration from the files that have lost most of their code.
+// dropStrayComments removes the comments that belong to no declaration from files that have lost most of their code.
 func dropStrayComments(p *program) {
 	for _, f := range p.files {
 		for _, group := range f.tree.Comments {
