@@ -25,7 +25,8 @@ const (
 	statesPattern   = `(all|the) [\d,]+ (type-correct )?states of ` + instancePattern
 	outcomePattern  = `((true in|true of every step from|true of all fair behaviours in) ` + statesPattern +
 		`|every step from ` + statesPattern + ` is an abstract step or a stuttering step` +
-		`|checked from ` + statesPattern + `( that satisfy all lemmas)?( \(` + derivedTypes + `\))?(, with @(, @)*)?` +
+		`|checked from ` + statesPattern + `( that satisfy all lemmas)?( \(` + derivedTypes + `\))?` +
+		`(` + assumedRanges + `)?(, with @(, @)*)?` +
 		`|reached in ` + instancePattern + ` by a (shortest )?trace of [\d,]+ steps?` +
 		`|a (shortest )?counterexample in @ has [\d,]+ (steps? and ends with @|states and then repeats forever))`
 )

@@ -146,7 +146,7 @@ func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *insta
 		switch {
 		case !cell.Holds && !r.Counterexamples[cell.Counterexample].Undecided:
 			out.Verdict, out.Reason = Fails, r.Counterexamples[cell.Counterexample].Message
-		case !cell.Holds && out.Verdict == Holds:
+		case !cell.Holds && out.Verdict == Holds && r.Enclosed == 0:
 			out.Verdict, out.Reason = Incomplete, r.Counterexamples[cell.Counterexample].Message
 		}
 	}
@@ -162,13 +162,19 @@ func (c *checker) inductive(ctx context.Context, o catalog.Obligation, in *insta
 	if limited(r) {
 		out.How += " (" + derivedTypes + ")"
 	}
+	if r.Enclosed > 0 {
+		out.How += assumedRanges
+	}
 	if o.Property != catalog.Inv || !c.document.selfContained() { // which has NEEDS paragraphs for Inv
 		out.How += support(cells, o.Property)
 	}
 	return out, nil
 }
 
-const derivedTypes = "types derived from reachable states"
+const (
+	derivedTypes  = "types derived from reachable states"
+	assumedRanges = ", given ranges that a search confirmed"
+)
 
 // limited reports whether a run had, for some field, only the values of reachable states.
 func limited(r *induct.Result) bool {
@@ -188,7 +194,7 @@ func (c *checker) induction(ctx context.Context, in *instance) (*induct.Result, 
 	if err != nil {
 		return nil, err
 	}
-	opts := induct.Options{Workers: c.opts.Workers}
+	opts := induct.Options{Workers: c.opts.Workers, AssumeRanges: true}
 	if !all(n) && !c.document.selfContained() { // only NEEDS paragraphs use dependencies that are not exact
 		opts.MaxSupport = 1
 	}
