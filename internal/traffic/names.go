@@ -10,7 +10,7 @@ import (
 var (
 	senderFields   = strings.Fields("from src source sender sndr msource")
 	receiverFields = strings.Fields("to dst dest destination receiver rcvr recipient target mdest")
-	kindFields     = strings.Fields("type kind mtype typ tag op")
+	kindFields     = strings.Fields("type @type kind mtype typ tag op")
 
 	// nodeWords name a node without saying whether it sends or receives.
 	nodeWords = strings.Fields(`node server client replica peer process proc thread worker participant member site host
