@@ -39,9 +39,12 @@ type Message struct {
 	Term     uint64
 }
 
-func (m Message) String() string { return fmt.Sprintf("%s (term %d)", m.Type, m.Term) }
+func (m Message) String() string {
+	return fmt.Sprintf("%s node%d->node%d (term %d)", m.Type, m.From, m.To, m.Term)
+}
 
-var ids = []uint64{1, 2, 3}
+// Two rivals are enough for two leaders, so the third node only votes.
+var ids, candidates = []uint64{1, 2, 3}, []uint64{1, 2}
 
 func initial() State {
 	s := State{Nodes: map[uint64]*Node{}}
@@ -127,8 +130,8 @@ func model(campaigns int, bug string) spec.Model[State] {
 		Name: "votes",
 		Init: spec.Only(initial()),
 		Actions: []spec.Action[State]{
-			spec.ForAllIn("Campaign", ids, p.campaign).
-				Bound("campaigns", func(s *State, _ uint64) bool { return s.Campaigns < campaigns }),
+			spec.ForAllIn("Campaign", candidates, p.campaign).Bound(fmt.Sprint("campaigns < ", campaigns),
+				func(s *State, _ uint64) bool { return s.Campaigns < campaigns }),
 			spec.ForEachIn("Deliver", func(s *State) []Message { return s.Network }, p.deliver),
 		},
 		Properties: []spec.Property[State]{
