@@ -51,15 +51,23 @@ func TestBuiltInModels(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			if tt.name == "raft" { // as on the command line; without it, the search chooses lemmas about more messages
+				larger := raft.Config{Servers: spec.NewDomain[raft.Server](4), MaxTerm: 2}.Model()
+				if err := g.SetLarger(t.Context(), larger.Untyped(), "--nodes 4"); err != nil {
+					t.Fatal(err)
+				}
+			}
 			result, err := g.Find(t.Context(), infer.Options{})
-			if err != nil || g.Report(result).Verdict != found.Proved {
-				t.Fatalf("not proved: %+v, %v", result, err)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if r := g.Report(result); r.Verdict != found.Proved {
+				t.Fatalf("%s\n%s", r.Reason, r.Definitions())
 			}
 			source, err := g.Go(result.Lemmas, g.Properties, "// Generated.")
 			if err != nil {
 				t.Fatal(err)
 			}
-			t.Log(source.Text)
 			for _, name := range g.Properties {
 				tt.setUp += fmt.Sprintf("\n%s := invariant(c.Model(), %q)", functionParameter(name), name)
 			}
