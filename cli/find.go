@@ -268,7 +268,8 @@ func (s *lemmaSearch) describe(r *found.Report) *found.Report {
 	if r.Verdict == found.Violated {
 		r.Next = s.adviceOnViolation(r)
 	} else if s.goModel != nil {
-		r.Unproved = slices.DeleteFunc(safetyProperties(s.model), func(name string) bool { return slices.Contains(r.Properties, name) })
+		goal := func(name string) bool { return slices.Contains(r.Properties, name) }
+		r.Unproved = slices.DeleteFunc(safetyProperties(s.model), goal)
 	}
 	return r
 }
