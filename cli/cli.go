@@ -21,6 +21,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/memory"
 	"github.com/mcheck/mcheck/internal/safe"
@@ -140,6 +141,8 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 		text := oneLine(err)
 		if _, ok := errors.AsType[*explorer.AstrayError](err); ok {
 			text = safe.Text(err.Error()) // which lists what is possible
+		} else if _, ok := errors.AsType[*codec.Refusal](err); ok {
+			text = safe.Text(err.Error()) // one field on each line
 		}
 		_, _ = fmt.Fprintf(stderr, "%s: %s\n%s", safe.Line(name), text, safe.Text(details(err)))
 		return failureStatus(err)

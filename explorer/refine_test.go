@@ -302,11 +302,12 @@ func TestMappingReusesMemory(t *testing.T) {
 
 func TestAbstractModelMustCompile(t *testing.T) {
 	m := graph{init: []int{0}}.model()
-	m.Properties = []spec.Property[vertex]{spec.Refines("Refined", spec.Model[map[int]int]{
-		Name: "maps", Init: spec.Only(map[int]int{}), Actions: []spec.Action[map[int]int]{spec.Do("Next", func(*map[int]int) bool { return false })},
-	}, func(*vertex) map[int]int { return nil })}
+	m.Properties = []spec.Property[vertex]{spec.Refines("Refined", spec.Model[float64]{
+		Name: "floats", Init: spec.Only(0.0),
+		Actions: []spec.Action[float64]{spec.Do("Next", func(*float64) bool { return false })},
+	}, func(*vertex) float64 { return 0 })}
 	_, err := m.Untyped().Compile(machine.CompileOptions{})
-	if err == nil || !strings.Contains(err.Error(), "property Refined: abstract model maps: ") {
+	if err == nil || !strings.Contains(err.Error(), "property Refined: abstract model floats: ") {
 		t.Errorf("error %v, want one about the abstract model", err)
 	}
 }

@@ -154,8 +154,15 @@ func naiveSearch(program []instruction) (depths map[string]int, generated uint64
 	return depths, generated
 }
 
+func seeds() uint64 {
+	if testing.Short() {
+		return 6
+	}
+	return 40
+}
+
 func TestRandomHeapsAgreeWithNaiveSearch(t *testing.T) {
-	for seed := range uint64(24) {
+	for seed := range seeds() {
 		rng := rand.New(rand.NewPCG(seed, 41))
 		program := make([]instruction, 5)
 		for k := range program {

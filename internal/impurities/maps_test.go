@@ -231,7 +231,7 @@ func TestMessagesWithMaps(t *testing.T) {
 	}
 }
 
-// BenchmarkMapsBesideFn searches 9^6 states of six counters, held in three ways.
+// BenchmarkMapsBesideFn searches 7^6 states of six counters, held in three ways.
 func BenchmarkMapsBesideFn(b *testing.B) {
 	d := spec.NewDomain[server](6)
 	values, pointers := map[server]uint8{}, map[server]*uint8{}
@@ -240,7 +240,7 @@ func BenchmarkMapsBesideFn(b *testing.B) {
 	}
 	type fn = spec.Fn[server, uint8, [6]uint8]
 	count := func(n *uint8) bool {
-		if *n == 8 {
+		if *n == 6 {
 			return false
 		}
 		*n++
