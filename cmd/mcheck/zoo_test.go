@@ -202,8 +202,8 @@ func slow() spec.Model[State] {
 }
 
 // refused has a state that has no identity.
-func refused() spec.Model[struct{ Seen map[string]bool }] {
-	type state = struct{ Seen map[string]bool }
+func refused() spec.Model[struct{ Seen map[*string]bool }] {
+	type state = struct{ Seen map[*string]bool }
 	return spec.Model[state]{
 		Name: "refused", Doc: "keeps a Go map in its state", Init: spec.Only(state{}),
 		Actions: []spec.Action[state]{spec.Do("Step", func(*state) bool { return false })},
