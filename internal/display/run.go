@@ -63,7 +63,7 @@ func (r Run) comparison(v *explorer.Behaviour) string {
 	case r.original.incomparable != "":
 		return "not compared with " + name + ": " + r.original.incomparable
 	case d == nil:
-		return name + " takes the same steps; look for an edit that disables a step or changes a property"
+		return name + " takes the same steps, so the edit disables a step or is in code that a property uses"
 	case d.At == 0:
 		return name + " does not have this initial state"
 	case d.Right == nil:
