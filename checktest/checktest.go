@@ -117,6 +117,7 @@ func check(t testing.TB, model spec.Checkable, options []Option) *explorer.Resul
 
 // timeLeft returns the time that a test may still take, or 0 if it is not limited.
 func timeLeft(t testing.TB) time.Duration {
+	defer func() { _ = recover() }() // Deadline panics in a synctest bubble, whose clock is simulated
 	if d, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
 		if deadline, limited := d.Deadline(); limited {
 			return max(time.Until(deadline)-reserve, time.Millisecond)

@@ -73,44 +73,48 @@ func (p *Plan) Run(t *testing.T, prepare func(*Network) System) []Event {
 	var n *Network
 	Bubble(t, func(t *testing.T) {
 		n = New(p.Seed, p.Conditions)
-		s := prepare(n)
-		n.mu.Lock()
-		n.provoke = s.Provoke
-		n.mu.Unlock()
-		all := make([]int, p.Nodes)
-		for i := range all {
-			all[i] = i
-		}
-		r := &running{System: s, net: n, nodes: all}
-		r.start(all)
-		ahead := p.Steps
-		p.Steps = nil
-		for {
-			next := p.Length
-			if len(ahead) > 0 {
-				next = min(next, ahead[0].At)
-			}
-			select {
-			case provoked := <-n.provoked:
-				ahead = append(slices.Clone(ahead), provoked...)
-				slices.SortStableFunc(ahead, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
-				continue
-			case <-time.After(next - time.Since(n.begin)):
-			}
-			if next == p.Length {
-				if p.Recovery > 0 && s.Recover != nil {
-					r.recover()
-				}
-				if s.End != nil {
-					s.End()
-				}
-				return
-			}
-			r.take(ahead[0])
-			p.Steps, ahead = append(p.Steps, ahead[0]), ahead[1:]
-		}
+		p.run(n, prepare(n))
 	})
 	return n.Events()
+}
+
+// run executes the plan in the current bubble. The times of the plan count from the creation of n.
+func (p *Plan) run(n *Network, s System) {
+	n.mu.Lock()
+	n.provoke = s.Provoke
+	n.mu.Unlock()
+	all := make([]int, p.Nodes)
+	for i := range all {
+		all[i] = i
+	}
+	r := &running{System: s, net: n, nodes: all}
+	r.start(all)
+	ahead := p.Steps
+	p.Steps = nil
+	for {
+		next := p.Length
+		if len(ahead) > 0 {
+			next = min(next, ahead[0].At)
+		}
+		select {
+		case provoked := <-n.provoked:
+			ahead = append(slices.Clone(ahead), provoked...)
+			slices.SortStableFunc(ahead, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
+			continue
+		case <-time.After(next - time.Since(n.begin)):
+		}
+		if next == p.Length {
+			if p.Recovery > 0 && s.Recover != nil {
+				r.recover()
+			}
+			if s.End != nil {
+				s.End()
+			}
+			return
+		}
+		r.take(ahead[0])
+		p.Steps, ahead = append(p.Steps, ahead[0]), ahead[1:]
+	}
 }
 
 // running is a system that runs.
@@ -143,7 +147,7 @@ func (r *running) take(s Step) {
 	switch s.Do {
 	case Crash:
 		for _, id := range s.Nodes {
-			if p := r.net.Crash(id); p != nil {
+			if p := r.net.Crash(id); p != nil && r.Crash != nil {
 				r.Crash(p)
 			}
 		}
@@ -153,7 +157,9 @@ func (r *running) take(s Step) {
 		r.net.Partition(r.nodes, s.Nodes)
 	case Request:
 		r.requests++
-		r.Request(r.requests)
+		if r.Request != nil {
+			r.Request(r.requests)
+		}
 	}
 }
 
