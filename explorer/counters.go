@@ -22,6 +22,12 @@ type renaming struct {
 	inexact  string // why it is not exact; empty if that is not known
 }
 
+// extrapolation is what the replays of lassos have left to assume.
+type extrapolation struct {
+	assumed bool // a lasso in which counters grow is taken to repeat forever
+	slow    bool // its replay has left out very large values
+}
+
 // The beginnings of reasons why a result is incomplete.
 const (
 	notExact    = "the renaming of counters is not exact: "
@@ -146,15 +152,22 @@ func (s *search) counterNote() string {
 	}
 	note := "counters are stored by order, with gaps up to a cap: " + declaredCounters(s.machine) +
 		"; traces have real values"
-	switch e := s.renaming.evidence; {
-	case !s.renaming.exact:
-		return note
-	case e.Gaps == 0:
+	e := s.renaming.evidence
+	switch {
+	case s.renaming.exact && e.Gaps > 0:
+		note += fmt.Sprintf("; exactness was tested, not proved, by widening every capped gap by 1 to %d and by "+
+			"large amounts", e.Sweep)
+	case s.extrapolation.assumed:
+	case s.renaming.exact:
 		return note + "; no gap reached its cap"
 	default:
-		return note + fmt.Sprintf("; exactness was tested, not proved, by widening every capped gap by 1 to %d and "+
-			"by one large amount; counters are assumed not to overflow", e.Sweep)
+		return note
 	}
+	if e.Slow || s.extrapolation.slow {
+		note += "; values beyond about a million were skipped, because the model is slow with them"
+	}
+	return note + "; the verdict assumes that counters never reach the end of their type's range, and that the " +
+		"model singles out no large value, as in token == 4711"
 }
 
 func declaredCounters(m *machine.Machine) string {
@@ -203,6 +216,9 @@ func (t *temporal) replay(p *machine.PropertyInfo, l *live.Lasso, cutEnables boo
 	replayed, err := counters.Confirm(s.machine, stored)
 	if err != nil {
 		return nil, err
+	}
+	if cutEnables && replayed.Turns > 0 {
+		s.extrapolation = extrapolation{assumed: true, slow: s.extrapolation.slow || replayed.Slow}
 	}
 	v = &Behaviour{
 		Kind: Liveness, Property: p.Name, Message: wrong(s.machine, p, counters.Word(replayed.Moves), l.Loop),

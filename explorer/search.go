@@ -69,10 +69,11 @@ type search struct {
 	temporal        *temporal // set once the state graph is complete
 	answers         []answer  // the verdicts on temporal properties
 	renaming        renaming  // of counters
-	failure         *failure  // the first failure of the model's code, or nil
-	reason          string    // why the search stopped early; empty if it did not
-	overBudget      bool      // it stopped because of plan.stateBudget
-	finished        bool      // every state reachable from the start was visited
+	extrapolation   extrapolation
+	failure         *failure // the first failure of the model's code, or nil
+	reason          string   // why the search stopped early; empty if it did not
+	overBudget      bool     // it stopped because of plan.stateBudget
+	finished        bool     // every state reachable from the start was visited
 
 	// Shared with other goroutines during a phase.
 	last      atomic.Int64             // the last unit of work that workers should do; see endAfter

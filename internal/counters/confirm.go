@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"math/bits"
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/ltl"
@@ -49,6 +50,7 @@ type Replayed struct {
 	// Counter names a counter whose greatest value grows, and Raised says by how much in each turn.
 	Counter string
 	Raised  int
+	Slow    bool // very large values were not replayed, because the model is slow with them
 }
 
 // Confirm replays a lasso with real values. It returns an error unless every turn is possible, is fair, and shows the
@@ -100,11 +102,15 @@ func (r *runner) replay() (*Replayed, error) {
 		if bytes.Equal(before, r.at) {
 			return out, nil
 		}
+		if err := r.wraps(before); err != nil {
+			return nil, err
+		}
 		out.Turns = turn
 		enough := turn == mostSweep || turn*len(moves) >= mostSteps || !r.gauge.Fits(r.gauge.Gaps(r.at))
 		if turn >= leastTurns && enough {
 			r.growth(out, before)
-			return out, r.extrapolate(before, first)
+			out.Slow, err = r.extrapolate(before, first)
+			return out, err
 		}
 		if err := r.Stop(); err != nil {
 			return nil, err
@@ -133,29 +139,55 @@ func (r *runner) growth(out *Replayed, before []byte) {
 	}
 }
 
-// extrapolate skips many turns like the last one, which began in the given state, and replays one more.
-func (r *runner) extrapolate(before []byte, first []Move) error {
-	was, now := r.gauge.Gaps(before), r.gauge.Gaps(r.at)
-	for k, g := range now {
-		if g.Width < was[k].Width {
-			return fmt.Errorf("each turn of the loop narrows a gap in %s, so it cannot repeat forever",
-				r.m.Counters[g.Counter].Name())
-		}
-	}
-	for turns := uint64(far); turns > 0; turns /= 2 {
-		later := slices.Clone(now)
-		for k := range later {
-			later[k].Width += turns * min(now[k].Width-was[k].Width, far)
-		}
-		if r.gauge.Fits(later) {
-			r.at = r.gauge.With(r.at, later)
-			if _, err := r.turn(first); err != nil {
-				return fmt.Errorf("after %d more turns of the loop, %w", turns, err)
-			}
-			break
+// wraps returns an error if the last turn, which began in the given state, has raised a counter of a narrow type.
+func (r *runner) wraps(before []byte) error {
+	was := r.gauge.Gaps(before)
+	for k, g := range r.gauge.Gaps(r.at) {
+		if err := tooNarrow(r.m.Counters[g.Counter]); err != nil && g.Width > was[k].Width {
+			return err
 		}
 	}
 	return nil
+}
+
+// extrapolate skips turns like the last one, which began in the given state, and replays those in which a value passes
+// a landmark. It stops early, and says so, if the model is slow with large values.
+func (r *runner) extrapolate(before []byte, first []Move) (slow bool, err error) {
+	base, was, now := r.at, r.gauge.Gaps(before), r.gauge.Gaps(r.at)
+	for k, g := range now {
+		if g.Width < was[k].Width {
+			return false, fmt.Errorf("each turn of the loop narrows a gap in %s, so it cannot repeat forever",
+				r.m.Counters[g.Counter].Name())
+		}
+	}
+	for _, skipped := range skips(r.m, was, now) {
+		later := slices.Clone(now)
+		for k := range later {
+			over, growth := bits.Mul64(skipped, now[k].Width-was[k].Width)
+			if over != 0 || growth > top(r.m.Counters[now[k].Counter]) {
+				return false, nil
+			}
+			later[k].Width += growth
+		}
+		if !r.gauge.Fits(later) {
+			break
+		}
+		r.at = r.gauge.With(base, later)
+		for turn := range uint64(2 * (approach + 1)) {
+			moves, err := r.turn(first)
+			if err != nil {
+				return false, fmt.Errorf("after %d more turns of the loop, %w; %s", skipped+turn, err, special)
+			}
+			if turn == 0 && slices.Max(distances(later)) > far &&
+				slices.ContainsFunc(moves, func(m Move) bool { return r.slow(m.From) }) {
+				return true, nil
+			}
+		}
+		if err := r.Stop(); err != nil {
+			return false, err
+		}
+	}
+	return false, nil
 }
 
 // turn replays the loop once, and compares it with the first turn unless that is nil.

@@ -24,6 +24,8 @@ const effort = 1 << 15
 type Evidence struct {
 	Gaps  int // capped gaps in all states; if there are none, the search has seen real values only
 	Sweep int // each was widened by every amount up to this one
+	// Slow says that no gap was widened by more than about a million, because the model is slow with larger values.
+	Slow bool
 }
 
 // Exact tests whether each state that a search with capped gaps visits behaves like the states that it stands for. It
@@ -42,6 +44,19 @@ func Exact(m *machine.Machine, stop func() error) (Evidence, error) {
 			}
 		}
 	}
+	for _, raw := range p.states {
+		if err := p.probeTop(raw); err != nil {
+			return e, err
+		}
+	}
+	// A large model shares the landmarks out among its states.
+	e.Slow = p.isSlow
+	stride := min(1+p.capped*len(landmarks)*(approach+1)/effort, len(landmarks))
+	for k, raw := range p.states {
+		if err := p.probeLandmarks(raw, k%stride, stride); err != nil {
+			return e, err
+		}
+	}
 	return e, nil
 }
 
@@ -50,6 +65,7 @@ type prober struct {
 	states [][]byte // the representatives, in breadth-first order
 	seen   map[string]bool
 	capped int
+	isSlow bool // with very large values
 	stop   func() error
 	ticks  int
 }
@@ -147,6 +163,11 @@ func (p *prober) probe(raw []byte, from, to uint64) error {
 	if len(capped) == 0 {
 		return nil
 	}
+	for _, k := range capped {
+		if err := tooNarrow(p.m.Counters[all[k].Counter]); err != nil {
+			return err
+		}
+	}
 	stored, err := p.observe(raw)
 	for by := from; by <= to && err == nil; by++ {
 		for k := 0; k < len(capped) && err == nil; k++ {
@@ -174,21 +195,36 @@ func (p *prober) widen(stored *view, all []gaps.Gap, which []int, by uint64) err
 	if err := p.tick(); err != nil {
 		return err
 	}
-	wide, err := p.observe(p.gauge.With(stored.raw, wider))
-	what, remedy := "", arithmetic
-	if err != nil {
-		what = err.Error()
-	} else if what, remedy = p.difference(stored, wide); what == "" {
-		return nil
-	}
+	what, remedy := p.compare(stored, wider)
 	g := wider[which[0]]
 	c := p.m.Counters[g.Counter]
+	switch {
+	case what == "":
+		return nil
+	case by > mostSweep:
+		return fmt.Errorf("%s when a gap in %s is very large (%d); %s", what, c.Name(), g.Width, special)
+	case by > 1 && remedy == lagging: // a step that narrows a gap would have shown at 1
+		remedy = largerCap
+	}
 	return fmt.Errorf("%s when a gap in %s is %d instead of %d, the cap; %s", what, c.Name(), g.Width, c.Cap, remedy)
+}
+
+// compare says how a stored state differs from one with wider gaps, and what to do about it, or returns "".
+func (p *prober) compare(stored *view, wider []gaps.Gap) (what, remedy string) {
+	wide, err := p.observe(p.gauge.With(stored.raw, wider))
+	if err != nil {
+		return err.Error(), arithmetic
+	}
+	return p.difference(stored, wide)
 }
 
 const (
 	arithmetic = "a counter may only be copied, compared and incremented"
 	largerCap  = "use a cap above every constant and difference that the model tests for, and no other arithmetic"
+	lagging    = "if the step narrows that gap, bound how far a counter can lag and use a cap above that bound; " +
+		"otherwise " + largerCap
+	special = "remove the limit, constant or conversion that singles out large values, or make the constant small " +
+		"and the cap larger than it"
 )
 
 // difference says how two views differ, and what to do about it. It returns "" if a search treats them alike.
@@ -225,8 +261,7 @@ func (p *prober) unlike(from *view, s *step, other *view) (what, remedy string) 
 	case s.excluded != t.excluded:
 		return max(s.excluded, t.excluded) + " has another result for " + label, "a declared counter needs no bound"
 	case !bytes.Equal(s.stored, t.stored) || s.moves != t.moves:
-		return label + " leads to another state", "if the step narrows that gap, bound how far a " +
-			"counter can lag and use a cap above that bound; otherwise " + largerCap
+		return label + " leads to another state", lagging
 	case !slices.Equal(s.findings, t.findings):
 		return "property " + p.m.Properties[firstOfOne(s.findings, t.findings)].Name + " has another result for " +
 			label, largerCap
