@@ -148,8 +148,8 @@ func (t *translator) inferred(d *ir.Def) value {
 	k, used := t.uses[d]
 	if !used {
 		t.at = d.At
-		t.fail("cannot infer the type of constant %s; add ASSUME %[1]s \\in S to the module, or make it a model value",
-			d.Name)
+		t.fail("cannot infer the type of constant %s; add an ASSUME that gives it, such as %[1]s \\in Nat, "+
+			"%[1]s \\in Node or %[1]s \\subseteq Node", d.Name)
 	}
 	switch k {
 	case setKind:
