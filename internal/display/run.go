@@ -33,7 +33,10 @@ type Run struct {
 
 	uncovered *uncovered // set by Assess
 	// original says how the faulty steps of an edited copy were found, or why they were not. It is set by Blame.
-	original struct{ name, incomparable string }
+	original struct {
+		name, incomparable string
+		edits              map[*explorer.Behaviour][]int // of the violations in which several actions differ
+	}
 }
 
 // Blame finds which steps of the counterexamples the bug is to blame for, and the rule that
@@ -51,7 +54,31 @@ func (r *Run) Blame(e *catalog.Entry, c catalog.Constants) (err error) {
 		}
 	}
 	r.Divergences, err = behaviour.Divergences(e, c, r.Result.Behaviours())
-	return err
+	if err != nil {
+		return err
+	}
+	r.original.edits = map[*explorer.Behaviour][]int{}
+	for v := range r.Divergences {
+		steps, err := behaviour.EditedSteps(e, c, v.Trace)
+		if err != nil {
+			return err
+		}
+		if len(steps) > 1 {
+			r.original.edits[v] = steps
+			delete(r.Divergences, v)
+		}
+	}
+	return nil
+}
+
+// SeveralEdits says why no step is called faulty when the given steps, of different actions, differ from the original.
+func SeveralEdits(original string, trace []explorer.Step, steps []int) string {
+	var names []string
+	for _, k := range steps {
+		names = append(names, fmt.Sprintf("%d (%s)", k, trace[k].Action))
+	}
+	return fmt.Sprintf("%s differs in steps %s; any of them may be the cause, so try one edit at a time",
+		original, series(names, "and"))
 }
 
 // comparison says how a violation of an edited copy relates to the original. It is empty for other models.
@@ -62,6 +89,8 @@ func (r Run) comparison(v *explorer.Behaviour) string {
 		return ""
 	case r.original.incomparable != "":
 		return "not compared with " + name + ": " + r.original.incomparable
+	case r.original.edits[v] != nil:
+		return SeveralEdits(name, v.Trace, r.original.edits[v])
 	case d == nil:
 		return name + " takes the same steps, so the edit disables a step or is in code that a property uses"
 	case d.At == 0:
