@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -15,7 +16,22 @@ func (c *check) notes(constants catalog.Constants, r *explorer.Result) []string 
 	if c.liveness.value && r.Verdict == explorer.Holds && len(r.Ledger.Temporal) == 0 {
 		notes = append(notes, "--liveness had no effect: "+c.noTemporalProperty())
 	}
+	if c.reductionsMayHideEdit(constants, r) {
+		notes = append(notes, "this verdict may be wrong if you edited a message handler: the search drops messages that "+
+			c.entry.Original.Name+" ignores, which was checked only at smaller constants; confirm it with --certify")
+	}
 	return notes
+}
+
+// reductionsMayHideEdit reports whether an edited copy holds under message reductions that were written for its original
+// and certified at other constants. An edit that matters only at the constants of the run escapes that certificate.
+func (c *check) reductionsMayHideEdit(constants catalog.Constants, r *explorer.Result) bool {
+	e := c.entry
+	if e.Original == nil || e.Small == nil || c.certify.value || r.Verdict != explorer.Holds {
+		return false
+	}
+	certified := func(s explorer.ReductionStatus) bool { return s.Used && s.Evidence.States > 0 }
+	return slices.ContainsFunc(r.Ledger.Reductions, certified) && !maps.Equal(e.Small(constants).Values, constants.Values)
 }
 
 // noTemporalProperty says that the model has no temporal property, and which constant gives it one, if any does.

@@ -1,0 +1,80 @@
+package cli
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/models/raft"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// visit returns a model in which a visitor knocks, waits, and enters only with a key, which does not exist.
+func visit(knocksTwice, needsKey bool) catalog.Entry {
+	type state struct {
+		Knocks         uint8
+		Waited, Inside bool
+	}
+	return catalog.Single(spec.Model[state]{
+		Name: "visit", Init: spec.Only(state{}), AllowDeadlock: true,
+		Actions: []spec.Action[state]{
+			spec.Do("Knock", func(s *state) bool {
+				if s.Knocks = 1; knocksTwice {
+					s.Knocks = 2
+				}
+				return true
+			}),
+			spec.Do("Wait", func(s *state) bool { s.Waited = s.Knocks > 0; return true }),
+			spec.Do("Enter", func(s *state) bool { s.Inside = s.Waited && !needsKey; return true }),
+		},
+		Properties: []spec.Property[state]{spec.Invariant("Empty", func(s *state) error {
+			if s.Inside {
+				return errors.New("the visitor is inside")
+			}
+			return nil
+		})},
+	})
+}
+
+// outputOf returns what a command prints, on one line.
+func outputOf(t *testing.T, e catalog.Entry, args string) string {
+	t.Helper()
+	r := runLine(t.Context(), &Program{Models: []catalog.Entry{e}}, nil, strings.Fields(args)...)
+	return strings.Join(strings.Fields(r.stdout+r.stderr), " ")
+}
+
+func TestHarmlessEditIsNotBlamed(t *testing.T) {
+	from, one, two := visit(false, true), visit(false, false), visit(true, false)
+	one.Original, two.Original = &from, &from
+	for args, blame := range map[string]string{"": "faulty step", "explain": "FAULTY STEP"} {
+		if out := outputOf(t, one, args); !strings.Contains(out, blame) {
+			t.Errorf("%q with one edit: expected %q in: %s", args, blame, out)
+		}
+		out := outputOf(t, two, args)
+		if !strings.Contains(out, "differs in steps 1 (Knock) and 3 (Enter);") || strings.Contains(out, blame) {
+			t.Errorf("%q with two edits: expected both steps and no blame in: %s", args, out)
+		}
+	}
+}
+
+func TestCopyWarnsOfReductionsCertifiedElsewhere(t *testing.T) {
+	copied := raft.Protocol
+	copied.Original = &raft.Protocol
+	for _, test := range []struct {
+		entry catalog.Entry
+		args  string
+		warns bool
+	}{
+		{copied, "--terms 3", true},
+		{copied, "--terms 2", false},
+		{copied, "--terms 3 --certify", false},
+		{copied, "--terms 3 --no-reduction", false},
+		{raft.Protocol, "--terms 3", false},
+	} {
+		out := outputOf(t, test.entry, "--nodes 2 --log 0 --workers 1 "+test.args)
+		if !strings.Contains(out, "HOLDS") || strings.Contains(out, "confirm it with --certify") != test.warns {
+			t.Errorf("%s: expected HOLDS, with a warning = %v: %s", test.args, test.warns, out)
+		}
+	}
+}
