@@ -5,19 +5,17 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
-	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
-	"time"
+
+	"github.com/mcheck/mcheck/internal/testproc"
 )
 
 // ErrHarness marks a failure of mcheck itself, or code that it does not support. It says nothing about the lab.
 var ErrHarness = errors.New("this is a limitation of mcheck, not a finding about the lab")
 
 // ErrCompile marks code that go test does not compile either.
-var ErrCompile = errors.New("does not compile")
+var ErrCompile = testproc.ErrCompile
 
 // Build compiles the tests of the target with our packages into a program in dir, where
 // the program may also write.
@@ -94,36 +92,15 @@ func (t *Target) compile(ctx context.Context, o *overlay, program string) (probl
 	if err != nil {
 		return "", err
 	}
-	// Program.frames knows the module's files by their directory.
-	args := append([]string{"test", "-c", "-trimpath=false", "-o", program}, flags(file)...)
-	args = append(args, "-ldflags=-checklinkname=0 -s -w") // without tables for debuggers it links in half the time
+	b := testproc.Build{
+		Dir: t.Package.Dir, Output: program, TempDir: o.dir, Env: []string{"GO111MODULE=on"}, Replace: o.Replace,
+		Flags: append(flags(file), "-ldflags=-checklinkname=0 -s -w"), // without debug tables it links in half the time
+	}
 	if t.Race {
-		args = append(args, "-race")
+		b.Flags = append(b.Flags, "-race")
 	}
-	// If it is killed, the go command leaves its work directory behind, and compilers that hold its output open.
-	env := append(os.Environ(), "GOTMPDIR="+o.dir, "GO111MODULE=on", "PWD="+t.Package.Dir)
 	if t.layout.synthetic {
-		args, env = append(args, "-mod=readonly"), append(env, "GOWORK=off")
+		b.Flags, b.Env = append(b.Flags, "-mod=readonly"), append(b.Env, "GOWORK=off")
 	}
-	build := exec.CommandContext(ctx, "go", append(args, ".")...)
-	build.Dir, build.Env, build.WaitDelay = t.Package.Dir, env, time.Second
-	out, err := build.CombinedOutput()
-	switch {
-	case err == nil:
-		return "", nil
-	case interrupted(ctx):
-		return "", ctx.Err()
-	case len(out) == 0:
-		return "", fmt.Errorf("go test: %w", err)
-	}
-	text := string(out)
-	for at, file := range o.Replace {
-		if rel, err := filepath.Rel(build.Dir, file); file != "" && err == nil {
-			text = strings.NewReplacer(rel, at, file, at).Replace(text)
-		}
-	}
-	lines := slices.DeleteFunc(strings.Split(strings.TrimSpace(text), "\n"), func(line string) bool {
-		return strings.HasPrefix(line, "#") || strings.HasPrefix(line, "FAIL")
-	})
-	return strings.Join(lines, "; "), nil
+	return b.Compile(ctx)
 }

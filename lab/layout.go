@@ -15,6 +15,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/testproc"
 )
 
 // Course labs come in four layouts: one module, one module per package, GOPATH, and relative imports. The last three
@@ -47,7 +49,7 @@ func goOutput(ctx context.Context, dir string, args ...string) ([]byte, error) {
 	c := exec.CommandContext(ctx, "go", args...)
 	c.Dir, c.Env = dir, append(os.Environ(), "GO111MODULE=on")
 	out, err := c.Output()
-	if err != nil && interrupted(ctx) {
+	if err != nil && testproc.Interrupted(ctx) {
 		return nil, ctx.Err()
 	}
 	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) {

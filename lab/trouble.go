@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/testproc"
 	"github.com/mcheck/mcheck/lab/task"
 )
 
@@ -42,8 +43,6 @@ func (t *Trouble) Error() string {
 }
 
 var (
-	message = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*|^WARNING: DATA RACE$`)
-	frame   = regexp.MustCompile(`(?m)^(?:created by |  )?(\S+?)(?:\([^()]*\))?(?: in goroutine \d+)?\n\s+(\S.*\.go:\d+)`)
 	exited  = regexp.MustCompile(`(?m)^` + task.ExitMark + `(.*)`)
 	running = regexp.MustCompile(`(?m)^goroutine \d+ .*\[runn(?:ing|able).*synctest bubble`)
 )
@@ -57,20 +56,19 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 		if at := running.FindStringIndex(output); at != nil {
 			output = "\n" + output[at[0]:]
 		}
-	} else if at := message.FindStringIndex(output); at != nil {
-		t.Text = strings.TrimSuffix(output[at[0]:at[1]], " [recovered, repanicked]")
+	} else if text, rest, ok := testproc.Crash(output); ok {
+		t.Text, output = text, rest
 		if t.Text == "WARNING: DATA RACE" {
 			t.Text = "data race"
 		}
-		output = output[at[1]:]
 	} else if at := exited.FindStringSubmatchIndex(output); at != nil {
 		t.Text, t.exits = output[at[2]:at[3]], true
 		if before := strings.TrimSpace(output[:at[0]]); before != "" && !strings.Contains(t.Text, ": ") {
-			t.Text += fmt.Sprintf(" after printing %.200q", lastLine(before))
+			t.Text += fmt.Sprintf(" after printing %.200q", testproc.LastLine(before))
 		}
 		output = output[at[1]:]
 	} else if last := strings.TrimSpace(output); last != "" {
-		t.Text += fmt.Sprintf(" after printing %.200q", lastLine(last))
+		t.Text += fmt.Sprintf(" after printing %.200q", testproc.LastLine(last))
 	}
 	if !strings.HasPrefix(t.Text, "data race") { // whose report has two goroutines
 		begin := max(strings.Index(output, "\ngoroutine "), 0)
@@ -87,8 +85,6 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 	return t
 }
 
-func lastLine(text string) string { return text[strings.LastIndex(text, "\n")+1:] }
-
 // isOurs reports whether a file is one that mcheck has added to the student's module.
 func (p *Program) isOurs(file string) bool {
 	return path.Base(file[:max(0, strings.LastIndex(file, ":"))]) == "mcheck_daemon.go" ||
@@ -101,26 +97,22 @@ var misuse = regexp.MustCompile(`^panic: (sync: |labrpc: |deadlock: )|synctest`)
 
 // harnessPanic returns an error if output has a panic that was raised in our code, and nil otherwise.
 func (p *Program) harnessPanic(output string) error {
-	at := message.FindStringIndex(output)
-	if at == nil {
-		return nil
-	}
-	text := strings.TrimSuffix(output[at[0]:at[1]], " [recovered, repanicked]")
+	text, rest, _ := testproc.Crash(output)
 	if !strings.HasPrefix(text, "panic: ") || misuse.MatchString(text) {
 		return nil
 	}
-	_, stack, _ := strings.Cut(output[at[1]:], "\ngoroutine ")
+	_, stack, _ := strings.Cut(rest, "\ngoroutine ")
 	stack, _, _ = strings.Cut(stack, "\n\n")
 	stack = stack[max(0, strings.LastIndex(stack, "\npanic(")):] // deferred functions may have raised it again
-	for _, f := range frame.FindAllStringSubmatch(stack, -1) {
-		if p.isOurs(f[2]) && strings.Contains(f[2], "/lab/locks/") { // such as a nil pointer to a lock
+	for _, f := range testproc.Frames(stack) {
+		if p.isOurs(f.Place) && strings.Contains(f.Place, "/lab/locks/") { // such as a nil pointer to a lock
 			continue
 		}
-		if p.isOurs(f[2]) {
+		if p.isOurs(f.Place) {
 			return fmt.Errorf("the simulator stopped at %s: %s; %w",
-				path.Base(f[2]), strings.TrimPrefix(text, "panic: "), ErrHarness)
+				path.Base(f.Place), strings.TrimPrefix(text, "panic: "), ErrHarness)
 		}
-		if strings.HasPrefix(f[2], p.module+"/") {
+		if strings.HasPrefix(f.Place, p.module+"/") {
 			break
 		}
 	}
@@ -130,10 +122,10 @@ func (p *Program) harnessPanic(output string) error {
 // frames lists the places of a traceback that are in the student's module, ours aside.
 func (p *Program) frames(traceback string) []Frame {
 	var frames []Frame
-	for _, f := range frame.FindAllStringSubmatch(traceback, -1) {
-		place, ok := strings.CutPrefix(f[2], p.module+"/")
-		if ok && !p.isOurs(f[2]) {
-			frames = append(frames, Frame{f[1][strings.LastIndex(f[1], "/")+1:], place})
+	for _, f := range testproc.Frames(traceback) {
+		place, ok := strings.CutPrefix(f.Place, p.module+"/")
+		if ok && !p.isOurs(f.Place) {
+			frames = append(frames, Frame{f.Function, place})
 		}
 	}
 	return frames

@@ -1,8 +1,6 @@
 package lab
 
 import (
-	"fmt"
-	"strings"
 	"testing"
 )
 
@@ -27,22 +25,6 @@ goroutine 15 gp=0x3 m=nil [chan receive (durable), synctest bubble 1]:
 `, true)
 	if len(got.Where) != 1 || got.Where[0].Place != "raft1/raft.go:436" {
 		t.Errorf("%+v", got)
-	}
-}
-
-// A panic has a text, however much the lab has logged before it, and however many goroutines are printed after it.
-func TestPanicAfterLog(t *testing.T) {
-	h := &head{}
-	line := strings.Repeat("s0 is a follower ", 1000) + "\n"
-	for _, text := range []string{line, "panic: no such index\n", line} {
-		for range max(1, 2*maxHead/len(line)*(len(text)/len(line))) {
-			if _, err := fmt.Fprint(h, text); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	if got := (&Program{}).trouble(string(h.b), false).Text; got != "panic: no such index" {
-		t.Error(got)
 	}
 }
 

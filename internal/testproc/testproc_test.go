@@ -1,0 +1,85 @@
+package testproc
+
+import (
+	"fmt"
+	"os"
+	"reflect"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestGoroutines(t *testing.T) {
+	const stderr = `some output
+panic: boom [recovered, repanicked]
+
+goroutine 7 [running, synctest bubble 1 labels:{"node": "s2"}]:
+example.com/a/b.(*T).f(0x1, {0x2, 0x3})
+	/m/b/t.go:12 +0x1d
+created by example.com/a/b.g in goroutine 6
+	/m/b/t.go:30 +0x2
+
+goroutine 8 gp=0xc000 m=nil [chan receive (durable), 2 minutes]:
+main.h()
+	/m/h.go:3 +0x1
+`
+	text, rest, ok := Crash(stderr)
+	all := Goroutines(rest)
+	if text != "panic: boom" || !ok || len(all) != 2 {
+		t.Fatalf("got %q, %t, %+v", text, ok, all)
+	}
+	if g := all[0]; !g.Busy() || !g.Simulated || g.Node != "s2" {
+		t.Errorf("first goroutine: %+v", g)
+	}
+	if g := all[1]; g.State != "chan receive" || g.Simulated || g.Node != "" {
+		t.Errorf("second goroutine: %+v", g)
+	}
+	want := []Frame{{"b.(*T).f", "/m/b/t.go:12"}, {"b.g", "/m/b/t.go:30"}}
+	if got := Frames(all[0].Traceback); !reflect.DeepEqual(got, want) {
+		t.Errorf("frames: got %v, expected %v", got, want)
+	}
+}
+
+// TestChatter is the child process of TestRun. It prints forever.
+func TestChatter(t *testing.T) {
+	if os.Getenv("TESTPROC_CHILD") == "" {
+		t.Skip("only run as a child process")
+	}
+	for range time.Tick(5 * time.Millisecond) {
+		fmt.Println("chatter")
+	}
+}
+
+func TestRun(t *testing.T) {
+	p := Process{Path: os.Args[0], Args: []string{"-test.run=TestChatter"}, Env: []string{"TESTPROC_CHILD=1"}}
+	p.Patience = time.Minute
+	exit, err := p.Run(t.Context(), func(line []byte) bool { return string(line) != "chatter\n" })
+	if err != nil || !exit.Stopped || exit.Stuck {
+		t.Errorf("stopping at a line: %+v, %v", exit, err)
+	}
+	p.Patience, p.Heartbeat = 300*time.Millisecond, []byte("beat")
+	exit, err = p.Run(t.Context(), func([]byte) bool { return true })
+	if err != nil || !exit.Stuck || exit.Stopped {
+		t.Errorf("output without a heartbeat: %+v, %v", exit, err)
+	}
+	if runtime.GOOS != "windows" && exit.Stderr != "" && !strings.Contains(exit.Stderr, "SIGQUIT") {
+		t.Errorf("expected a dump of the goroutines, got %q", exit.Stderr)
+	}
+}
+
+// The message of a panic is kept, however much is written before and after it.
+func TestPanicAfterLog(t *testing.T) {
+	h := &head{lastWords: lastWords}
+	line := strings.Repeat("s0 is a follower ", 1000) + "\n"
+	for _, text := range []string{line, "panic: no such index\n", line} {
+		for range max(1, 2*maxHead/len(line)*(len(text)/len(line))) {
+			if _, err := fmt.Fprint(h, text); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if got, _, _ := Crash(string(h.b)); got != "panic: no such index" {
+		t.Error(got)
+	}
+}

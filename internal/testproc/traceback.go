@@ -1,0 +1,70 @@
+package testproc
+
+import (
+	"regexp"
+	"strings"
+)
+
+// A Frame is a call in a traceback.
+type Frame struct {
+	Function string `json:"function"` // with the name of its package, but not the import path
+	Place    string `json:"place"`    // file:line
+}
+
+var (
+	message = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*|^WARNING: DATA RACE$`)
+	frame   = regexp.MustCompile(`(?m)^(?:created by |  )?(\S+?)(?:\([^()]*\))?(?: in goroutine \d+)?\n\s+(\S.*\.go:\d+)`)
+	header  = regexp.MustCompile(`(?m)^goroutine \d+ [^\[\n]*\[(.*)\].*:$`)
+)
+
+// Crash finds a panic, a fatal error or a data race in standard error. It returns its first line and what follows.
+func Crash(stderr string) (text, rest string, ok bool) {
+	at := message.FindStringIndex(stderr)
+	if at == nil {
+		return "", "", false
+	}
+	return strings.TrimSuffix(stderr[at[0]:at[1]], " [recovered, repanicked]"), stderr[at[1]:], true
+}
+
+// Frames lists the calls of a traceback, the innermost first.
+func Frames(traceback string) []Frame {
+	var frames []Frame
+	for _, f := range frame.FindAllStringSubmatch(traceback, -1) {
+		frames = append(frames, Frame{Function: f[1][strings.LastIndex(f[1], "/")+1:], Place: f[2]})
+	}
+	return frames
+}
+
+// A Goroutine is one entry of a dump of goroutines.
+type Goroutine struct {
+	State     string // such as "running" or "chan receive"
+	Simulated bool   // it is in a synctest bubble
+	Node      string // the value of its label "node", if any
+	Traceback string
+}
+
+// Busy reports whether the goroutine is running or ready to run.
+func (g Goroutine) Busy() bool { return g.State == "running" || g.State == "runnable" }
+
+var nodeLabel = regexp.MustCompile(`\bnode"?: "?([^",}]+)`)
+
+// Goroutines splits a dump into its goroutines.
+func Goroutines(dump string) []Goroutine {
+	var all []Goroutine
+	for _, at := range header.FindAllStringSubmatchIndex(dump, -1) {
+		status := dump[at[2]:at[3]]
+		g := Goroutine{Simulated: strings.Contains(status, "synctest bubble")}
+		g.State, _, _ = strings.Cut(status, ",")
+		g.State, _, _ = strings.Cut(g.State, " labels:")
+		g.State = strings.TrimSuffix(g.State, " (durable)")
+		if m := nodeLabel.FindStringSubmatch(dump[at[0]:at[1]]); m != nil {
+			g.Node = m[1]
+		}
+		g.Traceback, _, _ = strings.Cut(dump[at[1]:], "\n\n")
+		all = append(all, g)
+	}
+	return all
+}
+
+// LastLine returns the last line of text.
+func LastLine(text string) string { return text[strings.LastIndex(text, "\n")+1:] }
