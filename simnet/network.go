@@ -36,6 +36,7 @@ type Network struct {
 	cut        map[link]bool
 	relinked   chan struct{} // closed when a link changes
 	listeners  map[string]*listener
+	volumes    map[int]*volume
 	sent       map[route]uint64
 	calls      int
 	provoke    func(Event) []Step
@@ -172,6 +173,7 @@ func (n *Network) Crash(id int) *Node {
 		delete(n.up, id)
 		close(p.crashed)
 		n.record(Event{Kind: Crashed, Node: id})
+		n.crashDisk(id)
 	}
 	return p
 }

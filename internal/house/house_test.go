@@ -28,7 +28,7 @@ var layers = []struct{ name, packages string }{
 	{"language", "spec spec/* catalog invariants quorum"},
 	{"models", "models models/* docs/proofs"},
 	{"search", "explorer induct history"},
-	{"analysis", "behaviour internal/traffic follow forecast proof simnet trace lab lab/*"},
+	{"analysis", "behaviour internal/traffic follow forecast proof simnet simnet/disk trace lab lab/*"},
 	{"output", "internal/display render render/* export"},
 	{"tools", "checktest explore explore/engine explore/page explore/terminal explore/web report tla"},
 	{"commands", "cli mcp examples"},
@@ -46,7 +46,7 @@ const notInTests = "lab lab/* simnet go/parser github.com/yuin/goldmark"
 const withoutTLA = "spec spec/* catalog checktest cli mcp explore/web report"
 
 // standalone packages are compiled into other people's programs. They use only the standard library and each other.
-const standalone = "trace simnet lab/figure2 lab/labrpc lab/locks lab/task lab/inside"
+const standalone = "trace simnet simnet/disk lab/figure2 lab/labrpc lab/locks lab/task lab/inside"
 
 // A node is a package in the import graph. Our own packages are named relative to the module.
 type node struct {
