@@ -128,7 +128,7 @@ const tries = 400
 
 // Shrink looks for a smaller run that fails as r does.
 func (p *Program) Shrink(ctx context.Context, r task.Report, o Options) (task.Report, error) {
-	wish := task.Task{First: r.Seed, Runs: 1, Plan: r.Plan, Shrink: tries}
+	wish := task.Task{First: r.Seed, Runs: 1, Plan: r.Plan, Shrink: tries, Untimed: o.Seeds > 0}
 	err := p.do(ctx, o, wish, func(smaller task.Report) bool {
 		if what(smaller) == what(r) {
 			r = smaller

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
@@ -22,6 +21,13 @@ type Options struct {
 	Fields  map[string]string
 	Memory  uint64 // limit for each process, in bytes; 0 means none
 
+	// Seeds, if positive, replaces Time: exactly so many seeds are run, also after a failure, and the Result does not
+	// depend on timing or on Workers. Only an error or a loop that never blocks ends the search earlier.
+	Seeds int
+
+	// Stride is the difference between consecutive seeds of Explore; 0 means 1.
+	Stride uint64
+
 	// Progress, if set, is called after each run. RunTests fills in only Result.Runs.
 	Progress func(Result)
 }
@@ -33,151 +39,50 @@ const batch = 50
 // limits are those of the runs that are drawn.
 var limits = simnet.Limits{Nodes: []int{3, 5}, Length: 8 * time.Second, Crashes: true}
 
-// A Result is what runs have shown so far.
-type Result struct {
-	Runs      int
-	Simulated time.Duration
-	Took      time.Duration // in real time, of all processes together
-
-	// Persists says that servers write to their disks, and Unread lists the fields of
-	// Figure 2 that were not found, by the types that should have them.
-	Persists bool
-	Unread   map[string][]string
-
-	// Unobserved and Inferred are those of all reports.
-	Unobserved, Inferred []string
-	DiskUnobserved       bool
-
-	Busy []string // file:line of the loops that spin without sleeping
-
-	// Unclear has, by message field, the number of runs that do not show whether its indexes count from 0, from 1 or
-	// from elsewhere: see figure2.Align.
-	Unclear map[string]int
-
-	// Leads says that some server has led in some run. Calm says that a run without faults was among them, and Left
-	// lists the lab's functions that still ran long after Kill in that run.
-	Leads, Calm bool
-	Left        []string
-
-	Replicates bool // a leader has sent a client's command in some run; otherwise liveness was not checked
-
-	// Failure is the first run with a violation of Figure 3 or a deadlock, or else Stalled.
-	Failure *task.Report
-
-	// Stalled is a run in which the servers did not recover, or nil. Stalls counts such runs without a departure.
-	Stalled *task.Report
-	Stalls  int
-
-	// Troubles are the distinct reasons why processes ended. The search continues after a panic. Trouble is the first
-	// of them unless there is a Failure, and TroubleRun has its events if it is a panic that repeats.
-	Troubles   []*Trouble
-	Trouble    *Trouble
-	TroubleRun *Failure
-
-	// Departures are runs with a departure from Figure 2, the first of each kind, and
-	// how many there were.
-	Departures []Departure
-}
-
-// ElectionsOnly reports whether there were leaders, but none was seen to send a client's command.
-func (r *Result) ElectionsOnly() bool {
-	return r.Leads && !r.Replicates && r.Failure == nil && r.Trouble == nil
-}
-
-// A Departure is a kind of departure from Figure 2.
-type Departure struct {
-	Name  string
-	Runs  int
-	First task.Report
-}
-
 // The search ends early after so many stalls, or so many panics if no run has finished. It goes on before that because
 // a violation is the more important finding.
 const enoughStalls, enoughPanics = 3, 10
 
-// Explore runs seed after seed until something is violated or the time is over.
+// Explore runs seed after seed until something is violated or the time is over, or it runs all of Options.Seeds.
 func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
 	result, err := p.search(ctx, o)
-	if result.Failure == nil && len(result.Troubles) > 0 {
-		if result.Trouble = result.Troubles[0]; result.Trouble.isPanic() {
-			result.TroubleRun = p.tracePanic(ctx, result.Trouble, o)
-		}
-	} else if result.Failure == nil {
-		result.Failure = result.Stalled
+	if result.conclude(); result.Trouble != nil && result.Trouble.isPanic() {
+		result.TroubleRun = p.tracePanic(ctx, result.Trouble, o)
 	}
 	return result, err
 }
 
+// A search is the state that the workers of Explore share.
+type search struct {
+	*Program
+	o      Options
+	cancel func()
+
+	mu               sync.Mutex
+	result           Result
+	err              error // the first one; the others follow from the cancellation
+	started          int   // seeds that were given to workers
+	finished, panics int
+}
+
 func (p *Program) search(ctx context.Context, o Options) (*Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, o.Time)
+	o.Stride = max(o.Stride, 1)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	var mu sync.Mutex
-	result := &Result{Unclear: map[string]int{}}
-	var firstErr error // the others follow from the cancellation
-	finished, panics := 0, 0
-	see := func(r task.Report) bool {
-		mu.Lock()
-		defer mu.Unlock()
-		if result.Failure == nil {
-			result.add(r)
-			if o.Progress != nil {
-				o.Progress(*result)
-			}
-		}
-		if r.Fatal == "" {
-			finished++
-		}
-		if result.Failure != nil || result.Stalls >= enoughStalls {
-			cancel()
-		}
-		return result.Failure == nil
+	if o.Seeds == 0 {
+		var stop func()
+		ctx, stop = context.WithTimeout(ctx, o.Time)
+		defer stop()
 	}
-	// goesOn records why a process has ended, and reports whether the search continues.
-	goesOn := func(err error, t *Trouble) bool {
-		mu.Lock()
-		defer mu.Unlock()
-		if t != nil && !slices.ContainsFunc(result.Troubles, t.same) {
-			result.Troubles = append(result.Troubles, t)
-		}
-		if panics++; t != nil && t.isPanic() && (finished > 0 || panics < enoughPanics) {
-			return true
-		}
-		firstErr = cmp.Or(firstErr, err)
-		cancel()
-		return false
-	}
-	run := func(first uint64, runs int) error {
-		for end := first + uint64(runs); first < end; {
-			var last task.Report
-			wish := task.Task{First: first, Step: 1, Runs: int(end - first), Limits: limits}
-			err := p.do(ctx, o, wish, func(r task.Report) bool { last = r; return see(r) })
-			if err == nil && last.Fatal != "" { // the process died in its last run, which counts as finished
-				first, wish.Step, wish.Runs = max(first, last.Seed), 0, 2
-				wish.First = first
-				err = p.do(ctx, o, wish, func(task.Report) bool { return true })
-			}
-			var t *Trouble
-			if errors.As(err, &t) {
-				t.Seed = max(t.Seed, first) // the run without faults has no seed
-			}
-			if err == nil || !goesOn(err, t) {
-				return err
-			}
-			first = t.Seed + 1
-		}
-		return nil
-	}
-	err := run(o.Seed, 1) // by itself: the result of the seed that was asked for is shown, whatever others find sooner
-	next := o.Seed + 1
+	s := &search{Program: p, o: o, cancel: cancel, result: Result{Unclear: map[string]int{}}}
+	// The first seed runs by itself: the result of the seed that was asked for is shown, whatever others find sooner.
+	first, runs := s.take(1)
+	err := s.run(ctx, first, runs)
 	group := new(errgroup.Group)
 	for range o.Workers {
 		group.Go(func() error {
-			for ctx.Err() == nil {
-				mu.Lock()
-				first := next
-				next += batch
-				mu.Unlock()
-				if err := run(first, batch); err != nil {
+			for first, runs := s.take(batch); runs > 0; first, runs = s.take(batch) {
+				if err := s.run(ctx, first, runs); err != nil {
 					return err
 				}
 			}
@@ -185,52 +90,88 @@ func (p *Program) search(ctx context.Context, o Options) (*Result, error) {
 		})
 	}
 	err = cmp.Or(err, group.Wait())
-	err = cmp.Or(firstErr, err)
-	if errors.Is(err, ErrHarness) {
-		return result, err
-	}
-	if errors.Is(err, context.DeadlineExceeded) || result.Failure != nil || len(result.Troubles) > 0 ||
-		result.Stalls >= enoughStalls {
+	err, r := cmp.Or(s.err, err), &s.result
+	switch {
+	case errors.Is(err, ErrHarness):
+	case o.Seeds > 0: // the caller must learn why some seeds were not run
+		if errors.As(err, new(*Trouble)) {
+			err = nil
+		}
+	case errors.Is(err, context.DeadlineExceeded), r.Failure != nil, len(r.Troubles) > 0, r.Stalls >= enoughStalls:
 		err = nil
 	}
-	return result, err
+	return r, err
 }
 
-func (r *Result) add(run task.Report) {
-	r.Runs++
-	r.Busy = union(r.Busy, run.Busy)
-	r.DiskUnobserved = r.DiskUnobserved || run.DiskUnobserved
-	r.Unobserved, r.Inferred = union(r.Unobserved, run.Unobserved), union(r.Inferred, run.Inferred)
-	for _, field := range run.Verdict.Unclear {
-		r.Unclear[field]++
+// take returns the next seeds, at most so many. Which seeds share a process does not depend on the number of workers.
+func (s *search) take(most int) (first uint64, runs int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if first, runs = s.o.Seed+uint64(s.started)*s.o.Stride, most; s.o.Seeds > 0 {
+		runs = min(most, s.o.Seeds-s.started)
 	}
-	r.Simulated += run.Length
-	r.Took += run.Took
-	r.Persists, r.Leads = r.Persists || run.Persists, r.Leads || run.Leads
-	r.Replicates = r.Replicates || run.Replicates
-	r.Calm, r.Left = run.Calm, run.Left
-	if len(run.Unread) > 0 {
-		r.Unread = run.Unread
-	}
-	if len(run.Verdict.Violations) > 0 || len(run.Deadlocks) > 0 {
-		r.Failure = &run
-	} else if run.Verdict.Stall != nil {
-		clean := len(run.Verdict.Departures) == 0
-		if r.Stalled == nil || clean && r.Stalls == 0 {
-			r.Stalled = &run
+	s.started += runs
+	return first, runs
+}
+
+// run runs some seeds in one process, and in another one after each panic.
+func (s *search) run(ctx context.Context, first uint64, runs int) error {
+	step := s.o.Stride
+	for end := first + uint64(runs)*step; first < end && ctx.Err() == nil; {
+		var last task.Report
+		wish := task.Task{First: first, Step: step, Runs: int((end - first) / step), Limits: limits}
+		err := s.do(ctx, s.o, wish, func(r task.Report) bool { last = r; return s.see(r) })
+		if err == nil && last.Fatal != "" { // the process died in its last run, which counts as finished
+			first, wish.Step, wish.Runs = max(first, last.Seed), 0, 2
+			wish.First = first
+			err = s.do(ctx, s.o, wish, func(task.Report) bool { return true })
 		}
-		if clean {
-			r.Stalls++
+		var t *Trouble
+		if errors.As(err, &t) {
+			t.Seed = max(t.Seed, first) // the run without faults has no seed
+		}
+		if err == nil || !s.goesOn(err, t) {
+			return err
+		}
+		first = t.Seed + step
+	}
+	return ctx.Err()
+}
+
+// see counts a run, and reports whether its process continues.
+func (s *search) see(r task.Report) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	all := s.o.Seeds > 0
+	if all || s.result.Failure == nil {
+		s.result.add(r)
+		if s.o.Progress != nil {
+			s.o.Progress(s.result)
 		}
 	}
-search:
-	for _, f := range run.Verdict.Departures {
-		for i := range r.Departures {
-			if d := &r.Departures[i]; d.Name == f.Name {
-				d.Runs++
-				continue search
-			}
-		}
-		r.Departures = append(r.Departures, Departure{Name: f.Name, Runs: 1, First: run})
+	if r.Fatal == "" {
+		s.finished++
 	}
+	if !all && (s.result.Failure != nil || s.result.Stalls >= enoughStalls) {
+		s.cancel()
+	}
+	return all || s.result.Failure == nil
+}
+
+// goesOn records why a process has ended, and reports whether the search continues.
+func (s *search) goesOn(err error, t *Trouble) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.panics++; t != nil {
+		s.result.addTrouble(t)
+		if s.o.Seeds > 0 && !t.Told {
+			s.result.Runs++
+		}
+		if s.o.Seeds > 0 && !t.stuck || t.isPanic() && (s.finished > 0 || s.panics < enoughPanics) {
+			return true
+		}
+	}
+	s.err = cmp.Or(s.err, err)
+	s.cancel()
+	return false
 }

@@ -19,8 +19,8 @@ import (
 
 // Lab is what runs of a lab's Raft have shown.
 type Lab struct {
-	Package string // as the user has named it
-	Took    time.Duration
+	Package string        // as the user has named it
+	Took    time.Duration // real time; not shown if it is 0
 	Result  *lab.Result
 	Failure *lab.Failure // the failure that is told, or nil
 	Stopped string       // why the work ended early, if it did
@@ -194,8 +194,12 @@ func (p *printer) labQuiet(l Lab) {
 	if l.Failure != nil {
 		p.labStory(l.Failure)
 	}
-	p.Hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time in %v. This is not a proof.",
-		display.Count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Second), l.Took.Round(time.Second)), 0)
+	took := ""
+	if l.Took > 0 {
+		took = fmt.Sprintf(" in %v", l.Took.Round(time.Second))
+	}
+	p.Hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time%s. This is not a proof.",
+		display.Count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Second), took), 0)
 	for _, d := range r.Departures {
 		var quotes []lab.Quote
 		if f := l.Failure; f != nil && len(f.Verdict.Departures) > 0 && f.Verdict.Departures[0].Name == d.Name {

@@ -37,6 +37,9 @@ type Task struct {
 	// Plan does.
 	Shrink int
 
+	// Untimed says that shrinking has no limit of real time, so that its result does not depend on the machine.
+	Untimed bool
+
 	// Memory limits the memory of the process, in bytes; 0 means no limit.
 	Memory uint64
 
