@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"math"
+	"sync/atomic"
 	"time"
 
 	"go.etcd.io/raft/v3"
@@ -23,14 +25,11 @@ const tick = 50 * time.Millisecond
 // the candidate that a server has voted for: etcd's Raft leaves it to them to store that.
 func System(n *simnet.Network, servers int, mistaken bool) simnet.System {
 	n.Describe = describe
-	disks := make([]*disk, servers)
-	for i := range disks {
-		disks[i] = &disk{raft.NewMemoryStorage(), servers}
-	}
+	disks := make([]atomic.Pointer[saved], servers)
 	running := make([]*server, servers)
 	return simnet.System{
 		Start: func(node *simnet.Node) {
-			disk := disks[node.ID()]
+			disk := open(&disks[node.ID()], servers)
 			if mistaken {
 				disk.forgetVote()
 			}
@@ -53,6 +52,33 @@ func System(n *simnet.Network, servers int, mistaken bool) simnet.System {
 type disk struct {
 	*raft.MemoryStorage
 	servers int
+	durable *atomic.Pointer[saved]
+}
+
+// saved is what survives a crash. Each life of a server works on a copy, because its goroutine may be stalled in the
+// middle of a write and continue after the next life has begun.
+type saved struct {
+	hard    *raftpb.HardState
+	entries []*raftpb.Entry
+}
+
+func open(durable *atomic.Pointer[saved], servers int) *disk {
+	d := &disk{raft.NewMemoryStorage(), servers, durable}
+	if s := durable.Load(); s != nil {
+		_ = d.SetHardState(s.hard) // never fails in memory
+		_ = d.Append(s.entries)
+	}
+	return d
+}
+
+// sync makes all writes durable at once, unless the node has crashed.
+func (d *disk) sync(node *simnet.Node) {
+	hard, _, _ := d.MemoryStorage.InitialState()
+	last, _ := d.LastIndex()
+	entries, _ := d.Entries(1, last+1, math.MaxUint64) // an error means an empty log
+	if node.Up() {
+		d.durable.Store(&saved{hard, entries})
+	}
 }
 
 // InitialState is that of raft.Storage.
@@ -156,6 +182,7 @@ func (s *server) ready() {
 		_ = s.disk.Append(r.Entries)
 		if len(r.Entries) > 0 || !raft.IsEmptyHardState(r.HardState) {
 			last, _ := s.disk.LastIndex()
+			s.disk.sync(s.node)
 			s.effect("Persist", figure2.Persisted{State: fmt.Sprint(r.HardState, last, r.Entries)})
 		}
 		for _, e := range r.Entries {
