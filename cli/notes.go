@@ -23,7 +23,7 @@ func (c *check) notes(constants catalog.Constants, r *explorer.Result) []string 
 	return notes
 }
 
-// reductionsMayHideEdit reports whether an edited copy holds under message reductions that were written for its original
+// reductionsMayHideEdit reports whether an edited copy holds under message reductions that were made for its original
 // and certified at other constants. An edit that matters only at the constants of the run escapes that certificate.
 func (c *check) reductionsMayHideEdit(constants catalog.Constants, r *explorer.Result) bool {
 	e := c.entry

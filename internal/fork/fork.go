@@ -15,6 +15,7 @@ import (
 	"go/format"
 	"io/fs"
 	"maps"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -122,7 +123,10 @@ func (p *program) specialise(e *catalog.Entry, name string) ([]string, error) {
 // actionConstructors are the functions of package spec whose last argument is an action's update.
 var actionConstructors = strings.Fields("Do ForAll ForAll2 ForAll3 ForEach ForEach2 Handle Receive")
 
-// ruleFiles lists the files that define an update or test for more than one bug, those with the most first.
+// mainActions is the file that, by convention, holds the actions that a model uses at its default constants.
+const mainActions = "actions.go"
+
+// ruleFiles lists the files that define an update or test for more than one bug: mainActions, then those with the most.
 func (p *program) ruleFiles() []string {
 	updates, score := map[string]bool{}, map[string]int{}
 	p.walk(func(f *file, n, _ ast.Node) {
@@ -145,6 +149,9 @@ func (p *program) ruleFiles() []string {
 		}
 	})
 	maps.DeleteFunc(score, func(name string, n int) bool { return n < 2 || name == "entry.go" || name == "sentences.go" })
+	if score[mainActions] > 0 {
+		score[mainActions] = math.MaxInt32
+	}
 	names := slices.Sorted(maps.Keys(score))
 	slices.SortStableFunc(names, func(a, b string) int { return score[b] - score[a] })
 	return names

@@ -102,6 +102,9 @@ func TestCopies(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if slices.Index(c.Rules, "actions.go") > 0 {
+			t.Errorf("%s: the rules are in %v; expected actions.go first", e.Name, c.Rules)
+		}
 		if len(c.Rules) == 0 {
 			t.Errorf("%s: no file is said to hold the rules", e.Name)
 		}
