@@ -58,23 +58,30 @@ func TestHarmlessEditIsNotBlamed(t *testing.T) {
 	}
 }
 
-func TestCopyWarnsOfReductionsCertifiedElsewhere(t *testing.T) {
-	copied := raft.Protocol
+// The edit, counting stale votes, takes effect only above the constants at which the reductions are certified.
+func TestReductionsDoNotHideAnEdit(t *testing.T) {
+	edited := raft.Protocol
+	edited.New = func(c catalog.Constants) (spec.Checkable, error) {
+		if c.Int("terms") > 2 {
+			c.Bug = "stale-response"
+		}
+		return raft.Protocol.New(c)
+	}
+	copied := edited
 	copied.Original = &raft.Protocol
 	for _, test := range []struct {
-		entry catalog.Entry
-		args  string
-		warns bool
+		entry         catalog.Entry
+		args, verdict string
+		warns         bool
 	}{
-		{copied, "--terms 3", true},
-		{copied, "--terms 2", false},
-		{copied, "--terms 3 --certify", false},
-		{copied, "--terms 3 --no-reduction", false},
-		{raft.Protocol, "--terms 3", false},
+		{edited, "--terms 3", "HOLDS", false}, // the control: the reductions do hide this edit
+		{copied, "--terms 3", "VIOLATED", false},
+		{copied, "--terms 2", "HOLDS", false},
+		{copied, "--terms 3 --checkpoint " + t.TempDir(), "HOLDS", true},
 	} {
-		out := outputOf(t, test.entry, "--nodes 2 --log 0 --workers 1 "+test.args)
-		if !strings.Contains(out, "HOLDS") || strings.Contains(out, "confirm it with --certify") != test.warns {
-			t.Errorf("%s: expected HOLDS, with a warning = %v: %s", test.args, test.warns, out)
+		out := outputOf(t, test.entry, "--nodes 3 --log 0 --workers 1 "+test.args)
+		if !strings.Contains(out, test.verdict) || strings.Contains(out, "confirm it with --certify") != test.warns {
+			t.Errorf("%s: expected %s, with a warning = %v: %s", test.args, test.verdict, test.warns, out)
 		}
 	}
 }

@@ -11,12 +11,12 @@ import (
 )
 
 // notes warns of what a reader of the verdict may wrongly assume.
-func (c *check) notes(constants catalog.Constants, r *explorer.Result) []string {
+func (c *check) notes(constants catalog.Constants, opts explorer.CheckOptions, r *explorer.Result) []string {
 	notes := c.bugNotes(constants, r)
 	if c.liveness.value && r.Verdict == explorer.Holds && len(r.Ledger.Temporal) == 0 {
 		notes = append(notes, "--liveness had no effect: "+c.noTemporalProperty())
 	}
-	if c.reductionsMayHideEdit(constants, r) {
+	if c.reductionsMayHideEdit(constants, opts, r) {
 		notes = append(notes, "this verdict may be wrong if you edited a message handler: the search drops messages that "+
 			c.entry.Original.Name+" ignores, which was checked only at smaller constants; confirm it with --certify")
 	}
@@ -24,10 +24,13 @@ func (c *check) notes(constants catalog.Constants, r *explorer.Result) []string 
 }
 
 // reductionsMayHideEdit reports whether an edited copy holds under message reductions that were made for its original
-// and certified at other constants. An edit that matters only at the constants of the run escapes that certificate.
-func (c *check) reductionsMayHideEdit(constants catalog.Constants, r *explorer.Result) bool {
+// and certified at other constants. An edit that matters only at the constants of the run escapes that certificate,
+// so the search is repeated with Certify, unless it writes checkpoints.
+func (c *check) reductionsMayHideEdit(
+	constants catalog.Constants, opts explorer.CheckOptions, r *explorer.Result,
+) bool {
 	e := c.entry
-	if e.Original == nil || e.Small == nil || c.certify.value || r.Verdict != explorer.Holds {
+	if e.Original == nil || e.Small == nil || opts.Certify || r.Verdict != explorer.Holds {
 		return false
 	}
 	certified := func(s explorer.ReductionStatus) bool { return s.Used && s.Evidence.States > 0 }
