@@ -117,7 +117,9 @@ func (t *tracker) receive(e *event) (node string, removed bool) {
 	if removed = len(taken) > 0; !removed {
 		if k := slices.IndexFunc(t.present, func(m *message) bool {
 			return m.network() && m.value.Kind == machine.RecordValue &&
-				(slices.Contains(e.Args, printed(m.value)) || slices.Contains(e.Args, m.value.String()))
+				slices.ContainsFunc(e.Args, func(arg string) bool {
+					return strings.TrimPrefix(arg, "&") == printed(m.value) || arg == m.value.String()
+				})
 		}); k >= 0 {
 			taken = append(taken, t.present[k])
 		}
@@ -265,12 +267,41 @@ func printed(v machine.Value) string {
 	}
 	var parts []string
 	for _, e := range entries(v) {
-		parts = append(parts, printed(e.value))
+		switch name := typeOf(e.value); {
+		case e.key == typeField:
+		case strings.HasPrefix(name, "*"):
+			parts = append(parts, "&"+name[1:]+printed(e.value))
+		default:
+			parts = append(parts, name+printed(e.value))
+		}
 	}
 	if v.Kind == machine.RecordValue {
 		return "{" + strings.Join(parts, " ") + "}"
 	}
 	return "[" + strings.Join(parts, " ") + "]"
+}
+
+// typeField holds the type of a struct that is the value of an interface.
+const typeField = "@type"
+
+// typeOf returns the dynamic type of a struct in an interface, and "" for any other value.
+func typeOf(v machine.Value) string {
+	if v.Kind != machine.RecordValue || v.Text != "" || len(v.Fields) == 0 || v.Fields[0].Name != typeField {
+		return ""
+	}
+	return text(v.Fields[0].Value)
+}
+
+// unwrapped returns the fields of a message, with those of a payload in an interface in place of the payload.
+func unwrapped(v machine.Value) (all []machine.Field) {
+	for _, f := range v.Fields {
+		if typeOf(f.Value) != "" {
+			all = append(all, f.Value.Fields...)
+		} else {
+			all = append(all, f)
+		}
+	}
+	return all
 }
 
 // label returns the text on the message's arrow: its kind, and the fields that the arrow does not show already.
@@ -284,12 +315,12 @@ func (m *message) label() string {
 	}
 	var kind string
 	var fields []string
-	for _, f := range v.Fields {
+	for _, f := range unwrapped(v) {
 		value := cmp.Or(text(f.Value), f.Value.String())
 		switch empty := text(f.Value) == "" && len(entries(f.Value)) == 0; {
 		case empty, is(f.Name, senderFields), is(f.Name, receiverFields):
 		case kind == "" && is(f.Name, kindFields) && !numeric(value):
-			kind = value
+			kind = strings.TrimPrefix(value, "*")
 		default:
 			fields = append(fields, f.Name+": "+value)
 		}

@@ -76,7 +76,29 @@ func findNodes(steps []explorer.Step, s *survey, states [][]part) *nodes {
 	if len(states) > 0 {
 		n.addRecords(states[0], declared)
 	}
+	if !declared {
+		n.addCorrespondents(slices.Concat(states...))
+	}
 	return n
+}
+
+// addCorrespondents adds the numbers that are in no table, but both send to a node and receive from one: a server 0
+// beside clients 1 and 2, say. A number that only sends or only receives may mean nobody or everybody.
+func (n *nodes) addCorrespondents(parts []part) {
+	sends, receives := map[string]bool{}, map[string]bool{}
+	for _, p := range parts {
+		for _, it := range p.items {
+			if from, to, _ := endsOf(it.value); p.network() {
+				sends[from] = sends[from] || n.byKey[to] != nil
+				receives[to] = receives[to] || n.byKey[from] != nil
+			}
+		}
+	}
+	for key := range sends {
+		if sends[key] && receives[key] && numeric(key) && n.byKey[key] == nil {
+			n.add(key, "node"+key)
+		}
+	}
 }
 
 // addTables adds the keys of the tables of nodes. A table of records with numeric keys is a kind of node, named

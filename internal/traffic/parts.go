@@ -79,13 +79,40 @@ func entries(v machine.Value) (all []entry) {
 		}
 		all = append(all, e)
 	}
+	ids := identifiers(v)
 	for k, elem := range v.Elems {
+		if ids != nil {
+			all = append(all, entry{ids[k], []string{ids[k]}, elem})
+			continue
+		}
 		if v.Kind == machine.SequenceValue {
 			k++
 		}
 		all = append(all, entry{strconv.Itoa(k), []string{strconv.Itoa(k)}, elem})
 	}
 	return all
+}
+
+// identifiers returns the ID or Name of each struct in a Go slice or array, or nil unless each has its own. Messages
+// refer to such a node by that field, which need not be its position.
+func identifiers(v machine.Value) (ids []string) {
+	if v.Kind != machine.ArrayValue {
+		return nil
+	}
+	for _, elem := range v.Elems {
+		k := slices.IndexFunc(elem.Fields, func(f machine.Field) bool {
+			return strings.EqualFold(f.Name, "id") || f.Name == "name"
+		})
+		if k < 0 || elem.Kind != machine.RecordValue || addressed(elem) {
+			return nil
+		}
+		id := text(elem.Fields[k].Value)
+		if id == "" || slices.Contains(ids, id) {
+			return nil
+		}
+		ids = append(ids, id)
+	}
+	return ids
 }
 
 // text returns an atom as the argument of a step shows it, and "" for anything else.

@@ -93,6 +93,15 @@ func TestInfer(t *testing.T) {
 			Ask,1: clients=[(n=0) (n=1)] net=[(src=1 dst=0 x=5)]
 			Deliver,0: servers=[(n=1) (n=0)] net=[]`,
 			"client1 server0", "client1>server0 x: 5 1[2]", ""},
+		{"IDs that are not positions", `caches=[(id=1 n=0) (id=2 n=0)] wire=[]
+			Miss: caches=[(id=1 n=1) (id=2 n=0)] wire=[(src=1 dst=0 body=(@type=Get))]
+			Recv: wire=[(src=0 dst=1 body=(@type=*Fill v=3))]
+			Recv: caches=[(id=1 n=2) (id=2 n=0)] wire=[]`,
+			"cache1 node0 cache1", "cache1>node0 Get 1[2]; node0>cache1 Fill (v: 3) 2[3]", ""},
+		{"named nodes in a slice, and a payload that stays", `nodes=[(name=a n=0) (name=b n=0)] msgs=[]
+			Send,a: msgs=[(from=a to=b body=(@type=Commit)) (from=a to=b body=(@type=Abort))]
+			Read,&{a b Abort{}}: nodes=[(name=a n=0) (name=b n=1)]`,
+			"a b", "a>b Commit 1[]; a>b Abort 1[2]", ""},
 		{"links", `pc={a=0 b=0} links={}
 			Send,a: pc={a=1 b=0} links={(from=a to=b)=[7]}
 			Recv,a,b: pc={a=1 b=1} links={}`,
