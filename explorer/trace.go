@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 
+	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/machine"
 )
 
@@ -81,7 +82,7 @@ func (r *replayer) describe(step machine.Instance) Step {
 	info := r.m.Actions[step.Action()]
 	out := Step{Action: info.Name, Label: r.w.Label(step), Rule: info.Rule, Node: r.w.Node(step)}
 	for _, a := range r.w.Args(step) {
-		out.Args = append(out.Args, fmt.Sprint(a))
+		out.Args = append(out.Args, codec.Sprint(a))
 	}
 	out.Received, out.Event = r.w.Received(step), info.Environment
 	return out

@@ -6,6 +6,7 @@ import (
 	"io"
 	"log"
 	"math/big"
+	"os"
 	"reflect"
 	"strings"
 	"sync"
@@ -138,7 +139,7 @@ func TestValuesThatAreRefused(t *testing.T) {
 func TestAllRefusalsAtOnce(t *testing.T) {
 	type peer struct{ Done chan int }
 	type state struct {
-		Log   *log.Logger
+		Log   *os.File
 		Peers map[string]*peer
 		Other peer // reported once
 		Rate  float64
@@ -150,7 +151,7 @@ func TestAllRefusalsAtOnce(t *testing.T) {
 		t.Fatalf("error %v, expected 6 problems", err)
 	}
 	for k, want := range []string{
-		"state.Log: type *log.Logger", "Peers[].Done", "tag it `spec:\"-\"`", `spec.IgnoreFields[io.PipeReader]("pipe.wrCh")`,
+		"state.Log: type *os.File", "Peers[].Done", "tag it `spec:\"-\"`", `spec.IgnoreFields[io.PipeReader]("pipe.wrCh")`,
 	} {
 		if !strings.Contains(refusal.Problems[k], want) {
 			t.Errorf("problem %q does not say %q", refusal.Problems[k], want)

@@ -27,10 +27,15 @@ func (f fieldID) String() string {
 
 var ignoredFields sync.Map // of fieldID
 
-// Ignored reports whether a field of owner is not part of the state.
+// Ignored reports whether a field of owner is not part of the state. A logger of the standard library never is.
 func Ignored(owner reflect.Type, f reflect.StructField) bool {
 	_, declared := ignoredFields.Load(fieldID{owner, f.Name})
-	return declared || HasTag(f, NotState)
+	return declared || HasTag(f, NotState) || isLogger(f.Type)
+}
+
+func isLogger(t reflect.Type) bool {
+	return t.Kind() == reflect.Pointer && t.Elem().Name() == "Logger" &&
+		(t.Elem().PkgPath() == "log" || t.Elem().PkgPath() == "log/slog")
 }
 
 // Ignore treats a field as if it had the tag NotState. The selector is a field name, or names separated by dots that

@@ -9,13 +9,16 @@ import (
 )
 
 // Sprint formats a value as fmt.Sprint does, but prints the target of a nested pointer instead of its address, which
-// differs from copy to copy. It omits ignored fields.
+// differs from copy to copy. It omits ignored fields, and names the type of a struct in a nested interface.
 func Sprint(value any) string {
 	if value == nil || !IsGraph(reflect.TypeOf(value)) {
 		return fmt.Sprint(value)
 	}
 	return new(printer).sprint(reflect.ValueOf(value))
 }
+
+// SprintTyped is Sprint for the value of an interface: it puts the name of a struct's type before its fields.
+func SprintTyped(value any) string { return new(printer).typed(reflect.ValueOf(value)) }
 
 // printer holds the objects that are being printed.
 type printer struct{ open []uintptr }
@@ -43,7 +46,7 @@ func (p *printer) sprint(v reflect.Value) string {
 	var parts []string
 	switch v.Kind() {
 	case reflect.Interface:
-		return p.sprint(v.Elem())
+		return p.typed(v.Elem())
 	case reflect.Pointer:
 		if v.IsNil() {
 			return "<nil>"
@@ -68,6 +71,22 @@ func (p *printer) sprint(v reflect.Value) string {
 		return "map[" + strings.Join(parts, " ") + "]"
 	}
 	return fmt.Sprint(v.Interface())
+}
+
+// typed prints the value of an interface. Without their types, Commit{1} and Abort{1} would look the same.
+func (p *printer) typed(v reflect.Value) string {
+	text := p.sprint(v)
+	if !v.IsValid() {
+		return text
+	}
+	t, prefix := v.Type(), ""
+	if t.Kind() == reflect.Pointer {
+		t, prefix = t.Elem(), "&"
+	}
+	if t.Kind() != reflect.Struct || !strings.HasPrefix(text, prefix+"{") {
+		return text
+	}
+	return prefix + t.Name() + text[len(prefix):]
 }
 
 // SortedKeys returns addressable copies of the keys of a map: numbers by value, structs field by field, and keys of

@@ -129,7 +129,12 @@ func remedyFor(t reflect.Type) string {
 		}
 		t = t.Elem()
 	}
-	switch t.PkgPath() + "." + t.Name() {
+	name, _, _ := strings.Cut(t.Name(), "[") // without type arguments
+	switch t.PkgPath() + "." + name {
+	case "net/netip.Addr", "net/netip.AddrPort", "net/netip.Prefix":
+		return "it holds an interned pointer, so a copy would not equal the original; store it as a string"
+	case "unique.Handle":
+		return "handles are compared by address, so a copy would not equal the original; store the value"
 	case "log.Logger", "log/slog.Logger", "os.File", "context.Context", "net.Conn", "testing.T", "sync.Pool":
 		return "it is a resource of the running program"
 	case "time.Timer", "time.Ticker":

@@ -24,7 +24,7 @@ func (m *Machine) view(s unsafe.Pointer) Value {
 func (w *worker) State() Value { return w.view(w.parent) }
 
 func (w *worker) Label(id Instance) string {
-	return steps.Label(w.actions[id.Action()].Name, w.Args(id))
+	return w.label(w.actions[id.Action()], w.Args(id))
 }
 
 func (w *worker) Args(id Instance) []any { return w.params(id).Args(id.Value()) }

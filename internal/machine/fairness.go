@@ -87,6 +87,8 @@ func (m *Machine) compileFairness(*CompileOptions) error {
 		var err error
 		if info.Actions, err = m.demanded(&f); err == nil && f.Each {
 			err = m.instancesOf(info.Actions)
+		} else if err == nil && f.Process {
+			err = m.nameable(info.Actions)
 		}
 		if err != nil {
 			return fmt.Errorf("fairness %s: %w", f.Name, err)
@@ -252,7 +254,7 @@ func (w *worker) process(step Instance) uint32 {
 		w.named(inMessage, from, "")
 		w.named(inMessage, to, "")
 	} else if name == "" && len(args) > 0 && !w.isData(args[0]) {
-		name, argument = fmt.Sprint(args[0]), args[0]
+		name, argument = codec.Sprint(args[0]), args[0]
 	}
 	if argument != nil {
 		w.named(byArgument, argument, a.Name)
@@ -268,7 +270,7 @@ const (
 
 // named notes how a process was named, the type of the value that names it, and the action if the process takes the step.
 func (w *worker) named(how string, process any, action string) {
-	name := fmt.Sprint(process)
+	name := codec.Sprint(process)
 	w.numbered([]byte(how+name+"\x00"+reflect.TypeOf(process).String()+"\x00"+action), func() string { return name })
 }
 

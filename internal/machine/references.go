@@ -3,6 +3,8 @@ package machine
 import (
 	"errors"
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
 	"unsafe"
 
@@ -37,7 +39,8 @@ func (m *Machine) StateNotes() (notes []string) {
 	if !m.layout.Graph() {
 		return nil
 	}
-	notes = []string{"copied for each step, so no pointer equals a global's address and no slices overlap"}
+	notes = []string{"copied for each step, so no pointer equals a global's address and no slices overlap",
+		"an empty slice other than a []byte becomes nil"}
 	if m.layout.HasMaps() {
 		notes = append(notes,
 			"independence of map iteration order was sampled by repeating steps with reordered maps, not proved")
@@ -156,4 +159,37 @@ func (w *worker) repeatInvariants() {
 			}
 		}
 	}
+}
+
+// nameable makes sure that Fair does not name a process after an object of the state. That name would change with the
+// object's contents, so no process would stay enabled, and an unfair behaviour would count as fair.
+func (m *Machine) nameable(actions []int) error {
+	for _, k := range actions {
+		a := m.actions[k]
+		if !m.layout.Graph() || a.Fixed || a.Node != nil || a.Receives != nil || a.Mailbox != nil || a.Received != nil {
+			continue
+		}
+		types := a.Types()
+		if len(types) == 0 || slices.ContainsFunc(types, codec.IsIndex) {
+			continue
+		}
+		if kind := types[0].Kind(); kind == reflect.Pointer || kind == reflect.Map {
+			return fmt.Errorf("a parameter of %s has type %s, which does not identify a process from state to state; "+
+				"use a key, or name the process with the action's By method", a.Name, types[0])
+		}
+	}
+	return nil
+}
+
+// label formats a step. In a state with maps or pointers, it names the type of a struct in an interface parameter.
+func (m *Machine) label(a *steps.Action, args []any) string {
+	if m.layout.Graph() && len(args) > 0 {
+		args = slices.Clone(args)
+		for k, t := range a.Types() {
+			if t.Kind() == reflect.Interface {
+				args[k] = codec.SprintTyped(args[k])
+			}
+		}
+	}
+	return steps.Label(a.Name, args)
 }

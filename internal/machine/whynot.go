@@ -30,7 +30,7 @@ func (w *worker) WhyNot(label string) WhyNot {
 	act, params := w.actions[a], w.params(steps.InstanceOf(a, 0))
 	for k := range params.Load(w.parent) {
 		args := params.Args(k)
-		if steps.Label(name, args) != label {
+		if w.label(act, args) != label {
 			continue
 		}
 		why := WhyNot{Step: steps.InstanceOf(a, k)}
