@@ -151,6 +151,7 @@ type stream struct {
 	last     time.Time // when the last part arrives: none overtakes another
 	finished bool      // the writer has closed it
 	stopped  bool      // the reader has
+	shut     bool      // the reader has called CloseRead
 	deadline time.Time // of reading
 	change   chan struct{}
 }
@@ -237,51 +238,85 @@ func (s *stream) open(done <-chan struct{}) bool {
 	}
 }
 
-func (s *stream) read(b []byte) (int, error) {
+func (s *stream) read(b []byte) (n int, err error) {
+	err = s.receive(true, func(data []byte) int {
+		n = copy(b, data)
+		return n
+	})
+	return n, err
+}
+
+// receive passes bytes that have arrived to use, which returns how many of them it consumes. If there are none and
+// block is false, it returns nil without calling use.
+func (s *stream) receive(block bool, use func([]byte) int) error {
 	for {
 		s.mu.Lock()
 		now, again := time.Now(), s.from.net.whole(s.from.id, s.to.id)
-		wait := time.Duration(1 << 62)
-		if !s.deadline.IsZero() {
-			wait = s.deadline.Sub(now)
-		}
+		wake := s.deadline
 		switch {
 		case s.stopped:
 			s.mu.Unlock()
-			return 0, net.ErrClosed
-		case wait <= 0:
+			return net.ErrClosed
+		case !wake.IsZero() && !wake.After(now):
 			s.mu.Unlock()
-			return 0, os.ErrDeadlineExceeded
+			return os.ErrDeadlineExceeded
+		case s.shut:
+			s.mu.Unlock()
+			return io.EOF
 		case len(s.parts) > 0 && again == nil && !s.parts[0].arrives.After(now):
 			defer s.mu.Unlock()
 			if s.parts[0].data == nil {
-				return 0, io.EOF
+				return io.EOF
 			}
-			n := copy(b, s.parts[0].data)
-			if s.parts[0].data = s.parts[0].data[n:]; len(s.parts[0].data) == 0 {
-				s.parts = s.parts[1:]
-			}
-			return n, nil
+			s.consume(use(s.parts[0].data))
+			return nil
 		case !s.from.Up() && len(s.parts) == 0:
 			s.mu.Unlock()
-			return 0, errReset
+			return errReset
+		case !block:
+			s.mu.Unlock()
+			return nil
 		}
-		if len(s.parts) > 0 && again == nil {
-			wait = min(wait, s.parts[0].arrives.Sub(now))
+		if len(s.parts) > 0 && again == nil && (wake.IsZero() || s.parts[0].arrives.Before(wake)) {
+			wake = s.parts[0].arrives
 		}
-		change := s.change
-		s.mu.Unlock()
-		crashed := s.from.crashed
-		if !s.from.Up() {
+		change, crashed := s.change, s.from.crashed
+		if !s.from.Up() && len(s.parts) > 0 {
 			crashed = nil // what it has sent before still arrives
 		}
-		timer := time.NewTimer(wait)
+		s.mu.Unlock()
+		timeout, stop := alarm(wake)
 		select {
 		case <-change:
 		case <-again:
 		case <-crashed:
-		case <-timer.C:
+		case <-timeout:
 		}
-		timer.Stop()
+		stop()
 	}
+}
+
+// consume removes bytes from the first part. The caller holds mu.
+func (s *stream) consume(n int) {
+	if s.parts[0].data = s.parts[0].data[n:]; len(s.parts[0].data) == 0 {
+		s.parts = s.parts[1:]
+	}
+}
+
+// skip consumes bytes that receive has passed on without consuming them.
+func (s *stream) skip(n int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(s.parts) > 0 && n <= len(s.parts[0].data) {
+		s.consume(n)
+	}
+}
+
+// alarm returns a channel that is ready at a time, or never for the zero time, and a function that stops it.
+func alarm(at time.Time) (<-chan time.Time, func() bool) {
+	if at.IsZero() {
+		return nil, func() bool { return false }
+	}
+	timer := time.NewTimer(time.Until(at))
+	return timer.C, timer.Stop
 }

@@ -68,9 +68,6 @@ func (p *Node) Disk() *Disk {
 	n := p.net
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.volumes == nil {
-		n.volumes = map[int]*volume{}
-	}
 	if n.volumes[p.id] == nil {
 		n.volumes[p.id] = &volume{root: newInode(fs.ModeDir | 0o755)}
 	}

@@ -37,6 +37,7 @@ type Network struct {
 	relinked   chan struct{} // closed when a link changes
 	listeners  map[string]*listener
 	volumes    map[int]*volume
+	hosts      *hosts
 	sent       map[route]uint64
 	calls      int
 	provoke    func(Event) []Step
@@ -53,7 +54,24 @@ const maxProvoked = 100
 // connection, by seed and the time. Neither depends on the order in which goroutines come
 // to send.
 func New(seed uint64, c Conditions) *Network {
-	return &Network{seed: seed, begin: time.Now(), conditions: c, up: map[int]*Node{}, running: map[unsafe.Pointer]*Node{}, cut: map[link]bool{}, relinked: make(chan struct{}), listeners: map[string]*listener{}, sent: map[route]uint64{}, provoked: make(chan []Step, maxProvoked)}
+	n := newNetwork(seed, c)
+	n.attach()
+	return n
+}
+
+func newNetwork(seed uint64, c Conditions) *Network {
+	return &Network{
+		seed: seed, begin: time.Now(), conditions: c,
+		up:        map[int]*Node{},
+		running:   map[unsafe.Pointer]*Node{},
+		cut:       map[link]bool{},
+		relinked:  make(chan struct{}),
+		listeners: map[string]*listener{},
+		volumes:   map[int]*volume{},
+		hosts:     newHosts(),
+		sent:      map[route]uint64{},
+		provoked:  make(chan []Step, maxProvoked),
+	}
 }
 
 // SetConditions changes what happens to messages that are sent from now on.

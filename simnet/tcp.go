@@ -1,0 +1,366 @@
+package simnet
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net"
+	"net/netip"
+	"os"
+	"sync"
+	"syscall"
+	"time"
+)
+
+// This file implements the listeners and connections behind net.Listen and net.Dial. Unlike those of Node.Listen and
+// Node.Dial, they have the addresses and errors of TCP.
+
+// minHandshake keeps a loop that dials without a pause from stopping the simulated clock.
+const minHandshake = 100 * time.Microsecond
+
+func splitAddress(network, address string) (host string, port uint16, err error) {
+	if network != "tcp" && network != "tcp4" && network != "tcp6" {
+		return "", 0, notSimulated("network " + network)
+	}
+	if address == "" {
+		return "", 0, nil
+	}
+	host, service, err := net.SplitHostPort(address)
+	if err != nil {
+		return "", 0, err
+	}
+	if port, ok := map[string]uint16{"http": 80, "https": 443}[service]; ok {
+		return host, port, nil
+	}
+	if service == "" {
+		return host, 0, nil
+	}
+	a, err := netip.ParseAddrPort("0.0.0.0:" + service)
+	if err != nil {
+		return "", 0, &net.AddrError{Err: "invalid port", Addr: service}
+	}
+	return host, a.Port(), nil
+}
+
+type tcpListener struct {
+	node    *Node
+	addr    netip.AddrPort
+	backlog chan *tcpConn
+	closed  chan struct{}
+
+	mu       sync.Mutex
+	deadline time.Time
+	change   chan struct{} // closed when the deadline changes
+}
+
+func (p *Node) listenTCP(network, address string) (net.Listener, error) {
+	p.Alive()
+	l := &tcpListener{
+		node: p, backlog: make(chan *tcpConn, backlog), closed: make(chan struct{}), change: make(chan struct{}),
+	}
+	host, port, err := splitAddress(network, address)
+	if err == nil {
+		h := p.net.hosts
+		h.mu.Lock()
+		err = h.bind(l, host, port)
+		h.mu.Unlock()
+	}
+	if err != nil {
+		return nil, &net.OpError{Op: "listen", Net: network, Addr: Addr(address), Err: err}
+	}
+	return l, nil
+}
+
+func (l *tcpListener) serves(to netip.AddrPort) bool { return l.addr == to || l.addr.Addr() == anyIP }
+
+func (l *tcpListener) open() bool {
+	select {
+	case <-l.closed:
+		return false
+	default:
+		return l.node.Up()
+	}
+}
+
+func (l *tcpListener) Addr() net.Addr { return net.TCPAddrFromAddrPort(l.addr) }
+
+func (l *tcpListener) fail(op string, err error) error {
+	return &net.OpError{Op: op, Net: "tcp", Addr: l.Addr(), Err: err}
+}
+
+func (l *tcpListener) Accept() (net.Conn, error) {
+	defer l.node.Alive()
+	for {
+		l.mu.Lock()
+		deadline, change := l.deadline, l.change
+		l.mu.Unlock()
+		switch {
+		case !l.open():
+			return nil, l.fail("accept", net.ErrClosed)
+		case expired(deadline):
+			return nil, l.fail("accept", os.ErrDeadlineExceeded)
+		}
+		timeout, stop := alarm(deadline)
+		select {
+		case c := <-l.backlog:
+			stop()
+			return wrapConn(c), nil
+		case <-l.closed:
+		case <-timeout:
+		case <-change:
+		}
+		stop()
+	}
+}
+
+func expired(deadline time.Time) bool { return !deadline.IsZero() && !deadline.After(time.Now()) }
+
+func (l *tcpListener) SetDeadline(t time.Time) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	close(l.change)
+	l.deadline, l.change = t, make(chan struct{})
+	return nil
+}
+
+// Close also closes the connections that have not been accepted.
+func (l *tcpListener) Close() error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	select {
+	case <-l.closed:
+		return l.fail("close", net.ErrClosed)
+	default:
+		close(l.closed)
+	}
+	for {
+		select {
+		case c := <-l.backlog:
+			_ = c.Close() // fails only if it is closed
+		default:
+			return nil
+		}
+	}
+}
+
+// offer queues a connection, unless the listener is closed or its backlog is full.
+func (l *tcpListener) offer(c *tcpConn) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.open() || len(l.backlog) == cap(l.backlog) {
+		return false
+	}
+	l.backlog <- c
+	return true
+}
+
+func (p *Node) dialTCP(ctx context.Context, network, address string) (net.Conn, error) {
+	p.Alive()
+	defer p.Alive()
+	c, err := p.connect(ctx, network, address)
+	if err != nil {
+		return nil, &net.OpError{Op: "dial", Net: network, Addr: Addr(address), Err: err}
+	}
+	return c, nil
+}
+
+func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, error) {
+	h := p.net.hosts
+	peer, to, err := p.route(network, address)
+	if err != nil {
+		time.Sleep(minHandshake)
+		return nil, err
+	}
+	for {
+		if err := p.handshake(ctx, peer); err != nil {
+			return nil, err
+		}
+		p.Alive()
+		h.mu.Lock()
+		l, from := h.listener(peer, to), netip.AddrPortFrom(nodeIP(p.id), h.ephemeralPort())
+		h.mu.Unlock()
+		if l == nil {
+			return nil, os.NewSyscallError("connect", syscall.ECONNREFUSED)
+		}
+		if to.Addr().IsLoopback() {
+			from = netip.AddrPortFrom(loopback, from.Port())
+		}
+		out, in := newStream(p, l.node), newStream(l.node, p)
+		if l.offer(&tcpConn{conn: conn{node: l.node, in: out, out: in}, local: to, remote: from}) {
+			return &tcpConn{conn: conn{node: p, in: in, out: out}, local: from, remote: to}, nil
+		}
+		if err := sleep(ctx, resend); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// route returns the node that an address belongs to, and the resolved address.
+func (p *Node) route(network, address string) (peer int, to netip.AddrPort, err error) {
+	host, port, err := splitAddress(network, address)
+	if err != nil {
+		return 0, to, err
+	}
+	h := p.net.hosts
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	ip, err := h.resolve(host)
+	if err != nil {
+		return 0, to, err
+	}
+	if ip == anyIP {
+		ip = loopback
+	}
+	to = netip.AddrPortFrom(ip, port)
+	peer, err = h.target(p.id, to)
+	return peer, to, err
+}
+
+// handshake waits for a round trip to a node, for which both links must be whole.
+func (p *Node) handshake(ctx context.Context, peer int) error {
+	for _, l := range []link{{p.id, peer}, {peer, p.id}} {
+		for again := p.net.whole(l.from, l.to); again != nil; again = p.net.whole(l.from, l.to) {
+			select {
+			case <-again:
+			case <-ctx.Done():
+				return ctx.Err()
+			}
+		}
+		if err := sleep(ctx, max(p.net.latency(l.from, l.to), minHandshake/2)); err != nil {
+			return err
+		}
+	}
+	return ctx.Err()
+}
+
+func sleep(ctx context.Context, d time.Duration) error {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+type tcpConn struct {
+	conn
+	local, remote netip.AddrPort
+
+	mu            sync.Mutex
+	writeDeadline time.Time
+	closed        bool
+	broken        bool // a write has found the other end gone
+}
+
+func (c *tcpConn) LocalAddr() net.Addr  { return net.TCPAddrFromAddrPort(c.local) }
+func (c *tcpConn) RemoteAddr() net.Addr { return net.TCPAddrFromAddrPort(c.remote) }
+
+// fail gives an error the form that it has in package net.
+func (c *tcpConn) fail(op string, err error) error {
+	switch {
+	case err == nil || errors.Is(err, io.EOF):
+		return err
+	case errors.Is(err, errReset):
+		err = os.NewSyscallError(op, syscall.ECONNRESET)
+	}
+	return &net.OpError{Op: op, Net: "tcp", Source: c.LocalAddr(), Addr: c.RemoteAddr(), Err: err}
+}
+
+func (c *tcpConn) Read(b []byte) (int, error) {
+	if len(b) == 0 {
+		return 0, nil
+	}
+	n, err := c.conn.Read(b)
+	return n, c.fail("read", err)
+}
+
+func (c *tcpConn) Write(b []byte) (int, error) {
+	c.node.Alive()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closed {
+		return 0, c.fail("write", net.ErrClosed)
+	}
+	if expired(c.writeDeadline) {
+		return 0, c.fail("write", os.ErrDeadlineExceeded)
+	}
+	n, err := c.out.write(b)
+	switch {
+	case err == nil:
+		return n, nil
+	case errors.Is(err, errReset) && !c.broken: // only the answer to this write tells TCP that the other end is gone
+		c.broken = true
+		return len(b), nil
+	}
+	return 0, c.fail("write", os.NewSyscallError("write", syscall.EPIPE))
+}
+
+func (c *tcpConn) Close() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closed {
+		return c.fail("close", net.ErrClosed)
+	}
+	c.closed = true
+	return c.conn.Close()
+}
+
+func (c *tcpConn) CloseWrite() error {
+	c.out.finish()
+	return nil
+}
+
+func (c *tcpConn) CloseRead() error {
+	c.in.mu.Lock()
+	defer c.in.mu.Unlock()
+	c.in.shut = true
+	c.in.changed()
+	return nil
+}
+
+func (c *tcpConn) SetDeadline(t time.Time) error {
+	return errors.Join(c.SetReadDeadline(t), c.SetWriteDeadline(t))
+}
+
+func (c *tcpConn) SetWriteDeadline(t time.Time) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.writeDeadline = t
+	return nil
+}
+
+func (c *tcpConn) SyscallConn() (syscall.RawConn, error) { return rawConn{c}, nil }
+
+// rawConn serves code that sets socket options or, like gRPC, reads from the file descriptor.
+type rawConn struct{ c *tcpConn }
+
+// Control does not call its argument: socket options have no effect.
+func (rawConn) Control(func(uintptr)) error { return nil }
+
+func (r rawConn) Write(func(uintptr) bool) error {
+	return r.c.fail("raw-write", notSimulated("writing to the file descriptor of a connection"))
+}
+
+// Read passes f a pipe that holds bytes that have arrived, until f returns true.
+func (r rawConn) Read(f func(uintptr) bool) error {
+	for block := false; ; block = true {
+		var data []byte
+		err := r.c.in.receive(block, func(b []byte) int {
+			data = b
+			return 0
+		})
+		r.c.node.Alive()
+		if err != nil && !errors.Is(err, io.EOF) {
+			return r.c.fail("read", err)
+		}
+		n, done, err := readThroughPipe(data, err != nil, f)
+		if n > 0 {
+			r.c.in.skip(n)
+		}
+		if done || err != nil {
+			return r.c.fail("raw-read", err)
+		}
+	}
+}
