@@ -1,0 +1,161 @@
+package toolchain
+
+import (
+	_ "embed" // for the added files
+	"fmt"
+	"slices"
+	"strings"
+)
+
+var (
+	//go:embed added/runtime.go.txt
+	addedRuntime string
+
+	//go:embed added/sync.go.txt
+	addedSync string
+
+	//go:embed added/net.go.txt
+	addedNet string
+)
+
+// addedName is the name of the file that a package gains.
+const addedName = "mcheck_sim.go"
+
+// added returns those files by the directory of their package.
+func added() map[string]string {
+	const (
+		random = "simRandom() uint64"
+		id     = "simID() uint64"
+	)
+	return map[string]string{
+		"runtime":                 addedRuntime,
+		"sync":                    addedSync,
+		"net":                     addedNet,
+		"internal/runtime/maps":   linked("maps", "simKey() uint64", "simOrder(uint32) uint64"),
+		"math/rand":               linked("rand", random, id),
+		"math/rand/v2":            linked("rand", random),
+		"crypto/internal/sysrand": linked("sysrand", random, id),
+		"os":                      linked("os", "simUnseeded() uint64"),
+	}
+}
+
+// linked returns a file that declares functions of package runtime in another package.
+func linked(pkg string, signatures ...string) string {
+	text := "package " + pkg + "\n\nimport _ \"unsafe\"\n"
+	for _, s := range signatures {
+		name, _, _ := strings.Cut(s, "(")
+		text += fmt.Sprintf("\n//go:linkname %s runtime.%[1]s\nfunc %s\n", name, s)
+	}
+	return text
+}
+
+var edits = slices.Concat(turnEdits, randomEdits, pointEdits, netEdits)
+
+const (
+	proc     = "runtime/proc.go"
+	timers   = "runtime/time.go"
+	channels = "runtime/chan.go"
+	selects  = "runtime/select.go"
+)
+
+// turnEdits let one goroutine of the simulation run at a time.
+var turnEdits = []edit{
+	{"runtime/runtime2.go", "g", "", "sim simG"},
+	{"runtime/synctest.go", "synctestRun", "gp.bubble = bubble", "$0; simEnter(gp)"},
+	{proc, "newproc1", "newg.trackingSeq = ", "simSpawn(newg, callergp, parked); $0"},
+	{proc, "runqput", "", "if gp.sim.waits || gp.sim.yields { if gp = simAdmit(gp); gp == nil { return } }"},
+	{proc, "execute", "", "if gp.sim.waits && simAdmit(gp) == nil { schedule() }"}, // woken past the run queue
+	{proc, "park_m", "", "simPark(gp)"},
+	{proc, "goexit0", "", "simExit(gp)"},
+	{proc, "Gosched", "", "if simGoschedAt(sys.GetCallerPC()) { return }"},
+	{"runtime/debug.go", "GOMAXPROCS", "", "if simulated(getg()) { n = 0 }"},
+	{"runtime/sema.go", "poll_runtime_Semacquire", "waitReasonSemacquire", "waitReasonIOWait"},
+	{"runtime/sema.go", "internal_sync_nanotime", "", "if gp := getg(); simulated(gp) { return gp.bubble.now }"},
+	{timers, "timer", "", "sim simTimer"},
+	{timers, "timer.init", "", "simNewTimer(t)"},
+	{timers, "timer.unlockAndRun", "f(arg, seq, delay)",
+		"if bubble != nil { getg().sim.timer = t }; $0; if bubble != nil { getg().sim.timer = nil }"},
+}
+
+const hashKeys = "runtime/alg.go internal/runtime/maps/runtime_alg.go"
+
+// randomEdits replace the sources of random numbers.
+var randomEdits = []edit{
+	{selects, "selectgo", "cheaprandn(", "simChooseN("},
+	{timers, "timer.maybeAdd", "cheaprand()", "simChoose()"},
+	{"runtime/rand.go", "rand", "", "if gp := getg(); simulated(gp) && gp == gp.m.curg { return simMisc(gp) }"},
+	{"runtime/rand.go", "maps_rand", "rand()", "1"},
+	{hashKeys, "alginit|AlgInit", "bootstrapRand()", "simKey()"},
+	{hashKeys, "initAlgAES", "bootstrapRand()", "simKey()"},
+	{"internal/runtime/maps/table.go", "Iter.Init", "rand()", "simOrder(typ.Hash)"},
+	{"internal/sync/hashtriemap.go", "HashTrieMap.initSlow", "runtime_rand()", "1"},
+	{"math/rand/rand.go", "globalRand", "", "if simID() != 0 { return New(&runtimeSource{}) }"},
+	{"math/rand/rand.go", "runtimeSource.Int63", "runtime_rand()", "simRandom()"},
+	{"math/rand/rand.go", "runtimeSource.Uint64", "runtime_rand()", "simRandom()"},
+	{"math/rand/v2/rand.go", "runtimeSource.Uint64", "runtime_rand()", "simRandom()"},
+	{"crypto/internal/sysrand/rand.go", "Read", "",
+		"if simID() != 0 { for i := range b { b[i] = byte(simRandom()) }; return }"},
+	{"os/tempfile.go", "nextRandom", "runtime_rand()", "simUnseeded()"},
+	{"sync/pool.go", "Pool", "", "sim simPool"},
+	{"sync/pool.go", "Pool.Put", "", "if id := simID(); id != 0 { p.simPut(id, x); return }"},
+	{"sync/pool.go", "Pool.Get", "", "if id := simID(); id != 0 { return p.simGet(id) }"},
+}
+
+func before(op string) string { return "simPoint(" + op + ", sys.GetCallerPC())" }
+func after(op string) string  { return "defer " + before(op) }
+
+const importSys = `import "internal/runtime/sys"`
+
+// pointEdits call the hook where a goroutine may yield or stall.
+var pointEdits = []edit{
+	{channels, "chansend1", "", before("simSend")},
+	{channels, "chansend1", "sys.GetCallerPC())", "$0; " + before("simSent")},
+	{channels, "chanrecv1", "chanrecv(c, elem, true)", before("simReceive") + "; $0; " + before("simReceived")},
+	{channels, "chanrecv2", "", before("simReceive")},
+	{channels, "chanrecv2", "chanrecv(c, elem, true)", "$0; " + before("simReceived")},
+	{channels, "selectnbsend", "", before("simSelect")},
+	{channels, "selectnbrecv", "", before("simSelect") + "; " + after("simSelected")},
+	{channels, "closechan", "", before("simClose")},
+	{selects, "", "", `import simsys "internal/runtime/sys"`},
+	{selects, "selectgo", "", "simPoint(simSelect, simsys.GetCallerPC())"},
+	{selects, "selectgo", "return casi,", "simPoint(simSelected, simsys.GetCallerPC()); $0"},
+	{proc, "newproc", "", "if sim.hook != nil && getg() == getg().m.curg { " + after("simStarted") + " }"},
+	{"sync/mutex.go", "", "", importSys},
+	{"sync/mutex.go", "Mutex.Lock", "", before("simLock")},
+	{"sync/mutex.go", "Mutex.Unlock", "m.mu.Unlock()", "$0; " + before("simUnlocked")},
+	{"sync/rwmutex.go", "", "", importSys},
+	{"sync/rwmutex.go", "RWMutex.Lock", "", before("simLock")},
+	{"sync/rwmutex.go", "RWMutex.RLock", "", before("simLock")},
+	{"sync/rwmutex.go", "RWMutex.Unlock", "", after("simUnlocked")},
+	{"sync/rwmutex.go", "RWMutex.RUnlock", "", after("simUnlocked")},
+	{"sync/once.go", "Once.doSlow", "", "simQuiet(1); defer simQuiet(-1)"}, // only the first run of a process gets here
+}
+
+func inside(results string) string { return "if simulated() { return " + results + " }" }
+
+const lookup = "net/lookup.go"
+
+// netEdits send the calls of package net to the simulated network.
+var netEdits = []edit{
+	{"net/dial.go", "Dialer.DialContext", "", inside("d.simDial(ctx, network, address)")},
+	{"net/dial.go", "ListenConfig.Listen", "", inside("simListen(ctx, network, address)")},
+	{"net/sock_posix.go", "socket", "", inside("nil, simSocket(net)")},
+	{lookup, "Resolver.LookupHost", "", inside("simLookup(ctx, host)")},
+	{lookup, "Resolver.lookupIPAddr", "", inside("simLookupIP(ctx, host)")},
+	{lookup, "Resolver.LookupCNAME", "", inside(`"", simNoRecord(host)`)},
+	{lookup, "Resolver.LookupSRV", "", inside(`"", nil, simNoRecord(name)`)},
+	{lookup, "Resolver.LookupMX", "", inside("nil, simNoRecord(name)")},
+	{lookup, "Resolver.LookupNS", "", inside("nil, simNoRecord(name)")},
+	{lookup, "Resolver.LookupTXT", "", inside("nil, simNoRecord(name)")},
+	{lookup, "Resolver.LookupAddr", "", inside("nil, simNoRecord(addr)")},
+}
+
+// reseedable lists what simnet/runtime.go, the fallback, links to.
+var reseedable = []edit{
+	{file: "runtime/rand.go", in: "mrandinit"},
+	{file: "runtime/rand.go", in: "bootstrapRand", anchor: "globalRand.state"},
+	{file: "runtime/runtime1.go", in: "acquirem"},
+	{file: "runtime/runtime1.go", in: "releasem"},
+	{file: "runtime/proflabel.go", in: "runtime_getProfLabel"},
+	{file: "internal/chacha8rand/chacha8.go", in: "State.Init64"},
+}

@@ -1,0 +1,195 @@
+// Package toolchain prepares builds in which a seed decides the schedule. It edits a copy of a few files of the
+// user's own Go toolchain, and hands them to the go command as an overlay. Package simnet uses the hooks that the
+// edits add.
+package toolchain
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Options describe the build that is to be prepared.
+type Options struct {
+	Dir  string   // where the go command will run; its go.mod may select the toolchain
+	Env  []string // added to the environment of the go command
+	Race bool     // the build uses the race detector
+
+	// Cache is the directory for the edited files. The default is mcheck/toolchain in the user's cache directory.
+	Cache string
+
+	// Compiling, if set, is called before the edited standard library is compiled for the first time, which can take
+	// a minute.
+	Compiling func()
+}
+
+// A Setup says how to build a program that imports simnet.
+type Setup struct {
+	// Warning is empty if the seed decides the schedule. Otherwise it is one line that says why not, and the rest of
+	// the Setup builds with an unchanged toolchain.
+	Warning string
+
+	// Replace has the entries that the build's overlay must include.
+	Replace map[string]string
+
+	// GOROOT is where tracebacks of the program place the standard library.
+	GOROOT string
+
+	program string
+	tags    []string
+	options Options
+}
+
+// The build tags that select simnet's files for an edited runtime, and for the fallback.
+const (
+	editedTag   = "simnet_sched"
+	fallbackTag = "simnet_runtime"
+)
+
+// Flags returns the flags of the build, other than -overlay. They include -race if Options.Race is set.
+func (s *Setup) Flags() []string {
+	// Without tables for debuggers a program links in half the time.
+	flags := []string{"-trimpath=false", "-tags=" + strings.Join(s.tags, ","), "-ldflags=-checklinkname=0 -s -w"}
+	if s.options.Race {
+		flags = append(flags, "-race")
+	}
+	return flags
+}
+
+// Command returns the go command with these arguments, with its directory and environment set. A build must use it,
+// and pass Flags and the overlay.
+func (s *Setup) Command(ctx context.Context, args ...string) *exec.Cmd {
+	c := exec.CommandContext(ctx, s.program, args...)
+	c.Dir, c.WaitDelay = s.options.Dir, time.Second
+	c.Env = append(c.Environ(), s.options.Env...)
+	return c
+}
+
+// WriteOverlay writes a file for -overlay with the entries of Replace and more.
+func (s *Setup) WriteOverlay(file string, more map[string]string) error {
+	all := map[string]string{}
+	maps.Copy(all, s.Replace)
+	maps.Copy(all, more)
+	content, err := json.Marshal(struct{ Replace map[string]string }{all})
+	if err != nil {
+		return err
+	}
+	return writeFile(file, content)
+}
+
+// installed is what go env says of a toolchain.
+type installed struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS, GOOS, GOARCH, GOEXPERIMENT, GOEXE string }
+
+// Prepare returns the Setup for the toolchain that go uses in o.Dir. If that toolchain cannot be edited, the Setup has
+// a Warning. It returns an error only if go does not run at all or ctx ends.
+func Prepare(ctx context.Context, o Options) (*Setup, error) { return prepare(ctx, o, edits) }
+
+func prepare(ctx context.Context, o Options, edits []edit) (*Setup, error) {
+	plain := &Setup{program: "go", options: o}
+	out, err := plain.Command(ctx, "env", "-json",
+		"GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS", "GOOS", "GOARCH", "GOEXPERIMENT", "GOEXE").Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(exit.Stderr) > 0 {
+		err = errors.New(firstProblem(exit.Stderr))
+	}
+	var in installed
+	if err == nil {
+		err = json.Unmarshal(out, &in)
+	}
+	if err != nil {
+		return nil, cmp.Or(ctx.Err(), fmt.Errorf("go env: %w", err))
+	}
+	plain.GOROOT, plain.tags = in.GOROOT, userTags(in.GOFLAGS)
+
+	edited, err := plain.edited(ctx, in, edits)
+	if err == nil || ctx.Err() != nil {
+		return edited, ctx.Err()
+	}
+	plain.Warning = fmt.Sprintf("cannot control the scheduler of %s (%v); "+
+		"a seed may not repeat its run, goroutines do not stall, and package net is not simulated", in.GOVERSION, err)
+	if _, err := newTree(in.GOROOT).apply(reseedable); err == nil {
+		plain.tags = append(plain.tags, fallbackTag)
+	}
+	return plain, nil
+}
+
+// userTags returns the build tags in GOFLAGS, which a -tags flag would otherwise override.
+func userTags(goflags string) (tags []string) {
+	for flag := range strings.FieldsSeq(goflags) {
+		if list, ok := strings.CutPrefix(strings.TrimLeft(flag, "-"), "tags="); ok {
+			tags = strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
+		}
+	}
+	return tags
+}
+
+// edited returns s with the edits, which it has seen compile.
+func (s Setup) edited(ctx context.Context, in installed, edits []edit) (*Setup, error) {
+	files, err := newTree(in.GOROOT).apply(edits)
+	if err != nil {
+		return nil, err
+	}
+	for dir, text := range added() {
+		files[dir+"/"+addedName] = text
+	}
+	cache := cacheDir(s.options.Cache)
+	if within(in.GOMODCACHE, in.GOROOT) {
+		if s.GOROOT, err = alias(cache, in.GOROOT); err != nil {
+			return nil, err
+		}
+		s.program = filepath.Join(s.GOROOT, "bin", "go"+in.GOEXE)
+		s.options.Env = append(slices.Clone(s.options.Env), "GOROOT="+s.GOROOT, "GOTOOLCHAIN=local")
+	}
+	dir := filepath.Join(cache, digest(s.GOROOT, in.GOVERSION, files))
+	s.Replace = map[string]string{}
+	for name, text := range files {
+		file := filepath.Join(dir, strings.ReplaceAll(name, "/", "-"))
+		if err := writeFile(file, []byte(text)); err != nil {
+			return nil, err
+		}
+		s.Replace[filepath.Join(s.GOROOT, "src", filepath.FromSlash(name))] = file
+	}
+	s.tags = append(slices.Clone(s.tags), editedTag)
+	compiled := filepath.Join(dir, "compiled-"+digest(in.GOOS, in.GOARCH, in.GOEXPERIMENT, s.Flags()))
+	if _, err := os.Stat(compiled); err == nil {
+		return &s, nil
+	}
+	if err := s.compile(ctx, filepath.Join(dir, "overlay.json")); err != nil {
+		return nil, err
+	}
+	return &s, writeFile(compiled, nil)
+}
+
+// compile builds the edited packages. The go command caches them for the build that follows.
+func (s *Setup) compile(ctx context.Context, overlay string) error {
+	if err := s.WriteOverlay(overlay, nil); err != nil {
+		return err
+	}
+	if s.options.Compiling != nil {
+		s.options.Compiling()
+	}
+	args := slices.Concat([]string{"build", "-overlay=" + overlay}, s.Flags(), slices.Sorted(maps.Keys(added())))
+	out, err := s.Command(ctx, args...).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("the edited standard library does not compile: %s", cmp.Or(firstProblem(out), err.Error()))
+	}
+	return nil
+}
+
+// firstProblem returns the first message in the output of the go command.
+func firstProblem(out []byte) string {
+	for line := range strings.Lines(string(out)) {
+		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
+			return line
+		}
+	}
+	return ""
+}
