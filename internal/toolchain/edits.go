@@ -3,6 +3,7 @@ package toolchain
 import (
 	_ "embed" // for the added files
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -21,22 +22,42 @@ var (
 // addedName is the name of the file that a package gains.
 const addedName = "mcheck_sim.go"
 
-// added returns those files by the directory of their package.
-func added() map[string]string {
-	const (
-		random = "simRandom() uint64"
-		id     = "simID() uint64"
-	)
-	return map[string]string{
+// A patch is a set of changes that is made as a whole or not at all.
+type patch struct {
+	edits []edit
+	added map[string]string // the new file of a package, by its import path
+	tags  []string          // tell simnet that the hooks exist
+}
+
+func (p patch) and(q patch) patch {
+	added := maps.Clone(p.added)
+	maps.Copy(added, q.added)
+	return patch{slices.Concat(p.edits, q.edits), added, slices.Concat(p.tags, q.tags)}
+}
+
+const (
+	random = "simRandom() uint64"
+	simID  = "simID() uint64"
+)
+
+var network = patch{
+	edits: netEdits,
+	added: map[string]string{"net": addedNet, "net/http": "package http\n\nvar simLife func() string\n"},
+	tags:  []string{netTag},
+}
+
+var scheduler = patch{
+	edits: slices.Concat(turnEdits, randomEdits, pointEdits, lockEdits),
+	tags:  []string{linkTag, schedTag},
+	added: map[string]string{
 		"runtime":                 addedRuntime,
 		"sync":                    addedSync,
-		"net":                     addedNet,
 		"internal/runtime/maps":   linked("maps", "simKey() uint64", "simOrder(uint32) uint64"),
-		"math/rand":               linked("rand", random, id),
+		"math/rand":               linked("rand", random, simID),
 		"math/rand/v2":            linked("rand", random),
-		"crypto/internal/sysrand": linked("sysrand", random, id),
+		"crypto/internal/sysrand": linked("sysrand", random, simID),
 		"os":                      linked("os", "simUnseeded() uint64"),
-	}
+	},
 }
 
 // linked returns a file that declares functions of package runtime in another package.
@@ -48,8 +69,6 @@ func linked(pkg string, signatures ...string) string {
 	}
 	return text
 }
-
-var edits = slices.Concat(turnEdits, randomEdits, pointEdits, netEdits)
 
 const (
 	proc     = "runtime/proc.go"
@@ -122,7 +141,7 @@ var pointEdits = []edit{
 	{proc, "newproc", "", "if sim.hook != nil && getg() == getg().m.curg { " + after("simStarted") + " }"},
 	{"sync/mutex.go", "", "", importSys},
 	{"sync/mutex.go", "Mutex.Lock", "", before("simLock")},
-	{"sync/mutex.go", "Mutex.Unlock", "m.mu.Unlock()", "$0; " + before("simUnlocked")},
+	{"sync/mutex.go", "Mutex.Unlock", "m.mu.Unlock()", "$0; m.simTell(simReleased); " + before("simUnlocked")},
 	{"sync/rwmutex.go", "", "", importSys},
 	{"sync/rwmutex.go", "RWMutex.Lock", "", before("simLock")},
 	{"sync/rwmutex.go", "RWMutex.RLock", "", before("simLock")},
@@ -131,23 +150,19 @@ var pointEdits = []edit{
 	{"sync/once.go", "Once.doSlow", "", "simQuiet(1); defer simQuiet(-1)"}, // only the first run of a process gets here
 }
 
-func inside(results string) string { return "if simulated() { return " + results + " }" }
-
-const lookup = "net/lookup.go"
-
-// netEdits send the calls of package net to the simulated network.
-var netEdits = []edit{
-	{"net/dial.go", "Dialer.DialContext", "", inside("d.simDial(ctx, network, address)")},
-	{"net/dial.go", "ListenConfig.Listen", "", inside("simListen(ctx, network, address)")},
-	{"net/sock_posix.go", "socket", "", inside("nil, simSocket(net)")},
-	{lookup, "Resolver.LookupHost", "", inside("simLookup(ctx, host)")},
-	{lookup, "Resolver.lookupIPAddr", "", inside("simLookupIP(ctx, host)")},
-	{lookup, "Resolver.LookupCNAME", "", inside(`"", simNoRecord(host)`)},
-	{lookup, "Resolver.LookupSRV", "", inside(`"", nil, simNoRecord(name)`)},
-	{lookup, "Resolver.LookupMX", "", inside("nil, simNoRecord(name)")},
-	{lookup, "Resolver.LookupNS", "", inside("nil, simNoRecord(name)")},
-	{lookup, "Resolver.LookupTXT", "", inside("nil, simNoRecord(name)")},
-	{lookup, "Resolver.LookupAddr", "", inside("nil, simNoRecord(addr)")},
+// lockEdits report who waits for a lock and who holds it. Mutex.Unlock is among pointEdits.
+var lockEdits = []edit{
+	{"sync/mutex.go", "Mutex.Lock", "m.mu.Lock()", "m.simLock(); m.simTell(simAcquired)"},
+	{"sync/mutex.go", "Mutex.TryLock", "", "if simID() != 0 { return m.simTryLock() }"},
+	{"sync/rwmutex.go", "RWMutex.Lock", "", "defer rw.w.simTell(simAcquired)"},
+	{"sync/rwmutex.go", "RWMutex.Lock", "rw.w.Lock()", "rw.w.simLock()"},
+	{"sync/rwmutex.go", "RWMutex.Lock", "runtime_SemacquireRWMutex(", "rw.w.simTell(simWaits); $0"},
+	{"sync/rwmutex.go", "RWMutex.TryLock", "rw.w.", "rw.w.mu."},
+	{"sync/rwmutex.go", "RWMutex.TryLock", "return true", "rw.w.simTell(simAcquired); $0"},
+	{"sync/rwmutex.go", "RWMutex.RLock", "", "defer rw.w.simTell(simReadAcquired)"},
+	{"sync/rwmutex.go", "RWMutex.RLock", "runtime_SemacquireRWMutexR(", "rw.w.simTell(simWaits); $0"},
+	{"sync/rwmutex.go", "RWMutex.TryRLock", "return true", "rw.w.simTell(simReadAcquired); $0"},
+	{"sync/rwmutex.go", "RWMutex.RUnlock", "", "defer rw.w.simTell(simReadReleased)"},
 }
 
 // reseedable lists what simnet/runtime.go, the fallback, links to.

@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -23,6 +24,9 @@ type Options struct {
 	Dir  string   // where the go command will run; its go.mod may select the toolchain
 	Env  []string // added to the environment of the go command
 	Race bool     // the build uses the race detector
+
+	// Net also edits packages net and net/http, so that they use the simulated network.
+	Net bool
 
 	// Cache is the directory for the edited files. The default is mcheck/toolchain in the user's cache directory.
 	Cache string
@@ -34,8 +38,10 @@ type Options struct {
 
 // A Setup says how to build a program that imports simnet.
 type Setup struct {
-	// Warning is empty if the seed decides the schedule. Otherwise it is one line that says why not, and the rest of
-	// the Setup builds with an unchanged toolchain.
+	// Scheduled reports whether the seed decides the schedule, and Net whether package net is simulated.
+	Scheduled, Net bool
+
+	// Warning is one line that says which edits could not be made and what follows from that, or is empty.
 	Warning string
 
 	// Replace has the entries that the build's overlay must include.
@@ -49,11 +55,15 @@ type Setup struct {
 	options Options
 }
 
-// The build tags that select simnet's files for an edited runtime, and for the fallback.
+// The build tags that select files of simnet.
 const (
-	editedTag   = "simnet_sched"
-	fallbackTag = "simnet_runtime"
+	linkTag  = "simnet_runtime" // it may link to internals of the runtime
+	schedTag = "simnet_sched"
+	netTag   = "simnet_net"
 )
+
+// Variable is the environment variable that selects the fallback if it is set to "off".
+const Variable = "MCHECK_SCHEDULER"
 
 // Flags returns the flags of the build, other than -overlay. They include -race if Options.Race is set.
 func (s *Setup) Flags() []string {
@@ -91,9 +101,14 @@ type installed struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS, GOOS, GOARCH, GOE
 
 // Prepare returns the Setup for the toolchain that go uses in o.Dir. If that toolchain cannot be edited, the Setup has
 // a Warning. It returns an error only if go does not run at all or ctx ends.
-func Prepare(ctx context.Context, o Options) (*Setup, error) { return prepare(ctx, o, edits) }
+func Prepare(ctx context.Context, o Options) (*Setup, error) {
+	return prepare(ctx, o, scheduler, network)
+}
 
-func prepare(ctx context.Context, o Options, edits []edit) (*Setup, error) {
+func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, error) {
+	if o.Compiling != nil {
+		o.Compiling = sync.OnceFunc(o.Compiling)
+	}
 	plain := &Setup{program: "go", options: o}
 	out, err := plain.Command(ctx, "env", "-json",
 		"GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS", "GOOS", "GOARCH", "GOEXPERIMENT", "GOEXE").Output()
@@ -109,14 +124,29 @@ func prepare(ctx context.Context, o Options, edits []edit) (*Setup, error) {
 	}
 	plain.GOROOT, plain.tags = in.GOROOT, userTags(in.GOFLAGS)
 
-	edited, err := plain.edited(ctx, in, edits)
-	if err == nil || ctx.Err() != nil {
-		return edited, ctx.Err()
+	const realNet = "net.Dial and net.Listen use the real network"
+	s, err := plain.edited(ctx, in, scheduler)
+	if err == nil && o.Net {
+		if both, err := plain.edited(ctx, in, scheduler.and(network)); err != nil {
+			s.Warning = fmt.Sprintf("cannot edit package net of %s (%v); %s", in.GOVERSION, err, realNet)
+		} else {
+			s = both
+			s.Net = true
+		}
 	}
-	plain.Warning = fmt.Sprintf("cannot control the scheduler of %s (%v); "+
-		"a seed may not repeat its run, goroutines do not stall, and package net is not simulated", in.GOVERSION, err)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if err == nil {
+		return s, nil
+	}
+	plain.Warning = fmt.Sprintf("cannot control the scheduler of %s (%v); a seed may not repeat its run, "+
+		"and goroutines do not stall", in.GOVERSION, err)
+	if o.Net {
+		plain.Warning += "; " + realNet
+	}
 	if _, err := newTree(in.GOROOT).apply(reseedable); err == nil {
-		plain.tags = append(plain.tags, fallbackTag)
+		plain.tags = append(plain.tags, linkTag)
 	}
 	return plain, nil
 }
@@ -132,12 +162,15 @@ func userTags(goflags string) (tags []string) {
 }
 
 // edited returns s with the edits, which it has seen compile.
-func (s Setup) edited(ctx context.Context, in installed, edits []edit) (*Setup, error) {
-	files, err := newTree(in.GOROOT).apply(edits)
+func (s Setup) edited(ctx context.Context, in installed, p patch) (*Setup, error) {
+	if os.Getenv(Variable) == "off" {
+		return nil, errors.New(Variable + " is off")
+	}
+	files, err := newTree(in.GOROOT).apply(p.edits)
 	if err != nil {
 		return nil, err
 	}
-	for dir, text := range added() {
+	for dir, text := range p.added {
 		files[dir+"/"+addedName] = text
 	}
 	cache := cacheDir(s.options.Cache)
@@ -157,26 +190,26 @@ func (s Setup) edited(ctx context.Context, in installed, edits []edit) (*Setup, 
 		}
 		s.Replace[filepath.Join(s.GOROOT, "src", filepath.FromSlash(name))] = file
 	}
-	s.tags = append(slices.Clone(s.tags), editedTag)
+	s.tags, s.Scheduled = slices.Concat(s.tags, p.tags), true
 	compiled := filepath.Join(dir, "compiled-"+digest(in.GOOS, in.GOARCH, in.GOEXPERIMENT, s.Flags()))
 	if _, err := os.Stat(compiled); err == nil {
 		return &s, nil
 	}
-	if err := s.compile(ctx, filepath.Join(dir, "overlay.json")); err != nil {
+	if err := s.compile(ctx, filepath.Join(dir, "overlay.json"), slices.Sorted(maps.Keys(p.added))); err != nil {
 		return nil, err
 	}
 	return &s, writeFile(compiled, nil)
 }
 
 // compile builds the edited packages. The go command caches them for the build that follows.
-func (s *Setup) compile(ctx context.Context, overlay string) error {
+func (s *Setup) compile(ctx context.Context, overlay string, packages []string) error {
 	if err := s.WriteOverlay(overlay, nil); err != nil {
 		return err
 	}
 	if s.options.Compiling != nil {
 		s.options.Compiling()
 	}
-	args := slices.Concat([]string{"build", "-overlay=" + overlay}, s.Flags(), slices.Sorted(maps.Keys(added())))
+	args := slices.Concat([]string{"build", "-overlay=" + overlay}, s.Flags(), packages)
 	out, err := s.Command(ctx, args...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("the edited standard library does not compile: %s", cmp.Or(firstProblem(out), err.Error()))

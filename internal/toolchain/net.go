@@ -1,0 +1,73 @@
+package toolchain
+
+import "fmt"
+
+const (
+	dial       = "net/dial.go"
+	tcp        = "net/tcpsock.go"
+	lookup     = "net/lookup.go"
+	interfaces = "net/interface.go"
+)
+
+func onConn(result string) string   { return "if s := c.sim(); s != nil { return " + result + " }" }
+func onListener(body string) string { return "if s := l.sim(); s != nil { " + body + " }" }
+
+// refused makes an operation fail inside a simulation. zero has the results before the error.
+func refused(operation, subject, zero string) string {
+	return fmt.Sprintf("if err := simRefused(%q, %s); err != nil { return %s, err }", operation, subject, zero)
+}
+
+// netEdits send the calls of package net to the simulated network. They are many because programs expect a real
+// *net.TCPConn and *net.TCPListener.
+var netEdits = []edit{
+	{"net/fd_posix.go", "netFD", "", "sim any"},
+	{dial, "Dialer.DialContext", "",
+		"if simDial != nil { ctx, cancel := d.dialCtx(ctx); defer cancel(); " +
+			"if c, ok, err := simDial(ctx, network, address); ok { return c, err } }"},
+	{dial, "ListenConfig.Listen", "",
+		"if simListen != nil { if l, ok, err := simListen(network, address); ok { return l, err } }"},
+	{tcp, "dialTCP", "",
+		"if simDial != nil && raddr != nil { " +
+			"if c, ok, err := simDial(ctx, network, raddr.String()); ok { return simTCPConn(c), err } }"},
+	{tcp, "ListenTCP", "",
+		"if simListen != nil { a := laddr; if a == nil { a = &TCPAddr{} }; " +
+			"if l, ok, err := simListen(network, a.String()); ok { return simTCPListener(l), err } }"},
+	{tcp, "TCPConn.SyscallConn", "", onConn("s.SyscallConn()")},
+	{tcp, "TCPConn.ReadFrom", "", onConn("io.Copy(s, r)")},
+	{tcp, "TCPConn.WriteTo", "", onConn("io.Copy(w, s)")},
+	{tcp, "TCPConn.CloseRead", "", onConn("s.CloseRead()")},
+	{tcp, "TCPConn.CloseWrite", "", onConn("s.CloseWrite()")},
+	{tcp, "TCPConn.SetLinger", "", onConn("nil")},
+	{tcp, "TCPConn.SetKeepAlive", "", onConn("nil")},
+	{tcp, "TCPConn.SetKeepAlivePeriod", "", onConn("nil")},
+	{tcp, "TCPConn.SetNoDelay", "", onConn("nil")},
+	{"net/tcpsock_unix.go", "TCPConn.SetKeepAliveConfig", "", onConn("nil")},
+	{"net/net.go", "conn.SetReadBuffer", "", "if c.ok() && c.fd.sim != nil { return nil }"},
+	{"net/net.go", "conn.SetWriteBuffer", "", "if c.ok() && c.fd.sim != nil { return nil }"},
+	{tcp, "TCPListener.Accept", "", onListener("return s.Accept()")},
+	{tcp, "TCPListener.AcceptTCP", "", onListener("c, err := s.Accept(); return simTCPConn(c), err")},
+	{tcp, "TCPListener.Close", "", onListener("return s.Close()")},
+	{tcp, "TCPListener.SetDeadline", "",
+		onListener("return s.(interface{ SetDeadline(time.Time) error }).SetDeadline(t)")},
+	{lookup, "Resolver.lookupIPAddr", "",
+		"if simLookup != nil { if a, ok, err := simLookup(host); ok { return a, err } }"},
+	{lookup, "Resolver.LookupHost", "",
+		"if simLookup != nil { " +
+			"if a, ok, err := simLookup(host); ok { for _, ip := range a { addrs = append(addrs, ip.String()) }; return addrs, err } }"},
+	{lookup, "Resolver.LookupCNAME", "", refused("LookupCNAME", "host", `""`)},
+	{lookup, "Resolver.LookupSRV", "", refused("LookupSRV", "name", `"", nil`)},
+	{lookup, "Resolver.LookupMX", "", refused("LookupMX", "name", "nil")},
+	{lookup, "Resolver.LookupNS", "", refused("LookupNS", "name", "nil")},
+	{lookup, "Resolver.LookupTXT", "", refused("LookupTXT", "name", "nil")},
+	{lookup, "Resolver.LookupAddr", "", refused("LookupAddr", "addr", "nil")},
+	{lookup, "LookupTXT", "", refused("LookupTXT", "name", "nil")},
+	{"net/sock_posix.go", "socket", "", refused("socket", "net", "nil")},
+	{"net/ipsock_posix.go", "internetSocket", "", refused("socket", "net", "nil")},
+	{interfaces, "Interfaces", "", refused("Interfaces", `""`, "nil")},
+	{interfaces, "InterfaceAddrs", "", refused("InterfaceAddrs", `""`, "nil")},
+	{interfaces, "InterfaceByIndex", "", refused("InterfaceByIndex", `""`, "nil")},
+	{interfaces, "InterfaceByName", "", refused("InterfaceByName", `""`, "nil")},
+	{"net/http/transport.go", "connectMethod.key", "",
+		`if simLife != nil && cm.proxyURL == nil { if life := simLife(); life != "" { ` +
+			"return connectMethodKey{proxy: life, scheme: cm.targetScheme, addr: cm.targetAddr, onlyH1: cm.onlyH1} } }"},
+}
