@@ -124,7 +124,7 @@ func (d *Disk) sync(n *inode) {
 	d.lock()
 	last := d.clock
 	d.mu.Unlock()
-	if mutexesBlock() {
+	if bubbleID() != 0 { // the clock advances while others wait for a mutex
 		time.Sleep(d.node.net.diskDice(d.node.id, "").between(minSyncTime, maxSyncTime))
 	}
 	d.lock()
@@ -226,6 +226,3 @@ func tear(b []byte, writes []fileWrite, d dice) []byte {
 	}
 	return b
 }
-
-// mutexesBlock reports whether the simulated clock advances while a goroutine waits for a mutex.
-var mutexesBlock = func() bool { return false }

@@ -63,4 +63,6 @@ const (
 	Effect   Kind = "effect" // Node did something that is seen outside: Value says what
 	Logged   Kind = "logged" // the code of Node wrote a line
 	Panicked Kind = "panicked"
+
+	Stalled Kind = "stalled" // a goroutine of Node, or of NoNode, is delayed: Value is the Step
 )

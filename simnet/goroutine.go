@@ -28,9 +28,14 @@ func labels(id int) context.Context {
 func (p *Node) Do(f func()) {
 	pprof.SetGoroutineLabels(p.labels)
 	defer pprof.SetGoroutineLabels(context.Background())
-	p.net.mu.Lock()
-	p.net.running[label()] = p
-	p.net.mu.Unlock()
+	if scheduled {
+		defer setOwner(owner())
+		setOwner(unsafe.Pointer(p))
+	} else {
+		p.net.mu.Lock()
+		p.net.running[label()] = p
+		p.net.mu.Unlock()
+	}
 	defer func() {
 		if v := recover(); v != nil {
 			p.Record(Event{Kind: Panicked, Text: fmt.Sprint(v)})
@@ -45,6 +50,9 @@ func (p *Node) Do(f func()) {
 
 // Running returns the node whose code is running, or nil if that is not known.
 func (n *Network) Running() *Node {
+	if p := (*Node)(owner()); p != nil && p.net == n {
+		return p
+	}
 	l := label()
 	if l == nil {
 		return nil

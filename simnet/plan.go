@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"testing"
-	"testing/synctest"
 	"time"
 )
 
@@ -19,6 +18,13 @@ type Plan struct {
 
 	// Recovery, if positive, is how long the system has after Length to become available again. See System.Recover.
 	Recovery time.Duration `json:"recovery,omitempty"`
+
+	// Yield is the probability that a goroutine lets another run at a channel operation, a lock or a go statement.
+	// Like stalls, it has an effect only if [Deterministic] is true.
+	Yield float64 `json:"yield,omitempty"`
+
+	// Stalls, if set, draws stalls during the run. The run replaces it by the Steps that it drew.
+	Stalls *Stalls `json:"stalls,omitempty"`
 }
 
 // A Step of a plan happens at its time.
@@ -28,6 +34,13 @@ type Step struct {
 
 	// Nodes are those that start or crash, or one side of a partition.
 	Nodes []int `json:"nodes,omitempty"`
+
+	// A Stall delays one goroutine for the time For: the first, of Nodes if there are any, that reaches the operation Op
+	// on the line Site at or after At. Of the visits in the instant At, it lets Skip pass.
+	Site string        `json:"site,omitempty"` // such as "example.com/store/log.go:42"
+	Op   string        `json:"op,omitempty"`   // such as "after select"; empty for any
+	For  time.Duration `json:"for,omitempty"`
+	Skip int           `json:"skip,omitempty"`
 }
 
 // An Action is what a step does.
@@ -40,6 +53,7 @@ const (
 	Partition Action = "partition" // in the place of any other
 	Heal      Action = "heal"      // the network is whole again
 	Request   Action = "request"   // a client asks for something
+	Stall     Action = "stall"     // a goroutine is delayed
 )
 
 // A System is the code that runs on the nodes.
@@ -71,7 +85,7 @@ type System struct {
 // Goroutines of the system that have not ended by then never go on.
 func (p *Plan) Run(t *testing.T, prepare func(*Network) System) []Event {
 	var n *Network
-	Bubble(t, func(t *testing.T) {
+	Seeded(t, p.Seed, func(t *testing.T) {
 		n = New(p.Seed, p.Conditions)
 		p.run(n, prepare(n))
 	})
@@ -88,9 +102,11 @@ func (p *Plan) run(n *Network, s System) {
 		all[i] = i
 	}
 	r := &running{System: s, net: n, nodes: all}
+	quiet(1) // this goroutine must be on time
+	defer quiet(-1)
+	ahead, endStalls := p.disturb(n)
+	defer endStalls()
 	r.start(all)
-	ahead := p.Steps
-	p.Steps = nil
 	for {
 		next := p.Length
 		if len(ahead) > 0 {
@@ -104,6 +120,7 @@ func (p *Plan) run(n *Network, s System) {
 		case <-time.After(next - time.Since(n.begin)):
 		}
 		if next == p.Length {
+			endStalls()
 			if p.Recovery > 0 && s.Recover != nil {
 				r.recover()
 			}
@@ -113,7 +130,9 @@ func (p *Plan) run(n *Network, s System) {
 			return
 		}
 		r.take(ahead[0])
+		n.mu.Lock()
 		p.Steps, ahead = append(p.Steps, ahead[0]), ahead[1:]
+		n.mu.Unlock()
 	}
 }
 
@@ -181,19 +200,4 @@ func (n *Network) Partition(nodes, side []int) {
 			}
 		}
 	}
-}
-
-// Bubble is synctest.Test, but does not mind goroutines that are left when f returns:
-// they never go on.
-func Bubble(t *testing.T, f func(*testing.T)) {
-	done := false
-	defer func() {
-		if v := recover(); v != nil && !done {
-			panic(v)
-		}
-	}()
-	synctest.Test(t, func(t *testing.T) {
-		defer func() { done = true }()
-		f(t)
-	})
 }

@@ -1,4 +1,4 @@
-//go:build simnet_runtime
+//go:build simnet_runtime && !simnet_sched
 
 package simnet
 
@@ -7,6 +7,8 @@ import (
 	"unsafe"
 )
 
+// This is the fallback for a runtime that mcheck cannot edit.
+//
 // A run repeats if select, maps and math/rand/v2 choose as before, and these draw from
 // the generator of the running thread, which the runtime seeds from the system. So it
 // is seeded again, as the runtime does it for a new thread. The linker allows that with
@@ -18,7 +20,7 @@ func init() {
 	runtime.MemProfileRate = 0 // samples of the heap draw from the same generator
 }
 
-// The layout is that of Go 1.25 and 1.26.
+// The layout is that of Go 1.25 to 1.27.
 type chacha struct {
 	buf     [32]uint64
 	seed    [4]uint64

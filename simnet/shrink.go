@@ -19,6 +19,7 @@ func Shrink(p Plan, tries int, fails func(Plan) (at time.Duration, failed bool))
 	s.improve(func(c *Conditions) { c.Loss = 0 })
 	s.improve(func(c *Conditions) { c.LateRequests, c.LateReplies = 0, 0 })
 	s.improve(func(c *Conditions) { c.MaxDelay = c.MinDelay })
+	s.dropSites()
 	for size := len(s.best.Steps); size > 0; size /= 2 {
 		for from := len(s.best.Steps) - size; from > -size; from -= size {
 			smaller := s.best
@@ -26,7 +27,47 @@ func Shrink(p Plan, tries int, fails func(Plan) (at time.Duration, failed bool))
 			s.try(smaller)
 		}
 	}
+	if p := s.best; p.Yield > 0 {
+		p.Yield = 0
+		s.try(p)
+	}
+	s.shortenStalls()
 	return s.best
+}
+
+// drop tries the plan without some steps, if it has any such.
+func (s *shrinker) drop(gone func(Step) bool) bool {
+	p := s.best
+	p.Steps = slices.DeleteFunc(slices.Clone(p.Steps), gone)
+	return len(p.Steps) < len(s.best.Steps) && s.try(p)
+}
+
+// dropSites tries the plan without all stalls, and then without those of each site. Usually one site matters.
+func (s *shrinker) dropSites() {
+	if s.drop(func(step Step) bool { return step.Do == Stall }) {
+		return
+	}
+	tried := map[string]bool{}
+	for _, stall := range s.best.Steps {
+		if stall.Do == Stall && !tried[stall.Site] {
+			tried[stall.Site] = true
+			s.drop(func(step Step) bool { return step.Site == stall.Site })
+		}
+	}
+}
+
+// shortenStalls halves each stall for as long as the plan still fails, down to a millisecond.
+func (s *shrinker) shortenStalls() {
+	for i := 0; i < len(s.best.Steps); i++ {
+		for i < len(s.best.Steps) && s.best.Steps[i].For >= 2*time.Millisecond {
+			p := s.best
+			p.Steps = slices.Clone(p.Steps)
+			p.Steps[i].For = (p.Steps[i].For / 2).Truncate(time.Millisecond)
+			if !s.try(p) {
+				break
+			}
+		}
+	}
 }
 
 type shrinker struct {

@@ -77,7 +77,9 @@ func (d Dir) ReadDir(name string) ([]fs.DirEntry, error) { return os.ReadDir(d.j
 func (d Dir) MkdirAll(name string, perm fs.FileMode) error { return os.MkdirAll(d.join(name), perm) }
 
 // Rename calls [os.Rename].
-func (d Dir) Rename(oldName, newName string) error { return os.Rename(d.join(oldName), d.join(newName)) }
+func (d Dir) Rename(oldName, newName string) error {
+	return os.Rename(d.join(oldName), d.join(newName))
+}
 
 // Remove calls [os.Remove].
 func (d Dir) Remove(name string) error { return os.Remove(d.join(name)) }

@@ -1,0 +1,107 @@
+package simnet
+
+import (
+	"fmt"
+	"hash/fnv"
+	"net/url"
+	"path"
+	"reflect"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// A PointPolicy restricts where goroutines yield and stall. They never do in the standard library or in mcheck.
+type PointPolicy struct {
+	// Exempt, if set, reports whether the code of a function in a file is left alone. It is called once for each place.
+	Exempt func(function, file string) bool
+
+	// NodesOnly leaves goroutines unstalled that do not belong to a node.
+	NodesOnly bool
+
+	// Patience, if positive, is how often one place may be passed in one instant before the goroutine sleeps for a
+	// millisecond, so that a busy loop does not stop the clock. By default it is 20,000, and consecutive sleeps double,
+	// up to a second.
+	Patience int
+}
+
+var policy PointPolicy
+
+// SetPointPolicy sets the policy of the process. Call it before the first simulation.
+func SetPointPolicy(p PointPolicy) { policy = p }
+
+// operations has the names of the points at which the runtime calls the hook, in the runtime's order.
+var operations = []string{
+	"before send", "before receive", "after receive", "before select", "after select", "before close",
+	"before Lock", "after Unlock", "after go", "at Gosched", "after send",
+}
+
+// A site is an operation in the source of the program at which goroutines may yield or stall.
+type site struct {
+	place string // import path, file name and line, which are the same on every machine
+	op    string
+	file  string // with directory and line
+	hash  uint64
+}
+
+// Only the hook uses these caches.
+var (
+	sitesByPC   = map[uint64]*site{} // nil for code that is left alone
+	sitesByName = map[string]*site{} // inlining gives a site several addresses
+)
+
+// siteAt returns the site of an operation that returns to pc, or nil.
+func siteAt(op uint8, pc uintptr) *site {
+	key := uint64(pc)<<4 | uint64(op)
+	s, known := sitesByPC[key]
+	if known {
+		return s
+	}
+	frame, _ := runtime.CallersFrames([]uintptr{pc}).Next()
+	if pkg := packageOf(frame.Function); ownCode(pkg, frame.File) &&
+		(policy.Exempt == nil || !policy.Exempt(frame.Function, frame.File)) {
+		place := fmt.Sprintf("%s/%s:%d", pkg, path.Base(frame.File), frame.Line)
+		name := place + " " + operations[op]
+		if s = sitesByName[name]; s == nil {
+			h := fnv.New64a()
+			_, _ = h.Write([]byte(name))
+			s = &site{place, operations[op], fmt.Sprintf("%s:%d", frame.File, frame.Line), h.Sum64()}
+			sitesByName[name] = s
+		}
+	}
+	sitesByPC[key] = s
+	return s
+}
+
+// packageOf returns the import path in the name of a function.
+func packageOf(function string) string {
+	function, _, _ = strings.Cut(function, "[")
+	dir, name := path.Split(function)
+	name, _, _ = strings.Cut(name, ".")
+	if plain, err := url.PathUnescape(name); err == nil { // the linker escapes the dots of "yaml.v3"
+		name = plain
+	}
+	return dir + name
+}
+
+// standardSource returns the directory of the standard library, with a final slash. It is empty under -trimpath.
+var standardSource = sync.OnceValue(func() string {
+	f := runtime.FuncForPC(reflect.ValueOf(debug.SetGCPercent).Pointer())
+	file, _ := f.FileLine(f.Entry())
+	dir, _, _ := strings.Cut(file, "runtime/debug/")
+	return dir
+})
+
+// ownCode reports whether a file belongs to the program or its dependencies, and not to Go or mcheck.
+func ownCode(pkg, file string) bool {
+	if !strings.HasSuffix(file, ".go") || strings.HasPrefix(file, standardSource()) {
+		return false
+	}
+	mcheck := strings.TrimSuffix(reflect.TypeFor[site]().PkgPath(), "simnet")
+	rest, ours := strings.CutPrefix(pkg, mcheck)
+	top, _, _ := strings.Cut(rest, "/")
+	return !ours || strings.HasSuffix(file, "_test.go") ||
+		!slices.Contains([]string{"simnet", "lab", "internal", "history", "trace"}, top)
+}

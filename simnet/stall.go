@@ -1,0 +1,190 @@
+package simnet
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+)
+
+// A scheduler decides, for one simulation, what a goroutine does at a site. Only the hook uses sites.
+type scheduler struct {
+	sites   map[*site]*visits
+	planned atomic.Pointer[disturbance]
+}
+
+// visits is what a run knows of a site.
+type visits struct {
+	at     time.Time     // of the last visit
+	count  int           // of the visits at that time
+	rest   time.Duration // the last sleep of a busy loop
+	rested time.Time     // when that ended
+	next   time.Duration // the strategy stalls no goroutine here before this time
+}
+
+// A disturbance applies the yields and stalls of a plan.
+type disturbance struct {
+	net   *Network
+	seed  uint64
+	yield float64
+	over  chan struct{} // closed when stalls end
+
+	// Guarded by net.mu.
+	plan    *Plan
+	ahead   map[string][]Step // by Site
+	draw    *Stalls
+	drawn   int
+	stopped bool
+}
+
+// disturb makes goroutines of the current simulation yield and stall as planned, in the place of any earlier plan.
+// It returns the steps that are not stalls. It leaves p without Steps and Stalls; each stall is appended to p.Steps
+// when it begins, under n.mu, and recorded as an event. After stop no goroutine is stalled.
+func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
+	d := &disturbance{
+		net: n, seed: p.Seed, yield: p.Yield, over: make(chan struct{}),
+		plan: p, ahead: map[string][]Step{}, draw: p.Stalls,
+	}
+	for _, s := range p.Steps {
+		if s.Do == Stall {
+			d.ahead[s.Site] = append(d.ahead[s.Site], s)
+		} else {
+			others = append(others, s)
+		}
+	}
+	p.Steps, p.Stalls = nil, nil
+	if bubbleID() != 0 {
+		current.Load().planned.Store(d)
+	}
+	return others, func() {
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		if !d.stopped {
+			d.stopped = true
+			close(d.over)
+		}
+	}
+}
+
+// atPoint is the hook of the runtime.
+func atPoint(op uint8, pc uintptr) {
+	s := current.Load()
+	at := siteAt(op, pc)
+	if at == nil {
+		return
+	}
+	d := s.planned.Load()
+	if d != nil {
+		if !d.net.mu.TryLock() {
+			return // this is a callback of the network, which must not influence the run
+		}
+		d.net.mu.Unlock()
+	}
+	v := s.sites[at]
+	if v == nil {
+		v = &visits{}
+		s.sites[at] = v
+	}
+	now := time.Now()
+	if !now.Equal(v.at) {
+		v.at, v.count = now, 0
+	}
+	v.count++
+	switch {
+	case v.count >= cmp.Or(max(policy.Patience, 0), defaultPatience):
+		v.sleep(now)
+	case d == nil || d.stall(at, v):
+	case chance(d.seed, at.hash, uint64(now.UnixNano()), uint64(v.count)) < d.yield:
+		yield()
+	}
+}
+
+const defaultPatience = 20_000
+
+// sleep lets the clock advance for a goroutine in a busy loop.
+func (v *visits) sleep(now time.Time) {
+	if policy.Patience <= 0 && now.Equal(v.rested) {
+		v.rest = min(2*v.rest, time.Second)
+	} else {
+		v.rest = time.Millisecond
+	}
+	v.rested = now.Add(v.rest)
+	time.Sleep(v.rest)
+}
+
+// stall delays the calling goroutine if the plan says so, and reports whether it did.
+func (d *disturbance) stall(at *site, v *visits) bool {
+	if d.draw == nil && len(d.ahead) == 0 {
+		return false
+	}
+	length := d.begin(at, v)
+	if length <= 0 {
+		return false
+	}
+	timer := time.NewTimer(length)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+	case <-d.over:
+	}
+	return true
+}
+
+// begin returns for how long the calling goroutine stalls, and records that.
+func (d *disturbance) begin(at *site, v *visits) time.Duration {
+	n := d.net
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	step := Step{At: v.at.Sub(n.begin), Do: Stall, Site: at.place, Op: at.op, Skip: v.count - 1}
+	node := NoNode
+	if p := (*Node)(owner()); p != nil && p.net == n {
+		if n.up[p.id] != p {
+			return 0
+		}
+		node = p.id
+	}
+	if d.stopped || node == NoNode && policy.NodesOnly {
+		return 0
+	}
+	ahead := d.ahead[at.place]
+	if i := slices.IndexFunc(ahead, func(s Step) bool { return s.due(step, node) }); i >= 0 {
+		step.For = ahead[i].For
+		d.ahead[at.place] = slices.Delete(ahead, i, i+1)
+	} else if d.draw != nil {
+		step.For = d.drawStall(at, v, step.At)
+	}
+	if step.For <= 0 {
+		return 0
+	}
+	if node != NoNode {
+		step.Nodes = []int{node}
+	}
+	d.plan.Steps = append(d.plan.Steps, step)
+	e := Event{Kind: Stalled, Node: node, Name: at.op, Value: step,
+		Text: fmt.Sprintf("a goroutine stalls for %v %s at %s", step.For, at.op, at.place)}
+	if n.Locate == nil {
+		e.Site = at.file
+	}
+	n.record(e)
+	return step.For
+}
+
+// due reports whether the planned stall s applies to a visit of its Site by a goroutine of a node.
+func (s Step) due(visit Step, node int) bool {
+	return (s.Op == "" || s.Op == visit.Op) && (len(s.Nodes) == 0 || slices.Contains(s.Nodes, node)) &&
+		(visit.At > s.At || visit.At == s.At && visit.Skip >= s.Skip)
+}
+
+// chance returns a number in [0, 1) that depends only on its arguments. Unlike a generator it has no state that other
+// decisions could shift, so most of a run stays the same when a step is removed from its plan.
+func chance(keys ...uint64) float64 {
+	var x uint64
+	for _, key := range keys {
+		x += (key + 1) * 0x9e3779b97f4a7c15
+		x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+		x = (x ^ x>>27) * 0x94d049bb133111eb
+		x ^= x >> 31
+	}
+	return float64(x>>11) / (1 << 53)
+}
