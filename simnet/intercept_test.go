@@ -38,6 +38,7 @@ func httpGet(url string) string {
 func TestNetHTTP(t *testing.T) {
 	needsHooks(t)
 	simnet.Test(t, func(t *testing.T) {
+		defer http.DefaultClient.CloseIdleConnections() // they cannot be used in another bubble
 		n := simnet.New(1, slow)
 		serve := func() {
 			n.Start(0).Do(func() {

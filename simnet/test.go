@@ -87,7 +87,10 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	r.plan = Draw(r.plan.Seed, limits)
 	r.plan.Recovery = limits.Length
 	n := New(r.plan.Seed, r.plan.Conditions)
-	r.plan.run(n, prepare(n, r.plan.Nodes))
+	system := prepare(n, r.plan.Nodes)
+	start := system.Start
+	system.Start = func(p *Node) { p.Do(func() { start(p) }) } // what it starts belongs to the node
+	r.plan.run(n, system)
 	return n.Events()
 }
 
