@@ -67,6 +67,8 @@ type Checkpoint struct {
 	Elapsed   time.Duration // of all runs so far
 	// Asymmetric is why the run does not use the model's symmetry; empty if that was not dropped.
 	Asymmetric string
+	// Ranks is the number of ranks of a distributed search, which resumes with as many; otherwise it is 0.
+	Ranks int
 }
 
 // storedHead is the layout of a Checkpoint in a file. Files are encoded by position, so the fields of storedHead,

@@ -61,6 +61,9 @@ type Options struct {
 	// Checkpoints, if set, says where the search writes checkpoints, with which a later run can continue.
 	Checkpoints *Checkpoints
 
+	// Cluster, if set, shares the search with other processes.
+	Cluster *Cluster
+
 	// Progress, if set, is called about every Interval from another goroutine.
 	Progress func(Progress)
 	Interval time.Duration

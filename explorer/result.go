@@ -149,6 +149,8 @@ type Result struct {
 	// FirstSearch is the number of distinct states of the search that first found the violation, if a second search
 	// then looked for a shortest trace; otherwise it is 0. The other counts are those of the last search.
 	FirstSearch uint64
+	// Ranks has the share of each rank in a distributed search; it is nil without Options.Cluster.
+	Ranks []RankUsage `json:",omitempty"`
 }
 
 // Behaviours returns the witness that CheckOptions.Show has asked for, or the violations and then
