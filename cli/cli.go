@@ -25,6 +25,7 @@ import (
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/memory"
 	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/shard"
 	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/render"
 )
@@ -131,6 +132,9 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 			err = &usageError{err}
 		}
 	}
+	if errors.Is(err, errShardWritten) {
+		return statusHolds
+	}
 	if errors.Is(err, errIncomplete) {
 		return statusIncomplete
 	}
@@ -166,6 +170,7 @@ type app struct {
 	program     string   // how it is started
 	started     bool     // the command line is in order as far as cobra can tell
 	status      int
+	merged      *shard.Set // the shards whose command is being merged, or nil
 
 	cancel     context.CancelFunc // cancels the context of the command
 	stopReport atomic.Pointer[stopReport]

@@ -130,7 +130,7 @@ type commandGroup struct {
 
 // commandGroups orders the commands by task, the most used first. Any other command is in the last group.
 var commandGroups = []commandGroup{
-	{"Check a model", []string{checkVerb, "list", "simulate", "sweep", "estimate", "resume"}},
+	{"Check a model", []string{checkVerb, "list", "simulate", "sweep", "estimate", "resume", "merge"}},
 	{"Understand a result", []string{"explain", "explore", "replay", "graph", "export"}},
 	{"Test an implementation", []string{"lab", "history", "follow"}},
 	{"Write and verify reports", []string{"report", "verify"}},

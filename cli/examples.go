@@ -45,6 +45,12 @@ var examples = map[string][2]example{
 		{"Continue a search with a higher limit", saveCheckpoint + "$ resume saved --max-states 1000000"},
 		{"Continue it with one thread", saveCheckpoint + "$ resume saved --max-states 1000000 --workers 1"},
 	},
+	"merge": {
+		{"Divide a sweep into two shards, and merge them", "$ sweep {model} {range} --shard 1/2 --shard-dir parts\n" +
+			"$ sweep {model} {range} --shard 2/2 --shard-dir parts\n$ merge parts"},
+		{"Print the result of a simulation as JSON",
+			"$ simulate {model} --walks 100 --seeds 4 --shard 1/1 --shard-dir walks\n$ merge walks --json"},
+	},
 	"explain": {
 		{"Explain a counterexample", "$ explain {model} {bug}"},
 		{"Explain it without naming the bug, as an exercise", "$ explain {model} {bug} --blind"},

@@ -20,6 +20,9 @@ const submissionTime = 10 * time.Minute
 // runOne runs one package and writes its result in the requested formats.
 func (l *laboratory) runOne(ctx context.Context, arg string, o lab.Options) error {
 	outcome, err := l.submission(ctx, arg, o)
+	if errors.Is(err, errShardsRejected) {
+		return err
+	}
 	if l.json.value && outcome.Status != statusUsage {
 		if err := l.printJSON(outcome); err != nil {
 			return err
@@ -57,7 +60,13 @@ func (l *laboratory) runMany(ctx context.Context, args []string, o lab.Options) 
 	if !l.timeout.given {
 		l.timeout.value = l.time.value + submissionTime
 	}
-	l.many = true
+	if l.many = true; l.shards.running() {
+		return l.runSubmissions(ctx, args, o)
+	}
+	outcomeOf, err := l.outcomeSource(ctx, args, o)
+	if err != nil {
+		return err
+	}
 	table := csv.NewWriter(l.out)
 	write := func(row ...string) error {
 		if l.json.value {
@@ -68,16 +77,12 @@ func (l *laboratory) runMany(ctx context.Context, args []string, o lab.Options) 
 		}
 		return table.WriteAll([][]string{row})
 	}
-	err := write("submission", "verdict", "status", "property", "seed", "runs", "tests passed", "tests",
+	err = write("submission", "verdict", "status", "property", "seed", "runs", "tests passed", "tests",
 		"deviations", "not checked", "message")
 	var outcomes []labOutcome
 	status := statusHolds
 	for i := 0; i < len(args) && err == nil; i++ {
-		outcome := labOutcome{Submission: args[i], Verdict: labIncomplete, Status: statusIncomplete, Message: "not run"}
-		if ctx.Err() == nil {
-			l.tell("submission %d of %d: %s", i+1, len(args), args[i])
-			outcome, _ = l.submission(ctx, args[i], o) // the error is in the row
-		}
+		outcome := outcomeOf(i)
 		outcomes, status = append(outcomes, outcome), worseStatus(status, outcome.Status)
 		err = write(outcome.row()...)
 	}
@@ -86,6 +91,16 @@ func (l *laboratory) runMany(ctx context.Context, args []string, o lab.Options) 
 		err = l.printJSON(outcomes)
 	}
 	return errors.Join(err, l.writeJUnit(outcomes...))
+}
+
+// submissionAt runs submission i of args, unless ctx has ended.
+func (l *laboratory) submissionAt(ctx context.Context, args []string, i int, o lab.Options) labOutcome {
+	if ctx.Err() != nil {
+		return labOutcome{Submission: args[i], Verdict: labIncomplete, Status: statusIncomplete, Message: "not run"}
+	}
+	l.tell("submission %d of %d: %s", i+1, len(args), args[i])
+	outcome, _ := l.submission(ctx, args[i], o) // the error is in the outcome
+	return outcome
 }
 
 // worseStatus orders findings before errors, and errors before an incomplete result.

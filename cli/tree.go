@@ -69,6 +69,7 @@ func (a *app) topCommands(name string) (kept []*cobra.Command) {
 		all = append(all, command(a))
 	}
 	all = append(all, listCommand(a), versionCommand(a, name), verifyCommand(a), resumeCommand(a, name))
+	all = append(all, mergeCommand(a, name))
 	for _, v := range verbs {
 		all = append(all, &cobra.Command{
 			Use: v.name + " MODEL", Short: v.short, Long: v.long, GroupID: groupVerbs,

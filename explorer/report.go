@@ -72,7 +72,7 @@ func (s *search) result() (*Result, error) {
 // conclude sets the verdict from the violations found, and adds required witnesses
 // that no state has shown, if all were visited.
 func (s *search) conclude(r *Result) error {
-	r.Reason = s.reason
+	r.Reason, r.Stopped = s.reason, s.reason != ""
 	switch {
 	case s.reason != "":
 	case s.totals.generated == 0:

@@ -151,6 +151,8 @@ type Result struct {
 	FirstSearch uint64
 	// Ranks has the share of each rank in a distributed search; it is nil without Options.Cluster.
 	Ranks []RankUsage `json:",omitempty"`
+	// Stopped reports that an interrupt or a limit of time, memory or states ended the run early.
+	Stopped bool `json:"-"`
 }
 
 // Behaviours returns the witness that CheckOptions.Show has asked for, or the violations and then

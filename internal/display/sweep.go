@@ -18,6 +18,8 @@ type Swept struct {
 	Run
 	Values     map[string]int           // of the constants
 	Assumption *machine.AssumptionError // on the constants, which fails; then there is no result
+
+	recorded *Suite // replaces Run.Suite for a run from a SweptRecord, which has no traces
 }
 
 // SweepTable writes runs of one model with different constants, as they are made.
@@ -153,6 +155,10 @@ func (t *SweepTable) End() error {
 func (t *SweepTable) JUnit(w io.Writer) error {
 	var suites []Suite
 	for _, s := range t.runs {
+		if s.recorded != nil {
+			suites = append(suites, *s.recorded)
+			continue
+		}
 		if s.Result == nil {
 			s.Result = &explorer.Result{Model: t.entry.Name, Verdict: explorer.Incomplete, Reason: s.Assumption.Error()}
 		}

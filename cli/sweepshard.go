@@ -1,0 +1,64 @@
+package cli
+
+import (
+	"context"
+	"errors"
+
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/shard"
+	"github.com/mcheck/mcheck/render"
+)
+
+// sweptRow is a run of a sweep in a shard's file. A row with Error or Last ends the sweep.
+type sweptRow struct {
+	Run    *display.SweptRecord `json:"run,omitempty"`
+	Status int                  `json:"status"`
+	Error  string               `json:"error,omitempty"` // in place of Run
+	Last   bool                 `json:"last,omitempty"`  // the run was abandoned, and still holds its memory
+}
+
+// sweepShard runs the shard's combinations.
+func (c *check) sweepShard(ctx context.Context, all []map[string]int) error {
+	var rows []sweptRow
+	found := false
+	for k := range c.shards.part.value.Units(len(all)) {
+		swept, err := c.sweepAt(ctx, all, k)
+		if err != nil {
+			return c.shards.write(append(rows, sweptRow{Status: failureStatus(err), Error: oneLine(err)}), found, err)
+		}
+		row := sweptRow{Run: display.RecordSwept(swept), Status: c.status, Last: ctx.Err() != nil}
+		found = found || graver(c.status, statusIncomplete) != statusIncomplete
+		if rows = append(rows, row); row.Last {
+			break
+		}
+	}
+	return c.shards.write(rows, found, nil)
+}
+
+// mergedRuns returns a replacement for sweepAt that takes each run from the shards.
+func (c *check) mergedRuns(total int) (sweepRunner, error) {
+	shards, err := readShards(&c.shards, func(p shard.Part, rows []sweptRow) bool {
+		for _, row := range rows {
+			if row.Run == nil && row.Error == "" {
+				return false
+			} else if row.Run == nil || row.Last {
+				return true
+			}
+		}
+		return len(rows) == p.Size(total)
+	})
+	rows := shard.Interleave(shards)
+	return func(_ context.Context, _ []map[string]int, k int) (render.Swept, error) {
+		row := rows[k]
+		switch {
+		case row.Run == nil && row.Status == statusUsage:
+			return render.Swept{}, usagef("%s", row.Error)
+		case row.Run == nil:
+			return render.Swept{}, errors.New(row.Error)
+		case row.Last:
+			c.cancel()
+		}
+		c.status = row.Status
+		return row.Run.Swept(c.entry)
+	}, err
+}

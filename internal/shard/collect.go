@@ -1,0 +1,143 @@
+package shard
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+)
+
+// A Cause says why a shard must be run again.
+type Cause string
+
+// The causes.
+const (
+	Missing      Cause = "missing"
+	Unreadable   Cause = "unreadable"
+	Damaged      Cause = "damaged"
+	NewerFormat  Cause = "newer-format"
+	OtherBuild   Cause = "other-build"
+	OtherCommand Cause = "other-command"
+	OtherInputs  Cause = "other-inputs"
+)
+
+// Causes lists all causes.
+var Causes = []Cause{Missing, Unreadable, Damaged, NewerFormat, OtherBuild, OtherCommand, OtherInputs}
+
+// A Set is the contents of a directory of shards.
+type Set struct {
+	Job      Job             // that most files belong to; zero if no file is intact
+	Count    int             // of its shards; 0 if the directory has no shard file
+	Files    []*File         // the usable ones, in the order of their indexes
+	Problems map[Cause][]int // the indexes of all other shards, ascending
+	Strays   []string        // the files of arrays with another number of shards
+}
+
+// Collect reads the shard files in dir for the executable with the given hash. It ignores files with other names.
+func Collect(dir, build string) (*Set, error) {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	var parts []Part
+	var intact []*File
+	files, causes := map[Part]*File{}, map[Part]Cause{}
+	for _, entry := range entries {
+		if p, ok := partNamed(entry.Name()); ok {
+			parts = append(parts, p)
+			if files[p], causes[p] = read(dir, p); files[p] != nil {
+				intact = append(intact, files[p])
+			}
+		}
+	}
+	s := &Set{Problems: map[Cause][]int{}}
+	if f := majority(intact, build); f != nil {
+		s.Job, s.Count = f.Job, f.Count
+	} else if len(parts) > 0 {
+		s.Count = parts[0].Count
+	}
+	for index := 1; index <= s.Count; index++ {
+		p := Part{index, s.Count}
+		if cause := cmp.Or(causes[p], s.mismatch(files[p], build)); cause != "" {
+			s.Problems[cause] = append(s.Problems[cause], index)
+		} else {
+			s.Files = append(s.Files, files[p])
+		}
+	}
+	for _, p := range parts {
+		if p.Count != s.Count {
+			s.Strays = append(s.Strays, p.Name())
+		}
+	}
+	return s, nil
+}
+
+// majority returns a file of the array that has the most files, preferring those of the given build.
+func majority(files []*File, build string) (best *File) {
+	votes, most := map[string]int{}, 0
+	for _, f := range files {
+		key := fmt.Sprintf("%d %q", f.Count, f.Job)
+		votes[key]++
+		score := votes[key]
+		if f.Build == build {
+			score += MaxCount
+		}
+		if score > most {
+			best, most = f, score
+		}
+	}
+	return best
+}
+
+// mismatch says why f, which may be nil, is not a shard of the set's job.
+func (s *Set) mismatch(f *File, build string) Cause {
+	switch {
+	case f == nil:
+		return Missing
+	case f.Build != build:
+		return OtherBuild
+	case !f.SameCommand(s.Job):
+		return OtherCommand
+	case f.Inputs != s.Job.Inputs:
+		return OtherInputs
+	}
+	return ""
+}
+
+// SameCommand reports whether two jobs have the same command line.
+func (j Job) SameCommand(other Job) bool {
+	return slices.Equal(j.Command, other.Command) && slices.Equal(j.Arguments, other.Arguments)
+}
+
+// Reject marks the usable files that match as unusable.
+func (s *Set) Reject(cause Cause, match func(*File) bool) {
+	s.Files = slices.DeleteFunc(s.Files, func(f *File) bool {
+		rejected := match(f)
+		if rejected {
+			s.Problems[cause] = append(s.Problems[cause], f.Index)
+		}
+		return rejected
+	})
+	slices.Sort(s.Problems[cause])
+}
+
+// Complete reports whether the directory holds every shard of one job, and no other shard.
+func (s *Set) Complete() bool { return s.Count > 0 && len(s.Files) == s.Count && len(s.Strays) == 0 }
+
+// Rerun returns the indexes of the shards that must be run again, ascending.
+func (s *Set) Rerun() []int {
+	all := slices.Concat(slices.Collect(maps.Values(s.Problems))...)
+	slices.Sort(all)
+	return all
+}
+
+// Found returns the indexes of the usable shards that have found a violation or an error.
+func (s *Set) Found() (indexes []int) {
+	for _, f := range s.Files {
+		if f.Found {
+			indexes = append(indexes, f.Index)
+		}
+	}
+	return indexes
+}
