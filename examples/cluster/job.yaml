@@ -1,0 +1,34 @@
+# Runs one shard of an mcheck command in each pod of a Kubernetes Indexed Job.
+# This manifest has not been run on a cluster.
+#
+# It needs an image built from mcheck's Dockerfile, and a volume claim named mcheck that all pods can write to
+# (ReadWriteMany). When the Job has finished, run "merge /work/mcheck-shards" with the same image and volume.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: mcheck
+spec:
+  completionMode: Indexed
+  completions: 16 # must equal MCHECK_SHARDS
+  parallelism: 16
+  backoffLimitPerIndex: 3
+  template:
+    spec:
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 65532 # the image's group
+      containers:
+        - name: mcheck
+          image: mcheck # replace with your image, by digest: all shards must run the same executable
+          args: [simulate, raft, --nodes=5, --seeds=1000, --shard=auto, --workers=2]
+          env:
+            - name: MCHECK_SHARDS
+              value: "16"
+          resources:
+            requests: {cpu: "2", memory: 1Gi}
+          workingDir: /work
+          volumeMounts:
+            - {name: work, mountPath: /work}
+      volumes:
+        - name: work
+          persistentVolumeClaim: {claimName: mcheck}
