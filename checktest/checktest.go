@@ -115,6 +115,9 @@ func check(t testing.TB, model spec.Checkable, options []Option) *explorer.Resul
 	return r
 }
 
+// violatedAttribute is the key of the test attribute that names a violated property. mcheck sim reads it.
+const violatedAttribute = "mcheck.violated"
+
 // timeLeft returns the time that a test may still take, or 0 if it is not limited.
 func timeLeft(t testing.TB) time.Duration {
 	defer func() { _ = recover() }() // Deadline panics in a synctest bubble, whose clock is simulated

@@ -27,6 +27,9 @@ func Follow(t testing.TB, model catalog.Entry, log string) {
 	if err := display.FollowedText(&text, shown); err != nil {
 		t.Error(err)
 	}
+	if answer.Refusal != nil {
+		t.Attr(violatedAttribute, "Conformance to "+model.Name)
+	}
 	if answer.Refusal != nil || answer.Undecided != "" {
 		t.Fatalf("%s", text.String())
 	}

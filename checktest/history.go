@@ -24,6 +24,9 @@ func Linearizable[S any](t testing.TB, model spec.Model[S], operations []history
 	if err := display.HistoryText(&text, display.History{File: "the history", Spec: s, Result: r}); err != nil {
 		t.Error(err)
 	}
+	if r.Verdict == history.Violated {
+		t.Attr(violatedAttribute, "Linearizability")
+	}
 	if r.Verdict != history.Holds {
 		t.Fatalf("verdict is %q; expected %q\n%s", r.Verdict, history.Holds, &text)
 	}

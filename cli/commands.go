@@ -119,7 +119,7 @@ Requires Java. Set the environment variable TLA2TOOLS to the path of tla2tools.j
 
 // limitsArePerRun reports whether the command's --timeout and --mem limit its parts rather than the whole.
 func limitsArePerRun(command string) bool {
-	return slices.Contains([]string{"sweep", "tlc", "lab"}, command)
+	return slices.Contains([]string{"sweep", "tlc", "lab", "sim"}, command)
 }
 
 // commandGroup is a heading of the program's help.
@@ -132,7 +132,7 @@ type commandGroup struct {
 var commandGroups = []commandGroup{
 	{"Check a model", []string{checkVerb, "list", "simulate", "sweep", "estimate", "resume", "merge"}},
 	{"Understand a result", []string{"explain", "explore", "replay", "graph", "export"}},
-	{"Test an implementation", []string{"lab", "history", "follow"}},
+	{"Test an implementation", []string{"sim", "lab", "history", "follow"}},
 	{"Write and verify reports", []string{"report", "verify"}},
 	{"Develop a model", []string{"new", "fairness", "induct", "prove", "mirror", "tlc"}},
 	{"Other", nil},

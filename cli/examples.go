@@ -75,6 +75,10 @@ var examples = map[string][2]example{
 		{"Test the Raft implementation in ./raft1 for one minute", "$ lab ./raft1"},
 		{"Run the course's 3C tests 20 times each", "$ lab ./raft1 --tests 3C --count 20"},
 	},
+	"sim": {
+		{"Run the simulation tests of ./queue for one minute", "$ sim ./queue"},
+		{"Repeat a failure and write a report on it", "$ sim ./queue --run TestClose --seed 28 --seeds 1 --out report"},
+	},
 	"history": {
 		{"Check a key-value history for linearizability", "$ history history.jsonl --spec kv"},
 		{"Check it for sequential consistency", "$ history history.jsonl --spec kv --consistency sequential"},

@@ -40,6 +40,7 @@ type Network struct {
 	hosts      *hosts
 	sent       map[route]uint64
 	calls      int
+	observe    func(Event) // see simulation.observe
 	provoke    func(Event) []Step
 	provoked   chan []Step
 	events     []Event
@@ -93,11 +94,11 @@ func (n *Network) record(e Event) {
 	if n.Locate != nil && e.Site == "" {
 		e.Site = n.Locate(e)
 	}
-	n.events = append(n.events, e)
+	n.add(e)
 	if n.Watch != nil {
 		for _, more := range n.Watch(e) {
 			more.At = e.At
-			n.events = append(n.events, more)
+			n.add(more)
 		}
 	}
 	if _, ok := e.Value.(Annotation); ok {
@@ -116,6 +117,13 @@ func (n *Network) record(e Event) {
 	}
 	n.counted++
 	reseed(n.seed + n.counted<<32)
+}
+
+func (n *Network) add(e Event) {
+	n.events = append(n.events, e)
+	if n.observe != nil {
+		n.observe(e)
+	}
 }
 
 // Events returns what has happened so far. The caller must not change it.

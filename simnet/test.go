@@ -1,8 +1,11 @@
 package simnet
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -14,14 +17,14 @@ type settings struct {
 	seeds      int
 	timeout    time.Duration
 	allowLeaks bool
-	noStalls   bool
+	maxStall   time.Duration // 0 for the default, negative for none
 }
 
 // Seeds sets how many seeds, from 1 on, plain go test runs. The default is 3. It has no effect on mcheck sim.
 func Seeds(n int) Option { return func(s *settings) { s.seeds = max(n, 1) } }
 
 // Timeout sets the simulated time after which a test that has not returned is reported as deadlocked. The default is
-// one hour.
+// one hour. The length of a [Cluster] is added to it.
 func Timeout(d time.Duration) Option { return func(s *settings) { s.timeout = d } }
 
 // AllowLeaks accepts goroutines that outlive the test. They are always accepted in a test that calls [Cluster].
@@ -29,7 +32,11 @@ func AllowLeaks() Option { return func(s *settings) { s.allowLeaks = true } }
 
 // NoStalls keeps goroutines from being delayed in simulated time, for a test that asserts exact durations. The seed
 // still decides the order in which goroutines run.
-func NoStalls() Option { return func(s *settings) { s.noStalls = true } }
+func NoStalls() Option { return MaxStall(0) }
+
+// MaxStall limits the simulated time for which a goroutine is delayed at one operation. The default is 100 ms, and
+// during a [Cluster] a fifth of its length.
+func MaxStall(d time.Duration) Option { return func(s *settings) { s.maxStall = cmp.Or(d, -1) } }
 
 // Test makes f a simulation test:
 //
@@ -54,12 +61,34 @@ func Test(t *testing.T, f func(*testing.T), options ...Option) {
 	for _, option := range options {
 		option(&s)
 	}
+	if task := assigned(); task != nil {
+		serve(t, task, s, f)
+		return
+	}
 	for seed := range uint64(s.seeds) {
-		r := &simulation{settings: s, plan: Plan{Seed: seed + 1}}
-		if !t.Run(fmt.Sprintf("seed=%d", r.plan.Seed), func(t *testing.T) { r.run(t, f) }) {
+		r := &simulation{settings: s, seed: seed + 1}
+		if !t.Run(fmt.Sprintf("seed=%d", r.seed), func(t *testing.T) { r.run(t, f) }) {
 			return
 		}
 	}
+}
+
+// served has the names of the tests that have called Test in this process.
+var served sync.Map
+
+// serve does the task of mcheck sim.
+func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
+	if _, again := served.LoadOrStore(t.Name(), true); again {
+		Report{Kind: ReportMisuse, Text: "simnet.Test is called more than once; put each call in a subtest"}.exit()
+	}
+	if !task.List && task.Test != t.Name() {
+		return // a parent of the test
+	}
+	Report{Kind: ReportBegin, Text: t.Name()}.send()
+	if task.List {
+		t.SkipNow()
+	}
+	(&simulation{settings: s, seed: task.Seed, task: task}).run(t, f)
 }
 
 // Cluster runs a system of nodes under the faults that the seed draws within the limits: lost and late messages,
@@ -67,7 +96,8 @@ func Test(t *testing.T, f func(*testing.T), options ...Option) {
 //
 // The argument nodes of prepare is the number of nodes. Cluster starts them, and returns the events after
 // limits.Length of simulated time and, if the system has one, its Recover function. The last quarter of that time has
-// no crashes or partitions. Only System.Start is required. The default limits are three nodes and ten seconds.
+// no crashes or partitions. Only System.Start is required, and it runs as code of its node (see [Node.Do]). The
+// default limits are three nodes and ten seconds.
 //
 // The nodes are still running when Cluster returns. Report a violation with t.Error or t.Errorf as soon as it happens,
 // from any goroutine, or check the events or a history afterwards.
@@ -75,7 +105,7 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	t.Helper()
 	r := simulationOf(t)
 	if r.clustered {
-		t.Fatal("simnet: Cluster was called twice in one run")
+		misuse(t, "simnet.Cluster is called more than once in a run")
 	}
 	if len(limits.Nodes) == 0 {
 		limits.Nodes = []int{3}
@@ -83,29 +113,95 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	if limits.Length <= 0 {
 		limits.Length = 10 * time.Second
 	}
+	if slices.Min(limits.Nodes) < 1 {
+		misuse(t, fmt.Sprintf("Limits.Nodes is %v; expected positive numbers", limits.Nodes))
+	}
 	r.clustered = true
-	r.plan = Draw(r.plan.Seed, limits)
-	r.plan.Recovery = limits.Length
-	n := New(r.plan.Seed, r.plan.Conditions)
-	system := prepare(n, r.plan.Nodes)
-	start := system.Start
-	system.Start = func(p *Node) { p.Do(func() { start(p) }) } // what it starts belongs to the node
-	r.plan.run(n, system)
-	return n.Events()
+	r.endStalls()
+	r.limit.Add(int64(limits.Length))
+	plan := r.clusterPlan(limits)
+	r.report(Report{Kind: ReportPlan, Plan: &plan, Limits: &limits})
+	r.net.SetConditions(plan.Conditions)
+	s := prepare(r.net, plan.Nodes)
+	if s.Start == nil {
+		misuse(t, "System.Start is not set")
+	}
+	start := s.Start
+	s.Start = func(p *Node) { p.Do(func() { start(p) }) } // what it starts belongs to the node
+	if request := s.Request; request != nil {
+		s.Request = func(i int) {
+			r.observe(Event{At: r.now(), Kind: Kind(Request), Node: NoNode, Call: i})
+			request(i)
+		}
+	}
+	plan.run(r.net, s)
+	return r.net.Events()
+}
+
+// clusterPlan returns the plan of a Cluster that starts now. Its times count from the start of the test.
+func (r *simulation) clusterPlan(limits Limits) Plan {
+	now := r.now()
+	if given := r.given(); given != nil {
+		p := *given
+		p.Steps = slices.DeleteFunc(slices.Clone(p.Steps), func(s Step) bool { return s.Do == Stall && s.At < now })
+		return p
+	}
+	p := Draw(r.seed, limits)
+	if r.drawStalls(&p, limits.Length/5); p.Stalls != nil {
+		p.Stalls.Until += now
+	}
+	for i := range p.Steps {
+		p.Steps[i].At += now
+	}
+	p.Length, p.Recovery = p.Length+now, limits.Length
+	return p
+}
+
+// drawStalls lets a plan draw stalls up to the limit of the test, or else the given one.
+func (r *simulation) drawStalls(p *Plan, longest time.Duration) {
+	if p.DrawYields(); r.maxStall >= 0 {
+		p.DrawStalls(cmp.Or(r.maxStall, longest))
+	}
+}
+
+// given returns the plan that mcheck sim wants to be followed, or nil.
+func (r *simulation) given() *Plan {
+	if r.task == nil {
+		return nil
+	}
+	return r.task.Plan
+}
+
+// misuse ends a test that uses this package wrongly, which is not a failure of the code under test.
+func misuse(t *testing.T, text string) {
+	t.Helper()
+	if assigned() != nil {
+		Report{Kind: ReportMisuse, Text: text}.exit()
+	}
+	t.Fatal(text)
 }
 
 // Seed returns the seed of the current run, for a generator of the test's own. Call it with the t that [Test] passed to
 // its function.
 func Seed(t *testing.T) uint64 {
 	t.Helper()
-	return simulationOf(t).plan.Seed
+	return simulationOf(t).seed
 }
 
 // A simulation is one run of a simulation test.
 type simulation struct {
 	settings
-	plan      Plan
-	clustered bool // Cluster was called
+	seed uint64
+	task *Task // nil under plain go test
+
+	t         *testing.T // of the bubble
+	net       *Network
+	limit     atomic.Int64 // the simulated time at which the test counts as deadlocked
+	endStalls func()       // of the time before Cluster
+	clustered bool         // Cluster was called
+
+	mu     sync.Mutex // serializes reports
+	unsent []Event
 }
 
 // simulations maps the *testing.T of a bubble to its *simulation.
@@ -115,15 +211,49 @@ func simulationOf(t *testing.T) *simulation {
 	t.Helper()
 	r, ok := simulations.Load(t)
 	if !ok {
-		t.Fatal("simnet: this call needs the t that simnet.Test passes to its function")
+		misuse(t, "simnet.Cluster and simnet.Seed need the t that simnet.Test passes to its function")
 	}
 	return r.(*simulation)
 }
 
+func (r *simulation) now() time.Duration { return time.Since(r.net.begin) }
+
 func (r *simulation) run(t *testing.T, f func(*testing.T)) {
-	Bubble(t, func(t *testing.T) {
+	Seeded(t, r.seed, func(t *testing.T) {
+		r.t, r.net = t, New(r.seed, Conditions{})
+		if r.task != nil {
+			r.net.observe = r.observe
+		}
+		plan := Plan{Seed: r.seed}
+		if given := r.given(); given != nil {
+			plan.Steps, plan.Yield = given.Steps, given.Yield
+		} else {
+			r.drawStalls(&plan, 100*time.Millisecond)
+		}
+		r.report(Report{Kind: ReportPlan, Plan: &Plan{Seed: r.seed, Yield: plan.Yield}})
+		_, r.endStalls = plan.disturb(r.net)
+
 		simulations.Store(t, r)
-		t.Cleanup(func() { simulations.Delete(t) })
+		r.limit.Store(int64(r.timeout))
+		done, returned := make(chan struct{}), false
+		go r.supervise(done)
+		t.Cleanup(func() { // the last to run
+			defer close(done)
+			defer simulations.Delete(t)
+			r.endStalls()
+			end := r.now()
+			if r.stopIfFailed(); returned && !t.Failed() && !r.allowLeaks && !r.clustered {
+				r.checkLeaks()
+				r.stopIfFailed()
+			}
+			if returned {
+				r.report(Report{Kind: ReportDone, At: end})
+			} else if t.Skipped() {
+				r.report(Report{Kind: ReportSkipped})
+			}
+		})
+		defer r.stopIfFailed() // before the cleanup functions, which may hang after a failure
 		f(t)
+		returned = true
 	})
 }

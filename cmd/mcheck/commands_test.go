@@ -140,6 +140,7 @@ func TestExamples(t *testing.T) {
 	t.Setenv("TLA2TOOLS", "")
 	// These examples need something that the test lacks, and must get as far as reporting that.
 	lacking := map[string]string{"mcheck tlc": "TLA2TOOLS", "mcheck lab": "raft1", "mcheck explore twopc\n": "terminal"}
+	lacking["mcheck sim "] = "go.mod"
 	if _, file, _, _ := runtime.Caller(0); !filepath.IsAbs(file) { // built with -trimpath
 		lacking["mcheck new"] = "source code"
 	}

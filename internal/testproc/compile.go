@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -25,6 +24,9 @@ type Build struct {
 	Flags   []string          // of go test
 	Env     []string          // in addition to the environment of this process
 	Replace map[string]string // the overlay, so that errors name the original files
+
+	// Go, if set, returns the go command to use, with its environment.
+	Go func(ctx context.Context, args ...string) *exec.Cmd
 }
 
 // Compile builds the test binary and returns the errors of the compiler, if any. Tracebacks of the binary have
@@ -32,7 +34,10 @@ type Build struct {
 func (b Build) Compile(ctx context.Context) (problems string, err error) {
 	args := slices.Concat([]string{"test", "-c", "-trimpath=false", "-o", b.Output}, b.Flags, []string{"."})
 	build := exec.CommandContext(ctx, "go", args...)
-	build.Env = slices.Concat(os.Environ(), []string{"GOTMPDIR=" + b.TempDir, "PWD=" + b.Dir}, b.Env)
+	if b.Go != nil {
+		build = b.Go(ctx, args...)
+	}
+	build.Env = slices.Concat(build.Environ(), []string{"GOTMPDIR=" + b.TempDir, "PWD=" + b.Dir}, b.Env)
 	build.Dir, build.WaitDelay = b.Dir, time.Second // compilers may hold the output of a killed go command open
 	out, err := build.CombinedOutput()
 	switch {

@@ -39,6 +39,7 @@ func Frames(traceback string) []Frame {
 type Goroutine struct {
 	State     string // such as "running" or "chan receive"
 	Simulated bool   // it is in a synctest bubble
+	Durable   bool   // it is blocked in a way that lets simulated time advance
 	Node      string // the value of its label "node", if any
 	Traceback string
 }
@@ -56,7 +57,7 @@ func Goroutines(dump string) []Goroutine {
 		g := Goroutine{Simulated: strings.Contains(status, "synctest bubble")}
 		g.State, _, _ = strings.Cut(status, ",")
 		g.State, _, _ = strings.Cut(g.State, " labels:")
-		g.State = strings.TrimSuffix(g.State, " (durable)")
+		g.State, g.Durable = strings.CutSuffix(g.State, " (durable)")
 		if m := nodeLabel.FindStringSubmatch(dump[at[0]:at[1]]); m != nil {
 			g.Node = m[1]
 		}

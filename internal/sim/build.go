@@ -1,0 +1,49 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/internal/toolchain"
+)
+
+// DefaultPatience is the default of Program.Patience.
+const DefaultPatience = 10 * time.Second
+
+// Build compiles the tests of the target into dir, where the program may also write. It sets o.Dir and o.Net.
+func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*Program, error) {
+	o.Dir, o.Net = t.Dir, true
+	setup, err := toolchain.Prepare(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	overlay := filepath.Join(dir, "overlay.json")
+	if err := setup.WriteOverlay(overlay, nil); err != nil {
+		return nil, err
+	}
+	debug := "tracebacklabels=1"
+	if setup.Warning != "" {
+		debug += ",asyncpreemptoff=1"
+	}
+	if own := os.Getenv("GODEBUG"); own != "" {
+		debug = own + "," + debug
+	}
+	p := &Program{
+		Target: t, Weak: setup.Warning, Patience: DefaultPatience, dir: dir,
+		path: filepath.Join(dir, "sim.exe"), // Windows starts no program of another name
+		env:  []string{"GOMAXPROCS=1", "GOTRACEBACK=single", "GODEBUG=" + debug},
+	}
+	build := testproc.Build{
+		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir,
+		Flags: append(setup.Flags(), "-vet=off", "-overlay="+overlay),
+	}
+	problems, err := build.Compile(ctx)
+	if problems != "" {
+		return nil, fmt.Errorf("%s %w: %s", t.ImportPath, testproc.ErrCompile, problems)
+	}
+	return p, err
+}

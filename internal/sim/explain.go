@@ -1,0 +1,147 @@
+package sim
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// A Failure is a failing run that has been repeated and shrunk.
+type Failure struct {
+	*Run       // the smallest run that failed in the same way
+	Found *Run // the run of the seed, before shrinking
+	Again int  // how many repetitions of Found failed in the same way
+	Times int  // how many repetitions there were
+	Cut   bool // shrinking was ended by a limit
+}
+
+const (
+	repetitions = 3
+	tries       = 400 // smaller plans
+	shrinkTime  = 2 * time.Minute
+)
+
+// Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
+func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
+	f := &Failure{Run: found, Found: found}
+	if found.Problem.stuck() {
+		return f, nil
+	}
+	task := simnet.Task{Test: found.Test, Seed: found.Seed, NoEvents: true}
+	for f.Times < repetitions {
+		r, err := p.run(ctx, task)
+		if err != nil {
+			return f, err
+		}
+		if f.Times++; found.Problem.same(r.Problem) {
+			f.Again++
+		}
+	}
+	if f.Again == f.Times {
+		var err error
+		if task.Plan, err = p.shrink(ctx, f); err != nil {
+			return f, err
+		}
+	}
+	task.NoEvents, task.AllEvents = false, found.end.Kind == "" || found.end.Kind == simnet.ReportDone
+	if task.Plan != nil {
+		task.Seed = task.Plan.Seed
+	} else if !task.AllEvents { // the run has reported its events
+		return f, nil
+	}
+	r, err := p.run(ctx, task)
+	if err == nil && found.Problem.same(r.Problem) {
+		f.Run = r
+	}
+	return f, err
+}
+
+// shrink returns the smallest plan that was seen to fail like f.Found, or nil.
+func (p *Program) shrink(ctx context.Context, f *Failure) (best *simnet.Plan, err error) {
+	found, deadline := f.Found, time.Now().Add(shrinkTime)
+	if len(found.Plan.Steps) == 0 && found.Plan.Nodes == 0 {
+		return nil, nil
+	}
+	fails := func(plan simnet.Plan) (time.Duration, bool) {
+		if f.Cut = f.Cut || time.Now().After(deadline); f.Cut || err != nil || !fair(found, plan) {
+			return 0, false
+		}
+		var r *Run
+		r, err = p.run(ctx, simnet.Task{Test: found.Test, Seed: plan.Seed, Plan: &plan, NoEvents: true})
+		if err != nil || !found.Problem.same(r.Problem) {
+			return 0, false
+		}
+		best = &plan
+		return r.Simulated, true
+	}
+	plan := found.Plan
+	if plan.Nodes == 0 {
+		plan = retime(plan, fails)
+	}
+	simnet.Shrink(plan, tries, fails)
+	return best, err
+}
+
+// retime removes stalls from a plan without nodes. The clock of such a test often advances only by its stalls, so that
+// removing one is not enough: the later ones must begin earlier.
+func retime(p simnet.Plan, fails func(simnet.Plan) (time.Duration, bool)) simnet.Plan {
+	const enough = 30 // stalls, from the end
+	try := func(steps []simnet.Step) bool {
+		smaller := p
+		smaller.Steps = steps
+		_, failed := fails(smaller)
+		if failed {
+			p = smaller
+		}
+		return failed
+	}
+	for i := len(p.Steps) - 1; len(p.Steps) > 1 && i >= max(0, len(p.Steps)-enough); i-- {
+		only := p.Steps[i]
+		if only.At, only.Skip = 0, 0; try([]simnet.Step{only}) {
+			return p
+		}
+	}
+	for i, least := len(p.Steps)-2, max(0, len(p.Steps)-enough); i >= least; i-- {
+		gone, steps := p.Steps[i], slices.Delete(slices.Clone(p.Steps), i, i+1)
+		for k := i; k < len(steps); k++ {
+			steps[k].At = max(gone.At, steps[k].At-gone.For)
+		}
+		try(steps)
+	}
+	return p
+}
+
+// fair reports whether a smaller plan is still one that the test has to cope with. It must have a number of nodes
+// that the test allows. And if it runs for the whole time, it must keep the steps that end the faults, since the test
+// may then expect progress.
+func fair(found *Run, plan simnet.Plan) bool {
+	if plan.Nodes != found.Plan.Nodes && !slices.Contains(found.Limits.Nodes, plan.Nodes) {
+		return false
+	}
+	calm := found.Plan.Length - found.Limits.Length/4
+	ends := func(p simnet.Plan) (actions []simnet.Action) {
+		for _, s := range p.Steps {
+			if s.At >= calm && s.Do != simnet.Stall {
+				actions = append(actions, s.Do)
+			}
+		}
+		return actions
+	}
+	return found.Simulated < found.Plan.Length || plan.Length < found.Plan.Length ||
+		slices.Equal(ends(plan), ends(found.Plan))
+}
+
+// Faults counts the crashes and partitions of a run, and its stalls.
+func (r *Run) Faults() (faults, stalls int) {
+	for _, s := range r.Plan.Steps {
+		switch s.Do {
+		case simnet.Crash, simnet.Partition:
+			faults++
+		case simnet.Stall:
+			stalls++
+		}
+	}
+	return faults, stalls
+}

@@ -1,0 +1,238 @@
+// Package sim builds the simulation tests of a package, runs them over seeds, and shrinks and describes a failure.
+//
+// Each run has a process of its own, so its result depends only on the test and the seed, and not on earlier runs or on
+// the number of workers. [simnet.Task] and [simnet.Report] are the protocol with that process.
+package sim
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/testproc"
+)
+
+const simnetPath = "github.com/mcheck/mcheck/simnet"
+
+// ErrNoTests reports that there is nothing to simulate.
+var ErrNoTests = errors.New("no simulation test")
+
+// A Target is a package with simulation tests.
+type Target struct {
+	ImportPath, Dir string
+
+	candidates []string          // the test functions that may call simnet.Test
+	shown      map[string]string // the short names of the directories of the user's code and its dependencies
+}
+
+// listed is a package as go list describes it.
+type listed struct {
+	ImportPath, Dir, ForTest           string
+	Standard, DepOnly                  bool
+	Deps                               []string
+	GoFiles, TestGoFiles, XTestGoFiles []string
+	Error                              *struct{ Err string }
+	Module                             *struct{ Main bool }
+}
+
+// Find loads the package with simulation tests that a directory or a pattern of the go command stands for.
+func Find(ctx context.Context, pattern string) (*Target, error) {
+	packages, err := list(ctx, pattern)
+	if err != nil {
+		return nil, err
+	}
+	shown := map[string]string{}
+	var helpers []string // the files of other packages that may call simnet.Test
+	for _, p := range packages {
+		if p.Standard || p.ImportPath == simnetPath || p.Dir == "" || strings.HasSuffix(p.ImportPath, ".test") {
+			continue
+		}
+		if dir := filepath.ToSlash(p.Dir); shown[dir] == "" {
+			shown[dir] = p.shortDir()
+		}
+		if slices.Contains(p.Deps, simnetPath) {
+			helpers = append(helpers, p.paths(p.GoFiles)...)
+		}
+	}
+	var found []*Target
+	var names []string
+	for _, p := range packages {
+		if p.DepOnly || p.ForTest != "" || strings.HasSuffix(p.ImportPath, ".test") {
+			continue
+		}
+		if p.Error != nil {
+			return nil, fmt.Errorf("%s: %s", pattern, p.Error.Err)
+		}
+		tests, err := candidates(p.paths(slices.Concat(p.TestGoFiles, p.XTestGoFiles)), helpers)
+		if err != nil {
+			return nil, fmt.Errorf("%s %w: %w", p.ImportPath, testproc.ErrCompile, err)
+		}
+		if len(tests) > 0 {
+			found = append(found, &Target{ImportPath: p.ImportPath, Dir: p.Dir, candidates: tests, shown: shown})
+			names = append(names, p.ImportPath)
+		}
+	}
+	switch len(found) {
+	case 0:
+		return nil, fmt.Errorf("%s has %w; wrap the body of a test in simnet.Test of %s", pattern, ErrNoTests, simnetPath)
+	case 1:
+		return found[0], nil
+	}
+	return nil, fmt.Errorf("%s matches several packages with simulation tests; specify one of %s",
+		pattern, strings.Join(names, ", "))
+}
+
+func list(ctx context.Context, pattern string) ([]listed, error) {
+	c := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-test",
+		"-json=ImportPath,Dir,ForTest,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,Error,Module", "--")
+	if info, err := os.Stat(pattern); err == nil && info.IsDir() { // which may be in another module
+		c.Dir, pattern = pattern, "."
+	}
+	var stderr bytes.Buffer
+	c.Args, c.Stderr = append(c.Args, pattern), &stderr
+	out, err := c.Output()
+	if err != nil && testproc.Interrupted(ctx) {
+		return nil, ctx.Err()
+	} else if err != nil {
+		return nil, fmt.Errorf("go list: %s", cmp.Or(strings.TrimSpace(stderr.String()), err.Error()))
+	}
+	var packages []listed
+	for dec := json.NewDecoder(bytes.NewReader(out)); dec.More(); {
+		var p listed
+		if err := dec.Decode(&p); err != nil {
+			return nil, fmt.Errorf("go list: %w", err)
+		}
+		packages = append(packages, p)
+	}
+	return packages, nil
+}
+
+func (p listed) paths(files []string) (paths []string) {
+	for _, name := range files {
+		if !filepath.IsAbs(name) {
+			name = filepath.Join(p.Dir, name)
+		}
+		paths = append(paths, name)
+	}
+	return paths
+}
+
+// shortDir names the user's packages by a relative path, and dependencies by their import path.
+func (p listed) shortDir() string {
+	if p.Module != nil && !p.Module.Main {
+		importPath, _, _ := strings.Cut(p.ImportPath, " ")
+		return importPath
+	}
+	if wd, err := os.Getwd(); err == nil {
+		if rel, err := filepath.Rel(wd, p.Dir); err == nil && len(rel) < len(p.Dir) {
+			return filepath.ToSlash(rel)
+		}
+	}
+	return filepath.ToSlash(p.Dir)
+}
+
+// place shortens file:line. It returns false for a file of the standard library or the simulator.
+func (t *Target) place(full string) (string, bool) {
+	dir, ok := t.shown[path.Dir(full)]
+	if !ok {
+		return full, false
+	}
+	return path.Join(dir, path.Base(full)), true
+}
+
+// frames lists the calls of a traceback that are in the user's code or its dependencies.
+func (t *Target) frames(traceback string) (frames []testproc.Frame) {
+	for _, f := range testproc.Frames(traceback) {
+		if place, ok := t.place(f.Place); ok {
+			frames = append(frames, testproc.Frame{Function: f.Function, Place: place})
+		}
+	}
+	return frames
+}
+
+// candidates returns the test functions that refer to simnet.Test, directly or through other declarations. Names are
+// compared without their packages or receivers, which can only add candidates. Other tests are never started, since
+// they may be slow or use the real network.
+func candidates(testFiles, helpers []string) ([]string, error) {
+	users := map[string][]string{} // the declarations that mention a name
+	var tests []string
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(testFiles, helpers)))) {
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
+		if err != nil {
+			return nil, err
+		}
+		imported := simnetName(file)
+		for declared, body := range declarations(file) {
+			if _, ok := body.(*ast.BlockStmt); ok && strings.HasPrefix(declared, "Test") && declared != "TestMain" &&
+				slices.Contains(testFiles, name) {
+				tests = append(tests, declared)
+			}
+			ast.Inspect(body, func(n ast.Node) bool {
+				switch n := n.(type) {
+				case *ast.SelectorExpr:
+					if x, ok := n.X.(*ast.Ident); ok && x.Name == imported && n.Sel.Name == "Test" {
+						users[simnetPath] = append(users[simnetPath], declared)
+					}
+				case *ast.Ident:
+					if users[n.Name] = append(users[n.Name], declared); imported == "." && n.Name == "Test" {
+						users[simnetPath] = append(users[simnetPath], declared)
+					}
+				}
+				return true
+			})
+		}
+	}
+	reaches := map[string]bool{}
+	for todo := []string{simnetPath}; len(todo) > 0; todo = todo[1:] {
+		if name := todo[0]; !reaches[name] {
+			reaches[name], todo = true, append(todo, users[name]...)
+		}
+	}
+	slices.Sort(tests)
+	return slices.DeleteFunc(slices.Compact(tests), func(name string) bool { return !reaches[name] }), nil
+}
+
+// simnetName returns the name under which a file imports simnet, or "".
+func simnetName(file *ast.File) string {
+	for _, spec := range file.Imports {
+		if importPath, _ := strconv.Unquote(spec.Path.Value); importPath == simnetPath && spec.Name != nil {
+			return spec.Name.Name
+		} else if importPath == simnetPath {
+			return "simnet"
+		}
+	}
+	return ""
+}
+
+// declarations yields the functions of a file with their bodies, and its variables with their declarations.
+func declarations(file *ast.File) func(yield func(string, ast.Node) bool) {
+	return func(yield func(string, ast.Node) bool) {
+		for _, decl := range file.Decls {
+			switch d := decl.(type) {
+			case *ast.FuncDecl:
+				if d.Body != nil && !yield(d.Name.Name, d.Body) {
+					return
+				}
+			case *ast.GenDecl:
+				for _, spec := range d.Specs {
+					if v, ok := spec.(*ast.ValueSpec); ok && !yield(v.Names[0].Name, v) {
+						return
+					}
+				}
+			}
+		}
+	}
+}

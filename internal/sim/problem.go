@@ -1,0 +1,208 @@
+package sim
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// A Kind is a kind of failure. Its values appear in JSON.
+type Kind string
+
+// The kinds of failure.
+const (
+	Assertion Kind = "assertion" // t.Error or t.Fatal
+	Violation Kind = "violation" // a check of package checktest
+	Panic     Kind = "panic"     // also a fatal error of the runtime
+	Exit      Kind = "exit"      // the process ended in the middle of the test
+	Deadlock  Kind = "deadlock"  // the test did not return
+	Leak      Kind = "leak"      // goroutines outlived the test
+	Spin      Kind = "spin"      // a goroutine kept running, so simulated time stood still
+	Outside   Kind = "outside"   // a goroutine waited for something that is not simulated
+)
+
+// A Problem is what went wrong in a run.
+type Problem struct {
+	Kind       Kind
+	Property   string // of a Violation
+	Message    string // may have several lines
+	Place      string // file:line, if known
+	Goroutines []Goroutine
+}
+
+// A Goroutine stands for one or more goroutines with the same stack.
+type Goroutine struct {
+	Count  int              `json:"count"`
+	State  string           `json:"state"`
+	Node   string           `json:"node,omitempty"`
+	Frames []testproc.Frame `json:"frames"`
+}
+
+// Headline describes the problem in one line, without its place.
+func (p *Problem) Headline() string {
+	if p.Property != "" {
+		return p.Property + " is violated"
+	}
+	line, _, _ := strings.Cut(p.Message, "\n")
+	return line
+}
+
+// Summary describes the problem in one line.
+func (p *Problem) Summary() string {
+	if p.Place == "" {
+		return p.Headline()
+	}
+	return p.Headline() + ", at " + p.Place
+}
+
+// same reports whether two runs failed in the same way. Messages are not compared, since they contain values.
+func (p *Problem) same(other *Problem) bool {
+	return other != nil && p.Kind == other.Kind && p.Property == other.Property && p.Place == other.Place
+}
+
+// stuck reports whether the run had to be stopped from outside, which takes too long to do it many times.
+func (p *Problem) stuck() bool { return p.Kind == Spin || p.Kind == Outside }
+
+// diagnose returns what went wrong in a process that has ended, or nil.
+func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
+	text, rest, crashed := testproc.Crash(exit.Stderr)
+	switch {
+	case r.end.Kind == simnet.ReportDeadlock:
+		return p.blocked(Deadlock, r.end.Text,
+			fmt.Sprintf("the test has not returned after %v of simulated time", r.end.At))
+	case r.end.Kind == simnet.ReportLeak:
+		return p.blocked(Leak, r.end.Text, display.Count(uint64(len(testproc.Goroutines(r.end.Text))), "goroutine")+
+			" left behind after the test returned")
+	case r.end.Kind == simnet.ReportFailed:
+		return p.assertion(r)
+	case exit.Stuck:
+		return p.standstill(exit.Stderr)
+	case exit.Err == nil && (r.end.Kind != "" || r.Skipped || listing):
+		return nil
+	case crashed && exit.Code != 1:
+		problem := &Problem{Kind: Panic, Message: text}
+		if all := testproc.Goroutines(rest); len(all) > 0 {
+			// A deferred function may have raised the panic again.
+			all[0].Traceback = all[0].Traceback[max(0, strings.LastIndex(all[0].Traceback, "\npanic(")):]
+			problem.setGoroutines(p.group(all[:1]))
+		}
+		return problem
+	case exit.Code == 1 && r.failed:
+		return p.assertion(r)
+	case exit.Err == nil && len(r.listed) == 0:
+		return &Problem{Kind: Exit, Message: "the test did not call simnet.Test in this run"}
+	}
+	message := fmt.Sprintf("the process ended in the middle of the test (%v)", cmp.Or[any](exit.Err, "exit status 0"))
+	if last := strings.TrimSpace(exit.Stderr); last != "" {
+		message += fmt.Sprintf(" after printing %.200q", testproc.LastLine(last))
+	}
+	return &Problem{Kind: Exit, Message: message}
+}
+
+func (p *Problem) setGoroutines(all []Goroutine) {
+	if p.Goroutines = all; len(all) > 0 {
+		p.Place = all[0].Frames[0].Place
+	}
+}
+
+func (p *Program) blocked(kind Kind, dump, message string) *Problem {
+	problem := &Problem{Kind: kind, Message: message}
+	problem.setGoroutines(p.group(testproc.Goroutines(dump)))
+	return problem
+}
+
+// standstill explains a process in which simulated time no longer advanced.
+func (p *Program) standstill(dump string) *Problem {
+	all := testproc.Goroutines(dump)
+	keep := func(wanted func(testproc.Goroutine) bool) []Goroutine {
+		return p.group(slices.DeleteFunc(slices.Clone(all), func(g testproc.Goroutine) bool { return !wanted(g) }))
+	}
+	problem := &Problem{Kind: Spin, Message: fmt.Sprintf(
+		"a goroutine runs without blocking, so simulated time has stood still for %v", p.Patience)}
+	goroutines := keep(func(g testproc.Goroutine) bool { return g.State == "running" })
+	if len(goroutines) == 0 {
+		goroutines = keep(testproc.Goroutine.Busy)
+	}
+	if len(goroutines) == 0 {
+		problem.Kind, problem.Message = Outside, fmt.Sprintf("simulated time has stood still for %v", p.Patience)
+		if goroutines = keep(func(g testproc.Goroutine) bool { return !g.Durable }); len(goroutines) > 0 {
+			problem.Message = "a goroutine waits for something that is not simulated, so " + problem.Message
+		}
+	}
+	problem.setGoroutines(goroutines)
+	return problem
+}
+
+// group merges the goroutines that have the same stack, and omits those that run no code of the user's.
+func (p *Program) group(all []testproc.Goroutine) []Goroutine {
+	var groups []Goroutine
+	index := map[string]int{}
+	for _, g := range all {
+		stack, creator, _ := strings.Cut(g.Traceback, "\ncreated by ")
+		frames := p.frames(stack)
+		for _, f := range p.frames("created by " + creator) {
+			frames = append(frames, testproc.Frame{Function: "started by " + f.Function, Place: f.Place})
+		}
+		key := fmt.Sprint(g.State, g.Node, frames)
+		if i, ok := index[key]; ok {
+			groups[i].Count++
+		} else if len(frames) > 0 {
+			index[key] = len(groups)
+			groups = append(groups, Goroutine{Count: 1, State: g.State, Node: g.Node, Frames: frames})
+		}
+	}
+	return groups
+}
+
+// assertion finds the message of a failed test. Package testing prints t.Log and t.Error alike, so it takes the last
+// message whose line of source does not call Log. The process exits soon after the first failure.
+func (p *Program) assertion(r *Run) *Problem {
+	problem := &Problem{Kind: Assertion, Property: r.property, Message: "the test failed"}
+	if r.property != "" {
+		problem.Kind = Violation
+	}
+	for _, m := range slices.Backward(messages(string(r.stdout))) {
+		if !logs.MatchString(sourceLine(m.file, m.line)) {
+			problem.Place, _ = p.place(fmt.Sprintf("%s:%d", m.file, m.line))
+			problem.Message = cmp.Or(m.text, problem.Message)
+			break
+		}
+	}
+	return problem
+}
+
+// A message is what one call of t.Log, t.Error or t.Skip has printed.
+type message struct {
+	file string
+	line int
+	text string
+}
+
+var (
+	printed = regexp.MustCompile(`(?m)^.*?    ((?:/|[A-Za-z]:)[^\n:]*\.go):(\d+): ?(.*(?:\n        .*)*)`)
+	logs    = regexp.MustCompile(`\.Logf?\(`)
+)
+
+func messages(output string) (all []message) {
+	for _, m := range printed.FindAllStringSubmatch(output, -1) {
+		line, _ := strconv.Atoi(m[2])
+		all = append(all, message{m[1], line, strings.TrimSpace(strings.ReplaceAll(m[3], "\n        ", "\n"))})
+	}
+	return all
+}
+
+func sourceLine(file string, line int) string {
+	content, _ := os.ReadFile(file)
+	if lines := strings.Split(string(content), "\n"); line >= 1 && line <= len(lines) {
+		return lines[line-1]
+	}
+	return ""
+}

@@ -1,0 +1,243 @@
+package sim
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// A Program is a compiled target.
+type Program struct {
+	*Target
+
+	// Weak says why the seed does not decide the schedule of goroutines. It is empty if it does.
+	Weak string
+
+	// Patience is the real time for which simulated time may stand still before a run is stopped.
+	Patience time.Duration
+
+	path, dir string
+	env       []string
+}
+
+// A Run is the result of one process.
+type Run struct {
+	Test    string
+	Seed    uint64
+	Skipped bool
+	Problem *Problem // nil if the run has not failed
+
+	Plan      simnet.Plan    // with the steps that were taken
+	Limits    simnet.Limits  // of Cluster; zero without it
+	Simulated time.Duration  // until the run ended or failed; after a crash, a little more
+	Events    []simnet.Event // of a run that failed, as far as the process could report them
+	Output    string         // the end of what the test has printed
+
+	listed   []string      // the tests that have called simnet.Test
+	end      simnet.Report // the last one, if the process got that far
+	property string        // the attribute by which package checktest names what is violated
+	failed   bool          // package testing has reported a failure
+	stdout   tail
+}
+
+// tail keeps the end of a text.
+type tail []byte
+
+const maxTail = 1 << 20
+
+func (t *tail) add(text []byte) {
+	if *t = append(*t, text...); len(*t) > 2*maxTail {
+		*t = append((*t)[:0], (*t)[len(*t)-maxTail:]...)
+	}
+}
+
+// exactly returns the value of -test.run that selects one test or subtest.
+func exactly(test string) string {
+	parts := strings.Split(test, "/")
+	for i, part := range parts {
+		parts[i] = "^" + regexp.QuoteMeta(part) + "$"
+	}
+	return strings.Join(parts, "/")
+}
+
+// run does a task in a new process.
+func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
+	scratch, err := os.MkdirTemp(p.dir, "run-") // a process that fails does not clean up
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = os.RemoveAll(scratch) }()
+	task.Version = simnet.ProtocolVersion
+	encoded, err := json.Marshal(task)
+	if err != nil {
+		return nil, err
+	}
+	file := scratch + "/task.json" // a plan can be too long for the environment
+	if err := os.WriteFile(file, encoded, 0o666); err != nil {
+		return nil, err
+	}
+	process := testproc.Process{
+		Path: p.path, Dir: p.Dir, Patience: p.Patience, Heartbeat: []byte(simnet.ReportMark),
+		Args: []string{"-test.run=" + exactly(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"},
+		Env:  append([]string{simnet.TaskVariable + "=" + file, "TMPDIR=" + scratch, "TMP=" + scratch}, p.env...),
+	}
+	r := &Run{Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
+	var unreadable error
+	exit, err := process.Run(ctx, func(line []byte) bool {
+		text, report, ok := bytes.Cut(line, []byte(simnet.ReportMark))
+		if r.read(text); ok {
+			unreadable = r.receive(report)
+		}
+		return unreadable == nil
+	})
+	crashed := exit.Code < 0 && !exit.Stuck && !exit.Stopped
+	if ctx.Err() != nil || crashed && testproc.Interrupted(ctx) {
+		return nil, ctx.Err()
+	}
+	if err := errors.Join(err, unreadable); err != nil {
+		return nil, err
+	}
+	r.Output = string(r.stdout) + exit.Stderr[max(0, len(exit.Stderr)-maxTail):]
+	r.Plan.Steps = slices.DeleteFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.At > r.Simulated })
+	slices.SortStableFunc(r.Plan.Steps, func(a, b simnet.Step) int { return cmp.Compare(a.At, b.At) })
+	r.Problem = p.diagnose(r, exit, task.List)
+	r.Skipped = r.Skipped && r.Problem == nil
+	return r, nil
+}
+
+// echo writes what the test has printed.
+func (r *Run) echo(w io.Writer) {
+	_, _ = fmt.Fprintf(w, "--- %s, seed %d\n%s", safe.Line(r.Test), r.Seed, safe.Text(r.Output))
+}
+
+// progress matches the lines by which package testing frames a test's output.
+var progress = regexp.MustCompile(`^(?:=== ([A-Z]+) +|\s*--- ([A-Z]+): )(\S+) ?(.*)|^(?:PASS|FAIL)\n`)
+
+// read takes a line that the test or package testing has printed.
+func (r *Run) read(line []byte) {
+	m := progress.FindSubmatch(line)
+	if m == nil {
+		r.stdout.add(line)
+		return
+	}
+	if name := string(m[3]); string(m[2]) == "SKIP" && (name == r.Test || strings.HasPrefix(r.Test, name+"/")) {
+		r.Skipped = true
+	}
+	r.failed = r.failed || string(m[2]) == "FAIL"
+	if name, ok := bytes.CutPrefix(m[4], []byte(propertyAttribute+" ")); ok && string(m[1]) == "ATTR" {
+		r.property = string(name)
+	}
+}
+
+// propertyAttribute is the key of testing.T.Attr under which package checktest names a violated property.
+const propertyAttribute = "mcheck.violated"
+
+func (r *Run) receive(encoded []byte) error {
+	var report simnet.Report
+	if err := json.Unmarshal(encoded, &report); err != nil {
+		return fmt.Errorf("reading a report from the test process: %w", err)
+	}
+	r.Simulated = max(r.Simulated, report.At)
+	switch report.Kind {
+	case simnet.ReportBegin:
+		r.listed = append(r.listed, report.Text)
+	case simnet.ReportPlan:
+		faults := slices.DeleteFunc(report.Plan.Steps, func(s simnet.Step) bool { return s.Do == simnet.Stall })
+		report.Plan.Steps, report.Plan.Stalls = append(r.Plan.Steps, faults...), nil
+		r.Plan, r.Limits = *report.Plan, *cmp.Or(report.Limits, &r.Limits)
+	case simnet.ReportStep:
+		r.Plan.Steps = append(r.Plan.Steps, *report.Step)
+	case simnet.ReportEvent:
+		r.Events = append(r.Events, *report.Event)
+	case simnet.ReportBeat:
+	case simnet.ReportSkipped:
+		r.Skipped = true
+	case simnet.ReportMisuse:
+		return fmt.Errorf("%s: %s", r.Test, report.Text)
+	default:
+		r.end, r.Simulated = report, report.At
+	}
+	return nil
+}
+
+// A Test is a simulation test, and how often it has run.
+type Test struct {
+	Name    string
+	Runs    int    // that passed or failed
+	Skipped string // why it skipped, if it ever has
+}
+
+// Tests lists the simulation tests and subtests that a pattern selects, as -run of go test does. A test that skips
+// before it calls simnet.Test is listed as skipped.
+func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
+	var tests []Test
+	for _, name := range p.candidates {
+		if !pattern.admits(name) {
+			continue
+		}
+		r, err := p.run(ctx, simnet.Task{Test: name, List: true})
+		if err != nil {
+			return nil, err
+		}
+		if r.Problem != nil {
+			return nil, fmt.Errorf("%s fails outside simnet.Test: %s", name, r.Problem.Summary())
+		}
+		if r.Skipped && len(r.listed) == 0 {
+			tests = append(tests, Test{Name: name, Skipped: r.skipReason()})
+		}
+		for _, name := range r.listed {
+			if pattern.admits(name) {
+				tests = append(tests, Test{Name: name})
+			}
+		}
+	}
+	return tests, nil
+}
+
+func (r *Run) skipReason() string {
+	if all := messages(string(r.stdout)); len(all) > 0 && all[len(all)-1].text != "" {
+		return all[len(all)-1].text
+	}
+	return "the test called t.Skip"
+}
+
+// A Pattern selects tests. It has an expression for each level of subtests; an empty one selects all tests.
+type Pattern []*regexp.Regexp
+
+// ParsePattern parses regular expressions that are separated by slashes.
+func ParsePattern(text string) (Pattern, error) {
+	var pattern Pattern
+	for part := range strings.SplitSeq(text, "/") {
+		expression, err := regexp.Compile(part)
+		if err != nil {
+			return nil, err
+		}
+		pattern = append(pattern, expression)
+	}
+	return pattern, nil
+}
+
+func (p Pattern) admits(test string) bool {
+	for i, part := range strings.Split(test, "/") {
+		if i < len(p) && !p[i].MatchString(part) {
+			return false
+		}
+	}
+	return true
+}
+
+// Selector returns the pattern that selects the test of the run, and no other.
+func (r *Run) Selector() string { return exactly(r.Test) }

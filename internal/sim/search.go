@@ -1,0 +1,143 @@
+package sim
+
+import (
+	"context"
+	"io"
+	"iter"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// Options configures a search.
+type Options struct {
+	Seeds   iter.Seq[uint64] // in ascending order; may be endless
+	Workers int
+	Time    time.Duration // after which no further seed is started; 0 means no limit
+
+	Output   io.Writer                               // if set, receives what each run has printed, in the order of runs
+	Progress func(runs int, simulated time.Duration) // if set, is called after each run
+}
+
+// A Result is the outcome of a search. It covers a prefix of the seeds, and is the same for every number of workers.
+type Result struct {
+	Tests     []Test
+	Runs      int // that were not skipped
+	Seeds     int // with which all tests have run
+	Simulated time.Duration
+	Exhausted bool // all seeds have run without a failure
+	Failure   *Run // the first in the order of seeds, and then of tests; or nil
+}
+
+// Search runs each test with one seed after another until a run fails. Runs that have started when the time is over
+// are finished, so that one that is stuck is noticed. The result is valid even if there is an error.
+func (p *Program) Search(ctx context.Context, tests []Test, o Options) (*Result, error) {
+	return search(ctx, tests, o, func(ctx context.Context, test string, seed uint64) (*Run, error) {
+		return p.run(ctx, simnet.Task{Test: test, Seed: seed})
+	})
+}
+
+// A job is a run that has been started.
+type job struct {
+	test *Test
+	last bool // of its seed
+	done chan struct{}
+	run  *Run
+	err  error
+}
+
+// lookahead is how many runs for each worker may finish while an earlier one is still going.
+const lookahead = 64
+
+func search(
+	ctx context.Context, tests []Test, o Options, run func(context.Context, string, uint64) (*Run, error),
+) (*Result, error) {
+	result := &Result{Tests: slices.Clone(tests)}
+	var active []*Test
+	for i := range result.Tests {
+		if result.Tests[i].Skipped == "" {
+			active = append(active, &result.Tests[i])
+		}
+	}
+	if len(active) == 0 {
+		return result, nil
+	}
+	var running sync.WaitGroup
+	defer running.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	jobs, workers := make(chan *job, lookahead*o.Workers), make(chan struct{}, o.Workers)
+	exhausted, begin := false, time.Now()
+	running.Go(func() {
+		defer close(jobs)
+		first := true
+		for seed := range o.Seeds {
+			if !first && o.Time > 0 && time.Since(begin) >= o.Time {
+				return
+			}
+			for i, test := range active {
+				j := &job{test: test, last: i == len(active)-1, done: make(chan struct{})}
+				if !send(ctx, workers, struct{}{}) || !send(ctx, jobs, j) {
+					return
+				}
+				running.Go(func() {
+					j.run, j.err = run(ctx, test.Name, seed)
+					close(j.done)
+					<-workers
+				})
+			}
+			first = false
+		}
+		exhausted = true
+	})
+	for j := range jobs {
+		if <-j.done; j.err != nil {
+			return result, j.err
+		}
+		if result.add(j, o); result.Failure != nil {
+			return result, nil
+		}
+		if result.Runs == 0 && result.Seeds >= enoughSkips && o.Time > 0 {
+			return result, nil
+		}
+	}
+	if result.Exhausted = exhausted; exhausted {
+		return result, nil
+	}
+	return result, ctx.Err()
+}
+
+// enoughSkips is the number of seeds after which a search with a time limit gives up if every run was skipped.
+const enoughSkips = 100
+
+func send[T any](ctx context.Context, c chan<- T, value T) bool {
+	select {
+	case c <- value:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+func (r *Result) add(j *job, o Options) {
+	if o.Output != nil {
+		j.run.echo(o.Output)
+	}
+	if j.run.Problem != nil {
+		r.Failure = j.run
+	} else if j.last {
+		r.Seeds++
+	}
+	if j.run.Skipped {
+		j.test.Skipped = j.run.skipReason()
+		return
+	}
+	j.test.Runs++
+	r.Runs++
+	r.Simulated += j.run.Simulated
+	if o.Progress != nil {
+		o.Progress(r.Runs, r.Simulated)
+	}
+}

@@ -1,0 +1,244 @@
+package sim
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/simnet"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// A Line is one step of the story of a failure.
+type Line struct {
+	At   time.Duration `json:"at"`
+	Kind simnet.Kind   `json:"kind"`
+	Node int           `json:"node"` // or -1
+	Text string        `json:"text"`
+
+	peer, call int    // of a message
+	message    string // its name
+	rank       rank
+}
+
+// rank says how much of its kind a story keeps.
+type rank int
+
+const (
+	fault   rank = iota // crashes, partitions and stalls
+	effect              // requests, and what the test has recorded
+	traffic             // messages and logged lines
+)
+
+// kept is how many lines of each rank a story has at most. They are the last ones.
+var kept = [...]int{fault: 40, effect: 20, traffic: 12}
+
+// Kinds of lines that are not kinds of events.
+const (
+	networkLine simnet.Kind = "network"
+	failureLine simnet.Kind = "failure"
+)
+
+// A Story is the part of a failing run that is shown.
+type Story struct {
+	Nodes   int
+	Lines   []Line
+	Omitted int // earlier lines
+}
+
+// Story selects the faults of a run and what happened last, and ends with the failure.
+func (t *Target) Story(r *Run) Story {
+	s := Story{Nodes: r.Plan.Nodes}
+	all := t.lines(r.Events, s.Nodes)
+	room := kept
+	for _, l := range slices.Backward(all) {
+		if room[l.rank]--; room[l.rank] >= 0 {
+			s.Lines, s.Nodes = append(s.Lines, l), max(s.Nodes, l.Node+1, l.peer+1)
+		}
+	}
+	slices.Reverse(s.Lines)
+	if s.Omitted = len(all) - len(s.Lines); len(all) > 0 {
+		s.Lines = append(s.Lines, Line{At: -1, Kind: failureLine, Node: simnet.NoNode, Text: "failure: " + r.Problem.Headline()})
+	}
+	return s
+}
+
+// lines describes events. The changes of links at one moment become one line.
+func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
+	cut, crashed := map[[2]int]bool{}, map[int]bool{}
+	for _, e := range events {
+		l := Line{At: e.At, Kind: e.Kind, Node: e.Node, peer: simnet.NoNode}
+		who, what := nodeName(e.Node), strings.TrimSpace(e.Name+" "+e.Text)
+		switch e.Kind {
+		case simnet.Cut, simnet.Joined:
+			cut[[2]int{e.Node, e.Peer}], nodes = e.Kind == simnet.Cut, max(nodes, e.Node+1, e.Peer+1)
+			if last := len(all) - 1; last >= 0 && all[last].Kind == networkLine && all[last].At == e.At {
+				all = all[:last]
+			}
+			l.Kind, l.Node, l.Text = networkLine, simnet.NoNode, describeLinks(cut, nodes)
+		case simnet.Started:
+			if l.Text = who + " restarts"; !crashed[e.Node] {
+				continue
+			}
+		case simnet.Crashed:
+			l.Text, crashed[e.Node] = who+" crashes", true
+		case simnet.Kind(simnet.Request):
+			l.Text, l.rank = fmt.Sprintf("a client makes request %d", e.Call), effect
+		case simnet.DiskLost:
+			l.Text = who + " loses " + what
+		case simnet.Stalled:
+			place, _ := t.place(e.Site)
+			l.Text = fmt.Sprintf("a goroutine of %s stalls %s %s at %s", who, e.Text, e.Name, place)
+		case simnet.Panicked:
+			continue // it is the failure
+		case simnet.Logged:
+			l.Text, l.rank = who+" logs: "+what, traffic
+		default:
+			l.Text, l.rank = who+" "+what, effect
+			if format, ok := messageFormats[e.Kind]; ok {
+				l.Text, l.rank = fmt.Sprintf(format, who, nodeName(e.Peer), what), traffic
+				l.peer, l.call, l.message = e.Peer, e.Call, e.Name
+			}
+		}
+		all = append(all, l)
+	}
+	return all
+}
+
+// messageFormats describe the events of a call by the node, its peer and the message.
+var messageFormats = map[simnet.Kind]string{
+	simnet.Sent:           "%s sends to %s: %s",
+	simnet.Delivered:      "%s receives from %s: %s",
+	simnet.Lost:           "a request from %s to %s is lost: %s",
+	simnet.ReplySent:      "%s replies to %s: %s",
+	simnet.ReplyDelivered: "%s receives the reply of %s: %s",
+	simnet.ReplyLost:      "a reply from %s to %s is lost: %s",
+}
+
+func nodeName(id int) string {
+	if id < 0 {
+		return "the test"
+	}
+	return fmt.Sprintf("s%d", id)
+}
+
+// describeLinks describes a partition into two sides by its sides, and any other state of the network by its links.
+func describeLinks(cut map[[2]int]bool, nodes int) string {
+	var links, near, far []string
+	partition := true
+	for a := range nodes {
+		if cut[[2]int{0, a}] {
+			far = append(far, nodeName(a))
+		} else {
+			near = append(near, nodeName(a))
+		}
+		for b := range nodes {
+			partition = partition && cut[[2]int{a, b}] == (cut[[2]int{0, a}] != cut[[2]int{0, b}])
+			if cut[[2]int{a, b}] {
+				links = append(links, nodeName(a)+" to "+nodeName(b))
+			}
+		}
+	}
+	switch {
+	case len(links) == 0:
+		return "the partition heals"
+	case partition:
+		return "the network is partitioned: " + strings.Join(near, " ") + " | " + strings.Join(far, " ")
+	}
+	return "these links are cut: " + strings.Join(links, ", ")
+}
+
+// maxLanes is the number of nodes up to which the text has a lifeline for each.
+const maxLanes = 7
+
+// print writes the story with a lifeline for each node.
+func (s Story) print(p *display.Printer) {
+	if len(s.Lines) == 0 {
+		return
+	}
+	lanes := s.Nodes
+	if lanes > maxLanes {
+		lanes = 0
+	}
+	header := fmt.Sprintf("%3s %13s  ", "", "time")
+	for id := range lanes {
+		header += nodeName(id) + " "
+	}
+	p.Linef("%s", strings.TrimRight(header, " "))
+	lifelines := []byte(strings.Repeat("|  ", lanes))
+	for k, l := range s.Lines {
+		row, at := slices.Clone(lifelines), ""
+		if l.At >= 0 {
+			at = fmt.Sprintf("%.6fs", l.At.Seconds())
+		}
+		if l.Node >= 0 && lanes > 0 {
+			l.draw(row, lifelines)
+		}
+		head := fmt.Sprintf("%3d %13s  %s", k+1, at, row)
+		p.Hanging(head, l.Text, len(head))
+	}
+	p.Linef("")
+}
+
+// draw marks a line in its row, and updates the lifelines of the rows below.
+func (l Line) draw(row, lifelines []byte) {
+	x := 3 * l.Node
+	switch row[x] = '*'; l.Kind {
+	case simnet.Crashed:
+		row[x], lifelines[x] = 'X', ' '
+	case simnet.Started:
+		lifelines[x] = '|'
+	case simnet.Stalled:
+		row[x] = '~'
+	case simnet.Delivered, simnet.ReplyDelivered:
+		from := 3 * l.peer
+		for i := min(from, x) + 1; l.peer >= 0 && i < max(from, x); i++ {
+			row[i] = '-'
+		}
+		if l.peer >= 0 && from < x {
+			row[x-1] = '>'
+		} else if from > x {
+			row[x+1] = '<'
+		}
+	}
+}
+
+// Behaviour returns the story as a trace for a space-time diagram, or nil if it is empty.
+func (s Story) Behaviour(problem *Problem) *explorer.Behaviour {
+	if len(s.Lines) == 0 {
+		return nil
+	}
+	steps := []explorer.Step{{}}
+	sentAt := map[[2]any]int{}
+	for _, l := range s.Lines {
+		step := explorer.Step{Action: string(l.Kind), Label: l.Text, Sentence: l.Text}
+		if l.At >= 0 {
+			step.Sentence = fmt.Sprintf("%.3f s: %s", l.At.Seconds(), l.Text)
+		}
+		if l.Node >= 0 {
+			step.Node = nodeName(l.Node)
+		} else if l.Kind != networkLine {
+			step.Node = "test"
+		}
+		switch reply := l.Kind == simnet.ReplySent || l.Kind == simnet.ReplyDelivered; l.Kind {
+		case simnet.Sent, simnet.ReplySent:
+			sentAt[[2]any{l.call, reply}] = len(steps)
+		case simnet.Delivered, simnet.ReplyDelivered:
+			if sent, ok := sentAt[[2]any{l.call, reply}]; ok {
+				m := spec.Envelope{From: nodeName(l.peer), To: step.Node, Text: fmt.Sprintf("%s %d", l.message, l.call)}
+				step.Received = []spec.Envelope{m}
+				for k := sent; k < len(steps); k++ {
+					steps[k].InFlight = append(steps[k].InFlight, m)
+				}
+			}
+		}
+		steps = append(steps, step)
+	}
+	return &explorer.Behaviour{
+		Property: cmp.Or(problem.Property, "the test"), Message: problem.Headline(), Trace: steps,
+	}
+}

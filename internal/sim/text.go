@@ -1,0 +1,191 @@
+package sim
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// A Summary is everything that the command reports.
+type Summary struct {
+	Package string // as the user has named it
+	Result  *Result
+	Failure *Failure // or nil
+	Story   Story
+	Weak    string // see Program.Weak
+	Stopped string // why the work ended early, if it did
+	Next    []display.Command
+}
+
+// Verdict returns the word that introduces a failure.
+func (p *Problem) Verdict() string {
+	switch p.Kind {
+	case Violation:
+		return "VIOLATED"
+	case Deadlock, Leak:
+		return "DEADLOCK"
+	case Spin, Outside:
+		return "INCOMPLETE"
+	}
+	return "FAILED"
+}
+
+// Conclusion says in one line how much has run without a failure.
+func (s Summary) Conclusion() string {
+	r := s.Result
+	switch {
+	case r.Runs == 0 && s.Stopped != "":
+		return fmt.Sprintf("%s before any run of %s finished; nothing was checked", s.Stopped, s.Package)
+	case r.Runs == 0:
+		return fmt.Sprintf("all simulation tests of %s were skipped; nothing was checked", s.Package)
+	}
+	return fmt.Sprintf("No failure in %s of %s: %s, %v of simulated time. This is not a proof.",
+		display.Count(uint64(r.Runs), "run"), s.Package, display.Count(uint64(r.Seeds), "seed"), rounded(r.Simulated))
+}
+
+func rounded(d time.Duration) time.Duration {
+	if d < time.Minute {
+		return d.Round(time.Millisecond)
+	}
+	return d.Round(time.Second)
+}
+
+// WriteText writes the story of the failure, or how much has run without one.
+func (s Summary) WriteText(w io.Writer) error {
+	p := &display.Printer{W: w}
+	switch {
+	case s.Failure != nil:
+		s.Story.print(p)
+		s.printFailure(p)
+	case s.Result.Runs == 0:
+		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
+	default:
+		p.Hanging("", s.Conclusion(), 0)
+		label := "tests"
+		for _, t := range s.Result.Tests {
+			if t.Runs > 0 {
+				p.Entry(label, t.Name+", "+display.Count(uint64(t.Runs), "run"))
+				label = ""
+			}
+		}
+	}
+	for _, t := range s.Result.Tests {
+		if t.Skipped != "" && t.Runs == 0 {
+			p.Entry("skipped", t.Name+": "+t.Skipped)
+		}
+	}
+	if s.Weak != "" {
+		p.Entry("note", s.Weak)
+	}
+	if s.Stopped != "" && s.Result.Runs > 0 {
+		p.Entry("stopped early", s.Stopped)
+	}
+	p.Next(s.Next)
+	return p.Err
+}
+
+// Limits on what the text shows of a failure.
+const (
+	maxGoroutines = 10
+	maxFrames     = 8
+)
+
+func (s Summary) printFailure(p *display.Printer) {
+	f, problem := s.Failure, s.Failure.Problem
+	verdict, headline := problem.Verdict()+": ", problem.Headline()
+	_, details, _ := strings.Cut(problem.Message, "\n")
+	if problem.Property != "" {
+		headline, details = problem.Property, problem.Message
+	}
+	p.Hanging(verdict, headline, len(verdict))
+	for line := range strings.Lines(details) {
+		p.Linef("    %s", strings.ReplaceAll(safe.Text(strings.TrimRight(line, "\n")), "\t", "    "))
+	}
+	p.Entry("test", fmt.Sprintf("%s in %s, seed %d", f.Test, s.Package, f.Found.Seed))
+	if len(problem.Goroutines) == 0 && problem.Place != "" {
+		p.Entry("at", problem.Place)
+	}
+	printGoroutines(p, problem)
+	if hint := hints[problem.Kind]; hint != "" {
+		p.Entry("hint", hint)
+	}
+	long := func(s simnet.Step) bool { return s.For >= 2*time.Millisecond } // any stall shrinks to less if it can
+	if problem.Kind == Assertion && f.Plan.Nodes == 0 && slices.ContainsFunc(f.Plan.Steps, long) {
+		p.Entry("hint", "if the test may assume that goroutines are never delayed for so long, pass simnet.MaxStall or "+
+			"simnet.NoStalls() to simnet.Test")
+	}
+	if c := f.Plan.Conditions; f.Plan.Nodes > 0 {
+		network := fmt.Sprintf("%s, delays up to %v", display.Count(uint64(f.Plan.Nodes), "node"), rounded(c.MaxDelay))
+		if c.Loss > 0 {
+			network += fmt.Sprintf(", %.1f%% of messages lost", 100*c.Loss)
+		}
+		if c.LateRequests+c.LateReplies > 0 {
+			network += fmt.Sprintf(", some messages late by up to %v", rounded(c.LateBy))
+		}
+		p.Entry("network", network)
+	}
+	if size := f.size(); size != f.Found.size() {
+		p.Entry("shrunk", fmt.Sprintf("from %s to %s", f.Found.size(), size))
+	}
+	if f.Cut {
+		p.Entry("note", fmt.Sprintf("shrinking was stopped after %v, so a smaller run may exist", shrinkTime))
+	}
+	if s.Story.Omitted > 0 {
+		p.Entry("not shown", display.Count(uint64(s.Story.Omitted), "earlier event"))
+	}
+	if f.Times > 0 {
+		p.Entry("reproduced", fmt.Sprintf("%d of %d times", f.Again, f.Times))
+	}
+	if f.Again < f.Times {
+		p.Entry("not repeatable", "the seed does not decide this failure, so it was not shrunk. The test may depend on "+
+			"files, the environment, or goroutines that were started outside simnet.Test")
+	}
+}
+
+var hints = map[Kind]string{
+	Leak:     "if these goroutines may outlive the test, pass simnet.AllowLeaks() to simnet.Test",
+	Deadlock: "if the test needs more simulated time, pass simnet.Timeout to simnet.Test",
+	Spin: "simulated time advances only while all goroutines are blocked. Add a sleep to a loop that polls, or " +
+		"raise --patience for a long computation",
+	Outside: "simulated time cannot advance during real I/O, or a wait on a channel or WaitGroup that was created " +
+		"outside simnet.Test. Create it inside, or raise --patience",
+}
+
+func (r *Run) size() string {
+	faults, stalls := r.Faults()
+	if r.Plan.Nodes == 0 {
+		return display.Count(uint64(stalls), "stall")
+	}
+	return display.Count(uint64(faults), "fault") + " and " + display.Count(uint64(stalls), "stall")
+}
+
+func printGoroutines(p *display.Printer, problem *Problem) {
+	for i, g := range problem.Goroutines {
+		if i == maxGoroutines {
+			p.Entry("goroutines", display.Count(uint64(len(problem.Goroutines)-i), "more stack"))
+			return
+		}
+		label := "at"
+		if problem.Kind != Panic || g.Node != "" {
+			text := g.State
+			if g.Node != "" {
+				text += ", on " + g.Node
+			}
+			if label = "goroutine"; g.Count > 1 {
+				label = fmt.Sprintf("%d goroutines", g.Count)
+			}
+			p.Entry(label, text)
+			label = ""
+		}
+		for _, f := range g.Frames[:min(len(g.Frames), maxFrames)] {
+			p.Verbatim(label, f.Place+"  "+f.Function)
+			label = ""
+		}
+	}
+}

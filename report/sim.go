@@ -1,0 +1,35 @@
+package report
+
+import (
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/figure"
+	"github.com/mcheck/mcheck/internal/safe"
+)
+
+// Sim describes a failing run of a simulation test.
+type Sim struct {
+	Title, Subtitle string
+	Failure         string              // one line
+	Story           *explorer.Behaviour // or nil if the run has no events
+	Text            string              // what the command prints
+	Output          string              // what the test has printed
+}
+
+// SaveSim writes the report on a failing run into a directory, which it creates. It returns the paths of the files that
+// it wrote, the PDF first.
+func SaveSim(dir string, s Sim) ([]string, error) {
+	d := &document{files: map[string][]byte{}}
+	d.Title, d.Subtitle = safe.Line(s.Title), safe.Line(s.Subtitle)
+	blocks := []doc.Block{sentence("%s", period(safe.Line(s.Failure)))}
+	if s.Story != nil {
+		options := figure.Options{Ending: safe.Line(s.Failure)}
+		blocks = append(blocks, d.spaceTime(s.Story, options, "The faults, the stalls and the last events of the run.")...)
+	}
+	d.add("why", "What went wrong", blocks...)
+	d.add("again", "Result", doc.Code(s.Text))
+	if s.Output != "" {
+		d.detail("output", "Output of the test", doc.Code(safe.Text(s.Output)))
+	}
+	return d.save(dir)
+}

@@ -1,0 +1,102 @@
+package simnet
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"sync"
+	"time"
+)
+
+// The protocol between the command mcheck sim and a test binary. Tests have no use for it.
+const (
+	// ProtocolVersion changes whenever an older test binary would misread a Task.
+	ProtocolVersion = 1
+
+	// TaskVariable is the environment variable that names a file with a Task as JSON.
+	TaskVariable = "MCHECK_SIM_TASK"
+
+	// ReportMark precedes each Report on standard output. The rest of its line is JSON.
+	ReportMark = "\x1emcheck-sim "
+)
+
+// A Task is what mcheck sim asks of one process.
+type Task struct {
+	Version int    `json:"version"`
+	Test    string `json:"test"`           // as testing.T.Name returns it
+	List    bool   `json:"list,omitempty"` // only report the names of the simulation tests
+	Seed    uint64 `json:"seed"`
+	Plan    *Plan  `json:"plan,omitempty"` // if set, it is followed, and no faults or stalls are drawn
+
+	// A run reports its events when it fails. NoEvents turns that off. AllEvents reports each at once instead, so that
+	// they survive a panic.
+	NoEvents  bool `json:"noEvents,omitempty"`
+	AllEvents bool `json:"allEvents,omitempty"`
+}
+
+// A Report is what the process tells mcheck sim.
+type Report struct {
+	Kind   ReportKind    `json:"kind"`
+	At     time.Duration `json:"at,omitempty"`
+	Text   string        `json:"text,omitempty"`
+	Plan   *Plan         `json:"plan,omitempty"`
+	Limits *Limits       `json:"limits,omitempty"`
+	Step   *Step         `json:"step,omitempty"`
+	Event  *Event        `json:"event,omitempty"`
+}
+
+// A ReportKind is a kind of Report.
+type ReportKind string
+
+// The kinds of reports. The last six end a run.
+const (
+	ReportBegin ReportKind = "begin" // Text is the name of the test
+	ReportPlan  ReportKind = "plan"  // again with its Limits when Cluster begins
+	ReportStep  ReportKind = "step"  // a stall that has begun
+	ReportEvent ReportKind = "event"
+	ReportBeat  ReportKind = "beat" // simulated time advances; At is the time of the next beat
+
+	ReportDone     ReportKind = "done"
+	ReportSkipped  ReportKind = "skipped"
+	ReportFailed   ReportKind = "failed"
+	ReportDeadlock ReportKind = "deadlock" // Text is a dump of the goroutines
+	ReportLeak     ReportKind = "leak"     // Text is a dump of the goroutines
+	ReportMisuse   ReportKind = "misuse"   // Text says what is wrong with the test or the task
+)
+
+// stdout is standard output, even if a test replaces os.Stdout.
+var stdout = os.Stdout
+
+// assigned returns the task of this process, or nil under plain go test.
+var assigned = sync.OnceValue(func() *Task {
+	file := os.Getenv(TaskVariable)
+	if file == "" {
+		return nil
+	}
+	task := new(Task)
+	content, err := os.ReadFile(file)
+	if err == nil {
+		err = json.Unmarshal(content, task)
+	}
+	if err == nil && task.Version != ProtocolVersion {
+		err = fmt.Errorf("its version is %d, but this simnet expects %d; use the mcheck that go.mod requires",
+			task.Version, ProtocolVersion)
+	}
+	if err != nil {
+		Report{Kind: ReportMisuse, Text: "cannot read the task of mcheck sim: " + err.Error()}.exit()
+	}
+	return task
+})
+
+func (r Report) send() {
+	line, _ := json.Marshal(r) // the Value of an event has been removed
+	if _, err := stdout.Write(append(append([]byte(ReportMark), line...), '\n')); err != nil {
+		os.Exit(1) // the command is gone
+	}
+}
+
+// exit sends the last report of a process that has failed.
+func (r Report) exit() {
+	r.send()
+	os.Exit(1)
+}

@@ -1,0 +1,130 @@
+package simnet
+
+import (
+	"fmt"
+	"runtime"
+	"strings"
+	"testing/synctest"
+	"time"
+)
+
+// supervise ends a run that has failed or takes too long, and shows mcheck sim that simulated time advances. It returns
+// when done is closed.
+func (r *simulation) supervise(done <-chan struct{}) {
+	for {
+		now, limit := r.now(), time.Duration(r.limit.Load())
+		if now >= limit {
+			r.fail(ReportDeadlock, strings.Join(otherGoroutines(), "\n\n"))
+		}
+		next := min(now+max(100*time.Millisecond, now/50), limit)
+		r.report(Report{Kind: ReportBeat, At: next})
+		select {
+		case <-done:
+			return
+		case <-time.After(next - now):
+		}
+		r.stopIfFailed()
+	}
+}
+
+// stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there.
+func (r *simulation) stopIfFailed() {
+	if r.task != nil && r.t.Failed() {
+		r.fail(ReportFailed, "")
+	}
+}
+
+// fail ends a run. It returns only under plain go test, and only after a leak.
+func (r *simulation) fail(kind ReportKind, goroutines string) {
+	switch {
+	case r.task != nil:
+		r.mu.Lock() // never unlocked, so that nothing else is reported
+		r.sendEvents()
+		Report{Kind: kind, At: r.now(), Text: goroutines}.exit()
+	case kind == ReportDeadlock:
+		panic(fmt.Sprintf("simnet: %s has not returned after %v of simulated time\n\n%s", r.t.Name(), r.now(), goroutines))
+	default:
+		r.t.Errorf("simnet: goroutines are left after the test has returned; if that is intended, "+
+			"pass simnet.AllowLeaks() to simnet.Test\n\n%s", goroutines)
+	}
+}
+
+// checkLeaks gives the goroutines of the test ten minutes to exit.
+func (r *simulation) checkLeaks() {
+	r.limit.Add(int64(time.Hour))
+	var left []string
+	for _, wait := range []time.Duration{0, time.Second, 9 * time.Second, 50 * time.Second, 9 * time.Minute} {
+		time.Sleep(wait)
+		synctest.Wait()
+		if left = otherGoroutines(); len(left) == 0 {
+			return
+		}
+	}
+	r.fail(ReportLeak, strings.Join(left, "\n\n"))
+}
+
+// otherGoroutines returns the tracebacks of the test's goroutines in the caller's bubble, except the caller.
+func otherGoroutines() (tracebacks []string) {
+	var dump []byte
+	for size := 64 << 10; len(dump) == cap(dump); size *= 4 {
+		dump = make([]byte, size)
+		dump = dump[:runtime.Stack(dump, true)]
+	}
+	all := strings.Split(strings.TrimSpace(string(dump)), "\n\n")
+	for _, g := range all[1:] {
+		ours := strings.Contains(g, "\ntesting/synctest.") || strings.Contains(g, "simnet.(*simulation).supervise(")
+		if bubbleOf(g) == bubbleOf(all[0]) && !ours {
+			tracebacks = append(tracebacks, g)
+		}
+	}
+	return tracebacks
+}
+
+// bubbleOf returns the number of the bubble that the first line of a traceback names, or "".
+func bubbleOf(traceback string) string {
+	header, _, _ := strings.Cut(traceback, "\n")
+	_, rest, _ := strings.Cut(header, "synctest bubble ")
+	return rest[:len(rest)-len(strings.TrimLeft(rest, "0123456789"))]
+}
+
+func (r *simulation) report(report Report) {
+	if r.task != nil {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		report.send()
+	}
+}
+
+// observe keeps an event for mcheck sim. Stalls are also reported as steps, at once.
+func (r *simulation) observe(e Event) {
+	if _, hidden := e.Value.(Annotation); hidden || r.task == nil {
+		return
+	}
+	r.stopIfFailed() // before this event
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if step, ok := e.Value.(Step); ok && e.Kind == Stalled {
+		Report{Kind: ReportStep, At: e.At, Step: &step}.send()
+		e.Text = "for " + step.For.String()
+	}
+	if !r.task.NoEvents {
+		r.unsent = append(r.unsent, e)
+	}
+	if r.task.AllEvents {
+		r.sendEvents()
+	}
+}
+
+// sendEvents reports the events that have not been reported. The caller holds r.mu.
+func (r *simulation) sendEvents() {
+	quiet(1) // String methods must not stall
+	defer quiet(-1)
+	for _, e := range r.unsent {
+		if e.Text == "" && e.Value != nil {
+			e.Text = fmt.Sprintf("%.200s", fmt.Sprintf("%+v", e.Value))
+		}
+		e.Value = nil
+		Report{Kind: ReportEvent, At: e.At, Event: &e}.send()
+	}
+	r.unsent = nil
+}
