@@ -28,6 +28,7 @@ type disturbance struct {
 	net   *Network
 	seed  uint64
 	yield float64
+	links []Step        // the Partition and Heal steps of the plan
 	over  chan struct{} // closed when stalls end
 
 	// Guarded by net.mu.
@@ -51,6 +52,9 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 			d.ahead[s.Site] = append(d.ahead[s.Site], s)
 		} else {
 			others = append(others, s)
+		}
+		if s.Do == Partition || s.Do == Heal {
+			d.links = append(d.links, s)
 		}
 	}
 	p.Steps, p.Stalls = nil, nil
@@ -152,7 +156,7 @@ func (d *disturbance) begin(at *site, v *visits) time.Duration {
 		step.For = ahead[i].For
 		d.ahead[at.place] = slices.Delete(ahead, i, i+1)
 	} else if d.draw != nil {
-		step.For = d.drawStall(at, v, step.At)
+		step.For = d.drawStall(at, v, node, step.At)
 	}
 	if step.For <= 0 {
 		return 0

@@ -2,6 +2,7 @@ package simnet
 
 import (
 	"math"
+	"slices"
 	"time"
 )
 
@@ -12,6 +13,10 @@ type Stalls struct {
 	Longest time.Duration `json:"longest"`         // the limit for one stall
 	Gap     time.Duration `json:"gap"`             // the mean time between two stalls at a site
 	Until   time.Duration `json:"until,omitempty"` // if positive, all stalls are over by then
+
+	// AtPartitions puts all stalls on the nodes that a partition of the plan cuts off, and makes them outlast it. A
+	// goroutine then continues with what it knew before the partition, in a system that has moved on without it.
+	AtPartitions bool `json:"atPartitions,omitempty"`
 }
 
 // maxStalls is how many stalls a run draws at most.
@@ -27,6 +32,7 @@ const (
 	keyFirst
 	keyTaken
 	keyLength
+	keyMode
 )
 
 // DrawYields sets p.Yield from the seed: goroutines yield never in some runs, and at half of the sites in others.
@@ -36,7 +42,7 @@ func (p *Plan) DrawYields() {
 }
 
 // DrawStalls calls DrawYields, and sets p.Stalls from the seed. No stall is longer than longest. If the plan has a
-// Length, its last quarter has no stalls.
+// Length, its last quarter has no stalls. Half of the plans with partitions get Stalls.AtPartitions.
 func (p *Plan) DrawStalls(longest time.Duration) {
 	p.DrawYields()
 	p.Stalls = &Stalls{
@@ -45,17 +51,49 @@ func (p *Plan) DrawStalls(longest time.Duration) {
 		Gap:     time.Duration(logUniform(0.05, 2, chance(p.Seed, keyGap)) * float64(longest)),
 		Until:   p.Length * 3 / 4,
 	}
+	if chance(p.Seed, keyMode) < 0.5 && slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Do == Partition }) {
+		p.Stalls.AtPartitions, p.Stalls.Share = true, logUniform(0.1, 0.6, chance(p.Seed, keyShare))
+	}
 }
 
 // logUniform maps u in [0, 1) to [least, most), so that each order of magnitude is equally likely.
 func logUniform(least, most, u float64) float64 { return least * math.Pow(most/least, u) }
 
-// drawStall returns for how long a goroutine stalls at a site, or 0.
-func (d *disturbance) drawStall(at *site, v *visits, now time.Duration) time.Duration {
+// drawStall returns for how long a goroutine of a node stalls at a site, or 0.
+func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration) time.Duration {
+	s := d.draw
+	if now < v.next || d.drawn >= maxStalls {
+		return 0
+	}
+	var length time.Duration
+	if s.AtPartitions {
+		length = d.lengthAtPartition(at, node, now)
+	} else {
+		length = d.lengthAnywhere(at, v, now)
+	}
+	if length > 10*time.Millisecond {
+		length = length.Truncate(time.Millisecond)
+	}
+	if s.Until > 0 {
+		length = min(length, s.Until-now)
+	}
+	if length <= 0 {
+		return 0
+	}
+	d.drawn++
+	v.next = now + length
+	if !s.AtPartitions {
+		v.next += time.Duration(2 * chance(d.seed, keyGap, at.hash, uint64(now), uint64(v.count)) * float64(s.Gap))
+	}
+	return length
+}
+
+// lengthAnywhere draws a stall without regard to the other faults. The same sites are picked throughout the run.
+func (d *disturbance) lengthAnywhere(at *site, v *visits, now time.Duration) time.Duration {
 	s := d.draw
 	ofSite := func(key uint64) float64 { return chance(d.seed, key, at.hash) }
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
-	if now < v.next || d.drawn >= maxStalls || ofSite(keyPicked) >= s.Share {
+	if ofSite(keyPicked) >= s.Share {
 		return 0
 	}
 	// In a plan with a length, half of the sites wait with their first stall, so that the system gets to start.
@@ -67,17 +105,26 @@ func (d *disturbance) drawStall(at *site, v *visits, now time.Duration) time.Dur
 	if u := 3 * ofSite(keyScale); u < 1 {
 		scale *= logUniform(0.001, 0.3, u)
 	}
-	length := time.Duration(scale * logUniform(0.1, 1, ofVisit(keyLength)))
-	if length > 10*time.Millisecond {
-		length = length.Truncate(time.Millisecond)
-	}
-	if s.Until > 0 {
-		length = min(length, s.Until-now)
-	}
-	if length <= 0 {
+	return time.Duration(scale * logUniform(0.1, 1, ofVisit(keyLength)))
+}
+
+// lengthAtPartition draws a stall for a node that has just been cut off from at least half of the others. It ends
+// shortly after the next change of the network. Each partition picks its own sites.
+func (d *disturbance) lengthAtPartition(at *site, node int, now time.Duration) time.Duration {
+	s := d.draw
+	next := slices.IndexFunc(d.links, func(step Step) bool { return step.At > now })
+	if next < 1 || node == NoNode {
 		return 0
 	}
-	d.drawn++
-	v.next = now + length + time.Duration(2*ofVisit(keyGap)*float64(s.Gap))
-	return length
+	cut := d.links[next-1]
+	side := len(cut.Nodes)
+	if !slices.Contains(cut.Nodes, node) {
+		side = d.plan.Nodes - side
+	}
+	ofSite := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(cut.At)) }
+	if 2*side > d.plan.Nodes || now-cut.At > s.Longest/10 || ofSite(keyPicked) >= s.Share {
+		return 0
+	}
+	after := time.Duration(float64(s.Longest) * logUniform(0.02, 0.5, ofSite(keyLength)))
+	return min(d.links[next].At-now+after, s.Longest)
 }

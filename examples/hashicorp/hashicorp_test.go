@@ -47,8 +47,8 @@ func TestLostDisks(t *testing.T) {
 			}
 			return system
 		})
-		if a.violated != lose || !lose && a.length() != 2 {
-			t.Errorf("disks lost: %t; violation reported: %t; commands: %v", lose, a.violated, a.commands)
+		if length, violated := a.status(); violated != lose || !lose && length != 2 {
+			t.Errorf("disks lost: %t; violation reported: %t; commands: %v", lose, violated, a.commands)
 		}
 	}
 }
@@ -90,19 +90,19 @@ func (a *agreement) observer(node *simnet.Node) func(*raft.Log) {
 	}
 }
 
-func (a *agreement) length() int {
+func (a *agreement) status() (length int, violated bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return len(a.commands)
+	return len(a.commands), a.violated
 }
 
 // awaitProgress sends requests until a new command is applied.
 func (a *agreement) awaitProgress(request func()) {
-	before := a.length()
+	before, _ := a.status()
 	for range 60 {
 		request()
 		time.Sleep(500 * time.Millisecond)
-		if a.length() > before {
+		if length, violated := a.status(); length > before || violated {
 			return
 		}
 	}
