@@ -92,6 +92,13 @@ func (k *checker) check(ctx context.Context) (*Result, error) {
 		if !restart {
 			k.opts.Checkpoints.finish(out, k.opts.Warn)
 			result := k.annotate(out)
+			if result.Verdict == Holds {
+				notes, err := out.machine.CompareWithOriginal(uint64(result.Distinct))
+				if err != nil {
+					return nil, err
+				}
+				result.Ledger.State = append(result.Ledger.State, notes...)
+			}
 			result.Elapsed = k.resumed + time.Since(began)
 			return result, nil
 		}

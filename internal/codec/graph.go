@@ -22,6 +22,8 @@ type graph struct {
 	ignored []fieldID // the ignored fields that are known
 	dynamic sync.Map  // reflect.Type -> *dynamicType
 
+	sentinels sync.Map // string -> error: see sentinels.go
+
 	initial map[fieldID]reflect.Value // the values of ignored fields; written only by Learn
 }
 

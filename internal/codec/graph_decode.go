@@ -139,7 +139,9 @@ func (d *decoder) value(n *node, base unsafe.Pointer) {
 	case kMap:
 		d.entries(n, at)
 	case kInterface:
-		if d.number() != refNil {
+		if ref := d.number(); ref == refSeen {
+			valueAt(n.typ, at).Set(d.sentinel())
+		} else if ref != refNil {
 			dynamic := d.s.l.graph.dynamicWith(d.word())
 			d.stores = append(d.stores, store{into: valueAt(n.typ, at), value: d.temporary(dynamic.node)})
 		}

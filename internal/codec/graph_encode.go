@@ -427,6 +427,10 @@ func (e *encoder) boxed(n *node, at unsafe.Pointer) {
 		e.number(refNil)
 		return
 	}
+	if v.Type() == sentinelType {
+		e.sentinel(n, v.Interface().(error))
+		return
+	}
 	d := e.g.dynamicOf(v.Type(), n.at)
 	switch {
 	case e.inKey > 0 && holdsAddress(v.Type()):

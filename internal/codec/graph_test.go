@@ -126,7 +126,7 @@ func TestValuesThatAreRefused(t *testing.T) {
 	for want, s := range map[string]state{
 		"an element that two slices share": {A: numbers, B: numbers, P: &numbers[1]},
 		"Any.(func()): type func()":        {Any: func() {}},
-		"errors are compared by address":   {Err: io.EOF},
+		"errors are compared by address":   {Err: &os.PathError{Err: io.EOF}},
 		"a key holds a pointer":            {Keys: map[any]int{new(int): 1}},
 		"contains itself":                  {Any: loop},
 	} {

@@ -110,7 +110,7 @@ func (b *builder) err() error {
 }
 
 const errorRemedy = "errors are compared by address, so a copy would not match the original; " +
-	"store a code or a string"
+	"store a package-level error made by errors.New, a code or a string"
 
 // remedyFor returns what to do about a type that cannot be part of a state, or "" if only its parts can tell.
 func remedyFor(t reflect.Type) string {

@@ -210,6 +210,8 @@ func replaced(path string, from, to machine.Value) (out []Change) {
 		gone, come = without(from.Elems, to.Elems), without(to.Elems, from.Elems)
 	case from.Kind == to.Kind && from.Kind == machine.SequenceValue && slices.ContainsFunc(slices.Concat(from.Elems, to.Elems), isRecord):
 		gone, come = moved(from.Elems, to.Elems)
+	case from.Kind == to.Kind && from.Kind == machine.ArrayValue: // a slice whose length has changed
+		gone, come = moved(from.Elems, to.Elems)
 	default: // a number or a name has no parts, nor has a sequence of them
 		return []Change{{Path: path, From: from, To: to}}
 	}

@@ -164,7 +164,7 @@ func (w *worker) Where() string {
 func (w *worker) Initial(visit func()) {
 	w.doing = "Init"
 	for s := range w.model.Init {
-		w.steps.Memory.Copy(w.work, s)
+		readInitial(w.layout, func() { w.steps.Memory.Copy(w.work, s) })
 		w.within()
 		w.begin()
 		w.starting = true

@@ -27,7 +27,7 @@ func (m *Model) LearnIgnored(layout *codec.Layout) (err error) {
 	defer func() { _ = recover() }()
 	n := 0
 	m.Init(func(s unsafe.Pointer) bool {
-		err = layout.Learn(s)
+		readInitial(layout, func() { err = layout.Learn(s) })
 		n++
 		return err == nil && n < learnedStates
 	})

@@ -52,7 +52,8 @@ func (t Trial) Guard() (otherwise string, named bool) {
 // Init calls visit with a copy of every initial state.
 func (in *Interpreter) Init(visit func(unsafe.Pointer)) {
 	for s := range in.model.Init {
-		visit(in.Clone(s))
+		readInitial(in.layout, func() { s = in.Clone(s) })
+		visit(s)
 	}
 }
 

@@ -51,6 +51,8 @@ type Steps struct {
 	recording bool       // one is running
 
 	referring []*referring // by action: see references.go
+	// encoded is the encoding of Before if that is a graph, which is copied by decoding. Empty until it is needed.
+	encoded []byte
 }
 
 // New returns an enumeration of the actions' steps between states of the given layout.
@@ -80,14 +82,20 @@ func New(layout *codec.Layout, actions []*Action) *Steps {
 
 // From begins with the steps from a state, which must stay as it is in the meantime.
 func (s *Steps) From(before unsafe.Pointer) {
-	s.Before, s.action = before, -1
+	s.Before, s.action, s.encoded = before, -1, s.encoded[:0]
 	s.Restore()
 }
 
 // Restore makes After a copy of Before.
 func (s *Steps) Restore() {
-	s.Memory.Copy(s.After, s.Before)
-	s.used = false
+	if s.used = false; !s.layout.Graph() {
+		s.Memory.Copy(s.After, s.Before)
+		return
+	}
+	if len(s.encoded) == 0 {
+		s.encoded = s.layout.Append(s.encoded, s.Before)
+	}
+	s.Memory.Decode(s.After, s.encoded)
 }
 
 // Of begins with the instances of an action.
@@ -180,7 +188,7 @@ func (s *Steps) Plain() bool {
 // Fill tries all instances of all actions, which must be Plain. It adds the enabled ones to the batch, and their
 // number to enabled, by action. When the batch is full it calls full, which empties it.
 func (s *Steps) Fill(b *Batch, enabled []uint64, full func()) {
-	s.Before, s.used = b.Before, true
+	s.Before, s.used, s.encoded = b.Before, true, s.encoded[:0]
 	for a := range s.params {
 		params := &s.params[a]
 		if s.values = s.fixed[a]; s.values < 0 {
