@@ -57,8 +57,7 @@ func (c *check) checkSeeds(
 	var total *explorer.Result
 	part := c.shards.part.value
 	live.outer = work{label: "seed", total: uint64(part.Size(c.seeds.value))}
-	for unit := range part.Units(c.seeds.value) {
-		opts.Seed = c.seed.value + uint64(unit)
+	for opts.Seed = range part.Seeds(c.seed.value, c.seeds.value) {
 		r, err := explorer.Check(ctx, model, opts)
 		switch finding := err != nil || r.Verdict != explorer.Incomplete; {
 		case finding && c.shards.running():

@@ -31,7 +31,7 @@ const defaultShardDir = "mcheck-shards"
 // Flags that do not affect what a shard computes, and so are not part of a job's command.
 var (
 	presentationFlags = []string{"json", "junit", "ledger", "svg", "png", "dot", "picture", "out", "write-test"}
-	executionFlags    = []string{"shard", "shard-dir", "workers", "quiet"}
+	executionFlags    = []string{"shard", "shard-dir", "workers", "quiet", "verbose"}
 	limitFlags        = []string{"timeout", "mem"} // unless they apply to each unit
 )
 

@@ -14,6 +14,7 @@ import (
 	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/internal/sim"
 	"github.com/mcheck/mcheck/internal/toolchain"
+	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
@@ -77,6 +78,7 @@ func Sim(a *app) *cobra.Command {
 	f.Var(s.workers, "workers", "number of parallel processes, 1..1024 (default: one per CPU)")
 	addSwitch(f, s.json, "json", jsonHelp)
 	s.junit.add(f)
+	s.shards.add(a, cmd, f, "seeds")
 	addSwitch(f, s.verbose, "verbose", "copy the output of each run to standard error")
 	addSwitch(f, s.quiet, "quiet", "do not show progress")
 	s.drawings.add(f, "draw the failing run as")
@@ -90,6 +92,12 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 	}
 	if s.seeds.given && s.time.given {
 		return usagef("--seeds and --time cannot be used together; use --timeout to limit the time")
+	}
+	if s.shards.active() && !s.seeds.given {
+		return usagef("--shard divides the runs by seed; add --seeds N")
+	}
+	if err := s.shards.begin([]string{pkg}, false); err != nil {
+		return err
 	}
 	if err := s.drawings.creatable(); err != nil {
 		return err
@@ -110,7 +118,14 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 	s.live = newProgress(s.err, s.quiet.value)
 	summary, err := s.simulate(ctx, pkg, pattern)
 	s.live.clear()
-	if reason := s.stopReason(ctx, err); reason != "" {
+	switch reason := s.stopReason(ctx, err); {
+	case errors.Is(err, errShardsRejected):
+		return err
+	case reason != "" && s.shards.running(): // a shard has all its seeds or no result
+		return &stopError{reason}
+	case errors.Is(err, lab.ErrCompile) && s.shards.running(): // the merge then reports the same error
+		return s.shards.write(nil, false, err)
+	case reason != "":
 		summary.Stopped, err = reason, nil
 	}
 	if err != nil {
@@ -150,7 +165,7 @@ func (s *simulator) simulate(ctx context.Context, pkg string, pattern sim.Patter
 	case len(tests) == 0:
 		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
 	}
-	summary.Result, err = program.Search(ctx, tests, s.searchOptions(ctx, len(tests)))
+	summary.Result, err = s.searchSeeds(ctx, program, tests)
 	if found := summary.Result.Failure; found != nil {
 		s.phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Test, found.Seed))
 		summary.Failure, err = program.Explain(ctx, found)

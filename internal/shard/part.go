@@ -42,13 +42,26 @@ func (p Part) Units(total int) iter.Seq[int] {
 	}
 }
 
+// Seeds is Units for count consecutive seeds.
+func (p Part) Seeds(first uint64, count int) iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		p.Units(count)(func(unit int) bool { return yield(first + uint64(unit)) })
+	}
+}
+
+// Locate returns which of count shards has a unit, and its position among that shard's units. Both count from 0.
+func Locate(unit, count int) (shard, position int) { return unit % count, unit / count }
+
 // Interleave is the inverse of [Part.Units]: given each shard's results in the order of its units, it returns them in
 // the order of all units. It stops at the first unit whose shard ended before it.
 func Interleave[T any](shards [][]T) (all []T) {
-	for n := len(shards); n > 0 && len(all)/n < len(shards[len(all)%n]); {
-		all = append(all, shards[len(all)%n][len(all)/n])
+	for {
+		shard, position := Locate(len(all), len(shards))
+		if position >= len(shards[shard]) {
+			return all
+		}
+		all = append(all, shards[shard][position])
 	}
-	return all
 }
 
 // Parse parses "I/N", or "auto" for [FromEnvironment].

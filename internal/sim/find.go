@@ -36,6 +36,7 @@ type Target struct {
 
 	candidates []string          // the test functions that may call simnet.Test
 	shown      map[string]string // the short names of the directories of the user's code and its dependencies
+	sources    []string          // the Go files outside the standard library
 }
 
 // listed is a package as go list describes it.
@@ -56,7 +57,11 @@ func Find(ctx context.Context, pattern string) (*Target, error) {
 	}
 	shown := map[string]string{}
 	var helpers []string // the files of other packages that may call simnet.Test
+	var sources []string
 	for _, p := range packages {
+		if !p.Standard && !strings.HasSuffix(p.ImportPath, ".test") {
+			sources = append(sources, p.paths(p.GoFiles)...)
+		}
 		if p.Standard || p.ImportPath == simnetPath || p.Dir == "" || strings.HasSuffix(p.ImportPath, ".test") {
 			continue
 		}
@@ -81,7 +86,8 @@ func Find(ctx context.Context, pattern string) (*Target, error) {
 			return nil, fmt.Errorf("%s %w: %w", p.ImportPath, testproc.ErrCompile, err)
 		}
 		if len(tests) > 0 {
-			found = append(found, &Target{ImportPath: p.ImportPath, Dir: p.Dir, candidates: tests, shown: shown})
+			target := &Target{ImportPath: p.ImportPath, Dir: p.Dir, candidates: tests, shown: shown, sources: sources}
+			found = append(found, target)
 			names = append(names, p.ImportPath)
 		}
 	}

@@ -50,6 +50,7 @@ type Run struct {
 	end      simnet.Report // the last one, if the process got that far
 	property string        // the attribute by which package checktest names what is violated
 	failed   bool          // package testing has reported a failure
+	skipped  string        // the reason, if the run comes from a Record
 	stdout   tail
 }
 
@@ -208,6 +209,9 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 }
 
 func (r *Run) skipReason() string {
+	if r.skipped != "" {
+		return r.skipped
+	}
 	if all := messages(string(r.stdout)); len(all) > 0 && all[len(all)-1].text != "" {
 		return all[len(all)-1].text
 	}

@@ -19,6 +19,7 @@ type Options struct {
 
 	Output   io.Writer                               // if set, receives what each run has printed, in the order of runs
 	Progress func(runs int, simulated time.Duration) // if set, is called after each run
+	Record   *Record                                 // if set, receives each run
 }
 
 // A Result is the outcome of a search. It covers a prefix of the seeds, and is the same for every number of workers.
@@ -55,12 +56,7 @@ func search(
 	ctx context.Context, tests []Test, o Options, run func(context.Context, string, uint64) (*Run, error),
 ) (*Result, error) {
 	result := &Result{Tests: slices.Clone(tests)}
-	var active []*Test
-	for i := range result.Tests {
-		if result.Tests[i].Skipped == "" {
-			active = append(active, &result.Tests[i])
-		}
-	}
+	active := active(result.Tests)
 	if len(active) == 0 {
 		return result, nil
 	}
@@ -109,6 +105,16 @@ func search(
 	return result, ctx.Err()
 }
 
+// active returns the tests that have not skipped.
+func active(tests []Test) (active []*Test) {
+	for i := range tests {
+		if tests[i].Skipped == "" {
+			active = append(active, &tests[i])
+		}
+	}
+	return active
+}
+
 // enoughSkips is the number of seeds after which a search with a time limit gives up if every run was skipped.
 const enoughSkips = 100
 
@@ -124,6 +130,9 @@ func send[T any](ctx context.Context, c chan<- T, value T) bool {
 func (r *Result) add(j *job, o Options) {
 	if o.Output != nil {
 		j.run.echo(o.Output)
+	}
+	if o.Record != nil {
+		o.Record.add(j.run)
 	}
 	if j.run.Problem != nil {
 		r.Failure = j.run

@@ -1,0 +1,40 @@
+package cli
+
+import (
+	"context"
+
+	"github.com/mcheck/mcheck/internal/shard"
+	"github.com/mcheck/mcheck/internal/sim"
+)
+
+// searchSeeds is program.Search for all seeds, for those of a shard, or the merged result of all shards.
+func (s *simulator) searchSeeds(ctx context.Context, program *sim.Program, tests []sim.Test) (*sim.Result, error) {
+	o, none := s.searchOptions(ctx, len(tests)), new(sim.Result)
+	if !s.shards.active() {
+		return program.Search(ctx, tests, o)
+	}
+	digest, err := program.Digest(ctx)
+	if program.Weak != "" {
+		digest += " weak" // the same seed gives other runs
+	}
+	if err == nil {
+		err = s.shards.setInputs(digest)
+	}
+	if err != nil {
+		return none, err
+	}
+	if s.shards.merging() {
+		records, err := readShards(&s.shards, func(p shard.Part, r sim.Record) bool {
+			return r.Covers(tests, p.Size(s.seeds.value))
+		})
+		if err != nil {
+			return none, err
+		}
+		return sim.Merge(tests, s.seeds.value, records), nil
+	}
+	o.Seeds, o.Record = s.shards.part.value.Seeds(s.seed.value, s.seeds.value), new(sim.Record)
+	if _, err := program.Search(ctx, tests, o); err != nil {
+		return none, err
+	}
+	return none, s.shards.write(o.Record, o.Record.Failure != nil, nil)
+}
