@@ -312,6 +312,13 @@ func (s *stream) skip(n int) {
 	}
 }
 
+// arrived reports whether all that was sent has reached the reader, and more could.
+func (s *stream) arrived() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return !s.last.After(time.Now()) && s.from.net.whole(s.from.id, s.to.id) == nil
+}
+
 // alarm returns a channel that is ready at a time, or never for the zero time, and a function that stops it.
 func alarm(at time.Time) (<-chan time.Time, func() bool) {
 	if at.IsZero() {

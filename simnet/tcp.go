@@ -290,8 +290,10 @@ func (c *tcpConn) Write(b []byte) (int, error) {
 	switch {
 	case err == nil:
 		return n, nil
-	case errors.Is(err, errReset) && !c.broken: // only the answer to this write tells TCP that the other end is gone
-		c.broken = true
+	case errors.Is(err, errReset) && !c.broken:
+		// TCP learns that the other end is gone from the answer to a write, which cannot overtake what that end sent.
+		// gRPC relies on it: after a failed write, it retries in a busy loop until a read fails too.
+		c.broken = c.in.arrived()
 		return len(b), nil
 	}
 	return 0, c.fail("write", os.NewSyscallError("write", syscall.EPIPE))

@@ -125,6 +125,10 @@ func TestTCPFaults(t *testing.T) {
 			t.Fatal(err)
 		}
 		expectError(t, "Close", l.Close(), nil)
+		for range 3 {
+			_, err = c.Write([]byte("x"))
+			expectError(t, "write before the end of the stream has arrived", err, nil)
+		}
 		_, err = c.Read(make([]byte, 1))
 		expectError(t, "read of a connection that was never accepted", err, io.EOF)
 		expectError(t, "Close", c.Close(), nil)
