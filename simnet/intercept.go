@@ -1,12 +1,13 @@
 package simnet
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net"
 	"net/netip"
-	"sync"
+	"sync/atomic"
 )
 
 // This file answers the hooks that mcheck adds to package net. Each answer reports whether the caller is in a
@@ -38,49 +39,27 @@ var (
 // test that relies on it should be skipped.
 func SimulatesNet() bool { return netHooked }
 
-// attached is the network that package net uses.
-var attached struct {
-	sync.Mutex
-	net      *Network
-	test     *Node // the host of goroutines that belong to no node
-	implicit bool  // the test has not created a network
-}
+// attached is the host of goroutines that belong to no node. Package net uses its network, which is the latest.
+var attached atomic.Pointer[Node]
 
-// attach makes package net use n in the caller's bubble. Listeners that the test has opened before stay reachable.
+// attach makes package net use n in the caller's bubble.
 func (n *Network) attach() {
-	if !inBubble() {
-		return
+	if inBubble() && inThisBubble(n) {
+		attached.Store(&Node{net: n, id: NoNode, crashed: make(chan struct{})})
 	}
-	attached.Lock()
-	defer attached.Unlock()
-	if attached.implicit && inThisBubble(attached.net) {
-		n.hosts = attached.net.hosts
-	}
-	attachLocked(n, false)
 }
 
-func attachLocked(n *Network, implicit bool) {
-	inThisBubble(n)
-	attached.net, attached.implicit = n, implicit
-	attached.test = &Node{net: n, id: NoNode, crashed: make(chan struct{})}
-}
-
-// caller returns the node on whose behalf package net is called, or nil outside a simulation. A test that has not
-// created a network gets one without faults or delays.
+// caller returns the node on whose behalf package net is called, or nil outside a bubble. A bubble without a network
+// gets one that has no faults or delays.
 func caller() *Node {
 	if !inBubble() {
 		return nil
 	}
-	attached.Lock()
-	if attached.net == nil || !inThisBubble(attached.net) {
-		attachLocked(newNetwork(0, Conditions{}), true)
+	if test := attached.Load(); test == nil || !inThisBubble(test.net) {
+		New(0, Conditions{})
 	}
-	n, test := attached.net, attached.test
-	attached.Unlock()
-	if p := n.Running(); p != nil {
-		return p
-	}
-	return test
+	test := attached.Load()
+	return cmp.Or(test.net.Running(), test)
 }
 
 func interceptDial(ctx context.Context, network, address string) (net.Conn, bool, error) {

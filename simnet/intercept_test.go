@@ -83,11 +83,6 @@ func TestNetWithoutNodes(t *testing.T) {
 		if got := httpGet(server.URL); got != "hello" {
 			t.Errorf("got %q", got)
 		}
-		simnet.New(1, slow).Start(0).Do(func() {
-			if got := httpGet(server.URL); got != "hello" {
-				t.Errorf("a node got %q", got)
-			}
-		})
 	}, simnet.NoStalls())
 }
 

@@ -55,13 +55,7 @@ const maxProvoked = 100
 // connection, by seed and the time. Neither depends on the order in which goroutines come
 // to send.
 func New(seed uint64, c Conditions) *Network {
-	n := newNetwork(seed, c)
-	n.attach()
-	return n
-}
-
-func newNetwork(seed uint64, c Conditions) *Network {
-	return &Network{
+	n := &Network{
 		seed: seed, begin: time.Now(), conditions: c,
 		up:        map[int]*Node{},
 		running:   map[unsafe.Pointer]*Node{},
@@ -73,6 +67,8 @@ func newNetwork(seed uint64, c Conditions) *Network {
 		sent:      map[route]uint64{},
 		provoked:  make(chan []Step, maxProvoked),
 	}
+	n.attach()
+	return n
 }
 
 // SetConditions changes what happens to messages that are sent from now on.
