@@ -8,6 +8,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"iter"
+	"maps"
+	"math"
 	oldrand "math/rand"
 	"math/rand/v2"
 	"os"
@@ -73,11 +75,25 @@ func chaos(t *testing.T, seed uint64, noise bool) map[string]string {
 			shared.Store(i, i)
 		}
 		note("maps", firstKeys(local), firstKeys(madeAtStart))
+		type pair struct {
+			c chan int
+			s string
+		}
+		pointers, mixed := map[*int]int{}, map[any]int{}
+		for i := range 40 {
+			pointers[new(int)] = i
+			mixed[[]any{new(int), pair{make(chan int), "a"}, pair{a, fmt.Sprint(i)}, i}[i%4]] = i
+		}
+		note("keys with addresses", slices.Collect(maps.Values(pointers)), slices.Collect(maps.Values(mixed)))
 		shared.Range(func(k, _ any) bool { note("sync.Map", id, k); return false })
 		note("math/rand", oldrand.Int())
 		note("math/rand/v2", rand.Int())
 		note("crypto/rand", crand.Text())
 		pool.Put(id)
+		if id == 3 {
+			runtime.LockOSThread()
+			defer runtime.UnlockOSThread()
+		}
 		if noise {
 			for range 300 {
 				garbage.Store(new(make([]byte, 1<<16)))
@@ -117,8 +133,8 @@ func TestTheSeedDecides(t *testing.T) {
 			t.Errorf("seed %d gave\n%v\nand then\n%v", seed, first, again)
 		}
 	}
-	if len(runs[0]) != 11 {
-		t.Errorf("observed %d sources, expected 11: %v", len(runs[0]), runs[0])
+	if len(runs[0]) != 12 {
+		t.Errorf("observed %d sources, expected 12: %v", len(runs[0]), runs[0])
 	}
 	for source, first := range runs[0] {
 		if !slices.ContainsFunc(runs, func(r map[string]string) bool { return r[source] != first }) {
@@ -126,6 +142,46 @@ func TestTheSeedDecides(t *testing.T) {
 		}
 	}
 	fmt.Println("observed:", strings.ReplaceAll(fmt.Sprint(runs), "\n", " ")) // compared between processes
+}
+
+func TestMapsWithAddressesKeepTheirSemantics(t *testing.T) {
+	Seeded(t, 1, func(t *testing.T) {
+		for _, size := range []int{3, 9, 1500, 5000} {
+			keys, m := make([]*int, size), map[*int]int{}
+			for i := range keys {
+				keys[i] = new(i)
+				m[keys[i]] = i
+			}
+			seen := map[int]bool{}
+			for key, value := range m {
+				if *key < 0 {
+					continue // added in the loop
+				}
+				if seen[*key] || value != m[key] {
+					t.Fatalf("size %d: key %d is repeated or deleted, or has the old value %d", size, *key, value)
+				}
+				seen[*key] = true
+				if other := *key ^ 1; other < size {
+					seen[other] = true
+					delete(m, keys[other])
+				}
+				if next := keys[(*key+2)%size]; m[next] != 0 {
+					m[next]++
+				}
+				m[new(-1)] = 0
+			}
+			if runtime.GC(); len(seen) != size {
+				t.Errorf("saw or deleted %d of %d keys", len(seen), size)
+			}
+		}
+		withNaN := map[any]int{}
+		for i := range 20 {
+			withNaN[new(i)], withNaN[math.NaN()] = i, i
+		}
+		if got := len(slices.Collect(maps.Keys(withNaN))); got != 40 {
+			t.Errorf("saw %d keys, expected 40", got)
+		}
+	})
 }
 
 func TestAWaitForALockIsBlocked(t *testing.T) {

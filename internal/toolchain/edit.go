@@ -61,8 +61,10 @@ func (t *tree) find(files, name string) (*source, ast.Node) {
 			if err != nil {
 				continue
 			}
-			syntax, err := parser.ParseFile(token.NewFileSet(), file, text, parser.ParseComments|parser.SkipObjectResolution)
-			if err != nil {
+			// A newer Go may have syntax that this parser rejects. It still returns the declarations that it understands.
+			const mode = parser.ParseComments | parser.SkipObjectResolution | parser.AllErrors
+			syntax, _ := parser.ParseFile(token.NewFileSet(), file, text, mode)
+			if syntax == nil || !syntax.Package.IsValid() {
 				continue
 			}
 			s = &source{text: string(text), syntax: syntax}

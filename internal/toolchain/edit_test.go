@@ -21,6 +21,8 @@ func (t *T) get() int {
 }
 
 func get() int { return draw() }
+
+func (T) newerSyntax[E any]() {}
 `
 
 func sampleTree(t *testing.T) *tree {
@@ -53,6 +55,8 @@ func (t *T) get() int {first();second();
 }
 
 func get() int { return draw() }
+
+func (T) newerSyntax[E any]() {}
 `
 	if err != nil || len(files) != 1 || files["p/p.go"] != expected {
 		t.Errorf("got %v (%v), expected %s", files, err, expected)

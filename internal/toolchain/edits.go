@@ -15,6 +15,9 @@ var (
 	//go:embed added/sync.go.txt
 	addedSync string
 
+	//go:embed added/maps.go.txt
+	addedMaps string
+
 	//go:embed added/net.go.txt
 	addedNet string
 )
@@ -52,7 +55,7 @@ var scheduler = patch{
 	added: map[string]string{
 		"runtime":                 addedRuntime,
 		"sync":                    addedSync,
-		"internal/runtime/maps":   linked("maps", "simKey() uint64", "simOrder(uint32) uint64"),
+		"internal/runtime/maps":   addedMaps,
 		"math/rand":               linked("rand", random, simID),
 		"math/rand/v2":            linked("rand", random),
 		"crypto/internal/sysrand": linked("sysrand", random, simID),
@@ -96,17 +99,31 @@ var turnEdits = []edit{
 		"if bubble != nil { getg().sim.timer = t }; $0; if bubble != nil { getg().sim.timer = nil }"},
 }
 
-const hashKeys = "runtime/alg.go internal/runtime/maps/runtime_alg.go"
+const (
+	mapsDir  = "internal/runtime/maps/"
+	hashKeys = "runtime/alg.go " + mapsDir + "runtime_alg.go"
+
+	// The seed of a map is set at its first assignment, because the compiler itself seeds maps on the stack.
+	fixSeed = "if m != nil && m.used == 0 { m.seed = 1 }"
+)
 
 // randomEdits replace the sources of random numbers.
 var randomEdits = []edit{
 	{selects, "selectgo", "cheaprandn(", "simChooseN("},
 	{timers, "timer.maybeAdd", "cheaprand()", "simChoose()"},
 	{"runtime/rand.go", "rand", "", "if gp := getg(); simulated(gp) && gp == gp.m.curg { return simMisc(gp) }"},
-	{"runtime/rand.go", "maps_rand", "rand()", "1"},
 	{hashKeys, "alginit|AlgInit", "bootstrapRand()", "simKey()"},
 	{hashKeys, "initAlgAES", "bootstrapRand()", "simKey()"},
-	{"internal/runtime/maps/table.go", "Iter.Init", "rand()", "simOrder(typ.Hash)"},
+	{mapsDir + "table.go", "Iter.Init", "rand()", "simOrder(typ.Hash)"},
+	{mapsDir + "table.go", "Iter.Init", "it.clearSeq = m.clearSeq", "$0; it.simSort()"},
+	{mapsDir + "table.go", "Iter.Next", "", "if it.dirIdx == simSorted { it.simNext(); return }"},
+	{mapsDir + "runtime.go", "runtime_mapassign", "", fixSeed + "; simStore(typ, key)"},
+	{mapsDir + "runtime_fast32.go", "runtime_mapassign_fast32", "", fixSeed},
+	{mapsDir + "runtime_fast64.go", "runtime_mapassign_fast64", "", fixSeed},
+	{mapsDir + "runtime_faststr.go", "runtime_mapassign_faststr", "", fixSeed},
+	{mapsDir + "runtime_fast32.go", "runtime_mapassign_fast32ptr", "", fixSeed + "; simStore(typ, unsafe.Pointer(&key))"},
+	{mapsDir + "runtime_fast64.go", "runtime_mapassign_fast64ptr", "", fixSeed + "; simStore(typ, unsafe.Pointer(&key))"},
+	{"runtime/mheap.go", "freeSpecial", "", "if s.kind == simSerialKind { s.kind = _KindSpecialBubble }"},
 	{"internal/sync/hashtriemap.go", "HashTrieMap.initSlow", "runtime_rand()", "1"},
 	{"math/rand/rand.go", "globalRand", "", "if simID() != 0 { return New(&runtimeSource{}) }"},
 	{"math/rand/rand.go", "runtimeSource.Int63", "runtime_rand()", "simRandom()"},

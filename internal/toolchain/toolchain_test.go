@@ -80,6 +80,17 @@ func TestSeedsRepeatInTwoProcesses(t *testing.T) {
 	}
 }
 
+func TestRacesAreStillReported(t *testing.T) {
+	if slowtest.Skip(t); os.Getenv("MCHECK_FULL") == "" {
+		t.Skip("set MCHECK_FULL to compile the standard library with the race detector")
+	}
+	program := build(t, edited(t, Options{Race: true, Net: true}), "test", "-c", "-vet=off", "./testdata/probe")
+	out, _ := exec.CommandContext(t.Context(), program, "-test.run=TestRace").CombinedOutput()
+	if !regexp.MustCompile(`DATA RACE\n.*\n.*probe\.TestRace`).Match(out) {
+		t.Errorf("expected a report of the race, got\n%s", out)
+	}
+}
+
 func TestFallback(t *testing.T) {
 	slowtest.Skip(t)
 	missing := patch{edits: []edit{{proc, "runqput", "no such text", ""}}}
