@@ -105,7 +105,8 @@ func (p *Program) decode(f *Failure) (*Failure, error) {
 // anything else is an error.
 func (p *Program) Retell(ctx context.Context, r task.Report, o Options) (*Failure, error) {
 	runs := []task.Report{r}
-	if len(r.Verdict.Violations) > 0 || len(r.Verdict.Departures) > 0 && r.Verdict.Stall == nil && len(r.Deadlocks) == 0 {
+	if len(r.Verdict.Violations) > 0 || hasStalls(r.Plan) ||
+		len(r.Verdict.Departures) > 0 && r.Verdict.Stall == nil && len(r.Deadlocks) == 0 {
 		smaller, err := p.Shrink(ctx, r, o)
 		if err != nil {
 			return nil, err

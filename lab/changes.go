@@ -136,6 +136,9 @@ func (s *story) variables(node, at int) figure2.Variables {
 // place returns file and line of the handler or call site of a step, or "".
 func (s *story) place(t told) string {
 	e := s.run[t.at]
+	if stall, ok := e.Value.(simnet.Step); ok {
+		return stallPlace(stall)
+	}
 	if _, ok := e.Value.(figure2.Applied); ok { // the harness records it, after the server has advanced lastApplied
 		if all := writes(s.run, e.Node, t.at, named("applied")); len(all) > 0 {
 			e = s.run[all[len(all)-1].at]

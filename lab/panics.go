@@ -46,7 +46,7 @@ func (p *Program) tracePanic(ctx context.Context, t *Trouble, o Options) *Failur
 	}
 	again.Seed = t.Seed
 	p.resolveSites(run)
-	end := simnet.Event{At: run[len(run)-1].At, Kind: simnet.Panicked, Node: simnet.NoNode}
+	end := simnet.Event{At: run[len(run)-1].At, Kind: simnet.Panicked, Node: again.node}
 	if at := slices.IndexFunc(run, func(e simnet.Event) bool { return e.Kind == simnet.Panicked }); at >= 0 {
 		run, end = run[:at], run[at]
 	}
@@ -88,7 +88,7 @@ func panicked(run []simnet.Event) *figure2.Finding {
 	node := run[at].Node
 	for i := at - 1; i >= 0 && len(f.Because) < lastSteps; i-- {
 		switch e := run[i]; e.Value.(type) {
-		case figure2.Variables, figure2.Persisted, figure2.Healed, nil:
+		case figure2.Variables, figure2.Persisted, figure2.Healed, simnet.Step, nil:
 		default:
 			if node == simnet.NoNode {
 				node = e.Node // the last server that has run is the most likely one

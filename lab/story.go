@@ -64,6 +64,7 @@ func Story(servers int, run []simnet.Event, verdict figure2.Verdict) (b *explore
 			s.mark(at)
 		}
 	}
+	s.markStalls()
 	s.counts = slices.ContainsFunc(verdict.Departures, func(f figure2.Finding) bool {
 		return slices.Contains([]string{figure2.OldReply.Name, figure2.Unacknowledged.Name}, f.Name)
 	})
@@ -271,6 +272,8 @@ func other(e simnet.Event) string {
 		what = method
 	}
 	switch v := e.Value.(type) {
+	case simnet.Step:
+		return stallLabel(e.Node, v)
 	case figure2.Expired:
 		if v.Test {
 			return "the test fails"

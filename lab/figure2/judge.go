@@ -19,6 +19,10 @@ type Verdict struct {
 	// cause it are ignored.
 	Departures []Finding
 
+	// Doubtful says that Departures is empty only because a goroutine had stalled before them. The rules take a
+	// message to leave or be handled when the network sees it, so after a stall they only serve to explain a violation.
+	Doubtful bool `json:",omitempty"`
+
 	// Stall explains why the servers made no progress although they could communicate, or is nil.
 	Stall *Finding `json:",omitempty"`
 
@@ -76,10 +80,15 @@ func Judge(servers int, run []simnet.Event) Verdict {
 		j.seeAll()
 	}
 	if len(j.verdict.Violations) == 0 {
+		if d := j.verdict.Departures; len(d) > 0 && slices.ContainsFunc(j.run[:d[0].At], isStalled) {
+			j.verdict.Departures, j.verdict.Doubtful = nil, true
+		}
 		j.verdict.Stall = stall(servers, j.run, j.verdict.Unclear)
 	}
 	return j.verdict
 }
+
+func isStalled(e simnet.Event) bool { return e.Kind == simnet.Stalled }
 
 func (j *judge) seeAll() {
 	for i, e := range j.run {

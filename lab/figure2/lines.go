@@ -17,7 +17,7 @@ func init() {
 	for _, v := range []any{
 		RequestVote{}, RequestVoteReply{}, AppendEntries{}, AppendEntriesReply{}, InstallSnapshot{}, InstallSnapshotReply{},
 		Proposed{}, Applied{}, SnapshotTaken{}, SnapshotApplied{}, Persisted{}, Variables{},
-		Healed{}, Expired{},
+		Healed{}, Expired{}, simnet.Step{},
 	} {
 		types[reflect.TypeOf(v).Name()] = reflect.TypeOf(v)
 	}
@@ -34,7 +34,7 @@ type line struct {
 }
 
 // Write writes a run as JSON, a line for each event. Values of types other than those
-// of this package are left out.
+// of this package, and simnet.Step, are left out.
 func Write(w io.Writer, run []simnet.Event) error {
 	enc := json.NewEncoder(w)
 	sent := map[int]AppendEntries{} // by call

@@ -39,6 +39,8 @@ type timer struct {
 	due         time.Duration // the last event at which Figure 2 resets the timer
 	touched     time.Duration // the last event at which any implementation might reset it
 	term, stood int           // the highest term seen, and that of the last election since the start
+	stalled     time.Duration // when the last stall of one of the server's goroutines ends
+	elected     time.Duration // when the server last started an election
 	used        bool          // the server has persisted something or seen a term
 }
 
@@ -47,6 +49,7 @@ type expiry struct {
 	history
 	wait    time.Duration // since the timer was last touched
 	timeout time.Duration // since Figure 2 last reset it
+	late    bool          // a goroutine had stalled, so the timer may have expired before some of those events
 }
 
 // timers returns the state of each server's timer at the end of a run, and all expiries.
@@ -72,12 +75,14 @@ func timers(servers int, run []simnet.Event) (all []timer, expiries []expiry) {
 			}
 		}
 		switch v := e.Value.(type) {
+		case simnet.Step:
+			t.stalled = max(t.stalled, e.At+v.For)
 		case Persisted:
 			t.used = true
 		case RequestVote:
 			if e.Kind == simnet.Sent && v.Term > t.stood {
-				expiries = append(expiries, expiry{t.since, e.At - t.touched, e.At - t.due})
-				t.since, t.stood, t.term, t.used = 0, v.Term, v.Term, true
+				expiries = append(expiries, expiry{t.since, e.At - t.touched, e.At - t.due, t.stalled > t.elected})
+				t.since, t.stood, t.term, t.used, t.elected = 0, v.Term, v.Term, true, e.At
 				reset(afterStanding)
 			} else if e.Kind == simnet.Delivered {
 				t.touched = e.At
@@ -105,8 +110,9 @@ func (t timer) doubts(now time.Duration, expiries []expiry) (reasons []string) {
 	var longest time.Duration
 	runs := false
 	for _, x := range expiries {
-		runs = runs || t.since&^x.history == 0
-		survived, longest = survived|x.history, max(longest, x.wait)
+		if longest = max(longest, x.wait); !x.late {
+			runs, survived = runs || t.since&^x.history == 0, survived|x.history
+		}
 	}
 	if !runs {
 		var after []string

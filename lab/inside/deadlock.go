@@ -3,11 +3,9 @@ package inside
 import (
 	"fmt"
 	"runtime"
-	"slices"
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/lab/locks"
 	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -37,7 +35,7 @@ func lastingDeadlocks(n *simnet.Network, nodes int) []task.Deadlock {
 // findDeadlocks looks for goroutines that wait for a lock in vain. Those of crashed servers do not count, since
 // crashed servers hold their locks for ever.
 func findDeadlocks(long time.Duration) []task.Deadlock {
-	waits := locks.Waits(long)
+	waits := lockWaits(long)
 	if len(waits) == 0 {
 		return nil
 	}
@@ -60,35 +58,8 @@ func findDeadlocks(long time.Duration) []task.Deadlock {
 	return found
 }
 
-// moment implements locks.Now.
-func moment() locks.Moment {
-	m := locks.Moment{Node: simnet.NoNode}
-	if n := present.Load(); n != nil {
-		m.Events = len(n.Events())
-		if p := n.Running(); p != nil {
-			m.Node = p.ID()
-		}
-	}
-	return m
-}
-
 // stacks are the tracebacks of all goroutines.
 func stacks() []string {
 	b := make([]byte, 8<<20)
 	return strings.Split(string(b[:runtime.Stack(b, true)]), "\n\n")
-}
-
-// alive returns a function that says whether the server still lives whose code is running. Of what a timer has started
-// it is not known whose code that is, so that it may be that of any server that has crashed.
-func alive() func() bool {
-	n := present.Load()
-	if n == nil {
-		return func() bool { return true }
-	}
-	if p := n.Running(); p != nil {
-		return p.Up
-	}
-	return func() bool {
-		return !slices.ContainsFunc(n.Events(), func(e simnet.Event) bool { return e.Kind == simnet.Crashed })
-	}
 }

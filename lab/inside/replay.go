@@ -9,17 +9,20 @@ import (
 	"github.com/mcheck/mcheck/simnet"
 )
 
-// replays is how often a run is tried: what the runtime decides by chance can make it pass.
+// replays is how often a run is tried: chance, or a change to the code that is no fix, can make it pass.
 const replays = 20
 
 // Replay fails if the lab's Raft violates Figure 3 when it runs as planned. The plan is JSON.
 func Replay[P, M, R any](t *testing.T, newRaft func([]*labrpc.ClientEnd, int, P, chan M) R, plan string) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	l := Lab[P, M, R]{newRaft}
-	for range replays {
+	for i := range uint64(replays) {
 		var p simnet.Plan
 		if err := json.Unmarshal([]byte(plan), &p); err != nil {
 			t.Fatal(err)
+		}
+		if simnet.Deterministic() { // the same seed would give the same run
+			p.Seed += i
 		}
 		_, v := judge(l.Run(t, &p, nil))
 		if len(v.Violations) == 0 {

@@ -12,7 +12,6 @@ import (
 
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/lab/labrpc"
-	"github.com/mcheck/mcheck/lab/locks"
 	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -107,7 +106,7 @@ func prepare(n *simnet.Network, seed uint64) {
 	servers.Clear()
 	groups = false
 	workloadEnd.Store(0)
-	locks.Forget()
+	watchLocks(n)
 	if watched {
 		n.Watch, n.Locate = watcher(), locate
 	}
@@ -115,8 +114,11 @@ func prepare(n *simnet.Network, seed uint64) {
 	seedTimers(seed)
 }
 
-// seedTimers seeds the generator that the lab's timers use.
+// seedTimers seeds the generator that the lab's timers use, unless the runtime does.
 func seedTimers(seed uint64) {
+	if simnet.Deterministic() {
+		return
+	}
 	//lint:ignore SA1019 that is the one
 	rand.Seed(int64(seed))
 }

@@ -3,6 +3,7 @@
 // lock of sync does not count as blocked there, so that a lock that is held during a call
 // would never be released. And a loop that only locks, looks and unlocks never blocks.
 //
+// It is the fallback for a Go toolchain whose runtime mcheck cannot edit; otherwise labs use package sync itself.
 // mcheck compiles it into the student's module. It imports the standard library only.
 package locks
 

@@ -1,0 +1,39 @@
+package lab
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// maxStalls is how many stalled goroutines a story shows. A plan that was shrunk seldom has more than two.
+const maxStalls = 6
+
+// hasStalls reports whether there is a plan, and it stalls a goroutine.
+func hasStalls(plan *simnet.Plan) bool {
+	return plan != nil && slices.ContainsFunc(plan.Steps, func(s simnet.Step) bool { return s.Do == simnet.Stall })
+}
+
+// markStalls makes the last stalls of the run steps of the story. The run of a panic is not shrunk, so only those are
+// shown that last until its end.
+func (s *story) markStalls() {
+	last, left := s.run[len(s.run)-1], maxStalls
+	for at, e := range slices.Backward(s.run) {
+		stall, ok := e.Value.(simnet.Step)
+		if ok && left > 0 && (last.Kind != simnet.Panicked || e.At+stall.For >= last.At) {
+			s.marked[at] = true
+			left--
+		}
+	}
+}
+
+// stallLabel describes a stall, without its place.
+func stallLabel(node int, stall simnet.Step) string {
+	return fmt.Sprintf("a goroutine of s%d stalls for %v %s", node, stall.For.Round(time.Microsecond), stall.Op)
+}
+
+// stallPlace returns the file name and line of a stall.
+func stallPlace(stall simnet.Step) string { return path.Base(stall.Site) }
