@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/internal/toolchain"
 )
 
 // ErrHarness marks a failure of mcheck itself, or code that it does not support. It says nothing about the lab.
@@ -20,6 +21,9 @@ var ErrCompile = testproc.ErrCompile
 // Build compiles the tests of the target with our packages into a program in dir, where
 // the program may also write.
 func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
+	if err := t.prepare(ctx); err != nil {
+		return nil, err
+	}
 	program := filepath.Join(dir, "lab.exe") // Windows starts no program of another name
 	skip := map[string]string{}
 	for _, name := range t.measuring {
@@ -46,6 +50,24 @@ func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
 		path: program, dir: dir, work: work, module: filepath.ToSlash(t.Package.Module.Dir),
 		labrpc: filepath.ToSlash(t.labrpc.Dir), service: t.Raft.Dir != t.Package.Dir, skip: &skip,
 	}, nil
+}
+
+// prepare edits a copy of the runtime of the Go toolchain, so that a seed decides the schedule.
+func (t *Target) prepare(ctx context.Context) (err error) {
+	o := toolchain.Options{Dir: t.Package.Dir, Env: []string{"GO111MODULE=on"}, Race: t.Race, Compiling: t.Compiling}
+	if t.layout.synthetic {
+		o.Env = append(o.Env, "GOWORK=off")
+	}
+	t.setup, err = toolchain.Prepare(ctx, o)
+	return err
+}
+
+// Warning returns why a seed does not decide the schedule of the program that Build has compiled, or "" if it does.
+func (t *Target) Warning() string {
+	if t.setup == nil {
+		return ""
+	}
+	return t.setup.Warning
 }
 
 // buildWith compiles the target with our packages, and with in-process servers if daemons is set.
@@ -88,19 +110,15 @@ func (t *Target) blame(ctx context.Context, dir, problems string) error {
 
 // compile builds the test binary and returns the errors of the compiler, if any.
 func (t *Target) compile(ctx context.Context, o *overlay, program string) (problems string, err error) {
-	file, err := o.write()
+	file, err := o.write(t.setup)
 	if err != nil {
 		return "", err
 	}
 	b := testproc.Build{
-		Dir: t.Package.Dir, Output: program, TempDir: o.dir, Env: []string{"GO111MODULE=on"}, Replace: o.Replace,
-		Flags: append(flags(file), "-ldflags=-checklinkname=0 -s -w"), // without debug tables it links in half the time
-	}
-	if t.Race {
-		b.Flags = append(b.Flags, "-race")
+		Dir: t.Package.Dir, Output: program, TempDir: o.dir, Replace: o.Replace, Flags: t.flags(file), Go: t.setup.Command,
 	}
 	if t.layout.synthetic {
-		b.Flags, b.Env = append(b.Flags, "-mod=readonly"), append(b.Env, "GOWORK=off")
+		b.Flags = append(b.Flags, "-mod=readonly")
 	}
 	return b.Compile(ctx)
 }

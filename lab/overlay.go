@@ -2,7 +2,6 @@ package lab
 
 import (
 	"embed"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"go/ast"
@@ -13,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -229,16 +229,12 @@ func (o *overlay) addHarness(t *Target) error {
 }
 
 // flags are those of go test that our packages need.
-func flags(overlay string) []string {
-	return []string{"-vet=off", "-tags=simnet_runtime", "-ldflags=-checklinkname=0", "-overlay=" + overlay}
+func (t *Target) flags(overlay string) []string {
+	return append(t.setup.Flags(), "-vet=off", "-overlay="+overlay)
 }
 
-// write writes the overlay to a file beside those that it names.
-func (o *overlay) write() (string, error) {
-	content, err := json.Marshal(o)
-	if err != nil {
-		return "", err
-	}
+// write writes the overlay, with the edits of the toolchain, to a file beside those that it names.
+func (o *overlay) write(edits *toolchain.Setup) (string, error) {
 	file := filepath.Join(o.dir, "overlay.json")
-	return file, os.WriteFile(file, content, 0o666)
+	return file, edits.WriteOverlay(file, o.Replace)
 }

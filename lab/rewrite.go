@@ -52,8 +52,11 @@ func (o *overlay) rewrite(p goPackage, apply func(*ast.File) []insertion) error 
 // at returns the offset of a node in its file, which is the only one of its set.
 func at(p token.Pos) int { return int(p) - 1 }
 
-// locking lets a file import our locks as package sync.
+// locking lets a file import our locks as package sync, unless the edited runtime makes that unnecessary.
 func (t *Target) locking(file *ast.File) []insertion {
+	if t.Warning() == "" {
+		return nil
+	}
 	var changes []insertion
 	for _, i := range file.Imports {
 		if i.Path.Value == `"sync"` {

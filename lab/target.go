@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/toolchain"
 )
 
 // A goPackage is a package of the checkout.
@@ -32,8 +34,13 @@ type Target struct {
 	Raft    goPackage // the one with Make, which may be Package; zero in a lab without Raft
 	Tests   []string  // the course's, in the order of the source
 	Race    bool      // whether to look for data races, which takes longer
-	labrpc  goPackage
-	module  []goPackage // all of its module that it needs, itself included
+
+	// Compiling, if set, is called before Build compiles the standard library, which it does once for each Go toolchain.
+	Compiling func()
+
+	setup  *toolchain.Setup // nil until prepare is called
+	labrpc goPackage
+	module []goPackage // all of its module that it needs, itself included
 
 	persister goPackage // the one with the Persister, which may be Raft
 

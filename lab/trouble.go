@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/testproc"
 	"github.com/mcheck/mcheck/lab/task"
+	"github.com/mcheck/mcheck/simnet"
 )
 
 // A Trouble is why a process ended too early or had to be stopped: a panic, a data race, or a loop that never blocks.
@@ -26,6 +28,7 @@ type Trouble struct {
 
 	stuck bool // the process was stopped after a long silence
 	exits bool // the code called os.Exit, perhaps through log.Fatal
+	node  int  // the server whose goroutine has ended the process, or simnet.NoNode
 }
 
 // A Frame is a place in the student's code.
@@ -44,16 +47,19 @@ func (t *Trouble) Error() string {
 
 var (
 	exited  = regexp.MustCompile(`(?m)^` + task.ExitMark + `(.*)`)
-	running = regexp.MustCompile(`(?m)^goroutine \d+ .*\[runn(?:ing|able).*synctest bubble`)
+	running = regexp.MustCompile(`(?m)^goroutine \d+ .*\[running.*synctest bubble`)
+	ready   = regexp.MustCompile(`(?m)^goroutine \d+ .*\[runnable.*synctest bubble`)
 )
 
 // trouble reads what the runtime has printed.
 func (p *Program) trouble(output string, stuck bool) *Trouble {
-	t := &Trouble{Text: "the process exited in the middle of a run", stuck: stuck}
+	t := &Trouble{Text: "the process exited in the middle of a run", stuck: stuck, node: simnet.NoNode}
 	if stuck {
 		t.Text = "a loop runs without ever blocking"
 		t.Checks = strings.Contains(output, "porcupine.checkSingle(")
 		if at := running.FindStringIndex(output); at != nil {
+			output = "\n" + output[at[0]:]
+		} else if at := ready.FindStringIndex(output); at != nil {
 			output = "\n" + output[at[0]:]
 		}
 	} else if text, rest, ok := testproc.Crash(output); ok {
@@ -77,6 +83,11 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 		}
 	}
 	t.Where = p.frames(output)
+	if all := testproc.Goroutines(output); len(all) > 0 {
+		if node, err := strconv.Atoi(strings.TrimPrefix(all[0].Node, "s")); err == nil {
+			t.node = node
+		}
+	}
 	what := "the process stops here"
 	if t.isPanic() && !t.exits {
 		what = "the panic"

@@ -1,11 +1,15 @@
 package lab
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"go/ast"
+	"maps"
+	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/safe"
@@ -34,7 +38,21 @@ func (t *Target) WriteTest(dir string, plan *simnet.Plan) (command string, err e
 	if !t.IsModule() {
 		return "", errors.New("the lab must be a single Go module")
 	}
+	if t.setup == nil {
+		if err := t.prepare(context.Background()); err != nil {
+			return "", err
+		}
+	}
 	o := &overlay{dir: dir, Replace: map[string]string{}}
+	for _, at := range slices.Sorted(maps.Keys(t.setup.Replace)) { // the test must outlive mcheck's cache
+		content, err := os.ReadFile(t.setup.Replace[at])
+		if err == nil {
+			err = o.add(at, content)
+		}
+		if err != nil {
+			return "", err
+		}
+	}
 	if err := o.addPackages(t); err != nil {
 		return "", err
 	}
@@ -57,12 +75,17 @@ func (t *Target) WriteTest(dir string, plan *simnet.Plan) (command string, err e
 	if err := o.add(filepath.Join(t.Raft.Dir, "mcheck_run_test.go"), source); err != nil {
 		return "", err
 	}
-	file, err := o.write()
+	file, err := o.write(t.setup)
 	if err != nil {
 		return "", err
 	}
-	words := []string{"cd", safe.ShellWord(t.Raft.Dir), "&&", "go test -run TestMcheckRun"}
-	for _, flag := range flags(file) {
+	words := []string{"cd", safe.ShellWord(t.Raft.Dir), "&&"}
+	program := t.setup.Command(context.Background()).Args[0]
+	if program != "go" { // a toolchain in the module cache takes an overlay only under another path
+		words = append(words, "GOROOT="+safe.ShellWord(t.setup.GOROOT), "GOTOOLCHAIN=local")
+	}
+	words = append(words, safe.ShellWord(program), "test -run TestMcheckRun")
+	for _, flag := range t.flags(file) {
 		words = append(words, safe.ShellWord(flag))
 	}
 	return strings.Join(append(words, "."), " "), nil
