@@ -145,7 +145,7 @@ func (w *worker) makeCached(parent []byte, n *newState, into *block) bool {
 	if !known {
 		return false
 	}
-	if w.cached = made; w.strict(into.first + uint32(into.Count)) {
+	if w.cached = made; w.strictNext(into) {
 		return false
 	}
 	into.Data = append(into.Data, made...)

@@ -44,10 +44,16 @@ type CheckOptions struct {
 // dropped. If a reduction turns out to be unsound during the search, Check searches again without it.
 func Check(ctx context.Context, model spec.Checkable, opts CheckOptions) (result *Result, err error) {
 	k := &checker{model: model, opts: opts, view: !opts.NoReduction}
-	if goexit.Catch(func() { result, err = k.check(ctx) }) {
-		return nil, exitError(model.Untyped().Name)
+	err = opts.Cluster.run(func(p *peers) (err error) {
+		if goexit.Catch(func() { result, err = k.check(ctx, p) }) {
+			return exitError(model.Untyped().Name)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
-	return result, err
+	return result, nil
 }
 
 // checker checks one model, in one or more searches.
@@ -65,13 +71,14 @@ type checker struct {
 	dropped    []ReductionStatus // reductions that the next search does not use
 	asymmetric string            // why the next search does not use symmetry; empty if it does
 	certified  certification     // of the message abstraction in use
+	halted     bool              // a limit was reached while reductions were being certified
 	cacheOff   bool              // the transition cache disagreed with the model
 	fallback   []Outline         // violations found with confluent sends, possibly not by a shortest trace
 	effort     effort            // progress of the search that found fallback
 	guide      *distances        // distances to the violation in fallback; nil if not computed
 }
 
-func (k *checker) check(ctx context.Context) (*Result, error) {
+func (k *checker) check(ctx context.Context, p *peers) (*Result, error) {
 	began := time.Now()
 	if k.opts.Timeout > 0 {
 		var cancel context.CancelFunc
@@ -80,12 +87,18 @@ func (k *checker) check(ctx context.Context) (*Result, error) {
 	}
 	ctx, k.stop = context.WithCancelCause(ctx)
 	defer k.stop(nil)
+	if err := k.opts.connect(p, k.facts()...); err != nil {
+		return nil, err
+	}
 	if err := k.prepare(ctx); err != nil {
 		return nil, err
 	}
 	for {
 		out, err := k.searchOnce(ctx)
 		restart, err := k.reconsider(ctx, out, err)
+		if err == nil {
+			err = k.agree(restart)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -117,7 +130,10 @@ func (k *checker) prepare(ctx context.Context) error {
 	if err := k.prepareCheckpoints(); err != nil {
 		return err
 	}
-	return k.chooseReductions(ctx)
+	if err := k.chooseReductions(ctx); err != nil {
+		return err
+	}
+	return k.agree(true)
 }
 
 // tryPrefix returns an error if the model cannot take the steps after which the search is to begin. It comes first,

@@ -2,8 +2,10 @@ package explorer
 
 import (
 	"cmp"
+	"os"
 	"reflect"
 	"slices"
+	"strconv"
 	"time"
 	"unsafe"
 
@@ -33,6 +35,14 @@ type Checkpoints struct {
 	Restarted func(reason string)
 	// Arguments are the command line of the run, which mcheck resume repeats.
 	Arguments []string
+
+	// In a distributed search:
+	number int  // of the checkpoint to resume
+	nested bool // Dir is a subdirectory for one rank
+}
+
+func (c *Checkpoints) dir(warn func(string)) checkpoint.Dir {
+	return checkpoint.Dir{Path: c.Dir, Warn: warn, Only: c.number}
 }
 
 // fresh returns the configuration for a search that does not resume. The checkpoints in the directory stay until
@@ -49,7 +59,9 @@ func (c *Checkpoints) fresh() *Checkpoints {
 // finish removes the checkpoints after the final search of a check, unless it can be resumed.
 func (c *Checkpoints) finish(out outcome, warn func(string)) {
 	if c != nil && !out.resumable {
-		checkpoint.Dir{Path: c.Dir, Warn: warn}.Clear()
+		if c.dir(warn).Clear(); c.nested {
+			_ = os.Remove(c.Dir) // it stays if it holds anything else
+		}
 	}
 }
 
@@ -96,6 +108,9 @@ func readHead(r *checkpoint.Reader) Checkpoint {
 	head := Checkpoint{
 		Facts: h.Facts, Arguments: h.Arguments, Found: h.Found, Distinct: h.Distinct, Depth: h.Depth, Elapsed: h.Elapsed,
 	}
+	if ranks, ok := factValue(h.Facts, ranksFact); ok {
+		head.Ranks, _ = strconv.Atoi(ranks)
+	}
 	if r.Format() >= 3 {
 		r.Value(&head.Asymmetric)
 	}
@@ -109,8 +124,12 @@ const checkpointEvery = 10 * time.Minute
 
 // ReadCheckpoint returns the head of the last complete checkpoint in a directory.
 func ReadCheckpoint(dir string) (*Checkpoint, error) {
+	return readCheckpoint(checkpoint.Dir{Path: dir})
+}
+
+func readCheckpoint(dir checkpoint.Dir) (*Checkpoint, error) {
 	var head Checkpoint
-	err := checkpoint.Dir{Path: dir}.Last(func(r *checkpoint.Reader) error { head = readHead(r); return nil })
+	err := dir.Last(func(r *checkpoint.Reader) error { head = readHead(r); return nil })
 	return &head, err
 }
 
@@ -127,26 +146,35 @@ func newCheckpointer(m *machine.Machine, o *Options) *checkpointer {
 		return nil
 	}
 	k := &checkpointer{
-		Checkpoints: *o.Checkpoints, dir: checkpoint.Dir{Path: o.Checkpoints.Dir, Warn: o.Warn},
+		Checkpoints: *o.Checkpoints, dir: o.Checkpoints.dir(o.Warn),
 		facts: slices.Concat(runFacts(m, o), codeFacts(m, o), searchFacts(m)), last: time.Now(),
 	}
 	k.Every = cmp.Or(k.Every, checkpointEvery)
 	return k
 }
 
+// due reports whether checkpoints are wanted and the last one is old enough.
+func (k *checkpointer) due() bool { return k != nil && time.Since(k.last) >= k.Every }
+
 // writeCheckpointIfDue writes a checkpoint if the last one is old enough.
 func (s *search) writeCheckpointIfDue() {
-	if s.checkpointer != nil && time.Since(s.checkpointer.last) >= s.checkpointer.Every {
+	if s.share == nil && s.checkpointer.due() || s.share != nil && s.share.due {
 		s.writeCheckpoint()
 	}
 }
 
 // writeCheckpoint writes a checkpoint. It is called between rounds.
 func (s *search) writeCheckpoint() {
-	if k := s.checkpointer; k != nil && !s.broken() {
+	k := s.checkpointer
+	switch {
+	case k == nil || s.broken():
+		return
+	case s.share == nil:
 		k.dir.Write(s.write)
-		k.last = time.Now()
+	case !s.share.hung:
+		s.share.writeTogether(k.dir, s.write)
 	}
+	k.last = time.Now()
 }
 
 // saved is what a search between two rounds consists of, but for its large parts.
@@ -213,6 +241,9 @@ func (s *search) write(w *checkpoint.Writer) {
 		w.Value(s.recording.events.list)
 		s.recording.graph.Write(w)
 	}
+	if s.share != nil {
+		w.Value(s.share.position)
+	}
 	s.writeValues(w)
 }
 
@@ -231,6 +262,9 @@ func (s *search) resume() error {
 			return err
 		}
 		s.read(r)
+		if s.share != nil {
+			r.Value(&s.share.position)
+		}
 		s.readValues(r)
 		s.began = s.began.Add(-head.Elapsed)
 		if k.Resumed != nil {

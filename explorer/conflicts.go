@@ -13,6 +13,9 @@ type Conflict struct {
 	Why     string
 }
 
+// Distributed stands for Options.Cluster, which has no flag, as the second option of a Conflict.
+const Distributed = "a distributed search"
+
 func (c *Conflict) Error() string {
 	return fmt.Sprintf("%s and %s: %s", c.Options[0], c.Options[1], c.Why)
 }
@@ -22,6 +25,7 @@ func (c *Conflict) Error() string {
 func (o *CheckOptions) Conflict(m *machine.Machine) error {
 	walks, keeps, bits := o.Order == Simulate, o.Checkpoints != nil, o.Bitstate > 0
 	temporal, loops := o.Temporal(m)
+	shared := o.Cluster != nil
 	viewed := m.Interpreted != nil && m.Interpreted.View != "" && !o.NoReduction
 	for _, c := range []struct {
 		one   bool
@@ -30,6 +34,14 @@ func (o *CheckOptions) Conflict(m *machine.Machine) error {
 		with  string
 		why   string
 	}{
+		{loops, temporal, shared, Distributed, "temporal properties need the whole state graph on one machine"},
+		{walks, "simulate", shared, Distributed, "walks are independent; divide them with --shard"},
+		{o.Order == DFS, "order dfs", shared, Distributed, "only a breadth-first search can be distributed"},
+		{o.Exact, "exact", shared, Distributed, "ranks compare fingerprints only"},
+		{bits, "bitstate", shared, Distributed, "bit-state hashing runs on one machine"},
+		{o.Dir != "", "dir", shared, Distributed, "ranks keep their states in memory"},
+		{o.Certify, "certify", shared, Distributed, "a certificate is collected on one machine"},
+		{o.Variables, "variables", shared, Distributed, "values are counted on one machine"},
 		{o.Continue, "continue", walks, "simulate", "a simulation ends at the first violation"},
 		{o.MaxStates > 0, "max-states", walks, "simulate", "a simulation does not count distinct states; use --walks"},
 		{o.Certify, "certify", walks, "simulate", "certification needs an exhaustive search"},

@@ -181,7 +181,7 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 		}
 		w.index, w.parent = i, b.first+uint32(i)
 		state := b.State(i)
-		w.from, w.strictly = state, w.strict(w.parent)
+		w.from, w.strictly = state, w.strict(w.serial())
 		nearLimit := w.search.totals.hazards.nearLimit
 		if nearLimit {
 			w.examineOverflows(state)
@@ -199,7 +199,7 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 		if w.recorder != nil {
 			w.recorder.open()
 		}
-		imaged := w.identity != nil && (w.search.plan.allImages || w.strictly && w.imaged(w.parent))
+		imaged := w.identity != nil && (w.search.plan.allImages || w.strictly && w.imaged(w.serial()))
 		switch {
 		case imaged:
 			w.outcomes.begin(w, w.sink)
@@ -237,6 +237,14 @@ func (w *worker) strict(ordinal uint32) bool {
 	return codec.Mix(uint64(ordinal), one)%one == 0
 }
 
+// serial returns the ordinal that the parent has in a search on one machine, modulo 2^32.
+func (w *worker) serial() uint32 { return w.parent + w.search.parentShift }
+
+// strictNext is strict for the next state of a block of new ones.
+func (w *worker) strictNext(into *block) bool {
+	return w.strict(into.first + uint32(into.Count) + w.search.newShift)
+}
+
 // imaged tells whether a state that is watched is also compared with a renamed image. That does not depend on the number
 // of workers either.
 func (w *worker) imaged(ordinal uint32) bool {
@@ -259,7 +267,10 @@ func (w *worker) end(successors int) {
 	}
 	c.maxOut = max(c.maxOut, successors)
 	if successors == 0 && w.Stuck(w.strictly, func(action, bound int) { c.barred[action][bound]++ }) {
-		parent, step := w.search.parents.Get(w.parent)
+		parent, step := w.parent, uint32(0) // in a distributed search another rank may know how it was reached
+		if w.search.share == nil {
+			parent, step = w.search.parents.Get(w.parent)
+		}
 		w.keep(finding{parent: parent, depth: w.depth, step: step, property: deadlock})
 	}
 	if w.search.opts.Order == Simulate && w.chosen > 0 {
@@ -410,7 +421,7 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 			continue
 		}
 		made := w.search.made
-		if w.strictly = w.strict(into.first + uint32(into.Count)); w.strictly {
+		if w.strictly = w.strictNext(into); w.strictly {
 			made = nil // the reductions run again, too
 		}
 		if w.Recall(made, n.fp) != n.fp {
@@ -436,59 +447,4 @@ func (w *worker) add(n *newState, into *block) (ordinal uint32) {
 	w.search.parents.Set(ordinal, w.parent, n.step)
 	into.Close(w.search.machine.StateSize)
 	return ordinal
-}
-
-// start makes the initial states: block 0 of the search.
-func (w *worker) start(into *block) {
-	into.depth, w.parent, w.initials, w.strictly = 1, parents.None, 0, true
-	w.from = nil
-	defer w.watchProperties()
-	var seenAt []byte
-	visit := func() {
-		step := uint32(w.initials)
-		w.initials++
-		w.counts.generated++
-		if cut := w.Within(true); cut >= 0 {
-			w.counts.cut[cut]++
-			w.check(machine.Instance(step))
-			return
-		}
-		fp := w.Fingerprint()
-		seenAt = w.EncodeKey(seenAt[:0])
-		if !w.search.seen.First(fp, seenAt) {
-			return
-		}
-		ordinal := w.search.parents.Grow(1)
-		w.search.parents.Set(uint32(ordinal), parents.None, step)
-		into.Data = w.Encode(into.Data)
-		into.Close(w.search.machine.StateSize)
-		into.digest.add(fp)
-		w.counts.distinct++
-		w.noteHistory(w.Worker)
-		w.note(uint32(ordinal))
-		w.check(machine.Instance(step))
-		w.noted()
-	}
-	w.search.prefix.starts(w, func() {
-		if visit(); w.over() || len(w.findings) > 0 && !w.search.opts.Continue && !w.findings[0].witness {
-			w.Enough()
-		}
-	})
-	w.prefixViolations()
-}
-
-// prefixViolations records the violations in the steps after which the search starts.
-func (w *worker) prefixViolations() {
-	if w.search.prefix == nil {
-		return
-	}
-	for k, end := range w.search.prefix.Ends {
-		for i, p := range end.Path() {
-			for property, info := range w.search.machine.Properties {
-				if p.Violated[info.Name] != "" {
-					w.keep(finding{parent: parents.None, depth: 1 + i - w.search.prefix.Steps, step: uint32(k), property: property})
-				}
-			}
-		}
-	}
 }

@@ -34,3 +34,21 @@ func SetWeakGuide(states uint64) (undo func()) {
 	weakGuideFactor, weakGuideStates = 0, states
 	return func() { weakGuideFactor, weakGuideStates = factor, least }
 }
+
+// SetRanks sets how many states a rank expands in a round, and the serial number of the first state. It returns a
+// function that undoes that.
+func SetRanks(slice int, first uint64) (undo func()) {
+	widestSlice, firstSerial = slice, first
+	return func() { widestSlice, firstSerial = roundStates, 0 }
+}
+
+// RunOutAt makes a search exceed its memory limit when it looks at its memory for the n-th time.
+func (o *Options) RunOutAt(n int) {
+	o.Memory = 1 << 30
+	o.resident = func() uint64 {
+		if n--; n > 0 {
+			return 0
+		}
+		return 1 << 31
+	}
+}

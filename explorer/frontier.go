@@ -28,6 +28,7 @@ type frontier struct {
 	pop    func() (*block, bool)
 	peek   func() (*block, bool)
 	states uint64
+	bytes  uint64 // of the blocks in memory
 	free   []*block
 	disk   *disk // where states go, or nil
 }
@@ -62,7 +63,22 @@ func (f *frontier) put(b *block) {
 		f.recycle(b)
 		return
 	}
+	f.bytes += b.Bytes()
 	f.push(b)
+}
+
+// drop removes the first n states of the next block.
+func (f *frontier) drop(n int) {
+	b, _ := f.peek()
+	f.states -= uint64(n)
+	if f.bytes -= b.Bytes(); n == b.Count {
+		f.pop()
+		f.recycle(b)
+		return
+	}
+	b.DropFirst(n)
+	b.first += uint32(n)
+	f.bytes += b.Bytes()
 }
 
 // take returns blocks of one depth with at least want states together, or as
@@ -76,6 +92,7 @@ func (f *frontier) take(want int) []*block {
 		}
 		f.pop()
 		f.states -= uint64(next.Count)
+		f.bytes -= next.Bytes()
 		got += next.Count
 		out = append(out, next)
 	}

@@ -45,9 +45,8 @@ func (s *search) growing() string {
 	}
 	var most increase
 	w := s.machine.NewWorker()
-	latest, work := s.parents.N/4, 0
-	for k := range min(sampledPaths, latest) {
-		path := s.parents.Path(uint32(s.parents.N - 1 - k*latest/sampledPaths))
+	work := 0
+	for path := range s.latestPaths {
 		found, size := s.grown(w, path)
 		for _, g := range found {
 			if g.times > most.times {
@@ -68,6 +67,27 @@ func (s *search) growing() string {
 	}
 	return fmt.Sprintf("%s has grown to %d and keeps growing with %s; if it is unbounded, give %[3]s a Bound, "+
 		"such as .Bound(\"%[1]s < 4\", ...)", name, most.to, action)
+}
+
+// latestOrdinals returns a sample of the last quarter of n states.
+func latestOrdinals(n uint64) (sample []uint64) {
+	for k := range min(sampledPaths, n/4) {
+		sample = append(sample, n-1-k*(n/4)/sampledPaths)
+	}
+	return sample
+}
+
+// latestPaths yields the paths to that sample.
+func (s *search) latestPaths(yield func([]uint32) bool) {
+	if s.share != nil {
+		slices.Values(s.share.latest)(yield)
+		return
+	}
+	for _, ordinal := range latestOrdinals(s.parents.N) {
+		if !yield(s.parents.Path(uint32(ordinal))) {
+			return
+		}
+	}
 }
 
 // A number counts as unbounded if a walk of at most probeSteps steps increases it probeIncreases more times.
@@ -172,14 +192,21 @@ func (s *search) idle(r *Result) string {
 		return ""
 	}
 	for a, info := range s.machine.Actions {
-		effective := func(w *worker) bool { return !w.Idle(a) }
-		if info.Environment == "" && s.totals.enabled[a] > 0 && s.totals.fresh[a] == 0 && !slices.ContainsFunc(s.workers, effective) {
+		if info.Environment == "" && s.totals.enabled[a] > 0 && s.totals.fresh[a] == 0 && !s.effective(a) {
 			return fmt.Sprintf("%s is enabled but never changes the state. If this is your model, check whether "+
 				"the action writes to a copy, such as the result of Get; if it is meant to do nothing, use "+
 				"Model.Terminal instead, or list it in Model.Environment", info.Name)
 		}
 	}
 	return ""
+}
+
+// effective reports whether a step of the action has changed a state that was expanded strictly.
+func (s *search) effective(action int) bool {
+	if s.share != nil && s.share.joined {
+		return s.share.effective[action]
+	}
+	return slices.ContainsFunc(s.workers, func(w *worker) bool { return !w.Idle(action) })
 }
 
 // unfair tells of a temporal property that is violated where no process has to do anything.

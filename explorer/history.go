@@ -30,7 +30,7 @@ func (w *worker) noteHistory(from interface{ WithoutHistory() (uint64, bool) }) 
 // collectHistoryFree puts the fingerprints that workers have noted into the tables, one partition at a time:
 // one table fits into a processor's cache, and all of them do not.
 func (s *search) collectHistoryFree(ctx context.Context) {
-	if len(s.machine.History) == 0 {
+	if len(s.machine.History) == 0 || s.share != nil { // see sendHistoryFree
 		return
 	}
 	s.parallel(ctx, stateset.Partitions, func(_ *worker, p int) {
@@ -47,7 +47,14 @@ func (s *search) historyFreeStates() uint64 {
 	if len(s.machine.History) == 0 || s.opts.Order == Simulate || s.opts.Bitstate > 0 || s.disk != nil {
 		return 0
 	}
-	n := s.totals.distinct - s.totals.withHistory
+	if s.share != nil {
+		return s.totals.distinct - s.totals.withHistory + s.share.historyOnly
+	}
+	return s.totals.distinct - s.totals.withHistory + s.historyOnly()
+}
+
+// historyOnly counts the states without history variables that were seen only with them.
+func (s *search) historyOnly() (n uint64) {
 	for p := range s.historyFree {
 		for fp := range s.historyFree[p].All() {
 			if !s.seen.Has(fp) {

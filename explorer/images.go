@@ -22,7 +22,7 @@ func (w *worker) compareImages(state []byte) {
 	defer w.Observe(w.cert)
 	w.counts.images++
 	images := 1
-	if w.parent < thoroughStates {
+	if w.serial() < thoroughStates {
 		images = 8
 	}
 	w.Permuted(codec.Hash(state), images, !w.search.plan.allImages, func() {

@@ -18,10 +18,43 @@ type Level struct {
 	Elapsed   time.Duration // by then
 }
 
+// levelCount counts new states of one depth.
+type levelCount struct {
+	depth  int
+	states uint64
+	digest Digest
+}
+
+// count adds a block of new states to its level.
+func (s *search) count(b *block) {
+	s.countLevel(levelCount{b.depth, uint64(b.Count), b.digest})
+	if c := s.share; c != nil {
+		c.fresh.depth = b.depth
+		c.fresh.states += uint64(b.Count)
+		c.fresh.digest.merge(b.digest)
+	}
+}
+
+func (s *search) countLevel(l levelCount) {
+	if l.states == 0 {
+		return
+	}
+	s.depth = max(s.depth, l.depth)
+	for len(s.levels) < l.depth {
+		s.levels = append(s.levels, 0)
+		s.digests = append(s.digests, Digest{})
+	}
+	s.levels[l.depth-1] += l.states
+	s.digests[l.depth-1].merge(l.digest)
+}
+
 // levelsFound reports the levels that were completed since its last call. Of levels
 // before a checkpoint only the number of states is known.
 func (s *search) levelsFound(ctx context.Context) {
 	if s.opts.Level == nil || s.opts.Order != BFS || ctx.Err() != nil { // then the last round was not completed
+		return
+	}
+	if s.share != nil && (s.share.cancelled || s.failure != nil) { // likewise on another rank
 		return
 	}
 	for ; s.reported < len(s.levels); s.reported++ {

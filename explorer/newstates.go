@@ -29,9 +29,13 @@ func (s *search) makeStateSet() {
 		s.trees = stateset.NewTrees(s.machine.StateSize, named)
 		s.seen, s.numbers = s.trees, s.trees
 	default:
-		s.tables = stateset.NewTables(named)
-		s.seen, s.numbers = s.tables, s.tables
+		s.makeTables()
 	}
+}
+
+func (s *search) makeTables() {
+	s.tables = stateset.NewTables(s.recording != nil)
+	s.seen, s.numbers = s.tables, s.tables
 }
 
 // merge decides, for one partition, which records of the round lead to new states.

@@ -63,6 +63,7 @@ type Options struct {
 
 	// Cluster, if set, shares the search with other processes.
 	Cluster *Cluster
+	peers   *peers // its other ranks, once they are connected
 
 	// Progress, if set, is called about every Interval from another goroutine.
 	Progress func(Progress)
@@ -85,6 +86,8 @@ func (o *Options) tooLarge() bool {
 	debug.FreeOSMemory()
 	return o.resident() > o.Memory
 }
+
+func (o *Options) memoryReason() string { return memory.LimitError{Bytes: o.Memory}.Error() }
 
 const defaultWalks, defaultWalkDepth = 10_000, 100
 

@@ -32,7 +32,7 @@ func (w *worker) examineOverflows(state []byte) {
 		w.overflows = w.search.machine.NewOverflowDetector()
 	}
 	if w.batch > 0 {
-		w.overflows.Reset(w.batch, w.parent < thoroughOverflowStates)
+		w.overflows.Reset(w.batch, w.serial() < thoroughOverflowStates)
 		w.batch = 0
 	}
 	h := &w.counts.hazards

@@ -57,7 +57,9 @@ func (w *worker) over() bool { return int64(w.unit) > w.search.last.Load() }
 // collect adds up what the workers have counted and found.
 func (s *search) collect() {
 	for _, w := range s.workers {
-		s.totals.add(&w.counts)
+		if s.totals.add(&w.counts); s.share != nil {
+			s.share.unsent.add(&w.counts)
+		}
 		w.counts.reset(s.machine)
 		for _, f := range w.findings {
 			s.findings = keepLeast(s.findings, f)

@@ -71,6 +71,12 @@ func (o CheckOptions) impliesLiveness(m *machine.Machine) bool {
 func (o CheckOptions) whyUnchecked(m *machine.Machine) string {
 	o.Liveness = true
 	c, ok := errors.AsType[*Conflict](o.Conflict(m))
+	if ok && c.Options[1] == Distributed {
+		if o.Cluster, o.Liveness = nil, false; o.impliesLiveness(m) { // one machine would check it
+			return "it cannot be checked in a distributed search: " + c.Why
+		}
+		return NotAsked
+	}
 	if !ok || m.Interpreted == nil || o.Properties != nil || o.From != nil || o.States != nil {
 		return NotAsked
 	}

@@ -67,7 +67,7 @@ func (k *checker) chooseReductions(ctx context.Context) error {
 		if limited.Err() != nil {
 			// The search ends at once. It must not replace a checkpoint with one that lacks the reductions.
 			k.stop(context.Cause(limited))
-			k.opts.Checkpoints = nil
+			k.opts.Checkpoints, k.halted = nil, true
 		}
 	}
 	return err

@@ -24,6 +24,9 @@ func (s *search) result() (*Result, error) {
 		Model: s.machine.Name, Generated: s.totals.generated, Distinct: s.totals.distinct, Walks: s.walks,
 		Workers: s.opts.Workers, Ledger: s.ledger(), Coverage: s.coverage(),
 	}
+	if s.share != nil {
+		r.Ranks = s.share.usage
+	}
 	switch s.opts.Order {
 	case BFS:
 		r.Depth = s.depth
@@ -235,6 +238,9 @@ func (s *search) pathTo(parent uint32) []uint32 {
 	if parent == parents.None {
 		return nil
 	}
+	if s.share != nil {
+		return slices.Clone(s.share.paths[parent])
+	}
 	return s.parents.Path(parent)
 }
 
@@ -262,6 +268,7 @@ func (s *search) modelError() error {
 		// error is worth having without its trace.
 		goexit.Catch(func() { e.Trace, _, _ = s.trace(path, noProperty) })
 	}
+	s.recoverCause(e)
 	if len(s.machine.Symmetric) > 0 && s.machine.Interpreted == nil && readsNetwork(e) == nil {
 		if goexit.Catch(func() { s.renamed(e) }) {
 			e.Where, _, _ = strings.Cut(e.Where, "(") // the arguments may be those of a permuted state

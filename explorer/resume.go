@@ -143,12 +143,15 @@ func (k *checker) prepareCheckpoints() error {
 func (k *checker) inspectCheckpoint() (head *Checkpoint, reason string, err error) {
 	opts := k.opts.Options
 	opts.Order = cmp.Or(opts.Order, BFS)
-	head, err = ReadCheckpoint(opts.Checkpoints.Dir)
+	head, err = readCheckpoint(opts.Checkpoints.dir(nil))
 	if format, ok := errors.AsType[*checkpoint.FormatError](err); ok && format.Older() {
 		return nil, format.Error(), nil
 	}
 	if err != nil {
 		return nil, "", err
+	}
+	if p := opts.peers; p == nil && head.Ranks > 0 || p != nil && head.Ranks != p.size {
+		return nil, "", otherRanks(head.Ranks)
 	}
 	m, err := k.model.Untyped().Compile(machine.CompileOptions{Properties: []string{}})
 	if err != nil {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -30,6 +29,7 @@ type search struct {
 	workers      []*worker     // set to nil if a worker hangs and is abandoned
 	usesCache    bool          // the workers use the transition cache
 	began        time.Time
+	share        *share // nil unless the search is distributed
 
 	// The state space. It grows with every round.
 	frontier    *frontier          // states that are still to be expanded
@@ -60,6 +60,8 @@ type search struct {
 	newStates [stateset.Partitions][]newState          // new states, indexed by partition
 	ends      [stateset.Partitions][]int               // where each block's new states end in newStates
 	ordered   []newState                               // the new states of all partitions, in order
+	// What to add to the ordinals of the round's parents and new states to get those that they have on one machine.
+	parentShift, newShift uint32
 
 	// The outcome so far.
 	findings        []finding // the first violation or witness of each property
@@ -125,14 +127,22 @@ const (
 // is an error, too: Check then searches without them. If the search was cut short, the result says why.
 func Run(ctx context.Context, m *machine.Machine, opts Options) (*Result, error) {
 	var out outcome
-	var err error
-	if goexit.Catch(func() { out, err = runSearch(ctx, m, opts, plan{}) }) {
-		return nil, exitError(m.Name)
+	err := opts.Cluster.run(func(p *peers) (err error) {
+		if err := opts.connect(p); err != nil {
+			return err
+		}
+		if goexit.Catch(func() { out, err = runSearch(ctx, m, opts, plan{}) }) {
+			return exitError(m.Name)
+		}
+		if err == nil {
+			opts.Checkpoints.finish(out, opts.Warn)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
-	if err == nil {
-		opts.Checkpoints.finish(out, opts.Warn)
-	}
-	return out.result, err
+	return out.result, nil
 }
 
 // runSearch runs one search to its end and releases its memory.
@@ -179,6 +189,9 @@ func searchStates(
 		s.pending = append(s.pending, property.Kind == machine.KindReachable)
 	}
 	s.recording, s.refined, s.checkpointer = newRecording(m, p), newAbstractSets(m), newCheckpointer(m, &opts)
+	if s.share, err = newShare(s); err != nil {
+		return nil, err
+	}
 	s.makeStateSet()
 	for range opts.Workers {
 		w := newWorker(s)
@@ -199,10 +212,18 @@ func searchStates(
 	done := make(chan struct{})
 	var helpers sync.WaitGroup
 	helpers.Go(func() { s.watch(ctx, done) })
+	completed := false
+	defer func() {
+		close(done)
+		if helpers.Wait(); !completed && s.share != nil { // another rank has left
+			s.free()
+		}
+	}()
 	s.run(ctx)
+	s.join()
 	decide(s, ctx)
-	close(done)
-	helpers.Wait()
+	s.agreeOnReason()
+	completed = true
 	return s, nil
 }
 
@@ -227,6 +248,7 @@ func (s *search) run(ctx context.Context) {
 	if s.checkpointer == nil || !s.checkpointer.Resume {
 		s.begin(ctx)
 	}
+	s.agree(ctx)
 	s.loop(ctx)
 	if s.reason != "" || s.recording != nil && !s.decided() {
 		s.writeCheckpoint()
@@ -250,18 +272,18 @@ func (s *search) loop(ctx context.Context) {
 			continue
 		}
 		s.writeCheckpointIfDue()
-		blocks := s.frontier.take(s.roundSize())
-		if len(blocks) == 0 {
+		blocks, depth := s.nextRound()
+		if depth == 0 {
 			if !s.nextBatch() {
 				return
 			}
 			continue
 		}
-		depth := blocks[0].depth // the round recycles them
 		s.round(ctx, blocks)
+		s.agree(ctx)
 		s.publish()
-		if next, ok := s.frontier.peek(); ok && s.opts.Order == BFS && next.depth == depth {
-			continue // the level is not complete
+		if s.withinLevel(depth) {
+			continue
 		}
 		if s.failure != nil || s.decided() {
 			return
@@ -270,19 +292,42 @@ func (s *search) loop(ctx context.Context) {
 	}
 }
 
+// nextRound returns the blocks to expand next and their depth, which is 0 if no state is left.
+func (s *search) nextRound() (blocks []*block, depth int) {
+	if s.share != nil {
+		return s.deal()
+	}
+	if blocks = s.frontier.take(s.roundSize()); len(blocks) > 0 {
+		depth = blocks[0].depth
+	}
+	return blocks, depth
+}
+
+// withinLevel reports whether a breadth-first search has more states of the given depth to expand.
+func (s *search) withinLevel(depth int) bool {
+	if c := s.share; c != nil {
+		return c.next < c.levelEnd && c.queued > 0
+	}
+	next, ok := s.frontier.peek()
+	return ok && s.opts.Order == BFS && next.depth == depth
+}
+
 // cut returns why the run must end now, or "".
 func (s *search) cut(ctx context.Context) string {
-	o := &s.opts
+	o, inStep := &s.opts, s.inStep()
 	switch {
 	case s.reason != "" || s.failure != nil:
-	case ctx.Err() != nil:
+	case inStep && s.share.reason != "":
+		s.reason = s.share.reason
+	case !inStep && ctx.Err() != nil:
 		s.reason = ended(ctx, o.Timeout)
-	case o.MaxStates > 0 && s.totals.distinct > o.MaxStates && s.frontier.states > 0:
+	case o.MaxStates > 0 && s.totals.distinct > o.MaxStates && s.queued() > 0:
 		s.reason = fmt.Sprintf("the limit of %d states was reached", o.MaxStates)
 	case s.plan.stateBudget > 0 && s.totals.distinct > s.plan.stateBudget:
 		s.reason, s.overBudget = "the state budget was reached", true
+	case inStep: // the other reasons concern one rank: see ownReason
 	case o.tooLarge():
-		s.reason = memory.LimitError{Bytes: o.Memory}.Error()
+		s.reason = o.memoryReason()
 	case s.disk != nil && s.disk.dir.Err() != nil:
 		s.reason = s.disk.dir.Err().Error()
 	case s.parents.N > parents.MaxOrdinal-2*roundRecords:
@@ -312,7 +357,11 @@ func ended(ctx context.Context, limit time.Duration) string {
 // decided reports whether the findings so far end the search, and otherwise
 // stops looking for the witnesses found.
 func (s *search) decided() bool {
-	for _, f := range s.findings {
+	findings := s.findings
+	if s.inStep() {
+		findings = s.share.found
+	}
+	for _, f := range findings {
 		if f.witness {
 			s.pending[f.property] = false
 		} else if !s.plan.measure && (!s.opts.Continue || s.confluentSends()) {
@@ -323,136 +372,4 @@ func (s *search) decided() bool {
 		w.Watch(s.pending)
 	}
 	return false
-}
-
-// roundSize is the number of states to expand in the next round: it depends on
-// counts alone, never on the workers.
-func (s *search) roundSize() int {
-	if s.opts.Order == DFS {
-		return roundStates / 16
-	}
-	if s.totals.expanded == 0 {
-		return roundStates / 64
-	}
-	records := uint64(roundRecords)
-	switch {
-	case s.trees != nil:
-		records = exactRecords
-	case s.disk != nil: // where the order of the states does not depend on it
-		records = diskRecords
-	}
-	branching := s.totals.generated/s.totals.expanded + 1
-	return int(max(stateset.Partitions, min(roundStates, records/branching)))
-}
-
-// begin makes the initial states.
-func (s *search) begin(ctx context.Context) {
-	initial := new(block)
-	s.parallel(ctx, 1, func(w *worker, _ int) { w.start(initial) })
-	s.collectHistoryFree(ctx)
-	if s.broken() {
-		return // the block may still be written to
-	}
-	s.storeFullStates(ctx)
-	s.nameInitial(initial)
-	s.depth = min(1, initial.Count)
-	s.levels = append(s.levels, uint64(initial.Count))
-	s.digests = append(s.digests, initial.digest)
-	if !s.decided() {
-		s.levelsFound(ctx)
-		s.admitInitial(initial)
-	}
-	s.publish()
-}
-
-// round expands blocks, decides which successors are new, and rebuilds those.
-func (s *search) round(ctx context.Context, blocks []*block) {
-	if s.expandAll(ctx, blocks) {
-		s.rebuildAll(ctx, blocks, s.newStatesInOrder(ctx, blocks))
-	}
-}
-
-// expandAll expands blocks and finds out which successors the tables do not have. It
-// returns false if the model's code failed.
-func (s *search) expandAll(ctx context.Context, blocks []*block) bool {
-	s.rounds++
-	for _, made := range s.made {
-		made.Clear()
-	}
-	if s.trees != nil {
-		s.trees.Begin(len(blocks))
-	}
-	for len(s.buffers) < len(blocks) {
-		s.buffers = append(s.buffers, [stateset.Partitions][]stateset.Record{})
-		if s.recording != nil {
-			s.recording.blocks = append(s.recording.blocks, rawBlock{})
-		}
-	}
-	s.parallel(ctx, len(blocks), func(w *worker, b int) { w.expand(blocks[b], b, &s.buffers[b]) })
-	if s.broken() {
-		return false
-	}
-	s.parallel(ctx, stateset.Partitions, func(_ *worker, p int) { s.merge(p, len(blocks)) })
-	if s.broken() {
-		return false
-	}
-	s.storeFullStates(ctx)
-	return !s.broken()
-}
-
-// rebuildAll runs the steps to the new states again, from parents in the given blocks, checks the states, and
-// puts them into the frontier. It returns false if the model's code failed.
-func (s *search) rebuildAll(ctx context.Context, blocks []*block, newStates []newState) bool {
-	size := max(minBlock, min(maxBlock, len(newStates)/stateset.Partitions))
-	runs := slices.Collect(slices.Chunk(newStates, size))
-	fresh := make([]*block, len(runs))
-	for k := range fresh {
-		fresh[k] = s.frontier.blank()
-		fresh[k].depth = blocks[0].depth + 1
-		fresh[k].first = uint32(s.parents.Grow(len(runs[k])))
-		s.totals.distinct += uint64(len(runs[k]))
-	}
-	s.parallel(ctx, len(runs), func(w *worker, k int) { w.rebuild(blocks, runs[k], fresh[k]) })
-	if s.broken() {
-		return false
-	}
-	s.collectHistoryFree(ctx)
-	for k, run := range runs {
-		s.parents.Pack(fresh[k].first, len(run), func(i int) (parent, step uint32) {
-			return blocks[run[i].block].first + run[i].index, run[i].step
-		})
-	}
-	s.record(ctx, blocks, runs, fresh)
-	for _, b := range fresh {
-		s.enter(b)
-	}
-	for _, b := range blocks {
-		s.frontier.recycle(b)
-	}
-	return true
-}
-
-// enter counts new states and admits them.
-func (s *search) enter(b *block) {
-	if b.Count > 0 {
-		s.depth = max(s.depth, b.depth)
-		for len(s.levels) < b.depth {
-			s.levels = append(s.levels, 0)
-			s.digests = append(s.digests, Digest{})
-		}
-		s.levels[b.depth-1] += uint64(b.Count)
-		s.digests[b.depth-1].merge(b.digest)
-	}
-	s.admit(b)
-}
-
-// admit puts states into the frontier, unless they are too deep.
-func (s *search) admit(b *block) {
-	if d := s.opts.MaxDepth; d > 0 && b.depth+s.prefix.length() >= d && b.Count > 0 {
-		if s.opts.Order != Simulate {
-			s.tooDeep += uint64(b.Count)
-		}
-		b.Count = 0
-	}
-	s.frontier.put(b)
 }

@@ -52,6 +52,9 @@ func (k *checker) dropSendsAfter(found *unshortenedError) {
 // distances, which takes about as long as the first search. It returns 0, for no limit, if they cannot be computed.
 func (k *checker) statesWithoutDistances() uint64 {
 	o := &k.opts
+	if o.peers != nil && k.effort.states > mostMeasured {
+		return 0
+	}
 	if k.guide.prunes() && !k.guide.deep {
 		return max(weakGuideFactor*k.effort.states, weakGuideStates)
 	}
@@ -60,6 +63,10 @@ func (k *checker) statesWithoutDistances() uint64 {
 	}
 	return k.effort.states / 2
 }
+
+// Each rank of a distributed search computes distances on its own, with all states of the first search in its memory.
+// So it does without them if there are more than this.
+const mostMeasured = 1 << 24
 
 // A guided search that visits this many times the states of the first search, and at least this many, is given up for
 // one with better distances. That happens if many steps of the trace only send.
@@ -79,6 +86,7 @@ func (k *checker) measure(ctx context.Context) error {
 	d := &distances{least: map[uint64]uint32{}, most: 1 + len(k.fallback[0].Labels)}
 	opts := k.opts.Options
 	opts.MaxDepth, opts.Dir = k.effort.depth+1, ""
+	opts.Cluster, opts.peers = nil, nil
 	if d.deep = k.guide != nil; d.deep {
 		opts.MaxDepth = d.most
 		if spent := k.statesWithoutDistances(); opts.MaxStates == 0 || opts.MaxStates > spent {
@@ -90,7 +98,10 @@ func (k *checker) measure(ctx context.Context) error {
 		return err
 	}
 	cut := d.deep && s.totals.distinct > opts.MaxStates
-	s.free()
+	if s.free(); !k.opts.peers.same(s.totals.generated) { // a limit has ended it on some ranks
+		k.guide = new(distances)
+		return nil
+	}
 	if cut { // distances in a part of the graph can be too large, so the first ones stay
 		k.guide.deep = true
 		return nil

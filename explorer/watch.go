@@ -115,5 +115,5 @@ func (s *search) suspect(b *block, index int) string {
 
 // publish makes the current counts visible to the watcher.
 func (s *search) publish() {
-	s.shown.Store(&Progress{Depth: s.depth, Distinct: s.totals.distinct, Generated: s.totals.generated, Queue: s.frontier.states})
+	s.shown.Store(&Progress{Depth: s.depth, Distinct: s.totals.distinct, Generated: s.totals.generated, Queue: s.queued()})
 }

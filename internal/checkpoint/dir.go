@@ -17,6 +17,7 @@ import (
 type Dir struct {
 	Path string
 	Warn func(string) // is told of damaged checkpoints, and of what could not be written or removed; or nil
+	Only int          // if not 0, Last reads the checkpoint with this number, or none
 }
 
 const suffix = ".checkpoint"
@@ -65,6 +66,9 @@ func (d Dir) Last(use func(*Reader) error) error {
 	if err != nil {
 		return err
 	}
+	if d.Only != 0 {
+		files = []string{d.file(d.Only)}
+	}
 	var format error // of the newest file that has another format
 	for _, file := range files {
 		begun := false
@@ -89,15 +93,50 @@ func (d Dir) Write(fill func(*Writer)) {
 	files, err := d.files()
 	number := 0
 	if err == nil && len(files) > 0 { // the last may be damaged, or of an earlier attempt
-		number, err = strconv.Atoi(strings.TrimSuffix(filepath.Base(files[0]), suffix))
+		number, err = numberOf(files[0])
 	}
-	if err == nil {
-		err = Write(filepath.Join(d.Path, fmt.Sprintf("%06d%s", number+1, suffix)), fill)
+	if d.written(err) && d.WriteNumber(number+1, fill) && len(files) > 1 {
+		d.remove(files[1:])
 	}
+}
+
+// WriteNumber writes the checkpoint with the given number, removes none, and reports whether it has succeeded.
+func (d Dir) WriteNumber(number int, fill func(*Writer)) bool {
+	return d.written(Write(d.file(number), fill))
+}
+
+func (d Dir) written(err error) bool {
 	if err != nil {
 		d.warn(fmt.Errorf("cannot write a checkpoint: %w; earlier checkpoints are unchanged", err))
-	} else if len(files) > 1 {
-		d.remove(files[1:])
+	}
+	return err == nil
+}
+
+func (d Dir) file(number int) string {
+	return filepath.Join(d.Path, fmt.Sprintf("%06d%s", number, suffix))
+}
+
+func numberOf(file string) (int, error) {
+	return strconv.Atoi(strings.TrimSuffix(filepath.Base(file), suffix))
+}
+
+// Numbers lists the numbers of the checkpoints, whole or not, the last one first.
+func (d Dir) Numbers() (numbers []int) {
+	files, _ := d.files()
+	for _, file := range files {
+		if n, err := numberOf(file); err == nil {
+			numbers = append(numbers, n)
+		}
+	}
+	return numbers
+}
+
+// Remove removes the checkpoints whose numbers are unwanted.
+func (d Dir) Remove(unwanted func(number int) bool) {
+	for _, n := range d.Numbers() {
+		if unwanted(n) {
+			d.remove([]string{d.file(n)})
+		}
 	}
 }
 

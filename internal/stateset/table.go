@@ -76,6 +76,9 @@ func (t *Table) All() iter.Seq[uint64] {
 	}
 }
 
+// Len returns the number of fingerprints.
+func (t *Table) Len() int { return t.used }
+
 // Has reports whether fp is present.
 func (t *Table) Has(fp uint64) bool { return t.slot(fp) >= 0 }
 

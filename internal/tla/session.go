@@ -1,6 +1,8 @@
 package tla
 
 import (
+	"io"
+
 	"github.com/mcheck/mcheck/internal/tla/eval"
 )
 
@@ -44,3 +46,10 @@ func (s *session) Args(action int, from []uint64) (args [][]any) {
 	}
 	return args
 }
+
+// HasValue reports whether the table has the value that a word of a state stands for. A distributed search asks
+// another rank for the values that are missing.
+func (s *session) HasValue(word uint64) bool { return !s.ev.table.Get(word).IsZero() }
+
+// SaveValues writes the values of the words, for Interpretation.Load.
+func (s *session) SaveValues(w io.Writer, words []uint64) error { return s.ev.table.SaveSome(w, words) }

@@ -155,19 +155,41 @@ func (t *Table) Save(w io.Writer) error {
 	return s.out.Flush()
 }
 
+// SaveSome is Save for the values with the given hashes, and their parts.
+func (t *Table) SaveSome(w io.Writer, hashes []uint64) error {
+	s := saver{out: bufio.NewWriter(w), some: map[uint64]bool{}}
+	for _, hash := range hashes {
+		v := t.Get(hash)
+		if v.IsZero() {
+			return fmt.Errorf("the table has no TLA+ value with the hash %016x", hash)
+		}
+		s.save(v)
+	}
+	_ = s.out.WriteByte(0) // Flush reports the first error.
+	return s.out.Flush()
+}
+
 type saver struct {
 	out   *bufio.Writer
 	slots [1 << shardBits][]slot
 	saved [1 << shardBits][]bool
+	some  map[uint64]bool // in place of slots and saved, for SaveSome
+}
+
+// first reports whether v has not been saved yet, and marks it.
+func (s *saver) first(v Value) bool {
+	saved := false
+	if i := shardOf(v.n); s.some != nil {
+		saved, s.some[v.n] = s.some[v.n], true
+	} else if at, p := probe(s.slots[i], v.n); p != nil {
+		saved, s.saved[i][at] = s.saved[i][at], true
+	}
+	return !saved
 }
 
 func (s *saver) save(v Value) {
-	i := shardOf(v.n)
-	if at, p := probe(s.slots[i], v.n); p != nil {
-		if s.saved[i][at] {
-			return
-		}
-		s.saved[i][at] = true
+	if !s.first(v) {
+		return
 	}
 	entry := encode(binary.LittleEndian.AppendUint64(make([]byte, 0, 128), v.n), v, s.part)
 	_, _ = s.out.Write(binary.AppendUvarint(s.out.AvailableBuffer(), uint64(len(entry))))

@@ -1,0 +1,63 @@
+package explorer
+
+// This file makes the initial states.
+
+import (
+	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/parents"
+)
+
+// start makes the initial states: block 0 of the search.
+func (w *worker) start(into *block) {
+	into.depth, w.parent, w.initials, w.strictly = 1, parents.None, 0, true
+	w.from = nil
+	defer w.watchProperties()
+	var seenAt []byte
+	visit := func() {
+		step := uint32(w.initials)
+		w.initials++
+		w.counts.generated++
+		if cut := w.Within(true); cut >= 0 {
+			w.counts.cut[cut]++
+			w.check(machine.Instance(step))
+			return
+		}
+		fp := w.Fingerprint()
+		seenAt = w.EncodeKey(seenAt[:0])
+		if !w.search.seen.First(fp, seenAt) {
+			return
+		}
+		ordinal := w.search.parents.Grow(1)
+		w.search.parents.Set(uint32(ordinal), parents.None, step)
+		into.Data = w.Encode(into.Data)
+		into.Close(w.search.machine.StateSize)
+		into.digest.add(fp)
+		w.counts.distinct++
+		w.noteHistory(w.Worker)
+		w.note(uint32(ordinal))
+		w.check(machine.Instance(step))
+		w.noted()
+	}
+	w.search.prefix.starts(w, func() {
+		if visit(); w.over() || len(w.findings) > 0 && !w.search.opts.Continue && !w.findings[0].witness {
+			w.Enough()
+		}
+	})
+	w.prefixViolations()
+}
+
+// prefixViolations records the violations in the steps after which the search starts.
+func (w *worker) prefixViolations() {
+	if w.search.prefix == nil {
+		return
+	}
+	for k, end := range w.search.prefix.Ends {
+		for i, p := range end.Path() {
+			for property, info := range w.search.machine.Properties {
+				if p.Violated[info.Name] != "" {
+					w.keep(finding{parent: parents.None, depth: 1 + i - w.search.prefix.Steps, step: uint32(k), property: property})
+				}
+			}
+		}
+	}
+}
