@@ -22,8 +22,8 @@ type PointPolicy struct {
 	NodesOnly bool
 
 	// Patience, if positive, is how often one place may be passed in one instant before the goroutine sleeps for a
-	// millisecond, so that a busy loop does not stop the clock. By default it is 20,000, and consecutive sleeps double,
-	// up to a second.
+	// millisecond, so that a busy loop does not stop the clock. By default it is 20,000, and after a few consecutive
+	// sleeps their length doubles, up to a second.
 	Patience int
 }
 

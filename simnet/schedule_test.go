@@ -243,6 +243,31 @@ func TestNobodyStarvesAndBusyLoopsLetTimePass(t *testing.T) {
 	})
 }
 
+func TestLongBusyLoopsAreCheapAndReported(t *testing.T) {
+	var rounds atomic.Int64
+	p := Plan{Nodes: 2, Length: 5 * time.Second}
+	events := p.Run(t, func(*Network) System {
+		var mu sync.Mutex
+		end := time.Now().Add(3 * time.Second)
+		return System{Start: func(node *Node) {
+			go node.Do(func() {
+				for time.Now().Before(end) {
+					mu.Lock()
+					rounds.Add(1)
+					mu.Unlock()
+				}
+			})
+		}}
+	})
+	// Four sleeps of 1 ms, nine that double to 512 ms, and two of a second.
+	if got := rounds.Load(); got > 16*defaultPatience {
+		t.Errorf("the loops took %d rounds", got)
+	}
+	if e := events[len(events)-1]; len(events) != 3 || e.Node == NoNode || !strings.Contains(e.Text, "schedule_test.go") {
+		t.Errorf("expected two starts and one note on the loop, got %v", events)
+	}
+}
+
 func TestCallbacksBelongToTheirNode(t *testing.T) {
 	Seeded(t, 1, func(t *testing.T) {
 		n := New(1, Conditions{})

@@ -8,19 +8,20 @@ import (
 	"time"
 )
 
-// A scheduler decides, for one simulation, what a goroutine does at a site. Only the hook uses sites.
+// A scheduler decides, for one simulation, what a goroutine does at a site. Only the hook changes it, apart from
+// planned.
 type scheduler struct {
 	sites   map[*site]*visits
 	planned atomic.Pointer[disturbance]
+	rests   int       // the number of consecutive sleeps of busy loops
+	rested  time.Time // when the last one ends
 }
 
 // visits is what a run knows of a site.
 type visits struct {
-	at     time.Time     // of the last visit
-	count  int           // of the visits at that time
-	rest   time.Duration // the last sleep of a busy loop
-	rested time.Time     // when that ended
-	next   time.Duration // the strategy stalls no goroutine here before this time
+	at    time.Time     // of the last visit
+	count int           // of the visits at that time
+	next  time.Duration // the strategy stalls no goroutine here before this time
 }
 
 // A disturbance applies the yields and stalls of a plan.
@@ -97,7 +98,7 @@ func atPoint(op uint8, pc uintptr) {
 	v.count++
 	switch {
 	case v.count >= cmp.Or(max(policy.Patience, 0), defaultPatience):
-		v.sleep(now)
+		s.rest(d, at, now)
 	case d == nil || d.stall(at, v):
 	case chance(d.seed, at.hash, uint64(now.UnixNano()), uint64(v.count)) < d.yield:
 		yield()
@@ -106,15 +107,32 @@ func atPoint(op uint8, pc uintptr) {
 
 const defaultPatience = 20_000
 
-// sleep lets the clock advance for a goroutine in a busy loop.
-func (v *visits) sleep(now time.Time) {
-	if policy.Patience <= 0 && now.Equal(v.rested) {
-		v.rest = min(2*v.rest, time.Second)
-	} else {
-		v.rest = time.Millisecond
+// shortRests is how many consecutive sleeps of busy loops last a millisecond. Later ones double.
+const shortRests = 4
+
+// rest lets the clock advance for a goroutine in a busy loop. All such goroutines wake together, because the first one
+// to wake would stop the clock again.
+func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
+	if policy.Patience > 0 {
+		time.Sleep(time.Millisecond)
+		return
 	}
-	v.rested = now.Add(v.rest)
-	time.Sleep(v.rest)
+	if now.After(s.rested) {
+		s.rests = 0
+	}
+	if !now.Before(s.rested) {
+		s.rests++
+		s.rested = now.Add(min(time.Millisecond<<min(max(s.rests-shortRests, 0), 10), time.Second))
+		if s.rests == shortRests+1 && d != nil { // the delay may cause a failure, so the story must have it
+			e := Event{Kind: Logged, Node: NoNode, Text: "simnet: a goroutine loops without blocking at " + at.place +
+				"; it is put to sleep so that simulated time passes"}
+			if p := d.net.Running(); p != nil {
+				e.Node = p.id
+			}
+			d.net.Record(e)
+		}
+	}
+	time.Sleep(s.rested.Sub(now))
 }
 
 // stall delays the calling goroutine if the plan says so, and reports whether it did.
