@@ -63,7 +63,7 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 	}
 	c.Env = append(c.Env, task.Variable+"="+string(wish), "TMPDIR="+p.dir, "TMP="+p.dir,
 		"GOMAXPROCS=1", "GORACE=halt_on_error=1",
-		"GODEBUG=asynctimerchan=0,randseednop=0,asyncpreemptoff=1,tracebacklabels=1")
+		"GODEBUG=asynctimerchan=0,randseednop=0,asyncpreemptoff=1,tracebacklabels=1,adaptivestackstart=0")
 	said := "" // by a test, when it failed
 	running, told, runs := asked.First, false, 0
 	var panicked *task.Report // held back until it is known whose panic it is
