@@ -16,7 +16,7 @@ func (r *simulation) supervise(done <-chan struct{}) {
 		if now >= limit {
 			r.fail(ReportDeadlock, strings.Join(otherGoroutines(), "\n\n"))
 		}
-		next := min(now+max(100*time.Millisecond, now/50), limit)
+		next := min(now+min(max(100*time.Millisecond, now/50), 5*time.Second), limit)
 		r.report(Report{Kind: ReportBeat, At: next})
 		select {
 		case <-done:

@@ -54,6 +54,7 @@ func TestScripts(t *testing.T) {
 		// Scripts have no home, and Graphviz would be compiled each time that a program draws.
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("XDG_CACHE_HOME", caches)
+			env.Setenv("MCHECK_SOURCE", filepath.Join(scripts, "..", "..", ".."))
 			return nil
 		},
 		Dir:                 scripts,

@@ -126,7 +126,7 @@ func (p *Program) standstill(dump string) *Problem {
 		return p.group(slices.DeleteFunc(slices.Clone(all), func(g testproc.Goroutine) bool { return !wanted(g) }))
 	}
 	problem := &Problem{Kind: Spin, Message: fmt.Sprintf(
-		"a goroutine runs without blocking, so simulated time has stood still for %v", p.Patience)}
+		"a goroutine keeps running, so simulated time has barely advanced in %v", p.Patience)}
 	goroutines := keep(func(g testproc.Goroutine) bool { return g.State == "running" })
 	if len(goroutines) == 0 {
 		goroutines = keep(testproc.Goroutine.Busy)

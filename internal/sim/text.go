@@ -151,8 +151,8 @@ func (s Summary) printFailure(p *display.Printer) {
 var hints = map[Kind]string{
 	Leak:     "if these goroutines may outlive the test, pass simnet.AllowLeaks() to simnet.Test",
 	Deadlock: "if the test needs more simulated time, pass simnet.Timeout to simnet.Test",
-	Spin: "simulated time advances only while all goroutines are blocked. Add a sleep to a loop that polls, or " +
-		"raise --patience for a long computation",
+	Spin: "simulated time advances only while all goroutines are blocked. Let a loop that polls sleep for a " +
+		"millisecond or more, or raise --patience for a long computation",
 	Outside: "simulated time cannot advance during real I/O, or a wait on a channel or WaitGroup that was created " +
 		"outside simnet.Test. Create it inside, or raise --patience",
 }

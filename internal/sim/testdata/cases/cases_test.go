@@ -12,6 +12,7 @@ import (
 
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/history"
+	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -141,6 +142,12 @@ func TestSkipsInside(t *testing.T) { simnet.Test(t, func(t *testing.T) { t.Skip(
 func TestTwice(t *testing.T) {
 	simnet.Test(t, func(*testing.T) {})
 	simnet.Test(t, func(*testing.T) {})
+}
+
+func TestRejectedLog(t *testing.T) {
+	simnet.Test(t, func(t *testing.T) {
+		checktest.Follow(t, twopc.Protocol, `{"event":"TMCommit"}`+"\n") // place TestRejectedLog
+	})
 }
 
 // TestOnce fails only in its first run.
