@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -92,7 +93,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		if all := testproc.Goroutines(rest); len(all) > 0 {
 			// A deferred function may have raised the panic again.
 			all[0].Traceback = all[0].Traceback[max(0, strings.LastIndex(all[0].Traceback, "\npanic(")):]
-			problem.setGoroutines(p.group(all[:1]))
+			problem.setGoroutines(group(all[:1], p.frames))
 		}
 		return problem
 	case exit.Code == 1 && r.failed:
@@ -115,7 +116,9 @@ func (p *Problem) setGoroutines(all []Goroutine) {
 
 func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 	problem := &Problem{Kind: kind, Message: message}
-	problem.setGoroutines(p.group(testproc.Goroutines(dump)))
+	all := testproc.Goroutines(dump)
+	library := slices.DeleteFunc(slices.Clone(all), func(g testproc.Goroutine) bool { return p.frames(g.Traceback) != nil })
+	problem.setGoroutines(append(group(all, p.frames), group(library, libraryFrames)...))
 	return problem
 }
 
@@ -123,7 +126,7 @@ func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 func (p *Program) standstill(dump string) *Problem {
 	all := testproc.Goroutines(dump)
 	keep := func(wanted func(testproc.Goroutine) bool) []Goroutine {
-		return p.group(slices.DeleteFunc(slices.Clone(all), func(g testproc.Goroutine) bool { return !wanted(g) }))
+		return group(slices.DeleteFunc(slices.Clone(all), func(g testproc.Goroutine) bool { return !wanted(g) }), p.frames)
 	}
 	problem := &Problem{Kind: Spin, Message: fmt.Sprintf(
 		"a goroutine keeps running, so simulated time has barely advanced in %v", p.Patience)}
@@ -133,7 +136,8 @@ func (p *Program) standstill(dump string) *Problem {
 	}
 	if len(goroutines) == 0 {
 		problem.Kind, problem.Message = Outside, fmt.Sprintf("simulated time has stood still for %v", p.Patience)
-		if goroutines = keep(func(g testproc.Goroutine) bool { return !g.Durable }); len(goroutines) > 0 {
+		waits := func(g testproc.Goroutine) bool { return g.Simulated && !g.Durable }
+		if goroutines = keep(waits); len(goroutines) > 0 {
 			problem.Message = "a goroutine waits for something that is not simulated, so " + problem.Message
 		}
 	}
@@ -141,14 +145,23 @@ func (p *Program) standstill(dump string) *Problem {
 	return problem
 }
 
-// group merges the goroutines that have the same stack, and omits those that run no code of the user's.
-func (p *Program) group(all []testproc.Goroutine) []Goroutine {
+// libraryFrames lists the calls of a traceback that has none in the user's code, with the last directory of each file.
+func libraryFrames(traceback string) []testproc.Frame {
+	frames := testproc.Frames(traceback)
+	for i, f := range frames {
+		frames[i].Place = path.Join(path.Base(path.Dir(f.Place)), path.Base(f.Place))
+	}
+	return frames
+}
+
+// group merges the goroutines that have the same stack, and omits those of which no frame is shown.
+func group(all []testproc.Goroutine, shown func(traceback string) []testproc.Frame) []Goroutine {
 	var groups []Goroutine
 	index := map[string]int{}
 	for _, g := range all {
 		stack, creator, _ := strings.Cut(g.Traceback, "\ncreated by ")
-		frames := p.frames(stack)
-		for _, f := range p.frames("created by " + creator) {
+		frames := shown(stack)
+		for _, f := range shown("created by " + creator) {
 			frames = append(frames, testproc.Frame{Function: "started by " + f.Function, Place: f.Place})
 		}
 		key := fmt.Sprint(g.State, g.Node, frames)

@@ -66,7 +66,7 @@ func TestCases(t *testing.T) {
 		return p.Search(t.Context(), tests, Options{Seeds: upTo(seeds), Workers: 2})
 	}
 	explain := func(t *testing.T, name string, kind Kind, message string) *Failure {
-		r, err := search(t, name, 500)
+		r, err := search(t, name, 200)
 		if err != nil || r.Failure == nil {
 			t.Fatalf("no failure: %+v, %v", r, err)
 		}

@@ -146,7 +146,8 @@ func TestTwice(t *testing.T) {
 
 func TestRejectedLog(t *testing.T) {
 	simnet.Test(t, func(t *testing.T) {
-		checktest.Follow(t, twopc.Protocol, `{"event":"TMCommit"}`+"\n") // place TestRejectedLog
+		log := `{"event":"TMAbort"}` + "\n" + `{"event":"TMCommit"}` + "\n"
+		checktest.Follow(t, twopc.Protocol, log) // place TestRejectedLog
 	})
 }
 
