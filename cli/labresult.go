@@ -189,7 +189,7 @@ func (o labOutcome) suite() render.Suite {
 }
 
 // writeJUnit writes the file of --junit, if it was requested.
-func (l *laboratory) writeJUnit(outcomes ...labOutcome) error {
+func (l *testRunner) writeJUnit(outcomes ...labOutcome) error {
 	var suites []render.Suite
 	for _, o := range outcomes {
 		suites = append(suites, o.suite())
@@ -197,14 +197,14 @@ func (l *laboratory) writeJUnit(outcomes ...labOutcome) error {
 	return l.junit.write(func(w io.Writer) error { return render.JUnit(w, suites...) })
 }
 
-func (l *laboratory) printJSON(v any) error {
+func (l *testRunner) printJSON(v any) error {
 	enc := json.NewEncoder(l.out)
 	enc.SetIndent("", "  ")
 	return enc.Encode(v)
 }
 
 // print records the outcome of a package, and prints its text unless another format was requested.
-func (l *laboratory) print(o labOutcome, text func(io.Writer) error) error {
+func (l *testRunner) print(o labOutcome, text func(io.Writer) error) error {
 	var b strings.Builder
 	err := text(&b)
 	o.Text = b.String()

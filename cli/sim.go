@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"iter"
 	"os"
-	"runtime"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -19,10 +18,9 @@ import (
 	"github.com/mcheck/mcheck/report"
 )
 
-// simulator is the command that runs a package's simulation tests. It shares the limits, the progress display and the
-// result formats of lab.
+// simulator is the command that runs a package's simulation tests.
 type simulator struct {
-	*laboratory
+	testRunner
 	pattern  *option[string]
 	patience *option[time.Duration]
 	verbose  *option[bool]
@@ -49,13 +47,8 @@ failed. A result without a failure is not a proof.`
 
 // Sim is the command that runs the simulation tests of a Go package.
 func Sim(a *app) *cobra.Command {
-	l := &laboratory{
-		app: a, time: duration(), timeout: duration(), mem: size(), workers: number(1, 1024),
-		seed: number[uint64](0, 1<<62), seeds: number(1, 1_000_000_000),
-		json: boolean(), junit: newJUnit(), report: file(), quiet: boolean(), drawings: newDrawings(),
-	}
-	s := &simulator{laboratory: l, pattern: name(), patience: duration(), verbose: boolean()}
-	s.time.value, s.seed.value, s.workers.value, s.patience.value = time.Minute, 1, runtime.NumCPU(), sim.DefaultPatience
+	s := &simulator{testRunner: newTestRunner(a), pattern: name(), patience: duration(), verbose: boolean()}
+	s.patience.value = sim.DefaultPatience
 	cmd := &cobra.Command{
 		Use: "sim [PACKAGE]", Short: "test a Go package under simulated schedules and faults",
 		Long: simHelp, GroupID: groupVerbs,

@@ -48,7 +48,7 @@ type Report struct {
 // A ReportKind is a kind of Report.
 type ReportKind string
 
-// The kinds of reports. The last six end a run.
+// The kinds of reports. Those of the second group end a run.
 const (
 	ReportBegin ReportKind = "begin" // Text is the name of the test
 	ReportPlan  ReportKind = "plan"  // again with its Limits when Cluster begins
@@ -60,6 +60,7 @@ const (
 	ReportSkipped  ReportKind = "skipped"
 	ReportFailed   ReportKind = "failed"
 	ReportDeadlock ReportKind = "deadlock" // Text is a dump of the goroutines
+	ReportSpin     ReportKind = "spin"     // Text is a dump of the goroutines that are in a busy loop
 	ReportLeak     ReportKind = "leak"     // Text is a dump of the goroutines
 	ReportMisuse   ReportKind = "misuse"   // Text says what is wrong with the test or the task
 )

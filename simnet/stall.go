@@ -13,8 +13,9 @@ import (
 type scheduler struct {
 	sites   map[*site]*visits
 	planned atomic.Pointer[disturbance]
-	rests   int       // the number of consecutive sleeps of busy loops
-	rested  time.Time // when the last one ends
+	rests   int          // the number of consecutive sleeps of busy loops
+	rested  time.Time    // when the last one ends
+	busy    atomic.Int64 // the total time of all such sleeps
 }
 
 // visits is what a run knows of a site.
@@ -123,6 +124,7 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 	if !now.Before(s.rested) {
 		s.rests++
 		s.rested = now.Add(min(time.Millisecond<<min(max(s.rests-shortRests, 0), 10), time.Second))
+		s.busy.Add(int64(s.rested.Sub(now)))
 		if s.rests == shortRests+1 && d != nil { // the delay may cause a failure, so the story must have it
 			e := Event{Kind: Logged, Node: NoNode, Text: "simnet: a goroutine loops without blocking at " + at.place +
 				"; it is put to sleep so that simulated time passes"}

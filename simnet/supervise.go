@@ -3,6 +3,7 @@ package simnet
 import (
 	"fmt"
 	"runtime"
+	"slices"
 	"strings"
 	"testing/synctest"
 	"time"
@@ -13,9 +14,12 @@ import (
 func (r *simulation) supervise(done <-chan struct{}) {
 	for {
 		now, limit := r.now(), time.Duration(r.limit.Load())
-		if now >= limit {
+		if r.ended.Load() {
+			limit = now + time.Hour
+		} else if now >= limit {
 			r.fail(ReportDeadlock, strings.Join(otherGoroutines(), "\n\n"))
 		}
+		r.checkBusyLoops()
 		next := min(now+min(max(100*time.Millisecond, now/50), 5*time.Second), limit)
 		r.report(Report{Kind: ReportBeat, At: next})
 		select {
@@ -24,6 +28,21 @@ func (r *simulation) supervise(done <-chan struct{}) {
 		case <-time.After(next - now):
 		}
 		r.stopIfFailed()
+	}
+}
+
+// maxBusy is the simulated time that a test may spend in busy loops. Each second of it takes many iterations, so the
+// Timeout would be reached only after a long time.
+const maxBusy = 2 * time.Minute
+
+func (r *simulation) checkBusyLoops() {
+	if !scheduled || r.ended.Load() || time.Duration(current.Load().busy.Load()) < maxBusy {
+		return
+	}
+	time.Sleep(time.Nanosecond) // until the loops are asleep
+	idle := func(traceback string) bool { return !strings.Contains(traceback, "simnet.(*scheduler).rest(") }
+	if busy := slices.DeleteFunc(otherGoroutines(), idle); len(busy) > 0 {
+		r.fail(ReportSpin, strings.Join(busy, "\n\n"))
 	}
 }
 
@@ -41,7 +60,7 @@ func (r *simulation) fail(kind ReportKind, goroutines string) {
 		r.mu.Lock() // never unlocked, so that nothing else is reported
 		r.sendEvents()
 		Report{Kind: kind, At: r.now(), Text: goroutines}.exit()
-	case kind == ReportDeadlock:
+	case kind != ReportLeak:
 		panic(fmt.Sprintf("simnet: %s has not returned after %v of simulated time\n\n%s", r.t.Name(), r.now(), goroutines))
 	default:
 		r.t.Errorf("simnet: goroutines are left after the test has returned; if that is intended, "+
@@ -51,7 +70,6 @@ func (r *simulation) fail(kind ReportKind, goroutines string) {
 
 // checkLeaks gives the goroutines of the test ten minutes to exit.
 func (r *simulation) checkLeaks() {
-	r.limit.Add(int64(time.Hour))
 	var left []string
 	for _, wait := range []time.Duration{0, time.Second, 9 * time.Second, 50 * time.Second, 9 * time.Minute} {
 		time.Sleep(wait)

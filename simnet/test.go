@@ -197,6 +197,7 @@ type simulation struct {
 	t         *testing.T // of the bubble
 	net       *Network
 	limit     atomic.Int64 // the simulated time at which the test counts as deadlocked
+	ended     atomic.Bool  // the test and its cleanup functions have returned
 	endStalls func()       // of the time before Cluster
 	clustered bool         // Cluster was called
 
@@ -241,6 +242,7 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 			defer close(done)
 			defer simulations.Delete(t)
 			r.endStalls()
+			r.ended.Store(true)
 			end := r.now()
 			if r.stopIfFailed(); returned && !t.Failed() && !r.allowLeaks && !r.clustered {
 				r.checkLeaks()

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
+	"unicode"
 
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/testproc"
@@ -79,6 +81,9 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	case r.end.Kind == simnet.ReportDeadlock:
 		return p.blocked(Deadlock, r.end.Text,
 			fmt.Sprintf("the test has not returned after %v of simulated time", r.end.At))
+	case r.end.Kind == simnet.ReportSpin:
+		return p.blocked(Spin, r.end.Text,
+			fmt.Sprintf("a goroutine is still in a busy loop after %v of simulated time", r.end.At.Round(time.Second)))
 	case r.end.Kind == simnet.ReportLeak:
 		return p.blocked(Leak, r.end.Text, display.Count(uint64(len(testproc.Goroutines(r.end.Text))), "goroutine")+
 			" left behind after the test returned")
@@ -118,6 +123,11 @@ func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 	problem := &Problem{Kind: kind, Message: message}
 	all := testproc.Goroutines(dump)
 	library := slices.DeleteFunc(slices.Clone(all), func(g testproc.Goroutine) bool { return p.frames(g.Traceback) != nil })
+	if kind == Spin { // the simulator has put them to sleep
+		for i := range all {
+			all[i].State = "running"
+		}
+	}
 	problem.setGoroutines(append(group(all, p.frames), group(library, libraryFrames)...))
 	return problem
 }
@@ -185,7 +195,10 @@ func (p *Program) assertion(r *Run) *Problem {
 	for _, m := range slices.Backward(messages(string(r.stdout))) {
 		if !logs.MatchString(sourceLine(m.file, m.line)) {
 			problem.Place, _ = p.place(fmt.Sprintf("%s:%d", m.file, m.line))
-			problem.Message = cmp.Or(m.text, problem.Message)
+			if m.text != "" && m.text[0] != '\n' { // assertion libraries begin with a line break
+				problem.Message = ""
+			}
+			problem.Message += m.text
 			break
 		}
 	}
@@ -207,7 +220,8 @@ var (
 func messages(output string) (all []message) {
 	for _, m := range printed.FindAllStringSubmatch(output, -1) {
 		line, _ := strconv.Atoi(m[2])
-		all = append(all, message{m[1], line, strings.TrimSpace(strings.ReplaceAll(m[3], "\n        ", "\n"))})
+		text := strings.ReplaceAll(m[3], "\n        ", "\n")
+		all = append(all, message{m[1], line, strings.TrimRightFunc(text, unicode.IsSpace)})
 	}
 	return all
 }

@@ -152,6 +152,7 @@ func TestCases(t *testing.T) {
 		}
 	})
 	t.Run("standstill", func(t *testing.T) {
+		explain(t, "TestPoll", Spin, "busy loop")
 		p.Patience = 2 * time.Second
 		explain(t, "TestSpin", Spin, "keeps running")
 		explain(t, "TestOutside", Outside, "not simulated")

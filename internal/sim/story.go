@@ -215,8 +215,8 @@ func (s Story) Behaviour(problem *Problem) *explorer.Behaviour {
 	steps := []explorer.Step{{}}
 	sentAt := map[[2]any]int{}
 	for _, l := range s.Lines {
-		step := explorer.Step{Action: string(l.Kind), Label: l.Text, Sentence: l.Text}
-		if l.At >= 0 {
+		step := explorer.Step{Action: string(l.Kind), Label: l.Text, Sentence: "the run ends"}
+		if l.Kind != failureLine { // the diagram adds the message
 			step.Sentence = fmt.Sprintf("%.3f s: %s", l.At.Seconds(), l.Text)
 		}
 		if l.Node >= 0 {

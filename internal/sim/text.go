@@ -115,6 +115,10 @@ func (s Summary) printFailure(p *display.Printer) {
 	if hint := hints[problem.Kind]; hint != "" {
 		p.Entry("hint", hint)
 	}
+	if problem.Kind == Panic && strings.Contains(problem.Message, "synctest") { // as the runtime calls the bubble
+		p.Entry("hint", "call t.Run, t.Parallel and t.Deadline outside simnet.Test, and do not share channels, timers or "+
+			"WaitGroups with goroutines that were started outside it")
+	}
 	long := func(s simnet.Step) bool { return s.For >= 2*time.Millisecond } // any stall shrinks to less if it can
 	if problem.Kind == Assertion && f.Plan.Nodes == 0 && slices.ContainsFunc(f.Plan.Steps, long) {
 		p.Entry("hint", "if the test may assume that goroutines are never delayed for so long, pass simnet.MaxStall or "+
@@ -151,8 +155,8 @@ func (s Summary) printFailure(p *display.Printer) {
 var hints = map[Kind]string{
 	Leak:     "if these goroutines may outlive the test, pass simnet.AllowLeaks() to simnet.Test",
 	Deadlock: "if the test needs more simulated time, pass simnet.Timeout to simnet.Test",
-	Spin: "simulated time advances only while all goroutines are blocked. Let a loop that polls sleep for a " +
-		"millisecond or more, or raise --patience for a long computation",
+	Spin: "simulated time advances only while all goroutines are blocked. Check that the loop can end, and let a loop " +
+		"that polls sleep for a millisecond or more. For a long computation, raise --patience",
 	Outside: "simulated time cannot advance during real I/O, or a wait on a channel or WaitGroup that was created " +
 		"outside simnet.Test. Create it inside, or raise --patience",
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"sync"
 	"testing"
 	"time"
@@ -114,6 +115,14 @@ func TestNeverStalled(t *testing.T) { simnet.Test(t, leak, simnet.NoStalls()) }
 func TestSpin(t *testing.T) {
 	simnet.Test(t, func(*testing.T) {
 		for start := time.Now(); time.Since(start) < time.Second; { // place TestSpin
+		}
+	})
+}
+
+func TestPoll(t *testing.T) {
+	simnet.Test(t, func(*testing.T) {
+		for {
+			runtime.Gosched() // place TestPoll
 		}
 	})
 }
