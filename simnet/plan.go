@@ -85,7 +85,7 @@ type System struct {
 // Goroutines of the system that have not ended by then never go on.
 func (p *Plan) Run(t *testing.T, prepare func(*Network) System) []Event {
 	var n *Network
-	Seeded(t, p.Seed, func(t *testing.T) {
+	Seeded(t, p.Seed, func(*testing.T) {
 		n = New(p.Seed, p.Conditions)
 		p.run(n, prepare(n))
 	})

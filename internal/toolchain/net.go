@@ -53,7 +53,8 @@ var netEdits = []edit{
 		"if simLookup != nil { if a, ok, err := simLookup(host); ok { return a, err } }"},
 	{lookup, "Resolver.LookupHost", "",
 		"if simLookup != nil { " +
-			"if a, ok, err := simLookup(host); ok { for _, ip := range a { addrs = append(addrs, ip.String()) }; return addrs, err } }"},
+			"if a, ok, err := simLookup(host); ok { " +
+			"for _, ip := range a { addrs = append(addrs, ip.String()) }; return addrs, err } }"},
 	{lookup, "Resolver.LookupCNAME", "", refused("LookupCNAME", "host", `""`)},
 	{lookup, "Resolver.LookupSRV", "", refused("LookupSRV", "name", `"", nil`)},
 	{lookup, "Resolver.LookupMX", "", refused("LookupMX", "name", "nil")},
