@@ -13,6 +13,7 @@ import (
 	"github.com/mcheck/mcheck/internal/shard"
 	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/models/twopc"
+	"github.com/mcheck/mcheck/spec"
 )
 
 func runWords(t *testing.T, p *Program, status int, format string, args ...any) string {
@@ -76,6 +77,24 @@ func TestInterruptedShardWritesNothing(t *testing.T) {
 		if files, _ := os.ReadDir(defaultShardDir); got.status != statusIncomplete || len(files) > 0 {
 			t.Errorf("%s: got %+v and the files %v", command, got, files)
 		}
+	}
+}
+
+// One machine skips the runs after one that it had to abandon, and so does the merge.
+func TestAbandonedRunEndsAMergedSweep(t *testing.T) {
+	slowtest.Skip(t)
+	t.Chdir(t.TempDir())
+	e := named("m", "n")
+	build := e.New
+	e.New = func(c catalog.Constants) (spec.Checkable, error) {
+		if c.Int("n") == 2 {
+			<-t.Context().Done()
+		}
+		return build(c)
+	}
+	got := merged(t, &Program{Models: []catalog.Entry{e}}, statusIncomplete, 2, "sweep --n 1..5 --timeout 500ms", "")
+	if !strings.Contains(got, "incomplete: the time limit") || !strings.HasSuffix(got, "3 runs skipped\n") {
+		t.Errorf("got\n%s", got)
 	}
 }
 

@@ -37,7 +37,10 @@ func (p Part) Size(total int) int { return (total + p.Count - p.Index) / p.Count
 // Units yields, in ascending order, the units below total that belong to p.
 func (p Part) Units(total int) iter.Seq[int] {
 	return func(yield func(int) bool) {
-		for unit := p.Index - 1; unit < total && yield(unit); unit += p.Count {
+		for unit := p.Index - 1; unit < total; unit += p.Count {
+			if !yield(unit) {
+				return
+			}
 		}
 	}
 }
