@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/simnet"
+	"github.com/mcheck/mcheck/simnet/disk"
 )
 
 // A put that the service has acknowledged survives any crash. Set WAL_BUG to no-sync or no-sync-dir to see it fail.
@@ -46,4 +47,35 @@ func TestCrashes(t *testing.T) {
 			}
 		})
 	})
+}
+
+// After concurrent puts, the log and the memory agree on which was last.
+func TestConcurrentPuts(t *testing.T) {
+	simnet.Test(t, func(t *testing.T) {
+		dir := disk.Dir(t.TempDir())
+		store := mustOpen(t, dir)
+		var clients sync.WaitGroup
+		for _, value := range []string{"a", "b", "c"} {
+			clients.Go(func() {
+				if err := store.Put("key", value); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		clients.Wait()
+		want, _ := store.Get("key")
+		if got, _ := mustOpen(t, dir).Get("key"); got != want {
+			t.Errorf("the log has %q, but the store had %q", got, want)
+		}
+	})
+}
+
+func mustOpen(t *testing.T, fsys disk.FS) *Store {
+	t.Helper()
+	store, err := Open(fsys, NoBug)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = store.Close() }) // all is synced
+	return store
 }
