@@ -99,7 +99,11 @@ func (p *proving) create(ctx context.Context, opts proof.Options) error {
 	}
 	text, err := proof.Skeleton(ctx, p.size.entry, chosen.constants.Values, opts)
 	switch {
-	case errors.Is(err, proof.ErrNotInductive), errors.Is(err, proof.ErrUndecided):
+	case errors.Is(err, proof.ErrUndecided):
+		return cmp.Or(writeStop(p.out, fmt.Sprintf("%s; no file was written; to see why, run: %s",
+			safe.Line(err.Error()), p.line("induct", p.entry, append(p.givenConstants(), p.selection()...)...))),
+			errIncomplete)
+	case errors.Is(err, proof.ErrNotInductive):
 		return fmt.Errorf("%w; to see why, run: %s (add --find to search for lemmas)",
 			err, p.line("induct", p.entry, append(p.givenConstants(), p.selection()...)...))
 	case err != nil:
