@@ -3,12 +3,16 @@
 package simnet
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"net"
+	"net/netip"
 	"unsafe"
 )
 
-// These variables are those that mcheck adds to packages net and net/http. See internal/toolchain.
+// This file answers the hooks that internal/toolchain adds to packages net and net/http. Each answer reports whether
+// the caller is in a simulation; if it is not, package net does what it always does.
 
 //go:linkname netDial net.simDial
 var netDial func(ctx context.Context, network, address string) (net.Conn, bool, error)
@@ -44,7 +48,85 @@ func init() {
 	netHooked, inBubble = true, synctestIsInBubble
 	inThisBubble = func(n *Network) bool { return synctestAssociate(unsafe.Pointer(n)) == currentBubble }
 	wrapConn = func(c net.Conn) net.Conn { return netWrapConn(c) }
-	wrapListener = func(l net.Listener) net.Listener { return netWrapListener(l) }
 	netDial, netListen, netLookup, netRefuse = interceptDial, interceptListen, interceptLookup, interceptOther
 	httpLife = interceptLife
+}
+
+// caller returns the node on whose behalf package net is called, or nil outside a bubble. A bubble without a network
+// gets one that has no faults or delays.
+func caller() *Node {
+	if !inBubble() {
+		return nil
+	}
+	if test := attached.Load(); test == nil || !inThisBubble(test.net) {
+		New(0, Conditions{})
+	}
+	test := attached.Load()
+	return cmp.Or(test.net.Running(), test)
+}
+
+func interceptDial(ctx context.Context, network, address string) (net.Conn, bool, error) {
+	p := caller()
+	if p == nil {
+		return nil, false, nil
+	}
+	c, err := p.dialTCP(ctx, network, address)
+	if err != nil {
+		return nil, true, err
+	}
+	return wrapConn(c), true, nil
+}
+
+func interceptListen(network, address string) (net.Listener, bool, error) {
+	p := caller()
+	if p == nil {
+		return nil, false, nil
+	}
+	l, err := p.listenTCP(network, address)
+	if err != nil {
+		return nil, true, err
+	}
+	return netWrapListener(l), true, nil
+}
+
+func interceptLookup(host string) ([]net.IPAddr, bool, error) {
+	if _, err := netip.ParseAddr(host); err == nil || host == "" { // package net answers these without a lookup
+		return nil, false, nil
+	}
+	p := caller()
+	if p == nil {
+		return nil, false, nil
+	}
+	h := p.net.hosts
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	ip, err := h.resolve(host)
+	if err != nil {
+		return nil, true, err
+	}
+	return []net.IPAddr{{IP: net.IP(ip.AsSlice()).To16()}}, true, nil
+}
+
+// interceptOther rejects the opening of a socket of the network subject, or a call of the function operation.
+func interceptOther(operation, subject string) error {
+	switch {
+	case !inBubble():
+		return nil
+	case operation == "socket":
+		return notSimulated("network " + subject)
+	case subject == "":
+		return notSimulated("net." + operation)
+	}
+	// Callers such as gRPC's resolver go on without optional records if the error is a permanent DNSError.
+	err := notSimulated("net." + operation)
+	return &net.DNSError{UnwrapErr: err, Err: err.Error(), Name: subject, IsNotFound: true}
+}
+
+// interceptLife identifies the life of the calling node. It is part of the key of net/http's idle connections, so
+// that nodes do not use each other's connections through http.DefaultTransport.
+func interceptLife() string {
+	if p := caller(); p != nil {
+		return fmt.Sprintf("%p", p)
+	}
+	return ""
 }

@@ -1,0 +1,52 @@
+package sim
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/toolchain"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// TestWAL checks what docs/guides/simulation.md says about examples/wal.
+func TestWAL(t *testing.T) {
+	slowtest.Skip(t)
+	target, err := Find(t.Context(), "../../examples/wal")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := target.Build(t.Context(), t.TempDir(), toolchain.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p.Weak != "" {
+		t.Skip(p.Weak)
+	}
+	pattern, _ := ParsePattern("TestCrashes")
+	tests, err := p.Tests(t.Context(), pattern)
+	if err != nil || len(tests) != 1 {
+		t.Fatalf("listed %v: %v", tests, err)
+	}
+	for bug, loss := range map[string]string{"": "", "no-sync": "writes to wal", "no-sync-dir": "creation of wal"} {
+		t.Setenv("WAL_BUG", bug)
+		r, err := p.Search(t.Context(), tests, Options{Seeds: upTo(30), Workers: 2})
+		if err != nil || (r.Failure != nil) != (bug != "") {
+			t.Fatalf("bug %q: %+v, %v", bug, r, err)
+		}
+		if bug == "" {
+			continue
+		}
+		f, err := p.Explain(t.Context(), r.Failure)
+		if err != nil {
+			t.Fatal(err)
+		}
+		lines := p.Story(f.Run).Lines
+		if !strings.Contains(f.Problem.Message, "is lost") || !slices.ContainsFunc(lines, func(l Line) bool {
+			return l.Kind == simnet.DiskLost && strings.Contains(l.Text, loss)
+		}) {
+			t.Errorf("bug %q: %s, with the story %+v", bug, f.Problem.Message, lines)
+		}
+	}
+}
