@@ -54,10 +54,9 @@ func start(node *simnet.Node, size int, disk *Disk, fastPath bool, apply machine
 	if err != nil {
 		return nil, err
 	}
-	config := raft.DefaultConfig()
+	config, timeout := raft.DefaultConfig(), 200*time.Millisecond
 	config.LocalID, config.Logger = raft.ServerID(listener.Addr().String()), hclog.NewNullLogger()
-	config.HeartbeatTimeout, config.ElectionTimeout = 200*time.Millisecond, 200*time.Millisecond
-	config.LeaderLeaseTimeout = 200 * time.Millisecond
+	config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = timeout, timeout, timeout
 	tcp := raft.NewNetworkTransportWithLogger(stream{listener, node}, 3, time.Second, config.Logger)
 	var transport raft.Transport = tcp
 	if !fastPath {
@@ -68,18 +67,15 @@ func start(node *simnet.Node, size int, disk *Disk, fastPath bool, apply machine
 		s := fmt.Sprint("s", i)
 		cluster.Servers = append(cluster.Servers, raft.Server{ID: raft.ServerID(s), Address: raft.ServerAddress(s)})
 	}
-	snapshots := raft.NewDiscardSnapshotStore()
 	disk.mu.Lock()
 	if disk.store == nil {
 		disk.store = raft.NewInmemStore()
-		err = raft.BootstrapCluster(config, disk.store, disk.store, snapshots, transport, cluster)
+		err = raft.BootstrapCluster(config, disk.store, disk.store, raft.NewDiscardSnapshotStore(), transport, cluster)
 	}
-	s := store{disk.store, disk, node}
 	disk.mu.Unlock()
-	if err != nil {
-		return nil, err
-	}
-	return raft.NewRaft(config, apply, s, s, snapshots, transport)
+	s := store{disk.store, disk, node}
+	r, startErr := raft.NewRaft(config, apply, s, s, raft.NewDiscardSnapshotStore(), transport)
+	return r, errors.Join(err, startErr)
 }
 
 // stream puts the library's own TCP transport on the simulated network.
@@ -99,7 +95,7 @@ type noFastPath struct{ *raft.NetworkTransport }
 
 func (noFastPath) SetHeartbeatHandler(func(raft.RPC)) {}
 
-// store is a server's access to its disk until it crashes.
+// store is a server's access to its disk. After a crash it neither writes nor returns what the restarted server wrote.
 type store struct {
 	*raft.InmemStore
 	disk *Disk
@@ -116,6 +112,11 @@ func (s store) write(f func() error, format string, args ...any) error {
 	}
 	s.node.Record(simnet.Event{Kind: simnet.Effect, Text: fmt.Sprintf(format, args...)})
 	return f()
+}
+
+func (s store) GetLog(index uint64, entry *raft.Log) error {
+	defer s.node.Alive()
+	return s.InmemStore.GetLog(index, entry)
 }
 
 func (s store) Set(key, value []byte) error {
