@@ -16,7 +16,7 @@ func TestPlainGoTestRunsAFewSeeds(t *testing.T) {
 		time.Sleep(time.Minute) // the plan counts from Cluster
 		begin, requests := time.Now(), 0
 		limits := Limits{Nodes: []int{4}, Length: time.Minute}
-		events := Cluster(t, limits, func(_ *Network, nodes int) System {
+		events := Cluster(t, limits, func(*Network, int) System {
 			return System{Start: func(*Node) { go func() { select {} }() }, Request: func(int) { requests++ }}
 		})
 		if took := time.Since(begin); took != limits.Length || requests == 0 || events[3].Kind != Started {

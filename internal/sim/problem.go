@@ -122,7 +122,8 @@ func (p *Problem) setGoroutines(all []Goroutine) {
 func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 	problem := &Problem{Kind: kind, Message: message}
 	all := testproc.Goroutines(dump)
-	library := slices.DeleteFunc(slices.Clone(all), func(g testproc.Goroutine) bool { return p.frames(g.Traceback) != nil })
+	own := func(g testproc.Goroutine) bool { return p.frames(g.Traceback) != nil }
+	library := slices.DeleteFunc(slices.Clone(all), own)
 	if kind == Spin { // the simulator has put them to sleep
 		for i := range all {
 			all[i].State = "running"

@@ -15,7 +15,7 @@ import (
 
 // A Line is one step of the story of a failure.
 type Line struct {
-	At   time.Duration `json:"at"`
+	At   time.Duration `json:"at"` // -1 for the failure, whose exact time is not known
 	Kind simnet.Kind   `json:"kind"`
 	Node int           `json:"node"` // or -1
 	Text string        `json:"text"`
@@ -62,7 +62,8 @@ func (t *Target) Story(r *Run) Story {
 	}
 	slices.Reverse(s.Lines)
 	if s.Omitted = len(all) - len(s.Lines); len(all) > 0 {
-		s.Lines = append(s.Lines, Line{At: -1, Kind: failureLine, Node: simnet.NoNode, Text: "failure: " + r.Problem.Headline()})
+		text := "failure: " + r.Problem.Headline()
+		s.Lines = append(s.Lines, Line{At: -1, Kind: failureLine, Node: simnet.NoNode, Text: text})
 	}
 	return s
 }
