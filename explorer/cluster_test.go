@@ -164,7 +164,26 @@ func TestRanksShareStates(t *testing.T) {
 	}
 }
 
-// Each model and each bug runs on one of the numbers of ranks, to the depth at which it has a few thousand states.
+// The limit falls within a level of several rounds, so the count depends on where rounds end.
+func TestRanksStopAtTheSameCount(t *testing.T) {
+	slowtest.Skip(t)
+	model := spec.Model[int]{Name: "tree", Init: spec.Only(0)}
+	for k := range 3 {
+		child := func(n *int) bool { *n = 3**n + k + 1; return true }
+		model.Actions = append(model.Actions, spec.Do(fmt.Sprint("Child", k), child))
+	}
+	opts := explorer.CheckOptions{Options: explorer.Options{MaxStates: 300_000}}
+	alone := checkAlone(t, model, opts)
+	var levels uint64
+	for _, states := range alone.Coverage.Levels {
+		if levels += states; levels == alone.Coverage.Expanded {
+			t.Fatal("the search stopped after a whole level: the test shows nothing")
+		}
+	}
+	likeAlone(t, alone, onRanks(t, 3, model, opts, nil))
+}
+
+// Each model and its first two bugs run on one of the numbers of ranks, to a depth with about a thousand states.
 func TestRanksOnCatalogue(t *testing.T) {
 	slowtest.Skip(t)
 	defer explorer.SetRanks(100, 0)()

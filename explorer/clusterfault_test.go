@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -74,6 +75,25 @@ func TestRankStoppedWhileCertifying(t *testing.T) {
 	})
 	if likeAlone(t, runs[0].result, runs); runs[0].result.Verdict != explorer.Incomplete {
 		t.Errorf("verdict %s", runs[0].result.Verdict)
+	}
+}
+
+func TestRanksAbandonHangingCode(t *testing.T) {
+	slowtest.Skip(t)
+	release := make(chan struct{})
+	defer close(release)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	model := latticeOf(func(s lattice) {
+		if s == (lattice{2, 3, 1}) {
+			cancel()
+			<-release
+		}
+	})
+	for _, r := range onRanks(t, 3, model, explorer.CheckOptions{}, func(r *rankRun) { r.ctx = ctx }) {
+		if r.err != nil || r.result.Verdict != explorer.Incomplete || r.result.Reason != "interrupted" {
+			t.Errorf("rank %d: %v, %v", r.rank, r.result, r.err)
+		}
 	}
 }
 

@@ -57,7 +57,7 @@ func (s *search) deal() (blocks []*block, depth int) {
 		c.depth++
 	}
 	ranks := uint64(c.size)
-	start, end := c.next, min(c.levelEnd, c.next+ranks*uint64(min(s.roundSize(), widestSlice)))
+	start, end := c.next, s.roundEnd()
 	width := (end - start + ranks - 1) / ranks
 	c.next, c.turn = end, int(s.rounds%ranks) // early slices have more new successors, so ranks take turns
 	out := c.empty()
@@ -88,6 +88,25 @@ func (s *search) deal() (blocks []*block, depth int) {
 	slices.SortFunc(blocks, func(a, b *block) int { return cmp.Compare(a.first, b.first) })
 	return blocks, c.depth
 }
+
+// roundEnd returns the serial number after the last state of the next round. A round normally grows with the number of
+// ranks. But limits on states are tested between rounds, so a search with a low limit has the rounds of one machine,
+// which consist of whole blocks.
+func (s *search) roundEnd() uint64 {
+	c := s.share
+	for c.cohorts[0].end <= c.next {
+		c.cohorts = c.cohorts[1:]
+	}
+	if limit := s.opts.MaxStates; s.plan.stateBudget == 0 && (limit == 0 || limit > lowLimit) {
+		return min(c.levelEnd, c.next+uint64(c.size*min(s.roundSize(), widestSlice)))
+	}
+	end := min(c.levelEnd, c.next+uint64(s.roundSize()))
+	b := c.cohorts[slices.IndexFunc(c.cohorts, func(b cohort) bool { return b.end >= end })]
+	return min(b.end, b.start+(end-b.start+b.block-1)/b.block*b.block)
+}
+
+// lowLimit is the greatest limit on states for which rounds stay as small as on one machine.
+const lowLimit = 1 << 27
 
 // valueSource is a machine.Session whose values can move to another process.
 type valueSource interface {

@@ -96,10 +96,13 @@ func (s *search) expandAll(ctx context.Context, blocks []*block) bool {
 	return !s.broken()
 }
 
+// blockSize returns the size of the blocks of a round with so many new states.
+func blockSize(newStates int) int { return max(minBlock, min(maxBlock, newStates/stateset.Partitions)) }
+
 // rebuildAll runs the steps to the new states again, from parents in the given blocks, checks the states, and
 // puts them into the frontier. It returns false if the model's code failed.
 func (s *search) rebuildAll(ctx context.Context, blocks []*block, newStates []newState) bool {
-	size := max(minBlock, min(maxBlock, len(newStates)/stateset.Partitions))
+	size := blockSize(len(newStates))
 	runs := slices.Collect(slices.Chunk(newStates, size))
 	fresh := make([]*block, len(runs))
 	for k := range fresh {

@@ -53,12 +53,16 @@ type share struct {
 	usage       []RankUsage
 }
 
-// position is what a checkpoint stores of a share. The numbers are the same on all ranks.
+// position is what a checkpoint stores of a share. All but the numberings are the same on all ranks.
 type position struct {
-	next, levelEnd, numbered uint64 // serial numbers: of the next state to expand, of the next level, of the next state
-	depth                    int    // of the level that is being expanded
-	made, expanded           numbering
+	next, levelEnd, numbered uint64    // serial numbers: of the next state to expand, of the next level, of the next state
+	depth                    int       // of the level that is being expanded
+	cohorts                  []cohort  // that have states to expand
+	made, expanded           numbering // of this rank
 }
+
+// cohort holds the serial numbers of the new states of one round, and the size of their blocks on one machine.
+type cohort struct{ start, end, block uint64 }
 
 // numbering maps a rank's ordinals to serial numbers. Both ascend.
 type numbering []span
@@ -205,12 +209,17 @@ func (s *search) number(n int) {
 	if c == nil {
 		return
 	}
-	all := gather(c.peers, n)
+	all, start := gather(c.peers, n), c.numbered
 	for k := range all {
 		r := (c.turn + k) % c.size
 		if r == c.rank {
 			s.newShift = c.made.add(c.numbered, uint64(n))
 		}
 		c.numbered += uint64(all[r])
+	}
+	if total := c.numbered - start; c.depth == 0 { // the initial states are one block
+		c.cohorts = append(c.cohorts, cohort{start, c.numbered, total})
+	} else if total > 0 {
+		c.cohorts = append(c.cohorts, cohort{start, c.numbered, uint64(blockSize(int(total)))})
 	}
 }
