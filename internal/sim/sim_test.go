@@ -120,6 +120,12 @@ func TestCases(t *testing.T) {
 			t.Error("a second search tells another story")
 		}
 	})
+	t.Run("a panic keeps its events", func(t *testing.T) {
+		f := explain(t, "TestPanicAfterCrash", Panic, "still running")
+		if faults, _ := f.Faults(); faults != 1 || f.crashedNode() == "" {
+			t.Errorf("expected one crash, of the node of %+v; got %+v", f.Problem, f.Events)
+		}
+	})
 	t.Run("a log that a model rejects", func(t *testing.T) {
 		if f := explain(t, "TestRejectedLog", Violation, "REFUSED"); f.Problem.Property != "Conformance to twopc" {
 			t.Errorf("property %q", f.Problem.Property)

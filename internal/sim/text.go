@@ -119,6 +119,10 @@ func (s Summary) printFailure(p *display.Printer) {
 		p.Entry("hint", "call t.Run, t.Parallel and t.Deadline outside simnet.Test, and do not share channels, timers or "+
 			"WaitGroups with goroutines that were started outside it")
 	}
+	if node := f.crashedNode(); node != "" {
+		p.Entry("hint", node+" crashed earlier. A crash does not stop goroutines that use neither the network nor the "+
+			"disk. If this one is from before the crash, call Node.Alive before it uses shared state")
+	}
 	long := func(s simnet.Step) bool { return s.For >= 2*time.Millisecond } // any stall shrinks to less if it can
 	if problem.Kind == Assertion && f.Plan.Nodes == 0 && slices.ContainsFunc(f.Plan.Steps, long) {
 		p.Entry("hint", "if the test may assume that goroutines are never delayed for so long, pass simnet.MaxStall or "+
@@ -159,6 +163,18 @@ var hints = map[Kind]string{
 		"that polls sleep for a millisecond or more. For a long computation, raise --patience",
 	Outside: "simulated time cannot advance during real I/O, or a wait on a channel or WaitGroup that was created " +
 		"outside simnet.Test. Create it inside, or raise --patience",
+}
+
+// crashedNode returns the node of a goroutine that has panicked, if that node has crashed before.
+func (r *Run) crashedNode() string {
+	if r.Problem.Kind == Panic && len(r.Problem.Goroutines) > 0 {
+		for _, e := range r.Events {
+			if node := r.Problem.Goroutines[0].Node; e.Kind == simnet.Crashed && nodeName(e.Node) == node {
+				return node
+			}
+		}
+	}
+	return ""
 }
 
 func (r *Run) size() string {

@@ -160,6 +160,21 @@ func TestRejectedLog(t *testing.T) {
 	})
 }
 
+func TestPanicAfterCrash(t *testing.T) {
+	simnet.Test(t, func(t *testing.T) {
+		simnet.Cluster(t, simnet.Limits{Crashes: true}, func(*simnet.Network, int) simnet.System {
+			return simnet.System{Start: func(node *simnet.Node) {
+				go func() {
+					for node.Up() {
+						time.Sleep(time.Second)
+					}
+					panic("still running") // place TestPanicAfterCrash
+				}()
+			}}
+		})
+	})
+}
+
 // TestOnce fails only in its first run.
 func TestOnce(t *testing.T) {
 	simnet.Test(t, func(t *testing.T) {
