@@ -106,7 +106,7 @@ func (k *checker) check(ctx context.Context, p *peers) (*Result, error) {
 			k.opts.Checkpoints.finish(out, k.opts.Warn)
 			result := k.annotate(out)
 			if result.Verdict == Holds {
-				notes, err := out.machine.CompareWithOriginal(uint64(result.Distinct))
+				notes, err := out.machine.CompareWithOriginal(result.Distinct)
 				if err != nil {
 					return nil, err
 				}
