@@ -24,6 +24,7 @@ import (
 	"github.com/mcheck/mcheck/internal/codec"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/memory"
+	"github.com/mcheck/mcheck/internal/ranks"
 	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/internal/shard"
 	"github.com/mcheck/mcheck/internal/tlafiles"
@@ -47,6 +48,7 @@ const (
 
 // Main runs the command line of the process for the given models, and exits. The
 // first SIGINT or SIGTERM ends a check with what it has found; a second one kills.
+// In a program that imports github.com/mcheck/mcheck/mpi, the processes that mpirun starts share one search.
 func Main(models ...catalog.Entry) { (&Program{Models: models}).Main() }
 
 // Run runs a command line for the given models, args[0] being the program's name as in os.Args, and
@@ -102,20 +104,39 @@ func (p *Program) Main() {
 			return load(module, opts)
 		}
 	}
+	if ranks.Connect != nil {
+		conn, err := ranks.Connect()
+		if err != nil {
+			os.Exit(printFailure(os.Stderr, os.Args, err))
+		}
+		if conn != nil {
+			os.Exit(p.runRank(withForwardedInterrupt(ctx), conn, os.Args, os.Stdout, os.Stderr))
+		}
+	}
 	os.Exit(p.Run(ctx, os.Args, os.Stdin, os.Stdout, os.Stderr))
 }
 
 // Run is like the function Run.
 func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+	return p.run(ctx, args, stdin, stdout, stderr, nil)
+}
+
+func programName(args []string) string {
+	if len(args) == 0 {
+		return "mcheck"
+	}
+	return strings.TrimSuffix(filepath.Base(args[0]), ".exe")
+}
+
+func (p *Program) run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer, r *rank) int {
 	stderr, detach := detachable(stderr)
 	defer detach()
 	a := &app{
 		entries: p.Models, commands: p.Commands, examples: p.Examples, web: p.Web, loadTLA: p.TLA,
-		in: stdin, out: &remembering{w: stdout}, err: stderr,
+		in: stdin, out: &remembering{w: stdout}, err: stderr, rank: r,
 	}
-	name := "mcheck"
+	name := programName(args)
 	if a.program = name; len(args) > 0 {
-		name = strings.TrimSuffix(filepath.Base(args[0]), ".exe")
 		a.program, args = command(args[0], name), args[1:]
 		if a.program == name {
 			a.program = safe.ShellWord(name)
@@ -142,6 +163,7 @@ func (p *Program) Run(ctx context.Context, args []string, stdin io.Reader, stdou
 		err = fmt.Errorf("writing the result: %w", cmp.Or(err, failure))
 	}
 	if err != nil {
+		r.failed(err)
 		text := oneLine(err)
 		if _, ok := errors.AsType[*explorer.AstrayError](err); ok {
 			text = safe.Text(err.Error()) // which lists what is possible
@@ -171,6 +193,7 @@ type app struct {
 	started     bool     // the command line is in order as far as cobra can tell
 	status      int
 	merged      *shard.Set // the shards whose command is being merged, or nil
+	rank        *rank      // of an MPI job, or nil
 
 	cancel     context.CancelFunc // cancels the context of the command
 	stopReport atomic.Pointer[stopReport]
@@ -189,6 +212,9 @@ func invalidFlag(name, value string, cause error) error {
 }
 
 func failureStatus(err error) int {
+	if failure, ok := errors.AsType[*ranks.Failure](err); ok {
+		return failure.Status
+	}
 	if located := tlafiles.Located(err); located != nil && located.Unsupported {
 		return statusUsage // even if it was met only in the search
 	}

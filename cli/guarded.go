@@ -49,6 +49,9 @@ func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
 			return err
 		})
 		if stop, ok := errors.AsType[*stopError](err); ok {
+			err = a.rank.stopped(stop)
+		}
+		if stop, ok := errors.AsType[*stopError](err); ok {
 			return a.reportStop(stop, flags)
 		}
 		return err

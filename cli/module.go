@@ -297,8 +297,8 @@ func (c *check) selectTemporal(m *machine.Machine, opts *explorer.CheckOptions) 
 	case !samples && opts.Conflict(m) == nil:
 		opts.Liveness = true
 		if conflict, ok := errors.AsType[*explorer.Conflict](opts.Conflict(m)); ok {
-			return usagef("--%s cannot be used with the property %s: %s; add --liveness=false to check only the others",
-				conflict.Options[1], temporal[0], conflict.Why)
+			return usagef("%s cannot be used with the property %s: %s; add --liveness=false to check only the others",
+				conflicting(conflict), temporal[0], conflict.Why)
 		}
 	}
 	return nil

@@ -25,7 +25,7 @@ func (c *check) notes(constants catalog.Constants, opts explorer.CheckOptions, r
 
 // reductionsMayHideEdit reports whether an edited copy holds under message reductions that were made for its original
 // and certified at other constants. An edit that matters only at the constants of the run escapes that certificate,
-// so the search is repeated with Certify, unless it writes checkpoints.
+// so the search is repeated with Certify, unless it writes checkpoints or is distributed.
 func (c *check) reductionsMayHideEdit(
 	constants catalog.Constants, opts explorer.CheckOptions, r *explorer.Result,
 ) bool {

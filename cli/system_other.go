@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"context"
 	"io"
 	"math"
 )
@@ -12,3 +13,6 @@ func canAllocate(size uint64) bool { return size <= math.MaxInt }
 
 // interpretsEscapes reports whether a terminal understands the escape sequences for colours.
 func interpretsEscapes(io.Writer) bool { return false }
+
+// withForwardedInterrupt returns ctx: there is no SIGUSR1.
+func withForwardedInterrupt(ctx context.Context) context.Context { return ctx }

@@ -3,8 +3,10 @@
 package cli
 
 import (
+	"context"
 	"io"
 	"math"
+	"os/signal"
 
 	"golang.org/x/sys/unix"
 )
@@ -20,3 +22,10 @@ func canAllocate(size uint64) bool {
 
 // interpretsEscapes reports whether a terminal understands the escape sequences for colours.
 func interpretsEscapes(io.Writer) bool { return true }
+
+// withForwardedInterrupt returns a context that SIGUSR1 also ends, for the rest of the process. mpirun passes that
+// signal on to its ranks and waits for them, whereas it kills them soon after SIGINT or SIGTERM.
+func withForwardedInterrupt(ctx context.Context) context.Context {
+	ctx, _ = signal.NotifyContext(ctx, unix.SIGUSR1)
+	return ctx
+}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"io"
 	"math"
 	"os"
@@ -28,3 +29,6 @@ func interpretsEscapes(terminal io.Writer) bool {
 	return windows.GetConsoleMode(console, &mode) == nil &&
 		windows.SetConsoleMode(console, mode|windows.ENABLE_VIRTUAL_TERMINAL_PROCESSING) == nil
 }
+
+// withForwardedInterrupt returns ctx: there is no SIGUSR1.
+func withForwardedInterrupt(ctx context.Context) context.Context { return ctx }

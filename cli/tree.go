@@ -34,7 +34,10 @@ func (a *app) root(name string) *cobra.Command {
 	root.SetErr(a.err)
 	root.AddGroup(&cobra.Group{ID: groupVerbs})
 	root.SetFlagErrorFunc(a.flagError)
-	root.PersistentPreRun = func(*cobra.Command, []string) { a.started = true }
+	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error {
+		a.started = true
+		return a.rank.admit(c)
+	}
 	a.addModels(root, verbNamed(checkVerb))
 	for _, c := range a.topCommands(name) {
 		root.AddCommand(c)

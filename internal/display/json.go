@@ -65,6 +65,15 @@ type document struct {
 	Workers    int               `json:"workers"`
 	ElapsedS   float64           `json:"elapsed_s"`
 	PeakRSS    uint64            `json:"peak_rss_bytes"`
+	Ranks      []rankObject      `json:"ranks,omitempty"` // of a distributed search
+}
+
+type rankObject struct {
+	States     uint64 `json:"states"`
+	Expanded   uint64 `json:"expanded"`
+	StateBytes uint64 `json:"state_bytes"`
+	SentBytes  uint64 `json:"sent_bytes"`
+	PeakRSS    uint64 `json:"peak_rss_bytes"`
 }
 
 // params is an object with the constants in their order.
@@ -241,6 +250,7 @@ func documentOf(run Run) document {
 		Distinct: r.Distinct, Generated: r.Generated, Depth: r.Depth, Walks: r.Walks,
 		Ledger: ledgerOf(&r.Ledger), Coverage: coverageOf(&r.Coverage),
 		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), PeakRSS: r.PeakRSS,
+		Ranks: Convert(r.Ranks, func(u explorer.RankUsage) rankObject { return rankObject(u) }),
 	}
 	all := Convert(r.Violations, violationOf)
 	if len(all) > 0 {

@@ -75,8 +75,12 @@ func (p *Printer) took(r *explorer.Result) {
 		precision = 100 * time.Millisecond
 	}
 	rate := uint64(float64(r.Generated) / r.Elapsed.Seconds())
-	p.Entry("took", fmt.Sprintf("%v, %s states generated per second, %s MiB of memory, %s",
-		r.Elapsed.Round(precision), Group(rate), Group(r.PeakRSS>>20), Count(uint64(r.Workers), "worker")))
+	where := ""
+	if r.Ranks != nil {
+		where = fmt.Sprintf(" on rank 0 of %d", len(r.Ranks))
+	}
+	p.Entry("took", fmt.Sprintf("%v, %s states generated per second, %s MiB of memory, %s%s",
+		r.Elapsed.Round(precision), Group(rate), Group(r.PeakRSS>>20), Count(uint64(r.Workers), "worker"), where))
 }
 
 // counterexamples writes the behaviours that were found, one after the other.
