@@ -97,7 +97,7 @@ func (p *Program) decode(f *Failure) (*Failure, error) {
 	}
 	p.resolveSites(f.Run)
 	f.explainDeadlock()
-	f.Quotes = p.blame(f)
+	f.Quotes = append(p.blame(f), p.quoteStalls(f.Run)...)
 	return f, nil
 }
 

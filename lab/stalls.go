@@ -17,17 +17,37 @@ func hasStalls(plan *simnet.Plan) bool {
 	return plan != nil && slices.ContainsFunc(plan.Steps, func(s simnet.Step) bool { return s.Do == simnet.Stall })
 }
 
-// markStalls makes the last stalls of the run steps of the story. The run of a panic is not shrunk, so only those are
-// shown that last until its end.
+// markStalls makes the last stalls of the run steps of the story. The run of a panic is not shrunk, so only those of
+// its server are shown that last until its end.
 func (s *story) markStalls() {
 	last, left := s.run[len(s.run)-1], maxStalls
 	for at, e := range slices.Backward(s.run) {
 		stall, ok := e.Value.(simnet.Step)
-		if ok && left > 0 && (last.Kind != simnet.Panicked || e.At+stall.For >= last.At) {
+		if ok && last.Kind == simnet.Panicked {
+			ok = e.At+stall.For >= last.At && (last.Node == e.Node || last.Node == simnet.NoNode)
+		}
+		if ok && left > 0 {
 			s.marked[at] = true
 			left--
 		}
 	}
+}
+
+// maxQuotedStalls is how many stalls a run may have for their code to be quoted. More were not shrunk to the culprits.
+const maxQuotedStalls = 2
+
+// quoteStalls quotes the lines at which the goroutines of a shrunk run stall.
+func (p *Program) quoteStalls(run []simnet.Event) (quotes []Quote) {
+	stalls := slices.DeleteFunc(slices.Clone(run), func(e simnet.Event) bool { return e.Kind != simnet.Stalled })
+	if len(stalls) > maxQuotedStalls {
+		return nil
+	}
+	for _, e := range stalls {
+		if stall, ok := e.Value.(simnet.Step); ok {
+			quotes = append(quotes, p.quote(stallLabel(e.Node, stall), e.Site)...)
+		}
+	}
+	return quotes
 }
 
 // stallLabel describes a stall, without its place.

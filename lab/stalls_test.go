@@ -39,6 +39,9 @@ func TestBugThatNeedsAStall(t *testing.T) {
 	if !slices.ContainsFunc(story.Trace, func(s explorer.Step) bool { return stall.MatchString(s.Label) }) {
 		t.Errorf("no step of %v is the stall", story.Trace)
 	}
+	if !slices.ContainsFunc(f.Quotes, func(q Quote) bool { return q.Place == "raft1/replication.go:45" }) {
+		t.Errorf("the stall is not among the quotes %+v", f.Quotes)
+	}
 }
 
 // A seed gives the same run whether it is alone in its process or not, and whether variables are recorded or not.

@@ -14,7 +14,7 @@ import (
 // locate returns the traceback of the lab's code that causes an event: the call site of a request, or the handler.
 func locate(e simnet.Event) string {
 	switch e.Kind {
-	case simnet.Sent, simnet.ReplyDelivered:
+	case simnet.Sent, simnet.ReplyDelivered, simnet.Stalled:
 		return callers()
 	case simnet.Delivered, simnet.ReplySent:
 		return method(e.Node, e.Name[strings.LastIndex(e.Name, ".")+1:])
