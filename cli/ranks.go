@@ -169,9 +169,10 @@ func (c *check) distribute(opts *explorer.CheckOptions, constants catalog.Consta
 	if err != nil {
 		return err
 	}
+	trace := sha256.Sum256(fmt.Appendf(nil, "%q", from.Labels))
 	opts.Cluster.Facts = append(c.facts(constants),
 		explorer.Fact{Name: "source of the model", Value: sources},
-		explorer.Fact{Name: "trace of --from", Value: fmt.Sprintf("%.8x", sha256.Sum256(fmt.Appendf(nil, "%q", from.Labels)))})
+		explorer.Fact{Name: "trace of --from", Value: fmt.Sprintf("%x", trace[:8])})
 	if c.rank.silent() { // these concern the states of this rank, so rank 0 would not print them
 		live := newProgress(c.rank.stderr, true)
 		opts.Warn = func(text string) { live.warn(fmt.Sprintf("rank %d: %s", c.rank.Rank(), text)) }

@@ -49,7 +49,7 @@ func Join(c Conn) (*Job, error) {
 	j := &Job{Conn: c}
 	var err error
 	if j.Share, err = divide(j, thisMachine()); err != nil {
-		j.Leave(&Failure{Rank: c.Rank(), Status: 1, Message: err.Error()})
+		_ = j.Leave(&Failure{Rank: c.Rank(), Status: 1, Message: err.Error()})
 		return nil, err
 	}
 	return j, nil

@@ -66,12 +66,12 @@ func (d *deserted) Close(note []byte)                   { d.sent = note }
 func TestFailureKeepsItsOrigin(t *testing.T) {
 	origin := Failure{Rank: 2, Status: 2, Message: "no such file"}
 	two := &deserted{}
-	(&Job{Conn: two}).Leave(&origin)
+	_ = (&Job{Conn: two}).Leave(&origin)
 
 	one := &deserted{received: two.sent}
 	job := &Job{Conn: one}
 	_, err := job.Exchange(nil)
-	job.Leave(&Failure{Rank: 1, Status: 1, Message: err.Error()})
+	_ = job.Leave(&Failure{Rank: 1, Status: 1, Message: err.Error()})
 
 	_, err = (&Job{Conn: &deserted{received: one.sent}}).Exchange(nil)
 	if got, ok := errors.AsType[*Failure](err); !ok || *got != origin {
