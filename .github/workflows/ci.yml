@@ -21,4 +21,5 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
+      - run: sudo apt-get update && sudo apt-get install -y z3 pkg-config openmpi-bin libopenmpi-dev
       - run: .ci/run
