@@ -65,7 +65,8 @@ func TestSeedsRepeat(t *testing.T) {
 			t.Fatalf("error %v; the last seed with stalls is %d", err, stalled)
 		}
 	}
-	if err := p.do(t.Context(), Options{}, task.Task{First: stalled, Runs: 1, Events: true, Locks: true}, see); err != nil {
+	recorded := task.Task{First: stalled, Runs: 1, Events: true, Locks: true}
+	if err := p.do(t.Context(), Options{}, recorded, see); err != nil {
 		t.Fatal(err)
 	}
 }
