@@ -8,6 +8,9 @@ import (
 
 // canCause reports whether a departure at the current event can be a cause of j.violation.
 func (j *judge) canCause(m Mistake, because []int) bool {
+	if !m.votes && slices.ContainsFunc(j.run[:j.now], isStalled) {
+		return false // a log may have changed between a handler and its reply; a vote in a term stays what it is
+	}
 	e := j.run[j.now]
 	unsaved := len(because) == 0 && (m == ForgottenVote || m == NotStored)
 	if unsaved && !j.crashesBeforeViolation(e.Node) {

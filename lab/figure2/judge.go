@@ -20,7 +20,8 @@ type Verdict struct {
 	Departures []Finding
 
 	// Doubtful says that Departures is empty only because a goroutine had stalled before them. The rules take a
-	// message to leave or be handled when the network sees it, so after a stall they only serve to explain a violation.
+	// message to leave or be handled when the network sees it, so after a stall only those about votes are used,
+	// and only to explain a violation.
 	Doubtful bool `json:",omitempty"`
 
 	// Stall explains why the servers made no progress although they could communicate, or is nil.

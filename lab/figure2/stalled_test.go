@@ -46,3 +46,38 @@ func TestStalledTimerProvesNothing(t *testing.T) {
 		}
 	}
 }
+
+// A handler that stalls after it has released the lock may acknowledge entries that a newer leader has replaced since.
+// That is not the cause of a later violation.
+func TestLateReplyIsNoFaultyStep(t *testing.T) {
+	var run []simnet.Event
+	add := func(kind simnet.Kind, node, peer, call int, value any) {
+		run = append(run, simnet.Event{Kind: kind, Node: node, Peer: peer, Call: call, Value: value})
+	}
+	request := func(from, call int, message any) {
+		add(simnet.Sent, from, 0, call, message)
+		add(simnet.Delivered, 0, from, call, message)
+	}
+	elect := func(leader, term, call int) {
+		request(leader, call, RequestVote{Term: term, LastLogIndex: term - 1, LastLogTerm: 2 * (term - 1)})
+		add(simnet.ReplySent, 0, leader, call, RequestVoteReply{Term: term, VoteGranted: true})
+		add(simnet.ReplyDelivered, leader, 0, call, RequestVoteReply{Term: term, VoteGranted: true})
+	}
+	elect(1, 1, 1)
+	request(1, 2, AppendEntries{Term: 1, Entries: []Entry{{Term: 1, Command: "a"}}})
+	add(simnet.ReplySent, 0, 1, 2, AppendEntriesReply{Term: 1, Success: true})
+	request(1, 3, AppendEntries{Term: 1, PrevLogIndex: 1, PrevLogTerm: 1, Entries: []Entry{{Term: 1, Command: "b"}}})
+	stall := len(run)
+	elect(2, 2, 4)
+	request(2, 5, AppendEntries{Term: 2, Entries: []Entry{{Term: 2, Command: "c"}}})
+	add(simnet.ReplySent, 0, 2, 5, AppendEntriesReply{Term: 2, Success: true})
+	add(simnet.ReplySent, 0, 1, 3, AppendEntriesReply{Term: 1, Success: true})
+	add(simnet.Effect, 1, 0, 0, Applied{Index: 1, Command: "a"})
+	add(simnet.Effect, 2, 0, 0, Applied{Index: 1, Command: "c"})
+	if v := Judge(3, run); len(v.Departures) == 0 || v.Departures[0].Mistake != Unmatched {
+		t.Fatalf("without a stall, the reply is a departure; got %+v", v)
+	}
+	if v := Judge(3, slices.Insert(run, stall, stalledAt(0, time.Second))); len(v.Violations) != 1 || v.Departures != nil {
+		t.Errorf("expected only a violation; got %+v", v)
+	}
+}
