@@ -23,6 +23,9 @@ func (l *laboratory) runOne(ctx context.Context, arg string, o lab.Options) erro
 	if errors.Is(err, errShardsRejected) {
 		return err
 	}
+	if l.shards.running() {
+		return l.shards.fail(err)
+	}
 	if l.json.value && outcome.Status != statusUsage {
 		if err := l.printJSON(outcome); err != nil {
 			return err

@@ -60,6 +60,8 @@ func (m *merger) run(ctx context.Context, name string) error {
 	f.SetOutput(io.Discard)
 	f.ParseErrorsAllowlist.UnknownFlags = true // the shards' command judges them
 	addSwitch(f, m.json, "json", jsonHelp)
+	quiet := boolean()
+	addSwitch(f, quiet, "quiet", "")
 	m.junit.add(f)
 	if err := f.Parse(m.extra); err != nil {
 		return &usageError{err}
@@ -75,6 +77,10 @@ func (m *merger) run(ctx context.Context, name string) error {
 		return errors.Join(err, m.junit.fail(err))
 	}
 	if m.merged.Complete() {
+		if !quiet.value {
+			_, _ = fmt.Fprintf(m.err, "merging %s of: %s\n",
+				display.Count(uint64(m.merged.Count), "shard"), safe.Line(m.jobLine(m.merged.Job)))
+		}
 		if err := m.repeat(ctx, name); !errors.Is(err, errShardsRejected) {
 			return err
 		}
@@ -131,16 +137,18 @@ func (m *merger) incomplete() error {
 		Shards   int                   `json:"shards"`
 		Rerun    []int                 `json:"rerun"`
 		Problems map[shard.Cause][]int `json:"problems"`
+		Error    string                `json:"first_error,omitempty"`
 		Remove   []string              `json:"remove,omitempty"`
 		Found    []int                 `json:"found,omitempty"`
 	}{
 		explorer.Incomplete, reason, slices.Concat(set.Job.Command, set.Job.Arguments), set.Count,
-		append([]int{}, rerun...), set.Problems, set.Strays, set.Found(),
+		append([]int{}, rerun...), set.Problems, set.Error, set.Strays, set.Found(),
 	}))
 }
 
 // causeHints explains the causes whose names do not suffice.
 var causeHints = map[shard.Cause]string{
+	shard.Unfinished:   " (the file is from before another command or executable was started)",
 	shard.NewerFormat:  " (written by a newer version of mcheck)",
 	shard.OtherBuild:   " (written by another executable than this one)",
 	shard.OtherCommand: " (written with other flags or arguments)",
@@ -158,6 +166,9 @@ func (m *merger) writeProblems() error {
 		if indexes := set.Problems[cause]; len(indexes) > 0 {
 			entry(strings.ReplaceAll(string(cause), "-", " "), shard.Ranges(indexes)+causeHints[cause])
 		}
+	}
+	if set.Error != "" {
+		entry("first error", safe.Line(set.Error))
 	}
 	if n := len(set.Strays); n > 0 {
 		entry("remove", fmt.Sprintf("%s from an array of another size, such as %s",

@@ -24,6 +24,8 @@ type sharding struct {
 	part *option[shard.Part]
 	dir  *option[string]
 	job  shard.Job
+
+	stored bool // the shard has tried to write its file
 }
 
 const defaultShardDir = "mcheck-shards"
@@ -83,7 +85,7 @@ func (s *sharding) begin(args []string, limitsPerUnit bool) (err error) {
 	if s.job.Build, err = executableIdentity(); err != nil {
 		return err
 	}
-	if err := shard.Prepare(s.dir.value); err != nil {
+	if err := shard.Start(s.dir.value, s.part.value, s.job); err != nil {
 		return fmt.Errorf("--shard-dir: %w", err)
 	}
 	return nil
@@ -130,7 +132,9 @@ func flagWords(f *pflag.Flag) (words []string) {
 // setInputs records the hash of the files that all shards read. A merge must see the same files.
 func (s *sharding) setInputs(hash string) error {
 	if s.job.Inputs = hash; s.merging() {
-		return s.reject(shard.OtherInputs, func(f *shard.File) bool { return f.Inputs != hash })
+		return s.reject(shard.OtherInputs, func(f *shard.File) bool {
+			return f.Inputs != hash && (f.Inputs != "" || f.Error == "") // a shard may fail before it knows them
+		})
 	}
 	return nil
 }
@@ -145,23 +149,41 @@ func (s *sharding) reject(cause shard.Cause, match func(*shard.File) bool) error
 
 // write stores the shard's result, and returns the error that ends the command: failure if it is not nil, and
 // otherwise errShardWritten. found says that the result has a violation. An interrupted shard writes nothing.
-func (s *sharding) write(data any, found bool, failure error) (err error) {
+func (s *sharding) write(data any, found bool, failure error) error {
+	encoded, err := json.Marshal(data)
+	if err != nil {
+		return err
+	}
+	return s.store(shard.File{Found: found, Data: encoded}, failure)
+}
+
+// fail records the error that has ended a shard without a result, and returns it. If the tested code is at fault, the
+// merge meets the same error and reports it. If the machine is, the merge asks for the shard again.
+func (s *sharding) fail(failure error) error {
+	if failure == nil || s.stored || errors.As(failure, new(*stopError)) {
+		return failure
+	}
+	return s.store(shard.File{Error: oneLine(failure)}, failure)
+}
+
+func (s *sharding) store(f shard.File, failure error) error {
 	if ctx := s.cmd.Root().Context(); ctx.Err() != nil {
 		return stopOf(ctx)
 	}
-	f := shard.File{Part: s.part.value, Job: s.job, Found: found || failure != nil}
-	if f.Data, err = json.Marshal(data); err != nil {
-		return err
-	}
-	path, err := f.Write(s.dir.value)
+	found := f.Found
+	f.Part, f.Job, f.Found, s.stored = s.part.value, s.job, found || failure != nil, true
+	path, kept, err := f.Write(s.dir.value)
 	if err != nil {
 		return fmt.Errorf("--shard-dir: %w", err)
 	}
 	clearAllProgress()
-	if found {
-		path += "; this shard has a finding"
+	line := "wrote " + path
+	if kept {
+		line = "kept " + path + " from an earlier run"
+	} else if found {
+		line += "; this shard has a finding"
 	}
-	if _, err := fmt.Fprintf(s.app.out, "wrote %s\n", safe.Line(path)); err != nil {
+	if _, err := fmt.Fprintln(s.app.out, safe.Line(line)); err != nil {
 		return err
 	}
 	return cmp.Or(failure, errShardWritten)
@@ -169,6 +191,8 @@ func (s *sharding) write(data any, found bool, failure error) (err error) {
 
 // readShards returns what each shard has passed to write, in the order of the shards. valid may be nil.
 func readShards[T any](s *sharding, valid func(shard.Part, T) bool) ([]T, error) {
+	// The merge has come this far without meeting their error.
+	s.app.merged.Reject(shard.Failed, func(f *shard.File) bool { return f.Error != "" })
 	all := make([]T, s.app.merged.Count)
 	return all, s.reject(shard.Damaged, func(f *shard.File) bool {
 		data := &all[f.Index-1]

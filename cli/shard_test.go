@@ -74,7 +74,7 @@ func TestInterruptedShardWritesNothing(t *testing.T) {
 	p := &Program{Models: []catalog.Entry{twopc.Protocol}}
 	for _, command := range []string{"simulate --seeds 2", "sweep --rms 1..2"} {
 		got := runLine(ctx, p, nil, strings.Fields(command+" --shard 1/1")...)
-		if files, _ := os.ReadDir(defaultShardDir); got.status != statusIncomplete || len(files) > 0 {
+		if files, _ := filepath.Glob(defaultShardDir + "/*.json"); got.status != statusIncomplete || len(files) > 0 {
 			t.Errorf("%s: got %+v and the files %v", command, got, files)
 		}
 	}
@@ -108,7 +108,7 @@ func TestMergeRunsOnlyShardedCommands(t *testing.T) {
 		"report twopc --out=out": statusFailed, "merge .": statusFailed, "sweep twopc --rms=1 --junit=out": statusUsage,
 	} {
 		f := shard.File{Part: shard.Whole, Job: shard.Job{Build: build, Command: strings.Fields(command)}}
-		if _, err := f.Write("."); err != nil {
+		if _, _, err := f.Write("."); err != nil {
 			t.Fatal(err)
 		}
 		if runWords(t, &Program{Models: []catalog.Entry{twopc.Protocol}}, status, "merge ."); exists("out") {

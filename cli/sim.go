@@ -13,7 +13,6 @@ import (
 	"github.com/mcheck/mcheck/internal/safe"
 	"github.com/mcheck/mcheck/internal/sim"
 	"github.com/mcheck/mcheck/internal/toolchain"
-	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
@@ -116,8 +115,8 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 		return err
 	case reason != "" && s.shards.running(): // a shard has all its seeds or no result
 		return &stopError{reason}
-	case errors.Is(err, lab.ErrCompile) && s.shards.running(): // the merge then reports the same error
-		return s.shards.write(nil, false, err)
+	case s.shards.running():
+		return s.shards.fail(err)
 	case reason != "":
 		summary.Stopped, err = reason, nil
 	}

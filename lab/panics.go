@@ -27,6 +27,14 @@ func (t *Trouble) same(other *Trouble) bool {
 	return t.Where[0] == other.Where[0]
 }
 
+// Retrace replaces r.TroubleRun by repeating its run. A Result that was stored as JSON needs this, because the values
+// of its events have lost their types.
+func (p *Program) Retrace(ctx context.Context, r *Result, o Options) {
+	if r.Trouble != nil && r.TroubleRun != nil {
+		r.TroubleRun = p.tracePanic(ctx, r.Trouble, o)
+	}
+}
+
 // tracePanic repeats the run of a panic and returns its events up to the panic, or nil if it does not repeat.
 func (p *Program) tracePanic(ctx context.Context, t *Trouble, o Options) *Failure {
 	journal := filepath.Join(p.dir, "journal")

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"slices"
 )
 
@@ -14,6 +15,8 @@ type Cause string
 // The causes.
 const (
 	Missing      Cause = "missing"
+	Unfinished   Cause = "unfinished"
+	Failed       Cause = "failed"
 	Unreadable   Cause = "unreadable"
 	Damaged      Cause = "damaged"
 	NewerFormat  Cause = "newer-format"
@@ -23,7 +26,7 @@ const (
 )
 
 // Causes lists all causes.
-var Causes = []Cause{Missing, Unreadable, Damaged, NewerFormat, OtherBuild, OtherCommand, OtherInputs}
+var Causes = []Cause{Missing, Unfinished, Failed, Unreadable, Damaged, NewerFormat, OtherBuild, OtherCommand, OtherInputs}
 
 // A Set is the contents of a directory of shards.
 type Set struct {
@@ -32,23 +35,39 @@ type Set struct {
 	Files    []*File         // the usable ones, in the order of their indexes
 	Problems map[Cause][]int // the indexes of all other shards, ascending
 	Strays   []string        // the files of arrays with another number of shards
+	Error    string          // of the first shard that was rejected as Failed
 }
 
-// Collect reads the shard files in dir for the executable with the given hash. It ignores files with other names.
+// Collect reads the shard files in dir for the executable with the given hash. It ignores files with other names. It
+// does not compare Inputs: only the command knows which are current, and those may be the minority.
 func Collect(dir, build string) (*Set, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, err
 	}
 	var parts []Part
-	var intact []*File
+	var names []string
 	files, causes := map[Part]*File{}, map[Part]Cause{}
-	for _, entry := range entries {
-		if p, ok := partNamed(entry.Name()); ok {
-			parts = append(parts, p)
-			if files[p], causes[p] = read(dir, p); files[p] != nil {
-				intact = append(intact, files[p])
-			}
+	for _, entry := range entries { // sorted, so a result precedes its marker
+		p, ok := partNamed(entry.Name())
+		if !ok {
+			continue
+		}
+		parts, names = append(parts, p), append(names, entry.Name())
+		switch f, cause := read(filepath.Join(dir, entry.Name()), p); {
+		case entry.Name() == p.Name():
+			files[p], causes[p] = f, cause
+		case f == nil: // the shard has just finished, and removed its marker
+		case files[p] == nil:
+			files[p], causes[p] = f, cmp.Or(causes[p], Missing)
+		case !files[p].sameRun(f.Job):
+			files[p], causes[p] = f, Unfinished
+		}
+	}
+	var intact []*File
+	for _, p := range slices.Compact(slices.Clone(parts)) {
+		if files[p] != nil {
+			intact = append(intact, files[p])
 		}
 	}
 	s := &Set{Problems: map[Cause][]int{}}
@@ -65,9 +84,9 @@ func Collect(dir, build string) (*Set, error) {
 			s.Files = append(s.Files, files[p])
 		}
 	}
-	for _, p := range parts {
+	for i, p := range parts {
 		if p.Count != s.Count {
-			s.Strays = append(s.Strays, p.Name())
+			s.Strays = append(s.Strays, names[i])
 		}
 	}
 	return s, nil
@@ -77,7 +96,7 @@ func Collect(dir, build string) (*Set, error) {
 func majority(files []*File, build string) (best *File) {
 	votes, most := map[string]int{}, 0
 	for _, f := range files {
-		key := fmt.Sprintf("%d %q", f.Count, f.Job)
+		key := fmt.Sprintf("%d %q %q %q", f.Count, f.Build, f.Command, f.Arguments)
 		votes[key]++
 		score := votes[key]
 		if f.Build == build {
@@ -99,8 +118,6 @@ func (s *Set) mismatch(f *File, build string) Cause {
 		return OtherBuild
 	case !f.SameCommand(s.Job):
 		return OtherCommand
-	case f.Inputs != s.Job.Inputs:
-		return OtherInputs
 	}
 	return ""
 }
@@ -110,12 +127,15 @@ func (j Job) SameCommand(other Job) bool {
 	return slices.Equal(j.Command, other.Command) && slices.Equal(j.Arguments, other.Arguments)
 }
 
+func (j Job) sameRun(other Job) bool { return j.Build == other.Build && j.SameCommand(other) }
+
 // Reject marks the usable files that match as unusable.
 func (s *Set) Reject(cause Cause, match func(*File) bool) {
 	s.Files = slices.DeleteFunc(s.Files, func(f *File) bool {
 		rejected := match(f)
 		if rejected {
 			s.Problems[cause] = append(s.Problems[cause], f.Index)
+			s.Error = cmp.Or(s.Error, f.Error)
 		}
 		return rejected
 	})

@@ -16,6 +16,9 @@ const (
 	formatName    = "mcheck shard "
 	formatVersion = 1
 	maxFileSize   = 1 << 30
+
+	resultExt = ".json"
+	markerExt = ".started"
 )
 
 // A Job is what all shards of one array have in common.
@@ -30,8 +33,9 @@ type Job struct {
 type File struct {
 	Part
 	Job
-	Found bool            `json:"found"` // the shard has found a violation or an error
-	Data  json.RawMessage `json:"data"`  // defined by the command
+	Found bool            `json:"found"`           // the shard has found a violation or an error
+	Error string          `json:"error,omitempty"` // why the shard has no Data
+	Data  json.RawMessage `json:"data"`            // defined by the command
 }
 
 // envelope is a File as it is stored.
@@ -44,49 +48,66 @@ type envelope struct {
 func checksum(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
 
 // Name returns the name of the part's file.
-func (p Part) Name() string {
-	return fmt.Sprintf("shard-%0*d-of-%d.json", len(strconv.Itoa(p.Count)), p.Index, p.Count)
+func (p Part) Name() string { return p.name(resultExt) }
+
+func (p Part) name(ext string) string {
+	return fmt.Sprintf("shard-%0*d-of-%d%s", len(strconv.Itoa(p.Count)), p.Index, p.Count, ext)
 }
 
-// partNamed is the inverse of Name.
+// partNamed returns the part that a result or a marker belongs to.
 func partNamed(name string) (Part, bool) {
-	index, count, _ := strings.Cut(strings.TrimSuffix(strings.TrimPrefix(name, "shard-"), ".json"), "-of-")
+	ext := filepath.Ext(name)
+	index, count, _ := strings.Cut(strings.TrimSuffix(strings.TrimPrefix(name, "shard-"), ext), "-of-")
 	p := Part{natural(index), natural(count)}
-	return p, p.valid() && p.Name() == name
+	return p, (ext == resultExt || ext == markerExt) && p.valid() && p.name(ext) == name
 }
 
-// Prepare creates dir and checks that it is writable, so that a shard fails before its work and not after it.
-func Prepare(dir string) error {
+// Start creates dir and leaves a marker in it until the shard is written. If the shard never finishes, the marker
+// keeps the result of an earlier job from being taken for that of this one.
+func Start(dir string, p Part, job Job) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
-	name, err := writeTemporary(dir, nil)
-	if err != nil {
-		return err
-	}
-	return os.Remove(name)
+	return (&File{Part: p, Job: job}).store(filepath.Join(dir, p.name(markerExt)))
 }
 
 // Write stores f in dir and returns its path. A reader sees a whole file or none, even if the writer is killed or
-// several processes write the same shard.
-func (f *File) Write(dir string) (string, error) {
+// several processes write the same shard. An Error does not replace a result of the same job: then kept is true.
+func (f *File) Write(dir string) (path string, kept bool, err error) {
+	path = filepath.Join(dir, f.Name())
+	if f.Error != "" {
+		old, _ := read(path, f.Part)
+		kept = old != nil && old.Error == "" && old.sameRun(f.Job) && (f.Inputs == "" || f.Inputs == old.Inputs)
+	}
+	if !kept {
+		if err := f.store(path); err != nil {
+			return "", false, err
+		}
+	}
+	if err := os.Remove(filepath.Join(dir, f.name(markerExt))); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return "", false, err
+	}
+	return path, kept, nil
+}
+
+// store replaces the file at path atomically.
+func (f *File) store(path string) error {
 	content, err := json.Marshal(f)
 	if err != nil {
-		return "", err
+		return err
 	}
 	data, err := json.Marshal(envelope{formatName + strconv.Itoa(formatVersion), checksum(content), content})
 	if err != nil {
-		return "", err
+		return err
 	}
-	temporary, err := writeTemporary(dir, append(data, '\n'))
+	temporary, err := writeTemporary(filepath.Dir(path), append(data, '\n'))
 	if err != nil {
-		return "", err
+		return err
 	}
-	path := filepath.Join(dir, f.Name())
 	if err := os.Rename(temporary, path); err != nil {
-		return "", errors.Join(err, os.Remove(temporary))
+		return errors.Join(err, os.Remove(temporary))
 	}
-	return path, nil
+	return nil
 }
 
 // writeTemporary writes a file that Collect ignores. Unlike os.CreateTemp it leaves the permissions to the umask,
@@ -105,8 +126,7 @@ func writeTemporary(dir string, data []byte) (string, error) {
 }
 
 // read returns the file of a part, or why it cannot be used.
-func read(dir string, p Part) (*File, Cause) {
-	path := filepath.Join(dir, p.Name())
+func read(path string, p Part) (*File, Cause) {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() || info.Size() > maxFileSize {
 		return nil, Unreadable

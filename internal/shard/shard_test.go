@@ -98,10 +98,10 @@ func TestCollect(t *testing.T) {
 		if change := changes[index]; change != nil {
 			change(f)
 		}
-		_, err := f.Write(dir)
+		_, _, err := f.Write(dir)
 		must(t, err)
 	}
-	_, err := example(1, 2).Write(dir)
+	_, _, err := example(1, 2).Write(dir)
 	must(t, err)
 	path := func(index int) string { return filepath.Join(dir, Part{index, 12}.Name()) }
 	edit := func(index int, old, replacement string) {
@@ -117,6 +117,7 @@ func TestCollect(t *testing.T) {
 
 	s, err := Collect(dir, "ours")
 	must(t, err)
+	s.Reject(OtherInputs, func(f *File) bool { return f.Inputs != "same" })
 	want := map[Cause][]int{
 		OtherCommand: {1}, OtherBuild: {3}, OtherInputs: {4}, Damaged: {6, 8, 10}, NewerFormat: {7}, Missing: {9},
 	}
@@ -131,7 +132,7 @@ func TestConcurrentWritersLeaveAWholeFile(t *testing.T) {
 	var writers sync.WaitGroup
 	for range 4 {
 		writers.Go(func() {
-			_, err := example(1, 1).Write(dir)
+			_, _, err := example(1, 1).Write(dir)
 			if s, err2 := Collect(dir, "ours"); err != nil || err2 != nil || !s.Complete() {
 				t.Errorf("got %+v, %v, %v", s, err, err2)
 			}
