@@ -61,7 +61,8 @@ func (c *check) checkSeeds(
 		r, err := explorer.Check(ctx, model, opts)
 		switch finding := err != nil || r.Verdict != explorer.Incomplete; {
 		case finding && c.shards.running():
-			if _, ofModel := errors.AsType[*explorer.ModelError](err); err != nil && !ofModel {
+			ofInput := errors.As(err, new(*explorer.ModelError)) || errors.As(err, new(*explorer.AstrayError))
+			if err != nil && !ofInput {
 				return nil, err
 			}
 			return nil, c.shards.write(seedsResult{Finding: &opts.Seed}, true, err)

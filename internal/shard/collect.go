@@ -26,7 +26,9 @@ const (
 )
 
 // Causes lists all causes.
-var Causes = []Cause{Missing, Unfinished, Failed, Unreadable, Damaged, NewerFormat, OtherBuild, OtherCommand, OtherInputs}
+var Causes = []Cause{
+	Missing, Unfinished, Failed, Unreadable, Damaged, NewerFormat, OtherBuild, OtherCommand, OtherInputs,
+}
 
 // A Set is the contents of a directory of shards.
 type Set struct {
