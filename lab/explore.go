@@ -143,7 +143,7 @@ func (s *search) see(r task.Report) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	all := s.o.Seeds > 0
-	if all || s.result.Failure == nil {
+	if all || !s.settled() {
 		s.result.add(r)
 		if s.o.Progress != nil {
 			s.o.Progress(s.result)
@@ -152,10 +152,19 @@ func (s *search) see(r task.Report) bool {
 	if r.Fatal == "" {
 		s.finished++
 	}
-	if !all && (s.result.Failure != nil || s.result.Stalls >= enoughStalls) {
+	if !all && (s.settled() || s.result.Stalls >= enoughStalls) {
 		s.cancel()
 	}
-	return all || s.result.Failure == nil
+	return all || !s.settled()
+}
+
+// enoughRuns is up to how many runs the search looks for a better failure than an unexplained one.
+const enoughRuns = 500
+
+// settled reports whether the failure to show has been found. That of the first seed is always shown.
+func (s *search) settled() bool {
+	f := s.result.Failure
+	return f != nil && (!unexplained(f) || f.Seed == s.o.Seed || s.result.Runs >= enoughRuns)
 }
 
 // goesOn records why a process has ended, and reports whether the search continues.

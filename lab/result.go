@@ -37,7 +37,8 @@ type Result struct {
 
 	Replicates bool // a leader has sent a client's command in some run; otherwise liveness was not checked
 
-	// Failure is the run of the lowest seed with a violation of Figure 3 or a deadlock, or else Stalled.
+	// Failure is the run of the lowest seed with a violation of Figure 3 or a deadlock, or else Stalled. A
+	// violation after stalls that has no faulty step comes last.
 	Failure *task.Report
 
 	// Stalled is a run in which the servers did not recover, or nil. Stalls counts such runs without a departure.
@@ -117,7 +118,7 @@ func (r *Result) add(run task.Report) {
 
 // include adds the counts and findings of other seeds. Of findings of one kind, it keeps that of the lowest seed.
 func (r *Result) include(o *Result) {
-	if isGrave(o.Failure) && (!isGrave(r.Failure) || o.Failure.Seed < r.Failure.Seed) {
+	if isGrave(o.Failure) && (!isGrave(r.Failure) || tellsMore(o.Failure, r.Failure)) {
 		r.Failure = o.Failure
 	}
 	// A liveness failure without a departure is preferred.

@@ -12,6 +12,7 @@ import (
 	"github.com/mcheck/mcheck/internal/slowtest"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/lab/task"
+	"github.com/mcheck/mcheck/simnet"
 )
 
 // However runs are ordered and split into stored results, the merged result is the same.
@@ -88,5 +89,19 @@ func TestSeeds(t *testing.T) {
 	halves.Merge(run(Options{Workers: 1, Seed: 1, Seeds: 12, Stride: 2}))
 	if !reflect.DeepEqual(whole, halves) {
 		t.Errorf("all seeds give\n%+v\nand the halves\n%+v", whole, halves)
+	}
+}
+
+// A violation with a faulty step is shown rather than one of a lower seed whose stalls hide the step.
+func TestExplainedFailureIsPreferred(t *testing.T) {
+	violation := []figure2.Finding{{Mistake: figure2.ElectionSafety}}
+	stalls := &simnet.Plan{Steps: []simnet.Step{{Do: simnet.Stall}}}
+	s := &search{o: Options{Seed: 1}, cancel: func() {}}
+	if !s.see(task.Report{Seed: 2, Plan: stalls, Verdict: figure2.Verdict{Violations: violation}}) {
+		t.Error("the search ends at the unexplained violation")
+	}
+	explained := figure2.Verdict{Violations: violation, Departures: []figure2.Finding{{Mistake: figure2.SecondVote}}}
+	if s.see(task.Report{Seed: 3, Verdict: explained}) || s.result.Failure.Seed != 3 {
+		t.Errorf("expected the search to end with seed 3, got %d", s.result.Failure.Seed)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -15,6 +16,19 @@ const maxStalls = 6
 // hasStalls reports whether there is a plan, and it stalls a goroutine.
 func hasStalls(plan *simnet.Plan) bool {
 	return plan != nil && slices.ContainsFunc(plan.Steps, func(s simnet.Step) bool { return s.Do == simnet.Stall })
+}
+
+// unexplained reports whether a run with stalls has a violation without a faulty step.
+func unexplained(run *task.Report) bool {
+	return len(run.Verdict.Violations) > 0 && len(run.Verdict.Departures) == 0 && hasStalls(run.Plan)
+}
+
+// tellsMore reports whether the failure a is to be shown rather than b.
+func tellsMore(a, b *task.Report) bool {
+	if unexplained(a) != unexplained(b) {
+		return unexplained(b)
+	}
+	return a.Seed < b.Seed
 }
 
 // markStalls makes the last stalls of the run steps of the story. The run of a panic is not shrunk, so only those of
