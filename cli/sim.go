@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,12 +37,13 @@ A simulation test wraps its body in simnet.Test, from github.com/mcheck/mcheck/s
   }
 
 Inside it, simnet.Cluster runs nodes under crashes, partitions and lost messages. PACKAGE is
-a directory or an import path (default "."). The first build takes a minute or more, because
-it compiles the standard library. The code runs with your rights: there is no sandbox.
+a directory, an import path or a pattern such as ./... (default "."). Set build tags in
+GOFLAGS. The first build takes a minute or more, because it compiles the standard library.
+The code runs with your rights: there is no sandbox.
 
 Exit status: 0 all of --seeds ran without a failure; 1 a panic, code that does not compile, or
 no simulation test; 2 usage error; 3 the time ran out without a failure, all tests were
-skipped, or a run could not be simulated; 11 a deadlock or goroutines left blocked; 12 a test
+skipped, or a run could not be simulated; 11 a deadlock or leaked goroutines; 12 a test
 failed. A result without a failure is not a proof.`
 
 // Sim is the command that runs the simulation tests of a Go package.
@@ -53,7 +55,7 @@ func Sim(a *app) *cobra.Command {
 		Long: simHelp, GroupID: groupVerbs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 {
-				return usagef("sim takes one package, but got %d arguments", len(args))
+				return usagef("sim takes one package or a pattern such as ./..., but got %d arguments", len(args))
 			}
 			return s.run(cmd.Context(), append(args, ".")[0])
 		},
@@ -129,7 +131,7 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 // simulate builds and runs the tests, and explains a failure. After a limit it returns what is known so far.
 func (s *simulator) simulate(ctx context.Context, pkg string, pattern sim.Pattern) (sim.Summary, error) {
 	summary := sim.Summary{Package: pkg, Result: &sim.Result{}}
-	target, err := sim.Find(ctx, pkg)
+	targets, err := sim.Find(ctx, pkg)
 	if err != nil {
 		return summary, err
 	}
@@ -138,17 +140,19 @@ func (s *simulator) simulate(ctx context.Context, pkg string, pattern sim.Patter
 		return summary, err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	s.phase("compiling " + pkg)
-	program, err := target.Build(ctx, dir, toolchain.Options{
+	suite, err := sim.Build(ctx, targets, pattern, dir, toolchain.Options{
 		Compiling: func() { s.phase("compiling the standard library for simulation; this is needed only once") },
-	})
+	}, func(t *sim.Target) { s.phase("compiling " + cmp.Or(t.Name, pkg)) })
 	if err != nil {
 		return summary, err
 	}
-	if program.Patience, summary.Weak = s.patience.value, program.Weak; program.Weak != "" {
-		s.tell("%s", program.Weak)
+	for _, program := range suite {
+		program.Patience, summary.Weak = s.patience.value, cmp.Or(summary.Weak, program.Weak)
 	}
-	tests, err := program.Tests(ctx, pattern)
+	if summary.Weak != "" {
+		s.tell("%s", summary.Weak)
+	}
+	tests, err := suite.Tests(ctx, pattern)
 	switch {
 	case err != nil:
 		return summary, err
@@ -157,11 +161,16 @@ func (s *simulator) simulate(ctx context.Context, pkg string, pattern sim.Patter
 	case len(tests) == 0:
 		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
 	}
-	summary.Result, err = s.searchSeeds(ctx, program, tests)
+	summary.Result, err = s.searchSeeds(ctx, suite, tests)
 	if found := summary.Result.Failure; found != nil {
-		s.phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Test, found.Seed))
+		program := suite.Program(found.Package)
+		if program == nil {
+			return sim.Summary{Package: pkg, Result: &sim.Result{}}, fmt.Errorf(
+				"a shard has failed in %s, which %s does not name here; merge in the directory of the shards", found.Package, pkg)
+		}
+		s.phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
 		summary.Failure, err = program.Explain(ctx, found)
-		summary.Story = target.Story(summary.Failure.Run)
+		summary.Story = program.Story(summary.Failure.Run)
 	}
 	return summary, err
 }
@@ -201,13 +210,13 @@ func (s *simulator) searchOptions(ctx context.Context, tests int) sim.Options {
 
 // suggestions returns the commands that repeat a failure or continue the search.
 func (s *simulator) suggestions(summary sim.Summary) []render.Command {
-	line := s.program + " sim " + safe.ShellWord(summary.Package)
+	pkg, pattern := summary.Package, s.pattern.value
+	if f := summary.Failure; f != nil {
+		pkg, pattern = cmp.Or(f.Package, pkg), f.Selector()
+	}
+	line := s.program + " sim " + safe.ShellWord(pkg)
 	if s.patience.given {
 		line += " --patience " + s.patience.value.String()
-	}
-	pattern := s.pattern.value
-	if f := summary.Failure; f != nil {
-		pattern = f.Selector()
 	}
 	if pattern != "" {
 		line += " --run " + safe.ShellWord(pattern)

@@ -24,6 +24,7 @@ type simOutcome struct {
 }
 
 type simFailure struct {
+	Package     string          `json:"package"`
 	Test        string          `json:"test"`
 	Kind        sim.Kind        `json:"kind"`
 	Place       string          `json:"place,omitempty"`
@@ -39,6 +40,7 @@ type simFailure struct {
 var simStatus = map[sim.Kind]int{
 	sim.Assertion: statusSafety, sim.Violation: statusSafety, sim.Deadlock: statusDeadlock, sim.Leak: statusDeadlock,
 	sim.Panic: statusFailed, sim.Exit: statusFailed, sim.Spin: statusIncomplete, sim.Outside: statusIncomplete,
+	sim.Unsupported: statusIncomplete, sim.Frozen: statusIncomplete,
 }
 
 func simulatedOutcome(s sim.Summary) simOutcome {
@@ -50,8 +52,8 @@ func simulatedOutcome(s sim.Summary) simOutcome {
 		o.Verdict, o.Status, o.Seed = p.Verdict(), simStatus[p.Kind], &f.Found.Seed
 		o.Property, o.Message = p.Property, p.Summary()
 		o.Failure = &simFailure{
-			Test: f.Test, Kind: p.Kind, Place: p.Place, Goroutines: p.Goroutines, Reproduced: f.Again,
-			Repetitions: f.Times, Command: s.Next[0].Line, Plan: f.Plan, Story: s.Story.Lines,
+			Package: cmp.Or(f.Package, s.Package), Test: f.Test, Kind: p.Kind, Place: p.Place, Goroutines: p.Goroutines,
+			Reproduced: f.Again, Repetitions: f.Times, Command: s.Next[0].Line, Plan: f.Plan, Story: s.Story.Lines,
 		}
 	case r.Runs == 0:
 		o.Verdict, o.Status, o.Message = labIncomplete, statusIncomplete, s.Conclusion()
@@ -63,9 +65,9 @@ func simulatedOutcome(s sim.Summary) simOutcome {
 		o.Verdict, o.Status, o.Message = labUndecided, statusIncomplete, s.Conclusion()
 	}
 	for _, t := range r.Tests {
-		row := labTest{Name: t.Name, Verdict: o.Verdict, Runs: t.Runs}
+		row := labTest{Name: t.Label(), Verdict: o.Verdict, Runs: t.Runs}
 		switch {
-		case f != nil && f.Test == t.Name:
+		case f != nil && f.Label() == t.Label():
 			row.Failed, row.Message, row.Seed = 1, o.Message, o.Seed
 		case t.Runs == 0:
 			row.Verdict, row.Message = labIncomplete, cmp.Or(t.Skipped, s.Stopped, "another test failed first")
@@ -111,7 +113,7 @@ func (s *simulator) writeFailure(ctx context.Context, summary sim.Summary, o sim
 	if s.report.given {
 		lines := strings.SplitAfter(f.Output, "\n")
 		paths, err := report.SaveSim(s.report.value, report.Sim{
-			Title: f.Test + " fails", Subtitle: fmt.Sprintf("Package %s, seed %d", summary.Package, f.Found.Seed),
+			Title: f.Test + " fails", Subtitle: fmt.Sprintf("Package %s, seed %d", o.Failure.Package, f.Found.Seed),
 			Failure: o.Message, Story: story, Text: o.Text,
 			Output: strings.Join(lines[max(0, len(lines)-maxReportedLines):], ""),
 		})

@@ -7,14 +7,14 @@ import (
 	"github.com/mcheck/mcheck/internal/sim"
 )
 
-// searchSeeds is program.Search for all seeds, for those of a shard, or the merged result of all shards.
-func (s *simulator) searchSeeds(ctx context.Context, program *sim.Program, tests []sim.Test) (*sim.Result, error) {
+// searchSeeds is suite.Search for all seeds, for those of a shard, or the merged result of all shards.
+func (s *simulator) searchSeeds(ctx context.Context, suite sim.Suite, tests []sim.Test) (*sim.Result, error) {
 	o, none := s.searchOptions(ctx, len(tests)), new(sim.Result)
 	if !s.shards.active() {
-		return program.Search(ctx, tests, o)
+		return suite.Search(ctx, tests, o)
 	}
-	digest, err := program.Digest(ctx)
-	if program.Weak != "" {
+	digest, err := suite[0].Digest(ctx) // which covers all packages
+	if suite[0].Weak != "" {
 		digest += " weak" // the same seed gives other runs
 	}
 	if err == nil {
@@ -33,7 +33,7 @@ func (s *simulator) searchSeeds(ctx context.Context, program *sim.Program, tests
 		return sim.Merge(tests, s.seeds.value, records), nil
 	}
 	o.Seeds, o.Record = s.shards.part.value.Seeds(s.seed.value, s.seeds.value), new(sim.Record)
-	if _, err := program.Search(ctx, tests, o); err != nil {
+	if _, err := suite.Search(ctx, tests, o); err != nil {
 		return none, err
 	}
 	return none, s.shards.write(o.Record, o.Record.Failure != nil, nil)

@@ -17,6 +17,9 @@ func (r *simulation) supervise(done <-chan struct{}) {
 		if r.ended.Load() {
 			limit = now + time.Hour
 		} else if now >= limit {
+			if r.task != nil && r.task.Plan == nil { // not while shrinking, which makes hundreds of runs
+				r.pause()
+			}
 			r.fail(ReportDeadlock, strings.Join(otherGoroutines(), "\n\n"))
 		}
 		r.checkBusyLoops()
@@ -29,6 +32,23 @@ func (r *simulation) supervise(done <-chan struct{}) {
 		}
 		r.stopIfFailed()
 	}
+}
+
+// realPause returns a function that waits for a moment of real time, once, in a bubble. Call realPause outside it.
+//
+// An hour of simulated time passes at once, so a test that waits for a goroutine outside the bubble looks deadlocked.
+// The pause lets that goroutine answer, upon which the runtime names the real problem.
+func realPause() (pause, stop func()) {
+	begin, end := make(chan struct{}), make(chan struct{})
+	go func() {
+		defer close(end)
+		if _, ok := <-begin; ok {
+			for range 10 { // in parts, so that other goroutines run even if the process is suspended for all of the time
+				time.Sleep(10 * time.Millisecond)
+			}
+		}
+	}()
+	return func() { begin <- struct{}{}; <-end }, func() { close(begin) }
 }
 
 // maxBusy is the simulated time that a test may spend in busy loops. Each second of it takes many iterations, so the

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -82,13 +83,20 @@ func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 		Report{Kind: ReportMisuse, Text: "simnet.Test is called more than once; put each call in a subtest"}.exit()
 	}
 	if !task.List && task.Test != t.Name() {
-		return // a parent of the test
+		if _, late := served.Load(task.Test); late && strings.HasPrefix(t.Name(), task.Test+"/") {
+			// Listing has ended the parent before this subtest, so it would never run.
+			Report{Kind: ReportMisuse, Text: "simnet.Test is called before a subtest that calls it too; " +
+				"put each call in a subtest"}.exit()
+		}
+		return // a parent or a subtest of the test
 	}
 	Report{Kind: ReportBegin, Text: t.Name()}.send()
 	if task.List {
 		t.SkipNow()
 	}
-	(&simulation{settings: s, seed: task.Seed, task: task}).run(t, f)
+	pause, stop := realPause()
+	defer stop()
+	(&simulation{settings: s, seed: task.Seed, task: task, pause: pause}).run(t, f)
 }
 
 // Cluster runs a system of nodes under the faults that the seed draws within the limits: lost and late messages,
@@ -191,8 +199,9 @@ func Seed(t *testing.T) uint64 {
 // A simulation is one run of a simulation test.
 type simulation struct {
 	settings
-	seed uint64
-	task *Task // nil under plain go test
+	seed  uint64
+	task  *Task  // nil under plain go test
+	pause func() // see realPause; set if task is
 
 	t         *testing.T // of the bubble
 	net       *Network

@@ -26,6 +26,7 @@ const (
 // Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
 func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
 	f := &Failure{Run: found, Found: found}
+	defer func() { f.Problem.doubtDeadlock() }()
 	if found.Problem.stuck() {
 		return f, nil
 	}

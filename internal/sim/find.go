@@ -34,6 +34,9 @@ var ErrNoTests = errors.New("no simulation test")
 type Target struct {
 	ImportPath, Dir string
 
+	// Name is an argument of the command that selects only this package. It is empty if the user's argument does.
+	Name string
+
 	candidates []string          // the test functions that may call simnet.Test
 	shown      map[string]string // the short names of the directories of the user's code and its dependencies
 	sources    []string          // the Go files outside the standard library
@@ -45,12 +48,14 @@ type listed struct {
 	Standard, DepOnly                  bool
 	Deps                               []string
 	GoFiles, TestGoFiles, XTestGoFiles []string
+	IgnoredGoFiles                     []string
 	Error                              *struct{ Err string }
 	Module                             *struct{ Main bool }
 }
 
-// Find loads the package with simulation tests that a directory or a pattern of the go command stands for.
-func Find(ctx context.Context, pattern string) (*Target, error) {
+// Find loads the packages with simulation tests that a directory or a pattern of the go command stands for. It is an
+// error if there are none.
+func Find(ctx context.Context, pattern string) ([]*Target, error) {
 	packages, err := list(ctx, pattern)
 	if err != nil {
 		return nil, err
@@ -69,11 +74,11 @@ func Find(ctx context.Context, pattern string) (*Target, error) {
 			shown[dir] = p.shortDir()
 		}
 		if slices.Contains(p.Deps, simnetPath) {
-			helpers = append(helpers, p.paths(p.GoFiles)...)
+			helpers = append(helpers, slices.DeleteFunc(p.paths(p.GoFiles), isTestFile)...)
 		}
 	}
 	var found []*Target
-	var names []string
+	matched, constrained := 0, false
 	for _, p := range packages {
 		if p.DepOnly || p.ForTest != "" || strings.HasSuffix(p.ImportPath, ".test") {
 			continue
@@ -81,29 +86,39 @@ func Find(ctx context.Context, pattern string) (*Target, error) {
 		if p.Error != nil {
 			return nil, fmt.Errorf("%s: %s", pattern, p.Error.Err)
 		}
+		matched++
+		constrained = constrained || slices.ContainsFunc(p.IgnoredGoFiles, isTestFile)
 		tests, err := candidates(p.paths(slices.Concat(p.TestGoFiles, p.XTestGoFiles)), helpers)
 		if err != nil {
 			return nil, fmt.Errorf("%s %w: %w", p.ImportPath, testproc.ErrCompile, err)
 		}
 		if len(tests) > 0 {
-			target := &Target{ImportPath: p.ImportPath, Dir: p.Dir, candidates: tests, shown: shown, sources: sources}
-			found = append(found, target)
-			names = append(names, p.ImportPath)
+			found = append(found, &Target{
+				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), candidates: tests, shown: shown, sources: sources,
+			})
 		}
 	}
-	switch len(found) {
-	case 0:
-		return nil, fmt.Errorf("%s has %w; wrap the body of a test in simnet.Test of %s", pattern, ErrNoTests, simnetPath)
-	case 1:
-		return found[0], nil
+	switch {
+	case matched == 0:
+		return nil, fmt.Errorf("%s matches no package", pattern)
+	case len(found) == 0:
+		advice := "wrap the body of a test in simnet.Test of " + simnetPath
+		if constrained {
+			advice += ", or set GOFLAGS=-tags=TAG if build constraints exclude its file"
+		}
+		return nil, fmt.Errorf("%s has %w; %s", pattern, ErrNoTests, advice)
+	case matched == 1:
+		found[0].Name = ""
 	}
-	return nil, fmt.Errorf("%s matches several packages with simulation tests; specify one of %s",
-		pattern, strings.Join(names, ", "))
+	return found, nil
 }
+
+func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
 
 func list(ctx context.Context, pattern string) ([]listed, error) {
 	c := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-test",
-		"-json=ImportPath,Dir,ForTest,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,Error,Module", "--")
+		"-json=ImportPath,Dir,ForTest,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles,Error,Module",
+		"--")
 	if info, err := os.Stat(pattern); err == nil && info.IsDir() { // which may be in another module
 		c.Dir, pattern = pattern, "."
 	}
@@ -134,6 +149,17 @@ func (p listed) paths(files []string) (paths []string) {
 		paths = append(paths, name)
 	}
 	return paths
+}
+
+// argument names a package as one would for the go command.
+func (p listed) argument() string {
+	switch dir := p.shortDir(); {
+	case dir == ".":
+		return dir
+	case p.Module != nil && p.Module.Main && filepath.IsLocal(dir):
+		return "./" + dir
+	}
+	return p.ImportPath
 }
 
 // shortDir names the user's packages by a relative path, and dependencies by their import path.

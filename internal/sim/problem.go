@@ -30,6 +30,9 @@ const (
 	Leak      Kind = "leak"      // goroutines outlived the test
 	Spin      Kind = "spin"      // a goroutine kept running, so simulated time stood still
 	Outside   Kind = "outside"   // a goroutine waited for something that is not simulated
+
+	Unsupported Kind = "unsupported" // the test did what is not possible in a simulation, such as calling t.Run
+	Frozen      Kind = "frozen"      // the test did not return, and may be waiting for a goroutine of a crashed node
 )
 
 // A Problem is what went wrong in a run.
@@ -95,6 +98,10 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return nil
 	case crashed && exit.Code != 1:
 		problem := &Problem{Kind: Panic, Message: text}
+		if bubbleRule.MatchString(text) {
+			_, rule, _ := strings.Cut(text, ": ")
+			problem.Kind, problem.Message = Unsupported, "the test cannot be simulated: "+rule
+		}
 		if all := testproc.Goroutines(rest); len(all) > 0 {
 			// A deferred function may have raised the panic again.
 			all[0].Traceback = all[0].Traceback[max(0, strings.LastIndex(all[0].Traceback, "\npanic(")):]
@@ -113,6 +120,22 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	return &Problem{Kind: Exit, Message: message}
 }
 
+// bubbleRule matches what the runtime and packages testing and sync say about code that breaks a rule of synctest.
+var bubbleRule = regexp.MustCompile(`synctest.* bubble`)
+
+// stoppedByCrash is the State of a goroutine that has used the network or the disk after the crash of its node.
+const stoppedByCrash = "stopped by a crash"
+
+// doubtDeadlock withdraws the charge of a deadlock if a crash has stopped a goroutine. A real crash would have ended
+// the process, along with its locks and whatever waited for it. The run should be shrunk first, since that removes the
+// crashes that do not matter.
+func (p *Problem) doubtDeadlock() {
+	stopped := func(g Goroutine) bool { return g.State == stoppedByCrash }
+	if p.Kind == Deadlock && slices.ContainsFunc(p.Goroutines, stopped) {
+		p.Kind, p.Message = Frozen, p.Message+", and may be waiting for a goroutine of a crashed node"
+	}
+}
+
 func (p *Problem) setGoroutines(all []Goroutine) {
 	if p.Goroutines = all; len(all) > 0 {
 		p.Place = all[0].Frames[0].Place
@@ -122,13 +145,18 @@ func (p *Problem) setGoroutines(all []Goroutine) {
 func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 	problem := &Problem{Kind: kind, Message: message}
 	all := testproc.Goroutines(dump)
-	own := func(g testproc.Goroutine) bool { return p.frames(g.Traceback) != nil }
-	library := slices.DeleteFunc(slices.Clone(all), own)
-	if kind == Spin { // the simulator has put them to sleep
-		for i := range all {
+	for i, g := range all {
+		switch {
+		case kind == Spin: // the simulator has put them to sleep
 			all[i].State = "running"
+		case g.State == "select (no cases)" && strings.Contains(g.Traceback, "\n"+simnetPath+".(*"):
+			all[i].State = stoppedByCrash
+		case strings.Contains(g.Traceback, "\npanic("):
+			all[i].State += ", in a deferred call after a panic"
 		}
 	}
+	own := func(g testproc.Goroutine) bool { return p.frames(g.Traceback) != nil }
+	library := slices.DeleteFunc(slices.Clone(all), own)
 	problem.setGoroutines(append(group(all, p.frames), group(library, libraryFrames)...))
 	return problem
 }
@@ -186,15 +214,32 @@ func group(all []testproc.Goroutine, shown func(traceback string) []testproc.Fra
 	return groups
 }
 
-// assertion finds the message of a failed test. Package testing prints t.Log and t.Error alike, so it takes the last
-// message whose line of source does not call Log. The process exits soon after the first failure.
+// assertion finds the message of a failed test. The process exits soon after the first failure. Package testing prints
+// t.Log and t.Error alike, so it takes the first message whose line of source is plainly an assertion. If there is
+// none, as with a helper function, it takes the last one whose line does not call Log.
 func (p *Program) assertion(r *Run) *Problem {
 	problem := &Problem{Kind: Assertion, Property: r.property, Message: "the test failed"}
 	if r.property != "" {
 		problem.Kind = Violation
 	}
-	for _, m := range slices.Backward(messages(string(r.stdout))) {
-		if !logs.MatchString(sourceLine(m.file, m.line)) {
+	all := messages(string(r.stdout))
+	files := map[string][]string{}
+	source := func(m message) string {
+		if _, ok := files[m.file]; !ok {
+			content, _ := os.ReadFile(m.file)
+			files[m.file] = strings.Split(string(content), "\n")
+		}
+		if lines := files[m.file]; m.line >= 1 && m.line <= len(lines) {
+			return lines[m.line-1]
+		}
+		return ""
+	}
+	plain := func(m message) bool { return asserts.MatchString(source(m)) && !logs.MatchString(source(m)) }
+	if first := slices.IndexFunc(all, plain); first >= 0 {
+		all = all[:first+1]
+	}
+	for _, m := range slices.Backward(all) {
+		if !logs.MatchString(source(m)) {
 			problem.Place, _ = p.place(fmt.Sprintf("%s:%d", m.file, m.line))
 			if m.text != "" && m.text[0] != '\n' { // assertion libraries begin with a line break
 				problem.Message = ""
@@ -215,6 +260,7 @@ type message struct {
 
 var (
 	printed = regexp.MustCompile(`(?m)^.*?    ((?:/|[A-Za-z]:)[^\n:]*\.go):(\d+): ?(.*(?:\n        .*)*)`)
+	asserts = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require)\.\w+\(`)
 	logs    = regexp.MustCompile(`\.Logf?\(`)
 )
 
@@ -225,12 +271,4 @@ func messages(output string) (all []message) {
 		all = append(all, message{m[1], line, strings.TrimRightFunc(text, unicode.IsSpace)})
 	}
 	return all
-}
-
-func sourceLine(file string, line int) string {
-	content, _ := os.ReadFile(file)
-	if lines := strings.Split(string(content), "\n"); line >= 1 && line <= len(lines) {
-		return lines[line-1]
-	}
-	return ""
 }

@@ -35,6 +35,7 @@ type Program struct {
 
 // A Run is the result of one process.
 type Run struct {
+	Package string `json:",omitempty"` // see Target.Name
 	Test    string
 	Seed    uint64
 	Skipped bool
@@ -47,6 +48,7 @@ type Run struct {
 	Output    string         // the end of what the test has printed
 
 	listed   []string      // the tests that have called simnet.Test
+	skips    []string      // the subtests that have skipped
 	end      simnet.Report // the last one, if the process got that far
 	property string        // the attribute by which package checktest names what is violated
 	failed   bool          // package testing has reported a failure
@@ -95,7 +97,7 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 		Args: []string{"-test.run=" + exactly(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"},
 		Env:  append([]string{simnet.TaskVariable + "=" + file, "TMPDIR=" + scratch, "TMP=" + scratch}, p.env...),
 	}
-	r := &Run{Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
+	r := &Run{Package: p.Name, Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
 	var unreadable error
 	exit, err := process.Run(ctx, func(line []byte) bool {
 		text, report, ok := bytes.Cut(line, []byte(simnet.ReportMark))
@@ -121,7 +123,7 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 
 // echo writes what the test has printed.
 func (r *Run) echo(w io.Writer) {
-	_, _ = fmt.Fprintf(w, "--- %s, seed %d\n%s", safe.Line(r.Test), r.Seed, safe.Text(r.Output))
+	_, _ = fmt.Fprintf(w, "--- %s, seed %d\n%s", safe.Line(r.Label()), r.Seed, safe.Text(r.Output))
 }
 
 // progress matches the lines by which package testing frames a test's output.
@@ -136,6 +138,8 @@ func (r *Run) read(line []byte) {
 	}
 	if name := string(m[3]); string(m[2]) == "SKIP" && (name == r.Test || strings.HasPrefix(r.Test, name+"/")) {
 		r.Skipped = true
+	} else if string(m[2]) == "SKIP" {
+		r.skips = append(r.skips, name)
 	}
 	r.failed = r.failed || string(m[2]) == "FAIL"
 	if name, ok := bytes.CutPrefix(m[4], []byte(propertyAttribute+" ")); ok && string(m[1]) == "ATTR" {
@@ -176,10 +180,22 @@ func (r *Run) receive(encoded []byte) error {
 
 // A Test is a simulation test, and how often it has run.
 type Test struct {
+	Package string // see Target.Name
 	Name    string
 	Runs    int    // that passed or failed
 	Skipped string // why it skipped, if it ever has
 }
+
+// Label names the test among all those of a search.
+func (t Test) Label() string {
+	if t.Package == "" {
+		return t.Name
+	}
+	return t.Name + " in " + t.Package
+}
+
+// Label is that of the run's test.
+func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Label() }
 
 // Tests lists the simulation tests and subtests that a pattern selects, as -run of go test does. A test that skips
 // before it calls simnet.Test is listed as skipped.
@@ -194,19 +210,31 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 			return nil, err
 		}
 		if r.Problem != nil {
-			return nil, fmt.Errorf("%s fails outside simnet.Test: %s", name, r.Problem.Summary())
+			advice := ""
+			if len(r.listed) > 0 {
+				advice = "; each subtest runs in a process of its own, so check its results in that subtest"
+			}
+			return nil, fmt.Errorf("%s fails outside simnet.Test: %s%s", r.Label(), r.Problem.Summary(), advice)
 		}
 		if r.Skipped && len(r.listed) == 0 {
-			tests = append(tests, Test{Name: name, Skipped: r.skipReason()})
+			tests = append(tests, Test{Package: p.Name, Name: name, Skipped: r.skipReason()})
 		}
 		for _, name := range r.listed {
 			if pattern.admits(name) {
-				tests = append(tests, Test{Name: name})
+				tests = append(tests, Test{Package: p.Name, Name: name})
+			}
+		}
+		for _, name := range r.skips {
+			reached := func(listed string) bool { return strings.HasPrefix(listed+"/", name+"/") }
+			if pattern.admits(name) && !slices.ContainsFunc(r.listed, reached) {
+				tests = append(tests, Test{Package: p.Name, Name: name, Skipped: calledSkip})
 			}
 		}
 	}
 	return tests, nil
 }
+
+const calledSkip = "the test called t.Skip"
 
 func (r *Run) skipReason() string {
 	if r.skipped != "" {
@@ -215,7 +243,7 @@ func (r *Run) skipReason() string {
 	if all := messages(string(r.stdout)); len(all) > 0 && all[len(all)-1].text != "" {
 		return all[len(all)-1].text
 	}
-	return "the test called t.Skip"
+	return calledSkip
 }
 
 // A Pattern selects tests. It has an expression for each level of subtests; an empty one selects all tests.

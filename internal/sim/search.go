@@ -7,8 +7,6 @@ import (
 	"slices"
 	"sync"
 	"time"
-
-	"github.com/mcheck/mcheck/simnet"
 )
 
 // Options configures a search.
@@ -30,14 +28,6 @@ type Result struct {
 	Simulated time.Duration
 	Exhausted bool // all seeds have run without a failure
 	Failure   *Run // the first in the order of seeds, and then of tests; or nil
-}
-
-// Search runs each test with one seed after another until a run fails. Runs that have started when the time is over
-// are finished, so that one that is stuck is noticed. The result is valid even if there is an error.
-func (p *Program) Search(ctx context.Context, tests []Test, o Options) (*Result, error) {
-	return search(ctx, tests, o, func(ctx context.Context, test string, seed uint64) (*Run, error) {
-		return p.run(ctx, simnet.Task{Test: test, Seed: seed})
-	})
 }
 
 // A job is a run that has been started.
@@ -79,7 +69,7 @@ func search(
 					return
 				}
 				running.Go(func() {
-					j.run, j.err = run(ctx, test.Name, seed)
+					j.run, j.err = run(ctx, test.Label(), seed)
 					close(j.done)
 					<-workers
 				})

@@ -43,14 +43,14 @@ func upTo(last uint64) func(func(uint64) bool) {
 func TestCases(t *testing.T) {
 	slowtest.Skip(t)
 	t.Setenv("CASES_DIR", t.TempDir())
-	target, err := Find(t.Context(), "testdata/cases")
+	targets, err := Find(t.Context(), "testdata/cases")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if slices.Contains(target.candidates, "TestOrdinary") {
+	if slices.Contains(targets[0].candidates, "TestOrdinary") {
 		t.Error("TestOrdinary would be started")
 	}
-	p, err := target.Build(t.Context(), t.TempDir(), toolchain.Options{})
+	p, err := targets[0].Build(t.Context(), t.TempDir(), toolchain.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +63,7 @@ func TestCases(t *testing.T) {
 		if err != nil || len(tests) == 0 {
 			t.Fatalf("listed %v: %v", tests, err)
 		}
-		return p.Search(t.Context(), tests, Options{Seeds: upTo(seeds), Workers: 2})
+		return Suite{p}.Search(t.Context(), tests, Options{Seeds: upTo(seeds), Workers: 2})
 	}
 	explain := func(t *testing.T, name string, kind Kind, message string) *Failure {
 		r, err := search(t, name, 200)
@@ -90,6 +90,11 @@ func TestCases(t *testing.T) {
 		{"TestPanic", Panic, "send on closed channel"},
 		{"TestLockOrder", Deadlock, "has not returned"},
 		{"TestLeak", Leak, "1 goroutine left"},
+		{"TestFirstError", Assertion, "cause"},
+		{"TestRunInside", Unsupported, "t.Run called"},
+		{"TestSharedChannel", Unsupported, "outside bubble"},
+		{"TestWaitsForCrashed", Frozen, "crashed node"},
+		{"TestDeadlockAmongCrashes", Deadlock, "has not returned"},
 		{"TestExit", Exit, "exit status 0"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -153,8 +158,19 @@ func TestCases(t *testing.T) {
 		}
 	})
 	t.Run("misuse", func(t *testing.T) {
-		if r, err := search(t, "TestTwice", 1); err == nil || r.Failure != nil {
-			t.Errorf("%+v, %v; expected an error", r, err)
+		for _, name := range []string{"TestTwice", "TestLateSubtest"} {
+			if r, err := search(t, name, 1); err == nil || r.Failure != nil {
+				t.Errorf("%s: %+v, %v; expected an error", name, r, err)
+			}
+		}
+	})
+	t.Run("a skipped subtest is listed", func(t *testing.T) {
+		r, err := search(t, "TestSkippedSubtest", 1)
+		expected := []Test{
+			{Name: "TestSkippedSubtest/runs", Runs: 1}, {Name: "TestSkippedSubtest/skips", Skipped: calledSkip},
+		}
+		if err != nil || !slices.Equal(r.Tests, expected) {
+			t.Errorf("%+v, %v", r, err)
 		}
 	})
 	t.Run("standstill", func(t *testing.T) {

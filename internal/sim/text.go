@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -28,9 +29,11 @@ func (p *Problem) Verdict() string {
 	switch p.Kind {
 	case Violation:
 		return "VIOLATED"
-	case Deadlock, Leak:
+	case Deadlock:
 		return "DEADLOCK"
-	case Spin, Outside:
+	case Leak:
+		return "LEAK"
+	case Spin, Outside, Unsupported, Frozen:
 		return "INCOMPLETE"
 	}
 	return "FAILED"
@@ -70,14 +73,14 @@ func (s Summary) WriteText(w io.Writer) error {
 		label := "tests"
 		for _, t := range s.Result.Tests {
 			if t.Runs > 0 {
-				p.Entry(label, t.Name+", "+display.Count(uint64(t.Runs), "run"))
+				p.Entry(label, t.Label()+", "+display.Count(uint64(t.Runs), "run"))
 				label = ""
 			}
 		}
 	}
 	for _, t := range s.Result.Tests {
 		if t.Skipped != "" && t.Runs == 0 {
-			p.Entry("skipped", t.Name+": "+t.Skipped)
+			p.Entry("skipped", t.Label()+": "+t.Skipped)
 		}
 	}
 	if s.Weak != "" {
@@ -107,7 +110,7 @@ func (s Summary) printFailure(p *display.Printer) {
 	for line := range strings.Lines(details) {
 		p.Linef("    %s", strings.ReplaceAll(safe.Text(strings.TrimRight(line, "\n")), "\t", "    "))
 	}
-	p.Entry("test", fmt.Sprintf("%s in %s, seed %d", f.Test, s.Package, f.Found.Seed))
+	p.Entry("test", fmt.Sprintf("%s in %s, seed %d", f.Test, cmp.Or(f.Package, s.Package), f.Found.Seed))
 	if len(problem.Goroutines) == 0 && problem.Place != "" {
 		p.Entry("at", problem.Place)
 	}
@@ -115,17 +118,18 @@ func (s Summary) printFailure(p *display.Printer) {
 	if hint := hints[problem.Kind]; hint != "" {
 		p.Entry("hint", hint)
 	}
-	if problem.Kind == Panic && strings.Contains(problem.Message, "synctest") { // as the runtime calls the bubble
-		p.Entry("hint", "call t.Run, t.Parallel and t.Deadline outside simnet.Test, and do not share channels, timers or "+
-			"WaitGroups with goroutines that were started outside it")
-	}
 	if node := f.crashedNode(); node != "" {
 		p.Entry("hint", node+" crashed earlier. A crash does not stop goroutines that use neither the network nor the "+
 			"disk. If this one is from before the crash, call Node.Alive before it uses shared state")
 	}
 	long := func(s simnet.Step) bool { return s.For >= 2*time.Millisecond } // any stall shrinks to less if it can
-	if problem.Kind == Assertion && f.Plan.Nodes == 0 && slices.ContainsFunc(f.Plan.Steps, long) {
+	timed := slices.Contains([]Kind{Assertion, Panic, Deadlock, Leak}, problem.Kind)
+	if timed && f.Plan.Nodes == 0 && slices.ContainsFunc(f.Plan.Steps, long) {
 		p.Entry("hint", "if the test may assume that goroutines are never delayed for so long, pass simnet.MaxStall or "+
+			"simnet.NoStalls() to simnet.Test")
+	}
+	if _, stalls := f.Faults(); problem.Kind == Outside && stalls > 0 {
+		p.Entry("hint", "a stalled goroutine needs the clock too. If it is the one that is waited for, pass "+
 			"simnet.NoStalls() to simnet.Test")
 	}
 	if c := f.Plan.Conditions; f.Plan.Nodes > 0 {
@@ -152,7 +156,7 @@ func (s Summary) printFailure(p *display.Printer) {
 	}
 	if f.Again < f.Times {
 		p.Entry("not repeatable", "the seed does not decide this failure, so it was not shrunk. The test may depend on "+
-			"files, the environment, or goroutines that were started outside simnet.Test")
+			"files, the environment, package initialization, or goroutines that were started outside simnet.Test")
 	}
 }
 
@@ -163,6 +167,10 @@ var hints = map[Kind]string{
 		"that polls sleep for a millisecond or more. For a long computation, raise --patience",
 	Outside: "simulated time cannot advance during real I/O, or a wait on a channel or WaitGroup that was created " +
 		"outside simnet.Test. Create it inside, or raise --patience",
+	Unsupported: "call t.Run, t.Parallel and t.Deadline outside simnet.Test, and do not share channels, timers or " +
+		"WaitGroups with finalizers or with goroutines that were started outside it",
+	Frozen: "a goroutine that a crash has stopped never returns or releases its locks. Check Node.Up before you close " +
+		"or wait for a node's server, also in t.Cleanup. If nothing waits for such a goroutine, this is a deadlock",
 }
 
 // crashedNode returns the node of a goroutine that has panicked, if that node has crashed before.
@@ -192,7 +200,7 @@ func printGoroutines(p *display.Printer, problem *Problem) {
 			return
 		}
 		label := "at"
-		if problem.Kind != Panic || g.Node != "" {
+		if problem.Kind != Panic && problem.Kind != Unsupported || g.Node != "" {
 			text := g.State
 			if g.Node != "" {
 				text += ", on " + g.Node

@@ -13,11 +13,11 @@ import (
 // TestWAL checks what docs/guides/simulation.md says about examples/wal.
 func TestWAL(t *testing.T) {
 	slowtest.Skip(t)
-	target, err := Find(t.Context(), "../../examples/wal")
+	targets, err := Find(t.Context(), "../../examples/wal")
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := target.Build(t.Context(), t.TempDir(), toolchain.Options{})
+	p, err := targets[0].Build(t.Context(), t.TempDir(), toolchain.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ func TestWAL(t *testing.T) {
 	}
 	for bug, loss := range map[string]string{"": "", "no-sync": "writes to wal", "no-sync-dir": "creation of wal"} {
 		t.Setenv("WAL_BUG", bug)
-		r, err := p.Search(t.Context(), tests, Options{Seeds: upTo(30), Workers: 2})
+		r, err := Suite{p}.Search(t.Context(), tests, Options{Seeds: upTo(30), Workers: 2})
 		if err != nil || (r.Failure != nil) != (bug != "") {
 			t.Fatalf("bug %q: %+v, %v", bug, r, err)
 		}

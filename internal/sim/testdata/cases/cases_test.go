@@ -219,3 +219,66 @@ func TestStaleRead(t *testing.T) {
 		checktest.Linearizable(t, history.Register(), operations) // place TestStaleRead
 	})
 }
+
+func TestFirstError(t *testing.T) {
+	simnet.Test(t, func(t *testing.T) {
+		t.Log("before")
+		t.Error("cause") // place TestFirstError
+		t.Error("consequence")
+	})
+}
+
+func TestRunInside(t *testing.T) {
+	simnet.Test(t, func(t *testing.T) {
+		t.Run("inner", func(*testing.T) {}) // place TestRunInside
+	})
+}
+
+func TestSharedChannel(t *testing.T) {
+	requests := make(chan chan int)
+	go func() {
+		reply := <-requests
+		time.Sleep(time.Millisecond) // while the simulated clock runs on
+		reply <- 1                   // place TestSharedChannel
+	}()
+	simnet.Test(t, func(*testing.T) {
+		reply := make(chan int)
+		requests <- reply
+		<-reply
+	})
+}
+
+// serveUntil runs a cluster whose servers end when stop is closed, unless a crash has stopped them.
+func serveUntil(t *testing.T, stop chan struct{}, servers *sync.WaitGroup) {
+	simnet.Cluster(t, simnet.Limits{Crashes: true, Length: time.Second}, func(*simnet.Network, int) simnet.System {
+		return simnet.System{Start: func(node *simnet.Node) {
+			servers.Go(func() { <-stop; node.Alive() })
+		}}
+	})
+	close(stop)
+}
+
+func TestWaitsForCrashed(t *testing.T) {
+	simnet.Test(t, func(t *testing.T) {
+		var servers sync.WaitGroup
+		serveUntil(t, make(chan struct{}), &servers)
+		servers.Wait() // place TestWaitsForCrashed
+	})
+}
+
+func TestDeadlockAmongCrashes(t *testing.T) {
+	simnet.Test(t, func(t *testing.T) {
+		serveUntil(t, make(chan struct{}), new(sync.WaitGroup))
+		<-make(chan int) // place TestDeadlockAmongCrashes
+	})
+}
+
+func TestLateSubtest(t *testing.T) {
+	simnet.Test(t, func(*testing.T) {})
+	t.Run("late", func(t *testing.T) { simnet.Test(t, func(t *testing.T) { t.Error("must not pass unseen") }) })
+}
+
+func TestSkippedSubtest(t *testing.T) {
+	t.Run("runs", func(t *testing.T) { simnet.Test(t, func(*testing.T) {}) })
+	t.Run("skips", func(t *testing.T) { t.Skip("not today") })
+}
