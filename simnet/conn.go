@@ -10,9 +10,8 @@ import (
 	"time"
 )
 
-// Connections are those of TCP: what is written arrives in order and whole, or not at all.
-// A link that is cut holds bytes back until it is joined, and the crash of a node resets its
-// connections.
+// Bytes on a connection arrive in order. A link that is cut holds them back until it is joined, and the crash of a node
+// resets its connections. The connections of package net also have the behavior of segment.go.
 
 // Addr is the address of a node on a Network.
 type Addr string
@@ -145,6 +144,7 @@ func (c *conn) SetWriteDeadline(time.Time) error { return nil }
 // stream is one direction of a connection.
 type stream struct {
 	from, to *Node
+	segment  int // the most bytes in a part, or 0 if each write is one part and is read separately
 
 	mu       sync.Mutex
 	parts    []part
@@ -152,14 +152,19 @@ type stream struct {
 	finished bool      // the writer has closed it
 	stopped  bool      // the reader has
 	shut     bool      // the reader has called CloseRead
+	severed  bool      // the writer has crashed, and the parts that were lost with it are removed
+	reset    bool      // the reader has been told of the crash
+	gathered int       // the number of parts that the reader has taken
 	deadline time.Time // of reading
 	change   chan struct{}
 }
 
-// part is what was written at once.
+// part is a sequence of bytes that arrive at once.
 type part struct {
 	data    []byte // nil is the end
 	arrives time.Time
+	taken   bool     // the reader has seen it
+	write   *traffic // which it belongs to, if that is reported
 }
 
 func newStream(from, to *Node) *stream {
@@ -194,14 +199,18 @@ func (s *stream) send(b []byte) {
 		arrives = s.last
 	}
 	s.last = arrives
-	s.parts = append(s.parts, part{b, arrives})
+	sent := s.reportSent(b)
+	for ; s.segment > 0 && len(b) > s.segment; b = b[s.segment:] {
+		s.parts = append(s.parts, part{data: b[:s.segment:s.segment], arrives: arrives, write: sent})
+	}
+	s.parts = append(s.parts, part{data: b, arrives: arrives, write: sent})
 	s.changed()
 }
 
 func (s *stream) finish() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.finished {
+	if !s.finished && s.from.Up() {
 		s.finished = true
 		s.send(nil)
 	}
@@ -251,8 +260,14 @@ func (s *stream) read(b []byte) (n int, err error) {
 func (s *stream) receive(block bool, use func([]byte) int) error {
 	for {
 		s.mu.Lock()
-		now, again := time.Now(), s.from.net.whole(s.from.id, s.to.id)
-		wake := s.deadline
+		again, cutAt := s.from.net.cutSince(s.from.id, s.to.id)
+		now, wake, up := time.Now(), s.deadline, s.from.Up()
+		if !up {
+			s.sever()
+		}
+		readable := func(p part) bool {
+			return p.taken || !p.arrives.After(now) && (again == nil || p.arrives.Before(cutAt))
+		}
 		switch {
 		case s.stopped:
 			s.mu.Unlock()
@@ -263,14 +278,15 @@ func (s *stream) receive(block bool, use func([]byte) int) error {
 		case s.shut:
 			s.mu.Unlock()
 			return io.EOF
-		case len(s.parts) > 0 && again == nil && !s.parts[0].arrives.After(now):
+		case len(s.parts) > 0 && readable(s.parts[0]):
 			defer s.mu.Unlock()
-			if s.parts[0].data == nil {
+			if s.gather(readable); s.parts[0].data == nil {
 				return io.EOF
 			}
 			s.consume(use(s.parts[0].data))
 			return nil
-		case !s.from.Up() && len(s.parts) == 0:
+		case !up && len(s.parts) == 0 && again == nil:
+			s.reportReset()
 			s.mu.Unlock()
 			return errReset
 		case !block:
@@ -281,8 +297,8 @@ func (s *stream) receive(block bool, use func([]byte) int) error {
 			wake = s.parts[0].arrives
 		}
 		change, crashed := s.change, s.from.crashed
-		if !s.from.Up() && len(s.parts) > 0 {
-			crashed = nil // what it has sent before still arrives
+		if !up {
+			crashed = nil // the reset follows the remaining parts, over a whole link
 		}
 		s.mu.Unlock()
 		timeout, stop := alarm(wake)

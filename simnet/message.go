@@ -96,6 +96,9 @@ func (n *Network) latency(from, to int) time.Duration {
 	n.mu.Lock()
 	c := n.conditions
 	n.mu.Unlock()
+	if from == to { // the bytes do not leave the host
+		return c.MinDelay
+	}
 	key := n.seed ^ uint64(from)<<48 ^ uint64(to)<<32
 	d := dice{rand.New(rand.NewPCG(key, uint64(time.Since(n.begin))))}
 	delay := d.between(c.MinDelay, c.MaxDelay)

@@ -2,6 +2,7 @@ package simnet
 
 import (
 	"context"
+	"maps"
 	"sync"
 	"time"
 	"unsafe"
@@ -34,7 +35,8 @@ type Network struct {
 	up         map[int]*Node
 	running    map[unsafe.Pointer]*Node // by the labels of their goroutines
 	cut        map[link]bool
-	relinked   chan struct{} // closed when a link changes
+	cutAt      map[link]time.Time // since when, for the links that are cut
+	relinked   chan struct{}      // closed when a link changes
 	listeners  map[string]*listener
 	volumes    map[int]*volume
 	hosts      *hosts
@@ -60,6 +62,7 @@ func New(seed uint64, c Conditions) *Network {
 		up:        map[int]*Node{},
 		running:   map[unsafe.Pointer]*Node{},
 		cut:       map[link]bool{},
+		cutAt:     map[link]time.Time{},
 		relinked:  make(chan struct{}),
 		listeners: map[string]*listener{},
 		volumes:   map[int]*volume{},
@@ -141,7 +144,9 @@ func (n *Network) setLink(l link, cut bool, kind Kind) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.cut[l] != cut {
-		n.cut[l] = cut
+		if n.cut[l], n.cutAt[l] = cut, time.Now(); !cut {
+			delete(n.cutAt, l)
+		}
 		close(n.relinked)
 		n.relinked = make(chan struct{})
 		n.record(Event{Kind: kind, Node: l.from, Peer: l.to})
@@ -151,12 +156,18 @@ func (n *Network) setLink(l link, cut bool, kind Kind) {
 // whole returns nil if a node's messages can reach another, and else a channel that is
 // closed when some link changes.
 func (n *Network) whole(from, to int) <-chan struct{} {
+	again, _ := n.cutSince(from, to)
+	return again
+}
+
+// cutSince is like whole, and also returns when the link was cut.
+func (n *Network) cutSince(from, to int) (<-chan struct{}, time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.cut[link{from, to}] {
-		return n.relinked
+		return n.relinked, n.cutAt[link{from, to}]
 	}
-	return nil
+	return nil, time.Time{}
 }
 
 // A Handler does what a node does when a message arrives, and returns the reply.
@@ -171,6 +182,10 @@ type Node struct {
 	labels  context.Context
 
 	handler Handler // guarded by net.mu
+
+	// Set before crashed is closed.
+	crashedAt time.Time
+	cutAt     map[link]time.Time // that of the network at the crash
 }
 
 // Start begins a life of node id. A life before it must have ended.
@@ -193,6 +208,7 @@ func (n *Network) Crash(id int) *Node {
 	p := n.up[id]
 	if p != nil {
 		delete(n.up, id)
+		p.crashedAt, p.cutAt = time.Now(), maps.Clone(n.cutAt)
 		close(p.crashed)
 		n.record(Event{Kind: Crashed, Node: id})
 		n.crashDisk(id)

@@ -147,6 +147,7 @@ func (r *simulation) observe(e Event) {
 	}
 	if !r.task.NoEvents {
 		r.unsent = append(r.unsent, e)
+		r.limitTraffic(e)
 	}
 	if r.task.AllEvents {
 		r.sendEvents()
@@ -164,5 +165,5 @@ func (r *simulation) sendEvents() {
 		e.Value = nil
 		Report{Kind: ReportEvent, At: e.At, Event: &e}.send()
 	}
-	r.unsent = nil
+	r.unsent, r.traffic = nil, 0
 }

@@ -158,11 +158,22 @@ func (p *Node) dialTCP(ctx context.Context, network, address string) (net.Conn, 
 	p.Alive()
 	defer p.Alive()
 	c, err := p.connect(ctx, network, address)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = dialTimeout{}
+	}
 	if err != nil {
 		return nil, &net.OpError{Op: "dial", Net: network, Addr: Addr(address), Err: err}
 	}
 	return c, nil
 }
+
+// dialTimeout is like the unexported error of package net for a dial that has timed out.
+type dialTimeout struct{}
+
+func (dialTimeout) Error() string     { return "i/o timeout" }
+func (dialTimeout) Timeout() bool     { return true }
+func (dialTimeout) Temporary() bool   { return true }
+func (dialTimeout) Is(err error) bool { return err == context.DeadlineExceeded }
 
 func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, error) {
 	h := p.net.hosts
@@ -185,7 +196,7 @@ func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, 
 		if to.Addr().IsLoopback() {
 			from = netip.AddrPortFrom(loopback, from.Port())
 		}
-		out, in := newStream(p, l.node), newStream(l.node, p)
+		out, in := newTCPStream(p, l.node), newTCPStream(l.node, p)
 		if l.offer(&tcpConn{conn: conn{node: l.node, in: out, out: in}, local: to, remote: from}) {
 			return &tcpConn{conn: conn{node: p, in: in, out: out}, local: from, remote: to}, nil
 		}
@@ -309,28 +320,41 @@ func (c *tcpConn) Close() error {
 	return c.conn.Close()
 }
 
-func (c *tcpConn) CloseWrite() error {
-	c.out.finish()
+// ifOpen runs an operation with c.mu held, or fails if the connection is closed.
+func (c *tcpConn) ifOpen(op string, run func()) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closed {
+		return c.fail(op, net.ErrClosed)
+	}
+	run()
 	return nil
 }
 
+func (c *tcpConn) CloseWrite() error { return c.ifOpen("close", c.out.finish) }
+
 func (c *tcpConn) CloseRead() error {
-	c.in.mu.Lock()
-	defer c.in.mu.Unlock()
-	c.in.shut = true
-	c.in.changed()
-	return nil
+	return c.ifOpen("close", func() {
+		c.in.mu.Lock()
+		defer c.in.mu.Unlock()
+		c.in.shut = true
+		c.in.changed()
+	})
 }
 
 func (c *tcpConn) SetDeadline(t time.Time) error {
-	return errors.Join(c.SetReadDeadline(t), c.SetWriteDeadline(t))
+	return c.ifOpen("set", func() {
+		c.writeDeadline = t
+		c.in.setDeadline(t)
+	})
+}
+
+func (c *tcpConn) SetReadDeadline(t time.Time) error {
+	return c.ifOpen("set", func() { c.in.setDeadline(t) })
 }
 
 func (c *tcpConn) SetWriteDeadline(t time.Time) error {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.writeDeadline = t
-	return nil
+	return c.ifOpen("set", func() { c.writeDeadline = t })
 }
 
 func (c *tcpConn) SyscallConn() (syscall.RawConn, error) { return rawConn{c}, nil }

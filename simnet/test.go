@@ -210,8 +210,9 @@ type simulation struct {
 	endStalls func()       // of the time before Cluster
 	clustered bool         // Cluster was called
 
-	mu     sync.Mutex // serializes reports
-	unsent []Event
+	mu      sync.Mutex // serializes reports
+	unsent  []Event
+	traffic int // how many of unsent are about bytes on connections
 }
 
 // simulations maps the *testing.T of a bubble to its *simulation.

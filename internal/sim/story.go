@@ -34,7 +34,8 @@ const (
 	traffic             // messages and logged lines
 )
 
-// kept is how many lines of each rank a story has at most. They are the last ones.
+// kept is how many lines of each rank a story has at most. They are the last ones. The sending of a
+// message whose receipt is kept is added.
 var kept = [...]int{fault: 40, effect: 20, traffic: 12}
 
 // Kinds of lines that are not kinds of events.
@@ -54,9 +55,12 @@ type Story struct {
 func (t *Target) Story(r *Run) Story {
 	s := Story{Nodes: r.Plan.Nodes}
 	all := t.lines(r.Events, s.Nodes)
-	room := kept
+	room, received := kept, map[[2]any]bool{}
 	for _, l := range slices.Backward(all) {
-		if room[l.rank]--; room[l.rank] >= 0 {
+		sends := l.Kind == simnet.Sent || l.Kind == simnet.ReplySent
+		message := [2]any{l.call, l.Kind == simnet.ReplySent || l.Kind == simnet.ReplyDelivered}
+		if room[l.rank]--; room[l.rank] >= 0 || sends && received[message] {
+			received[message] = l.Kind == simnet.Delivered || l.Kind == simnet.ReplyDelivered
 			s.Lines, s.Nodes = append(s.Lines, l), max(s.Nodes, l.Node+1, l.peer+1)
 		}
 	}
@@ -102,12 +106,33 @@ func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 			l.Text, l.rank = who+" "+what, effect
 			if format, ok := messageFormats[e.Kind]; ok {
 				l.Text, l.rank = fmt.Sprintf(format, who, nodeName(e.Peer), what), traffic
-				l.peer, l.call, l.message = e.Peer, e.Call, e.Name
+				l.peer, l.call, l.message = e.Peer, e.Call, cmp.Or(e.Name, "TCP")
 			}
 		}
 		all = append(all, l)
 	}
-	return all
+	return abridgeLosses(all)
+}
+
+// keptLosses is how many of the first and of the last losses of one crash are shown.
+const keptLosses = 3
+
+// abridgeLosses replaces the middle of each long sequence of losses on a disk by one line.
+func abridgeLosses(all []Line) (short []Line) {
+	for len(all) > 0 {
+		n := 1
+		for n < len(all) && all[0].Kind == simnet.DiskLost && all[n].Kind == simnet.DiskLost {
+			n++
+		}
+		if more := n - 2*keptLosses; more > 1 {
+			summary := all[0]
+			summary.Text = fmt.Sprintf("%s loses %d more unsynced changes", nodeName(summary.Node), more)
+			short = append(append(short, all[:keptLosses]...), summary)
+			all, n = all[n-keptLosses:], keptLosses
+		}
+		short, all = append(short, all[:n]...), all[n:]
+	}
+	return short
 }
 
 // messageFormats describe the events of a call by the node, its peer and the message.
@@ -118,6 +143,7 @@ var messageFormats = map[simnet.Kind]string{
 	simnet.ReplySent:      "%s replies to %s: %s",
 	simnet.ReplyDelivered: "%s receives the reply of %s: %s",
 	simnet.ReplyLost:      "a reply from %s to %s is lost: %s",
+	simnet.Reset:          "%s reads from %s: %s",
 }
 
 func nodeName(id int) string {
@@ -126,6 +152,9 @@ func nodeName(id int) string {
 	}
 	return fmt.Sprintf("s%d", id)
 }
+
+// laneName is the name of a node, or of the test, in a diagram.
+func laneName(id int) string { return strings.TrimPrefix(nodeName(id), "the ") }
 
 // describeLinks describes a partition into two sides by its sides, and any other state of the network by its links.
 func describeLinks(cut map[[2]int]bool, nodes int) string {
@@ -220,17 +249,15 @@ func (s Story) Behaviour(problem *Problem) *explorer.Behaviour {
 		if l.Kind != failureLine { // the diagram adds the message
 			step.Sentence = fmt.Sprintf("%.3f s: %s", l.At.Seconds(), l.Text)
 		}
-		if l.Node >= 0 {
-			step.Node = nodeName(l.Node)
-		} else if l.Kind != networkLine {
-			step.Node = "test"
+		if l.Kind != networkLine {
+			step.Node = laneName(l.Node)
 		}
 		switch reply := l.Kind == simnet.ReplySent || l.Kind == simnet.ReplyDelivered; l.Kind {
 		case simnet.Sent, simnet.ReplySent:
 			sentAt[[2]any{l.call, reply}] = len(steps)
 		case simnet.Delivered, simnet.ReplyDelivered:
 			if sent, ok := sentAt[[2]any{l.call, reply}]; ok {
-				m := spec.Envelope{From: nodeName(l.peer), To: step.Node, Text: fmt.Sprintf("%s %d", l.message, l.call)}
+				m := spec.Envelope{From: laneName(l.peer), To: step.Node, Text: fmt.Sprintf("%s %d", l.message, l.call)}
 				step.Received = []spec.Envelope{m}
 				for k := sent; k < len(steps); k++ {
 					steps[k].InFlight = append(steps[k].InFlight, m)

@@ -1,0 +1,72 @@
+package simnet
+
+import (
+	"slices"
+	"time"
+)
+
+// This file makes a TCP connection a stream of bytes. A read may return several writes, or some of the segments of one,
+// and a crash may cut the stream short. Small writes are never split, because real systems rarely do that.
+
+// The maximum segment sizes of Ethernet and of Linux's loopback interface.
+const (
+	segmentSize         = 1460
+	loopbackSegmentSize = 65483
+)
+
+func newTCPStream(from, to *Node) *stream {
+	s := newStream(from, to)
+	if s.segment = segmentSize; from.id == to.id {
+		s.segment = loopbackSegmentSize
+	}
+	return s
+}
+
+// some returns n in half of the cases, and otherwise a smaller number. It depends on the seed, the link, the time and
+// the position in the stream.
+func (s *stream) some(n int, at time.Time) int {
+	net := s.from.net
+	x := chance(net.seed, uint64(s.from.id), uint64(s.to.id), uint64(at.Sub(net.begin)), uint64(s.gathered))
+	return min(n, int(2*x*float64(n)))
+}
+
+// gather takes the first part, which is readable, and joins some of the readable ones after it to it. The caller holds
+// s.mu.
+func (s *stream) gather(readable func(part) bool) {
+	if s.parts[0].taken {
+		return
+	}
+	last := 0
+	for s.segment > 0 && last+1 < len(s.parts) && s.parts[last+1].data != nil && readable(s.parts[last+1]) {
+		last++
+	}
+	last = s.some(last, time.Now())
+	data := s.parts[0].data
+	for i, p := range s.parts[:last+1] {
+		if s.reportDelivered(p, i == last); i > 0 {
+			data = append(data, p.data...)
+		}
+	}
+	s.parts, s.gathered = s.parts[last:], s.gathered+last+1
+	s.parts[0] = part{data: data, taken: true}
+}
+
+// sever removes the parts that are lost because the writer has crashed: all that a cut link was holding back, and
+// perhaps the last of those that were under way. The caller holds s.mu.
+func (s *stream) sever() {
+	if s.severed || s.segment == 0 {
+		return
+	}
+	s.severed = true
+	cutAt, cut := s.from.cutAt[link{s.from.id, s.to.id}]
+	first := slices.IndexFunc(s.parts, func(p part) bool {
+		return !p.taken && (p.arrives.After(s.from.crashedAt) || cut && !p.arrives.Before(cutAt))
+	})
+	if first < 0 {
+		return
+	}
+	if !cut {
+		first += s.some(len(s.parts)-first, s.from.crashedAt)
+	}
+	s.parts = s.parts[:first]
+}
