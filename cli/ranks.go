@@ -28,6 +28,7 @@ type rank struct {
 	*ranks.Job
 	stderr  io.Writer      // the real one, also on a silent rank
 	failure *ranks.Failure // why the command has ended early, or nil
+	ownMem  bool           // --mem has this rank's default
 }
 
 // failureGrace is how long a rank may go on after another has failed.
@@ -65,6 +66,9 @@ func printFailure(stderr io.Writer, args []string, err error) int {
 
 // silent reports whether another rank presents the result.
 func (r *rank) silent() bool { return r != nil && r.Rank() > 0 }
+
+// choseMem reports whether the value of --mem is that of the rank, and not of the user.
+func (r *rank) choseMem() bool { return r != nil && r.ownMem }
 
 // launcher returns the words that precede the program on a command line that repeats the job.
 func (r *rank) launcher() string {
@@ -140,6 +144,7 @@ func (r *rank) adapt(f *pflag.Flag) error {
 		return f.Value.Set(fmt.Sprint(min(r.Share.Workers, maxWorkers)))
 	case f.Name == "mem" && !f.Changed && r.Share.Memory > 0:
 		// Without a limit, the kernel would kill a rank, and the job would end without a result.
+		r.ownMem = true
 		return f.Value.Set(fmt.Sprint(max(r.Share.Memory, minMemory)))
 	case r.silent() && slices.Contains(presentationFlags, f.Name):
 		switch o := f.Value.(type) {

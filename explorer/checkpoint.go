@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"reflect"
 	"slices"
@@ -263,7 +264,9 @@ func (s *search) resume() error {
 		}
 		s.read(r)
 		if s.share != nil {
-			r.Value(&s.share.position)
+			if r.Value(&s.share.position); r.Err() == nil && s.share.writer != s.share.rank {
+				return fmt.Errorf("%s contains the checkpoint of rank %d, not of rank %d", k.Dir, s.share.writer, s.share.rank)
+			}
 		}
 		s.readValues(r)
 		s.began = s.began.Add(-head.Elapsed)

@@ -108,6 +108,18 @@ func (s *search) roundEnd() uint64 {
 // lowLimit is the greatest limit on states for which rounds stay as small as on one machine.
 const lowLimit = 1 << 27
 
+// refuseLocal ends a search on several ranks if a new state has a value that another process cannot read. Its
+// fingerprint would also differ from that of the same state on another rank, or equal that of a different one.
+func (s *search) refuseLocal(b *block) {
+	if s.share == nil || s.share.size == 1 {
+		return
+	}
+	if what := s.machine.Local(b.Count, b.State); what != "" {
+		s.share.quit(fmt.Errorf("model %s cannot be distributed: a state holds %s, or run without mpirun",
+			s.machine.Name, what))
+	}
+}
+
 // valueSource is a machine.Session whose values can move to another process.
 type valueSource interface {
 	// HasValue reports whether the table has the value that a word of a state stands for.
@@ -154,9 +166,7 @@ func (s *search) fetchValues(from [][]*block) {
 		}
 	}
 	if err != nil {
-		err = fmt.Errorf("moving states between ranks: %w", err)
-		c.leave(err)
-		panic(peerError{err})
+		c.quit(fmt.Errorf("moving states between ranks: %w", err))
 	}
 }
 
@@ -280,6 +290,7 @@ func (s *search) scatterInitial(initial *block) {
 	}
 	made, count := s.tables, 0
 	if !s.hung() {
+		s.refuseLocal(initial)
 		s.makeTables()
 		defer made.Free()
 		count = initial.Count

@@ -73,6 +73,12 @@ func (p *peers) leave(why error) {
 	_, _ = p.transport.Exchange(slices.Repeat([][]byte{append([]byte(why.Error()), leaving)}, p.size))
 }
 
+// quit ends the check on all ranks with an error.
+func (p *peers) quit(why error) {
+	p.leave(why)
+	panic(peerError{why})
+}
+
 // exchange sends out[r] to rank r, and returns what the ranks have sent. It appends to the batches.
 func (p *peers) exchange(operation string, out [][]byte) [][]byte {
 	tag := byte(1 + codec.Hash([]byte(operation))%255)

@@ -5,6 +5,7 @@ package explorer
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -65,7 +66,9 @@ func otherRanks(ranks int) error {
 
 // writeTogether writes the checkpoint of this rank. Its number is new to all ranks, so it cannot be confused with one
 // that only some had written when an earlier run was killed.
-func (p *peers) writeTogether(dir checkpoint.Dir, fill func(*checkpoint.Writer)) {
+func (c *share) writeTogether(dir checkpoint.Dir, fill func(*checkpoint.Writer)) {
+	p := c.peers
+	c.writer, c.stamp = p.rank, gather(p, rand.Uint64())[0]
 	number := 1 + slices.Max(gather(p, slices.Max(append(dir.Numbers(), 0))))
 	if slices.Contains(gather(p, dir.WriteNumber(number, fill)), false) {
 		dir.Remove(func(n int) bool { return n == number })

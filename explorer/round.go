@@ -135,6 +135,7 @@ func (s *search) rebuildAll(ctx context.Context, blocks []*block, newStates []ne
 
 // enter counts new states and admits them.
 func (s *search) enter(b *block) {
+	s.refuseLocal(b)
 	s.count(b)
 	s.admit(b)
 }

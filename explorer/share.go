@@ -53,12 +53,14 @@ type share struct {
 	usage       []RankUsage
 }
 
-// position is what a checkpoint stores of a share. All but the numberings are the same on all ranks.
+// position is what a checkpoint stores of a share. All but the numberings and the writer are the same on all ranks.
 type position struct {
 	next, levelEnd, numbered uint64    // serial numbers: of the next state to expand, of the next level, of the next state
 	depth                    int       // of the level that is being expanded
 	cohorts                  []cohort  // that have states to expand
 	made, expanded           numbering // of this rank
+	writer                   int       // the rank that has written the last checkpoint
+	stamp                    uint64    // random; it identifies the files of that checkpoint
 }
 
 // cohort holds the serial numbers of the new states of one round, and the size of their blocks on one machine.
@@ -138,7 +140,7 @@ func (s *search) inStep() bool { return s.share != nil && !s.share.joined }
 type status struct {
 	counts            counts
 	fresh             levelCount
-	queued, next      uint64
+	queued, stamp     uint64
 	findings          []finding
 	reason            string
 	failed, hung, due bool
@@ -154,14 +156,14 @@ func (s *search) agree(ctx context.Context) {
 	c.unsent.hazards.moves = nil // join merges them
 	c.peakFrontier = max(c.peakFrontier, s.frontier.bytes)
 	all := gather(c.peers, status{
-		counts: c.unsent, fresh: c.fresh, queued: s.frontier.states, next: c.next, findings: s.findings,
+		counts: c.unsent, fresh: c.fresh, queued: s.frontier.states, stamp: c.stamp, findings: s.findings,
 		reason: s.ownReason(ctx), failed: s.failure != nil, hung: s.hung(), due: s.checkpointer.due(),
 		cancelled: ctx.Err() != nil,
 	})
 	c.unsent.reset(s.machine)
 	c.fresh, c.queued, c.found, c.reason, c.due = levelCount{}, 0, c.found[:0], "", false
 	for r, other := range all {
-		if other.next != c.next {
+		if other.stamp != c.stamp {
 			panic(peerError{errors.New("the checkpoints of the ranks belong to different runs")})
 		}
 		c.queued += other.queued

@@ -26,7 +26,7 @@ import (
 // TestMain makes the test binary a user's model checker when the tests start it.
 func TestMain(m *testing.M) {
 	if os.Getenv("AS_CHECKER") != "" {
-		(&cli.Program{Models: []catalog.Entry{twopc.Protocol, grid}, TLA: tla.Load}).Main()
+		(&cli.Program{Models: []catalog.Entry{twopc.Protocol, grid, twins}, TLA: tla.Load}).Main()
 	}
 	os.Exit(m.Run())
 }

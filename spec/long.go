@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/codec"
 )
 
 // A Vec that Grow makes longer than its array keeps there the number of a sequence in a table. So states stay small
@@ -75,6 +77,7 @@ func tableOf(s any) *sequences {
 			"spec: Grow to more than %d elements of type %v requires an array with at least %d bytes of numbers and no "+
 				"slices", array.Len(), array.Elem(), numberBytes))
 	}
+	codec.NoteLocal()
 	t, _ := tables.LoadOrStore(of, &sequences{known: map[extension]*sequence{}, room: room[:numberBytes]})
 	return t.(*sequences)
 }

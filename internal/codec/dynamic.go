@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 	"unsafe"
@@ -28,11 +29,11 @@ func (g *graph) dynamicOf(t reflect.Type, at place) *dynamicType {
 		return d.(*dynamicType)
 	}
 	b := builder{l: &Layout{domains: g.domains}, lenient: g.lenient}
-	d := &dynamicType{id: typeID(t), node: b.build(t, at.inside(".("+t.String()+")"), nil)}
+	d := &dynamicType{id: linkedID(t), node: b.build(t, at.inside(".("+t.String()+")"), nil)}
 	if err := b.err(); err != nil {
 		panic(err)
 	}
-	for { // types that are declared inside functions can have the same name and fields
+	for { // a type that was made at run time is not among the linked ones
 		if known, _ := typesByID.LoadOrStore(d.id, t); known == t {
 			break
 		}
@@ -58,13 +59,22 @@ func typeID(t reflect.Type) uint64 {
 	return Hash(name)
 }
 
+// linkedID returns the ID of a type in all processes of this executable. Types that are declared inside functions can
+// have the same name and fields, so their order in the linker's table tells them apart.
+func linkedID(t reflect.Type) uint64 {
+	id := typeID(t)
+	return id + uint64(max(0, slices.Index(linkedTypes()[id], t)))
+}
+
 // dynamicWith returns the layout of the type with the given ID.
 func (g *graph) dynamicWith(id uint64) *dynamicType {
 	if t, ok := typesByID.Load(id); ok {
 		return g.dynamicOf(t.(reflect.Type), place{})
 	}
-	if found := linkedTypes()[id]; len(found) == 1 { // another process has written the encoding
-		return g.dynamicOf(found[0], place{})
+	for first, alike := range linkedTypes() { // another process has written the encoding
+		if k := id - first; k < uint64(len(alike)) {
+			return g.dynamicOf(alike[k], place{})
+		}
 	}
 	panic(&Refusal{[]string{"a stored state has an interface value whose type this program cannot identify; " +
 		"start the search again without the checkpoint"}})

@@ -60,6 +60,9 @@ type encoder struct {
 	beyond error
 	// ignored, unless it is nil, is called for each ignored field.
 	ignored func(n *node, at unsafe.Pointer)
+	// The last local values that were encoded, or nil: see local.go.
+	localError error
+	localVec   *node
 
 	buf     []byte
 	depth   int
@@ -87,6 +90,7 @@ var encoders = sync.Pool{New: func() any { return &encoder{objects: map[extent]i
 func (g *graph) newEncoder() *encoder {
 	e := encoders.Get().(*encoder)
 	e.g, e.perm, e.checks, e.beyond, e.ignored, e.depth = g, nil, false, nil, nil, 0
+	e.localError, e.localVec = nil, nil
 	return e
 }
 
@@ -294,7 +298,7 @@ func (e *encoder) prefix(n *node, at unsafe.Pointer) {
 		if perm != nil {
 			(&symOp{kind: kPrefix, node: n, moves: e.g.renames(n.elem)}).elements(at)
 		}
-		e.checks, e.perm = false, nil
+		e.checks, e.perm, e.localVec = false, nil, n
 		defer func() { e.checks, e.perm = checks, perm }()
 	}
 	data, count := n.elements(at)

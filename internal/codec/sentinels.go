@@ -22,11 +22,13 @@ func (e *encoder) sentinel(n *node, err error) {
 	if !seen {
 		known, _ = e.g.sentinels.LoadOrStore(text, err)
 		sentinels.Store(text, known)
+		NoteLocal()
 	}
 	if known != any(err) {
 		fail(n, fmt.Sprintf("two different errors have the text %q, and errors are compared by address; "+
 			"declare the error once, as a package-level variable", text))
 	}
+	e.localError = err
 	e.number(refSeen)
 	e.text(text)
 }
