@@ -8,8 +8,10 @@ import (
 	"go/ast"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/safe"
@@ -71,7 +73,11 @@ func (t *Target) WriteTest(dir string, plan *simnet.Plan) (command string, err e
 	if err != nil {
 		return "", err
 	}
-	source := fmt.Appendf(nil, replay, t.Raft.Name, t.ours("lab/inside"), "`"+string(run)+"`", t.makeExpr(""))
+	planned := "`" + string(run) + "`"
+	if excerpts := t.excerpts(plan); len(excerpts) > 0 {
+		planned = fmt.Sprintf("inside.Relocate(%s,\n\t%s,\n)", planned, strings.Join(excerpts, ",\n\t"))
+	}
+	source := fmt.Appendf(nil, replay, t.Raft.Name, t.ours("lab/inside"), planned, t.makeExpr(""))
 	if err := o.add(filepath.Join(t.Raft.Dir, "mcheck_run_test.go"), source); err != nil {
 		return "", err
 	}
@@ -89,4 +95,35 @@ func (t *Target) WriteTest(dir string, plan *simnet.Plan) (command string, err e
 		words = append(words, safe.ShellWord(flag))
 	}
 	return strings.Join(append(words, "."), " "), nil
+}
+
+// excerptLines is how many lines before and after a stall a test keeps, to find its line again after an edit.
+const excerptLines = 10
+
+// excerpts returns an expression of type inside.Excerpt for each line of the module at which a plan has stalls.
+func (t *Target) excerpts(plan *simnet.Plan) (expressions []string) {
+	for _, step := range plan.Steps {
+		dir, place := path.Split(step.Site)
+		name, number, _ := strings.Cut(place, ":")
+		line, err := strconv.Atoi(number)
+		i := slices.IndexFunc(t.module, func(p goPackage) bool { return p.ImportPath+"/" == dir })
+		if err != nil || i < 0 {
+			continue
+		}
+		file := filepath.Join(t.module[i].Dir, name)
+		source, err := os.ReadFile(file)
+		lines := strings.Split(string(source), "\n")
+		if err != nil || line < 1 || line > len(lines) { // a line directive may name any place
+			continue
+		}
+		first := max(1, line-excerptLines)
+		lines = lines[first-1 : min(len(lines), line+excerptLines)]
+		for i := range lines {
+			lines[i] = strings.TrimSpace(lines[i])
+		}
+		expressions = append(expressions, fmt.Sprintf("inside.Excerpt{Site: %q, File: %q, Line: %d, First: %d, Lines: %#v}",
+			step.Site, file, line, first, lines))
+	}
+	slices.Sort(expressions)
+	return slices.Compact(expressions)
 }
