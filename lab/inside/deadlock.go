@@ -16,6 +16,9 @@ const inVain = 5 * time.Second
 // deadlocks are those at the end of the present run.
 var deadlocks []task.Deadlock
 
+// shrinking says that deadlocks need no tracebacks, which take longer with each run that leaves goroutines behind.
+var shrinking bool
+
 // lastingDeadlocks looks for deadlocks that remain when the network is whole again: before that, a goroutine that
 // holds a lock may only be repeating a call until it succeeds.
 func lastingDeadlocks(n *simnet.Network, nodes int) []task.Deadlock {
@@ -39,19 +42,17 @@ func findDeadlocks(long time.Duration) []task.Deadlock {
 	if len(waits) == 0 {
 		return nil
 	}
-	all := stacks()
-	stack := func(id int64) string {
-		for _, s := range all {
-			if strings.HasPrefix(s, fmt.Sprintf("goroutine %d ", id)) {
-				return s
-			}
+	stack := map[string]string{} // by goroutine number; a deadlock gathers thousands of handlers
+	if !shrinking {
+		for _, s := range stacks() {
+			id, _, _ := strings.Cut(strings.TrimPrefix(s, "goroutine "), " ")
+			stack[id] = s
 		}
-		return ""
 	}
 	var found []task.Deadlock
 	for _, w := range waits {
 		found = append(found, task.Deadlock{
-			Wants: stack(w.Waiter), Holds: stack(w.Holder), Locked: traceback(w.Locked),
+			Wants: stack[fmt.Sprint(w.Waiter)], Holds: stack[fmt.Sprint(w.Holder)], Locked: traceback(w.Locked),
 			Node: max(w.Began.Node, w.Taken.Node), Taken: w.Taken.Events, Began: w.Began.Events,
 		})
 	}
