@@ -95,7 +95,11 @@ func panicked(run []simnet.Event) *figure2.Finding {
 	f := &figure2.Finding{Mistake: figure2.Mistake{Name: "Panic freedom"}, Text: run[at].Text, At: at}
 	node := run[at].Node
 	for i := at - 1; i >= 0 && len(f.Because) < lastSteps; i-- {
-		switch e := run[i]; e.Value.(type) {
+		e := run[i]
+		if e.Node == node && e.Kind == simnet.Crashed { // a goroutine may outlive Kill
+			f.Because = append(f.Because, i)
+		}
+		switch e.Value.(type) {
 		case figure2.Variables, figure2.Persisted, figure2.Healed, simnet.Step, nil:
 		default:
 			if node == simnet.NoNode {

@@ -120,3 +120,15 @@ func TestStallBeforePanic(t *testing.T) {
 		t.Errorf("got %q, expected %q", got, want)
 	}
 }
+
+// A stalled goroutine may panic because its server was killed meanwhile, so the story has the crash.
+func TestCrashBeforePanic(t *testing.T) {
+	story, _ := Story(3, []simnet.Event{
+		{Kind: simnet.Delivered, Node: 1, Name: "Raft.RequestVote", Value: figure2.RequestVote{}},
+		{At: time.Second, Kind: simnet.Crashed, Node: 1},
+		{At: 2 * time.Second, Kind: simnet.Panicked, Node: 1, Text: "panic: send on closed channel"},
+	}, figure2.Verdict{})
+	if !slices.ContainsFunc(story.Trace, func(s explorer.Step) bool { return s.Label == "s1 crashes" }) {
+		t.Errorf("no step of %v is the crash", story.Trace)
+	}
+}
