@@ -179,8 +179,8 @@ func (t *tracker) receiver(e *event, m *message) string {
 			return to
 		case len(changed) > 0 && (t.stateful[to] || owner != "" || !explicit):
 			return ""
-		case numeric(m.toKey) && owner != to && e.named != to && effects: // an unset field looks like node 0
-			return ""
+		case numeric(m.toKey) && !t.resolved[m.toKey] && owner != to && e.named != to && effects:
+			return "" // an unset field looks like node 0
 		case explicit, e.named == to && effects, e.named == "" && effects && !t.stateful[to]:
 			return to
 		}
@@ -196,6 +196,8 @@ func (t *tracker) receiver(e *event, m *message) string {
 		return e.named
 	case len(m.parties) > 0 || owner != "" || m.from == behaviour.Elsewhere:
 		return ""
+	case slices.ContainsFunc(m.keys, func(key string) bool { return t.unclear[key] }):
+		return "" // other steps show that a node, not the environment, reads this queue
 	case explicit, effects && e.named == "" && m.network():
 		return behaviour.Elsewhere
 	}
@@ -212,6 +214,9 @@ func (t *tracker) send(e *event, p place, it item, node string) string {
 	if k := t.find(p, it); k >= 0 && e.verb == copies {
 		t.present[k].copies++
 		return ""
+	}
+	if fromKey == "" && node == "" && t.resolved[p.linkFrom] {
+		fromKey = p.linkFrom
 	}
 	m := &message{place: p, item: it, toKey: toKey, copies: 1, sent: e.number}
 	t.messages, t.present = append(t.messages, m), append(t.present, m)

@@ -1,6 +1,7 @@
 package traffic
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,6 +16,9 @@ type nodes struct {
 	prefixes map[string]string   // by the shape of a table of nodes: what precedes a numeric key in a lane's name
 	records  map[string]string   // by variable: the lane of a record that is a single node, such as Server
 	stateful map[string]bool     // the lanes that have variables of their own
+	aliases  map[string]string   // by the lane that an address would have: the record that the address stands for
+	resolved map[string]bool     // the addresses that are no node's key, and that have been given a lane
+	unclear  map[string]bool     // the addresses that nodes act for, but that stand for no single one
 }
 
 func (n *nodes) add(key, lane string) {
@@ -26,7 +30,11 @@ func (n *nodes) add(key, lane string) {
 // findNodes collects the declared nodes, the names in messages, the keys of tables of nodes, the records that are
 // nodes, and the arguments that the state stores in a field such as Holder.
 func findNodes(steps []explorer.Step, s *survey, states [][]part) *nodes {
-	n := &nodes{map[string][]string{}, map[string]string{}, map[string]string{}, map[string]bool{}}
+	n := &nodes{
+		byKey: map[string][]string{}, prefixes: map[string]string{}, records: map[string]string{},
+		stateful: map[string]bool{}, aliases: map[string]string{}, resolved: map[string]bool{},
+		unclear: map[string]bool{},
+	}
 	for _, lane := range behaviour.Lanes(steps) {
 		if lane != behaviour.Elsewhere {
 			n.add(lane, lane)
@@ -161,7 +169,7 @@ func (n *nodes) owner(p place) string {
 		return lane
 	}
 	if prefix, ok := n.prefixes[p.table]; ok && len(p.keys) > 0 {
-		return prefix + p.keys[0]
+		return cmp.Or(n.aliases[prefix+p.keys[0]], prefix+p.keys[0])
 	}
 	return ""
 }

@@ -1,6 +1,7 @@
 package traffic
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +18,8 @@ type place struct {
 	name  string   // the last field: inbox
 	table string   // the shape of the outermost table on the path, if there is one: .nodes
 	keys  []string // the keys on the path
+
+	linkFrom, linkTo string // the ends that a key on the path names, as in map[Link][]Message
 }
 
 func (p place) dot(name string) place {
@@ -30,6 +33,7 @@ func (p place) at(e entry) place {
 		p.table = p.shape
 	}
 	p.path, p.shape, p.keys = p.path+"["+e.key+"]", p.shape+"[]", slices.Concat(p.keys, e.parts)
+	p.linkFrom, p.linkTo = cmp.Or(e.from, p.linkFrom), cmp.Or(e.to, p.linkTo)
 	return p
 }
 
@@ -63,16 +67,19 @@ type entry struct {
 	key   string
 	parts []string // the key, or its components if it is a tuple or a struct
 	value machine.Value
+
+	from, to string // the ends that the key names, if it is a struct
 }
 
 func entries(v machine.Value) (all []entry) {
 	for k, f := range v.Fields {
-		e := entry{f.Name, []string{f.Name}, f.Value}
+		e := entry{key: f.Name, parts: []string{f.Name}, value: f.Value}
 		if k < len(v.Keys) && v.Keys[k].Kind == machine.AtomValue {
 			e.key = text(v.Keys[k])
 			e.parts = []string{e.key}
 		} else if k < len(v.Keys) {
 			e.parts = nil
+			e.from, e.to, _ = endsOf(v.Keys[k])
 			for _, c := range entries(v.Keys[k]) {
 				e.parts = append(e.parts, text(c.value))
 			}
@@ -82,13 +89,13 @@ func entries(v machine.Value) (all []entry) {
 	ids := identifiers(v)
 	for k, elem := range v.Elems {
 		if ids != nil {
-			all = append(all, entry{ids[k], []string{ids[k]}, elem})
+			all = append(all, entry{key: ids[k], parts: []string{ids[k]}, value: elem})
 			continue
 		}
 		if v.Kind == machine.SequenceValue {
 			k++
 		}
-		all = append(all, entry{strconv.Itoa(k), []string{strconv.Itoa(k)}, elem})
+		all = append(all, entry{key: strconv.Itoa(k), parts: []string{strconv.Itoa(k)}, value: elem})
 	}
 	return all
 }

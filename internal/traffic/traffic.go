@@ -31,6 +31,9 @@ func Infer(trace []explorer.Step) (steps []explorer.Step, hints []string) {
 		states[k] = s.split(nil, place{}, step.State)
 	}
 	t := &tracker{nodes: findNodes(trace, s, states), follow: !declaresMessages(trace)}
+	if t.follow {
+		t.resolveAddresses(trace, states)
+	}
 	steps = slices.Clone(trace)
 	var before []part
 	for k := range steps {

@@ -130,6 +130,54 @@ func TestInfer(t *testing.T) {
 			Acquire,b: holder=b`,
 			"a b", "", "No messages were found"},
 
+		// An address that is no node's key has one lane throughout.
+		{"a link to a record under another name", `nodes={a=(n=0)} consumer=(n=0) links={} err=0
+			Put,a: nodes={a=(n=1)} links={(from=a to=sink)=[1 2]}
+			Recv: consumer=(n=1) links={(from=a to=sink)=[2] (from=sink to=a)=[3]}
+			Recv: nodes={a=(n=2)} links={(from=a to=sink)=[2]}
+			Recv: links={} err=1`,
+			"a consumer a consumer", "a>consumer 1 1[2]; a>consumer 2 1[4]; consumer>a 3 2[3]", ""},
+		{"a number that a later step shows to be a record", `clients={1=(n=0)} owner=(n=0) net=[] err=0
+			Put,1: clients={1=(n=1)} net=[(src=1 dst=0 x=1) (src=1 dst=0 x=2)]
+			Deliver,0: net=[(src=1 dst=0 x=2)] err=1
+			Deliver,0: net=[] owner=(n=1)`,
+			"client1 owner owner", "client1>owner x: 1 1[2]; client1>owner x: 2 1[3]", ""},
+		{"a name that a send shows to be a record", `nodes={a=(n=0)} server=(n=0) net=[]
+			Poll: server=(n=1) net=[(from=db to=a x=1)]
+			Deliver,0: nodes={a=(n=1)} net=[(from=a to=db x=2)]
+			Deliver,0: net=[]`,
+			"server a server", "server>a x: 1 1[2]; a>server x: 2 2[3]", ""},
+		{"the inbox of a record under another name", `nodes={a=(n=0)} server=(n=0) inbox={a=[] db=[]}
+			Put,a: nodes={a=(n=1)} inbox={a=[] db=[1 2]}
+			Recv,db: server=(n=1) inbox={a=[] db=[2]}
+			Recv,db: inbox={a=[] db=[]}`,
+			"a server server", "a>server 1 1[2]; a>server 2 1[3]", ""},
+		{"a link to a name without variables", `nodes={a=(n=0)} links={} count=0
+			Put,a: nodes={a=(n=1)} links={(from=a to=sink)=[1]}
+			Recv: links={} count=1
+			Tick: links={(from=sink to=a)=[2]}
+			Recv: links={} nodes={a=(n=2)}`,
+			"a sink sink a", "a>sink 1 1[2]; sink>a 2 3[4]", ""},
+		{"a number without variables", `clients={1=(n=0)} net=[] count=0
+			Put,1: clients={1=(n=1)} net=[(src=1 dst=0 x=1)]
+			Deliver,0: net=[] count=1`,
+			"client1 node0", "client1>node0 x: 1 1[2]", ""},
+		{"two names that change one record", `nodes={a=(n=0)} storage=(n=0) net=[]
+			Put,a: nodes={a=(n=1)} net=[(from=a to=s x=1) (from=a to=t x=2)]
+			Deliver,0: storage=(n=1) net=[(from=a to=t x=2)]
+			Deliver,0: storage=(n=2) net=[]`,
+			"a s t", "a>s x: 1 1[2]; a>t x: 2 1[3]", ""},
+		{"a queue that a node is seen to read", `nodes={a=(n=0)} server=(n=0) links={}
+			Put,a: nodes={a=(n=1)} links={[a x]=[1 2] [a y]=[3]}
+			Recv: server=(n=1) links={[a x]=[1 2]}
+			Recv: server=(n=2) links={[a x]=[2]}
+			Recv: links={}`,
+			"a server server -", "a>server 1 1[3]; a>server 3 1[2]", "Some elements of links"},
+		{"the queue of a sender without variables", `server=(n=0) requests={c=[]}
+			Ask,c: requests={c=[get]}
+			Handle,c: server=(n=1) requests={c=[]}`,
+			"c server", "c>server get 1[2]", ""},
+
 		// None of the following has an arrow.
 		{"keys of data", `store={}
 			Put,x,1: store={x=1}
@@ -167,6 +215,16 @@ func TestInfer(t *testing.T) {
 			Ask,1: clients=[(n=0) (n=1)] net=[(from=1 to=0)]
 			Handle,0: net=[] count=1`,
 			"client1 -", "", "Some elements of net"},
+		{"a number that means anybody", `clients={1=(n=0) 2=(n=0)} owner=(n=0) net=[] err=0
+			Put,1: clients={1=(n=1) 2=(n=0)} net=[(src=1 dst=0 x=1) (src=1 dst=0 x=2) (src=1 dst=0 x=3)]
+			Deliver,0: owner=(n=1) net=[(src=1 dst=0 x=2) (src=1 dst=0 x=3)]
+			Deliver,0: clients={1=(n=1) 2=(n=1)} net=[(src=1 dst=0 x=3)]
+			Deliver,0: net=[] err=1`,
+			"client1 owner - -", "", "Some elements of net"},
+		{"an unset receiver among nodes without variables", `inbox=[[] []] net=[] count=0
+			Ask,1: net=[(from=1 to=0)]
+			Handle,0: net=[] count=1`,
+			"node1 -", "", "Some elements of net"},
 		{"receipt by a guard", `nodes={a=(n=0) b=(n=0)} msgs=[]
 			Ask,a: msgs=[(from=a to=b)]
 			Notice,b: nodes={a=(n=0) b=(n=1)}`,
