@@ -98,6 +98,8 @@ func (g *graphViewer) fill(s slot, v reflect.Value) {
 	case collection:
 		g.collection(s, e)
 	case t.Kind() == reflect.Pointer, t.Kind() == reflect.Interface && v.IsNil():
+	case t == reflect.TypeFor[error]():
+		s.out.Atom = strings.ReplaceAll(fmt.Sprint(v.Interface()), "\n", "; ")
 	case t.Kind() == reflect.Interface:
 		s.dynamic = v.Elem().Type()
 		g.fill(s, addressable(v.Interface()))
@@ -107,6 +109,7 @@ func (g *graphViewer) fill(s slot, v reflect.Value) {
 		g.entries(s, v)
 	case t.Kind() == reflect.Slice, t.Kind() == reflect.Array:
 		g.collection(s, elements{kind: machine.ArrayValue, all: v})
+		s.out.Slice = t.Kind() == reflect.Slice
 	case plain(t):
 		g.record(s, v)
 	default:

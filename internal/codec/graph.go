@@ -22,7 +22,8 @@ type graph struct {
 	ignored []fieldID // the ignored fields that are known
 	dynamic sync.Map  // reflect.Type -> *dynamicType
 
-	sentinels sync.Map // string -> error: see sentinels.go
+	sentinels sync.Map // errorKey -> error: see sentinels.go
+	contents  sync.Map // error -> string: see encoder.contents
 
 	initial map[fieldID]reflect.Value // the values of ignored fields; written only by Learn
 }

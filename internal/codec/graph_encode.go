@@ -69,6 +69,7 @@ type encoder struct {
 	inKey   int
 	objects map[extent]int
 	blocks  []block
+	made    []error // the errors of errors.New that are not package-level, in the order of their first visits
 	entries []entry // a stack
 	keys    []byte  // likewise
 	temps   temporaries
@@ -110,6 +111,7 @@ func (e *encoder) encode(parts ...part) []byte {
 
 func (e *encoder) traverse(parts []part) {
 	clear(e.objects)
+	e.made = e.made[:0]
 	e.temps.reset()
 	e.buf, e.blocks, e.pending, e.visited = append(e.buf[:0], 0), e.blocks[:0], e.pending[:0], 0
 	if e.interiors != nil {
@@ -431,16 +433,13 @@ func (e *encoder) boxed(n *node, at unsafe.Pointer) {
 		e.number(refNil)
 		return
 	}
-	if v.Type() == sentinelType {
-		e.sentinel(n, v.Interface().(error))
+	if err := sharedError(n, v); err != nil {
+		e.sentinel(n, err)
 		return
 	}
 	d := e.g.dynamicOf(v.Type(), n.at)
-	switch {
-	case e.inKey > 0 && holdsAddress(v.Type()):
+	if e.inKey > 0 && holdsAddress(v.Type()) {
 		fail(n, "a key holds a pointer, and such keys have no order; use an ID or a name as the key")
-	case n.typ == reflect.TypeFor[error]() && v.Kind() == reflect.Pointer:
-		fail(n, errorRemedy)
 	}
 	e.buf = binary.LittleEndian.AppendUint64(append(e.buf, refNew), d.id)
 	box, boxAt := e.temps.get(v.Type())

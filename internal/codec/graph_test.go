@@ -126,7 +126,7 @@ func TestValuesThatAreRefused(t *testing.T) {
 	for want, s := range map[string]state{
 		"an element that two slices share": {A: numbers, B: numbers, P: &numbers[1]},
 		"Any.(func()): type func()":        {Any: func() {}},
-		"errors are compared by address":   {Err: &os.PathError{Err: io.EOF}},
+		"two different errors":             {Err: errors.Join(errTwin, errOtherTwin)},
 		"a key holds a pointer":            {Keys: map[any]int{new(int): 1}},
 		"contains itself":                  {Any: loop},
 	} {
@@ -135,6 +135,8 @@ func TestValuesThatAreRefused(t *testing.T) {
 		}
 	}
 }
+
+var errTwin, errOtherTwin = errors.New("twin"), errors.New("twin")
 
 func TestAllRefusalsAtOnce(t *testing.T) {
 	type peer struct{ Done chan int }

@@ -109,9 +109,6 @@ func (b *builder) err() error {
 	return &Refusal{b.problems}
 }
 
-const errorRemedy = "errors are compared by address, so a copy would not match the original; " +
-	"store a package-level error made by errors.New, a code or a string"
-
 // remedyFor returns what to do about a type that cannot be part of a state, or "" if only its parts can tell.
 func remedyFor(t reflect.Type) string {
 	switch t.Kind() {
@@ -146,7 +143,7 @@ func remedyFor(t reflect.Type) string {
 	case "sync.Cond":
 		return "an action cannot wait; make the condition a guard"
 	case "errors.errorString":
-		return errorRemedy
+		return "errors are compared by address, so a copy would not match the original; store it as an error"
 	}
 	return ""
 }

@@ -210,7 +210,7 @@ func replaced(path string, from, to machine.Value) (out []Change) {
 		gone, come = without(from.Elems, to.Elems), without(to.Elems, from.Elems)
 	case from.Kind == to.Kind && from.Kind == machine.SequenceValue && slices.ContainsFunc(slices.Concat(from.Elems, to.Elems), isRecord):
 		gone, come = moved(from.Elems, to.Elems)
-	case from.Kind == to.Kind && from.Kind == machine.ArrayValue: // a slice whose length has changed
+	case from.Kind == to.Kind && from.Kind == machine.ArrayValue: // a slice whose elements have come or gone
 		gone, come = moved(from.Elems, to.Elems)
 	default: // a number or a name has no parts, nor has a sequence of them
 		return []Change{{Path: path, From: from, To: to}}
@@ -245,11 +245,24 @@ func sameShape(a, b machine.Value) bool {
 	case machine.RecordValue, machine.FunctionValue:
 		return slices.EqualFunc(a.Fields, b.Fields, func(x, y machine.Field) bool { return x.Name == y.Name })
 	case machine.ArrayValue:
-		return len(a.Elems) == len(b.Elems)
+		return len(a.Elems) == len(b.Elems) && !shifted(a, b)
 	case machine.SequenceValue:
 		return inPlace(a, b)
 	}
 	return false
+}
+
+// shifted reports whether a slice of records has kept its length, but lost one element and gained another at the end.
+func shifted(a, b machine.Value) bool {
+	last, k := len(a.Elems)-1, 0
+	for k < last && a.Elems[k].Equal(b.Elems[k]) {
+		k++
+	}
+	if !a.Slice || k >= last || !isRecord(a.Elems[k]) {
+		return false
+	}
+	same := func(x, y []machine.Value) bool { return slices.EqualFunc(x, y, machine.Value.Equal) }
+	return same(a.Elems[k+1:], b.Elems[k:last]) && !same(a.Elems[k+1:], b.Elems[k+1:])
 }
 
 // inPlace reports whether elements of a sequence have changed, rather than come and gone.

@@ -53,7 +53,6 @@ func TestCopiesThatDifferFromTheOriginal(t *testing.T) {
 		"Step0 gives p.balance = ": modelOf(shared{P: captured, Notify: func() { captured.Balance++ }},
 			func(s *shared) bool { s.Notify(); return true }),
 		"invariant Local fails": watched,
-		"two different errors":  modelOf(shared{}, func(s *shared) bool { s.Err = errors.New("new"); return true }),
 	} {
 		captured.Balance = 0
 		if verdict, err := check(t, m, explorer.CheckOptions{}); err == nil || !strings.Contains(err.Error(), want) {
