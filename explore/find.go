@@ -11,7 +11,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/render"
 )
 
 // finding is the result of a search: see View.Answer, View.Refuted and View.Violates.
@@ -69,9 +68,9 @@ func (w *walk) find(ctx context.Context, property, stay string, memory uint64) (
 // Found says what a search has found.
 func Found(b *explorer.Behaviour) string {
 	if b.Lasso != nil {
-		return fmt.Sprintf("%s: %s. %s.", render.Headline(b), render.Repeats(b), b.Message)
+		return fmt.Sprintf("%s: %s. %s.", display.Headline(b), display.Repeats(b), b.Message)
 	}
-	return fmt.Sprintf("%s: %s.", render.Headline(b), b.Message)
+	return fmt.Sprintf("%s: %s.", display.Headline(b), b.Message)
 }
 
 // violates names the property that the model's bug is said to violate, if there is a bug.
@@ -117,7 +116,7 @@ func (w *walk) verdict(r *explorer.Result, property string) string {
 	case r.Verdict == explorer.NotShown:
 		return fmt.Sprintf("No reachable state satisfies %s (%s explored).", property, states)
 	case r.Verdict == explorer.Violated: // a required witness is unreachable
-		return render.Headline(r.Violation()) + "."
+		return display.Headline(r.Violation()) + "."
 	case property != Anything:
 		return fmt.Sprintf("%s holds (%s explored).", property, states)
 	}

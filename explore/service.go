@@ -16,9 +16,9 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
 	"github.com/mcheck/mcheck/internal/original"
-	"github.com/mcheck/mcheck/render"
 )
 
 // Request asks for a state of a model.
@@ -99,7 +99,7 @@ func (s *Service) answer(ctx context.Context, r Request, in *walks) (v *View, er
 }
 
 // Retrace shows the last state of a saved trace of the request's model. An explorer.AstrayError says which step the model cannot take.
-func (s *Service) Retrace(r Request, saved *render.Saved) (*View, error) {
+func (s *Service) Retrace(r Request, saved *display.Saved) (*View, error) {
 	of, err := s.subject(r)
 	if err != nil {
 		return nil, err

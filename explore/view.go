@@ -7,8 +7,8 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/display"
 	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -102,7 +102,10 @@ type Property struct {
 func (w *walk) view() (*View, error) {
 	v := &View{
 		Model: w.entry.Name, Constants: w.given(), Bug: w.constants.Bug, Values: w.values(), Steps: []Step{}, Next: []Step{},
-		Title:     render.Run{Result: &explorer.Result{Model: w.entry.Name}, Constants: render.Constants(w.entry, w.constants), Bug: w.constants.Bug}.Title(),
+		Title: display.Run{
+			Result: &explorer.Result{Model: w.entry.Name}, Constants: display.Constants(w.entry, w.constants),
+			Bug: w.constants.Bug,
+		}.Title(),
 		Processes: []Process{}, Variables: []Variable{}, Messages: []Message{}, Properties: w.offered(),
 	}
 	var trace []explorer.Step
@@ -141,10 +144,10 @@ func (w *walks) describe(before, after explorer.Step, to *explorer.Place) Step {
 	}
 	s := Step{
 		Label: after.Label, Rule: after.Rule, Process: after.Node, Shown: to.Shown, Excluded: to.Excluded != "",
-		Changes: render.SideBySide(render.Changes(before.State, after.State), after.State), Sentence: after.Sentence,
+		Changes: display.SideBySide(display.Changes(before.State, after.State), after.State), Sentence: after.Sentence,
 	}
 	if after.Action == "" {
-		s.Changes = render.Whole(after.State)
+		s.Changes = display.Whole(after.State)
 	}
 	for _, name := range slices.Sorted(maps.Keys(to.Violated)) {
 		s.Violated = append(s.Violated, Violation{name, to.Violated[name]})
