@@ -185,8 +185,19 @@ func TestMistakes(t *testing.T) {
 				t.Fatal(err)
 			}
 			want := regexp.MustCompile(`(?m)^Departure: (.*)$`).FindSubmatch(diff)[1]
-			found := explore(t, build(t, patch(t, diff)), time.Minute)
+			p := build(t, patch(t, diff))
+			found := explore(t, p, time.Minute)
 			t.Logf("%d runs, %v", found.Runs, found.Took.Round(time.Second/10))
+			if len(found.Departures) == 0 && found.Failure != nil { // stalls hide the faulty step until the run is shrunk
+				f, err := p.Retell(t.Context(), *found.Failure, Options{Workers: 1})
+				if err != nil {
+					t.Fatal(err)
+				}
+				if d := f.Verdict.Departures; len(d) == 0 || d[0].Name != string(want) {
+					t.Errorf("want the faulty step %q, got %+v", want, d)
+				}
+				return
+			}
 			if len(found.Departures) == 0 || found.Departures[0].Name != string(want) {
 				t.Errorf("want first a departure %q, got %+v", want, found.Departures)
 			}
