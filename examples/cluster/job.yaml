@@ -2,7 +2,7 @@
 # This manifest has not been run on a cluster.
 #
 # It needs an image built from mcheck's Dockerfile, and a volume claim named mcheck that all pods can write to
-# (ReadWriteMany). When the Job has finished, run "merge /work/mcheck-shards" with the same image and volume.
+# (ReadWriteMany). When the Job has finished, run "merge /data/mcheck-shards" with the same image and volume.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -26,9 +26,9 @@ spec:
               value: "16"
           resources:
             requests: {cpu: "2", memory: 1Gi}
-          workingDir: /work
+          workingDir: /data
           volumeMounts:
-            - {name: work, mountPath: /work}
+            - {name: work, mountPath: /data}
       volumes:
         - name: work
           persistentVolumeClaim: {claimName: mcheck}
