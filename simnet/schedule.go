@@ -66,7 +66,7 @@ func Schedule() Fingerprint {
 	return Fingerprint{digest, outside}
 }
 
-// What the lock hook is told. The runtime has the same list. For a writer, an RWMutex reports the same as a Mutex.
+// Events of the lock hook; the runtime has the same list. For a writer, an RWMutex reports the same as a Mutex.
 const (
 	lockWaits = iota // the goroutine is about to block
 	lockAcquired
