@@ -5,7 +5,7 @@ GORELEASER = go run github.com/goreleaser/goreleaser/v2@v2.15.1
 # Everything that runs WebAssembly is slow under the race detector, and has no
 # concurrency of its own; the tests of models, of the documents and of mistakes
 # in models are long and run the same engine.
-RACE = $(shell go list ./... | grep -v -e /cmd/ -e /examples/ -e /models -e /render/draw -e /internal/house -e /simnet -e /internal/impurities)
+RACE = $(shell go list ./... | grep -v -e /cmd/ -e /examples/ -e /models -e /render/draw -e /internal/dev/house -e /simnet -e /internal/dev/impurities)
 # make test builds the tests of five models. Package models checks small state spaces of all the others.
 QUICK = $(shell go list ./... | grep -v /models/) $(addprefix ./models/,raft paxos twopc crdt pbft)
 COUNT = 6
@@ -59,17 +59,17 @@ bench-peers: ## time Spin, Rumur, TLC and Stateright on two-phase commit, if ins
 	go run ./bench/peers
 
 golden: ## rewrite the golden files; review the changes before committing
-	go test ./cmd/mcheck ./internal/house ./models/... ./render -update
+	go test ./cmd/mcheck ./internal/dev/house ./models/... ./render -update
 
 readme: ## rewrite the tables of models and of reductions; with MCHECK_FULL=1 including the large rows
-	go test -count 1 ./internal/house -run 'TestModelTable|TestReductions' -update
+	go test -count 1 ./internal/dev/house -run 'TestModelTable|TestReductions' -update
 
-tlc: ## run TLC on the TLA+ modules, if TLA2TOOLS is its class path, and record the results in internal/house/testdata/tlc.txt
+tlc: ## run TLC on the TLA+ modules, if TLA2TOOLS is its class path, and record the results in internal/dev/house/testdata/tlc.txt
 	@if [ -z "$$TLA2TOOLS" ]; then echo "skipped: TLA2TOOLS is not set; set it to tla2tools.jar or a class path with TLC"; else \
-	echo "What TLC finds at the rows of each spaces.txt$${MCHECK_FULL:+, the large ones too}." >internal/house/testdata/tlc.txt && \
-	MCHECK_TLC="$(CURDIR)/internal/house/testdata/tlc.txt" go test -count 1 -p 1 -timeout 3h -run '^TestSpaces$$' ./models/... ./examples/... && \
+	echo "What TLC finds at the rows of each spaces.txt$${MCHECK_FULL:+, the large ones too}." >internal/dev/house/testdata/tlc.txt && \
+	MCHECK_TLC="$(CURDIR)/internal/dev/house/testdata/tlc.txt" go test -count 1 -p 1 -timeout 3h -run '^TestSpaces$$' ./models/... ./examples/... && \
 	go test -count 1 -run '^TestTLC$$' ./export && \
-	cat internal/house/testdata/tlc.txt; fi
+	cat internal/dev/house/testdata/tlc.txt; fi
 
 release: ## build archives for Linux, macOS and Windows in dist/, with GoReleaser
 	$(GORELEASER) release --snapshot --clean

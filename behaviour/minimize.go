@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // Goal tells whether a place shows what a behaviour is about.

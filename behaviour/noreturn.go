@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/live"
-	"github.com/mcheck/mcheck/internal/ltl"
+	"github.com/mcheck/mcheck/internal/engine/live"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
 )
 
 // PointOfNoReturn is the first state of a path from which every fair behaviour without further

@@ -1,7 +1,7 @@
 package catalog
 
 import (
-	"github.com/mcheck/mcheck/internal/catalog"
+	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/follow"
-	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // Follow fails the test unless a model can explain the log of a running system, such as package trace writes:

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/history"
-	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/mirror"
-	"github.com/mcheck/mcheck/internal/safe"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/tla/mirror"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
 )
 
 // example is a use of a command. In its lines, $ stands for the program, and {model}, {bug} and {range} for a model,

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/memory"
+	"github.com/mcheck/mcheck/internal/base/memory"
 )
 
 // limits are the values of --timeout and --mem. Zero means no limit.

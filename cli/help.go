@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/render"
 )
 

@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/input"
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/input"
+	"github.com/mcheck/mcheck/internal/base/safe"
 )
 
 // inputFile is a history or a log that is read from a file or from standard input.

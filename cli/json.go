@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
 )
 
 // writeJSON writes v as indented JSON. It also escapes the control characters that encoding/json leaves as they are.

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // TestLab goes from a checkout with a mistake to the page about it.

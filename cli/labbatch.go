@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/lab"
 )
 

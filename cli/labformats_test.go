@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // TestLabFormats reads the results of a submission that votes twice, and of one that does not compile, as JSON, CSV

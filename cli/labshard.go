@@ -6,8 +6,8 @@ import (
 	"errors"
 	"os/exec"
 
-	"github.com/mcheck/mcheck/internal/display"
-	"github.com/mcheck/mcheck/internal/shard"
+	"github.com/mcheck/mcheck/internal/cluster/shard"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/lab"
 )
 

@@ -8,7 +8,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/render"

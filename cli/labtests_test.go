@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // kvLabs enters a new directory with a submission for each bug of testdata/kvlab, in BUG/kv.

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/figure"
+	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/internal/sim"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"

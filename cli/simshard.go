@@ -3,7 +3,7 @@ package cli
 import (
 	"context"
 
-	"github.com/mcheck/mcheck/internal/shard"
+	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/sim"
 )
 

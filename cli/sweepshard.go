@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"github.com/mcheck/mcheck/internal/display"
-	"github.com/mcheck/mcheck/internal/shard"
+	"github.com/mcheck/mcheck/internal/cluster/shard"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/render"
 )
 

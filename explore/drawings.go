@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/figure"
+	"github.com/mcheck/mcheck/internal/show/figure"
 )
 
 // Drawings are SVG documents that show a view.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/display"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // finding is the result of a search: see View.Answer, View.Refuted and View.Violates.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/adequacy"
+	"github.com/mcheck/mcheck/internal/model/adequacy"
 )
 
 // Model is a model that can be asked about.

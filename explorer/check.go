@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/goexit"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -10,10 +10,10 @@ import (
 	"time"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/checkpoint"
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/spool"
+	"github.com/mcheck/mcheck/internal/engine/checkpoint"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/spool"
 )
 
 // Checkpoints configures where a search saves its progress, so that a later run can resume it. A check that

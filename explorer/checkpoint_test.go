@@ -10,8 +10,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/checkpoint"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/checkpoint"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/spec"
 )
 

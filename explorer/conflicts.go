@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // Conflict is the error of two options that cannot be honoured together.

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/counters"
-	"github.com/mcheck/mcheck/internal/goexit"
-	"github.com/mcheck/mcheck/internal/live"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/engine/counters"
+	"github.com/mcheck/mcheck/internal/engine/live"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // renaming is what is known about the renaming of counters in a search.

@@ -1,7 +1,7 @@
 package explorer
 
 // This file tracks no-op deliveries. Message abstraction preserves only steps that change the state, so it can hide
-// a delivery on which a step property depends: see internal/reduction/README.md.
+// a delivery on which a step property depends: see internal/engine/reduction/README.md.
 
 import "slices"
 

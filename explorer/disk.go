@@ -10,9 +10,9 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"github.com/mcheck/mcheck/internal/checkpoint"
-	"github.com/mcheck/mcheck/internal/spool"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/checkpoint"
+	"github.com/mcheck/mcheck/internal/engine/spool"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // disk holds what a breadth-first search has no room for in memory: the set of states, and

@@ -3,8 +3,8 @@ package explorer
 import (
 	"math"
 
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // distances guide the search for a shortest trace to a violation that was found with confluent sends. That search is A*

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"sync/atomic"
 
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/goexit"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/parents"
-	"github.com/mcheck/mcheck/internal/reduction"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/parents"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // worker is one worker: an interpreter of the model, a filter, and counts that the

@@ -8,8 +8,8 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/live"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/live"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/spec"
 )
 

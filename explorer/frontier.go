@@ -6,7 +6,7 @@ import (
 	"github.com/emirpasic/gods/v2/queues/linkedlistqueue"
 	"github.com/emirpasic/gods/v2/stacks/linkedliststack"
 
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // block is a run of encoded states of one depth that were found together. Their

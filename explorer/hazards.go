@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/overflow"
+	"github.com/mcheck/mcheck/internal/engine/overflow"
 )
 
 // hazards records what a search has seen that could make its verdict unsound. It is part of the counts: workers fill

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // increase is how an integer of the state has grown on the way to some state.

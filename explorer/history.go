@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // noteHistory notes the current state of from, which is new, to find out how many states the history variables

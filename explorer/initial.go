@@ -3,8 +3,8 @@ package explorer
 // This file makes the initial states.
 
 import (
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/parents"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/parents"
 )
 
 // start makes the initial states: block 0 of the search.

@@ -8,8 +8,8 @@ import (
 	"io"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/checkpoint"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/checkpoint"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // keys is the stateset.Encoder of what identifies the current state of a worker.

@@ -10,12 +10,12 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/goexit"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/memory"
-	"github.com/mcheck/mcheck/internal/overflow"
-	"github.com/mcheck/mcheck/internal/parents"
-	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/memory"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/overflow"
+	"github.com/mcheck/mcheck/internal/engine/parents"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
 )
 
 // summary is what only one rank knows at the end of a search.

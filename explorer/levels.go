@@ -7,7 +7,7 @@ import (
 	"math/bits"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/engine/codec"
 )
 
 // Level is a level of a breadth-first search: the new states that it found at a depth.

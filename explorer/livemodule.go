@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/ltl"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
 )
 
 // holdsOfModule answers for a formula that no fair behaviour violates. The fairness of a module need not be

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mcheck/mcheck/internal/live"
-	"github.com/mcheck/mcheck/internal/ltl"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/live"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // temporal decides the temporal properties on a recorded state graph.

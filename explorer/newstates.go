@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/parents"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/parents"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // newState is a successor that was not seen before, to be rebuilt.

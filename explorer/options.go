@@ -7,8 +7,8 @@ import (
 	"runtime/debug"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/memory"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/base/memory"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // Order is the order in which states are visited.

@@ -3,9 +3,9 @@ package explorer
 import (
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/overflow"
-	"github.com/mcheck/mcheck/internal/parents"
-	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/engine/overflow"
+	"github.com/mcheck/mcheck/internal/engine/parents"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
 )
 
 // This file decides from which states the steps are examined for overflows that the check of each step misses. That

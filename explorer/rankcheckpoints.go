@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/mcheck/mcheck/internal/checkpoint"
+	"github.com/mcheck/mcheck/internal/engine/checkpoint"
 )
 
 // ranksFact is stored in checkpoints, and must not change.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/mcheck/mcheck/internal/live"
-	"github.com/mcheck/mcheck/internal/ltl"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/live"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // recording makes the state graph that temporal properties are decided on, while

@@ -9,9 +9,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/memory"
-	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/base/memory"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/checkpoint"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/checkpoint"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // Refinement tells how much of an abstract model the states and steps of a run were

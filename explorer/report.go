@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/goexit"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/memory"
-	"github.com/mcheck/mcheck/internal/parents"
-	"github.com/mcheck/mcheck/internal/reduction"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/memory"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/parents"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // result says what the search has found.

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/goexit"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/reduction"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 	"github.com/mcheck/mcheck/picture"
 	"github.com/mcheck/mcheck/spec"
 )

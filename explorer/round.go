@@ -6,7 +6,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // roundSize is the number of states to expand in the next round: it depends on

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mcheck/mcheck/internal/parents"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/parents"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // share is one rank's part in a distributed search.

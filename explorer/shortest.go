@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
 )
 
 // This file has what Check does when a search with confluent sends has found a violation. The trace may not be a shortest

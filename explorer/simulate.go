@@ -1,9 +1,9 @@
 package explorer
 
 import (
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/parents"
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/parents"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // admitInitial puts the initial states, or in a simulation the first batch of walks, into the frontier.

@@ -11,7 +11,7 @@ import (
 var frames = regexp.MustCompile(`(?m)^(\S.*)\n\t(\S+:\d+).*\n?`)
 
 // ofEngine tells the functions that call the model's code, or that this code has called.
-var ofEngine = regexp.MustCompile(`^github\.com/mcheck/mcheck/(explorer|internal/machine|internal/steps|internal/reduction)\.`)
+var ofEngine = regexp.MustCompile(`^github\.com/mcheck/mcheck/(explorer|internal/engine/(machine|steps|reduction))\.`)
 
 // modelStack returns the part of the stack that belongs to the model's code, which has panicked: from where it did so up to
 // where the engine called it. It is to be called by the deferred function that has recovered.

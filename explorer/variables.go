@@ -3,7 +3,7 @@ package explorer
 import (
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/stateset"
+	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
 // VariableCount tells how many values a variable takes in the states that were

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/memory"
+	"github.com/mcheck/mcheck/internal/base/memory"
 )
 
 // watch reports progress, and warns of workers that hang in the model's code, until done is

@@ -13,7 +13,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/export"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/threepc"
 	"github.com/mcheck/mcheck/models/twopc"
@@ -69,7 +69,7 @@ func TestGolden(t *testing.T) {
 		{"plantuml", "testdata/threepc.puml", &threepc.Protocol, "unnoticed-crash"},
 		{"shiviz", "testdata/raft.log", &raft.Protocol, "double-vote"},
 		{"schedule", "testdata/raft.json", &raft.Protocol, "double-vote"},
-		{"go", "../internal/exported/trace_test.go", &raft.Protocol, "double-vote"},
+		{"go", "../internal/dev/exported/trace_test.go", &raft.Protocol, "double-vote"},
 	} {
 		t.Run(filepath.Base(g.file), func(t *testing.T) {
 			got := written(t, g.format, found(t, g.entry, g.bug))

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // itf writes the Informal Trace Format of Apalache and Quint (ADR 015 of Apalache).

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // itfType is the type of a variable in Apalache's notation, inferred from its values in a trace.

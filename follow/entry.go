@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/budget"
-	"github.com/mcheck/mcheck/internal/input"
+	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // Answer says whether a protocol allows a log.

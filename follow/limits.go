@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/budget"
+	"github.com/mcheck/mcheck/internal/base/budget"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/models/afs"
 	"github.com/mcheck/mcheck/models/consumergroup"
 	"github.com/mcheck/mcheck/models/delivery"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/mcheck/mcheck/internal/input"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // Patterns say what the lines of a log tell. Each is on a line of its own:

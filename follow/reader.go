@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/input"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // reader turns the lines of a log into events and statements.

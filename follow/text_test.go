@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/follow"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 )
 

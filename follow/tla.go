@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // adoptModuleNames makes the log's names of nodes stand for themselves, unless the log numbers nodes that the module

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/depgraph"
+	"github.com/mcheck/mcheck/history/internal/depgraph"
 )
 
 // Anomaly is a violation that the dependency graph of transactions shows. Its texts call Transactions[0] T1, and so on.

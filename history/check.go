@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/input"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // Consistency says in which order operations may have taken effect.

@@ -10,7 +10,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/mcheck/mcheck/internal/input"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // edn reads values of Clojure's data notation (github.com/edn-format/edn) as package json returns those of JSON.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/input"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // logEvent is an event in a Jepsen log, such as "INFO  jepsen.util - 1  :invoke  :read  nil".

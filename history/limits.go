@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/budget"
+	"github.com/mcheck/mcheck/internal/base/budget"
 )
 
 // Progress counts the work of Check. Its methods may be called while Check runs.

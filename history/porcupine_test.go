@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/history"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // TestPorcupinesData: the histories that Porcupine is tested with have the verdicts that its tests demand.

@@ -10,8 +10,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/budget"
-	"github.com/mcheck/mcheck/internal/input"
+	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // Size limits of Read, in bytes. In addition, values may be nested at most 10,000 levels deep.

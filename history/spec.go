@@ -10,7 +10,7 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -3,7 +3,7 @@ package induct
 import (
 	"context"
 
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // CheckPruned is Check, which gives up states however few there are.

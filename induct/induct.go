@@ -10,9 +10,9 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/goexit"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/modelcall"
+	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // Options of a run. The zero value makes every state, with one worker a processor.

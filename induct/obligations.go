@@ -6,8 +6,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/modelcall"
+	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // report turns what was found into a result.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/modelcall"
+	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // searcher visits the reachable states breadth-first, and notes the depth of each counterexample that it sees.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/statespace"
+	"github.com/mcheck/mcheck/internal/prove/statespace"
 	"github.com/mcheck/mcheck/spec"
 )
 

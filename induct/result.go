@@ -4,7 +4,7 @@ import (
 	"math/big"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // Verdict is the answer of a run.

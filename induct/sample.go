@@ -3,8 +3,8 @@ package induct
 import (
 	"math/rand/v2"
 
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/statespace"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/prove/statespace"
 )
 
 // sample draws one state that satisfies all lemmas, if it can.

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/testproc"
-	"github.com/mcheck/mcheck/internal/toolchain"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 )
 
 // ErrHarness marks a failure of mcheck itself, or code that it does not support. It says nothing about the lab.

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 const oldChecker = `package linearizability

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // Code that ends the process gets a trace and a quote like a panic, wherever its log goes.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // findIn injects the bug of a diff into the example and searches for at most the given time.

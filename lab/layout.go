@@ -16,7 +16,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
 )
 
 // Course labs come in four layouts: one module, one module per package, GOPATH, and relative imports. The last three

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 func writeFile(t *testing.T, name, content string) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // A leader that allocates 1 GiB is stopped by the limit, and is not reported as a crash.

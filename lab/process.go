@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/lab/task"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/lab/task"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/simnet"

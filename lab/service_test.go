@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // service uses the Raft of examples/lab: each server has the last command that was applied.

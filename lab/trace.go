@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/simnet"
 	"github.com/mcheck/mcheck/spec"

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/simnet"
 )

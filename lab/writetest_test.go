@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // A written test fails until the bug is fixed, also after an edit has moved the line at which a goroutine must stall.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/dustin/go-humanize"
 
-	"github.com/mcheck/mcheck/internal/budget"
+	"github.com/mcheck/mcheck/internal/base/budget"
 )
 
 // Limits of a tool call. The descriptions in limitArguments and docs/guides/agents.md repeat them.

@@ -24,8 +24,8 @@ import (
 
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explore"
-	"github.com/mcheck/mcheck/internal/budget"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 const help = `Run a Model Context Protocol (MCP) server on standard input and output, until the input ends.

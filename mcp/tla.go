@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 // moduleArguments let a call pass a TLA+ specification as text. The server never reads a file for a call.

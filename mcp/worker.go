@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/budget"
-	"github.com/mcheck/mcheck/internal/input"
+	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // A goroutine cannot be killed, and running out of stack or memory ends a Go program. So a server that owns its

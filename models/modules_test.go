@@ -8,9 +8,9 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/spaces"
+	"github.com/mcheck/mcheck/internal/dev/spaces"
 	"github.com/mcheck/mcheck/internal/tla"
-	"github.com/mcheck/mcheck/internal/tlc"
+	"github.com/mcheck/mcheck/internal/tla/tlc"
 	"github.com/mcheck/mcheck/models"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // illustrated are the models that have pictures, and an explanation of every bug.

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/ranks"
+	"github.com/mcheck/mcheck/internal/cluster/ranks"
 )
 
 // The tags of messages.

@@ -15,7 +15,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/ranks"
+	"github.com/mcheck/mcheck/internal/cluster/ranks"
 )
 
 // launcherVariables are set by mpirun, and by srun with PMIx or PMI-2.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/statespace"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/prove/statespace"
 )
 
 // A TLA+ module declares no lemmas, and its configuration sets its constants. Its INSTANCE line therefore has the flags

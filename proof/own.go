@@ -12,7 +12,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 // A self-contained write-up names its instances in INSTANCE lines, and its CHECKED paragraphs are its obligations. The

@@ -9,8 +9,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/modelcall"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 // ErrNotInductive is the error of [Skeleton] if the lemmas are not an inductive invariant that implies the properties.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // Induction is what there is to say about an attempt to establish an inductive

@@ -4,8 +4,8 @@ import (
 	"io"
 
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/display"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // InductionJSON writes a proof as one object. The names and the order of its fields

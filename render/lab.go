@@ -12,7 +12,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/history"
-	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/lab/figure2"
 )

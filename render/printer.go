@@ -3,7 +3,7 @@ package render
 import (
 	"io"
 
-	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // printer extends the shared printer with the results of lab, induct, prove and estimate.

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/proof"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/display"
-	"github.com/mcheck/mcheck/internal/doc"
-	"github.com/mcheck/mcheck/internal/figure"
+	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/show/doc"
+	"github.com/mcheck/mcheck/internal/show/figure"
 )
 
 // coverage shows what the run counted, in numbers and in charts.

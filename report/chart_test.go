@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/figure"
+	"github.com/mcheck/mcheck/internal/show/figure"
 )
 
 // TestCharts: whatever a run counted can be drawn.

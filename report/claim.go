@@ -13,8 +13,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/stored"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/base/stored"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 // claim is well-formed evidence. None of its values can be trusted yet.

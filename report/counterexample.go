@@ -16,9 +16,9 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/doc"
-	"github.com/mcheck/mcheck/internal/figure"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/show/doc"
+	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/picture"
 	"github.com/mcheck/mcheck/render"
 )

@@ -11,7 +11,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/pdf"
+	"github.com/mcheck/mcheck/internal/show/pdf"
 )
 
 // figureFile matches the files that a report can have in figureDir. Its group is the name without the suffix.

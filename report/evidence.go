@@ -13,7 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/stored"
+	"github.com/mcheck/mcheck/internal/base/stored"
 	"github.com/mcheck/mcheck/render"
 )
 

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/render/draw"
 )

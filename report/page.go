@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/doc"
-	"github.com/mcheck/mcheck/internal/look"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/show/doc"
+	"github.com/mcheck/mcheck/internal/show/look"
 	"github.com/mcheck/mcheck/render"
 )
 

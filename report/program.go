@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/safe"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 const mcheckModule = "github.com/mcheck/mcheck"

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/allsizes"
-	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
 )

@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/safe"
-	"github.com/mcheck/mcheck/internal/stored"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/base/stored"
 )
 
 // maxEvidenceBytes limits the size of evidence, in UTF-8.

@@ -10,7 +10,7 @@ import (
 	"github.com/dustin/go-humanize"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
 )
 
 // run repeats as much of the search as can be compared with the report. It returns an error only if ctx has ended.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // traces replays every counterexample and witness of the evidence.

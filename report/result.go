@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/display"
-	"github.com/mcheck/mcheck/internal/doc"
-	"github.com/mcheck/mcheck/internal/figure"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/show/doc"
+	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/proof"
 )
 

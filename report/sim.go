@@ -2,9 +2,9 @@ package report
 
 import (
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/doc"
-	"github.com/mcheck/mcheck/internal/figure"
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/show/doc"
+	"github.com/mcheck/mcheck/internal/show/figure"
 )
 
 // Sim describes a failing run of a simulation test.

@@ -15,9 +15,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/doc"
-	"github.com/mcheck/mcheck/internal/safe"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/show/doc"
 )
 
 // moduleDir is the directory of a report that has copies of the TLA+ files in its evidence.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/doc"
+	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
 )

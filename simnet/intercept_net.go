@@ -11,7 +11,7 @@ import (
 	"unsafe"
 )
 
-// This file answers the hooks that internal/toolchain adds to packages net and net/http. Each answer reports whether
+// This file answers the hooks that package toolchain adds to packages net and net/http. Each answer reports whether
 // the caller is in a simulation; if it is not, package net does what it always does.
 
 //go:linkname netDial net.simDial

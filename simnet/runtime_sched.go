@@ -4,7 +4,7 @@ package simnet
 
 import "unsafe"
 
-// These functions are added to the runtime by mcheck's package internal/toolchain, which also sets the build tag.
+// These functions are added to the runtime by mcheck's package internal/sim/toolchain, which also sets the build tag.
 
 const scheduled = true
 

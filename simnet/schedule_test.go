@@ -24,7 +24,7 @@ import (
 	"unsafe"
 )
 
-// The tests of this file need the edited runtime. The slow tests of internal/toolchain build and run them.
+// The tests of this file need the edited runtime. The slow tests of internal/sim/toolchain build and run them.
 
 var (
 	madeAtStart = func() map[string]int {

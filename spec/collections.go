@@ -7,7 +7,7 @@ import (
 	"slices"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/engine/codec"
 )
 
 // Set is a finite set of values of T, TLA+'s SUBSET T. It is kept sorted, so

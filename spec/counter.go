@@ -3,7 +3,7 @@ package spec
 import (
 	"reflect"
 
-	"github.com/mcheck/mcheck/internal/gaps"
+	"github.com/mcheck/mcheck/internal/engine/gaps"
 )
 
 // Counter declares a type of tokens, epochs or versions that grow without limit: see [NewCounter].

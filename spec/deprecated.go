@@ -6,9 +6,9 @@ import (
 	"slices"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/catalog"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/reduction"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Deprecated: Use the same names in package catalog.

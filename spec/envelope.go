@@ -3,8 +3,8 @@ package spec
 import (
 	"fmt"
 
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // A model whose network is no Channel can still say which messages there are (Model.InFlight), which

@@ -1,6 +1,6 @@
 package spec
 
-import "github.com/mcheck/mcheck/internal/machine"
+import "github.com/mcheck/mcheck/internal/engine/machine"
 
 // Environment lists the actions that happen to a protocol, such as crashes and time-outs, by name, with
 // the kind of each. They may happen, and need not. All other actions are steps of the protocol itself.

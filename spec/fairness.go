@@ -3,7 +3,7 @@ package spec
 import (
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // Fairness is a conjunct of a model's fairness condition: it demands that behaviours

@@ -3,7 +3,7 @@ package spec
 import (
 	"reflect"
 
-	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/engine/codec"
 )
 
 // IgnoreFields declares that fields of the struct type T are not part of any state, as the tag spec:"-" does. Use it

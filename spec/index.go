@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/engine/codec"
 )
 
 // Index is what an opaque index type embeds:

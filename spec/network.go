@@ -9,8 +9,8 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/steps"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/steps"
 )
 
 // Messages is a network as a growing set: a message once sent can be received
@@ -154,7 +154,7 @@ type Network[S any, I IndexType, N, M any] struct {
 // Reduction is a message abstraction: it drops messages that can no longer make a difference, or overwrites
 // those of their fields that cannot. Exactly one of Drop and Normalize is set. Whether it is sound depends on
 // the model, and on the bug that is built into it. So a search uses it only with a certificate, which
-// internal/reduction explains, and does without it if the certificate refutes it.
+// internal/engine/reduction explains, and does without it if the certificate refutes it.
 type Reduction[N, M any] struct {
 	Name string
 	// Drop reports whether to drop m, given the local states of its sender and receiver.

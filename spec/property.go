@@ -3,8 +3,8 @@ package spec
 import (
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/steps"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/steps"
 )
 
 // Property is something a model claims. Build one with Invariant,

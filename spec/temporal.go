@@ -4,8 +4,8 @@ import (
 	"iter"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/ltl"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // Eventually claims that every behaviour reaches a state where holds is true:

@@ -3,8 +3,8 @@ package spec
 import (
 	"reflect"
 
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // variablesOf lists the variables of a state as people see them, see viewer.fields: the fields of its

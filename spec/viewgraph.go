@@ -9,8 +9,8 @@ import (
 	"time"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // graphViewer views a value that has maps, pointers or interfaces. It shows each object once, at the reference that

@@ -3,7 +3,7 @@ package tla
 import (
 	"context"
 
-	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/tla/unbounded"
 )
 

@@ -24,11 +24,11 @@ import (
 	"sync"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla"
 	"github.com/mcheck/mcheck/internal/tla/config"
-	"github.com/mcheck/mcheck/internal/tlafiles"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/tla"
 )
 

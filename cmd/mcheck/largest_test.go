@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // TestLargestConstants runs each model at its largest constants under small limits. Without MCHECK_FULL=1 it runs

@@ -24,7 +24,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explore/web"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files; only commit the changes if you understand what caused them")

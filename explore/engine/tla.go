@@ -9,7 +9,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explore"
-	"github.com/mcheck/mcheck/internal/tlafiles"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 // RunTLA is like Run for TLA+ modules, which load loads: it is tla.Load. A request also has the field "files", with the

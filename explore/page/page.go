@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explore"
-	"github.com/mcheck/mcheck/internal/look"
+	"github.com/mcheck/mcheck/internal/show/look"
 )
 
 var (

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/testproc"
-	"github.com/mcheck/mcheck/internal/toolchain"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 )
 
 // DefaultPatience is the default of Program.Patience.

@@ -22,7 +22,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
 )
 
 const simnetPath = "github.com/mcheck/mcheck/simnet"

@@ -12,8 +12,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/mcheck/mcheck/internal/display"
-	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/simnet"
 )
 

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/shard"
+	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/simnet"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/shard"
+	"github.com/mcheck/mcheck/internal/cluster/shard"
 )
 
 func TestMergeEqualsOneSearch(t *testing.T) {

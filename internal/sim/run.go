@@ -14,8 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/safe"
-	"github.com/mcheck/mcheck/internal/testproc"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/simnet"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/display"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/simnet"
 	"github.com/mcheck/mcheck/spec"
 )

@@ -5,7 +5,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/toolchain"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 

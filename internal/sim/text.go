@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/display"
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/simnet"
 )
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/found"
-	"github.com/mcheck/mcheck/internal/infer"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/prove/infer"
 	"github.com/mcheck/mcheck/internal/tla/atoms"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/eval"

@@ -7,8 +7,8 @@ import (
 	"testing/fstest"
 
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/found"
-	"github.com/mcheck/mcheck/internal/infer"
+	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/prove/infer"
 	"github.com/mcheck/mcheck/internal/tla"
 )
 

@@ -11,12 +11,12 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/infer"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/statespace"
+	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/prove/infer"
+	"github.com/mcheck/mcheck/internal/prove/statespace"
 	"github.com/mcheck/mcheck/internal/tla/atoms"
 	"github.com/mcheck/mcheck/internal/tla/config"
-	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 

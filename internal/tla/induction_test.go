@@ -7,8 +7,8 @@ import (
 	"testing/fstest"
 
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/statespace"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/prove/statespace"
 	"github.com/mcheck/mcheck/internal/tla"
 )
 

@@ -14,15 +14,15 @@ import (
 	"strings"
 	"testing/fstest"
 
-	"github.com/mcheck/mcheck/internal/catalog"
-	"github.com/mcheck/mcheck/internal/machine"
-	"github.com/mcheck/mcheck/internal/stored"
+	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/base/stored"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/library"
 	"github.com/mcheck/mcheck/internal/tla/resolve"
-	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing/fstest"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/tla"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // inner is a module that the modules of the tests may extend or instantiate.

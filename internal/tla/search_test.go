@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/base/source"
 )
 
 func counts(r *explorer.Result) string {

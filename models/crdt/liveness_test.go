@@ -3,7 +3,7 @@ package crdt
 import (
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/dev/modeltest"
 )
 
 // TestConvergence: where gossip is fair the replicas of every type converge, as TLC says

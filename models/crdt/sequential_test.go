@@ -6,7 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/dev/modeltest"
 )
 
 // TestImplementsSequential: counters and the set that only grows are objects that are not

@@ -3,7 +3,7 @@ package detector_test
 import (
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/models/detector"
 	"github.com/mcheck/mcheck/spec/spectest"
 )

@@ -3,7 +3,7 @@ package ghost_test
 import (
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/models/ghost"
 	"github.com/mcheck/mcheck/spec/spectest"
 )

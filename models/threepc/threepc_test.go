@@ -6,7 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/models/threepc"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"

@@ -3,7 +3,7 @@ package vsr_test
 import (
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/models/vsr"
 	"github.com/mcheck/mcheck/spec/spectest"
 )

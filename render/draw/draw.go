@@ -16,7 +16,7 @@ import (
 
 	"github.com/goccy/go-graphviz"
 
-	"github.com/mcheck/mcheck/internal/wasmcache"
+	"github.com/mcheck/mcheck/internal/show/wasmcache"
 )
 
 func init() { wasmcache.Restore() }

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/mcheck/mcheck/internal/codec"
+	"github.com/mcheck/mcheck/internal/engine/codec"
 )
 
 // identity returns a text that two states share exactly when they are equal.

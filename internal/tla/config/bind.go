@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/library"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // Lookup returns the operator in the scope of the root module that a name refers to.

@@ -2,8 +2,8 @@
 package config
 
 import (
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // Config is a configuration. A Name with an empty Text stands for a statement that is absent.

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/eval"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // Each expression is evaluated with N as the constant 3 and as a variable, which take different paths.

@@ -2,7 +2,7 @@
 // labels and parentheses are gone.
 package ir
 
-import "github.com/mcheck/mcheck/internal/tla/source"
+import "github.com/mcheck/mcheck/internal/base/source"
 
 // Spec is a root module with everything that it extends and instantiates.
 type Spec struct {

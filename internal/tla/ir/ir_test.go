@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/resolve"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // define resolves a module with the variables x, y and z, which have the indexes 0, 1 and 2.

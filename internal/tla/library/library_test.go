@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/resolve"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 func find(name string) (*source.File, bool, error) {

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
-	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/syntax"
 )
 

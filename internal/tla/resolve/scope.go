@@ -3,8 +3,8 @@ package resolve
 import (
 	"fmt"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
-	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/syntax"
 )
 

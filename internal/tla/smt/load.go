@@ -1,10 +1,10 @@
 package smt
 
 import (
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/library"
 	"github.com/mcheck/mcheck/internal/tla/resolve"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // Resolve reads a module without a configuration. The function find returns the user's file of a module, or nil if

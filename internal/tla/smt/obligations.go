@@ -7,8 +7,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // plan is a problem whose names have been looked up.

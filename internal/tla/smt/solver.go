@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/safe"
+	"github.com/mcheck/mcheck/internal/base/safe"
 )
 
 // ErrNoSolver is returned if no solver is installed.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 const maxSteps = 3_000_000 // for one obligation

@@ -1,7 +1,7 @@
 // Package syntax parses TLA+ modules. Proofs are parsed and dropped.
 package syntax
 
-import "github.com/mcheck/mcheck/internal/tla/source"
+import "github.com/mcheck/mcheck/internal/base/source"
 
 // MaxDepth is the deepest nesting of expressions that is accepted. Each operator of a chain such as a + b + c counts
 // as a level.

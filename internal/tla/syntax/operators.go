@@ -3,7 +3,7 @@ package syntax
 import (
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/base/source"
 )
 
 type fixity uint8

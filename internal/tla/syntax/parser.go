@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/tla/source"
+	"github.com/mcheck/mcheck/internal/base/source"
 )
 
 // Parse parses the first module of a file, and ignores the text around it. Its errors are of type *source.Error.

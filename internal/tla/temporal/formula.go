@@ -1,10 +1,10 @@
 package temporal
 
 import (
-	"github.com/mcheck/mcheck/internal/ltl"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/tla/ir"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // atom is a state predicate or an action <<A>>_v. So every atom about steps is false for a stuttering step.

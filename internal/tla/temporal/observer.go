@@ -5,9 +5,9 @@ import (
 	"slices"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/codec"
-	"github.com/mcheck/mcheck/internal/ltl"
-	"github.com/mcheck/mcheck/internal/machine"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"

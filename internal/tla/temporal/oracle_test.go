@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/slowtest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // againstOracle checks a random specification. A counterexample is judged by the definitions, and any other verdict

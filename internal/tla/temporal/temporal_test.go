@@ -10,8 +10,8 @@ import (
 	"testing/fstest"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 func module(name string, lines ...string) string {

@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/tla"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/smt"
-	"github.com/mcheck/mcheck/internal/tla/source"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/smt"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // derivation reads a configuration against a module to which it is not bound.

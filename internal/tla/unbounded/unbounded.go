@@ -9,12 +9,12 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/allsizes"
+	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/tla"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/smt"
-	"github.com/mcheck/mcheck/internal/tla/source"
 )
 
 // Prove asks a solver for each obligation of the proof.

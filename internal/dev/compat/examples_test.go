@@ -1,0 +1,94 @@
+// Package compat tests that programs written against earlier releases keep working.
+package compat
+
+import (
+	"encoding/json"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	// The examples import these, so a change in them must invalidate the cached result of this test.
+	_ "github.com/mcheck/mcheck/checktest"
+	_ "github.com/mcheck/mcheck/cli"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+)
+
+// examples holds unmodified copies of the example programs of release d54c5a79.
+const examples = "./testdata/d54c5a79/"
+
+// upgradeEdits are the only changes that the examples get. Each is described in docs/upgrading.md.
+var upgradeEdits = []struct{ file, old, new string }{
+	// The wording of messages is not stable.
+	{"election/election_test.go", `!strings.Contains(s.Basis, row.why)`, `strings.TrimSpace(s.Basis) == ""`},
+}
+
+// goUpgraded runs the go command on the examples with upgradeEdits applied.
+func goUpgraded(t *testing.T, verb string, args ...string) {
+	t.Helper()
+	dir, replace := t.TempDir(), map[string]string{}
+	write := func(name string, data []byte) string {
+		path := filepath.Join(dir, name)
+		if err := os.WriteFile(path, data, 0o666); err != nil {
+			t.Fatal(err)
+		}
+		return path
+	}
+	for _, e := range upgradeEdits {
+		text, err := os.ReadFile(examples + e.file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		replace[examples+e.file] = write(filepath.Base(e.file), []byte(strings.Replace(string(text), e.old, e.new, 1)))
+	}
+	overlay, err := json.Marshal(map[string]any{"Replace": replace})
+	if err != nil {
+		t.Fatal(err)
+	}
+	args = append([]string{verb, "-overlay", write("overlay.json", overlay), "-ldflags=-s -w"}, args...)
+	cmd := exec.CommandContext(t.Context(), "go", append(args, examples+"counter", examples+"election")...)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("go %s: %v\n%s", verb, err, out)
+	}
+}
+
+func TestOldExamplesPassTheirTests(t *testing.T) {
+	slowtest.Skip(t)
+	goUpgraded(t, "test", "-vet=off")
+}
+
+func TestOldExamplesRun(t *testing.T) {
+	slowtest.Skip(t)
+	bin := t.TempDir()
+	goUpgraded(t, "build", "-o", bin+string(filepath.Separator))
+	// The counts of election are TLC's, from its spaces.txt.
+	for _, c := range []struct {
+		command, verdict string
+		status           int
+		distinct         uint64
+	}{
+		{"counter counter", "holds", 0, 0},
+		{"election election --no-reduction", "holds", 0, 65},
+		{"election election --servers 4 --no-reduction", "holds", 0, 328},
+		{"election election --bug double-vote", "violated", 12, 0},
+		{"election election --bug half-quorum", "violated", 12, 0},
+	} {
+		words := strings.Fields(c.command + " --json --quiet")
+		cmd := exec.CommandContext(t.Context(), filepath.Join(bin, words[0]), words[1:]...)
+		out, err := cmd.Output()
+		if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {
+			t.Fatal(err)
+		}
+		var got struct {
+			Verdict  string
+			Distinct uint64
+		}
+		err = json.Unmarshal(out, &got)
+		status, wrongCount := cmd.ProcessState.ExitCode(), c.distinct > 0 && got.Distinct != c.distinct
+		if err != nil || status != c.status || got.Verdict != c.verdict || wrongCount {
+			t.Errorf("got status %d, %+v (%v), want %+v", status, got, err, c)
+		}
+	}
+}

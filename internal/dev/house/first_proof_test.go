@@ -1,0 +1,84 @@
+package house
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+)
+
+const firstProof = "first-proof.md"
+
+var (
+	tutorialBlock = regexp.MustCompile("(?ms)^(?:<!-- edit (\\S+) -->\n)?```(console|diff|markdown)\n(.*?)^```$")
+	// argument matches the text after a PROOF label, up to the next empty line.
+	argument = regexp.MustCompile(`(?m)PROOF: .*(\n +\S.*)*`)
+)
+
+// TestFirstProof follows the tutorial in a new module. A console block is run, and a diff block is applied to the file
+// that its comment names. A markdown block fills in the next empty PROOF paragraphs, and is then a part of proof.md.
+func TestFirstProof(t *testing.T) {
+	slowtest.Skip(t)
+	module := filepath.Join(t.TempDir(), "lock")
+	run(t, root, filepath.Join(programs(t), "mcheck"), "new", module)
+	run(t, module, "go", "mod", "tidy")
+	replace := func(file, old, now string) {
+		t.Helper()
+		path := filepath.Join(module, file)
+		text := read(t, path)
+		if !strings.Contains(text, old) {
+			t.Fatalf("%s does not have these lines:\n%s\nIt is:\n%s", file, old, text)
+		}
+		if err := os.WriteFile(path, []byte(strings.Replace(text, old, now, 1)), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	page := read(t, filepath.Join(root, "docs", "tutorials", firstProof))
+	for _, m := range tutorialBlock.FindAllStringSubmatch(page, -1) {
+		switch block := m[3]; m[2] {
+		case "console":
+			followSession(t, module, block)
+		case "diff":
+			replace(m[1], diffSide(block, "+"), diffSide(block, "-"))
+		case "markdown":
+			for _, paragraph := range argument.FindAllString(block, -1) {
+				replace("proof.md", "PROOF:\n", paragraph+"\n")
+			}
+			text := read(t, filepath.Join(module, "proof.md"))
+			if missing, ok := excerpt(block, text); !ok {
+				t.Fatalf("proof.md does not have these lines:\n%s\nIt is:\n%s", missing, text)
+			}
+		}
+	}
+	if pdf := read(t, filepath.Join(module, "report", "report.pdf")); !strings.HasPrefix(pdf, "%PDF") {
+		t.Error("report/report.pdf is not a PDF")
+	}
+}
+
+// diffSide returns the text of a diff without the lines that begin with the marker.
+func diffSide(diff, without string) (text string) {
+	for line := range strings.Lines(diff) {
+		if !strings.HasPrefix(line, without) {
+			text += line[1:]
+		}
+	}
+	return text
+}
+
+// followSession runs the commands of a console block in a directory, and compares what they print.
+func followSession(t *testing.T, dir, block string) {
+	t.Helper()
+	outputs := command.Split(block, -1)[1:]
+	for k, m := range command.FindAllStringSubmatch(block, -1) {
+		cmd := exec.CommandContext(t.Context(), "sh", "-c", m[1])
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOFLAGS=-mod=mod")
+		out, err := cmd.CombinedOutput()
+		if missing, ok := excerpt(outputs[k], string(out)); !ok {
+			t.Fatalf("%s (%v) does not print, or not in this order:\n%s\nIt prints:\n%s", m[1], err, missing, out)
+		}
+	}
+}

@@ -1,0 +1,224 @@
+package machine
+
+import (
+	"fmt"
+	"math"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/steps"
+)
+
+// This file describes states and steps for people. The search depends on it only where it checks fairness of
+// processes, which needs to know the process that takes a step.
+
+func (m *Machine) view(s unsafe.Pointer) Value {
+	return m.model.View(reflect.NewAt(m.model.State, s).Elem())
+}
+
+func (w *worker) State() Value { return w.view(w.parent) }
+
+func (w *worker) Label(id Instance) string {
+	return w.label(w.actions[id.Action()], w.Args(id))
+}
+
+func (w *worker) Args(id Instance) []any { return w.params(id).Args(id.Value()) }
+
+// params returns the parameters of a step's action in the parent.
+func (w *worker) params(id Instance) steps.Params {
+	p := w.steps.Params(id.Action())
+	p.Load(w.parent)
+	return p
+}
+
+// ask calls a function of the parent and a step's parameters, whose types only the model knows.
+func (w *worker) ask(f any, args []any) any {
+	return reflect.ValueOf(f).Call(valuesOf(stateFor(f, w.parent), args))[0].Interface()
+}
+
+// stateFor returns a state as the first argument of a function: without history variables, if it does not know them.
+func stateFor(f any, s unsafe.Pointer) reflect.Value {
+	return reflect.NewAt(reflect.TypeOf(f).In(0).Elem(), s)
+}
+
+func valuesOf(first reflect.Value, args []any) []reflect.Value {
+	values := []reflect.Value{first}
+	for _, a := range args {
+		values = append(values, reflect.ValueOf(a))
+	}
+	return values
+}
+
+func (w *worker) InFlight() (out []Envelope) {
+	net := w.model.Network
+	switch {
+	case net != nil:
+		sent := net.Sent(w.parent)
+		for k := range sent.Len() {
+			out = append(out, envelope(net, net.Text(net.Messages.At(sent, k))))
+		}
+	case w.model.Mail != nil:
+		return w.model.Mail(w.parent)
+	}
+	var seen []*steps.Channel
+	for _, a := range w.actions {
+		if a.Mailbox == nil {
+			continue
+		}
+		channel, _ := a.Mailbox(w.parent)
+		if slices.Contains(seen, channel) {
+			continue
+		}
+		seen = append(seen, channel)
+		message := a.Types()[0]
+		order := codec.OrderOfType(message)
+		for k := range channel.Messages.Len() {
+			out = append(out, addressed(reflect.NewAt(message, order.At(&channel.Messages, k)).Elem().Interface()))
+		}
+	}
+	return out
+}
+
+// addressed returns the envelope of a message whose method Ends returns its sender and receiver.
+func addressed(message any) Envelope {
+	from, to := message.(interface{ Ends() (from, to any) }).Ends()
+	return Envelope{fmt.Sprint(from), fmt.Sprint(to), codec.Sprint(message)}
+}
+
+func envelope(net *steps.Network, message any) Envelope {
+	m := pointerTo(message)
+	return Envelope{fmt.Sprint(net.NameOf(net.From(m))), fmt.Sprint(net.NameOf(net.To(m))), codec.Sprint(message)}
+}
+
+// pointerTo returns a pointer to a copy of a value.
+func pointerTo(value any) unsafe.Pointer {
+	v := reflect.New(reflect.TypeOf(value))
+	v.Elem().Set(reflect.ValueOf(value))
+	return v.UnsafePointer()
+}
+
+func (w *worker) Received(id Instance) []Envelope { return w.received(w.params(id), id) }
+
+// received is Received of a step whose action's parameters are loaded.
+func (w *worker) received(params steps.Params, id Instance) []Envelope {
+	a := w.actions[id.Action()]
+	switch {
+	case a.Receives != nil:
+		return []Envelope{envelope(a.Receives, params.Args(id.Value())[0])}
+	case a.Mailbox != nil:
+		return []Envelope{addressed(params.Args(id.Value())[0])}
+	case a.Received != nil:
+		return w.ask(a.Received, params.Args(id.Value())).([]Envelope)
+	}
+	return nil
+}
+
+func (w *worker) Node(id Instance) string { return w.node(w.params(id), id) }
+
+// node is Node of a step whose action's parameters are loaded.
+func (w *worker) node(params steps.Params, id Instance) string {
+	name, _ := w.taker(params, id)
+	return name
+}
+
+// taker names the node that takes a step. It also returns the argument that is this node, or nil if a received message or
+// the action's Node names it.
+func (w *worker) taker(params steps.Params, id Instance) (name string, argument any) {
+	if received := w.received(params, id); len(received) > 0 {
+		return received[0].To, nil
+	}
+	return w.caller(params, id)
+}
+
+// caller is taker of a step that receives nothing.
+func (w *worker) caller(params steps.Params, id Instance) (name string, argument any) {
+	a, args := w.actions[id.Action()], params.Args(id.Value())
+	if a.Node != nil {
+		return w.ask(a.Node, args).(string), nil
+	}
+	if nodes := w.nodesAmong(args); len(nodes) > 0 {
+		return nodes[0], nil
+	}
+	for _, arg := range args {
+		if codec.IsIndex(reflect.TypeOf(arg)) && !w.isData(arg) {
+			return fmt.Sprint(arg), arg
+		}
+	}
+	return "", nil
+}
+
+// nodesAmong names the nodes among the arguments of a step of an interpreted model.
+func (m *Machine) nodesAmong(args []any) []string {
+	if m.Interpreted == nil || m.Interpreted.NodesAmong == nil {
+		return nil
+	}
+	return m.Interpreted.NodesAmong(args)
+}
+
+// isData reports whether a parameter is a value, and no process.
+func (w *worker) isData(arg any) bool {
+	return slices.ContainsFunc(w.model.Data, func(d codec.Domain) bool { return d.Type == reflect.TypeOf(arg) })
+}
+
+func (w *worker) VariableValues(to []uint64) []uint64 {
+	for i, v := range w.variables {
+		if i == len(w.ofVariables) {
+			w.ofVariables = append(w.ofVariables, w.layout.Part(v.Type))
+		}
+		sum := uint64(0)
+		for k, at := range v.At {
+			if fp := w.ofVariables[i].Hash(unsafe.Add(w.parent, at), &w.now); k == 0 {
+				sum = fp
+			} else {
+				sum = codec.Mix(sum, fp)
+			}
+		}
+		to = append(to, sum)
+	}
+	return to
+}
+
+var elements = regexp.MustCompile(`\[[^]]*\]`)
+
+func (w *worker) Greatest() map[string]int64 {
+	greatest := map[string]int64{}
+	note := func(c *codec.Counter, format string) {
+		name, value := fmt.Sprintf(format, VariableName(elements.ReplaceAllString(c.Path, "[i]"))), c.In(w.work)
+		n := int64(math.MaxInt64)
+		if value.CanInt() {
+			n = value.Int()
+		} else if value.Uint() < math.MaxInt64 {
+			n = int64(value.Uint())
+		}
+		if known, ok := greatest[name]; !ok || n > known {
+			greatest[name] = n
+		}
+	}
+	for k := range w.counters.All {
+		note(&w.counters.All[k], "%s")
+	}
+	for k := range w.counters.Lens {
+		note(&w.counters.Lens[k], "Len(%s)")
+	}
+	return greatest
+}
+
+// VariableName turns a Go name into that of a TLA+ variable: RMState into rmState, and so for each field of a path.
+func VariableName(name string) string {
+	if outer, field, nested := strings.Cut(name, "."); nested {
+		return VariableName(outer) + "." + VariableName(field)
+	}
+	r := []rune(name)
+	for k := range r {
+		if k > 0 && (!unicode.IsUpper(r[k]) || k+1 < len(r) && unicode.IsLower(r[k+1])) {
+			break
+		}
+		r[k] = unicode.ToLower(r[k])
+	}
+	return string(r)
+}

@@ -1,0 +1,381 @@
+package machine
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
+	"github.com/mcheck/mcheck/internal/engine/steps"
+)
+
+// Fairness is a conjunct of a model's fairness: of the disjunction of the named actions, or of Next if
+// none is named; or of every single instance of them, or of every process.
+type Fairness struct {
+	Name                  string // as it is written
+	Strong, Each, Process bool
+	Actions               []string
+	// Instances, if there are any, replace the actions: the conjunct is the fairness of each.
+	Instances []FairInstance
+}
+
+// FairInstance is the fairness of an arbitrary action <<A>>_v, whose steps need not be steps of the model.
+type FairInstance struct {
+	Name           string
+	Enabled, Taken *Atom // ENABLED <<A>>_v and <<A>>_v
+}
+
+// FairFormulas is a FairInstance whose atoms are numbered.
+type FairFormulas struct {
+	Name           string
+	Enabled, Taken *ltl.Formula
+}
+
+// Instances returns those of a conjunct of fairness, if a temporal property is checked.
+func (m *Machine) Instances(conjunct int) []FairFormulas {
+	if m.instances == nil {
+		return nil
+	}
+	return m.instances[conjunct]
+}
+
+// FairnessInfo describes a conjunct of a model's fairness.
+type FairnessInfo struct {
+	Name    string // as Fairness.String has it
+	Strong  bool
+	Each    bool  // of every single instance
+	Process bool  // of every process
+	Actions []int // their ordinals
+}
+
+// Condition names what a conjunct of fairness demands of the process, or of the instances, that
+// Worker.Value has numbered: Fair(A) of p1, or WF(A(p1) \/ B(p1)).
+func (m *Machine) Condition(f *FairnessInfo, value uint32) string {
+	m.values.mu.Lock()
+	defer m.values.mu.Unlock()
+	switch {
+	case f.Process:
+		return f.Name + " of " + m.values.texts[value]
+	case !f.Each:
+		return f.Name
+	}
+	var parts []string
+	for _, a := range f.Actions {
+		parts = append(parts, m.Actions[a].Name+m.values.texts[value])
+	}
+	name := "WF"
+	if f.Strong {
+		name = "SF"
+	}
+	return name + "(" + strings.Join(parts, ` \/ `) + ")"
+}
+
+func (m *Machine) compileFairness(*CompileOptions) error {
+	m.values, m.parameters = &values{ids: map[string]uint32{}}, map[reflect.Type]parameter{}
+	for _, f := range m.model.Fairness {
+		info := FairnessInfo{Name: f.Name, Strong: f.Strong, Each: f.Each, Process: f.Process}
+		if len(f.Instances) > 0 {
+			m.Fairness = append(m.Fairness, info)
+			continue
+		}
+		var err error
+		if info.Actions, err = m.demanded(&f); err == nil && f.Each {
+			err = m.instancesOf(info.Actions)
+		} else if err == nil && f.Process {
+			err = m.nameable(info.Actions)
+		}
+		if err != nil {
+			return fmt.Errorf("fairness %s: %w", f.Name, err)
+		}
+		m.Fairness = append(m.Fairness, info)
+	}
+	return nil
+}
+
+// demanded lists the actions that a conjunct is about. A process is not asked for steps of the
+// environment, unless they are named.
+func (m *Machine) demanded(f *Fairness) (actions []int, err error) {
+	for _, name := range f.Actions {
+		a, err := m.actionNamed(name)
+		if err != nil {
+			return nil, err
+		}
+		actions = append(actions, a)
+	}
+	for a := range m.actions {
+		if len(f.Actions) == 0 && !f.Each && (!f.Process || m.Actions[a].Environment == "") {
+			actions = append(actions, a)
+		}
+	}
+	if len(actions) == 0 && f.Process {
+		return nil, errors.New(
+			"expected an action name: all actions are in Model.Environment, and Fair covers those only if they are named")
+	}
+	if len(actions) == 0 {
+		return nil, errors.New("expected at least one action")
+	}
+	return actions, nil
+}
+
+// instancesOf makes sure that the actions have instances in common, and that these can be told apart.
+func (m *Machine) instancesOf(actions []int) error {
+	first := m.actions[actions[0]]
+	for _, k := range actions {
+		a := m.actions[k]
+		if !slices.Equal(a.Types(), first.Types()) {
+			return fmt.Errorf(
+				"%s and %s have parameters of different types, so they have no instance in common; use Fair for fairness per "+
+					"process", first.Name, a.Name)
+		}
+		if err := m.identifiable(a); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// identifiable makes sure that instances of an action can be told apart.
+func (m *Machine) identifiable(a *steps.Action) error {
+	for _, t := range a.Types() {
+		if _, known := m.parameters[t]; known {
+			continue
+		}
+		layout, err := codec.Of(t, m.layout.Domains())
+		if err != nil {
+			return fmt.Errorf("a parameter of %s: %w", a.Name, err)
+		}
+		if layout.Graph() {
+			return fmt.Errorf("a parameter of %s has type %s, whose maps or pointers do not identify an instance from "+
+				"state to state; use a key or an index", a.Name, t)
+		}
+		if layout.Guarded() > 0 {
+			return errors.New("a parameter holds a network")
+		}
+		m.parameters[t] = parameter{layout, byte(len(m.parameters))}
+	}
+	return nil
+}
+
+// parameter is the type of an action's parameter.
+type parameter struct {
+	layout *codec.Layout
+	number byte
+}
+
+// values numbers the values of parameters, for all workers of a machine.
+type values struct {
+	mu    sync.Mutex
+	ids   map[string]uint32
+	texts []string // as in a label: (p1, p2)
+}
+
+func (v *values) number(key string, text func() string) uint32 {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	id, known := v.ids[key]
+	if !known {
+		id = uint32(len(v.texts))
+		v.ids[key] = id
+		v.texts = append(v.texts, text())
+	}
+	return id
+}
+
+// Numbering is what Worker.Value has numbered so far: the keys of the values, by number,
+// and their texts.
+type Numbering struct{ Keys, Texts []string }
+
+// Numbering returns the numbers given so far, for SetNumbering.
+func (m *Machine) Numbering() Numbering {
+	m.values.mu.Lock()
+	defer m.values.mu.Unlock()
+	n := Numbering{Keys: make([]string, len(m.values.texts)), Texts: slices.Clone(m.values.texts)}
+	for key, id := range m.values.ids {
+		n.Keys[id] = key
+	}
+	return n
+}
+
+// SetNumbering makes the machine, whose workers have not numbered any value yet, give
+// the same numbers as another one of the same model.
+func (m *Machine) SetNumbering(n Numbering) {
+	m.values.mu.Lock()
+	defer m.values.mu.Unlock()
+	m.values.texts = n.Texts
+	for id, key := range n.Keys {
+		m.values.ids[key] = uint32(id)
+	}
+}
+
+// valuer finds the numbers of values for one worker.
+type valuer struct {
+	fixed [][]uint32 // by action, and then by instance
+	known map[string]uint32
+	boxes map[reflect.Type]reflect.Value
+	key   []byte
+}
+
+func (w *worker) Value(f *FairnessInfo, step Instance) uint32 {
+	v, a := &w.valuer, step.Action()
+	switch {
+	case f.Process:
+		return w.process(step)
+	case !f.Each:
+		return 0
+	case !w.actions[a].Fixed:
+		return w.number(w.steps.StepOf(step).Args())
+	}
+	if v.fixed == nil {
+		v.fixed = make([][]uint32, len(w.actions))
+	}
+	if v.fixed[a] == nil {
+		params := w.actions[a].Params()
+		for k := range params.Load(nil) {
+			v.fixed[a] = append(v.fixed[a], w.number(params.Args(k)))
+		}
+	}
+	return v.fixed[a][step.Value()]
+}
+
+// process returns the number of the process that takes a step. Processes are told from each other by
+// their names; see Processes.
+func (w *worker) process(step Instance) uint32 {
+	a, params := w.actions[step.Action()], w.steps.Params(step.Action())
+	name, argument := w.taker(params, step)
+	args := params.Args(step.Value())
+	if a.Mailbox != nil {
+		from, to := args[0].(interface{ Ends() (from, to any) }).Ends()
+		w.named(inMessage, from, "")
+		w.named(inMessage, to, "")
+	} else if name == "" && len(args) > 0 && !w.isData(args[0]) {
+		name, argument = codec.Sprint(args[0]), args[0]
+	}
+	if argument != nil {
+		w.named(byArgument, argument, a.Name)
+	}
+	return w.numbered([]byte("\xff"+name), func() string { return cmp.Or(name, "all") })
+}
+
+// How a process was named: keys of values begin with it, and no encoding of a parameter does.
+const (
+	inMessage  = "\xfe"
+	byArgument = "\xfd"
+)
+
+// named notes how a process was named, the type of the value that names it, and the action if the process takes the step.
+func (w *worker) named(how string, process any, action string) {
+	name := codec.Sprint(process)
+	w.numbered([]byte(how+name+"\x00"+reflect.TypeOf(process).String()+"\x00"+action), func() string { return name })
+}
+
+// Processes checks the names of the processes that took the steps numbered so far. It returns an error if processes of two types
+// have one name. It returns a question for the model's author if arguments name processes of some type, and messages name
+// processes, but none of that type: then one process may have two names.
+func (m *Machine) Processes() (question string, err error) {
+	m.values.mu.Lock()
+	defer m.values.mu.Unlock()
+	type step struct{ action, process string }
+	types, takers, met, other := map[string]string{}, map[string]step{}, map[string]bool{}, ""
+	for _, key := range slices.Sorted(maps.Keys(m.values.ids)) {
+		how := key[:min(1, len(key))]
+		if how != inMessage && how != byArgument {
+			continue
+		}
+		name, of, _ := strings.Cut(key[1:], "\x00")
+		of, action, _ := strings.Cut(of, "\x00")
+		known := types[name]
+		if known != "" && known != of && known != "string" && of != "string" && known != "int" && of != "int" {
+			return "", fmt.Errorf(
+				"a %s and a %s are both named %s, but Fair identifies processes by name; give them distinct String methods",
+				known, of, name)
+		}
+		types[name] = of
+		if how == inMessage {
+			other = cmp.Or(other, name)
+			continue
+		}
+		takers[of] = cmp.Or(takers[of], step{action, name})
+		met[of] = met[of] || m.values.has(inMessage+name+"\x00")
+	}
+	for _, of := range slices.Sorted(maps.Keys(takers)) {
+		if s := takers[of]; other != "" && !met[of] {
+			return fmt.Sprintf(
+				"Fair cannot determine whether %s, which takes the step %s, is one of the processes named in messages, such "+
+					"as %s: %s",
+				s.process, s.action, other, m.naming(s.action, of)), nil
+		}
+	}
+	return "", nil
+}
+
+// naming tells the author how to declare which process takes the steps of an action. So far a parameter of the given type did.
+func (m *Machine) naming(action, of string) string {
+	a, _ := m.actionNamed(action)
+	parameters, data := []string{"_ *" + m.model.State.Name()}, ""
+	for _, t := range m.actions[a].Types() {
+		name := "_ "
+		if t.String() == of {
+			name, of = "p ", ""
+			if codec.IsIndex(t) {
+				data = ", or add the domain of " + t.Name() + " to Model.Data if it is not a process"
+			}
+		}
+		parameters = append(parameters, name+cmp.Or(t.Name(), t.String()))
+	}
+	return fmt.Sprintf(
+		"add .By(func(%s) string { return fmt.Sprint(p) }) to the action, returning the name used in messages%s",
+		strings.Join(parameters, ", "), data)
+}
+
+// has reports whether a key begins with the prefix.
+func (v *values) has(prefix string) bool {
+	for key := range v.ids {
+		if strings.HasPrefix(key, prefix) {
+			return true
+		}
+	}
+	return false
+}
+
+// number returns the number of a value, which is told from others by the encoding
+// of its parts.
+func (w *worker) number(args []any) uint32 {
+	v := &w.valuer
+	if v.boxes == nil {
+		v.boxes = map[reflect.Type]reflect.Value{}
+	}
+	v.key = v.key[:0]
+	for _, arg := range args {
+		t := reflect.TypeOf(arg)
+		box, made := v.boxes[t]
+		if !made {
+			box = reflect.New(t)
+			v.boxes[t] = box
+		}
+		box.Elem().Set(reflect.ValueOf(arg))
+		p := w.parameters[t]
+		v.key = append(v.key, p.number)
+		v.key = p.layout.Append(v.key, box.UnsafePointer())
+	}
+	return w.numbered(v.key, func() string { return steps.Label("", args) })
+}
+
+// numbered returns the number of a key. It calls text if the key is new.
+func (w *worker) numbered(key []byte, text func() string) uint32 {
+	v := &w.valuer
+	id, known := v.known[string(key)]
+	if !known {
+		if v.known == nil {
+			v.known = map[string]uint32{}
+		}
+		id = w.values.number(string(key), text)
+		v.known[string(key)] = id
+	}
+	return id
+}

@@ -1,0 +1,480 @@
+package machine
+
+import (
+	"cmp"
+	"slices"
+	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/hashtable"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/engine/steps"
+)
+
+// worker implements Worker.
+type worker struct {
+	*Machine
+	steps   *steps.Steps // from the parent
+	parent  unsafe.Pointer
+	work    unsafe.Pointer // the current state: steps.After
+	image   unsafe.Pointer // the current state, while its representative is being found
+	reduced unsafe.Pointer // the parent, if it was loaded as a representative; or nil
+
+	parentMem, imageMem *codec.Scratch
+
+	cached            *transitionCache // or nil
+	capping           *capping         // or nil
+	renamer           *codec.Renamer
+	network           *reduction.Messages   // nil if it is not reduced
+	receipts          *receipts             // nil if handlers are always run
+	copyOriginal      func() unsafe.Pointer // of original
+	original          unsafe.Pointer
+	keep              bool // the current state, while a sink is called
+	simple            bool // the representative is the state itself
+	plain             bool // and only fingerprints of successors are needed: see bulk.go
+	many              steps.Batch
+	fingerprints      []uint64       // by copy of the parent in many
+	full              func()         // report and again
+	bulk              BulkSink       // that it reports to
+	reported          int            // how many steps of the parent it has
+	whole             bool           // encodings are wanted, and not only fingerprints
+	known             hashtable.Memo // fingerprints of representatives, by a hash of a reduced state
+	recent            hashtable.Memo // the same, by a hash of a successor as its action has made it
+	made              Representatives
+	queue             queue
+	ownNames          bool // messages are reduced before elements are renamed, not after
+	imaging           bool // the parent is a permutation of the loaded state
+	loaded            []byte
+	loadedFingerprint uint64
+
+	properties []*Property // the machine's, refinements evaluated by this worker
+	refiners   []*refiner
+	starting   bool     // the current state is an initial one
+	enough     bool     // and the last one to be visited
+	ofStates   []int    // the properties of states
+	ofSteps    [][]int  // and of steps, by action
+	missed     [][]bool // by action and property: see Missed
+	pending    []bool
+
+	strict       bool       // the model's code is watched: see purity.go
+	was, checked snapshot   // of the parent, and of what else is watched
+	effective    []bool     // by action: a step of it has changed the state
+	argsSeal     steps.Seal // of the messages that step properties see
+	sealing      steps.Seal // of networks
+	reads        uint64     // of the networks that it has sealed, so far
+	doing        string     // which code of the model is running, if it is not an action's
+	enc          []byte
+	now, then    []byte
+
+	session     Session // nil unless the model is interpreted
+	cert        *reduction.Certificate
+	valuer      valuer
+	observer    Observer
+	speller     ltl.Speller
+	ofVariables []*codec.Layout // made by VariableValues, which few searches call
+	repetition  repetition
+}
+
+// recentSize is how many fingerprints of successors a worker remembers where it also has those of reduced states. So
+// few stay in the processor's cache.
+const recentSize = 1 << 11
+
+// recentAlone is the size of that memo in bytes if there is no other.
+const recentAlone = 1 << 19
+
+// defaultCaches is the size of a worker's caches for reductions, in bytes, unless LimitCaches sets another.
+const defaultCaches = 8 << 20
+
+func newWorker(m *Machine) *worker {
+	var session Session
+	actions := m.actions
+	if in := m.Interpreted; in != nil {
+		session = in.NewSession()
+		actions = in.bound(actions, session)
+	}
+	w := &worker{
+		Machine: m, session: session, steps: steps.New(m.layout, actions), parent: m.layout.New(), image: m.layout.New(),
+		parentMem: m.layout.NewScratch(), imageMem: m.layout.NewScratch(),
+		was: m.newSnapshot(), checked: m.newSnapshot(), sealing: steps.NewSeal(), argsSeal: steps.NewSeal(),
+		simple: !m.reduces && !m.layout.Symmetric(), doing: model, pending: make([]bool, len(m.properties)), missed: make([][]bool, len(m.actions)),
+	}
+	w.work, w.reads = w.steps.After, w.sealing.Reads()
+	if w.capping = m.newCapping(); w.capping != nil {
+		w.simple = false
+	}
+	w.bind()
+	w.ofSteps, w.effective = make([][]int, len(m.actions)), make([]bool, len(m.actions))
+	for a := range w.missed {
+		w.missed[a] = make([]bool, len(m.properties))
+	}
+	for k, p := range w.properties {
+		for a, act := range m.actions {
+			if p.ofSteps() && p.about(act.Name) {
+				w.ofSteps[a] = append(w.ofSteps[a], k)
+			}
+		}
+		if p.State != nil || p.Seen != nil {
+			w.ofStates = append(w.ofStates, k)
+		}
+		w.pending[k] = p.Kind == KindReachable
+	}
+	w.prepare()
+	if m.layout.Symmetric() {
+		w.renamer = m.layout.NewRenamer()
+	}
+	w.LimitCaches(defaultCaches)
+	copied, copiedMem := m.layout.New(), m.layout.NewScratch()
+	w.copyOriginal = func() unsafe.Pointer {
+		copiedMem.Copy(copied, w.original)
+		return copied
+	}
+	return w
+}
+
+func (w *worker) LimitCaches(bytes int) {
+	w.made.limit = bytes / 4
+	switch {
+	case w.reduces:
+		w.queue = queue{}
+		w.network, w.recent = reduction.New(&w.reduction, bytes/2), hashtable.NewMemo(recentSize)
+		w.known, w.receipts = hashtable.MemoWithin(bytes/8), w.newReceipts()
+	case !w.simple:
+		w.recent = hashtable.MemoWithin(min(bytes, recentAlone))
+	}
+}
+
+// Values of worker.doing: model if it is not known which code of the model is running, and abstraction while messages are
+// being reduced.
+const (
+	model       = "the model"
+	abstraction = "the message reductions"
+)
+
+func (w *worker) Where() string {
+	if w.doing == abstraction {
+		return cmp.Or(w.network.Running(), w.doing)
+	}
+	if w.doing != "" {
+		return w.doing
+	}
+	return w.steps.Running()
+}
+
+func (w *worker) Initial(visit func()) {
+	w.doing = "Init"
+	for s := range w.model.Init {
+		readInitial(w.layout, func() { w.steps.Memory.Copy(w.work, s) })
+		w.within()
+		w.begin()
+		w.starting = true
+		visit()
+		w.starting = false
+		w.doing = "Init"
+		if w.enough {
+			w.enough = false
+			return
+		}
+	}
+}
+
+func (w *worker) Enough() { w.enough = w.starting && w.session != nil }
+
+func (w *worker) Restore(raw []byte) {
+	w.steps.Memory.Decode(w.work, raw)
+	w.begin()
+}
+
+// begin makes the current state one that no step has led to.
+func (w *worker) begin() {
+	w.seal(w.work)
+	w.reduced = nil
+	if w.cert != nil {
+		w.cert.Observe(w.work)
+	}
+}
+
+// seal keeps the model from reading the network of a state, if it is reduced.
+func (w *worker) seal(s unsafe.Pointer) {
+	if w.reduces {
+		w.model.Network.In(s).Sealed = w.sealing
+	}
+}
+
+func (w *worker) Load(state []byte) {
+	w.LoadRaw(state)
+	w.loaded, w.reduced = state, w.parent
+	w.capping.load(state)
+	if w.network != nil {
+		w.network.Load(w.parent)
+	}
+	if w.simple {
+		w.loadedFingerprint = w.layout.Hash(w.parent, &w.enc)
+	} else {
+		w.loadedFingerprint = codec.Hash(state)
+	}
+}
+
+func (w *worker) LoadRaw(state []byte) {
+	w.parentMem.Decode(w.parent, state)
+	w.seal(w.parent)
+	w.reduced, w.steps.Before = nil, nil
+}
+
+func (w *worker) Loaded() uint64                   { return w.loadedFingerprint }
+func (w *worker) Observe(c *reduction.Certificate) { w.cert = c }
+func (w *worker) Whole()                           { w.whole = true }
+func (w *worker) Keep(on bool)                     { w.keep = on }
+func (w *worker) EncodeRaw(buf []byte) []byte      { return w.layout.Append(buf, w.work) }
+func (w *worker) EncodeKey(buf []byte) []byte      { return w.Encode(buf) }
+func (w *worker) Encode(buf []byte) []byte {
+	if w.simple {
+		return w.EncodeRaw(buf)
+	}
+	return append(buf, w.enc...)
+}
+
+func (w *worker) Watch(pending []bool) {
+	if w.cached != nil && !slices.Equal(w.pending, pending) {
+		w.cached.forget()
+	}
+	copy(w.pending, pending)
+}
+
+func (w *worker) Expand(sink Sink, strict bool) int {
+	w.strict, w.steps.All, w.doing = strict, strict, ""
+	if bulk, ok := sink.(BulkSink); ok && w.plain && w.reduced != nil && !w.keep && !strict && w.cert == nil {
+		return w.expandInBulk(bulk)
+	}
+	if strict && w.layout.HasMaps() {
+		w.repeatSteps()
+	}
+	w.steps.From(w.parent)
+	for _, r := range w.refiners {
+		r.parent = nil
+	}
+	if w.cert != nil {
+		w.cert.Load(w.parent)
+	}
+	if strict {
+		w.was.take(w.parent)
+	}
+	w.openQueue(sink)
+	successors, known := 0, w.lookUpReceipts()
+	for a, act := range w.actions {
+		if known && act.Receives != nil {
+			successors += w.deliver(a, sink)
+			continue
+		}
+		for w.steps.Of(a); w.steps.Next(); {
+			switch step := w.steps.Instance; {
+			case !w.steps.Enabled:
+				w.untouched()
+			case w.steps.Refused >= 0:
+				sink.Refused(step, w.steps.Refused)
+			default:
+				successors++
+				if strict {
+					w.proper()
+					w.effective[a] = w.effective[a] || !w.equal(w.work, w.was.state)
+				}
+				w.step(step, sink)
+				w.doing = ""
+			}
+		}
+		if strict && !w.equal(w.parent, w.was.state) {
+			panic(&reduction.ImpureError{What: "the domain or a bound of " + act.Name + " changed the state, which they may only read"})
+		}
+	}
+	w.closeQueue(sink)
+	w.doing = model
+	w.unread()
+	if w.reduces {
+		w.receive()
+	}
+	return successors
+}
+
+// receive notes which step properties would be violated, or shown, if a handler received a message in the parent and changed
+// nothing. The search may lack such a step, because reductions have dropped the message.
+func (w *worker) receive() {
+	for a, act := range w.actions {
+		if act.Receives == nil {
+			continue
+		}
+		for _, k := range w.ofSteps[a] {
+			if p := w.properties[k]; !w.missed[a][k] && (p.Step != nil || w.pending[k]) {
+				w.missed[a][k] = w.tells(p, act.Name)
+			}
+		}
+	}
+	w.reads = w.sealing.Reads()
+}
+
+// tells reports whether a property is violated, or shown, by a receipt that changes nothing. The model may have no such step, so the
+// property's code may panic on it. That counts as true, since nothing is known then.
+func (w *worker) tells(p *Property, handler string) (told bool) {
+	defer func() {
+		if recover() != nil {
+			told = true
+		}
+	}()
+	receipt, reads := steps.Receipt(handler, w.sealing), w.sealing.Reads()
+	if p.Step != nil {
+		told = p.Step(w.parent, w.parent, receipt) != nil
+	} else {
+		told = p.SeenStep(w.parent, w.parent, receipt)
+	}
+	return told || w.sealing.Reads() != reads // package fmt swallows the panic of a sealed network
+}
+
+func (w *worker) Missed(action, property int) bool { return w.missed[action][property] }
+
+// step examines the step from the parent to the current state.
+func (w *worker) step(id Instance, sink Sink) {
+	if w.counters.Flipped(w.parent, w.work) {
+		w.fits(id)
+	}
+	w.checkSteps(id, sink)
+	if w.cert != nil {
+		w.cert.Observe(w.work)
+	}
+	if cut := w.Within(w.strict); cut >= 0 {
+		sink.Cut(id, cut)
+		return
+	}
+	w.doing = ""
+	switch {
+	case !w.queue.open:
+		sink.Successor(id, w.successor())
+	case w.idle():
+		sink.Successor(id, w.loadedFingerprint)
+	default:
+		w.enqueue(id)
+	}
+}
+
+func (w *worker) Within(strict bool) int {
+	if strict && len(w.model.Constraints) > 0 {
+		w.checked.take(w.work)
+	}
+	for k := range w.model.Constraints {
+		w.doing = w.model.Constraints[k].Name
+		holds := w.model.Constraints[k].Holds(w.work)
+		if strict {
+			w.readOnly(w.work, &w.checked)
+		}
+		if !holds {
+			return k
+		}
+	}
+	return -1
+}
+
+func (w *worker) Apply(id Instance) {
+	w.doing = ""
+	if w.steps.Before == nil { // the parent has changed; otherwise the domain, which may be large, is still loaded
+		w.steps.From(w.parent)
+	}
+	if !w.steps.Apply(id) {
+		panic(&reduction.ImpureError{What: w.Where() + " was first enabled and then disabled in the same state: " + outside})
+	}
+}
+
+func (w *worker) CheckState(strict bool, violated func(int, error), seen func(int)) {
+	if strict {
+		if w.layout.HasMaps() {
+			w.repeatInvariants()
+		}
+		w.checked.take(w.work)
+	}
+	for _, k := range w.ofStates {
+		p := w.properties[k]
+		switch {
+		case p.Initial && !w.starting:
+			continue
+		case p.State != nil:
+			w.doing = p.Name
+			if err := p.State(w.work); err != nil {
+				violated(k, err)
+			}
+		case w.pending[k]:
+			w.doing = p.Name
+			if p.Seen(w.work) {
+				seen(k)
+			}
+		default:
+			continue
+		}
+		if strict {
+			w.readOnly(w.work, &w.checked)
+		}
+	}
+	w.unread()
+}
+
+func (w *worker) Terminal(strict bool) bool {
+	if w.model.Terminal == nil {
+		return false
+	}
+	if strict {
+		w.checked.take(w.parent)
+	}
+	w.doing = "Terminal"
+	terminal := w.model.Terminal(w.parent)
+	if strict {
+		w.readOnly(w.parent, &w.checked)
+	}
+	return terminal
+}
+
+func (w *worker) Stuck(strict bool, barred func(action, bound int)) bool {
+	if w.AllowDeadlock || w.Terminal(strict) {
+		return false
+	}
+	stuck := true
+	w.steps.From(w.parent)
+	w.steps.All, w.doing = false, ""
+	for a := range w.actions {
+		if kind := w.Actions[a].Environment; kind != "" && kind != Timeout && kind != Request {
+			continue
+		}
+		told := make([]bool, len(w.Actions[a].Bounds))
+		for w.steps.Of(a); w.steps.Next(); {
+			if b := w.steps.Refused; b >= 0 && !told[b] {
+				barred(a, b)
+				told[b], stuck = true, false
+			}
+		}
+	}
+	return stuck
+}
+
+func (w *worker) Lowered(old, new []byte) int {
+	if w.model.Ranks == nil {
+		return 0
+	}
+	w.LoadRaw(old)
+	w.Restore(new)
+	return w.model.Ranks.Lowered(w.parent, w.work)
+}
+
+func (w *worker) Probe(report func(string)) {
+	w.steps.From(w.parent)
+	w.steps.All, w.steps.Report = false, report
+	for a := range w.actions {
+		for w.steps.Of(a); w.steps.Next(); {
+			if w.steps.Refused >= 0 {
+				continue
+			}
+			for k, p := range w.properties {
+				report(p.Name)
+				if p.State != nil && !p.Initial {
+					_ = p.State(w.work)
+				} else if p.Step != nil {
+					_ = w.CheckStep(w.steps.Instance, k)
+				}
+			}
+		}
+	}
+}

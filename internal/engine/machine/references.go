@@ -1,0 +1,195 @@
+package machine
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/engine/steps"
+)
+
+// This file has what only states with maps, pointers, interfaces or ignored fields need: see codec.IsGraph.
+
+// learnedStates is the number of initial states from which ignored fields get their values.
+const learnedStates = 100
+
+// LearnIgnored gives the layout the values that ignored fields have in the initial states. A panic in Init is left
+// for the search to report.
+func (m *Model) LearnIgnored(layout *codec.Layout) (err error) {
+	if !layout.Graph() {
+		return nil
+	}
+	defer func() { _ = recover() }()
+	n := 0
+	m.Init(func(s unsafe.Pointer) bool {
+		readInitial(layout, func() { err = layout.Learn(s) })
+		n++
+		return err == nil && n < learnedStates
+	})
+	return err
+}
+
+// StateNotes returns the assumptions about the state that a ledger must list.
+func (m *Machine) StateNotes() (notes []string) {
+	if !m.layout.Graph() {
+		return nil
+	}
+	notes = []string{"copied for each step, so no pointer equals a global's address and no slices overlap",
+		"an empty slice other than a []byte becomes nil"}
+	if m.layout.HasMaps() {
+		notes = append(notes,
+			"independence of map iteration order was sampled by repeating steps with reordered maps, not proved")
+	}
+	if ignored := m.layout.Ignored(); ignored != nil {
+		notes = append(notes, "not part of the state, and assumed not to affect any step: "+strings.Join(ignored, ", "))
+	}
+	if m.model.Network != nil {
+		notes = append(notes, "message reductions do not apply to a state with maps, pointers or ignored fields")
+	}
+	return notes
+}
+
+// Enumerable returns an error if induction cannot enumerate the values of the state's type.
+func (m *Model) Enumerable() error {
+	if m.State != nil && codec.IsGraph(m.State) {
+		return errors.New("induction does not support a state with maps, pointers, interfaces, recursive types or " +
+			"ignored fields; use spec.Fn, spec.Set and plain values, or check the reachable states instead")
+	}
+	return nil
+}
+
+// mapOrder is the diagnosis of code that gives different results in one state.
+const mapOrder = "when repeated in the same state, probably because it depends on map iteration order; " +
+	"iterate over slices.Sorted(maps.Keys(m)), or make the choice a parameter of the action " +
+	"(a global variable, a random number or the time can also cause this)"
+
+// A worker repeats the steps of each state that it watches with reversed maps, and those of its first states also with
+// shuffled ones. Where the step itself fills a map of two entries, Go reverses it in only one of eight runs.
+const (
+	shuffledStates = 40
+	shuffles       = 30
+)
+
+// attempt is the result of running an instance of an action.
+type attempt struct {
+	enabled     bool
+	refused     int
+	fingerprint uint64
+}
+
+// repetition is the memory of repeatSteps.
+type repetition struct {
+	states int
+	first  [][]attempt // by action
+	again  []attempt
+}
+
+// repeatSteps panics if the steps from the parent depend on the order in which the entries of maps were inserted.
+func (w *worker) repeatSteps() {
+	r := &w.repetition
+	if r.first == nil {
+		r.first = make([][]attempt, len(w.actions))
+	}
+	w.steps.From(w.parent)
+	for a := range w.actions {
+		r.first[a] = w.attempts(r.first[a][:0], a)
+	}
+	w.compareSteps(codec.Reversed)
+	if r.states++; r.states <= shuffledStates {
+		for range shuffles {
+			w.compareSteps(codec.Shuffled)
+		}
+	}
+}
+
+func (w *worker) compareSteps(order codec.Insertion) {
+	defer w.insert(codec.Canonical)
+	w.insert(order)
+	w.parentMem.Copy(w.parent, w.parent) // which domains and bounds read
+	w.steps.From(w.parent)
+	r := &w.repetition
+	for a, act := range w.actions {
+		if r.again = w.attempts(r.again[:0], a); len(r.again) != len(r.first[a]) {
+			panic(&reduction.ImpureError{What: "the domain of " + act.Name + " has different values " + mapOrder})
+		}
+		for k, result := range r.again {
+			if result != r.first[a][k] {
+				label := steps.Label(act.Name, w.steps.Params(a).Args(k))
+				panic(&reduction.ImpureError{What: fmt.Sprintf("action %s has different results %s", label, mapOrder)})
+			}
+		}
+	}
+}
+
+func (w *worker) insert(order codec.Insertion) {
+	w.parentMem.Insert(order)
+	w.steps.Memory.Insert(order)
+}
+
+// attempts appends the results of all instances of an action.
+func (w *worker) attempts(to []attempt, action int) []attempt {
+	for w.steps.Of(action); w.steps.Next(); {
+		result := attempt{enabled: w.steps.Enabled, refused: w.steps.Refused}
+		if result.enabled && result.refused < 0 {
+			w.within()
+			result.fingerprint = w.layout.Hash(w.work, &w.now)
+		}
+		to = append(to, result)
+	}
+	return to
+}
+
+// repeatInvariants panics if an invariant of the current state depends on the order of its maps.
+func (w *worker) repeatInvariants() {
+	defer w.checked.mem.Insert(codec.Canonical)
+	holds := func(p *Property, order codec.Insertion) bool {
+		w.checked.mem.Insert(order)
+		w.checked.take(w.work)
+		return p.State(w.checked.state) == nil
+	}
+	for _, k := range w.ofStates {
+		if p := w.properties[k]; p.State != nil && !p.Initial {
+			if w.doing = p.Name; holds(p, codec.Canonical) != holds(p, codec.Reversed) {
+				panic(&reduction.ImpureError{What: "invariant " + p.Name + " has different results " + mapOrder})
+			}
+		}
+	}
+}
+
+// nameable makes sure that Fair does not name a process after an object of the state. That name would change with the
+// object's contents, so no process would stay enabled, and an unfair behaviour would count as fair.
+func (m *Machine) nameable(actions []int) error {
+	for _, k := range actions {
+		a := m.actions[k]
+		if !m.layout.Graph() || a.Fixed || a.Node != nil || a.Receives != nil || a.Mailbox != nil || a.Received != nil {
+			continue
+		}
+		types := a.Types()
+		if len(types) == 0 || slices.ContainsFunc(types, codec.IsIndex) {
+			continue
+		}
+		if kind := types[0].Kind(); kind == reflect.Pointer || kind == reflect.Map {
+			return fmt.Errorf("a parameter of %s has type %s, which does not identify a process from state to state; "+
+				"use a key, or name the process with the action's By method", a.Name, types[0])
+		}
+	}
+	return nil
+}
+
+// label formats a step. In a state with maps or pointers, it names the type of a struct in an interface parameter.
+func (m *Machine) label(a *steps.Action, args []any) string {
+	if m.layout.Graph() && len(args) > 0 {
+		args = slices.Clone(args)
+		for k, t := range a.Types() {
+			if t.Kind() == reflect.Interface {
+				args[k] = codec.SprintTyped(args[k])
+			}
+		}
+	}
+	return steps.Label(a.Name, args)
+}

@@ -1,0 +1,87 @@
+package steps
+
+import (
+	"bytes"
+	"reflect"
+	"sort"
+	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/engine/codec"
+)
+
+// This file adapts the domains that are read from a state with maps or pointers. Such a domain may yield its values in
+// any order, and they may refer to objects of the state before the step.
+
+// referring is the type of parameter values that can refer into the state, and the memory for two copies of one.
+type referring struct {
+	layout *codec.Layout
+	copies [2]unsafe.Pointer
+}
+
+// adapt returns the parameters of an action for states of a graph type, and their type if they can refer into a state.
+func adapt(state *codec.Layout, a *Action, params Params) (Params, *referring) {
+	if a.Fixed || params.Values == nil {
+		return params, nil
+	}
+	t := params.Of
+	if a.Receives != nil {
+		t = a.Receives.Message
+	}
+	if t == nil || !codec.Ordered(t) {
+		return params, nil
+	}
+	var refers *referring
+	if layout, err := codec.Of(t, state.Domains()); err == nil && layout.Graph() {
+		refers = &referring{layout, [2]unsafe.Pointer{layout.New(), layout.New()}}
+	}
+	if state.HasMaps() && a.Receives == nil && a.Mailbox == nil { // networks have a canonical order
+		params = sorted(state, t, refers, params)
+	}
+	return params, refers
+}
+
+// sorted returns parameters whose values are numbered in a canonical order. They have no Run.
+func sorted(state *codec.Layout, t reflect.Type, refers *referring, params Params) Params {
+	var at []int // by number: the position of the value in the domain
+	var keys [][]byte
+	order := codec.OrderOfType(t)
+	less := func(i, j int) bool { return order.Compare(params.Value(at[i]), params.Value(at[j])) < 0 }
+	if refers != nil {
+		less = func(i, j int) bool { return bytes.Compare(keys[at[i]], keys[at[j]]) < 0 }
+	}
+	load := func(s unsafe.Pointer) int {
+		n := params.Load(s)
+		at, keys = at[:0], keys[:0]
+		for k := range n {
+			if at = append(at, k); refers != nil {
+				keys = append(keys, state.AppendWith(nil, s, refers.layout, params.Value(k)))
+			}
+		}
+		sort.Slice(at, less)
+		return n
+	}
+	return Params{Load: load, Values: &Values{
+		Of: params.Of, Call: params.Call,
+		Value: func(k int) unsafe.Pointer { return params.Value(at[k]) },
+		Args:  func(k int) []any { return params.Args(at[k]) },
+	}}
+}
+
+// applyReferring is apply for a value that may refer into Before. The update gets a copy that refers into After. A
+// second copy identifies the message to remove, even if the update has changed the slices of the first.
+func (s *Steps) applyReferring(r *referring, k int) bool {
+	params, a := &s.params[s.action], s.actions[s.action]
+	s.Memory.CopyWith(s.After, s.Before, r.layout, r.copies, params.Value(k))
+	if params.deliver != nil {
+		if !params.deliver(s.After, r.copies[1], r.copies[0]) {
+			return false
+		}
+	} else if !params.Call(a.Update, s.After, r.copies[0]) {
+		return false
+	}
+	if a.Take != nil {
+		a.Take(s.After, r.copies[1])
+	}
+	s.record()
+	return true
+}

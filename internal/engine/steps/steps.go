@@ -1,0 +1,374 @@
+package steps
+
+import (
+	"fmt"
+	"strings"
+	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/engine/codec"
+)
+
+// Steps enumerates the steps from one state after another, for one goroutine:
+//
+//	s.From(state)
+//	for a := range actions {
+//		for s.Of(a); s.Next(); {
+//			// s.Instance leads to s.After
+//		}
+//	}
+type Steps struct {
+	Before unsafe.Pointer // the state before the step
+	After  unsafe.Pointer // the state after it; when Next has returned false, a copy of Before
+	// Instance is the instance tried last. Enabled says whether it is a step. Next skips instances that are not
+	// enabled, unless All is set.
+	Instance Instance
+	Enabled  bool
+	All      bool
+	// Refused is the first bound that refuses the step, or -1. The update of a refused step may panic, for
+	// instance because it appends to a full Vec: then Panicked is set, and After is undefined.
+	Refused  int
+	Panicked bool
+
+	// Memory is what the slices of After are cut from.
+	Memory *codec.Scratch
+	// Report, if it is not nil, is told the name of each piece of the model's code before it runs.
+	Report func(what string)
+
+	layout  *codec.Layout
+	actions []*Action
+	params  []Params
+	fixed   []int    // how many values an action's domain has in all states, or -1
+	copies  []copies // of values, by action; handlers have their own
+	direct  []bool   // by action: Params.Run can run it, since it has no bounds and needs no copies
+	action  int      // whose instances are enumerated, or -1
+	values  int      // how many it has
+	one     Batch    // whose only copy is After; its From is the value to try next
+	used    bool     // After is no copy of Before
+	tried   bool     // the code that ran last is that of Instance, and not of the domain
+	running *Batch
+
+	recorders []Recorder // by action, nil for those without
+	recording bool       // one is running
+
+	referring []*referring // by action: see references.go
+	// encoded is the encoding of Before if that is a graph, which is copied by decoding. Empty until it is needed.
+	encoded []byte
+}
+
+// New returns an enumeration of the actions' steps between states of the given layout.
+func New(layout *codec.Layout, actions []*Action) *Steps {
+	s := &Steps{layout: layout, Memory: layout.NewScratch(), actions: actions, action: -1, After: layout.New()}
+	for _, a := range actions {
+		params, fixed := a.Params(), -1
+		if a.Fixed {
+			fixed = params.Load(nil)
+		}
+		var refers *referring
+		if layout.Graph() {
+			params, refers = adapt(layout, a, params)
+		}
+		copies := copiesOf(params.Of)
+		direct := len(a.Bounds) == 0 && copies.mem == nil && refers == nil && params.Run != nil
+		s.copies, s.direct, s.referring = append(s.copies, copies), append(s.direct, direct), append(s.referring, refers)
+		var record Recorder
+		if a.History != nil {
+			record = a.History()
+		}
+		s.params, s.fixed, s.recorders = append(s.params, params), append(s.fixed, fixed), append(s.recorders, record)
+	}
+	s.one = NewBatch(nil, s.After, 1)
+	return s
+}
+
+// From begins with the steps from a state, which must stay as it is in the meantime.
+func (s *Steps) From(before unsafe.Pointer) {
+	s.Before, s.action, s.encoded = before, -1, s.encoded[:0]
+	s.Restore()
+}
+
+// Restore makes After a copy of Before.
+func (s *Steps) Restore() {
+	if s.used = false; !s.layout.Graph() {
+		s.Memory.Copy(s.After, s.Before)
+		return
+	}
+	if len(s.encoded) == 0 {
+		s.encoded = s.layout.Append(s.encoded, s.Before)
+	}
+	s.Memory.Decode(s.After, s.encoded)
+}
+
+// Of begins with the instances of an action.
+func (s *Steps) Of(action int) { s.In(action, s.Before) }
+
+// In is Of with the values that the action's domain has in another state.
+func (s *Steps) In(action int, domain unsafe.Pointer) {
+	s.action, s.tried = action, false
+	if s.Report != nil {
+		s.Report("domain of " + s.actions[action].Name)
+	}
+	if s.values = s.fixed[action]; s.values < 0 {
+		s.values = s.params[action].Load(domain)
+	}
+	if s.values > MaxValues {
+		panic(fmt.Sprintf("action %s has more than %d instances in one state", s.actions[action].Name, MaxValues))
+	}
+	s.one.From = 0
+	if s.actions[action].Receives != nil && s.recorders[action] != nil {
+		// Reductions may drop a message whose receipt changes nothing, so history must not record such a receipt.
+		// Try that on a message that cannot be read: if history records it, record panics.
+		if s.used {
+			s.Restore()
+		}
+		s.Instance = InstanceOf(action, 0)
+		s.record()
+	}
+}
+
+// record updates the history variables after the instance that ran last.
+func (s *Steps) record() {
+	if record := s.recorders[s.action]; record != nil {
+		s.recording = true
+		record(s.Before, s.After, s.Step(), s.All)
+		s.recording = false
+	}
+}
+
+// finish removes the message that the update has received, and updates the history variables.
+func (s *Steps) finish() {
+	if take := s.actions[s.action].Take; take != nil {
+		take(s.After, s.params[s.action].Value(s.Instance.Value()))
+	}
+	s.record()
+}
+
+// Next finds the next instance that is enabled, or the next one at all if All is set. It returns false
+// after the last one of the action.
+func (s *Steps) Next() bool {
+	if s.used {
+		s.Restore()
+	}
+	if s.direct[s.action] && !s.All && s.Report == nil { // the usual case, made fast
+		s.one.Reset()
+		if s.tried = s.run(&s.one); s.tried {
+			s.Instance, s.Enabled, s.Refused, s.Panicked, s.used = s.one.Steps[0], true, -1, false, true
+			s.finish()
+		}
+		return s.tried
+	}
+	for s.one.From < s.values {
+		s.Try(s.one.From)
+		if s.one.From++; s.Enabled || s.All {
+			return true
+		}
+	}
+	s.tried = false
+	return false
+}
+
+// run fills a batch with the steps of the action at hand, which has no bounds, from b.From on.
+func (s *Steps) run(b *Batch) (full bool) {
+	b.Action, s.running = InstanceOf(s.action, 0), b
+	s.params[s.action].Run(b)
+	s.running = nil
+	return b.N == len(b.Steps)
+}
+
+// Plain reports whether Fill can run the actions: they have no bounds, no history and no parameters with slices, and
+// none is a handler.
+func (s *Steps) Plain() bool {
+	for k, a := range s.actions {
+		if !s.direct[k] || a.Receives != nil || a.History != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// Fill tries all instances of all actions, which must be Plain. It adds the enabled ones to the batch, and their
+// number to enabled, by action. When the batch is full it calls full, which empties it.
+func (s *Steps) Fill(b *Batch, enabled []uint64, full func()) {
+	s.Before, s.used, s.encoded = b.Before, true, s.encoded[:0]
+	for a := range s.params {
+		params := &s.params[a]
+		if s.values = s.fixed[a]; s.values < 0 {
+			s.Of(a)
+		}
+		s.action, s.tried, s.running = a, false, b
+		b.From, b.Action = 0, InstanceOf(a, 0)
+		before := b.N
+		for params.Run(b); b.N == len(b.Steps); params.Run(b) {
+			enabled[a] += uint64(b.N - before)
+			full()
+			before = 0
+		}
+		enabled[a] += uint64(b.N - before)
+	}
+	s.running = nil
+}
+
+// Apply makes After the state that the instance leads to, even if a bound refuses it. It returns false if the
+// instance is not enabled.
+func (s *Steps) Apply(step Instance) bool {
+	if s.used {
+		s.Restore()
+	}
+	if a := step.Action(); a != s.action {
+		s.Of(a)
+	}
+	s.Instance, s.tried, s.used = step, true, true
+	return step.Value() < s.values && s.apply(step.Value())
+}
+
+// Stay makes a step of the action at hand current that is known to change nothing, without running it.
+func (s *Steps) Stay(step Instance) {
+	if s.used {
+		s.Restore()
+	}
+	s.Instance, s.tried = step, true
+}
+
+// Take is like Apply, but also returns false if a bound refuses the step.
+func (s *Steps) Take(step Instance) bool { return s.Apply(step) && s.refusal(step.Value()) < 0 }
+
+func (s *Steps) apply(k int) bool {
+	if r := s.referring[s.action]; r != nil {
+		return s.applyReferring(r, k)
+	}
+	params := &s.params[s.action]
+	if !params.Call(s.actions[s.action].Update, s.After, s.copies[s.action].of(params.Value(k))) {
+		return false
+	}
+	s.finish()
+	return true
+}
+
+// Try runs the update with the k-th value, and evaluates the bounds. After must be a copy of Before.
+func (s *Steps) Try(k int) {
+	s.Instance, s.Refused, s.Panicked, s.tried = InstanceOf(s.action, k), -1, false, true
+	if s.Report != nil {
+		s.Report(s.Running())
+	}
+	if len(s.actions[s.action].Bounds) == 0 {
+		s.Enabled = s.apply(k)
+		s.used = s.Enabled
+		return
+	}
+	returned := false
+	defer func() {
+		if returned {
+			return
+		}
+		if b := s.refusal(k); b >= 0 {
+			_ = recover()
+			s.Enabled, s.Refused, s.Panicked, s.used = true, b, true, true
+		}
+	}()
+	s.Enabled = s.apply(k)
+	if returned, s.used = true, s.Enabled; s.Enabled {
+		s.Refused = s.refusal(k)
+	}
+}
+
+// refusal returns the first bound that refuses the instance with the k-th value, or -1.
+func (s *Steps) refusal(k int) int {
+	for i, b := range s.actions[s.action].Bounds {
+		if params := &s.params[s.action]; !params.Call(b.Allows, s.Before, params.Value(k)) {
+			return i
+		}
+	}
+	return -1
+}
+
+// Running names the instance whose code ran last, or the action if that was its domain.
+func (s *Steps) Running() string {
+	if s.action < 0 {
+		return ""
+	}
+	if s.recording {
+		return "the history recorder for " + s.actions[s.action].Name
+	}
+	if s.running != nil {
+		s.culprit(max(0, s.running.From))
+	}
+	if !s.tried {
+		return s.actions[s.action].Name
+	}
+	return Label(s.actions[s.action].Name, s.params[s.action].Args(s.Instance.Value()))
+}
+
+// culprit finds the instance that has panicked while a batch was being filled. It tries them again, from the k-th
+// value on, until one panics.
+func (s *Steps) culprit(k int) {
+	for s.running = nil; k < s.values && !s.tried; k++ {
+		s.Restore()
+		s.Instance, s.tried = InstanceOf(s.action, k), panics(func() { s.apply(k) })
+	}
+}
+
+func panics(f func()) (panicked bool) {
+	defer func() { panicked = recover() != nil }()
+	f()
+	return false
+}
+
+// Step is a step as a property sees it, while its state is being expanded. In memory it is a spec.Step. It has four words,
+// the most that the compiler keeps in registers.
+type Step struct {
+	Action string
+	Arguments
+}
+
+// Arguments are the values of a step's parameters, which are looked up on demand.
+type Arguments struct {
+	list func(k int) []any
+	k    uint32
+	// Seal, unless it is 0, says that the argument is a message of which reductions may have changed a part.
+	Seal Seal
+}
+
+// Step returns the step at hand.
+func (s *Steps) Step() Step { return s.StepOf(s.Instance) }
+
+// StepOf returns a step from the state at hand, of the action whose instances are enumerated.
+func (s *Steps) StepOf(i Instance) Step {
+	return Step{s.actions[i.Action()].Name, Arguments{list: s.params[i.Action()].Args, k: uint32(i.Value())}}
+}
+
+// StepWith returns a step with the given arguments.
+func StepWith(action string, args []any) Step {
+	return Step{action, Arguments{list: func(int) []any { return args }}}
+}
+
+// Receipt returns a step in which a handler receives a message that is not known: it has no arguments.
+func Receipt(handler string, seal Seal) Step {
+	return Step{handler, Arguments{list: func(int) []any { return nil }, Seal: seal}}
+}
+
+// Args returns the values. It panics with a SealedRead if they are sealed.
+func (a Arguments) Args() []any {
+	a.Seal.Check()
+	return a.list(int(a.k))
+}
+
+// Label formats the step as Action(args). It counts a read of sealed arguments and does not panic, since the error of a
+// property may name the step.
+func (s Step) Label() string {
+	s.Seal.count()
+	return Label(s.Action, s.list(int(s.k)))
+}
+
+// Label formats an instance as it appears in a trace: Receive(n1, n2).
+func Label(name string, args []any) string {
+	if len(args) == 0 {
+		return name
+	}
+	parts := make([]string, len(args))
+	for i, a := range args {
+		parts[i] = codec.Sprint(a)
+	}
+	return name + "(" + strings.Join(parts, ", ") + ")"
+}
+
+// Params returns the parameters of an action, which may be loaded with other states between steps.
+func (s *Steps) Params(action int) Params { return s.params[action] }

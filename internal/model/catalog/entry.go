@@ -1,0 +1,289 @@
+package catalog
+
+import (
+	"fmt"
+	"io/fs"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/base/safe"
+)
+
+// Entry is a model as a command line offers it: its constants with their
+// ranges, its deliberate bugs, and how to make it.
+type Entry struct {
+	Name   string
+	Doc    string
+	Topic  string // of a course, under which the model is listed; empty for none
+	Params []Param
+	Bugs   []Bug
+	// New returns the model for the given constants, all of them in range.
+	New func(Constants) (Checkable, error)
+	// Correct returns the model without a bug, but with the variables that it has with
+	// one; nil if New does that.
+	Correct func(Constants) (Checkable, error)
+	// Small returns constants, no larger than the given ones, at which the
+	// model's reductions of messages can be certified within a second or so; nil if it
+	// declares none.
+	Small func(Constants) Constants
+	// Instance has the default constants of mcheck induct, where they differ from the
+	// usual ones: it makes all type-correct states, of which there are many more than
+	// reachable ones.
+	Instance map[string]int
+	// TLA is the TLA+ module that the model mirrors, if there is one.
+	TLA *TLAModule
+	// Twin is used instead of TLA if it is not nil.
+	//
+	// Deprecated: Set TLA, and call Module to read it.
+	Twin *TLAModule
+	// Log says how to read the log of a system that runs the protocol; nil if mcheck follow
+	// cannot explain such logs.
+	Log *Log
+	// Proof is the written proof that the model is right, if there is one.
+	Proof *Proof
+	// Sources are the files of the model. Reports and checkpoints have a hash of them, to
+	// detect that the model has changed; nil if they are not known.
+	Sources fs.FS
+	// Symbol names the exported variable that holds the entry, as import path, dot and
+	// name, for programs that mcheck generates; empty if there is none.
+	Symbol string
+	// Nodes identifies the constant that sets the number of processes, so that the flag --nodes can stand for it.
+	// It is the zero value if there is no such constant, or if that constant is named "nodes".
+	Nodes NodeCount
+	// Preferred holds the defaults of the command line, where they differ from Param.Default. See Current.
+	Preferred map[string]int
+	// States returns the number of distinct states of the correct protocol at the constants, or 0 if it is not known.
+	// A verdict uses it to warn that a recommended search is long. It may be nil.
+	States func(Constants) uint64
+	// Original is the model that this one is an edited copy of, or nil. Counterexamples are compared with it to find
+	// their faulty step, and its bugs show which constants are too small to expose an edit.
+	Original *Entry
+
+	stable *Entry // the entry that Current was called on
+}
+
+// NodeCount relates the number of processes in a model to one of its constants.
+type NodeCount struct {
+	Param string // name of the constant
+	// Times and Plus give the number of processes as Times*value + Plus: 3 and 1 for a model with 3f+1 replicas.
+	// A Times of 0 means 1.
+	Times, Plus int
+}
+
+// Module returns the TLA+ module that the model mirrors, or nil.
+func (e *Entry) Module() *TLAModule {
+	if e.Twin != nil {
+		return e.Twin
+	}
+	return e.TLA
+}
+
+// WithoutBug returns the model without the bug, to compare with the one that has it.
+func (e *Entry) WithoutBug(c Constants) (Checkable, error) {
+	c.Bug = ""
+	if e.Correct != nil {
+		return e.Correct(c)
+	}
+	return e.New(c)
+}
+
+// Param is a constant of a model: TLA+'s CONSTANT, with its range. It is a number
+// in Min..Max, or one of several Choices, or a Switch.
+type Param struct {
+	Name    string // of the flag, without dashes
+	Doc     string
+	Min     int
+	Max     int
+	Choices []string // the names of the values 0, 1, ..., if it is no number
+	Switch  bool     // 0 or 1: false or true, a flag without a value
+	Default int
+}
+
+// names returns the names of the values, nil for numbers.
+func (p *Param) names() []string {
+	if p.Switch {
+		return []string{"false", "true"}
+	}
+	return p.Choices
+}
+
+// Flag returns how the value is given on a command line.
+func (p *Param) Flag(v int) string {
+	if p.Switch {
+		return fmt.Sprintf("--%s=%v", p.Name, p.Value(v))
+	}
+	return fmt.Sprintf("--%s %s", p.Name, safe.ShellWord(fmt.Sprint(p.Value(v))))
+}
+
+// Range returns the least and the largest value.
+func (p *Param) Range() (low, high int) {
+	if names := p.names(); names != nil {
+		return 0, len(names) - 1
+	}
+	return p.Min, p.Max
+}
+
+// Wanted says which values there are.
+func (p *Param) Wanted() string {
+	switch {
+	case p.Switch:
+		return "true or false"
+	case p.Choices != nil:
+		return "one of " + strings.Join(p.Choices, ", ")
+	}
+	return fmt.Sprintf("%d..%d", p.Min, p.Max)
+}
+
+// Value returns a value as users know it: an int, a name or a bool.
+func (p *Param) Value(v int) any {
+	switch {
+	case p.Switch:
+		return v == 1
+	case p.Choices != nil:
+		return p.Choices[v]
+	}
+	return v
+}
+
+// Parse is the inverse of printing Value.
+func (p *Param) Parse(text string) (int, error) {
+	v, err := strconv.Atoi(text)
+	if names := p.names(); names != nil {
+		v = slices.Index(names, text)
+	}
+	low, high := p.Range()
+	if err != nil && p.names() == nil || v < low || v > high {
+		return 0, fmt.Errorf("expected %s", p.Wanted())
+	}
+	return v, nil
+}
+
+// Bug is a deliberate mistake in a model.
+type Bug struct {
+	Name     string
+	Doc      string
+	Rule     string         // the rule of the paper that it breaks
+	Violates string         // the property that is reported; empty for a deadlock
+	Exposed  map[string]int // constants, where they differ from the defaults, at which it is found
+	// Why explains in two or three sentences why the protocol needs the rule. It may be empty.
+	Why string
+	// Preferred holds the constants that --bug selects on the command line, where they differ from Exposed and
+	// Param.Default. The bug is found at both.
+	Preferred map[string]int
+	// Found lists further constants at which the bug is found, and Missed constants at which an exhaustive search does
+	// not find it. Omitted constants are completed by Entry.Constants.
+	Found, Missed []map[string]int
+}
+
+// Constants are values for an Entry's parameters, and the bug to build in.
+type Constants struct {
+	Values map[string]int
+	Bug    string // empty for the correct protocol
+}
+
+// Int returns the value of a constant.
+func (c Constants) Int(name string) int {
+	v, ok := c.Values[name]
+	if !ok {
+		panic(fmt.Sprintf("catalog: constant %q is not declared", name))
+	}
+	return v
+}
+
+// Bool returns the value of a switch.
+func (c Constants) Bool(name string) bool { return c.Int(name) == 1 }
+
+// With returns a copy of c in which the constant has the given value.
+func (c Constants) With(name string, value int) Constants {
+	c.Values = maps.Clone(c.Values)
+	c.Values[name] = value
+	return c
+}
+
+// WithBug returns a copy of c with another bug, or none if it is empty.
+func (c Constants) WithBug(name string) Constants { c.Bug = name; return c }
+
+// Parse reads values for constants.
+func (e *Entry) Parse(given map[string]string) (map[string]int, error) {
+	values := map[string]int{}
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		text := given[name]
+		k := slices.IndexFunc(e.Params, func(p Param) bool { return p.Name == name })
+		if k < 0 {
+			var names []string
+			for _, p := range e.Params {
+				names = append(names, p.Name)
+			}
+			return nil, unknown(e.Name, "constant", name, names)
+		}
+		v, err := e.Params[k].Parse(text)
+		if err != nil {
+			return nil, fmt.Errorf("%s: invalid value %q for %s: %w", e.Name, text, name, err)
+		}
+		values[name] = v
+	}
+	return values, nil
+}
+
+// unknown returns the error for a name that is not among a model's constants or bugs.
+func unknown(model, kind, name string, known []string) error {
+	if len(known) == 0 {
+		return fmt.Errorf("%s: unknown %s %q: the model has no %ss", model, kind, name, kind)
+	}
+	return fmt.Errorf("%s: unknown %s %q: expected one of %s", model, kind, name, strings.Join(known, ", "))
+}
+
+// Constants completes the given values with those at which the bug is exposed
+// and with defaults, in this order of preference, and checks names and ranges.
+func (e *Entry) Constants(given map[string]int, bug string) (Constants, error) {
+	c := Constants{Values: map[string]int{}, Bug: bug}
+	var exposed map[string]int
+	if bug != "" {
+		k := slices.IndexFunc(e.Bugs, func(b Bug) bool { return b.Name == bug })
+		if k < 0 {
+			var names []string
+			for _, b := range e.Bugs {
+				names = append(names, b.Name)
+			}
+			return c, unknown(e.Name, "bug", bug, names)
+		}
+		exposed = e.Bugs[k].Exposed
+	}
+	for _, p := range e.Params {
+		v := p.Default
+		if x, ok := exposed[p.Name]; ok {
+			v = x
+		}
+		if x, ok := given[p.Name]; ok {
+			v = x
+		}
+		if low, high := p.Range(); v < low || v > high {
+			return c, fmt.Errorf("%s: invalid value %d for %s: expected %s", e.Name, v, p.Name, p.Wanted())
+		}
+		c.Values[p.Name] = v
+	}
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		if _, ok := c.Values[name]; !ok {
+			return c, fmt.Errorf("%s: unknown constant %q", e.Name, name)
+		}
+	}
+	return c, nil
+}
+
+// ForInduction returns the entry with the constants of its Instance for defaults.
+func (e *Entry) ForInduction() *Entry {
+	e = e.Stable()
+	out := *e
+	out.Preferred, out.Params, out.Bugs = nil, slices.Clone(e.Params), slices.Clone(e.Bugs)
+	for k := range out.Bugs {
+		out.Bugs[k].Preferred = nil
+	}
+	for k := range out.Params {
+		if v, ok := e.Instance[out.Params[k].Name]; ok {
+			out.Params[k].Default = v
+		}
+	}
+	return &out
+}

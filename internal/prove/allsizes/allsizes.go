@@ -1,0 +1,202 @@
+// Package allsizes describes proofs of invariants for all sizes, and finds those that a model declares. Commands and
+// reports use it in place of the translator, so that only programs that import the public package tla contain that.
+package allsizes
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/model/catalog"
+)
+
+// ErrNoSolver is returned if no solver is installed.
+var ErrNoSolver = errors.New("no SMT solver found on the PATH; install z3 (apt install z3, or brew install z3) or cvc5")
+
+// Request says what to prove about a module.
+type Request struct {
+	// Lemmas names the conjuncts of the inductive invariant. A conjunction of definitions stands for these definitions.
+	// The default is the invariants of the configuration.
+	Lemmas []string
+	// Steps names consequences of the lemmas. Each is proved first, and is then a hypothesis.
+	Steps []string
+	// Declared selects the definitions Inv and Steps, where the request names none.
+	Declared bool
+
+	Solver        string        // the default is each solver on the PATH
+	Timeout       time.Duration // for one obligation and one solver
+	StopAtFailure bool
+	Dir           string           // receives the queries, unless it is empty
+	Progress      func(Obligation) // may be nil
+}
+
+// RequestError says that a request does not fit the module.
+type RequestError struct {
+	Message string
+	// Name is a name that the module does not define, if that is the fault. Known then lists its state predicates.
+	Name  string
+	Known []string
+}
+
+func (e *RequestError) Error() string { return e.Message }
+
+// Status is the outcome of an obligation, or of a proof.
+type Status string
+
+// The outcomes.
+const (
+	Proved  Status = "proved"
+	Refuted Status = "refuted"
+	Unknown Status = "unknown"
+)
+
+// Kind tells what an obligation states.
+type Kind string
+
+// The kinds of obligations.
+const (
+	Initial     Kind = "initial"     // the initial states satisfy Lemma
+	Preserved   Kind = "preserved"   // Action preserves Lemma
+	Step        Kind = "step"        // the lemmas imply the intermediate step Lemma
+	Implication Kind = "implication" // the lemmas imply the property Lemma
+)
+
+// Obligation is one statement for the solver, and its outcome.
+type Obligation struct {
+	Kind   Kind     `json:"kind"`
+	Lemma  string   `json:"lemma"`
+	Action string   `json:"action,omitempty"`
+	Status Status   `json:"status"`
+	Reason string   `json:"reason,omitempty"` // why the status is Unknown
+	Model  []string `json:"model,omitempty"`  // a counterexample, which need not be reachable
+	Solver string   `json:"solver,omitempty"`
+}
+
+// Statement returns the obligation in words.
+func (o Obligation) Statement() string {
+	switch o.Kind {
+	case Initial:
+		return o.Lemma + " holds initially"
+	case Preserved:
+		return o.Action + " preserves " + o.Lemma
+	}
+	return "the lemmas imply " + o.Lemma
+}
+
+// Result is the outcome of the proof about one module.
+type Result struct {
+	Module string `json:"module"`
+	// Verdict is Proved only if every obligation is proved, the assumptions are satisfiable, and the proof covers the
+	// configured instance.
+	Verdict Status `json:"verdict"`
+	// Uncovered says why the proof does not cover the configured instance, although every obligation is proved. Verdict
+	// is then Unknown.
+	Uncovered []string `json:"uncovered,omitempty"`
+	// Overrides lists the statements of the configuration that replace a definition on which the proof depends. The
+	// proof is repeated with them.
+	Overrides []string `json:"overrides,omitempty"`
+	// Renamed names the constants whose configured values are numbers or strings, which the proof covers in place of
+	// model values because it compares them with no value that they could equal.
+	Renamed []string `json:"renamed,omitempty"`
+	// Comparison is nil unless a model declares the module, and it is proved.
+	Comparison *Comparison `json:"comparison,omitempty"`
+	// Scope says how a module that a model declares differs from the model.
+	Scope      string   `json:"scope,omitempty"`
+	Init       string   `json:"init"`
+	Next       string   `json:"next"`
+	Properties []string `json:"properties"` // the invariants of the configuration
+	Lemmas     []string `json:"lemmas"`     // the type invariant first
+	Steps      []string `json:"steps"`
+	// Conjunctions names the definitions that were split into lemmas.
+	Conjunctions []string     `json:"conjunctions"`
+	Actions      []string     `json:"actions"`
+	Obligations  []Obligation `json:"obligations"`
+	// Consistent is Proved if the assumptions and the initial predicate are satisfiable, and Refuted if they are not.
+	Consistent  Status   `json:"consistent"`
+	Assumptions []string `json:"assumptions"` // sentences, which also state Fixed
+	Fixed       []string `json:"fixed"`       // constants with their values
+	Ignored     []string `json:"ignored"`     // statements of the configuration that the proof does not use
+	NotCovered  []string `json:"not_covered"` // its temporal and action properties
+	Solvers     []string `json:"solvers"`
+}
+
+// Invariants returns the definitions that are proved to be invariants for all sizes. It leaves out those that differ
+// from their namesakes in the model, and then also the conjunctions, which no longer stand for the model's lemmas.
+func (r *Result) Invariants() (names []string) {
+	if r.Verdict != Proved {
+		return nil
+	}
+	names = slices.Concat(r.Properties, r.Lemmas, r.Steps, r.Conjunctions)
+	if c := r.Comparison; c != nil && len(c.Differences)+len(c.Missing) > 0 {
+		names = slices.DeleteFunc(names, func(name string) bool {
+			return slices.Contains(r.Conjunctions, name) || name == invariantName || c.differs(name)
+		})
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// Count returns the number of obligations with a status.
+func (r *Result) Count(s Status) (n int) {
+	for _, o := range r.Obligations {
+		if o.Status == s {
+			n++
+		}
+	}
+	return n
+}
+
+// Summary is the outcome of all proofs about a model.
+type Summary struct {
+	Model   string    `json:"model"`
+	Bug     string    `json:"bug"` // "" for the correct protocol
+	Verdict Status    `json:"verdict"`
+	Proofs  []*Result `json:"proofs"`
+}
+
+// Summarize combines results. Without any, the verdict is Unknown.
+func Summarize(model, bug string, results ...*Result) *Summary {
+	s := &Summary{Model: model, Bug: bug, Verdict: Proved, Proofs: results}
+	has := func(v Status) bool {
+		return slices.ContainsFunc(results, func(r *Result) bool { return r.Verdict == v })
+	}
+	switch {
+	case has(Refuted):
+		s.Verdict = Refuted
+	case has(Unknown) || len(results) == 0:
+		s.Verdict = Unknown
+	}
+	return s
+}
+
+// Proves returns the invariants that are proved, each as Module!Name. The summary may be nil.
+func (s *Summary) Proves() (names []string) {
+	if s == nil {
+		return nil
+	}
+	for _, r := range s.Proofs {
+		for _, name := range r.Invariants() {
+			names = append(names, r.Module+"!"+name)
+		}
+	}
+	return names
+}
+
+// Prover is the model of an entry that was loaded from TLA+.
+type Prover interface {
+	ProveAllSizes(context.Context, Request) (*Result, error)
+}
+
+// Module proves invariants of an entry that was loaded from TLA+.
+func Module(ctx context.Context, loaded *catalog.Entry, req Request) (*Result, error) {
+	model, err := loaded.New(catalog.Constants{})
+	if err != nil {
+		return nil, err
+	}
+	prover, ok := model.(Prover)
+	if !ok {
+		return nil, errors.New(loaded.Name + " was not loaded by tla.Load")
+	}
+	return prover.ProveAllSizes(ctx, req)
+}

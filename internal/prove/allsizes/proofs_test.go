@@ -1,0 +1,115 @@
+package allsizes_test
+
+import (
+	"errors"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/models/paxos"
+	"github.com/mcheck/mcheck/models/raft"
+	"github.com/mcheck/mcheck/models/twopc"
+	"github.com/mcheck/mcheck/models/voting"
+	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/tla"
+)
+
+var provable = []*catalog.Entry{&twopc.Protocol, &voting.Protocol, &raft.Protocol, &paxos.Protocol}
+
+func prove(
+	t *testing.T, e *catalog.Entry, proofs []allsizes.Declaration, bug string, req allsizes.Request,
+) *allsizes.Summary {
+	t.Helper()
+	slowtest.Skip(t)
+	req.StopAtFailure = true
+	s, err := allsizes.Model(t.Context(), tla.Load, e.Name, proofs, bug, req)
+	if errors.Is(err, allsizes.ErrNoSolver) {
+		t.Skip(err)
+	} else if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// The mark ALL SIZES in a write-up is true.
+func TestWriteUpsAreProved(t *testing.T) {
+	for _, e := range provable {
+		t.Run(e.Name, func(t *testing.T) {
+			s := prove(t, e, allsizes.Related(e), "", allsizes.Request{Timeout: time.Minute})
+			for _, r := range s.Proofs {
+				if k := slices.IndexFunc(r.Obligations, failed); r.Verdict != allsizes.Proved {
+					t.Errorf("%s is %s: %+v", r.Module, r.Verdict, r.Obligations[max(k, 0)])
+				}
+			}
+			if e.Proof == nil {
+				return
+			}
+			d, err := proof.Open(e)
+			if err != nil || len(d.AllSizes()) == 0 {
+				t.Fatalf("no step is marked: %v", err)
+			}
+			for _, step := range d.AllSizes() {
+				if !step.ProvedBy(s.Proves()) {
+					t.Errorf("%s cites %v, which is not proved", step.Path(), step.AllSizes)
+				}
+			}
+		})
+	}
+}
+
+func failed(o allsizes.Obligation) bool { return o.Status != allsizes.Proved }
+
+// A proof that survives a bug which violates its property proves nothing.
+func TestBugsAreNotProved(t *testing.T) {
+	violating := map[string][]string{
+		"twopc": {"TCConsistent", "CommitNeedsAllPrepared", "DecisionsStable"},
+		"raft":  {"ElectionSafety"}, "paxos": {"Agreement", "Validity"},
+		"voting": {"Agreement", "VotesSafe", "OneValuePerBallot", "Stability"},
+	}
+	for _, e := range provable {
+		for _, bug := range e.Bugs {
+			if !slices.Contains(violating[e.Name], bug.Violates) {
+				continue
+			}
+			t.Run(e.Name+"/"+bug.Name, func(t *testing.T) {
+				slow := e.Name == "raft" || e.Name == "paxos"
+				if slow && bug.Name != "minority-quorum" && os.Getenv("MCHECK_FULL") == "" {
+					t.Skip("slow: set MCHECK_FULL to run it")
+				}
+				s := prove(t, e, allsizes.Declared(e), bug.Name, allsizes.Request{Timeout: time.Second})
+				r := s.Proofs[0]
+				k := slices.IndexFunc(r.Obligations, failed)
+				if s.Verdict == allsizes.Proved || k < 0 || s.Proves() != nil {
+					t.Fatalf("got %s, which proves %v", s.Verdict, s.Proves())
+				}
+				t.Log(r.Obligations[k].Status, r.Obligations[k].Statement())
+			})
+		}
+	}
+}
+
+func TestBugOutsideTheModuleIsRefused(t *testing.T) {
+	basic := slices.DeleteFunc(allsizes.Declared(&twopc.Protocol), func(d allsizes.Declaration) bool {
+		return d.Module != "TwoPhaseProof"
+	})
+	_, err := allsizes.Model(t.Context(), tla.Load, "twopc", basic, twopc.LostVote, allsizes.Request{})
+	if !errors.Is(err, allsizes.ErrNoSuchBug) {
+		t.Errorf("got %v, expected %v", err, allsizes.ErrNoSuchBug)
+	}
+}
+
+func TestNothingIsNotProved(t *testing.T) {
+	proved := &allsizes.Result{Module: "A", Verdict: allsizes.Proved, Lemmas: []string{"L"}}
+	unknown := &allsizes.Result{Module: "B", Verdict: allsizes.Unknown, Lemmas: []string{"L"}}
+	if s := allsizes.Summarize("m", ""); s.Verdict != allsizes.Unknown {
+		t.Errorf("without proofs: got %s", s.Verdict)
+	}
+	s := allsizes.Summarize("m", "", proved, unknown)
+	if s.Verdict != allsizes.Unknown || !slices.Equal(s.Proves(), []string{"A!L"}) {
+		t.Errorf("got %s, which proves %v", s.Verdict, s.Proves())
+	}
+}

@@ -1,0 +1,245 @@
+package display
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+)
+
+// colour is a background with a text colour that can be read on it.
+type colour struct{ back, text string }
+
+// palette is Okabe and Ito's, which colour-blind people can tell apart, less its
+// black (the environment) and its vermilion (too close to what marks a violation).
+var palette = []colour{
+	{"#0072B2", "white"}, {"#E69F00", "black"}, {"#009E73", "white"},
+	{"#CC79A7", "black"}, {"#56B4E9", "black"}, {"#F0E442", "black"},
+}
+
+var (
+	environment = colour{"#5A5A5A", "white"} // a step that no node takes, and the initial state
+	alarm       = colour{"#B00020", "white"}
+	reached     = colour{"#1B5E20", "white"} // what was to be shown
+)
+
+const (
+	alarmPale = "#FDE7E9"
+	labelText = 64 // characters a line in a drawing
+)
+
+// lanes gives every node a colour.
+type lanes struct{ names []string }
+
+func (l *lanes) add(name string) {
+	if name != "" && !slices.Contains(l.names, name) {
+		l.names = append(l.names, name)
+	}
+}
+
+// domains adds the elements over which a state has functions, so that s1 has the
+// same colour in every trace, whichever moves first.
+func (l *lanes) domains(v machine.Value) {
+	for _, f := range v.Fields {
+		if v.Kind == machine.FunctionValue {
+			l.add(f.Name)
+		}
+		l.domains(f.Value)
+	}
+}
+
+func (l *lanes) colour(node string) colour {
+	if k := slices.Index(l.names, node); k >= 0 {
+		return palette[k%len(palette)]
+	}
+	return environment
+}
+
+// lanesOf returns the lanes of a trace, and those on which something happens.
+func lanesOf(steps []explorer.Step) (all, used lanes) {
+	if len(steps) > 0 {
+		all.domains(steps[0].State)
+	}
+	for _, s := range steps {
+		all.add(s.Node)
+	}
+	for _, name := range all.names {
+		if slices.ContainsFunc(steps, func(s explorer.Step) bool { return s.Node == name }) {
+			used.add(name)
+		}
+	}
+	return all, used
+}
+
+// TraceDOT writes a counterexample as a Graphviz drawing: one box a state, headed
+// by the step that led to it in the colour of the node that took it, and holding
+// what the step changed. The wrong step is marked with the rule that it breaks, and the last
+// state with what it violates or shows.
+func TraceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
+	p := &Printer{W: w}
+	all, used := lanesOf(v.Trace)
+	p.Linef("digraph trace {")
+	p.Linef("  graph [rankdir=TB, ranksep=0.25, fontname=%q, labelloc=t, label=<%s>];", font, caption(run, v, all, used))
+	p.Linef("  node [shape=plain, fontname=%q, fontsize=11];", font)
+	p.Linef("  edge [fontname=%q, fontsize=10, arrowsize=0.7];", font)
+	for k, s := range v.Trace {
+		p.Linef("  s%d [label=<", k+1)
+		p.box(run, v, k, all.colour(s.Node))
+		p.Linef("  >];")
+	}
+	for k, s := range v.Trace[min(1, len(v.Trace)):] {
+		p.Linef("  s%d -> s%d [color=%q, penwidth=1.5, label=<%s>];", k+1, k+2, all.colour(s.Node).back,
+			edgeText(s.Action, s.Rule))
+	}
+	if v.Lasso != nil {
+		p.closing(v, &all)
+	}
+	p.abstractColumn(v)
+	p.Linef("}")
+	return p.Err
+}
+
+// font has characters of one width, the same in whatever font a machine has in its place: so
+// text fits into the boxes that Graphviz measures without looking at any.
+const font = "Courier"
+
+func caption(run Run, v *explorer.Behaviour, all, used lanes) string {
+	var b strings.Builder
+	b.WriteString(`<TABLE BORDER="0" CELLBORDER="0" CELLSPACING="2">`)
+	fmt.Fprintf(&b, `<TR><TD><FONT POINT-SIZE="15"><B>%s</B></FONT></TD></TR>`, dotText(Headline(v)))
+	fmt.Fprintf(&b, `<TR><TD>%s</TD></TR>`, paragraph("in "+run.Title()))
+	if len(v.Trace) == 0 {
+		fmt.Fprintf(&b, `<TR><TD>%s</TD></TR>`, paragraph(v.Message))
+	}
+	if len(used.names) > 0 {
+		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLBORDER="0" CELLSPACING="4"><TR><TD>nodes:</TD>`)
+		for _, name := range used.names {
+			c := all.colour(name)
+			fmt.Fprintf(&b, `<TD BGCOLOR="%s"><FONT COLOR="%s">%s</FONT></TD>`, c.back, c.text, dotText(name))
+		}
+		b.WriteString(`</TR></TABLE></TD></TR>`)
+	}
+	b.WriteString(`</TABLE>`)
+	return b.String()
+}
+
+// ending is what the last state is marked with: its colour, and what it violates or shows.
+func ending(v *explorer.Behaviour) (colour, string) {
+	if v.Kind == explorer.Reached {
+		return reached, Headline(v)
+	}
+	return alarm, "× " + Headline(v)
+}
+
+// box writes the table of the state after step k.
+func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
+	s, last := v.Trace[k], k == len(v.Trace)-1
+	end, what := ending(v)
+	frame := ` BORDER="1" COLOR="#808080"`
+	if last {
+		frame = fmt.Sprintf(` BORDER="3" COLOR="%s"`, end.back)
+	}
+	p.Linef(`    <TABLE%s CELLBORDER="0" CELLSPACING="0" CELLPADDING="3">`, frame)
+	p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT">`+
+		`<FONT COLOR="%s"><B>%d   %s</B></FONT></TD></TR>`,
+		c.back, c.text, k, paragraphIn(cmp.Or(s.Sentence, stepTitle(k, s))))
+	if k == 0 {
+		for _, x := range Variables(s.State) {
+			p.row(x.Name, paragraphIn(x.Value), "")
+		}
+	} else {
+		changes := Changes(v.Trace[k-1].State, s.State)
+		if len(changes) == 0 {
+			p.row("no change", "", "")
+		}
+		for _, x := range changes {
+			p.row(x.Path, effectIn(x), ` BGCOLOR="#FFF8DC"`)
+		}
+	}
+	if s.Note != "" {
+		p.row(s.Note, "", "")
+	}
+	if d := run.Divergences[v]; d != nil && d.At == k && run.Breaks != "" {
+		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s" ALIGN="LEFT" BALIGN="LEFT"><FONT COLOR="%s">%s</FONT></TD></TR>`,
+			alarmPale, alarm.back, paragraphIn("faulty step: breaks "+run.Breaks))
+	}
+	if last {
+		p.Linef(`    <TR><TD COLSPAN="2" BGCOLOR="%s"><FONT COLOR="%s"><B>%s</B><BR/>%s</FONT></TD></TR>`,
+			end.back, end.text, dotText(what), paragraph(v.Message))
+	}
+	p.Linef(`    </TABLE>`)
+}
+
+func (p *Printer) row(name, value, attributes string) {
+	if value == "" {
+		p.Linef(`    <TR><TD COLSPAN="2" ALIGN="LEFT"><I>%s</I></TD></TR>`, dotText(name))
+		return
+	}
+	p.Linef(`    <TR><TD ALIGN="LEFT" VALIGN="TOP"%s>%s</TD><TD ALIGN="LEFT" BALIGN="LEFT"%s>%s</TD></TR>`, attributes,
+		dotText(name), attributes, value)
+}
+
+// effectIn shows a change with its new value in bold.
+func effectIn(c Change) string {
+	switch c.Op {
+	case Added:
+		return "+ <B>" + paragraphIn(c.To.String()) + "</B>"
+	case Removed:
+		return "- <S>" + paragraphIn(c.From.String()) + "</S>"
+	}
+	return paragraphIn(c.From.String()) + " -&gt; <B>" + paragraphIn(c.To.String()) + "</B>"
+}
+
+// edgeText sets the lines of a label off from the arrow by a space.
+func edgeText(action, rule string) string {
+	const end = `<BR ALIGN="LEFT"/>`
+	text := "&#160;" + dotText(action) + end
+	if rule != "" {
+		text += `<FONT COLOR="#5A5A5A" POINT-SIZE="9">` + "&#160;" + breakLines(rule, end+"&#160;") + "</FONT>" + end
+	}
+	return text
+}
+
+// paragraph and paragraphIn break text into lines, centred and to the left.
+func paragraph(text string) string { return breakLines(text, "<BR/>") }
+
+func paragraphIn(text string) string { return breakLines(text, `<BR ALIGN="LEFT"/>`) }
+
+func breakLines(text, with string) string {
+	ls := Lines(text, labelText)
+	for k := range ls {
+		ls[k] = dotText(ls[k])
+	}
+	return strings.Join(ls, with)
+}
+
+// dotSequence matches the backslash sequences that Graphviz expands in the labels of graphs and nodes, such as \N.
+var dotSequence = regexp.MustCompile(`\\[GNLHT\\]`)
+
+// dotText escapes text for an HTML-like label. Graphviz prints a doubled backslash as it is, so those of TLA+, as in
+// /\ and \E, stay single.
+func dotText(text string) string {
+	double := func(s string) string { return strings.ReplaceAll(s, `\`, `\\`) }
+	text = dotSequence.ReplaceAllStringFunc(OneLine(text), double)
+	if strings.HasSuffix(text, `\`) {
+		text += " "
+	}
+	return escape(text)
+}
+
+// escape makes text safe inside of an HTML-like label: expat accepts neither
+// markup characters nor control characters nor invalid UTF-8.
+func escape(text string) string {
+	text = strings.Map(func(r rune) rune {
+		if r < ' ' || r == 0xFFFE || r == 0xFFFF {
+			return '\uFFFD'
+		}
+		return r
+	}, strings.ToValidUTF8(text, "\uFFFD"))
+	return strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;").Replace(text)
+}

@@ -1,0 +1,132 @@
+package display
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/base/safe"
+)
+
+// conflicting prints two lines that contradict an invariant by themselves.
+func (p *Printer) conflicting(f Followed) {
+	c := f.Conflict
+	p.Linef("%5d  %s", c.Earlier.Number, shortened(c.Earlier.Text, maxLogLine))
+	p.Linef("%5d> %s", c.Later.Number, shortened(c.Later.Text, maxLogLine))
+	p.Linef("")
+	lines := fmt.Sprintf("lines %d and %d of %s", c.Earlier.Number, c.Later.Number, f.Name)
+	if f.Undecided != "" {
+		p.Hanging("NOT DECIDED: ", fmt.Sprintf("%s may contradict each other, but %s", lines, f.Undecided), 13)
+	} else {
+		p.Hanging("REFUSED: ", fmt.Sprintf("%s violate an invariant of %s, even if lines are missing", lines, f.Title), 9)
+	}
+	p.Entry("reason", shortened(c.Why, maxLogLine))
+	p.Entry("invariant", c.Invariant)
+}
+
+// logEvidence prints what was checked, what was not, and how a map file would settle the rest.
+func (p *Printer) logEvidence(f Followed) {
+	e := f.Evidence
+	if len(e.Steps) > 0 && f.Refusal == nil {
+		p.Entry("steps", countsByName(e.Steps))
+	}
+	if len(e.Statements) > 0 && (f.Refusal == nil || f.Stopped) {
+		p.Entry("statements", countsByName(e.Statements)+"; none contradicts an invariant")
+	}
+	if e.Guessed > 0 && f.Refusal == nil {
+		p.Entry("guessed", "the meaning of "+Count(uint64(e.Guessed), "line"))
+	}
+	if e.Unsearched != "" {
+		p.Entry("steps skipped", shortened(e.Unsearched, maxLogLine))
+	}
+	if f.Log.ZeroBased {
+		p.Entry("indexes", "the log counts entries from 0; the model, and this output, count from 1")
+	}
+	for _, fault := range f.Log.Faults {
+		p.Entry("not read", fmt.Sprintf("line %d %s", fault.Line.Number, safe.Line(fault.Problem)))
+	}
+	if more := f.Log.Faulty - len(f.Log.Faults); more > 0 {
+		p.Entry("not read", Count(uint64(more), "more line")+" of these kinds")
+	}
+	if s := f.Log.Silent; s != nil && f.Refusal == nil && f.Starter == nil {
+		text := shortened(strings.TrimSpace(s.Text), maxLogLine)
+		p.Entry("skipped", fmt.Sprintf("line %d, and possibly others, did not match an event: %s", s.Number, text),
+			"use --map FILE to add patterns for such lines")
+	}
+	var confirm []string
+	for _, g := range f.Guesses {
+		p.Entry("guess", fmt.Sprintf("line %d: %s", g.Line.Number, shortened(strings.TrimSpace(g.Line.Text), maxLogLine)),
+			"read as: "+shortened(g.Reading, maxLogLine))
+		if !slices.Contains(confirm, g.Map) {
+			confirm = append(confirm, g.Map)
+		}
+	}
+	p.mapFile("To confirm a guess, put its line in a file for --map. To reject it, end the line at =>.", confirm)
+	p.mapFile("Starter file for --map, with the commonest unread lines:", f.Starter)
+}
+
+// mapFile prints lines of a map file. They are not wrapped, so that they can be copied.
+func (p *Printer) mapFile(heading string, lines []string) {
+	if len(lines) == 0 {
+		return
+	}
+	p.Linef("")
+	p.Linef("%s", heading)
+	for _, line := range lines {
+		p.Linef("  %s", safe.Line(line))
+	}
+}
+
+// countsByName formats counts as "2 leader, 5 vote".
+func countsByName(counts map[string]int) string {
+	return strings.Join(Convert(slices.Sorted(maps.Keys(counts)), func(name string) string {
+		return Group(uint64(counts[name])) + " " + name
+	}), ", ")
+}
+
+// logEvidenceObject holds the JSON keys that describe what the verdict on a log rests on.
+type logEvidenceObject struct {
+	Steps      map[string]int     `json:"steps,omitempty"`       // validated lines, by action
+	Statements map[string]int     `json:"statements,omitempty"`  // checked against the invariants, by kind
+	StatedOnly int                `json:"stated_only,omitempty"` // lines whose steps were not validated
+	Unsearched string             `json:"steps_skipped,omitempty"`
+	Guessed    int                `json:"guessed,omitempty"`
+	ZeroBased  bool               `json:"zero_based,omitempty"`
+	Conflict   *logConflictObject `json:"conflict,omitempty"`
+	Guesses    []guessObject      `json:"guesses,omitempty"`
+	NotRead    []faultObject      `json:"not_read,omitempty"`
+	Starter    []string           `json:"starter_map,omitempty"`
+}
+
+type logConflictObject struct {
+	Lines     [2]int `json:"lines"`
+	Invariant string `json:"invariant"`
+	Why       string `json:"why"`
+}
+
+type guessObject struct {
+	Line    int    `json:"line"`
+	Reading string `json:"reading"`
+	Map     string `json:"map"`
+}
+
+type faultObject struct {
+	Line    int    `json:"line"`
+	Problem string `json:"problem"`
+}
+
+func (f Followed) logEvidenceObject() logEvidenceObject {
+	e := f.Evidence
+	out := logEvidenceObject{
+		Steps: e.Steps, Statements: e.Statements, StatedOnly: e.StatedOnly, Unsearched: e.Unsearched, Guessed: e.Guessed,
+		ZeroBased: f.Log.ZeroBased, Starter: f.Starter,
+		Guesses: Convert(f.Guesses, func(g follow.Guess) guessObject { return guessObject{g.Line.Number, g.Reading, g.Map} }),
+		NotRead: Convert(f.Log.Faults, func(x follow.Fault) faultObject { return faultObject{x.Line.Number, x.Problem} }),
+	}
+	if c := f.Conflict; c != nil {
+		out.Conflict = &logConflictObject{[2]int{c.Earlier.Number, c.Later.Number}, c.Invariant, c.Why}
+	}
+	return out
+}

@@ -1,0 +1,175 @@
+package display
+
+import (
+	"fmt"
+	"math/big"
+	"strings"
+
+	"github.com/dustin/go-humanize"
+
+	"github.com/mcheck/mcheck/behaviour"
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/model/original"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+)
+
+// Run is what there is to say about a run: its result, and the model's constants,
+// which the engine does not know.
+type Run struct {
+	Result    *explorer.Result
+	Constants []Constant
+	Bug       string // the deliberate mistake built in; empty if there is none
+	// Breaks is the rule of the paper that the bug breaks.
+	Breaks string
+	// Why explains why the protocol needs that rule. It is not shown if Bug is empty, as in a blind report.
+	Why string
+	// Divergences has, by violation, the first step that the protocol without the bug does not take.
+	Divergences map[*explorer.Behaviour]*behaviour.Divergence
+	// Selected reports that the user named the properties to check, so that all others were skipped.
+	Selected bool
+	// Next are commands that tell more.
+	Next []Command
+
+	uncovered *uncovered // set by Assess
+	// original says how the faulty steps of an edited copy were found, or why they were not. It is set by Blame.
+	original struct {
+		name, incomparable string
+		edits              map[*explorer.Behaviour][]int // of the violations in which several actions differ
+	}
+}
+
+// Blame finds which steps of the counterexamples the bug is to blame for, and the rule that
+// it breaks. A panic of the model's constructor passes through.
+func (r *Run) Blame(e *catalog.Entry, c catalog.Constants) (err error) {
+	for _, b := range e.Bugs {
+		if b.Name == c.Bug {
+			r.Breaks, r.Why = b.Rule, b.Why
+		}
+	}
+	if e.Original != nil && c.Bug == "" && len(r.Result.Behaviours()) > 0 {
+		r.original.name = e.Original.Name
+		if err := original.Incomparable(e, c); err != nil {
+			r.original.incomparable = err.Error()
+		}
+	}
+	r.Divergences, err = behaviour.Divergences(e, c, r.Result.Behaviours())
+	if err != nil {
+		return err
+	}
+	r.original.edits = map[*explorer.Behaviour][]int{}
+	for v := range r.Divergences {
+		steps, err := behaviour.EditedSteps(e, c, v.Trace)
+		if err != nil {
+			return err
+		}
+		if len(steps) > 1 {
+			r.original.edits[v] = steps
+			delete(r.Divergences, v)
+		}
+	}
+	return nil
+}
+
+// SeveralEdits says why no step is called faulty when the given steps, of different actions, differ from the original.
+func SeveralEdits(original string, trace []explorer.Step, steps []int) string {
+	var names []string
+	for _, k := range steps {
+		names = append(names, fmt.Sprintf("%d (%s)", k, trace[k].Action))
+	}
+	return fmt.Sprintf("%s differs in steps %s; any of them may be the cause, so try one edit at a time",
+		original, series(names, "and"))
+}
+
+// comparison says how a violation of an edited copy relates to the original. It is empty for other models.
+func (r Run) comparison(v *explorer.Behaviour) string {
+	d, name := r.Divergences[v], r.original.name
+	switch {
+	case name == "":
+		return ""
+	case r.original.incomparable != "":
+		return "not compared with " + name + ": " + r.original.incomparable
+	case r.original.edits[v] != nil:
+		return SeveralEdits(name, v.Trace, r.original.edits[v])
+	case d == nil:
+		return name + " takes the same steps, so the edit disables a step or is in code that a property uses"
+	case d.At == 0:
+		return name + " does not have this initial state"
+	case d.Right == nil:
+		return fmt.Sprintf("%s cannot take step %d", name, d.At)
+	case d.Right.Sentence != "" && d.Right.Sentence != d.Step.Sentence:
+		return fmt.Sprintf("in step %d of %s, %s", d.At, name, d.Right.Sentence)
+	}
+	return fmt.Sprintf("in %s, step %d has a different effect", name, d.At)
+}
+
+// Command is a command line, and what it shows.
+type Command struct{ Line, Tells string }
+
+// Constant is a constant of a model and its value: an int, a name or a bool.
+type Constant struct {
+	Name  string
+	Value any
+}
+
+// Constants lists the constants of an entry in the order of its parameters, or of its TLA+ configuration.
+func Constants(e *catalog.Entry, c catalog.Constants) []Constant {
+	var out []Constant
+	if files := tlafiles.Of(e); files != nil {
+		for _, c := range files.Constants {
+			out = append(out, Constant{Name: c.Name, Value: c.Value})
+		}
+	}
+	for _, p := range e.Params {
+		out = append(out, Constant{Name: p.Name, Value: p.Value(c.Int(p.Name))})
+	}
+	return out
+}
+
+// Title names the model with its constants, and its bug if it has one.
+func (r Run) Title() string {
+	title := r.Result.Model
+	if len(r.Constants) > 0 {
+		title += " with " + r.constants()
+	}
+	if r.Bug != "" {
+		title += ", and the bug " + r.Bug
+	}
+	return title
+}
+
+func (r Run) constants() string {
+	var parts []string
+	for _, c := range r.Constants {
+		parts = append(parts, fmt.Sprintf("%s = %v", c.Name, c.Value))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// Headline says in a line what a behaviour violates or shows.
+func Headline(v *explorer.Behaviour) string {
+	switch v.Kind {
+	case explorer.Deadlock:
+		return "Deadlock"
+	case explorer.Unreachable:
+		return "Witness " + v.Property + " is unreachable"
+	case explorer.Reached:
+		return v.Property + " is reached"
+	case explorer.Liveness:
+		if v.Lasso.Bounded {
+			return v.Property + " is undecided"
+		}
+	}
+	return v.Property + " is violated"
+}
+
+// Group writes n with commas between groups of three digits.
+func Group(n uint64) string { return humanize.BigComma(new(big.Int).SetUint64(n)) }
+
+// Count writes n and a noun, in the plural unless n is one.
+func Count(n uint64, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return Group(n) + " " + noun + "s"
+}

@@ -1,0 +1,377 @@
+package display
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+)
+
+// summary writes the verdict, the caveats that could change its meaning, and what to try next.
+func (p *Printer) summary(run Run) {
+	p.verdict(run)
+	p.scope(run)
+	p.advice(run)
+}
+
+// verdict writes the verdict line, the warnings, and what the verdict is about.
+func (p *Printer) verdict(run Run) {
+	r := run.Result
+	headline := func(word, text string) {
+		p.Hanging(word+": ", text, len(word)+2)
+		p.warnings(r)
+	}
+	switch r.Verdict {
+	case explorer.Holds:
+		names := held(&r.Ledger)
+		switch {
+		case len(names) > 0:
+			headline("HOLDS", "no violation in "+run.Title())
+			if r.Ledger.Deadlock {
+				names = append(names, "no deadlock")
+			}
+			p.list("properties", names, ", ")
+		case r.Ledger.Deadlock:
+			headline("HOLDS", "no property was checked, only the absence of deadlock, in "+run.Title())
+		default:
+			headline("HOLDS", "no property was checked, so this proves nothing about "+run.Title())
+		}
+	case explorer.Violated:
+		p.violations(run)
+	case explorer.Shown:
+		headline("SHOWN", soon(r, r.Witness))
+		p.Entry("model", run.Title())
+		p.reasons(run, r.Witness)
+	case explorer.NotShown:
+		w := r.Ledger.Witnesses[0]
+		headline("NOT REACHABLE", "no reachable state satisfies "+w.Name+unless(w))
+		p.Entry("model", run.Title())
+	case explorer.Incomplete:
+		headline("INCOMPLETE", r.Reason)
+		p.Entry("model", run.Title())
+		p.undecided(run)
+	}
+}
+
+func (p *Printer) warnings(r *explorer.Result) {
+	for _, w := range r.Warnings {
+		p.Hanging("warning: ", w, 9)
+	}
+}
+
+// undecided writes what an incomplete run has established.
+func (p *Printer) undecided(run Run) {
+	r := run.Result
+	switch {
+	case r.Ledger.Exhausted:
+		p.list("holds", held(&r.Ledger), ", ")
+		for _, v := range r.Bounded {
+			p.reasons(run, v)
+		}
+	case len(r.Ledger.Properties) > 0:
+		p.Entry("result", "no counterexample was found, but nothing is proved")
+	default:
+		p.Entry("result", "nothing is proved")
+	}
+}
+
+// scope writes how much was explored and what limits the verdict. The ledger has the details.
+func (p *Printer) scope(run Run) {
+	r, l := run.Result, &run.Result.Ledger
+	p.Entry("explored", extent(r))
+	if len(l.From) > 0 {
+		p.Entry("start", "after "+Count(uint64(len(l.From)), "given step")+"; other behaviours were not searched")
+	}
+	if r.Verdict == explorer.Shown || r.Verdict == explorer.Violated && !l.Exhausted {
+		return // the trace was replayed without reductions, so it depends on no assumption
+	}
+	p.list("bounds", activeBounds(l), "; ")
+	p.list("constraints", activeConstraints(l), "; ")
+	p.list("reductions", reductions(l), "; ")
+	if l.Bitstate != nil || l.CollisionChance >= notableCollisionChance {
+		p.Entry("hashing", identity(r))
+	}
+	p.Entry("state", l.State...)
+	p.Entry("liveness", temporalCaveats(r)...)
+	p.list("fairness", assumedFairness(l), ", ")
+	p.Entry("refinement", refinements(l)...)
+	p.Entry("not checked", unchecked(run)...)
+	never := "never enabled"
+	if !l.Exhausted {
+		never = "not yet taken"
+	}
+	p.list(never, slices.DeleteFunc(slices.Clone(l.NeverEnabled), excludedByBound(l)), ", ")
+	if r.Verdict == explorer.Incomplete {
+		p.list("not reached", missingWitnesses(l), ", ")
+	}
+	if r.Verdict == explorer.Holds && len(l.Witnesses) == 0 && len(held(l)) > 0 && !isModule(r) {
+		p.Entry("witnesses", noWitness)
+	}
+	p.notCovered(run, false)
+}
+
+// isModule reports whether a result is that of a TLA+ module, which cannot declare witnesses.
+func isModule(r *explorer.Result) bool { return strings.HasSuffix(r.Model, tlafiles.ModuleExt) }
+
+// notableCollisionChance is the probability of a fingerprint collision from which the summary mentions it.
+const notableCollisionChance = 1e-4
+
+// advice writes the notes and the suggested commands.
+func (p *Printer) advice(run Run) {
+	for _, note := range run.Result.Ledger.Notes {
+		p.Entry("note", note)
+	}
+	p.Next(run.Next)
+}
+
+// list writes texts as one entry, and nothing if there are none.
+func (p *Printer) list(label string, texts []string, separator string) {
+	if len(texts) > 0 {
+		p.Entry(label, strings.Join(texts, separator))
+	}
+}
+
+// extent describes how much was explored. It omits the depth next to a trace: depths count states, not steps.
+func extent(r *explorer.Result) string {
+	text := Count(r.Distinct, "distinct state")
+	switch {
+	case r.Ledger.Order == explorer.Simulate:
+		text = sizes(r)
+	case r.FirstSearch > r.Distinct && r.Verdict == explorer.Violated:
+		first, second := Count(r.FirstSearch, "distinct state"), Count(r.Distinct, "state")
+		text = first + ", then " + second + " for a shortest trace"
+	case r.Depth > 0 && len(r.Behaviours()) == 0:
+		text += fmt.Sprintf(", depth %d", r.Depth)
+	}
+	switch {
+	case r.Ledger.Exhausted:
+		return text + " (exhaustive search)"
+	case r.Verdict == explorer.Violated && r.Reason != "":
+		return text + "; stopped early: " + r.Reason
+	}
+	return text
+}
+
+// excludedByBound returns a predicate for actions that never took a step and that a bound has refused.
+func excludedByBound(l *explorer.Ledger) func(action string) bool {
+	return func(action string) bool {
+		refused := func(c explorer.Cut) bool { return c.Action == action && c.Steps > 0 }
+		return slices.Contains(l.NeverEnabled, action) && slices.ContainsFunc(l.Bounds, refused)
+	}
+}
+
+// activeBounds describes the bounds that refused steps, except those that exclude an action altogether.
+func activeBounds(l *explorer.Ledger) (texts []string) {
+	actions := map[string][]string{}
+	for _, c := range l.Bounds {
+		if c.Steps == 0 || excludedByBound(l)(c.Action) {
+			continue
+		}
+		if actions[c.Name] == nil {
+			texts = append(texts, c.Name)
+		}
+		actions[c.Name] = append(actions[c.Name], c.Action)
+	}
+	for k, bound := range texts {
+		texts[k] = strings.Join(actions[bound], ", ") + " only while " + bound
+	}
+	return texts
+}
+
+// activeConstraints describes the constraints that excluded states.
+func activeConstraints(l *explorer.Ledger) (texts []string) {
+	for _, c := range l.Constraints {
+		if c.Steps > 0 {
+			texts = append(texts, "only states with "+c.Name)
+		}
+	}
+	return texts
+}
+
+// reductions reports that states were merged, and the constants at which message abstraction was certified.
+func reductions(l *explorer.Ledger) (texts []string) {
+	for _, r := range l.Reductions {
+		text := "equivalent states were merged (soundness " + r.Basis + ")"
+		if r.Used && r.Name != reduction.ConfluentSends && !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	if (texts == nil || l.SymmetryAssumed) && len(l.Symmetry) > 0 {
+		return append(texts, "symmetric states were merged: "+strings.Join(l.Symmetry, ", "))
+	}
+	return texts
+}
+
+// unchecked names the properties and actions that the run did not check, each with the reason.
+func unchecked(run Run) (texts []string) {
+	l := &run.Result.Ledger
+	var temporal, parts []string
+	for _, t := range l.Temporal {
+		switch {
+		case t.Verdict == "" && t.Why == explorer.NotAsked:
+			temporal = append(temporal, t.Name)
+		case t.Verdict == "":
+			texts = append(texts, t.Name+": "+t.Why)
+		}
+	}
+	add := func(names []string, why string) {
+		if len(names) > 0 {
+			parts = append(parts, strings.Join(names, ", ")+" ("+why+")")
+		}
+	}
+	switch {
+	case run.Selected:
+		parts = append(parts, "any property that was not selected")
+	case len(run.Next) > 0: // a command line, not a test
+		add(l.Unchecked, "use --property")
+		add(temporal, "use --liveness")
+	default:
+		add(slices.Concat(l.Unchecked, temporal), "not requested")
+	}
+	var excluded []string
+	for _, action := range l.NeverEnabled {
+		if excludedByBound(l)(action) {
+			excluded = append(excluded, action)
+		}
+	}
+	if len(excluded) == 1 {
+		excluded[0] = "action " + excluded[0]
+	} else if len(excluded) > 1 {
+		excluded[0] = "actions " + excluded[0]
+	}
+	add(excluded, "disabled by a bound")
+	if len(parts) > 0 {
+		texts = slices.Insert(texts, 0, strings.Join(parts, "; "))
+	}
+	return texts
+}
+
+// temporalCaveats lists the qualifications of the verdicts on temporal properties.
+func temporalCaveats(r *explorer.Result) (texts []string) {
+	// After an exhaustive search, the first undecided property is the reason in the verdict line.
+	inHeadline := r.Verdict == explorer.Incomplete && r.Ledger.Exhausted
+	for _, t := range r.Ledger.Temporal {
+		if inHeadline && t.Verdict == explorer.Incomplete {
+			inHeadline = false
+		} else if t.Verdict != "" && t.Why != "" {
+			texts = append(texts, fmt.Sprintf("%s: %s; %s", t.Name, t.Verdict, t.Why))
+		}
+	}
+	return texts
+}
+
+// assumedFairness names the fairness conditions on which a temporal property that holds may depend.
+func assumedFairness(l *explorer.Ledger) (names []string) {
+	if !slices.ContainsFunc(l.Temporal, func(t explorer.TemporalStatus) bool { return t.Verdict == explorer.Holds }) {
+		return nil
+	}
+	for _, f := range l.Fairness {
+		if f.Enabled {
+			names = append(names, f.Name)
+		}
+	}
+	if len(names) > 0 {
+		names[0] = "assumes " + names[0]
+	}
+	return names
+}
+
+// missingWitnesses names the required witnesses that the run has not reached.
+func missingWitnesses(l *explorer.Ledger) (names []string) {
+	for _, w := range l.Witnesses {
+		if w.Required && !w.Found {
+			names = append(names, w.Name)
+		}
+	}
+	return names
+}
+
+// held names the properties that were checked and are not violated, in a run without violations.
+func held(l *explorer.Ledger) []string {
+	names := slices.Clone(l.Properties)
+	for _, t := range l.Temporal {
+		if t.Verdict == explorer.Holds {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}
+
+// violations writes a verdict line for each violation, with the property and the faulty step.
+func (p *Printer) violations(run Run) {
+	for k, v := range run.Result.Violations {
+		p.Hanging("VIOLATED: ", soon(run.Result, v), 10)
+		if k == 0 {
+			p.warnings(run.Result)
+			p.Entry("model", run.Title())
+		}
+		p.reasons(run, v)
+	}
+}
+
+func (p *Printer) reasons(run Run, v *explorer.Behaviour) {
+	if v.Claim != "" && v.Claim != v.Message {
+		p.Entry("property", v.Claim)
+	}
+	last, at := len(v.Trace)-1, ""
+	if last >= 0 && v.Lasso == nil {
+		at = fmt.Sprintf("in state %d, ", last)
+	}
+	p.Entry("found", at+v.Message)
+	if d := run.Divergences[v]; d != nil {
+		p.Entry("faulty step", fmt.Sprintf("%d, %s", d.At, inWords(d.At, d.Step)))
+	} else if last > 0 && v.Kind == explorer.Safety {
+		text := fmt.Sprintf("%d, %s", last, inWords(last, &v.Trace[last]))
+		if rule := v.Trace[last].Rule; rule != "" {
+			text += " (" + rule + ")"
+		}
+		p.Entry("last step", text)
+	}
+	if text := run.comparison(v); text != "" && v.Kind != explorer.Reached && len(v.Trace) > 0 {
+		p.Entry("original", text)
+		if d := run.Divergences[v]; d != nil && d.Step.Rule != "" {
+			p.Entry("rule", d.Step.Rule)
+		}
+	}
+	if run.Breaks != "" {
+		p.Entry("broken rule", run.Breaks)
+	}
+	if run.Bug != "" && run.Why != "" {
+		p.Entry("why", run.Why)
+	}
+}
+
+// unless names the constants that a witness requires and this run does not have.
+func unless(w explorer.Witness) string {
+	if w.Required || w.Needs == "" {
+		return ""
+	}
+	return "; it requires " + w.Needs
+}
+
+// soon names what is violated or shown, and after how many steps.
+func soon(r *explorer.Result, v *explorer.Behaviour) string {
+	text := v.Property
+	switch v.Kind {
+	case explorer.Deadlock:
+		text = "deadlock"
+	case explorer.Unreachable:
+		return "the required witness " + v.Property + " is unreachable"
+	case explorer.Liveness:
+		return text + " (" + Repeats(v) + ")"
+	}
+	if len(v.Trace) <= 1 {
+		return text + ", in an initial state"
+	}
+	text += ", after " + Count(uint64(len(v.Trace)-1), "step")
+	switch {
+	case v.Unshortened:
+		return text + " (a shorter trace may exist)"
+	case r.Ledger.Order == explorer.BFS && len(r.Ledger.From) == 0:
+		return text + " (shortest trace)"
+	}
+	return text
+}

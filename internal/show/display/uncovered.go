@@ -1,0 +1,192 @@
+package display
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/model/adequacy"
+	"github.com/mcheck/mcheck/internal/model/original"
+)
+
+// The summary shows at most this many commands for sizes, as many for switches, and this many names in a list. The
+// ledger has all of them.
+const (
+	maxCovering = 3
+	maxNames    = 4
+)
+
+// longSearch is the number of states from which a recommended command is shown with its size.
+const longSearch = 1_000_000
+
+// uncovered is what the constants of a HOLDS verdict leave out. Its fields are those of the JSON result.
+type uncovered struct {
+	Bugs      []uncoveredBug `json:"bugs"`
+	Witnesses []string       `json:"witnesses"`
+
+	edits bool // the bugs are those of the model's original
+}
+
+type uncoveredBug struct {
+	Name    string          `json:"name"`
+	Status  adequacy.Status `json:"status"`
+	Params  Params          `json:"params"`  // at which the bug is found
+	Command string          `json:"command"` // checks the correct protocol at Params
+	// States is the number of distinct states that Command searches, if it is known.
+	States uint64 `json:"states,omitempty"`
+}
+
+// Assess records which known bugs and witnesses are out of reach of a run of the correct protocol that holds. command
+// is the command line that checks the model, without flags. Set Selected first.
+func (r *Run) Assess(e *catalog.Entry, c catalog.Constants, command string) {
+	r.uncovered = nil
+	if r.Result.Verdict != explorer.Holds || c.Bug != "" {
+		return
+	}
+	u := &uncovered{Bugs: []uncoveredBug{}, Witnesses: []string{}}
+	if e.Original != nil && len(e.Bugs) == 0 { // an edit may need the constants that one of the original's bugs needs
+		if shared, err := original.Constants(e, c); err == nil {
+			e, c, u.edits = e.Original, shared, true
+		}
+	}
+	for _, gap := range adequacy.Gaps(e, c, r.Result, r.Selected) {
+		line := strings.Join(append([]string{command}, gap.Flags...), " ")
+		bug := uncoveredBug{Name: gap.Bug, Status: gap.Status, Params: Constants(e, gap.At), Command: line}
+		if e.States != nil {
+			bug.States = e.States(gap.At)
+		}
+		u.Bugs = append(u.Bugs, bug)
+	}
+	for _, w := range r.Result.Ledger.Witnesses {
+		if !w.Found {
+			u.Witnesses = append(u.Witnesses, w.Name)
+		}
+	}
+	if len(u.Bugs)+len(u.Witnesses) > 0 {
+		r.uncovered = u
+	}
+}
+
+// gapPhrases introduce the bugs of each status, in the order in which they are shown.
+var gapPhrases = []struct {
+	status adequacy.Status
+	phrase string
+}{
+	{adequacy.TooSmall, "too small to expose"},
+	{adequacy.Missed, "unable to expose"},
+	{adequacy.Unknown, "not known to expose"},
+	{adequacy.SwitchedOff, "missing a switch needed by"},
+	{adequacy.OtherMode, "in another mode than"},
+}
+
+// describe returns a sentence about the gaps, and the commands that cover the bugs. Unless full is set, it shortens
+// long lists and leaves out bugs of other modes, which say nothing about the size of this one.
+func (u *uncovered) describe(full bool) (text string, commands []Command) {
+	if u == nil {
+		return "", nil
+	}
+	var clauses, lines []string
+	covered := map[string][]string{}
+	room, omitted := maxCovering, false
+	for _, g := range gapPhrases {
+		if g.status == adequacy.SwitchedOff {
+			room = len(lines) + maxCovering
+		}
+		var names []string
+		for _, b := range u.Bugs {
+			if b.Status != g.status || b.Status == adequacy.OtherMode && !full {
+				continue
+			}
+			switch {
+			case slices.Contains(lines, b.Command):
+			case full || len(lines) < room:
+				lines = append(lines, b.Command)
+			default:
+				omitted = true
+			}
+			names, covered[b.Command] = append(names, b.Name), append(covered[b.Command], b.Name)
+		}
+		if names != nil {
+			one, many := "bug", "bugs"
+			if u.edits {
+				one, many = "an edit like the original's bug", "edits like the original's bugs"
+			}
+			clauses = append(clauses, g.phrase+" "+nameList(one, many, names, full))
+		}
+	}
+	if clauses != nil {
+		clauses[0] = "these constants are " + clauses[0]
+	}
+	if len(u.Witnesses) > 0 {
+		verb := " is"
+		if len(u.Witnesses) > 1 {
+			verb = " are"
+		}
+		clauses = append(clauses, nameList("witness", "witnesses", u.Witnesses, full)+verb+" out of reach")
+	}
+	if omitted {
+		clauses = append(clauses, "--ledger lists more commands")
+	}
+	for _, line := range lines {
+		commands = append(commands, Command{line, "covers " + shortSeries(covered[line], full)})
+	}
+	return strings.Join(clauses, "; "), commands
+}
+
+func nameList(singular, plural string, names []string, full bool) string {
+	if len(names) == 1 {
+		return singular + " " + names[0]
+	}
+	return plural + " " + shortSeries(names, full)
+}
+
+func shortSeries(names []string, full bool) string {
+	if !full && len(names) > maxNames {
+		names = append(slices.Clone(names[:maxNames-1]), fmt.Sprintf("%d more", len(names)-maxNames+1))
+	}
+	return series(names, "and")
+}
+
+// notCovered writes the gaps of a run, followed by the commands, which are never wrapped.
+func (p *Printer) notCovered(run Run, full bool) {
+	text, commands := run.uncovered.describe(full)
+	if text == "" {
+		return
+	}
+	p.Entry("not covered", text)
+	for _, c := range commands {
+		line := "run: " + c.Line
+		size := run.uncovered.warning(c.Line)
+		comment := strings.TrimSuffix(c.Tells+"; "+size, "; ")
+		if len(commands) > 1 && (full || ledgerIndent+len(line+"  # "+comment) <= Width) {
+			line += "  # " + comment
+		} else if size != "" {
+			line += "  # " + size
+		}
+		p.Verbatim("", line)
+	}
+}
+
+// warning returns the size of the search that a command starts, if it is known to be long.
+func (u *uncovered) warning(command string) string {
+	k := slices.IndexFunc(u.Bugs, func(b uncoveredBug) bool { return b.Command == command && b.States >= longSearch })
+	if k < 0 {
+		return ""
+	}
+	return fmt.Sprintf("%.0f million states", float64(u.Bugs[k].States)/1e6)
+}
+
+// prose returns the same for a document.
+func (u *uncovered) prose() []string {
+	text, commands := u.describe(false)
+	if text == "" {
+		return nil
+	}
+	texts := []string{text}
+	for _, c := range commands {
+		texts = append(texts, "“"+c.Line+"” "+c.Tells)
+	}
+	return texts
+}

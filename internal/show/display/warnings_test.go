@@ -1,0 +1,34 @@
+package display_test
+
+import (
+	"encoding/json"
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
+)
+
+func TestWarningsInJSONAndJUnit(t *testing.T) {
+	const warning = "x may overflow \u009b\u202e\x7f é"
+	run := display.Run{Result: &explorer.Result{Verdict: explorer.Holds, Warnings: []string{warning}}}
+	var text, xml strings.Builder
+	var got struct {
+		Format   string
+		Warnings []string
+	}
+	err := errors.Join(display.JSON(&text, run), display.JUnit(&xml, run.Suite()))
+	if err := errors.Join(err, json.Unmarshal([]byte(text.String()), &got)); err != nil {
+		t.Fatal(err)
+	}
+	if got.Format != "mcheck result 1" || len(got.Warnings) != 1 || got.Warnings[0] != warning {
+		t.Errorf("JSON has %+q; want the format and the warning", got)
+	}
+	if !strings.Contains(text.String(), `\u009b\u202e\u007f é`) {
+		t.Errorf("control characters are not escaped in %q", &text)
+	}
+	if !strings.Contains(xml.String(), `<skipped message="x may overflow`) {
+		t.Errorf("no skipped test case for the warning in %s", &xml)
+	}
+}

@@ -1,0 +1,369 @@
+package figure
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/behaviour"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// SpaceTime lays out a behaviour as a space-time diagram. Time runs down the page. Each node has a lifeline, each
+// message an arrow, and each step a row with its sentence to the right of the lifelines, where no arrow goes.
+// The result has several parts if it exceeds o.MaxHeight, and none if the trace is empty.
+func SpaceTime(v *explorer.Behaviour, o Options) []Figure {
+	if len(v.Trace) == 0 {
+		return nil
+	}
+	d := newDiagram(newStory(v, o))
+	room := d.MaxHeight - d.headHeight - d.legend(&Figure{}, 0) - 2*margin - 2*stub
+	var parts []Figure
+	for first := 0; first < len(d.rows); {
+		end := first + 1
+		for end < len(d.rows) && (d.MaxHeight == 0 || d.rows[end].bottom()-d.rows[first].top <= room) {
+			end++
+		}
+		parts = append(parts, d.part(first, end))
+		first = end
+	}
+	return parts
+}
+
+const (
+	rowHeight = 21.0 // the minimum, if there are arrows
+	stub      = 8.0  // the length of the lifelines above the first row and below the last
+	dotRadius = 3.0
+)
+
+// diagram is the layout of a space-time diagram before it is split into parts.
+type diagram struct {
+	*story
+	lanes      []string
+	arrows     []arrow
+	rows       []row
+	rowOf      map[int]int // by step
+	heads      []block
+	headHeight float64
+
+	lifelines          []float64 // their positions
+	gap, narrowGap     float64   // the distance between lifelines, and that where no message passes
+	numberLeft, column float64   // where step numbers and sentences begin
+}
+
+// row is a step that is drawn, or the start of a loop.
+type row struct {
+	step        int // -1 for the start of a loop
+	text        block
+	top, height float64
+}
+
+func (r row) bottom() float64 { return r.top + r.height }
+func (r row) middle() float64 { return r.top + r.height/2 }
+
+func newDiagram(s *story) *diagram {
+	messages := behaviour.Messages(s.steps)
+	d := &diagram{story: s, lanes: s.lanes(messages), rowOf: map[int]int{}}
+	host := s.fold(messages)
+	d.arrows = s.arrows(messages, host, d.lanes)
+	d.placeColumns()
+	for k := range d.steps {
+		if host[k] == k && (k > 0 || d.last() == 0) {
+			d.rowOf[k] = len(d.rows)
+			d.addRow(k, d.describe(k))
+		}
+		if k == d.loop {
+			text := "Loop: the steps below repeat forever"
+			d.addRow(-1, style{bodySize, true, violet}.wrap(text, d.textWidth()))
+		}
+	}
+	d.placeRows()
+	return d
+}
+
+// placeRows gives the arrows room. A short diagram gets taller rows, and a row is moved if an arrow that only
+// crosses a lifeline would pass through its step, and so seem to end there.
+func (d *diagram) placeRows() {
+	const tallRow, comfortable, nudge, maxNudges = 28.0, 480.0, 4.0, 4
+	least := max(rowHeight, min(tallRow, comfortable/float64(len(d.rows))))
+	for k := range d.rows {
+		if len(d.arrows) > 0 && d.rows[k].step >= 0 {
+			d.rows[k].height = max(d.rows[k].height, least)
+		}
+	}
+	d.stackRows()
+	for k := range d.rows {
+		for n := 0; n < maxNudges && d.grazed(k); n++ {
+			d.rows[k-1].height += nudge
+			d.stackRows()
+		}
+	}
+}
+
+func (d *diagram) stackRows() {
+	for k := 1; k < len(d.rows); k++ {
+		d.rows[k].top = d.rows[k-1].bottom()
+	}
+}
+
+// grazed reports whether an arrow between other rows passes through the mark of row k.
+func (d *diagram) grazed(k int) bool {
+	if d.rows[k].step < 0 {
+		return false
+	}
+	const reach = dotRadius + 2
+	lane := laneOf(d.lanes, d.steps[d.rows[k].step].Node)
+	if lane < 0 { // a step of the environment has no mark
+		return false
+	}
+	mark := Rect{X: d.x(lane) - reach, Y: d.rows[k].middle() - reach, W: 2 * reach, H: 2 * reach}
+	return slices.ContainsFunc(d.arrows, func(a arrow) bool {
+		first, last := d.rowOf[a.sent], d.rowOf[a.received]
+		return first < k && k < last && lane != a.from && lane != a.to &&
+			mark.crossedBy(Point{d.x(a.from), d.rows[first].middle()}, Point{d.x(a.to), d.rows[last].middle()})
+	})
+}
+
+func (d *diagram) x(lane int) float64 { return d.lifelines[lane] }
+
+func (d *diagram) textWidth() float64 { return d.Width - d.column - 2*margin }
+
+// placeColumns divides the width among the lifelines, the step numbers and the sentences.
+func (d *diagram) placeColumns() {
+	const maxHead, minText = 66.0, 170.0
+	name, widest := style{bodySize, true, ink}, 0.0
+	for _, lane := range d.lanes {
+		widest = max(widest, name.wrap(d.Rename(lane), maxHead).width)
+		if d.everFaulty(lane) {
+			widest = max(widest, TextWidth("Byzantine", smallSize, true))
+		}
+	}
+	head := max(widest+8, 26)
+	d.placeLifelines(head)
+	for _, lane := range d.lanes {
+		b := name.wrap(d.Rename(lane), maxHead)
+		if d.everFaulty(lane) {
+			b.append(style{smallSize, true, red}, "Byzantine", maxHead)
+		}
+		d.heads, d.headHeight = append(d.heads, b), max(d.headHeight, b.height+6)
+	}
+	d.numberLeft = d.x(len(d.lanes)-1) + head/2 + 2
+	for k := range d.steps {
+		d.column = max(d.column, d.numberLeft+TextWidth(d.number(k), smallSize, true)+6)
+	}
+	d.Width = max(d.Width, d.column+minText)
+}
+
+// placeLifelines spaces lifelines with names of the given width. The gaps that labelled arrows cross share the room.
+func (d *diagram) placeLifelines(head float64) {
+	const minGap, maxGap = 44.0, 180.0
+	if d.narrowGap = head + 6; len(d.arrows) > 0 {
+		d.narrowGap = max(d.narrowGap, minGap)
+	}
+	crossed, wide := make([]bool, len(d.lanes)-1), 0
+	for k := range crossed {
+		crossed[k] = slices.ContainsFunc(d.arrows, func(a arrow) bool {
+			return a.fate != pending && min(a.from, a.to) <= k && k < max(a.from, a.to)
+		})
+		if crossed[k] {
+			wide++
+		}
+	}
+	room := 0.54*d.Width - head - float64(len(crossed)-wide)*d.narrowGap
+	d.gap = max(d.narrowGap, min(maxGap, room/float64(max(wide, 1))))
+	d.lifelines = []float64{margin + head/2}
+	for k := range crossed {
+		gap := d.narrowGap
+		if crossed[k] {
+			gap = d.gap
+		}
+		d.lifelines = append(d.lifelines, d.lifelines[k]+gap)
+	}
+}
+
+func (d *diagram) everFaulty(lane string) bool {
+	for k := range d.steps {
+		if d.node(k, lane).Faulty {
+			return true
+		}
+	}
+	return false
+}
+
+// describe returns the text of a step's row. A step without a sentence also lists what it changes.
+func (d *diagram) describe(k int) block {
+	step, width := &d.steps[k], d.textWidth()
+	title := Sentence(d.steps, k)
+	drawn := slices.ContainsFunc(d.arrows, func(a arrow) bool { return a.received == k && a.fate < lost })
+	if step.Sentence == "" && drawn && len(step.Received) == 1 && step.Action != "" &&
+		strings.Contains(title, "("+step.Received[0].Text) {
+		title = step.Action // the arrow shows the message
+	}
+	b := style{bodySize, false, ink}.wrap(d.Rename(title), width)
+	if step.Sentence == "" {
+		detail := display.Whole(step.State)
+		if k > 0 {
+			detail = display.SideBySide(display.LocalChanges(&d.steps[k-1], step), step.State)
+		}
+		b.append(style{smallSize, false, grey}, d.Rename(strings.ReplaceAll(detail, " -> ", " → ")), width)
+	}
+	if d.faulty(k) {
+		b.append(style{bodySize, true, brown}, "Faulty step: the correct protocol differs", width)
+	}
+	if color, _, _ := d.highlight(k); d.final(k) {
+		b.append(style{bodySize, true, color}, d.Rename(d.Ending), width)
+	}
+	return b
+}
+
+func (d *diagram) addRow(step int, text block) {
+	d.rows = append(d.rows, row{step: step, text: text, height: text.height + 5})
+}
+
+// sheet is one part of a diagram while it is drawn.
+type sheet struct {
+	*diagram
+	Figure      Figure
+	first, end  int     // its rows
+	shift       float64 // from the position of a row in the diagram to that in the part
+	top, bottom float64 // the ends of the lifelines
+	taken       []Rect  // what labels must not cover
+}
+
+func (d *diagram) part(first, end int) Figure {
+	p := &sheet{diagram: d, first: first, end: end, top: margin + d.headHeight}
+	p.shift = p.top + stub - d.rows[first].top
+	p.bottom = d.rows[end-1].bottom() + p.shift + stub
+	p.Figure = Figure{Width: d.Width, Title: strings.TrimSuffix("Space-time diagram. "+d.Rename(d.Ending), " ")}
+	if end-first < len(d.rows) {
+		p.Figure.Title += fmt.Sprintf(" (rows %d to %d of %d)", first+1, end, len(d.rows))
+	}
+	for k := first; k < end; k++ {
+		p.drawRow(k)
+	}
+	for lane := range d.lanes {
+		p.drawLifeline(lane)
+	}
+	segments := p.drawArrows()
+	for _, r := range d.rows[first:end] {
+		p.drawEvent(r)
+	}
+	p.drawLabels(segments)
+	p.Figure.Height = p.bottom + d.legend(&p.Figure, p.bottom) + margin
+	return p.Figure
+}
+
+// drawRow draws a row's background, number and text.
+func (p *sheet) drawRow(k int) {
+	r, f := p.rows[k], &p.Figure
+	y := r.middle() + p.shift
+	band := Rect{X: margin / 2, Y: r.top + p.shift, W: p.Width - margin, H: r.height}
+	if r.step < 0 {
+		f.add(Line{Point{band.X, y}, Point{p.column - 4, y}, violet, 1, true})
+	} else {
+		color, back, ok := p.highlight(r.step)
+		if !ok {
+			color = grey
+		}
+		if band.Fill = back; !ok && k%2 == 0 {
+			band.Fill = stripe
+		}
+		number := style{smallSize, true, color}.line(p.number(r.step))
+		f.add(band)
+		f.write(number, p.column-5-number.width, y-number.height/2)
+	}
+	if p.loop >= 0 && (r.step < 0 || r.step > p.loop) {
+		x := p.Width - margin
+		f.add(Line{Point{x, band.Y}, Point{x, band.Y + band.H}, violet, 1.5, false})
+		if r.step < 0 {
+			f.add(arrowhead(Point{x, y}, Point{x, band.Y - 2}, violet))
+		}
+	}
+	f.write(r.text, p.column, y-r.text.height/2)
+}
+
+// stateAfter returns the state that holds below row k.
+func (d *diagram) stateAfter(k int) int {
+	if k < 0 {
+		return 0
+	}
+	if d.rows[k].step < 0 {
+		return d.loop
+	}
+	return d.rows[k].step
+}
+
+// drawLifeline draws a node's name and its lifeline, in the colour of its role at each time.
+func (p *sheet) drawLifeline(lane int) {
+	f, x, name := &p.Figure, p.x(lane), p.lanes[lane]
+	look := func(k int) Line {
+		switch node := p.node(p.stateAfter(k), name); {
+		case node.Down:
+			return Line{Color: grey, Width: 0.8, Dashed: true}
+		case node.Faulty:
+			return Line{Color: red, Width: 3, Dashed: true}
+		case node.Role == "":
+			return Line{Color: silver, Width: 1.5}
+		default:
+			return Line{Color: p.palette.colors[node.Role], Width: 4}
+		}
+	}
+	from, current := p.top, look(p.first-1)
+	finish := func(y float64) {
+		line := current
+		line.From, line.To = Point{x, from}, Point{x, y}
+		f.add(line)
+		from = y
+	}
+	for k := p.first; k < p.end; k++ {
+		if next := look(k); next != current {
+			finish(p.rows[k].middle() + p.shift)
+			current = next
+		}
+	}
+	finish(p.bottom)
+	w := max(p.heads[lane].width+8, 26)
+	f.add(Rect{x - w/2, margin, w, p.headHeight, white, ink, 0.8})
+	f.center(p.heads[lane], Point{x, margin + p.headHeight/2})
+}
+
+// crashes reports whether the node of a lane crashes or restarts in step k.
+func (d *diagram) crashes(k, lane int) bool {
+	name := d.lanes[lane]
+	return k > 0 && (d.node(k, name).Down && !d.node(k-1, name).Down || d.interrupted(k) && d.steps[k].Node == name)
+}
+
+// drawEvent marks a step on the lifeline of its node, and on that of any node that crashes in it.
+func (p *sheet) drawEvent(r row) {
+	for lane := range p.lanes {
+		at := Point{p.x(lane), r.middle() + p.shift}
+		switch {
+		case r.step <= 0:
+			return
+		case p.crashes(r.step, lane):
+			p.Figure.add(bolt(at)...)
+		case lane != laneOf(p.lanes, p.steps[r.step].Node):
+			continue
+		default:
+			color, _, ok := p.highlight(r.step)
+			if ok {
+				p.Figure.add(Circle{at, dotRadius + 2.5, white, color, 1.2})
+			} else if p.steps[r.step].Event == spec.Fault {
+				color = red
+			}
+			p.Figure.add(Circle{at, dotRadius, color, white, 0.6})
+		}
+		p.taken = append(p.taken, Rect{X: at.X - 7, Y: at.Y - 7, W: 14, H: 14})
+	}
+}
+
+// bolt is the mark of a crash.
+func bolt(at Point) []Shape {
+	var points []Point
+	for _, p := range []Point{{2, -5.5}, {-3.2, 0.9}, {-0.4, 0.9}, {-2, 5.5}, {3.2, -1.1}, {0.4, -1.1}} {
+		points = append(points, Point{at.X + p.X, at.Y + p.Y})
+	}
+	return []Shape{Circle{at, 6.2, white, red, 0.8}, Polygon{points, red}}
+}

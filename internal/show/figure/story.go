@@ -1,0 +1,138 @@
+package figure
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/show/traffic"
+	"github.com/mcheck/mcheck/picture"
+)
+
+// Options adjust a figure. The zero value suits a counterexample on an A4 page.
+type Options struct {
+	Faulty    int     // the step that the correct protocol does not take; 0 if there is none
+	Width     float64 // 480 if zero; a diagram of very many nodes is wider
+	MaxHeight float64 // a taller figure is split into parts; 0 means no limit
+
+	Ending     string              // replaces the description of the last state
+	Unfinished bool                // the last state is no result, so it is not highlighted
+	Numbers    []string            // replace the step numbers, by position in the trace
+	Rename     func(string) string // rewrites text that may contain names of nodes
+}
+
+// Blame returns options that mark the faulty step of one of the run's counterexamples.
+func Blame(run display.Run, v *explorer.Behaviour) Options {
+	if d := run.Divergences[v]; d != nil {
+		return Options{Faulty: d.At}
+	}
+	return Options{}
+}
+
+const margin = 4.0
+
+// story is a behaviour prepared for drawing.
+type story struct {
+	Options
+	steps    []explorer.Step // the trace, followed by the step that closes a loop
+	pictures []picture.State // by step
+	derived  bool            // the model does not draw its states
+	nodes    []string        // of a derived picture
+	hints    []string        // which declarations would give the lanes and arrows that are missing
+	palette  palette
+	loop     int // the state to which the last step returns, or -1
+	good     bool
+}
+
+func newStory(v *explorer.Behaviour, o Options) *story {
+	s := &story{Options: o, steps: v.Trace, loop: -1, good: v.Kind == explorer.Reached}
+	s.Width = max(cmp.Or(s.Width, 480), 160)
+	if s.Rename == nil {
+		s.Rename = func(text string) string { return text }
+	}
+	if s.Ending == "" && !s.Unfinished {
+		message := v.Message
+		if rest, ok := strings.CutPrefix(message, v.Property+" is "); ok {
+			message = "it is " + rest
+		}
+		s.Ending = strings.TrimSuffix(display.Headline(v)+": "+message, ": ")
+		if v.Lasso != nil {
+			s.Ending += "; " + display.Repeats(v)
+		}
+	}
+	if v.Lasso != nil && v.Lasso.Back != nil {
+		s.steps, s.loop = append(slices.Clone(v.Trace), *v.Lasso.Back), v.Lasso.Loop
+	}
+	if s.steps, s.hints = traffic.Infer(s.steps); s.Unfinished {
+		s.hints = nil // later steps may supply what is missing
+	}
+	if s.pictures = drawn(s.steps); s.pictures == nil {
+		s.derived, s.nodes = true, nodesOf(s.steps, v.Message)
+		s.pictures = pictures(s.steps, s.nodes)
+	}
+	var roles []string
+	for _, p := range s.pictures {
+		for _, row := range p.Rows {
+			if row.Role != "" && !slices.Contains(roles, row.Role) {
+				roles = append(roles, row.Role)
+			}
+		}
+	}
+	s.palette = newPalette(roles)
+	return s
+}
+
+func (s *story) last() int { return len(s.steps) - 1 }
+
+func (s *story) faulty(k int) bool { return k > 0 && k == s.Faulty }
+
+func (s *story) final(k int) bool { return k == s.last() && !s.Unfinished }
+
+// number returns what step k is called.
+func (s *story) number(k int) string {
+	if k < len(s.Numbers) {
+		return s.Numbers[k]
+	}
+	if s.loop >= 0 && k == s.last() {
+		return fmt.Sprintf("→ %d", s.loop)
+	}
+	return fmt.Sprint(k)
+}
+
+// node returns a node's row in the picture of state k.
+func (s *story) node(k int, name string) picture.Row {
+	for _, row := range s.pictures[k].Rows {
+		if row.Name == name {
+			return row
+		}
+	}
+	return picture.Row{Name: name}
+}
+
+// highlight returns the colours of text and background that make step k stand out, if it should.
+func (s *story) highlight(k int) (text, back Color, ok bool) {
+	switch {
+	case s.final(k) && s.good:
+		return green, mint, true
+	case s.final(k):
+		return red, pink, true
+	case s.faulty(k):
+		return brown, cream, true
+	}
+	return ink, Color{}, false
+}
+
+// Sentence describes step k of a trace: by the model's sentence, or else by the step's label.
+func Sentence(trace []explorer.Step, k int) string {
+	step := &trace[k]
+	switch {
+	case step.Sentence != "":
+		return step.Sentence
+	case k == 0:
+		return "Initial state"
+	}
+	return step.Label
+}

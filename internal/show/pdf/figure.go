@@ -1,0 +1,100 @@
+package pdf
+
+import (
+	"codeberg.org/go-pdf/fpdf"
+	"golang.org/x/image/font/gofont/gobold"
+	"golang.org/x/image/font/gofont/goregular"
+
+	"github.com/mcheck/mcheck/internal/show/doc"
+	"github.com/mcheck/mcheck/internal/show/figure"
+)
+
+// MaxFigureHeight is the height up to which a figure fits a page with a heading and its caption.
+const MaxFigureHeight = textHeight - 70
+
+// figureFaces are the typefaces with which figures are laid out, by whether they are bold.
+var figureFaces = map[bool]*typeface{
+	false: newTypeface("go", goregular.TTF),
+	true:  newTypeface("gobold", gobold.TTF),
+}
+
+// figure lays out a drawing, centred, above its caption.
+func (col column) figure(f *doc.Figure) []row {
+	const shrinkTo = 0.8 // of its size, to fit the rest of a page
+	caption := kept(col.text(pen{sans, 0.82 * col.size, grey}, doc.Plain(f.Caption)))
+	caption[len(caption)-1].keep = false
+	d := f.Drawing
+	if d == nil || d.Width <= 0 || d.Height <= 0 {
+		return caption
+	}
+	height := d.Height * min(1, col.width/d.Width, MaxFigureHeight/d.Height)
+	drawing := row{height: height, least: shrinkTo * height, keep: true}
+	drawing.draw = func(c *canvas, y, height float64) {
+		scale := height / d.Height
+		at := placement{c, col.x + (col.width-scale*d.Width)/2, y, scale}
+		for _, s := range d.Shapes {
+			at.draw(s)
+		}
+	}
+	return append([]row{drawing}, spaced(0.3*col.size, caption)...)
+}
+
+// placement is the position and scale of a figure on a page.
+type placement struct {
+	*canvas
+	left, top, scale float64
+}
+
+func (p placement) x(x float64) float64 { return p.left + p.scale*x }
+func (p placement) y(y float64) float64 { return p.top + p.scale*y }
+
+func (p placement) draw(shape figure.Shape) {
+	switch s := shape.(type) {
+	case figure.Line:
+		if p.paint(figure.Color{}, s.Color, s.Width) == "" {
+			return
+		}
+		if s.Dashed {
+			p.SetDashPattern([]float64{p.scale * figure.Dash}, 0)
+			defer p.SetDashPattern(nil, 0)
+		}
+		p.Line(p.x(s.From.X), p.y(s.From.Y), p.x(s.To.X), p.y(s.To.Y))
+	case figure.Polygon:
+		var points []fpdf.PointType
+		for _, at := range s.Points {
+			points = append(points, fpdf.PointType{X: p.x(at.X), Y: p.y(at.Y)})
+		}
+		if style := p.paint(s.Fill, figure.Color{}, 0); style != "" {
+			p.Polygon(points, style)
+		}
+	case figure.Rect:
+		if style := p.paint(s.Fill, s.Stroke, s.Width); style != "" {
+			p.Rect(p.x(s.X), p.y(s.Y), p.scale*s.W, p.scale*s.H, style)
+		}
+	case figure.Circle:
+		if style := p.paint(s.Fill, s.Stroke, s.Width); style != "" {
+			p.Circle(p.x(s.Center.X), p.y(s.Center.Y), p.scale*s.R, style)
+		}
+	case figure.Text:
+		with := pen{figureFaces[s.Bold], p.scale * s.Size, rgb{int(s.Color.R), int(s.Color.G), int(s.Color.B)}}
+		// Substitutes for characters that the font lacks may be wider than the space that the layout left.
+		if width, room := widthOf(with.shape(s.Text)), p.scale*s.Bounds().W; width > 1.02*room {
+			with.size *= room / width
+		}
+		p.text(p.x(s.X), p.y(s.Y), with.shape(s.Text))
+	}
+}
+
+// paint selects colours, and returns the fpdf style that uses them. It is empty if there is nothing to paint.
+func (p placement) paint(fill, stroke figure.Color, width float64) (style string) {
+	if fill.A != 0 {
+		p.SetFillColor(int(fill.R), int(fill.G), int(fill.B))
+		style = "F"
+	}
+	if stroke.A != 0 && width > 0 {
+		p.SetDrawColor(int(stroke.R), int(stroke.G), int(stroke.B))
+		p.SetLineWidth(p.scale * width)
+		style += "D"
+	}
+	return style
+}
