@@ -20,7 +20,7 @@ const maxUndecided = 8
 
 // show prints, for each module, the matrix, the obligations that are not proved, the verdict and its ledger.
 func (u *unbounded) show(s *allsizes.Summary) error {
-	p := &display.Printer{W: u.out}
+	p := display.NewPrinter(u.out)
 	for k, r := range s.Proofs {
 		if k > 0 {
 			p.Linef("")

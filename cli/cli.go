@@ -192,6 +192,7 @@ type app struct {
 	program     string   // how it is started
 	started     bool     // the command line is in order as far as cobra can tell
 	status      int
+	output      outputFlags
 	merged      *shard.Set // the shards whose command is being merged, or nil
 	rank        *rank      // of an MPI job, or nil
 

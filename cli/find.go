@@ -327,7 +327,7 @@ func (s *lemmaSearch) deliver(r *found.Report) error {
 		err = display.WriteJSON(s.out, r)
 	case text != "":
 		if _, err = io.WriteString(s.out, text); r.Verdict != found.Proved {
-			(&display.Printer{W: s.err}).Hanging("INCOMPLETE: ", r.Reason, 12)
+			display.NewPrinter(s.err).Hanging("INCOMPLETE: ", r.Reason, 12)
 		}
 	case s.finding.print.given:
 		err = r.Text(s.err)

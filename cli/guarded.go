@@ -37,6 +37,7 @@ func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
 			g.tolerance, g.limits = whileWorking, limitsOf(cmd.Flags())
 		}
 		flags := outputFlagsOf(cmd.Flags())
+		a.output = flags
 		ctx, cancel := context.WithCancel(cmd.Context())
 		defer cancel()
 		a.cancel = cancel

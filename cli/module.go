@@ -305,13 +305,13 @@ func (c *check) selectTemporal(m *machine.Machine, opts *explorer.CheckOptions) 
 }
 
 // omitsTemporal reports whether --liveness=false has left out properties of a module.
-func (c *check) omitsTemporal(found *outcome) bool {
+func (c *check) omitsTemporal(found *searched) bool {
 	return c.liveness.given && !c.liveness.value && found.opts.Properties != nil
 }
 
 // violatesOnlyProperties reports whether all safety violations of a module are of a PROPERTY about steps or initial
 // states. TLC exits with the status of a liveness violation for those, and scripts that call it rely on that.
-func violatesOnlyProperties(found *outcome) bool {
+func violatesOnlyProperties(found *searched) bool {
 	ofInvariant := func(v *explorer.Behaviour) bool {
 		return slices.ContainsFunc(found.machine.Properties, func(p machine.PropertyInfo) bool {
 			return p.Name == v.Property && p.Kind == machine.KindInvariant && !p.Initial

@@ -112,6 +112,7 @@ func (a *app) equip(c *cobra.Command, name string) {
 	if _, custom := c.Annotations[customKey]; custom || c.DisableFlagParsing {
 		return
 	}
+	addVerdictFlags(c, name)
 	a.guardCommand(c, limitsArePerRun(name))
 	if name == "verify" {
 		c.Args = cobra.MatchAll(a.notAModel, c.Args)

@@ -6,6 +6,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
@@ -147,7 +148,7 @@ type Suite = display.Suite
 
 // JUnit writes test suites as JUnit XML, which continuous integration reads.
 func JUnit(w io.Writer, suites ...Suite) error {
-	return display.JUnit(w, suites...)
+	return outcome.JUnit(w, suites...)
 }
 
 // Repeats says which states of a lasso are repeated for ever.

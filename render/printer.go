@@ -9,7 +9,7 @@ import (
 // printer extends the shared printer with the results of lab, induct, prove and estimate.
 type printer struct{ display.Printer }
 
-func newPrinter(w io.Writer) *printer { return &printer{display.Printer{W: w}} }
+func newPrinter(w io.Writer) *printer { return &printer{*display.NewPrinter(w)} }
 
 // warnings writes findings that may invalidate the verdict above them.
 func (p *printer) warnings(all []string) {

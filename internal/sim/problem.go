@@ -12,7 +12,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -79,7 +79,7 @@ func (p *Problem) stuck() bool { return p.Kind == Spin || p.Kind == Outside }
 
 // diagnose returns what went wrong in a process that has ended, or nil.
 func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
-	text, rest, crashed := testproc.Crash(exit.Stderr)
+	cause, rest, crashed := testproc.Crash(exit.Stderr)
 	switch {
 	case r.end.Kind == simnet.ReportDeadlock:
 		return p.blocked(Deadlock, r.end.Text,
@@ -88,7 +88,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return p.blocked(Spin, r.end.Text,
 			fmt.Sprintf("a goroutine is still in a busy loop after %v of simulated time", r.end.At.Round(time.Second)))
 	case r.end.Kind == simnet.ReportLeak:
-		return p.blocked(Leak, r.end.Text, display.Count(uint64(len(testproc.Goroutines(r.end.Text))), "goroutine")+
+		return p.blocked(Leak, r.end.Text, text.Count(uint64(len(testproc.Goroutines(r.end.Text))), "goroutine")+
 			" left behind after the test returned")
 	case r.end.Kind == simnet.ReportFailed:
 		return p.assertion(r)
@@ -97,9 +97,9 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	case exit.Err == nil && (r.end.Kind != "" || r.Skipped || listing):
 		return nil
 	case crashed && exit.Code != 1:
-		problem := &Problem{Kind: Panic, Message: text}
-		if bubbleRule.MatchString(text) {
-			_, rule, _ := strings.Cut(text, ": ")
+		problem := &Problem{Kind: Panic, Message: cause}
+		if bubbleRule.MatchString(cause) {
+			_, rule, _ := strings.Cut(cause, ": ")
 			problem.Kind, problem.Message = Unsupported, "the test cannot be simulated: "+rule
 		}
 		if all := testproc.Goroutines(rest); len(all) > 0 {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/simnet"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -186,7 +186,7 @@ func describeLinks(cut map[[2]int]bool, nodes int) string {
 const maxLanes = 7
 
 // print writes the story with a lifeline for each node.
-func (s Story) print(p *display.Printer) {
+func (s Story) print(p *text.Printer) {
 	if len(s.Lines) == 0 {
 		return
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -21,7 +21,7 @@ type Summary struct {
 	Story   Story
 	Weak    string // see Program.Weak
 	Stopped string // why the work ended early, if it did
-	Next    []display.Command
+	Next    []text.Command
 }
 
 // Verdict returns the word that introduces a failure.
@@ -49,7 +49,7 @@ func (s Summary) Conclusion() string {
 		return fmt.Sprintf("all simulation tests of %s were skipped; nothing was checked", s.Package)
 	}
 	return fmt.Sprintf("No failure in %s of %s: %s, %v of simulated time. This is not a proof.",
-		display.Count(uint64(r.Runs), "run"), s.Package, display.Count(uint64(r.Seeds), "seed"), rounded(r.Simulated))
+		text.Count(uint64(r.Runs), "run"), s.Package, text.Count(uint64(r.Seeds), "seed"), rounded(r.Simulated))
 }
 
 func rounded(d time.Duration) time.Duration {
@@ -61,7 +61,7 @@ func rounded(d time.Duration) time.Duration {
 
 // WriteText writes the story of the failure, or how much has run without one.
 func (s Summary) WriteText(w io.Writer) error {
-	p := &display.Printer{W: w}
+	p := &text.Printer{W: w}
 	switch {
 	case s.Failure != nil:
 		s.Story.print(p)
@@ -73,7 +73,7 @@ func (s Summary) WriteText(w io.Writer) error {
 		label := "tests"
 		for _, t := range s.Result.Tests {
 			if t.Runs > 0 {
-				p.Entry(label, t.Label()+", "+display.Count(uint64(t.Runs), "run"))
+				p.Entry(label, t.Label()+", "+text.Count(uint64(t.Runs), "run"))
 				label = ""
 			}
 		}
@@ -99,7 +99,7 @@ const (
 	maxFrames     = 8
 )
 
-func (s Summary) printFailure(p *display.Printer) {
+func (s Summary) printFailure(p *text.Printer) {
 	f, problem := s.Failure, s.Failure.Problem
 	verdict, headline := problem.Verdict()+": ", problem.Headline()
 	_, details, _ := strings.Cut(problem.Message, "\n")
@@ -133,7 +133,7 @@ func (s Summary) printFailure(p *display.Printer) {
 			"simnet.NoStalls() to simnet.Test")
 	}
 	if c := f.Plan.Conditions; f.Plan.Nodes > 0 {
-		network := fmt.Sprintf("%s, delays up to %v", display.Count(uint64(f.Plan.Nodes), "node"), rounded(c.MaxDelay))
+		network := fmt.Sprintf("%s, delays up to %v", text.Count(uint64(f.Plan.Nodes), "node"), rounded(c.MaxDelay))
 		if c.Loss > 0 {
 			network += fmt.Sprintf(", %.1f%% of messages lost", 100*c.Loss)
 		}
@@ -149,7 +149,7 @@ func (s Summary) printFailure(p *display.Printer) {
 		p.Entry("note", fmt.Sprintf("shrinking was stopped after %v, so a smaller run may exist", shrinkTime))
 	}
 	if s.Story.Omitted > 0 {
-		p.Entry("not shown", display.Count(uint64(s.Story.Omitted), "earlier event"))
+		p.Entry("not shown", text.Count(uint64(s.Story.Omitted), "earlier event"))
 	}
 	if f.Times > 0 {
 		p.Entry("reproduced", fmt.Sprintf("%d of %d times", f.Again, f.Times))
@@ -188,15 +188,15 @@ func (r *Run) crashedNode() string {
 func (r *Run) size() string {
 	faults, stalls := r.Faults()
 	if r.Plan.Nodes == 0 {
-		return display.Count(uint64(stalls), "stall")
+		return text.Count(uint64(stalls), "stall")
 	}
-	return display.Count(uint64(faults), "fault") + " and " + display.Count(uint64(stalls), "stall")
+	return text.Count(uint64(faults), "fault") + " and " + text.Count(uint64(stalls), "stall")
 }
 
-func printGoroutines(p *display.Printer, problem *Problem) {
+func printGoroutines(p *text.Printer, problem *Problem) {
 	for i, g := range problem.Goroutines {
 		if i == maxGoroutines {
-			p.Entry("goroutines", display.Count(uint64(len(problem.Goroutines)-i), "more stack"))
+			p.Entry("goroutines", text.Count(uint64(len(problem.Goroutines)-i), "more stack"))
 			return
 		}
 		label := "at"

@@ -12,7 +12,7 @@ import (
 
 // Text writes the lemmas with their counterexamples, what the answer rests on, and the verdict.
 func (r *Report) Text(w io.Writer) error {
-	p := &display.Printer{W: w}
+	p := display.NewPrinter(w)
 	if r.Verdict == Violated {
 		r.trace(p)
 		return p.Err

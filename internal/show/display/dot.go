@@ -81,7 +81,7 @@ func lanesOf(steps []explorer.Step) (all, used lanes) {
 // what the step changed. The wrong step is marked with the rule that it breaks, and the last
 // state with what it violates or shows.
 func TraceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	all, used := lanesOf(v.Trace)
 	p.Linef("digraph trace {")
 	p.Linef("  graph [rankdir=TB, ranksep=0.25, fontname=%q, labelloc=t, label=<%s>];", font, caption(run, v, all, used))
@@ -230,16 +230,4 @@ func dotText(text string) string {
 		text += " "
 	}
 	return escape(text)
-}
-
-// escape makes text safe inside of an HTML-like label: expat accepts neither
-// markup characters nor control characters nor invalid UTF-8.
-func escape(text string) string {
-	text = strings.Map(func(r rune) rune {
-		if r < ' ' || r == 0xFFFE || r == 0xFFFF {
-			return '\uFFFD'
-		}
-		return r
-	}, strings.ToValidUTF8(text, "\uFFFD"))
-	return strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;").Replace(text)
 }

@@ -20,7 +20,7 @@ func goal(v *explorer.Behaviour) string {
 
 // Explanation writes a minimized counterexample of a run.
 func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
-	p := &Printer{W: w, cites: true}
+	p := citingPrinter(w)
 	v := e.Behaviour
 	head := Headline(v)
 	p.Hanging("", head+" in "+run.Title(), 2)

@@ -11,7 +11,7 @@ import (
 // Fairness writes which fairness a temporal property needs, and what happens
 // without it. The run is that of needs.Result.
 func Fairness(w io.Writer, run Run, needs *explorer.FairnessNeeds) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	if needs.Result.Verdict != explorer.Holds || len(needs.Minimal) == 0 {
 		return Text(w, run)
 	}

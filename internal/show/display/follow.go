@@ -26,7 +26,7 @@ const around = 4
 
 // FollowedText writes which line is the first that the model does not explain, and why.
 func FollowedText(w io.Writer, f Followed) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	switch {
 	case f.Conflict != nil && !f.Drawable():
 		p.conflicting(f)

@@ -133,7 +133,7 @@ func (g *grapher) Violated(_ machine.Instance, property int, err error) {
 // violating states and steps are red, steps have the colour of the node that takes
 // them, and steps between the same two states by one node share an arrow.
 func (g *StateGraph) DOT(w io.Writer) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	var l lanes
 	if len(g.States) > 0 {
 		l.domains(g.States[0].State)

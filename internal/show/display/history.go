@@ -30,7 +30,7 @@ func (h *History) Drawable() bool {
 
 // HistoryText writes the verdict, after the operations that contradict each other.
 func HistoryText(w io.Writer, h History) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	r := h.Result
 	var details []string
 	if h.Spec.Name != "" {
@@ -211,7 +211,7 @@ func HistoryJSON(w io.Writer, h History) error {
 // HistoryDOT draws the operations that contradict each other as a table, with a row for each client and time from left
 // to right. In grey it has the operation that the impossible answer comes from.
 func HistoryDOT(w io.Writer, h History) error {
-	p, c := &Printer{W: w}, h.Result.Conflict
+	p, c := NewPrinter(w), h.Result.Conflict
 	if a := h.Result.Anomaly; a != nil {
 		p.anomalyDOT(a)
 		return p.Err

@@ -2,81 +2,16 @@ package display
 
 import (
 	"cmp"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 )
 
 // Suite is a test suite as JUnit reports have it.
-type Suite struct {
-	Name  string
-	cases []testCase
-}
-
-type testCase struct {
-	name    string
-	element string // failure, error or skipped; empty if it passed
-	// Why, in a line, and all there is to say about it.
-	why, text string
-}
-
-// Pass adds a test case that passed.
-func (s *Suite) Pass(name string) { s.cases = append(s.cases, testCase{name: name}) }
-
-// Fail adds a test case that failed: why, in a line, and all there is to say about it.
-func (s *Suite) Fail(name, why, text string) {
-	s.cases = append(s.cases, testCase{name, "failure", why, text})
-}
-
-// Err adds a test case that came to no answer.
-func (s *Suite) Err(name, why string) { s.cases = append(s.cases, testCase{name, "error", why, ""}) }
-
-// Skip adds a test case that was not decided.
-func (s *Suite) Skip(name, why string) { s.cases = append(s.cases, testCase{name, "skipped", why, ""}) }
-
-func (s *Suite) count(element string) (n int) {
-	for _, c := range s.cases {
-		if c.element == element {
-			n++
-		}
-	}
-	return n
-}
-
-// JUnit writes test suites as JUnit XML, which continuous integration reads.
-func JUnit(w io.Writer, suites ...Suite) error {
-	p := &Printer{W: w}
-	p.Linef(`<?xml version="1.0" encoding="UTF-8"?>`)
-	p.Linef("<testsuites>")
-	for _, s := range suites {
-		name := escape(s.Name)
-		p.Linef(`  <testsuite name="%s" tests="%d" failures="%d" errors="%d" skipped="%d">`,
-			name, len(s.cases), s.count("failure"), s.count("error"), s.count("skipped"))
-		for _, c := range s.cases {
-			if c.element == "" {
-				p.Linef(`    <testcase name="%s" classname="%s"></testcase>`, escape(c.name), name)
-				continue
-			}
-			p.Linef(`    <testcase name="%s" classname="%s">`, escape(c.name), name)
-			p.Linef(`      <%s message="%s">%s</%[1]s>`, c.element, escape(c.why), escapeLines(c.text))
-			p.Linef("    </testcase>")
-		}
-		p.Linef("  </testsuite>")
-	}
-	p.Linef("</testsuites>")
-	return p.Err
-}
-
-func escapeLines(text string) string {
-	lines := strings.Split(text, "\n")
-	for k, line := range lines {
-		lines[k] = escape(line)
-	}
-	return strings.Join(lines, "&#xA;")
-}
+type Suite = outcome.Suite
 
 // visited is the test case about the search as a whole.
 const visited = "every reachable state visited"
@@ -135,7 +70,7 @@ func (r Run) Suite() Suite {
 // story returns the text about a violation that Text writes, too.
 func (r Run) story(v *explorer.Behaviour) string {
 	var b strings.Builder
-	p := &Printer{W: &b}
+	p := NewPrinter(&b)
 	if len(v.Trace) > 0 {
 		p.steps(r, v)
 		p.Linef("")

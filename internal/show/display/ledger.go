@@ -21,7 +21,7 @@ const fingerprintBits = 64
 // the reductions and the evidence for them, the witnesses that show that the verdict is
 // not vacuous, and how often each action and property was tried.
 func Ledger(w io.Writer, run Run) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	p.ledger(run)
 	return p.Err
 }

@@ -99,7 +99,7 @@ func TestFlagsStayTogether(t *testing.T) {
 func TestCommandsAreNotWrapped(t *testing.T) {
 	line := "mcheck" + strings.Repeat(" --flag value", 20) + " > steps.json"
 	var out strings.Builder
-	p := display.Printer{W: &out}
+	p := display.NewPrinter(&out)
 	p.Next([]display.Command{{Line: line, Tells: "description"}})
 	if want := "  next           " + line + "\n"; out.String() != want {
 		t.Errorf("got %q, expected %q", out.String(), want)

@@ -30,7 +30,7 @@ type Replay struct {
 
 // Text writes the behaviour from beginning to end.
 func (r *Replay) Text(w io.Writer) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	p.Hanging("", r.Title, 2)
 	p.Linef("")
 	for k := range r.Trace {

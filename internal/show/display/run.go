@@ -2,10 +2,7 @@ package display
 
 import (
 	"fmt"
-	"math/big"
 	"strings"
-
-	"github.com/dustin/go-humanize"
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
@@ -103,9 +100,6 @@ func (r Run) comparison(v *explorer.Behaviour) string {
 	return fmt.Sprintf("in %s, step %d has a different effect", name, d.At)
 }
 
-// Command is a command line, and what it shows.
-type Command struct{ Line, Tells string }
-
 // Constant is a constant of a model and its value: an int, a name or a bool.
 type Constant struct {
 	Name  string
@@ -161,15 +155,4 @@ func Headline(v *explorer.Behaviour) string {
 		}
 	}
 	return v.Property + " is violated"
-}
-
-// Group writes n with commas between groups of three digits.
-func Group(n uint64) string { return humanize.BigComma(new(big.Int).SetUint64(n)) }
-
-// Count writes n and a noun, in the plural unless n is one.
-func Count(n uint64, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return Group(n) + " " + noun + "s"
 }

@@ -48,7 +48,7 @@ type sent struct {
 // SequenceDOT writes a counterexample as a Graphviz drawing with a lane for each node and an
 // arrow for each message that is received.
 func SequenceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
-	s := &sequence{Printer: &Printer{W: w}, trace: v.Trace, reached: v.Kind == explorer.Reached, wrong: -1, loop: -1}
+	s := &sequence{Printer: NewPrinter(w), trace: v.Trace, reached: v.Kind == explorer.Reached, wrong: -1, loop: -1}
 	_, s.end = ending(v)
 	s.end += ": " + v.Message
 	if l := v.Lasso; l != nil {
@@ -103,7 +103,7 @@ func (f Followed) Excerpt() (Excerpt, error) {
 func (e Excerpt) DOT(w io.Writer) error {
 	var b strings.Builder
 	s := &sequence{
-		Printer: &Printer{W: &b}, trace: e.Behaviour.Trace, heads: e.Numbers, wrong: -1, loop: -1,
+		Printer: NewPrinter(&b), trace: e.Behaviour.Trace, heads: e.Numbers, wrong: -1, loop: -1,
 		reached: e.Behaviour.Kind == explorer.Reached, end: e.Ending,
 	}
 	if err := s.draw(); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -37,7 +38,7 @@ type SweepTable struct {
 // NewSweep begins a table of so many runs, with columns for the named constants. As JSON
 // it is one object, which is written at the end.
 func NewSweep(w io.Writer, e *catalog.Entry, bug string, names []string, planned int, asJSON bool) *SweepTable {
-	t := &SweepTable{p: &Printer{W: w}, entry: e, bug: bug, names: names, planned: planned, asObject: asJSON}
+	t := &SweepTable{p: NewPrinter(w), entry: e, bug: bug, names: names, planned: planned, asObject: asJSON}
 	for _, p := range e.Params {
 		if slices.Contains(names, p.Name) {
 			width := len(p.Name)
@@ -164,7 +165,7 @@ func (t *SweepTable) JUnit(w io.Writer) error {
 		}
 		suites = append(suites, s.Suite())
 	}
-	return JUnit(w, suites...)
+	return outcome.JUnit(w, suites...)
 }
 
 func (t *SweepTable) extremes(head string, verdict explorer.Verdict) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -22,7 +23,7 @@ type SweptRecord struct {
 	Elapsed    time.Duration    `json:"elapsed_ns"`
 	Warnings   []string         `json:"warnings,omitempty"`
 	Violations [][2]string      `json:"violations,omitempty"` // kind and property
-	Cases      [][4]string      `json:"cases,omitempty"`      // the fields of each testCase
+	Cases      [][4]string      `json:"cases,omitempty"`      // of JUnit
 }
 
 // RecordSwept returns the record of a run.
@@ -38,9 +39,7 @@ func RecordSwept(s Swept) *SweptRecord {
 	for _, v := range r.Violations {
 		record.Violations = append(record.Violations, [2]string{string(v.Kind), v.Property})
 	}
-	for _, c := range s.Suite().cases {
-		record.Cases = append(record.Cases, [4]string{c.name, c.element, c.why, c.text})
-	}
+	record.Cases = outcome.Record(s.Suite())
 	return record
 }
 
@@ -66,9 +65,6 @@ func (record *SweptRecord) Swept(e *catalog.Entry) (Swept, error) {
 		s.Result.Violations = append(s.Result.Violations,
 			&explorer.Behaviour{Kind: explorer.BehaviourKind(v[0]), Property: v[1], Lasso: new(explorer.Lasso)})
 	}
-	s.recorded = &Suite{Name: s.Title()}
-	for _, c := range record.Cases {
-		s.recorded.cases = append(s.recorded.cases, testCase{c[0], c[1], c[2], c[3]})
-	}
+	s.recorded = new(outcome.Restore(s.Title(), record.Cases))
 	return s, nil
 }

@@ -15,7 +15,7 @@ import (
 
 // Text writes the counterexamples, if any, and then the summary: the verdict and its caveats.
 func Text(w io.Writer, run Run) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	p.counterexamples(run)
 	p.summary(run)
 	return p.Err
@@ -23,7 +23,7 @@ func Text(w io.Writer, run Run) error {
 
 // FullText writes the same with the whole ledger, and with the rules that the steps cite.
 func FullText(w io.Writer, run Run) error {
-	p := &Printer{W: w, cites: true}
+	p := citingPrinter(w)
 	p.counterexamples(run)
 	p.ledger(run)
 	p.Linef("")
@@ -35,7 +35,7 @@ func FullText(w io.Writer, run Run) error {
 // Counterexamples writes the violations of a run: each with its trace, and what is wrong
 // with it.
 func Counterexamples(w io.Writer, run Run) error {
-	p := &Printer{W: w, cites: true}
+	p := citingPrinter(w)
 	p.counterexamples(run)
 	p.violations(run)
 	return p.Err
@@ -44,14 +44,14 @@ func Counterexamples(w io.Writer, run Run) error {
 // Trace writes a behaviour: numbered states, each with the action that led to it, and what
 // that changed. The rule that an action cites stands where the action comes first.
 func Trace(w io.Writer, steps []explorer.Step) error {
-	p := &Printer{W: w, cites: true}
+	p := citingPrinter(w)
 	p.trace(steps)
 	return p.Err
 }
 
 // Assumptions writes the verdict on a TLA+ module that has only assumptions to check.
 func Assumptions(w io.Writer, run Run, count int) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	p.Hanging("HOLDS: ", "no assumption is false in "+run.Title(), len("HOLDS: "))
 	p.warnings(run.Result)
 	p.Entry("evaluated", Count(uint64(count), "assumption"))
@@ -60,7 +60,7 @@ func Assumptions(w io.Writer, run Run, count int) error {
 
 // Summary writes the verdict, and what it rests on in a few lines.
 func Summary(w io.Writer, run Run) error {
-	p := &Printer{W: w}
+	p := NewPrinter(w)
 	p.summary(run)
 	return p.Err
 }
@@ -99,7 +99,7 @@ func (p *Printer) counterexamples(run Run) {
 
 // Behaviour writes a behaviour, and in the end what it violates or shows.
 func Behaviour(w io.Writer, v *explorer.Behaviour) error {
-	p := &Printer{W: w, cites: true}
+	p := citingPrinter(w)
 	p.behaviour(v)
 	return p.Err
 }
@@ -255,7 +255,7 @@ func (p *Printer) ChangeList(changes []Change, state machine.Value) {
 		}
 		escaped[k] = Change{Path: OneLine(c.Path), Op: c.Op, From: machine.Value{Text: from}, To: machine.Value{Text: to}}
 	}
-	p.hanging("       ", SideBySide(escaped, state), 9)
+	p.HangingMarked("       ", SideBySide(escaped, state), 9)
 }
 
 // Columns writes rows whose columns are as wide as they need.

@@ -1,4 +1,4 @@
-package display
+package text
 
 import (
 	"io"
@@ -13,7 +13,8 @@ type ColorWriter interface {
 	Color() bool
 }
 
-func colored(w io.Writer) bool {
+// Colored reports whether w wants colour.
+func Colored(w io.Writer) bool {
 	c, ok := w.(ColorWriter)
 	return ok && c.Color()
 }
@@ -41,7 +42,7 @@ var verdictColors = []struct {
 
 // Verdict returns line with its leading verdict word coloured, if it has one and w wants colour.
 func Verdict(w io.Writer, line string) string {
-	if !colored(w) {
+	if !Colored(w) {
 		return line
 	}
 	for _, v := range verdictColors {
@@ -52,8 +53,8 @@ func Verdict(w io.Writer, line string) string {
 	return line
 }
 
-// highlight marks the start and the end of a changed value. Escaped text cannot contain it.
-const highlight = "\x00"
+// Highlight marks the start and the end of a changed value. Escaped text cannot contain it.
+const Highlight = "\x00"
 
 // paint returns text with the lit characters coloured.
 func paint(text []rune, lit []bool) string {
