@@ -4,13 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
 	"runtime/debug"
 	"strconv"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/base/child"
 )
 
 // dependency says where a new module gets mcheck from. One of its fields is set.
@@ -72,7 +73,7 @@ func findClone(ctx context.Context) string {
 		}
 	}
 	const outsideCache = "{{if .Main}}{{.Dir}}{{else if .Replace}}{{if not .Replace.Version}}{{.Dir}}{{end}}{{end}}"
-	out, err := exec.CommandContext(ctx, "go", "list", "-m", "-f", outsideCache, modulePath).Output()
+	out, err := child.Command(ctx, "go", "list", "-m", "-f", outsideCache, modulePath).Output()
 	if err != nil {
 		return ""
 	}
@@ -81,7 +82,7 @@ func findClone(ctx context.Context) string {
 
 // tidy completes the go.mod of a new module and writes its go.sum.
 func (a *app) tidy(ctx context.Context, dir string) error {
-	cmd := exec.CommandContext(ctx, "go", "mod", "tidy")
+	cmd := child.Command(ctx, "go", "mod", "tidy")
 	cmd.Dir, cmd.Stderr = dir, a.err
 	return cmd.Run()
 }

@@ -16,6 +16,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 )
 
@@ -46,7 +47,7 @@ type layout struct {
 }
 
 func goOutput(ctx context.Context, dir string, args ...string) ([]byte, error) {
-	c := exec.CommandContext(ctx, "go", args...)
+	c := child.Command(ctx, "go", args...)
 	c.Dir, c.Env = dir, append(os.Environ(), "GO111MODULE=on")
 	out, err := c.Output()
 	if err != nil && testproc.Interrupted(ctx) {

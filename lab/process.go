@@ -34,7 +34,7 @@ var errKept = errors.New("a package-level variable keeps a channel, timer or Wai
 	"which simulated time does not support; create it in Make instead")
 
 // ErrMemory reports that a process exceeded Options.Memory.
-var ErrMemory = errors.New("the memory limit was reached")
+var ErrMemory = testproc.ErrMemory
 
 // failure is what package testing prints of a test that fails.
 var failure = regexp.MustCompile(`^\s+(\S+\.go:\d+: .*)`)

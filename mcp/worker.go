@@ -9,11 +9,10 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"strings"
-	"time"
 
 	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/base/input"
 )
 
@@ -59,9 +58,9 @@ func inWorker(ctx context.Context, executable string, call toolCall, l limits) (
 	defer cancel()
 	var stdout bytes.Buffer
 	stderr := &crashLog{}
-	cmd := exec.CommandContext(limited, executable, os.Args[1:]...)
+	cmd := child.Command(limited, executable, os.Args[1:]...)
 	cmd.Env = append(os.Environ(), workerVariable+"=1")
-	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &stdout, stderr, time.Second
+	cmd.Stdout, cmd.Stderr = &stdout, stderr
 	stdin, err := cmd.StdinPipe()
 	if err == nil {
 		err = cmd.Start()

@@ -15,13 +15,13 @@ import (
 	"go/parser"
 	"go/token"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 )
 
@@ -116,7 +116,7 @@ func Find(ctx context.Context, pattern string) ([]*Target, error) {
 func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
 
 func list(ctx context.Context, pattern string) ([]listed, error) {
-	c := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-test",
+	c := child.Command(ctx, "go", "list", "-e", "-deps", "-test",
 		"-json=ImportPath,Dir,ForTest,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles,Error,Module",
 		"--")
 	if info, err := os.Stat(pattern); err == nil && info.IsDir() { // which may be in another module

@@ -1,15 +1,16 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -73,11 +74,11 @@ func Merge(tests []Test, seeds int, records []Record) *Result {
 // Digest returns a hash of the Go files of the target and its dependencies, and of the Go version. It does not depend
 // on where the files are.
 func (t *Target) Digest(ctx context.Context) (string, error) {
-	c := exec.CommandContext(ctx, "go", "env", "GOVERSION")
+	c := child.Command(ctx, "go", "env", "GOVERSION")
 	c.Dir = t.Dir
 	text, err := c.Output()
 	if err != nil {
-		return "", fmt.Errorf("go env: %w", err)
+		return "", fmt.Errorf("go env: %w", cmp.Or(ctx.Err(), err))
 	}
 	for _, name := range t.sources {
 		source, err := os.ReadFile(name)

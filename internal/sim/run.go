@@ -29,6 +29,9 @@ type Program struct {
 	// Patience is the real time for which simulated time may stand still before a run is stopped.
 	Patience time.Duration
 
+	// Memory limits each process, in bytes; 0 means no limit. Exceeding it is the error testproc.ErrMemory.
+	Memory uint64
+
 	path, dir string
 	env       []string
 }
@@ -93,7 +96,7 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 		return nil, err
 	}
 	process := testproc.Process{
-		Path: p.path, Dir: p.Dir, Patience: p.Patience, Heartbeat: []byte(simnet.ReportMark),
+		Path: p.path, Dir: p.Dir, Patience: p.Patience, Memory: p.Memory, Heartbeat: []byte(simnet.ReportMark),
 		Args: []string{"-test.run=" + exactly(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"},
 		Env:  append([]string{simnet.TaskVariable + "=" + file, "TMPDIR=" + scratch, "TMP=" + scratch}, p.env...),
 	}

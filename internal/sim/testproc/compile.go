@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/mcheck/mcheck/internal/base/child"
 )
 
 // ErrCompile marks code that go test does not compile either.
@@ -33,12 +35,12 @@ type Build struct {
 // absolute paths.
 func (b Build) Compile(ctx context.Context) (problems string, err error) {
 	args := slices.Concat([]string{"test", "-c", "-trimpath=false", "-o", b.Output}, b.Flags, []string{"."})
-	build := exec.CommandContext(ctx, "go", args...)
+	build := child.Command(ctx, "go", args...)
 	if b.Go != nil {
 		build = b.Go(ctx, args...)
 	}
 	build.Env = slices.Concat(build.Environ(), []string{"GOTMPDIR=" + b.TempDir, "PWD=" + b.Dir}, b.Env)
-	build.Dir, build.WaitDelay = b.Dir, time.Second // compilers may hold the output of a killed go command open
+	build.Dir = b.Dir
 	out, err := build.CombinedOutput()
 	switch {
 	case err == nil:

@@ -7,11 +7,12 @@ import (
 	"errors"
 	"io"
 	"os"
-	"os/exec"
 	"regexp"
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/mcheck/mcheck/internal/base/child"
 )
 
 // A Process describes one start of a test binary.
@@ -24,6 +25,9 @@ type Process struct {
 	// exit. If Heartbeat is set, only lines that contain it end a silence.
 	Patience  time.Duration
 	Heartbeat []byte
+
+	// Memory, if not 0, is the resident size in bytes above which the process is killed and Run returns ErrMemory.
+	Memory uint64
 
 	// LastWords matches the line of standard error at which the part that must be kept begins. The default matches a
 	// panic, a fatal error and a dump of the goroutines.
@@ -39,6 +43,9 @@ type Exit struct {
 	Stopped bool // the reader of its output has stopped it
 }
 
+// ErrMemory reports that a process has exceeded its memory limit.
+var ErrMemory = errors.New("the memory limit was reached")
+
 var lastWords = regexp.MustCompile(`(?m)^(?:panic|fatal error|SIGQUIT): `)
 
 // Run starts the process and passes each complete line of its standard output to line, until that returns false or the
@@ -46,12 +53,12 @@ var lastWords = regexp.MustCompile(`(?m)^(?:panic|fatal error|SIGQUIT): `)
 func (p Process) Run(ctx context.Context, line func([]byte) bool) (Exit, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	c := exec.CommandContext(ctx, p.Path, p.Args...)
+	c := child.Command(ctx, p.Path, p.Args...)
 	stderr := &head{lastWords: p.LastWords}
 	if stderr.lastWords == nil {
 		stderr.lastWords = lastWords
 	}
-	c.Dir, c.Env, c.Stderr, c.WaitDelay = p.Dir, append(os.Environ(), p.Env...), stderr, time.Second
+	c.Dir, c.Env, c.Stderr = p.Dir, append(os.Environ(), p.Env...), stderr
 	stdout, err := c.StdoutPipe()
 	if err != nil {
 		return Exit{}, err
@@ -60,7 +67,13 @@ func (p Process) Run(ctx context.Context, line func([]byte) bool) (Exit, error) 
 		return Exit{}, err
 	}
 	defer context.AfterFunc(ctx, func() { _ = stdout.Close() })() // a child of the process may hold it open
-	var stuck atomic.Bool
+	var stuck, large atomic.Bool
+	if p.Memory > 0 {
+		go func() {
+			large.Store(outgrows(ctx, c.Process.Pid, p.Memory))
+			cancel()
+		}()
+	}
 	silence := time.AfterFunc(p.Patience, func() {
 		stuck.Store(true)
 		if c.Process.Signal(syscall.SIGQUIT) != nil { // Windows has no such signal
@@ -86,7 +99,26 @@ func (p Process) Run(ctx context.Context, line func([]byte) bool) (Exit, error) 
 	}
 	exit.Err = c.Wait()
 	exit.Code, exit.Stderr, exit.Stuck = c.ProcessState.ExitCode(), string(stderr.b), stuck.Load()
+	if large.Load() {
+		err = ErrMemory
+	}
 	return exit, err
+}
+
+// outgrows waits until a process holds more than limit bytes or ctx ends, and reports whether it was the former.
+func outgrows(ctx context.Context, pid int, limit uint64) bool {
+	for pause := 10 * time.Millisecond; ; {
+		select {
+		case <-ctx.Done():
+			return false
+		case <-time.After(pause):
+		}
+		begin := time.Now()
+		if child.Resident(pid) > limit {
+			return true
+		}
+		pause = min(max(10*time.Millisecond, 5*time.Since(begin)), 100*time.Millisecond) // on macOS it starts a process
+	}
 }
 
 // head keeps the beginning of what the runtime writes when a program ends, since a panic's message comes first. The

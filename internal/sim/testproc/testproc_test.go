@@ -1,6 +1,7 @@
 package testproc
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"reflect"
@@ -57,6 +58,11 @@ func TestRun(t *testing.T) {
 	exit, err := p.Run(t.Context(), func(line []byte) bool { return string(line) != "chatter\n" })
 	if err != nil || !exit.Stopped || exit.Stuck {
 		t.Errorf("stopping at a line: %+v, %v", exit, err)
+	}
+	small := p
+	small.Memory = 64 << 10
+	if _, err = small.Run(t.Context(), func([]byte) bool { return true }); !errors.Is(err, ErrMemory) {
+		t.Errorf("with a memory limit: %v", err)
 	}
 	p.Patience, p.Heartbeat = 300*time.Millisecond, []byte("beat")
 	exit, err = p.Run(t.Context(), func([]byte) bool { return true })

@@ -16,7 +16,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
+
+	"github.com/mcheck/mcheck/internal/base/child"
 )
 
 // Options describe the build that is to be prepared.
@@ -78,8 +79,8 @@ func (s *Setup) Flags() []string {
 // Command returns the go command with these arguments, with its directory and environment set. A build must use it,
 // and pass Flags and the overlay.
 func (s *Setup) Command(ctx context.Context, args ...string) *exec.Cmd {
-	c := exec.CommandContext(ctx, s.program, args...)
-	c.Dir, c.WaitDelay = s.options.Dir, time.Second
+	c := child.Command(ctx, s.program, args...)
+	c.Dir = s.options.Dir
 	c.Env = append(c.Environ(), s.options.Env...)
 	return c
 }
@@ -97,7 +98,7 @@ func (s *Setup) WriteOverlay(file string, more map[string]string) error {
 }
 
 // installed is what go env says of a toolchain.
-type installed struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS, GOOS, GOARCH, GOEXPERIMENT, GOEXE string }
+type installed struct{ GOROOT, GOVERSION, GOCACHE, GOMODCACHE, GOFLAGS, GOOS, GOARCH, GOEXPERIMENT, GOEXE string }
 
 // Prepare returns the Setup for the toolchain that go uses in o.Dir. If that toolchain cannot be edited, the Setup has
 // a Warning. It returns an error only if go does not run at all or ctx ends.
@@ -111,7 +112,7 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 	}
 	plain := &Setup{program: "go", options: o}
 	out, err := plain.Command(ctx, "env", "-json",
-		"GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS", "GOOS", "GOARCH", "GOEXPERIMENT", "GOEXE").Output()
+		"GOROOT", "GOVERSION", "GOCACHE", "GOMODCACHE", "GOFLAGS", "GOOS", "GOARCH", "GOEXPERIMENT", "GOEXE").Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(exit.Stderr) > 0 {
 		err = errors.New(firstProblem(exit.Stderr))
 	}
@@ -173,7 +174,7 @@ func (s Setup) edited(ctx context.Context, in installed, p patch) (*Setup, error
 	for dir, text := range p.added {
 		files[dir+"/"+addedName] = text
 	}
-	cache := cacheDir(s.options.Cache)
+	cache := cacheDir(s.options.Cache, in.GOCACHE)
 	if within(in.GOMODCACHE, in.GOROOT) {
 		if s.GOROOT, err = alias(cache, in.GOROOT); err != nil {
 			return nil, err

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/base/safe"
 )
 
@@ -41,8 +42,7 @@ func findSolvers(only string) (list []solver, err error) {
 func (s solver) version(ctx context.Context) string {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, s.path, "--version")
-	cmd.WaitDelay = time.Second
+	cmd := child.Command(ctx, s.path, "--version")
 	out, _ := cmd.Output() // the name is enough
 	_, rest, _ := strings.Cut(string(out), "version ")
 	if words := strings.Fields(rest); len(words) > 0 {
@@ -72,15 +72,15 @@ func (s solver) solve(ctx context.Context, script string, limit time.Duration, f
 	}
 	ctx, cancel := context.WithTimeout(ctx, wall)
 	defer cancel()
-	// The solver's own limit ends it even if this process is killed.
+	// The solver's own limit ends it even if a script has started it.
 	seconds := int(min(wall, 500*time.Hour)/time.Second) + 2
 	args := []string{"-in", "-smt2", "-memory:2048", fmt.Sprintf("-T:%d", seconds)}
 	if s.name == "cvc5" {
 		args = []string{"--lang=smt2", "--full-saturate-quant", fmt.Sprintf("--tlimit=%d", 1000*seconds)}
 	}
 	var stdout, stderr bytes.Buffer
-	cmd := exec.CommandContext(ctx, s.path, append(args, flags...)...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = strings.NewReader(script), &stdout, &stderr, time.Second
+	cmd := child.Command(ctx, s.path, append(args, flags...)...)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(script), &stdout, &stderr
 	err := cmd.Start()
 	if err == nil {
 		go watch(ctx, cmd.Process.Pid, limit, cancel)

@@ -9,7 +9,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"time"
+
+	"github.com/mcheck/mcheck/internal/base/child"
 )
 
 // TLC is an installation of TLC.
@@ -58,11 +59,11 @@ func (f *Failure) Error() string {
 // Run runs TLC on a module, and returns what it found and its version. When ctx is
 // done TLC is killed, and the error is that of ctx.
 func (t *TLC) Run(ctx context.Context, job *Job) (found Outcome, version string, err error) {
-	dir, err := os.MkdirTemp("", "mcheck-tlc")
+	ctx, dir, end, err := child.Scope(ctx, "mcheck-tlc")
 	if err != nil {
 		return found, "", err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	defer end()
 	if err := job.prepare(dir); err != nil {
 		return found, "", err
 	}
@@ -88,8 +89,8 @@ func (t *TLC) start(ctx context.Context, dir string, options ...string) ([]byte,
 	// One worker: with more, neither the depth nor the trace is sure to be shortest.
 	args := append([]string{"-XX:+UseParallelGC", "-cp", t.classPath, "tlc2.TLC", "-workers", "1"}, options...)
 	args = append(args, "-metadir", filepath.Join(dir, "states"), "-config", root+".cfg", root+".tla")
-	cmd := exec.CommandContext(ctx, t.java, args...)
-	cmd.Dir, cmd.WaitDelay = dir, time.Second
+	cmd := child.Command(ctx, t.java, args...)
+	cmd.Dir = dir
 	return cmd.CombinedOutput()
 }
 
