@@ -74,8 +74,8 @@
 // # Files
 //
 // Each command has a file with its name. They share the command tree (tree.go, commands.go), its help (help.go,
-// examples.go), alternative spellings (arguments.go, nodes.go), usage errors (hints.go), limits (guard.go,
-// guarded.go), a model's constants as flags (model.go), kinds of flags (flags.go), saved traces (trace.go),
+// examples.go), alternative spellings (arguments.go, nodes.go), usage errors (hints.go), limits
+// (guarded.go), a model's constants as flags (model.go), kinds of flags (flags.go), saved traces (trace.go),
 // TLA+ modules (module.go, moduleerrors.go), drawings.go, progress.go, suggested commands (next.go), and
 // the ranks of an MPI job (ranks.go).
 package cli

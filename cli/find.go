@@ -20,8 +20,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/base/memory"
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/found"
@@ -125,16 +124,12 @@ func (i *induction) find(ctx context.Context) (err error) {
 		return err
 	}
 	began := time.Now()
-	ctx, stop := memory.WithLimit(ctx, i.mem.value)
+	ctx, stop := limit.Start(ctx, i.timeout.value, i.mem.value)
 	defer stop()
-	if i.timeout.given {
-		ctx, stop = context.WithTimeout(ctx, i.timeout.value)
-		defer stop()
-	}
 	s := &lemmaSearch{induction: i, live: newProgress(i.err, i.quiet.value)}
 	defer s.live.clear()
 	var r *found.Report
-	if failure := modelcall.Run(func() { r, err = s.search(ctx) }); failure != nil {
+	if failure := limit.Call(func() { r, err = s.search(ctx) }); failure != nil {
 		err = fmt.Errorf("model %s %w", i.entry.Name, failure)
 	}
 	s.live.clear()
@@ -245,7 +240,7 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	}
 	switch r.Outcome {
 	case infer.Stopped:
-		r.Reason = cmp.Or(modelcall.StopReason(ctx, s.timeout.value), r.Reason)
+		r.Reason = cmp.Or(limit.Reason(ctx), r.Reason)
 	case infer.Stuck:
 		r.Next = []string{"define an operator that tells this state from reachable ones, and name it with --predicate"}
 		if s.goModel != nil {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -165,7 +166,7 @@ func TestGuardWaitsForACheckpoint(t *testing.T) {
 		Actions: []spec.Action[int32]{spec.Do("Tick", func(n *int32) bool {
 			if *n == 500 && ctx.Err() == nil {
 				cancel()
-				time.Sleep(whileWorking.grace + time.Second/2)
+				time.Sleep(limit.WhileWorking + time.Second/2)
 			}
 			*n++
 			return true
@@ -182,31 +183,6 @@ func TestGuardWaitsForACheckpoint(t *testing.T) {
 	}
 }
 
-func TestGuardLeavesWorkAlone(t *testing.T) {
-	t.Parallel()
-	linger := func(ctx context.Context) error {
-		<-ctx.Done()
-		time.Sleep(10 * guardInterval)
-		return io.EOF
-	}
-	soon := limits{timeout: time.Millisecond}
-	for name, tt := range map[string]struct {
-		guard *guard
-		work  func(context.Context) error
-	}{
-		"within its grace period": {&guard{limits: soon, tolerance: whileSaving}, linger},
-		"that has printed":        {&guard{limits: soon, mayAbandon: func() bool { return false }}, linger},
-		"under an inner guard": {
-			&guard{limits: limits{timeout: time.Second}, tolerance: tolerance{grace: 5 * guardInterval}},
-			func(ctx context.Context) error { return (&guard{tolerance: whileSaving}).run(ctx, linger) },
-		},
-	} {
-		if err := tt.guard.run(t.Context(), tt.work); !errors.Is(err, io.EOF) {
-			t.Errorf("work %s ended with %v, want its own error", name, err)
-		}
-	}
-}
-
 func TestGuardPassesOnAbnormalEnds(t *testing.T) {
 	got := runLine(t.Context(), builtBy(func(int) { runtime.Goexit() }), nil)
 	if got.status != statusFailed || got.stdout != "" || !strings.Contains(got.stderr, "runtime.Goexit") {
@@ -217,7 +193,7 @@ func TestGuardPassesOnAbnormalEnds(t *testing.T) {
 			t.Errorf("recovered %q, want the panic of the work", cause)
 		}
 	}()
-	_ = (&guard{}).run(t.Context(), func(context.Context) error { panic("broken") })
+	_ = (&limit.Guard{}).Run(t.Context(), func(context.Context) error { panic("broken") })
 }
 
 func TestBitArrayThatCannotBeAllocated(t *testing.T) {

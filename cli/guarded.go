@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 
@@ -32,39 +33,34 @@ func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		// Once a command has begun to print its result, it is allowed to finish.
-		g := &guard{tolerance: whileSearching, mayAbandon: a.out.closeIfUnused}
+		g := &limit.Guard{Grace: limit.WhileSearching, MayAbandon: func(*limit.Error) bool { return a.out.closeIfUnused() }}
 		if !perRun {
-			g.tolerance, g.limits = whileWorking, limitsOf(cmd.Flags())
+			f := cmd.Flags() // a model's constant with the name of such a flag has another type, and is ignored
+			g.Time = max(flagValue[time.Duration](f, "timeout"), flagValue[time.Duration](f, "time"))
+			g.Memory, g.Grace = flagValue[uint64](f, "mem"), limit.WhileWorking
 		}
 		flags := outputFlagsOf(cmd.Flags())
 		a.output = flags
 		ctx, cancel := context.WithCancel(cmd.Context())
 		defer cancel()
 		a.cancel = cancel
-		err := g.run(ctx, func(ctx context.Context) error {
+		err := g.Run(ctx, func(ctx context.Context) error {
 			cmd.SetContext(ctx)
 			err := run(cmd, args)
 			if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))) {
-				return stopOf(ctx)
+				return limit.Cause(ctx)
 			}
 			return err
 		})
-		if stop, ok := errors.AsType[*stopError](err); ok {
+		if stop, ok := errors.AsType[*limit.Error](err); ok {
+			clearAllProgress()
 			err = a.rank.stopped(stop)
 		}
-		if stop, ok := errors.AsType[*stopError](err); ok {
+		if stop, ok := errors.AsType[*limit.Error](err); ok {
 			return a.reportStop(stop, flags)
 		}
 		return err
 	}
-}
-
-// limitsOf returns the limits that the flags set, defaults included. A model's constant with the name of such a flag
-// has another type, and is ignored.
-func limitsOf(flags *pflag.FlagSet) limits {
-	l := limits{memory: flagValue[uint64](flags, "mem")}
-	l.timeout = max(flagValue[time.Duration](flags, "timeout"), flagValue[time.Duration](flags, "time"))
-	return l
 }
 
 // flagValue returns the value of the named flag, or zero if there is no such flag of type T.
@@ -94,7 +90,7 @@ func outputFlagsOf(flags *pflag.FlagSet) outputFlags {
 }
 
 // reportStop writes the INCOMPLETE result of a stopped command in each format that was requested.
-func (a *app) reportStop(stop *stopError, flags outputFlags) error {
+func (a *app) reportStop(stop *limit.Error, flags outputFlags) error {
 	out := &remembering{w: a.out.w} // a.out gets closed
 	var errs []error
 	for _, file := range flags.files {
@@ -102,16 +98,16 @@ func (a *app) reportStop(stop *stopError, flags outputFlags) error {
 	}
 	switch report := a.stopReport.Load(); {
 	case !a.out.closeIfUnused():
-		_, _ = fmt.Fprintf(a.err, "INCOMPLETE: %s\n", stop.reason) // standard output already holds a document
+		_, _ = fmt.Fprintf(a.err, "INCOMPLETE: %s\n", stop.Reason) // standard output already holds a document
 	case report != nil:
-		errs = append(errs, (*report)(out, stop.reason))
+		errs = append(errs, (*report)(out, stop.Reason))
 	case flags.json:
 		errs = append(errs, writeJSON(out, struct {
 			Verdict explorer.Verdict `json:"verdict"`
 			Reason  string           `json:"reason"`
-		}{explorer.Incomplete, stop.reason}))
+		}{explorer.Incomplete, stop.Reason}))
 	default:
-		errs = append(errs, writeStop(out, stop.reason))
+		errs = append(errs, writeStop(out, stop.Reason))
 	}
 	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("writing the result: %w", err)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/lab"
 )
@@ -30,7 +31,7 @@ func (l *laboratory) runOne(ctx context.Context, arg string, o lab.Options) erro
 		if err := l.printJSON(outcome); err != nil {
 			return err
 		}
-		if errors.As(err, new(*stopError)) { // which the JSON has reported
+		if errors.As(err, new(*limit.Error)) { // which the JSON has reported
 			l.status, err = statusIncomplete, nil
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/render"
 )
@@ -149,7 +150,7 @@ func testedOutcome(shown render.LabTests, times, status int) labOutcome {
 func failedOutcome(err error) labOutcome {
 	o := labOutcome{Verdict: labError, Status: statusFailed, Message: oneLine(err)}
 	switch {
-	case errors.As(err, new(*stopError)), errors.Is(err, context.Canceled):
+	case errors.As(err, new(*limit.Error)), errors.Is(err, context.Canceled):
 		o.Verdict, o.Status = labIncomplete, statusIncomplete
 	case errors.Is(err, lab.ErrCompile):
 		o.Verdict = labFailed

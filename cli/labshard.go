@@ -6,6 +6,7 @@ import (
 	"errors"
 	"os/exec"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/lab"
@@ -137,7 +138,7 @@ func (l *laboratory) verifyRows(ctx context.Context, args []string, rows []labRo
 		}
 		cause, err := l.verifyRow(ctx, args[i], row, o)
 		if ctx.Err() != nil {
-			return stopOf(ctx)
+			return limit.Cause(ctx)
 		} else if err != nil {
 			return err
 		} else if cause == "" {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/lab/task"
@@ -26,7 +27,7 @@ func (l *laboratory) runTests(
 	running := ctx
 	if l.time.given {
 		var cancel context.CancelFunc
-		running, cancel = context.WithTimeoutCause(ctx, l.time.value, limits{timeout: l.time.value}.timedOut())
+		running, cancel = limit.Start(ctx, l.time.value, 0)
 		defer cancel()
 	}
 	o.Progress = func(r lab.Result) { // tests differ in length, so the time left is unknown

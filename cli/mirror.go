@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/mirror"
@@ -76,7 +77,7 @@ func (o *mirroring) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	guardOf(ctx).allow(whileBuilding)
+	limit.Allow(ctx, limit.WhileBuilding)
 	model, constants, err := o.build(&render.Saved{})
 	if err != nil {
 		return err
@@ -95,7 +96,7 @@ func (o *mirroring) run(ctx context.Context) error {
 	if declared := o.entry.Module(); !o.modulePath.given || declared != nil && o.isCopyOf(declared, constants) {
 		opts = opts.Declared(o.entry, constants)
 	}
-	guardOf(ctx).allow(whileSearching)
+	limit.Allow(ctx, limit.WhileSearching)
 	live := newProgress(o.err, o.quiet.value)
 	opts.Progress = func(depth, states int) {
 		live.update(work{label: "comparing", done: uint64(states), unit: "states", detail: fmt.Sprint("depth ", depth)})

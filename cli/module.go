@@ -16,6 +16,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/render"
@@ -227,18 +228,18 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 		flag.Usage = "ignore SYMMETRY and VIEW"
 	}
 	c.RunE = func(c *cobra.Command, args []string) error {
-		guardOf(c.Context()).allow(whileBuilding) // evaluating a constant never looks at the context
+		limit.Allow(c.Context(), limit.WhileBuilding) // evaluating a constant never looks at the context
 		err := a.loadModule()
 		flags := outputFlagsOf(f)
 		if err == nil {
-			guardOf(c.Context()).allow(whileWorking)
+			limit.Allow(c.Context(), limit.WhileWorking)
 			err = run(c, args)
 		} else if !flagValue[bool](f, "resume") { // which writes no file until its checkpoint is accepted
 			for _, file := range flags.files {
 				err = errors.Join(err, file.fail(err))
 			}
 		}
-		_, stopped := errors.AsType[*stopError](err)
+		_, stopped := errors.AsType[*limit.Error](err)
 		if err != nil && !stopped && flags.json && c.Context().Err() == nil && !a.out.isUsed() {
 			return errors.Join(err, writeModuleError(a.out, m.entry.Name, err))
 		}

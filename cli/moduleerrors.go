@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/base/stored"
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
@@ -160,7 +160,7 @@ func writeModuleError(w io.Writer, model string, err error) error {
 		Format string      `json:"format"`
 		Model  string      `json:"model"`
 		Error  moduleError `json:"error"`
-	}{stored.ErrorFormat, model, e})
+	}{input.ErrorFormat, model, e})
 }
 
 func (c *check) printAssumptions(run render.Run, count int) error {

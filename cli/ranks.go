@@ -18,6 +18,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/cluster/ranks"
 	"github.com/mcheck/mcheck/render"
@@ -86,11 +87,11 @@ func (r *rank) failed(err error) {
 }
 
 // stopped records that the command was stopped. It returns the reason to report, which may be another rank's failure.
-func (r *rank) stopped(stop *stopError) error {
+func (r *rank) stopped(stop *limit.Error) error {
 	if r == nil {
 		return stop
 	}
-	r.failure = &ranks.Failure{Rank: r.Rank(), Status: statusIncomplete, Message: stop.reason, Stopped: true}
+	r.failure = &ranks.Failure{Rank: r.Rank(), Status: statusIncomplete, Message: stop.Reason, Stopped: true}
 	return r.explain(stop)
 }
 
@@ -101,7 +102,7 @@ func (r *rank) explain(err error) error {
 	}
 	cause := r.Cause()
 	if cause.Stopped {
-		return &stopError{fmt.Sprintf("%s on rank %d", cause.Message, cause.Rank)}
+		return &limit.Error{Reason: fmt.Sprintf("%s on rank %d", cause.Message, cause.Rank)}
 	}
 	return cause
 }

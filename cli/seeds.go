@@ -11,6 +11,7 @@ import (
 	"strconv"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/render"
@@ -69,7 +70,7 @@ func (c *check) checkSeeds(
 		case finding:
 			return c.foundWith(opts.Seed, r, err)
 		case r.Stopped && c.shards.running():
-			return nil, &stopError{r.Reason}
+			return nil, &limit.Error{Reason: r.Reason}
 		}
 		if total = addSimulation(total, r); r.Stopped {
 			total.Reason, total.Stopped = r.Reason, true
@@ -127,7 +128,7 @@ func (c *check) mergeSeeds(
 	case err != nil || r.Verdict != explorer.Incomplete:
 		return c.foundWith(opts.Seed, r, err)
 	case r.Stopped:
-		return nil, &stopError{fmt.Sprintf("%s while repeating seed %d, which has a finding", r.Reason, opts.Seed)}
+		return nil, &limit.Error{Reason: fmt.Sprintf("%s while repeating seed %d, which has a finding", r.Reason, opts.Seed)}
 	}
 	return nil, fmt.Errorf("a shard has a finding with seed %d that does not repeat; the model is not deterministic",
 		opts.Seed)

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 )
@@ -160,7 +161,7 @@ func (s *sharding) write(data any, found bool, failure error) error {
 // fail records the error that has ended a shard without a result, and returns it. If the tested code is at fault, the
 // merge meets the same error and reports it. If the machine is, the merge asks for the shard again.
 func (s *sharding) fail(failure error) error {
-	if failure == nil || s.stored || errors.As(failure, new(*stopError)) {
+	if failure == nil || s.stored || errors.As(failure, new(*limit.Error)) {
 		return failure
 	}
 	return s.store(shard.File{Error: oneLine(failure)}, failure)
@@ -168,7 +169,7 @@ func (s *sharding) fail(failure error) error {
 
 func (s *sharding) store(f shard.File, failure error) error {
 	if ctx := s.cmd.Root().Context(); ctx.Err() != nil {
-		return stopOf(ctx)
+		return limit.Cause(ctx)
 	}
 	found := f.Found
 	f.Part, f.Job, f.Found, s.stored = s.part.value, s.job, found || failure != nil, true

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/sim"
 	"github.com/mcheck/mcheck/internal/sim/toolchain"
@@ -106,7 +107,7 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 	}
 	if s.timeout.given {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, s.timeout.value, limits{timeout: s.timeout.value}.timedOut())
+		ctx, cancel = limit.Start(ctx, s.timeout.value, 0)
 		defer cancel()
 	}
 	s.live = newProgress(s.err, s.quiet.value)
@@ -116,7 +117,7 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 	case errors.Is(err, errShardsRejected):
 		return err
 	case reason != "" && s.shards.running(): // a shard has all its seeds or no result
-		return &stopError{reason}
+		return &limit.Error{Reason: reason}
 	case s.shards.running():
 		return s.shards.fail(err)
 	case reason != "":

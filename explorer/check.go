@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
 	"github.com/mcheck/mcheck/spec"
@@ -45,7 +45,7 @@ type CheckOptions struct {
 func Check(ctx context.Context, model spec.Checkable, opts CheckOptions) (result *Result, err error) {
 	k := &checker{model: model, opts: opts, view: !opts.NoReduction}
 	err = opts.Cluster.run(func(p *peers) (err error) {
-		if goexit.Catch(func() { result, err = k.check(ctx, p) }) {
+		if limit.Exits(func() { result, err = k.check(ctx, p) }) {
 			return exitError(model.Untyped().Name)
 		}
 		return err
@@ -80,11 +80,8 @@ type checker struct {
 
 func (k *checker) check(ctx context.Context, p *peers) (*Result, error) {
 	began := time.Now()
-	if k.opts.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, k.opts.Timeout)
-		defer cancel()
-	}
+	ctx, cancel := limit.Start(ctx, k.opts.Timeout, 0)
+	defer cancel()
 	ctx, k.stop = context.WithCancelCause(ctx)
 	defer k.stop(nil)
 	if err := k.opts.connect(p, k.facts()...); err != nil {

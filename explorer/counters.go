@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/counters"
 	"github.com/mcheck/mcheck/internal/engine/live"
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -115,7 +115,7 @@ func (s *search) spuriousFailure(err error) bool {
 	}
 	if len(e.Trace) > 0 {
 		var again *ModelError
-		if goexit.Catch(func() { again = NewNavigator(s.machine).fail(e.Trace) }) {
+		if limit.Exits(func() { again = NewNavigator(s.machine).fail(e.Trace) }) {
 			return false
 		}
 		if again != nil {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"sync/atomic"
 
-	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/parents"
@@ -152,7 +152,7 @@ func (w *worker) guarded(f func()) {
 		}
 		cause := recover()
 		if cause == nil {
-			cause = goexit.Err
+			cause = limit.ErrGoexit
 		}
 		w.failure = &failure{
 			unit: w.unit, parent: w.parent, step: w.step, reached: w.checking,

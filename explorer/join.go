@@ -10,7 +10,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/memory"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/overflow"
@@ -275,7 +275,7 @@ var causes = []struct {
 	{wraps[*machine.EvaluationError], func(text string) error { return &machine.EvaluationError{Err: errors.New(text)} }},
 	{wraps[*reduction.ImpureError], func(text string) error { return &reduction.ImpureError{What: text} }},
 	{wraps[*machine.MappingError], func(text string) error { return &reduction.ImpureError{What: text} }},
-	{func(err error) bool { return errors.Is(err, goexit.Err) }, func(string) error { return goexit.Err }},
+	{func(err error) bool { return errors.Is(err, limit.ErrGoexit) }, func(string) error { return limit.ErrGoexit }},
 }
 
 func wraps[E error](err error) bool {
@@ -313,7 +313,7 @@ func (s *search) recoverCause(e *ModelError) {
 	if s.share == nil || !s.share.remoteCause || len(e.Trace) == 0 {
 		return
 	}
-	goexit.Catch(func() {
+	limit.Exits(func() {
 		if again := NewNavigator(s.machine).fail(e.Trace); again != nil && fmt.Sprint(again.Cause) == fmt.Sprint(e.Cause) {
 			e.Cause = again.Cause
 		}

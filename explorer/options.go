@@ -87,8 +87,6 @@ func (o *Options) tooLarge() bool {
 	return o.resident() > o.Memory
 }
 
-func (o *Options) memoryReason() string { return memory.LimitError{Bytes: o.Memory}.Error() }
-
 const defaultWalks, defaultWalkDepth = 10_000, 100
 
 func (o Options) complete() (Options, error) {

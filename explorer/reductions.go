@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/base/memory"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
 	"github.com/mcheck/mcheck/spec"
@@ -61,7 +61,7 @@ func (k *checker) chooseReductions(ctx context.Context) error {
 	case k.opts.Small == nil:
 		k.dropMessageAbstraction("no certificate: use --certify to certify it at these constants")
 	default:
-		limited, release := memory.WithLimit(ctx, k.opts.Memory)
+		limited, release := limit.Start(ctx, 0, k.opts.Memory)
 		defer release()
 		err = k.certifySmall(limited)
 		if limited.Err() != nil {
@@ -100,7 +100,7 @@ func (k *checker) certifySmall(ctx context.Context) error {
 		case err != nil:
 			return err
 		case ctx.Err() != nil:
-			k.dropMessageAbstraction("no certificate: " + ended(ctx, k.opts.Timeout))
+			k.dropMessageAbstraction("no certificate: " + limit.Reason(ctx))
 		case out.result.Verdict != Holds:
 			k.dropMessageAbstraction(fmt.Sprintf("no certificate: %s, %s", where, out.result.Reason))
 		case out.refutation != nil:
@@ -114,12 +114,12 @@ func (k *checker) certifySmall(ctx context.Context) error {
 
 // verifyCertificate verifies the certificate that a search has collected, and records the answer in out.
 func (k *checker) verifyCertificate(ctx context.Context, out *outcome) {
-	ctx, release := memory.WithLimit(ctx, k.opts.Memory)
+	ctx, release := limit.Start(ctx, 0, k.opts.Memory)
 	defer release()
 	refutation, err := out.cert.Verify(ctx)
 	switch {
 	case err != nil:
-		out.result.uncertified(ended(ctx, k.opts.Timeout) + " while the reductions were being certified")
+		out.result.uncertified(limit.Reason(ctx) + " while the reductions were being certified")
 		k.certified.basis = "not certified: " + out.result.Reason
 	case refutation != nil:
 		out.refutation = refutation

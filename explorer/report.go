@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/memory"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/parents"
@@ -256,7 +256,7 @@ func (s *search) modelError() error {
 	if s.confluentSends() && readsNetwork(e) == nil {
 		return unshortened("an error in the model")
 	}
-	if _, ours := e.finding(); !ours && !errors.Is(e, goexit.Err) {
+	if _, ours := e.finding(); !ours && !errors.Is(e, limit.ErrGoexit) {
 		e.Stack = f.stack
 	}
 	path := s.pathTo(f.parent)
@@ -266,11 +266,11 @@ func (s *search) modelError() error {
 	if len(path) > 0 {
 		// The code that failed may fail again while the trace is replayed; the
 		// error is worth having without its trace.
-		goexit.Catch(func() { e.Trace, _, _ = s.trace(path, noProperty) })
+		limit.Exits(func() { e.Trace, _, _ = s.trace(path, noProperty) })
 	}
 	s.recoverCause(e)
 	if len(s.machine.Symmetric) > 0 && s.machine.Interpreted == nil && readsNetwork(e) == nil {
-		if goexit.Catch(func() { s.renamed(e) }) {
+		if limit.Exits(func() { s.renamed(e) }) {
 			e.Where, _, _ = strings.Cut(e.Where, "(") // the arguments may be those of a permuted state
 		}
 	}

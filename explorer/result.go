@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/base/goexit"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
 	"github.com/mcheck/mcheck/internal/engine/stateset"
@@ -346,7 +346,7 @@ func (e *ModelError) Error() string {
 	if found, ok := e.finding(); ok {
 		return fmt.Sprintf("model %s: %v", e.Model, found)
 	}
-	if errors.Is(e.Unwrap(), goexit.Err) {
+	if errors.Is(e.Unwrap(), limit.ErrGoexit) {
 		return fmt.Sprintf("model %s: %s %v", e.Model, e.Where, e.Cause)
 	}
 	text := fmt.Sprintf("model %s: %s panicked: %v", e.Model, e.Where, e.Cause)
@@ -361,7 +361,7 @@ func (e *ModelError) Error() string {
 
 // exitError reports a call of runtime.Goexit outside the workers of a search.
 func exitError(model string) *ModelError {
-	return &ModelError{Model: model, Where: "a function of the model", Cause: goexit.Err}
+	return &ModelError{Model: model, Where: "a function of the model", Cause: limit.ErrGoexit}
 }
 
 // finding returns the cause if the engine has detected the mistake, and false if the

@@ -2,15 +2,13 @@ package explorer
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/base/goexit"
-	"github.com/mcheck/mcheck/internal/base/memory"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/parents"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
@@ -131,7 +129,7 @@ func Run(ctx context.Context, m *machine.Machine, opts Options) (*Result, error)
 		if err := opts.connect(p); err != nil {
 			return err
 		}
-		if goexit.Catch(func() { out, err = runSearch(ctx, m, opts, plan{}) }) {
+		if limit.Exits(func() { out, err = runSearch(ctx, m, opts, plan{}) }) {
 			return exitError(m.Name)
 		}
 		if err == nil {
@@ -204,11 +202,8 @@ func searchStates(
 		s.free()
 		return nil, err
 	}
-	if opts.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, opts.Timeout)
-		defer cancel()
-	}
+	ctx, cancel := limit.Start(ctx, opts.Timeout, 0)
+	defer cancel()
 	done := make(chan struct{})
 	var helpers sync.WaitGroup
 	helpers.Go(func() { s.watch(ctx, done) })
@@ -320,14 +315,14 @@ func (s *search) cut(ctx context.Context) string {
 	case inStep && s.share.reason != "":
 		s.reason = s.share.reason
 	case !inStep && ctx.Err() != nil:
-		s.reason = ended(ctx, o.Timeout)
+		s.reason = limit.Reason(ctx)
 	case o.MaxStates > 0 && s.totals.distinct > o.MaxStates && s.queued() > 0:
-		s.reason = fmt.Sprintf("the limit of %d states was reached", o.MaxStates)
+		s.reason = limit.Reached("limit", fmt.Sprint(o.MaxStates, " states")).Reason
 	case s.plan.stateBudget > 0 && s.totals.distinct > s.plan.stateBudget:
 		s.reason, s.overBudget = "the state budget was reached", true
 	case inStep: // the other reasons concern one rank: see ownReason
 	case o.tooLarge():
-		s.reason = o.memoryReason()
+		s.reason = limit.Memory(o.Memory).Reason
 	case s.disk != nil && s.disk.dir.Err() != nil:
 		s.reason = s.disk.dir.Err().Error()
 	case s.parents.N > parents.MaxOrdinal-2*roundRecords:
@@ -337,21 +332,6 @@ func (s *search) cut(ctx context.Context) string {
 		return "failed"
 	}
 	return s.reason
-}
-
-// ended says why a context is done. The limit is 0 if it was the caller who set one.
-func ended(ctx context.Context, limit time.Duration) string {
-	cause := context.Cause(ctx)
-	if exceeded, ok := errors.AsType[memory.LimitError](cause); ok {
-		return exceeded.Error()
-	}
-	if errors.Is(cause, context.DeadlineExceeded) || errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		if limit == 0 {
-			return "the time limit was reached"
-		}
-		return fmt.Sprintf("the time limit of %v was reached", limit)
-	}
-	return "interrupted"
 }
 
 // decided reports whether the findings so far end the search, and otherwise

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/parents"
 	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
@@ -188,9 +189,9 @@ func (s *search) ownReason(ctx context.Context) string {
 	c := s.share
 	switch {
 	case ctx.Err() != nil:
-		return ended(ctx, s.opts.Timeout)
+		return limit.Reason(ctx)
 	case s.opts.tooLarge():
-		return fmt.Sprintf("%s on rank %d", s.opts.memoryReason(), c.rank)
+		return fmt.Sprintf("%s on rank %d", limit.Memory(s.opts.Memory), c.rank)
 	case uint64(max(c.made.len(), c.expanded.len())) > parents.MaxOrdinal-stateset.Partitions*roundRecords:
 		return fmt.Sprintf("the maximum of %d states per rank was reached", parents.MaxOrdinal)
 	}

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/base/budget"
 	"github.com/mcheck/mcheck/internal/base/input"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // Answer says whether a protocol allows a log.
@@ -70,9 +70,9 @@ func Explain(e *catalog.Entry, r io.Reader, patterns *Patterns, given map[string
 func ExplainContext(
 	ctx context.Context, e *catalog.Entry, r io.Reader, patterns *Patterns, given map[string]int, bug string,
 ) (*Answer, error) {
-	a, err := budget.Run(ctx, grace, func() (*Answer, error) { return validate(ctx, e, r, patterns, given, bug) })
-	if ctx.Err() != nil && (errors.Is(err, budget.ErrAbandoned) || errors.Is(err, context.Cause(ctx))) {
-		return Unfinished(e, given, bug, budget.Reason(ctx)), nil
+	a, err := limit.Await(ctx, grace, func() (*Answer, error) { return validate(ctx, e, r, patterns, given, bug) })
+	if ctx.Err() != nil && (errors.Is(err, limit.ErrAbandoned) || errors.Is(err, context.Cause(ctx))) {
+		return Unfinished(e, given, bug, limit.Reason(ctx)), nil
 	}
 	return a, input.Printable(err)
 }

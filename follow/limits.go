@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 const (
@@ -99,10 +99,10 @@ func (g *locals) poll() {
 		return
 	}
 	if g.limits.ctx.Err() != nil {
-		panic(stopped{budget.Reason(g.limits.ctx)})
+		panic(stopped{limit.Reason(g.limits.ctx)})
 	}
 	if !g.limits.deadline.IsZero() && time.Now().After(g.limits.deadline) {
-		panic(stopped{budget.TimeExceeded(defaultSearchTime).Error()})
+		panic(stopped{limit.Time(defaultSearchTime).Error()})
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // Progress counts the work of Check. Its methods may be called while Check runs.
@@ -37,13 +37,13 @@ func newLimits(ctx context.Context, o Options) *limits {
 	if l.progress == nil {
 		l.progress = &Progress{}
 	}
-	l.Context, l.stop = budget.Start(ctx, o.Timeout, o.Memory)
+	l.Context, l.stop = limit.Start(ctx, o.Timeout, o.Memory)
 	return l
 }
 
 // within returns the limits of a part of the search that may take at most timeout.
 func (l *limits) within(timeout time.Duration) *limits {
-	ctx, stop := budget.Start(l.Context, timeout, 0)
+	ctx, stop := limit.Start(l.Context, timeout, 0)
 	return &limits{Context: ctx, stop: stop, progress: l.progress}
 }
 
@@ -67,5 +67,5 @@ func (l *limits) reached() string {
 	if l.why != nil {
 		return l.why.Error()
 	}
-	return budget.Reason(l)
+	return limit.Reason(l)
 }

@@ -10,8 +10,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/budget"
 	"github.com/mcheck/mcheck/internal/base/input"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // Size limits of Read, in bytes. In addition, values may be nested at most 10,000 levels deep.
@@ -42,11 +42,11 @@ func ReadContext(ctx context.Context, r io.Reader) (operations []Operation, note
 		operations []Operation
 		notes      []string
 	}
-	h, err := budget.Run(ctx, 0, func() (h history, err error) {
+	h, err := limit.Await(ctx, 0, func() (h history, err error) {
 		h.operations, h.notes, err = readHistory(ctx, r)
 		return h, err
 	})
-	if errors.Is(err, budget.ErrAbandoned) {
+	if errors.Is(err, limit.ErrAbandoned) {
 		err = context.Cause(ctx)
 	}
 	return h.operations, h.notes, input.Printable(err)

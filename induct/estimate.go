@@ -6,7 +6,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -76,15 +76,15 @@ const (
 )
 
 // estimate predicts the cost by stochastic enumeration: it extends a random population of partial states by one
-// variable at a time, and multiplies the shares that survive. It stops when the partial states exceed limit. If the
+// variable at a time, and multiplies the shares that survive. It stops when the partial states exceed most. If the
 // model's code fails, it returns what it has, so that the real run reports the failure. A state
 // survives if lemmas are false for at most slack elements.
-func estimate(ctx context.Context, n *machine.Inductive, slack int, limit float64) (c cost) {
-	_ = modelcall.Run(func() {
+func estimate(ctx context.Context, n *machine.Inductive, slack int, most float64) (c cost) {
+	_ = limit.Call(func() {
 		e := &estimator{prover: n.NewProver(), rng: rand.New(rand.NewPCG(1, 2)), slack: slack, cases: []int{0}}
 		level, states := [][]int{nil}, 1.0
 		for k := 0; k < len(n.Variables) && len(level) > 0; k++ {
-			if c.partial > limit || ctx.Err() != nil {
+			if c.partial > most || ctx.Err() != nil {
 				return
 			}
 			var tried, kept float64
@@ -149,7 +149,7 @@ func (e *estimator) successors(level [][]int) (mean float64) {
 	for _, choices := range level {
 		e.assign(choices)
 		e.prover.Complete()
-		_ = modelcall.Run(func() { mean += float64(e.prover.Expand(machine.Ignore{}, false)) / float64(len(level)) })
+		_ = limit.Call(func() { mean += float64(e.prover.Expand(machine.Ignore{}, false)) / float64(len(level)) })
 	}
 	return mean
 }

@@ -10,8 +10,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/base/goexit"
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -74,7 +73,7 @@ type ModelError struct {
 }
 
 func (e *ModelError) Error() string {
-	if e.Cause == goexit.Err {
+	if e.Cause == limit.ErrGoexit {
 		return fmt.Sprintf("model %s: %s %v; state: %v", e.Model, e.Where, e.Cause, e.State)
 	}
 	return fmt.Sprintf("model %s: %s panicked in a type-correct state: %v; state: %v", e.Model, e.Where, e.Cause, e.State)
@@ -114,11 +113,8 @@ func Approximately(n *big.Int) string {
 // Check tries to establish the inductive invariant of a model.
 func Check(ctx context.Context, n *machine.Inductive, opts Options) (*Result, error) {
 	began := time.Now()
-	if opts.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, opts.Timeout)
-		defer cancel()
-	}
+	ctx, cancel := limit.Start(ctx, opts.Timeout, 0)
+	defer cancel()
 	opts = opts.forDerived(n).complete()
 	if hopeless(ctx, n, opts) {
 		return nil, &TooLargeError{Model: n.Machine.Name, Space: space(n), Limit: opts.MaxStates}
@@ -131,7 +127,7 @@ func Check(ctx context.Context, n *machine.Inductive, opts Options) (*Result, er
 	r, total = r.widen(ctx, total)
 	var result *Result
 	// Describing a counterexample runs the model's code again.
-	if failure := modelcall.Run(func() { result = r.result(ctx, total) }); failure != nil {
+	if failure := limit.Call(func() { result = r.result(ctx, total) }); failure != nil {
 		return nil, fmt.Errorf("model %s: while a counterexample was replayed, the model %w", n.Machine.Name, failure)
 	}
 	result.Elapsed = time.Since(began)

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -40,7 +40,7 @@ func (r *run) result(ctx context.Context, total *tally) *Result {
 		p.Source, p.Coverage = r.Inductive.Space.Source, r.Inductive.Space.Coverage
 		p.TypeInvariant = r.Inductive.Space.Type
 	}
-	cut := modelcall.StopReason(ctx, r.opts.Timeout)
+	cut := limit.Reason(ctx)
 	p.survey = r.search(ctx, total)
 	p.rows()
 	p.undecided()

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -55,7 +55,7 @@ func (r *run) search(ctx context.Context, total *tally) survey {
 	}
 	found := survey{others: Unknown}
 	// Code that fails on reachable states is reported by a search of the model.
-	_ = modelcall.Run(func() { found.others = s.explore(ctx) })
+	_ = limit.Call(func() { found.others = s.explore(ctx) })
 	if r.Space.Derived() && found.others != Unknown && !s.left {
 		found.enclosed = uint64(len(s.seen))
 	}

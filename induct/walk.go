@@ -9,7 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -190,15 +190,15 @@ func (w *walker) claim() { w.unit = w.limit.next.Add(1) - 1 }
 
 // guarded runs f and turns a panic or runtime.Goexit in the model's code into an error.
 func (w *walker) guarded(f func()) {
-	failure := modelcall.Run(f)
+	failure := limit.Call(f)
 	if failure == nil {
 		return
 	}
 	err := &ModelError{Model: w.Machine.Name, Where: "an action", Cause: failure.Cause, Stack: failure.Stack}
 	describe := func() { err.State, err.Where = w.prover.Made(w.at), w.prover.Where() }
 	// Finding the failed step runs its action again. If that exits too, a second call names only the action.
-	if modelcall.Run(describe) != nil {
-		_ = modelcall.Run(describe)
+	if limit.Call(describe) != nil {
+		_ = limit.Call(describe)
 	}
 	w.fail(err)
 }

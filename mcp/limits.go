@@ -10,7 +10,7 @@ import (
 
 	"github.com/dustin/go-humanize"
 
-	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // Limits of a tool call. The descriptions in limitArguments and docs/guides/agents.md repeat them.
@@ -55,18 +55,18 @@ func (c toolCall) limits() (l limits, err error) {
 // enforce runs a tool, and gives up on it if it overruns its limits. Tools apply the limits themselves, which yields
 // a more useful result, so this allows some slack.
 func (l limits) enforce(ctx context.Context, tool func(context.Context) (string, error)) (string, error) {
-	limited, cancel := budget.Start(ctx, l.timeout+grace, l.memory+l.memory/2)
+	limited, cancel := limit.Start(ctx, l.timeout+grace, l.memory+l.memory/2)
 	defer cancel()
-	text, err := budget.Run(limited, time.Second/10, func() (string, error) { return tool(limited) })
+	text, err := limit.Await(limited, time.Second/10, func() (string, error) { return tool(limited) })
 	switch {
 	case limited.Err() == nil:
 		return text, err
 	case ctx.Err() != nil:
 		return "", ctx.Err()
 	case errors.Is(limited.Err(), context.DeadlineExceeded):
-		return "", incomplete(budget.TimeExceeded(l.timeout))
+		return "", incomplete(limit.Time(l.timeout))
 	}
-	return "", incomplete(budget.MemoryExceeded(l.memory))
+	return "", incomplete(limit.Memory(l.memory))
 }
 
 func incomplete(reason error) error { return fmt.Errorf("INCOMPLETE: %w", reason) }

@@ -24,7 +24,7 @@ import (
 
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explore"
-	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -246,14 +246,14 @@ func (t *tools) explore(ctx context.Context, r exploreRequest, l limits) (string
 	if err != nil {
 		return "", err
 	}
-	ctx, cancel := budget.Start(ctx, l.timeout, 0)
+	ctx, cancel := limit.Start(ctx, l.timeout, 0)
 	defer cancel()
 	steps := explore.NewService(t.program.Models)
 	steps.Memory = l.memory
 	request := explore.Request{Model: r.Model, Constants: r.Constants.texts(), Bug: r.Bug, Path: r.Path, Find: r.Find}
 	view, err := steps.Answer(ctx, request)
 	if errors.Is(err, context.DeadlineExceeded) {
-		err = incomplete(budget.TimeExceeded(l.timeout))
+		err = incomplete(limit.Time(l.timeout))
 	}
 	if err != nil {
 		return "", withExcerpt(err)

@@ -11,9 +11,9 @@ import (
 	"os"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/budget"
 	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/base/input"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // A goroutine cannot be killed, and running out of stack or memory ends a Go program. So a server that owns its
@@ -83,7 +83,7 @@ func inWorker(ctx context.Context, executable string, call toolCall, l limits) (
 	case ctx.Err() != nil:
 		return "", ctx.Err()
 	case limited.Err() != nil:
-		return "", incomplete(budget.TimeExceeded(l.timeout))
+		return "", incomplete(limit.Time(l.timeout))
 	}
 	return "", fmt.Errorf("the worker process failed (%w)%s", cmp.Or(waitErr, sendErr, replyErr), stderr.cause())
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -40,17 +40,9 @@ type Progress struct {
 // Check reads the write-up of the entry's proof, and checks its obligations, those of
 // one scope in one run.
 func Check(ctx context.Context, e *catalog.Entry, opts Options) (*Result, error) {
-	ctx, cancel := opts.limit(ctx)
+	ctx, cancel := limit.Start(ctx, opts.Timeout, 0)
 	defer cancel()
 	return newChecker(e, opts).check(ctx)
-}
-
-// limit applies the timeout.
-func (o Options) limit(ctx context.Context) (context.Context, context.CancelFunc) {
-	if o.Timeout > 0 {
-		return context.WithTimeout(ctx, o.Timeout)
-	}
-	return context.WithCancel(ctx)
 }
 
 func newChecker(e *catalog.Entry, opts Options) *checker {
@@ -74,7 +66,7 @@ func (c *checker) check(ctx context.Context) (*Result, error) {
 		Defects: append(d.Defects(), d.Disagreements(e)...),
 	}
 	var outcomes map[string][]Outcome
-	if failure := modelcall.Run(func() { outcomes, err = c.outcomes(ctx) }); failure != nil {
+	if failure := limit.Call(func() { outcomes, err = c.outcomes(ctx) }); failure != nil {
 		return nil, fmt.Errorf("%s: model %s %w", c.current, e.Name, failure)
 	}
 	if err != nil {
@@ -163,7 +155,7 @@ func (c *checker) outcomes(ctx context.Context) (map[string][]Outcome, error) {
 				return nil, fmt.Errorf("%s: %w", o.Name(), err)
 			}
 			if outcome.Verdict == Incomplete && ctx.Err() != nil {
-				outcome.Reason = modelcall.StopReason(ctx, c.opts.Timeout)
+				outcome.Reason = limit.Reason(ctx)
 			}
 			if outcome.Verdict != Holds {
 				outcome.How = ""

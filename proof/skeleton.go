@@ -9,7 +9,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -23,7 +23,7 @@ var ErrUndecided = errors.New("the check of the lemmas is incomplete")
 // for the initial states, for each action and for each implied invariant, with the lemmas that the step needs and an
 // empty PROOF paragraph.
 func Skeleton(ctx context.Context, e *catalog.Entry, constants map[string]int, opts Options) ([]byte, error) {
-	ctx, cancel := opts.limit(ctx)
+	ctx, cancel := limit.Start(ctx, opts.Timeout, 0)
 	defer cancel()
 	blank := *e
 	blank.Proof = &catalog.Proof{}
@@ -34,7 +34,7 @@ func Skeleton(ctx context.Context, e *catalog.Entry, constants map[string]int, o
 	c.document = &Document{instances: []string{moduleLine(e, opts)}}
 	var text string
 	var err error
-	if failure := modelcall.Run(func() { text, err = c.skeleton(ctx, constants) }); failure != nil {
+	if failure := limit.Call(func() { text, err = c.skeleton(ctx, constants) }); failure != nil {
 		return nil, fmt.Errorf("model %s %w", e.Name, failure)
 	}
 	if err != nil {

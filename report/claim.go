@@ -13,7 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/base/stored"
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -46,7 +46,7 @@ func readClaim(raw []byte) (*claim, error) {
 		return nil, err
 	}
 	format := at(all, "format")
-	if err := cmp.Or(stored.CheckVersion(format), stored.CheckVersion(at(all, "result", "format"))); err != nil {
+	if err := cmp.Or(input.CheckFormat(format), input.CheckFormat(at(all, "result", "format"))); err != nil {
 		return nil, err
 	}
 	c := &claim{digests: listAt(all, "digests"), proved: at(all, "proof", "result")}
@@ -65,8 +65,8 @@ func readClaim(raw []byte) (*claim, error) {
 	_, hasBug := c.result["bug"].(string)
 	_, hasParams := c.result["params"].(fields)
 	switch {
-	case format != stored.EvidenceFormat:
-		return nil, fmt.Errorf("format = %s; expected %q", brief(format), stored.EvidenceFormat)
+	case format != input.EvidenceFormat:
+		return nil, fmt.Errorf("format = %s; expected %q", brief(format), input.EvidenceFormat)
 	case c.result == nil:
 		return nil, fmt.Errorf("result = %s; expected an object", brief(at(all, "result")))
 	case !sourceHash.MatchString(c.Sources):

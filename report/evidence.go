@@ -13,7 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/base/stored"
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -120,7 +120,7 @@ func newEvidence(s *Subject, result *explorer.Result) (*evidence, error) {
 		return nil, err
 	}
 	e := &evidence{
-		Format: stored.EvidenceFormat, Version: s.Version, Sources: sources, Options: optionsOf(&s.Options),
+		Format: input.EvidenceFormat, Version: s.Version, Sources: sources, Options: optionsOf(&s.Options),
 		Digests: []string{}, Result: b.Bytes(), Program: s.program(),
 	}
 	if e.Proof, err = s.Proof.evidence(); err != nil {

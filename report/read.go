@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/internal/base/stored"
 )
 
 // maxEvidenceBytes limits the size of evidence, in UTF-8.
@@ -54,7 +54,7 @@ func readIn(root *os.Root, name string, limit int64) ([]byte, error) {
 		return nil, cmp.Or(errors.Unwrap(err), err)
 	}
 	defer func() { _ = f.Close() }()
-	return io.ReadAll(io.LimitReader(stored.UTF8(f), limit))
+	return io.ReadAll(io.LimitReader(input.UTF8(f), limit))
 }
 
 // tree reads JSON as maps, slices, strings, bools, nil and json.Number. Unlike
@@ -64,7 +64,7 @@ func tree(raw []byte) (any, error) {
 	if len(raw) > maxEvidenceBytes {
 		return nil, fmt.Errorf("the JSON is larger than the limit of %d MiB", maxEvidenceBytes>>20)
 	}
-	if err := stored.CheckShape(raw); err != nil {
+	if err := input.CheckShape(raw); err != nil {
 		return nil, err
 	}
 	d := json.NewDecoder(bytes.NewReader(raw))

@@ -9,8 +9,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/internal/base/stored"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/proof"
 )
@@ -54,7 +54,7 @@ func (v *Verifier) Verify(ctx context.Context, raw []byte) ([]Finding, error) {
 func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	first := Finding{What: "evidence"}
 	c, err := readClaim(raw)
-	if _, newer := errors.AsType[*stored.NewerError](err); newer {
+	if _, newer := errors.AsType[*input.NewerError](err); newer {
 		return nil, err
 	} else if err != nil {
 		first.Wrong = []string{err.Error()}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/base/stored"
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/models"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/proof"
@@ -172,7 +172,7 @@ func FuzzVerify(f *testing.F) {
 			v := verifier()
 			v.Quick = quick
 			if _, err := v.Verify(t.Context(), raw); err != nil && !errors.Is(err, errNotRun) {
-				if _, newer := errors.AsType[*stored.NewerError](err); !newer {
+				if _, newer := errors.AsType[*input.NewerError](err); !newer {
 					t.Error(err)
 				}
 			}

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"testing/fstest"
 
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/base/source"
-	"github.com/mcheck/mcheck/internal/base/stored"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/tla/config"
@@ -86,7 +86,7 @@ func (f files) open(name string) (*source.File, error) {
 		return nil, err
 	}
 	if bytes.HasPrefix(text, []byte("\xff\xfe")) || bytes.HasPrefix(text, []byte("\xfe\xff")) { // as PowerShell writes it
-		if text, err = io.ReadAll(stored.UTF8(bytes.NewReader(text))); err != nil {
+		if text, err = io.ReadAll(input.UTF8(bytes.NewReader(text))); err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 	}

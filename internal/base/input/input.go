@@ -1,4 +1,5 @@
-// Package input enforces limits on the size and nesting of input files, and checks their format versions.
+// Package input enforces limits on the size and nesting of input files, and checks their encodings and format
+// versions.
 package input
 
 import (

@@ -60,7 +60,12 @@ func Resident() uint64 {
 	if size := residentPages(); size > 0 {
 		return size
 	}
+	return Managed() + uint64(mapped.Load())
+}
+
+// Managed returns the part of Resident that the Go runtime manages. It includes pages that were never used.
+func Managed() uint64 {
 	sample := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 	metrics.Read(sample)
-	return sample[0].Value.Uint64() - sample[1].Value.Uint64() + uint64(mapped.Load())
+	return sample[0].Value.Uint64() - sample[1].Value.Uint64()
 }

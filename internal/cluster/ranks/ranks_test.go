@@ -27,25 +27,10 @@ func TestShare(t *testing.T) {
 	}
 }
 
-func TestReadsLinuxLimits(t *testing.T) {
+func TestReadsAllowedCPUs(t *testing.T) {
 	root := fstest.MapFS{}
-	if cpus, bytes := allowedCPUs(root), availableMemory(root); cpus != nil || bytes != 0 {
-		t.Errorf("without /proc: got %v and %d bytes", cpus, bytes)
-	}
-	for _, step := range []struct {
-		file, text string
-		want       uint64
-	}{
-		{"proc/meminfo", "MemTotal: 16 kB\nMemAvailable:   8 kB\n", 8192},
-		{"proc/self/cgroup", "4:memory:/old\n3:cpu:/\n0::/job/step\n", 8192},
-		{"sys/fs/cgroup/job/step/memory.max", "max\n", 8192},
-		{"sys/fs/cgroup/job/memory.max", "5000\n", 5000},
-		{"sys/fs/cgroup/memory/old/memory.limit_in_bytes", "4000\n", 4000},
-	} {
-		root[step.file] = &fstest.MapFile{Data: []byte(step.text)}
-		if got := availableMemory(root); got != step.want {
-			t.Errorf("with %s: got %d bytes, want %d", step.file, got, step.want)
-		}
+	if cpus := allowedCPUs(root); cpus != nil {
+		t.Errorf("without /proc: got %v", cpus)
 	}
 	root["proc/self/status"] = &fstest.MapFile{Data: []byte("Cpus_allowed:\t87\nCpus_allowed_list:\t0-2,7\n")}
 	if got := allowedCPUs(root); !slices.Equal(got, []int{0, 1, 2, 7}) {

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path"
 	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // Share is what one rank may use of its machine.
@@ -71,7 +71,7 @@ func (m machine) share(all []machine) Share {
 
 func thisMachine() machine {
 	root := os.DirFS("/")
-	m := machine{CPUs: allowedCPUs(root), Threads: runtime.GOMAXPROCS(0), Memory: availableMemory(root)}
+	m := machine{CPUs: allowedCPUs(root), Threads: runtime.GOMAXPROCS(0), Memory: limit.Available(root)}
 	m.Host, _ = os.Hostname() // ranks without one count as sharing a machine
 	if m.CPUs == nil {
 		for cpu := range runtime.NumCPU() {
@@ -106,30 +106,4 @@ func allowedCPUs(root fs.FS) (cpus []int) {
 		}
 	}
 	return cpus
-}
-
-// availableMemory returns the least of Linux's available memory and the limits of this process's control groups, or 0.
-func availableMemory(root fs.FS) uint64 {
-	kib, _ := strconv.ParseUint(field(root, "proc/meminfo", "MemAvailable"), 10, 64)
-	least := kib << 10
-	groups, _ := fs.ReadFile(root, "proc/self/cgroup")
-	for line := range strings.Lines(string(groups)) {
-		parts := strings.SplitN(strings.TrimSpace(line), ":", 3) // ID, controllers, path
-		mount, file := "sys/fs/cgroup", "memory.max"
-		switch {
-		case len(parts) < 3:
-			continue
-		case slices.Contains(strings.Split(parts[1], ","), "memory"): // version 1
-			mount, file = "sys/fs/cgroup/memory", "memory.limit_in_bytes"
-		case parts[1] != "":
-			continue
-		}
-		for dir := path.Join(mount, parts[2]); strings.HasPrefix(dir, mount); dir = path.Dir(dir) {
-			text, _ := fs.ReadFile(root, path.Join(dir, file))
-			if limit, err := strconv.ParseUint(strings.TrimSpace(string(text)), 10, 64); err == nil {
-				least = min(least, limit)
-			}
-		}
-	}
-	return least
 }

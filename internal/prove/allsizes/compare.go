@@ -12,7 +12,7 @@ import (
 	"strings"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
@@ -90,7 +90,7 @@ func (d Declaration) Compare(ctx context.Context, load tlafiles.Loader, r *Resul
 	}
 	c := &Comparison{Params: in.Params}
 	var err error
-	if failure := modelcall.Run(func() { err = d.compare(ctx, load, in, r, c) }); failure != nil {
+	if failure := limit.Call(func() { err = d.compare(ctx, load, in, r, c) }); failure != nil {
 		err = failure
 	}
 	if err != nil {

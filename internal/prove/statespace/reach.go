@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -24,9 +24,9 @@ type reachable struct {
 
 // reach visits about limit reachable states. It expands the first half in breadth-first order, and then prefers
 // recent states, so as to see the values that only long behaviours produce.
-func reach(ctx context.Context, m *machine.Machine, limit int) *reachable {
+func reach(ctx context.Context, m *machine.Machine, most int) *reachable {
 	r := &reachable{machine: m, worker: m.NewWorker(), seen: map[uint64]bool{}}
-	if failure := modelcall.Run(func() { r.search(ctx, limit) }); failure != nil {
+	if failure := limit.Call(func() { r.search(ctx, most) }); failure != nil {
 		r.err = failure
 	}
 	r.worker, r.seen, r.open = nil, nil, nil

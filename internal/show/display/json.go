@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/base/stored"
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -245,7 +245,7 @@ type evaluationObject struct {
 func documentOf(run Run) document {
 	r := run.Result
 	d := document{
-		Format: stored.ResultFormat, Warnings: r.Warnings, NotCovered: run.uncovered,
+		Format: input.ResultFormat, Warnings: r.Warnings, NotCovered: run.uncovered,
 		Model: r.Model, Params: run.Constants, Bug: run.Bug, Verdict: r.Verdict, Reason: r.Reason,
 		Distinct: r.Distinct, Generated: r.Generated, Depth: r.Depth, Walks: r.Walks,
 		Ledger: ledgerOf(&r.Ledger), Coverage: coverageOf(&r.Coverage),

@@ -13,8 +13,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/internal/base/stored"
 )
 
 // Limits on what ReadTrace accepts: far beyond any trace that a search finds.
@@ -50,7 +50,7 @@ type Saved struct {
 // ReadTrace reads a trace from a JSON result, the evidence of a report, an exported ITF file, the numbered lines that
 // mcheck prints, or plain text with one label per line. Plain text may have blank lines and comments that begin with #.
 func ReadTrace(r io.Reader) (*Saved, error) {
-	b, err := io.ReadAll(io.LimitReader(stored.UTF8(r), maxTraceBytes+1))
+	b, err := io.ReadAll(io.LimitReader(input.UTF8(r), maxTraceBytes+1))
 	if err != nil {
 		return nil, fmt.Errorf("trace: %w", err)
 	}
@@ -106,7 +106,7 @@ func readJSON(b []byte) (*Saved, error) {
 		Hidden string    `json:"hidden"`
 		Meta   *itfMeta  `json:"#meta"`
 	}
-	if err := stored.CheckShape(b); err != nil {
+	if err := input.CheckShape(b); err != nil {
 		return nil, err
 	}
 	err := json.Unmarshal(b, &d) // fills in what it can, so that a newer format is reported as such
@@ -116,7 +116,7 @@ func readJSON(b []byte) (*Saved, error) {
 			return nil, err
 		}
 	}
-	if newer := cmp.Or(stored.CheckVersion(d.Format), stored.CheckVersion(run.Format)); newer != nil {
+	if newer := cmp.Or(input.CheckFormat(d.Format), input.CheckFormat(run.Format)); newer != nil {
 		return nil, newer
 	}
 	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {

@@ -2,11 +2,11 @@ package mirror
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -136,7 +136,7 @@ func (g *graph) expand(ctx context.Context, opts *Options) (err error) {
 		}
 		g.nodes[n].end = int32(len(g.edges))
 		if opts.MaxStates > 0 && len(g.nodes)-1 > opts.MaxStates {
-			return fmt.Errorf("the limit of %s was reached", count(opts.MaxStates, "state"))
+			return limit.Reached("limit", count(opts.MaxStates, "state"))
 		}
 		for k := known; k < len(g.nodes); k++ {
 			g.current = int32(k)
@@ -151,14 +151,10 @@ func (g *graph) expand(ctx context.Context, opts *Options) (err error) {
 }
 
 func stopped(ctx context.Context) error {
-	switch cause := context.Cause(ctx); {
-	case errors.Is(cause, context.DeadlineExceeded):
-		return errors.New("the time limit was reached")
-	case errors.Is(cause, context.Canceled):
-		return errors.New("interrupted")
-	default:
-		return cause
+	if ctx.Err() == nil {
+		return nil
 	}
+	return limit.Cause(ctx)
 }
 
 // begin adds the initial states. It keeps at most one more than a positive limit.

@@ -14,6 +14,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/catalog"
 )
@@ -178,7 +179,7 @@ func (c *comparison) deepen(ctx context.Context) error {
 	}
 	grown := func(g *graph) bool { return len(g.nodes) > g.states()+1 }
 	if c.MaxDepth > 0 && c.graphs[0].depth() == c.MaxDepth && slices.ContainsFunc(c.graphs[:], grown) {
-		return fmt.Errorf("the depth limit of %d was reached", c.MaxDepth)
+		return limit.Reached("depth limit", c.MaxDepth)
 	}
 	for _, g := range c.graphs {
 		g.levels = append(g.levels, int32(len(g.nodes)))

@@ -14,7 +14,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/induct"
-	"github.com/mcheck/mcheck/internal/base/modelcall"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/prove/found"
@@ -161,7 +161,7 @@ func prepare(ctx context.Context, m *machine.Model, space *machine.Space, opts O
 		g.root.observe(s, true)
 	}
 	g.Problem = &infer.Problem{Next: g.next, Key: g.key, Violated: g.violated, Mutate: g.mutate, Confirm: g.confirm}
-	if failure := modelcall.Run(func() { g.observe(ctx); err = g.derive() }); failure != nil {
+	if failure := limit.Call(func() { g.observe(ctx); err = g.derive() }); failure != nil {
 		return nil, fmt.Errorf("model %s %w", m.Name, failure)
 	}
 	if err == nil && len(g.Problem.Initial) == 0 {

@@ -1,4 +1,4 @@
-package budget_test
+package limit_test
 
 import (
 	"context"
@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/base/budget"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 func TestReason(t *testing.T) {
@@ -22,29 +22,29 @@ func TestReason(t *testing.T) {
 		{t.Context(), time.Hour, 1 << 20, "the memory limit of 1 MiB was reached"},
 		{cancelled, time.Hour, 1 << 50, "interrupted"},
 	} {
-		ctx, stop := budget.Start(test.parent, test.timeout, test.memory)
+		ctx, stop := limit.Start(test.parent, test.timeout, test.memory)
 		<-ctx.Done()
-		if got := budget.Reason(ctx); got != test.want {
+		if got := limit.Reason(ctx); got != test.want {
 			t.Errorf("Reason = %q; expected %q", got, test.want)
 		}
 		stop()
 	}
 }
 
-func TestRun(t *testing.T) {
+func TestAwait(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if n, err := budget.Run(ctx, time.Hour, func() (int, error) { return 7, nil }); n != 7 || err != nil {
+	if n, err := limit.Await(ctx, time.Hour, func() (int, error) { return 7, nil }); n != 7 || err != nil {
 		t.Errorf("work that returns within the grace period: %d, %v", n, err)
 	}
 	blocked := func() (int, error) {
 		<-t.Context().Done()
 		return 7, nil
 	}
-	if _, err := budget.Run(ctx, 0, blocked); !errors.Is(err, budget.ErrAbandoned) {
+	if _, err := limit.Await(ctx, 0, blocked); !errors.Is(err, limit.ErrAbandoned) {
 		t.Errorf("blocked work: %v", err)
 	}
-	_, err := budget.Run(t.Context(), 0, func() (int, error) { panic("broken") })
+	_, err := limit.Await(t.Context(), 0, func() (int, error) { panic("broken") })
 	if err == nil || err.Error() != "panic: broken" {
 		t.Errorf("work that panics: %v", err)
 	}

@@ -1,6 +1,4 @@
-// Package stored has what the readers of saved results, traces and evidence share: text encodings, limits on the shape
-// of JSON, and format versions.
-package stored
+package input
 
 import (
 	"fmt"
@@ -66,9 +64,9 @@ func (e *NewerError) Error() string {
 
 var versioned = regexp.MustCompile(`^(mcheck [a-z]+) ([0-9]{1,9})$`)
 
-// CheckVersion returns a *NewerError if format, the value of a file's "format" field, names a later version of one of
+// CheckFormat returns a *NewerError if format, the value of a file's "format" field, names a later version of one of
 // the formats above. Files without the field predate it and are version 1.
-func CheckVersion(format any) error {
+func CheckFormat(format any) error {
 	text, _ := format.(string)
 	name, version := split(text)
 	for _, supported := range []string{ResultFormat, EvidenceFormat} {

@@ -1,10 +1,10 @@
-package stored_test
+package input_test
 
 import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/base/stored"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 func TestCheckShape(t *testing.T) {
@@ -19,18 +19,18 @@ func TestCheckShape(t *testing.T) {
 		"in a string":             {`"\"` + nested(200) + `"`, true},
 		"after a final backslash": {`["\\",` + nested(100) + `]`, false},
 	} {
-		if err := stored.CheckShape([]byte(tt.text)); (err == nil) != tt.ok {
+		if err := input.CheckShape([]byte(tt.text)); (err == nil) != tt.ok {
 			t.Errorf("%s: error %v; want accepted = %t", name, err, tt.ok)
 		}
 	}
 }
 
-func TestCheckVersion(t *testing.T) {
+func TestCheckFormat(t *testing.T) {
 	for format, newer := range map[any]bool{
-		nil: false, "jsonl": false, stored.ResultFormat: false, stored.EvidenceFormat: false,
+		nil: false, "jsonl": false, input.ResultFormat: false, input.EvidenceFormat: false,
 		"mcheck result 2": true, "mcheck evidence 10": true,
 	} {
-		if err := stored.CheckVersion(format); (err != nil) != newer {
+		if err := input.CheckFormat(format); (err != nil) != newer {
 			t.Errorf("%v: error %v; want newer = %t", format, err, newer)
 		}
 	}
