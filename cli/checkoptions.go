@@ -7,7 +7,6 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/spec"
 )
 
 // consistent refuses flags that cannot be combined.
@@ -31,7 +30,7 @@ func (c *check) consistent() error {
 }
 
 // options returns the options of the search.
-func (c *check) options(model spec.Checkable, m *machine.Machine, constants catalog.Constants) (opts explorer.CheckOptions, err error) {
+func (c *check) options(m *machine.Machine, constants catalog.Constants) (opts explorer.CheckOptions, err error) {
 	opts = explorer.CheckOptions{
 		Options: explorer.Options{
 			Order: explorer.Order(c.order.value), Workers: c.workers.value,
@@ -66,10 +65,8 @@ func (c *check) options(model spec.Checkable, m *machine.Machine, constants cata
 	if c.properties == nil && !c.show.given && !samples && c.breaksLiveness(m, constants.Bug) {
 		opts.Liveness = true
 	}
-	if err := c.selectTemporal(m, &opts); err != nil {
-		return opts, err
-	}
-	return opts, c.certificate(&opts, model, constants)
+	err = c.selectTemporal(m, &opts)
+	return opts, err
 }
 
 // breaksLiveness reports whether the bug violates a temporal property.
@@ -79,16 +76,4 @@ func (c *check) breaksLiveness(m *machine.Machine, bug string) bool {
 			return p.Name == b.Violates && p.Kind.Temporal()
 		})
 	})
-}
-
-// statuses lists the kinds of violation with their exit statuses. If several were found, the first in this list
-// decides.
-var statuses = []struct {
-	kind   explorer.BehaviourKind
-	status int
-}{
-	{explorer.Safety, statusSafety},
-	{explorer.Liveness, statusLiveness},
-	{explorer.Deadlock, statusDeadlock},
-	{explorer.Unreachable, statusUnreachable},
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/render"
 )
@@ -222,7 +223,7 @@ func failureStatus(err error) int {
 	if _, ok := errors.AsType[*machine.EvaluationError](err); ok {
 		return statusFailed // whichever command met it
 	}
-	if _, ok := errors.AsType[*usageError](err); ok {
+	if errors.As(err, new(*usageError)) || errors.As(err, new(*search.ConstantsError)) {
 		return statusUsage
 	}
 	if _, ok := errors.AsType[*machine.AssumptionError](err); ok {

@@ -9,6 +9,9 @@ import (
 	"github.com/mcheck/mcheck/internal/base/safe"
 )
 
+// jsonOf returns a printer of v.
+func jsonOf(v any) func(io.Writer) error { return func(w io.Writer) error { return writeJSON(w, v) } }
+
 // writeJSON writes v as indented JSON. It also escapes the control characters that encoding/json leaves as they are.
 func writeJSON(w io.Writer, v any) error {
 	data, err := json.MarshalIndent(v, "", "  ")

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/show/display"
@@ -123,20 +125,21 @@ func (a *app) list(only []string, topic string, asJSON bool) error {
 		return a.listLines(topic)
 	}
 	var models []listed
+	class := outcome.Success
 	for k := range a.entries {
 		if e := &a.entries[k]; (len(only) == 0 || slices.Contains(only, e.Name)) && (topic == "" || topic == e.Topic) {
 			l := describe(e)
 			if l.Error != "" {
-				a.status = statusFailed
+				class = outcome.Failed
 			}
 			models = append(models, l)
 		}
 	}
-	if asJSON {
-		return writeJSON(a.out, models)
+	text := func(io.Writer) error {
+		a.listText(&models[0])
+		return nil
 	}
-	a.listText(&models[0])
-	return nil
+	return a.deliver(assembled{outcome.Outcome{Class: class}, text, jsonOf(models)})
 }
 
 // source is what the documentation of a model has in parentheses: the paper.

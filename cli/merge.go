@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/show/display"
@@ -40,7 +41,7 @@ func mergeCommand(a *app, name string) *cobra.Command {
 			if len(args) == 0 || isFlag(args[0]) {
 				return usagef("expected a directory before any flags; usage: %s merge DIR [flags]", name)
 			}
-			m := merger{app: a, dir: args[0], extra: args[1:], json: boolean(), junit: newJUnit()}
+			m := merger{app: a, dir: args[0], extra: args[1:], junit: newJUnit()}
 			return m.run(c.Context(), name)
 		},
 	}
@@ -51,7 +52,6 @@ type merger struct {
 	*app
 	dir   string
 	extra []string // the user's flags
-	json  *option[bool]
 	junit resultFile
 }
 
@@ -59,7 +59,7 @@ func (m *merger) run(ctx context.Context, name string) error {
 	f := pflag.NewFlagSet("", pflag.ContinueOnError)
 	f.SetOutput(io.Discard)
 	f.ParseErrorsAllowlist.UnknownFlags = true // the shards' command judges them
-	addSwitch(f, m.json, "json", jsonHelp)
+	addSwitch(f, boolean(), "json", jsonHelp)
 	quiet := boolean()
 	addSwitch(f, quiet, "quiet", "")
 	m.junit.add(f)
@@ -85,7 +85,8 @@ func (m *merger) run(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	return m.incomplete()
+	m.output = outputFlagsOf(f)
+	return m.deliver(m.incomplete())
 }
 
 // repeat runs the shards' command. The files may come from someone else, so only a command that has shards is run,
@@ -112,9 +113,8 @@ func (a *app) jobLine(job shard.Job) string {
 	return line
 }
 
-// incomplete reports which shards must be run again, in each format that was requested.
-func (m *merger) incomplete() error {
-	m.status = statusIncomplete
+// incomplete returns the result that lists the shards to run again.
+func (m *merger) incomplete() outcome.Result {
 	set := m.merged
 	reason, rerun := "", set.Rerun()
 	switch {
@@ -126,11 +126,8 @@ func (m *merger) incomplete() error {
 	default:
 		reason = safe.Line(m.dir) + " also holds shards of another array"
 	}
-	failed := m.junit.fail(errors.New("incomplete: " + reason))
-	if !m.json.value {
-		return errors.Join(writeStop(m.out, reason), m.writeProblems(), failed)
-	}
-	return errors.Join(failed, writeJSON(m.out, struct {
+	text := func(w io.Writer) error { return errors.Join(writeStop(w, reason), m.writeProblems(w)) }
+	return assembled{outcome.Outcome{Class: outcome.Incomplete, Reason: "incomplete: " + reason}, text, jsonOf(struct {
 		Verdict  explorer.Verdict      `json:"verdict"`
 		Reason   string                `json:"reason"`
 		Command  []string              `json:"command,omitempty"`
@@ -143,7 +140,7 @@ func (m *merger) incomplete() error {
 	}{
 		explorer.Incomplete, reason, slices.Concat(set.Job.Command, set.Job.Arguments), set.Count,
 		append([]int{}, rerun...), set.Problems, set.Error, set.Strays, set.Found(),
-	}))
+	})}
 }
 
 // causeHints explains the causes whose names do not suffice.
@@ -155,7 +152,7 @@ var causeHints = map[shard.Cause]string{
 	shard.OtherInputs:  " (the checked files or the Go version differ)",
 }
 
-func (m *merger) writeProblems() error {
+func (m *merger) writeProblems(w io.Writer) error {
 	var b strings.Builder
 	entry := func(label, text string) { fmt.Fprintf(&b, "  %-14s %s\n", label, text) }
 	set := m.merged
@@ -182,6 +179,6 @@ func (m *merger) writeProblems() error {
 			rerun[0], set.Count, safe.ShellWord(m.dir)))
 		entry("with Slurm", fmt.Sprintf("%s=%d sbatch --array=%s ...", shard.CountVariable, set.Count, shard.Ranges(rerun)))
 	}
-	_, err := io.WriteString(m.out, b.String())
+	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/mirror"
@@ -159,8 +160,11 @@ func (o *mirroring) load(constants catalog.Constants) (*catalog.Entry, error) {
 	return loaded, loadError(err)
 }
 
+var mirrorClasses = map[mirror.Verdict]outcome.Class{
+	mirror.Agree: outcome.Success, mirror.Differ: outcome.Differs, mirror.Incomplete: outcome.Incomplete,
+}
+
 func (o *mirroring) report(r *mirror.Result, loaded *catalog.Entry, constants catalog.Constants) error {
-	o.status = map[mirror.Verdict]int{mirror.Differ: statusDiffers, mirror.Incomplete: statusIncomplete}[r.Verdict]
 	report := mirrored{
 		Model: o.entry.Name, Params: map[string]any{}, Bug: constants.Bug, Module: loaded.Name,
 		Constants: map[string]string{}, Result: r,
@@ -173,18 +177,18 @@ func (o *mirroring) report(r *mirror.Result, loaded *catalog.Entry, constants ca
 		report.Constants[c.Name] = fmt.Sprint(c.Value)
 		given = append(given, fmt.Sprintf("%s = %v", c.Name, c.Value))
 	}
-	if o.json.value {
-		return writeJSON(o.out, report)
-	}
 	title := o.title(constants) + " and " + loaded.Name
 	if o.modulePath.given && given != nil { // the user must see to it that the constants correspond
 		title += " with " + strings.Join(given, ", ")
 	}
-	if err := r.Text(o.out, title); err != nil {
+	text := func(w io.Writer) error {
+		if err := r.Text(w, title); err != nil {
+			return err
+		}
+		_, err := io.WriteString(w, safe.Text(o.advice(r)))
 		return err
 	}
-	_, err := io.WriteString(o.out, safe.Text(o.advice(r)))
-	return err
+	return o.deliver(assembled{oneCase(title, mirrorClasses[r.Verdict], r.Reason, text), text, jsonOf(report)})
 }
 
 func (o *mirroring) advice(r *mirror.Result) string {

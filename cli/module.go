@@ -17,8 +17,10 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -282,7 +284,8 @@ func (c *check) checkAssumptions(files *tlafiles.Files) error {
 	run := render.Run{Constants: render.Constants(c.entry, catalog.Constants{}), Result: &explorer.Result{
 		Model: c.entry.Name, Verdict: explorer.Holds, Warnings: []string{"no states were explored: " + missing},
 	}}
-	return errors.Join(c.printAssumptions(run, files.Assumptions), c.junit.write(junitOf(run)))
+	text := func(w io.Writer, run render.Run) error { return display.Assumptions(w, run, files.Assumptions) }
+	return c.deliver(searchResult{run, outcome.Success, text, render.JSON})
 }
 
 // selectTemporal applies the rule that every PROPERTY of a module is checked. Only --property, --liveness=false or a
@@ -308,17 +311,6 @@ func (c *check) selectTemporal(m *machine.Machine, opts *explorer.CheckOptions) 
 // omitsTemporal reports whether --liveness=false has left out properties of a module.
 func (c *check) omitsTemporal(found *searched) bool {
 	return c.liveness.given && !c.liveness.value && found.opts.Properties != nil
-}
-
-// violatesOnlyProperties reports whether all safety violations of a module are of a PROPERTY about steps or initial
-// states. TLC exits with the status of a liveness violation for those, and scripts that call it rely on that.
-func violatesOnlyProperties(found *searched) bool {
-	ofInvariant := func(v *explorer.Behaviour) bool {
-		return slices.ContainsFunc(found.machine.Properties, func(p machine.PropertyInfo) bool {
-			return p.Name == v.Property && p.Kind == machine.KindInvariant && !p.Initial
-		})
-	}
-	return found.machine.Interpreted != nil && !slices.ContainsFunc(found.result.Violations, ofInvariant)
 }
 
 // constantsDiffer returns a note if a trace was saved with other constants than those of a module's configuration.

@@ -14,7 +14,6 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // minimalConfig is shown if a module has no configuration.
@@ -161,11 +160,4 @@ func writeModuleError(w io.Writer, model string, err error) error {
 		Model  string      `json:"model"`
 		Error  moduleError `json:"error"`
 	}{input.ErrorFormat, model, e})
-}
-
-func (c *check) printAssumptions(run render.Run, count int) error {
-	if c.json.value {
-		return render.JSON(c.out, run)
-	}
-	return display.Assumptions(c.out, run, count)
 }

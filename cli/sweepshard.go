@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/render"
@@ -22,12 +23,12 @@ func (c *check) sweepShard(ctx context.Context, all []map[string]int) error {
 	var rows []sweptRow
 	found := false
 	for k := range c.shards.part.value.Units(len(all)) {
-		swept, err := c.sweepAt(ctx, all, k)
+		swept, class, err := c.sweepAt(ctx, all, k)
 		if err != nil {
 			return c.shards.write(append(rows, sweptRow{Status: failureStatus(err), Error: oneLine(err)}), found, err)
 		}
-		row := sweptRow{Run: display.RecordSwept(swept), Status: c.status, Last: ctx.Err() != nil}
-		found = found || graver(c.status, statusIncomplete) != statusIncomplete
+		row := sweptRow{Run: display.RecordSwept(swept), Status: class.Status(), Last: ctx.Err() != nil}
+		found = found || outcome.OfModels.Worse(class, outcome.Incomplete) != outcome.Incomplete
 		if rows = append(rows, row); row.Last {
 			break
 		}
@@ -48,17 +49,18 @@ func (c *check) mergedRuns(total int) (sweepRunner, error) {
 		return len(rows) == p.Size(total)
 	})
 	rows := shard.Interleave(shards)
-	return func(_ context.Context, _ []map[string]int, k int) (render.Swept, error) {
+	return func(_ context.Context, _ []map[string]int, k int) (render.Swept, outcome.Class, error) {
 		row := rows[k]
+		class := outcome.OfStatus(row.Status)
 		switch {
-		case row.Run == nil && row.Status == statusUsage:
-			return render.Swept{}, usagef("%s", row.Error)
+		case row.Run == nil && class == outcome.Usage:
+			return render.Swept{}, class, usagef("%s", row.Error)
 		case row.Run == nil:
-			return render.Swept{}, errors.New(row.Error)
+			return render.Swept{}, class, errors.New(row.Error)
 		case row.Last:
 			c.cancel()
 		}
-		c.status = row.Status
-		return row.Run.Swept(c.entry)
+		swept, err := row.Run.Swept(c.entry)
+		return swept, class, err
 	}, err
 }

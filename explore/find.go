@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 
@@ -34,17 +35,7 @@ func (w *walk) find(ctx context.Context, property, stay string, memory uint64) (
 	default: // a mistake may show in temporal properties only
 		opts.Liveness = w.properties(machine.Kind.Temporal)[w.violates()]
 	}
-	model, err := w.entry.New(w.constants)
-	if err != nil {
-		return finding{}, err
-	}
-	if w.entry.Small != nil && len(model.Untyped().Reductions()) > 0 {
-		small := w.entry.Small(w.constants).WithBug(w.constants.Bug)
-		if opts.Small, err = w.entry.New(small); err != nil {
-			return finding{}, err
-		}
-	}
-	result, err := explorer.Check(ctx, model, opts)
+	result, err := search.Once(ctx, w.entry, w.constants, opts)
 	if err != nil {
 		return finding{}, err
 	}

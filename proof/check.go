@@ -13,6 +13,7 @@ import (
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -268,14 +269,9 @@ func (c *checker) options(ctx context.Context, in *instance, properties ...strin
 	if deadline, ok := ctx.Deadline(); ok {
 		opts.Timeout = max(time.Nanosecond, time.Until(deadline))
 	}
-	if in.entry.Small == nil || len(in.model.Untyped().Reductions()) == 0 {
-		return opts, nil
-	}
-	small := in.entry.Small(in.constants)
-	small.Bug = in.constants.Bug
-	var err error
-	opts.Small, err = in.make(small)
-	opts.SmallName = fmt.Sprint(small.Values)
+	entry := *in.entry
+	entry.New = in.make // a proof may have a variant of the model
+	err := search.Certificate(&entry, in.constants, in.model, &opts)
 	return opts, err
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -44,10 +45,7 @@ func Model(t *testing.T, entry *catalog.Entry, c catalog.Constants) spec.Checkab
 // Check checks the entry's model as the command line does.
 func Check(t *testing.T, entry *catalog.Entry, c catalog.Constants, opts explorer.CheckOptions) *explorer.Result {
 	t.Helper()
-	if entry.Small != nil {
-		opts.Small, opts.SmallName = Model(t, entry, entry.Small(c)), "small constants"
-	}
-	r, err := explorer.Check(context.Background(), Model(t, entry, c), opts)
+	r, err := search.Once(context.Background(), entry, c, opts)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,6 +44,29 @@ func (r *Replay) Text(w io.Writer) error {
 	return p.Err
 }
 
+// ReplayJSON writes a replay of the run's model as one JSON object. The lists have an element for each state.
+func ReplayJSON(w io.Writer, run Run, r *Replay) error {
+	return WriteJSON(w, struct {
+		Model    string     `json:"model"`
+		Params   Params     `json:"params"`
+		Bug      string     `json:"bug"`
+		Trace    any        `json:"trace"`
+		Enabled  [][]string `json:"enabled"`
+		Violated [][]string `json:"violated"`
+		Loop     *int       `json:"loop,omitempty"`
+		Back     string     `json:"back,omitempty"`
+		Excluded string     `json:"excluded,omitempty"`
+	}{
+		run.Result.Model, Params(run.Constants), run.Bug, TraceObjects(r.Trace),
+		Convert(r.Enabled, func(labels []string) []string { return Convert(labels, Same) }),
+		Convert(r.Violated, func(messages map[string]string) []string {
+			names := Convert(slices.Sorted(maps.Keys(messages)), Same)
+			return slices.DeleteFunc(names, func(name string) bool { return name == r.Witness })
+		}),
+		r.Loop, r.Back, r.Excluded,
+	})
+}
+
 // replayed writes the k-th step of a replay.
 func (p *Printer) replayed(r *Replay, k int) {
 	p.step(r.Trace, k, false)

@@ -153,8 +153,10 @@ func (t *SweepTable) End() error {
 }
 
 // JUnit writes the runs as JUnit XML, a test suite each.
-func (t *SweepTable) JUnit(w io.Writer) error {
-	var suites []Suite
+func (t *SweepTable) JUnit(w io.Writer) error { return outcome.JUnit(w, SweepSuites(t)...) }
+
+// SweepSuites returns a test suite for each run, and one with an error if runs were skipped.
+func SweepSuites(t *SweepTable) (suites []Suite) {
 	for _, s := range t.runs {
 		if s.recorded != nil {
 			suites = append(suites, *s.recorded)
@@ -165,7 +167,12 @@ func (t *SweepTable) JUnit(w io.Writer) error {
 		}
 		suites = append(suites, s.Suite())
 	}
-	return outcome.JUnit(w, suites...)
+	if left := t.planned - len(t.runs); left > 0 {
+		s := Suite{Name: t.entry.Name}
+		s.Err("every run made", Count(uint64(left), "run")+" skipped")
+		suites = append(suites, s)
+	}
+	return suites
 }
 
 func (t *SweepTable) extremes(head string, verdict explorer.Verdict) {

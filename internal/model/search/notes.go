@@ -1,4 +1,4 @@
-package cli
+package search
 
 import (
 	"fmt"
@@ -11,14 +11,14 @@ import (
 )
 
 // notes warns of what a reader of the verdict may wrongly assume.
-func (c *check) notes(constants catalog.Constants, opts explorer.CheckOptions, r *explorer.Result) []string {
-	notes := c.bugNotes(constants, r)
-	if c.liveness.value && r.Verdict == explorer.Holds && len(r.Ledger.Temporal) == 0 {
-		notes = append(notes, "--liveness had no effect: "+c.noTemporalProperty())
+func (req *Request) notes(e *catalog.Entry, r *Result) []string {
+	notes := req.bugNotes(e, r)
+	if req.Liveness && r.Verdict == explorer.Holds && len(r.Ledger.Temporal) == 0 {
+		notes = append(notes, "--liveness had no effect: "+NoTemporalProperty(e))
 	}
-	if c.reductionsMayHideEdit(constants, opts, r) {
+	if r.reductionsMayHideEdit(e) {
 		notes = append(notes, "this verdict may be wrong if you edited a message handler: the search drops messages that "+
-			c.entry.Original.Name+" ignores, which was checked only at smaller constants; confirm it with --certify")
+			e.Original.Name+" ignores, which was checked only at smaller constants; confirm it with --certify")
 	}
 	return notes
 }
@@ -26,21 +26,19 @@ func (c *check) notes(constants catalog.Constants, opts explorer.CheckOptions, r
 // reductionsMayHideEdit reports whether an edited copy holds under message reductions that were made for its original
 // and certified at other constants. An edit that matters only at the constants of the run escapes that certificate,
 // so the search is repeated with Certify, unless it writes checkpoints or is distributed.
-func (c *check) reductionsMayHideEdit(
-	constants catalog.Constants, opts explorer.CheckOptions, r *explorer.Result,
-) bool {
-	e := c.entry
-	if e.Original == nil || e.Small == nil || opts.Certify || r.Verdict != explorer.Holds {
+func (r *Result) reductionsMayHideEdit(e *catalog.Entry) bool {
+	if e.Original == nil || e.Small == nil || r.Options.Certify || r.Verdict != explorer.Holds {
 		return false
 	}
 	certified := func(s explorer.ReductionStatus) bool { return s.Used && s.Evidence.States > 0 }
-	return slices.ContainsFunc(r.Ledger.Reductions, certified) && !maps.Equal(e.Small(constants).Values, constants.Values)
+	return slices.ContainsFunc(r.Ledger.Reductions, certified) &&
+		!maps.Equal(e.Small(r.Constants).Values, r.Constants.Values)
 }
 
-// noTemporalProperty says that the model has no temporal property, and which constant gives it one, if any does.
-func (s *subject) noTemporalProperty() string {
-	text := s.entry.Name + " has no temporal property at these constants"
-	for _, p := range s.entry.Params {
+// NoTemporalProperty says that the model has no temporal property, and which constant gives it one, if any does.
+func NoTemporalProperty(e *catalog.Entry) string {
+	text := e.Name + " has no temporal property at these constants"
+	for _, p := range e.Params {
 		if strings.Contains(p.Doc, "liveness") {
 			return text + "; see --" + p.Name + " in the model's help"
 		}
@@ -49,33 +47,34 @@ func (s *subject) noTemporalProperty() string {
 }
 
 // bugNotes says why a bug that was asked for may not have been found, or that the model has another one.
-func (c *check) bugNotes(constants catalog.Constants, r *explorer.Result) (notes []string) {
-	k := slices.IndexFunc(c.entry.Bugs, func(b catalog.Bug) bool { return b.Name == constants.Bug })
-	if k < 0 || c.show.value != "" {
+func (req *Request) bugNotes(e *catalog.Entry, r *Result) (notes []string) {
+	k := slices.IndexFunc(e.Bugs, func(b catalog.Bug) bool { return b.Name == r.Constants.Bug })
+	if k < 0 || req.Options.Show != "" {
 		return nil
 	}
-	bug := c.entry.Bugs[k]
+	bug := e.Bugs[k]
 	expected := func(v *explorer.Behaviour) bool { return v.Property == bug.Violates }
-	if r.Verdict == explorer.Violated && (c.properties != nil || slices.ContainsFunc(r.Violations, expected)) {
+	if r.Verdict == explorer.Violated && (req.Properties != nil || slices.ContainsFunc(r.Violations, expected)) {
 		return nil
 	}
 	unasked := func(t explorer.TemporalStatus) bool { return t.Name == bug.Violates && t.Why == explorer.NotAsked }
-	if c.properties != nil && !slices.Contains(c.properties, bug.Violates) || slices.ContainsFunc(r.Ledger.Temporal, unasked) {
+	if req.Properties != nil && !slices.Contains(req.Properties, bug.Violates) ||
+		slices.ContainsFunc(r.Ledger.Temporal, unasked) {
 		notes = append(notes, fmt.Sprintf("bug %s violates %s, which was not checked", bug.Name, bug.Violates))
 	}
-	for _, p := range c.entry.Params {
+	for _, p := range e.Params {
 		want, ok := bug.Exposed[p.Name]
 		if !ok {
 			want = p.Default
 		}
-		if constants.Int(p.Name) != want {
+		if r.Constants.Int(p.Name) != want {
 			if r.Verdict == explorer.Violated {
 				return nil
 			}
 			if r.Verdict != explorer.Holds || len(notes) > 0 {
-				return append(notes, "the bug is known to be found with "+exposure(c.entry, bug.Exposed))
+				return append(notes, "the bug is known to be found with "+exposure(e, bug.Exposed))
 			}
-			return append(notes, "these constants do not expose the bug; it is found with "+exposure(c.entry, bug.Exposed))
+			return append(notes, "these constants do not expose the bug; it is found with "+exposure(e, bug.Exposed))
 		}
 	}
 	said := "is declared to violate " + bug.Violates
@@ -90,4 +89,12 @@ func (c *check) bugNotes(constants catalog.Constants, r *explorer.Result) (notes
 			fmt.Sprintf("bug %s %s, but does not; check that the model tests for this bug name", bug.Name, said))
 	}
 	return notes
+}
+
+// exposure says where a bug is exposed.
+func exposure(e *catalog.Entry, constants map[string]int) string {
+	if at := Flags(e, constants); at != "" {
+		return at
+	}
+	return "the default constants"
 }

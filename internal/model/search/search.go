@@ -1,0 +1,128 @@
+// Package search takes an entry of the catalog and its constants to a result. It builds the model, chooses the
+// constants that certify its reductions, runs the searches that the verdict needs, and classifies the result.
+// It prints nothing.
+package search
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// Request describes a check.
+type Request struct {
+	Options explorer.CheckOptions // Small and SmallName are chosen by Run
+	Model   spec.Checkable        // the model at the constants, if the caller has built it
+	Seeds   *Seeds                // repeats a simulation; optional
+
+	// What the user asked for, to which the notes refer. Options may differ, as for a bug that violates liveness.
+	Liveness   bool
+	Properties []string
+}
+
+// Result is the result of a check, with what is needed to repeat it.
+type Result struct {
+	*explorer.Result
+	Constants catalog.Constants
+	Options   explorer.CheckOptions // of the search that gave the result
+}
+
+// Run checks an entry at the given constants, and adds notes to the ledger. An edited copy that holds is searched
+// again if its reductions may hide the edit.
+func Run(ctx context.Context, e *catalog.Entry, constants catalog.Constants, req Request) (*Result, error) {
+	err := req.complete(e, constants)
+	if err != nil {
+		return nil, err
+	}
+	r := &Result{Constants: constants, Options: req.Options}
+	if req.Seeds != nil {
+		r.Result, err = req.Seeds.run(ctx, req.Model, &r.Options)
+	} else {
+		r.Result, err = explorer.Check(ctx, req.Model, r.Options)
+	}
+	if err == nil && r.Options.Checkpoints == nil && r.Options.Cluster == nil && r.reductionsMayHideEdit(e) {
+		r.Options.Certify, r.Options.Level = true, nil
+		r.Result, err = explorer.Check(ctx, req.Model, r.Options)
+	}
+	if err != nil {
+		return nil, err
+	}
+	r.Ledger.Notes = append(r.Ledger.Notes, req.notes(e, r)...)
+	return r, nil
+}
+
+// Once runs exactly one search, with a certificate and without notes.
+func Once(
+	ctx context.Context, e *catalog.Entry, constants catalog.Constants, opts explorer.CheckOptions,
+) (*explorer.Result, error) {
+	req := Request{Options: opts}
+	if err := req.complete(e, constants); err != nil {
+		return nil, err
+	}
+	return explorer.Check(ctx, req.Model, req.Options)
+}
+
+func (req *Request) complete(e *catalog.Entry, constants catalog.Constants) (err error) {
+	if req.Model == nil {
+		if req.Model, err = Make(e, constants); err != nil {
+			return err
+		}
+	}
+	return Certificate(e, constants, req.Model, &req.Options)
+}
+
+// Certificate sets the smaller constants at which the reductions of a model are certified, if it uses any.
+func Certificate(e *catalog.Entry, at catalog.Constants, model spec.Checkable, opts *explorer.CheckOptions) error {
+	if e.Small == nil || len(model.Untyped().Reductions()) == 0 || opts.NoReduction {
+		return nil
+	}
+	small := e.Small(at).WithBug(at.Bug)
+	less := maps.Clone(small.Values)
+	maps.DeleteFunc(less, func(name string, v int) bool { return v == at.Values[name] })
+	opts.SmallName = "these constants"
+	if len(less) > 0 {
+		opts.SmallName = Flags(e, less) + " only"
+	}
+	var err error
+	opts.Small, err = Make(e, small)
+	return err
+}
+
+var violationClasses = map[explorer.BehaviourKind]outcome.Class{
+	explorer.Safety: outcome.Safety, explorer.Liveness: outcome.Liveness,
+	explorer.Deadlock: outcome.Deadlock, explorer.Unreachable: outcome.Unreachable,
+}
+
+// Class classifies the result of a search of m. Of several violations, the most serious one decides.
+//
+// If a TLA+ module violates only a PROPERTY about steps or initial states, the class is Liveness: TLC exits with that
+// status, and scripts that call it rely on that.
+func Class(r *explorer.Result, m *machine.Machine) outcome.Class {
+	switch r.Verdict {
+	case explorer.Holds, explorer.Shown:
+		return outcome.Success
+	case explorer.NotShown:
+		return outcome.Unreachable
+	case explorer.Incomplete:
+		return outcome.Incomplete
+	}
+	class := outcome.Failed
+	for _, v := range r.Violations {
+		class = outcome.OfModels.Worse(class, violationClasses[v.Kind])
+	}
+	ofInvariant := func(v *explorer.Behaviour) bool {
+		return slices.ContainsFunc(m.Properties, func(p machine.PropertyInfo) bool {
+			return p.Name == v.Property && p.Kind == machine.KindInvariant && !p.Initial
+		})
+	}
+	if class == outcome.Safety && m.Interpreted != nil && !slices.ContainsFunc(r.Violations, ofInvariant) {
+		return outcome.Liveness
+	}
+	return class
+}
