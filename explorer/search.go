@@ -174,6 +174,9 @@ func searchStates(
 	if err == nil {
 		err = searchable(m, &opts, p)
 	}
+	if err == nil && (opts.Checkpoints != nil || opts.peers != nil) {
+		err = m.Confined()
+	}
 	if err != nil {
 		return nil, fmt.Errorf("explorer: %w", err)
 	}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"sync"
 	"time"
-	"unsafe"
 )
 
 // This file encodes the types of the values in interfaces, and time zones. Both are encoded by name, so that another
@@ -36,6 +35,9 @@ func (g *graph) dynamicOf(t reflect.Type, at place) *dynamicType {
 	for { // a type that was made at run time is not among the linked ones
 		if known, _ := typesByID.LoadOrStore(d.id, t); known == t {
 			break
+		}
+		if !linked { // the numbers would depend on the order in which the workers meet the types
+			fail(d.node, "another type has the same name and fields; rename one, or "+linkedRemedy)
 		}
 		d.id = nonzero(d.id + 1)
 	}
@@ -79,35 +81,6 @@ func (g *graph) dynamicWith(id uint64) *dynamicType {
 	panic(&Refusal{[]string{"a stored state has an interface value whose type this program cannot identify; " +
 		"start the search again without the checkpoint"}})
 }
-
-// The runtime keeps these two functions available to other packages: see go.dev/issue/67401.
-
-//go:linkname typelinks reflect.typelinks
-func typelinks() (sections []unsafe.Pointer, offsets [][]int32)
-
-//go:linkname rtypeOff reflect.rtypeOff
-func rtypeOff(section unsafe.Pointer, offset int32) unsafe.Pointer
-
-// linkedTypes returns the program's types by ID. The linker lists the unnamed types, among them *T for a named type T.
-var linkedTypes = sync.OnceValue(func() map[uint64][]reflect.Type {
-	all, seen := map[uint64][]reflect.Type{}, map[reflect.Type]bool{}
-	add := func(t reflect.Type) {
-		if id := typeID(t); !seen[t] {
-			all[id], seen[t] = append(all[id], t), true
-		}
-	}
-	sections, offsets := typelinks()
-	for k, section := range sections {
-		for _, offset := range offsets[k] {
-			empty := [2]unsafe.Pointer{rtypeOff(section, offset)} // the first word of an interface is its type
-			t := reflect.TypeOf(*(*any)(unsafe.Pointer(&empty)))
-			if add(t); t.Kind() == reflect.Pointer {
-				add(t.Elem())
-			}
-		}
-	}
-	return all
-})
 
 // The first number in the encoding of a *time.Location. Package time recognises UTC and Local by their addresses, so
 // locations are never copied.

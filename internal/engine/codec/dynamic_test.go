@@ -10,6 +10,9 @@ type prepare struct{ Ballot int }
 
 // A process that resumes from a checkpoint decodes types that it has not encoded.
 func TestTypesOfAnotherProcess(t *testing.T) {
+	if !linked {
+		t.Skip("this build refuses checkpoints: see TestWhatNeedsTheRuntime")
+	}
 	for _, value := range []any{prepare{1}, &prepare{2}, []prepare{{3}}, map[string]prepare{"a": {4}}, 5, "six"} {
 		writer, _ := Of(reflect.TypeFor[any](), nil)
 		encoded := writer.Append(nil, unsafe.Pointer(&value))

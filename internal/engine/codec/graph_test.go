@@ -118,7 +118,7 @@ func TestValuesThatAreRefused(t *testing.T) {
 		A, B []int
 		P    *int
 		Any  any
-		Err  error
+		Errs []error
 		Keys map[any]int
 	}
 	numbers, loop := []int{1, 2}, []any{nil}
@@ -126,7 +126,7 @@ func TestValuesThatAreRefused(t *testing.T) {
 	for want, s := range map[string]state{
 		"an element that two slices share": {A: numbers, B: numbers, P: &numbers[1]},
 		"Any.(func()): type func()":        {Any: func() {}},
-		"two different errors":             {Err: errors.Join(errTwin, errOtherTwin)},
+		"two different errors":             {Errs: []error{errTwin, errOtherTwin}},
 		"a key holds a pointer":            {Keys: map[any]int{new(int): 1}},
 		"contains itself":                  {Any: loop},
 	} {

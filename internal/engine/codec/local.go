@@ -1,6 +1,7 @@
 package codec
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -17,6 +18,15 @@ func NoteLocal() { madeLocal.Store(true) }
 
 // MadeLocal reports whether this process has made a local value.
 func MadeLocal() bool { return madeLocal.Load() }
+
+// Confined returns an error if no encoding of this layout may be read by another process. Without the linker's table,
+// two processes may give different types the same ID.
+func (l *Layout) Confined() error {
+	if linked || l.graph == nil {
+		return nil
+	}
+	return errors.New("a state with maps, pointers or interfaces cannot be checkpointed or distributed; " + linkedRemedy)
+}
 
 // Local describes a local value in the value at p, and what to use instead. It returns "" if there is none.
 func (l *Layout) Local(p unsafe.Pointer) string {

@@ -60,6 +60,10 @@ func (e *encoder) sentinel(n *node, err error) {
 		NoteLocal()
 	}
 	if key.number < firstMade && known != any(err) {
+		if !linked {
+			fail(n, fmt.Sprintf("two different errors have the text %q; use one package-level error, or %s",
+				err, linkedRemedy))
+		}
 		fail(n, fmt.Sprintf("two different errors have the text %q, and package-level errors are compared by address; "+
 			"give them different texts", err))
 	}
@@ -72,6 +76,10 @@ func (e *encoder) sentinel(n *node, err error) {
 func (e *encoder) keyOf(n *node, err error) errorKey {
 	switch {
 	case reflect.TypeOf(err) != sentinelType:
+		if !linked {
+			fail(n, fmt.Sprintf("the error %q may or may not be package-level; store a code or a package-level "+
+				"result of errors.New, or %s", err, linkedRemedy))
+		}
 		return errorKey{e.contents(n, err), globalValue}
 	case isGlobal(err):
 		return errorKey{err.Error(), globalText}

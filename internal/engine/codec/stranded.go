@@ -6,12 +6,7 @@ import (
 	"unsafe"
 )
 
-// The runtime keeps this function available to other packages: see go.dev/issue/67401.
-//
-//go:linkname findObject runtime.findObject
-func findObject(p, refBase, refOff uintptr) (base uintptr, span unsafe.Pointer, index uintptr)
-
-// Stranded returns the path of a field that a pointer in the initial state at p was meant to point to, or "". Init
+// Stranded describes a pointer in the initial state at p that was meant to point to a field of it, or returns "". Init
 // yields states by value, so such a pointer leads into another variable of the state's type: one heap object that
 // holds the same pointers as the state.
 func (l *Layout) Stranded(p unsafe.Pointer) string {
@@ -50,36 +45,24 @@ func (l *Layout) Stranded(p unsafe.Pointer) string {
 		}
 		for _, f := range fields[b.pointer.elem.typ] {
 			start := uintptr(b.at) - f.off
-			base, _, index := findObject(uintptr(b.at), 0, 0)
-			if base == 0 || start < base || start == uintptr(p) || !spans(base, index, start+l.Type.Size()) {
+			if start == uintptr(p) {
+				continue
+			}
+			if !linked {
+				return "an initial state has a pointer that may be meant for its own field " + f.path +
+					", but Init yields states by value; hold that field through a pointer, or " + linkedRemedy
+			}
+			if !inOneObject(uintptr(b.at), start, start+l.Type.Size()) {
 				continue
 			}
 			other := unsafe.Add(b.at, -int(f.off))
 			if !slices.ContainsFunc(references, func(off uintptr) bool {
 				return *(*uintptr)(unsafe.Add(other, off)) != *(*uintptr)(unsafe.Add(p, off))
 			}) {
-				return f.path
+				return "an initial state has a pointer to its own field " + f.path + ", but Init yields states by value, " +
+					"so the pointer leads to a separate object; hold that field through a pointer"
 			}
 		}
 	}
 	return ""
-}
-
-// spans reports whether the heap object at base, the index-th of its span, reaches end. findObject takes an address
-// behind the last object of a span for a corrupt pointer, so spans asks about none.
-func spans(base, index, end uintptr) bool {
-	if index > 0 {
-		previous, _, _ := findObject(base-1, 0, 0)
-		return end-base <= base-previous
-	}
-	const page = 8192 // an object that is alone in its span is at least as large
-	for at := base + wordSize; at < end; at += wordSize {
-		if at-base >= page {
-			return false
-		}
-		if found, _, _ := findObject(at, 0, 0); found != base {
-			return false
-		}
-	}
-	return true
 }

@@ -16,3 +16,11 @@ func (c *Machine) Local(n int, state func(k int) []byte) string {
 	}
 	return ""
 }
+
+// Confined returns an error if this build cannot pass the states of the model to another process.
+func (c *Machine) Confined() error {
+	if c.Interpreted != nil {
+		return nil
+	}
+	return c.layout.Confined()
+}

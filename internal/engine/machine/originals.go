@@ -91,9 +91,8 @@ func (w *walker) walks() (difference string) {
 	}
 	var starts []unsafe.Pointer
 	for s := range w.model.Init {
-		if field := w.layout.Stranded(s); field != "" {
-			return "an initial state has a pointer to its own field " + field + ", but Init yields states by value, " +
-				"so the pointer leads to a separate object; hold that field through a pointer"
+		if what := w.layout.Stranded(s); what != "" {
+			return what
 		}
 		start := w.layout.NewOriginal(s)
 		if !w.layout.Graph() {
