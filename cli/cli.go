@@ -244,12 +244,4 @@ func (a *app) failed(err error) error {
 	return err
 }
 
-func oneLine(err error) string {
-	var parts []string
-	for line := range strings.Lines(err.Error()) {
-		if line = strings.TrimSpace(line); line != "" {
-			parts = append(parts, line)
-		}
-	}
-	return safe.Line(strings.ReplaceAll(strings.Join(parts, "; "), "\t", " "))
-}
+func oneLine(err error) string { return safe.Error(err) }

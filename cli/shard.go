@@ -42,7 +42,7 @@ var (
 	// errShardWritten ends a command that has written its shard's file.
 	errShardWritten = errors.New("the shard's result was written")
 	// errShardsRejected ends a merged command that has rejected files of app.merged.
-	errShardsRejected = errors.New("some shards must be run again")
+	errShardsRejected = shard.ErrRejected
 )
 
 // add declares the flags. units names what is divided.
@@ -132,18 +132,9 @@ func flagWords(f *pflag.Flag) (words []string) {
 
 // setInputs records the hash of the files that all shards read. A merge must see the same files.
 func (s *sharding) setInputs(hash string) error {
-	if s.job.Inputs = hash; s.merging() {
-		return s.reject(shard.OtherInputs, func(f *shard.File) bool {
-			return f.Inputs != hash && (f.Inputs != "" || f.Error == "") // a shard may fail before it knows them
-		})
-	}
-	return nil
-}
-
-// reject returns errShardsRejected if any of the merged files matches.
-func (s *sharding) reject(cause shard.Cause, match func(*shard.File) bool) error {
-	if s.app.merged.Reject(cause, match); !s.app.merged.Complete() {
-		return errShardsRejected
+	s.job.Inputs = hash
+	if s.merging() {
+		return s.app.merged.RequireInputs(hash)
 	}
 	return nil
 }
@@ -192,11 +183,5 @@ func (s *sharding) store(f shard.File, failure error) error {
 
 // readShards returns what each shard has passed to write, in the order of the shards. valid may be nil.
 func readShards[T any](s *sharding, valid func(shard.Part, T) bool) ([]T, error) {
-	// The merge has come this far without meeting their error.
-	s.app.merged.Reject(shard.Failed, func(f *shard.File) bool { return f.Error != "" })
-	all := make([]T, s.app.merged.Count)
-	return all, s.reject(shard.Damaged, func(f *shard.File) bool {
-		data := &all[f.Index-1]
-		return json.Unmarshal(f.Data, data) != nil || valid != nil && !valid(f.Part, *data)
-	})
+	return shard.Read(s.app.merged, valid)
 }

@@ -1,20 +1,18 @@
 package cli
 
 import (
-	"cmp"
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"iter"
-	"os"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/mcheck/mcheck/internal/base/limit"
-	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/internal/sim"
-	"github.com/mcheck/mcheck/internal/sim/toolchain"
+	"github.com/mcheck/mcheck/internal/sim/grade"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
@@ -50,7 +48,6 @@ failed. A result without a failure is not a proof.`
 // Sim is the command that runs the simulation tests of a Go package.
 func Sim(a *app) *cobra.Command {
 	s := &simulator{testRunner: newTestRunner(a), pattern: name(), patience: duration(), verbose: boolean()}
-	s.patience.value = sim.DefaultPatience
 	cmd := &cobra.Command{
 		Use: "sim [PACKAGE]", Short: "test a Go package under simulated schedules and faults",
 		Long: simHelp, GroupID: groupVerbs,
@@ -68,6 +65,7 @@ func Sim(a *app) *cobra.Command {
 	f.Var(s.seeds, "seeds", "run `N` seeds, or until one fails, instead of running for --time")
 	f.Var(s.seed, "seed", "first seed (default 1)")
 	f.Var(s.timeout, "timeout", "time limit for all work, such as 30s or 5m; replaces the default of --time")
+	f.Var(s.mem, "mem", "stop when the processes that run the tests exceed this size, such as 512MiB or 8GiB")
 	f.Var(s.patience, "patience", "stop a run in which simulated time stands still for this long (default 10s)")
 	f.Var(s.report, "out", "write an HTML report on the failing run to the directory `DIR`")
 	f.Var(s.workers, "workers", "number of parallel processes, 1..1024 (default: one per CPU)")
@@ -81,8 +79,7 @@ func Sim(a *app) *cobra.Command {
 }
 
 func (s *simulator) run(ctx context.Context, pkg string) error {
-	pattern, err := sim.ParsePattern(s.pattern.value)
-	if err != nil {
+	if _, err := sim.ParsePattern(s.pattern.value); err != nil {
 		return usagef("--run: %w", err)
 	}
 	if s.seeds.given && s.time.given {
@@ -94,144 +91,53 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 	if err := s.shards.begin([]string{pkg}, false); err != nil {
 		return err
 	}
-	if err := s.drawings.creatable(); err != nil {
+	common, err := s.begin()
+	if err != nil {
 		return err
 	}
-	if s.report.given {
-		if err := report.CheckDir(s.report.value); err != nil {
-			return usagef("--out: %w", err)
-		}
-	}
-	if err := s.junit.begin(); err != nil {
-		return err
-	}
-	if s.timeout.given {
-		var cancel context.CancelFunc
-		ctx, cancel = limit.Start(ctx, s.timeout.value, 0)
-		defer cancel()
-	}
-	s.live = newProgress(s.err, s.quiet.value)
-	summary, err := s.simulate(ctx, pkg, pattern)
-	s.live.clear()
-	switch reason := s.stopReason(ctx, err); {
-	case errors.Is(err, errShardsRejected):
-		return err
-	case reason != "" && s.shards.running(): // a shard has all its seeds or no result
-		return &limit.Error{Reason: reason}
-	case s.shards.running():
-		return s.shards.fail(err)
-	case reason != "":
-		summary.Stopped, err = reason, nil
-	}
-	if err != nil {
-		return errors.Join(err, s.writeResult(pkg, simOutcome{labOutcome: failedOutcome(err)}))
-	}
-	return s.conclude(ctx, summary)
-}
-
-// simulate builds and runs the tests, and explains a failure. After a limit it returns what is known so far.
-func (s *simulator) simulate(ctx context.Context, pkg string, pattern sim.Pattern) (sim.Summary, error) {
-	summary := sim.Summary{Package: pkg, Result: &sim.Result{}}
-	targets, err := sim.Find(ctx, pkg)
-	if err != nil {
-		return summary, err
-	}
-	dir, err := os.MkdirTemp("", "mcheck-sim-")
-	if err != nil {
-		return summary, err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	suite, err := sim.Build(ctx, targets, pattern, dir, toolchain.Options{
-		Compiling: func() { s.phase("compiling the standard library for simulation; this is needed only once") },
-	}, func(t *sim.Target) { s.phase("compiling " + cmp.Or(t.Name, pkg)) })
-	if err != nil {
-		return summary, err
-	}
-	for _, program := range suite {
-		program.Patience, summary.Weak = s.patience.value, cmp.Or(summary.Weak, program.Weak)
-	}
-	if summary.Weak != "" {
-		s.tell("%s", summary.Weak)
-	}
-	tests, err := suite.Tests(ctx, pattern)
-	switch {
-	case err != nil:
-		return summary, err
-	case len(tests) == 0 && s.pattern.given:
-		return summary, fmt.Errorf("%s has %w that matches %q", pkg, sim.ErrNoTests, s.pattern.value)
-	case len(tests) == 0:
-		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
-	}
-	summary.Result, err = s.searchSeeds(ctx, suite, tests)
-	if found := summary.Result.Failure; found != nil {
-		program := suite.Program(found.Package)
-		if program == nil {
-			return sim.Summary{Package: pkg, Result: &sim.Result{}}, fmt.Errorf(
-				"a shard has failed in %s, which %s does not name here; merge in the directory of the shards", found.Package, pkg)
-		}
-		s.phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
-		summary.Failure, err = program.Explain(ctx, found)
-		summary.Story = program.Story(summary.Failure.Run)
-	}
-	return summary, err
-}
-
-// seedSet returns the seeds to run, in ascending order.
-func (s *simulator) seedSet() iter.Seq[uint64] {
-	return func(yield func(uint64) bool) {
-		for n := 0; !s.seeds.given || n < s.seeds.value; n++ {
-			if !yield(s.seed.value + uint64(n)) {
-				return
-			}
-		}
-	}
-}
-
-func (s *simulator) searchOptions(ctx context.Context, tests int) sim.Options {
-	o := sim.Options{Seeds: s.seedSet(), Workers: s.workers.value}
-	if !s.seeds.given {
-		o.Time = max(s.runTime(ctx), 1)
-	}
+	job := grade.Sim{Job: common, Tests: s.pattern.value, Patience: s.patience.value}
 	if s.verbose.value {
-		s.live.clear()
-		o.Output = s.err
-		return o
+		job.Output = s.err
 	}
-	begin := time.Now()
-	o.Progress = func(runs int, simulated time.Duration) {
-		w := work{label: "running", done: uint64(min(time.Since(begin), o.Time)), total: uint64(o.Time), steady: true}
-		if s.seeds.given {
-			w.done, w.total = uint64(runs), uint64(s.seeds.value)*uint64(tests)
-		}
-		w.detail = fmt.Sprintf("%s runs, %v simulated", comma(uint64(runs)), simulated.Round(time.Second))
-		s.live.update(w)
+	r, err := job.Run(ctx, pkg)
+	if err != nil || s.shards.running() {
+		return s.finish(r, r.Share, err)
 	}
-	return o
+	// A failure that was found is written even after a limit.
+	return errors.Join(s.deliver(r), s.writeFailure(context.WithoutCancel(ctx), r))
 }
 
-// suggestions returns the commands that repeat a failure or continue the search.
-func (s *simulator) suggestions(summary sim.Summary) []render.Command {
-	pkg, pattern := summary.Package, s.pattern.value
-	if f := summary.Failure; f != nil {
-		pkg, pattern = cmp.Or(f.Package, pkg), f.Selector()
+// maxReportedLines is how many of the last lines of a test's output a report has.
+const maxReportedLines = 200
+
+// writeFailure writes the report and the drawings of a failure.
+func (s *simulator) writeFailure(ctx context.Context, r grade.SimResult) error {
+	f := r.Summary.Failure
+	if f == nil {
+		return s.drawings.remove()
 	}
-	line := s.program + " sim " + safe.ShellWord(pkg)
-	if s.patience.given {
-		line += " --patience " + s.patience.value.String()
-	}
-	if pattern != "" {
-		line += " --run " + safe.ShellWord(pattern)
-	}
-	switch f, r := summary.Failure, summary.Result; {
-	case f != nil:
-		line += fmt.Sprintf(" --seed %d --seeds 1", f.Found.Seed)
-		return []render.Command{
-			{Line: line, Tells: "repeat this run"},
-			{Line: line + " --out DIR", Tells: "write a report"},
+	story := r.Summary.Story.Behaviour(f.Problem)
+	if s.report.given {
+		lines := strings.SplitAfter(f.Output, "\n")
+		err := s.wrote(report.SaveSim(s.report.value, report.Sim{
+			Title: f.Test + " fails", Subtitle: fmt.Sprintf("Package %s, seed %d", r.Failure.Package, f.Found.Seed),
+			Failure: r.Message, Story: story, Text: r.Output,
+			Output: strings.Join(lines[max(0, len(lines)-maxReportedLines):], ""),
+		}))
+		if err != nil {
+			return err
 		}
-	case r.Runs > 0:
-		line += fmt.Sprintf(" --seed %d --time 10m", s.seed.value+uint64(r.Seeds))
-		return []render.Command{{Line: line, Tells: "try more seeds"}}
 	}
-	return nil
+	if len(s.drawings.wanted()) == 0 {
+		return nil
+	}
+	if story == nil {
+		testProgress{s.live}.Note("nothing was drawn, because the run has no faults, stalls or events")
+		return s.drawings.remove()
+	}
+	var dot bytes.Buffer
+	if err := render.SequenceDOT(&dot, render.Run{}, story); err != nil {
+		return err
+	}
+	return s.drawings.write(ctx, dot.Bytes(), figure.SpaceTime(story, figure.Options{Ending: f.Problem.Headline()})...)
 }

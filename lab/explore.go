@@ -19,7 +19,7 @@ type Options struct {
 	Time    time.Duration // to look for
 	Seed    uint64        // the first one
 	Fields  map[string]string
-	Memory  uint64 // limit for each process, in bytes; 0 means none
+	Memory  uint64 // limit for each process, in bytes; 0 means what the machine allows
 
 	// Seeds, if positive, replaces Time: exactly so many seeds are run, also after a failure, and the Result does not
 	// depend on timing or on Workers. Only an error or a loop that never blocks ends the search earlier.

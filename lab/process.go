@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/lab/task"
 )
@@ -52,6 +53,9 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 	c := testproc.Process{
 		Path: p.path, Args: []string{"-test.run=^TestMcheckLab$", "-test.v", "-test.timeout=0"},
 		Patience: patience, LastWords: lastWords,
+	}
+	if o.Memory == 0 { // or else the system would kill the process, which looks like a fault of the lab
+		c.Memory, _ = limit.Default()
 	}
 	root, err := os.MkdirTemp(p.dir, "process-")
 	if err != nil {

@@ -18,6 +18,17 @@ func Line(s string) string { return escape(s, "") }
 // Text is like Line, but keeps newlines and tabs.
 func Text(s string) string { return escape(s, "\n\t") }
 
+// Error returns the text of err as one line.
+func Error(err error) string {
+	var parts []string
+	for line := range strings.Lines(err.Error()) {
+		if line = strings.TrimSpace(line); line != "" {
+			parts = append(parts, line)
+		}
+	}
+	return Line(strings.ReplaceAll(strings.Join(parts, "; "), "\t", " "))
+}
+
 func escape(s, keep string) string {
 	dangerous := func(r rune) bool { return isControl(r) && !strings.ContainsRune(keep, r) }
 	if utf8.ValidString(s) && !strings.ContainsFunc(s, dangerous) {

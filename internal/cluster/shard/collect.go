@@ -2,6 +2,8 @@ package shard
 
 import (
 	"cmp"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -142,6 +144,35 @@ func (s *Set) Reject(cause Cause, match func(*File) bool) {
 		return rejected
 	})
 	slices.Sort(s.Problems[cause])
+}
+
+// ErrRejected ends a merge that has rejected files of its Set.
+var ErrRejected = errors.New("some shards must be run again")
+
+// require is like Reject, and returns ErrRejected unless the set is still complete.
+func (s *Set) require(cause Cause, match func(*File) bool) error {
+	s.Reject(cause, match)
+	if !s.Complete() {
+		return ErrRejected
+	}
+	return nil
+}
+
+// RequireInputs rejects the shards that have read other files than those with this hash.
+func (s *Set) RequireInputs(hash string) error {
+	return s.require(OtherInputs, func(f *File) bool {
+		return f.Inputs != hash && (f.Inputs != "" || f.Error == "") // a shard may fail before it knows them
+	})
+}
+
+// Read returns the data of each shard, in order, and rejects those that have failed or are damaged. valid may be nil.
+func Read[T any](s *Set, valid func(Part, T) bool) ([]T, error) {
+	s.Reject(Failed, func(f *File) bool { return f.Error != "" }) // the merge has come this far without their error
+	all := make([]T, s.Count)
+	return all, s.require(Damaged, func(f *File) bool {
+		data := &all[f.Index-1]
+		return json.Unmarshal(f.Data, data) != nil || valid != nil && !valid(f.Part, *data)
+	})
 }
 
 // Complete reports whether the directory holds every shard of one job, and no other shard.

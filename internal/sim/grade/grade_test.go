@@ -1,0 +1,119 @@
+package grade
+
+import (
+	"encoding/json"
+	"errors"
+	"io"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/cluster/shard"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/render"
+)
+
+func TestSpreadsheetCell(t *testing.T) {
+	for text, want := range map[string]string{
+		"alice": "alice", "": "", "=1+1": "'=1+1", " @x": "' @x", "-2": "'-2", "a;+b": "a;'+b", "a-b": "a-b",
+	} {
+		if got := spreadsheetCell(text); got != want {
+			t.Errorf("%q becomes %q, expected %q", text, got, want)
+		}
+	}
+}
+
+// A skipped test is neither passed nor failed, and does not hide a failure.
+func TestVerdictOfTests(t *testing.T) {
+	passed, skipped := lab.TestResult{Runs: 2}, lab.TestResult{Skipped: "why"}
+	failed := lab.TestResult{Runs: 2, Failed: 1}
+	for want, results := range map[string][]lab.TestResult{
+		Passed: {passed}, Incomplete: {passed, skipped}, Failed: {skipped, failed, skipped},
+	} {
+		status := map[string]int{Passed: 0, Incomplete: 3, Failed: 12}[want]
+		if got := tested(render.LabTests{Results: results}, 2); got.Verdict != want || got.Status != status {
+			t.Errorf("%+v is %+v, expected %s and status %d", results, got, want, status)
+		}
+	}
+}
+
+func TestOnlyAPassSucceeds(t *testing.T) {
+	var unknown SimResult
+	unknown.set(Failed, classOfKind("a new kind"), "")
+	for name, o := range map[string]outcome.Outcome{
+		"no verdict":      Grade{}.Outcome(),
+		"no status":       Grade{Verdict: Violated}.Outcome(),
+		"unknown status":  Grade{Verdict: Passed, Status: 99}.Outcome(),
+		"unknown failure": unknown.Outcome(),
+		"empty batch":     Batch{}.Outcome(),
+		"ungraded row":    Batch{Grades: []Grade{{Verdict: Passed}, {}}}.Outcome(),
+		"too few runs":    tested(render.LabTests{Results: []lab.TestResult{{Runs: 1}}}, 2).Outcome(),
+		"random runs":     explored(render.Lab{Result: &lab.Result{Runs: 1000}}).Outcome(),
+	} {
+		if o.Class.Status() == 0 {
+			t.Errorf("%s is a success", name)
+		}
+	}
+}
+
+func TestBatchHasItsWorstStatus(t *testing.T) {
+	ranked := []int{12, 11, 13, 1, 2, 3}
+	for i, worse := range ranked {
+		for _, other := range ranked[i:] {
+			b := Batch{Grades: []Grade{{Verdict: Failed, Status: other}, {Verdict: Failed, Status: worse}, {Verdict: Passed}}}
+			if got := b.Outcome().Class.Status(); got != worse {
+				t.Errorf("%d and %d give %d", other, worse, got)
+			}
+		}
+	}
+}
+
+type silent struct{}
+
+func (silent) Phase(string)                               {}
+func (silent) Note(string)                                {}
+func (silent) Warn(string)                                {}
+func (silent) Running(uint64, uint64, int, time.Duration) {}
+func (silent) Testing(int, int)                           {}
+func (silent) Clear()                                     {}
+
+// The shards of a batch give the table of one machine, and a row without a verdict rejects its shard.
+func TestMergedBatch(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("PATH", "") // every submission is an error, without a compiler's delay
+	args, job := []string{"a", "b", "c"}, Lab{Job: Job{Workers: 1, Progress: silent{}}}
+	var want, got strings.Builder
+	if b, err := job.RunMany(t.Context(), args, &want); err != nil || b.Outcome().Class != outcome.Failed {
+		t.Fatalf("%+v, %v", b, err)
+	}
+	set := &shard.Set{Count: 2, Problems: map[shard.Cause][]int{}}
+	for index := 1; index <= set.Count; index++ {
+		part := job
+		part.Part = shard.Part{Index: index, Count: set.Count}
+		b, err := part.RunMany(t.Context(), args, io.Discard)
+		data, err2 := json.Marshal(b.Share.Data)
+		if err != nil || err2 != nil || !b.Share.Found {
+			t.Fatalf("%+v, %v, %v", b, err, err2)
+		}
+		set.Files = append(set.Files, &shard.File{Part: part.Part, Data: data})
+	}
+	job.Merged = set
+	if _, err := job.RunMany(t.Context(), args, &got); err != nil || got.String() != want.String() {
+		t.Errorf("got %v and\n%sexpected\n%s", err, &got, &want)
+	}
+	set.Files[1].Data = []byte("[{}]")
+	if _, err := job.RunMany(t.Context(), args, io.Discard); !errors.Is(err, shard.ErrRejected) {
+		t.Errorf("an empty row gives %v", err)
+	}
+}
+
+func TestSimStopsAtItsMemoryLimit(t *testing.T) {
+	slowtest.Skip(t)
+	job := Sim{Job: Job{Seed: 1, Seeds: 2, Workers: 8, Memory: 128 << 20, Progress: silent{}}, Tests: "TestHoard"}
+	r, err := job.Run(t.Context(), "testdata/limits")
+	if err != nil || r.Verdict != Incomplete || r.Status != 3 || !strings.Contains(r.Message, "limit of 128 MiB") {
+		t.Errorf("%+v, %v", r.Grade, err)
+	}
+}

@@ -1,0 +1,195 @@
+package grade
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"iter"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/base/child"
+	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/base/text"
+	"github.com/mcheck/mcheck/internal/cluster/shard"
+	"github.com/mcheck/mcheck/internal/sim"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
+)
+
+// Sim is a job of the command sim.
+type Sim struct {
+	Job
+	Tests    string        // selects tests, as -run of go test does
+	Patience time.Duration // if not 0, replaces sim.DefaultPatience
+	Output   io.Writer     // if set, receives what each run prints, in place of progress
+}
+
+// Run runs the simulation tests of a package or a pattern. The grade is valid even if there is an error. A limit or an
+// interrupt is an error only for a shard, which has all its seeds or no result.
+func (s Sim) Run(ctx context.Context, pkg string) (r SimResult, err error) {
+	ctx, cancel := limit.Start(ctx, s.Timeout, 0)
+	defer cancel()
+	defer s.Progress.Clear()
+	r.Summary, err = s.simulate(ctx, pkg, &r.Share)
+	if reason := s.stopReason(ctx, err); reason != "" && s.isShard() {
+		err = &limit.Error{Reason: reason}
+	} else if reason != "" {
+		r.Summary.Stopped, err = reason, nil
+	}
+	if err != nil {
+		r.Grade = failed(err)
+	} else if !s.isShard() {
+		r.Summary.Next = s.suggestions(r.Summary)
+		err = r.judge()
+	}
+	r.Submission = pkg
+	return r, err
+}
+
+// simulate builds and runs the tests, and explains a failure. After a limit it returns what is known so far.
+func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summary, error) {
+	summary := sim.Summary{Package: pkg, Result: &sim.Result{}}
+	pattern, err := sim.ParsePattern(s.Tests)
+	if err != nil {
+		return summary, usageError{err}
+	}
+	targets, err := sim.Find(ctx, pkg)
+	if err != nil {
+		return summary, err
+	}
+	ctx, dir, end, err := child.Scope(ctx, "mcheck-sim-")
+	if err != nil {
+		return summary, err
+	}
+	defer end()
+	suite, err := sim.Build(ctx, targets, pattern, dir, toolchain.Options{
+		Compiling: func() { s.Progress.Phase("compiling the standard library for simulation; this is needed only once") },
+	}, func(t *sim.Target) { s.Progress.Phase("compiling " + cmp.Or(t.Name, pkg)) })
+	if err != nil {
+		return summary, err
+	}
+	_, memory := s.processes()
+	machine, _ := limit.Default()
+	for _, program := range suite {
+		program.Patience, program.Memory = cmp.Or(s.Patience, sim.DefaultPatience), cmp.Or(memory, machine)
+		summary.Weak = cmp.Or(summary.Weak, program.Weak)
+	}
+	if summary.Weak != "" {
+		s.Progress.Note(summary.Weak)
+	}
+	tests, err := suite.Tests(ctx, pattern)
+	switch {
+	case err != nil:
+		return summary, err
+	case len(tests) == 0 && s.Tests != "":
+		return summary, fmt.Errorf("%s has %w that matches %q", pkg, sim.ErrNoTests, s.Tests)
+	case len(tests) == 0:
+		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
+	}
+	summary.Result, err = s.searchSeeds(ctx, suite, tests, share)
+	if found := summary.Result.Failure; found != nil {
+		program := suite.Program(found.Package)
+		if program == nil {
+			return sim.Summary{Package: pkg, Result: &sim.Result{}}, fmt.Errorf(
+				"a shard has failed in %s, which %s does not name here; merge in the directory of the shards", found.Package, pkg)
+		}
+		s.Progress.Phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
+		summary.Failure, err = program.Explain(ctx, found)
+		summary.Story = program.Story(summary.Failure.Run)
+	}
+	return summary, err
+}
+
+// seedSet returns the seeds to run, in ascending order.
+func (s Sim) seedSet() iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		for n := 0; s.Seeds == 0 || n < s.Seeds; n++ {
+			if !yield(s.Seed + uint64(n)) {
+				return
+			}
+		}
+	}
+}
+
+func (s Sim) searchOptions(ctx context.Context, tests int) sim.Options {
+	o := sim.Options{Seeds: s.seedSet(), Output: s.Output}
+	o.Workers, _ = s.processes()
+	if s.Seeds == 0 {
+		o.Time = max(s.runTime(ctx), 1)
+	}
+	if s.Output != nil {
+		s.Progress.Clear()
+		return o
+	}
+	begin := time.Now()
+	o.Progress = func(runs int, simulated time.Duration) {
+		done, total := uint64(min(time.Since(begin), o.Time)), uint64(o.Time)
+		if s.Seeds > 0 {
+			done, total = uint64(runs), uint64(s.Seeds)*uint64(tests)
+		}
+		s.Progress.Running(done, total, runs, simulated)
+	}
+	return o
+}
+
+// suggestions returns the commands that repeat a failure or continue the search.
+func (s Sim) suggestions(summary sim.Summary) []text.Command {
+	pkg, pattern := summary.Package, s.Tests
+	if f := summary.Failure; f != nil {
+		pkg, pattern = cmp.Or(f.Package, pkg), f.Selector()
+	}
+	line := s.Program + " sim " + safe.ShellWord(pkg)
+	if s.Patience > 0 {
+		line += " --patience " + s.Patience.String()
+	}
+	if pattern != "" {
+		line += " --run " + safe.ShellWord(pattern)
+	}
+	switch f, r := summary.Failure, summary.Result; {
+	case f != nil:
+		line += fmt.Sprintf(" --seed %d --seeds 1", f.Found.Seed)
+		return []text.Command{
+			{Line: line, Tells: "repeat this run"},
+			{Line: line + " --out DIR", Tells: "write a report"},
+		}
+	case r.Runs > 0:
+		line += fmt.Sprintf(" --seed %d --time 10m", s.Seed+uint64(r.Seeds))
+		return []text.Command{{Line: line, Tells: "try more seeds"}}
+	}
+	return nil
+}
+
+// searchSeeds is suite.Search for all seeds, for those of a shard, or the merged result of all shards.
+func (s Sim) searchSeeds(ctx context.Context, suite sim.Suite, tests []sim.Test, share *Share) (*sim.Result, error) {
+	o, none := s.searchOptions(ctx, len(tests)), new(sim.Result)
+	if !s.sharded() {
+		return suite.Search(ctx, tests, o)
+	}
+	digest, err := suite[0].Digest(ctx) // which covers all packages
+	if suite[0].Weak != "" {
+		digest += " weak" // the same seed gives other runs
+	}
+	if err != nil {
+		return none, err
+	}
+	share.Inputs = digest
+	if s.Merged != nil {
+		if err := s.Merged.RequireInputs(digest); err != nil {
+			return none, err
+		}
+		records, err := shard.Read(s.Merged, func(p shard.Part, r sim.Record) bool {
+			return r.Covers(tests, p.Size(s.Seeds))
+		})
+		if err != nil {
+			return none, err
+		}
+		return sim.Merge(tests, s.Seeds, records), nil
+	}
+	o.Seeds, o.Record = s.Part.Seeds(s.Seed, s.Seeds), new(sim.Record)
+	if _, err := suite.Search(ctx, tests, o); err != nil {
+		return none, err
+	}
+	share.Data, share.Found = o.Record, o.Record.Failure != nil
+	return none, nil
+}
