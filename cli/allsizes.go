@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,6 +15,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/prove/plan"
 )
 
 // unbounded is the command prove with --all-sizes.
@@ -29,7 +30,7 @@ type unbounded struct {
 }
 
 // sharedWithAllSizes lists the other flags that --all-sizes accepts.
-var sharedWithAllSizes = []string{"timeout", "mem", "json", "quiet", "config", "library"}
+var sharedWithAllSizes = []string{"timeout", "time", "mem", "json", "junit", "quiet", "config", "library"}
 
 // allSizesFlags adds --all-sizes and its options to the flags of prove, and takes the command over if it is given.
 func allSizesFlags(a *app, e *catalog.Entry, cmd *cobra.Command, f *pflag.FlagSet) {
@@ -81,73 +82,24 @@ func (u *unbounded) run(ctx context.Context, flags *pflag.FlagSet) error {
 		}
 	}
 	live, done := newProgress(u.err, flagValue[bool](flags, "quiet")), uint64(0)
-	summary, err := u.prove(ctx, allsizes.Request{
+	req := plan.AllSizesRequest{Bug: u.bug.value, Load: u.loadTLA, Request: allsizes.Request{
 		Lemmas: u.lemmas, Steps: u.steps, Solver: u.solver.value, Timeout: u.solverTimeout.value, Dir: u.queries.value,
 		Progress: func(o allsizes.Obligation) {
 			done++
 			live.update(work{label: "proving", done: done, unit: "obligations", detail: o.Statement()})
 		},
-	})
+	}}
+	r, err := plan.AllSizes(ctx, u.entry, req)
 	live.clear()
-	if wrong, ok := errors.AsType[*allsizes.RequestError](err); ok {
-		if wrong.Name != "" {
-			return usagef("%w%s", err, didYouMean(wrong.Name, wrong.Known))
-		}
-		return &usageError{err}
-	} else if tlafiles.Located(err) != nil {
-		return loadError(err)
-	} else if err != nil {
-		return err
-	}
-	u.status = allSizesStatus(summary)
-	if flagValue[bool](flags, "json") {
-		return writeJSON(u.out, summary)
-	}
-	return u.show(summary)
-}
-
-func (u *unbounded) prove(ctx context.Context, req allsizes.Request) (*allsizes.Summary, error) {
-	e, bug := u.entry, u.bug.value
-	if tlafiles.Of(e) != nil {
-		r, err := allsizes.Module(ctx, e, req)
-		if err != nil {
-			return nil, err
-		}
-		return allsizes.Summarize(e.Name, "", r), nil
-	}
-	proofs := allsizes.Declared(e)
 	switch {
-	case proofs == nil && e.Module() == nil:
-		return nil, usagef("--all-sizes needs a TLA+ module, and model %s declares none", e.Name)
-	case proofs == nil:
-		return nil, usagef("model %s has no lemmas in TLA+; add NAME%s.tla, which defines Inv, and NAME%[2]s.cfg to its "+
-			"TLA+ files", e.Name, allsizes.Suffix)
-	case u.loadTLA == nil:
-		return nil, usagef("this program cannot read TLA+; set TLA: tla.Load in its cli.Program")
-	case bug == "" && u.lemmas == nil && u.steps == nil:
-		proofs = allsizes.Related(e)
+	case r != nil:
+		return errors.Join(err, u.deliver(assembled{
+			outcome: r.Outcome(),
+			text:    func(w io.Writer) error { return u.show(w, r) },
+			json:    func(w io.Writer) error { return writeJSON(w, r) },
+		}))
+	case tlafiles.Located(err) != nil:
+		return loadError(err)
 	}
-	summary, err := allsizes.Model(ctx, u.loadTLA, e.Name, proofs, bug, req)
-	if errors.Is(err, allsizes.ErrNoSuchBug) {
-		var modules []string
-		for _, d := range proofs {
-			modules = append(modules, d.Module)
-		}
-		return nil, usagef("--bug %s: the proof for all sizes (%s) leaves out the part of the protocol that this bug "+
-			"changes", bug, strings.Join(modules, ", "))
-	}
-	return summary, err
-}
-
-func allSizesStatus(s *allsizes.Summary) int {
-	switch s.Verdict {
-	case allsizes.Proved:
-		if slices.ContainsFunc(s.Proofs, (*allsizes.Result).Differs) {
-			return statusDiffers
-		}
-		return statusHolds
-	case allsizes.Refuted:
-		return statusSafety
-	}
-	return statusIncomplete
+	return requestFailed(err)
 }

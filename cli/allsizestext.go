@@ -2,8 +2,8 @@ package cli
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,16 +11,17 @@ import (
 
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/prove/plan"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/proof"
 )
 
 // maxUndecided is how many obligations that are not proved the text lists for one module.
 const maxUndecided = 8
 
-// show prints, for each module, the matrix, the obligations that are not proved, the verdict and its ledger.
-func (u *unbounded) show(s *allsizes.Summary) error {
-	p := display.NewPrinter(u.out)
+// show prints, for each module, the matrix, the obligations that are not proved, the verdict and its ledger. Then it
+// names the steps of the written proof that are stale, and those whose invariants are proved.
+func (u *unbounded) show(w io.Writer, s *plan.Unbounded) error {
+	p := display.NewPrinter(w)
 	for k, r := range s.Proofs {
 		if k > 0 {
 			p.Linef("")
@@ -32,33 +33,16 @@ func (u *unbounded) show(s *allsizes.Summary) error {
 		showDifferences(p, r)
 		u.showLedger(p, r)
 	}
-	return errors.Join(u.showSteps(p, s), p.Err)
-}
-
-// showSteps names the steps of the written proof whose invariants are proved, and those that cite something else.
-func (u *unbounded) showSteps(p *display.Printer, s *allsizes.Summary) error {
-	if u.entry.Proof == nil || s.Verdict != allsizes.Proved || s.Bug != "" || u.lemmas != nil || u.steps != nil {
-		return nil
+	if len(s.Stale)+len(s.Steps) > 0 {
+		p.Linef("")
 	}
-	d, err := proof.Open(u.entry)
-	if err != nil || len(d.AllSizes()) == 0 {
-		return err
+	for _, stale := range s.Stale {
+		p.Hanging("STALE: ", stale, 7)
 	}
-	var proved []string
-	p.Linef("")
-	for _, step := range d.AllSizes() {
-		if step.ProvedBy(s.Proves()) {
-			proved = append(proved, step.Path())
-			continue
-		}
-		u.status = statusDiffers
-		p.Hanging("STALE: ", fmt.Sprintf("%s cites %s for all sizes, which is not among the proved invariants",
-			step.Path(), strings.Join(step.AllSizes, ", ")), 7)
+	if s.Steps != nil {
+		p.Hanging("", "Steps of "+u.entry.Proof.File+" whose invariants this proves: "+strings.Join(s.Steps, ", "), 2)
 	}
-	if proved != nil {
-		p.Hanging("", "Steps of "+u.entry.Proof.File+" whose invariants this proves: "+strings.Join(proved, ", "), 2)
-	}
-	return nil
+	return p.Err
 }
 
 // showMatrix has a row for the initial states and for each action, and a column for each lemma.

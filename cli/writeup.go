@@ -6,15 +6,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/prove/plan"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/proof"
-	"github.com/mcheck/mcheck/render"
 )
 
 const (
@@ -93,16 +95,16 @@ func (p *proving) create(ctx context.Context, opts proof.Options) error {
 	if _, err := os.Lstat(path); err == nil {
 		return exists
 	}
-	chosen, err := p.instance(ctx)
+	constants, notes, err := p.instance(ctx)
 	if err != nil {
 		return err
 	}
-	text, err := proof.Skeleton(ctx, p.size.entry, chosen.constants.Values, opts)
+	text, err := proof.Skeleton(ctx, p.size.entry, constants.Values, opts)
 	switch {
 	case errors.Is(err, proof.ErrUndecided):
-		return cmp.Or(writeStop(p.out, fmt.Sprintf("%s; no file was written; to see why, run: %s",
-			safe.Line(err.Error()), p.line("induct", p.entry, append(p.givenConstants(), p.selection()...)...))),
-			errIncomplete)
+		return p.deliver(skeleton{Verdict: "incomplete", class: outcome.Incomplete, Reason: fmt.Sprintf(
+			"%s; no file was written; to see why, run: %s",
+			safe.Line(err.Error()), p.line("induct", p.entry, append(p.givenConstants(), p.selection()...)...))})
 	case errors.Is(err, proof.ErrNotInductive):
 		return fmt.Errorf("%w; to see why, run: %s (add --find to search for lemmas)",
 			err, p.line("induct", p.entry, append(p.givenConstants(), p.selection()...)...))
@@ -123,31 +125,45 @@ func (p *proving) create(ctx context.Context, opts proof.Options) error {
 	if err = cmp.Or(err, f.Close()); err != nil {
 		return errors.Join(err, os.Remove(path))
 	}
-	for _, note := range chosen.notes {
+	for _, note := range notes {
 		_, _ = fmt.Fprintf(p.err, "note: %s\n", safe.Line(note))
 	}
-	_, err = fmt.Fprintf(p.out, "Created %s with %s. Write your arguments there, then run:\n\n  %s\n",
-		safe.Line(path), display.Count(uint64(len(d.Unproved())), "empty PROOF paragraph"), p.again())
+	return p.deliver(skeleton{
+		Verdict: "created", class: outcome.Success, File: path, Unproved: len(d.Unproved()), next: p.again(),
+	})
+}
+
+// skeleton is the result of --init, and its JSON object.
+type skeleton struct {
+	Verdict  string `json:"verdict"`
+	Reason   string `json:"reason,omitempty"`
+	File     string `json:"write_up,omitempty"`
+	Unproved int    `json:"empty_paragraphs,omitempty"`
+	class    outcome.Class
+	next     string // the command that checks the proof
+}
+
+func (s skeleton) Outcome() outcome.Outcome { return outcome.Outcome{Class: s.class, Reason: s.Reason} }
+func (s skeleton) JSON(w io.Writer) error   { return writeJSON(w, s) }
+
+func (s skeleton) Text(w io.Writer) error {
+	if s.File == "" {
+		return writeStop(w, s.Reason)
+	}
+	_, err := fmt.Fprintf(w, "Created %s with %s. Write your arguments there, then run:\n\n  %s\n",
+		safe.Line(s.File), display.Count(uint64(s.Unproved), "empty PROOF paragraph"), s.next)
 	return err
 }
 
-// instance returns the size at which induct would check the lemmas.
-func (p *proving) instance(ctx context.Context) (chosen instance, err error) {
-	model, constants, err := p.size.build(&render.Saved{})
+// instance returns the size at which induct would check the lemmas, and notes on how it was chosen.
+func (p *proving) instance(ctx context.Context) (catalog.Constants, []string, error) {
+	i := &induction{app: p.app, subject: p.size, lemmas: p.lemmas, typeOK: p.typeOK}
+	s, _, err := i.planned(newProgress(p.err, true))
 	if err != nil {
-		return chosen, err
+		return s.Constants, nil, err
 	}
-	i := &induction{app: p.app, subject: p.size, samples: &option[uint64]{}, maxMade: &option[uint64]{}}
-	i.lemmas, i.typeOK = p.lemmas, p.typeOK
-	lemmas, err := i.proofOf(ctx, model)
-	if err != nil {
-		return chosen, err
-	}
-	if chosen = i.fit(ctx, instance{proof: lemmas, constants: constants}); chosen.samples > 0 {
-		return chosen, usagef("model %s has too many type-correct states to check them all; use smaller constants",
-			p.entry.Name)
-	}
-	return chosen, nil
+	constants, notes, err := plan.Size(ctx, s)
+	return constants, notes, i.lemmasFailed(err)
 }
 
 // givenConstants returns the flags of the constants on the command line.

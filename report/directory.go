@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -78,7 +79,7 @@ func shows(markdown []byte, figure string) bool {
 }
 
 // save writes the PDF, the page, the Markdown and the document's other files into a directory, and returns their paths.
-func (d *document) save(dir string) (paths []string, err error) {
+func (d *document) save(ctx context.Context, dir string) (paths []string, err error) {
 	if d.err != nil {
 		return nil, d.err
 	}
@@ -95,10 +96,11 @@ func (d *document) save(dir string) (paths []string, err error) {
 	if err := CheckDir(dir); err != nil {
 		return nil, err
 	}
-	if err := replaceModules(dir, d.files); err != nil {
+	modules, err := obsoleteModules(dir, d.files)
+	if err != nil {
 		return nil, err
 	}
-	if err := writeFiles(dir, d.files); err != nil {
+	if err := writeFiles(ctx, dir, d.files, modules); err != nil {
 		return nil, fmt.Errorf("writing the report to %s: %w", dir, err)
 	}
 	first := []string{pdfFile, pageFile, exploreFile, markdownFile, latexFile, EvidenceFile}
@@ -110,8 +112,8 @@ func (d *document) save(dir string) (paths []string, err error) {
 	return paths, nil
 }
 
-// writeFiles writes files into dir without following symbolic links out of it.
-func writeFiles(dir string, files map[string][]byte) error {
+// writeFiles replaces the report in dir, whole or not at all, without following symbolic links out of it.
+func writeFiles(ctx context.Context, dir string, files map[string][]byte, obsolete []string) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
@@ -120,37 +122,19 @@ func writeFiles(dir string, files map[string][]byte) error {
 		return err
 	}
 	defer func() { _ = root.Close() }()
-	if err := root.MkdirAll(figureDir, 0o777); err != nil {
-		return err
-	}
-	if err := removeFigures(root); err != nil {
-		return err
-	}
-	// The evidence sorts first, so CheckDir recognizes a report whose writing failed halfway.
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if err := root.MkdirAll(filepath.Dir(name), 0o777); err != nil {
-			return err
-		}
-		if err := root.WriteFile(name, files[name], 0o666); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// removeFigures removes the figures of an earlier report, which could contradict the new one.
-func removeFigures(root *os.Root) error {
 	old, err := readIn(root, markdownFile, maxEvidenceBytes)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	} else if err != nil {
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s: %w", markdownFile, err)
 	}
+	// The figures of an earlier report could contradict the new one.
 	figures, err := fs.ReadDir(root.FS(), figureDir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
 	for _, f := range figures {
 		if m := figureFile.FindStringSubmatch(f.Name()); m != nil && shows(old, m[1]) {
-			err = errors.Join(err, root.Remove(filepath.Join(figureDir, f.Name())))
+			obsolete = append(obsolete, filepath.Join(figureDir, f.Name()))
 		}
 	}
-	return err
+	return replaceFiles(ctx, root, files, obsolete)
 }

@@ -11,7 +11,10 @@ import (
 
 // JUnit writes findings as a JUnit test suite. A part that was not re-checked is skipped, and one that differs after a
 // change of the model is an error rather than a failure.
-func JUnit(w io.Writer, findings []Finding) error {
+func JUnit(w io.Writer, findings []Finding) error { return render.JUnit(w, Suite(findings)) }
+
+// Suite returns the test cases that JUnit writes.
+func Suite(findings []Finding) render.Suite {
 	suite := render.Suite{Name: "mcheck verify"}
 	for _, f := range findings {
 		switch {
@@ -28,7 +31,7 @@ func JUnit(w io.Writer, findings []Finding) error {
 			suite.Skip(fmt.Sprintf("%s: warning %d", f.What, k+1), warning)
 		}
 	}
-	return render.JUnit(w, suite)
+	return suite
 }
 
 // fields and list are parts of a JSON text that is written only once.

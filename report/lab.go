@@ -60,5 +60,5 @@ func SaveLab(dir string, l render.Lab) ([]string, error) {
 	d.add("states", "The states", d.panels(story, options)...)
 	d.add("again", "Result", doc.Code(d.printed(func(b *bytes.Buffer) error { return render.LabVerdict(b, l) })))
 	d.detail(traceSection, "Trace", doc.Code(d.printed(func(b *bytes.Buffer) error { return render.LabText(b, l) })))
-	return d.save(dir)
+	return d.save(context.Background(), dir)
 }

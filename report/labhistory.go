@@ -33,5 +33,5 @@ func SaveLabHistory(ctx context.Context, dir string, l render.LabTests) ([]strin
 		d.file(f.Path+".png", func(w io.Writer) error { return draw.Render(ctx, w, dot, draw.PNG) })
 		d.detail("diagram", "Diagram", f)
 	}
-	return d.save(dir)
+	return d.save(ctx, dir)
 }

@@ -54,7 +54,7 @@ func Save(ctx context.Context, dir string, subject Subject, result *explorer.Res
 	if d.files[exploreFile], err = d.explorable(ctx, evidence); err != nil {
 		return nil, err
 	}
-	return d.save(dir)
+	return d.save(ctx, dir)
 }
 
 // link is the path of a figure, seen from the pages of a report.

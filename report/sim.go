@@ -1,6 +1,8 @@
 package report
 
 import (
+	"context"
+
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/show/doc"
@@ -31,5 +33,5 @@ func SaveSim(dir string, s Sim) ([]string, error) {
 	if s.Output != "" {
 		d.detail("output", "Output of the test", doc.Code(safe.Text(s.Output)))
 	}
-	return d.save(dir)
+	return d.save(context.Background(), dir)
 }

@@ -145,12 +145,12 @@ func readCopy(root *os.Root, name string) ([]byte, error) {
 	return root.ReadFile(name)
 }
 
-// replaceModules removes the copies of TLA+ files that an earlier report left in dir and that the new files do not
+// obsoleteModules returns the copies of TLA+ files that an earlier report left in dir and that the new files do not
 // include. It returns an error if one of the new files would overwrite anything else.
-func replaceModules(dir string, files map[string][]byte) error {
+func obsoleteModules(dir string, files map[string][]byte) (names []string, err error) {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return nil // there is nothing to overwrite, or writing reports the error
+		return nil, nil // there is nothing to overwrite, or writing reports the error
 	}
 	defer func() { _ = root.Close() }()
 	raw, _ := readIn(root, EvidenceFile, maxEvidenceBytes)
@@ -162,16 +162,16 @@ func replaceModules(dir string, files map[string][]byte) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if _, err := root.Lstat(name); err == nil && path.Dir(name) == moduleDir && !isCopy(name) {
-			return fmt.Errorf("%s exists and is not part of an earlier report; move it or use another directory",
+			return nil, fmt.Errorf("%s exists and is not part of an earlier report; move it or use another directory",
 				filepath.Join(dir, name))
 		}
 	}
 	for name := range earlier {
 		if files[name] == nil && isCopy(name) {
-			err = errors.Join(err, root.Remove(name))
+			names = append(names, name)
 		}
 	}
-	return err
+	return names, nil
 }
 
 // CompareModules checks that the TLA+ files in the directory of a report, which a reader takes for what was verified,

@@ -3,6 +3,9 @@ package doc
 import (
 	"fmt"
 	"math"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
@@ -171,4 +174,14 @@ func latexEscape(text string) string {
 		}
 	}
 	return strings.ReplaceAll(b.String(), "--", "-{}-") // or they would form a dash
+}
+
+// Unwritten returns the characters that the output of LaTeX has as code points, each once.
+func Unwritten(latex []byte) (chars []rune) {
+	for _, m := range regexp.MustCompile(`\{\[U\+([0-9A-F]{4,6})\]\}`).FindAllSubmatch(latex, -1) {
+		if r, err := strconv.ParseInt(string(m[1]), 16, 32); err == nil && !slices.Contains(chars, rune(r)) {
+			chars = append(chars, rune(r))
+		}
+	}
+	return chars
 }

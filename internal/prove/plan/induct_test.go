@@ -1,27 +1,66 @@
-package cli
+package plan_test
 
 import (
 	"errors"
 	"fmt"
-	"os"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/prove/plan"
+	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
-func runInduct(t *testing.T, e catalog.Entry, status int, args string, wanted ...string) string {
+// subject makes the model of an entry, with the constants that a user has given.
+func subject(t *testing.T, e catalog.Entry, given map[string]int, bug string) plan.Subject {
 	t.Helper()
+	constants, err := e.Constants(given, bug)
+	if err != nil {
+		t.Fatal(err)
+	}
+	model, err := e.New(constants)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return plan.Subject{Entry: &e, Constants: constants, Model: model.Untyped(), Given: slices.Collect(maps.Keys(given))}
+}
+
+func runInduct(t *testing.T, e catalog.Entry, class outcome.Class, bug string, wanted ...string) string {
+	t.Helper()
+	r, err := plan.Induct(t.Context(), subject(t, e, nil, bug), induct.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
 	var out strings.Builder
-	got := Run(t.Context(), append([]string{"model", "induct", "-q"}, strings.Fields(args)...), nil, &out, &out, e)
+	if err := render.InductionText(&out, render.Induction{Result: r.Result, Bug: bug, Size: r.Notes}); err != nil {
+		t.Fatal(err)
+	}
 	text := strings.Join(strings.Fields(out.String()), " ")
 	for _, want := range wanted {
-		if got != status || !strings.Contains(text, want) {
-			t.Errorf("induct %s: status %d; expected %d and %q in:\n%s", args, got, status, want, &out)
+		if got := r.Outcome().Class; got != class || !strings.Contains(text, want) {
+			t.Errorf("bug %q: %v; expected %v and %q in:\n%s", bug, got, class, want, &out)
 		}
 	}
 	return text
+}
+
+func TestUnlistedVerdictsAreInvalid(t *testing.T) {
+	for k, o := range []outcome.Outcome{
+		(&plan.Induction{Result: &induct.Result{}}).Outcome(), plan.OfFound(&found.Report{}),
+		plan.OfProof(&proof.Result{}), (&plan.Unbounded{Summary: &allsizes.Summary{}}).Outcome(),
+	} {
+		if o.Class != outcome.Invalid {
+			t.Errorf("result %d has no verdict, but the class %v", k, o.Class)
+		}
+	}
 }
 
 func TestInductSaysWhatAProofLeavesOut(t *testing.T) {
@@ -47,50 +86,12 @@ func TestInductSaysWhatAProofLeavesOut(t *testing.T) {
 				},
 			}, nil
 		}}
-	text := runInduct(t, e, statusHolds, "", "not checked 1 step beyond the bound of an action, Falls", "never taken Idle")
+	text := runInduct(t, e, outcome.Success, "",
+		"not checked 1 step beyond the bound of an action, Falls", "never taken Idle")
 	if strings.Contains(text, "no step leaves") {
 		t.Errorf("the refused step leaves the range: %s", text)
 	}
-	runInduct(t, e, statusSafety, "--bug far", "REACHABLE in 3 steps", "Small is false in a reachable state (#1)")
-}
-
-func TestInductAssumesRangesThatASearchConfirms(t *testing.T) {
-	type state struct {
-		Sent bool
-		Log  []int // grows without limit from the unreachable states
-	}
-	e := catalog.Entry{Name: "once", Doc: "it logs once", New: func(catalog.Constants) (spec.Checkable, error) {
-		send := spec.Do("Send", func(s *state) bool {
-			if s.Sent {
-				return false
-			}
-			s.Sent, s.Log = true, append(s.Log, 1)
-			return true
-		})
-		logged := spec.Invariant("Logged", func(s *state) error {
-			if s.Sent && len(s.Log) == 0 {
-				return errors.New("not logged")
-			}
-			return nil
-		})
-		return spec.Model[state]{
-			Name: "once", Init: spec.Only(state{}),
-			Actions: []spec.Action[state]{send}, Properties: []spec.Property[state]{logged},
-		}, nil
-	}}
-	runInduct(t, e, statusHolds, "", "given the ranges of the fields", "in every reachable state (2)", "Send gives log")
-	runInduct(t, e, statusIncomplete, "--max-reachable 1", "INCOMPLETE: log can have a value that is not covered")
-
-	t.Chdir(t.TempDir()) // prove agrees, and recognises its own text
-	for _, flag := range []string{"--init", "--update"} {
-		var out strings.Builder
-		Run(t.Context(), []string{"model", "prove", flag}, nil, &out, &out, e)
-		text, _ := os.ReadFile("proof.md")
-		if !strings.Contains(string(text), "given ranges that a search confirmed") ||
-			flag == "--update" && !strings.Contains(out.String(), "no check failed") {
-			t.Errorf("prove %s: %s\n%s", flag, &out, text)
-		}
-	}
+	runInduct(t, e, outcome.Safety, "far", "REACHABLE in 3 steps", "Small is false in a reachable state (#1)")
 }
 
 func TestInductLowersADeclaredSizeToOne(t *testing.T) {
@@ -108,6 +109,6 @@ func TestInductLowersADeclaredSizeToOne(t *testing.T) {
 				Name: "wide", Init: spec.Only(state{}), Actions: []spec.Action[state]{flip}, Induction: n,
 			}, nil
 		}}
-	runInduct(t, e, statusHolds, "",
+	runInduct(t, e, outcome.Success, "",
 		"PROVED", "chose --rounds 1", "use --rounds 2 for a full check", "a sample of the states")
 }

@@ -1,4 +1,4 @@
-package cli
+package plan
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/prove/found"
 )
 
@@ -30,21 +31,21 @@ type larger struct {
 // largerSizes lists the larger instances. The number of processes comes first: if the model does not name that
 // constant, it is taken to be the first number.
 func (s *lemmaSearch) largerSizes() (all []larger) {
-	if s.finding.thisSize.value {
+	if s.ThisSize {
 		return nil
 	}
-	params, name := s.entry.Params, cmp.Or(s.entry.Nodes.Param, "nodes")
+	params, name := s.Entry.Params, cmp.Or(s.Entry.Nodes.Param, "nodes")
 	nodes := slices.IndexFunc(params, func(p catalog.Param) bool { return p.Name == name })
 	if nodes < 0 {
 		nodes = slices.IndexFunc(params, isSize)
 	}
 	for k, p := range params {
-		if value := s.constants.Int(p.Name) + 1; isSize(p) && value <= p.Max {
+		if value := s.Constants.Int(p.Name) + 1; isSize(p) && value <= p.Max {
 			at := len(all)
 			if k == nodes {
 				at = 0
 			}
-			all = slices.Insert(all, at, larger{s.constants.With(p.Name, value), p.Flag(value), k == nodes})
+			all = slices.Insert(all, at, larger{s.Constants.With(p.Name, value), p.Flag(value), k == nodes})
 		}
 	}
 	return all
@@ -61,11 +62,11 @@ func safetyProperties(m *machine.Model) (names []string) {
 	return names
 }
 
-// lookForBugs searches reachable states of a Go model for a violation of any safety property, or of those that --goal
-// names. It returns a report if it finds one that rules out an invariant.
+// lookForBugs searches reachable states of a Go model for a violation of any safety property, or of the goals.
+// It returns a report if it finds one that rules out an invariant.
 func (s *lemmaSearch) lookForBugs(ctx context.Context, m *machine.Model) *found.Report {
-	s.live.update(work{label: "searching for violations"})
-	result := s.violation(ctx, m, cmp.Or(s.maxReachable.value, statesForBugs))
+	s.begin("searching for violations")
+	result := s.violation(ctx, m, cmp.Or(s.Options.MaxReachable, statesForBugs))
 	if result == nil {
 		return nil
 	}
@@ -74,15 +75,15 @@ func (s *lemmaSearch) lookForBugs(ctx context.Context, m *machine.Model) *found.
 	}
 	s.searches = []found.Search{searchOf("", result)}
 	for _, size := range s.largerSizes() {
-		model, err := s.make(size.constants)
+		model, err := search.Make(s.Entry, size.constants)
 		if err != nil { // the constants do not go together
 			continue
 		}
-		switch result := s.violation(ctx, model.Untyped(), cmp.Or(s.maxReachable.value, largerStatesForBugs)); {
+		switch result := s.violation(ctx, model.Untyped(), cmp.Or(s.Options.MaxReachable, largerStatesForBugs)); {
 		case result == nil:
-		case len(result.Violations) > 0 && (size.processes || s.constants.Bug != ""):
+		case len(result.Violations) > 0 && (size.processes || s.Constants.Bug != ""):
 			r := violatedBy(result.Violations[0])
-			r.ViolatedAt, s.constants = size.flag, size.constants
+			r.ViolatedAt, s.Constants = size.flag, size.constants
 			return r
 		default:
 			s.searches = append(s.searches, searchOf(size.flag, result))
@@ -95,8 +96,8 @@ func (s *lemmaSearch) lookForBugs(ctx context.Context, m *machine.Model) *found.
 // happens at the model's own size.
 func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states uint64) *explorer.Result {
 	names := safetyProperties(m)
-	if goals := s.finding.goals; len(goals) > 0 {
-		names = slices.Compact(slices.Sorted(slices.Values(goals)))
+	if len(s.Goals) > 0 {
+		names = s.Goals
 	}
 	tolerant := *m
 	tolerant.AllowDeadlock = true
@@ -104,7 +105,7 @@ func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states ui
 	if err != nil || len(names) == 0 {
 		return nil
 	}
-	result, err := explorer.Run(ctx, compiled, explorer.Options{Workers: s.workers.value, MaxStates: states})
+	result, err := explorer.Run(ctx, compiled, explorer.Options{Workers: s.Options.Workers, MaxStates: states})
 	if err != nil {
 		return nil
 	}
@@ -112,11 +113,11 @@ func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states ui
 }
 
 func searchOf(flag string, r *explorer.Result) found.Search {
-	search := found.Search{Constants: flag, States: r.Distinct, Complete: r.Ledger.Exhausted}
+	s := found.Search{Constants: flag, States: r.Distinct, Complete: r.Ledger.Exhausted}
 	if len(r.Violations) > 0 {
-		search.Violated = r.Violations[0].Property
+		s.Violated = r.Violations[0].Property
 	}
-	return search
+	return s
 }
 
 func violatedBy(b *explorer.Behaviour) *found.Report {

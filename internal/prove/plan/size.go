@@ -1,4 +1,4 @@
-package cli
+package plan
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/statespace"
 )
 
@@ -35,27 +36,45 @@ const leastSize = 2
 // maxSizes is how many sizes are tried.
 const maxSizes = 12
 
+// A sizer chooses the instance at which the lemmas are checked.
+type sizer struct {
+	*Subject
+	opts induct.Options // as the user gave them
+}
+
+// choose returns the instance at the subject's constants, and the one to check.
+func (z *sizer) choose(ctx context.Context) (usual, chosen instance, err error) {
+	z.begin("finding the type-correct states")
+	proof, err := z.compile(ctx, z.Model)
+	if err != nil {
+		return usual, chosen, err
+	}
+	z.begin("estimating the number of states")
+	usual = instance{proof: proof, constants: z.Constants, samples: z.opts.Samples}
+	return usual, z.fit(ctx, usual), nil
+}
+
 // fit returns an instance that a run can finish. It lowers the constants if none was given. If that does not help, it
 // samples, unless the model declares its states and the size is the user's: Check refuses that.
-func (i *induction) fit(ctx context.Context, given instance) instance {
+func (z *sizer) fit(ctx context.Context, given instance) instance {
 	derived := given.proof.Space.Derived()
-	if i.samples.given || i.maxMade.given || derived && induct.Quick(ctx, given.proof) {
+	if z.opts.Samples > 0 || z.opts.MaxStates > 0 || derived && induct.Quick(ctx, given.proof) {
 		return given
 	}
-	chosen := i.sizeGiven()
+	chosen := z.sizeGiven()
 	// A bug or a choice of lemmas asks for a counterexample, which a smaller size may not have. That is worth the wait.
 	fits := induct.Quick
-	if i.altered(given) {
+	if z.altered(given) {
 		fits = induct.Feasible
 	}
 	if !derived && (chosen || fits(ctx, given.proof)) {
 		return given
 	}
 	if !chosen {
-		if smaller, ok := i.shrink(ctx, given); ok {
+		if smaller, ok := z.shrink(ctx, given); ok {
 			return smaller
 		}
-		if smaller, ok := i.single(ctx, given); ok {
+		if smaller, ok := z.single(ctx, given); ok {
 			return smaller
 		}
 	}
@@ -63,36 +82,36 @@ func (i *induction) fit(ctx context.Context, given instance) instance {
 	if given.proof.Machine.Interpreted != nil {
 		given.samples = moduleSamples
 	}
-	given.notes = []string{i.tooMany()}
+	given.notes = []string{z.tooMany()}
 	return given
 }
 
-func (i *induction) sizeGiven() bool {
-	return slices.ContainsFunc(i.entry.Params, func(p catalog.Param) bool {
-		return isSize(p) && i.constants[p.Name].given
+func (z *sizer) sizeGiven() bool {
+	return slices.ContainsFunc(z.Entry.Params, func(p catalog.Param) bool {
+		return isSize(p) && slices.Contains(z.Given, p.Name)
 	})
 }
 
-// altered reports whether the flags inject a bug or change the lemmas.
-func (i *induction) altered(given instance) bool {
-	return given.constants.Bug != "" || len(i.without)+len(i.lemmas) > 0
+// altered reports whether a bug is injected or the lemmas are changed.
+func (z *sizer) altered(given instance) bool {
+	return given.constants.Bug != "" || len(z.Without)+len(z.Selection.Lemmas) > 0
 }
 
 // supportLimit returns induct.Options.MaxSupport. Unless the user chose the size, finding the dependencies of lemmas
 // must be quick too. Where all states can be generated, the dependencies come with the proof.
-func (i *induction) supportLimit(proof *machine.Inductive) uint64 {
+func (z *sizer) supportLimit(proof *machine.Inductive) uint64 {
 	const all, quick = 4_000_000, 500_000
 	size := statespace.Size(proof.Space)
 	few := size != nil && size.IsUint64() && size.Uint64() <= all
-	if few || i.maxSupport.given || i.maxMade.given || i.sizeGiven() || proof.Space.Derived() {
-		return i.maxSupport.value
+	if few || z.opts.MaxSupport > 0 || z.opts.MaxStates > 0 || z.sizeGiven() || proof.Space.Derived() {
+		return z.opts.MaxSupport
 	}
 	return quick
 }
 
 // check is induct.Check. If it samples unasked, it stops after the first few samples where those refute the lemmas.
-func (i *induction) check(ctx context.Context, proof *machine.Inductive, opts induct.Options) (*induct.Result, error) {
-	if opts.Samples > 0 && !i.samples.given {
+func (z *sizer) check(ctx context.Context, proof *machine.Inductive, opts induct.Options) (*induct.Result, error) {
+	if opts.Samples > 0 && z.opts.Samples == 0 {
 		few := opts
 		few.Samples = firstSamples
 		if r, err := induct.Check(ctx, proof, few); err != nil || r.Stopped || r.Verdict == induct.Refuted {
@@ -104,10 +123,11 @@ func (i *induction) check(ctx context.Context, proof *machine.Inductive, opts in
 
 // confirm samples the default size after a proof at a smaller one, where the lemmas may hold for a trivial reason. It
 // returns the instance and the result to report.
-func (i *induction) confirm(
+func (z *sizer) confirm(
 	ctx context.Context, usual, small instance, proved *induct.Result, opts induct.Options,
 ) (instance, *induct.Result) {
-	if opts.Samples = goSamples; !usual.proof.Space.Derived() {
+	opts.Samples = goSamples
+	if !usual.proof.Space.Derived() {
 		opts.Samples = declaredSamples
 	}
 	sampled, err := induct.Check(ctx, usual.proof, opts)
@@ -115,7 +135,7 @@ func (i *induction) confirm(
 		return small, proved
 	}
 	if sampled.Verdict == induct.Refuted {
-		usual.notes = []string{i.tooMany()}
+		usual.notes = []string{z.tooMany()}
 		return usual, sampled
 	}
 	small.notes = append(small.notes, "a sample of the states at the default size has no counterexample")
@@ -123,25 +143,25 @@ func (i *induction) confirm(
 }
 
 // tooMany says why the states were sampled.
-func (i *induction) tooMany() string {
+func (z *sizer) tooMany() string {
 	const why = "sampled, because enumerating the states would take too long; use "
-	if slices.ContainsFunc(i.entry.Params, isSize) || i.app.isModule(i.entry) {
+	if slices.ContainsFunc(z.Entry.Params, isSize) || tlafiles.Of(z.Entry) != nil {
 		return why + "smaller constants, or --max-states N to enumerate them"
 	}
 	return why + "--max-states N to enumerate them"
 }
 
 // single is the last resort for declared states. It sets one constant to 1, other than the number of nodes.
-func (i *induction) single(ctx context.Context, given instance) (instance, bool) {
-	if given.proof.Space.Derived() || i.altered(given) {
+func (z *sizer) single(ctx context.Context, given instance) (instance, bool) {
+	if given.proof.Space.Derived() || z.altered(given) {
 		return given, false
 	}
-	for _, p := range slices.Backward(i.entry.Params) {
+	for _, p := range slices.Backward(z.Entry.Params) {
 		usual := given.constants.Int(p.Name)
-		if !isSize(p) || p.Name == i.entry.Nodes.Param || p.Min > 1 || usual <= 1 {
+		if !isSize(p) || p.Name == z.Entry.Nodes.Param || p.Min > 1 || usual <= 1 {
 			continue
 		}
-		if smaller, ok := i.quickAt(ctx, given, given.constants.With(p.Name, 1)); ok {
+		if smaller, ok := z.quickAt(ctx, given, given.constants.With(p.Name, 1)); ok {
 			smaller.notes = []string{fmt.Sprintf("chose %s, because the default size has too many states; "+
 				"lemmas can hold trivially at this size, so use %s for a full check", p.Flag(1), p.Flag(usual))}
 			return smaller, true
@@ -152,12 +172,12 @@ func (i *induction) single(ctx context.Context, given instance) (instance, bool)
 
 // quickAt returns the given proof at other constants, if it is quick there. A model may declare its lemmas for some
 // constants only; a proof of its invariants in their place would be another proof.
-func (i *induction) quickAt(ctx context.Context, given instance, constants catalog.Constants) (instance, bool) {
-	model, err := i.make(constants)
-	if err != nil || i.assumes(model) != nil || (model.Untyped().DeclaredSpace() == nil) != given.proof.Space.Derived() {
+func (z *sizer) quickAt(ctx context.Context, given instance, constants catalog.Constants) (instance, bool) {
+	model := z.fitting(constants)
+	if model == nil || (model.DeclaredSpace() == nil) != given.proof.Space.Derived() {
 		return given, false
 	}
-	proof, err := i.proofOf(ctx, model)
+	proof, err := z.compile(ctx, model)
 	return instance{proof: proof, constants: constants}, err == nil && induct.Quick(ctx, proof)
 }
 
@@ -165,12 +185,12 @@ func isSize(p catalog.Param) bool { return p.Choices == nil && !p.Switch }
 
 // shrink looks for a size that is quick. It starts from the smallest, and raises the constants in their order towards
 // the defaults. It keeps those that a bug needs.
-func (i *induction) shrink(ctx context.Context, given instance) (best instance, ok bool) {
+func (z *sizer) shrink(ctx context.Context, given instance) (best instance, ok bool) {
 	var exposed map[string]int
-	if k := slices.Index(i.bugNames(), given.constants.Bug); k >= 0 {
-		exposed = i.entry.Bugs[k].Exposed
+	if k := slices.IndexFunc(z.Entry.Bugs, func(b catalog.Bug) bool { return b.Name == given.constants.Bug }); k >= 0 {
+		exposed = z.Entry.Bugs[k].Exposed
 	}
-	sizes := slices.DeleteFunc(slices.Clone(i.entry.Params), func(p catalog.Param) bool {
+	sizes := slices.DeleteFunc(slices.Clone(z.Entry.Params), func(p catalog.Param) bool {
 		_, needed := exposed[p.Name]
 		return needed || !isSize(p)
 	})
@@ -179,7 +199,7 @@ func (i *induction) shrink(ctx context.Context, given instance) (best instance, 
 		again = false
 		for _, p := range sizes {
 			for v := max(p.Min, leastSize); v < least.Int(p.Name); v++ {
-				if model, err := i.make(least.With(p.Name, v)); err == nil && i.assumes(model) == nil {
+				if z.fitting(least.With(p.Name, v)) != nil {
 					least, lowered, again = least.With(p.Name, v), true, true
 				}
 			}
@@ -187,10 +207,11 @@ func (i *induction) shrink(ctx context.Context, given instance) (best instance, 
 	}
 	tries := 0
 	try := func(constants catalog.Constants) bool {
-		if tries++; tries > maxSizes {
+		tries++
+		if tries > maxSizes {
 			return false
 		}
-		next, ok := i.quickAt(ctx, given, constants)
+		next, ok := z.quickAt(ctx, given, constants)
 		if ok {
 			best = next
 		}

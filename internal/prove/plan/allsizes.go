@@ -1,0 +1,115 @@
+package plan
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/proof"
+)
+
+// AllSizesRequest asks for a proof for all sizes.
+type AllSizesRequest struct {
+	allsizes.Request
+	Bug  string
+	Load tlafiles.Loader // nil in a program that cannot read TLA+
+}
+
+// Unbounded is the result of AllSizes. It is also the JSON object.
+type Unbounded struct {
+	*allsizes.Summary
+	// Stale describes the steps of the written proof that cite an invariant which is not proved.
+	Stale []string `json:"stale,omitempty"`
+	// Steps names the steps of the written proof whose invariants are proved.
+	Steps []string `json:"-"`
+}
+
+var solverClasses = map[allsizes.Status]outcome.Class{
+	allsizes.Proved: outcome.Success, allsizes.Refuted: outcome.Safety, allsizes.Unknown: outcome.Incomplete,
+}
+
+// Outcome classifies the result. It has a test case for each obligation, and one for the whole.
+func (u *Unbounded) Outcome() outcome.Outcome {
+	class := solverClasses[u.Verdict]
+	if class == outcome.Success && (len(u.Stale) > 0 || slices.ContainsFunc(u.Proofs, (*allsizes.Result).Differs)) {
+		class = outcome.Differs
+	}
+	o := single(u.Model, "the proof for all sizes", class, strings.Join(u.Stale, "; "))
+	for _, r := range u.Proofs {
+		s := outcome.Suite{Name: r.Module}
+		for _, each := range r.Obligations {
+			outcome.Add(&s, each.Statement(), solverClasses[each.Status], each.Reason, strings.Join(each.Model, "\n"))
+		}
+		o.Suites = append(o.Suites, s)
+	}
+	return o
+}
+
+// AllSizes proves the invariants of a module, or of the modules that a model declares, and compares them with those
+// that the model's written proof cites. If only that proof cannot be read, it returns both a result and an error.
+func AllSizes(ctx context.Context, e *catalog.Entry, req AllSizesRequest) (*Unbounded, error) {
+	summary, err := req.prove(ctx, e)
+	if err != nil {
+		return nil, err
+	}
+	u := &Unbounded{Summary: summary}
+	if e.Proof == nil || u.Verdict != allsizes.Proved || !req.whole() {
+		return u, nil
+	}
+	d, err := proof.Open(e)
+	if err != nil {
+		return u, err
+	}
+	for _, step := range d.AllSizes() {
+		if step.ProvedBy(u.Proves()) {
+			u.Steps = append(u.Steps, step.Path())
+			continue
+		}
+		u.Stale = append(u.Stale, fmt.Sprintf("%s cites %s for all sizes, which is not among the proved invariants",
+			step.Path(), strings.Join(step.AllSizes, ", ")))
+	}
+	return u, nil
+}
+
+// whole reports whether the request is for the proof as the model declares it.
+func (req AllSizesRequest) whole() bool {
+	return req.Bug == "" && req.Lemmas == nil && req.Steps == nil
+}
+
+func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*allsizes.Summary, error) {
+	if tlafiles.Of(e) != nil {
+		r, err := allsizes.Module(ctx, e, req.Request)
+		if err != nil {
+			return nil, err
+		}
+		return allsizes.Summarize(e.Name, "", r), nil
+	}
+	proofs := allsizes.Declared(e)
+	switch {
+	case proofs == nil && e.Module() == nil:
+		return nil, refuse("--all-sizes needs a TLA+ module, and model %s declares none", e.Name)
+	case proofs == nil:
+		return nil, refuse("model %s has no lemmas in TLA+; add NAME%s.tla, which defines Inv, and NAME%[2]s.cfg to its "+
+			"TLA+ files", e.Name, allsizes.Suffix)
+	case req.Load == nil:
+		return nil, refuse("this program cannot read TLA+; set TLA: tla.Load in its cli.Program")
+	case req.whole():
+		proofs = allsizes.Related(e)
+	}
+	summary, err := allsizes.Model(ctx, req.Load, e.Name, proofs, req.Bug, req.Request)
+	if errors.Is(err, allsizes.ErrNoSuchBug) {
+		var modules []string
+		for _, d := range proofs {
+			modules = append(modules, d.Module)
+		}
+		return nil, refuse("--bug %s: the proof for all sizes (%s) leaves out the part of the protocol that this bug "+
+			"changes", req.Bug, strings.Join(modules, ", "))
+	}
+	return summary, err
+}

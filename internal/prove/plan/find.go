@@ -1,0 +1,213 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/base/text"
+	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/prove/infer"
+	"github.com/mcheck/mcheck/internal/prove/infer/gostate"
+	"github.com/mcheck/mcheck/internal/show/display"
+)
+
+// FoundBy is the first line of the code that Find returns.
+const FoundBy = "Found by mcheck induct --find. You may edit this file."
+
+// FindRequest asks for lemmas that make the invariants inductive.
+type FindRequest struct {
+	// Options is used for its Workers, Seed, MaxStates and MaxReachable.
+	Options    induct.Options
+	Goals      []string // the invariants of a Go model to prove; the default is all
+	Module     Module   // nil for a Go model
+	Predicates []string // operators of the module that lemmas may use
+	ThisSize   bool     // do not try larger constants
+	Out        string   // the file to which the caller writes the lemmas, for the advice; may be empty
+}
+
+// Module is implemented by a loaded TLA+ module. The interface keeps the front end out of other programs.
+type Module interface {
+	LemmaSubject(ctx context.Context, predicates []string, opts induct.Options) (*found.Subject, error)
+}
+
+// lemmaSearch is one run of Find.
+type lemmaSearch struct {
+	Subject // its constants and model become those of the result
+	FindRequest
+	problem  *found.Subject
+	goModel  *gostate.Model // nil for a module
+	notes    []string       // on how the constants were chosen
+	next     larger         // the next size of a Go model
+	searches []found.Search
+}
+
+// Find searches for violations, and then for lemmas.
+func Find(ctx context.Context, subject Subject, req FindRequest) (r *found.Report, err error) {
+	began := time.Now()
+	req.Goals = slices.Compact(slices.Sorted(slices.Values(req.Goals)))
+	s := &lemmaSearch{Subject: subject, FindRequest: req}
+	if failure := limit.Call(func() { r, err = s.search(ctx) }); failure != nil {
+		err = fmt.Errorf("model %s %w", s.Entry.Name, failure)
+	}
+	if err != nil {
+		return nil, err
+	}
+	r.ElapsedS = time.Since(began).Seconds()
+	return r, nil
+}
+
+// OfFound returns the outcome of Find.
+func OfFound(r *found.Report) outcome.Outcome {
+	class := map[found.Verdict]outcome.Class{
+		found.Proved: outcome.Success, found.Violated: outcome.Safety, found.Incomplete: outcome.Incomplete,
+	}[r.Verdict]
+	reason := r.Reason
+	if class == outcome.Safety {
+		reason = r.Violated + " is violated"
+	}
+	return single(r.Title, "an inductive invariant is found", class, reason)
+}
+
+// setUp states the problem, and makes the next size of a Go model.
+func (s *lemmaSearch) setUp(ctx context.Context) (err error) {
+	opts := induct.Options{Workers: s.Options.Workers, MaxStates: s.Options.MaxStates}
+	if s.Model.Interpreted != nil {
+		if s.Module == nil {
+			return refuse("--find needs the module itself; name its file in place of %s", s.Entry.Name)
+		}
+		if s.problem, err = s.Module.LemmaSubject(ctx, s.Predicates, opts); err == nil && s.ThisSize {
+			s.problem.Problem.Larger = nil
+		}
+		return err
+	}
+	if s.Model.DeclaredSpace() != nil && len(s.Model.Induction.Lemmas) > 0 {
+		// The model's own lemmas tell at which size an invariant can be confirmed. They have no other use here.
+		if _, chosen, err := (&sizer{Subject: &s.Subject, opts: opts}).choose(ctx); err == nil && chosen.samples == 0 {
+			s.Constants, s.notes, s.Model = chosen.constants, chosen.notes, chosen.proof.Model
+		}
+	}
+	if s.goModel, err = gostate.New(ctx, s.Model, gostate.Options{Properties: s.Goals, Check: opts}); err != nil {
+		return err
+	}
+	s.problem = &s.goModel.Subject
+	if sizes := s.largerSizes(); len(sizes) > 0 && sizes[0].processes {
+		// A next size at which the model cannot be made is not tried.
+		if model, err := search.Make(s.Entry, sizes[0].constants); err == nil {
+			s.next = sizes[0]
+			_ = s.goModel.SetLarger(ctx, model.Untyped(), s.next.flag)
+		}
+	}
+	return nil
+}
+
+func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
+	if err := s.setUp(ctx); err != nil {
+		return nil, err
+	}
+	if s.goModel != nil {
+		if r := s.lookForBugs(ctx, s.Model); r != nil {
+			r.Properties = s.problem.Properties
+			return s.describe(r), nil
+		}
+	}
+	s.begin("searching for lemmas")
+	find := func(ctx context.Context, opts infer.Options) (*infer.Result, error) {
+		return infer.Find(ctx, s.problem.Problem, opts)
+	}
+	if s.goModel != nil {
+		find = s.goModel.Find
+	}
+	result, err := find(ctx, infer.Options{
+		Seed: s.Options.Seed, MaxReachable: int(s.Options.MaxReachable),
+		Progress: func(lemmas, _ int) {
+			s.begin("searching for lemmas: " + text.Count(uint64(lemmas), "candidate") + " so far")
+		},
+	})
+	if err != nil {
+		return nil, err
+	}
+	if result.Violated == gostate.Panics {
+		return nil, fmt.Errorf("model %s panics in a reachable state; use the check command to see where", s.Entry.Name)
+	}
+	alone := s.goModel != nil && result.Outcome == infer.Found && result.Exhaustive && !s.goModel.Bounded() &&
+		s.goModel.Suffice(ctx, result.Lemmas)
+	r := s.problem.Report(result)
+	if r.ViolatedAt != "" && s.goModel != nil {
+		s.Constants = s.next.constants
+	}
+	s.describe(r)
+	if alone {
+		r.Conjuncts = []string{}
+	}
+	switch r.Outcome {
+	case infer.Stopped:
+		r.Reason = cmp.Or(limit.Reason(ctx), r.Reason)
+	case infer.Stuck:
+		r.Next = []string{"define an operator that tells this state from reachable ones, and name it with --predicate"}
+		if s.goModel != nil {
+			r.Next = []string{"add a predicate that tells this state from reachable ones to Induction.Predicates"}
+		}
+		if !result.Complete {
+			r.Next = slices.Insert(r.Next, 0, "check the model first: the state may be reachable")
+		}
+	case infer.Found:
+		err = s.translate(r, result.Lemmas)
+	}
+	return r, err
+}
+
+// describe adds what the report does not know of the run.
+func (s *lemmaSearch) describe(r *found.Report) *found.Report {
+	r.Model, r.Params, r.Bug = s.Entry.Name, display.Constants(s.Entry, s.Constants), s.Constants.Bug
+	r.Title = display.Run{Result: &explorer.Result{Model: r.Model}, Constants: r.Params, Bug: r.Bug}.Title()
+	r.Size, r.Searches = s.notes, s.searches
+	if r.Verdict == found.Violated {
+		r.Next = s.adviceOnViolation(r)
+	} else if s.goModel != nil {
+		goal := func(name string) bool { return slices.Contains(r.Properties, name) }
+		r.Unproved = slices.DeleteFunc(safetyProperties(s.Model), goal)
+	}
+	return r
+}
+
+// translate adds the lemmas as code, and says how to use it.
+func (s *lemmaSearch) translate(r *found.Report, lemmas []infer.Lemma) error {
+	r.TLAUnchecked = s.goModel != nil
+	r.TLA = r.Definitions()
+	if s.goModel == nil {
+		r.Next = []string{"use --print tla to print the lemmas as definitions for the module"}
+	} else {
+		header := "// " + FoundBy
+		if r.Verdict != found.Proved {
+			header += "\n// " + found.Unconfirmed
+		}
+		source, err := s.goModel.Go(lemmas, r.Conjuncts, header)
+		if err != nil {
+			return err
+		}
+		r.Go = source.Text
+		r.Next = []string{"use --out lemmas.go to write the lemmas as Go, or --print tla for unchecked TLA+"}
+		if filepath.Ext(s.Out) == ".go" {
+			r.Next = []string{
+				"wrote " + s.Out + "; add this field to the spec.Model, with its own values as arguments:",
+				"Induction: " + source.Call + ",",
+			}
+		}
+	}
+	if filepath.Ext(s.Out) == ".tla" {
+		r.Next = []string{"wrote " + s.Out + "; copy its definitions into the module"}
+		if r.TLAUnchecked {
+			r.Next = []string{"wrote " + s.Out + "; it is unchecked, so adapt it to your module and run induct on that"}
+		}
+	}
+	return nil
+}

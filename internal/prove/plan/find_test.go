@@ -1,0 +1,95 @@
+package plan_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/prove/plan"
+	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// seatsEntry is a model in which each node and each guest takes a seat, and there are three seats. With the bug
+// "leave", somebody leaves, which the step invariant forbids. The bug "idle" changes nothing.
+func seatsEntry() catalog.Entry {
+	return catalog.Entry{
+		Name: "seats",
+		Params: []catalog.Param{
+			{Name: "guests", Min: 0, Max: 3, Default: 0}, {Name: "nodes", Min: 1, Max: 4, Default: 2},
+		},
+		Bugs: []catalog.Bug{{Name: "leave", Violates: "Stays"}, {Name: "idle", Violates: "Fits"}},
+		New: func(c catalog.Constants) (spec.Checkable, error) {
+			require := func(ok bool) error {
+				if !ok {
+					return errors.New("no")
+				}
+				return nil
+			}
+			people := c.Int("nodes") + 2*c.Int("guests")
+			move := func(n *int, by int, enabled bool) bool {
+				if enabled {
+					*n += by
+				}
+				return enabled
+			}
+			return spec.Model[int]{
+				Name: "seats", Init: spec.Only(0),
+				Actions: []spec.Action[int]{
+					spec.Do("Sit", func(n *int) bool { return move(n, 1, *n < people) }),
+					spec.Do("Leave", func(n *int) bool { return move(n, -1, *n > 0 && c.Bug == "leave") }),
+				},
+				Properties: []spec.Property[int]{
+					spec.Invariant("Fits", func(n *int) error { return require(*n <= 3) }),
+					spec.StepInvariant("Stays", func(old, n *int, _ spec.Step) error { return require(*n >= *old) }),
+				},
+			}, nil
+		},
+	}
+}
+
+func TestFindLooksForBugs(t *testing.T) {
+	nodes := func(n int) map[string]int { return map[string]int{"nodes": n} }
+	for _, tt := range []struct {
+		given map[string]int
+		bug   string
+		req   plan.FindRequest
+		class outcome.Class
+		want  string // in the text, the JSON object or the TLA+ code
+	}{
+		{given: nodes(1), class: outcome.Success, want: "--nodes 2: none in all 3 reachable states"},
+		{given: nodes(1), class: outcome.Success, want: "not proved Stays"},
+		{given: nodes(3), class: outcome.Safety,
+			want: "Fits is false after 4 steps at a larger size (--nodes 4), so no invariant is given model seats with " +
+				"guests = 0, nodes = 4"},
+		{given: nodes(3), class: outcome.Safety, want: "use --this-size"},
+		{given: nodes(3), class: outcome.Safety, want: `"violated_at": "--nodes 4"`},
+		{given: nodes(3), req: plan.FindRequest{ThisSize: true}, class: outcome.Success, want: "PROVED"},
+		{class: outcome.Success, want: "warning: Fits is violated with --guests 1"},
+		{bug: "idle", class: outcome.Safety, want: "at a larger size (--guests 1)"},
+		{given: nodes(1), bug: "leave", class: outcome.Safety, want: "Stays is false after 2 steps"},
+		{given: nodes(1), bug: "leave", req: plan.FindRequest{Goals: []string{"Fits"}}, class: outcome.Success,
+			want: "PROVED"},
+		{given: nodes(1), class: outcome.Success, want: `\* UNCHECKED`},
+	} {
+		t.Run(tt.want, func(t *testing.T) {
+			r, err := plan.Find(t.Context(), subject(t, seatsEntry(), tt.given, tt.bug), tt.req)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var out strings.Builder
+			if err := errors.Join(r.Text(&out), display.WriteJSON(&out, r)); err != nil {
+				t.Fatal(err)
+			}
+			class := plan.OfFound(r).Class
+			if class != tt.class || !strings.Contains(strings.Join(strings.Fields(out.String()+r.TLA), " "), tt.want) {
+				t.Errorf("%v; expected %v, and %q in\n%s", class, tt.class, tt.want, &out)
+			}
+			if class == outcome.Safety && r.Go+r.TLA != "" {
+				t.Errorf("a violated model got lemmas:\n%s", &out)
+			}
+		})
+	}
+}

@@ -1,0 +1,56 @@
+package plan
+
+import (
+	"context"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/base/outcome"
+)
+
+// Induction is the result of Induct.
+type Induction struct {
+	*induct.Result
+	Constants catalog.Constants
+	Notes     []string // on how the constants were chosen
+}
+
+// Outcome classifies the result.
+func (r *Induction) Outcome() outcome.Outcome {
+	class := map[induct.Verdict]outcome.Class{
+		induct.Proved: outcome.Success, induct.Refuted: outcome.Safety, induct.Incomplete: outcome.Incomplete,
+	}[r.Verdict]
+	reason := r.Reason
+	if class == outcome.Safety {
+		reason = "an obligation has a counterexample"
+	}
+	return single(r.Model, "the invariant is inductive", class, reason)
+}
+
+// Induct checks that the lemmas are inductive. Unless opts limits the states or asks for samples, it chooses a size or
+// a number of samples that it can finish.
+func Induct(ctx context.Context, s Subject, opts induct.Options) (*Induction, error) {
+	z := &sizer{Subject: &s, opts: opts}
+	usual, chosen, err := z.choose(ctx)
+	if err != nil {
+		return nil, err
+	}
+	opts.Samples, opts.MaxSupport, opts.AssumeRanges = chosen.samples, z.supportLimit(chosen.proof), true
+	result, err := z.check(ctx, chosen.proof, opts)
+	if err != nil {
+		return nil, err
+	}
+	if result.Verdict == induct.Proved && chosen.proof != usual.proof {
+		chosen, result = z.confirm(ctx, usual, chosen, result, opts)
+	}
+	return &Induction{Result: result, Constants: chosen.constants, Notes: chosen.notes}, nil
+}
+
+// Size returns the constants at which Induct would check all states, and notes on how they were chosen.
+func Size(ctx context.Context, s Subject) (catalog.Constants, []string, error) {
+	_, chosen, err := (&sizer{Subject: &s}).choose(ctx)
+	if err == nil && chosen.samples > 0 {
+		err = refuse("model %s has too many type-correct states to check them all; use smaller constants", s.Entry.Name)
+	}
+	return chosen.constants, chosen.notes, err
+}

@@ -1,0 +1,86 @@
+package report
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// A replacement puts a set of files into a directory that may hold others: all of them, or none.
+type replacement struct {
+	root    *os.Root
+	staging string         // holds the new files until they are complete, and then the old ones
+	undo    []func() error // in the order of the changes
+}
+
+// replaceFiles writes files into root and removes the obsolete ones. If it fails or ctx has ended, root is left as it
+// was. The evidence is the first file to go and the last to arrive, so that a report cannot be verified if the process
+// is killed between two renames.
+func replaceFiles(ctx context.Context, root *os.Root, files map[string][]byte, obsolete []string) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	r := &replacement{root: root, staging: ".mcheck-" + rand.Text()}
+	if err := root.Mkdir(r.staging, 0o777); err != nil {
+		return err
+	}
+	err := r.apply(ctx, files, obsolete)
+	if err != nil {
+		for _, undo := range slices.Backward(r.undo) {
+			if failed := undo(); failed != nil {
+				return fmt.Errorf("%w; files of the earlier report remain in %s: %w", err, r.staging, failed)
+			}
+		}
+	}
+	return errors.Join(err, root.RemoveAll(r.staging))
+}
+
+func (r *replacement) apply(ctx context.Context, files map[string][]byte, obsolete []string) error {
+	names := slices.Sorted(maps.Keys(files))
+	if k := slices.Index(names, EvidenceFile); k >= 0 {
+		names = append(slices.Delete(names, k, k+1), EvidenceFile)
+	}
+	staged := func(k int) string { return filepath.Join(r.staging, fmt.Sprint("new-", k)) }
+	for k, name := range names {
+		if err := r.root.WriteFile(staged(k), files[name], 0o666); err != nil {
+			return err
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	for k, name := range slices.Backward(slices.Concat(obsolete, names)) {
+		info, err := r.root.Lstat(name)
+		if err == nil && !info.Mode().IsRegular() {
+			err = fmt.Errorf("%s is not a regular file", name)
+		} else if err == nil {
+			err = r.move(name, filepath.Join(r.staging, fmt.Sprint("old-", k)))
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	for k, name := range names {
+		if dir := filepath.Dir(name); r.root.Mkdir(dir, 0o777) == nil { // or else it exists, or the move fails
+			r.undo = append(r.undo, func() error { return r.root.Remove(dir) })
+		}
+		if err := r.move(staged(k), name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *replacement) move(from, to string) error {
+	if err := r.root.Rename(from, to); err != nil {
+		return err
+	}
+	r.undo = append(r.undo, func() error { return r.root.Rename(to, from) })
+	return nil
+}
