@@ -1,16 +1,21 @@
 # Run make without a target to list the targets.
 
-STATICCHECK = go run honnef.co/go/tools/cmd/staticcheck@v0.8.2
+STATICCHECK ?= go run -trimpath honnef.co/go/tools/cmd/staticcheck@v0.8.2
 GORELEASER = go run github.com/goreleaser/goreleaser/v2@v2.15.1
-# Everything that runs WebAssembly is slow under the race detector, and has no
-# concurrency of its own; the tests of models, of the documents and of mistakes
-# in models are long and run the same engine.
-RACE = $(shell go list ./... | grep -v -e /cmd/ -e /examples/ -e /models -e /render/draw -e /internal/dev/house -e /simnet -e /internal/dev/impurities)
+GOVULNCHECK = go run golang.org/x/vuln/cmd/govulncheck@latest
+# The race detector runs the quick tests of RACE, whose goroutines share memory, and all tests of RACE_SLOW.
+RACE = ./explorer ./induct ./cli ./internal/base/... ./internal/sim ./internal/tla ./internal/tla/eval \
+	./internal/tla/value ./internal/engine/stateset
+RACE_SLOW = ./internal/engine/machine ./internal/engine/reduction ./lab/...
 # make test builds the tests of five models. Package models checks small state spaces of all the others.
 QUICK = $(shell go list ./... | grep -v /models/) $(addprefix ./models/,raft paxos twopc crdt pbft)
 COUNT = 6
+FUZZTIME = 1m
+# make test-full PART=2 PARTS=8 tests every eighth package, beginning with the second.
+PART = 1
+PARTS = 1
 
-.PHONY: help test test-slow test-full check fmt vet staticcheck lint race browser site bench bench-peers golden readme tlc release
+.PHONY: help test test-slow test-full check fmt vet staticcheck lint race fuzz vuln browser site bench bench-peers golden readme tlc release
 
 help:
 	@echo 'usage: make TARGET'
@@ -20,13 +25,13 @@ help:
 # GOGC=400 makes the compiler and the tests collect garbage less often, which saves a seventh of the time.
 test: ## the quick tests; a few minutes
 	@echo go test -short
-	@GOGC=400 go test -short -vet=off $(QUICK)
+	@GOGC=400 go test -short -vet=off $(TESTFLAGS) $(QUICK)
 
 test-slow: ## all tests but the largest state spaces
-	GOGC=400 go test -vet=off -timeout 2h ./...
+	GOGC=400 go test -vet=off -timeout 2h $(TESTFLAGS) $${MCHECK_SKIP:+-skip "$$MCHECK_SKIP"} ./...
 
-test-full: ## all tests, with the largest state spaces; MCHECK_FULL=1
-	MCHECK_FULL=1 go test -timeout 30m ./...
+test-full: ## all tests, with the largest state spaces; PART=I PARTS=N runs a part of the packages
+	MCHECK_FULL=1 go test -vet=off -timeout 5h $(TESTFLAGS) $$(go list ./... | awk '(NR - $(PART)) % $(PARTS) == 0')
 
 check: fmt vet staticcheck race ## formatting, static analysis and the race detector
 
@@ -42,8 +47,18 @@ staticcheck: ## staticcheck, built by go run
 lint: ## linters and type checks for new code, and actionlint
 	.ci/lint
 
-race: ## tests with the race detector, except the slowest packages
-	go test -race $(RACE)
+race: ## the tests of concurrent code, with the race detector
+	GOGC=400 go test -race -vet=off -short -timeout 20m $(RACE)
+	go test -race -vet=off -timeout 20m $(RACE_SLOW)
+
+fuzz: ## run each fuzz target for FUZZTIME
+	@failed=; for found in $$(git grep -oE '^func Fuzz[[:alnum:]_]*' -- '*_test.go' ':!*/testdata/*' | sed 's/:func /:/'); do \
+		echo "== $$found"; \
+		go -C $$(dirname $$found) test -vet=off -run '^$$' -fuzz "^$${found#*:}\$$" -fuzztime $(FUZZTIME) . || failed="$$failed $$found"; \
+	done; if [ -n "$$failed" ]; then echo "failed:$$failed"; exit 1; fi
+
+vuln: ## look for known vulnerabilities with govulncheck
+	$(GOVULNCHECK) ./...
 
 browser: ## test the report and explore pages in headless Chromium, if installed
 	@if command -v chromium || command -v chromium-browser || command -v google-chrome; then cd report/browser && go vet . && go test -count 1 .; \
@@ -64,12 +79,12 @@ golden: ## rewrite the golden files; review the changes before committing
 readme: ## rewrite the tables of models and of reductions; with MCHECK_FULL=1 including the large rows
 	go test -count 1 ./internal/dev/house -run 'TestModelTable|TestReductions' -update
 
-tlc: ## run TLC on the TLA+ modules, if TLA2TOOLS is its class path, and record the results in internal/dev/house/testdata/tlc.txt
-	@if [ -z "$$TLA2TOOLS" ]; then echo "skipped: TLA2TOOLS is not set; set it to tla2tools.jar or a class path with TLC"; else \
-	echo "What TLC finds at the rows of each spaces.txt$${MCHECK_FULL:+, the large ones too}." >internal/dev/house/testdata/tlc.txt && \
-	MCHECK_TLC="$(CURDIR)/internal/dev/house/testdata/tlc.txt" go test -count 1 -p 1 -timeout 3h -run '^TestSpaces$$' ./models/... ./examples/... && \
-	go test -count 1 -run '^TestTLC$$' ./export && \
-	cat internal/dev/house/testdata/tlc.txt; fi
+tlc: ## run TLC, whose class path is TLA2TOOLS, on the TLA+ modules; the results go to internal/dev/house/testdata/tlc.txt
+	@if [ -z "$$TLA2TOOLS" ]; then echo "TLA2TOOLS is not set; set it to tla2tools.jar or a class path with TLC" >&2; exit 1; fi
+	@echo "What TLC finds at the rows of each spaces.txt$${MCHECK_FULL:+, the large ones too}." >internal/dev/house/testdata/tlc.txt
+	MCHECK_TLC="$(CURDIR)/internal/dev/house/testdata/tlc.txt" go test -vet=off -count 1 -p 1 -timeout 3h -run '^TestSpaces$$' ./models/... ./examples/...
+	go test -vet=off -count 1 -run '^TestTLC$$' ./export
+	@cat internal/dev/house/testdata/tlc.txt
 
 release: ## build archives for Linux, macOS and Windows in dist/, with GoReleaser
 	$(GORELEASER) release --snapshot --clean

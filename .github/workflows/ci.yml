@@ -21,5 +21,48 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
-      - run: sudo apt-get update && sudo apt-get install -y z3 pkg-config openmpi-bin libopenmpi-dev
+      - run: sudo apt-get update && sudo apt-get install -y z3 poppler-utils pkg-config openmpi-bin libopenmpi-dev
       - run: .ci/run
+
+  releases:
+    strategy:
+      fail-fast: false
+      matrix:
+        go: [oldstable, stable]
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: ${{ matrix.go }}
+      - run: make test
+
+  systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        go: [oldstable, stable]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: ${{ matrix.go }}
+      - run: go vet ./...
+      - run: go test -short -vet=off ./spec/... ./explorer ./induct ./internal/engine/... ./models
+      - name: Check a correct and a faulty model
+        run: |
+          go install ./cmd/mcheck
+          mcheck raft --nodes 3 --terms 3
+          mcheck raft --bug double-vote || status=$?
+          test "${status:-0}" = 12
