@@ -130,7 +130,7 @@ func (u *uncovered) describe(full bool) (text string, commands []Command) {
 		clauses = append(clauses, "--ledger lists more commands")
 	}
 	for _, line := range lines {
-		commands = append(commands, Command{line, "covers " + shortSeries(covered[line], full)})
+		commands = append(commands, Command{Line: line, Tells: "covers " + shortSeries(covered[line], full)})
 	}
 	return strings.Join(clauses, "; "), commands
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 
@@ -18,7 +19,7 @@ func TestWarningsInJSONAndJUnit(t *testing.T) {
 		Format   string
 		Warnings []string
 	}
-	err := errors.Join(display.JSON(&text, run), display.JUnit(&xml, run.Suite()))
+	err := errors.Join(display.JSON(&text, run), outcome.JUnit(&xml, run.Suite()))
 	if err := errors.Join(err, json.Unmarshal([]byte(text.String()), &got)); err != nil {
 		t.Fatal(err)
 	}
