@@ -24,6 +24,22 @@ func TestSpinningSim(t *testing.T) {
 	(&cli.Program{Commands: []cli.Command{cli.Sim}}).Main()
 }
 
+// A time limit that ends the go command leaves no work directory.
+func TestTimeoutEndsBuild(t *testing.T) {
+	slowtest.Skip(t)
+	temp := t.TempDir()
+	t.Setenv("GOCACHE", t.TempDir()) // so the build takes minutes
+	t.Setenv("TMPDIR", temp)
+	program := cli.Program{Commands: []cli.Command{cli.Sim, cli.Lab}}
+	for _, line := range []string{"sim ../internal/sim/grade/testdata/limits", "lab ../examples/lab/src"} {
+		var out bytes.Buffer
+		status := program.Run(t.Context(), strings.Fields("mcheck "+line+" --timeout 3s"), nil, &out, t.Output())
+		if left, _ := os.ReadDir(temp); status != 3 || !strings.Contains(out.String(), "limit of 3s") || len(left) > 0 {
+			t.Errorf("%s: status %d, %v is left\n%s", line, status, left, &out)
+		}
+	}
+}
+
 // However mcheck ends, a test that spins ends too, and no directory is left.
 func TestSignalEndsSim(t *testing.T) {
 	slowtest.Skip(t)

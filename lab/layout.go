@@ -48,7 +48,8 @@ type layout struct {
 
 func goOutput(ctx context.Context, dir string, args ...string) ([]byte, error) {
 	c := child.Command(ctx, "go", args...)
-	c.Dir, c.Env = dir, append(os.Environ(), "GO111MODULE=on")
+	c.Env = append(child.Environ(ctx, c), "GO111MODULE=on")
+	c.Dir = dir
 	out, err := c.Output()
 	if err != nil && testproc.Interrupted(ctx) {
 		return nil, ctx.Err()

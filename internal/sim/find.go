@@ -123,7 +123,7 @@ func list(ctx context.Context, pattern string) ([]listed, error) {
 		c.Dir, pattern = pattern, "."
 	}
 	var stderr bytes.Buffer
-	c.Args, c.Stderr = append(c.Args, pattern), &stderr
+	c.Args, c.Env, c.Stderr = append(c.Args, pattern), child.Environ(ctx, c), &stderr
 	out, err := c.Output()
 	if err != nil && testproc.Interrupted(ctx) {
 		return nil, ctx.Err()

@@ -18,7 +18,10 @@ import (
 	"time"
 )
 
-type groupKey struct{}
+type (
+	groupKey struct{}
+	dirKey   struct{}
+)
 
 // shared is the group of the children outside any scope. It lasts as long as this process.
 var shared struct {
@@ -40,6 +43,15 @@ func Command(ctx context.Context, name string, args ...string) *exec.Cmd {
 	return c
 }
 
+// Environ returns the environment of c, with the directory of the scope of ctx, if any, as that for temporary files.
+// A go command that is killed leaves its work directory behind.
+func Environ(ctx context.Context, c *exec.Cmd) []string {
+	if dir, ok := ctx.Value(dirKey{}).(string); ok {
+		return append(c.Environ(), "GOTMPDIR="+dir, "TMPDIR="+dir, "TMP="+dir)
+	}
+	return c.Environ()
+}
+
 // Scope makes a temporary directory whose name begins with prefix, and returns a context for [Command]. When end is
 // called or this process ends, the commands of that context are killed and the directory is removed.
 func Scope(ctx context.Context, prefix string) (_ context.Context, dir string, end func(), err error) {
@@ -51,7 +63,7 @@ func Scope(ctx context.Context, prefix string) (_ context.Context, dir string, e
 		return ctx, "", nil, err
 	}
 	g := newGroup(dir, prefix)
-	return context.WithValue(ctx, groupKey{}, g), dir, func() {
+	return context.WithValue(context.WithValue(ctx, groupKey{}, g), dirKey{}, dir), dir, func() {
 		g.end()
 		_ = os.RemoveAll(dir)
 	}, nil

@@ -110,7 +110,12 @@ func (l *Lab) find(ctx context.Context, arg string) (*lab.Target, string, error)
 }
 
 // test compiles the package and runs it.
-func (s *submission) test(ctx context.Context, arg string) (err error) {
+func (s *submission) test(ctx context.Context, arg string) error {
+	ctx, dir, end, err := child.Scope(ctx, "mcheck-lab-")
+	if err != nil {
+		return err
+	}
+	defer end()
 	if s.target, s.pattern, err = s.find(ctx, arg); err != nil {
 		return err
 	}
@@ -122,11 +127,6 @@ func (s *submission) test(ctx context.Context, arg string) (err error) {
 	if test != "" {
 		defer func() { _ = os.Remove(test) }() // succeeds only if no test was written
 	}
-	ctx, dir, end, err := child.Scope(ctx, "mcheck-lab-")
-	if err != nil {
-		return err
-	}
-	defer end()
 	s.Progress.Phase("compiling " + s.pattern)
 	s.target.Compiling = func() { s.Progress.Phase("compiling the standard library for simulation (only the first time)") }
 	if err := s.build(ctx, dir); err != nil {

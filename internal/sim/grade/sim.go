@@ -54,15 +54,15 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	if err != nil {
 		return summary, usageError{err}
 	}
-	targets, err := sim.Find(ctx, pkg)
-	if err != nil {
-		return summary, err
-	}
 	ctx, dir, end, err := child.Scope(ctx, "mcheck-sim-")
 	if err != nil {
 		return summary, err
 	}
 	defer end()
+	targets, err := sim.Find(ctx, pkg)
+	if err != nil {
+		return summary, err
+	}
 	suite, err := sim.Build(ctx, targets, pattern, dir, toolchain.Options{
 		Compiling: func() { s.Progress.Phase("compiling the standard library for simulation; this is needed only once") },
 	}, func(t *sim.Target) { s.Progress.Phase("compiling " + cmp.Or(t.Name, pkg)) })

@@ -81,7 +81,7 @@ func (s *Setup) Flags() []string {
 func (s *Setup) Command(ctx context.Context, args ...string) *exec.Cmd {
 	c := child.Command(ctx, s.program, args...)
 	c.Dir = s.options.Dir
-	c.Env = append(c.Environ(), s.options.Env...)
+	c.Env = append(child.Environ(ctx, c), s.options.Env...)
 	return c
 }
 
