@@ -66,6 +66,8 @@ func (d *drawings) wanted() (wanted []drawing) {
 
 func (d drawing) convert(ctx context.Context, w io.Writer, dot []byte, figures []figure.Figure) error {
 	switch format := draw.Format(d.flag); {
+	case d.flag == "dot" && len(figures) > 0:
+		return figures[0].DOT(w)
 	case d.flag == "dot":
 		_, err := w.Write(dot)
 		return err
@@ -80,11 +82,8 @@ func (d drawing) convert(ctx context.Context, w io.Writer, dot []byte, figures [
 // creatable returns an error if a drawing could not be written, so that this is
 // known before the search rather than after it.
 func (d *drawings) creatable() error {
-	switch {
-	case d.picture.given && len(d.wanted()) == 0:
+	if d.picture.given && len(d.wanted()) == 0 {
 		return usagef("--picture requires --svg, --png or --dot")
-	case d.picture.value == statesPicture && d.dot.given:
-		return usagef("--picture states has no DOT form; use --svg or --png")
 	}
 	seen := map[string]string{}
 	for _, one := range d.wanted() {
@@ -117,15 +116,15 @@ func (d *drawings) creatable() error {
 
 // writeCounterexample draws a behaviour as --picture asks.
 func (d *drawings) writeCounterexample(ctx context.Context, run render.Run, v *explorer.Behaviour) error {
-	asDOT, figures := render.TraceDOT, []figure.Figure(nil)
+	var figures []figure.Figure
 	switch d.picture.value {
 	case spaceTimePicture:
-		asDOT, figures = render.SequenceDOT, figure.SpaceTime(v, figure.Blame(run, v))
+		figures = figure.SpaceTime(v, figure.Blame(run, v))
 	case statesPicture:
 		figures = figure.Panels(v, figure.Blame(run, v))
 	}
 	var dot bytes.Buffer
-	if err := asDOT(&dot, run, v); err != nil {
+	if err := render.TraceDOT(&dot, run, v); err != nil {
 		return err
 	}
 	return d.write(ctx, dot.Bytes(), figures...)
@@ -137,28 +136,19 @@ func (d *drawings) writeFailure(ctx context.Context, f *lab.Failure) error {
 	if story == nil {
 		return nil
 	}
-	var dot bytes.Buffer
-	if err := render.LabDOT(&dot, f); err != nil {
-		return err
-	}
-	return d.write(ctx, dot.Bytes(), figure.SpaceTime(story, figure.Options{Faulty: faulty})...)
+	return d.write(ctx, nil, figure.Whole(story, figure.Options{Faulty: faulty}))
 }
 
 // writeFollowed draws the end of a validated log as a space-time diagram.
 func (d *drawings) writeFollowed(ctx context.Context, f render.Followed) error {
-	e, err := f.Excerpt()
+	diagram, err := figure.Followed(f)
 	if err != nil {
 		return err
 	}
-	var dot bytes.Buffer
-	if err := e.DOT(&dot); err != nil {
-		return err
-	}
-	options := figure.Options{Ending: e.Ending, Numbers: e.Numbers, Rename: e.Rename}
-	return d.write(ctx, dot.Bytes(), figure.SpaceTime(e.Behaviour, options)...)
+	return d.write(ctx, nil, diagram)
 }
 
-// write writes each drawing. SVG and PNG show the figure if there is one, and otherwise Graphviz's layout of dot.
+// write writes each drawing. It shows the figure if there is one, and otherwise dot.
 // A drawing that fails does not keep the others from being written. A result is drawn even if a limit or an
 // interrupt has ended ctx.
 func (d *drawings) write(ctx context.Context, dot []byte, figures ...figure.Figure) error {

@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/show/figure"
 )
 
 // Op tells what happened to a part of a state.
@@ -90,7 +91,11 @@ func FollowedText(w io.Writer, f Followed) error {
 
 // FollowedDOT draws the last steps that explain the log, and the one that is refused, if one is.
 func FollowedDOT(w io.Writer, f Followed) error {
-	return display.FollowedDOT(w, f)
+	diagram, err := figure.Followed(f)
+	if err != nil {
+		return err
+	}
+	return diagram.DOT(w)
 }
 
 // FollowedJSON writes the same as FollowedText as one object, and the behaviour that explains the lines.
@@ -223,7 +228,7 @@ func Lines(text string, width int) []string {
 // SequenceDOT writes a counterexample as a Graphviz drawing with a lane for each node and an
 // arrow for each message that is received.
 func SequenceDOT(w io.Writer, run Run, v *explorer.Behaviour) error {
-	return display.SequenceDOT(w, run, v)
+	return figure.Whole(v, figure.Blame(run, v)).DOT(w)
 }
 
 // Swept is a run of a sweep, or a combination of constants at which there is no run.

@@ -27,6 +27,7 @@ func (d *document) drawn(name, caption string, parts ...figure.Figure) (blocks [
 		}
 		f.SVG = d.file(f.Path+".svg", parts[k].SVG)
 		d.file(f.Path+".png", parts[k].PNG)
+		d.file(f.Path+".dot", parts[k].DOT)
 		blocks = append(blocks, f)
 	}
 	return blocks

@@ -231,3 +231,6 @@ func dotText(text string) string {
 	}
 	return escape(text)
 }
+
+// inColour returns a format that sets its argument in a colour.
+func inColour(colour string) string { return `<FONT COLOR="` + colour + `">%s</FONT>` }

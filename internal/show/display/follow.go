@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/follow"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
@@ -150,13 +151,40 @@ func (f Followed) lineCounts() string {
 // drawn is how many steps before a line are drawn.
 const drawn = 12
 
-// FollowedDOT draws the last steps that explain the log, and the one that is refused, if one is.
-func FollowedDOT(w io.Writer, f Followed) error {
-	e, err := f.Excerpt()
+// Excerpt is the end of a validated log, prepared for drawing.
+type Excerpt struct {
+	Behaviour *explorer.Behaviour
+	Numbers   []string // the line of each step
+	Ending    string
+	Rename    func(string) string // replaces the model's names of nodes by the log's
+}
+
+// Excerpt returns the last steps that explain the log, and the rejected step if there is one.
+func (f Followed) Excerpt() (Excerpt, error) {
+	trace, lines, err := f.Last(drawn)
 	if err != nil {
-		return err
+		return Excerpt{}, err
 	}
-	return e.DOT(w)
+	e := Excerpt{Behaviour: &explorer.Behaviour{Kind: explorer.Reached, Trace: trace}, Ending: "all lines are valid"}
+	switch {
+	case f.Undecided != "":
+		e.Ending = "not decided: " + f.Undecided
+	case f.Refusal != nil:
+		e.Behaviour, e.Ending = &explorer.Behaviour{Trace: trace}, "invalid step: "+shortened(f.Refusal.Why, 6*operationText)
+	}
+	for _, l := range lines {
+		number := "not logged"
+		if l != nil {
+			number = fmt.Sprintf("line %d", l.Number)
+		}
+		e.Numbers = append(e.Numbers, number)
+	}
+	e.Rename = func(text string) string {
+		return node.ReplaceAllStringFunc(text, func(name string) string {
+			return shortened(f.Names.Text(name), operationText)
+		})
+	}
+	return e, nil
 }
 
 // node matches what may be a node's name.

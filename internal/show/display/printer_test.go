@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -50,7 +51,7 @@ func TestUntrustedTextStaysText(t *testing.T) {
 		"ledger":    func(w *terminal) error { return display.FullText(w, run) },
 		"behaviour": func(w *terminal) error { return display.Behaviour(w, v) },
 		"trace DOT": func(w *terminal) error { return display.TraceDOT(w, run, v) },
-		"sequence":  func(w *terminal) error { return display.SequenceDOT(w, run, v) },
+		"sequence":  func(w *terminal) error { return figure.Whole(v, figure.Options{}).DOT(w) },
 	} {
 		var out terminal
 		if err := write(&out); err != nil {

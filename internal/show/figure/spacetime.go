@@ -32,6 +32,24 @@ func SpaceTime(v *explorer.Behaviour, o Options) []Figure {
 	return parts
 }
 
+// Whole is like SpaceTime, but returns the diagram in one part. That of an empty trace is blank.
+func Whole(v *explorer.Behaviour, o Options) Figure {
+	o.MaxHeight = 0
+	if parts := SpaceTime(v, o); parts != nil {
+		return parts[0]
+	}
+	return Figure{Width: 2 * margin, Height: 2 * margin}
+}
+
+// Followed lays out the end of a validated log as a space-time diagram.
+func Followed(f display.Followed) (Figure, error) {
+	e, err := f.Excerpt()
+	if err != nil {
+		return Figure{}, err
+	}
+	return Whole(e.Behaviour, Options{Ending: e.Ending, Numbers: e.Numbers, Rename: e.Rename}), nil
+}
+
 const (
 	rowHeight = 21.0 // the minimum, if there are arrows
 	stub      = 8.0  // the length of the lifelines above the first row and below the last
