@@ -65,7 +65,7 @@ func readClaim(raw []byte) (*claim, error) {
 	_, hasBug := c.result["bug"].(string)
 	_, hasParams := c.result["params"].(fields)
 	switch {
-	case format != input.EvidenceFormat:
+	case !knownFormat(format):
 		return nil, fmt.Errorf("format = %s; expected %q", brief(format), input.EvidenceFormat)
 	case c.result == nil:
 		return nil, fmt.Errorf("result = %s; expected an object", brief(at(all, "result")))

@@ -13,7 +13,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -120,7 +119,7 @@ func newEvidence(s *Subject, result *explorer.Result) (*evidence, error) {
 		return nil, err
 	}
 	e := &evidence{
-		Format: input.EvidenceFormat, Version: s.Version, Sources: sources, Options: optionsOf(&s.Options),
+		Version: s.Version, Sources: sources, Options: optionsOf(&s.Options),
 		Digests: []string{}, Result: b.Bytes(), Program: s.program(),
 	}
 	if e.Proof, err = s.Proof.evidence(); err != nil {
@@ -136,6 +135,7 @@ func newEvidence(s *Subject, result *explorer.Result) (*evidence, error) {
 	for _, d := range result.Coverage.Digests {
 		e.Digests = append(e.Digests, d.String())
 	}
+	e.Format = e.lowestFormat()
 	return e, nil
 }
 

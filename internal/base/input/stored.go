@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// The formats that this version writes. Adding a field to a result does not change its version.
+// The newest formats that this version reads and writes. Adding a field to a result does not change its version.
 const (
 	ResultFormat   = "mcheck result 1"
 	EvidenceFormat = "mcheck evidence 1"

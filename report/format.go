@@ -1,0 +1,30 @@
+package report
+
+import "slices"
+
+// evidenceFormat is a version of evidence.json.
+type evidenceFormat struct {
+	name string
+	// needed reports whether the releases that know only earlier formats would reject honest evidence like this.
+	needed func(*evidence) bool
+}
+
+// evidenceFormats lists the formats from oldest to newest. The last is input.EvidenceFormat. See docs/api.md for when
+// to add one.
+var evidenceFormats = []evidenceFormat{
+	{name: "mcheck evidence 1"}, // what d332c90d verifies
+}
+
+// lowestFormat returns the oldest format that suffices, so that as many releases as possible can verify a report.
+func (e *evidence) lowestFormat() string {
+	for _, f := range slices.Backward(evidenceFormats[1:]) {
+		if f.needed(e) {
+			return f.name
+		}
+	}
+	return evidenceFormats[0].name
+}
+
+func knownFormat(name any) bool {
+	return slices.ContainsFunc(evidenceFormats, func(f evidenceFormat) bool { return f.name == name })
+}

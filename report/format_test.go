@@ -1,0 +1,30 @@
+package report
+
+import (
+	"testing"
+
+	"github.com/mcheck/mcheck/internal/base/input"
+)
+
+func TestLowestFormat(t *testing.T) {
+	actual := evidenceFormats
+	if newest := actual[len(actual)-1].name; newest != input.EvidenceFormat {
+		t.Errorf("the newest format is %q, but input.EvidenceFormat is %q", newest, input.EvidenceFormat)
+	}
+	t.Cleanup(func() { evidenceFormats = actual })
+	evidenceFormats = []evidenceFormat{
+		{name: "first"},
+		{"second", func(e *evidence) bool { return e.TLA != nil }},
+		{"third", func(e *evidence) bool { return e.Hidden != "" }},
+	}
+	for want, e := range map[string]*evidence{
+		"first": {}, "second": {TLA: &tlaEvidence{}}, "third": {TLA: &tlaEvidence{}, Hidden: "bug"},
+	} {
+		if got := e.lowestFormat(); got != want || !knownFormat(got) {
+			t.Errorf("format %q, known %t; want %q", got, knownFormat(got), want)
+		}
+	}
+	if knownFormat("fourth") || knownFormat(map[string]any{}) {
+		t.Error("an unknown format is accepted")
+	}
+}
