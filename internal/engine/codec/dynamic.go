@@ -1,6 +1,7 @@
 package codec
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
 	"reflect"
@@ -58,7 +59,8 @@ func typeID(t reflect.Type) uint64 {
 			name = fmt.Append(name, " ", f.Name, " ", f.Type.String())
 		}
 	}
-	return Hash(name)
+	// Digests and checkpoints depend on the ID, so the engine's types keep the paths that they had in d332c90d.
+	return Hash(bytes.ReplaceAll(name, []byte("mcheck/mcheck/internal/engine/"), []byte("mcheck/mcheck/internal/")))
 }
 
 // linkedID returns the ID of a type in all processes of this executable. Types that are declared inside functions can

@@ -24,3 +24,14 @@ func TestTypesOfAnotherProcess(t *testing.T) {
 		}
 	}
 }
+
+// A state may hold a spec.Index in an interface. The numbers are those of d332c90d.
+func TestReleasedTypeIDs(t *testing.T) {
+	for typ, want := range map[reflect.Type]uint64{
+		reflect.TypeFor[Index](): 0xccf6d8d9463ce37e, reflect.TypeFor[[]Index](): 0x905c593070ad60a5,
+	} {
+		if got := typeID(typ); got != want {
+			t.Errorf("%v has the ID %#x, want %#x", typ, got, want)
+		}
+	}
+}
