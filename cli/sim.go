@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +12,6 @@ import (
 	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/internal/sim"
 	"github.com/mcheck/mcheck/internal/sim/grade"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
 
@@ -135,9 +133,5 @@ func (s *simulator) writeFailure(ctx context.Context, r grade.SimResult) error {
 		testProgress{s.live}.Note("nothing was drawn, because the run has no faults, stalls or events")
 		return s.drawings.remove()
 	}
-	var dot bytes.Buffer
-	if err := render.SequenceDOT(&dot, render.Run{}, story); err != nil {
-		return err
-	}
-	return s.drawings.write(ctx, dot.Bytes(), figure.SpaceTime(story, figure.Options{Ending: f.Problem.Headline()})...)
+	return s.drawings.write(ctx, nil, figure.Whole(story, figure.Options{Ending: f.Problem.Headline()}))
 }
