@@ -5,6 +5,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -33,7 +34,9 @@ func copyCheckpoint(t *testing.T, name string) string {
 
 // The released checkpoints are of "twopc --rms 5 --no-reduction --max-states 1000". TLC finds 8,832 states.
 func TestReleasedCheckpoints(t *testing.T) {
-	for name, reason := range map[string]string{"d54c5a79": "it has format 1", "d95bc500": "source code"} {
+	for name, reason := range map[string]string{
+		"d54c5a79": "it has format 1", "d95bc500": "source code", "d332c90d": "", // it may restart
+	} {
 		status, stdout, stderr := mcheck(t, "resume "+copyCheckpoint(t, name)+" --max-states 100000 --json")
 		if status != 0 || found(t, stdout)["distinct"] != 8832.0 || !strings.Contains(stderr, reason) {
 			t.Errorf("%s: status %d, stderr %q, stdout %s", name, status, stderr, stdout)
@@ -41,9 +44,14 @@ func TestReleasedCheckpoints(t *testing.T) {
 	}
 }
 
-// If the sources are the same, the states in a checkpoint of format 2 are reused.
+// If the sources are the same, the states in a checkpoint of format 2 or 3 are reused.
 func TestReleasedStatesAreReused(t *testing.T) {
-	dir := copyCheckpoint(t, "d95bc500")
+	for _, release := range []string{"d95bc500", "d332c90d"} {
+		t.Run(release, func(t *testing.T) { reuseStates(t, copyCheckpoint(t, release)) })
+	}
+}
+
+func reuseStates(t *testing.T, dir string) {
 	head, err := explorer.ReadCheckpoint(dir)
 	if err != nil {
 		t.Fatal(err)
@@ -56,10 +64,14 @@ func TestReleasedStatesAreReused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	facts := slices.DeleteFunc(slices.Clone(head.Facts), func(f explorer.Fact) bool {
+		return f.Name != "bug" && !strings.HasPrefix(f.Name, "constant ")
+	})
+	sources := slices.IndexFunc(head.Facts, func(f explorer.Fact) bool { return strings.HasPrefix(f.Value, "sha256:") })
 	resumed := false
 	r, err := explorer.Check(t.Context(), model, explorer.CheckOptions{NoReduction: true, Options: explorer.Options{
-		Checkpoints: &explorer.Checkpoints{ // the facts are the build, the sources, five constants and the bug
-			Dir: dir, Resume: true, Sources: head.Facts[1].Value, Facts: head.Facts[2:8],
+		Checkpoints: &explorer.Checkpoints{
+			Dir: dir, Resume: true, Sources: head.Facts[sources].Value, Facts: facts,
 			Resumed: func(explorer.Checkpoint) { resumed = true },
 		},
 	}})

@@ -18,7 +18,10 @@ func describeCommandLine(t *testing.T) string {
 		lines = append(lines, fmt.Sprintf("status %d %s", statusIn(t, s[0]), s[0]))
 	}
 	for _, command := range jsonCommands {
-		fields := jsonPaths(t, strings.Fields(command))
+		fields := jsonPaths(t, command)
+		if fields == nil {
+			t.Fatalf("cannot record %q", command)
+		}
 		lines = append(lines, "json "+command+" --json "+strings.Join(fields, " "))
 	}
 	verbs := [][]string{nil} // a model's name alone is a command too
@@ -33,6 +36,10 @@ func describeCommandLine(t *testing.T) string {
 	}
 	for _, e := range program.Models {
 		lines = append(lines, describeModel(t, &e))
+		lines = append(lines, describeDefaults("defaults", e.Current())...)
+		if e.Current() != &e {
+			lines = append(lines, describeDefaults("omitted", &e)...)
+		}
 	}
 	return strings.Join(lines, "\n") + "\n"
 }
@@ -87,13 +94,21 @@ func flagSamples(t *testing.T, command []string, name, usage string) (samples []
 			samples = append(samples, sample)
 		}
 	}
-	for _, value := range []string{"x", "2s", "1GiB", "2", "127.0.0.1:0", "consensus"} {
+	for _, value := range []string{"x", "2s", "1GiB", "2", "127.0.0.1:0", "consensus", "1/2", "Term=x"} {
 		if sample := name + "=" + value; samples == nil && acceptsFlags(t, command, sample) {
 			return []string{sample}
 		}
 	}
+	if samples != nil {
+		return samples
+	}
+	for _, word := range regexp.MustCompile(`\w[\w-]*`).FindAllString(usage, -1) { // it may list the choices in prose
+		if sample := name + "=" + word; !slices.Contains(samples, sample) && acceptsFlags(t, command, sample) {
+			samples = append(samples, sample)
+		}
+	}
 	if samples == nil {
-		t.Fatalf("%q: found no value for %s", command, name)
+		t.Errorf("%q: found no value for %s", command, name)
 	}
 	return samples
 }
@@ -115,6 +130,13 @@ func describeModel(t *testing.T, e *catalog.Entry) string {
 		words = append(words, "--property="+name)
 	}
 	return strings.Join(words, " ")
+}
+
+func describeDefaults(kind string, e *catalog.Entry) (lines []string) {
+	for _, b := range slices.Concat([]catalog.Bug{{}}, e.Bugs) {
+		lines = append(lines, kind+" "+e.Name+" "+strings.Join(defaultFlags(e, b.Name), " "))
+	}
+	return lines
 }
 
 // shellCompletions yields the completions of the last argument, with their descriptions.

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -20,10 +21,12 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-// The file api/RELEASE/commands.txt lists the command line of a release, in lines of four kinds:
+// The file api/RELEASE/commands.txt lists the command line of a release, in lines of these kinds:
 //
 //	command WORD... FLAG...  the command accepts each of these flags, with that value
 //	model NAME ITEM...       the model has each of these values of constants, bugs and properties
+//	defaults NAME FLAG...    the command line gives the constants these values; the first flag is the bug
+//	omitted NAME FLAG...     the same for a stored file that omits them, if the model has Preferred values
 //	status N SITUATION       the program exits with status N in the situation
 //	json WORD... --json FIELD...
 //	                         the command prints each field, given as path:type
@@ -37,20 +40,36 @@ func TestReleasedCommandLines(t *testing.T) {
 		}
 		return
 	}
+	checkReleases(t, "command", "model", "status", "json")
+}
+
+func TestReleasedDefaults(t *testing.T) { checkReleases(t, "defaults", "omitted") }
+
+// checkReleases checks the lines of the given kinds in each release's commands.txt.
+func checkReleases(t *testing.T, kinds ...string) {
 	lists, err := filepath.Glob("../../api/*/commands.txt")
-	if err != nil || len(lists) == 0 {
-		t.Fatalf("found no list of commands: %v", err)
+	if err != nil {
+		t.Fatal(err)
 	}
+	checked := map[string]bool{}
 	for _, list := range lists {
 		text, err := os.ReadFile(list)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for line := range strings.Lines(string(text)) {
+			kind, _, _ := strings.Cut(line, " ")
+			if !slices.Contains(kinds, kind) {
+				continue
+			}
+			checked[kind] = true
 			if lost := lostFrom(t, line); len(lost) > 0 {
-				t.Errorf("%s: %.40s...: no longer supported: %q", list, line, lost)
+				t.Errorf("%s: %.60s...: no longer supported: %q", list, line, lost)
 			}
 		}
+	}
+	if len(checked) != len(kinds) {
+		t.Errorf("found lines of the kinds %v, want %v", checked, kinds)
 	}
 }
 
@@ -63,6 +82,8 @@ func TestCommandLineRemovalsAreCaught(t *testing.T) {
 		"model gone":                                               {"gone"},
 		"model twopc --rms=2 --rms=99 --bug=gone --property=Gone":  {"--rms=99", "--bug=gone", "--property=Gone"},
 		"json twopc --json .depth:number .gone:number .model:bool": {".gone:number", ".model:bool"},
+		"defaults twopc --bug= --rms=4 --recovery=false":           {"--rms=4"},
+		"omitted twopc --bug=gone --rms=3":                         {"--bug=gone", "--rms=3"},
 		"status 12 deadlock":                                       {"status 12, now 11"},
 	} {
 		if got := lostFrom(t, line); !slices.Equal(got, want) {
@@ -79,24 +100,48 @@ func lostFrom(t *testing.T, line string) []string {
 	switch words[0] {
 	case "command":
 		return lostFlags(t, words[1:], items)
-	case "model":
+	case "model", "defaults", "omitted":
 		k := slices.IndexFunc(program.Models, func(e catalog.Entry) bool { return e.Name == words[1] })
 		if k < 0 {
 			return words[1:]
 		}
-		return lostItems(t, &program.Models[k], items)
+		e := &program.Models[k]
+		if words[0] == "model" {
+			return lostItems(t, e, items)
+		} else if words[0] == "defaults" {
+			e = e.Current()
+		}
+		return without(items, defaultFlags(e, strings.TrimPrefix(items[0], "--bug=")))
 	case "json":
-		fields := jsonPaths(t, words[1:])
-		return slices.DeleteFunc(items[1:], func(field string) bool { return slices.Contains(fields, field) })
+		command, promised, _ := strings.Cut(strings.TrimPrefix(line, "json "), " --json ")
+		if fields := jsonPaths(t, command); fields != nil {
+			return without(strings.Fields(promised), fields)
+		}
 	case "status":
 		if got := strconv.Itoa(statusIn(t, words[2])); got != words[1] {
 			return []string{"status " + words[1] + ", now " + got}
 		}
-	case "#":
 	default:
 		t.Fatalf("invalid line %q", line)
 	}
 	return nil
+}
+
+func without(all, some []string) []string {
+	return slices.DeleteFunc(all, func(s string) bool { return slices.Contains(some, s) })
+}
+
+// defaultFlags spells out a bug, or none, and the constants that it selects. It returns nil for an unknown bug.
+func defaultFlags(e *catalog.Entry, bug string) []string {
+	constants, err := e.Constants(nil, bug)
+	if err != nil {
+		return nil
+	}
+	flags := []string{"--bug=" + bug}
+	for _, p := range e.Params {
+		flags = append(flags, fmt.Sprintf("--%s=%v", p.Name, p.Value(constants.Int(p.Name))))
+	}
+	return flags
 }
 
 func lostFlags(t *testing.T, command, flags []string) []string {
@@ -165,11 +210,68 @@ func acceptsFlags(t *testing.T, command []string, flags ...string) bool {
 }
 
 // jsonCommands supplement json.txt, which lists structs: they show how objects nest, and the fields of maps.
-var jsonCommands = []string{"twopc", "estimate twopc", "fairness twopc", "list twopc", "induct twopc"}
+// They run in a copy of testdata/d332c90d/inputs, except for those that compile an example.
+var jsonCommands = []string{
+	"twopc", "check twopc --bug commit-before-log", "twopc --rms 2 --coordinator-crashes 1 --property Termination",
+	"twopc --show AllCommit", "Lock.tla", "Broken.tla", "list", "list twopc", "simulate twopc --walks 10",
+	"sweep twopc --rms 1..2", "estimate twopc", "resume kept --max-states 1000", "merge parts", "merge half",
+	"explain twopc --bug commit-before-log", "sim ./examples/wal --seeds 1", "lab ./examples/lab/src/raft1 --seeds 1",
+	"history stale.edn --spec register", "history skew.edn", "follow raft votes.log", "fairness twopc", "induct twopc",
+	"induct Lock.tla", "prove twopc --write-up mine.md", "prove Lock.tla --all-sizes --lemma Inv",
+	"prove Lock.tla --all-sizes", "mirror twopc --rms 2", "tlc twopc",
+}
 
-// jsonPaths returns the fields that a command prints with --json, other than those that are null.
-func jsonPaths(t *testing.T, command []string) (fields []string) {
-	_, out := runProgram(t, &program, append(slices.Clip(command), "--json")...)
+// enterInputs changes to a new directory with the files that the recorded command lines name.
+func enterInputs(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("testdata/d332c90d/inputs")); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
+}
+
+// prepare provides what a command needs, and skips the test if a program is missing.
+func prepare(t *testing.T, command []string) {
+	needs := func(name string) {
+		if _, err := exec.LookPath(name); err != nil {
+			t.Skip(err)
+		}
+	}
+	if command[0] == "sim" || command[0] == "lab" {
+		needs("go")
+		t.Chdir("../..")
+		return
+	}
+	enterInputs(t)
+	switch {
+	case command[0] == "resume":
+		mcheck(t, "twopc --max-states 10 --checkpoint kept")
+	case command[0] == "merge":
+		mcheck(t, "sweep twopc --rms 1..2 --shard 1/1 --shard-dir parts")
+		mcheck(t, "sweep twopc --rms 1..2 --shard 1/2 --shard-dir half")
+	case command[0] == "tlc":
+		needs("sh")
+		t.Setenv("JAVA_HOME", os.Getenv("PWD"))
+		t.Setenv("TLA2TOOLS", "bin/java") // any file will do
+	case slices.Contains(command, "--all-sizes"):
+		needs("z3")
+	}
+}
+
+// jsonPaths returns the fields that a command prints with --json, or nil if it cannot run here.
+func jsonPaths(t *testing.T, command string) (fields []string) {
+	t.Run(command, func(t *testing.T) {
+		prepare(t, strings.Fields(command))
+		_, out, stderr := mcheck(t, command+" --json")
+		if fields = pathsIn(t, out); fields == nil {
+			t.Errorf("printed no JSON; standard error: %s", stderr)
+		}
+	})
+	return fields
+}
+
+// pathsIn returns the fields of JSON values, other than those that are null.
+func pathsIn(t *testing.T, out []byte) (fields []string) {
 	var walk func(path string, v any)
 	walk = func(path string, v any) {
 		switch v := v.(type) {
@@ -187,15 +289,12 @@ func jsonPaths(t *testing.T, command []string) (fields []string) {
 			fields = append(fields, fmt.Sprintf("%s:%T", path, v))
 		}
 	}
-	for dec := json.NewDecoder(strings.NewReader(out)); dec.More(); {
+	for dec := json.NewDecoder(bytes.NewReader(out)); dec.More(); {
 		var v any
 		if err := dec.Decode(&v); err != nil {
-			t.Fatalf("%q: %v", command, err)
+			t.Fatal(err)
 		}
 		walk("", v)
-	}
-	if len(fields) == 0 {
-		t.Errorf("%q printed no JSON", command)
 	}
 	slices.Sort(fields)
 	return slices.Compact(fields)

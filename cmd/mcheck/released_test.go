@@ -1,0 +1,178 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+)
+
+// The files below testdata/d332c90d, other than its inputs, were written by that release. Never regenerate them.
+const released = "testdata/d332c90d/"
+
+// releasedReports has the arguments of the report command that wrote each report.
+var releasedReports = map[string]string{
+	"holds":     "twopc --proof none",
+	"violated":  "raft --bug double-vote --proof none",
+	"lasso":     "twopc --rms 2 --coordinator-crashes 1 --property Termination --proof none",
+	"module":    "Lock.tla",
+	"write-up":  "twopc --rms 1 --write-up mine.md",
+	"all-sizes": "twopc --rms 2",
+}
+
+func eachReleasedReport(t *testing.T, test func(t *testing.T, dir, arguments string)) {
+	for name, arguments := range releasedReports {
+		t.Run(name, func(t *testing.T) {
+			if name == "all-sizes" {
+				slowtest.Skip(t)
+				if _, err := exec.LookPath("z3"); err != nil {
+					t.Skip(err)
+				}
+			}
+			test(t, released+"reports/"+name, arguments)
+		})
+	}
+}
+
+func TestReleasedReportsVerify(t *testing.T) {
+	eachReleasedReport(t, func(t *testing.T, dir, _ string) {
+		want := map[string]string{
+			"all-sizes": "26 invariants proved again", "write-up": "1 check of mine.md repeated",
+		}[filepath.Base(dir)]
+		status, stdout, stderr := mcheck(t, "verify "+dir)
+		out := string(stdout)
+		if status != 0 || !strings.Contains(out, "level digests") || !strings.Contains(out, want) {
+			t.Errorf("status %d; want 0, the digests and %q\n%s%s", status, want, out, stderr)
+		}
+	})
+}
+
+func TestReleasedFilesOpen(t *testing.T) {
+	for _, c := range []struct {
+		line   string
+		status int
+		want   string
+	}{
+		{"replay raft " + released + "traces/raft-violated.json", 0, "ElectionSafety"},
+		{"replay twopc " + released + "traces/twopc-lasso.json", 0, "a counterexample to Termination"},
+		{"explain twopc --from " + released + "traces/twopc-lasso.json", 0, "Termination is violated"},
+		{"prove twopc --write-up " + released + "inputs/mine.md", 0, "true in all 12 states"},
+		{"merge " + released + "shards", 3, "other build 1-2"},
+	} {
+		status, stdout, stderr := mcheck(t, c.line)
+		if status != c.status || !strings.Contains(strings.Join(strings.Fields(string(stdout)), " "), c.want) {
+			t.Errorf("%s: status %d; want %d and %q\n%s%s", c.line, status, c.status, c.want, stdout, stderr)
+		}
+	}
+}
+
+// Evidence of format 1 promises that d332c90d can verify it. See docs/api.md for what to do if this test fails.
+func TestEvidenceFormat1IsAsReleased(t *testing.T) {
+	eachReleasedReport(t, func(t *testing.T, dir, arguments string) {
+		was, differ := readEvidence(t, dir), evidenceComparison(t)
+		enterInputs(t)
+		if status, _, stderr := mcheck(t, "report "+arguments+" --out now"); status == 1 || status == 2 {
+			t.Fatalf("status %d: %s", status, stderr)
+		}
+		if now := readEvidence(t, "now"); now["format"] == was["format"] {
+			for _, path := range differ("", was, now) {
+				t.Errorf("%s differs from what d332c90d wrote, but the format is still %q", path, now["format"])
+			}
+		}
+	})
+}
+
+func TestEvidenceChangesAreCaught(t *testing.T) {
+	differ := evidenceComparison(t)
+	const was = `{"options":{},"digests":["a"],"result":{"depth":1,"message":"a","state":{"message":1}}}`
+	for edit, want := range map[[2]string][]string{
+		{`["a"]`, `["b"]`}:                 {".digests[0]"},
+		{`["a"]`, `[]`}:                    {".digests"},
+		{`{}`, `{"novel":1}`}:              {".options.novel"},
+		{`"depth":1,`, ``}:                 {".result.depth"},
+		{`"depth"`, `"walks":1,"depth"`}:   {".result.walks"},
+		{`"message":1`, `"message":2`}:     {".result.state"},
+		{`"depth"`, `"novel":1,"depth"`}:   nil,
+		{`"message":"a"`, `"message":"b"`}: nil,
+	} {
+		got := differ("", found(t, []byte(was)), found(t, []byte(strings.Replace(was, edit[0], edit[1], 1))))
+		if !slices.Equal(got, want) {
+			t.Errorf("%q: differences %q, want %q", edit, got, want)
+		}
+	}
+}
+
+func readEvidence(t *testing.T, dir string) (evidence map[string]any) {
+	raw, err := os.ReadFile(filepath.Join(dir, "evidence.json"))
+	if err == nil {
+		err = json.Unmarshal(raw, &evidence)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if evidence["tla"] == nil { // of a Go model whose source has changed, verify compares the results
+		delete(evidence, "sources")
+	}
+	delete(evidence, "version")
+	return evidence
+}
+
+// uncompared are the ends of the paths in a result whose values d332c90d does not compare. Most are sentences.
+var uncompared = strings.Fields(`.asymmetric .basis .command .condition .conjunct .message .needs .rule .sentence .why
+	.notes .warnings .collision_probability .temporal[].claim .checks[].how .checks[].statement
+	.bounds[].name .constraints[].name .fairness[].name .rules[].name`)
+
+// evidenceComparison returns a function that lists the paths at which two pieces of evidence differ. Inside a result,
+// it accepts the fields in uncompared, and new fields with names that d332c90d does not know.
+func evidenceComparison(t *testing.T) (differ func(path string, was, now any) []string) {
+	known, err := os.ReadFile("../../api/d332c90d/json.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	ignored := func(path, name string, isNew bool) bool {
+		general := index.ReplaceAllString(path, "[]") + "." + name
+		return strings.Contains(path, ".result") && (isNew && !strings.Contains(string(known), " "+name+":") ||
+			slices.ContainsFunc(uncompared, func(end string) bool { return strings.HasSuffix(general, end) }))
+	}
+	return func(path string, was, now any) (paths []string) {
+		if reflect.DeepEqual(was, now) {
+			return nil
+		}
+		if a, ok := was.([]any); ok {
+			if b, _ := now.([]any); len(a) == len(b) && b != nil {
+				for k := range a {
+					paths = append(paths, differ(fmt.Sprintf("%s[%d]", path, k), a[k], b[k])...)
+				}
+				return paths
+			}
+		}
+		a, _ := was.(map[string]any)
+		b, _ := now.(map[string]any)
+		if a == nil || b == nil || strings.HasSuffix(path, ".state") || strings.HasSuffix(path, ".params") {
+			return []string{path} // the model chooses the names in a state and in params
+		}
+		both := maps.Clone(a)
+		maps.Copy(both, b)
+		for _, name := range slices.Sorted(maps.Keys(both)) {
+			switch _, old := a[name]; {
+			case ignored(path, name, !old):
+			case !old:
+				paths = append(paths, path+"."+name)
+			default:
+				paths = append(paths, differ(path+"."+name, a[name], b[name])...)
+			}
+		}
+		return paths
+	}
+}
+
+var index = regexp.MustCompile(`\[\d+\]`)
