@@ -8,7 +8,9 @@ RUN go mod download
 COPY . .
 RUN CGO_ENABLED=0 go build -trimpath -ldflags="-s -w" -o /mcheck ./cmd/mcheck
 
-FROM scratch
+FROM debian:trixie-slim
+# z3 is for mcheck prove --all-sizes.
+RUN apt-get update && apt-get install -y --no-install-recommends z3 && rm -rf /var/lib/apt/lists/*
 COPY --from=build /mcheck /mcheck
 USER 65532:65532
 WORKDIR /work

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -78,6 +79,9 @@ type output struct {
 	status         int
 }
 
+// notice matches what Open MPI 5 prints when a rank exits with a status other than 0.
+var notice = regexp.MustCompile(`(?s)-{70,}\nprterun detected that one or more processes exited.*?-{70,}\n`)
+
 // run runs a command line, in which @ stands for the checker.
 func run(t *testing.T, line string) output {
 	t.Helper()
@@ -94,6 +98,7 @@ func run(t *testing.T, line string) output {
 	cmd := exec.CommandContext(ctx, words[0], words[1:]...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) } // mpirun then ends its ranks
 	cmd.Env = append(os.Environ(), "AS_CHECKER=1", "OMPI_ALLOW_RUN_AS_ROOT=1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1",
+		"OMPI_MCA_orte_execute_quiet=1",               // Open MPI 4 then prints no notice
 		"OMPI_MCA_pml=ob1", "OMPI_MCA_btl=self,vader") // shared memory; probing for other networks takes a second
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
@@ -101,10 +106,10 @@ func run(t *testing.T, line string) output {
 	if _, exited := errors.AsType[*exec.ExitError](err); ctx.Err() != nil || err != nil && !exited {
 		t.Fatalf("%s: %v\n%s", line, errors.Join(err, ctx.Err()), &stderr)
 	}
-	return output{stdout.String(), stderr.String(), cmd.ProcessState.ExitCode()}
+	return output{stdout.String(), notice.ReplaceAllString(stderr.String(), ""), cmd.ProcessState.ExitCode()}
 }
 
-const mpirun = "mpirun --quiet --oversubscribe --bind-to none "
+const mpirun = "mpirun --oversubscribe --bind-to none "
 
 // result returns the output of --json without the cost of the run, and the number of ranks.
 func result(t *testing.T, o output) (fields map[string]any, ranks int) {

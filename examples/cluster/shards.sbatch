@@ -9,9 +9,16 @@
 #SBATCH --job-name=mcheck
 #SBATCH --array=1-16
 #SBATCH --cpus-per-task=1
+#SBATCH --mem=2G
 #SBATCH --time=1:00:00
 #SBATCH --requeue
 #SBATCH --open-mode=append
 #SBATCH --output=mcheck-%A_%a.log
 
-exec "$@" --shard auto --workers "${SLURM_CPUS_PER_TASK:-1}"
+# Slurm kills a task that exceeds its memory, so mcheck must stop earlier. SLURM_MEM_PER_NODE is in MiB.
+cpus=${SLURM_CPUS_PER_TASK:-1}
+memory=${SLURM_MEM_PER_NODE:-$((${SLURM_MEM_PER_CPU:-2048} * cpus))}
+if [ "$memory" -gt 0 ]; then # sbatch --mem=0 asks for all memory of the node
+	set -- "$@" --mem "$((memory * 3 / 4))MiB"
+fi
+exec "$@" --shard auto --workers "$cpus"
