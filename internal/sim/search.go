@@ -50,6 +50,10 @@ func search(
 	if len(active) == 0 {
 		return result, nil
 	}
+	labels := make([]string, len(active)) // Label copies the test, which result.add writes during the runs
+	for i, test := range active {
+		labels[i] = test.Label()
+	}
 	var running sync.WaitGroup
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)
@@ -69,7 +73,7 @@ func search(
 					return
 				}
 				running.Go(func() {
-					j.run, j.err = run(ctx, test.Label(), seed)
+					j.run, j.err = run(ctx, labels[i], seed)
 					close(j.done)
 					<-workers
 				})
