@@ -22,6 +22,7 @@ import (
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/memory"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/cluster/ranks"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
@@ -30,21 +31,6 @@ import (
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/render"
-)
-
-// The exit statuses, see the package's comment.
-const (
-	statusHolds       = 0
-	statusFailed      = 1
-	statusUsage       = 2
-	statusIncomplete  = 3
-	statusAssumption  = 10
-	statusDeadlock    = 11
-	statusSafety      = 12
-	statusLiveness    = 13
-	statusUnreachable = 14
-	statusDiffers     = 15
-	statusForged      = 16
 )
 
 // Main runs the command line of the process for the given models, and exits. The
@@ -155,10 +141,10 @@ func (p *Program) run(ctx context.Context, args []string, stdin io.Reader, stdou
 		}
 	}
 	if errors.Is(err, errShardWritten) {
-		return statusHolds
+		return outcome.Success.Status()
 	}
 	if errors.Is(err, errIncomplete) {
-		return statusIncomplete
+		return outcome.Incomplete.Status()
 	}
 	if failure := a.out.failure(); failure != nil && (err == nil || errors.Is(err, failure)) {
 		err = fmt.Errorf("writing the result: %w", cmp.Or(err, failure))
@@ -172,9 +158,9 @@ func (p *Program) run(ctx context.Context, args []string, stdin io.Reader, stdou
 			text = safe.Text(err.Error()) // one field on each line
 		}
 		_, _ = fmt.Fprintf(stderr, "%s: %s\n%s", safe.Line(name), text, safe.Text(details(err)))
-		return failureStatus(err)
+		return failureClass(err).Status()
 	}
-	return a.status
+	return cmp.Or(a.class, outcome.Success).Status() // only a command without a verdict may have no class
 }
 
 // app is one run of the program.
@@ -189,10 +175,10 @@ type app struct {
 	out         *remembering
 	err         io.Writer
 	arguments   []string
-	resumeNotes []string // printed once the checkpoint is accepted
-	program     string   // how it is started
-	started     bool     // the command line is in order as far as cobra can tell
-	status      int
+	resumeNotes []string      // printed once the checkpoint is accepted
+	program     string        // how it is started
+	started     bool          // the command line is in order as far as cobra can tell
+	class       outcome.Class // of the result; only deliver sets it
 	output      outputFlags
 	merged      *shard.Set // the shards whose command is being merged, or nil
 	rank        *rank      // of an MPI job, or nil
@@ -213,23 +199,24 @@ func invalidFlag(name, value string, cause error) error {
 	return usagef("invalid value %q for --%s: %w", value, name, cause)
 }
 
-func failureStatus(err error) int {
+// failureClass classifies the error that has ended a command.
+func failureClass(err error) outcome.Class {
 	if failure, ok := errors.AsType[*ranks.Failure](err); ok {
-		return failure.Status
+		return outcome.OfStatus(failure.Status)
 	}
 	if located := tlafiles.Located(err); located != nil && located.Unsupported {
-		return statusUsage // even if it was met only in the search
+		return outcome.Usage // even if it was met only in the search
 	}
 	if _, ok := errors.AsType[*machine.EvaluationError](err); ok {
-		return statusFailed // whichever command met it
+		return outcome.Failed // whichever command met it
 	}
 	if errors.As(err, new(*usageError)) || errors.As(err, new(*search.ConstantsError)) {
-		return statusUsage
+		return outcome.Usage
 	}
 	if _, ok := errors.AsType[*machine.AssumptionError](err); ok {
-		return statusAssumption
+		return outcome.Assumption
 	}
-	return statusFailed
+	return outcome.Failed
 }
 
 // failed says on standard error how the model's code came to fail, and returns the

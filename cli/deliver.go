@@ -19,10 +19,11 @@ var verdictCommands = []string{
 
 // addVerdictFlags gives a command with a verdict those of --json, --junit, --timeout and --mem that it does not
 // declare itself. A command that declares --junit also writes the file when it starts and when it fails.
-func addVerdictFlags(c *cobra.Command, name string) {
+func (a *app) addVerdictFlags(c *cobra.Command, name string) {
 	if !slices.Contains(verdictCommands, name) {
 		return
 	}
+	a.requireVerdict(c)
 	f := c.Flags()
 	if f.Lookup("timeout") == nil && f.Lookup("time") == nil {
 		f.Var(duration(), "timeout", timeoutHelp)
@@ -49,10 +50,22 @@ func addVerdictFlags(c *cobra.Command, name string) {
 	}
 }
 
+// requireVerdict makes it an error for a command to return without having delivered a classified result.
+func (a *app) requireVerdict(c *cobra.Command) {
+	run := c.RunE
+	c.RunE = func(c *cobra.Command, args []string) error {
+		err := run(c, args)
+		if err == nil && a.class == outcome.Invalid && !a.rank.silent() {
+			return errors.New(outcome.Invalid.String())
+		}
+		return err
+	}
+}
+
 // deliver writes a result in the formats that the command line asks for, and sets the exit status.
 func (a *app) deliver(r outcome.Result) error {
 	o, show := r.Outcome(), r.Text
-	a.status = o.Class.Status()
+	a.class = o.Class
 	if a.output.json {
 		show = r.JSON
 	}

@@ -67,15 +67,21 @@
 //
 // # Output
 //
+// Every command with a verdict has --json, --junit, --timeout and --mem, and its exit status is the same in every
+// format.
+//
 // Results go to standard output, and everything else to standard error. An error is one line, in lower case and
 // without a full stop, that names the invalid value and what was expected. Once there is a verdict, it is printed,
 // even if a later step such as a drawing fails. Results are coloured on a terminal unless NO_COLOR is set.
 //
 // # Files
 //
+// A command reads its flags, shows progress, and calls a job that decides the verdict: internal/model/search,
+// internal/prove/plan or internal/sim/grade. It passes the result to deliver (deliver.go), which chooses the format
+// and sets the exit status.
+//
 // Each command has a file with its name. They share the command tree (tree.go, commands.go), its help (help.go,
-// examples.go), alternative spellings (arguments.go, nodes.go), usage errors (hints.go), limits
-// (guarded.go), a model's constants as flags (model.go), kinds of flags (flags.go), saved traces (trace.go),
-// TLA+ modules (module.go, moduleerrors.go), drawings.go, progress.go, suggested commands (next.go), and
-// the ranks of an MPI job (ranks.go).
+// examples.go), alternative spellings (arguments.go, nodes.go), usage errors (hints.go), limits (guarded.go), a model's
+// constants as flags (model.go), kinds of flags (flags.go), saved traces (trace.go), TLA+ modules (module.go,
+// moduleerrors.go), drawings.go, progress.go, suggested commands (next.go), and the ranks of an MPI job (ranks.go).
 package cli

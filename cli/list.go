@@ -15,6 +15,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/render"
 )
@@ -200,7 +201,7 @@ func describe(e *catalog.Entry) listed {
 	}
 	for k, b := range e.Bugs {
 		if !slices.ContainsFunc(l.Properties, func(p listedProperty) bool { return p.Name == b.Violates }) {
-			l.Bugs[k].with = words(e, b.Exposed)
+			l.Bugs[k].with = search.Flags(e, b.Exposed)
 		}
 	}
 	for _, f := range m.Fairness {

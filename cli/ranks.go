@@ -19,6 +19,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/cluster/ranks"
 	"github.com/mcheck/mcheck/render"
@@ -52,8 +53,8 @@ func (p *Program) runRank(ctx context.Context, conn ranks.Conn, args []string, s
 	cancel()
 	switch other := job.Leave(r.failure); {
 	case r.silent():
-		return statusHolds // mpirun exits with the first status that is not 0, and kills the other ranks
-	case other != nil && !other.Stopped && status == statusHolds:
+		return 0 // mpirun exits with the first status that is not 0, and kills the other ranks
+	case other != nil && !other.Stopped && status == 0:
 		return printFailure(stderr, args, other)
 	}
 	return status
@@ -62,7 +63,7 @@ func (p *Program) runRank(ctx context.Context, conn ranks.Conn, args []string, s
 // printFailure reports an error that occurred outside of a command, and returns the exit status.
 func printFailure(stderr io.Writer, args []string, err error) int {
 	_, _ = fmt.Fprintf(stderr, "%s: %s\n", safe.Line(programName(args)), oneLine(err))
-	return failureStatus(err)
+	return failureClass(err).Status()
 }
 
 // silent reports whether another rank presents the result.
@@ -82,7 +83,7 @@ func (r *rank) launcher() string {
 // failed records the error with which the command has ended.
 func (r *rank) failed(err error) {
 	if r != nil {
-		r.failure = &ranks.Failure{Rank: r.Rank(), Status: failureStatus(err), Message: oneLine(err)}
+		r.failure = &ranks.Failure{Rank: r.Rank(), Status: failureClass(err).Status(), Message: oneLine(err)}
 	}
 }
 
@@ -91,7 +92,7 @@ func (r *rank) stopped(stop *limit.Error) error {
 	if r == nil {
 		return stop
 	}
-	r.failure = &ranks.Failure{Rank: r.Rank(), Status: statusIncomplete, Message: stop.Reason, Stopped: true}
+	r.failure = &ranks.Failure{Rank: r.Rank(), Status: outcome.Incomplete.Status(), Message: stop.Reason, Stopped: true}
 	return r.explain(stop)
 }
 

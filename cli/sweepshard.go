@@ -25,7 +25,8 @@ func (c *check) sweepShard(ctx context.Context, all []map[string]int) error {
 	for k := range c.shards.part.value.Units(len(all)) {
 		swept, class, err := c.sweepAt(ctx, all, k)
 		if err != nil {
-			return c.shards.write(append(rows, sweptRow{Status: failureStatus(err), Error: oneLine(err)}), found, err)
+			rows = append(rows, sweptRow{Status: failureClass(err).Status(), Error: oneLine(err)})
+			return c.shards.write(rows, found, err)
 		}
 		row := sweptRow{Run: display.RecordSwept(swept), Status: class.Status(), Last: ctx.Err() != nil}
 		found = found || outcome.OfModels.Worse(class, outcome.Incomplete) != outcome.Incomplete

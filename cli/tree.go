@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 )
 
 const groupVerbs = "verbs"
@@ -112,7 +114,7 @@ func (a *app) equip(c *cobra.Command, name string) {
 	if _, custom := c.Annotations[customKey]; custom || c.DisableFlagParsing {
 		return
 	}
-	addVerdictFlags(c, name)
+	a.addVerdictFlags(c, name)
 	a.guardCommand(c, limitsArePerRun(name))
 	if name == "verify" {
 		c.Args = cobra.MatchAll(a.notAModel, c.Args)
@@ -157,9 +159,9 @@ func (a *app) selects(c *cobra.Command) {
 	c.RunE = func(c *cobra.Command, args []string) error {
 		switch {
 		case len(args) == 0 && !c.HasParent():
-			a.status = statusUsage
 			c.SetOut(a.err)
-			return c.Help()
+			help := func(io.Writer) error { return c.Help() }
+			return a.deliver(assembled{outcome.Outcome{Class: outcome.Usage}, help, help})
 		case slices.Contains(args, "-h") && isFlag(args[0]), slices.Contains(args, "--help") && isFlag(args[0]):
 			return c.Help()
 		}

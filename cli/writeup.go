@@ -14,6 +14,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/prove/plan"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/proof"
@@ -170,7 +171,7 @@ func (p *proving) instance(ctx context.Context) (catalog.Constants, []string, er
 func (p *proving) givenConstants() (flags []string) {
 	for _, param := range p.size.entry.Params {
 		if o := p.size.constants[param.Name]; o.given {
-			flags = append(flags, constantFlag(&param, o.value))
+			flags = append(flags, search.Flag(&param, o.value))
 		}
 	}
 	return flags
