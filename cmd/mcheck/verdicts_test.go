@@ -149,7 +149,11 @@ func checkFormats(t *testing.T, c verdictCase) {
 	if text := runCase(t, c); !isError && (text == "" || json.Valid([]byte(text))) {
 		t.Errorf("%s: expected text, got %q", c.line, text)
 	}
-	out := runCase(t, c, "--json", "--mem", "8GiB")
+	flags := []string{"--json", "--mem", "8GiB"}
+	if strings.Contains(c.line, " merge ") { // the limits are those of the shards
+		flags = flags[:1]
+	}
+	out := runCase(t, c, flags...)
 	if !json.Valid([]byte(out)) && (out != "" || !isError) {
 		t.Errorf("%s --json: expected JSON, got %q", c.line, out)
 	}
@@ -168,7 +172,9 @@ func checkFormats(t *testing.T, c verdictCase) {
 	for _, test := range junit.Cases {
 		passed = passed && test.Failure == nil && test.Error == nil
 	}
-	if len(junit.Cases) == 0 || passed != (c.status == 0) || strings.Contains(string(data), "the run did not finish") {
+	// The documented exception: random runs of a lab that find nothing are UNDECIDED, with status 3, and pass.
+	want := c.status == 0 || strings.Contains(out, `"verdict": "UNDECIDED"`)
+	if len(junit.Cases) == 0 || passed != want || strings.Contains(string(data), "the run did not finish") {
 		t.Errorf("%s: the JUnit file does not agree with status %d:\n%s", c.line, c.status, data)
 	}
 }
