@@ -143,8 +143,8 @@ func (p *Program) run(ctx context.Context, args []string, stdin io.Reader, stdou
 	if errors.Is(err, errShardWritten) {
 		return outcome.Success.Status()
 	}
-	if errors.Is(err, errIncomplete) {
-		return outcome.Incomplete.Status()
+	if exit, ok := errors.AsType[exitError](err); ok {
+		return outcome.Class(exit).Status()
 	}
 	if failure := a.out.failure(); failure != nil && (err == nil || errors.Is(err, failure)) {
 		err = fmt.Errorf("writing the result: %w", cmp.Or(err, failure))
@@ -183,8 +183,8 @@ type app struct {
 	merged      *shard.Set // the shards whose command is being merged, or nil
 	rank        *rank      // of an MPI job, or nil
 
-	cancel     context.CancelFunc // cancels the context of the command
-	stopReport atomic.Pointer[stopReport]
+	cancel context.CancelFunc // cancels the context of the command
+	kept   atomic.Pointer[func(reason string) outcome.Result]
 }
 
 // usageError is a mistake on the command line.

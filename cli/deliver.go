@@ -64,15 +64,21 @@ func (a *app) requireVerdict(c *cobra.Command) {
 
 // deliver writes a result in the formats that the command line asks for, and sets the exit status.
 func (a *app) deliver(r outcome.Result) error {
-	o, show := r.Outcome(), r.Text
-	a.class = o.Class
-	if a.output.json {
+	a.class = r.Outcome().Class
+	a.keep(func(string) outcome.Result { return r })
+	return a.output.write(a.out, r)
+}
+
+// write writes a result to out and to the JUnit file.
+func (o outputFlags) write(out io.Writer, r outcome.Result) error {
+	show := r.Text
+	if o.json {
 		show = r.JSON
 	}
-	errs := []error{show(a.out)}
-	for _, file := range a.output.files {
+	errs := []error{show(out)}
+	for _, file := range o.files {
 		if file.flag == "junit" {
-			errs = append(errs, file.write(o.JUnit))
+			errs = append(errs, file.write(r.Outcome().JUnit))
 		}
 	}
 	return errors.Join(errs...)

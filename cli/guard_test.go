@@ -203,3 +203,57 @@ func TestBitArrayThatCannotBeAllocated(t *testing.T) {
 		t.Errorf("got %+v, want %q", got, want)
 	}
 }
+
+// The model without its bug is built again after the search, to find the faulty step.
+func TestVerdictOutlivesAbandonedWork(t *testing.T) {
+	t.Parallel()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var violated atomic.Bool
+	p := &Program{Models: []catalog.Entry{{
+		Name: "count", Bugs: []catalog.Bug{{Name: "skip", Violates: "Small"}},
+		New: func(c catalog.Constants) (spec.Checkable, error) {
+			if c.Bug == "" && violated.Load() {
+				cancel()
+				<-t.Context().Done()
+				runtime.Goexit()
+			}
+			return spec.Model[int32]{
+				Name: "count", Init: spec.Only(int32(0)),
+				Actions: []spec.Action[int32]{spec.Do("Tick", func(n *int32) bool { *n = 1; return true })},
+				Properties: []spec.Property[int32]{spec.Invariant("Small", func(n *int32) error {
+					if *n == 0 {
+						return nil
+					}
+					violated.Store(true)
+					return errors.New("too large")
+				})},
+			}, nil
+		},
+	}}}
+	got := runLine(ctx, p, nil, "--bug", "skip")
+	if got.status != statusSafety || !strings.Contains(got.stdout, "VIOLATED: Small") ||
+		!strings.Contains(got.stderr, "interrupted after the verdict") {
+		t.Errorf("got %+v, want the violation and its status", got)
+	}
+}
+
+func TestMaxStatesEndsAnEndlessInit(t *testing.T) {
+	t.Parallel()
+	p := &Program{Models: []catalog.Entry{catalog.Single(spec.Model[int64]{
+		Name: "endless", Actions: []spec.Action[int64]{spec.Do("Stay", func(*int64) bool { return true })},
+		Init: func(yield func(int64) bool) {
+			for n := int64(0); ; n++ {
+				yield(n)
+			}
+		},
+	})}}
+	if got := runLine(t.Context(), p, nil, "--max-states", "10"); !strings.Contains(got.stdout, " 11 distinct") {
+		t.Errorf("got %+v, want 11 states", got)
+	}
+	dir := t.TempDir()
+	got := runLine(t.Context(), p, nil, "--max-states", "10", "--checkpoint", dir)
+	if _, err := explorer.ReadCheckpoint(dir); err == nil || got.status != statusIncomplete {
+		t.Errorf("got %+v and %v, want no checkpoint that lacks initial states", got, err)
+	}
+}

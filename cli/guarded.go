@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,33 +16,52 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 
-// errIncomplete ends a command whose INCOMPLETE result has already been written.
-var errIncomplete = errors.New("incomplete")
+// exitError ends a command whose result has already been written, with the status of its class.
+type exitError outcome.Class
 
-// stopReport writes the result of a command that was stopped before it had one. It may run concurrently with the
-// abandoned command.
+func (e exitError) Error() string { return outcome.Class(e).String() }
+
+var errIncomplete error = exitError(outcome.Incomplete)
+
+// stopReport writes the result of a command that was stopped before it had one.
 type stopReport func(w io.Writer, reason string) error
 
+// keep sets the result to deliver if the command is stopped from now on. The function may run concurrently with the
+// abandoned command.
+func (a *app) keep(result func(reason string) outcome.Result) { a.kept.Store(&result) }
+
 // whenStopped replaces the generic INCOMPLETE line or JSON object with the command's own format.
-func (a *app) whenStopped(report stopReport) { a.stopReport.Store(&report) }
+func (a *app) whenStopped(report stopReport) {
+	a.keep(func(reason string) outcome.Result { return stoppedResult(reason, report, report) })
+}
+
+func stoppedResult(reason string, text, json stopReport) outcome.Result {
+	return assembled{
+		outcome: outcome.Outcome{Class: outcome.Incomplete, Reason: "incomplete: " + reason},
+		text:    func(w io.Writer) error { return text(w, reason) },
+		json:    func(w io.Writer) error { return json(w, reason) },
+	}
+}
 
 // guardCommand makes cmd honour interrupts, and its flags --mem and --timeout, from its start. With perRun the flags
 // limit parts of the command, which enforces them itself.
 func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		// Once a command has begun to print its result, it is allowed to finish.
-		g := &limit.Guard{Grace: limit.WhileSearching, MayAbandon: func(*limit.Error) bool { return a.out.closeIfUnused() }}
+		f := cmd.Flags() // a model's constant with the name of such a flag has another type, and is ignored
+		g := &limit.Guard{Grace: limit.WhileSearching, MayAbandon: a.out.abandon, Memory: flagValue[uint64](f, "mem")}
 		if !perRun {
-			f := cmd.Flags() // a model's constant with the name of such a flag has another type, and is ignored
 			g.Time = max(flagValue[time.Duration](f, "timeout"), flagValue[time.Duration](f, "time"))
-			g.Memory, g.Grace = flagValue[uint64](f, "mem"), limit.WhileWorking
+			g.Grace = limit.WhileWorking
+		} else if usual, _ := limit.Default(); g.Memory <= usual || usual == 0 {
+			g.Memory = 0
 		}
-		flags := outputFlagsOf(cmd.Flags())
-		a.output = flags
+		output := outputFlagsOf(f)
+		a.output = output
 		ctx, cancel := context.WithCancel(cmd.Context())
 		defer cancel()
 		a.cancel = cancel
@@ -57,7 +78,10 @@ func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
 			err = a.rank.stopped(stop)
 		}
 		if stop, ok := errors.AsType[*limit.Error](err); ok {
-			return a.reportStop(stop, flags)
+			err = a.reportStop(stop, output)
+			if errors.Is(stop, limit.ErrMemory) && flagValue[uint64](f, "mem") == 0 {
+				_, _ = fmt.Fprintln(a.err, "make the input smaller, bound what grows in the model, or provide more memory")
+			}
 		}
 		return err
 	}
@@ -89,30 +113,36 @@ func outputFlagsOf(flags *pflag.FlagSet) outputFlags {
 	return o
 }
 
-// reportStop writes the INCOMPLETE result of a stopped command in each format that was requested.
-func (a *app) reportStop(stop *limit.Error, flags outputFlags) error {
-	out := &remembering{w: a.out.w} // a.out gets closed
+// reportStop writes the result of a stopped command in each format that was requested. That is INCOMPLETE, unless the
+// command has kept or delivered another.
+func (a *app) reportStop(stop *limit.Error, output outputFlags) error {
+	a.out.close()
+	result := stoppedResult(stop.Reason, writeStop, writeStopJSON)
+	if kept := a.kept.Load(); kept != nil {
+		result = (*kept)(stop.Reason)
+	}
 	var errs []error
-	for _, file := range flags.files {
-		errs = append(errs, file.fail(fmt.Errorf("incomplete: %w", stop)))
+	class, out := result.Outcome().Class, io.Writer(&remembering{w: a.out.w})
+	if class == outcome.Incomplete {
+		for _, file := range output.files {
+			errs = append(errs, file.fail(fmt.Errorf("incomplete: %w", stop)))
+		}
 	}
-	switch report := a.stopReport.Load(); {
-	case !a.out.closeIfUnused():
-		_, _ = fmt.Fprintf(a.err, "INCOMPLETE: %s\n", stop.Reason) // standard output already holds a document
-	case report != nil:
-		errs = append(errs, (*report)(out, stop.Reason))
-	case flags.json:
-		errs = append(errs, writeJSON(out, struct {
-			Verdict explorer.Verdict `json:"verdict"`
-			Reason  string           `json:"reason"`
-		}{explorer.Incomplete, stop.Reason}))
-	default:
-		errs = append(errs, writeStop(out, stop.Reason))
+	if class == outcome.Incomplete && a.out.isUsed() {
+		_, _ = fmt.Fprintf(a.err, "INCOMPLETE: %s\n", stop.Reason)
+	} else if class != outcome.Incomplete {
+		_, _ = fmt.Fprintf(a.err, "%s after the verdict; the rest of the output is missing\n", stop.Reason)
 	}
-	if err := errors.Join(errs...); err != nil {
+	if a.out.isUsed() { // it already holds a document
+		out = io.Discard
+	}
+	if err := errors.Join(append(errs, output.write(out, result))...); err != nil {
 		return fmt.Errorf("writing the result: %w", err)
 	}
-	return errIncomplete
+	if class == outcome.Success { // the command has not done all that it was asked to
+		return errIncomplete
+	}
+	return exitError(class)
 }
 
 func writeStop(w io.Writer, reason string) error {
@@ -120,24 +150,43 @@ func writeStop(w io.Writer, reason string) error {
 	return err
 }
 
+func writeStopJSON(w io.Writer, reason string) error {
+	return writeJSON(w, struct {
+		Verdict explorer.Verdict `json:"verdict"`
+		Reason  string           `json:"reason"`
+	}{explorer.Incomplete, reason})
+}
+
 // remembering is a writer that keeps its first error, so that a full disk behind standard output does not pass for
 // success. It can be closed, so that abandoned work writes nothing. It is safe for concurrent use.
 type remembering struct {
 	w io.Writer
 
-	mu           sync.Mutex
-	err          error
-	used, closed bool
+	mu  sync.Mutex // held during a write, which may block
+	err error
+
+	state atomic.Int32 // isUsed and isClosed
+	wrote atomic.Int64 // when the last write ended, in Unix nanoseconds; math.MaxInt64 during one
 }
+
+// The bits of remembering.state.
+const (
+	isUsed = 1 << iota
+	isClosed
+)
 
 func (r *remembering) Write(b []byte) (int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.closed {
+	if len(b) > 0 {
+		r.state.CompareAndSwap(0, isUsed)
+	}
+	if r.state.Load()&isClosed != 0 {
 		return 0, io.ErrClosedPipe
 	}
-	r.used = r.used || len(b) > 0
+	r.wrote.Store(math.MaxInt64)
 	n, err := r.w.Write(b)
+	r.wrote.Store(time.Now().UnixNano())
 	if r.err == nil {
 		r.err = err
 	}
@@ -157,25 +206,19 @@ func (r *remembering) failure() error {
 }
 
 // isUsed reports whether anything has been written.
-func (r *remembering) isUsed() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.used
+func (r *remembering) isUsed() bool { return r.state.Load()&isUsed != 0 }
+
+// abandon closes r and returns true, unless a time limit would cut off a result that is being written, as to a pager.
+func (r *remembering) abandon(why *limit.Error) bool {
+	if errors.Is(why, context.DeadlineExceeded) && r.wrote.Load() > time.Now().Add(-time.Second).UnixNano() {
+		return false
+	}
+	r.close()
+	return true
 }
 
-// closeIfUnused closes r unless something has been written, and reports whether it is closed.
-func (r *remembering) closeIfUnused() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.closed = r.closed || !r.used
-	return r.closed
-}
-
-func (r *remembering) close() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.closed = true
-}
+// close makes later writes fail. It does not wait for one that has begun.
+func (r *remembering) close() { r.state.Or(isClosed) }
 
 // detachable returns a writer to w, and a function after which it no longer writes. A file is returned as it is: it is
 // safe for concurrent use, and may be a terminal.
@@ -184,5 +227,9 @@ func detachable(w io.Writer) (_ io.Writer, detach func()) {
 		return w, func() {}
 	}
 	r := &remembering{w: w}
-	return r, r.close
+	return r, func() {
+		r.mu.Lock() // waits for a write
+		defer r.mu.Unlock()
+		r.close()
+	}
 }

@@ -153,7 +153,7 @@ func (s *search) grown(w machine.Worker, path []uint32) (all []increase, size in
 		initial++
 	})
 	greatest := map[string]*increase{}
-	stride, end := max(1, len(path)/sampledStates), len(path)-min(len(path)/4, sampledStates)
+	stride, end := max(1, len(path)/sampledStates), len(path)-max(2, min(len(path)/4, sampledStates))
 	for k, step := range path[1:] {
 		w.Load(state)
 		w.Apply(machine.Instance(step))

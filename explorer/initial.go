@@ -3,12 +3,15 @@ package explorer
 // This file makes the initial states.
 
 import (
+	"context"
+
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/parents"
 )
 
-// start makes the initial states: block 0 of the search.
-func (w *worker) start(into *block) {
+// start makes the initial states: block 0 of the search. It stops at a limit. With checkpoints it first makes as many
+// states as a round has, because a search cannot be resumed from some of its initial states.
+func (w *worker) start(ctx context.Context, into *block) {
 	into.depth, w.parent, w.initials, w.strictly = 1, parents.None, 0, true
 	w.from = nil
 	defer w.watchProperties()
@@ -39,7 +42,11 @@ func (w *worker) start(into *block) {
 		w.noted()
 	}
 	w.search.prefix.starts(w, func() {
-		if visit(); w.over() || len(w.findings) > 0 && !w.search.opts.Continue && !w.findings[0].witness {
+		visit()
+		o, made := &w.search.opts, uint64(into.Count)
+		limited := (o.MaxStates > 0 && made > o.MaxStates || ctx.Err() != nil) && (o.Checkpoints == nil || made > roundStates)
+		violated := len(w.findings) > 0 && !o.Continue && !w.findings[0].witness
+		if limited || violated && w.search.machine.Interpreted != nil {
 			w.Enough()
 		}
 	})

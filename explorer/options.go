@@ -43,6 +43,9 @@ type Options struct {
 	// and removes that at the end.
 	Dir      string
 	resident func() uint64 // measures the resident memory; tests replace it
+	// maxMemory is Memory, or else the default limit of a command line, or 0. Reaching it is outOfMemory.
+	maxMemory   uint64
+	outOfMemory string
 
 	Walks uint64 // simulation: how many, 0 means 10,000
 	Seed  uint64 // simulation
@@ -77,14 +80,21 @@ type Options struct {
 	Stall time.Duration
 }
 
-// tooLarge reports whether the process needs more memory than it may have. Memory that
-// the garbage collector can give back does not count.
-func (o *Options) tooLarge() bool {
-	if o.Memory == 0 || o.resident() <= o.Memory {
+// tooLarge reports whether the process needs more memory than it may have, or will need far more once the tables have
+// grown by so many bytes. Memory that the garbage collector can give back does not count.
+func (o *Options) tooLarge(growth uint64) bool {
+	if o.maxMemory == 0 || o.Memory == 0 && growth == 0 { // the guard watches a default limit
+		return false
+	}
+	over := func() bool {
+		resident := o.resident()
+		return resident > o.maxMemory || resident+growth > o.maxMemory+o.maxMemory/8
+	}
+	if !over() {
 		return false
 	}
 	debug.FreeOSMemory()
-	return o.resident() > o.Memory
+	return over()
 }
 
 const defaultWalks, defaultWalkDepth = 10_000, 100

@@ -33,7 +33,7 @@ func (s *search) roundSize() int {
 func (s *search) begin(ctx context.Context) {
 	initial := new(block)
 	if s.share == nil || s.share.rank == 0 {
-		s.parallel(ctx, 1, func(w *worker, _ int) { w.start(initial) })
+		s.parallel(ctx, 1, func(w *worker, _ int) { w.start(ctx, initial) })
 	}
 	s.scatterInitial(initial)
 	s.collectHistoryFree(ctx)
@@ -65,7 +65,7 @@ func (s *search) round(ctx context.Context, blocks []*block) {
 }
 
 // expandAll expands blocks and finds out which successors the tables do not have. It
-// returns false if the model's code failed.
+// returns false if the model's code failed, or the round was cut short.
 func (s *search) expandAll(ctx context.Context, blocks []*block) bool {
 	s.rounds++
 	for _, made := range s.made {
@@ -88,8 +88,12 @@ func (s *search) expandAll(ctx context.Context, blocks []*block) bool {
 	if s.broken() {
 		return false
 	}
-	s.parallel(ctx, stateset.Partitions, func(_ *worker, p int) { s.merge(p, len(blocks)) })
-	if s.broken() {
+	s.parallel(ctx, stateset.Partitions, func(w *worker, p int) {
+		if !w.over() { // after a limit, new states would only take memory
+			s.merge(p, len(blocks))
+		}
+	})
+	if s.broken() || s.last.Load() < 0 {
 		return false
 	}
 	s.storeFullStates(ctx)

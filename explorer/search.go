@@ -53,6 +53,7 @@ type search struct {
 	walks    uint64   // the number of walks begun
 
 	// Scratch space, reused by every round.
+	pace      pace
 	made      []*machine.Representatives               // canonical successors, indexed by worker
 	buffers   [][stateset.Partitions][]stateset.Record // successors, indexed by block, then partition
 	newStates [stateset.Partitions][]newState          // new states, indexed by partition
@@ -180,8 +181,10 @@ func searchStates(
 	if err != nil {
 		return nil, fmt.Errorf("explorer: %w", err)
 	}
+	bytes, full := limit.Applying(ctx, opts.Memory)
+	opts.maxMemory, opts.outOfMemory = bytes, full.Reason
 	s := &search{
-		machine: m, opts: opts, plan: p, began: time.Now(),
+		machine: m, opts: opts, plan: p, began: time.Now(), pace: newPace(&opts, p),
 		frontier: newFrontier(opts.Order), abandoned: make(chan struct{}),
 	}
 	s.last.Store(math.MaxInt64)
@@ -205,7 +208,11 @@ func searchStates(
 		s.free()
 		return nil, err
 	}
-	ctx, cancel := limit.Start(ctx, opts.Timeout, 0)
+	watched := opts.Memory
+	if opts.Dir != "" { // the search goes on
+		watched = 0
+	}
+	ctx, cancel := limit.Start(ctx, opts.Timeout, watched)
 	defer cancel()
 	done := make(chan struct{})
 	var helpers sync.WaitGroup
@@ -248,6 +255,9 @@ func (s *search) run(ctx context.Context) {
 	}
 	s.agree(ctx)
 	s.loop(ctx)
+	if s.totals.expanded == 0 && s.totals.distinct > roundStates && s.reason != "" {
+		return // some initial states may be missing: see worker.start
+	}
 	if s.reason != "" || s.recording != nil && !s.decided() {
 		s.writeCheckpoint()
 	}
@@ -295,7 +305,8 @@ func (s *search) nextRound() (blocks []*block, depth int) {
 	if s.share != nil {
 		return s.deal()
 	}
-	if blocks = s.frontier.take(s.roundSize()); len(blocks) > 0 {
+	size := s.pace.shorten(s.roundSize(), s.opts.resident, s.totals.expanded)
+	if blocks = s.frontier.take(size); len(blocks) > 0 {
 		depth = blocks[0].depth
 	}
 	return blocks, depth
@@ -319,13 +330,13 @@ func (s *search) cut(ctx context.Context) string {
 		s.reason = s.share.reason
 	case !inStep && ctx.Err() != nil:
 		s.reason = limit.Reason(ctx)
-	case o.MaxStates > 0 && s.totals.distinct > o.MaxStates && s.queued() > 0:
+	case o.MaxStates > 0 && s.totals.distinct > o.MaxStates && (s.queued() > 0 || s.levels[0] > o.MaxStates):
 		s.reason = limit.Reached("limit", fmt.Sprint(o.MaxStates, " states")).Reason
 	case s.plan.stateBudget > 0 && s.totals.distinct > s.plan.stateBudget:
 		s.reason, s.overBudget = "the state budget was reached", true
 	case inStep: // the other reasons concern one rank: see ownReason
-	case o.tooLarge():
-		s.reason = limit.Memory(o.Memory).Reason
+	case (o.Dir == "" || s.disk != nil) && o.tooLarge(s.tables.Growth(len(s.ordered))):
+		s.reason = o.outOfMemory
 	case s.disk != nil && s.disk.dir.Err() != nil:
 		s.reason = s.disk.dir.Err().Error()
 	case s.parents.N > parents.MaxOrdinal-2*roundRecords:

@@ -188,10 +188,10 @@ var failedElsewhere = new(failure)
 func (s *search) ownReason(ctx context.Context) string {
 	c := s.share
 	switch {
-	case ctx.Err() != nil:
+	case ctx.Err() != nil && !errors.Is(context.Cause(ctx), limit.ErrMemory):
 		return limit.Reason(ctx)
-	case s.opts.tooLarge():
-		return fmt.Sprintf("%s on rank %d", limit.Memory(s.opts.Memory), c.rank)
+	case ctx.Err() != nil, s.opts.tooLarge(s.tables.Growth(len(s.ordered))):
+		return fmt.Sprintf("%s on rank %d", s.opts.outOfMemory, c.rank)
 	case uint64(max(c.made.len(), c.expanded.len())) > parents.MaxOrdinal-stateset.Partitions*roundRecords:
 		return fmt.Sprintf("the maximum of %d states per rank was reached", parents.MaxOrdinal)
 	}

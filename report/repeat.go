@@ -23,6 +23,14 @@ func (v *Verifier) run(ctx context.Context, c *claim) (Finding, error) {
 	if v.Quick {
 		return v.compareLevels(ctx, c, v.draw(c.levels()))
 	}
+	initial := total(c.levels()[:min(1, len(c.levels()))])
+	if o := &c.Options; o.MaxStates > 0 && max(initial, 1)-1 > o.MaxStates {
+		// Earlier releases made all initial states, whatever the limit.
+		o.MaxStates = initial
+		if c.stoppedEarly() {
+			return v.compareLevels(ctx, c, 1)
+		}
+	}
 	if !c.stoppedEarly() || c.stopsByItself() {
 		f, err := v.repeat(ctx, c)
 		if err != nil || len(f.Wrong) == 0 || !c.stoppedEarly() || !c.Options.Limited {

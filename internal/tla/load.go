@@ -64,26 +64,37 @@ type Module struct {
 //
 // A fault in the input is a *source.Error, or wraps one. For a false assumption it is a *machine.AssumptionError.
 func Load(fsys fs.FS, module string, opts Options) (*Module, error) {
-	read := func(name string) ([]byte, error) { return fs.ReadFile(fsys, name) }
-	return load(files{read, path.Dir, path.Join}, module, opts)
+	return load(files{fsys.Open, path.Dir, path.Join}, module, opts)
 }
 
 // LoadFile is Load for paths of the operating system.
 func LoadFile(module string, opts Options) (*Module, error) {
-	return load(files{os.ReadFile, filepath.Dir, filepath.Join}, module, opts)
+	open := func(name string) (fs.File, error) { return os.Open(name) }
+	return load(files{open, filepath.Dir, filepath.Join}, module, opts)
 }
 
 // files is a file system and the syntax of its paths.
 type files struct {
-	read func(name string) ([]byte, error)
+	read func(name string) (fs.File, error)
 	dir  func(name string) string
 	join func(parts ...string) string
 }
 
+// maxFile is the size limit of a module or a configuration, in bytes.
+const maxFile = 16 << 20
+
 func (f files) open(name string) (*source.File, error) {
-	text, err := f.read(name)
+	file, err := f.read(name)
 	if err != nil {
 		return nil, err
+	}
+	defer func() { _ = file.Close() }() // it was only read
+	text, err := io.ReadAll(io.LimitReader(file, maxFile+1))
+	if err != nil {
+		return nil, err
+	}
+	if len(text) > maxFile {
+		return nil, source.Errorf(source.Pos{File: &source.File{Name: name}}, "%v", input.TooLarge("the file", maxFile))
 	}
 	if bytes.HasPrefix(text, []byte("\xff\xfe")) || bytes.HasPrefix(text, []byte("\xfe\xff")) { // as PowerShell writes it
 		if text, err = io.ReadAll(input.UTF8(bytes.NewReader(text))); err != nil {

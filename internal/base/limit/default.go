@@ -7,11 +7,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 )
 
 // Default returns the memory limit that applies if the user has set none, or 0, and the error for reaching it.
-var Default = sync.OnceValues(func() (uint64, *Error) { return defaultIn(os.DirFS("/"), physicalMemory()) })
+func Default() (uint64, *Error) { return defaultIn(os.DirFS("/"), physicalMemory()) }
 
 // defaultIn returns the default limit on a system with the given files. If they say nothing, it follows from the size
 // of the physical memory. A quarter is left for what work takes while it stops.

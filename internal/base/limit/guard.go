@@ -35,7 +35,10 @@ type Guard struct {
 	// MayAbandon, if set, can veto abandoning the work. Once it has returned true, the work is abandoned.
 	MayAbandon func(*Error) bool
 
-	held uint64 // by the process when the outermost guard began
+	// Set when the outermost guard begins.
+	held     uint64 // by the process
+	fallback uint64 // the default limit on memory
+	full     *Error // for reaching it
 
 	mu      sync.Mutex
 	nested  int       // guards within the work that are active; they take precedence
@@ -57,12 +60,26 @@ func update(ctx context.Context, change func(*Guard)) {
 // Allow sets the grace period for the next phase of the guarded work that was given ctx.
 func Allow(ctx context.Context, grace time.Duration) { update(ctx, func(g *Guard) { g.Grace = grace }) }
 
+// Applying returns the memory limit of work that was given ctx, and the error for reaching it. It is the given one
+// unless that is 0, and otherwise the default if the work is guarded.
+func Applying(ctx context.Context, given uint64) (uint64, *Error) {
+	if g, ok := ctx.Value(guardKey{}).(*Guard); ok && given == 0 && g.Memory == 0 {
+		return g.fallback, g.full
+	}
+	return given, Memory(given)
+}
+
 // Run calls work with a context that ends at the time limit, and returns its error or repeats its panic. If work
 // overruns a limit or the end of ctx, Run cancels its context and returns an *Error without waiting for it. A goroutine
 // cannot be killed, so abandoned work may still be running, and the caller must not use anything that it writes to.
 func (g *Guard) Run(parent context.Context, work func(context.Context) error) error {
-	g.held = memory.Resident()
-	update(parent, func(outer *Guard) { outer.nested, g.held = outer.nested+1, outer.held })
+	if outer, ok := parent.Value(guardKey{}).(*Guard); ok {
+		g.held, g.fallback, g.full = outer.held, outer.fallback, outer.full
+	} else {
+		g.held = memory.Resident()
+		g.fallback, g.full = Default()
+	}
+	update(parent, func(outer *Guard) { outer.nested++ })
 	defer update(parent, func(outer *Guard) { outer.nested-- })
 
 	ctx, cancel := context.WithCancelCause(context.WithValue(parent, guardKey{}, g))
@@ -73,7 +90,7 @@ func (g *Guard) Run(parent context.Context, work func(context.Context) error) er
 	// A host of the command line, such as the MCP server, may hold much memory before the work starts.
 	bytes, full := max(g.Memory, g.held+g.Memory/2), Memory(g.Memory)
 	if g.Memory == 0 {
-		bytes, full = Default()
+		bytes, full = g.fallback, g.full
 	}
 	pressures := make(chan pressure)
 	watching, stop := context.WithCancel(context.Background())
@@ -99,7 +116,7 @@ func (g *Guard) Run(parent context.Context, work func(context.Context) error) er
 			}
 			panic(fmt.Sprintf("%v\n\n%s", failure.Cause, failure.Stack))
 		case p := <-pressures:
-			active, late := g.check(p > within || ctx.Err() != nil)
+			active, late := g.check(ctx, p)
 			if active && p > within && g.Memory == 0 {
 				cancel(full)
 			}
@@ -116,11 +133,15 @@ func (g *Guard) Run(parent context.Context, work func(context.Context) error) er
 
 // check records whether the work should have stopped. It reports whether the guard is the innermost one, and whether the
 // grace period is over.
-func (g *Guard) check(due bool) (active, late bool) {
+func (g *Guard) check(ctx context.Context, p pressure) (active, late bool) {
+	due, slowness := p > within || ctx.Err() != nil, time.Duration(1)
+	if ctx.Err() == nil || errors.Is(context.Cause(ctx), ErrMemory) {
+		slowness = 10 // the garbage collector takes most of the time, and the ceiling keeps the wait safe
+	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if !due || g.overrun.IsZero() {
 		g.overrun = time.Now()
 	}
-	return g.nested == 0, due && time.Since(g.overrun) >= g.Grace
+	return g.nested == 0, due && time.Since(g.overrun)/slowness >= g.Grace
 }

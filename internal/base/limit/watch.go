@@ -22,7 +22,13 @@ const (
 
 // ceiling returns how much the process may hold while work that has exceeded limit stops. From 200 MiB up, it leaves
 // enough time to end the process before it holds 1.25 times the limit.
-func ceiling(limit uint64) uint64 { return max(limit+limit/6, min(2*limit+32<<20, 232<<20)) }
+func ceiling(limit uint64) uint64 {
+	const least, margin = 200 << 20, 18 << 20
+	if limit < least {
+		return min(2*limit+32<<20, ceiling(least))
+	}
+	return limit + limit/4 - max(margin, limit/32)
+}
 
 // Bounds on the time between two measurements. Between them it is the time in which the fastest work reaches the limit.
 const (
@@ -42,7 +48,11 @@ func watch(ctx context.Context, limit uint64, report func(pressure)) {
 		resident := memory.Resident()
 		// The collector knows nothing of tables outside its heap, nor of the executable's pages.
 		outside := resident - min(resident, memory.Managed())
-		collector.aim(&limit, max(limit/8, limit-min(limit, outside+limit/16)))
+		goal := limit - limit/16
+		if collected.Load() { // work that stops needs room to make its result
+			goal = limit + limit/16
+		}
+		collector.aim(&limit, max(limit/8, goal-min(goal, outside)))
 		switch {
 		case resident <= limit:
 			collected.Store(false)

@@ -163,6 +163,12 @@ func (w *worker) Where() string {
 
 func (w *worker) Initial(visit func()) {
 	w.doing = "Init"
+	leaving := false
+	defer func() {
+		if leaving {
+			_ = recover()
+		}
+	}()
 	for s := range w.model.Init {
 		readInitial(w.layout, func() { w.steps.Memory.Copy(w.work, s) })
 		w.within()
@@ -173,12 +179,16 @@ func (w *worker) Initial(visit func()) {
 		w.doing = "Init"
 		if w.enough {
 			w.enough = false
+			if w.session == nil { // a Go model's iterator may ignore the result of yield
+				leaving = true
+				panic("enough initial states")
+			}
 			return
 		}
 	}
 }
 
-func (w *worker) Enough() { w.enough = w.starting && w.session != nil }
+func (w *worker) Enough() { w.enough = w.starting }
 
 func (w *worker) Restore(raw []byte) {
 	w.steps.Memory.Decode(w.work, raw)

@@ -58,8 +58,7 @@ type Worker interface {
 type States interface {
 	// Initial makes each initial state current in turn.
 	Initial(visit func())
-	// Enough tells Initial, from visit, that the remaining states are not needed. Only an interpreted model, whose
-	// initial predicate may have more solutions than there is time for, skips them.
+	// Enough tells Initial, from visit, that the remaining states are not needed.
 	Enough()
 	// Load decodes the parent state from the encoding of a representative.
 	Load(state []byte)

@@ -62,6 +62,16 @@ func (t *Tables) OrdinalBytes() (size uint64) {
 	return size
 }
 
+// Growth returns about how many bytes the tables allocate if they get n more states. It is 0 if t is nil.
+func (t *Tables) Growth(n int) (size uint64) {
+	for p := 0; t != nil && p < len(t); p++ {
+		if part := &t[p]; !part.fixed && len(part.slots) >= smallGrowth && part.used+n/Partitions >= part.limit {
+			size += uint64((growth - 1) * float64(8*len(part.slots)+4*len(part.ordinals)))
+		}
+	}
+	return size
+}
+
 // Fix makes caches of the tables: they do not grow any more, but forget everything when they are full.
 func (t *Tables) Fix() {
 	for p := range t {

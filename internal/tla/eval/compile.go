@@ -5,6 +5,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/syntax"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
@@ -65,7 +66,7 @@ func (k code) trivial() bool { return k.test == nil && k.fn == nil }
 
 const (
 	// maxNesting limits the depth of an expression with all operators inlined.
-	maxNesting = 5000
+	maxNesting = 5000 + syntax.MaxChain
 	// inlineBudget is the number of expressions in a unit after which operators are no longer inlined.
 	inlineBudget = 50_000
 	// maxNodes limits the number of expressions in a unit.

@@ -38,10 +38,28 @@ func (r *resolver) descend(at source.Pos) {
 }
 
 func (v env) expr(e *syntax.Expr) ir.Expr {
-	v.descend(e.At)
+	if !continuesChain(e) {
+		v.descend(e.At)
+		x := v.translate(e)
+		v.depth--
+		return x
+	}
+	v.spend(1, e.At)
+	v.chain++
+	if v.chain >= syntax.MaxChain {
+		panic(source.Unsupported(e.At, "a chain of more than "+strconv.Itoa(syntax.MaxChain)+" operators"))
+	}
 	x := v.translate(e)
-	v.depth--
+	v.chain--
 	return x
+}
+
+// continuesChain reports whether e is an infix operator whose left operand is another one, without parentheses.
+func continuesChain(e *syntax.Expr) bool {
+	infix := func(e *syntax.Expr) bool {
+		return e.Kind == syntax.Name && len(e.Path[0].Args) == 2 && e.Path[0].Args[0].At.Start == e.At.Start
+	}
+	return infix(e) && infix(e.Path[0].Args[0])
 }
 
 func (v env) translate(e *syntax.Expr) ir.Expr {

@@ -49,6 +49,7 @@ type resolver struct {
 	size    int
 	limit   int
 	depth   int
+	chain   int // infix operators whose left operand is being resolved
 	// tentative is set within a theorem, where an error counts only if the theorem is used.
 	tentative bool
 }

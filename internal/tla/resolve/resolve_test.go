@@ -151,7 +151,7 @@ func TestLimits(t *testing.T) {
 		{strings.ReplaceAll(strings.Replace(doubling, "WITH c <- 0", "", 1), "CONSTANT c", ""), "more than 9000 expressions"},
 		{copies, "more than 9000 expressions"},
 		{chain, "a chain of more than 100 modules"},
-		{"e == TRUE" + strings.Repeat(` /\ TRUE`, 3000), "nesting more than 2000 levels"},
+		{"e == <<>>" + strings.Repeat(`[1]`, 3000), "nesting more than 2000 levels"},
 	} {
 		_, err := loadText(c[0], 9000)
 		if e, ok := errors.AsType[*source.Error](err); !ok || !e.Unsupported || !strings.Contains(e.Message, c[1]) {

@@ -3,9 +3,12 @@ package syntax
 
 import "github.com/mcheck/mcheck/internal/base/source"
 
-// MaxDepth is the deepest nesting of expressions that is accepted. Each operator of a chain such as a + b + c counts
-// as a level.
-const MaxDepth = 2000
+const (
+	// MaxDepth is the deepest nesting of expressions that is accepted.
+	MaxDepth = 2000
+	// MaxChain is the most operators in a chain such as a + b + c, which counts as one level of nesting.
+	MaxChain = 10_000
+)
 
 // Ident is a name, or the canonical spelling of an operator symbol.
 type Ident struct {

@@ -174,6 +174,7 @@ type saver struct {
 	slots [1 << shardBits][]slot
 	saved [1 << shardBits][]bool
 	some  map[uint64]bool // in place of slots and saved, for SaveSome
+	spare [][]byte        // buffers: a table is often saved when there is no memory for garbage
 }
 
 // first reports whether v has not been saved yet, and marks it.
@@ -191,7 +192,12 @@ func (s *saver) save(v Value) {
 	if !s.first(v) {
 		return
 	}
-	entry := encode(binary.LittleEndian.AppendUint64(make([]byte, 0, 128), v.n), v, s.part)
+	var entry []byte
+	if last := len(s.spare) - 1; last >= 0 {
+		entry, s.spare = s.spare[last][:0], s.spare[:last]
+	}
+	entry = encode(binary.LittleEndian.AppendUint64(entry, v.n), v, s.part)
+	s.spare = append(s.spare, entry)
 	_, _ = s.out.Write(binary.AppendUvarint(s.out.AvailableBuffer(), uint64(len(entry))))
 	_, _ = s.out.Write(entry)
 }
