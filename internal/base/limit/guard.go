@@ -131,8 +131,8 @@ func (g *Guard) Run(parent context.Context, work func(context.Context) error) er
 	}
 }
 
-// check records whether the work should have stopped. It reports whether the guard is the innermost one, and whether the
-// grace period is over.
+// check records whether the work should have stopped. It reports whether the guard is the innermost one, and whether
+// the grace period is over.
 func (g *Guard) check(ctx context.Context, p pressure) (active, late bool) {
 	due, slowness := p > within || ctx.Err() != nil, time.Duration(1)
 	if ctx.Err() == nil || errors.Is(context.Cause(ctx), ErrMemory) {
