@@ -268,7 +268,7 @@ func TestCanceledVerification(t *testing.T) {
 }
 
 func TestNewerFormat(t *testing.T) {
-	for _, e := range []edits{{"format": "mcheck evidence 2", "extra": 1}, {"result.format": "mcheck result 2"}} {
+	for _, e := range []edits{{"format": "mcheck evidence 99", "extra": 1}, {"result.format": "mcheck result 2"}} {
 		if _, err := realVerifier().Verify(t.Context(), edited("holds", e)); !strings.Contains(fmt.Sprint(err), "newer") {
 			t.Errorf("%v: error %v; want one about a newer format", e, err)
 		}

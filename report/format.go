@@ -13,6 +13,14 @@ type evidenceFormat struct {
 // to add one.
 var evidenceFormats = []evidenceFormat{
 	{name: "mcheck evidence 1"}, // what d332c90d verifies
+	{"mcheck evidence 2", stoppedAmongInitialStates},
+}
+
+// stoppedAmongInitialStates reports whether --max-states ended the run in its first level, which d332c90d completes.
+func stoppedAmongInitialStates(e *evidence) bool {
+	result, _ := tree(e.Result) // nil if there is none
+	limit := e.Options.MaxStates
+	return limit > 0 && countAt(result, "distinct") > limit && len(listAt(result, "coverage", "levels")) <= 1
 }
 
 // lowestFormat returns the oldest format that suffices, so that as many releases as possible can verify a report.

@@ -91,6 +91,23 @@ func TestEvidenceFormat1IsAsReleased(t *testing.T) {
 	})
 }
 
+// d332c90d constructs all initial states whatever the limit, so it cannot repeat a run that stopped among them.
+func TestEvidenceOfLimitedInitialStates(t *testing.T) {
+	if status, stdout, _ := mcheck(t, "verify "+released+"reports/initial-states"); status != 0 {
+		t.Errorf("the released report: status %d\n%s", status, stdout)
+	}
+	enterInputs(t)
+	for limit, want := range map[string]string{"10": "mcheck evidence 2", "40": "mcheck evidence 1"} {
+		mcheck(t, "report Starts.tla --max-states "+limit+" --out "+limit)
+		if got := readEvidence(t, limit)["format"]; got != want {
+			t.Errorf("--max-states %s: format %q, want %q", limit, got, want)
+		}
+		if status, stdout, _ := mcheck(t, "verify "+limit); status != 0 {
+			t.Errorf("--max-states %s: status %d\n%s", limit, status, stdout)
+		}
+	}
+}
+
 func TestEvidenceChangesAreCaught(t *testing.T) {
 	differ := evidenceComparison(t)
 	const was = `{"options":{},"digests":["a"],"result":{"depth":1,"message":"a","state":{"message":1}}}`
