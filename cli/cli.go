@@ -21,6 +21,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/memory"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
@@ -77,6 +78,7 @@ func NewCommand(name, short, long string, run func(ctx context.Context, p *Progr
 
 // Main is like the function Main.
 func (p *Program) Main() {
+	limit.SaveAddressSpace()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, func() {
 		time.Sleep(time.Second / 2) // timeout(1) sends its signal twice in a row

@@ -37,6 +37,9 @@ type CheckOptions struct {
 	// Certify certifies the reductions of messages at the constants of the run, and
 	// compares every state with a renamed image of it.
 	Certify bool
+	// Found is called if the search goes on after it has found a violation, as to finish a level. Its argument has the
+	// violations and the counts so far. It is not called for Show, or in a distributed search.
+	Found func(*Result)
 }
 
 // Check compiles the model and searches its reachable states. It uses the model's symmetry, and the message
@@ -162,6 +165,7 @@ func (k *checker) searchOnce(ctx context.Context) (outcome, error) {
 		cacheOff:    k.cacheOff,
 		stateBudget: k.statesWithoutDistances(),
 		guide:       k.guide,
+		interim:     newInterim(&k.opts),
 	})
 	if err == nil && out.cert != nil {
 		k.verifyCertificate(ctx, &out)

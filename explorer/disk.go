@@ -127,7 +127,8 @@ func (s *search) expandLevel(ctx context.Context) (total uint64, ok bool) {
 	d := s.disk
 	d.level.Rewind()
 	for {
-		blocks := takeBlocks(d.level, s.frontier, s.roundSize())
+		s.plan.interim.update(s)
+		blocks := takeBlocks(d.level, s.frontier, s.pace.shorten(s.roundSize(), s.opts.resident, s.totals.expanded))
 		if len(blocks) == 0 {
 			return total, true
 		}

@@ -96,6 +96,8 @@ type plan struct {
 	stateBudget uint64     // stop with outcome.overBudget after this many states; 0 means no limit
 	guide       *distances // skip states that are too far from the violation; may be nil
 	measure     bool       // continue after violations, and record what distances need
+
+	interim *interim // may be nil
 }
 
 // outcome is what one search returns to the checker.
@@ -268,6 +270,7 @@ func (s *search) run(ctx context.Context) {
 // that the counterexample is a shortest one.
 func (s *search) loop(ctx context.Context) {
 	for s.cut(ctx) == "" {
+		s.plan.interim.update(s)
 		if s.disk == nil && s.outgrown() {
 			s.spill(ctx)
 			continue

@@ -26,7 +26,8 @@ func defaultIn(root fs.FS, physical uint64) (uint64, *Error) {
 		// These count addresses, not pages. The runtime reserves many at its start, and more than it uses as it grows.
 		most, ok := numberAfter(string(limits), l.name)
 		unused := most - min(most, kibibytes(root, "proc/self/status", l.used))
-		room := kibibytes(root, "proc/self/status", "VmRSS") + unused/2
+		unused -= min(unused/4*3, 128<<20) // the heap grows in steps of 64 MiB
+		room := kibibytes(root, "proc/self/status", "VmRSS") + unused/3
 		if ok && (room < bytes || bytes == 0) {
 			bytes, source = room, l.source
 		}

@@ -48,9 +48,9 @@ func TestDefaultIsTheTightestLimit(t *testing.T) {
 		{"sys/fs/cgroup/job/step/memory.max", "max\n", "available", 6144},
 		{"sys/fs/cgroup/job/memory.max", "5000\n", "available", 3750},
 		{"sys/fs/cgroup/memory/old/memory.limit_in_bytes", "4000\n", "available", 3000},
-		{"proc/self/limits", "Max data size unlimited 9 bytes\nMax address space 9000 9000 bytes\n", "available", 3000},
-		{"proc/self/limits", "Max data size unlimited 9 bytes\nMax address space 4048 9000 bytes\n", "ulimit -v", 2024},
-		{"proc/self/limits", "Max data size 2024 9000 bytes\nMax address space 4048 9000 bytes\n", "ulimit -d", 1524},
+		{"proc/self/limits", "Max data size unlimited 9 bytes\nMax address space 90000 90000 bytes\n", "available", 3000},
+		{"proc/self/limits", "Max data size unlimited 9 bytes\nMax address space 4048 9000 bytes\n", "ulimit -v", 1190},
+		{"proc/self/limits", "Max data size 2024 9000 bytes\nMax address space 4048 9000 bytes\n", "ulimit -d", 1107},
 	} {
 		root[step.file] = &fstest.MapFile{Data: []byte(step.text)}
 		got, full := defaultIn(root, 40_000)

@@ -1,0 +1,22 @@
+package explorer_test
+
+import (
+	"testing"
+
+	"github.com/mcheck/mcheck/explorer"
+)
+
+func TestViolationsArePassedOnWhileTheSearchContinues(t *testing.T) {
+	g := graph{init: []int{1}, edges: chain(1, 100), bad: []int{8}, deadlock: true}
+	var early []*explorer.Result
+	r, err := explorer.Check(t.Context(), g.model(), explorer.CheckOptions{
+		Options: explorer.Options{Continue: true},
+		Found:   func(r *explorer.Result) { early = append(early, r) },
+	})
+	if err != nil || r.Distinct != 100 || len(early) != 1 {
+		t.Fatalf("result %+v, error %v, %d calls; want 100 states and one call", r, err, len(early))
+	}
+	if e := early[0]; e.Verdict != explorer.Violated || len(e.Violation().Trace) != 8 || e.Distinct != 8 {
+		t.Errorf("got %+v; want the violation in the eighth state, with 8 states", e)
+	}
+}
