@@ -10,6 +10,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"github.com/mcheck/mcheck/internal/base/memory"
 	"github.com/mcheck/mcheck/internal/engine/checkpoint"
 	"github.com/mcheck/mcheck/internal/engine/spool"
 	"github.com/mcheck/mcheck/internal/engine/stateset"
@@ -128,7 +129,7 @@ func (s *search) expandLevel(ctx context.Context) (total uint64, ok bool) {
 	d.level.Rewind()
 	for {
 		s.plan.interim.update(s)
-		blocks := takeBlocks(d.level, s.frontier, s.pace.shorten(s.roundSize(), s.opts.resident, s.totals.expanded))
+		blocks := takeBlocks(d.level, s.frontier, s.pace.shorten(s.roundSize(), memory.Resident, s.totals.expanded))
 		if len(blocks) == 0 {
 			return total, true
 		}

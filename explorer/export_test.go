@@ -6,7 +6,7 @@ func (o Options) SpillAt(dir string, n int) Options {
 	o.Dir, o.Memory = dir, 1<<40
 	o.resident = func() uint64 {
 		looks++
-		if looks < 2*n {
+		if looks < n {
 			return 0
 		}
 		return o.Memory - 1

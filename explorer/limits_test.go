@@ -159,7 +159,7 @@ func TestProgressIsReported(t *testing.T) {
 	var last explorer.Progress
 	r, err := explorer.Check(ctx, plane(nil), explorer.CheckOptions{Options: explorer.Options{
 		Interval: time.Millisecond, Progress: func(p explorer.Progress) {
-			if p.Distinct > 10_000 {
+			if p.Distinct > 10_000 && p.Queue > 0 { // the queue is empty while a round has a whole level
 				last = p
 				cancel()
 			}

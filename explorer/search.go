@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/memory"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/parents"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
@@ -308,7 +309,7 @@ func (s *search) nextRound() (blocks []*block, depth int) {
 	if s.share != nil {
 		return s.deal()
 	}
-	size := s.pace.shorten(s.roundSize(), s.opts.resident, s.totals.expanded)
+	size := s.pace.shorten(s.roundSize(), memory.Resident, s.totals.expanded)
 	if blocks = s.frontier.take(size); len(blocks) > 0 {
 		depth = blocks[0].depth
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/modeltest"
+	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
 )
