@@ -54,11 +54,11 @@ func watch(ctx context.Context, limit uint64, report func(pressure)) {
 		}
 		collector.aim(&limit, max(limit/8, goal-min(goal, outside)))
 		switch {
+		case resident+uint64(announced.Load()) > ceiling(limit):
+			report(critical)
 		case resident <= limit:
 			collected.Store(false)
 			report(within)
-		case resident > ceiling(limit):
-			report(critical)
 		case collected.Load(), collecting.Load() && resident > limit+limit/32: // or the collection cannot keep up
 			report(exceeded)
 		case !collecting.Swap(true):
@@ -72,15 +72,44 @@ func watch(ctx context.Context, limit uint64, report func(pressure)) {
 	}
 }
 
+// announced is the size of the allocations that wait in Announce.
+var announced atomic.Int64
+
+// Announce is called before one large allocation, which would be over before a watcher sees it. If there is no room for
+// it, Announce waits long enough for the work to be abandoned.
+func Announce(bytes int64) {
+	fits := func() bool { return memory.Resident()+uint64(bytes) <= collector.ceiling() }
+	if fits() {
+		return
+	}
+	debug.FreeOSMemory()
+	if !fits() {
+		announced.Add(bytes)
+		time.Sleep(WhileSearching)
+		announced.Add(-bytes)
+	}
+}
+
 // goals holds the size that each watcher wants the garbage collector to stay within. The least one applies.
 type goals struct {
 	mu       sync.Mutex
-	of       map[*uint64]uint64
-	original int64 // from GOMEMLIMIT or the host program
+	of       map[*uint64]uint64 // by the address of the watcher's limit
+	original int64              // from GOMEMLIMIT or the host program
 	applied  int64
 }
 
 var collector = goals{of: map[*uint64]uint64{}}
+
+// ceiling returns the least ceiling of the watchers.
+func (g *goals) ceiling() uint64 {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	least := uint64(math.MaxUint64)
+	for limit := range g.of {
+		least = min(least, ceiling(*limit))
+	}
+	return least
+}
 
 // aim sets the goal of a watcher, or removes it if bytes is 0.
 func (g *goals) aim(watcher *uint64, bytes uint64) {

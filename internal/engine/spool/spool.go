@@ -32,7 +32,21 @@ func Make(parent string) (*Dir, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Dir{path: path, open: map[*File]bool{}}, nil
+	d := &Dir{path: path, open: map[*File]bool{}}
+	inUse.Store(d, parent)
+	return d, nil
+}
+
+// inUse maps the directories that have not been removed to their parents.
+var inUse sync.Map
+
+// RemoveAbandoned removes the directories that this process has made in parent, for a search that had no time to.
+func RemoveAbandoned(parent string) {
+	for d, in := range inUse.Range {
+		if in == parent {
+			d.(*Dir).Remove()
+		}
+	}
 }
 
 var madeName = regexp.MustCompile(`^mcheck-\d+$`)
@@ -51,6 +65,7 @@ func (d *Dir) Path() string { return d.path }
 
 // Remove removes the directory with all files.
 func (d *Dir) Remove() {
+	inUse.Delete(d)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for f := range d.open {

@@ -9,6 +9,8 @@ package value
 import (
 	"fmt"
 	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // MaxSize is the largest number of elements that a set or function may have in memory.
@@ -82,7 +84,10 @@ func pairTerm(key, val uint64) uint64 { return mix(key*keyFactor + val + 0x9b056
 
 // alloc returns an object with room for n elements.
 func alloc(kind Kind, n int) (*header, []Value) {
-	checkSize(n)
+	if n > 1<<18 {
+		checkSize(n)
+		limit.Announce(int64(n) * int64(unsafe.Sizeof(Value{})))
+	}
 	block := make([]Value, n+1)
 	h := (*header)(unsafe.Pointer(&block[0]))
 	h.kind, h.len = kind, uint32(n)
