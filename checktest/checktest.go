@@ -18,6 +18,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/effects"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
@@ -98,6 +99,10 @@ func check(t testing.TB, model spec.Checkable, options []Option) *explorer.Resul
 	for _, o := range options {
 		o(&opts)
 	}
+	outside, err := effects.Check(t.Context(), model)
+	if err != nil {
+		t.Fatal(err)
+	}
 	if left := timeLeft(t); left > 0 && (opts.Timeout == 0 || left < opts.Timeout) {
 		opts.Timeout = left
 	}
@@ -112,6 +117,7 @@ func check(t testing.TB, model spec.Checkable, options []Option) *explorer.Resul
 		}
 		t.Fatal(err)
 	}
+	outside.Annotate(r)
 	return r
 }
 

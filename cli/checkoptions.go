@@ -7,6 +7,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/search"
 )
 
 // consistent refuses flags that cannot be combined.
@@ -49,6 +50,15 @@ func (c *check) options(m *machine.Machine, constants catalog.Constants) (opts e
 	}
 	if c.simulating || c.simulate.value {
 		opts.Order = explorer.Simulate
+	}
+	for _, name := range c.properties {
+		if slices.Contains(properties(m), name) {
+			continue
+		}
+		if found := search.PropertyElsewhere(c.entry, constants, name); found != nil {
+			return opts, usagef("%s has no property %s at these constants; to check it, run: %s",
+				c.entry.Name, name, c.line("", c.entry, found.Flags, "--property", quoted(name)))
+		}
 	}
 	if err := c.knownProperties(m, c.properties); err != nil {
 		return opts, err

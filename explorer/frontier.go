@@ -19,6 +19,13 @@ type block struct {
 	digest Digest
 }
 
+func statesIn(blocks []*block) (n int) {
+	for _, b := range blocks {
+		n += b.Count
+	}
+	return n
+}
+
 // frontier holds the states that are still to be expanded: a queue for breadth-first search, a
 // stack for depth-first search and simulation.
 type frontier struct {

@@ -33,6 +33,9 @@ func (s *search) result() (*Result, error) {
 		r.Depth += s.prefix.length()
 	case Simulate:
 		r.Distinct = 0
+		if s.reason != "" && !slices.ContainsFunc(s.findings, func(f finding) bool { return !f.witness }) {
+			r.Walks = s.walked // a limit has left the others unfinished
+		}
 	}
 	if s.judgeOverflows(); s.failure != nil {
 		if err := s.modelError(); !s.spuriousFailure(err) {

@@ -136,8 +136,8 @@ type Result struct {
 	Bounded   []*Behaviour
 	Distinct  uint64 // 0 for simulation, which does not know
 	Generated uint64
-	Depth     int // 0 unless breadth-first
-	Walks     uint64
+	Depth     int    // 0 unless breadth-first
+	Walks     uint64 // of a simulation; if a limit has stopped it, those that were finished
 	Ledger    Ledger
 	Coverage  Coverage
 	Workers   int

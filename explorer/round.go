@@ -57,7 +57,10 @@ func (s *search) round(ctx context.Context, blocks []*block) {
 	if s.expandAll(ctx, blocks) {
 		newStates := s.newStatesInOrder(ctx, blocks)
 		s.number(len(newStates))
-		s.rebuildAll(ctx, blocks, newStates)
+		ended := statesIn(blocks) - len(newStates) // of a simulation's walks
+		if s.rebuildAll(ctx, blocks, newStates) && s.opts.Order == Simulate {
+			s.walked += uint64(ended)
+		}
 	} else {
 		s.number(0)
 	}
@@ -149,6 +152,8 @@ func (s *search) admit(b *block) {
 	if d := s.opts.MaxDepth; d > 0 && b.depth+s.prefix.length() >= d && b.Count > 0 {
 		if s.opts.Order != Simulate {
 			s.tooDeep += uint64(b.Count)
+		} else {
+			s.walked += uint64(b.Count)
 		}
 		b.Count = 0
 	}

@@ -52,6 +52,7 @@ type search struct {
 	rounds   uint64   // the number of rounds begun
 	tooDeep  uint64   // the number of states not expanded because of the depth limit
 	walks    uint64   // the number of walks begun
+	walked   uint64   // the number of walks that have ended, at the depth limit or in a state without a successor
 
 	// Scratch space, reused by every round.
 	pace      pace

@@ -21,6 +21,7 @@ type Induction struct {
 	Bug       string
 	Without   []string // lemmas that were left out
 	Size      []string // notes on how the constants, or sampling, were chosen
+	Warnings  []string // findings that may invalidate the verdict
 }
 
 func (i Induction) title() string {
@@ -140,6 +141,7 @@ func (p *printer) proved(i Induction) {
 			do += ", given the ranges of the fields"
 		}
 		p.Hanging("PROVED: ", what+" "+do, 8)
+		p.warnings(i.Warnings)
 		p.Entry("model", i.title())
 		if r.Source != "" {
 			p.Entry("covers", covers(r))
@@ -147,6 +149,7 @@ func (p *printer) proved(i Induction) {
 		p.provisos(r)
 	case induct.Refuted:
 		p.Hanging("REFUTED: ", fmt.Sprintf("%s for the %s of %s", failed(r.Counterexamples), what, i.title()), 9)
+		p.warnings(i.Warnings)
 		if r.Reason != "" && r.Source != "" && !r.Stopped {
 			p.Entry("undecided", r.Reason+"; more obligations may fail")
 		} else if r.Reason != "" {
@@ -160,6 +163,7 @@ func (p *printer) proved(i Induction) {
 		}
 	case induct.Incomplete:
 		p.Hanging("INCOMPLETE: ", fmt.Sprintf("%s, so nothing is proved about the %s of %s", r.Reason, what, i.title()), 12)
+		p.warnings(i.Warnings)
 		if text := advice(r); text != "" {
 			p.Entry("next", text)
 		}

@@ -43,6 +43,7 @@ type proofObject struct {
 	ElapsedS        float64            `json:"elapsed_s"`
 	Derived         *derivedObject     `json:"derived,omitempty"`
 	Size            []string           `json:"size,omitempty"` // notes on how the constants, or sampling, were chosen
+	Warnings        []string           `json:"warnings,omitempty"`
 }
 
 type derivedObject struct {
@@ -115,7 +116,7 @@ func proofOf(i Induction) proofObject {
 		Actions:     display.Convert(r.Actions, func(a induct.Action) takenObject { return takenObject(a) }),
 		Obligations: []obligationObject{}, Counterexamples: display.Convert(r.Counterexamples, refutationOf),
 		Supported: r.Supported, FailingOne: r.FailingOne, Redundant: display.Convert(r.Redundant, display.Same),
-		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), Size: i.Size,
+		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), Size: i.Size, Warnings: i.Warnings,
 	}
 	if r.Source != "" {
 		fields := display.Convert(r.Coverage, func(c machine.Coverage) fieldValues { return fieldValues(c) })

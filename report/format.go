@@ -13,7 +13,7 @@ type evidenceFormat struct {
 // to add one.
 var evidenceFormats = []evidenceFormat{
 	{name: "mcheck evidence 1"}, // what d332c90d verifies
-	{"mcheck evidence 2", stoppedAmongInitialStates},
+	{"mcheck evidence 2", func(e *evidence) bool { return stoppedAmongInitialStates(e) || uncheckedLiveness(e) }},
 }
 
 // stoppedAmongInitialStates reports whether --max-states ended the run in its first level, which d332c90d completes.
@@ -21,6 +21,14 @@ func stoppedAmongInitialStates(e *evidence) bool {
 	result, _ := tree(e.Result) // nil if there is none
 	limit := e.Options.MaxStates
 	return limit > 0 && countAt(result, "distinct") > limit && len(listAt(result, "coverage", "levels")) <= 1
+}
+
+// uncheckedLiveness reports whether the run is incomplete because the model has its temporal properties at other
+// constants. d332c90d answers that it holds.
+func uncheckedLiveness(e *evidence) bool {
+	result, _ := tree(e.Result) // nil if there is none
+	return e.Options.Liveness && textAt(result, "verdict") == "incomplete" && at(result, "ledger", "exhausted") == true &&
+		len(listAt(result, "ledger", "temporal")) == 0
 }
 
 // lowestFormat returns the oldest format that suffices, so that as many releases as possible can verify a report.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/model/search"
 )
 
 // run repeats as much of the search as can be compared with the report. It returns an error only if ctx has ended.
@@ -77,6 +78,7 @@ type rerun struct {
 	*explorer.Result
 	tree    any
 	digests list
+	today   string // says how this version's verdict differs from that of the release that wrote the report
 }
 
 func (v *Verifier) search(ctx context.Context, c *claim, opts explorer.CheckOptions) (*rerun, error) {
@@ -84,11 +86,18 @@ func (v *Verifier) search(ctx context.Context, c *claim, opts explorer.CheckOpti
 	if err = cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
 	}
+	r := &rerun{Result: result}
+	if now := *result; opts.Liveness && search.UncheckedLiveness(c.entry, c.constants, &now, "mcheck "+c.entry.Name) {
+		if c.verdict() == explorer.Holds { // as d332c90d and earlier releases answered
+			r.today = "this version answers INCOMPLETE: " + now.Reason
+		} else {
+			*result = now
+		}
+	}
 	e, err := newEvidence(&Subject{Entry: c.entry, Constants: c.constants}, result)
 	if err != nil {
 		return nil, err
 	}
-	r := &rerun{Result: result}
 	for _, digest := range e.Digests {
 		r.digests = append(r.digests, digest)
 	}
@@ -126,6 +135,9 @@ func (v *Verifier) repeat(ctx context.Context, c *claim) (Finding, error) {
 			string(r.Verdict) + "), so write the report again"), nil
 	}
 	f.Remarks, f.warnings = d.remarks, r.Warnings
+	if r.today != "" {
+		f.Remarks = append(f.Remarks, r.today)
+	}
 	for _, warning := range r.Warnings {
 		f.Remarks = append(f.Remarks, "warning: "+warning)
 	}

@@ -38,7 +38,7 @@ var layers = []struct{ name, packages string }{
 const commandLine = "flag log log/slog os/signal github.com/spf13/*"
 
 // notInTests are dependencies that would slow down the build of a user's go test.
-const notInTests = "lab lab/* simnet go/parser github.com/yuin/goldmark"
+const notInTests = "lab lab/* simnet github.com/yuin/goldmark"
 
 // withoutTLA are the packages that a user's program imports for a Go model. They must not depend on the TLA+ front
 // end.

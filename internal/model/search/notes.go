@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
@@ -14,7 +13,7 @@ import (
 func (req *Request) notes(e *catalog.Entry, r *Result) []string {
 	notes := req.bugNotes(e, r)
 	if req.Liveness && r.Verdict == explorer.Holds && len(r.Ledger.Temporal) == 0 {
-		notes = append(notes, "--liveness had no effect: "+NoTemporalProperty(e))
+		notes = append(notes, "--liveness had no effect: "+e.Name+noTemporal)
 	}
 	if r.reductionsMayHideEdit(e) {
 		notes = append(notes, "this verdict may be wrong if you edited a message handler: the search drops messages that "+
@@ -35,16 +34,15 @@ func (r *Result) reductionsMayHideEdit(e *catalog.Entry) bool {
 		!maps.Equal(e.Small(r.Constants).Values, r.Constants.Values)
 }
 
-// NoTemporalProperty says that the model has no temporal property, and which constant gives it one, if any does.
-func NoTemporalProperty(e *catalog.Entry) string {
-	text := e.Name + " has no temporal property at these constants"
-	for _, p := range e.Params {
-		if strings.Contains(p.Doc, "liveness") {
-			return text + "; see --" + p.Name + " in the model's help"
-		}
+// NoTemporalProperty says that the model has no temporal property, and which constants give it one, if any do.
+func NoTemporalProperty(e *catalog.Entry, at catalog.Constants) string {
+	if found := TemporalElsewhere(e, at); found != nil {
+		return e.Name + noTemporal + "; it has " + found.Property + " with " + found.Changed
 	}
-	return text
+	return e.Name + noTemporal
 }
+
+const noTemporal = " has no temporal property at these constants"
 
 // bugNotes says why a bug that was asked for may not have been found, or that the model has another one.
 func (req *Request) bugNotes(e *catalog.Entry, r *Result) (notes []string) {

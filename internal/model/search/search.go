@@ -24,6 +24,7 @@ type Request struct {
 	// What the user asked for, to which the notes refer. Options may differ, as for a bug that violates liveness.
 	Liveness   bool
 	Properties []string
+	Command    string // checks the model, given its flags; a result may suggest it
 }
 
 // Result is the result of a check, with what is needed to repeat it.
@@ -52,6 +53,9 @@ func Run(ctx context.Context, e *catalog.Entry, constants catalog.Constants, req
 	}
 	if err != nil {
 		return nil, err
+	}
+	if req.Liveness {
+		UncheckedLiveness(e, constants, r.Result, req.Command)
 	}
 	r.Ledger.Notes = append(r.Ledger.Notes, req.notes(e, r)...)
 	return r, nil

@@ -54,7 +54,7 @@ type document struct {
 	Distinct   uint64            `json:"distinct"`
 	Generated  uint64            `json:"generated"`
 	Depth      int               `json:"depth"`
-	Walks      uint64            `json:"walks,omitempty"` // of a simulation
+	Walks      *uint64           `json:"walks,omitempty"` // of a simulation
 	Violation  *violationObject  `json:"violation"`
 	Witness    *violationObject  `json:"witness,omitempty"`    // that was to be shown
 	Violations []violationObject `json:"violations,omitempty"` // all, when there are several
@@ -247,7 +247,7 @@ func documentOf(run Run) document {
 	d := document{
 		Format: input.ResultFormat, Warnings: r.Warnings, NotCovered: run.uncovered,
 		Model: r.Model, Params: run.Constants, Bug: run.Bug, Verdict: r.Verdict, Reason: r.Reason,
-		Distinct: r.Distinct, Generated: r.Generated, Depth: r.Depth, Walks: r.Walks,
+		Distinct: r.Distinct, Generated: r.Generated, Depth: r.Depth, Walks: walksOf(r),
 		Ledger: ledgerOf(&r.Ledger), Coverage: coverageOf(&r.Coverage),
 		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), PeakRSS: r.PeakRSS,
 		Ranks: Convert(r.Ranks, func(u explorer.RankUsage) rankObject { return rankObject(u) }),
@@ -367,4 +367,12 @@ func coverageOf(c *explorer.Coverage) coverageObject {
 		}),
 		Expanded: c.Expanded, MinOut: c.MinOut, MaxOut: c.MaxOut,
 	}
+}
+
+// walksOf returns the number of walks of a simulation, which is 0 if a limit came first, and nil for a search.
+func walksOf(r *explorer.Result) *uint64 {
+	if r.Ledger.Order != explorer.Simulate && r.Walks == 0 {
+		return nil
+	}
+	return &r.Walks
 }

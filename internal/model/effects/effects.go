@@ -1,0 +1,180 @@
+// Package effects finds time, randomness, timers and goroutines in the sources of a model. A search runs each step
+// once, so it sees only one of the results that such code can have.
+//
+// The running program says which functions belong to the model (roots.go), and the go command where their sources are
+// (load.go). The analysis follows values from these functions through all that they call (flow.go, calls.go). What they
+// capture is traced to its definitions (index.go).
+package effects
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// Report is what Check has found, short of an error.
+type Report struct {
+	Warnings []string // to be shown directly under the verdict
+	Unseen   []string // for the ledger: where mcheck could not look
+}
+
+// Annotate adds the report to the result of a search.
+func (r Report) Annotate(result *explorer.Result) {
+	result.Warnings = append(result.Warnings, r.Warnings...)
+	result.Ledger.State = append(result.Ledger.State, r.Unseen...)
+}
+
+// maxFindings is the number of calls that a report or an error names.
+const maxFindings = 5
+
+// Check analyses the functions of a model. It returns an error if the model certainly depends on time, randomness, a
+// timer or a goroutine. Built-in models and TLA+ modules are not analysed.
+func Check(ctx context.Context, model spec.Checkable) (Report, error) {
+	m := model.Untyped()
+	if m.Interpreted != nil {
+		return Report{}, nil
+	}
+	s := subjectOf(model, m)
+	s.Roots = slices.DeleteFunc(s.Roots, root.builtIn)
+	if len(s.Roots) == 0 {
+		return Report{}, nil
+	}
+	return cached(ctx, s).report(m.Name)
+}
+
+// A finding is a call on which the model depends.
+type finding struct {
+	Text    string
+	Certain bool
+}
+
+// result is the analysis of a subject, as the cache stores it.
+type result struct {
+	Findings []finding
+	Unseen   string           // why some code was not analysed
+	Files    map[string]stamp // those on which the result depends
+}
+
+func (r *result) report(model string) (out Report, err error) {
+	var certain []string
+	stale := len(r.Findings) > 0 && r.newerThanProgram()
+	for _, f := range r.Findings {
+		switch {
+		case stale:
+			out.Warnings = append(out.Warnings, f.Text+" (the sources have changed since this program was built)")
+		case f.Certain:
+			certain = append(certain, f.Text)
+		default:
+			out.Warnings = append(out.Warnings, f.Text)
+		}
+	}
+	if len(certain) > 0 {
+		return Report{}, fmt.Errorf("model %s: %s", model, strings.Join(atMost(certain), ". "))
+	}
+	out.Warnings = atMost(out.Warnings)
+	if r.Unseen != "" {
+		out.Unseen = []string{"not checked for time, randomness, timers and goroutines: " + r.Unseen}
+	}
+	return out, nil
+}
+
+func atMost(texts []string) []string {
+	if more := len(texts) - maxFindings; more > 1 {
+		return append(texts[:maxFindings], fmt.Sprintf("%d more calls are not listed", more))
+	}
+	return texts
+}
+
+// newerThanProgram reports whether a source file may differ from what was compiled.
+func (r *result) newerThanProgram() bool {
+	program, err := os.Executable()
+	if err != nil || strings.Contains(program, "go-build") { // go run and go test have just checked it
+		return false
+	}
+	built := stampOf(program).Modified
+	for name, s := range r.Files {
+		if filepath.Ext(name) == ".go" && s.Modified > built {
+			return true
+		}
+	}
+	return false
+}
+
+// A stamp changes when a file does.
+type stamp struct{ Size, Modified int64 }
+
+func stampOf(name string) stamp {
+	info, err := os.Stat(name)
+	if err != nil {
+		return stamp{}
+	}
+	return stamp{info.Size(), info.ModTime().UnixNano()}
+}
+
+func (r *result) current() bool {
+	for name, s := range r.Files {
+		if stampOf(name) != s {
+			return false
+		}
+	}
+	return len(r.Files) > 0
+}
+
+// revision must change when the analysis does, since a development build has no version.
+const revision = 1
+
+// results holds the *result of each key that this process has asked for.
+var results sync.Map
+
+// cached returns the analysis from memory or from the user's cache directory, or else makes and stores it.
+func cached(ctx context.Context, s subject) *result {
+	dir, _ := os.Getwd() // it decides where sources with trimmed paths are found
+	build, _ := debug.ReadBuildInfo()
+	key := fmt.Sprintf("%x.json", sha256.Sum256(fmt.Append(nil, revision, s, dir, build)))
+	if r, ok := results.Load(key); ok {
+		return r.(*result)
+	}
+	r := new(result)
+	caches, noCache := os.UserCacheDir()
+	file := filepath.Join(caches, "mcheck", "effects", key)
+	if data, err := os.ReadFile(file); err != nil || json.Unmarshal(data, r) != nil || !r.current() {
+		r = analyse(ctx, s)
+		// The cache is optional, and a file that is written in part is not valid JSON.
+		data, err := json.Marshal(r)
+		if err == nil && noCache == nil && r.Unseen == "" && os.MkdirAll(filepath.Dir(file), 0o700) == nil {
+			_ = os.WriteFile(file, data, 0o600)
+		}
+	}
+	if ctx.Err() == nil {
+		results.Store(key, r)
+	}
+	return r
+}
+
+func analyse(ctx context.Context, s subject) (r *result) {
+	defer func() {
+		if cause := recover(); cause != nil { // the sources need not be those that compiled
+			r = &result{Unseen: fmt.Sprint("the analysis of the sources failed: ", cause)}
+		}
+	}()
+	p, err := load(ctx, s.Roots)
+	if err != nil {
+		return &result{Unseen: err.Error()}
+	}
+	r = &result{Files: p.stamps}
+	if p.suspect() {
+		r.Findings = newFlow(newIndex(p, s)).run()
+	}
+	r.Unseen = p.unseen
+	return r
+}

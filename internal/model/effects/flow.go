@@ -1,0 +1,550 @@
+package effects
+
+import (
+	"fmt"
+	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
+	"maps"
+	"path/filepath"
+	"slices"
+)
+
+// flow interprets the model's code on marks instead of values. It takes every branch, and runs each loop twice.
+type flow struct {
+	*index
+	role     string                 // of the entry that is running
+	outer    map[types.Object]value // what captured and global variables were defined as
+	stored   map[types.Object]value // what the model's code has assigned to them
+	memo     map[string]*frame      // finished calls of declared functions
+	active   map[*function]bool
+	found    map[token.Pos]finding
+	reseeded bool // the model's code seeds a generator
+	budget   int  // of calls
+}
+
+// frame is one call of a function.
+type frame struct {
+	*flow
+	fn      *function // nil outside the model's functions
+	parent  *frame    // that made the literal
+	vars    map[types.Object]value
+	results []value
+	yielded value
+	self    value // the receiver of a method value
+
+	control value // the effects that decide whether the current statement runs
+	doubt   bool  // the constants of the model may keep it from running
+	jumps   int   // counts the statements so far that skip others
+	returns int   // counts those that leave the function
+}
+
+const maxCalls = 200_000
+
+func newFlow(x *index) *flow {
+	return &flow{
+		index: x, outer: map[types.Object]value{}, stored: map[types.Object]value{},
+		active: map[*function]bool{}, found: map[token.Pos]finding{}, budget: maxCalls,
+	}
+}
+
+// run returns the findings in the order of the source.
+func (a *flow) run() (findings []finding) {
+	for range 2 { // one action may store what an earlier one reads
+		a.memo = map[string]*frame{}
+		clear(a.found)
+		for _, e := range a.entries {
+			a.role = e.role
+			(&frame{flow: a, doubt: e.doubt}).start(e)
+		}
+	}
+	if a.budget < 0 {
+		a.miss("the model calls too much code to follow all of it")
+	}
+	for _, pos := range slices.Sorted(maps.Keys(a.found)) {
+		findings = append(findings, a.found[pos])
+	}
+	return findings
+}
+
+// start calls an entry with the state. Its result is a condition, a domain or a part of a state.
+func (f *frame) start(e entry) {
+	state := value{{kind: isState}, {kind: fromState}}
+	args := slices.Repeat([]value{state}, 8)
+	var v value
+	switch {
+	case e.fn == nil:
+		v = f.eval(e.expr)
+	case e.bound && e.fn.sig.Recv() != nil:
+		args[0] = value{{kind: fromOutside}}
+		fallthrough
+	default:
+		v = value(nil).join(f.invoke(e.fn, nil, args).results...)
+	}
+	for range 3 { // a function may return an iterator
+		if e.role == "Init" {
+			f.sink(v, "reaches the state")
+		} else {
+			f.sink(v, "reaches a condition")
+		}
+		if !v.has(isFunction) {
+			break
+		}
+		v = value(nil).join(f.apply(v, &site{args: slices.Repeat([]value{state}, 8)})...)
+	}
+}
+
+var remedies = map[kind]string{
+	clock:     "keep a clock in the state, and advance it in an action",
+	random:    "make the choice a parameter of the action, as with spec.ForAllIn",
+	timer:     "record the pending timer in the state, and let another action fire it",
+	goroutine: "record the pending work in the state, and do it in another action",
+}
+
+// sink records that the model depends on the effects in v.
+func (f *frame) sink(v value, how string) {
+	for _, m := range v.effects() {
+		at := f.fset.Position(m.pos)
+		place := fmt.Sprintf("%s:%d", filepath.Base(at.Filename), at.Line)
+		certain := !m.doubt && !f.doubt
+		if q := f.find(func(q *pkg) bool { return q.Dir == filepath.Dir(at.Filename) }); q != nil && !q.own() {
+			certain, place = false, q.path()+"/"+place
+		}
+		if old, ok := f.found[m.pos]; ok && (old.Certain || !certain) {
+			continue
+		}
+		depends, what := "depends", ", which "+how
+		if m.kind >= timer && how == "reaches the state" {
+			what = ", which changes the state"
+		}
+		if !certain {
+			depends, what = "may depend", ""
+		}
+		text := fmt.Sprintf("%s %s on %s at %s%s; a search sees only one outcome, so %s",
+			f.role, depends, m.call, place, what, remedies[m.kind])
+		f.found[m.pos] = finding{text, certain}
+	}
+}
+
+// owner returns the frame that has a variable, or nil if it is captured from outside the model's functions.
+func (f *frame) owner(o types.Object) *frame {
+	for ; f != nil && f.fn != nil; f = f.parent {
+		if f.fn.Pos() <= o.Pos() && o.Pos() < f.fn.End() {
+			return f
+		}
+	}
+	return nil
+}
+
+func (f *frame) variable(o *types.Var) value {
+	if owner := f.owner(o); owner != nil {
+		return owner.vars[o]
+	}
+	if types.Identical(o.Type(), types.Universe.Lookup("error").Type()) {
+		return f.stored[o]
+	}
+	return f.defined(o).join(f.stored[o], value{{kind: fromOutside}})
+}
+
+// defined returns the value that a variable or a field gets outside the model's functions. An effect there happens
+// once, and may be meant to choose a constant of the model.
+func (a *flow) defined(o types.Object) value {
+	if v, ok := a.outer[o]; ok {
+		return v
+	}
+	a.outer[o] = nil
+	var all value
+	defs, certain := a.definitions(o)
+	for _, d := range defs {
+		v := (&frame{flow: a}).eval(d.value)
+		if d.field != nil {
+			v = v.within(d.field)
+		}
+		chosen := d.call != nil && !a.live[d.decl] && !v.has(isGenerator) // by main or a test
+		all = all.join(v.edit(func(m *mark) bool {
+			m.doubt = m.doubt || m.kind >= clock || !certain
+			return m.kind == isFunction || m.kind >= clock && !chosen
+		}))
+	}
+	a.outer[o] = all
+	return all
+}
+
+func (f *frame) eval(e ast.Expr) value {
+	if e == nil || f.info.Types[e].Value != nil {
+		return nil
+	}
+	v := f.marks(e)
+	if t, ok := f.under(e).(*types.Basic); ok && t.Kind() != types.Invalid {
+		return v.data()
+	}
+	return v
+}
+
+func (f *frame) marks(e ast.Expr) value {
+	switch o := f.object(e).(type) {
+	case *types.Func:
+		m := mark{kind: isFunction, obj: o, pos: e.Pos()}
+		if receiver := f.receiver(e); receiver != nil {
+			m.env = &frame{self: f.eval(receiver)}
+		}
+		return value{m}
+	case *types.Var:
+		if from(o) == "crypto/rand" {
+			return value{{kind: random, call: "rand.Reader", pos: e.Pos(), doubt: f.doubt}}
+		}
+		if !o.IsField() {
+			return f.variable(o)
+		}
+	}
+	switch e := e.(type) {
+	case *ast.ParenExpr:
+		return f.eval(e.X)
+	case *ast.StarExpr:
+		return f.eval(e.X)
+	case *ast.UnaryExpr:
+		return f.marks(e.X) // the address of a number in the state refers to the state
+	case *ast.TypeAssertExpr:
+		return f.eval(e.X)
+	case *ast.BinaryExpr:
+		return f.eval(e.X).join(f.eval(e.Y)).data()
+	case *ast.IndexExpr:
+		return f.eval(e.X).part(elements).join(f.eval(e.Index).data())
+	case *ast.SliceExpr:
+		return f.eval(e.X).join(f.eval(e.Low), f.eval(e.High))
+	case *ast.SelectorExpr:
+		return f.field(e)
+	case *ast.FuncLit:
+		if fn := f.literals[e]; fn != nil {
+			return value{{kind: isFunction, fn: fn, env: f}}
+		}
+	case *ast.CompositeLit:
+		return f.composite(e)
+	case *ast.CallExpr:
+		return value(nil).join(f.call(e)...)
+	}
+	return nil
+}
+
+func (f *frame) field(e *ast.SelectorExpr) value {
+	field, v := f.object(e), f.eval(e.X)
+	if field == nil {
+		return v
+	}
+	if s := f.info.Selections[e]; s != nil && len(s.Index()) > 1 { // promoted from an embedded field
+		v = v.edit(func(m *mark) bool {
+			if outer, ok := m.in.(*types.Var); ok && outer.Embedded() {
+				m.in = nil
+			}
+			return true
+		})
+	}
+	if v = v.part(field); f.ignored[field] {
+		v = v.edit(func(m *mark) bool { return m.kind != isState && m.kind != fromState }).join(f.stored[field])
+	}
+	if _, ok := f.under(e).(*types.Signature); ok && !v.has(isFunction) {
+		return v.data().join(f.defined(field))
+	}
+	return v
+}
+
+func (f *frame) composite(e *ast.CompositeLit) (v value) {
+	for k, element := range e.Elts {
+		part, field := f.element(e, k)
+		marks := f.eval(part)
+		if field == nil {
+			if pair, ok := element.(*ast.KeyValueExpr); ok {
+				marks = marks.join(f.eval(pair.Key))
+			}
+			field = elements
+		}
+		if !f.ignored[field] {
+			v = v.join(marks.within(field))
+		}
+	}
+	return v
+}
+
+// receiver returns x if e is the method value x.f, or nil.
+func (f *frame) receiver(e ast.Expr) ast.Expr {
+	if s, ok := ast.Unparen(e).(*ast.SelectorExpr); ok {
+		if selection := f.info.Selections[s]; selection != nil && selection.Kind() == types.MethodVal {
+			return s.X
+		}
+	}
+	return nil
+}
+
+// refers reports whether a write to a part of e reaches other values than e.
+func (f *frame) refers(e ast.Expr) bool {
+	switch f.under(e).(type) {
+	case *types.Struct, *types.Array, *types.Basic:
+		return false
+	}
+	return true
+}
+
+// assign gives v to a variable or a part of one, and reports whether that is part of the state.
+func (f *frame) assign(to ast.Expr, v value) bool {
+	if o, ok := f.object(to).(*types.Var); ok && (!o.IsField() || f.ignored[o]) {
+		f.set(o, v)
+		return false
+	}
+	switch to := to.(type) {
+	case *ast.ParenExpr:
+		return f.assign(to.X, v)
+	case *ast.StarExpr:
+		return f.write(to.X, v)
+	case *ast.SelectorExpr:
+		return f.write(to.X, v.within(f.object(to)))
+	case *ast.IndexExpr:
+		return f.write(to.X, v.within(elements).join(f.eval(to.Index).data()))
+	}
+	return false
+}
+
+// write stores v in a part of e, or in what e refers to.
+func (f *frame) write(e ast.Expr, v value) bool {
+	switch whole := ast.Unparen(e).(type) {
+	case *ast.SliceExpr:
+		return f.write(whole.X, v)
+	case *ast.UnaryExpr:
+		return f.assign(whole.X, v)
+	}
+	if f.refers(e) && f.eval(e).has(isState) {
+		f.change(v)
+		return true
+	}
+	return f.assign(e, v)
+}
+
+// change notes that v is written to the state.
+func (f *frame) change(v value) {
+	f.sink(v, "reaches the state")
+	for _, m := range f.control {
+		if m.kind >= timer {
+			f.sink(value{m}, "reaches the state")
+		} else {
+			f.sink(value{m}, "reaches a condition")
+		}
+	}
+}
+
+func (f *frame) set(o types.Object, v value) {
+	owner := f.owner(o)
+	for _, m := range f.control {
+		// A goroutine's own variables are not shared, and a step may wait for what it computes.
+		if m.doubt = m.doubt || m.kind == goroutine; m.kind < timer || owner != f {
+			v = v.join(value{m})
+		}
+	}
+	if v = v.doubted(f.doubt); owner != nil {
+		owner.vars[o] = owner.vars[o].join(v)
+	} else {
+		f.stored[o] = f.stored[o].join(v.edit(func(m *mark) bool { return m.kind >= clock }))
+	}
+}
+
+// values evaluates the right side of an assignment to n variables.
+func (f *frame) values(exprs []ast.Expr, n int) (out []value) {
+	for _, e := range exprs {
+		if call, ok := ast.Unparen(e).(*ast.CallExpr); ok && len(exprs) < n {
+			out = f.call(call)
+		} else {
+			out = append(out, f.eval(e))
+		}
+	}
+	for len(out) < n {
+		out = append(out, value(nil).join(out...))
+	}
+	return out
+}
+
+func (f *frame) block(list []ast.Stmt) {
+	for _, s := range list {
+		f.exec(s)
+	}
+}
+
+// branch runs statements that a condition controls. If they jump, it also controls those that follow.
+func (f *frame) branch(condition value, optional bool, body func()) {
+	control, doubt, jumps := f.control, f.doubt, f.jumps
+	effects := condition.effects()
+	f.control = control.join(effects)
+	f.doubt = doubt || optional || len(effects) == 0 && condition.has(fromOutside) && !condition.has(fromState)
+	body()
+	if f.jumps == jumps {
+		f.control, f.doubt = control, doubt
+	}
+}
+
+// breakable runs a loop or a switch, at whose end break and continue have no more influence.
+func (f *frame) breakable(times int, body func()) {
+	control, doubt, jumps, returns := f.control, f.doubt, f.jumps, f.returns
+	for range times {
+		body()
+	}
+	if f.returns == returns {
+		f.control, f.doubt, f.jumps = control, doubt, jumps
+	}
+}
+
+// injected reports whether a condition asks if a function or an interface is set, as before the use of a default clock.
+func (f *frame) injected(condition ast.Expr) bool {
+	test, ok := condition.(*ast.BinaryExpr)
+	if !ok || !f.info.Types[test.Y].IsNil() {
+		return false
+	}
+	switch t := f.under(test.X).(type) {
+	case *types.Interface:
+		return t != types.Universe.Lookup("error").Type().Underlying()
+	case *types.Signature:
+		return true
+	}
+	return false
+}
+
+func (f *frame) exec(s ast.Stmt) {
+	switch s := s.(type) {
+	case *ast.BlockStmt:
+		f.block(s.List)
+	case *ast.LabeledStmt:
+		f.exec(s.Stmt)
+	case *ast.ExprStmt:
+		f.eval(s.X)
+	case *ast.DeferStmt:
+		f.eval(s.Call)
+	case *ast.GoStmt:
+		f.later(mark{kind: goroutine, call: "the go statement", pos: s.Pos()}, func() { f.eval(s.Call) })
+	case *ast.IncDecStmt:
+		f.assign(s.X, nil)
+	case *ast.SendStmt:
+		f.write(s.Chan, f.eval(s.Value))
+	case *ast.AssignStmt:
+		f.assignAll(s.Lhs, s.Rhs)
+	case *ast.DeclStmt:
+		for _, one := range s.Decl.(*ast.GenDecl).Specs {
+			if d, ok := one.(*ast.ValueSpec); ok {
+				for k, v := range f.values(d.Values, len(d.Names))[:len(d.Names)] {
+					f.assign(d.Names[k], v)
+				}
+			}
+		}
+	case *ast.ReturnStmt:
+		f.leave(s)
+	case *ast.BranchStmt:
+		f.jumps++
+	case *ast.IfStmt:
+		f.exec(s.Init)
+		known := f.info.Types[s.Cond].Value
+		f.branch(f.eval(s.Cond), f.injected(s.Cond), func() {
+			if known == nil || constant.BoolVal(known) {
+				f.exec(s.Body)
+			}
+			if known == nil || !constant.BoolVal(known) {
+				f.exec(s.Else)
+			}
+		})
+	case *ast.ForStmt:
+		f.exec(s.Init)
+		f.breakable(2, func() {
+			f.branch(f.eval(s.Cond).effects(), false, func() { f.block([]ast.Stmt{s.Body, s.Post}) })
+		})
+	case *ast.RangeStmt:
+		f.loop(s)
+	case *ast.SwitchStmt:
+		f.exec(s.Init)
+		f.clauses(f.eval(s.Tag), s.Body)
+	case *ast.TypeSwitchStmt:
+		f.exec(s.Init)
+		v := f.operand(s.Assign)
+		for _, clause := range s.Body.List {
+			if o := f.info.Implicits[clause]; o != nil {
+				f.set(o, v)
+			}
+		}
+		f.clauses(nil, s.Body)
+	case *ast.SelectStmt:
+		f.clauses(nil, s.Body)
+	}
+}
+
+func (f *frame) assignAll(left, right []ast.Expr) {
+	for k, v := range f.values(right, len(left))[:len(left)] {
+		if !f.assign(left[k], v) || len(left) != len(right) {
+			continue
+		}
+		if name, ok := right[k].(*ast.Ident); ok && f.refers(name) { // the state now shares what it refers to
+			f.assign(name, value{{kind: isState}})
+		}
+	}
+}
+
+func (f *frame) leave(s *ast.ReturnStmt) {
+	f.jumps++
+	f.returns++
+	for k, v := range f.values(s.Results, len(f.results))[:len(f.results)] {
+		decided := f.control.edit(func(m *mark) bool { return m.kind != goroutine })
+		f.results[k] = f.results[k].join(v.doubted(f.doubt), decided)
+	}
+}
+
+func (f *frame) loop(s *ast.RangeStmt) {
+	v := f.eval(s.X)
+	if v.has(isFunction) {
+		body := new(frame)
+		f.apply(v, &site{args: []value{{{kind: isYield, env: body}}}})
+		v = v.data().join(body.yielded)
+	}
+	count := v.edit(func(m *mark) bool { return m.in == nil }).effects()
+	f.breakable(2, func() {
+		f.branch(count, false, func() {
+			f.assign(s.Key, v.part(elements).edit(func(m *mark) bool { return m.in == nil || s.Value == nil }))
+			f.assign(s.Value, v.part(elements))
+			f.exec(s.Body)
+		})
+	})
+}
+
+// operand returns the value that the header of a type switch or a case of a select is about.
+func (f *frame) operand(s ast.Stmt) value {
+	switch s := s.(type) {
+	case *ast.ExprStmt:
+		return f.eval(s.X)
+	case *ast.AssignStmt:
+		return f.eval(s.Rhs[0])
+	}
+	return nil
+}
+
+// clauses runs the cases of a switch or a select.
+func (f *frame) clauses(condition value, body *ast.BlockStmt) {
+	var list []ast.Stmt
+	for _, clause := range body.List {
+		switch clause := clause.(type) {
+		case *ast.CaseClause:
+			condition, list = condition.join(f.values(clause.List, 0)...), append(list, clause.Body...)
+		case *ast.CommClause:
+			condition = condition.join(f.operand(clause.Comm))
+			list = slices.Concat(list, []ast.Stmt{clause.Comm}, clause.Body)
+		}
+	}
+	f.breakable(1, func() { f.branch(condition, false, func() { f.block(list) }) })
+	continues := func(s ast.Stmt) bool {
+		jump, ok := s.(*ast.BranchStmt)
+		return ok && jump.Tok == token.CONTINUE
+	}
+	if slices.ContainsFunc(list, continues) {
+		f.control, f.jumps = f.control.join(condition.effects()), f.jumps+1
+	}
+}
+
+// later runs code that a timer or a goroutine runs.
+func (f *frame) later(cause mark, body func()) {
+	control := f.control
+	cause.doubt = cause.doubt || f.doubt
+	f.control = control.join(value{cause})
+	body()
+	f.control = control
+}
