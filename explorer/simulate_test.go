@@ -37,7 +37,7 @@ func TestStoppedSimulationCountsFinishedWalks(t *testing.T) {
 			// A finished walk has generated all its states, and at most one batch of 4,096 is unfinished.
 			steps := uint64(min(last, 11))
 			if !r.Stopped || r.Walks*steps > r.Generated || (r.Walks+4096)*steps+1 < r.Generated {
-				t.Errorf("last %d, %d calls: %d walks, %d states, stopped = %t", last, calls, r.Walks, r.Generated, r.Stopped)
+				t.Errorf("last %d, %d calls: %d walks, %d states: %s", last, calls, r.Walks, r.Generated, r.Reason)
 			}
 		}
 	}

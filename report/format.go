@@ -13,7 +13,10 @@ type evidenceFormat struct {
 // to add one.
 var evidenceFormats = []evidenceFormat{
 	{name: "mcheck evidence 1"}, // what d332c90d verifies
-	{"mcheck evidence 2", func(e *evidence) bool { return stoppedAmongInitialStates(e) || uncheckedLiveness(e) }},
+	{"mcheck evidence 2", func(e *evidence) bool {
+		result, _ := tree(e.Result) // nil if there is none
+		return stoppedAmongInitialStates(e) || uncheckedLiveness(&e.Options, result)
+	}},
 }
 
 // stoppedAmongInitialStates reports whether --max-states ended the run in its first level, which d332c90d completes.
@@ -25,9 +28,8 @@ func stoppedAmongInitialStates(e *evidence) bool {
 
 // uncheckedLiveness reports whether the run is incomplete because the model has its temporal properties at other
 // constants. d332c90d answers that it holds.
-func uncheckedLiveness(e *evidence) bool {
-	result, _ := tree(e.Result) // nil if there is none
-	return e.Options.Liveness && textAt(result, "verdict") == "incomplete" && at(result, "ledger", "exhausted") == true &&
+func uncheckedLiveness(o *options, result any) bool {
+	return o.Liveness && textAt(result, "verdict") == "incomplete" && at(result, "ledger", "exhausted") == true &&
 		len(listAt(result, "ledger", "temporal")) == 0
 }
 

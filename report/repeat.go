@@ -51,7 +51,8 @@ func (c *claim) stoppedEarly() bool {
 func (c *claim) stopsByItself() bool {
 	o := &c.Options
 	return o.MaxStates > 0 || o.MaxDepth > 0 || o.Bitstate > 0 || o.Order == explorer.Simulate ||
-		len(o.From)+len(o.States) > 0 || c.result["bounded"] != nil || countAt(c.result, "distinct") == 0
+		len(o.From)+len(o.States) > 0 || c.result["bounded"] != nil || countAt(c.result, "distinct") == 0 ||
+		uncheckedLiveness(o, c.result)
 }
 
 // repeatedSearch reports whether the run may have found a behaviour with confluent sends and searched again without

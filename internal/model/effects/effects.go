@@ -55,6 +55,7 @@ func Check(ctx context.Context, model spec.Checkable) (Report, error) {
 // A finding is a call on which the model depends.
 type finding struct {
 	Text    string
+	Remedy  string
 	Certain bool
 }
 
@@ -71,15 +72,17 @@ func (r *result) report(model string) (out Report, err error) {
 	for _, f := range r.Findings {
 		switch {
 		case stale:
-			out.Warnings = append(out.Warnings, f.Text+" (the sources have changed since this program was built)")
-		case f.Certain:
+			out.Warnings = append(out.Warnings, f.Text+f.Remedy+" (the sources are newer than this program)")
+		case f.Certain && strings.Contains(strings.Join(certain, ""), f.Remedy):
 			certain = append(certain, f.Text)
+		case f.Certain:
+			certain = append(certain, f.Text+f.Remedy)
 		default:
-			out.Warnings = append(out.Warnings, f.Text)
+			out.Warnings = append(out.Warnings, f.Text+f.Remedy)
 		}
 	}
 	if len(certain) > 0 {
-		return Report{}, fmt.Errorf("model %s: %s", model, strings.Join(atMost(certain), ". "))
+		return Report{}, fmt.Errorf("model %s: %s", model, strings.Join(atMost(certain), "; also, "))
 	}
 	out.Warnings = atMost(out.Warnings)
 	if r.Unseen != "" {
@@ -131,7 +134,7 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 1
+const revision = 2
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map

@@ -33,7 +33,8 @@ func TestUserModels(t *testing.T) {
 	_, requirements, _ := strings.Cut(string(must(os.ReadFile(clone+"/go.mod"))(t)), "\n")
 	for name, text := range map[string]string{
 		"go.mod": fmt.Sprintf("module %[1]s/user\n%s\nrequire %[1]s v0.0.0\nreplace %[1]s => %[3]q\n"+
-			"require example.com/library v0.0.0\nreplace example.com/library => ./library\n", module, requirements, clone),
+			"require example.com/library v0.0.0\nreplace example.com/library => ./library\n",
+			module, requirements, clone),
 		"go.sum":         string(must(os.ReadFile(clone + "/go.sum"))(t)),
 		"library/go.mod": "module example.com/library\n",
 	} {

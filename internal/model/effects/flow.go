@@ -121,9 +121,8 @@ func (f *frame) sink(v value, how string) {
 		if !certain {
 			depends, what = "may depend", ""
 		}
-		text := fmt.Sprintf("%s %s on %s at %s%s; a search sees only one outcome, so %s",
-			f.role, depends, m.call, place, what, remedies[m.kind])
-		f.found[m.pos] = finding{text, certain}
+		text := fmt.Sprintf("%s %s on %s at %s%s", f.role, depends, m.call, place, what)
+		f.found[m.pos] = finding{text, "; a search sees only one outcome, so " + remedies[m.kind], certain}
 	}
 }
 

@@ -40,7 +40,8 @@ func elsewhere(e *catalog.Entry, at catalog.Constants, wanted func(*machine.Prop
 		}
 		changed, given := maps.Clone(c.Values), maps.Clone(c.Values)
 		maps.DeleteFunc(changed, func(name string, v int) bool { return v == at.Values[name] })
-		maps.DeleteFunc(given, func(name string, v int) bool { return v == at.Values[name] && v == defaults.Values[name] })
+		maps.DeleteFunc(given, func(name string, v int) bool { return v == defaults.Values[name] })
+		maps.Copy(given, changed)
 		found := &Elsewhere{Property: name, Changed: Flags(e, changed), Flags: Flags(e, given)}
 		if at.Bug != "" {
 			found.Flags += " --bug " + safe.ShellWord(at.Bug)
