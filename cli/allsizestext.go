@@ -96,6 +96,9 @@ func showFailures(p *display.Printer, r *allsizes.Result) {
 	failed := slices.DeleteFunc(slices.Clone(r.Obligations), func(o allsizes.Obligation) bool {
 		return o.Status == allsizes.Proved
 	})
+	if o := r.Undefined(); o != nil {
+		failed = append(failed, *o)
+	}
 	if len(failed) > 0 {
 		p.Linef("")
 	}
@@ -130,7 +133,11 @@ func showVerdict(p *display.Printer, r *allsizes.Result) {
 		if len(names) == 0 {
 			names = r.Lemmas
 		}
-		say("PROVED", "%s in module %s, for all sizes (%s)", strings.Join(names, ", "), r.Module, total)
+		say("PROVED", "%s in module %s, %s (%s)", strings.Join(names, ", "), r.Module, r.Range(), total)
+	case r.Undefined() != nil:
+		o := r.Undefined()
+		say("UNKNOWN", "the lemmas of module %s are inductive, but %s may have no value, which would stop a search "+
+			"with an error", r.Module, cmp.Or(o.Operation, o.Lemma))
 	case r.Uncovered != nil:
 		say("UNKNOWN", "the proof does not cover the configured instance of module %s: %s",
 			r.Module, strings.Join(r.Uncovered, "; "))
@@ -186,6 +193,11 @@ func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
 		}
 	}
 	entry("scope", r.Scope)
+	if r.Verdict == allsizes.Proved && r.Sizes == allsizes.OneSize {
+		entry("sizes", "The module has no size parameter. To prove more, declare its numbers and sets as CONSTANT.")
+	} else if r.Verdict == allsizes.Proved {
+		entry("sizes", "Numbers and sets that the module writes out do not vary.")
+	}
 	entry("assumptions", r.Assumptions...)
 	declared := tlafiles.Of(u.entry) == nil
 	if !declared {
@@ -210,6 +222,9 @@ func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
 	if r.Uncovered != nil {
 		entry("next", "run mcheck on the module to check that instance. For a proof, state the types of the constants "+
 			"with ASSUME, or use --config with distinct model values and no overrides; a proof needs no bounds.")
+	} else if r.Undefined() != nil {
+		entry("next", "run mcheck on the module to see whether it reaches such a state. If so, guard the expression; "+
+			"if not, exclude the state with --lemma NAME.")
 	} else if !declared && r.Verdict == allsizes.Refuted && u.lemmas == nil {
 		entry("next", "name the lemmas of an inductive invariant with --lemma NAME")
 	} else if r.Verdict == allsizes.Unknown && r.Consistent != allsizes.Refuted {

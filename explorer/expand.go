@@ -41,6 +41,7 @@ type worker struct {
 	unit        int                    // of the phase's work, which workers take in order
 	strictly    bool                   // the model's code is checked for side effects on the current state
 	checking    bool                   // properties are being evaluated on the state that step leads to
+	remaking    bool                   // step is being taken again from the parent
 	failure     *failure
 	sink        machine.Sink                  // the worker itself, or its recorder
 	recorder    *recorder                     // nil unless the state graph is wanted
@@ -159,9 +160,25 @@ func (w *worker) guarded(f func()) {
 			where: w.Where(), cause: cause, stack: modelStack(),
 		}
 		w.search.endAfter(w.unit)
+		if w.remaking {
+			w.blame()
+		}
 	}()
 	f()
 	returned = true
+}
+
+// blame replaces the failure of a step that did not repeat with its cause, if a strict expansion of the parent finds
+// one. A disabled action that changes the state passes the change on to the action after it.
+func (w *worker) blame() {
+	defer func() {
+		if impure, ok := recover().(*reduction.ImpureError); ok {
+			w.failure.cause, w.failure.where = impure, w.Where()
+		}
+	}()
+	w.remaking = false
+	w.Load(w.from)
+	w.Expand(machine.Ignore{}, true)
 }
 
 // expand expands every state of b into out.
@@ -416,8 +433,10 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 			w.Load(parent)
 			loaded = true
 		}
+		w.remaking = true
 		w.Remake(w.search.made, w.step)
 		if w.search.plan.guide.tooFar(w.Worker, w.depth) {
+			w.remaking = false
 			continue
 		}
 		made := w.search.made
@@ -427,6 +446,7 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 		if w.Recall(made, n.fp) != n.fp {
 			panic(&reduction.ImpureError{What: fmt.Sprintf("%s led to two different states from the same one: %s", w.Label(w.step), outside)})
 		}
+		w.remaking = false
 		start := len(into.Data)
 		into.Data = w.Encode(into.Data)
 		w.compareCached(into.Data[start:])

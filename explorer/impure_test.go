@@ -439,3 +439,28 @@ func TestEndlessDomain(t *testing.T) {
 		t.Errorf("error %v, want that there are too many instances", err)
 	}
 }
+
+// Beyond the states that are watched, the change shows only in the step of the next action.
+func TestUpdateBeforeGuardIsBlamedInAnyState(t *testing.T) {
+	type bank struct{ Ticks, Lost int }
+	m := spec.Model[bank]{Name: "bank", Init: spec.Only(bank{}), AllowDeadlock: true, Actions: []spec.Action[bank]{
+		spec.Do("Hasty", func(b *bank) bool {
+			if b.Ticks == 30_001 {
+				b.Lost++
+			}
+			return false
+		}),
+		spec.Do("Tick", func(b *bank) bool {
+			if b.Ticks > 30_001 {
+				return false
+			}
+			b.Ticks++
+			return true
+		}),
+	}}
+	_, err := explorer.Check(t.Context(), m, explorer.CheckOptions{})
+	if e, ok := errors.AsType[*explorer.ModelError](err); !ok || e.Where != "Hasty" ||
+		!strings.Contains(e.Error(), "disabled Hasty changed the state") {
+		t.Errorf("got %v", err)
+	}
+}

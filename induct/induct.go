@@ -12,6 +12,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
 )
 
 // Options of a run. The zero value makes every state, with one worker a processor.
@@ -75,6 +76,9 @@ type ModelError struct {
 func (e *ModelError) Error() string {
 	if e.Cause == limit.ErrGoexit {
 		return fmt.Sprintf("model %s: %s %v; state: %v", e.Model, e.Where, e.Cause, e.State)
+	}
+	if impure, ok := e.Cause.(*reduction.ImpureError); ok {
+		return fmt.Sprintf("model %s: %v; state: %v", e.Model, impure, e.State)
 	}
 	return fmt.Sprintf("model %s: %s panicked in a type-correct state: %v; state: %v", e.Model, e.Where, e.Cause, e.State)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/reduction"
 )
 
 // budget is what the workers of a walk share: units of work, taken in order, and when
@@ -195,6 +196,9 @@ func (w *walker) guarded(f func()) {
 		return
 	}
 	err := &ModelError{Model: w.Machine.Name, Where: "an action", Cause: failure.Cause, Stack: failure.Stack}
+	if _, impure := err.Cause.(*reduction.ImpureError); impure { // the stack is ours
+		err.Stack = nil
+	}
 	describe := func() { err.State, err.Where = w.prover.Made(w.at), w.prover.Where() }
 	// Finding the failed step runs its action again. If that exits too, a second call names only the action.
 	if limit.Call(describe) != nil {
@@ -348,14 +352,15 @@ func (w *walker) examine(failing uint64) {
 	if bits.OnesCount64(failing) <= 1 {
 		w.states.add(w.prover.Fingerprint())
 	}
+	strict := failing == 0 // a proof rests on these states, so the code must keep its contract in all of them
 	if w.hunted == nil {
-		w.prover.CheckState(false, func(p int, _ error) {
+		w.prover.CheckState(strict, func(p int, _ error) {
 			w.implied[p].add(failing)
 			w.counterexample(&w.impliedAt[p], 0)
 		}, nil)
 	}
 	if w.hunted == nil || failing == 0 {
-		w.prover.Expand(w, false)
+		w.prover.Expand(w, strict)
 	}
 	w.record()
 }

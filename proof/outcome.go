@@ -14,6 +14,7 @@ import (
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/prove/statespace"
 )
 
@@ -188,6 +189,9 @@ func (c *checker) induction(ctx context.Context, in *instance) (*induct.Result, 
 	}
 	selection, err := c.document.selection(in.entry)
 	if err != nil {
+		return nil, err
+	}
+	if err := search.Vet(ctx, in.model.Untyped(), c.opts.Workers); err != nil {
 		return nil, err
 	}
 	n, err := statespace.Compile(ctx, in.model.Untyped(), selection)

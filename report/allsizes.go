@@ -24,6 +24,7 @@ const allSizesField = "all_sizes"
 // The marks of a step that cites invariants for all sizes.
 const (
 	markAllSizes    = "[%s proved for all sizes]"
+	markAssumed     = "[%s proved for the sizes that its module assumes]"
 	markNotAllSizes = "[%s not proved for all sizes in this report]"
 )
 
@@ -70,6 +71,12 @@ func (d *document) allSizesMark(s *proof.Step) doc.Text {
 		return nil
 	} else if s.ProvedBy(d.provedForAllSizes().Proves()) {
 		mark, style = markAllSizes, doc.Checked
+		for _, r := range d.provedForAllSizes().Proofs {
+			cites := func(name string) bool { return strings.HasPrefix(name, r.Module+"!") }
+			if r.Sizes != allsizes.AllSizes && slices.ContainsFunc(s.AllSizes, cites) {
+				mark = markAssumed
+			}
+		}
 	}
 	return doc.Text{{Text: " "}, {Text: fmt.Sprintf(mark, strings.Join(names, ", ")), Style: style}}
 }
@@ -81,10 +88,10 @@ func (d *document) allSizesLegend() []doc.Block {
 	summary := d.provedForAllSizes()
 	blocks := []doc.Block{doc.Para(
 		doc.Styled(doc.Checked, fmt.Sprintf(markAllSizes, "P")),
-		doc.Plain(" means that an SMT solver proved the invariant P of a TLA+ module, for any number of processes. "+
+		doc.Plain(" means that an SMT solver proved the invariant P of a TLA+ module, for any size of its constants. "+
 			"P may cover only part of the statement, and the solver does not read the argument. "),
 		doc.Styled(doc.Remark, fmt.Sprintf(markNotAllSizes, "P")),
-		doc.Plain(" means that no solver was run, or that it did not succeed."),
+		doc.Plain(" means that no solver was run, that it did not succeed, or that the module has only one size."),
 	)}
 	if summary == nil {
 		return blocks
@@ -109,6 +116,9 @@ func (d *document) allSizesChecks() (blocks []doc.Block) {
 			text = fmt.Sprintf("Proved, in %s: %s.",
 				display.Count(uint64(len(r.Obligations)), "obligation"), strings.Join(r.Invariants(), ", "))
 		}
+		if o := r.Undefined(); o != nil {
+			text += " " + cmp.Or(o.Operation, o.Lemma) + " may have no value."
+		}
 		if len(r.Assumptions) > 0 {
 			text += " Assumptions: " + strings.Join(r.Assumptions, " ")
 		}
@@ -117,7 +127,7 @@ func (d *document) allSizesChecks() (blocks []doc.Block) {
 		}
 		text += fmt.Sprintf(" Trusted: mcheck's translation to SMT-LIB, the solver (%s), and that the module "+
 			"specifies the model.", strings.Join(r.Solvers, ", "))
-		blocks = append(blocks, labelled("Module "+r.Module+", for all sizes:", text))
+		blocks = append(blocks, labelled("Module "+r.Module+", "+r.Range()+":", text))
 	}
 	return blocks
 }
@@ -155,8 +165,14 @@ func (v *Verifier) allSizes(ctx context.Context, c *claim) (Finding, error) {
 	case err != nil:
 		return f.skip("not re-checked: " + err.Error()), nil
 	}
-	var undecided []string
+	var undecided, notes []string
 	for _, r := range summary.Proofs {
+		if r.Sizes != allsizes.AllSizes {
+			notes = append(notes, "; module "+r.Module+" is proved "+r.Range())
+		}
+		if o := r.Undefined(); o != nil { // the invariants follow all the same, which is what a report claims
+			notes = append(notes, "; prove now answers UNKNOWN, because "+cmp.Or(o.Operation, o.Lemma)+" may have no value")
+		}
 		known := slices.Concat(r.Properties, r.Lemmas, r.Steps, r.Conjunctions)
 		for _, name := range claimed[r.Module] {
 			if !slices.Contains(known, name) {
@@ -169,7 +185,9 @@ func (v *Verifier) allSizes(ctx context.Context, c *claim) (Finding, error) {
 		case allsizes.Refuted:
 			f = f.wrong(c, "the solver refutes an obligation of module "+r.Module)
 		case allsizes.Unknown: // this depends on the solver's version and on the machine, and accuses no one
-			undecided = append(undecided, r.Module)
+			if r.Undefined() == nil {
+				undecided = append(undecided, r.Module)
+			}
 		}
 	}
 	if undecided != nil && f.Wrong == nil {
@@ -177,5 +195,6 @@ func (v *Verifier) allSizes(ctx context.Context, c *claim) (Finding, error) {
 	}
 	f.Note = fmt.Sprintf("%s proved again by %s",
 		display.Count(uint64(len(names)), "invariant"), strings.Join(summary.Proofs[0].Solvers, ", "))
+	f.Note += strings.Join(notes, "")
 	return f, nil
 }

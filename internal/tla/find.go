@@ -58,10 +58,15 @@ func (m *Module) LemmaSubject(ctx context.Context, predicates []string, opts ind
 		Word: f.Word, Checked: func() *induct.Result { return f.checked },
 	}
 	s.Problem.Confirm = f.confirm
+	s.Failure = func(state infer.State) error { return state.(*atoms.State).Owner.(*finder).fault(state.(*atoms.State)) }
+	if !slices.Contains(names(m.Config.Invariants), f.typeName) {
+		s.Unasked = f.typeName
+	}
 	// The next size is a courtesy: an assumption or a definition may well rule it out.
 	if larger, constants := m.larger(); larger != nil {
 		if g, err := larger.finder(ctx, f.Named); err == nil {
 			s.Problem.Larger, s.Larger = g.problem(), constants
+			s.Persists = func() bool { return larger.persists(ctx) }
 			s.Label = func(from, to infer.State) string {
 				if from.(*atoms.State).Owner == g {
 					return g.label(from, to)
@@ -203,10 +208,25 @@ func (f *finder) violated(state infer.State) string {
 	if s.Failed != "" {
 		return s.Failed + " can be evaluated"
 	}
-	if k := f.firstFalse(f.checks, s.Values, nil); k >= 0 {
-		return f.properties[k]
+	k := f.firstFalse(f.checks, s.Values, nil)
+	if k < 0 {
+		return ""
 	}
-	return ""
+	if k == 0 && !slices.Contains(names(f.Config.Invariants), f.properties[0]) { // prefer one that the user asked for
+		k = 1 + f.firstFalse(f.checks[1:], s.Values, nil)
+	}
+	return f.properties[k]
+}
+
+// fault returns the error of the action that failed to leave a state, or of the property that the state violates.
+func (f *finder) fault(s *atoms.State) (err error) {
+	if k := slices.Index(f.properties, f.violated(s)); k >= 0 {
+		_, err = f.context.Holds(f.checks[k], s.Values, nil)
+	}
+	for k := 0; s.Failed != "" && err == nil && k < len(f.actions); k++ {
+		_, err = f.context.Successors(f.actions[k], s.Values)
+	}
+	return located(err)
 }
 
 // successors yields the steps from a state within the constraints. As in a search, they may lead outside.
@@ -219,7 +239,7 @@ func (f *finder) successors(state infer.State, yield func(string, infer.State)) 
 	for _, a := range f.actions {
 		steps, err := f.context.Successors(a, from.Values)
 		if next = next[:0]; err != nil {
-			f.failure, steps, next = err, nil, append(next, &atoms.State{Values: from.Values, Failed: a.Name})
+			f.failure, steps, next = err, nil, append(next, &atoms.State{Values: from.Values, Failed: a.Name, Owner: f})
 		}
 		for _, step := range steps {
 			next = append(next, &atoms.State{Values: after(from.Values, step), Owner: f})

@@ -8,15 +8,18 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/prove/found"
 	"github.com/mcheck/mcheck/internal/prove/infer"
 	"github.com/mcheck/mcheck/internal/prove/statespace"
 	"github.com/mcheck/mcheck/internal/tla/atoms"
 	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
@@ -39,7 +42,10 @@ func (f *finder) confirm(ctx context.Context, lemmas []infer.Lemma) (answer infe
 	if err != nil {
 		return answer, fmt.Errorf("cannot add the lemmas to the module: %w", err)
 	}
-	n, err := statespace.Compile(ctx, m.model, statespace.Options{Type: f.typeName, Lemmas: selected})
+	goals := slices.DeleteFunc(statespace.Implied(m.model), func(name string) bool {
+		return !slices.Contains(f.properties, name) // as for PROPERTY []P
+	})
+	n, err := statespace.Compile(ctx, m.model, statespace.Options{Type: f.typeName, Lemmas: selected, Implies: goals})
 	if err != nil {
 		return answer, err
 	}
@@ -189,11 +195,44 @@ func (m *Module) larger() (*Module, string) {
 	if changed == nil {
 		return nil, ""
 	}
-	larger, err := m.reread(m.Files[0].Text, m.Config.File.Text+"\nCONSTANTS\n"+strings.Join(changed, "\n")+"\n")
+	larger, err := m.with(changed)
 	if err != nil {
 		return nil, ""
 	}
 	return larger, strings.Join(changed, ", ")
+}
+
+// with returns the module with other values for some constants, each given as NAME = VALUE.
+func (m *Module) with(constants []string) (*Module, error) {
+	return m.reread(m.Files[0].Text, m.Config.File.Text+"\nCONSTANTS\n"+strings.Join(constants, "\n")+"\n")
+}
+
+// persists reports whether the module has a violation however the numbers of its configuration are raised. It reports
+// false if the configuration replaces a constant with a definition, which may be written for one size.
+func (m *Module) persists(ctx context.Context) bool {
+	raised, greatest := [][]string{nil}, [][]string(nil)
+	for k, b := range m.Config.Constants {
+		declared := slices.ContainsFunc(m.Spec.Constants, func(d *ir.Def) bool { return d.Name == b.Name.Text })
+		if b.Value == nil && declared || len(raised) > found.MaxVariations {
+			return false
+		}
+		n, err := strconv.Atoi(b.Text)
+		if err != nil || len(b.Args) > 0 || config.Replaced(m.Config.Constants, k) {
+			continue
+		}
+		for _, c := range raised {
+			raised = append(raised, append(slices.Clone(c), fmt.Sprint(b.Name.Text, " = ", n+1)))
+		}
+		greatest = append(greatest, []string{fmt.Sprint(b.Name.Text, " = ", 2*n+2)})
+	}
+	return !slices.ContainsFunc(slices.Concat(raised[1:], greatest), func(constants []string) bool {
+		other, err := m.with(constants)
+		if err != nil { // an assumption rules them out
+			return false
+		}
+		f, err := other.finder(ctx, nil)
+		return err != nil || !f.unsafe
+	})
 }
 
 // majorities reports whether a family has all smallest majorities of a small set, and only majorities.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/model/catalog"
@@ -60,6 +61,17 @@ const (
 	Preserved   Kind = "preserved"   // Action preserves Lemma
 	Step        Kind = "step"        // the lemmas imply the intermediate step Lemma
 	Implication Kind = "implication" // the lemmas imply the property Lemma
+	Defined     Kind = "defined"     // the lemmas imply that Lemma, which may be an action, can be evaluated
+)
+
+// Sizes says which instances of a module a proof covers.
+type Sizes string
+
+// The answers.
+const (
+	AllSizes     Sizes = "all"     // no assumption limits the free constants
+	AssumedSizes Sizes = "assumed" // an assumption may limit them
+	OneSize      Sizes = "one"     // no number or set is free
 )
 
 // Obligation is one statement for the solver, and its outcome.
@@ -71,6 +83,8 @@ type Obligation struct {
 	Reason string   `json:"reason,omitempty"` // why the status is Unknown
 	Model  []string `json:"model,omitempty"`  // a counterexample, which need not be reachable
 	Solver string   `json:"solver,omitempty"`
+	// Operation is the expression that may have no value, and its position, if the kind is Defined.
+	Operation string `json:"operation,omitempty"`
 }
 
 // Statement returns the obligation in words.
@@ -80,6 +94,8 @@ func (o Obligation) Statement() string {
 		return o.Lemma + " holds initially"
 	case Preserved:
 		return o.Action + " preserves " + o.Lemma
+	case Defined:
+		return o.Lemma + " can be evaluated"
 	}
 	return "the lemmas imply " + o.Lemma
 }
@@ -90,6 +106,14 @@ type Result struct {
 	// Verdict is Proved only if every obligation is proved, the assumptions are satisfiable, and the proof covers the
 	// configured instance.
 	Verdict Status `json:"verdict"`
+	// Sizes says which instances the proof is about. Free names the numbers and sets among the constants that it leaves
+	// free, and Given has the module's assumptions about them, other than their types.
+	Sizes Sizes    `json:"sizes"`
+	Free  []string `json:"free"`
+	Given []string `json:"given"`
+	// Evaluations has the obligations of the kind Defined. They are tried once all others are proved, up to the first
+	// that is not. Verdict is then Unknown.
+	Evaluations []Obligation `json:"evaluations,omitempty"`
 	// Uncovered says why the proof does not cover the configured instance, although every obligation is proved. Verdict
 	// is then Unknown.
 	Uncovered []string `json:"uncovered,omitempty"`
@@ -121,7 +145,29 @@ type Result struct {
 	Solvers     []string `json:"solvers"`
 }
 
-// Invariants returns the definitions that are proved to be invariants for all sizes. It leaves out those that differ
+// Range says in words which instances the proof is about, as in "for all sizes of Node".
+func (r *Result) Range() string {
+	free, given := strings.Join(r.Free, ", "), strings.Join(r.Given, " and ")
+	switch {
+	case r.Sizes == OneSize:
+		return "for this instance only"
+	case r.Sizes == AssumedSizes:
+		return "for the values of " + free + " that satisfy " + given
+	case given != "":
+		return "for all sizes of " + free + ", given " + given
+	}
+	return "for all sizes of " + free
+}
+
+// Undefined returns the obligation of the kind Defined that is not proved, or nil.
+func (r *Result) Undefined() *Obligation {
+	if k := slices.IndexFunc(r.Evaluations, func(o Obligation) bool { return o.Status != Proved }); k >= 0 {
+		return &r.Evaluations[k]
+	}
+	return nil
+}
+
+// Invariants returns the definitions that are proved to be invariants in r.Range. It leaves out those that differ
 // from their namesakes in the model, and then also the conjunctions, which no longer stand for the model's lemmas.
 func (r *Result) Invariants() (names []string) {
 	if r.Verdict != Proved {
@@ -170,12 +216,15 @@ func Summarize(model, bug string, results ...*Result) *Summary {
 	return s
 }
 
-// Proves returns the invariants that are proved, each as Module!Name. The summary may be nil.
+// Proves returns the invariants that are proved for more than one size, each as Module!Name. The summary may be nil.
 func (s *Summary) Proves() (names []string) {
 	if s == nil {
 		return nil
 	}
 	for _, r := range s.Proofs {
+		if r.Sizes == OneSize {
+			continue
+		}
 		for _, name := range r.Invariants() {
 			names = append(names, r.Module+"!"+name)
 		}

@@ -146,11 +146,10 @@ func (s *Subject) violation(property string, steps []infer.Step, reachable int) 
 
 // Report describes a result. The caller fills in the model, its constants and the time.
 func (s *Subject) Report(r *infer.Result) *Report {
-	if r.Outcome == infer.Unsafe {
+	if r.Outcome == infer.Unsafe && r.Violated != s.Unasked {
 		return s.violation(r.Violated, r.Trace, r.Reachable)
 	}
-	// A model that merely cannot be evaluated at the next size violates no property there.
-	if t := r.Larger; t != nil && slices.Contains(s.Properties, t.Violated) {
+	if t := r.Larger; s.accuses(t) {
 		out := s.violation(t.Violated, t.Trace, r.Reachable)
 		out.ViolatedAt = s.Larger
 		return out
@@ -171,6 +170,10 @@ func (s *Subject) Report(r *infer.Result) *Report {
 		out.NextSize = &NextSize{s.Larger, t.Sampled, s.counterexample(t.Counterexample, names), t.Skipped, t.Violated}
 	}
 	switch {
+	case r.Outcome == infer.Unsafe:
+		out.Reason = "the types come from " + s.Unasked + ", which the configuration does not check and which is " +
+			"false after " + display.Count(uint64(len(r.Trace)-1), "step")
+		out.Next = []string{"make " + s.Unasked + " true in all reachable states, also in those just beyond a CONSTRAINT"}
 	case r.Outcome == infer.Stuck:
 		out.Reason = "no candidate lemma excludes the counterexample above"
 	case r.Outcome == infer.Stopped:

@@ -2,6 +2,8 @@
 package found
 
 import (
+	"slices"
+
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/prove/infer"
@@ -29,4 +31,25 @@ type Subject struct {
 	Messages *Messages
 	// Larger describes the constants of Problem.Larger, such as "RM = {r1, r2, r3, r4}".
 	Larger string
+	// Persists reports whether a violation of Problem.Larger remains if its other numbers are raised too. Otherwise
+	// those constants may not go together. If it is nil, there are no other numbers.
+	Persists func() bool
+	// Unasked names the member of Properties that the user did not ask for, if there is one.
+	Unasked string
+	// Failure returns the error if a state is unsafe because the model cannot be evaluated. It may be nil.
+	Failure func(infer.State) error
+}
+
+// MaxVariations limits the combinations of constants that Persists tries. If there are more, it reports false.
+const MaxVariations = 128
+
+// accuses reports whether a violation of the next size is one of the model.
+func (s *Subject) accuses(t *infer.Trial) bool {
+	if t == nil || t.Violated == s.Unasked || !slices.Contains(s.Properties, t.Violated) {
+		return false
+	}
+	if s.Failure != nil && s.Failure(t.Trace[len(t.Trace)-1].State) != nil {
+		return false
+	}
+	return s.Persists == nil || s.Persists()
 }

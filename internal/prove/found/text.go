@@ -4,11 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
+
+const mayDepend = "; other constants may have to change with it, so check that size to see the trace"
 
 // Text writes the lemmas with their counterexamples, what the answer rests on, and the verdict.
 func (r *Report) Text(w io.Writer) error {
@@ -51,8 +54,11 @@ func (r *Report) Text(w io.Writer) error {
 	}
 	for _, s := range r.Searches {
 		if s.Violated != "" {
-			p.Hanging("warning: ", s.Violated+" is violated with "+s.Constants+"; check that size to see the trace", 9)
+			p.Hanging("warning: ", s.Violated+" is violated with "+s.Constants+mayDepend, 9)
 		}
+	}
+	if n := r.NextSize; n != nil && slices.Contains(r.Properties, n.Violated) {
+		p.Hanging("warning: ", n.Violated+" is violated with "+n.Constants+mayDepend, 9)
 	}
 	if n := r.NextSize; n != nil && n.Counterexample != nil {
 		p.Hanging("warning: ", "the invariant is not inductive at the next size: "+n.Constants, 9)

@@ -40,11 +40,18 @@ func (u *Unbounded) Outcome() outcome.Outcome {
 	if class == outcome.Success && (len(u.Stale) > 0 || slices.ContainsFunc(u.Proofs, (*allsizes.Result).Differs)) {
 		class = outcome.Differs
 	}
-	o := single(u.Model, "the proof for all sizes", class, strings.Join(u.Stale, "; "))
+	name := "the proof for all sizes"
+	if k := slices.IndexFunc(u.Proofs, func(r *allsizes.Result) bool { return r.Sizes != allsizes.AllSizes }); k >= 0 {
+		name = "the proof " + u.Proofs[k].Range()
+	}
+	o := single(u.Model, name, class, strings.Join(u.Stale, "; "))
 	for _, r := range u.Proofs {
 		s := outcome.Suite{Name: r.Module}
 		for _, each := range r.Obligations {
 			outcome.Add(&s, each.Statement(), solverClasses[each.Status], each.Reason, strings.Join(each.Model, "\n"))
+		}
+		if each := r.Undefined(); each != nil {
+			outcome.Add(&s, each.Statement(), outcome.Incomplete, each.Operation, strings.Join(each.Model, "\n"))
 		}
 		o.Suites = append(o.Suites, s)
 	}

@@ -89,6 +89,9 @@ func (s *lemmaSearch) setUp(ctx context.Context) (err error) {
 		}
 		return err
 	}
+	if err := search.Vet(ctx, s.Model, opts.Workers); err != nil {
+		return err
+	}
 	if s.Model.DeclaredSpace() != nil && len(s.Model.Induction.Lemmas) > 0 {
 		// The model's own lemmas tell at which size an invariant can be confirmed. They have no other use here.
 		if _, chosen, err := (&sizer{Subject: &s.Subject, opts: opts}).choose(ctx); err == nil && chosen.samples == 0 {
@@ -101,9 +104,10 @@ func (s *lemmaSearch) setUp(ctx context.Context) (err error) {
 	s.problem = &s.goModel.Subject
 	if sizes := s.largerSizes(); len(sizes) > 0 && sizes[0].processes {
 		// A next size at which the model cannot be made is not tried.
-		if model, err := search.Make(s.Entry, sizes[0].constants); err == nil {
+		if model := s.fitting(sizes[0].constants); model != nil {
 			s.next = sizes[0]
-			_ = s.goModel.SetLarger(ctx, model.Untyped(), s.next.flag)
+			_ = s.goModel.SetLarger(ctx, model, s.next.flag)
+			s.problem.Persists = func() bool { return s.persists(ctx, s.next) }
 		}
 	}
 	return nil
@@ -113,11 +117,11 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	if err := s.setUp(ctx); err != nil {
 		return nil, err
 	}
-	if s.goModel != nil {
-		if r := s.lookForBugs(ctx, s.Model); r != nil {
-			r.Properties = s.problem.Properties
-			return s.describe(r), nil
-		}
+	if r, err := s.lookForBugs(ctx); err != nil {
+		return nil, err
+	} else if r != nil {
+		r.Properties = s.problem.Properties
+		return s.describe(r), nil
 	}
 	s.begin("searching for lemmas")
 	find := func(ctx context.Context, opts infer.Options) (*infer.Result, error) {
@@ -137,6 +141,11 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	}
 	if result.Violated == gostate.Panics {
 		return nil, fmt.Errorf("model %s panics in a reachable state; use the check command to see where", s.Entry.Name)
+	}
+	if result.Outcome == infer.Unsafe && s.problem.Failure != nil {
+		if err := s.problem.Failure(result.Trace[len(result.Trace)-1].State); err != nil {
+			return nil, fmt.Errorf("model %s: %w", s.Entry.Name, err)
+		}
 	}
 	alone := s.goModel != nil && result.Outcome == infer.Found && result.Exhaustive && !s.goModel.Bounded() &&
 		s.goModel.Suffice(ctx, result.Lemmas)
@@ -172,9 +181,9 @@ func (s *lemmaSearch) describe(r *found.Report) *found.Report {
 	r.Size, r.Searches = s.notes, s.searches
 	if r.Verdict == found.Violated {
 		r.Next = s.adviceOnViolation(r)
-	} else if s.goModel != nil {
+	} else {
 		goal := func(name string) bool { return slices.Contains(r.Properties, name) }
-		r.Unproved = slices.DeleteFunc(safetyProperties(s.Model), goal)
+		r.Unproved = slices.DeleteFunc(search.SafetyProperties(s.Model), goal)
 	}
 	return r
 }

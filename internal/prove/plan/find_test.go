@@ -93,3 +93,40 @@ func TestFindLooksForBugs(t *testing.T) {
 		})
 	}
 }
+
+// Two quorums overlap only while they are majorities, so a quorum of 2 does not go with 4 nodes.
+func TestFindDoesNotAccuseConstantsThatDoNotGoTogether(t *testing.T) {
+	for want, assumed := range map[string]bool{"warning: Overlap is violated with --nodes 4": false, "PROVED": true} {
+		e := catalog.Entry{
+			Name:   "quorums",
+			Params: []catalog.Param{{Name: "nodes", Min: 1, Max: 4, Default: 3}, {Name: "quorum", Min: 1, Max: 4, Default: 2}},
+			New: func(c catalog.Constants) (spec.Checkable, error) {
+				nodes, quorum := c.Int("nodes"), c.Int("quorum")
+				m := spec.Model[int]{
+					Name: "quorums", Init: spec.Only(0),
+					Actions: []spec.Action[int]{spec.Do("Elect", func(n *int) bool {
+						if (*n+1)*quorum > nodes {
+							return false
+						}
+						*n++
+						return true
+					})},
+					Properties: []spec.Property[int]{spec.Invariant("Overlap", func(n *int) error { return unless(*n <= 1) })},
+				}
+				if assumed {
+					m.Assume = func() error { return unless(2*quorum > nodes) }
+				}
+				return m, nil
+			},
+		}
+		r, err := plan.Find(t.Context(), subject(t, e, nil, ""), plan.FindRequest{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var out strings.Builder
+		if err := r.Text(&out); err != nil || plan.OfFound(r).Class != outcome.Success ||
+			!strings.Contains(out.String(), want) || assumed && strings.Contains(out.String(), "violated") {
+			t.Errorf("expected %q in\n%s", want, &out)
+		}
+	}
+}

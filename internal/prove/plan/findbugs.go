@@ -13,10 +13,11 @@ import (
 	"github.com/mcheck/mcheck/internal/prove/found"
 )
 
-// How many states of a Go model are searched for a violation before lemmas are: at its size, and at each larger one.
+// How many states are searched for a violation before lemmas are: of a Go model, of each larger size, and of a module.
 const (
 	statesForBugs       = 300_000
 	largerStatesForBugs = 50_000
+	moduleStatesForBugs = 20_000
 )
 
 // A larger instance has one constant raised by one.
@@ -51,51 +52,79 @@ func (s *lemmaSearch) largerSizes() (all []larger) {
 	return all
 }
 
-// safetyProperties returns the names of the safety properties that a check would examine.
-func safetyProperties(m *machine.Model) (names []string) {
-	for _, p := range m.Properties {
-		if p != nil && p.Kind != machine.KindReachable && !p.Kind.Temporal() && !p.OnRequest &&
-			!slices.Contains(names, p.Name) {
-			names = append(names, p.Name)
-		}
-	}
-	return names
-}
-
-// lookForBugs searches reachable states of a Go model for a violation of any safety property, or of the goals.
-// It returns a report if it finds one that rules out an invariant.
-func (s *lemmaSearch) lookForBugs(ctx context.Context, m *machine.Model) *found.Report {
+// lookForBugs searches reachable states for a violation of any safety property, or of the goals. It returns a report
+// if it finds one that rules out an invariant, and an error if the model fails at its own size.
+func (s *lemmaSearch) lookForBugs(ctx context.Context) (*found.Report, error) {
 	s.begin("searching for violations")
-	result := s.violation(ctx, m, cmp.Or(s.Options.MaxReachable, statesForBugs))
-	if result == nil {
-		return nil
+	states := uint64(statesForBugs)
+	if s.goModel == nil {
+		states = moduleStatesForBugs
 	}
-	if len(result.Violations) > 0 {
-		return violatedBy(result.Violations[0])
+	result, err := s.violation(ctx, s.Model, states)
+	switch {
+	case result == nil:
+		return nil, err
+	case len(result.Violations) > 0:
+		return violatedBy(result.Violations[0]), nil
+	case s.goModel == nil:
+		return nil, nil
 	}
 	s.searches = []found.Search{searchOf("", result)}
 	for _, size := range s.largerSizes() {
-		model, err := search.Make(s.Entry, size.constants)
-		if err != nil { // the constants do not go together
+		result := s.searchAt(ctx, size.constants)
+		if result == nil {
 			continue
 		}
-		switch result := s.violation(ctx, model.Untyped(), cmp.Or(s.Options.MaxReachable, largerStatesForBugs)); {
-		case result == nil:
-		case len(result.Violations) > 0 && (size.processes || s.Constants.Bug != ""):
+		violated := len(result.Violations) > 0
+		if violated && (size.processes || s.Constants.Bug != "") && s.persists(ctx, size) {
 			r := violatedBy(result.Violations[0])
 			r.ViolatedAt, s.Constants = size.flag, size.constants
-			return r
-		default:
-			s.searches = append(s.searches, searchOf(size.flag, result))
+			return r, nil
 		}
+		if violated && size.processes { // lemmas need not hold in its states
+			s.problem.Problem.Larger = nil
+		}
+		s.searches = append(s.searches, searchOf(size.flag, result))
 	}
-	return nil
+	return nil, nil
 }
 
-// violation runs one search. It returns nil if the model's code fails, which the search for lemmas reports if it
-// happens at the model's own size.
-func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states uint64) *explorer.Result {
-	names := safetyProperties(m)
+// persists reports whether a larger instance has a violation however its other numbers are raised. If not, one of
+// them, such as the size of a quorum, may have to grow with the instance, and the model is not to blame.
+func (s *lemmaSearch) persists(ctx context.Context, size larger) bool {
+	raised, greatest := []catalog.Constants{size.constants}, []catalog.Constants(nil)
+	for _, p := range s.Entry.Params {
+		value := s.Constants.Int(p.Name)
+		if !isSize(p) || value != size.constants.Int(p.Name) || value >= p.Max {
+			continue
+		}
+		if len(raised) >= found.MaxVariations {
+			return false
+		}
+		for _, c := range raised {
+			raised = append(raised, c.With(p.Name, value+1))
+		}
+		greatest = append(greatest, size.constants.With(p.Name, min(p.Max, 2*value+2)))
+	}
+	return !slices.ContainsFunc(slices.Concat(raised[1:], greatest), func(c catalog.Constants) bool {
+		result := s.searchAt(ctx, c)
+		return result != nil && len(result.Violations) == 0
+	})
+}
+
+// searchAt searches a larger instance. It returns nil if the model does not allow the constants, or fails with them.
+func (s *lemmaSearch) searchAt(ctx context.Context, constants catalog.Constants) *explorer.Result {
+	model := s.fitting(constants)
+	if model == nil {
+		return nil
+	}
+	result, _ := s.violation(ctx, model, largerStatesForBugs)
+	return result
+}
+
+// violation runs one search. Its result is nil if there is nothing to search for, or if the model's code fails.
+func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states uint64) (*explorer.Result, error) {
+	names := search.SafetyProperties(m)
 	if len(s.Goals) > 0 {
 		names = s.Goals
 	}
@@ -103,13 +132,10 @@ func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states ui
 	tolerant.AllowDeadlock = true
 	compiled, err := tolerant.Compile(machine.CompileOptions{Properties: names})
 	if err != nil || len(names) == 0 {
-		return nil
+		return nil, err
 	}
-	result, err := explorer.Run(ctx, compiled, explorer.Options{Workers: s.Options.Workers, MaxStates: states})
-	if err != nil {
-		return nil
-	}
-	return result
+	return explorer.Run(ctx, compiled,
+		explorer.Options{Workers: s.Options.Workers, MaxStates: cmp.Or(s.Options.MaxReachable, states)})
 }
 
 func searchOf(flag string, r *explorer.Result) found.Search {

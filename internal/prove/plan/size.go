@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/statespace"
 )
@@ -45,6 +46,9 @@ type sizer struct {
 // choose returns the instance at the subject's constants, and the one to check.
 func (z *sizer) choose(ctx context.Context) (usual, chosen instance, err error) {
 	z.begin("finding the type-correct states")
+	if err := search.Vet(ctx, z.Model, z.opts.Workers); err != nil {
+		return usual, chosen, err
+	}
 	proof, err := z.compile(ctx, z.Model)
 	if err != nil {
 		return usual, chosen, err

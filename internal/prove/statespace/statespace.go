@@ -24,6 +24,8 @@ type Options struct {
 	// Lemmas names definitions of a module, or lemmas and invariants of a Go model. The default is the model's
 	// declared lemmas, or else its invariants.
 	Lemmas []string
+	// Implies names the invariants that the lemmas must imply. If it is nil, they are those of Implied.
+	Implies []string
 	// MaxReachable limits the reachable states from which values are taken; 0 means 20,000, or 5,000 for a module.
 	MaxReachable int
 }
@@ -85,7 +87,10 @@ func Compile(ctx context.Context, m *machine.Model, opts Options, without ...str
 	if len(lemmas)+len(space.Lemmas) == 0 && space.Derived() {
 		lemmas = []*machine.Lemma{{Name: "TRUE"}}
 	}
-	return m.CompileLemmas(space, lemmas, Implied(m))
+	if opts.Implies == nil {
+		opts.Implies = Implied(m)
+	}
+	return m.CompileLemmas(space, lemmas, opts.Implies)
 }
 
 // ErrNoLemmas says that there is nothing to check.

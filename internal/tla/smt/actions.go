@@ -74,6 +74,14 @@ func (b branch) given(c truth) []branch {
 	return []branch{b}
 }
 
+// choosing records the values that env gives to the identifiers of a bound.
+func (b branch) choosing(bound ir.Bound, env *binding) branch {
+	for _, p := range bound.Params {
+		b.choices = append(slices.Clone(b.choices), named{p.Name, env.find(p).value})
+	}
+	return b
+}
+
 func (b branch) assign(i int, v value) branch {
 	target := &frame{vars: slices.Clone(b.target().vars)}
 	target.vars[i] = &v
@@ -137,6 +145,7 @@ func (t *translator) each(list []branch, f func(branch) []branch) (out []branch)
 func (t *translator) run(e ir.Expr, env *binding, b branch) (out []branch) {
 	t.spend()
 	if !t.assigns(e, env, b) {
+		t.watcher.formula(e, env, b, true)
 		return b.given(t.test(e, env, b.frame))
 	}
 	e, env = t.unfolded(e, env)
@@ -152,6 +161,9 @@ func (t *translator) run(e ir.Expr, env *binding, b branch) (out []branch) {
 	case *ir.Case:
 		none := exactly(yes)
 		for i, g := range e.Guards { // any arm whose guard holds may be taken; the evaluator takes the first
+			for _, b := range b.given(none) {
+				t.watcher.formula(g, env, b, false)
+			}
 			c := t.test(g, env, b.frame)
 			out = append(out, then(b.given(truth{and(none.must, c.must), c.may}), e.Values[i])...)
 			none = all(none, c.not())
@@ -159,6 +171,7 @@ func (t *translator) run(e ir.Expr, env *binding, b branch) (out []branch) {
 		if e.Other != nil {
 			return append(out, then(b.given(none), e.Other)...)
 		}
+		t.watcher.note(e, b, none.may)
 		for i := range t.spec.Variables {
 			if b.target().vars[i] == nil {
 				b = b.assign(i, undefined)
@@ -179,9 +192,11 @@ func (t *translator) run(e ir.Expr, env *binding, b branch) (out []branch) {
 			}
 			return out
 		case ir.If:
+			t.watcher.formula(e.Args[0], env, b, false)
 			c := t.test(e.Args[0], env, b.frame)
 			return append(then(b.given(c), e.Args[1]), then(b.given(c.not()), e.Args[2])...)
 		case ir.Implies:
+			t.watcher.formula(e.Args[0], env, b, false)
 			c := t.test(e.Args[0], env, b.frame)
 			return append(then(b.given(c), e.Args[1]), b.given(c.not())...)
 		case ir.Unchanged:
@@ -194,13 +209,16 @@ func (t *translator) run(e ir.Expr, env *binding, b branch) (out []branch) {
 				break
 			}
 			if e.Op == ir.Eq {
+				t.watcher.operand(e.Args[1], env, b)
 				return []branch{b.assign(i, t.eval(e.Args[1], env, b.frame))}
 			}
+			t.watcher.set(e.Args[1], env, b)
 			s, bad := t.typing(e, env, b.frame)
 			v := t.pick(s, t.fresh(t.spec.Variables[i].Name), nil)
 			return b.assign(i, v.unless(bad)).given(exactly(s.contains(v)).unless(bad))
 		}
 	}
+	t.watcher.formula(e, env, b, true)
 	return b.given(t.test(e, env, b.frame))
 }
 
@@ -216,6 +234,7 @@ func (t *translator) unchanged(e ir.Expr, env *binding, b branch) []branch {
 		}
 		return out
 	}
+	t.watcher.operand(&ir.Builtin{Node: ir.Node{At: e.Pos()}, Op: ir.Unchanged, Args: []ir.Expr{e}}, env, b)
 	return b.given(t.compare(t.primed(e, env, b.frame), t.eval(e, env, b.frame)))
 }
 
@@ -225,18 +244,18 @@ func (t *translator) runExists(bounds []ir.Bound, body ir.Expr, env *binding, b 
 		return t.run(body, env, b)
 	}
 	s, bad := t.domain(bounds[0], env, b.frame)
+	t.watcher.set(bounds[0].Set, env, b)
 	try := func(c truth, x value) {
 		out = append(out, t.each(b.given(c), func(b branch) []branch {
 			inner := t.bind(bounds[0], x, env)
-			for _, p := range bounds[0].Params {
-				b.choices = append(slices.Clone(b.choices), named{p.Name, inner.find(p).value})
-			}
-			return t.runExists(bounds[1:], body, inner, b)
+			return t.runExists(bounds[1:], body, inner, b.choosing(bounds[0], inner))
 		})...)
 	}
 	for _, a := range t.pick(s, t.fresh(bounds[0].Params[0].Name), nil).alts {
 		try(exactly(and(not(bad), a.guard, s.has(a.shape))), a.value())
 	}
-	try(truth{no, bad}, undefined)
+	if t.watcher == nil { // it has noted why the set may be undefined
+		try(truth{no, bad}, undefined)
+	}
 	return out
 }

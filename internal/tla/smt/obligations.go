@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
@@ -130,14 +131,17 @@ func (s *system) anyState() *frame {
 // waysOf returns the branches of an action, or of Init if the name is empty.
 func (s *system) waysOf(name string) []branch {
 	if _, done := s.ways[name]; !done {
-		blank := &frame{vars: make([]*value, len(s.spec.Variables))}
-		if i := slices.IndexFunc(s.actions, func(a action) bool { return a.name == name }); i >= 0 {
-			s.ways[name] = s.branches(s.actions[i], &frame{vars: s.state.vars, next: blank})
-		} else {
-			s.ways[name] = s.branches(action{s.init, s.formulas[s.init]}, blank)
-		}
+		s.ways[name] = s.explore(name)
 	}
 	return s.ways[name]
+}
+
+func (s *system) explore(name string) []branch {
+	blank := &frame{vars: make([]*value, len(s.spec.Variables))}
+	if i := slices.IndexFunc(s.actions, func(a action) bool { return a.name == name }); i >= 0 {
+		return s.branches(s.actions[i], &frame{vars: s.state.vars, next: blank})
+	}
+	return s.branches(action{s.init, s.formulas[s.init]}, blank)
 }
 
 // query is one case of an obligation, which holds if the facts cannot all be true.
@@ -146,6 +150,15 @@ type query struct {
 	// others are the positions in facts of the lemmas and steps other than TypeOK and the one to prove.
 	others []int
 	branch branch
+	hazard ir.Expr // of an obligation of the kind Defined
+}
+
+// blame names the operation that a query is about, if there is one.
+func (q query) blame(o *Obligation) {
+	if q.hazard != nil {
+		at := q.hazard.Pos()
+		o.Operation = strings.Join(strings.Fields(at.Text()), " ") + " at " + at.String()
+	}
 }
 
 // terms returns the facts as a proof may assume them, or as a counterexample must satisfy them.
@@ -174,6 +187,11 @@ func (s *system) queries(o Obligation) (list []query, err error) {
 			known = slices.Concat(s.invariant, s.steps[:slices.Index(s.steps, o.Lemma)])
 		case Implication:
 			known = slices.Concat(s.invariant, s.steps)
+		case Defined:
+			ways = nil
+			if o.Lemma != s.init {
+				known = slices.Concat(s.invariant, s.steps)
+			}
 		}
 		for i, name := range known {
 			if i > 0 && name != o.Lemma {
@@ -181,8 +199,13 @@ func (s *system) queries(o Obligation) (list []query, err error) {
 			}
 			base.facts = append(base.facts, s.test(s.formulas[name], nil, s.state))
 		}
+		if o.Kind == Defined {
+			for _, h := range s.hazards(o) {
+				list = append(list, query{append(slices.Clone(base.facts), h.branch.condition), base.others, h.branch, h.expr})
+			}
+		}
 		for _, b := range ways {
-			q := query{append(slices.Clone(base.facts), b.condition), base.others, b}
+			q := query{append(slices.Clone(base.facts), b.condition), base.others, b, nil}
 			if o.Lemma != "" {
 				if slices.Contains(known, o.Lemma) && s.keeps(b, s.formulas[o.Lemma]) {
 					continue
@@ -215,12 +238,14 @@ func (s *system) describe(q query, o Obligation, m *model) func() []string {
 		}
 	}
 	for i, v := range s.spec.Variables {
-		shown = append(shown, named{v.Name, *q.branch.frame.vars[i]})
+		if x := q.branch.frame.vars[i]; x != nil { // Init may fail before it has assigned all
+			shown = append(shown, named{v.Name, *x})
+		}
 	}
 	shown = append(shown, q.branch.choices...)
 	for i, v := range s.spec.Variables {
-		if next := *q.branch.target().vars[i]; o.Kind == Preserved && !identical(next, *s.state.vars[i]) {
-			shown = append(shown, named{v.Name + "'", next})
+		if next := q.branch.target().vars[i]; o.Kind == Preserved && !identical(*next, *s.state.vars[i]) {
+			shown = append(shown, named{v.Name + "'", *next})
 		}
 	}
 	texts := make([]func() string, len(shown))

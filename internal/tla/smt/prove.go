@@ -49,6 +49,9 @@ func Prove(ctx context.Context, problem Problem, opts Options) (*Result, error) 
 		}
 	}
 	r.Assumptions, r.Premises = p.general.assumptions(), p.general.premises
+	if err := p.general.attempt(func() { r.Sizes = p.general.sizes() }); err != nil {
+		return nil, err
+	}
 	for _, s := range p.solvers {
 		r.Solvers = append(r.Solvers, s.version(ctx))
 	}
@@ -74,7 +77,36 @@ func Prove(ctx context.Context, problem Problem, opts Options) (*Result, error) 
 			skipped = "not tried, because an earlier obligation failed"
 		}
 	}
+	if r.Proved() {
+		p.evaluations()
+	}
+	if err := cmp.Or(ctx.Err(), p.err); err != nil {
+		return nil, err
+	}
 	return r, nil
+}
+
+// evaluations decides whether the formulas can be evaluated wherever the invariant holds, up to the first that cannot.
+func (p *prover) evaluations() {
+	s := p.general
+	list := []Obligation{{Kind: Defined, Lemma: s.init}}
+	for _, a := range s.actions {
+		list = append(list, Obligation{Kind: Defined, Lemma: a.name, Action: a.name})
+	}
+	for _, name := range slices.Concat(s.invariant, s.goals) {
+		list = append(list, Obligation{Kind: Defined, Lemma: name})
+	}
+	for _, o := range list {
+		if queries, err := s.queries(o); err != nil {
+			o.Status, o.Reason = Unknown, err.Error()
+		} else {
+			p.decide(&o, queries)
+		}
+		p.result.Evaluations = append(p.result.Evaluations, o)
+		if o.Status != Proved {
+			return
+		}
+	}
 }
 
 func (p *prover) list() {
@@ -178,7 +210,8 @@ func (p *prover) decide(o *Obligation, open []query) {
 		return
 	}
 	o.Status = Unknown
-	for size := 1; size < largestInstance; size++ {
+	open[0].blame(o)
+	for size := 1; size < largestInstance && o.Kind != Defined; size++ {
 		if p.refute(o, size, false, p.opts.Timeout/5) {
 			o.Reason = "it depends on an unspecified value, such as that of a function outside its domain or of a CHOOSE"
 			return
@@ -242,6 +275,7 @@ func (p *prover) refute(o *Obligation, size int, certain bool, limit time.Durati
 			m.values[m.wanted[i]] = got.values[i]
 		}
 		o.Model, o.Solver = lines(), p.solvers[0].name
+		q.blame(o)
 		return true
 	}
 	return false

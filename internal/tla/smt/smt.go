@@ -2,6 +2,7 @@
 package smt
 
 import (
+	"slices"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/tla/ir"
@@ -60,6 +61,7 @@ const (
 	Preserved   Kind = "preserved"   // the invariant and Action imply Lemma in the next state
 	Step        Kind = "step"        // the invariant implies Lemma, which is one of Problem.Steps
 	Implication Kind = "implication" // the invariant implies Lemma, which is one of Problem.Goals
+	Defined     Kind = "defined"     // the invariant implies that Lemma, which may be Init or an action, can be evaluated
 )
 
 // Obligation is one statement for the solver, and its outcome.
@@ -73,12 +75,17 @@ type Obligation struct {
 	// Model is a counterexample, as lines of the form "name = value". It need not be reachable.
 	Model  []string `json:"model,omitempty"`
 	Solver string   `json:"solver,omitempty"`
+	// Operation is the expression that may have no value, and its position, if the kind is Defined.
+	Operation string `json:"operation,omitempty"`
 }
 
 // Result is the outcome of all obligations.
 type Result struct {
 	Actions     []string     `json:"actions"`
 	Obligations []Obligation `json:"obligations"`
+	// Evaluations has the obligations of the kind Defined, which are tried once all others are proved.
+	Evaluations []Obligation `json:"evaluations"`
+	Sizes       Sizes        `json:"-"`
 	// Assumptions are sentences that state what the proof assumes about the constants.
 	Assumptions []string `json:"assumptions"`
 	// Premises tests the same assumptions on an instance.
@@ -91,9 +98,9 @@ type Result struct {
 	CPU time.Duration `json:"-"`
 }
 
-// Proved reports whether the goals hold for all sizes: every obligation is proved, and not vacuously.
+// Proved reports whether the goals hold for r.Sizes: every obligation is proved, and not vacuously.
 func (r *Result) Proved() bool {
-	for _, o := range r.Obligations {
+	for _, o := range slices.Concat(r.Obligations, r.Evaluations) {
 		if o.Status != Proved {
 			return false
 		}

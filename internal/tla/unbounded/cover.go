@@ -134,7 +134,7 @@ func repeat(
 	if proof.Consistent == smt.Refuted {
 		return nil, "there is no initial state", nil
 	}
-	for _, o := range proof.Obligations {
+	for _, o := range slices.Concat(proof.Obligations, proof.Evaluations) {
 		if o.Status != smt.Proved {
 			return nil, fmt.Sprintf("the obligation %q is %s", obligation(o).Statement(), o.Status), nil
 		}

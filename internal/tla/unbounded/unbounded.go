@@ -38,6 +38,18 @@ func Prove(ctx context.Context, m *tla.Module, req allsizes.Request) (*allsizes.
 	for _, o := range found.Obligations {
 		r.Obligations = append(r.Obligations, obligation(o))
 	}
+	for _, o := range found.Evaluations {
+		r.Evaluations = append(r.Evaluations, obligation(o))
+	}
+	r.Free, r.Given = append([]string{}, found.Sizes.Free...), append([]string{}, found.Sizes.Given...)
+	switch {
+	case len(r.Free) == 0:
+		r.Sizes = allsizes.OneSize
+	case found.Sizes.Limited:
+		r.Sizes = allsizes.AssumedSizes
+	default:
+		r.Sizes = allsizes.AllSizes
+	}
 	switch {
 	case found.Proved():
 		r.Verdict = allsizes.Proved
@@ -61,7 +73,7 @@ func Prove(ctx context.Context, m *tla.Module, req allsizes.Request) (*allsizes.
 func obligation(o smt.Obligation) allsizes.Obligation {
 	return allsizes.Obligation{
 		Kind: allsizes.Kind(o.Kind), Lemma: o.Lemma, Action: o.Action, Status: allsizes.Status(o.Status),
-		Reason: o.Reason, Model: o.Model, Solver: o.Solver,
+		Reason: o.Reason, Model: o.Model, Solver: o.Solver, Operation: o.Operation,
 	}
 }
 

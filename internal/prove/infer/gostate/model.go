@@ -109,6 +109,9 @@ func New(ctx context.Context, m *machine.Model, opts Options) (*Model, error) {
 		return nil, err
 	}
 	g, err := prepare(ctx, m, space, opts)
+	if err == nil {
+		g.Failure = failure
+	}
 	if err == nil && !space.Derived() && !g.small() {
 		g.discourageLate()
 	}
@@ -342,6 +345,20 @@ func (g *Model) violated(s infer.State) string {
 		}
 	}
 	return ""
+}
+
+// failure returns an error if the property that a state violates does so by panicking.
+func failure(of infer.State) error {
+	s := of.(*state)
+	for _, p := range s.of.properties {
+		if p.Name != s.of.violated(s) {
+			continue
+		}
+		if failed := limit.Call(func() { _ = p.State(s.at) }); failed != nil {
+			return fmt.Errorf("%s %w", p.Name, failed)
+		}
+	}
+	return nil
 }
 
 // mutate changes one part of a state. A declared space knows which fields must change together, so its variables are

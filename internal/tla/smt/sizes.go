@@ -1,0 +1,167 @@
+package smt
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/tla/ir"
+)
+
+// Sizes says which instances of a module a proof is about.
+type Sizes struct {
+	// Free names the numbers and sets among the constants that the formulas use and that no equation determines.
+	Free []string
+	// Given has the conjuncts of the assumptions that say more about the constants than their types.
+	Given []string
+	// Limited says that one of these may put an upper bound on a constant. The test is syntactic, and errs towards true.
+	Limited bool
+}
+
+// sizing classifies the assumptions of a translated module.
+type sizing struct {
+	*translator
+	equals map[*ir.Def]bool // the constants that an assumption c = e determines
+}
+
+func (t *translator) sizes() (out Sizes) {
+	z := sizing{t, map[*ir.Def]bool{}}
+	var given, others []ir.Expr
+	for _, a := range t.spec.Assumes {
+		t.conjuncts(a.Body, nil, func(e ir.Expr, env *binding) {
+			if z.isTyping(e) || env == nil && !depends(e, z.sized) {
+				return
+			}
+			text := strings.Join(strings.Fields(e.Pos().Text()), " ")
+			if !slices.Contains(out.Given, text) {
+				out.Given = append(out.Given, text)
+			}
+			given = append(given, e)
+			if !z.defines(e) {
+				others = append(others, e)
+			}
+		})
+	}
+	for _, d := range t.spec.Constants {
+		if z.free(d) && z.used(d, given) {
+			out.Free = append(out.Free, d.Name)
+		}
+	}
+	out.Limited = slices.ContainsFunc(others, z.limits)
+	return out
+}
+
+func depends(e ir.Expr, p func(*ir.Def) bool) bool { return mentions(e, map[*ir.Def]bool{}, p) }
+
+// sized reports whether d is a declared constant without a fixed value that can be a number or a set.
+func (z sizing) sized(d *ir.Def) bool {
+	v := z.constants[d]
+	return d.Body == nil && z.fixed[d] == nil && v != nil && slices.ContainsFunc(v.alts, func(a alt) bool {
+		return a.kind == integerKind || a.kind == setKind
+	})
+}
+
+func (z sizing) free(d *ir.Def) bool { return z.sized(d) && !z.equals[d] }
+
+// used reports whether Init or Next depends on d, or on a constant that an assumption relates to d.
+func (z sizing) used(d *ir.Def, given []ir.Expr) bool {
+	seen := map[*ir.Def]bool{}
+	var leads func(*ir.Def) bool
+	leads = func(c *ir.Def) bool {
+		return c == d || z.sized(c) && slices.ContainsFunc(given, func(e ir.Expr) bool {
+			return depends(e, func(other *ir.Def) bool { return other == c }) && mentions(e, seen, leads)
+		})
+	}
+	return mentions(z.formulas[z.init], seen, leads) || mentions(z.formulas[z.next], seen, leads)
+}
+
+// defines reports whether e is the first equation that determines a constant, and records it.
+func (z sizing) defines(e ir.Expr) bool {
+	b, ok := e.(*ir.Builtin)
+	for i := 0; ok && b.Op == ir.Eq && i < 2; i++ {
+		if c := z.freeConstant(b.Args[i]); c != nil && !depends(b.Args[1-i], func(d *ir.Def) bool { return d == c }) {
+			z.equals[c] = true
+			return true
+		}
+	}
+	return false
+}
+
+// freeConstant returns the free constant that e is, or nil.
+func (z sizing) freeConstant(e ir.Expr) *ir.Def {
+	if a, ok := e.(*ir.Apply); ok && z.free(a.Def) {
+		return a.Def
+	}
+	return nil
+}
+
+// standard returns the arguments of e if it applies one of the named operators of a standard module.
+func standard(e ir.Expr, names ...string) ([]ir.Expr, bool) {
+	if a, ok := e.(*ir.Apply); ok && a.Def.Library && slices.Contains(names, a.Def.Name) {
+		return a.Args[a.Def.InstanceParams:], true
+	}
+	return nil, false
+}
+
+// isTyping reports whether e says only that a set is finite, is not empty or lacks a model value, or that a constant
+// is in Nat or Int.
+func (z sizing) isTyping(e ir.Expr) bool {
+	if _, is := standard(e, "IsFiniteSet"); is {
+		return true
+	}
+	b, ok := e.(*ir.Builtin)
+	if !ok || len(b.Args) != 2 {
+		return false
+	}
+	if set, ok := b.Args[1].(*ir.Builtin); ok && b.Op == ir.Ne {
+		return set.Op == ir.Set && len(set.Args) == 0
+	}
+	a, isName := b.Args[0].(*ir.Apply)
+	if isName && b.Op == ir.NotIn {
+		return slices.Contains(z.lone, a.Def.Name)
+	}
+	computed := depends(b.Args[0], func(d *ir.Def) bool { return d.Library }) // 3 - N \in Nat bounds N
+	_, numbers := standard(b.Args[1], "Nat", "Int")
+	return relation(e) != nil && numbers && !computed
+}
+
+// limits reports whether an assumption may be false for all large values of a constant.
+func (z sizing) limits(e ir.Expr) (found bool) {
+	if args, is := standard(e, ">", `\geq`); is {
+		return !z.grows(args[0], args[1])
+	}
+	if args, is := standard(e, "<", `\leq`); is {
+		return !z.grows(args[1], args[0])
+	}
+	if b, ok := e.(*ir.Builtin); ok && len(b.Args) == 2 {
+		if b.Op == ir.Ne && z.grows(b.Args[0], b.Args[1]) {
+			return false
+		}
+		if s, ok := b.Args[1].(*ir.Builtin); ok && relation(e) != nil && s.Op == ir.Minus { // N \in Nat \ {0}
+			_, numbers := standard(s.Args[0], "Nat", "Int")
+			if without, ok := s.Args[1].(*ir.Builtin); ok && numbers && without.Op == ir.Set {
+				return false
+			}
+		}
+	}
+	ir.Reach(e, func(x ir.Expr) bool { // it takes a number, a listed set or an equation to count
+		switch x := x.(type) {
+		case *ir.Literal:
+			found = true
+		case *ir.Builtin:
+			found = found || x.Op == ir.Eq || x.Op == ir.Booleans || x.Op == ir.Set && len(x.Args) > 0
+		case *ir.Apply:
+			found = found || x.Def.Library || z.equals[x.Def]
+		}
+		return !found
+	})
+	return found
+}
+
+// grows reports whether large is a free constant or its cardinality, on which small does not depend.
+func (z sizing) grows(large, small ir.Expr) bool {
+	if args, is := standard(large, "Cardinality"); is {
+		large = args[0]
+	}
+	c := z.freeConstant(large)
+	return c != nil && !depends(small, func(d *ir.Def) bool { return d == c })
+}
