@@ -92,9 +92,17 @@ func TestBuiltInModelIsSkipped(t *testing.T) {
 	s.Roots = slices.DeleteFunc(s.Roots, func(r root) bool {
 		return !strings.HasPrefix(r.Name, module+"/models/raft.") || strings.Contains(r.File, "/spec/")
 	})
-	x := newIndex(must(load(t.Context(), s.Roots))(t), s)
-	if found := newFlow(x).run(); len(found) > 0 || x.unseen != "" || len(x.entries) < len(model.Untyped().Actions) {
-		t.Errorf("%d entries; found %v; %s", len(x.entries), found, x.unseen)
+	for _, dir := range []string{filepath.ToSlash(must(filepath.Abs("../../.."))(t)), module} { // as with -trimpath
+		for k, r := range s.Roots {
+			if _, file, ok := strings.Cut(r.File, "/models/raft/"); ok {
+				s.Roots[k].File = dir + "/models/raft/" + file
+			}
+		}
+		x := newIndex(must(load(t.Context(), s.Roots))(t), s)
+		found := newFlow(x).run()
+		if len(found) > 0 || x.unseen != "" || len(x.entries) < len(model.Untyped().Actions) {
+			t.Errorf("in %s: %d entries; found %v; %s", dir, len(x.entries), found, x.unseen)
+		}
 	}
 }
 
