@@ -141,7 +141,7 @@ func (f *follower) fillLane(l *lane) {
 	for k := 0; k < len(l.filled); k++ {
 		f.expand(l.filled[k])
 		for _, m := range l.filled[k].sends {
-			if !m.bound {
+			if !f.stops(m) {
 				f.note(m.sent)
 			}
 		}

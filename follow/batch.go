@@ -53,7 +53,7 @@ func (g *locals) batches(l *local, line *Line) *likeness {
 				continue
 			}
 			for _, m := range g.following(first, line.count(g.batch.Count)) {
-				if g.fits(m, kind.Facts) && g.fits(m, line.Facts) {
+				if g.matches(m, kind, line) {
 					k.moves = append(k.moves, m)
 				}
 			}

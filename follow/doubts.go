@@ -49,12 +49,17 @@ func (r *run) separation(earlier []*Line, line *Line) (reason string, guesses []
 	return "", nil
 }
 
+var raftVariables = strings.Fields(
+	"currentTerm role votedFor log commitIndex votesGranted nextIndex matchIndex restarts")
+
 // raftKeys are the names of the variables and message fields of the Raft model, by their folded spelling.
 var raftKeys = func() map[string]string {
 	keys := map[string]string{}
 	for _, name := range strings.Fields(`event node type from to term granted success index entry entries lastLogIndex
-		lastLogTerm prevLogIndex prevLogTerm leaderCommit currentTerm role votedFor log commitIndex votesGranted
-		nextIndex matchIndex restarts`) {
+		lastLogTerm prevLogIndex prevLogTerm leaderCommit`) {
+		keys[fold(name)] = name
+	}
+	for _, name := range raftVariables {
 		keys[fold(name)] = name
 	}
 	return keys

@@ -48,6 +48,7 @@ type Answer struct {
 	Starter []string
 
 	doubted bool       // a rejection was made undecided, because it is not certain
+	limited string     // the reason why a rejection may be due to the size of the model, or empty
 	assumed assumption // the weakest under which the line is refused
 }
 
@@ -150,7 +151,7 @@ func (a *Answer) compare(e *catalog.Entry, before []*Log, given map[string]int, 
 			if err == nil && with.Stopped {
 				a.BugsUnchecked = with.Undecided
 			}
-			return err == nil && with.Refusal != nil && with.Undecided == ""
+			return err == nil && with.rejected() && with.limited == ""
 		})
 	})
 	if len(a.Mistakes) < all {
@@ -187,7 +188,12 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 	if err != nil {
 		return nil, err
 	}
-	a.raise(e)
+	if a.valid() {
+		if a, err = reread(a, e, given, constants, crash); err != nil {
+			return nil, err
+		}
+	}
+	a.Constants = a.raised(e, a.Constants)
 	if a.First = a.Refusal; a.Refusal == nil || a.Undecided != "" || log.guessesBefore(a.Refusal.Line) != nil {
 		return a, nil
 	}
@@ -200,7 +206,7 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 				continue
 			}
 			log.refill()
-			r, err := a.by(e, b.Name, assumption{a.Constants, a.assumed.told, crashes})
+			r, err := a.by(e, b.Name, assumption{constants: a.Constants, told: a.assumed.told, crashes: crashes})
 			if err != nil {
 				return nil, err
 			}
@@ -221,7 +227,7 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 func searched(e *catalog.Entry, log *Log, given map[string]int, constants catalog.Constants, crash []string) (*Answer, error) {
 	a := &Answer{Log: log, Names: log.Names(mostNodes(e))}
 	a.Constants = sized(e, a.Log, a.Names, constants, given)
-	return a, a.search(e, given, crash)
+	return a, a.searchBeyondBounds(e, given, crash)
 }
 
 // assumption is what the search assumes of a log to stay small. It may be wrong.
@@ -229,6 +235,7 @@ type assumption struct {
 	constants catalog.Constants
 	told      telling
 	crashes   bool // nodes may have crashed although the log does not tell it
+	unbounded bool // unlogged steps may exceed the bounds of the model
 }
 
 // spare is added to constants that were taken from the greatest values in the log: there may be terms in which no
@@ -276,7 +283,7 @@ func (a *Answer) search(e *catalog.Entry, given map[string]int, crash []string) 
 		}
 		// Where one node has told that it crashed, others may have, too.
 		crashed := assumed.crashes && slices.ContainsFunc(a.Log.Lines, func(l *Line) bool { return slices.Contains(crash, l.Kinds[0].Action) })
-		if a.Result == nil || r.Refusal == nil || r.Undecided == "" && r.Explained > a.Explained || r.Undecided != "" && crashed {
+		if a.Result == nil || r.Refusal == nil || r.Explained > a.Explained || r.Undecided != "" && crashed {
 			a.Result, a.Constants = r, assumed.constants
 		}
 		if r.Undecided == "" {
@@ -286,11 +293,11 @@ func (a *Answer) search(e *catalog.Entry, given map[string]int, crash []string) 
 			return nil
 		}
 	}
-	if a.Lines > mostLeftOut {
+	if a.Lines > mostLeftOut || a.Log.readings != nil {
 		return nil
 	}
 	last := all[len(all)-1]
-	last.told = nothing
+	last.told, last.constants, last.unbounded = nothing, a.raised(e, last.constants), e.Log == nil
 	r, err := a.by(e, a.Constants.Bug, last)
 	a.Sure = err == nil && r.Refusal != nil && r.Undecided == "" && r.Late == 0
 	return err
@@ -308,14 +315,15 @@ func (a *Answer) by(e *catalog.Entry, bug string, assumed assumption) (*Result, 
 	return explain(model, a.Log, a.Names, assumed)
 }
 
-// raise increases constants whose bounds refuse steps that the log tells.
-func (a *Answer) raise(e *catalog.Entry) {
+// raised increases constants whose bounds refuse steps that the log tells.
+func (a *Answer) raised(e *catalog.Entry, c catalog.Constants) catalog.Constants {
 	for _, s := range a.Steps {
 		if s.bound != "" && e.Log != nil && e.Log.Raises[s.bound] != "" {
 			name := e.Log.Raises[s.bound]
-			a.Constants = a.Constants.With(name, a.Constants.Int(name)+1)
+			c = c.With(name, c.Int(name)+1)
 		}
 	}
+	return c
 }
 
 // mostLeftOut is the length of the longest log, in lines, for which search finds out whether a refusal is Sure.

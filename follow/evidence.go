@@ -15,6 +15,9 @@ type Evidence struct {
 	StatedOnly int            // the number of lines with such a statement whose steps were not validated
 	Guessed    int            // the number of checked lines whose meaning was guessed
 	Unsearched string         // the reason why the steps of some run were not validated, or empty
+
+	Assumed map[string]int      // the number of unlogged steps in the matching behaviour, by action
+	Ignored map[string][]string // the keys that were not compared with the model, each with its events
 }
 
 // Fault is a line that looks like a JSON event but is not one.

@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -78,7 +79,7 @@ func followApart(m *machine.Machine, log *Log, names *Names, assumed assumption)
 }
 
 func follow(m *machine.Machine, log *Log, names *Names, apart bool, assumed assumption) (r *Result, err error) {
-	f := &follower{assumption: assumed}
+	f := &follower{assumption: assumed, refusing: map[string]string{}, bounds: map[string]string{}}
 	defer func() {
 		cause := recover()
 		if s, ok := cause.(stopped); ok {
@@ -126,6 +127,7 @@ func (f *follower) explain(lines []*Line) *Result {
 		}
 	}
 	f.closed = true
+	cut := f.cut // the joint search uses only the states that were found so far
 	if refused != nil {
 		r.Undecided = f.limit()
 		if f.s.Local {
@@ -136,12 +138,14 @@ func (f *follower) explain(lines []*Line) *Result {
 	if stuck != nil {
 		n := f.first(order)
 		refused = order[n]
-		if f.together(order[:n+1]); f.limit() != "" {
-			r.Undecided = "the lines of each node are valid, but could not be validated jointly: " + f.limit()
+		if f.together(order[:n+1]); cmp.Or(f.limit(), cut) != "" {
+			r.Undecided = "the lines of each node are valid, but could not be validated jointly: " + cmp.Or(f.limit(), cut)
 		}
 		order = order[:n]
 		at, _ = f.together(order)
 	}
+	r.f, r.at = f, at[0]
+	r.Steps = f.steps(r.at)
 	if r.Explained = len(order); refused != nil {
 		if !f.s.Local { // it may take lines that come after it to explain those before it
 			r.Explained = slices.Index(lines, refused)
@@ -152,9 +156,10 @@ func (f *follower) explain(lines []*Line) *Result {
 			in = append(in, p.at[f.part(refused)])
 		}
 		r.Refusal = f.refuse(in, sent, refused)
+		if r.Undecided == "" && f.told != nothing {
+			f.outside = f.outOfRange(lines, r, in)
+		}
 	}
-	r.f, r.at = f, at[0]
-	r.Steps = f.steps(r.at)
 	for p := r.at; p != nil; p = p.before {
 		if s := p.step; s != nil && s.ignored && s.received >= 0 { // or else it is told again
 			r.ignored = append(r.ignored, f.refuse([]*local{s.from}, func(m int) bool { return m == s.received }, s.line))

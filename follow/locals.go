@@ -37,6 +37,8 @@ type move struct {
 	parts    []*move           // the model's further steps, if one step of the system receives a batch
 	idle     bool              // this is no step of the model: nothing happens
 	bound    bool              // a bound of the model refuses it
+	limit    string            // the name of that bound
+	args     []string          // see locals.unowned
 	told     *bool             // the log tells all steps of its kind: see locals.tells
 	fields   map[string]string // the values in its label, if it receives no message; nil until they are needed
 }
@@ -68,14 +70,19 @@ type locals struct {
 	excess   string // what went beyond what the model can hold, if something did
 	limits   limits
 	polls    int // the number of calls to poll
+
+	logNodes      map[string]bool   // the nodes that lines name
+	nodeArguments map[int]bool      // by action: see locals.byArgument
+	readings      map[field]reading // see Log.readings
 }
 
 func newLocals(m *machine.Machine, log *Log, names *Names, apart bool, told telling) *locals {
 	g := &locals{m: m, s: m.NewStepper(apart), names: names, tellers: map[teller]bool{}, alike: map[[2]string]bool{}, hearings: map[*Line]*hearing{}, batch: log.batch, batched: map[batched][]int{}}
-	g.limits = log.limits
-	names.nodes, names.known = g.s.Nodes(func(name string) bool {
-		return slices.ContainsFunc(log.Lines, func(l *Line) bool { return l.Node == name })
-	}), map[string]string{}
+	g.limits, g.readings, g.logNodes, g.nodeArguments = log.limits, log.readings, map[string]bool{}, map[int]bool{}
+	for _, line := range log.Lines {
+		g.logNodes[line.Node] = true
+	}
+	names.nodes, names.known = g.s.Nodes(func(name string) bool { return g.logNodes[name] }), map[string]string{}
 	if m.Interpreted != nil {
 		g.foreign = adoptModuleNames(names, log)
 	}
@@ -212,6 +219,7 @@ func (g *locals) add(l *local, t *machine.Taken) {
 		}
 	}
 	m := &move{label: t.Label, action: t.Action, node: t.Node, received: t.Received, sent: t.Sent, from: l, to: l, bound: t.Bound != ""}
+	m.limit = t.Bound
 	if t.Still || string(t.State) == l.state {
 		if m.received >= 0 && len(m.sent) == 1 {
 			l.likes[m.sent[0]]++
@@ -238,8 +246,7 @@ func (g *locals) tells(m *move) bool {
 	if m.told == nil {
 		told := false
 		for by := range g.tellers {
-			mine := by.node == m.node || slices.Contains(g.foreign, by.node) // which may take any step
-			told = told || mine && g.action(by.kind) == m.action && g.fits(m, by.kind.Facts)
+			told = told || g.action(by.kind) == m.action && g.mustTake(by.node, m) && g.fits(m, by.kind.Facts)
 		}
 		m.told = &told
 	}

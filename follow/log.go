@@ -13,7 +13,8 @@ type Log struct {
 	// Silent is the first of those that name a node all the same, or nil: its text may be unknown.
 	Silent *Line
 
-	limits limits // of the current search
+	limits   limits            // of the current search
+	readings map[field]reading // those that the current search is restricted to, or nil
 	// OneProgram reports that all nodes run the same program, and so log the same kinds of event. It is assumed for
 	// text logs, and for JSON logs with a "program" key.
 	OneProgram bool
@@ -29,10 +30,11 @@ type Log struct {
 	Faults []Fault
 	Faulty int
 
-	unread map[string]*Unread // by shape
-	raft   bool               // the model has leaders, terms and votes, so its events imply statements
-	basic  bool               // and it is basic Raft, with the names in raftKeys and without snapshots
-	traced bool               // it has a "program" line, as package trace writes
+	unread   map[string]*Unread // by shape
+	raft     bool               // the model has leaders, terms and votes, so its events imply statements
+	nameless *Line              // the first JSON line with a node, but with neither an event nor a message
+	basic    bool               // and it is basic Raft, with the names in raftKeys and without snapshots
+	traced   bool               // it has a "program" line, as package trace writes
 }
 
 // Line is a line that tells of a step.

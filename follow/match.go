@@ -47,7 +47,7 @@ func (g *locals) like(l *local, line *Line) *likeness {
 		}
 		a := g.action(kind)
 		is := func(m *move) bool {
-			return m.action == a && (line.Node == "" || m.node == g.names.in(line.Node)) && g.fits(m, kind.Facts) && g.fits(m, line.Facts)
+			return m.action == a && g.mayTake(line, m) && g.matches(m, kind, line)
 		}
 		for _, m := range slices.Concat(l.moves[k.seen[0]:], l.sends[k.seen[1]:]) {
 			if is(m) {
@@ -81,7 +81,7 @@ func (g *locals) answers(k *likeness, l *local, line *Line) {
 	for _, kind := range line.Kinds {
 		if a := g.action(kind); slices.Contains(g.handlers, a) && !kind.After {
 			for _, received := range to[k.answered:] {
-				if m := g.receive(l, a, received); m != nil && m.to == l && g.fits(m, kind.Facts) && g.fits(m, line.Facts) {
+				if m := g.receive(l, a, received); m != nil && m.to == l && g.matches(m, kind, line) {
 					k.moves = append(k.moves, m)
 				}
 			}
@@ -145,10 +145,11 @@ func (g *locals) fits(m *move, facts []Fact) bool {
 	var room [8]Fact
 	open := room[:0]
 	for _, fact := range facts {
-		if value, ok := g.received(m)[fact.Name]; ok && g.same(fact.Value, value) || g.holds(m.from, fact, m.node) || g.holds(m.to, fact, m.node) {
+		if value, ok := g.received(m)[fact.Name]; ok && g.same(fact.Value, value) ||
+			g.shows(m, m.from, fact) || g.shows(m, m.to, fact) {
 			continue
 		}
-		if slices.ContainsFunc(m.from.from[m.received], func(first *local) bool { return g.holds(first, fact, m.node) }) {
+		if slices.ContainsFunc(m.from.from[m.received], func(first *local) bool { return g.shows(m, first, fact) }) {
 			continue
 		}
 		if open = append(open, fact); len(m.sent) == 0 && g.known(m, fact.Name) {
@@ -221,7 +222,7 @@ func (g *locals) open(m *move, facts []Fact) (open []misfit) {
 		}
 		for _, l := range m.states() {
 			if value, ok := g.variable(l, fact.Name, m.node); ok {
-				if text := value.String(); g.holds(l, fact, m.node) {
+				if text := value.String(); g.shows(m, l, fact) {
 					not.has = append(not.has, fact.Value)
 				} else if !slices.Contains(not.has, text) {
 					not.has = append(not.has, text)

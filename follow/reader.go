@@ -130,6 +130,9 @@ func (r *reader) read(line *Line) error {
 	r.capture(line, captures, own, text)
 	if p == nil || !r.readText(line, p) {
 		r.log.skip(line, r.run)
+		if object["node"] != nil && object["msg"] == nil && object["message"] == nil {
+			r.log.nameless = cmp.Or(r.log.nameless, line)
+		}
 		if r.log.basic || r.log.raft && object == nil {
 			r.run.noticeBoundary(line, captured(line.captures, "node"))
 		}
@@ -256,15 +259,20 @@ const misspeltKey = "has the key %.60q; did you mean %q?"
 // misspeltKeys reports the keys of an event that the search ignores because of their spelling. The statement that the
 // event would imply with the right spelling is checked as a guess.
 func (r *reader) misspeltKeys(line *Line, object map[string]json.RawMessage) {
-	meant, problem := *line, ""
+	meant, problem, ignored := *line, "", ""
 	for _, f := range line.Facts {
 		if name := raftKeys[fold(f.Name)]; name != "" && object[name] == nil {
 			meant.Facts = append(slices.Clip(meant.Facts), Fact{name, f.Value})
 			problem = cmp.Or(problem, fmt.Sprintf(misspeltKey, f.Name, name))
+			if !strings.EqualFold(name, f.Name) || !slices.Contains(raftVariables, name) { // see Answer.respelt
+				ignored = cmp.Or(ignored, fmt.Sprintf(misspeltKey, f.Name, name))
+			}
 		}
 	}
+	if ignored != "" {
+		r.log.fault(line, ignored, false, !r.log.traced)
+	}
 	if problem != "" {
-		r.log.fault(line, problem, false, !r.log.traced)
 		r.suppose(line, &meant, problem)
 	}
 }

@@ -39,7 +39,8 @@ func (f *follower) refuse(in []*local, sent func(int) bool, line *Line) *Refusal
 	node := f.names.in(line.Node)
 	best.Node = node
 	for _, m := range where.moves {
-		if m.node == node && !m.bound && !isCrash(f.m.Actions[m.action]) && (m.received < 0 || sent(m.received)) {
+		if (m.node == node || slices.Contains(f.unowned(m), line.Node)) && !m.bound &&
+			!isCrash(f.m.Actions[m.action]) && (m.received < 0 || sent(m.received)) {
 			best.Possible = append(best.Possible, f.name(m))
 		}
 	}
@@ -62,7 +63,7 @@ func (f *follower) reasons(l *local, kind *Kind, sent func(int) bool, line *Line
 		return all
 	}
 	for _, m := range slices.Concat(l.moves, l.sends) {
-		if m.action == a && (node == "" || m.node == node) && (m.received < 0 || sent(m.received)) {
+		if m.action == a && f.mayTake(line, m) && (m.received < 0 || sent(m.received)) {
 			switch not := f.misfits(m, facts); {
 			case len(not) > 0:
 				add(f.name(m), f.difference(m, not), m.received, 2*f.distance(m, not, facts)+1)
@@ -75,8 +76,13 @@ func (f *follower) reasons(l *local, kind *Kind, sent func(int) bool, line *Line
 	f.s.Load(l.state)
 	if !slices.Contains(f.handlers, a) {
 		still := &move{action: a, node: node, received: -1, from: l, to: l}
-		f.s.Disabled(a, node, func(label string, why machine.WhyNot) {
-			if why.Guard != "" {
+		of := node
+		if len(f.names.nodes) == 0 && f.m.Interpreted == nil { // nodes are strings
+			of = ""
+		}
+		f.s.Disabled(a, of, func(label string, why machine.WhyNot) {
+			args := arguments(label)
+			if why.Guard != "" && (of == node || len(args) == 0 || slices.Contains(args, node)) {
 				add(label, why.Guard, -1, 2*f.distance(still, f.open(still, facts), facts))
 				f.s.Load(l.state)
 			}

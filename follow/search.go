@@ -38,6 +38,10 @@ type follower struct {
 	later int    // see Result.Late
 	cut   string // what kept the search from finding all explanations, if something did
 
+	refusing map[string]string // by action: a bound that has refused an unlogged step
+	bounds   map[string]string // likewise, and those that logged steps have exceeded
+	outside  string            // see outOfRange
+
 	current *Line // the line that is being validated
 }
 
@@ -170,12 +174,26 @@ func (f *follower) untold(m *move) bool {
 	if isCrash(f.m.Actions[m.action]) {
 		return f.crashes && !f.tells(m)
 	}
-	return !m.bound && !f.tells(m)
+	return !f.stops(m) && !f.tells(m)
+}
+
+// stops reports whether a bound refuses a step unless it is logged, and records the bound.
+func (f *follower) stops(m *move) bool {
+	if !m.bound || f.unbounded {
+		return false
+	}
+	if action := f.m.Actions[m.action].Name; !f.tells(m) {
+		f.refusing[action], f.bounds[action] = m.limit, m.limit
+	}
+	return true
 }
 
 // arrive returns the place that a step leads to.
 func (f *follower) arrive(p *place, s *step) *place {
 	f.spend(placeCost)
+	if s.bound && !isCrash(f.m.Actions[s.action]) {
+		f.bounds[f.m.Actions[s.action].Name] = s.limit
+	}
 	q := &place{at: slices.Clone(p.at), sent: p.sent.with(s.sent), before: p, step: s, untold: p.untold}
 	if s.line == nil {
 		q.untold++
@@ -196,7 +214,7 @@ func (f *follower) settle(p *place) *place {
 			f.expand(l)
 			f.spend(len(l.sends) / 16)
 			for _, m := range l.sends {
-				if (m.received < 0 || p.sent.has(m.received)) && !m.bound && !p.sent.hasAll(m.sent) {
+				if (m.received < 0 || p.sent.has(m.received)) && !f.stops(m) && !p.sent.hasAll(m.sent) {
 					p.sends, p.sent, news = append(p.sends, m), p.sent.with(m.sent), true
 				}
 			}

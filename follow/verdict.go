@@ -31,6 +31,7 @@ func (v *validator) validate(log *Log) (*Answer, error) {
 	}
 	log.parts = len(runs)
 	v.evidence = Evidence{Steps: map[string]int{}, Statements: map[string]int{}}
+	v.evidence.Assumed, v.evidence.Ignored = map[string]int{}, map[string][]string{}
 	answer := v.blank(log)
 	var valid []*Log
 	explained, leftOut := 0, 0
@@ -227,6 +228,10 @@ func (v *validator) doubt(a *Answer, r *run, audit *audit, later bool) {
 		a.Undecided = r.oldTerms
 	case !line.explicit() && line.Kinds[0].Action == "AppendEntries" && r.ledBefore(line):
 		a.Undecided = "the node may have prepared the request earlier, and logged it late"
+	case a.limited != "" && !audit.contradicts(line):
+		a.Undecided = a.limited
+	case !a.Sure && a.Log.nameless != nil && a.Log.nameless.Number < line.Number+window:
+		a.Undecided = fmt.Sprintf(`line %d has no key "event"`, a.Log.nameless.Number)
 	case r.explicit:
 	case later && (line.Dispensable || !audit.leaderBefore(line)):
 		a.Undecided = "a node of the previous test may have written the line; validate this test alone"
@@ -243,6 +248,11 @@ func (v *validator) doubt(a *Answer, r *run, audit *audit, later bool) {
 	if a.doubted = a.Undecided != ""; a.doubted {
 		a.First, a.Mistakes, a.BugsUnchecked, a.Sure = a.Refusal, nil, "", false
 	}
+}
+
+// contradicts reports whether a line certainly contradicts an earlier one, whatever the size of the model.
+func (a *audit) contradicts(line *Line) bool {
+	return a.conflict != nil && !a.conflict.guess && a.conflict.Later.Number == line.Number
 }
 
 // conflict returns the answer for two lines that contradict each other.
@@ -279,6 +289,9 @@ func (v *validator) count(a *Answer, audit *audit) {
 		if v.checked++; l.source == guessed {
 			v.evidence.Guessed++
 		}
+	}
+	if a.Drawable() && a.Refusal == nil {
+		v.evidence.addAssumptions(a.Result, audit)
 	}
 	if a.Drawable() {
 		for _, l := range a.Log.Lines[:min(a.Explained, len(a.Log.Lines))] {

@@ -1,6 +1,7 @@
 package display
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"regexp"
@@ -93,8 +94,10 @@ func (p *Printer) unexplained(f Followed) {
 		p.Entry("invariant", fmt.Sprintf("%s: %s", c.Invariant, shortened(c.Why, maxLogLine)))
 	}
 	for _, m := range f.Mistakes {
-		p.Entry("possible bug", fmt.Sprintf("%s matches the whole log: %s", m.Name, m.Doc))
-		p.Entry("violates", m.Rule)
+		p.Entry("possible bug", strings.TrimSuffix(fmt.Sprintf("%s matches the whole log: %s", m.Name, m.Doc), ": "))
+		if rule := cmp.Or(m.Rule, m.Violates); rule != "" {
+			p.Entry("violates", rule)
+		}
 	}
 	if f.BugsUnchecked != "" {
 		p.Entry("known bugs", "not all were tried: "+f.BugsUnchecked)

@@ -32,6 +32,18 @@ func (p *Printer) logEvidence(f Followed) {
 	if len(e.Steps) > 0 && f.Refusal == nil {
 		p.Entry("steps", countsByName(e.Steps))
 	}
+	if len(e.Assumed) > 0 && f.Refusal == nil {
+		p.Entry("assumed", "steps that are not in the log: "+countsByName(e.Assumed))
+	}
+	if len(e.Ignored) > 0 && f.Refusal == nil {
+		keys := Convert(slices.Sorted(maps.Keys(e.Ignored)), func(key string) string {
+			if len(e.Ignored[key]) == len(e.Steps) && len(e.Steps) > 1 {
+				return key + " (all events)"
+			}
+			return key + " (" + strings.Join(e.Ignored[key], ", ") + ")"
+		})
+		p.Entry("ignored keys", shortened(safe.Line(strings.Join(keys, ", ")), 2*maxLogLine))
+	}
 	if len(e.Statements) > 0 && (f.Refusal == nil || f.Stopped) {
 		p.Entry("statements", countsByName(e.Statements)+"; none contradicts an invariant")
 	}
@@ -98,6 +110,9 @@ type logEvidenceObject struct {
 	Guesses    []guessObject      `json:"guesses,omitempty"`
 	NotRead    []faultObject      `json:"not_read,omitempty"`
 	Starter    []string           `json:"starter_map,omitempty"`
+
+	Assumed map[string]int      `json:"assumed_steps,omitempty"` // unlogged steps, by action
+	Ignored map[string][]string `json:"ignored_keys,omitempty"`  // each with its events
 }
 
 type logConflictObject struct {
@@ -121,7 +136,7 @@ func (f Followed) logEvidenceObject() logEvidenceObject {
 	e := f.Evidence
 	out := logEvidenceObject{
 		Steps: e.Steps, Statements: e.Statements, StatedOnly: e.StatedOnly, Unsearched: e.Unsearched, Guessed: e.Guessed,
-		ZeroBased: f.Log.ZeroBased, Starter: f.Starter,
+		ZeroBased: f.Log.ZeroBased, Starter: f.Starter, Assumed: e.Assumed, Ignored: e.Ignored,
 		Guesses: Convert(f.Guesses, func(g follow.Guess) guessObject { return guessObject{g.Line.Number, g.Reading, g.Map} }),
 		NotRead: Convert(f.Log.Faults, func(x follow.Fault) faultObject { return faultObject{x.Line.Number, x.Problem} }),
 	}

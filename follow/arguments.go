@@ -1,0 +1,99 @@
+package follow
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/engine/machine"
+)
+
+// This file relates a log to the arguments of steps. A model whose nodes are strings does not say which node takes a
+// step, so the names among the arguments stand in for that.
+
+var argumentWords = regexp.MustCompile(`[^\s,(){}\[\]<>"=]+`)
+
+// arguments returns the words among the arguments in the label of a step.
+func arguments(label string) []string {
+	_, list, _ := strings.Cut(label, "(")
+	return argumentWords.FindAllString(list, -1)
+}
+
+// unowned returns the arguments of a step of a Go model that has no node, and nil for any other step.
+func (g *locals) unowned(m *move) []string {
+	if m.args == nil && m.node == "" && g.m.Interpreted == nil {
+		m.args = arguments(m.label)
+	}
+	return m.args
+}
+
+// instances returns the labels of the enabled and of the disabled steps of an action in a state.
+func (g *locals) instances(l *local, action int) (enabled, disabled []string) {
+	g.expand(l)
+	for _, m := range slices.Concat(l.moves, l.sends) {
+		if m.action == action {
+			enabled = append(enabled, m.label)
+		}
+	}
+	g.s.Load(l.state)
+	g.s.Disabled(action, "", func(label string, _ machine.WhyNot) {
+		if g.poll(); !slices.Contains(enabled, label) {
+			disabled = append(disabled, label)
+		}
+	})
+	return enabled, disabled
+}
+
+// isLogNode reports whether an argument is the name of a node in the log. A number may as well be an amount.
+func (g *locals) isLogNode(argument string) bool {
+	return g.logNodes[argument] && !number.MatchString(argument)
+}
+
+// byArgument reports whether the action of a step has nodes of the log among its arguments.
+func (g *locals) byArgument(m *move) bool {
+	is, known := g.nodeArguments[m.action]
+	if !known {
+		enabled, disabled := g.instances(m.from, m.action)
+		is = slices.ContainsFunc(slices.Concat(enabled, disabled), func(label string) bool {
+			return slices.ContainsFunc(arguments(label), g.isLogNode)
+		})
+		g.nodeArguments[m.action] = is
+	}
+	return is
+}
+
+// mayTake reports whether the node of a line may be the one that takes a step.
+func (g *locals) mayTake(line *Line, m *move) bool {
+	if line.Node == "" || m.node == g.names.in(line.Node) {
+		return true
+	}
+	return m.node == "" && g.m.Interpreted == nil && (slices.Contains(g.unowned(m), line.Node) || !g.byArgument(m))
+}
+
+// mustTake reports whether a step is certainly one that the node would log. A step without a node counts for its first
+// argument, and a message for both of its ends if the log has both.
+func (g *locals) mustTake(node string, m *move) bool {
+	if m.node == node || slices.Contains(g.foreign, node) { // which may take any step
+		return true
+	}
+	if m.node != "" || g.m.Interpreted != nil {
+		return false
+	}
+	args := g.unowned(m)
+	switch {
+	case !g.byArgument(m):
+		return true
+	case !slices.Contains(args, node):
+		return false
+	case strings.Contains(m.label, "("+node):
+		return args[0] == node
+	}
+	return slices.ContainsFunc(args, func(other string) bool { return other != node && g.isLogNode(other) })
+}
+
+// shows reports whether a variable has a logged value in a state before or after a step. For a step without a node,
+// the value may be that of a map at one of its arguments.
+func (g *locals) shows(m *move, l *local, fact Fact) bool {
+	return g.holds(l, fact, m.node) ||
+		slices.ContainsFunc(g.unowned(m), func(key string) bool { return g.holds(l, fact, key) })
+}

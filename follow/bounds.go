@@ -1,0 +1,296 @@
+package follow
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+)
+
+// This file finds out whether a rejection is due to the size of the model rather than to the protocol. README.md has
+// the reasoning.
+
+// mostRounds limits how often the constants of a log are raised.
+const mostRounds = 8
+
+// searchBeyondBounds is like search, but it raises the constants while that validates more lines. If the size of the
+// model may still be the reason for a rejection, it sets a.limited.
+func (a *Answer) searchBeyondBounds(e *catalog.Entry, given map[string]int, crash []string) error {
+	for round := 0; ; round++ {
+		narrow := a.Constants
+		if err := a.search(e, given, crash); err != nil || !a.rejected() || a.Log.readings != nil {
+			return err
+		}
+		if a.limited = a.f.outside; a.limited != "" {
+			return nil
+		}
+		if e.Log == nil {
+			a.limited = a.liftBounds(e, given)
+			return nil
+		}
+		wider, reason := a.widen(e, given, narrow)
+		if wider == nil || round == mostRounds {
+			a.limited = reason
+			return nil
+		}
+		a.Result, a.Constants = nil, *wider
+	}
+}
+
+// probe searches under another assumption, with its own amount of work and without changing the answer. It reports
+// whether the search gets past the rejected line, and otherwise whether it was complete.
+func (a *Answer) probe(e *catalog.Entry, assumed assumption, work int) (further, complete bool) {
+	log, names := *a.Log, *a.Names
+	if log.limits.work = nil; work > 0 {
+		log.limits.work = &work
+	}
+	r, err := (&Answer{Log: &log, Names: &names}).by(e, a.Constants.Bug, assumed)
+	if err != nil || r.Stopped {
+		return false, false
+	}
+	return r.Refusal == nil || r.Explained > a.Explained, r.Undecided == ""
+}
+
+func stoppedBy(bound string) string {
+	return fmt.Sprintf("the model's bound %s stopped the search", bound)
+}
+
+// widen returns greater constants with which more of the log is valid, or nil, for an entry that takes its constants
+// from the log. It raises one at a time, and leaves the others narrow. The reason is empty if they do not matter.
+func (a *Answer) widen(
+	e *catalog.Entry, given map[string]int, narrow catalog.Constants,
+) (wider *catalog.Constants, reason string) {
+	assumed, bounds := a.f.assumption, map[string]string{} // by constant
+	reached := a.raised(e, assumed.constants)
+	for action, bound := range a.f.bounds {
+		if name := e.Log.Raises[action]; name != "" && (bounds[name] == "" || bound < bounds[name]) {
+			bounds[name] = bound
+		}
+	}
+	for name, fields := range e.Log.Greatest {
+		if b := e.Log.Batch; b != nil && slices.Contains(fields, b.Index+"+1") && a.Refusal.Line.fact(b.Index) == "" {
+			reached = reached.With(name, reached.Int(name)+max(0, a.Refusal.Line.count(b.Count)-1))
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(bounds)) {
+		if _, fixed := given[name]; fixed || !assumed.crashes && maps.Equal(narrow.Values, assumed.constants.Values) {
+			continue
+		}
+		for _, room := range []int{1, spare} { // these searches are much smaller than those below
+			more := assumption{constants: narrow.With(name, reached.Int(name)+room), told: assumed.told}
+			if further, _ := a.probe(e, more, probeWork); further {
+				return &more.constants, stoppedBy(bounds[name])
+			}
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(bounds)) {
+		if a.assumed.constants.Values != nil && a.assumed.constants.Int(name) >= reached.Int(name)+spare {
+			continue // search has tried that
+		}
+		for _, room := range []int{spare, 1} {
+			more := assumed
+			more.constants = assumed.constants.With(name, reached.Int(name)+room)
+			further, complete := a.probe(e, more, a.Log.allowance())
+			if _, fixed := given[name]; further && fixed {
+				return nil, fmt.Sprintf("%s; raise --%s", stoppedBy(bounds[name]), name)
+			}
+			if further {
+				return &more.constants, stoppedBy(bounds[name])
+			}
+			if complete {
+				break
+			}
+			if room == 1 {
+				reason = stoppedBy(bounds[name])
+			}
+		}
+	}
+	return nil, reason
+}
+
+// probeWork is the work for a search at other constants whose failure leaves the verdict as it is.
+const probeWork = 500_000
+
+// liftBounds returns the reason why a rejection may be due to the bounds or constants of an entry that does not take
+// them from the log, or "".
+func (a *Answer) liftBounds(e *catalog.Entry, given map[string]int) string {
+	assumed := a.f.assumption
+	if bounds := slices.Sorted(maps.Values(a.f.refusing)); len(bounds) > 0 {
+		lifted := assumed
+		lifted.unbounded = true
+		if further, complete := a.probe(e, lifted, a.Log.allowance()); further || !complete {
+			return stoppedBy(strings.Join(slices.Compact(bounds), " or "))
+		}
+	}
+	for _, c := range greater(e, assumed.constants, given) {
+		more := assumed
+		more.constants = c
+		if further, _ := a.probe(e, more, probeWork); !further {
+			continue
+		}
+		reason := "the log may be larger than the model: the line is valid with"
+		for _, p := range e.Params {
+			if c.Int(p.Name) != assumed.constants.Int(p.Name) {
+				reason += " " + p.Flag(c.Int(p.Name))
+			}
+		}
+		return reason
+	}
+	if a.Log.limits.ctx.Err() != nil {
+		return "a limit was reached before greater constants were tried"
+	}
+	return ""
+}
+
+// greater lists constants in which one number that is not given is greater, or all of them are.
+func greater(e *catalog.Entry, from catalog.Constants, given map[string]int) (list []catalog.Constants) {
+	add := func(c catalog.Constants) {
+		same := func(other catalog.Constants) bool { return maps.Equal(c.Values, other.Values) }
+		if !same(from) && !slices.ContainsFunc(list, same) {
+			list = append(list, c)
+		}
+	}
+	for _, more := range []int{1, spare, 16} {
+		all := from
+		for _, p := range e.Params {
+			if _, fixed := given[p.Name]; !fixed && !p.Switch && p.Choices == nil && from.Int(p.Name) < p.Max {
+				value := min(from.Int(p.Name)+more, p.Max)
+				add(from.With(p.Name, value))
+				all = all.With(p.Name, value)
+			}
+		}
+		add(all)
+	}
+	return list
+}
+
+// outOfRange returns the reason why a rejection may be due to a node or a value that the model does not have, or "".
+// The node of the rejected line may be in any of the given states.
+func (f *follower) outOfRange(lines []*Line, r *Result, in []*local) string {
+	line := r.Refusal.Line
+	for _, l := range lines {
+		values := []string{l.Node}
+		for _, fact := range l.Facts {
+			if l == line || f.batch == nil {
+				values = append(values, fact.Value)
+			}
+		}
+		if k := slices.IndexFunc(values, f.missingNode); k >= 0 {
+			return fmt.Sprintf("line %d names %.60s, which the model does not have", l.Number, values[k])
+		}
+	}
+	if f.s.Local {
+		return ""
+	}
+	if line.Node != "" && !f.hasNode(line, in[0]) {
+		return fmt.Sprintf("line %d names the node %.60s, which the model does not have", line.Number, line.Node)
+	}
+	for _, kind := range line.Kinds {
+		if fact, ok := f.missingArgument(in, f.action(kind), line); ok {
+			return fmt.Sprintf("%s = %.60s is outside the range of %s in the model", fact.Name, fact.Value, kind.Action)
+		}
+	}
+	for action, info := range f.m.Actions {
+		if n := f.usedUp(in, action, r); n > 0 {
+			return fmt.Sprintf("the log may be larger than the model: all %d instances of %s are used up", n, info.Name)
+		}
+	}
+	return ""
+}
+
+// missingNode reports whether a name is numbered like the nodes of the model, but is not one of them.
+func (f *follower) missingNode(name string) bool {
+	found := numbered.FindStringSubmatch(name)
+	if found == nil || found[1] == "" || f.m.Interpreted != nil || slices.Contains(f.names.nodes, f.names.in(name)) {
+		return false
+	}
+	return slices.ContainsFunc(f.names.nodes, func(node string) bool {
+		return strings.EqualFold(strings.TrimRight(node, "0123456789"), found[1])
+	})
+}
+
+// hasNode reports whether the model has the node of a line, or does not say which nodes take the line's action.
+func (f *follower) hasNode(line *Line, at *local) bool {
+	node, action := f.names.in(line.Node), f.action(line.Kinds[0])
+	if f.m.Interpreted != nil || slices.Contains(f.names.nodes, node) {
+		return true
+	}
+	for _, l := range f.all[0] {
+		if slices.ContainsFunc(slices.Concat(l.moves, l.sends), func(m *move) bool {
+			return m.node == node || slices.Contains(f.unowned(m), line.Node) || m.action == action && f.mayTake(line, m)
+		}) {
+			return true
+		}
+	}
+	return len(f.names.nodes) == 0 && !f.byArgument(&move{from: at, action: action})
+}
+
+// missingArgument returns a logged value that the steps of an action take from an argument, but that none of them has.
+func (f *follower) missingArgument(in []*local, action int, line *Line) (missing Fact, ok bool) {
+	if f.m.Actions[action].Handler {
+		return missing, false
+	}
+	for _, fact := range line.Facts {
+		chosen, offered := map[string]bool{}, false
+		for _, l := range in {
+			for _, m := range slices.Concat(l.moves, l.sends) {
+				if m.action != action || !f.mayTake(line, m) {
+					continue
+				}
+				not, args := f.misfits(m, []Fact{fact}), arguments(m.label)
+				offered = offered || len(not) == 0 || slices.Contains(args, fact.Value)
+				for _, arg := range args {
+					if len(not) > 0 && arg != m.node && slices.Contains(not[0].has, arg) {
+						chosen[arg] = true
+					}
+				}
+			}
+		}
+		if len(chosen) == 0 || offered {
+			continue
+		}
+		_, disabled := f.instances(in[0], action)
+		if !slices.ContainsFunc(disabled, func(label string) bool { return slices.Contains(arguments(label), fact.Value) }) {
+			return fact, true
+		}
+	}
+	return missing, false
+}
+
+// usedUp returns the number of instances of an action if the behaviour has taken them all, none is enabled any more,
+// and the log may need one more: the rejected line names none of them, or the log does not record the action and its
+// arguments are not nodes. Otherwise it returns 0.
+func (f *follower) usedUp(in []*local, action int, r *Result) int {
+	info, line := f.m.Actions[action], r.Refusal.Line
+	rejected := slices.ContainsFunc(line.Kinds, func(k *Kind) bool { return k.Action == info.Name })
+	taken := map[string]bool{}
+	for _, s := range r.Steps {
+		if strings.HasPrefix(s.Label, info.Name+"(") && (rejected || s.Line == nil) {
+			taken[s.Label] = true
+		}
+	}
+	if info.Handler || len(taken) == 0 {
+		return 0
+	}
+	enabled, disabled := f.instances(r.at.at[0], action)
+	for _, label := range disabled {
+		named := slices.ContainsFunc(arguments(label), func(arg string) bool {
+			if !rejected {
+				return slices.Contains(f.names.nodes, arg) || f.isLogNode(arg)
+			}
+			return arg == f.names.in(line.Node) || slices.ContainsFunc(line.Facts, func(x Fact) bool { return x.Value == arg })
+		})
+		if named || !taken[label] {
+			return 0
+		}
+	}
+	again := func(l *local) bool {
+		return slices.ContainsFunc(l.moves, func(m *move) bool { return m.action == action })
+	}
+	if len(enabled) > 0 || rejected && slices.ContainsFunc(in, again) {
+		return 0
+	}
+	return len(disabled)
+}
