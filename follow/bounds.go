@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // This file finds out whether a rejection is due to the size of the model rather than to the protocol. README.md has
@@ -26,11 +27,17 @@ func (a *Answer) searchBeyondBounds(e *catalog.Entry, given map[string]int, cras
 		if a.limited = a.f.outside; a.limited != "" {
 			return nil
 		}
+		var wider *catalog.Constants
+		var reason string
 		if e.Log == nil {
-			a.limited = a.liftBounds(e, given)
+			reason = a.liftBounds(e, given)
+		} else {
+			wider, reason = a.widen(e, given, narrow)
+		}
+		if ctx := a.Log.limits.ctx; ctx.Err() != nil && (reason != "" || e.Log == nil) {
+			a.Result, a.Sure = a.f.undecided(a.Log, stopped{limit.Reason(ctx)}), false
 			return nil
 		}
-		wider, reason := a.widen(e, given, narrow)
 		if wider == nil || round == mostRounds {
 			a.limited = reason
 			return nil
@@ -137,9 +144,6 @@ func (a *Answer) liftBounds(e *catalog.Entry, given map[string]int) string {
 			}
 		}
 		return reason
-	}
-	if a.Log.limits.ctx.Err() != nil {
-		return "a limit was reached before greater constants were tried"
 	}
 	return ""
 }

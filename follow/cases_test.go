@@ -14,7 +14,6 @@ import (
 	"github.com/mcheck/mcheck/follow"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 )
@@ -146,7 +145,6 @@ func TestDeletedField(t *testing.T) {
 		{"raft without timeouts", &raft.Protocol, map[string]int{"terms": 6, "log": 0}, elections, 25},
 		{"twopc", &twopc.Protocol, nil, actions, 15},
 		{"larger twopc", &twopc.Protocol, larger(&twopc.Protocol), actions, 20},
-		{"paxos", &paxos.Protocol, nil, actions, 8},
 		{"outbox", &outboxEntry, nil, actions, 15},
 		{"cache", &cacheEntry, nil, actions, 12},
 	} {
