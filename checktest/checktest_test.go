@@ -37,6 +37,16 @@ func counter(limit int32) spec.Model[State] {
 	}
 }
 
+type logs struct{ Log, Sent []int }
+
+// overwriting sends its log without cloning it, and then overwrites it.
+func overwriting() spec.Model[logs] {
+	return spec.Model[logs]{Name: "logs", Init: spec.Only(logs{Log: []int{1}}), Actions: []spec.Action[logs]{
+		spec.Do("Send", func(s *logs) bool { s.Sent = s.Log[0:]; return true }),
+		spec.Do("Overwrite", func(s *logs) bool { s.Log[0] = 2; return true }),
+	}}
+}
+
 // recorder is a test that only remembers what becomes of it.
 type recorder struct {
 	testing.TB
@@ -93,6 +103,7 @@ func TestOutcomes(t *testing.T) {
 			[]string{`"violated", expected "holds"`, "x 1 -> 2", "x = 2, want below 2"}},
 		{"incomplete", func(t testing.TB) { checktest.Run(t, counter(9), depth) }, true, []string{`verdict "incomplete"`}},
 		{"panics", func(t testing.TB) { checktest.Run(t, counter(-1)) }, true, []string{"panicked: out of order", "x = 0", "checktest_test.go"}},
+		{"overlap", func(t testing.TB) { checktest.Run(t, overwriting()) }, true, []string{"Log and Sent share memory"}},
 		{"unknown property", func(t testing.TB) { checktest.Run(t, counter(9), unknown) }, true, []string{`unknown property "Above"`}},
 		{"refuted", func(t testing.TB) { checktest.Refute(t, counter(2), "Below") }, false, []string{"VIOLATED: Below"}},
 		{"not refuted", func(t testing.TB) { checktest.Refute(t, counter(9), "Below") }, true,

@@ -103,9 +103,13 @@ func (k *checker) check(ctx context.Context, p *peers) (*Result, error) {
 			return nil, err
 		}
 		if !restart {
-			k.opts.Checkpoints.finish(out, k.opts.Warn)
 			result := k.annotate(out)
-			if result.Verdict == Holds {
+			if err := confirmOverlaps(ctx, out.machine, &k.opts.Options, result); err != nil {
+				return nil, err
+			}
+			out.resumable = out.resumable || result.Stopped
+			k.opts.Checkpoints.finish(out, k.opts.Warn)
+			if result.Verdict == Holds || result.Verdict == NotShown {
 				notes, err := out.machine.CompareWithOriginal(result.Distinct)
 				if err != nil {
 					return nil, err

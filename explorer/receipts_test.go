@@ -3,6 +3,7 @@ package explorer_test
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -111,7 +112,7 @@ func TestUncertifiedIsNotShortest(t *testing.T) {
 	}
 }
 
-// TestEmptySlicesAreNil: the encoding does not tell nil from an empty slice, so that an action always gets the same.
+// TestEmptySlicesAreNil: the encoding does not tell nil from an empty slice, so a model that does is refused.
 func TestEmptySlicesAreNil(t *testing.T) {
 	type state struct {
 		Opened int8
@@ -127,8 +128,10 @@ func TestEmptySlicesAreNil(t *testing.T) {
 			return true
 		})},
 	}
-	if r, err := explorer.Check(t.Context(), m, explorer.CheckOptions{}); err != nil || r.Distinct != 4 {
-		t.Errorf("%v, %v, want 4 states", r, err)
+	const want = "Open is disabled on the original state but enabled on a copy"
+	r, err := explorer.Check(t.Context(), m, explorer.CheckOptions{})
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("%v, %v, want the error %q", r, err, want)
 	}
 }
 

@@ -139,6 +139,7 @@ func Run(ctx context.Context, m *machine.Machine, opts Options) (*Result, error)
 		}
 		if err == nil {
 			opts.Checkpoints.finish(out, opts.Warn)
+			err = confirmOverlaps(ctx, m, &opts, out.result)
 		}
 		return err
 	})

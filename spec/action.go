@@ -112,6 +112,7 @@ func ForEach[S, P any](name string, domain func(*S) iter.Seq[P], act func(*S, P)
 		var values []P
 		var mem buffers
 		params := over(&values, act)
+		params.Shallow = &mem.shallow
 		params.Load = func(s unsafe.Pointer) int {
 			values = valuesOf(&mem, values[:0], domain((*S)(s)), steps.MaxValues)
 			return len(values)
@@ -196,8 +197,9 @@ func valuesOf[P any](mem *buffers, values []P, domain iter.Seq[P], allowed int) 
 
 // buffers are for the slices of a domain's values: it may yield one again and again, with other elements.
 type buffers struct {
-	mem  *codec.Scratch // nil if the values have no slices
-	made bool
+	mem     *codec.Scratch // nil if the values have no slices
+	made    bool
+	shallow bool // the values are not copied
 }
 
 // of returns the buffers for values of a type, which are always the same one. Without b, they are new.
@@ -205,6 +207,8 @@ func (b *buffers) of(t reflect.Type) *codec.Scratch {
 	switch {
 	case b == nil:
 		return codec.ScratchOf(t)
+	case b.shallow:
+		return nil
 	case !b.made:
 		b.mem, b.made = codec.ScratchOf(t), true
 	case b.mem != nil:
@@ -230,6 +234,7 @@ func ForEach2[S, P, Q any](name string, domain func(*S) iter.Seq2[P, Q], act fun
 		var values []pair[P, Q]
 		var mem buffers
 		params := over2(&values, act)
+		params.Shallow = &mem.shallow
 		params.Load = func(s unsafe.Pointer) int {
 			values = pairsOf(&mem, values[:0], domain((*S)(s)))
 			return len(values)

@@ -23,6 +23,8 @@ type mistake struct {
 	options explorer.CheckOptions // with one worker, unless they say otherwise
 	// missed is what mcheck says of a mistake that it does not find; empty if it does.
 	missed string
+	// says is part of the error, if that is found after the search and so is no ModelError.
+	says string
 }
 
 var (
@@ -54,6 +56,12 @@ func TestMistakes(t *testing.T) {
 			verdict, err := check(t, m.model, m.options)
 			if verdict != m.missed {
 				t.Errorf("verdict %q, error %v; want verdict %q", verdict, err, m.missed)
+			}
+			if m.says != "" {
+				if err == nil || !strings.Contains(err.Error(), m.says) {
+					t.Errorf("error %v, want %q", err, m.says)
+				}
+				return
 			}
 			_, replay := errors.AsType[*explorer.ReplayError](err)
 			failed, ok := errors.AsType[*explorer.ModelError](err)

@@ -99,15 +99,19 @@ func TestSentinelErrors(t *testing.T) {
 	}
 }
 
-func TestSharedSlicesWithoutPointersAreAWarning(t *testing.T) {
+func TestDifferencesWithoutPointersAreErrors(t *testing.T) {
 	type state struct{ A, B []int }
 	flip := func(s *state) bool { s.A[0] ^= 1; return true }
-	r := search(t, modelOf(state{A: []int{0}}, func(s *state) bool { s.B = s.A; return true }, flip),
-		explorer.CheckOptions{})
-	if r.Verdict != explorer.Holds || !strings.Contains(fmt.Sprint(r.Ledger.State), "Step1 gives b = ") {
-		t.Errorf("%s, ledger %q", r.Verdict, r.Ledger.State)
+	for want, m := range map[string]spec.Model[state]{
+		"Step1 gives b = ": modelOf(state{A: []int{0}}, func(s *state) bool { s.B = s.A; return true },
+			flip),
+		"Step0 is enabled on the original": modelOf(state{A: []int{}}, func(s *state) bool { return s.A != nil }),
+	} {
+		if verdict, err := check(t, m, explorer.CheckOptions{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("verdict %q, error %v; expected %q", verdict, err, want)
+		}
 	}
-	r = search(t, modelOf(state{A: []int{0}}, func(s *state) bool { s.B = slices.Clone(s.A); return true }, flip),
+	r := search(t, modelOf(state{A: []int{0}}, func(s *state) bool { s.B = slices.Clone(s.A); return true }, flip),
 		explorer.CheckOptions{})
 	if r.Ledger.State != nil {
 		t.Errorf("ledger %q", r.Ledger.State)

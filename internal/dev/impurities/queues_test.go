@@ -78,7 +78,6 @@ func queueMistakes() []mistake {
 	var in *[]uint8
 	return []mistake{
 		{
-			// mcheck keeps states by value, so that it does no harm; spectest.Check tells.
 			name: "an action makes two slices share memory",
 			model: moving(func(s *queues) bool {
 				if len(s.In) < 2 || len(s.Out) > 0 {
@@ -87,7 +86,7 @@ func queueMistakes() []mistake {
 				s.Out = s.In
 				return true
 			}),
-			missed: "holds",
+			says: "In and Out share memory",
 		},
 		{
 			name: "an action writes to a slice that all states share",
@@ -111,7 +110,7 @@ func queueMistakes() []mistake {
 				s.In = append(s.In, 2)
 				return true
 			}),
-			missed: "holds",
+			says: "In and Out share memory",
 		},
 		{
 			name: "an action deletes from a slice, and refuses",

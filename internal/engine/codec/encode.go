@@ -229,11 +229,12 @@ type Scratch struct {
 }
 
 type arena struct {
-	elem reflect.Type
-	size uintptr // of elem
-	data unsafe.Pointer
-	used int
-	cap  int
+	elem  reflect.Type
+	size  uintptr // of elem
+	data  unsafe.Pointer
+	used  int
+	cap   int
+	spare int // see Widen
 }
 
 // NewScratch returns the buffers for one value of the layout's type.
@@ -254,7 +255,7 @@ func ScratchOf(t reflect.Type) *Scratch {
 		if root := b.build(t, placeOf(t), nil); b.err() != nil || b.graph || len(b.l.arenas) == 0 {
 			b.l = nil
 		} else {
-			b.l.owns, b.l.copies = owning(compile(root)), memoryOf(t)
+			b.l.root, b.l.owns, b.l.copies = root, owning(compile(root)), memoryOf(t)
 		}
 		known, _ = ofParameters.LoadOrStore(t, b.l)
 	}
@@ -279,7 +280,7 @@ func (s *Scratch) Reset() {
 // does not have. Only a network gets room for more elements, since most steps add to it. Other slices get none: if an action
 // appends to one slice twice, the results must not share memory.
 func (a *arena) cut(n int, network bool) Slice {
-	room := n
+	room := n + a.spare
 	if network {
 		room += max(4, n/2)
 	}

@@ -27,6 +27,7 @@ func (s *Scratch) Insert(order Insertion) { s.decoder().order = order }
 type decoder struct {
 	s     *Scratch
 	order Insertion
+	wide  bool // see Widen
 
 	b       []byte
 	inKey   int
@@ -175,11 +176,16 @@ func (d *decoder) elements(n *node, data unsafe.Pointer, count int) {
 
 func (d *decoder) slice(n *node, at unsafe.Pointer) {
 	count := int(d.number()) - 1
+	room := count
+	if d.wide && n.plain && (count >= 0 || !n.keepsEmpty) {
+		count = max(count, 0)
+		room = count + n.spare()
+	}
 	if count < 0 {
 		return
 	}
-	data := reflect.MakeSlice(n.typ, count, count).UnsafePointer()
-	*sliceAt(at) = Slice{data, count, count}
+	data := reflect.MakeSlice(n.typ, count, room).UnsafePointer()
+	*sliceAt(at) = Slice{data, count, room}
 	if n.ofBytes() && !d.interiors {
 		copy(bytesAt(data, uintptr(count)), d.take(count))
 	} else {

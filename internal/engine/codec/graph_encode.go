@@ -64,6 +64,9 @@ type encoder struct {
 	localError error
 	localVec   *node
 
+	lists bool // list the memory of slices and objects in spans
+	spans []span
+
 	buf     []byte
 	depth   int
 	inKey   int
@@ -91,7 +94,7 @@ var encoders = sync.Pool{New: func() any { return &encoder{objects: map[extent]i
 func (g *graph) newEncoder() *encoder {
 	e := encoders.Get().(*encoder)
 	e.g, e.perm, e.checks, e.beyond, e.ignored, e.depth = g, nil, false, nil, nil, 0
-	e.localError, e.localVec = nil, nil
+	e.localError, e.localVec, e.lists = nil, nil, false
 	return e
 }
 
@@ -111,7 +114,7 @@ func (e *encoder) encode(parts ...part) []byte {
 
 func (e *encoder) traverse(parts []part) {
 	clear(e.objects)
-	e.made = e.made[:0]
+	e.made, e.spans = e.made[:0], e.spans[:0]
 	e.temps.reset()
 	e.buf, e.blocks, e.pending, e.visited = append(e.buf[:0], 0), e.blocks[:0], e.pending[:0], 0
 	if e.interiors != nil {
@@ -316,6 +319,9 @@ func (g *graph) renames(n *node) bool {
 }
 
 func (e *encoder) slice(n *node, h *Slice) {
+	if e.lists {
+		e.spans = append(e.spans, n.spanOf(h))
+	}
 	if h.len == 0 {
 		if n.keepsEmpty && h.data != nil {
 			e.number(1)
@@ -389,6 +395,9 @@ func (e *encoder) object(x extent) bool {
 
 func (e *encoder) pointer(n *node, to unsafe.Pointer) {
 	x := extent{to, n.elem.typ.Size()}
+	if e.lists && to != nil {
+		e.spans = append(e.spans, span{extent: x})
+	}
 	switch {
 	case to != nil && x.size == 0: // Go does not say whether two such pointers are equal
 		e.number(refNew)

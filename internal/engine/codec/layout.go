@@ -43,6 +43,7 @@ type node struct {
 	sorted  bool
 	grows   bool   // kSlice: it may have an element several times
 	network bool   // kSlice: it has the messages of a network
+	plain   bool   // kSlice: it is not the representation of a collection or a buffer
 	arena   int    // kSlice: which of the scratch's buffers backs it
 	id      uint64 // distinguishes the node in signatures
 	elem    *node
@@ -208,7 +209,7 @@ func (b *builder) build(t reflect.Type, at place, open []reflect.Type) *node {
 		b.l.flat = false
 		elem := b.build(t.Elem(), at.inside("[]"), open)
 		n.kind, n.elem, n.stride, n.arena = kSlice, elem, t.Elem().Size(), len(b.l.arenas)
-		n.at, n.keepsEmpty = at, t.Elem() == reflect.TypeFor[byte]()
+		n.at, n.keepsEmpty, n.plain = at, t.Elem() == reflect.TypeFor[byte](), true
 		b.l.arenas = append(b.l.arenas, t.Elem())
 		b.l.slices++
 	case reflect.Array:
@@ -234,6 +235,7 @@ func (b *builder) buildStruct(n *node, at place, open []reflect.Type) {
 			child = b.build(FieldType(t, f), at.in(t, f), open)
 		}
 		child.off, child.keepsEmpty = f.Offset, child.keepsEmpty && !isCollection(t)
+		child.plain = child.plain && !ownsSlices(t)
 		n.fields = append(n.fields, child)
 	}
 	if !marked(t) {

@@ -20,8 +20,19 @@ type Original struct {
 	l     *Layout
 	seen  map[typedExtent]bool // in this traversal
 	saved map[typedExtent]bool
-	undo  []func()
+	undo  Saved
+	pass  pass
+	owned [][]byte // the owned slices in this traversal
 }
+
+// pass is the purpose of a traversal.
+type pass uint8
+
+const (
+	preparing pass = iota
+	saving
+	separating
+)
 
 // typedExtent identifies memory together with its type.
 type typedExtent struct {
@@ -143,40 +154,48 @@ func Detach(v reflect.Value) {
 	}
 }
 
-// HasPlainSlices reports whether the memory of a type has slices other than those that Original treats as values.
-func HasPlainSlices(t reflect.Type) bool {
-	switch t.Kind() {
-	case reflect.Array:
-		return HasPlainSlices(t.Elem())
-	case reflect.Struct:
-		for f := range t.Fields() {
-			if (f.Type.Kind() != reflect.Slice || !ownsSlices(t)) && HasPlainSlices(f.Type) {
-				return true
-			}
-		}
-	}
-	return t.Kind() == reflect.Slice
-}
-
-// first reports whether this traversal has not yet seen the memory. If no earlier one has, it calls save.
-func (o *Original) first(at typedExtent, save func() (undo func())) bool {
+// first reports whether this traversal has not yet seen the memory, which is that of v. If no earlier one has,
+// it is saved.
+func (o *Original) first(at typedExtent, v func() reflect.Value) bool {
 	if at.at == nil || o.seen[at] {
 		return false
 	}
-	if o.seen[at] = true; !o.saved[at] {
-		o.saved[at], o.undo = true, append(o.undo, save())
+	o.seen[at] = true
+	switch {
+	case o.pass == saving:
+		o.undo = append(o.undo, save(v()))
+	case o.pass == preparing && !o.saved[at]:
+		o.saved[at], o.undo = true, append(o.undo, save(v()))
 	}
 	return true
 }
 
-// saveSlice returns a function that restores the elements of s. It writes only if they have changed.
-func saveSlice(s reflect.Value) func() {
-	was, size := cloneSlice(s), uintptr(s.Len())*s.Type().Elem().Size()
-	return func() {
-		if !bytes.Equal(bytesAt(s.UnsafePointer(), size), bytesAt(was.UnsafePointer(), size)) {
-			reflect.Copy(s, was)
-		}
+// Save returns the contents of all memory that the state reaches. Use it with Separate, in place of Prepare and Undo.
+func (o *Original) Save() Saved {
+	o.pass, o.undo = saving, Saved{save(reflect.SliceAt(o.l.Type, o.At, 1))}
+	clear(o.seen)
+	o.protect(valueAt(o.l.Type, o.At))
+	return o.undo
+}
+
+// Separate makes the collections and buffers values, and resets ignored fields, as a copy does. Plain slices stay as
+// they are, also those in the elements of collections.
+func (o *Original) Separate() {
+	o.pass, o.owned = separating, o.owned[:0]
+	clear(o.seen)
+	o.protect(valueAt(o.l.Type, o.At))
+}
+
+// separate gives an owned slice its own memory if it shares that with another, and takes away its spare capacity.
+func (o *Original) separate(s reflect.Value) {
+	if s.Cap() > s.Len() {
+		s.SetCap(s.Len())
 	}
+	memory := memoryOfSlice(s)
+	if slices.ContainsFunc(o.owned, extentOf(memory).meets) {
+		s.Set(cloneSlice(s))
+	}
+	o.owned = append(o.owned, memory)
 }
 
 func addressable(v reflect.Value) reflect.Value {
@@ -190,39 +209,18 @@ func sameMemory(a, b reflect.Value) bool {
 	return bytes.Equal(bytesAt(a.Addr().UnsafePointer(), size), bytesAt(b.Addr().UnsafePointer(), size))
 }
 
-func saveMap(m reflect.Value) func() {
-	var keys, values []reflect.Value
-	for it := m.MapRange(); it.Next(); {
-		keys, values = append(keys, it.Key()), append(values, addressable(it.Value()))
-	}
-	return func() {
-		same := m.Len() == len(keys)
-		for k := 0; same && k < len(keys); k++ {
-			now := m.MapIndex(keys[k])
-			same = now.IsValid() && sameMemory(addressable(now), values[k])
-		}
-		if same {
-			return
-		}
-		m.Clear()
-		for k, key := range keys {
-			m.SetMapIndex(key, values[k])
-		}
-	}
-}
-
 // protect saves all memory that v reaches, detaches owned slices, and resets ignored fields as a copy does.
 func (o *Original) protect(v reflect.Value) {
 	switch t := v.Type(); t.Kind() {
 	case reflect.Pointer:
 		at := typedExtent{extent{v.UnsafePointer(), t.Elem().Size()}, t}
 		if t != sentinelType && t != zoneType &&
-			o.first(at, func() func() { return saveSlice(reflect.SliceAt(t.Elem(), at.at, 1)) }) {
+			o.first(at, func() reflect.Value { return reflect.SliceAt(t.Elem(), at.at, 1) }) {
 			o.protect(v.Elem())
 		}
 	case reflect.Slice:
-		if o.first(typedExtent{extent{v.UnsafePointer(), uintptr(v.Cap())}, t}, func() func() {
-			return saveSlice(v.Slice(0, v.Cap()))
+		if o.first(typedExtent{extent{v.UnsafePointer(), uintptr(v.Cap())}, t}, func() reflect.Value {
+			return v.Slice(0, v.Cap())
 		}) {
 			o.elements(v.Slice(0, v.Cap()))
 		}
@@ -230,7 +228,7 @@ func (o *Original) protect(v reflect.Value) {
 		o.elements(v)
 	case reflect.Map:
 		m := addressable(v)
-		if o.first(typedExtent{extent{at: v.UnsafePointer()}, t}, func() func() { return saveMap(m) }) {
+		if o.first(typedExtent{extent{at: v.UnsafePointer()}, t}, func() reflect.Value { return m }) {
 			for it := m.MapRange(); it.Next(); {
 				o.boxed(it.Value(), func(changed reflect.Value) { m.SetMapIndex(it.Key(), changed) })
 			}
@@ -264,10 +262,11 @@ func (o *Original) fields(v reflect.Value) {
 	for k := range v.NumField() {
 		switch f, field := fieldOf(v, k), t.Field(k); {
 		case !Ignored(t, field):
-			if f.Kind() == reflect.Slice && ownsSlices(t) {
-				Detach(f)
+			if o.pass != saving && f.Kind() == reflect.Slice && ownsSlices(t) {
+				o.own(f)
 			}
 			o.protect(f)
+		case o.pass == saving:
 		case f.Kind() != reflect.Func && f.Kind() != reflect.Interface && !isLogger(f.Type()):
 			f.SetZero()
 			o.l.graph.restore(&node{typ: f.Type(), at: place{field: fieldID{t, field.Name}}}, f.Addr().UnsafePointer())
@@ -275,9 +274,13 @@ func (o *Original) fields(v reflect.Value) {
 	}
 }
 
-// Undo restores the memory that Prepare has seen.
-func (o *Original) Undo() {
-	for _, undo := range slices.Backward(o.undo) {
-		undo()
+func (o *Original) own(s reflect.Value) {
+	if o.pass == separating {
+		o.separate(s)
+	} else {
+		Detach(s)
 	}
 }
+
+// Undo restores the memory that Prepare has seen.
+func (o *Original) Undo() { o.undo.Restore() }

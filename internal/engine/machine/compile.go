@@ -154,7 +154,7 @@ func (c *Machine) compileActions(*CompileOptions) error {
 		}
 		c.Actions = append(c.Actions, info)
 	}
-	c.actions = c.recording(c.model.Actions)
+	c.actions = c.watching(c.recording(c.model.Actions))
 	c.Networks += len(others)
 	if len(c.actions) > steps.MaxActions {
 		return fmt.Errorf("%d actions; at most %d are supported", len(c.actions), steps.MaxActions)

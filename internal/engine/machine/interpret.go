@@ -170,7 +170,10 @@ func (w *worker) Initial(visit func()) {
 		}
 	}()
 	for s := range w.model.Init {
-		readInitial(w.layout, func() { w.steps.Memory.Copy(w.work, s) })
+		readInitial(w.layout, func() {
+			w.steps.Memory.Copy(w.work, s)
+			w.watchInitial(w.steps.Memory, s)
+		})
 		w.within()
 		w.begin()
 		w.starting = true

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"sync/atomic"
 
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/gaps"
@@ -73,6 +74,7 @@ type Machine struct {
 	refinements []*refinement              // by property, nil for others
 	parameters  map[reflect.Type]parameter // of actions whose instances are fair each
 	values      *values
+	overlaps    *atomic.Bool // see SawOverlap; nil unless CanOverlap
 }
 
 // ActionInfo describes an action.

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand/v2"
-	"reflect"
 	"slices"
 	"sync"
 	"unsafe"
@@ -21,7 +20,7 @@ var initialMemory sync.RWMutex
 
 // readInitial calls read while no walk is changing an initial state.
 func readInitial(layout *codec.Layout, read func()) {
-	if layout.Graph() {
+	if layout.Shares() {
 		initialMemory.RLock()
 		defer initialMemory.RUnlock()
 	}
@@ -42,39 +41,39 @@ const copyRemedy = "a copy has new addresses, no empty or overlapping slices, an
 	"slices.Clone(x) instead of sharing a slice, and set ignored callbacks at the start of each action"
 
 // CompareWithOriginal samples whether copies of the state behave like the original, after a search of the given
-// number of states. It returns notes for the ledger. A difference is an error if the state has maps or pointers. For
-// other states it is a note, because their slices have always been documented as values.
+// number of states. It returns notes for the ledger. A difference is an error.
 func (m *Machine) CompareWithOriginal(states uint64) (notes []string, err error) {
 	graph := m.layout.Graph()
-	switch {
-	case m.Interpreted != nil || !graph && !codec.HasPlainSlices(m.model.State):
+	if m.Interpreted != nil || !graph && !m.CanOverlap() {
 		return nil, nil
-	case m.model.Network != nil || m.model.History != nil:
-		if graph {
-			notes = []string{"copies were not compared with the original, because the model has a Network or added history"}
-		}
-		return notes, nil
 	}
-	w := &walker{
-		Machine: m, copied: steps.New(m.layout, m.actions), direct: steps.New(m.layout, m.actions),
-		before: m.newSnapshot(), random: rand.New(rand.NewPCG(1, 1)),
-		left: int(min(states*stepsPerState, baseSteps+states/statesPerStep, mostSteps)),
-	}
+	w := m.newWalker()
+	w.left = int(min(states*stepsPerState, baseSteps+states/statesPerStep, mostSteps))
 	switch difference := w.walks(); {
-	case difference != "" && graph:
-		return nil, fmt.Errorf("model %s: %s", m.Name, difference)
 	case difference != "":
-		return []string{"WARNING: the verdict is about slices as values, not as Go shares them: " + difference}, nil
+		return nil, fmt.Errorf("model %s: %s", m.Name, difference)
 	case graph:
 		return []string{"that copies behave like the original was sampled by random walks without copying, not proved"}, nil
 	}
 	return nil, nil
 }
 
+func (m *Machine) newWalker() *walker {
+	actions := m.unwatched()
+	return &walker{
+		Machine: m, copied: steps.New(m.layout, actions), direct: steps.New(m.layout, actions),
+		before: m.newSnapshot(), random: rand.New(rand.NewPCG(1, 1)),
+	}
+}
+
+func (m *Machine) unwatched() []*steps.Action {
+	return changed(m.actions, func(a *steps.Action) { a.Overlaps = nil })
+}
+
 // walker takes the walks.
 type walker struct {
 	*Machine
-	copied, direct *steps.Steps // of the latter, only the parameters are used
+	copied, direct *steps.Steps // the latter runs on the original
 	before         snapshot     // a copy of the original
 	original       *codec.Original
 	random         *rand.Rand
@@ -85,10 +84,8 @@ type walker struct {
 
 // walks returns the first difference that it finds, or "".
 func (w *walker) walks() (difference string) {
-	if w.layout.Graph() {
-		initialMemory.Lock()
-		defer initialMemory.Unlock()
-	}
+	initialMemory.Lock()
+	defer initialMemory.Unlock()
 	var starts []unsafe.Pointer
 	for s := range w.model.Init {
 		if what := w.layout.Stranded(s); what != "" {
@@ -125,7 +122,7 @@ func (w *walker) walk(start unsafe.Pointer) (difference string) {
 		if slices.ContainsFunc(w.model.Constraints, func(c Constraint) bool { return !c.Holds(w.before.state) }) {
 			return ""
 		}
-		if difference = w.invariants(); difference == "" {
+		if difference = w.invariants(false); difference == "" {
 			moved, difference = w.step()
 		}
 		if difference != "" {
@@ -135,9 +132,10 @@ func (w *walker) walk(start unsafe.Pointer) (difference string) {
 	return ""
 }
 
-func (w *walker) invariants() string {
+// invariants evaluates those that hold on a copy. If holds is set, all are known to.
+func (w *walker) invariants(holds bool) string {
 	for _, p := range w.properties {
-		if p.State == nil || p.Initial || p.Refines != nil || p.State(w.before.state) != nil {
+		if p.State == nil || p.Initial || p.Refines != nil || !holds && p.State(w.before.state) != nil {
 			continue
 		}
 		w.running = "invariant " + p.Name
@@ -166,7 +164,7 @@ func (w *walker) step() (moved bool, difference string) {
 				w.copied.Restore()
 				continue
 			}
-			if difference = w.compare(act, params, k); difference != "" || w.copied.Enabled {
+			if difference = w.compare(act, k); difference != "" || w.copied.Enabled {
 				return true, difference
 			}
 		}
@@ -175,22 +173,9 @@ func (w *walker) step() (moved bool, difference string) {
 }
 
 // compare runs the instance that was just tried on a copy on the original too.
-func (w *walker) compare(act *steps.Action, params steps.Params, k int) string {
-	argument := func() unsafe.Pointer {
-		if params.Of == nil {
-			return params.Value(k)
-		}
-		own := reflect.New(params.Of)
-		own.Elem().Set(reflect.NewAt(params.Of, params.Value(k)).Elem())
-		codec.Detach(own.Elem())
-		return own.UnsafePointer()
-	}
-	value, message := argument(), argument()
+func (w *walker) compare(act *steps.Action, k int) string {
 	w.running = "action " + act.Name
-	enabled := params.Call(act.Update, w.original.At, value)
-	if enabled && act.Take != nil {
-		act.Take(w.original.At, message)
-	}
+	enabled := w.direct.Mirror(w.copied, w.original.At, codec.Detach)
 	if w.running = ""; !enabled && !w.copied.Enabled {
 		return ""
 	}

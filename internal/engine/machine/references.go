@@ -39,7 +39,7 @@ func (m *Machine) StateNotes() (notes []string) {
 	if !m.layout.Graph() {
 		return nil
 	}
-	notes = []string{"copied for each step, so no pointer equals a global's address and no slices overlap",
+	notes = []string{"copied for each step, so no pointer equals a global's address",
 		"an empty slice other than a []byte becomes nil"}
 	if m.layout.HasMaps() {
 		notes = append(notes,

@@ -2,6 +2,7 @@ package steps
 
 import (
 	"reflect"
+	"sync/atomic"
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/engine/codec"
@@ -57,6 +58,9 @@ type Action struct {
 	// History returns the function, for one goroutine, that updates the history variables that were added to
 	// the model. It is nil if there are none.
 	History func() Recorder
+	// Overlaps, unless it is nil, is set by a step whose slices may overlap: see overlapWatch. All actions of a model
+	// have the same.
+	Overlaps *atomic.Bool
 }
 
 // Recorder updates history variables after a step. If strict, it panics where that changes anything else.
@@ -114,9 +118,19 @@ type Values struct {
 	Args  func(k int) []any
 	// Call calls f, the update or a bound, on a state with a value.
 	Call func(f any, s, value unsafe.Pointer) bool
+	// Shallow, unless it is nil, can be set to keep Load from copying the slices of the values.
+	Shallow *bool
 
 	// deliver is Call for a handler, with the copy of the message that the handler gets; nil for other actions.
 	deliver func(s, m, own unsafe.Pointer) bool
+}
+
+// Uncopied makes Load keep the values as the domain yields them, and returns p.
+func (p Params) Uncopied() Params {
+	if p.Shallow != nil {
+		*p.Shallow = true
+	}
+	return p
 }
 
 // copies makes the copies of parameter values that updates get: an update may change their slices, and keep them in the

@@ -70,18 +70,13 @@ func sorted(state *codec.Layout, t reflect.Type, refers *referring, params Param
 // applyReferring is apply for a value that may refer into Before. The update gets a copy that refers into After. A
 // second copy identifies the message to remove, even if the update has changed the slices of the first.
 func (s *Steps) applyReferring(r *referring, k int) bool {
-	params, a := &s.params[s.action], s.actions[s.action]
-	s.Memory.CopyWith(s.After, s.Before, r.layout, r.copies, params.Value(k))
-	if params.deliver != nil {
-		if !params.deliver(s.After, r.copies[1], r.copies[0]) {
-			return false
-		}
-	} else if !params.Call(a.Update, s.After, r.copies[0]) {
+	s.Memory.CopyWith(s.After, s.Before, r.layout, r.copies, s.params[s.action].Value(k))
+	if !s.update(s.action, s.After, r.copies[0], r.copies[1]) {
 		return false
 	}
-	if a.Take != nil {
-		a.Take(s.After, r.copies[1])
-	}
 	s.record()
+	if s.watch != nil {
+		s.watch.look(s)
+	}
 	return true
 }

@@ -50,6 +50,8 @@ type Steps struct {
 	recorders []Recorder // by action, nil for those without
 	recording bool       // one is running
 
+	watch *overlapWatch // or nil
+
 	referring []*referring // by action: see references.go
 	// encoded is the encoding of Before if that is a graph, which is copied by decoding. Empty until it is needed.
 	encoded []byte
@@ -75,6 +77,9 @@ func New(layout *codec.Layout, actions []*Action) *Steps {
 			record = a.History()
 		}
 		s.params, s.fixed, s.recorders = append(s.params, params), append(s.fixed, fixed), append(s.recorders, record)
+	}
+	if len(actions) > 0 && actions[0].Overlaps != nil {
+		s.watch = new(overlapWatch)
 	}
 	s.one = NewBatch(nil, s.After, 1)
 	return s
@@ -140,6 +145,9 @@ func (s *Steps) finish() {
 		take(s.After, s.params[s.action].Value(s.Instance.Value()))
 	}
 	s.record()
+	if s.watch != nil {
+		s.watch.look(s)
+	}
 }
 
 // Next finds the next instance that is enabled, or the next one at all if All is set. It returns false

@@ -1,0 +1,70 @@
+package explorer
+
+import (
+	"context"
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+)
+
+// confirmOverlaps returns an error if a result does not apply to the Go code, because that writes through slices that
+// overlap. If a limit is reached before that is known, the result becomes incomplete.
+func confirmOverlaps(ctx context.Context, m *machine.Machine, opts *Options, r *Result) error {
+	partial := opts.Cluster != nil || opts.Checkpoints != nil && opts.Checkpoints.Resume // others took some of the steps
+	if !m.CanOverlap() || !m.SawOverlap() && !partial {
+		return nil
+	}
+	ctx, cancel := limit.Start(ctx, opts.Timeout, opts.Memory)
+	defer cancel()
+	scope := machine.OverlapScope{Holds: r.Verdict == Holds}
+	if opts.Warn != nil {
+		scope.Slow = func() {
+			opts.Warn("a second, slower search is looking for writes through overlapping slices; " +
+				"it is not needed if the model stores slices.Clone(x) instead of sharing x")
+		}
+	}
+	traces := r.Behaviours()
+	exhaustive := r.Verdict == Holds || r.Verdict == NotShown ||
+		slices.ContainsFunc(traces, func(b *Behaviour) bool { return b.Kind == Unreachable })
+	switch {
+	case exhaustive:
+	case len(traces) > 0:
+		scope.Follows = along(traces)
+	case r.Stopped:
+		scope.States = fewOverlapStates
+	default:
+		scope.States = min(max(r.Generated, fewOverlapStates), 10*fewOverlapStates)
+	}
+	complete, err := m.SearchOverlaps(ctx, scope)
+	switch {
+	case err != nil:
+		return err
+	case complete:
+	case exhaustive:
+		r.Stopped = true
+		r.uncertified(limit.Reason(ctx) + " before writes through overlapping slices were ruled out")
+		if r.Verdict == Violated {
+			r.Reason = ""
+		}
+	case m.SawOverlap():
+		r.Warnings = append(r.Warnings, "slices may overlap, and writes through them were not ruled out; "+
+			"store slices.Clone(x) instead of sharing x")
+	}
+	return nil
+}
+
+// fewOverlapStates bounds the second search after one that was not exhaustive either.
+const fewOverlapStates = 5000
+
+// along selects the steps of the behaviours, and all steps from a deadlock.
+func along(behaviours []*Behaviour) func(before int, label string) bool {
+	return func(before int, label string) bool {
+		return slices.ContainsFunc(behaviours, func(b *Behaviour) bool {
+			if before+1 < len(b.Trace) {
+				return b.Trace[before+1].Label == label
+			}
+			return before+1 == len(b.Trace) && (b.Kind == Deadlock || b.Kind == Liveness)
+		})
+	}
+}
