@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/engine/counters"
 	"github.com/mcheck/mcheck/internal/engine/live"
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -258,7 +259,7 @@ func (t *temporal) fairOnTurn(l *counters.Lasso, turn []counters.Move) (out []Fa
 			events = append(events, e)
 		}
 	}
-	slices.SortStableFunc(events, func(a, b counters.Event) int { return a.Conjunct - b.Conjunct })
+	sorting.StableFunc(events, func(a, b counters.Event) int { return a.Conjunct - b.Conjunct })
 	m := t.search.machine
 	for _, e := range events {
 		fair, met := &m.Fairness[e.Conjunct], counters.Meets(turn, e, l.Strong[e.Conjunct], true)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/memory"
+	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/overflow"
 	"github.com/mcheck/mcheck/internal/engine/parents"
@@ -151,7 +152,7 @@ func (s *search) joinMoves(all []located[overflow.Move]) (next uint32) {
 
 // joinFindings keeps the least finding of each property. It uses keys from next on, and returns the first unused one.
 func (s *search) joinFindings(all []located[finding], next uint32) uint32 {
-	slices.SortFunc(all, func(a, b located[finding]) int {
+	sorting.Func(all, func(a, b located[finding]) int {
 		return cmp.Or(cmp.Compare(a.value.property, b.value.property), cmp.Compare(a.value.depth, b.value.depth),
 			cmp.Compare(a.serial, b.serial), cmp.Compare(a.value.step, b.value.step))
 	})

@@ -5,6 +5,8 @@ import (
 	"regexp/syntax"
 	"slices"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/base/sorting"
 )
 
 // expression is a regular expression with a filter that rejects most lines by substring searches alone.
@@ -91,7 +93,7 @@ var (
 // becomes a named group.
 func shape(text string, captures []capture) string {
 	captures = slices.Clone(captures)
-	slices.SortStableFunc(captures, func(a, b capture) int { return a.from - b.from })
+	sorting.StableFunc(captures, func(a, b capture) int { return a.from - b.from })
 	at := len(timestamp.FindString(text))
 	if len(captures) > 0 {
 		at = min(at, captures[0].from)

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -132,9 +133,9 @@ func (e *estimator) extend(level [][]int, k int) (next [][]int, tried, kept floa
 		}
 	}
 	if len(children) > population {
-		slices.SortFunc(children, func(a, b child) int { return cmp.Compare(a.key, b.key) })
+		sorting.Func(children, func(a, b child) int { return cmp.Compare(a.key, b.key) })
 		children = children[:population]
-		slices.SortStableFunc(children, func(a, b child) int { return a.parent - b.parent })
+		sorting.StableFunc(children, func(a, b child) int { return a.parent - b.parent })
 	}
 	e.cases = e.cases[:0]
 	for _, c := range children {

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+
+	"github.com/mcheck/mcheck/internal/base/sorting"
 )
 
 // A write-up that has a heading with this title stores its results below it. The section is generated.
@@ -144,7 +146,7 @@ func (d *Document) compose(found map[string]string, edits []edit) []byte {
 	if d.appendix != nil {
 		edits = append(edits, edit{d.appendix.begin, d.appendix.end, listed.String()})
 	}
-	slices.SortFunc(edits, func(a, b edit) int { return a.begin - b.begin })
+	sorting.Func(edits, func(a, b edit) int { return a.begin - b.begin })
 	var out []byte
 	if d.marked {
 		out = []byte(byteOrderMark)

@@ -16,6 +16,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/internal/show/figure"
@@ -191,7 +192,7 @@ func leadUp(trace []explorer.Step, from, to int) string {
 		}
 	}
 	ranks[lastVisible], ranks[len(trace)-1] = 3, 4
-	slices.SortFunc(steps, func(a, b int) int { return cmp.Or(ranks[b]-ranks[a], b-a) })
+	sorting.Func(steps, func(a, b int) int { return cmp.Or(ranks[b]-ranks[a], b-a) })
 	var parts []string
 	for _, k := range slices.Sorted(slices.Values(steps[:min(4, len(steps))])) {
 		parts = append(parts, fmt.Sprintf("%s (step %d)", told(trace, k), k))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
@@ -129,7 +130,7 @@ func (d *document) witnessed(ctx context.Context) *explorer.Behaviour {
 		return !w.Found
 	})
 	found = found[:min(2, len(found))]
-	slices.SortStableFunc(found, func(a, b explorer.Witness) int { return b.Depth - a.Depth })
+	sorting.StableFunc(found, func(a, b explorer.Witness) int { return b.Depth - a.Depth })
 	for _, w := range found {
 		model, err := build(d.subject.Entry, d.subject.Constants)
 		if d.check(err); err != nil {

@@ -15,7 +15,6 @@ import (
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/gofont/gomono"
 	"golang.org/x/image/font/gofont/gomonobold"
-	"golang.org/x/image/font/gofont/gomonoitalic"
 	"golang.org/x/image/font/opentype"
 	"golang.org/x/image/math/fixed"
 )
@@ -219,7 +218,11 @@ func (p *painter) text(o operation) error {
 	at := x
 	for _, r := range o.Text {
 		pen.Dot = fixed.Point26_6{X: fixed.Int26_6(at * 64), Y: fixed.Int26_6(y * 64)}
-		pen.DrawString(string(r))
+		if p.bits&italic != 0 {
+			drawSlanted(&pen, r)
+		} else {
+			pen.DrawString(string(r))
+		}
 		advance, _ := face.GlyphAdvance(r)
 		at += float64(advance) / 64 * squeeze
 	}
@@ -232,17 +235,23 @@ func (p *painter) text(o operation) error {
 	return nil
 }
 
+// drawSlanted stands in for an italic font, which would add 185 KB to every program.
+func drawSlanted(pen *font.Drawer, r rune) {
+	box, mask, at, _, _ := pen.Face.Glyph(pen.Dot, r) // the box is empty if there is no glyph
+	for y := box.Min.Y; y < box.Max.Y; y++ {
+		row := image.Rect(box.Min.X, y, box.Max.X, y+1).Add(image.Pt((pen.Dot.Y.Round()-y)/5, 0))
+		draw.DrawMask(pen.Dst, row, pen.Src, image.Point{}, mask, at.Add(image.Pt(0, y-box.Min.Y)), draw.Over)
+	}
+}
+
 func (p *painter) face() (font.Face, error) {
-	key := fmt.Sprint(p.size, p.bits&(bold|italic))
+	key := fmt.Sprint(p.size, p.bits&bold)
 	if f := p.faces[key]; f != nil {
 		return f, nil
 	}
 	ttf := gomono.TTF
-	switch {
-	case p.bits&bold != 0:
+	if p.bits&bold != 0 {
 		ttf = gomonobold.TTF
-	case p.bits&italic != 0:
-		ttf = gomonoitalic.TTF
 	}
 	parsed, err := opentype.Parse(ttf)
 	if err == nil {

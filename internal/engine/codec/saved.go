@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/base/sorting"
 )
 
 // Saved holds the contents of all memory that a state reaches. Restoring them brings the state back at the same
@@ -152,7 +154,7 @@ func (n *namer) walk(v reflect.Value, path string, plain bool) {
 		}
 	case reflect.Map:
 		keys := v.MapKeys()
-		slices.SortFunc(keys, func(a, b reflect.Value) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
+		sorting.Func(keys, func(a, b reflect.Value) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
 		for _, key := range keys {
 			n.walk(addressable(v.MapIndex(key)), fmt.Sprintf("%s[%v]", path, key), true)
 		}

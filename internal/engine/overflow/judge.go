@@ -4,6 +4,7 @@ import (
 	"math/big"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 )
 
@@ -24,7 +25,7 @@ func Judge(sample []Move, fields []codec.IntegerField) (found []Finding) {
 			}
 		}
 	}
-	slices.SortStableFunc(found, func(a, b Finding) int { return compareAge(a.Move, b.Move) })
+	sorting.StableFunc(found, func(a, b Finding) int { return compareAge(a.Move, b.Move) })
 	return found
 }
 

@@ -8,6 +8,8 @@ package overflow
 import (
 	"cmp"
 	"slices"
+
+	"github.com/mcheck/mcheck/internal/base/sorting"
 )
 
 // Kind classifies moves. A sample is kept of each kind, so that frequent ones do not displace rare ones.
@@ -52,11 +54,11 @@ const kept = 12
 // greatest inputs. Sampling parts of a list first does not change the result, so it is the same for any number of
 // workers.
 func Sample(moves []Move) (sample []Move) {
-	slices.SortFunc(moves, func(a, b Move) int { return cmp.Or(compareValues(a, b), compareAge(a, b)) })
+	sorting.Func(moves, func(a, b Move) int { return cmp.Or(compareValues(a, b), compareAge(a, b)) })
 	moves = slices.CompactFunc(moves, func(a, b Move) bool { return compareValues(a, b) == 0 })
 	for _, run := range runs(moves, compareKind) {
 		byAge := slices.Clone(run)
-		slices.SortStableFunc(byAge, compareAge)
+		sorting.StableFunc(byAge, compareAge)
 		for k, m := range run {
 			if k < kept || k >= len(run)-kept || slices.Contains(byAge[:kept], m) {
 				sample = append(sample, m)

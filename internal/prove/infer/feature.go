@@ -1,6 +1,8 @@
 package infer
 
-import "slices"
+import (
+	"github.com/mcheck/mcheck/internal/base/sorting"
+)
 
 // A feature is a predicate of the problem, or a quantifier over earlier features. Lemmas quantify universally over
 // literals of features, so the features decide which existential statements can be found.
@@ -103,7 +105,7 @@ func pairs(p *Problem, all []feature, places []place) []feature {
 			found = append(found, quantify(all, Exists, cost+1, x, place{y.feature, y.at, true}))
 		}
 	}
-	slices.SortStableFunc(found, func(a, b feature) int { return a.cost + len(a.params) - b.cost - len(b.params) })
+	sorting.StableFunc(found, func(a, b feature) int { return a.cost + len(a.params) - b.cost - len(b.params) })
 	room := maxPairAtoms
 	for k := range found {
 		if room -= tuples(p.Sorts, found[k].params); room < 0 {

@@ -3,6 +3,8 @@ package infer
 import (
 	"context"
 	"slices"
+
+	"github.com/mcheck/mcheck/internal/base/sorting"
 )
 
 // A groundAtom is a feature applied to elements.
@@ -77,7 +79,7 @@ func (s *search) generaliser(own *table, tables []*table) *generaliser {
 		}
 		g.facts = append(g.facts, f)
 	}
-	slices.SortStableFunc(g.facts, func(a, b fact) int { return a.cost - b.cost })
+	sorting.StableFunc(g.facts, func(a, b fact) int { return a.cost - b.cost })
 	return g
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 )
 
@@ -19,7 +20,7 @@ func (s *shape) all(limit int) *values {
 	list, ok := s.generate(limit)
 	s.limited = !ok
 	list = append(list, s.seen.list...)
-	slices.SortFunc(list, s.compare)
+	sorting.Func(list, s.compare)
 	s.made = &values{}
 	for _, v := range list {
 		s.add(s.made, v.Addr().UnsafePointer())

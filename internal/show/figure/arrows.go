@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/base/sorting"
 )
 
 // segment is the part of an arrow that is on a sheet.
@@ -83,7 +85,7 @@ func arrowhead(from, tip Point, color Color) Polygon {
 // Messages that are still in the network have had no effect, and get no label.
 func (p *sheet) drawLabels(all []segment) {
 	order := slices.Clone(all)
-	slices.SortStableFunc(order, func(a, b segment) int {
+	sorting.StableFunc(order, func(a, b segment) int {
 		if (a.fate == lost) != (b.fate == lost) {
 			return int(a.fate - b.fate)
 		}
