@@ -29,6 +29,7 @@ type mirroring struct {
 	modulePath, config         *option[string]
 	libraries, renamed, byName []string
 	maxStates, maxDepth        *option[int]
+	lenient                    *option[bool]
 	ignoreCounts, quiet, json  *option[bool]
 }
 
@@ -39,7 +40,7 @@ func mirrorCommand(a *app, e *catalog.Entry) *cobra.Command {
 	o := &mirroring{
 		app: a, subject: newSubject(e), modulePath: file(), config: file(),
 		maxStates: number(1, math.MaxInt32/16), maxDepth: number(1, math.MaxInt32),
-		ignoreCounts: boolean(), quiet: boolean(), json: boolean(),
+		ignoreCounts: boolean(), quiet: boolean(), json: boolean(), lenient: boolean(),
 	}
 	o.maxStates.value, o.maxStates.text = defaultMirrorStates, fmt.Sprint(defaultMirrorStates)
 	cmd := &cobra.Command{Use: e.Name + " [flags]", Short: e.Doc, Args: noWords}
@@ -51,6 +52,7 @@ func mirrorCommand(a *app, e *catalog.Entry) *cobra.Command {
 	f.Var(o.config, "config", "read the configuration of --module from `FILE` (default: its name with .cfg)")
 	f.StringArrayVar(&o.libraries, "library", nil,
 		"also look for modules in `DIR`, before those of $"+libraryVariable+"; can be repeated")
+	addSwitch(f, o.lenient, "lenient", lenientHelp)
 	f.StringArrayVar(&o.renamed, "action", nil, "match names that differ, as `ACTION=OPERATOR`; can be repeated")
 	f.StringArrayVar(&o.byName, "by-name", nil, "do not compare the arguments of `ACTION`; can be repeated")
 	addSwitch(f, o.ignoreCounts, "ignore-counts", "accept different numbers of distinct states")
@@ -145,7 +147,11 @@ func (o *mirroring) isCopyOf(declared *catalog.TLAModule, constants catalog.Cons
 
 func (o *mirroring) load(constants catalog.Constants) (*catalog.Entry, error) {
 	if !o.modulePath.given {
-		loaded, err := mirror.Load(o.loadTLA, o.entry, constants)
+		load := func(module string, opts tlafiles.Options) (*catalog.Entry, error) {
+			opts.Lenient = o.lenient.value
+			return o.loadTLA(module, opts)
+		}
+		loaded, err := mirror.Load(load, o.entry, constants)
 		return loaded, loadError(err)
 	}
 	path := strings.TrimSuffix(o.modulePath.value, tlafiles.ModuleExt) + tlafiles.ModuleExt
@@ -156,7 +162,8 @@ func (o *mirroring) load(constants catalog.Constants) (*catalog.Entry, error) {
 	if config := m.configPath(); !exists(config) {
 		return nil, usagef("%s has no configuration %s; use --config FILE%s", path, config, similarFiles(config))
 	}
-	loaded, err := o.loadTLA(path, tlafiles.Options{Config: m.configPath(), Libraries: m.searchPath()})
+	opts := tlafiles.Options{Config: m.configPath(), Libraries: m.searchPath(), Lenient: o.lenient.value}
+	loaded, err := o.loadTLA(path, opts)
 	return loaded, loadError(err)
 }
 

@@ -27,6 +27,8 @@ import (
 // libraryVariable is the environment variable that lists directories of TLA+ modules.
 const libraryVariable = "TLA_PATH"
 
+const lenientHelp = `make <<1>> = <<"a">> false, where TLC reports an error`
+
 // module is the TLA+ module that a command line names in place of a model. It is loaded only when the command runs,
 // so that --timeout and --mem apply.
 type module struct {
@@ -34,6 +36,7 @@ type module struct {
 	path      string // of the module
 	entry     *catalog.Entry
 	config    *option[string]
+	lenient   *option[bool]
 	libraries []string
 	printed   printed
 }
@@ -71,11 +74,14 @@ var notForModules = map[string]string{
 // withModule adds the module that a command line names, if any, to the models. It returns the command line with the
 // model's name in place of the path.
 func (a *app) withModule(args []string) []string {
-	at := a.moduleIndex(args)
+	at, shadowed := a.moduleIndex(args)
+	if shadowed != "" && !a.rank.silent() {
+		_, _ = fmt.Fprintf(a.err, "note: %s is the built-in model; for the file %[1]s.tla, write %[1]s.tla\n", shadowed)
+	}
 	if at < 0 {
 		return args
 	}
-	m := &module{word: args[at], path: args[at], config: file(), printed: printed{to: a.err}}
+	m := &module{word: args[at], path: args[at], config: file(), lenient: boolean(), printed: printed{to: a.err}}
 	if base, ok := strings.CutSuffix(m.word, tlafiles.ConfigExt); ok {
 		m.path = base + tlafiles.ModuleExt
 	} else if !strings.HasSuffix(m.word, tlafiles.ModuleExt) {
@@ -94,39 +100,66 @@ func (a *app) withModule(args []string) []string {
 	return slices.Insert(rest, before, name)
 }
 
-// moduleIndex returns the position of the word that names a module, or -1. The program's own names take precedence.
-func (a *app) moduleIndex(args []string) int {
+// moduleIndex returns the position of the word that names a module, or -1. The exact name of one of the program's
+// models takes precedence over a file; it is then also returned.
+func (a *app) moduleIndex(args []string) (at int, shadowed string) {
 	if a.loadTLA == nil {
-		return -1
+		return -1, ""
 	}
-	at := 0
+	completing := false
 	if len(args) > 1 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
-		at, args = 1, args[:len(args)-1] // the last word is being completed
+		at, args, completing = 1, args[:len(args)-1], true // the last word is being completed
 	}
 	for at < len(args) && a.entryNamed(args[at]) == nil &&
 		(verbNamed(args[at]) != nil || args[at] == "help" || args[at] == "list") {
 		at++
 	}
-	if at == len(args) || a.entryNamed(args[at]) != nil {
-		return -1
+	if at == len(args) {
+		return -1, ""
 	}
 	word := args[at]
+	if a.entryNamed(word) != nil {
+		if !completing && isModuleFile(word) {
+			return -1, word
+		}
+		return -1, ""
+	}
 	if !isFlag(word) {
 		ext := filepath.Ext(word)
-		_, isModel := resolve(word, a.names(""))
 		isCommand := commandNamed(a.topCommands(a.program), word) != nil
-		if ext == tlafiles.ModuleExt || ext == tlafiles.ConfigExt ||
-			!isModel && !isCommand && isFile(word+tlafiles.ModuleExt) {
-			return at
+		if ext == tlafiles.ModuleExt || ext == tlafiles.ConfigExt || !isCommand && isModuleFile(word) {
+			return at, ""
 		}
-		return -1
+		return -1, ""
 	}
 	for k := at + 1; k < len(args); k++ { // the flags come first, as for TLC
 		if strings.HasSuffix(args[k], tlafiles.ModuleExt) && !isFlag(args[k]) && args[k-1] != "--out" {
-			return k
+			return k, ""
 		}
 	}
-	return -1
+	for k := len(args) - 1; k > at && !completing; k-- { // the word that would be taken for a built-in model
+		name, isModel := resolve(args[k], a.names(""))
+		switch {
+		case !isModel:
+		case !isModuleFile(args[k]):
+			return -1, ""
+		case name == args[k]:
+			return -1, name
+		default:
+			return k, ""
+		}
+	}
+	return -1, ""
+}
+
+// isModuleFile reports whether a file is named exactly word.tla, even on a file system that ignores letter case.
+func isModuleFile(word string) bool {
+	path := word + tlafiles.ModuleExt
+	if !isFile(path) {
+		return false
+	}
+	listed := beside(path, tlafiles.ModuleExt)
+	return listed == nil || slices.Contains(listed, path)
 }
 
 // isModule reports whether e is the module that the command line names.
@@ -145,6 +178,9 @@ func (a *app) selector(e *catalog.Entry) string {
 	}
 	for _, dir := range a.module.libraries {
 		words = append(words, "--library", fileArgument(dir))
+	}
+	if a.module.lenient.value {
+		words = append(words, "--lenient")
 	}
 	return strings.Join(words, " ")
 }
@@ -218,6 +254,7 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 	f.Var(m.config, "config", "read the configuration from `FILE` (default: the module's name with .cfg)")
 	f.StringArrayVar(&m.libraries, "library", m.libraries,
 		"also look for modules in `DIR`, before those of $"+libraryVariable+"; can be repeated")
+	addSwitch(f, m.lenient, "lenient", lenientHelp)
 	for _, name := range []string{"bug", "show", "certify", "blind", "proof"} { // only Go models have these
 		if flag := f.Lookup(name); flag != nil {
 			flag.Hidden = true
@@ -233,6 +270,9 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 		limit.Allow(c.Context(), limit.WhileBuilding) // evaluating a constant never looks at the context
 		err := a.loadModule()
 		flags := outputFlagsOf(f)
+		if stale, ok := errors.AsType[*tlafiles.StaleError](err); ok && slices.Contains(verdictCommands, verb) {
+			return a.deliverStale(stale)
+		}
 		if err == nil {
 			limit.Allow(c.Context(), limit.WhileWorking)
 			err = run(c, args)
@@ -256,13 +296,30 @@ func (a *app) loadModule() error {
 		return &usageError{err}
 	}
 	defer a.printing()()
-	opts := tlafiles.Options{Config: m.configPath(), Libraries: m.searchPath(), Output: &m.printed}
+	opts := tlafiles.Options{
+		Config: m.configPath(), Libraries: m.searchPath(), Output: &m.printed, Lenient: m.lenient.value,
+	}
 	loaded, err := a.loadTLA(m.path, opts)
 	if err != nil {
 		return loadError(err)
 	}
 	*m.entry = *loaded
 	return nil
+}
+
+// deliverStale gives the answer of every command to a module whose PlusCal translation is out of date.
+func (a *app) deliverStale(stale error) error {
+	if a.rank.silent() {
+		return nil
+	}
+	reason := oneLine(stale)
+	run := render.Run{Result: &explorer.Result{Model: a.module.entry.Name, Verdict: explorer.Incomplete, Reason: reason}}
+	text := func(w io.Writer) error {
+		_, err := fmt.Fprintf(w, "INCOMPLETE: %s\n", reason)
+		return err
+	}
+	asJSON := func(w io.Writer) error { return render.JSON(w, run) }
+	return a.deliver(assembled{oneCase(run.Result.Model, outcome.Incomplete, reason, text), text, asJSON})
 }
 
 // loadError marks a fault in the text of a module or configuration as a usage error.

@@ -23,6 +23,9 @@ type finding struct {
 // find looks for the shortest behaviour that violates a property or shows a witness, and takes its steps, or those of
 // the path stay if there is none.
 func (w *walk) find(ctx context.Context, property, stay string, memory uint64) (finding, error) {
+	if property == explorer.AssertProperty && w.machine.Interpreted != nil {
+		property = Anything // assertions are always checked, and may be in any property
+	}
 	if err := w.known(property); err != nil {
 		return finding{}, err
 	}

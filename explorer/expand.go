@@ -113,6 +113,9 @@ var strictStates uint32 = 25_000
 
 func newWorker(s *search) *worker {
 	w := &worker{search: s, Worker: s.machine.NewWorker(), filter: new([filterSize]uint64)}
+	if hasAssertions(s.machine) {
+		w.Worker = &asserting{Worker: w.Worker, of: w}
+	}
 	w.LimitCaches(s.opts.cacheSize())
 	if s.plan.certificate && len(s.machine.Reductions) > 0 {
 		w.cert = s.machine.NewCertificate()
@@ -284,11 +287,7 @@ func (w *worker) end(successors int) {
 	}
 	c.maxOut = max(c.maxOut, successors)
 	if successors == 0 && w.Stuck(w.strictly, func(action, bound int) { c.barred[action][bound]++ }) {
-		parent, step := w.parent, uint32(0) // in a distributed search another rank may know how it was reached
-		if w.search.share == nil {
-			parent, step = w.search.parents.Get(w.parent)
-		}
-		w.keep(finding{parent: parent, depth: w.depth, step: step, property: deadlock})
+		w.foundInParent(deadlock)
 	}
 	if w.search.opts.Order == Simulate && w.chosen > 0 {
 		w.out[w.slot] = append(w.out[w.slot], w.choice)
@@ -380,6 +379,15 @@ func (w *worker) found(step machine.Instance, property int, witness bool) {
 		w.measured.meet(w.parent)
 	}
 	w.keep(finding{parent: w.parent, depth: w.depth + 1, step: uint32(step), property: property, witness: witness})
+}
+
+// foundInParent records a finding about the state that is being expanded.
+func (w *worker) foundInParent(property int) {
+	parent, step := w.parent, uint32(0) // in a distributed search another rank may know how it was reached
+	if w.search.share == nil {
+		parent, step = w.search.parents.Get(w.parent)
+	}
+	w.keep(finding{parent: parent, depth: w.depth, step: step, property: property})
 }
 
 func (w *worker) keep(f finding) { w.findings = keepLeast(w.findings, f) }

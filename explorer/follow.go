@@ -259,7 +259,11 @@ func (o *Options) start(m *machine.Machine) (*Followed, error) {
 	if len(labels) == 0 && len(states) == 0 {
 		return nil, nil
 	}
-	return NewNavigator(m).Find(labels, states)
+	f, err := NewNavigator(m).Find(labels, states)
+	if err == nil && hasAssertions(m) && slices.ContainsFunc(f.Ends, func(p *Place) bool { return p.raw == nil }) {
+		return nil, nil // Init fails, which a search from the initial states finds again
+	}
+	return f, err
 }
 
 // length returns the number of steps; there are none if f is nil.

@@ -85,21 +85,41 @@ type Refusal struct {
 func (n *Navigator) Initial() (places []*Place, err error) {
 	defer n.caught(&err)
 	n.ahead = &Ahead{}
-	n.w.Initial(func() { n.note(&Place{Label: initialLabel, Action: -1}, n.w.Within(false)) })
+	message := failedAssertion(n.m, func() {
+		n.w.Initial(func() { n.note(&Place{Label: initialLabel, Action: -1}, n.w.Within(false)) })
+	})
+	n.markAssertions(n.ahead.Places)
+	if message != "" { // a place without a state
+		failed := &Place{Label: initialLabel, Action: -1, ways: 1, Violated: map[string]string{AssertProperty: message}}
+		n.ahead.Places = append(n.ahead.Places, failed)
+	}
 	return n.ahead.Places, nil
 }
 
 // Ahead lists the steps from a state. There are none where a constraint excludes it, as no search
-// goes on from there.
+// goes on from there, or where an assertion fails.
 func (n *Navigator) Ahead(at *Place) (ahead *Ahead, err error) {
 	defer n.caught(&err)
 	n.ahead = &Ahead{}
 	if at.Excluded != "" {
 		return n.ahead, nil
 	}
-	n.w.LoadRaw(at.raw)
-	n.w.Keep(true)
-	n.ahead.Stuck = n.w.Expand(n, false) == 0 && n.w.Stuck(false, func(int, int) {})
+	message := at.Violated[AssertProperty]
+	if at.raw != nil || message == "" {
+		n.w.LoadRaw(at.raw)
+		n.w.Keep(true)
+		message = failedAssertion(n.m, func() {
+			n.ahead.Stuck = n.w.Expand(n, false) == 0 && n.w.Stuck(false, func(int, int) {})
+		})
+	}
+	switch {
+	case message == "":
+	case n.only == nil || *n.only == "":
+		return &Ahead{}, nil
+	case len(n.ahead.Places) == 0: // it is not known whether the step is possible
+		panic(&machine.EvaluationError{Err: errors.New(message), Assertion: message})
+	}
+	n.markAssertions(n.ahead.Places)
 	for _, p := range n.ahead.Places {
 		p.before = at
 	}
@@ -128,7 +148,10 @@ func (n *Navigator) note(p *Place, cut int) {
 		p.Excluded = n.m.Constraints[cut]
 	}
 	p.raw, p.ways, p.Violated = n.w.EncodeRaw(nil), 1, map[string]string{}
-	n.w.CheckState(false, func(k int, err error) { p.Violated[n.m.Properties[k].Name] = err.Error() }, n.show)
+	violated := func(k int, err error) { p.Violated[n.m.Properties[k].Name] = err.Error() }
+	if message := failedAssertion(n.m, func() { n.w.CheckState(false, violated, n.show) }); message != "" {
+		p.Violated[AssertProperty] = message
+	}
 	p.Shown, n.seen = n.seen, nil
 	n.ahead.Places = append(n.ahead.Places, p)
 }

@@ -191,6 +191,11 @@ func (s *search) violations(r *Result) error {
 		if f.witness || len(r.Violations) > 0 && !s.opts.Continue {
 			continue
 		}
+		if isAssertion(f.property) && slices.ContainsFunc(r.Violations, func(v *Behaviour) bool {
+			return v.Property == AssertProperty
+		}) {
+			continue
+		}
 		trace, message, err := s.show(f)
 		if s.spurious(f, err) {
 			continue
@@ -210,6 +215,10 @@ func (s *search) violations(r *Result) error {
 // show returns the behaviour that a finding is about. Given steps may show it before
 // the search has begun.
 func (s *search) show(f finding) ([]Step, string, error) {
+	if f.property == assertInInit {
+		trace, message := failedInit(s.machine)
+		return trace, message, nil
+	}
 	if before := 1 - f.depth; before > 0 {
 		given := s.prefix.Ends[f.step].Path()
 		return s.after(given[:len(given)-before], nil, f.property)
@@ -218,6 +227,9 @@ func (s *search) show(f finding) ([]Step, string, error) {
 }
 
 func (s *search) violation(property int, trace []Step, message string) *Behaviour {
+	if isAssertion(property) {
+		return &Behaviour{Kind: Safety, Property: AssertProperty, Trace: trace, Message: message}
+	}
 	if property < 0 {
 		v := &Behaviour{Kind: Deadlock, Trace: trace, Message: noAction}
 		if s.machine.Interpreted != nil {

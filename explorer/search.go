@@ -364,6 +364,9 @@ func (s *search) decided() bool {
 	for _, f := range findings {
 		if f.witness {
 			s.pending[f.property] = false
+		} else if s.opts.Continue && isAssertion(f.property) {
+			s.reason = "the search cannot continue after a failed assertion"
+			return true
 		} else if !s.plan.measure && (!s.opts.Continue || s.confluentSends()) {
 			return true // with confluent sends, the checker restarts without them
 		}

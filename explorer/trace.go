@@ -99,7 +99,7 @@ func (r *replayer) narrate(step machine.Instance, after []byte) Step {
 // property, and keeps the message.
 func (r *replayer) shows(step machine.Instance) bool {
 	if r.property < 0 {
-		return true
+		return r.property != assertInState || r.showsState()
 	}
 	if k := r.m.Properties[r.property].Kind; k == machine.KindStepInvariant || k == machine.KindRefinement {
 		err := r.w.CheckStep(step, r.property)
@@ -112,6 +112,10 @@ func (r *replayer) shows(step machine.Instance) bool {
 }
 
 func (r *replayer) showsState() bool {
+	if r.property == assertInState {
+		r.message = failedAssertion(r.m, func() { r.w.CheckState(false, func(int, error) {}, func(int) {}) })
+		return r.message != ""
+	}
 	shown := false
 	r.w.CheckState(false, func(p int, err error) {
 		if p == r.property {
@@ -132,7 +136,7 @@ func (r *replayer) advance(raw []byte) bool {
 	r.found = false
 	r.w.LoadRaw(raw)
 	r.w.Keep(true)
-	r.w.Expand(r, false)
+	failedAssertion(r.m, func() { r.w.Expand(r, false) }) // the search has kept the steps before it
 	return r.found
 }
 
@@ -152,8 +156,12 @@ func (r *replayer) beginning(raw []byte) Step { return r.arrive(Step{Label: init
 // initialLabel is what the step has that stands for an initial state.
 const initialLabel = "Init"
 
-// arrive completes a step with the state that it led to.
+// arrive completes a step with the state that it led to. That is nil if an assertion has failed in Init.
 func (r *replayer) arrive(step Step, raw []byte) Step {
+	if raw == nil && hasAssertions(r.m) {
+		step.State = machine.Value{Kind: machine.RecordValue}
+		return step
+	}
 	r.w.LoadRaw(raw)
 	step.State, step.InFlight = r.w.State(), r.w.InFlight()
 	step.Picture = r.m.Picture(raw)
@@ -246,7 +254,7 @@ func (s *search) behaviour(raw []byte, goals []goal, property int) ([]Step, stri
 		}
 		if len(goals) == 0 {
 			r.property = property
-			r.found = property < 0 || r.showsState()
+			r.found = property < 0 && property != assertInState || r.showsState()
 		}
 	})
 	if len(goals) == 0 && !r.found {
@@ -263,7 +271,10 @@ func (s *search) behaviour(raw []byte, goals []goal, property int) ([]Step, stri
 		raw = r.raw
 		steps = append(steps, r.arrive(r.step, raw))
 	}
-	if property == deadlock && !r.stuck(raw) {
+	if property == assertInStep {
+		r.message = assertionAfter(r.w, raw)
+	}
+	if property == deadlock && !r.stuck(raw) || property == assertInStep && r.message == "" {
 		return nil, "", &ReplayError{Model: s.machine.Name, Step: len(goals)}
 	}
 	return steps, r.message, nil

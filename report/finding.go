@@ -29,6 +29,7 @@ type Finding struct {
 	decisive  bool     // the verdict follows from this part alone
 	abandoned bool     // the check could not be completed
 	warnings  []string // of the repeated run
+	refusal   error    // that has kept this part from being checked, if refusedToday
 }
 
 // wrong adds mismatches between the report and the model.
@@ -53,6 +54,9 @@ func (f Finding) abandon(why string) Finding {
 // failed records an error from building or running the model. An error in the model's code is not the report's fault:
 // a later version detects more of them.
 func (f Finding) failed(c *claim, err error) Finding {
+	if refusedToday(err) {
+		f.refusal = err
+	}
 	summary, _, _ := strings.Cut(err.Error(), "\n")
 	if _, ok := errors.AsType[*explorer.ModelError](err); ok {
 		return f.abandon("the model fails: " + summary)

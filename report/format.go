@@ -15,7 +15,7 @@ var evidenceFormats = []evidenceFormat{
 	{name: "mcheck evidence 1"}, // what d332c90d verifies
 	{"mcheck evidence 2", func(e *evidence) bool {
 		result, _ := tree(e.Result) // nil if there is none
-		return stoppedAmongInitialStates(e) || uncheckedLiveness(&e.Options, result)
+		return stoppedAmongInitialStates(e) || uncheckedLiveness(&e.Options, result) || hasNewModuleRules(e)
 	}},
 }
 

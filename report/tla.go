@@ -15,6 +15,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/doc"
@@ -28,6 +29,8 @@ type tlaEvidence struct {
 	Module string    `json:"module"`
 	Config string    `json:"config"`
 	Files  []tlaFile `json:"files"`
+	// Lenient is the flag --lenient.
+	Lenient bool `json:"lenient,omitempty"`
 }
 
 type tlaFile struct {
@@ -45,7 +48,7 @@ func tlaEvidenceOf(e *catalog.Entry) (*tlaEvidence, error) {
 	if files == nil {
 		return nil, nil
 	}
-	out := &tlaEvidence{Module: files.Module, Config: files.Config}
+	out := &tlaEvidence{Module: files.Module, Config: files.Config, Lenient: files.Lenient}
 	for _, name := range files.Names {
 		content, err := fs.ReadFile(files, name)
 		switch {
@@ -61,7 +64,7 @@ func tlaEvidenceOf(e *catalog.Entry) (*tlaEvidence, error) {
 }
 
 // load loads the model from the evidence alone. It reads no file.
-func (t *tlaEvidence) load(load tlafiles.Loader) (*catalog.Entry, error) {
+func (t *tlaEvidence) load(load tlafiles.Loader, legacy bool) (*catalog.Entry, error) {
 	texts := map[string]string{}
 	for _, f := range t.Files {
 		if _, twice := texts[f.Name]; twice {
@@ -73,7 +76,7 @@ func (t *tlaEvidence) load(load tlafiles.Loader) (*catalog.Entry, error) {
 	if err != nil {
 		return nil, err
 	}
-	return load(t.Module, tlafiles.Options{Config: t.Config, FS: dir})
+	return load(t.Module, tlafiles.Options{Config: t.Config, FS: dir, Lenient: t.Lenient, Legacy: legacy})
 }
 
 // sameConstants returns an error unless a result names the constants that the configuration sets.
@@ -94,7 +97,24 @@ func moduleArguments(files *tlafiles.Files) []string {
 	if files.Config != tlafiles.DefaultConfig(files.Module) {
 		words = append(words, "--config", safe.ShellWord(path.Join(moduleDir, files.Config)))
 	}
+	if files.Lenient {
+		words = append(words, "--lenient")
+	}
 	return words
+}
+
+// hasNewModuleRules reports whether evidence has the flag --lenient or a failed Assert, which d332c90d does not know.
+func hasNewModuleRules(e *evidence) bool {
+	result, _ := tree(e.Result) // nil if there is none
+	return e.TLA != nil && (e.TLA.Lenient || slices.ContainsFunc(behaviours(result), func(b any) bool {
+		return textAt(b, "property") == explorer.AssertProperty
+	}))
+}
+
+// refusedToday reports whether an error comes from a check of modules that d332c90d did not make.
+func refusedToday(err error) bool {
+	_, stale := errors.AsType[*tlafiles.StaleError](err)
+	return stale || errors.Is(err, tlafiles.ErrMixedTypes)
 }
 
 // specification adds the files of a TLA+ model to the report, and its configuration to the document.

@@ -38,7 +38,10 @@ type Verifier struct {
 // Verify checks evidence against the models; OutcomeOf summarizes the findings. An error means that the evidence has a
 // newer format, or that verification stopped early, for example because ctx ended. The findings so far come with it.
 func (v *Verifier) Verify(ctx context.Context, raw []byte) ([]Finding, error) {
-	findings, err := v.verify(ctx, raw)
+	findings, err := v.verify(ctx, raw, nil)
+	if k := slices.IndexFunc(findings, func(f Finding) bool { return f.refusal != nil }); k >= 0 && ctx.Err() == nil {
+		findings, err = v.verify(ctx, raw, findings[k].refusal)
+	}
 	for k := range findings {
 		f := &findings[k]
 		f.Note, f.Command = safe.Line(f.Note), safe.Line(f.Command)
@@ -51,7 +54,8 @@ func (v *Verifier) Verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	return findings, err
 }
 
-func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
+// verify reads a TLA+ module as earlier releases did if refusal, the error that it has today, is not nil.
+func (v *Verifier) verify(ctx context.Context, raw []byte, refusal error) ([]Finding, error) {
 	first := Finding{What: "evidence"}
 	c, err := readClaim(raw)
 	if _, newer := errors.AsType[*input.NewerError](err); newer {
@@ -68,7 +72,10 @@ func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	case k >= 0:
 		c.entry = v.Entries[k].Stable()
 	case c.TLA != nil && v.TLA != nil:
-		if c.entry, err = c.TLA.load(v.TLA); err != nil {
+		if c.entry, err = c.TLA.load(v.TLA, refusal != nil); err != nil {
+			if refusedToday(err) {
+				first.refusal = err
+			}
 			return []Finding{first.abandon("its TLA+ module cannot be loaded: " + err.Error())}, nil
 		}
 		c.selfContained = true
@@ -79,6 +86,10 @@ func (v *Verifier) verify(ctx context.Context, raw []byte) ([]Finding, error) {
 	sources, err := v.sources(c)
 	if err != nil {
 		return nil, err
+	}
+	if refusal != nil {
+		sources.Remarks = append(sources.Remarks,
+			"verified by the rules of earlier releases; today's check gives no verdict: "+refusal.Error())
 	}
 	if err := c.resolve(); err != nil {
 		return []Finding{first.wrong(c, err.Error())}, nil

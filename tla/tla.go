@@ -38,12 +38,15 @@ import (
 //	Libraries []string  // further directories that contain modules
 //	FS        fs.FS     // holds all these paths; nil means the operating system's files
 //	Output    io.Writer // receives the output of Print and PrintT; nil discards it
+//	Lenient   bool      // makes <<1>> = <<"a">> false, where TLC reports an error; the ledger says so
+//	Legacy    bool      // reads as d332c90d did, to verify its reports: leniently, and despite a stale translation
 type Options = tlafiles.Options
 
 // Load reads a module, such as "specs/TwoPhase.tla", with its configuration, and evaluates its assumptions. The entry
 // has the name of the module's file, and no parameters: the configuration sets the constants.
 //
-// An error about the content of a file begins with file:line:column.
+// An error about the content of a file begins with file:line:column. It is also an error if a checksum shows that a
+// PlusCal algorithm has changed since it was translated.
 func Load(module string, opts Options) (*catalog.Entry, error) {
 	loaded, err := load(module, opts)
 	if err != nil {
@@ -51,7 +54,7 @@ func Load(module string, opts Options) (*catalog.Entry, error) {
 	}
 	files := &tlafiles.Files{
 		FS: loaded.Sources(), Constants: constants(loaded.Config),
-		Assumptions: loaded.Assumptions, Behaviours: loaded.HasBehaviours(),
+		Assumptions: loaded.Assumptions, Behaviours: loaded.HasBehaviours(), Lenient: opts.Lenient,
 	}
 	for _, f := range loaded.Files {
 		files.Names = append(files.Names, filepath.Base(f.Name))
@@ -80,7 +83,7 @@ func Model(module string, opts Options) (spec.Checkable, error) {
 }
 
 func load(module string, opts Options) (*tla.Module, error) {
-	with := tla.Options{Config: opts.Config, Path: opts.Libraries}
+	with := tla.Options{Config: opts.Config, Path: opts.Libraries, Lenient: opts.Lenient, Legacy: opts.Legacy}
 	if opts.Output != nil {
 		var mu sync.Mutex
 		with.Print = func(line string) {

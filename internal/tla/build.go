@@ -21,8 +21,10 @@ import (
 type builder struct {
 	*Module
 	*evaluator
-	levels ir.Analysis
-	in     *machine.Interpretation
+	notes   []string // for the ledger
+	asserts bool     // some module mentions Assert
+	levels  ir.Analysis
+	in      *machine.Interpretation
 }
 
 func (b *builder) build() (*machine.Model, error) {
@@ -35,6 +37,7 @@ func (b *builder) build() (*machine.Model, error) {
 	}
 	b.in = &machine.Interpretation{
 		Words: max(1, b.variables), Save: b.table.Save, Load: func(r io.Reader) error { return b.table.Load(r, b.Names) },
+		Notes: b.notes, Asserts: b.asserts,
 	}
 	for _, w := range b.Warnings {
 		b.in.Notes = append(b.in.Notes, w.Error())

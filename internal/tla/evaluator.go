@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
@@ -70,15 +71,23 @@ func (ev *evaluator) lookUp(hash uint64) value.Value {
 
 // fail ends a function of the model if err is not nil.
 func fail(err error) {
-	if err != nil {
-		panic(&machine.EvaluationError{Err: located(err)})
+	if err == nil {
+		return
 	}
+	fault := &machine.EvaluationError{Err: located(err)}
+	if e, ok := err.(*eval.Error); ok && e.Assertion {
+		fault.Assertion = withoutDirectory(&source.Error{Pos: e.Pos, Message: e.Message})
+	}
+	panic(fault)
 }
 
 // evalError is an *eval.Error in which errors.As also finds a *source.Error.
 type evalError struct{ cause *eval.Error }
 
 func (e evalError) Error() string { return e.cause.Error() }
+
+// Is reports whether the lenient comparison would have avoided the error.
+func (e evalError) Is(target error) bool { return target == tlafiles.ErrMixedTypes && e.cause.Mixed }
 
 func (e evalError) Unwrap() []error {
 	return []error{e.cause, &source.Error{Pos: e.cause.Pos, Message: e.cause.Message, Unsupported: e.cause.Unsupported}}

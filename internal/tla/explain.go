@@ -31,9 +31,13 @@ func (ev *evaluator) Explain(e ir.Expr, old, next unsafe.Pointer) error {
 	return &falsehood{ev, e, ev.state(old), ev.state(next)}
 }
 
-// Error names the file without its directory, because the text goes into diagrams and reports.
 func (f *falsehood) Error() string {
 	_, err := f.find()
+	return withoutDirectory(err)
+}
+
+// withoutDirectory returns the text of a violation, which goes into diagrams and reports.
+func withoutDirectory(err *source.Error) string {
 	if file := err.Pos.File; file != nil {
 		err.Pos.File = &source.File{Name: filepath.Base(file.Name), Text: file.Text}
 	}

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing/fstest"
@@ -18,10 +19,12 @@ import (
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/library"
+	"github.com/mcheck/mcheck/internal/tla/pluscal"
 	"github.com/mcheck/mcheck/internal/tla/resolve"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
@@ -36,6 +39,8 @@ type Options struct {
 	Path []string
 	// Print, unless it is nil, receives the output of Print and PrintT. It must be safe for concurrent use.
 	Print func(line string)
+	// Lenient and Legacy are as in the public package tla.
+	Lenient, Legacy bool
 }
 
 // Module is a TLA+ module whose constants a configuration has bound. It is a catalog.Checkable, and may be checked
@@ -129,18 +134,35 @@ func load(from files, module string, opts Options) (*Module, error) {
 	}, opts)
 }
 
+var usesAssert = regexp.MustCompile(`\bAssert\b`)
+
 // Read is Load for files that the caller reads. The function find returns the user's file of a module, or nil if there
-// is none. Of the options, only Print is used.
+// is none. The options that locate files are not used.
 func Read(root, cfg *source.File, find func(module string) (*source.File, error), opts Options) (*Module, error) {
+	read := []*source.File{root}
 	spec, err := resolve.Load(root, func(module string) (*source.File, bool, error) {
 		text, standard, builtIn := library.Module(module)
 		if !standard {
 			if file, err := find(module); file != nil || err != nil || !builtIn {
+				if file != nil {
+					read = append(read, file)
+				}
 				return file, false, err
 			}
 		}
-		return &source.File{Name: module + ".tla", Text: text}, true, nil
+		file := &source.File{Name: module + ".tla", Text: text}
+		if module != "TLC" { // which defines Assert
+			read = append(read, file)
+		}
+		return file, true, nil
 	})
+	asserts := false
+	for _, file := range read {
+		asserts = asserts || usesAssert.MatchString(file.Text)
+		if at, stale := pluscal.Stale(file.Text); stale && !opts.Legacy { // which may also be the cause of err
+			return nil, &tlafiles.StaleError{Pos: source.Pos{File: file, Start: at, End: at + 1}}
+		}
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -156,8 +178,13 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	m.Names = value.NewNames(slices.Concat(m.Config.Strings, spec.Strings))
 	table := value.NewTable()
 	m.values = table
-	m.Program = eval.New(spec, eval.Options{Names: m.Names, Table: table, Print: opts.Print})
-	b := &builder{Module: m, evaluator: newEvaluator(m.Program, table, len(spec.Variables))}
+	m.Program = eval.New(spec, eval.Options{
+		Names: m.Names, Table: table, Print: opts.Print, Lenient: opts.Lenient || opts.Legacy,
+	})
+	b := &builder{Module: m, evaluator: newEvaluator(m.Program, table, len(spec.Variables)), asserts: asserts}
+	if opts.Lenient {
+		b.notes = []string{"--lenient: values of different types inside sets, tuples and records were taken to be unequal"}
+	}
 	if m.model, err = b.build(); err != nil {
 		return nil, err
 	}

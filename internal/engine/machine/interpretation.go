@@ -25,6 +25,8 @@ type Interpretation struct {
 	// Nodes names the processes, and NodesAmong those among the arguments of a step. They are a guess, for display.
 	Nodes      func() []string
 	NodesAmong func(args []any) []string
+	// Asserts reports that the model may have assertions.
+	Asserts bool
 	// Notes are added to the ledger.
 	Notes []string
 	// Save writes the table of values. Load adds what Save wrote to the table.
@@ -60,7 +62,11 @@ type Reductions struct {
 }
 
 // EvaluationError is a fault of an interpreted model. It is reported without a Go stack.
-type EvaluationError struct{ Err error }
+type EvaluationError struct {
+	Err error
+	// Assertion, unless it is empty, says that the fault is a failed assertion, and is the message of that violation.
+	Assertion string
+}
 
 func (e *EvaluationError) Error() string { return e.Err.Error() }
 

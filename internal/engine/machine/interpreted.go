@@ -104,7 +104,7 @@ func (w *interpreted) Expand(sink Sink, _ bool) (successors int) {
 		w.successors = w.session.Successors(w.successors[:0], a, w.from)
 		count := len(w.successors) / n
 		if count > steps.MaxValues {
-			panic(&EvaluationError{fmt.Errorf("a state has more than %d successors", steps.MaxValues)})
+			panic(&EvaluationError{Err: fmt.Errorf("a state has more than %d successors", steps.MaxValues)})
 		}
 		for k := range count {
 			id := steps.InstanceOf(a, k)

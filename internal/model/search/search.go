@@ -121,6 +121,9 @@ func Class(r *explorer.Result, m *machine.Machine) outcome.Class {
 		class = outcome.OfModels.Worse(class, violationClasses[v.Kind])
 	}
 	ofInvariant := func(v *explorer.Behaviour) bool {
+		if v.Property == explorer.AssertProperty {
+			return true
+		}
 		return slices.ContainsFunc(m.Properties, func(p machine.PropertyInfo) bool {
 			return p.Name == v.Property && p.Kind == machine.KindInvariant && !p.Initial
 		})

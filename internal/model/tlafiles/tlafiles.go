@@ -4,6 +4,7 @@ package tlafiles
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"strings"
@@ -25,6 +26,22 @@ type Options struct {
 	Libraries []string
 	FS        fs.FS
 	Output    io.Writer
+	Lenient   bool
+	Legacy    bool
+}
+
+// ErrMixedTypes matches an evaluation error that Options.Lenient avoids.
+var ErrMixedTypes = errors.New("values of different types are compared")
+
+// StaleError says that a PlusCal algorithm differs from the one whose checksum its translation has. No verdict on the
+// translation is one on the algorithm.
+type StaleError struct{ Pos source.Pos }
+
+func (e *StaleError) Error() string {
+	line, _ := e.Pos.LineColumn()
+	return fmt.Sprintf("the PlusCal algorithm in %s has changed since it was translated; run "+
+		"java -cp tla2tools.jar pcal.trans %s, or delete the checksums in line %d to check the old translation",
+		e.Pos.File.Name, safe.ShellWord(e.Pos.File.Name), line)
 }
 
 // Loader is the type of tla.Load.
@@ -38,6 +55,7 @@ type Files struct {
 	Constants      []Constant
 	Assumptions    int  // the number of ASSUME statements, all of which are true
 	Behaviours     bool // the configuration has SPECIFICATION, or INIT and NEXT
+	Lenient        bool // it was loaded with Options.Lenient
 }
 
 // Constant is a constant to which the configuration gives a value, as TLA+ text.

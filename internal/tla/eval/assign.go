@@ -60,13 +60,14 @@ func (t *target) given(c *Context) value.Value {
 
 // assign compiles t = rhs, t \in rhs or t \subseteq rhs.
 func (u *compiler) assign(t *target, op ir.Op, rhs operand, k pred) pred {
+	by := u.comparison()
 	if op == ir.Eq {
 		return func(c *Context) bool {
 			x := rhs.get(c)
 			if c.slots[t.slot].IsZero() {
 				return t.with(c, x, k)
 			}
-			return value.Equal(t.given(c), x) && k(c)
+			return by.Equal(t.given(c), x) && k(c)
 		}
 	}
 	return func(c *Context) bool {
@@ -75,7 +76,7 @@ func (u *compiler) assign(t *target, op ir.Op, rhs operand, k pred) pred {
 			set = value.PowerSet(set)
 		}
 		if !c.slots[t.slot].IsZero() {
-			return set.Has(t.given(c)) && k(c)
+			return by.Has(set, t.given(c)) && k(c)
 		}
 		stop := false
 		set.Each(func(x value.Value) bool {

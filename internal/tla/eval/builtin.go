@@ -29,11 +29,11 @@ func (u *compiler) builtin(e *ir.Builtin, v env) code {
 		return u.binary(value.Union, a[0], a[1], v)
 	case ir.Minus:
 		if x := singleton(a[1]); x != nil {
-			return u.binary(value.Value.Without, a[0], x, v)
+			return u.binary(u.comparison().Without, a[0], x, v)
 		}
-		return u.binary(value.Minus, a[0], a[1], v)
+		return u.binary(u.comparison().Minus, a[0], a[1], v)
 	case ir.Cap:
-		return u.binary(value.Intersect, a[0], a[1], v)
+		return u.binary(u.comparison().Intersect, a[0], a[1], v)
 	case ir.Functions:
 		return u.binary(value.FuncSet, a[0], a[1], v)
 	case ir.PowerSet:
@@ -125,9 +125,9 @@ func (u *compiler) logic(e *ir.Builtin, v env) pred {
 		p, q := u.pred(a[0], v), u.pred(a[1], v)
 		return func(c *Context) bool { return p(c) == q(c) }
 	case ir.Eq:
-		return equal(u.compile(a[0], v), u.compile(a[1], v), true)
+		return equal(u.compile(a[0], v), u.compile(a[1], v), true, u.comparison())
 	case ir.Ne:
-		return equal(u.compile(a[0], v), u.compile(a[1], v), false)
+		return equal(u.compile(a[0], v), u.compile(a[1], v), false, u.comparison())
 	case ir.In:
 		return u.in(a[0], a[1], v)
 	case ir.NotIn:
@@ -197,17 +197,17 @@ func some(list []pred) pred {
 }
 
 // equal compiles x = y if want is true, and otherwise x # y.
-func equal(x, y code, want bool) pred {
+func equal(x, y code, want bool, by value.Comparison) pred {
 	a, b := x.operand(), y.operand()
 	if lit := y.lit; !lit.IsZero() {
 		return func(c *Context) bool {
 			v := a.get(c)
-			return (v == lit || !value.Apart(v, lit) && value.Equal(v, lit)) == want
+			return (v == lit || !value.Apart(v, lit) && by.Equal(v, lit)) == want
 		}
 	}
 	return func(c *Context) bool {
 		v, w := a.get(c), b.get(c)
-		return (v == w || !value.Apart(v, w) && value.Equal(v, w)) == want
+		return (v == w || !value.Apart(v, w) && by.Equal(v, w)) == want
 	}
 }
 
@@ -235,7 +235,7 @@ func (u *compiler) components(e ir.Expr, v env) []component {
 
 // same compiles e' = e, without building the tuple that e usually is.
 func (u *compiler) same(e ir.Expr, v env) pred {
-	return u.compare(e, v, func(x, y code) pred { return equal(x, y, true) })
+	return u.compare(e, v, func(x, y code) pred { return equal(x, y, true, value.Lenient) })
 }
 
 // identical is a test that implies equality, and accepts values of any types.

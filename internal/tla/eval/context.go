@@ -15,6 +15,7 @@ type Context struct {
 	slots []value.Value // the current state, the next state, and then identifiers and memoized values
 	stack []value.Value // operands under construction, and slots saved by recursive calls
 	work  int           // a rough count of the operations performed, by which caches judge their use
+	mixed int           // how often a structural test of membership has met values of different types
 	stats []siteStats   // of the unit that is running
 
 	calls    []call

@@ -26,6 +26,8 @@ type Error struct {
 	Unsupported bool
 	// Assertion reports that Assert failed.
 	Assertion bool
+	// Mixed reports that Options.Lenient would have avoided the error.
+	Mixed bool
 	// Stack lists the operators that were being evaluated, the innermost first. A recursive one appears once.
 	Stack []Frame
 
@@ -107,7 +109,10 @@ func (c *Context) explain(r any) *Error {
 	case *Error:
 		e = new(*r)
 	case *value.Error:
-		e = &Error{Message: r.Message, Unsupported: r.Limit || r.Unsupported}
+		e = &Error{Message: r.Message, Unsupported: r.Limit || r.Unsupported, Assertion: r.Assertion, Mixed: r.Mixed}
+		if r.Mixed {
+			e.Message += "; --lenient makes such values unequal"
+		}
 	default:
 		panic(r)
 	}

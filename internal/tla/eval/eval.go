@@ -42,6 +42,8 @@ type Options struct {
 	Print func(line string)
 	// NoCache turns off the caches of results that are keyed by the hashes of variables.
 	NoCache bool
+	// Lenient makes values of different types unequal inside sets and functions, where TLC reports an error.
+	Lenient bool
 }
 
 // New returns the program of a specification.
@@ -60,6 +62,8 @@ func New(spec *ir.Spec, opts Options) *Program {
 	p.spare.New = func() any { return p.NewContext() }
 	return p
 }
+
+func (p *Program) comparison() value.Comparison { return value.Comparison(!p.opts.Lenient) }
 
 // native returns the native implementation of an operator, or nil.
 func native(d *ir.Def) *library.Operator {

@@ -309,6 +309,10 @@ func (up *update) apply(c *Context, f value.Value, i int) value.Value {
 	}
 	switch {
 	case x.IsZero():
+		if key.Kind() >= value.KindSet && !f.IsLazy() && !f.IsSeq() && !f.IsRecord() &&
+			c.program.comparison().Misfits(f, key) {
+			value.Confirm(f.Domain(), key)
+		}
 		c.warnOutside(up.at[i].Pos(), f, key)
 		return f
 	case i+1 < len(up.path):

@@ -243,8 +243,9 @@ func (u *compiler) union(e ir.Expr, v env) code {
 
 // in compiles x \in set.
 func (u *compiler) in(x, set ir.Expr, v env) pred {
+	by := u.comparison()
 	if has := u.structural(set, v); has != nil {
-		elem := u.operand(x, v)
+		has, elem := u.confirmed(has, set, v), u.operand(x, v)
 		return func(c *Context) bool { return has(c, elem.get(c)) }
 	}
 	s := u.operand(set, v)
@@ -252,22 +253,22 @@ func (u *compiler) in(x, set ir.Expr, v env) pred {
 		return func(c *Context) bool {
 			base := k.push(c)
 			in := s.get(c)
-			return in.Has(k.pop(c, base, in))
+			return by.Has(in, k.pop(c, base, in))
 		}
 	}
 	elem := u.operand(x, v)
 	return func(c *Context) bool {
 		c.work++
 		x := elem.get(c)
-		return s.get(c).Has(x)
+		return by.Has(s.get(c), x)
 	}
 }
 
 // subset compiles x \subseteq set.
 func (u *compiler) subset(x, set ir.Expr, v env) pred {
-	a := u.operand(x, v)
+	a, by := u.operand(x, v), u.comparison()
 	if last, _ := u.resolve(set, v); isBinder(last, ir.Filter) {
-		has := u.member(set, v)
+		has := u.confirmed(u.member(set, v), set, v)
 		return func(c *Context) bool {
 			return !slices.ContainsFunc(a.get(c).Elems(), func(x value.Value) bool { return !has(c, x) })
 		}
@@ -275,7 +276,7 @@ func (u *compiler) subset(x, set ir.Expr, v env) pred {
 	b := u.operand(set, v)
 	return func(c *Context) bool {
 		c.work += 4
-		return value.SubsetEq(a.get(c), b.get(c))
+		return by.SubsetEq(a.get(c), b.get(c))
 	}
 }
 
@@ -286,8 +287,31 @@ func (u *compiler) member(set ir.Expr, v env) membership {
 	if has := u.structural(set, v); has != nil {
 		return has
 	}
-	s := u.operand(set, v)
-	return func(c *Context, x value.Value) bool { return s.get(c).Has(x) }
+	s, by := u.operand(set, v), u.comparison()
+	return func(c *Context, x value.Value) bool {
+		found, mixed := by.Probe(s.get(c), x)
+		if mixed {
+			c.mixed++
+		}
+		return found
+	}
+}
+
+// confirmed repeats a structural test on the whole set if it meets values of different types. The part that has them
+// need not matter, as in x \in S \ S, and TLC looks only at the whole.
+func (u *compiler) confirmed(has membership, set ir.Expr, v env) membership {
+	if _, _, numbers := bounds(set); numbers || u.opts.Lenient {
+		return has
+	}
+	whole := u.operand(set, v)
+	return func(c *Context, x value.Value) bool {
+		before := c.mixed
+		found := has(c, x)
+		if c.mixed != before {
+			value.Confirm(whole.get(c), x)
+		}
+		return found
+	}
 }
 
 // structural compiles a test of membership that does not build the set, or returns nil.
@@ -344,18 +368,32 @@ func (u *compiler) structuralBuiltin(e *ir.Builtin, v env) membership {
 		a, b, want := u.member(e.Args[0], v), u.member(e.Args[1], v), e.Op == ir.Cap
 		return func(c *Context, x value.Value) bool { return a(c, x) && b(c, x) == want }
 	case ir.Set:
-		list := u.operands(e.Args, v)
+		list, by := u.operands(e.Args, v), u.comparison()
 		return func(c *Context, x value.Value) bool {
-			return slices.ContainsFunc(list, func(o operand) bool { return value.Equal(x, o.get(c)) })
+			return slices.ContainsFunc(list, func(o operand) bool {
+				y := o.get(c)
+				same := value.Equal(x, y)
+				if !same && by.Mixes(x, y) {
+					c.mixed++
+				}
+				return same
+			})
 		}
 	case ir.Domain:
 		if f, _ := u.resolve(e.Args[0], v); isFunction(f) {
 			return nil
 		}
-		fun := u.operand(e.Args[0], v)
+		fun, by := u.operand(e.Args[0], v), u.comparison()
 		return func(c *Context, x value.Value) bool {
 			f := fun.get(c)
-			return !f.IsLazy() && f.Find(x) >= 0 || f.IsLazy() && f.Domain().Has(x)
+			if f.IsLazy() {
+				return f.Domain().Has(x)
+			}
+			found := f.Find(x) >= 0
+			if !found && by.Misfits(f, x) {
+				c.mixed++
+			}
+			return found
 		}
 	}
 	return nil

@@ -22,7 +22,7 @@ var tlc = map[string]*Operator{
 	}},
 	"Assert": {F2: func(condition, message val) val {
 		if !condition.Bool() {
-			value.Fail("assertion failed: %s", message.String())
+			panic(&value.Error{Message: "assertion failed: " + message.String(), Assertion: true})
 		}
 		return condition
 	}},

@@ -112,21 +112,32 @@ func Flatten(s Value) Value {
 }
 
 // Intersect returns a \cap b.
-func Intersect(a, b Value) Value {
-	if a, b = operands(a, b); b.bound() < a.bound() {
-		a, b = b, a
+func Intersect(a, b Value) Value { return Lenient.Intersect(a, b) }
+
+// Intersect returns a \cap b.
+func (c Comparison) Intersect(a, b Value) Value {
+	a, b = operands(a, b)
+	if b.n != unhashed && (a.n == unhashed || b.p.len < a.p.len) {
+		if both, mixed := b.sift(a, true, c); mixed == nil {
+			return both
+		} else if a.n == unhashed {
+			mixed.fail()
+		}
 	}
-	switch {
-	case a.n != unhashed:
-		return a.sift(b, true)
-	case b.n != unhashed:
-		return b.sift(a, true)
+	if a.n != unhashed { // TLC's direction decides whether it is an error
+		return a.mustSift(b, true, c)
+	}
+	if b.bound() < a.bound() {
+		a, b = b, a
 	}
 	return newLazy(opIntersect, a.bound(), a, b)
 }
 
 // Minus returns a \ b.
-func Minus(a, b Value) Value {
+func Minus(a, b Value) Value { return Lenient.Minus(a, b) }
+
+// Minus returns a \ b.
+func (c Comparison) Minus(a, b Value) Value {
 	if a.isDifference() && a.lazy().args[0].isDifference() {
 		a = a.settle(reuseLimit) // A recursion that removes one element at a time must not build a chain.
 	}
@@ -136,30 +147,48 @@ func Minus(a, b Value) Value {
 	case a.n == unhashed:
 		return newLazy(opMinus, a.bound(), a, b)
 	case b.n != unhashed && b.p.len == 1:
-		return a.Without(b.p.item(0))
+		return c.Without(a, b.p.item(0))
 	}
-	return a.sift(b, false)
+	return a.mustSift(b, false, c)
 }
 
 func (v Value) isDifference() bool { return v.IsLazy() && v.lazy().op == opMinus }
 
-// sift returns the elements of an enumerated set whose membership in other is as given.
-func (v Value) sift(other Value, member bool) Value {
+// sift returns the elements of an enumerated set whose membership in other is as given, or a clash that only
+// Strict has.
+func (v Value) sift(other Value, member bool, by Comparison) (Value, *clash) {
 	var scratch [scratchSize]Value
 	out := scratch[:0]
 	for _, e := range v.p.items() {
-		if other.Has(e) == member {
+		found, c := other.has(e, by)
+		if c != nil && c.other.IsZero() {
+			c.fail()
+		} else if c != nil {
+			return Value{}, c
+		}
+		if found == member {
 			out = append(out, e)
 		}
 	}
 	if len(out) == int(v.p.len) {
-		return v
+		return v, nil
 	}
-	return SortedSet(out)
+	return SortedSet(out), nil
+}
+
+func (v Value) mustSift(other Value, member bool, by Comparison) Value {
+	kept, c := v.sift(other, member, by)
+	if c != nil {
+		c.fail()
+	}
+	return kept
 }
 
 // SubsetEq returns a \subseteq b.
-func SubsetEq(a, b Value) bool {
+func SubsetEq(a, b Value) bool { return Lenient.SubsetEq(a, b) }
+
+// SubsetEq returns a \subseteq b.
+func (c Comparison) SubsetEq(a, b Value) bool {
 	a.mustBeSet()
 	b.mustBeSet()
 	if a == b {
@@ -167,7 +196,7 @@ func SubsetEq(a, b Value) bool {
 	}
 	if a.n != unhashed {
 		for _, e := range a.p.items() {
-			if !b.Has(e) {
+			if !c.Has(b, e) {
 				return false
 			}
 		}
@@ -176,12 +205,12 @@ func SubsetEq(a, b Value) bool {
 	if b.IsLazy() {
 		switch x, y := a.lazy(), b.lazy(); {
 		case x.op == opPowerSet && y.op == opPowerSet:
-			return SubsetEq(x.args[0], y.args[0])
+			return c.SubsetEq(x.args[0], y.args[0])
 		case x.op == opRange && (y.op == opRange || y.op == opNat || y.op == opInt):
 			return b.Has(Int(x.lo)) && b.Has(Int(x.hi))
 		case x.op == opNat && y.op == opInt:
 			return true
 		}
 	}
-	return a.each(b.Has)
+	return a.each(func(e Value) bool { return c.Has(b, e) })
 }

@@ -237,7 +237,7 @@ func LazyFunc(dom Value, at func(Value) Value) Value {
 	return v
 }
 
-func (l *lazy) has(x Value) (bool, *clash) {
+func (l *lazy) has(x Value, by Comparison) (bool, *clash) {
 	switch l.op {
 	case opRange, opNat, opInt:
 		if !x.IsInt() {
@@ -257,16 +257,16 @@ func (l *lazy) has(x Value) (bool, *clash) {
 		if x.IsLazy() {
 			return SubsetEq(x, l.args[0]), nil
 		}
-		return l.args[0].hasAll(x.p.items())
+		return l.args[0].hasAll(x.p.items(), by)
 	case opFuncSet, opProduct, opSeq:
 		if x.Kind() != KindFunc {
 			return outside(x, l.value())
 		}
-		return l.hasFunc(x.function())
+		return l.hasFunc(x.function(), by)
 	case opUnion:
 		var first *clash
 		for _, s := range l.args {
-			found, c := s.has(x)
+			found, c := s.has(x, by)
 			if found {
 				return true, nil
 			} else if first == nil {
@@ -275,9 +275,19 @@ func (l *lazy) has(x Value) (bool, *clash) {
 		}
 		return false, first
 	case opList:
-		return slices.ContainsFunc(l.args, func(e Value) bool { return Equal(x, e) }), nil
+		for _, e := range l.args {
+			if Equal(x, e) {
+				return true, nil
+			}
+			if by == Strict {
+				if c := mixedPair(x, e); c != nil {
+					return false, c
+				}
+			}
+		}
+		return false, nil
 	}
-	if found, c := l.args[0].has(x); !found {
+	if found, c := l.args[0].has(x, by); !found {
 		return false, c
 	}
 	return l.admits(x), nil
@@ -291,16 +301,16 @@ func (l *lazy) admits(x Value) bool {
 	return l.args[1].Has(x) == (l.op == opIntersect)
 }
 
-func (v Value) hasAll(elems []Value) (bool, *clash) {
+func (v Value) hasAll(elems []Value, by Comparison) (bool, *clash) {
 	for _, e := range elems {
-		if found, c := v.has(e); !found {
+		if found, c := v.has(e, by); !found {
 			return false, c
 		}
 	}
 	return true, nil
 }
 
-func (l *lazy) hasFunc(f *header) (bool, *clash) {
+func (l *lazy) hasFunc(f *header, by Comparison) (bool, *clash) {
 	if l.op == opSeq {
 		if f.aux != nil {
 			return false, nil
@@ -309,10 +319,10 @@ func (l *lazy) hasFunc(f *header) (bool, *clash) {
 		return false, nil
 	}
 	if l.op != opProduct {
-		return l.args[0].hasAll(f.items())
+		return l.args[0].hasAll(f.items(), by)
 	}
 	for i, s := range l.args {
-		if found, c := s.has(f.item(i)); !found {
+		if found, c := s.has(f.item(i), by); !found {
 			return false, c
 		}
 	}

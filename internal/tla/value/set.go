@@ -157,29 +157,22 @@ func (v Value) Card() int64 {
 }
 
 // Has returns x \in v. It fails if x cannot be compared with the elements.
-func (v Value) Has(x Value) bool {
-	v.mustBeSet()
-	found, c := v.has(x)
-	if c != nil {
-		Fail("cannot test whether %s %v is in %v: its elements are of a different type", c.elem.noun(), c.elem, c.set)
-	}
-	return found
-}
+func (v Value) Has(x Value) bool { return Lenient.Has(v, x) }
 
-// clash is a test of membership that TLC refuses.
-type clash struct{ elem, set Value }
+// clash is a test that TLC refuses: whether elem is in set, or, only for Strict, whether it equals other.
+type clash struct{ elem, set, other Value }
 
 // outside is the result of has for an x that is not of the kind of the elements of set.
 func outside(x, set Value) (bool, *clash) {
 	if x.Kind() == KindModel && x.atom().class == 0 {
 		return false, nil
 	}
-	return false, &clash{x, set}
+	return false, &clash{elem: x, set: set}
 }
 
-func (v Value) has(x Value) (bool, *clash) {
+func (v Value) has(x Value, by Comparison) (bool, *clash) {
 	if v.n == unhashed {
-		return v.lazy().has(x)
+		return v.lazy().has(x, by)
 	}
 	h := v.p
 	if h.len == 0 {
@@ -190,7 +183,10 @@ func (v Value) has(x Value) (bool, *clash) {
 	}
 	// Model values sort first, so the last element has the kind of all others.
 	if last := h.item(int(h.len) - 1); last.p != x.p && !compatible(last, x) {
-		return false, &clash{x, v}
+		return false, &clash{elem: x, set: v}
+	}
+	if by == Strict && x.p.kind >= KindSet {
+		return false, h.mixedWith(x.Norm())
 	}
 	return false, nil
 }
@@ -245,14 +241,15 @@ func (h *header) findIndexed(x Value) int {
 
 func (s index) home(x Value) int { return int(x.n*keyFactor>>33) & (len(s) - 1) }
 
-// place returns the position at which x, which is not an element, belongs in a set, or -1 if it cannot be compared.
+// place returns the position at which x, which is not an element, belongs in a set. If x cannot be compared with
+// the element at some position, it returns the complement of that, which is negative.
 func (h *header) place(x Value) int {
 	lo, hi := 0, int(h.len)
 	for lo < hi {
 		mid := (lo + hi) / 2
 		switch order(h.item(mid), x) {
 		case unordered:
-			return -1
+			return ^mid
 		case -1:
 			lo = mid + 1
 		default:
@@ -294,14 +291,17 @@ func (v Value) insert(at int, x Value) Value {
 }
 
 // Without returns v \ {x}.
-func (v Value) Without(x Value) Value {
+func (v Value) Without(x Value) Value { return Lenient.Without(v, x) }
+
+// Without returns v \ {x}.
+func (c Comparison) Without(v, x Value) Value {
 	v.mustBeSet()
 	if v = v.asOperand(); v.n == unhashed || !x.IsNorm() {
-		return Minus(v, Set(x))
+		return c.Minus(v, Set(x))
 	}
 	at := v.p.find(x)
 	if at < 0 {
-		v.Has(x) // fails if x is of the wrong kind
+		c.Has(v, x) // fails if x is of the wrong kind
 		return v
 	}
 	old := v.p.items()

@@ -122,6 +122,8 @@ type Error struct {
 	Message     string
 	Limit       bool // a size limit or the range of integers was exceeded
 	Unsupported bool // the operation is valid TLA+ that mcheck does not implement
+	Mixed       bool // only the Strict comparison refuses the operation
+	Assertion   bool // Assert has failed
 }
 
 // Error returns the message.
