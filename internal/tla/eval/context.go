@@ -152,6 +152,9 @@ func (c *Context) run(en *entry, cur, next State) error {
 	again.active = new(again)
 	again.library.Print, again.yield = nil, func(State) bool { return true }
 	if exact := again.attempt(en.traced(), cur, next); exact != nil {
+		if err.Mixed && !exact.Mixed { // the traced unit has kept a set lazy, whose test is always strict
+			exact.Mixed, exact.Message = true, exact.Message+lenientHint
+		}
 		err = exact
 	}
 	if err.Pos.File == nil {

@@ -18,6 +18,8 @@ const (
 	MaxSuccessors = 1 << 22
 )
 
+const lenientHint = "; --lenient makes such values unequal"
+
 // Error is a failure to evaluate an expression.
 type Error struct {
 	Pos     source.Pos
@@ -111,7 +113,7 @@ func (c *Context) explain(r any) *Error {
 	case *value.Error:
 		e = &Error{Message: r.Message, Unsupported: r.Limit || r.Unsupported, Assertion: r.Assertion, Mixed: r.Mixed}
 		if r.Mixed {
-			e.Message += "; --lenient makes such values unequal"
+			e.Message += lenientHint
 		}
 	default:
 		panic(r)
