@@ -101,7 +101,7 @@ func TestFind(t *testing.T) {
 		"in Go":    {plain, "--find --print go", statusHolds, "if s.Left && !s.LeftsTurn {"},
 		"a bug":    {plain, "--find --bug rude", statusSafety, "VIOLATED: OneOpen is false after 2 steps"},
 		"bounded":  {bounded, "--find", statusIncomplete, "nothing shows that these bounds suffice"},
-		"a panic":  {panics, "--find", statusFailed, "panics in a reachable state"},
+		"a panic":  {panics, "--find", statusFailed, "Jam panicked: jammed"},
 		"stuck":    {evensEntry(), "--find", statusIncomplete, "No candidate lemma excludes this state"},
 		"named":    {evensEntry(spec.NewPredicate("Even", even)), "--find", statusHolds, "Even holds"},
 		"misnamed": {evensEntry(spec.NewPredicate("is even", even)), "--find", statusFailed, "invalid name of a predicate"},

@@ -46,9 +46,10 @@ func TestAllSizesWithAStaleWriteUp(t *testing.T) {
 	}
 	file := func(text string) *fstest.MapFile { return &fstest.MapFile{Data: []byte(text)} }
 	module := &catalog.TLAModule{Files: fstest.MapFS{
-		"UpProof.tla": file("---- MODULE UpProof ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\n" +
+		"UpProof.tla": file("---- MODULE UpProof ----\nEXTENDS Naturals\nCONSTANT N\nASSUME N \\in Nat\n" +
+			"VARIABLE x\nInit == x = N\n" +
 			"Next == x' = x + 1\nTypeOK == x \\in Nat\nSafe == x >= 0\nInv == TypeOK /\\ Safe\n====\n"),
-		"UpProof.cfg": file("INIT Init NEXT Next INVARIANT Safe\n"),
+		"UpProof.cfg": file("CONSTANT N = 1 INIT Init NEXT Next INVARIANT Safe\n"),
 	}}
 	for cited, status := range map[string]int{"Safe": 0, "Unproved": 15} {
 		e := twopc.Protocol

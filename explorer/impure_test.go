@@ -38,6 +38,9 @@ func TestEngineCatchesGlobalCounter(t *testing.T) {
 func TestEngineCatchesGlobalGuard(t *testing.T) {
 	var calls atomic.Int64
 	fails(t, counter(spec.Do("Once", func(s *vertex) bool {
+		if s.At == 1 { // each search begins alike
+			calls.Store(0)
+		}
 		if s.At != 3 || calls.Add(1)%2 == 0 {
 			return false
 		}

@@ -8,6 +8,9 @@ type pace struct {
 	resident, expanded uint64 // before the last round
 }
 
+// leastPerState bounds the estimate from below: near the limit, states replace garbage and seem to need no memory.
+const leastPerState = 2 << 10
+
 // newPace returns the pace of a search. It is the zero value if the result may depend on where rounds end.
 func newPace(o *Options, p plan) pace {
 	if o.Checkpoints == nil && o.Dir == "" || o.Order != BFS || o.MaxStates > 0 || p.stateBudget > 0 {
@@ -32,5 +35,5 @@ func (p *pace) shorten(size int, measure func() uint64, expanded uint64) int {
 		return size
 	}
 	room := (p.limit-min(p.limit, resident))/4 + p.limit/64
-	return int(min(uint64(size), 2*last, room/(p.each+1))) + 1
+	return int(min(uint64(size), 2*last, room/max(p.each, leastPerState))) + 1
 }

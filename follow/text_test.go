@@ -127,7 +127,8 @@ func TestMistakeOfAllRuns(t *testing.T) {
 {"event":"HandleRequestVoteRequest","node":1,"from":2,"term":2,`
 	const program, granted, kept = `{"program":"lab"}` + "\n", `"granted":true}` + "\n", `"granted":false,"currentTerm":2,"votedFor":0}` + "\n"
 	for log, want := range map[string]int{program + vote + kept: 1, program + vote + granted + program + vote + kept: 0} {
-		a, err := follow.Explain(&raft.Protocol, strings.NewReader(log), nil, map[string]int{"log": 0}, "")
+		// Of five nodes none becomes leader, so no longer log can be the reason for denying the vote.
+		a, err := follow.Explain(&raft.Protocol, strings.NewReader(log), nil, map[string]int{"log": 0, "nodes": 5}, "")
 		if err != nil {
 			t.Fatal(err)
 		}

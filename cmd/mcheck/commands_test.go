@@ -85,7 +85,8 @@ const referenceIntroduction = `# Command reference
 - **Name conflicts.** A model takes precedence over a command with the same name, and a constant over a flag. In
   ~clocks~, for example, ~--time~ is a constant, so only ~--timeout~ sets a time limit.
 - **Limits.** ~--timeout~ (or ~--time~), ~--mem~ and Ctrl-C apply from the start of a command, including while a model
-  is built and input is read. The result is then INCOMPLETE. In ~sweep~ and ~tlc~ the limits apply to each run; in
+  is built and input is read. The result is then INCOMPLETE; ~explain~ and ~export~ fail if they have no trace.
+  In ~sweep~ and ~tlc~ the limits apply to each run; in
   ~lab~ the time excludes compilation. A second Ctrl-C ends the program immediately.
 - **Output.** Results go to standard output; progress and errors go to standard error. ~--quiet~ hides progress.
   Results are coloured on a terminal, unless ~NO_COLOR~ is set or ~TERM~ is ~dumb~.
