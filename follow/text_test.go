@@ -125,10 +125,11 @@ func TestMistakeOfAllRuns(t *testing.T) {
 {"event":"Timeout","node":2}
 {"event":"Timeout","node":2}
 {"event":"HandleRequestVoteRequest","node":1,"from":2,"term":2,`
-	const program, granted, kept = `{"program":"lab"}` + "\n", `"granted":true}` + "\n", `"granted":false,"currentTerm":2,"votedFor":0}` + "\n"
+	const program, granted = `{"program":"lab"}` + "\n", `"granted":true}` + "\n"
+	// The voter's log is empty, so a longer log cannot be why it denies the vote.
+	const kept = `"granted":false,"currentTerm":2,"votedFor":0,"log":[]}` + "\n"
 	for log, want := range map[string]int{program + vote + kept: 1, program + vote + granted + program + vote + kept: 0} {
-		// Of five nodes none becomes leader, so no longer log can be the reason for denying the vote.
-		a, err := follow.Explain(&raft.Protocol, strings.NewReader(log), nil, map[string]int{"log": 0, "nodes": 5}, "")
+		a, err := follow.Explain(&raft.Protocol, strings.NewReader(log), nil, map[string]int{"log": 0}, "")
 		if err != nil {
 			t.Fatal(err)
 		}
