@@ -271,7 +271,7 @@ func (f *follower) usedUp(in []*local, action int, r *Result) int {
 	rejected := slices.ContainsFunc(line.Kinds, func(k *Kind) bool { return k.Action == info.Name })
 	taken := map[string]bool{}
 	for _, s := range r.Steps {
-		if strings.HasPrefix(s.Label, info.Name+"(") && (rejected || s.Line == nil) {
+		if strings.HasPrefix(s.Label, info.Name+"(") && rejected == (s.Line != nil) { // missing lines prove no size
 			taken[s.Label] = true
 		}
 	}
