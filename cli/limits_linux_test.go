@@ -34,7 +34,7 @@ func TestLimitsOfAProcess(t *testing.T) {
 	for _, tt := range []struct {
 		shell, line string
 		want        []string
-		mostMiB     int64
+		mostMiB     int
 	}{
 		{"", "Wide.tla --mem 200MiB", []string{"the memory limit of 200 MiB"}, 250},
 		{"", "Grow.tla --mem 200MiB", []string{"the memory limit of 200 MiB", "distinct states"}, 250},
@@ -72,8 +72,8 @@ func TestLimitsOfAProcess(t *testing.T) {
 			if err := syscall.Getrusage(syscall.RUSAGE_SELF, &own); err != nil {
 				t.Fatal(err)
 			}
-			peak := int64(cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)
-			if peak > max(tt.mostMiB<<10, int64(own.Maxrss)) {
+			peak := int(cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)
+			if peak > max(tt.mostMiB<<10, int(own.Maxrss)) {
 				t.Errorf("the peak is %d MiB, want at most %d", peak>>10, tt.mostMiB)
 			}
 		})

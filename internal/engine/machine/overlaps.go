@@ -42,22 +42,22 @@ func changed(actions []*steps.Action, change func(*steps.Action)) (all []*steps.
 }
 
 // watchInitial examines an initial state for overlap.
-func (m *Machine) watchInitial(of *codec.Scratch, s unsafe.Pointer) {
-	if m.overlaps == nil {
+func (c *Machine) watchInitial(of *codec.Scratch, s unsafe.Pointer) {
+	if c.overlaps == nil {
 		return
 	}
 	var spans codec.Spans
 	spans.Add(nil, of, s)
 	if spans.Overlap() {
-		m.overlaps.Store(true)
+		c.overlaps.Store(true)
 	}
 }
 
 // CanOverlap reports whether the state can hold slices that overlap.
-func (m *Machine) CanOverlap() bool { return m.overlaps != nil }
+func (c *Machine) CanOverlap() bool { return c.overlaps != nil }
 
 // SawOverlap reports whether the machine's workers have met a state or a step in which slices may overlap.
-func (m *Machine) SawOverlap() bool { return m.overlaps != nil && m.overlaps.Load() }
+func (c *Machine) SawOverlap() bool { return c.overlaps != nil && c.overlaps.Load() }
 
 // OverlapScope limits SearchOverlaps. The zero value means all behaviours.
 type OverlapScope struct {
@@ -74,17 +74,17 @@ const manyOverlapStates = 100_000
 
 // SearchOverlaps returns an error if a step in the scope has another result on the original state than on a copy.
 // It returns false if ctx or scope.States has ended it early.
-func (m *Machine) SearchOverlaps(ctx context.Context, scope OverlapScope) (complete bool, err error) {
+func (c *Machine) SearchOverlaps(ctx context.Context, scope OverlapScope) (complete bool, err error) {
 	initialMemory.Lock()
 	defer initialMemory.Unlock()
-	s := &overlapSearch{walker: m.newWalker(), ctx: ctx, scope: scope, capper: newWorker(m)}
-	s.sharing = steps.New(m.layout, changed(s.unwatched(), func(a *steps.Action) {
+	s := &overlapSearch{walker: c.newWalker(), ctx: ctx, scope: scope, capper: newWorker(c)}
+	s.sharing = steps.New(c.layout, changed(s.unwatched(), func(a *steps.Action) {
 		params := a.Params
 		a.Params = func() steps.Params { return params().Uncopied() }
 	}))
 	for s.again = true; s.again; {
 		if difference := s.run(); difference != "" {
-			return false, fmt.Errorf("model %s: %s", m.Name, difference)
+			return false, fmt.Errorf("model %s: %s", c.Name, difference)
 		}
 	}
 	return !s.stopped, nil

@@ -299,7 +299,18 @@ func alike(a, b machine.Value) bool {
 }
 
 // moved returns the elements of a that are not in a longest common subsequence of a and b, and those of b.
+// That takes quadratic time and memory, so of long sequences it compares only the two ends.
 func moved(a, b []machine.Value) (gone, come []machine.Value) {
+	long := func() bool { return len(a)*len(b) > 1<<18 }
+	for long() && a[0].Equal(b[0]) {
+		a, b = a[1:], b[1:]
+	}
+	for long() && a[len(a)-1].Equal(b[len(b)-1]) {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	if long() {
+		return slices.Clone(a), slices.Clone(b)
+	}
 	common := make([][]int, len(a)+1) // of the ends of a and b from a position on
 	common[len(a)] = make([]int, len(b)+1)
 	for i := len(a) - 1; i >= 0; i-- {
