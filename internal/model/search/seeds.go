@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/text"
-	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -31,9 +31,27 @@ type Tally struct {
 	Total   *explorer.Result `json:"total,omitempty"`   // of all seeds, if there is no finding
 }
 
+// Part chooses some of the seeds, as a shard.Part does. That package would add its hashes to the explore page.
+type Part interface {
+	Seeds(first uint64, count int) iter.Seq[uint64]
+}
+
+// whole is the part that has all seeds.
+type whole struct{}
+
+func (whole) Seeds(first uint64, count int) iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		for k := range uint64(count) {
+			if !yield(first + k) {
+				return
+			}
+		}
+	}
+}
+
 // Shard simulates a part of req.Seeds. An error in the model or in the trace to start from is a finding, and is
 // returned together with the tally.
-func Shard(ctx context.Context, e *catalog.Entry, c catalog.Constants, req Request, part shard.Part) (Tally, error) {
+func Shard(ctx context.Context, e *catalog.Entry, c catalog.Constants, req Request, part Part) (Tally, error) {
 	if err := req.complete(e, c); err != nil {
 		return Tally{}, err
 	}
@@ -50,7 +68,7 @@ func Shard(ctx context.Context, e *catalog.Entry, c catalog.Constants, req Reque
 // simulate returns the tally of a part, the result and error of the last simulation, and the number of seeds that
 // were finished without a finding.
 func (s *Seeds) simulate(
-	ctx context.Context, model spec.Checkable, opts explorer.CheckOptions, part shard.Part,
+	ctx context.Context, model spec.Checkable, opts explorer.CheckOptions, part Part,
 ) (t Tally, last *explorer.Result, finished int, err error) {
 	for opts.Seed = range part.Seeds(opts.Seed, s.Count) {
 		last, err = explorer.Check(ctx, model, opts)
@@ -75,7 +93,7 @@ func (s *Seeds) run(ctx context.Context, model spec.Checkable, opts *explorer.Ch
 	if s.Shards != nil {
 		return s.merge(ctx, model, opts)
 	}
-	t, r, finished, err := s.simulate(ctx, model, *opts, shard.Whole)
+	t, r, finished, err := s.simulate(ctx, model, *opts, whole{})
 	if t.Finding == nil {
 		return noteSeeds(t.Total, opts.Seed, finished), nil
 	}
