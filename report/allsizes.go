@@ -170,7 +170,7 @@ func (v *Verifier) allSizes(ctx context.Context, c *claim) (Finding, error) {
 		if r.Sizes != allsizes.AllSizes {
 			notes = append(notes, "; module "+r.Module+" is proved "+r.Range())
 		}
-		if o := r.Undefined(); o != nil { // the invariants follow all the same, which is what a report claims
+		if o := r.Undefined(); o != nil { // the invariants follow anyway, which is what a report claims
 			notes = append(notes, "; prove now answers UNKNOWN, because "+cmp.Or(o.Operation, o.Lemma)+" may have no value")
 		}
 		known := slices.Concat(r.Properties, r.Lemmas, r.Steps, r.Conjunctions)

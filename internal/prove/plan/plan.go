@@ -22,7 +22,7 @@ type Subject struct {
 	Given     []string       // the constants that the user chose; if one is a size, none is changed
 	Selection statespace.Options
 	Without   []string     // lemmas to omit
-	Phase     func(string) // is told what is being done; may be nil
+	Phase     func(string) // receives the name of each phase; may be nil
 }
 
 // RequestError says that a request does not fit the model.

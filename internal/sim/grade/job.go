@@ -27,7 +27,7 @@ type Job struct {
 	Progress Progress
 }
 
-// Progress is told what a job is doing.
+// Progress receives reports of what a job is doing.
 type Progress interface {
 	Phase(label string) // begins work that has nothing to count
 	Note(line string)
