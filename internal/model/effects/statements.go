@@ -1,0 +1,197 @@
+package effects
+
+import (
+	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
+	"slices"
+)
+
+func (f *frame) block(list []ast.Stmt) {
+	for _, s := range list {
+		f.exec(s)
+	}
+}
+
+// branch runs statements that a condition controls. If they jump, it also controls those that follow.
+func (f *frame) branch(condition value, optional bool, body func()) {
+	control, doubt, jumps := f.control, f.doubt, f.jumps
+	effects := condition.effects()
+	f.control = control.join(effects)
+	f.doubt = doubt || optional || len(effects) == 0 && condition.has(fromOutside) && !condition.has(fromState)
+	body()
+	if f.jumps == jumps {
+		f.control, f.doubt = control, doubt
+	}
+}
+
+// breakable runs a loop or a switch, at whose end break and continue have no more influence.
+func (f *frame) breakable(times int, body func()) {
+	control, doubt, jumps, returns := f.control, f.doubt, f.jumps, f.returns
+	for range times {
+		body()
+	}
+	if f.returns == returns {
+		f.control, f.doubt, f.jumps = control, doubt, jumps
+	}
+}
+
+// injected reports whether a condition asks if a function or an interface is set, as before the use of a default clock.
+func (f *frame) injected(condition ast.Expr) bool {
+	test, ok := condition.(*ast.BinaryExpr)
+	if !ok || !f.info.Types[test.Y].IsNil() {
+		return false
+	}
+	switch t := f.under(test.X).(type) {
+	case *types.Interface:
+		return t != types.Universe.Lookup("error").Type().Underlying()
+	case *types.Signature:
+		return true
+	}
+	return false
+}
+
+func (f *frame) exec(s ast.Stmt) {
+	switch s := s.(type) {
+	case *ast.BlockStmt:
+		f.block(s.List)
+	case *ast.LabeledStmt:
+		f.exec(s.Stmt)
+	case *ast.ExprStmt:
+		f.eval(s.X)
+	case *ast.DeferStmt:
+		f.eval(s.Call)
+	case *ast.GoStmt:
+		f.later(mark{kind: goroutine, call: "the go statement", pos: s.Pos()}, func() { f.eval(s.Call) })
+	case *ast.IncDecStmt:
+		f.assign(s.X, nil)
+	case *ast.SendStmt:
+		f.write(s.Chan, f.eval(s.Value))
+	case *ast.AssignStmt:
+		f.assignAll(s.Lhs, s.Rhs)
+	case *ast.DeclStmt:
+		for _, one := range s.Decl.(*ast.GenDecl).Specs {
+			if d, ok := one.(*ast.ValueSpec); ok {
+				for k, v := range f.values(d.Values, len(d.Names))[:len(d.Names)] {
+					f.assign(d.Names[k], v)
+				}
+			}
+		}
+	case *ast.ReturnStmt:
+		f.leave(s)
+	case *ast.BranchStmt:
+		f.jumps++
+	case *ast.IfStmt:
+		f.exec(s.Init)
+		known := f.info.Types[s.Cond].Value
+		f.branch(f.eval(s.Cond), f.injected(s.Cond), func() {
+			if known == nil || constant.BoolVal(known) {
+				f.exec(s.Body)
+			}
+			if known == nil || !constant.BoolVal(known) {
+				f.exec(s.Else)
+			}
+		})
+	case *ast.ForStmt:
+		f.exec(s.Init)
+		f.breakable(2, func() {
+			f.branch(f.eval(s.Cond).effects(), false, func() { f.block([]ast.Stmt{s.Body, s.Post}) })
+		})
+	case *ast.RangeStmt:
+		f.loop(s)
+	case *ast.SwitchStmt:
+		f.exec(s.Init)
+		f.clauses(f.eval(s.Tag), s.Body)
+	case *ast.TypeSwitchStmt:
+		f.exec(s.Init)
+		v := f.operand(s.Assign)
+		for _, clause := range s.Body.List {
+			if o := f.info.Implicits[clause]; o != nil {
+				f.set(o, v)
+			}
+		}
+		f.clauses(nil, s.Body)
+	case *ast.SelectStmt:
+		f.clauses(nil, s.Body)
+	}
+}
+
+func (f *frame) assignAll(left, right []ast.Expr) {
+	for k, v := range f.values(right, len(left))[:len(left)] {
+		if !f.assign(left[k], v) || len(left) != len(right) {
+			continue
+		}
+		if name, ok := right[k].(*ast.Ident); ok && f.refers(name) { // the state now shares what it refers to
+			f.assign(name, value{{kind: isState}})
+		}
+	}
+}
+
+func (f *frame) leave(s *ast.ReturnStmt) {
+	f.jumps++
+	f.returns++
+	for k, v := range f.values(s.Results, len(f.results))[:len(f.results)] {
+		decided := f.control.edit(func(m *mark) bool { return m.kind != goroutine })
+		f.results[k] = f.results[k].join(v.doubted(f.doubt), decided)
+	}
+}
+
+func (f *frame) loop(s *ast.RangeStmt) {
+	v := f.eval(s.X)
+	if v.has(isFunction) {
+		body := new(frame)
+		f.apply(v, &site{args: []value{{{kind: isYield, env: body}}}})
+		v = v.data().join(body.yielded)
+	}
+	count := v.edit(func(m *mark) bool { return m.in == nil }).effects()
+	f.breakable(2, func() {
+		f.branch(count, false, func() {
+			f.assign(s.Key, v.part(elements).edit(func(m *mark) bool { return m.in == nil || s.Value == nil }))
+			f.assign(s.Value, v.part(elements))
+			f.exec(s.Body)
+		})
+	})
+}
+
+// operand returns the value that the header of a type switch or a case of a select is about.
+func (f *frame) operand(s ast.Stmt) value {
+	switch s := s.(type) {
+	case *ast.ExprStmt:
+		return f.eval(s.X)
+	case *ast.AssignStmt:
+		return f.eval(s.Rhs[0])
+	}
+	return nil
+}
+
+// clauses runs the cases of a switch or a select.
+func (f *frame) clauses(condition value, body *ast.BlockStmt) {
+	var list []ast.Stmt
+	for _, clause := range body.List {
+		switch clause := clause.(type) {
+		case *ast.CaseClause:
+			condition, list = condition.join(f.values(clause.List, 0)...), append(list, clause.Body...)
+		case *ast.CommClause:
+			condition = condition.join(f.operand(clause.Comm))
+			list = slices.Concat(list, []ast.Stmt{clause.Comm}, clause.Body)
+		}
+	}
+	f.breakable(1, func() { f.branch(condition, false, func() { f.block(list) }) })
+	continues := func(s ast.Stmt) bool {
+		jump, ok := s.(*ast.BranchStmt)
+		return ok && jump.Tok == token.CONTINUE
+	}
+	if slices.ContainsFunc(list, continues) {
+		f.control, f.jumps = f.control.join(condition.effects()), f.jumps+1
+	}
+}
+
+// later runs code that a timer or a goroutine runs.
+func (f *frame) later(cause mark, body func()) {
+	control := f.control
+	cause.doubt = cause.doubt || f.doubt
+	f.control = control.join(value{cause})
+	body()
+	f.control = control
+}
