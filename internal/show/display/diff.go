@@ -46,7 +46,7 @@ func (c Change) effect(arrow string) string {
 type effect struct {
 	record, part string
 	at           []string // the elements at which, if the part is a function
-	change       string
+	changes      []string
 }
 
 // SideBySide writes changes that led to a state one after the other: the parts of a record
@@ -80,7 +80,7 @@ func SideBySide(changes []Change, state machine.Value) string {
 		if e.at != nil {
 			text.WriteString("[" + strings.Join(e.at, ", ") + "]")
 		}
-		text.WriteString(" " + e.change)
+		text.WriteString(" " + strings.Join(e.changes, ", "))
 		before = e
 	}
 	return text.String()
@@ -90,7 +90,7 @@ func SideBySide(changes []Change, state machine.Value) string {
 // elements of a function.
 func effects(changes []Change) (out []effect) {
 	for k, c := range changes {
-		e := effect{part: c.Path, change: c.effect("->")}
+		e := effect{part: c.Path, changes: []string{c.effect("->")}}
 		if dot := lastField(c.Path); dot >= 0 {
 			e.record, e.part = c.Path[:dot], c.Path[dot+1:]
 		}
@@ -101,9 +101,9 @@ func effects(changes []Change) (out []effect) {
 			last := &out[len(out)-1]
 			switch {
 			case c.Op != Replaced && c.Path == changes[k-1].Path:
-				last.change += ", " + e.change
+				last.changes = append(last.changes, e.changes...)
 				continue
-			case e.at != nil && e.record == last.record && e.part == last.part && e.change == last.change:
+			case e.at != nil && e.record == last.record && e.part == last.part && slices.Equal(e.changes, last.changes):
 				last.at = append(last.at, e.at...)
 				continue
 			}
@@ -187,15 +187,20 @@ func isFunction(v machine.Value) bool { return v.Keys != nil || v.Text == "<<>>"
 // remapped lists the changes of a TLA+ function whose domain has changed, such as a bag of messages.
 func remapped(path string, from, to machine.Value) (out []Change) {
 	pair := func(f machine.Field) machine.Value { return machine.Value{Text: f.Name + " :> " + f.Value.String()} }
+	added := map[string]*machine.Value{}
+	for k, f := range to.Fields {
+		added[f.Name] = &to.Fields[k].Value
+	}
 	for _, f := range from.Fields {
-		if now, ok := to.At(f.Name); ok {
-			out = append(out, changes(path+"["+f.Name+"]", f.Value, now)...)
+		if now := added[f.Name]; now != nil {
+			out = append(out, changes(path+"["+f.Name+"]", f.Value, *now)...)
+			delete(added, f.Name)
 		} else {
 			out = append(out, Change{Path: strings.TrimPrefix(path, "."), Op: Removed, From: pair(f)})
 		}
 	}
 	for _, f := range to.Fields {
-		if _, ok := from.At(f.Name); !ok {
+		if added[f.Name] != nil {
 			out = append(out, Change{Path: strings.TrimPrefix(path, "."), Op: Added, To: pair(f)})
 		}
 	}
@@ -205,14 +210,18 @@ func remapped(path string, from, to machine.Value) (out []Change) {
 // replaced lists the changes of a value that cannot be compared part by part.
 func replaced(path string, from, to machine.Value) (out []Change) {
 	var gone, come []machine.Value
+	known := true
 	switch {
 	case from.Kind == to.Kind && (from.Kind == machine.SetValue || from.Kind == machine.BagValue):
 		gone, come = without(from.Elems, to.Elems), without(to.Elems, from.Elems)
 	case from.Kind == to.Kind && from.Kind == machine.SequenceValue && slices.ContainsFunc(slices.Concat(from.Elems, to.Elems), isRecord):
-		gone, come = moved(from.Elems, to.Elems)
+		gone, come, known = moved(from.Elems, to.Elems)
 	case from.Kind == to.Kind && from.Kind == machine.ArrayValue: // a slice whose elements have come or gone
-		gone, come = moved(from.Elems, to.Elems)
+		gone, come, known = moved(from.Elems, to.Elems)
 	default: // a number or a name has no parts, nor has a sequence of them
+		known = false
+	}
+	if !known {
 		return []Change{{Path: path, From: from, To: to}}
 	}
 	for _, e := range gone {
@@ -270,18 +279,21 @@ func inPlace(a, b machine.Value) bool {
 	if a.Messages || len(a.Elems) != len(b.Elems) {
 		return false
 	}
-	changed := 0
+	changed, first, last := 0, len(a.Elems), 0
 	for k := range a.Elems {
 		if a.Elems[k].Equal(b.Elems[k]) {
 			continue
 		}
-		changed++
+		changed, first, last = changed+1, min(first, k), k
 		if !alike(a.Elems[k], b.Elems[k]) {
 			return false
 		}
 	}
-	gone, _ := moved(a.Elems, b.Elems)
-	return changed <= len(gone)
+	if changed == 0 {
+		return true
+	}
+	gone, _, known := moved(a.Elems[first:last+1], b.Elems[first:last+1])
+	return !known || changed <= len(gone)
 }
 
 // alike reports whether a may have become b: a record has kept at least half of its fields.
@@ -298,58 +310,7 @@ func alike(a, b machine.Value) bool {
 	return 2*kept >= len(a.Fields)
 }
 
-// moved returns the elements of a that are not in a longest common subsequence of a and b, and those of b.
-// That takes quadratic time and memory, so of long sequences it compares only the two ends.
-func moved(a, b []machine.Value) (gone, come []machine.Value) {
-	long := func() bool { return len(a)*len(b) > 1<<18 }
-	for long() && a[0].Equal(b[0]) {
-		a, b = a[1:], b[1:]
-	}
-	for long() && a[len(a)-1].Equal(b[len(b)-1]) {
-		a, b = a[:len(a)-1], b[:len(b)-1]
-	}
-	if long() {
-		return slices.Clone(a), slices.Clone(b)
-	}
-	common := make([][]int, len(a)+1) // of the ends of a and b from a position on
-	common[len(a)] = make([]int, len(b)+1)
-	for i := len(a) - 1; i >= 0; i-- {
-		common[i] = make([]int, len(b)+1)
-		for j := len(b) - 1; j >= 0; j-- {
-			if common[i][j] = max(common[i+1][j], common[i][j+1]); a[i].Equal(b[j]) {
-				common[i][j] = common[i+1][j+1] + 1
-			}
-		}
-	}
-	i, j := 0, 0
-	for i < len(a) && j < len(b) {
-		switch {
-		case a[i].Equal(b[j]):
-			i, j = i+1, j+1
-		case common[i+1][j] >= common[i][j+1]:
-			gone, i = append(gone, a[i]), i+1
-		default:
-			come, j = append(come, b[j]), j+1
-		}
-	}
-	return append(gone, a[i:]...), append(come, b[j:]...)
-}
-
 func isRecord(v machine.Value) bool { return v.Kind == machine.RecordValue }
-
-// without returns the elements of a that are not in b, with multiplicity.
-func without(a, b []machine.Value) []machine.Value {
-	var out []machine.Value
-	left := slices.Clone(b)
-	for _, e := range a {
-		if k := slices.IndexFunc(left, e.Equal); k >= 0 {
-			left = slices.Delete(left, k, k+1)
-		} else {
-			out = append(out, e)
-		}
-	}
-	return out
-}
 
 // Whole writes all variables of a state.
 func Whole(state machine.Value) string {
