@@ -74,6 +74,8 @@ func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
 			return err
 		})
 		if stop, ok := errors.AsType[*limit.Error](err); ok {
+			_, unwatch := limit.Start(context.Background(), 0, g.Memory) // abandoned work is still running
+			defer unwatch()
 			clearAllProgress()
 			err = a.rank.stopped(stop)
 		}
@@ -121,8 +123,11 @@ func (a *app) reportStop(stop *limit.Error, output outputFlags) error {
 	if kept := a.kept.Load(); kept != nil {
 		result = (*kept)(stop.Reason)
 	}
+	if long, ok := result.(withTraces); ok {
+		result = long.brief()
+	}
 	var errs []error
-	class, out := result.Outcome().Class, io.Writer(&remembering{w: a.out.w})
+	class, out := result.Outcome().Class, &remembering{w: a.out.w}
 	if class == outcome.Incomplete {
 		for _, file := range output.files {
 			errs = append(errs, file.fail(fmt.Errorf("incomplete: %w", stop)))
@@ -134,15 +139,31 @@ func (a *app) reportStop(stop *limit.Error, output outputFlags) error {
 		_, _ = fmt.Fprintf(a.err, "%s after the verdict; the rest of the output is missing\n", stop.Reason)
 	}
 	if a.out.isUsed() { // it already holds a document
-		out = io.Discard
+		result = silenced(result)
 	}
-	if err := errors.Join(append(errs, output.write(out, result))...); err != nil {
+	stopped, cancel := context.WithCancel(context.Background())
+	cancel()
+	_, err := limit.Await(stopped, limit.WhileWorking, func() (any, error) { return nil, output.write(out, result) })
+	out.close()
+	if !errors.Is(err, limit.ErrAbandoned) {
+		errs = append(errs, err)
+	}
+	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("writing the result: %w", err)
 	}
 	if class == outcome.Success { // the command has not done all that it was asked to
 		return errIncomplete
 	}
 	return exitError(class)
+}
+
+// withTraces is a result whose traces may be what the command was stopped for.
+type withTraces interface{ brief() outcome.Result }
+
+// silenced returns a result that has the same outcome and prints nothing.
+func silenced(r outcome.Result) outcome.Result {
+	nothing := func(io.Writer) error { return nil }
+	return assembled{r.Outcome(), nothing, nothing}
 }
 
 func writeStop(w io.Writer, reason string) error {

@@ -19,6 +19,7 @@ var greedyModules = map[string]string{
 	"Grow": "Init == x = <<>>\nNext == \\E m \\in 1..9 : x' = Append(x, m)\nInv == TRUE",
 	"Wide": "Init == x = 0\nNext == x' = 1 - x\nInv == Cardinality({[i \\in 1..5000 |-> i + a] : a \\in 1..100000}) > x",
 	"Slow": "Init == x = 0\nNext == x' = 1 - x\nInv == \\A s \\in SUBSET (1..40) : Cardinality(s) >= x - 5",
+	"Long": "Init == x = [k \\in 0..5000 |-> 0]\nNext == x' = [x EXCEPT ![0] = @ + 1]\nInv == x[0] < 1000",
 }
 
 // Limits on a process need a process of their own.
@@ -35,13 +36,15 @@ func TestLimitsOfAProcess(t *testing.T) {
 		shell, line string
 		want        []string
 		mostMiB     int
+		status      int
 	}{
-		{"", "Wide.tla --mem 200MiB", []string{"the memory limit of 200 MiB"}, 250},
-		{"", "Grow.tla --mem 200MiB", []string{"the memory limit of 200 MiB", "distinct states"}, 250},
-		{"", "Grow.tla --mem 200MiB --checkpoint saved", []string{"the memory limit of 200 MiB", "resume saved"}, 250},
-		{"ulimit -d 500000;", "Grow.tla", []string{"from ulimit -d", "distinct states"}, 500},
-		{"", "Grow.tla --max-states 10000", []string{"Len(x) has grown"}, 1000},
-		{"", "report Slow.tla --out r --timeout 1s", []string{"the time limit of 1s"}, 1000},
+		{"", "Wide.tla --mem 200MiB", []string{"the memory limit of 200 MiB"}, 250, 3},
+		{"", "Grow.tla --mem 200MiB", []string{"the memory limit of 200 MiB", "distinct states"}, 250, 3},
+		{"", "Grow.tla --mem 200MiB --checkpoint saved", []string{"the memory limit of 200 MiB", "resume saved"}, 250, 3},
+		{"ulimit -d 500000;", "Grow.tla", []string{"from ulimit -d", "distinct states"}, 500, 3},
+		{"", "Grow.tla --max-states 10000", []string{"Len(x) has grown"}, 1000, 3},
+		{"", "report Slow.tla --out r --timeout 1s", []string{"the time limit of 1s"}, 1000, 3},
+		{"", "Long.tla --mem 200MiB", []string{"Inv, after 1,000 steps", "too large to show"}, 250, 12},
 	} {
 		t.Run(tt.line, func(t *testing.T) {
 			t.Parallel()
@@ -59,10 +62,10 @@ func TestLimitsOfAProcess(t *testing.T) {
 			cmd := exec.CommandContext(t.Context(), "sh", "-c", tt.shell+`exec "$0" -test.run=TestLimitsOfAProcess`, self)
 			cmd.Dir, cmd.Env = dir, append(os.Environ(), limitedArguments+"="+tt.line, "GOMAXPROCS=2")
 			out, err := cmd.CombinedOutput()
-			if cmd.ProcessState.ExitCode() != statusIncomplete {
-				t.Fatalf("got %v, want status 3:\n%s", err, out)
+			if cmd.ProcessState.ExitCode() != tt.status {
+				t.Fatalf("got %v, want status %d:\n%s", err, tt.status, out)
 			}
-			for _, want := range append(tt.want, "INCOMPLETE") {
+			for _, want := range append(tt.want, map[int]string{3: "INCOMPLETE", 12: "VIOLATED"}[tt.status]) {
 				if !strings.Contains(string(out), want) {
 					t.Errorf("the output lacks %q:\n%s", want, out)
 				}

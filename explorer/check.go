@@ -37,8 +37,8 @@ type CheckOptions struct {
 	// Certify certifies the reductions of messages at the constants of the run, and
 	// compares every state with a renamed image of it.
 	Certify bool
-	// Found is called now and then while the search goes on after it has found a violation, as to finish a level. Its
-	// argument has the violations and the counts so far. It is not called for Show, or in a distributed search.
+	// Found is called now and then once the search has found a violation, with the violations and the counts so far.
+	// The first result with a new violation is Abridged. It is not called for Show, or in a distributed search.
 	Found func(*Result)
 }
 

@@ -88,7 +88,8 @@ func (t *temporal) violationOf(p *machine.PropertyInfo, l *live.Lasso, q *live.Q
 		return v, nil
 	}
 	defer t.search.errorOfPanic(&err)
-	f := &follower{replayer: newReplayer(t.search.machine), search: t.search, conditions: t.conditions}
+	replayer := t.search.plan.interim.replayer(t.search.machine)
+	f := &follower{replayer: replayer, search: t.search, conditions: t.conditions}
 	raw := f.start(l.States[0])
 	v = &Behaviour{
 		Kind: Liveness, Property: p.Name, Message: wrong(t.search.machine, p, q.Letters(l), l.Loop),

@@ -42,6 +42,7 @@ func (s *search) result() (*Result, error) {
 			return nil, err
 		}
 	}
+	s.plan.interim.outline(s)
 	err := s.violations(r)
 	if what := s.foundWithSends(); what != "" && (err != nil || s.opts.Order == BFS || s.opts.Continue) {
 		e := unshortened(what, r.Violations...)

@@ -153,6 +153,9 @@ type Result struct {
 	Ranks []RankUsage `json:",omitempty"`
 	// Stopped reports that an interrupt or a limit of time, memory or states ended the run early.
 	Stopped bool `json:"-"`
+	// Abridged reports that the states of the traces are missing, or are not to be printed. Check never returns such a
+	// result; see CheckOptions.Found.
+	Abridged bool `json:"-"`
 }
 
 // Behaviours returns the witness that CheckOptions.Show has asked for, or the violations and then

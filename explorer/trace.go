@@ -18,6 +18,8 @@ type replayer struct {
 	m *machine.Machine
 	w machine.Worker
 
+	blind bool // steps get no views of their states
+
 	// What accept looks for, and what it found.
 	goal     goal
 	property int                // that the step must violate or witness; noProperty: none
@@ -158,7 +160,7 @@ const initialLabel = "Init"
 
 // arrive completes a step with the state that it led to. That is nil if an assertion has failed in Init.
 func (r *replayer) arrive(step Step, raw []byte) Step {
-	if raw == nil && hasAssertions(r.m) {
+	if r.blind || raw == nil && hasAssertions(r.m) {
 		step.State = machine.Value{Kind: machine.RecordValue}
 		return step
 	}
@@ -241,7 +243,7 @@ func (s *search) after(path []*Place, goals []goal, property int) ([]Step, strin
 // behaviour takes one step for each goal, beginning in the initial state raw. The last step
 // must show the property.
 func (s *search) behaviour(raw []byte, goals []goal, property int) ([]Step, string, error) {
-	r := newReplayer(s.machine)
+	r := s.plan.interim.replayer(s.machine)
 	r.property = noProperty
 	steps := []Step{r.beginning(raw)}
 	if property >= 0 && s.machine.Properties[property].Kind == machine.KindRefinement {

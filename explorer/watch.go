@@ -22,6 +22,7 @@ func (s *search) watch(ctx context.Context, done <-chan struct{}) {
 	beginning := true // the initial states are being made
 	ended := ctx.Done()
 	var grace <-chan time.Time
+	stuck, periods := make(stalls, len(workers)), 0
 	for {
 		select {
 		case <-done:
@@ -48,22 +49,37 @@ func (s *search) watch(ctx context.Context, done <-chan struct{}) {
 				}
 			}
 		case <-ended:
-			ended, grace = nil, time.After(s.grace())
+			ended, grace = nil, time.After(gracePeriod)
+			stuck.any(workers)
 		case <-grace:
-			// A worker that has not returned by now never will.
-			close(s.abandoned)
-			return
+			// For a checkpoint the workers finish a round. Otherwise one that has not returned by now never will.
+			periods++
+			if s.checkpointer == nil || periods == savingPeriods || stuck.any(workers) {
+				close(s.abandoned)
+				return
+			}
+			grace = time.After(gracePeriod)
 		}
 	}
 }
 
-// grace is how long workers may take to return after the run was cut short. For a
-// checkpoint they finish a round.
-func (s *search) grace() time.Duration {
-	if s.checkpointer != nil {
-		return 30 * time.Second
+// After the run was cut short, workers have gracePeriod to return. For a checkpoint they have savingPeriods times as
+// long, provided that they make progress.
+const (
+	gracePeriod   = 3 * time.Second
+	savingPeriods = 10
+)
+
+// stalls remembers where each worker was.
+type stalls []watched
+
+// any reports whether a worker has made no progress since the last call.
+func (s stalls) any(workers []*worker) (stuck bool) {
+	for k, w := range workers {
+		_, _, lost := s[k].look(w, 0)
+		stuck = stuck || lost
 	}
-	return 3 * time.Second
+	return stuck
 }
 
 // watched is what the watchdog remembers of a worker.

@@ -157,6 +157,7 @@ func structure(v value.Value) machine.Value {
 }
 
 func viewsOf(values []value.Value) (views []machine.Value) {
+	views = slices.Grow(views, len(values))
 	for _, v := range values {
 		views = append(views, structure(v))
 	}
@@ -164,7 +165,9 @@ func viewsOf(values []value.Value) (views []machine.Value) {
 }
 
 func fieldsOf(f value.Value, name func(value.Value) string) (fields []machine.Field) {
-	for k, v := range f.Vals() {
+	values := f.Vals()
+	fields = slices.Grow(fields, len(values))
+	for k, v := range values {
 		fields = append(fields, machine.Field{Name: name(f.KeyAt(k)), Value: structure(v)})
 	}
 	return fields

@@ -16,6 +16,7 @@ import (
 
 	"github.com/goccy/go-graphviz"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/show/wasmcache"
 )
 
@@ -55,7 +56,11 @@ func Render(ctx context.Context, w io.Writer, dot []byte, format Format) error {
 	return fmt.Errorf("draw: unknown format %q; expected svg or png", format)
 }
 
+// layoutBytes is about the memory that Graphviz takes for each byte of a trace in DOT.
+const layoutBytes = 100
+
 func layout(ctx context.Context, dot []byte, format graphviz.Format) (out []byte, err error) {
+	limit.Announce(int64(layoutBytes * len(dot))) // the engine's memory grows in leaps, and the engine cannot be stopped
 	engine.Lock()
 	defer engine.Unlock()
 	// Graphviz reports some failures by panicking in its bindings.

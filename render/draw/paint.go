@@ -17,6 +17,8 @@ import (
 	"golang.org/x/image/font/gofont/gomonobold"
 	"golang.org/x/image/font/opentype"
 	"golang.org/x/image/math/fixed"
+
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // The painter below takes Graphviz's layout as the drawing operations of its
@@ -77,6 +79,7 @@ func paint(w io.Writer, layout []byte) error {
 	}
 	width, height := box[2]-box[0]+2*margin, box[3]-box[1]+2*margin
 	z := min(scale, math.Sqrt(maxPixels/(width*height)))
+	limit.Announce(int64(4 * width * z * height * z))
 	p := &painter{
 		c:    gg.NewContext(int(math.Ceil(width*z)), int(math.Ceil(height*z))),
 		zoom: z, left: box[0] - margin, top: box[3] + margin, faces: map[string]font.Face{},

@@ -30,7 +30,8 @@ var (
 
 const (
 	alarmPale = "#FDE7E9"
-	labelText = 64 // characters a line in a drawing
+	labelText = 64  // characters a line in a drawing
+	boxLines  = 200 // limits the changes in a box, and the lines of one text
 )
 
 // lanes gives every node a colour.
@@ -157,8 +158,11 @@ func (p *Printer) box(run Run, v *explorer.Behaviour, k int, c colour) {
 		if len(changes) == 0 {
 			p.row("no change", "", "")
 		}
-		for _, x := range changes {
+		for _, x := range changes[:min(len(changes), boxLines)] {
 			p.row(x.Path, effectIn(x), ` BGCOLOR="#FFF8DC"`)
+		}
+		if more := len(changes) - boxLines; more > 0 {
+			p.row("and "+Count(uint64(more), "more change"), "", "")
 		}
 	}
 	if s.Note != "" {
@@ -212,6 +216,9 @@ func paragraphIn(text string) string { return breakLines(text, `<BR ALIGN="LEFT"
 
 func breakLines(text, with string) string {
 	ls := Lines(text, labelText)
+	if more := len(ls) - boxLines; more > 0 {
+		ls = append(ls[:boxLines], "... ("+Count(uint64(more), "more line")+")")
+	}
 	for k := range ls {
 		ls[k] = dotText(ls[k])
 	}

@@ -252,7 +252,13 @@ func documentOf(run Run) document {
 		Workers: r.Workers, ElapsedS: r.Elapsed.Seconds(), PeakRSS: r.PeakRSS,
 		Ranks: Convert(r.Ranks, func(u explorer.RankUsage) rankObject { return rankObject(u) }),
 	}
-	all := Convert(r.Violations, violationOf)
+	object := violationOf
+	if r.Abridged {
+		object = func(v *explorer.Behaviour) violationObject {
+			return violationOf(&explorer.Behaviour{Kind: v.Kind, Property: v.Property, Claim: v.Claim, Message: v.Message})
+		}
+	}
+	all := Convert(r.Violations, object)
 	if len(all) > 0 {
 		d.Violation = &all[0]
 	}
@@ -260,11 +266,11 @@ func documentOf(run Run) document {
 		d.Violations = all
 	}
 	if r.Witness != nil {
-		w := violationOf(r.Witness)
+		w := object(r.Witness)
 		d.Witness = &w
 	}
 	if len(r.Bounded) > 0 {
-		d.Bounded = Convert(r.Bounded, violationOf)
+		d.Bounded = Convert(r.Bounded, object)
 	}
 	return d
 }

@@ -71,7 +71,7 @@ func (r Run) Suite() Suite {
 func (r Run) story(v *explorer.Behaviour) string {
 	var b strings.Builder
 	p := NewPrinter(&b)
-	if len(v.Trace) > 0 {
+	if len(v.Trace) > 0 && !r.Result.Abridged {
 		p.steps(r, v)
 		p.Linef("")
 	}

@@ -85,6 +85,9 @@ func (p *Printer) took(r *explorer.Result) {
 
 // counterexamples writes the behaviours that were found, one after the other.
 func (p *Printer) counterexamples(run Run) {
+	if run.Result.Abridged {
+		return
+	}
 	all := run.Result.Behaviours()
 	for k, v := range all {
 		if len(all) > 1 {

@@ -8,6 +8,8 @@ import (
 	"github.com/fogleman/gg"
 	"golang.org/x/image/font/sfnt"
 	"golang.org/x/image/math/fixed"
+
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // A point takes pixelsPerPoint pixels, unless the image would then have more than maxPixels.
@@ -19,6 +21,7 @@ const (
 // PNG writes the figure as an image.
 func (f Figure) PNG(w io.Writer) error {
 	zoom := min(pixelsPerPoint, math.Sqrt(maxPixels/(f.Width*f.Height)))
+	limit.Announce(int64(4 * f.Width * zoom * f.Height * zoom))
 	c := gg.NewContext(int(math.Ceil(f.Width*zoom)), int(math.Ceil(f.Height*zoom)))
 	c.SetColor(white)
 	c.Clear()
