@@ -44,7 +44,8 @@ func TestLimitsOfAProcess(t *testing.T) {
 		{"ulimit -d 500000;", "Grow.tla", []string{"from ulimit -d", "distinct states"}, 500, 3},
 		{"", "Grow.tla --max-states 10000", []string{"Len(x) has grown"}, 1000, 3},
 		{"", "report Slow.tla --out r --timeout 1s", []string{"the time limit of 1s"}, 1000, 3},
-		{"", "Long.tla --mem 200MiB", []string{"Inv, after 1,000 steps", "too large to show"}, 250, 12},
+		{"", "Long.tla --mem 200MiB", []string{"VIOLATED: Inv, after 1,000 steps", "too large to show"}, 250, 12},
+		{"", "Long.tla --mem 200MiB --json", []string{`"property": "Inv"`, `"trace": []`}, 250, 12},
 	} {
 		t.Run(tt.line, func(t *testing.T) {
 			t.Parallel()
@@ -65,7 +66,10 @@ func TestLimitsOfAProcess(t *testing.T) {
 			if cmd.ProcessState.ExitCode() != tt.status {
 				t.Fatalf("got %v, want status %d:\n%s", err, tt.status, out)
 			}
-			for _, want := range append(tt.want, map[int]string{3: "INCOMPLETE", 12: "VIOLATED"}[tt.status]) {
+			if tt.status == statusIncomplete {
+				tt.want = append(tt.want, "INCOMPLETE")
+			}
+			for _, want := range tt.want {
 				if !strings.Contains(string(out), want) {
 					t.Errorf("the output lacks %q:\n%s", want, out)
 				}

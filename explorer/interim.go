@@ -87,6 +87,12 @@ func (i *interim) pass(s *search) {
 	i.found(&r)
 }
 
+// skipsReplay reports whether a trace needs only its length now. A replay can take as long as the search, and tests
+// nothing in a TLA+ module whose states are not merged.
+func (i *interim) skipsReplay(m *machine.Machine) bool {
+	return i != nil && i.blind && m.Interpreted != nil && len(m.Symmetric) == 0 && m.View == ""
+}
+
 // replayer returns one for the traces of a search.
 func (i *interim) replayer(m *machine.Machine) *replayer {
 	r := newReplayer(m)

@@ -119,7 +119,7 @@ func (t *temporal) violationOf(p *machine.PropertyInfo, l *live.Lasso, q *live.Q
 		}
 		step := Step{Label: Stutters, State: v.Trace[k].State, InFlight: v.Trace[k].InFlight, Picture: v.Trace[k].Picture}
 		f.lowered = 0
-		if next != l.States[k] {
+		if next != l.States[k] && !t.search.plan.interim.skipsReplay(t.search.machine) {
 			if step, err = f.follow(raw, next, taken[k]); err != nil {
 				return nil, err
 			}

@@ -197,6 +197,9 @@ func (s *search) targets(w machine.Worker, path []uint32) (raw []byte, reps [][]
 
 // trace turns a path into a behaviour whose last step shows the property.
 func (s *search) trace(path []uint32, property int) (steps []Step, message string, err error) {
+	if s.plan.interim.skipsReplay(s.machine) {
+		return make([]Step, s.prefix.length()+len(path)), "the search was stopped before it had the details", nil
+	}
 	defer s.errorOfPanic(&err)
 	raw, reps := s.targets(s.machine.NewWorker(), path)
 	var goals []goal

@@ -323,7 +323,7 @@ func (p *Printer) reasons(run Run, v *explorer.Behaviour) {
 	p.Entry("found", at+v.Message)
 	if d := run.Divergences[v]; d != nil {
 		p.Entry("faulty step", fmt.Sprintf("%d, %s", d.At, inWords(d.At, d.Step)))
-	} else if last > 0 && v.Kind == explorer.Safety {
+	} else if last > 0 && v.Kind == explorer.Safety && v.Trace[last].Label != "" {
 		text := fmt.Sprintf("%d, %s", last, inWords(last, &v.Trace[last]))
 		if rule := v.Trace[last].Rule; rule != "" {
 			text += " (" + rule + ")"
