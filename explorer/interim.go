@@ -14,6 +14,7 @@ type interim struct {
 	seen    int     // how many violations
 	last    *Result // with the confirmed ones, or nil
 	counted uint64  // the distinct states at the last call
+	midway  bool    // the level may be unfinished
 	blind   bool    // traces are replayed without their states
 }
 
@@ -29,9 +30,11 @@ func (i *interim) update(s *search) {
 	if i == nil {
 		return
 	}
+	i.midway = true
 	if i.outline(s) {
 		i.confirm(s, false)
 	}
+	i.midway = false
 	if i.last != nil && s.totals.distinct > i.counted+i.counted/64 { // a ledger for every round would be slow
 		i.pass(s)
 	}

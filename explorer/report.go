@@ -229,7 +229,12 @@ func (s *search) show(f finding) ([]Step, string, error) {
 
 func (s *search) violation(property int, trace []Step, message string) *Behaviour {
 	if isAssertion(property) {
-		return &Behaviour{Kind: Safety, Property: AssertProperty, Trace: trace, Message: message}
+		// An assertion in a step from the level at hand has a shorter trace than one in a state of the next.
+		early := s.reason != "" || s.plan.interim != nil && s.plan.interim.midway
+		return &Behaviour{
+			Kind: Safety, Property: AssertProperty, Trace: trace, Message: message,
+			Unshortened: early && property == assertInState,
+		}
 	}
 	if property < 0 {
 		v := &Behaviour{Kind: Deadlock, Trace: trace, Message: noAction}
