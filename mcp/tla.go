@@ -11,8 +11,9 @@ import (
 
 // moduleArguments let a call pass a TLA+ specification as text. The server never reads a file for a call.
 type moduleArguments struct {
-	Files  map[string]string `json:"files,omitempty" jsonschema:"texts of TLA+ modules and configurations by file name"`
-	Config string            `json:"config,omitempty" jsonschema:"configuration in files (default: the model's .cfg)"`
+	Files   map[string]string `json:"files,omitempty" jsonschema:"texts of TLA+ modules and configurations by file name"`
+	Config  string            `json:"config,omitempty" jsonschema:"configuration in files (default: the model's .cfg)"`
+	Lenient bool              `json:"lenient,omitempty" jsonschema:"the flag --lenient: values of different types are unequal"`
 }
 
 const moduleInstructions = `
@@ -42,7 +43,7 @@ func (t *tools) withModule(model string, m moduleArguments) (*tools, error) {
 	if err != nil {
 		return nil, err
 	}
-	entry, err := t.loadTLA(model, tlafiles.Options{Config: m.Config, FS: dir})
+	entry, err := t.loadTLA(model, tlafiles.Options{Config: m.Config, FS: dir, Lenient: m.Lenient})
 	if err != nil {
 		return nil, withExcerpt(err)
 	}

@@ -27,6 +27,7 @@ func TestModules(t *testing.T) {
 	}
 	files := arguments{"Up.tla": module, "Up.cfg": config, "Typo.cfg": "INIT Init NEXT Inx"}
 	extends := arguments{"Top.tla": "---- MODULE Top ----\nEXTENDS Up\n====\n", "Top.cfg": config}
+	mixed := arguments{"Up.tla": strings.Replace(module, "x < 2", `<<x>> = <<"a">>`, 1), "Up.cfg": config}
 	server := newTools(&cli.Program{TLA: tla.Load})
 	for _, c := range []struct {
 		tool  string
@@ -38,6 +39,8 @@ func TestModules(t *testing.T) {
 		{"explain", arguments{"model": "Up.tla", "files": files}, false, "Small is violated"},
 		{"explore", arguments{"model": "Up.tla", "files": files, "find": "Small"}, false, "Small is violated"},
 		{"check", arguments{"model": "Up.tla", "files": files, "config": "Typo.cfg"}, true, "1 | INIT Init NEXT Inx"},
+		{"check", arguments{"model": "Up.tla", "files": mixed}, true, "--lenient"},
+		{"check", arguments{"model": "Up.tla", "files": mixed, "lenient": true}, false, `"property":"Small"`},
 
 		// No argument makes the server read the files in its directory.
 		{"check", arguments{"model": "Up.tla"}, true, "reads no files"},
