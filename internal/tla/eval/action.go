@@ -270,6 +270,9 @@ func (u *compiler) solveBuiltin(e *ir.Builtin, v env, k pred) pred {
 		}
 	case ir.Eq, ir.In, ir.SubsetEq:
 		if t := u.assignee(a[0], v); t != nil {
+			if e.Op == ir.Eq && u.formOf(a[1], v) == symbolic {
+				u.storesSymbolic.Store(true)
+			}
 			return u.assign(t, e.Op, u.value(a[1], v), k)
 		}
 	}

@@ -136,7 +136,7 @@ func keep(vars []int, n int, k pred) pred {
 				count++
 			} else if !c.kept[i] {
 				c.tainted = true
-				if holds = value.Equal(cur[i], next[i]); !holds {
+				if holds = c.library.Comparison.Equal(cur[i], next[i]); !holds {
 					break
 				}
 			}

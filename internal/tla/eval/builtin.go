@@ -22,18 +22,8 @@ func (u *compiler) builtin(e *ir.Builtin, v env) code {
 			return u.refuse(noNext(e))
 		}
 		return u.compile(a[0], v.primed())
-	case ir.Cup:
-		if x := singleton(a[1]); x != nil {
-			return u.binary(value.Value.With, a[0], x, v)
-		}
-		return u.binary(value.Union, a[0], a[1], v)
-	case ir.Minus:
-		if x := singleton(a[1]); x != nil {
-			return u.binary(u.comparison().Without, a[0], x, v)
-		}
-		return u.binary(u.comparison().Minus, a[0], a[1], v)
-	case ir.Cap:
-		return u.binary(u.comparison().Intersect, a[0], a[1], v)
+	case ir.Cup, ir.Cap, ir.Minus:
+		return u.algebra(e, v)
 	case ir.Functions:
 		return u.binary(value.FuncSet, a[0], a[1], v)
 	case ir.PowerSet:
@@ -235,7 +225,7 @@ func (u *compiler) components(e ir.Expr, v env) []component {
 
 // same compiles e' = e, without building the tuple that e usually is.
 func (u *compiler) same(e ir.Expr, v env) pred {
-	return u.compare(e, v, func(x, y code) pred { return equal(x, y, true, value.Lenient) })
+	return u.compare(e, v, func(x, y code) pred { return equal(x, y, true, u.comparison()) })
 }
 
 // identical is a test that implies equality, and accepts values of any types.

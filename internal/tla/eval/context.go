@@ -48,7 +48,7 @@ func (p *Program) NewContext() *Context {
 	return &Context{
 		program: p,
 		kept:    make([]bool, len(p.spec.Variables)),
-		library: library.Env{Names: p.opts.Names, Print: p.opts.Print},
+		library: library.Env{Names: p.opts.Names, Print: p.opts.Print, Comparison: p.comparison()},
 	}
 }
 

@@ -5,6 +5,7 @@ package eval
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
@@ -20,6 +21,8 @@ type Program struct {
 	spare sync.Pool // of *Context, for constants and lazy values
 	// warned holds the source.Pos of each warning that was printed.
 	warned sync.Map
+	// storesSymbolic reports that TLC may hold a variable in the form symbolic.
+	storesSymbolic atomic.Bool
 
 	mu        sync.Mutex // held while compiling
 	analysis  ir.Analysis

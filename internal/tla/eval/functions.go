@@ -48,7 +48,7 @@ func (k *fields) pop(c *Context, base int, in value.Value) value.Value {
 	case k.dom.IsZero():
 		return value.Tuple(block[1:]...)
 	default:
-		return value.Func(k.dom, block[1:]...)
+		return value.Record(k.dom, block[1:]...)
 	}
 }
 
@@ -73,7 +73,7 @@ func (u *compiler) transient(e ir.Expr, v env) *fields {
 }
 
 func (u *compiler) record(e *ir.Record, v env) code {
-	k, build := u.fields(e, v), value.Func
+	k, build := u.fields(e, v), value.Record
 	if e.Set {
 		build = value.RecordSet
 	}
@@ -119,6 +119,7 @@ func (u *compiler) within(f *ir.Binder, e ir.Expr, v env) operand {
 // function compiles [x \in S |-> e].
 func (u *compiler) function(e *ir.Binder, v env) code {
 	dom := u.domain(e, v).operand()
+	sorts := e.Bounds[0].Set != nil && u.formOf(e.Bounds[0].Set, v) >= listed
 	p, w := u.bindAll(e, v)
 	body := u.within(e, e.Body, w)
 	each := collector(body)
@@ -129,6 +130,9 @@ func (u *compiler) function(e *ir.Binder, v env) code {
 	return code{fn: func(c *Context) value.Value {
 		d := dom.get(c)
 		if isLarge(d, largestFunction) {
+			if sorts {
+				value.MustSort(d)
+			}
 			return value.LazyFunc(d, lazy(c))
 		}
 		base := len(c.stack)
@@ -309,10 +313,7 @@ func (up *update) apply(c *Context, f value.Value, i int) value.Value {
 	}
 	switch {
 	case x.IsZero():
-		if key.Kind() >= value.KindSet && !f.IsLazy() && !f.IsSeq() && !f.IsRecord() &&
-			c.program.comparison().Misfits(f, key) {
-			value.Confirm(f.Domain(), key)
-		}
+		c.library.Comparison.MustFit(f, key)
 		c.warnOutside(up.at[i].Pos(), f, key)
 		return f
 	case i+1 < len(up.path):

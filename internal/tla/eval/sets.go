@@ -190,7 +190,7 @@ func isLarge(set value.Value, largest int64) (large bool) {
 }
 
 func (u *compiler) filter(e *ir.Binder, v env) code {
-	set := u.narrowed(e.Bounds[0], conditions(e), v).operand()
+	set, held := u.narrowed(e.Bounds[0], conditions(e), v).operand(), u.formOf(e, v)
 	p, v := u.bind(e.Bounds[0], v)
 	test := u.pred(e.Body, v)
 	sift := p.sifter(test)
@@ -200,11 +200,24 @@ func (u *compiler) filter(e *ir.Binder, v env) code {
 	})
 	return code{fn: func(c *Context) value.Value {
 		s := set.get(c)
-		if isLarge(s, largestFilter) {
-			f := lazy(c)
-			return value.Filter(s, func(x value.Value) bool { return f(x).Bool() })
+		switch {
+		case isLarge(s, largestFilter):
+			if held >= listed {
+				value.MustSort(s)
+			}
+		case held != symbolic:
+			return sift(c, s)
+		default: // TLC tests only the elements that are asked for
+			kept, err := c.try(func(c *Context) value.Value { return sift(c, s) })
+			if err == nil {
+				return kept
+			} else if !err.Mixed {
+				panic(err)
+			}
+			s = s.Settle()
 		}
-		return sift(c, s)
+		f := lazy(c)
+		return value.Filter(s, func(x value.Value) bool { return f(x).Bool() })
 	}}
 }
 
@@ -233,10 +246,14 @@ func collector(x operand) pred {
 // union compiles UNION e, without putting infinite or large sets into a set.
 func (u *compiler) union(e ir.Expr, v env) code {
 	if args, ok := operation(e, ir.Set); ok {
-		return u.variadic(value.UnionOf, args, v)
+		return u.variadic(u.unionOf(args, v), args, v)
 	}
 	if m, ok := e.(*ir.Binder); ok && m.Kind == ir.Map {
-		return u.cached(u.image(m, v, value.UnionOf), u.depsOf(e, v), v, site{})
+		build := value.UnionOf
+		if _, ok := operation(m.Body, ir.Set); ok {
+			build = u.unionOf([]ir.Expr{m.Body}, v)
+		}
+		return u.cached(u.image(m, v, build), u.depsOf(e, v), v, site{})
 	}
 	return u.unary(value.Flatten, e, v)
 }
@@ -248,19 +265,26 @@ func (u *compiler) in(x, set ir.Expr, v env) pred {
 		has, elem := u.confirmed(has, set, v), u.operand(x, v)
 		return func(c *Context) bool { return has(c, elem.get(c)) }
 	}
-	s := u.operand(set, v)
+	s, sorted := u.operand(set, v), u.isStored(set, v)
 	if k := u.transient(x, v); k != nil {
 		return func(c *Context) bool {
 			base := k.push(c)
 			in := s.get(c)
-			return by.Has(in, k.pop(c, base, in))
+			x := k.pop(c, base, in)
+			if sorted {
+				value.MustSearch(in, x)
+			}
+			return by.Has(in, x)
 		}
 	}
 	elem := u.operand(x, v)
 	return func(c *Context) bool {
 		c.work++
-		x := elem.get(c)
-		return by.Has(s.get(c), x)
+		x, in := elem.get(c), s.get(c)
+		if sorted {
+			value.MustSearch(in, x)
+		}
+		return by.Has(in, x)
 	}
 }
 
@@ -287,14 +311,17 @@ func (u *compiler) member(set ir.Expr, v env) membership {
 	if has := u.structural(set, v); has != nil {
 		return has
 	}
-	s, by := u.operand(set, v), u.comparison()
-	return func(c *Context, x value.Value) bool {
-		found, mixed := by.Probe(s.get(c), x)
-		if mixed {
-			c.mixed++
-		}
-		return found
+	s := u.operand(set, v)
+	return func(c *Context, x value.Value) bool { return c.probe(s.get(c), x) }
+}
+
+// probe tests membership in a part of a set.
+func (c *Context) probe(part, x value.Value) bool {
+	found, mixed := c.library.Comparison.Probe(part, x)
+	if mixed {
+		c.mixed++
 	}
+	return found
 }
 
 // confirmed repeats a structural test on the whole set if it meets values of different types. The part that has them
@@ -361,12 +388,8 @@ func (u *compiler) structural(set ir.Expr, v env) membership {
 
 func (u *compiler) structuralBuiltin(e *ir.Builtin, v env) membership {
 	switch e.Op {
-	case ir.Cup:
-		a, b := u.member(e.Args[0], v), u.member(e.Args[1], v)
-		return func(c *Context, x value.Value) bool { return a(c, x) || b(c, x) }
-	case ir.Cap, ir.Minus:
-		a, b, want := u.member(e.Args[0], v), u.member(e.Args[1], v), e.Op == ir.Cap
-		return func(c *Context, x value.Value) bool { return a(c, x) && b(c, x) == want }
+	case ir.Cup, ir.Cap, ir.Minus:
+		return u.inAlgebra(e, v)
 	case ir.Set:
 		list, by := u.operands(e.Args, v), u.comparison()
 		return func(c *Context, x value.Value) bool {

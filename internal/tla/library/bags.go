@@ -10,13 +10,16 @@ var bags = map[string]*Operator{
 	"IsABag": {F1: func(b val) val {
 		return value.Bool(b.Kind() == value.KindFunc && !slices.ContainsFunc(b.Vals(), isNotCount))
 	}},
-	"BagIn":    {F2: func(x, b val) val { return value.Bool(copies(x, b).Int() > 0) }},
-	"CopiesIn": {F2: copies},
+	"BagIn": {F: func(env *Env, args []val, _ []Op) val {
+		return value.Bool(env.copies(args[0], args[1]).Int() > 0)
+	}},
+	"CopiesIn": {F: func(env *Env, args []val, _ []Op) val { return env.copies(args[0], args[1]) }},
 	`\oplus`:   {F2: bagSum},
-	`\ominus`: {F2: func(a, b val) val {
+	`\ominus`: {F: func(env *Env, args []val, _ []Op) val {
+		a, b := args[0], args[1]
 		var keys, left []val
 		for i, n := range a.Vals() {
-			if n = value.Sub(n, copies(a.KeyAt(i), b)); n.Int() > 0 {
+			if n = value.Sub(n, env.copies(a.KeyAt(i), b)); n.Int() > 0 {
 				keys, left = append(keys, a.KeyAt(i)), append(left, n)
 			}
 		}
@@ -65,10 +68,11 @@ func counts(bag val) []val {
 	return bag.Vals()
 }
 
-func copies(x, bag val) val {
+func (env *Env) copies(x, bag val) val {
 	if n, ok := bag.Lookup(x); ok {
 		return n
 	}
+	env.Comparison.MustFit(bag, x)
 	return value.Int(0)
 }
 

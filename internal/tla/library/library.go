@@ -23,8 +23,9 @@ func Module(name string) (text string, standard, ok bool) {
 
 // Env is what a native operator needs from its caller.
 type Env struct {
-	Names *value.Names
-	Print func(line string) // receives the output of Print and PrintT; may be nil
+	Names      *value.Names
+	Print      func(line string) // receives the output of Print and PrintT; may be nil
+	Comparison value.Comparison
 }
 
 // Op is an argument that is an operator. It must not retain args.

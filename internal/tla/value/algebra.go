@@ -14,7 +14,7 @@ func operands(a, b Value) (Value, Value) {
 // Union returns a \cup b.
 func Union(a, b Value) Value {
 	if a, b = operands(a, b); a.n == unhashed || b.n == unhashed {
-		return lazyUnion(a, b)
+		return Lenient.lazyUnion(a, b)
 	}
 	if a.p.len < b.p.len {
 		a, b = b, a
@@ -39,7 +39,7 @@ func Union(a, b Value) Value {
 		case 1:
 			out, y = append(out, y[0]), y[1:]
 		default:
-			return lazyUnion(a, b)
+			return Lenient.lazyUnion(a, b)
 		}
 	}
 	if out = append(append(out, x...), y...); len(out) == int(a.p.len) {
@@ -48,12 +48,18 @@ func Union(a, b Value) Value {
 	return SortedSet(out)
 }
 
+// Either returns a \cup b as a lazy set. The strict test of membership fails if that of a does, even if b has the value.
+func Either(a, b Value) Value { return Strict.lazyUnion(a, b) }
+
+// isOrdered reports whether l is a result of Either.
+func (l *lazy) isOrdered() bool { return l.op == opUnion && l.by == Strict }
+
 // lazyUnion returns the union of sets without looking at their elements.
-func lazyUnion(sets ...Value) Value {
+func (c Comparison) lazyUnion(sets ...Value) Value {
 	var parts []Value
 	bound := 0.0
 	for _, s := range sets {
-		if s.IsLazy() && s.lazy().op == opUnion {
+		if s.IsLazy() && s.lazy().op == opUnion && (c == Lenient || s.lazy().isOrdered()) {
 			parts = append(parts, s.lazy().args...)
 		} else if s.bound() > 0 {
 			parts = append(parts, s)
@@ -63,7 +69,20 @@ func lazyUnion(sets ...Value) Value {
 	if len(parts) == 1 {
 		return parts[0]
 	}
-	return newLazy(opUnion, bound, parts...)
+	return newLazy(opUnion, bound, parts...).comparing(c)
+}
+
+// combine returns a lazy intersection or difference, which fails only when the elements that clash are needed.
+func (c Comparison) combine(op lazyOp, a, b Value) Value {
+	return newLazy(op, a.bound(), a, b).comparing(c)
+}
+
+// comparing completes a result of newLazy.
+func (v Value) comparing(by Comparison) Value {
+	if v.IsLazy() {
+		v.lazy().by = by
+	}
+	return v
 }
 
 // UnionOf returns the union of any number of sets. It does not enumerate those that are lazy.
@@ -76,7 +95,7 @@ func UnionOf(sets ...Value) Value {
 	for _, s := range sets {
 		s.mustBeSet()
 		if s = s.asOperand(); s.n == unhashed {
-			return lazyUnion(sets...)
+			return Lenient.lazyUnion(sets...)
 		}
 		if all = append(all, s.p.items()...); s.p.len > largest.p.len {
 			largest = s
@@ -87,7 +106,7 @@ func UnionOf(sets ...Value) Value {
 	}
 	n, a, _ := sortDistinct(all)
 	if !a.IsZero() {
-		return lazyUnion(sets...)
+		return Lenient.lazyUnion(sets...)
 	}
 	return SortedSet(all[:n])
 }
@@ -117,20 +136,19 @@ func Intersect(a, b Value) Value { return Lenient.Intersect(a, b) }
 // Intersect returns a \cap b.
 func (c Comparison) Intersect(a, b Value) Value {
 	a, b = operands(a, b)
-	if b.n != unhashed && (a.n == unhashed || b.p.len < a.p.len) {
-		if both, mixed := b.sift(a, true, c); mixed == nil {
+	if b.n != unhashed && (a.n == unhashed || b.p.len < a.p.len && b.p.origin() == nil) {
+		if both, ok := b.sift(a, true, c); ok {
 			return both
-		} else if a.n == unhashed {
-			mixed.fail()
+		}
+	} else if a.n != unhashed {
+		if both, ok := a.sift(b, true, c); ok {
+			return both
 		}
 	}
-	if a.n != unhashed { // TLC's direction decides whether it is an error
-		return a.mustSift(b, true, c)
-	}
-	if b.bound() < a.bound() {
+	if a.n == unhashed && b.bound() < a.bound() {
 		a, b = b, a
 	}
-	return newLazy(opIntersect, a.bound(), a, b)
+	return c.combine(opIntersect, a, b)
 }
 
 // Minus returns a \ b.
@@ -145,43 +163,37 @@ func (c Comparison) Minus(a, b Value) Value {
 	case b.n == setSeed:
 		return a
 	case a.n == unhashed:
-		return newLazy(opMinus, a.bound(), a, b)
-	case b.n != unhashed && b.p.len == 1:
+		return c.combine(opMinus, a, b)
+	case b.n != unhashed && b.p.len == 1 && b.p.origin() == nil:
 		return c.Without(a, b.p.item(0))
 	}
-	return a.mustSift(b, false, c)
+	if rest, ok := a.sift(b, false, c); ok {
+		return rest
+	}
+	return c.combine(opMinus, a, b)
 }
 
 func (v Value) isDifference() bool { return v.IsLazy() && v.lazy().op == opMinus }
 
-// sift returns the elements of an enumerated set whose membership in other is as given, or a clash that only
-// Strict has.
-func (v Value) sift(other Value, member bool, by Comparison) (Value, *clash) {
+// sift returns the elements of an enumerated set whose membership in other is as given. If there is a clash, Lenient
+// fails and Strict returns false.
+func (v Value) sift(other Value, member bool, by Comparison) (Value, bool) {
 	var scratch [scratchSize]Value
 	out := scratch[:0]
 	for _, e := range v.p.items() {
 		found, c := other.has(e, by)
-		if c != nil && c.other.IsZero() {
-			c.fail()
-		} else if c != nil {
-			return Value{}, c
+		if c != nil && by == Strict {
+			return Value{}, false
 		}
+		c.fail()
 		if found == member {
 			out = append(out, e)
 		}
 	}
 	if len(out) == int(v.p.len) {
-		return v, nil
+		return v, true
 	}
-	return SortedSet(out), nil
-}
-
-func (v Value) mustSift(other Value, member bool, by Comparison) Value {
-	kept, c := v.sift(other, member, by)
-	if c != nil {
-		c.fail()
-	}
-	return kept
+	return SortedSet(out), true
 }
 
 // SubsetEq returns a \subseteq b.

@@ -127,7 +127,7 @@ func (d *decoder) value(depth int) Value {
 	}
 	switch tag {
 	case tagSet:
-		return strictSet(items)
+		return SortedSet(mustSort(items))
 	case tagTuple:
 		return Tuple(items...)
 	}

@@ -33,12 +33,12 @@ func (l *lazy) enumerate() Value {
 	case opRange:
 		v = fullRange(l.lo, int(l.bound))
 	case opList:
-		v = strictSet(slices.Clone(l.args))
+		v = SortedSet(mustSort(slices.Clone(l.args)))
 	case opUnion:
 		for _, s := range l.args {
 			all = append(all, s.Elems()...)
 		}
-		v = strictSet(all)
+		v = l.withOrigin(mustSort(all))
 	case opFunc:
 		for _, k := range l.dom.Elems() {
 			all = append(all, l.at(k))
@@ -51,7 +51,7 @@ func (l *lazy) enumerate() Value {
 			}
 			return true
 		})
-		v = SortedSet(all)
+		v = l.withOrigin(all)
 	}
 	l.cache.Store(&v)
 	return v
@@ -89,13 +89,13 @@ func (l *lazy) generate(yield func(Value) bool) bool {
 		}
 		return true
 	case opFuncSet:
-		return functions(l.dom.Norm(), slices.Repeat([][]Value{l.args[0].Elems()}, len(l.dom.Elems())), yield)
+		return functions(l.dom.Norm(), slices.Repeat([][]Value{l.args[0].Elems()}, len(l.dom.Elems())), 0, yield)
 	case opProduct:
 		choices := make([][]Value, len(l.args))
 		for i, s := range l.args {
 			choices[i] = s.Elems()
 		}
-		return functions(l.dom, choices, yield)
+		return functions(l.dom, choices, isRecord, yield)
 	}
 	return l.args[0].each(func(e Value) bool { return !l.admits(e) || yield(e) })
 }
@@ -131,7 +131,8 @@ func Subsets(elems []Value, k int, yield func(Value) bool) bool {
 }
 
 // functions yields the functions on dom whose i-th value is one of choices[i]. The last value varies fastest.
-func functions(dom Value, choices [][]Value, yield func(Value) bool) bool {
+// Unless they are sequences, they get the flags.
+func functions(dom Value, choices [][]Value, flags uint8, yield func(Value) bool) bool {
 	if slices.ContainsFunc(choices, func(c []Value) bool { return len(c) == 0 }) {
 		return true
 	}
@@ -141,7 +142,11 @@ func functions(dom Value, choices [][]Value, yield func(Value) bool) bool {
 		for i, p := range picks {
 			vals[i] = choices[i][p]
 		}
-		if !yield(sealFunc(h, keys)) {
+		f := sealFunc(h, keys)
+		if keys != nil {
+			h.flags |= flags
+		}
+		if !yield(f) {
 			return false
 		}
 		i := len(picks) - 1

@@ -99,6 +99,13 @@ func Func(dom Value, vals ...Value) Value {
 	return sealFunc(h, keys)
 }
 
+// Record is Func for a record that is written as such.
+func Record(fields Value, vals ...Value) Value {
+	v := Func(fields, vals...)
+	v.p.flags |= isRecord
+	return v
+}
+
 // FromPairs returns the function that maps keys[i] to vals[i]. The first of equal keys wins.
 func FromPairs(keys, vals []Value) Value {
 	dom := Set(keys...).Norm()
@@ -203,6 +210,9 @@ func (v Value) Domain() Value {
 	if h.aux == nil {
 		return Range(1, int64(h.len))
 	}
+	if h.domain().origin() != nil {
+		return SortedSet(h.domain().items())
+	}
 	hash := uint64(setSeed)
 	for _, k := range h.domain().items() {
 		hash += elemTerm(k.n)
@@ -289,7 +299,7 @@ func (v Value) Replace(i int, x Value) Value {
 	if v.n == unhashed || x.n == unhashed {
 		return sealFunc(h, from.domain())
 	}
-	h.aux, h.flags = from.aux, (from.flags|x.p.flags)&hasModel
+	h.aux, h.flags = from.aux, (from.flags|x.p.flags)&hasModel|from.flags&isRecord
 	key := h.key(i).n
 	return Value{h, v.n - pairTerm(key, old.n) + pairTerm(key, x.n)}
 }
@@ -310,11 +320,15 @@ func (v Value) Except(key, x Value) Value {
 	return v
 }
 
-// Borrow is like Func, or like Tuple if dom is the zero Value, for the values block[1:]. It allocates nothing: the
+// Borrow is like Record, or like Tuple if dom is the zero Value, for the values block[1:]. It allocates nothing: the
 // result lives in block, and overwrites block[0]. It may only be looked up in a set or function that is not lazy.
 func Borrow(dom Value, block []Value) Value {
 	block[0] = Value{}
 	h := (*header)(unsafe.Pointer(&block[0]))
 	h.kind, h.len = KindFunc, uint32(len(block)-1)
-	return sealFunc(h, dom.p)
+	v := sealFunc(h, dom.p)
+	if dom.p != nil {
+		h.flags |= isRecord
+	}
+	return v
 }

@@ -31,6 +31,7 @@ const (
 type lazy struct {
 	header
 	op     lazyOp
+	by     Comparison    // of a union, intersection or difference
 	passes atomic.Uint32 // complete enumerations so far
 	bound  float64       // at least the number of elements; infinite if they cannot be enumerated
 	lo, hi int64
@@ -97,7 +98,15 @@ func (v Value) IsInfinite() bool {
 }
 
 // Settle returns v, enumerated if it is lazy and small. It suits a value that is used many times, and never fails.
-func (v Value) Settle() Value { return v.settle(settleLimit) }
+func (v Value) Settle() Value {
+	settled := v.settle(settleLimit)
+	if v.IsLazy() && v.lazy().isOrdered() && !settled.IsLazy() {
+		if _, m := v.hasAll(settled.p.items(), Strict); m != nil { // TLC refuses to look for some of the elements
+			return v
+		}
+	}
+	return settled
+}
 
 func (v Value) asElement() Value { return v.settle(elementLimit) }
 
@@ -255,20 +264,22 @@ func (l *lazy) has(x Value, by Comparison) (bool, *clash) {
 			return outside(x, l.value())
 		}
 		if x.IsLazy() {
-			return SubsetEq(x, l.args[0]), nil
+			return by.SubsetEq(x, l.args[0]), nil
 		}
 		return l.args[0].hasAll(x.p.items(), by)
 	case opFuncSet, opProduct, opSeq:
 		if x.Kind() != KindFunc {
 			return outside(x, l.value())
 		}
-		return l.hasFunc(x.function(), by)
+		return l.hasFunc(x, by)
 	case opUnion:
 		var first *clash
 		for _, s := range l.args {
 			found, c := s.has(x, by)
 			if found {
 				return true, nil
+			} else if c != nil && by == Strict && l.by == Strict {
+				return false, c.onlyStrict()
 			} else if first == nil {
 				first = c
 			}
@@ -276,21 +287,32 @@ func (l *lazy) has(x Value, by Comparison) (bool, *clash) {
 		return false, first
 	case opList:
 		for _, e := range l.args {
+			if by == Strict && !compatible(x, e) {
+				return false, &clash{elem: x, set: l.value()}
+			}
 			if Equal(x, e) {
 				return true, nil
 			}
 			if by == Strict {
-				if c := mixedPair(x, e); c != nil {
+				if c := mixedPair(e, x); c != nil {
 					return false, c
 				}
 			}
 		}
 		return false, nil
 	}
-	if found, c := l.args[0].has(x, by); !found {
+	found, c := l.args[0].has(x, by)
+	switch {
+	case by == Lenient || l.op == opFilter:
+		return found && l.admits(x), c
+	case !found && (c == nil || l.op == opMinus):
 		return false, c
 	}
-	return l.admits(x), nil
+	other, d := l.args[1].has(x, by)
+	if !found && other { // TLC may search the operands of an intersection in the other order
+		d = c
+	}
+	return found && d == nil && other == (l.op == opIntersect), d
 }
 
 // admits reports whether a filter, intersection or difference keeps an element of its first operand.
@@ -298,7 +320,7 @@ func (l *lazy) admits(x Value) bool {
 	if l.op == opFilter {
 		return l.keep(x)
 	}
-	return l.args[1].Has(x) == (l.op == opIntersect)
+	return l.by.Has(l.args[1], x) == (l.op == opIntersect)
 }
 
 func (v Value) hasAll(elems []Value, by Comparison) (bool, *clash) {
@@ -310,12 +332,13 @@ func (v Value) hasAll(elems []Value, by Comparison) (bool, *clash) {
 	return true, nil
 }
 
-func (l *lazy) hasFunc(f *header, by Comparison) (bool, *clash) {
-	if l.op == opSeq {
-		if f.aux != nil {
-			return false, nil
+func (l *lazy) hasFunc(x Value, by Comparison) (bool, *clash) {
+	f := x.function()
+	if l.op == opSeq && f.aux != nil ||
+		l.op != opSeq && (!l.dom.IsFinite() && l.dom.IsInfinite() || !f.hasDomain(l.dom.Norm().p)) {
+		if by == Strict && l.refusesKeys(f) {
+			return false, &clash{elem: x, set: l.value(), strict: true}
 		}
-	} else if !l.dom.IsFinite() && l.dom.IsInfinite() || !f.hasDomain(l.dom.Norm().p) {
 		return false, nil
 	}
 	if l.op != opProduct {
@@ -327,6 +350,19 @@ func (l *lazy) hasFunc(f *header, by Comparison) (bool, *clash) {
 		}
 	}
 	return true, nil
+}
+
+// refusesKeys reports whether TLC refuses to look for a function in a set of functions that have other domains.
+func (l *lazy) refusesKeys(f *header) bool {
+	switch {
+	case l.op == opSeq:
+		return !f.hasKeys(KindInt)
+	case l.op == opProduct:
+		return !f.hasKeys(l.dom.p.item(0).p.kind)
+	case !l.dom.IsFinite() || l.dom.Card() != int64(f.len):
+		return false
+	}
+	return mixedPair(Value{p: f}.Domain(), l.dom) != nil
 }
 
 func (l *lazy) isEmpty() bool {

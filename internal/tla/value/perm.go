@@ -156,7 +156,7 @@ func (p *Perm) Apply(v Value) Value {
 	case !changed:
 		return v
 	case h.kind == KindSet:
-		result = strictSet(items)
+		result = SortedSet(mustSort(items))
 	default:
 		to, vals := alloc(KindFunc, len(items))
 		copy(vals, items)

@@ -100,8 +100,8 @@ func sortLarge(items []Value) (n int, a, b Value) {
 	return len(slices.CompactFunc(items, Same)), a, b
 }
 
-// strictSet is Set for a result that must be enumerated. It reorders elems.
-func strictSet(elems []Value) Value {
+// mustSort returns the distinct values in order, enumerated. It reorders elems.
+func mustSort(elems []Value) []Value {
 	for i, e := range elems {
 		elems[i] = e.Norm()
 	}
@@ -109,7 +109,7 @@ func strictSet(elems []Value) Value {
 	if !a.IsZero() {
 		failCompare(a, b)
 	}
-	return SortedSet(elems[:n])
+	return elems[:n]
 }
 
 func (v Value) mustBeSet() {
@@ -158,9 +158,6 @@ func (v Value) Card() int64 {
 
 // Has returns x \in v. It fails if x cannot be compared with the elements.
 func (v Value) Has(x Value) bool { return Lenient.Has(v, x) }
-
-// clash is a test that TLC refuses: whether elem is in set, or, only for Strict, whether it equals other.
-type clash struct{ elem, set, other Value }
 
 // outside is the result of has for an x that is not of the kind of the elements of set.
 func outside(x, set Value) (bool, *clash) {
@@ -264,7 +261,7 @@ func (v Value) With(x Value) Value {
 	v.mustBeSet()
 	if v.n == unhashed || x.n == unhashed {
 		if v, x = v.asOperand(), x.asElement(); !v.IsNorm() || !x.IsNorm() {
-			return lazyUnion(v, Set(x))
+			return Lenient.lazyUnion(v, Set(x))
 		}
 	}
 	if v.p.len <= scanLimit && v.p.find(x) >= 0 {
@@ -273,7 +270,7 @@ func (v Value) With(x Value) Value {
 	at := v.p.place(x)
 	switch {
 	case at < 0:
-		return lazyUnion(v, Set(x))
+		return Lenient.lazyUnion(v, Set(x))
 	case at > 0 && Same(v.p.item(at-1), x), at < int(v.p.len) && Same(v.p.item(at), x):
 		return v
 	}
@@ -301,8 +298,12 @@ func (c Comparison) Without(v, x Value) Value {
 	}
 	at := v.p.find(x)
 	if at < 0 {
-		c.Has(v, x) // fails if x is of the wrong kind
-		return v
+		if _, m := v.has(x, c); m == nil {
+			return v
+		} else if c == Lenient {
+			m.fail()
+		}
+		return c.combine(opMinus, v, Set(x))
 	}
 	old := v.p.items()
 	if len(old) == 1 {

@@ -7,10 +7,16 @@ type Comparison bool
 const (
 	// Lenient takes such values to be unequal.
 	Lenient Comparison = false
-	// Strict fails where TLC does: if they are the first difference that a comparison meets. A test of membership
-	// makes the comparisons of a binary search, which are among those that TLC makes for any form of the set.
+	// Strict fails where TLC does: if they are the first difference that a comparison meets. Where that depends on
+	// whether TLC has sorted a set yet, or on how it holds a sequence, Strict does not fail.
 	Strict Comparison = true
 )
+
+// clash is a test that TLC refuses: whether elem is in set, or whether it equals other.
+type clash struct {
+	elem, set, other Value
+	strict           bool // Lenient accepts the test of set, as it does every test of other
+}
 
 // Equal returns a = b.
 func (c Comparison) Equal(a, b Value) bool {
@@ -18,9 +24,7 @@ func (c Comparison) Equal(a, b Value) bool {
 		return true
 	}
 	if c == Strict && a.p.kind >= KindSet {
-		if m := mixedPair(a, b); m != nil {
-			m.fail()
-		}
+		mixedPair(a, b).fail()
 	}
 	return false
 }
@@ -31,19 +35,81 @@ func mixedPair(a, b Value) *clash {
 		return nil
 	}
 	if a.n == unhashed || b.n == unhashed {
-		if a.n == setSeed || b.n == setSeed || a.isRange() && b.isRange() { // equal has not enumerated these
+		switch { // equal has not enumerated these
+		case a.n == setSeed:
+			return b.unsortable()
+		case b.n == setSeed:
+			return a.unsortable()
+		case a.isRange() && b.isRange():
 			return nil
 		}
 		a, b = a.Norm(), b.Norm()
 	}
-	if order(a, b) != unordered {
+	if x, _ := culprits(a, b); x.IsZero() {
 		return nil
 	}
 	return &clash{elem: a, other: b}
 }
 
+// culprits returns the first parts in which two enumerated values differ, if TLC refuses to compare them.
+func culprits(a, b Value) (x, y Value) {
+	p, q := a.p, b.p
+	switch {
+	case p.kind != q.kind || p.kind < KindSet:
+		if p == q || compatible(a, b) {
+			return x, y
+		}
+		return a, b
+	case p.flags&isRecord != 0 && !q.hasKeys(KindString):
+		return a, b
+	case p.len != q.len:
+		return x, y
+	}
+	for i := 0; p.kind == KindFunc && p.aux != q.aux && i < int(p.len); i++ {
+		if k, l := p.key(i), q.key(i); !compatible(k, l) {
+			return a, b
+		} else if k.n != l.n {
+			return culprits(k, l)
+		}
+	}
+	for i := range int(p.len) {
+		if k, l := p.item(i), q.item(i); k.n != l.n {
+			return culprits(k, l)
+		}
+	}
+	return x, y
+}
+
+// hasKeys reports whether all keys of a function are of one kind. Model values sort first.
+func (h *header) hasKeys(kind Kind) bool { return h.len == 0 || h.key(0).p.kind == kind }
+
+// origin returns the lazy set of which h is the enumeration, if TLC tests membership in it part by part, or nil.
+func (h *header) origin() *lazy {
+	if h.flags&hasOrigin == 0 {
+		return nil
+	}
+	return h.item(int(h.len)).lazy()
+}
+
+// withOrigin returns the set of the sorted elements of l, which follows them in the object.
+func (l *lazy) withOrigin(elems []Value) Value {
+	if len(elems) == 0 || l.op != opPowerSet && l.op != opFuncSet && l.op != opProduct && !l.isOrdered() {
+		return SortedSet(elems)
+	}
+	h, items := alloc(KindSet, len(elems)+1)
+	items[copy(items, elems)] = l.value()
+	h.len--
+	v := sealSet(h, elems)
+	h.flags |= hasOrigin
+	return v
+}
+
 // mixedWith returns the clash that the search for an enumerated value meets in a set that lacks it, or nil.
 func (h *header) mixedWith(x Value) *clash {
+	if l := h.origin(); l != nil {
+		_, m := l.has(x, Strict)
+		return m.onlyStrict()
+	}
 	if at := h.place(x); at < 0 {
 		return &clash{elem: x, other: h.item(^at)}
 	}
@@ -54,31 +120,29 @@ func (h *header) mixedWith(x Value) *clash {
 func (c Comparison) Has(set, x Value) bool {
 	set.mustBeSet()
 	found, m := set.has(x, c)
-	if m != nil {
-		m.fail()
-	}
+	m.fail()
 	return found
 }
 
-// Probe is Has for a set that is only a part of the one in question. It reports, instead of failing, what only Strict
-// refuses.
+// Probe is Has for a set that is only a part of the one in question. Strict reports a clash instead of failing.
 func (c Comparison) Probe(set, x Value) (found, mixed bool) {
 	set.mustBeSet()
 	found, m := set.has(x, c)
-	if m != nil {
-		return set.Has(x), true
+	if m == nil {
+		return found, false
 	}
-	return found, false
+	if c == Lenient {
+		m.fail()
+	}
+	found, _ = set.has(x, Lenient)
+	return found, true
 }
 
 // Confirm fails if TLC refuses x \in set, after Probe, Mixes or Misfits has reported that of a part of the set.
 func Confirm(set, x Value) {
-	if _, m := set.has(x, Strict); m != nil {
-		if m.other.IsZero() && !m.set.IsLazy() { // also a key of the wrong type, which Lenient accepts in DOMAIN
-			m.other = m.set.p.item(int(m.set.p.len) - 1)
-		}
-		m.fail()
-	}
+	x.unsortable().fail()
+	_, m := set.has(x, Strict)
+	m.onlyStrict().fail()
 }
 
 // Mixes reports whether Strict refuses to compare two values that Equal has found to be unequal.
@@ -96,35 +160,90 @@ func (c Comparison) Misfits(f, key Value) bool {
 	return h.domain().place(key.Norm()) < 0
 }
 
-// fail reports the clash.
-func (m *clash) fail() {
-	if m.other.IsZero() {
-		Fail("cannot test whether %s %v is in %v: its elements are of a different type", m.elem.noun(), m.elem, m.set)
+// MustFit fails if Strict refuses to look for a key in the domain of a function that lacks it.
+func (c Comparison) MustFit(f, key Value) {
+	if !f.IsLazy() && c.Misfits(f, key) {
+		Confirm(f.Domain(), key)
 	}
-	a, b := culprits(m.elem, m.other)
-	format, args := "cannot compare %s %v with %s %v", []any{a.noun(), a, b.noun(), b}
-	if a != m.elem {
-		format, args = format+", in %v and %v", append(args, m.elem, m.other)
-	}
-	e := newError(format, args)
-	e.Mixed = true
-	panic(e)
 }
 
-// culprits returns the parts of two values that make them unordered.
-func culprits(a, b Value) (Value, Value) {
-	x, y := a.p, b.p
-	if x.kind != y.kind || x.kind < KindSet {
-		return a, b
+// MustSearch fails if x is a record and the middle element of a set is another kind of function. TLC compares these
+// two first if it has sorted the set, and refuses them whatever their sizes.
+func MustSearch(set, x Value) {
+	if x.p.flags&isRecord == 0 || set.p.kind != KindSet || set.p.len == 0 {
+		return
 	}
-	for i := 0; x.kind == KindFunc && i < int(x.len); i++ {
-		if order(x.key(i), y.key(i)) != 0 {
-			return culprits(x.key(i), y.key(i))
+	if mid := set.p.item(int(set.p.len / 2)); mid.p.kind == KindFunc && !mid.p.hasKeys(KindString) {
+		(&clash{elem: x, other: mid}).fail()
+	}
+}
+
+// MustMeet fails if TLC refuses to look for the elements of the set a in the set b. It tries at most the given number.
+func MustMeet(a, b Value, most int) {
+	a.mustBeSet()
+	b.mustBeSet()
+	if !b.IsLazy() && b.p.origin() == nil && (a.isRange() || b.p.len < a.p.len) {
+		a, b = b, a
+	}
+	elems := a.listed()
+	for _, e := range elems[max(0, len(elems)-most):] {
+		Confirm(b, e)
+	}
+}
+
+// MustSort fails if two elements that a set lists cannot be compared.
+func MustSort(set Value) { set.unsortable().fail() }
+
+func (v Value) unsortable() *clash {
+	if v.IsLazy() {
+		if _, a, b := sortDistinct(v.listed()); !a.IsZero() {
+			return &clash{elem: a, other: b}
 		}
 	}
-	i := 0
-	for order(x.item(i), y.item(i)) == 0 {
-		i++
+	return nil
+}
+
+// listed returns the elements of a set that are known without enumerating anything. Those of a lazy set are a copy.
+func (v Value) listed() (elems []Value) {
+	if !v.IsLazy() {
+		return v.p.items()
 	}
-	return culprits(x.item(i), y.item(i))
+	for _, x := range v.lazy().args {
+		if op := v.lazy().op; op == opUnion {
+			elems = append(elems, x.listed()...)
+		} else if op == opList && x.IsNorm() {
+			elems = append(elems, x)
+		}
+	}
+	return elems
+}
+
+// onlyStrict marks a clash, which may be nil, as one that Lenient does not meet.
+func (m *clash) onlyStrict() *clash {
+	if m != nil {
+		m.strict = true
+	}
+	return m
+}
+
+// fail reports the clash, unless it is nil.
+func (m *clash) fail() {
+	if m != nil {
+		panic(m.describe())
+	}
+}
+
+func (m *clash) describe() *Error {
+	format := "cannot test whether %s %v is in %v: its elements are of a different type"
+	args := []any{m.elem.noun(), m.elem, m.set}
+	if !m.other.IsZero() {
+		a, b := culprits(m.elem, m.other)
+		format, args = "cannot compare %s %v with %s %v", []any{a.noun(), a, b.noun(), b}
+		if a != m.elem {
+			format, args = format+", in %v and %v", append(args, m.elem, m.other)
+		}
+	}
+	e := newError(format, args)
+	e.Mixed = m.strict || !m.other.IsZero()
+	return e
 }

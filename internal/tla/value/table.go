@@ -91,7 +91,7 @@ func (t *Table) share(v Value) Value {
 		return v
 	}
 	h, items := alloc(v.p.kind, int(v.p.len))
-	h.flags = v.p.flags | isStored
+	h.flags = v.p.flags&^hasOrigin | isStored
 	for i, x := range v.p.items() {
 		if x.p.flags&isStored == 0 && (x.p.kind >= KindSet || x.p.kind == KindString && x.atom().rank == unranked) {
 			x = t.Put(x)

@@ -109,7 +109,7 @@ func TestSetAlgebra(t *testing.T) {
 			a = Filter(a, func(Value) bool { return true })
 		}
 		if r.IntN(3) == 0 {
-			b = lazyUnion(b, b)
+			b = Lenient.lazyUnion(b, b)
 		}
 		without := func(vs, other []Value) []Value {
 			return slices.DeleteFunc(slices.Clone(vs), func(v Value) bool { return referenceHas(other, v) })
