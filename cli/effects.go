@@ -8,6 +8,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/model/effects"
 	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/spec"
 )
 
 // effects analyses the sources of the model that the command line selects, for a command that builds it at several
@@ -20,6 +21,14 @@ func (s *subject) effects(ctx context.Context) (found effects.Report, err error)
 		found, err = effects.Check(ctx, model)
 	}
 	return found, err
+}
+
+// withoutEffects returns a function that refuses a model which certainly depends on time, randomness or goroutines.
+func withoutEffects(ctx context.Context) func(spec.Checkable) error {
+	return func(model spec.Checkable) error {
+		_, err := effects.Check(ctx, model)
+		return err
+	}
 }
 
 // warnOfEffects runs a command whose result has no place for warnings, and writes those of the model after it.

@@ -30,6 +30,8 @@ type Options struct {
 	// The defaults are the invariants of its configuration, and TypeOK or a similar name.
 	Lemmas []string
 	Type   string
+	// Inspect, if not nil, is called with the model of each instance. Its error ends the check.
+	Inspect func(spec.Checkable) error
 }
 
 // Progress describes the check that is about to start.
@@ -228,6 +230,9 @@ func (c *checker) instance(s catalog.Scope) (*instance, error) {
 		return nil, err
 	}
 	in.model, err = in.make(in.constants)
+	if err == nil && c.opts.Inspect != nil {
+		err = c.opts.Inspect(in.model)
+	}
 	return in, err
 }
 
