@@ -12,9 +12,10 @@ import (
 // overlap. If a limit is reached before that is known, the result becomes incomplete.
 func confirmOverlaps(ctx context.Context, m *machine.Machine, opts *Options, r *Result) error {
 	partial := opts.Cluster != nil || opts.Checkpoints != nil && opts.Checkpoints.Resume // others took some of the steps
-	if !m.CanOverlap() || !m.SawOverlap() && !partial {
+	if !m.CopiesMayDiffer() {
 		return nil
 	}
+	suspect := m.SawOverlap() || m.CanOverlap() && partial
 	ctx, cancel := limit.Start(ctx, opts.Timeout, opts.Memory)
 	defer cancel()
 	scope := machine.OverlapScope{Holds: r.Verdict == Holds}
@@ -28,9 +29,11 @@ func confirmOverlaps(ctx context.Context, m *machine.Machine, opts *Options, r *
 	exhaustive := r.Verdict == Holds || r.Verdict == NotShown ||
 		slices.ContainsFunc(traces, func(b *Behaviour) bool { return b.Kind == Unreachable })
 	switch {
-	case exhaustive:
-	case len(traces) > 0:
+	case exhaustive && suspect:
+	case !exhaustive && len(traces) > 0:
 		scope.Follows = along(traces)
+	case !suspect: // no step shows that an initial state shares memory with a variable
+		scope.States = min(max(r.Distinct/100, fewOverlapStates/10), fewOverlapStates)
 	case r.Stopped:
 		scope.States = fewOverlapStates
 	default:
@@ -40,7 +43,7 @@ func confirmOverlaps(ctx context.Context, m *machine.Machine, opts *Options, r *
 	switch {
 	case err != nil:
 		return err
-	case complete:
+	case complete || !suspect:
 	case exhaustive:
 		r.Stopped = true
 		r.uncertified(limit.Reason(ctx) + " before writes through overlapping slices were ruled out")

@@ -134,8 +134,24 @@ func Check(ctx context.Context, n *machine.Inductive, opts Options) (*Result, er
 	if failure := limit.Call(func() { result = r.result(ctx, total) }); failure != nil {
 		return nil, fmt.Errorf("model %s: while a counterexample was replayed, the model %w", n.Machine.Name, failure)
 	}
+	if err := r.confirmOverlaps(ctx, result); err != nil {
+		return nil, err
+	}
 	result.Elapsed = time.Since(began)
 	return result, nil
+}
+
+// confirmOverlaps returns an error if a proof, which treats slices as values, does not apply to the Go code.
+func (r *run) confirmOverlaps(ctx context.Context, result *Result) error {
+	if result.Verdict != Proved || !r.Machine.SawOverlap() {
+		return nil
+	}
+	complete, err := r.Machine.SearchOverlaps(ctx, machine.OverlapScope{States: r.opts.MaxReachable})
+	if err == nil && !complete {
+		result.Verdict = Incomplete
+		result.Reason = "slices overlap, and writes through them were not ruled out; store slices.Clone(x) instead of x"
+	}
+	return err
 }
 
 func (o Options) complete() Options {

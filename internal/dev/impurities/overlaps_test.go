@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/induct"
+	jobs "github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -111,9 +113,11 @@ func TestWritesThroughOverlaps(t *testing.T) {
 		"argument": {argument, "B and Notes[0].Entries", "Step1"},
 		"received": {received, "B and Net[0].Entries", "Step1"},
 		"captured": {flatScript(func(s *flat) { s.A = captured }, overwriteLog), "A" + outside, "Step1"},
-		"reset":    {reset, "A" + outside, "Step0"},
+		"reset":    {reset, "a and a package-level or captured variable", "Step1"},
 		"capacity": {flatScript(func(s *flat) { s.A = make([]int, 1, 2) }, func(s *flat) { s.B = append(s.A, 1) },
 			func(s *flat) { s.C = append(s.A, 2) }), "A and B", "Step2"},
+		"large": {flatScript(func(s *flat) { s.A = make([]int, 1, 2000) },
+			func(s *flat) { s.B = append(s.A, make([]int, 1000)...) }, overwriteLog), "A and B", "Step2"},
 		"empty": {flatScript(func(s *flat) { s.A = s.A[:0] }, shareLog, func(s *flat) { s.B = append(s.B, 2) },
 			overwriteLog), "A and B", "Step3"},
 		"array": {flatScript(func(s *flat) { s.B = s.Array[:] }, func(s *flat) { s.Array[1]++ }),
@@ -137,6 +141,67 @@ func TestWritesThroughOverlaps(t *testing.T) {
 	}
 	if got := slices.Concat(both, captured, first); !slices.Equal(got, []int{1, 1, 1}) {
 		t.Errorf("the model's own slices are now %v", got)
+	}
+}
+
+func TestInitialStateSharesAVariable(t *testing.T) {
+	limits, config := []int{1}, &note{[]int{1}}
+	sliced := flatScript(func(s *flatLogs) { s.A[0] = 9 }, func(s *flatLogs) { s.Array[0] = limits[0] })
+	sliced.Init = spec.Only(flatLogs{A: limits})
+	pointed := linkedScript(func(s *linkedLogs) { s.P.Entries = nil })
+	pointed.Init = spec.Only(linkedLogs{P: config})
+	pointed.Properties = []spec.Property[linkedLogs]{spec.Invariant("Kept", func(*linkedLogs) error {
+		if len(config.Entries) == 0 {
+			return errors.New("lost")
+		}
+		return nil
+	})}
+	const shared = " and a package-level or captured variable share memory"
+	for want, m := range map[string]spec.Checkable{
+		"a" + shared + ", so a write to one changes the other: action Step1 reads": sliced, "p.entries" + shared: pointed,
+	} {
+		if verdict, err := check(t, m, explorer.CheckOptions{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("verdict %q, error %v; expected %q", verdict, err, want)
+		}
+	}
+	if limits[0] != 1 || len(config.Entries) != 1 {
+		t.Errorf("the variables are now %v and %v", limits, config)
+	}
+}
+
+// In a proof, the overlap may come later than the states that are vetted before it.
+func TestProofWithOverlap(t *testing.T) {
+	for _, writes := range []bool{true, false} {
+		m := flatScript(shareLog, func(s *flatLogs) {
+			if writes {
+				s.A[0] = 0
+			}
+		})
+		m.Induction = &spec.Induction[flatLogs]{
+			States: []spec.Variable[flatLogs]{
+				spec.Choose("pc", spec.Range(0, 2), func(s *flatLogs, v int) { s.PC = v }),
+				spec.Choose("a", spec.Range(0, 1), func(s *flatLogs, v int) { s.A = []int{v} }),
+				spec.Choose("b", spec.Range(0, 1), func(s *flatLogs, v int) { s.B = slices.Repeat([]int{1}, v) }),
+			},
+			Lemmas: []spec.Lemma[flatLogs]{spec.NewLemma("Sent", func(s *flatLogs) error {
+				if s.PC == 0 && s.A[0] != 1 || slices.Contains(s.B, 0) {
+					return errors.New("changed")
+				}
+				return nil
+			})},
+		}
+		n, err := m.Untyped().CompileInduction()
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := induct.Check(t.Context(), n, induct.Options{Workers: 1})
+		if writes && (err == nil || !strings.Contains(err.Error(), "A and B share memory")) ||
+			!writes && (err != nil || r.Verdict != induct.Proved) {
+			t.Errorf("writes %v: result %+v, error %v", writes, r, err)
+		}
+		if err := jobs.Vet(t.Context(), m.Untyped(), 1); (err != nil) != writes {
+			t.Errorf("writes %v: Vet returns %v", writes, err)
+		}
 	}
 }
 

@@ -27,7 +27,7 @@ func (s *Scratch) Insert(order Insertion) { s.decoder().order = order }
 type decoder struct {
 	s     *Scratch
 	order Insertion
-	wide  bool // see Widen
+	spare int // see Widen
 
 	b       []byte
 	inKey   int
@@ -177,9 +177,9 @@ func (d *decoder) elements(n *node, data unsafe.Pointer, count int) {
 func (d *decoder) slice(n *node, at unsafe.Pointer) {
 	count := int(d.number()) - 1
 	room := count
-	if d.wide && n.plain && (count >= 0 || !n.keepsEmpty) {
+	if d.spare > 0 && n.plain && (count >= 0 || !n.keepsEmpty) {
 		count = max(count, 0)
-		room = count + n.spare()
+		room = count + d.spare
 	}
 	if count < 0 {
 		return

@@ -15,11 +15,12 @@ import (
 type span struct {
 	extent
 	used  uintptr // of a slice: the size of its elements
+	len   int     // and their number
 	plain bool
 }
 
 func (n *node) spanOf(h *Slice) span {
-	return span{extent{h.data, uintptr(h.cap) * n.stride}, uintptr(h.len) * n.stride, n.plain}
+	return span{extent{h.data, uintptr(h.cap) * n.stride}, uintptr(h.len) * n.stride, h.len, n.plain}
 }
 
 // eachNode visits the nodes that n reaches, each once.
@@ -41,18 +42,15 @@ func (l *Layout) CanOverlap() (can bool) {
 	return can
 }
 
-// spare returns the spare capacity that Widen gives to a slice.
-func (n *node) spare() int { return int(max(8, 256/max(1, n.stride))) }
-
-// Widen gives spare capacity to the plain slices of the following copies, also to empty ones.
-func (s *Scratch) Widen() {
+// Widen gives room for so many more elements to the plain slices of the following copies, also to empty ones.
+func (s *Scratch) Widen(spare int) {
 	if s.l.graph != nil {
-		s.decoder().wide = true
+		s.decoder().spare = spare
 		return
 	}
 	s.l.root.eachNode(map[*node]bool{}, func(n *node) {
 		if n.plain {
-			s.arenas[n.arena].spare = n.spare()
+			s.arenas[n.arena].spare = spare
 		}
 	})
 }
@@ -105,9 +103,15 @@ func (s *Spans) flat(ops []op, p unsafe.Pointer) {
 	}
 }
 
-// HasPlain reports whether there is a plain slice, which may be nil.
-func (s *Spans) HasPlain() bool {
-	return slices.ContainsFunc(s.list, func(x span) bool { return x.plain })
+// Longest returns the length of the longest plain slice, or -1 if there is none, not even a nil one.
+func (s *Spans) Longest() int {
+	longest := -1
+	for k := range s.list {
+		if x := &s.list[k]; x.plain {
+			longest = max(longest, x.len)
+		}
+	}
+	return longest
 }
 
 // byAddress returns the positions of the spans that are not empty, in the order of their addresses.

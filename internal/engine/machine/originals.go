@@ -40,19 +40,23 @@ const copyRemedy = "a copy has new addresses, no empty or overlapping slices, an
 	"state; compare IDs instead of pointers to globals, test len(x) == 0 instead of x == nil, store " +
 	"slices.Clone(x) instead of sharing a slice, and set ignored callbacks at the start of each action"
 
+// CopyError says that a copy of a state behaves differently from the original, so that no verdict applies to the code.
+type CopyError struct{ Model, Difference string }
+
+func (e *CopyError) Error() string { return fmt.Sprintf("model %s: %s", e.Model, e.Difference) }
+
 // CompareWithOriginal samples whether copies of the state behave like the original, after a search of the given
 // number of states. It returns notes for the ledger. A difference is an error.
 func (m *Machine) CompareWithOriginal(states uint64) (notes []string, err error) {
-	graph := m.layout.Graph()
-	if m.Interpreted != nil || !graph && !m.CanOverlap() {
+	if !m.CopiesMayDiffer() {
 		return nil, nil
 	}
 	w := m.newWalker()
 	w.left = int(min(states*stepsPerState, baseSteps+states/statesPerStep, mostSteps))
 	switch difference := w.walks(); {
 	case difference != "":
-		return nil, fmt.Errorf("model %s: %s", m.Name, difference)
-	case graph:
+		return nil, &CopyError{m.Name, difference}
+	case m.layout.Graph():
 		return []string{"that copies behave like the original was sampled by random walks without copying, not proved"}, nil
 	}
 	return nil, nil

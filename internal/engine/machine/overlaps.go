@@ -56,6 +56,11 @@ func (c *Machine) watchInitial(of *codec.Scratch, s unsafe.Pointer) {
 // CanOverlap reports whether the state can hold slices that overlap.
 func (c *Machine) CanOverlap() bool { return c.overlaps != nil }
 
+// CopiesMayDiffer reports whether the state has slices, maps or pointers that a copy does not keep as they are.
+func (c *Machine) CopiesMayDiffer() bool {
+	return c.CanOverlap() || c.model.Interpreted == nil && c.layout.Graph()
+}
+
 // SawOverlap reports whether the machine's workers have met a state or a step in which slices may overlap.
 func (c *Machine) SawOverlap() bool { return c.overlaps != nil && c.overlaps.Load() }
 
@@ -84,7 +89,7 @@ func (c *Machine) SearchOverlaps(ctx context.Context, scope OverlapScope) (compl
 	}))
 	for s.again = true; s.again; {
 		if difference := s.run(); difference != "" {
-			return false, fmt.Errorf("model %s: %s", c.Name, difference)
+			return false, &CopyError{c.Name, difference}
 		}
 	}
 	return !s.stopped, nil
@@ -113,9 +118,10 @@ type overlapSearch struct {
 }
 
 type overlapState struct {
-	saved codec.Saved
-	trail *trail
-	depth int
+	saved   codec.Saved
+	initial codec.Saved // the memory that its initial state referred to
+	trail   *trail
+	depth   int
 }
 
 // trail lists steps, the last one first.
@@ -165,7 +171,7 @@ func (s *overlapSearch) start() {
 		}
 		s.layout.Assign(s.original.At, state)
 		pristine := s.original.Save()
-		s.admit(state, overlapState{}, nil)
+		s.admit(state, overlapState{initial: pristine[1:]}, nil)
 		pristine.Restore()
 		s.initial = append(s.initial, pristine...)
 	}
@@ -196,7 +202,7 @@ func (s *overlapSearch) admit(value unsafe.Pointer, from overlapState, label fun
 		s.scope.Slow()
 	}
 	s.original.Separate()
-	next := overlapState{saved: s.original.Save()}
+	next := overlapState{saved: s.original.Save(), initial: from.initial}
 	if label != nil {
 		next.trail, next.depth = &trail{label(), from.trail}, from.depth+1
 	}
@@ -218,6 +224,9 @@ func (s *overlapSearch) expand() (difference string) {
 	}()
 	s.at.saved.Restore()
 	s.before.take(s.original.At)
+	if reader := s.readsInitial(); reader != "" {
+		return s.explainInitial(reader)
+	}
 	if difference = s.invariants(s.scope.Holds); difference != "" {
 		return s.explain(difference)
 	}

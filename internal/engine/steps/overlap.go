@@ -17,9 +17,13 @@ import (
 type overlapWatch struct {
 	wide      *Steps           // repeats the steps; made on first use
 	arguments []*codec.Scratch // by action: nil if its argument has no slices
+	spare     int              // the capacity that wide adds
 	spans     codec.Spans
 	one, two  []byte
 }
+
+// spareFor returns a spare capacity that suffices for the appends of a step, given the longest slice of its result.
+func spareFor(longest int) int { return max(8, 2*longest) }
 
 // look examines the step that s has just taken.
 func (w *overlapWatch) look(s *Steps) {
@@ -31,16 +35,23 @@ func (w *overlapWatch) look(s *Steps) {
 func (w *overlapWatch) prepare(s *Steps) {
 	w.wide = New(s.layout, s.actions)
 	w.wide.watch, w.wide.params = nil, s.params
-	w.wide.Memory.Widen()
 	for k := range s.actions {
 		c := copiesOf(s.argumentType(k))
 		w.wide.copies[k] = c
 		if r := w.wide.referring[k]; r != nil {
 			c.mem = r.layout.NewScratch()
-		} else if c.mem != nil {
-			c.mem.Widen()
 		}
 		w.arguments = append(w.arguments, c.mem)
+	}
+}
+
+func (w *overlapWatch) widen(spare int) {
+	w.spare = spare
+	w.wide.Memory.Widen(spare)
+	for _, c := range w.wide.copies {
+		if c.mem != nil {
+			c.mem.Widen(spare)
+		}
 	}
 }
 
@@ -52,11 +63,15 @@ func (w *overlapWatch) suspect(s *Steps) (suspect bool) {
 	}()
 	w.spans.Reset()
 	w.one = w.spans.Add(w.one[:0], s.Memory, s.After)
-	if !w.spans.HasPlain() {
+	longest := w.spans.Longest()
+	if longest < 0 {
 		return false
 	}
 	if w.wide == nil {
 		w.prepare(s)
+	}
+	if longest >= w.spare {
+		w.widen(spareFor(longest))
 	}
 	argument, enabled := w.repeat(s)
 	if !enabled {
@@ -150,12 +165,10 @@ func (a *Action) Watched(state *codec.Layout) Handler {
 	handler, seen := a.Handler, a.Overlaps
 	node, message := state.Part(a.Receives.Node), state.Part(a.Receives.Message)
 	// try runs the handler on copies, and returns the encoding of its results.
-	try := func(spans *codec.Spans, local, m unsafe.Pointer, wide bool) (results []byte) {
+	try := func(spans *codec.Spans, local, m unsafe.Pointer, spare int) (results []byte) {
 		nodes, messages := node.NewScratch(), message.NewScratch()
-		if wide {
-			nodes.Widen()
-			messages.Widen()
-		}
+		nodes.Widen(spare)
+		messages.Widen(spare)
 		ownNode, ownMessage, out := node.New(), message.New(), new(Outbox)
 		nodes.Copy(ownNode, local)
 		messages.Copy(ownMessage, m)
@@ -173,9 +186,12 @@ func (a *Action) Watched(state *codec.Layout) Handler {
 		return results
 	}
 	return func(local, m unsafe.Pointer, out *Outbox) bool {
-		var spans codec.Spans
-		if !seen.Load() && (!bytes.Equal(try(&spans, local, m, false), try(&spans, local, m, true)) || spans.Overlap()) {
-			seen.Store(true)
+		if !seen.Load() {
+			var spans codec.Spans
+			narrow := try(&spans, local, m, 0)
+			if !bytes.Equal(narrow, try(&spans, local, m, spareFor(spans.Longest()))) || spans.Overlap() {
+				seen.Store(true)
+			}
 		}
 		return handler(local, m, out)
 	}

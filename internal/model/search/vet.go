@@ -29,7 +29,8 @@ func Vet(ctx context.Context, m *machine.Model, workers int) error {
 		Options:    explorer.Options{Workers: workers, MaxStates: vettedStates},
 		Properties: append([]string{}, SafetyProperties(m)...), NoReduction: true,
 	})
-	if _, faulty := errors.AsType[*explorer.ModelError](err); faulty {
+	_, faulty := errors.AsType[*explorer.ModelError](err)
+	if _, differs := errors.AsType[*machine.CopyError](err); faulty || differs {
 		return err
 	}
 	return nil
