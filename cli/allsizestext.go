@@ -133,7 +133,7 @@ func showVerdict(p *display.Printer, r *allsizes.Result) {
 		if len(names) == 0 {
 			names = r.Lemmas
 		}
-		say("PROVED", "%s in module %s, %s (%s)", strings.Join(names, ", "), r.Module, r.Range(), total)
+		say("PROVED", "%s in module %s, %s (%s)%s", strings.Join(names, ", "), r.Module, r.Range(), total, r.Caveat())
 	case r.Undefined() != nil:
 		o := r.Undefined()
 		say("UNKNOWN", "the lemmas of module %s are inductive, but %s may have no value, which would stop a search "+
@@ -193,7 +193,9 @@ func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
 		}
 	}
 	entry("scope", r.Scope)
-	if r.Verdict == allsizes.Proved && r.Sizes == allsizes.OneSize {
+	if one := r.Verdict == allsizes.Proved && r.Sizes == allsizes.OneSize; one && len(r.Given) > 0 {
+		entry("sizes", "No constant that the actions use is left free, given "+strings.Join(r.Given, " and ")+".")
+	} else if one {
 		entry("sizes", "The module has no size parameter. To prove more, declare its numbers and sets as CONSTANT.")
 	} else if r.Verdict == allsizes.Proved {
 		entry("sizes", "Numbers and sets that the module writes out do not vary.")

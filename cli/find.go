@@ -113,6 +113,7 @@ func (i *induction) find(ctx context.Context) error {
 	}
 	req := plan.FindRequest{
 		Options: i.options(), Goals: f.goals, Predicates: f.predicates, ThisSize: f.thisSize.value, Out: f.out.value,
+		Command: i.line("", i.entry),
 	}
 	if loaded, ok := model.(interface{ Module() any }); ok {
 		req.Module, _ = loaded.Module().(plan.Module)

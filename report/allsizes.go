@@ -113,8 +113,8 @@ func (d *document) allSizesChecks() (blocks []doc.Block) {
 	for _, r := range summary.Proofs {
 		text := fmt.Sprintf("Not proved; the result is %s.", r.Verdict)
 		if r.Verdict == allsizes.Proved {
-			text = fmt.Sprintf("Proved, in %s: %s.",
-				display.Count(uint64(len(r.Obligations)), "obligation"), strings.Join(r.Invariants(), ", "))
+			text = fmt.Sprintf("Proved, in %s: %s%s.",
+				display.Count(uint64(len(r.Obligations)), "obligation"), strings.Join(r.Invariants(), ", "), r.Caveat())
 		}
 		if o := r.Undefined(); o != nil {
 			text += " " + cmp.Or(o.Operation, o.Lemma) + " may have no value."

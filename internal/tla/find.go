@@ -30,8 +30,9 @@ type finder struct {
 	checks     []*eval.Expr // by property
 	bounds     []*eval.Expr
 	stepBounds []*eval.Expr
-	unsafe     bool  // a sample violates a property
-	failure    error // the latest failure to evaluate an action
+	next       ir.Expr
+	unsafe     *atoms.State // a sample that violates a property
+	failure    error        // the latest failure to evaluate an action
 
 	options induct.Options
 	checked *induct.Result
@@ -63,10 +64,10 @@ func (m *Module) LemmaSubject(ctx context.Context, predicates []string, opts ind
 		s.Unasked = f.typeName
 	}
 	// The next size is a courtesy: an assumption or a definition may well rule it out.
-	if larger, constants := m.larger(); larger != nil {
+	if larger, constants := m.larger(func(string) bool { return true }); larger != nil {
 		if g, err := larger.finder(ctx, f.Named); err == nil {
-			s.Problem.Larger, s.Larger = g.problem(), constants
-			s.Persists = func() bool { return larger.persists(ctx) }
+			s.Problem.Larger, s.Larger = g.problem(), strings.Join(constants, ", ")
+			s.Intended = func() bool { return f.intended(ctx, constants) }
 			s.Label = func(from, to infer.State) string {
 				if from.(*atoms.State).Owner == g {
 					return g.label(from, to)
@@ -85,6 +86,7 @@ func (m *Module) finder(ctx context.Context, predicates []string) (*finder, erro
 	if err != nil {
 		return nil, err
 	}
+	f.next = spec.Next
 	in := atoms.Input{
 		Spec: m.Spec, Program: m.Program, Names: m.Names, Uses: []ir.Expr{spec.Init, spec.Next}, Predicates: predicates,
 	}
@@ -117,7 +119,7 @@ func (m *Module) finder(ctx context.Context, predicates []string) (*finder, erro
 	if in.Samples, err = f.samples(ctx); err != nil {
 		return nil, err
 	}
-	if f.unsafe { // the result will be a trace, and there may be too few samples to tell the parameters' sets
+	if f.unsafe != nil { // the result will be a trace, and there may be too few samples to tell the parameters' sets
 		in.Predicates = nil
 	}
 	if failed := try(spec.Init.Pos(), func() { f.Vocabulary, err = atoms.New(in) }); failed != nil {
@@ -155,15 +157,19 @@ func (f *finder) samples(ctx context.Context) (all []*atoms.State, err error) {
 	add := func(_ string, s infer.State) {
 		if key := atoms.Key(s); !seen[key] {
 			seen[key], queue = true, append(queue, s)
-			if f.unsafe = f.unsafe || s.(*atoms.State).Failed == "" && f.violated(s) != ""; f.inside(s.(*atoms.State)) {
-				all = append(all, s.(*atoms.State))
+			state := s.(*atoms.State)
+			if f.unsafe == nil && state.Failed == "" && f.violated(s) != "" {
+				f.unsafe = state
+			}
+			if f.inside(state) {
+				all = append(all, state)
 			}
 		}
 	}
 	for k := 0; k < len(f.initial); k += 1 + 4*len(f.initial)/maxSamples {
 		add("", f.initial[k])
 	}
-	for depth := 0; len(queue) > 0 && len(all) < maxSamples && !f.unsafe && ctx.Err() == nil; depth++ {
+	for depth := 0; len(queue) > 0 && len(all) < maxSamples && f.unsafe == nil && ctx.Err() == nil; depth++ {
 		k := r.IntN(len(queue))
 		if depth%24 > 0 {
 			k = max(k, len(queue)-1-r.IntN(4))

@@ -149,3 +149,35 @@ func TestBadPredicatesAreRefused(t *testing.T) {
 		}
 	}
 }
+
+// Each module is safe with three nodes, and unsafe with four.
+func TestOnlyIntendedSizesAreAccused(t *testing.T) {
+	const finite, two = "ASSUME IsFiniteSet(Node)", "Cardinality(s) >= 2"
+	for _, c := range []struct {
+		head, quorum, k string
+		intended        bool
+	}{
+		{"", two, "k", false},
+		{`ASSUME K \notin Node`, two, "k", false},
+		{finite, two, "k", true},
+		{"", "2 * Cardinality(s) >= Cardinality(Node)", "k", true},
+		{"ASSUME Cardinality(Node) > 2 * K", "Cardinality(s) > K", "1", true},
+		{"ASSUME Cardinality(Node) >= K", "Cardinality(s) >= K", "2", false},
+		{finite, "Cardinality(s) * K >= 4", "2", false}, // K has to fall
+		{finite, `Cardinality(s) \in K`, "{2, 3}", false},
+		{finite, "Cardinality(s) >= Cardinality(K)", "{k1, k2}", false},
+	} {
+		s, err := subjectOf(t, "EXTENDS Naturals, FiniteSets\nCONSTANTS Node, K\n"+c.head+"\nEnough(s) == "+c.quorum+`
+VARIABLES yes, split
+TypeOK == yes \subseteq Node /\ split \in BOOLEAN
+Init == yes = {} /\ split = FALSE
+Next == \E n \in Node : yes' = yes \cup {n} /\ split' = (Enough(yes) /\ Enough(Node \ yes))
+Safe == ~split`, "CONSTANTS Node = {a, b, c} K = "+c.k)
+		if err != nil || s.Intended == nil {
+			t.Fatalf("%+v: got no larger size, and %v", c, err)
+		}
+		if s.Intended() != c.intended {
+			t.Errorf("%+v: got the opposite", c)
+		}
+	}
+}

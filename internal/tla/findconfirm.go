@@ -142,10 +142,10 @@ func (f *finder) valueOf(view machine.Value) value.Value {
 	return value.FromPairs(keys, parts)
 }
 
-// larger returns the module with one more element in each constant that is a set of two or more model values, and the
-// new constants. A constant that lists the majorities of such a set grows with it. If there is no such set, or
+// larger returns the module with one more element in each selected constant that is a set of two or more model values,
+// and the new constants. A constant that lists the majorities of such a set grows with it. If there is no such set, or
 // another constant has its elements, larger returns nil.
-func (m *Module) larger() (*Module, string) {
+func (m *Module) larger(selected func(name string) bool) (*Module, []string) {
 	ev := newEvaluator(m.Program, m.values, len(m.Spec.Variables))
 	sets, families := map[string][]value.Value{}, map[string][]value.Value{}
 	var order, changed []string
@@ -165,12 +165,12 @@ func (m *Module) larger() (*Module, string) {
 	grown, taken := map[string][]value.Value{}, slices.Concat(m.Config.Strings, m.Spec.Strings)
 	for _, name := range order {
 		all := sets[name]
-		if all == nil {
+		if all == nil || !selected(name) {
 			continue
 		}
 		for other, elements := range sets {
 			if other != name && !value.Intersect(value.Set(all...), value.Set(elements...)).IsEmpty() {
-				return nil, ""
+				return nil, nil
 			}
 		}
 		extra := all[0].Text()
@@ -183,23 +183,28 @@ func (m *Module) larger() (*Module, string) {
 		if family := families[name]; family != nil {
 			k := slices.IndexFunc(order, func(set string) bool { return majorities(family, sets[set]) })
 			if k < 0 {
-				return nil, ""
+				return nil, nil
+			}
+			if grown[order[k]] == nil {
+				continue
 			}
 			value.Subsets(grown[order[k]], len(grown[order[k]])/2+1, func(quorum value.Value) bool {
 				grown[name] = append(grown[name], quorum)
 				return true
 			})
 		}
-		changed = append(changed, name+" = "+value.Set(grown[name]...).String())
+		if grown[name] != nil {
+			changed = append(changed, name+" = "+value.Set(grown[name]...).String())
+		}
 	}
 	if changed == nil {
-		return nil, ""
+		return nil, nil
 	}
 	larger, err := m.with(changed)
 	if err != nil {
-		return nil, ""
+		return nil, nil
 	}
-	return larger, strings.Join(changed, ", ")
+	return larger, changed
 }
 
 // with returns the module with other values for some constants, each given as NAME = VALUE.
@@ -207,32 +212,65 @@ func (m *Module) with(constants []string) (*Module, error) {
 	return m.reread(m.Files[0].Text, m.Config.File.Text+"\nCONSTANTS\n"+strings.Join(constants, "\n")+"\n")
 }
 
-// persists reports whether the module has a violation however the numbers of its configuration are raised. It reports
-// false if the configuration replaces a constant with a definition, which may be written for one size.
-func (m *Module) persists(ctx context.Context) bool {
-	raised, greatest := [][]string{nil}, [][]string(nil)
-	for k, b := range m.Config.Constants {
-		declared := slices.ContainsFunc(m.Spec.Constants, func(d *ir.Def) bool { return d.Name == b.Name.Text })
-		if b.Value == nil && declared || len(raised) > found.MaxVariations {
+// intended reports whether the module is to blame for a violation with the given larger sets. It is if the violation
+// remains where only the sets of a variable size grow, with all nearby numbers that the assumptions allow. It reports
+// false if the configuration has another set or an override, which may be written for one size.
+func (f *finder) intended(ctx context.Context, grown []string) bool {
+	var numbers []string
+	var ranges [][2]int
+	for k, b := range f.Config.Constants {
+		_, scalar := b.Value.(*ir.Literal)
+		grows := slices.ContainsFunc(grown, func(c string) bool { return strings.HasPrefix(c, b.Name.Text+" = ") })
+		switch n, err := strconv.Atoi(b.Text); {
+		case grows || b.Value != nil && config.Replaced(f.Config.Constants, k):
+		case !scalar || len(b.Args) > 0 || b.Module.Text != "":
 			return false
+		case err == nil:
+			numbers, ranges = append(numbers, b.Name.Text), append(ranges, [2]int{0, 2*n + 2})
 		}
-		n, err := strconv.Atoi(b.Text)
-		if err != nil || len(b.Args) > 0 || config.Replaced(m.Config.Constants, k) {
-			continue
-		}
-		for _, c := range raised {
-			raised = append(raised, append(slices.Clone(c), fmt.Sprint(b.Name.Text, " = ", n+1)))
-		}
-		greatest = append(greatest, []string{fmt.Sprint(b.Name.Text, " = ", 2*n+2)})
 	}
-	return !slices.ContainsFunc(slices.Concat(raised[1:], greatest), func(constants []string) bool {
-		other, err := m.with(constants)
-		if err != nil { // an assumption rules them out
-			return false
+	larger, _ := f.larger(f.variable)
+	return larger != nil && found.Always(ranges, func(values []int) bool {
+		other := larger
+		var constants []string
+		for k, name := range numbers {
+			constants = append(constants, fmt.Sprint(name, " = ", values[k]))
 		}
-		f, err := other.finder(ctx, nil)
-		return err != nil || !f.unsafe
+		if constants != nil {
+			var err error
+			if other, err = larger.with(constants); err != nil { // an assumption rules them out
+				return true
+			}
+		}
+		g, err := other.finder(ctx, nil)
+		return err == nil && g.unsafe != nil && g.fault(g.unsafe) == nil &&
+			slices.Contains(names(g.Config.Invariants), g.violated(g.unsafe))
 	})
+}
+
+// variable reports whether the module shows that a constant set may have several sizes: an assumption says more about
+// it than what it contains, or an action depends on its cardinality.
+func (f *finder) variable(name string) (shown bool) {
+	is := func(e ir.Expr) bool {
+		for m, ok := e.(*ir.Mapped); ok; m, ok = e.(*ir.Mapped) {
+			e = m.Expr
+		}
+		a, ok := e.(*ir.Apply)
+		return ok && a.Def == f.Spec.Names[name]
+	}
+	for _, a := range f.Spec.Assumes {
+		ir.Reach(a.Body, func(e ir.Expr) bool {
+			shown = shown || is(e)
+			b, ok := e.(*ir.Builtin)
+			return !ok || b.Op != ir.In && b.Op != ir.NotIn || !is(b.Args[1])
+		})
+	}
+	ir.Reach(f.next, func(e ir.Expr) bool {
+		a, ok := e.(*ir.Apply)
+		shown = shown || ok && a.Def.Library && a.Def.Name == "Cardinality" && slices.ContainsFunc(a.Args, is)
+		return !shown
+	})
+	return shown
 }
 
 // majorities reports whether a family has all smallest majorities of a small set, and only majorities.

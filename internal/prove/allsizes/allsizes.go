@@ -114,6 +114,9 @@ type Result struct {
 	// Evaluations has the obligations of the kind Defined. They are tried once all others are proved, up to the first
 	// that is not. Verdict is then Unknown.
 	Evaluations []Obligation `json:"evaluations,omitempty"`
+	// Unexamined lists the statements of the configuration that a search evaluates, and that were shown neither to
+	// have a value nor to lack one. They do not change Verdict.
+	Unexamined []string `json:"unexamined,omitempty"`
 	// Uncovered says why the proof does not cover the configured instance, although every obligation is proved. Verdict
 	// is then Unknown.
 	Uncovered []string `json:"uncovered,omitempty"`
@@ -157,6 +160,14 @@ func (r *Result) Range() string {
 		return "for all sizes of " + free + ", given " + given
 	}
 	return "for all sizes of " + free
+}
+
+// Caveat returns a clause that qualifies a proof, with a leading semicolon, or "".
+func (r *Result) Caveat() string {
+	if r.Unexamined == nil {
+		return ""
+	}
+	return "; not examined for evaluation errors: " + strings.Join(r.Unexamined, ", ")
 }
 
 // Undefined returns the obligation of the kind Defined that is not proved, or nil.

@@ -131,13 +131,17 @@ func TestVerdicts(t *testing.T) {
 			found.Violated, "VIOLATED: Safe is false after 1 step, so"},
 		"next size unsafe": {confirmed(&infer.Trial{Violated: "Safe", Trace: trace}), proved,
 			found.Violated, "Safe is false after 1 step at a larger size (--nodes 4)"},
+		"next size not intended": {confirmed(&infer.Trial{Violated: "Safe", Trace: trace}), proved,
+			found.Proved, "warning: Safe is violated with --nodes 4"},
 		"next size fails": {confirmed(&infer.Trial{Violated: "no panics", Trace: trace, Skipped: "it panics"}), proved,
 			found.Proved, "next size not tried: it panics"},
 		"next size not inductive": {confirmed(&infer.Trial{Counterexample: step}), proved,
 			found.Proved, "warning: the invariant is not inductive at the next size: --nodes 4"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := subject(&tt.checked).Report(&tt.result)
+			s := subject(&tt.checked)
+			s.Intended = func() bool { return name != "next size not intended" }
+			r := s.Report(&tt.result)
 			out := text(t, r)
 			if r.Verdict != tt.verdict || !strings.Contains(out, tt.want) ||
 				strings.Contains(out, "PROVED") != (tt.verdict == found.Proved) {

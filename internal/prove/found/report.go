@@ -101,10 +101,11 @@ type Messages struct {
 
 // A Search is a breadth-first search for a violation of the safety properties.
 type Search struct {
-	Constants string `json:"constants"` // those that were raised; empty at the model's own size
+	Constants string `json:"constants"` // those that were changed; empty at the model's own size
 	States    uint64 `json:"states"`
 	Complete  bool   `json:"complete"`
 	Violated  string `json:"violated,omitempty"`
+	Command   string `json:"command,omitempty"` // shows the violation
 }
 
 // NextSize is the result of the trial on a larger instance.
@@ -114,6 +115,7 @@ type NextSize struct {
 	Counterexample *Counterexample `json:"counterexample"`
 	Skipped        string          `json:"skipped,omitempty"`
 	Violated       string          `json:"violated,omitempty"` // a property that a reachable state violates
+	Command        string          `json:"command,omitempty"`  // shows that; a module's configuration must have Constants
 }
 
 // TypeCorrect is the name of the obligation that steps do not leave the type-correct states.
@@ -149,16 +151,17 @@ func (s *Subject) Report(r *infer.Result) *Report {
 	if r.Outcome == infer.Unsafe && r.Violated != s.Unasked {
 		return s.violation(r.Violated, r.Trace, r.Reachable)
 	}
-	if t := r.Larger; s.accuses(t) {
-		out := s.violation(t.Violated, t.Trace, r.Reachable)
+	names := s.Names(r.Lemmas)
+	next := s.nextSize(r.Larger, names)
+	if next != nil && next.Violated != "" && s.Intended != nil && s.Intended() {
+		out := s.violation(next.Violated, r.Larger.Trace, r.Reachable)
 		out.ViolatedAt = s.Larger
 		return out
 	}
 	out := &Report{
 		Verdict: Incomplete, Outcome: r.Outcome, Properties: s.Properties, Conjuncts: s.Properties, Lemmas: []Lemma{},
-		Reachable: r.Reachable, Sampled: r.Sampled,
+		Reachable: r.Reachable, Sampled: r.Sampled, NextSize: next,
 	}
-	names := s.Names(r.Lemmas)
 	for k, l := range r.Lemmas {
 		out.Lemmas = append(out.Lemmas, Lemma{Name: names[k], Sentence: s.Sentence(l), TLA: s.TLA(l)})
 		if k < len(r.Removes) {
@@ -166,9 +169,6 @@ func (s *Subject) Report(r *infer.Result) *Report {
 		}
 	}
 	out.Open = s.counterexample(r.Open, names)
-	if t := r.Larger; t != nil {
-		out.NextSize = &NextSize{s.Larger, t.Sampled, s.counterexample(t.Counterexample, names), t.Skipped, t.Violated}
-	}
 	switch {
 	case r.Outcome == infer.Unsafe:
 		out.Reason = "the types come from " + s.Unasked + ", which the configuration does not check and which is " +

@@ -31,25 +31,53 @@ type Subject struct {
 	Messages *Messages
 	// Larger describes the constants of Problem.Larger, such as "RM = {r1, r2, r3, r4}".
 	Larger string
-	// Persists reports whether a violation of Problem.Larger remains if its other numbers are raised too. Otherwise
-	// those constants may not go together. If it is nil, there are no other numbers.
-	Persists func() bool
+	// Intended reports whether the model shows that it is meant for the constants of Problem.Larger, at which it has a
+	// violation. If it is nil, nothing shows that.
+	Intended func() bool
 	// Unasked names the member of Properties that the user did not ask for, if there is one.
 	Unasked string
 	// Failure returns the error if a state is unsafe because the model cannot be evaluated. It may be nil.
 	Failure func(infer.State) error
 }
 
-// MaxVariations limits the combinations of constants that Persists tries. If there are more, it reports false.
-const MaxVariations = 128
+// maxCombinations limits the work of Always.
+const maxCombinations = 128
 
-// accuses reports whether a violation of the next size is one of the model.
-func (s *Subject) accuses(t *infer.Trial) bool {
-	if t == nil || t.Violated == s.Unasked || !slices.Contains(s.Properties, t.Violated) {
-		return false
+// Always reports whether holds is true of every combination of one number from each range. It reports false if there
+// are too many.
+func Always(ranges [][2]int, holds func(values []int) bool) bool {
+	all := [][]int{nil}
+	for _, r := range ranges {
+		var longer [][]int
+		for v := r[0]; v <= r[1] && len(longer) <= maxCombinations; v++ {
+			for _, values := range all {
+				longer = append(longer, append(slices.Clone(values), v))
+			}
+		}
+		if all = longer; len(all) == 0 || len(all) > maxCombinations {
+			return false
+		}
 	}
-	if s.Failure != nil && s.Failure(t.Trace[len(t.Trace)-1].State) != nil {
-		return false
+	return !slices.ContainsFunc(all, func(values []int) bool { return !holds(values) })
+}
+
+// nextSize describes the trial of Problem.Larger. Only a property that the user asked for counts as violated.
+func (s *Subject) nextSize(t *infer.Trial, lemmas []string) *NextSize {
+	if t == nil {
+		return nil
 	}
-	return s.Persists == nil || s.Persists()
+	n := &NextSize{
+		Constants: s.Larger, Sampled: t.Sampled, Counterexample: s.counterexample(t.Counterexample, lemmas),
+		Skipped: t.Skipped,
+	}
+	if t.Violated != "" && s.Failure != nil {
+		if err := s.Failure(t.Trace[len(t.Trace)-1].State); err != nil {
+			n.Skipped = "the model fails with " + s.Larger + ": " + err.Error()
+			return n
+		}
+	}
+	if t.Violated != s.Unasked && slices.Contains(s.Properties, t.Violated) {
+		n.Violated = t.Violated
+	}
+	return n
 }

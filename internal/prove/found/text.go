@@ -4,14 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
-
-const mayDepend = "; other constants may have to change with it, so check that size to see the trace"
 
 // Text writes the lemmas with their counterexamples, what the answer rests on, and the verdict.
 func (r *Report) Text(w io.Writer) error {
@@ -52,13 +49,22 @@ func (r *Report) Text(w io.Writer) error {
 	default:
 		p.Hanging("PROVED: ", "found an inductive invariant of "+lemmas+" together with "+properties, 8)
 	}
-	for _, s := range r.Searches {
-		if s.Violated != "" {
-			p.Hanging("warning: ", s.Violated+" is violated with "+s.Constants+mayDepend, 9)
+	warn := func(property, constants, command string) {
+		if property == "" {
+			return
 		}
+		how := "To see the trace, run:"
+		if !strings.HasPrefix(constants, "--") {
+			how = "To see the trace, put these constants in the configuration and run:"
+		}
+		p.Hanging("warning: ", property+" is violated with "+constants+", which the model may not be meant for. "+how, 9)
+		p.Linef("           %s", command)
 	}
-	if n := r.NextSize; n != nil && slices.Contains(r.Properties, n.Violated) {
-		p.Hanging("warning: ", n.Violated+" is violated with "+n.Constants+mayDepend, 9)
+	for _, s := range r.Searches {
+		warn(s.Violated, s.Constants, s.Command)
+	}
+	if n := r.NextSize; n != nil {
+		warn(n.Violated, n.Constants, n.Command)
 	}
 	if n := r.NextSize; n != nil && n.Counterexample != nil {
 		p.Hanging("warning: ", "the invariant is not inductive at the next size: "+n.Constants, 9)

@@ -44,7 +44,14 @@ func (u *Unbounded) Outcome() outcome.Outcome {
 	if k := slices.IndexFunc(u.Proofs, func(r *allsizes.Result) bool { return r.Sizes != allsizes.AllSizes }); k >= 0 {
 		name = "the proof " + u.Proofs[k].Range()
 	}
-	o := single(u.Model, name, class, strings.Join(u.Stale, "; "))
+	reasons := slices.Clone(u.Stale)
+	for _, r := range u.Proofs {
+		name += r.Caveat()
+		if r.Uncovered != nil {
+			reasons = append(reasons, "the configured instance is not covered: "+strings.Join(r.Uncovered, "; "))
+		}
+	}
+	o := single(u.Model, name, class, strings.Join(reasons, "; "))
 	for _, r := range u.Proofs {
 		s := outcome.Suite{Name: r.Module}
 		for _, each := range r.Obligations {

@@ -14,6 +14,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/found"
 	"github.com/mcheck/mcheck/internal/prove/infer"
 	"github.com/mcheck/mcheck/internal/prove/infer/gostate"
@@ -32,6 +33,7 @@ type FindRequest struct {
 	Predicates []string // operators of the module that lemmas may use
 	ThisSize   bool     // do not try larger constants
 	Out        string   // the file to which the caller writes the lemmas, for the advice; may be empty
+	Command    string   // checks the model, for the advice
 }
 
 // Module is implemented by a loaded TLA+ module. The interface keeps the front end out of other programs.
@@ -57,6 +59,12 @@ func Find(ctx context.Context, subject Subject, req FindRequest) (r *found.Repor
 	s := &lemmaSearch{Subject: subject, FindRequest: req}
 	if failure := limit.Call(func() { r, err = s.search(ctx) }); failure != nil {
 		err = fmt.Errorf("model %s %w", s.Entry.Name, failure)
+	}
+	if s.Module != nil && tlafiles.Located(err) != nil { // a failed Assert is a violation, whose trace a search gives
+		if result, _ := s.violation(ctx, s.Model, statesForBugs); result != nil && len(result.Violations) > 0 {
+			r, err = s.describe(violatedBy(result.Violations[0])), nil
+			r.Properties = search.SafetyProperties(s.Model)
+		}
 	}
 	if err != nil {
 		return nil, err
@@ -95,7 +103,7 @@ func (s *lemmaSearch) setUp(ctx context.Context) (err error) {
 	if s.Model.DeclaredSpace() != nil && len(s.Model.Induction.Lemmas) > 0 {
 		// The model's own lemmas tell at which size an invariant can be confirmed. They have no other use here.
 		if _, chosen, err := (&sizer{Subject: &s.Subject, opts: opts}).choose(ctx); err == nil && chosen.samples == 0 {
-			s.Constants, s.notes, s.Model = chosen.constants, chosen.notes, chosen.proof.Model
+			s.lower(ctx, chosen)
 		}
 	}
 	if s.goModel, err = gostate.New(ctx, s.Model, gostate.Options{Properties: s.Goals, Check: opts}); err != nil {
@@ -107,7 +115,7 @@ func (s *lemmaSearch) setUp(ctx context.Context) (err error) {
 		if model := s.fitting(sizes[0].constants); model != nil {
 			s.next = sizes[0]
 			_ = s.goModel.SetLarger(ctx, model, s.next.flag)
-			s.problem.Persists = func() bool { return s.persists(ctx, s.next) }
+			s.problem.Intended = func() bool { return s.intended(ctx, s.next) }
 		}
 	}
 	return nil
@@ -152,6 +160,9 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	r := s.problem.Report(result)
 	if r.ViolatedAt != "" && s.goModel != nil {
 		s.Constants = s.next.constants
+	}
+	if n := r.NextSize; n != nil && n.Violated != "" {
+		n.Command = s.command(s.next.constants, n.Violated)
 	}
 	s.describe(r)
 	if alone {

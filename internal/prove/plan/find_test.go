@@ -13,14 +13,15 @@ import (
 )
 
 // seatsEntry is a model in which each node and each guest takes a seat, and there are three seats. With the bug
-// "leave", somebody leaves, which the step invariant forbids. The bug "idle" changes nothing.
+// "leave", somebody leaves, which the step invariant forbids. The bug "idle" changes nothing, and with "crowd" each
+// guest takes another seat.
 func seatsEntry() catalog.Entry {
 	return catalog.Entry{
 		Name: "seats",
 		Params: []catalog.Param{
 			{Name: "guests", Min: 0, Max: 3, Default: 0}, {Name: "nodes", Min: 1, Max: 4, Default: 2},
 		},
-		Bugs: []catalog.Bug{{Name: "leave", Violates: "Stays"}, {Name: "idle", Violates: "Fits"}},
+		Bugs: []catalog.Bug{{Name: "leave", Violates: "Stays"}, {Name: "idle", Violates: "Fits"}, {Name: "crowd"}},
 		New: func(c catalog.Constants) (spec.Checkable, error) {
 			require := func(ok bool) error {
 				if !ok {
@@ -29,6 +30,9 @@ func seatsEntry() catalog.Entry {
 				return nil
 			}
 			people := c.Int("nodes") + 2*c.Int("guests")
+			if c.Bug == "crowd" {
+				people += c.Int("guests")
+			}
 			move := func(n *int, by int, enabled bool) bool {
 				if enabled {
 					*n += by
@@ -68,7 +72,10 @@ func TestFindLooksForBugs(t *testing.T) {
 		{given: nodes(3), class: outcome.Safety, want: `"violated_at": "--nodes 4"`},
 		{given: nodes(3), req: plan.FindRequest{ThisSize: true}, class: outcome.Success, want: "PROVED"},
 		{class: outcome.Success, want: "warning: Fits is violated with --guests 1"},
-		{bug: "idle", class: outcome.Safety, want: "at a larger size (--guests 1)"},
+		{req: plan.FindRequest{Command: "seats"}, class: outcome.Success,
+			want: "run: seats --guests 1 --nodes 2 --property Fits"},
+		{bug: "idle", class: outcome.Success, want: "--property Fits --bug idle"},
+		{given: nodes(1), bug: "crowd", class: outcome.Safety, want: "at a larger size (--guests 1)"},
 		{given: nodes(1), bug: "leave", class: outcome.Safety, want: "Stays is false after 2 steps"},
 		{given: nodes(1), bug: "leave", req: plan.FindRequest{Goals: []string{"Fits"}}, class: outcome.Success,
 			want: "PROVED"},
@@ -127,6 +134,42 @@ func TestFindDoesNotAccuseConstantsThatDoNotGoTogether(t *testing.T) {
 		if err := r.Text(&out); err != nil || plan.OfFound(r).Class != outcome.Success ||
 			!strings.Contains(out.String(), want) || assumed && strings.Contains(out.String(), "violated") {
 			t.Errorf("expected %q in\n%s", want, &out)
+		}
+	}
+}
+
+// A fourth node needs a smaller share, or a larger room. Only a model that has neither is at fault.
+func TestFindTriesAllValuesOfOtherConstants(t *testing.T) {
+	for _, tt := range []struct {
+		leastShare, rooms int
+		class             outcome.Class
+	}{{1, 1, outcome.Success}, {2, 2, outcome.Success}, {2, 1, outcome.Safety}} {
+		e := catalog.Entry{
+			Name: "shares",
+			Params: []catalog.Param{
+				{Name: "nodes", Min: 1, Max: 4, Default: 3}, {Name: "share", Min: tt.leastShare, Max: 3, Default: 2},
+				{Name: "room", Choices: []string{"small", "large"}[:tt.rooms]},
+			},
+			New: func(c catalog.Constants) (spec.Checkable, error) {
+				fits := func(n *int) error { return unless(*n*c.Int("share") <= 6+6*c.Values["room"]) }
+				return spec.Model[int]{
+					Name: "shares", Init: spec.Only(0), Properties: []spec.Property[int]{spec.Invariant("Fits", fits)},
+					Actions: []spec.Action[int]{spec.Do("Take", func(n *int) bool {
+						if *n >= c.Int("nodes") {
+							return false
+						}
+						*n++
+						return true
+					})},
+				}, nil
+			},
+		}
+		r, err := plan.Find(t.Context(), subject(t, e, nil, ""), plan.FindRequest{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if class := plan.OfFound(r).Class; class != tt.class || class == outcome.Success && r.Searches[1].Violated == "" {
+			t.Errorf("%+v: got %v after %+v", tt, class, r.Searches)
 		}
 	}
 }

@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/prove/found"
@@ -22,8 +25,8 @@ const (
 
 // A larger instance has one constant raised by one.
 type larger struct {
-	constants catalog.Constants
-	flag      string
+	constants  catalog.Constants
+	name, flag string // of that constant
 	// processes says that the constant counts processes. Another one may well be a limit that the protocol assumes,
 	// such as the number of faulty servers.
 	processes bool
@@ -46,7 +49,7 @@ func (s *lemmaSearch) largerSizes() (all []larger) {
 			if k == nodes {
 				at = 0
 			}
-			all = slices.Insert(all, at, larger{s.Constants.With(p.Name, value), p.Flag(value), k == nodes})
+			all = slices.Insert(all, at, larger{s.Constants.With(p.Name, value), p.Name, p.Flag(value), k == nodes})
 		}
 	}
 	return all
@@ -69,14 +72,14 @@ func (s *lemmaSearch) lookForBugs(ctx context.Context) (*found.Report, error) {
 	case s.goModel == nil:
 		return nil, nil
 	}
-	s.searches = []found.Search{searchOf("", result)}
+	s.searches = append(s.searches, s.searchOf("", s.Constants, result))
 	for _, size := range s.largerSizes() {
 		result := s.searchAt(ctx, size.constants)
 		if result == nil {
 			continue
 		}
 		violated := len(result.Violations) > 0
-		if violated && (size.processes || s.Constants.Bug != "") && s.persists(ctx, size) {
+		if violated && s.intended(ctx, size) {
 			r := violatedBy(result.Violations[0])
 			r.ViolatedAt, s.Constants = size.flag, size.constants
 			return r, nil
@@ -84,32 +87,50 @@ func (s *lemmaSearch) lookForBugs(ctx context.Context) (*found.Report, error) {
 		if violated && size.processes { // lemmas need not hold in its states
 			s.problem.Problem.Larger = nil
 		}
-		s.searches = append(s.searches, searchOf(size.flag, result))
+		s.searches = append(s.searches, s.searchOf(size.flag, size.constants, result))
 	}
 	return nil, nil
 }
 
-// persists reports whether a larger instance has a violation however its other numbers are raised. If not, one of
-// them, such as the size of a quorum, may have to grow with the instance, and the model is not to blame.
-func (s *lemmaSearch) persists(ctx context.Context, size larger) bool {
-	raised, greatest := []catalog.Constants{size.constants}, []catalog.Constants(nil)
-	for _, p := range s.Entry.Params {
-		value := s.Constants.Int(p.Name)
-		if !isSize(p) || value != size.constants.Int(p.Name) || value >= p.Max {
-			continue
-		}
-		if len(raised) >= found.MaxVariations {
-			return false
-		}
-		for _, c := range raised {
-			raised = append(raised, c.With(p.Name, value+1))
-		}
-		greatest = append(greatest, size.constants.With(p.Name, min(p.Max, 2*value+2)))
+// intended reports whether the model is to blame for a violation of a larger instance. It is if the violation needs
+// the injected bug. It also is if the model allows that many processes, and no values that it allows for its other
+// constants make it correct. Otherwise one of these, such as the size of a quorum, may have to change too.
+func (s *lemmaSearch) intended(ctx context.Context, size larger) bool {
+	if s.Constants.Bug != "" {
+		correct := s.searchAt(ctx, size.constants.WithBug(""))
+		return correct != nil && len(correct.Violations) == 0 && ctx.Err() == nil
 	}
-	return !slices.ContainsFunc(slices.Concat(raised[1:], greatest), func(c catalog.Constants) bool {
-		result := s.searchAt(ctx, c)
-		return result != nil && len(result.Violations) == 0
+	others := slices.DeleteFunc(slices.Clone(s.Entry.Params), func(p catalog.Param) bool { return p.Name == size.name })
+	ranges := make([][2]int, len(others))
+	for k, p := range others {
+		ranges[k][0], ranges[k][1] = p.Range()
+	}
+	return size.processes && found.Always(ranges, func(values []int) bool {
+		constants := size.constants
+		for k, p := range others {
+			constants = constants.With(p.Name, values[k])
+		}
+		model := s.fitting(constants)
+		if model == nil {
+			return true
+		}
+		result, _ := s.violation(ctx, model, largerStatesForBugs)
+		return result != nil && len(result.Violations) > 0
 	})
+}
+
+// lower adopts a smaller instance, unless the model has a violation there without a bug. The constants may then not
+// go together, so that is only a warning.
+func (s *lemmaSearch) lower(ctx context.Context, smaller instance) {
+	changed := maps.Clone(smaller.constants.Values)
+	maps.DeleteFunc(changed, func(name string, v int) bool { return v == s.Constants.Int(name) })
+	if len(changed) > 0 && s.Constants.Bug == "" {
+		if r, _ := s.violation(ctx, smaller.proof.Model, statesForBugs); r != nil && len(r.Violations) > 0 {
+			s.searches = append(s.searches, s.searchOf(search.Flags(s.Entry, changed), smaller.constants, r))
+			return
+		}
+	}
+	s.Constants, s.notes, s.Model = smaller.constants, smaller.notes, smaller.proof.Model
 }
 
 // searchAt searches a larger instance. It returns nil if the model does not allow the constants, or fails with them.
@@ -138,12 +159,22 @@ func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states ui
 		explorer.Options{Workers: s.Options.Workers, MaxStates: cmp.Or(s.Options.MaxReachable, states)})
 }
 
-func searchOf(flag string, r *explorer.Result) found.Search {
-	s := found.Search{Constants: flag, States: r.Distinct, Complete: r.Ledger.Exhausted}
+func (s *lemmaSearch) searchOf(flag string, constants catalog.Constants, r *explorer.Result) found.Search {
+	out := found.Search{Constants: flag, States: r.Distinct, Complete: r.Ledger.Exhausted}
 	if len(r.Violations) > 0 {
-		s.Violated = r.Violations[0].Property
+		out.Violated = r.Violations[0].Property
+		out.Command = s.command(constants, out.Violated)
 	}
-	return s
+	return out
+}
+
+// command returns the command line that checks a property. It gives all constants, because a check has other defaults.
+func (s *lemmaSearch) command(constants catalog.Constants, property string) string {
+	words := []string{s.Command, search.Flags(s.Entry, constants.Values), "--property " + safe.ShellWord(property)}
+	if constants.Bug != "" {
+		words = append(words, "--bug "+safe.ShellWord(constants.Bug))
+	}
+	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), " ")
 }
 
 func violatedBy(b *explorer.Behaviour) *found.Report {

@@ -19,8 +19,11 @@ type watcher struct {
 	hazards []hazard
 }
 
-// hazards returns the hazards of an action, of Init or of a state predicate.
+// hazards returns the hazards of an action, of Init, of a state predicate or of an extra.
 func (s *system) hazards(o Obligation) []hazard {
+	if x, is := s.extras[o.Lemma]; is {
+		return s.extraHazards(x)
+	}
 	w := &watcher{translator: s.translator}
 	s.watcher = w
 	defer func() { s.watcher = nil }()
@@ -97,6 +100,9 @@ func (w *watcher) visit(e ir.Expr, env *binding, b branch, acting bool) {
 		}
 	case *ir.Record:
 		w.operands(e.Values, env, b)
+		for i := 0; e.Set && i < len(e.Values); i++ {
+			w.expect(setKind, e.Values[i], env, b)
+		}
 	case *ir.Except:
 		w.updates(e, env, b)
 	case *ir.Case:
@@ -174,6 +180,7 @@ func (w *watcher) library(e *ir.Apply, env *binding, b branch) {
 	if w.isConstant(e.Def) {
 		return
 	}
+	w.eval(e, env, b.frame) // which refuses an operator that cannot be translated
 	args := w.operands(e.Args[e.Def.InstanceParams:], env, b)
 	switch name := e.Def.Name; {
 	case e.Def.Module == "Naturals" || e.Def.Module == "Integers":
@@ -182,6 +189,10 @@ func (w *watcher) library(e *ir.Apply, env *binding, b branch) {
 		w.note(e, b, w.sequential(name, args).bad)
 	case name == "Cardinality":
 		w.note(e, b, w.finiteSets(name, args[0]).bad)
+	case name == "@@":
+		for _, f := range args {
+			w.note(e, b, f.holds(func(s *shape) term { return boolTerm(!s.kind.applicable()) }))
+		}
 	}
 }
 

@@ -58,6 +58,8 @@ var partialOperations = [][2]string{
 	{`{i \in 0..x : F[i] = 1} = {}`, `x < 2`},
 	{`\A i \in 0..x : F[i] >= 0`, `x < 2`},
 	{`[F EXCEPT ![x] = 1 \div @] = F`, `x > 0`},
+	{`(IF x = 1 THEN 1 ELSE F) @@ F = F`, `x # 1`},
+	{`[a : IF x = 1 THEN 1 ELSE {1}] = {}`, `x # 1`},
 	{`LET h == Head(q) IN Either(x = 0, h = 1)`, `x = 0 \/ q # <<>>`},
 }
 
@@ -102,29 +104,56 @@ func TestTheUndefinedOperationIsNamed(t *testing.T) {
 	}
 }
 
+// The proof folds the disjunction, but a search evaluates both parts.
+func TestAnUntranslatedDisjunctIsNotProved(t *testing.T) {
+	if r := mustProve(t, fmt.Sprintf(partial, `TRUE \/ 2^x > 0`, "TRUE", "TRUE"), smt.Problem{}); r.Proved() {
+		t.Errorf("got %+v", r.Evaluations)
+	}
+}
+
 func TestSizes(t *testing.T) {
 	for head, want := range map[string]string{
-		`N == 3 Node == 1..N`:                                  "[] [] false",
-		`Node == {"a", "b"}`:                                   "[] [] false",
-		`CONSTANT N ASSUME N \in Nat Node == 1..3`:             "[] [] false",
-		`CONSTANT N ASSUME N = 3 Node == 1..N`:                 "[] [N = 3] false",
-		`CONSTANTS Node, Nil ASSUME Nil \notin Node`:           "[Node] [] false",
-		`CONSTANT N ASSUME N \in Nat /\ N > 2 Node == 1..N`:    "[N] [N > 2] false",
-		`CONSTANT N ASSUME N \in Nat \ {0} Node == 1..N`:       `[N] [N \in Nat \ {0}] false`,
-		`CONSTANTS N, F ASSUME N = 2 * F + 1 Node == 1..N`:     "[F] [N = 2 * F + 1] false",
-		`CONSTANT N ASSUME N \in 1..3 Node == 1..N`:            `[N] [N \in 1..3] true`,
-		`CONSTANT N ASSUME 4 > N Node == 1..N`:                 "[N] [4 > N] true",
-		`CONSTANT N ASSUME 3 - N \in Nat Node == 1..N`:         `[N] [3 - N \in Nat] true`,
-		`CONSTANT Node ASSUME Cardinality(Node) = 3`:           "[Node] [Cardinality(Node) = 3] true",
-		`CONSTANT Node ASSUME Node \subseteq {"a", "b"}`:       `[Node] [Node \subseteq {"a", "b"}] true`,
-		`CONSTANT Node ASSUME \A a, b \in Node : a = b`:        `[Node] [\A a, b \in Node : a = b] true`,
-		`CONSTANTS N, F ASSUME N = 3 /\ N > F Node == F..N`:    "[F] [N = 3 N > F] true",
-		`CONSTANTS All, Node ASSUME Node \subseteq SUBSET All`: `[All Node] [Node \subseteq SUBSET All] false`,
+		`N == 3 Node == 1..N`:                                       "[] [] false",
+		`Node == {"a", "b"}`:                                        "[] [] false",
+		`CONSTANT N ASSUME N \in Nat Node == 1..3`:                  "[] [] false",
+		`CONSTANT N ASSUME N = 3 Node == 1..N`:                      "[] [N = 3] false",
+		`CONSTANTS Node, Nil ASSUME Nil \notin Node`:                "[Node] [] false",
+		`CONSTANT N ASSUME N \in Nat /\ N > 2 Node == 1..N`:         "[N] [N > 2] false",
+		`CONSTANT N ASSUME N \in Nat \ {0} Node == 1..N`:            `[N] [N \in Nat \ {0}] false`,
+		`CONSTANTS N, F ASSUME N = 2 * F + 1 Node == 1..N`:          "[F] [N = 2 * F + 1] false",
+		`CONSTANT N ASSUME N \in 1..3 Node == 1..N`:                 `[N] [N \in 1..3] true`,
+		`CONSTANT N ASSUME 4 > N Node == 1..N`:                      "[N] [4 > N] true",
+		`CONSTANT N ASSUME 3 - N \in Nat Node == 1..N`:              `[N] [3 - N \in Nat] true`,
+		`CONSTANT Node ASSUME Cardinality(Node) = 3`:                "[Node] [Cardinality(Node) = 3] true",
+		`CONSTANT Node ASSUME Node \subseteq {"a", "b"}`:            `[Node] [Node \subseteq {"a", "b"}] true`,
+		`CONSTANT Node ASSUME \A a, b \in Node : a = b`:             `[Node] [\A a, b \in Node : a = b] true`,
+		`CONSTANTS N, F ASSUME N = 3 /\ N > F Node == F..N`:         "[F] [N = 3 N > F] true",
+		`CONSTANT N ASSUME N..3 # {} Node == 1..N`:                  "[N] [N..3 # {}] true",
+		`CONSTANT N Low(k) == k < 4 ASSUME Low(N + 0) Node == 1..N`: "[N] [Low(N + 0)] true",
+		`CONSTANTS N, M ASSUME M = 2 * N /\ N > M - 5 Node == 1..N`: "[N] [M = 2 * N N > M - 5 Init] true",
+		`CONSTANTS All, Node ASSUME Node \subseteq SUBSET All`:      `[All Node] [Node \subseteq SUBSET All] false`,
 	} {
 		r := mustProve(t, head+` VARIABLE s TypeOK == s \subseteq Node Init == s = {}
 Next == \E n \in Node : s' = s \cup {n}`, smt.Problem{})
 		if got := fmt.Sprint(r.Sizes.Free, r.Sizes.Given, r.Sizes.Limited); got != want || !r.Proved() {
 			t.Errorf("%s: got %s, expected %s; failures: %q", head, got, want, failures(r))
+		}
+	}
+}
+
+func TestInitLimitsSizes(t *testing.T) {
+	for _, c := range [][3]string{
+		{`CONSTANT N Node == 1..N`, `N = 3 /\ s = {}`, "[N] [N = 3] true"},
+		{`CONSTANT N Node == 1..N`, `N > 0 /\ s = {}`, "[N] [N > 0] false"},
+		{`CONSTANT N Node == 1..2`, `N > 0 /\ s = {}`, "[] [N > 0] false"},
+		{`CONSTANT N Node == 1..N`, `\E k \in N..3 : s = {}`, "[N] [Init] true"},
+		{`CONSTANT Node`, `Cardinality(Node) <= 12 /\ s = {}`, "[Node] [Cardinality(Node) <= 12] true"},
+		{`CONSTANT Node`, `\E n \in Node : s = {n} /\ s = Node`, "[Node] [Init] true"},
+	} {
+		r := mustProve(t, c[0]+` VARIABLE s TypeOK == s \subseteq Node Next == \E n \in Node : s' = s \cup {n}
+Init == `+c[1], smt.Problem{})
+		if got := fmt.Sprint(r.Sizes.Free, r.Sizes.Given, r.Sizes.Limited); got != c[2] || !r.Proved() {
+			t.Errorf("%s: got %s, expected %s; failures: %q", c[1], got, c[2], failures(r))
 		}
 	}
 }

@@ -23,21 +23,17 @@ type plan struct {
 	init, next   string
 	invariant    []string // TypeOK is the first
 	steps, goals []string
+	extras       map[string]extra // by Obligation.Lemma
 }
 
 func newPlan(p Problem) (*plan, error) {
 	if p.Spec == nil {
 		return nil, errors.New("no module to prove")
 	}
-	for _, d := range p.Spec.Constants {
-		if d.Body != nil {
-			return nil, fmt.Errorf("a configuration has given %s a value; expected a module without one", d.Name)
-		}
-	}
 	out := &plan{
 		spec: p.Spec, fixed: map[*ir.Def]ir.Expr{}, uses: inferUses(p.Spec), formulas: map[string]ir.Expr{},
 		init: cmp.Or(p.Init, "Init"), next: cmp.Or(p.Next, "Next"), steps: distinct(p.Steps), goals: distinct(p.Goals),
-		invariant: distinct(append([]string{cmp.Or(p.TypeOK, "TypeOK")}, p.Lemmas...)),
+		invariant: distinct(append([]string{cmp.Or(p.TypeOK, "TypeOK")}, p.Lemmas...)), extras: map[string]extra{},
 	}
 	lookup := func(name string) (*ir.Def, error) {
 		if d := p.Spec.Names[name]; d == nil {

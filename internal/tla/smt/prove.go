@@ -26,16 +26,27 @@ type prover struct {
 	err     error // from writing a query
 }
 
-// Prove decides the obligations of a problem. A construct outside the fragment is a *source.Error.
-func Prove(ctx context.Context, problem Problem, opts Options) (*Result, error) {
+func newProver(ctx context.Context, problem Problem, opts Options) (*prover, *plan, error) {
 	plan, err := newPlan(problem)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	opts.Timeout = cmp.Or(max(opts.Timeout, 0), 10*time.Second)
 	p := &prover{ctx: ctx, opts: opts, finite: map[int]*system{}}
-	if p.solvers, err = findSolvers(opts.Solver); err != nil {
+	p.solvers, err = findSolvers(opts.Solver)
+	return p, plan, err
+}
+
+// Prove decides the obligations of a problem. A construct outside the fragment is a *source.Error.
+func Prove(ctx context.Context, problem Problem, opts Options) (*Result, error) {
+	p, plan, err := newProver(ctx, problem, opts)
+	if err != nil {
 		return nil, err
+	}
+	for _, d := range problem.Spec.Constants {
+		if d.Body != nil {
+			return nil, fmt.Errorf("a configuration has given %s a value; expected a module without one", d.Name)
+		}
 	}
 	if p.general, err = newSystem(plan, 0); err != nil {
 		return nil, err
@@ -79,6 +90,7 @@ func Prove(ctx context.Context, problem Problem, opts Options) (*Result, error) 
 	}
 	if r.Proved() {
 		p.evaluations()
+		p.testSizes()
 	}
 	if err := cmp.Or(ctx.Err(), p.err); err != nil {
 		return nil, err
@@ -97,15 +109,19 @@ func (p *prover) evaluations() {
 		list = append(list, Obligation{Kind: Defined, Lemma: name})
 	}
 	for _, o := range list {
-		if queries, err := s.queries(o); err != nil {
-			o.Status, o.Reason = Unknown, err.Error()
-		} else {
-			p.decide(&o, queries)
-		}
+		p.evaluation(&o)
 		p.result.Evaluations = append(p.result.Evaluations, o)
 		if o.Status != Proved {
 			return
 		}
+	}
+}
+
+func (p *prover) evaluation(o *Obligation) {
+	if queries, err := p.general.queries(*o); err != nil {
+		o.Status, o.Reason = Unknown, err.Error()
+	} else {
+		p.decide(o, queries)
 	}
 }
 
@@ -132,14 +148,22 @@ func (p *prover) consistency() Status {
 		if p.refute(&o, size, true, p.opts.Timeout) {
 			return Proved
 		}
-		if size == 1 {
-			queries, err := p.general.queries(o)
-			if _, verdict := p.unproved(&o, queries, p.attempts(8)[1]); err == nil && verdict == unsat {
-				return Refuted
-			}
+		if size == 1 && p.noStart(yes, 8) {
+			return Refuted
 		}
 	}
 	return Unknown
+}
+
+// noStart reports whether a solver proves, in a share of its time, that no initial state satisfies a condition.
+func (p *prover) noStart(condition term, share time.Duration) bool {
+	o := Obligation{Kind: Initial}
+	queries, err := p.general.queries(o)
+	for i, q := range queries {
+		queries[i].facts = append(q.facts, exactly(condition))
+	}
+	_, verdict := p.unproved(&o, queries, p.attempts(share)[1])
+	return err == nil && verdict == unsat
 }
 
 // attempt is one way to run a solver.

@@ -9,11 +9,11 @@ import (
 
 // Sizes says which instances of a module a proof is about.
 type Sizes struct {
-	// Free names the numbers and sets among the constants that the formulas use and that no equation determines.
+	// Free names the numbers and sets among the constants that the behaviours use and that no equation determines.
 	Free []string
-	// Given has the conjuncts of the assumptions that say more about the constants than their types.
+	// Given has the conjuncts of the assumptions and of Init that say more about the constants than their types.
 	Given []string
-	// Limited says that one of these may put an upper bound on a constant. The test is syntactic, and errs towards true.
+	// Limited says that one of these may put an upper bound on a constant. The test errs towards true.
 	Limited bool
 }
 
@@ -26,28 +26,97 @@ type sizing struct {
 func (t *translator) sizes() (out Sizes) {
 	z := sizing{t, map[*ir.Def]bool{}}
 	var given, others []ir.Expr
-	for _, a := range t.spec.Assumes {
-		t.conjuncts(a.Body, nil, func(e ir.Expr, env *binding) {
-			if z.isTyping(e) || env == nil && !depends(e, z.sized) {
-				return
-			}
-			text := strings.Join(strings.Fields(e.Pos().Text()), " ")
-			if !slices.Contains(out.Given, text) {
-				out.Given = append(out.Given, text)
-			}
-			given = append(given, e)
-			if !z.defines(e) {
-				others = append(others, e)
-			}
-		})
+	add := func(e ir.Expr, assumed bool) {
+		if z.isTyping(e) || !depends(e, z.sized) {
+			return
+		}
+		text := strings.Join(strings.Fields(e.Pos().Text()), " ")
+		if !slices.Contains(out.Given, text) {
+			out.Given = append(out.Given, text)
+		}
+		given = append(given, e)
+		if !assumed || !z.defines(e) {
+			others = append(others, e)
+		}
 	}
+	for _, a := range t.spec.Assumes {
+		z.clauses(a.Body, func(e ir.Expr) { add(e, true) })
+	}
+	behaviours := &ir.Builtin{Op: ir.And, Args: []ir.Expr{z.formulas[z.next]}}
+	z.clauses(z.formulas[z.init], func(e ir.Expr) {
+		if z.analysis.Level(e) == ir.ConstantLevel {
+			add(e, false)
+		} else {
+			behaviours.Args = append(behaviours.Args, e)
+		}
+	})
 	for _, d := range t.spec.Constants {
-		if z.free(d) && z.used(d, given) {
+		if z.free(d) && z.needs(behaviours, d, given) {
 			out.Free = append(out.Free, d.Name)
 		}
 	}
 	out.Limited = slices.ContainsFunc(others, z.limits)
 	return out
+}
+
+// clauses calls visit with the conjuncts of e. It enters no definition with parameters, whose text would name those.
+func (z sizing) clauses(e ir.Expr, visit func(ir.Expr)) {
+	if m, ok := e.(*ir.Mapped); ok {
+		z.clauses(m.Expr, visit)
+	} else if a, ok := e.(*ir.Apply); ok && len(a.Args) == 0 && z.transparent(a.Def) {
+		z.clauses(a.Def.Body, visit)
+	} else if b, ok := e.(*ir.Builtin); ok && b.Op == ir.And {
+		for _, x := range b.Args {
+			z.clauses(x, visit)
+		}
+	} else {
+		visit(e)
+	}
+}
+
+// What testSizes takes for a large number, and for a large set.
+const (
+	largeNumber = 1_000_000
+	largeSet    = 9
+)
+
+// testSizes asks the solver for the limits that the form of the assumptions does not show: it tries to prove that
+// there is no initial state if all free constants are large.
+func (p *prover) testSizes() {
+	s, sizes, large := p.general, &p.result.Sizes, yes
+	if sizes.Limited || sizes.Free == nil {
+		return
+	}
+	err := s.attempt(func() {
+		for _, d := range s.spec.Constants {
+			if slices.Contains(sizes.Free, d.Name) {
+				large = and(large, s.constants[d].holds(s.large))
+			}
+		}
+	})
+	if err == nil && p.noStart(large, 25) {
+		sizes.Limited, sizes.Given = true, append(sizes.Given, s.init)
+	}
+}
+
+// large returns the condition that a number, or a set of numbers or model values, is large. Other values always are.
+func (t *translator) large(x *shape) term {
+	if x.kind == integerKind {
+		return less(numeral(largeNumber), x.term)
+	}
+	if x.kind != setKind || len(x.set.elem) != 1 || x.set.elem[0].kind != atomKind && x.set.elem[0].kind != integerKind {
+		return yes
+	}
+	var elements []value
+	var facts []term
+	for range largeSet {
+		e := t.unknown(x.set.elem, t.fresh("element"), nil)
+		for _, earlier := range elements {
+			facts = append(facts, not(t.equal(e, earlier)))
+		}
+		elements, facts = append(elements, e), append(facts, x.set.contains(e))
+	}
+	return and(facts...)
 }
 
 func depends(e ir.Expr, p func(*ir.Def) bool) bool { return mentions(e, map[*ir.Def]bool{}, p) }
@@ -62,8 +131,8 @@ func (z sizing) sized(d *ir.Def) bool {
 
 func (z sizing) free(d *ir.Def) bool { return z.sized(d) && !z.equals[d] }
 
-// used reports whether Init or Next depends on d, or on a constant that an assumption relates to d.
-func (z sizing) used(d *ir.Def, given []ir.Expr) bool {
+// needs reports whether a formula depends on d, or on a constant that an assumption relates to d.
+func (z sizing) needs(formula ir.Expr, d *ir.Def, given []ir.Expr) bool {
 	seen := map[*ir.Def]bool{}
 	var leads func(*ir.Def) bool
 	leads = func(c *ir.Def) bool {
@@ -71,7 +140,7 @@ func (z sizing) used(d *ir.Def, given []ir.Expr) bool {
 			return depends(e, func(other *ir.Def) bool { return other == c }) && mentions(e, seen, leads)
 		})
 	}
-	return mentions(z.formulas[z.init], seen, leads) || mentions(z.formulas[z.next], seen, leads)
+	return mentions(formula, seen, leads)
 }
 
 // defines reports whether e is the first equation that determines a constant, and records it.
@@ -102,8 +171,8 @@ func standard(e ir.Expr, names ...string) ([]ir.Expr, bool) {
 	return nil, false
 }
 
-// isTyping reports whether e says only that a set is finite, is not empty or lacks a model value, or that a constant
-// is in Nat or Int.
+// isTyping reports whether e says only that a set is finite or lacks a model value, or that a constant is not empty
+// or is in Nat or Int.
 func (z sizing) isTyping(e ir.Expr) bool {
 	if _, is := standard(e, "IsFiniteSet"); is {
 		return true
@@ -112,10 +181,10 @@ func (z sizing) isTyping(e ir.Expr) bool {
 	if !ok || len(b.Args) != 2 {
 		return false
 	}
-	if set, ok := b.Args[1].(*ir.Builtin); ok && b.Op == ir.Ne {
-		return set.Op == ir.Set && len(set.Args) == 0
-	}
 	a, isName := b.Args[0].(*ir.Apply)
+	if set, ok := b.Args[1].(*ir.Builtin); ok && b.Op == ir.Ne {
+		return isName && a.Def.Body == nil && set.Op == ir.Set && len(set.Args) == 0
+	}
 	if isName && b.Op == ir.NotIn {
 		return slices.Contains(z.lone, a.Def.Name)
 	}

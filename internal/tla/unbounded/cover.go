@@ -1,6 +1,7 @@
 package unbounded
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -115,11 +116,9 @@ func overrides(spec *ir.Spec, replaced map[*ir.Def]bool, c *config.Config, r *al
 func repeat(
 	ctx context.Context, spec *ir.Spec, c *config.Config, req allsizes.Request, opts smt.Options,
 ) (proof *smt.Result, fault string, err error) {
-	if opts.StopAtFailure = true; opts.Dir != "" {
-		opts.Dir = filepath.Join(opts.Dir, "overrides")
-		if err := os.MkdirAll(opts.Dir, 0o777); err != nil {
-			return nil, "", err
-		}
+	opts.StopAtFailure = true
+	if opts.Dir, err = below(opts.Dir, "overrides"); err != nil {
+		return nil, "", err
 	}
 	problem, _, err := deriveFrom(spec, c, req)
 	if err == nil {
@@ -140,6 +139,57 @@ func repeat(
 		}
 	}
 	return proof, "", nil
+}
+
+// below creates a subdirectory for queries, if these are saved.
+func below(dir, name string) (string, error) {
+	if dir == "" {
+		return "", nil
+	}
+	dir = filepath.Join(dir, name)
+	return dir, os.MkdirAll(dir, 0o777)
+}
+
+// examine records in r whether the constraints and the view can be evaluated in the configured instance, which the
+// proof covers. It also tests that Init does not rule this instance out.
+func examine(
+	ctx context.Context, m *tla.Module, problem smt.Problem, opts smt.Options, r *allsizes.Result,
+) (err error) {
+	c := m.Config
+	problem.Spec, problem.Fixed = m.Spec, nil
+	lookup := func(names ...config.Name) (defs []*ir.Def) {
+		for _, n := range names {
+			if n.Text != "" {
+				d, failed := config.Lookup(m.Spec, n)
+				defs, err = append(defs, d), cmp.Or(err, failed)
+			}
+		}
+		return defs
+	}
+	extras := smt.Extras{
+		Constraints: lookup(c.Constraints...), ActionConstraints: lookup(c.ActionConstraints...), View: lookup(c.View),
+	}
+	if err != nil {
+		return err
+	}
+	if opts.Dir, err = below(opts.Dir, "instance"); err != nil {
+		return err
+	}
+	found, err := smt.Examine(ctx, problem, extras, opts)
+	if err != nil {
+		return err
+	}
+	if found.Consistent == smt.Refuted {
+		r.Uncovered = []string{"it has no initial state"}
+	}
+	for _, o := range found.Evaluations {
+		if o.Status == smt.Unknown {
+			r.Unexamined = append(r.Unexamined, o.Lemma)
+		} else if r.Undefined() == nil {
+			r.Evaluations = append(r.Evaluations, obligation(o))
+		}
+	}
+	return nil
 }
 
 // instance implements smt.Instance.

@@ -80,6 +80,7 @@ func TestProofMustCoverTheConfiguredInstance(t *testing.T) {
 		{"F == 1\nG == 2^2", "F = 1", sets + "F <- G", "cannot be translated"},
 		{"Low == 5\nASSUME A \\in Nat /\\ A > Low", "A > 5", "A = 1 B = {} Low = 0", "with Low = 0"},
 		{"I == INSTANCE Sub", "I!Other", sets + "Other = [Sub] FALSE", "with Other = [Sub] FALSE"},
+		{"Start == n = 0 /\\ A + 0 < 3", "TRUE", "A = 3 B = {} Init <- Start", "no initial state"},
 		{"Start == n = 1000000000", "n # n + 1", sets + "Inv <- Start", "with Inv <- Start"},
 	} {
 		r := proveClaim(t, c.definitions, c.claim, plain+c.constants)
@@ -105,6 +106,37 @@ func TestCoveredInstances(t *testing.T) {
 			strings.Join(r.Renamed, " ") != c.renamed {
 			t.Errorf("%s with %s: got %s %v, overrides %v, renamed %v", c.claim, c.constants, r.Verdict, r.Uncovered,
 				r.Overrides, r.Renamed)
+		}
+	}
+}
+
+func TestWhatOnlyASearchEvaluates(t *testing.T) {
+	slowtest.Skip(t)
+	const definitions = `F == [i \in B |-> 0]
+Low == n \in B
+Zero == F[n] = 0
+After == F[n'] = 0
+Always == TRUE
+Power == 2^n < 9
+`
+	for _, c := range []struct{ config, undefined, unexamined string }{
+		{"CONSTRAINT Zero", "CONSTRAINT Zero", ""},
+		{"CONSTRAINTS Zero Low", "CONSTRAINT Zero", ""},
+		{"CONSTRAINTS Low Zero", "", ""},
+		{"ACTION_CONSTRAINT After", "ACTION_CONSTRAINT After", ""},
+		{"ACTION_CONSTRAINT After CONSTRAINT Low", "", ""},
+		{"VIEW Zero", "VIEW Zero", ""},
+		{"Always <- Zero CONSTRAINT Always", "CONSTRAINT Always", ""},
+		{"CONSTRAINTS Low Power", "", "CONSTRAINT Power"},
+	} {
+		r := proveClaim(t, definitions, "TRUE", plain+"A = {} B = {0, 1} "+c.config)
+		undefined := ""
+		if o := r.Undefined(); o != nil {
+			undefined = o.Lemma
+		}
+		if undefined != c.undefined || strings.Join(r.Unexamined, ", ") != c.unexamined ||
+			(r.Verdict == allsizes.Proved) != (c.undefined == "") {
+			t.Errorf("%s: got %s, %+v, and %q unexamined", c.config, r.Verdict, r.Evaluations, r.Unexamined)
 		}
 	}
 }

@@ -64,7 +64,12 @@ func Prove(ctx context.Context, m *tla.Module, req allsizes.Request) (*allsizes.
 	if err := cover(ctx, m, req, opts, problem.Spec, found, r); err != nil {
 		return nil, err
 	}
-	if r.Uncovered != nil {
+	if r.Uncovered == nil {
+		if err := examine(ctx, m, problem, opts, r); err != nil {
+			return nil, err
+		}
+	}
+	if r.Uncovered != nil || r.Undefined() != nil {
 		r.Verdict = allsizes.Unknown
 	}
 	return r, nil
