@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -171,5 +172,31 @@ func TestFindTriesAllValuesOfOtherConstants(t *testing.T) {
 		if class := plan.OfFound(r).Class; class != tt.class || class == outcome.Success && r.Searches[1].Violated == "" {
 			t.Errorf("%+v: got %v after %+v", tt, class, r.Searches)
 		}
+	}
+}
+
+// The declared states are few only with one round, which is too few for this model.
+func TestFindDoesNotAccuseConstantsThatItLowered(t *testing.T) {
+	type state struct{ Bits [24]bool }
+	e := catalog.Entry{Name: "wide", Params: []catalog.Param{{Name: "rounds", Min: 1, Max: 2, Default: 2}},
+		New: func(c catalog.Constants) (spec.Checkable, error) {
+			off := func(s *state) error { return unless(!s.Bits[0]) }
+			n := &spec.Induction[state]{Lemmas: []spec.Lemma[state]{spec.NewLemma("Any", func(*state) error { return nil })}}
+			for k := range 22*c.Int("rounds") - 20 {
+				n.States = append(n.States,
+					spec.Choose(fmt.Sprint("bit", k), spec.Only(false, true), func(s *state, b bool) { s.Bits[k] = b }))
+			}
+			set := spec.Do("Set", func(s *state) bool { s.Bits[0] = c.Int("rounds") == 1; return true })
+			return spec.Model[state]{
+				Name: "wide", Init: spec.Only(state{}), Actions: []spec.Action[state]{set}, Induction: n,
+				Properties: []spec.Property[state]{spec.Invariant("Off", off)},
+			}, nil
+		}}
+	r, err := plan.Find(t.Context(), subject(t, e, nil, ""), plan.FindRequest{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if plan.OfFound(r).Class == outcome.Safety || r.Searches[0].Command != "--rounds 1 --property Off" {
+		t.Errorf("got %s after %+v", r.Verdict, r.Searches)
 	}
 }
