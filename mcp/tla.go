@@ -13,7 +13,7 @@ import (
 type moduleArguments struct {
 	Files   map[string]string `json:"files,omitempty" jsonschema:"texts of TLA+ modules and configurations by file name"`
 	Config  string            `json:"config,omitempty" jsonschema:"configuration in files (default: the model's .cfg)"`
-	Lenient bool              `json:"lenient,omitempty" jsonschema:"the flag --lenient: values of different types are unequal"`
+	Lenient bool              `json:"lenient,omitempty" jsonschema:"as --lenient: values of mixed types are unequal"`
 }
 
 const moduleInstructions = `

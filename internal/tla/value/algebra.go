@@ -48,7 +48,7 @@ func Union(a, b Value) Value {
 	return SortedSet(out)
 }
 
-// Either returns a \cup b as a lazy set. The strict test of membership fails if that of a does, even if b has the value.
+// Either returns a \cup b as a lazy set. Strict searches a first, and fails at a clash even if b has the value.
 func Either(a, b Value) Value { return Strict.lazyUnion(a, b) }
 
 // isOrdered reports whether l is a result of Either.

@@ -45,6 +45,14 @@ func mixedPair(a, b Value) *clash {
 		}
 		a, b = a.Norm(), b.Norm()
 	}
+	if l, m := a.p.origin(), b.p.origin(); l != nil && m != nil && l.op == opProduct && m.op == l.op &&
+		Same(l.dom, m.dom) {
+		for i, s := range l.args { // TLC compares products by their factors
+			if !Equal(s, m.args[i]) {
+				return mixedPair(s, m.args[i])
+			}
+		}
+	}
 	if x, _ := culprits(a, b); x.IsZero() {
 		return nil
 	}
