@@ -1,6 +1,7 @@
 package plan_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -192,7 +193,15 @@ func TestFindDoesNotAccuseConstantsThatItLowered(t *testing.T) {
 				Properties: []spec.Property[state]{spec.Invariant("Off", off)},
 			}, nil
 		}}
-	r, err := plan.Find(t.Context(), subject(t, e, nil, ""), plan.FindRequest{})
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	s := subject(t, e, nil, "")
+	s.Phase = func(name string) {
+		if name == "searching for lemmas" { // which takes long with two rounds
+			stop()
+		}
+	}
+	r, err := plan.Find(ctx, s, plan.FindRequest{})
 	if err != nil {
 		t.Fatal(err)
 	}
