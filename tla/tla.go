@@ -107,6 +107,9 @@ type named struct {
 // Module gives the search for lemmas the loaded module. Package cli cannot name its type.
 func (n *named) Module() any { return n.module }
 
+// Doubts gives package effects the warnings to show under the verdict.
+func (n *named) Doubts() []string { return n.module.Doubts }
+
 // Relabelled lets a comparison with a Go model name the steps after that model's actions.
 func (n *named) Relabelled(operators []string) (*machine.Model, error) {
 	return n.module.Relabelled(operators)

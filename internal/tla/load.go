@@ -58,6 +58,8 @@ type Module struct {
 	Assumptions int
 	// Warnings lists doubtful input that TLC accepts too. The ledger repeats them as notes.
 	Warnings []*source.Error
+	// Doubts are warnings to show under the verdict: a PlusCal translation may not be that of its algorithm.
+	Doubts []string
 
 	model  *machine.Model
 	next   ir.Expr // nil if there are no behaviours
@@ -157,11 +159,14 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 		return file, true, nil
 	})
 	asserts := false
-	for _, file := range read {
+	translations := make([]pluscal.Status, len(read))
+	for k, file := range read {
 		asserts = asserts || usesAssert.MatchString(file.Text)
-		if at, stale := pluscal.Stale(file.Text); stale && !opts.Legacy { // which may also be the cause of err
+		at, status := pluscal.Check(file.Text)
+		if status == pluscal.Stale && !opts.Legacy { // which may also be the cause of err
 			return nil, &tlafiles.StaleError{Pos: source.Pos{File: file, Start: at, End: at + 1}}
 		}
+		translations[k] = status
 	}
 	if err != nil {
 		return nil, err
@@ -169,6 +174,9 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	m := &Module{Spec: spec, Files: append(slices.Clone(spec.Files), cfg), Assumptions: len(spec.Assumes)}
 	if m.Config, err = config.Parse(cfg); err != nil {
 		return nil, err
+	}
+	for k, status := range translations {
+		m.doubt(filepath.Base(read[k].Name), status)
 	}
 	warnings, err := m.Config.Bind(spec)
 	if err != nil {
@@ -189,6 +197,18 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 		return nil, err
 	}
 	return m, nil
+}
+
+// doubt adds the warning, if any, about the PlusCal translation in a file. Fairness matters only to properties.
+func (m *Module) doubt(file string, status pluscal.Status) {
+	switch checked := "the translation in " + file + " was checked, and "; {
+	case status == pluscal.Different:
+		m.Doubts = append(m.Doubts, checked+"it differs from the PlusCal algorithm; "+
+			"if you edited the algorithm, run pcal.trans again")
+	case status == pluscal.OtherFairness && len(m.Config.Properties) > 0:
+		m.Doubts = append(m.Doubts, checked+"its fairness differs from the PlusCal algorithm's; "+
+			"run pcal.trans again, or record the option that you gave it in a comment such as PlusCal options (wf)")
+	}
 }
 
 // HasBehaviours reports whether the configuration has SPECIFICATION, or INIT and NEXT. If it does not, Load has

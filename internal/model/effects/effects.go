@@ -38,8 +38,11 @@ func (r Report) Annotate(result *explorer.Result) {
 const maxFindings = 5
 
 // Check analyses the functions of a model. It returns an error if the model certainly depends on time, randomness, a
-// timer or a goroutine. Built-in models and TLA+ modules are not analysed.
+// timer or a goroutine. Built-in models are not analysed, and a TLA+ module has the warnings of its loader.
 func Check(ctx context.Context, model spec.Checkable) (Report, error) {
+	if module, ok := model.(interface{ Doubts() []string }); ok {
+		return Report{Warnings: module.Doubts()}, nil
+	}
 	m := model.Untyped()
 	if m.Interpreted != nil {
 		return Report{}, nil

@@ -1,6 +1,7 @@
 package pluscal
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +13,8 @@ type token struct {
 	text      string
 	line, col int
 }
+
+func (t *token) position() string { return fmt.Sprintf("line %d, column %d", t.line, t.col+1) }
 
 func (t *token) end() int { return t.col + utf8.RuneCountInString(t.text) }
 
@@ -25,7 +28,7 @@ var lexeme = func() *regexp.Regexp {
 
 // scan returns the tokens from an offset to the end of the comment that contains it.
 func scan(text string, from int) (tokens []token) {
-	line, col, depth := 0, 0, 0
+	line, col, depth := 1+strings.Count(text[:from], "\n"), 0, 0
 	for at := strings.LastIndexByte(text[:from], '\n') + 1; at < len(text); {
 		rest := text[at:]
 		_, n := utf8.DecodeRuneInString(rest)

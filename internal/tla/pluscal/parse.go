@@ -16,6 +16,8 @@ type stmt struct {
 	targets     []binding // of an assignment
 	blocks      [][]*stmt // the body, or the branches
 	split       []int     // for each block, where its labelled statements begin; nil if no label is inside
+
+	at, calledAt string // the position of an assertion, and that of the call of its macro
 }
 
 // binding is the declaration of a variable, or a part of an assignment.
@@ -23,6 +25,7 @@ type binding struct {
 	name     string
 	in       bool
 	sub, val expr
+	ofStack  bool // a call or a return has made val, in which stack is that of the current process
 }
 
 // unit is a process, a procedure, a macro, or the body of an algorithm without processes.
@@ -32,16 +35,25 @@ type unit struct {
 	params, vars       []binding
 	plus, minus, calls []string
 	body               []*stmt
+	steps              []*step
+}
+
+// step is the code from a label to the next, in which the control flow has become assignments.
+type step struct {
+	label string
+	body  []*stmt
 }
 
 type algorithm struct {
 	unit
+	options
 	defs                  expr
 	procedures, processes []*unit
 
-	root   string          // of the labels that are added
-	labels map[string]bool // that are written
-	added  int
+	needsDefault bool // some variable has no initial value
+	gotos        []string
+	labels       map[string]bool // that are written
+	added        int
 }
 
 var (
@@ -56,6 +68,7 @@ type parser struct {
 	*algorithm
 	tokens  []token
 	braces  bool // the C syntax
+	inMacro bool
 	macros  map[string]*unit
 	current *unit
 	size    int
@@ -65,7 +78,7 @@ type parser struct {
 func among(word, words string) bool { return slices.Contains(strings.Fields(words), word) }
 
 // parse returns the algorithm whose name is the first token, as the translator leaves it.
-func parse(tokens []token, root string) (a *algorithm, err error) {
+func parse(tokens []token, o options) (a *algorithm, err error) {
 	defer func() {
 		if cause := recover(); cause == errSyntax || cause == errTooLarge {
 			err = cause.(error)
@@ -73,7 +86,7 @@ func parse(tokens []token, root string) (a *algorithm, err error) {
 			panic(cause)
 		}
 	}()
-	a = &algorithm{root: root, labels: map[string]bool{}}
+	a = &algorithm{options: o, labels: map[string]bool{}}
 	p := &parser{algorithm: a, tokens: tokens, macros: map[string]*unit{}}
 	a.name = p.next()
 	p.braces = p.accept("{")
@@ -83,10 +96,12 @@ func parse(tokens []token, root string) (a *algorithm, err error) {
 		a.defs = p.expr()
 		p.end()
 	}
+	p.inMacro = true
 	for p.accept("macro") {
 		m := p.routine()
 		p.macros[m.name] = m
 	}
+	p.inMacro = false
 	for p.accept("procedure") {
 		a.procedures = append(a.procedures, p.routine())
 	}
@@ -95,6 +110,7 @@ func parse(tokens []token, root string) (a *algorithm, err error) {
 	}
 	if a.processes == nil {
 		if p.accept("fair") { // the syntax of version 1.5
+			a.fair = true
 			p.accept("+")
 		}
 		p.body(&a.unit)
@@ -143,6 +159,17 @@ func (p *parser) end() {
 var delimiters = strings.Fields("; do then := ≔ begin variable variables || ‖ end else elsif if either or while " +
 	"with call return goto print assert skip procedure define process fair")
 
+// nesting returns 1 for an opening bracket, and -1 for a closing one.
+func nesting(text string) int {
+	switch text {
+	case "(", "[", "{", "<<", "⟨":
+		return 1
+	case ")", "]", "}", ">>", "⟩", "]_", ">>_", "⟩_":
+		return -1
+	}
+	return 0
+}
+
 func (p *parser) expr() expr {
 	n, depth, quantifier := 0, 0, false
 	for previous := ""; ; n++ {
@@ -152,11 +179,8 @@ func (p *parser) expr() expr {
 		if !field && slices.Contains(delimiters, text) || depth == 0 && (among(text, ") }") || text == "," && !quantifier) {
 			break
 		}
+		depth += nesting(text)
 		switch previous = text; text {
-		case "(", "[", "{", "<<", "⟨":
-			depth++
-		case ")", "]", "}", ">>", "⟩", "]_", ">>_", "⟩_":
-			depth--
 		case `\A`, `\E`, "∀", "∃":
 			quantifier = quantifier || depth == 0
 		case ":":
@@ -172,6 +196,8 @@ func (p *parser) binding() binding {
 	b := binding{name: p.next(), val: written("defaultInitValue")}
 	if b.in = p.accept(`\in ∈`); b.in || p.accept("=") {
 		b.val = p.expr()
+	} else if !p.inMacro {
+		p.needsDefault = true
 	}
 	return b
 }
@@ -221,6 +247,7 @@ func (p *parser) body(u *unit) {
 		p.current = u
 	}
 	u.body = p.sequence()
+	require(u.body != nil || p.inMacro)
 	p.end()
 }
 
@@ -252,6 +279,8 @@ func (p *parser) labelled() (all []*stmt) {
 			p.current.minus = append(p.current.minus, label)
 		}
 	}
+	require(p.peek(0) != "")
+	at := p.tokens[0].position()
 	if p.accept("{") {
 		p.enter()
 		all = p.sequence()
@@ -265,8 +294,10 @@ func (p *parser) labelled() (all []*stmt) {
 			by[param.name] = args[k]
 		}
 		all = p.expand(m.body, by)
+		walk(all, func(s *stmt) { s.calledAt = " of macro called at " + at })
 	} else {
 		all = []*stmt{p.statement(p.next())}
+		all[0].at = at
 	}
 	if label != "" && all != nil {
 		all[0].label = label
@@ -334,6 +365,7 @@ func (p *parser) statement(word string) *stmt {
 	case "skip", "return":
 	case "goto":
 		s.name = strings.Trim(p.next(), `"`)
+		p.gotos = append(p.gotos, s.name)
 	case "call":
 		s.name = p.next()
 		s.exprs = p.arguments()
@@ -344,6 +376,7 @@ func (p *parser) statement(word string) *stmt {
 			s.kind = "callReturn"
 		} else if p.accept("goto") {
 			s.kind, s.after = "callGoto", strings.Trim(p.next(), `"`)
+			p.gotos = append(p.gotos, s.after)
 		}
 	default:
 		for s.kind = ":="; ; word = p.next() {
@@ -375,7 +408,7 @@ func (p *parser) expand(body []*stmt, by map[string]expr) (all []*stmt) {
 		if p.size > maxSize {
 			panic(errTooLarge)
 		}
-		c := &stmt{kind: s.kind, name: s.name, after: s.after, in: s.in}
+		c := &stmt{kind: s.kind, name: s.name, after: s.after, in: s.in, at: s.at}
 		for _, e := range s.exprs {
 			c.exprs = append(c.exprs, substitute(e))
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"unicode/utf8"
 )
 
 // The text of a tree is built with marks for its layout. A line break is followed by the sum of the open indentations.
@@ -12,6 +13,7 @@ const (
 	opened  = "\x02" // precedes them
 	outdent = "\x03"
 	newline = "\x04"
+	aligned = "\x05" // opens an indentation to the current column
 )
 
 // hang returns a prefix and a text whose later lines are indented by the width of the prefix.
@@ -21,16 +23,19 @@ func hang(prefix, text string) string {
 
 func layOut(marked string) string {
 	var out strings.Builder
-	widths := []int{0}
+	widths, line := []int{0}, 0
 	for _, b := range []byte(marked) {
 		switch top := len(widths) - 1; b {
 		case opened[0]:
 			widths = append(widths, widths[top])
+		case aligned[0]:
+			widths = append(widths, utf8.RuneCountInString(out.String()[line:]))
 		case indent[0]:
 			widths[top]++
 		case outdent[0]:
 			widths = widths[:max(1, top)]
 		case newline[0]:
+			line = out.Len() + 1
 			out.WriteString("\n" + strings.Repeat(" ", widths[top]))
 		default:
 			out.WriteByte(b)

@@ -270,17 +270,22 @@ type jumps struct {
 func (j *jumps) groups(body []*stmt, next string) {
 	for len(body) > 0 {
 		n := nextLabel(body, 1)
-		step := body[:n]
-		if body = body[n:]; step[0].kind == "while" {
-			j.branch(step[0], 0, step[0].label)
-			if test := joined(step[0].exprs[0]); test == "TRUE" || test == "(TRUE)" {
-				(&jumps{j.algorithm, j.of, true}).last(step[1:], labelOr(body, next))
-				continue
-			}
-			step = step[1:]
+		code, out := body[:n], &step{label: body[0].label}
+		body = body[n:]
+		if !j.unreachable {
+			j.of.steps = append(j.of.steps, out)
 		}
-		j.sortTargets(step)
-		j.last(step, labelOr(body, next))
+		loop, after := code[0], labelOr(body, next)
+		if loop.kind != "while" {
+			out.body = j.closed(code, after)
+			continue
+		}
+		out.body = j.branch(loop, 0, loop.label)
+		if test := joined(loop.exprs[0]); test == "TRUE" || test == "(TRUE)" {
+			(&jumps{j.algorithm, j.of, true}).last(code[1:], after)
+		} else {
+			out.body = []*stmt{{kind: "if", exprs: loop.exprs, blocks: [][]*stmt{out.body, j.closed(code[1:], after)}}}
+		}
 	}
 }
 
@@ -316,12 +321,17 @@ func (j *jumps) sortTargets(body []*stmt) {
 func (j *jumps) branch(s *stmt, k int, next string) []*stmt {
 	first, rest := s.blocks[k][:s.split[k]], s.blocks[k][s.split[k]:]
 	j.groups(rest, next)
-	j.sortTargets(first)
-	first, open := j.last(first, labelOr(rest, next))
+	return j.closed(first, labelOr(rest, next))
+}
+
+// closed returns a copy of some statements in which every path ends with a jump.
+func (j *jumps) closed(body []*stmt, next string) []*stmt {
+	j.sortTargets(body)
+	body, open := j.last(body, next)
 	if open {
-		first = append(first, jump(labelOr(rest, next)))
+		body = append(body, jump(next))
 	}
-	return first
+	return body
 }
 
 // last returns a copy of some statements in which the last one is rewritten, and whether they still lack a jump.
@@ -332,7 +342,7 @@ func (j *jumps) last(body []*stmt, next string) (out []*stmt, open bool) {
 	s, out := body[len(body)-1], slices.Clone(body[:len(body)-1])
 	switch {
 	case s.split != nil:
-		plain := &stmt{kind: s.kind, exprs: s.exprs}
+		plain := &stmt{kind: s.kind, exprs: s.exprs, name: s.name, in: s.in}
 		for k, b := range s.blocks {
 			first := j.branch(s, k, next)
 			plain.blocks = append(plain.blocks, first)
@@ -359,7 +369,7 @@ func (j *jumps) last(body []*stmt, next string) (out []*stmt, open bool) {
 		for _, name := range append([]string{"pc"}, names(j.of.vars, j.of.params)...) {
 			out = append(out, assign(restored(name)))
 		}
-		return append(out, assign(binding{name: "stack", val: written("Tail(stack)")})), false
+		return append(out, assign(framed("stack", "Tail(stack)"))), false
 	case strings.HasPrefix(s.kind, "call"):
 		return append(out, j.call(s, cmp.Or(s.after, next))...), false
 	}
@@ -368,7 +378,8 @@ func (j *jumps) last(body []*stmt, next string) (out []*stmt, open bool) {
 
 func assign(targets ...binding) *stmt { return &stmt{kind: ":=", targets: targets} }
 func jump(label string) *stmt         { return assign(binding{name: "pc", val: written(`"` + label + `"`)}) }
-func restored(name string) binding    { return binding{name: name, val: written("Head(stack)." + name)} }
+func restored(name string) binding    { return framed(name, "Head(stack)."+name) }
+func framed(name, val string) binding { return binding{name: name, val: written(val), ofStack: true} }
 
 func (j *jumps) call(s *stmt, next string) []*stmt {
 	to := j.procedure(s.name)
@@ -383,7 +394,7 @@ func (j *jumps) call(s *stmt, next string) []*stmt {
 		for _, name := range names(to.vars, to.params) {
 			frame += ",\n" + name + " |-> " + name
 		}
-		targets = append(targets, binding{name: "stack", val: written(frame + "]>>\n\\o " + below)})
+		targets = append(targets, framed("stack", frame+"]>>\n\\o "+below))
 		for _, name := range names(j.of.vars) {
 			if tail {
 				targets = append(targets, restored(name))
