@@ -33,8 +33,8 @@ type Options struct {
 // ErrMixedTypes matches an evaluation error that Options.Lenient avoids.
 var ErrMixedTypes = errors.New("values of different types are compared")
 
-// StaleError says that a PlusCal algorithm differs from the one whose checksum its translation has. No verdict on the
-// translation is one on the algorithm.
+// StaleError says that a PlusCal algorithm was edited after its translation. No verdict on the translation is one on
+// the algorithm.
 type StaleError struct{ Pos source.Pos }
 
 func (e *StaleError) Error() string {

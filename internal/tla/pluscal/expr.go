@@ -26,7 +26,7 @@ var lexeme = func() *regexp.Regexp {
 	return regexp.MustCompile(`^(?:"(?:\\.|[^"\\\n])*"|[WS]F_|\w+|\\[bBoOhH]\d+|\\[A-Za-z]+|` + quoted + `|(?s:.))`)
 }()
 
-// scan returns the tokens from an offset to the end of the comment that contains it.
+// scan returns the tokens from an offset to the end of the comment that contains it, or of the text.
 func scan(text string, from int) (tokens []token) {
 	line, col, depth := 1+strings.Count(text[:from], "\n"), 0, 0
 	for at := strings.LastIndexByte(text[:from], '\n') + 1; at < len(text); {

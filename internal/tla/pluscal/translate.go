@@ -294,7 +294,7 @@ func (g *generator) actions(u *unit) (name string, definitions, disjuncts []stri
 	return u.name + params, definitions, disjuncts
 }
 
-// unchanged returns the conjunct, if any, for the variables that are not changed. Unless among is nil, only those count.
+// unchanged returns the conjunct, if any, for the variables that are not changed: all, or only those in among.
 func (g *generator) unchanged(changed, among changes) []string {
 	kept := slices.DeleteFunc(slices.Clone(g.variables), func(name string) bool {
 		return changed[name] || among != nil && !among[name]
