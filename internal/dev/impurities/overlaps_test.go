@@ -310,3 +310,28 @@ func TestHarmlessOverlaps(t *testing.T) {
 		}
 	}
 }
+
+// BenchmarkSlicesBesideSeq searches three logs of up to four bits. Only plain slices are watched for overlap.
+func BenchmarkSlicesBesideSeq(b *testing.B) {
+	d := spec.NewDomain[server](6)
+	number := map[server]int{}
+	for i := range d.All() {
+		number[i] = len(number)
+	}
+	b.Run("Seq", counting(d, [3]spec.Seq[int]{}, func(s *[3]spec.Seq[int], i server) bool {
+		log := &s[number[i]/2]
+		if log.Len() == 4 {
+			return false
+		}
+		log.Append(number[i] % 2)
+		return true
+	}))
+	b.Run("slice", counting(d, [3][]int{}, func(s *[3][]int, i server) bool {
+		log := &s[number[i]/2]
+		if len(*log) == 4 {
+			return false
+		}
+		*log = append(*log, number[i]%2)
+		return true
+	}))
+}
