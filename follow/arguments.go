@@ -94,6 +94,9 @@ func (g *locals) mustTake(node string, m *move) bool {
 // shows reports whether a variable has a logged value in a state before or after a step. For a step without a node,
 // the value may be that of a map at one of its arguments.
 func (g *locals) shows(m *move, l *local, fact Fact) bool {
+	if strings.Contains(fact.Value, `{"`) || isStructure(fact.Value) {
+		return g.showsObject(m, l, fact)
+	}
 	return g.holds(l, fact, m.node) ||
 		slices.ContainsFunc(g.unowned(m), func(key string) bool { return g.holds(l, fact, key) })
 }

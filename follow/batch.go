@@ -18,12 +18,17 @@ func (l *Line) count(name string) int {
 	if k < 0 {
 		return unknown
 	}
-	var elems []json.RawMessage
-	if json.Unmarshal([]byte(l.Facts[k].Value), &elems) == nil {
-		return len(elems)
-	}
-	if n, err := strconv.Atoi(l.Facts[k].Value); err == nil {
+	return size(l.Facts[k].Value)
+}
+
+// size returns a number, or the length of a JSON array, or else unknown.
+func size(value string) int {
+	if n, err := strconv.Atoi(value); err == nil {
 		return n
+	}
+	var elems []json.RawMessage
+	if json.Unmarshal([]byte(value), &elems) == nil {
+		return len(elems)
 	}
 	return unknown
 }

@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -28,124 +29,106 @@ func (a *Answer) searchBeyondBounds(e *catalog.Entry, given map[string]int, cras
 			return nil
 		}
 		var wider *catalog.Constants
-		var reason string
-		if e.Log == nil {
-			reason = a.liftBounds(e, given)
-		} else {
-			wider, reason = a.widen(e, given, narrow)
+		if a.limited = a.sizeMatters(e, given, a.assumed); a.limited != "" && e.Log != nil {
+			wider = a.widen(e, given, narrow)
+		} else if a.limited == "" && a.Lines <= mostLeftOut {
+			a.Sure = a.sizeMatters(e, given, assumption{constants: a.assumed.constants, told: nothing, crashes: true}) == ""
 		}
-		if ctx := a.Log.limits.ctx; ctx.Err() != nil && (reason != "" || e.Log == nil) {
+		if ctx := a.Log.limits.ctx; ctx.Err() != nil {
 			a.Result, a.Sure = a.f.undecided(a.Log, stopped{limit.Reason(ctx)}), false
 			return nil
 		}
 		if wider == nil || round == mostRounds {
-			a.limited = reason
 			return nil
 		}
 		a.Result, a.Constants = nil, *wider
 	}
 }
 
-// probe searches under another assumption, with its own amount of work and without changing the answer. It reports
-// whether the search gets past the rejected line, and otherwise whether it was complete.
-func (a *Answer) probe(e *catalog.Entry, assumed assumption, work int) (further, complete bool) {
-	log, names := *a.Log, *a.Names
+// probe searches a log with its own amount of work and without changing the answer. It returns nil if there is no model
+// with the assumed constants.
+func (a *Answer) probe(e *catalog.Entry, of *Log, assumed assumption, work int) *Result {
+	log, names := *of, *a.Names
 	if log.limits.work = nil; work > 0 {
 		log.limits.work = &work
 	}
 	r, err := (&Answer{Log: &log, Names: &names}).by(e, a.Constants.Bug, assumed)
-	if err != nil || r.Stopped {
-		return false, false
+	if err != nil {
+		return nil
 	}
-	return r.Refusal == nil || r.Explained > a.Explained, r.Undecided == ""
+	return r
 }
 
-func stoppedBy(bound string) string {
-	return fmt.Sprintf("the model's bound %s stopped the search", bound)
+// confirmedBy reports whether a probe was complete, and did not get past the rejected line.
+func (a *Answer) confirmedBy(r *Result) bool {
+	return r != nil && r.Undecided == "" && r.Refusal != nil && r.Refusal.Line.Number <= a.Refusal.Line.Number &&
+		(r.Late == 0 || r.f.told != nothing)
+}
+
+// passedBy reports whether a probe got past the rejected line.
+func (a *Answer) passedBy(r *Result) bool {
+	return r != nil && !r.Stopped && (r.Refusal == nil && r.Undecided == "" || r.Explained > a.Explained)
 }
 
 // widen returns greater constants with which more of the log is valid, or nil, for an entry that takes its constants
-// from the log. It raises one at a time, and leaves the others narrow. The reason is empty if they do not matter.
-func (a *Answer) widen(
-	e *catalog.Entry, given map[string]int, narrow catalog.Constants,
-) (wider *catalog.Constants, reason string) {
-	assumed, bounds := a.f.assumption, map[string]string{} // by constant
-	reached := a.raised(e, assumed.constants)
-	for action, bound := range a.f.bounds {
-		if name := e.Log.Raises[action]; name != "" && (bounds[name] == "" || bound < bounds[name]) {
-			bounds[name] = bound
-		}
-	}
-	for name, fields := range e.Log.Greatest {
-		if b := e.Log.Batch; b != nil && slices.Contains(fields, b.Index+"+1") && a.Refusal.Line.fact(b.Index) == "" {
-			reached = reached.With(name, reached.Int(name)+max(0, a.Refusal.Line.count(b.Count)-1))
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(bounds)) {
-		if _, fixed := given[name]; fixed || !assumed.crashes && maps.Equal(narrow.Values, assumed.constants.Values) {
+// from the log. It raises one at a time, and leaves the others narrow.
+func (a *Answer) widen(e *catalog.Entry, given map[string]int, narrow catalog.Constants) *catalog.Constants {
+	reached := a.raised(e, a.f.constants)
+	for _, name := range slices.Sorted(maps.Keys(e.Log.Greatest)) {
+		if _, fixed := given[name]; fixed {
 			continue
 		}
-		for _, room := range []int{1, spare} { // these searches are much smaller than those below
-			more := assumption{constants: narrow.With(name, reached.Int(name)+room), told: assumed.told}
-			if further, _ := a.probe(e, more, probeWork); further {
-				return &more.constants, stoppedBy(bounds[name])
+		from, b := reached.Int(name), e.Log.Batch
+		if b != nil && slices.Contains(e.Log.Greatest[name], b.Index+"+1") && a.Refusal.Line.fact(b.Index) == "" {
+			from += max(0, a.Refusal.Line.count(b.Count)-1)
+		}
+		for _, room := range []int{1, spare} {
+			more := assumption{constants: narrow.With(name, from+room), told: a.f.told}
+			if from+room <= mostRaft && a.passedBy(a.probe(e, a.Log, more, probeWork)) {
+				return &more.constants
 			}
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(bounds)) {
-		if a.assumed.constants.Values != nil && a.assumed.constants.Int(name) >= reached.Int(name)+spare {
-			continue // search has tried that
-		}
-		for _, room := range []int{spare, 1} {
-			more := assumed
-			more.constants = assumed.constants.With(name, reached.Int(name)+room)
-			further, complete := a.probe(e, more, a.Log.allowance())
-			if _, fixed := given[name]; further && fixed {
-				return nil, fmt.Sprintf("%s; raise --%s", stoppedBy(bounds[name]), name)
-			}
-			if further {
-				return &more.constants, stoppedBy(bounds[name])
-			}
-			if complete {
-				break
-			}
-			if room == 1 {
-				reason = stoppedBy(bounds[name])
-			}
-		}
-	}
-	return nil, reason
+	return nil
 }
 
-// probeWork is the work for a search at other constants whose failure leaves the verdict as it is.
-const probeWork = 500_000
+// probeWork is the work for a search at other constants.
+const probeWork = 1_000_000
 
-// liftBounds returns the reason why a rejection may be due to the bounds or constants of an entry that does not take
-// them from the log, or "".
-func (a *Answer) liftBounds(e *catalog.Entry, given map[string]int) string {
-	assumed := a.f.assumption
-	if bounds := slices.Sorted(maps.Values(a.f.refusing)); len(bounds) > 0 {
-		lifted := assumed
-		lifted.unbounded = true
-		if further, complete := a.probe(e, lifted, a.Log.allowance()); further || !complete {
-			return stoppedBy(strings.Join(slices.Compact(bounds), " or "))
-		}
+// sizeMatters returns the reason why the rejected line may be valid without the bounds of the model or with greater
+// constants, or "".
+func (a *Answer) sizeMatters(e *catalog.Entry, given map[string]int, assumed assumption) string {
+	if a.Log.basic {
+		return a.raftBounds(e, assumed)
 	}
+	lifted := assumed
+	lifted.unbounded = true
+	if !a.confirmedBy(a.probe(e, a.Log, lifted, a.Log.allowance())) {
+		bounds := slices.Compact(slices.Sorted(maps.Values(a.f.refusing)))
+		return "the model's bound " + cmp.Or(strings.Join(bounds, " or "), "on unlogged steps") + " stopped the search"
+	}
+	if e.Log != nil {
+		return ""
+	}
+	open := ""
 	for _, c := range greater(e, assumed.constants, given) {
-		more := assumed
+		more, flags, distance := assumed, "", 0
 		more.constants = c
-		if further, _ := a.probe(e, more, probeWork); !further {
-			continue
-		}
-		reason := "the log may be larger than the model: the line is valid with"
 		for _, p := range e.Params {
 			if c.Int(p.Name) != assumed.constants.Int(p.Name) {
-				reason += " " + p.Flag(c.Int(p.Name))
+				flags += " " + p.Flag(c.Int(p.Name))
+				distance += c.Int(p.Name) - assumed.constants.Int(p.Name)
 			}
 		}
-		return reason
+		r := a.probe(e, a.Log, more, probeWork)
+		if a.passedBy(r) {
+			return "the log may be larger than the model: the line is valid with" + flags
+		}
+		if r != nil && distance == 1 && !a.confirmedBy(r) {
+			open = cmp.Or(open, "the log may be larger than the model: the search did not finish with"+flags)
+		}
 	}
-	return ""
+	return open
 }
 
 // greater lists constants in which one number that is not given is greater, or all of them are.

@@ -234,8 +234,9 @@ func searched(e *catalog.Entry, log *Log, given map[string]int, constants catalo
 type assumption struct {
 	constants catalog.Constants
 	told      telling
-	crashes   bool // nodes may have crashed although the log does not tell it
-	unbounded bool // unlogged steps may exceed the bounds of the model
+	crashes   bool         // nodes may have crashed although the log does not tell it
+	unbounded bool         // unlogged steps may exceed the bounds of the model
+	kept      *keptEntries // the entries to which unlogged client requests of Raft are limited, or nil
 }
 
 // spare is added to constants that were taken from the greatest values in the log: there may be terms in which no
@@ -293,14 +294,7 @@ func (a *Answer) search(e *catalog.Entry, given map[string]int, crash []string) 
 			return nil
 		}
 	}
-	if a.Lines > mostLeftOut || a.Log.readings != nil {
-		return nil
-	}
-	last := all[len(all)-1]
-	last.told, last.constants, last.unbounded = nothing, a.raised(e, last.constants), e.Log == nil
-	r, err := a.by(e, a.Constants.Bug, last)
-	a.Sure = err == nil && r.Refusal != nil && r.Undecided == "" && r.Late == 0
-	return err
+	return nil
 }
 
 // by follows the log with the entry's model that has the bug of this name, or with the correct model if the name is
@@ -387,10 +381,10 @@ func (l *Log) greatest(names []string) (greatest int) {
 		plus, _ := strconv.Atoi(more)
 		for _, line := range l.Lines {
 			for _, f := range line.Facts {
-				n, err := strconv.Atoi(f.Value)
-				if err != nil || f.Name != name {
+				if f.Name != name {
 					continue
 				}
+				n := size(f.Value)
 				if l.batch != nil && name == l.batch.Index {
 					n += max(0, line.count(l.batch.Count)-1)
 				}

@@ -28,6 +28,7 @@ type Result struct {
 
 	// ignored are the lines about messages that had no effect, each with the reason, the last one first.
 	ignored []*Refusal
+	jointly []*Line // the lines that the rejected one contradicts, if it is valid for its node alone
 	f       *follower
 	at      *place // the state of the model after Steps
 }
@@ -79,7 +80,7 @@ func followApart(m *machine.Machine, log *Log, names *Names, assumed assumption)
 }
 
 func follow(m *machine.Machine, log *Log, names *Names, apart bool, assumed assumption) (r *Result, err error) {
-	f := &follower{assumption: assumed, refusing: map[string]string{}, bounds: map[string]string{}}
+	f := &follower{assumption: assumed, refusing: map[string]string{}}
 	defer func() {
 		cause := recover()
 		if s, ok := cause.(stopped); ok {
@@ -137,7 +138,7 @@ func (f *follower) explain(lines []*Line) *Result {
 	at, stuck := f.together(order)
 	if stuck != nil {
 		n := f.first(order)
-		refused = order[n]
+		refused, r.jointly = order[n], order[:n]
 		if f.together(order[:n+1]); cmp.Or(f.limit(), cut) != "" {
 			r.Undecided = "the lines of each node are valid, but could not be validated jointly: " + cmp.Or(f.limit(), cut)
 		}

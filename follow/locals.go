@@ -22,6 +22,7 @@ type local struct {
 	known  int              // how many of the messages to the node have been tried
 	values map[holder]any   // of variables
 	holds  map[holding]bool
+	keys   map[holding]int // see locals.knownKeys
 
 	likeness map[*Line]*likeness
 }
@@ -74,11 +75,19 @@ type locals struct {
 	logNodes      map[string]bool   // the nodes that lines name
 	nodeArguments map[int]bool      // by action: see locals.byArgument
 	readings      map[field]reading // see Log.readings
+	anyCase       bool              // see Log.anyCase
+	raft          bool              // see Log.raft
+	hidden        []string          // the variables that are not compared
+	perKey        bool              // each key of an event has its own reading
 }
 
 func newLocals(m *machine.Machine, log *Log, names *Names, apart bool, told telling) *locals {
 	g := &locals{m: m, s: m.NewStepper(apart), names: names, tellers: map[teller]bool{}, alike: map[[2]string]bool{}, hearings: map[*Line]*hearing{}, batch: log.batch, batched: map[batched][]int{}}
 	g.limits, g.readings, g.logNodes, g.nodeArguments = log.limits, log.readings, map[string]bool{}, map[int]bool{}
+	g.anyCase, g.perKey, g.raft = log.anyCase, log.kinds != nil, log.raft
+	if log.basic { // the Raft model for logs does not keep these as a server does
+		g.hidden = []string{"nextIndex", "matchIndex", "restarts"}
+	}
 	for _, line := range log.Lines {
 		g.logNodes[line.Node] = true
 	}
@@ -294,7 +303,7 @@ func (g *locals) variable(l *local, name, node string) (machine.Value, bool) {
 	known, ok := l.values[key]
 	if !ok {
 		g.s.Load(l.state)
-		if v, found := g.s.Variable(name, node); found {
+		if v, found := g.s.Variable(name, node); found && !slices.Contains(g.hidden, name) {
 			known = v
 		}
 		l.values[key] = known

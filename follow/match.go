@@ -306,31 +306,32 @@ func fields(text string) map[string]string {
 }
 
 // is reports whether a variable has the value that a log tells, as text or as JSON. A record in JSON may lack some of
-// the fields. Of a set or a sequence the log may tell the number of elements. An empty set matches any number, since
-// the model may clear sets that mean nothing in the node's present role.
+// the fields. Of a set or a sequence the log may tell the number of elements. An empty set of Raft matches any
+// elements, since the model clears the votes of a node that is not a candidate.
 func (g *locals) is(v machine.Value, told string) bool {
 	if g.m.Interpreted != nil {
 		return g.isValue(v, told)
 	}
+	if g.raft && v.Kind == machine.SetValue && len(v.Elems) == 0 {
+		return true
+	}
 	told = canonical(told)
 	if number.MatchString(told) && v.Kind != machine.AtomValue && v.Kind != machine.RecordValue && v.Kind != machine.FunctionValue {
-		return told == strconv.Itoa(len(v.Elems)) || v.Kind == machine.SetValue && len(v.Elems) == 0
+		return told == strconv.Itoa(len(v.Elems))
 	}
 	if !strings.HasPrefix(told, "[") && !strings.HasPrefix(told, "{") {
 		return g.same(told, v.String())
 	}
 	var elems []json.RawMessage
 	if json.Unmarshal([]byte(told), &elems) == nil {
-		return slices.EqualFunc(elems, v.Elems, func(told json.RawMessage, v machine.Value) bool { return g.is(v, scalar(told)) })
+		return g.hasElements(v, elems)
 	}
 	var fields map[string]json.RawMessage
 	if json.Unmarshal([]byte(told), &fields) != nil {
 		return false
 	}
-	return !slices.ContainsFunc(v.Fields, func(f machine.Field) bool {
-		told, ok := fields[f.Name]
-		return ok && !g.is(f.Value, scalar(told))
-	})
+	agrees, _ := g.hasFields(v, fields)
+	return agrees
 }
 
 // scalar returns a JSON value as a log of text would tell it: strings without quotes.
@@ -364,7 +365,7 @@ func (g *locals) compare(log, model string) bool {
 	switch {
 	case slices.Contains(g.names.nodes, model): // S3 of the log may be s4
 		return g.names.in(canonical(log)) == model
-	case canonical(log) == canonical(model):
+	case canonical(log) == canonical(model), isStructure(log):
 		return true
 	case slices.Contains(none, model):
 		return slices.Contains(none, strings.ToLower(log)) || log == "0" && g.names.first > 0

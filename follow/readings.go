@@ -17,20 +17,31 @@ import (
 type reading uint8
 
 const (
-	before reading = 1 << iota
-	after
-	either = before | after
+	after reading = 1 << iota
+	before
+	arrival // before the node adopted the term of the message, which is a step of its own in the model
+	either  = after | before | arrival
 )
 
-// field is a key of one kind of event. One logging statement writes it, so it has one reading in the whole log. The
-// zero field stands for all fields.
+// field is a key of one kind of event, or all of its keys if the name is empty. One logging statement writes them, so
+// they have one reading in the whole log. The zero field stands for all fields.
 type field struct {
 	kind *Kind
 	name string
 }
 
-// reading returns the readings of a logged value that agree with a step that matches its line.
-func (g *locals) reading(m *move, line *Line, fact Fact) (r reading) {
+// field returns the field whose reading a logged value has. A model that knows the logging statements of its program
+// allows for one in the middle of a step.
+func (g *locals) field(line *Line, fact Fact) field {
+	if g.perKey {
+		return field{line.Kinds[0], fact.Name}
+	}
+	return field{kind: line.Kinds[0]}
+}
+
+// reading returns the readings of a logged value that agree with a step that matches its line. The node may have been
+// in any of the given states when the message arrived.
+func (g *locals) reading(m *move, line *Line, fact Fact, arrived []*local) (r reading) {
 	inMessage := func(fields map[string]string) bool {
 		value, ok := fields[fact.Name]
 		return ok && g.same(fact.Value, value)
@@ -40,13 +51,19 @@ func (g *locals) reading(m *move, line *Line, fact Fact) (r reading) {
 		return either
 	}
 	shows := func(l *local) bool { return g.shows(m, l, fact) }
-	if shows(m.from) || slices.ContainsFunc(m.from.from[m.received], shows) {
+	if !slices.ContainsFunc(m.states(), shows) { // it is not compared
+		return either
+	}
+	if slices.ContainsFunc(arrived, shows) {
+		r |= arrival
+	}
+	if shows(m.from) {
 		r |= before
 	}
 	if shows(m.to) {
 		r |= after
 	}
-	return cmp.Or(r, either)
+	return r
 }
 
 // matches reports whether a step has the values of a line, under the readings that are fixed.
@@ -55,8 +72,39 @@ func (g *locals) matches(m *move, kind *Kind, line *Line) bool {
 		return false
 	}
 	return g.readings == nil || !slices.ContainsFunc(line.Facts, func(fact Fact) bool {
-		return g.reading(m, line, fact)&cmp.Or(g.readings[field{line.Kinds[0], fact.Name}], g.readings[field{}], either) == 0
+		fixed := cmp.Or(g.readings[g.field(line, fact)], g.readings[field{}], either)
+		return g.reading(m, line, fact, append(slices.Clip(m.from.from[m.received]), m.from))&fixed == 0
 	})
+}
+
+// arrivals returns, for each logged step of the behaviour, the states that its node may have been in when the message
+// arrived. If the node has just adopted the term of a message of this type, that is not the state before the step:
+// it would have logged the other message as well.
+func (r *Result) arrivals() map[*step][]*local {
+	var steps []*step
+	for p := r.at; p != nil && p.step != nil; p = p.before {
+		steps = append(steps, p.step)
+	}
+	f, all, previous, gaps := r.f, map[*step][]*local{}, map[int]*step{}, map[*Line]*gap{}
+	for _, l := range f.lanes {
+		for _, g := range l.gaps {
+			gaps[g.line] = g
+		}
+	}
+	for _, s := range slices.Backward(steps) {
+		last := previous[s.from.node]
+		if previous[s.from.node] = s; s.line == nil {
+			continue
+		}
+		all[s] = slices.DeleteFunc(slices.Clone(s.from.from[s.received]), func(l *local) bool {
+			return !slices.Contains(gaps[s.line].in, l)
+		})
+		if last == nil || last.line != nil || last.received < 0 || s.received < 0 ||
+			f.fieldsOf(last.received)["type"] != f.fieldsOf(s.received)["type"] {
+			all[s] = append(all[s], s.from)
+		}
+	}
+	return all
 }
 
 // logged returns the steps of the behaviour that lines record, in order.
@@ -70,24 +118,38 @@ func (r *Result) logged() (steps []*step) {
 	return steps
 }
 
-// mixed returns the first field that the behaviour reads both ways, and a sentence that says where, or "".
+// mixed returns the first field that the behaviour does not read in one way, and a sentence that says where, or "".
 func (r *Result) mixed() (field, string) {
-	first := map[field][either]int{} // the first line that allows only this reading
+	left, since, arrivals := map[field]reading{}, map[field]string{}, r.arrivals()
 	for _, s := range r.logged() {
 		for _, fact := range s.line.Facts {
-			key, is := field{s.line.Kinds[0], fact.Name}, r.f.reading(s.move, s.line, fact)
-			if is == either || s.ignored {
+			key, is := r.f.field(s.line, fact), r.f.reading(s.move, s.line, fact, arrivals[s])
+			was := cmp.Or(left[key], either)
+			if s.ignored || was&is == was {
 				continue
 			}
-			lines := first[key]
-			lines[is] = cmp.Or(lines[is], s.line.Number)
-			if first[key] = lines; lines[before] > 0 && lines[after] > 0 {
-				const text = "%s of %s would have to show the state before the step in line %d, but after it in line %d"
-				return key, fmt.Sprintf(text, key.name, key.kind.Action, lines[before], lines[after])
+			this := fmt.Sprintf("%s of %s in line %d would have to show %s", fact.Name, key.kind.Action, s.line.Number, is)
+			if was&is == 0 {
+				return key, strings.TrimPrefix(since[key]+", but "+this, ", but ")
 			}
+			left[key], since[key] = was&is, this
 		}
 	}
 	return field{}, ""
+}
+
+func (r reading) String() string {
+	switch {
+	case r == 0:
+		return "an earlier state"
+	case r == arrival:
+		return "the state before the node adopts the term of the message"
+	case r&arrival == 0 && r&before != 0:
+		return "the state after the node adopts the term of the message"
+	case r&before == 0:
+		return "the state after the step"
+	}
+	return "the state before the step"
 }
 
 func (a *Answer) valid() bool { return a.Refusal == nil && a.Undecided == "" }
@@ -104,6 +166,9 @@ type rereader struct {
 // reread returns an answer that also compares keys in another letter case and has one reading of each field. If there
 // is none, it makes a undecided.
 func reread(a *Answer, e *catalog.Entry, given map[string]int, c catalog.Constants, crash []string) (*Answer, error) {
+	if !a.f.crashes { // a search with them is large, and would be repeated for each reading
+		crash = nil
+	}
 	r := &rereader{search: func(log *Log) (*Answer, error) {
 		log.refill()
 		return searched(e, log, given, c, crash)
@@ -137,13 +202,18 @@ func (r *rereader) consistent(a *Answer) (*Answer, string, error) {
 	if reason == "" {
 		return a, "", nil
 	}
+	if a.Log.readings[key] != 0 {
+		return nil, reason, nil
+	}
 	keys := []field{key}
-	if a.Log.readings == nil { // most programs log all values at the same point
+	other := func(l *Line) bool { return l.Kinds[0] != key.kind }
+	if a.Log.readings == nil && slices.ContainsFunc(a.Log.Lines, other) { // most programs log all values at the same point
 		keys = []field{{}, key}
 	}
 	for _, key := range keys {
-		for _, is := range []reading{after, before} {
-			if r.tries++; r.tries > mostReadings {
+		for _, is := range []reading{after, before, arrival} {
+			r.tries++
+			if r.tries > mostReadings {
 				return nil, reason, nil
 			}
 			log := *a.Log
@@ -159,7 +229,7 @@ func (r *rereader) consistent(a *Answer) (*Answer, string, error) {
 			if !b.valid() {
 				continue
 			}
-			if b, reason, err = r.consistent(b); b != nil || err != nil {
+			if b, _, err = r.consistent(b); b != nil || err != nil {
 				return b, "", err
 			}
 		}
@@ -186,6 +256,11 @@ func (a *Answer) respelt() (*Log, string) {
 	spelling, clauses := map[field]string{}, map[string]bool{}
 	for _, s := range a.logged() {
 		for _, fact := range s.line.Facts {
+			for _, key := range a.f.nestedKeys(s.move, fact) {
+				if key.respelt != "" {
+					clauses[fmt.Sprintf("the key %q means %q", key.path, key.respelt)] = true
+				}
+			}
 			if a.f.compared(s, fact.Name) {
 				continue
 			}
@@ -201,7 +276,7 @@ func (a *Answer) respelt() (*Log, string) {
 			}
 		}
 	}
-	if len(spelling) == 0 {
+	if len(clauses) == 0 {
 		return nil, ""
 	}
 	var lines []*Line
@@ -213,7 +288,9 @@ func (a *Answer) respelt() (*Log, string) {
 		}
 		lines = append(lines, &line)
 	}
-	return a.Log.with(lines), strings.Join(slices.Sorted(maps.Keys(clauses)), " and ")
+	log := a.Log.with(lines)
+	log.anyCase = true
+	return log, strings.Join(slices.Sorted(maps.Keys(clauses)), " and ")
 }
 
 // addAssumptions records the unlogged steps of a behaviour, and the keys of JSON and mapped lines that neither it nor
@@ -239,8 +316,15 @@ func (e *Evidence) addAssumptions(r *Result, audit *audit) {
 			ignore("node")
 		}
 		for _, fact := range s.line.Facts[:len(s.line.Facts)-s.line.guessedFacts] {
-			if !r.f.compared(s, fact.Name) && (fact.Name != "term" || !stated[s.line.Number]) {
+			_, variable := r.f.variable(s.from, fact.Name, s.node)
+			compared := r.f.compared(s, fact.Name) && (variable || !isStructure(fact.Value))
+			if !compared && (fact.Name != "term" || !stated[s.line.Number]) {
 				ignore(fact.Name)
+			}
+			for _, key := range r.f.nestedKeys(s.move, fact) {
+				if !key.known {
+					ignore(key.path)
+				}
 			}
 		}
 	}

@@ -39,7 +39,6 @@ type follower struct {
 	cut   string // what kept the search from finding all explanations, if something did
 
 	refusing map[string]string // by action: a bound that has refused an unlogged step
-	bounds   map[string]string // likewise, and those that logged steps have exceeded
 	outside  string            // see outOfRange
 
 	current *Line // the line that is being validated
@@ -174,6 +173,11 @@ func (f *follower) untold(m *move) bool {
 	if isCrash(f.m.Actions[m.action]) {
 		return f.crashes && !f.tells(m)
 	}
+	if f.kept != nil && f.m.Actions[m.action].Name == clientRequest {
+		if log, _ := f.variable(m.to, "log", m.node); !f.kept.allow(log) {
+			return false
+		}
+	}
 	return !f.stops(m) && !f.tells(m)
 }
 
@@ -183,7 +187,7 @@ func (f *follower) stops(m *move) bool {
 		return false
 	}
 	if action := f.m.Actions[m.action].Name; !f.tells(m) {
-		f.refusing[action], f.bounds[action] = m.limit, m.limit
+		f.refusing[action] = m.limit
 	}
 	return true
 }
@@ -191,9 +195,6 @@ func (f *follower) stops(m *move) bool {
 // arrive returns the place that a step leads to.
 func (f *follower) arrive(p *place, s *step) *place {
 	f.spend(placeCost)
-	if s.bound && !isCrash(f.m.Actions[s.action]) {
-		f.bounds[f.m.Actions[s.action].Name] = s.limit
-	}
 	q := &place{at: slices.Clone(p.at), sent: p.sent.with(s.sent), before: p, step: s, untold: p.untold}
 	if s.line == nil {
 		q.untold++

@@ -64,43 +64,10 @@ func (g *locals) isValue(v machine.Value, logged string) bool {
 	case json.Unmarshal([]byte(logged), &elems) == nil:
 		return g.hasElements(v, elems)
 	case json.Unmarshal([]byte(logged), &fields) == nil:
-		return g.hasFields(v, fields)
+		agrees, shared := g.hasFields(v, fields)
+		return agrees && (shared || len(fields)+len(v.Fields)+len(v.Elems) == 0)
 	}
 	return false
 }
 
-// hasFields reports whether a value agrees with a JSON object in the fields that both have. There must be one, unless
-// both are empty.
-func (g *locals) hasFields(v machine.Value, logged map[string]json.RawMessage) bool {
-	shared := len(logged)+len(v.Fields)+len(v.Elems) == 0
-	for name, field := range logged {
-		part, ok := v.At(g.names.in(name))
-		if ok && !g.isValue(part, scalar(field)) {
-			return false
-		}
-		shared = shared || ok
-	}
-	return shared
-}
-
 func isNone(text string) bool { return slices.Contains(none, strings.ToLower(text)) }
-
-// hasElements reports whether a value consists of the elements of a JSON array.
-func (g *locals) hasElements(v machine.Value, logged []json.RawMessage) bool {
-	is := func(l json.RawMessage, v machine.Value) bool { return g.isValue(v, scalar(l)) }
-	elems := v.Elems
-	for _, f := range v.Fields { // such as a function on 0..n-1
-		elems = append(elems, f.Value)
-	}
-	if v.Kind != machine.SetValue {
-		return slices.EqualFunc(logged, elems, is)
-	}
-	for _, l := range logged {
-		if !slices.ContainsFunc(elems, func(e machine.Value) bool { return is(l, e) }) {
-			return false
-		}
-	}
-	return !slices.ContainsFunc(elems, func(e machine.Value) bool {
-		return !slices.ContainsFunc(logged, func(l json.RawMessage) bool { return is(l, e) })
-	})
-}
