@@ -124,7 +124,7 @@ func (a *Answer) sizeMatters(e *catalog.Entry, given map[string]int, assumed ass
 		if a.passedBy(r) {
 			return "the log may be larger than the model: the line is valid with" + flags
 		}
-		if r != nil && distance == 1 && !a.confirmedBy(r) {
+		if r != nil && distance == 1 && assumed.told != nothing && !a.confirmedBy(r) {
 			open = cmp.Or(open, "the log may be larger than the model: the search did not finish with"+flags)
 		}
 	}
