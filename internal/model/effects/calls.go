@@ -194,6 +194,8 @@ var (
 	output = regexp.MustCompile(`^(log|log/slog|os|io|bufio|testing|errors)\.|^fmt\.(Errorf|Print|Fprint)`)
 )
 
+var processIDs = []string{"Getpid", "Getppid"}
+
 // effectOf returns the effect of calling a function of the standard library, if it has one.
 func effectOf(o *types.Func) (k kind, ok bool) {
 	name := o.Name()
@@ -209,6 +211,8 @@ func effectOf(o *types.Func) (k kind, ok bool) {
 			slices.Contains([]string{"Now", "Since", "Until", "After", "Tick", "NewTimer", "NewTicker"}, name)
 	case "math/rand", "math/rand/v2", "crypto/rand":
 		return random, !strings.HasPrefix(name, "New") && name != "Seed"
+	case "os":
+		return random, slices.Contains(processIDs, name)
 	case "hash/maphash":
 		return random, name == "MakeSeed"
 	}
@@ -244,7 +248,7 @@ func (f *frame) opaque(o *types.Func, c *site) value {
 	}
 	f.mutate(o, c, v)
 	switch results := o.Signature().Results(); {
-	case output.MatchString(from(o) + "." + o.Name()):
+	case !ok && output.MatchString(from(o)+"."+o.Name()):
 		return nil
 	case results.Len() > 0 && o.Signature().Recv() != nil && !strings.HasPrefix(from(o), "math/"):
 		return v.join(shared) // a method such as At returns a part of its receiver

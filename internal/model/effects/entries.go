@@ -76,22 +76,28 @@ func (x *index) roleOf(e ast.Expr) string {
 // findWrapped finds the builders, and adds the functions that package spec hides in closures: the domain and the guards
 // of an action, and the functions of lemmas, refinements and formulas.
 func (x *index) findWrapped() {
+	roles, uses := map[*ast.CallExpr]string{}, map[string]int{}
 	for _, c := range x.calls {
-		role, args := "", []ast.Expr(nil)
 		for call := c.call; call != nil && from(x.object(call.Fun)) == specPath; { // along spec.Do(...).Guards(...)
-			args = append(args, call.Args...)
+			for _, arg := range call.Args {
+				if r := x.roleOf(arg); r != "" {
+					roles[c.call], x.builders[c.decl] = r, true
+					if call == c.call {
+						uses[r]++
+					}
+				}
+			}
 			method, ok := call.Fun.(*ast.SelectorExpr)
 			if call = nil; ok {
 				call, _ = method.X.(*ast.CallExpr)
 			}
 		}
-		for _, arg := range args {
-			if r := x.roleOf(arg); r != "" {
-				role, x.builders[c.decl] = r, true
-			}
-		}
-		if role != "" && !slices.Contains([]string{"By", "Receives"}, x.object(c.call.Fun).Name()) {
-			x.enter(role, c.call.Args, false)
+	}
+	for _, c := range x.calls {
+		// The model shows its bounds. Another model may use the same function with other guards or another domain.
+		role := roles[c.call]
+		if role != "" && !slices.Contains([]string{"By", "Receives", "Bound"}, x.object(c.call.Fun).Name()) {
+			x.enter(role, c.call.Args, uses[role] > x.entriesOf(role))
 		}
 	}
 	for _, c := range x.calls { // a helper may stand between the builder and package spec
@@ -107,6 +113,16 @@ func (x *index) findWrapped() {
 	for decl := range x.builders {
 		x.reach(decl)
 	}
+}
+
+// entriesOf counts the functions that the model shows for a role.
+func (x *index) entriesOf(role string) (n int) {
+	for _, e := range x.entries {
+		if e.role == role && e.fn != nil {
+			n++
+		}
+	}
+	return n
 }
 
 // findNamed handles a call that returns a part of a model, or a whole one.

@@ -50,6 +50,8 @@ func newFlow(x *index) *flow {
 
 // run returns the findings in the order of the source.
 func (a *flow) run() (findings []finding) {
+	a.memo = map[string]*frame{}
+	a.background()
 	for range 2 { // one action may store what an earlier one reads
 		a.memo = map[string]*frame{}
 		clear(a.found)
@@ -65,6 +67,25 @@ func (a *flow) run() (findings []finding) {
 		findings = append(findings, a.found[pos])
 	}
 	return findings
+}
+
+// background runs the goroutines and timers of the user's module, wherever they start, for what they store in variables.
+func (a *flow) background() {
+	for _, q := range a.analysed {
+		for k := 0; q.own() && k < len(q.files); k++ {
+			for n := range ast.Preorder(q.files[k]) {
+				outside := &frame{flow: a, doubt: true}
+				switch n := n.(type) {
+				case *ast.GoStmt:
+					outside.exec(n)
+				case *ast.CallExpr:
+					if o, ok := a.object(n.Fun).(*types.Func); ok && o.Name() == "AfterFunc" {
+						outside.eval(n)
+					}
+				}
+			}
+		}
+	}
 }
 
 // start calls an entry with the state. Its result is a condition, a domain or a part of a state.

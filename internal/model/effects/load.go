@@ -221,7 +221,8 @@ func (p *program) suspect() (found bool) {
 		for _, f := range q.files {
 			for n := range ast.Preorder(f) {
 				_, starts := n.(*ast.GoStmt)
-				found = found || starts
+				name, named := n.(*ast.Ident)
+				found = found || starts || named && slices.Contains(processIDs, name.Name)
 			}
 		}
 	}

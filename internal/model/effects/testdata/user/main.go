@@ -11,8 +11,10 @@ import (
 	"log"
 	"math/rand"
 	rand2 "math/rand/v2"
+	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"example.com/library"
@@ -281,11 +283,26 @@ func correct() []spec.Model[State] {
 	}
 }
 
+func tick(s *State) bool { return s.N < 3 }
+
+func others() []spec.Model[State] {
+	var expired atomic.Bool
+	time.AfterFunc(time.Hour, func() { expired.Store(true) })      // warning-background
+	early := func(*State) bool { return time.Now().Year() < 2000 } // error-early
+	bounded, free := do("error-early", tick), do("clean-unbounded", tick)
+	bounded.Actions[0] = spec.Do("Tick", tick).Bound("early", early)
+	return []spec.Model[State]{
+		bounded, free,
+		do("warning-background", func(*State) bool { return expired.Load() }),
+		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+	}
+}
+
 func main() {
 	began := time.Now()
 	single := []spec.Model[State]{withWall(), withFake(), sized(rand.Intn(3)), optional(false), wrapped()}
 	all := []spec.Checkable{started()}
-	for _, m := range slices.Concat(single, parts(), faulty(), correct()) {
+	for _, m := range slices.Concat(single, parts(), faulty(), correct(), others()) {
 		all = append(all, m)
 	}
 	for _, m := range all {
