@@ -25,6 +25,13 @@ func confirmOverlaps(ctx context.Context, m *machine.Machine, opts *Options, r *
 				"it is not needed if the model stores slices.Clone(x) instead of sharing x")
 		}
 	}
+	scope.ChangesArgument = func(action string) {
+		warning := "action " + action + " writes to a slice of its argument, which is a copy, so the state does not " +
+			"change as it would in Go; write to the state, or to slices.Clone of the argument"
+		if !slices.Contains(r.Warnings, warning) {
+			r.Warnings = append(r.Warnings, warning)
+		}
+	}
 	traces := r.Behaviours()
 	exhaustive := r.Verdict == Holds || r.Verdict == NotShown ||
 		slices.ContainsFunc(traces, func(b *Behaviour) bool { return b.Kind == Unreachable })

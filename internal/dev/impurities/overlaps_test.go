@@ -1,6 +1,7 @@
 package impurities
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"iter"
@@ -51,6 +52,12 @@ type linkedLogs struct {
 	P   *note
 	At  *int
 	Any any
+}
+
+type buffered struct {
+	PC  int
+	W   bytes.Buffer
+	Out []byte
 }
 
 func flatScript(steps ...func(*flatLogs)) spec.Model[flatLogs] {
@@ -128,6 +135,9 @@ func TestWritesThroughOverlaps(t *testing.T) {
 		"map": {linkedScript(func(s *linked) { s.Map["k"] = s.A }, write), "A and Map[k]", "Step1"},
 		"ptr": {linkedScript(func(s *linked) { s.P = &note{s.A} }, write), "A and P.Entries", "Step1"},
 		"any": {linkedScript(func(s *linked) { s.Any = note{s.A} }, write), "A and Any.Entries", "Step1"},
+		"buffer": {script(buffered{}, func(s *buffered) *int { return &s.PC },
+			func(s *buffered) { s.W.WriteByte('a'); s.Out = s.W.Bytes(); s.W.Reset() },
+			func(s *buffered) { s.W.WriteByte('b') }), "Out and W.buf", "Step1"},
 		"element": {linkedScript(func(s *linked) { s.At, s.A = &s.A[0], s.A[:0] },
 			func(s *linked) { s.A = append(s.A, 9) }), "A and At", "Step1"},
 	} {
@@ -307,6 +317,8 @@ func TestHarmlessOverlaps(t *testing.T) {
 		r, err := explorer.Check(t.Context(), c.model, explorer.CheckOptions{})
 		if err != nil || r.Verdict != explorer.Holds || r.Distinct != c.states {
 			t.Errorf("%s: result %+v, error %v; expected %d states", name, r, err, c.states)
+		} else if warned := len(r.Warnings) > 0; warned != (name == "argument") {
+			t.Errorf("%s: the warnings are %q", name, r.Warnings)
 		}
 	}
 }

@@ -23,6 +23,7 @@ type Original struct {
 	undo  Saved
 	pass  pass
 	owned [][]byte // the owned slices in this traversal
+	spans *Spans   // of the state, while it is separated
 }
 
 // pass is the purpose of a traversal.
@@ -179,15 +180,20 @@ func (o *Original) Save() Saved {
 }
 
 // Separate makes the collections and buffers values, and resets ignored fields, as a copy does. Plain slices stay as
-// they are, also those in the elements of collections.
-func (o *Original) Separate() {
-	o.pass, o.owned = separating, o.owned[:0]
+// they are, also those in the elements of collections. The spans must list the memory of the state.
+func (o *Original) Separate(spans *Spans) {
+	o.pass, o.owned, o.spans = separating, o.owned[:0], spans
 	clear(o.seen)
 	o.protect(valueAt(o.l.Type, o.At))
 }
 
 // separate gives an owned slice its own memory if it shares that with another, and takes away its spare capacity.
+// One that a plain slice overlaps, as after bytes.Buffer.Bytes, stays as it is.
 func (o *Original) separate(s reflect.Value) {
+	whole := memoryOfSlice(s.Slice(0, s.Cap()))
+	if slices.ContainsFunc(o.spans.list, func(x span) bool { return x.plain && x.meets(whole) }) {
+		return
+	}
 	if s.Cap() > s.Len() {
 		s.SetCap(s.Len())
 	}

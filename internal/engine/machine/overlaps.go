@@ -73,6 +73,8 @@ type OverlapScope struct {
 	Holds bool
 	// Slow, unless it is nil, is called once if there are many states.
 	Slow func()
+	// ChangesArgument, unless it is nil, is told the actions that write to an argument that is a part of the state.
+	ChangesArgument func(action string)
 }
 
 const manyOverlapStates = 100_000
@@ -201,7 +203,7 @@ func (s *overlapSearch) admit(value unsafe.Pointer, from overlapState, label fun
 	if len(s.seen) == manyOverlapStates && s.scope.Slow != nil {
 		s.scope.Slow()
 	}
-	s.original.Separate()
+	s.original.Separate(&s.spans)
 	next := overlapState{saved: s.original.Save(), initial: from.initial}
 	if label != nil {
 		next.trail, next.depth = &trail{label(), from.trail}, from.depth+1
@@ -278,7 +280,8 @@ func (s *overlapSearch) mirror(label func() string) (difference string) {
 	s.ofCopy.Reset()
 	s.ofCopy.Add(nil, s.copied.Memory, s.copied.After)
 	s.expected = s.layout.Append(s.expected[:0], s.copied.After)
-	if s.copied.Enabled && !s.agreesSharing() {
+	detached := s.copied.Enabled && !s.agreesSharing()
+	if detached {
 		s.at.saved.Restore()
 		if !s.direct.Mirror(s.copied, s.original.At, codec.Detach) {
 			return s.explain("action " + label() + " is disabled on the original state but enabled on a copy")
@@ -292,6 +295,9 @@ func (s *overlapSearch) mirror(label func() string) (difference string) {
 		if !bytes.Equal(contents, s.outside[k]) {
 			return s.explain("action " + label() + " changes memory outside the state")
 		}
+	}
+	if detached && s.scope.ChangesArgument != nil {
+		s.scope.ChangesArgument(s.actions[s.copied.Instance.Action()].Name)
 	}
 	if s.copied.Enabled {
 		s.findOutside()
