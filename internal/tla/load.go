@@ -160,11 +160,16 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	})
 	asserts := false
 	translations := make([]pluscal.Status, len(read))
+	var staleFairness error // which matters only to properties
 	for k, file := range read {
 		asserts = asserts || usesAssert.MatchString(file.Text)
 		at, status := pluscal.Check(file.Text)
-		if status == pluscal.Stale && !opts.Legacy { // which may also be the cause of err
-			return nil, &tlafiles.StaleError{Pos: source.Pos{File: file, Start: at, End: at + 1}}
+		switch marker := (source.Pos{File: file, Start: at, End: at + 1}); {
+		case opts.Legacy:
+		case status == pluscal.Stale: // which may also be the cause of err
+			return nil, &tlafiles.StaleError{Pos: marker}
+		case status == pluscal.StaleFairness:
+			staleFairness = &tlafiles.StaleError{Pos: marker, Fairness: true}
 		}
 		translations[k] = status
 	}
@@ -174,6 +179,9 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	m := &Module{Spec: spec, Files: append(slices.Clone(spec.Files), cfg), Assumptions: len(spec.Assumes)}
 	if m.Config, err = config.Parse(cfg); err != nil {
 		return nil, err
+	}
+	if staleFairness != nil && len(m.Config.Properties) > 0 {
+		return nil, staleFairness
 	}
 	for k, status := range translations {
 		m.doubt(filepath.Base(read[k].Name), status)

@@ -35,10 +35,18 @@ var ErrMixedTypes = errors.New("values of different types are compared")
 
 // StaleError says that a PlusCal algorithm was edited after its translation. No verdict on the translation is one on
 // the algorithm.
-type StaleError struct{ Pos source.Pos }
+type StaleError struct {
+	Pos      source.Pos
+	Fairness bool // only the fairness differs, which an option of the translator may explain
+}
 
 func (e *StaleError) Error() string {
 	line, _ := e.Pos.LineColumn()
+	if e.Fairness {
+		return fmt.Sprintf("the PlusCal algorithm in %s has other fairness than its translation; run "+
+			"java -cp tla2tools.jar pcal.trans %s, or record the option that you gave it in a comment such as "+
+			"PlusCal options (wf)", e.Pos.File.Name, safe.ShellWord(e.Pos.File.Name))
+	}
 	return fmt.Sprintf("the PlusCal algorithm in %s has changed since it was translated; run "+
 		"java -cp tla2tools.jar pcal.trans %s, or delete the checksums in line %d to check the old translation",
 		e.Pos.File.Name, safe.ShellWord(e.Pos.File.Name), line)

@@ -52,11 +52,7 @@ func read(file string) (module [2]int, o options, tokens []token) {
 	if !beginning.MatchString(file[from:module[1]]) { // it may also come before or after the module
 		from = 0
 	}
-	begin := beginning.FindStringSubmatchIndex(file[from:])
-	if begin == nil {
-		return module, o, nil
-	}
-	o = options{fair: begin[2] >= 0, root: "Lbl_"}
+	o = options{root: "Lbl_"}
 	words := strings.Fields(strings.NewReplacer(",", " ", "-", " ").Replace(submatch(optionSet, file)))
 	for k, word := range words {
 		switch previous := words[max(0, k-1)]; {
@@ -72,8 +68,23 @@ func read(file string) (module [2]int, o options, tokens []token) {
 			o.noDoneDisjunct = true
 		}
 	}
-	return module, o, scan(file, from+begin[1])
+	for k, begin := range beginning.FindAllStringSubmatchIndex(file[from:], maxMentions) { // prose may mention the word
+		its := o
+		its.fair = begin[2] >= 0
+		found := scan(file, from+begin[1])
+		_, err := parse(found, its)
+		if k == 0 || err == nil {
+			o, tokens = its, found
+		}
+		if err == nil {
+			break
+		}
+	}
+	return module, o, tokens
 }
+
+// maxMentions limits the places that are tried as the beginning of the algorithm.
+const maxMentions = 8
 
 func submatch(pattern *regexp.Regexp, text string) string {
 	if m := pattern.FindStringSubmatch(text); m != nil {
@@ -105,6 +116,7 @@ type Status int
 const (
 	Current       Status = iota // also if there is no algorithm, or only the translation was edited
 	OtherFairness               // the fairness was edited, or given on the translator's command line
+	StaleFairness               // only the fairness was edited
 	Different                   // the algorithm or the translation was edited
 	Stale                       // the algorithm was edited
 )
@@ -148,6 +160,11 @@ func Check(file string) (at int, status Status) {
 			return at, Current
 		}
 		if (sameTree || tree == "") && slices.ContainsFunc([]string{"wf", "sf", "wfNext", "nof"}, explains) {
+			// Whoever writes fairness in the algorithm does not give it on the command line.
+			stated := o.fair || slices.ContainsFunc(tokens, func(t token) bool { return t.text == "fair" })
+			if stated && ofTree.MatchString(sums) {
+				return at, StaleFairness
+			}
 			return at, OtherFairness
 		}
 		if sameTree || a.added == 0 {

@@ -74,11 +74,12 @@ func TestCheck(t *testing.T) {
 		{"Steps", "top:-", "top:", Stale},
 		{"Steps", "fair+ process", "fair process", Stale},
 		{"Steps", "--fair algorithm", "--algorithm", Stale},
-		{"Steps", "fair process", "process", OtherFairness},
-		{"Steps", "====", "\\* PlusCal options (nof)\n====", OtherFairness},
+		{"Steps", "fair process", "process", StaleFairness},
+		{"Steps", "====", "\\* PlusCal options (nof)\n====", StaleFairness},
 		{"Steps", "Small == total < 9\n", "Small == total < 8\n", Different},
 		{"Steps", "Init ==", "\\* a remark\nInit ==", Current},
 		{"Loop", "", "", Current},
+		{"Steps", "(* --fair", "\\* see the --algorithm below\n(* --fair", Current},
 		{"Loop", "% 3", "% 4", Stale},
 		{"Loop", "while TRUE", "while day", Stale},
 		{"Added", "", "", OtherFairness},
@@ -99,7 +100,7 @@ func TestCheck(t *testing.T) {
 		}
 		// Without checksums, nothing shows which part was edited.
 		_, got := Check(regexp.MustCompile(`\(chksum.*`).ReplaceAllString(text, ""))
-		if got == Stale || got == Current && tc.want != Current {
+		if got == Stale || got == StaleFairness || got == Current && tc.want != Current {
 			t.Errorf("%s with %q for %q, without checksums: status %d", tc.module, tc.edited, tc.old, got)
 		}
 	}
