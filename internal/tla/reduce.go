@@ -68,6 +68,9 @@ func (s *session) Key(key, hashes []uint64, by machine.Reductions) {
 		}
 		if by.View {
 			view, err := f.Value(r.view, state, nil)
+			if e, ok := err.(*eval.Error); ok {
+				e.Assertion = false // the view is no part of a behaviour, so no trace shows the failure
+			}
 			fail(err)
 			state = append(s.images.state[:0], view.Norm())
 			s.images.state = state
