@@ -3,7 +3,12 @@ package explorer
 // This file makes a failed Assert of a TLA+ module a safety violation. The trace ends in the state in which the
 // assertion was evaluated, as in TLC.
 
-import "github.com/mcheck/mcheck/internal/engine/machine"
+import (
+	"slices"
+
+	"github.com/mcheck/mcheck/internal/engine/ltl"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+)
 
 // AssertProperty is the Behaviour.Property of a failed Assert in a TLA+ module. It is always checked, and is not among
 // the properties of the machine.
@@ -11,7 +16,7 @@ const AssertProperty = "Assert"
 
 // What a finding about an assertion has in place of a property.
 const (
-	assertInStep  = noProperty - 1 - iota // it failed while the steps from a state were made
+	assertInStep  = noProperty - 1 - iota // it failed while the steps from a state were made, or in a temporal formula
 	assertInState                         // in an invariant
 	assertInInit                          // before an initial state was complete
 )
@@ -49,15 +54,32 @@ func failedAssertion(m *machine.Machine, f func()) string {
 	return fault.Assertion
 }
 
-// assertionAfter returns the message of an assertion that fails while the steps from a state are made, or "". Other
-// faults are left to whoever takes these steps.
-func assertionAfter(w machine.Worker, raw []byte) string {
+// assertionAfter returns the message of an assertion that fails while the steps from a state are made, or in a temporal
+// formula about the state or these steps, or "". Other faults are left to whoever takes these steps.
+func assertionAfter(m *machine.Machine, w machine.Worker, raw []byte) string {
 	w.LoadRaw(raw)
-	if fault := faultOf(func() { w.Expand(&replayer{found: true}, false) }); fault != nil {
+	fault := faultOf(func() {
+		var sink machine.Sink = &replayer{found: true}
+		if slices.ContainsFunc(m.Properties, func(p machine.PropertyInfo) bool { return p.Kind.Temporal() }) {
+			w.Keep(true)
+			w.Atoms(false)
+			sink = observing{sink, w}
+		}
+		w.Expand(sink, false)
+	})
+	if fault != nil {
 		return fault.Assertion
 	}
 	return ""
 }
+
+// observing evaluates the predicates on steps, as a recorder does.
+type observing struct {
+	machine.Sink
+	w machine.Worker
+}
+
+func (o observing) Successor(machine.Instance, uint64) { o.w.StepAtoms(false) }
 
 // asserting is the interpreter of a search's worker. It turns failed assertions into findings.
 type asserting struct {
@@ -86,6 +108,14 @@ func (a *asserting) Expand(sink machine.Sink, strict bool) (successors int) {
 	return successors
 }
 
+// Atoms needs no counterpart for steps: StepAtoms runs within Expand.
+func (a *asserting) Atoms(strict bool) (truth ltl.Letter) {
+	if failedAssertion(a.of.search.machine, func() { truth = a.Worker.Atoms(strict) }) != "" {
+		a.of.foundInParent(assertInStep)
+	}
+	return truth
+}
+
 func (a *asserting) Stuck(strict bool, barred func(int, int)) bool {
 	return !a.failed && a.Worker.Stuck(strict, barred)
 }
@@ -106,7 +136,7 @@ func (n *Navigator) markAssertions(places []*Place) {
 		if p.Excluded != "" || p.Violated[AssertProperty] != "" {
 			continue
 		}
-		if message := assertionAfter(n.w, p.raw); message != "" {
+		if message := assertionAfter(n.m, n.w, p.raw); message != "" {
 			p.Violated[AssertProperty] = message
 		}
 	}

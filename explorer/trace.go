@@ -277,7 +277,7 @@ func (s *search) behaviour(raw []byte, goals []goal, property int) ([]Step, stri
 		steps = append(steps, r.arrive(r.step, raw))
 	}
 	if property == assertInStep {
-		r.message = assertionAfter(r.w, raw)
+		r.message = assertionAfter(r.m, r.w, raw)
 	}
 	if property == deadlock && !r.stuck(raw) || property == assertInStep && r.message == "" {
 		return nil, "", &ReplayError{Model: s.machine.Name, Step: len(goals)}

@@ -3,7 +3,6 @@ package temporal
 import (
 	"cmp"
 	"slices"
-	"sync"
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/engine/codec"
@@ -43,11 +42,9 @@ func (x *translator) observers(next ir.Expr, variables int) func([]*machine.Atom
 			p.disjuncts, _ = program.CompileNext(a.action) // A need not be fit to generate states
 		}
 	}
-	actions := sync.OnceValues(func() ([]*eval.Action, error) { return program.CompileNext(next) })
 	return func(atoms []*machine.Atom) machine.Observer {
 		o := &observer{
 			context: program.NewContext(), table: table, cur: make(eval.State, variables), next: make(eval.State, variables),
-			actions: actions,
 		}
 		o.watch(atoms, plans)
 		return o
@@ -62,7 +59,6 @@ func (x *translator) observers(next ir.Expr, variables int) func([]*machine.Atom
 type observer struct {
 	context *eval.Context
 	table   *value.Table
-	actions func() ([]*eval.Action, error) // of the next-state relation
 	states  []*watched
 	steps   []*watched
 
@@ -126,7 +122,7 @@ func (o *observer) State(s unsafe.Pointer, truth *ltl.Speller) {
 		if !w.known {
 			var err error
 			if w.is, err = o.context.Holds(w.expr, o.cur, nil); err != nil {
-				w.is = o.leavesToSearch(err) || w.Holds(s) // which reports the error
+				w.is = w.Holds(s) // which reports the error
 			}
 		}
 		if w.is {
@@ -138,19 +134,6 @@ func (o *observer) State(s unsafe.Pointer, truth *ltl.Speller) {
 			o.pending = append(o.pending, w)
 		}
 	}
-}
-
-// leavesToSearch reports whether err is a failed Assert in a state whose steps fail too. The search is about to make
-// these, and then reports the assertion as a violation.
-func (o *observer) leavesToSearch(err error) bool {
-	if e, ok := err.(*eval.Error); !ok || !e.Assertion {
-		return false
-	}
-	actions, _ := o.actions() // the model has compiled them before
-	return slices.ContainsFunc(actions, func(a *eval.Action) bool {
-		_, err := o.context.Successors(a, o.cur)
-		return err != nil
-	})
 }
 
 // enumerate adds the steps of <<A>>_v to the targets. It returns false, and adds none, if it cannot.
@@ -231,7 +214,7 @@ func (o *observer) Step(old, next unsafe.Pointer, truth *ltl.Speller) {
 		case differ(o.from, to, w.vars):
 			is, err = o.context.Holds(w.expr, o.cur, o.decode(to))
 		}
-		if err != nil && !o.leavesToSearch(err) {
+		if err != nil {
 			is = w.Step(old, next) // reports the error
 		}
 		if is {
