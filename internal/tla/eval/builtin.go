@@ -30,7 +30,7 @@ func (u *compiler) builtin(e *ir.Builtin, v env) code {
 		return u.unary(value.PowerSet, a[0], v)
 	case ir.Domain:
 		if f, w := u.resolve(a[0], v); isFunction(f) {
-			return u.domain(f.(*ir.Binder), w)
+			return u.sortedDomain(f.(*ir.Binder), w)
 		}
 		return u.unary(value.Value.Domain, a[0], v)
 	case ir.Union:
@@ -114,10 +114,12 @@ func (u *compiler) logic(e *ir.Builtin, v env) pred {
 	case ir.Equiv:
 		p, q := u.pred(a[0], v), u.pred(a[1], v)
 		return func(c *Context) bool { return p(c) == q(c) }
-	case ir.Eq:
-		return equal(u.compile(a[0], v), u.compile(a[1], v), true, u.comparison())
-	case ir.Ne:
-		return equal(u.compile(a[0], v), u.compile(a[1], v), false, u.comparison())
+	case ir.Eq, ir.Ne:
+		x, y := u.compile(a[0], v), u.compile(a[1], v)
+		if u.isRecord(a[0], v) {
+			return equalRecord(x.operand(), y.operand(), e.Op == ir.Eq)
+		}
+		return equal(x, y, e.Op == ir.Eq, u.comparison())
 	case ir.In:
 		return u.in(a[0], a[1], v)
 	case ir.NotIn:
@@ -198,6 +200,16 @@ func equal(x, y code, want bool, by value.Comparison) pred {
 	return func(c *Context) bool {
 		v, w := a.get(c), b.get(c)
 		return (v == w || !value.Apart(v, w) && by.Equal(v, w)) == want
+	}
+}
+
+// equalRecord is the strict equal for a left operand that is written as a record.
+func equalRecord(a, b operand, want bool) pred {
+	return func(c *Context) bool {
+		v, w := a.get(c), b.get(c)
+		same := value.Strict.Equal(v, w)
+		value.MustBeRecord(v, w)
+		return same == want
 	}
 }
 

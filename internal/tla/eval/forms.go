@@ -5,6 +5,7 @@ package eval
 
 import (
 	"math"
+	"slices"
 
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
@@ -67,6 +68,14 @@ func builtinForm(e *ir.Builtin, of func(ir.Expr) form) form {
 		return symbolic
 	case ir.Minus:
 		return of(e.Args[0])
+	case ir.If:
+		if f := min(of(e.Args[1]), of(e.Args[2])); f >= stored {
+			return f
+		}
+	case ir.Union:
+		if m, ok := e.Args[0].(*ir.Binder); ok && m.Kind == ir.Map && of(m.Body) == written {
+			return written
+		}
 	case ir.Cup:
 		a, b := of(e.Args[0]), of(e.Args[1])
 		if a == symbolic || b == symbolic {
@@ -86,6 +95,13 @@ func (u *compiler) isStored(e ir.Expr, v env) bool {
 	e, v = u.resolve(e, v)
 	_, ok := e.(*ir.VarRef)
 	return ok && !u.opts.Lenient && v.cur != nil && !v.cur.partial && v.cur.base == 0
+}
+
+// isRecord reports whether the comparison is strict and e is written as a record.
+func (u *compiler) isRecord(e ir.Expr, v env) bool {
+	e, _ = u.resolve(e, v)
+	r, ok := e.(*ir.Record)
+	return ok && !r.Set && !u.opts.Lenient
 }
 
 // meeting returns a function that makes at most the given number of the comparisons with which TLC computes a \cup b,
@@ -149,7 +165,8 @@ func (u *compiler) algebra(e *ir.Builtin, v env) code {
 	if elem != nil {
 		y = elem
 	}
-	meet, searches := u.meeting(e, v, math.MaxInt), elem != nil && e.Op == ir.Cup && u.isStored(x, v)
+	meet, searches := u.meeting(e, v, math.MaxInt), elem != nil && e.Op == ir.Cup
+	searches = searches && u.isStored(x, v) && u.isRecord(y, v)
 	if meet == nil {
 		return u.binary(f, x, y, v)
 	}
@@ -196,16 +213,32 @@ func (u *compiler) inAlgebra(e *ir.Builtin, v env) membership {
 	return func(c *Context, x value.Value) bool { return a(c, x) && b(c, x) == want }
 }
 
-// unionOf returns the function for the UNION of some sets. TLC compares all elements if each set is written.
+// unionOf returns the function for the UNION of some sets. TLC compares all elements if it holds each set as such.
 func (u *compiler) unionOf(sets []ir.Expr, v env) func(...value.Value) value.Value {
-	for _, s := range sets {
-		if u.formOf(s, v) != written {
+	var loose []int // the sets that are not written
+	for i, s := range sets {
+		if f := u.formOf(s, v); f < stored {
 			return value.UnionOf
+		} else if f < written {
+			loose = append(loose, i)
 		}
 	}
+	p := u.Program
 	return func(sets ...value.Value) value.Value {
 		all := value.UnionOf(sets...)
-		value.MustSort(all)
+		unsure := func(i int) bool { return p.storesSymbolic.Load() || mayBeRange(sets[i]) }
+		if all.IsLazy() && !slices.ContainsFunc(loose, unsure) {
+			value.MustSort(all)
+		}
 		return all
 	}
+}
+
+// mayBeRange reports whether TLC may hold a set as a..b.
+func mayBeRange(set value.Value) bool {
+	if set.IsLazy() || set.IsEmpty() {
+		return true
+	}
+	first, last := set.Elems()[0], set.Elems()[set.Card()-1]
+	return first.IsInt() && last.Int()-first.Int() == set.Card()-1
 }

@@ -48,7 +48,7 @@ func (k *fields) pop(c *Context, base int, in value.Value) value.Value {
 	case k.dom.IsZero():
 		return value.Tuple(block[1:]...)
 	default:
-		return value.Record(k.dom, block[1:]...)
+		return value.Func(k.dom, block[1:]...)
 	}
 }
 
@@ -73,7 +73,7 @@ func (u *compiler) transient(e ir.Expr, v env) *fields {
 }
 
 func (u *compiler) record(e *ir.Record, v env) code {
-	k, build := u.fields(e, v), value.Record
+	k, build := u.fields(e, v), value.Func
 	if e.Set {
 		build = value.RecordSet
 	}
@@ -93,6 +93,20 @@ func (u *compiler) domain(e *ir.Binder, v env) code {
 		sets[i] = u.set(b, v).operand()
 	}
 	return code{fn: func(c *Context) value.Value { return value.Product(c.pop(c.pushAll(sets))...) }}
+}
+
+// sortedDomain is domain, and fails like TLC if the elements are listed and cannot be compared.
+func (u *compiler) sortedDomain(e *ir.Binder, v env) code {
+	k := u.domain(e, v)
+	if e.Bounds[0].Set == nil || len(e.Bounds) > 1 || u.formOf(e.Bounds[0].Set, v) < listed {
+		return k
+	}
+	dom := k.operand()
+	return code{fn: func(c *Context) value.Value {
+		d := dom.get(c)
+		value.MustSort(d)
+		return d
+	}}
 }
 
 // bindAll adds the identifiers of a function to the environment. The pattern takes an element of its domain.
@@ -118,8 +132,7 @@ func (u *compiler) within(f *ir.Binder, e ir.Expr, v env) operand {
 
 // function compiles [x \in S |-> e].
 func (u *compiler) function(e *ir.Binder, v env) code {
-	dom := u.domain(e, v).operand()
-	sorts := e.Bounds[0].Set != nil && u.formOf(e.Bounds[0].Set, v) >= listed
+	dom := u.sortedDomain(e, v).operand()
 	p, w := u.bindAll(e, v)
 	body := u.within(e, e.Body, w)
 	each := collector(body)
@@ -130,9 +143,6 @@ func (u *compiler) function(e *ir.Binder, v env) code {
 	return code{fn: func(c *Context) value.Value {
 		d := dom.get(c)
 		if isLarge(d, largestFunction) {
-			if sorts {
-				value.MustSort(d)
-			}
 			return value.LazyFunc(d, lazy(c))
 		}
 		base := len(c.stack)

@@ -250,7 +250,7 @@ func (u *compiler) union(e ir.Expr, v env) code {
 	}
 	if m, ok := e.(*ir.Binder); ok && m.Kind == ir.Map {
 		build := value.UnionOf
-		if _, ok := operation(m.Body, ir.Set); ok {
+		if u.formOf(m.Body, v) == written {
 			build = u.unionOf([]ir.Expr{m.Body}, v)
 		}
 		return u.cached(u.image(m, v, build), u.depsOf(e, v), v, site{})
@@ -265,7 +265,7 @@ func (u *compiler) in(x, set ir.Expr, v env) pred {
 		has, elem := u.confirmed(has, set, v), u.operand(x, v)
 		return func(c *Context) bool { return has(c, elem.get(c)) }
 	}
-	s, sorted := u.operand(set, v), u.isStored(set, v)
+	s, sorted := u.operand(set, v), u.isStored(set, v) && u.isRecord(x, v)
 	if k := u.transient(x, v); k != nil {
 		return func(c *Context) bool {
 			base := k.push(c)
@@ -341,6 +341,16 @@ func (u *compiler) confirmed(has membership, set ir.Expr, v env) membership {
 	}
 }
 
+// unmixed makes a test fail if values of different types meet in computing a set that TLC computes first.
+func unmixed(set operand, has membership) membership {
+	return func(c *Context, x value.Value) bool {
+		if _, err := c.try(set.get); err != nil && err.Mixed {
+			panic(err)
+		}
+		return has(c, x)
+	}
+}
+
 // structural compiles a test of membership that does not build the set, or returns nil.
 func (u *compiler) structural(set ir.Expr, v env) membership {
 	if u.depsOf(set, v).constant() && !v.folded || u.nesting > maxNesting || u.nodes > inlineBudget {
@@ -370,6 +380,9 @@ func (u *compiler) structural(set ir.Expr, v env) membership {
 	case *ir.Binder:
 		if b := e.Bounds[0]; e.Kind == ir.Filter && b.Set != nil {
 			has := u.member(b.Set, v)
+			if u.formOf(e, v) >= listed && u.depsOf(e, v).constant() {
+				has = unmixed(u.operand(e, v), has)
+			}
 			p, w := u.bind(b, v)
 			test := u.pred(e.Body, w)
 			return func(c *Context, x value.Value) bool {

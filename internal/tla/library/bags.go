@@ -69,6 +69,9 @@ func counts(bag val) []val {
 }
 
 func (env *Env) copies(x, bag val) val {
+	if env.Comparison == value.Strict && bag.IsLazy() {
+		value.MustSort(bag.Domain())
+	}
 	if n, ok := bag.Lookup(x); ok {
 		return n
 	}

@@ -89,13 +89,13 @@ func (l *lazy) generate(yield func(Value) bool) bool {
 		}
 		return true
 	case opFuncSet:
-		return functions(l.dom.Norm(), slices.Repeat([][]Value{l.args[0].Elems()}, len(l.dom.Elems())), 0, yield)
+		return functions(l.dom.Norm(), slices.Repeat([][]Value{l.args[0].Elems()}, len(l.dom.Elems())), yield)
 	case opProduct:
 		choices := make([][]Value, len(l.args))
 		for i, s := range l.args {
 			choices[i] = s.Elems()
 		}
-		return functions(l.dom, choices, isRecord, yield)
+		return functions(l.dom, choices, yield)
 	}
 	return l.args[0].each(func(e Value) bool { return !l.admits(e) || yield(e) })
 }
@@ -131,8 +131,7 @@ func Subsets(elems []Value, k int, yield func(Value) bool) bool {
 }
 
 // functions yields the functions on dom whose i-th value is one of choices[i]. The last value varies fastest.
-// Unless they are sequences, they get the flags.
-func functions(dom Value, choices [][]Value, flags uint8, yield func(Value) bool) bool {
+func functions(dom Value, choices [][]Value, yield func(Value) bool) bool {
 	if slices.ContainsFunc(choices, func(c []Value) bool { return len(c) == 0 }) {
 		return true
 	}
@@ -142,11 +141,7 @@ func functions(dom Value, choices [][]Value, flags uint8, yield func(Value) bool
 		for i, p := range picks {
 			vals[i] = choices[i][p]
 		}
-		f := sealFunc(h, keys)
-		if keys != nil {
-			h.flags |= flags
-		}
-		if !yield(f) {
+		if !yield(sealFunc(h, keys)) {
 			return false
 		}
 		i := len(picks) - 1

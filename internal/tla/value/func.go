@@ -99,13 +99,6 @@ func Func(dom Value, vals ...Value) Value {
 	return sealFunc(h, keys)
 }
 
-// Record is Func for a record that is written as such.
-func Record(fields Value, vals ...Value) Value {
-	v := Func(fields, vals...)
-	v.p.flags |= isRecord
-	return v
-}
-
 // FromPairs returns the function that maps keys[i] to vals[i]. The first of equal keys wins.
 func FromPairs(keys, vals []Value) Value {
 	dom := Set(keys...).Norm()
@@ -299,7 +292,7 @@ func (v Value) Replace(i int, x Value) Value {
 	if v.n == unhashed || x.n == unhashed {
 		return sealFunc(h, from.domain())
 	}
-	h.aux, h.flags = from.aux, (from.flags|x.p.flags)&hasModel|from.flags&isRecord
+	h.aux, h.flags = from.aux, (from.flags|x.p.flags)&hasModel
 	key := h.key(i).n
 	return Value{h, v.n - pairTerm(key, old.n) + pairTerm(key, x.n)}
 }
@@ -320,15 +313,11 @@ func (v Value) Except(key, x Value) Value {
 	return v
 }
 
-// Borrow is like Record, or like Tuple if dom is the zero Value, for the values block[1:]. It allocates nothing: the
+// Borrow is like Func, or like Tuple if dom is the zero Value, for the values block[1:]. It allocates nothing: the
 // result lives in block, and overwrites block[0]. It may only be looked up in a set or function that is not lazy.
 func Borrow(dom Value, block []Value) Value {
 	block[0] = Value{}
 	h := (*header)(unsafe.Pointer(&block[0]))
 	h.kind, h.len = KindFunc, uint32(len(block)-1)
-	v := sealFunc(h, dom.p)
-	if dom.p != nil {
-		h.flags |= isRecord
-	}
-	return v
+	return sealFunc(h, dom.p)
 }

@@ -339,6 +339,13 @@ func (l *lazy) hasFunc(x Value, by Comparison) (bool, *clash) {
 		if by == Strict && l.refusesKeys(f) {
 			return false, &clash{elem: x, set: l.value(), strict: true}
 		}
+		if by == Strict && l.op == opProduct && f.len == l.dom.p.len && f.hasKeys(KindString) {
+			for i := 0; Same(f.key(i), l.dom.p.item(i)); i++ { // TLC tests each field before it reads the next name
+				if found, c := l.args[i].has(f.item(i), by); !found {
+					return false, c.onlyStrict()
+				}
+			}
+		}
 		return false, nil
 	}
 	if l.op != opProduct {

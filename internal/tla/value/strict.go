@@ -1,5 +1,7 @@
 package value
 
+import "slices"
+
 // Comparison says what happens when values of different types meet inside sets or functions, as in <<1>> = <<"a">>.
 // The functions Equal, SubsetEq, Minus and Intersect, and the methods of Value, are Lenient.
 type Comparison bool
@@ -8,7 +10,7 @@ const (
 	// Lenient takes such values to be unequal.
 	Lenient Comparison = false
 	// Strict fails where TLC does: if they are the first difference that a comparison meets. Where that depends on
-	// whether TLC has sorted a set yet, or on how it holds a sequence, Strict does not fail.
+	// whether TLC has sorted a set yet, or on how it holds a function, Strict does not fail.
 	Strict Comparison = true
 )
 
@@ -67,8 +69,6 @@ func culprits(a, b Value) (x, y Value) {
 		if p == q || compatible(a, b) {
 			return x, y
 		}
-		return a, b
-	case p.flags&isRecord != 0 && !q.hasKeys(KindString):
 		return a, b
 	case p.len != q.len:
 		return x, y
@@ -175,14 +175,19 @@ func (c Comparison) MustFit(f, key Value) {
 	}
 }
 
-// MustSearch fails if x is a record and the middle element of a set is another kind of function. TLC compares these
-// two first if it has sorted the set, and refuses them whatever their sizes.
-func MustSearch(set, x Value) {
-	if x.p.flags&isRecord == 0 || set.p.kind != KindSet || set.p.len == 0 {
-		return
+// MustBeRecord fails if other is a function that TLC cannot convert to a record, whatever its size. TLC does so to
+// compare it with a record, but not with an equal function on strings. These two are one Value, so only the expression
+// can tell them apart.
+func MustBeRecord(record, other Value) {
+	if other.p.kind == KindFunc && !other.IsLazy() && !other.p.hasKeys(KindString) {
+		(&clash{elem: record, other: other}).fail()
 	}
-	if mid := set.p.item(int(set.p.len / 2)); mid.p.kind == KindFunc && !mid.p.hasKeys(KindString) {
-		(&clash{elem: x, other: mid}).fail()
+}
+
+// MustSearch is MustBeRecord for the middle element of a set, with which TLC begins if it has sorted the set.
+func MustSearch(set, record Value) {
+	if set.p.kind == KindSet && set.p.len > 0 {
+		MustBeRecord(record, set.p.item(int(set.p.len/2)))
 	}
 }
 
@@ -199,13 +204,24 @@ func MustMeet(a, b Value, most int) {
 	}
 }
 
-// MustSort fails if two elements that a set lists cannot be compared.
+// MustSort fails if TLC cannot enumerate a set, because two elements that it or an operand lists cannot be compared.
 func MustSort(set Value) { set.unsortable().fail() }
 
 func (v Value) unsortable() *clash {
-	if v.IsLazy() {
-		if _, a, b := sortDistinct(v.listed()); !a.IsZero() {
-			return &clash{elem: a, other: b}
+	if !v.IsLazy() {
+		return nil
+	}
+	if _, a, b := sortDistinct(v.listed()); !a.IsZero() {
+		return &clash{elem: a, other: b}
+	}
+	l := v.lazy()
+	isOther := func(x Value) bool { return x.Kind() != KindSet }
+	if l.op == opPowerSet || l.op == opFuncSet || l.op == opProduct ||
+		l.op == opList && len(l.args) > 1 && !slices.ContainsFunc(l.args, isOther) { // comparing sets sorts them
+		for _, s := range l.args {
+			if m := s.unsortable(); m != nil {
+				return m
+			}
 		}
 	}
 	return nil
@@ -246,6 +262,9 @@ func (m *clash) describe() *Error {
 	args := []any{m.elem.noun(), m.elem, m.set}
 	if !m.other.IsZero() {
 		a, b := culprits(m.elem, m.other)
+		if a.IsZero() {
+			a, b = m.elem, m.other
+		}
 		format, args = "cannot compare %s %v with %s %v", []any{a.noun(), a, b.noun(), b}
 		if a != m.elem {
 			format, args = format+", in %v and %v", append(args, m.elem, m.other)

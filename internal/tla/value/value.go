@@ -51,7 +51,6 @@ const (
 	hasModel  uint8 = 1 << iota // the value may contain a model value
 	isLazy                      // the object is a lazy
 	isStored                    // the object belongs to a Table
-	isRecord                    // the function was written as a record, which TLC compares only with records
 	hasOrigin                   // the elements of the set are followed by the lazy set that they come from
 )
 
