@@ -54,6 +54,8 @@ func (f *frame) builtin(name string, c *site) value {
 		return c.args[0].join(value(nil).join(c.args[1:]...).within(elements))
 	case "copy", "delete", "clear", "close":
 		f.write(c.exprs[0], value(nil).join(c.args[1:]...).data())
+	case "panic": // the model may recover
+		f.sink(all.join(f.control).effects().edit(func(m *mark) bool { return m.kind < timer }).doubted(true), "")
 	case "len", "cap":
 		return all.edit(func(m *mark) bool { return m.in == nil }).data()
 	}
@@ -65,7 +67,8 @@ func (f *frame) apply(callee value, c *site) (results []value) {
 	all, doubt := value(nil).join(c.args...), f.doubt
 	targets := callee.edit(func(m *mark) bool { return m.kind == isFunction || m.kind == isYield })
 	for _, m := range targets {
-		switch f.doubt = doubt || m.doubt; {
+		f.doubt = doubt || m.doubt || len(targets) > 1 // a later assignment may have replaced it
+		switch {
 		case m.kind == isYield:
 			m.env.yielded = m.env.yielded.join(all, f.control)
 		case m.fn != nil:
@@ -190,6 +193,9 @@ var (
 	// mutator matches the functions and methods of the standard library and of mcheck that change their first argument.
 	mutator = regexp.MustCompile(`^(Add|Remove|Set|Send|Append|Tail|Truncate|Drop|Store|Swap|CompareAndSwap|Write.*|` +
 		`Fprint.*|Push.*|Pop|Insert.*|Sort.*|Slice|SliceStable|Ints|Strings|Reverse|Copy|Delete.*|Seed|Put.*)$`)
+	// decoder matches those that write through their later arguments, and encoder those that write somewhere else.
+	decoder = regexp.MustCompile(`^(Unmarshal.*|Decode.*|[FS]scan.*|Read)$`)
+	encoder = regexp.MustCompile(`^encoding/gob\.Encode|^reflect\.Set`)
 	// output matches those whose results do not tell what was printed.
 	output = regexp.MustCompile(`^(log|log/slog|os|io|bufio|testing|errors)\.|^fmt\.(Errorf|Print|Fprint)`)
 )
@@ -295,8 +301,12 @@ func (f *frame) mutate(o *types.Func, c *site, v value) {
 			continue
 		}
 		_, buffer := f.under(e).(*types.Slice)
+		address, _ := ast.Unparen(e).(*ast.UnaryExpr)
 		switch {
-		case buffer && strings.HasPrefix(o.Name(), "Read"), o.Name() == "Need":
+		case k > 0 && encoder.MatchString(from(o)+"."+o.Name()): // what it writes to is not followed
+			f.sink(c.args[k].doubted(true), "")
+		case buffer && strings.HasPrefix(o.Name(), "Read"), o.Name() == "Need",
+			k > 0 && decoder.MatchString(o.Name()) && (f.refers(e) || address != nil):
 			f.write(e, v)
 		case k == 0 && from(o) != "time" && mutator.MatchString(o.Name()), k == 1 && strings.HasPrefix(o.Name(), "Put"):
 			if c.args[k].has(isState) && !output.MatchString(from(o)+".") {

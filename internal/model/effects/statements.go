@@ -67,7 +67,7 @@ func (f *frame) exec(s ast.Stmt) {
 	case *ast.IncDecStmt:
 		f.assign(s.X, nil)
 	case *ast.SendStmt:
-		f.write(s.Chan, f.eval(s.Value))
+		f.send(s)
 	case *ast.AssignStmt:
 		f.assignAll(s.Lhs, s.Rhs)
 	case *ast.DeclStmt:
@@ -115,6 +115,21 @@ func (f *frame) exec(s ast.Stmt) {
 	case *ast.SelectStmt:
 		f.clauses(nil, s.Body)
 	}
+}
+
+// send also treats a channel from outside the step as the way to a goroutine, which may use what it receives.
+func (f *frame) send(s *ast.SendStmt) {
+	v := f.eval(s.Value)
+	f.write(s.Chan, v)
+	if !f.eval(s.Chan).has(fromOutside) {
+		return
+	}
+	f.later(mark{kind: goroutine, call: "the receiver of the channel", pos: s.Pos(), doubt: true}, func() {
+		if slices.ContainsFunc(v, func(m mark) bool { return m.kind == isState }) && f.refers(s.Value) {
+			f.change(nil)
+		}
+		f.apply(v.edit(func(m *mark) bool { return m.kind == isFunction }), &site{pos: s.Pos()})
+	})
 }
 
 func (f *frame) assignAll(left, right []ast.Expr) {

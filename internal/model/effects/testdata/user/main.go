@@ -3,8 +3,11 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	crand "crypto/rand"
+	"encoding/gob"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"iter"
@@ -287,6 +290,7 @@ func tick(s *State) bool { return s.N < 3 }
 
 func others() []spec.Model[State] {
 	var expired atomic.Bool
+	jobs := make(chan func())
 	time.AfterFunc(time.Hour, func() { expired.Store(true) })      // warning-background
 	early := func(*State) bool { return time.Now().Year() < 2000 } // error-early
 	bounded, free := do("error-early", tick), do("clean-unbounded", tick)
@@ -295,6 +299,36 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		do("error-json", func(s *State) bool {
+			data, _ := json.Marshal(Node{Until: time.Now().Unix()}) // error-json
+			var n Node
+			return json.Unmarshal(data, &n) == nil && n.Until > 0
+		}),
+		always("error-decoded", func(s *State) {
+			data, _ := json.Marshal(time.Now().Unix()) // error-decoded
+			json.Unmarshal(data, &s.N)
+		}),
+		always("warning-gob", func(s *State) {
+			var b bytes.Buffer
+			gob.NewEncoder(&b).Encode(time.Now()) // warning-gob
+			gob.NewDecoder(&b).Decode(&s.At)
+		}),
+		always("warning-recover", func(s *State) {
+			defer func() {
+				if recover() != nil {
+					s.N++
+				}
+			}()
+			if rand.Intn(100) == 0 { // warning-recover
+				panic("lost")
+			}
+		}),
+		always("warning-worker", func(s *State) { jobs <- func() { s.N++ } }), // warning-worker
+		do("warning-replaced", func(s *State) bool {
+			now := func() int { return time.Now().Second() } // warning-replaced
+			now = func() int { return s.N }
+			return now() < 3
+		}),
 	}
 }
 
