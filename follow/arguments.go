@@ -62,9 +62,25 @@ func (g *locals) byArgument(m *move) bool {
 	return is
 }
 
+// isAbout reports whether a step of a process of another kind, such as a coordinator, concerns one node: that is its
+// only argument, or the sender of its message. A log may name that node instead of the process.
+func (g *locals) isAbout(m *move, node string) bool {
+	if m.node == "" || g.s.Local || g.m.Interpreted != nil ||
+		slices.Contains(g.names.nodes, m.node) || !slices.Contains(g.names.nodes, node) {
+		return false
+	}
+	if !strings.HasSuffix(m.label, "("+node+")") && g.received(m)["from"] != node {
+		return false
+	}
+	enabled, disabled := g.instances(m.from, m.action) // the node must not be one that takes this action itself
+	return !slices.ContainsFunc(slices.Concat(enabled, disabled), func(label string) bool {
+		return strings.Contains(label, "->"+node)
+	})
+}
+
 // mayTake reports whether the node of a line may be the one that takes a step.
 func (g *locals) mayTake(line *Line, m *move) bool {
-	if line.Node == "" || m.node == g.names.in(line.Node) {
+	if line.Node == "" || m.node == g.names.in(line.Node) || g.isAbout(m, g.names.in(line.Node)) {
 		return true
 	}
 	return m.node == "" && g.m.Interpreted == nil && (slices.Contains(g.unowned(m), line.Node) || !g.byArgument(m))
@@ -73,7 +89,7 @@ func (g *locals) mayTake(line *Line, m *move) bool {
 // mustTake reports whether a step is certainly one that the node would log. A step without a node counts for its first
 // argument, and a message for both of its ends if the log has both.
 func (g *locals) mustTake(node string, m *move) bool {
-	if m.node == node || slices.Contains(g.foreign, node) { // which may take any step
+	if m.node == node || g.isAbout(m, node) || slices.Contains(g.foreign, node) { // which may take any step
 		return true
 	}
 	if m.node != "" || g.m.Interpreted != nil {

@@ -110,7 +110,13 @@ func (a *Answer) sizeMatters(e *catalog.Entry, given map[string]int, assumed ass
 	if e.Log != nil {
 		return ""
 	}
-	open := ""
+	if a.f.m.Interpreted != nil {
+		model, _ := e.New(assumed.constants) // the search has made it before
+		if module, ok := model.(resizable); ok {
+			return a.constantsMatter(module, lifted)
+		}
+	}
+	open, nodes := "", cmp.Or(e.Nodes.Param, "nodes")
 	for _, c := range greater(e, assumed.constants, given) {
 		more, flags, distance := assumed, "", 0
 		more.constants = c
@@ -124,11 +130,26 @@ func (a *Answer) sizeMatters(e *catalog.Entry, given map[string]int, assumed ass
 		if a.passedBy(r) {
 			return "the log may be larger than the model: the line is valid with" + flags
 		}
+		if c.Values[nodes] != assumed.constants.Values[nodes] && a.enoughNodes() {
+			continue
+		}
 		if r != nil && distance == 1 && assumed.told != nothing && !a.confirmedBy(r) {
 			open = cmp.Or(open, "the log may be larger than the model: the search did not finish with"+flags)
 		}
 	}
 	return open
+}
+
+// enoughNodes reports whether the model has as many nodes as the log shows. Each line of the rejected action that names
+// no node may be of another one.
+func (a *Answer) enoughNodes() bool {
+	rejected, nameless := a.Refusal.Line, 0
+	for _, l := range a.Log.Lines {
+		if l.Node == "" && l.Number <= rejected.Number && l.Kinds[0].Action == rejected.Kinds[0].Action {
+			nameless++
+		}
+	}
+	return max(a.Names.Count, nameless) <= len(a.Names.nodes)
 }
 
 // greater lists constants in which one number that is not given is greater, or all of them are.
@@ -171,7 +192,10 @@ func (f *follower) outOfRange(lines []*Line, r *Result, in []*local) string {
 	if f.s.Local {
 		return ""
 	}
-	if line.Node != "" && !f.hasNode(line, in[0]) {
+	if f.stranger != nil && f.stranger.Number <= line.Number {
+		line = f.stranger
+	}
+	if line == f.stranger || line.Node != "" && !f.hasNode(line, in[0]) {
 		return fmt.Sprintf("line %d names the node %.60s, which the model does not have", line.Number, line.Node)
 	}
 	for _, kind := range line.Kinds {
@@ -220,22 +244,26 @@ func (f *follower) missingArgument(in []*local, action int, line *Line) (missing
 		return missing, false
 	}
 	for _, fact := range line.Facts {
-		chosen, offered := map[string]bool{}, false
+		chosen, offered := false, false
 		for _, l := range in {
+			steps, echoes := 0, 0
 			for _, m := range slices.Concat(l.moves, l.sends) {
 				if m.action != action || !f.mayTake(line, m) {
 					continue
 				}
 				not, args := f.misfits(m, []Fact{fact}), arguments(m.label)
 				offered = offered || len(not) == 0 || slices.Contains(args, fact.Value)
-				for _, arg := range args {
-					if len(not) > 0 && arg != m.node && slices.Contains(not[0].has, arg) {
-						chosen[arg] = true
-					}
+				steps++
+				if len(not) > 0 && slices.ContainsFunc(args, func(arg string) bool {
+					return arg != m.node && slices.Contains(not[0].has, arg)
+				}) {
+					echoes++
 				}
 			}
+			// The constants of a module are enlarged later, so a value that equals an argument by chance need not count.
+			chosen = chosen || echoes > 0 && (echoes == steps || f.m.Interpreted == nil)
 		}
-		if len(chosen) == 0 || offered {
+		if !chosen || offered {
 			continue
 		}
 		_, disabled := f.instances(in[0], action)

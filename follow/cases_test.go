@@ -103,6 +103,12 @@ func TestSizesAndReadings(t *testing.T) {
 		{"bound", &counter, events("Alarm"), "", []string{open, "ticks < 2"}},
 		{"range", &counter, events("Tick;Set value=7"), "", []string{open, "value = 7"}},
 		{"bound of a logged step", &counter, events("Tick;Tick;Tick;Open;Close;Close"), "", []string{invalid}},
+		{"node as the argument", &twopc.Protocol, events("RMPrepare node=r1;TMRcvPrepared node=r1"), "", []string{valid}},
+		{"vote of another node", &twopc.Protocol, events("RMPrepare node=r2;RMChooseToAbort node=r1;TMRcvPrepared node=r1"),
+			"", []string{invalid}},
+		{"commit after abort", &twopc.Protocol, events("TMAbort;TMCommit"), "", []string{invalid}},
+		{"abort after prepare", &twopc.Protocol, events("RMPrepare node=x;RMChooseToAbort node=x"), "", []string{invalid}},
+		{"four nameless nodes", &twopc.Protocol, events("RMPrepare;RMPrepare;RMPrepare;RMPrepare"), "", []string{open}},
 		{"fourth node", &twopc.Protocol, events("RMPrepare node=r1;RMPrepare node=r4"), "", []string{open, "r4"}},
 	} {
 		t.Run(test.name, func(t *testing.T) {

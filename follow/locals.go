@@ -51,6 +51,8 @@ type locals struct {
 	names    *Names
 	nodes    []string // the model's; a single "" if they depend on each other by more than messages
 	foreign  []string // of a TLA+ module: the nodes that only the log has
+	usage    usage    // of a TLA+ module
+	stranger *Line    // the first line of a foreign node that was denied a step: see locals.usurps
 	tellers  map[teller]bool
 	handlers []int // the actions that receive messages, if nodes are followed one by one
 	others   []int
@@ -94,6 +96,7 @@ func newLocals(m *machine.Machine, log *Log, names *Names, apart bool, told tell
 	names.nodes, names.known = g.s.Nodes(func(name string) bool { return g.logNodes[name] }), map[string]string{}
 	if m.Interpreted != nil {
 		g.foreign = adoptModuleNames(names, log)
+		g.usage = newUsage(names, log)
 	}
 	if g.nodes = []string{""}; g.s.Local {
 		g.nodes = names.nodes

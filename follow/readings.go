@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -305,10 +306,18 @@ func (e *Evidence) addAssumptions(r *Result, audit *audit) {
 	for _, s := range audit.checked {
 		stated[s.line.Number] = true
 	}
+	earliest := math.MaxInt
+	for _, s := range slices.Backward(r.logged()) {
+		if s.line.Number > earliest && !r.f.s.Local {
+			e.Reordered++
+		}
+		earliest = min(earliest, s.line.Number)
+	}
 	for _, s := range r.logged() {
 		action := r.f.m.Actions[s.action].Name
 		ignore := func(key string) {
-			if s.line.explicit() && !slices.Contains(e.Ignored[key], action) {
+			respelt := strings.Contains(r.Undecided, fmt.Sprintf("the key %q means", key)) // it was compared
+			if s.line.explicit() && !respelt && !slices.Contains(e.Ignored[key], action) {
 				e.Ignored[key] = append(e.Ignored[key], action)
 			}
 		}

@@ -40,9 +40,68 @@ func (g *locals) addForEachNode(l *local, t *machine.Taken) {
 		nodes = []string{""}
 	}
 	for _, node := range nodes {
+		if line := g.usurps(node, l, t); line != nil {
+			if g.stranger == nil || line.Number < g.stranger.Number {
+				g.stranger = line
+			}
+			continue
+		}
 		t.Node = node
 		g.add(l, t)
 	}
+}
+
+// usage is how a log uses the names of a module's nodes.
+type usage struct {
+	mentioned, writes map[string]bool     // by node: it occurs anywhere, and it is the node of a line
+	first             map[[2]string]*Line // by node and action
+}
+
+func newUsage(names *Names, log *Log) usage {
+	u := usage{map[string]bool{}, map[string]bool{}, map[[2]string]*Line{}}
+	for _, line := range slices.Backward(log.Lines) {
+		node := names.in(line.Node)
+		u.mentioned[node], u.writes[node], u.first[[2]string{node, line.Kinds[0].Action}] = true, true, line
+		for _, fact := range line.Facts {
+			for _, word := range loggedWords(fact.Value) {
+				u.mentioned[word] = u.mentioned[word] || !number.MatchString(word)
+			}
+		}
+	}
+	return u
+}
+
+// usurps returns a line of a node that the module lacks, if taking a step would make it stand for a node that the log
+// also mentions. It may still act on that node as a process of another kind, such as a server. That is ruled out if the
+// module's nodes log the same action, or if the step changes the variables of a node that logs nothing itself.
+func (g *locals) usurps(node string, l *local, t *machine.Taken) *Line {
+	action := g.m.Actions[t.Action].Name
+	line := g.usage.first[[2]string{node, action}]
+	if line == nil || node == "" || !slices.Contains(g.foreign, node) {
+		return nil
+	}
+	peer := slices.ContainsFunc(g.names.nodes, func(n string) bool { return g.usage.first[[2]string{n, action}] != nil })
+	for _, other := range t.Nodes {
+		if g.usage.mentioned[other] && (peer || !g.usage.writes[other] && g.changes(other, l.state, string(t.State))) {
+			return line
+		}
+	}
+	return nil
+}
+
+// changes reports whether a node's own variables differ in two states.
+func (g *locals) changes(node, from, to string) bool {
+	s := g.m.NewStepper(false) // that of the search is in the middle of a step
+	own := func(state string) (texts []string) {
+		s.Load(state)
+		for _, f := range s.Variables(node) {
+			if v, ok := f.Value.At(node); ok {
+				texts = append(texts, v.String())
+			}
+		}
+		return texts
+	}
+	return !slices.Equal(own(from), own(to))
 }
 
 // isValue reports whether a TLA+ value is the logged one, which is text or JSON. Strings and model values match with or

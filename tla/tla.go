@@ -115,6 +115,14 @@ func (n *named) Relabelled(operators []string) (*machine.Model, error) {
 	return n.module.Relabelled(operators)
 }
 
+// Sizes and Enlarged let package follow find out whether a log is larger than the constants.
+func (n *named) Sizes() (map[string]int, int) { return n.module.Sizes() }
+
+// Enlarged returns the model with greater constants.
+func (n *named) Enlarged(sizes map[string]int, values []string) (*machine.Model, error) {
+	return n.module.Enlarged(sizes, values)
+}
+
 // Untyped implements spec.Checkable.
 func (n *named) Untyped() *machine.Model { return &n.Model }
 

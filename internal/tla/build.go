@@ -42,7 +42,7 @@ func (b *builder) build() (*machine.Model, error) {
 	for _, w := range b.Warnings {
 		b.in.Notes = append(b.in.Notes, w.Error())
 	}
-	b.next, b.in.Space = spec.Next, b.space
+	b.init, b.next, b.in.Space = spec.Init, spec.Next, b.space
 	model, err := b.behaviours(spec)
 	if err != nil {
 		return nil, err

@@ -41,6 +41,8 @@ type Options struct {
 	Print func(line string)
 	// Lenient and Legacy are as in the public package tla.
 	Lenient, Legacy bool
+
+	rebind func(*Module) // changes the constants after the configuration has bound them
 }
 
 // Module is a TLA+ module whose constants a configuration has bound. It is a catalog.Checkable, and may be checked
@@ -62,6 +64,7 @@ type Module struct {
 	Doubts []string
 
 	model  *machine.Model
+	init   ir.Expr
 	next   ir.Expr // nil if there are no behaviours
 	values *value.Table
 }
@@ -189,6 +192,9 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	warnings, err := m.Config.Bind(spec)
 	if err != nil {
 		return nil, err
+	}
+	if opts.rebind != nil {
+		opts.rebind(m)
 	}
 	m.Warnings = slices.Concat(spec.Warnings, warnings)
 	m.Names = value.NewNames(slices.Concat(m.Config.Strings, spec.Strings))

@@ -35,6 +35,9 @@ func (p *Printer) logEvidence(f Followed) {
 	if len(e.Assumed) > 0 && f.Refusal == nil {
 		p.Entry("assumed", "steps that are not in the log: "+countsByName(e.Assumed))
 	}
+	if e.Reordered > 0 && f.Refusal == nil {
+		p.Entry("reordered", Count(uint64(e.Reordered), "line")+" moved before earlier lines of other nodes")
+	}
 	if len(e.Ignored) > 0 && f.Refusal == nil {
 		keys := Convert(slices.Sorted(maps.Keys(e.Ignored)), func(key string) string {
 			if len(e.Ignored[key]) == len(e.Steps) && len(e.Steps) > 1 {
@@ -104,6 +107,7 @@ type logEvidenceObject struct {
 	Statements map[string]int     `json:"statements,omitempty"`  // checked against the invariants, by kind
 	StatedOnly int                `json:"stated_only,omitempty"` // lines whose steps were not validated
 	Unsearched string             `json:"steps_skipped,omitempty"`
+	Reordered  int                `json:"reordered,omitempty"`
 	Guessed    int                `json:"guessed,omitempty"`
 	ZeroBased  bool               `json:"zero_based,omitempty"`
 	Conflict   *logConflictObject `json:"conflict,omitempty"`
@@ -136,7 +140,7 @@ func (f Followed) logEvidenceObject() logEvidenceObject {
 	e := f.Evidence
 	out := logEvidenceObject{
 		Steps: e.Steps, Statements: e.Statements, StatedOnly: e.StatedOnly, Unsearched: e.Unsearched, Guessed: e.Guessed,
-		ZeroBased: f.Log.ZeroBased, Starter: f.Starter, Assumed: e.Assumed, Ignored: e.Ignored,
+		ZeroBased: f.Log.ZeroBased, Starter: f.Starter, Assumed: e.Assumed, Ignored: e.Ignored, Reordered: e.Reordered,
 		Guesses: Convert(f.Guesses, func(g follow.Guess) guessObject { return guessObject{g.Line.Number, g.Reading, g.Map} }),
 		NotRead: Convert(f.Log.Faults, func(x follow.Fault) faultObject { return faultObject{x.Line.Number, x.Problem} }),
 	}

@@ -1,0 +1,83 @@
+package follow_test
+
+import (
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/tla"
+)
+
+const (
+	leaseModule = `CONSTANTS Users, Leases
+VARIABLES owner, count, pc
+Init == owner = "nobody" /\ count = 0 /\ pc = [u \in Users |-> "out"]
+Take(u) == owner = "nobody" /\ count < Leases /\ owner' = u /\ count' = count + 1 /\ pc' = [pc EXCEPT ![u] = "in"]
+Drop(u) == owner = u /\ owner' = "nobody" /\ pc' = [pc EXCEPT ![u] = "out"] /\ UNCHANGED count
+Next == \E u \in Users : Take(u) \/ Drop(u)`
+	tankModule = `CONSTANTS Full, Doses
+VARIABLES level, drained
+Small == 1..2
+Init == level = 0 /\ drained = 0
+Fill(n) == level + n <= Full /\ level' = level + n /\ UNCHANGED drained
+Drain == level = Full /\ level' = 0 /\ drained' = drained + level
+Next == Drain \/ \E n \in Doses : Fill(n)`
+	tagModule = `CONSTANTS Tags
+VARIABLES tag, seen
+Init == tag = "none" /\ seen = "none"
+Set == tag' \in Tags /\ UNCHANGED seen
+Get == seen' = tag /\ UNCHANGED tag
+Next == Set \/ Get`
+)
+
+// A log is not rejected for the constants of a configuration, and a node never stands for another one of the log.
+func TestConstantsOfModules(t *testing.T) {
+	const valid, invalid = "EXPLAINED:", "REFUSED:"
+	lease := [2]string{leaseModule, `Users = {"ann", "ben"} Leases = 2`}
+	tank := [2]string{tankModule, "Full = 4 Doses <- Small"}
+	for _, test := range []struct {
+		module          [2]string
+		log, want, omit string
+	}{
+		{lease, "Take node=ann;Drop node=ann;Take node=ann;Drop node=ann;Take node=ann", "valid with a larger Leases", ""},
+		{lease, "Take node=ann count=40", "larger Leases", invalid},
+		{lease, "Take node=ann;Drop node=ann;Take node=ben;Take node=ann", invalid, ""},
+		{lease, "Take node=cy owner=cy", "valid with a larger Users", ""},
+		{lease, "Take node=cy owner=ann", "names the node cy", ""},
+		{lease, "Take node=ann;Drop node=ann;Take node=cy owner=ann", "names the node cy", ""},
+		{lease, "Take node=server owner=ann;Drop node=ann", valid, "reordered"},
+		{lease, "Take node=ann;Take node=ben;Drop node=ann", "reordered 1 line", ""},
+		{lease, "Take node=ann Owner=ben", `"Owner" means "owner"`, "ignored keys"},
+		{[2]string{strings.ReplaceAll(leaseModule, "pc", "at"), "Users = {u1, u2} Leases = 2"},
+			"Take node=u1;Drop node=u1;Drop node=u1", invalid, ""},
+		{tank, "Drain drained=37", "valid with a larger Full", ""},
+		{tank, "Fill level=2;Fill level=3;Fill level=30", "valid with a larger Doses and Full", ""},
+		{tank, "Fill level=2;Fill level=1;Drain level=0", invalid, ""},
+		{[2]string{tagModule, `Tags = {"x"}`}, "Set;Get seen=y", "valid with a larger Tags", ""},
+		{[2]string{tagModule, `Tags = {"x", "y"}`}, "Set tag=x;Get seen=y", invalid, ""},
+	} {
+		t.Run(test.log, func(t *testing.T) {
+			entry, err := tla.Load("M.tla", tla.Options{FS: fstest.MapFS{
+				"M.tla": {Data: []byte("---- MODULE M ----\nEXTENDS Naturals\n" + test.module[0] + "\n====\n")},
+				"M.cfg": {Data: []byte("INIT Init NEXT Next CONSTANTS " + test.module[1])},
+			}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			a, err := follow.Explain(entry, strings.NewReader(events(test.log)), nil, nil, "")
+			if err != nil {
+				t.Fatal(err)
+			}
+			var out strings.Builder
+			if err := display.FollowedText(&out, display.Followed{Answer: a}); err != nil {
+				t.Fatal(err)
+			}
+			text := strings.Join(strings.Fields(out.String()), " ")
+			if !strings.Contains(text, test.want) || test.omit != "" && strings.Contains(text, test.omit) {
+				t.Errorf("want %q without %q, got\n%s", test.want, test.omit, &out)
+			}
+		})
+	}
+}

@@ -1,0 +1,136 @@
+package tla
+
+import (
+	"path/filepath"
+	"slices"
+	"strconv"
+
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/value"
+)
+
+// Sizes returns the size of each configured constant that the behaviours depend on: the magnitude of a number, the
+// greatest element of a set of numbers, the cardinality of a set of names, or -1 if Enlarged cannot change it. Switches,
+// single names and quorum systems have no size. It also returns the greatest number that the behaviours mention.
+func (m *Module) Sizes() (sizes map[string]int, greatest int) {
+	sizes = map[string]int{}
+	ir.Reach(&ir.Builtin{Op: ir.And, Args: []ir.Expr{m.init, m.next}}, func(e ir.Expr) bool {
+		switch e := e.(type) {
+		case *ir.Literal:
+			n, _ := e.Value.(int64)
+			greatest = max(greatest, int(n))
+		case *ir.Apply:
+			if !slices.ContainsFunc(m.Config.Constants, func(b config.Binding) bool { return b.Name.Text == e.Def.Name }) {
+				break
+			}
+			if size, ok := m.size(e.Def); ok {
+				sizes[e.Def.Name] = size
+			}
+		}
+		return true
+	})
+	return sizes, greatest
+}
+
+// constant returns the value of a definition, if it has one.
+func (m *Module) constant(d *ir.Def) (value.Value, bool) {
+	if len(d.Params) > 0 || new(ir.Analysis).Def(d).Level != ir.ConstantLevel {
+		return value.Value{}, false
+	}
+	v, err := newEvaluator(m.Program, m.values, len(m.Spec.Variables)).value(reference(d), nil, nil)
+	return v, err == nil
+}
+
+func (m *Module) size(d *ir.Def) (size int, sized bool) {
+	isName := func(v value.Value) bool { return v.Kind() == value.KindString || v.Kind() == value.KindModel }
+	isQuorum := func(v value.Value) bool { return v.Kind() == value.KindSet && all(v.Elems(), isName) }
+	defer func() {
+		if recover() != nil { // the set is infinite, or too large to list
+			size, sized = -1, true
+		}
+	}()
+	v, ok := m.constant(d)
+	switch {
+	case !ok:
+		return -1, true
+	case v.IsInt():
+		return int(max(v.Int(), -v.Int())), true
+	case isName(v), v.Kind() == value.KindBool:
+		return 0, false
+	case v.Kind() != value.KindSet:
+		return -1, true
+	case all(v.Elems(), isName):
+		return len(v.Elems()), true
+	case all(v.Elems(), value.Value.IsInt):
+		return int(max(0, v.Elems()[len(v.Elems())-1].Int())), true
+	}
+	return -1, !all(v.Elems(), isQuorum)
+}
+
+// Enlarged returns the model in which some constants have greater sizes. Sets also gain those of the given numbers and
+// strings that are not names in the module.
+func (m *Module) Enlarged(sizes map[string]int, values []string) (*machine.Model, error) {
+	bodies := map[string]func(ir.Expr) ir.Expr{}
+	for _, d := range slices.Concat(m.Spec.Constants, m.Spec.Defs) {
+		if size, ok := sizes[d.Name]; ok && bodies[d.Name] == nil {
+			bodies[d.Name] = m.enlarger(d, size, values)
+		}
+	}
+	rebind := func(larger *Module) {
+		for _, d := range slices.Concat(larger.Spec.Constants, larger.Spec.Defs) {
+			if enlarge := bodies[d.Name]; enlarge != nil && len(d.Params) == 0 {
+				d.Body = enlarge(d.Body)
+				ir.Walk(d.Body, func(e ir.Expr) bool { // only configured strings are taken for nodes
+					if l, ok := e.(*ir.Literal); ok {
+						if text, ok := l.Value.(string); ok && !slices.Contains(m.Spec.Strings, text) {
+							larger.Config.Strings = append(larger.Config.Strings, text)
+						}
+					}
+					return true
+				})
+			}
+		}
+	}
+	opts := Options{Config: filepath.Base(m.Config.File.Name), Lenient: true, Legacy: true, rebind: rebind}
+	larger, err := Load(m.Sources(), filepath.Base(m.Files[0].Name), opts)
+	if err != nil {
+		return nil, err
+	}
+	return larger.model, nil
+}
+
+// enlarger returns the function that gives the body of a constant a greater size.
+func (m *Module) enlarger(d *ir.Def, size int, values []string) func(ir.Expr) ir.Expr {
+	node := ir.Node{At: d.At}
+	v, ok := m.constant(d)
+	if !ok {
+		return nil
+	}
+	if v.IsInt() {
+		if v.Int() < 0 {
+			size = -size
+		}
+		return func(ir.Expr) ir.Expr { return &ir.Literal{Node: node, Value: int64(size)} }
+	}
+	more := &ir.Builtin{Node: node, Op: ir.Set}
+	add := func(x any) { more.Args = append(more.Args, &ir.Literal{Node: node, Value: x}) }
+	if elems := v.Elems(); len(elems) > 0 && elems[0].IsInt() {
+		for n := max(elems[0].Int(), -int64(size)); n <= int64(size); n++ {
+			add(n)
+		}
+	} else {
+		for n := len(elems); n < size; n++ {
+			add(d.Name + "_" + strconv.Itoa(n))
+		}
+	}
+	for _, text := range values {
+		if n, err := strconv.ParseInt(text, 10, 64); err == nil {
+			add(n)
+		} else if !slices.Contains(m.Spec.Strings, text) && !slices.Contains(m.Config.Strings, text) {
+			add(text)
+		}
+	}
+	return func(body ir.Expr) ir.Expr { return &ir.Builtin{Node: node, Op: ir.Cup, Args: []ir.Expr{body, more}} }
+}
