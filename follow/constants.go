@@ -114,7 +114,7 @@ func candidates(from, far int, numbers []int) []int {
 	return slices.DeleteFunc(slices.Compact(list), func(n int) bool { return n <= from })
 }
 
-// rejectedValues returns what the rejected line gives to variables, with its node if the model lacks it. The numbers are
+// rejectedValues returns what the rejected line gives to variables, and its node if the model lacks it. Numbers are
 // the position of the line, the greatest magnitude in earlier lines, and the magnitudes among these values.
 func (a *Answer) rejectedValues() (values []string, numbers []int) {
 	numbers = []int{a.Explained, 0}

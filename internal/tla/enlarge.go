@@ -12,7 +12,7 @@ import (
 )
 
 // Sizes returns the size of each configured constant that the behaviours depend on: the magnitude of a number, the
-// greatest element of a set of numbers, the cardinality of a set of names, or -1 if Enlarged cannot change it. Switches,
+// greatest element of a set of numbers, the cardinality of a set of names, or -1 if it cannot be enlarged. Switches,
 // single names and quorum systems have no size. It also returns the greatest number that the behaviours mention.
 func (m *Module) Sizes() (sizes map[string]int, greatest int) {
 	sizes = map[string]int{}
