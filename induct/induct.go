@@ -77,6 +77,9 @@ func (e *ModelError) Error() string {
 	if e.Cause == limit.ErrGoexit {
 		return fmt.Sprintf("model %s: %s %v; state: %v", e.Model, e.Where, e.Cause, e.State)
 	}
+	if fault, ok := e.Cause.(*machine.EvaluationError); ok {
+		return fmt.Sprintf("%v (while evaluating %s); type-correct state: %v", fault, e.Where, e.State)
+	}
 	if impure, ok := e.Cause.(*reduction.ImpureError); ok {
 		return fmt.Sprintf("model %s: %v; state: %v", e.Model, impure, e.State)
 	}

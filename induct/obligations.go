@@ -149,7 +149,7 @@ func (p *report) add(c *Cell, x *Counterexample, w *witness, lemma int) {
 		p.step(x, w.step, lemma)
 	case lemma >= 0:
 		p.w.Restore(w.from)
-		x.Message = p.w.Explain(lemma).Error()
+		p.explain(x, lemma)
 	case x.Message == "":
 		p.w.Restore(w.from)
 		p.w.CheckState(false, func(k int, err error) {
@@ -159,6 +159,15 @@ func (p *report) add(c *Cell, x *Counterexample, w *witness, lemma int) {
 		}, nil)
 	}
 	p.list(x, w)
+}
+
+// explain says why a lemma fails in the current state.
+func (p *report) explain(x *Counterexample, lemma int) {
+	err := p.w.Explain(lemma)
+	x.Message = err.Error()
+	if fault, ok := errors.AsType[*machine.EvaluationError](err); ok {
+		x.Fault = fault
+	}
 }
 
 // list adds a counterexample to the result, with its reachability.
@@ -174,7 +183,7 @@ func (p *report) step(x *Counterexample, step machine.Instance, lemma int) {
 	x.Label, x.Rule = p.w.Label(step), p.Machine.Actions[step.Action()].Rule
 	p.w.Apply(step)
 	if lemma >= 0 {
-		x.Message = p.w.Explain(lemma).Error()
+		p.explain(x, lemma)
 	}
 	after := p.w.EncodeRaw(nil)
 	p.w.LoadRaw(after)

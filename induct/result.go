@@ -151,4 +151,11 @@ type Counterexample struct {
 	Field     string
 	// Encoded is From in the model's encoding, without reductions.
 	Encoded []byte
+	// Fault is the error if Row is a lemma of a module that is not false, but cannot be evaluated.
+	Fault error
+}
+
+// Violates reports whether the counterexample shows that a lemma or an invariant fails in a reachable state.
+func (x *Counterexample) Violates() bool {
+	return !x.Undecided && (x.Initial || x.Reachable == Reachable)
 }

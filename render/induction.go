@@ -155,7 +155,7 @@ func (p *printer) proved(i Induction) {
 		} else if r.Reason != "" {
 			p.Entry("stopped early", r.Reason+"; more obligations may fail")
 		}
-		if k := slices.IndexFunc(r.Counterexamples, isViolation); r.Source != "" && k >= 0 {
+		if k := slices.IndexFunc(r.Counterexamples, (*induct.Counterexample).Violates); r.Source != "" && k >= 0 {
 			p.Entry("next", fmt.Sprintf("%s is false in a reachable state (#%d), so no further lemma can help; "+
 				"fix it or the model", r.Counterexamples[k].Row, k+1))
 		} else if r.Source != "" {

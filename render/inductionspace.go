@@ -70,11 +70,6 @@ func (p *printer) provisos(r *induct.Result) {
 	}
 }
 
-// isViolation reports whether a counterexample shows that a lemma or an invariant is false in a reachable state.
-func isViolation(x *induct.Counterexample) bool {
-	return !x.Undecided && (x.Initial || x.Reachable == induct.Reachable)
-}
-
 // advice says how to decide what a run on a derived space left undecided.
 func advice(r *induct.Result) string {
 	for _, x := range r.Counterexamples {

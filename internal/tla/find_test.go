@@ -181,3 +181,34 @@ Safe == ~split`, "CONSTANTS Node = {a, b, c} K = "+c.k)
 		}
 	}
 }
+
+// The module is unsafe with four nodes, which only an assumption that a search ignores rules out.
+func TestLargerSizesSatisfyUncheckedAssumptions(t *testing.T) {
+	const inner = "---- MODULE Odd ----\nCONSTANT S\nASSUME Cardinality(S) % 2 = 1\n====\n"
+	for head, want := range map[string]string{
+		"AXIOM Cardinality(Node) > 2":                        "accused",
+		"AXIOM Cardinality(Node) % 2 = 1":                    "not tried",
+		`AXIOM \E k \in Nat : Cardinality(Node) = 2 * k + 1`: "warned",
+		inner + "INSTANCE Odd WITH S <- Node":                "not tried",
+		inner + "I == INSTANCE Odd WITH S <- Node":           "not tried",
+		inner + "I == INSTANCE Odd WITH S <- {1}":            "accused",
+		inner + "I(s) == INSTANCE Odd WITH S <- s":           "warned",
+	} {
+		s, err := subjectOf(t, "EXTENDS Naturals, FiniteSets\nCONSTANT Node\n"+head+`
+VARIABLES yes, split
+TypeOK == yes \subseteq Node /\ split \in BOOLEAN
+Init == yes = {} /\ split = FALSE
+Next == \E n \in Node : yes' = yes \cup {n} /\ split' = (2 * Cardinality(yes) = Cardinality(Node))
+Safe == ~split`, "CONSTANTS Node = {a, b, c}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := "not tried"
+		if s.Intended != nil {
+			got = map[bool]string{true: "accused", false: "warned"}[s.Intended()]
+		}
+		if got != want {
+			t.Errorf("%s: got %s, expected %s", head, got, want)
+		}
+	}
+}

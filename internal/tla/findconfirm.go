@@ -208,8 +208,32 @@ func (m *Module) larger(selected func(name string) bool) (*Module, []string) {
 }
 
 // with returns the module with other values for some constants, each given as NAME = VALUE.
+// They must also satisfy the assumptions that a search ignores.
 func (m *Module) with(constants []string) (*Module, error) {
-	return m.reread(m.Files[0].Text, m.Config.File.Text+"\nCONSTANTS\n"+strings.Join(constants, "\n")+"\n")
+	other, err := m.reread(m.Files[0].Text, m.Config.File.Text+"\nCONSTANTS\n"+strings.Join(constants, "\n")+"\n")
+	if err != nil {
+		return nil, err
+	}
+	if refuted, _ := other.unchecked(); refuted {
+		return nil, errors.New("an assumption is false")
+	}
+	return other, nil
+}
+
+// unchecked reports whether an axiom or an assumption of an instance is false, or else cannot be evaluated.
+func (m *Module) unchecked() (refuted, unknown bool) {
+	ev := newEvaluator(m.Program, m.values, len(m.Spec.Variables))
+	var levels ir.Analysis
+	for _, e := range m.Spec.Unchecked {
+		if levels.Level(e) != ir.ConstantLevel {
+			unknown = true
+		} else if holds, err := ev.Truth(e); err != nil {
+			unknown = true
+		} else if !holds {
+			return true, false
+		}
+	}
+	return false, unknown
 }
 
 // intended reports whether the module is to blame for a violation with the given larger sets. It is if the violation
@@ -241,6 +265,9 @@ func (f *finder) intended(ctx context.Context, grown []string) bool {
 			if other, err = larger.with(constants); err != nil { // an assumption rules them out
 				return true
 			}
+		}
+		if _, unknown := other.unchecked(); unknown {
+			return false
 		}
 		g, err := other.finder(ctx, nil)
 		return err == nil && g.unsafe != nil && g.fault(g.unsafe) == nil &&

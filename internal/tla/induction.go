@@ -12,6 +12,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 )
 
@@ -227,7 +228,10 @@ func (n *inducer) claim(name string, e ir.Expr) (*claim, error) {
 			f := ev.frame()
 			defer ev.frames.Put(f)
 			state := ev.decode(f.next, f.cur, ev.hashes(s))
-			if holds, err := f.Holds(compiled, state, nil); holds || err != nil {
+			holds, err := f.Holds(compiled, state, nil)
+			if e, ok := err.(*eval.Error); ok && !e.Assertion {
+				return &machine.EvaluationError{Err: located(err)}
+			} else if holds || err != nil {
 				return err
 			}
 			return &falsehood{ev: ev, predicate: part, cur: slices.Clone(state)}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -12,22 +13,29 @@ import (
 // vettedStates is how many states Vet visits. A search watches all of that many for impure code.
 const vettedStates = 25_000
 
+// The limits of Vet for a module, whose steps are slower and whose initial states may be hard to enumerate.
+const (
+	vettedModuleStates = 5_000
+	vettedModuleTime   = 2 * time.Second
+)
+
 // untyped offers a model to explorer.Check.
 type untyped struct{ model *machine.Model }
 
 func (u untyped) Untyped() *machine.Model { return u.model }
 
-// Vet applies the checks of a search to the code of a Go model, on its first reachable states, and returns the error
-// that the search would report. A proof about a model that breaks its contract would mean nothing.
+// Vet applies the checks of a search to the first reachable states of a model, and returns the error that the search
+// would report. A proof about a model that breaks its contract, or cannot be evaluated, would mean nothing.
 func Vet(ctx context.Context, m *machine.Model, workers int) error {
+	opts := explorer.Options{Workers: workers, MaxStates: vettedStates}
 	if m.Interpreted != nil {
-		return nil
+		opts.MaxStates, opts.Timeout = vettedModuleStates, vettedModuleTime
 	}
 	tolerant := *m
 	tolerant.AllowDeadlock = true
 	_, err := explorer.Check(ctx, untyped{&tolerant}, explorer.CheckOptions{
-		Options:    explorer.Options{Workers: workers, MaxStates: vettedStates},
-		Properties: append([]string{}, SafetyProperties(m)...), NoReduction: true,
+		Options: opts, Properties: append([]string{}, SafetyProperties(m)...),
+		NoReduction: m.Interpreted == nil || m.Interpreted.View == "",
 	})
 	_, faulty := errors.AsType[*explorer.ModelError](err)
 	if _, differs := errors.AsType[*machine.CopyError](err); faulty || differs {

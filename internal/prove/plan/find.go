@@ -92,6 +92,11 @@ func (s *lemmaSearch) setUp(ctx context.Context) (err error) {
 		if s.Module == nil {
 			return refuse("--find needs the module itself; name its file in place of %s", s.Entry.Name)
 		}
+		if s.Model.Interpreted.View != "" { // lookForBugs evaluates the rest
+			if err := search.Vet(ctx, s.Model, opts.Workers); err != nil {
+				return err
+			}
+		}
 		if s.problem, err = s.Module.LemmaSubject(ctx, s.Predicates, opts); err == nil && s.ThisSize {
 			s.problem.Problem.Larger = nil
 		}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/prove/plan"
 	"github.com/mcheck/mcheck/internal/show/display"
@@ -207,5 +208,33 @@ func TestFindDoesNotAccuseConstantsThatItLowered(t *testing.T) {
 	}
 	if plan.OfFound(r).Class == outcome.Safety || r.Searches[0].Command != "--rounds 1 --property Off" {
 		t.Errorf("got %s after %+v", r.Verdict, r.Searches)
+	}
+}
+
+// The declared states are few only with one round. The first model is wrong only there, and the second everywhere.
+func TestInductDoesNotAccuseConstantsThatItLowered(t *testing.T) {
+	type state struct{ Bits [48]bool }
+	for wrongUpTo, want := range map[int]outcome.Class{1: outcome.Incomplete, 2: outcome.Safety} {
+		e := catalog.Entry{Name: "wide", Params: []catalog.Param{{Name: "rounds", Min: 1, Max: 2, Default: 2}},
+			New: func(c catalog.Constants) (spec.Checkable, error) {
+				off := func(s *state) error { return unless(!s.Bits[0]) }
+				n := &spec.Induction[state]{Lemmas: []spec.Lemma[state]{spec.NewLemma("Off", off)}}
+				for k := range 46*c.Int("rounds") - 44 {
+					n.States = append(n.States,
+						spec.Choose(fmt.Sprint("bit", k), spec.Only(false, true), func(s *state, b bool) { s.Bits[k] = b }))
+				}
+				set := spec.Do("Set", func(s *state) bool { s.Bits[0] = c.Int("rounds") <= wrongUpTo; return true })
+				return spec.Model[state]{
+					Name: "wide", Init: spec.Only(state{}), Actions: []spec.Action[state]{set}, Induction: n,
+				}, nil
+			}}
+		r, err := plan.Induct(t.Context(), subject(t, e, nil, ""), induct.Options{Workers: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		notes := strings.Join(r.Notes, "; ")
+		if r.Outcome().Class != want || r.Constants.Int("rounds") != 2 || !strings.Contains(notes, "with --rounds 1") {
+			t.Errorf("wrong up to %d rounds: got %s with %v; %s", wrongUpTo, r.Verdict, r.Constants.Values, notes)
+		}
 	}
 }

@@ -2,6 +2,8 @@ package plan
 
 import (
 	"context"
+	"fmt"
+	"slices"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
@@ -43,7 +45,29 @@ func Induct(ctx context.Context, s Subject, opts induct.Options) (*Induction, er
 	if result.Verdict == induct.Proved && chosen.proof != usual.proof {
 		chosen, result = z.confirm(ctx, usual, chosen, result, opts)
 	}
+	if result.Verdict == induct.Refuted && chosen.proof != usual.proof {
+		if chosen, result, err = z.doubt(ctx, usual, chosen, result, opts); err != nil {
+			return nil, err
+		}
+	}
+	if err := unevaluable(result); err != nil {
+		return nil, err
+	}
 	return &Induction{Result: result, Constants: chosen.constants, Notes: chosen.notes}, nil
+}
+
+// unevaluable returns the error of a lemma that has no value in a reachable state, unless another one is false there.
+func unevaluable(r *induct.Result) (err error) {
+	for _, x := range slices.Backward(r.Counterexamples) {
+		if !x.Violates() {
+			continue
+		}
+		if x.Fault == nil {
+			return nil
+		}
+		err = fmt.Errorf("%w (while evaluating %s)", x.Fault, x.Row)
+	}
+	return err
 }
 
 // Size returns the constants at which Induct would check all states, and notes on how they were chosen.

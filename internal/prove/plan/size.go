@@ -130,11 +130,7 @@ func (z *sizer) check(ctx context.Context, proof *machine.Inductive, opts induct
 func (z *sizer) confirm(
 	ctx context.Context, usual, small instance, proved *induct.Result, opts induct.Options,
 ) (instance, *induct.Result) {
-	opts.Samples = goSamples
-	if !usual.proof.Space.Derived() {
-		opts.Samples = declaredSamples
-	}
-	sampled, err := induct.Check(ctx, usual.proof, opts)
+	sampled, err := induct.Check(ctx, usual.proof, usual.sampling(opts))
 	if err != nil || sampled.Stopped {
 		return small, proved
 	}
@@ -144,6 +140,33 @@ func (z *sizer) confirm(
 	}
 	small.notes = append(small.notes, "a sample of the states at the default size has no counterexample")
 	return small, proved
+}
+
+// doubt samples the default size after a refutation at a smaller one, whose constants may not go together. It returns
+// the instance and the result to report. A counterexample that the user asked for needs no confirmation.
+func (z *sizer) doubt(
+	ctx context.Context, usual, small instance, refuted *induct.Result, opts induct.Options,
+) (instance, *induct.Result, error) {
+	reachable := slices.ContainsFunc(refuted.Counterexamples, (*induct.Counterexample).Violates)
+	if usual.constants.Bug != "" || z.altered(usual) && !reachable {
+		return small, refuted, nil
+	}
+	sampled, err := z.check(ctx, usual.proof, usual.sampling(opts))
+	if err == nil && sampled.Verdict == induct.Refuted && !reachable {
+		return small, refuted, nil
+	}
+	usual.notes = []string{z.tooMany(), "an obligation fails with " + search.Flags(z.Entry, small.constants.Values) +
+		"; if the model is meant for these constants, give them to see the counterexample"}
+	return usual, sampled, err
+}
+
+// sampling returns the options with which the instance is sampled after a run at a smaller size.
+func (i instance) sampling(opts induct.Options) induct.Options {
+	opts.Samples = goSamples
+	if !i.proof.Space.Derived() {
+		opts.Samples = declaredSamples
+	}
+	return opts
 }
 
 // tooMany says why the states were sampled.

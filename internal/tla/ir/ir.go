@@ -13,6 +13,9 @@ type Spec struct {
 	Names     map[string]*Def // the operators and constants in the root module's scope, including I!Op
 	Defs      []*Def          // all module-level definitions, including LOCAL ones and those of instances
 	Assumes   []Assume        // of the root module and the modules that it extends
+	// Unchecked has the axioms, and the assumptions of instances, which TLC ignores. One that may depend on the
+	// parameters of an instance is Refused.
+	Unchecked []Expr
 	// Strings lists the identifiers, field names and string literals in the order in which TLC first reads them,
 	// which decides its order of strings. The strings and model values of the configuration come before them.
 	Strings []string

@@ -164,6 +164,13 @@ func (v *env) assume(u *syntax.Unit) {
 		body = v.inside(v.newDef(u.Ident)).expr(u.Body)
 		v.checkLater(body)
 	}
+	if c := v.context; c != v.shared && !v.module.library && (u.Kind == syntax.Axiom || c.unit != nil) {
+		closed := body
+		if len(c.params) > 0 || c.let != nil {
+			closed = refuse(ir.Node{At: u.At}, "an assumption of an instance with parameters", ir.ConstantLevel)
+		}
+		v.spec.Unchecked = append(v.spec.Unchecked, closed)
+	}
 	if u.Kind == syntax.Assume {
 		v.scope.assumes = append(v.scope.assumes, ir.Assume{Name: u.Name, Body: body})
 		if v.context.unit == nil {

@@ -149,11 +149,30 @@ func TestInitLimitsSizes(t *testing.T) {
 		{`CONSTANT N Node == 1..N`, `\E k \in N..3 : s = {}`, "[N] [Init] true"},
 		{`CONSTANT Node`, `Cardinality(Node) <= 12 /\ s = {}`, "[Node] [Cardinality(Node) <= 12] true"},
 		{`CONSTANT Node`, `\E n \in Node : s = {n} /\ s = Node`, "[Node] [Init] true"},
+		{`CONSTANT Node`, `\E id \in [Node -> 1..20] : s = {} /\ \A a, b \in Node : id[a] = id[b] => a = b`,
+			"[Node] [Init] true"},
+		{`CONSTANT Node`, `s \in {x \in SUBSET Node : x = Node /\ Cardinality(x) < 20}`, "[Node] [Init] true"},
+		{`CONSTANT Node`, `\E n \in Node : \E m \in Node \ {n} : s = {m}`, "[Node] [Init] true"},
+		{`CONSTANT N Node == 1..N`, `\E k \in 2..N : s = {k}`, "[N] [Init] true"},
+		{`CONSTANT Node`, `s \in SUBSET Node \/ \E n \in Node, f \in [Node -> (1..3) \ {2}] : s = {n}`, "[Node] [] false"},
+		{`CONSTANT N Node == 1..N Is(v, k) == v = {k + 1}`, `\E k \in 0..N - 1 : Is(s, k)`, "[N] [] false"},
+		{`CONSTANT N AXIOM N \in 1..3 Node == 1..N`, `s = {}`, "[N] [] false"},
 	} {
 		r := mustProve(t, c[0]+` VARIABLE s TypeOK == s \subseteq Node Next == \E n \in Node : s' = s \cup {n}
 Init == `+c[1], smt.Problem{})
 		if got := fmt.Sprint(r.Sizes.Free, r.Sizes.Given, r.Sizes.Limited); got != c[2] || !r.Proved() {
 			t.Errorf("%s: got %s, expected %s; failures: %q", c[1], got, c[2], failures(r))
+		}
+	}
+}
+
+// The verdict names no axiom, so the proof must not rest on one.
+func TestAxiomsAreNotAssumed(t *testing.T) {
+	for keyword, proved := range map[string]bool{"ASSUME": true, "AXIOM": false} {
+		r := mustProve(t, "CONSTANT N "+keyword+` N \in 1..3
+VARIABLE x TypeOK == x \in 0..3 Init == x = 0 Next == x < N /\ x' = x + 1`, smt.Problem{})
+		if r.Proved() != proved {
+			t.Errorf("%s: failures: %q", keyword, failures(r))
 		}
 	}
 }

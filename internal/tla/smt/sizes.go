@@ -56,6 +56,10 @@ func (t *translator) sizes() (out Sizes) {
 		}
 	}
 	out.Limited = slices.ContainsFunc(others, z.limits)
+	start := &ir.Builtin{Op: ir.And, Args: behaviours.Args[1:]}
+	if out.Free != nil && depends(start, z.sized) && !z.assignments(start, map[int]bool{}) {
+		out.Limited, out.Given = true, append(out.Given, z.init)
+	}
 	return out
 }
 
