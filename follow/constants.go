@@ -33,6 +33,9 @@ func (a *Answer) constantsMatter(module resizable, assumed assumption) (open str
 		valid      = "the line is valid with a larger "
 		unfinished = "the search did not finish with a larger "
 	)
+	if a.Log.ties != nil { // the answer will not be a rejection
+		return ""
+	}
 	sizes, greatest := module.Sizes()
 	values, numbers := a.rejectedValues()
 	far := max(greatest, 2*slices.Max(numbers)) + nearSizes

@@ -30,6 +30,13 @@ Init == tag = "none" /\ seen = "none"
 Set == tag' \in Tags /\ UNCHANGED seen
 Get == seen' = tag /\ UNCHANGED tag
 Next == Set \/ Get`
+	pollModule = `CONSTANTS Voters
+VARIABLES vote, counted
+Init == vote = [v \in Voters |-> "open"] /\ counted = {}
+Yes(v) == vote[v] = "open" /\ vote' = [vote EXCEPT ![v] = "yes"] /\ UNCHANGED counted
+No(v) == vote[v] = "open" /\ vote' = [vote EXCEPT ![v] = "no"] /\ UNCHANGED counted
+Count(v) == vote[v] # "open" /\ v \notin counted /\ counted' = counted \cup {v} /\ UNCHANGED vote
+Next == \E v \in Voters : Yes(v) \/ No(v) \/ Count(v)`
 )
 
 // A log is not rejected for the constants of a configuration, and a node never stands for another one of the log.
@@ -37,6 +44,7 @@ func TestConstantsOfModules(t *testing.T) {
 	const valid, invalid = "EXPLAINED:", "REFUSED:"
 	lease := [2]string{leaseModule, `Users = {"ann", "ben"} Leases = 2`}
 	tank := [2]string{tankModule, "Full = 4 Doses <- Small"}
+	poll := [2]string{pollModule, "Voters = {v1, v2, v3}"}
 	for _, test := range []struct {
 		module          [2]string
 		log, want, omit string
@@ -52,6 +60,12 @@ func TestConstantsOfModules(t *testing.T) {
 		{lease, "Take node=ann Owner=ben", `"Owner" means "owner"`, "ignored keys"},
 		{[2]string{strings.ReplaceAll(leaseModule, "pc", "at"), "Users = {u1, u2} Leases = 2"},
 			"Take node=u1;Drop node=u1;Drop node=u1", invalid, ""},
+		{poll, "Yes node=a;No node=a", "has no node a,", valid},
+		{poll, "Yes node=a;Yes node=b;No node=b;Count node=tm", "has no node b,", valid},
+		{poll, "Yes node=a;No node=b;Count node=tm;Yes node=c;Count node=tm;Count node=tm", valid, ""},
+		{lease, "Take node=a;Drop node=a;Take node=b;Drop node=b", valid, ""},
+		{lease, "Take node=a;Drop node=b", "has no node b,", valid},
+		{lease, "Take node=server;Drop node=ann;Take node=server;Drop node=ben", valid, ""},
 		{tank, "Drain drained=37", "valid with a larger Full", ""},
 		{tank, "Fill level=2;Fill level=3;Fill level=30", "valid with a larger Doses and Full", ""},
 		{tank, "Fill level=2;Fill level=1;Drain level=0", invalid, ""},

@@ -39,6 +39,7 @@ type move struct {
 	idle     bool              // this is no step of the model: nothing happens
 	bound    bool              // a bound of the model refuses it
 	limit    string            // the name of that bound
+	among    []string          // of a TLA+ module: the nodes among its arguments
 	args     []string          // see locals.unowned
 	told     *bool             // the log tells all steps of its kind: see locals.tells
 	fields   map[string]string // the values in its label, if it receives no message; nil until they are needed
@@ -77,6 +78,7 @@ type locals struct {
 	logNodes      map[string]bool   // the nodes that lines name
 	nodeArguments map[int]bool      // by action: see locals.byArgument
 	readings      map[field]reading // see Log.readings
+	ties          map[string]string // see Log.ties
 	anyCase       bool              // see Log.anyCase
 	raft          bool              // see Log.raft
 	hidden        []string          // the variables that are not compared
@@ -96,7 +98,7 @@ func newLocals(m *machine.Machine, log *Log, names *Names, apart bool, told tell
 	names.nodes, names.known = g.s.Nodes(func(name string) bool { return g.logNodes[name] }), map[string]string{}
 	if m.Interpreted != nil {
 		g.foreign = adoptModuleNames(names, log)
-		g.usage = newUsage(names, log)
+		g.usage, g.ties = newUsage(names, log), log.ties
 	}
 	if g.nodes = []string{""}; g.s.Local {
 		g.nodes = names.nodes
@@ -231,7 +233,7 @@ func (g *locals) add(l *local, t *machine.Taken) {
 		}
 	}
 	m := &move{label: t.Label, action: t.Action, node: t.Node, received: t.Received, sent: t.Sent, from: l, to: l, bound: t.Bound != ""}
-	m.limit = t.Bound
+	m.limit, m.among = t.Bound, t.Nodes
 	if t.Still || string(t.State) == l.state {
 		if m.received >= 0 && len(m.sent) == 1 {
 			l.likes[m.sent[0]]++

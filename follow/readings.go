@@ -197,8 +197,11 @@ func reread(a *Answer, e *catalog.Entry, given map[string]int, c catalog.Constan
 	return a, nil
 }
 
-// consistent returns a valid answer with one reading of each field, or else the reason why it has found none.
+// consistent returns a valid answer with one reading of each field and node, or else why it has found none.
 func (r *rereader) consistent(a *Answer) (*Answer, string, error) {
+	if s := a.untied(); s != nil {
+		return r.tie(a, s)
+	}
 	key, reason := a.mixed()
 	if reason == "" {
 		return a, "", nil

@@ -40,6 +40,9 @@ func (g *locals) addForEachNode(l *local, t *machine.Taken) {
 		nodes = []string{""}
 	}
 	for _, node := range nodes {
+		if tied := g.ties[node]; tied != "" && len(t.Nodes) > 0 && !slices.Contains(t.Nodes, tied) {
+			continue
+		}
 		if line := g.usurps(node, l, t); line != nil {
 			if g.stranger == nil || line.Number < g.stranger.Number {
 				g.stranger = line
