@@ -57,7 +57,8 @@ func (r *rereader) tie(a *Answer, s *step) (b *Answer, reason string, err error)
 		}
 		r.tries++
 	}
-	const text = `the module has no node %[1]s, and no behaviour was found in which %[1]s is one of its nodes throughout ` +
-		`and differs from the others; use the log's names in the configuration, or omit "node" if %[1]s is a coordinator`
+	const text = `the module has no node %[1]s, and no behaviour was found in which %[1]s is one of its nodes ` +
+		`throughout and differs from the others; use the log's names in the configuration, ` +
+		`or omit "node" if %[1]s is a coordinator`
 	return nil, cmp.Or(reason, fmt.Sprintf(text, s.line.Node)), nil
 }
