@@ -193,11 +193,13 @@ var (
 	// mutator matches the functions and methods of the standard library and of mcheck that change their first argument.
 	mutator = regexp.MustCompile(`^(Add|Remove|Set|Send|Append|Tail|Truncate|Drop|Store|Swap|CompareAndSwap|Write.*|` +
 		`Fprint.*|Push.*|Pop|Insert.*|Sort.*|Slice|SliceStable|Ints|Strings|Reverse|Copy|Delete.*|Seed|Put.*)$`)
-	// decoder matches those that write through their later arguments, and encoder those that write somewhere else.
-	decoder = regexp.MustCompile(`^(Unmarshal.*|Decode.*|[FS]scan.*|Read)$`)
-	encoder = regexp.MustCompile(`^encoding/gob\.Encode|^reflect\.Set`)
+	// decoder matches those that write through their later arguments.
+	decoder = regexp.MustCompile(`^(Unmarshal.*|Decode.*|[FS]scan.*|Read|As)$`)
+	// wrapper matches those that return a writer to their first argument.
+	wrapper = regexp.MustCompile(`^New(Encoder|Writer.*)$`)
 	// output matches those whose results do not tell what was printed.
-	output = regexp.MustCompile(`^(log|log/slog|os|io|bufio|testing|errors)\.|^fmt\.(Errorf|Print|Fprint)`)
+	output = regexp.MustCompile(`^(log|log/slog|os|io|testing)\.|^bufio\.(Write|Flush)|^errors\.New|` +
+		`^fmt\.(Print|Fprint)|^encoding/(json|gob|xml)\.Encode`)
 )
 
 var processIDs = []string{"Getpid", "Getppid"}
@@ -206,6 +208,9 @@ var processIDs = []string{"Getpid", "Getppid"}
 func effectOf(o *types.Func) (k kind, ok bool) {
 	name := o.Name()
 	if receiver := o.Signature().Recv(); receiver != nil {
+		if from(o) == "hash/maphash" {
+			return random, strings.HasPrefix(name, "Sum")
+		}
 		return goroutine, from(o) == "sync" && name == "Go"
 	}
 	switch from(o) {
@@ -230,7 +235,9 @@ func effectOf(o *types.Func) (k kind, ok bool) {
 func (f *frame) opaque(o *types.Func, c *site) value {
 	all := value(nil).join(c.args...)
 	v := all.data().join(f.draw(o, c))
-	effect := mark{call: o.Name(), pos: c.pos, doubt: f.doubt || from(o) == "context"} // a deadline may be generous
+	// A deadline may be generous, and hashes may only be compared with each other.
+	doubt := f.doubt || from(o) == "context" || strings.HasPrefix(o.Name(), "Sum")
+	effect := mark{call: o.Name(), pos: c.pos, doubt: doubt}
 	if o.Pkg() != nil {
 		effect.call = strings.Replace(o.Pkg().Name()+"."+o.Name(), "sync.", "WaitGroup.", 1)
 	}
@@ -254,8 +261,13 @@ func (f *frame) opaque(o *types.Func, c *site) value {
 	}
 	f.mutate(o, c, v)
 	switch results := o.Signature().Results(); {
+	case o.Name() == "Errorf":
+		return f.wrapped(c)
 	case !ok && output.MatchString(from(o)+"."+o.Name()):
 		return nil
+	case wrapper.MatchString(o.Name()) && len(c.exprs) > 0 && from(f.object(c.exprs[0])) != "os":
+		inner := c.args[0].edit(func(m *mark) bool { return m.kind == isWriter })
+		return v.join(inner, value{{kind: isWriter, env: f, target: c.exprs[0]}})
 	case results.Len() > 0 && o.Signature().Recv() != nil && !strings.HasPrefix(from(o), "math/"):
 		return v.join(shared) // a method such as At returns a part of its receiver
 	case from(o) == "maps" && o.Name() != "Clone" || from(o) == "slices" && (o.Name() == "All" || o.Name() == "Values"):
@@ -263,6 +275,18 @@ func (f *frame) opaque(o *types.Func, c *site) value {
 	}
 	return v
 }
+
+// wrapped returns the marks of the errors among the arguments of a call, which its result may wrap.
+func (f *frame) wrapped(c *site) (v value) {
+	for k, e := range c.exprs {
+		if e != nil && k < len(c.args) && isError(f.info.TypeOf(e)) {
+			v = v.join(c.args[k].data())
+		}
+	}
+	return v
+}
+
+func isError(t types.Type) bool { return t == types.Universe.Lookup("error").Type() }
 
 // iterates reports whether v is a function literal that takes a function, as an iterator does.
 func (v value) iterates() bool {
@@ -303,7 +327,13 @@ func (f *frame) mutate(o *types.Func, c *site, v value) {
 		_, buffer := f.under(e).(*types.Slice)
 		address, _ := ast.Unparen(e).(*ast.UnaryExpr)
 		switch {
-		case k > 0 && encoder.MatchString(from(o)+"."+o.Name()): // what it writes to is not followed
+		case k == 0 && c.args[0].has(isWriter):
+			for _, m := range c.args[0] {
+				if m.kind == isWriter {
+					m.env.write(m.target, v)
+				}
+			}
+		case k > 0 && from(o) == "reflect" && strings.HasPrefix(o.Name(), "Set"): // what it writes to is not followed
 			f.sink(c.args[k].doubted(true), "")
 		case buffer && strings.HasPrefix(o.Name(), "Read"), o.Name() == "Need",
 			k > 0 && decoder.MatchString(o.Name()) && (f.refers(e) || address != nil):

@@ -160,7 +160,7 @@ func (f *frame) variable(o *types.Var) value {
 	if owner := f.owner(o); owner != nil {
 		return owner.vars[o]
 	}
-	if types.Identical(o.Type(), types.Universe.Lookup("error").Type()) {
+	if isError(o.Type()) {
 		return f.stored[o]
 	}
 	return f.defined(o).join(f.stored[o], value{{kind: fromOutside}})

@@ -37,9 +37,21 @@ func (f *frame) breakable(times int, body func()) {
 	}
 }
 
-// injected reports whether a condition asks if a function or an interface is set, as before the use of a default clock.
+// injected reports whether a condition asks if a parameter, a function or an interface is set, as before the use of a
+// default clock.
 func (f *frame) injected(condition ast.Expr) bool {
+	isParameter := func(e ast.Expr) bool {
+		v, ok := f.object(e).(*types.Var)
+		return ok && v.Kind() == types.ParamVar
+	}
+	if call, ok := condition.(*ast.CallExpr); ok {
+		method, ok := call.Fun.(*ast.SelectorExpr)
+		return ok && method.Sel.Name == "IsZero" && isParameter(method.X)
+	}
 	test, ok := condition.(*ast.BinaryExpr)
+	if ok && test.Op == token.EQL && isParameter(test.X) && types.ExprString(test.Y) == `""` {
+		return true
+	}
 	if !ok || !f.info.Types[test.Y].IsNil() {
 		return false
 	}

@@ -1,6 +1,7 @@
 package effects
 
 import (
+	"go/ast"
 	"go/token"
 	"go/types"
 	"slices"
@@ -13,6 +14,7 @@ const (
 	fromState               // it was computed from the state or the parameters of the step
 	fromOutside             // it was computed from a captured or global variable
 	isGenerator             // it is a generator of random numbers that the step has made
+	isWriter                // what is written to it goes to the target
 	isFunction
 	isYield // it is the body of a loop over a function; the values go to env.yielded
 	// The remaining kinds are effects.
@@ -33,7 +35,9 @@ type mark struct {
 
 	fn  *function   // of a literal
 	obj *types.Func // of a declared function
-	env *frame      // the frame of a literal, or the receiver of a method value
+	env *frame      // the frame of a literal or of a target, or the receiver of a method value
+
+	target ast.Expr // of a writer
 }
 
 // elements stands for the elements of a slice, an array or a map in mark.in.

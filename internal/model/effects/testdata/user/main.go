@@ -3,6 +3,7 @@
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	crand "crypto/rand"
@@ -10,6 +11,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/maphash"
 	"iter"
 	"log"
 	"math/rand"
@@ -286,6 +288,22 @@ func correct() []spec.Model[State] {
 	}
 }
 
+var errLate = errors.New("late")
+
+func lease(s *State) error {
+	if time.Now().After(s.At) { // error-wrapped-error
+		return errLate
+	}
+	return nil
+}
+
+func orNow(at time.Time) time.Time {
+	if at.IsZero() {
+		at = time.Now() // warning-default
+	}
+	return at
+}
+
 func tick(s *State) bool { return s.N < 3 }
 
 func others() []spec.Model[State] {
@@ -299,6 +317,18 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		do("error-wrapped-error", func(s *State) bool { return errors.Is(fmt.Errorf("renew: %w", lease(s)), errLate) }),
+		do("clean-message", func(*State) bool { return errors.Is(fmt.Errorf("%v: %w", time.Now(), errLate), errLate) }),
+		always("error-buffered", func(s *State) {
+			var b bytes.Buffer
+			w := bufio.NewWriter(&b)
+			fmt.Fprint(w, time.Now()) // error-buffered
+			w.Flush()
+			s.N = b.Len()
+		}),
+		do("clean-encoded", func(*State) bool { return json.NewEncoder(os.Stderr).Encode(time.Now()) == nil }),
+		do("warning-hash", func(*State) bool { return new(maphash.Hash).Sum64() > 0 }), // warning-hash
+		always("warning-default", func(s *State) { s.At = orNow(s.At.Add(time.Second)) }),
 		do("error-json", func(s *State) bool {
 			data, _ := json.Marshal(Node{Until: time.Now().Unix()}) // error-json
 			var n Node
@@ -308,9 +338,9 @@ func others() []spec.Model[State] {
 			data, _ := json.Marshal(time.Now().Unix()) // error-decoded
 			json.Unmarshal(data, &s.N)
 		}),
-		always("warning-gob", func(s *State) {
+		always("error-gob", func(s *State) {
 			var b bytes.Buffer
-			gob.NewEncoder(&b).Encode(time.Now()) // warning-gob
+			gob.NewEncoder(&b).Encode(time.Now()) // error-gob
 			gob.NewDecoder(&b).Decode(&s.At)
 		}),
 		always("warning-recover", func(s *State) {
