@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/proof"
@@ -102,6 +104,10 @@ func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*allsiz
 		if err != nil {
 			return nil, err
 		}
+		if fault := mixedTypes(ctx, e, r); fault != "" {
+			r.Verdict, r.Renamed = allsizes.Unknown, nil
+			r.Uncovered = append(r.Uncovered, "a search of it fails: "+fault)
+		}
 		return allsizes.Summarize(e.Name, "", r), nil
 	}
 	proofs := allsizes.Declared(e)
@@ -126,4 +132,17 @@ func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*allsiz
 			"changes", req.Bug, strings.Join(modules, ", "))
 	}
 	return summary, err
+}
+
+// refusedComparison matches the evaluator's errors about values of different types.
+var refusedComparison = regexp.MustCompile(`cannot (compare|test whether) .*`)
+
+// mixedTypes returns the error with which a search of a proved module stops at values of different types, or "". The
+// proof takes them to be unequal.
+func mixedTypes(ctx context.Context, e *catalog.Entry, r *allsizes.Result) string {
+	model, err := e.New(catalog.Constants{})
+	if err != nil || r.Verdict != allsizes.Proved {
+		return ""
+	}
+	return refusedComparison.FindString(fmt.Sprint(search.Vet(ctx, model.Untyped(), 1)))
 }
