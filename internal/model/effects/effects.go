@@ -2,8 +2,8 @@
 // once, so it sees only one of the results that such code can have.
 //
 // The running program says which functions belong to the model (roots.go), and the go command where their sources are
-// (load.go). The analysis follows values from these functions through all that they call (flow.go, calls.go). What they
-// capture is traced to its definitions (index.go).
+// (load.go). The analysis follows values from these functions through all that they call (flow.go, calls.go,
+// library.go). What they capture is traced to its definitions (index.go).
 package effects
 
 import (
@@ -137,7 +137,7 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 5
+const revision = 6
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map

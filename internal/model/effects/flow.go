@@ -229,7 +229,9 @@ func (f *frame) marks(e ast.Expr) value {
 	case *ast.BinaryExpr:
 		return f.eval(e.X).join(f.eval(e.Y)).data()
 	case *ast.IndexExpr:
-		return f.eval(e.X).part(elements).join(f.eval(e.Index).data())
+		_, keyed := f.under(e.X).(*types.Map) // whose entries are not told apart
+		keyed = keyed && f.info.Types[e.Index].Value != nil
+		return f.eval(e.X).part(elements).doubted(keyed).join(f.eval(e.Index).data())
 	case *ast.SliceExpr:
 		return f.eval(e.X).join(f.eval(e.Low), f.eval(e.High))
 	case *ast.SelectorExpr:
@@ -262,10 +264,13 @@ func (f *frame) field(e *ast.SelectorExpr) value {
 	if v = v.part(field); f.ignored[field] {
 		v = v.edit(func(m *mark) bool { return m.kind != isState && m.kind != fromState }).join(f.stored[field])
 	}
-	if _, ok := f.under(e).(*types.Signature); ok && !v.has(isFunction) {
+	if _, ok := f.under(e).(*types.Signature); !ok {
+		return v
+	}
+	if !v.has(isFunction) {
 		return v.data().join(f.defined(field))
 	}
-	return v
+	return v.doubted(len(f.defs[field]) > 1) // an option may have replaced a default
 }
 
 func (f *frame) composite(e *ast.CompositeLit) (v value) {

@@ -318,6 +318,17 @@ func (x *index) implementations(method *types.Func) []*types.Func {
 	return keep(all, live)
 }
 
+// methodsOf returns the methods of a type that have one of the names.
+func (x *index) methodsOf(t types.Type, names ...string) (methods []*types.Func) {
+	for k := 0; t != nil && k < len(names); k++ {
+		o, _, _ := types.LookupFieldOrMethod(t, true, nil, names[k])
+		if m, ok := o.(*types.Func); ok {
+			methods = append(methods, m.Origin())
+		}
+	}
+	return methods
+}
+
 // keep returns the elements that are wanted, or all if none is.
 func keep[T any](all []T, wanted func(T) bool) (kept []T) {
 	for _, e := range all {

@@ -215,9 +215,11 @@ func (p *program) parse(q *pkg) {
 
 // suspect reports whether any analysed package can have an effect. Most models need no further analysis.
 func (p *program) suspect() (found bool) {
-	sources := []string{"time", "math/rand", "math/rand/v2", "crypto/rand", "hash/maphash", "context", "sync"}
+	sources := []string{"time", "math/rand", "math/rand/v2", "hash/maphash", "context", "sync"}
 	for _, q := range p.analysed {
-		found = found || slices.ContainsFunc(q.Imports, func(name string) bool { return slices.Contains(sources, name) })
+		found = found || slices.ContainsFunc(q.Imports, func(name string) bool {
+			return slices.Contains(sources, name) || strings.HasPrefix(name, "crypto/")
+		})
 		for _, f := range q.files {
 			for n := range ast.Preorder(f) {
 				_, starts := n.(*ast.GoStmt)
@@ -232,7 +234,7 @@ func (p *program) suspect() (found bool) {
 // basic lists the packages that the declarations of a trusted package need in order to be useful. Its other imports
 // are left out, which saves reading most of the standard library. The types that come from them are invalid.
 var basic = []string{
-	"cmp", "iter", "time", "context", specPath, module + "/catalog", module + "/internal/model/catalog",
+	"cmp", "iter", "time", "context", "hash", "io", specPath, module + "/catalog", module + "/internal/model/catalog",
 	module + "/internal/engine/codec",
 }
 

@@ -6,12 +6,15 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"crypto/ed25519"
 	crand "crypto/rand"
+	"crypto/sha256"
 	"encoding/gob"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"hash/maphash"
+	"io"
 	"iter"
 	"log"
 	"math/rand"
@@ -304,6 +307,16 @@ func orNow(at time.Time) time.Time {
 	return at
 }
 
+type lateError struct{ at time.Time }
+
+func (*lateError) Error() string { return "late" }
+
+type age struct{ since time.Time }
+
+func (a age) String() string { return time.Since(a.since).String() } // error-stringer
+
+type timed struct{ now func() time.Time }
+
 func tick(s *State) bool { return s.N < 3 }
 
 func others() []spec.Model[State] {
@@ -317,6 +330,34 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		do("error-extracted", func(*State) bool {
+			late, _ := errors.AsType[*lateError](fmt.Errorf("%w", &lateError{time.Now()})) // error-extracted
+			return late.at.IsZero()
+		}),
+		always("error-hashed", func(s *State) {
+			h := sha256.New()
+			io.WriteString(h, time.Now().String()) // error-hashed
+			var sum [32]byte
+			h.Sum(sum[:0])
+			s.N = int(sum[0])
+		}),
+		always("error-stringer", func(s *State) { s.N = len(fmt.Sprint([]age{{s.At}})) }),
+		always("clean-stringer", func(s *State) { fmt.Fprintln(os.Stderr, age{s.At}) }),
+		always("error-key", func(s *State) {
+			key, _, _ := ed25519.GenerateKey(nil) // error-key
+			s.N = int(key[0])
+		}),
+		always("warning-entries", func(s *State) {
+			fields := map[string]int{"at": time.Now().Second(), "n": 1} // warning-entries
+			s.N = fields["n"]
+		}),
+		always("warning-option", func(s *State) {
+			t := &timed{now: time.Now}
+			for _, option := range []func(*timed){func(t *timed) { t.now = func() time.Time { return s.At } }} {
+				option(t)
+			}
+			s.At = t.now() // warning-option
+		}),
 		do("error-wrapped-error", func(s *State) bool { return errors.Is(fmt.Errorf("renew: %w", lease(s)), errLate) }),
 		do("clean-message", func(*State) bool { return errors.Is(fmt.Errorf("%v: %w", time.Now(), errLate), errLate) }),
 		always("error-buffered", func(s *State) {
