@@ -42,6 +42,12 @@ func (f *frame) call(e *ast.CallExpr) []value {
 		}
 		return f.static(o, c)
 	}
+	if method, ok := e.Fun.(*ast.SelectorExpr); ok && f.object(method) == nil { // of a type that was not loaded
+		whole := c.on(f.marks(method.X), method.X)
+		for k := range min(len(whole.exprs), len(whole.args)) {
+			f.mayWrite(whole, k, k == 0)
+		}
+	}
 	return f.apply(f.eval(e.Fun), c)
 }
 

@@ -20,6 +20,8 @@ var (
 	filler = regexp.MustCompile(`^(Sum|Append.+|Encode|FillBytes)$`)
 	// wrapper matches those that return a writer to their first argument.
 	wrapper = regexp.MustCompile(`^New(Encoder|Writer.*)$`)
+	// reader matches those that are known not to change their arguments.
+	reader = regexp.MustCompile(`^(time|fmt|errors|context|` + module + `/[a-z/]+)\.`)
 	// output matches those whose results do not tell what was printed.
 	output = regexp.MustCompile(`^(log|log/slog|os|io|testing)\.|^bufio\.(Write|Flush)|^errors\.New|` +
 		`^fmt\.(Print|Fprint)|^encoding/(json|gob|xml)\.Encode`)
@@ -210,6 +212,21 @@ func (f *frame) mutate(o *types.Func, c *site, v value) {
 			default:
 				f.write(e, v)
 			}
+		case !reader.MatchString(from(o)+"."+o.Name()) && !output.MatchString(from(o)+"."+o.Name()):
+			f.mayWrite(c, k, k == 0 && o.Signature().Recv() != nil)
 		}
+	}
+}
+
+// mayWrite treats an argument of unknown code as changed by the effects in the others, if it is the receiver or an
+// address. That is not certain, so it leads at most to a warning.
+func (f *frame) mayWrite(c *site, k int, receiver bool) {
+	e := c.exprs[k]
+	if _, address := ast.Unparen(e).(*ast.UnaryExpr); !address && !receiver {
+		return
+	}
+	others := value(nil).join(slices.Concat(c.args[:k], c.args[k+1:])...)
+	if v := others.effects().doubted(true); len(v) > 0 {
+		f.write(e, v)
 	}
 }

@@ -17,12 +17,14 @@ import (
 	"io"
 	"iter"
 	"log"
+	"math/big"
 	"math/rand"
 	rand2 "math/rand/v2"
 	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
+	"text/template"
 	"time"
 
 	"example.com/library"
@@ -330,6 +332,16 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		always("warning-receiver", func(s *State) {
+			n := new(big.Int)
+			n.SetInt64(time.Now().Unix()) // warning-receiver
+			s.N = n.BitLen()
+		}),
+		always("warning-address", func(s *State) {
+			var b bytes.Buffer
+			template.Must(template.New("").Parse("{{.}}")).Execute(&b, time.Now()) // warning-address
+			s.N = b.Len()
+		}),
 		do("error-extracted", func(*State) bool {
 			late, _ := errors.AsType[*lateError](fmt.Errorf("%w", &lateError{time.Now()})) // error-extracted
 			return late.at.IsZero()
