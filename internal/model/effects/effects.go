@@ -87,7 +87,7 @@ func (r *result) report(model string) (out Report, err error) {
 	if len(certain) > 0 {
 		return Report{}, fmt.Errorf("model %s: %s", model, strings.Join(atMost(certain), "; also, "))
 	}
-	out.Warnings = atMost(out.Warnings)
+	out.Warnings = atMost(slices.Compact(out.Warnings))
 	if r.Unseen != "" {
 		out.Unseen = []string{"not checked for time, randomness, timers and goroutines: " + r.Unseen}
 	}
@@ -137,7 +137,7 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 7
+const revision = 8
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map

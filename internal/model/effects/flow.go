@@ -33,10 +33,11 @@ type frame struct {
 	yielded value
 	self    value // the receiver of a method value
 
-	control value // the effects that decide whether the current statement runs
-	doubt   bool  // the constants of the model may keep it from running
-	jumps   int   // counts the statements so far that skip others
-	returns int   // counts those that leave the function
+	control value     // the effects that decide whether the current statement runs
+	decided token.Pos // of the first if statement with such an effect
+	doubt   bool      // the constants of the model may keep it from running
+	jumps   int       // counts the statements so far that skip others
+	returns int       // counts those that leave the function
 }
 
 const maxCalls = 200_000

@@ -72,7 +72,8 @@ func (f *frame) opaque(o *types.Func, c *site) value {
 	var ok bool
 	if effect.kind, ok = effectOf(o); ok && effect.kind >= timer {
 		f.later(effect, func() { f.apply(c.args[len(c.args)-1], &site{pos: c.pos}) })
-		return nil
+		effect.kind = clock // Stop tells whether the timer has fired
+		return value{effect}
 	} else if ok {
 		v = v.join(value{effect})
 	}

@@ -97,7 +97,11 @@ func (f *frame) exec(s ast.Stmt) {
 	case *ast.IfStmt:
 		f.exec(s.Init)
 		known := f.info.Types[s.Cond].Value
-		f.branch(f.eval(s.Cond), f.injected(s.Cond), func() {
+		condition := f.eval(s.Cond)
+		if f.decided == token.NoPos && len(condition.effects()) > 0 && len(f.control) == 0 {
+			f.decided = s.Pos()
+		}
+		f.branch(condition, f.injected(s.Cond), func() {
 			if known == nil || constant.BoolVal(known) {
 				f.exec(s.Body)
 			}
@@ -159,9 +163,26 @@ func (f *frame) leave(s *ast.ReturnStmt) {
 	f.jumps++
 	f.returns++
 	for k, v := range f.values(s.Results, len(f.results))[:len(f.results)] {
-		decided := f.control.edit(func(m *mark) bool { return m.kind != goroutine })
+		decided := f.control.edit(func(m *mark) bool { return m.kind != goroutine }).doubted(f.returnsAlike())
 		f.results[k] = f.results[k].join(v.doubted(f.doubt), decided)
 	}
+}
+
+// returnsAlike reports whether all return statements after the first condition with an effect give the same constant.
+func (f *frame) returnsAlike() bool {
+	if f.decided == token.NoPos || f.fn == nil {
+		return false
+	}
+	results := map[constant.Value]bool{}
+	for n := range ast.Preorder(f.fn.body) {
+		if s, ok := n.(*ast.ReturnStmt); ok && s.Pos() > f.decided {
+			if len(s.Results) != 1 || f.info.Types[s.Results[0]].Value == nil {
+				return false
+			}
+			results[f.info.Types[s.Results[0]].Value] = true
+		}
+	}
+	return len(results) == 1
 }
 
 func (f *frame) loop(s *ast.RangeStmt) {

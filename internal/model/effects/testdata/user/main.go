@@ -331,7 +331,16 @@ func others() []spec.Model[State] {
 	return []spec.Model[State]{
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
-		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }),                               // error-pid
+		do("error-stopped", func(*State) bool { return time.AfterFunc(time.Second, func() {}).Stop() }), // error-stopped
+		do("warning-throttled", func(s *State) bool {
+			s.N++
+			if time.Now().Second() > 0 { // warning-throttled
+				return true
+			}
+			log.Print(s.N)
+			return true
+		}),
 		always("warning-receiver", func(s *State) {
 			n := new(big.Int)
 			n.SetInt64(time.Now().Unix()) // warning-receiver
