@@ -49,12 +49,16 @@ func (g *locals) isLogNode(argument string) bool {
 	return g.logNodes[argument] && !number.MatchString(argument)
 }
 
-// byArgument reports whether the action of a step has nodes of the log among its arguments.
+// byArgument reports whether the action of a step has nodes of the log among its arguments. For a TLA+ module,
+// only the agent counts.
 func (g *locals) byArgument(m *move) bool {
 	is, known := g.nodeArguments[m.action]
 	if !known {
 		enabled, disabled := g.instances(m.from, m.action)
 		is = slices.ContainsFunc(slices.Concat(enabled, disabled), func(label string) bool {
+			if g.m.Interpreted != nil {
+				return slices.Contains(arguments(label), g.usage.agent)
+			}
 			return slices.ContainsFunc(arguments(label), g.isLogNode)
 		})
 		g.nodeArguments[m.action] = is
@@ -78,8 +82,23 @@ func (g *locals) isAbout(m *move, node string) bool {
 	})
 }
 
+// serves reports whether a node of a TLA+ module acts for others in a step: it is never an argument of that action.
+func (g *locals) serves(name string, m *move) bool {
+	if name == "" || name != g.usage.agent || len(m.among) == 0 || !slices.Contains(g.names.nodes, name) {
+		return false
+	}
+	return !g.byArgument(m)
+}
+
 // mayTake reports whether the node of a line may be the one that takes a step.
 func (g *locals) mayTake(line *Line, m *move) bool {
+	if g.names.cast.is(line.Node, anyNode) || g.m.Interpreted != nil && m.node == "" {
+		return true
+	}
+	if g.m.Interpreted != nil && (g.names.cast.is(line.Node, outsider) || g.serves(line.Node, m)) {
+		alone := len(g.usage.loggers[g.m.Actions[m.action].Name]) == 1
+		return alone && (len(m.among) == 0 || line.Node == g.usage.agent)
+	}
 	if line.Node == "" || m.node == g.names.in(line.Node) || g.isAbout(m, g.names.in(line.Node)) {
 		return true
 	}
@@ -89,7 +108,10 @@ func (g *locals) mayTake(line *Line, m *move) bool {
 // mustTake reports whether a step is certainly one that the node would log. A step without a node counts for its first
 // argument, and a message for both of its ends if the log has both.
 func (g *locals) mustTake(node string, m *move) bool {
-	if m.node == node || g.isAbout(m, node) || slices.Contains(g.foreign, node) { // which may take any step
+	if g.names.cast.is(node, anyNode) {
+		return g.m.Interpreted != nil && len(m.among) == 0
+	}
+	if m.node == node || g.isAbout(m, node) || g.m.Interpreted != nil && !slices.Contains(g.names.nodes, node) {
 		return true
 	}
 	if m.node != "" || g.m.Interpreted != nil {
@@ -110,6 +132,9 @@ func (g *locals) mustTake(node string, m *move) bool {
 // shows reports whether a variable has a logged value in a state before or after a step. For a step without a node,
 // the value may be that of a map at one of its arguments.
 func (g *locals) shows(m *move, l *local, fact Fact) bool {
+	if g.loose && slices.ContainsFunc(g.names.nodes, func(node string) bool { return g.holds(l, fact, node) }) {
+		return true
+	}
 	if strings.Contains(fact.Value, `{"`) || isStructure(fact.Value) {
 		return g.showsObject(m, l, fact)
 	}

@@ -22,7 +22,7 @@ const mostRounds = 8
 func (a *Answer) searchBeyondBounds(e *catalog.Entry, given map[string]int, crash []string) error {
 	for round := 0; ; round++ {
 		narrow := a.Constants
-		if err := a.search(e, given, crash); err != nil || !a.rejected() || a.Log.readings != nil {
+		if err := a.search(e, given, crash); err != nil || !a.rejected() || a.Log.readings != nil || a.provisional() {
 			return err
 		}
 		if a.limited = a.f.outside; a.limited != "" {
@@ -192,10 +192,7 @@ func (f *follower) outOfRange(lines []*Line, r *Result, in []*local) string {
 	if f.s.Local {
 		return ""
 	}
-	if f.stranger != nil && f.stranger.Number <= line.Number {
-		line = f.stranger
-	}
-	if line == f.stranger || line.Node != "" && !f.hasNode(line, in[0]) {
+	if line.Node != "" && !f.hasNode(line, in[0]) {
 		return fmt.Sprintf("line %d names the node %.60s, which the model does not have", line.Number, line.Node)
 	}
 	for _, kind := range line.Kinds {
@@ -214,7 +211,7 @@ func (f *follower) outOfRange(lines []*Line, r *Result, in []*local) string {
 // missingNode reports whether a name is numbered like the nodes of the model, but is not one of them.
 func (f *follower) missingNode(name string) bool {
 	found := numbered.FindStringSubmatch(name)
-	if found == nil || found[1] == "" || f.m.Interpreted != nil || slices.Contains(f.names.nodes, f.names.in(name)) {
+	if found == nil || found[1] == "" || f.names.cast != nil || slices.Contains(f.names.nodes, f.names.in(name)) {
 		return false
 	}
 	return slices.ContainsFunc(f.names.nodes, func(node string) bool {

@@ -107,7 +107,12 @@ func TestSizesAndReadings(t *testing.T) {
 		{"vote of another node", &twopc.Protocol, events("RMPrepare node=r2;RMChooseToAbort node=r1;TMRcvPrepared node=r1"),
 			"", []string{invalid}},
 		{"commit after abort", &twopc.Protocol, events("TMAbort;TMCommit"), "", []string{invalid}},
-		{"abort after prepare", &twopc.Protocol, events("RMPrepare node=x;RMChooseToAbort node=x"), "", []string{invalid}},
+		{"abort after prepare", &twopc.Protocol, events("RMPrepare node=r1;RMChooseToAbort node=r1"), "", []string{invalid}},
+		{"guessed node", &twopc.Protocol, events("RMPrepare node=x;RMChooseToAbort node=x"), "", []string{open, "node x"}},
+		{"named coordinator", &twopc.Protocol, events("RMPrepare node=shop;TMAbort node=boss;RMRcvAbortMsg node=shop"), "",
+			[]string{valid, "boss is tm"}},
+		{"invalid for any names", &twopc.Protocol, events("TMAbort node=boss;RMRcvCommitMsg node=shop"), "",
+			[]string{invalid}},
 		{"four nameless nodes", &twopc.Protocol, events("RMPrepare;RMPrepare;RMPrepare;RMPrepare"), "", []string{open}},
 		{"fourth node", &twopc.Protocol, events("RMPrepare node=r1;RMPrepare node=r4"), "", []string{open, "r4"}},
 	} {

@@ -33,9 +33,6 @@ func (a *Answer) constantsMatter(module resizable, assumed assumption) (open str
 		valid      = "the line is valid with a larger "
 		unfinished = "the search did not finish with a larger "
 	)
-	if a.Log.ties != nil { // the answer will not be a rejection
-		return ""
-	}
 	sizes, greatest := module.Sizes()
 	values, numbers := a.rejectedValues()
 	far := max(greatest, 2*slices.Max(numbers)) + nearSizes
@@ -117,8 +114,8 @@ func candidates(from, far int, numbers []int) []int {
 	return slices.DeleteFunc(slices.Compact(list), func(n int) bool { return n <= from })
 }
 
-// rejectedValues returns what the rejected line gives to variables, and its node if the model lacks it. Numbers are
-// the position of the line, the greatest magnitude in earlier lines, and the magnitudes among these values.
+// rejectedValues returns what the rejected line gives to variables. Numbers are the position of the line,
+// the greatest magnitude in earlier lines, and the magnitudes among these values.
 func (a *Answer) rejectedValues() (values []string, numbers []int) {
 	numbers = []int{a.Explained, 0}
 	for _, line := range a.Log.Lines[:slices.Index(a.Log.Lines, a.Refusal.Line)+1] {
@@ -135,9 +132,6 @@ func (a *Answer) rejectedValues() (values []string, numbers []int) {
 				}
 			}
 		}
-	}
-	if node := a.Refusal.Line.Node; node != "" && len(a.f.names.nodes) > 0 && slices.Contains(a.f.foreign, node) {
-		values = append(values, node)
 	}
 	return values, numbers
 }

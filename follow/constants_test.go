@@ -30,6 +30,12 @@ Init == tag = "none" /\ seen = "none"
 Set == tag' \in Tags /\ UNCHANGED seen
 Get == seen' = tag /\ UNCHANGED tag
 Next == Set \/ Get`
+	giftModule = `CONSTANTS People
+VARIABLES gave, thanked
+Init == gave = [p \in People |-> "nobody"] /\ thanked = {}
+Give(p, q) == gave[p] = "nobody" /\ gave' = [gave EXCEPT ![p] = q] /\ UNCHANGED thanked
+Thank(p, q) == p # q /\ gave[p] = q /\ p \notin thanked /\ thanked' = thanked \cup {p} /\ UNCHANGED gave
+Next == \E p, q \in People : Give(p, q) \/ Thank(p, q)`
 	pollModule = `CONSTANTS Voters
 VARIABLES vote, counted
 Init == vote = [v \in Voters |-> "open"] /\ counted = {}
@@ -44,6 +50,9 @@ func TestConstantsOfModules(t *testing.T) {
 	const valid, invalid = "EXPLAINED:", "REFUSED:"
 	lease := [2]string{leaseModule, `Users = {"ann", "ben"} Leases = 2`}
 	tank := [2]string{tankModule, "Full = 4 Doses <- Small"}
+	gift := [2]string{giftModule, "People = {p1, p2, p3}"}
+	desk := [2]string{strings.Replace(pollModule, "\\E v \\in Voters", `\E v \in Voters \ {"tm"}`, 1),
+		`Voters = {"v1", "v2", "tm"}`}
 	poll := [2]string{pollModule, "Voters = {v1, v2, v3}"}
 	for _, test := range []struct {
 		module          [2]string
@@ -52,9 +61,21 @@ func TestConstantsOfModules(t *testing.T) {
 		{lease, "Take node=ann;Drop node=ann;Take node=ann;Drop node=ann;Take node=ann", "valid with a larger Leases", ""},
 		{lease, "Take node=ann count=40", "larger Leases", invalid},
 		{lease, "Take node=ann;Drop node=ann;Take node=ben;Take node=ann", invalid, ""},
-		{lease, "Take node=cy owner=cy", "valid with a larger Users", ""},
-		{lease, "Take node=cy owner=ann", "names the node cy", ""},
-		{lease, "Take node=ann;Drop node=ann;Take node=cy owner=ann", "names the node cy", ""},
+		{lease, "Take node=cy owner=cy", "read as cy is ann", "NOT DECIDED"},
+		{lease, "Take node=cy owner=ann", "has no node cy,", valid},
+		{lease, "Take node=ann;Drop node=ann;Take node=cy owner=ann", "has no node cy,", valid},
+		{lease, "Take node=cy pc=in;Drop node=cy pc=out", valid, ""},
+		{lease, "Take node=cy pc=gone", "", valid},
+		{lease, "Take node=ann;Drop node=cy", "has no node cy,", valid},
+		{lease, "Take node=0;Drop node=1", "has no node 1,", valid},
+		{lease, "Take Node=ann;Drop Node=ann;Take Node=ben;Take Node=ann", invalid, ""},
+		{desk, "Yes node=v1;Count node=tm", valid, ""},
+		{desk, "Yes node=v1;Count node=tm;Yes node=v1", "", valid},
+		{gift, "Give node=p1;Give node=p1", "same argument of Give", valid},
+		{gift, "Give node=x;Give node=x", "same argument of Give", valid},
+		{gift, "Give node=x gave=z;Give node=y gave=x", valid, ""},
+		{gift, "Give node=p1 gave=p2;Thank node=p2", `"node" of Thank is its node argument 2`, "NOT DECIDED"},
+		{gift, "Give node=p1 gave=p2;Give node=p3 gave=p2;Thank node=p2;Thank node=p3", "same argument of Thank", valid},
 		{lease, "Take node=server owner=ann;Drop node=ann", valid, "reordered"},
 		{lease, "Take node=ann;Take node=ben;Drop node=ann", "reordered 1 line", ""},
 		{lease, "Take node=ann Owner=ben", `"Owner" means "owner"`, "ignored keys"},

@@ -188,6 +188,12 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 	if err != nil {
 		return nil, err
 	}
+	if a.Refusal != nil && !a.Stopped && a.f.guesses() {
+		a, err = recast(a, func(log *Log) (*Answer, error) { return searched(e, log, given, constants, crash) })
+		if err != nil {
+			return nil, err
+		}
+	}
 	if a.valid() {
 		if a, err = reread(a, e, given, constants, crash); err != nil {
 			return nil, err

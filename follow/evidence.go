@@ -16,6 +16,7 @@ type Evidence struct {
 	Guessed    int            // the number of checked lines whose meaning was guessed
 	Unsearched string         // the reason why the steps of some run were not validated, or empty
 	Reordered  int            // the number of lines that are valid only before an earlier line of another node
+	Nodes      []string       // how the names of nodes were read, if that was chosen, such as "alice is c1"
 
 	Assumed map[string]int      // the number of unlogged steps in the matching behaviour, by action
 	Ignored map[string][]string // the keys that were not compared with the model, each with its events

@@ -58,7 +58,7 @@ func explain(model spec.Checkable, log *Log, names *Names, assumed assumption) (
 		return nil, err
 	}
 	r, err := followApart(m, log, names, assumed)
-	if err != nil || r.Refusal == nil || r.Stopped || len(names.others) == 0 {
+	if err != nil || r.Refusal == nil || r.Stopped || len(names.others) == 0 || names.cast != nil {
 		return r, err
 	}
 	own := &Names{Count: names.Count, kinds: true} // the log may call the nodes what the model does, such as server

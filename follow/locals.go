@@ -51,9 +51,8 @@ type locals struct {
 	s        *machine.Stepper
 	names    *Names
 	nodes    []string // the model's; a single "" if they depend on each other by more than messages
-	foreign  []string // of a TLA+ module: the nodes that only the log has
-	usage    usage    // of a TLA+ module
-	stranger *Line    // the first line of a foreign node that was denied a step: see locals.usurps
+	usage    usage
+	loose    bool // some name may be any node
 	tellers  map[teller]bool
 	handlers []int // the actions that receive messages, if nodes are followed one by one
 	others   []int
@@ -78,7 +77,6 @@ type locals struct {
 	logNodes      map[string]bool   // the nodes that lines name
 	nodeArguments map[int]bool      // by action: see locals.byArgument
 	readings      map[field]reading // see Log.readings
-	ties          map[string]string // see Log.ties
 	anyCase       bool              // see Log.anyCase
 	raft          bool              // see Log.raft
 	hidden        []string          // the variables that are not compared
@@ -96,9 +94,9 @@ func newLocals(m *machine.Machine, log *Log, names *Names, apart bool, told tell
 		g.logNodes[line.Node] = true
 	}
 	names.nodes, names.known = g.s.Nodes(func(name string) bool { return g.logNodes[name] }), map[string]string{}
-	if m.Interpreted != nil {
-		g.foreign = adoptModuleNames(names, log)
-		g.usage, g.ties = newUsage(names, log), log.ties
+	g.usage, names.cast, g.loose = newUsage(log), log.cast, log.cast.has(anyNode)
+	if m.Interpreted != nil && log.cast == nil {
+		names.cast = g.usage.obvious(names)
 	}
 	if g.nodes = []string{""}; g.s.Local {
 		g.nodes = names.nodes

@@ -363,6 +363,8 @@ func (g *locals) same(log, model string) bool {
 
 func (g *locals) compare(log, model string) bool {
 	switch {
+	case g.mayBe(canonical(log), model), g.names.cast.is(log, anyNode), model != "" && g.names.cast.is(log, model):
+		return true
 	case slices.Contains(g.names.nodes, model): // S3 of the log may be s4
 		return g.names.in(canonical(log)) == model
 	case canonical(log) == canonical(model), isStructure(log):

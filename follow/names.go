@@ -18,7 +18,8 @@ type Names struct {
 	others []string // the names, if they are no numbers
 	nodes  []string // as the model calls them
 	known  map[string]string
-	kinds  bool // there are several kinds of nodes
+	kinds  bool     // there are several kinds of nodes
+	cast   *casting // replaces the order, unless it is nil
 }
 
 var numbered = regexp.MustCompile(`^([A-Za-z]*)(\d{1,3})$`)
@@ -54,7 +55,10 @@ func (l *Log) Names(most int) *Names {
 
 // in returns the model's name for a node of the log. Other text is returned as it is.
 func (n *Names) in(name string) string {
-	if n.kinds {
+	if n.cast != nil && n.cast.nodes[name] != anyNode {
+		return cmp.Or(n.cast.nodes[name], name)
+	}
+	if n.kinds || n.cast != nil {
 		return name
 	}
 	if known, ok := n.known[name]; ok {
@@ -85,14 +89,30 @@ func (n *Names) All() map[string]string {
 	all := map[string]string{}
 	for _, name := range n.nodes {
 		all[name] = n.Text(name)
+		if n.cast != nil {
+			all[name] = n.logged(name)
+		}
 	}
 	return all
+}
+
+// logged returns the name that is cast as a node, or else that of the node.
+func (n *Names) logged(node string) string {
+	for name, cast := range n.cast.nodes {
+		if cast == node {
+			return name
+		}
+	}
+	return node
 }
 
 // Text replaces the names of the model's nodes in a text by those that they have in the log; of nodes that
 // are only numbered there, by the model's letter and that number.
 func (n *Names) Text(text string) string {
 	return names.ReplaceAllStringFunc(text, func(name string) string {
+		if n.cast != nil {
+			return n.logged(name)
+		}
 		k := slices.Index(n.nodes, name)
 		switch {
 		case k < 0 || n.kinds, len(n.others) > 0 && k >= len(n.others): // which the log does not name

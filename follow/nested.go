@@ -35,6 +35,10 @@ func (g *locals) partOf(v machine.Value, object map[string]json.RawMessage, key 
 func (g *locals) hasFields(v machine.Value, object map[string]json.RawMessage) (agrees, shared bool) {
 	for key, logged := range object {
 		part, respelt, ok := g.partOf(v, object, key)
+		if g.names.cast.is(key, anyNode) {
+			shared = true
+			continue
+		}
 		if ok && (respelt == "" || g.anyCase) && !g.is(part, scalar(logged)) {
 			return false, true
 		}

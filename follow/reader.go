@@ -237,13 +237,17 @@ func parseObject(text string) (object map[string]json.RawMessage, broken bool, e
 }
 
 func (r *reader) readJSON(line *Line, kind *Kind, object map[string]json.RawMessage) {
-	line.Kinds, line.Node = []*Kind{kind}, canonical(scalar(object["node"]))
+	node := "node"
+	if object[node] == nil && object["Node"] != nil && !r.log.basic { // as Go encodes a field without a tag
+		node = "Node"
+	}
+	line.Kinds, line.Node = []*Kind{kind}, canonical(scalar(object[node]))
 	for _, name := range slices.Sorted(maps.Keys(object)) {
 		value := canonical(scalar(object[name]))
 		switch {
 		case r.log.raft && (name == "group" || name == "gid"):
 			line.group = value
-		case name != "event" && name != "node":
+		case name != "event" && name != node:
 			line.Facts = append(line.Facts, Fact{name, value})
 		}
 	}

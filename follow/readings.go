@@ -197,11 +197,8 @@ func reread(a *Answer, e *catalog.Entry, given map[string]int, c catalog.Constan
 	return a, nil
 }
 
-// consistent returns a valid answer with one reading of each field and node, or else why it has found none.
+// consistent returns a valid answer with one reading of each field, or else why it has found none.
 func (r *rereader) consistent(a *Answer) (*Answer, string, error) {
-	if s := a.untied(); s != nil {
-		return r.tie(a, s)
-	}
 	key, reason := a.mixed()
 	if reason == "" {
 		return a, "", nil
@@ -304,6 +301,9 @@ func (e *Evidence) addAssumptions(r *Result, audit *audit) {
 		if action, _, _ := strings.Cut(s.Label, "("); s.Line == nil {
 			e.Assumed[action]++
 		}
+	}
+	if c := r.f.names.cast; c != nil {
+		e.Nodes = slices.Compact(slices.Sorted(slices.Values(append(e.Nodes, c.describe()...))))
 	}
 	stated := map[int]bool{}
 	for _, s := range audit.checked {

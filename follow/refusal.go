@@ -52,6 +52,9 @@ func (f *follower) refuse(in []*local, sent func(int) bool, line *Line) *Refusal
 // reasons lists why a node in this state has no step of this kind that matches the line.
 func (f *follower) reasons(l *local, kind *Kind, sent func(int) bool, line *Line) (all []*Refusal) {
 	a, node, facts := f.action(kind), f.names.in(line.Node), slices.Concat(kind.Facts, line.Facts)
+	if f.names.cast.is(line.Node, anyNode) {
+		node = ""
+	}
 	add := func(step, why string, received, distance int) {
 		all = append(all, &Refusal{Line: line, Step: step, Why: why, Rule: f.m.Actions[a].Rule, received: received, distance: distance})
 	}

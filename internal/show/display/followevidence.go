@@ -35,6 +35,9 @@ func (p *Printer) logEvidence(f Followed) {
 	if len(e.Assumed) > 0 && f.Refusal == nil {
 		p.Entry("assumed", "steps that are not in the log: "+countsByName(e.Assumed))
 	}
+	if len(e.Nodes) > 0 && f.Refusal == nil {
+		p.Entry("read as", shortened(safe.Line(strings.Join(e.Nodes, ", ")), 2*maxLogLine))
+	}
 	if e.Reordered > 0 && f.Refusal == nil {
 		p.Entry("reordered", Count(uint64(e.Reordered), "line")+" moved before earlier lines of other nodes")
 	}
@@ -108,6 +111,7 @@ type logEvidenceObject struct {
 	StatedOnly int                `json:"stated_only,omitempty"` // lines whose steps were not validated
 	Unsearched string             `json:"steps_skipped,omitempty"`
 	Reordered  int                `json:"reordered,omitempty"`
+	ReadAs     []string           `json:"read_as,omitempty"`
 	Guessed    int                `json:"guessed,omitempty"`
 	ZeroBased  bool               `json:"zero_based,omitempty"`
 	Conflict   *logConflictObject `json:"conflict,omitempty"`
@@ -141,6 +145,7 @@ func (f Followed) logEvidenceObject() logEvidenceObject {
 	out := logEvidenceObject{
 		Steps: e.Steps, Statements: e.Statements, StatedOnly: e.StatedOnly, Unsearched: e.Unsearched, Guessed: e.Guessed,
 		ZeroBased: f.Log.ZeroBased, Starter: f.Starter, Assumed: e.Assumed, Ignored: e.Ignored, Reordered: e.Reordered,
+		ReadAs:  e.Nodes,
 		Guesses: Convert(f.Guesses, func(g follow.Guess) guessObject { return guessObject{g.Line.Number, g.Reading, g.Map} }),
 		NotRead: Convert(f.Log.Faults, func(x follow.Fault) faultObject { return faultObject{x.Line.Number, x.Problem} }),
 	}
