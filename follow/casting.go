@@ -176,6 +176,7 @@ type caster struct {
 	tries   int
 	stuck   string // the name or action that no choice fitted, after the most choices
 	depth   int
+	stopped string // why a search stopped
 }
 
 // recast replaces an answer that failed with the first casting.
@@ -187,7 +188,11 @@ func recast(first *Answer, search func(*Log) (*Answer, error)) (a *Answer, err e
 		return search(&log)
 	}}
 	open := &casting{nodes: map[string]string{}, actors: map[string]int{}, loosest: true}
-	s.names, _ = first.f.usage.guessed(first.f.processes())
+	s.names, s.left = first.f.usage.guessed(first.f.processes())
+	tooSmall := first.f.m.Interpreted == nil && first.limited != ""
+	if tooSmall && len(s.names) > len(s.left) {
+		return first, nil
+	}
 	for _, name := range s.names {
 		open.nodes[name] = anyNode
 	}
@@ -212,7 +217,7 @@ func recast(first *Answer, search func(*Log) (*Answer, error)) (a *Answer, err e
 		return b, err
 	}
 	switch {
-	case first.f.m.Interpreted == nil && first.limited != "":
+	case tooSmall:
 		return first, nil
 	case a.Undecided == "":
 		a.Undecided, a.doubted = s.reason(), true
@@ -256,7 +261,7 @@ func (s *caster) extend(c *casting, depth int) (*Answer, error) {
 			case err != nil: // an outsider
 				continue
 			case a.Stopped:
-				s.tries = mostCastings
+				s.tries, s.stopped = mostCastings, a.Undecided
 				return nil, nil
 			case last && a.valid() && !a.miscast():
 				return a, nil
@@ -272,6 +277,9 @@ func (s *caster) extend(c *casting, depth int) (*Answer, error) {
 }
 
 func (s *caster) reason() string {
+	if s.stopped != "" {
+		return "the search for a reading of the log's nodes stopped: " + s.stopped
+	}
 	if s.depth >= len(s.names) {
 		return fmt.Sprintf(`no behaviour was found in which "node" is the same argument of %s on all lines`, s.stuck)
 	}
