@@ -70,7 +70,7 @@ func (a *flow) run() (findings []finding) {
 	return findings
 }
 
-// background runs the goroutines and timers of the user's module, wherever they start, for what they store in variables.
+// background runs all goroutines and timers of the user's module, for what they store in variables.
 func (a *flow) background() {
 	for _, q := range a.analysed {
 		for k := 0; q.own() && k < len(q.files); k++ {
