@@ -19,7 +19,7 @@ var (
 	// filler matches those that write to a part of an array.
 	filler = regexp.MustCompile(`^(Sum|Append.+|Encode|FillBytes)$`)
 	// wrapper matches those that return a writer to their first argument.
-	wrapper = regexp.MustCompile(`^New(Encoder|Writer.*)$`)
+	wrapper = regexp.MustCompile(`\.New(Encoder|Writer.*|(Text|JSON)Handler)$|^log(/slog)?\.New$`)
 	// reader matches those that are known not to change their arguments.
 	reader = regexp.MustCompile(`^(time|fmt|errors|context|` + module + `/[a-z/]+)\.`)
 	// output matches those whose results do not tell what was printed.
@@ -90,19 +90,34 @@ func (f *frame) opaque(o *types.Func, c *site) value {
 	}
 	f.mutate(o, c, v)
 	switch results := o.Signature().Results(); {
+	case wrapper.MatchString(from(o)+"."+o.Name()) && len(c.exprs) > 0 && from(f.object(c.exprs[0])) != "os":
+		return v.join(f.writer(effect, c))
 	case o.Name() == "Errorf":
 		return f.wrapped(c)
 	case !ok && output.MatchString(from(o)+"."+o.Name()):
 		return nil
-	case wrapper.MatchString(o.Name()) && len(c.exprs) > 0 && from(f.object(c.exprs[0])) != "os":
-		inner := c.args[0].edit(func(m *mark) bool { return m.kind == isWriter })
-		return v.join(inner, value{{kind: isWriter, env: f, target: c.exprs[0]}})
 	case results.Len() > 0 && o.Signature().Recv() != nil && !strings.HasPrefix(from(o), "math/"):
 		return v.join(shared) // a method such as At returns a part of its receiver
 	case from(o) == "maps" && o.Name() != "Clone" || from(o) == "slices" && (o.Name() == "All" || o.Name() == "Values"):
 		return v.join(shared)
 	}
 	return v
+}
+
+// timestamps lists the names that make a logger write the time.
+var timestamps = []string{"Ldate", "Ltime", "Lmicroseconds", "LstdFlags", "NewTextHandler", "NewJSONHandler"}
+
+// writer returns the marks of a writer that a call makes for its first argument. A logger may add the time.
+func (f *frame) writer(call mark, c *site) value {
+	stamps := slices.ContainsFunc(timestamps, func(name string) bool {
+		return strings.HasSuffix(call.call, name) || strings.Contains(types.ExprString(c.exprs[len(c.exprs)-1]), name)
+	})
+	if stamps {
+		call.kind, call.doubt = clock, true
+		f.write(c.exprs[0], value{call})
+	}
+	inner := c.args[0].edit(func(m *mark) bool { return m.kind == isWriter })
+	return inner.join(value{{kind: isWriter, env: f, target: c.exprs[0]}})
 }
 
 // wrapped returns the marks of the errors among the arguments of a call, which its result may wrap.

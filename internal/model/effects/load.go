@@ -222,9 +222,12 @@ func (p *program) suspect() (found bool) {
 		})
 		for _, f := range q.files {
 			for n := range ast.Preorder(f) {
-				_, starts := n.(*ast.GoStmt)
-				name, named := n.(*ast.Ident)
-				found = found || starts || named && slices.Contains(processIDs, name.Name)
+				switch n := n.(type) {
+				case *ast.GoStmt, *ast.SelectStmt:
+					found = true
+				case *ast.Ident:
+					found = found || slices.Contains(processIDs, n.Name) || slices.Contains(timestamps, n.Name)
+				}
 			}
 		}
 	}

@@ -129,8 +129,17 @@ func (f *frame) exec(s ast.Stmt) {
 		}
 		f.clauses(nil, s.Body)
 	case *ast.SelectStmt:
-		f.clauses(nil, s.Body)
+		f.clauses(choice(s), s.Body)
 	}
+}
+
+// choice returns the mark of a select with several channels, among which Go chooses at random if they are ready.
+func choice(s *ast.SelectStmt) value {
+	isDefault := func(clause ast.Stmt) bool { return clause.(*ast.CommClause).Comm == nil }
+	if len(slices.DeleteFunc(slices.Clone(s.Body.List), isDefault)) < 2 {
+		return nil
+	}
+	return value{{kind: random, call: "the select statement", pos: s.Pos(), doubt: true}}
 }
 
 // send also treats a channel from outside the step as the way to a goroutine, which may use what it receives.

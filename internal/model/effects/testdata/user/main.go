@@ -331,7 +331,28 @@ func others() []spec.Model[State] {
 	return []spec.Model[State]{
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
-		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }),                               // error-pid
+		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		always("error-log", func(s *State) {
+			var b bytes.Buffer
+			log.New(&b, "", 0).Print(time.Now()) // error-log
+			s.N = b.Len()
+		}),
+		always("warning-stamp", func(s *State) {
+			var b bytes.Buffer
+			log.New(&b, "", log.LstdFlags).Print(s.N) // warning-stamp
+			s.N = b.Len()
+		}),
+		always("clean-logger", func(s *State) { log.New(io.Discard, "", log.Ltime).Print(time.Now(), s.N) }),
+		always("warning-ready", func(s *State) {
+			ack, drop := make(chan bool, 1), make(chan bool, 1)
+			ack <- true
+			drop <- true
+			select { // warning-ready
+			case <-ack:
+				s.N++
+			case <-drop:
+			}
+		}),
 		do("error-stopped", func(*State) bool { return time.AfterFunc(time.Second, func() {}).Stop() }), // error-stopped
 		do("warning-throttled", func(s *State) bool {
 			s.N++
