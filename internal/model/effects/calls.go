@@ -139,9 +139,9 @@ func (f *frame) descend(fn *function, parent *frame, c *site) []value {
 	}
 	for k, p := range params {
 		switch p.Type().Underlying().(type) {
-		case *types.Pointer, *types.Map, *types.Slice, *types.Chan:
+		case *types.Pointer, *types.Map, *types.Slice, *types.Chan, *types.Interface:
 			written := callee.vars[p].edit(func(m *mark) bool {
-				return m.kind >= clock && k < len(c.exprs) && !slices.Contains(c.args[k], *m)
+				return (m.kind >= clock || m.kind == isFunction) && k < len(c.exprs) && !slices.Contains(c.args[k], *m)
 			})
 			if len(written) > 0 && !c.args[k].has(isState) {
 				f.write(c.exprs[k], written)

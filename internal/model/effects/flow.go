@@ -271,7 +271,10 @@ func (f *frame) field(e *ast.SelectorExpr) value {
 	if !v.has(isFunction) {
 		return v.data().join(f.defined(field))
 	}
-	return v.doubted(len(f.defs[field]) > 1) // an option may have replaced a default
+	if len(f.defs[field]) > 1 { // an option may have replaced a default
+		return v.join(f.defined(field)).doubted(true)
+	}
+	return v
 }
 
 func (f *frame) composite(e *ast.CompositeLit) (v value) {

@@ -319,6 +319,10 @@ func (a age) String() string { return time.Since(a.since).String() } // error-st
 
 type timed struct{ now func() time.Time }
 
+type backoff struct{ jitter func(int) int }
+
+func withJitter(f func(int) int) func(*backoff) { return func(b *backoff) { b.jitter = f } }
+
 func tick(s *State) bool { return s.N < 3 }
 
 func others() []spec.Model[State] {
@@ -332,6 +336,16 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		always("error-writer", func(s *State) {
+			var b bytes.Buffer
+			func(w io.Writer) { fmt.Fprint(w, time.Now()) }(&b) // error-writer
+			s.N = b.Len()
+		}),
+		always("warning-jitter", func(s *State) {
+			b := &backoff{jitter: func(int) int { return 0 }}
+			withJitter(rand.Intn)(b)
+			s.N = b.jitter(3) // warning-jitter
+		}),
 		always("error-log", func(s *State) {
 			var b bytes.Buffer
 			log.New(&b, "", 0).Print(time.Now()) // error-log
