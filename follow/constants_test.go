@@ -24,6 +24,14 @@ Init == level = 0 /\ drained = 0
 Fill(n) == level + n <= Full /\ level' = level + n /\ UNCHANGED drained
 Drain == level = Full /\ level' = 0 /\ drained' = drained + level
 Next == Drain \/ \E n \in Doses : Fill(n)`
+	shopModule = `VARIABLES stock, shelf
+Most == 2
+Shelves == {"low", "high"}
+Init == stock \in 0..3 /\ shelf = "low"
+Sell == stock > 0 /\ stock' = stock - 1 /\ UNCHANGED shelf
+Buy == stock < Most /\ stock' = stock + 1 /\ UNCHANGED shelf
+Move == shelf' \in Shelves /\ UNCHANGED stock
+Next == Sell \/ Buy \/ Move`
 	tagModule = `CONSTANTS Tags
 VARIABLES tag, seen
 Init == tag = "none" /\ seen = "none"
@@ -50,6 +58,7 @@ func TestConstantsOfModules(t *testing.T) {
 	const valid, invalid = "EXPLAINED:", "REFUSED:"
 	lease := [2]string{leaseModule, `Users = {"ann", "ben"} Leases = 2`}
 	tank := [2]string{tankModule, "Full = 4 Doses <- Small"}
+	shop := [2]string{shopModule, ""}
 	gift := [2]string{giftModule, "People = {p1, p2, p3}"}
 	desk := [2]string{strings.Replace(pollModule, "\\E v \\in Voters", `\E v \in Voters \ {"tm"}`, 1),
 		`Voters = {"v1", "v2", "tm"}`}
@@ -87,6 +96,12 @@ func TestConstantsOfModules(t *testing.T) {
 		{lease, "Take node=a;Drop node=a;Take node=b;Drop node=b", valid, ""},
 		{lease, "Take node=a;Drop node=b", "has no node b,", valid},
 		{lease, "Take node=server;Drop node=ann;Take node=server;Drop node=ben", valid, ""},
+		{shop, "Sell;Sell;Sell;Sell;Buy stock=1", "valid with a larger range ..3", ""},
+		{shop, "Buy stock=1;Buy stock=2;Buy stock=3;Buy stock=4", "valid with a larger Most", ""},
+		{shop, "Move shelf=top;Sell shelf=top", "NOT DECIDED", ""},
+		{shop, "Sell stock=1;Sell stock=2;Buy", invalid, ""},
+		{[2]string{strings.ReplaceAll(giftModule, `"nobody"`, `"Nil"`), "People = {p1, p2, p3}"},
+			"Give node=1 gave=1;Give node=2 gave=2;Give node=3 gave=3;Thank node=1", "", valid},
 		{tank, "Drain drained=37", "valid with a larger Full", ""},
 		{tank, "Fill level=2;Fill level=3;Fill level=30", "valid with a larger Doses and Full", ""},
 		{tank, "Fill level=2;Fill level=1;Drain level=0", invalid, ""},

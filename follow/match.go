@@ -185,7 +185,7 @@ func (g *locals) holds(l *local, fact Fact, node string) bool {
 	is, known := l.holds[key]
 	if !known {
 		value, ok := g.variable(l, fact.Name, node)
-		if is = ok && g.is(value, fact.Value); ok && !is && g.m.Interpreted != nil {
+		if is = ok && g.is(value, fact.Value); ok && !is && g.m.Interpreted != nil && !number.MatchString(fact.Value) {
 			whole, _ := g.variable(l, fact.Name, "") // the log may have the values of all nodes
 			is = g.is(whole, fact.Value)
 		}
@@ -361,6 +361,10 @@ func (g *locals) same(log, model string) bool {
 	return is
 }
 
+// nobody matches the names that modules give to an absent node or value. Unlike other names, they are no enumeration
+// that a log may number.
+var nobody = regexp.MustCompile(`(?i)^(nil|null|none|nobody|no_?(one|vote|node|leader|owner|holder|val|value))$`)
+
 func (g *locals) compare(log, model string) bool {
 	switch {
 	case g.mayBe(canonical(log), model), g.names.cast.is(log, anyNode), model != "" && g.names.cast.is(log, model):
@@ -369,7 +373,10 @@ func (g *locals) compare(log, model string) bool {
 		return g.names.in(canonical(log)) == model
 	case canonical(log) == canonical(model), isStructure(log):
 		return true
-	case slices.Contains(none, model):
+	case slices.Contains(none, model), g.m.Interpreted != nil && nobody.MatchString(model):
+		if strings.EqualFold(log, model) {
+			return true
+		}
 		return slices.Contains(none, strings.ToLower(log)) || log == "0" && g.names.first > 0
 	case word.MatchString(model) && model != "true" && model != "false":
 		return number.MatchString(log) || word.MatchString(log) && strings.HasPrefix(strings.ToLower(model), strings.ToLower(log))

@@ -1,6 +1,7 @@
 package tla
 
 import (
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -11,9 +12,10 @@ import (
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
-// Sizes returns the size of each configured constant that the behaviours depend on: the magnitude of a number, the
-// greatest element of a set of numbers, the cardinality of a set of names, or -1 if it cannot be enlarged. Switches,
-// single names and quorum systems have no size. It also returns the greatest number that the behaviours mention.
+// Sizes returns the size of each constant that the behaviours depend on, and of each number, set or interval that the
+// module writes out: the magnitude of a number, the greatest element of a set of numbers, the cardinality of a set of
+// names, or -1 if it cannot be enlarged. Switches, single names and quorum systems have no size. It also returns the
+// greatest number that the behaviours mention.
 func (m *Module) Sizes() (sizes map[string]int, greatest int) {
 	sizes = map[string]int{}
 	ir.Reach(&ir.Builtin{Op: ir.And, Args: []ir.Expr{m.init, m.next}}, func(e ir.Expr) bool {
@@ -22,7 +24,10 @@ func (m *Module) Sizes() (sizes map[string]int, greatest int) {
 			n, _ := e.Value.(int64)
 			greatest = max(greatest, int(n))
 		case *ir.Apply:
-			if !slices.ContainsFunc(m.Config.Constants, func(b config.Binding) bool { return b.Name.Text == e.Def.Name }) {
+			if name, end := interval(e); end != nil {
+				sizes[name] = int(max(0, end.Value.(int64)))
+			}
+			if !m.configures(e.Def) && !isWrittenOut(e.Def) {
 				break
 			}
 			if size, ok := m.size(e.Def); ok {
@@ -32,6 +37,57 @@ func (m *Module) Sizes() (sizes map[string]int, greatest int) {
 		return true
 	})
 	return sizes, greatest
+}
+
+func (m *Module) configures(d *ir.Def) bool {
+	return slices.ContainsFunc(m.Config.Constants, func(b config.Binding) bool { return b.Name.Text == d.Name })
+}
+
+// interval returns a name and the upper end of an interval, if that is a literal.
+func interval(e *ir.Apply) (name string, end *ir.Literal) {
+	if e.Def.Name != ".." || len(e.Args) == 0 {
+		return "", nil
+	}
+	end, _ = e.Args[len(e.Args)-1].(*ir.Literal)
+	if end == nil || !isNumber(end) {
+		return "", nil
+	}
+	return fmt.Sprintf("range ..%v", end.Value), end
+}
+
+func isNumber(e *ir.Literal) bool {
+	_, is := e.Value.(int64)
+	return is
+}
+
+// isWrittenOut reports whether a definition is a number, or lists the elements of a set.
+func isWrittenOut(d *ir.Def) bool {
+	switch body := d.Body.(type) {
+	case *ir.Literal:
+		return len(d.Params) == 0 && isNumber(body)
+	case *ir.Builtin:
+		return len(d.Params) == 0 && body.Op == ir.Set && len(body.Args) > 0 &&
+			!slices.ContainsFunc(body.Args, func(e ir.Expr) bool {
+				_, literal := e.(*ir.Literal)
+				return !literal
+			})
+	}
+	return false
+}
+
+// widenIntervals gives greater ends to the intervals in a definition that have a size.
+func widenIntervals(d *ir.Def, sizes map[string]int, done map[*ir.Literal]bool) {
+	if d.Body == nil {
+		return
+	}
+	ir.Walk(d.Body, func(e ir.Expr) bool {
+		if call, ok := e.(*ir.Apply); ok {
+			if name, end := interval(call); sizes[name] > 0 && !done[end] {
+				end.Value, done[end] = int64(sizes[name]), true
+			}
+		}
+		return true
+	})
 }
 
 // constant returns the value of a definition, if it has one.
@@ -79,11 +135,13 @@ func (m *Module) Enlarged(sizes map[string]int, values []string) (*machine.Model
 		}
 	}
 	rebind := func(larger *Module) {
+		done := map[*ir.Literal]bool{}
 		for _, d := range slices.Concat(larger.Spec.Constants, larger.Spec.Defs) {
+			widenIntervals(d, sizes, done)
 			if enlarge := bodies[d.Name]; enlarge != nil && len(d.Params) == 0 {
 				d.Body = enlarge(d.Body)
 				ir.Walk(d.Body, func(e ir.Expr) bool { // only configured strings are taken for nodes
-					if l, ok := e.(*ir.Literal); ok {
+					if l, ok := e.(*ir.Literal); ok && m.configures(d) {
 						if text, ok := l.Value.(string); ok && !slices.Contains(m.Spec.Strings, text) {
 							larger.Config.Strings = append(larger.Config.Strings, text)
 						}
@@ -126,9 +184,11 @@ func (m *Module) enlarger(d *ir.Def, size int, values []string) func(ir.Expr) ir
 		}
 	}
 	for _, text := range values {
-		if n, err := strconv.ParseInt(text, 10, 64); err == nil {
+		switch n, err := strconv.ParseInt(text, 10, 64); {
+		case !m.configures(d) && v.Elems()[0].IsInt() != (err == nil): // a set that is written out keeps its type
+		case err == nil:
 			add(n)
-		} else if !slices.Contains(m.Spec.Strings, text) && !slices.Contains(m.Config.Strings, text) {
+		case !slices.Contains(m.Spec.Strings, text) && !slices.Contains(m.Config.Strings, text):
 			add(text)
 		}
 	}
