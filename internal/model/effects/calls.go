@@ -89,6 +89,7 @@ func (f *frame) apply(callee value, c *site) (results []value) {
 	if len(targets) > 0 {
 		return merge(results, slices.Repeat([]value{callee.effects()}, len(results)))
 	}
+	f.signals = f.signals.join(f.control.doubted(true))
 	if callee.has(isState) { // the yield of Init or of a domain
 		f.change(all)
 	}

@@ -19,8 +19,9 @@ type flow struct {
 	memo     map[string]*frame      // finished calls of declared functions
 	active   map[*function]bool
 	found    map[token.Pos]finding
-	reseeded bool // the model's code seeds a generator
-	budget   int  // of calls
+	signals  value // the effects that decide a call which may cancel a context or release a lock
+	reseeded bool  // the model's code seeds a generator
+	budget   int   // of calls
 }
 
 // frame is one call of a function.

@@ -60,6 +60,12 @@ func effectOf(o *types.Func) (k kind, ok bool) {
 func (f *frame) opaque(o *types.Func, c *site) value {
 	all := value(nil).join(c.args...)
 	v := all.data().join(f.draw(o, c), f.formatted(o, c))
+	switch name := from(o) + "." + o.Name(); {
+	case name == "sync.Unlock" || name == "sync.RUnlock":
+		f.signals = f.signals.join(f.control.doubted(true))
+	case slices.Contains([]string{"context.Err", "context.Done", "context.Cause", "sync.TryLock", "sync.TryRLock"}, name):
+		v = v.join(f.signals)
+	}
 	if from(o) == "context" { // which keeps its values apart
 		v = v.doubted(true)
 	}

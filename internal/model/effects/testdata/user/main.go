@@ -336,6 +336,13 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		do("warning-cancelled", func(*State) bool {
+			ctx, cancel := context.WithCancel(context.Background())
+			if rand.Intn(9) == 0 { // warning-cancelled
+				cancel()
+			}
+			return ctx.Err() == nil
+		}),
 		always("error-writer", func(s *State) {
 			var b bytes.Buffer
 			func(w io.Writer) { fmt.Fprint(w, time.Now()) }(&b) // error-writer
