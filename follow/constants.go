@@ -2,6 +2,7 @@ package follow
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -16,6 +17,7 @@ import (
 
 // resizable is a TLA+ module. The methods are those of internal/tla, which a program need not link.
 type resizable interface {
+	Words() []string
 	Sizes() (sizes map[string]int, greatest int)
 	Enlarged(sizes map[string]int, values []string) (*machine.Model, error)
 }
@@ -34,6 +36,9 @@ func (a *Answer) constantsMatter(module resizable, assumed assumption) (open str
 		unfinished = "the search did not finish with a larger "
 	)
 	sizes, greatest := module.Sizes()
+	if fact, ok := a.foreignName(module.Words()); ok {
+		open = fmt.Sprintf("%s = %.60s is outside the range of the model, which has no such name", fact.Name, fact.Value)
+	}
 	values, numbers := a.rejectedValues()
 	far := max(greatest, 2*slices.Max(numbers)) + nearSizes
 	// try searches with other sizes. The result is nil if that is impossible.
@@ -94,6 +99,25 @@ func (a *Answer) constantsMatter(module resizable, assumed assumption) (open str
 		}
 	}
 	return open
+}
+
+// foreignName returns a value that the rejected line gives to a variable of names, but that is none of the words.
+func (a *Answer) foreignName(words []string) (Fact, bool) {
+	f, line := a.f, a.Refusal.Line
+	for _, fact := range line.Facts {
+		v, _ := f.variable(a.at.at[0], fact.Name, f.names.in(line.Node))
+		if len(v.Fields) > 0 { // the values of all nodes
+			v = v.Fields[0].Value
+		}
+		_, named := v.Atom.(string)
+		known := isStructure(fact.Value) || isNone(fact.Value) || f.logNodes[fact.Value] ||
+			slices.Contains(f.names.nodes, f.names.in(fact.Value)) ||
+			slices.ContainsFunc(words, func(word string) bool { return strings.EqualFold(word, fact.Value) })
+		if named && !known {
+			return fact, true
+		}
+	}
+	return Fact{}, false
 }
 
 type enlarged struct{ m *machine.Model }

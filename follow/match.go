@@ -185,9 +185,13 @@ func (g *locals) holds(l *local, fact Fact, node string) bool {
 	is, known := l.holds[key]
 	if !known {
 		value, ok := g.variable(l, fact.Name, node)
+		numbers := g.numbers
 		if is = ok && g.is(value, fact.Value); ok && !is && g.m.Interpreted != nil && !number.MatchString(fact.Value) {
 			whole, _ := g.variable(l, fact.Name, "") // the log may have the values of all nodes
 			is = g.is(whole, fact.Value)
+		}
+		if is && g.numbers > numbers {
+			g.numbered[fact.Name] = true
 		}
 		l.holds[key] = is
 	}
@@ -358,7 +362,16 @@ func (g *locals) same(log, model string) bool {
 		is = g.compare(log, model)
 		g.alike[key] = is
 	}
+	if is && g.numbersName(log, model) {
+		g.numbers++
+	}
 	return is
+}
+
+// numbersName reports whether two matching values are a number and a name that is neither a node nor none.
+func (g *locals) numbersName(log, model string) bool {
+	return log != "" && log[0] <= '9' && model != "" && model[0] >= 'A' && number.MatchString(log) &&
+		!slices.Contains(g.names.nodes, model) && !nobody.MatchString(model)
 }
 
 // nobody matches the names that modules give to an absent node or value. Unlike other names, they are no enumeration

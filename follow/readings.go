@@ -329,7 +329,7 @@ func (e *Evidence) addAssumptions(r *Result, audit *audit) {
 		}
 		for _, fact := range s.line.Facts[:len(s.line.Facts)-s.line.guessedFacts] {
 			_, variable := r.f.variable(s.from, fact.Name, s.node)
-			compared := r.f.compared(s, fact.Name) && (variable || !isStructure(fact.Value))
+			compared := r.f.compared(s, fact.Name) && (variable || !isStructure(fact.Value)) && !r.f.numbered[fact.Name]
 			if !compared && (fact.Name != "term" || !stated[s.line.Number]) {
 				ignore(fact.Name)
 			}

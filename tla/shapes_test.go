@@ -103,7 +103,6 @@ func TestFollow(t *testing.T) {
 		{`{"event": "Send", "node": 1, "own": {"phase": "lost"}}`, false},
 		{send + `{"event": "Ack", "node": 2, "from": 1, "acked": [2]}`, true},
 		{send + `{"event": "Ack", "node": 2}` + "\n" + `{"event": "Ack", "node": 0, "acked": [2, 0]}`, true},
-		{send + `{"event": "Ack", "node": 2, "acked": [7]}`, false},
 		{send + `{"event": "Ack", "node": 0}` + "\n" + `{"event": "Reset", "node": "admin", "acked": []}`, true},
 		{`{"event": "Ack"}` + "\n" + `{"event": "Send"}`, false},
 	} {
@@ -114,5 +113,10 @@ func TestFollow(t *testing.T) {
 		if answer.Undecided != "" || (answer.Refusal == nil) != c.valid {
 			t.Errorf("%s\ngot refusal %+v, undecided %q; expected valid = %t", c.log, answer.Refusal, answer.Undecided, c.valid)
 		}
+	}
+	larger := send + `{"event": "Ack", "node": 2, "acked": [7]}` // the module has no process 7
+	answer, err := follow.Explain(loadShapes(t), strings.NewReader(larger), nil, nil, "")
+	if err != nil || answer.Refusal == nil || !strings.Contains(answer.Undecided, "larger than the model") {
+		t.Errorf("got %+v and %v; expected a line that the model is too small for", answer, err)
 	}
 }

@@ -39,6 +39,18 @@ func (m *Module) Sizes() (sizes map[string]int, greatest int) {
 	return sizes, greatest
 }
 
+// Words returns the strings and model values of the configuration, and the strings that the behaviours mention.
+func (m *Module) Words() []string {
+	words := slices.Clone(m.Config.Strings)
+	ir.Reach(&ir.Builtin{Op: ir.And, Args: []ir.Expr{m.init, m.next}}, func(e ir.Expr) bool {
+		if l, ok := e.(*ir.Literal); ok && !isNumber(l) {
+			words = append(words, fmt.Sprint(l.Value))
+		}
+		return true
+	})
+	return words
+}
+
 func (m *Module) configures(d *ir.Def) bool {
 	return slices.ContainsFunc(m.Config.Constants, func(b config.Binding) bool { return b.Name.Text == d.Name })
 }
