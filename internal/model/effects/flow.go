@@ -38,6 +38,7 @@ type frame struct {
 	decided token.Pos // of the first if statement with such an effect
 	doubt   bool      // the constants of the model may keep it from running
 	jumps   int       // counts the statements so far that skip others
+	exits   int       // counts those that may leave a loop
 	returns int       // counts those that leave the function
 }
 

@@ -30,7 +30,11 @@ func (f *frame) branch(condition value, optional bool, body func()) {
 func (f *frame) breakable(times int, body func()) {
 	control, doubt, jumps, returns := f.control, f.doubt, f.jumps, f.returns
 	for range times {
+		exits := f.exits
 		body()
+		if times > 1 && f.exits == exits && f.returns == returns { // continue decides nothing about the next round
+			f.control = control
+		}
 	}
 	if f.returns == returns {
 		f.control, f.doubt, f.jumps = control, doubt, jumps
@@ -94,6 +98,9 @@ func (f *frame) exec(s ast.Stmt) {
 		f.leave(s)
 	case *ast.BranchStmt:
 		f.jumps++
+		if s.Tok != token.CONTINUE || s.Label != nil {
+			f.exits++
+		}
 	case *ast.IfStmt:
 		f.exec(s.Init)
 		known := f.info.Types[s.Cond].Value

@@ -43,9 +43,11 @@ type mark struct {
 // elements stands for the elements of a slice, an array or a map in mark.in.
 var elements = types.NewVar(token.NoPos, nil, "", nil)
 
-// A value is the set of marks of an expression. It is not modified.
+// A value is the set of marks of an expression. It is not modified. Its methods are not inlined, since the copies would
+// add to the size of every user's program.
 type value []mark
 
+//go:noinline
 func (v value) join(others ...value) value {
 	for _, other := range others {
 		for _, m := range other {
@@ -58,6 +60,8 @@ func (v value) join(others ...value) value {
 }
 
 // edit returns the marks for which f returns true, as f leaves them.
+//
+//go:noinline
 func (v value) edit(f func(*mark) bool) (out value) {
 	for _, m := range v {
 		if f(&m) && !slices.Contains(out, m) {
@@ -68,13 +72,18 @@ func (v value) edit(f func(*mark) bool) (out value) {
 }
 
 // has reports whether the value itself, rather than a part of it, has a mark of a kind.
+//
+//go:noinline
 func (v value) has(k kind) bool {
 	return slices.ContainsFunc(v, func(m mark) bool { return m.kind == k && m.in == nil })
 }
 
+//go:noinline
 func (v value) effects() value { return v.data().edit(func(m *mark) bool { return m.kind >= clock }) }
 
 // data returns the marks of a value that is computed from v.
+//
+//go:noinline
 func (v value) data() value {
 	return v.edit(func(m *mark) bool {
 		m.in = nil
@@ -82,6 +91,7 @@ func (v value) data() value {
 	})
 }
 
+//go:noinline
 func (v value) doubted(doubt bool) value {
 	return v.edit(func(m *mark) bool {
 		m.doubt = m.doubt || doubt && m.kind >= isFunction
@@ -90,6 +100,8 @@ func (v value) doubted(doubt bool) value {
 }
 
 // within returns the marks of a value that has v in a field.
+//
+//go:noinline
 func (v value) within(field types.Object) value {
 	return v.edit(func(m *mark) bool {
 		if field != elements || m.in == nil && m.kind == isState {
@@ -100,6 +112,8 @@ func (v value) within(field types.Object) value {
 }
 
 // part returns the marks of a field of v, or of its elements.
+//
+//go:noinline
 func (v value) part(field types.Object) value {
 	return v.edit(func(m *mark) bool {
 		if m.in == field {

@@ -336,6 +336,15 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		always("clean-continue", func(s *State) {
+			for k := range 2 {
+				s.N = k
+				if time.Since(s.At) < time.Second {
+					continue
+				}
+				log.Print("slow")
+			}
+		}),
 		do("warning-cancelled", func(*State) bool {
 			ctx, cancel := context.WithCancel(context.Background())
 			if rand.Intn(9) == 0 { // warning-cancelled
