@@ -138,6 +138,10 @@ func (g *locals) shows(m *move, l *local, fact Fact) bool {
 	if strings.Contains(fact.Value, `{"`) || isStructure(fact.Value) {
 		return g.showsObject(m, l, fact)
 	}
+	keys := g.unowned(m)
+	if m.node == "" && g.m.Interpreted != nil { // whose nodes were not recognised
+		keys = arguments(m.label)
+	}
 	return g.holds(l, fact, m.node) ||
-		slices.ContainsFunc(g.unowned(m), func(key string) bool { return g.holds(l, fact, key) })
+		slices.ContainsFunc(keys, func(key string) bool { return g.holds(l, fact, key) })
 }

@@ -101,19 +101,23 @@ func (a *Answer) constantsMatter(module resizable, assumed assumption) (open str
 	return open
 }
 
-// foreignName returns a value that the rejected line gives to a variable of names, but that is none of the words.
+// foreignName returns a value that the rejected line gives to a variable, and that has a name which is none of the
+// words. A number counts as a name if the variable holds names.
 func (a *Answer) foreignName(words []string) (Fact, bool) {
 	f, line := a.f, a.Refusal.Line
 	for _, fact := range line.Facts {
-		v, _ := f.variable(a.at.at[0], fact.Name, f.names.in(line.Node))
+		v, ok := f.variable(a.at.at[0], fact.Name, f.names.in(line.Node))
 		if len(v.Fields) > 0 { // the values of all nodes
 			v = v.Fields[0].Value
 		}
 		_, named := v.Atom.(string)
-		known := isStructure(fact.Value) || isNone(fact.Value) || f.logNodes[fact.Value] ||
-			slices.Contains(f.names.nodes, f.names.in(fact.Value)) ||
-			slices.ContainsFunc(words, func(word string) bool { return strings.EqualFold(word, fact.Value) })
-		if named && !known {
+		foreign := func(name string) bool {
+			known := isNone(name) || f.logNodes[name] && name == fact.Value ||
+				slices.Contains(f.names.nodes, f.names.in(name)) ||
+				slices.ContainsFunc(words, func(word string) bool { return strings.EqualFold(word, name) })
+			return !known && (named || !number.MatchString(name) && name != "true" && name != "false")
+		}
+		if ok && !strings.Contains(fact.Value, "{") && slices.ContainsFunc(loggedWords(fact.Value), foreign) {
 			return fact, true
 		}
 	}

@@ -32,6 +32,13 @@ Sell == stock > 0 /\ stock' = stock - 1 /\ UNCHANGED shelf
 Buy == stock < Most /\ stock' = stock + 1 /\ UNCHANGED shelf
 Move == shelf' \in Shelves /\ UNCHANGED stock
 Next == Sell \/ Buy \/ Move`
+	poolModule = `VARIABLES st, started, hist
+W == {"w1", "w2"}
+Init == st = [w \in W |-> "idle"] /\ started = {} /\ hist = {}
+Start(w) == st[w] = "idle" /\ st' = [st EXCEPT ![w] = "busy"] /\ started' = started \cup {w} /\ UNCHANGED hist
+Stop(w) == st[w] = "busy" /\ st' = [st EXCEPT ![w] = "idle"] /\ UNCHANGED <<started, hist>>
+Write == \E v \in {1, 2} : hist' = hist \cup {v} /\ UNCHANGED <<st, started>>
+Next == Write \/ \E w \in W : Start(w) \/ Stop(w)`
 	tagModule = `CONSTANTS Tags
 VARIABLES tag, seen
 Init == tag = "none" /\ seen = "none"
@@ -59,6 +66,7 @@ func TestConstantsOfModules(t *testing.T) {
 	lease := [2]string{leaseModule, `Users = {"ann", "ben"} Leases = 2`}
 	tank := [2]string{tankModule, "Full = 4 Doses <- Small"}
 	shop := [2]string{shopModule, ""}
+	pool := [2]string{poolModule, ""}
 	gift := [2]string{giftModule, "People = {p1, p2, p3}"}
 	desk := [2]string{strings.Replace(pollModule, "\\E v \\in Voters", `\E v \in Voters \ {"tm"}`, 1),
 		`Voters = {"v1", "v2", "tm"}`}
@@ -106,6 +114,9 @@ func TestConstantsOfModules(t *testing.T) {
 		{lease, "Take pc=locked", "NOT DECIDED", ""},
 		{lease, "Take node=ann pc=locked", "pc = locked is outside the range", ""},
 		{lease, "Take node=ann pc=7", "ignored keys pc", ""},
+		{pool, "Start node=w1 st=busy;Stop node=w1 st=idle", valid, ""},
+		{pool, "Write hist=[1];Write hist=[1,7]", "valid with a larger set", ""},
+		{pool, `Start started=["a"]`, "NOT DECIDED", ""},
 		{tank, "Drain drained=37", "valid with a larger Full", ""},
 		{tank, "Fill level=2;Fill level=3;Fill level=30", "valid with a larger Doses and Full", ""},
 		{tank, "Fill level=2;Fill level=1;Drain level=0", invalid, ""},

@@ -23,6 +23,12 @@ func (m *Module) Sizes() (sizes map[string]int, greatest int) {
 		case *ir.Literal:
 			n, _ := e.Value.(int64)
 			greatest = max(greatest, int(n))
+		case *ir.Binder:
+			for _, b := range e.Bounds {
+				if name, most := numbers(b.Set); name != "" {
+					sizes[name] = most
+				}
+			}
 		case *ir.Apply:
 			if name, end := interval(e); end != nil {
 				sizes[name] = int(max(0, end.Value.(int64)))
@@ -67,6 +73,22 @@ func interval(e *ir.Apply) (name string, end *ir.Literal) {
 	return fmt.Sprintf("range ..%v", end.Value), end
 }
 
+// numbers returns a name and the greatest element of a set whose numbers are written out, or "".
+func numbers(e ir.Expr) (name string, most int) {
+	set, ok := e.(*ir.Builtin)
+	if !ok || set.Op != ir.Set || len(set.Args) == 0 {
+		return "", 0
+	}
+	for _, arg := range set.Args {
+		l, ok := arg.(*ir.Literal)
+		if !ok || !isNumber(l) {
+			return "", 0
+		}
+		most = max(most, int(l.Value.(int64)))
+	}
+	return fmt.Sprintf("set {..., %d}", most), most
+}
+
 func isNumber(e *ir.Literal) bool {
 	_, is := e.Value.(int64)
 	return is
@@ -87,7 +109,7 @@ func isWrittenOut(d *ir.Def) bool {
 	return false
 }
 
-// widenIntervals gives greater ends to the intervals in a definition that have a size.
+// widenIntervals gives greater ends to the intervals and lists of numbers in a definition that have a size.
 func widenIntervals(d *ir.Def, sizes map[string]int, done map[*ir.Literal]bool) {
 	if d.Body == nil {
 		return
@@ -96,6 +118,14 @@ func widenIntervals(d *ir.Def, sizes map[string]int, done map[*ir.Literal]bool) 
 		if call, ok := e.(*ir.Apply); ok {
 			if name, end := interval(call); sizes[name] > 0 && !done[end] {
 				end.Value, done[end] = int64(sizes[name]), true
+			}
+		}
+		binder, _ := e.(*ir.Binder)
+		for k := 0; binder != nil && k < len(binder.Bounds); k++ {
+			name, most := numbers(binder.Bounds[k].Set)
+			for n := most + 1; n <= sizes[name]; n++ {
+				set := binder.Bounds[k].Set.(*ir.Builtin)
+				set.Args = append(set.Args, &ir.Literal{Node: set.Node, Value: int64(n)})
 			}
 		}
 		return true
@@ -200,7 +230,7 @@ func (m *Module) enlarger(d *ir.Def, size int, values []string) func(ir.Expr) ir
 		case !m.configures(d) && v.Elems()[0].IsInt() != (err == nil): // a set that is written out keeps its type
 		case err == nil:
 			add(n)
-		case !slices.Contains(m.Spec.Strings, text) && !slices.Contains(m.Config.Strings, text):
+		case !slices.Contains(m.Words(), text):
 			add(text)
 		}
 	}
