@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"slices"
 	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/base/sorting"
 )
 
 // This file finds plain slices that overlap other memory. A slice is plain unless it is the private representation of
@@ -114,6 +116,9 @@ func (s *Spans) Longest() int {
 	return longest
 }
 
+// fewSpans is the number of spans up to which insertion sort is faster.
+const fewSpans = 48
+
 // byAddress returns the positions of the spans that are not empty, in the order of their addresses.
 func (s *Spans) byAddress() []int {
 	s.order = s.order[:0]
@@ -122,9 +127,16 @@ func (s *Spans) byAddress() []int {
 			s.order = append(s.order, k)
 		}
 	}
-	slices.SortStableFunc(s.order, func(i, j int) int {
-		return cmp.Compare(uintptr(s.list[i].at), uintptr(s.list[j].at))
-	})
+	compare := func(i, j int) int { return cmp.Compare(uintptr(s.list[i].at), uintptr(s.list[j].at)) }
+	if len(s.order) > fewSpans {
+		sorting.StableFunc(s.order, compare)
+		return s.order
+	}
+	for end := range s.order {
+		for k := end; k > 0 && compare(s.order[k-1], s.order[k]) > 0; k-- {
+			s.order[k-1], s.order[k] = s.order[k], s.order[k-1]
+		}
+	}
 	return s.order
 }
 
