@@ -63,7 +63,7 @@ func (m *Module) configures(d *ir.Def) bool {
 
 // interval returns a name and the upper end of an interval, if that is a literal.
 func interval(e *ir.Apply) (name string, end *ir.Literal) {
-	if e.Def.Name != ".." || len(e.Args) == 0 {
+	if e.Def.Name != ".." || len(e.Args) < 2 {
 		return "", nil
 	}
 	end, _ = e.Args[len(e.Args)-1].(*ir.Literal)
@@ -109,7 +109,7 @@ func isWrittenOut(d *ir.Def) bool {
 	return false
 }
 
-// widenIntervals gives greater ends to the intervals and lists of numbers in a definition that have a size.
+// widenIntervals extends the intervals and lists of numbers in a definition that have a size, from 1 to it.
 func widenIntervals(d *ir.Def, sizes map[string]int, done map[*ir.Literal]bool) {
 	if d.Body == nil {
 		return
@@ -118,12 +118,15 @@ func widenIntervals(d *ir.Def, sizes map[string]int, done map[*ir.Literal]bool) 
 		if call, ok := e.(*ir.Apply); ok {
 			if name, end := interval(call); sizes[name] > 0 && !done[end] {
 				end.Value, done[end] = int64(sizes[name]), true
+				if start, ok := call.Args[len(call.Args)-2].(*ir.Literal); ok && isNumber(start) {
+					start.Value = min(start.Value.(int64), 1)
+				}
 			}
 		}
 		binder, _ := e.(*ir.Binder)
 		for k := 0; binder != nil && k < len(binder.Bounds); k++ {
-			name, most := numbers(binder.Bounds[k].Set)
-			for n := most + 1; n <= sizes[name]; n++ {
+			name, _ := numbers(binder.Bounds[k].Set)
+			for n := 1; n <= sizes[name]; n++ {
 				set := binder.Bounds[k].Set.(*ir.Builtin)
 				set.Args = append(set.Args, &ir.Literal{Node: set.Node, Value: int64(n)})
 			}
@@ -217,7 +220,7 @@ func (m *Module) enlarger(d *ir.Def, size int, values []string) func(ir.Expr) ir
 	more := &ir.Builtin{Node: node, Op: ir.Set}
 	add := func(x any) { more.Args = append(more.Args, &ir.Literal{Node: node, Value: x}) }
 	if elems := v.Elems(); len(elems) > 0 && elems[0].IsInt() {
-		for n := max(elems[0].Int(), -int64(size)); n <= int64(size); n++ {
+		for n := max(min(elems[0].Int(), 1), -int64(size)); n <= int64(size); n++ {
 			add(n)
 		}
 	} else {
