@@ -97,6 +97,11 @@ func (a *Answer) constantsMatter(module resizable, assumed assumption) (open str
 		} else if open == "" && !a.confirmedBy(r) {
 			return larger + unfinished + names
 		}
+		// Not every combination of sizes was tried, and a number far beyond them all may need a particular one.
+		most := max(greatest, slices.Max(slices.Collect(maps.Values(sizes))))
+		if open == "" && slices.Max(numbers[1:]) > numbers[1]+2*most {
+			return larger + "it may need other values of " + names
+		}
 	}
 	return open
 }

@@ -120,6 +120,8 @@ func TestConstantsOfModules(t *testing.T) {
 		{[2]string{strings.Replace(poolModule, "{1, 2}", "{5, 9}", 1), ""}, "Write hist=[3]", "larger set", ""},
 		{[2]string{strings.Replace(poolModule, "{1, 2}", "5..6", 1), ""}, "Write hist=[3]", "larger range", ""},
 		{[2]string{tankModule, "Full = 9 Doses = {4, 5}"}, "Fill level=4;Fill level=6", "larger Doses", ""},
+		{[2]string{strings.Replace(poolModule, "{1, 2}", "1..3", 1), ""}, "Write hist=[-5]", "larger range", ""},
+		{tank, "Drain drained=37 level=90", "NOT DECIDED", ""},
 		{tank, "Drain drained=37", "valid with a larger Full", ""},
 		{tank, "Fill level=2;Fill level=3;Fill level=30", "valid with a larger Doses and Full", ""},
 		{tank, "Fill level=2;Fill level=1;Drain level=0", invalid, ""},

@@ -109,8 +109,8 @@ func isWrittenOut(d *ir.Def) bool {
 	return false
 }
 
-// widenIntervals extends the intervals and lists of numbers in a definition that have a size, from 1 to it.
-func widenIntervals(d *ir.Def, sizes map[string]int, done map[*ir.Literal]bool) {
+// widenIntervals extends the intervals and lists of numbers in a definition that have a size, from least to it.
+func widenIntervals(d *ir.Def, sizes map[string]int, least int64, done map[*ir.Literal]bool) {
 	if d.Body == nil {
 		return
 	}
@@ -119,16 +119,16 @@ func widenIntervals(d *ir.Def, sizes map[string]int, done map[*ir.Literal]bool) 
 			if name, end := interval(call); sizes[name] > 0 && !done[end] {
 				end.Value, done[end] = int64(sizes[name]), true
 				if start, ok := call.Args[len(call.Args)-2].(*ir.Literal); ok && isNumber(start) {
-					start.Value = min(start.Value.(int64), 1)
+					start.Value = min(start.Value.(int64), least)
 				}
 			}
 		}
 		binder, _ := e.(*ir.Binder)
 		for k := 0; binder != nil && k < len(binder.Bounds); k++ {
 			name, _ := numbers(binder.Bounds[k].Set)
-			for n := 1; n <= sizes[name]; n++ {
+			for n := least; sizes[name] > 0 && n <= int64(sizes[name]); n++ {
 				set := binder.Bounds[k].Set.(*ir.Builtin)
-				set.Args = append(set.Args, &ir.Literal{Node: set.Node, Value: int64(n)})
+				set.Args = append(set.Args, &ir.Literal{Node: set.Node, Value: n})
 			}
 		}
 		return true
@@ -179,10 +179,16 @@ func (m *Module) Enlarged(sizes map[string]int, values []string) (*machine.Model
 			bodies[d.Name] = m.enlarger(d, size, values)
 		}
 	}
+	least := int64(1)
+	for _, text := range values {
+		if n, err := strconv.ParseInt(text, 10, 16); err == nil {
+			least = min(least, n)
+		}
+	}
 	rebind := func(larger *Module) {
 		done := map[*ir.Literal]bool{}
 		for _, d := range slices.Concat(larger.Spec.Constants, larger.Spec.Defs) {
-			widenIntervals(d, sizes, done)
+			widenIntervals(d, sizes, least, done)
 			if enlarge := bodies[d.Name]; enlarge != nil && len(d.Params) == 0 {
 				d.Body = enlarge(d.Body)
 				ir.Walk(d.Body, func(e ir.Expr) bool { // only configured strings are taken for nodes
