@@ -16,6 +16,7 @@ type flow struct {
 	role     string                 // of the entry that is running
 	outer    map[types.Object]value // what captured and global variables were defined as
 	stored   map[types.Object]value // what the model's code has assigned to them
+	outside  map[types.Object]value // by field: the goroutines and timers that write to it outside the steps
 	memo     map[string]*frame      // finished calls of declared functions
 	active   map[*function]bool
 	found    map[token.Pos]finding
@@ -48,6 +49,7 @@ func newFlow(x *index) *flow {
 	return &flow{
 		index: x, outer: map[types.Object]value{}, stored: map[types.Object]value{},
 		active: map[*function]bool{}, found: map[token.Pos]finding{}, budget: maxCalls,
+		outside: map[types.Object]value{},
 	}
 }
 
@@ -264,6 +266,9 @@ func (f *frame) field(e *ast.SelectorExpr) value {
 			return true
 		})
 	}
+	if v.has(fromOutside) && !v.has(isState) {
+		v = v.join(f.outside[field])
+	}
 	if v = v.part(field); f.ignored[field] {
 		v = v.edit(func(m *mark) bool { return m.kind != isState && m.kind != fromState }).join(f.stored[field])
 	}
@@ -327,6 +332,9 @@ func (f *frame) assign(to ast.Expr, v value) bool {
 	case *ast.StarExpr:
 		return f.write(to.X, v)
 	case *ast.SelectorExpr:
+		if field := f.object(to); f.role == "" { // see background
+			f.outside[field] = f.outside[field].join(f.control.doubted(true))
+		}
 		return f.write(to.X, v.within(f.object(to)))
 	case *ast.IndexExpr:
 		return f.write(to.X, v.within(elements).join(f.eval(to.Index).data()))

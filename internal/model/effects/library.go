@@ -59,6 +59,12 @@ func effectOf(o *types.Func) (k kind, ok bool) {
 // functions.
 func (f *frame) opaque(o *types.Func, c *site) value {
 	all := value(nil).join(c.args...)
+	if all.has(isFunction) { // which may read only other fields of the elements
+		all = all.edit(func(m *mark) bool {
+			m.doubt = m.doubt || m.in != nil && m.kind >= clock
+			return true
+		})
+	}
 	v := all.data().join(f.draw(o, c), f.formatted(o, c))
 	switch name := from(o) + "." + o.Name(); {
 	case name == "sync.Unlock" || name == "sync.RUnlock":

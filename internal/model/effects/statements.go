@@ -184,18 +184,15 @@ func (f *frame) leave(s *ast.ReturnStmt) {
 	}
 }
 
-// returnsAlike reports whether all return statements after the first condition with an effect give the same constant.
+// returnsAlike reports whether all return statements after the first condition with an effect have the same text.
 func (f *frame) returnsAlike() bool {
 	if f.decided == token.NoPos || f.fn == nil {
 		return false
 	}
-	results := map[constant.Value]bool{}
+	results := map[string]bool{}
 	for n := range ast.Preorder(f.fn.body) {
 		if s, ok := n.(*ast.ReturnStmt); ok && s.Pos() > f.decided {
-			if len(s.Results) != 1 || f.info.Types[s.Results[0]].Value == nil {
-				return false
-			}
-			results[f.info.Types[s.Results[0]].Value] = true
+			results[types.ExprString(&ast.CallExpr{Fun: ast.NewIdent("return"), Args: s.Results})] = true
 		}
 	}
 	return len(results) == 1

@@ -323,10 +323,17 @@ type backoff struct{ jitter func(int) int }
 
 func withJitter(f func(int) int) func(*backoff) { return func(b *backoff) { b.jitter = f } }
 
+type watchdog struct{ fired bool }
+
+func (w *watchdog) fire()         { w.fired = true }
+func (w *watchdog) expired() bool { return w.fired }
+
 func tick(s *State) bool { return s.N < 3 }
 
 func others() []spec.Model[State] {
 	var expired atomic.Bool
+	dog := new(watchdog)
+	time.AfterFunc(time.Hour, dog.fire) // warning-watchdog
 	jobs := make(chan func())
 	time.AfterFunc(time.Hour, func() { expired.Store(true) })      // warning-background
 	early := func(*State) bool { return time.Now().Year() < 2000 } // error-early
@@ -336,6 +343,11 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		do("warning-watchdog", func(*State) bool { return dog.expired() }),
+		do("warning-field", func(s *State) bool {
+			nodes := []Node{{ID: s.N, Until: time.Now().Unix()}} // warning-field
+			return slices.ContainsFunc(nodes, func(n Node) bool { return n.ID > 0 })
+		}),
 		always("clean-continue", func(s *State) {
 			for k := range 2 {
 				s.N = k
