@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -92,6 +93,9 @@ func (g *locals) serves(name string, m *move) bool {
 
 // mayTake reports whether the node of a line may be the one that takes a step.
 func (g *locals) mayTake(line *Line, m *move) bool {
+	if g.named && line.Node != "" && line.Node != g.usage.agent && strings.Contains(m.label, "(") {
+		return slices.Contains(arguments(m.label), line.Node)
+	}
 	if g.names.cast.is(line.Node, anyNode) || g.m.Interpreted != nil && m.node == "" {
 		return true
 	}
@@ -144,4 +148,43 @@ func (g *locals) shows(m *move, l *local, fact Fact) bool {
 	}
 	return g.holds(l, fact, m.node) ||
 		slices.ContainsFunc(keys, func(key string) bool { return g.holds(l, fact, key) })
+}
+
+// misnamed returns an action of a module without recognised nodes whose steps have nodes of the log as arguments, but
+// not the nodes of their own lines at one position. It returns "" if there is none.
+func (r *Result) misnamed() string {
+	if r.f.m.Interpreted == nil || len(r.f.names.nodes) > 0 {
+		return ""
+	}
+	positions, concerned := map[int]uint64{}, map[int]bool{} // by action: the positions that are ruled out
+	for _, s := range r.logged() {
+		if s.line.Node == "" || s.line.Node == r.f.usage.agent {
+			continue
+		}
+		args, own := arguments(s.label), uint64(0)
+		for k, arg := range args {
+			if arg == s.line.Node {
+				own |= 1 << k
+			}
+		}
+		positions[s.action] |= ^own
+		concerned[s.action] = concerned[s.action] || slices.ContainsFunc(args, r.f.isLogNode)
+		if concerned[s.action] && positions[s.action] == math.MaxUint64 {
+			return r.f.m.Actions[s.action].Name
+		}
+	}
+	return ""
+}
+
+// byArguments replaces a misnamed answer by one in which each step has the node of its line, or makes it undecided.
+func byArguments(a *Answer, search func(*Log) (*Answer, error)) *Answer {
+	log := *a.Log
+	log.named = true
+	log.refill()
+	if b, err := search(&log); err == nil && b.valid() && b.misnamed() == "" {
+		return b
+	}
+	a.Undecided, a.doubted = `no behaviour was found in which "node" is the same argument of `+a.misnamed()+
+		" on all lines; for a definite answer, declare the nodes as a CONSTANT", true
+	return a
 }

@@ -122,6 +122,8 @@ func TestConstantsOfModules(t *testing.T) {
 		{[2]string{tankModule, "Full = 9 Doses = {4, 5}"}, "Fill level=4;Fill level=6", "larger Doses", ""},
 		{[2]string{strings.Replace(poolModule, "{1, 2}", "1..3", 1), ""}, "Write hist=[-5]", "larger range", ""},
 		{tank, "Drain drained=37 level=90", "NOT DECIDED", ""},
+		{pool, "Start node=w2;Start node=w1;Stop node=w2", valid, ""},
+		{pool, "Start node=w1;Stop node=w2", "same argument of Stop", valid},
 		{tank, "Drain drained=37", "valid with a larger Full", ""},
 		{tank, "Fill level=2;Fill level=3;Fill level=30", "valid with a larger Doses and Full", ""},
 		{tank, "Fill level=2;Fill level=1;Drain level=0", invalid, ""},

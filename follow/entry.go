@@ -194,6 +194,9 @@ func judge(e *catalog.Entry, log *Log, given map[string]int, constants catalog.C
 			return nil, err
 		}
 	}
+	if a.valid() && a.misnamed() != "" {
+		a = byArguments(a, func(log *Log) (*Answer, error) { return searched(e, log, given, constants, crash) })
+	}
 	if a.valid() {
 		if a, err = reread(a, e, given, constants, crash); err != nil {
 			return nil, err

@@ -64,6 +64,7 @@ type locals struct {
 	hearings map[*Line]*hearing
 	types    []string           // of messages
 	alike    map[[2]string]bool // values of the log and of the model: see locals.same
+	named    bool               // see Log.named
 	numbers  int                // counts the numbers that were taken for any name
 	numbered map[string]bool    // the keys that had such numbers
 	answered bool               // look for steps whose answers are as a line says, which takes longer
@@ -87,7 +88,7 @@ type locals struct {
 
 func newLocals(m *machine.Machine, log *Log, names *Names, apart bool, told telling) *locals {
 	g := &locals{m: m, s: m.NewStepper(apart), names: names, tellers: map[teller]bool{}, alike: map[[2]string]bool{}, hearings: map[*Line]*hearing{}, batch: log.batch, batched: map[batched][]int{}}
-	g.numbered = map[string]bool{}
+	g.numbered, g.named = map[string]bool{}, log.named
 	g.limits, g.readings, g.logNodes, g.nodeArguments = log.limits, log.readings, map[string]bool{}, map[int]bool{}
 	g.anyCase, g.perKey, g.raft = log.anyCase, log.kinds != nil, log.raft
 	if log.basic { // the Raft model for logs does not keep these as a server does

@@ -16,6 +16,7 @@ type Log struct {
 	limits   limits            // of the current search
 	readings map[field]reading // those that the current search is restricted to, or nil
 	cast     *casting          // likewise, or nil for the obvious one
+	named    bool              // a step with arguments must have the node of its line among them
 	anyCase  bool              // nested keys are compared in any letter case
 	// OneProgram reports that all nodes run the same program, and so log the same kinds of event. It is assumed for
 	// text logs, and for JSON logs with a "program" key.
