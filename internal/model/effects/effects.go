@@ -137,7 +137,7 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 13
+const revision = 14
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map

@@ -230,8 +230,15 @@ func (f *frame) marks(e ast.Expr) value {
 	case *ast.UnaryExpr:
 		return f.marks(e.X) // the address of a number in the state refers to the state
 	case *ast.TypeAssertExpr:
-		return f.eval(e.X)
+		v := f.eval(e.X)
+		if _, ok := f.under(e.Type).(*types.Signature); ok && v.has(fromOutside) && !v.has(isFunction) {
+			return v.join(value{{kind: clock, call: "the time, through an unknown function", pos: e.Pos(), doubt: true}})
+		}
+		return v
 	case *ast.BinaryExpr:
+		if f.info.Types[e.Y].IsNil() { // which does not look at the fields
+			return f.eval(e.X).edit(func(m *mark) bool { return m.in == nil || m.kind < clock }).data()
+		}
 		return f.eval(e.X).join(f.eval(e.Y)).data()
 	case *ast.IndexExpr:
 		_, keyed := f.under(e.X).(*types.Map) // whose entries are not told apart

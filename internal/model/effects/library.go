@@ -59,7 +59,7 @@ func effectOf(o *types.Func) (k kind, ok bool) {
 // functions.
 func (f *frame) opaque(o *types.Func, c *site) value {
 	all := value(nil).join(c.args...)
-	if all.has(isFunction) { // which may read only other fields of the elements
+	if all.has(isFunction) || o.Name() == "As" || o.Name() == "Is" { // which may read only other fields
 		all = all.edit(func(m *mark) bool {
 			m.doubt = m.doubt || m.in != nil && m.kind >= clock
 			return true
@@ -88,6 +88,9 @@ func (f *frame) opaque(o *types.Func, c *site) value {
 		return value{effect}
 	} else if ok {
 		v = v.join(value{effect})
+	}
+	if from(o) == "sync" && strings.HasPrefix(o.Name(), "Once") { // it returns a function with the same results
+		return all.doubted(true)
 	}
 	shared := all.edit(func(m *mark) bool { return m.kind == isState })
 	for _, arg := range c.args {

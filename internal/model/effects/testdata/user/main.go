@@ -332,6 +332,8 @@ func tick(s *State) bool { return s.N < 3 }
 
 func others() []spec.Model[State] {
 	var expired atomic.Bool
+	var rules sync.Map
+	clock := sync.OnceValue(func() func() time.Time { return time.Now })
 	dog := new(watchdog)
 	time.AfterFunc(time.Hour, dog.fire) // warning-watchdog
 	jobs := make(chan func())
@@ -343,6 +345,20 @@ func others() []spec.Model[State] {
 		bounded, free,
 		do("warning-background", func(*State) bool { return expired.Load() }),
 		do("error-pid", func(s *State) bool { return os.Getpid() > s.N }), // error-pid
+		do("warning-registry", func(*State) bool {
+			rule, _ := rules.Load("ttl")
+			return rule.(func() bool)() // warning-registry
+		}),
+		do("clean-nil", func(s *State) bool {
+			refuse := func() error {
+				if s.N > 2 {
+					return &lateError{time.Now()}
+				}
+				return nil
+			}
+			return refuse() == nil
+		}),
+		do("warning-once", func(s *State) bool { return clock()().After(s.At) }), // warning-once
 		do("warning-watchdog", func(*State) bool { return dog.expired() }),
 		do("warning-field", func(s *State) bool {
 			nodes := []Node{{ID: s.N, Until: time.Now().Unix()}} // warning-field
