@@ -3,7 +3,9 @@ package tla
 import (
 	"io"
 
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/tla/eval"
+	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
 // session implements machine.Session.
@@ -46,6 +48,9 @@ func (s *session) Args(action int, from []uint64) (args [][]any) {
 	}
 	return args
 }
+
+// ViewArgument returns the structure of one of the values that Args returns.
+func (s *session) ViewArgument(arg any) machine.Value { return viewOf(arg.(value.Value).Norm()) }
 
 // HasValue reports whether the table has the value that a word of a state stands for. A distributed search asks
 // another rank for the values that are missing.

@@ -1,0 +1,289 @@
+package drive
+
+import (
+	"fmt"
+	"math"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unsafe"
+
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+)
+
+// model gives the states and arguments of a model as Go values of the types that a driver asks for.
+type model struct {
+	*machine.Model
+	states *machine.Interpreter
+	viewer argumentViewer // nil for a Go model
+}
+
+// argumentViewer is implemented by the session of a TLA+ module.
+type argumentViewer interface{ ViewArgument(any) machine.Value }
+
+// shown returns the variables of an encoded state. It ignores the ALIAS of a module.
+func (m *model) shown(state string) machine.Value {
+	s := m.states.Decode([]byte(state))
+	if m.Interpreted == nil {
+		return m.View(m.states.State(s))
+	}
+	all := machine.Value{Kind: machine.RecordValue}
+	for _, v := range m.Variables(nil) {
+		value := m.View(reflect.NewAt(v.Type, unsafe.Add(s, v.At[0])).Elem())
+		all.Fields = append(all.Fields, machine.Field{Name: v.Name, Value: value})
+	}
+	return all
+}
+
+// state returns an encoded state as a value of type t. It adds the positions of sets to sets, unless that is nil.
+func (m *model) state(state string, t reflect.Type, sets positions) (reflect.Value, error) {
+	own := m.states.State(m.states.Decode([]byte(state)))
+	switch t {
+	case m.State:
+		return own, nil
+	case reflect.PointerTo(m.State):
+		return own.Addr(), nil
+	}
+	out := reflect.New(t).Elem()
+	if t.Kind() == reflect.Struct {
+		return out, sets.record(m.shown(state), out, "", own)
+	}
+	return out, sets.decode(m.shown(state), out, "")
+}
+
+// argument returns the argument of a step as a value of type t.
+func (m *model) argument(arg any, t reflect.Type) (reflect.Value, error) {
+	out := reflect.New(t).Elem()
+	switch v := reflect.ValueOf(arg); {
+	case m.viewer != nil:
+		return out, positions(nil).decode(m.viewer.ViewArgument(arg), out, "")
+	case v.Type().AssignableTo(t):
+		return v, nil
+	case v.CanInt() && setNumber(v.Int(), out),
+		v.CanUint() && v.Uint() <= math.MaxInt64 && setNumber(int64(v.Uint()), out):
+		return out, nil
+	default:
+		return out, positions(nil).decode(m.View(addressable(v)), out, "")
+	}
+}
+
+func addressable(v reflect.Value) reflect.Value {
+	out := reflect.New(v.Type()).Elem()
+	out.Set(v)
+	return out
+}
+
+// clone returns a copy of an argument with its own slices. One that has maps or pointers is not copied.
+func clone(arg any) any {
+	if arg == nil {
+		return nil
+	}
+	mem := codec.ScratchOf(reflect.TypeOf(arg))
+	if mem == nil {
+		return arg
+	}
+	out := reflect.New(reflect.TypeOf(arg))
+	mem.Copy(out.UnsafePointer(), addressable(reflect.ValueOf(arg)).Addr().UnsafePointer())
+	return out.Elem().Interface()
+}
+
+// position identifies parts of a Go value by their type, and by the fields of structs that lead to them, as in ".A.B".
+type position struct {
+	path string
+	of   reflect.Type
+}
+
+// positions records which slices and maps stand for sets or bags.
+type positions map[position]bool
+
+// decode stores a value of the model in out, which is at the given path.
+func (p positions) decode(v machine.Value, out reflect.Value, path string) error {
+	t := out.Type()
+	keyed := v.Kind == machine.RecordValue || v.Kind == machine.FunctionValue
+	unordered := v.Kind == machine.SetValue || v.Kind == machine.BagValue
+	if unordered && p != nil {
+		p[position{path, t}] = true
+	}
+	switch kind := t.Kind(); {
+	case v.Kind == machine.AtomValue && setAtom(v.Atom, out):
+		return nil
+	case kind == reflect.Pointer:
+		out.Set(reflect.New(t.Elem()))
+		return p.decode(v, out.Elem(), path)
+	case kind == reflect.String, kind == reflect.Interface && t.NumMethod() == 0:
+		out.Set(reflect.ValueOf(v.String()).Convert(t))
+		return nil
+	case v.Kind == machine.AtomValue:
+	case kind == reflect.Struct && keyed:
+		return p.record(v, out, path, reflect.Value{})
+	case kind == reflect.Struct && !unordered && len(v.Elems) == t.NumField(): // a tuple
+		for k, e := range v.Elems {
+			if err := p.decode(e, field(out, k), path+"."+t.Field(k).Name); err != nil {
+				return err
+			}
+		}
+		return nil
+	case kind == reflect.Map && (!unordered || v.Kind == machine.SetValue && isSet(t)):
+		return p.mapping(v, out, path)
+	case kind == reflect.Slice && !keyed, kind == reflect.Array && !keyed && len(v.Elems) == t.Len():
+		if kind == reflect.Slice && len(v.Elems) > 0 {
+			out.Set(reflect.MakeSlice(t, len(v.Elems), len(v.Elems)))
+		}
+		for k, e := range v.Elems {
+			if err := p.decode(e, out.Index(k), path); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return fmt.Errorf("%scannot store the model's value %v in a %v", prefix(path), v, t)
+}
+
+func prefix(path string) string {
+	if path == "" {
+		return ""
+	}
+	return "field " + path[1:] + ": "
+}
+
+// isSet reports whether a type of map can stand for a set.
+func isSet(t reflect.Type) bool { return t.Elem().Kind() == reflect.Bool || t.Elem().Size() == 0 }
+
+// field returns a field of an addressable struct, which can be set even if it is not exported.
+func field(v reflect.Value, k int) reflect.Value {
+	return reflect.NewAt(v.Type().Field(k).Type, v.Field(k).Addr().UnsafePointer()).Elem()
+}
+
+// record fills each field of out from the field of v with its name. If own is valid it is v as a Go value, whose fields
+// are used if they have the right type.
+func (p positions) record(v machine.Value, out reflect.Value, path string, own reflect.Value) error {
+	var names []string
+	for _, f := range v.Fields {
+		names = append(names, f.Name)
+	}
+	for k := range out.NumField() {
+		f := out.Type().Field(k)
+		name, tagged := f.Tag.Lookup("model")
+		if !tagged {
+			name = f.Name
+		}
+		similar := func(s string) bool {
+			return strings.EqualFold(strings.ReplaceAll(s, "_", ""), strings.ReplaceAll(name, "_", ""))
+		}
+		if own.Kind() == reflect.Struct {
+			if same, ok := own.Type().FieldByNameFunc(similar); ok && same.Type == f.Type && len(same.Index) == 1 {
+				field(out, k).Set(field(own, same.Index[0]))
+				continue
+			}
+		}
+		at := slices.Index(names, name)
+		if at < 0 {
+			at = slices.IndexFunc(names, similar)
+		}
+		switch {
+		case at >= 0:
+			if err := p.decode(v.Fields[at].Value, field(out, k), path+"."+f.Name); err != nil {
+				return err
+			}
+		case f.Type.Kind() != reflect.Pointer || own.IsValid(): // a pointer is an optional field of a record
+			return fmt.Errorf("%sthe model has no %q there; expected one of %q", prefix(path+"."+f.Name), name, names)
+		}
+	}
+	return nil
+}
+
+// mapping fills a map from a function, a record, a sequence, an array or a set.
+func (p positions) mapping(v machine.Value, out reflect.Value, path string) error {
+	var keys, values []machine.Value
+	for k, f := range v.Fields {
+		keys, values = append(keys, machine.Value{Atom: f.Name}), append(values, f.Value)
+		if k < len(v.Keys) {
+			keys[k] = v.Keys[k]
+		}
+	}
+	for k, e := range v.Elems {
+		switch v.Kind {
+		case machine.SetValue:
+			keys, values = append(keys, e), append(values, machine.Value{Atom: true})
+		case machine.SequenceValue:
+			keys, values = append(keys, machine.Value{Atom: int64(k + 1)}), append(values, e)
+		default:
+			keys, values = append(keys, machine.Value{Atom: int64(k)}), append(values, e)
+		}
+	}
+	t := out.Type()
+	out.Set(reflect.MakeMap(t))
+	for k := range keys {
+		key, value := reflect.New(t.Key()).Elem(), reflect.New(t.Elem()).Elem()
+		err := p.decode(keys[k], key, path)
+		if err == nil && t.Elem().Size() > 0 {
+			err = p.decode(values[k], value, path)
+		}
+		if err != nil {
+			return err
+		}
+		if v.Kind != machine.SetValue && out.MapIndex(key).IsValid() {
+			return fmt.Errorf("%stwo keys of %v are the same %v", prefix(path), v, t.Key())
+		}
+		out.SetMapIndex(key, value)
+	}
+	return nil
+}
+
+// maxEnumeration is the greatest value of an enumeration that is found by its name.
+const maxEnumeration = 127
+
+// setAtom stores an atom in out, and reports whether it fits.
+func setAtom(atom any, out reflect.Value) bool {
+	text, t := fmt.Sprint(atom), out.Type()
+	name, named := atom.(string)
+	integer := out.CanInt() || out.CanUint()
+	switch {
+	case atom == nil:
+		return true
+	case t.Kind() == reflect.String:
+		out.SetString(text)
+		return true
+	case reflect.TypeOf(atom) == reflect.TypeFor[int64]() && t == reflect.TypeFor[any]():
+		out.Set(reflect.ValueOf(atom).Convert(reflect.TypeFor[int]()))
+		return true
+	case reflect.TypeOf(atom).AssignableTo(t):
+		out.Set(reflect.ValueOf(atom))
+		return true
+	case t.Kind() == reflect.Bool:
+		out.SetBool(atom == true)
+		return atom == true || atom == false
+	case named && integer && t.Implements(reflect.TypeFor[fmt.Stringer]()):
+		for k := range maxEnumeration + 1 {
+			out.Set(reflect.ValueOf(k).Convert(t))
+			if strings.EqualFold(fmt.Sprint(out.Interface()), name) {
+				return true
+			}
+		}
+		out.SetZero()
+	}
+	if named && slices.Contains([]string{"nil", "none", "null"}, strings.ToLower(name)) {
+		return true
+	}
+	digits := strings.TrimLeftFunc(text, func(r rune) bool { return unicode.IsLetter(r) || r == '_' })
+	n, err := strconv.ParseInt(digits, 10, 64)
+	return err == nil && setNumber(n, out)
+}
+
+// setNumber stores a number in an integer or in an element of an index type, and reports whether it fits.
+func setNumber(n int64, out reflect.Value) bool {
+	switch t := out.Type(); {
+	case out.CanInt() && !out.OverflowInt(n):
+		out.SetInt(n)
+	case out.CanUint() && n >= 0 && !out.OverflowUint(uint64(n)):
+		out.SetUint(uint64(n))
+	case codec.IsIndex(t) && n >= 0 && n <= codec.MaxIndex:
+		out.Set(codec.IndexOf(t, int(n)))
+	default:
+		return false
+	}
+	return true
+}
