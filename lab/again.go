@@ -96,6 +96,9 @@ func (p *Program) decode(f *Failure) (*Failure, error) {
 		f.Verdict.Departures = nil // they refer to events that were not recorded
 	}
 	p.resolveSites(f.Run)
+	if f.Store != nil { // it has its own story
+		return f, nil
+	}
 	f.explainDeadlock()
 	f.Quotes = append(p.blame(f), p.quoteStalls(f.Run)...)
 	return f, nil

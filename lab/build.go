@@ -73,7 +73,7 @@ func (t *Target) Warning() string {
 // buildWith compiles the target with our packages, and with in-process servers if daemons is set.
 func (t *Target) buildWith(ctx context.Context, dir, program string, daemons bool) (problems string, err error) {
 	o := &overlay{dir: dir, Replace: map[string]string{}}
-	if err := errors.Join(o.addModule(t), o.addPackages(t), o.addHarness(t)); err != nil {
+	if err := errors.Join(o.addModule(t), o.addPackages(t), o.addHarness(t), o.addStore(t)); err != nil {
 		return "", err
 	}
 	if daemons {

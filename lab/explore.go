@@ -46,7 +46,7 @@ const enoughStalls, enoughPanics = 3, 10
 // Explore runs seed after seed until something is violated or the time is over, or it runs all of Options.Seeds.
 func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
 	result, err := p.search(ctx, o)
-	if result.conclude(); result.Trouble != nil && result.Trouble.isPanic() {
+	if result.conclude(); result.Trouble != nil && result.Trouble.isPanic() && !p.service {
 		result.TroubleRun = p.tracePanic(ctx, result.Trouble, o)
 	}
 	return result, err

@@ -24,6 +24,8 @@ type Result struct {
 	Unobserved, Inferred []string
 	DiskUnobserved       bool
 
+	Store *task.Store `json:",omitempty"` // the totals of a key-value lab, without a story
+
 	Busy []string // file:line of the loops that spin without sleeping
 
 	// Unclear has, by message field, the number of runs that do not show whether its indexes count from 0, from 1 or
@@ -99,6 +101,7 @@ func (r *Result) add(run task.Report) {
 		Runs: 1, Simulated: run.Length, Took: run.Took, Persists: run.Persists, Unread: run.Unread,
 		Unobserved: run.Unobserved, Inferred: run.Inferred, DiskUnobserved: run.DiskUnobserved, Busy: run.Busy,
 		Unclear: map[string]int{}, Leads: run.Leads, Calm: run.Calm, Left: run.Left, Replicates: run.Replicates,
+		Store: run.Store,
 	}
 	for _, field := range run.Verdict.Unclear {
 		one.Unclear[field]++
@@ -128,6 +131,10 @@ func (r *Result) include(o *Result) {
 	}
 	if len(o.Troubles) > 0 && (len(r.Troubles) == 0 || o.Troubles[0].Seed < r.Troubles[0].Seed) {
 		r.TroubleRun = o.TroubleRun
+	}
+	if o.Store != nil {
+		sum := cmp.Or(r.Store, &task.Store{})
+		r.Store = &task.Store{Operations: sum.Operations + o.Store.Operations}
 	}
 	for _, t := range o.Troubles {
 		r.addTrouble(t)

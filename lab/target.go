@@ -168,7 +168,7 @@ func (t *Target) findMake() error {
 		}
 	}
 	t.hasMakeDisk = constructors[t.persister.Dir]
-	if t.Raft.Dir == "" && len(t.Tests) == 0 {
+	if t.Raft.Dir == "" && len(t.Tests) == 0 && !t.IsStore() {
 		return fmt.Errorf("neither %s nor its imports define %s", t.Package.ImportPath, makeSignature)
 	}
 	return nil

@@ -24,6 +24,7 @@ type Lab struct {
 	Result  *lab.Result
 	Failure *lab.Failure // the failure that is told, or nil
 	Stopped string       // why the work ended early, if it did
+	Store   bool         // the package is a key-value lab
 	Next    []Command
 }
 
@@ -33,6 +34,8 @@ func LabText(w io.Writer, l Lab) error {
 	switch {
 	case l.Result.Trouble != nil:
 		p.labTrouble(l)
+	case l.Result.Store != nil:
+		p.labStore(l)
 	case l.Result.Failure == nil && (l.Failure == nil || l.Result.Runs > 0):
 		p.labQuiet(l)
 	default:
@@ -251,7 +254,7 @@ func (p *printer) labLimits(l Lab) {
 	if r.ElectionsOnly() {
 		p.Entry("not tested", "log replication and liveness, because no leader was seen to send a client's command")
 	}
-	if !r.Persists && !r.DiskUnobserved {
+	if !r.Persists && !r.DiskUnobserved && !l.Store {
 		p.Entry("not tested", "crashes and restarts, because the code persists nothing yet")
 	}
 	for _, field := range slices.Sorted(maps.Keys(r.Unclear)) {

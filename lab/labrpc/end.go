@@ -40,7 +40,7 @@ func (rn *Network) MakeEnd(endname any) *ClientEnd {
 	if rn.ends[endname] != nil {
 		panic("labrpc: MakeEnd: an end with this name already exists")
 	}
-	e := &ClientEnd{net: rn, name: endname}
+	e := &ClientEnd{net: rn, name: endname, node: rn.owner}
 	rn.ends[endname] = e
 	return e
 }
@@ -84,7 +84,7 @@ func (rn *Network) Enable(endname any, enabled bool) {
 // have crashed have no say. The caller holds net.mu.
 func (e *ClientEnd) link() {
 	switch {
-	case e.node == nil || !e.node.Up():
+	case e.net.owner != nil || e.node == nil || !e.node.Up():
 	case e.enabled:
 		e.net.sim.Join(e.node.ID(), e.to)
 	default:

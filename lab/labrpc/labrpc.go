@@ -17,7 +17,8 @@ import (
 
 // Network connects ClientEnds with Servers, both by names of any type.
 type Network struct {
-	sim *simnet.Network
+	sim   *simnet.Network
+	owner *simnet.Node // of all ends, in a Dialer
 
 	mu          sync.Mutex
 	ends        map[any]*ClientEnd

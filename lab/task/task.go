@@ -94,6 +94,8 @@ type Report struct {
 	Skipped bool // the test has called Skip
 	Stuck   bool // the process was stopped in a loop that never blocks
 
+	Store *Store `json:",omitempty"` // nil unless the run is a random one of a key-value lab
+
 	History []Operation // what the clerks saw, if the test has found it not linearizable
 
 	Events string // as figure2.Write writes them

@@ -97,6 +97,11 @@ func (l *Lab) find(ctx context.Context, arg string) (*lab.Target, string, error)
 	switch {
 	case err != nil:
 		return nil, "", err
+	case target.IsStore() && l.Tests == "":
+		if l.TestDir != "" || l.Reported {
+			return nil, "", usagef("--out and --write-test do not support random runs of a key-value lab; " +
+				"use --seed to repeat a run")
+		}
 	case target.Raft.Dir == "" && l.Tests == "":
 		return nil, "", usagef("%s has no Raft; add --tests Test to run its tests", pattern)
 	case target.Raft.Dir != target.Package.Dir && l.Tests == "":

@@ -28,6 +28,7 @@ func (s *submission) search(ctx context.Context) (render.Lab, error) {
 	o.Progress(lab.Result{})
 	found, err := s.exploreSeeds(ctx, o)
 	shown := render.Lab{Package: s.pattern, Result: found, Stopped: s.stopReason(ctx, cmp.Or(err, ctx.Err()))}
+	shown.Store = s.target.IsStore()
 	if shown.Stopped != "" && !s.sharesSeeds() { // a shard has all its seeds or no result
 		err = nil
 	}
@@ -64,7 +65,7 @@ func (s *submission) explore(ctx context.Context) error {
 			return err
 		}
 		suggest("repeat this run", "--seed %d", seed)
-		if shown.Failure.Plan != nil {
+		if shown.Failure.Plan != nil && !shown.Store {
 			suggest("write a report with a diagram", "--seed %d --out DIR", seed)
 			if s.target.IsModule() && len(shown.Failure.Verdict.Violations) > 0 {
 				suggest("write this run as a Go test", "--seed %d --write-test DIR", seed)
@@ -127,7 +128,7 @@ func explored(shown render.Lab) Grade {
 	for _, d := range r.Departures {
 		g.Deviations = append(g.Deviations, d.Name)
 	}
-	if r.Runs > 0 && !r.Persists && !r.DiskUnobserved {
+	if r.Runs > 0 && !r.Persists && !r.DiskUnobserved && !shown.Store {
 		g.NotChecked = append(g.NotChecked, "crashes and restarts, because the code persists nothing yet")
 	}
 	if r.ElectionsOnly() {

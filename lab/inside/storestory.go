@@ -1,0 +1,151 @@
+package inside
+
+import (
+	"encoding/json"
+	"fmt"
+	"path"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/lab/figure2"
+	"github.com/mcheck/mcheck/lab/labrpc"
+	"github.com/mcheck/mcheck/lab/task"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// report judges the run.
+func (r *storeRun) report(to *task.Report) {
+	to.Plan, to.Servers, to.Length = &r.plan, r.plan.Nodes, r.events[len(r.events)-1].At
+	to.Store = &task.Store{}
+	for _, q := range r.history {
+		if q.Return != never {
+			to.Store.Operations++
+		}
+	}
+	a, decided := findAnomaly(r.history)
+	if !decided {
+		to.Unobserved = append(to.Unobserved, "linearizability in some runs, because too many operations overlap")
+	}
+	if hasGap(gapDisk) {
+		to.Unobserved = append(to.Unobserved, gapDisk)
+	}
+	switch {
+	case a != nil:
+		to.Verdict.Violations = []figure2.Finding{{Text: a.text, Mistake: figure2.Mistake{
+			Name: "Linearizability", Rule: "each operation takes effect once, between its call and its return",
+		}}}
+		to.Store.Story, to.Store.Faulty = r.story(a)
+	case r.stuck && r.changing.Load():
+		to.Unobserved = append(to.Unobserved, "liveness in some runs, because ChangeConfigTo did not finish its change")
+	case r.stuck:
+		to.Deadlocks = deadlocks
+		to.Verdict.Stall = &figure2.Finding{Text: "no clerk could read all keys", Mistake: figure2.Mistake{
+			Name: "Liveness",
+			Rule: fmt.Sprintf("once all servers are up and the network is reliable, a new clerk reads all keys within %v",
+				r.plan.Recovery),
+		}}
+		if last := r.history[max(0, len(r.history)-1):]; len(last) > 0 && last[0].Return == never {
+			to.Verdict.Stall.Text += fmt.Sprintf("; %v of c%d never returns", last[0], last[0].Client)
+			to.Store.Story, _ = r.story(&anomaly{shown: last[0], culprit: last[0]})
+		}
+	}
+}
+
+// describeBriefly returns the text of a reply of a service. It runs none of the lab's String methods, which may lock.
+func describeBriefly(name string, reply bool, message any) any {
+	v, ok := message.(reflect.Value)
+	if !ok || !reply || strings.HasPrefix(name, "Raft.") {
+		return nil
+	}
+	b, _ := json.Marshal(v.Interface()) // a reply that has no JSON is shown without its content
+	return fmt.Sprintf("%.80s", b)
+}
+
+func nodeName(id int) string {
+	if id >= labrpc.FirstStranger {
+		return fmt.Sprintf("c%d", id-labrpc.FirstStranger)
+	}
+	return fmt.Sprintf("s%d", id)
+}
+
+// maxMessages is how many messages of an operation a story has at its beginning, and as many at its end.
+const maxMessages = 5
+
+// story tells the faults of the run, the operations of an anomaly, and the messages of its culprit.
+func (r *storeRun) story(a *anomaly) (steps []string, faulty int) {
+	end := a.shown.Return
+	if a.culprit.Return != never {
+		end = max(end, a.culprit.Return)
+	}
+	events, clerk := r.events[:min(end, int64(len(r.events)-1))+1], labrpc.FirstStranger+a.culprit.Client
+	var messages []int
+	for at, e := range events {
+		during := a.culprit.Call < int64(at) && int64(at) < a.culprit.Return
+		if during && messageText(e, clerk) != "" && min(e.Node, e.Peer) < r.plan.Nodes {
+			messages = append(messages, at)
+		}
+	}
+	links := slices.DeleteFunc(slices.Clone(r.plan.Steps), func(s simnet.Step) bool {
+		return s.Do != simnet.Partition && s.Do != simnet.Heal
+	})
+	links = append(links, simnet.Step{At: r.plan.Length, Do: simnet.Heal})
+	crashed, split := map[int]bool{}, false
+	for at, e := range events {
+		add := func(format string, args ...any) {
+			steps = append(steps, fmt.Sprintf("%6.3fs  ", e.At.Seconds())+fmt.Sprintf(format, args...))
+		}
+		for ; len(links) > 0 && links[0].At <= e.At; links = links[1:] {
+			var side []string
+			for _, id := range links[0].Nodes {
+				side = append(side, nodeName(id))
+			}
+			if len(side) > 0 {
+				add("the network separates %s from the other servers", strings.Join(side, ", "))
+			} else if split {
+				add("the network heals")
+			}
+			split = len(side) > 0
+		}
+		q, _ := e.Value.(*request)
+		told := q != nil && (q == a.shown || q == a.culprit || slices.Contains(a.others, q))
+		switch i := slices.Index(messages, at); {
+		case told && e.Name == "calls":
+			add("c%d calls %v", q.Client, q)
+		case told:
+			add("%v of c%d returns%s", q, q.Client, q.result())
+			if q == a.shown {
+				faulty = len(steps)
+			}
+		case i >= 0 && (i < maxMessages || i >= len(messages)-maxMessages):
+			add("%s", messageText(e, clerk))
+		case i == maxMessages:
+			add("(%d more messages of %s)", len(messages)-2*maxMessages, nodeName(clerk))
+		case e.Kind == simnet.Crashed:
+			crashed[e.Node] = true
+			add("s%d crashes", e.Node)
+		case e.Kind == simnet.Started && crashed[e.Node]:
+			add("s%d restarts", e.Node)
+		case e.Kind == simnet.Stalled:
+			s, _ := e.Value.(simnet.Step)
+			add("a goroutine stalls for %v %s (%s)", s.For, s.Op, path.Base(s.Site))
+		case e.Name == opChange:
+			add("%s", e.Text)
+		}
+	}
+	return steps, faulty
+}
+
+// messageText describes the fate of a message of a clerk, or returns "" for other events.
+func messageText(e simnet.Event, clerk int) string {
+	content, _ := e.Value.(string)
+	switch {
+	case e.Kind == simnet.Delivered && e.Peer == clerk:
+		return fmt.Sprintf("s%d receives %s from %s", e.Node, e.Name, nodeName(clerk))
+	case e.Kind == simnet.ReplyLost && e.Peer == clerk:
+		return fmt.Sprintf("the reply of s%d to %s is lost %s", e.Node, nodeName(clerk), content)
+	case e.Kind == simnet.ReplyDelivered && e.Node == clerk:
+		return fmt.Sprintf("%s receives the reply of s%d %s", nodeName(clerk), e.Peer, content)
+	}
+	return ""
+}

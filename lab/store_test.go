@@ -1,0 +1,99 @@
+package lab
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+)
+
+// plainStore is a key-value server without Raft, which remembers every request.
+const plainStore = `package kvsrv
+
+import (
+	"math/rand"
+	"sync"
+
+	"example.com/lab/labrpc"
+)
+
+type Args struct {
+	ID           int64
+	Key, Value   string
+	KeepsOldPart bool
+}
+
+type Server struct {
+	mu     sync.Mutex
+	values map[string]string
+	seen   map[int64]string
+}
+
+func StartKVServer() *Server { return &Server{values: map[string]string{}, seen: map[int64]string{}} }
+
+func (s *Server) Do(a *Args, old *string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if v, ok := s.seen[a.ID]; ok {
+		*old = v
+		return
+	}
+	*old, s.seen[a.ID] = s.values[a.Key], s.values[a.Key]
+	if !a.KeepsOldPart {
+		s.values[a.Key] = ""
+	}
+	s.values[a.Key] += a.Value
+}
+
+type Clerk struct{ end *labrpc.ClientEnd }
+
+func MakeClerk(end *labrpc.ClientEnd) *Clerk { return &Clerk{end} }
+
+func (c *Clerk) do(a Args) (old string) {
+	for !c.end.Call("Server.Do", &a, &old) {
+	}
+	return old
+}
+
+func (c *Clerk) Get(key string) string           { return c.Append(key, "") }
+func (c *Clerk) Put(key, value string)           { c.do(Args{rand.Int63(), key, value, false}) }
+func (c *Clerk) Append(key, value string) string { return c.do(Args{rand.Int63(), key, value, true}) }
+`
+
+// TestStore: a correct server is not accused, and one without a duplicate check gets the story of a lost reply.
+func TestStore(t *testing.T) {
+	slowtest.Skip(t)
+	o := Options{Workers: 1, Seed: 1, Seeds: 30}
+	run := func(code string) (*Program, *Result) {
+		source := copyExample(t)
+		dir := filepath.Join(source, "kvsrv")
+		err := errors.Join(os.Mkdir(dir, 0o777), os.WriteFile(filepath.Join(dir, "kv.go"), []byte(code), 0o666))
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := buildPackage(t, source, "./kvsrv")
+		r, err := p.Explore(t.Context(), o)
+		if err != nil || r.Trouble != nil {
+			t.Fatal(err, r.Trouble)
+		}
+		return p, r
+	}
+	if _, r := run(plainStore); r.Failure != nil || r.Store.Operations < 10*o.Seeds {
+		t.Errorf("the correct server: %+v, %+v", r.Failure, r.Store)
+	}
+	p, r := run(strings.Replace(plainStore, "; ok {", "; ok && false {", 1))
+	if r.Failure == nil {
+		t.Fatal("the missing duplicate check was not found")
+	}
+	f, err := p.Retell(t.Context(), *r.Failure, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	story := strings.Join(f.Store.Story, "\n")
+	if f.Again != f.Times || f.Store.Faulty == 0 || len(f.Store.Story) > 15 || !strings.Contains(story, "is lost") {
+		t.Errorf("%d of %d times: %s\n%s", f.Again, f.Times, f.Verdict.Violations[0].Text, story)
+	}
+}
