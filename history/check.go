@@ -141,7 +141,7 @@ func Check(ctx context.Context, s Specification, operations []Operation, o Optio
 func checkHistory(ctx context.Context, s Specification, operations []Operation, o Options, why bool) (*Result, error) {
 	limits := newLimits(ctx, o)
 	defer limits.stop()
-	o.Consistency = cmp.Or(o.Consistency, Linearizable)
+	o.Consistency = cmp.Or(o.Consistency.Canonical(), Linearizable)
 	if !slices.Contains(Consistencies, o.Consistency) {
 		return nil, fmt.Errorf("unknown consistency model %q; expected one of %v", o.Consistency, Consistencies)
 	}

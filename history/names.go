@@ -1,0 +1,15 @@
+package history
+
+// elleNames are Elle's names for the models that have another name here.
+var elleNames = map[string]Consistency{
+	"strict-serializable": Linearizable, "strong-serializable": Linearizable,
+	"strong-session-serializable": Sequential, "snapshot-isolation": Snapshot,
+}
+
+// Canonical returns the one of Consistencies that Elle calls c. Any other name is returned unchanged.
+func (c Consistency) Canonical() Consistency {
+	if own, ok := elleNames[string(c)]; ok {
+		return own
+	}
+	return c
+}
