@@ -79,7 +79,7 @@ func (s *Store) draw(seed uint64, crashes bool) (simnet.Plan, func(simnet.Event)
 	}
 }
 
-// storeCrashes reports whether the servers of a key-value lab may crash: they must persist, on disks that can be copied.
+// storeCrashes reports whether the servers of a key-value lab may crash: they persist, on disks that can be copied.
 func (l Lab[P, M, R]) storeCrashes(t *testing.T) bool {
 	if !KeyValue.replicated() {
 		return false

@@ -70,7 +70,7 @@ func nodeName(id int) string {
 }
 
 // maxMessages is how many messages of an operation a story has at its beginning, and as many at its end.
-const maxMessages = 5
+const maxMessages = 8
 
 // story tells the faults of the run, the operations of an anomaly, and the messages of its culprit.
 func (r *storeRun) story(a *anomaly) (steps []string, faulty int) {
@@ -86,6 +86,7 @@ func (r *storeRun) story(a *anomaly) (steps []string, faulty int) {
 			messages = append(messages, at)
 		}
 	}
+	messages = withoutRepeats(events, messages)
 	links := slices.DeleteFunc(slices.Clone(r.plan.Steps), func(s simnet.Step) bool {
 		return s.Do != simnet.Partition && s.Do != simnet.Heal
 	})
@@ -120,7 +121,7 @@ func (r *storeRun) story(a *anomaly) (steps []string, faulty int) {
 		case i >= 0 && (i < maxMessages || i >= len(messages)-maxMessages):
 			add("%s", messageText(e, clerk))
 		case i == maxMessages:
-			add("(%d more messages of %s)", len(messages)-2*maxMessages, nodeName(clerk))
+			add("(more messages of %s)", nodeName(clerk))
 		case e.Kind == simnet.Crashed:
 			crashed[e.Node] = true
 			add("s%d crashes", e.Node)
@@ -134,6 +135,17 @@ func (r *storeRun) story(a *anomaly) (steps []string, faulty int) {
 		}
 	}
 	return steps, faulty
+}
+
+// withoutRepeats drops the calls that get the same reply as an earlier one, such as ErrWrongLeader, except the last.
+func withoutRepeats(events []simnet.Event, messages []int) []int {
+	seen, repeats := map[any]bool{}, map[int]bool{}
+	for _, at := range messages[:max(0, len(messages)-1)] {
+		if e := events[at]; e.Kind == simnet.ReplyDelivered {
+			repeats[e.Call], seen[e.Value] = seen[e.Value], true
+		}
+	}
+	return slices.DeleteFunc(messages, func(at int) bool { return repeats[events[at].Call] })
 }
 
 // messageText describes the fate of a message of a clerk, or returns "" for other events.
