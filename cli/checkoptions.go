@@ -18,7 +18,7 @@ func (c *check) consistent() error {
 		text string
 	}{
 		{!walking && c.walks.given, "--walks requires --simulate"},
-		{!walking && c.seed.given, "--seed requires --simulate"},
+		{!walking && c.seed.given && !c.isModule(c.entry), "--seed requires --simulate"},
 		{walking && c.order.given, "--order and --simulate cannot be used together"},
 		{c.dir.given && !c.mem.given, "--dir requires --mem, the memory size at which the search moves to disk"},
 		{c.checkpoint.given && c.from.value == "-", "--checkpoint requires a file for --from, not standard input"},

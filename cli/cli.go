@@ -31,6 +31,7 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/tla/dropin"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -132,15 +133,11 @@ func (p *Program) run(ctx context.Context, args []string, stdin io.Reader, stdou
 		}
 	}
 	err := a.validate()
+	if err == nil && a.replacesTLC(name, args) {
+		return a.runAsTLC(ctx, name, args)
+	}
 	if err == nil {
-		args = a.canonical(name, a.withModule(args))
-		a.arguments = args
-		root := a.root(name)
-		root.SetArgs(args)
-		err = root.ExecuteContext(ctx)
-		if err != nil && !a.started {
-			err = &usageError{err}
-		}
+		err = a.execute(ctx, name, args)
 	}
 	if errors.Is(err, errShardWritten) {
 		return outcome.Success.Status()
@@ -165,6 +162,17 @@ func (p *Program) run(ctx context.Context, args []string, stdin io.Reader, stdou
 	return cmp.Or(a.class, outcome.Success).Status() // only a command without a verdict may have no class
 }
 
+func (a *app) execute(ctx context.Context, name string, args []string) error {
+	a.arguments = a.canonical(name, a.withModule(args))
+	root := a.root(name)
+	root.SetArgs(a.arguments)
+	err := root.ExecuteContext(ctx)
+	if err != nil && !a.started {
+		return &usageError{err}
+	}
+	return err
+}
+
 // app is one run of the program.
 type app struct {
 	entries     []catalog.Entry
@@ -172,7 +180,8 @@ type app struct {
 	examples    string
 	web         func(context.Context, net.Listener, *explore.Service) error
 	loadTLA     tlafiles.Loader
-	module      *module // that the command line names, or nil
+	module      *module        // that the command line names, or nil
+	tlc         *dropin.Output // nil unless the command line is that of TLC
 	in          io.Reader
 	out         *remembering
 	err         io.Writer

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
@@ -38,6 +39,7 @@ type module struct {
 	config    *option[string]
 	lenient   *option[bool]
 	libraries []string
+	questions tlafiles.Questions
 	printed   printed
 }
 
@@ -66,7 +68,6 @@ func (a *app) printing() (stop func()) {
 
 // notForModules gives the reason why a command does not apply to a TLA+ module.
 var notForModules = map[string]string{
-	"sweep":  "its configuration sets the constants; use one configuration for each size, with --config",
 	"tlc":    "it compares a Go model with its TLA+ module; run TLC on the module itself",
 	"mirror": "it compares a Go model with its TLA+ module; name the Go model",
 }
@@ -82,6 +83,9 @@ func (a *app) withModule(args []string) []string {
 		return args
 	}
 	m := &module{word: args[at], path: args[at], config: file(), lenient: boolean(), printed: printed{to: a.err}}
+	if a.tlc != nil {
+		m.printed.to = a.tlc
+	}
 	if base, ok := strings.CutSuffix(m.word, tlafiles.ConfigExt); ok {
 		m.path = base + tlafiles.ModuleExt
 	} else if !strings.HasSuffix(m.word, tlafiles.ModuleExt) {
@@ -182,7 +186,7 @@ func (a *app) selector(e *catalog.Entry) string {
 	if a.module.lenient.value {
 		words = append(words, "--lenient")
 	}
-	return strings.Join(words, " ")
+	return strings.Join(append(words, a.module.questionWords()...), " ")
 }
 
 // configPath returns the path of the configuration. As for TLC, its extension is optional.
@@ -255,6 +259,7 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 	f.StringArrayVar(&m.libraries, "library", m.libraries,
 		"also look for modules in `DIR`, before those of $"+libraryVariable+"; can be repeated")
 	addSwitch(f, m.lenient, "lenient", lenientHelp)
+	m.addQuestions(f)
 	for _, name := range []string{"bug", "show", "certify", "blind", "proof", thoroughFlag} { // only Go models have these
 		if flag := f.Lookup(name); flag != nil {
 			flag.Hidden = true
@@ -268,7 +273,7 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 	}
 	c.RunE = func(c *cobra.Command, args []string) error {
 		limit.Allow(c.Context(), limit.WhileBuilding) // evaluating a constant never looks at the context
-		err := a.loadModule()
+		err := a.loadModule(f, verb)
 		flags := outputFlagsOf(f)
 		if stale, ok := errors.AsType[*tlafiles.StaleError](err); ok && slices.Contains(verdictCommands, verb) {
 			return a.deliverStale(stale)
@@ -290,7 +295,7 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 }
 
 // loadModule replaces the module's entry with the loaded one.
-func (a *app) loadModule() error {
+func (a *app) loadModule(f *pflag.FlagSet, verb string) error {
 	m := a.module
 	if err := a.findFiles(); err != nil {
 		return &usageError{err}
@@ -299,11 +304,20 @@ func (a *app) loadModule() error {
 	opts := tlafiles.Options{
 		Config: m.configPath(), Libraries: m.searchPath(), Output: &m.printed, Lenient: m.lenient.value,
 	}
+	opts.Questions = m.questions
+	if describeRun(&opts, f, verb); verb == "sweep" {
+		return a.prepareSweep(opts)
+	}
 	loaded, err := a.loadTLA(m.path, opts)
+	if missing, ok := errors.AsType[*tlafiles.NoConfigError](err); ok {
+		return &usageError{&advisedError{fmt.Errorf("%s: %w", m.path, missing), a.configAdvice()}}
+	}
 	if err != nil {
 		return loadError(err)
 	}
-	*m.entry = *loaded
+	if *m.entry = *loaded; a.tlc != nil {
+		a.tlc.Loaded(tlafiles.Of(loaded))
+	}
 	return nil
 }
 
@@ -311,6 +325,9 @@ func (a *app) loadModule() error {
 func (a *app) deliverStale(stale error) error {
 	if a.rank.silent() {
 		return nil
+	}
+	if a.tlc != nil {
+		return stale
 	}
 	reason := oneLine(stale)
 	run := render.Run{Result: &explorer.Result{Model: a.module.entry.Name, Verdict: explorer.Incomplete, Reason: reason}}
@@ -335,12 +352,15 @@ func loadError(err error) error {
 // checkAssumptions reports on a module whose configuration specifies no behaviours. Loading it has evaluated them.
 func (c *check) checkAssumptions(files *tlafiles.Files) error {
 	missing := files.Config + " has no SPECIFICATION, or INIT and NEXT"
-	if files.Assumptions == 0 {
+	if files.Assumptions == 0 && c.tlc == nil {
 		return usagef("nothing to check: %s, and %s has no ASSUME", missing, files.Module)
 	}
 	run := render.Run{Constants: render.Constants(c.entry, catalog.Constants{}), Result: &explorer.Result{
 		Model: c.entry.Name, Verdict: explorer.Holds, Warnings: []string{"no states were explored: " + missing},
 	}}
+	if c.tlc != nil {
+		c.tlc.Searched(run.Result, nil)
+	}
 	text := func(w io.Writer, run render.Run) error { return display.Assumptions(w, run, files.Assumptions) }
 	return c.deliver(searchResult{run, outcome.Success, text, render.JSON})
 }

@@ -33,6 +33,8 @@ type advisedError struct {
 	advice string
 }
 
+func (e *advisedError) Unwrap() error { return e.error }
+
 // findFiles returns an error that helps the user if the module, its configuration or a library does not exist.
 func (a *app) findFiles() error {
 	m := a.module
@@ -52,9 +54,6 @@ func (a *app) findFiles() error {
 			m.path, a.program, fileArgument(m.word), listFiles("modules", beside(m.path, tlafiles.ModuleExt)))
 	case missing(config) && m.config.given:
 		return fmt.Errorf("--config %s: no such file%s", config, similarFiles(config))
-	case missing(config):
-		return &advisedError{fmt.Errorf("%s has no configuration: create %s, or use --config FILE", m.path, config),
-			a.configAdvice()}
 	}
 	for _, dir := range m.libraries {
 		if info, err := os.Stat(dir); err != nil || !info.IsDir() {

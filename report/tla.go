@@ -10,6 +10,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -111,7 +112,15 @@ func hasNewModuleRules(e *evidence) bool {
 	result, _ := tree(e.Result) // nil if there is none
 	failedAssert := func(b any) bool { return textAt(b, "property") == explorer.AssertProperty }
 	return e.TLA != nil &&
-		(e.TLA.Lenient || e.TLA.AllSizes != nil || slices.ContainsFunc(behaviours(result), failedAssert))
+		(e.TLA.Lenient || e.TLA.AllSizes != nil || slices.ContainsFunc(e.TLA.Files, usesRunTime) ||
+			slices.ContainsFunc(behaviours(result), failedAssert))
+}
+
+// runTime matches what d332c90d refuses or does not read in a module, a configuration or the name of a file.
+var runTime = regexp.MustCompile(`\b(POSTCONDITIONS?|_POSSIBLE|TLCSet|TLCGet\w*|Random\w+|IOEnv)\b|\\\*! |\.inputs\.json$`)
+
+func usesRunTime(f tlaFile) bool {
+	return runTime.MatchString(f.Name) || runTime.MatchString(f.content())
 }
 
 // refusedToday reports whether an error comes from a check of modules that d332c90d did not make.

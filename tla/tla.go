@@ -40,7 +40,19 @@ import (
 //	Output    io.Writer // receives the output of Print and PrintT; nil discards it
 //	Lenient   bool      // makes <<1>> = <<"a">> false, where TLC reports an error; the ledger says so
 //	Legacy    bool      // reads as d332c90d did, to verify its reports: leniently, and despite a stale translation
+//	Questions Questions // add to the configuration, or take its place
+//	Seed      uint64    // of RandomElement and RandomSubset
+//	Walks     uint64    // if the model is to be simulated, the number of walks
+//	Depth     int       // and their number of steps
 type Options = tlafiles.Options
+
+// Questions add to a configuration, as the flags of mcheck do. Each is the name of a definition, or an expression.
+//
+//	Constants                                  []string // such as "N=3"
+//	Spec, Init, Next                           string
+//	Invariants, Properties, Constraints, Reach []string
+//	NoDeadlock                                 bool
+type Questions = tlafiles.Questions
 
 // Load reads a module, such as "specs/TwoPhase.tla", with its configuration, and evaluates its assumptions. The entry
 // has the name of the module's file, and no parameters: the configuration sets the constants.
@@ -55,8 +67,12 @@ func Load(module string, opts Options) (*catalog.Entry, error) {
 	files := &tlafiles.Files{
 		FS: loaded.Sources(), Constants: constants(loaded.Config),
 		Assumptions: loaded.Assumptions, Behaviours: loaded.HasBehaviours(), Lenient: opts.Lenient,
+		Places: loaded.Places, Conclude: loaded.Conclude, Postconditions: len(loaded.Config.Postconditions) > 0,
 	}
-	for _, f := range loaded.Files {
+	for _, f := range loaded.Spec.Files {
+		files.Paths = append(files.Paths, f.Name)
+	}
+	for _, f := range loaded.Stored() {
 		files.Names = append(files.Names, filepath.Base(f.Name))
 	}
 	files.Module, files.Config = files.Names[0], files.Names[len(files.Names)-1]
@@ -84,6 +100,7 @@ func Model(module string, opts Options) (spec.Checkable, error) {
 
 func load(module string, opts Options) (*tla.Module, error) {
 	with := tla.Options{Config: opts.Config, Path: opts.Libraries, Lenient: opts.Lenient, Legacy: opts.Legacy}
+	with.Questions, with.Seed, with.Walks, with.Depth = opts.Questions, opts.Seed, opts.Walks, opts.Depth
 	if opts.Output != nil {
 		var mu sync.Mutex
 		with.Print = func(line string) {

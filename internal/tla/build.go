@@ -11,6 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
@@ -31,6 +32,9 @@ func (b *builder) build() (*machine.Model, error) {
 	if err := b.assume(); err != nil {
 		return nil, err
 	}
+	if err := b.sealInputs(inputsOf(b.Config.File.Name)); err != nil {
+		return nil, err
+	}
 	spec, err := b.specification()
 	if spec == nil {
 		return &machine.Model{Name: b.Spec.Name}, err
@@ -43,6 +47,11 @@ func (b *builder) build() (*machine.Model, error) {
 		b.in.Notes = append(b.in.Notes, w.Error())
 	}
 	b.init, b.next, b.in.Space = spec.Init, spec.Next, b.space
+	if f := b.features; f.stateful || f.random {
+		b.in.Space = func(machine.SpaceRequest) (*machine.Space, []*machine.Lemma, error) {
+			return nil, nil, source.Unsupported(source.Pos{File: b.Config.File}, "induction with TLCGet, TLCSet or random choices")
+		}
+	}
 	model, err := b.behaviours(spec)
 	if err != nil {
 		return nil, err
@@ -53,7 +62,19 @@ func (b *builder) build() (*machine.Model, error) {
 	if err := b.constraints(model); err != nil {
 		return nil, err
 	}
-	return model, b.properties(model, spec)
+	if err := b.possible(model); err != nil {
+		return nil, err
+	}
+	spec.InOrder = b.features.ordered && b.run.Inputs.Walks == 0
+	if err := b.properties(model, spec); err != nil {
+		return nil, err
+	}
+	if spec.InOrder {
+		b.order = &order{run: b.run, post: func() []tlafiles.Conclusion { return b.evaluatePost() }}
+		b.order.impose(model, spec.Ordered)
+		b.Doubts = append(b.Doubts, "evaluated by one worker, in TLC's order, because of TLCGet, TLCSet or POSTCONDITION")
+	}
+	return model, b.postconditions(model)
 }
 
 // assume checks that the constants are constant, and evaluates the assumptions.
@@ -193,6 +214,9 @@ func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
 	var names []string
 	for _, a := range actions {
 		names = append(names, unique(a.Name, names))
+		if b.Places[names[len(names)-1]] = (tlafiles.Place{Name: a.At, Body: a.At}); a.Def != nil {
+			b.Places[names[len(names)-1]] = placeOf(a.Def)
+		}
 	}
 	model := b.in.NewModel(shown.variables, names, shown.state, shown.variable)
 	model.Name, model.Init, model.AllowDeadlock = b.Spec.Name, ev.initial(init), !b.Config.CheckDeadlock
@@ -214,6 +238,9 @@ func (ev *evaluator) initial(init *eval.Init) iter.Seq[unsafe.Pointer] {
 		fail(f.Initial(init, func(s eval.State) bool {
 			for k, v := range s {
 				hashes[k] = v.Hash()
+			}
+			if ev.levelled {
+				hashes[len(s)] = ev.level(1)
 			}
 			return yield(unsafe.Pointer(&hashes[0]))
 		}))
@@ -290,4 +317,11 @@ func (b *builder) properties(model *machine.Model, spec *temporal.Spec) error {
 		names = append(names, p.Name)
 	}
 	return err
+}
+
+func placeOf(d *ir.Def) tlafiles.Place {
+	if d.Body == nil {
+		return tlafiles.Place{Name: d.At, Body: d.At}
+	}
+	return tlafiles.Place{Name: d.At, Body: d.Body.Pos()}
 }

@@ -19,7 +19,9 @@ import (
 type evaluator struct {
 	program   *eval.Program
 	table     *value.Table
-	variables int
+	variables int  // the words of a state, including the level
+	levelled  bool // the last word is the level, for TLCGet("level")
+	samples   int  // how often an action is evaluated, with different random choices
 	// The engine's workers share the functions of properties, so these take a frame for each call.
 	frames sync.Pool
 }
@@ -31,7 +33,7 @@ type frame struct {
 }
 
 func newEvaluator(program *eval.Program, table *value.Table, variables int) *evaluator {
-	ev := &evaluator{program: program, table: table, variables: variables}
+	ev := &evaluator{program: program, table: table, variables: variables, samples: 1}
 	ev.frames.New = func() any { return ev.newFrame() }
 	return ev
 }
@@ -86,8 +88,10 @@ type evalError struct{ cause *eval.Error }
 
 func (e evalError) Error() string { return e.cause.Error() }
 
-// Is reports whether the lenient comparison would have avoided the error.
-func (e evalError) Is(target error) bool { return target == tlafiles.ErrMixedTypes && e.cause.Mixed }
+// Is reports whether the lenient comparison would have avoided the error, or the specification ends the run.
+func (e evalError) Is(target error) bool {
+	return target == tlafiles.ErrMixedTypes && e.cause.Mixed || target == tlafiles.ErrExit && e.cause.Exit
+}
 
 func (e evalError) Unwrap() []error {
 	return []error{e.cause, &source.Error{Pos: e.cause.Pos, Message: e.cause.Message, Unsupported: e.cause.Unsupported}}
@@ -193,3 +197,6 @@ func (ev *evaluator) values(hashes []uint64) eval.State {
 
 // Runtime returns the program, and the table that has the values of all states.
 func (ev *evaluator) Runtime() (*eval.Program, *value.Table) { return ev.program, ev.table }
+
+// level returns the word that stands for a level.
+func (ev *evaluator) level(n int64) uint64 { return ev.table.Put(value.Int(n)).Hash() }

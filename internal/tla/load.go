@@ -41,6 +41,15 @@ type Options struct {
 	Print func(line string)
 	// Lenient and Legacy are as in the public package tla.
 	Lenient, Legacy bool
+	// Questions add to the configuration. Seed, Walks and Depth describe the run, as in the public package tla.
+	Questions   tlafiles.Questions
+	Seed, Walks uint64
+	Depth       int
+
+	unconfigured bool                                    // the module has no configuration
+	stored       *source.File                            // the inputs of an earlier run, which replace all others
+	open         func(path string) (*source.File, error) // reads an input
+	environment  bool                                    // the environment of the process is an input
 }
 
 // Module is a TLA+ module whose constants a configuration has bound. It is a catalog.Checkable, and may be checked
@@ -61,6 +70,16 @@ type Module struct {
 	// Doubts are warnings to show under the verdict: a PlusCal translation may not be that of its algorithm.
 	Doubts []string
 
+	// Inputs, unless it is nil, has the files, environment variables and settings that the specification has read.
+	Inputs *source.File
+	// Places has the positions of the actions and of the definitions in the scope of the root module.
+	Places map[string]tlafiles.Place
+
+	features     *features
+	run          *library.Run
+	order        *order // nil unless results depend on the order of the search
+	evaluatePost func() []tlafiles.Conclusion
+
 	model  *machine.Model
 	init   ir.Expr
 	next   ir.Expr // nil if there are no behaviours
@@ -78,6 +97,7 @@ func Load(fsys fs.FS, module string, opts Options) (*Module, error) {
 // LoadFile is Load for paths of the operating system.
 func LoadFile(module string, opts Options) (*Module, error) {
 	open := func(name string) (fs.File, error) { return os.Open(name) }
+	opts.environment = true
 	return load(files{open, filepath.Dir, filepath.Join}, module, opts)
 }
 
@@ -118,15 +138,14 @@ func load(from files, module string, opts Options) (*Module, error) {
 	if err != nil {
 		return nil, err
 	}
-	cfg := &source.File{Name: opts.Config, Text: opts.ConfigText}
-	if cfg.Name == "" {
-		cfg.Name = base + ".cfg"
+	cfg, absent, err := from.configuration(root, opts)
+	if err != nil {
+		return nil, err
 	}
-	if cfg.Text == "" {
-		if cfg, err = from.open(cfg.Name); err != nil {
-			return nil, fmt.Errorf("cannot read the configuration: %w", err)
-		}
+	if opts.stored, err = from.open(inputsOf(cfg.Name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
 	}
+	opts.unconfigured, opts.open = absent, from.open
 	return Read(root, cfg, func(module string) (*source.File, error) {
 		for _, dir := range append([]string{from.dir(root.Name)}, opts.Path...) {
 			if file, err := from.open(from.join(dir, module+".tla")); !errors.Is(err, fs.ErrNotExist) {
@@ -143,7 +162,7 @@ var usesAssert = regexp.MustCompile(`\bAssert\b`)
 // is none. The options that locate files are not used.
 func Read(root, cfg *source.File, find func(module string) (*source.File, error), opts Options) (*Module, error) {
 	read := []*source.File{root}
-	spec, err := resolve.Load(root, func(module string) (*source.File, bool, error) {
+	spec, err := resolve.Load(withDefinitions(root, cfg), func(module string) (*source.File, bool, error) {
 		text, standard, builtIn := library.Module(module)
 		if !standard {
 			if file, err := find(module); file != nil || err != nil || !builtIn {
@@ -177,9 +196,19 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	if err != nil {
 		return nil, err
 	}
+	if opts.unconfigured || opts.Questions.Any() {
+		if cfg, err = amend(spec, cfg, opts); err != nil {
+			return nil, configError{err}
+		}
+		opts.unconfigured, opts.Questions = false, tlafiles.Questions{}
+		return Read(root, cfg, find, opts)
+	}
 	m := &Module{Spec: spec, Files: append(slices.Clone(spec.Files), cfg), Assumptions: len(spec.Assumes)}
+	if config.Definitions(cfg.Text) != "" {
+		m.Files[0] = root // as it was written
+	}
 	if m.Config, err = config.Parse(cfg); err != nil {
-		return nil, err
+		return nil, configError{err}
 	}
 	if staleFairness != nil && len(m.Config.Properties) > 0 {
 		return nil, staleFairness
@@ -189,11 +218,11 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	}
 	warnings, err := m.Config.Bind(spec)
 	if err != nil {
-		return nil, err
+		return nil, configError{err}
 	}
 	m.Warnings = slices.Concat(spec.Warnings, warnings)
 	if err := m.compile(opts, asserts); err != nil {
-		return nil, err
+		return nil, configError{err}
 	}
 	return m, nil
 }
@@ -203,11 +232,30 @@ func (m *Module) compile(opts Options, asserts bool) (err error) {
 	spec := m.Spec
 	m.Names = value.NewNames(slices.Concat(m.Config.Strings, spec.Strings))
 	table := value.NewTable()
-	m.values = table
+	m.values, m.features, m.Places = table, featuresOf(spec, m.Config), map[string]tlafiles.Place{}
+	for name, d := range spec.Names {
+		m.Places[name] = placeOf(d)
+	}
+	inputs, err := m.features.inputs(opts)
+	if err != nil {
+		return err
+	}
+	if opts.stored != nil && opts.environment {
+		m.Doubts = append(m.Doubts, "files, environment variables and the seed were taken from "+opts.stored.Name)
+	}
+	m.run = library.NewRun(inputs)
+	m.run.Deadlock = m.Config.CheckDeadlock
 	m.Program = eval.New(spec, eval.Options{
 		Names: m.Names, Table: table, Print: opts.Print, Lenient: opts.Lenient || opts.Legacy,
+		Run: m.run, Random: m.features.random,
 	})
 	b := &builder{Module: m, evaluator: newEvaluator(m.Program, table, len(spec.Variables)), asserts: asserts}
+	if m.features.random && inputs.Walks > 0 {
+		b.samples = randomSamples
+	}
+	if b.levelled = m.features.level || b.samples > 1; b.levelled {
+		b.variables++
+	}
 	if opts.Lenient {
 		b.notes = []string{"--lenient: values of different types inside sets, tuples and records were taken to be unequal"}
 	}
@@ -237,7 +285,7 @@ func (m *Module) Untyped() *machine.Model { return m.model }
 // Sources returns Files under their base names, in one directory. Load reads the same model from it.
 func (m *Module) Sources() fs.FS {
 	all := fstest.MapFS{}
-	for _, f := range m.Files {
+	for _, f := range m.Stored() {
 		all[filepath.Base(f.Name)] = &fstest.MapFile{Data: []byte(f.Text)}
 	}
 	return all

@@ -3,6 +3,7 @@ package tla
 import (
 	"fmt"
 	"math/bits"
+	"slices"
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/codec"
@@ -47,6 +48,8 @@ func (b *builder) reductions() (*reductions, error) {
 			return nil, err
 		}
 		b.in.View, r.at = "VIEW "+n.Text, n.At
+	} else if b.levelled {
+		b.in.View = `VIEW without TLCGet("level")`
 	}
 	return r, nil
 }
@@ -57,6 +60,9 @@ func (b *builder) reductions() (*reductions, error) {
 // is built. With a view the classes depend on the order, which is then TLC's.
 func (s *session) Key(key, hashes []uint64, by machine.Reductions) {
 	r, f := s.reductions, s.frame()
+	if by.View && r.view == nil { // the view hides only the level
+		by.View, hashes = false, append(slices.Clone(hashes[:len(hashes)-1]), s.ev.level(0))
+	}
 	state := s.ev.decode(f.next, f.cur, hashes)
 	if by.Symmetry && !by.View && !by.Exact {
 		s.images.least(r.group, state, key, false)

@@ -27,6 +27,13 @@ func (s *session) frame() *frame {
 
 func (s *session) Successors(to []uint64, action int, from []uint64) []uint64 {
 	f := s.frame()
+	for f.Sample = 0; f.Sample < uint64(s.ev.samples); f.Sample++ {
+		to = s.successors(f, to, action, from)
+	}
+	return to
+}
+
+func (s *session) successors(f *frame, to []uint64, action int, from []uint64) []uint64 {
 	steps, err := f.Successors(s.actions[action], s.ev.decode(f.cur, f.next, from))
 	fail(err)
 	for _, step := range steps {
@@ -35,16 +42,21 @@ func (s *session) Successors(to []uint64, action int, from []uint64) []uint64 {
 		for _, c := range step.Changes {
 			to[at+c.Var], f.next[c.Var] = c.Value.Hash(), c.Value
 		}
+		if s.ev.levelled {
+			to[len(to)-1] = s.ev.level(f.cur[len(from)-1].Int() + 1)
+		}
 	}
 	return to
 }
 
 func (s *session) Args(action int, from []uint64) (args [][]any) {
 	f := s.frame()
-	steps, err := f.Steps(s.actions[action], s.ev.decode(f.cur, f.next, from))
-	fail(err)
-	for _, step := range steps {
-		args = append(args, boxed(step.Args))
+	for f.Sample = 0; f.Sample < uint64(s.ev.samples); f.Sample++ {
+		steps, err := f.Steps(s.actions[action], s.ev.decode(f.cur, f.next, from))
+		fail(err)
+		for _, step := range steps {
+			args = append(args, boxed(step.Args))
+		}
 	}
 	return args
 }

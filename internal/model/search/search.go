@@ -46,6 +46,7 @@ func Run(ctx context.Context, e *catalog.Entry, constants catalog.Constants, req
 		r.Result, err = req.Seeds.run(ctx, req.Model, &r.Options)
 	} else {
 		r.Result, err = explorer.Check(ctx, req.Model, r.Options)
+		r.Result, err = conclude(e, &r.Options, r.Result, err)
 	}
 	if err == nil && r.Options.Checkpoints == nil && r.Options.Cluster == nil && r.reductionsMayHideEdit(e) {
 		r.Options.Certify, r.Options.Level = true, nil
@@ -69,7 +70,8 @@ func Once(
 	if err := req.complete(e, constants); err != nil {
 		return nil, err
 	}
-	return explorer.Check(ctx, req.Model, req.Options)
+	r, err := explorer.Check(ctx, req.Model, req.Options)
+	return conclude(e, &req.Options, r, err)
 }
 
 func (req *Request) complete(e *catalog.Entry, constants catalog.Constants) (err error) {
@@ -115,6 +117,9 @@ func Class(r *explorer.Result, m *machine.Machine) outcome.Class {
 		return outcome.Unreachable
 	case explorer.Incomplete:
 		return outcome.Incomplete
+	}
+	if len(r.Violations) > 0 && ofPostcondition(r.Violations[0]) {
+		return outcome.Assumption // as in TLC
 	}
 	class := outcome.Failed
 	for _, v := range r.Violations {

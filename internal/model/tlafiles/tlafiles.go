@@ -22,12 +22,15 @@ const (
 
 // Options is public as tla.Options, which documents the fields.
 type Options struct {
-	Config    string
-	Libraries []string
-	FS        fs.FS
-	Output    io.Writer
-	Lenient   bool
-	Legacy    bool
+	Config      string
+	Libraries   []string
+	FS          fs.FS
+	Output      io.Writer
+	Lenient     bool
+	Legacy      bool
+	Questions   Questions
+	Seed, Walks uint64
+	Depth       int
 }
 
 // ErrMixedTypes matches an evaluation error that Options.Lenient avoids.
@@ -64,6 +67,12 @@ type Files struct {
 	Assumptions    int  // the number of ASSUME statements, all of which are true
 	Behaviours     bool // the configuration has SPECIFICATION, or INIT and NEXT
 	Lenient        bool // it was loaded with Options.Lenient
+
+	Places map[string]Place // of the actions and the definitions of the root module, by name
+	Paths  []string         // from which the modules were read
+	// Conclude evaluates the postconditions, if there are Postconditions, after a search with the given counts.
+	Conclude       func(generated, walks uint64) ([]Conclusion, Counts)
+	Postconditions bool
 }
 
 // Constant is a constant to which the configuration gives a value, as TLA+ text.

@@ -159,6 +159,9 @@ func Headline(v *explorer.Behaviour) string {
 	case explorer.Deadlock:
 		return "Deadlock"
 	case explorer.Unreachable:
+		if strings.HasPrefix(v.Property, tlafiles.Postcondition) {
+			return v.Property + " is false"
+		}
 		return "Witness " + v.Property + " is unreachable"
 	case explorer.Reached:
 		return v.Property + " is reached"

@@ -362,6 +362,9 @@ func soon(r *explorer.Result, v *explorer.Behaviour) string {
 	case explorer.Deadlock:
 		text = "deadlock"
 	case explorer.Unreachable:
+		if strings.HasPrefix(v.Property, tlafiles.Postcondition) {
+			return v.Property + " is false"
+		}
 		return "the required witness " + v.Property + " is unreachable"
 	case explorer.Liveness:
 		return text + " (" + Repeats(v) + ")"

@@ -16,11 +16,15 @@ type Config struct {
 	Invariants, Properties         []Name
 	Constraints, ActionConstraints []Name
 
+	Postconditions, Possible []Name
+
 	Constants []Binding // in the order of the file
 	// CheckDeadlock is true unless the file has CHECK_DEADLOCK FALSE.
 	CheckDeadlock bool
 	// Strings lists the strings and model values in the order in which they occur.
 	Strings []string
+
+	statements map[string]source.Pos // the last one of each keyword
 }
 
 // Name is an identifier in a configuration.
@@ -37,4 +41,5 @@ type Binding struct {
 	Value            ir.Expr // nil for an override
 	// Text is the source text after the = or the <-.
 	Text string
+	At   source.Pos // of the whole binding
 }

@@ -15,8 +15,9 @@ const maxNesting = 100
 
 const (
 	keywords = "SPECIFICATION INIT NEXT CONSTANT CONSTANTS INVARIANT INVARIANTS PROPERTY PROPERTIES CONSTRAINT " +
-		"CONSTRAINTS ACTION_CONSTRAINT ACTION_CONSTRAINTS SYMMETRY VIEW ALIAS CHECK_DEADLOCK"
-	unsupported = "POSTCONDITION POSTCONDITIONS _PERIODIC _RL_REWARD _POSSIBLE"
+		"CONSTRAINTS ACTION_CONSTRAINT ACTION_CONSTRAINTS SYMMETRY VIEW ALIAS CHECK_DEADLOCK " +
+		"POSTCONDITION POSTCONDITIONS _POSSIBLE"
+	unsupported = "_PERIODIC _RL_REWARD"
 )
 
 // SuggestKeyword returns "; did you mean K?" if a word resembles a keyword, and otherwise "".
@@ -37,13 +38,17 @@ func Parse(file *source.File) (*Config, error) {
 		return nil, err
 	}
 	p := &parser{
-		Config: &Config{File: file, CheckDeadlock: true}, rest: all, seen: map[string]bool{},
+		Config: &Config{File: file, CheckDeadlock: true, statements: map[string]source.Pos{}},
+		rest:   all, seen: map[string]bool{},
 		keywords: strings.Fields(keywords + " " + unsupported),
 	}
 	for p.rest[0].Text != "" {
+		first := p.rest[0]
 		if err := p.statement(); err != nil {
 			return nil, err
 		}
+		first.At.End = p.last.At.End
+		p.statements[first.Text] = first.At
 	}
 	return p.Config, nil
 }
@@ -84,6 +89,7 @@ func (p *parser) statement() (err error) {
 	lists := map[string]*[]Name{
 		"INVARIANT": &p.Invariants, "PROPERTY": &p.Properties, "PROPERTIE": &p.Properties,
 		"CONSTRAINT": &p.Constraints, "ACTION_CONSTRAINT": &p.ActionConstraints,
+		"POSTCONDITION": &p.Postconditions, "_POSSIBLE": &p.Possible,
 	}
 	if p.more() {
 		e := p.expected("a keyword such as SPECIFICATION, CONSTANT or INVARIANT")
@@ -187,6 +193,7 @@ func (p *parser) binding() (err error) {
 	}
 	if text.End = p.last.At.End; err == nil {
 		b.Text = strings.Join(strings.Fields(text.Text()), " ")
+		b.At = source.Pos{File: p.File, Start: b.Name.At.Start, End: text.End}
 		p.Constants = append(p.Constants, b)
 	}
 	return err

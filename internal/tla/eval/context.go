@@ -12,6 +12,10 @@ import (
 // Context holds the stack and the caches of one goroutine. It is expensive, so keep it. The errors of its methods
 // are of type *Error, and leave it usable.
 type Context struct {
+	// Sample selects one of the independent ways to make the random choices in a state.
+	Sample uint64
+	now    circumstances
+
 	slots []value.Value // the current state, the next state, and then identifiers and memoized values
 	stack []value.Value // operands under construction, and slots saved by recursive calls
 	work  int           // a rough count of the operations performed, by which caches judge their use
@@ -48,7 +52,7 @@ func (p *Program) NewContext() *Context {
 	return &Context{
 		program: p,
 		kept:    make([]bool, len(p.spec.Variables)),
-		library: library.Env{Names: p.opts.Names, Print: p.opts.Print, Comparison: p.comparison()},
+		library: library.Env{Names: p.opts.Names, Print: p.opts.Print, Comparison: p.comparison(), Run: p.opts.Run},
 	}
 }
 
@@ -141,6 +145,9 @@ func (c *Context) run(en *entry, cur, next State) error {
 	case u.needsNext && len(next) < n:
 		return &Error{Pos: en.at, Message: "expected a state expression, but this one contains primed variables"}
 	}
+	if c.program.opts.Run != nil {
+		c.now = c.circumstancesOf(en, cur)
+	}
 	err := c.attempt(u, cur, next)
 	if err == nil {
 		return nil
@@ -149,7 +156,7 @@ func (c *Context) run(en *entry, cur, next State) error {
 		return err
 	}
 	again := c.program.NewContext()
-	again.active = new(again)
+	again.active, again.now = new(again), c.circumstancesOf(en, cur)
 	again.library.Print, again.yield = nil, func(State) bool { return true }
 	if exact := again.attempt(en.traced(), cur, next); exact != nil {
 		if err.Mixed && !exact.Mixed { // the traced unit has kept a set lazy, whose test is always strict
@@ -216,7 +223,7 @@ func (p *Program) borrow(u *unit, depth int, f fn) value.Value {
 		panic(tooDeep("a constant or a function"))
 	}
 	c := p.spare.Get().(*Context)
-	c.depth = depth
+	c.depth, c.now = depth, circumstances{stateless: true, salt: uint64(u.id)}
 	c.enter(u)
 	v := f(c)
 	p.spare.Put(c)
@@ -229,10 +236,11 @@ func (u *compiler) escape(f func(*Context, value.Value) value.Value) func(*Conte
 	p, unit := u.Program, u.unit
 	return func(c *Context) func(value.Value) value.Value {
 		slots, depth := slices.Clone(c.slots[:unit.size]), c.depth+len(c.calls)
-		deferred, active := slices.Clone(c.deferred), c.active
+		deferred, active, now := slices.Clone(c.deferred), c.active, c.now
 		return func(x value.Value) value.Value {
 			return p.borrow(unit, depth, func(c *Context) value.Value {
 				copy(c.slots, slots)
+				c.now = now.about(x, p.opts.Random)
 				c.deferred, c.active = append(c.deferred[:0], deferred...), active
 				v := f(c, x)
 				c.active = nil

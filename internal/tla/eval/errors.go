@@ -28,6 +28,8 @@ type Error struct {
 	Unsupported bool
 	// Assertion reports that Assert failed.
 	Assertion bool
+	// Exit reports that the specification ends the run.
+	Exit bool
 	// Mixed reports that Options.Lenient would have avoided the error.
 	Mixed bool
 	// Stack lists the operators that were being evaluated, the innermost first. A recursive one appears once.
@@ -112,7 +114,7 @@ func (c *Context) explain(r any) *Error {
 		e = new(*r)
 	case *value.Error:
 		e = &Error{Message: r.Message, Unsupported: r.Limit || r.Unsupported, Assertion: r.Assertion, Mixed: r.Mixed}
-		if r.Mixed {
+		if e.Exit = r.Exit; r.Mixed {
 			e.Message += lenientHint
 		}
 	default:

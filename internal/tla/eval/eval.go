@@ -48,6 +48,9 @@ type Options struct {
 	NoCache bool
 	// Lenient makes values of different types unequal inside sets and functions, where TLC reports an error.
 	Lenient bool
+	// Run, unless it is nil, has the registers and the inputs. Random allows random choices, with its seed.
+	Run    *library.Run
+	Random bool
 }
 
 // New returns the program of a specification.
@@ -59,10 +62,7 @@ func New(spec *ir.Spec, opts Options) *Program {
 		spec: spec, opts: opts, weights: map[ir.Expr]int{}, branching: map[ir.Expr]bool{},
 		constants: map[ir.Expr]*constant{}, defining: map[*ir.Binder]int{}, salts: map[ir.Expr]uint64{},
 	}
-	p.analysis.Volatile = func(d *ir.Def) bool {
-		op := native(d)
-		return op != nil && op.Effect
-	}
+	p.analysis = library.Analysis()
 	if !opts.Lenient {
 		p.fieldNames = fieldNamesOf(spec)
 	}

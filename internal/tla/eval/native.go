@@ -21,6 +21,7 @@ func (u *compiler) native(e ir.Expr, d *ir.Def, op *library.Operator, args []ir.
 		return u.binary(op.F2, args[0], args[1], v)
 	}
 	u.volatile = u.volatile || op.Effect
+	prepare := u.prepare(e, op, v)
 	var values []operand
 	var operators []func(*Context) library.Op
 	for i, a := range args {
@@ -37,6 +38,9 @@ func (u *compiler) native(e ir.Expr, d *ir.Def, op *library.Operator, args []ir.
 			ops = append(ops, o(c))
 		}
 		c.work += 4
+		if prepare != nil {
+			prepare(c)
+		}
 		result := op.F(&c.library, c.stack[base:len(c.stack):len(c.stack)], ops)
 		c.pop(base)
 		return result

@@ -10,6 +10,8 @@ import (
 type Analysis struct {
 	// Volatile, if it is set, tells which library operators have effects or results that vary between calls.
 	Volatile func(*Def) bool
+	// Stateful, if it is set, tells which library operators count as state functions.
+	Stateful func(*Def) bool
 
 	exprs map[Expr]Info
 	defs  map[*Def]*summary
@@ -87,6 +89,9 @@ func (a *Analysis) summarize(d *Def, s *summary) {
 	n.add(a.Info(d.Body))
 	if d.Library || d.Body == nil {
 		m := Info{Volatile: d.Library && a.Volatile != nil && a.Volatile(d)}
+		if d.Library && a.Stateful != nil && a.Stateful(d) {
+			m.Level = StateLevel
+		}
 		for _, p := range d.Params {
 			m.Free = append(m.Free, plain(p, TemporalLevel))
 		}

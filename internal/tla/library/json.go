@@ -9,7 +9,9 @@ import (
 )
 
 var jsonOperators = map[string]*Operator{
-	"ToJson": toJSON(writeJSON),
+	"JsonDeserialize":   {Reads: true, F: jsonDeserialize},
+	"ndJsonDeserialize": {Reads: true, F: ndJSONDeserialize},
+	"ToJson":            toJSON(writeJSON),
 	"ToJsonArray": toJSON(func(out *bytes.Buffer, v val) {
 		if v.Kind() != value.KindSet && v.Kind() != value.KindFunc {
 			value.Fail("ToJsonArray expects a set or a sequence, found %v", v)

@@ -3,13 +3,15 @@ package library
 
 import (
 	"embed"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
-//go:embed standard community
+//go:embed standard all:community
 var files embed.FS
 
 // Module returns the text of a built-in module. A user's file takes precedence over a module that is not standard.
@@ -26,6 +28,12 @@ type Env struct {
 	Names      *value.Names
 	Print      func(line string) // receives the output of Print and PrintT; may be nil
 	Comparison value.Comparison
+	Run        *Run // may be nil
+
+	// For a Stateful operator: the level of the current state, if it is tracked, and whether there is no such state.
+	Level     value.Value
+	Stateless bool
+	Random    *rand.Rand // for a Random operator
 }
 
 // Op is an argument that is an operator. It must not retain args.
@@ -42,6 +50,22 @@ type Operator struct {
 	Refused string
 	// Effect reports that the operator prints, so a call must not be evaluated ahead of time.
 	Effect bool
+	// Stateful operators use the state of the run, Random ones draw numbers, and those that set Reads read a file.
+	Stateful, Random, Reads bool
+}
+
+// Analysis returns an analysis that knows which native operators have effects, or use the state of the run.
+func Analysis() ir.Analysis {
+	is := func(test func(*Operator) bool) func(*ir.Def) bool {
+		return func(d *ir.Def) bool {
+			op := Native(d.Module, d.Name)
+			return op != nil && test(op)
+		}
+	}
+	return ir.Analysis{
+		Volatile: is(func(op *Operator) bool { return op.Effect }),
+		Stateful: is(func(op *Operator) bool { return op.Stateful }),
+	}
 }
 
 // Native returns the native implementation of an operator of a built-in module, or nil if its body is to be used.
@@ -64,6 +88,7 @@ var natives = map[string]map[string]*Operator{
 	"TLC":              tlc,
 	"TLCExt":           tlcExt,
 	"Json":             jsonOperators,
+	"Randomization":    randomization,
 	"IOUtils":          ioUtils,
 	"Folds":            folds,
 	"Functions":        functions,
@@ -78,18 +103,16 @@ var natives = map[string]map[string]*Operator{
 	"UndirectedGraphs": graphs,
 }
 
-// refused lists the operators that need real numbers, randomness, files, pictures or the internals of TLC.
+// refused lists the operators that need real numbers, other programs, output files, pictures or the internals of TLC.
 var refused = map[string]string{
-	"Reals": "Real / Infinity",
-	"TLC":   "JavaTime TLCSet RandomElement Any",
-	"TLCExt": "AssertError TLCGetOrDefault TLCGetAndSet Trace CounterExample ToTrace TLCDefer PickSuccessor TLCFP " +
-		"TLCEvalDefinition",
+	"Reals":         "Real / Infinity",
+	"TLC":           "JavaTime Any",
+	"TLCExt":        "AssertError Trace TLCDefer PickSuccessor TLCFP TLCEvalDefinition",
 	"Toolbox":       "_TETrace _TEPosition",
-	"Randomization": "RandomSubset RandomSetOfSubsets TestRandomSetOfSubsets",
-	"Json":          "JsonSerialize JsonDeserialize ndJsonSerialize ndJsonDeserialize",
-	"IOUtils": "IOSerialize IODeserialize Serialize Deserialize IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate " +
-		"IOEnv",
-	"CSV": "CSVWrite CSVWriteRecord CSVRead CSVRecords",
+	"Randomization": "TestRandomSetOfSubsets",
+	"Json":          "JsonSerialize ndJsonSerialize",
+	"IOUtils":       "IOSerialize IODeserialize Serialize Deserialize IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate",
+	"CSV":           "CSVWrite CSVWriteRecord CSVRead CSVRecords",
 	"SVG": "SVGElem Line Circle Rect Text Image Group Svg SVGDoc SVGElemToString NodeOfRingNetwork " +
 		"NodesOfDirectedMultiGraph PointOnLine SVGSerialize",
 	"GraphViz":     "DotDiGraph",

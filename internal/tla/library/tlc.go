@@ -26,29 +26,30 @@ var tlc = map[string]*Operator{
 		}
 		return condition
 	}},
-	"TLCGet": {F: func(env *Env, args []val, _ []Op) val {
-		// Specifications that compose actions assume that this option of TLC is set. mcheck needs no option for that.
-		if isString(args[0]) && args[0].Text() == "-Dtlc2.tool.impl.Tool.cdot" {
-			return env.Names.String("true")
-		}
-		message := "TLCGet(" + args[0].Brief() + ") is not supported"
-		if isString(args[0]) && args[0].Text() == "level" {
-			message += "; to limit the depth of the search, use --max-depth"
-		}
-		panic(&value.Error{Message: message, Unsupported: true})
-	}},
-	":>":           {F2: singleton},
-	"@@":           {F2: value.Merge},
-	"Permutations": {F1: func(s val) val { return arrangements(s.Norm(), s.Elems()) }},
-	"SortSeq":      {F: sortSeq},
-	"ToString":     {F: func(env *Env, args []val, _ []Op) val { return env.Names.String(args[0].String()) }},
+	"TLCGet":        {Effect: true, Stateful: true, F: tlcGet},
+	"TLCSet":        {Effect: true, Stateful: true, F: tlcSet},
+	"RandomElement": {Effect: true, Random: true, F: randomElement},
+	":>":            {F2: singleton},
+	"@@":            {F2: value.Merge},
+	"Permutations":  {F1: func(s val) val { return arrangements(s.Norm(), s.Elems()) }},
+	"SortSeq":       {F: sortSeq},
+	"ToString":      {F: func(env *Env, args []val, _ []Op) val { return env.Names.String(args[0].String()) }},
+}
+
+var randomization = map[string]*Operator{
+	"RandomSubset":       {Effect: true, Random: true, F: randomSubset},
+	"RandomSetOfSubsets": {Effect: true, Random: true, F: randomSetOfSubsets},
 }
 
 var tlcExt = map[string]*Operator{
-	"TLCModelValue": {F: func(env *Env, args []val, _ []Op) val { return env.Names.Model(text(args[0])) }},
+	"TLCGetOrDefault": {Effect: true, Stateful: true, F: tlcGetOrDefault},
+	"CounterExample":  {F: counterExample},
+	"ToTrace":         {F: toTrace},
+	"TLCModelValue":   {F: func(env *Env, args []val, _ []Op) val { return env.Names.Model(text(args[0])) }},
 }
 
 var ioUtils = map[string]*Operator{
+	"IOEnv": {F: ioEnv},
 	"atoi": {F1: func(s val) val {
 		n, err := strconv.ParseInt(text(s), 10, 64)
 		if err != nil {

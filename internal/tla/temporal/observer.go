@@ -15,6 +15,7 @@ import (
 
 // plan tells how to evaluate an atom quickly.
 type plan struct {
+	ordered bool // the caller evaluates it: see Spec.Ordered
 	*atom
 	expr *eval.Expr
 	// Of <<A>>_v.
@@ -25,11 +26,12 @@ type plan struct {
 }
 
 // observers returns the constructor of the observers for the atoms.
-func (x *translator) observers(next ir.Expr, variables int) func([]*machine.Atom) machine.Observer {
+func (x *translator) observers(next ir.Expr, variables, words int, ordered []*machine.Atom,
+) func([]*machine.Atom) machine.Observer {
 	program, table := x.ev.Runtime()
 	plans, nextKey := map[*machine.Atom]*plan{}, keyOf(next)
 	for _, a := range x.atoms {
-		p := &plan{atom: a, expr: must(program.Compile(a.e))}
+		p := &plan{atom: a, ordered: slices.Contains(ordered, &a.Atom), expr: must(program.Compile(a.e))}
 		if plans[&a.Atom] = p; a.action == nil {
 			continue
 		}
@@ -44,7 +46,8 @@ func (x *translator) observers(next ir.Expr, variables int) func([]*machine.Atom
 	}
 	return func(atoms []*machine.Atom) machine.Observer {
 		o := &observer{
-			context: program.NewContext(), table: table, cur: make(eval.State, variables), next: make(eval.State, variables),
+			context: program.NewContext(), table: table, variables: variables,
+			cur: make(eval.State, words), next: make(eval.State, variables),
 		}
 		o.watch(atoms, plans)
 		return o
@@ -62,6 +65,7 @@ type observer struct {
 	states  []*watched
 	steps   []*watched
 
+	variables int // cur may have the level after them
 	cur, next eval.State
 	from      []uint64
 	pending   []*watched // the atoms that must be evaluated on the steps from the current state
@@ -104,8 +108,8 @@ func (o *observer) watch(atoms []*machine.Atom, plans map[*machine.Atom]*plan) {
 
 // State implements machine.Observer.
 func (o *observer) State(s unsafe.Pointer, truth *ltl.Speller) {
-	o.from = append(o.from[:0], words(s, len(o.cur))...)
-	for k, hash := range o.from {
+	o.from = append(o.from[:0], words(s, o.variables)...)
+	for k, hash := range words(s, len(o.cur)) {
 		o.cur[k] = o.table.Get(hash)
 	}
 	o.pending, o.targets, o.words = o.pending[:0], o.targets[:0], o.words[:0]
@@ -119,13 +123,13 @@ func (o *observer) State(s unsafe.Pointer, truth *ltl.Speller) {
 	}
 	slices.SortFunc(o.targets, func(a, b target) int { return cmp.Compare(a.hash, b.hash) })
 	for _, w := range o.states {
-		if !w.known {
+		if !w.known && !w.ordered {
 			var err error
 			if w.is, err = o.context.Holds(w.expr, o.cur, nil); err != nil {
 				w.is = w.Holds(s) // which reports the error
 			}
 		}
-		if w.is {
+		if w.is && !w.ordered {
 			truth.Add(w.number)
 		}
 	}
@@ -195,7 +199,7 @@ func (o *observer) decode(to []uint64) eval.State {
 
 // Step implements machine.Observer.
 func (o *observer) Step(old, next unsafe.Pointer, truth *ltl.Speller) {
-	to := words(next, len(o.cur))
+	to := words(next, o.variables)
 	if len(o.targets) > 0 {
 		hash := o.hash(to)
 		k, _ := slices.BinarySearchFunc(o.targets, hash, func(t target, h uint64) int { return cmp.Compare(t.hash, h) })

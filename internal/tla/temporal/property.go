@@ -39,7 +39,12 @@ func (s *Spec) Add(model *machine.Model, properties []*ir.Def, ev Evaluator) (no
 		if s.assumed != nil {
 			model.Specification.Assumed = x.export(x.junction(ltl.And, s.assumed))
 		}
-		model.Specification.NewObserver = x.observers(s.Next, len(variables))
+		for _, a := range x.atoms {
+			if _, enabled := a.e.(*ir.Enabled); s.InOrder && a.Holds != nil && !enabled && x.Info(a.e).Volatile {
+				s.Ordered = append(s.Ordered, &a.Atom)
+			}
+		}
+		model.Specification.NewObserver = x.observers(s.Next, len(variables), model.Interpreted.Words, s.Ordered)
 	}
 	return s.notes(x.expander, variables), nil
 }

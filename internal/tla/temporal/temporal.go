@@ -10,6 +10,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
@@ -35,6 +36,10 @@ type Evaluator interface {
 
 // Spec is a specification, split into its conjuncts. For INIT and NEXT, set Init and Next only.
 type Spec struct {
+	// InOrder makes Add list in Ordered the predicates on states that have effects. Observers then leave them out.
+	InOrder bool
+	Ordered []*machine.Atom
+
 	Init ir.Expr // the conjunction of the initial predicates
 	Next ir.Expr // of [][Next]_Sub
 	Sub  ir.Expr

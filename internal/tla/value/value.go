@@ -125,6 +125,7 @@ type Error struct {
 	Unsupported bool // the operation is valid TLA+ that mcheck does not implement
 	Mixed       bool // only the Strict comparison refuses the operation
 	Assertion   bool // Assert has failed
+	Exit        bool // the specification ends the run
 }
 
 // Error returns the message.

@@ -1,0 +1,73 @@
+package search
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+)
+
+func ofPostcondition(v *explorer.Behaviour) bool {
+	return strings.HasPrefix(v.Property, tlafiles.Postcondition)
+}
+
+// conclude completes the outcome of a search of a TLA+ module that has a postcondition, or has ended its own run.
+// A postcondition counts only if nothing else is violated, and no limit has stopped the search.
+func conclude(e *catalog.Entry, o *explorer.CheckOptions, r *explorer.Result, err error) (*explorer.Result, error) {
+	files := tlafiles.Of(e)
+	exited := errors.Is(err, tlafiles.ErrExit)
+	if files == nil || files.Conclude == nil || err != nil && !exited {
+		return r, err
+	}
+	if exited {
+		r = &explorer.Result{Model: e.Name, Verdict: explorer.Incomplete, Reason: tlafiles.ErrExit.Error()}
+		r.Ledger.Order = o.Order
+	}
+	r.Violations = slices.DeleteFunc(r.Violations, ofPostcondition)
+	r.Ledger.Witnesses = slices.DeleteFunc(r.Ledger.Witnesses, func(w explorer.Witness) bool {
+		return o.Show == "" && strings.HasPrefix(w.Name, tlafiles.Postcondition)
+	})
+	ended := r.Ledger.Exhausted || r.Distinct == 0 && !r.Stopped // also a simulation, or a run without initial states
+	if len(r.Violations) > 0 || !ended || o.Show != "" || !exited && !files.Postconditions {
+		return r, nil
+	}
+	conclusions, counts := files.Conclude(r.Generated, r.Walks)
+	if exited {
+		r.Generated, r.Distinct, r.Depth = counts.Generated, counts.Distinct, counts.Depth
+	}
+	if r.Verdict == explorer.Violated { // only postconditions were, which are judged below
+		r.Verdict = explorer.Holds
+	}
+	for _, c := range conclusions {
+		name := tlafiles.Postcondition + c.Name
+		if o.Properties != nil && !slices.Contains(o.Properties, name) {
+			continue
+		}
+		r.Ledger.Properties = append(r.Ledger.Properties, name)
+		switch {
+		case c.Err != nil:
+			return nil, &PostconditionError{c.Name, c.Err}
+		case !c.Holds:
+			r.Verdict, r.Reason = explorer.Violated, ""
+			r.Violations = append(r.Violations, &explorer.Behaviour{
+				Kind: explorer.Unreachable, Property: name, Message: "it is false after the search",
+			})
+		}
+	}
+	return r, nil
+}
+
+// PostconditionError is a failure to evaluate a postcondition.
+type PostconditionError struct {
+	Name string
+	Err  error
+}
+
+func (e *PostconditionError) Error() string {
+	return e.Err.Error() + " (while evaluating " + tlafiles.Postcondition + e.Name + ")"
+}
+
+func (e *PostconditionError) Unwrap() error { return e.Err }
