@@ -69,6 +69,10 @@ func Load(module string, opts Options) (*catalog.Entry, error) {
 		Assumptions: loaded.Assumptions, Behaviours: loaded.HasBehaviours(), Lenient: opts.Lenient,
 		Places: loaded.Places, Conclude: loaded.Conclude, Postconditions: len(loaded.Config.Postconditions) > 0,
 	}
+	files.Invariants = map[string]bool{}
+	for _, n := range loaded.Config.Invariants {
+		files.Invariants[n.Text] = true
+	}
 	for _, f := range loaded.Spec.Files {
 		files.Paths = append(files.Paths, f.Name)
 	}

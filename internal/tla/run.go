@@ -29,6 +29,7 @@ type features struct {
 	reads    bool
 	strings  []string // the literals, and the names of fields
 	roots    []ir.Expr
+	refused  error
 }
 
 func nativeOf(e ir.Expr) (*ir.Def, *library.Operator) {
@@ -83,6 +84,14 @@ func (f *features) add(root ir.Expr, searched bool) {
 			}
 		}
 		d, op := nativeOf(e)
+		if d != nil && d.Name == "TLCCache" {
+			ir.Reach(e, func(part ir.Expr) bool {
+				if d, _ := nativeOf(part); d != nil && d.Name == "TLCSet" {
+					f.refused = source.Unsupported(e.Pos(), "TLCSet inside TLCCache")
+				}
+				return true
+			})
+		}
 		if op == nil {
 			return true
 		}
@@ -102,6 +111,9 @@ func (f *features) add(root ir.Expr, searched bool) {
 // the variables that it names, so that evidence holds no others.
 func (f *features) inputs(opts Options) (*library.Inputs, error) {
 	in := &library.Inputs{Files: map[string]string{}, Env: map[string]string{}, Failed: map[string]error{}}
+	if f.refused != nil {
+		return nil, f.refused
+	}
 	if opts.stored != nil {
 		in.Read = func(string) (string, error) { return "", fmt.Errorf("it is not in %s", opts.stored.Name) }
 		if err := json.Unmarshal([]byte(opts.stored.Text), in); err != nil {
@@ -170,8 +182,8 @@ func (b *builder) sealInputs(name string) error {
 	in := b.run.Inputs
 	in.Read, b.run.Phase = nil, library.Unordered
 	if b.features.random {
-		b.Doubts = append(b.Doubts, fmt.Sprintf("the specification makes random choices; only those of seed %d were checked",
-			in.Seed))
+		b.Doubts = append(b.Doubts,
+			fmt.Sprintf("the specification makes random choices; only those of seed %d were checked", in.Seed))
 	}
 	text, err := json.MarshalIndent(in, "", " ")
 	if string(text) != "{}" {

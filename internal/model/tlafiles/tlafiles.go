@@ -68,8 +68,9 @@ type Files struct {
 	Behaviours     bool // the configuration has SPECIFICATION, or INIT and NEXT
 	Lenient        bool // it was loaded with Options.Lenient
 
-	Places map[string]Place // of the actions and the definitions of the root module, by name
-	Paths  []string         // from which the modules were read
+	Places     map[string]Place // of the actions and the definitions of the root module, by name
+	Invariants map[string]bool  // that the configuration names
+	Paths      []string         // from which the modules were read
 	// Conclude evaluates the postconditions, if there are Postconditions, after a search with the given counts.
 	Conclude       func(generated, walks uint64) ([]Conclusion, Counts)
 	Postconditions bool

@@ -54,7 +54,7 @@ func TestParseErrors(t *testing.T) {
 		"CONSTANT N = 1\nINVARIENT TypeOK":         "M.cfg:2:1: INVARIENT is neither a keyword nor followed by = or <-; did",
 		"INIT A INIT B":                            "M.cfg:1:8: INIT occurs twice",
 		"INIT\nNEXT Next":                          `expected a name after INIT, found "NEXT"`,
-		"POSTCONDITION Done":                       "M.cfg:1:1: POSTCONDITION is not supported",
+		"_PERIODIC Done":                           "M.cfg:1:1: _PERIODIC is not supported",
 		"CONSTANT S = 1..3":                        "bind it with <-",
 		"CONSTANT S = <<1>>":                       "bind it with <-",
 		"CONSTANT S = {1, 2":                       "found the end of the file",

@@ -137,7 +137,8 @@ func (c *Command) honour(flag string, needsValue bool, args []string) (rest []st
 		}
 		return args[1:], nil
 	case "dump", "dumptrace":
-		if c.DOT = c.DOT || flag == "dump" && (value == "dot" || strings.HasPrefix(value, "dot,")); flag == "dump" && !c.DOT {
+		c.DOT = c.DOT || flag == "dump" && (value == "dot" || strings.HasPrefix(value, "dot,"))
+		if flag == "dump" && !c.DOT {
 			c.Dump = strings.TrimSuffix(value, ".dump") + ".dump"
 			break
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/engine/ltl"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
@@ -27,6 +28,7 @@ const (
 	statusLiveness   = 13
 	statusAssert     = 14
 	statusEvaluation = 75
+	statusInvariant  = 76
 	statusModule     = 150
 	statusConfig     = 151
 	statusOther      = 255
@@ -105,7 +107,8 @@ func (o *Output) Loaded(files *tlafiles.Files) {
 func (o *Output) Level(l explorer.Level) {
 	if l.Depth == 1 {
 		plural := map[bool]string{true: "s"}[l.States != 1]
-		o.say(2190, plain, "Finished computing initial states: %d distinct state%s generated at %s.", l.States, plural, now())
+		o.say(2190, plain, "Finished computing initial states: %d distinct state%s generated at %s.",
+			l.States, plural, now())
 	}
 }
 
@@ -155,10 +158,12 @@ func (o *Output) fail(err error) int {
 		code, status, text = 2104, statusAssumption, fmt.Sprintf("Assumption %s is false.\n%s", span(located.Pos), text)
 	case errors.As(err, new(*search.PostconditionError)):
 		code, status = 2405, statusAssumption
+	case inSearch && len(model.Trace) > 1 && o.files.Invariants[model.Where]:
+		code, status = 2111, statusInvariant
 	case inSearch || errors.As(err, new(*machine.EvaluationError)):
 		code, status = 2103, statusEvaluation
 	case errors.As(err, new(interface{ Detail() []string })): // evaluated while loading
-		code, status = 2105, statusEvaluation
+		code, status = 2105, statusAssumption
 	case errors.Is(err, tlafiles.ErrConfig):
 		status = statusConfig
 	default:
@@ -207,7 +212,8 @@ func (o *Output) verdict(r *explorer.Result) (status int) {
 
 func (o *Output) violation(v *explorer.Behaviour) (status int) {
 	var p machine.PropertyInfo
-	if k := slices.IndexFunc(o.machine.Properties, func(p machine.PropertyInfo) bool { return p.Name == v.Property }); k >= 0 {
+	named := func(p machine.PropertyInfo) bool { return p.Name == v.Property }
+	if k := slices.IndexFunc(o.machine.Properties, named); k >= 0 {
 		p = o.machine.Properties[k]
 	}
 	name, post := strings.CutPrefix(cmp.Or(p.PartOf, v.Property), tlafiles.Postcondition)
@@ -227,6 +233,9 @@ func (o *Output) violation(v *explorer.Behaviour) (status int) {
 			o.say(2122, state, "%d: Back to state: %s\n", v.Lasso.Loop+1, o.action(v.Lasso.Back))
 		} else {
 			o.say(2122, plain, "Back to state %d: %s\n", v.Lasso.Loop+1, o.action(v.Lasso.Back))
+		}
+		if isSafety(p.Formula, true) {
+			return statusSafety
 		}
 		return statusLiveness
 	case v.Kind == explorer.Deadlock:
@@ -251,6 +260,19 @@ func (o *Output) violation(v *explorer.Behaviour) (status int) {
 	o.say(2121, failure, "The behavior up to this point is:")
 	o.trace(v.Trace)
 	return status
+}
+
+// isSafety reports whether a formula, or its negation if positive is false, demands nothing eventually.
+func isSafety(f *ltl.Formula, positive bool) bool {
+	switch {
+	case f == nil:
+		return true
+	case f.Op == ltl.Not:
+		return isSafety(f.L, !positive)
+	case f.Op == ltl.Until && positive, f.Op == ltl.Release && !positive:
+		return false
+	}
+	return isSafety(f.L, positive) && isSafety(f.R, positive)
 }
 
 func (o *Output) trace(steps []explorer.Step) {

@@ -44,6 +44,7 @@ func run(t *testing.T, args ...string) (status int, output string) {
 var counts = regexp.MustCompile(`(?ms)^(\d+) states generated, (\d+) distinct.*?graph search is (\d+)`)
 
 // Each paragraph of testdata/tlc.txt has flags and a configuration, then definitions, and then TLC's answer.
+// Where ours is known to differ, a line with it and the reason follows.
 func TestAgreesWithTLC(t *testing.T) {
 	data, err := os.ReadFile("testdata/tlc.txt")
 	if err != nil {
@@ -52,6 +53,9 @@ func TestAgreesWithTLC(t *testing.T) {
 	inCopy(t)
 	for paragraph := range strings.SplitSeq(strings.TrimSpace(string(data)), "\n\n") {
 		input, want, _ := strings.Cut(paragraph, "\t")
+		if _, ours, differs := strings.Cut(want, "\n\tmcheck: "); differs {
+			want, _, _ = strings.Cut(ours, ";")
+		}
 		head, definitions, _ := strings.Cut(input, "\n")
 		flags, config, _ := strings.Cut(head, "|")
 		write(t, "M.tla", module(definitions))

@@ -5,6 +5,7 @@ package eval
 import (
 	"math/rand/v2"
 
+	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/library"
 	"github.com/mcheck/mcheck/internal/tla/value"
@@ -55,9 +56,8 @@ func (u *compiler) prepare(e ir.Expr, op *library.Operator, v env) func(*Context
 			c.library.Random = rand.New(rand.NewPCG(mix(seed, 1), site))
 		}
 	case op.Random:
-		return func(*Context) {
-			panic(&Error{Message: "a random choice is not supported by this command", Unsupported: true})
-		}
+		refusal := u.refuse(source.Unsupported(e.Pos(), "in this command, "+e.Pos().Text()))
+		return func(c *Context) { refusal.fn(c) }
 	case op.Stateful:
 		primed := v.cur != nil && (v.cur.frame.region != nil || v.cur.frame.base != 0)
 		return func(c *Context) {

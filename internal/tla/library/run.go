@@ -3,6 +3,7 @@ package library
 // This file has the operators that read and change the state of a run: TLCGet and TLCSet.
 
 import (
+	"math"
 	"strconv"
 	"strings"
 	"sync"
@@ -189,6 +190,9 @@ func (env *Env) config(r *Run) val {
 	if in.Walks > 0 {
 		all["mode"] = env.Names.String("simulate")
 		all["traces"], all["depth"] = value.Int(int64(in.Walks)), value.Int(int64(in.Depth))
+	}
+	if in.Walks == math.MaxInt64 { // no limit
+		all["traces"] = value.Int(-1)
 	}
 	return env.record(all)
 }

@@ -76,7 +76,7 @@ func TestErrors(t *testing.T) {
 		`Assert(FALSE, "why")`:      `"why"`,
 		"<<0>> (+) <<1>>":           "expected a bag",
 		"1 / 2":                     "/ of module Reals is not supported",
-		"RandomElement({1})":        "random choice is not supported",
+		"RandomElement({1})":        "RandomElement({1}) is not supported",
 		`TLCGet("duration")`:        "not supported",
 		`TLCGet("action")`:          "not supported",
 		`IOExec(<<"true">>)`:        "IOExec of module IOUtils is not supported",
