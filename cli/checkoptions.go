@@ -22,6 +22,7 @@ func (c *check) consistent() error {
 		{walking && c.order.given, "--order and --simulate cannot be used together"},
 		{c.dir.given && !c.mem.given, "--dir requires --mem, the memory size at which the search moves to disk"},
 		{c.checkpoint.given && c.from.value == "-", "--checkpoint requires a file for --from, not standard input"},
+		{c.early.value && c.liveness.given && !c.liveness.value, "--early-liveness conflicts with --liveness=false"},
 	} {
 		if clash.is {
 			return usagef("%s", clash.text)
@@ -37,12 +38,12 @@ func (c *check) options(m *machine.Machine, constants catalog.Constants) (opts e
 			Order: explorer.Order(c.order.value), Workers: c.workers.value,
 			MaxStates: c.maxStates.value, MaxDepth: c.maxDepth.value, Timeout: c.timeout.value, Memory: c.mem.value, Dir: c.dir.value,
 			Walks: c.walks.value, Seed: c.seed.value, Continue: c.continues.value, Exact: c.exact.value,
-			Cluster: c.rank.cluster(),
+			Cluster: c.rank.cluster(), EarlyLiveness: c.early.value,
 		},
 		Properties:  c.properties,
 		NoReduction: c.noReduction.value,
 		Certify:     c.certify.value,
-		Liveness:    c.liveness.value,
+		Liveness:    c.liveness.value || c.early.value && c.properties == nil && !c.show.given,
 		Show:        c.show.value,
 	}
 	if c.bitstate.value {

@@ -160,7 +160,11 @@ func (k *checker) searchOnce(ctx context.Context) (outcome, error) {
 	if err != nil {
 		return outcome{}, err
 	}
-	out, err := runSearch(ctx, m, k.opts.Options, plan{
+	run := runSearch
+	if k.opts.Order == Simulate && k.unreduced != "" {
+		run = simulateWithLassos
+	}
+	out, err := run(ctx, m, k.opts.Options, plan{
 		certificate: k.opts.Certify && abstractsMessages(m),
 		allImages:   k.opts.Certify,
 		dropped:     k.dropped,

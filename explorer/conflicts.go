@@ -60,7 +60,7 @@ func (o *CheckOptions) Conflict(m *machine.Machine) error {
 		{o.Show != "", "show", o.Properties != nil, "property", "use only one of them"},
 		{o.Show != "", "show", o.Liveness, "liveness", "a witness is a state or a step, not a temporal property"},
 		{o.Show != "", "show", o.Continue, "continue", "the search ends at the witness"},
-		{loops, temporal, walks, "simulate", "a simulation cannot detect cycles"},
+		{loops, temporal, walks && !o.EarlyLiveness, "simulate", "a simulation cannot detect cycles"},
 		{loops, temporal, bits, "bitstate", "bit-state hashing does not store the state graph"},
 		{loops, temporal, o.From != nil || o.States != nil, "from", "temporal properties apply to complete behaviours"},
 		{loops, temporal, o.Certify, "certify", "temporal properties are checked without reductions"},

@@ -133,7 +133,7 @@ func newWorker(s *search) *worker {
 	}
 	w.cache, w.identity = w.newCache(), s.machine.NewIdentityWatch()
 	s.usesCache = w.cache != nil
-	switch bulky := s.trees == nil && s.opts.Order != Simulate; {
+	switch bulky := s.trees == nil && s.opts.Order != Simulate && s.plan.partial.within == nil; {
 	case s.recording != nil:
 		w.recorder = newRecorder(w)
 		if w.sink = w.recorder; bulky {
@@ -303,6 +303,9 @@ func (w *worker) Successor(step machine.Instance, fp uint64) {
 		if (w.chance>>11)%w.chosen == 0 {
 			w.choice = stateset.Record{Fingerprint: fp, Parent: uint32(w.index), Step: uint32(step)}
 		}
+		return
+	}
+	if within := w.search.plan.partial.within; within != nil && !within[fp] {
 		return
 	}
 	if w.outbox != nil {

@@ -42,9 +42,13 @@ type answer struct {
 }
 
 // decideTemporal decides the temporal properties, if the search was exhaustive and
-// has found nothing worse.
+// has found nothing worse. Otherwise it can only find violations.
 func (s *search) decideTemporal(ctx context.Context) {
-	if s.recording == nil || s.cut(ctx) != "" || s.tooDeep > 0 {
+	if s.recording == nil {
+		return
+	}
+	if s.cut(ctx) != "" || s.tooDeep > 0 {
+		s.plan.partial.after(ctx, s)
 		return
 	}
 	for _, f := range s.findings {

@@ -52,6 +52,10 @@ type Options struct {
 
 	Continue bool // go on after a violation, reporting the first of each property
 
+	// If a limit stops a search with temporal properties, the part that was explored is searched for a violation,
+	// unless NoPartialLiveness is set. EarlyLiveness also does so while the search runs, and in a simulation.
+	EarlyLiveness, NoPartialLiveness bool
+
 	// From holds the labels of steps: the run begins in the states to which they lead from an
 	// initial state. States may hold what is known of the states on the way, as JSON, the
 	// initial one first. If several behaviours have the steps, States chooses among them;

@@ -56,6 +56,7 @@ func (s *search) begin(ctx context.Context) {
 func (s *search) round(ctx context.Context, blocks []*block) {
 	if s.expandAll(ctx, blocks) {
 		newStates := s.newStatesInOrder(ctx, blocks)
+		s.plan.partial.visit(newStates)
 		s.number(len(newStates))
 		ended := statesIn(blocks) - len(newStates) // of a simulation's walks
 		if s.rebuildAll(ctx, blocks, newStates) && s.opts.Order == Simulate {

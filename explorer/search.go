@@ -100,6 +100,7 @@ type plan struct {
 	measure     bool       // continue after violations, and record what distances need
 
 	interim *interim // may be nil
+	partial partial
 }
 
 // outcome is what one search returns to the checker.
@@ -198,6 +199,9 @@ func searchStates(
 		s.pending = append(s.pending, property.Kind == machine.KindReachable)
 	}
 	s.recording, s.refined, s.checkpointer = newRecording(m, p), newAbstractSets(m), newCheckpointer(m, &opts)
+	if opts.Order == Simulate {
+		s.recording = nil
+	}
 	if s.share, err = newShare(s); err != nil {
 		return nil, err
 	}
@@ -230,6 +234,9 @@ func searchStates(
 		}
 	}()
 	s.run(ctx)
+	if p.partial.within != nil && s.reason == "" {
+		s.reason = "no violation was found among the states of the walks"
+	}
 	s.join()
 	decide(s, ctx)
 	s.agreeOnReason()
@@ -274,6 +281,9 @@ func (s *search) run(ctx context.Context) {
 func (s *search) loop(ctx context.Context) {
 	for s.cut(ctx) == "" {
 		s.plan.interim.update(s)
+		if s.plan.partial.between(ctx, s); s.answers != nil {
+			return
+		}
 		if s.disk == nil && s.outgrown() {
 			s.spill(ctx)
 			continue

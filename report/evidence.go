@@ -48,6 +48,7 @@ type options struct {
 	NoReduction bool           `json:"no_reduction"`
 	Certify     bool           `json:"certify"`
 	Liveness    bool           `json:"liveness"`
+	Early       bool           `json:"early_liveness,omitempty"`
 	Show        string         `json:"show,omitempty"`
 	From        []string       `json:"from"`
 	// States are those that From leads to, the initial one first, as far as they are known.
@@ -61,6 +62,7 @@ func optionsOf(o *explorer.CheckOptions) options {
 		Order: cmp.Or(o.Order, explorer.BFS), Properties: o.Properties, MaxStates: o.MaxStates, MaxDepth: o.MaxDepth,
 		Walks: o.Walks, Seed: o.Seed, Continue: o.Continue, Exact: o.Exact, Bitstate: o.Bitstate, NoReduction: o.NoReduction, Certify: o.Certify,
 		Liveness: o.Liveness, Show: o.Show, From: o.From, States: o.States, Limited: o.Timeout > 0 || o.Memory > 0,
+		Early: o.EarlyLiveness,
 	}
 }
 
@@ -69,6 +71,7 @@ func (o *options) check() explorer.CheckOptions {
 	return explorer.CheckOptions{
 		Options: explorer.Options{
 			Order: o.Order, MaxStates: o.MaxStates, MaxDepth: o.MaxDepth, Walks: o.Walks, Seed: o.Seed, Continue: o.Continue, Exact: o.Exact, Bitstate: o.Bitstate, From: o.From, States: o.States,
+			EarlyLiveness: o.Early,
 		},
 		Properties: o.Properties, NoReduction: o.NoReduction, Certify: o.Certify, Liveness: o.Liveness, Show: o.Show,
 	}

@@ -19,7 +19,7 @@ var evidenceFormats = []evidenceFormat{
 	{"mcheck evidence 2", func(e *evidence) bool {
 		result, _ := tree(e.Result) // nil if there is none
 		return stoppedAmongInitialStates(e) || uncheckedLiveness(&e.Options, result) || hasNewModuleRules(e) ||
-			citesNewProof(e)
+			citesNewProof(e) || e.Options.Early || partialLasso(result)
 	}},
 }
 
@@ -35,6 +35,12 @@ func stoppedAmongInitialStates(e *evidence) bool {
 func uncheckedLiveness(o *options, result any) bool {
 	return o.Liveness && textAt(result, "verdict") == "incomplete" && at(result, "ledger", "exhausted") == true &&
 		len(listAt(result, "ledger", "temporal")) == 0
+}
+
+// partialLasso reports whether a temporal property is violated in a search that was not finished.
+func partialLasso(result any) bool {
+	violated := func(t any) bool { return textAt(t, "verdict") == "violated" }
+	return at(result, "ledger", "exhausted") != true && slices.ContainsFunc(listAt(result, "ledger", "temporal"), violated)
 }
 
 // newProofs matches an invariant of a module that d332c90d does not have, in the JSON of a proof's result.

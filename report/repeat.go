@@ -83,11 +83,22 @@ type rerun struct {
 }
 
 func (v *Verifier) search(ctx context.Context, c *claim, opts explorer.CheckOptions) (*rerun, error) {
+	if opts.MaxDepth != c.Options.MaxDepth { // only the levels are compared
+		opts.EarlyLiveness, opts.NoPartialLiveness = opts.Order == explorer.Simulate && opts.EarlyLiveness, true
+	}
 	result, err := v.Check(ctx, c.entry, c.constants, opts)
+	today := ""
+	if err == nil && !opts.EarlyLiveness && !result.Ledger.Exhausted && !partialLasso(c.result) {
+		lasso := func(b *explorer.Behaviour) bool { return b.Kind == explorer.Liveness }
+		if k := slices.IndexFunc(result.Violations, lasso); k >= 0 { // earlier releases did not look for one
+			today, opts.NoPartialLiveness = "this version finds a violation of "+result.Violations[k].Property, true
+			result, err = v.Check(ctx, c.entry, c.constants, opts)
+		}
+	}
 	if err = cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
 	}
-	r := &rerun{Result: result}
+	r := &rerun{Result: result, today: today}
 	if now := *result; opts.Liveness && search.UncheckedLiveness(c.entry, c.constants, &now, "mcheck "+c.entry.Name) {
 		if c.verdict() == explorer.Holds { // as d332c90d and earlier releases answered
 			r.today = "this version answers INCOMPLETE: " + now.Reason

@@ -16,9 +16,9 @@ import (
 // TLC's flags, in lower case, by what becomes of them. A trailing = marks one that has a value.
 const (
 	honoured = "config= workers= deadlock simulate depth= seed= continue dump= coverage= tool inv= dumptrace= " +
-		"modelcheck cp= classpath= jar="
+		"modelcheck lncheck= cp= classpath= jar="
 	tuning = "cleanup nowarning gzip terse difftrace view debug note notebin nogeneratespecte nogeneratespectebin " +
-		"tespecoutdir= lncheck= checkpoint= aril= maxsetsize= metadir= fp= fpmem= fpbits= suppressmessages="
+		"tespecoutdir= checkpoint= aril= maxsetsize= metadir= fp= fpmem= fpbits= suppressmessages="
 	refused = "generate generatespecte dfid recover loadtrace postcondition userfile debugger invlevel messagesaserrors"
 )
 
@@ -51,6 +51,7 @@ type Command struct {
 	DOT            bool   // Dump is a graph
 
 	workers, walks, depth, seed string
+	final                       bool // liveness is checked only after the search
 }
 
 // Parse translates the arguments. Those that start with two dashes are mcheck's, and must have the form --flag=value.
@@ -120,6 +121,8 @@ func (c *Command) honour(flag string, needsValue bool, args []string) (rest []st
 		c.Flags = append(c.Flags, "--continue")
 	case "inv":
 		c.Flags = append(c.Flags, "--invariant="+value)
+	case "lncheck":
+		c.final = value == "final" || value == "seqfinal" || value == "off"
 	case "coverage":
 		c.Coverage = true
 	case "cp", "classpath":
@@ -178,6 +181,9 @@ func (c *Command) complete() error {
 	}
 	if c.Simulate { // TLC's depth counts steps
 		c.Flags = append(c.Flags, "--simulate", "--walks="+c.walks, fmt.Sprint("--max-depth=", depth+1))
+	}
+	if !c.final {
+		c.Flags = append(c.Flags, "--early-liveness")
 	}
 	if c.workers != "" && c.workers != "auto" {
 		c.Flags = append(c.Flags, "--workers="+c.workers)
