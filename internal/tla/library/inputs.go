@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"math"
 	"strconv"
 	"strings"
 
@@ -95,11 +96,14 @@ func (env *Env) decode(d *json.Decoder) (val, error) {
 	case string:
 		return env.Names.String(t), nil
 	case json.Number:
-		n, err := t.Int64()
-		if err != nil {
-			return val{}, errors.New("the number " + t.String() + " is not an integer of 64 bits")
+		if n, err := t.Int64(); err == nil {
+			return value.Int(n), nil
 		}
-		return value.Int(n), nil
+		x, err := t.Float64()
+		if err != nil || math.Abs(x) >= 1<<53 {
+			return val{}, errors.New("the number " + t.String() + " is too large")
+		}
+		return value.Int(int64(x)), nil // TLC drops the fraction too
 	case json.Delim:
 		var items []val
 		for d.More() {
