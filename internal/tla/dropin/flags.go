@@ -17,7 +17,8 @@ import (
 const (
 	honoured = "config= workers= deadlock simulate depth= seed= continue dump= coverage= tool inv= dumptrace= " +
 		"modelcheck lncheck= cp= classpath= jar="
-	tuning = "cleanup nowarning gzip terse difftrace view debug note notebin nogeneratespecte nogeneratespectebin " +
+	tuning = "ea enableassertions server " +
+		"cleanup nowarning gzip terse difftrace view debug note notebin nogeneratespecte nogeneratespectebin " +
 		"tespecoutdir= checkpoint= aril= maxsetsize= metadir= fp= fpmem= fpbits= suppressmessages="
 	refused = "generate generatespecte dfid recover loadtrace postcondition userfile debugger invlevel messagesaserrors"
 )
