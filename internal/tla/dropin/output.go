@@ -234,7 +234,7 @@ func (o *Output) violation(v *explorer.Behaviour) (status int) {
 		} else {
 			o.say(2122, plain, "Back to state %d: %s\n", v.Lasso.Loop+1, o.action(v.Lasso.Back))
 		}
-		if isSafety(p.Formula, true) {
+		if isSafety(p.Formula, true) && len(o.machine.Fairness) == 0 { // as TLC classifies it
 			return statusSafety
 		}
 		return statusLiveness
