@@ -119,7 +119,7 @@ func TestMinimalFairnessRefused(t *testing.T) {
 		}
 	}
 	endless := plane(nil)
-	endless.Properties = []spec.Property[grid]{spec.Eventually("Far", func(s *grid) bool { return s.X == 1000 })}
+	endless.Properties = []spec.Property[grid]{spec.Eventually("Far", func(s *grid) bool { return s.X == 0 })}
 	n, err := explorer.MinimalFairness(t.Context(), endless, "Far", explorer.Options{Timeout: 50 * time.Millisecond})
 	if err != nil || n.Result.Verdict != explorer.Incomplete || n.Minimal != nil {
 		t.Errorf("cut short: %+v, error %v", n, err)

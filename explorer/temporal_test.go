@@ -130,10 +130,15 @@ func TestSafetyComesFirst(t *testing.T) {
 	}
 }
 
-// A run that was cut short decides nothing about behaviours.
+// A run that was cut short can refute a temporal property, but cannot show that it holds.
 func TestLivenessNeedsAllStates(t *testing.T) {
 	m := plane(nil)
 	m.Properties = []spec.Property[grid]{spec.Eventually("Far", func(s *grid) bool { return s.X == 1000 })}
+	limited := explorer.CheckOptions{Options: explorer.Options{MaxStates: 100}, Liveness: true}
+	if r, err := explorer.Check(t.Context(), m, limited); err != nil || r.Verdict != explorer.Violated {
+		t.Errorf("without fairness, the initial state may stutter forever: got %+v, %v", r, err)
+	}
+	m.Properties = []spec.Property[grid]{spec.Eventually("Near", func(s *grid) bool { return s.X == 0 })}
 	for _, o := range []explorer.Options{{MaxDepth: 9}, {MaxStates: 100}, {Timeout: 30 * time.Millisecond}, {Memory: 1 << 20}} {
 		r, err := explorer.Check(t.Context(), m, explorer.CheckOptions{Options: o, Liveness: true})
 		if err != nil {

@@ -117,7 +117,8 @@ func hasNewModuleRules(e *evidence) bool {
 }
 
 // runTime matches what d332c90d refuses or does not read in a module, a configuration or the name of a file.
-var runTime = regexp.MustCompile(`\b(POSTCONDITIONS?|_POSSIBLE|TLCSet|TLCGet\w*|Random\w+|IOEnv)\b|\\\*! |\.inputs\.json$`)
+var runTime = regexp.MustCompile(`\b(POSTCONDITIONS?|_POSSIBLE|TLCSet|TLCGet\w*|Random\w+|IOEnv)\b|` +
+	`\\\*! |\.inputs\.json$`)
 
 func usesRunTime(f tlaFile) bool {
 	return runTime.MatchString(f.Name) || runTime.MatchString(f.content())

@@ -49,7 +49,8 @@ func (b *builder) build() (*machine.Model, error) {
 	b.init, b.next, b.in.Space = spec.Init, spec.Next, b.space
 	if f := b.features; f.stateful || f.random {
 		b.in.Space = func(machine.SpaceRequest) (*machine.Space, []*machine.Lemma, error) {
-			return nil, nil, source.Unsupported(source.Pos{File: b.Config.File}, "induction with TLCGet, TLCSet or random choices")
+			at := source.Pos{File: b.Config.File}
+			return nil, nil, source.Unsupported(at, "induction with TLCGet, TLCSet or random choices")
 		}
 	}
 	model, err := b.behaviours(spec)
