@@ -32,11 +32,10 @@ type storeRun struct {
 	plan   simnet.Plan
 	events []simnet.Event
 
-	queues   [maxClerks + 1]chan simnet.Step // the last is that of the controller
-	ready    chan struct{}                   // closed when the first group has joined
-	over     atomic.Bool                     // no more planned requests begin
-	changing atomic.Bool                     // a change of the configuration has not finished
-	stuck    bool                            // no clerk could read after the faults
+	queues [maxClerks + 1]chan simnet.Step // the last is that of the controller
+	ready  chan struct{}                   // closed when the first group has joined
+	over   atomic.Bool                     // no more planned requests begin
+	stuck  bool                            // no clerk could read after the faults
 
 	mu       sync.Mutex
 	history  []*request
@@ -181,11 +180,9 @@ func (r *storeRun) administer(node *simnet.Node) {
 		text := fmt.Sprintf("the controller is asked to let group %d (s%d to s%d) %s",
 			r.gid(group), group*groupSize, (group+1)*groupSize-1, verb)
 		node.Record(simnet.Event{Kind: simnet.Effect, Name: opChange, Text: text})
-		r.changing.Store(r.versioned())
 		if !r.reconfigure(controller, members, group) {
 			return // the course asks a controller that has given up for nothing more
 		}
-		r.changing.Store(false)
 		members = after
 	}
 }
@@ -256,7 +253,7 @@ func (r *storeRun) readAll() {
 		}
 	}
 	r.stuck = true
-	if !r.changing.Load() {
+	if !r.sharded() {
 		deadlocks = findDeadlocks(r.plan.Recovery / 2)
 	}
 }

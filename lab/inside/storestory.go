@@ -36,8 +36,8 @@ func (r *storeRun) report(to *task.Report) {
 			Name: "Linearizability", Rule: "each operation takes effect once, between its call and its return",
 		}}}
 		to.Store.Story, to.Store.Faulty = r.story(a)
-	case r.stuck && r.changing.Load():
-		to.Unobserved = append(to.Unobserved, "liveness in some runs, because ChangeConfigTo did not finish its change")
+	case r.stuck && r.sharded(): // the course sets no deadline for a backlog of changes
+		to.Unobserved = append(to.Unobserved, "liveness in some runs, in which no clerk could read all keys at the end")
 	case r.stuck:
 		to.Deadlocks = deadlocks
 		to.Verdict.Stall = &figure2.Finding{Text: "no clerk could read all keys", Mistake: figure2.Mistake{
@@ -129,7 +129,11 @@ func (r *storeRun) story(a *anomaly) (steps []string, faulty int) {
 			add("s%d restarts", e.Node)
 		case e.Kind == simnet.Stalled:
 			s, _ := e.Value.(simnet.Step)
-			add("a goroutine stalls for %v %s (%s)", s.For, s.Op, path.Base(s.Site))
+			place := path.Base(s.Site)
+			if strings.HasPrefix(place, "watch.go:") { // ours, which passes messages on
+				place = "applyCh"
+			}
+			add("a goroutine stalls for %v %s (%s)", s.For, s.Op, place)
 		case e.Name == opChange:
 			add("%s", e.Text)
 		}
