@@ -55,44 +55,38 @@ func (m *Module) LemmaSubject(ctx context.Context, predicates []string, opts ind
 	}
 	f.options = opts
 	s := &found.Subject{
-		Problem: f.problem(), Properties: f.properties, TLA: f.TLA, Phrase: f.Phrase, View: f.view, Label: f.label,
+		Problem: f.problem(), Properties: f.properties, TLA: f.TLA, Phrase: f.Phrase, View: f.view,
 		Word: f.Word, Checked: func() *induct.Result { return f.checked },
 	}
 	s.Problem.Confirm = f.confirm
+	s.Label = func(from, to infer.State) string { return from.(*atoms.State).Owner.(*finder).label(from, to) }
 	s.Failure = func(state infer.State) error { return state.(*atoms.State).Owner.(*finder).fault(state.(*atoms.State)) }
 	if !slices.Contains(names(m.Config.Invariants), f.typeName) {
 		s.Unasked = f.typeName
 	}
+	others := &otherSizes{own: f, subject: s}
 	// The next size is a courtesy: an assumption or a definition may well rule it out.
 	larger, constants := m.larger(func(string) bool { return true })
-	if larger != nil {
-		if g, err := larger.finder(ctx, f.Named); err == nil {
-			s.Problem.Larger, s.Larger = g.problem(), strings.Join(constants, ", ")
-			s.Intended = func() bool { return f.intended(ctx, constants) }
-			s.Label = func(from, to infer.State) string {
-				if from.(*atoms.State).Owner == g {
-					return g.label(from, to)
-				}
-				return f.label(from, to)
-			}
-		}
+	if g := others.add(ctx, larger, constants); g != nil {
+		s.Problem.Larger, s.Larger = g.problem(), strings.Join(constants, ", ")
+		s.Intended = func() bool { return f.intended(ctx, constants) }
 	}
-	s.Grow = func() { f.further(ctx, s, larger) }
+	s.Grow = func() { others.grow(ctx, larger) }
+	s.Test = func(lemmas []string) []found.Failure { return others.test(ctx, lemmas) }
 	s.Richer = func() *found.Subject { return f.richer(ctx) }
 	return s, ctx.Err()
 }
 
-func (m *Module) finder(ctx context.Context, predicates []string) (*finder, error) {
+// stepper returns a finder without a vocabulary, and the input for that without its samples and predicates.
+func (m *Module) stepper() (*finder, *atoms.Input, error) {
 	b := &builder{Module: m, evaluator: newEvaluator(m.Program, m.values, len(m.Spec.Variables))}
 	f := &finder{Module: m, context: m.Program.NewContext()}
 	spec, err := b.specification()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	f.next = spec.Next
-	in := atoms.Input{
-		Spec: m.Spec, Program: m.Program, Names: m.Names, Uses: []ir.Expr{spec.Init, spec.Next}, Predicates: predicates,
-	}
+	in := &atoms.Input{Spec: m.Spec, Program: m.Program, Names: m.Names, Uses: []ir.Expr{spec.Init, spec.Next}}
 	if f.typeName = (&inducer{Module: m, evaluator: b.evaluator}).typeInvariant(); f.typeName != "" {
 		f.properties, in.Type = []string{f.typeName}, reference(m.Spec.Names[f.typeName])
 	}
@@ -111,21 +105,26 @@ func (m *Module) finder(ctx context.Context, predicates []string) (*finder, erro
 	}
 	f.checks, f.bounds = compile(f.properties), compile(names(m.Config.Constraints))
 	if f.stepBounds = compile(names(m.Config.ActionConstraints)); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if f.actions, err = m.Program.CompileNext(spec.Next); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	if err := f.start(spec.Init); err != nil {
+	return f, in, f.start(spec.Init)
+}
+
+func (m *Module) finder(ctx context.Context, predicates []string) (*finder, error) {
+	f, in, err := m.stepper()
+	if err != nil {
 		return nil, err
 	}
 	if in.Samples, err = f.samples(ctx); err != nil {
 		return nil, err
 	}
-	if f.unsafe != nil { // the result will be a trace, and there may be too few samples to tell the parameters' sets
-		in.Predicates = nil
+	if f.unsafe == nil { // or else the result is a trace, and there may be too few samples to tell the parameters' sets
+		in.Predicates = predicates
 	}
-	if failed := try(spec.Init.Pos(), func() { f.Vocabulary, err = atoms.New(in) }); failed != nil {
+	if failed := try(in.Uses[0].Pos(), func() { f.Vocabulary, err = atoms.New(*in) }); failed != nil {
 		return nil, failed
 	}
 	return f, err
@@ -180,7 +179,7 @@ func (f *finder) samples(ctx context.Context) (all []*atoms.State, err error) {
 		s := queue[k]
 		queue = slices.Delete(queue, k, k+1)
 		if f.successors(s, add); f.failure != nil {
-			return nil, located(f.failure)
+			return all, located(f.failure)
 		}
 	}
 	return all, nil

@@ -145,10 +145,7 @@ func (m *Module) larger(selected func(name string) bool) (*Module, []string) {
 	ev := newEvaluator(m.Program, m.values, len(m.Spec.Variables))
 	sets, families := map[string][]value.Value{}, map[string][]value.Value{}
 	var order, changed []string
-	for k, b := range m.Config.Constants {
-		if b.Value == nil || len(b.Args) > 0 || b.Module.Text != "" || config.Replaced(m.Config.Constants, k) {
-			continue
-		}
+	for _, b := range m.settings() {
 		all, err := ev.elements(b.Value, nil, nil)
 		switch {
 		case err != nil || len(all) == 0:

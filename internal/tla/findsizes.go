@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/tla/atoms"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 )
@@ -15,35 +16,106 @@ import (
 // maxGrownNumbers limits the integer constants that the search for lemmas raises.
 const maxGrownNumbers = 3
 
-// further adds the sizes beyond the next one: that with two more elements in each set, and for each integer constant
-// that in which it is larger by two, or by one if the assumptions allow no more. The next size may be nil.
-func (f *finder) further(ctx context.Context, s *found.Subject, next *Module) {
-	add := func(m *Module, constants ...string) {
-		if g, err := m.finder(ctx, f.Named); err == nil && g.unsafe == nil {
-			s.Problem.Further = append(s.Problem.Further, g.problem())
-			s.Further = append(s.Further, strings.Join(constants, ", "))
+// otherSizes has the instances, besides the configured one, on which the lemmas of a subject are tested.
+type otherSizes struct {
+	own       *finder
+	subject   *found.Subject
+	finders   []*finder
+	constants []string // by finder
+}
+
+// add adds a module, which may be nil. It returns nil if that cannot be searched.
+func (o *otherSizes) add(ctx context.Context, m *Module, constants []string) *finder {
+	if m == nil {
+		return nil
+	}
+	g, err := m.finder(ctx, o.own.Named)
+	if err != nil {
+		return nil
+	}
+	o.finders, o.constants = append(o.finders, g), append(o.constants, strings.Join(constants, ", "))
+	return g
+}
+
+// further adds a module, whose states constrain the lemmas unless it is unsafe.
+func (o *otherSizes) further(ctx context.Context, m *Module, constants ...string) {
+	if g, s := o.add(ctx, m, constants), o.subject; g != nil && g.unsafe == nil {
+		s.Problem.Further = append(s.Problem.Further, g.problem())
+		s.Further = append(s.Further, strings.Join(constants, ", "))
+	}
+}
+
+// settings returns the bindings that give the constants of the root module their values.
+func (m *Module) settings() (all []config.Binding) {
+	for k, b := range m.Config.Constants {
+		if b.Value != nil && len(b.Args) == 0 && b.Module.Text == "" && !config.Replaced(m.Config.Constants, k) {
+			all = append(all, b)
 		}
 	}
+	return all
+}
+
+// grow adds the sizes beyond the next one: that with two more elements in each set, and for each integer constant
+// that in which it is larger by two, or by one if the assumptions allow no more. The next size may be nil.
+func (o *otherSizes) grow(ctx context.Context, next *Module) {
 	if next != nil {
-		if m, constants := next.larger(func(string) bool { return true }); m != nil {
-			add(m, constants...)
-		}
+		m, constants := next.larger(func(string) bool { return true })
+		o.further(ctx, m, constants...)
 	}
 	grown := 0
-	for k, b := range f.Config.Constants {
+	for _, b := range o.own.settings() {
 		n, err := strconv.Atoi(b.Text)
-		if err != nil || len(b.Args) > 0 || b.Module.Text != "" || config.Replaced(f.Config.Constants, k) {
-			continue
-		}
-		for more := 2; more > 0 && grown < maxGrownNumbers; more-- {
+		for more := 2; err == nil && more > 0 && grown < maxGrownNumbers; more-- {
 			constant := fmt.Sprint(b.Name.Text, " = ", n+more)
-			if m, err := f.with([]string{constant}); err == nil {
-				add(m, constant)
+			if m, err := o.own.with([]string{constant}); err == nil {
+				o.further(ctx, m, constant)
 				grown++
 				break
 			}
 		}
 	}
+}
+
+// test implements found.Subject.Test. It evaluates the text of the lemmas, which needs no common vocabulary.
+func (o *otherSizes) test(ctx context.Context, lemmas []string) (failures []found.Failure) {
+	for at, g := range o.finders {
+		failure := found.Failure{Constants: o.constants[at], Lemmas: g.falsified(ctx, lemmas)}
+		if g.unsafe != nil && g.fault(g.unsafe) == nil && slices.Contains(names(g.Config.Invariants), g.violated(g.unsafe)) {
+			failure.Property = g.violated(g.unsafe)
+		}
+		if failure.Lemmas != nil || failure.Property != "" {
+			failures = append(failures, failure)
+		}
+	}
+	return failures
+}
+
+// falsified returns the positions of the lemmas that are false in a sample of the reachable states.
+func (f *finder) falsified(ctx context.Context, lemmas []string) (positions []int) {
+	var defined []string
+	for k := range lemmas {
+		defined = append(defined, fmt.Sprint("FoundLemma", k+1))
+	}
+	m, defined, err := f.WithLemmas(defined, lemmas)
+	if err != nil {
+		return nil
+	}
+	g, _, err := m.stepper()
+	if err != nil {
+		return nil
+	}
+	g.checks = nil // so that a violation does not end the sample
+	states, _ := g.samples(ctx)
+	for k, name := range defined {
+		lemma, err := m.Program.Compile(reference(m.Spec.Names[name]))
+		if err == nil && slices.ContainsFunc(states, func(s *atoms.State) bool {
+			holds, err := g.context.Holds(lemma, s.Values, nil)
+			return !holds && err == nil
+		}) {
+			positions = append(positions, k)
+		}
+	}
+	return positions
 }
 
 // richer returns the subject whose lemmas may also use the module's own state predicates, and count negated ones.

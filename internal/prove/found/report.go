@@ -71,6 +71,21 @@ type Lemma struct {
 	FalseWith string `json:"false_with,omitempty"`
 }
 
+// Limit marks the lemmas that fail at other sizes, and adds a warning about each violated property. The command
+// returns the command line that checks a property.
+func (r *Report) Limit(failures []Failure, command func(property string) string) {
+	for _, f := range failures {
+		for _, k := range f.Lemmas {
+			r.Lemmas[k].FalseWith = cmp.Or(r.Lemmas[k].FalseWith, f.Constants)
+		}
+		warned := r.NextSize != nil && r.NextSize.Violated != "" ||
+			slices.ContainsFunc(r.Searches, func(s Search) bool { return s.Violated == f.Property })
+		if f.Property != "" && !warned {
+			r.Searches = append(r.Searches, Search{Constants: f.Constants, Violated: f.Property, Command: command(f.Property)})
+		}
+	}
+}
+
 // AllSizes is a solver's answer about the invariant. It has either a Range or a Reason.
 type AllSizes struct {
 	Range       string `json:"range,omitempty"` // for which it is proved

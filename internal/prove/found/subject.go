@@ -37,6 +37,8 @@ type Subject struct {
 	Richer func() *Subject
 	// Grow adds the further sizes, which takes time. It may be nil.
 	Grow func()
+	// Test evaluates lemmas, given in TLA+, in reachable states of the other sizes. It may be nil.
+	Test func(lemmas []string) []Failure
 	// Intended reports whether the model shows that it is meant for the constants of Problem.Larger, at which it has a
 	// violation. If it is nil, nothing shows that.
 	Intended func() bool
@@ -44,6 +46,13 @@ type Subject struct {
 	Unasked string
 	// Failure returns the error if a state is unsafe because the model cannot be evaluated. It may be nil.
 	Failure func(infer.State) error
+}
+
+// A Failure says what is false in a reachable state of another size.
+type Failure struct {
+	Constants string
+	Lemmas    []int  // their positions
+	Property  string // may be empty
 }
 
 // constantsOf describes a larger size of the problem, or returns "" for nil.

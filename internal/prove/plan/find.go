@@ -170,8 +170,7 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	if n := r.NextSize; n != nil && n.Violated != "" {
 		n.Command = s.command(s.next.constants, n.Violated)
 	}
-	s.generalise(ctx, r, result)
-	s.describe(r)
+	s.generalise(ctx, s.describe(r), result)
 	if alone {
 		r.Conjuncts = []string{}
 	}

@@ -43,16 +43,22 @@ func (s *lemmaSearch) findInModule(ctx context.Context, opts infer.Options) (*in
 	return second, nil
 }
 
-// generalise asks a solver whether the lemmas of a module are inductive for all sizes. Its failure changes no verdict.
+// generalise tests the lemmas of a module at other sizes. If they pass, it asks a solver whether they are inductive for
+// all sizes. A failure changes no verdict.
 func (s *lemmaSearch) generalise(ctx context.Context, r *found.Report, result *infer.Result) {
-	if s.Module == nil || s.ThisSize || r.Outcome != infer.Found || result.FailsWhenLarger() {
+	if s.Module == nil || s.ThisSize || len(r.Lemmas) == 0 && r.Outcome != infer.Found {
 		return
 	}
-	s.begin("proving the lemmas for all sizes")
 	req := allsizes.Request{StopAtFailure: true, Timeout: queryTime, Added: &allsizes.Added{}}
 	for _, l := range r.Lemmas {
 		req.Added.Names, req.Added.Formulas = append(req.Added.Names, l.Name), append(req.Added.Formulas, l.TLA)
 	}
+	failures := s.problem.Test(req.Added.Formulas)
+	r.Limit(failures, func(property string) string { return s.command(s.Constants, property) })
+	if r.Outcome != infer.Found || result.FailsWhenLarger() || failures != nil {
+		return
+	}
+	s.begin("proving the lemmas for all sizes")
 	ctx, cancel := context.WithTimeout(ctx, solverTime)
 	defer cancel()
 	proof, err := allsizes.Module(ctx, s.Entry, req)
