@@ -235,9 +235,12 @@ func (p *Program) blame(f *Failure) []Quote {
 		return nil
 	case len(v.Violations) > 0 && len(v.Departures) == 0 && len(f.Run) > 0:
 		return p.quoteWrites(f.Run, unsafeWrites(f))
-	case len(v.Violations) == 0 && v.Stall != nil, len(v.Departures) == 0:
+	case len(v.Violations) == 0 && v.Stall != nil:
+		return p.quoteStall(f)
+	case len(v.Departures) == 0:
 		return nil
 	}
+	confirm(f)
 	traceBack(f)
 	misreadLog(f)
 	d := f.Verdict.Departures[0]

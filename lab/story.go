@@ -183,7 +183,9 @@ func (s *story) tell() {
 					add(about(v.Term, election), "s%d starts an election for term %d", e.Node, v.Term)
 				}
 			case figure2.AppendEntries:
-				if first(v.Term, true) {
+				if begins := first(v.Term, true); begins && s.marked[at] && lateSender(s.run, at) {
+					add(decisive, "s%d, which is not leader, sends s%d AppendEntries for term %d", e.Node, e.Peer, v.Term)
+				} else if begins {
 					add(about(v.Term, turn), "s%d becomes leader of term %d", e.Node, v.Term)
 				} else if n := len(v.Entries); n > 0 && s.marked[at] && !v.TermOnly {
 					add(decisive, "s%d sends s%d entries %d to %d with commit index %d",

@@ -68,7 +68,8 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 			t.Text = "data race"
 		}
 	} else if at := exited.FindStringSubmatchIndex(output); at != nil {
-		t.Text, t.exits = output[at[2]:at[3]], true
+		t.Text = output[at[2]:at[3]]
+		t.exits = !strings.HasPrefix(t.Text, task.StormMark)
 		if before := strings.TrimSpace(output[:at[0]]); before != "" && !strings.Contains(t.Text, ": ") {
 			t.Text += fmt.Sprintf(" after printing %.200q", testproc.LastLine(before))
 		}
@@ -91,6 +92,8 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 	what := "the process stops here"
 	if t.isPanic() && !t.exits {
 		what = "the panic"
+	} else if strings.HasPrefix(t.Text, task.StormMark) {
+		what = "the last of these requests is sent"
 	}
 	t.Quotes = p.quote(what, places(t.Where))
 	return t
@@ -98,7 +101,7 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 
 // isOurs reports whether a file is one that mcheck has added to the student's module.
 func (p *Program) isOurs(file string) bool {
-	return path.Base(file[:max(0, strings.LastIndex(file, ":"))]) == "mcheck_daemon.go" ||
+	return strings.HasPrefix(path.Base(file), "mcheck_") ||
 		strings.HasPrefix(file, p.module+"/"+directory+"/") ||
 		strings.HasPrefix(file, cmp.Or(p.labrpc, p.module+"/labrpc")+"/")
 }

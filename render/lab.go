@@ -197,16 +197,19 @@ func (p *printer) labQuiet(l Lab) {
 	if l.Failure != nil {
 		p.labStory(l.Failure)
 	}
+	if n := len(r.Departures); n > 0 {
+		p.Hanging("DEVIATION: ", fmt.Sprintf("%s breaks %s of Figure 2", l.Package, display.Count(uint64(n), "rule")), 11)
+	}
 	took := ""
 	if l.Took > 0 {
 		took = fmt.Sprintf(" in %v", l.Took.Round(time.Second))
 	}
 	p.Hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time%s. This is not a proof.",
 		display.Count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Second), took), 0)
-	for _, d := range r.Departures {
+	for i, d := range r.Departures {
 		var quotes []lab.Quote
-		if f := l.Failure; f != nil && len(f.Verdict.Departures) > 0 && f.Verdict.Departures[0].Name == d.Name {
-			d.First.Verdict, quotes = f.Verdict, f.Quotes // the conclusion is that of the trace above
+		if f := l.Failure; f != nil && len(f.Verdict.Departures) > 0 && i == 0 { // the trace above is of the first
+			d.Name, d.First.Verdict, quotes = f.Verdict.Departures[0].Name, f.Verdict, f.Quotes
 		}
 		p.labDeparture(d, r.Runs)
 		p.labQuotes(quotes)
@@ -242,9 +245,6 @@ func (p *printer) labLimits(l Lab) {
 			"within 20 election timeouts")
 	}
 	p.labBusy(r.Busy)
-	if len(r.Left) > 0 {
-		p.Entry("note", "goroutines still running after Kill: "+strings.Join(r.Left, ", "))
-	}
 	for _, gap := range r.Unobserved {
 		p.Entry("not checked", gap)
 	}
@@ -254,7 +254,7 @@ func (p *printer) labLimits(l Lab) {
 	if r.ElectionsOnly() {
 		p.Entry("not tested", "log replication and liveness, because no leader was seen to send a client's command")
 	}
-	if !r.Persists && !r.DiskUnobserved && !l.Store {
+	if r.Trouble == nil && !r.Persists && !r.DiskUnobserved && !l.Store {
 		p.Entry("not tested", "crashes and restarts, because the code persists nothing yet")
 	}
 	for _, field := range slices.Sorted(maps.Keys(r.Unclear)) {

@@ -1,7 +1,6 @@
 package figure2
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -58,9 +57,9 @@ func (w *window) elections() *Finding {
 	return f
 }
 
-// passive looks for a server that only rejects vote requests. It blames the requests if nothing else can have kept the
-// server from starting an election; otherwise it lists the possible causes.
-func (w *window) passive(votes, starts []*exchange) (first *Finding) {
+// passive looks for a server that only rejects vote requests. Messages do not show whether its timer is stopped or
+// reset, so it lists the possible causes.
+func (w *window) passive(votes, starts []*exchange) *Finding {
 	all, expiries := timers(w.servers, w.run)
 	for _, server := range w.members {
 		asked := calls[RequestVote](votes, func(c *exchange) bool { return c.to == server && c.reply != nil })
@@ -72,14 +71,12 @@ func (w *window) passive(votes, starts []*exchange) (first *Finding) {
 			"leader, but never starts an election", w.span(), id(server), len(asked))
 		doubts := all[server].doubts(w.run[len(w.run)-1].At, expiries)
 		if len(doubts) == 0 {
-			f.Mistake = ExtraReset
-			f.Text += "; elsewhere in the run, a timer did expire after the same kinds of events"
-			return f
+			doubts = []string{"its election timer is not running, although one did expire after the same kinds of events"}
 		}
 		f.Text += "; possible causes: " + strings.Join(doubts, "; ") + "; rejected vote requests reset the timer"
-		first = cmp.Or(first, f)
+		return f
 	}
-	return first
+	return nil
 }
 
 // A timeout is the start of an election, with the last AppendEntries that the candidate had from its leader.

@@ -67,7 +67,7 @@ func TestStalls(t *testing.T) {
 		{StuckFollower, func(r *run, _ int) { lag(r, 50) }},
 		{SlowBackup, func(r *run, i int) { lag(r, 50-i) }},
 		{NoSnapshot, func(r *run, _ int) { r.effect(0, SnapshotTaken{Index: 50}); lag(r, 50) }},
-		{ExtraReset, func(r *run, i int) {
+		{NoTimer, func(r *run, i int) {
 			if i == 0 { // s0 shows that the timer runs after a rejection
 				reject(r, 2, 0, 1)
 			}

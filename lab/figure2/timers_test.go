@@ -21,14 +21,14 @@ func TestPassiveServer(t *testing.T) {
 		begin func(r *run)
 	}{
 		{"no timer expires after a higher term", NoTimer, "does not run after it sees a higher term;", func(*run) {}},
-		{"the timer of s0 does", ExtraReset, "did expire", func(r *run) { reject(r, 2, 0, 1) }},
+		{"the timer of s0 does", NoTimer, "did expire", func(r *run) { reject(r, 2, 0, 1) }},
 		{"s0 restarts with an empty disk, s1 with state", NoTimer, "does not run after a restart;", func(r *run) {
 			r.restart(0)
 			reject(r, 2, 0, 1)
 			reject(r, 2, 1, 1)
 			r.restart(1)
 		}},
-		{"both restart with state", ExtraReset, "did expire", func(r *run) {
+		{"both restart with state", NoTimer, "did expire", func(r *run) {
 			reject(r, 2, 0, 1)
 			reject(r, 2, 1, 1)
 			r.restart(0)

@@ -16,7 +16,7 @@ var names = map[string]*regexp.Regexp{
 	"Term":              words(`((candidate|leader|follower|voter|server|peer|reply|current|curr?|log|entry|command|cmd)*)term(number|num|id)?`),
 	"LastLogIndex":      words(`(candidate)?last(log|entry)?(index|idx)`),
 	"LastLogTerm":       words(`(candidate)?last(log|entry)?term`),
-	"VoteGranted":       words(`(is)?(vote)?grant(ed)?(vote)?|(is)?voted`),
+	"VoteGranted":       words(`(is)?(vote)?grant(ed)?(vote)?|(is)?voted|isvote`),
 	"PrevLogIndex":      words(`(previous|prev?|perv)(log|entry)?(index|idx)`),
 	"PrevLogTerm":       words(`(previous|prev?|perv)(log|entry)?term`),
 	"Entries":           words(`(log)?entries|(log)?entry|logs?`),

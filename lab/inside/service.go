@@ -43,6 +43,9 @@ const snapshotEvery = 10
 func (l Lab[P, M, R]) Run(t *testing.T, plan *simnet.Plan, provoke func(simnet.Event) []simnet.Step) []simnet.Event {
 	return plan.Run(t, func(n *simnet.Network) simnet.System {
 		prepare(n, plan.Seed)
+		if plan.Conditions.MaxDelay > 0 { // without latency, correct code may send any number of requests
+			limitRequests(n)
+		}
 		var mu sync.Mutex
 		servers := make([]*service, plan.Nodes)
 		disk := make([]P, plan.Nodes)

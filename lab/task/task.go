@@ -121,3 +121,6 @@ var Fields = []string{
 
 // ExitMark begins the line on standard error that says why the lab's code has called os.Exit. Its stack follows.
 const ExitMark = "mcheck exit: "
+
+// StormMark follows ExitMark if a run has exceeded its budget of requests.
+const StormMark = "RPC storm: "

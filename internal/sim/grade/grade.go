@@ -136,6 +136,9 @@ func (g Grade) suite() outcome.Suite {
 			s.Fail(t.Name, t.Message, g.Output)
 		}
 	}
+	for _, name := range g.Deviations {
+		s.Skip("deviation from Figure 2: "+name, name)
+	}
 	for _, gap := range g.NotChecked {
 		s.Skip("not checked: "+gap, gap)
 	}

@@ -128,7 +128,7 @@ func explored(shown render.Lab) Grade {
 	for _, d := range r.Departures {
 		g.Deviations = append(g.Deviations, d.Name)
 	}
-	if r.Runs > 0 && !r.Persists && !r.DiskUnobserved && !shown.Store {
+	if r.Runs > 0 && r.Trouble == nil && !r.Persists && !r.DiskUnobserved && !shown.Store {
 		g.NotChecked = append(g.NotChecked, "crashes and restarts, because the code persists nothing yet")
 	}
 	if r.ElectionsOnly() {
@@ -149,6 +149,12 @@ func explored(shown render.Lab) Grade {
 		g.setFailure(shown.Failure)
 	case r.Runs == 0 || shown.Stopped != "":
 		g.Verdict, g.Message = Incomplete, cmp.Or(shown.Stopped, "no run finished in time")
+	case len(g.Deviations) > 0:
+		if f := shown.Failure; f != nil && len(f.Verdict.Departures) > 0 { // its name was checked against the variables
+			g.Deviations[0] = f.Verdict.Departures[0].Name
+		}
+		g.Verdict = Undecided
+		g.Message = "deviation from Figure 2: " + strings.Join(g.Deviations, ", ") + "; no violation was found"
 	default:
 		g.Verdict, g.Message = Undecided, "no violation was found; this is not a proof"
 	}

@@ -1,0 +1,95 @@
+package lab
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/lab/figure2"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// This file checks causes that were inferred from messages against the recorded variables of the same run.
+
+// valueAt returns the first scalar variable of a server that matches, after an event, or "".
+func valueAt(run []simnet.Event, node, at int, matches func(string) bool) string {
+	for _, v := range (&story{run: run}).variables(node, at) {
+		if !v.Slice && matches(strings.ToLower(v.Name)) {
+			return v.Text
+		}
+	}
+	return ""
+}
+
+// lateSender reports whether the sender of a leader's request has not led the request's term: since its term last
+// changed, no moment has ended with it in the role of the first leader of the run.
+func lateSender(run []simnet.Event, at int) bool {
+	first := slices.IndexFunc(run[:at], func(e simnet.Event) bool {
+		_, ok := e.Value.(figure2.AppendEntries)
+		return ok && e.Kind == simnet.Sent
+	})
+	e := run[at]
+	q, ok := e.Value.(figure2.AppendEntries)
+	if first < 0 || !ok || e.Kind != simnet.Sent || valueAt(run, e.Node, at, isTerm) != fmt.Sprint(q.Term) {
+		return false
+	}
+	leader, terms := valueAt(run, run[first].Node, first, isRole), writes(run, e.Node, at, isTerm)
+	if leader == "" || len(terms) == 0 {
+		return false
+	}
+	for i := terms[len(terms)-1].at; i <= at; i++ {
+		if (i == at || run[i+1].At != run[i].At) && valueAt(run, e.Node, i, isRole) == leader {
+			return false
+		}
+	}
+	return true
+}
+
+// remembersVote reports whether a server has the term and the vote of the event first again after its last restart.
+func remembersVote(run []simnet.Event, first, until int) bool {
+	node, restored := run[first].Node, 0
+	for at := first; at < until; at++ {
+		if _, ok := run[at].Value.(figure2.Variables); ok && run[at].Node == node && isRestore(run, write{at: at}) {
+			restored = at
+		}
+	}
+	same := func(matches func(string) bool) bool {
+		before := valueAt(run, node, first, matches)
+		return before != "" && before == valueAt(run, node, restored, matches)
+	}
+	return restored > 0 && same(isTerm) && same(named("vote"))
+}
+
+// confirm corrects the faulty step of a failure if the variables contradict its cause.
+func confirm(f *Failure) {
+	d := f.Verdict.Departures[0]
+	switch d.Name {
+	case figure2.ForgottenVote.Name:
+		if len(d.Because) == 0 || !remembersVote(f.Run, d.Because[0], d.At) {
+			return
+		}
+		d.Mistake = figure2.SecondVote
+		d.Text += "; it did restore that vote"
+	case figure2.NoElection.Name, figure2.NoMajority.Name, figure2.OldVotes.Name:
+		if !lateSender(f.Run, d.At) {
+			return
+		}
+		d.Mistake, d.Because = figure2.NotLeader, nil
+		d.Text = fmt.Sprintf("s%d sends AppendEntries with its new term, although its role is not leader in that term",
+			f.Run[d.At].Node)
+	}
+	f.Verdict.Departures = slices.Concat([]figure2.Finding{d}, f.Verdict.Departures[1:])
+}
+
+// quoteStall quotes the sender and the handler of the last messages on which a liveness finding rests.
+func (p *Program) quoteStall(f *Failure) (quotes []Quote) {
+	for _, kind := range []simnet.Kind{simnet.Sent, simnet.ReplySent} {
+		for _, at := range slices.Backward(f.Verdict.Stall.Because) {
+			if at < len(f.Run) && f.Run[at].Kind == kind {
+				quotes = append(quotes, p.quote(other(f.Run[at]), f.Run[at].Site)...)
+				break
+			}
+		}
+	}
+	return quotes
+}
