@@ -2,6 +2,7 @@ package lab
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -43,6 +44,9 @@ type Result struct {
 	// violation after stalls that has no faulty step comes last.
 	Failure *task.Report
 
+	// Kinds has the lowest seed of each violated property, and of "deadlock".
+	Kinds map[string]uint64 `json:",omitempty"`
+
 	// Stalled is a run in which the servers did not recover, or nil. Stalls counts such runs without a departure.
 	Stalled *task.Report
 	Stalls  int
@@ -61,6 +65,13 @@ type Result struct {
 // ElectionsOnly reports whether there were leaders, but none was seen to send a client's command.
 func (r *Result) ElectionsOnly() bool {
 	return r.Leads && !r.Replicates && r.Failure == nil && r.Trouble == nil
+}
+
+// OtherKinds returns the keys of Kinds other than that of Failure, in order.
+func (r *Result) OtherKinds() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(r.Kinds)), func(kind string) bool {
+		return r.Failure != nil && kind == what(*r.Failure)
+	})
 }
 
 // A Departure is a kind of departure from Figure 2.
@@ -107,7 +118,7 @@ func (r *Result) add(run task.Report) {
 		one.Unclear[field]++
 	}
 	if isGrave(&run) {
-		one.Failure = &run
+		one.Failure, one.Kinds = &run, map[string]uint64{what(run): run.Seed}
 	} else if run.Verdict.Stall != nil {
 		if one.Stalled = &run; len(run.Verdict.Departures) == 0 {
 			one.Stalls = 1
@@ -123,6 +134,14 @@ func (r *Result) add(run task.Report) {
 func (r *Result) include(o *Result) {
 	if isGrave(o.Failure) && (!isGrave(r.Failure) || tellsMore(o.Failure, r.Failure)) {
 		r.Failure = o.Failure
+	}
+	for kind, seed := range o.Kinds {
+		if r.Kinds == nil {
+			r.Kinds = map[string]uint64{}
+		}
+		if known, ok := r.Kinds[kind]; !ok || seed < known {
+			r.Kinds[kind] = seed
+		}
 	}
 	// A liveness failure without a departure is preferred.
 	if o.Stalled != nil && (r.Stalled == nil ||

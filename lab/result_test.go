@@ -44,6 +44,9 @@ func TestMerge(t *testing.T) {
 			if all.Runs != runs || all.Failure.Seed != failure || all.Departures[0].Name != figure2.Truncated.Name {
 				t.Fatalf("%d runs: got %+v, expected the failure of seed %d", runs, all, failure)
 			}
+			if others := all.OtherKinds(); runs == 7 && (len(others) != 1 || all.Kinds[others[0]] != 6) {
+				t.Fatalf("the other kinds are %q of %v, expected that of seed 6", others, all.Kinds)
+			}
 			if first == nil {
 				first = all
 			} else if !reflect.DeepEqual(first, all) {

@@ -64,6 +64,9 @@ func (p *printer) labQuotes(quotes []lab.Quote) {
 
 // labOthers lists the findings of a search other than the one that was explained.
 func (p *printer) labOthers(r *lab.Result) {
+	for _, kind := range r.OtherKinds() {
+		p.Entry("also found", fmt.Sprintf("seed %d: %s", r.Kinds[kind], kind))
+	}
 	for _, t := range r.Troubles {
 		if t != r.Trouble {
 			p.Entry("also found", t.Error())
