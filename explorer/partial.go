@@ -68,9 +68,10 @@ func (p *partial) visit(states []newState) {
 // lookForLassos searches the expanded states among the first n. It sets the answers for the violated properties, and
 // reports whether there are any. A step to another state counts as enabled, so a lasso is fair in the whole model.
 func lookForLassos(s *search, n int, stop func() error) bool {
-	violated := slices.ContainsFunc(s.findings, func(f finding) bool { return !f.witness })
+	// A failed assertion leaves the steps and the atoms of its state incomplete.
+	ends := func(f finding) bool { return isAssertion(f.property) || !f.witness && !s.opts.Continue }
 	question, err := s.machine.Processes()
-	if err != nil || s.failure != nil || s.hung() || violated && !s.opts.Continue {
+	if err != nil || s.failure != nil || s.hung() || slices.ContainsFunc(s.findings, ends) {
 		return false
 	}
 	t := s.newTemporal(context.Background(), question != "")
