@@ -21,13 +21,17 @@ type simulator struct {
 	pattern  *option[string]
 	patience *option[time.Duration]
 	verbose  *option[bool]
+	all      *option[bool]
+	short    *option[bool]
+	stall    *option[time.Duration]
 }
 
-const simHelp = `Runs the simulation tests of a Go package with one seed after another until a run fails. It
+const simHelp = `Runs the tests of a Go package in a simulator, with one seed after another until a run fails. It
 then repeats and shrinks the failure, and prints its story. The seed decides the order of
 goroutines, their stalls, random numbers and network faults. No source file is changed.
 
-A simulation test wraps its body in simnet.Test, from github.com/mcheck/mcheck/simnet:
+Ordinary tests run as they are, and each gets its own verdict. If some test wraps its body in
+simnet.Test, from github.com/mcheck/mcheck/simnet, only such tests run:
 
   func TestQueue(t *testing.T) {
       simnet.Test(t, func(t *testing.T) { ... })
@@ -46,6 +50,7 @@ failed. A result without a failure is not a proof.`
 // Sim is the command that runs the simulation tests of a Go package.
 func Sim(a *app) *cobra.Command {
 	s := &simulator{testRunner: newTestRunner(a), pattern: name(), patience: duration(), verbose: boolean()}
+	s.all, s.short, s.stall = boolean(), boolean(), duration()
 	cmd := &cobra.Command{
 		Use: "sim [PACKAGE]", Short: "test a Go package under simulated schedules and faults",
 		Long: simHelp, GroupID: groupVerbs,
@@ -59,6 +64,9 @@ func Sim(a *app) *cobra.Command {
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.Var(s.pattern, "run", "run only the tests and subtests that match `REGEXP`, as go test does")
+	addSwitch(f, s.all, "all", "also run the ordinary tests if some test calls simnet.Test")
+	addSwitch(f, s.short, "short", "tell long tests to shorten their run, as go test does")
+	f.Var(s.stall, "stall", "let goroutines of ordinary tests stall this long, so that timers fire")
 	f.Var(s.time, "time", "time to spend on runs, without compiling and shrinking (default 1m)")
 	f.Var(s.seeds, "seeds", "run `N` seeds, or until one fails, instead of running for --time")
 	f.Var(s.seed, "seed", "first seed (default 1)")
@@ -94,6 +102,7 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 		return err
 	}
 	job := grade.Sim{Job: common, Tests: s.pattern.value, Patience: s.patience.value}
+	job.All, job.Short, job.MaxStall = s.all.value, s.short.value, s.stall.value
 	if s.verbose.value {
 		job.Output = s.err
 	}

@@ -41,6 +41,9 @@ type Step struct {
 	Op   string        `json:"op,omitempty"`   // such as "after select"; empty for any
 	For  time.Duration `json:"for,omitempty"`
 	Skip int           `json:"skip,omitempty"`
+
+	// Turns, in place of For, is how many turns the goroutine gives to others that can run. No time passes.
+	Turns int `json:"turns,omitempty"`
 }
 
 // An Action is what a step does.

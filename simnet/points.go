@@ -36,7 +36,17 @@ func SetPointPolicy(p PointPolicy) { policy = p }
 var operations = []string{
 	"before send", "before receive", "after receive", "before select", "after select", "before close",
 	"before Lock", "after Unlock", "after go", "at Gosched", "after send",
+	"before an atomic operation", "before a sync.Map operation", "before a sync.Cond operation", "before Context.Err",
 }
+
+// firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
+const firstFine = 11
+
+// These are set in ordinary.go, if the standard library has the hooks.
+var (
+	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation
+	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
+)
 
 // A site is an operation in the source of the program at which goroutines may yield or stall.
 type site struct {
@@ -98,6 +108,9 @@ var standardSource = sync.OnceValue(func() string {
 func ownCode(pkg, file string) bool {
 	if !strings.HasSuffix(file, ".go") || strings.HasPrefix(file, standardSource()) {
 		return false
+	}
+	if pkg == reflect.TypeFor[site]().PkgPath() { // which may be a copy in the user's module
+		return strings.HasSuffix(file, "_test.go")
 	}
 	mcheck := strings.TrimSuffix(reflect.TypeFor[site]().PkgPath(), "simnet")
 	rest, ours := strings.CutPrefix(pkg, mcheck)

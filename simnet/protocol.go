@@ -28,6 +28,10 @@ type Task struct {
 	Seed    uint64 `json:"seed"`
 	Plan    *Plan  `json:"plan,omitempty"` // if set, it is followed, and no faults or stalls are drawn
 
+	// Ordinary simulates a test that does not call Test. Its goroutines are only reordered, unless MaxStall is set.
+	Ordinary bool          `json:"ordinary,omitempty"`
+	MaxStall time.Duration `json:"maxStall,omitempty"`
+
 	// A run reports its events when it fails. NoEvents turns that off. AllEvents reports each at once instead, so that
 	// they survive a panic.
 	NoEvents  bool `json:"noEvents,omitempty"`

@@ -22,6 +22,7 @@ type scheduler struct {
 type visits struct {
 	at    time.Time     // of the last visit
 	count int           // of the visits at that time
+	total int           // of all visits
 	next  time.Duration // the strategy stalls no goroutine here before this time
 }
 
@@ -32,6 +33,7 @@ type disturbance struct {
 	yield float64
 	links []Step        // the Partition and Heal steps of the plan
 	over  chan struct{} // closed when stalls end
+	fine  bool          // see firstFine
 
 	// Guarded by net.mu.
 	plan    *Plan
@@ -39,6 +41,7 @@ type disturbance struct {
 	draw    *Stalls
 	drawn   int
 	stopped bool
+	asleep  []*time.Timer // of the stalls that may not have ended
 }
 
 // disturb makes goroutines of the current simulation yield and stall as planned, in the place of any earlier plan.
@@ -46,7 +49,7 @@ type disturbance struct {
 // when it begins, under n.mu, and recorded as an event. After stop no goroutine is stalled.
 func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 	d := &disturbance{
-		net: n, seed: p.Seed, yield: p.Yield, over: make(chan struct{}),
+		net: n, seed: p.Seed, yield: p.Yield, over: make(chan struct{}), fine: p.Nodes == 0,
 		plan: p, ahead: map[string][]Step{}, draw: p.Stalls,
 	}
 	for _, s := range p.Steps {
@@ -76,11 +79,14 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 // atPoint is the hook of the runtime.
 func atPoint(op uint8, pc uintptr) {
 	s := current.Load()
+	d := s.planned.Load()
+	if op >= firstFine && (d == nil || !d.fine) {
+		return
+	}
 	at := siteAt(op, pc)
 	if at == nil {
 		return
 	}
-	d := s.planned.Load()
 	if d != nil {
 		if !d.net.mu.TryLock() {
 			return // this is a callback of the network, which must not influence the run
@@ -97,6 +103,7 @@ func atPoint(op uint8, pc uintptr) {
 		v.at, v.count = now, 0
 	}
 	v.count++
+	v.total++
 	switch {
 	case v.count >= cmp.Or(max(policy.Patience, 0), defaultPatience):
 		s.rest(d, at, now)
@@ -142,12 +149,18 @@ func (d *disturbance) stall(at *site, v *visits) bool {
 	if d.draw == nil && len(d.ahead) == 0 {
 		return false
 	}
-	length := d.begin(at, v)
-	if length <= 0 {
-		return false
+	step := d.begin(at, v)
+	for range step.Turns {
+		yield()
 	}
-	timer := time.NewTimer(length)
+	if step.For <= 0 {
+		return step.Turns > 0
+	}
+	timer := time.NewTimer(step.For)
 	defer timer.Stop()
+	d.net.mu.Lock()
+	d.asleep = append(d.asleep, timer)
+	d.net.mu.Unlock()
 	select {
 	case <-timer.C:
 	case <-d.over:
@@ -155,8 +168,26 @@ func (d *disturbance) stall(at *site, v *visits) bool {
 	return true
 }
 
-// begin returns for how long the calling goroutine stalls, and records that.
-func (d *disturbance) begin(at *site, v *visits) time.Duration {
+// wakeStalled ends the stalls that are under way, and reports whether there were any. They must not count as blocked
+// for synctest.Wait.
+func (d *disturbance) wakeStalled() (woken bool) {
+	if d == nil {
+		return false
+	}
+	d.net.mu.Lock()
+	defer d.net.mu.Unlock()
+	for _, timer := range d.asleep {
+		if timer.Stop() {
+			timer.Reset(0)
+			woken = true
+		}
+	}
+	d.asleep = nil
+	return woken
+}
+
+// begin returns the stall of the calling goroutine, or a zero Step, and records it.
+func (d *disturbance) begin(at *site, v *visits) Step {
 	n := d.net
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -164,22 +195,24 @@ func (d *disturbance) begin(at *site, v *visits) time.Duration {
 	node := NoNode
 	if p := (*Node)(owner()); p != nil && p.net == n {
 		if n.up[p.id] != p {
-			return 0
+			return Step{}
 		}
 		node = p.id
 	}
 	if d.stopped || node == NoNode && policy.NodesOnly {
-		return 0
+		return Step{}
 	}
 	ahead := d.ahead[at.place]
 	if i := slices.IndexFunc(ahead, func(s Step) bool { return s.due(step, node) }); i >= 0 {
-		step.For = ahead[i].For
+		step.For, step.Turns = ahead[i].For, ahead[i].Turns
 		d.ahead[at.place] = slices.Delete(ahead, i, i+1)
+	} else if d.draw != nil && d.draw.Switches {
+		step.Turns = d.drawSwitch(at, v, step.At)
 	} else if d.draw != nil {
 		step.For = d.drawStall(at, v, node, step.At)
 	}
-	if step.For <= 0 {
-		return 0
+	if step.For <= 0 && step.Turns <= 0 {
+		return Step{}
 	}
 	if node != NoNode {
 		step.Nodes = []int{node}
@@ -191,7 +224,7 @@ func (d *disturbance) begin(at *site, v *visits) time.Duration {
 		e.Site = at.file
 	}
 	n.record(e)
-	return step.For
+	return step
 }
 
 // due reports whether the planned stall s applies to a visit of its Site by a goroutine of a node.

@@ -17,6 +17,9 @@ type Stalls struct {
 	// AtPartitions puts all stalls on the nodes that a partition of the plan cuts off, and makes them outlast it. A
 	// goroutine then continues with what it knew before the partition, in a system that has moved on without it.
 	AtPartitions bool `json:"atPartitions,omitempty"`
+
+	// Switches draws stalls with Turns, during which no timer fires. Only Share applies to them.
+	Switches bool `json:"switches,omitempty"`
 }
 
 // maxStalls is how many stalls a run draws at most.
@@ -33,6 +36,7 @@ const (
 	keyTaken
 	keyLength
 	keyMode
+	keyProcessors
 )
 
 // DrawYields sets p.Yield from the seed: goroutines yield never in some runs, and at half of the sites in others.
@@ -86,6 +90,18 @@ func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration
 		v.next += time.Duration(2 * chance(d.seed, keyGap, at.hash, uint64(now), uint64(v.count)) * float64(s.Gap))
 	}
 	return length
+}
+
+// drawSwitch returns how many turns a goroutine gives away at a site, or 0. Later visits are less likely to be hit, so
+// that a loop does not use up all steps.
+func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
+	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
+	if d.drawn >= maxStalls || chance(d.seed, keyPicked, at.hash) >= d.draw.Share ||
+		ofVisit(keyTaken) >= min(0.5, 4/float64(v.total)) {
+		return 0
+	}
+	d.drawn++
+	return int(logUniform(1, 500, ofVisit(keyLength)))
 }
 
 // lengthAnywhere draws a stall without regard to the other faults. The same sites are picked throughout the run.

@@ -143,7 +143,10 @@ func (r *simulation) observe(e Event) {
 	defer r.mu.Unlock()
 	if step, ok := e.Value.(Step); ok && e.Kind == Stalled {
 		Report{Kind: ReportStep, At: e.At, Step: &step}.send()
-		e.Text = "for " + step.For.String()
+		e.Text, e.Value = "", nil
+		if step.Turns == 0 {
+			e.Text = "for " + step.For.String()
+		}
 	}
 	if !r.task.NoEvents {
 		r.unsent = append(r.unsent, e)

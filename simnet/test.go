@@ -19,6 +19,7 @@ type settings struct {
 	timeout    time.Duration
 	allowLeaks bool
 	maxStall   time.Duration // 0 for the default, negative for none
+	switches   bool          // goroutines are only reordered
 }
 
 // Seeds sets how many seeds, from 1 on, plain go test runs. The default is 3. It has no effect on mcheck sim.
@@ -125,6 +126,7 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 		misuse(t, fmt.Sprintf("Limits.Nodes is %v; expected positive numbers", limits.Nodes))
 	}
 	r.clustered = true
+	switchInOnce(false)
 	r.endStalls()
 	r.limit.Add(int64(limits.Length))
 	plan := r.clusterPlan(limits)
@@ -234,10 +236,14 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 		r.t, r.net = t, New(r.seed, Conditions{})
 		if r.task != nil {
 			r.net.observe = r.observe
+			setProcessors(2 + int(7*chance(r.seed, keyProcessors)))
+			switchInOnce(true)
 		}
 		plan := Plan{Seed: r.seed}
 		if given := r.given(); given != nil {
 			plan.Steps, plan.Yield = given.Steps, given.Yield
+		} else if r.switches {
+			plan.Stalls = &Stalls{Switches: true, Share: logUniform(0.05, 1, chance(r.seed, keyShare))}
 		} else {
 			r.drawStalls(&plan, 100*time.Millisecond)
 		}

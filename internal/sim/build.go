@@ -22,7 +22,15 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		return nil, err
 	}
 	overlay := filepath.Join(dir, "overlay.json")
-	if err := setup.WriteOverlay(overlay, nil); err != nil {
+	var replace map[string]string
+	if setup.Net {
+		if replace, err = t.overlay(dir); err != nil {
+			return nil, err
+		}
+	} else if len(t.ordinary) > 0 {
+		return nil, fmt.Errorf("nothing was simulated: %s", setup.Warning)
+	}
+	if err := setup.WriteOverlay(overlay, replace); err != nil {
 		return nil, err
 	}
 	debug := "tracebacklabels=1"
@@ -38,7 +46,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		env:  []string{"GOMAXPROCS=1", "GOTRACEBACK=single", "GODEBUG=" + debug},
 	}
 	build := testproc.Build{
-		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir,
+		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir, Replace: replace,
 		Flags: append(setup.Flags(), "-vet=off", "-overlay="+overlay),
 	}
 	problems, err := build.Compile(ctx)

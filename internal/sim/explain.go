@@ -15,6 +15,8 @@ type Failure struct {
 	Again int  // how many repetitions of Found failed in the same way
 	Times int  // how many repetitions there were
 	Cut   bool // shrinking was ended by a limit
+
+	ordinary bool // the test does not call simnet.Test, so its options are no remedy
 }
 
 const (
@@ -25,7 +27,7 @@ const (
 
 // Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
 func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
-	f := &Failure{Run: found, Found: found}
+	f := &Failure{Run: found, Found: found, ordinary: p.Ordinary(found.Test)}
 	defer func() { f.Problem.doubtDeadlock() }()
 	if found.Problem.stuck() {
 		return f, nil

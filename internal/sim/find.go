@@ -17,6 +17,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,37 +39,59 @@ type Target struct {
 	Name string
 
 	candidates []string          // the test functions that may call simnet.Test
+	ordinary   []string          // the others, if they are to be run
+	pkg        string            // the name of the package
+	module     *module           // nil outside a module
+	linked     bool              // its tests import simnet
+	own        []string          // the Go files of the main modules
 	shown      map[string]string // the short names of the directories of the user's code and its dependencies
 	sources    []string          // the Go files outside the standard library
 }
 
 // listed is a package as go list describes it.
 type listed struct {
-	ImportPath, Dir, ForTest           string
+	ImportPath, Dir, ForTest, Name     string
 	Standard, DepOnly                  bool
 	Deps                               []string
 	GoFiles, TestGoFiles, XTestGoFiles []string
 	IgnoredGoFiles                     []string
 	Error                              *struct{ Err string }
-	Module                             *struct{ Main bool }
+	Module                             *module
 }
 
-// Find loads the packages with simulation tests that a directory or a pattern of the go command stands for. It is an
-// error if there are none.
+type module struct {
+	Main      bool
+	Path, Dir string
+}
+
+// Find loads the packages with simulation tests that a directory or a pattern of the go command stands for. If no test
+// calls simnet.Test, it loads the ordinary tests. It is an error if there are none.
 func Find(ctx context.Context, pattern string) ([]*Target, error) {
+	return FindAll(ctx, pattern, false)
+}
+
+// FindAll is Find, but with always set it loads the ordinary tests in any case.
+func FindAll(ctx context.Context, pattern string, always bool) ([]*Target, error) {
 	packages, err := list(ctx, pattern)
 	if err != nil {
 		return nil, err
 	}
 	shown := map[string]string{}
 	var helpers []string // the files of other packages that may call simnet.Test
-	var sources []string
+	var sources, own []string
+	linked := map[string]bool{}
 	for _, p := range packages {
+		linked[p.ImportPath] = slices.ContainsFunc(p.Deps, func(dep string) bool {
+			return dep == simnetPath || strings.HasPrefix(dep, simnetPath+" ")
+		})
 		if !p.Standard && !strings.HasSuffix(p.ImportPath, ".test") {
 			sources = append(sources, p.paths(p.GoFiles)...)
 		}
 		if p.Standard || p.ImportPath == simnetPath || p.Dir == "" || strings.HasSuffix(p.ImportPath, ".test") {
 			continue
+		}
+		if p.Module != nil && p.Module.Main {
+			own = append(own, p.paths(p.GoFiles)...)
 		}
 		if dir := filepath.ToSlash(p.Dir); shown[dir] == "" {
 			shown[dir] = p.shortDir()
@@ -88,21 +111,31 @@ func Find(ctx context.Context, pattern string) ([]*Target, error) {
 		}
 		matched++
 		constrained = constrained || slices.ContainsFunc(p.IgnoredGoFiles, isTestFile)
-		tests, err := candidates(p.paths(slices.Concat(p.TestGoFiles, p.XTestGoFiles)), helpers)
+		tests, others, err := candidates(p.paths(slices.Concat(p.TestGoFiles, p.XTestGoFiles)), helpers)
 		if err != nil {
 			return nil, fmt.Errorf("%s %w: %w", p.ImportPath, testproc.ErrCompile, err)
 		}
-		if len(tests) > 0 {
+		if p.Module == nil || !p.Module.Main { // an overlay cannot add files to the module cache
+			others = nil
+		}
+		if len(tests)+len(others) > 0 {
 			found = append(found, &Target{
 				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), candidates: tests, shown: shown, sources: sources,
+				ordinary: others, pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"], own: own,
 			})
+		}
+	}
+	if !always && slices.ContainsFunc(found, func(t *Target) bool { return len(t.candidates) > 0 }) {
+		found = slices.DeleteFunc(found, func(t *Target) bool { return len(t.candidates) == 0 })
+		for _, t := range found {
+			t.ordinary = nil
 		}
 	}
 	switch {
 	case matched == 0:
 		return nil, fmt.Errorf("%s matches no package", pattern)
 	case len(found) == 0:
-		advice := "wrap the body of a test in simnet.Test of " + simnetPath
+		advice := "add a test"
 		if constrained {
 			advice += ", or set GOFLAGS=-tags=TAG if build constraints exclude its file"
 		}
@@ -117,7 +150,8 @@ func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
 
 func list(ctx context.Context, pattern string) ([]listed, error) {
 	c := child.Command(ctx, "go", "list", "-e", "-deps", "-test",
-		"-json=ImportPath,Dir,ForTest,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles,Error,Module",
+		"-json=ImportPath,Dir,ForTest,Name,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles,"+
+			"Error,Module",
 		"--")
 	if info, err := os.Stat(pattern); err == nil && info.IsDir() { // which may be in another module
 		c.Dir, pattern = pattern, "."
@@ -196,17 +230,19 @@ func (t *Target) frames(traceback string) (frames []testproc.Frame) {
 }
 
 // candidates returns the test functions that refer to simnet.Test, directly or through other declarations. Names are
-// compared without their packages or receivers, which can only add candidates. Other tests are never started, since
-// they may be slow or use the real network.
-func candidates(testFiles, helpers []string) ([]string, error) {
+// compared without their packages or receivers, which can only add candidates. It also returns the other tests.
+func candidates(testFiles, helpers []string) (wrapped, ordinary []string, err error) {
 	users := map[string][]string{} // the declarations that mention a name
 	var tests []string
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(testFiles, helpers)))) {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		imported := simnetName(file)
+		if slices.Contains(testFiles, name) {
+			ordinary = append(ordinary, testFunctions(file)...)
+		}
 		for declared, body := range declarations(file) {
 			if _, ok := body.(*ast.BlockStmt); ok && strings.HasPrefix(declared, "Test") && declared != "TestMain" &&
 				slices.Contains(testFiles, name) {
@@ -234,7 +270,22 @@ func candidates(testFiles, helpers []string) ([]string, error) {
 		}
 	}
 	slices.Sort(tests)
-	return slices.DeleteFunc(slices.Compact(tests), func(name string) bool { return !reaches[name] }), nil
+	wrapped = slices.DeleteFunc(slices.Compact(tests), func(name string) bool { return !reaches[name] })
+	slices.Sort(ordinary)
+	return wrapped, slices.DeleteFunc(slices.Compact(ordinary), func(name string) bool { return reaches[name] }), nil
+}
+
+var testName = regexp.MustCompile(`^Test($|\P{Ll})`)
+
+// testFunctions returns the functions of a file that go test runs as tests.
+func testFunctions(file *ast.File) (names []string) {
+	for _, decl := range file.Decls {
+		if d, ok := decl.(*ast.FuncDecl); ok && d.Recv == nil && testName.MatchString(d.Name.Name) &&
+			d.Name.Name != "TestMain" {
+			names = append(names, d.Name.Name)
+		}
+	}
+	return names
 }
 
 // simnetName returns the name under which a file imports simnet, or "".

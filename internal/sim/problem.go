@@ -245,6 +245,9 @@ func (p *Program) assertion(r *Run) *Problem {
 				problem.Message = ""
 			}
 			problem.Message += m.text
+			if found := testifyError.FindStringSubmatch(m.text); found != nil {
+				problem.Message = strings.Join(strings.Fields(found[1]), " ") + m.text
+			}
 			break
 		}
 	}
@@ -262,6 +265,9 @@ var (
 	printed = regexp.MustCompile(`(?m)^.*?    ((?:/|[A-Za-z]:)[^\n:]*\.go):(\d+): ?(.*(?:\n        .*)*)`)
 	asserts = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require)\.\w+\(`)
 	logs    = regexp.MustCompile(`\.Logf?\(`)
+
+	// testifyError matches the field Error of a message of testify, with up to two more lines of it.
+	testifyError = regexp.MustCompile(`\n\s*Error: +\t(.*(?:\n\t +\t.*){0,2})`)
 )
 
 func messages(output string) (all []message) {

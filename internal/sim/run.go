@@ -32,6 +32,12 @@ type Program struct {
 	// Memory limits each process, in bytes; 0 means no limit. Exceeding it is the error testproc.ErrMemory.
 	Memory uint64
 
+	// MaxStall, if positive, lets the goroutines of ordinary tests stall for so long.
+	MaxStall time.Duration
+
+	// Args are further flags of the test binary.
+	Args []string
+
 	path, dir string
 	env       []string
 }
@@ -87,6 +93,9 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	}
 	defer func() { _ = os.RemoveAll(scratch) }()
 	task.Version = simnet.ProtocolVersion
+	if p.Ordinary(task.Test) && !task.List { // to list an ordinary test is to run it without the simulator
+		task.Ordinary, task.MaxStall = true, p.MaxStall
+	}
 	encoded, err := json.Marshal(task)
 	if err != nil {
 		return nil, err
@@ -100,6 +109,10 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 		Args: []string{"-test.run=" + exactly(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"},
 		Env:  append([]string{simnet.TaskVariable + "=" + file, "TMPDIR=" + scratch, "TMP=" + scratch}, p.env...),
 	}
+	if task.Ordinary { // a subtest that waits for its turn to run in parallel would stop the clock
+		process.Args = append(process.Args, "-test.parallel=1000000")
+	}
+	process.Args = slices.Concat(p.Args, process.Args)
 	r := &Run{Package: p.Name, Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
 	var unreadable error
 	exit, err := process.Run(ctx, func(line []byte) bool {
@@ -204,6 +217,15 @@ func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Lab
 // before it calls simnet.Test is listed as skipped.
 func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	var tests []Test
+	for _, name := range p.ordinary {
+		if pattern.admits(name) {
+			test, err := p.try(ctx, name)
+			if err != nil {
+				return nil, err
+			}
+			tests = append(tests, test)
+		}
+	}
 	for _, name := range p.candidates {
 		if !pattern.admits(name) {
 			continue

@@ -30,13 +30,14 @@ type rank int
 
 const (
 	fault   rank = iota // crashes, partitions and stalls
-	effect              // requests, and what the test has recorded
+	effect              // what the test has recorded
+	request             // of clients, which go on when a system makes no progress
 	traffic             // messages and logged lines
 )
 
 // kept is how many lines of each rank a story has at most. They are the last ones. The sending of a
 // message whose receipt is kept is added.
-var kept = [...]int{fault: 40, effect: 20, traffic: 12}
+var kept = [...]int{fault: 40, effect: 20, request: 8, traffic: 12}
 
 // Kinds of lines that are not kinds of events.
 const (
@@ -92,12 +93,15 @@ func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 		case simnet.Crashed:
 			l.Text, crashed[e.Node] = who+" crashes", true
 		case simnet.Kind(simnet.Request):
-			l.Text, l.rank = fmt.Sprintf("a client makes request %d", e.Call), effect
+			l.Text, l.rank = fmt.Sprintf("a client makes request %d", e.Call), request
 		case simnet.DiskLost:
 			l.Text = who + " loses " + what
 		case simnet.Stalled:
 			place, _ := t.place(e.Site)
 			l.Text = fmt.Sprintf("a goroutine of %s stalls %s %s at %s", who, e.Text, e.Name, place)
+			if e.Text == "" {
+				l.Text = fmt.Sprintf("a goroutine lets others run %s at %s", e.Name, place)
+			}
 		case simnet.Panicked:
 			continue // it is the failure
 		case simnet.Logged:

@@ -39,3 +39,13 @@ func TestDiagramHasArrowFromTest(t *testing.T) {
 		t.Errorf("received %+v from the lane %q", got, steps[1].Node)
 	}
 }
+
+func TestRequestsDoNotDisplaceTheLastProgress(t *testing.T) {
+	r := &Run{Problem: &Problem{Message: "no progress"}, Events: []simnet.Event{{Kind: simnet.Effect, Text: "breaks"}}}
+	for range 100 {
+		r.Events = append(r.Events, simnet.Event{Kind: simnet.Kind(simnet.Request)})
+	}
+	if got := new(Target).Story(r).Lines[0].Text; got != "s0 breaks" {
+		t.Errorf("the story begins with %q", got)
+	}
+}

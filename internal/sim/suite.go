@@ -18,7 +18,7 @@ func Build(
 ) (Suite, error) {
 	var suite Suite
 	for _, t := range targets {
-		if !slices.ContainsFunc(t.candidates, pattern.admits) {
+		if !slices.ContainsFunc(slices.Concat(t.candidates, t.ordinary), pattern.admits) {
 			continue
 		}
 		own, err := os.MkdirTemp(dir, "")

@@ -19,6 +19,7 @@ type Summary struct {
 	Result  *Result
 	Failure *Failure // or nil
 	Story   Story
+	Others  []*Run // the first failures of further ordinary tests
 	Weak    string // see Program.Weak
 	Stopped string // why the work ended early, if it did
 	Next    []text.Command
@@ -52,6 +53,14 @@ func (s Summary) Conclusion() string {
 		text.Count(uint64(r.Runs), "run"), s.Package, text.Count(uint64(r.Seeds), "seed"), rounded(r.Simulated))
 }
 
+// Broken describes the first test that fails without the simulator too, or returns "".
+func (s Summary) Broken() string {
+	if i := slices.IndexFunc(s.Result.Tests, Test.FailsAnyway); i >= 0 {
+		return s.Result.Tests[i].Label() + " " + s.Result.Tests[i].Skipped
+	}
+	return ""
+}
+
 func rounded(d time.Duration) time.Duration {
 	if d < time.Minute {
 		return d.Round(time.Millisecond)
@@ -66,6 +75,8 @@ func (s Summary) WriteText(w io.Writer) error {
 	case s.Failure != nil:
 		s.Story.print(p)
 		s.printFailure(p)
+	case s.Broken() != "":
+		p.Hanging("FAILED: ", s.Broken(), 8)
 	case s.Result.Runs == 0:
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
 	default:
@@ -77,6 +88,10 @@ func (s Summary) WriteText(w io.Writer) error {
 				label = ""
 			}
 		}
+	}
+	for _, r := range s.Others {
+		p.Entry("also "+strings.ToLower(r.Problem.Verdict()),
+			fmt.Sprintf("%s, seed %d: %s", r.Label(), r.Seed, r.Problem.Summary()))
 	}
 	for _, t := range s.Result.Tests {
 		if t.Skipped != "" && t.Runs == 0 {
@@ -115,7 +130,7 @@ func (s Summary) printFailure(p *text.Printer) {
 		p.Entry("at", problem.Place)
 	}
 	printGoroutines(p, problem)
-	if hint := hints[problem.Kind]; hint != "" {
+	if hint := hints[problem.Kind]; hint != "" && !f.ordinary {
 		p.Entry("hint", hint)
 	}
 	if node := f.crashedNode(); node != "" {
@@ -124,11 +139,11 @@ func (s Summary) printFailure(p *text.Printer) {
 	}
 	long := func(s simnet.Step) bool { return s.For >= 2*time.Millisecond } // any stall shrinks to less if it can
 	timed := slices.Contains([]Kind{Assertion, Panic, Deadlock, Leak}, problem.Kind)
-	if timed && f.Plan.Nodes == 0 && slices.ContainsFunc(f.Plan.Steps, long) {
+	if timed && !f.ordinary && f.Plan.Nodes == 0 && slices.ContainsFunc(f.Plan.Steps, long) {
 		p.Entry("hint", "if the test may assume that goroutines are never delayed for so long, pass simnet.MaxStall or "+
 			"simnet.NoStalls() to simnet.Test")
 	}
-	if _, stalls := f.Faults(); problem.Kind == Outside && stalls > 0 {
+	if _, stalls := f.Faults(); problem.Kind == Outside && stalls > 0 && !f.ordinary {
 		p.Entry("hint", "a stalled goroutine needs the clock too. If it is the one that is waited for, pass "+
 			"simnet.NoStalls() to simnet.Test")
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"slices"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/child"
@@ -23,6 +24,9 @@ type Sim struct {
 	Tests    string        // selects tests, as -run of go test does
 	Patience time.Duration // if not 0, replaces sim.DefaultPatience
 	Output   io.Writer     // if set, receives what each run prints, in place of progress
+	All      bool          // also run the ordinary tests if some test calls simnet.Test
+	MaxStall time.Duration // see sim.Program
+	Short    bool          // pass -short to the tests
 }
 
 // Run runs the simulation tests of a package or a pattern. The grade is valid even if there is an error. A limit or an
@@ -59,7 +63,7 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 		return summary, err
 	}
 	defer end()
-	targets, err := sim.Find(ctx, pkg)
+	targets, err := sim.FindAll(ctx, pkg, s.All)
 	if err != nil {
 		return summary, err
 	}
@@ -73,6 +77,10 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	machine, _ := limit.Default()
 	for _, program := range suite {
 		program.Patience, program.Memory = cmp.Or(s.Patience, sim.DefaultPatience), cmp.Or(memory, machine)
+		program.MaxStall = s.MaxStall
+		if s.Short {
+			program.Args = []string{"-test.short"}
+		}
 		summary.Weak = cmp.Or(summary.Weak, program.Weak)
 	}
 	if summary.Weak != "" {
@@ -87,6 +95,7 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	case len(tests) == 0:
 		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
 	}
+	begin := time.Now()
 	summary.Result, err = s.searchSeeds(ctx, suite, tests, share)
 	if found := summary.Result.Failure; found != nil {
 		program := suite.Program(found.Package)
@@ -94,11 +103,47 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 			return sim.Summary{Package: pkg, Result: &sim.Result{}}, fmt.Errorf(
 				"a shard has failed in %s, which %s does not name here; merge in the directory of the shards", found.Package, pkg)
 		}
+		spent := time.Since(begin)
 		s.Progress.Phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
 		summary.Failure, err = program.Explain(ctx, found)
 		summary.Story = program.Story(summary.Failure.Run)
+		if err == nil && program.Ordinary(found.Test) && !s.sharded() {
+			err = s.searchOthers(ctx, suite, &summary, spent)
+		}
 	}
 	return summary, err
+}
+
+// searchOthers continues a search that has failed with the other tests, so that each gets a verdict of its own.
+func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Summary, spent time.Duration) error {
+	total := summary.Result
+	end, first := time.Now().Add(s.runTime(ctx)-spent), s.Seed
+	open := slices.Clone(total.Tests)
+	for failure := total.Failure; failure != nil; {
+		open = slices.DeleteFunc(open, func(t sim.Test) bool { return t.Label() == failure.Label() })
+		if s.Seeds > 0 {
+			s.Seeds -= int(failure.Seed - first)
+		}
+		s.Seed, first = failure.Seed, failure.Seed
+		o := s.searchOptions(ctx, len(open))
+		if s.Seeds == 0 {
+			o.Time = max(time.Until(end), 1)
+		}
+		more, err := suite.Search(ctx, open, o)
+		for i, t := range more.Tests {
+			before := open[i].Runs
+			k := slices.IndexFunc(total.Tests, func(u sim.Test) bool { return u.Label() == t.Label() })
+			total.Tests[k].Runs += t.Runs - before
+		}
+		total.Runs += more.Runs
+		if err != nil {
+			return err
+		}
+		if failure = more.Failure; failure != nil {
+			summary.Others = append(summary.Others, failure)
+		}
+	}
+	return nil
 }
 
 // seedSet returns the seeds to run, in ascending order.
@@ -142,6 +187,15 @@ func (s Sim) suggestions(summary sim.Summary) []text.Command {
 	line := s.Program + " sim " + safe.ShellWord(pkg)
 	if s.Patience > 0 {
 		line += " --patience " + s.Patience.String()
+	}
+	if s.All {
+		line += " --all"
+	}
+	if s.Short {
+		line += " --short"
+	}
+	if s.MaxStall > 0 {
+		line += " --stall " + s.MaxStall.String()
 	}
 	if pattern != "" {
 		line += " --run " + safe.ShellWord(pattern)

@@ -3,6 +3,7 @@ package grade
 import (
 	"cmp"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
@@ -66,6 +67,8 @@ func (r *SimResult) judge() error {
 			Package: cmp.Or(f.Package, s.Package), Test: f.Test, Kind: p.Kind, Place: p.Place, Goroutines: p.Goroutines,
 			Reproduced: f.Again, Repetitions: f.Times, Command: s.Next[0].Line, Plan: f.Plan, Story: s.Story.Lines,
 		}
+	case s.Broken() != "":
+		r.set(Failed, outcome.Safety, s.Broken())
 	case found.Runs == 0:
 		r.set(Incomplete, outcome.Incomplete, s.Conclusion())
 	case s.Stopped != "":
@@ -77,13 +80,19 @@ func (r *SimResult) judge() error {
 	}
 	for _, t := range found.Tests {
 		row := Test{Name: t.Label(), Verdict: r.Verdict, Runs: t.Runs}
+		other := slices.IndexFunc(s.Others, func(o *sim.Run) bool { return o.Label() == t.Label() })
 		switch {
 		case f != nil && f.Label() == t.Label():
 			row.Failed, row.Message, row.Seed = 1, r.Message, r.Seed
+		case other >= 0:
+			o := s.Others[other]
+			row.Verdict, row.Failed, row.Message, row.Seed = o.Problem.Verdict(), 1, o.Problem.Summary(), &o.Seed
+		case t.FailsAnyway():
+			row.Verdict, row.Failed, row.Message = Failed, 1, t.Skipped
 		case t.Runs == 0:
 			row.Verdict, row.Message = Incomplete, cmp.Or(t.Skipped, s.Stopped, "another test failed first")
 			row.Skipped = found.Runs > 0 // a result with nothing but skipped tests must not pass
-		case f != nil:
+		case f != nil || s.Broken() != "":
 			row.Verdict = Undecided
 		case r.Verdict == Incomplete:
 			row.Message = r.Message

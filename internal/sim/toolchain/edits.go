@@ -29,13 +29,17 @@ const addedName = "mcheck_sim.go"
 type patch struct {
 	edits []edit
 	added map[string]string // the new file of a package, by its import path
+	files map[string]string // further new files, by their path in GOROOT/src
 	tags  []string          // tell simnet that the hooks exist
 }
 
 func (p patch) and(q patch) patch {
-	added := maps.Clone(p.added)
-	maps.Copy(added, q.added)
-	return patch{slices.Concat(p.edits, q.edits), added, slices.Concat(p.tags, q.tags)}
+	added, files := map[string]string{}, map[string]string{}
+	for _, part := range []patch{p, q} {
+		maps.Copy(added, part.added)
+		maps.Copy(files, part.files)
+	}
+	return patch{slices.Concat(p.edits, q.edits), added, files, slices.Concat(p.tags, q.tags)}
 }
 
 const (
@@ -47,7 +51,7 @@ var network = patch{
 	edits: netEdits,
 	added: map[string]string{"net": addedNet, "net/http": "package http\n\nvar simLife func() string\n"},
 	tags:  []string{netTag},
-}
+}.and(ordinary)
 
 var scheduler = patch{
 	edits: slices.Concat(turnEdits, randomEdits, pointEdits, lockEdits),

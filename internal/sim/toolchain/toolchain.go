@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -26,7 +27,8 @@ type Options struct {
 	Env  []string // added to the environment of the go command
 	Race bool     // the build uses the race detector
 
-	// Net also edits packages net and net/http, so that they use the simulated network.
+	// Net also edits packages net and net/http, so that they use the simulated network, and makes the edits of
+	// tests.go.
 	Net bool
 
 	// Cache is the directory for the edited files. The default is mcheck/toolchain in the user's cache directory.
@@ -53,6 +55,7 @@ type Setup struct {
 
 	program string
 	tags    []string
+	ldflags string // of GOFLAGS
 	options Options
 }
 
@@ -69,7 +72,8 @@ const Variable = "MCHECK_SCHEDULER"
 // Flags returns the flags of the build, other than -overlay. They include -race if Options.Race is set.
 func (s *Setup) Flags() []string {
 	// Without tables for debuggers a program links in half the time.
-	flags := []string{"-trimpath=false", "-tags=" + strings.Join(s.tags, ","), "-ldflags=-checklinkname=0 -s -w"}
+	link := strings.TrimSpace("-ldflags=-checklinkname=0 -s -w " + s.ldflags)
+	flags := []string{"-trimpath=false", "-tags=" + strings.Join(s.tags, ","), link}
 	if s.options.Race {
 		flags = append(flags, "-race")
 	}
@@ -124,11 +128,12 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 		return nil, cmp.Or(ctx.Err(), fmt.Errorf("go env: %w", err))
 	}
 	plain.GOROOT, plain.tags = in.GOROOT, userTags(in.GOFLAGS)
+	plain.ldflags = flagValue(in.GOFLAGS, "ldflags")
 
 	const realNet = "net.Dial and net.Listen use the real network"
 	s, err := plain.edited(ctx, in, scheduler)
 	if err == nil && o.Net {
-		if both, err := plain.edited(ctx, in, scheduler.and(network)); err != nil {
+		if both, err := plain.edited(ctx, in, network.and(scheduler)); err != nil {
 			s.Warning = fmt.Sprintf("cannot edit package net of %s (%v); %s", in.GOVERSION, err, realNet)
 		} else {
 			s = both
@@ -153,13 +158,21 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 }
 
 // userTags returns the build tags in GOFLAGS, which a -tags flag would otherwise override.
-func userTags(goflags string) (tags []string) {
-	for flag := range strings.FieldsSeq(goflags) {
-		if list, ok := strings.CutPrefix(strings.TrimLeft(flag, "-"), "tags="); ok {
-			tags = strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
+func userTags(goflags string) []string {
+	return strings.FieldsFunc(flagValue(goflags, "tags"), func(r rune) bool { return r == ',' })
+}
+
+// goflag matches an entry of GOFLAGS, which may be quoted as a whole.
+var goflag = regexp.MustCompile(`"([^"]*)"|'([^']*)'|(\S+)`)
+
+// flagValue returns the last value of a flag in GOFLAGS.
+func flagValue(goflags, name string) (value string) {
+	for _, m := range goflag.FindAllStringSubmatch(goflags, -1) {
+		if v, ok := strings.CutPrefix(strings.TrimLeft(m[1]+m[2]+m[3], "-"), name+"="); ok {
+			value = v
 		}
 	}
-	return tags
+	return value
 }
 
 // edited returns s with the edits, which it has seen compile.
@@ -174,6 +187,7 @@ func (s Setup) edited(ctx context.Context, in installed, p patch) (*Setup, error
 	for dir, text := range p.added {
 		files[dir+"/"+addedName] = text
 	}
+	maps.Copy(files, p.files)
 	cache := cacheDir(s.options.Cache, in.GOCACHE)
 	if within(in.GOMODCACHE, in.GOROOT) {
 		if s.GOROOT, err = alias(cache, in.GOROOT); err != nil {

@@ -1,0 +1,122 @@
+package sim
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// This file runs ordinary tests: those that do not call simnet.Test.
+
+// linkFile puts simnet into a test binary. The simulated clock needs the timers of Go 1.23.
+const linkFile = "//go:debug asynctimerchan=0\n\npackage %s_test\n\nimport _ %q\n"
+
+// overlay writes the files that the build reads in place of the user's, or in addition, and returns them by their path.
+func (t *Target) overlay(dir string) (map[string]string, error) {
+	files := map[string][]byte{}
+	for _, name := range t.own {
+		source, err := os.ReadFile(name)
+		if err != nil {
+			return nil, err
+		}
+		if changed := toolchain.WithAtomicPoints(source); !bytes.Equal(changed, source) {
+			files[name] = changed
+		}
+	}
+	if len(t.ordinary) > 0 {
+		library := simnetPath
+		if !t.linked {
+			library = t.module.Path + "/mcheck_simnet"
+			if err := copySimnet(files, filepath.Join(t.module.Dir, "mcheck_simnet")); err != nil {
+				return nil, err
+			}
+		}
+		files[filepath.Join(t.Dir, "mcheck_sim_test.go")] = fmt.Appendf(nil, linkFile, t.pkg, library)
+	}
+	replace := map[string]string{}
+	for name, content := range files {
+		replace[name] = filepath.Join(dir, fmt.Sprintf("%d-%s", len(replace), filepath.Base(name)))
+		if err := os.WriteFile(replace[name], content, 0o666); err != nil {
+			return nil, err
+		}
+	}
+	return replace, nil
+}
+
+// copySimnet adds the files of simnet as a package of the user's module, each with the language version that it needs.
+func copySimnet(files map[string][]byte, dir string) error {
+	names, err := fs.Glob(simnet.Sources, "*.go")
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
+		if isTestFile(name) || name == "sources.go" {
+			continue
+		}
+		source, err := simnet.Sources.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		if tagged, ok := bytes.CutPrefix(source, []byte("//go:build ")); ok {
+			source = append([]byte("//go:build go1.25 && "), tagged...)
+		} else {
+			source = append([]byte("//go:build go1.25\n\n"), source...)
+		}
+		files[filepath.Join(dir, name)] = source
+	}
+	return nil
+}
+
+// The beginnings of Test.Skipped for an ordinary test that is left out of the search.
+const (
+	failsAnyway  = "fails without the simulator too: "
+	notSimulated = "cannot be simulated: "
+)
+
+// FailsAnyway reports whether the test fails under plain go test as well.
+func (t Test) FailsAnyway() bool { return strings.HasPrefix(t.Skipped, failsAnyway) }
+
+// trials is the number of seeds with which an ordinary test may fail undisturbed before it is left out.
+const trials = 8
+
+// try runs an ordinary test undisturbed. Only a test that can pass in a simulation is searched, since otherwise a
+// failure says nothing about the schedule.
+func (p *Program) try(ctx context.Context, name string) (Test, error) {
+	test := Test{Package: p.Name, Name: name}
+	var problem *Problem
+	for seed := uint64(1); seed <= trials && (problem == nil || !problem.stuck()); seed++ {
+		r, err := p.run(ctx, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true})
+		if err != nil {
+			return test, err
+		}
+		if r.Skipped {
+			test.Skipped = r.skipReason()
+		}
+		if problem = r.Problem; problem == nil {
+			return test, nil
+		}
+	}
+	reason := strings.TrimPrefix(problem.Summary(), "the test "+notSimulated)
+	if problem.stuck() || problem.Kind == Unsupported {
+		test.Skipped = notSimulated + reason
+		return test, nil
+	}
+	plain, err := p.run(ctx, simnet.Task{Test: name, List: true})
+	if err == nil && plain.Problem != nil && !plain.Problem.stuck() {
+		test.Skipped = failsAnyway + plain.Problem.Summary()
+	} else {
+		test.Skipped = notSimulated + "it fails in every undisturbed simulation: " + reason
+	}
+	return test, err
+}
+
+// Ordinary reports whether a test does not call simnet.Test.
+func (t *Target) Ordinary(test string) bool { return slices.Contains(t.ordinary, test) }

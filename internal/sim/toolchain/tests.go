@@ -1,0 +1,109 @@
+package toolchain
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// The points that only mcheck sim has. The numbers continue the runtime's list.
+const (
+	atAtomic  = "11"
+	atMap     = "12"
+	atCond    = "13"
+	atContext = "14"
+)
+
+const pointSignature = "simPoint(op uint8, pc uintptr)"
+
+// ordinary lets tests that know nothing of simnet run in a simulation, and adds the points that lock-free code needs.
+var ordinary = patch{
+	edits: append(finePoints(), []edit{
+		{"runtime/debug.go", "GOMAXPROCS", "",
+			"if old := simProcs; old != 0 && simulated(getg()) { if n > 0 { simProcs = n }; return old }"},
+		{"runtime/debug.go", "NumCPU", "", "if simCPUs != 0 && simulated(getg()) { return simCPUs }"},
+		{"sync/once.go", "Once.doSlow", "f()", "if simInOnce { simQuiet(-1); defer simQuiet(1) }; $0"},
+		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
+		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !simOrdinary"},
+		{"testing/testing.go", "testingSynctestTest", "go tRunner(", "t2.w = t.w; $0"}, // for the reports of subtests
+		{"testing/testing.go", "T.Deadline", "", "if simOrdinary { return }"},
+		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && simOrdinary { return }"},
+		{"testing/synctest/synctest.go", "Test", "",
+			"if simID() != 0 { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
+		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", "$0; for simWake() { $0 }"},
+	}...),
+	added: map[string]string{
+		"sync/atomic": atomicFunctions(),
+		"context":     linked("context", pointSignature),
+		"testing": "package testing\n\nvar simOrdinary bool\n\n" +
+			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
+		"testing/synctest": linked("synctest", simID) + "\nvar simWake = func() bool { return false }\n",
+	},
+	files: map[string]string{
+		"runtime/mcheck_procs.go": "package runtime\n\nvar simProcs, simCPUs int\n",
+		"sync/mcheck_once.go":     "package sync\n\nvar simInOnce bool\n",
+	},
+}
+
+func finePoints() (edits []edit) {
+	imported := map[string]bool{}
+	add := func(file, op, types, methods string) {
+		if !imported[file] {
+			imported[file] = true
+			edits = append(edits, edit{file, "", "", importSys})
+		}
+		for typ := range strings.FieldsSeq(types) {
+			for method := range strings.FieldsSeq(methods) {
+				edits = append(edits, edit{file, typ + "." + method, "", before(op)})
+			}
+		}
+	}
+	const common = "Load Store Swap CompareAndSwap"
+	add("sync/atomic/type.go", atAtomic, "Bool Pointer", common)
+	add("sync/atomic/type.go", atAtomic, "Int32 Int64 Uint32 Uint64 Uintptr", common+" Add And Or")
+	add("sync/atomic/value.go", atAtomic, "Value", common)
+	add("sync/map.go", atMap, "Map", common+" Clear LoadOrStore LoadAndDelete Delete CompareAndDelete Range")
+	add("sync/cond.go", atCond, "Cond", "Wait Signal Broadcast")
+	add("context/context.go", atContext, "cancelCtx", "Err")
+	return edits
+}
+
+// atomicFunctions returns a file with a variant of each function of sync/atomic that has a point. The functions
+// themselves cannot be edited, because the compiler replaces their calls by instructions.
+func atomicFunctions() string {
+	text := "package atomic\n\nimport (\n\"internal/runtime/sys\"\n\"unsafe\"\n)\n\n" +
+		"//go:linkname simPoint runtime.simPoint\nfunc " + pointSignature + "\n"
+	for _, name := range []string{"Int32", "Int64", "Uint32", "Uint64", "Uintptr", "Pointer"} {
+		shapes := [][3]string{
+			{"Load", "(p *T) T", "return F(p)"}, {"Store", "(p *T, v T)", "F(p, v)"},
+			{"Swap", "(p *T, v T) T", "return F(p, v)"}, {"CompareAndSwap", "(p *T, v, w T) bool", "return F(p, v, w)"},
+		}
+		typ := "unsafe.Pointer"
+		if name != "Pointer" {
+			typ = strings.ToLower(name)
+			for _, op := range []string{"Add", "And", "Or"} {
+				shapes = append(shapes, [3]string{op, "(p *T, v T) T", "return F(p, v)"})
+			}
+		}
+		for _, s := range shapes {
+			fill := strings.NewReplacer("T", typ, "F", s[0]+name).Replace
+			text += fmt.Sprintf("\nfunc Sim%s%s%s { %s; %s }\n", s[0], name, fill(s[1]), before(atAtomic), fill(s[2]))
+		}
+	}
+	return text
+}
+
+var (
+	atomicImport = regexp.MustCompile(`(?m)^\s*(?:import\s+)?"sync/atomic"`)
+	atomicCall   = regexp.MustCompile(
+		`(^|[^\w."])atomic\.((?:Load|Store|Swap|CompareAndSwap|Add|And|Or)(?:(?:Int|Uint)(?:32|64)|Uintptr|Pointer)\()`)
+)
+
+// WithAtomicPoints returns the source of a Go file in which the calls of the functions of sync/atomic are points. It
+// compiles only if Setup.Net is set.
+func WithAtomicPoints(source []byte) []byte {
+	if !atomicImport.Match(source) {
+		return source
+	}
+	return atomicCall.ReplaceAll(source, []byte("${1}atomic.Sim$2"))
+}
