@@ -48,6 +48,8 @@ func (s Summary) Conclusion() string {
 		return fmt.Sprintf("%s before any run of %s finished; nothing was checked", s.Stopped, s.Package)
 	case r.Runs == 0:
 		return fmt.Sprintf("all simulation tests of %s were skipped; nothing was checked", s.Package)
+	case s.Weak != "":
+		return fmt.Sprintf("%s was not simulated, because the standard library could not be edited", s.Package)
 	}
 	return fmt.Sprintf("No failure in %s of %s: %s, %v of simulated time. This is not a proof.",
 		text.Count(uint64(r.Runs), "run"), s.Package, text.Count(uint64(r.Seeds), "seed"), rounded(r.Simulated))
@@ -77,7 +79,7 @@ func (s Summary) WriteText(w io.Writer) error {
 		s.printFailure(p)
 	case s.Broken() != "":
 		p.Hanging("FAILED: ", s.Broken(), 8)
-	case s.Result.Runs == 0:
+	case s.Result.Runs == 0 || s.Weak != "":
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
 	default:
 		p.Hanging("", s.Conclusion(), 0)

@@ -69,7 +69,7 @@ func (r *SimResult) judge() error {
 		}
 	case s.Broken() != "":
 		r.set(Failed, outcome.Safety, s.Broken())
-	case found.Runs == 0:
+	case found.Runs == 0 || s.Weak != "":
 		r.set(Incomplete, outcome.Incomplete, s.Conclusion())
 	case s.Stopped != "":
 		r.set(Incomplete, outcome.Incomplete, s.Stopped)
