@@ -42,3 +42,21 @@ func init() {
 		return func(t *testing.T) { serve(t, task, s, f) }
 	}
 }
+
+// wakeStalled ends the stalls that are under way, and reports whether there were any. They must not count as blocked
+// for synctest.Wait.
+func (d *disturbance) wakeStalled() (woken bool) {
+	if d == nil {
+		return false
+	}
+	d.net.mu.Lock()
+	defer d.net.mu.Unlock()
+	for _, timer := range d.asleep {
+		if timer.Stop() {
+			timer.Reset(0)
+			woken = true
+		}
+	}
+	d.asleep = nil
+	return woken
+}

@@ -168,24 +168,6 @@ func (d *disturbance) stall(at *site, v *visits) bool {
 	return true
 }
 
-// wakeStalled ends the stalls that are under way, and reports whether there were any. They must not count as blocked
-// for synctest.Wait.
-func (d *disturbance) wakeStalled() (woken bool) {
-	if d == nil {
-		return false
-	}
-	d.net.mu.Lock()
-	defer d.net.mu.Unlock()
-	for _, timer := range d.asleep {
-		if timer.Stop() {
-			timer.Reset(0)
-			woken = true
-		}
-	}
-	d.asleep = nil
-	return woken
-}
-
 // begin returns the stall of the calling goroutine, or a zero Step, and records it.
 func (d *disturbance) begin(at *site, v *visits) Step {
 	n := d.net
