@@ -123,6 +123,8 @@ type Step struct {
 	Picture *picture.State
 	// Learned is what the step carries between nodes without a message; see spec.Model.Learns.
 	Learned []spec.Envelope
+	// Origin has the source position of a step of a TLA+ module, and the values that it chose. It is nil in a Go model.
+	Origin *machine.Origin
 }
 
 // Result is the answer of a run, with the evidence for it.

@@ -95,6 +95,9 @@ func (r *replayer) narrate(step machine.Instance, after []byte) Step {
 	out := r.describe(step)
 	out.Sentence, out.Bookkeeping = r.w.Sentence(step, after), r.m.IsBookkeeping(out.Action)
 	out.Learned = machine.Learned(r.w, step, after)
+	if out.Origin = machine.OriginOf(r.w, step); out.Origin != nil {
+		out.Sentence = out.Origin.Sentence
+	}
 	return out
 }
 
