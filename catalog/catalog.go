@@ -138,7 +138,24 @@ func Unread() TLAConstant { return catalog.Unread() }
 //	Greatest map[string][]string // for each other constant, the logged values that it must be at least
 //	Raises   map[string]string   // for a bounded action, the constant that each of its steps raises by one
 //	Batch    *Batch              // the messages that stand for several messages of the model
+//	Consensus *Consensus         // the vocabulary of terms, votes and leaders
 type Log = catalog.Log
+
+// Consensus is the vocabulary of the logs of a protocol with terms, votes and leaders. Patterns are regular
+// expressions.
+//
+//	Candidacy, Vote, Victory     string   // the actions that enter a new term, vote, and make a leader
+//	Variables, Fields            []string // the names of a node's variables and of message fields
+//	Relevant, Voting             string   // patterns of unread lines that may be events, or mention votes
+//	Unread                       []Hint   // what an unread line may record
+//	Snapshots                    string   // the pattern of lines that mention snapshots
+//	CheckedEvents, VictoryEvents string   // patterns of unknown events that concern an invariant, or a new leader
+type Consensus = catalog.Consensus
+
+// Hint specifies that a line may record something if it matches one pattern and not another.
+//
+//	Records, Match, Unless string // such as "a vote", and the two patterns
+type Hint = catalog.Hint
 
 // Batch describes a message of a system that stands for several consecutive messages of the model.
 //

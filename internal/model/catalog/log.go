@@ -21,7 +21,29 @@ type Log struct {
 	Raises map[string]string
 	// Batch says which messages of a system are several of the model; nil if none are.
 	Batch *Batch
+	// Consensus describes the logs of a protocol with terms, votes and leaders, as Raft has them; nil for others.
+	Consensus *Consensus
 }
+
+// Consensus is the vocabulary of a protocol with terms, votes and leaders. Patterns are regular expressions.
+type Consensus struct {
+	// Candidacy, Vote and Victory are the actions by which a node enters a new term, votes, and becomes leader.
+	Candidacy, Vote, Victory string
+	// Variables and Fields name the variables of a node and the fields of messages, to detect misspelt keys.
+	Variables, Fields []string
+	// Relevant matches the unread lines that may be events, and Voting those that mention votes.
+	Relevant, Voting string
+	// Unread lists what else an unread line may record. A log with such a line is not accepted.
+	Unread []Hint
+	// Snapshots matches the lines that mention snapshots, which the model lacks.
+	Snapshots string
+	// CheckedEvents matches the names of unknown events that may concern an invariant, and VictoryEvents those that
+	// probably announce a leader. Names are in lower case, without separators.
+	CheckedEvents, VictoryEvents string
+}
+
+// Hint specifies that a line may record something, such as "a vote", if it matches Match and not Unless.
+type Hint struct{ Records, Match, Unless string }
 
 // Batch says that a message of a system stands for several messages of the model, which are received one after the other.
 type Batch struct {
