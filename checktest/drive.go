@@ -34,7 +34,7 @@ type Driver[T, V any] struct {
 	// Its parameters after the system are those of the action. The system chooses the values of those that are left out
 	// at the end, or have the type [Any]. The function may return an error or a bool; an error or false means that the
 	// system has refused. A key such as "Hit|Miss" names one call for which the system chooses among several actions.
-	// The function must not change an argument of a Go model that has maps or pointers.
+	// Each call gets its own deep copy of the arguments.
 	Actions map[string]any
 	// Read returns the system's state. It is called after every step, and must not change the system.
 	Read func(T) V

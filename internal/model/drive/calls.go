@@ -142,7 +142,7 @@ func (cs *calls) of(h *handler, action string, args []any) *call {
 		if t == reflect.TypeFor[Any]() {
 			shown[k] = "_"
 		} else {
-			c.args[k] = clone(args[k])
+			c.args[k] = cs.model.clone(args[k])
 		}
 	}
 	key := h.name
@@ -177,7 +177,7 @@ func (cs *calls) arguments(c *call) (values []reflect.Value) {
 		case *node:
 			v, err = cs.model.state(arg.state, t, nil)
 		default:
-			v, err = cs.model.argument(clone(arg), t)
+			v, err = cs.model.argument(cs.model.clone(arg), t)
 		}
 		if err != nil {
 			abort("argument %d of the driver's %s: %w", k+1, c.handler.name, err)

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/engine/steps"
 )
 
 // node is a state of the model.
@@ -70,9 +69,8 @@ type graph struct {
 	partial  bool // edges are missing
 	excluded int  // moves
 
-	fixed   map[machine.Instance]*call // of actions whose arguments are the same in all states
-	current *node                      // in which the model's code is running, or nil
-	hops    []hop                      // from there
+	current *node // in which the model's code is running, or nil
+	hops    []hop // from there
 }
 
 func newGraph(m *machine.Model, c *Config) (*graph, error) {
@@ -84,7 +82,7 @@ func newGraph(m *machine.Model, c *Config) (*graph, error) {
 	}
 	g := &graph{
 		worker: compiled.NewWorker(), init: &handler{name: "Init"}, root: &node{expanded: true},
-		nodes: map[string]*node{}, fixed: map[machine.Instance]*call{},
+		nodes: map[string]*node{},
 		calls: calls{
 			model:    &model{Model: &own, states: compiled.NewInterpreter()},
 			labelled: map[string]*call{}, byValue: map[string]*call{},
@@ -240,14 +238,8 @@ func (g *graph) expand(n *node) []*move {
 	n.expanded = true
 	var outcomes []outcome
 	for _, h := range g.successors(n, 0) {
-		c := g.fixed[h.step]
-		if c == nil {
-			a := h.step.Action()
-			c = g.of(g.handlers[a], g.model.Actions[a].Name, g.worker.Args(h.step))
-			if g.model.Actions[a].Fixed {
-				g.fixed[h.step] = c
-			}
-		}
+		a := h.step.Action()
+		c := g.of(g.handlers[a], g.model.Actions[a].Name, g.worker.Args(h.step))
 		outcomes = append(outcomes, outcome{c, rest{h.to, []hop{h}}})
 	}
 	g.connect(n, outcomes)
@@ -337,7 +329,7 @@ func (g *graph) addRefusals(limit int) {
 		}
 		params := action.Params()
 		for k := range params.Load(nil) {
-			g.fixed[steps.InstanceOf(a, k)] = g.of(g.handlers[a], action.Name, params.Args(k))
+			g.of(g.handlers[a], action.Name, params.Args(k))
 		}
 	}
 	refusable := slices.DeleteFunc(slices.Clone(g.all), func(c *call) bool { return !c.handler.refuses })

@@ -76,20 +76,6 @@ func addressable(v reflect.Value) reflect.Value {
 	return out
 }
 
-// clone returns a copy of an argument with its own slices. One that has maps or pointers is not copied.
-func clone(arg any) any {
-	if arg == nil {
-		return nil
-	}
-	mem := codec.ScratchOf(reflect.TypeOf(arg))
-	if mem == nil {
-		return arg
-	}
-	out := reflect.New(reflect.TypeOf(arg))
-	mem.Copy(out.UnsafePointer(), addressable(reflect.ValueOf(arg)).Addr().UnsafePointer())
-	return out.Elem().Interface()
-}
-
 // position identifies parts of a Go value by their type, and by the fields of structs that lead to them, as in ".A.B".
 type position struct {
 	path string
@@ -102,6 +88,9 @@ type positions map[position]bool
 // decode stores a value of the model in out, which is at the given path.
 func (p positions) decode(v machine.Value, out reflect.Value, path string) error {
 	t := out.Type()
+	if t.Kind() == reflect.Slice || t.Kind() == reflect.Array {
+		v = indexed(v)
+	}
 	keyed := v.Kind == machine.RecordValue || v.Kind == machine.FunctionValue
 	unordered := v.Kind == machine.SetValue || v.Kind == machine.BagValue
 	if unordered && p != nil {
@@ -113,8 +102,8 @@ func (p positions) decode(v machine.Value, out reflect.Value, path string) error
 	case kind == reflect.Pointer:
 		out.Set(reflect.New(t.Elem()))
 		return p.decode(v, out.Elem(), path)
-	case kind == reflect.String, kind == reflect.Interface && t.NumMethod() == 0:
-		out.Set(reflect.ValueOf(v.String()).Convert(t))
+	case kind == reflect.String:
+		out.SetString(v.String())
 		return nil
 	case v.Kind == machine.AtomValue:
 	case kind == reflect.Struct && keyed:
@@ -140,6 +129,20 @@ func (p positions) decode(v machine.Value, out reflect.Value, path string) error
 		return nil
 	}
 	return fmt.Errorf("%scannot store the model's value %v in a %v", prefix(path), v, t)
+}
+
+// indexed returns a function on 0..n as the list of its values, and any other value as it is.
+func indexed(v machine.Value) machine.Value {
+	list := machine.Value{Kind: machine.SequenceValue}
+	for k, f := range v.Fields {
+		if f.Name == strconv.Itoa(k) {
+			list.Elems = append(list.Elems, f.Value)
+		}
+	}
+	if v.Kind != machine.FunctionValue || len(list.Elems) < len(v.Fields) {
+		return v
+	}
+	return list
 }
 
 func prefix(path string) string {
@@ -233,37 +236,19 @@ func (p positions) mapping(v machine.Value, out reflect.Value, path string) erro
 	return nil
 }
 
-// maxEnumeration is the greatest value of an enumeration that is found by its name.
-const maxEnumeration = 127
-
 // setAtom stores an atom in out, and reports whether it fits.
 func setAtom(atom any, out reflect.Value) bool {
 	text, t := fmt.Sprint(atom), out.Type()
 	name, named := atom.(string)
-	integer := out.CanInt() || out.CanUint()
 	switch {
 	case atom == nil:
 		return true
 	case t.Kind() == reflect.String:
 		out.SetString(text)
 		return true
-	case reflect.TypeOf(atom) == reflect.TypeFor[int64]() && t == reflect.TypeFor[any]():
-		out.Set(reflect.ValueOf(atom).Convert(reflect.TypeFor[int]()))
-		return true
-	case reflect.TypeOf(atom).AssignableTo(t):
-		out.Set(reflect.ValueOf(atom))
-		return true
 	case t.Kind() == reflect.Bool:
 		out.SetBool(atom == true)
 		return atom == true || atom == false
-	case named && integer && t.Implements(reflect.TypeFor[fmt.Stringer]()):
-		for k := range maxEnumeration + 1 {
-			out.Set(reflect.ValueOf(k).Convert(t))
-			if strings.EqualFold(fmt.Sprint(out.Interface()), name) {
-				return true
-			}
-		}
-		out.SetZero()
 	}
 	if named && slices.Contains([]string{"nil", "none", "null"}, strings.ToLower(name)) {
 		return true

@@ -53,12 +53,12 @@ func (v *views) want(n *node) any {
 
 func (v *views) agrees(n *node, got any) bool {
 	want := v.want(n)
-	return reflect.DeepEqual(want, got) || cmp.Equal(want, got, v.options(""))
+	return reflect.DeepEqual(want, got) || cmp.Equal(want, got, v.options("", false))
 }
 
 func (v *views) diff(n *node, got any) string {
 	want := v.want(n)
-	return cmp.Diff(want, got, v.options(""))
+	return cmp.Diff(want, got, v.options("", true))
 }
 
 func empty(a, b any) bool {
@@ -67,7 +67,8 @@ func empty(a, b any) bool {
 }
 
 // options compare the values at a path: with their unexported fields, nil equal to empty, and sets in any order.
-func (v *views) options(path string) cmp.Options {
+// For a diff, sets become sorted lists, so that it marks only the members that differ.
+func (v *views) options(path string, diff bool) cmp.Options {
 	all := cmp.Options{cmp.Exporter(func(reflect.Type) bool { return true }), cmp.FilterValues(empty, cmp.Ignore())}
 	for set := range v.sets {
 		if k := set.of.Kind(); k != reflect.Slice && k != reflect.Array && k != reflect.Map {
@@ -76,19 +77,31 @@ func (v *views) options(path string) cmp.Options {
 		here := func(p cmp.Path) bool {
 			return p.Last().Type() == set.of && strings.TrimSuffix(path+"."+p.String(), ".") == set.path
 		}
-		all = append(all, cmp.FilterPath(here, cmp.Comparer(func(a, b any) bool {
-			left, options := members(b), v.options(set.path)
-			for _, x := range members(a) {
-				k := slices.IndexFunc(left, func(y any) bool { return cmp.Equal(x, y, options) })
-				if k < 0 {
-					return false
-				}
-				left = slices.Delete(left, k, k+1)
-			}
-			return len(left) == 0
-		})))
+		option := cmp.Comparer(func(a, b any) bool { return sameMembers(a, b, v.options(set.path, false)) })
+		if diff {
+			option = cmp.Transformer("set", sortedMembers)
+		}
+		all = append(all, cmp.FilterPath(here, option))
 	}
 	return all
+}
+
+func sameMembers(a, b any, options cmp.Options) bool {
+	left := members(b)
+	for _, x := range members(a) {
+		k := slices.IndexFunc(left, func(y any) bool { return cmp.Equal(x, y, options) })
+		if k < 0 {
+			return false
+		}
+		left = slices.Delete(left, k, k+1)
+	}
+	return len(left) == 0
+}
+
+func sortedMembers(set any) []any {
+	return slices.SortedFunc(slices.Values(members(set)), func(a, b any) int {
+		return strings.Compare(identity(reflect.ValueOf(a), nil), identity(reflect.ValueOf(b), nil))
+	})
 }
 
 // members lists the elements of a slice or an array, or the keys of a map whose values are not false.
