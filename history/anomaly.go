@@ -39,7 +39,7 @@ const maxSearched = 500
 
 // suitsGraph reports whether the dependency graph should be tried before the search.
 func suitsGraph(s *Specification, operations []Operation, c Consistency) bool {
-	_, isLevel := isolationLevels[c]
+	_, isLevel := isolationLevels[c.base()]
 	name := s.builtIn()
 	if !isLevel || name != "list" && name != "register" {
 		return c.graphOnly()
@@ -57,7 +57,8 @@ func checkGraph(l *limits, s *Specification, operations []Operation, c Consisten
 		r.Limit = "the dependency graph supports only appends and reads of lists, or writes and reads of registers"
 		return r
 	}
-	found := depgraph.Check(l, h, isolationLevels[c])
+	h.Sessions, h.RealTime = c != c.base(), c == StrongSnapshot
+	found := depgraph.Check(l, h, isolationLevels[c.base()])
 	switch a := found.Anomaly; {
 	case found.Holds:
 		r.Verdict = Holds
@@ -93,12 +94,7 @@ func transactionsOf(s *Specification, operations []Operation) (h depgraph.Histor
 			}
 		}
 	case "register":
-		for state := range s.model.Init {
-			h.Initial = string((*Holder)(state).Value)
-		}
-		if s.initial != nil {
-			h.Initial = string(*s.initial)
-		}
+		h.Initial = string(s.initialValue())
 	default:
 		return h, nil, false
 	}

@@ -41,11 +41,20 @@ const (
 	// ReadUncommitted is Adya's PL-1: the writes of transactions are ordered consistently. It is decided for the same
 	// histories as ReadCommitted.
 	ReadUncommitted Consistency = "read-uncommitted"
+	// SessionSnapshot is Snapshot in which a transaction sees the earlier ones of its client.
+	SessionSnapshot Consistency = "strong-session-snapshot-isolation"
+	// StrongSnapshot is Snapshot in which a transaction sees all that completed before its call.
+	StrongSnapshot Consistency = "strong-snapshot-isolation"
+	// SessionReadCommitted is ReadCommitted in which the order of a client's transactions is a dependency too.
+	SessionReadCommitted Consistency = "strong-session-read-committed"
+	// SessionReadUncommitted is ReadUncommitted in which the order of a client's transactions is a dependency too.
+	SessionReadUncommitted Consistency = "strong-session-read-uncommitted"
 )
 
 // Consistencies lists them.
 var Consistencies = []Consistency{
 	Linearizable, Sequential, Serializable, Snapshot, Causal, Eventual, ReadCommitted, ReadUncommitted,
+	SessionSnapshot, StrongSnapshot, SessionReadCommitted, SessionReadUncommitted,
 }
 
 // stronger lists, for each consistency, those that imply it and are decided sooner.
@@ -57,10 +66,17 @@ var stronger = map[Consistency][]Consistency{
 
 	ReadCommitted:   {Linearizable, Serializable, Snapshot},
 	ReadUncommitted: {Linearizable, Serializable, Snapshot},
+
+	SessionSnapshot:        {Linearizable},
+	StrongSnapshot:         {Linearizable},
+	SessionReadCommitted:   {Linearizable, SessionSnapshot},
+	SessionReadUncommitted: {Linearizable, SessionSnapshot},
 }
 
 // graphOnly reports whether the model is defined by the dependency graph, and has no search of its own.
-func (c Consistency) graphOnly() bool { return c == ReadCommitted || c == ReadUncommitted }
+func (c Consistency) graphOnly() bool {
+	return c.base() == ReadCommitted || c.base() == ReadUncommitted
+}
 
 // inTurn reports whether the operations of each client keep their order.
 func (c Consistency) inTurn() bool { return c == Sequential || c == Causal }
@@ -82,21 +98,33 @@ func forgetLate(operations []Operation) {
 // same time. An order that explains these explains the given ones, too, and is found much sooner. It returns nil if
 // nothing would change, or if some operations were not read.
 func inPlaces(operations []Operation) []Operation {
-	placed, changed := slices.Clone(operations), false
-	for k := range placed {
-		o := &placed[k]
+	changed := false
+	for k := range operations {
+		o := &operations[k]
 		if o.called < o.Call || o.Answered() && o.answered < max(o.Return, 1) {
 			return nil
 		}
 		changed = changed || o.called != o.Call || o.Answered() && o.answered != o.Return
-		if o.Call = o.called; o.Answered() {
-			o.Return = o.answered
-		}
 	}
 	if !changed {
 		return nil
 	}
+	placed := slices.Clone(operations)
+	for k := range placed {
+		o := &placed[k]
+		if o.Call = o.called; o.Answered() {
+			o.Return = o.answered
+		}
+	}
+	sortByCall(placed)
 	return placed
+}
+
+func sortByCall(operations []Operation) {
+	less := func(i, j int) bool { return operations[i].Call < operations[j].Call }
+	if !sort.SliceIsSorted(operations, less) {
+		sort.SliceStable(operations, less)
+	}
 }
 
 // maxDetour is how long the search may try an easier question whose answer can only make it shorter.
@@ -157,7 +185,7 @@ func checkHistory(ctx context.Context, s Specification, operations []Operation, 
 			return nil, err
 		}
 	}
-	sort.SliceStable(operations, func(i, j int) bool { return operations[i].Call < operations[j].Call })
+	sortByCall(operations)
 	if o.Consistency.inTurn() {
 		forgetLate(operations)
 	}
@@ -217,7 +245,7 @@ func check(l *limits, s *Specification, operations []Operation, c Consistency, w
 		if whole != nil {
 			of = l.share(maxDetour)
 		}
-		if c != Linearizable {
+		if c != Linearizable && (c != Eventual || !s.accumulates()) {
 			if v, _, err := judge(l.share(maxDetour), s, part, Linearizable, false); err != nil || v == Holds {
 				continue // it has no violation, or the same error again
 			}
@@ -250,24 +278,40 @@ func check(l *limits, s *Specification, operations []Operation, c Consistency, w
 // or serializable without transactions of several steps, if that of each object is. Others have to be judged as a whole, too; but what
 // is true of the whole is true of each object, so that a violation is looked for there first.
 func parts(operations []Operation, c Consistency) (objects [][]Operation, whole []Operation) {
-	byKey := map[string][]Operation{}
-	single := true
+	sizes := map[string]int{}
 	for _, o := range operations {
-		single = single && len(o.Steps) == 1
-		byKey[o.Steps[0].Key] = append(byKey[o.Steps[0].Key], o)
+		if len(o.Steps) != 1 {
+			return nil, operations
+		}
+		sizes[o.Steps[0].Key]++
 	}
-	if !single {
-		return nil, operations
+	if len(sizes) == 1 {
+		return [][]Operation{operations}, nil
+	}
+	byKey := map[string][]Operation{}
+	for _, o := range operations {
+		key := o.Steps[0].Key
+		if byKey[key] == nil {
+			byKey[key] = make([]Operation, 0, sizes[key])
+		}
+		byKey[key] = append(byKey[key], o)
 	}
 	for _, key := range slices.Sorted(maps.Keys(byKey)) {
 		objects = append(objects, byKey[key])
 	}
 	sort.SliceStable(objects, func(i, j int) bool { return len(objects[i]) < len(objects[j]) })
-	if (c.inTurn() || c == Snapshot || c == Linearizable && entangled(operations)) && len(objects) > 1 {
+	if (c.inTurn() || c.base() == Snapshot || c == Linearizable && entangled(operations)) && len(objects) > 1 {
 		whole = operations
 	}
 	return objects, whole
 }
+
+// The search also tells which responses would have been valid. It gets a little work for that where a direct method has
+// found a violation among few operations.
+const (
+	maxRefined   = 100
+	refiningWork = 1_000_000
+)
 
 // judge decides about operations that belong together, in a goroutine that is left alone if the code of the
 // specification does not end in time. A violation that was found by then remains one.
@@ -287,14 +331,40 @@ func judge(l *limits, s *Specification, operations []Operation, c Consistency, w
 			answers <- a
 			close(answers)
 		}()
+		if l.over() {
+			a.verdict = Unknown
+			return
+		}
+		f := direct(s, operations, c)
+		if f.limit != nil {
+			l.why = f.limit
+		}
+		a.verdict, a.conflict = f.verdict, f.conflict
+		if f.limit != nil || f.verdict == Holds || f.verdict == Violated && (!why || f.conflict.Cause != "") {
+			return
+		}
+		operations := prune(s, operations, c)
+		switch {
+		case f.verdict == Violated && (len(operations) > maxRefined || c != Linearizable):
+			return
+		case f.verdict == Violated:
+			answers <- a
+		case len(operations) == 0:
+			a.verdict = Holds
+			return
+		}
 		t, err := newTrial(l, s, operations, c)
 		if a.err = err; err != nil {
 			return
 		}
-		if a.verdict = t.decide(t.calls, nil); a.verdict == Violated && why {
+		if f.verdict == Violated {
+			if refined := t.conflict(refiningWork); !refined.Longer {
+				a.conflict = refined
+			}
+		} else if a.verdict = t.decide(t.calls, nil); a.verdict == Violated && why {
 			a.conflict = &Conflict{Operations: operations, Impossible: -1, Longer: true}
 			answers <- a
-			a.conflict = t.conflict()
+			a.conflict = t.conflict(shorteningWork)
 		}
 		a.err = l.failure
 	}()

@@ -20,16 +20,25 @@ type Conflict struct {
 	// Operations.
 	Source *Operation
 	Longer bool // there may be a shorter one: not everything could be tried
+	// Cause says what is wrong with the impossible response of a set or a counter, if that is known. The read of a
+	// counter then contradicts all additions together, and those are not listed.
+	Cause string
 }
 
-// maxShortening is how long it may take to find a short conflict. A long one is better than an answer that does not come.
-const maxShortening = 10 * time.Second
+// A long conflict is better than an answer that does not come. The search for a short one is limited by work, so that
+// its result does not depend on the load of the machine. The time is a last resort, for slow specifications.
+const (
+	shorteningWork = 200_000_000
+	trialWork      = shorteningWork / 10 // to find out whether something can be left out
+	maxShortening  = 2 * time.Minute
+)
 
 // conflict finds the operations that a violation is about. The other operations are not removed, since they may be
 // what explains the rest: they may take effect any number of times, or never.
-func (t *trial) conflict() *Conflict {
-	t.limits = t.limits.within(maxShortening)
-	defer t.limits.stop()
+func (t *trial) conflict(work int) *Conflict {
+	timed := t.limits.within(maxShortening)
+	defer timed.stop()
+	t.limits = timed.allow(work)
 	calls, certain := t.calls, false // that the last answer is impossible, before others are let go
 	if t.consistency == Linearizable {
 		calls = t.prefix()
@@ -125,7 +134,7 @@ func (t *trial) instead(calls []*call, impossible *call) (answers []string) {
 			}
 		}
 	}
-	tried, limits := []string{string(literalOf(impossible.Steps[0].Answer))}, t.limits.share(maxTrial)
+	tried, limits := []string{string(literalOf(impossible.Steps[0].Answer))}, t.limits.allow(trialWork)
 	for _, v := range candidates {
 		text := string(literalOf(v))
 		if len(tried) <= maxInstead && limits.Err() == nil && !slices.Contains(tried, text) {
@@ -153,9 +162,6 @@ func (t *trial) possible(l *limits, calls []*call, changed *call, answer json.Ra
 	return err == nil && other.decide(other.calls, nil) == Holds // an error is a value of another type
 }
 
-// maxTrial is how long it may take to find out whether something can be left out.
-const maxTrial = time.Second
-
 // fewest returns those of the needed elements without which there is no violation. It leaves out as many at a time as
 // possible, and in the end each one by itself.
 func fewest[T any](t *trial, needed []T, decide func(rest, others []T) Verdict) []T {
@@ -167,7 +173,7 @@ func fewest[T any](t *trial, needed []T, decide func(rest, others []T) Verdict) 
 		for from := 0; from < len(needed); {
 			to := min(from+size, len(needed))
 			rest, more := slices.Concat(needed[:from], needed[to:]), slices.Concat(others, needed[from:to])
-			t.limits = all.share(maxTrial)
+			t.limits = all.allow(trialWork)
 			switch decide(rest, more) {
 			case Violated:
 				needed, others = rest, more

@@ -51,11 +51,11 @@ func (u usage) list() string { return strings.Join(slices.Sorted(maps.Keys(u.nam
 
 // Infer returns the one of Specifications that the operations belong to. It fails if none fits, or several do.
 func Infer(operations []Operation) (Specification, error) {
-	inputless := map[string]bool{"dequeue": true, "drain": true, "acquire": true, "release": true}
+	inputless := map[string]bool{"dequeue": true, "drain": true, "acquire": true, "release": true, "delete": true}
 	maps.Copy(inputless, readNames)
 	keyed := hasIndependentKeys(operations, inputless, true)
 	if len(operations) > 0 && (!keyed || allPairs(operations[0].failed)) {
-		operations = slices.Concat(operations, operations[0].failed)
+		operations = withFailed(operations)
 	}
 	if keyed {
 		operations, _ = PerKey(operations) // all arguments are pairs
@@ -69,7 +69,13 @@ func Infer(operations []Operation) (Specification, error) {
 		return Specification{}, fmt.Errorf(text, u.list())
 	case u.only("r", "read", "get") && !u.lists:
 		name = "register"
+	case u.only("broadcast", "read") && !u.scalars && (u.names["broadcast"] || hasFinal(operations)):
+		name = "broadcast"
 	case u.only("r", "read", "get"):
+	case u.only("generate"):
+		name = "unique-id"
+	case u.only("add", "read") && u.scalars && !u.lists:
+		name = "counter"
 	case u.only("enqueue", "dequeue", "drain"):
 		name = "queue"
 	case u.only("acquire", "release"):
@@ -79,7 +85,7 @@ func Infer(operations []Operation) (Specification, error) {
 	case u.only("append", "r", "read") && !u.scalars:
 		name = "list"
 	case u.only("get", "put") && !u.plainWrites: // a pair may be a value, a key and a value, or a value and a version
-	case u.only("r", "read", "get", "w", "write", "put", "cas", "append") && !(u.lists && u.names["append"]):
+	case u.only("r", "read", "get", "w", "write", "put", "cas", "append", "delete") && !(u.lists && u.names["append"]):
 		name = "register"
 	}
 	if name == "register" && u.keys {

@@ -70,7 +70,9 @@ func TestJepsenConventions(t *testing.T) {
 			t.Errorf("%s: %+v, %v; expected %s", name, r, err, test.want)
 		}
 	}
-	for _, text := range []string{done("put", `["a" 0]`, "nil"), done("add", "1", "1") + read("1"), done("x", "1", "1")} {
+	for _, text := range []string{
+		done("put", `["a" 0]`, "nil"), done("remove", "1", "1") + read("1"), done("x", "1", "1"),
+	} {
 		if s, err := Infer(mustRead(t, text)); err == nil {
 			t.Errorf("inferred %s from\n%s", s.Name, text)
 		}

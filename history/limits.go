@@ -24,6 +24,9 @@ type limits struct {
 	stop     context.CancelFunc
 	progress *Progress
 
+	outer *limits // of the search that this one is a part of
+	left  int     // units of work, if it is counted; see allow
+
 	why     error // there is no answer, if not for time or memory
 	failure error // of the specification's code
 }
@@ -44,8 +47,32 @@ func newLimits(ctx context.Context, o Options) *limits {
 // within returns the limits of a part of the search that may take at most timeout.
 func (l *limits) within(timeout time.Duration) *limits {
 	ctx, stop := limit.Start(l.Context, timeout, 0)
-	return &limits{Context: ctx, stop: stop, progress: l.progress}
+	return &limits{Context: ctx, stop: stop, progress: l.progress, outer: l}
 }
+
+// allow returns the limits of a part of the search that may do so much work. Unlike time, work does not depend on the
+// machine or its load. A unit is about one lookup in a map.
+func (l *limits) allow(work int) *limits {
+	part := l.within(0)
+	part.left = work
+	return part
+}
+
+// spend counts work, and ends the parts of the search that have none left.
+func (l *limits) spend(work int) {
+	for ; l != nil; l = l.outer {
+		if l.left <= 0 {
+			continue
+		}
+		l.left -= work
+		if l.left <= 0 {
+			l.stop()
+		}
+	}
+}
+
+// stepWork is the work of a step of the search, apart from that of the specification.
+const stepWork = 8
 
 // share returns the limits of a search that others have to do without: so long at most, and not more than a part of what
 // is left.
@@ -59,6 +86,7 @@ func (l *limits) share(most time.Duration) *limits {
 // over reports whether the search must end. It is asked before each step.
 func (l *limits) over() bool {
 	l.progress.steps.Add(1)
+	l.spend(stepWork)
 	return l.Err() != nil
 }
 

@@ -13,3 +13,16 @@ func (c Consistency) Canonical() Consistency {
 	}
 	return c
 }
+
+// base returns the model that c strengthens by the order of sessions or by real time, or else c.
+func (c Consistency) base() Consistency {
+	switch c {
+	case SessionSnapshot, StrongSnapshot:
+		return Snapshot
+	case SessionReadCommitted:
+		return ReadCommitted
+	case SessionReadUncommitted:
+		return ReadUncommitted
+	}
+	return c
+}

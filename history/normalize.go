@@ -85,8 +85,8 @@ func (s *Specification) inputless() map[string]bool {
 
 // pairOf returns the elements of a list of two.
 func pairOf(value json.RawMessage) (first, second json.RawMessage, ok bool) {
-	var all []json.RawMessage
-	if json.Unmarshal(value, &all) != nil || len(all) != 2 {
+	all, ok := listOf(value)
+	if !ok || len(all) != 2 {
 		return nil, nil, false
 	}
 	return all[0], all[1], true
@@ -112,7 +112,7 @@ func hasIndependentKeys(operations []Operation, inputless map[string]bool, built
 	}
 	isAtom := func(v json.RawMessage) bool { return !isNull(v) && v[0] != '[' }
 	collects, readsKey := false, false
-	for _, o := range slices.Concat(operations, operations[0].failed) {
+	for _, o := range withFailed(operations) {
 		if len(o.Steps) != 1 {
 			continue
 		}
@@ -132,6 +132,11 @@ func hasIndependentKeys(operations []Operation, inputless map[string]bool, built
 		readsKey = readsKey || readNames[s.Name] && isAtom(key) && string(same) == string(key)
 	}
 	return collects && readsKey
+}
+
+// withFailed returns the operations, followed by those of the same history that had no effect.
+func withFailed(operations []Operation) []Operation {
+	return append(slices.Clip(operations), operations[0].failed...)
 }
 
 // expandDrains replaces each drain by the dequeues that it consists of, the last of which finds the queue empty.

@@ -33,6 +33,7 @@ type objects struct {
 	into     [][]int32          // the steps that lead to each state from another
 	later    map[int32][]bool   // see ever
 	seen     []Value            // by clients, sorted
+	work     int                // since the search last counted it; see limits.allow
 }
 
 // Forgetful is a state that can drop what no client will ever notice. A search is faster, and finds smaller
@@ -232,6 +233,7 @@ const (
 
 // step returns the state that a step leads to.
 func (o *objects) step(from, step int32) int32 {
+	o.work++
 	to, known := o.led[[2]int32{from, step}]
 	if !known || to == elsewhere {
 		if to = impossible; o.run(from, &o.steps[step]) {
@@ -245,6 +247,7 @@ func (o *objects) step(from, step int32) int32 {
 // peek is step for questions about all states. It adds no state: a queue would have twice as many after each such
 // question.
 func (o *objects) peek(from, step int32) int32 {
+	o.work++
 	to, known := o.led[[2]int32{from, step}]
 	if !known {
 		if to = impossible; o.run(from, &o.steps[step]) {
@@ -266,6 +269,7 @@ func (o *objects) lead(from, step, to int32) {
 
 // run takes a step from a state, and reports whether it is possible.
 func (o *objects) run(from int32, p *prepared) bool {
+	o.work += 2*stepWork + len(o.states[from])/8
 	if len(o.states[from]) > 0 {
 		o.scratch.Decode(o.state.UnsafePointer(), []byte(o.states[from]))
 	}

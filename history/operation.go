@@ -26,6 +26,7 @@ type Operation struct {
 	// read they are 0.
 	called, answered int
 
+	final       bool        // it is marked as a read after the system has come to rest
 	transaction bool        // it was read as a transaction, even if it has one step
 	part        int         // from 1, its position among the operations that one drain was expanded to; may be shared
 	readsSet    bool        // the response is an EDN set of several elements, whose order means nothing
@@ -112,6 +113,9 @@ func (s *Step) text(answered bool) string {
 func plain(value json.RawMessage) string {
 	if isInteger(value) {
 		return string(value)
+	}
+	if text, ok := simpleString(value); ok {
+		return text
 	}
 	var v Value
 	if err := json.Unmarshal(value, &v); err != nil {

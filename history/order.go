@@ -17,6 +17,9 @@ import (
 // same position. The note says so if that can matter. The error says that an event has no time then.
 // Unique indexes order shuffled lines; see also followHints.
 func arrange(events []event) (note string, err error) {
+	if slices.ContainsFunc(events, func(e event) bool { return e.whole }) {
+		return "", arrangeWhole(events)
+	}
 	for k := range events {
 		events[k].at = k
 		if events[k].Process == nemesis && k > 0 { // its own time is not used, and need not be valid

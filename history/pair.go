@@ -37,26 +37,55 @@ func pair(events []event) ([]Operation, error) {
 	implicit, previous := completionsOnly(events), map[string]int{}
 	for place := range events {
 		e := &events[place]
-		client := fmt.Sprint(e.Process)
-		call := fmt.Sprint(client, " ", e.Call)
 		var err error
-		switch {
-		case client == nemesis:
-		case e.Type == "invoke":
-			err = p.invoke(e, call, Operation{Client: client, Call: e.at, called: place})
-		case implicit:
+		if client, call := e.names(); implicit && client != nemesis {
 			start := previous[client]
 			previous[client] = place
-			if err = p.invoke(e, call, Operation{Client: client, Call: events[start].at, called: start}); err == nil {
+			err = p.invoke(e, call, Operation{Client: client, Call: events[start].at, called: start})
+			if err == nil {
 				err = p.respond(e, call, place)
 			}
-		default:
-			err = p.respond(e, call, place)
+		} else {
+			err = p.add(e, place)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", e.line, err)
 		}
 	}
+	kept := p.finish()
+	if implicit {
+		sort.SliceStable(kept, func(i, j int) bool { return kept[i].Call < kept[j].Call })
+	}
+	return kept, nil
+}
+
+// names returns the name of an event's client, and one that is shared by an invocation and its response.
+func (e *event) names() (client, call string) {
+	if n, ok := e.Process.(json.Number); ok {
+		client = string(n)
+	} else {
+		client = fmt.Sprint(e.Process)
+	}
+	if e.Call == nil {
+		return client, client
+	}
+	return client, fmt.Sprint(client, "\x00", e.Call)
+}
+
+// add takes the next event of a history that has invocations.
+func (p *pairing) add(e *event, place int) error {
+	switch client, call := e.names(); {
+	case client == nemesis:
+		return nil
+	case e.Type == "invoke":
+		return p.invoke(e, call, Operation{Client: client, Call: e.at, called: place})
+	default:
+		return p.respond(e, call, place)
+	}
+}
+
+// finish returns the operations that did not fail.
+func (p *pairing) finish() []Operation {
 	p.keys.disambiguate()
 	var failed []Operation
 	kept := p.operations[:0]
@@ -70,10 +99,7 @@ func pair(events []event) ([]Operation, error) {
 	for k := range kept {
 		kept[k].failed = failed
 	}
-	if implicit {
-		sort.SliceStable(kept, func(i, j int) bool { return kept[i].Call < kept[j].Call })
-	}
-	return kept, nil
+	return kept
 }
 
 func (p *pairing) invoke(e *event, call string, o Operation) (err error) {
@@ -84,7 +110,7 @@ func (p *pairing) invoke(e *event, call string, o Operation) (err error) {
 	if _, waits := p.open[call]; waits && o.Client == anonymous {
 		return errors.New("event has no process field, which is required because transactions overlap")
 	}
-	o.Return, o.transaction = Never, p.transactions[e.F]
+	o.Return, o.transaction, o.final = Never, p.transactions[e.F], e.final
 	if !o.transaction {
 		o.Steps = []Step{{Name: e.F, Input: encode(e.Value)}}
 		if e.Key != nil {

@@ -29,7 +29,8 @@ const formatVersion = 1
 
 // Read reads a history in any of these formats, which it tells by the content: maps with process, type, f and
 // value as Jepsen, Maelstrom and Porcupine's tests have them, in Clojure's notation or as JSON, one after the
-// other or in one list; or the lines that Jepsen logs. Operations are in the order of their calls. The notes say what
+// other or in one list; the lines that Jepsen logs; or Porcupine's Operation as JSON.
+// Operations are in the order of their calls. The notes say what
 // a reader of the verdict should know: which lines were passed over, and whether the events were put in order.
 func Read(r io.Reader) (operations []Operation, notes []string, err error) {
 	operations, notes, err = readHistory(context.Background(), r)
@@ -64,6 +65,14 @@ func readHistory(ctx context.Context, r io.Reader) (operations []Operation, note
 	if !strings.Contains(text, "\n") {
 		text = strings.ReplaceAll(text, "\r", "\n")
 	}
+	if operations, ok := readStream(ctx, text); ok {
+		return operations, nil, nil
+	}
+	return readEvents(ctx, text)
+}
+
+// readEvents reads a history of any form.
+func readEvents(ctx context.Context, text string) (operations []Operation, notes []string, err error) {
 	var events []event
 	if isLog(text) {
 		events, notes, err = readLog(ctx, text)
@@ -110,6 +119,8 @@ type event struct {
 	time  *big.Float
 	hints []hint // if it has no time
 	at    int    // its position in the history
+	final bool   // see Operation
+	whole bool   // it is half of an operation that the file has as one map
 }
 
 // refused is the type of events that say that an operation was not possible, where others say fail.
@@ -163,12 +174,17 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 			}
 		}
 		var e *event
-		if err == nil {
+		var both []event
+		if err == nil && isPorcupine(v) {
+			both, err = porcupineEvents(v, len(events)/2, line)
+		} else if err == nil {
 			e, err = eventOf(v)
 		}
 		switch {
 		case err != nil:
 			return nil, nil, fmt.Errorf("line %d: %w", line, err)
+		case both != nil:
+			events = append(events, both...)
 		case e != nil:
 			e.line, e.hints = line, append(e.hints, prefixHints(prefix)...)
 			events = append(events, *e)
@@ -302,7 +318,7 @@ func eventOf(v any) (*event, error) {
 	e := &event{
 		Process: fields["process"], Type: fmt.Sprint(fields["type"]), F: fmt.Sprint(fields["f"]),
 		Key: fields["key"], Value: fields["value"], Call: fields["call"],
-		index: number(fields["index"]), stamp: fields["time"],
+		index: number(fields["index"]), stamp: fields["time"], final: fields["final?"] == true,
 	}
 	if e.stamp == nil {
 		e.hints = fieldHints(fields)

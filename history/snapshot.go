@@ -16,6 +16,7 @@ type isolation struct {
 	calls  []*call
 	size   int     // of a world
 	writes [][]int // the objects that each transaction writes: some state that is known would change
+	waits  [][]int // the transactions that must have committed before each begins
 	quiet  []bool  // transactions that change no state that is known
 	blind  []bool  // those that are possible in all of them, and so need no earlier snapshot than the last
 }
@@ -37,7 +38,7 @@ func (t *trial) isolated(calls []*call) Verdict {
 	i := &isolation{trial: t, calls: calls, size: len(t.initial())}
 	var events []porcupine.Event
 	for k, c := range calls {
-		i.writes = append(i.writes, t.written(c))
+		i.writes, i.waits = append(i.writes, t.written(c)), append(i.waits, t.predecessors(calls[:k], c))
 		i.quiet, i.blind = append(i.quiet, c.Answered() && t.idle(c)), append(i.blind, t.always(c))
 		for _, end := range []bool{false, true} {
 			events = append(events, porcupine.Event{Kind: porcupine.CallEvent, Id: len(events), Value: half{k, end}})
@@ -56,12 +57,29 @@ func (t *trial) isolated(calls []*call) Verdict {
 	return v
 }
 
+// predecessors returns those of the earlier calls that the snapshot of a call must include.
+func (t *trial) predecessors(earlier []*call, c *call) (all []int) {
+	for k, e := range earlier {
+		ordered := t.consistency == StrongSnapshot || t.consistency == SessionSnapshot && e.client == c.client
+		if ordered && e.Answered() && e.before(c) {
+			all = append(all, k)
+		}
+	}
+	return all
+}
+
+// mayBegin reports whether the predecessors of a transaction have committed.
+func (i *isolation) mayBegin(state []byte, k int) bool {
+	return !slices.ContainsFunc(i.waits[k], func(before int) bool { return i.slot(state, before)[0] != over })
+}
+
 // slot returns what a state says of a transaction.
 func (i *isolation) slot(state []byte, k int) []byte {
 	return state[i.size+k*(1+2*i.size):][:1+2*i.size]
 }
 
 func (i *isolation) step(state string, h half) any {
+	i.work += len(state) / 32
 	after := []byte(state)
 	if next, is := i.urgent(state, after); is && next != h {
 		return nil
@@ -70,7 +88,7 @@ func (i *isolation) step(state string, h half) any {
 	switch {
 	case !h.end:
 		to, ok := i.take(string(world), c)
-		if !ok || own[0] != notBegun {
+		if !ok || own[0] != notBegun || !i.mayBegin(after, h.of) {
 			return nil
 		}
 		own[0] = running
@@ -89,7 +107,7 @@ func (i *isolation) urgent(state string, slots []byte) (next half, is bool) {
 		switch is := i.slot(slots, k)[0]; {
 		case is == running && (quiet || i.blind[k]):
 			return half{k, true}, true
-		case is == notBegun && quiet:
+		case is == notBegun && quiet && i.mayBegin(slots, k):
 			if _, ok := i.take(state[:i.size], i.calls[k]); ok {
 				return half{k, false}, true
 			}

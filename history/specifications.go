@@ -28,7 +28,10 @@ func Of[S any](model spec.Model[S]) Specification {
 func Specifications() []Specification {
 	kv := Of(Register())
 	kv.Name, kv.Doc, kv.PerKey = "kv", "one register per key", true
-	return []Specification{Of(Register()), kv, Of(Versions()), Of(Queue()), Of(List()), Of(Set()), Of(Lock())}
+	return []Specification{
+		Of(Register()), kv, Of(Versions()), Of(Queue()), Of(List()), Of(Set()), Of(Lock()),
+		Of(Counter()), Of(Broadcast()), Of(UniqueID()),
+	}
 }
 
 var ownSpecifications = sync.OnceValue(Specifications)
@@ -55,7 +58,7 @@ func begins(seen []Value, text string) bool {
 // Register holds a value. Its operations have the names that Jepsen, Maelstrom and key-value services use.
 func Register() spec.Model[Holder] {
 	return spec.Model[Holder]{
-		Name: "register", Doc: "read (or get), write (or put), cas (compare-and-set) and append",
+		Name: "register", Doc: "read (or get), write (or put), cas (compare-and-set), append and delete",
 		Init: spec.Only(Holder{}),
 		Actions: []spec.Action[Holder]{
 			Call("read", nil, read), Call("get", nil, read), Call("r", nil, read),
@@ -71,6 +74,7 @@ func Register() spec.Model[Holder] {
 				h.Value = Value(fromTo[1])
 				return true
 			}),
+			spec.Do("delete", func(h *Holder) bool { return write(h, "") }),
 		},
 	}
 }
@@ -193,12 +197,7 @@ func Set() spec.Model[Members] {
 		Name: "set", Doc: "add, remove and read (returns all elements)",
 		Init: spec.Only(Members{}),
 		Actions: []spec.Action[Members]{
-			spec.ForAll("add", someValues, func(s *Members, v literal) bool {
-				if at, found := slices.BinarySearch(s.Items, Value(v)); !found {
-					s.Items = slices.Insert(s.Items, at, Value(v))
-				}
-				return true
-			}),
+			spec.ForAll("add", someValues, add),
 			spec.ForAll("remove", someValues, func(s *Members, v literal) bool {
 				if at, found := slices.BinarySearch(s.Items, Value(v)); found {
 					s.Items = slices.Delete(s.Items, at, at+1)
@@ -208,6 +207,13 @@ func Set() spec.Model[Members] {
 			Call("read", nil, func(s *Members, _ struct{}) sorted { return s.Items }),
 		},
 	}
+}
+
+func add(s *Members, v literal) bool {
+	if at, found := slices.BinarySearch(s.Items, Value(v)); !found {
+		s.Items = slices.Insert(s.Items, at, Value(v))
+	}
+	return true
 }
 
 // Held is the state of a lock.

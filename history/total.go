@@ -125,6 +125,7 @@ func (t *total) reach(p passage) (worlds []string) {
 		worlds, seen[w] = append(worlds, w), true
 		return true
 	})
+	t.work += len(t.others) / 8
 	var under []*call // way in time
 	for _, o := range t.others {
 		if t.lines != nil && (t.several || o.touches(p.by)) || t.lines == nil && o.Call <= p.by.Return && o.Return >= p.after {

@@ -58,7 +58,7 @@ func (t *trial) decide(calls, others []*call) Verdict {
 		return t.eventual(calls, len(others) > 0)
 	}
 	var asked, left []*call
-	if t.consistency == Snapshot || t.consistency == Causal { // where nothing takes effect twice
+	if t.consistency.base() == Snapshot || t.consistency == Causal { // where nothing takes effect twice
 		for _, o := range others {
 			left = append(left, t.heardOf(o))
 		}
@@ -89,8 +89,9 @@ func byCall(a, b *call) int { return a.number - b.number }
 
 // explain says whether there is an order for the calls that the consistency allows.
 func (t *trial) explain(calls, others []*call) Verdict {
+	t.limits.spend(stepWork * (len(calls) + len(others)))
 	slices.SortStableFunc(calls, byCall)
-	switch t.consistency {
+	switch t.consistency.base() {
 	case Snapshot:
 		return t.isolated(calls)
 	case Causal:
@@ -141,6 +142,8 @@ func (t *trial) ask(events []porcupine.Event, initial any, step func(state, call
 				}
 			}()
 			next = step(state, call)
+			t.limits.spend(t.work)
+			t.work = 0
 			return next != nil, next
 		},
 		Hash: func(state any) uint64 { return maphash.Comparable(seed, state) },

@@ -1,7 +1,9 @@
 package history
 
 import (
+	"bytes"
 	"encoding/json"
+	"slices"
 	"strings"
 )
 
@@ -27,7 +29,7 @@ func (l *literal) UnmarshalJSON(b []byte) error {
 }
 
 func stringLiteral(text string) literal {
-	if json.Valid([]byte(text)) {
+	if text != "" && (text[0] < 'A' || strings.IndexByte("[{tfn", text[0]) >= 0) && json.Valid([]byte(text)) {
 		return literal(encode(text))
 	}
 	return literal(text)
@@ -38,11 +40,46 @@ func literalOf(value json.RawMessage) literal {
 	if isInteger(value) {
 		return literal(value)
 	}
+	if text, ok := simpleString(value); ok {
+		return stringLiteral(text)
+	}
 	var l literal
 	if isNull(value) || json.Unmarshal(value, &l) != nil {
 		return ""
 	}
 	return l
+}
+
+// simpleString returns the characters of a JSON string that needs no decoder.
+func simpleString(value json.RawMessage) (string, bool) {
+	n := len(value)
+	special := func(c byte) bool { return c < ' ' || c > '~' || c == '"' || c == '\\' }
+	if n < 2 || value[0] != '"' || value[n-1] != '"' || slices.ContainsFunc(value[1:n-1], special) {
+		return "", false
+	}
+	return string(value[1 : n-1]), true
+}
+
+// listOf returns the elements of a JSON list. Most are lists of natural numbers, and need no decoder.
+func listOf(value json.RawMessage) (all []json.RawMessage, ok bool) {
+	n := len(value)
+	if n == 0 || value[0] != '[' && value[0] > ' ' {
+		return nil, false
+	}
+	if n > 2 && value[0] == '[' && value[n-1] == ']' {
+		for e := range bytes.SplitSeq(value[1:n-1], []byte(",")) {
+			if ok = isInteger(e) || string(e) == "null"; !ok {
+				break
+			}
+			all = append(all, e)
+		}
+		if ok {
+			return all, true
+		}
+	}
+	var decoded []json.RawMessage
+	err := json.Unmarshal(value, &decoded)
+	return decoded, err == nil
 }
 
 // text returns the literal without the quotes of a string.

@@ -123,10 +123,11 @@ func (c *checker) shortestCycle() *Anomaly {
 	if _, cyclic := c.whole().components(); len(cyclic) == 0 {
 		return nil
 	}
+	split := c.level == Snapshot
 	for _, class := range []struct {
 		kinds Kind
 		split bool
-	}{{WW, false}, {WW | WR, false}, {WW | WR | RW, true}, {WW | WR | RW, false}, {allKinds, false}} {
+	}{{WW, false}, {WW | WR, false}, {WW | WR | RW, true}, {WW | WR | RW, split}, {allKinds, split}} {
 		if cycle, longer := c.graph(class.kinds, class.split).shortest(); cycle != nil {
 			a := c.describe(cycle)
 			a.Longer = longer

@@ -58,6 +58,9 @@ type History struct {
 	Txns    []Txn
 	Lists   bool   // keys hold lists, which start empty; otherwise registers
 	Initial string // the initial value of registers
+
+	// Sessions and RealTime add the order of Txn.After and that of real time to a level up to Snapshot.
+	Sessions, RealTime bool
 }
 
 // Kind is a kind of dependency.
@@ -102,6 +105,7 @@ type Result struct {
 
 // Check looks for an anomaly that the level forbids. It returns an undecided result soon after ctx is done.
 func Check(ctx context.Context, h History, level Level) Result {
+	h.Sessions, h.RealTime = h.Sessions || level >= Sequential, h.RealTime || level == Strict
 	c := &checker{History: h, ctx: ctx, level: level, nodes: len(h.Txns)}
 	if reason := c.indexWrites(); reason != "" {
 		return Result{Reason: reason}

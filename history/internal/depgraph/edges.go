@@ -40,10 +40,10 @@ func (c *checker) findCycle() *Anomaly {
 	if c.level >= Snapshot {
 		c.addAntiDependencies()
 	}
-	if c.level >= Sequential {
+	if c.Sessions {
 		c.addClientOrder()
 	}
-	if c.level == Strict {
+	if c.RealTime {
 		c.addRealTime(func(int) bool { return true })
 	}
 	return c.shortestCycle()
@@ -95,7 +95,7 @@ func (c *checker) addAntiDependencies() {
 func (c *checker) addClientOrder() {
 	for t, txn := range c.Txns {
 		for _, earlier := range txn.After {
-			if c.committed[t] && (c.level != Strict || c.Txns[earlier].Return >= txn.Call) {
+			if c.committed[t] && (!c.RealTime || c.Txns[earlier].Return >= txn.Call) {
 				c.add(edge{from: earlier, to: t, kind: Process})
 			}
 		}

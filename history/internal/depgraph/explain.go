@@ -98,9 +98,9 @@ func (c *checker) describe(cycle []edge) *Anomaly {
 		a.Name, a.Explanation = "G0", "write cycle: writes took effect in contradictory orders"
 	}
 	// An inferred order of versions may rely on any kind of edge that the level has.
-	if kinds&RealTime != 0 || inferred && c.level == Strict {
+	if kinds&RealTime != 0 || inferred && c.RealTime {
 		a.Name += "-realtime"
-	} else if kinds&Process != 0 || inferred && c.level == Sequential {
+	} else if kinds&Process != 0 || inferred && c.Sessions {
 		a.Name += "-process"
 	}
 	return a

@@ -15,7 +15,7 @@ const (
 // findSchedule tries to construct an execution that explains the history. Most systems keep to real time even where
 // the level does not require it, and assuming so leaves few choices, so that is tried first.
 func (c *checker) findSchedule() bool {
-	if c.level != Strict {
+	if !c.RealTime {
 		all, writers := func(int) bool { return true }, func(t int) bool { return len(c.writes[t]) > 0 }
 		for _, timely := range []func(int) bool{all, writers} {
 			nodes, edges := c.nodes, len(c.edges)

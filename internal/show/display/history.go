@@ -1,6 +1,7 @@
 package display
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -74,6 +75,11 @@ var adjective = map[history.Consistency]string{
 	history.Eventual:        "eventually consistent",
 	history.ReadCommitted:   "consistent with read committed",
 	history.ReadUncommitted: "consistent with read uncommitted",
+
+	history.SessionSnapshot:        "consistent with strong session snapshot isolation",
+	history.StrongSnapshot:         "consistent with strong snapshot isolation",
+	history.SessionReadCommitted:   "consistent with strong session read committed",
+	history.SessionReadUncommitted: "consistent with strong session read uncommitted",
 }
 
 func (p *Printer) contradiction(r *history.Result) {
@@ -89,7 +95,7 @@ func (p *Printer) contradiction(r *history.Result) {
 	if len(c.Operations) < r.Operations {
 		found += ", whether or not the others took effect"
 	}
-	p.Entry("conflict", found)
+	p.Entry("conflict", cmp.Or(shortened(c.Cause, 4*operationText), found))
 	if c.Impossible >= 0 {
 		p.Entry("impossible", describeOperation(&c.Operations[c.Impossible], 4*operationText))
 	}
@@ -178,6 +184,7 @@ type historyObject struct {
 	Limit       string              `json:"limit,omitempty"`
 	Conflict    []operationObject   `json:"conflict,omitempty"`
 	Instead     []string            `json:"instead,omitempty"`
+	Cause       string              `json:"cause,omitempty"`
 	Anomaly     *anomalyObject      `json:"anomaly,omitempty"`
 	Initial     json.RawMessage     `json:"holds_with_initial,omitempty"`
 }
@@ -196,7 +203,7 @@ func HistoryJSON(w io.Writer, h History) error {
 	out := historyObject{Verdict: r.Verdict, Consistency: r.Consistency, Spec: h.Spec.Name, Operations: r.Operations, Limit: r.Limit}
 	out.Anomaly, out.Initial = anomalyJSON(r.Anomaly), json.RawMessage(h.Initial)
 	if c := r.Conflict; c != nil {
-		out.Instead = c.Instead
+		out.Instead, out.Cause = c.Instead, c.Cause
 		for k, o := range c.Operations {
 			one := operationObject{Client: o.Client, Operation: o.String(), Call: o.Call + 1, Impossible: k == c.Impossible}
 			if o.Answered() {

@@ -1,0 +1,124 @@
+package history
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"math/big"
+	"slices"
+	"strings"
+)
+
+// record holds the fields of a Go struct that was written as JSON, by their names in lower case and without "_".
+type record map[string]any
+
+func recordOf(v any) record {
+	fields, ok := v.(map[string]any)
+	if !ok {
+		return nil
+	}
+	r := record{}
+	for name, value := range fields {
+		r[plainName(name)] = value
+	}
+	return r
+}
+
+// take removes the first of the fields that is present, and returns its value.
+func (r record) take(names ...string) any {
+	for _, name := range names {
+		if v, ok := r[name]; ok {
+			delete(r, name)
+			return v
+		}
+	}
+	return nil
+}
+
+// rejectRest returns an error if a field is left that is not empty or 0. It might change the verdict.
+func (r record) rejectRest(of, expected string) error {
+	for _, name := range slices.Sorted(maps.Keys(r)) {
+		if !slices.Contains([]string{"null", "0", `""`}, string(encode(r[name]))) {
+			return fmt.Errorf("unsupported field %q in %s; expected %s", name, of, expected)
+		}
+	}
+	return nil
+}
+
+// isPorcupine reports whether a map has the fields of a porcupine.Operation, and not those of an event.
+func isPorcupine(v any) bool {
+	if fields, _ := v.(map[string]any); fields["process"] != nil || fields["type"] != nil {
+		return false
+	}
+	r := recordOf(v)
+	_, hasInput := r["input"]
+	return hasInput && r["call"] != nil
+}
+
+// porcupineCodes are the operations of the key-value model in Porcupine's tests and in MIT's labs.
+var porcupineCodes = map[string]string{"0": "get", "1": "put", "2": "append"}
+
+// porcupineEvents returns the invocation and the response of the n-th porcupine.Operation of a file.
+func porcupineEvents(v any, n, line int) ([]event, error) {
+	r := recordOf(v)
+	in, out := recordOf(r["input"]), recordOf(r["output"])
+	op := in.take("op", "operation", "optype", "type", "kind", "method")
+	name, _ := op.(string)
+	if name = cmp.Or(strings.ToLower(name), porcupineCodes[fmt.Sprint(op)]); name == "" {
+		return nil, errors.New("unsupported Input; expected an object whose Op is a name, or 0 (get), 1 (put) or 2 (append)")
+	}
+	call := event{
+		Process: cmp.Or(r["clientid"], any(json.Number("0"))), Type: "invoke", F: name, Key: in.take("key"),
+		Value: in.take("value", "val"), Call: n, line: line, time: number(r["call"]), whole: true,
+	}
+	response := call
+	response.Type, response.Value, response.time = "ok", r["output"], number(r["return"])
+	if out != nil {
+		response.Value = out.take("value", "val")
+	}
+	version, versioned := in.take("version"), out.take("version")
+	if version != nil {
+		call.Value = []any{call.Value, version}
+	}
+	if version != nil && readNames[name] {
+		response.Value = []any{response.Value, cmp.Or(versioned, any(json.Number("0")))}
+	}
+	if readNames[name] && out.take("exists", "found") == false {
+		response.Value = nil
+	}
+	switch failure := out.take("err", "error"); {
+	case failure == nil || failure == "" || failure == "OK" || failure == "ErrNoKey" && readNames[name]:
+	case failure == "ErrVersion" || failure == "ErrNoKey" && version != nil:
+		response.Type = refused
+	default:
+		response.Type = "info"
+	}
+	out.take("exists", "found") // of an update
+	if out.take("unknown") == true {
+		response.Type = "info"
+	}
+	switch end := response.time; {
+	case call.time == nil || end == nil && r["return"] != nil:
+		return nil, errors.New("invalid Call or Return; expected numbers")
+	case end == nil || end.Sign() < 0 && call.time.Sign() >= 0 || end.Cmp(new(big.Float).SetInt64(math.MaxInt64)) == 0:
+		response.Type, response.time = "info", call.time
+	case end.Cmp(call.time) < 0:
+		return nil, fmt.Errorf("the operation's Return (%v) precedes its Call (%v)", r["return"], r["call"])
+	}
+	return []event{call, response}, cmp.Or(
+		in.rejectRest("Input", "Op, Key, Value and Version"), out.rejectRest("Output", "Value, Version and Err"))
+}
+
+// arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.
+func arrangeWhole(events []event) error {
+	if k := slices.IndexFunc(events, func(e event) bool { return !e.whole }); k >= 0 {
+		return fmt.Errorf("line %d: an event among Porcupine's operations; use one format", events[k].line)
+	}
+	rank := map[bool]int{true: 0, false: 1}
+	slices.SortStableFunc(events, func(a, b event) int { return rank[a.Type == "invoke"] - rank[b.Type == "invoke"] })
+	sortByTime(events)
+	return nil
+}
