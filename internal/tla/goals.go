@@ -78,7 +78,13 @@ func (m *Module) Conclude(generated, walks uint64) ([]tlafiles.Conclusion, tlafi
 	if m.order != nil {
 		all := m.order.verdicts()
 		s := m.run.Stats
-		return all, tlafiles.Counts{Generated: uint64(s.Generated), Distinct: uint64(s.Distinct), Depth: int(s.Diameter)}
+		counts := tlafiles.Counts{
+			Generated: uint64(s.Generated), Distinct: uint64(s.Distinct), Queue: uint64(s.Queue), Depth: int(s.Diameter),
+		}
+		if len(m.order.queue) > 0 {
+			counts.Unfinished = int(m.order.queue[0].depth)
+		}
+		return all, counts
 	}
 	if len(m.Config.Postconditions) == 0 {
 		return nil, tlafiles.Counts{}

@@ -49,6 +49,7 @@ type Options struct {
 	unconfigured bool                                    // the module has no configuration
 	stored       *source.File                            // the inputs of an earlier run, which replace all others
 	open         func(path string) (*source.File, error) // reads an input
+	overridden   func(roots []ir.Expr) error             // refuses operators that Java classes replace
 	environment  bool                                    // the environment of the process is an input
 }
 
@@ -145,7 +146,7 @@ func load(from files, module string, opts Options) (*Module, error) {
 	if opts.stored, err = from.open(inputsOf(cfg.Name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	opts.unconfigured, opts.open = absent, from.open
+	opts.unconfigured, opts.open, opts.overridden = absent, from.open, from.javaOverride
 	return Read(root, cfg, func(module string) (*source.File, error) {
 		for _, dir := range append([]string{from.dir(root.Name)}, opts.Path...) {
 			if file, err := from.open(from.join(dir, module+".tla")); !errors.Is(err, fs.ErrNotExist) {
@@ -245,6 +246,14 @@ func (m *Module) compile(opts Options, asserts bool) (err error) {
 	}
 	m.run = library.NewRun(inputs)
 	m.run.Deadlock = m.Config.CheckDeadlock
+	if m.features.describe {
+		m.run.Spec = declarations(spec, m.Config)
+	}
+	if opts.overridden != nil {
+		if err := opts.overridden(m.features.roots); err != nil {
+			return err
+		}
+	}
 	m.Program = eval.New(spec, eval.Options{
 		Names: m.Names, Table: table, Print: opts.Print, Lenient: opts.Lenient || opts.Legacy,
 		Run: m.run, Random: m.features.random,

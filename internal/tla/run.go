@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/library"
@@ -25,6 +26,7 @@ type features struct {
 	ordered  bool // something whose result depends on the order of the search
 	stateful bool // any TLCGet or TLCSet in a state
 	settings bool // TLCGet("config")
+	describe bool // TLCGet("spec")
 	env      bool
 	reads    bool
 	strings  []string // the literals, and the names of fields
@@ -32,14 +34,19 @@ type features struct {
 	refused  error
 }
 
-func nativeOf(e ir.Expr) (*ir.Def, *library.Operator) {
-	var d *ir.Def
+// definitionOf returns the operator that e applies or passes on, or nil.
+func definitionOf(e ir.Expr) *ir.Def {
 	switch e := e.(type) {
 	case *ir.Apply:
-		d = e.Def
+		return e.Def
 	case *ir.Operator:
-		d = e.Def
+		return e.Def
 	}
+	return nil
+}
+
+func nativeOf(e ir.Expr) (*ir.Def, *library.Operator) {
+	d := definitionOf(e)
 	if d == nil || !d.Library {
 		return nil, nil
 	}
@@ -72,6 +79,9 @@ func featuresOf(spec *ir.Spec, c *config.Config) *features {
 	for _, a := range spec.Assumes {
 		f.add(a.Body, false)
 	}
+	if f.env && f.refused == nil {
+		f.refused = checkEnvironment(f.roots)
+	}
 	return f
 }
 
@@ -98,6 +108,7 @@ func (f *features) add(root ir.Expr, searched bool) {
 		key := keyOf(e)
 		f.random, f.reads, f.env = f.random || op.Random, f.reads || op.Reads, f.env || d.Name == "IOEnv"
 		f.settings = f.settings || op.Stateful && key == "config"
+		f.describe = f.describe || op.Stateful && key == "spec"
 		if op.Stateful && searched {
 			f.stateful = true
 			f.level = f.level || key == "level"
@@ -105,6 +116,34 @@ func (f *features) add(root ir.Expr, searched bool) {
 		}
 		return true
 	})
+}
+
+// declarations returns the fields of TLCGet("spec") that do not depend on how TLC splits formulas.
+func declarations(spec *ir.Spec, c *config.Config) map[string][]library.Declaration {
+	all := map[string][]library.Declaration{"variables": nil}
+	add := func(field, name string, at source.Pos) {
+		all[field] = append(all[field], library.Declaration{Name: name, At: tlafiles.LocationOf(at)})
+	}
+	for _, v := range spec.Variables {
+		add("variables", v.Name, v.At)
+	}
+	named := map[string][]config.Name{"constraints": c.Constraints, "actionconstraints": c.ActionConstraints}
+	if len(c.Properties) == 0 { // parts of which TLC takes for invariants
+		named["invariants"] = c.Invariants
+	}
+	for field, names := range named {
+		all[field] = nil
+		for _, n := range names {
+			if d := spec.Names[n.Text]; d != nil { // or else the configuration is refused
+				at := placeOf(d).Body
+				if field != "invariants" && at.File == d.At.File {
+					at.Start = d.At.Start
+				}
+				add(field, n.Text, at)
+			}
+		}
+	}
+	return all
 }
 
 // inputs returns those that are stored, or else those of this process. Of the environment, a specification sees only

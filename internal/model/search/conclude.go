@@ -1,6 +1,7 @@
 package search
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/spec"
 )
 
 func ofPostcondition(v *explorer.Behaviour) bool {
@@ -16,7 +18,9 @@ func ofPostcondition(v *explorer.Behaviour) bool {
 
 // conclude completes the outcome of a search of a TLA+ module that has a postcondition, or has ended its own run.
 // A postcondition counts only if nothing else is violated, and no limit has stopped the search.
-func conclude(e *catalog.Entry, o *explorer.CheckOptions, r *explorer.Result, err error) (*explorer.Result, error) {
+func conclude(
+	ctx context.Context, e *catalog.Entry, model spec.Checkable, o *explorer.CheckOptions, r *explorer.Result, err error,
+) (*explorer.Result, error) {
 	files := tlafiles.Of(e)
 	exited := errors.Is(err, tlafiles.ErrExit)
 	if files == nil || files.Conclude == nil || err != nil && !exited {
@@ -37,6 +41,10 @@ func conclude(e *catalog.Entry, o *explorer.CheckOptions, r *explorer.Result, er
 	conclusions, counts := files.Conclude(r.Generated, r.Walks)
 	if exited {
 		r.Generated, r.Distinct, r.Depth = counts.Generated, counts.Distinct, counts.Depth
+		r.Coverage.Expanded = counts.Distinct - counts.Queue
+		if found := lassoBefore(ctx, model, *o, counts.Unfinished); found != nil {
+			return found, nil
+		}
 	}
 	if r.Verdict == explorer.Violated { // only postconditions were, which are judged below
 		r.Verdict = explorer.Holds
@@ -58,6 +66,19 @@ func conclude(e *catalog.Entry, o *explorer.CheckOptions, r *explorer.Result, er
 		}
 	}
 	return r, nil
+}
+
+// lassoBefore returns a result with a violation of a temporal property in the levels before the given one, or nil.
+func lassoBefore(ctx context.Context, model spec.Checkable, o explorer.CheckOptions, level int) *explorer.Result {
+	if level < 2 || model.Untyped().Specification == nil || o.Checkpoints != nil {
+		return nil
+	}
+	o.MaxDepth, o.Level, o.Progress = level, nil, nil
+	r, err := explorer.Check(ctx, model, o)
+	if err != nil || r.Verdict != explorer.Violated { // the run stays without a verdict
+		return nil
+	}
+	return r
 }
 
 // PostconditionError is a failure to evaluate a postcondition.

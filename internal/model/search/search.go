@@ -46,7 +46,7 @@ func Run(ctx context.Context, e *catalog.Entry, constants catalog.Constants, req
 		r.Result, err = req.Seeds.run(ctx, req.Model, &r.Options)
 	} else {
 		r.Result, err = explorer.Check(ctx, req.Model, r.Options)
-		r.Result, err = conclude(e, &r.Options, r.Result, err)
+		r.Result, err = conclude(ctx, e, req.Model, &r.Options, r.Result, err)
 	}
 	if err == nil && r.Options.Checkpoints == nil && r.Options.Cluster == nil && r.reductionsMayHideEdit(e) {
 		r.Options.Certify, r.Options.Level = true, nil
@@ -71,7 +71,7 @@ func Once(
 		return nil, err
 	}
 	r, err := explorer.Check(ctx, req.Model, req.Options)
-	return conclude(e, &req.Options, r, err)
+	return conclude(ctx, e, req.Model, &req.Options, r, err)
 }
 
 func (req *Request) complete(e *catalog.Entry, constants catalog.Constants) (err error) {

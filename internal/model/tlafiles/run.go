@@ -2,6 +2,7 @@ package tlafiles
 
 import (
 	"errors"
+	"path/filepath"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/source"
@@ -59,9 +60,30 @@ type Conclusion struct {
 
 // Counts are those of a search that a specification may have ended.
 type Counts struct {
-	Generated, Distinct uint64
-	Depth               int
+	Generated, Distinct, Queue uint64
+	Depth                      int
+	Unfinished                 int // the first level that has a state in the queue
 }
 
 // Place is where an operator is defined.
 type Place struct{ Name, Body source.Pos }
+
+// Location is a source range as TLC gives it: the end is its last character.
+type Location struct {
+	BeginLine   int    `json:"beginLine"`
+	BeginColumn int    `json:"beginColumn"`
+	EndLine     int    `json:"endLine"`
+	EndColumn   int    `json:"endColumn"`
+	Module      string `json:"module"`
+}
+
+// LocationOf converts a position.
+func LocationOf(at source.Pos) Location {
+	if at.File == nil {
+		return Location{Module: "Unknown"}
+	}
+	l := Location{Module: strings.TrimSuffix(filepath.Base(at.File.Name), ModuleExt)}
+	l.BeginLine, l.BeginColumn = at.LineColumn()
+	l.EndLine, l.EndColumn = source.Pos{File: at.File, Start: max(at.Start, at.End-1)}.LineColumn()
+	return l
+}

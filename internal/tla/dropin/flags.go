@@ -16,11 +16,11 @@ import (
 // TLC's flags, in lower case, by what becomes of them. A trailing = marks one that has a value.
 const (
 	honoured = "config= workers= deadlock simulate depth= seed= continue dump= coverage= tool inv= dumptrace= " +
-		"modelcheck lncheck= cp= classpath= jar="
+		"modelcheck dfid= invlevel= lncheck= cp= classpath= jar="
 	tuning = "ea enableassertions server " +
 		"cleanup nowarning gzip terse difftrace view debug note notebin nogeneratespecte nogeneratespectebin " +
 		"tespecoutdir= checkpoint= aril= maxsetsize= metadir= fp= fpmem= fpbits= suppressmessages="
-	refused = "generate generatespecte dfid recover loadtrace postcondition userfile debugger invlevel messagesaserrors"
+	refused = "generate generatespecte recover loadtrace postcondition userfile debugger messagesaserrors"
 )
 
 func lookUp(list, word string) (found, hasValue bool) {
@@ -50,6 +50,7 @@ type Command struct {
 	Simulate       bool
 	Dump           string // the file for all states
 	DOT            bool   // Dump is a graph
+	Trace          string // the file for the counterexample, as JSON
 
 	workers, walks, depth, seed string
 	final                       bool // liveness is checked only after the search
@@ -122,6 +123,17 @@ func (c *Command) honour(flag string, needsValue bool, args []string) (rest []st
 		c.Flags = append(c.Flags, "--continue")
 	case "inv":
 		c.Flags = append(c.Flags, "--invariant="+value)
+	case "dfid", "invlevel":
+		level, err := strconv.Atoi(value)
+		switch {
+		case err != nil || level < 1:
+			return nil, fmt.Errorf("invalid value %q for -%s: expected a positive integer", value, flag)
+		case flag == "dfid": // a breadth-first search finds the same states, and a shortest counterexample too
+			c.Flags = append(c.Flags, fmt.Sprint("--max-depth=", level))
+		default: // the module need not extend TLC or Naturals
+			c.Flags = append(c.Flags, fmt.Sprintf(`--invariant=LET _T == INSTANCE TLC _N == INSTANCE Naturals `+
+				`IN _N!<(_T!TLCGet("level"), %d)`, level))
+		}
 	case "lncheck":
 		c.final = value == "final" || value == "seqfinal" || value == "off"
 	case "coverage":
@@ -141,7 +153,9 @@ func (c *Command) honour(flag string, needsValue bool, args []string) (rest []st
 		}
 		return args[1:], nil
 	case "dump", "dumptrace":
-		c.DOT = c.DOT || flag == "dump" && (value == "dot" || strings.HasPrefix(value, "dot,"))
+		if flag == "dump" {
+			c.DOT = slices.Contains(strings.Split(value, ","), "dot")
+		}
 		if flag == "dump" && !c.DOT {
 			c.Dump = strings.TrimSuffix(value, ".dump") + ".dump"
 			break
@@ -151,6 +165,8 @@ func (c *Command) honour(flag string, needsValue bool, args []string) (rest []st
 			return nil, fmt.Errorf("-%s %s needs the name of a file", flag, value)
 		case flag == "dump":
 			c.Dump = strings.TrimSuffix(args[0], ".dot") + ".dot"
+		case value == "json":
+			c.Trace = args[0]
 		case value != "tlc": // which only TLC reads, and the VS Code extension always asks for
 			return nil, fmt.Errorf("mcheck does not support -dumpTrace %s; use mcheck export", value)
 		default:

@@ -140,6 +140,10 @@ func (o *Output) Finish(err error) (status int) {
 		status = o.verdict(o.result)
 		o.statistics(o.result)
 	}
+	if err := o.writeTrace(err); err != nil {
+		o.say(general, failure, "Cannot write the counterexample: %s", safe.Error(err))
+		status = statusOther
+	}
 	took := fmt.Sprintf("%02ds", int(time.Since(o.began).Seconds()))
 	if o.Tool {
 		took = fmt.Sprintf("%dms", time.Since(o.began).Milliseconds())
@@ -199,6 +203,11 @@ func (o *Output) verdict(r *explorer.Result) (status int) {
 	for _, t := range r.Ledger.Temporal {
 		if t.Verdict == "" {
 			o.say(general, warning, "Temporal property %s was not checked: %s.", t.Name, t.Why)
+		}
+	}
+	for _, w := range r.Ledger.Witnesses {
+		if w.Required && !w.Found {
+			o.say(general, warning, "The _POSSIBLE predicate %s was not true in the states that were visited.", w.Name)
 		}
 	}
 	if !o.Simulate {
@@ -311,13 +320,9 @@ func variables(s machine.Value) (text string) {
 }
 
 func span(at source.Pos) string {
-	if at.File == nil {
-		return "line 0, col 0 to line 0, col 0 of module Unknown"
-	}
-	line, column := at.LineColumn()
-	endLine, endColumn := source.Pos{File: at.File, Start: max(at.Start, at.End-1)}.LineColumn()
-	return fmt.Sprintf("line %d, col %d to line %d, col %d of module %s", line, column, endLine, endColumn,
-		strings.TrimSuffix(filepath.Base(at.File.Name), tlafiles.ModuleExt))
+	l := tlafiles.LocationOf(at)
+	return fmt.Sprintf("line %d, col %d to line %d, col %d of module %s",
+		l.BeginLine, l.BeginColumn, l.EndLine, l.EndColumn, l.Module)
 }
 
 func (o *Output) statistics(r *explorer.Result) {

@@ -95,7 +95,11 @@ func TestCommandLines(t *testing.T) {
 		{"-tool -config Ring M", 12, "@!@!@STARTMSG 2217:4 @!@!@\n2: <Up line 7, col 7 to line 7, col 35 of module Base>\n"},
 		{"-coverage 1 E", 0, "<Reset line 9, col 1 to line 9, col 5 of module Base>: 0:2"},
 		{"-fpmem 0.5 -Xmx1g E", 0, "have no effect: -fpmem -Xmx1g"},
-		{"-dfid 3 E", 255, "does not support TLC's flag -dfid"},
+		{"-recover 3 E", 255, "does not support TLC's flag -recover"},
+		{"-dfid 3 E", 255, "There is no verdict"},
+		{"-invlevel x E", 255, "expected a positive integer"},
+		{"-simulate -continue E", 255, "--continue and --simulate cannot be used together"},
+		{"-dumpTrace json no/such.json -config Ring M", 255, "Cannot write the counterexample"},
 		{"E -workers", 255, "-workers needs a value"},
 		{"-deadlock --max-depth=2 E", 255, "There is no verdict"},
 		{"-dump states E", 0, "No error"},
@@ -125,6 +129,64 @@ P == TLCGet("stats").diameter = 5`))
 	t.Setenv("CASE", "0")
 	write(t, "log.ndjson", "")
 	if status, output := run(t, "verify", "out"); status != 0 {
+		t.Error(output)
+	}
+}
+
+func TestTraceAsJSON(t *testing.T) {
+	inCopy(t)
+	write(t, "M.tla", module(`N == x' = 1 - x /\ UNCHANGED y
+S == x = 0 /\ y = <<{"q"}, [a |-> <<>>], 0 :> TRUE>> /\ [][N]_vars /\ WF_vars(N)
+P == <>(x = 2)`))
+	write(t, "M.cfg", "SPECIFICATION S PROPERTY P")
+	if status, output := run(t, "-dumpTrace", "json", "trace.json", "M"); status != 13 {
+		t.Fatal(output)
+	}
+	const (
+		y        = `"y":[["q"],{"a":[]},{"0":true}]}]`
+		one, two = `[1,{"x":0,` + y, `[2,{"x":1,` + y
+		by       = `,{"location":{"beginLine":3,"beginColumn":6,"endLine":3,"endColumn":30,"module":"M"},"name":"N"},`
+		want     = `{"counterexample":{"action":[[` + one + by + two + `],[` + two + by + one + `]],"state":[` +
+			one + "," + two + `]},"vars":["x","y"]}` + "\n"
+	)
+	if got, err := os.ReadFile("trace.json"); string(got) != want {
+		t.Errorf("got %s, %v\nwant %s", got, err, want)
+	}
+}
+
+func TestJavaOverridesAreRefused(t *testing.T) {
+	const get, other, ofM = "\x01\x00\x03Get", "\x01\x00\x05Other", "\x01\x00\x01M" // constants of a class file
+	for _, c := range []struct {
+		file, constants, config string
+		status                  int
+	}{
+		{"M.class", get, "", 255},
+		{"M.class", other, "", 10},
+		{"M.class", get, "CONSTANT Get = TRUE", 0},
+		{"tlc2/overrides/Impl.class", ofM + get, "", 255},
+		{"tlc2/overrides/Impl.class", get, "", 10},
+	} {
+		t.Run(c.file, func(t *testing.T) {
+			inCopy(t)
+			if err := os.MkdirAll("tlc2/overrides", 0o777); err != nil {
+				t.Fatal(err)
+			}
+			write(t, "M.tla", module("Get == FALSE\nOther == FALSE\nASSUME Get"))
+			write(t, "M.cfg", "SPECIFICATION Ring "+c.config)
+			write(t, c.file, "\xca\xfe\xba\xbe"+c.constants)
+			status, output := run(t, "-modelcheck", "M")
+			if status != c.status || strings.Contains(output, "Java override of Get") != (status == 255) {
+				t.Errorf("%q: got status %d, want %d:\n%s", c.constants, status, c.status, output)
+			}
+		})
+	}
+}
+
+func TestExitLeavesTheQueue(t *testing.T) {
+	inCopy(t)
+	write(t, "M.tla", module(`I == TLCSet("exit", x = 3)`))
+	write(t, "M.cfg", "SPECIFICATION Endless INVARIANT I")
+	if _, output := run(t, "-modelcheck", "M"); !strings.Contains(output, "7 distinct states found, 3 states left") {
 		t.Error(output)
 	}
 }

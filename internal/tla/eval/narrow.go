@@ -1,6 +1,8 @@
 package eval
 
 import (
+	"slices"
+
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
@@ -87,6 +89,9 @@ func (p *pattern) sifter(test pred) func(*Context, value.Value) value.Value {
 			return s
 		}
 		c.work += 3
+		if s.IsLazy() && slices.ContainsFunc(kept, func(x value.Value) bool { return !x.IsNorm() }) {
+			return value.Set(kept...)
+		}
 		return value.SortedSet(kept)
 	}
 }

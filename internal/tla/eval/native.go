@@ -84,6 +84,17 @@ func (u *compiler) intrinsic(d *ir.Def, args []ir.Expr, v env) (code, bool) {
 		if f, ok := args[0].(*ir.Binder); ok && f.Kind == ir.Filter {
 			return u.cached(u.count(f, v), u.depsOf(f, v), v, site{}), true
 		}
+	case "Json":
+		if d.Name != "ToJsonObject" {
+			break
+		}
+		// TLC writes a tuple as an object, but a function on 1..n as an array.
+		e, _ := u.resolve(args[0], v)
+		if f, ok := e.(*ir.Binder); ok && f.Kind == ir.Function {
+			write := library.Native(d.Module, "ToJson").F
+			arg := u.operand(args[0], v)
+			return code{fn: func(c *Context) value.Value { return write(&c.library, []value.Value{arg.get(c)}, nil) }}, true
+		}
 	case "TLC":
 		if d.Name == "Assert" {
 			return code{test: assertion(u.pred(args[0], v), u.operand(args[1], v))}, true

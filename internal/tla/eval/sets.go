@@ -69,7 +69,7 @@ func (p *pattern) search(c *Context, set value.Value, body pred, stop bool) bool
 }
 
 func (p *pattern) searchLazy(c *Context, set value.Value, body pred, stop bool) (found bool) {
-	set.Each(func(x value.Value) bool {
+	set.EachMember(func(x value.Value) bool {
 		c.work += 2
 		p.assign(c, x)
 		found = body(c) == stop

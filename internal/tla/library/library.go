@@ -107,7 +107,7 @@ var natives = map[string]map[string]*Operator{
 var refused = map[string]string{
 	"Reals":         "Real / Infinity",
 	"TLC":           "JavaTime Any",
-	"TLCExt":        "AssertError Trace TLCDefer PickSuccessor TLCFP TLCEvalDefinition",
+	"TLCExt":        "AssertError Trace TLCDefer PickSuccessor TLCEvalDefinition",
 	"Toolbox":       "_TETrace _TEPosition",
 	"Randomization": "TestRandomSetOfSubsets",
 	"Json":          "JsonSerialize ndJsonSerialize",

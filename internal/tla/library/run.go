@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
@@ -25,6 +26,8 @@ type Run struct {
 	Exit bool
 	// Possible counts how often each _POSSIBLE predicate was true.
 	Possible map[string]int64
+	// Spec has those fields of TLCGet("spec") that are supported.
+	Spec map[string][]Declaration
 
 	began     time.Time
 	mu        sync.Mutex
@@ -148,6 +151,8 @@ func tlcGet(env *Env, args []val, _ []Op) val {
 		unsupported(what + " is not supported; to limit the depth of the search, use --max-depth")
 	case "config":
 		return env.config(env.run(what))
+	case "spec":
+		return env.spec(env.run(what))
 	case "duration":
 		return env.run(what).duration()
 	case "all", "all:named":
@@ -195,6 +200,45 @@ func (env *Env) config(r *Run) val {
 		all["traces"] = value.Int(-1)
 	}
 	return env.record(all)
+}
+
+// Declaration is a name and a position in TLCGet("spec").
+type Declaration struct {
+	Name string
+	At   tlafiles.Location
+}
+
+const specFields = "variables invariants constraints actionconstraints " +
+	"inits actions temporals impliedinits impliedactions impliedtemporals"
+
+// spec is TLCGet("spec"). It is lazy, so that only the use of an unsupported field is refused.
+func (env *Env) spec(r *Run) val {
+	var keys []val
+	for name := range strings.FieldsSeq(specFields) {
+		keys = append(keys, env.Names.String(name))
+	}
+	fields := map[string]val{}
+	for field, list := range r.Spec {
+		var all []val
+		for _, d := range list {
+			all = append(all, env.record(map[string]val{"name": env.Names.String(d.Name), "location": env.location(d.At)}))
+		}
+		fields[field] = value.Set(all...)
+	}
+	return value.LazyFunc(value.Set(keys...), func(key val) val {
+		if fields[key.Text()].IsZero() {
+			unsupported(`TLCGet("spec").` + key.Text() + " is not supported")
+		}
+		return fields[key.Text()]
+	})
+}
+
+func (env *Env) location(at tlafiles.Location) val {
+	return env.record(map[string]val{
+		"beginLine": value.Int(int64(at.BeginLine)), "beginColumn": value.Int(int64(at.BeginColumn)),
+		"endLine": value.Int(int64(at.EndLine)), "endColumn": value.Int(int64(at.EndColumn)),
+		"module": env.Names.String(at.Module),
+	})
 }
 
 // allRegisters maps the numbered or the named registers to the sequence of their values in each worker.

@@ -45,6 +45,7 @@ var tlcExt = map[string]*Operator{
 	"TLCGetOrDefault": {Effect: true, Stateful: true, F: tlcGetOrDefault},
 	"CounterExample":  {F: counterExample},
 	"ToTrace":         {F: toTrace},
+	"TLCFP":           {F1: func(v val) val { return value.Int(int64(v.Norm().Hash() * 0x9e3779b97f4a7c15 >> 33)) }},
 	"TLCModelValue":   {F: func(env *Env, args []val, _ []Op) val { return env.Names.Model(text(args[0])) }},
 }
 

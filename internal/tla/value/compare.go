@@ -32,6 +32,9 @@ func equal(a, b Value) bool {
 		if a.n == setSeed || b.n == setSeed {
 			return a.IsEmpty() && b.IsEmpty()
 		}
+		if comparedUnenumerated(a, b) {
+			return compareMembers(a, b) == 0
+		}
 	}
 	return Same(a.Norm(), b.Norm())
 }

@@ -399,5 +399,5 @@ func (l *lazy) card() int64 {
 		}
 		return n.Int()
 	}
-	return int64(l.enumerate().p.len)
+	return int64(len(l.value().members()))
 }

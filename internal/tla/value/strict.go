@@ -42,7 +42,7 @@ func mixedPair(a, b Value) *clash {
 			return b.unsortable()
 		case b.n == setSeed:
 			return a.unsortable()
-		case a.isRange() && b.isRange():
+		case a.isRange() && b.isRange(), comparedUnenumerated(a, b):
 			return nil
 		}
 		a, b = a.Norm(), b.Norm()
