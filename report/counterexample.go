@@ -34,9 +34,11 @@ func (d *document) counterexample(ctx context.Context) {
 	if why := d.bug().Why; why != "" && v.Kind != explorer.Reached {
 		blocks = append(blocks, labelled("Why the rule exists.", why))
 	}
+	blocks = append(blocks, d.violatedDefinition(v)...)
 	d.add("why", title, append(blocks, d.spaceTime(shown.Behaviour, shown.options, "The run, step by step.")...)...)
 	if !d.subject.Short {
 		d.add("states", "The states", d.panels(shown.Behaviour, shown.options)...)
+		d.add("actions", "The actions of the run", d.actionsTaken(v)...)
 	}
 	if !d.subject.Short && v.Kind != explorer.Reached {
 		d.add("broken", "Where the proof breaks", d.brokenStep()...)
@@ -209,6 +211,9 @@ func visibility(before, after *picture.State) (level int) {
 func told(trace []explorer.Step, k int) string {
 	if k == 0 {
 		return "the initial state is chosen"
+	}
+	if trace[k].Origin != nil {
+		return display.Called(&trace[k]) + " happens"
 	}
 	return cmp.Or(trace[k].Sentence, trace[k].Label+" happens")
 }

@@ -204,12 +204,15 @@ func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
 		return nil, err
 	}
 	ev := b.evaluator
-	b.in.NewSession = func() machine.Session { return &session{ev: ev, actions: actions, reductions: reductions} }
 	shown, err := b.display()
 	if err != nil {
 		return nil, err
 	}
 	shown.nodes = sync.OnceValue(func() *nodes { return guessNodes(ev, init, shown.variables, b.Config.Strings) })
+	once := b.features.stateful && b.features.ordered
+	b.in.NewSession = func() machine.Session {
+		return &narrator{session: session{ev: ev, actions: actions, reductions: reductions}, nodes: shown.nodes, once: once}
+	}
 	b.in.Nodes = func() []string { return shown.nodes().names() }
 	b.in.NodesAmong = func(args []any) []string { return shown.nodes().among(args) }
 	var names []string

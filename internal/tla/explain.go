@@ -150,7 +150,7 @@ func (d *descent) body(e *ir.Apply) ir.Expr {
 func (d *descent) note(p *ir.Param, v value.Value) {
 	prefix := p.Name + " = "
 	d.bindings = slices.DeleteFunc(d.bindings, func(b string) bool { return strings.HasPrefix(b, prefix) })
-	d.bindings = append(d.bindings, prefix+v.Brief())
+	d.bindings = append(d.bindings, prefix+inFull(v))
 }
 
 // instance returns a universal quantification without its first bound, for an element that makes it false.

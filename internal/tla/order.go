@@ -103,7 +103,7 @@ func (o *order) impose(model *machine.Model, atoms []*machine.Atom) {
 	o.by = machine.Reductions{View: in.View != "", Symmetry: in.Symmetry != "" && model.Specification == nil}
 	o.run.Phase = library.Again
 	model.Init = o.initialStates
-	in.NewSession = func() machine.Session { return orderedSession{o.session.(*session), o} }
+	in.NewSession = func() machine.Session { return orderedSession{o.session.(*narrator), o} }
 	constraints, onSteps := slices.Clone(model.Constraints), slices.Clone(in.StepConstraints)
 	for k, c := range constraints {
 		ask := o.add(&o.constraints, c.Name, false, func(s, _ unsafe.Pointer) error { return asError(c.Holds(s)) })
@@ -329,7 +329,7 @@ func (o *order) verdicts() []tlafiles.Conclusion {
 
 // orderedSession implements machine.Session. All of them share one session.
 type orderedSession struct {
-	*session
+	*narrator
 	o *order
 }
 
@@ -352,6 +352,12 @@ func (s orderedSession) Args(action int, from []uint64) [][]any {
 		return make([][]any, len(steps)/s.o.words)
 	}
 	return s.session.Args(action, from)
+}
+
+func (s orderedSession) Origin(action int, label string, args []any, from, to []uint64) *machine.Origin {
+	s.o.mu.Lock()
+	defer s.o.mu.Unlock()
+	return s.narrator.Origin(action, label, args, from, to)
 }
 
 func (s orderedSession) Key(key, state []uint64, by machine.Reductions) {

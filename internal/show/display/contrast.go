@@ -186,9 +186,12 @@ func nested(v machine.Value) string {
 
 // Outcome says in one line what a step changes, apart from the network.
 func Outcome(before, after *explorer.Step) string {
-	all := LocalChanges(before, after)
+	return outcomeOf(LocalChanges(before, after), after.State)
+}
+
+func outcomeOf(all []Change, state machine.Value) string {
 	for k, c := range all {
 		all[k].From, all[k].To = machine.Value{Text: nested(c.From)}, machine.Value{Text: nested(c.To)}
 	}
-	return strings.ReplaceAll(SideBySide(all, after.State), " -> ", " → ")
+	return strings.ReplaceAll(SideBySide(all, state), " -> ", " → ")
 }

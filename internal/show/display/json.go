@@ -113,6 +113,7 @@ type stepObject struct {
 	Note     string        `json:"note,omitempty"`
 	// Abstract is the level of the abstract model, in a counterexample to a refinement.
 	Abstract *abstractObject `json:"abstract,omitempty"`
+	Origin   *originObject   `json:"origin,omitempty"` // of a step of a TLA+ module
 }
 
 type abstractObject struct {
@@ -313,7 +314,7 @@ func TraceObjects(trace []explorer.Step) any {
 func stepOf(s, before *explorer.Step) stepObject {
 	return stepObject{
 		Action: s.Label, Sentence: s.Sentence, Rule: s.Rule, Node: s.Node, State: s.State,
-		Changed: paths(Changes(before.State, s.State)), Note: s.Note,
+		Changed: paths(Changes(before.State, s.State)), Note: s.Note, Origin: originOf(s.Origin),
 	}
 }
 

@@ -161,9 +161,19 @@ func (p *Printer) stepAs(steps []explorer.Step, k int, wrong, wholeLabel bool) {
 	if wrong {
 		head = fmt.Sprintf("%3d> ", k)
 	}
-	if k == 0 {
+	switch {
+	case k == 0:
 		p.Hanging(head, "initial state: "+Whole(s.State), 9)
-	} else {
+	case s.Origin != nil:
+		p.sourced(head, s)
+		lines := byMessage(Changes(steps[k-1].State, s.State))
+		for _, changes := range lines {
+			p.ChangeList(changes, s.State)
+		}
+		if lines == nil {
+			p.Changes(s.State, s.State)
+		}
+	default:
 		title := captioned(s, Width-hangingIndent)
 		if wholeLabel && !strings.Contains(title, s.Label) {
 			p.Hanging(head, s.Sentence, hangingIndent)
@@ -181,7 +191,7 @@ const hangingIndent = 9
 // captioned returns a step's sentence followed by its label, or only the label if it has no sentence. The label's
 // arguments are elided if the text would be wider than room; replay and the JSON output have them.
 func captioned(s *explorer.Step, room int) string {
-	if s.Sentence == "" {
+	if s.Sentence == "" || s.Origin != nil {
 		return s.Label
 	}
 	text := s.Sentence + "  [" + s.Label + "]"
@@ -195,7 +205,12 @@ func captioned(s *explorer.Step, room int) string {
 }
 
 // inWords is stepTitle with the step's sentence, if it has one, in place of its label.
-func inWords(k int, s *explorer.Step) string { return cmp.Or(s.Sentence, stepTitle(k, *s)) }
+func inWords(k int, s *explorer.Step) string {
+	if s.Origin != nil {
+		return Called(s)
+	}
+	return cmp.Or(s.Sentence, stepTitle(k, *s))
+}
 
 // title writes what is done, and the rule that it cites if the reader is to know, on the
 // same line if there is room.

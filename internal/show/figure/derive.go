@@ -142,6 +142,9 @@ func compound(v machine.Value) bool { return v.Kind != machine.AtomValue && v.Te
 
 // badges describes a variable: in one line, or in one for each element if those have parts.
 func (v variable) badges() (lines []string) {
+	if lines = v.records(); lines != nil {
+		return lines
+	}
 	if !compound(v.value) || !slices.ContainsFunc(v.value.Elems, compound) {
 		return []string{strings.TrimPrefix(v.name+" = ", " = ") + display.Plain(v.value)}
 	}
@@ -151,6 +154,28 @@ func (v variable) badges() (lines []string) {
 		} else {
 			lines = append(lines, v.name+" has "+display.Plain(e))
 		}
+	}
+	return lines
+}
+
+// records has a line for each element of a TLA+ set, sequence or bag of records. It is nil for any other value.
+func (v variable) records() (lines []string) {
+	isRecord := func(e machine.Value) bool { return e.Kind == machine.RecordValue }
+	if v.value.Text == "" || !slices.ContainsFunc(slices.Concat(v.value.Elems, v.value.Keys), isRecord) {
+		return nil
+	}
+	if v.value.Kind == machine.SetValue {
+		lines = []string{v.name + " has:"}
+	}
+	for k, e := range v.value.Elems {
+		if v.value.Kind == machine.SequenceValue {
+			lines = append(lines, fmt.Sprintf("%s[%d] = %s", v.name, k+1, e.Text))
+		} else {
+			lines = append(lines, e.Text)
+		}
+	}
+	for _, f := range v.value.Fields {
+		lines = append(lines, fmt.Sprintf("%s[%s] = %s", v.name, f.Name, f.Value.Text))
 	}
 	return lines
 }

@@ -106,7 +106,7 @@ func newStrip(s *story, states []int) *strip {
 		need = max(need, p.nameWidth+3+min(max(notes/3, 52), 150)+2*padding)
 	}
 	if s.derived { // its notes are on separate lines, and may wrap
-		need = min(need, 150)
+		need = max(min(need, 150), p.widestRecord())
 	}
 	room := s.Width - 2*margin + panelGap
 	fit := max(1, int(room/(need+panelGap)))
@@ -115,6 +115,20 @@ func newStrip(s *story, states []int) *strip {
 	p.panelWidth = room/float64(p.across) - panelGap
 	p.beside = len(p.columns) == 0 || p.nameWidth+cells+8+min(notes, 130) <= p.panelWidth-2*padding
 	return p
+}
+
+// widestRecord returns the width of a panel in which each TLA+ record has one line, up to half of the page.
+func (p *strip) widestRecord() (width float64) {
+	for _, k := range p.states {
+		for _, row := range p.pictures[k].Rows {
+			for _, badge := range row.Badges {
+				if strings.Contains(badge, " |-> ") {
+					width = max(width, TextWidth(badge, smallSize, true)+2*padding+1)
+				}
+			}
+		}
+	}
+	return min(width, (p.Width-2*margin-panelGap)/2-1)
 }
 
 // notesOf returns what is written about a node, other than its name and cells. A role that all have goes unsaid.

@@ -230,8 +230,16 @@ func (d *diagram) describe(k int) block {
 		strings.Contains(title, "("+step.Received[0].Text) {
 		title = step.Action // the arrow shows the message
 	}
+	if step.Origin != nil {
+		title += " " + display.Position(step.Origin)
+	}
 	b := style{bodySize, false, ink}.wrap(d.Rename(title), width)
 	switch detail := (style{smallSize, false, grey}); {
+	case k > 0 && step.Origin != nil:
+		for _, line := range display.ChosenLines(step.Origin) {
+			b.append(style{smallSize, false, navy}, d.Rename(line), width)
+		}
+		b.appendAll(detail, display.Outcomes(&d.steps[k-1], step), d.Rename, width)
 	case k == 0 && step.Sentence == "":
 		b.append(detail, d.Rename(display.Whole(step.State)), width)
 	case step.Sentence == "":

@@ -135,6 +135,8 @@ func (s *story) highlight(k int) (text, back Color, ok bool) {
 func Sentence(trace []explorer.Step, k int) string {
 	step := &trace[k]
 	switch {
+	case step.Origin != nil:
+		return display.Called(step)
 	case step.Sentence != "":
 		return step.Sentence
 	case k == 0:

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"fmt"
 	"strings"
 	"sync"
 	"unicode"
@@ -98,6 +99,17 @@ func (b *block) append(s style, text string, width float64) {
 		b.lines = append(b.lines, Text{Y: baseline, Size: s.size, Bold: s.bold, Color: s.color, Text: line})
 		b.width = max(b.width, TextWidth(line, s.size, s.bold))
 		b.height += leading * s.size
+	}
+}
+
+// appendAll adds a paragraph for each text. If they are too many, the last says how many are left out.
+func (b *block) appendAll(s style, texts []string, rename func(string) string, width float64) {
+	for k, text := range texts {
+		if len(b.lines) > 2*maxLines && k < len(texts)-1 {
+			b.append(s, fmt.Sprintf("and %d more; see the trace", len(texts)-k), width)
+			return
+		}
+		b.append(s, rename(text), width)
 	}
 }
 

@@ -32,7 +32,8 @@ type tracker struct {
 	*nodes
 	messages []*message
 	present  []*message // those that the current state has
-	follow   bool       // the model does not declare its messages
+	readings []reading
+	follow   bool // the model does not declare its messages
 }
 
 // event is a step with its effects.

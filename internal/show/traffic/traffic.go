@@ -2,8 +2,9 @@
 //
 // Nodes are the keys of tables, such as a map of clients, that the arguments of steps or the fields of messages name.
 // A message is an element of a collection: the step that adds it sends it, and the step that removes it, or has it as
-// an argument, receives it. Names only suggest a sender and a receiver. The variables that the two steps change must
-// agree with them, or the message is left out: a wrong arrow is worse than none.
+// an argument, receives it. So does a step of a TLA+ module that reads it. Names only suggest a sender and a receiver.
+// The variables that the two steps change must agree with them, or the message is left out: a wrong arrow is worse
+// than none.
 //
 // Nothing but diagrams may depend on the result.
 package traffic
@@ -25,6 +26,7 @@ func Infer(trace []explorer.Step) (steps []explorer.Step, hints []string) {
 	if len(trace) < 2 {
 		return trace, nil
 	}
+	trace = byDefinition(trace)
 	s := newSurvey(trace)
 	states := make([][]part, len(trace))
 	for k, step := range trace {
@@ -37,11 +39,14 @@ func Infer(trace []explorer.Step) (steps []explorer.Step, hints []string) {
 	steps = slices.Clone(trace)
 	var before []part
 	for k := range steps {
-		node := t.step(t.newEvent(k, &trace[k], before, states[k]))
+		e := t.newEvent(k, &trace[k], before, states[k])
+		read := t.read(e)
+		t.readings = append(t.readings, reading{k, read})
+		node := t.reader(e, t.step(e), read)
 		if k > 0 && node != "" {
 			steps[k].Node = node
 		}
-		if steps[k].Node == behaviour.Elsewhere && trace[k].Node == "" {
+		if steps[k].Node == behaviour.Elsewhere && (trace[k].Node == "" || trace[k].Origin != nil) {
 			steps[k].Node = ""
 		}
 		before = states[k]
@@ -51,6 +56,8 @@ func Infer(trace []explorer.Step) (steps []explorer.Step, hints []string) {
 	for _, c := range collections {
 		blank[c.field] = c.post(steps)
 	}
+	read := t.postReadings(steps)
+	collections = slices.DeleteFunc(collections, func(c *collection) bool { return read[c.field] && c.missing == 0 })
 	for k := range steps {
 		steps[k].State = t.shown(place{}, steps[k].State, blank)
 	}
@@ -68,7 +75,7 @@ func declaresMessages(trace []explorer.Step) bool {
 // their readers cannot act on a hint.
 func illustrated(trace []explorer.Step) bool {
 	return slices.ContainsFunc(trace, func(s explorer.Step) bool {
-		return s.Sentence != "" || s.Picture != nil || s.Learned != nil
+		return s.Sentence != "" && s.Origin == nil || s.Picture != nil || s.Learned != nil
 	})
 }
 
@@ -168,7 +175,7 @@ func hintsFor(steps []explorer.Step, collections []*collection, tla bool) (hints
 	}
 	remedy := "give them From and To fields, or declare Model.InFlight and the action's Receives."
 	if tla {
-		remedy = "give them from and to fields, and make the message an argument of the action that receives it."
+		remedy = "give them from and to fields, and choose the message with \\E in the action that receives it."
 	}
 	for _, c := range collections {
 		name := strings.TrimPrefix(strings.ReplaceAll(c.field, "[]", ""), ".")

@@ -65,6 +65,8 @@ func then(guard, k pred) pred { return func(c *Context) bool { return guard(c) &
 // action compiles e as an action or initial predicate.
 func (u *compiler) action(e ir.Expr, v env, k pred) pred {
 	switch {
+	case u.records(v):
+		return u.recorded(e, v, k)
 	case u.touches(e, v):
 		return u.solve(e, v, k)
 	case v.target.exists || !u.branches(e, v.scope):
@@ -208,7 +210,8 @@ func (u *compiler) solveForm(e ir.Expr, v env, k pred) pred {
 		switch e.Kind {
 		case ir.Exists:
 			return u.alternatives(v, k, func(k pred) pred {
-				return u.loop(e.Bounds, conditions(e), v, true, func(w env) pred { return u.action(e.Body, w, k) })
+				body := func(w env) pred { return u.choosing(e, w, false, u.action(e.Body, w, k)) }
+				return u.loop(e.Bounds, conditions(e), v, true, body)
 			})
 		case ir.ForAll:
 			return u.every(e.Bounds, e.Body, v, k)
@@ -303,7 +306,7 @@ func (u *compiler) alternatives(v env, k pred, build func(k pred) pred) pred {
 // every compiles \A as the conjunction of its instances.
 func (u *compiler) every(list []ir.Bound, body ir.Expr, v env, k pred) pred {
 	whole := &ir.Binder{Kind: ir.ForAll, Bounds: list, Body: body}
-	if !u.touches(whole, v) {
+	if !u.touches(whole, v) && !u.records(v) {
 		// The number of ways is a product, which need not be enumerated.
 		slot := u.newSlot(v.loop)
 		run := u.loop(list, conditions(whole), v, true, func(w env) pred {

@@ -90,6 +90,8 @@ type compiler struct {
 	// The variables whose current and next values the code reads, and those that UNCHANGED copies without reading.
 	reads, readsNext, keeps []bool
 	volatile                bool
+
+	recording bool // the action records its choices
 }
 
 func (p *Program) newCompiler(traced bool) *compiler {

@@ -45,6 +45,7 @@ type Context struct {
 	unitStats [][]siteStats
 	values    table[value.Value]
 	steps     table[[]Successor]
+	recording recording
 }
 
 // NewContext returns a context, which can evaluate everything that p has compiled or will compile.

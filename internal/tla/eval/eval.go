@@ -115,7 +115,7 @@ type Action struct {
 	Params []*ir.Param // the parameters of Def that are not operators, in the order of Successor.Args
 	At     source.Pos
 
-	plain, withArgs *entry
+	plain, withArgs, withChoices *entry
 }
 
 // CompileNext splits a next-state relation into actions, in the order of their first appearance.
@@ -135,6 +135,10 @@ func (p *Program) CompileNext(e ir.Expr) ([]*Action, error) {
 			return nil, err
 		}
 		a.withArgs = p.lazyEntry(a.At, func(u *compiler) pred { return u.next(e, a, true) })
+		a.withChoices = p.lazyEntry(a.At, func(u *compiler) pred {
+			u.recording = true
+			return u.next(e, a, true)
+		})
 		actions[i] = a
 	}
 	return actions, nil

@@ -146,11 +146,11 @@ func (u *compiler) next(e ir.Expr, a *Action, withArgs bool) pred {
 			if withArgs {
 				args = u.arguments(a, v)
 			}
-			return u.action(e, v, u.emit(a, args))
+			return u.action(e, v, u.keeping(u.emit(a, args)))
 		}
 		u.nodes++
 		if b, ok := e.(*ir.Binder); ok {
-			body := func(w env) pred { return compile(b.Body, owner, w) }
+			body := func(w env) pred { return u.choosing(b, w, owner != a.Def, compile(b.Body, owner, w)) }
 			return trace(u, e, v, u.loop(b.Bounds, conditions(b), v, true, body))
 		}
 		_, w, _ := u.open(e, v)
