@@ -309,7 +309,7 @@ func parts(operations []Operation, c Consistency) (objects [][]Operation, whole 
 // The search also tells which responses would have been valid. It gets a little work for that where a direct method has
 // found a violation among few operations.
 const (
-	maxRefined   = 100
+	maxRefined   = 50
 	refiningWork = 1_000_000
 )
 

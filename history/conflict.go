@@ -134,7 +134,7 @@ func (t *trial) instead(calls []*call, impossible *call) (answers []string) {
 			}
 		}
 	}
-	tried, limits := []string{string(literalOf(impossible.Steps[0].Answer))}, t.limits.allow(trialWork)
+	tried, limits := []string{string(literalOf(impossible.Steps[0].Answer))}, t.limits.share(maxShortening).allow(trialWork)
 	for _, v := range candidates {
 		text := string(literalOf(v))
 		if len(tried) <= maxInstead && limits.Err() == nil && !slices.Contains(tried, text) {
@@ -173,7 +173,7 @@ func fewest[T any](t *trial, needed []T, decide func(rest, others []T) Verdict) 
 		for from := 0; from < len(needed); {
 			to := min(from+size, len(needed))
 			rest, more := slices.Concat(needed[:from], needed[to:]), slices.Concat(others, needed[from:to])
-			t.limits = all.allow(trialWork)
+			t.limits = all.share(maxShortening).allow(trialWork)
 			switch decide(rest, more) {
 			case Violated:
 				needed, others = rest, more

@@ -65,6 +65,9 @@ func TestDirectAgreesWithSearch(t *testing.T) {
 			for range histories {
 				operations := randomOperations(r, test.step)
 				shortcuts += compareWithSearch(t, &test.spec, operations, Linearizable)
+				if name == "unique" || name == "repeated" {
+					shortcuts += compareWithSearch(t, &test.spec, operations, Sequential)
+				}
 				if name == "set" || name == "broadcast" {
 					shortcuts += compareWithSearch(t, &test.spec, operations, Eventual)
 				}

@@ -18,7 +18,7 @@ func (s *Specification) normalize(operations []Operation) (_ []Operation, err er
 		}
 	}
 	operations = slices.DeleteFunc(slices.Clone(operations), func(o Operation) bool { return len(o.Steps) == 0 })
-	superfluous := func(step Step) bool { return inputless[step.Name] && !isNull(step.Input) }
+	superfluous := func(step Step) bool { return !isNull(step.Input) && inputless[step.Name] }
 	for k := range operations {
 		o := &operations[k]
 		if !slices.ContainsFunc(o.Steps, superfluous) {

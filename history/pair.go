@@ -167,11 +167,18 @@ func encode(v any) json.RawMessage {
 	if n, ok := v.(json.Number); ok && isInteger(n) {
 		return json.RawMessage(n)
 	}
+	if text, ok := v.(string); ok && !strings.ContainsFunc(text, needsEscape) {
+		return json.RawMessage(`"` + text + `"`)
+	}
 	b, err := json.Marshal(alike(v))
 	if err != nil {
 		return json.RawMessage("null") // of nothing that was read
 	}
 	return b
+}
+
+func needsEscape(c rune) bool {
+	return c < ' ' || c > '~' || c == '"' || c == '\\' || c == '<' || c == '>' || c == '&'
 }
 
 func alike(v any) any {

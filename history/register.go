@@ -92,7 +92,7 @@ func checkRegister(initial literal, operations []Operation) finding {
 // staleRead returns the first response with a value that had not been written yet, or that was gone: all its writes
 // had ended before some operation that left another value began, and that operation had ended before the call.
 func (r *register) staleRead() finding {
-	var ended []use // by response
+	ended := make([]use, 0, len(r.uses)) // by response
 	for _, u := range r.uses {
 		if u.Answered() {
 			ended = append(ended, u)
@@ -101,7 +101,9 @@ func (r *register) staleRead() finding {
 	slices.SortStableFunc(ended, func(a, b use) int { return cmp.Compare(a.Return, b.Return) })
 	// Of ended[:k+1], latest[k] has the one that was called last, and the last with another value than that one.
 	latest, best := make([][2]int32, len(ended)), [2]int32{-1, -1}
+	returns := make([]int, len(ended))
 	for k, u := range ended {
+		returns[k] = u.Return
 		later := func(than int32) bool { return than < 0 || u.Call > ended[than].Call }
 		differs := best[0] < 0 || ended[best[0]].after() != u.after()
 		switch {
@@ -130,7 +132,7 @@ func (r *register) staleRead() finding {
 		} else if u.needs != 0 {
 			return contradiction(u.Operation)
 		}
-		before := sort.Search(len(ended), func(k int) bool { return ended[k].Return >= u.Call })
+		before := sort.SearchInts(returns, u.Call)
 		if before == 0 {
 			continue
 		}
@@ -165,6 +167,7 @@ func (r *register) zones() (zones []zone, complete bool) {
 			read[u.needs] = true
 		}
 	}
+	zones = make([]zone, 0, r.values)
 	at := make([]int, r.values) // from 1
 	for _, u := range r.uses {
 		switch {
@@ -195,12 +198,13 @@ func (r *register) zones() (zones []zone, complete bool) {
 func overlap(zones []zone) finding {
 	slices.SortStableFunc(zones, func(a, b zone) int { return cmp.Compare(a.first.Return, b.first.Return) })
 	latest := make([]int, len(zones)) // of zones[:k+1], the one with the last call
+	returns := make([]int, len(zones))
 	for k, b := range zones {
-		latest[k] = k
+		latest[k], returns[k] = k, b.first.Return
 		if k > 0 && zones[latest[k-1]].last.Call >= b.last.Call {
 			latest[k] = latest[k-1]
 		}
-		before := sort.Search(k, func(j int) bool { return zones[j].first.Return >= b.last.Call })
+		before := sort.SearchInts(returns[:k], b.last.Call)
 		if before == 0 {
 			continue
 		}

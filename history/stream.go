@@ -27,7 +27,8 @@ const maxStreamed = 1 << 20
 func readStream(ctx context.Context, text string) ([]Operation, bool) {
 	s := &stream{words: map[string]any{}}
 	p := &pairing{open: map[string]int{}}
-	p.operations = make([]Operation, 0, min(strings.Count(text, "invoke"), len(text)/32))
+	most := min(strings.Count(text, "invoke"), len(text)/32)
+	p.operations, p.names = make([]Operation, 0, most), make([]string, 0, most)
 	var index, time int64
 	var recorder string
 	for place := 0; ctx.Err() == nil; place++ {
@@ -73,32 +74,38 @@ func (s *stream) next() bool {
 	}
 	s.text, s.event, s.index, s.time, s.extra = s.text[1:], event{}, -1, -1, false
 	for first := true; ; first = false {
-		if s.skip("}") {
+		if s.skip('}') {
 			e := &s.event
 			return e.Process != nil && e.Type != "" && e.F != ""
 		}
-		if !first && !s.skip(",") && s.json {
+		if !first && !s.skip(',') && s.json {
 			return false
 		}
 		name, ok := s.name()
-		if !ok || s.json && !s.skip(":") || !s.field(name) {
+		if !ok || s.json && !s.skip(':') || !s.field(name) {
 			return false
 		}
 	}
 }
 
-// skip passes blanks, and then the token if it is next.
-func (s *stream) skip(token string) (found bool) {
+func (s *stream) skipBlanks() {
 	for s.text != "" && s.text[0] == ' ' {
 		s.text = s.text[1:]
 	}
-	s.text, found = strings.CutPrefix(s.text, token)
+}
+
+// skip passes blanks, and then the mark if it is next.
+func (s *stream) skip(mark byte) (found bool) {
+	s.skipBlanks()
+	if found = s.text != "" && s.text[0] == mark; found {
+		s.text = s.text[1:]
+	}
 	return found
 }
 
 // token returns the next number, word or string as it is written, if it consists of ordinary characters.
 func (s *stream) token() string {
-	s.skip("")
+	s.skipBlanks()
 	quoted := strings.HasPrefix(s.text, `"`)
 	for k := range len(s.text) {
 		switch c := s.text[k]; {
@@ -107,7 +114,8 @@ func (s *stream) token() string {
 		case quoted && c >= ' ' && c <= '~' && c != '\\':
 		case !quoted && (c == ' ' || c == ',' || c == '}'):
 			return s.text[:k]
-		case quoted || !(c >= 'a' && c <= 'z' || c >= '0' && c <= ':' || c == '-' || c == '?'):
+		case !quoted && (c >= 'a' && c <= 'z' || c >= '0' && c <= ':' || c == '-' || c == '?'):
+		default:
 			return ""
 		}
 	}

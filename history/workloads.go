@@ -93,12 +93,14 @@ func checkIDs(operations []Operation) finding {
 			continue
 		}
 		id := literalOf(o.Steps[0].Answer)
-		if other := first[id]; other != nil && other.Return > o.Return {
+		switch other := first[id]; {
+		case other == nil:
+			first[id] = o
+		case other.Return > o.Return:
 			return contradiction(other, o)
-		} else if other != nil {
+		default:
 			return contradiction(o, other)
 		}
-		first[id] = o
 	}
 	return explained
 }
