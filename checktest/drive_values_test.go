@@ -212,3 +212,16 @@ func TestDriveArgumentsInState(t *testing.T) {
 		})
 	}, "18 of 18 transitions") // 3*3 states, and 2 jobs
 }
+
+// A sequence must not be compared in any order because a set has the same place in the view.
+func TestDriveSetsBesideSequences(t *testing.T) {
+	type message struct{ Body []int }
+	for _, test := range []func(testing.TB){
+		reads("[acks |-> {1, 2}, log |-> <<1, 2>>]", map[string][]int{"acks": {1, 2}, "log": {2, 1}}),
+		reads("<< <<1, 2>>, {} >>", [2][]int{{2, 1}, nil}),
+		reads("<<[body |-> {3}], [body |-> <<1, 2>>]>>", []message{{[]int{3}}, {[]int{2, 1}}}),
+	} {
+		driven(t, true, test, "stands for both sets and sequences")
+	}
+	driven(t, false, reads("<<{1, 2}, <<>>, <<3>> >>", [][]int{{2, 1}, nil, {3}}), "1 of 1 transitions")
+}

@@ -82,19 +82,36 @@ type position struct {
 	of   reflect.Type
 }
 
-// positions records which slices and maps stand for sets or bags.
+// positions records which slices and maps stand for sets or bags (true), and which slices for sequences whose order
+// matters (false).
 type positions map[position]bool
+
+// note records what stands at a position. It fails if no one way to compare is right for all values there.
+func (p positions) note(at position, unordered bool) error {
+	if p == nil {
+		return nil
+	}
+	if was, known := p[at]; known && was != unordered {
+		return fmt.Errorf("%sa %v stands for both sets and sequences; give them different fields, or use Expect",
+			prefix(at.path), at.of)
+	}
+	p[at] = unordered
+	return nil
+}
 
 // decode stores a value of the model in out, which is at the given path.
 func (p positions) decode(v machine.Value, out reflect.Value, path string) error {
 	t := out.Type()
-	if t.Kind() == reflect.Slice || t.Kind() == reflect.Array {
+	list := t.Kind() == reflect.Slice || t.Kind() == reflect.Array
+	if list {
 		v = indexed(v)
 	}
 	keyed := v.Kind == machine.RecordValue || v.Kind == machine.FunctionValue
 	unordered := v.Kind == machine.SetValue || v.Kind == machine.BagValue
-	if unordered && p != nil {
-		p[position{path, t}] = true
+	if unordered || list && len(v.Elems) > 1 {
+		if err := p.note(position{path, t}, unordered); err != nil {
+			return err
+		}
 	}
 	switch kind := t.Kind(); {
 	case v.Kind == machine.AtomValue && setAtom(v.Atom, out):

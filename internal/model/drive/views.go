@@ -70,8 +70,8 @@ func empty(a, b any) bool {
 // For a diff, sets become sorted lists, so that it marks only the members that differ.
 func (v *views) options(path string, diff bool) cmp.Options {
 	all := cmp.Options{cmp.Exporter(func(reflect.Type) bool { return true }), cmp.FilterValues(empty, cmp.Ignore())}
-	for set := range v.sets {
-		if k := set.of.Kind(); k != reflect.Slice && k != reflect.Array && k != reflect.Map {
+	for set, unordered := range v.sets {
+		if k := set.of.Kind(); !unordered || k != reflect.Slice && k != reflect.Array && k != reflect.Map {
 			continue
 		}
 		here := func(p cmp.Path) bool {
