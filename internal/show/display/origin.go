@@ -21,15 +21,16 @@ type originObject struct {
 }
 
 type chosenObject struct {
-	Name  string        `json:"name"`
-	Value machine.Value `json:"value"`
+	Name string `json:"name"`
+	// Value is TLA+ text, because verify rejects the names of a record's fields outside a state.
+	Value string `json:"value"`
 }
 
 func originOf(o *machine.Origin) *originObject {
 	if o == nil {
 		return nil
 	}
-	chosen := Convert(o.Chosen, func(f machine.Field) chosenObject { return chosenObject{f.Name, f.Value} })
+	chosen := Convert(o.Chosen, func(f machine.Field) chosenObject { return chosenObject{f.Name, f.Value.Text} })
 	return &originObject{o.Definition, o.File, o.Line, o.Column, chosen}
 }
 
@@ -85,9 +86,9 @@ func (p *Printer) sourced(head string, s *explorer.Step) {
 
 // byMessage splits changes into lines: each record that is added or removed has its own, after the other changes.
 func byMessage(changes []Change) (lines [][]Change) {
-	isMessage := func(c Change) bool {
-		return c.Op == Added && c.To.Kind == machine.RecordValue ||
-			c.Op == Removed && c.From.Kind == machine.RecordValue || strings.Contains(c.Path, "[[")
+	isMessage := func(c Change) bool { // the text of a record begins with a bracket, also as the key of a bag
+		return c.Op == Added && strings.HasPrefix(c.To.Text, "[") ||
+			c.Op == Removed && strings.HasPrefix(c.From.Text, "[") || strings.Contains(c.Path, "[[")
 	}
 	if rest := slices.DeleteFunc(slices.Clone(changes), isMessage); len(rest) > 0 {
 		lines = append(lines, rest)
