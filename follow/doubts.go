@@ -16,7 +16,6 @@ var (
 	testWords      = mustCompile(`(?i)(?:\b|_)(?:sub)?test|scenario|iteration|\btrial|测试`)
 	startWords     = mustCompile(`(?i)\b(?:(?:re)?start|begin|boot|init|launch|creat|set\w* ?up|reset|new\b|run|round|` +
 		`case\b|seed|pass|fail\b|ok\b|done|finish|end\b|clean|shut)|---|===|\*\*\*|###|开始`)
-	snapshotWords = mustCompile(`(?i)snap|compact|快照`)
 )
 
 // noticeBoundary records an unread line that may begin another test: it mentions a test, or else a start or an end
@@ -49,22 +48,6 @@ func (r *run) separation(earlier []*Line, line *Line) (reason string, guesses []
 	return "", nil
 }
 
-var raftVariables = strings.Fields(
-	"currentTerm role votedFor log commitIndex votesGranted nextIndex matchIndex restarts")
-
-// raftKeys are the names of the variables and message fields of the Raft model, by their folded spelling.
-var raftKeys = func() map[string]string {
-	keys := map[string]string{}
-	for _, name := range strings.Fields(`event node type from to term granted success index entry entries lastLogIndex
-		lastLogTerm prevLogIndex prevLogTerm leaderCommit`) {
-		keys[fold(name)] = name
-	}
-	for _, name := range raftVariables {
-		keys[fold(name)] = name
-	}
-	return keys
-}()
-
 var separators = strings.NewReplacer("_", "", "-", "", " ", "")
 
 // fold returns the same string for all spellings of a name, such as CurrentTerm and current_term.
@@ -74,10 +57,10 @@ func fold(name string) string { return separators.Replace(strings.ToLower(name))
 var loggerKeys = regexp.MustCompile(`^@?(?:t|ts|time\w*|date\w*|seq\w*|level|lvl|msg|message|caller|source|file|line)$`)
 
 // labels returns the values of a JSON object that neither the model nor a logger accounts for.
-func labels(object map[string]json.RawMessage) map[string]string {
+func (v *vocabulary) labels(object map[string]json.RawMessage) map[string]string {
 	var unknown map[string]string
 	for key, value := range object {
-		if name := fold(key); raftKeys[name] == "" && !loggerKeys.MatchString(name) {
+		if name := fold(key); v.keys[name] == "" && !loggerKeys.MatchString(name) {
 			if unknown == nil {
 				unknown = map[string]string{}
 			}
@@ -87,8 +70,8 @@ func labels(object map[string]json.RawMessage) map[string]string {
 	return unknown
 }
 
-// doubtVoteTerms makes the votes in built-in sentences uncertain if one of them seems to show the voter's term from
-// before the request.
+// doubtVoteTerms makes the votes that built-in patterns read uncertain if one of them seems to show the voter's term
+// from before the request.
 func (r *run) doubtVoteTerms() {
 	var votes []*statement
 	pending := map[string]*statement{} // by candidate, the vote of the highest term since it last stood or won
@@ -98,13 +81,14 @@ func (r *run) doubtVoteTerms() {
 		node, candidate := identity(s.node), identity(s.candidate)
 		switch {
 		case s.term == noTerm:
-		case s.kind == statesCandidate, s.kind == statesLeader:
-			if v := pending[node]; old == nil && v != nil && s.kind == statesLeader && v.term < s.term {
+		case s.kind == statesCandidate, s.kind == statesLeader, s.kind == statesLeading:
+			if v := pending[node]; old == nil && v != nil && s.kind != statesCandidate && v.term < s.term {
 				old = v
 			}
 			delete(pending, node)
 			standing[node], stood[claim{of: node, term: s.term}] = s.term, true
-		case s.kind == statesVote && s.line.source == dialect && s.line.Kinds != nil && s.line.fact("currentTerm") == "":
+		case s.kind != statesVote:
+		case s.line.source == guessed, s.line.source == dialect && s.line.Kinds != nil && s.line.fact("currentTerm") == "":
 			votes = append(votes, s)
 			if v := pending[candidate]; v == nil || v.term < s.term {
 				pending[candidate] = s
@@ -137,6 +121,21 @@ func (r *run) unreadBefore(line *Line) *Line {
 	}
 	if own := r.unreadOf[identity(line.Node)]; own != nil && own.Number < line.Number {
 		return own
+	}
+	return nil
+}
+
+// guessedStep returns a guessed statement before or near a line that may record a step of an action that the run
+// logs elsewhere, or nil.
+func (r *run) guessedStep(log *Log, line *Line) *statement {
+	logged := map[string]bool{}
+	for _, l := range log.Lines {
+		logged[l.Kinds[0].Action] = true
+	}
+	for _, s := range r.statements {
+		if s.line.source == guessed && s.line.Number < line.Number+window && logged[log.words.action(s.kind)] {
+			return s
+		}
 	}
 	return nil
 }

@@ -47,9 +47,10 @@ type Answer struct {
 	// Starter is a map file for the commonest unread lines, if the answer is undecided for lack of evidence.
 	Starter []string
 
-	doubted bool       // a rejection was made undecided, because it is not certain
-	limited string     // the reason why a rejection may be due to the size of the model, or empty
-	assumed assumption // the weakest under which the line is refused
+	suspected bool
+	doubted   bool       // a rejection was made undecided, because it is not certain
+	limited   string     // the reason why a rejection may be due to the size of the model, or empty
+	assumed   assumption // the weakest under which the line is refused
 }
 
 // Mistake is a known bug, with the behaviour of the model that has it.
@@ -107,7 +108,11 @@ func validate(
 			return nil, fmt.Errorf("unknown action %q in a pattern; expected one of %s", name, actionNames)
 		}
 	}
-	log, err := readLog(ctx, r, actions, patterns, builtIn)
+	words, err := newVocabulary(e.Log)
+	if err != nil {
+		return nil, err
+	}
+	log, err := readLog(ctx, r, actions, patterns, builtIn, words)
 	if err != nil {
 		return nil, err
 	}
@@ -136,6 +141,10 @@ func validate(
 	}
 	return v.validate(log)
 }
+
+// Suspected reports whether two lines contradict an invariant if they mean what they seem to. The answer is then
+// undecided. A contradiction for which the log suggests an innocent cause, such as a second test, is not suspected.
+func (a *Answer) Suspected() bool { return a.suspected }
 
 // compare leaves only mistakes that the runs before the refusal do not refute: all runs are of one program.
 func (a *Answer) compare(e *catalog.Entry, before []*Log, given map[string]int, constants catalog.Constants, crash []string) (err error) {

@@ -18,8 +18,19 @@ type Evidence struct {
 	Reordered  int            // the number of lines that are valid only before an earlier line of another node
 	Nodes      []string       // how the names of nodes were read, if that was chosen, such as "alice is c1"
 
+	Checked Checked // what the statements cover
+
 	Assumed map[string]int      // the number of unlogged steps in the matching behaviour, by action
 	Ignored map[string][]string // the keys that were not compared with the model, each with its events
+
+	termless *statement // the first vote or new leader that could be checked neither as a step nor as a statement
+}
+
+// Checked counts what the statements of a log cover, over all of its runs.
+type Checked struct {
+	Elections int `json:"elections"` // terms with a known leader
+	Votes     int `json:"votes"`     // pairs of a voter and a term
+	Entries   int `json:"entries"`   // indexes at which an entry was applied
 }
 
 // Fault is a line that looks like a JSON event but is not one.
@@ -76,34 +87,6 @@ type Unread struct {
 // maxShapes limits the number of different shapes that are counted.
 const maxShapes = 5000
 
-var (
-	relevantWords = mustCompile(`(?i)vot|grant|elect|candid|leader|append|commit|restart|crash|票|选举|` +
-		`install|transfer|catch`)
-	voteWords  = mustCompile(`(?i)vot|grant|票`)
-	grantWords = mustCompile(`(?i)grant|\bvot(?:e|es|ed|ing) +(?:to|for|on|yes)\b|\bvoted\b|投|` +
-		`\b(?:yes|accept|approv|agree|giv|gave|cast).*vot`)
-	denialWords  = mustCompile(`(?i)\b(?:no|not|cannot|never)\b|n't|refus|reject|den[yi]|already|false|fail`)
-	ownVoteWords = mustCompile(`(?i)timer|self`)
-	electedWords = mustCompile(`(?i)(?:[>→]|\b(?:bec[oa]m\w*|now|new|into|candidate\W+to))\W*(?:the |a |state)?` +
-		`leader\b|\belected|\bw[io]ns?\b|当选|成为`)
-	leaderWords  = mustCompile(`(?i)(?:\b|_|state|become)lead(?:er|ership|s|ing)\b`)
-	routineWords = mustCompile(`(?i)sen[dt]|rec[ev]|heart|append|commit|entr[yi]|index|snap|command|repl[yi]|follower`)
-	applyWords   = mustCompile(`(?i)(?:\b|_)(?:appl(?:y|ie[ds]|ying)(?:\b|_|msg|log|entr|command)|execut).*\d`)
-)
-
-// mayRecord returns what an unread line may record that the audit would check, or "".
-func mayRecord(s subject) string {
-	switch denied := denialWords.matches(s); {
-	case !denied && grantWords.matches(s) && !ownVoteWords.matches(s):
-		return "a vote"
-	case !denied && (electedWords.matches(s) || leaderWords.matches(s) && !routineWords.matches(s)):
-		return "a new leader"
-	case applyWords.matches(s) && !snapshotWords.matches(s):
-		return "an applied entry"
-	}
-	return ""
-}
-
 // skip counts a line that no pattern reads.
 func (l *Log) skip(line *Line, r *run) {
 	l.Other++
@@ -117,7 +100,8 @@ func (l *Log) skip(line *Line, r *run) {
 	u := l.unread[key]
 	if u == nil {
 		s := newSubject(line.matched)
-		u = &Unread{First: line, relevant: relevantWords.matches(s), voting: voteWords.matches(s), records: mayRecord(s)}
+		u = &Unread{First: line, relevant: l.words.relevant.matches(s), voting: l.words.voting.matches(s)}
+		u.records = l.words.mayRecord(s)
 		if len(l.unread) < maxShapes || u.records != "" && len(l.unread) < 2*maxShapes {
 			l.unread[key] = u
 		}
@@ -181,8 +165,11 @@ func (l *Line) shape(rename map[string]string) string {
 
 // insufficient returns the reason why a log without contradictions shows too little, or "".
 func (l *Log) insufficient(e *Evidence, checked int) string {
-	votes := max(e.Statements[statesVote], e.Steps["HandleRequestVoteRequest"])
-	leaders := max(e.Statements[statesLeader], e.Steps["BecomeLeader"])
+	votes := max(e.Statements[statesVote], e.Steps[l.words.Vote])
+	leaders := max(e.Statements[statesLeader], e.Steps[l.words.Victory])
+	if s := e.termless; s != nil {
+		return fmt.Sprintf("line %d records a %s, but not its term", s.line.Number, s.kind)
+	}
 	unread := 0
 	for _, u := range l.commonest() {
 		if u.records != "" || u.voting && votes == 0 {
@@ -205,7 +192,7 @@ func (l *Log) insufficientJSON(e *Evidence, checked int) string {
 	case !l.basic || l.traced || slices.ContainsFunc(l.Lines, func(l *Line) bool { return l.source != structured }):
 	case checked < 2:
 		return "too little to check: the log has only one event"
-	case checked <= 5 && checked == e.Steps["Timeout"]:
+	case checked <= 5 && checked == e.Steps[l.words.Candidacy]:
 		return "too little to check: the log has only timeouts"
 	}
 	return ""

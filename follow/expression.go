@@ -68,7 +68,7 @@ func (e expression) find(s subject) (captures []capture, ok bool) {
 }
 
 func (e expression) matches(s subject) bool {
-	return (e.filter == nil || e.filter(s.lower)) && e.MatchString(s.text)
+	return e.Regexp != nil && (e.filter == nil || e.filter(s.lower)) && e.MatchString(s.text)
 }
 
 // captured returns the first value with one of the names, which are tried in order, or "".

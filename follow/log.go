@@ -35,8 +35,9 @@ type Log struct {
 
 	unread   map[string]*Unread // by shape
 	raft     bool               // the model has leaders, terms and votes, so its events imply statements
+	words    *vocabulary        // not nil in a log that was read
 	nameless *Line              // the first JSON line with a node, but with neither an event nor a message
-	basic    bool               // and it is basic Raft, with the names in raftKeys and without snapshots
+	basic    bool               // and it is basic Raft, with the keys of its vocabulary and without snapshots
 	traced   bool               // it has a "program" line, as package trace writes
 }
 
@@ -51,12 +52,11 @@ type Line struct {
 	// Dispensable says that the line may be left out of account: see Patterns.
 	Dispensable bool
 
-	source       source
-	group        string    // the Raft group, if the line names one
-	matched      string    // the text to which the positions of the built-in captures refer
-	captures     []capture // of the patterns
-	certain      int       // the captures from this position on are guesses, although the line is mapped
-	guessedFacts int       // likewise, the number of guesses at the end of Facts
+	source   source
+	group    string    // the Raft group, if the line names one
+	matched  string    // the text to which the positions of the built-in captures refer
+	captures []capture // of the patterns
+	certain  int       // the captures from this position on are guesses, although the line is mapped
 
 	labels map[string]string // the values of unknown JSON keys, which may name a test or group
 }

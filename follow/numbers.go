@@ -53,6 +53,5 @@ func (l *Log) rebase() {
 			}
 		}
 		line.Facts = slices.DeleteFunc(line.Facts, func(f Fact) bool { return f.Name == "" })
-		line.guessedFacts = min(line.guessedFacts, len(line.Facts))
 	}
 }

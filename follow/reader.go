@@ -23,18 +23,22 @@ type reader struct {
 	events        map[string]*Kind // by action
 	user, builtIn *Patterns        // not nil
 	run           *run             // the current run
+	early         map[string]bool  // the forms of candidacies that show the term before the election
 }
 
 // Read reads a log. A line is an event if it is a JSON object whose "event" is one of the actions, or if it matches
 // one of the patterns, which may be nil.
 func Read(r io.Reader, actions []string, patterns *Patterns) (*Log, error) {
-	return readLog(context.Background(), r, actions, patterns, nil)
+	return readLog(context.Background(), r, actions, patterns, nil, &vocabulary{})
 }
 
-func readLog(ctx context.Context, in io.Reader, actions []string, user, builtIn *Patterns) (*Log, error) {
-	r := &reader{log: &Log{}, events: map[string]*Kind{}, user: user.orEmpty(), builtIn: builtIn.orEmpty()}
+func readLog(
+	ctx context.Context, in io.Reader, actions []string, user, builtIn *Patterns, words *vocabulary,
+) (*Log, error) {
+	r := &reader{log: &Log{words: words}, events: map[string]*Kind{}, user: user.orEmpty(), builtIn: builtIn.orEmpty()}
+	r.early = map[string]bool{}
 	r.log.raft = slices.ContainsFunc(r.builtIn.steps, func(p pattern) bool { return p.states != "" })
-	r.log.basic = r.log.raft && !slices.ContainsFunc(actions, func(a string) bool { return strings.Contains(a, "Snap") })
+	r.log.basic = r.log.raft && words.Snapshots != ""
 	for _, a := range actions {
 		r.events[a] = &Kind{Action: a}
 	}
@@ -62,7 +66,7 @@ func readLog(ctx context.Context, in io.Reader, actions []string, user, builtIn 
 }
 
 func (r *reader) beginRun() {
-	r.run = &run{unreadOf: map[string]*Line{}}
+	r.run = &run{unreadOf: map[string]*Line{}, clocks: clocks{}}
 	r.log.runs = append(r.log.runs, r.run)
 }
 
@@ -99,7 +103,7 @@ func (r *reader) read(line *Line) error {
 	}
 	p, captures := r.user.match(own)
 	// A map file may declare that a snapshot is not an event, but the snapshot still changes the node's log.
-	if r.log.basic && r.run.snapshot == nil && !begins && (p == nil || p.kinds == nil) && snapshotWords.matches(own) {
+	if r.run.snapshot == nil && !begins && (p == nil || p.kinds == nil) && r.log.words.snapshots.matches(own) {
 		r.run.snapshot = line
 	}
 	switch {
@@ -115,7 +119,7 @@ func (r *reader) read(line *Line) error {
 		return nil
 	default:
 		if r.log.basic {
-			line.labels = labels(object)
+			line.labels = r.log.words.labels(object)
 		}
 		if p, captures = r.builtIn.match(text); p != nil && p.guess {
 			line.source = guessed
@@ -128,7 +132,16 @@ func (r *reader) read(line *Line) error {
 		return nil
 	}
 	r.capture(line, captures, own, text)
-	if p == nil || !r.readText(line, p) {
+	stated := len(r.run.statements)
+	read := p != nil && r.readText(line, p)
+	if r.builtIn.guesses {
+		var s *statement
+		if len(r.run.statements) > stated {
+			s = r.run.statements[stated]
+		}
+		r.run.clocks.observe(line, s)
+	}
+	if !read {
 		r.log.skip(line, r.run)
 		if object["node"] != nil && object["msg"] == nil && object["message"] == nil {
 			r.log.nameless = cmp.Or(r.log.nameless, line)
@@ -172,7 +185,7 @@ func (r *reader) capture(line *Line, ofPattern []capture, own, text subject) {
 		line.certain = len(line.captures)
 		line.captures = append(line.captures, without(builtIn, line.captures)...)
 		return
-	case dialect: // the pattern describes the whole line
+	case dialect, guessed: // the pattern knows more about the line
 		builtIn = without(builtIn, ofPattern)
 	}
 	line.captures = slices.Concat(user, without(slices.Concat(builtIn, ofPattern), user))
@@ -187,18 +200,15 @@ func without(captures, others []capture) []capture {
 // readText records the event or statement of a line that matches a pattern. It reports false if values are missing.
 func (r *reader) readText(line *Line, p *pattern) bool {
 	if p.states != "" {
-		return r.state(line, p.states)
+		return r.state(line, p)
 	}
 	line.Node = canonical(captured(line.captures, "node"))
 	if line.Node == "" && (r.user.nameNodes() || r.builtIn.nameNodes()) {
 		return false // it is about somebody's steps, as a test's report may be
 	}
-	for k, c := range line.captures {
+	for _, c := range line.captures[:line.certain] {
 		if c.Name != "node" && c.Name != anyTerm {
 			line.Facts = append(line.Facts, Fact{c.Name, canonical(c.Value)})
-			if k >= line.certain {
-				line.guessedFacts++
-			}
 		}
 	}
 	line.Prose, line.Kinds, line.Dispensable = true, p.kinds, p.dispensable
@@ -253,7 +263,7 @@ func (r *reader) readJSON(line *Line, kind *Kind, object map[string]json.RawMess
 	}
 	r.add(line)
 	if r.log.basic {
-		line.labels = labels(object)
+		line.labels = r.log.words.labels(object)
 		r.misspeltKeys(line, object)
 	}
 }
@@ -265,10 +275,10 @@ const misspeltKey = "has the key %.60q; did you mean %q?"
 func (r *reader) misspeltKeys(line *Line, object map[string]json.RawMessage) {
 	meant, problem, ignored := *line, "", ""
 	for _, f := range line.Facts {
-		if name := raftKeys[fold(f.Name)]; name != "" && object[name] == nil {
+		if name := r.log.words.keys[fold(f.Name)]; name != "" && object[name] == nil {
 			meant.Facts = append(slices.Clip(meant.Facts), Fact{name, f.Value})
 			problem = cmp.Or(problem, fmt.Sprintf(misspeltKey, f.Name, name))
-			if !strings.EqualFold(name, f.Name) || !slices.Contains(raftVariables, name) { // see Answer.respelt
+			if !strings.EqualFold(name, f.Name) || !slices.Contains(r.log.words.Variables, name) { // see Answer.respelt
 				ignored = cmp.Or(ignored, fmt.Sprintf(misspeltKey, f.Name, name))
 			}
 		}
@@ -301,11 +311,6 @@ func (r *reader) misspeltEventKey(line *Line, object map[string]json.RawMessage)
 	return false
 }
 
-var (
-	auditedEvents = regexp.MustCompile(`leader|elect|vot|appl(?:y|ie)`)
-	electedEvents = regexp.MustCompile(`^(?:leaderelected|elected(?:leader)?|wonelection|electionwon)$`)
-)
-
 // unknownEvent reports an event that is not an action. Programs may log events of their own, so it affects the
 // verdict only if it resembles an action or, unless package trace wrote the log, mentions what the audit checks.
 func (r *reader) unknownEvent(line *Line, event string, object map[string]json.RawMessage) {
@@ -317,15 +322,15 @@ func (r *reader) unknownEvent(line *Line, event string, object map[string]json.R
 	}
 	if closest == "" {
 		problem := fmt.Sprintf("has the event %.60q, which the model does not have", event)
-		r.log.report(line, problem, false, r.log.basic && !r.log.traced && auditedEvents.MatchString(name))
+		r.log.report(line, problem, false, !r.log.traced && r.log.words.checkedEvents.matches(newSubject(name)))
 		if !r.log.basic {
 			return
 		}
 		node := canonical(scalar(object["node"]))
 		r.run.noticeBoundary(line, node)
-		if electedEvents.MatchString(name) && object["leader"] == nil {
+		if r.log.words.victoryEvents.matches(newSubject(name)) && object["leader"] == nil {
 			term := Fact{"term", cmp.Or(scalar(object["currentTerm"]), scalar(object["term"]))}
-			r.suppose(line, &Line{Kinds: []*Kind{{Action: "BecomeLeader"}}, Node: node, Facts: []Fact{term}}, problem)
+			r.suppose(line, &Line{Kinds: []*Kind{{Action: r.log.words.Victory}}, Node: node, Facts: []Fact{term}}, problem)
 		}
 		return
 	}

@@ -327,7 +327,7 @@ func (e *Evidence) addAssumptions(r *Result, audit *audit) {
 		if s.line.Node != "" && s.node == "" && !slices.Contains(r.f.unowned(s.move), s.line.Node) {
 			ignore("node")
 		}
-		for _, fact := range s.line.Facts[:len(s.line.Facts)-s.line.guessedFacts] {
+		for _, fact := range s.line.Facts {
 			_, variable := r.f.variable(s.from, fact.Name, s.node)
 			compared := r.f.compared(s, fact.Name) && (variable || !isStructure(fact.Value)) && !r.f.numbered[fact.Name]
 			if !compared && (fact.Name != "term" || !stated[s.line.Number]) {

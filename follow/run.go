@@ -19,7 +19,9 @@ type run struct {
 	boundaries []*Line          // the unread lines that may begin another test
 	unreadOf   map[string]*Line // the first unread line of each node
 	snapshot   *Line            // the first line that mentions a snapshot
-	oldTerms   string           // the reason why votes may show an outdated term, or empty
+	prose      *Line            // the first line that was guessed to be a statement
+	clocks     clocks
+	oldTerms   string // the reason why votes may show an outdated term, or empty
 }
 
 var (
@@ -84,31 +86,17 @@ func (l *Log) with(lines []*Line) *Log {
 	return &part
 }
 
-// explicit reports whether all lines are JSON or mapped, without guessed values.
+// explicit reports whether all lines are JSON or mapped.
 func (l *Log) explicit() bool {
-	return !slices.ContainsFunc(l.Lines, func(l *Line) bool { return !l.explicit() || l.guessedFacts > 0 })
+	return !slices.ContainsFunc(l.Lines, func(l *Line) bool { return !l.explicit() })
 }
 
 // guessesBefore returns the lines with guessed readings on which the rejection of a line may depend, the last first.
 func (l *Log) guessesBefore(rejected *Line) (lines []*Line) {
 	for _, line := range slices.Backward(l.Lines) {
-		if line.Number <= rejected.Number && (line.source == guessed || line.guessedFacts > 0) {
+		if line.Number <= rejected.Number && line.source == guessed {
 			lines = append(lines, line)
 		}
 	}
 	return lines
-}
-
-// withoutGuesses returns the log without guessed lines and values. If onlyExplicit is set, it also omits the lines of
-// built-in dialects.
-func (l *Log) withoutGuesses(onlyExplicit bool) *Log {
-	var lines []*Line
-	for _, line := range l.Lines {
-		if line.explicit() || line.source == dialect && !onlyExplicit {
-			certain := *line
-			certain.Facts, certain.guessedFacts = line.Facts[:len(line.Facts)-line.guessedFacts], 0
-			lines = append(lines, &certain)
-		}
-	}
-	return l.with(lines)
 }

@@ -15,6 +15,7 @@ import (
 // The kinds of statement.
 const (
 	statesLeader    = "leader"
+	statesLeading   = "leading" // the line is labelled with the role of a leader
 	statesVote      = "vote"
 	statesCandidate = "candidate"
 	statesTerm      = "term"
@@ -22,7 +23,9 @@ const (
 	statesStart     = "start"
 )
 
-var statementKinds = []string{statesLeader, statesVote, statesCandidate, statesTerm, statesApplied, statesStart}
+var statementKinds = []string{
+	statesLeader, statesLeading, statesVote, statesCandidate, statesTerm, statesApplied, statesStart,
+}
 
 // anyTerm names a term that occurs somewhere in a line. It is used only for guessed statements.
 const anyTerm = "anyTerm"
@@ -41,6 +44,7 @@ type statement struct {
 	value     string // of an applied entry
 	hearsay   bool   // another node wrote the line, possibly much later
 	guess     bool
+	label     bool   // its term is that of a label or of another line, so it says little about the order of terms
 	doubt     string // the reason why it is a guess, if a map file cannot confirm it
 }
 
@@ -60,7 +64,8 @@ func parseTerm(text string) int {
 }
 
 // state records the statement of a line that matches a "states" pattern. It reports false if values are missing.
-func (r *reader) state(line *Line, kind string) bool {
+func (r *reader) state(line *Line, p *pattern) bool {
+	kind := p.states
 	get := func(names ...string) string { return captured(line.captures, names...) }
 	s := &statement{
 		kind: kind, line: line, node: get("about", "node"), hearsay: get("about") != "", candidate: get("from"),
@@ -76,10 +81,21 @@ func (r *reader) state(line *Line, kind string) bool {
 	if s.guess && kind == statesLeader && s.term == 0 { // it is the term of something else, such as an entry
 		s.term = noTerm
 	}
+	prose := line.source == guessed
+	if prose && kind != statesStart {
+		r.run.prose = cmp.Or(r.run.prose, line)
+	}
+	if prose && kind == statesCandidate {
+		s.term = r.candidacyTerm(s, p)
+	}
 	switch {
+	case prose && kind == statesTerm: // it may have been printed long after its term
+		r.log.Other++
+		return true
 	case s.node == "" && (kind != statesLeader || s.term == noTerm || s.guess),
 		kind == statesApplied && (s.index == "" || s.value == "" || pointer.MatchString(s.value)),
-		s.term == noTerm && (kind == statesVote || kind == statesCandidate || kind == statesTerm):
+		s.term == noTerm && !prose && (kind == statesVote || kind == statesCandidate || kind == statesTerm),
+		s.term <= 0 && kind == statesLeading:
 		return false
 	}
 	r.run.statements = append(r.run.statements, s)
@@ -93,11 +109,11 @@ func (r *reader) imply(line *Line) {
 	switch action := line.Kinds[0].Action; {
 	case line.Node == "", len(line.Kinds) > 1, line.Kinds[0].After:
 		return
-	case action == "BecomeLeader":
+	case action == r.log.words.Victory:
 		s.kind = statesLeader
-	case action == "Timeout":
+	case action == r.log.words.Candidacy:
 		s.kind = statesCandidate
-	case action == "HandleRequestVoteRequest" && strings.EqualFold(line.fact("granted"), "true"):
+	case action == r.log.words.Vote && strings.EqualFold(line.fact("granted"), "true"):
 		s.kind, s.candidate = statesVote, line.fact("from")
 		if names = []string{"term"}; s.candidate == "" {
 			return
@@ -105,16 +121,15 @@ func (r *reader) imply(line *Line) {
 	default:
 		return
 	}
-	certain := Line{Kinds: line.Kinds, Facts: line.Facts[:len(line.Facts)-line.guessedFacts]}
-	s.term = parseTerm(cmp.Or(certain.fact(names[0]), certain.fact(names[len(names)-1])))
+	s.term = parseTerm(cmp.Or(line.fact(names[0]), line.fact(names[len(names)-1])))
 	if s.term == noTerm && line.source != structured {
 		// In a vote, currentTerm may be the term before the request. The search allows for that in mapped lines.
-		if s.kind == statesVote && line.source == mapped && certain.fact("currentTerm") != "" {
+		if s.kind == statesVote && line.source == mapped && line.fact("currentTerm") != "" {
 			return
 		}
 		s.term, s.guess = parseTerm(captured(line.captures, "term", "currentTerm", anyTerm)), true
 	}
-	if s.term != noTerm || s.kind == statesLeader && s.guess {
+	if s.term != noTerm || s.kind == statesLeader && s.guess || line.source == guessed {
 		r.run.statements = append(r.run.statements, s)
 	}
 }
@@ -139,10 +154,12 @@ const (
 
 // audit is the result of checking the statements of one run.
 type audit struct {
-	conflict *Conflict    // the first certain conflict, or else the first one
+	conflict *Conflict    // the first one of the greatest weight
 	checked  []*statement // those that had enough values to be checked
-	restart  string       // the first sign that another test began without a header, or empty
-	since    int          // the line of that sign
+	termless []*statement // the guessed votes and leaders whose terms are unknown
+	counts   Checked
+	restart  string // the first sign that another test began without a header, or empty
+	since    int    // the line of that sign
 
 	explicit  bool // the run has JSON or mapped events, so guessed terms are not tracked
 	first     map[claim]*statement
@@ -160,11 +177,12 @@ type claim struct {
 }
 
 type nodeAudit struct {
-	latest    *statement // with the highest term
-	candidacy *statement // the last one, until the node becomes leader
-	settled   int        // the highest term in which the node has voted for another or been leader
-	stale     bool       // the candidacy is not for a later term than that
-	started   bool
+	latest     *statement // with the highest term
+	candidacy  *statement // the last one, until the node becomes leader
+	settled    int        // the highest term in which the node has voted for another or been leader
+	stood, led int        // the terms of its last candidacy and leadership
+	stale      bool       // the candidacy is not for a later term than that
+	started    bool
 }
 
 func auditRun(r *run) *audit {
@@ -173,7 +191,10 @@ func auditRun(r *run) *audit {
 	for _, s := range r.statements {
 		node := identity(s.node)
 		if a.nodes[node] == nil {
-			a.nodes[node] = &nodeAudit{settled: noTerm}
+			a.nodes[node] = &nodeAudit{settled: noTerm, stood: noTerm, led: noTerm}
+		}
+		if a.complete(a.nodes[node], s) == nil {
+			continue
 		}
 		if !s.hearsay && s.node != "" {
 			a.track(a.nodes[node], s)
@@ -181,6 +202,9 @@ func auditRun(r *run) *audit {
 		switch {
 		case s.kind == statesApplied:
 			a.unique(claim{kind: s.kind, of: s.index}, s)
+		case s.term == noTerm && s.line.source == guessed && (s.kind == statesLeader || s.kind == statesVote):
+			a.termless = append(a.termless, s)
+			continue
 		case s.term == noTerm, s.kind == statesStart:
 			continue
 		case s.kind == statesLeader:
@@ -193,7 +217,29 @@ func auditRun(r *run) *audit {
 		}
 		a.checked = append(a.checked, s)
 	}
+	a.count()
 	return a
+}
+
+// count counts the different elections, votes and applied entries among the checked statements.
+func (a *audit) count() {
+	seen := map[claim]bool{}
+	for _, s := range a.checked {
+		c, total := claim{kind: s.kind, term: s.term}, &a.counts.Elections
+		switch s.kind {
+		case statesLeader:
+		case statesVote:
+			c.of, total = identity(s.node), &a.counts.Votes
+		case statesApplied:
+			c.of, c.term, total = strings.TrimSpace(s.index), 0, &a.counts.Entries
+		default:
+			continue
+		}
+		if !seen[c] {
+			seen[c] = true
+			*total++
+		}
+	}
 }
 
 // track follows the term of a node through its own statements.
@@ -208,14 +254,16 @@ func (a *audit) track(n *nodeAudit, s *statement) {
 		n.started = true
 		return
 	case statesCandidate:
-		n.candidacy, n.stale = s, s.term <= n.settled
+		n.candidacy, n.stood, n.stale = s, s.term, s.term != noTerm && s.term <= n.settled
 	case statesLeader:
-		if c := n.candidacy; c != nil && s.term == noTerm {
-			s.term, s.guess = c.term, s.guess || c.guess
-		} else if c != nil && n.stale && c.term == s.term {
-			a.suspect(c, fmt.Sprintf("%s enters term %d again", s.node, s.term), !s.line.explicit())
+		if c := n.candidacy; c != nil && n.stale && c.term == s.term {
+			why := fmt.Sprintf("%s enters term %d again", s.node, s.term)
+			a.suspect(c, why, !s.line.explicit())
+			if s.line.source == guessed && n.led == s.term {
+				a.record(c, s, monotonicTerms, why, true)
+			}
 		}
-		n.candidacy, n.settled = nil, max(n.settled, s.term)
+		n.candidacy, n.led, n.settled = nil, s.term, max(n.settled, s.term)
 	case statesVote:
 		if identity(s.candidate) != identity(s.node) {
 			n.settled = max(n.settled, s.term)
@@ -223,11 +271,13 @@ func (a *audit) track(n *nodeAudit, s *statement) {
 	}
 	switch {
 	case s.term == noTerm, s.guess && a.explicit:
+	case s.label && (s.kind == statesVote || n.latest != nil && s.term < n.latest.term):
 	case n.latest == nil || s.term >= n.latest.term:
 		n.latest = s
 	default:
 		why := fmt.Sprintf("%s goes back from term %d to term %d", s.node, n.latest.term, s.term)
-		a.suspect(s, why, !s.line.explicit())
+		// Another test begins in a low term, and its nodes campaign or vote before they lead.
+		a.suspect(s, why, !s.line.explicit() && (s.line.source != guessed || s.kind != statesLeader || s.term == 1))
 		a.record(n.latest, s, monotonicTerms, why, false)
 	}
 }
@@ -282,13 +332,28 @@ func (s *statement) answer(kind string) string {
 	return s.node
 }
 
-// record keeps the first certain conflict, or else the first one.
+// record keeps the first conflict of the greatest weight.
 func (a *audit) record(x, y *statement, invariant, why string, guess bool) {
-	guess = guess || x.guess || y.guess
-	if a.conflict == nil || a.conflict.guess && !guess {
-		a.conflict = &Conflict{x.line, y.line, invariant, why, [2]*statement{x, y}, guess}
+	c := &Conflict{x.line, y.line, invariant, why, [2]*statement{x, y}, guess || x.guess || y.guess}
+	if a.conflict == nil || c.weight() > a.conflict.weight() {
+		a.conflict = c
 	}
 }
+
+// weight ranks conflicts: certain ones first, then two leaders, and last those with a known doubt.
+func (c *Conflict) weight() int {
+	switch {
+	case !c.guess:
+		return 3
+	case c.doubt() != "":
+		return 0
+	case c.Invariant == electionSafety:
+		return 2
+	}
+	return 1
+}
+
+func (c *Conflict) doubt() string { return cmp.Or(c.statements[1].doubt, c.statements[0].doubt) }
 
 // checkCandidates checks that no candidate votes for another server in its own term, which the search would also
 // find. It applies only if candidates log their new term, as a leader with the term of its candidacy shows.

@@ -73,8 +73,9 @@ func TestWords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if a.First != nil || a.Undecided != "" || a.Lines != 10 {
-		t.Errorf("%+v, %q, %d lines, want 10 that are explained", a.First, a.Undecided, a.Lines)
+	want := follow.Checked{Elections: 1, Votes: 3}
+	if a.First != nil || a.Undecided != "" || a.Evidence.Checked != want {
+		t.Errorf("%+v, %q, %+v, want %+v", a.First, a.Undecided, a.Evidence.Checked, want)
 	}
 }
 
@@ -92,8 +93,7 @@ func TestVoted(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		steps := a.Log.Lines
-		read := len(steps) > 1 && slices.Contains(steps[1].Kinds[0].Facts, follow.Fact{Name: "granted", Value: "true"}) && slices.Contains(steps[1].Facts, follow.Fact{Name: "term", Value: "1"})
+		read := a.Evidence.Checked.Votes == 1
 		if read != votes || a.First != nil {
 			t.Errorf("%s: a vote %t, refused %+v, want %t", line, read, a.First, votes)
 		}
@@ -107,14 +107,14 @@ func TestRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if a.Refusal != nil || a.Explained != 8 {
-		t.Errorf("%d lines are explained, want 8", a.Explained)
+	if a.Refusal != nil || a.Undecided != "" || a.Evidence.Checked.Elections != 2 {
+		t.Errorf("%q, %+v, want two elections", a.Undecided, a.Evidence.Checked)
 	}
 	if a, err = follow.Explain(&raft.Protocol, strings.NewReader(one+one), nil, nil, ""); err != nil {
 		t.Fatal(err)
 	}
-	if a.Refusal == nil {
-		t.Error("a leader starts an election, and is not refused")
+	if a.Undecided == "" {
+		t.Error("a leader starts an election for its own term, and the log is accepted")
 	}
 }
 
@@ -152,8 +152,8 @@ func TestForms(t *testing.T) {
 		"S11 starting election\nS102 voting for S11\nS11 became leader",
 	} {
 		a, err := follow.Explain(&raft.Protocol, strings.NewReader(log), nil, nil, "")
-		if err != nil || a.Refusal != nil || a.Lines != 3 {
-			t.Errorf("%+v, %v, want three steps that are explained, of\n%s", a, err, log)
+		if err != nil || a.Refusal != nil || a.Undecided != "" || a.Lines+a.Evidence.StatedOnly != 3 {
+			t.Errorf("%+v, %v, want three lines that are explained, of\n%s", a, err, log)
 		}
 	}
 }
@@ -171,7 +171,18 @@ func TestFollowersCommit(t *testing.T) {
 		S2 T1 commit index now 2
 		S1 T1 received AppendEntries prevLogIndex=1 prevLogTerm=1 entries=2 leaderCommit=2
 		S1 T1 commit index now 2`
-	a, err := follow.Explain(&raft.Protocol, strings.NewReader(log), nil, nil, "")
+	patterns, err := follow.ParsePatterns(`(?<node>S\d) T(?<currentTerm>\d)
+		prevLogIndex=(?<prevLogIndex>\d) prevLogTerm=(?<prevLogTerm>\d)
+		entries=(?<entries>\d) leaderCommit=(?<leaderCommit>\d)
+		starting election => Timeout
+		votes for (?<from>S\d) => HandleRequestVoteRequest granted=true
+		became leader => BecomeLeader
+		received AppendEntries => HandleAppendEntriesRequest
+		commit index now (?<commitIndex>\d) => AdvanceCommitIndex | after HandleAppendEntriesRequest`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, err := follow.Explain(&raft.Protocol, strings.NewReader(log), patterns, nil, "")
 	if err != nil || a.Refusal != nil || a.Undecided != "" || a.LeftOut > 0 {
 		t.Errorf("%+v, %v, want that all is explained", a, err)
 	}

@@ -23,7 +23,7 @@ type validator struct {
 	checked      int // the number of lines that the evidence covers
 }
 
-// validate returns the answer for the first rejected run, or else for the first undecided one, or else for the last.
+// validate returns the answer for the first rejected run, or else for the gravest undecided one, or else for the last.
 func (v *validator) validate(log *Log) (*Answer, error) {
 	var runs []*run
 	for _, r := range log.runs {
@@ -52,7 +52,7 @@ func (v *validator) validate(log *Log) (*Answer, error) {
 		if a.Undecided == "" && a.Drawable() {
 			valid = append(valid, a.Log)
 		}
-		if answer.Undecided == "" {
+		if answer.Undecided == "" || a.gravity() > answer.gravity() {
 			answer = a
 		}
 		if log.limits.ctx.Err() != nil && a.Stopped {
@@ -66,6 +66,17 @@ func (v *validator) validate(log *Log) (*Answer, error) {
 }
 
 func (a *Answer) rejected() bool { return a.Refusal != nil && a.Undecided == "" }
+
+// gravity ranks undecided answers.
+func (a *Answer) gravity() int {
+	switch {
+	case a.suspected:
+		return 2
+	case a.Conflict != nil:
+		return 1
+	}
+	return 0
+}
 
 // covers reports whether the search has found a behaviour that matches the currentTerm of an explicit line.
 func (a *Answer) covers(l *Line) bool {
@@ -111,11 +122,23 @@ func (v *validator) requireEvidence(a *Answer, log *Log) {
 // validateRun validates one run. If later is set, another run precedes it.
 func (v *validator) validateRun(log *Log, r *run, later bool) (*Answer, error) {
 	r.doubtVoteTerms()
+	prose, events := r.isProse(), len(log.Lines)
 	audit := auditRun(r)
+	if prose {
+		log = log.with(r.certainLines())
+	}
 	a, err := v.search(log, r)
 	if err != nil {
 		return nil, err
 	}
+	if a.rejected() {
+		v.doubt(a, r, audit, later)
+	}
+	if prose && !r.explicit && a.Undecided != "" && log.limits.ctx.Err() == nil {
+		a = v.blank(log) // a part of the steps proves nothing, unless it is certainly invalid
+		a.LeftOut = len(log.Lines)
+	}
+	a.LeftOut += events - len(log.Lines)
 	if !r.explicit && (!a.Drawable() || a.Undecided != "") {
 		audit.checkCandidates()
 	}
@@ -125,16 +148,13 @@ func (v *validator) validateRun(log *Log, r *run, later bool) (*Answer, error) {
 	if c := audit.conflict; c != nil && c.Invariant == monotonicTerms && a.covers(c.Earlier) && a.covers(c.Later) {
 		audit.conflict = nil // the model allows it, for example after a restart that loses an unsaved term
 	}
-	if a.rejected() {
-		v.doubt(a, r, audit, later)
-	}
 	switch c := audit.conflict; {
 	case c == nil:
 		mayFallBack := !r.explicit && v.constants.Bug == "" && log.limits.ctx.Err() == nil
-		if a.exhausted() && mayFallBack && votesAudited(r, audit) {
+		if a.exhausted() && mayFallBack && votesAudited(log, audit) {
 			v.evidence.Unsearched = cmp.Or(v.evidence.Unsearched, a.Undecided)
 			a = v.blank(log)
-			a.LeftOut = len(log.Lines)
+			a.LeftOut = events
 		}
 	case a.rejected() && a.First.Line.Number <= c.Later.Number:
 		if !c.guess && audit.mixedAt(c.Later) == "" {
@@ -154,18 +174,18 @@ func (a *Answer) exhausted() bool { return a.Undecided != "" && !a.doubted }
 
 // votesAudited reports whether the audit covers the run well enough to stand in for the search: it has checked
 // something, including every line that grants a vote.
-func votesAudited(r *run, a *audit) bool {
+func votesAudited(log *Log, a *audit) bool {
 	checked := map[*Line]bool{}
 	for _, s := range a.checked {
 		checked[s.line] = true
 	}
-	return len(checked) > 0 && !slices.ContainsFunc(r.lines, func(l *Line) bool {
-		return l.Kinds[0].Action == "HandleRequestVoteRequest" && l.fact("granted") == "true" && !checked[l]
+	return len(checked) > 0 && !slices.ContainsFunc(log.Lines, func(l *Line) bool {
+		return l.Kinds[0].Action == log.words.Vote && l.fact("granted") == "true" && !checked[l]
 	})
 }
 
-// search looks for the steps of a run. If guessed lines prevent a valid behaviour, and the run also has JSON or
-// mapped lines, it searches again without the guesses.
+// search looks for the steps of a run. If the lines of built-in dialects prevent a valid behaviour, and JSON or
+// mapped lines describe the run alone, it searches again with only those.
 func (v *validator) search(log *Log, r *run) (*Answer, error) {
 	if len(log.Lines) == 0 {
 		return v.blank(log), nil
@@ -183,27 +203,14 @@ func (v *validator) search(log *Log, r *run) (*Answer, error) {
 	}
 	// JSON events, and a map that has its own pattern for nodes, describe the log without the built-in patterns.
 	selfContained := v.ownNodes || slices.ContainsFunc(log.Lines, func(l *Line) bool { return l.source == structured })
-	rest := log.withoutGuesses(selfContained)
-	certain, err := judgeRun(v.entry, rest, v.given, v.constants, v.crash)
-	if err != nil {
-		return nil, err
+	if !selfContained {
+		return a, nil
 	}
-	certain.LeftOut += len(log.Lines) - len(rest.Lines)
-	if selfContained || len(rest.Lines) == len(log.Lines) || certain.rejected() && !mayBeLogged(log, certain) {
-		return certain, nil
+	rest := log.with(slices.DeleteFunc(slices.Clone(log.Lines), func(l *Line) bool { return !l.explicit() }))
+	if a, err = judgeRun(v.entry, rest, v.given, v.constants, v.crash); err == nil {
+		a.LeftOut += len(log.Lines) - len(rest.Lines)
 	}
-	return a, nil
-}
-
-// mayBeLogged reports whether a rejection may be due to steps that only guessed lines record.
-func mayBeLogged(log *Log, a *Answer) bool {
-	actions := map[string]bool{}
-	for _, l := range a.Log.Lines {
-		actions[l.Kinds[0].Action] = true
-	}
-	return !a.Sure && slices.ContainsFunc(log.guessesBefore(a.Refusal.Line), func(l *Line) bool {
-		return l.source == guessed && actions[l.Kinds[0].Action]
-	})
+	return a, err
 }
 
 const mayMix = "the log may mix several tests or Raft groups: "
@@ -214,7 +221,7 @@ func (v *validator) doubt(a *Answer, r *run, audit *audit, later bool) {
 	guesses, mixed := a.Log.guessesBefore(line), cmp.Or(r.mixed, audit.mixedAt(line))
 	at := slices.IndexFunc(r.lines, func(l *Line) bool { return l.Number == line.Number })
 	separation, boundary := r.separation(r.lines[:at+1], line)
-	unread := r.unreadBefore(line)
+	unread, stated := r.unreadBefore(line), r.guessedStep(a.Log, line)
 	switch {
 	case mixed != "":
 		a.Undecided = mayMix + mixed
@@ -232,10 +239,14 @@ func (v *validator) doubt(a *Answer, r *run, audit *audit, later bool) {
 		a.Undecided = a.limited
 	case !a.Sure && a.Log.nameless != nil && a.Log.nameless.Number < line.Number+window:
 		a.Undecided = fmt.Sprintf(`line %d has no key "event"`, a.Log.nameless.Number)
+	case !a.Sure && stated != nil:
+		a.Undecided = fmt.Sprintf("line %d may be another %s event", stated.line.Number, a.Log.words.action(stated.kind))
 	case r.explicit:
 	case later && (line.Dispensable || !audit.leaderBefore(line)):
 		a.Undecided = "a node of the previous test may have written the line; validate this test alone"
 	case a.Sure:
+	case r.prose != nil && r.prose.Number < line.Number+window:
+		a.Undecided = fmt.Sprintf("line %d may be an event", r.prose.Number)
 	case len(v.crash) > 0 && !a.assumed.crashes:
 		a.Undecided = "a restart that the log does not record may explain the line"
 	case len(audit.checked) > 0 && audit.checked[0].term > 1:
@@ -257,7 +268,7 @@ func (a *audit) contradicts(line *Line) bool {
 
 // conflict returns the answer for two lines that contradict each other.
 func (v *validator) conflict(log *Log, c *Conflict, r *run, audit *audit) *Answer {
-	mixed, doubt := cmp.Or(r.mixed, audit.mixedAt(c.Later)), cmp.Or(c.statements[1].doubt, c.statements[0].doubt)
+	mixed, doubt := cmp.Or(r.mixed, audit.mixedAt(c.Later)), c.doubt()
 	separation, boundary := r.separation([]*Line{c.Earlier}, c.Later)
 	a := v.blank(log)
 	a.Conflict = c
@@ -273,6 +284,7 @@ func (v *validator) conflict(log *Log, c *Conflict, r *run, audit *audit) *Answe
 		a.Undecided, a.Guesses = mayMix+separation, append(boundary, c.guesses()...)
 	case c.guess:
 		a.Undecided, a.Guesses = "the contradiction depends on guessed readings", c.guesses()
+		a.suspected = true
 		if a.Guesses == nil {
 			a.Undecided = "they do not state both votes or leaders in full"
 		}
@@ -302,6 +314,14 @@ func (v *validator) count(a *Answer, audit *audit) {
 	}
 	if v.constants.Bug != "" {
 		return
+	}
+	v.evidence.Checked.Elections += audit.counts.Elections
+	v.evidence.Checked.Votes += audit.counts.Votes
+	v.evidence.Checked.Entries += audit.counts.Entries
+	for _, s := range audit.termless {
+		if !validated[s.line.Number] {
+			v.evidence.termless = cmp.Or(v.evidence.termless, s)
+		}
 	}
 	for _, s := range audit.checked {
 		if v.evidence.Statements[s.kind]++; !validated[s.line.Number] && a.Refusal == nil {

@@ -90,7 +90,7 @@ func TestVerdicts(t *testing.T) {
 func TestConfirmGuesses(t *testing.T) {
 	slowtest.Skip(t)
 	for _, log := range []string{
-		"S0 T0 starts election;S2 T0 starts election;S1 votes for S0;S1 votes for S2",
+		"S0 T4 turns into leader;S2 T4 turns into leader",
 		"[1] term=4: I vote for 0, hooray;[1] term=4: I vote for 2, hooray",
 	} {
 		a, got := validate(t, log, "")

@@ -12,6 +12,10 @@ import (
 
 // log reads the traces that etcd's Raft writes if it is built with the tag with_tla.
 var log = &catalog.Log{
+	Consensus: &catalog.Consensus{
+		Candidacy: "Timeout", Vote: "HandleRequestVoteRequest", Victory: "BecomeLeader",
+		Relevant: `(?i)vot|elect|candid|leader|append|commit`, Voting: `(?i)vot`,
+	},
 	New: func(k catalog.Constants) (spec.Checkable, error) { return follower(&sent{})(k) },
 	Told: func(lines []map[string]string) func(catalog.Constants) (spec.Checkable, error) {
 		return follower(told(lines))

@@ -23,7 +23,7 @@ var log = &catalog.Log{
 		"terms": {"term+1", "currentTerm+1", "lastLogTerm+1", "prevLogTerm+1"}, // one that the log does not tell
 		"log":   {"log", "lastLogIndex", "prevLogIndex+1", "commitIndex", "leaderCommit", "index"},
 	},
-	Patterns: logPatterns,
+	Patterns: logPatterns, Consensus: logVocabulary,
 }
 
 // A system sends again whatever it takes for lost, several entries at once, and has its own ways to find out where

@@ -1,6 +1,43 @@
 package raft
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+)
+
+const (
+	denials   = `(?i)\b(?:no|not|cannot|never)\b|n't|refus|reject|den[yi]|already|false|fail`
+	snapshots = `(?i)snap|compact|快照`
+)
+
+// logVocabulary recognises the lines and keys that the patterns should have read.
+var logVocabulary = &catalog.Consensus{
+	Candidacy: "Timeout", Vote: "HandleRequestVoteRequest", Victory: "BecomeLeader",
+	Variables: strings.Fields("currentTerm role votedFor log commitIndex votesGranted nextIndex matchIndex restarts"),
+	Fields: strings.Fields(`type from to term granted success index entry entries lastLogIndex lastLogTerm prevLogIndex
+		prevLogTerm leaderCommit`),
+	Relevant: `(?i)vot|grant|elect|candid|leader|append|commit|restart|crash|票|选举|install|transfer|catch`,
+	Voting:   `(?i)vot|grant|票`,
+	Unread: []catalog.Hint{{
+		Records: "a vote", Unless: denials + `|timer|self`,
+		Match: `(?i)grant|\bvot(?:e|es|ed|ing) +(?:to|for|on|yes)\b|\bvoted\b|投|` +
+			`\b(?:yes|accept|approv|agree|giv|gave|cast).*vot`,
+	}, {
+		Records: "a new leader", Unless: denials,
+		Match: `(?i)(?:[>→]|\b(?:bec[oa]m\w*|now|new|into|candidate\W+to))\W*(?:the |a |state)?leader\b|` +
+			`\belected|\bw[io]ns?\b|当选|成为`,
+	}, {
+		Records: "a new leader", Match: `(?i)(?:\b|_|state|become)lead(?:er|ership|s|ing)\b`,
+		Unless: denials + `|sen[dt]|rec[ev]|heart|append|commit|entr[yi]|index|snap|command|repl[yi]|follow|connect|lost`,
+	}, {
+		Records: "an applied entry", Unless: snapshots,
+		Match: `(?i)(?:\b|_)(?:appl(?:y|ie[ds]|ying)(?:\b|_|msg|log|entr|command)|execut).*\d`,
+	}},
+	Snapshots:     snapshots,
+	CheckedEvents: `leader|elect|vot|appl(?:y|ie)`,
+	VictoryEvents: `^(?:leaderelected|elected(?:leader)?|wonelection|electionwon)$`,
+}
 
 // logPatterns are the built-in patterns for text logs. They are matched against lines with single spaces.
 // A name in braces is an abbreviation.
@@ -23,16 +60,20 @@ var logPatterns = strings.NewReplacer(
 	"{id}", `[0-9a-f]+`,
 	"{etcd}", `(?:(?:INFO:?|\bI \||\braft:|\binfo) |"msg":"|\.go:\d+:? |^)(?<node>[0-9a-f]+)`,
 	// Parts of guesses.
-	"{peer}", `(?:server |node |peer )?(?<from>S?\d+)\b`,
-	"{anyPeer}", `(?:the )?[a-z]*[ :=\[(#-]{0,2}(?<from>\d+)\b`,
-	"{thenTerm}", `(?:\D*T(?:erm)?[ :=]*(?<term>\d+))?`,
-	"{become}", `(?:becom|became|convert)\w* (?:to )?`,
-	"{word}", `(?:[Ss]erver|[Nn]ode|[Pp]eer|[Rr]aft|me)`,
-	"{stop}", `(?:$|[,.!:(]| (?:now|in|at|for|of|with|term)\b)`,
+	"{start}", `^(?:[\d/:.,TZ+-]{4,} |\w+\.go:\d+:? |\[[A-Za-z][\w -]*\][ :]*|(?-i:[A-Z]{3,5}) )*`,
+	"{asks}", `\b(?:request|ask|sen[dt]|g[eo]t|rec[ev]|wait)\w*`,
+	"{role}", `(?i:follower|candidate|leader)`,
+	"{anyPeer}", `(?:the )?[a-z]*[ :=\[(#-]{0,3}(?<from>\d+)\b`,
+	"{thenTerm}", `(?:\D*\bT(?:erm)?[ :=]*(?<term>\d+))?`,
+	"{become}", `(?:\bbec[oa]m\w* ?(?:to )?|\b(?:convert|turn|chang|switch|transit|promot)\w*(?: [\w ]*?\b(?:in)?to)? |`+
+		`(?:follower|candidate)\W*(?:>|→|\bto)\W*)(?:the |a )?(?:new )?(?:state ?)?`,
+	"{word}", `(?:[Ss]erver?|[Nn]ode|[Pp]eer|[Rr]aft|me)`,
+	"{ownTerm}", `\W{1,4}(?:at |in )?(?:current ?|cur)?T(?:erm)?\W{0,3}(?<currentTerm>\d+)`,
+	"{subject}", `\W?(?:state of )?(?:S|[pn]|(?:rf\.)?(?:server?|node|peer|raft|me|id)\W{0,3})?(?<node>\d{1,3})`,
+	"{stop}", `(?:$|[,.!:({\[]| [(\[]| (?:now|in|at|for|of|with|term)\b)`,
 	"{starts}", `(?:(?:re)?start(?:ed|ing)|initiali[sz]\w+|init|created|make|boot\w*)`,
 	"{stores}", `\b(?:appl(?:y|ie[ds]|ying)|committed)\b`,
-	"{match}", `(?:.*\b(?:MI|match ?index)[:= ]+(?<index>-?\d+))?`,
-	"{changed}", `(?:is |set |updated |advanced )?`,
+	"{rest}", `(?<value>[\w.&]*\{.*\}|\(.*\)|\[.*\]|"[^"]*"|[^,;|]+?)(?:$|[,;|]| \w+ ?[:=]| (?:at|in|to|term)\b)`,
 	"{grant}", "HandleRequestVoteRequest granted=",
 	"{reply}", "HandleRequestVoteResponse granted=",
 	"{request}", "HandleAppendEntriesRequest",
@@ -41,11 +82,14 @@ var logPatterns = strings.NewReplacer(
 // valuePatterns find the node of a line and its values.
 const valuePatterns = `
 \b(?<node>S\d+)\b
-(?:\b{word}[ =]?|\[)(?<node>\d+)(?:$|[^\w/])
-^(?:[\d/:.-]{5,} )*(?:\[\w+\] )?(?<node>\d) [A-Za-z]
+{start}(?:\W?{role}\W{1,3}|[pn])(?<node>\d{1,3})\b
+{start}[^\w\[]*(?<node>\d) [A-Za-z]
+(?:\b{word}[ :=(\[]{0,3}|(?:^|\W)\[)(?<node>\d+)(?:$|[^\w/])
 \[T:?(?<currentTerm>\d+)[ ,]+(?<role>[FCL])[a-z]*\]
-^[\W\d]*(?:S|(?:rf\.)?{word}[ =]?|\[)\d+\W*(?:T|[Tt]erm)[ :=]*(?<currentTerm>\d+)
-(?i)\b(?:(?:cur(?:rent)?_?)?term(?: is)?[ :=\[(]*|T:?)(?<anyTerm>\d+)
+(?i){start}(?:\W?{role}\W?)?{subject}{ownTerm}
+{start}[pn]\d+\([FCL],(?<currentTerm>\d+)\)
+(?i)\b(?:cur(?:rent)?[_ ]?term|rf\.term)\W{1,3}(?<currentTerm>\d+)
+(?i)^(?:[^{]|\{[^{}]*\})*?\b(?:(?:last|prev|log|old|from)[ _]?term|(?:term(?: is)?[ :=\[(]*|(?-i:T):?)(?<anyTerm>\d+))
 (?i)\b(?:prev ?log ?index|PLI)[:= ]+(?<prevLogIndex>-?\d+)
 (?i)\b(?:prev ?log ?term|PLT)[:= ]+(?<prevLogTerm>-?\d+)
 (?i)\b(?:leader ?commit|LC)[:= ]+(?<leaderCommit>-?\d+)
@@ -106,51 +150,56 @@ const certainPatterns = `
 (?i){begin}{self} {applies} entry (?:at )?(?:index )?(?<index>\d+) (?:of|with) term (?<term>\d+){end}  => states applied
 `
 
-// guessPatterns look for the words of the Raft paper anywhere in a line.
+// guessPatterns read other prose as statements. "states term" marks a line as understood, although it claims nothing
+// else. Only a log that consists of the three bare sentences, and so states no term, is read as steps.
 const guessPatterns = `
 # mcheck_guesses
-^(?:--- (?:PASS|FAIL)|\.\.\. Passed|PASS$|FAIL$|ok \S+ [\d.]+s|Test\b.*\.\.\.$)  => anew
+^(?:--- (?:PASS|FAIL)|\W*\.\.\. Passed|PASS$|FAIL$|ok \S+ [\d.]+s|Test\b.*\.\.\.$)  => anew
+
+(?i){begin}(?:raft )?{self} start(?:s|ed|ing) (?:an |the )?election{end}  => Timeout
+(?i){begin}(?:raft )?{self} (?:{grants}|vot(?:e|ing) for) {other}{end}    => {grant}true
+(?i){begin}(?:raft )?{self} (?:{leads}|become leader)(?: now)?{end}       => BecomeLeader
+
+# roles that label a line
+(?i)pre-?vot|pre-?candidate|\b(?:whether|should|would|might|try|tries|trying|will|if)\b  =>
+(?i)\bis ?_?leader\W+(?:false|no|0)\b                                     => states term
+(?i)\bis ?_?leader\W+true\b                                               => states leader
+
+# votes
+(?i)voted for \S+ (?:previously|before)\b.*\bvotes for {anyPeer}          => states vote
+(?i)(?:\b(?:not?|cannot|refus\w*|reject\w*|den[yi]\w*)\b|n't ).*vot       => states term
+(?i)(?:already |\bha(?:s|ve|d) |'ve |\b(?:as|since|because) (?:\w+ )?|[,(] ?)voted for  => states term
+(?i){asks} (?:\w+ ){0,2}(?:request ?)?votes? (?:to|for|from|request)  => states term
+(?i)\bgot vote|\bvote from |vote granted by |\bvote\w* (?:to|for) .*\b(?:false|denied|rejected|refused)  => states term
+(?i)\b(?:vot(?:e|es|ed|ing)|grant\w*(?: \w+){0,2}) (?:to|for|->) {anyPeer}{thenTerm}  => states vote
 
 # elections
-(?i)-> *(?<to>S\d+)\b.*request ?vote\D*T:?(?<term>\d+)                => RequestVote
-(?i)request ?vote from (?<from>S\d+)\D*T:?(?<term>\d+).*newer         => UpdateTerm type=RequestVoteRequest
-(?i)pre-?vot|pre-?candidate|\b(?:whether|should|would|might)\b        =>
-(?i)(?:refus|den|reject)\w* (?:\w+ )?vote (?:to|for) {peer}{thenTerm} => {grant}false
-(?i)(?:\bnot?|\bcannot|n't) (?:grant\w* (?:\w+ )?vote (?:to|for)|vot(?:e|ing) for) {peer}{thenTerm}  => {grant}false
-(?i)voted for \S+ (?:previously|before)\b.*\bvotes for {anyPeer}      => {grant}true
-(?i)(?:already |\bha(?:s|ve|d) |'ve |\b(?:as|since|because) (?:\w+ )?|[,(] ?)voted for  =>
-(?i)(?:grant\w* (?:\w+ )?vote (?:to|for)|\bvot(?:e|es|ed|ing) for) {peer}{thenTerm}     => {grant}true
-(?i)<- *(?<from>S\d+)\b.*got vote                                     => {reply}true
-(?i)(?:request|ask|refus|den|reject)\w* (?:for )?(?:an? |the )?votes? from  =>
-(?i)\bvote from {peer}\W+(?:(?:was |is )?(?:not granted|denied|rejected|refused)|(?:granted\W+)?false)  => {reply}false
-(?i)(?:\bvote from|vote granted by) {peer}(?:.*have (?<votesGranted>\d+)/)?  => {reply}true
-(?i)(?:\bnot|\bcannot|n't) start\w* (?:an |new |a new )?election|start\w* (?:\w+ )?election time  =>
-(?i)start\w* (?:an? |the |new |a new )?election|{become}(?:a )?candidate(?:.*\bT:?(?<currentTerm>\d+))?  => Timeout
-(?i)(?:set|stop|new|check|random)\w* (?:\w+ ){0,2}election time       =>
-(?i)election time(?:out|r)(?: (?:re)?set| ignored| is|[ :=(]*\d)      =>
-(?i)election time(?:out|r (?:expire|elapse|fire))                     => Timeout
-(?i)majority for T:?(?<currentTerm>\d+)                               => BecomeLeader
-(?i)(?:\bnot|\bcannot|n't|fail\w* to|\b(?:that|sees|saw) (?:\w+ )?S?\d+) (?:has )?{become}(?:the |a )?leader  =>
-(?i){become}(?:the |a )?leader                                        => BecomeLeader
+(?i)(?:\b(?:not?|cannot|fail\w*)\b|n't ).*(?:leader|elect|candidate)      => states term
+(?i)\b(?:that|sees?|saw|knows?|thinks?|learn\w*|finds?|found|\w*other|wait\w*|before)\b.*leader  => states term
+(?i)\bleader\W*(?:>|→|\bto\b|is\b|steps? down)                         => states term
+(?i)\bS\d+\b.*\bS\d+ (?:is|has|was|bec|w[io]n).*(?:leader|election)  => states term
+(?i){become}leader|majority for T:?(?<term>\d+)                           => states leader
+(?i)\b(?:is|am|'m|now|elected(?: as)?) (?:now )?(?:the |a )?(?:new )?leader{stop}  => states leader
+(?i)\bw[io]ns? (?:the |for )?(?:election|leader)                          => states leader
+(?i){become}candidate                                                     => states candidate
+(?i)start\w* (?:\w+ )?election ?time                                      => states term
+(?i)\b(?:start|begin|kick)\w* (?:off )?(?:an? |the )?(?:new )?election    => states candidate
+(?i){start}\W?leader\W?{subject}{ownTerm}                                    => states leading
+(?i){start}{subject}{ownTerm}\W+(?:(?:state|role|status)\W+)?(?:leader|L)\b(?:$|[^ :=]|.[^\dS\[(])  => states leading
+(?i){start}{subject}\W{1,2}(?:leader|L)(?:,|\W{1,2}T(?:erm\W?)?)(?<currentTerm>\d+)[\])]  => states leading
+(?i){start}{subject}\W+s state is \W(?:state )?leader\W+term (?<currentTerm>\d+)  => states leading
 
-# replication
-(?i)-> *(?<to>S\d+)\b.*(?:sending|append ?entries|heart ?beat)        =>? AppendEntries
-(?i)<- *(?<from>S\d+)\b.*\bok\b.*\bappend{match}                      =>? HandleAppendEntriesResponse success=true
-(?i)append ?entries ?(?:reply|resp|result|ack)                        =>
-(?i)(?:receiv\w*|recv|got) (?:an? )?(?:append ?entries|heart ?beat)(?: from (?:leader )?{peer})?  =>? {request}
-(?i)commit ?(?:index|idx) {changed}(?:now|to) (?<commitIndex>\d+)     =>? AdvanceCommitIndex | after {request}
+# entries
+(?i){stores} (?:an? )?snapshot at                                         =>
+(?i){stores}.*\b{atIndex}.*\b{command}{rest}                              => states applied
+(?i){stores} (?:an? )?(?:entry|log|command) at {atIndex}: {rest}          => states applied
+(?i){stores} (?:an? )?(?:entry|entries|log|command) at                    =>
+(?i){stores}.*\b{command}(?<value>.+?)[ ,]*(?: at )?\b{atIndex}           => states applied
+(?i){stores} (?:entry )?(?<value>.+?) at {atIndex}                        => states applied
+(?i){stores} (?:entry|index|log)[ \[](?<index>\d+)(?::|\]:?| ?\] =) {rest}  => states applied
 
-# statements
-(?i)\b(?:not|no|cannot|another|other|refus\w*|reject\w*|den[yi]\w*)\b.*(?:leader|vot)|n't .*(?:leader|vot)  =>
-(?i)\b(?:vot(?:e|es|ed|ing)|grant\w*(?: \w+)?) (?:to|for|->) {anyPeer}  => states vote
-(?i)\b(?:is|am|'m|as|to|now|elected) (?:now )?(?:the |a )?(?:new )?leader{stop}  => states leader
-(?i)\bw[io]ns? (?:the )?election                                      => states leader
-(?i){stores} (?:an? )?snapshot at                                     =>
-(?i){stores}.*\b{atIndex}.*\b{command}(?<value>.+)                    => states applied
-(?i){stores} (?:an? )?(?:entry|log|command) at {atIndex}: (?<value>.+)  => states applied
-(?i){stores} (?:an? )?(?:entry|entries|log|command) at                =>
-(?i){stores}.*\b{command}(?<value>.+?)[ ,]*(?: at )?\b{atIndex}       => states applied
-(?i){stores} (?:entry )?(?<value>.+?) at {atIndex}                    => states applied
-(?i){stores} (?:entry|index) (?<index>\d+): (?<value>.+)              => states applied
-(?i)\d\W* (?:is |was )?{starts}(?: up)?{stop}  => states start
+# other steps
+(?i)election ?time(?:out|r)|append ?entries|heart ?beat|request ?vote|commit ?(?:index|idx) [a-z]  => states term
+(?i)-> *S\d+\b.*sending|<- *S\d+\b.*\bok\b.*\bappend                      => states term
+(?i)\d\W* (?:is |was )?{starts}(?: up)?{stop}                             => states start
 `

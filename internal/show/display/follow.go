@@ -32,6 +32,9 @@ func FollowedText(w io.Writer, f Followed) error {
 	switch {
 	case f.Conflict != nil && !f.Drawable():
 		p.conflicting(f)
+	case !f.Stopped && f.Undecided != "" && f.Refusal == nil && f.Evidence.StatedOnly > 0 && f.checked() != nil:
+		p.Hanging("NOT DECIDED: ", fmt.Sprintf("no violation was found in %s, but only a part was checked", f.Name), 13)
+		p.Entry("reason", f.Undecided)
 	case f.Stopped, f.Undecided != "" && f.Refusal == nil:
 		p.Hanging("NOT DECIDED: ", fmt.Sprintf("could not validate %s against %s", f.Name, f.Title), 13)
 		p.Entry("reason", f.Undecided)

@@ -17,18 +17,42 @@ func (p *Printer) conflicting(f Followed) {
 	p.Linef("%5d> %s", c.Later.Number, shortened(c.Later.Text, maxLogLine))
 	p.Linef("")
 	lines := fmt.Sprintf("lines %d and %d of %s", c.Earlier.Number, c.Later.Number, f.Name)
-	if f.Undecided != "" {
+	switch {
+	case f.Suspected():
+		text := fmt.Sprintf("%s appear to violate an invariant of %s, but %s", lines, f.Model, f.Undecided)
+		p.Hanging("SUSPECTED: ", text, 11)
+	case f.Undecided != "":
 		p.Hanging("NOT DECIDED: ", fmt.Sprintf("%s may contradict each other, but %s", lines, f.Undecided), 13)
-	} else {
+	default:
 		p.Hanging("REFUSED: ", fmt.Sprintf("%s violate an invariant of %s, even if lines are missing", lines, f.Title), 9)
 	}
 	p.Entry("reason", shortened(c.Why, maxLogLine))
 	p.Entry("invariant", c.Invariant)
 }
 
+// checked returns a sentence for each invariant that the statements of the log were found to satisfy.
+func (f Followed) checked() (sentences []string) {
+	if f.Conflict != nil || f.Refusal != nil && f.Undecided == "" {
+		return nil
+	}
+	add := func(n int, noun, finding string) {
+		if n > 0 {
+			sentences = append(sentences, Count(uint64(n), noun)+", "+finding)
+		}
+	}
+	c := f.Evidence.Checked
+	add(c.Elections, "election", "no term with two leaders")
+	add(c.Votes, "vote", "no server with two votes in a term")
+	add(c.Entries, "applied log position", "none with two different entries")
+	return sentences
+}
+
 // logEvidence prints what was checked, what was not, and how a map file would settle the rest.
 func (p *Printer) logEvidence(f Followed) {
 	e := f.Evidence
+	if checked := f.checked(); checked != nil {
+		p.Entry("checked", checked...)
+	}
 	if len(e.Steps) > 0 && f.Refusal == nil {
 		p.Entry("steps", countsByName(e.Steps))
 	}
@@ -49,9 +73,6 @@ func (p *Printer) logEvidence(f Followed) {
 			return key + " (" + strings.Join(e.Ignored[key], ", ") + ")"
 		})
 		p.Entry("ignored keys", shortened(safe.Line(strings.Join(keys, ", ")), 2*maxLogLine))
-	}
-	if len(e.Statements) > 0 && (f.Refusal == nil || f.Stopped) {
-		p.Entry("statements", countsByName(e.Statements)+"; none contradicts an invariant")
 	}
 	if e.Guessed > 0 && f.Refusal == nil {
 		p.Entry("guessed", "the meaning of "+Count(uint64(e.Guessed), "line"))
@@ -114,6 +135,8 @@ type logEvidenceObject struct {
 	ReadAs     []string           `json:"read_as,omitempty"`
 	Guessed    int                `json:"guessed,omitempty"`
 	ZeroBased  bool               `json:"zero_based,omitempty"`
+	Checked    *follow.Checked    `json:"checked,omitempty"` // without a contradiction
+	Suspected  bool               `json:"suspected,omitempty"`
 	Conflict   *logConflictObject `json:"conflict,omitempty"`
 	Guesses    []guessObject      `json:"guesses,omitempty"`
 	NotRead    []faultObject      `json:"not_read,omitempty"`
@@ -124,9 +147,10 @@ type logEvidenceObject struct {
 }
 
 type logConflictObject struct {
-	Lines     [2]int `json:"lines"`
-	Invariant string `json:"invariant"`
-	Why       string `json:"why"`
+	Lines     [2]int    `json:"lines"`
+	Text      [2]string `json:"text"`
+	Invariant string    `json:"invariant"`
+	Why       string    `json:"why"`
 }
 
 type guessObject struct {
@@ -150,7 +174,11 @@ func (f Followed) logEvidenceObject() logEvidenceObject {
 		NotRead: Convert(f.Log.Faults, func(x follow.Fault) faultObject { return faultObject{x.Line.Number, x.Problem} }),
 	}
 	if c := f.Conflict; c != nil {
-		out.Conflict = &logConflictObject{[2]int{c.Earlier.Number, c.Later.Number}, c.Invariant, c.Why}
+		numbers, text := [2]int{c.Earlier.Number, c.Later.Number}, [2]string{c.Earlier.Text, c.Later.Text}
+		out.Conflict, out.Suspected = &logConflictObject{numbers, text, c.Invariant, c.Why}, f.Suspected()
+	}
+	if f.checked() != nil {
+		out.Checked = &e.Checked
 	}
 	return out
 }
