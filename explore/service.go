@@ -8,6 +8,7 @@ package explore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -138,6 +139,9 @@ func (s *Service) Near(ctx context.Context, r Request, most int) (map[string]*Vi
 			continue
 		}
 		v, err := s.answer(ctx, r, in)
+		if errors.As(err, new(*machine.EvaluationError)) { // the search may have ended before this state
+			continue
+		}
 		if err != nil {
 			return nil, err
 		}

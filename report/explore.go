@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"html"
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
@@ -71,6 +72,12 @@ func (d *document) explorable(ctx context.Context, evidence []byte) ([]byte, err
 	}
 	backend := strings.NewReplacer("FIXED", page.Literal(r), "MODELS", page.Literal(service.Models()), "TABLE", page.Literal(packed), "COMMAND", page.Literal(command)).Replace(table)
 	return page.HTML(backend), nil
+}
+
+// unexplorable takes the place of that page if the steps of its first state cannot be evaluated.
+func unexplorable(cause error) []byte {
+	return fmt.Appendf(nil, "<!DOCTYPE html>\n<meta charset=\"utf-8\">\n<title>No further steps</title>\n"+
+		"<p>The steps after this run cannot be explored: %s</p>\n", html.EscapeString(cause.Error()))
 }
 
 // packed returns a value as JSON, packed and in base64.

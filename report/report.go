@@ -2,6 +2,7 @@ package report
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"runtime/debug"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -44,6 +46,9 @@ func Write(ctx context.Context, dir string, subject Subject, result *explorer.Re
 
 // Save is like Write, and returns the paths of the files that it wrote, the PDF first.
 func Save(ctx context.Context, dir string, subject Subject, result *explorer.Result) ([]string, error) {
+	if tlafiles.Of(subject.Entry) != nil && result.Ledger.Order == "" && result.Distinct > 0 { // it has no levels
+		return nil, fmt.Errorf("cannot write a report that could be verified: %w", tlafiles.ErrExit)
+	}
 	evidence, err := evidenceOf(subject, result)
 	if err != nil {
 		return nil, err
@@ -53,7 +58,11 @@ func Save(ctx context.Context, dir string, subject Subject, result *explorer.Res
 		return nil, err
 	}
 	d.files[EvidenceFile], d.files[latexFile] = evidence, d.LaTeX()
-	if d.files[exploreFile], err = d.explorable(ctx, evidence); err != nil {
+	d.files[exploreFile], err = d.explorable(ctx, evidence)
+	if errors.As(err, new(*machine.EvaluationError)) { // in steps that the search did not take
+		d.files[exploreFile], err = unexplorable(err), nil
+	}
+	if err != nil {
 		return nil, err
 	}
 	return d.save(ctx, dir)

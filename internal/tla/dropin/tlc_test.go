@@ -190,3 +190,29 @@ func TestExitLeavesTheQueue(t *testing.T) {
 		t.Error(output)
 	}
 }
+
+func TestReportNeedsNoStepBeyondTheSearch(t *testing.T) {
+	const exit = `I == TLCSet("exit", x = 3)`
+	for _, c := range []struct {
+		definitions, config string
+		status              int
+	}{
+		{"N == x' = x + 1 /\\ y' = 6 \\div (2 - x)\nI == x < 2", "INIT Init NEXT N INVARIANT I", 12},
+		{exit, "SPECIFICATION Endless INVARIANT I", 1},
+		{exit + "\nP == <>(x = 9)", "SPECIFICATION Endless INVARIANT I PROPERTY P", 13},
+		{exit + "\nP == TLCGet(\"distinct\") = 0", "SPECIFICATION Endless INVARIANT I POSTCONDITION P", 1},
+	} {
+		t.Run(c.config, func(t *testing.T) {
+			inCopy(t)
+			write(t, "M.tla", module(c.definitions))
+			write(t, "M.cfg", c.config)
+			status, output := run(t, "report", "M.tla", "--short", "--out", "out")
+			if status != c.status || strings.Contains(output, "cannot write a report") != (status == 1) {
+				t.Errorf("got status %d, want %d:\n%s", status, c.status, output)
+			}
+			if _, output := run(t, "verify", "out"); status != 1 && !strings.Contains(output, "ok     verdict") {
+				t.Error(output)
+			}
+		})
+	}
+}
