@@ -14,6 +14,8 @@ import inside %[2]q
 
 func mcheckAssigned() { inside.Assigned() }
 
+func mcheckTimer(owner interface{}, name string, stopped bool) { inside.TimerSet(owner, name, stopped) }
+
 func mcheckAssignedIn(owner interface{}) { inside.AssignedIn(owner) }
 `
 
@@ -36,11 +38,14 @@ func tracking(file *ast.File) []insertion {
 			list = n.Body
 		}
 		for _, s := range list {
+			call := ""
 			if changesField(s) {
-				call := "; mcheckAssigned()"
+				call = "; mcheckAssigned()"
 				if name := owner(function, s); name != "" {
 					call = "; mcheckAssignedIn(" + name + ")"
 				}
+			}
+			if call += timerCall(function, s); call != "" {
 				changes = append(changes, insertion{at(s.End()), at(s.End()), call})
 			}
 		}

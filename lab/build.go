@@ -99,7 +99,7 @@ func (t *Target) blame(ctx context.Context, dir, problems string) error {
 	case err != nil:
 		return err
 	case own != "":
-		return fmt.Errorf("%s %w: %s", t.Package.ImportPath, ErrCompile, own)
+		return t.compileError(own)
 	case strings.Contains(problems, "labrpc.") || strings.Contains(problems, ".Call"):
 		return fmt.Errorf("the changes to package labrpc are not supported, because mcheck replaces it: %s; %w",
 			problems, ErrHarness)

@@ -83,6 +83,9 @@ func confirm(f *Failure) {
 
 // quoteStall quotes the sender and the handler of the last messages on which a liveness finding rests.
 func (p *Program) quoteStall(f *Failure) (quotes []Quote) {
+	if quotes = p.confirmTimer(f); quotes != nil {
+		return quotes
+	}
 	for _, kind := range []simnet.Kind{simnet.Sent, simnet.ReplySent} {
 		for _, at := range slices.Backward(f.Verdict.Stall.Because) {
 			if at < len(f.Run) && f.Run[at].Kind == kind {

@@ -59,7 +59,7 @@ const stepsBeforeLock, stepsWithLock = 3, 4
 func lastActs(run []simnet.Event, node, from, n int) (acts []int) {
 	for at := len(run) - 1; at >= from && len(acts) < n; at-- {
 		switch e := run[at]; e.Value.(type) {
-		case figure2.Variables, figure2.Persisted, simnet.Step, nil:
+		case figure2.Variables, figure2.TimerSet, figure2.Persisted, simnet.Step, nil:
 		default:
 			if e.Node == node && e.Kind != simnet.Lost && e.Kind != simnet.ReplyLost {
 				acts = append(acts, at)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strings"
 	"sync"
 	"time"
 
@@ -143,16 +144,25 @@ func (s *search) see(r task.Report) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	all := s.o.Seeds > 0
+	words := r.Halt
+	r.Halt = ""
 	if all || !s.settled() {
+		if words != "" {
+			t := s.trouble(words, false)
+			t.Seed, t.Told = r.Seed, true
+			s.result.addTrouble(t)
+		}
 		s.result.add(r)
 		if s.o.Progress != nil {
 			s.o.Progress(s.result)
 		}
 	}
-	if r.Fatal == "" {
+	if words != "" {
+		s.panics++
+	} else if r.Fatal == "" {
 		s.finished++
 	}
-	if !all && (s.settled() || s.result.Stalls >= enoughStalls) {
+	if !all && (s.settled() || s.result.Stalls >= enoughStalls || s.finished == 0 && s.panics >= enoughPanics) {
 		s.cancel()
 	}
 	return all || !s.settled()
@@ -171,6 +181,10 @@ func (s *search) settled() bool {
 func (s *search) goesOn(err error, t *Trouble) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if t != nil && strings.HasPrefix(t.Text, task.BudgetMark) {
+		s.result.addAbandoned(t)
+		return true
+	}
 	if s.panics++; t != nil {
 		s.result.addTrouble(t)
 		if s.o.Seeds > 0 && !t.Told {

@@ -147,9 +147,16 @@ func (o *overlay) addHarness(t *Target) error {
 			continue
 		}
 		prints, loops, clients, draws, checks := false, false, false, false, ""
+		begins, catches := goroutines{names: map[string]bool{}}, false
+		if err := o.rewrite(p, begins.survey); err != nil {
+			return err
+		}
 		if err := o.rewrite(p, func(file *ast.File) []insertion {
 			changes := printing(file)
 			prints = prints || len(changes) > 0
+			if guards := begins.catching(file); len(guards) > 0 && mayPoll(p) {
+				changes, catches = append(changes, guards...), true
+			}
 			if calls, path := checking(file); len(calls) > 0 {
 				changes, checks = append(changes, calls...), path
 			}
@@ -175,6 +182,11 @@ func (o *overlay) addHarness(t *Target) error {
 		}
 		if prints {
 			if err := add(p, "mcheck_output.go", output); err != nil {
+				return err
+			}
+		}
+		if catches {
+			if err := add(p, "mcheck_catch.go", caught); err != nil {
 				return err
 			}
 		}

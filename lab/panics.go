@@ -100,7 +100,7 @@ func panicked(run []simnet.Event) *figure2.Finding {
 			f.Because = append(f.Because, i)
 		}
 		switch e.Value.(type) {
-		case figure2.Variables, figure2.Persisted, figure2.Healed, simnet.Step, nil:
+		case figure2.Variables, figure2.TimerSet, figure2.Persisted, figure2.Healed, simnet.Step, nil:
 		default:
 			if node == simnet.NoNode {
 				node = e.Node // the last server that has run is the most likely one

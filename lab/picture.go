@@ -19,7 +19,11 @@ func (s *story) draw(steps []explorer.Step, servers int) {
 		for node, server := range steps[k].State.Fields[0].Value.Fields {
 			for until := s.reached(k, node); seen[node] <= until; seen[node]++ {
 				if e := s.run[seen[node]]; e.Node == node {
+					before := roles[node]
 					roles[node].See(e)
+					if roles[node].String() != before.String() && lateSender(s.run, seen[node]) {
+						roles[node] = before // its own variables say that it does not lead
+					}
 				}
 			}
 			row := picture.Row{Name: server.Name, Role: roles[node].String(), Down: roles[node].Down}

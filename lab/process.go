@@ -91,6 +91,9 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 			r.Fatal = said
 		}
 		said = ""
+		if unreadable = p.ourHalt(r.Halt); unreadable != nil {
+			return false
+		}
 		if strings.HasPrefix(r.Fatal, "panic") {
 			panicked = &r
 			return true
@@ -124,6 +127,17 @@ func (p *Program) do(ctx context.Context, o Options, asked task.Task, report fun
 		t.Seed -= asked.Step
 	}
 	return t
+}
+
+// ourHalt returns an error if the words with which a run has ended are no finding about the lab.
+func (p *Program) ourHalt(words string) error {
+	if err := p.harnessPanic(words); err != nil || !strings.Contains(words, "synctest") {
+		return err
+	}
+	if t := p.trouble(words, false); strings.Contains(t.Text, "synctest") && len(t.Where) > 0 {
+		return fmt.Errorf("%s: %w", t.Where[0].Place, errKept)
+	}
+	return nil
 }
 
 var lastWords = regexp.MustCompile(`(?m)^(?:panic|fatal error|SIGQUIT): |^WARNING: DATA RACE$|^` + task.ExitMark)

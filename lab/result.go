@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/mcheck/mcheck/lab/figure2"
@@ -26,6 +27,10 @@ type Result struct {
 	DiskUnobserved       bool
 
 	Store *task.Store `json:",omitempty"` // the totals of a key-value lab, without a story
+
+	// Abandoned counts the runs that exceeded their budget of goroutines or memory. They are not among Runs, and
+	// Unobserved says where they were stopped.
+	Abandoned int `json:",omitempty"`
 
 	Busy []string // file:line of the loops that spin without sleeping
 
@@ -162,6 +167,7 @@ func (r *Result) include(o *Result) {
 		r.addDeparture(d)
 	}
 	r.Runs, r.Stalls, r.Simulated, r.Took = r.Runs+o.Runs, r.Stalls+o.Stalls, r.Simulated+o.Simulated, r.Took+o.Took
+	r.Abandoned += o.Abandoned
 	r.Busy, r.Left = union(r.Busy, o.Busy), union(r.Left, o.Left)
 	r.Unobserved, r.Inferred = union(r.Unobserved, o.Unobserved), union(r.Inferred, o.Inferred)
 	r.Persists, r.Leads, r.Replicates = r.Persists || o.Persists, r.Leads || o.Leads, r.Replicates || o.Replicates
@@ -181,6 +187,15 @@ func (r *Result) include(o *Result) {
 		}
 		r.Unread[name] = fields
 	}
+}
+
+// addAbandoned counts a run that was over its budget. That is no finding: correct code may be wasteful.
+func (r *Result) addAbandoned(t *Trouble) {
+	gap := "runs that keep " + strings.TrimPrefix(t.Text, task.BudgetMark)
+	if len(t.Where) > 0 {
+		gap += "; they were stopped at " + t.Where[0].Place
+	}
+	r.include(&Result{Abandoned: 1, Unobserved: []string{gap}})
 }
 
 func (r *Result) addTrouble(t *Trouble) {

@@ -14,7 +14,9 @@ import (
 const plainStore = `package kvsrv
 
 import (
+	"log"
 	"math/rand"
+	"os"
 	"sync"
 
 	"example.com/lab/labrpc"
@@ -54,6 +56,12 @@ func MakeClerk(end *labrpc.ClientEnd) *Clerk { return &Clerk{end} }
 
 func (c *Clerk) do(a Args) (old string) {
 	for !c.end.Call("Server.Do", &a, &old) {
+		if os.Getenv("BUG") == "gives up" {
+			log.Fatal("no reply")
+		}
+		for os.Getenv("BUG") == "leaks" {
+			go func() { select {} }()
+		}
 	}
 	return old
 }
@@ -81,10 +89,12 @@ func TestStore(t *testing.T) {
 		}
 		return p, r
 	}
-	if _, r := run(plainStore); r.Failure != nil || r.Store.Operations < 10*o.Seeds {
+	p, r := run(plainStore)
+	if r.Failure != nil || r.Store.Operations < 10*o.Seeds {
 		t.Errorf("the correct server: %+v, %+v", r.Failure, r.Store)
 	}
-	p, r := run(strings.Replace(plainStore, "; ok {", "; ok && false {", 1))
+	testEarlyEnds(t, p)
+	p, r = run(strings.Replace(plainStore, "; ok {", "; ok && false {", 1))
 	if r.Failure == nil {
 		t.Fatal("the missing duplicate check was not found")
 	}
@@ -95,5 +105,24 @@ func TestStore(t *testing.T) {
 	story := strings.Join(f.Store.Story, "\n")
 	if f.Again != f.Times || f.Store.Faulty == 0 || len(f.Store.Story) > 15 || !strings.Contains(story, "is lost") {
 		t.Errorf("%d of %d times: %s\n%s", f.Again, f.Times, f.Verdict.Violations[0].Text, story)
+	}
+}
+
+// A clerk that gives up is accused only after the course's faults, and a run over its budget costs no other run.
+func testEarlyEnds(t *testing.T, p *Program) {
+	defer t.Setenv("BUG", "")
+	t.Setenv("BUG", "gives up")
+	r, err := p.Explore(t.Context(), Options{Workers: 1, Seed: 1, Seeds: 30})
+	if err != nil || r.Runs != 30 || r.Failure != nil || r.Trouble == nil || r.Trouble.Text != "log.Fatal: no reply" {
+		t.Fatalf("%+v, %v", r, err)
+	}
+	if gaps := strings.Join(r.Unobserved, "\n"); !strings.Contains(gaps, "log.Fatal is called at kv.go:") {
+		t.Errorf("no run with late replies was excused: %q", gaps)
+	}
+	t.Setenv("BUG", "leaks")
+	r, err = p.Explore(t.Context(), Options{Workers: 1, Seed: r.Trouble.Seed, Seeds: 2})
+	if err != nil || r.Trouble != nil || r.Abandoned == 0 || r.Runs+r.Abandoned != 2 ||
+		!strings.Contains(strings.Join(r.Unobserved, "\n"), "goroutines; they were stopped at kvsrv/kv.go:") {
+		t.Errorf("%+v, %v", r, err)
 	}
 }

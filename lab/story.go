@@ -183,8 +183,9 @@ func (s *story) tell() {
 					add(about(v.Term, election), "s%d starts an election for term %d", e.Node, v.Term)
 				}
 			case figure2.AppendEntries:
-				if begins := first(v.Term, true); begins && s.marked[at] && lateSender(s.run, at) {
-					add(decisive, "s%d, which is not leader, sends s%d AppendEntries for term %d", e.Node, e.Peer, v.Term)
+				if begins := first(v.Term, true); begins && lateSender(s.run, at) {
+					add(about(v.Term, turn), "s%d, which is not leader, sends s%d AppendEntries for term %d",
+						e.Node, e.Peer, v.Term)
 				} else if begins {
 					add(about(v.Term, turn), "s%d becomes leader of term %d", e.Node, v.Term)
 				} else if n := len(v.Entries); n > 0 && s.marked[at] && !v.TermOnly {

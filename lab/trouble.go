@@ -69,7 +69,7 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 		}
 	} else if at := exited.FindStringSubmatchIndex(output); at != nil {
 		t.Text = output[at[2]:at[3]]
-		t.exits = !strings.HasPrefix(t.Text, task.StormMark)
+		t.exits = !strings.HasPrefix(t.Text, task.StormMark) && !strings.HasPrefix(t.Text, task.BudgetMark)
 		if before := strings.TrimSpace(output[:at[0]]); before != "" && !strings.Contains(t.Text, ": ") {
 			t.Text += fmt.Sprintf(" after printing %.200q", testproc.LastLine(before))
 		}

@@ -237,7 +237,7 @@ func deviationTitle(name string) string {
 // labLimits says what was not run or not understood.
 func (p *printer) labLimits(l Lab) {
 	r := l.Result
-	if r.Runs == 0 {
+	if r.Runs+r.Abandoned == 0 {
 		return
 	}
 	if r.Calm && !r.Leads && len(r.Unread) == 0 {
@@ -254,7 +254,7 @@ func (p *printer) labLimits(l Lab) {
 	if r.ElectionsOnly() {
 		p.Entry("not tested", "log replication and liveness, because no leader was seen to send a client's command")
 	}
-	if r.Trouble == nil && !r.Persists && !r.DiskUnobserved && !l.Store {
+	if r.Runs > 0 && r.Trouble == nil && !r.Persists && !r.DiskUnobserved && !l.Store {
 		p.Entry("not tested", "crashes and restarts, because the code persists nothing yet")
 	}
 	for _, field := range slices.Sorted(maps.Keys(r.Unclear)) {

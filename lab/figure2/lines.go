@@ -17,7 +17,7 @@ func init() {
 	for _, v := range []any{
 		RequestVote{}, RequestVoteReply{}, AppendEntries{}, AppendEntriesReply{}, InstallSnapshot{}, InstallSnapshotReply{},
 		Proposed{}, Applied{}, SnapshotTaken{}, SnapshotApplied{}, Persisted{}, Variables{},
-		Healed{}, Expired{}, simnet.Step{},
+		Healed{}, Expired{}, TimerSet{}, simnet.Step{},
 	} {
 		types[reflect.TypeOf(v).Name()] = reflect.TypeOf(v)
 	}

@@ -115,6 +115,12 @@ type (
 	// them.
 	Variables []Variable
 
+	// TimerSet says that a server has set or stopped the timer in its field Name. Judges do not look at it.
+	TimerSet struct {
+		Name    string
+		Stopped bool
+	}
+
 	// Variable is a number or a text, or a slice of these.
 	Variable struct {
 		Name  string
@@ -126,3 +132,6 @@ type (
 
 // Annotation implements simnet.Annotation.
 func (Variables) Annotation() {}
+
+// Annotation implements simnet.Annotation.
+func (TimerSet) Annotation() {}

@@ -24,7 +24,7 @@ var (
 		Name: "no stable leader: a server never starts an election",
 		Rule: timerRule,
 	}
-	// ExtraReset is not reported, because messages do not distinguish it from NoTimer.
+	// ExtraReset is not reported by Judge, because messages do not distinguish it from NoTimer.
 	ExtraReset = Mistake{
 		Name: "no stable leader: rejected vote requests reset the election timer",
 		Rule: timerRule,

@@ -28,11 +28,15 @@ func explainExit() {
 	}
 	stack, text := string(debug.Stack()), "os.Exit was called"
 	if message := fatalMessage.Load(); message != nil {
-		text = "log.Fatal: " + strings.Join(strings.Fields(*message), " ")
+		text = fatalText(*message)
 	} else if strings.Contains(stack, "\nlog.Fatal") || strings.Contains(stack, "\nlog.(*Logger).Fatal") {
 		text = "log.Fatal was called"
 	}
 	fmt.Fprintf(os.Stderr, "\n%s%s\n\n%s\n", task.ExitMark, text, stack)
+}
+
+func fatalText(message string) string {
+	return "log.Fatal: " + strings.Join(strings.Fields(message), " ")
 }
 
 // exit ends the process for a reason that mcheck reports otherwise.

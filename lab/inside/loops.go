@@ -40,7 +40,11 @@ func NewLoop(counts bool) Loop {
 
 // Next is called after each iteration.
 func (l *Loop) Next() {
-	if l.left--; l.left > 0 {
+	l.left--
+	if l.left%checkEvery == checkEvery/2+1 { // not among the first iterations, nor in a busy loop
+		spending.Load().check()
+	}
+	if l.left > 0 {
 		return
 	}
 	if present.Load() != nil && time.Since(l.since) < time.Duration(l.allowance)*fastIteration {

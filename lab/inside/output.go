@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -52,6 +53,9 @@ func (l logged) Write(b []byte) (int, error) {
 	for f, more := frames.Next(); more; f, more = frames.Next() {
 		if strings.HasPrefix(f.Function, "log.Fatal") || strings.HasPrefix(f.Function, "log.(*Logger).Fatal") {
 			text := strings.TrimSpace(string(b))
+			if catching.Load() {
+				haltLogger(task.ExitMark + fatalText(text))
+			}
 			fatalMessage.Store(&text)
 			fatal(text)
 		}

@@ -41,7 +41,7 @@ func awaitRecovery(n *simnet.Network, plan *simnet.Plan, request func()) {
 			progress.See(events[seen])
 		}
 		switch {
-		case progress.Done():
+		case progress.Done(), halted.Load() != nil:
 			return
 		case !progress.Replicates() && time.Since(begin) > 2*resubmit:
 			return // only elections are implemented

@@ -49,6 +49,7 @@ func (l Lab[P, M, R]) runSeed(t *testing.T, seed uint64, limits simnet.Limits) (
 		if plan.Recovery = recovery; stalls {
 			plan.DrawStalls(longestStall)
 			plan.Stalls.Share = max(plan.Stalls.Share, leastShare)
+			provoke = overtaking(provoke)
 		}
 		run := l.Run(t, &plan, provoke)
 		if _, v := judge(run); !stalls || !v.Doubtful || v.Stall != nil || len(deadlocks) > 0 {

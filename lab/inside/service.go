@@ -41,11 +41,14 @@ const snapshotEvery = 10
 // Run lets n servers run as planned, with a service on each that applies commands and
 // takes snapshots. What provoke returns happens, too.
 func (l Lab[P, M, R]) Run(t *testing.T, plan *simnet.Plan, provoke func(simnet.Event) []simnet.Step) []simnet.Event {
-	return plan.Run(t, func(n *simnet.Network) simnet.System {
+	var slow *slowness
+	defer func() { slow.addTo(plan) }()
+	return untilHalt(plan.Run(t, func(n *simnet.Network) simnet.System {
 		prepare(n, plan.Seed)
 		if plan.Conditions.MaxDelay > 0 { // without latency, correct code may send any number of requests
-			limitRequests(n)
+			limitRun(n, true)
 		}
+		slow = newSlowness(plan)
 		var mu sync.Mutex
 		servers := make([]*service, plan.Nodes)
 		disk := make([]P, plan.Nodes)
@@ -56,6 +59,9 @@ func (l Lab[P, M, R]) Run(t *testing.T, plan *simnet.Plan, provoke func(simnet.E
 			Provoke: provoke,
 			Recover: func(request func()) { awaitRecovery(n, plan, request) },
 			End: func() {
+				if halted.Load() != nil {
+					return
+				}
 				deadlocks = lastingDeadlocks(n, plan.Nodes)
 				if calm {
 					for _, d := range disk {
@@ -64,9 +70,9 @@ func (l Lab[P, M, R]) Run(t *testing.T, plan *simnet.Plan, provoke func(simnet.E
 					left = afterKill(servers)
 				}
 			},
-			Start: func(node *simnet.Node) {
+			Start: unlessHalted(func(node *simnet.Node) {
 				applied := make(chan M)
-				s := &service{node: node}
+				s := &service{node: node, slow: slow}
 				s.restore(snapshotOf(disk[node.ID()]))
 				raft := Watch(l.Make)(labrpc.Ends(node, plan.Nodes), node.ID(), disk[node.ID()], applied)
 				s.raft = raft
@@ -81,22 +87,22 @@ func (l Lab[P, M, R]) Run(t *testing.T, plan *simnet.Plan, provoke func(simnet.E
 				mu.Lock()
 				defer mu.Unlock()
 				servers[node.ID()] = s
-			},
-			Crash: func(node *simnet.Node) {
+			}),
+			Crash: unlessHalted(func(node *simnet.Node) {
 				disk[node.ID()] = copyOf(disk[node.ID()], l.newPersister())
 				if r, ok := servers[node.ID()].raft.(interface{ Kill() }); ok {
 					go node.Do(r.Kill)
 				}
-			},
-			Request: func(i int) {
+			}),
+			Request: unlessHalted(func(i int) {
 				mu.Lock()
 				defer mu.Unlock()
 				for _, s := range servers {
 					go s.node.Do(func() { s.propose(10*i + s.node.ID()) })
 				}
-			},
+			}),
 		}
-	})
+	}))
 }
 
 // watched says whether the variables of servers become events.
@@ -105,7 +111,9 @@ var watched bool
 // prepare lets a network be that of the present run.
 func prepare(n *simnet.Network, seed uint64) {
 	n.Describe = Describe
-	n.Panicked = func() { fatal("panic") }
+	n.Panicked = nodePanicked
+	halted.Store(nil)
+	spending.Store(nil)
 	servers.Clear()
 	groups = false
 	workloadEnd.Store(0)
@@ -178,6 +186,7 @@ func afterKill(servers []*service) []string {
 type service struct {
 	node    *simnet.Node
 	raft    any
+	slow    *slowness
 	index   int    // of the last command that was applied
 	history string // a digest of all of them
 }
@@ -215,6 +224,7 @@ func (s *service) apply(m reflect.Value) {
 		if !ok || !m.FieldByName("SnapshotValid").IsValid() {
 			gaps.Store(gapSnap, nil)
 		} else if s.index%snapshotEvery == 0 {
+			s.slow.delay(s.node)
 			b := s.snapshot()
 			s.node.Record(simnet.Event{Kind: simnet.Effect, Name: "Snapshot", Value: figure2.SnapshotTaken{Index: s.index, Snapshot: Digest(b)}})
 			r.Snapshot(s.index, b)

@@ -52,13 +52,14 @@ func (l Lab[P, M, R]) runStore(
 	if slices.ContainsFunc(requests, func(s simnet.Step) bool { return s.Op == opSnapshots }) {
 		maxState = courseMaxState
 	}
-	r.events = plan.Run(t, func(n *simnet.Network) simnet.System {
+	r.events = untilHalt(plan.Run(t, func(n *simnet.Network) simnet.System {
 		prepare(n, plan.Seed)
 		disks.Clear()
 		n.Describe, n.Watch, n.Locate = nil, nil, nil
 		if tell {
 			n.Describe = describeBriefly
 		}
+		limitRun(n, false)
 		r.net, r.plan, r.ready, deadlocks = n, *plan, make(chan struct{}), nil
 		disk := make([]P, controlNode+groupSize)
 		for i := range disk {
@@ -90,8 +91,11 @@ func (l Lab[P, M, R]) runStore(
 				}
 			},
 		}
-	})
+	}))
 	r.plan = *plan
+	if halted.Load() != nil {
+		r.forgetAfterHalt()
+	}
 	return r
 }
 
@@ -239,7 +243,7 @@ func (r *storeRun) readAll() {
 	keys = slices.Compact(keys)
 	clerks := int(r.plan.Recovery / newClerkEvery)
 	done := make(chan struct{}, clerks)
-	for i := range clerks {
+	for i := 0; i < clerks && halted.Load() == nil; i++ {
 		r.withClerk(maxClerks+i, func(clerk reflect.Value) {
 			for _, key := range keys {
 				r.follow(clerk, maxClerks+i, simnet.Step{Op: opGet, Site: key})

@@ -27,6 +27,11 @@ func (r *storeRun) report(to *task.Report) {
 	if !decided {
 		to.Unobserved = append(to.Unobserved, "linearizability in some runs, because too many operations overlap")
 	}
+	if place := r.gaveUp(); place != "" {
+		firstHalt.Store(nil)
+		to.Unobserved = append(to.Unobserved, "the rest of some runs, in which log.Fatal is called at "+place+
+			" after faults that may last longer than the course's; use --tests")
+	}
 	if hasGap(gapDisk) {
 		to.Unobserved = append(to.Unobserved, gapDisk)
 	}

@@ -107,6 +107,26 @@ func Assigned() {
 	}
 }
 
+// TimerSet is called by the lab's code after it has set or stopped a timer in a field. Owner may be the server.
+func TimerSet(owner any, name string, stopped bool) {
+	n := present.Load()
+	if !watched || n == nil || n.Watch == nil {
+		return
+	}
+	e := simnet.Event{Kind: simnet.Effect, Node: simnet.NoNode, Name: "Timer", Site: callers()}
+	e.Value = figure2.TimerSet{Name: name, Stopped: stopped}
+	if node := n.Running(); node != nil {
+		node.Record(e)
+		return
+	}
+	for node, server := range servers.Range { // this is the function of a timer
+		if server == owner {
+			e.Node = node.(int)
+		}
+	}
+	n.Record(e)
+}
+
 // variables reads the fields of a server that hold numbers, texts, and slices of these.
 // What belongs to the course or to package sync is left out.
 func variables(server any) figure2.Variables {

@@ -91,6 +91,10 @@ type Report struct {
 	Open   bool   // the check of its history took too long
 	Fatal  string // what ended the process: a panic, or what was logged last
 
+	// Halt is what the process would have printed if a panic or log.Fatal in a random run had ended it. The run is
+	// judged up to there.
+	Halt string `json:",omitempty"`
+
 	Skipped bool // the test has called Skip
 	Stuck   bool // the process was stopped in a loop that never blocks
 
@@ -124,3 +128,6 @@ const ExitMark = "mcheck exit: "
 
 // StormMark follows ExitMark if a run has exceeded its budget of requests.
 const StormMark = "RPC storm: "
+
+// BudgetMark follows ExitMark if a run has exceeded its budget of goroutines or memory.
+const BudgetMark = "over budget: "

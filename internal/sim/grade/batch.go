@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -39,7 +40,8 @@ func (b Batch) Outcome() (o outcome.Outcome) {
 func (b Batch) JSON(w io.Writer) error { return writeJSON(w, b.Grades) }
 
 // RunMany grades submissions one after another, each within its own limits. It writes a row of CSV to table as soon
-// as a grade is known, and returns the grades so far if that fails.
+// as a grade is known, and returns the grades so far if that fails. With Lab.Tests the table comes at the end, because
+// it has a column for each test of any submission.
 func (l Lab) RunMany(ctx context.Context, args []string, table io.Writer) (b Batch, err error) {
 	gradeOf := func(i int) Grade { return l.runAt(ctx, args, i).Grade }
 	if l.isShard() {
@@ -51,13 +53,43 @@ func (l Lab) RunMany(ctx context.Context, args []string, table io.Writer) (b Bat
 		}
 		gradeOf = func(i int) Grade { return rows[i].Grade }
 	}
-	err = writeRow(table, "submission", "verdict", "status", "property", "seed", "runs", "tests passed", "tests",
-		"deviations", "not checked", "message")
+	if l.Tests != "" {
+		for i := range args {
+			b.Grades = append(b.Grades, gradeOf(i))
+		}
+		return b, b.writeTable(table)
+	}
+	err = writeRow(table, header(nil)...)
 	for i := 0; i < len(args) && err == nil; i++ {
 		b.Grades = append(b.Grades, gradeOf(i))
-		err = writeRow(table, b.Grades[i].row()...)
+		err = writeRow(table, b.Grades[i].row(nil)...)
 	}
 	return b, err
+}
+
+// header returns the names of the columns. New ones are appended, since programs read them by position.
+func header(tests []string) []string {
+	return append([]string{
+		"submission", "verdict", "status", "property", "seed", "runs", "tests passed", "tests", "deviations",
+		"not checked", "message", "file", "line",
+	}, tests...)
+}
+
+// writeTable writes all grades, with the tests in the order in which they first occur.
+func (b Batch) writeTable(w io.Writer) error {
+	var tests []string
+	for _, g := range b.Grades {
+		for _, t := range g.Tests {
+			if !slices.Contains(tests, t.Name) {
+				tests = append(tests, t.Name)
+			}
+		}
+	}
+	err := writeRow(w, header(tests)...)
+	for i := 0; i < len(b.Grades) && err == nil; i++ {
+		err = writeRow(w, b.Grades[i].row(tests)...)
+	}
+	return err
 }
 
 // runAt runs submission i of args, unless ctx has ended.
@@ -89,8 +121,11 @@ func writeRow(w io.Writer, cells ...string) error {
 	return csv.NewWriter(w).WriteAll([][]string{cells})
 }
 
-func (g Grade) row() []string {
-	seed, passed := "", 0
+func (g Grade) row(tests []string) []string {
+	seed, line, passed, verdicts := "", "", 0, make([]string, len(tests))
+	if g.Line > 0 {
+		line = strconv.Itoa(g.Line)
+	}
 	if g.Seed != nil {
 		seed = fmt.Sprint(*g.Seed)
 	}
@@ -98,11 +133,15 @@ func (g Grade) row() []string {
 		if t.Verdict == Passed {
 			passed++
 		}
+		if i := slices.Index(tests, t.Name); i >= 0 {
+			verdicts[i] = t.Verdict
+		}
 	}
-	return []string{
+	return append([]string{
 		g.Submission, g.Verdict, strconv.Itoa(g.Status), g.Property, seed, strconv.Itoa(g.Runs), strconv.Itoa(passed),
 		strconv.Itoa(len(g.Tests)), strings.Join(g.Deviations, "; "), strings.Join(g.NotChecked, "; "), g.Message,
-	}
+		g.File, line,
+	}, verdicts...)
 }
 
 // maxCell is the length in characters at which a cell is cut.

@@ -8,12 +8,15 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strconv"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/lab"
 )
 
 // The verdicts. Those of a failure that sim finds come from [sim.Problem.Verdict].
@@ -37,11 +40,15 @@ type Grade struct {
 	Property   string   `json:"property,omitempty"`
 	Message    string   `json:"message,omitempty"`
 	Seed       *uint64  `json:"seed,omitempty"`
+	File       string   `json:"file,omitempty"` // of the first quote, within the module
+	Line       int      `json:"line,omitempty"`
 	Runs       int      `json:"runs"`
 	Deviations []string `json:"deviations,omitempty"`
 	NotChecked []string `json:"notChecked,omitempty"`
 	Tests      []Test   `json:"tests,omitempty"`
 	Output     string   `json:"text,omitempty"` // what is printed without --json
+
+	DeviationsFail bool `json:"deviationsFail,omitempty"` // each of Deviations counts as a failure
 }
 
 // A Test is the result of one test.
@@ -60,6 +67,14 @@ type Test struct {
 // set gives the grade a verdict and the exit status of a class.
 func (g *Grade) set(verdict string, c outcome.Class, message string) {
 	g.Verdict, g.Status, g.Message = verdict, c.Status(), message
+}
+
+// setPlace sets the file and the line from a text of the form file:line.
+func (g *Grade) setPlace(place string) {
+	if colon := strings.LastIndex(place, ":"); colon >= 0 {
+		g.File = place[:colon]
+		g.Line, _ = strconv.Atoi(place[colon+1:]) // 0 is no line
+	}
 }
 
 // Class returns the class of the grade. It is Invalid without a verdict, or if only the status claims success.
@@ -105,6 +120,9 @@ func failed(err error) (g Grade) {
 		g.set(Incomplete, outcome.Incomplete, message)
 	case errors.Is(err, testproc.ErrCompile):
 		g.set(Failed, outcome.Failed, message)
+		if e := (*lab.CompileError)(nil); errors.As(err, &e) {
+			g.setPlace(e.Place)
+		}
 	case errors.As(err, new(usageError)):
 		g.set(Error, outcome.Usage, message)
 	default:
@@ -137,7 +155,11 @@ func (g Grade) suite() outcome.Suite {
 		}
 	}
 	for _, name := range g.Deviations {
-		s.Skip("deviation from Figure 2: "+name, name)
+		if g.DeviationsFail {
+			s.Fail("deviation from Figure 2: "+name, name, g.Output)
+		} else {
+			s.Skip("deviation from Figure 2: "+name, name)
+		}
 	}
 	for _, gap := range g.NotChecked {
 		s.Skip("not checked: "+gap, gap)

@@ -12,6 +12,8 @@ import (
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/lab/figure2"
+	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -66,6 +68,63 @@ func TestBatchHasItsWorstStatus(t *testing.T) {
 			if got := b.Outcome().Class.Status(); got != worse {
 				t.Errorf("%d and %d give %d", other, worse, got)
 			}
+		}
+	}
+}
+
+func TestDeviationInReports(t *testing.T) {
+	const name = "second vote"
+	run := task.Report{Seed: 7, Verdict: figure2.Verdict{Departures: []figure2.Finding{{}}}}
+	run.Verdict.Departures[0].Name = name
+	shown := render.Lab{
+		Result:  &lab.Result{Runs: 9, Persists: true, Departures: []lab.Departure{{Name: name, Runs: 1, First: run}}},
+		Failure: &lab.Failure{Report: run, Quotes: []lab.Quote{{Place: "raft/vote.go:12"}}},
+	}
+	r := LabResult{Grade: explored(shown), Explored: &shown}
+	check := func(row string, fails bool) {
+		t.Helper()
+		var junit strings.Builder
+		if err := r.Outcome().JUnit(&junit); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(r.row(nil), ","); got != row {
+			t.Errorf("got the row %q, expected %q", got, row)
+		}
+		text := junit.String()
+		if !strings.Contains(text, `name="deviation from Figure 2: second vote"`) ||
+			strings.Contains(text, "<failure") != fails || strings.Contains(text, "<skipped") == fails {
+			t.Error(text)
+		}
+	}
+	check(",UNDECIDED,3,,,9,0,0,second vote,,deviation from Figure 2: second vote; no violation was found,"+
+		"raft/vote.go,12", false)
+	r.failOnDeviation()
+	check(",FAILED,12,,7,9,0,0,second vote,,deviation from Figure 2: second vote,raft/vote.go,12", true)
+
+	for _, g := range []Grade{
+		{Verdict: Undecided, Status: 3}, {Verdict: Stalled, Status: 13, Deviations: []string{name}},
+	} {
+		r := LabResult{Grade: g}
+		r.failOnDeviation()
+		if r.Verdict != g.Verdict || r.Status != g.Status {
+			t.Errorf("%+v becomes %+v", g, r.Grade)
+		}
+	}
+}
+
+func TestColumnForEachTest(t *testing.T) {
+	b := Batch{Grades: []Grade{
+		{}, {Tests: []Test{{Name: "TestB", Verdict: Failed}}},
+		{Tests: []Test{{Name: "TestA", Verdict: Incomplete}, {Name: "TestB", Verdict: Passed}}},
+	}}
+	var table strings.Builder
+	if err := b.writeTable(&table); err != nil {
+		t.Fatal(err)
+	}
+	rows := strings.Split(table.String(), "\n")
+	for i, want := range []string{"message,file,line,TestB,TestA", ",,,,", ",,,FAILED,", ",,,PASSED,INCOMPLETE"} {
+		if !strings.HasSuffix(rows[i], want) || strings.Count(rows[i], ",") != 14 {
+			t.Errorf("row %d is %q, expected it to end with %q", i, rows[i], want)
 		}
 	}
 }

@@ -27,6 +27,8 @@ type Lab struct {
 	Count   int    // of runs for each of them
 	TestDir string // if not empty, a new directory for the failing run as a Go test
 
+	FailOnDeviation bool // a deviation from Figure 2 is a failure
+
 	Flags    string // that each suggested command repeats, with a space before each
 	Reported bool   // the caller writes a report, so none is suggested
 }
@@ -73,6 +75,9 @@ func (s *submission) run(ctx context.Context, arg string, timeout time.Duration)
 	}
 	if err != nil && s.result.Verdict == "" {
 		s.result.Grade = failed(err)
+	}
+	if s.FailOnDeviation {
+		s.result.failOnDeviation()
 	}
 	s.result.Submission = cmp.Or(arg, ".")
 	return s.result, err

@@ -34,8 +34,11 @@ func (s *submission) search(ctx context.Context) (render.Lab, error) {
 	}
 	if o.Seeds == 0 { // or else the output depends only on the seeds
 		shown.Took = time.Since(begin)
-	} else if shown.Stopped == "" && found.Runs < o.Seeds {
+	} else if shown.Stopped == "" && found.Runs+found.Abandoned < o.Seeds {
 		shown.Stopped = fmt.Sprintf("%d of %d seeds were run", found.Runs, o.Seeds)
+	}
+	if shown.Stopped == "" && found.Abandoned > 0 && (found.Runs == 0 || o.Seeds > 0) {
+		shown.Stopped = "the budget of a run was exceeded"
 	}
 	return shown, err
 }
@@ -79,7 +82,7 @@ func (s *submission) explore(ctx context.Context) error {
 				suggest("write a report on this run", "--seed %d --time 1s --out DIR", first.Seed)
 			}
 		}
-		suggest("try more seeds", "--seed %d --time 10m", s.Seed+uint64(found.Runs))
+		suggest("try more seeds", "--seed %d --time 10m", s.Seed+uint64(found.Runs+found.Abandoned))
 		if len(s.target.Tests) > 0 {
 			suggest("run the course's tests in simulated time", "--tests Test")
 		}
@@ -103,12 +106,42 @@ func classOfRuns(r *lab.Result) outcome.Class {
 	return outcome.Liveness
 }
 
+// locate sets the file and the line to the first place that a failure names.
+func (g *Grade) locate(f *lab.Failure) {
+	switch {
+	case f.Trouble != nil && len(f.Trouble.Where) > 0:
+		g.setPlace(f.Trouble.Where[0].Place)
+	case len(f.Quotes) > 0:
+		g.setPlace(f.Quotes[0].Place)
+	}
+}
+
+// failOnDeviation makes a failure of a grade that has deviations from Figure 2 and no other finding.
+func (r *LabResult) failOnDeviation() {
+	if len(r.Deviations) == 0 {
+		return
+	}
+	r.DeviationsFail = true
+	if r.Verdict != Passed && r.Verdict != Undecided && r.Verdict != Incomplete {
+		return
+	}
+	r.set(Failed, outcome.Safety, "deviation from Figure 2: "+strings.Join(r.Deviations, ", "))
+	r.Output += "\nFAILED: a deviation from Figure 2 is a failure with --strict\n"
+	if r.Explored != nil {
+		r.Seed = &r.Explored.Result.Departures[0].First.Seed
+	} else if f := r.Tested.Failure; f != nil {
+		r.Seed = &f.Seed
+		r.locate(f)
+	}
+}
+
 // setFailure describes the run that decided the status.
 func (g *Grade) setFailure(f *lab.Failure) {
 	if f == nil {
 		return
 	}
 	g.Seed = &f.Seed
+	g.locate(f)
 	switch v := f.Verdict; {
 	case len(v.Violations) > 0:
 		g.Verdict, g.Property, g.Message = Violated, v.Violations[0].Name, v.Violations[0].Text
@@ -144,6 +177,7 @@ func explored(shown render.Lab) Grade {
 	switch {
 	case r.Trouble != nil:
 		g.Verdict, g.Message, g.Seed = Failed, r.Trouble.Error(), &r.Trouble.Seed
+		g.locate(&lab.Failure{Trouble: r.Trouble})
 	case class != outcome.Incomplete:
 		g.Verdict = Failed
 		g.setFailure(shown.Failure)
@@ -152,6 +186,7 @@ func explored(shown render.Lab) Grade {
 	case len(g.Deviations) > 0:
 		if f := shown.Failure; f != nil && len(f.Verdict.Departures) > 0 { // its name was checked against the variables
 			g.Deviations[0] = f.Verdict.Departures[0].Name
+			g.locate(f)
 		}
 		g.Verdict = Undecided
 		g.Message = "deviation from Figure 2: " + strings.Join(g.Deviations, ", ") + "; no violation was found"

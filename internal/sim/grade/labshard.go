@@ -80,6 +80,7 @@ func (s *submission) exploreSeeds(ctx context.Context, o lab.Options) (*lab.Resu
 		}
 	}
 	s.result.Share.Data, s.result.Share.Found = labSeeds{Result: total}, total.Failure != nil || total.Trouble != nil
+	s.result.Share.Found = s.result.Share.Found || s.FailOnDeviation && len(total.Departures) > 0
 	return total, nil
 }
 

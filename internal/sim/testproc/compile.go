@@ -59,7 +59,7 @@ func (b Build) Compile(ctx context.Context) (problems string, err error) {
 	lines := slices.DeleteFunc(strings.Split(strings.TrimSpace(text), "\n"), func(line string) bool {
 		return strings.HasPrefix(line, "#") || strings.HasPrefix(line, "FAIL")
 	})
-	return strings.Join(lines, "; "), nil
+	return strings.Join(lines, "\n"), nil
 }
 
 // Interrupted reports whether ctx has ended or is about to. Ctrl-C reaches all processes of the terminal at once, so
