@@ -226,6 +226,7 @@ func firstCut(all []write, since int) []write {
 
 // blame quotes the code behind the conclusion of a failure, whose faulty step it may move to an earlier cause.
 func (p *Program) blame(f *Failure) []Quote {
+	readVotes(f)
 	switch v := f.Verdict; {
 	case f.Trouble != nil:
 		return f.Trouble.Quotes

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/lab/figure2"
 )
 
 // switches has the bugs that the variable BUG selects, so that one program has them all.
@@ -76,6 +77,25 @@ func TestPanicIsAnEvent(t *testing.T) {
 			}
 		})
 	}
+	t.Run("unknown field", func(t *testing.T) {
+		r := search(t, "votes in a handler", 1)
+		f, err := p.Repeat(t.Context(), *r.Failure, Options{Workers: 1})
+		if err != nil || f == nil {
+			t.Fatal(f, err)
+		}
+		want := f.Verdict.Departures[0]
+		for i, e := range f.Run {
+			if reply, ok := e.Value.(figure2.RequestVoteReply); ok {
+				f.Run[i].Value = figure2.RequestVoteReply{Term: reply.Term, TermOnly: true}
+			}
+		}
+		if f.Verdict = figure2.Judge(f.Servers, f.Run); len(f.Verdict.Departures) > 0 {
+			t.Fatal("the messages alone show the faulty step")
+		}
+		if q := p.blame(f); len(q) != 1 || q[0].Place != f.Quotes[0].Place || f.Verdict.Departures[0].At != want.At {
+			t.Errorf("%+v, %+v, expected %+v", q, f.Verdict.Departures, want)
+		}
+	})
 	t.Run("Make", func(t *testing.T) {
 		if r := search(t, "Make", 6); r.Failure != nil || r.TroubleRun == nil || r.Trouble.Text != "panic: restart" {
 			t.Errorf("%+v", r)

@@ -60,6 +60,38 @@ func remembersVote(run []simnet.Event, first, until int) bool {
 	return restored > 0 && same(isTerm) && same(named("vote"))
 }
 
+// readVotes looks for the second vote behind a violation if the field VoteGranted was not recognized. A reply counts as
+// a vote only if its handler has set the voter's variable to the candidate.
+func readVotes(f *Failure) {
+	if len(f.Verdict.Violations) == 0 || len(f.Verdict.Departures) > 0 {
+		return
+	}
+	run, delivered, unread := slices.Clone(f.Run), map[int]int{}, false
+	for at, e := range f.Run {
+		if e.Kind == simnet.Delivered {
+			delivered[e.Call] = at
+		}
+		reply, ok := e.Value.(figure2.RequestVoteReply)
+		if !ok || !reply.TermOnly || e.Kind != simnet.ReplySent {
+			continue
+		}
+		request, _ := f.Run[delivered[e.Call]].Value.(figure2.RequestVote)
+		changes := writes(f.Run, e.Node, at, named("vote"))
+		last := len(changes) - 1
+		granted := last >= 0 && changes[last].at > delivered[e.Call] && changes[last].after.Text == fmt.Sprint(e.Peer) &&
+			valueAt(f.Run, e.Node, at, isTerm) == fmt.Sprint(request.Term)
+		run[at].Value, unread = figure2.RequestVoteReply{Term: request.Term, VoteGranted: granted}, true
+	}
+	if !unread {
+		return
+	}
+	// Other departures may rest on a vote that was given without a change of the variable.
+	d := figure2.Judge(f.Servers, run).Departures
+	if len(d) > 0 && (d[0].Name == figure2.SecondVote.Name || d[0].Name == figure2.ForgottenVote.Name) {
+		f.Run, f.Verdict.Departures = run, d[:1]
+	}
+}
+
 // confirm corrects the faulty step of a failure if the variables contradict its cause.
 func confirm(f *Failure) {
 	d := f.Verdict.Departures[0]

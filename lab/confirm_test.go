@@ -51,6 +51,24 @@ func TestConfirmSender(t *testing.T) {
 	}
 }
 
+// The follower that sends a leader's request is not drawn as a leader, and its request has an arrow.
+func TestStoryOfLateSender(t *testing.T) {
+	var r recording
+	r.state("1", "0", "2")
+	r.add(simnet.Sent, 0, 1, figure2.AppendEntries{Term: 1})
+	r.add(simnet.ReplyDelivered, 0, 1, figure2.AppendEntriesReply{Term: 2})
+	r.state("2", "-1", "0")
+	at := r.add(simnet.Sent, 0, 2, figure2.AppendEntries{Term: 2})
+	r.Run[at].Name, r.Run[at].Peer = "Raft.AppendEntries", 1
+	r.Verdict.Departures = []figure2.Finding{{Mistake: figure2.NotLeader, At: at}}
+	story, wrong := Story(r.Servers, r.Run, r.Verdict)
+	step := story.Trace[wrong]
+	if role := step.Picture.Rows[0].Role; role != "follower" || !strings.Contains(step.Label, "which is not leader") ||
+		len(step.InFlight) != 1 || step.InFlight[0].From != "s0" || step.InFlight[0].To != "s1" {
+		t.Errorf("%s: a %s, %+v", step.Label, role, step.InFlight)
+	}
+}
+
 // A leader that retries at once without lowering nextIndex is stopped at its call.
 func TestStorm(t *testing.T) {
 	slowtest.Skip(t)

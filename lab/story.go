@@ -64,6 +64,9 @@ func Story(servers int, run []simnet.Event, verdict figure2.Verdict) (b *explore
 			s.mark(at)
 		}
 	}
+	if len(verdict.Departures) > 0 {
+		s.faulty = verdict.Departures[0].At
+	}
 	s.markStalls()
 	s.counts = slices.ContainsFunc(verdict.Departures, func(f figure2.Finding) bool {
 		return slices.Contains([]string{figure2.OldReply.Name, figure2.Unacknowledged.Name}, f.Name)
@@ -93,6 +96,7 @@ type story struct {
 	index  int          // at which they are applied, or 0
 	counts bool         // it is about what a leader counts
 	told   []told
+	faulty int // the event of the departure, or 0
 
 	evidence bool // it is about a stall or a panic, and shows all variables
 }

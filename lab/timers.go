@@ -87,7 +87,8 @@ func (p *Program) confirmTimer(f *Failure) []Quote {
 		return nil
 	}
 	rejected := f.Run[stall.Because[i]]
-	sets := timerEvents(f.Run, rejected.Node, name)
+	end := min(slices.Max(stall.Because)+1, len(f.Run)) // Kill may stop the timer afterwards
+	sets := timerEvents(f.Run[:end], rejected.Node, name)
 	if len(sets) == 0 || f.Run[sets[len(sets)-1]].Node == simnet.NoNode {
 		return nil
 	}

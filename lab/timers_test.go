@@ -32,17 +32,18 @@ func TestConfirmTimer(t *testing.T) {
 		add(simnet.Effect, 1, set)
 		add(simnet.Effect, 0, figure2.TimerSet{Name: "timer", Stopped: c.stops})
 		f.Verdict.Stall = &figure2.Finding{Mistake: figure2.NoTimer, Text: open}
-		for range 3 {
+		for i := range 3 {
 			now += time.Second
+			if c.unknown && i == 1 {
+				add(simnet.Effect, simnet.NoNode, set)
+			}
 			add(simnet.Delivered, 0, figure2.RequestVote{})
 			if c.resets {
 				add(simnet.Effect, 0, set)
 			}
 			f.Verdict.Stall.Because = append(f.Verdict.Stall.Because, add(simnet.ReplySent, 0, figure2.RequestVoteReply{}))
 		}
-		if c.unknown {
-			add(simnet.Effect, simnet.NoNode, set)
-		}
+		add(simnet.Effect, 0, figure2.TimerSet{Name: "timer", Stopped: true}) // by Kill
 		new(Program).confirmTimer(&f)
 		if s := f.Verdict.Stall; !strings.HasSuffix(s.Text, c.want) || (s.Mistake == figure2.ExtraReset) != c.resets {
 			t.Errorf("%+v: %s: %s", c, s.Name, s.Text)

@@ -110,7 +110,7 @@ type letter struct {
 }
 
 // letters lists the messages that the story tells of: the requests that servers answer in
-// it, and the votes that make leaders.
+// it, the votes that make leaders, and the request that the faulty step sends.
 func (s *story) letters() []letter {
 	var all []letter
 	sent, heard := map[int]int{}, map[int]int{} // by call
@@ -124,11 +124,16 @@ func (s *story) letters() []letter {
 	}
 	for k, t := range s.told {
 		e := s.run[t.at]
+		from, to := fmt.Sprintf("s%d", e.Peer), fmt.Sprintf("s%d", e.Node)
+		_, method, _ := strings.Cut(e.Name, ".")
+		answers := func(u told) bool { return s.run[u.at].Kind == simnet.ReplySent && u.call == e.Call }
+		if e.Kind == simnet.Sent && t.at == s.faulty && !slices.ContainsFunc(s.told, answers) {
+			request := spec.Envelope{From: to, To: from, Text: fmt.Sprintf("%s %d", method, e.Call)}
+			all = append(all, letter{request, k + 1, len(s.told) + 1})
+		}
 		if e.Kind != simnet.ReplySent {
 			continue
 		}
-		from, to := fmt.Sprintf("s%d", e.Peer), fmt.Sprintf("s%d", e.Node)
-		_, method, _ := strings.Cut(e.Name, ".")
 		for j := k - 1; j >= 0; j-- {
 			if s.told[j].node == e.Peer && s.told[j].at <= sent[e.Call] {
 				all = append(all, letter{spec.Envelope{From: from, To: to, Text: fmt.Sprintf("%s %d", method, e.Call)}, j + 1, k + 1})
