@@ -215,9 +215,6 @@ func failureClass(err error) outcome.Class {
 	if failure, ok := errors.AsType[*ranks.Failure](err); ok {
 		return outcome.OfStatus(failure.Status)
 	}
-	if _, stale := errors.AsType[*tlafiles.StaleError](err); stale {
-		return outcome.Incomplete
-	}
 	if located := tlafiles.Located(err); located != nil && located.Unsupported {
 		return outcome.Usage // even if it was met only in the search
 	}

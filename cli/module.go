@@ -260,6 +260,9 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 		"also look for modules in `DIR`, before those of $"+libraryVariable+"; can be repeated")
 	addSwitch(f, m.lenient, "lenient", lenientHelp)
 	m.addQuestions(f)
+	if verb == "check" {
+		addSwitch(f, boolean(), "translate", "write the translation of the PlusCal algorithm into the module, and stop")
+	}
 	for _, name := range []string{"bug", "show", "certify", "blind", "proof", thoroughFlag} { // only Go models have these
 		if flag := f.Lookup(name); flag != nil {
 			flag.Hidden = true
@@ -272,12 +275,12 @@ func (a *app) loadsModule(c *cobra.Command, verb string) {
 		flag.Usage = "ignore SYMMETRY and VIEW"
 	}
 	c.RunE = func(c *cobra.Command, args []string) error {
+		if flagValue[bool](f, "translate") {
+			return a.translate(f)
+		}
 		limit.Allow(c.Context(), limit.WhileBuilding) // evaluating a constant never looks at the context
 		err := a.loadModule(f, verb)
 		flags := outputFlagsOf(f)
-		if stale, ok := errors.AsType[*tlafiles.StaleError](err); ok && slices.Contains(verdictCommands, verb) {
-			return a.deliverStale(stale)
-		}
 		if err == nil {
 			limit.Allow(c.Context(), limit.WhileWorking)
 			err = run(c, args)
@@ -319,24 +322,6 @@ func (a *app) loadModule(f *pflag.FlagSet, verb string) error {
 		a.tlc.Loaded(tlafiles.Of(loaded))
 	}
 	return nil
-}
-
-// deliverStale gives the answer of every command to a module whose PlusCal translation is out of date.
-func (a *app) deliverStale(stale error) error {
-	if a.rank.silent() {
-		return nil
-	}
-	if a.tlc != nil {
-		return stale
-	}
-	reason := oneLine(stale)
-	run := render.Run{Result: &explorer.Result{Model: a.module.entry.Name, Verdict: explorer.Incomplete, Reason: reason}}
-	text := func(w io.Writer) error {
-		_, err := fmt.Fprintf(w, "INCOMPLETE: %s\n", reason)
-		return err
-	}
-	asJSON := func(w io.Writer) error { return render.JSON(w, run) }
-	return a.deliver(assembled{oneCase(run.Result.Model, outcome.Incomplete, reason, text), text, asJSON})
 }
 
 // loadError marks a fault in the text of a module or configuration as a usage error.

@@ -32,6 +32,8 @@ type tlaEvidence struct {
 	Files  []tlaFile `json:"files"`
 	// Lenient is the flag --lenient.
 	Lenient bool `json:"lenient,omitempty"`
+	// PlusCal reports that an algorithm was translated in memory, or that defaultInitValue was given its value.
+	PlusCal bool `json:"pluscal,omitempty"`
 	// AllSizes is nil unless a solver proved the invariants.
 	AllSizes *solvedEvidence `json:"all_sizes,omitempty"`
 }
@@ -51,7 +53,7 @@ func tlaEvidenceOf(e *catalog.Entry) (*tlaEvidence, error) {
 	if files == nil {
 		return nil, nil
 	}
-	out := &tlaEvidence{Module: files.Module, Config: files.Config, Lenient: files.Lenient}
+	out := &tlaEvidence{Module: files.Module, Config: files.Config, Lenient: files.Lenient, PlusCal: files.PlusCal}
 	for _, name := range files.Names {
 		content, err := fs.ReadFile(files, name)
 		switch {
@@ -79,8 +81,23 @@ func (t *tlaEvidence) load(load tlafiles.Loader, legacy bool) (*catalog.Entry, e
 	if err != nil {
 		return nil, err
 	}
-	return load(t.Module, tlafiles.Options{Config: t.Config, FS: dir, Lenient: t.Lenient, Legacy: legacy})
+	opts := tlafiles.Options{Config: t.Config, FS: dir, Lenient: t.Lenient, Legacy: legacy && !t.PlusCal}
+	entry, err := load(t.Module, opts)
+	if legacy || t.PlusCal || err == nil && !tlafiles.Of(entry).PlusCal {
+		return entry, err
+	}
+	if err == nil {
+		return nil, errOldTranslation
+	}
+	opts.Legacy = true
+	if _, then := load(t.Module, opts); then == nil && !refusedToday(err) { // the edited algorithm has an error
+		return nil, errOldTranslation
+	}
+	return nil, err
 }
+
+var errOldTranslation = errors.New("the PlusCal algorithm has changed since it was translated, " +
+	"and this report is about the old translation")
 
 // sameConstants returns an error unless a result names the constants that the configuration sets.
 func sameConstants(files *tlafiles.Files, claimed map[string]string) error {
@@ -106,13 +123,13 @@ func moduleArguments(files *tlafiles.Files) []string {
 	return words
 }
 
-// hasNewModuleRules reports whether evidence has the flag --lenient, a proof for all sizes or a failed Assert, which
-// d332c90d does not know.
+// hasNewModuleRules reports whether evidence has the flag --lenient, a proof for all sizes or a failed Assert, or needs
+// the PlusCal translator, which d332c90d does not know.
 func hasNewModuleRules(e *evidence) bool {
 	result, _ := tree(e.Result) // nil if there is none
 	failedAssert := func(b any) bool { return textAt(b, "property") == explorer.AssertProperty }
 	return e.TLA != nil &&
-		(e.TLA.Lenient || e.TLA.AllSizes != nil || slices.ContainsFunc(e.TLA.Files, usesRunTime) ||
+		(e.TLA.Lenient || e.TLA.PlusCal || e.TLA.AllSizes != nil || slices.ContainsFunc(e.TLA.Files, usesRunTime) ||
 			slices.ContainsFunc(behaviours(result), failedAssert))
 }
 
@@ -126,8 +143,7 @@ func usesRunTime(f tlaFile) bool {
 
 // refusedToday reports whether an error comes from a check of modules that d332c90d did not make.
 func refusedToday(err error) bool {
-	_, stale := errors.AsType[*tlafiles.StaleError](err)
-	return stale || errors.Is(err, tlafiles.ErrMixedTypes)
+	return errors.Is(err, errOldTranslation) || errors.Is(err, tlafiles.ErrMixedTypes)
 }
 
 // specification adds the files of a TLA+ model to the report, and its configuration to the document.

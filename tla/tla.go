@@ -39,11 +39,12 @@ import (
 //	FS        fs.FS     // holds all these paths; nil means the operating system's files
 //	Output    io.Writer // receives the output of Print and PrintT; nil discards it
 //	Lenient   bool      // makes <<1>> = <<"a">> false, where TLC reports an error; the ledger says so
-//	Legacy    bool      // reads as d332c90d did, to verify its reports: leniently, and despite a stale translation
+//	Legacy    bool      // reads as d332c90d did, to verify its reports: leniently, and translating no PlusCal
 //	Questions Questions // add to the configuration, or take its place
 //	Seed      uint64    // of RandomElement and RandomSubset
 //	Walks     uint64    // if the model is to be simulated, the number of walks
 //	Depth     int       // and their number of steps
+//	Translate io.Writer // receives the module's text with the translation of its PlusCal; the entry has no model
 type Options = tlafiles.Options
 
 // Questions add to a configuration, as the flags of mcheck do. Each is the name of a definition, or an expression.
@@ -57,9 +58,12 @@ type Questions = tlafiles.Questions
 // Load reads a module, such as "specs/TwoPhase.tla", with its configuration, and evaluates its assumptions. The entry
 // has the name of the module's file, and no parameters: the configuration sets the constants.
 //
-// An error about the content of a file begins with file:line:column. It is also an error if a checksum shows that a
-// PlusCal algorithm has changed since it was translated.
+// An error about the content of a file begins with file:line:column. A PlusCal algorithm is translated in memory
+// if it has no translation, or if the checksums show that only the algorithm has changed.
 func Load(module string, opts Options) (*catalog.Entry, error) {
+	if opts.Translate != nil {
+		return translate(module, opts)
+	}
 	loaded, err := load(module, opts)
 	if err != nil {
 		return nil, err
@@ -69,7 +73,7 @@ func Load(module string, opts Options) (*catalog.Entry, error) {
 		Assumptions: loaded.Assumptions, Behaviours: loaded.HasBehaviours(), Lenient: opts.Lenient,
 		Places: loaded.Places, Conclude: loaded.Conclude, Postconditions: len(loaded.Config.Postconditions) > 0,
 	}
-	files.Invariants = map[string]bool{}
+	files.PlusCal, files.Invariants = loaded.PlusCal, map[string]bool{}
 	for _, n := range loaded.Config.Invariants {
 		files.Invariants[n.Text] = true
 	}
@@ -100,6 +104,17 @@ func Model(module string, opts Options) (spec.Checkable, error) {
 		return nil, err
 	}
 	return entry.New(catalog.Constants{})
+}
+
+func translate(module string, opts Options) (*catalog.Entry, error) {
+	text, err := tla.Translated(opts.FS, module)
+	if err != nil {
+		return nil, err
+	}
+	_, err = io.WriteString(opts.Translate, text)
+	return &catalog.Entry{Name: filepath.Base(module), New: func(catalog.Constants) (spec.Checkable, error) {
+		return nil, fmt.Errorf("%s was only translated", module)
+	}}, err
 }
 
 func load(module string, opts Options) (*tla.Module, error) {

@@ -211,7 +211,8 @@ func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
 	shown.nodes = sync.OnceValue(func() *nodes { return guessNodes(ev, init, shown.variables, b.Config.Strings) })
 	once := b.features.stateful && b.features.ordered
 	b.in.NewSession = func() machine.Session {
-		return &narrator{session: session{ev: ev, actions: actions, reductions: reductions}, nodes: shown.nodes, once: once}
+		s := session{ev: ev, actions: actions, reductions: reductions}
+		return &narrator{session: s, nodes: shown.nodes, owner: b.ownerOf, once: once}
 	}
 	b.in.Nodes = func() []string { return shown.nodes().names() }
 	b.in.NodesAmong = func(args []any) []string { return shown.nodes().among(args) }

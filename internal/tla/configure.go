@@ -13,6 +13,7 @@ import (
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/pluscal"
 	"github.com/mcheck/mcheck/internal/tla/syntax"
 )
 
@@ -69,7 +70,7 @@ func missingFlags(spec *ir.Spec, q tlafiles.Questions) error {
 			name, _, _ := strings.Cut(given, "=")
 			return strings.TrimSpace(name) == d.Name
 		}
-		if !slices.ContainsFunc(q.Constants, sets) {
+		if !slices.ContainsFunc(q.Constants, sets) && d.Name != pluscal.DefaultValue {
 			missing.Constants = append(missing.Constants, d.Name)
 		}
 	}

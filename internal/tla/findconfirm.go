@@ -93,7 +93,7 @@ func (m *Module) reread(root, cfg string) (*Module, error) {
 				}
 			}
 			return nil, nil
-		}, Options{})
+		}, Options{Legacy: m.legacy})
 }
 
 // stateOf returns the state that a view shows.

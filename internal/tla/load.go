@@ -76,6 +76,11 @@ type Module struct {
 	// Places has the positions of the actions and of the definitions in the scope of the root module.
 	Places map[string]tlafiles.Place
 
+	// PlusCal reports that an algorithm was translated in memory, or that defaultInitValue was given its value.
+	PlusCal bool
+
+	legacy       bool
+	algorithms   []pluscal.Algorithm
 	features     *features
 	run          *library.Run
 	order        *order // nil unless results depend on the order of the search
@@ -163,7 +168,8 @@ var usesAssert = regexp.MustCompile(`\bAssert\b`)
 // is none. The options that locate files are not used.
 func Read(root, cfg *source.File, find func(module string) (*source.File, error), opts Options) (*Module, error) {
 	read := []*source.File{root}
-	spec, err := resolve.Load(withDefinitions(root, cfg), func(module string) (*source.File, bool, error) {
+	reader := &pluscal.Reader{Legacy: opts.Legacy}
+	spec, err := resolve.LoadWith(reader, withDefinitions(root, cfg), func(module string) (*source.File, bool, error) {
 		text, standard, builtIn := library.Module(module)
 		if !standard {
 			if file, err := find(module); file != nil || err != nil || !builtIn {
@@ -179,21 +185,6 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 		}
 		return file, true, nil
 	})
-	asserts := false
-	translations := make([]pluscal.Status, len(read))
-	var staleFairness error // which matters only to properties
-	for k, file := range read {
-		asserts = asserts || usesAssert.MatchString(file.Text)
-		at, status := pluscal.Check(file.Text)
-		switch marker := (source.Pos{File: file, Start: at, End: at + 1}); {
-		case opts.Legacy:
-		case status == pluscal.Stale: // which may also be the cause of err
-			return nil, &tlafiles.StaleError{Pos: marker}
-		case status == pluscal.StaleFairness:
-			staleFairness = &tlafiles.StaleError{Pos: marker, Fairness: true}
-		}
-		translations[k] = status
-	}
 	if err != nil {
 		return nil, err
 	}
@@ -208,15 +199,15 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	if config.Definitions(cfg.Text) != "" {
 		m.Files[0] = root // as it was written
 	}
+	m.legacy, m.algorithms = opts.Legacy, reader.Algorithms
 	if m.Config, err = config.Parse(cfg); err != nil {
 		return nil, configError{err}
 	}
-	if staleFairness != nil && len(m.Config.Properties) > 0 {
-		return nil, staleFairness
+	if err := m.configurePlusCal(); err != nil {
+		return nil, configError{err}
 	}
-	for k, status := range translations {
-		m.doubt(filepath.Base(read[k].Name), status)
-	}
+	asserts := slices.ContainsFunc(read, func(f *source.File) bool { return usesAssert.MatchString(f.Text) }) ||
+		slices.ContainsFunc(m.algorithms, func(a pluscal.Algorithm) bool { return usesAssert.MatchString(a.Translation) })
 	warnings, err := m.Config.Bind(spec)
 	if err != nil {
 		return nil, configError{err}
@@ -270,18 +261,6 @@ func (m *Module) compile(opts Options, asserts bool) (err error) {
 	}
 	m.model, err = b.build()
 	return err
-}
-
-// doubt adds the warning, if any, about the PlusCal translation in a file. Fairness matters only to properties.
-func (m *Module) doubt(file string, status pluscal.Status) {
-	switch checked := "the translation in " + file + " was checked, and "; {
-	case status == pluscal.Different:
-		m.Doubts = append(m.Doubts, checked+"it differs from the PlusCal algorithm; "+
-			"if you edited the algorithm, run pcal.trans again")
-	case status == pluscal.OtherFairness && len(m.Config.Properties) > 0:
-		m.Doubts = append(m.Doubts, checked+"its fairness differs from the PlusCal algorithm's; "+
-			"run pcal.trans again, or record the option that you gave it in a comment such as PlusCal options (wf)")
-	}
 }
 
 // HasBehaviours reports whether the configuration has SPECIFICATION, or INIT and NEXT. If it does not, Load has

@@ -22,7 +22,8 @@ const (
 type narrator struct {
 	session
 	nodes func() *nodes
-	once  bool // an action must not be evaluated again, because it may set registers
+	owner func(*eval.Action) string // in a PlusCal algorithm
+	once  bool                      // an action must not be evaluated again, because it may set registers
 
 	// The choices of the steps of the latest action and state, by the key of the step.
 	action  int
@@ -99,6 +100,9 @@ func (n *narrator) Origin(action int, label string, args []any, from, to []uint6
 	if at.File != nil {
 		o.File = filepath.Base(at.File.Name)
 		o.Line, o.Column = at.LineColumn()
+	}
+	if owner := n.owner(a); owner != "" {
+		label += " in " + owner
 	}
 	o.Sentence = sentenceOf(label, o)
 	return o

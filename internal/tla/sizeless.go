@@ -19,7 +19,7 @@ import (
 // What is left of the size are the listed sets, whose elements are only copied and compared. Each gains the number of
 // elements that more gives for its name.
 func (m *Module) Sizeless(counters bool, more map[string]int) (model *machine.Model, hidden, sets []string, err error) {
-	opts := Options{Config: filepath.Base(m.Config.File.Name), Lenient: true, Legacy: true}
+	opts := Options{Config: filepath.Base(m.Config.File.Name), Lenient: true, Legacy: m.legacy}
 	if m, err = Load(m.Sources(), filepath.Base(m.Files[0].Name), opts); err != nil {
 		return nil, nil, nil, err
 	}

@@ -4,7 +4,6 @@ package tlafiles
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"strings"
@@ -31,29 +30,11 @@ type Options struct {
 	Questions   Questions
 	Seed, Walks uint64
 	Depth       int
+	Translate   io.Writer
 }
 
 // ErrMixedTypes matches an evaluation error that Options.Lenient avoids.
 var ErrMixedTypes = errors.New("values of different types are compared")
-
-// StaleError says that a PlusCal algorithm was edited after its translation. No verdict on the translation is one on
-// the algorithm.
-type StaleError struct {
-	Pos      source.Pos
-	Fairness bool // only the fairness differs, which an option of the translator may explain
-}
-
-func (e *StaleError) Error() string {
-	line, _ := e.Pos.LineColumn()
-	if e.Fairness {
-		return fmt.Sprintf("the PlusCal algorithm in %s has other fairness than its translation; run "+
-			"java -cp tla2tools.jar pcal.trans %s, or record the option that you gave it in a comment such as "+
-			"PlusCal options (wf)", e.Pos.File.Name, safe.ShellWord(e.Pos.File.Name))
-	}
-	return fmt.Sprintf("the PlusCal algorithm in %s has changed since it was translated; run "+
-		"java -cp tla2tools.jar pcal.trans %s, or delete the checksums in line %d to check the old translation",
-		e.Pos.File.Name, safe.ShellWord(e.Pos.File.Name), line)
-}
 
 // Loader is the type of tla.Load.
 type Loader = func(module string, opts Options) (*catalog.Entry, error)
@@ -67,6 +48,7 @@ type Files struct {
 	Assumptions    int  // the number of ASSUME statements, all of which are true
 	Behaviours     bool // the configuration has SPECIFICATION, or INIT and NEXT
 	Lenient        bool // it was loaded with Options.Lenient
+	PlusCal        bool // an algorithm was translated in memory, or defaultInitValue was given its value
 
 	Places     map[string]Place // of the actions and the definitions of the root module, by name
 	Invariants map[string]bool  // that the configuration names

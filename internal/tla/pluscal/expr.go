@@ -12,7 +12,11 @@ import (
 type token struct {
 	text      string
 	line, col int
+	pos       span
 }
+
+// span is a range of bytes in the file. The zero value belongs to text that the translator has made up.
+type span struct{ start, end int }
 
 func (t *token) position() string { return fmt.Sprintf("line %d, column %d", t.line, t.col+1) }
 
@@ -47,7 +51,7 @@ func scan(text string, from int) (tokens []token) {
 			n = len(comment)
 		default:
 			n = len(lexeme.FindString(rest))
-			tokens = append(tokens, token{rest[:n], line, col})
+			tokens = append(tokens, token{rest[:n], line, col, span{at, at + n}})
 		}
 		for _, r := range rest[:n] {
 			switch r {
@@ -102,12 +106,20 @@ func newExpr(tokens []token) (e expr) {
 }
 
 // written returns the expression with the given source.
-func written(text string) expr { return newExpr(scan(text, 0)) }
+func written(text string) expr { return placed(scan(text, 0), span{}) }
+
+// placed returns an expression whose tokens all have one position. It changes them.
+func placed(tokens []token, pos span) expr {
+	for k := range tokens {
+		tokens[k].pos = pos
+	}
+	return newExpr(tokens)
+}
 
 func (e expr) flat() (tokens []token) {
 	for line, r := range e {
 		for _, t := range r.tokens {
-			tokens = append(tokens, token{t.text, line, t.col})
+			tokens = append(tokens, token{t.text, line, t.col, t.pos})
 		}
 	}
 	return tokens
@@ -123,7 +135,11 @@ func shift(tokens []*token, by int) {
 func (e expr) substitute(by map[string]expr) expr {
 	all := e.flat()
 	if len(all) == 1 && by[all[0].text] != nil {
-		return newExpr(by[all[0].text].flat())
+		with := by[all[0].text].flat()
+		if with[0].pos == (span{}) {
+			return placed(with, all[0].pos)
+		}
+		return newExpr(with)
 	}
 	var own []*token
 	for _, r := range e {
@@ -157,7 +173,7 @@ func (e expr) replace(old *token, with expr) expr {
 		r.tokens = append(r.tokens, with[0].tokens...)
 		e = slices.Insert(e, i+1, with[1:]...)
 		r = e[i+len(with)-1]
-		r.tokens = append(r.tokens, &token{text: ")", col: r.tokens[len(r.tokens)-1].end()})
+		r.tokens = append(r.tokens, &token{text: ")", col: r.tokens[len(r.tokens)-1].end(), pos: old.pos})
 	}
 	shift(rest, r.tokens[len(r.tokens)-1].end()-end)
 	r.tokens = append(r.tokens, rest...)

@@ -1,11 +1,14 @@
 package pluscal
 
 import (
+	"errors"
 	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/mcheck/mcheck/internal/base/source"
 )
 
 // TestEditedAlgorithms deletes, inserts and replaces words of algorithms. Each result is translated or rejected,
@@ -24,15 +27,22 @@ func TestEditedAlgorithms(t *testing.T) {
 				edited[at] = []string{"", word, word + " " + edited[at]}[random.IntN(3)]
 			}
 			head := text[:from] + " " + strings.Join(edited, "")
-			Check(head + text[to:])
-			ours, err := Translate(head + "\n====\n")
+			for _, tail := range []string{text[to:], "\n====\n"} {
+				m, err := new(Reader).Parse(&source.File{Text: head + tail})
+				if located, ok := errors.AsType[*source.Error](err); err != nil && (!ok || source.Excerpt(located.Pos) == "") {
+					t.Errorf("%v has no position in\n%s", err, head)
+				} else if err == nil && m.End != len(strings.TrimSpace(head+tail)) {
+					t.Errorf("the module ends at %d in\n%s", m.End, head+tail)
+				}
+			}
+			ours, err := withLabels(head + "\n====\n")
 			if err != nil {
 				rejected++
 				continue
 			}
 			translated++
 			file := head + "\n\\* BEGIN TRANSLATION\n" + ours + "\\* END TRANSLATION\n====\n"
-			if _, status := Check(file); status != Current && outlineOf(ours).definitions != nil {
+			if status := Check(file); status != Current && outlineOf(ours).definitions != nil {
 				t.Errorf("status %d for\n%s", status, file)
 			}
 		}

@@ -1,4 +1,5 @@
-// Package pluscal translates a PlusCal algorithm, and tells whether the translation in its file is out of date.
+// Package pluscal translates a PlusCal algorithm, in memory or into its file, and tells whether the translation that
+// the file has is out of date.
 //
 // Two things can show that. One is a comparison with this package's translation. The other is the translator's CRC-32
 // of the algorithm's syntax tree, printed after it has expanded macros, added labels, renamed what is ambiguous, and
@@ -21,6 +22,8 @@ var (
 	header    = regexp.MustCompile(`----[ \t]*MODULE\b`)
 	beginning = regexp.MustCompile(`--(fair\s+)?algorithm\b`)
 	optionSet = regexp.MustCompile(`PlusCal\s+options\s*\(([^)]*)\)`)
+	opening   = regexp.MustCompile(`^(\{|variables?|define|macro|procedure|process|fair|begin)$`)
+	code      = regexp.MustCompile(`:=|\bend\s+algorithm\b`)
 	oldSyntax = regexp.MustCompile(`^1\.[0-4]$`)
 	markers   = regexp.MustCompile(`(?m)\\\*+ *(BEGIN +TRANSLATION.*)\n((?s:.*?))^.*\bEND +TRANSLATION`)
 	ofTree    = regexp.MustCompile(`(?i)ch(?:ec)?ksum\(p(?:lus)?cal\)\s*=\s*"([0-9a-f]+)"`)
@@ -36,9 +39,11 @@ type options struct {
 	root           string // of the labels that are added
 	old            bool   // the language before version 1.5
 	noDoneDisjunct bool
+	label          bool // missing labels are added
 }
 
-// read returns the first module of a file, and the options and the tokens of its algorithm, if it has one.
+// read returns the first module of a file, and the options and the tokens of its algorithm, if it has one. That is the
+// first mention of --algorithm that is followed by code, whether or not the code is valid.
 func read(file string) (module [2]int, o options, tokens []token) {
 	start := header.FindStringIndex(file)
 	if start == nil || !strings.Contains(file, "algorithm") {
@@ -64,23 +69,28 @@ func read(file string) (module [2]int, o options, tokens []token) {
 			o.option = word
 		case word == "termination" && o.option == "":
 			o.option = "wf"
+		case among(word, "label reportLabels"):
+			o.label = true
 		case word == "noDoneDisjunct":
 			o.noDoneDisjunct = true
 		}
 	}
-	for k, begin := range beginning.FindAllStringSubmatchIndex(file[from:], maxMentions) { // prose may mention the word
-		its := o
-		its.fair = begin[2] >= 0
-		found := scan(file, from+begin[1])
-		_, err := parse(found, its)
-		if k == 0 || err == nil {
-			o, tokens = its, found
+	mentions := beginning.FindAllStringSubmatchIndex(file[from:], maxMentions) // prose may mention the word
+	for k, begin := range mentions {
+		found, end := scan(file, from+begin[1]), len(file)
+		if k+1 < len(mentions) {
+			end = from + mentions[k+1][0]
 		}
-		if err == nil {
-			break
+		if len(found) < 2 || found[1].pos.end > end {
+			continue
+		}
+		end = min(end, found[len(found)-1].pos.end)
+		if opening.MatchString(found[1].text) || code.MatchString(file[found[0].pos.end:end]) {
+			o.fair = begin[2] >= 0
+			return module, o, found
 		}
 	}
-	return module, o, tokens
+	return module, o, nil
 }
 
 // maxMentions limits the places that are tried as the beginning of the algorithm.
@@ -93,20 +103,48 @@ func submatch(pattern *regexp.Regexp, text string) string {
 	return ""
 }
 
-// Translate returns the TLA+ translation of the algorithm in a file: the text that belongs between the lines BEGIN
-// TRANSLATION and END TRANSLATION. It adds missing labels, and does not reject all that the translator rejects.
-func Translate(file string) (string, error) {
-	_, o, tokens := read(file)
+// DefaultValue is the constant that a variable without an initial value has.
+const DefaultValue = "defaultInitValue"
+
+// translation is the text that belongs between the lines BEGIN TRANSLATION and END TRANSLATION.
+type translation struct {
+	*algorithm
+	text    string
+	origins []origin
+	spec    int // the offset of Spec, from which on no text has an origin
+}
+
+// translate returns the translation of the tokens of an algorithm in a file. Its errors are of type *source.Error.
+func translate(file *source.File, tokens []token, o options) (*translation, error) {
+	if tokens == nil {
+		return nil, source.Errorf(source.Pos{File: file}, "the file has no PlusCal algorithm")
+	}
 	a, err := parse(tokens, o)
-	if err != nil {
-		return "", err
+	if errors.Is(err, errTooLarge) {
+		return nil, source.Unsupported(tokens[0].pos.in(file), "a PlusCal algorithm of this size or depth")
 	}
-	g := newGenerator(a, o.old)
-	all := append(g.definitions(), g.spec(o.option))
+	f, _ := errors.AsType[*fault](err)
+	if f != nil {
+		return nil, source.Errorf(f.pos.in(file), "%s", f.message)
+	}
+	if a.fault == nil && !a.mayAddLabels() {
+		a.fault = a.unlabelled
+	}
+	g, t := newGenerator(a, o.old), &translation{algorithm: a}
+	t.text, t.origins = layOutWithOrigins(strings.Join(g.definitions(), newline+newline) + newline + newline)
+	if a.fault != nil {
+		return nil, source.Errorf(a.fault.pos.in(file), "%s", a.fault.message)
+	}
+	t.spec = len(t.text)
+	t.text += layOut(g.spec(o.option)) + "\n"
 	if g.terminates() {
-		all = append(all, "Termination == <>("+g.done()+")")
+		t.text += "\nTermination == <>(" + g.done() + ")\n"
 	}
-	return layOut(strings.Join(all, newline+newline)) + "\n", nil
+	return t, nil
+}
+
+func (s span) in(file *source.File) source.Pos {
+	return source.Pos{File: file, Start: s.start, End: s.end}
 }
 
 // Status says how the translation in a file relates to its algorithm.
@@ -114,24 +152,25 @@ type Status int
 
 // The results of Check.
 const (
-	Current       Status = iota // also if there is no algorithm, or only the translation was edited
+	Current       Status = iota // also if there is no algorithm or no translation
+	Edited                      // only the translation was edited
 	OtherFairness               // the fairness was edited, or given on the translator's command line
 	StaleFairness               // only the fairness was edited
-	Different                   // the algorithm or the translation was edited
-	Stale                       // the algorithm was edited
+	Different                   // the algorithm, the translation or both were edited
+	Stale                       // only the algorithm was edited
 )
 
-// Check returns the status of the translation in a file, and the offset of its first line.
-func Check(file string) (at int, status Status) {
+// Check returns the status of the translation in a file.
+func Check(file string) Status {
 	if !strings.Contains(file, "TRANSLATION") {
-		return 0, Current
+		return Current
 	}
 	module, o, tokens := read(file)
 	m := markers.FindStringSubmatchIndex(file[module[0]:module[1]])
 	if m == nil || tokens == nil {
-		return 0, Current
+		return Current
 	}
-	at, text := module[0]+m[2], file[module[0]:]
+	text := file[module[0]:]
 	sums, translation := strings.ToLower(text[m[2]:m[3]]), text[m[4]:m[5]]
 	tree, untouched := submatch(ofTree, sums), isUntouched(translation, submatch(ofText, sums))
 	if o.old || o.fair && tree == checksum("fair") { // which translators after 1.7.4 give every fair algorithm
@@ -143,7 +182,7 @@ func Check(file string) (at int, status Status) {
 	for _, o.root = range roots(o.root, translation, tokens) {
 		a, err := parse(tokens, o)
 		if errors.Is(err, errTooLarge) {
-			return at, Different
+			return Different
 		} else if err != nil {
 			break // the translator would not have accepted it either
 		}
@@ -152,29 +191,31 @@ func Check(file string) (at int, status Status) {
 		same := ours.definitions != nil && slices.Equal(ours.definitions, theirs.definitions)
 		explains := func(option string) bool { return same && outlineOf(layOut(g.spec(option))).spec == theirs.spec }
 		if explains(o.option) {
-			return at, Current
+			return Current
 		}
 		sameTree = tree != "" && a.hasChecksum(tree)
 		certain = certain && (same || !g.doubtful)
-		if sameTree && (!same || !untouched) {
-			return at, Current
+		if sameTree && !untouched {
+			return Edited
+		} else if sameTree && !same {
+			return Current
 		}
 		if (sameTree || tree == "") && slices.ContainsFunc([]string{"wf", "sf", "wfNext", "nof"}, explains) {
 			// Whoever writes fairness in the algorithm does not give it on the command line.
 			stated := o.fair || slices.ContainsFunc(tokens, func(t token) bool { return t.text == "fair" })
-			if stated && ofTree.MatchString(sums) {
-				return at, StaleFairness
+			if stated && untouched {
+				return StaleFairness
 			}
-			return at, OtherFairness
+			return OtherFairness
 		}
 		if sameTree || a.added == 0 {
 			break
 		}
 	}
-	if certain || tree != "" && !sameTree {
-		return at, Stale
+	if certain || untouched && tree != "" && !sameTree {
+		return Stale
 	}
-	return at, Different
+	return Different
 }
 
 // maxRoots limits the prefixes that are tried for the labels that the translator adds.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/mcheck/mcheck/internal/base/source"
 )
 
 // The checksums in testdata are the translator's: that of Calls from its development version, that of Fair from 1.7.4.
@@ -32,13 +34,23 @@ func TestStale(t *testing.T) {
 		{"Fair", "chksum(pcal) =", `chksum(pcal) \in STRING /\ x =`, false},
 	} {
 		text := strings.ReplaceAll(module(t, tc.module), tc.old, tc.edited)
-		if _, status := Check(text); (status == Stale) != tc.stale {
+		if status := Check(text); (status == Stale) != tc.stale {
 			t.Errorf("%s with %q for %q: status %d", tc.module, tc.edited, tc.old, status)
 		}
 		for n := 0; tc.old == "" && n < len(text); n += 3 {
 			Check(text[:n] + text[min(n+4, len(text)):]) // must not panic
 		}
 	}
+}
+
+func withLabels(text string) (string, error) {
+	_, o, tokens := read(text)
+	o.label = true
+	t, err := translate(&source.File{Text: text}, tokens, o)
+	if err != nil {
+		return "", err
+	}
+	return t.text, nil
 }
 
 func module(t *testing.T, name string) string {
@@ -85,7 +97,7 @@ func TestCheck(t *testing.T) {
 		{"Added", "", "", OtherFairness},
 		{"Added", "====", "\\* PlusCal options (-wf)\n====", Current},
 		{"Added", "x := 2", "x := 3", Stale},
-		{"Added", "x' = 2", "x' = 3", Current},
+		{"Added", "x' = 2", "x' = 3", Edited},
 		{"Added", "--algorithm", "--fair algorithm", Stale},
 	} {
 		original := module(t, tc.module)
@@ -94,12 +106,12 @@ func TestCheck(t *testing.T) {
 		}
 		text := strings.Replace(original, tc.old, tc.edited, 1)
 		for _, saved := range []string{text, strings.ReplaceAll(text, "\n", "\r\n"), strings.ReplaceAll(text, " \n", "\n")} {
-			if _, got := Check(saved); got != tc.want {
+			if got := Check(saved); got != tc.want {
 				t.Errorf("%s with %q for %q: status %d, want %d", tc.module, tc.edited, tc.old, got, tc.want)
 			}
 		}
 		// Without checksums, nothing shows which part was edited.
-		_, got := Check(regexp.MustCompile(`\(chksum.*`).ReplaceAllString(text, ""))
+		got := Check(regexp.MustCompile(`\(chksum.*`).ReplaceAllString(text, ""))
 		if got == Stale || got == StaleFairness || got == Current && tc.want != Current {
 			t.Errorf("%s with %q for %q, without checksums: status %d", tc.module, tc.edited, tc.old, got)
 		}
@@ -111,7 +123,7 @@ func TestMissingParentheses(t *testing.T) {
 	const translation = "VARIABLE x\nInit == x = TRUE\nNext == x' = x ∧ FALSE\n" +
 		"Spec == Init /\\ [][Next]_vars /\\ WF_vars(Next)\n"
 	for value, want := range map[string]Status{"x ∧ FALSE": Different, "x\n /\\ FALSE": Different, `x \/ FALSE`: Stale} {
-		_, got := Check("--fair algorithm M { variable x = TRUE; { while (TRUE) x := " + value + " } }\n" +
+		got := Check("--fair algorithm M { variable x = TRUE; { while (TRUE) x := " + value + " } }\n" +
 			"---- MODULE M ----\n" + `\* BEGIN TRANSLATION (chksum(pcal) \in STRING /\ chksum(tla) = "` +
 			checksum(strings.ReplaceAll(translation, "\n", "")) + "\")\n" + translation + "\\* END TRANSLATION\n====\n")
 		if got != want {
@@ -123,7 +135,7 @@ func TestMissingParentheses(t *testing.T) {
 func TestTranslate(t *testing.T) {
 	for _, name := range []string{"Steps", "Loop"} {
 		text := module(t, name)
-		ours, err := Translate(text)
+		ours, err := withLabels(text)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -139,7 +151,7 @@ func TestTranslate(t *testing.T) {
 			Check(text[:n] + text[n+4:]) // must not panic
 		}
 	}
-	if _, err := Translate("---- MODULE M ----\n===="); err == nil {
+	if _, err := withLabels("---- MODULE M ----\n===="); err == nil {
 		t.Error("a module without an algorithm is translated")
 	}
 }

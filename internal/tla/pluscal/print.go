@@ -3,6 +3,7 @@ package pluscal
 import (
 	"cmp"
 	"fmt"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 )
@@ -14,7 +15,21 @@ const (
 	outdent = "\x03"
 	newline = "\x04"
 	aligned = "\x05" // opens an indentation to the current column
+	located = "\x06" // encloses the position in the file of the text that follows
 )
+
+func (s span) mark() string {
+	if s == (span{}) {
+		return ""
+	}
+	return fmt.Sprint(located, s.start, s.end, located)
+}
+
+// origin says from where in the file the translation comes, from an offset up to that of the next origin.
+type origin struct {
+	offset int
+	span
+}
 
 // hang returns a prefix and a text whose later lines are indented by the width of the prefix.
 func hang(prefix, text string) string {
@@ -22,10 +37,22 @@ func hang(prefix, text string) string {
 }
 
 func layOut(marked string) string {
+	text, _ := layOutWithOrigins(marked)
+	return text
+}
+
+func layOutWithOrigins(marked string) (text string, origins []origin) {
 	var out strings.Builder
 	widths, line := []int{0}, 0
-	for _, b := range []byte(marked) {
-		switch top := len(widths) - 1; b {
+	for k := 0; k < len(marked); k++ {
+		switch top, b := len(widths)-1, marked[k]; b {
+		case located[0]:
+			numbers, _, _ := strings.Cut(marked[k+1:], located)
+			first, second, _ := strings.Cut(numbers, " ")
+			start, _ := strconv.Atoi(first)
+			end, _ := strconv.Atoi(second)
+			origins = append(origins, origin{out.Len(), span{start, end}})
+			k += len(numbers) + 1
 		case opened[0]:
 			widths = append(widths, widths[top])
 		case aligned[0]:
@@ -41,7 +68,7 @@ func layOut(marked string) string {
 			out.WriteByte(b)
 		}
 	}
-	return out.String()
+	return out.String(), origins
 }
 
 type printer struct {

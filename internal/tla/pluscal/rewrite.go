@@ -11,9 +11,10 @@ import (
 func (a *algorithm) rewrite() {
 	units := slices.Concat(a.processes, a.procedures, []*unit{&a.unit})
 	for _, u := range units {
-		a.addLabels(u, u.body, true, false, nil)
+		a.addLabels(u, u.body, "it is the first of its process, procedure or algorithm", false, nil)
 		findLabels(u.body)
 	}
+	a.checkNames(units)
 	a.rename()
 	if a.processes != nil {
 		a.closeCalls()
@@ -35,65 +36,6 @@ func walk(body []*stmt, visit func(*stmt)) {
 			walk(b, visit)
 		}
 	}
-}
-
-// addLabels adds the labels that the language requires. It takes and returns the variables that the current step has
-// assigned, and reports whether the statement after the block needs a label.
-func (a *algorithm) addLabels(u *unit, body []*stmt, needed, inWith bool, before []string) ([]string, bool) {
-	assigned, labelled := before, false
-	label := func(s *stmt) {
-		for s.label == "" {
-			a.added++
-			if name := fmt.Sprint(a.root, a.added); !a.labels[name] {
-				s.label = name
-			}
-		}
-		assigned, labelled = nil, true
-	}
-	overlap := func(x, y []string) bool {
-		return slices.ContainsFunc(x, func(v string) bool { return slices.Contains(y, v) })
-	}
-	for _, s := range body {
-		if s.label != "" || needed || s.kind == "while" {
-			label(s)
-		}
-		needed = false
-		var writes []string
-		switch s.kind {
-		case "if", "either":
-			var all []string
-			for _, b := range s.blocks {
-				after, needs := a.addLabels(u, b, false, inWith, assigned)
-				all, needed = append(all, after...), needed || needs
-			}
-			slices.Sort(all)
-			assigned = slices.Compact(all)
-		case "while":
-			a.addLabels(u, s.blocks[0], false, false, nil)
-		case "with":
-			if inWith {
-				assigned, needed = a.addLabels(u, s.blocks[0], false, true, before)
-			} else if assigned, needed = a.addLabels(u, s.blocks[0], false, true, nil); overlap(before, assigned) {
-				label(s)
-			}
-		case "goto":
-			needed = true
-		case "call", "callGoto", "callReturn", "return":
-			needed, writes = true, []string{"stack"}
-			for _, p := range a.procedures {
-				if s.name == u.name || s.kind == "return" || s.kind == "callReturn" {
-					writes = append(writes, names(p.params, p.vars)...)
-				}
-			}
-		default:
-			writes = names(s.targets)
-		}
-		if overlap(assigned, writes) {
-			label(s)
-		}
-		assigned = slices.Concat(assigned, writes)
-	}
-	return assigned, labelled || needed
 }
 
 func names(lists ...[]binding) (all []string) {
@@ -270,7 +212,7 @@ type jumps struct {
 func (j *jumps) groups(body []*stmt, next string) {
 	for len(body) > 0 {
 		n := nextLabel(body, 1)
-		code, out := body[:n], &step{label: body[0].label}
+		code, out := body[:n], &step{label: body[0].label, pos: body[0].labelAt}
 		body = body[n:]
 		if !j.unreachable {
 			j.of.steps = append(j.of.steps, out)
@@ -342,7 +284,7 @@ func (j *jumps) last(body []*stmt, next string) (out []*stmt, open bool) {
 	s, out := body[len(body)-1], slices.Clone(body[:len(body)-1])
 	switch {
 	case s.split != nil:
-		plain := &stmt{kind: s.kind, exprs: s.exprs, name: s.name, in: s.in}
+		plain := &stmt{kind: s.kind, exprs: s.exprs, name: s.name, in: s.in, pos: s.pos}
 		for k, b := range s.blocks {
 			first := j.branch(s, k, next)
 			plain.blocks = append(plain.blocks, first)
@@ -368,6 +310,7 @@ func (j *jumps) last(body []*stmt, next string) (out []*stmt, open bool) {
 	case s.kind == "return":
 		for _, name := range append([]string{"pc"}, names(j.of.vars, j.of.params)...) {
 			out = append(out, assign(restored(name)))
+			out[len(out)-1].pos = s.pos
 		}
 		return append(out, assign(framed("stack", "Tail(stack)"))), false
 	case strings.HasPrefix(s.kind, "call"):
@@ -383,7 +326,8 @@ func framed(name, val string) binding { return binding{name: name, val: written(
 
 func (j *jumps) call(s *stmt, next string) []*stmt {
 	to := j.procedure(s.name)
-	require(to != nil && len(to.params) == len(s.exprs) && to.body != nil)
+	require(to != nil, s.pos, "there is no procedure %s", s.name)
+	require(len(to.params) == len(s.exprs), s.pos, wrongArguments, s.name, len(to.params), len(s.exprs))
 	var targets []binding
 	pc, below, tail := `"`+next+`"`, "stack", s.kind == "callReturn"
 	if tail {
@@ -405,6 +349,7 @@ func (j *jumps) call(s *stmt, next string) []*stmt {
 		targets = append(targets, binding{name: p.name, val: s.exprs[k]})
 	}
 	out := []*stmt{assign(targets...)}
+	out[0].pos = s.pos
 	j.sortTargets(out)
 	for _, v := range to.vars {
 		out = append(out, assign(v))

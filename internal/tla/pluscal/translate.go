@@ -14,6 +14,7 @@ type generator struct {
 	variables []string        // in the order of their declaration
 	indexed   map[string]bool // the variables that are functions of the process
 	self      string          // the current process; empty where variables have no index
+	step      *step           // the current one
 	doubtful  bool            // an operand needs parentheses that the translator may leave out
 }
 
@@ -75,13 +76,16 @@ func (e expr) source() string {
 		var line strings.Builder
 		col := 0
 		for _, t := range r.tokens {
-			line.WriteString(strings.Repeat(" ", max(0, t.col-col)) + t.text)
+			line.WriteString(strings.Repeat(" ", max(0, t.col-col)) + t.pos.mark() + t.text)
 			col = t.end()
 		}
 		lines[k] = line.String()
 	}
 	return align(lines...)
 }
+
+// identity returns the identifier of a single process, without its position.
+func (u *unit) identity() string { return placed(u.id.val.flat(), span{}).source() }
 
 func (g *generator) index() string {
 	if g.self == "" {
@@ -152,13 +156,22 @@ func (g *generator) relation(b binding) string {
 func (g *generator) definitions() []string {
 	var all, ids, next []string
 	if g.needsDefault {
-		all = append(all, "CONSTANT defaultInitValue")
+		all = append(all, "CONSTANT "+DefaultValue)
 	}
+	declared := slices.Clone(g.variables)
+	for _, u := range slices.Concat([]*unit{&g.unit}, g.procedures, g.processes) {
+		for _, b := range slices.Concat(u.params, u.vars) {
+			if k := slices.Index(declared, b.name); k >= 0 {
+				declared[k] = b.pos.mark() + b.name + g.pos.mark()
+			}
+		}
+	}
+	g.rule(declared != nil, g.pos, "the algorithm has no variables")
 	shared := len(g.variables) // the others are declared after the definitions, which may use their names
 	for _, u := range slices.Concat(g.procedures, g.processes) {
 		shared -= len(u.params) + len(u.vars)
 	}
-	for k, list := range [][]string{g.variables[:shared], g.variables[shared:]} {
+	for k, list := range [][]string{declared[:shared], declared[shared:]} {
 		if len(list) > 0 {
 			all = append(all, "VARIABLES "+strings.Join(list, ", "))
 		}
@@ -166,7 +179,7 @@ func (g *generator) definitions() []string {
 			all = append(all, g.defs.source())
 		}
 	}
-	all = append(all, "vars == <<"+strings.Join(g.variables, ", ")+">>")
+	all = append(all, g.pos.mark()+"vars == <<"+strings.Join(g.variables, ", ")+">>")
 	for _, u := range g.processes {
 		if u.single() {
 			ids = append(ids, "{"+u.id.val.source()+"}")
@@ -177,7 +190,7 @@ func (g *generator) definitions() []string {
 	if ids != nil {
 		all = append(all, "ProcSet == "+strings.Join(ids, ` \cup `))
 	}
-	all = append(all, "Init == "+and(g.initial()...))
+	all = append(all, g.pos.mark()+"Init == "+and(g.initial()...))
 	var procedures []string
 	for _, u := range slices.Concat(g.procedures, g.threads()) {
 		name, actions, body := g.actions(u)
@@ -186,6 +199,7 @@ func (g *generator) definitions() []string {
 			next = append(next, body...)
 			continue
 		}
+		name = u.pos.mark() + name
 		all = append(all, name+" == "+bullets(`\/`, body))
 		switch {
 		case g.processes == nil || u.single():
@@ -200,9 +214,10 @@ func (g *generator) definitions() []string {
 		next = append(next, `\E self \in ProcSet : `+strings.Join(procedures, ` \/ `))
 	}
 	if g.terminates() && !g.noDoneDisjunct {
-		all, next = append(all, "Terminating == "+and(g.done(), "UNCHANGED vars")), append(next, "Terminating")
+		all = append(all, g.pos.mark()+"Terminating == "+and(g.done(), "UNCHANGED vars"))
+		next = append(next, g.pos.mark()+"Terminating")
 	}
-	return append(all, "Next == "+bullets(`\/`, next))
+	return append(all, g.pos.mark()+"Next == "+bullets(`\/`, next))
 }
 
 func (g *generator) terminates() bool {
@@ -233,13 +248,13 @@ func (g *generator) initial() (all []string) {
 			switch {
 			case u == &g.unit || u.single() || g.processes == nil:
 				g.self = ""
-				all = append(all, b.name+g.relation(b))
+				all = append(all, b.pos.mark()+b.name+g.relation(b))
 			case b.in:
 				g.self = `CHOOSE self \in ` + set + " : TRUE"
-				all = append(all, b.name+` \in [`+set+" -> "+g.value(b.val, nil)+"]")
+				all = append(all, b.pos.mark()+b.name+` \in [`+set+" -> "+g.value(b.val, nil)+"]")
 			default:
 				g.self = "self"
-				each(b.name, set, g.value(b.val, nil))
+				each(b.pos.mark()+b.name, set, g.value(b.val, nil))
 			}
 		}
 	}
@@ -257,7 +272,7 @@ func (g *generator) initial() (all []string) {
 		start = align("CASE " + strings.Join(cases, newline+"  [] "))
 	}
 	if g.hasPC {
-		each("pc", "ProcSet", start)
+		each(g.pos.mark()+"pc", "ProcSet", start)
 	}
 	return all
 }
@@ -268,7 +283,7 @@ func (g *generator) enter(u *unit) string {
 	case g.processes == nil:
 		g.self = ""
 	case u.single():
-		g.self = u.id.val.source()
+		g.self = u.identity()
 	default:
 		g.self = "self"
 		return "(self)"
@@ -280,14 +295,15 @@ func (g *generator) enter(u *unit) string {
 func (g *generator) actions(u *unit) (name string, definitions, disjuncts []string) {
 	params := g.enter(u)
 	for _, step := range u.steps {
-		changed := changes{}
+		g.step = step
+		changed, action := changes{}, step.pos.mark()+step.label+params
 		body := append(g.conjuncts(step.body, changed), g.unchanged(changed, nil)...)
 		if g.hasPC {
 			body = slices.Insert(body, 0, "pc"+g.index()+` = "`+step.label+`"`)
-			definitions = append(definitions, step.label+params+" == "+and(body...))
-			disjuncts = append(disjuncts, step.label+params)
+			definitions = append(definitions, action+" == "+and(body...))
+			disjuncts = append(disjuncts, action)
 		} else {
-			disjuncts = append(disjuncts, and(body...))
+			disjuncts = append(disjuncts, step.pos.mark()+and(body...))
 		}
 	}
 	g.self = ""
@@ -308,12 +324,13 @@ func (g *generator) unchanged(changed, among changes) []string {
 // conjuncts translates statements whose control flow has become assignments, and adds to changed.
 func (g *generator) conjuncts(body []*stmt, changed changes) (all []string) {
 	for _, s := range body {
-		var operand string
+		first, operand := len(all), ""
 		if s.exprs != nil {
 			operand = g.value(s.exprs[0], changed)
 		}
 		switch s.kind {
 		case ":=":
+			g.checkTargets(s, changed)
 			all = append(all, g.assignment(s.targets, changed)...)
 		case "if":
 			b := g.branches(s.blocks, changed)
@@ -332,6 +349,9 @@ func (g *generator) conjuncts(body []*stmt, changed changes) (all []string) {
 			all = append(all, "PrintT("+operand+")")
 		case "assert":
 			all = append(all, "Assert("+align(operand+",", `"`+assertionFailed+s.at+s.calledAt+`.")`))
+		}
+		if first < len(all) {
+			all[first] = s.pos.mark() + all[first]
 		}
 	}
 	return all
@@ -372,7 +392,7 @@ func (g *generator) assignment(targets []binding, changed changes) (all []string
 		switch {
 		case t.name == "pc" && !g.hasPC:
 		case path == "":
-			all = append(all, t.name+"' = "+g.operand(t.val, changed, stack...))
+			all = append(all, t.pos.mark()+t.name+"' = "+g.operand(t.val, changed, stack...))
 		default:
 			updates = append(updates, "!"+path+" = "+g.value(t.val, changed, stack...))
 			if k+1 == len(targets) || targets[k+1].name != t.name {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/pluscal"
 )
 
 var testLibrary = map[string]string{
@@ -22,7 +23,7 @@ func loadText(text string, limit int) (*ir.Spec, error) {
 		return &source.File{Name: name + ".tla", Text: "---- MODULE " + name + " ----\n" + body + "\n===="}
 	}
 	parts := strings.Split(text, "\n# ")
-	return load(file("M", parts[0]), func(module string) (*source.File, bool, error) {
+	return load(new(pluscal.Reader), file("M", parts[0]), func(module string) (*source.File, bool, error) {
 		if body, ok := testLibrary[module]; ok {
 			return file(module, body), true, nil
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/pluscal"
 	"github.com/mcheck/mcheck/internal/tla/syntax"
 )
 
@@ -37,6 +38,7 @@ type module struct {
 }
 
 type resolver struct {
+	reader  *pluscal.Reader
 	find    Finder
 	spec    *ir.Spec
 	root    *module
@@ -55,11 +57,18 @@ type resolver struct {
 }
 
 // Load reads the root module and all that it needs. Its errors are of type *source.Error.
-func Load(root *source.File, find Finder) (*ir.Spec, error) { return load(root, find, MaxSize) }
+func Load(root *source.File, find Finder) (*ir.Spec, error) {
+	return LoadWith(new(pluscal.Reader), root, find)
+}
 
-func load(root *source.File, find Finder, limit int) (_ *ir.Spec, err error) {
+// LoadWith is Load with the caller's reader, which then knows the PlusCal algorithms.
+func LoadWith(reader *pluscal.Reader, root *source.File, find Finder) (*ir.Spec, error) {
+	return load(reader, root, find, MaxSize)
+}
+
+func load(reader *pluscal.Reader, root *source.File, find Finder, limit int) (_ *ir.Spec, err error) {
 	defer source.Catch(&err)
-	parsed, err := syntax.Parse(root)
+	parsed, err := reader.Parse(root)
 	if err != nil {
 		return nil, err
 	}
@@ -68,7 +77,7 @@ func load(root *source.File, find Finder, limit int) (_ *ir.Spec, err error) {
 		checkName(parsed, name)
 	}
 	r := &resolver{
-		find: find, root: &module{Module: parsed}, limit: limit,
+		reader: reader, find: find, root: &module{Module: parsed}, limit: limit,
 		labels: map[*ir.Def]labels{}, hiding: map[ir.Expr]ir.Expr{},
 		spec: &ir.Spec{Name: parsed.Name, Files: []*source.File{root}, Names: map[string]*ir.Def{}},
 	}
@@ -109,7 +118,7 @@ func (r *resolver) open(id syntax.Ident) *module {
 	file, library, err := r.find(id.Name)
 	var parsed *syntax.Module
 	if file != nil && err == nil {
-		if parsed, err = syntax.Parse(file); err == nil && !library {
+		if parsed, err = r.reader.Parse(file); err == nil && !library {
 			r.spec.Files = append(r.spec.Files, file)
 		}
 	} else if err == nil || errors.Is(err, fs.ErrNotExist) {
@@ -140,8 +149,8 @@ func (r *resolver) checkTranslated() {
 	for _, file := range r.spec.Files {
 		for _, m := range r.modules {
 			if m.Algorithm.File == file && !m.declares(syntax.Variables) {
-				fail(m.Algorithm, "this PlusCal algorithm has not been translated, and mcheck checks only the translation; "+
-					"run the translator first: java -cp tla2tools.jar pcal.trans %s.tla", m.Name)
+				fail(m.Algorithm, "this PlusCal algorithm cannot be translated: "+
+					"it must have a body, and be in a comment of the file's first module")
 			}
 		}
 	}

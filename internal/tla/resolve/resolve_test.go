@@ -106,7 +106,7 @@ var faults = [][2]string{
 	{"I == INSTANCE N WITH c <- 1, v <- 2 e == I!Own" + moduleN, "instance I has no definition Own"},
 	{"I == INSTANCE Naturals e == I", "I is an instance of a module"},
 	{"Op == {1} e == Op!2", "cannot select !2: the expression at M.tla:2:7 has 1 operand"},
-	{"(* --algorithm A { variable x; { skip } } *)", "2:4: this PlusCal algorithm has not been translated"},
+	{"(* --algorithm A { variable x; { x := y } } *)", "2:39: unknown name y"},
 	{"(*--fair algorithm A *) VARIABLE x e == y", "unknown name y"},
 	{"EXTENDS A Inv == pc\n# A\n(*--fair algorithm A *)", "A.tla:2:3: this PlusCal algorithm"},
 

@@ -77,7 +77,7 @@ func (v env) lookup(name string) *symbol {
 // module, because what those export differs between their releases.
 func (v env) checkNew(id syntax.Ident) {
 	if old := v.lookup(id.Name); old != nil && !old.fromCommunity() {
-		fail(id.At, "%s is already defined %s; choose another name", id.At.Text(), v.where(old))
+		fail(id.At, "%s is already defined %s; choose another name", shown(id), v.where(old))
 	}
 }
 

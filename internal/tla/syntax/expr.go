@@ -63,7 +63,7 @@ func (p *parser) endsOperand(left, right *token) bool {
 	case strings.Contains(between, "||"):
 		advice += `, or write \/ instead of ||`
 	}
-	line, column := a.LineColumn()
+	line, column := p.lineColumn(a)
 	fail(b, "%s and the %s at %d:%d have conflicting precedence; %s", b.Text(), a.Text(), line, column, advice)
 	return false
 }

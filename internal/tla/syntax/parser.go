@@ -9,10 +9,12 @@ import (
 )
 
 // Parse parses the first module of a file, and ignores the text around it. Its errors are of type *source.Error.
-func Parse(file *source.File) (*Module, error) {
+func Parse(file *source.File) (*Module, error) { return parse(file, nil) }
+
+func parse(file *source.File, origin Origin) (*Module, error) {
 	m := header.FindStringIndex(file.Text)
 	if m != nil {
-		return parseAt(file, m[0])
+		return parseAt(file, m[0], origin)
 	}
 	at := source.Pos{File: file}
 	if strings.Contains(file.Text, "M\x00O\x00D\x00U\x00L\x00E") {
@@ -29,11 +31,12 @@ func ParseAppended(file *source.File, from int, name string) (*Module, error) {
 	if m == nil {
 		return nil, nil
 	}
-	return parseAt(file, from+m[0])
+	return parseAt(file, from+m[0], nil)
 }
 
 type parser struct {
 	file      *source.File
+	origin    Origin // or nil
 	tokens    []token
 	next      int    // the index of the next token
 	bullet    *token // of the innermost open item of a list, or nil
@@ -42,10 +45,10 @@ type parser struct {
 	strings   []string
 }
 
-func parseAt(file *source.File, from int) (m *Module, err error) {
+func parseAt(file *source.File, from int, origin Origin) (m *Module, err error) {
 	defer source.Catch(&err)
 	l := lexer{text: file.Text}
-	p := parser{file: file, tokens: l.scan(from)}
+	p := parser{file: file, origin: origin, tokens: l.scan(from)}
 	m = p.module()
 	m.Instances, m.Strings, m.End = p.instances, p.strings, p.tokens[p.next-1].end
 	if l.algorithm > 0 {
@@ -101,7 +104,7 @@ func (p *parser) expect(text string) {
 // match expects the token that continues or closes what open began.
 func (p *parser) match(text string, open *token) {
 	if !p.accept(text) {
-		line, column := p.pos(open).LineColumn()
+		line, column := p.lineColumn(p.pos(open))
 		p.unexpected(fmt.Sprintf("%s for the %s at %d:%d", text, p.pos(open).Text(), line, column))
 	}
 }
@@ -146,7 +149,7 @@ func (p *parser) hint(expected string) string {
 	case p.atDefinition() && t.column == 1:
 		return ", which starts the next definition"
 	case p.peek().kind == outside:
-		line, column := p.pos(p.bullet).LineColumn()
+		line, column := p.lineColumn(p.pos(p.bullet))
 		hint := fmt.Sprintf(", which is not to the right of the %s at %d:%d and so ends that item",
 			p.pos(p.bullet).Text(), line, column)
 		if strings.Contains(p.file.Text[p.bullet.start:t.start], "\t") {

@@ -56,7 +56,7 @@ func (s searcher) load(predicates []string) (*tla.Module, error) {
 			text += "\nINVARIANT " + name
 		}
 	}
-	return tla.Read(m.Files[0], &source.File{Name: file.Name, Text: text}, among(m.Files), tla.Options{Legacy: true})
+	return tla.Read(m.Files[0], &source.File{Name: file.Name, Text: text}, among(m.Files), tla.Options{Lenient: true})
 }
 
 // violation returns nil if it finds none, as in an instance that cannot be searched.

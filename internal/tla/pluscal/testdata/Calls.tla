@@ -16,7 +16,7 @@
     }
   }
 } *)
-\* BEGIN TRANSLATION (chksum(pcal) = "cea27d77" /\ chksum(tla) \in STRING)
+\* BEGIN TRANSLATION (chksum(pcal) = "cea27d77" /\ chksum(tla) = "bb0f730f")
 \* The translation is left out.
 \* END TRANSLATION
 ====

@@ -7,7 +7,7 @@ begin
     total := total + 1;
   end while;
 end algorithm; *)
-\* BEGIN TRANSLATION (chksum(pcal) = "6d6f013d" /\ chksum(tla) \in STRING)
+\* BEGIN TRANSLATION (chksum(pcal) = "6d6f013d" /\ chksum(tla) = "bb0f730f")
 \* The translation is left out.
 \* END TRANSLATION
 ====
