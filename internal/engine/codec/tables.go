@@ -79,6 +79,17 @@ func (r *Renamer) table() *table {
 
 // newTable makes the table of perm.
 func (r *Renamer) newTable() *table {
+	t := r.memoryTable()
+	renamed := t.sources
+	t.sources = nil
+	for _, o := range r.l.ops {
+		t.sources = append(t.sources, renamed[o.off:][:o.n]...)
+	}
+	return t
+}
+
+// memoryTable makes a table of perm that gives the memory of the renamed value in place of its encoding.
+func (r *Renamer) memoryTable() *table {
 	t := &table{functions: make([][256]byte, typeFunctions)}
 	for b := range t.functions[keepByte] {
 		t.functions[keepByte][b] = byte(b)
@@ -96,14 +107,11 @@ func (r *Renamer) newTable() *table {
 		}
 		t.functions = append(t.functions, index, subset)
 	})
-	renamed := make([]source, r.l.Type.Size()) // by offset in the renamed value
-	for off := range renamed {
-		renamed[off].off = uint16(off)
+	t.sources = make([]source, r.l.Type.Size())
+	for off := range t.sources {
+		t.sources[off].off = uint16(off)
 	}
-	r.trace(r.moving, renamed, ofType)
-	for _, o := range r.l.ops {
-		t.sources = append(t.sources, renamed[o.off:][:o.n]...)
-	}
+	r.trace(r.moving, t.sources, ofType)
 	return t
 }
 
@@ -116,6 +124,10 @@ func (r *Renamer) trace(ops []symOp, value []source, ofType map[int]uint8) {
 			at[0].function = ofType[o.first]
 		case kSubset:
 			at[0].function = ofType[o.first] + 1
+		case kPrefix:
+			for k := range uintptr(o.node.count) {
+				r.trace(o.moving, at[o.node.data-o.node.off+k*o.node.stride:], ofType)
+			}
 		case kArray:
 			stride := int(o.node.stride)
 			was := slices.Clone(at[:o.count*stride])

@@ -49,6 +49,15 @@ func (w *worker) successor() uint64 {
 	if w.ownNames {
 		w.settle(s)
 	}
+	if w.orbits != nil {
+		key := w.orbits.Key(s, w.parent)
+		fp, known := w.recent.Get(key)
+		if !known {
+			fp = w.represent(s, w.read(s))
+			w.recent.Put(key, fp)
+		}
+		return fp
+	}
 	hash := w.read(s)
 	if w.imaging && w.network != nil {
 		hash = ^hash // presort treats it differently, so it needs an entry of its own

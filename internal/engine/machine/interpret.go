@@ -41,6 +41,7 @@ type worker struct {
 	whole             bool           // encodings are wanted, and not only fingerprints
 	known             hashtable.Memo // fingerprints of representatives, by a hash of a reduced state
 	recent            hashtable.Memo // the same, by a hash of a successor as its action has made it
+	orbits            *codec.Orbits  // gives those hashes, unless it is nil
 	made              Representatives
 	queue             queue
 	ownNames          bool // messages are reduced before elements are renamed, not after
@@ -83,6 +84,9 @@ const recentSize = 1 << 11
 // recentAlone is the size of that memo in bytes if there is no other.
 const recentAlone = 1 << 19
 
+// recentOrbits is its size if images have the same key, since a key then occurs more often.
+const recentOrbits = 1 << 22
+
 // defaultCaches is the size of a worker's caches for reductions, in bytes, unless LimitCaches sets another.
 const defaultCaches = 8 << 20
 
@@ -123,6 +127,9 @@ func newWorker(m *Machine) *worker {
 	if m.layout.Symmetric() {
 		w.renamer = m.layout.NewRenamer()
 	}
+	if !m.reduces {
+		w.orbits = m.layout.NewOrbits()
+	}
 	w.LimitCaches(defaultCaches)
 	copied, copiedMem := m.layout.New(), m.layout.NewScratch()
 	w.copyOriginal = func() unsafe.Pointer {
@@ -139,6 +146,8 @@ func (w *worker) LimitCaches(bytes int) {
 		w.queue = queue{}
 		w.network, w.recent = reduction.New(&w.reduction, bytes/2), hashtable.NewMemo(recentSize)
 		w.known, w.receipts = hashtable.MemoWithin(bytes/8), w.newReceipts()
+	case w.orbits != nil:
+		w.recent = hashtable.MemoWithin(min(bytes/4, recentOrbits))
 	case !w.simple:
 		w.recent = hashtable.MemoWithin(min(bytes, recentAlone))
 	}

@@ -1,0 +1,143 @@
+package codec
+
+import (
+	"encoding/binary"
+	"math/bits"
+	"unsafe"
+)
+
+// Orbits hashes values so that all images of a value under renamings get the same key. That is much faster than to find
+// their representative, if there are few renamings and each value differs in few bytes from a known one.
+//
+// The hash of an image is a sum with one term for each byte (Zobrist, 1970). A changed byte changes one term in each
+// image, and the key combines the sums of all images. Unused memory counts too, so the images of equal values may have
+// different keys. Values with the same key are images of each other, unless hashes collide.
+type Orbits struct {
+	tables []*table // by renaming
+	places []uint16 // by offset and renaming: where the byte goes
+
+	rows  []uint32 // by offset and byte: where its terms begin, or 0 if they are not known
+	terms []uint64 // by row and renaming
+
+	known       []byte   // a value
+	sums, other []uint64 // by renaming: of the known value, and of the latest
+}
+
+// Limits of Orbits.
+const (
+	mostImages    = 48
+	mostOrbitSize = 1 << 10 // bytes of a value
+	mostTerms     = 1 << 18
+)
+
+// NewOrbits returns nil if the type is not flat, is large, or has many renamings.
+func (l *Layout) NewOrbits() *Orbits {
+	size := int(l.Type.Size())
+	if !l.Flat() || !l.Symmetric() || size > mostOrbitSize || !littleEndian || typeFunctions+2*len(l.symOff) > 1<<8 {
+		return nil
+	}
+	r, images := l.NewRenamer(), 1
+	r.Types(func(_, size int) {
+		for k := range size {
+			images = min(images*(k+1), mostImages+1)
+		}
+	})
+	if images > mostImages || reorders(r.moving) {
+		return nil
+	}
+	o := &Orbits{
+		places: make([]uint16, size*images), rows: make([]uint32, size<<8), terms: make([]uint64, images),
+		known: make([]byte, size), sums: make([]uint64, images), other: make([]uint64, images),
+	}
+	for image := range images {
+		r.nthRenaming(image)
+		t := r.memoryTable()
+		for to, from := range t.sources {
+			o.places[int(from.off)*images+image] = uint16(to)
+		}
+		o.tables = append(o.tables, t)
+	}
+	return o
+}
+
+// nthRenaming sets perm to another renaming for each number below that of all renamings.
+func (r *Renamer) nthRenaming(n int) {
+	r.Types(func(first, size int) {
+		perm := r.perm[first:][:size]
+		for k := range perm {
+			j := n % (k + 1)
+			perm[k] = perm[j]
+			perm[j] = uint8(k + 1)
+			n /= k + 1
+		}
+	})
+}
+
+// reorders reports whether a renaming sorts some elements again.
+func reorders(ops []symOp) bool {
+	for i := range ops {
+		if ops[i].order != nil || reorders(ops[i].moving) {
+			return true
+		}
+	}
+	return false
+}
+
+// Key returns the key of the value at p. It is fast if near is like p, and the same as in the previous call.
+func (o *Orbits) Key(p, near unsafe.Pointer) (key uint64) {
+	size := uintptr(len(o.known))
+	if base := bytesAt(near, size); string(base) != string(o.known) {
+		o.change(o.sums, base)
+		copy(o.known, base)
+	}
+	copy(o.other, o.sums)
+	o.change(o.other, bytesAt(p, size))
+	for _, sum := range o.other {
+		key += Mix(sum, k2)
+	}
+	return key
+}
+
+// change changes the sums of the known value into those of another.
+func (o *Orbits) change(sums []uint64, value []byte) {
+	at := 0
+	for ; at+wordSize <= len(value); at += wordSize {
+		differ := binary.LittleEndian.Uint64(value[at:]) ^ binary.LittleEndian.Uint64(o.known[at:])
+		for differ != 0 {
+			k := bits.TrailingZeros64(differ) / 8
+			o.replace(sums, at+k, value[at+k])
+			differ &^= 0xFF << (8 * k)
+		}
+	}
+	for ; at < len(value); at++ {
+		if value[at] != o.known[at] {
+			o.replace(sums, at, value[at])
+		}
+	}
+}
+
+// replace replaces the terms of one byte of the known value.
+func (o *Orbits) replace(sums []uint64, at int, b byte) {
+	if len(o.terms) > mostTerms {
+		o.terms = o.terms[:len(sums)]
+		clear(o.rows)
+	}
+	was, is := o.row(at, o.known[at])[:len(sums)], o.row(at, b)[:len(sums)]
+	for k := range sums {
+		sums[k] += is[k] - was[k]
+	}
+}
+
+// row returns the terms of a byte at an offset. Those of zero are zero.
+func (o *Orbits) row(at int, b byte) []uint64 {
+	begin := &o.rows[at<<8|int(b)]
+	if *begin == 0 && b != 0 {
+		*begin = uint32(len(o.terms))
+		for k, t := range o.tables {
+			to := o.places[at*len(o.tables)+k]
+			image := t.functions[t.sources[to].function][b]
+			o.terms = append(o.terms, Mix(Mix(uint64(to)<<8|uint64(image), k0), k2))
+		}
+	}
+	return o.terms[*begin:]
+}
