@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -23,6 +25,8 @@ type simulator struct {
 	verbose  *option[bool]
 	all      *option[bool]
 	short    *option[bool]
+	race     *option[bool]
+	keep     *option[string]
 	stall    *option[time.Duration]
 }
 
@@ -38,9 +42,9 @@ simnet.Test, from github.com/mcheck/mcheck/simnet, only such tests run:
   }
 
 Inside it, simnet.Cluster runs nodes under crashes, partitions and lost messages. PACKAGE is
-a directory, an import path or a pattern such as ./... (default "."). Set build tags in
-GOFLAGS. The first build takes a minute or more, because it compiles the standard library.
-The code runs with your rights: there is no sandbox.
+a directory, an import path or a pattern such as ./... (default "."). Flags after -- go
+to go test, as in -- -tags=slow -skip=Stress. The first build takes a minute or more, because
+it compiles the standard library. The code runs with your rights: there is no sandbox.
 
 Exit status: 0 all of --seeds ran without a failure; 1 a panic, code that does not compile, or
 no simulation test; 2 usage error; 3 the time ran out without a failure, all tests were
@@ -51,14 +55,22 @@ failed. A result without a failure is not a proof.`
 func Sim(a *app) *cobra.Command {
 	s := &simulator{testRunner: newTestRunner(a), pattern: name(), patience: duration(), verbose: boolean()}
 	s.all, s.short, s.stall = boolean(), boolean(), duration()
+	s.race, s.keep = boolean(), name()
 	cmd := &cobra.Command{
 		Use: "sim [PACKAGE]", Short: "test a Go package under simulated schedules and faults",
 		Long: simHelp, GroupID: groupVerbs,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			var goFlags []string
+			if dash := cmd.ArgsLenAtDash(); dash >= 0 {
+				if dash == 0 && len(args) > 0 && !strings.HasPrefix(args[0], "-") { // sim -- PACKAGE
+					dash = 1
+				}
+				args, goFlags = args[:dash:dash], args[dash:]
+			}
 			if len(args) > 1 {
 				return usagef("sim takes one package or a pattern such as ./..., but got %d arguments", len(args))
 			}
-			return s.run(cmd.Context(), append(args, ".")[0])
+			return s.run(cmd.Context(), append(args, ".")[0], goFlags)
 		},
 	}
 	f := cmd.Flags()
@@ -66,6 +78,7 @@ func Sim(a *app) *cobra.Command {
 	f.Var(s.pattern, "run", "run only the tests and subtests that match `REGEXP`, as go test does")
 	addSwitch(f, s.all, "all", "also run the ordinary tests if some test calls simnet.Test")
 	addSwitch(f, s.short, "short", "tell long tests to shorten their run, as go test does")
+	addSwitch(f, s.race, "race", "use the race detector, and show both accesses of a data race")
 	f.Var(s.stall, "stall", "let goroutines of ordinary tests stall this long, so that timers fire")
 	f.Var(s.time, "time", "time to spend on runs, without compiling and shrinking (default 1m)")
 	f.Var(s.seeds, "seeds", "run `N` seeds, or until one fails, instead of running for --time")
@@ -74,6 +87,7 @@ func Sim(a *app) *cobra.Command {
 	f.Var(s.mem, "mem", "stop when the processes that run the tests exceed this size, such as 512MiB or 8GiB")
 	f.Var(s.patience, "patience", "stop a run in which simulated time stands still for this long (default 10s)")
 	f.Var(s.report, "out", "write an HTML report on the failing run to the directory `DIR`")
+	f.Var(s.keep, "keep", "keep the test binary of a failure in the directory `DIR`, for a debugger")
 	f.Var(s.workers, "workers", "number of parallel processes, 1..1024 (default: one per CPU)")
 	addSwitch(f, s.json, "json", jsonHelp)
 	s.junit.add(f)
@@ -84,7 +98,16 @@ func Sim(a *app) *cobra.Command {
 	return cmd
 }
 
-func (s *simulator) run(ctx context.Context, pkg string) error {
+func (s *simulator) run(ctx context.Context, pkg string, goFlags []string) error {
+	if len(goFlags) > 0 && !strings.HasPrefix(goFlags[0], "-") {
+		return usagef("expected flags of go test after --, but got %q", goFlags[0])
+	}
+	if _, err := sim.ParseGoFlags(goFlags); err != nil {
+		return usagef("%w", err)
+	}
+	if s.shards.active() && (len(goFlags) > 0 || s.keep.given) {
+		return usagef("--shard takes neither --keep nor flags after --; set build flags in GOFLAGS")
+	}
 	if _, err := sim.ParsePattern(s.pattern.value); err != nil {
 		return usagef("--run: %w", err)
 	}
@@ -103,6 +126,7 @@ func (s *simulator) run(ctx context.Context, pkg string) error {
 	}
 	job := grade.Sim{Job: common, Tests: s.pattern.value, Patience: s.patience.value}
 	job.All, job.Short, job.MaxStall = s.all.value, s.short.value, s.stall.value
+	job.Race, job.Keep, job.GoFlags = s.race.value, s.keep.value, goFlags
 	if s.verbose.value {
 		job.Output = s.err
 	}
@@ -126,12 +150,16 @@ func (s *simulator) writeFailure(ctx context.Context, r grade.SimResult) error {
 	story := r.Summary.Story.Behaviour(f.Problem)
 	if s.report.given {
 		lines := strings.SplitAfter(f.Output, "\n")
-		err := s.wrote(report.SaveSim(s.report.value, report.Sim{
+		written, err := report.SaveSim(s.report.value, report.Sim{
 			Title: f.Test + " fails", Subtitle: fmt.Sprintf("Package %s, seed %d", r.Failure.Package, f.Found.Seed),
 			Failure: r.Message, Story: story, Text: r.Output,
 			Output: strings.Join(lines[max(0, len(lines)-maxReportedLines):], ""),
-		}))
-		if err != nil {
+		})
+		if err == nil {
+			log := filepath.Join(s.report.value, "log.txt")
+			written, err = append(written, log), os.WriteFile(log, []byte(r.Summary.Log), 0o666)
+		}
+		if err := s.wrote(written, err); err != nil {
 			return err
 		}
 	}

@@ -17,6 +17,8 @@ type hosts struct {
 	ips      map[netip.Addr]int // node by address, other than those of nodeIP
 	ports    map[uint16][]*tcpListener
 	lastPort uint16 // the ephemeral port that was last given out
+
+	udp *hosts // has the same names and addresses, and the UDP ports; guarded by mu
 }
 
 const firstEphemeralPort = 32768
@@ -28,7 +30,9 @@ var (
 )
 
 func newHosts() *hosts {
-	return &hosts{names: map[string]int{}, ips: map[netip.Addr]int{}, ports: map[uint16][]*tcpListener{}}
+	h := &hosts{names: map[string]int{}, ips: map[netip.Addr]int{}, ports: map[uint16][]*tcpListener{}}
+	h.udp = &hosts{names: h.names, ips: h.ips, ports: map[uint16][]*tcpListener{}}
+	return h
 }
 
 // Host returns the host name of a node: s0 for node 0, which resolves to 10.0.0.1, s1 for 10.0.0.2, and so on.

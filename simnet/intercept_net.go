@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"strings"
 	"unsafe"
 )
 
@@ -67,7 +68,7 @@ func caller() *Node {
 
 func interceptDial(ctx context.Context, network, address string) (net.Conn, bool, error) {
 	p := caller()
-	if p == nil {
+	if p == nil || strings.HasPrefix(network, "udp") { // package net goes on to openUDP
 		return nil, false, nil
 	}
 	c, err := p.dialTCP(ctx, network, address)

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/rpc"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -131,6 +132,59 @@ func TestNetRPC(t *testing.T) {
 	}, simnet.AllowLeaks())
 }
 
+// Datagrams keep their boundaries, and a partition loses them instead of holding them back.
+func TestNetUDP(t *testing.T) {
+	needsHooks(t)
+	simnet.Test(t, func(t *testing.T) {
+		n := simnet.New(1, simnet.Conditions{MinDelay: time.Millisecond, MaxDelay: time.Millisecond})
+		var server net.PacketConn
+		var client net.Conn
+		var err error
+		n.Start(0).Do(func() {
+			server, err = net.ListenPacket("udp", ":53")
+			noError(t, err)
+			if _, err := net.ListenPacket("udp", ":53"); err == nil {
+				t.Error("a port was bound twice")
+			}
+			l, err := net.Listen("tcp", ":53")
+			noError(t, err)
+			noError(t, l.Close())
+		})
+		n.Start(1).Do(func() { client, err = net.Dial("udp", "s0:53") })
+		noError(t, err)
+		send := func(text string) {
+			_, err := client.Write([]byte(text))
+			noError(t, err)
+			time.Sleep(time.Second)
+		}
+		n.Cut(1, 0)
+		send("lost")
+		n.Join(1, 0)
+		send("too long")
+		send("b")
+		b := make([]byte, 3)
+		for _, want := range []string{"too", "b"} {
+			k, from, err := server.ReadFrom(b)
+			if err != nil || string(b[:k]) != want || from.String() != client.LocalAddr().String() {
+				t.Fatalf("read %q from %v, %v; expected %q from %v", b[:k], from, err, want, client.LocalAddr())
+			}
+			_, err = server.WriteTo([]byte("ok"), from)
+			noError(t, err)
+			if k, err := client.(*net.UDPConn).Read(b); err != nil || string(b[:k]) != "ok" {
+				t.Fatalf("the reply is %q, %v", b[:k], err)
+			}
+		}
+		noError(t, client.SetReadDeadline(time.Now().Add(time.Second)))
+		if _, err := client.Read(b); !errors.Is(err, os.ErrDeadlineExceeded) {
+			t.Errorf("after the deadline: %v", err)
+		}
+		time.AfterFunc(time.Second, func() { noError(t, server.Close(), client.Close()) })
+		if _, _, err := server.ReadFrom(b); !errors.Is(err, net.ErrClosed) {
+			t.Errorf("after Close: %v", err)
+		}
+	}, simnet.NoStalls())
+}
+
 func TestNetNotSimulated(t *testing.T) {
 	needsHooks(t)
 	socket := filepath.Join(t.TempDir(), "socket")
@@ -138,10 +192,10 @@ func TestNetNotSimulated(t *testing.T) {
 	simnet.Test(t, func(t *testing.T) {
 		local := net.IPv4(127, 0, 0, 1)
 		for i, err := range []error{
-			second(net.Dial("udp", "s0:1")),
+			second(net.Dial("unixgram", socket)),
 			second(net.Listen("unix", socket)),
-			second(net.ListenPacket("udp", "localhost:0")),
-			second(net.ListenUDP("udp", &net.UDPAddr{IP: local})),
+			second(net.ListenPacket("ip4:icmp", "127.0.0.1")),
+			second(net.ListenUDP("udp", &net.UDPAddr{IP: net.IPv4(224, 0, 0, 1)})),
 			second(net.ListenUnix("unix", &net.UnixAddr{Name: socket})),
 			second(net.LookupAddr(local.String())),
 			second(net.LookupCNAME("localhost")),

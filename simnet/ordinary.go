@@ -34,11 +34,11 @@ func init() {
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
 	testingWrap = func(f func(*testing.T)) func(*testing.T) {
 		task := assigned()
+		testingOrdinary, runtimeEarly = task != nil, false
 		if task == nil || !task.Ordinary {
 			return f
 		}
-		testingOrdinary = true
-		s := settings{timeout: time.Hour, allowLeaks: true, maxStall: task.MaxStall, switches: task.MaxStall == 0}
+		s := settings{timeout: time.Hour, allowLeaks: !task.Leaks, maxStall: task.MaxStall, switches: task.MaxStall == 0}
 		return func(t *testing.T) { serve(t, task, s, f) }
 	}
 }

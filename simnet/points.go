@@ -42,8 +42,12 @@ var operations = []string{
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
 const firstFine = 11
 
-// These are set in ordinary.go, if the standard library has the hooks.
+// These are set in ordinary.go and observe.go, if the standard library has the hooks.
 var (
+	exactClock = func(int) {}               // while the sum of the arguments is positive, reading the clock does not advance it
+	showWaits  = func() {}                  // tracebacks say for how long a goroutine has been blocked
+	watchNodes = func(*simulation, bool) {} // the argument says whether nodes may crash
+
 	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
 )

@@ -31,6 +31,10 @@ type Task struct {
 	// Ordinary simulates a test that does not call Test. Its goroutines are only reordered, unless MaxStall is set.
 	Ordinary bool          `json:"ordinary,omitempty"`
 	MaxStall time.Duration `json:"maxStall,omitempty"`
+	Leaks    bool          `json:"leaks,omitempty"` // goroutines that outlive an ordinary test are reported
+
+	// Logs makes events of the lines that nodes print, and adds a dump of the goroutines to a failure of a Cluster.
+	Logs bool `json:"logs,omitempty"`
 
 	// A run reports its events when it fails. NoEvents turns that off. AllEvents reports each at once instead, so that
 	// they survive a panic.
@@ -58,6 +62,7 @@ const (
 	ReportPlan  ReportKind = "plan"  // again with its Limits when Cluster begins
 	ReportStep  ReportKind = "step"  // a stall that has begun
 	ReportEvent ReportKind = "event"
+	ReportNote  ReportKind = "note" // Text is a warning
 	ReportBeat  ReportKind = "beat" // simulated time advances; At is the time of the next beat
 
 	ReportDone     ReportKind = "done"

@@ -68,9 +68,15 @@ func (r *simulation) checkBusyLoops() {
 
 // stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there.
 func (r *simulation) stopIfFailed() {
-	if r.task != nil && r.t.Failed() {
-		r.fail(ReportFailed, "")
+	if r.task == nil || !r.t.Failed() {
+		return
 	}
+	var dump []string
+	if r.task.Logs && r.clustered {
+		showWaits()
+		dump = otherGoroutines()
+	}
+	r.fail(ReportFailed, strings.Join(dump, "\n\n"))
 }
 
 // fail ends a run. It returns only under plain go test, and only after a leak.
@@ -88,10 +94,14 @@ func (r *simulation) fail(kind ReportKind, goroutines string) {
 	}
 }
 
-// checkLeaks gives the goroutines of the test ten minutes to exit.
+// checkLeaks gives the goroutines of the test ten minutes to exit, and those of an ordinary test ten seconds.
 func (r *simulation) checkLeaks() {
 	var left []string
-	for _, wait := range []time.Duration{0, time.Second, 9 * time.Second, 50 * time.Second, 9 * time.Minute} {
+	waits := []time.Duration{0, time.Second, 9 * time.Second}
+	if r.task == nil || !r.task.Ordinary {
+		waits = append(waits, 50*time.Second, 9*time.Minute)
+	}
+	for _, wait := range waits {
 		time.Sleep(wait)
 		synctest.Wait()
 		if left = otherGoroutines(); len(left) == 0 {

@@ -48,6 +48,8 @@ type tcpListener struct {
 	backlog chan *tcpConn
 	closed  chan struct{}
 
+	receive func(data []byte, from netip.AddrPort) bool //nolint:unused // of a UDP socket; see udp.go
+
 	mu       sync.Mutex
 	deadline time.Time
 	change   chan struct{} // closed when the deadline changes

@@ -48,9 +48,9 @@ func MaxStall(d time.Duration) Option { return func(s *settings) { s.maxStall = 
 //		})
 //	}
 //
-// The function runs in a bubble of [testing/synctest], so time is simulated, and it must not call t.Run, t.Parallel
-// or t.Deadline. A run fails if f fails or panics, if it does not return within the [Timeout], or if goroutines that it
-// started are still there ten simulated minutes after it and its cleanup functions have returned.
+// The function runs in a bubble of [testing/synctest], so time is simulated. It may call t.Run, t.Parallel and
+// t.Deadline only under mcheck sim. A run fails if f fails or panics, if it does not return within the [Timeout], or if
+// goroutines that it started are still there ten simulated minutes after it and its cleanup functions have returned.
 //
 // The command mcheck sim runs f with many seeds, each in a new process. There the seed decides the order of
 // goroutines, their stalls, the order of maps and the results of the global random generators. Plain go test runs a few
@@ -127,6 +127,9 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	}
 	r.clustered = true
 	switchInOnce(false)
+	if r.task != nil {
+		watchNodes(r, limits.Crashes)
+	}
 	r.endStalls()
 	r.limit.Add(int64(limits.Length))
 	plan := r.clusterPlan(limits)
@@ -211,6 +214,7 @@ type simulation struct {
 	ended     atomic.Bool  // the test and its cleanup functions have returned
 	endStalls func()       // of the time before Cluster
 	clustered bool         // Cluster was called
+	warned    atomic.Bool  // of a real file
 
 	mu      sync.Mutex // serializes reports
 	unsent  []Event
@@ -233,7 +237,9 @@ func (r *simulation) now() time.Duration { return time.Since(r.net.begin) }
 
 func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 	Seeded(t, r.seed, func(t *testing.T) {
+		exactClock(1) // the times of stalls count from here
 		r.t, r.net = t, New(r.seed, Conditions{})
+		exactClock(-1)
 		if r.task != nil {
 			r.net.observe = r.observe
 			setProcessors(2 + int(7*chance(r.seed, keyProcessors)))

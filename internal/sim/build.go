@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/sim/testproc"
@@ -14,9 +16,11 @@ import (
 // DefaultPatience is the default of Program.Patience.
 const DefaultPatience = 10 * time.Second
 
-// Build compiles the tests of the target into dir, where the program may also write. It sets o.Dir and o.Net.
+// Build compiles the tests of the target into dir, where the program may also write. It sets o.Dir and o.Net,
+// and applies the flags of the target.
 func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*Program, error) {
 	o.Dir, o.Net = t.Dir, true
+	o.Env, o.Race = slices.Concat(o.Env, t.flags.Env), o.Race || t.flags.Race
 	setup, err := toolchain.Prepare(ctx, o)
 	if err != nil {
 		return nil, err
@@ -44,6 +48,9 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		Target: t, Weak: setup.Warning, Patience: DefaultPatience, dir: dir,
 		path: filepath.Join(dir, "sim.exe"), // Windows starts no program of another name
 		env:  []string{"GOMAXPROCS=1", "GOTRACEBACK=single", "GODEBUG=" + debug},
+	}
+	if o.Race { // the story ends at the first race, and a process that passes need not wait for more
+		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))
 	}
 	build := testproc.Build{
 		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir, Replace: replace,

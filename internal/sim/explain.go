@@ -16,7 +16,8 @@ type Failure struct {
 	Times int  // how many repetitions there were
 	Cut   bool // shrinking was ended by a limit
 
-	ordinary bool // the test does not call simnet.Test, so its options are no remedy
+	followed *simnet.Plan // by Run, or nil if it has drawn its own
+	ordinary bool         // the test does not call simnet.Test, so its options are no remedy
 }
 
 const (
@@ -49,14 +50,14 @@ func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
 		}
 	}
 	task.NoEvents, task.AllEvents = false, found.end.Kind == "" || found.end.Kind == simnet.ReportDone
-	if task.Plan != nil {
+	if task.Logs = found.Plan.Nodes > 0; task.Plan != nil {
 		task.Seed = task.Plan.Seed
-	} else if !task.AllEvents { // the run has reported its events
+	} else if !task.AllEvents && !task.Logs { // the run has reported its events
 		return f, nil
 	}
 	r, err := p.run(ctx, task)
 	if err == nil && found.Problem.same(r.Problem) {
-		f.Run = r
+		f.Run, f.followed = r, task.Plan
 	}
 	return f, err
 }

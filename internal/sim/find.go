@@ -38,6 +38,7 @@ type Target struct {
 	// Name is an argument of the command that selects only this package. It is empty if the user's argument does.
 	Name string
 
+	flags      GoFlags
 	candidates []string          // the test functions that may call simnet.Test
 	ordinary   []string          // the others, if they are to be run
 	pkg        string            // the name of the package
@@ -67,12 +68,12 @@ type module struct {
 // Find loads the packages with simulation tests that a directory or a pattern of the go command stands for. If no test
 // calls simnet.Test, it loads the ordinary tests. It is an error if there are none.
 func Find(ctx context.Context, pattern string) ([]*Target, error) {
-	return FindAll(ctx, pattern, false)
+	return FindAll(ctx, pattern, false, GoFlags{})
 }
 
-// FindAll is Find, but with always set it loads the ordinary tests in any case.
-func FindAll(ctx context.Context, pattern string, always bool) ([]*Target, error) {
-	packages, err := list(ctx, pattern)
+// FindAll is Find, but with always set it loads the ordinary tests in any case. The targets keep the flags.
+func FindAll(ctx context.Context, pattern string, always bool, flags GoFlags) ([]*Target, error) {
+	packages, err := list(ctx, pattern, flags.Env)
 	if err != nil {
 		return nil, err
 	}
@@ -122,6 +123,7 @@ func FindAll(ctx context.Context, pattern string, always bool) ([]*Target, error
 			found = append(found, &Target{
 				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), candidates: tests, shown: shown, sources: sources,
 				ordinary: others, pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"], own: own,
+				flags: flags,
 			})
 		}
 	}
@@ -148,7 +150,7 @@ func FindAll(ctx context.Context, pattern string, always bool) ([]*Target, error
 
 func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
 
-func list(ctx context.Context, pattern string) ([]listed, error) {
+func list(ctx context.Context, pattern string, env []string) ([]listed, error) {
 	c := child.Command(ctx, "go", "list", "-e", "-deps", "-test",
 		"-json=ImportPath,Dir,ForTest,Name,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles,"+
 			"Error,Module",
@@ -157,7 +159,7 @@ func list(ctx context.Context, pattern string) ([]listed, error) {
 		c.Dir, pattern = pattern, "."
 	}
 	var stderr bytes.Buffer
-	c.Args, c.Env, c.Stderr = append(c.Args, pattern), child.Environ(ctx, c), &stderr
+	c.Args, c.Env, c.Stderr = append(c.Args, pattern), append(child.Environ(ctx, c), env...), &stderr
 	out, err := c.Output()
 	if err != nil && testproc.Interrupted(ctx) {
 		return nil, ctx.Err()

@@ -100,7 +100,11 @@ func (p *Program) try(ctx context.Context, name string) (Test, error) {
 		if r.Skipped {
 			test.Skipped = r.skipReason()
 		}
-		if problem = r.Problem; problem == nil {
+		switch problem = r.Problem; {
+		case problem == nil && !r.Skipped:
+			test.Note, err = p.leaks(ctx, name, seed)
+			return test, err
+		case problem == nil || problem.Kind == Race: // a race is a fault in any schedule
 			return test, nil
 		}
 	}
@@ -116,6 +120,15 @@ func (p *Program) try(ctx context.Context, name string) (Test, error) {
 		test.Skipped = notSimulated + "it fails in every undisturbed simulation: " + reason
 	}
 	return test, err
+}
+
+// leaks repeats an undisturbed run that has passed, and describes the goroutines that outlive it, if there are any.
+func (p *Program) leaks(ctx context.Context, name string, seed uint64) (string, error) {
+	r, err := p.run(ctx, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Leaks: true})
+	if err != nil || r.Problem == nil || r.Problem.Kind != Leak {
+		return "", err
+	}
+	return r.Problem.Summary(), nil
 }
 
 // Ordinary reports whether a test does not call simnet.Test.

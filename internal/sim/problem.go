@@ -25,13 +25,14 @@ const (
 	Assertion Kind = "assertion" // t.Error or t.Fatal
 	Violation Kind = "violation" // a check of package checktest
 	Panic     Kind = "panic"     // also a fatal error of the runtime
+	Race      Kind = "race"      // the race detector has found a data race
 	Exit      Kind = "exit"      // the process ended in the middle of the test
 	Deadlock  Kind = "deadlock"  // the test did not return
 	Leak      Kind = "leak"      // goroutines outlived the test
 	Spin      Kind = "spin"      // a goroutine kept running, so simulated time stood still
 	Outside   Kind = "outside"   // a goroutine waited for something that is not simulated
 
-	Unsupported Kind = "unsupported" // the test did what is not possible in a simulation, such as calling t.Run
+	Unsupported Kind = "unsupported" // the test did what is not possible in a simulation
 	Frozen      Kind = "frozen"      // the test did not return, and may be waiting for a goroutine of a crashed node
 )
 
@@ -63,7 +64,7 @@ func (p *Problem) Headline() string {
 
 // Summary describes the problem in one line.
 func (p *Problem) Summary() string {
-	if p.Place == "" {
+	if p.Place == "" || p.Kind == Race { // whose headline has the places
 		return p.Headline()
 	}
 	return p.Headline() + ", at " + p.Place
@@ -79,6 +80,9 @@ func (p *Problem) stuck() bool { return p.Kind == Spin || p.Kind == Outside }
 
 // diagnose returns what went wrong in a process that has ended, or nil.
 func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
+	if race := p.race(exit.Stderr); race != nil {
+		return race
+	}
 	cause, rest, crashed := testproc.Crash(exit.Stderr)
 	switch {
 	case r.end.Kind == simnet.ReportDeadlock:
@@ -126,6 +130,10 @@ var bubbleRule = regexp.MustCompile(`synctest.* bubble`)
 // stoppedByCrash is the State of a goroutine that has used the network or the disk after the crash of its node.
 const stoppedByCrash = "stopped by a crash"
 
+func isStopped(g testproc.Goroutine) bool {
+	return g.State == "select (no cases)" && strings.Contains(g.Traceback, "\n"+simnetPath+".(*")
+}
+
 // doubtDeadlock withdraws the charge of a deadlock if a crash has stopped a goroutine. A real crash would have ended
 // the process, along with its locks and whatever waited for it. The run should be shrunk first, since that removes the
 // crashes that do not matter.
@@ -149,7 +157,7 @@ func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 		switch {
 		case kind == Spin: // the simulator has put them to sleep
 			all[i].State = "running"
-		case g.State == "select (no cases)" && strings.Contains(g.Traceback, "\n"+simnetPath+".(*"):
+		case isStopped(g):
 			all[i].State = stoppedByCrash
 		case strings.Contains(g.Traceback, "\npanic("):
 			all[i].State += ", in a deferred call after a panic"

@@ -16,6 +16,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -35,9 +36,6 @@ type Program struct {
 	// MaxStall, if positive, lets the goroutines of ordinary tests stall for so long.
 	MaxStall time.Duration
 
-	// Args are further flags of the test binary.
-	Args []string
-
 	path, dir string
 	env       []string
 }
@@ -56,6 +54,7 @@ type Run struct {
 	Events    []simnet.Event // of a run that failed, as far as the process could report them
 	Output    string         // the end of what the test has printed
 
+	note     string        // a warning of the process
 	listed   []string      // the tests that have called simnet.Test
 	skips    []string      // the subtests that have skipped
 	end      simnet.Report // the last one, if the process got that far
@@ -85,6 +84,32 @@ func exactly(test string) string {
 	return strings.Join(parts, "/")
 }
 
+// complete adds to a task what is the same for all runs of its test.
+func (p *Program) complete(task simnet.Task) simnet.Task {
+	task.Version = simnet.ProtocolVersion
+	if p.Ordinary(task.Test) && !task.List { // to list an ordinary test is to run it without the simulator
+		task.Ordinary, task.MaxStall = true, p.MaxStall
+	}
+	return task
+}
+
+// invocation returns the arguments and the additional environment of the process for a task that is stored in a file.
+func (p *Program) invocation(task simnet.Task, file string) (args, env []string) {
+	args = []string{"-test.run=" + exactly(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"}
+	if !task.List { // a subtest that waits for its turn to run in parallel would stop the clock
+		args = append(args, "-test.parallel=1000000")
+	}
+	env = append([]string{simnet.TaskVariable + "=" + file}, p.env...)
+	if task.Ordinary {
+		env = append(env, toolchain.ClockVariable+"=1")
+	}
+	return append(args, p.flags.Args...), env
+}
+
+// badFlag matches what package flag says about the arguments of a test binary.
+var badFlag = regexp.MustCompile(
+	`(?m)^(?:flag provided but not defined:|flag needs an argument:|invalid .*value .* for(?: flag)?) -.*`)
+
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	scratch, err := os.MkdirTemp(p.dir, "run-") // a process that fails does not clean up
@@ -92,10 +117,7 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 		return nil, err
 	}
 	defer func() { _ = os.RemoveAll(scratch) }()
-	task.Version = simnet.ProtocolVersion
-	if p.Ordinary(task.Test) && !task.List { // to list an ordinary test is to run it without the simulator
-		task.Ordinary, task.MaxStall = true, p.MaxStall
-	}
+	task = p.complete(task)
 	encoded, err := json.Marshal(task)
 	if err != nil {
 		return nil, err
@@ -106,13 +128,9 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	}
 	process := testproc.Process{
 		Path: p.path, Dir: p.Dir, Patience: p.Patience, Memory: p.Memory, Heartbeat: []byte(simnet.ReportMark),
-		Args: []string{"-test.run=" + exactly(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"},
-		Env:  append([]string{simnet.TaskVariable + "=" + file, "TMPDIR=" + scratch, "TMP=" + scratch}, p.env...),
 	}
-	if task.Ordinary { // a subtest that waits for its turn to run in parallel would stop the clock
-		process.Args = append(process.Args, "-test.parallel=1000000")
-	}
-	process.Args = slices.Concat(p.Args, process.Args)
+	process.Args, process.Env = p.invocation(task, file)
+	process.Env = append(process.Env, "TMPDIR="+scratch, "TMP="+scratch)
 	r := &Run{Package: p.Name, Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
 	var unreadable error
 	exit, err := process.Run(ctx, func(line []byte) bool {
@@ -128,6 +146,9 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	}
 	if err := errors.Join(err, unreadable); err != nil {
 		return nil, err
+	}
+	if bad := badFlag.FindString(exit.Stderr); bad != "" && exit.Code == 2 && len(r.listed) == 0 {
+		return nil, fmt.Errorf("the tests of %s: %s", p.ImportPath, bad)
 	}
 	r.Output = string(r.stdout) + exit.Stderr[max(0, len(exit.Stderr)-maxTail):]
 	r.Plan.Steps = slices.DeleteFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.At > r.Simulated })
@@ -183,6 +204,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.Plan.Steps = append(r.Plan.Steps, *report.Step)
 	case simnet.ReportEvent:
 		r.Events = append(r.Events, *report.Event)
+	case simnet.ReportNote:
+		r.note = report.Text
 	case simnet.ReportBeat:
 	case simnet.ReportSkipped:
 		r.Skipped = true
@@ -200,6 +223,7 @@ type Test struct {
 	Name    string
 	Runs    int    // that passed or failed
 	Skipped string // why it skipped, if it ever has
+	Note    string // a warning that does not make it fail
 }
 
 // Label names the test among all those of a search.
@@ -218,7 +242,7 @@ func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Lab
 func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	var tests []Test
 	for _, name := range p.ordinary {
-		if pattern.admits(name) {
+		if pattern.admits(name) && !p.flags.skips(name) {
 			test, err := p.try(ctx, name)
 			if err != nil {
 				return nil, err

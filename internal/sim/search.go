@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"iter"
@@ -133,6 +134,7 @@ func (r *Result) add(j *job, o Options) {
 	} else if j.last {
 		r.Seeds++
 	}
+	j.test.Note = cmp.Or(j.test.Note, j.run.note)
 	if j.run.Skipped {
 		j.test.Skipped = j.run.skipReason()
 		return

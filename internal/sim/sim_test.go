@@ -91,7 +91,7 @@ func TestCases(t *testing.T) {
 		{"TestLockOrder", Deadlock, "has not returned"},
 		{"TestLeak", Leak, "1 goroutine left"},
 		{"TestFirstError", Assertion, "cause"},
-		{"TestRunInside", Unsupported, "t.Run called"},
+		{"TestRunInside", Assertion, "in a subtest"},
 		{"TestSharedChannel", Unsupported, "outside bubble"},
 		{"TestWaitsForCrashed", Frozen, "crashed node"},
 		{"TestDeadlockAmongCrashes", Deadlock, "has not returned"},

@@ -23,6 +23,7 @@ type Line struct {
 	peer, call int    // of a message
 	message    string // its name
 	rank       rank
+	until      time.Duration // when it was last repeated; see foldRepeats
 }
 
 // rank says how much of its kind a story keeps.
@@ -49,28 +50,48 @@ const (
 type Story struct {
 	Nodes   int
 	Lines   []Line
-	Omitted int // earlier lines
+	Omitted int // lines
+
+	// For a lack of progress, Idle has the time of the last progress by node, and Blocked the goroutines of those nodes
+	// that have not run for long.
+	Idle    map[int]time.Duration
+	Blocked []Goroutine
 }
 
-// Story selects the faults of a run and what happened last, and ends with the failure.
+// Story selects the faults of a run and what happened last, or before its last progress, and ends with the failure.
 func (t *Target) Story(r *Run) Story {
 	s := Story{Nodes: r.Plan.Nodes}
 	all := t.lines(r.Events, s.Nodes)
-	room, received := kept, map[[2]any]bool{}
-	for _, l := range slices.Backward(all) {
-		sends := l.Kind == simnet.Sent || l.Kind == simnet.ReplySent
-		message := [2]any{l.call, l.Kind == simnet.ReplySent || l.Kind == simnet.ReplyDelivered}
-		if room[l.rank]--; room[l.rank] >= 0 || sends && received[message] {
-			received[message] = l.Kind == simnet.Delivered || l.Kind == simnet.ReplyDelivered
-			s.Lines, s.Nodes = append(s.Lines, l), max(s.Nodes, l.Node+1, l.peer+1)
-		}
+	folded := foldRepeats(all)
+	if s.Idle = idleNodes(r, folded); len(s.Idle) > 0 {
+		s.Lines, s.Blocked = aroundProgress(folded, s.Idle), t.blockedSince(r, s.Idle)
+	} else {
+		s.Lines = lastLines(all)
 	}
-	slices.Reverse(s.Lines)
+	for _, l := range s.Lines {
+		s.Nodes = max(s.Nodes, l.Node+1, l.peer+1)
+	}
 	if s.Omitted = len(all) - len(s.Lines); len(all) > 0 {
 		text := "failure: " + r.Problem.Headline()
 		s.Lines = append(s.Lines, Line{At: -1, Kind: failureLine, Node: simnet.NoNode, Text: text})
 	}
 	return s
+}
+
+// lastLines selects the last lines of each rank.
+func lastLines(all []Line) (lines []Line) {
+	room, received := kept, map[[2]any]bool{}
+	for _, l := range slices.Backward(all) {
+		sends := l.Kind == simnet.Sent || l.Kind == simnet.ReplySent
+		message := [2]any{l.call, l.Kind == simnet.ReplySent || l.Kind == simnet.ReplyDelivered}
+		room[l.rank]--
+		if room[l.rank] >= 0 || sends && received[message] {
+			received[message] = l.Kind == simnet.Delivered || l.Kind == simnet.ReplyDelivered
+			lines = append(lines, l)
+		}
+	}
+	slices.Reverse(lines)
+	return lines
 }
 
 // lines describes events. The changes of links at one moment become one line.

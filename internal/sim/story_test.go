@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -47,5 +48,49 @@ func TestRequestsDoNotDisplaceTheLastProgress(t *testing.T) {
 	}
 	if got := new(Target).Story(r).Lines[0].Text; got != "s0 breaks" {
 		t.Errorf("the story begins with %q", got)
+	}
+}
+
+// The other nodes go on, and the idle one repeats itself, so none of the last events is the cause.
+func TestStoryOfAnIdleNode(t *testing.T) {
+	r := &Run{
+		Problem: &Problem{Kind: Assertion, Message: "no progress"}, Simulated: 100 * time.Second,
+		Plan:   simnet.Plan{Nodes: 2, Length: 10 * time.Second},
+		Events: []simnet.Event{{Kind: simnet.Effect, Text: "breaks"}},
+	}
+	for i := 1; i <= 100; i++ {
+		at := time.Duration(i) * time.Second
+		r.Events = append(r.Events, simnet.Event{At: at, Kind: simnet.Effect, Text: "retries"},
+			simnet.Event{At: at + 1, Kind: simnet.Effect, Node: 1, Text: fmt.Sprint("appends ", i)})
+	}
+	var got []string
+	for _, l := range new(Target).Story(r).Lines {
+		got = append(got, l.Text)
+	}
+	want := []string{"s0 breaks", "s0 retries (and 99 more times, until 100.000s)", "failure: no progress"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestRaceHasBothAccesses(t *testing.T) {
+	p := &Program{Target: &Target{shown: map[string]string{"/m": "."}}}
+	got := p.race(`WARNING: DATA RACE
+Read at 0x00c000012345 by goroutine 9:
+  runtime.mapaccess1()
+      /go/src/runtime/map.go:1 +0x0
+  m.get()
+      /m/a.go:7 +0x3a
+
+Previous write at 0x00c000012345 by main goroutine:
+  m.(*T).set()
+      /m/a.go:12 +0x44
+
+Goroutine 9 (running) created at:
+  m.TestA()
+      /m/a_test.go:5 +0x1
+`)
+	if want := "data race: read at a.go:7, previous write at a.go:12"; got.Summary() != want {
+		t.Errorf("got %q, want %q", got.Summary(), want)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -22,6 +23,8 @@ type Summary struct {
 	Others  []*Run // the first failures of further ordinary tests
 	Weak    string // see Program.Weak
 	Stopped string // why the work ended early, if it did
+	Kept    string // the command that repeats the failure with the binary that was kept
+	Log     string // see Target.WriteLog
 	Next    []text.Command
 }
 
@@ -63,6 +66,16 @@ func (s Summary) Broken() string {
 	return ""
 }
 
+// Notes returns the warnings about tests.
+func (s Summary) Notes() (notes []string) {
+	for _, t := range s.Result.Tests {
+		if t.Note != "" {
+			notes = append(notes, t.Label()+": "+t.Note)
+		}
+	}
+	return notes
+}
+
 func rounded(d time.Duration) time.Duration {
 	if d < time.Minute {
 		return d.Round(time.Millisecond)
@@ -100,8 +113,18 @@ func (s Summary) WriteText(w io.Writer) error {
 			p.Entry("skipped", t.Label()+": "+t.Skipped)
 		}
 	}
+	notes := s.Notes()
+	for _, note := range notes[:min(len(notes), maxNotes)] {
+		p.Entry("note", note)
+	}
+	if len(notes) > maxNotes {
+		p.Entry("note", text.Count(uint64(len(notes)-maxNotes), "more note")+"; --json has all")
+	}
 	if s.Weak != "" {
 		p.Entry("note", s.Weak)
+	}
+	if s.Kept != "" {
+		p.Verbatim("kept", s.Kept)
 	}
 	if s.Stopped != "" && s.Result.Runs > 0 {
 		p.Entry("stopped early", s.Stopped)
@@ -114,6 +137,7 @@ func (s Summary) WriteText(w io.Writer) error {
 const (
 	maxGoroutines = 10
 	maxFrames     = 8
+	maxNotes      = 5
 )
 
 func (s Summary) printFailure(p *text.Printer) {
@@ -132,6 +156,14 @@ func (s Summary) printFailure(p *text.Printer) {
 		p.Entry("at", problem.Place)
 	}
 	printGoroutines(p, problem)
+	var idle []string
+	for _, id := range slices.Sorted(maps.Keys(s.Story.Idle)) {
+		idle = append(idle, fmt.Sprintf("%s at %.6fs", nodeName(id), s.Story.Idle[id].Seconds()))
+	}
+	if len(idle) > 0 {
+		p.Entry("last progress", fmt.Sprintf("%s; the run ends at %.3fs", strings.Join(idle, ", "), f.Simulated.Seconds()))
+		printGoroutines(p, &Problem{Goroutines: s.Story.Blocked})
+	}
 	if hint := hints[problem.Kind]; hint != "" && !f.ordinary {
 		p.Entry("hint", hint)
 	}
@@ -165,7 +197,9 @@ func (s Summary) printFailure(p *text.Printer) {
 	if f.Cut {
 		p.Entry("note", fmt.Sprintf("shrinking was stopped after %v, so a smaller run may exist", shrinkTime))
 	}
-	if s.Story.Omitted > 0 {
+	if len(s.Story.Idle) > 0 {
+		p.Entry("not shown", text.Count(uint64(s.Story.Omitted), "event")+"; --out writes them to log.txt")
+	} else if s.Story.Omitted > 0 {
 		p.Entry("not shown", text.Count(uint64(s.Story.Omitted), "earlier event"))
 	}
 	if f.Times > 0 {
@@ -184,8 +218,8 @@ var hints = map[Kind]string{
 		"that polls sleep for a millisecond or more. For a long computation, raise --patience",
 	Outside: "simulated time cannot advance during real I/O, or a wait on a channel or WaitGroup that was created " +
 		"outside simnet.Test. Create it inside, or raise --patience",
-	Unsupported: "call t.Run, t.Parallel and t.Deadline outside simnet.Test, and do not share channels, timers or " +
-		"WaitGroups with finalizers or with goroutines that were started outside it",
+	Unsupported: "do not share channels, timers or WaitGroups with finalizers or with goroutines that were started " +
+		"outside simnet.Test",
 	Frozen: "a goroutine that a crash has stopped never returns or releases its locks. Check Node.Up before you close " +
 		"or wait for a node's server, also in t.Cleanup. If nothing waits for such a goroutine, this is a deadlock",
 }

@@ -7,6 +7,7 @@ import (
 	"io"
 	"iter"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/child"
@@ -27,6 +28,9 @@ type Sim struct {
 	All      bool          // also run the ordinary tests if some test calls simnet.Test
 	MaxStall time.Duration // see sim.Program
 	Short    bool          // pass -short to the tests
+	Race     bool          // use the race detector
+	GoFlags  []string      // further flags of go test
+	Keep     string        // if set, the directory that receives the binary of a test that fails
 }
 
 // Run runs the simulation tests of a package or a pattern. The grade is valid even if there is an error. A limit or an
@@ -63,11 +67,20 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 		return summary, err
 	}
 	defer end()
-	targets, err := sim.FindAll(ctx, pkg, s.All)
+	args := s.GoFlags
+	if s.Short {
+		args = append([]string{"-short"}, args...)
+	}
+	flags, err := sim.LoadGoFlags(ctx, args)
+	if err != nil {
+		return summary, usageError{err}
+	}
+	targets, err := sim.FindAll(ctx, pkg, s.All, flags)
 	if err != nil {
 		return summary, err
 	}
 	suite, err := sim.Build(ctx, targets, pattern, dir, toolchain.Options{
+		Race: s.Race, Debug: s.Keep != "",
 		Compiling: func() { s.Progress.Phase("compiling the standard library for simulation; this is needed only once") },
 	}, func(t *sim.Target) { s.Progress.Phase("compiling " + cmp.Or(t.Name, pkg)) })
 	if err != nil {
@@ -78,9 +91,6 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	for _, program := range suite {
 		program.Patience, program.Memory = cmp.Or(s.Patience, sim.DefaultPatience), cmp.Or(memory, machine)
 		program.MaxStall = s.MaxStall
-		if s.Short {
-			program.Args = []string{"-test.short"}
-		}
 		summary.Weak = cmp.Or(summary.Weak, program.Weak)
 	}
 	if summary.Weak != "" {
@@ -106,12 +116,28 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 		spent := time.Since(begin)
 		s.Progress.Phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
 		summary.Failure, err = program.Explain(ctx, found)
-		summary.Story = program.Story(summary.Failure.Run)
+		if err := s.describe(program, &summary); err != nil {
+			s.Progress.Note(err.Error())
+		}
 		if err == nil && program.Ordinary(found.Test) && !s.sharded() {
 			err = s.searchOthers(ctx, suite, &summary, spent)
 		}
 	}
 	return summary, err
+}
+
+// describe adds the story and the log of the failure, and keeps its binary if that is wanted.
+func (s Sim) describe(program *sim.Program, summary *sim.Summary) (err error) {
+	summary.Story = program.Story(summary.Failure.Run)
+	var log strings.Builder
+	_ = program.WriteLog(&log, summary.Failure.Run) // a Builder does not fail
+	if summary.Log = log.String(); s.Keep == "" {
+		return nil
+	}
+	if summary.Kept, err = program.Keep(summary.Failure, s.Keep); err != nil {
+		return fmt.Errorf("the test binary was not kept: %w", err)
+	}
+	return nil
 }
 
 // searchOthers continues a search that has failed with the other tests, so that each gets a verdict of its own.
@@ -134,6 +160,7 @@ func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Sum
 			before := open[i].Runs
 			k := slices.IndexFunc(total.Tests, func(u sim.Test) bool { return u.Label() == t.Label() })
 			total.Tests[k].Runs += t.Runs - before
+			total.Tests[k].Note = cmp.Or(total.Tests[k].Note, t.Note)
 		}
 		total.Runs += more.Runs
 		if err != nil {
@@ -194,22 +221,29 @@ func (s Sim) suggestions(summary sim.Summary) []text.Command {
 	if s.Short {
 		line += " --short"
 	}
+	if s.Race {
+		line += " --race"
+	}
 	if s.MaxStall > 0 {
 		line += " --stall " + s.MaxStall.String()
 	}
 	if pattern != "" {
 		line += " --run " + safe.ShellWord(pattern)
 	}
+	rest := ""
+	for _, flag := range s.GoFlags {
+		rest = cmp.Or(rest, " --") + " " + safe.ShellWord(flag)
+	}
 	switch f, r := summary.Failure, summary.Result; {
 	case f != nil:
 		line += fmt.Sprintf(" --seed %d --seeds 1", f.Found.Seed)
 		return []text.Command{
-			{Line: line, Tells: "repeat this run"},
-			{Line: line + " --out DIR", Tells: "write a report"},
+			{Line: line + rest, Tells: "repeat this run"},
+			{Line: line + " --out DIR" + rest, Tells: "write a report"},
 		}
 	case r.Runs > 0:
 		line += fmt.Sprintf(" --seed %d --time 10m", s.Seed+uint64(r.Seeds))
-		return []text.Command{{Line: line, Tells: "try more seeds"}}
+		return []text.Command{{Line: line + rest, Tells: "try more seeds"}}
 	}
 	return nil
 }

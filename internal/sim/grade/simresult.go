@@ -16,6 +16,7 @@ type SimResult struct {
 	Grade
 	Seeds   int         `json:"seeds"` // with which all tests have run without a failure
 	Warning string      `json:"warning,omitempty"`
+	Notes   []string    `json:"notes,omitempty"` // about single tests
 	Failure *SimFailure `json:"failure,omitempty"`
 
 	Summary sim.Summary `json:"-"`
@@ -37,12 +38,14 @@ type SimFailure struct {
 	Command     string          `json:"command"`
 	Plan        simnet.Plan     `json:"plan"`
 	Story       []sim.Line      `json:"story,omitempty"`
+	Blocked     []sim.Goroutine `json:"blocked,omitempty"` // since the last progress
+	Kept        string          `json:"kept,omitempty"`    // the command that runs the binary of --keep
 }
 
 // classOfKind returns the class of a kind of failure.
 func classOfKind(k sim.Kind) outcome.Class {
 	switch k {
-	case sim.Assertion, sim.Violation:
+	case sim.Assertion, sim.Violation, sim.Race:
 		return outcome.Safety
 	case sim.Deadlock, sim.Leak:
 		return outcome.Deadlock
@@ -58,6 +61,7 @@ func classOfKind(k sim.Kind) outcome.Class {
 func (r *SimResult) judge() error {
 	s, found, f := r.Summary, r.Summary.Result, r.Summary.Failure
 	r.Package, r.Runs, r.Seeds, r.Warning = s.Package, found.Runs, found.Seeds, s.Weak
+	r.Notes = s.Notes()
 	switch {
 	case f != nil:
 		p := f.Problem
@@ -66,6 +70,7 @@ func (r *SimResult) judge() error {
 		r.Failure = &SimFailure{
 			Package: cmp.Or(f.Package, s.Package), Test: f.Test, Kind: p.Kind, Place: p.Place, Goroutines: p.Goroutines,
 			Reproduced: f.Again, Repetitions: f.Times, Command: s.Next[0].Line, Plan: f.Plan, Story: s.Story.Lines,
+			Blocked: s.Story.Blocked, Kept: s.Kept,
 		}
 	case s.Broken() != "":
 		r.set(Failed, outcome.Safety, s.Broken())

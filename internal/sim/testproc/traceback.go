@@ -3,6 +3,7 @@ package testproc
 import (
 	"regexp"
 	"strings"
+	"time"
 )
 
 // A Frame is a call in a traceback.
@@ -37,10 +38,11 @@ func Frames(traceback string) []Frame {
 
 // A Goroutine is one entry of a dump of goroutines.
 type Goroutine struct {
-	State     string // such as "running" or "chan receive"
-	Simulated bool   // it is in a synctest bubble
-	Durable   bool   // it is blocked in a way that lets simulated time advance
-	Node      string // the value of its label "node", if any
+	State     string        // such as "running" or "chan receive"
+	Simulated bool          // it is in a synctest bubble
+	Durable   bool          // it is blocked in a way that lets simulated time advance
+	Node      string        // the value of its label "node", if any
+	Waited    time.Duration // the simulated time for which it has been blocked, if the dump says so
 	Traceback string
 }
 
@@ -60,6 +62,10 @@ func Goroutines(dump string) []Goroutine {
 		g.State, g.Durable = strings.CutSuffix(g.State, " (durable)")
 		if m := nodeLabel.FindStringSubmatch(dump[at[0]:at[1]]); m != nil {
 			g.Node = m[1]
+		}
+		if _, rest, ok := strings.Cut(status, ", waited "); ok {
+			waited, _, _ := strings.Cut(rest, ",")
+			g.Waited, _ = time.ParseDuration(waited)
 		}
 		g.Traceback, _, _ = strings.Cut(dump[at[1]:], "\n\n")
 		all = append(all, g)

@@ -5,12 +5,18 @@ import "fmt"
 const (
 	dial       = "net/dial.go"
 	tcp        = "net/tcpsock.go"
+	udp        = "net/udpsock_posix.go"
+	descriptor = "net/fd_posix.go"
 	lookup     = "net/lookup.go"
 	interfaces = "net/interface.go"
 )
 
 func onConn(result string) string   { return "if s := c.sim(); s != nil { return " + result + " }" }
 func onListener(body string) string { return "if s := l.sim(); s != nil { " + body + " }" }
+
+func onPacket(fd, body string) string {
+	return "if s, ok := " + fd + ".sim.(simPacket); ok { " + body + " }"
+}
 
 // refused makes an operation fail inside a simulation. zero has the results before the error.
 func refused(operation, subject, zero string) string {
@@ -20,7 +26,7 @@ func refused(operation, subject, zero string) string {
 // netEdits send the calls of package net to the simulated network. They are many because programs expect a real
 // *net.TCPConn and *net.TCPListener.
 var netEdits = []edit{
-	{"net/fd_posix.go", "netFD", "", "sim any"},
+	{descriptor, "netFD", "", "sim any"},
 	{dial, "Dialer.DialContext", "",
 		"if simDial != nil { ctx, cancel := d.dialCtx(ctx); defer cancel(); " +
 			"if c, ok, err := simDial(ctx, network, address); ok { return c, err } }"},
@@ -49,6 +55,22 @@ var netEdits = []edit{
 	{tcp, "TCPListener.Close", "", onListener("return s.Close()")},
 	{tcp, "TCPListener.SetDeadline", "",
 		onListener("return s.(interface{ SetDeadline(time.Time) error }).SetDeadline(t)")},
+	{udp, "sysDialer.dialUDP", "", "if c, err := simUDPConn(laddr, raddr); c != nil || err != nil { return c, err }"},
+	{udp, "sysListener.listenUDP", "", "if c, err := simUDPConn(laddr, nil); c != nil || err != nil { return c, err }"},
+	{udp, "UDPConn.readFrom", "", onPacket("c.fd",
+		"n, a, err := s.Receive(b); if err != nil { return 0, nil, err }; return n, UDPAddrFromAddrPort(a), nil")},
+	{udp, "UDPConn.readFromAddrPort", "", onPacket("c.fd", "return s.Receive(b)")},
+	{udp, "UDPConn.readMsg", "", onPacket("c.fd", "n, a, err := s.Receive(b); return n, 0, 0, a, err")},
+	{udp, "UDPConn.writeTo", "", onPacket("c.fd", "return s.Send(b, addr.AddrPort())")},
+	{udp, "UDPConn.writeToAddrPort", "", onPacket("c.fd", "return s.Send(b, addr)")},
+	{udp, "UDPConn.writeMsg", "", onPacket("c.fd", "n, err := s.Send(b, addr.AddrPort()); return n, 0, err")},
+	{udp, "UDPConn.writeMsgAddrPort", "", onPacket("c.fd", "n, err := s.Send(b, addr); return n, 0, err")},
+	{descriptor, "netFD.Read", "", onPacket("fd", "n, _, err := s.Receive(p); return n, err")},
+	{descriptor, "netFD.Write", "", onPacket("fd", "return s.Send(p, (*UDPAddr)(nil).AddrPort())")},
+	{descriptor, "netFD.Close", "", onPacket("fd", "return s.Close()")},
+	{descriptor, "netFD.SetDeadline", "", onPacket("fd", "return s.Deadline(t, true, true)")},
+	{descriptor, "netFD.SetReadDeadline", "", onPacket("fd", "return s.Deadline(t, true, false)")},
+	{descriptor, "netFD.SetWriteDeadline", "", onPacket("fd", "return s.Deadline(t, false, true)")},
 	{lookup, "Resolver.lookupIPAddr", "",
 		"if simLookup != nil { if a, ok, err := simLookup(host); ok { return a, err } }"},
 	{lookup, "Resolver.LookupHost", "",

@@ -27,8 +27,11 @@ type Options struct {
 	Env  []string // added to the environment of the go command
 	Race bool     // the build uses the race detector
 
+	// Debug keeps the tables that a debugger needs.
+	Debug bool
+
 	// Net also edits packages net and net/http, so that they use the simulated network, and makes the edits of
-	// tests.go.
+	// tests.go and observe.go.
 	Net bool
 
 	// Cache is the directory for the edited files. The default is mcheck/toolchain in the user's cache directory.
@@ -71,8 +74,11 @@ const Variable = "MCHECK_SCHEDULER"
 
 // Flags returns the flags of the build, other than -overlay. They include -race if Options.Race is set.
 func (s *Setup) Flags() []string {
-	// Without tables for debuggers a program links in half the time.
-	link := strings.TrimSpace("-ldflags=-checklinkname=0 -s -w " + s.ldflags)
+	strip := "-s -w " // without tables for debuggers a program links in half the time
+	if s.options.Debug {
+		strip = ""
+	}
+	link := strings.TrimSpace("-ldflags=-checklinkname=0 " + strip + s.ldflags)
 	flags := []string{"-trimpath=false", "-tags=" + strings.Join(s.tags, ","), link}
 	if s.options.Race {
 		flags = append(flags, "-race")
@@ -165,10 +171,18 @@ func userTags(goflags string) []string {
 // goflag matches an entry of GOFLAGS, which may be quoted as a whole.
 var goflag = regexp.MustCompile(`"([^"]*)"|'([^']*)'|(\S+)`)
 
+// SplitFlags returns the entries of GOFLAGS.
+func SplitFlags(goflags string) (flags []string) {
+	for _, m := range goflag.FindAllStringSubmatch(goflags, -1) {
+		flags = append(flags, m[1]+m[2]+m[3])
+	}
+	return flags
+}
+
 // flagValue returns the last value of a flag in GOFLAGS.
 func flagValue(goflags, name string) (value string) {
-	for _, m := range goflag.FindAllStringSubmatch(goflags, -1) {
-		if v, ok := strings.CutPrefix(strings.TrimLeft(m[1]+m[2]+m[3], "-"), name+"="); ok {
+	for _, flag := range SplitFlags(goflags) {
+		if v, ok := strings.CutPrefix(strings.TrimLeft(flag, "-"), name+"="); ok {
 			value = v
 		}
 	}

@@ -230,7 +230,7 @@ func TestFirstError(t *testing.T) {
 
 func TestRunInside(t *testing.T) {
 	simnet.Test(t, func(t *testing.T) {
-		t.Run("inner", func(*testing.T) {}) // place TestRunInside
+		t.Run("inner", func(t *testing.T) { t.Error("in a subtest") }) // place TestRunInside
 	})
 }
 

@@ -1,0 +1,119 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/base/child"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
+)
+
+// GoFlags are flags of go test, divided by what reads them.
+type GoFlags struct {
+	Env  []string // sets GOFLAGS for the go command
+	Args []string // of the test binary
+	Race bool
+	Skip Pattern // or nil
+}
+
+// The flags of go test that are not the test's own.
+var (
+	buildSwitches = strings.Fields("a asan buildvcs modcacherw msan trimpath")
+	buildValues   = strings.Fields("asmflags compiler gcflags ldflags mod modfile p pgo tags toolexec")
+	refusedFlags  = strings.Fields("bench c count cover covermode coverpkg coverprofile cpu exec failfast fuzz json " +
+		"list o overlay parallel run shuffle timeout v vet")
+	ownFlags = map[string]string{
+		"count": "--seeds", "json": "--json", "o": "--keep", "run": "--run", "timeout": "--timeout", "v": "--verbose",
+	}
+)
+
+// ParseGoFlags divides flags of go test. Like go test, it gives those that it does not know to the test binary.
+func ParseGoFlags(args []string) (GoFlags, error) {
+	var f GoFlags
+	var build []string
+	for len(args) > 0 {
+		arg := args[0]
+		args = args[1:]
+		name, value, valued := strings.Cut(strings.TrimLeft(arg, "-"), "=")
+		name = strings.TrimPrefix(name, "test.")
+		if !strings.HasPrefix(arg, "-") { // the value of one of the test's own flags
+			name = ""
+		}
+		if !valued && (name == "skip" || slices.Contains(buildValues, name)) {
+			if len(args) == 0 {
+				return f, fmt.Errorf("%s needs a value", arg)
+			}
+			value, args = args[0], args[1:]
+			arg += "=" + value
+		}
+		switch {
+		case name == "args":
+			f.Args, args = append(f.Args, args...), nil
+		case name == "race":
+			f.Race = value != "false"
+		case name == "short":
+			f.Args = append(f.Args, "-test.short="+cmp.Or(value, "true"))
+		case name == "skip":
+			var err error
+			if f.Skip, err = ParsePattern(value); err != nil {
+				return f, fmt.Errorf("-skip: %w", err)
+			}
+			if f.Args = append(f.Args, "-test.skip="+value); value == "" {
+				f.Skip = nil
+			}
+		case slices.Contains(buildSwitches, name), slices.Contains(buildValues, name):
+			if strings.Contains(arg, "'") && strings.Contains(arg, `"`) {
+				return f, fmt.Errorf("-%s cannot have both kinds of quotation marks", name)
+			}
+			build = append(build, quoted(arg))
+		case ownFlags[name] != "":
+			return f, fmt.Errorf("-%s is not passed on to go test; use %s", name, ownFlags[name])
+		case slices.Contains(refusedFlags, name):
+			return f, fmt.Errorf("-%s of go test does not apply to a simulation", name)
+		default:
+			f.Args = append(f.Args, arg)
+		}
+	}
+	if len(build) > 0 {
+		f.Env = []string{"GOFLAGS=" + strings.Join(build, " ")}
+	}
+	return f, nil
+}
+
+// quoted returns an entry of GOFLAGS.
+func quoted(flag string) string {
+	switch {
+	case !strings.ContainsAny(flag, " \t\n"):
+		return flag
+	case strings.Contains(flag, "'"):
+		return `"` + flag + `"`
+	}
+	return "'" + flag + "'"
+}
+
+// LoadGoFlags is ParseGoFlags for the flags in GOFLAGS, followed by args.
+func LoadGoFlags(ctx context.Context, args []string) (GoFlags, error) {
+	out, err := child.Command(ctx, "go", "env", "GOFLAGS").Output()
+	if err != nil { // go list will say what is wrong
+		return ParseGoFlags(args)
+	}
+	goflags := strings.TrimSpace(string(out))
+	var inherited []string // go test -c applies the others itself
+	for _, flag := range toolchain.SplitFlags(goflags) {
+		name, _, _ := strings.Cut(strings.TrimLeft(flag, "-"), "=")
+		if name == "race" || name == "short" || name == "skip" {
+			inherited = append(inherited, flag)
+		}
+	}
+	f, err := ParseGoFlags(append(inherited, args...))
+	if len(f.Env) > 0 {
+		f.Env[0] = strings.Replace(f.Env[0], "=", "="+goflags+" ", 1)
+	}
+	return f, err
+}
+
+// skips reports whether -skip leaves out a whole test function.
+func (f GoFlags) skips(test string) bool { return len(f.Skip) == 1 && f.Skip.admits(test) }

@@ -1,0 +1,160 @@
+package sim
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/base/text"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// This file tells the story of a cluster that has stopped making progress. Its last events are heartbeats and
+// repetitions, and the cause lies long before them.
+
+const (
+	idleTime    = 5 * time.Second // without progress, after which a node counts as idle
+	keptPerNode = 8               // effects before the last progress of an idle node, and as many logged lines
+	maxBlocked  = 6               // stacks
+)
+
+var number = regexp.MustCompile(`\d+`)
+
+// foldRepeats replaces the effects and logged lines that a node repeats by the first, with a count. Logged lines are
+// compared without their numbers, since they have timestamps.
+func foldRepeats(all []Line) (folded []Line) {
+	type repeat struct {
+		index, count int
+		last         Line
+	}
+	seen := map[string]*repeat{}
+	for _, l := range all {
+		key := l.Text
+		if l.Kind == simnet.Logged {
+			key = nodeName(l.Node) + number.ReplaceAllString(key, "0")
+		} else if l.rank != effect {
+			folded = append(folded, l)
+			continue
+		}
+		if r := seen[key]; r != nil {
+			r.count++
+			r.last = l
+			continue
+		}
+		seen[key] = &repeat{index: len(folded), last: l}
+		folded = append(folded, l)
+	}
+	for _, r := range seen {
+		l := &folded[r.index]
+		if l.until = r.last.At; r.count > 0 {
+			l.Text += fmt.Sprintf(" (and %s, until %.3fs)", text.Count(uint64(r.count), "more time"), l.until.Seconds())
+		}
+	}
+	return folded
+}
+
+// idleNodes returns the time of the last progress of each node that has made none for long when a Cluster fails after
+// its faults have ended. Progress is an effect that the node has not had before.
+func idleNodes(r *Run, folded []Line) map[int]time.Duration {
+	timed := r.Problem.Kind == Assertion || r.Problem.Kind == Deadlock
+	if !timed || r.Plan.Nodes == 0 || r.Simulated < r.Plan.Length+time.Second {
+		return nil
+	}
+	last := map[int]time.Duration{}
+	for _, l := range folded {
+		if l.rank == effect && l.Node != simnet.NoNode {
+			last[l.Node] = l.At
+		}
+	}
+	maps.DeleteFunc(last, func(_ int, at time.Duration) bool { return r.Simulated-at < idleTime })
+	return last
+}
+
+// aroundProgress selects the faults, the last effects of each node up to the time at which the last idle node has made
+// progress, what idle nodes have repeated since, and the last lines that they have logged.
+func aroundProgress(folded []Line, idle map[int]time.Duration) (lines []Line) {
+	end := slices.Max(slices.Collect(maps.Values(idle)))
+	recent := slices.Clone(folded)
+	slices.SortStableFunc(recent, func(a, b Line) int { return cmp.Compare(max(a.At, a.until), max(b.At, b.until)) })
+	shown, keep := map[[2]int]int{}, map[Line]bool{}
+	for _, l := range slices.Backward(recent) {
+		_, isIdle := idle[l.Node]
+		group, room := [2]int{int(l.rank), l.Node}, 0
+		switch {
+		case l.rank == fault:
+			group[1], room = 0, kept[fault]
+		case isIdle && (l.rank == effect || l.Kind == simnet.Logged):
+			room = keptPerNode
+		case l.rank == effect && l.At <= end:
+			room = keptPerNode / 2
+		}
+		if shown[group] < room {
+			shown[group]++
+			keep[l] = true
+		}
+	}
+	return slices.DeleteFunc(folded, func(l Line) bool { return !keep[l] })
+}
+
+// blockedSince returns the goroutines of idle nodes that have been blocked for long, first those that blocked nearest
+// to their node's last progress. It omits those that a crash has left behind.
+func (t *Target) blockedSince(r *Run, idle map[int]time.Duration) []Goroutine {
+	started := map[string]time.Duration{}
+	for _, e := range r.Events {
+		if e.Kind == simnet.Started {
+			started[nodeName(e.Node)] = e.At
+		}
+	}
+	progress := map[string]time.Duration{}
+	for id, at := range idle {
+		progress[nodeName(id)] = at
+	}
+	since := func(g testproc.Goroutine) time.Duration { return r.Simulated - g.Waited }
+	all := slices.DeleteFunc(testproc.Goroutines(r.end.Text), func(g testproc.Goroutine) bool {
+		_, isIdle := progress[g.Node]
+		return !isIdle || g.Waited < idleTime || since(g) <= started[g.Node] || isStopped(g)
+	})
+	slices.SortStableFunc(all, func(a, b testproc.Goroutine) int {
+		return cmp.Compare((since(a) - progress[a.Node]).Abs(), (since(b) - progress[b.Node]).Abs())
+	})
+	var blocked []Goroutine
+	for _, g := range all {
+		for _, one := range group([]testproc.Goroutine{g}, t.frames) {
+			same := func(o Goroutine) bool { return o.Node == one.Node && slices.Equal(o.Frames, one.Frames) }
+			if i := slices.IndexFunc(blocked, same); i >= 0 {
+				blocked[i].Count++
+			} else if len(blocked) < maxBlocked {
+				one.State += fmt.Sprintf(" since %.6fs", since(g).Seconds())
+				blocked = append(blocked, one)
+			}
+		}
+	}
+	return blocked
+}
+
+// WriteLog writes all events of a run by node, and then what the test has printed.
+func (t *Target) WriteLog(w io.Writer, r *Run) error {
+	byNode := map[int][]Line{}
+	for _, l := range t.lines(r.Events, r.Plan.Nodes) {
+		byNode[l.Node] = append(byNode[l.Node], l)
+	}
+	p := &text.Printer{W: w}
+	for _, id := range slices.Sorted(maps.Keys(byNode)) {
+		p.Linef("== %s", nodeName(id))
+		for _, l := range byNode[id] {
+			p.Linef("%12.6fs  %s", l.At.Seconds(), safe.Line(l.Text))
+		}
+		p.Linef("")
+	}
+	if p.Linef("== output"); p.Err != nil {
+		return p.Err
+	}
+	_, err := io.WriteString(w, safe.Text(r.Output))
+	return err
+}

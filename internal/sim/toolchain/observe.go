@@ -1,0 +1,59 @@
+package toolchain
+
+// ClockVariable is the environment variable that gives a process the clock of ordinary tests from its start.
+const ClockVariable = "MCHECK_SIM_CLOCK"
+
+// clock makes each reading of the time a nanosecond later than the one before, as if work took time, and lets the
+// simulated clock continue the one that package initialization has read. Timers are not affected.
+var clock = patch{
+	edits: []edit{
+		{timers, "time_runtimeNow", "", "if t := simReading(); t != 0 { return t / 1e9, int32(t % 1e9), 0 }"},
+		{"testing/synctest/synctest.go", "Test", "", "if simID() != 0 { simExact(1); defer simExact(-1) }"},
+	},
+	files: map[string]string{
+		"testing/synctest/mcheck_clock.go": linked("synctest", "simExact(delta int)"),
+		"runtime/mcheck_clock.go": `package runtime
+
+import _ "unsafe"
+
+var (
+	simTicking  = gogetenv("` + ClockVariable + `") != ""
+	simEarly    = simTicking // no test has begun
+	simExactFor int          // the number of running calls of synctest.Test, which promises exact times
+	simReadings int64
+)
+
+//go:linkname simExact
+func simExact(delta int) { simExactFor += delta }
+
+func simReading() int64 {
+	switch gp := getg(); {
+	case simEarly && gp.bubble == nil:
+		simReadings++
+		return 946684800e9 + simReadings
+	case simTicking && simExactFor == 0 && simulated(gp) && !gp.sim.inHook:
+		simReadings++
+		return gp.bubble.now + simReadings
+	}
+	return 0
+}
+`,
+	},
+}
+
+// observation tells mcheck sim what the program writes, and for how long its goroutines have been blocked.
+var observation = patch{
+	edits: []edit{
+		{"os/file.go", "OpenFile", "", "if simOpens != nil && flag&(O_WRONLY|O_RDWR) != 0 { simOpens(name) }"},
+		{"os/file.go", "File.Write", "", "if simPrints != nil && (f == Stdout || f == Stderr) { simPrints(string(b)) }"},
+		{"runtime/runtime2.go", "g", "", "simParked int64;"},
+		{proc, "park_m", "", "if gp.bubble != nil { gp.simParked = gp.bubble.now }"},
+		{"runtime/traceback.go", "goroutineheader", `print(", synctest bubble "`,
+			`if simShowWaits && readgstatus(gp)&^_Gscan == _Gwaiting { ` +
+				`print(", waited ", gp.bubble.now-gp.simParked, "ns") }; $0`},
+	},
+	files: map[string]string{
+		"os/mcheck_observe.go":      "package os\n\nvar simOpens, simPrints func(string)\n",
+		"runtime/mcheck_observe.go": "package runtime\n\nvar simShowWaits bool\n",
+	},
+}

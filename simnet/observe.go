@@ -1,0 +1,75 @@
+//go:build simnet_net
+
+package simnet
+
+import (
+	"os"
+	"strings"
+	_ "unsafe" // for go:linkname
+)
+
+// This file answers the hooks of observe.go in package toolchain.
+
+//go:linkname osOpens os.simOpens
+var osOpens func(name string)
+
+//go:linkname osPrints os.simPrints
+var osPrints func(text string)
+
+//go:linkname runtimeShowWaits runtime.simShowWaits
+var runtimeShowWaits bool
+
+//go:linkname runtimeEarly runtime.simEarly
+var runtimeEarly bool
+
+//go:linkname runtimeExact runtime.simExact
+func runtimeExact(delta int)
+
+func init() {
+	exactClock = runtimeExact
+	showWaits = func() { runtimeShowWaits = true }
+	watchNodes = func(r *simulation, crashes bool) {
+		if crashes {
+			osOpens = r.opens
+		}
+		if r.task.Logs {
+			osPrints = r.prints
+		}
+	}
+}
+
+// runningNode returns the node of the caller. Unlike Network.Running it takes no lock.
+func (r *simulation) runningNode() *Node {
+	if p := (*Node)(owner()); p != nil && p.net == r.net {
+		return p
+	}
+	return nil
+}
+
+// opens warns of the first real file that a node opens for writing.
+func (r *simulation) opens(name string) {
+	if r.runningNode() == nil || name == os.DevNull || r.warned.Swap(true) {
+		return
+	}
+	Report{Kind: ReportNote, Text: "a node writes the real file " + name[strings.LastIndexAny(name, `/\`)+1:] +
+		", which a crash does not affect; use Node.Disk to test recovery"}.send()
+}
+
+// prints turns what a node writes to standard output or standard error into events, apart from the indented messages
+// of package testing and the simulator's own reports.
+func (r *simulation) prints(text string) {
+	p := r.runningNode()
+	if p == nil || strings.HasPrefix(text, ReportMark) || strings.HasPrefix(text, "    ") ||
+		strings.HasPrefix(text, "=== ") || !r.mu.TryLock() {
+		return
+	}
+	defer r.mu.Unlock()
+	for line := range strings.Lines(text) {
+		if line = strings.TrimSpace(line); line != "" {
+			r.unsent = append(r.unsent, Event{At: r.now(), Kind: Logged, Node: p.id, Text: line})
+		}
+	}
+	if r.task.AllEvents {
+		r.sendEvents()
+	}
+}

@@ -1,0 +1,244 @@
+//go:build simnet_net
+
+package simnet
+
+import (
+	"net"
+	"net/netip"
+	"os"
+	"slices"
+	"syscall"
+	"time"
+	_ "unsafe" // for go:linkname
+)
+
+// This file implements the sockets behind *net.UDPConn.
+
+//go:linkname netUDP net.simUDP
+var netUDP func(local, remote *net.UDPAddr) (socket any, bound netip.AddrPort, err error)
+
+func init() { netUDP = openUDP }
+
+const (
+	maxDatagram  = 65_507 // bytes
+	maxDatagrams = 4096   // that a socket holds; it drops further ones
+)
+
+type datagram struct {
+	data []byte
+	from netip.AddrPort
+}
+
+// A udpSocket is bound to its address like a listener, whose deadline is that of reads.
+type udpSocket struct {
+	*tcpListener
+	remote netip.AddrPort // if it was dialled
+
+	// Guarded by mu. The listener's change is also closed when a datagram arrives.
+	inbox         []datagram
+	writeDeadline time.Time
+}
+
+// destination returns an address in the form that hosts uses.
+func destination(a netip.AddrPort) netip.AddrPort {
+	ip := a.Addr().Unmap()
+	if !ip.IsValid() || ip.IsUnspecified() || ip == netip.IPv6Loopback() {
+		ip = loopback
+	}
+	return netip.AddrPortFrom(ip, a.Port())
+}
+
+// source returns the address from which a node sends to another.
+func source(id int, to netip.AddrPort) netip.Addr {
+	if to.Addr().IsLoopback() {
+		return loopback
+	}
+	return nodeIP(id)
+}
+
+// openUDP returns nil outside a simulation.
+func openUDP(local, remote *net.UDPAddr) (socket any, bound netip.AddrPort, err error) {
+	p := caller()
+	if p == nil {
+		return nil, bound, nil
+	}
+	p.Alive()
+	s := &udpSocket{tcpListener: &tcpListener{node: p, closed: make(chan struct{}), change: make(chan struct{})}}
+	host, at := "", local.AddrPort()
+	if remote != nil {
+		s.remote = destination(remote.AddrPort())
+		host = source(p.id, s.remote).String()
+	}
+	if at.Addr().IsMulticast() {
+		return nil, bound, notSimulated("multicast")
+	} else if at.Addr().IsValid() {
+		host = at.Addr().String()
+	}
+	s.receive = s.accept
+	h := p.net.hosts
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if err := h.udp.bind(s.tcpListener, host, at.Port()); err != nil {
+		return nil, bound, os.NewSyscallError("bind", err)
+	}
+	return s, s.addr, nil
+}
+
+// accept queues a datagram, and reports whether the socket has taken it.
+func (s *udpSocket) accept(data []byte, from netip.AddrPort) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.remote.IsValid() && !s.node.net.hosts.sameSocket(s.node.id, s.remote, from) || len(s.inbox) == maxDatagrams {
+		return false
+	}
+	s.inbox = append(s.inbox, datagram{data, from})
+	close(s.change)
+	s.change = make(chan struct{})
+	return true
+}
+
+// sameSocket reports whether two addresses mean the same UDP port of one host to a node.
+func (h *hosts) sameSocket(id int, a, b netip.AddrPort) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	first, err := h.udp.target(id, a)
+	second, _ := h.udp.target(id, b)
+	return err == nil && first == second && a.Port() == b.Port()
+}
+
+// Receive returns the next datagram, cut to the length of b.
+func (s *udpSocket) Receive(b []byte) (int, netip.AddrPort, error) {
+	defer s.node.Alive()
+	for {
+		s.mu.Lock()
+		deadline, change := s.deadline, s.change
+		var err error
+		switch {
+		case !s.open():
+			err = net.ErrClosed
+		case expired(deadline):
+			err = os.ErrDeadlineExceeded
+		case len(s.inbox) > 0:
+			d := s.inbox[0]
+			s.inbox = s.inbox[1:]
+			s.mu.Unlock()
+			return copy(b, d.data), d.from, nil
+		}
+		if s.mu.Unlock(); err != nil {
+			return 0, netip.AddrPort{}, err
+		}
+		timeout, stop := alarm(deadline)
+		select {
+		case <-s.closed:
+		case <-timeout:
+		case <-change:
+		}
+		stop()
+	}
+}
+
+// Send sends a datagram to an address, or to the peer that the socket was dialled to.
+func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
+	s.node.Alive()
+	s.mu.Lock()
+	deadline := s.writeDeadline
+	s.mu.Unlock()
+	switch named := to != (netip.AddrPort{}); {
+	case !s.open():
+		return 0, net.ErrClosed
+	case expired(deadline):
+		return 0, os.ErrDeadlineExceeded
+	case len(b) > maxDatagram:
+		return 0, os.NewSyscallError("sendto", syscall.EMSGSIZE)
+	case named && s.remote.IsValid():
+		return 0, net.ErrWriteToConnected
+	case named:
+		to = destination(to)
+	case s.remote.IsValid():
+		to = s.remote
+	default:
+		return 0, os.NewSyscallError("sendto", syscall.EDESTADDRREQ)
+	}
+	if to.Addr().IsMulticast() {
+		return 0, notSimulated("multicast")
+	}
+	h := s.node.net.hosts
+	h.mu.Lock()
+	peer, err := h.udp.target(s.node.id, to)
+	h.mu.Unlock()
+	if err != nil {
+		return 0, err
+	}
+	from := s.addr
+	if from.Addr() == anyIP {
+		from = netip.AddrPortFrom(source(s.node.id, to), from.Port())
+	}
+	s.node.net.carry(link{s.node.id, peer}, datagram{slices.Clone(b), from}, to)
+	return len(b), nil
+}
+
+// carry delays or loses a datagram like a request. Within one host it arrives at once.
+func (n *Network) carry(l link, d datagram, to netip.AddrPort) {
+	description := &traffic{size: len(d.data), head: d.data[:min(len(d.data), quotedBytes)]}
+	e := Event{Node: l.from, Peer: l.to, Name: "UDP", Value: description}
+	if len(d.data) == 0 {
+		e.Text = "0 bytes"
+	}
+	report := func(kind Kind) { // like the bytes on connections, datagrams are not among Network.Events
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		if e.At, e.Kind = time.Since(n.begin), kind; n.observe != nil && l != (link{NoNode, NoNode}) {
+			n.observe(e)
+		}
+	}
+	n.mu.Lock()
+	n.calls++
+	e.Call = n.calls
+	c, dice := n.conditions, n.dice(route{from: l.from, to: l.to, name: e.Name})
+	n.mu.Unlock()
+	delay, lost := dice.between(c.MinDelay, c.MaxDelay), dice.Float64() < c.Loss
+	if dice.Float64() < c.LateRequests {
+		delay += dice.between(0, c.LateBy)
+	}
+	if l.from == l.to {
+		delay, lost = 0, false
+	}
+	report(Sent)
+	arrive := func() {
+		n.hosts.mu.Lock()
+		socket := n.hosts.udp.listener(l.to, to)
+		n.hosts.mu.Unlock()
+		if lost || socket == nil || n.whole(l.from, l.to) != nil || !socket.receive(d.data, d.from) {
+			report(Lost)
+			return
+		}
+		e.Node, e.Peer = l.to, l.from
+		report(Delivered)
+	}
+	if delay == 0 {
+		arrive()
+	} else {
+		time.AfterFunc(delay, arrive)
+	}
+}
+
+// Deadline sets the deadline of reads, of writes, or of both.
+func (s *udpSocket) Deadline(t time.Time, read, write bool) error {
+	if write {
+		s.mu.Lock()
+		s.writeDeadline = t
+		s.mu.Unlock()
+	}
+	if read {
+		return s.SetDeadline(t)
+	}
+	return nil
+}
+
+// Close wakes the readers of the socket.
+func (s *udpSocket) Close() error {
+	if s.tcpListener.Close() != nil {
+		return net.ErrClosed // package net adds the operation
+	}
+	return nil
+}
