@@ -5,6 +5,7 @@ package simnet
 import (
 	"os"
 	"strings"
+	"sync/atomic"
 	_ "unsafe" // for go:linkname
 )
 
@@ -28,19 +29,22 @@ func runtimeExact(delta int)
 func init() {
 	exactClock = runtimeExact
 	showWaits = func() { runtimeShowWaits = true }
+	var crashing, logging atomic.Pointer[simulation] // other goroutines are running when they are set
 	watchNodes = func(r *simulation, crashes bool) {
 		if crashes {
-			osOpens = r.opens
+			crashing.Store(r)
 		}
 		if r.task.Logs {
-			osPrints = r.prints
+			logging.Store(r)
 		}
 	}
+	osOpens = func(name string) { crashing.Load().opens(name) }
+	osPrints = func(text string) { logging.Load().prints(text) }
 }
 
-// runningNode returns the node of the caller. Unlike Network.Running it takes no lock.
+// runningNode returns the node of the caller, or nil if r is nil. Unlike Network.Running it takes no lock.
 func (r *simulation) runningNode() *Node {
-	if p := (*Node)(owner()); p != nil && p.net == r.net {
+	if p := (*Node)(owner()); p != nil && r != nil && p.net == r.net {
 		return p
 	}
 	return nil

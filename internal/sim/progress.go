@@ -26,35 +26,31 @@ const (
 
 var number = regexp.MustCompile(`\d+`)
 
-// foldRepeats replaces the effects and logged lines that a node repeats by the first, with a count. Logged lines are
+// foldRepeats replaces the effects and logged lines that a node repeats by the last, with a count. Logged lines are
 // compared without their numbers, since they have timestamps.
 func foldRepeats(all []Line) (folded []Line) {
-	type repeat struct {
-		index, count int
-		last         Line
+	keys, indexes := make([]string, len(all)), map[string][]int{}
+	for i, l := range all {
+		switch {
+		case l.Kind == simnet.Logged:
+			keys[i] = nodeName(l.Node) + number.ReplaceAllString(l.Text, "0")
+		case l.rank == effect:
+			keys[i] = l.Text
+		default:
+			continue
+		}
+		indexes[keys[i]] = append(indexes[keys[i]], i)
 	}
-	seen := map[string]*repeat{}
-	for _, l := range all {
-		key := l.Text
-		if l.Kind == simnet.Logged {
-			key = nodeName(l.Node) + number.ReplaceAllString(key, "0")
-		} else if l.rank != effect {
-			folded = append(folded, l)
-			continue
+	for i, l := range all {
+		same := indexes[keys[i]]
+		if l.first = l.At; len(same) > 1 {
+			if i != same[len(same)-1] {
+				continue
+			}
+			l.first = all[same[0]].At
+			l.Text += fmt.Sprintf(" (the last of %d since %.3fs)", len(same), l.first.Seconds())
 		}
-		if r := seen[key]; r != nil {
-			r.count++
-			r.last = l
-			continue
-		}
-		seen[key] = &repeat{index: len(folded), last: l}
 		folded = append(folded, l)
-	}
-	for _, r := range seen {
-		l := &folded[r.index]
-		if l.until = r.last.At; r.count > 0 {
-			l.Text += fmt.Sprintf(" (and %s, until %.3fs)", text.Count(uint64(r.count), "more time"), l.until.Seconds())
-		}
 	}
 	return folded
 }
@@ -69,7 +65,7 @@ func idleNodes(r *Run, folded []Line) map[int]time.Duration {
 	last := map[int]time.Duration{}
 	for _, l := range folded {
 		if l.rank == effect && l.Node != simnet.NoNode {
-			last[l.Node] = l.At
+			last[l.Node] = max(last[l.Node], l.first)
 		}
 	}
 	maps.DeleteFunc(last, func(_ int, at time.Duration) bool { return r.Simulated-at < idleTime })
@@ -80,10 +76,8 @@ func idleNodes(r *Run, folded []Line) map[int]time.Duration {
 // progress, what idle nodes have repeated since, and the last lines that they have logged.
 func aroundProgress(folded []Line, idle map[int]time.Duration) (lines []Line) {
 	end := slices.Max(slices.Collect(maps.Values(idle)))
-	recent := slices.Clone(folded)
-	slices.SortStableFunc(recent, func(a, b Line) int { return cmp.Compare(max(a.At, a.until), max(b.At, b.until)) })
-	shown, keep := map[[2]int]int{}, map[Line]bool{}
-	for _, l := range slices.Backward(recent) {
+	shown := map[[2]int]int{}
+	for _, l := range slices.Backward(folded) {
 		_, isIdle := idle[l.Node]
 		group, room := [2]int{int(l.rank), l.Node}, 0
 		switch {
@@ -96,10 +90,11 @@ func aroundProgress(folded []Line, idle map[int]time.Duration) (lines []Line) {
 		}
 		if shown[group] < room {
 			shown[group]++
-			keep[l] = true
+			lines = append(lines, l)
 		}
 	}
-	return slices.DeleteFunc(folded, func(l Line) bool { return !keep[l] })
+	slices.Reverse(lines)
+	return lines
 }
 
 // blockedSince returns the goroutines of idle nodes that have been blocked for long, first those that blocked nearest

@@ -23,7 +23,7 @@ type Line struct {
 	peer, call int    // of a message
 	message    string // its name
 	rank       rank
-	until      time.Duration // when it was last repeated; see foldRepeats
+	first      time.Duration // when it first happened; see foldRepeats
 }
 
 // rank says how much of its kind a story keeps.

@@ -67,7 +67,7 @@ func TestStoryOfAnIdleNode(t *testing.T) {
 	for _, l := range new(Target).Story(r).Lines {
 		got = append(got, l.Text)
 	}
-	want := []string{"s0 breaks", "s0 retries (and 99 more times, until 100.000s)", "failure: no progress"}
+	want := []string{"s0 breaks", "s0 retries (the last of 100 since 1.000s)", "failure: no progress"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
