@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 )
 
-// ErrNotSimulated is wrapped by the errors of what package net cannot do in a simulation: IP and Unix sockets, multicast,
-// lookups other than those of host addresses, and the listing of interfaces.
+// ErrNotSimulated is wrapped by the errors of what package net cannot do in a simulation: IP and Unix sockets,
+// multicast, lookups other than those of host addresses, and the listing of interfaces.
 var ErrNotSimulated = errors.New("not available in a simulation, which supports TCP, UDP and host lookups only")
 
 func notSimulated(what string) error { return fmt.Errorf("simnet: %s is %w", what, ErrNotSimulated) }

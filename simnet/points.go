@@ -44,7 +44,7 @@ const firstFine = 11
 
 // These are set in ordinary.go and observe.go, if the standard library has the hooks.
 var (
-	exactClock = func(int) {}               // while the sum of the arguments is positive, reading the clock does not advance it
+	exactClock = func(int) {}               // 1 keeps readings from advancing the clock, until -1
 	showWaits  = func() {}                  // tracebacks say for how long a goroutine has been blocked
 	watchNodes = func(*simulation, bool) {} // the argument says whether nodes may crash
 
