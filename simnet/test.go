@@ -214,7 +214,6 @@ type simulation struct {
 	ended     atomic.Bool  // the test and its cleanup functions have returned
 	endStalls func()       // of the time before Cluster
 	clustered bool         // Cluster was called
-	warned    atomic.Bool  // of a real file
 
 	mu      sync.Mutex // serializes reports
 	unsent  []Event
