@@ -49,9 +49,49 @@ func TestInnocentProse(t *testing.T) {
 		"S2 T2 votes for S1;S2 T2 votes for S0;S0 T3 turns into leader",
 		"S1 T1 starting election;S2 T2 turns into leader",
 		"S0 applied entry 1: x, commitIndex=1;S1 applied entry 1: x, commitIndex=4",
+		"[Node 2] term 2: node 1 is the leader",
+		"[Node 2] term 2: 1 became leader",
+		"[Node 2] term 2: peer 0 won the election",
+		"[Node 2] term 2: peer 1 isLeader=true",
+		"[Node 2] term 2: elected leader: 1",
+		"[Node 2] term 2: switching to new leader 1",
+		"[Node 2] term 2: heartbeat[Node 1] term 2: became leader",
+		"S2 T2 needs 2 votes to become leader",
+		"S2 T2 is unable to become leader",
+		"S2 T2 never became leader",
+		"S2 T2 if a majority agrees, become leader",
+		"S2 T2 became leader=false",
+		"S2 T2 lost, someone else won the election",
+		"S0 T2 is leader, stepping down",
+		"S0 T2 Leader, pinging;S0 T2 Leader, pinging",
+		"S2 T2 grant vote to S1;S2 T2 declined to vote for S0;S2 T2 vote for S0? no;S2 T2 grant pre_vote to S0",
+		"S0 T0 idle;S1 T0 idle;S2 T2 turns into leader",
+		"[A] S0 T3 turns into leader;[B] S1 T3 turns into leader",
+		"S2 T3 begins an election;S2 wins the election;S3 campaigns;S3 wins the election",
 	} {
 		if a, got := validate(t, elected+rest, ""); got == refused || a.Suspected() {
 			t.Errorf("%s: %s (%s), %+v", rest, got, a.Undecided, a.Conflict)
 		}
+	}
+}
+
+// Other clauses of a line do not hide its victory.
+func TestVictoryAmongOtherClauses(t *testing.T) {
+	const elected = "S0 T1 turns into leader;S1 T2 turns into leader;"
+	for _, rest := range []string{
+		"S2 T2 got vote from S0, became leader",
+		"S2 T2 received 2 votes from peers, become leader",
+		"S2 T2 became leader, will send heartbeats",
+		"S2 T2 finds a majority and becomes leader",
+		"S2 T2 2 other nodes agreed, became leader",
+		"[Node 0] term 3: node 1 is the leader;S1 T3 turns into leader;S2 T3 turns into leader",
+		"S2 T3 begins an election;S2 wins the election;S3 wins the election",
+	} {
+		if a, got := validate(t, elected+rest, ""); !a.Suspected() || !strings.Contains(a.Conflict.Why, "two leaders") {
+			t.Errorf("%s: %s (%s), %+v; expected a suspicion", rest, got, a.Undecided, a.Conflict)
+		}
+	}
+	if a, got := validate(t, elected+"S0 T2 Leader, pinging;S0 T2 Leader, pinging", ""); a.Conflict == nil {
+		t.Errorf("a former leader that keeps its role in another's term: %s; expected a contradiction", got)
 	}
 }

@@ -46,6 +46,7 @@ type statement struct {
 	guess     bool
 	label     bool   // its term is that of a label or of another line, so it says little about the order of terms
 	doubt     string // the reason why it is a guess, if a map file cannot confirm it
+	previous  int    // the number of the last line of its node before it, or 0
 }
 
 // pointer matches an address, which differs between servers that apply the same command.
@@ -82,6 +83,10 @@ func (r *reader) state(line *Line, p *pattern) bool {
 		s.term = noTerm
 	}
 	prose := line.source == guessed
+	if prose && !s.attribute() {
+		r.log.Other++
+		return true
+	}
 	if prose && kind != statesStart {
 		r.run.prose = cmp.Or(r.run.prose, line)
 	}
@@ -165,6 +170,7 @@ type audit struct {
 	first     map[claim]*statement
 	nodes     map[string]*nodeAudit
 	restarted map[string]bool
+	victories victories
 }
 
 // claim identifies something that has only one value, such as the leader of a term.
@@ -182,6 +188,7 @@ type nodeAudit struct {
 	settled    int        // the highest term in which the node has voted for another or been leader
 	stood, led int        // the terms of its last candidacy and leadership
 	stale      bool       // the candidacy is not for a later term than that
+	labelled   int        // the last term in which its role label was withdrawn
 	started    bool
 }
 
@@ -196,7 +203,8 @@ func auditRun(r *run) *audit {
 		if a.complete(a.nodes[node], s) == nil {
 			continue
 		}
-		if !s.hearsay && s.node != "" {
+		if !s.hearsay && s.node != "" && (s.doubt == "" || !s.label || s.kind != statesLeader) {
+			a.victories.add(a.nodes[node], s)
 			a.track(a.nodes[node], s)
 		}
 		switch {
@@ -217,6 +225,7 @@ func auditRun(r *run) *audit {
 		}
 		a.checked = append(a.checked, s)
 	}
+	a.checkVictories()
 	a.count()
 	return a
 }
@@ -301,6 +310,9 @@ func (a *audit) unique(c claim, s *statement) {
 		if first == nil {
 			a.first[c] = s
 			continue
+		}
+		if first.doubt != "" && s.doubt == "" { // a doubtful statement must not hide a later contradiction
+			a.first[c] = s
 		}
 		x, y := first.answer(c.kind), s.answer(c.kind)
 		switch {

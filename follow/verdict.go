@@ -270,6 +270,9 @@ func (a *audit) contradicts(line *Line) bool {
 func (v *validator) conflict(log *Log, c *Conflict, r *run, audit *audit) *Answer {
 	mixed, doubt := cmp.Or(r.mixed, audit.mixedAt(c.Later)), c.doubt()
 	separation, boundary := r.separation([]*Line{c.Earlier}, c.Later)
+	if c.guess {
+		mixed = cmp.Or(mixed, r.apart(c.Earlier, c.Later))
+	}
 	a := v.blank(log)
 	a.Conflict = c
 	step := "states " + c.statements[1].kind

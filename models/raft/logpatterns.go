@@ -9,6 +9,12 @@ import (
 const (
 	denials   = `(?i)\b(?:no|not|cannot|never)\b|n't|refus|reject|den[yi]|already|false|fail`
 	snapshots = `(?i)snap|compact|快照`
+
+	become = `(?:\bbec[oa]m\w* ?(?:to )?|\b(?:convert|turn|chang|switch|transit|promot)\w*(?: [\w ]*?\b(?:in)?to)? |` +
+		`(?:follower|candidate)\W*(?:>|→|\bto)\W*)(?:the |a )?(?:new )?(?:state ?)?`
+	leadsNow = `\b(?:is|am|'m|now|elected(?: as)?) (?:now )?(?:the |a )?(?:new )?leader`
+	wins     = `\bw[io]ns? (?:the |for )?(?:election|leader)`
+	nodeWord = `(?:[Ss]erver?|[Nn]ode|[Pp]eer|[Rr]aft|me)`
 )
 
 // logVocabulary recognises the lines and keys that the patterns should have read.
@@ -65,9 +71,19 @@ var logPatterns = strings.NewReplacer(
 	"{role}", `(?i:follower|candidate|leader)`,
 	"{anyPeer}", `(?:the )?[a-z]*[ :=\[(#-]{0,3}(?<from>\d+)\b`,
 	"{thenTerm}", `(?:\D*\bT(?:erm)?[ :=]*(?<term>\d+))?`,
-	"{become}", `(?:\bbec[oa]m\w* ?(?:to )?|\b(?:convert|turn|chang|switch|transit|promot)\w*(?: [\w ]*?\b(?:in)?to)? |`+
-		`(?:follower|candidate)\W*(?:>|→|\bto)\W*)(?:the |a )?(?:new )?(?:state ?)?`,
-	"{word}", `(?:[Ss]erver?|[Nn]ode|[Pp]eer|[Rr]aft|me)`,
+	"{become}", become,
+	"{isLeader}", leadsNow,
+	"{wins}", wins,
+	"{victory}", `(?:`+become+`leader|`+leadsNow+`|`+wins+`)`,
+	"{word}", nodeWord,
+	"{named}", `(?:\b(?:`+nodeWord+`|candidate)[ :=(\[-]{0,2}|\bS)`,
+	"{reports}", `(?:[,;]|\d\W?:|\b(?:that|says|sees|saw|knows|thinks|believes|learn\w*|finds|found))`,
+	"{about}", `(?<about>\d{1,3})[\])]?(?: term \d+:)? (?:has |was )?`,
+	"{pause}", `(?:$|[,.]| (?:in|at|for) )`,
+	"{unless}", `\b(?:whether|should|would|might|try|tries|trying|will|if)\b`,
+	"{never}", `(?:\b(?:not?|cannot|never|fail\w*|unable|who|someone|else|before|until|can|may)\b|n't )`,
+	"{aims}", `\b(?:need|want|attempt|hop[ei]|wait)\w* (?:\w+ )*to `,
+	"{refuses}", `\b(?:not?|cannot|never|unable|refus\w*|reject\w*|den[yi]\w*|declin\w*)\b`,
 	"{ownTerm}", `\W{1,4}(?:at |in )?(?:current ?|cur)?T(?:erm)?\W{0,3}(?<currentTerm>\d+)`,
 	"{subject}", `\W?(?:state of )?(?:S|[pn]|(?:rf\.)?(?:server?|node|peer|raft|me|id)\W{0,3})?(?<node>\d{1,3})`,
 	"{stop}", `(?:$|[,.!:({\[]| [(\[]| (?:now|in|at|for|of|with|term)\b)`,
@@ -160,14 +176,22 @@ const guessPatterns = `
 (?i){begin}(?:raft )?{self} (?:{grants}|vot(?:e|ing) for) {other}{end}    => {grant}true
 (?i){begin}(?:raft )?{self} (?:{leads}|become leader)(?: now)?{end}       => BecomeLeader
 
-# roles that label a line
-(?i)pre-?vot|pre-?candidate|\b(?:whether|should|would|might|try|tries|trying|will|if)\b  =>
-(?i)\bis ?_?leader\W+(?:false|no|0)\b                                     => states term
+(?i)pre[-_ ]?(?:vot|candidate|elect)                                      =>
+
+# A victory is read by its own clause: one that is denied, one of another node, or one of the writer.
+(?i)\bis ?_?leader\W+(?:false|no|0)\b|{victory} ?[=:?]+ ?(?:false|no)\b   => states term
+(?i)(?:(?:{never}|{unless}) ?(?:\w+ ){0,3}|{aims}){victory}               => states term
+(?i){isLeader}\W+(?:[a-z]+ ){0,3}(?:step\w* down|{become}follower)        => states term
+(?i)(?<doubt>{unless}).*{victory}                                         => states leader
+(?i)\b(?:new|elected|chang\w*) leader(?: to|:| is)? {named}?(?<about>\d{1,3}){pause}  => states leader
+(?i)(?:{named}|{reports} ){about}(?:{victory}{stop}|is_?leader\W+true)    => states leader
+(?i)(?:[,;:\]!\d]|\b(?:and|so|then)) (?:I )?(?:{become}leader|{wins})(?:{stop}| after)  => states leader
+(?i){unless}                                                              =>
 (?i)\bis ?_?leader\W+true\b                                               => states leader
 
 # votes
 (?i)voted for \S+ (?:previously|before)\b.*\bvotes for {anyPeer}          => states vote
-(?i)(?:\b(?:not?|cannot|refus\w*|reject\w*|den[yi]\w*)\b|n't ).*vot       => states term
+(?i)(?:{refuses}|n't ).*vot|\bvote (?:to|for) [\w ]+[?:=] ?no\b           => states term
 (?i)(?:already |\bha(?:s|ve|d) |'ve |\b(?:as|since|because) (?:\w+ )?|[,(] ?)voted for  => states term
 (?i){asks} (?:\w+ ){0,2}(?:request ?)?votes? (?:to|for|from|request)  => states term
 (?i)\bgot vote|\bvote from |vote granted by |\bvote\w* (?:to|for) .*\b(?:false|denied|rejected|refused)  => states term
@@ -179,8 +203,7 @@ const guessPatterns = `
 (?i)\bleader\W*(?:>|→|\bto\b|is\b|steps? down)                         => states term
 (?i)\bS\d+\b.*\bS\d+ (?:is|has|was|bec|w[io]n).*(?:leader|election)  => states term
 (?i){become}leader|majority for T:?(?<term>\d+)                           => states leader
-(?i)\b(?:is|am|'m|now|elected(?: as)?) (?:now )?(?:the |a )?(?:new )?leader{stop}  => states leader
-(?i)\bw[io]ns? (?:the |for )?(?:election|leader)                          => states leader
+(?i){isLeader}{stop}|{wins}                                               => states leader
 (?i){become}candidate                                                     => states candidate
 (?i)start\w* (?:\w+ )?election ?time                                      => states term
 (?i)\b(?:start|begin|kick)\w* (?:off )?(?:an? |the )?(?:new )?election    => states candidate
