@@ -225,3 +225,57 @@ func TestDriveSetsBesideSequences(t *testing.T) {
 	}
 	driven(t, false, reads("<<{1, 2}, <<>>, <<3>> >>", [][]int{{2, 1}, nil, {3}}), "1 of 1 transitions")
 }
+
+// Two values of the model must not become one of the view: a system that confuses them would pass.
+func TestDriveValuesStayDistinct(t *testing.T) {
+	type entry struct{ Term int }
+	// changes drives a module whose x changes its value, and a system that shows before and then after.
+	changes := func(from, to string, drive func(testing.TB, spec.Checkable)) func(testing.TB) {
+		return func(t testing.TB) {
+			module, err := tla.Model("M.tla", tla.Options{FS: fstest.MapFS{
+				"M.tla": {Data: []byte("---- MODULE M ----\nCONSTANTS s1, c1, Nil\nVARIABLES x, done\n" +
+					"Init == done = FALSE /\\ x = " + from + "\nNext == ~done /\\ done' = TRUE /\\ x' = " + to + "\n====")},
+				"M.cfg": {Data: []byte("INIT Init\nNEXT Next\nCONSTANTS s1 = s1 c1 = c1 Nil = Nil\n")},
+			}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			drive(t, module)
+		}
+	}
+	for _, test := range []func(testing.TB){
+		changes("Nil", "0", shows(0, 0)),
+		changes("s1", "c1", shows(1, 1)),
+		changes("{s1}", "{s1, c1}", shows(map[int]bool{1: true}, map[int]bool{1: true})),
+		changes("<<Nil, 1>>", "<<0, 1>>", shows([]int{0, 1}, []int{0, 1})),
+		changes("Nil", "[term |-> 0]", shows(entry{}, entry{})),
+		changes("{}", "Nil", shows([]int{}, nil)),
+	} {
+		driven(t, true, test, "cannot tell")
+	}
+	for _, test := range []func(testing.TB){
+		changes("Nil", "0", shows(nil, new(0))),
+		changes("Nil", "s1", shows(0, 1)),
+		changes("{}", "{<<s1, 1>>}", shows(nil, map[[2]int]bool{{1, 1}: true})),
+		changes("[i \\in {0} |-> Nil]", "[i \\in {0} |-> s1]", shows(map[int]int{0: 0}, map[int]int{0: 1})),
+	} {
+		driven(t, false, test, "1 of 1 transitions")
+	}
+	// A map without values would compare only the domain of a function, or the length of a sequence.
+	driven(t, true, reads("s1 :> TRUE @@ s2 :> FALSE", map[string]struct{}{"s1": {}, "s2": {}}), "cannot store")
+	driven(t, true, reads("<<7, 8>>", map[int]struct{}{1: {}, 2: {}}), "cannot store")
+}
+
+// shows drives a system whose x is before, and after its only step.
+func shows[V any](before, after V) func(testing.TB, spec.Checkable) {
+	type state struct {
+		Done bool
+		X    V
+	}
+	return func(t testing.TB, model spec.Checkable) {
+		checktest.Drive(t, model, checktest.Driver[*state, state]{
+			New: func(testing.TB) *state { return &state{X: before} }, Read: func(s *state) state { return *s },
+			Actions: map[string]any{"Next": func(s *state) { *s = state{true, after} }}, Budget: 10,
+		})
+	}
+}

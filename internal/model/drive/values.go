@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,7 +40,7 @@ func (m *model) shown(state string) machine.Value {
 }
 
 // state returns an encoded state as a value of type t. It adds the positions of sets to sets, unless that is nil.
-func (m *model) state(state string, t reflect.Type, sets positions) (reflect.Value, error) {
+func (m *model) state(state string, t reflect.Type, sets *positions) (reflect.Value, error) {
 	own := m.states.State(m.states.Decode([]byte(state)))
 	switch t {
 	case m.State:
@@ -59,14 +60,14 @@ func (m *model) argument(arg any, t reflect.Type) (reflect.Value, error) {
 	out := reflect.New(t).Elem()
 	switch v := reflect.ValueOf(arg); {
 	case m.viewer != nil:
-		return out, positions(nil).decode(m.viewer.ViewArgument(arg), out, "")
+		return out, (*positions)(nil).decode(m.viewer.ViewArgument(arg), out, "")
 	case v.Type().AssignableTo(t):
 		return v, nil
 	case v.CanInt() && setNumber(v.Int(), out),
 		v.CanUint() && v.Uint() <= math.MaxInt64 && setNumber(int64(v.Uint()), out):
 		return out, nil
 	default:
-		return out, positions(nil).decode(m.View(addressable(v)), out, "")
+		return out, (*positions)(nil).decode(m.View(addressable(v)), out, "")
 	}
 }
 
@@ -82,25 +83,64 @@ type position struct {
 	of   reflect.Type
 }
 
-// positions records which slices and maps stand for sets or bags (true), and which slices for sequences whose order
-// matters (false).
-type positions map[position]bool
+// positions records what the parts of a view stand for. A nil pointer records nothing.
+type positions struct {
+	// unordered has the slices and maps that stand for sets or bags (true), and the slices that stand for sequences whose
+	// order matters (false).
+	unordered map[position]bool
+	// meanings has the model's atom, or emptyValue, that a Go value stands for.
+	meanings map[stored]string
+}
+
+// stored is a Go value at a position whose path has indexes too, as in ".A[1].B".
+type stored struct {
+	position
+	identity string
+}
+
+const emptyValue = "an empty or zero value"
+
+var indexes = regexp.MustCompile(`\[\d+\]`)
+
+func element(path string, k int) string { return path + "[" + strconv.Itoa(k) + "]" }
 
 // note records what stands at a position. It fails if no one way to compare is right for all values there.
-func (p positions) note(at position, unordered bool) error {
+func (p *positions) note(at position, unordered bool) error {
 	if p == nil {
 		return nil
 	}
-	if was, known := p[at]; known && was != unordered {
+	at.path = indexes.ReplaceAllString(at.path, "")
+	if was, known := p.unordered[at]; known && was != unordered {
 		return fmt.Errorf("%sa %v stands for both sets and sequences; give them different fields, or use Expect",
 			prefix(at.path), at.of)
 	}
-	p[at] = unordered
+	p.unordered[at] = unordered
 	return nil
 }
 
-// decode stores a value of the model in out, which is at the given path.
-func (p positions) decode(v machine.Value, out reflect.Value, path string) error {
+// decode stores a value of the model in out, which is at the given path. It fails if the result has stood for another
+// atom there, as 0 may for both Nil and 0.
+func (p *positions) decode(v machine.Value, out reflect.Value, path string) error {
+	if err := p.store(v, out, path); err != nil || p == nil {
+		return err
+	}
+	meaning := emptyValue
+	if v.Kind == machine.AtomValue {
+		meaning = v.String()
+	} else if !out.IsZero() && (out.Kind() != reflect.Map || out.Len() > 0) {
+		return nil
+	}
+	at := stored{position{path, out.Type()}, identity(out, nil)}
+	if was, known := p.meanings[at]; known && was != meaning {
+		return fmt.Errorf("%sa %v cannot tell %s from %s; use a pointer, a string or Expect",
+			prefix(path), at.of, was, meaning)
+	}
+	p.meanings[at] = meaning
+	return nil
+}
+
+// store is decode without the check of the result.
+func (p *positions) store(v machine.Value, out reflect.Value, path string) error {
 	t := out.Type()
 	list := t.Kind() == reflect.Slice || t.Kind() == reflect.Array
 	if list {
@@ -139,7 +179,11 @@ func (p positions) decode(v machine.Value, out reflect.Value, path string) error
 			out.Set(reflect.MakeSlice(t, len(v.Elems), len(v.Elems)))
 		}
 		for k, e := range v.Elems {
-			if err := p.decode(e, out.Index(k), path); err != nil {
+			at := path
+			if !unordered {
+				at = element(path, k)
+			}
+			if err := p.decode(e, out.Index(k), at); err != nil {
 				return err
 			}
 		}
@@ -163,6 +207,7 @@ func indexed(v machine.Value) machine.Value {
 }
 
 func prefix(path string) string {
+	path = indexes.ReplaceAllString(path, "")
 	if path == "" {
 		return ""
 	}
@@ -179,7 +224,7 @@ func field(v reflect.Value, k int) reflect.Value {
 
 // record fills each field of out from the field of v with its name. If own is valid it is v as a Go value, whose fields
 // are used if they have the right type.
-func (p positions) record(v machine.Value, out reflect.Value, path string, own reflect.Value) error {
+func (p *positions) record(v machine.Value, out reflect.Value, path string, own reflect.Value) error {
 	var names []string
 	for _, f := range v.Fields {
 		names = append(names, f.Name)
@@ -216,7 +261,7 @@ func (p positions) record(v machine.Value, out reflect.Value, path string, own r
 }
 
 // mapping fills a map from a function, a record, a sequence, an array or a set.
-func (p positions) mapping(v machine.Value, out reflect.Value, path string) error {
+func (p *positions) mapping(v machine.Value, out reflect.Value, path string) error {
 	var keys, values []machine.Value
 	for k, f := range v.Fields {
 		keys, values = append(keys, machine.Value{Atom: f.Name}), append(values, f.Value)
@@ -239,8 +284,8 @@ func (p positions) mapping(v machine.Value, out reflect.Value, path string) erro
 	for k := range keys {
 		key, value := reflect.New(t.Key()).Elem(), reflect.New(t.Elem()).Elem()
 		err := p.decode(keys[k], key, path)
-		if err == nil && t.Elem().Size() > 0 {
-			err = p.decode(values[k], value, path)
+		if err == nil && (t.Elem().Size() > 0 || v.Kind != machine.SetValue) {
+			err = p.decode(values[k], value, element(path, k))
 		}
 		if err != nil {
 			return err

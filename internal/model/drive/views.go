@@ -14,11 +14,12 @@ type views struct {
 	model  *model
 	of     reflect.Type
 	expect reflect.Value // the driver's function, or invalid
-	sets   positions
+	sets   *positions
 }
 
 func newViews(m *model, c *Config) (*views, error) {
-	v := &views{model: m, of: c.View, expect: reflect.ValueOf(c.Expect), sets: positions{}}
+	v := &views{model: m, of: c.View, expect: reflect.ValueOf(c.Expect)}
+	v.sets = &positions{unordered: map[position]bool{}, meanings: map[stored]string{}}
 	if t := reflect.TypeOf(c.Expect); t != nil && (t.Kind() != reflect.Func || v.expect.IsNil() ||
 		t.NumIn() != 1 || t.NumOut() != 1 || t.Out(0) != c.View) {
 		return nil, fmt.Errorf("the driver's Expect is %v; expected a function from the model's state to %v", t, c.View)
@@ -70,7 +71,7 @@ func empty(a, b any) bool {
 // For a diff, sets become sorted lists, so that it marks only the members that differ.
 func (v *views) options(path string, diff bool) cmp.Options {
 	all := cmp.Options{cmp.Exporter(func(reflect.Type) bool { return true }), cmp.FilterValues(empty, cmp.Ignore())}
-	for set, unordered := range v.sets {
+	for set, unordered := range v.sets.unordered {
 		if k := set.of.Kind(); !unordered || k != reflect.Slice && k != reflect.Array && k != reflect.Map {
 			continue
 		}
