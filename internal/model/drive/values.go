@@ -125,7 +125,8 @@ func (p *positions) decode(v machine.Value, out reflect.Value, path string) erro
 		return err
 	}
 	meaning := emptyValue
-	if v.Kind == machine.AtomValue {
+	nilCollection := v.Atom == nil && (out.Kind() == reflect.Slice || out.Kind() == reflect.Map) // equals an empty one
+	if v.Kind == machine.AtomValue && !nilCollection {
 		meaning = v.String()
 	} else if !out.IsZero() && (out.Kind() != reflect.Map || out.Len() > 0) {
 		return nil
