@@ -82,16 +82,23 @@ func (c Consistency) graphOnly() bool {
 func (c Consistency) inTurn() bool { return c == Sequential || c == Causal }
 
 // forgetLate forgets answers that came after their clients had called another operation: no order of what a client
-// did has a place for them. What was refused had no effect all the same.
-func forgetLate(operations []Operation) {
+// did has a place for them. What was refused had no effect all the same. Porcupine's operations have no late answers:
+// if they overlap, their ClientId, which is optional, does not tell clients apart.
+func forgetLate(operations []Operation) error {
 	last := map[string]*Operation{}
 	for k := range operations {
 		o := &operations[k]
 		if before := last[o.Client]; before != nil && !before.precedes(o) {
+			if before.whole && before.Answered() {
+				const text = "client %s: %s and %s overlap or touch, but this model needs the order of each client; " +
+					"check ClientId, Call and Return"
+				return fmt.Errorf(text, o.Client, before, o)
+			}
 			before.Return = Never
 		}
 		last[o.Client] = o
 	}
+	return nil
 }
 
 // inPlaces returns the operations with their events in the order in which they were read, so that no two are at the
@@ -187,7 +194,9 @@ func checkHistory(ctx context.Context, s Specification, operations []Operation, 
 	}
 	sortByCall(operations)
 	if o.Consistency.inTurn() {
-		forgetLate(operations)
+		if err := forgetLate(operations); err != nil {
+			return nil, err
+		}
 	}
 	if !slices.ContainsFunc(operations, func(o Operation) bool { return o.Answered() }) {
 		r, err := check(limits, &s, operations, Linearizable, false)

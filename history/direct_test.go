@@ -186,7 +186,24 @@ func TestWorkloads(t *testing.T) {
 	}
 	sent := done("broadcast", "1", "1") + done("broadcast", "2", "2") + ednEvents("7 invoke read nil", "7 ok read []")
 	added := done("add", "2", "2") + done("add", "-5", "-5") + ednEvents("7 invoke add 10")
+	// gset has a stale read and a timed-out one, and from a given second on the unmarked reads of two other clients.
+	gset := func(second int, last string) (text string) {
+		for k, e := range []string{
+			"0 invoke add 1", "0 ok add 1", "1 invoke read nil", "1 ok read []", "1 invoke read nil", "1 info read nil",
+			"0 invoke read nil", "0 ok read [1]", "3 invoke read nil", "3 ok read " + last,
+		} {
+			f := strings.Fields(e)
+			const format = "{:index %d, :time %d%09d, :process %s, :type :%s, :f :%s, :value %s}\n"
+			text += fmt.Sprintf(format, k, max(1, k/6*second), k, f[0], f[1], f[2], f[3])
+		}
+		return text
+	}
 	for _, test := range [][2]string{
+		{gset(11, "[1]"), "set eventual holds"},
+		{"not an event\n" + gset(11, "[1]"), "set eventual holds"},
+		{gset(11, "[]"), "set eventual violated the read lacks 1"},
+		{gset(2, "[1]"), "set linearizable violated"},
+		{done("add", "1", "1") + done("read", "nil", "[]") + final(0, "[1]"), "set eventual holds"},
 		{sent + final(0, "[2 1 1]") + final(1, "[1 2]"), "broadcast eventual holds"},
 		{sent + final(0, "[2 1]") + final(1, "[1]"), "broadcast eventual violated the read lacks 2"},
 		{sent + final(0, "[1 2 3]"), "broadcast eventual violated the read has 3, which had not been added"},
@@ -238,8 +255,25 @@ func TestPorcupineOperations(t *testing.T) {
 		{op(put, 10, "", 5), "line 1: the operation's Return (5) precedes its Call (10)"},
 		{op(put, 10, `"Swapped":true`, 20), `line 1: unsupported field "swapped" in Output`},
 		{op(put, 10, `"Ok":false`, 20), `line 1: unsupported field "ok" in Output`},
+		{op(get, 10, `"Value":0,"Err":"ErrNoKey"`, 20) + op(put, 30, "", 40), "holds"},
+		{op(`"Op":"dequeue"`, 10, `"Value":0,"Found":false`, 20), "holds"},
+		{op(`"Op":"cas","Value":[1,2]`, 10, `"Found":false`, 20), `line 1: unsupported field "found" in Output`},
 		{op(`"Op":7`, 10, "", 20), "line 1: unsupported Input"},
 		{op(put, 10, "", 20) + done("read", "nil", "1"), "line 2: an event among Porcupine's operations"},
+	})
+	const overlap = "client 0: get x -> b and get x -> a overlap"
+	written, late := op(put, 10, "", 20)+op(get, 30, `"Value":"b"`, 40), `"Value":"a"`
+	expectOutcomes(t, Sequential, [][2]string{
+		{written + op(get, 35, late, 50), overlap},
+		{written + op(get, 40, late, 50), overlap},
+		{written + op(get, 41, late, 50), "violated"},
+		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, late, 40), "holds"},
+	})
+}
+
+func TestAddNeedsAnAmount(t *testing.T) {
+	expectOutcomes(t, Linearizable, [][2]string{
+		{done("add", "nil", "nil") + done("read", "nil", "1"), "an add has no value"},
 	})
 }
 

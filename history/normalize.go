@@ -36,6 +36,12 @@ func (s *Specification) normalize(operations []Operation) (_ []Operation, err er
 			return nil, errors.New("the history appends elements and reads lists, but a register appends text; use --spec list")
 		}
 	}
+	if s.builtIn() == "counter" {
+		noAmount := func(step Step) bool { return step.Name == "add" && isNull(step.Input) }
+		if slices.ContainsFunc(operations, func(o Operation) bool { return slices.ContainsFunc(o.Steps, noAmount) }) {
+			return nil, errors.New("an add has no value; expected the integer that it adds")
+		}
+	}
 	if s.builtIn() == "queue" {
 		return expandDrains(operations)
 	}

@@ -29,6 +29,7 @@ type pairing struct {
 	open         map[string]int // the operation that a client waits for
 	transactions map[string]bool
 	keys         keyNames
+	rest         recovery
 }
 
 // pair joins each call with its result to an operation.
@@ -37,6 +38,9 @@ func pair(events []event) ([]Operation, error) {
 	implicit, previous := completionsOnly(events), map[string]int{}
 	for place := range events {
 		e := &events[place]
+		if n, ok := e.stamp.(json.Number); ok && e.index != nil {
+			e.nanos, _ = n.Int64() // 0 if it is a fraction
+		}
 		var err error
 		if client, call := e.names(); implicit && client != nemesis {
 			start := previous[client]
@@ -87,6 +91,7 @@ func (p *pairing) add(e *event, place int) error {
 // finish returns the operations that did not fail.
 func (p *pairing) finish() []Operation {
 	p.keys.disambiguate()
+	p.rest.markFinal(p.operations)
 	var failed []Operation
 	kept := p.operations[:0]
 	for k, o := range p.operations {
@@ -110,7 +115,8 @@ func (p *pairing) invoke(e *event, call string, o Operation) (err error) {
 	if _, waits := p.open[call]; waits && o.Client == anonymous {
 		return errors.New("event has no process field, which is required because transactions overlap")
 	}
-	o.Return, o.transaction, o.final = Never, p.transactions[e.F], e.final
+	o.Return, o.transaction, o.final, o.whole = Never, p.transactions[e.F], e.final, e.whole
+	p.rest.observe(e, len(p.operations))
 	if !o.transaction {
 		o.Steps = []Step{{Name: e.F, Input: encode(e.Value)}}
 		if e.Key != nil {
@@ -136,6 +142,7 @@ func (p *pairing) respond(e *event, call string, place int) (err error) {
 		return fmt.Errorf("client %v: response to %s without a pending invocation", e.Process, e.F)
 	}
 	delete(p.open, call)
+	p.rest.observe(e, len(p.operations))
 	o := &p.operations[k]
 	if o.transaction && o.Steps == nil && isTransaction(e.Value) { // it was invoked without its accesses
 		o.Steps, err = transactionSteps(e.Value, &p.keys)

@@ -83,20 +83,24 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	if version != nil {
 		call.Value = []any{call.Value, version}
 	}
+	failure := out.take("err", "error")
+	if failure == "ErrNoKey" {
+		response.Value = nil // not the zero value of its Go type
+	}
 	if version != nil && readNames[name] {
 		response.Value = []any{response.Value, cmp.Or(versioned, any(json.Number("0")))}
 	}
-	if readNames[name] && out.take("exists", "found") == false {
+	// For a cas, the field might say whether it took effect. It is left over, and so is an error.
+	if name != "cas" && out.take("exists", "found") == false && (readNames[name] || name == "dequeue") {
 		response.Value = nil
 	}
-	switch failure := out.take("err", "error"); {
+	switch {
 	case failure == nil || failure == "" || failure == "OK" || failure == "ErrNoKey" && readNames[name]:
 	case failure == "ErrVersion" || failure == "ErrNoKey" && version != nil:
 		response.Type = refused
 	default:
 		response.Type = "info"
 	}
-	out.take("exists", "found") // of an update
 	if out.take("unknown") == true {
 		response.Type = "info"
 	}

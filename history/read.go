@@ -120,6 +120,7 @@ type event struct {
 	hints []hint // if it has no time
 	at    int    // its position in the history
 	final bool   // see Operation
+	nanos int64  // its time, if it has an index and an integer time as Jepsen's events do; otherwise at most 0
 	whole bool   // it is half of an operation that the file has as one map
 }
 

@@ -58,6 +58,9 @@ func readStream(ctx context.Context, text string) ([]Operation, bool) {
 		case time > -2 || s.time >= 0 || s.extra:
 			return nil, false
 		}
+		if s.index >= 0 {
+			e.nanos = s.time
+		}
 		if e.at = place; e.F == "txn" || isTransaction(e.Value) || p.add(e, place) != nil {
 			break
 		}

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"sort"
+	"time"
 
 	"github.com/mcheck/mcheck/spec"
 )
@@ -66,13 +67,46 @@ func UniqueID() spec.Model[Members] {
 	}
 }
 
-// DefaultConsistency returns the model that a workload promises: Eventual for broadcasts, and for counters with reads
-// that are marked as final, as Maelstrom's are; otherwise Linearizable.
+// DefaultConsistency returns the model that a workload promises: Eventual for broadcasts, and for counters and
+// growing sets that end with final reads, as Maelstrom's do; otherwise Linearizable.
 func DefaultConsistency(s Specification, operations []Operation) Consistency {
-	if name := s.builtIn(); name == "broadcast" || name == "counter" && hasFinal(operations) {
+	if s.builtIn() == "broadcast" || s.accumulates() && hasFinal(operations) && usageOf(operations).only("add", "read") {
 		return Eventual
 	}
 	return Linearizable
+}
+
+// minRecovery is a little less than the ten seconds that Maelstrom waits before the final reads.
+const minRecovery = 9 * time.Second
+
+// recovery finds the final reads of Maelstrom's g-set workload, which have no mark. They follow a pause of all clients.
+type recovery struct {
+	latest int64 // the time of the previous event of a client
+	first  int   // the first operation after the pause, if only plain reads have followed; otherwise 0
+}
+
+// observe takes the next event of a client, which follows the invocations of so many operations.
+func (r *recovery) observe(e *event, operations int) {
+	switch {
+	case e.Type != "invoke":
+	case e.F != "read" || e.Value != nil || e.Key != nil:
+		r.first = 0
+	case r.first == 0 && r.latest > 0 && time.Duration(e.nanos-r.latest) >= minRecovery:
+		r.first = operations
+	}
+	r.latest = e.nanos
+}
+
+// markFinal marks the reads after the pause, if the operations are those of a growing set and none has a mark.
+func (r *recovery) markFinal(operations []Operation) {
+	if r.first == 0 || hasFinal(operations) {
+		return
+	}
+	if u := usageOf(operations); u.only("add", "read") && !u.scalars {
+		for k := r.first; k < len(operations); k++ {
+			operations[k].final = true
+		}
+	}
 }
 
 func hasFinal(operations []Operation) bool {
