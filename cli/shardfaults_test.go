@@ -109,7 +109,7 @@ func TestLabShardFaults(t *testing.T) {
 	with("PATH", statusHolds, bySubmission+"1/1")
 	expectMerge(t, p, statusIncomplete, "failed 1 first error good compiles here")
 	runWords(t, p, statusHolds, bySubmission+"1/1")
-	expectMerge(t, p, statusFailed, "bad,ERROR,1,")
+	expectMerge(t, p, statusFailed, "bad,FAILED,1,")
 	putFile(t, "good/raft1/x.go", "package raft\n")
 	expectMerge(t, p, statusIncomplete, "other inputs 1 ")
 	if err := os.RemoveAll("good"); err != nil {

@@ -134,7 +134,8 @@ func (t *trial) instead(calls []*call, impossible *call) (answers []string) {
 			}
 		}
 	}
-	tried, limits := []string{string(literalOf(impossible.Steps[0].Answer))}, t.limits.share(maxShortening).allow(trialWork)
+	tried := []string{string(literalOf(impossible.Steps[0].Answer))}
+	limits := t.limits.share(maxShortening).allow(trialWork)
 	for _, v := range candidates {
 		text := string(literalOf(v))
 		if len(tried) <= maxInstead && limits.Err() == nil && !slices.Contains(tried, text) {
