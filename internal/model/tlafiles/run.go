@@ -42,7 +42,7 @@ func (e *NoConfigError) Error() string {
 	return "there is no configuration, and these flags are missing: " + strings.Join(flags, " ")
 }
 
-// Postcondition, followed by the name of a definition, is the name of the property that a POSTCONDITION becomes.
+// Postcondition begins the name of the property that a POSTCONDITION becomes. The name of its definition follows.
 const Postcondition = "POSTCONDITION "
 
 // ErrExit matches the error with which a specification ends its own run.
