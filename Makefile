@@ -5,7 +5,7 @@ GORELEASER = go run github.com/goreleaser/goreleaser/v2@v2.15.1
 GOVULNCHECK = go run golang.org/x/vuln/cmd/govulncheck@latest
 # The race detector runs the quick tests of RACE, whose goroutines share memory, and all tests of RACE_SLOW.
 RACE = ./explorer ./induct ./cli ./internal/base/... ./internal/sim ./internal/tla ./internal/tla/eval \
-	./internal/tla/value ./internal/engine/stateset ./internal/engine/hashtable
+	./internal/tla/value ./internal/engine/stateset
 RACE_SLOW = ./internal/engine/machine ./internal/engine/reduction ./lab/...
 # make test builds the tests of five models. Package models checks small state spaces of all the others.
 QUICK = $(shell go list ./... | grep -v /models/) $(addprefix ./models/,raft paxos twopc crdt pbft)

@@ -4,54 +4,21 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/engine/numbered"
 )
 
-// This file expands states from the transition cache: the tables of package numbered or, for a model without reductions,
-// the cache of package machine. On a sample of the states it also runs the model's code, and compares.
+// This file expands states from the transition cache of package machine. On the states that are checked for impure code
+// it also runs the model's code, and compares.
 
-// cache is that of one search. Like cacheUser, it does nothing if it is nil.
-type cache struct {
-	states  *numbered.Tables // nil if each worker has a cache of package machine
-	pending []bool           // the witnesses that the tables look for
-}
-
-// newCache returns nil if the model cannot have tables, or if the search needs to know more of steps than the states to
-// which they lead.
-func newCache(s *search) *cache {
-	m := s.machine
-	temporal := s.recording != nil && (!s.plan.measure || len(m.Atoms)+len(m.Fairness) > 0)
-	if s.plan.cacheOff || s.trees != nil || s.opts.Order == Simulate || temporal || s.opts.Variables {
+// newCache returns the transition cache of the worker's interpreter, or nil if the search needs to know more of steps than
+// the states to which they lead.
+func (w *worker) newCache() machine.TransitionCache {
+	s := w.search
+	if s.plan.cacheOff || s.plan.guide != nil || s.trees != nil || s.opts.Order == Simulate || s.recording != nil ||
+		w.cert != nil || s.opts.Variables {
 		return nil
 	}
-	c := &cache{states: m.NewTables(s.opts.tablesSize()), pending: slices.Clone(s.pending)}
-	if c.states == nil {
-		if s.recording != nil || s.plan.guide != nil || m.NewWorker().TransitionCache() == nil {
-			return nil
-		}
-		return c
-	}
-	return c
-}
-
-// prepare is called before a round of so many states.
-func (c *cache) prepare(states int, pending []bool) {
-	if c == nil || c.states == nil {
-		return
-	}
-	if !slices.Equal(c.pending, pending) {
-		copy(c.pending, pending)
-		c.states.Invalidate()
-	}
-	c.states.Prepare(states)
-}
-
-func (c *cache) free() {
-	if c != nil && c.states != nil {
-		c.states.Free()
-	}
+	return w.TransitionCache()
 }
 
 // Limits of the size of a worker's caches for reductions, in bytes. They grow on demand.
@@ -65,209 +32,133 @@ func (o *Options) cacheSize() int {
 	return int(min(mostCaches, max(leastCaches, o.Memory/8/uint64(o.Workers))))
 }
 
-// tablesSize returns the limit for the transition cache, which the workers share.
-func (o *Options) tablesSize() int {
-	if o.Memory == 0 {
-		return int(2 * mostCaches)
-	}
-	return int(min(2*mostCaches, max(leastCaches, o.Memory/8)))
-}
-
 // cacheUse is what the ledger says of the cache.
 func (s *search) cacheUse() *CacheUse {
 	switch {
 	case s.plan.cacheOff:
 		return &CacheUse{Dropped: cacheMismatch{}.Error()}
-	case s.cache == nil || s.totals.watched == s.totals.expanded:
+	case !s.usesCache || s.totals.watched == s.totals.expanded:
 		return nil
 	}
 	return &CacheUse{Compared: s.totals.watched}
 }
 
-// cacheUser is a worker's access to the cache.
-type cacheUser struct {
-	worker       *worker
-	states       expander
-	images       *numbered.Worker // nil without symmetry
-	made         []byte           // the encoding that the cache has for the new state at hand
-	done         transcript       // of the steps that the model's code takes from the parent
-	known, image likeness
-}
-
-func (c *cache) newUser(w *worker) *cacheUser {
-	if c == nil {
-		return nil
-	}
-	if c.states == nil {
-		return &cacheUser{worker: w, states: newUnreduced(w)}
-	}
-	u := &cacheUser{worker: w, states: c.states.NewWorker(machine.NewJudge(w.Worker), w.cert)}
-	if len(w.search.machine.Symmetric) > 0 {
-		u.images = c.states.NewWorker(machine.NewJudge(w.Worker), nil)
-	}
-	return u
-}
-
-// sampled tells whether a state that is watched for impure code is left to the model's code. The tables watch the code
-// that fills them, so a smaller sample will do where that code is slow: with reductions of messages.
-func (u *cacheUser) sampled(ordinal uint32) bool {
-	return len(u.worker.search.machine.Reductions) == 0 || ordinal < strictStates/32 ||
-		codec.Mix(uint64(ordinal), fewStates)%fewStates == 0
-}
-
-func (u *cacheUser) compares() bool {
-	return u != nil && u.worker.strictly && u.sampled(u.worker.serial())
-}
-
-// expand expands the parent from the cache. It returns false if the cache cannot tell all successors.
-func (u *cacheUser) expand(state []byte) bool {
-	if u == nil || u.compares() {
+// expandCached expands the current state from the cache. It returns false if the cache cannot tell all successors.
+func (w *worker) expandCached(state []byte) bool {
+	if w.cache == nil || w.strictly {
 		return false
 	}
-	w := u.worker
-	if w.identity != nil && (w.search.totals.hazards.identityRead || w.identity.PositionsKnown()) {
+	successors, known := w.cache.Expand(state, w.sink.(machine.BulkSink))
+	if !known {
 		return false
-	}
-	imaged := u.images != nil && (w.search.plan.allImages || w.strictly && w.imaged(w.serial()))
-	x := u.states.Expand(state, imaged)
-	if x == nil || x.Large && w.strictly || imaged && !u.symmetric(state, x) {
-		return false
-	}
-	if w.recorder != nil {
-		w.recorder.open()
-	}
-	successors := 0
-	for a, n := range x.Enabled {
-		w.counts.enabled[a] += n
-		successors += int(n)
-	}
-	for _, r := range x.Refused {
-		w.Refused(r.Step, r.Bound)
-	}
-	sink := w.sink.(machine.BulkSink)
-	for from := 0; from < len(x.Steps); from += machine.MaxSteps {
-		to := min(from+machine.MaxSteps, len(x.Steps))
-		sink.Successors(x.Steps[from:to], x.Fingerprints[from:to])
 	}
 	if successors == 0 {
 		w.Load(state) // end asks whether the state is a deadlock
 	}
 	w.end(successors)
-	if w.recorder != nil {
-		w.recorder.close()
-	}
 	return true
 }
 
-// symmetric reports whether the tables show that an image of the parent behaves as the parent does.
-func (u *cacheUser) symmetric(state []byte, x *numbered.Expansion) bool {
-	own := codec.Hash(state)
-	u.made = u.images.Image(u.made[:0], state, own)
-	y := u.images.Expand(u.made, true)
-	if y == nil || !x.Quiet || !y.Quiet || len(x.Steps) == 0 {
-		return false
-	}
-	u.known.of(x, own)
-	u.image.of(y, own)
-	if !slices.Equal(u.known, u.image) {
-		return false
-	}
-	u.worker.counts.images++
-	return true
-}
-
-// likeness is what renamings do not change of an expansion.
-type likeness []uint64
-
-func (s *likeness) of(x *numbered.Expansion, own uint64) {
-	*s = append(append((*s)[:0], own), x.Fingerprints...)
-	slices.Sort(*s)
-	var steps, refused uint64
-	for _, n := range x.Enabled {
-		steps += n
-	}
-	for _, r := range x.Refused {
-		refused += codec.Mix(uint64(r.Step.Action()), uint64(r.Bound))
-	}
-	*s = append(slices.Compact(*s), steps, refused)
-}
-
-// listen returns the sink for the model's code.
-func (u *cacheUser) listen(sink machine.Sink) machine.Sink {
-	if !u.compares() {
-		return sink
-	}
-	enabled := append(u.done.enabled[:0], make([]uint64, len(u.worker.search.machine.Actions))...)
-	u.done = transcript{Sink: sink, own: u.worker.own, steps: u.done.steps[:0], enabled: enabled}
-	return &u.done
-}
-
-// compare compares the steps that the model's code has taken from the parent with those of the cache.
-func (u *cacheUser) compare(state []byte) {
-	if !u.compares() {
-		return
-	}
-	u.worker.counts.watched++
-	x, done := u.states.Expand(state, false), &u.done
-	if x == nil {
-		return
-	}
-	var known transcript
-	for k, step := range x.Steps {
-		known.add(step, x.Fingerprints[k])
-	}
-	if done.remarks > 0 || done.refused != len(x.Refused) || !slices.Equal(done.enabled, x.Enabled) ||
-		!slices.Equal(done.steps, known.steps) {
+// expandTwice expands the parent by the model's code, and compares the steps with those of the cache.
+func (w *worker) expandTwice(state []byte) (successors int) {
+	w.counts.watched++
+	done, known := &w.done, &w.known
+	done.reset(w)
+	known.reset(w)
+	done.sink = w.sink
+	successors = w.Expand(done, true)
+	if n, ok := w.cache.Expand(state, known); !ok {
+		return successors
+	} else if n != successors || done.remarks > 0 || done.refused != known.refused || !slices.Equal(done.enabled, known.enabled) || !slices.Equal(done.steps, known.steps) {
 		panic(cacheMismatch{})
 	}
+	return successors
 }
 
-// cacheMismatch is what a worker panics with when the model's code does something else than the cache says. Check
-// then searches again without the cache.
+// cacheMismatch is what a worker panics with when the model's code does something else than the cache says. Check then searches
+// again without the cache.
 type cacheMismatch struct{}
 
 func (cacheMismatch) Error() string {
 	return "the model behaved differently for the same node states and messages"
 }
 
-// make makes a new state from the cache. If it returns false, the caller runs the model's code, and then compareMade.
-func (u *cacheUser) make(parent []byte, n *newState, into *block) bool {
-	if u == nil {
+// transcript is a sink that lists the steps that change the state.
+type transcript struct {
+	sink    machine.Sink // to which the steps are passed on, or nil
+	own     uint64       // the parent's fingerprint
+	steps   []transition
+	refused int
+	remarks int      // violations and witnesses
+	enabled []uint64 // steps, by action
+}
+
+// transition is a step and the fingerprint of the state that it leads to.
+type transition struct {
+	step machine.Instance
+	to   uint64
+}
+
+func (t *transcript) reset(w *worker) {
+	n := len(w.search.machine.Actions)
+	*t = transcript{own: w.own, steps: t.steps[:0], enabled: append(t.enabled[:0], make([]uint64, n)...)}
+}
+
+func (t *transcript) Successor(step machine.Instance, fp uint64) {
+	t.enabled[step.Action()]++
+	if t.sink.Successor(step, fp); fp != t.own {
+		t.steps = append(t.steps, transition{step, fp})
+	}
+}
+
+func (t *transcript) Successors(steps []machine.Instance, fingerprints []uint64) {
+	for i, step := range steps {
+		t.steps = append(t.steps, transition{step, fingerprints[i]})
+	}
+}
+
+func (t *transcript) Refused(step machine.Instance, bound int) {
+	if t.refused++; t.sink != nil {
+		t.sink.Refused(step, bound)
+	}
+}
+
+func (t *transcript) Enabled() []uint64                         { return t.enabled }
+func (t *transcript) Cut(step machine.Instance, constraint int) { t.sink.Cut(step, constraint) }
+func (t *transcript) Seen(step machine.Instance, property int) {
+	t.remarks++
+	t.sink.Seen(step, property)
+}
+func (t *transcript) Violated(step machine.Instance, property int, err error) {
+	t.remarks++
+	t.sink.Violated(step, property, err)
+}
+
+// makeCached makes a new state of parent from the cache. If it returns false, the caller runs the model's code, and then
+// compareCached.
+func (w *worker) makeCached(parent []byte, n *newState, into *block) bool {
+	w.cached = w.cached[:0]
+	if w.cache == nil {
 		return false
 	}
-	w := u.worker
-	state, known := u.states.Make(parent, w.step, n.fp)
-	u.made, w.strictly = u.made[:0], w.strictNext(into)
+	made, known := w.cache.Make(w.cached, parent, w.step)
 	if !known {
 		return false
 	}
-	if w.strictly && u.sampled(w.nextSerial(into)) {
-		u.made = append(u.made, state.Encoding...)
+	if w.cached = made; w.strictNext(into) {
 		return false
 	}
-	if !state.Current && (!state.Quiet || w.search.plan.guide != nil || w.measured != nil) {
-		w.Observe(nil)
-		w.Restore(state.Encoding)
-		w.Observe(w.cert)
-	}
-	if w.search.plan.guide.tooFar(w.Worker, w.depth) {
-		return true
-	}
-	into.Data = append(into.Data, state.Encoding...)
-	w.note(w.add(n, into))
-	w.noteHistory(func() (uint64, bool) { return state.WithoutHistory, state.WithoutHistory != 0 })
-	if state.Quiet {
-		w.counts.checked++
-	} else {
-		w.check(w.step)
-	}
-	w.noted()
+	into.Data = append(into.Data, made...)
+	w.add(n, into)
+	w.noteHistory(w.cache)
+	w.strictly = false
+	w.check(w.step)
 	return true
 }
 
-// compareMade compares the encoding of a new state with that from the cache, if the cache has one.
-func (u *cacheUser) compareMade(state []byte) {
-	if u != nil && len(u.made) > 0 && !bytes.Equal(state, u.made) {
+// compareCached compares the encoding of a new state with that from the cache, if the cache has one.
+func (w *worker) compareCached(state []byte) {
+	if len(w.cached) > 0 && !bytes.Equal(state, w.cached) {
 		panic(cacheMismatch{})
 	}
 }

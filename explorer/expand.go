@@ -19,7 +19,10 @@ type worker struct {
 	machine.Worker
 	counts      counts
 	filter      *[filterSize]uint64
-	cache       *cacheUser                              // or nil
+	cache       machine.TransitionCache                 // or nil
+	cached      []byte                                  // the encoding that the cache has for the new state at hand
+	done        transcript                              // of the steps that the model's code takes from a parent
+	known       transcript                              // of those that the cache returns for it
 	staged      [machine.MaxSteps]stateset.Record       // by bulkWorker.Successors, on their way into out
 	outbox      *stateset.Outbox                        // in place of filter, if full states are compared
 	out         *[stateset.Partitions][]stateset.Record // of the block being expanded
@@ -128,7 +131,8 @@ func newWorker(s *search) *worker {
 	if s.plan.measure {
 		w.measured = &measured{state: stateset.NoOrdinal}
 	}
-	w.cache, w.identity = s.cache.newUser(w), s.machine.NewIdentityWatch()
+	w.cache, w.identity = w.newCache(), s.machine.NewIdentityWatch()
+	s.usesCache = w.cache != nil
 	switch bulky := s.trees == nil && s.opts.Order != Simulate && s.plan.partial.within == nil; {
 	case s.recording != nil:
 		w.recorder = newRecorder(w)
@@ -202,7 +206,7 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 		if nearLimit {
 			w.examineOverflows(state)
 		}
-		if w.cache.expand(state) {
+		if w.expandCached(state) {
 			continue
 		}
 		w.Load(state)
@@ -216,23 +220,23 @@ func (w *worker) expand(b *block, slot int, out *[stateset.Partitions][]stateset
 			w.recorder.open()
 		}
 		imaged := w.identity != nil && (w.search.plan.allImages || w.strictly && w.imaged(w.serial()))
-		sink := w.cache.listen(w.sink)
-		if imaged {
-			w.outcomes.begin(w, sink)
-			sink = &w.outcomes
-		}
-		successors := w.Expand(sink, w.strictly)
-		if imaged {
+		switch {
+		case imaged:
+			w.outcomes.begin(w, w.sink)
+			successors := w.Expand(&w.outcomes, w.strictly)
 			w.outcomes.end(successors)
+			w.end(successors)
+		case w.cache != nil && w.strictly:
+			w.end(w.expandTwice(state))
+		default:
+			w.end(w.Expand(w.sink, w.strictly))
 		}
-		w.end(successors)
 		if w.recorder != nil {
 			w.recorder.close()
 		}
 		if w.identity != nil {
 			w.checkSymmetry(state, imaged)
 		}
-		w.cache.compare(state)
 	}
 	w.busy.Store(nil)
 }
@@ -257,11 +261,8 @@ func (w *worker) strict(ordinal uint32) bool {
 func (w *worker) serial() uint32 { return w.parent + w.search.parentShift }
 
 // strictNext is strict for the next state of a block of new ones.
-func (w *worker) strictNext(into *block) bool { return w.strict(w.nextSerial(into)) }
-
-// nextSerial is serial for that state.
-func (w *worker) nextSerial(into *block) uint32 {
-	return into.first + uint32(into.Count) + w.search.newShift
+func (w *worker) strictNext(into *block) bool {
+	return w.strict(into.first + uint32(into.Count) + w.search.newShift)
 }
 
 // imaged tells whether a state that is watched is also compared with a renamed image. That does not depend on the number
@@ -436,7 +437,7 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 			w.beat.Store(uint64(n.index))
 			last, loaded, w.from = *n, false, parent
 		}
-		if w.cache.make(parent, n, into) {
+		if w.makeCached(parent, n, into) {
 			continue
 		}
 		if !loaded {
@@ -459,9 +460,9 @@ func (w *worker) rebuild(round []*block, newStates []newState, into *block) {
 		w.remaking = false
 		start := len(into.Data)
 		into.Data = w.Encode(into.Data)
-		w.cache.compareMade(into.Data[start:])
+		w.compareCached(into.Data[start:])
 		ordinal := w.add(n, into)
-		w.noteHistory(w.WithoutHistory)
+		w.noteHistory(w.Worker)
 		w.note(ordinal)
 		w.check(w.step)
 		w.noted()

@@ -8,14 +8,14 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/stateset"
 )
 
-// noteHistory notes a new state, to find out how many states the history variables
+// noteHistory notes the current state of from, which is new, to find out how many states the history variables
 // cost. If they are not all zero in that state, search.historyFree gets the fingerprint that it would have
 // without them.
-func (w *worker) noteHistory(without func() (uint64, bool)) {
+func (w *worker) noteHistory(from interface{ WithoutHistory() (uint64, bool) }) {
 	if len(w.search.machine.History) == 0 {
 		return
 	}
-	fp, differs := without()
+	fp, differs := from.WithoutHistory()
 	if !differs {
 		return
 	}

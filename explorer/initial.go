@@ -36,7 +36,7 @@ func (w *worker) start(ctx context.Context, into *block) {
 		into.Close(w.search.machine.StateSize)
 		into.digest.add(fp)
 		w.counts.distinct++
-		w.noteHistory(w.WithoutHistory)
+		w.noteHistory(w.Worker)
 		w.note(uint32(ordinal))
 		w.check(machine.Instance(step))
 		w.noted()

@@ -75,7 +75,6 @@ func (s *search) expandAll(ctx context.Context, blocks []*block) bool {
 	for _, made := range s.made {
 		made.Clear()
 	}
-	s.cache.prepare(statesIn(blocks), s.pending)
 	if s.trees != nil {
 		s.trees.Begin(len(blocks))
 	}

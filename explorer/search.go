@@ -26,7 +26,7 @@ type search struct {
 	prefix       *Followed     // the steps after which the search starts, or nil
 	checkpointer *checkpointer // nil without Options.Checkpoints
 	workers      []*worker     // set to nil if a worker hangs and is abandoned
-	cache        *cache        // nil unless the workers use the transition cache
+	usesCache    bool          // the workers use the transition cache
 	began        time.Time
 	share        *share // nil unless the search is distributed
 
@@ -206,7 +206,6 @@ func searchStates(
 		return nil, err
 	}
 	s.makeStateSet()
-	s.cache = newCache(s)
 	for range opts.Workers {
 		w := newWorker(s)
 		s.workers, s.made = append(s.workers, w), append(s.made, w.Representatives())
@@ -257,7 +256,6 @@ func (s *search) free() {
 	s.parents.Free()
 	s.seen.Free()
 	s.historyFree.Free()
-	s.cache.free()
 }
 
 // run makes the initial states, unless it continues from a checkpoint, and runs the search loop. If the search was cut

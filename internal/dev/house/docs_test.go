@@ -210,7 +210,7 @@ var pictures = map[string]string{
 
 // figures are drawn with --picture space-time and --picture states, whose value ends the file's name.
 var figures = map[string]string{
-	"double-vote": "mcheck raft --bug double-vote",
+	"double-vote":  "mcheck raft --bug double-vote",
 	"raft-figure8": "mcheck raft --bug commit-old-term",
 }
 

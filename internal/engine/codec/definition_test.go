@@ -32,7 +32,7 @@ func plainCanonical(l *Layout, fresh func() unsafe.Pointer) []byte {
 	for g := range r.twin {
 		r.twin[g] = g
 	}
-	r.tryTies(fresh)
+	r.tryTies(0, fresh)
 	return r.best
 }
 

@@ -7,30 +7,25 @@ import (
 	"unsafe"
 )
 
-// Parts divides the encodings of a type that has a single slice, which is kept sorted. The parts are the slice's
-// elements and the rest of the value.
+// Parts divides the encodings of a type that has a single slice, which is kept sorted. The parts are
+// the slice's elements, which are encoded as they are in memory, and the rest of the value. The
+// fingerprint is made of the hashes of both.
 type Parts struct {
 	l      *Layout
 	list   *list
-	slice  *node
-	order  *Order  // of the elements
 	before []group // what is encoded before the slice
+	order  *Order  // of the elements
 }
 
 // Parts returns the division of the type's encodings, or nil if they cannot be divided, or if the type's
 // only slice is not at the given offset.
 func (l *Layout) Parts(at uintptr) *Parts {
-	if l.words == nil || len(l.lists) != 1 || l.lists[0].at != at || !l.lists[0].sorted {
+	if l.words == nil || len(l.lists) != 1 || l.lists[0].at != at || !l.lists[0].sorted || !l.lists[0].dense {
 		return nil
 	}
 	k := slices.IndexFunc(l.groups, func(g group) bool { return g.dyn != nil && g.dyn.dyn.kind == kSlice })
-	slice := l.groups[k].dyn.dyn
-	return &Parts{l: l, list: &l.lists[0], slice: slice, order: orderOf(slice.elem), before: l.groups[:k]}
+	return &Parts{l: l, list: &l.lists[0], before: l.groups[:k], order: orderOf(l.groups[k].dyn.dyn.elem)}
 }
-
-// Dense reports whether elements are encoded as they are in memory. Only then do Stride and the methods from
-// Element on apply, except Rest.
-func (p *Parts) Dense() bool { return p.list.dense }
 
 // Stride returns the length of an element.
 func (p *Parts) Stride() int { return int(p.list.stride) }
@@ -39,39 +34,13 @@ func (p *Parts) Stride() int { return int(p.list.stride) }
 func (p *Parts) Split(b []byte) (before, elements, after []byte) {
 	rest := skip(p.before, b)
 	n, w := binary.Uvarint(rest)
-	elements, after = rest[w:], rest[w:]
-	if p.list.dense {
-		after = after[n*uint64(p.list.stride):]
-	}
-	for ; n > 0 && !p.list.dense; n-- {
-		after = skip(p.slice.groups, after)
-	}
-	return b[:len(b)-len(rest)], elements[:len(elements)-len(after)], after
+	end := w + int(n)*p.Stride()
+	return b[:len(b)-len(rest)], rest[w:end], rest[end:]
 }
 
-// First divides encoded elements after the first, and returns its hash. The fingerprint depends on the sum over all.
-func (p *Parts) First(elements []byte) (hash uint64, first, rest []byte) {
-	if p.list.dense {
-		return p.list.term(unsafe.Pointer(&elements[0]), 0), elements[:p.list.stride], elements[p.list.stride:]
-	}
-	rest = skip(p.slice.groups, elements)
-	first = elements[:len(elements)-len(rest)]
-	return Hash(first), first, rest
-}
-
-// AppendElement appends the encoding of an element.
-func (p *Parts) AppendElement(buf []byte, e unsafe.Pointer) []byte {
-	return p.slice.appendElems(buf, e, 1)
-}
-
-// DecodeElement decodes an element into memory that is zero.
-func (p *Parts) DecodeElement(e unsafe.Pointer, b []byte) {
-	p.l.NewScratch().decodeElems(p.slice, e, 1, b)
-}
-
-// Join appends the encoding of what Split divides. n is the number of elements.
-func (p *Parts) Join(buf, before []byte, n int, elements, after []byte) []byte {
-	buf = binary.AppendUvarint(append(buf, before...), uint64(n))
+// Join appends the encoding of what Split divides.
+func (p *Parts) Join(buf, before, elements, after []byte) []byte {
+	buf = binary.AppendUvarint(append(buf, before...), uint64(len(elements)/p.Stride()))
 	return append(append(buf, elements...), after...)
 }
 

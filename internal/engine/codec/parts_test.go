@@ -56,7 +56,7 @@ func TestParts(t *testing.T) {
 		text := unsafe.Slice((*byte)(unsafe.Pointer(&element)), unsafe.Sizeof(element))
 		encoding := l.Append(nil, unsafe.Pointer(&v))
 		before, elements, after := p.Split(encoding)
-		if got := p.Join([]byte("x"), before, v.Set.Len(), elements, after); string(got) != "x"+string(encoding) {
+		if got := p.Join([]byte("x"), before, elements, after); string(got) != "x"+string(encoding) {
 			t.Fatalf("%+v: %x, want %x", v, got, encoding)
 		}
 		if len(elements) != v.Set.Len()*p.Stride() {
@@ -74,8 +74,7 @@ func TestParts(t *testing.T) {
 			v.Set.Add(element)
 			sum := p.Sum(elements) + p.Element(text)
 			elements = append(append(bytes.Clone(elements[:at]), text...), elements[at:]...)
-			got, want := p.Join(nil, before, v.Set.Len(), elements, after), l.Append(nil, unsafe.Pointer(&v))
-			if !bytes.Equal(got, want) || sum != p.Sum(elements) {
+			if got, want := p.Join(nil, before, elements, after), l.Append(nil, unsafe.Pointer(&v)); !bytes.Equal(got, want) || sum != p.Sum(elements) {
 				t.Fatalf("%+v with %v: %x, want %x", v, element, got, want)
 			}
 		}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math/bits"
 	"reflect"
-	"slices"
 	"unsafe"
 )
 
@@ -167,24 +166,6 @@ func (r *Renamer) Types(visit func(first, size int)) {
 			visit(first, r.l.domains[d].Size)
 		}
 	}
-}
-
-// Draw appends a random renaming, which is the identity on no type with several elements, and advances the seed.
-func (r *Renamer) Draw(to []uint8, seed *uint64) []uint8 {
-	to = append(to, make([]uint8, r.Size())...)
-	perm := to[len(to)-r.Size():]
-	r.Types(func(first, size int) {
-		for k := range size {
-			*seed = Mix(*seed, uint64(k)+1)
-			j := int(*seed>>33) % (k + 1)
-			perm[first+k] = perm[first+j]
-			perm[first+j] = uint8(k + 1)
-		}
-		if size > 1 && slices.IsSorted(perm[first:first+size]) {
-			perm[first], perm[first+1] = perm[first+1], perm[first]
-		}
-	})
-	return to
 }
 
 // Rename applies perm (global ordinal -> new ordinal, 1-based within its type)

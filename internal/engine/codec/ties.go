@@ -24,7 +24,7 @@ func (r *Renamer) breakTies(p unsafe.Pointer, fresh func() unsafe.Pointer) []byt
 	if ties > 1 && r.findTwins(fresh) == ties {
 		return r.best
 	}
-	r.tryTies(fresh)
+	r.tryTies(0, fresh)
 	return r.best
 }
 
@@ -66,21 +66,14 @@ func (r *Renamer) renamed(buf []byte, fresh func() unsafe.Pointer) []byte {
 	return r.l.Append(buf[:0], p)
 }
 
-// tryTies keeps in best the least encoding under the orders that the colors allow.
-func (r *Renamer) tryTies(fresh func() unsafe.Pointer) {
-	r.eachOrder(0, func() {
+// tryTies assigns the ranks from global position g on in every way that the colors allow, up to the order of twins,
+// and keeps the least encoding in best.
+func (r *Renamer) tryTies(g int, fresh func() unsafe.Pointer) {
+	if g == r.l.symTot {
 		r.trial = r.renamed(r.trial, fresh)
 		if len(r.best) == 0 || bytes.Compare(r.trial, r.best) < 0 {
 			r.best, r.trial = r.trial, r.best
 		}
-	})
-}
-
-// eachOrder assigns the ranks from global position g on in every way that the colors allow, up to the order of twins,
-// and calls visit with each in perm.
-func (r *Renamer) eachOrder(g int, visit func()) {
-	if g == r.l.symTot {
-		visit()
 		return
 	}
 	var first, last int
@@ -99,29 +92,7 @@ func (r *Renamer) eachOrder(g int, visit func()) {
 		}
 		r.rank[g], r.rank[k] = r.rank[k], r.rank[g]
 		r.perm[first+r.rank[g]] = uint8(g - first + 1)
-		r.eachOrder(g+1, visit)
+		r.tryTies(g+1, fresh)
 		r.rank[g], r.rank[k] = r.rank[k], r.rank[g]
 	}
 }
-
-// Tied reports whether the last call of Arrange or Presort has left the order of some elements open.
-func (r *Renamer) Tied() bool { return r.classes < r.l.symTot }
-
-// Signatures returns, by global ordinal, a summary of where the value at p mentions each element. A renaming only moves
-// these. They are valid until the next call of a method.
-func (r *Renamer) Signatures(p unsafe.Pointer) []uint64 {
-	clear(r.color)
-	clear(r.next)
-	r.signatures(r.ops, p)
-	return r.next
-}
-
-// Colors returns, by global ordinal, the colors by which Arrange orders the elements of the value at p. They are valid
-// until the next call of a method.
-func (r *Renamer) Colors(p unsafe.Pointer) []uint64 {
-	r.colorAlone(p)
-	return r.color
-}
-
-// FirstRenamed returns the global ordinal of the first element of a domain, or -1 if it is not symmetric.
-func (l *Layout) FirstRenamed(domain int) int { return l.symOff[domain] }

@@ -124,6 +124,8 @@ type Memo struct {
 	sets []set
 	most int // of sets
 	room int // for how many more words until there are more sets
+
+	prefetched uint64 // keeps the compiler from removing the read
 }
 
 // set has the words of keys that begin alike, the newest first: as many as fit into a line of the processor's cache.
@@ -156,8 +158,8 @@ func (m *Memo) Get(key uint64) (word uint64, known bool) {
 	return p.word, p.key == key
 }
 
-// Prefetch lets a later Get find the place of a key in the processor's cache.
-func (m *Memo) Prefetch(key uint64) { memory.Prefetch(unsafe.Pointer(m.set(key))) }
+// Prefetch reads the place of a key, so that Get finds it in the processor's cache. The reads for several keys overlap.
+func (m *Memo) Prefetch(key uint64) { m.prefetched = m.set(key)[0].key }
 
 func one(is bool) uint {
 	if is {

@@ -132,7 +132,7 @@ func (w *worker) newTransitionCache() *transitionCache {
 		}
 	}
 	parts := w.layout.Parts(at)
-	if parts == nil || !parts.Dense() {
+	if parts == nil {
 		return nil
 	}
 	c := &transitionCache{w: w, parts: parts, steps: steps.New(w.layout, w.actions), sealing: steps.NewSeal(), changes: make([]changes, len(w.actions))}
@@ -296,7 +296,7 @@ func (c *transitionCache) Make(buf, from []byte, step Instance) (made []byte, kn
 	w.layout.Assign(w.work, c.made.state)
 	w.reduced = nil
 	c.memory = c.parts.Put(w.work, c.key, c.memory)
-	return c.parts.Join(buf, c.made.before, len(c.key)/c.parts.Stride(), c.key, c.made.after), true
+	return c.parts.Join(buf, c.made.before, c.key, c.made.after), true
 }
 
 // WithoutHistory implements TransitionCache.

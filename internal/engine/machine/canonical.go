@@ -229,12 +229,22 @@ func (w *worker) Permuted(seed uint64, n int, quick bool, visit func()) {
 	if w.renamer == nil {
 		return
 	}
-	var perm []uint8
+	perm := make([]uint8, w.renamer.Size())
 	w.was.take(w.parent)
 	defer func() { w.ownNames, w.imaging = false, false }()
 	loaded := w.reduced != nil
 	for range n {
-		perm = w.renamer.Draw(perm[:0], &seed)
+		w.renamer.Types(func(first, size int) {
+			for k := range size {
+				seed = codec.Mix(seed, uint64(k)+1)
+				j := int(seed>>33) % (k + 1)
+				perm[first+k] = perm[first+j]
+				perm[first+j] = uint8(k + 1)
+			}
+			if size > 1 && slices.IsSorted(perm[first:first+size]) { // the identity shows nothing
+				perm[first], perm[first+1] = perm[first+1], perm[first]
+			}
+		})
 		w.parentMem.Copy(w.parent, w.was.state)
 		w.renamer.Rename(w.parent, perm)
 		w.permuted(loaded, quick)

@@ -16,7 +16,7 @@ func (c *transitionCache) enter(e *controlState) {
 	}
 	l := c.w.layout
 	e.state = l.New()
-	c.mem.Decode(e.state, c.parts.Join(nil, e.before, 0, nil, e.after))
+	c.mem.Decode(e.state, c.parts.Join(nil, e.before, nil, e.after))
 	c.size += 2 * int(l.Type.Size())
 	e.rest = c.parts.Rest(e.state)
 	look := l.New()
@@ -30,7 +30,7 @@ func (c *transitionCache) enter(e *controlState) {
 
 // set makes a state of a control state and the given messages, which must not be read.
 func (c *transitionCache) set(on *stage, e *controlState, messages []byte) unsafe.Pointer {
-	c.encoding = c.parts.Join(c.encoding[:0], e.before, len(messages)/c.parts.Stride(), messages, e.after)
+	c.encoding = c.parts.Join(c.encoding[:0], e.before, messages, e.after)
 	on.mem.Decode(on.s, c.encoding)
 	c.w.model.Network.In(on.s).Sealed = c.sealing
 	return on.s

@@ -191,13 +191,8 @@ func (t *Certificate) Load(parent unsafe.Pointer) {
 
 // sendsIn notes that a message was sent, and checks Network.Possible for the local states in s.
 func (t *Certificate) sendsIn(s, m unsafe.Pointer, when string) {
-	t.Sent(m, t.net.Local(s, t.net.Sender(m)), t.net.Local(s, t.net.To(m)), when)
-}
-
-// Sent notes that a message was sent, and checks Network.Possible for the local states of its sender and receiver.
-func (t *Certificate) Sent(m, from, to unsafe.Pointer, when string) {
 	t.send(m)
-	t.causal(m, from, to, when)
+	t.causal(m, t.net.Local(s, t.net.Sender(m)), t.net.Local(s, t.net.To(m)), when)
 }
 
 // Observe records a step from the parent to next, or, before any parent is loaded, the initial state
