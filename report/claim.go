@@ -82,7 +82,7 @@ func readClaim(raw []byte) (*claim, error) {
 	case c.Hidden != "" && c.result["bug"] != "":
 		return nil, fmt.Errorf("result.bug = %s, but the report is blind", brief(c.result["bug"]))
 	}
-	return c, cmp.Or(c.Options.wrong(), c.Program.wrong(), c.contradiction())
+	return c, cmp.Or(c.Options.wrong(c.TLA != nil), c.Program.wrong(), c.contradiction())
 }
 
 // checkFieldNames rejects names that no version writes. Package json ignores case, so a grader's script could read

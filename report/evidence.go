@@ -80,8 +80,8 @@ func (o *options) check() explorer.CheckOptions {
 // maxBits is the largest --bitstate array that evidence may have, in bytes. See also Verifier.Memory.
 const maxBits = 1 << 36
 
-// wrong returns an error for options that no run can have.
-func (o *options) wrong() error {
+// wrong returns an error for options that no run can have. A module has a seed in any search, for its random choices.
+func (o *options) wrong(module bool) error {
 	switch {
 	case !slices.Contains([]explorer.Order{explorer.BFS, explorer.DFS, explorer.Simulate}, o.Order):
 		return fmt.Errorf("options.order = %s; expected bfs, dfs or simulate", brief(o.Order))
@@ -89,7 +89,7 @@ func (o *options) wrong() error {
 		return fmt.Errorf("options.max_depth = %d; expected 0 or more", o.MaxDepth)
 	case o.Bitstate > maxBits:
 		return fmt.Errorf("options.bitstate = %d; expected at most %d", o.Bitstate, uint64(maxBits))
-	case o.Order != explorer.Simulate && (o.Seed != 0 || o.Walks != 0):
+	case o.Order != explorer.Simulate && (o.Seed != 0 && !module || o.Walks != 0):
 		return fmt.Errorf("options: seed = %d and walks = %d; expected 0 unless the run is a simulation", o.Seed, o.Walks)
 	}
 	return nil
