@@ -357,7 +357,7 @@ func (c *check) selectTemporal(m *machine.Machine, opts *explorer.CheckOptions) 
 	samples := opts.Order == explorer.Simulate || c.bitstate.value || c.from.given
 	switch {
 	case tlafiles.Of(c.entry) == nil || len(temporal) == 0 || c.properties != nil || c.liveness.value:
-	case opts.Show != "": // the question is whether a state is reached
+	case c.liveness.given && opts.Show != "": // which selects what is checked
 	case c.liveness.given:
 		others := slices.DeleteFunc(properties(m), func(name string) bool { return slices.Contains(temporal, name) })
 		opts.Properties = append([]string{}, others...)
