@@ -48,6 +48,7 @@ type tcpListener struct {
 	backlog chan *tcpConn
 	closed  chan struct{}
 
+	//lint:ignore U1000 udp.go, which uses it, is built only in a simulation
 	receive func(data []byte, from netip.AddrPort) bool //nolint:unused // of a UDP socket; see udp.go
 
 	mu       sync.Mutex
