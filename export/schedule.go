@@ -14,7 +14,7 @@ import (
 const scheduleFormat = "mcheck schedule 1"
 
 // plan is what a simulated network and its nodes are to do, one thing at a time, to
-// meet the violation, or the witness. docs/guides/counterexamples.md explains how to follow it.
+// meet the violation, or the witness. The package documentation explains how to follow it.
 type plan struct {
 	Format     string      `json:"format"`
 	Model      string      `json:"model"`

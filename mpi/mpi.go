@@ -1,14 +1,3 @@
-// Package mpi lets a model checker distribute one search over the processes of an Open MPI job. Import it in a program
-// that calls cli.Main or cli.Program.Main:
-//
-//	import _ "github.com/mcheck/mcheck/mpi"
-//
-// and start the program with mpirun:
-//
-//	mpirun -n 4 ./mymodel --checkpoint saved
-//
-// Started without mpirun, the program behaves as it does without the import. Building it requires cgo, pkg-config and
-// Open MPI's development files.
 package mpi
 
 import (
