@@ -50,7 +50,7 @@ func (c *Config) Bind(spec *ir.Spec) (warnings []*source.Error, err error) {
 				return nil, err
 			}
 			if overrides {
-				overridden = append(overridden, func() error { return circular(defs, binding) })
+				overridden = append(overridden, func() error { return b.circular(defs, binding) })
 			}
 		}
 	}
@@ -279,10 +279,17 @@ func (b *binder) point(d *ir.Def, params []*ir.Param, binding Binding) ir.Expr {
 	return c
 }
 
-// circular returns an error if an override depends on the definition that it replaces.
-func circular(defs []*ir.Def, binding Binding) error {
+// circular returns an error if an override depends on the definition that it replaces. A constant operator has no
+// definition that could be meant, so it becomes recursive.
+func (b *binder) circular(defs []*ir.Def, binding Binding) error {
 	for _, d := range defs {
-		if used := map[*ir.Def]bool{}; !d.Recursive && uses(d, used)[d] {
+		switch {
+		case d.Recursive || !uses(d, map[*ir.Def]bool{})[d]:
+		case len(d.Params) > 0 && slices.Contains(b.spec.Constants, d):
+			for other := range uses(d, map[*ir.Def]bool{}) {
+				other.Recursive = other.Recursive || uses(other, map[*ir.Def]bool{})[d]
+			}
+		default:
 			return source.Errorf(binding.By.At, "%s cannot replace %s, because it is defined in terms of %[2]s; "+
 				"use the original through an instance of its module, as I!%[2]s", binding.By.Text, binding.Name.Text)
 		}

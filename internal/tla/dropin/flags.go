@@ -199,7 +199,7 @@ func (c *Command) complete() error {
 	if c.Simulate { // TLC's depth counts steps
 		c.Flags = append(c.Flags, "--simulate", "--walks="+c.walks, fmt.Sprint("--max-depth=", depth+1))
 	}
-	if !c.final {
+	if !c.final || c.Simulate { // which has no final check
 		c.Flags = append(c.Flags, "--early-liveness")
 	}
 	if c.workers != "" && c.workers != "auto" {

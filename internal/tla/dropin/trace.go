@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 
 	"github.com/mcheck/mcheck/explorer"
@@ -64,6 +65,9 @@ func (o *Output) writeTrace(cause error) error {
 	text, err := json.Marshal(map[string]any{
 		"counterexample": map[string]any{"action": edges, "state": states}, "vars": names,
 	})
+	if err == nil {
+		err = os.MkdirAll(filepath.Dir(o.Trace), 0o777) // as TLC does
+	}
 	if err == nil {
 		err = os.WriteFile(o.Trace, append(text, '\n'), 0o666)
 	}

@@ -63,6 +63,9 @@ func TestSuccessors(t *testing.T) {
 		// TLC 1.7.4 does not generate states from these.
 		{`x' \subseteq {1} /\ y' = 0`, "{1},0 {},0"},
 		{`(x' \in {2, 3} /\ y' = y) \cdot (y' = x * y /\ UNCHANGED x)`, "2,4 3,6"},
+		// A conjunct beside a composition is about the last state, not the one in between, wherever it stands.
+		{`UNCHANGED y /\ ((x' = 5 /\ y' = 0) \cdot (x' = x + y))`, "5,2"},
+		{`((x' = 5 /\ y' = 0) \cdot (x' = x + y)) /\ UNCHANGED y`, "5,2"},
 	}...) {
 		m := load(t, actionDefs+"Next == "+tc[0], eval.Options{})
 		actions := m.actions()
