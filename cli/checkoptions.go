@@ -44,7 +44,7 @@ func (c *check) options(m *machine.Machine, constants catalog.Constants) (opts e
 		NoReduction: c.noReduction.value,
 		Certify:     c.certify.value,
 		Liveness:    c.liveness.value || c.early.value && c.properties == nil && !c.show.given,
-		Show:        c.show.value,
+		Show:        c.goal(m),
 	}
 	if c.bitstate.value {
 		opts.Bitstate = cmp.Or(opts.Memory/2, defaultBits)

@@ -12,7 +12,7 @@ import (
 // it is fair depends on the state graph, so the check that found it is repeated instead.
 func (c *check) startFrom(from *render.Saved, m *machine.Machine, opts *explorer.CheckOptions) error {
 	asked := c.liveness.value || slices.Contains(c.properties, from.Property) ||
-		c.presents && c.properties == nil && !c.show.given
+		c.presents && c.properties == nil && opts.Show == ""
 	lasso := from.Loop != nil && slices.Contains(temporalNames(m), from.Property) && asked
 	if !lasso {
 		opts.From, opts.States = from.Labels, from.States

@@ -357,7 +357,7 @@ func (c *check) selectTemporal(m *machine.Machine, opts *explorer.CheckOptions) 
 	samples := opts.Order == explorer.Simulate || c.bitstate.value || c.from.given
 	switch {
 	case tlafiles.Of(c.entry) == nil || len(temporal) == 0 || c.properties != nil || c.liveness.value:
-	case c.liveness.given && opts.Show != "": // which selects what is checked
+	case opts.Show != "": // which selects what is checked; a note names the rest
 	case c.liveness.given:
 		others := slices.DeleteFunc(properties(m), func(name string) bool { return slices.Contains(temporal, name) })
 		opts.Properties = append([]string{}, others...)

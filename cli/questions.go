@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -64,18 +65,21 @@ func describeRun(opts *tlafiles.Options, f *pflag.FlagSet, verb string) {
 	}
 }
 
-// showGoal makes a check with one --reach and no other question show a behaviour that reaches the goal.
-func (c *check) showGoal() {
-	if !c.isModule(c.entry) || c.show.given || c.properties != nil || c.continues.value || c.liveness.value {
-		return
+// goal returns the witness that a search is to show: that of --show, or of a --reach that is the only question on the
+// command line. A sweep, and a run in place of TLC, have no trace to show, so there a goal is one more property.
+func (c *check) goal(m *machine.Machine) string {
+	if c.show.given || !c.isModule(c.entry) {
+		return c.show.value
 	}
 	q := &c.module.questions
-	if names := c.witnessNames(); len(q.Reach) == 1 && len(q.Invariants)+len(q.Properties) == 0 && names != nil {
-		c.show.value = "_Goal1"
-		if name := strings.TrimSpace(q.Reach[0]); slices.Contains(names, name) {
-			c.show.value = name
-		}
+	others := len(q.Invariants)+len(q.Properties) > 0 || c.properties != nil || c.liveness.value || c.early.value
+	if len(q.Reach) != 1 || others || c.continues.value || c.ranges != nil || c.tlc != nil {
+		return ""
 	}
+	goals := slices.DeleteFunc(witnesses(m), func(name string) bool {
+		return strings.HasPrefix(name, tlafiles.Postcondition)
+	})
+	return goals[len(goals)-1] // flags follow the statements of the configuration
 }
 
 // alternatives splits the value of a constant in a sweep at its outermost commas, and expands ranges of integers.

@@ -145,6 +145,9 @@ func (r *Result) answer(p *machine.PropertyInfo) {
 	case Incomplete:
 		r.Reason += "; no visited state satisfies " + p.Name
 	case Violated:
+		if r.Violation().Kind != Reached { // an assertion has failed on the way
+			break
+		}
 		r.Verdict, r.Witness, r.Violations = Shown, r.Violation(), nil
 		if w.Found = true; r.Ledger.Order == BFS {
 			w.Depth = len(r.Witness.Trace)

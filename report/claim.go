@@ -119,7 +119,7 @@ func (c *claim) exhaustive() bool {
 func (c *claim) contradiction() error {
 	o, verdict := &c.Options, c.verdict()
 	possible := []explorer.Verdict{explorer.Holds, explorer.Incomplete, explorer.Violated}
-	if o.Show != "" {
+	if o.Show != "" && (c.TLA == nil || textAt(c.result, "violation", "property") != explorer.AssertProperty) {
 		possible = []explorer.Verdict{explorer.Shown, explorer.Incomplete, explorer.NotShown}
 	}
 	violation, all := c.result["violation"], listAt(c.result, "violations")
@@ -166,7 +166,7 @@ func (c *claim) inconsistencies() (out []string) {
 	if from := listAt(c.result, "ledger", "from"); len(from) != len(c.Options.From) {
 		report("result.ledger.from has %d steps, but options.from has %d", len(from), len(c.Options.From))
 	}
-	if c.Options.Order != explorer.BFS || len(c.Options.From)+len(c.Options.States) > 0 {
+	if c.Options.Order != explorer.BFS || len(c.Options.From)+len(c.Options.States) > 0 || c.mayHaveExited() {
 		return out
 	}
 	levels := c.levels()

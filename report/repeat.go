@@ -12,6 +12,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
 	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // run repeats as much of the search as can be compared with the report. It returns an error only if ctx has ended.
@@ -52,7 +53,7 @@ func (c *claim) stopsByItself() bool {
 	o := &c.Options
 	return o.MaxStates > 0 || o.MaxDepth > 0 || o.Bitstate > 0 || o.Order == explorer.Simulate ||
 		len(o.From)+len(o.States) > 0 || c.result["bounded"] != nil || countAt(c.result, "distinct") == 0 ||
-		uncheckedLiveness(o, c.result)
+		uncheckedLiveness(o, c.result) || c.mayHaveExited()
 }
 
 // repeatedSearch reports whether the run may have found a behaviour with confluent sends and searched again without
@@ -159,7 +160,7 @@ func (v *Verifier) repeat(ctx context.Context, c *claim) (Finding, error) {
 		}
 		return f.wrong(c, d.wrong...), nil
 	}
-	c.checked = checkedProperties(&r.Ledger)
+	c.checked = checkedProperties(r.Result)
 	f.rechecked, f.decisive = true, true
 	size := humanize.Comma(int64(r.Distinct)) + " distinct states"
 	if opts.Order == explorer.Simulate {
@@ -172,15 +173,18 @@ func (v *Verifier) repeat(ctx context.Context, c *claim) (Finding, error) {
 	return f, nil
 }
 
-func checkedProperties(l *explorer.Ledger) []string {
-	names := slices.Clone(l.Properties)
-	for _, t := range l.Temporal {
+func checkedProperties(r *explorer.Result) []string {
+	names := slices.Clone(r.Ledger.Properties)
+	for _, t := range r.Ledger.Temporal {
 		if t.Verdict != "" {
 			names = append(names, t.Name)
 		}
 	}
-	if l.Deadlock {
+	if r.Ledger.Deadlock {
 		names = append(names, "no deadlock")
+	}
+	for _, goal := range display.Goals(r) {
+		names = append(names, goal+" is reachable")
 	}
 	return names
 }

@@ -40,13 +40,18 @@ func replay(c *claim, violation any, f Finding) Finding {
 		f.Wrong = []string{err.Error()}
 		return f
 	}
-	m, err := compile(c.entry, c.constants, c.Options.Show)
+	m, err := compileFor(c, violation)
 	if err != nil {
 		return f.failed(c, err)
 	}
+	// Only a deadlock is a claim about the steps after the trace, which the search need not have been able to evaluate.
+	// No step has the empty label, so Replay then reports those that are enabled.
+	asked := labels
+	if textAt(violation, "kind") == string(explorer.Deadlock) {
+		asked = append(slices.Clone(labels), "")
+	}
 	follow := func(same func(int, machine.Value) bool) (*explorer.Replayed, error) {
-		// No step has the empty label, so Replay reports the steps that are enabled at the end.
-		return explorer.Replay(m, append(slices.Clone(labels), ""), unshown(m, states[0]), same)
+		return explorer.Replay(m, asked, unshown(m, states[0]), same)
 	}
 	step := func(k int) string { return fmt.Sprintf("step %d, %s", k, pathElement(labels[k])) }
 	near := map[int][]string{} // by step, how the model's state differs
@@ -78,6 +83,28 @@ func replay(c *claim, violation any, f Finding) Finding {
 		}
 	}
 	return f.wrong(c, near[k]...)
+}
+
+// compileFor compiles the model in which a trace is replayed. Of the properties of a TLA+ module it has only those that
+// the trace is about, since the others need not have a value in its states.
+func compileFor(c *claim, violation any) (*machine.Machine, error) {
+	m, err := compile(c.entry, c.constants, c.Options.Show)
+	if err != nil || m.Interpreted == nil {
+		return m, err
+	}
+	of, property := machine.CompileOptions{Properties: []string{}, Show: c.Options.Show}, textAt(violation, "property")
+	switch {
+	case of.Show != "":
+	case property == explorer.AssertProperty: // which may be in any property that was checked
+		of.Properties = c.Options.Properties
+	case slices.ContainsFunc(m.Properties, func(p machine.PropertyInfo) bool { return p.Name == property }):
+		of.Properties = []string{property}
+	}
+	model, err := build(c.entry, c.constants)
+	if err != nil {
+		return nil, err
+	}
+	return model.Untyped().Compile(of)
 }
 
 // conclude checks that the end of a replayed trace shows what the report claims.

@@ -10,7 +10,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -46,9 +45,6 @@ func Write(ctx context.Context, dir string, subject Subject, result *explorer.Re
 
 // Save is like Write, and returns the paths of the files that it wrote, the PDF first.
 func Save(ctx context.Context, dir string, subject Subject, result *explorer.Result) ([]string, error) {
-	if tlafiles.Of(subject.Entry) != nil && result.Ledger.Order == "" && result.Distinct > 0 { // it has no levels
-		return nil, fmt.Errorf("cannot write a report that could be verified: %w", tlafiles.ErrExit)
-	}
 	evidence, err := evidenceOf(subject, result)
 	if err != nil {
 		return nil, err

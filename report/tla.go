@@ -141,6 +141,12 @@ func usesRunTime(f tlaFile) bool {
 	return runTime.MatchString(f.Name) || runTime.MatchString(f.content())
 }
 
+// mayHaveExited reports whether the claim may be about a run that TLCSet("exit", TRUE) has ended, which has no levels.
+func (c *claim) mayHaveExited() bool {
+	sets := func(f tlaFile) bool { return strings.Contains(f.content(), "TLCSet") }
+	return c.TLA != nil && !c.exhaustive() && len(c.levels()) == 0 && slices.ContainsFunc(c.TLA.Files, sets)
+}
+
 // refusedToday reports whether an error comes from a check of modules that d332c90d did not make.
 func refusedToday(err error) bool {
 	return errors.Is(err, errOldTranslation) || errors.Is(err, tlafiles.ErrMixedTypes)

@@ -66,7 +66,7 @@ func (b *builder) build() (*machine.Model, error) {
 	if err := b.possible(model); err != nil {
 		return nil, err
 	}
-	spec.InOrder = b.features.ordered && b.run.Inputs.Walks == 0
+	spec.InOrder = b.features.ordered && b.run.Inputs.Walks == 0 || b.run.Exit // an assumption may end the run
 	if err := b.properties(model, spec); err != nil {
 		return nil, err
 	}

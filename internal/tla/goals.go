@@ -4,10 +4,12 @@ package tla
 
 import (
 	"slices"
+	"strings"
 	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/library"
 )
@@ -26,6 +28,9 @@ func (b *builder) possible(model *machine.Model) error {
 			return err
 		}
 		p := &machine.Property{Name: n.Text, Kind: machine.KindReachable}
+		if strings.HasPrefix(n.Text, config.GoalStem) { // the name says nothing
+			p.Doc = b.Places[n.Text].Body.Text()
+		}
 		if b.levels.Level(e) == ir.ActionLevel {
 			var holds func(old, next unsafe.Pointer) bool
 			holds, err = b.Step(e)

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -16,6 +17,9 @@ func ofPostcondition(v *explorer.Behaviour) bool {
 	return strings.HasPrefix(v.Property, tlafiles.Postcondition)
 }
 
+// Exited reports whether a TLA+ module has ended its own run before there was a verdict.
+func Exited(r *explorer.Result) bool { return r.Reason == tlafiles.ErrExit.Error() }
+
 // conclude completes the outcome of a search of a TLA+ module that has a postcondition, or has ended its own run.
 // A postcondition counts only if nothing else is violated, and no limit has stopped the search.
 func conclude(
@@ -28,7 +32,7 @@ func conclude(
 	}
 	if exited {
 		r = &explorer.Result{Model: e.Name, Verdict: explorer.Incomplete, Reason: tlafiles.ErrExit.Error()}
-		r.Ledger.Order = o.Order
+		r.Ledger.Order = cmp.Or(o.Order, explorer.BFS)
 	}
 	r.Violations = slices.DeleteFunc(r.Violations, ofPostcondition)
 	r.Ledger.Witnesses = slices.DeleteFunc(r.Ledger.Witnesses, func(w explorer.Witness) bool {

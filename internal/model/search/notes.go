@@ -1,9 +1,11 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
@@ -15,11 +17,31 @@ func (req *Request) notes(e *catalog.Entry, r *Result) []string {
 	if req.Liveness && r.Verdict == explorer.Holds && len(r.Ledger.Temporal) == 0 {
 		notes = append(notes, "--liveness had no effect: "+e.Name+noTemporal)
 	}
+	if left := req.besideGoal(); left != nil {
+		notes = append(notes, "only the goal was searched for; not checked: "+strings.Join(left, ", "))
+	}
 	if r.reductionsMayHideEdit(e) {
 		notes = append(notes, "this verdict may be wrong if you edited a message handler: the search drops messages that "+
 			e.Original.Name+" ignores, which was checked only at smaller constants; confirm it with --certify")
 	}
 	return notes
+}
+
+// besideGoal names what the configuration of a TLA+ module asks for, and the search for one witness leaves out.
+func (req *Request) besideGoal() (names []string) {
+	m := req.Model.Untyped()
+	if req.Options.Show == "" || m.Interpreted == nil {
+		return nil
+	}
+	for _, p := range m.Properties {
+		if name := cmp.Or(p.PartOf, p.Name); name != req.Options.Show && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	if !m.AllowDeadlock {
+		names = append(names, "deadlock")
+	}
+	return names
 }
 
 // reductionsMayHideEdit reports whether an edited copy holds under message reductions that were made for its original

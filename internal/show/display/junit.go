@@ -82,5 +82,5 @@ func (r Run) story(v *explorer.Behaviour) string {
 
 // ChecksNoProperty reports whether the run's verdict is HOLDS although no property was checked.
 func ChecksNoProperty(r Run) bool {
-	return r.Result.Verdict == explorer.Holds && len(held(&r.Result.Ledger)) == 0
+	return r.Result.Verdict == explorer.Holds && len(held(&r.Result.Ledger)) == 0 && Goals(r.Result) == nil
 }

@@ -13,7 +13,10 @@ func Held(run Run) []string { return held(&run.Result.Ledger) }
 // Conclusion states the verdict of a run in sentences, for a document.
 func Conclusion(run Run) string {
 	r, l := run.Result, &run.Result.Ledger
-	explored := " Explored: " + extent(r) + "."
+	explored, goals := " Explored: "+extent(r)+".", Goals(r)
+	if goals != nil {
+		explored = " Reached: " + series(goals, "and") + "." + explored
+	}
 	switch r.Verdict {
 	case explorer.Holds:
 		searched := "HOLDS: mcheck searched " + run.Title()
@@ -22,6 +25,10 @@ func Conclusion(run Run) string {
 			return searched + ", and found no deadlock and no violation of " + series(names, "or") + "." + explored
 		case len(names) > 0:
 			return searched + ", and found no violation of " + series(names, "or") + "." + explored
+		case goals != nil && l.Deadlock:
+			return searched + ", reached every goal, and found no deadlock." + explored
+		case goals != nil:
+			return searched + ", and reached every goal." + explored
 		case l.Deadlock:
 			return searched + ", and found no deadlock. No property was checked." + explored
 		}
@@ -39,6 +46,9 @@ func Conclusion(run Run) string {
 	}
 	if names := held(l); l.Exhausted && len(names) > 0 {
 		return "INCOMPLETE: " + r.Reason + ". These properties hold: " + series(names, "and") + "." + explored
+	}
+	if goals != nil {
+		return "INCOMPLETE: " + r.Reason + "." + explored + " Nothing else is proved."
 	}
 	return "INCOMPLETE: " + r.Reason + ". Nothing is proved." + explored
 }

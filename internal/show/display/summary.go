@@ -35,6 +35,11 @@ func (p *Printer) verdict(run Run) {
 				names = append(names, "no deadlock")
 			}
 			p.list("properties", names, ", ")
+		case Goals(r) != nil:
+			headline("HOLDS", "every goal is reachable in "+run.Title())
+			if r.Ledger.Deadlock {
+				p.Entry("properties", "no deadlock")
+			}
 		case r.Ledger.Deadlock:
 			headline("HOLDS", "no property was checked, only the absence of deadlock, in "+run.Title())
 		default:
@@ -72,6 +77,8 @@ func (p *Printer) undecided(run Run) {
 		for _, v := range r.Bounded {
 			p.reasons(run, v)
 		}
+	case Goals(r) != nil:
+		p.Entry("result", "nothing is proved, except that the goals below were reached")
 	case len(r.Ledger.Properties) > 0:
 		p.Entry("result", "no counterexample was found, but nothing is proved")
 	default:
@@ -82,6 +89,10 @@ func (p *Printer) undecided(run Run) {
 // scope writes how much was explored and what limits the verdict. The ledger has the details.
 func (p *Printer) scope(run Run) {
 	r, l := run.Result, &run.Result.Ledger
+	p.list("reached", Goals(r), ", ")
+	if r.Verdict == explorer.Violated && !l.Exhausted && isModule(r) {
+		p.list("not reached", missingWitnesses(l), ", ")
+	}
 	p.Entry("explored", extent(r))
 	if len(l.From) > 0 {
 		p.Entry("start", "after "+Count(uint64(len(l.From)), "given step")+"; other behaviours were not searched")
@@ -116,8 +127,31 @@ func (p *Printer) scope(run Run) {
 	}
 }
 
-// isModule reports whether a result is that of a TLA+ module, which cannot declare witnesses.
+// isModule reports whether a result is that of a TLA+ module.
 func isModule(r *explorer.Result) bool { return strings.HasSuffix(r.Model, tlafiles.ModuleExt) }
+
+// Goals names the witnesses of a TLA+ module that were reached beside its other properties. Those of a Go model only
+// guard against vacuity, but these are questions that the user has asked.
+func Goals(r *explorer.Result) (names []string) {
+	for _, w := range r.Ledger.Witnesses {
+		if w.Found && isModule(r) && r.Verdict != explorer.Shown {
+			names = append(names, w.Name)
+		}
+	}
+	return names
+}
+
+// beside splits off the unreachable witnesses that follow another violation, which decides the verdict.
+func beside(all []*explorer.Behaviour) (deciding []*explorer.Behaviour, unreachable []string) {
+	for _, v := range all {
+		if v.Kind == explorer.Unreachable && all[0].Kind != explorer.Unreachable {
+			unreachable = append(unreachable, v.Property)
+		} else {
+			deciding = append(deciding, v)
+		}
+	}
+	return deciding, unreachable
+}
 
 // notableCollisionChance is the probability of a fingerprint collision from which the summary mentions it.
 const notableCollisionChance = 1e-4
@@ -305,7 +339,8 @@ func held(l *explorer.Ledger) []string {
 
 // violations writes a verdict line for each violation, with the property and the faulty step.
 func (p *Printer) violations(run Run) {
-	for k, v := range run.Result.Violations {
+	deciding, unreachable := beside(run.Result.Violations)
+	for k, v := range deciding {
 		p.Hanging("VIOLATED: ", soon(run.Result, v), 10)
 		if k == 0 {
 			p.warnings(run.Result)
@@ -313,6 +348,7 @@ func (p *Printer) violations(run Run) {
 		}
 		p.reasons(run, v)
 	}
+	p.list("unreachable", unreachable, ", ")
 }
 
 func (p *Printer) reasons(run Run, v *explorer.Behaviour) {

@@ -88,9 +88,9 @@ func (p *Printer) counterexamples(run Run) {
 	if run.Result.Abridged {
 		return
 	}
-	all := run.Result.Behaviours()
+	all, _ := beside(run.Result.Behaviours())
 	for k, v := range all {
-		if len(all) > 1 {
+		if len(all) > 1 && len(v.Trace) > 0 {
 			p.Linef("%d of %d: %s", k+1, len(all), Headline(v))
 		}
 		if len(v.Trace) > 0 {

@@ -13,6 +13,9 @@ import (
 // definitionMark starts a comment that holds a definition, for an expression that was given as a flag.
 const definitionMark = `\*! `
 
+// GoalStem begins the name of the definition that an expression of Questions.Reach becomes.
+const GoalStem = "_Goal"
+
 var (
 	embedded   = regexp.MustCompile(`(?ms)^-{4,}[ \t]*CONFIG\b[^\n]*\n(.*?)(?:^={4,}|\z)`)
 	identifier = regexp.MustCompile(`^[\w!]+$`)
@@ -109,7 +112,7 @@ func Amend(file *source.File, q tlafiles.Questions, defined func(name string) bo
 	list("INVARIANT", "_Invariant", q.Invariants)
 	list("PROPERTY", "_Property", q.Properties)
 	list("CONSTRAINT", "_Constraint", q.Constraints)
-	list("_POSSIBLE", "_Goal", q.Reach)
+	list("_POSSIBLE", GoalStem, q.Reach)
 	if q.NoDeadlock || len(q.Reach) > 0 && file.Text == "" {
 		drop("CHECK_DEADLOCK")
 		more.WriteString("CHECK_DEADLOCK FALSE\n")

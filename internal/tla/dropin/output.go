@@ -194,7 +194,7 @@ func (o *Output) verdict(r *explorer.Result) (status int) {
 		return status
 	}
 	if r.Verdict != explorer.Holds {
-		if r.Stopped || !o.Simulate && r.Distinct > 0 && r.Reason != tlafiles.ErrExit.Error() {
+		if r.Stopped || !o.Simulate && r.Distinct > 0 && !search.Exited(r) {
 			o.say(general, failure, "There is no verdict: %s.", r.Reason)
 			return statusOther
 		}

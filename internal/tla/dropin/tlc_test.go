@@ -99,7 +99,8 @@ func TestCommandLines(t *testing.T) {
 		{"-dfid 3 E", 255, "There is no verdict"},
 		{"-invlevel x E", 255, "expected a positive integer"},
 		{"-simulate -continue E", 255, "--continue and --simulate cannot be used together"},
-		{"-dumpTrace json no/such.json -config Ring M", 255, "Cannot write the counterexample"},
+		{"-dumpTrace json new/trace.json -config Ring M", 12, "Invariant Small is violated"},
+		{"-dumpTrace json M.tla/trace.json -config Ring M", 255, "Cannot write the counterexample"},
 		{"E -workers", 255, "-workers needs a value"},
 		{"-deadlock --max-depth=2 E", 255, "There is no verdict"},
 		{"-dump states E", 0, "No error"},
@@ -198,19 +199,19 @@ func TestReportNeedsNoStepBeyondTheSearch(t *testing.T) {
 		status              int
 	}{
 		{"N == x' = x + 1 /\\ y' = 6 \\div (2 - x)\nI == x < 2", "INIT Init NEXT N INVARIANT I", 12},
-		{exit, "SPECIFICATION Endless INVARIANT I", 1},
+		{exit, "SPECIFICATION Endless INVARIANT I", 3},
 		{exit + "\nP == <>(x = 9)", "SPECIFICATION Endless INVARIANT I PROPERTY P", 13},
-		{exit + "\nP == TLCGet(\"distinct\") = 0", "SPECIFICATION Endless INVARIANT I POSTCONDITION P", 1},
+		{exit + "\nP == TLCGet(\"distinct\") = 0", "SPECIFICATION Endless INVARIANT I POSTCONDITION P", 10},
 	} {
 		t.Run(c.config, func(t *testing.T) {
 			inCopy(t)
 			write(t, "M.tla", module(c.definitions))
 			write(t, "M.cfg", c.config)
 			status, output := run(t, "report", "M.tla", "--short", "--out", "out")
-			if status != c.status || strings.Contains(output, "cannot write a report") != (status == 1) {
+			if status != c.status {
 				t.Errorf("got status %d, want %d:\n%s", status, c.status, output)
 			}
-			if _, output := run(t, "verify", "out"); status != 1 && !strings.Contains(output, "ok     verdict") {
+			if status, output := run(t, "verify", "out"); status != 0 || !strings.Contains(output, "ok     verdict") {
 				t.Error(output)
 			}
 		})

@@ -22,7 +22,7 @@ type Run struct {
 	Phase Phase
 	// Stats has the counts so far, in the phases InOrder, Again and Finished.
 	Stats Stats
-	// Exit reports that TLCSet("exit", TRUE) was evaluated in the phase InOrder.
+	// Exit reports that TLCSet("exit", TRUE) was evaluated in the phase Loading or InOrder.
 	Exit bool
 	// Possible counts how often each _POSSIBLE predicate was true.
 	Possible map[string]int64
@@ -100,7 +100,7 @@ func tlcSet(env *Env, args []val, _ []Op) val {
 		if v.Bool() && r.Phase == Unordered {
 			panic(&value.Error{Message: `TLCSet("exit", TRUE) was evaluated`, Exit: true})
 		}
-		if v.Bool() && r.Phase == InOrder {
+		if v.Bool() && (r.Phase == InOrder || r.Phase == Loading) {
 			r.Exit = true
 		}
 	case isString(key) && !isRegister(key):
