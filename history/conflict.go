@@ -124,6 +124,9 @@ func (t *trial) instead(calls []*call, impossible *call) (answers []string) {
 	if len(impossible.Steps) != 1 || impossible.Refused || t.limits.Err() != nil {
 		return nil
 	}
+	if t.spec.builtIn() == "unique-id" {
+		return nil // any new value would do, and the history has none
+	}
 	candidates := []json.RawMessage{json.RawMessage("null")}
 	for _, c := range t.calls {
 		for _, s := range c.Steps {

@@ -258,6 +258,10 @@ func TestPorcupineOperations(t *testing.T) {
 		{op(get, 10, `"Value":0,"Err":"ErrNoKey"`, 20) + op(put, 30, "", 40), "holds"},
 		{op(`"Op":"dequeue"`, 10, `"Value":0,"Found":false`, 20), "holds"},
 		{op(`"Op":"cas","Value":[1,2]`, 10, `"Found":false`, 20), `line 1: unsupported field "found" in Output`},
+		{op(`"Op":0,"Value":"a"`, 10, "", 20), "line 1: the code 0 means get"},
+		{op(`"Op":1,"Value":""`, 10, `"Value":"a"`, 20), "line 1: the code 1 means put"},
+		{op(put, 10, "", 20) + op(`"Op":2,"Value":""`, 30, "", 40), "line 2: the code 2 means append"},
+		{op(`"Op":1,"Value":""`, 10, `"Value":""`, 20) + op(`"Op":0,"Value":""`, 30, `"Value":""`, 40), "holds"},
 		{op(`"Op":7`, 10, "", 20), "line 1: unsupported Input"},
 		{op(put, 10, "", 20) + done("read", "nil", "1"), "line 2: an event among Porcupine's operations"},
 	})
@@ -269,6 +273,20 @@ func TestPorcupineOperations(t *testing.T) {
 		{written + op(get, 41, late, 50), "violated"},
 		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, late, 40), "holds"},
 	})
+}
+
+func TestDuplicateIDSuggestsNoValue(t *testing.T) {
+	operations, _, err := Read(strings.NewReader(strings.Repeat(done("generate", "nil", "1"), 2)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := Check(t.Context(), Of(UniqueID()), operations, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Conflict == nil || len(r.Conflict.Instead) > 0 {
+		t.Errorf("got %+v; expected a conflict without other answers", r.Conflict)
+	}
 }
 
 func TestAddNeedsAnAmount(t *testing.T) {

@@ -38,10 +38,15 @@ func (r record) take(names ...string) any {
 	return nil
 }
 
+// isZero reports whether a value is what Go writes for a field that was not set.
+func isZero(v any) bool {
+	return slices.Contains([]string{"null", "0", `""`}, string(encode(v)))
+}
+
 // rejectRest returns an error if a field is left that is not empty or 0. It might change the verdict.
 func (r record) rejectRest(of, expected string) error {
 	for _, name := range slices.Sorted(maps.Keys(r)) {
-		if !slices.Contains([]string{"null", "0", `""`}, string(encode(r[name]))) {
+		if !isZero(r[name]) {
 			return fmt.Errorf("unsupported field %q in %s; expected %s", name, of, expected)
 		}
 	}
@@ -61,6 +66,23 @@ func isPorcupine(v any) bool {
 // porcupineCodes are the operations of the key-value model in Porcupine's tests and in MIT's labs.
 var porcupineCodes = map[string]string{"0": "get", "1": "put", "2": "append"}
 
+// checkCode returns an error if the values of an operation show that the program numbers its operations differently.
+func checkCode(code any, name string, input, output any) error {
+	var misfit string
+	switch {
+	case name == "get" && !isZero(input):
+		misfit = "its Input has a Value"
+	case name == "put" && isZero(input) && !isZero(output):
+		misfit = "only its Output has a Value"
+	case name == "append" && isZero(input):
+		misfit = "its Input has no Value"
+	default:
+		return nil
+	}
+	return fmt.Errorf(`the code %v means %s in Porcupine's tests, but %s; write Op as a name, such as "delete"`,
+		code, name, misfit)
+}
+
 // porcupineEvents returns the invocation and the response of the n-th porcupine.Operation of a file.
 func porcupineEvents(v any, n, line int) ([]event, error) {
 	r := recordOf(v)
@@ -78,6 +100,11 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	response.Type, response.Value, response.time = "ok", r["output"], number(r["return"])
 	if out != nil {
 		response.Value = out.take("value", "val")
+	}
+	if _, named := op.(string); !named {
+		if err := checkCode(op, name, call.Value, response.Value); err != nil {
+			return nil, err
+		}
 	}
 	version, versioned := in.take("version"), out.take("version")
 	if version != nil {
