@@ -199,10 +199,10 @@ func wrong(t testing.TB, given map[string]int, trace []explorer.Step) int {
 }
 
 // TestMistakes: each mistake is found at the step that the correct protocol does not take, in a log that tells
-// messages and the state of s1 only. docs/guides/logs.md has the table.
+// messages and the state of s1 only. README.md has the table.
 func TestMistakes(t *testing.T) {
 	slowtest.Skip(t)
-	doc, err := os.ReadFile("../docs/guides/logs.md")
+	doc, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -228,7 +228,7 @@ func TestMistakes(t *testing.T) {
 				t.Errorf("%v, want %s among them", a.Mistakes, name)
 			}
 			if row := fmt.Sprintf("| %s | %d | %s |\n", name, line, a.First.Why); !strings.Contains(string(doc), row) {
-				t.Errorf("docs/guides/logs.md has no row %s", row)
+				t.Errorf("README.md has no row %s", row)
 			}
 		})
 	}

@@ -32,7 +32,7 @@ import (
 // begins another run, with other nodes.
 //
 // With "=> states leader", the line is not a step but a statement that is checked against Raft's invariants directly.
-// The other statements are leading, vote, candidate, term, applied and start; see docs/guides/logs.md.
+// The other statements are leading, vote, candidate, term, applied and start; see docs/reference/logs.md.
 //
 // In the built-in patterns of a model, those after the comment "# mcheck_guesses" are guesses. No rejection rests on
 // a line that one of them matches.
