@@ -56,7 +56,7 @@ type NodeCount = catalog.NodeCount
 //
 //	Name, Doc string
 //	Rule      string         // the rule of the protocol that it breaks
-//	Violates  string         // the property that is reported; empty for a deadlock
+//	Violates  string         // the property that is reported; empty for a deadlock, or to accept any violation
 //	Exposed   map[string]int // the constants at which it is found, where they differ from the defaults
 //	Why       string         // why the protocol needs the rule
 //	Preferred map[string]int // the constants that --bug selects, if not those of Exposed; see [Entry]

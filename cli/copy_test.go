@@ -110,3 +110,15 @@ func TestReductionsDoNotHideAnEdit(t *testing.T) {
 		}
 	}
 }
+
+// A quorum rule that takes half for a majority is right for three nodes.
+func TestEditedCopySuggestsAnEvenSize(t *testing.T) {
+	copied := raft.Protocol
+	copied.Original = &raft.Protocol
+	for args, want := range map[string]bool{"--terms 1 --log 0": true, "--terms 1 --log 0 --nodes 2": false} {
+		out := outputOf(t, copied, args)
+		if got := strings.Contains(out, "--nodes 2 ") && strings.Contains(out, "# test quorums"); got != want {
+			t.Errorf("%s: suggests two nodes = %v, want %v:\n%s", args, got, want, out)
+		}
+	}
+}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"golang.org/x/term"
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
@@ -217,6 +218,15 @@ func (r *remembering) Write(b []byte) (int, error) {
 // Color implements display.ColorWriter: results are coloured on a terminal, unless NO_COLOR is set.
 func (r *remembering) Color() bool {
 	return os.Getenv("NO_COLOR") == "" && terminalOf(r.w) >= 0 && interpretsEscapes(r.w)
+}
+
+// Columns implements text.NarrowWriter.
+func (r *remembering) Columns() int {
+	columns, _, err := term.GetSize(terminalOf(r.w))
+	if err != nil {
+		return 0
+	}
+	return columns
 }
 
 // failure returns the first error of the underlying writer.

@@ -13,37 +13,60 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/render"
 )
 
-const helpWidth = 100
+// width is the number of columns at which results and help are wrapped.
+func (a *app) width() int { return text.WidthOf(a.out) }
 
-const rootIntroduction = `Checks a model of a distributed protocol by visiting every reachable state. Reports that the
-model's properties hold, or prints a shortest counterexample.
+// commonFlags are the flags of a check that a model's help shows.
+var commonFlags = []string{"bug", "property", "liveness", "thorough", "timeout", "svg", "json", "ledger"}
+
+const rootIntroduction = `Checks a model of a distributed protocol by visiting every reachable state.
+Reports that its properties hold, or prints a shortest counterexample.
 `
 
 const rootStatuses = `Exit status:
-   0  success: the properties hold       12  a safety property is violated
-   1  error                              13  a liveness property is violated
-   2  invalid command line               14  a required witness is unreachable
-   3  incomplete: there is no verdict    15  a TLA+ module or TLC disagrees, or a proof is out of date
-  10  an assumption on constants fails   16  a report is malformed or does not match a new run
-  11  deadlock                           17  the model has changed since the report
+   0  success: the properties hold
+   1  error
+   2  invalid command line
+   3  incomplete: there is no verdict
+  10  an assumption on constants fails
+  11  deadlock
+  12  a safety property is violated
+  13  a liveness property is violated
+  14  a required witness is unreachable
+  15  a TLA+ module or TLC disagrees, or a proof is out of date
+  16  a report is malformed or does not match a new run
+  17  the model has changed since the report
 `
+
+// overview writes what the program prints without arguments, which fits one screen.
+func (a *app) overview(w io.Writer) error {
+	examples := a.examples
+	if examples == "" && len(a.entries) > 0 {
+		examples = "  " + a.suggest(a.entries[0].Name)
+	}
+	page := fmt.Sprintf("%s\n%s\n\nTo see the models, run: %s list\nTo see all commands, run: %[3]s help\n",
+		rootIntroduction, strings.TrimRight(examples, "\n"), a.program)
+	_, err := io.WriteString(w, safe.Text(text.Fit(page, a.width())))
+	return err
+}
 
 // help returns the function that prints the help of any command. Cobra's own commands for each shell keep theirs.
 func (a *app) help(cobras func(*cobra.Command, []string)) func(*cobra.Command, []string) {
 	return func(c *cobra.Command, args []string) {
-		var text strings.Builder
+		var page strings.Builder
 		switch {
 		case !c.HasParent():
-			a.rootHelp(&text, c)
+			a.rootHelp(&page, c)
 		case c.Parent().HasParent() && c.Parent().Name() == "completion":
 			cobras(c, args)
 		default:
-			a.commandHelp(&text, c)
+			a.commandHelp(&page, c)
 		}
-		_, _ = io.WriteString(c.OutOrStdout(), safe.Text(text.String())) // a.out remembers errors
+		_, _ = io.WriteString(c.OutOrStdout(), safe.Text(text.Fit(page.String(), a.width()))) // a.out remembers errors
 	}
 }
 
@@ -96,39 +119,59 @@ func (a *app) commandHelp(w *strings.Builder, c *cobra.Command) {
 	v, e := verbNamed(c.Annotations[verbKey]), a.entryNamed(c.Annotations[modelKey])
 	switch {
 	case e != nil && v.name == checkVerb:
-		name, about = v.name, wrapped(e.Name+": "+e.Doc, "")
+		name, about, flags = v.name, a.wrapped(e.Name+": "+e.Doc, ""), a.everydayFlags(flags)
 	case e != nil:
-		name, about = v.name, v.long+"\n\n"+wrapped(e.Name+": "+e.Doc, "")
+		name, about = v.name, v.long+"\n\n"+a.wrapped(e.Name+": "+e.Doc, "")
 	case v != nil:
 		sample := a.modelCommand(v, &catalog.Entry{Name: "MODEL"})
 		usage, flags = c.CommandPath()+" "+sample.Use, sample.Flags()
 	case name == "resume" && c.DisableFlagParsing:
 		flags = a.resumeFlags()
-	case usages(flags, false) == "":
+	case a.usages(flags, false) == "":
 		usage = c.Parent().CommandPath() + " " + c.Use
 	}
 	fmt.Fprintf(w, "%s\n\nUsage: %s\n", strings.TrimSpace(about), usage)
-	section := func(title, text string) {
-		if text != "" {
-			fmt.Fprintf(w, "\n%s:\n%s", title, text)
+	section := func(title, body string) {
+		if body != "" {
+			fmt.Fprintf(w, "\n%s:\n%s", title, body)
 		}
 	}
 	if _, custom := c.Annotations[customKey]; !custom || name == "mcp" {
 		section("Examples", a.examplesOf(name, e))
 	}
-	section("Constants", usages(flags, true))
+	section("Constants", a.usages(flags, true))
 	if e != nil && len(e.Bugs) > 0 && flags.Lookup("bug") != nil {
 		bugs := (&subject{entry: e}).bugNames()
-		section("Bugs (described by "+a.suggest("list", e.Name)+")", wrapped(strings.Join(bugs, ", "), "  ")+"\n")
+		section("Bugs (described by "+a.suggest("list", e.Name)+")", a.wrapped(strings.Join(bugs, ", "), "  ")+"\n")
 	}
-	section("Flags", usages(flags, false))
+	section("Flags", a.usages(flags, false))
 	switch {
+	case e != nil && v.name == checkVerb:
+		fmt.Fprintf(w, "\nFor all flags, run: %s help check\nFor other commands, run: %[1]s help\n", a.program)
 	case e != nil:
 		fmt.Fprintf(w, "\nFor other commands, run: %s help\n", a.program)
 	case v != nil && flags.Lookup("bug") != nil:
 		fmt.Fprintf(w, "\nA model's constants, such as --nodes, are also flags. To see them, run: %s MODEL --help\n",
 			c.CommandPath())
 	}
+}
+
+// everydayFlags returns the common flags of a check, and those that only this model has, such as its constants.
+func (a *app) everydayFlags(all *pflag.FlagSet) *pflag.FlagSet {
+	general := a.modelCommand(verbNamed(checkVerb), &catalog.Entry{}).Flags()
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	flags.SortFlags = false
+	all.VisitAll(func(f *pflag.Flag) {
+		if _, constant := f.Annotations[constantKey]; constant || general.Lookup(f.Name) == nil {
+			flags.AddFlag(f)
+		}
+	})
+	for _, name := range commonFlags {
+		if f := all.Lookup(name); f != nil && flags.Lookup(f.Name) == nil {
+			flags.AddFlag(f)
+		}
+	}
+	return flags
 }
 
 // resumeFlags returns the flags of a check that are commonly changed when it is resumed.
@@ -143,7 +186,7 @@ func (a *app) resumeFlags() *pflag.FlagSet {
 }
 
 // usages describes either the flags that set constants or the other ones.
-func usages(flags *pflag.FlagSet, constants bool) string {
+func (a *app) usages(flags *pflag.FlagSet, constants bool) string {
 	selected := pflag.NewFlagSet("", pflag.ContinueOnError)
 	selected.SortFlags = false
 	flags.VisitAll(func(f *pflag.Flag) {
@@ -151,11 +194,11 @@ func usages(flags *pflag.FlagSet, constants bool) string {
 			selected.AddFlag(f)
 		}
 	})
-	return selected.FlagUsagesWrapped(helpWidth)
+	return selected.FlagUsagesWrapped(a.width())
 }
 
-func wrapped(text, indent string) string {
-	return indent + strings.Join(render.Lines(text, helpWidth-len(indent)), "\n"+indent)
+func (a *app) wrapped(words, indent string) string {
+	return indent + strings.Join(render.Lines(words, a.width()-len(indent)), "\n"+indent)
 }
 
 // sentence turns the one-line summary of a command into a sentence.

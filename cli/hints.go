@@ -27,6 +27,10 @@ func (a *app) selectionError(c *cobra.Command, args []string) error {
 			commands = append(commands, s.Name())
 		}
 	}
+	guessed := ""
+	if len(args) > 0 && !c.HasParent() {
+		guessed = a.taskHint(c, strings.TrimLeft(args[0], "-"), a.mentionedModel(args[1:]))
+	}
 	switch {
 	case c.Name() == "completion" && c.HasParent():
 		if len(args) == 0 {
@@ -35,6 +39,10 @@ func (a *app) selectionError(c *cobra.Command, args []string) error {
 		return usagef("unknown shell %q: %w", args[0], known("shell", args[0], commands))
 	case len(args) > 0 && isFlag(args[0]) && slices.Contains(commands, strings.TrimLeft(args[0], "-")):
 		return usagef("unknown flag %s; did you mean: %s", args[0], a.suggest(strings.TrimLeft(args[0], "-")))
+	case guessed != "" && !isFlag(args[0]):
+		return usagef("unknown command %q; %s", args[0], guessed)
+	case guessed != "" && len(args) == 1:
+		return usagef("missing model; %s", guessed)
 	case len(args) == 0 || isFlag(args[0]):
 		return usagef("missing model; usage: %s MODEL [flags]; %s", c.CommandPath(), a.whichModels())
 	case c.HasParent():
@@ -142,7 +150,10 @@ var flagSynonyms = map[string]string{
 	"n": nodesFlag, "servers": nodesFlag, "replicas": nodesFlag, "processes": nodesFlag, "peers": nodesFlag,
 	"participants": nodesFlag, "threads": "workers", "j": "workers", "depth": "max-depth", "states": "max-states",
 	"verbose": "ledger", "v": "ledger", "output": "out", "o": "out", "invariant": "property", "inject": "bug",
-	"t": "timeout",
+	"t": "timeout", "time-limit": "timeout", "max-time": "timeout", "cores": "workers", "cpus": "workers",
+	"parallel": "workers", "steps": "max-depth", "max-steps": "max-depth", "limit": "max-states", "silent": "quiet",
+	"check": "property", "inv": "property", "failures": "crashes", "restarts": "crashes", "entries": "log",
+	"dfs": "order", "bfs": "order", "format": "json", "cluster-size": nodesFlag, "num-nodes": nodesFlag,
 }
 
 // tlcFlags advises users of a TLA+ module on flags of TLC, and of Go models, that have no namesake.
@@ -194,6 +205,15 @@ func (a *app) flagError(c *cobra.Command, err error) error {
 		return noNodesError(e)
 	case e != nil && c.Flags().Lookup(name) == nil && (verbNamed(name) != nil || name == "list"):
 		return usagef("unknown flag %s%s; did you mean: %s", dashes, name, a.suggest(name)+" "+a.selector(e))
+	}
+	if exact := c.Flags().Lookup(name) != nil || c.Flags().Lookup(flagSynonyms[name]) != nil; !exact && e != nil {
+		if hint := a.taskHint(c.Root(), name, e); hint != "" {
+			return usagef("unknown flag %s%s; %s", dashes, name, hint)
+		}
+		if flagSynonyms[name] == "out" || name == "out" {
+			return usagef("unknown flag %s%s; use --svg FILE for a drawing or --json for data; %s", dashes, name,
+				a.taskHint(c.Root(), "pdf", e))
+		}
 	}
 	return usagef("unknown flag %s%s; %s", dashes, name, flagHint(c, name))
 }

@@ -222,8 +222,8 @@ func (a *app) columns(rows [][3]string) {
 		}
 	}
 	for _, r := range rows {
-		second := render.Lines(r[1], helpWidth-name-6)
-		third := render.Lines(r[2], helpWidth-name-middle-8)
+		second := render.Lines(r[1], a.width()-name-6)
+		third := render.Lines(r[2], a.width()-name-middle-8)
 		if len(r[1]) <= middle {
 			second[0] = strings.TrimRight(fmt.Sprintf("%-*s  %s", middle, r[1], third[0]), " ")
 			third = third[1:]
@@ -239,7 +239,7 @@ func (a *app) columns(rows [][3]string) {
 
 // listText writes one model as text. Write errors are remembered by a.out.
 func (a *app) listText(l *listed) {
-	_, _ = fmt.Fprintln(a.out, strings.Join(render.Lines(l.Name+": "+l.Doc, helpWidth-2), "\n  "))
+	_, _ = fmt.Fprintln(a.out, strings.Join(render.Lines(l.Name+": "+l.Doc, a.width()-2), "\n  "))
 	var rows [][3]string
 	row := func(name, what, doc string) {
 		rows = append(rows, [3]string{safe.Line(name), display.OneLine(what), doc})
@@ -276,8 +276,8 @@ func (a *app) listText(l *listed) {
 	}
 	section("bugs (inject one with --bug NAME)", len(l.Bugs))
 	for _, b := range l.Bugs {
-		_, _ = fmt.Fprintf(a.out, "    %s\n", strings.Join(render.Lines(b.Name+": "+b.Doc, helpWidth-8), "\n        "))
-		breaks := "causes a deadlock"
+		_, _ = fmt.Fprintf(a.out, "    %s\n", strings.Join(render.Lines(b.Name+": "+b.Doc, a.width()-8), "\n        "))
+		breaks := "violates a property or causes a deadlock"
 		if b.Violates != "" {
 			breaks = "violates " + b.Violates
 			if b.with != "" {
@@ -287,9 +287,9 @@ func (a *app) listText(l *listed) {
 		if b.Rule != "" {
 			breaks += "; broken rule: " + b.Rule
 		}
-		_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines(breaks, helpWidth-8), "\n        "))
+		_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines(breaks, a.width()-8), "\n        "))
 		if b.Why != "" {
-			_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines("why: "+b.Why, helpWidth-8), "\n        "))
+			_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines("why: "+b.Why, a.width()-8), "\n        "))
 		}
 	}
 	if l.Error != "" {

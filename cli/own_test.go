@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -35,6 +36,23 @@ func TestOwnModel(t *testing.T) {
 	stuck := func(violates string) []catalog.Bug {
 		return []catalog.Bug{{Name: "stuck", Doc: "it stays on", Violates: violates}}
 	}
+	type message struct{ From, Term int8 }
+	anyBug := catalog.Single(spec.Model[int8]{
+		Name: "light", Init: spec.Only[int8](0), AllowDeadlock: true,
+		Actions: []spec.Action[int8]{
+			spec.ForAll("Deliver", spec.Only(message{1, 2}), func(term *int8, m message) bool {
+				*term = m.Term
+				return true
+			}),
+		},
+		Properties: []spec.Property[int8]{spec.Invariant("Early", func(term *int8) error {
+			if *term > 1 {
+				return errors.New("too late")
+			}
+			return nil
+		})},
+	})
+	anyBug.Bugs = stuck("")
 	for name, tt := range map[string]struct {
 		entry  catalog.Entry
 		args   string
@@ -42,7 +60,9 @@ func TestOwnModel(t *testing.T) {
 		want   string
 	}{
 		"a bug leads to a deadlock": {entry(stuck("")), "--bug stuck", statusDeadlock, "VIOLATED: deadlock"},
-		"and is listed so":          {entry(stuck("")), "list light", statusHolds, "stuck: it stays on causes a deadlock"},
+		"and is listed so":          {entry(stuck("")), "list light", statusHolds, "on violates a property or causes a deadlock"},
+		"a bug names no property":   {anyBug, "--bug stuck", statusSafety, "1 Deliver({From: 1, Term: 2})"},
+		"a deadlock may be the end": {entry(stuck("")), "--bug stuck", statusDeadlock, "Terminal: func(s *State) bool"},
 		"a bug does something else": {
 			entry(stuck("Fine")), "--bug stuck", statusDeadlock,
 			"bug stuck is declared to violate Fine, but this violation was found first",

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -105,6 +104,7 @@ func (a *app) modelCommand(v *verb, e *catalog.Entry) *cobra.Command {
 		a.loadsModule(c, v.name)
 	}
 	a.equip(c, v.name)
+	c.Args = a.withTaskHint(c.Args, e)
 	return c
 }
 
@@ -159,9 +159,7 @@ func (a *app) selects(c *cobra.Command) {
 	c.RunE = func(c *cobra.Command, args []string) error {
 		switch {
 		case len(args) == 0 && !c.HasParent():
-			c.SetOut(a.err)
-			help := func(io.Writer) error { return c.Help() }
-			return a.deliver(assembled{outcome.Outcome{Class: outcome.Usage}, help, help})
+			return a.deliver(assembled{outcome.Outcome{Class: outcome.Usage}, a.overview, a.overview})
 		case slices.Contains(args, "-h") && isFlag(args[0]), slices.Contains(args, "--help") && isFlag(args[0]):
 			return c.Help()
 		}

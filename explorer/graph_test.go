@@ -143,7 +143,8 @@ func path(trace []explorer.Step) (out []int) {
 	return out
 }
 
-const noSuccessor = "no action is enabled; if that is intended, set Model.Terminal or Model.AllowDeadlock"
+const noSuccessor = "no action is enabled; if the protocol has finished here, declare that in the model: " +
+	"Terminal: func(s *State) bool { ... }"
 
 func TestGraphs(t *testing.T) {
 	for _, tt := range []struct {

@@ -408,4 +408,5 @@ func collisionChance(n uint64) float64 {
 }
 
 // noAction is the message of a deadlock, which the model may intend.
-const noAction = "no action is enabled; if that is intended, set Model.Terminal or Model.AllowDeadlock"
+const noAction = "no action is enabled; if the protocol has finished here, declare that in the model: " +
+	"Terminal: func(s *State) bool { ... }"

@@ -125,6 +125,9 @@ type Step struct {
 	Learned []spec.Envelope
 	// Origin has the source position of a step of a TLA+ module, and the values that it chose. It is nil in a Go model.
 	Origin *machine.Origin
+	// Named is Label with the field names of its arguments, as in Receive({From: 1, Term: 2}). It is empty if no
+	// argument has fields.
+	Named string
 }
 
 // Result is the answer of a run, with the evidence for it.

@@ -3,6 +3,8 @@ package explorer
 import (
 	"bytes"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -83,8 +85,13 @@ func (r *replayer) take(step machine.Instance) {
 func (r *replayer) describe(step machine.Instance) Step {
 	info := r.m.Actions[step.Action()]
 	out := Step{Action: info.Name, Label: r.w.Label(step), Rule: info.Rule, Node: r.w.Node(step)}
+	var named []string
 	for _, a := range r.w.Args(step) {
 		out.Args = append(out.Args, codec.Sprint(a))
+		named = append(named, codec.SprintNamed(a))
+	}
+	if !slices.Equal(named, out.Args) {
+		out.Named = out.Action + "(" + strings.Join(named, ", ") + ")"
 	}
 	out.Received, out.Event = r.w.Received(step), info.Environment
 	return out

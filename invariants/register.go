@@ -47,7 +47,7 @@ func Linearizable[S any](name string, register func(*S) *Register) spec.Property
 		r := register(s)
 		for b := range r.Before.All() {
 			if b.First < b.Then && r.Before.Has(Sequence{b.Then, b.First}) {
-				return fmt.Errorf("clients have seen %d before %d, and %d before %d", b.First, b.Then, b.Then, b.First)
+				return fmt.Errorf("the reads and writes need the value %d both before and after %d", b.First, b.Then)
 			}
 		}
 		return nil

@@ -11,7 +11,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/safe"
 )
 
-// Width is the number of columns at which text is wrapped.
+// Width is the number of columns at which text is wrapped, unless the terminal has fewer.
 const Width = 100
 
 // EntryIndent is the column at which the text of a labelled entry begins.
@@ -74,7 +74,7 @@ func (p *Printer) HangingMarked(head, marked string, indent int) {
 			text, lit = append(text, r), append(lit, k%2 == 1)
 		}
 	}
-	for _, l := range wrap(text, max(Width-indent, 40)) {
+	for _, l := range wrap(text, max(WidthOf(p.W)-indent, 40)) {
 		p.write(head + paint(text[l.from:l.to], lit[l.from:l.to]))
 		head = strings.Repeat(" ", indent)
 	}
@@ -102,10 +102,12 @@ func entryHead(label string) string { return fmt.Sprintf("  %-*s ", EntryIndent-
 type Command struct{ Line, Tells string }
 
 // Next writes suggested commands, one per line. Their words must be quoted with safe.ShellWord.
-func (p *Printer) Next(commands []Command) { p.Verbatim("next", LineUp(commands)...) }
+func (p *Printer) Next(commands []Command) { p.Verbatim("next", lineUp(commands, WidthOf(p.W))...) }
 
 // LineUp returns one line per command. If there is room, descriptions follow as shell comments.
-func LineUp(commands []Command) (lines []string) {
+func LineUp(commands []Command) []string { return lineUp(commands, Width) }
+
+func lineUp(commands []Command, width int) (lines []string) {
 	const gap = "  # "
 	long, tells := 0, 0
 	for _, c := range commands {
@@ -113,7 +115,7 @@ func LineUp(commands []Command) (lines []string) {
 	}
 	for _, c := range commands {
 		line := c.Line
-		if c.Tells != "" && EntryIndent+long+len(gap)+tells <= Width {
+		if c.Tells != "" && EntryIndent+long+len(gap)+tells <= width {
 			line = fmt.Sprintf("%-*s%s%s", long, c.Line, gap, c.Tells)
 		}
 		lines = append(lines, line)

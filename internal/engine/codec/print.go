@@ -20,8 +20,20 @@ func Sprint(value any) string {
 // SprintTyped is Sprint for the value of an interface: it puts the name of a struct's type before its fields.
 func SprintTyped(value any) string { return new(printer).typed(reflect.ValueOf(value)) }
 
+// SprintNamed is Sprint with the names of the fields of structs: {From: 1, Term: 2}.
+func SprintNamed(value any) string {
+	p := &printer{names: true}
+	if text := p.sprint(reflect.ValueOf(value)); p.named {
+		return text
+	}
+	return Sprint(value)
+}
+
 // printer holds the objects that are being printed.
-type printer struct{ open []uintptr }
+type printer struct {
+	open         []uintptr
+	names, named bool // fields are printed with their names, and one has been
+}
 
 // maxPrinted is the number of nested objects after which Sprint writes "...".
 const maxPrinted = 4
@@ -54,9 +66,17 @@ func (p *printer) sprint(v reflect.Value) string {
 		return "&" + p.sprint(v.Elem())
 	case reflect.Struct:
 		for f, field := range own.Fields() {
-			if !Ignored(v.Type(), f) {
-				parts = append(parts, p.sprint(valueAt(FieldType(v.Type(), f), field.Addr().UnsafePointer())))
+			if Ignored(v.Type(), f) {
+				continue
 			}
+			text := p.sprint(valueAt(FieldType(v.Type(), f), field.Addr().UnsafePointer()))
+			if p.names {
+				text, p.named = f.Name+": "+text, true
+			}
+			parts = append(parts, text)
+		}
+		if p.names {
+			return "{" + strings.Join(parts, ", ") + "}"
 		}
 		return "{" + strings.Join(parts, " ") + "}"
 	case reflect.Slice, reflect.Array:

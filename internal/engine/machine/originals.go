@@ -57,7 +57,7 @@ func (m *Machine) CompareWithOriginal(states uint64) (notes []string, err error)
 	case difference != "":
 		return nil, &CopyError{m.Name, difference}
 	case m.layout.Graph():
-		return []string{"that copies behave like the original was sampled by random walks without copying, not proved"}, nil
+		return []string{"copying the state changed nothing in random walks (a test, not a proof)"}, nil
 	}
 	return nil, nil
 }

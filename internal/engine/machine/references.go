@@ -39,11 +39,9 @@ func (m *Machine) StateNotes() (notes []string) {
 	if !m.layout.Graph() {
 		return nil
 	}
-	notes = []string{"copied for each step, so no pointer equals a global's address",
-		"an empty slice other than a []byte becomes nil"}
+	notes = []string{"each step gets a deep copy, in which empty slices are nil and no pointer is a global's"}
 	if m.layout.HasMaps() {
-		notes = append(notes,
-			"independence of map iteration order was sampled by repeating steps with reordered maps, not proved")
+		notes = append(notes, "the order of map iteration changed nothing in repeated steps (a test, not a proof)")
 	}
 	if ignored := m.layout.Ignored(); ignored != nil {
 		notes = append(notes, "not part of the state, and assumed not to affect any step: "+strings.Join(ignored, ", "))

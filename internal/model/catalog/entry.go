@@ -171,7 +171,7 @@ type Bug struct {
 	Name     string
 	Doc      string
 	Rule     string         // the rule of the paper that it breaks
-	Violates string         // the property that is reported; empty for a deadlock
+	Violates string         // the property that is reported; empty for a deadlock, or to accept any violation
 	Exposed  map[string]int // constants, where they differ from the defaults, at which it is found
 	// Why explains in two or three sentences why the protocol needs the rule. It may be empty.
 	Why string

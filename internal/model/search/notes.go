@@ -73,12 +73,12 @@ func (req *Request) bugNotes(e *catalog.Entry, r *Result) (notes []string) {
 		return nil
 	}
 	bug := e.Bugs[k]
-	expected := func(v *explorer.Behaviour) bool { return v.Property == bug.Violates }
+	expected := func(v *explorer.Behaviour) bool { return bug.Violates == "" || v.Property == bug.Violates }
 	if r.Verdict == explorer.Violated && (req.Properties != nil || slices.ContainsFunc(r.Violations, expected)) {
 		return nil
 	}
 	unasked := func(t explorer.TemporalStatus) bool { return t.Name == bug.Violates && t.Why == explorer.NotAsked }
-	if req.Properties != nil && !slices.Contains(req.Properties, bug.Violates) ||
+	if req.Properties != nil && bug.Violates != "" && !slices.Contains(req.Properties, bug.Violates) ||
 		slices.ContainsFunc(r.Ledger.Temporal, unasked) {
 		notes = append(notes, fmt.Sprintf("bug %s violates %s, which was not checked", bug.Name, bug.Violates))
 	}
@@ -99,12 +99,12 @@ func (req *Request) bugNotes(e *catalog.Entry, r *Result) (notes []string) {
 	}
 	said := "is declared to violate " + bug.Violates
 	if bug.Violates == "" {
-		said = "is declared to cause a deadlock"
+		said = "should violate a property or cause a deadlock"
 	}
 	switch {
 	case r.Verdict == explorer.Violated:
 		return append(notes, fmt.Sprintf("bug %s %s, but this violation was found first", bug.Name, said))
-	case r.Verdict == explorer.Holds && len(notes) == 0:
+	case r.Verdict == explorer.Holds && len(notes) == 0 && (bug.Violates != "" || req.Properties == nil):
 		return append(notes,
 			fmt.Sprintf("bug %s %s, but does not; check that the model tests for this bug name", bug.Name, said))
 	}

@@ -112,10 +112,10 @@ func (p *Printer) noPointOfNoReturn(run Run, e *behaviour.Explanation) {
 		return
 	}
 	if v.At < 0 && len(v.Undecided) == 0 && isModule(run.Result) {
-		p.Hanging("", "There is no point of no return: until the last step, "+goal(e.Behaviour)+" can be avoided.", 2)
+		p.Hanging("", "Only the last step makes "+goal(e.Behaviour)+" certain.", 2)
 	} else if v.At < 0 && len(v.Undecided) == 0 {
-		p.Hanging("", "There is no point of no return: until the last step, the protocol can avoid "+goal(e.Behaviour)+
-			" if the environment takes no further steps.", 2)
+		p.Hanging("", "Only the last step makes "+goal(e.Behaviour)+" certain: before it, the protocol can still "+
+			"avoid that if nothing else goes wrong.", 2)
 	}
 	if len(v.Undecided) > 0 {
 		why := "a bound of the model excludes some steps"
@@ -161,7 +161,7 @@ func (p *Printer) divergence(e *behaviour.Explanation) {
 		p.Changes(e.Behaviour.Trace[d.At-1].State, d.Right.State)
 	case d.Instead != nil:
 		p.Linef("     It cannot take this step. It takes this one instead:")
-		p.Hanging("       ", captioned(d.Instead, Width-hangingIndent), 9)
+		p.Hanging("       ", captioned(d.Instead, p.width()-hangingIndent), 9)
 	case len(d.Ahead) > 0:
 		p.Linef("     It cannot take this step. The same node can take these steps instead:")
 		for _, l := range d.Ahead {

@@ -94,7 +94,7 @@ func conditions(met []explorer.FairOnLoop) (names []string) {
 	for k, f := range met {
 		switch n := number[f.Conjunct]; {
 		case n <= fewInstances:
-			names = append(names, f.Condition)
+			names = append(names, strings.Replace(f.Condition, "Fair() of ", "steps of ", 1))
 		case k == 0 || met[k-1].Conjunct != f.Conjunct:
 			names = append(names, fmt.Sprintf("%s for %d instances", f.Conjunct, n))
 		}

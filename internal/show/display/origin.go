@@ -70,7 +70,7 @@ func (p *Printer) sourced(head string, s *explorer.Step) {
 		below = []string{"via " + s.Origin.Via}
 	}
 	title, at := s.Label, Position(s.Origin)
-	if beside := title + "  " + at; at != "" && len([]rune(head+OneLine(beside))) <= Width {
+	if beside := title + "  " + at; at != "" && len([]rune(head+OneLine(beside))) <= p.width() {
 		title = beside
 	} else if at != "" {
 		below = append(below, at)

@@ -23,6 +23,9 @@ type Command = text.Command
 // Width is text.Width.
 const Width = text.Width
 
+// width is the number of columns at which p wraps.
+func (p *Printer) width() int { return text.WidthOf(p.W) }
+
 // The functions of package text, for code in which text is the name of a variable.
 var (
 	Count   = text.Count

@@ -136,11 +136,13 @@ func Constants(e *catalog.Entry, c catalog.Constants) []Constant {
 // Title names the model with its constants, and its bug if it has one.
 func (r Run) Title() string {
 	title := r.Result.Model
+	joint := " with"
 	if len(r.Constants) > 0 {
 		title += " with " + r.constants()
+		joint = ", and"
 	}
 	if r.Bug != "" {
-		title += ", and the bug " + r.Bug
+		title += joint + " the bug " + r.Bug
 	}
 	return title
 }

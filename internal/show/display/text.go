@@ -174,9 +174,9 @@ func (p *Printer) stepAs(steps []explorer.Step, k int, wrong, wholeLabel bool) {
 			p.Changes(s.State, s.State)
 		}
 	default:
-		title := captioned(s, Width-hangingIndent)
+		title := captioned(s, p.width()-hangingIndent)
 		if wholeLabel && !strings.Contains(title, s.Label) {
-			p.Hanging(head, s.Sentence, hangingIndent)
+			p.Hanging(head, cmp.Or(s.Sentence, s.Named), hangingIndent)
 			head, title = "     ", "["+s.Label+"]"
 		}
 		p.title(head, title, uncited(steps[:k], s))
@@ -188,11 +188,11 @@ func (p *Printer) stepAs(steps []explorer.Step, k int, wrong, wholeLabel bool) {
 // hangingIndent is the indentation of the continuation lines of a step.
 const hangingIndent = 9
 
-// captioned returns a step's sentence followed by its label, or only the label if it has no sentence. The label's
+// captioned returns a step's sentence followed by its label, or else the label with field names. The label's
 // arguments are elided if the text would be wider than room; replay and the JSON output have them.
 func captioned(s *explorer.Step, room int) string {
 	if s.Sentence == "" || s.Origin != nil {
-		return s.Label
+		return cmp.Or(s.Named, s.Label)
 	}
 	text := s.Sentence + "  [" + s.Label + "]"
 	if utf8.RuneCountInString(text) > room && len(s.Args) > 0 {
@@ -209,7 +209,7 @@ func inWords(k int, s *explorer.Step) string {
 	if s.Origin != nil {
 		return Called(s)
 	}
-	return cmp.Or(s.Sentence, stepTitle(k, *s))
+	return cmp.Or(s.Sentence, s.Named, stepTitle(k, *s))
 }
 
 // title writes what is done, and the rule that it cites if the reader is to know, on the
@@ -217,7 +217,7 @@ func inWords(k int, s *explorer.Step) string {
 func (p *Printer) title(head, title, rule string) {
 	if rule != "" && p.cites {
 		rule = "(" + rule + ")"
-		if len([]rune(head+title+"  "+rule)) <= Width {
+		if len([]rune(head+title+"  "+rule)) <= p.width() {
 			title, rule = title+"  "+rule, ""
 		}
 	}

@@ -1,0 +1,132 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/mcheck/mcheck/catalog"
+)
+
+// An intent is something that the program does, and the words that users try for it as a command or a flag.
+type intent struct {
+	words   string // separated by spaces
+	purpose string // completes "to ..."
+	line    string // the arguments that do it, where MODEL stands for the model and BUG for one of its bugs
+}
+
+var intents = []intent{
+	{"run start modelcheck model-check bfs", "check the model", "MODEL"},
+	{
+		"draw diagram picture image plot visualize visualise viz render graphviz svg png spacetime sequence",
+		"draw a counterexample", "MODEL BUG --svg trace.svg",
+	},
+	{
+		"bug break inject trace counterexample cex find fault mutate violation", "see a counterexample",
+		"MODEL BUG",
+	},
+	{
+		"show bugs describe info about properties invariants constants params parameters options details witnesses",
+		"see a model's constants, properties and bugs", "list MODEL",
+	},
+	{"ls models protocols examples catalog all", "see the models", "list"},
+	{"pdf html markdown md latex tex submit handin homework writeup", "write a report", "report MODEL --out DIR"},
+	{"proof proofs theorem lemmas qed", "check a model's written proof", "prove MODEL"},
+	{"smt z3 unbounded all-sizes tlaps", "prove a model for all sizes", "prove MODEL --all-sizes"},
+	{"inductive induction", "check an inductive invariant", "induct MODEL"},
+	{"mermaid", "get a Mermaid diagram", "export MODEL BUG --format mermaid"},
+	{"plantuml uml", "get a PlantUML diagram", "export MODEL BUG --format plantuml"},
+	{"itf convert save", "save a counterexample", "export MODEL BUG --format itf"},
+	{
+		"partition partitions split drop loss lossy lose delay reorder duplicate network kill",
+		"choose the faults yourself (a check tries all that the model allows)", "explore MODEL --web",
+	},
+	{
+		"web serve server ui gui browser animate animation play demo watch open view",
+		"watch a model run in a browser", "explore MODEL --web",
+	},
+	{"step interactive debug repl tui", "step through a model", "explore MODEL"},
+	{"why shrink minimize minimise", "find the key steps of a counterexample", "explain MODEL BUG"},
+	{"random fuzz walk sample", "check random behaviours", "simulate MODEL"},
+	{"live progress termination temporal ltl", "check liveness", "MODEL --liveness"},
+	{"safety deadlock deadlocks exhaustive", "check safety and deadlocks", "MODEL"},
+	{"stats statistics verbose coverage assumptions", "see the details of a check", "MODEL --ledger"},
+	{"size count bench benchmark forecast", "estimate the size of a check", "estimate MODEL"},
+	{"states statespace state-graph", "draw the states of a small model", "graph MODEL --svg states.svg"},
+	{"init create scaffold template generate gen", "start a model of your own", "new DIR"},
+	{"source src code edit copy clone fork", "get a model's source to read or edit", "new DIR --from MODEL"},
+	{
+		"linearizability linearizable linearize lincheck jepsen porcupine knossos elle maelstrom serializability",
+		"check a history of client operations", "history FILE",
+	},
+	{"logs validate conform conformance", "validate the log of a real system", "follow MODEL FILE"},
+	{"grade grader autograde mit 6.824 6.5840 6824 assignment", "test a course lab", "lab DIR"},
+	{"race races dst stress gotest", "run Go tests under many schedules", "sim ./..."},
+	{"tla tla+ tlaplus pluscal pcal spec translate", "check a TLA+ or PlusCal module", "Spec.tla"},
+	{"tutorial tutorials docs doc manual man guide readme usage commands", "see what there is", "help"},
+	{"test tests", "check a model", "MODEL"},
+	{"test tests", "run Go tests under many schedules", "sim ./..."},
+	{"test tests", "test a course lab", "lab DIR"},
+}
+
+// taskHint names the command lines of this program that do what a word suggests, or returns "". e may be nil.
+func (a *app) taskHint(root *cobra.Command, word string, e *catalog.Entry) string {
+	model, bug := "MODEL", "--bug NAME"
+	if e != nil {
+		model, bug = a.selector(e), ""
+		if len(e.Bugs) > 0 {
+			bug = "--bug " + quoted(e.Bugs[0].Name)
+		}
+	}
+	var hints []string
+	for _, t := range intents {
+		if slices.Contains(strings.Fields(t.words), strings.ToLower(word)) && a.canRun(root, t.line) {
+			line := strings.NewReplacer("MODEL", model, " BUG", strings.TrimRight(" "+bug, " ")).Replace(t.line)
+			hints = append(hints, "to "+t.purpose+", run: "+a.program+" "+line)
+		}
+	}
+	return strings.Join(hints, "; ")
+}
+
+// canRun reports whether the program has the optional parts that the line of an intent needs.
+func (a *app) canRun(root *cobra.Command, line string) bool {
+	first, _, _ := strings.Cut(line, " ")
+	switch {
+	case first == "Spec.tla":
+		return a.loadTLA != nil
+	case strings.HasSuffix(line, "--web") && a.web == nil:
+		return false
+	}
+	return first == "MODEL" || commandNamed(root.Commands(), first) != nil
+}
+
+// mentionedModel returns the first model that one of the words names, the program's only model, or nil.
+func (a *app) mentionedModel(words []string) *catalog.Entry {
+	for _, word := range words {
+		if name, ok := resolve(word, a.names("")); ok {
+			return a.entryNamed(name)
+		}
+	}
+	if len(a.entries) == 1 {
+		return &a.entries[0]
+	}
+	return nil
+}
+
+// withTaskHint rewords the refusal of an argument that names a task, as in "raft draw".
+func (a *app) withTaskHint(accept cobra.PositionalArgs, e *catalog.Entry) cobra.PositionalArgs {
+	if accept == nil {
+		return nil
+	}
+	return func(c *cobra.Command, args []string) error {
+		err := accept(c, args)
+		if err == nil || len(args) == 0 || c.Flags().Lookup(args[0]) != nil {
+			return err
+		}
+		if hint := a.taskHint(c.Root(), args[0], e); hint != "" {
+			return usagef("unexpected argument %q; %s", args[0], hint)
+		}
+		return err
+	}
+}
