@@ -20,9 +20,6 @@ var osPrints func(text string)
 //go:linkname runtimeShowWaits runtime.simShowWaits
 var runtimeShowWaits bool
 
-//go:linkname runtimeEarly runtime.simEarly
-var runtimeEarly bool
-
 //go:linkname runtimeExact runtime.simExact
 func runtimeExact(delta int)
 

@@ -3,12 +3,13 @@
 package simnet
 
 import (
+	"os"
 	"testing"
 	"time"
 	_ "unsafe" // for go:linkname
 )
 
-// This file answers the hooks of tests.go in package toolchain.
+// This file answers the hooks of tests.go and process.go in package toolchain.
 
 //go:linkname testingWrap testing.simWrap
 var testingWrap func(func(*testing.T)) func(*testing.T)
@@ -34,13 +35,38 @@ func init() {
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
 	testingWrap = func(f func(*testing.T)) func(*testing.T) {
 		task := assigned()
-		testingOrdinary, runtimeEarly = task != nil, false
+		testingOrdinary = task != nil
 		if task == nil || !task.Ordinary {
 			return f
 		}
 		s := settings{timeout: time.Hour, allowLeaks: !task.Leaks, maxStall: task.MaxStall, switches: task.MaxStall == 0}
-		return func(t *testing.T) { serve(t, task, s, f) }
+		return func(t *testing.T) { serveOrdinary(t, task, s, f) }
 	}
+	if bubbleID() != 0 { // the whole process is simulated
+		current.Store(&scheduler{sites: map[*site]*visits{}})
+		setHook(atPoint)
+		exactClock(1) // the times of stalls count from here
+		processNet = New(assigned().Seed, Conditions{})
+		exactClock(-1)
+		// A test may start its own binary, which then runs as it does under go test.
+		_, _ = os.Unsetenv(TaskVariable), os.Unsetenv("MCHECK_SIM_PROCESS")
+	}
+}
+
+// processNet is the network of an ordinary test, and of the servers that were started before it.
+var processNet *Network
+
+// serveOrdinary runs a test in the simulation that began with the process.
+func serveOrdinary(t *testing.T, task *Task, s settings, f func(*testing.T)) {
+	if _, again := served.LoadOrStore(t.Name(), true); again {
+		Report{Kind: ReportUnsupported, Text: "TestMain runs it more than once"}.exit()
+	}
+	Report{Kind: ReportBegin, Text: t.Name()}.send()
+	r := &simulation{settings: s, seed: task.Seed, task: task, pause: func() {}, net: processNet}
+	r.first, _ = goroutineIDs()
+	exactClock(-1) // only the test's own calls of synctest.Test promise exact times
+	defer exactClock(1)
+	r.run(t, f)
 }
 
 // wakeStalled ends the stalls that are under way, and reports whether there were any. They must not count as blocked

@@ -37,6 +37,7 @@ var operations = []string{
 	"before send", "before receive", "after receive", "before select", "after select", "before close",
 	"before Lock", "after Unlock", "after go", "at Gosched", "after send",
 	"before an atomic operation", "before a sync.Map operation", "before a sync.Cond operation", "before Context.Err",
+	"before a sync.WaitGroup operation", "before cancel",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
@@ -68,7 +69,7 @@ var (
 
 // siteAt returns the site of an operation that returns to pc, or nil.
 func siteAt(op uint8, pc uintptr) *site {
-	key := uint64(pc)<<4 | uint64(op)
+	key := uint64(pc)<<5 | uint64(op)
 	s, known := sitesByPC[key]
 	if known {
 		return s

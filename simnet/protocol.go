@@ -72,6 +72,8 @@ const (
 	ReportSpin     ReportKind = "spin"     // Text is a dump of the goroutines that are in a busy loop
 	ReportLeak     ReportKind = "leak"     // Text is a dump of the goroutines
 	ReportMisuse   ReportKind = "misuse"   // Text says what is wrong with the test or the task
+
+	ReportUnsupported ReportKind = "unsupported" // Text says why the test cannot be simulated
 )
 
 // stdout is standard output, even if a test replaces os.Stdout.

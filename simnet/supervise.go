@@ -20,7 +20,8 @@ func (r *simulation) supervise(done <-chan struct{}) {
 			if r.task != nil && r.task.Plan == nil { // not while shrinking, which makes hundreds of runs
 				r.pause()
 			}
-			r.fail(ReportDeadlock, strings.Join(otherGoroutines(), "\n\n"))
+			own, earlier := r.byOrigin(otherGoroutines())
+			r.fail(ReportDeadlock, strings.Join(append(own, earlier...), "\n\n"))
 		}
 		r.checkBusyLoops()
 		next := min(now+min(max(100*time.Millisecond, now/50), 5*time.Second), limit)
@@ -104,11 +105,24 @@ func (r *simulation) checkLeaks() {
 	for _, wait := range waits {
 		time.Sleep(wait)
 		synctest.Wait()
-		if left = otherGoroutines(); len(left) == 0 {
+		if left, _ = r.byOrigin(otherGoroutines()); len(left) == 0 {
 			return
 		}
 	}
 	r.fail(ReportLeak, strings.Join(left, "\n\n"))
+}
+
+// byOrigin separates the tracebacks of the goroutines that were started before the test.
+func (r *simulation) byOrigin(tracebacks []string) (own, earlier []string) {
+	for _, g := range tracebacks {
+		var number uint64
+		if _, err := fmt.Sscanf(g, "goroutine %d", &number); err == nil && number < r.first {
+			earlier = append(earlier, g)
+		} else {
+			own = append(own, g)
+		}
+	}
+	return own, earlier
 }
 
 // otherGoroutines returns the tracebacks of the test's goroutines in the caller's bubble, except the caller.
@@ -120,7 +134,8 @@ func otherGoroutines() (tracebacks []string) {
 	}
 	all := strings.Split(strings.TrimSpace(string(dump)), "\n\n")
 	for _, g := range all[1:] {
-		ours := strings.Contains(g, "\ntesting/synctest.") || strings.Contains(g, "simnet.(*simulation).supervise(")
+		ours := strings.Contains(g, "\ntesting/synctest.") || strings.Contains(g, "simnet.(*simulation).supervise(") ||
+			strings.Contains(g, "\ntesting.(*M).Run(")
 		if bubbleOf(g) == bubbleOf(all[0]) && !ours {
 			tracebacks = append(tracebacks, g)
 		}

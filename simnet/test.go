@@ -207,6 +207,7 @@ type simulation struct {
 	seed  uint64
 	task  *Task  // nil under plain go test
 	pause func() // see realPause; set if task is
+	first uint64 // goroutines with lower numbers were started before the test
 
 	t         *testing.T // of the bubble
 	net       *Network
@@ -236,12 +237,15 @@ func (r *simulation) now() time.Duration { return time.Since(r.net.begin) }
 
 func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 	Seeded(t, r.seed, func(t *testing.T) {
-		exactClock(1) // the times of stalls count from here
-		r.t, r.net = t, New(r.seed, Conditions{})
-		exactClock(-1)
-		if r.task != nil {
-			r.net.observe = r.observe
+		r.t = t
+		if r.net == nil {
+			r.net = New(r.seed, Conditions{})
 			setProcessors(2 + int(7*chance(r.seed, keyProcessors)))
+		}
+		if r.task != nil {
+			r.net.mu.Lock()
+			r.net.observe = r.observe
+			r.net.mu.Unlock()
 			switchInOnce(true)
 		}
 		plan := Plan{Seed: r.seed}
@@ -256,7 +260,7 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 		_, r.endStalls = plan.disturb(r.net)
 
 		simulations.Store(t, r)
-		r.limit.Store(int64(r.timeout))
+		r.limit.Store(int64(r.now().Truncate(time.Millisecond) + r.timeout))
 		done, returned := make(chan struct{}), false
 		go r.supervise(done)
 		t.Cleanup(func() { // the last to run

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -16,8 +17,11 @@ import (
 
 // This file runs ordinary tests: those that do not call simnet.Test.
 
-// linkFile puts simnet into a test binary. The simulated clock needs the timers of Go 1.23.
-const linkFile = "//go:debug asynctimerchan=0\n\npackage %s_test\n\nimport _ %q\n"
+// linkFile has simnet initialized before a package, which may start a server then.
+const linkFile = "package %s\n\nimport _ %q\n"
+
+// newTimers selects the timers of Go 1.23, which the simulated clock needs.
+const newTimers = "//go:debug asynctimerchan=0\n\n"
 
 // overlay writes the files that the build reads in place of the user's, or in addition, and returns them by their path.
 func (t *Target) overlay(dir string) (map[string]string, error) {
@@ -39,7 +43,10 @@ func (t *Target) overlay(dir string) (map[string]string, error) {
 				return nil, err
 			}
 		}
-		files[filepath.Join(t.Dir, "mcheck_sim_test.go")] = fmt.Appendf(nil, linkFile, t.pkg, library)
+		files[filepath.Join(t.Dir, "mcheck_sim_test.go")] = fmt.Appendf(nil, newTimers+linkFile, t.pkg+"_test", library)
+		if t.ImportPath != library {
+			files[filepath.Join(t.Dir, "mcheck_init_test.go")] = fmt.Appendf(nil, linkFile, t.pkg, library)
+		}
 	}
 	replace := map[string]string{}
 	for name, content := range files {
@@ -87,8 +94,11 @@ func (t Test) FailsAnyway() bool { return strings.HasPrefix(t.Skipped, failsAnyw
 // trials is the number of seeds with which an ordinary test may fail undisturbed before it is left out.
 const trials = 8
 
+// misusedSync matches the panics for the wrong use of a channel, a lock or a WaitGroup.
+var misusedSync = regexp.MustCompile(`^(?:panic|fatal error): (?:(?:close of|send on) closed channel|sync: )`)
+
 // try runs an ordinary test undisturbed. Only a test that can pass in a simulation is searched, since otherwise a
-// failure says nothing about the schedule.
+// failure may be due to the simulated clock or network. A race or a misuse of synchronization is a fault in any case.
 func (p *Program) try(ctx context.Context, name string) (Test, error) {
 	test := Test{Package: p.Name, Name: name}
 	var problem *Problem
@@ -104,7 +114,7 @@ func (p *Program) try(ctx context.Context, name string) (Test, error) {
 		case problem == nil && !r.Skipped:
 			test.Note, err = p.leaks(ctx, name, seed)
 			return test, err
-		case problem == nil || problem.Kind == Race: // a race is a fault in any schedule
+		case problem == nil || problem.Kind == Race:
 			return test, nil
 		}
 	}
@@ -116,7 +126,7 @@ func (p *Program) try(ctx context.Context, name string) (Test, error) {
 	plain, err := p.run(ctx, simnet.Task{Test: name, List: true})
 	if err == nil && plain.Problem != nil && !plain.Problem.stuck() {
 		test.Skipped = failsAnyway + plain.Problem.Summary()
-	} else {
+	} else if problem.Kind != Panic || !misusedSync.MatchString(problem.Message) {
 		test.Skipped = notSimulated + "it fails in every undisturbed simulation: " + reason
 	}
 	return test, err

@@ -94,6 +94,8 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	case r.end.Kind == simnet.ReportLeak:
 		return p.blocked(Leak, r.end.Text, text.Count(uint64(len(testproc.Goroutines(r.end.Text))), "goroutine")+
 			" left behind after the test returned")
+	case r.end.Kind == simnet.ReportUnsupported:
+		return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + r.end.Text}
 	case r.end.Kind == simnet.ReportFailed:
 		return p.assertion(r)
 	case exit.Stuck:
@@ -114,10 +116,18 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return problem
 	case exit.Code == 1 && r.failed:
 		return p.assertion(r)
+	case exit.Err == nil && len(r.listed) == 0 && p.Ordinary(r.Test):
+		return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + "TestMain does not run it"}
 	case exit.Err == nil && len(r.listed) == 0:
 		return &Problem{Kind: Exit, Message: "the test did not call simnet.Test in this run"}
 	}
-	message := fmt.Sprintf("the process ended in the middle of the test (%v)", cmp.Or[any](exit.Err, "exit status 0"))
+	when := "in the middle of"
+	if r.end.Kind == simnet.ReportDone {
+		when = "after"
+	} else if len(r.listed) == 0 && !listing {
+		when = "before"
+	}
+	message := fmt.Sprintf("the process ended %s the test (%v)", when, cmp.Or[any](exit.Err, "exit status 0"))
 	if last := strings.TrimSpace(exit.Stderr); last != "" {
 		message += fmt.Sprintf(" after printing %.200q", testproc.LastLine(last))
 	}

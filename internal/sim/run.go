@@ -101,7 +101,7 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 	}
 	env = append([]string{simnet.TaskVariable + "=" + file}, p.env...)
 	if task.Ordinary {
-		env = append(env, toolchain.ClockVariable+"=1")
+		env = append(env, fmt.Sprintf("%s=%d", toolchain.ProcessVariable, task.Seed))
 	}
 	return append(args, p.flags.Args...), env
 }

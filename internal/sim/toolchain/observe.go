@@ -1,10 +1,7 @@
 package toolchain
 
-// ClockVariable is the environment variable that gives a process the clock of ordinary tests from its start.
-const ClockVariable = "MCHECK_SIM_CLOCK"
-
-// clock makes each reading of the time a nanosecond later than the one before, as if work took time, and lets the
-// simulated clock continue the one that package initialization has read. Timers are not affected.
+// clock makes each reading of the time in a simulated process a nanosecond later than the one before, as if work took
+// time. Timers are not affected.
 var clock = patch{
 	edits: []edit{
 		{timers, "time_runtimeNow", "", "if t := simReading(); t != 0 { return t / 1e9, int32(t % 1e9), 0 }"},
@@ -17,9 +14,7 @@ var clock = patch{
 import _ "unsafe"
 
 var (
-	simTicking  = gogetenv("` + ClockVariable + `") != ""
-	simEarly    = simTicking // no test has begun
-	simExactFor int          // the number of running calls of synctest.Test, which promises exact times
+	simExactFor int // the number of running calls of synctest.Test, which promises exact times
 	simReadings int64
 )
 
@@ -27,11 +22,7 @@ var (
 func simExact(delta int) { simExactFor += delta }
 
 func simReading() int64 {
-	switch gp := getg(); {
-	case simEarly && gp.bubble == nil:
-		simReadings++
-		return 946684800e9 + simReadings
-	case simTicking && simExactFor == 0 && simulated(gp) && !gp.sim.inHook:
+	if gp := getg(); simWhole && simExactFor == 0 && simulated(gp) && !gp.sim.inHook {
 		simReadings++
 		return gp.bubble.now + simReadings
 	}

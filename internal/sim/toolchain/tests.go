@@ -12,6 +12,8 @@ const (
 	atMap     = "12"
 	atCond    = "13"
 	atContext = "14"
+	atGroup   = "15"
+	atCancel  = "16"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -65,7 +67,10 @@ func finePoints() (edits []edit) {
 	add("sync/map.go", atMap, "Map", common+" Clear LoadOrStore LoadAndDelete Delete CompareAndDelete Range")
 	add("sync/cond.go", atCond, "Cond", "Wait Signal Broadcast")
 	add("context/context.go", atContext, "cancelCtx", "Err")
-	return edits
+	add("sync/waitgroup.go", atGroup, "WaitGroup", "Add Done Go Wait")
+	return append(edits, edit{"context/context.go", "WithCancel", "c.cancel(", before(atCancel) + "; $0"},
+		edit{"context/context.go", "WithCancelCause", "c.cancel(", before(atCancel) + "; $0"},
+		edit{"context/context.go", "WithDeadlineCause", "c.cancel(true, Canceled", before(atCancel) + "; $0"})
 }
 
 // atomicFunctions returns a file with a variant of each function of sync/atomic that has a point. The functions

@@ -1,0 +1,25 @@
+package toolchain
+
+import _ "embed" // for the added file
+
+// ProcessVariable is the environment variable that makes a whole process one simulation. Its value is the seed.
+const ProcessVariable = "MCHECK_SIM_PROCESS"
+
+//go:embed added/process.go.txt
+var addedProcess string
+
+const outside = "defer simInside(simOutside())"
+
+// process begins the simulation before packages are initialized, so that it includes the workers and servers that they
+// and TestMain start. The goroutine that waits for signals stays outside, where it does not stop the clock.
+var process = patch{
+	edits: []edit{
+		{proc, "main", "doInit(m.inittasks)", "simProcess(); $0"},
+		{"runtime/synctest.go", "synctestRun", "pc := sys.GetCallerPC()", "$0; simInvite(bubble)"},
+		{"os/signal/signal.go", "Notify", "", outside},
+		{"os/signal/signal.go", "Stop", "", outside},
+		{"os/signal/signal.go", "cancel", "", outside},
+	},
+	added: map[string]string{"os/signal": linked("signal", "simOutside() any", "simInside(any)")},
+	files: map[string]string{"runtime/mcheck_process.go": addedProcess},
+}
