@@ -202,6 +202,11 @@ func (t *translator) apply(e *ir.Apply, env *binding, f *frame) value {
 		v, known := f.memo[d]
 		if !known {
 			v = t.eval(d.Body, nil, f)
+			if t.bounds[d] && t.size == 0 && len(v.alts) == 1 && v.alts[0].kind == setKind && v.alts[0].set.size != "" {
+				interval := *v.alts[0].set
+				interval.listed, interval.items = false, nil
+				v = interval.value().unless(v.bad, not(v.alts[0].guard))
+			}
 			if f.memo == nil {
 				f.memo = map[*ir.Def]value{}
 			}

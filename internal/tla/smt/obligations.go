@@ -26,6 +26,8 @@ type plan struct {
 	guesses      []*guess // the types that were added to TypeOK
 	untyped      error    // why they could not be inferred
 	actionGoals  []string
+	properties   []string
+	bounds       map[*ir.Def]bool
 	extras       map[string]extra // by Obligation.Lemma
 }
 
@@ -37,6 +39,7 @@ func newPlan(p Problem) (*plan, error) {
 		spec: p.Spec, fixed: map[*ir.Def]ir.Expr{}, uses: inferUses(p.Spec), formulas: map[string]ir.Expr{},
 		init: cmp.Or(p.Init, "Init"), next: cmp.Or(p.Next, "Next"), steps: distinct(p.Steps), goals: distinct(p.Goals),
 		invariant: distinct(append([]string{cmp.Or(p.TypeOK, "TypeOK")}, p.Lemmas...)), extras: map[string]extra{},
+		properties: p.Properties, bounds: p.Bounds,
 	}
 	lookup := func(name string) (*ir.Def, error) {
 		if d := p.Spec.Names[name]; d == nil {

@@ -91,6 +91,7 @@ func Prove(ctx context.Context, problem Problem, opts Options) (*Result, error) 
 		skip(tasks, "no initial state satisfies the assumptions")
 	} else {
 		p.decideAll(tasks)
+		p.checkConsequences(tasks)
 	}
 	if r.Proved() {
 		p.evaluations()
@@ -219,6 +220,12 @@ func (p *prover) refute(o *Obligation, size int, certain bool, limit time.Durati
 		}
 		if got.verdict != sat {
 			continue
+		}
+		if near := nearZero(m.wanted, got.values); p.opts.Small && near != nil {
+			small := p.solve(p.solvers[0], *o, size, s.script(append(facts, near...), m.wanted, false), limit)
+			if small.verdict == sat {
+				got = small
+			}
 		}
 		for i := range min(len(m.wanted), len(got.values)) {
 			m.values[m.wanted[i]] = got.values[i]

@@ -14,7 +14,9 @@ type task struct {
 	proved   int      // how many of them, from the first
 	hopeless bool     // a solver has found a model of the axioms in which the next one is false
 	tooFew   []string // choices of hypotheses for which a solver has found such a model
-	asked    map[attempted]answer
+	// consequence says that it is proved only if the action preserves other lemmas.
+	consequence bool
+	asked       map[attempted]answer
 }
 
 func (p *prover) newTask(o *Obligation) (*task, error) {

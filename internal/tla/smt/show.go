@@ -29,6 +29,22 @@ func (m *model) ask(x term) func() term {
 // shownIntegers are the numbers at which sets and functions over infinitely many are sampled.
 var shownIntegers = []int64{-1, 0, 1, 2, 3, 4}
 
+// nearZero returns the facts that those of the terms whose values are numbers are among shownIntegers, or nil if the
+// values are.
+func nearZero(terms, values []term) (facts []term) {
+	low, high, far := shownIntegers[0], shownIntegers[len(shownIntegers)-1], false
+	for i := range min(len(terms), len(values)) {
+		if n, is := values[i].number(); is {
+			facts = append(facts, atMost(numeral(low), terms[i]), atMost(terms[i], numeral(high)))
+			far = far || n < low || n > high
+		}
+	}
+	if !far {
+		return nil
+	}
+	return facts
+}
+
 // show returns a function that writes a value in TLA+ once the solver has answered.
 func (t *translator) show(v value, m *model) func() string {
 	texts := t.showAll(v.alts, m, func(s *shape) func() string { return t.showShape(s, m) })

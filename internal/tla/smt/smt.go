@@ -24,6 +24,11 @@ type Problem struct {
 	Goals []string
 	// ActionGoals are actions that every step of Next must satisfy, given the invariant.
 	ActionGoals []string
+	// Properties names those of the lemmas that may well follow from the others.
+	Properties []string
+	// Bounds has definitions that a configuration has replaced. An interval that is the value of one is not written out,
+	// so that the proof resembles that of the module as it is written.
+	Bounds map[*ir.Def]bool
 	// Hints say what to try first. They cannot make a false obligation pass.
 	Hints []Hint
 	// Fixed gives values to constants, such as config.Binding.Value. The proof covers only these values. A model value
@@ -50,6 +55,8 @@ type Options struct {
 	Cache string
 	// Select, unless it is empty, has the selectors of the obligations to try. The others are unknown.
 	Select []Selector
+	// Small asks for counterexamples whose numbers are near 0, where there are such.
+	Small bool
 	// Partial asks for what has been decided when the context ends, in place of its error.
 	Partial bool
 	// Search, unless it is nil, looks for a reachable state that violates one of the predicates, and returns its name

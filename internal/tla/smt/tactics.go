@@ -108,6 +108,7 @@ func (p *prover) decideQuickly(t *task) {
 	}
 	p.try(t, list...)
 	p.refuteAt(t, 1, 2)
+	p.byConsequence(t)
 }
 
 // decideByTrial tries more ways and fewer hypotheses, and then the larger instances, which cost more than most proofs.

@@ -35,7 +35,7 @@ func cover(
 	}
 	if r.Overrides = overrides(changed, replaced, m.Config, r); r.Overrides != nil {
 		var fault string
-		if proof, fault, err = repeat(ctx, changed, m, req, opts); err != nil {
+		if proof, fault, err = repeat(ctx, changed, replaced, m, req, opts); err != nil {
 			return err
 		}
 		if spec = changed; fault != "" {
@@ -114,13 +114,14 @@ func overrides(spec *ir.Spec, replaced map[*ir.Def]bool, c *config.Config, r *al
 
 // repeat runs a proof on the module with its overrides, or says why that fails.
 func repeat(
-	ctx context.Context, spec *ir.Spec, m *tla.Module, req allsizes.Request, opts smt.Options,
+	ctx context.Context, spec *ir.Spec, replaced map[*ir.Def]bool, m *tla.Module, req allsizes.Request, opts smt.Options,
 ) (proof *smt.Result, fault string, err error) {
 	opts.StopAtFailure = true
 	if opts.Dir, err = below(opts.Dir, "overrides"); err != nil {
 		return nil, "", err
 	}
 	problem, _, err := deriveFrom(spec, m.Config, req)
+	problem.Bounds = replaced
 	n, _ := readNotes(m) // the first proof has read them
 	n.apply(&problem)
 	if err == nil {

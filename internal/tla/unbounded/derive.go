@@ -142,7 +142,7 @@ func (d *derivation) invariants(req allsizes.Request) (err error) {
 		return err
 	}
 	r.Steps = all[len(r.Lemmas):]
-	p.Lemmas, p.Steps = r.Lemmas[1:], r.Steps
+	p.Lemmas, p.Steps, p.Properties = r.Lemmas[1:], r.Steps, r.Properties
 	for _, name := range r.Properties {
 		if !slices.Contains(all, name) && !slices.Contains(r.Conjunctions, name) {
 			p.Goals = append(p.Goals, name)

@@ -106,7 +106,7 @@ func Prove(ctx context.Context, m *tla.Module, req allsizes.Request) (*allsizes.
 func options(req allsizes.Request) smt.Options {
 	opts := smt.Options{
 		Solver: req.Solver, Timeout: req.Timeout, StopAtFailure: req.StopAtFailure, Dir: req.Dir, Workers: req.Workers,
-		Cache: req.Cache,
+		Cache: req.Cache, Small: req.Added != nil,
 	}
 	if req.Progress != nil {
 		opts.Progress = func(o smt.Obligation) { req.Progress(obligation(o)) }
