@@ -67,12 +67,13 @@ func (m *Module) LemmaSubject(ctx context.Context, predicates []string, opts ind
 	others := &otherSizes{own: f, subject: s}
 	// The next size is a courtesy: an assumption or a definition may well rule it out.
 	larger, constants := m.larger(func(string) bool { return true })
-	if g := others.add(ctx, larger, constants); g != nil {
-		s.Problem.Larger, s.Larger = g.problem(), strings.Join(constants, ", ")
+	if others.add(ctx, larger, constants) {
+		s.Problem.Larger, s.Larger = others.problems[0], others.constants[0]
 		s.Intended = func() bool { return f.intended(ctx, constants) }
 	}
 	s.Grow = func() { others.grow(ctx, larger) }
-	s.Test = func(lemmas []string) []found.Failure { return others.test(ctx, lemmas) }
+	s.Test = func(r *infer.Result, lemmas []string) []found.Failure { return others.test(ctx, r, lemmas) }
+	s.Learn = func(model []string) (infer.Lesson, string) { return others.learn(ctx, model) }
 	s.Richer = func() *found.Subject { return f.richer(ctx) }
 	return s, ctx.Err()
 }

@@ -203,7 +203,14 @@ func (m *Module) larger(selected func(name string) bool) (*Module, []string) {
 // with returns the module with other values for some constants, each given as NAME = VALUE.
 // They must also satisfy the assumptions that a search ignores.
 func (m *Module) with(constants []string) (*Module, error) {
-	other, err := m.reread(m.Files[0].Text, m.Config.File.Text+"\nCONSTANTS\n"+strings.Join(constants, "\n")+"\n")
+	cfg := []byte(m.Config.File.Text)
+	for _, b := range m.Config.Constants { // an override would take precedence
+		given := func(c string) bool { return strings.HasPrefix(c, b.Name.Text+" = ") }
+		if b.Value == nil && b.Module.Text == "" && slices.ContainsFunc(constants, given) {
+			copy(cfg[b.At.Start:], strings.Repeat(" ", b.At.End-b.At.Start))
+		}
+	}
+	other, err := m.reread(m.Files[0].Text, string(cfg)+"\nCONSTANTS\n"+strings.Join(constants, "\n")+"\n")
 	if err != nil {
 		return nil, err
 	}
@@ -239,7 +246,7 @@ func (f *finder) intended(ctx context.Context, grown []string) bool {
 		_, scalar := b.Value.(*ir.Literal)
 		grows := slices.ContainsFunc(grown, func(c string) bool { return strings.HasPrefix(c, b.Name.Text+" = ") })
 		switch n, err := strconv.Atoi(b.Text); {
-		case grows || b.Value != nil && config.Replaced(f.Config.Constants, k):
+		case b.Value != nil && (grows || config.Replaced(f.Config.Constants, k)):
 		case !scalar || len(b.Args) > 0 || b.Module.Text != "":
 			return false
 		case err == nil:

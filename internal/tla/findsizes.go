@@ -8,9 +8,11 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/prove/infer"
 	"github.com/mcheck/mcheck/internal/tla/atoms"
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
 // maxGrownNumbers limits the integer constants that the search for lemmas raises.
@@ -21,65 +23,149 @@ type otherSizes struct {
 	own       *finder
 	subject   *found.Subject
 	finders   []*finder
-	constants []string // by finder
+	problems  []*infer.Problem // by finder
+	constants []string         // by finder
 }
 
-// add adds a module, which may be nil. It returns nil if that cannot be searched.
-func (o *otherSizes) add(ctx context.Context, m *Module, constants []string) *finder {
+// add adds a module, which may be nil, and reports whether it can be searched.
+func (o *otherSizes) add(ctx context.Context, m *Module, constants []string) bool {
 	if m == nil {
-		return nil
+		return false
 	}
-	g, err := m.finder(ctx, o.own.Named)
-	if err != nil {
-		return nil
+	if definitions, name := o.own.Definitions(); name != "" {
+		if extended, err := m.extended(definitions, name); err == nil {
+			m = extended
+		}
 	}
-	o.finders, o.constants = append(o.finders, g), append(o.constants, strings.Join(constants, ", "))
-	return g
+	g, err := m.finder(ctx, nil)
+	if err != nil || len(g.initial) == 0 {
+		return false
+	}
+	g.Align(o.own.Vocabulary)
+	o.finders, o.problems = append(o.finders, g), append(o.problems, g.problem())
+	o.constants = append(o.constants, strings.Join(constants, ", "))
+	return true
 }
 
 // further adds a module, whose states constrain the lemmas unless it is unsafe.
 func (o *otherSizes) further(ctx context.Context, m *Module, constants ...string) {
-	if g, s := o.add(ctx, m, constants), o.subject; g != nil && g.unsafe == nil {
-		s.Problem.Further = append(s.Problem.Further, g.problem())
-		s.Further = append(s.Further, strings.Join(constants, ", "))
+	if k := len(o.finders); o.add(ctx, m, constants) && o.finders[k].unsafe == nil {
+		o.subject.AddSize(o.problems[k], o.constants[k])
 	}
 }
 
-// settings returns the bindings that give the constants of the root module their values.
+// settings returns the bindings that give the root module's names values that depend on no other size. The value of
+// an override, as in Node <- MCNode with MCNode == {a, b}, is the overridden name.
 func (m *Module) settings() (all []config.Binding) {
 	for k, b := range m.Config.Constants {
-		if b.Value != nil && len(b.Args) == 0 && b.Module.Text == "" && !config.Replaced(m.Config.Constants, k) {
+		d := m.Spec.Names[b.Name.Text]
+		switch {
+		case len(b.Args) > 0 || b.Module.Text != "":
+		case b.Value != nil && !config.Replaced(m.Config.Constants, k):
+			all = append(all, b)
+		case b.Value == nil && d != nil && len(d.Params) == 0 && m.closed(d.Body):
+			b.Value = reference(d)
 			all = append(all, b)
 		}
 	}
 	return all
 }
 
-// grow adds the sizes beyond the next one: that with two more elements in each set, and for each integer constant
-// that in which it is larger by two, or by one if the assumptions allow no more. The next size may be nil.
+// closed reports whether an expression depends on no variable, and on no constant other than a model value.
+func (m *Module) closed(e ir.Expr) bool {
+	closed := new(ir.Analysis).Level(e) == ir.ConstantLevel
+	ir.Reach(e, func(x ir.Expr) bool {
+		if a, ok := x.(*ir.Apply); ok && slices.Contains(m.Spec.Constants, a.Def) {
+			v, err := newEvaluator(m.Program, m.values, len(m.Spec.Variables)).value(reference(a.Def), nil, nil)
+			closed = closed && err == nil && v.Kind() == value.KindModel
+		}
+		return closed
+	})
+	return closed
+}
+
+// An interval is a name that the configuration sets to a range of numbers, as in Ballot <- MCBallot.
+type interval struct {
+	name      string
+	low, high int64
+}
+
+// upTo returns the setting with another upper end.
+func (i interval) upTo(high int64) string {
+	return i.name + " = " + value.Set(value.Range(i.low, high).Norm().Elems()...).String()
+}
+
+func (m *Module) intervals() (all []interval) {
+	ev := newEvaluator(m.Program, m.values, len(m.Spec.Variables))
+	for _, b := range m.Config.Constants {
+		d := m.Spec.Names[b.Name.Text]
+		if d == nil || len(d.Params) > 0 || b.Module.Text != "" || new(ir.Analysis).Def(d).Level != ir.ConstantLevel ||
+			slices.ContainsFunc(all, func(i interval) bool { return i.name == b.Name.Text }) {
+			continue
+		}
+		x, err := ev.value(reference(d), nil, nil)
+		if err != nil || x.Kind() != value.KindSet {
+			continue
+		}
+		_ = value.Try(func() { // it fails unless the elements are numbers
+			if !x.IsFinite() || x.Card() == 0 || x.Card() > maxWidened {
+				return
+			}
+			elems := x.Norm().Elems()
+			first, last := elems[0], elems[len(elems)-1]
+			if first.IsInt() && last.IsInt() && last.Int()-first.Int()+1 == x.Card() {
+				all = append(all, interval{b.Name.Text, first.Int(), last.Int()})
+			}
+		})
+	}
+	return all
+}
+
+// grow adds the sizes beyond the next one: that with two more elements in each set, and for each integer constant or
+// interval that in which it is larger by two, or by one if the assumptions allow no more. If they do not allow one to
+// grow alone, as with N \in Nat and Nat <- 0..MaxNat, all grow by one. The next size may be nil.
 func (o *otherSizes) grow(ctx context.Context, next *Module) {
 	if next != nil {
 		m, constants := next.larger(func(string) bool { return true })
 		o.further(ctx, m, constants...)
 	}
-	grown := 0
+	var numbers []func(more int64) string
+	intervals := o.own.intervals()
 	for _, b := range o.own.settings() {
-		n, err := strconv.Atoi(b.Text)
-		for more := 2; err == nil && more > 0 && grown < maxGrownNumbers; more-- {
-			constant := fmt.Sprint(b.Name.Text, " = ", n+more)
-			if m, err := o.own.with([]string{constant}); err == nil {
-				o.further(ctx, m, constant)
-				grown++
-				break
-			}
+		if n, err := strconv.ParseInt(b.Text, 10, 32); err == nil {
+			numbers = append(numbers, func(more int64) string { return fmt.Sprint(b.Name.Text, " = ", n+more) })
+		} else if k := slices.IndexFunc(intervals, func(i interval) bool { return i.name == b.Name.Text }); k >= 0 {
+			numbers = append(numbers, func(more int64) string { return intervals[k].upTo(intervals[k].high + more) })
 		}
+	}
+	grown, tied := 0, false
+	try := func(constants ...string) bool {
+		m, err := o.own.with(constants)
+		if err == nil {
+			o.further(ctx, m, constants...)
+			grown++
+		}
+		return err == nil
+	}
+	var together []string
+	for _, raised := range numbers {
+		if grown < maxGrownNumbers && !try(raised(2)) && !try(raised(1)) {
+			tied = true
+		}
+		together = append(together, raised(1))
+	}
+	if tied && len(together) > 1 {
+		try(together...)
 	}
 }
 
 // test implements found.Subject.Test. It evaluates the text of the lemmas, which needs no common vocabulary.
-func (o *otherSizes) test(ctx context.Context, lemmas []string) (failures []found.Failure) {
+func (o *otherSizes) test(ctx context.Context, r *infer.Result, lemmas []string) (failures []found.Failure) {
 	for at, g := range o.finders {
-		failure := found.Failure{Constants: o.constants[at], Lemmas: g.falsified(ctx, lemmas)}
+		failure := found.Failure{Constants: o.constants[at]}
+		if len(lemmas) > 0 && !slices.Contains(r.Constraining, o.problems[at]) {
+			failure.Lemmas = g.falsified(ctx, lemmas)
+		}
 		if g.unsafe != nil && g.fault(g.unsafe) == nil && slices.Contains(names(g.Config.Invariants), g.violated(g.unsafe)) {
 			failure.Property = g.violated(g.unsafe)
 		}
@@ -109,6 +195,9 @@ func (f *finder) falsified(ctx context.Context, lemmas []string) (positions []in
 	for k, name := range defined {
 		lemma, err := m.Program.Compile(reference(m.Spec.Names[name]))
 		if err == nil && slices.ContainsFunc(states, func(s *atoms.State) bool {
+			if ctx.Err() != nil {
+				return false
+			}
 			holds, err := g.context.Holds(lemma, s.Values, nil)
 			return !holds && err == nil
 		}) {
@@ -128,7 +217,11 @@ func (f *finder) richer(ctx context.Context) *found.Subject {
 			operators = append(operators, d.Name)
 		}
 	}
-	s, err := f.LemmaSubject(ctx, f.Adopt(operators), f.options)
+	adopted := f.Adopt(operators)
+	if len(adopted) == len(f.Named) && !slices.ContainsFunc(f.Sorts, func(s infer.Sort) bool { return s.Majorities }) {
+		return nil
+	}
+	s, err := f.LemmaSubject(ctx, adopted, f.options)
 	if err != nil {
 		return nil
 	}

@@ -48,6 +48,8 @@ type Report struct {
 	NextSize  *NextSize `json:"next_size"`
 	// Further describes the other sizes in whose reachable states the lemmas were tested.
 	Further []string `json:"further_sizes,omitempty"`
+	// NotInductiveWith is one of them at which the invariant has a counterexample, which need not be reachable.
+	NotInductiveWith string `json:"not_inductive_with,omitempty"`
 	// AllSizes is nil unless a solver was asked.
 	AllSizes *AllSizes `json:"all_sizes,omitempty"`
 	TLA      string    `json:"tla,omitempty"`
@@ -91,6 +93,9 @@ type AllSizes struct {
 	Range       string `json:"range,omitempty"` // for which it is proved
 	Assumptions string `json:"assumptions,omitempty"`
 	Reason      string `json:"reason,omitempty"` // why it is not
+	// Refuted says that the solver has a counterexample, which need not be reachable. Constants are those that it chose.
+	Refuted   bool   `json:"refuted,omitempty"`
+	Constants string `json:"constants,omitempty"`
 }
 
 // A Counterexample is a step that falsifies a lemma or a property.
@@ -99,6 +104,8 @@ type Counterexample struct {
 	Label    string        `json:"label"`
 	To       machine.Value `json:"to"`
 	Violates string        `json:"violates"`
+	// Constants describes the size of the states, if a lemma is needed only at another than the model's own.
+	Constants string `json:"constants,omitempty"`
 }
 
 // A Step is a state of a trace and the step that leads to it.
@@ -189,15 +196,16 @@ func (s *Subject) Report(r *infer.Result) *Report {
 	}
 	out := &Report{
 		Verdict: Incomplete, Outcome: r.Outcome, Properties: s.Properties, Conjuncts: s.Properties, Lemmas: []Lemma{},
-		Reachable: r.Reachable, Sampled: r.Sampled, NextSize: next,
+		Reachable: r.Reachable, Sampled: r.Sampled, NextSize: next, NotInductiveWith: s.constantsOf(r.NotInductiveIn),
 	}
 	for k, l := range r.Lemmas {
 		out.Lemmas = append(out.Lemmas, Lemma{Name: names[k], Sentence: s.Sentence(l), TLA: s.TLA(l)})
 		if k < len(r.FalseIn) {
 			out.Lemmas[k].FalseWith = s.constantsOf(r.FalseIn[k])
 		}
-		if k < len(r.Removes) {
+		if k < len(r.Removes) && r.Removes[k] != nil {
 			out.Lemmas[k].Removes = s.counterexample(r.Removes[k], names)
+			out.Lemmas[k].Removes.Constants = s.constantsOf(r.Removes[k].In)
 		}
 	}
 	for _, k := range r.Further {
@@ -272,6 +280,35 @@ func (l Lemma) limit() string {
 	return " (only at this size: it is false with " + l.FalseWith + ")"
 }
 
+// Limits returns a line for each reason why the invariant is known not to be general.
+func (r *Report) Limits() (lines []string) {
+	add := func(what, constants string) {
+		lines = append(lines, display.OneLine("ONLY AT THIS SIZE: "+what+" with "+constants+"."))
+	}
+	for _, l := range r.Lemmas {
+		if l.FalseWith != "" {
+			add(l.Name+" is false", l.FalseWith)
+		}
+	}
+	for _, s := range r.Searches {
+		if s.Violated != "" {
+			add(s.Violated+" is violated", s.Constants)
+		}
+	}
+	if n := r.NextSize; n != nil && n.Violated != "" {
+		add(n.Violated+" is violated", n.Constants)
+	} else if n != nil && n.Counterexample != nil {
+		add("the invariant is not inductive", n.Constants)
+	}
+	if r.NotInductiveWith != "" {
+		add("the invariant is not inductive", r.NotInductiveWith)
+	}
+	if a := r.AllSizes; a != nil && a.Refuted {
+		add("the invariant is not inductive", cmp.Or(a.Constants, "unbounded values"))
+	}
+	return lines
+}
+
 // Definitions returns the lemmas and their conjunction as TLA+ definitions.
 func (r *Report) Definitions() string {
 	var b strings.Builder
@@ -288,6 +325,9 @@ func (r *Report) Definitions() string {
 		}
 		b.WriteString(l.Name + " ==\n    " + display.OneLine(l.TLA) + "\n\n")
 		all = append(all, l.Name)
+	}
+	for _, line := range r.Limits() {
+		b.WriteString(`\* ` + line + "\n")
 	}
 	b.WriteString("FoundInvariant ==\n    /\\ " + strings.Join(all, "\n    /\\ ") + "\n")
 	return b.String()

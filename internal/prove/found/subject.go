@@ -37,8 +37,12 @@ type Subject struct {
 	Richer func() *Subject
 	// Grow adds the further sizes, which takes time. It may be nil.
 	Grow func()
-	// Test evaluates lemmas, given in TLA+, in reachable states of the other sizes. It may be nil.
-	Test func(lemmas []string) []Failure
+	// Test evaluates the lemmas of a result, given in TLA+, in reachable states of the sizes that its search has not
+	// used. It may be nil.
+	Test func(r *infer.Result, lemmas []string) []Failure
+	// Learn adds the size of a solver's counterexample to the further sizes, and describes it. The counterexample has
+	// lines of the form "name = value". It may be nil.
+	Learn func(model []string) (lesson infer.Lesson, constants string)
 	// Intended reports whether the model shows that it is meant for the constants of Problem.Larger, at which it has a
 	// violation. If it is nil, nothing shows that.
 	Intended func() bool
@@ -53,6 +57,19 @@ type Failure struct {
 	Constants string
 	Lemmas    []int  // their positions
 	Property  string // may be empty
+}
+
+// AddSize adds a further size.
+func (s *Subject) AddSize(p *infer.Problem, constants string) {
+	s.Problem.Further, s.Further = append(s.Problem.Further, p), append(s.Further, constants)
+}
+
+// OnlyTestLarger makes the next size, if there is one, the first further size, in whose states lemmas need not hold.
+func (s *Subject) OnlyTestLarger() {
+	if p := s.Problem.Larger; p != nil {
+		p.OnlyTest, s.Problem.Larger = true, nil
+		s.Problem.Further, s.Further = slices.Insert(s.Problem.Further, 0, p), slices.Insert(s.Further, 0, s.Larger)
+	}
 }
 
 // constantsOf describes a larger size of the problem, or returns "" for nil.

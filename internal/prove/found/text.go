@@ -24,6 +24,9 @@ func (r *Report) Text(w io.Writer) error {
 			p.Linef("   It reduces the number of states to check, and excludes this one:")
 			variables(p, x.From)
 		} else if x != nil {
+			if x.Constants != "" {
+				p.Hanging("   ", "It is needed with "+x.Constants+".", 3)
+			}
 			l.Removes.text(p, "   Without it, a step from this state violates %s:")
 		}
 		p.Linef("")
@@ -69,6 +72,9 @@ func (r *Report) Text(w io.Writer) error {
 	if n := r.NextSize; n != nil && n.Counterexample != nil {
 		p.Hanging("warning: ", "the invariant is not inductive at the next size: "+n.Constants, 9)
 	}
+	if r.NotInductiveWith != "" {
+		p.Hanging("warning: ", "the invariant is not inductive with "+r.NotInductiveWith, 9)
+	}
 	for _, l := range r.Lemmas {
 		if l.FalseWith != "" {
 			p.Hanging("warning: ", l.Name+" is false with "+l.FalseWith+", so it cannot be part of a general proof", 9)
@@ -77,6 +83,8 @@ func (r *Report) Text(w io.Writer) error {
 	p.Entry("model", r.Title)
 	if a := r.AllSizes; a != nil && a.Reason == "" {
 		p.Entry("solver", "proved "+a.Range)
+	} else if a != nil && a.Constants != "" {
+		p.Entry("solver", "not proved for other sizes: with "+a.Constants+", "+a.Reason)
 	} else if a != nil {
 		p.Entry("solver", "not proved for other sizes: "+a.Reason)
 	}

@@ -36,28 +36,15 @@ func outcome(a, b int) outcomes {
 	return equal
 }
 
-// instances calls yield with all values of the variables that the cube covers, until it returns false.
-func (c *cube) instances(sorts []Sort, yield func(env []int) bool) {
-	env := make([]int, len(c.vars))
-	var from func(b int) bool
-	from = func(b int) bool {
-		if b == len(env) {
-			return yield(env)
+// covers reports whether the last of some values of the first variables compares with the others as the cube says.
+func (c *cube) covers(env []int) bool {
+	b := len(env) - 1
+	for a := range b {
+		if c.compare[b][a]&outcome(env[a], env[b]) == 0 {
+			return false
 		}
-	values:
-		for env[b] = 0; env[b] < sorts[c.vars[b]].Size; env[b]++ {
-			for a := range b {
-				if c.compare[b][a]&outcome(env[a], env[b]) == 0 {
-					continue values
-				}
-			}
-			if !from(b + 1) {
-				return false
-			}
-		}
-		return true
 	}
-	from(0)
+	return true
 }
 
 func (c *cube) clone() *cube {

@@ -42,7 +42,7 @@ type word struct {
 // A generaliser finds small sets of facts about one state that no reachable state has, for any elements.
 type generaliser struct {
 	ctx         context.Context
-	tables      []*table // reachable states: of the problem, and then of the next size
+	tables      []*table // reachable states: of the size of the facts, and then of the others
 	facts       []fact   // the cheapest first
 	maxLiterals int
 	work        int // what is left; about one unit for each word that is read
@@ -250,7 +250,7 @@ func (g *generaliser) separating(t *table, state int, images [][]int, budget int
 		number, known := 0, true
 		for at, sort := range t.features[f.feature].params {
 			image := images[sort][f.elements[at]]
-			number, known = number*t.Sorts[sort].Size+image, known && image >= 0
+			number, known = number*t.Sorts[sort].Size+image, known && image >= 0 && image < t.Sorts[sort].Size
 		}
 		if !f.banned && (!known || !(column{t.atom(f.feature, number), f.flip}).has(state)) {
 			branches = append(branches, f)

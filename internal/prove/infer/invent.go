@@ -18,8 +18,10 @@ const (
 // none for the first. It prefers facts that matter, and cubes that are also valid at larger sizes.
 func (s *search) invent(open []int, targets *table) *cube {
 	tables := []*table{s.good}
-	for _, size := range s.larger {
-		tables = append(tables, size.reachable)
+	for _, z := range s.sizes {
+		if z != s.size {
+			tables = append(tables, z.good)
+		}
 	}
 	var generalisers []*generaliser
 	for k := 0; k < len(open); k += 1 + len(open)/maxTargets {
@@ -29,8 +31,14 @@ func (s *search) invent(open []int, targets *table) *cube {
 	best := s.cheapest(generalisers, targets, s.maxCost())
 	// A very short lemma about incidental facts may later replace several others.
 	s.cheapest([]*generaliser{s.generaliser(s.table(targets.states[:1:1]), tables)}, targets, 2*literalCost)
+	if best == nil {
+		s.effort += failureEffort
+	}
 	for ; best == nil && len(tables) > 0 && s.ctx.Err() == nil; tables = tables[:min(2, len(tables)-1)] {
 		best = s.cheapest([]*generaliser{s.generaliser(s.table(targets.states[:1:1]), tables)}, targets, s.maxCost())
+		if s.general {
+			break
+		}
 	}
 	return best
 }

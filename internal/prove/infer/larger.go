@@ -2,53 +2,69 @@ package infer
 
 import "slices"
 
-// nextSize explores the next size, and makes its reachable states constrain the lemmas. It returns a nil search if
-// there is nothing to try the lemmas on; the trial then says why.
-func (s *search) nextSize() (*search, *Trial) {
-	if s.Larger == nil {
-		return nil, nil
-	}
-	p, why := s.aligned(s.Larger)
+// A size is a problem whose sorts and predicates are in the order of the search.
+type size struct {
+	*instance
+	given *Problem // as the caller knows it; nil for the search's own
+	// good has the states in which every lemma must hold: reachable ones, and then those that no candidate excludes.
+	good      *table
+	reachable int // how many are reachable
+	atoms     []groundAtom
+}
+
+// reach sets the reachable states.
+func (z *size) reach(states []State) {
+	z.good, z.reachable, z.atoms = z.table(states), len(states), groundAtoms(z.instance)
+}
+
+// include makes the states of a size constrain the lemmas.
+func (s *search) include(z *size) {
+	s.sizes = append(s.sizes, z)
+	s.steps.parts[z.given] = &part{size: z, from: z.table(nil), to: z.table(nil)}
+}
+
+// enter makes the search work at a size, until its result is called.
+func (s *search) enter(z *size) func() {
+	outer := s.size
+	s.size = z
+	return func() { s.size = outer }
+}
+
+// add explores another size, and returns it if its reachable states now constrain the lemmas. The trial says why it
+// is unsafe or does not fit.
+func (n *Session) add(other *Problem) (*size, *Trial) {
+	s := n.s
+	p, why := s.aligned(other)
 	if p == nil {
 		return nil, &Trial{Skipped: why}
 	}
-	next := newSearch(s.ctx, newInstance(p, s.features), s.Options)
-	e, states, _ := next.explore(s.MaxReachable / 8)
+	z := &size{instance: newInstance(p, s.features), given: other}
+	e, states, _ := newSearch(s.ctx, z, s.Options).explore(s.MaxReachable / 8)
+	trial := &Trial{}
 	if e.violated != "" {
-		return nil, &Trial{
-			Violated: e.violated, Trace: e.trace(), Skipped: "a reachable state of that size violates " + e.violated,
+		trial.Violated, trial.Trace = e.violated, e.trace()
+		trial.Skipped = "a reachable state of that size violates " + e.violated
+		states = nil
+		for _, step := range e.steps[:len(e.steps)-1] { // the last may not be type-correct
+			states = append(states, step.State)
 		}
 	}
-	next.good = next.table(states)
-	s.larger = append(s.larger, size{s.Larger, next.good})
-	return next, &Trial{}
-}
-
-// A size is a larger problem with some of its reachable states.
-type size struct {
-	problem   *Problem
-	reachable *table
-}
-
-// furtherSizes makes the reachable states of the further sizes constrain the lemmas, and returns those that do.
-func (s *search) furtherSizes() (used []int) {
-	for k, further := range s.Further {
-		p, _ := s.aligned(further)
-		if p == nil {
-			continue
-		}
-		other := newSearch(s.ctx, newInstance(p, s.features), s.Options)
-		if e, states, _ := other.explore(s.MaxReachable / 8); e.violated == "" {
-			s.larger, used = append(s.larger, size{further, other.table(states)}), append(used, k)
-		}
+	if z.reach(states); e.violated != "" || p.OnlyTest {
+		n.tested = append(n.tested, z)
+		return nil, trial
 	}
-	return used
+	s.include(z)
+	return z, trial
 }
 
-func (s *search) falseIn(c *cube) *Problem {
-	for _, size := range s.larger {
-		if state, _ := size.reachable.witness(c); state >= 0 {
-			return size.problem
+// falseIn returns another size with a reachable state that matches a cube, or nil.
+func (n *Session) falseIn(c *cube) *Problem {
+	for _, z := range slices.Concat(n.s.sizes[1:], n.tested) {
+		matched := z.good.excluded(c)
+		for k := range z.reachable {
+			if matched.has(k) {
+				return z.given
+			}
 		}
 	}
 	return nil
@@ -63,7 +79,7 @@ func (s *search) aligned(larger *Problem) (*Problem, string) {
 	p.Sorts, p.Predicates = nil, nil
 	for _, sort := range s.Sorts {
 		k := slices.IndexFunc(larger.Sorts, func(x Sort) bool { return x.Name == sort.Name })
-		if k < 0 || larger.Sorts[k].Size < sort.Size {
+		if k < 0 || larger == s.Larger && larger.Sorts[k].Size < sort.Size {
 			return nil, "the set " + sort.Name + " is missing or smaller at that size"
 		}
 		p.Sorts = append(p.Sorts, larger.Sorts[k])
@@ -85,16 +101,20 @@ func (s *search) aligned(larger *Problem) (*Problem, string) {
 
 // FailsWhenLarger reports whether the lemmas are known to be false, or not inductive, at a larger size.
 func (r *Result) FailsWhenLarger() bool {
-	return r.Larger != nil && r.Larger.Counterexample != nil ||
-		slices.ContainsFunc(r.FalseIn, func(p *Problem) bool { return p != nil })
+	return r.Larger != nil && r.Larger.Counterexample != nil || r.NotInductiveIn != nil || r.FalseWhenLarger()
+}
+
+// FalseWhenLarger reports whether a lemma is false in a reachable state of another size.
+func (r *Result) FalseWhenLarger() bool {
+	return slices.ContainsFunc(r.FalseIn, func(p *Problem) bool { return p != nil })
 }
 
 // try samples the search's instance for a counterexample to the given lemmas.
-func (s *search) try(cubes []*cube, trial *Trial) {
+func (s *search) try(cubes []*cube, trial *Trial, mutations int) {
 	s.cubes = cubes
 	var starts []State
 	excluded := s.good.excluded(cubes...)
-	for k, state := range s.good.states {
+	for k, state := range s.good.states[:s.reachable] {
 		if !excluded.has(k) {
 			starts = append(starts, state)
 		}
@@ -109,7 +129,7 @@ func (s *search) try(cubes []*cube, trial *Trial) {
 		found, _ = s.escapes(starts, map[uint64]bool{})
 	}
 	if len(found) == 0 {
-		found, trial.Sampled = s.sample(s.Samples / 4)
+		found, trial.Sampled = s.sample(mutations)
 	}
 	if len(found) > 0 {
 		s.steps.add(found[:1])

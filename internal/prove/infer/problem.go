@@ -56,8 +56,11 @@ type Problem struct {
 	// Larger, if not nil, is the next size. Sorts and predicates are matched by name. Lemmas must also hold in a
 	// sample of its reachable states, and the result is tried on it. Its Confirm is not used.
 	Larger *Problem
-	// Further has other sizes, whose reachable states serve as those of Larger do. An unsafe one is skipped.
+	// Further has other sizes, whose reachable states serve as those of Larger do.
 	Further []*Problem
+	// OnlyTest says of a further size that its states do not constrain the lemmas, and serve only for Result.FalseIn.
+	// An unsafe size is treated in the same way.
+	OnlyTest bool
 	// Negations lets lemmas count the elements of which a predicate is false. The search is then slower.
 	Negations bool
 }
@@ -76,6 +79,9 @@ type Options struct {
 	MaxReachable int // reachable states to collect; default 40,000
 	MaxLiterals  int // in a lemma, apart from comparisons of its variables; default 6
 	Samples      int // mutations without a counterexample after which sampling ends; default 40,000
+	// Effort, unless it is 0, stops the search after that many attempts at a new lemma. One that finds none
+	// that is true at all sizes counts twenty times.
+	Effort int
 	// Progress, if not nil, is called after each lemma that is added.
 	Progress func(lemmas, counterexamples int)
 }
@@ -88,7 +94,7 @@ const (
 	Found   Outcome = "found"   // no counterexample to induction is left; see Result.Exhaustive
 	Unsafe  Outcome = "unsafe"  // a reachable state violates a property; see Result.Trace
 	Stuck   Outcome = "stuck"   // no candidate excludes Result.Open
-	Stopped Outcome = "stopped" // the context ended; the lemmas are not inductive
+	Stopped Outcome = "stopped" // the context ended or the effort is used up; the lemmas are not inductive
 )
 
 // A Step is a state of a trace, with the label of the step that leads to it.
@@ -103,6 +109,8 @@ type Counterexample struct {
 	Label    string
 	Property string // the property that is false in To, or "" if it is a lemma
 	Lemma    int    // the position in Result.Lemmas of the lemma that is false in To, or -1
+	// In is the other size to which the states belong, or nil.
+	In *Problem
 }
 
 // A Result is what Find found.
@@ -122,6 +130,12 @@ type Result struct {
 	Sampled    int             // states that satisfy the final lemmas and whose successors were tested
 	// Further has the positions in Problem.Further of the sizes that were used.
 	Further []int
+	// Constraining has the other sizes whose reachable states constrain the lemmas.
+	Constraining []*Problem
+	// Violates has, for each further size that Find was given, a property that a reachable state violates, or "".
+	Violates []string
+	// NotInductiveIn is a further size at which sampling has found a counterexample to induction, or nil.
+	NotInductiveIn *Problem
 	// FalseIn has, for each lemma, a larger problem with a reachable state in which it is false, or nil.
 	FalseIn []*Problem
 	Larger  *Trial // if there is a next size, and the outcome is Found or that size is unsafe

@@ -4,43 +4,60 @@ import "math/bits"
 
 // A pool holds steps that were counterexamples to induction for some set of lemmas.
 type pool struct {
-	steps    []Counterexample
-	from, to *table
-	unsafe   set              // the steps that violate a property
-	masks    map[*cube][2]set // the steps whose first and second states a cube matches
+	steps  []Counterexample
+	parts  map[*Problem]*part // by Counterexample.In
+	unsafe set                // the steps that violate a property
+	masks  map[*cube][2]set   // the steps whose first and second states a cube matches
 }
 
-func (in *instance) pool() *pool {
-	return &pool{from: in.table(nil), to: in.table(nil), masks: map[*cube][2]set{}}
+// A part has the steps of one size.
+type part struct {
+	size      *size
+	from, to  *table
+	positions []int // in the pool
 }
+
+func newPool() *pool { return &pool{parts: map[*Problem]*part{}, masks: map[*cube][2]set{}} }
 
 func (p *pool) add(steps []Counterexample) {
 	for _, step := range steps {
-		k := len(p.steps)
+		k, part := len(p.steps), p.parts[step.In]
 		if p.steps = append(p.steps, step); k%64 == 0 {
 			p.unsafe = append(p.unsafe, 0)
 		}
 		if step.Property != "" {
 			p.unsafe[k/64] |= 1 << (k % 64)
 		}
-		p.from.add(step.From)
-		p.to.add(step.To)
+		part.from.add(step.From)
+		part.to.add(step.To)
+		part.positions = append(part.positions, k)
 	}
 	clear(p.masks)
 }
 
 func (p *pool) mask(c *cube) [2]set {
 	m, known := p.masks[c]
-	if !known {
-		m = [2]set{p.from.excluded(c), p.to.excluded(c)}
-		p.masks[c] = m
+	if known {
+		return m
 	}
+	m = [2]set{make(set, len(p.unsafe)), make(set, len(p.unsafe))}
+	for _, part := range p.parts {
+		for side, t := range []*table{part.from, part.to} {
+			for w, left := range t.excluded(c) {
+				for ; left != 0; left &= left - 1 {
+					k := part.positions[64*w+bits.TrailingZeros64(left)]
+					m[side][k/64] |= 1 << (k % 64)
+				}
+			}
+		}
+	}
+	p.masks[c] = m
 	return m
 }
 
 // open returns the positions of the steps that are counterexamples for the given lemmas.
 func (p *pool) open(cubes []*cube) (open []int) {
-	from, to := make(set, p.from.used()), make(set, p.from.used())
+	from, to := make(set, len(p.unsafe)), make(set, len(p.unsafe))
 	for _, c := range cubes {
 		m := p.mask(c)
 		for w := range from {
@@ -122,8 +139,9 @@ func (s *search) sample(mutations int) (found []Counterexample, tested int) {
 
 // seeds returns the first states of earlier counterexamples that satisfy the lemmas.
 func (s *search) seeds() (states []State) {
-	excluded := s.steps.from.excluded(s.cubes...)
-	for k, state := range s.steps.from.states {
+	from := s.steps.parts[s.given].from
+	excluded := from.excluded(s.cubes...)
+	for k, state := range from.states {
 		if !excluded.has(k) {
 			states = append(states, state)
 		}
@@ -140,7 +158,7 @@ func (s *search) escapes(states []State, safe map[uint64]bool) (found []Countere
 	for k, from := range states {
 		s.Next(from, func(label string, to State) {
 			if !safe[s.Key(to)] {
-				steps = append(steps, Counterexample{From: from, To: to, Label: label, Lemma: -1})
+				steps = append(steps, Counterexample{From: from, To: to, Label: label, Lemma: -1, In: s.given})
 				successors, origins = append(successors, to), append(origins, k)
 			}
 		})

@@ -1,6 +1,9 @@
 package infer
 
-import "math/bits"
+import (
+	"math/bits"
+	"slices"
+)
 
 // An instance is a problem with its features, and a cache of the values of its predicates.
 type instance struct {
@@ -34,6 +37,7 @@ type table struct {
 	words   int        // the capacity of a column
 	columns [][]uint64 // for each feature, its columns one after the other
 	done    []int      // for each feature, the number of states that its columns cover
+	scratch []word     // for matches
 }
 
 func (in *instance) table(states []State) *table {
@@ -191,22 +195,42 @@ func (t *table) matches(c *cube, yield func(word int, states uint64, env []int) 
 	if len(t.states) == 0 {
 		return
 	}
-	columns := make([]column, len(c.literals))
-	c.instances(t.Sorts, func(env []int) bool {
-		for k, l := range c.literals {
-			columns[k] = t.column(l, env)
+	// Each literal is applied as soon as its variables have values, which rules out most values of the others.
+	ready := make([][]literal, len(c.vars)+1)
+	for _, l := range c.literals {
+		bound := 0
+		for _, v := range l.args {
+			bound = max(bound, v+1)
 		}
-		for w := range t.used() {
-			all := t.mask(w)
-			for k := 0; k < len(columns) && all != 0; k++ {
-				all &= columns[k].bits[w] ^ columns[k].flip
+		ready[bound] = append(ready[bound], l)
+	}
+	if need := (len(ready) + 1) * t.used(); len(t.scratch) < need {
+		t.scratch = make([]word, need)
+	}
+	buffer := func(k int) []word { return t.scratch[k*t.used():][:0] }
+	env := make([]int, len(c.vars))
+	var from func(bound int, states []word) bool
+	from = func(bound int, states []word) bool {
+		for _, l := range ready[bound] {
+			if states = t.column(l, env).filter(buffer(bound+1), states); len(states) == 0 {
+				return true
 			}
-			if all != 0 && !yield(w, all, env) {
+		}
+		if bound == len(env) {
+			return !slices.ContainsFunc(states, func(w word) bool { return !yield(w.at, w.bits, env) })
+		}
+		for env[bound] = 0; env[bound] < t.Sorts[c.vars[bound]].Size; env[bound]++ {
+			if c.covers(env[:bound+1]) && !from(bound+1, states) {
 				return false
 			}
 		}
 		return true
-	})
+	}
+	all := buffer(0)
+	for w := range t.used() {
+		all = append(all, word{w, t.mask(w)})
+	}
+	from(0, all)
 }
 
 // excluded returns the states that match one of the cubes, and so violate its lemma.

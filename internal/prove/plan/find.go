@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/limit"
@@ -50,7 +51,9 @@ type lemmaSearch struct {
 	goModel  *gostate.Model // nil for a module
 	notes    []string       // on how the constants were chosen
 	next     larger         // the next size of a Go model
+	second   larger         // and the one after that
 	searches []found.Search
+	best     *attempt // nil unless a module was tried at other sizes
 }
 
 // Find searches for violations, and then for lemmas.
@@ -123,6 +126,13 @@ func (s *lemmaSearch) setUp(ctx context.Context) (err error) {
 			_ = s.goModel.SetLarger(ctx, model, s.next.flag)
 			s.problem.Intended = func() bool { return s.intended(ctx, s.next) }
 		}
+		p := s.Entry.Params[slices.IndexFunc(s.Entry.Params, func(p catalog.Param) bool { return p.Name == sizes[0].name })]
+		if value := s.Constants.Int(p.Name) + 2; value <= p.Max {
+			s.second = larger{constants: s.Constants.With(p.Name, value), flag: p.Flag(value)}
+			if model := s.fitting(s.second.constants); model != nil {
+				_ = s.goModel.AlsoTest(ctx, model, s.second.flag)
+			}
+		}
 	}
 	return nil
 }
@@ -170,7 +180,12 @@ func (s *lemmaSearch) search(ctx context.Context) (*found.Report, error) {
 	if n := r.NextSize; n != nil && n.Violated != "" {
 		n.Command = s.command(s.next.constants, n.Violated)
 	}
-	s.generalise(ctx, s.describe(r), result)
+	s.generalise(s.describe(r))
+	if k := slices.Index(s.problem.Further, s.second.flag); k >= 0 && r.Verdict != found.Violated &&
+		slices.Contains(r.Properties, result.Violates[k]) {
+		r.Limit([]found.Failure{{Constants: s.second.flag, Property: result.Violates[k]}},
+			func(property string) string { return s.command(s.second.constants, property) })
+	}
 	if alone {
 		r.Conjuncts = []string{}
 	}
@@ -220,6 +235,9 @@ func (s *lemmaSearch) translate(r *found.Report, lemmas []infer.Lemma) error {
 		header := "// " + FoundBy
 		if r.Verdict != found.Proved {
 			header += "\n// " + found.Unconfirmed
+		}
+		for _, remark := range r.Limits() {
+			header += "\n// " + remark
 		}
 		source, err := s.goModel.Go(lemmas, r.Conjuncts, header)
 		if err != nil {

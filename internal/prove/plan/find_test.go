@@ -64,7 +64,7 @@ func TestFindLooksForBugs(t *testing.T) {
 		bug   string
 		req   plan.FindRequest
 		class outcome.Class
-		want  string // in the text, the JSON object or the TLA+ code
+		want  string // in the text, the JSON object or the code
 	}{
 		{given: nodes(1), class: outcome.Success, want: "--nodes 2: none in all 3 reachable states"},
 		{given: nodes(1), class: outcome.Success, want: "not proved Stays"},
@@ -83,6 +83,7 @@ func TestFindLooksForBugs(t *testing.T) {
 		{given: nodes(1), bug: "leave", req: plan.FindRequest{Goals: []string{"Fits"}}, class: outcome.Success,
 			want: "PROVED"},
 		{given: nodes(1), class: outcome.Success, want: `\* UNCHECKED`},
+		{class: outcome.Success, want: "// ONLY AT THIS SIZE: Fits is violated with --guests 1."},
 	} {
 		t.Run(tt.want, func(t *testing.T) {
 			r, err := plan.Find(t.Context(), subject(t, seatsEntry(), tt.given, tt.bug), tt.req)
@@ -94,13 +95,23 @@ func TestFindLooksForBugs(t *testing.T) {
 				t.Fatal(err)
 			}
 			class := plan.OfFound(r).Class
-			if class != tt.class || !strings.Contains(strings.Join(strings.Fields(out.String()+r.TLA), " "), tt.want) {
+			if class != tt.class || !strings.Contains(strings.Join(strings.Fields(out.String()+r.TLA+r.Go), " "), tt.want) {
 				t.Errorf("%v; expected %v, and %q in\n%s", class, tt.class, tt.want, &out)
 			}
 			if class == outcome.Safety && r.Go+r.TLA != "" {
 				t.Errorf("a violated model got lemmas:\n%s", &out)
 			}
 		})
+	}
+}
+
+func TestFindTestsAGoModelTwoSizesUp(t *testing.T) {
+	e := seatsEntry()
+	e.Params[0].Max = 0
+	r, err := plan.Find(t.Context(), subject(t, e, nil, ""), plan.FindRequest{})
+	const want = "ONLY AT THIS SIZE: Fits is violated with --nodes 4."
+	if err != nil || !strings.Contains(r.Go, want) || !strings.Contains(r.TLA, want) {
+		t.Errorf("got %+v, %v", r, err)
 	}
 }
 

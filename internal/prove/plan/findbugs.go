@@ -85,7 +85,7 @@ func (s *lemmaSearch) lookForBugs(ctx context.Context) (*found.Report, error) {
 			return r, nil
 		}
 		if violated && size.processes { // lemmas need not hold in its states
-			s.problem.Problem.Larger = nil
+			s.problem.OnlyTestLarger()
 		}
 		s.searches = append(s.searches, s.searchOf(size.flag, size.constants, result))
 	}

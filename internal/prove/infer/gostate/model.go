@@ -130,6 +130,16 @@ func (g *Model) SetLarger(ctx context.Context, m *machine.Model, constants strin
 	return err
 }
 
+// AlsoTest adds a size in whose reachable states the lemmas are tested, but need not hold.
+func (g *Model) AlsoTest(ctx context.Context, m *machine.Model, constants string) error {
+	other, err := prepare(ctx, m, m.DeclaredSpace(), Options{Properties: g.Properties, smaller: g.observed})
+	if err == nil {
+		other.Problem.OnlyTest = true
+		g.AddSize(other.Problem, constants)
+	}
+	return err
+}
+
 func prepare(ctx context.Context, m *machine.Model, space *machine.Space, opts Options) (*Model, error) {
 	g := &Model{
 		model: m, space: space, options: opts.Check, reads: map[int][]variables{},
