@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/lab/figure2"
@@ -75,6 +76,33 @@ func (p *Program) Repeat(ctx context.Context, r task.Report, o Options) (*Failur
 		return nil, nil
 	}
 	return p.decode(f)
+}
+
+// Confirm repeats the first run of each deviation once, to check its cause against the variables and to quote its code.
+// A deviation whose run does not repeat stays as it is. Deviations that get the same name become one.
+func (p *Program) Confirm(ctx context.Context, r *Result, o Options) {
+	all := r.Departures
+	r.Departures = nil
+	for _, d := range all {
+		var f *Failure
+		wish := task.Task{First: d.First.Seed, Runs: 1, Plan: d.First.Plan, Events: true}
+		_ = p.do(ctx, o, wish, func(again task.Report) bool { // a panic that follows the deviation is told elsewhere
+			is := func(found figure2.Finding) bool { return found.Name == d.Name }
+			if i := slices.IndexFunc(again.Verdict.Departures, is); i >= 0 {
+				again.Verdict, again.Deadlocks = figure2.Verdict{Departures: again.Verdict.Departures[i : i+1]}, nil
+				f, _ = p.decode(&Failure{Report: again})
+			}
+			return true
+		})
+		if f != nil && len(f.Verdict.Departures) > 0 {
+			d.Name, d.Finding, d.Quotes = f.Verdict.Departures[0].Name, &f.Verdict.Departures[0], f.Quotes
+		}
+		if i := slices.IndexFunc(r.Departures, func(known Departure) bool { return known.Name == d.Name }); i >= 0 {
+			r.Departures[i].Runs = min(r.Departures[i].Runs+d.Runs, r.Runs)
+		} else {
+			r.Departures = append(r.Departures, d)
+		}
+	}
 }
 
 // Recorded returns a failure as it was first recorded, without running it again. It lacks the servers' variables.

@@ -136,6 +136,9 @@ func isRole(name string) bool { return named("state", "role", "status", "isleade
 
 func isEntries(name string) bool { return named("log", "entries")(name) }
 
+// last returns the last write, if there is one.
+func last(all []write) []write { return all[max(0, len(all)-1):] }
+
 // harmful returns the writes that a departure results from. For an omission, that is the write which lacks the check
 // or is not persisted.
 func harmful(run []simnet.Event, d figure2.Finding) []write {
@@ -143,7 +146,6 @@ func harmful(run []simnet.Event, d figure2.Finding) []write {
 	of := func(matches func(string) bool) []write {
 		return slices.DeleteFunc(writes(run, e.Node, d.At, matches), func(w write) bool { return isRestore(run, w) })
 	}
-	last := func(all []write) []write { return all[max(0, len(all)-1):] }
 	since := 0
 	if len(d.Because) > 0 {
 		since = d.Because[0]
@@ -179,21 +181,8 @@ func harmful(run []simnet.Event, d figure2.Finding) []write {
 		if e.Kind == simnet.ReplySent && since == 0 {
 			return slices.DeleteFunc(last(of(isEntries)), func(w write) bool { return run[w.at].At != e.At })
 		}
-	case figure2.OldEntry.Name, figure2.Unchecked.Name:
+	case figure2.OldEntry.Name, figure2.Unchecked.Name, figure2.OldReply.Name, figure2.Unacknowledged.Name:
 		return last(of(named("commit")))
-	case figure2.OldReply.Name, figure2.Unacknowledged.Name:
-		commit := last(of(named("commit")))
-		if len(commit) == 0 {
-			return nil
-		}
-		if elected := staleCount(run, commit[0]); elected != nil {
-			return slices.Concat(elected, commit)
-		}
-		counted := slices.DeleteFunc(writes(run, e.Node, commit[0].at, named("match")), func(w write) bool {
-			return len(w.before.Items) == len(w.after.Items) && e.Node < len(w.after.Items) &&
-				w.before.Items[e.Node] != w.after.Items[e.Node] // the leader counts itself
-		})
-		return slices.Concat(last(counted), commit)
 	case figure2.OutOfOrder.Name:
 		return last(of(named("applied", "applyindex")))
 	}
@@ -241,11 +230,17 @@ func (p *Program) blame(f *Failure) []Quote {
 	case len(v.Departures) == 0:
 		return nil
 	}
-	confirm(f)
-	traceBack(f)
+	var culprits []write
+	revealed := f.Verdict.Departures[0].At
+	if traceBack(f); f.Verdict.Departures[0].At == revealed {
+		culprits = confirm(f)
+	}
 	misreadLog(f)
 	d := f.Verdict.Departures[0]
-	switch quotes := p.quoteWrites(f.Run, harmful(f.Run, d)); {
+	if len(culprits) == 0 {
+		culprits = harmful(f.Run, d)
+	}
+	switch quotes := p.quoteWrites(f.Run, culprits); {
 	case len(quotes) > 0:
 		return quotes
 	case d.Name == figure2.LostSnapshot.Name:

@@ -58,8 +58,13 @@ func misreadLog(f *Failure) {
 	first, _ := run[earlier].Value.(figure2.AppendEntries)
 	second, _ := run[d.At].Value.(figure2.AppendEntries)
 	before, after := logAt(run, node, earlier), logAt(run, node, d.At)
-	if run[earlier].Node != node || before == nil || len(after) < len(before) ||
-		!slices.Equal(before, after[:len(before)]) {
+	if run[earlier].Node != node || before == nil {
+		doubt(&d, d.Mistake, "the leader overwrites its log", "a request shares memory with the log",
+			"an index is computed wrongly")
+		f.Verdict.Departures = slices.Concat([]figure2.Finding{d}, f.Verdict.Departures[1:])
+		return
+	}
+	if len(after) < len(before) || !slices.Equal(before, after[:len(before)]) {
 		return
 	}
 	for k, x := range second.Entries {
@@ -152,9 +157,12 @@ func staleCount(run []simnet.Event, commit write) []write {
 }
 
 // requestOf returns the request of the call to which an event belongs, or nil.
-func requestOf(run []simnet.Event, at int) any {
-	for _, e := range slices.Backward(run[:at]) {
-		if e.Kind == simnet.Sent && e.Call == run[at].Call {
+func requestOf(run []simnet.Event, at int) any { return requestIn(run[:at], run[at].Call) }
+
+// requestIn returns the request of a call, or nil.
+func requestIn(run []simnet.Event, call int) any {
+	for _, e := range slices.Backward(run) {
+		if e.Kind == simnet.Sent && e.Call == call {
 			return e.Value
 		}
 	}
@@ -162,14 +170,7 @@ func requestOf(run []simnet.Event, at int) any {
 }
 
 // logAt returns the entries of a server after an event, or nil if they are not recorded.
-func logAt(run []simnet.Event, node, at int) []string {
-	for _, v := range (&story{run: run}).variables(node, at) {
-		if v.Slice && isEntries(strings.ToLower(v.Name)) {
-			return append([]string{}, v.Items...)
-		}
-	}
-	return nil
-}
+func logAt(run []simnet.Event, node, at int) []string { return itemsAt(run, node, at, isEntries) }
 
 // holds reports whether a log, whose entries are recorded as term:command, has a command.
 func holds(log []string, command string) bool {
@@ -201,7 +202,7 @@ func unsafeWrites(f *Failure) []write {
 		}
 		if 2*holders <= f.Servers {
 			commit.why = fmt.Sprintf(", although command %s is on only %d of %d servers", a.Command, holders, f.Servers)
-			return append(overcounted(f, a, commit), commit)
+			return slices.Concat(keptConflict(f.Run, a, commit), overcounted(f, a, commit), []write{commit})
 		}
 		if deleted == nil {
 			deleted = firstDeletion(f, a, commit.at)
@@ -228,6 +229,24 @@ func reaches(before, after string, index int) bool {
 	from, err := strconv.Atoi(before)
 	to, _ := strconv.Atoi(after)
 	return err == nil && from < index && index <= to
+}
+
+// keptConflict returns the write by which a server installs a snapshot and keeps a command of an older term behind it.
+// Terms never decrease along a log, so its log did not match the snapshot.
+func keptConflict(run []simnet.Event, a figure2.Applied, commit write) []write {
+	for _, w := range writes(run, run[commit.at].Node, commit.at, isEntries) {
+		q, ok := trigger(run, w.at).Value.(figure2.InstallSnapshot)
+		for _, entry := range w.after.Items {
+			text, found := strings.CutSuffix(entry, ":"+a.Command)
+			term, err := strconv.Atoi(text)
+			if ok && found && err == nil && term < q.LastIncludedTerm && a.Index > q.LastIncludedIndex {
+				w.why = fmt.Sprintf(", and keeps command %s of term %d after a snapshot that ends in term %d",
+					a.Command, term, q.LastIncludedTerm)
+				return []write{w}
+			}
+		}
+	}
+	return nil
 }
 
 // overcounted returns the last write before a commit by which the leader counts a follower that lacks the command.

@@ -3,6 +3,7 @@ package lab
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/lab/figure2"
@@ -19,6 +20,28 @@ func valueAt(run []simnet.Event, node, at int, matches func(string) bool) string
 		}
 	}
 	return ""
+}
+
+// itemsAt is valueAt for a slice.
+func itemsAt(run []simnet.Event, node, at int, matches func(string) bool) []string {
+	for _, v := range (&story{run: run}).variables(node, at) {
+		if v.Slice && matches(strings.ToLower(v.Name)) {
+			return append([]string{}, v.Items...)
+		}
+	}
+	return nil
+}
+
+// initialValue is valueAt for the end of the moment in which a server first records variables.
+func initialValue(run []simnet.Event, node int, matches func(string) bool) string {
+	at := slices.IndexFunc(run, func(e simnet.Event) bool {
+		_, ok := e.Value.(figure2.Variables)
+		return ok && e.Node == node
+	})
+	for at >= 0 && at+1 < len(run) && run[at+1].At == run[at].At && run[at+1].Call == 0 {
+		at++
+	}
+	return valueAt(run, node, at, matches)
 }
 
 // lateSender reports whether the sender of a leader's request has not led the request's term: since its term last
@@ -92,39 +115,98 @@ func readVotes(f *Failure) {
 	}
 }
 
-// confirm corrects the faulty step of a failure if the variables contradict its cause.
-func confirm(f *Failure) {
-	d := f.Verdict.Departures[0]
-	switch d.Name {
-	case figure2.ForgottenVote.Name:
-		if len(d.Because) == 0 || !remembersVote(f.Run, d.Because[0], d.At) {
-			return
-		}
-		d.Mistake = figure2.SecondVote
-		d.Text += "; it did restore that vote"
-	case figure2.NoElection.Name, figure2.NoMajority.Name, figure2.OldVotes.Name:
-		if !lateSender(f.Run, d.At) {
-			return
-		}
-		d.Mistake, d.Because = figure2.NotLeader, nil
-		d.Text = fmt.Sprintf("s%d sends AppendEntries with its new term, although its role is not leader in that term",
-			f.Run[d.At].Node)
-	}
-	f.Verdict.Departures = slices.Concat([]figure2.Finding{d}, f.Verdict.Departures[1:])
+// doubt gives a finding whose cause the record does not decide a mistake that claims none, and lists the candidates.
+func doubt(d *figure2.Finding, m figure2.Mistake, causes ...string) {
+	d.Mistake = m
+	d.Bug = ""
+	d.Text += "; possible causes: " + strings.Join(causes, "; ")
 }
 
-// quoteStall quotes the sender and the handler of the last messages on which a liveness finding rests.
-func (p *Program) quoteStall(f *Failure) (quotes []Quote) {
-	if quotes = p.confirmTimer(f); quotes != nil {
-		return quotes
+// confirm checks the cause of the faulty step against the variables, and corrects it. It returns the writes at fault if
+// the check has found them.
+func confirm(f *Failure) (culprits []write) {
+	d := f.Verdict.Departures[0]
+	switch d.Name {
+	case figure2.ForgottenVote.Name, figure2.SecondVote.Name:
+		if culprits = loweredTerm(f.Run, &d); culprits == nil {
+			confirmVote(f.Run, &d)
+		}
+	case figure2.OldLeader.Name:
+		culprits = loweredTerm(f.Run, &d)
+	case figure2.NoElection.Name, figure2.NoMajority.Name, figure2.OldVotes.Name:
+		culprits = confirmLeader(f.Run, &d)
+	case figure2.Truncated.Name, figure2.Discarded.Name, figure2.NotStored.Name, figure2.OlderLog.Name:
+		if len(d.Because) > 0 {
+			culprits = confirmLoss(f.Run, &d)
+		}
+	case figure2.OldEntry.Name, figure2.OldReply.Name, figure2.Unacknowledged.Name, figure2.Unchecked.Name,
+		figure2.Unmatched.Name:
+		culprits = confirmCommit(f.Run, &d)
 	}
-	for _, kind := range []simnet.Kind{simnet.Sent, simnet.ReplySent} {
-		for _, at := range slices.Backward(f.Verdict.Stall.Because) {
-			if at < len(f.Run) && f.Run[at].Kind == kind {
-				quotes = append(quotes, p.quote(other(f.Run[at]), f.Run[at].Site)...)
-				break
-			}
+	f.Verdict.Departures = slices.Concat([]figure2.Finding{d}, f.Verdict.Departures[1:])
+	return culprits
+}
+
+// loweredTerm blames the last decrease of the server's term, other than by a restart, if there is one.
+func loweredTerm(run []simnet.Event, d *figure2.Finding) []write {
+	for _, w := range slices.Backward(writes(run, run[d.At].Node, d.At, isTerm)) {
+		before, _ := strconv.Atoi(w.before.Text)
+		earlier := len(d.Because) > 0 && w.at < d.Because[0]
+		if reaches(w.after.Text, w.before.Text, before) && !earlier && !isRestore(run, w) {
+			d.Mistake = figure2.LoweredTerm
+			d.Text += fmt.Sprintf("; its term went back from %s to %s", w.before.Text, w.after.Text)
+			return []write{w}
 		}
 	}
-	return quotes
+	return nil
+}
+
+// confirmVote checks whether the first of two votes, or one that is not persisted, was recorded and was kept.
+func confirmVote(run []simnet.Event, d *figure2.Finding) {
+	first, isVote := d.At, named("vote")
+	if len(d.Because) > 0 {
+		first = d.Because[0]
+	}
+	e, restarted := run[first], d.Name == figure2.ForgottenVote.Name && len(d.Because) > 0
+	vote, given := valueAt(run, e.Node, first, isVote), last(writes(run, e.Node, first, isVote))
+	switch {
+	case vote == "" && restarted:
+		doubt(d, figure2.SecondVote, "the vote is not persisted or not restored", "it is cleared or not checked")
+	case vote == "":
+	case e.Kind == simnet.ReplySent && vote == initialValue(run, e.Node, isVote) && vote != strconv.Itoa(e.Peer):
+		d.Mistake, d.At, d.Because = figure2.UnrecordedVote, first, nil
+		d.Text = fmt.Sprintf("s%d grants s%d its vote, but its recorded vote remains %s", e.Node, e.Peer, vote)
+	case !restarted:
+	case remembersVote(run, first, d.At):
+		d.Mistake = figure2.SecondVote
+		d.Text += "; it did restore that vote"
+	case slices.ContainsFunc(clearedVote(run, given, d.At), func(w write) bool { return !isRestore(run, w) }):
+		d.Mistake = figure2.SecondVote
+		d.Text += "; it had cleared that vote in the same term"
+	}
+}
+
+// confirmLeader checks why a server sends as the leader of a term that it has not won.
+func confirmLeader(run []simnet.Event, d *figure2.Finding) []write {
+	node := run[d.At].Node
+	roles, terms := last(writes(run, node, d.At, isRole)), last(writes(run, node, d.At, isTerm))
+	switch {
+	case lateSender(run, d.At):
+		d.Mistake, d.Because = figure2.NotLeader, nil
+		d.Text = fmt.Sprintf("s%d sends AppendEntries with its new term, although its role is not leader in that term", node)
+	case d.Name == figure2.OldVotes.Name && len(d.Because) > 0:
+		// An old vote is certainly counted if it is the one after which the server leads.
+		vote, _ := requestOf(run, d.Because[len(d.Because)-1]).(figure2.RequestVote)
+		if q, ok := run[d.At].Value.(figure2.AppendEntries); ok && vote.Term == q.Term {
+			doubt(d, figure2.NoMajority, "it counts those", "it needs too few votes")
+		}
+	case d.Name != figure2.NoElection.Name:
+	case valueAt(run, node, d.At, isRole) == "" || len(terms) == 0:
+		doubt(d, figure2.Unelected, "it does not step down when it sees a higher term",
+			"a goroutine sends without checking the role again", "it counts the votes of an older term")
+	case len(roles) > 0 && roles[0].at >= terms[0].at:
+		d.Mistake = figure2.Unelected
+		return roles
+	}
+	return nil
 }

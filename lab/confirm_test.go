@@ -23,6 +23,7 @@ func TestConfirmVote(t *testing.T) {
 		var r recording
 		r.state("1", "1", "0")
 		first := r.add(simnet.ReplySent, 0, 1, nil)
+		r.Run[first].Peer = 1
 		r.add(simnet.Started, 0, 0, nil)
 		r.state("1", restored, "0")
 		r.state("1", "2", "0")

@@ -84,6 +84,10 @@ type Departure struct {
 	Name  string
 	Runs  int
 	First task.Report
+
+	// Finding is that of First after Program.Confirm has checked it, or nil. Quotes show its code.
+	Finding *figure2.Finding `json:"-"`
+	Quotes  []Quote          `json:"-"`
 }
 
 // Merge adds the result of other seeds to r. Both are results of Explore, or of Merge; they may have been stored as

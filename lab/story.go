@@ -69,7 +69,7 @@ func Story(servers int, run []simnet.Event, verdict figure2.Verdict) (b *explore
 	}
 	s.markStalls()
 	s.counts = slices.ContainsFunc(verdict.Departures, func(f figure2.Finding) bool {
-		return slices.Contains([]string{figure2.OldReply.Name, figure2.Unacknowledged.Name}, f.Name)
+		return slices.Contains([]string{figure2.OldReply.Name, figure2.LateReply.Name, figure2.Unacknowledged.Name}, f.Name)
 	})
 	s.tell()
 	if s.evidence = evidence != nil; s.evidence {
@@ -192,10 +192,10 @@ func (s *story) tell() {
 						e.Node, e.Peer, v.Term)
 				} else if begins {
 					add(about(v.Term, turn), "s%d becomes leader of term %d", e.Node, v.Term)
-				} else if n := len(v.Entries); n > 0 && s.marked[at] && !v.TermOnly {
+				} else if n := len(v.Entries); n > 0 && s.marked[at] && !v.TermOnly && !v.NoCommit {
 					add(decisive, "s%d sends s%d entries %d to %d with commit index %d",
 						e.Node, e.Peer, v.PrevLogIndex+1, v.PrevLogIndex+n, v.LeaderCommit)
-				} else if s.marked[at] && !v.TermOnly {
+				} else if s.marked[at] && !v.TermOnly && !v.NoCommit {
 					add(decisive, "s%d sends s%d a heartbeat after entry %d with commit index %d",
 						e.Node, e.Peer, v.PrevLogIndex, v.LeaderCommit)
 				}

@@ -207,18 +207,20 @@ func (p *printer) labQuiet(l Lab) {
 	p.Hanging("", fmt.Sprintf("No violation of Figure 3 in %s of %s: %v of simulated time%s. This is not a proof.",
 		display.Count(uint64(r.Runs), "run"), l.Package, r.Simulated.Round(time.Second), took), 0)
 	for i, d := range r.Departures {
-		var quotes []lab.Quote
 		if f := l.Failure; f != nil && len(f.Verdict.Departures) > 0 && i == 0 { // the trace above is of the first
-			d.Name, d.First.Verdict, quotes = f.Verdict.Departures[0].Name, f.Verdict, f.Quotes
+			d.Name, d.Finding, d.Quotes = f.Verdict.Departures[0].Name, &f.Verdict.Departures[0], f.Quotes
 		}
 		p.labDeparture(d, r.Runs)
-		p.labQuotes(quotes)
+		p.labQuotes(d.Quotes)
 	}
 }
 
 func (p *printer) labDeparture(d lab.Departure, runs int) {
-	i := slices.IndexFunc(d.First.Verdict.Departures, func(f figure2.Finding) bool { return f.Name == d.Name })
-	f := d.First.Verdict.Departures[i]
+	f := d.Finding
+	if f == nil {
+		i := slices.IndexFunc(d.First.Verdict.Departures, func(f figure2.Finding) bool { return f.Name == d.Name })
+		f = &d.First.Verdict.Departures[i]
+	}
 	p.Linef("")
 	p.Hanging("", fmt.Sprintf("Deviation from Figure 2 in %d of %s: %s",
 		d.Runs, display.Count(uint64(runs), "run"), deviationTitle(d.Name)), 0)

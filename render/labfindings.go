@@ -73,7 +73,7 @@ func (p *printer) labOthers(r *lab.Result) {
 		}
 	}
 	if s := r.Stalled; s != nil && s != r.Failure {
-		p.Entry("also found", fmt.Sprintf("seed %d: no agreement: %s", s.Seed, s.Verdict.Stall.Name))
+		p.Entry("also found", fmt.Sprintf("seed %d: no agreement", s.Seed))
 	}
 	if r.Trouble != nil {
 		for _, d := range r.Departures {

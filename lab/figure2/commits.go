@@ -120,6 +120,9 @@ func (j *judge) counts(c *call, q AppendEntries) {
 // compared its log for a heartbeat that it seems to refuse: leaders need not look at these replies.
 func (j *judge) hearsCommit(c *call, q AppendEntries) {
 	s := &j.servers[c.to]
+	if q.NoCommit { // it may have been told anything
+		q.LeaderCommit = math.MaxInt
+	}
 	s.told = max(s.told, q.LeaderCommit)
 	r, answers := c.reply.(AppendEntriesReply)
 	switch end := q.last(); {

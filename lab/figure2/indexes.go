@@ -154,7 +154,9 @@ func commitOffset(run []simnet.Event, prev int) (offset int, ok bool) {
 	for _, e := range run {
 		switch v := e.Value.(type) {
 		case AppendEntries:
-			if e.Kind == simnet.Delivered {
+			if v.NoCommit {
+				return 0, false
+			} else if e.Kind == simnet.Delivered {
 				if before, ok := told[e.Node]; !ok || v.LeaderCommit > before {
 					told[e.Node] = v.LeaderCommit
 				}

@@ -257,7 +257,8 @@ func (j *judge) delivered(c *call) {
 	case InstallSnapshot:
 		s.follows(c, q.Term)
 		s.hearsSnapshot(q)
-		s.bare = 0 // it may pass this snapshot to its service in a way that is not observed
+		j.unread = j.unread || q.TermOnly // from now on it may have any entry
+		s.bare = 0                        // it may pass this snapshot to its service in a way that is not observed
 	}
 }
 
@@ -309,11 +310,12 @@ func (j *judge) violate(m Mistake, because []int, format string, args ...any) {
 	j.find(&j.verdict.Violations, m, because, format, args)
 }
 
-// depart adds a departure, unless the run shows too little to be sure: no message asks for votes, or fields of
-// messages were not found. Nothing is certain after a departure or a violation, either: two leaders of a term create
-// different entries of the same index and term, for example.
+// depart adds a departure, unless the run shows too little to be sure: no message asks for votes, or the fields
+// that its rule needs were not found. Nothing is certain after a departure or a violation, either: two leaders of a
+// term create different entries of the same index and term, for example.
 func (j *judge) depart(m Mistake, because []int, format string, args ...any) {
-	if !j.votes || j.unreadVotes || j.unread && !m.votes || j.isOver(j.verdict.Departures) || j.isOver(j.verdict.Violations) {
+	unread := m.votes && j.unreadVotes || !m.votes && j.unread
+	if !j.votes || unread || j.isOver(j.verdict.Departures) || j.isOver(j.verdict.Violations) {
 		return
 	}
 	if j.violation != nil && !j.canCause(m, because) {

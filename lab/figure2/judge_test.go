@@ -465,18 +465,26 @@ func TestDepartures(t *testing.T) {
 	}
 }
 
-// What could not be read is no ground for an accusation. Votes are judged whatever is said of logs.
+// What could not be read is no ground for an accusation. It costs only the rules that need it.
 func TestUnreadMessages(t *testing.T) {
 	for name, c := range map[string]struct {
 		want string
 		run  func(r *run)
 	}{
 		"a vote": {"", func(r *run) { r.send(0, 1, nil) }},
-		"its reply": {"", func(r *run) {
+		"its reply": {Unmatched.Name, func(r *run) {
 			r.call(0, 1, RequestVote{Term: 1}, RequestVoteReply{TermOnly: true})
 		}},
-		"the end of the candidate's log": {"", func(r *run) {
+		"the end of the candidate's log": {Unmatched.Name, func(r *run) {
 			r.call(0, 1, RequestVote{Term: 1, TermOnly: true}, RequestVoteReply{Term: 1, VoteGranted: true})
+		}},
+		"the commit index": {Unmatched.Name, func(r *run) {
+			r.call(0, 1, RequestVote{Term: 1}, RequestVoteReply{Term: 1, VoteGranted: true})
+			r.call(0, 1, AppendEntries{Term: 1, NoCommit: true}, AppendEntriesReply{Term: 1, Success: true})
+		}},
+		"the previous entry": {"", func(r *run) {
+			r.call(0, 1, RequestVote{Term: 1}, RequestVoteReply{Term: 1, VoteGranted: true})
+			r.call(0, 1, AppendEntries{Term: 1, TermOnly: true}, AppendEntriesReply{Term: 1, Success: true})
 		}},
 		"the same, and there is no vote": {NoMajority.Name, func(r *run) {
 			r.call(0, 1, RequestVote{Term: 1, TermOnly: true}, RequestVoteReply{Term: 1})

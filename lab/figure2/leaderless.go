@@ -165,6 +165,9 @@ func (w *window) deposed(starts []*exchange) *Finding {
 	f := typical.explain(RareHeartbeats, "%d elections start in the last %v; typically,", len(starts), w.span())
 	if typical.gap < soon {
 		f.Text += "; possible causes: the election timeout is too short; AppendEntries does not reset the timer"
+	} else {
+		f.Text += "; possible causes: the leader waits for another server or a lock; it skips this follower; " +
+			"the heartbeat interval is too long"
 	}
 	return f
 }

@@ -143,7 +143,7 @@ func (j *judge) stores(c *call, q AppendEntries, r AppendEntriesReply) {
 		// A heartbeat does no harm yet: see committer.
 		c.unmatched = true
 		if len(q.Entries) > 0 {
-			j.depart(Unmatched, nil, "%v appends entries after %v, which it does not have", id(c.to), prev)
+			j.depart(Unmatched, nil, "%v accepts entries after %v, which it does not have", id(c.to), prev)
 		}
 		return
 	}
@@ -190,7 +190,7 @@ func (j *judge) refuses(c *call, q AppendEntries, r AppendEntriesReply) {
 // left the term in which it acknowledged its last entry.
 func (j *judge) standsWithShorterLog(c *call, q RequestVote) {
 	s, end := &j.servers[c.from], position{q.LastLogIndex, q.LastLogTerm}
-	if a := s.last; a.leader > 0 && a.leader < q.Term && a.index > s.covered && j.isBehind(end, a) {
+	if a := s.last; !q.TermOnly && a.leader > 0 && a.leader < q.Term && a.index > s.covered && j.isBehind(end, a) {
 		j.loses(c.from, a, "%v starts an election with a log that ends at %v, but acknowledged %v earlier",
 			id(c.from), end, a.position)
 	}
@@ -201,12 +201,12 @@ func (j *judge) standsWithShorterLog(c *call, q RequestVote) {
 func (j *judge) votesForOlderLog(c *call, q RequestVote) {
 	s, end := &j.servers[c.to], position{q.LastLogIndex, q.LastLogTerm}
 	switch a := c.last; {
-	case a.leader == 0 || a.leader != s.leader || a.at <= s.started && !j.savesLogs || !j.isBehind(end, a):
+	case q.TermOnly, a.leader == 0 || a.leader != s.leader || a.at <= s.started && !j.savesLogs || !j.isBehind(end, a):
 	case s.cut.at > a.at && !j.isBehind(end, s.cut): // the vote is right for the log that it has left
 		j.depart(Truncated, []int{a.at}, "%v acknowledged %v, rewrote its log for a shorter request, and now votes for %v, "+
 			"whose log ends at %v", id(c.to), a.position, id(c.from), end)
 	default:
-		j.depart(OlderLog, []int{a.at}, "%v votes for %v, whose log ends at %v, although its own log contains %v",
+		j.depart(OlderLog, []int{a.at}, "%v votes for %v, whose log ends at %v, although it has acknowledged %v",
 			id(c.to), id(c.from), end, a.position)
 	}
 }
@@ -240,7 +240,11 @@ func (j *judge) sendsEntries(c *call, q AppendEntries) {
 		if first, ok := j.places[e]; !ok {
 			j.places[e] = place{p.index, j.now}
 		} else if first.index != p.index && j.proposed[e.Command] == 1 {
-			j.depart(Moved, []int{first.at}, "%v sends %v of term %d as entry %d, but earlier it was entry %d",
+			m := Moved
+			if !j.snapshots {
+				m.Rule = `Figure 2, AppendEntries RPC: prevLogIndex is the "index of log entry immediately preceding new ones"`
+			}
+			j.depart(m, []int{first.at}, "%v sends %v of term %d as entry %d, but earlier it was entry %d",
 				id(c.from), e.Command, e.Term, p.index, first.index)
 		}
 		if first, ok := j.entries[p]; !ok {

@@ -32,6 +32,7 @@ type (
 		Entries      []Entry
 		LeaderCommit int
 		TermOnly     bool
+		NoCommit     bool `json:",omitempty"` // LeaderCommit was not found
 	}
 
 	// AppendEntriesReply answers it.

@@ -12,7 +12,7 @@ func (j *judge) survey(at int, e simnet.Event) {
 		j.calls[e.Call] = c
 		switch q := e.Value.(type) {
 		case RequestVote:
-			j.votes, j.unread = true, j.unread || q.TermOnly
+			j.votes = true
 			if !contains(s.stood, q.Term) {
 				s.stood[q.Term] = at
 			}
@@ -21,7 +21,6 @@ func (j *judge) survey(at int, e simnet.Event) {
 			j.firstLeader(event{e.Node, at}, q.Term)
 		case InstallSnapshot:
 			j.snapshots = true
-			j.unread = j.unread || q.TermOnly
 			j.firstLeader(event{e.Node, at}, q.Term)
 		}
 	case simnet.ReplySent:

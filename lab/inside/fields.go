@@ -231,7 +231,12 @@ func (r *reader) message(name string, reply bool) any {
 		m.TermOnly = r.partly
 		return m
 	}
-	m := figure2.AppendEntries{Term: term, PrevLogIndex: r.int("PrevLogIndex"), PrevLogTerm: r.int("PrevLogTerm"), LeaderCommit: r.int("LeaderCommit")}
+	m := figure2.AppendEntries{Term: term, PrevLogIndex: r.int("PrevLogIndex"), PrevLogTerm: r.int("PrevLogTerm")}
+	before := r.partly
+	r.partly = false
+	m.LeaderCommit = r.int("LeaderCommit")
+	m.NoCommit = r.partly
+	r.partly = before
 	m.Entries = r.entries(m.PrevLogIndex + 1)
 	m.TermOnly = r.partly
 	return m
