@@ -57,11 +57,7 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 	if stuck {
 		t.Text = "a loop runs without ever blocking"
 		t.Checks = strings.Contains(output, "porcupine.checkSingle(")
-		if at := running.FindStringIndex(output); at != nil {
-			output = "\n" + output[at[0]:]
-		} else if at := ready.FindStringIndex(output); at != nil {
-			output = "\n" + output[at[0]:]
-		}
+		output = p.spinning(output)
 	} else if text, rest, ok := testproc.Crash(output); ok {
 		t.Text, output = text, rest
 		if t.Text == "WARNING: DATA RACE" {
@@ -97,6 +93,18 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 	}
 	t.Quotes = p.quote(what, places(t.Where))
 	return t
+}
+
+// spinning returns the traceback of the first goroutine of a dump that runs the student's code, or else is ready to.
+func (p *Program) spinning(dump string) string {
+	for _, state := range []*regexp.Regexp{running, ready} {
+		for _, at := range state.FindAllStringIndex(dump, -1) {
+			if stack, _, _ := strings.Cut(dump[at[0]:], "\n\n"); len(p.frames(stack)) > 0 {
+				return "\n" + stack
+			}
+		}
+	}
+	return dump
 }
 
 // isOurs reports whether a file is one that mcheck has added to the student's module.

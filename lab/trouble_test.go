@@ -38,3 +38,13 @@ func TestLongCheck(t *testing.T) {
 		}
 	}
 }
+
+// The signal that ends a silent process may find it in our code.
+func TestStuckInOurCode(t *testing.T) {
+	dump := "SIGQUIT: quit\n\ngoroutine 7 gp=0x1 [running, synctest bubble 1]:\nlabrpc.send()\n" +
+		"\t/m/labrpc/end.go:3 +0x1\n\ngoroutine 8 gp=0x2 [runnable, synctest bubble 1]:\nraft.loop()\n" +
+		"\t/m/raft/raft.go:9 +0x1\n"
+	if got := (&Program{module: "/m"}).trouble(dump, true).Where; len(got) != 1 || got[0].Place != "raft/raft.go:9" {
+		t.Errorf("the loop is at %v", got)
+	}
+}

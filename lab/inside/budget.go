@@ -31,6 +31,7 @@ type budget struct {
 	begin             time.Time
 	goroutines        int // that earlier runs have left
 	memory            uint64
+	storms            bool // too many requests are a finding
 	requests, entries atomic.Int64
 }
 
@@ -41,6 +42,7 @@ var spending atomic.Pointer[budget]
 // limit, because its clerks may retry without a pause.
 func limitRun(n *simnet.Network, storms bool) {
 	b, describe := &budget{begin: time.Now(), goroutines: runtime.NumGoroutine(), memory: liveMemory()}, n.Describe
+	b.storms = storms
 	spending.Store(b)
 	n.Describe = func(name string, reply bool, message any) (v any) {
 		if h := halted.Load(); h != nil && !haltRun(h.words) {
@@ -50,21 +52,21 @@ func limitRun(n *simnet.Network, storms bool) {
 			v = describe(name, reply, message)
 		}
 		if !reply {
-			b.request(v, storms)
+			b.request(v)
 		}
 		return v
 	}
 }
 
-func (b *budget) request(v any, storms bool) {
+func (b *budget) request(v any) {
 	if q, ok := v.(figure2.AppendEntries); ok {
 		b.entries.Add(int64(len(q.Entries)))
 	}
 	requests, entries := b.requests.Add(1), b.entries.Load()
-	if storms && requests+entries/entriesPerRequest > maxRequests {
+	if b.storms && requests+entries/entriesPerRequest > maxRequests {
 		b.stop(task.StormMark, fmt.Sprintf("the servers send %d requests with %d log entries", requests, entries))
 	}
-	if requests%checkEvery == 0 && !storms { // a storm has a better explanation, and is stopped soon enough
+	if requests%checkEvery == 0 && !b.storms { // a storm has a better explanation, and is stopped soon enough
 		b.check()
 	}
 }

@@ -81,7 +81,12 @@ func capture() (*os.File, error) {
 // slow machine from a loop that never ends.
 func tellProgress(out io.Writer) {
 	var last time.Duration
+	var sent int64
 	for range time.Tick(5 * time.Second) {
+		if b := spending.Load(); b != nil && b.storms && b.requests.Load() != sent { // the budget will end it
+			sent = b.requests.Load()
+			_, _ = fmt.Fprintln(out)
+		}
 		if n := present.Load(); n != nil {
 			if run := n.Events(); len(run) > 0 && run[len(run)-1].At != last {
 				last = run[len(run)-1].At
