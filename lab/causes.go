@@ -94,17 +94,9 @@ func clearedVote(run []simnet.Event, given []write, until int) []write {
 		return nil
 	}
 	vote, node := given[0], run[given[0].at].Node
-	termAt := func(at int) string {
-		for _, v := range (&story{run: run}).variables(node, at) {
-			if isTerm(strings.ToLower(v.Name)) {
-				return v.Text
-			}
-		}
-		return ""
-	}
 	for _, w := range slices.Backward(writes(run, node, until, named("vote"))) {
 		if w.at > vote.at && w.before.Name == vote.after.Name && w.before.Text == vote.after.Text &&
-			termAt(w.at) == termAt(vote.at) && !followsStart(run, w.at) {
+			termAt(run, node, w.at) == termAt(run, node, vote.at) && !followsStart(run, w.at) {
 			return []write{w}
 		}
 	}

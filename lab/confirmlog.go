@@ -126,7 +126,7 @@ func confirmCommit(run []simnet.Event, d *figure2.Finding) []write {
 // confirmCount looks for a value of matchIndex that supports a commit and that no reply of the same term justifies.
 func confirmCount(run []simnet.Event, d *figure2.Finding, commit write, base int) []write {
 	node := run[commit.at].Node
-	term := valueAt(run, node, commit.at, isTerm)
+	term := termAt(run, node, commit.at)
 	target, _ := strconv.Atoi(commit.after.Text)
 	acked, match := acknowledged(run[:commit.at], node, term), itemsAt(run, node, commit.at, named("match"))
 	for _, w := range slices.Backward(writes(run, node, commit.at, named("match"))) {
@@ -143,10 +143,10 @@ func confirmCount(run []simnet.Event, d *figure2.Finding, commit write, base int
 			reply := trigger(run, w.at)
 			q, ok := requestIn(run[:w.at], reply.Call).(figure2.AppendEntries)
 			switch {
-			case ok && reply.Kind == simnet.ReplyDelivered && strconv.Itoa(q.Term) != valueAt(run, node, w.at, isTerm):
+			case ok && reply.Kind == simnet.ReplyDelivered && strconv.Itoa(q.Term) != termAt(run, node, w.at):
 				d.Mistake = figure2.LateReply
 				w.why += fmt.Sprintf(" after the reply to a request of term %d", q.Term)
-			case valueAt(run, node, w.at, isTerm) != term:
+			case termAt(run, node, w.at) != term:
 				d.Mistake = figure2.OldReply
 				return append(staleCount(run, commit), commit)
 			}
@@ -158,6 +158,15 @@ func confirmCount(run []simnet.Event, d *figure2.Finding, commit write, base int
 		d.Text = fmt.Sprintf("s%d commits entry %d, which no majority has acknowledged in term %s", node, target+base, term)
 	}
 	return []write{commit}
+}
+
+// termAt returns the recorded term of a server, or else that of its last vote request.
+func termAt(run []simnet.Event, node, at int) string {
+	term := valueAt(run, node, at, isTerm)
+	if q, ok := run[candidacy(run[:at], node)].Value.(figure2.RequestVote); ok && term == "" {
+		return strconv.Itoa(q.Term)
+	}
+	return term
 }
 
 // acknowledged returns, by follower, the last index of the requests of a term whose success a leader has heard of.

@@ -24,7 +24,7 @@ var shown = []string{
 	"nextindex", "matchindex", "state", "role", "status", "lastincludedindex", "lastincludedterm",
 	"curterm", "votedto", "voteto", "vote", "logentries", "commit", "committed", "commitidx", "applied", "matchidx",
 	"isleader", "identity", "currentstate", "currentrole", "raftstate", "raftlog", "commitlength", "lastappliedindex",
-	"applyindex", "appliedindex", "highestcommittedindex", "highestappliedindex",
+	"currterm", "applyindex", "appliedindex", "highestcommittedindex", "highestappliedindex",
 }
 
 // recorded has the variables of each server as they were last recorded in the current run.
