@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -198,6 +199,9 @@ func lastWrite(recorded []task.Operation, read task.Operation) int {
 // inWords returns an operation as a step that prints like the call of the clerk.
 func inWords(o task.Operation) []history.Step {
 	call, result := fmt.Sprintf("Append('%s', '%s')", o.Key, o.Input), "OK"
+	if o.Return == math.MaxInt64 {
+		result = "no reply"
+	}
 	switch o.Kind {
 	case task.Get:
 		call, result = fmt.Sprintf("Get('%s')", o.Key), "'"+o.Output+"'"

@@ -50,9 +50,12 @@ func (s *Server) Do(a *Args, old *string) {
 	s.values[a.Key] += a.Value
 }
 
-type Clerk struct{ end *labrpc.ClientEnd }
+type Clerk struct {
+	end  *labrpc.ClientEnd
+	kept [][]byte
+}
 
-func MakeClerk(end *labrpc.ClientEnd) *Clerk { return &Clerk{end} }
+func MakeClerk(end *labrpc.ClientEnd) *Clerk { return &Clerk{end: end} }
 
 func (c *Clerk) do(a Args) (old string) {
 	for !c.end.Call("Server.Do", &a, &old) {
@@ -61,6 +64,9 @@ func (c *Clerk) do(a Args) (old string) {
 		}
 		for os.Getenv("BUG") == "leaks" {
 			go func() { select {} }()
+		}
+		for os.Getenv("BUG") == "hoards" {
+			c.kept = append(c.kept, make([]byte, 128<<10))
 		}
 	}
 	return old
@@ -102,6 +108,9 @@ func TestStore(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if h := Conflict(t.Context(), f.History); h == nil || len(h.Conflict.Operations) == 0 {
+		t.Errorf("package history finds no conflict in %+v", f.History)
+	}
 	story := strings.Join(f.Store.Story, "\n")
 	if f.Again != f.Times || f.Store.Faulty == 0 || len(f.Store.Story) > 15 || !strings.Contains(story, "is lost") {
 		t.Errorf("%d of %d times: %s\n%s", f.Again, f.Times, f.Verdict.Violations[0].Text, story)
@@ -119,10 +128,13 @@ func testEarlyEnds(t *testing.T, p *Program) {
 	if gaps := strings.Join(r.Unobserved, "\n"); !strings.Contains(gaps, "log.Fatal is called at kv.go:") {
 		t.Errorf("no run with late replies was excused: %q", gaps)
 	}
-	t.Setenv("BUG", "leaks")
-	r, err = p.Explore(t.Context(), Options{Workers: 1, Seed: r.Trouble.Seed, Seeds: 2})
-	if err != nil || r.Trouble != nil || r.Abandoned == 0 || r.Runs+r.Abandoned != 2 ||
-		!strings.Contains(strings.Join(r.Unobserved, "\n"), "goroutines; they were stopped at kvsrv/kv.go:") {
-		t.Errorf("%+v, %v", r, err)
+	lossy := r.Trouble.Seed
+	for bug, budget := range map[string]string{"leaks": "50000 goroutines", "hoards": "256 MiB"} {
+		t.Setenv("BUG", bug)
+		r, err = p.Explore(t.Context(), Options{Workers: 1, Seed: lossy, Seeds: 2, Memory: 2 << 30})
+		if err != nil || r.Trouble != nil || r.Abandoned == 0 || r.Runs+r.Abandoned != 2 ||
+			!strings.Contains(strings.Join(r.Unobserved, "\n"), budget+"; they were stopped at kvsrv/kv.go:") {
+			t.Errorf("a clerk that %s: %+v, %v", bug, r, err)
+		}
 	}
 }

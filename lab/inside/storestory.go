@@ -41,6 +41,7 @@ func (r *storeRun) report(to *task.Report) {
 			Name: "Linearizability", Rule: "each operation takes effect once, between its call and its return",
 		}}}
 		to.Store.Story, to.Store.Faulty = r.story(a)
+		to.History = r.operations(a.shown.Key)
 	case r.stuck && r.sharded(): // the course sets no deadline for a backlog of changes
 		to.Unobserved = append(to.Unobserved, "liveness in some runs, in which no clerk could read all keys at the end")
 	case r.stuck:
@@ -55,6 +56,24 @@ func (r *storeRun) report(to *task.Report) {
 			to.Store.Story, _ = r.story(&anomaly{shown: last[0], culprit: last[0]})
 		}
 	}
+}
+
+// operations returns the history of a key in the terms of the course's model, which has no open operations. A write
+// whose effect is not known returns after all others.
+func (r *storeRun) operations(key string) (all []task.Operation) {
+	for _, q := range r.history {
+		o := q.Operation
+		switch {
+		case o.Key != key, o.Kind == task.Get && o.Return == never:
+			continue
+		case q.uncertain():
+			o.Return, o.Err = never, "ErrMaybe"
+		case o.Kind == task.AppendAndGet && o.Return == never:
+			o.Kind = task.Append
+		}
+		all = append(all, o)
+	}
+	return all
 }
 
 // describeBriefly returns the text of a reply of a service. It runs none of the lab's String methods, which may lock.

@@ -100,7 +100,7 @@ type Report struct {
 
 	Store *Store `json:",omitempty"` // nil unless the run is a random one of a key-value lab
 
-	History []Operation // what the clerks saw, if the test has found it not linearizable
+	History []Operation // what the clerks saw, if it is not linearizable
 
 	Events string // as figure2.Write writes them
 }

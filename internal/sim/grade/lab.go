@@ -103,9 +103,8 @@ func (l *Lab) find(ctx context.Context, arg string) (*lab.Target, string, error)
 	case err != nil:
 		return nil, "", err
 	case target.IsStore() && l.Tests == "":
-		if l.TestDir != "" || l.Reported {
-			return nil, "", usagef("--out and --write-test do not support random runs of a key-value lab; " +
-				"use --seed to repeat a run")
+		if l.TestDir != "" { // the run depends on the rewritten call of Make, in a file that the student will edit
+			return nil, "", usagef("--write-test does not support key-value labs; use --seed to repeat a run")
 		}
 	case target.Raft.Dir == "" && l.Tests == "":
 		return nil, "", usagef("%s has no Raft; add --tests Test to run its tests", pattern)

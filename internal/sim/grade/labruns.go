@@ -71,9 +71,9 @@ func (s *submission) explore(ctx context.Context) error {
 			return err
 		}
 		suggest("repeat this run", "--seed %d", seed)
-		if shown.Failure.Plan != nil && !shown.Store {
+		if shown.Failure.Plan != nil {
 			suggest("write a report with a diagram", "--seed %d --out DIR", seed)
-			if s.target.IsModule() && len(shown.Failure.Verdict.Violations) > 0 {
+			if s.target.IsModule() && !shown.Store && len(shown.Failure.Verdict.Violations) > 0 {
 				suggest("write this run as a Go test", "--seed %d --write-test DIR", seed)
 			}
 		}
