@@ -59,6 +59,7 @@ func TestWords(t *testing.T) {
 		name, sentence string
 	}{
 		{ifLeads(atom(voted, 0, 0)), "LeadsImpliesVoted", leader + "Voted(i, i)"},
+		{ifLeads(not(atom(voted, 0, 0))), "LeadsExcludesVoted", leader + "not Voted(i, i)"},
 		{ifLeads(), "NotLeads", "for every server i, not Leads(i)"},
 		{ifLeads(over(infer.Exists, vote, atom(leads, 1))), "LeadsImpliesVotedLeads",
 			leader + "(for some server j, Voted(j, i) and Leads(j))"},

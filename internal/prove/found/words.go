@@ -185,7 +185,13 @@ func (s *Subject) name(l infer.Lemma) string {
 		left, right = words(premises[:min(1, len(premises))], ""), words(conclusions[:min(1, len(conclusions))], "")
 	}
 	name := right
+	denied, denies := strings.CutPrefix(right, "Not")
+	denies = denies && len(conclusions) == 1 && conclusions[0].Kind == infer.Atom && conclusions[0].Not
 	switch {
+	case denies && left != "":
+		name = left + "Excludes" + denied
+	case denies && strings.HasSuffix(denied, "Twice"):
+		name = strings.TrimSuffix(denied, "Twice") + "AtMostOnce"
 	case left != "" && right != "":
 		name = left + "Implies" + right
 	case left != "" && conclusions[0].Kind == infer.Equal:
