@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/prove/statespace"
@@ -62,8 +63,25 @@ func (c *checker) trivial(name string) bool {
 	model, _ := c.entry.New(catalog.Constants{}) // nil if there are no behaviours
 	module, ok := model.(tlafiles.Outliner)
 	s, _ := c.document.selection(c.entry)
-	return ok && name == cmp.Or(s.Type, module.TypeInvariant()) ||
-		name == allsizes.FoundInvariant && slices.Contains(s.Lemmas, name)
+	return ok && name == cmp.Or(s.Type, module.TypeInvariant()) || c.conjunction(name)
+}
+
+// conjunction reports whether an invariant only lists the lemmas that the write-up selects, to prove another.
+func (c *checker) conjunction(name string) bool {
+	s, _ := c.document.selection(c.entry)
+	if !slices.Contains(s.Lemmas, name) || c.invariant == nil || c.isLemma(name) {
+		return false
+	}
+	for _, p := range c.invariant.Machine.Properties {
+		if !slices.Contains(s.Lemmas, p.Name) && p.Name != c.invariant.Space.Type {
+			return true
+		}
+	}
+	return name == allsizes.FoundInvariant
+}
+
+func (c *checker) isLemma(name string) bool {
+	return slices.ContainsFunc(c.invariant.Lemmas, func(l machine.LemmaInfo) bool { return l.Name == name })
 }
 
 // moduleLine returns the text of the INSTANCE line of a module.

@@ -194,9 +194,12 @@ func (c *checker) induction(ctx context.Context, in *instance) (*induct.Result, 
 	if err := search.Vet(ctx, in.model.Untyped(), c.opts.Workers); err != nil {
 		return nil, err
 	}
-	n, err := statespace.Compile(ctx, in.model.Untyped(), selection)
+	n, err := statespace.Compile(ctx, in.model.Untyped(), selection, c.document.omitted(in.entry)...)
 	if err != nil {
 		return nil, err
+	}
+	if c.document.omitted(in.entry) != nil {
+		widenOnce(n.Space)
 	}
 	opts := induct.Options{Workers: c.opts.Workers, AssumeRanges: true}
 	if !all(n) && !c.document.SelfContained() { // only NEEDS paragraphs use dependencies that are not exact

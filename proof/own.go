@@ -90,6 +90,9 @@ func (d *Document) obligations(e *catalog.Entry) (all []catalog.Obligation, err 
 		if err != nil {
 			return nil, fmt.Errorf("%s `%s`: %w", markInstance, words, err)
 		}
+		if !slices.Equal(omitted(e, words), d.omitted(e)) {
+			return nil, fmt.Errorf("%s `%s`: expected the same --%s in all lines", markInstance, words, withoutFlag)
+		}
 		scopes = append(scopes, s)
 	}
 	for _, c := range d.citations() {
@@ -108,10 +111,34 @@ func parseScope(e *catalog.Entry, text string) (catalog.Scope, error) {
 	}
 	given := map[string]string{}
 	for _, f := range flags {
-		given[f.name] = f.value
+		if f.name != withoutFlag {
+			given[f.name] = f.value
+		}
 	}
 	values, err := e.Parse(given)
 	return catalog.Scope{Values: values}, err
+}
+
+// withoutFlag names, in the INSTANCE line of a Go model, a lemma that is no part of the proof.
+const withoutFlag = "without"
+
+// omitted returns the lemmas that the write-up leaves out.
+func (d *Document) omitted(e *catalog.Entry) []string {
+	if !d.SelfContained() {
+		return nil
+	}
+	return omitted(e, d.instances[0])
+}
+
+func omitted(e *catalog.Entry, line string) (names []string) {
+	flags, _ := parseFlags(e, line) // parseScope reports a malformed line
+	for _, f := range flags {
+		if f.name == withoutFlag {
+			names = append(names, f.value)
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 type flag struct{ name, value string }

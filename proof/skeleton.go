@@ -23,7 +23,7 @@ var ErrUndecided = errors.New("the check of the lemmas is incomplete")
 
 // Skeleton checks the model's lemmas by induction at the given constants, and returns a self-contained write-up: a step
 // for the initial states, for each action and for each implied invariant, with the lemmas that the step needs and an
-// empty PROOF paragraph.
+// empty PROOF paragraph. It leaves out the lemmas without which the proof still checks.
 func Skeleton(ctx context.Context, e *catalog.Entry, constants map[string]int, opts Options) ([]byte, error) {
 	ctx, cancel := limit.Start(ctx, opts.Timeout, 0)
 	defer cancel()
@@ -66,10 +66,17 @@ func (c *checker) skeleton(ctx context.Context, constants map[string]int) (strin
 	case r.Verdict != induct.Proved:
 		return "", fmt.Errorf("%w: %s", ErrUndecided, r.Reason)
 	}
-	w, instance := &outliner{inv: conjunctionName(r)}, in.words
-	if tlafiles.Of(c.entry) != nil {
-		instance = c.document.instances[0]
+	instance, unneeded := c.trim(ctx, in, r)
+	if len(unneeded) > 0 {
+		c.document.instances, c.invariant = []string{instance}, nil
+		clear(c.inductions)
+		if r, err = c.induction(ctx, in); err != nil {
+			return "", err
+		} else if r.Verdict != induct.Proved {
+			return "", fmt.Errorf("%w: %s", ErrUndecided, r.Reason)
+		}
 	}
+	w := &outliner{inv: conjunctionName(r)}
 	w.text("# A proof for the model %s", literal(c.entry.Name))
 	if c.entry.Doc != "" && tlafiles.Of(c.entry) == nil {
 		w.text("This proof is about the model `%s`: %s.", c.entry.Name, literal(strings.TrimSuffix(c.entry.Doc, ".")))
@@ -77,6 +84,10 @@ func (c *checker) skeleton(ctx context.Context, constants map[string]int) (strin
 	w.text("<!-- Write your argument after each PROOF label. Indent further paragraphs like the label.\n"+
 		"The NEEDS and CHECKED paragraphs are generated: \"prove --update\" refreshes them. -->\n\n%s `%s`",
 		markInstance, instance)
+	if len(unneeded) > 0 {
+		w.text("<!-- The proof checks without these lemmas, so the line above leaves them out: %s. -->",
+			strings.Join(unneeded, ", "))
+	}
 	w.text("## The invariant\n\n%s is the conjunction of these lemmas:\n\n%s", w.inv, framed(""))
 	w.invariance(cases(r))
 	for k, name := range slices.DeleteFunc(implied(r), c.trivial) {
