@@ -54,7 +54,8 @@ func defines(module, name string) bool {
 // withLemmas returns the text of a module in which definitions replace those that were added before.
 func withLemmas(path, module, definitions string) (string, error) {
 	lf := func(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
-	block := signed(foundBegin, definitions) + foundEnd + "\n"
+	// The empty line keeps the first comment out of the first lemma's documentation.
+	block := signed(foundBegin, "\n"+definitions) + foundEnd + "\n"
 	if strings.Contains(module, "\r\n") {
 		block = strings.ReplaceAll(block, "\n", "\r\n")
 	}

@@ -57,7 +57,8 @@ func definitions(title string, list []tlafiles.Definition) (blocks []doc.Block) 
 	for _, def := range list {
 		formula, comment := doc.TLA(def.Text), strings.TrimSpace(def.Comment)
 		if comment != "" {
-			blocks = append(blocks, doc.Para(doc.Plain(doc.WithSymbols(period(comment)))))
+			// The colon keeps the comment on the page of its formula.
+			blocks = append(blocks, doc.Para(doc.Plain(doc.WithSymbols(strings.TrimRight(comment, ".:")+":"))))
 		} else if last := len(blocks) - 1; last >= 0 {
 			blocks[last] = blocks[last].(doc.Code) + "\n" + formula
 			continue
@@ -96,7 +97,22 @@ func (d *document) goProtocol() []doc.Block {
 		"zero or empty. Each step is one of the Actions, which either returns false and is not enabled, or changes the " +
 		"state and returns true. ForAll applies an action to any one element of a set. Receive applies it to any one " +
 		"message in the network, which the step removes unless the network may repeat it. An Invariant is true of a " +
-		"state if it returns no error."), doc.Code(listing)}
+		"state if it returns no error." + vocabulary(listing)), doc.Code(listing)}
+}
+
+// vocabulary explains the names of package spec that a listing uses, and that a reader cannot guess.
+func vocabulary(listing string) (text string) {
+	for _, term := range [][2]string{
+		{"spec.MessageBag[", "A MessageBag may hold copies of a message, and delivers each at most once, in any order."},
+		{"spec.None(", "None tests for the zero value, which is no process."},
+		{"spec.Reachable(", "A Reachable property only asks for an example."},
+		{"bug", "The proof is about the model without a bug."},
+	} {
+		if strings.Contains(listing, term[0]) {
+			text += " " + term[1]
+		}
+	}
+	return text
 }
 
 // declarations returns the types, constants and functions of a Go file, with their comments.
@@ -121,8 +137,32 @@ func declarations(text string) (parts []string) {
 			from = comment.Pos()
 		}
 		if shown {
-			parts = append(parts, strings.ReplaceAll(text[from-1:decl.End()-1], "\r", ""))
+			parts = append(parts, strings.ReplaceAll(withoutPresentation(text, from, decl), "\r", ""))
 		}
 	}
 	return parts
+}
+
+// withoutPresentation returns the text of a declaration, less the lines of a model that give its lemmas, which the
+// proof states, and the words for its traces.
+func withoutPresentation(text string, from token.Pos, decl ast.Decl) string {
+	var b strings.Builder
+	done := int(from) - 1
+	ast.Inspect(decl, func(n ast.Node) bool {
+		field, ok := n.(*ast.KeyValueExpr)
+		if !ok {
+			return true
+		}
+		key, _ := field.Key.(*ast.Ident)
+		before := strings.TrimRight(text[:field.Pos()-1], " \t")
+		after, _, _ := strings.Cut(text[field.End()-1:], "\n")
+		if key == nil || key.Name != "Induction" && key.Name != "Sentences" ||
+			!strings.HasSuffix(before, "\n") || strings.TrimSpace(after) != "," {
+			return true
+		}
+		b.WriteString(text[done:len(before)])
+		done = int(field.End()) + len(after)
+		return false
+	})
+	return b.String() + text[done:decl.End()-1]
 }

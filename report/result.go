@@ -129,6 +129,11 @@ func (d *document) typicalRun(ctx context.Context) {
 	} else if v = d.walk(); v == nil {
 		return
 	}
+	if d.ownProof() && tlafiles.Of(d.subject.Entry) != nil {
+		for k := range v.Trace { // it has a position in a file, which the reader may not have
+			v.Trace[k].Origin = nil
+		}
+	}
 	d.add("typical", "A typical run", d.spaceTime(v, figure.Options{Unfinished: v.Property == ""}, what)...)
 }
 

@@ -28,7 +28,11 @@ func (d *document) theorems() []doc.Block {
 		if finite, fails := d.finiteSupport(s.Claim); support == nil || fails {
 			support, proofs = finite, nil
 		}
-		table.Rows, cited = append(table.Rows, []doc.Text{doc.WithCode(s.Title), support}), append(cited, proofs...)
+		title := s.Title
+		if d.writeUp.SelfContained() { // it has few theorems, and no sketch that states them
+			title += ": " + s.Claim.Statement
+		}
+		table.Rows, cited = append(table.Rows, []doc.Text{doc.WithCode(title), support}), append(cited, proofs...)
 	}
 	if table.Rows == nil {
 		return nil
