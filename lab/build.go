@@ -25,6 +25,9 @@ func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
 		return nil, err
 	}
 	program := filepath.Join(dir, "lab.exe") // Windows starts no program of another name
+	if t.IsMapReduce() {
+		return t.buildMapReduce(ctx, dir, program)
+	}
 	skip := map[string]string{}
 	for _, name := range t.measuring {
 		skip[name] = "the test measures memory, which would include that of the simulator"

@@ -58,18 +58,7 @@ func (o *overlay) addPackages(t *Target) error {
 		module+"lab/labrpc", t.ours("lab/labrpc"),
 		module, t.ours(""),
 	)
-	place := func(from fs.FS, at func(name string) string) error {
-		return fs.WalkDir(from, ".", func(name string, d fs.DirEntry, err error) error {
-			if err != nil || d.IsDir() || strings.HasSuffix(name, "_test.go") || path.Base(name) == "sources.go" {
-				return err
-			}
-			content, err := fs.ReadFile(from, name)
-			if err != nil {
-				return err
-			}
-			return o.add(at(name), forModule(imports.Replace(string(content))))
-		})
-	}
+	place := func(from fs.FS, at func(name string) string) error { return o.place(from, imports, at) }
 	root := filepath.Join(t.Package.Module.Dir, directory)
 	if err := place(simnet.Sources, func(name string) string { return filepath.Join(root, "simnet", name) }); err != nil {
 		return err
@@ -79,6 +68,20 @@ func (o *overlay) addPackages(t *Target) error {
 			return filepath.Join(t.labrpc.Dir, path.Base(name))
 		}
 		return filepath.Join(root, "lab", filepath.FromSlash(name))
+	})
+}
+
+// place adds the sources of packages of ours, with their imports replaced.
+func (o *overlay) place(from fs.FS, imports *strings.Replacer, at func(name string) string) error {
+	return fs.WalkDir(from, ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || strings.HasSuffix(name, "_test.go") || path.Base(name) == "sources.go" {
+			return err
+		}
+		content, err := fs.ReadFile(from, name)
+		if err != nil {
+			return err
+		}
+		return o.add(at(name), forModule(imports.Replace(string(content))))
 	})
 }
 

@@ -44,6 +44,8 @@ type Target struct {
 
 	persister goPackage // the one with the Persister, which may be Raft
 
+	mapReduce *mapReduce // nil unless it is a MapReduce lab
+
 	layout      *layout
 	variadic    bool     // whether Make has optional parameters of the student's
 	hasMakeDisk bool     // whether persister defines MakePersister()

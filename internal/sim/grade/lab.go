@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/safe"
@@ -40,6 +41,9 @@ type LabResult struct {
 	Tested      *render.LabTests // nil unless the course's tests were run
 	TestCommand string           // runs the test in Lab.TestDir, if one was written
 	Share       Share
+
+	MapReduce bool                // runs of a MapReduce lab were made
+	Story     *explorer.Behaviour // of the one that fails, or nil
 
 	compiled bool
 }
@@ -87,6 +91,9 @@ func (s *submission) run(ctx context.Context, arg string, timeout time.Duration)
 // is searched.
 func (l *Lab) find(ctx context.Context, arg string) (*lab.Target, string, error) {
 	pattern := cmp.Or(arg, ".")
+	if dir := lab.LocateMapReduce(pattern); dir != "" {
+		return l.findMapReduce(ctx, dir)
+	}
 	if isDir(pattern) && (l.Tests == "" || !lab.HasTests(pattern)) {
 		found, err := lab.Locate(pattern, arg == "")
 		if err == nil {
@@ -143,6 +150,9 @@ func (s *submission) test(ctx context.Context, arg string) error {
 	}
 	if warning := s.target.Warning(); warning != "" {
 		s.Progress.Warn(warning)
+	}
+	if s.target.IsMapReduce() {
+		return s.runJobs(ctx)
 	}
 	if s.Tests != "" {
 		return s.runTests(ctx)

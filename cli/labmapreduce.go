@@ -1,0 +1,27 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/mcheck/mcheck/internal/show/figure"
+	"github.com/mcheck/mcheck/internal/sim/grade"
+	"github.com/mcheck/mcheck/report"
+)
+
+// writeJob writes the report and the drawings of the failing run of a MapReduce lab.
+func (l *laboratory) writeJob(ctx context.Context, r grade.LabResult) error {
+	if r.Story == nil {
+		return l.drawings.remove()
+	}
+	if l.report.given {
+		page := report.Sim{
+			Title: "MapReduce fails", Subtitle: fmt.Sprintf("Package %s, seed %d", r.Package, *r.Seed),
+			Failure: r.Message, Story: r.Story, Text: r.Output,
+		}
+		if err := l.wrote(report.SaveSim(l.report.value, page)); err != nil {
+			return err
+		}
+	}
+	return l.drawings.write(ctx, nil, figure.Whole(r.Story, figure.Options{Ending: r.Message}))
+}

@@ -1,0 +1,3 @@
+module example.com/mapreduce
+
+go 1.22

@@ -1,0 +1,135 @@
+package grade
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+)
+
+const mapReduceExample = "../../../examples/mapreduce"
+
+// A checkout is a copy of the example. All are in one place, so that Go compiles our packages only once.
+type checkout struct {
+	*testing.T
+	dir string
+}
+
+func (c checkout) must(err error) {
+	c.Helper()
+	if err != nil {
+		c.Fatal(err)
+	}
+}
+
+func (c checkout) read(name string) string {
+	text, err := os.ReadFile(name)
+	c.must(err)
+	return string(text)
+}
+
+func (c checkout) write(name, text string) {
+	c.must(os.MkdirAll(filepath.Dir(filepath.Join(c.dir, name)), 0o777))
+	c.must(os.WriteFile(filepath.Join(c.dir, name), []byte(text), 0o666))
+}
+
+func (c checkout) edit(name string, replacements ...string) {
+	c.write(name, strings.NewReplacer(replacements...).Replace(c.read(filepath.Join(c.dir, name))))
+}
+
+func (c checkout) contents() (all []string) {
+	c.must(filepath.WalkDir(c.dir, func(name string, d fs.DirEntry, err error) error {
+		if all = append(all, name); err == nil && !d.IsDir() {
+			all = append(all, c.read(name))
+		}
+		return err
+	}))
+	return all
+}
+
+// expect runs some seeds, and checks the verdict and that the checkout is unchanged.
+func (c checkout) expect(seeds int, verdict, message string) LabResult {
+	c.Helper()
+	before := c.contents()
+	job := Lab{Job: Job{Seed: 1, Seeds: seeds, Workers: 2, Program: "mcheck", Progress: silent{}}}
+	r, _ := job.Run(c.Context(), c.dir) // the error is in the grade
+	if r.Verdict != verdict || !strings.Contains(r.Message, message) {
+		c.Fatalf("got %s: %s\nwant %s: %s\n%s", r.Verdict, r.Message, verdict, message, r.Output)
+	}
+	if !slices.Equal(before, c.contents()) {
+		c.Error("the checkout has changed")
+	}
+	return r
+}
+
+func TestMapReduce(t *testing.T) {
+	slowtest.Skip(t)
+	dir := filepath.Join(t.TempDir(), "src")
+	run := func(name string, always bool, test func(checkout)) {
+		t.Run(name, func(t *testing.T) {
+			if !always && os.Getenv("MCHECK_FULL") == "" {
+				t.Skip("takes some seconds; MCHECK_FULL=1 runs it")
+			}
+			c := checkout{t, dir}
+			c.must(errors.Join(os.RemoveAll(dir), os.CopyFS(dir, os.DirFS(mapReduceExample+"/src"))))
+			test(c)
+		})
+	}
+	run("processes share nothing", true, func(c checkout) {
+		c.write("mr/probe.go", c.read("testdata/processes/probe.go.txt"))
+		c.write("mr/counter/counter.go", c.read("testdata/processes/counter/counter.go"))
+		c.write("mr/broken_test.go", "package mr\n\nvar _ int = \"\"\n")
+		c.edit("go.mod", "go 1.22", "go 1.15")
+		c.edit("mr/coordinator.go", "MakeCoordinator", "MakeMaster")
+		if r := c.expect(60, Undecided, "no violation"); r.Runs != 60 || strings.Contains(r.Output, " 0 times") {
+			c.Errorf("%d runs:\n%s", r.Runs, r.Output)
+		}
+	})
+	mistakes, err := filepath.Glob(mapReduceExample + "/mistakes/*.diff")
+	if err != nil || len(mistakes) == 0 {
+		t.Fatal(mistakes, err)
+	}
+	for _, name := range mistakes {
+		run(filepath.Base(name), strings.Contains(name, "no-rename"), func(c checkout) {
+			git := exec.CommandContext(c.Context(), "git", "apply", "-")
+			git.Dir, git.Stdin = dir, strings.NewReader(c.read(name))
+			c.must(git.Run())
+			want := regexp.MustCompile(`(?m)^Verdict: (\w+) (\w+)$`).FindStringSubmatch(c.read(name))
+			r := c.expect(100, want[1], "")
+			if r.Property != want[2] || r.Story == nil || !strings.HasPrefix(r.File, "mr/") || r.Line == 0 {
+				c.Errorf("got %s at %s:%d, want %s:\n%s", r.Property, r.File, r.Line, want[2], r.Output)
+			}
+		})
+	}
+	const start = "	coordinator, err := rpc.Dial("
+	for i, e := range []struct{ statement, verdict, message string }{
+		{`_ = os.Stdin`, Error, "worker.go:18 uses os.Stdin, which mcheck does not simulate"},
+		{`_ = os.Symlink("a", "b")`, Error, "worker.go:18 uses os.Symlink, which mcheck does not simulate"},
+		{`_, e := os.Create("/home/me/log"); check(e)`, Error, "needs /home/me/log"},
+		{`var _ int = os.Getenv("")`, Failed, "does not compile"},
+		{`new(Coordinator).mu.Unlock()`, Failed, "unlock of unlocked mutex"},
+		{`last = Visit{"map", 99}`, Failed, "the coordinator panics: runtime error: index out of range"},
+	} {
+		run(fmt.Sprint("statement ", i), i == 1, func(c checkout) {
+			c.edit("mr/worker.go", start, "	"+e.statement+"\n"+start)
+			c.expect(2, e.verdict, e.message)
+		})
+	}
+	run("the socket is a parameter", false, func(c checkout) {
+		c.edit("mr/worker.go", "func Worker(", "func Worker(socket string, ")
+		c.edit("mr/coordinator.go", "func MakeCoordinator(", "func MakeCoordinator(socket string, ")
+		c.expect(20, Undecided, "no violation")
+	})
+	run("a main program of its own", true, func(c checkout) {
+		c.write("main/mrcoordinator.go", "package main\n\nfunc main() { c := mr.MakeCoordinator(nil, 10); c.Serve() }\n")
+		c.expect(1, Error, "main/mrcoordinator.go calls Serve")
+	})
+}

@@ -1,0 +1,176 @@
+package grade
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/base/text"
+	"github.com/mcheck/mcheck/internal/sim/mrlab"
+	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// jobRules says what each property of a MapReduce lab demands.
+var jobRules = map[string]string{
+	mrlab.Output:       "once the coordinator exits, the files mr-out-* have the lines of a sequential run",
+	mrlab.MapsFirst:    "a reduce task reads its input only after all map tasks have finished",
+	mrlab.WholeFiles:   "nobody sees a partly written file; write a temporary file, and rename it when it is complete",
+	mrlab.LateWorker:   "a worker that comes back after its task was reassigned does not change the result",
+	mrlab.Reassignment: "the task of a worker that does not finish it within ten seconds is given to another one",
+	mrlab.Termination:  "the job ends if workers keep running",
+	mrlab.Parallelism:  "workers run map tasks in parallel, and reduce tasks too",
+}
+
+// concludeJobs grades the runs of a MapReduce lab.
+func (s *submission) concludeJobs(j *jobs) error {
+	g := Grade{Package: s.pattern, Runs: j.runs}
+	if j.abandoned > 0 {
+		g.NotChecked = []string{text.Count(uint64(j.abandoned), "run") + " that exceeded the budget of operations"}
+	}
+	f := j.first
+	var quotes []lab.Quote
+	switch {
+	case f != nil:
+		g.Seed, g.Property = &f.Seed, f.Property
+		switch f.Property {
+		case fatalError, mrlab.Survival:
+			g.set(Failed, outcome.Failed, f.Message)
+			g.Property = ""
+		case mrlab.Reassignment, mrlab.Termination:
+			g.set(Stalled, outcome.Liveness, f.Message)
+		default:
+			g.set(Violated, outcome.Safety, f.Message)
+		}
+		if quotes = s.quoteJob(f); len(quotes) > 0 {
+			g.setPlace(quotes[0].Place)
+		}
+		s.result.Story = jobBehaviour(f)
+	case j.runs == 0 || j.stopped != "":
+		g.set(Incomplete, outcome.Incomplete, cmp.Or(j.stopped, "no run finished in time"))
+	default:
+		g.set(Undecided, outcome.Incomplete, "no violation was found; this is not a proof")
+	}
+	s.result.MapReduce = true
+	return s.conclude(g, func(w io.Writer) error { return s.writeJobs(w, g, j, quotes) })
+}
+
+// quoteJob quotes where the coordinator's handlers are blocked, and the steps that a finding blames.
+func (s *submission) quoteJob(f *mrlab.Report) (quotes []lab.Quote) {
+	add := func(what, site string) {
+		for _, q := range s.program.Quote(what, site) {
+			if len(quotes) < 3 && !slices.ContainsFunc(quotes, func(r lab.Quote) bool { return r.Place == q.Place }) {
+				quotes = append(quotes, q)
+			}
+		}
+	}
+	for _, g := range testproc.Goroutines(f.Dump) {
+		if g.Node == "s0" && strings.Contains(g.Traceback, "ServeRequest") {
+			add("a handler of the coordinator is blocked ("+g.State+")", s.siteIn(g.Traceback))
+		}
+	}
+	for _, step := range f.Blamed {
+		add(sentence(step), step.Site)
+	}
+	return quotes
+}
+
+func sentence(step mrlab.Step) string {
+	if step.Process == "coordinator" {
+		return "the coordinator " + step.Text
+	}
+	return step.Process + " " + step.Text
+}
+
+func (s *submission) writeJobs(w io.Writer, g Grade, j *jobs, quotes []lab.Quote) error {
+	p := &text.Printer{W: w}
+	var next []text.Command
+	switch f := j.first; {
+	case f != nil:
+		writeJobStory(p, f)
+		if g.Property == "" {
+			p.Hanging("FAILED: ", f.Message+", in "+s.pattern, 8)
+		} else {
+			p.Hanging("VIOLATED: ", fmt.Sprintf("%s, in %s with %s", f.Property, s.pattern,
+				text.Count(uint64(f.Plan.Workers), "worker")), 10)
+			p.Entry("property", jobRules[f.Property])
+			p.Entry("found", f.Message)
+		}
+		p.Err = cmp.Or(p.Err, render.LabQuotes(w, quotes))
+		for _, kind := range slices.Sorted(maps.Keys(j.kinds)) {
+			if kind != f.Property {
+				p.Entry("also found", fmt.Sprintf("%s, with seed %d", kind, j.kinds[kind]))
+			}
+		}
+		next = append(next, s.next("repeat this run", "--seed %d", f.Seed))
+		if len(f.Story) > 0 && !s.Reported {
+			next = append(next, s.next("write a report with a diagram", "--seed %d --out DIR", f.Seed))
+		}
+	case j.runs == 0:
+		p.Hanging("INCOMPLETE: ", g.Message+"; nothing was checked", 12)
+		return p.Err
+	default:
+		took := ""
+		if j.took > 0 {
+			took = fmt.Sprintf(" in %v", j.took.Round(time.Second))
+		}
+		p.Hanging("", fmt.Sprintf("No violation in %s of %s: %v of simulated time%s. This is not a proof.",
+			text.Count(uint64(j.runs), "run"), s.pattern, j.simulated.Round(time.Second), took), 0)
+		p.Entry("faults", fmt.Sprintf("workers crashed %s and stalled %s",
+			text.Count(uint64(j.crashes), "time"), text.Count(uint64(j.stalls), "time")))
+		next = append(next, s.next("try more seeds", "--seed %d --time 10m", s.Seed+uint64(j.runs+j.abandoned)))
+	}
+	p.Entry("not checked", g.NotChecked...)
+	if j.stopped != "" {
+		p.Entry("stopped early", j.stopped)
+	}
+	p.Next(next)
+	return p.Err
+}
+
+func writeJobStory(p *text.Printer, f *mrlab.Report) {
+	for i, step := range f.Story {
+		head, line := fmt.Sprintf("%3d %8.3fs  ", i+1, step.At.Seconds()), sentence(step)
+		if step.Site != "" {
+			line += " (" + path.Base(firstLine(step.Site)) + ")"
+		}
+		p.Hanging(head, line, len(head)+2)
+	}
+	if len(f.Story) > 0 {
+		p.Linef("%15s(%s not shown)", "", text.Count(uint64(f.Omitted), "other step"))
+		p.Linef("")
+	}
+}
+
+// jobBehaviour returns the story as a trace for a space-time diagram, or nil if there is none.
+func jobBehaviour(f *mrlab.Report) *explorer.Behaviour {
+	if len(f.Story) == 0 {
+		return nil
+	}
+	steps := []explorer.Step{{}}
+	for i, s := range f.Story {
+		step := explorer.Step{
+			Action: s.Text, Label: sentence(s), Node: s.Process,
+			Sentence: fmt.Sprintf("%.3f s: %s", s.At.Seconds(), sentence(s)),
+		}
+		if s.Message != "" {
+			m := spec.Envelope{From: f.Story[s.From].Process, To: s.Process, Text: fmt.Sprintf("%s %d", s.Message, i)}
+			step.Received = []spec.Envelope{m}
+			for k := s.From + 1; k < len(steps); k++ {
+				steps[k].InFlight = append(steps[k].InFlight, m)
+			}
+		}
+		steps = append(steps, step)
+	}
+	steps = append(steps, explorer.Step{Action: "end", Label: "the run ends", Sentence: "the run ends"})
+	return &explorer.Behaviour{Property: f.Property, Message: f.Message, Trace: steps}
+}

@@ -1,0 +1,320 @@
+package world
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/sim/mrlab"
+)
+
+// Only what the course's tests could see decides whether a run fails: the output, the end of the coordinator, and
+// whether calls of Map and Reduce overlap. What is known of attempts and files serves to explain a failure.
+
+// A flaw is a finding, or a doubt that becomes one if the output is wrong.
+type flaw struct {
+	property, text string
+	blamed         []int // events whose source is quoted
+	shown          []int // further events of the story
+}
+
+// doubt returns why the contents of a file may be wrong, or nil.
+func (f *file) doubt(name string) *flaw {
+	for _, h := range slices.Backward(f.writers) {
+		a, first := h.attempt, f.writers[0]
+		d := &flaw{property: mrlab.WholeFiles, blamed: []int{h.created}, shown: []int{first.changed, h.changed, f.changed}}
+		if h.late {
+			d.property = mrlab.LateWorker
+		}
+		switch {
+		case a.by != first.attempt.by:
+			d.text = fmt.Sprintf("%s, which has writes of both %s and %s", name, first.attempt.by.name, a.by.name)
+		case h.closed || a.reported != 0:
+			continue
+		case h.late:
+			d.text = fmt.Sprintf("%s, which the late %s has begun to write again", name, a.by.name)
+		default:
+			d.text = fmt.Sprintf("%s, which %s has not finished writing", name, a.by.name)
+		}
+		return d
+	}
+	return nil
+}
+
+// noteRead records that p opens a file for reading.
+func (p *process) noteRead(name string, f *file) {
+	a := p.attempt
+	a.lastRead = p.record("opens %s", name)
+	if d := f.doubt(name); d != nil && a.badInput == nil {
+		d.text, d.shown = p.name+" has read "+d.text, append(d.shown, a.lastRead)
+		a.badInput = d
+	}
+}
+
+// noteMissing records that p has failed to use a file.
+func (p *process) noteMissing(name, at string, err error) {
+	if !errors.Is(err, syscall.ENOENT) {
+		return
+	}
+	w, event := p.w, p.record("does not find %s", name)
+	ours := slices.ContainsFunc([]string{w.dir, "/tmp", "/var/tmp"}, func(dir string) bool {
+		return strings.HasPrefix(at, dir+"/")
+	})
+	if !ours && name != "" && (w.files[path.Dir(at)] == nil || !strings.HasPrefix(path.Base(at), "mr-")) {
+		w.foreign = cmp.Or(w.foreign, name)
+	}
+	a := p.attempt
+	if a == nil {
+		return
+	}
+	a.lastRead = event
+	if gone, ok := w.removed[at]; ok && a.badInput == nil {
+		a.badInput = gone.explain(w, name)
+		a.badInput.text = p.name + " has looked for " + a.badInput.text
+		a.badInput.shown = []int{event}
+	}
+}
+
+func (r removal) explain(w *world, name string) *flaw {
+	f := &flaw{property: mrlab.Output, blamed: []int{r.event}}
+	f.text = fmt.Sprintf("%s, which %s has removed", name, w.events[r.event].by.name)
+	if r.late {
+		f.property = mrlab.LateWorker
+	}
+	return f
+}
+
+// outputs returns the names of the files that the course's tests take for the output.
+func (w *world) outputs() (names []string) {
+	pattern := "mr-out*"
+	if w.lab.Socket {
+		pattern = "mr-out-[0-9]"
+	}
+	for _, at := range w.below(w.dir) {
+		if is, _ := path.Match(pattern, at[len(w.dir)+1:]); is && w.files[at].mode.IsRegular() {
+			names = append(names, path.Base(at))
+		}
+	}
+	return names
+}
+
+// difference describes the first difference from a sequential run. It returns its key, the file that has or lacks the
+// line, and the line if there is one.
+func (w *world) difference() (text, key, name, line string) {
+	seen := map[string]string{}
+	for _, name := range w.outputs() {
+		for line := range strings.SplitSeq(string(w.files[w.dir+"/"+name].data), "\n") {
+			key, _, _ := strings.Cut(line, " ")
+			switch want := expected[key]; {
+			case line == "":
+				continue
+			case want == "":
+				text = fmt.Sprintf("%s has the line %.60q, which a sequential run does not write", name, line)
+			case line != want:
+				text = fmt.Sprintf("%s has the line %.60q instead of %q", name, line, want)
+			case seen[key] == name:
+				text = fmt.Sprintf("%s has the line %q twice", name, line)
+			case seen[key] != "":
+				text = fmt.Sprintf("both %s and %s have the line %q", seen[key], name, line)
+				if w.files[w.dir+"/"+seen[key]].doubt("") != nil {
+					name = seen[key]
+				}
+			}
+			if seen[key] = name; text != "" {
+				return text, key, name, line
+			}
+		}
+	}
+	for _, key := range keys() {
+		if seen[key] == "" {
+			return fmt.Sprintf("the output lacks the line %q", expected[key]), key, fmt.Sprint("mr-out-", partition(key)), ""
+		}
+	}
+	return "", "", "", ""
+}
+
+// judgeOutput compares the output with that of a sequential run.
+func (w *world) judgeOutput(when string) *flaw {
+	text, key, name, line := w.difference()
+	if text == "" {
+		return nil
+	}
+	f := w.cause(key, name, line)
+	if f.text != "" {
+		text += "; " + f.text
+	}
+	f.text, f.shown = when+", "+text, append(f.shown, w.done, w.processes[0].exit)
+	return f
+}
+
+// cause looks for the reason why a file has a wrong line for a key, or none.
+func (w *world) cause(key, name, line string) *flaw {
+	at := w.dir + "/" + name
+	f, uses := w.files[at], w.uses[reduceTask(key)]
+	if gone, ok := w.removed[at]; f == nil && ok {
+		d := gone.explain(w, name)
+		d.text = "it belongs in " + d.text
+		return d
+	}
+	if f == nil || len(f.writers) == 0 {
+		if len(uses) == 0 {
+			return &flaw{property: mrlab.Output, text: "no worker has run " + reduceTask(key)}
+		}
+		last := uses[len(uses)-1].event
+		return &flaw{property: mrlab.Output, text: "there is no " + name, blamed: []int{last}}
+	}
+	h := f.writers[len(f.writers)-1]
+	reducer := use{attempt: h.attempt}
+	for _, u := range uses {
+		if key+" "+u.result == line && line != expected[key] {
+			reducer = u
+		}
+	}
+	d := f.doubt(name)
+	if d != nil && reducer.event == 0 {
+		d.text = "the output includes " + d.text
+		return d
+	}
+	a := reducer.attempt
+	if d = cmp.Or(w.unmapped(key, line, a), a.badInput); d == nil {
+		d = &flaw{property: mrlab.Output, blamed: []int{cmp.Or(reducer.event, h.changed)}}
+		if h.late {
+			d.property, d.blamed = mrlab.LateWorker, []int{f.changed}
+			d.text = fmt.Sprintf("the late %s has written %s", h.attempt.by.name, name)
+		} else if reducer.event != 0 {
+			d.text = a.by.name + " has passed these values to Reduce"
+		}
+	}
+	d.shown = append(d.shown, reducer.event, f.changed)
+	return d
+}
+
+// unmapped returns a finding if a line lacks the values of an input that was still being mapped when an attempt read.
+func (w *world) unmapped(key, line string, a *attempt) *flaw {
+	for i, name := range inputNames {
+		missing := strings.Count(line, name) < strings.Count(expected[key], name)
+		if end := w.mapped[name]; missing && a.lastRead != 0 && (end == 0 || end > a.lastRead) {
+			f := &flaw{property: mrlab.MapsFirst, blamed: []int{a.assigned}, shown: []int{a.lastRead}}
+			f.text = fmt.Sprintf("%s has read the input of its reduce task before any worker had finished %s",
+				a.by.name, mapTask(w.inputs[i]))
+			if uses := w.uses[mapTask(w.inputs[i])]; len(uses) > 0 {
+				f.shown = append(f.shown, uses[0].event)
+			}
+			return f
+		}
+	}
+	return nil
+}
+
+// judgeExit judges the moment at which the coordinator has ended.
+func (w *world) judgeExit(c *process) *flaw {
+	f := w.judgeOutput("when the coordinator exits")
+	if c.panics || c.failed && f != nil {
+		f = &flaw{property: mrlab.Survival, text: "the coordinator " + w.events[c.exit].text, blamed: []int{c.exit}}
+		for call, server := range w.unanswered {
+			if server == c && (f.shown == nil || call > f.shown[0]) {
+				f.shown = []int{call}
+			}
+		}
+	}
+	return f
+}
+
+// judgeEndless explains why the coordinator has not ended.
+func (w *world) judgeEndless() *flaw {
+	c := w.processes[0]
+	f := &flaw{property: mrlab.Termination}
+	f.text = fmt.Sprintf("Done has not returned true %v after the last fault and the last new task", patience)
+	if w.telling {
+		w.dump = goroutines()
+	}
+	if lost := w.lostTask(); lost != nil {
+		lost.text += "; " + f.text
+		f = lost
+	}
+	running := slices.ContainsFunc(w.processes[1:], func(p *process) bool { return p.exit == 0 })
+	switch wrong, _, _, _ := w.difference(); {
+	case len(w.uses) == 0 && len(w.faults) == 0:
+		f.text += "; no worker has called Map"
+	case !running && !w.plan.Restart:
+		f.text += "; all workers have exited"
+	case wrong == "" && f.property == mrlab.Termination:
+		f.text += ", although the output is complete"
+	}
+	for _, call := range slices.Sorted(maps.Keys(w.unanswered)) {
+		if e := w.events[call]; w.unanswered[call] == c && time.Since(w.begin)-e.at > patience/2 {
+			f.text += fmt.Sprintf("; the coordinator has not answered %s of %s", e.method, e.by.name)
+			f.shown = append(f.shown, call)
+			return f
+		}
+	}
+	w.dump = ""
+	for _, p := range slices.Backward(w.processes[1:]) { // what the workers have come to
+		if p.failed && !slices.ContainsFunc(w.faults, func(s suffered) bool { return s.event == p.exit }) {
+			f.blamed = append(f.blamed, p.exit)
+			return f
+		}
+	}
+	last := w.processes[len(w.processes)-1]
+	f.shown = append(f.shown, last.answer, last.exit)
+	return f
+}
+
+// lostTask returns a finding if the task of a crashed worker was not run again.
+func (w *world) lostTask() *flaw {
+	tasks := make([]string, 0, len(w.inputs)+len(expected))
+	for _, input := range w.inputs {
+		tasks = append(tasks, mapTask(input))
+	}
+	for _, key := range keys() {
+		tasks = append(tasks, reduceTask(key))
+	}
+	never := slices.IndexFunc(tasks, func(task string) bool { return len(w.uses[task]) == 0 })
+	for _, s := range slices.Backward(w.faults) {
+		a := s.attempt
+		f := &flaw{property: mrlab.Reassignment, blamed: []int{a.assigned}}
+		switch uses := w.uses[a.task]; {
+		case a.by.exit != s.event:
+		case a.task == "" && never >= 0:
+			f.text = fmt.Sprintf("%s has crashed at the start of a task, and no worker runs %s", a.by.name, tasks[never])
+			return f
+		case a.task != "" && (len(uses) == 0 || uses[len(uses)-1].event < s.event):
+			f.text = fmt.Sprintf("%s has crashed in the task with %s, and no worker runs that again", a.by.name, a.task)
+			return f
+		}
+	}
+	return nil
+}
+
+// judgeParallelism judges a run without faults whose tasks are slow enough for idle workers to join in.
+func (w *world) judgeParallelism() *flaw {
+	if len(w.faults) > 0 || w.plan.Work < slowWork || w.plan.Workers < 2 {
+		return nil
+	}
+	for _, op := range []string{opMap, opReduce} {
+		if w.overlap[op] {
+			continue
+		}
+		f := &flaw{property: mrlab.Parallelism}
+		f.text = fmt.Sprintf("no two of %d workers ever run %s at the same time, although each call takes at least %v",
+			w.plan.Workers, op, w.plan.Work/2)
+		var first []use
+		for task, uses := range w.uses {
+			if strings.HasPrefix(task, op) && uses[0].attempt.task == task {
+				first = append(first, uses[0])
+			}
+		}
+		slices.SortFunc(first, func(a, b use) int { return a.event - b.event })
+		for _, u := range first[:min(len(first), 2)] {
+			f.blamed, f.shown = []int{u.attempt.assigned}, append(f.shown, u.event, u.attempt.reported)
+		}
+		return f
+	}
+	return nil
+}

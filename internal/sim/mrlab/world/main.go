@@ -1,0 +1,126 @@
+package world
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"log"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/mcheck/mcheck/internal/sim/mrlab"
+)
+
+// slowWork is the Work of the course's tests of parallelism.
+const slowWork = time.Second
+
+// calm is the plan that each process runs first. It shows how many operations there are for faults to precede.
+var calm = mrlab.Plan{Workers: 3, Work: slowWork}
+
+// Main does the task of a test process.
+func Main(t *testing.T, lab Lab) {
+	var task mrlab.Task
+	if err := json.Unmarshal([]byte(os.Getenv(mrlab.Variable)), &task); err != nil {
+		t.Fatalf("%s: %v", mrlab.Variable, err)
+	}
+	log.SetOutput(io.Discard) // that of net/rpc and log/slog
+	if task.Plan != nil {
+		w := run(t, lab, *task.Plan, true)
+		r := w.summary(task.First)
+		if w.finding != nil {
+			w.tell(&r)
+		}
+		send(r)
+		return
+	}
+	first := run(t, lab, calm, false)
+	if first.abandoned {
+		first.refusal = fmt.Sprintf("a run without faults takes more than %d operations", budget)
+	}
+	for seed := task.First; seed-task.First < uint64(task.Runs); seed++ {
+		w := first
+		if w.finding == nil && w.refusal == "" {
+			w = run(t, lab, draw(seed, first.counts), false)
+		}
+		if task.Shrink && w.finding != nil {
+			w = shrink(t, w)
+		}
+		send(w.summary(seed))
+	}
+}
+
+func send(r mrlab.Report) {
+	line, _ := json.Marshal(r) // a Report has only plain data
+	fmt.Printf("\n%s%s\n", mrlab.Mark, line)
+}
+
+func (w *world) summary(seed uint64) mrlab.Report {
+	r := mrlab.Report{Seed: seed, Plan: w.plan, Simulated: w.took, Refusal: w.refusal, Abandoned: w.abandoned}
+	if r.Plan.Faults = w.fired; w.finding != nil {
+		r.Property, r.Message = w.finding.property, w.finding.text
+	}
+	return r
+}
+
+// draw returns the plan of a seed. Counts are those of the run without faults.
+func draw(seed uint64, counts map[counter]int) mrlab.Plan {
+	r := rand.New(rand.NewPCG(seed, 1))
+	work := []time.Duration{2 * time.Millisecond, 200 * time.Millisecond, slowWork, slowWork}
+	p := mrlab.Plan{Seed: seed, Workers: 2 + r.IntN(3), Work: work[r.IntN(len(work))], Restart: true}
+	totals := map[string]int{}
+	for c, n := range counts {
+		totals[c.op] += n
+	}
+	ops := []string{opBegin, opReport, opOpen, opCreate, opWrite, opWrite, opClose, opRename, opRemove, opMap, opReduce}
+	ops = slices.DeleteFunc(ops, func(op string) bool { return totals[op] == 0 })
+	for n := 1 + r.IntN(3); n > 0 && len(ops) > 0; n-- {
+		op := ops[r.IntN(len(ops))]
+		f := mrlab.Fault{Slot: 1 + r.IntN(p.Workers), Op: op, Nth: r.IntN(1 + totals[op]/p.Workers), Stall: drawStall(r)}
+		p.Faults = append(p.Faults, f)
+		if f.Stall > timeout && r.IntN(2) == 0 { // a late worker does most harm if it stops again halfway
+			op = ops[r.IntN(len(ops))]
+			p.Faults = append(p.Faults, mrlab.Fault{Slot: f.Slot, Op: op, Nth: r.IntN(3), Later: true, Stall: drawStall(r)})
+		}
+	}
+	return p
+}
+
+// drawStall returns 0 for a crash, a short stall, or one after which the task has probably been reassigned.
+func drawStall(r *rand.Rand) time.Duration {
+	const tenth = 100 * time.Millisecond
+	switch n := r.IntN(8); {
+	case n < 3:
+		return 0
+	case n < 4:
+		return time.Duration(1+r.IntN(99)) * tenth
+	case n < 7:
+		return timeout + time.Duration(1+r.IntN(100))*tenth
+	}
+	return 2*timeout + time.Duration(r.IntN(200))*tenth
+}
+
+// shrink looks for a run with the same finding that has fewer faults and fewer workers.
+func shrink(t *testing.T, best *world) *world {
+	try := func(change func(*mrlab.Plan)) bool {
+		for roll := range uint64(3) { // without one fault, the others meet another schedule
+			p := best.plan
+			p.Seed, p.Faults = p.Seed+roll, slices.Clone(best.fired)
+			change(&p)
+			if w := run(t, best.lab, p, false); w.finding != nil && w.finding.property == best.finding.property {
+				best = w
+				return true
+			}
+		}
+		return false
+	}
+	for i := len(best.fired) - 1; i >= 0; i = min(i, len(best.fired)) - 1 {
+		try(func(p *mrlab.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })
+	}
+	for best.plan.Workers > 2 && try(func(p *mrlab.Plan) { p.Workers-- }) {
+		continue
+	}
+	return best
+}
