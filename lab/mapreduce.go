@@ -12,6 +12,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -141,9 +142,8 @@ import (
 func TestMcheckLab(t *mchecktesting.T) {
 	mcheckworld.Main(t, mcheckworld.Lab{
 		Root: %[3]q, Socket: %[6]t,
-		Coordinator: func(socket string, files []string, n int) func() bool {
-			c := %[4]s(%[5]sfiles, n)
-			return func() bool { return c.Done() }
+		Coordinator: func(socket string, files []string, n int) mcheckworld.Coordinator {
+			return %[4]s(%[5]sfiles, n)
 		},
 		Worker: func(socket string) {
 			Worker(%[5]sfunc(name, contents string) (pairs []KeyValue) {
@@ -173,11 +173,18 @@ func (t *Target) buildMapReduce(ctx context.Context, dir, program string) (*Prog
 		first, _, _ := strings.Cut(problems, "\n")
 		failure = refusal("%s compiles with go build, but not with the simulator: %s", t.Package.ImportPath, first)
 	}
-	if err := t.blame(ctx, dir, ""); !errors.Is(err, ErrHarness) {
-		return nil, err
+	err := t.blame(ctx, dir, "")
+	if errors.Is(err, ErrHarness) {
+		return nil, failure
 	}
-	return nil, failure
+	if e, ok := errors.AsType[*CompileError](err); ok && missingModule.MatchString(e.Lines[0]) {
+		return nil, refusal("a library of the lab is not available: %s", e.Lines[0])
+	}
+	return nil, err
 }
+
+// missingModule matches errors of the go command that the author, who has the library installed, does not get.
+var missingModule = regexp.MustCompile(`module provid|^go: downloading|module lookup disabled`)
 
 // worldPath is where package world is in the module of a lab, below our directory.
 const worldPath = "lab/mrlab/world"

@@ -137,11 +137,11 @@ func (s *submission) searchJobs(ctx context.Context) (*jobs, error) {
 func (s *submission) retellJob(ctx context.Context, f mrlab.Report) (r mrlab.Report, err error) {
 	keep := func(next mrlab.Report) { r = next }
 	err = s.doJobs(ctx, mrlab.Task{First: f.Seed, Runs: 1, Shrink: true}, keep)
-	for _, plan := range []mrlab.Plan{r.Plan, f.Plan} {
-		if err == nil && plan.Workers > 0 {
-			err = s.doJobs(ctx, mrlab.Task{First: f.Seed, Runs: 1, Plan: &plan}, keep)
+	for _, want := range []mrlab.Report{r, f} {
+		if err == nil && want.Plan.Workers > 0 {
+			err = s.doJobs(ctx, mrlab.Task{First: f.Seed, Runs: 1, Plan: &want.Plan}, keep)
 		}
-		if err != nil || r.Property == f.Property {
+		if err != nil || r.Property != "" && r.Property == want.Property {
 			return r, err
 		}
 	}

@@ -107,7 +107,7 @@ func (s *submission) writeJobs(w io.Writer, g Grade, j *jobs, quotes []lab.Quote
 		}
 		p.Err = cmp.Or(p.Err, render.LabQuotes(w, quotes))
 		for _, kind := range slices.Sorted(maps.Keys(j.kinds)) {
-			if kind != f.Property {
+			if kind != f.Property && j.kinds[kind] != f.Seed {
 				p.Entry("also found", fmt.Sprintf("%s, with seed %d", kind, j.kinds[kind]))
 			}
 		}

@@ -25,6 +25,7 @@ type Plan struct {
 	Work    time.Duration // a call of Map takes up to twice as long, and one of Reduce up to as long
 	Faults  []Fault
 	Restart bool // a worker that has exited is replaced, as in the course's crash test
+	Shrunk  bool // the run does not fail in the same way without any one of the faults
 }
 
 // A Fault stops a worker before one of its operations.

@@ -213,11 +213,8 @@ func (c *serverCodec) WriteResponse(r *rpc.Response, reply any) error {
 	m := &message{method: r.ServiceMethod, err: r.Error, seq: r.Seq, body: body, request: c.request}
 	m.event = p.record("replies to %s with %s", c.client.name, text)
 	p.w.events[m.event].request, p.w.events[c.request.event].reply = c.request.event, m.event
-	if service, name, _ := strings.Cut(m.method, "."); p.w.telling && c.by.services[service] != nil {
-		if method, ok := c.by.services[service].MethodByName(name); ok {
-			p.w.events[m.event].stack = []uintptr{method.Func.Pointer() + 1}
-		}
-	}
+	service, name, _ := strings.Cut(m.method, ".")
+	p.w.placeAt(m.event, c.by.services[service], name)
 	if err != nil {
 		c.hangUp()
 		return err

@@ -29,18 +29,18 @@ func (f *file) doubt(name string) *flaw {
 	for _, h := range slices.Backward(f.writers) {
 		a, first := h.attempt, f.writers[0]
 		d := &flaw{property: mrlab.WholeFiles, blamed: []int{h.created}, shown: []int{first.changed, h.changed, f.changed}}
-		if h.late {
+		if h.late() {
 			d.property = mrlab.LateWorker
 		}
 		switch {
 		case a.by != first.attempt.by:
-			d.text = fmt.Sprintf("%s, which has writes of both %s and %s", name, first.attempt.by.name, a.by.name)
+			d.text = fmt.Sprintf("both %s and %s wrote to %s", first.attempt.by.name, a.by.name, name)
 		case h.closed || a.reported != 0:
 			continue
-		case h.late:
-			d.text = fmt.Sprintf("%s, which the late %s has begun to write again", name, a.by.name)
+		case h.late():
+			d.text = fmt.Sprintf("the late %s began to write %s again", a.by.name, name)
 		default:
-			d.text = fmt.Sprintf("%s, which %s has not finished writing", name, a.by.name)
+			d.text = fmt.Sprintf("%s had not finished writing %s", a.by.name, name)
 		}
 		return d
 	}
@@ -52,7 +52,7 @@ func (p *process) noteRead(name string, f *file) {
 	a := p.attempt
 	a.lastRead = p.record("opens %s", name)
 	if d := f.doubt(name); d != nil && a.badInput == nil {
-		d.text, d.shown = p.name+" has read "+d.text, append(d.shown, a.lastRead)
+		d.text, d.shown = d.text+", and "+p.name+" read it", append(d.shown, a.lastRead)
 		a.badInput = d
 	}
 }
@@ -76,14 +76,14 @@ func (p *process) noteMissing(name, at string, err error) {
 	a.lastRead = event
 	if gone, ok := w.removed[at]; ok && a.badInput == nil {
 		a.badInput = gone.explain(w, name)
-		a.badInput.text = p.name + " has looked for " + a.badInput.text
+		a.badInput.text += ", and " + p.name + " needed it"
 		a.badInput.shown = []int{event}
 	}
 }
 
 func (r removal) explain(w *world, name string) *flaw {
 	f := &flaw{property: mrlab.Output, blamed: []int{r.event}}
-	f.text = fmt.Sprintf("%s, which %s has removed", name, w.events[r.event].by.name)
+	f.text = fmt.Sprintf("%s removed %s", w.events[r.event].by.name, name)
 	if r.late {
 		f.property = mrlab.LateWorker
 	}
@@ -146,6 +146,9 @@ func (w *world) judgeOutput(when string) *flaw {
 		return nil
 	}
 	f := w.cause(key, name, line)
+	if f.property == mrlab.Output && w.plan.Shrunk {
+		w.blameLateReport(f)
+	}
 	if f.text != "" {
 		text += "; " + f.text
 	}
@@ -153,14 +156,24 @@ func (w *world) judgeOutput(when string) *flaw {
 	return f
 }
 
+// blameLateReport explains a finding by the report of a late worker. That needs a run in which each fault matters.
+func (w *world) blameLateReport(f *flaw) {
+	for _, s := range w.faults {
+		if a := s.attempt; a.late() && a.reported != 0 {
+			call := w.events[a.reported]
+			f.property, f.blamed = mrlab.LateWorker, append([]int{call.reply}, f.blamed...)
+			f.text = strings.TrimPrefix(f.text+"; ", "; ") + fmt.Sprintf("the late %s called %s", a.by.name, call.method)
+			return
+		}
+	}
+}
+
 // cause looks for the reason why a file has a wrong line for a key, or none.
 func (w *world) cause(key, name, line string) *flaw {
 	at := w.dir + "/" + name
 	f, uses := w.files[at], w.uses[reduceTask(key)]
 	if gone, ok := w.removed[at]; f == nil && ok {
-		d := gone.explain(w, name)
-		d.text = "it belongs in " + d.text
-		return d
+		return gone.explain(w, name)
 	}
 	if f == nil || len(f.writers) == 0 {
 		if len(uses) == 0 {
@@ -178,17 +191,16 @@ func (w *world) cause(key, name, line string) *flaw {
 	}
 	d := f.doubt(name)
 	if d != nil && reducer.event == 0 {
-		d.text = "the output includes " + d.text
 		return d
 	}
 	a := reducer.attempt
 	if d = cmp.Or(w.unmapped(key, line, a), a.badInput); d == nil {
 		d = &flaw{property: mrlab.Output, blamed: []int{cmp.Or(reducer.event, h.changed)}}
-		if h.late {
+		if h.late() {
 			d.property, d.blamed = mrlab.LateWorker, []int{f.changed}
-			d.text = fmt.Sprintf("the late %s has written %s", h.attempt.by.name, name)
+			d.text = fmt.Sprintf("the late %s wrote %s", h.attempt.by.name, name)
 		} else if reducer.event != 0 {
-			d.text = a.by.name + " has passed these values to Reduce"
+			d.text = a.by.name + " passed these values to Reduce"
 		}
 	}
 	d.shown = append(d.shown, reducer.event, f.changed)
@@ -201,7 +213,7 @@ func (w *world) unmapped(key, line string, a *attempt) *flaw {
 		missing := strings.Count(line, name) < strings.Count(expected[key], name)
 		if end := w.mapped[name]; missing && a.lastRead != 0 && (end == 0 || end > a.lastRead) {
 			f := &flaw{property: mrlab.MapsFirst, blamed: []int{a.assigned}, shown: []int{a.lastRead}}
-			f.text = fmt.Sprintf("%s has read the input of its reduce task before any worker had finished %s",
+			f.text = fmt.Sprintf("%s read the input of its reduce task before any worker had finished %s",
 				a.by.name, mapTask(w.inputs[i]))
 			if uses := w.uses[mapTask(w.inputs[i])]; len(uses) > 0 {
 				f.shown = append(f.shown, uses[0].event)
@@ -234,19 +246,6 @@ func (w *world) judgeEndless() *flaw {
 	if w.telling {
 		w.dump = goroutines()
 	}
-	if lost := w.lostTask(); lost != nil {
-		lost.text += "; " + f.text
-		f = lost
-	}
-	running := slices.ContainsFunc(w.processes[1:], func(p *process) bool { return p.exit == 0 })
-	switch wrong, _, _, _ := w.difference(); {
-	case len(w.uses) == 0 && len(w.faults) == 0:
-		f.text += "; no worker has called Map"
-	case !running && !w.plan.Restart:
-		f.text += "; all workers have exited"
-	case wrong == "" && f.property == mrlab.Termination:
-		f.text += ", although the output is complete"
-	}
 	for _, call := range slices.Sorted(maps.Keys(w.unanswered)) {
 		if e := w.events[call]; w.unanswered[call] == c && time.Since(w.begin)-e.at > patience/2 {
 			f.text += fmt.Sprintf("; the coordinator has not answered %s of %s", e.method, e.by.name)
@@ -255,6 +254,17 @@ func (w *world) judgeEndless() *flaw {
 		}
 	}
 	w.dump = ""
+	running := slices.ContainsFunc(w.processes[1:], func(p *process) bool { return p.exit == 0 })
+	switch wrong, _, _, _ := w.difference(); {
+	case w.lostTask(f):
+	case len(w.uses) == 0 && len(w.faults) == 0:
+		f.text += "; no worker has called Map"
+	case wrong == "":
+		f.text += ", although the output is complete"
+		f.blamed = []int{w.recordDone("has not returned true from Done")}
+	case !running && !w.plan.Restart:
+		f.text += "; all workers have exited"
+	}
 	for _, p := range slices.Backward(w.processes[1:]) { // what the workers have come to
 		if p.failed && !slices.ContainsFunc(w.faults, func(s suffered) bool { return s.event == p.exit }) {
 			f.blamed = append(f.blamed, p.exit)
@@ -266,8 +276,8 @@ func (w *world) judgeEndless() *flaw {
 	return f
 }
 
-// lostTask returns a finding if the task of a crashed worker was not run again.
-func (w *world) lostTask() *flaw {
+// lostTask reports whether the task of a crashed worker was not run again, and if so adds that to a finding.
+func (w *world) lostTask(f *flaw) bool {
 	tasks := make([]string, 0, len(w.inputs)+len(expected))
 	for _, input := range w.inputs {
 		tasks = append(tasks, mapTask(input))
@@ -277,19 +287,21 @@ func (w *world) lostTask() *flaw {
 	}
 	never := slices.IndexFunc(tasks, func(task string) bool { return len(w.uses[task]) == 0 })
 	for _, s := range slices.Backward(w.faults) {
-		a := s.attempt
-		f := &flaw{property: mrlab.Reassignment, blamed: []int{a.assigned}}
-		switch uses := w.uses[a.task]; {
+		a, text := s.attempt, ""
+		again := func(u use) bool { return u.event > s.event || u.attempt.reported != 0 }
+		switch {
 		case a.by.exit != s.event:
 		case a.task == "" && never >= 0:
-			f.text = fmt.Sprintf("%s has crashed at the start of a task, and no worker runs %s", a.by.name, tasks[never])
-			return f
-		case a.task != "" && (len(uses) == 0 || uses[len(uses)-1].event < s.event):
-			f.text = fmt.Sprintf("%s has crashed in the task with %s, and no worker runs that again", a.by.name, a.task)
-			return f
+			text = fmt.Sprintf("%s crashed at the start of a task, and no worker runs %s", a.by.name, tasks[never])
+		case a.task != "" && !slices.ContainsFunc(w.uses[a.task], again):
+			text = fmt.Sprintf("%s crashed in the task with %s, and no other worker runs that", a.by.name, a.task)
+		}
+		if text != "" {
+			f.property, f.text, f.blamed = mrlab.Reassignment, text+"; "+f.text, []int{a.assigned}
+			return true
 		}
 	}
-	return nil
+	return false
 }
 
 // judgeParallelism judges a run without faults whose tasks are slow enough for idle workers to join in.

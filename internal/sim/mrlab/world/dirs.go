@@ -154,7 +154,7 @@ func OsRemoveAll(name string) error {
 }
 
 func (p *process) remove(name string, paths ...string) {
-	gone := removal{p.record("removes %s", name), p.attempt.late}
+	gone := removal{p.record("removes %s", name), p.attempt.late()}
 	for _, at := range paths {
 		delete(p.w.files, at)
 		p.w.removed[at] = gone

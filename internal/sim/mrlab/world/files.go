@@ -38,7 +38,7 @@ type OsFile struct {
 	attempt *attempt // that has last changed the file through it
 	changed int      // the event of that
 	created int      // the event of its first change
-	late    bool     // the attempt was late by then
+	resumed bool     // the attempt had stalled before that
 }
 
 var (
@@ -90,9 +90,11 @@ func OsOpenFile(name string, flags int, perm fs.FileMode) (*OsFile, error) {
 
 func (h *OsFile) writable() bool { return h.flags&(os.O_WRONLY|os.O_RDWR) != 0 }
 
+func (h *OsFile) late() bool { return h.resumed && h.attempt.late() }
+
 // change records that p has changed the file.
 func (h *OsFile) change(p *process, verb string) {
-	h.attempt, h.late, h.changed = p.attempt, p.attempt.late, p.record("%s %s", verb, h.name)
+	h.attempt, h.resumed, h.changed = p.attempt, p.attempt.stalled > 0, p.record("%s %s", verb, h.name)
 	h.file.changed, h.file.modified = h.changed, time.Now()
 	h.created = cmp.Or(h.created, h.changed)
 	if !slices.Contains(h.file.writers, h) {

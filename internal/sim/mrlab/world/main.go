@@ -122,5 +122,7 @@ func shrink(t *testing.T, best *world) *world {
 	for best.plan.Workers > 2 && try(func(p *mrlab.Plan) { p.Workers-- }) {
 		continue
 	}
-	return best
+	p := best.plan
+	p.Faults, p.Shrunk = best.fired, true
+	return run(t, best.lab, p, false)
 }

@@ -11,6 +11,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"reflect"
+	"slices"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/sim/mrlab"
@@ -54,8 +55,8 @@ type attempt struct {
 	fault    int
 	lastRead int
 	reported int
-	late     bool  // it has stalled for longer than the course's timeout
-	badInput *flaw // of the first doubtful file that it has read
+	stalled  time.Duration // for how long, at most, in the stalls that have ended
+	badInput *flaw         // of the first doubtful file that it has read
 }
 
 // The kinds of operations before which a worker can crash or stall.
@@ -198,7 +199,13 @@ func (p *process) suffer(op, what string) {
 	}
 	time.Sleep(f.Stall)
 	p.await()
-	a.late = a.late || f.Stall >= timeout
+	a.stalled = max(a.stalled, f.Stall)
+}
+
+// late reports whether the attempt has stalled past the timeout, or for so long that its task was run again.
+func (a *attempt) late() bool {
+	other := func(u use) bool { return u.attempt != a }
+	return a.stalled >= timeout || a.stalled > 0 && slices.ContainsFunc(a.by.w.uses[a.task], other)
 }
 
 // end ends the process, and returns the event.

@@ -3,6 +3,7 @@ package world
 import (
 	"fmt"
 	"path"
+	"reflect"
 	"runtime"
 	"slices"
 	"testing"
@@ -16,9 +17,12 @@ import (
 type Lab struct {
 	Root        string // the directory of its module
 	Socket      bool   // its functions take the name of the socket, and the course runs it from a Go test
-	Coordinator func(socket string, inputs []string, reduceTasks int) (done func() bool)
+	Coordinator func(socket string, inputs []string, reduceTasks int) Coordinator
 	Worker      func(socket string)
 }
+
+// A Coordinator is what the course's main program uses of one.
+type Coordinator interface{ Done() bool }
 
 const (
 	socket = "/tmp/5840-mr-socket"
@@ -38,6 +42,8 @@ type world struct {
 	telling bool // events have their stacks, and messages their contents
 	dir     string
 	inputs  []string
+
+	coordinator Coordinator // nil until it has been made
 
 	net       *simnet.Network
 	processes []*process // the coordinator is the first
@@ -161,12 +167,13 @@ func (w *world) supervise() {
 		c.dir = path.Dir(w.dir)
 	}
 	c.start(func() {
-		for done := w.lab.Coordinator(socket, slices.Clone(w.inputs), reduceTasks); !done(); {
+		w.coordinator = w.lab.Coordinator(socket, slices.Clone(w.inputs), reduceTasks)
+		for !w.coordinator.Done() {
 			c.spend(time.Millisecond)
 			time.Sleep(time.Second)
 		}
 		c.await()
-		w.done = c.record("returns true from Done")
+		w.done = w.recordDone("returns true from Done")
 		time.Sleep(time.Second)
 	})
 	time.Sleep(time.Second)
@@ -191,6 +198,13 @@ func (w *world) supervise() {
 	if w.finding = w.judgeOutput("after the coordinator has exited"); w.finding == nil {
 		w.finding = w.judgeParallelism()
 	}
+}
+
+// recordDone records an event of the coordinator's method Done.
+func (w *world) recordDone(text string) int {
+	i := w.processes[0].record("%s", text)
+	w.placeAt(i, reflect.TypeOf(w.coordinator), "Done")
+	return i
 }
 
 // waitFor reports whether there is something on a channel before the job has made no progress for some time.

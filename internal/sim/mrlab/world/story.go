@@ -36,6 +36,15 @@ func (p *process) record(format string, args ...any) int {
 	return len(w.events) - 1
 }
 
+// placeAt gives an event the first line of a method as its site.
+func (w *world) placeAt(event int, receiver reflect.Type, name string) {
+	if w.telling && receiver != nil {
+		if method, ok := receiver.MethodByName(name); ok {
+			w.events[event].stack = []uintptr{method.Func.Pointer() + 1}
+		}
+	}
+}
+
 // site returns the places of an event in the lab's source.
 func (w *world) site(e event) string {
 	var places []string
