@@ -166,7 +166,8 @@ func (f *sourceFile) rewritten() (string, error) {
 	return text + "\nvar _ mcheckworld.Loop\n" + f.initializers(), nil
 }
 
-// guard registers each function init instead of running it, and lets a panic in a goroutine end only its process.
+// guard registers each function init instead of running it, lets a panic in a goroutine end only its process, and
+// pauses loops that may spin.
 func (f *sourceFile) guard() {
 	for n := range ast.Preorder(f.File) {
 		switch n := n.(type) {
@@ -174,6 +175,10 @@ func (f *sourceFile) guard() {
 			if n.Name.Name == "init" && n.Recv == nil && n.Body != nil {
 				f.insert(n.Body.Lbrace, fmt.Sprintf("{ mcheckworld.Init(%q, func() ", f.pkg.ImportPath))
 				f.insert(n.Body.End(), ") }")
+			}
+		case *ast.ForStmt: // that pacing leaves alone
+			if (n.Init != nil || n.Post != nil) && (n.Cond == nil || n.Post == nil && !counts(n)) {
+				f.insert(n.Body.Lbrace+1, "mcheckworld.Spin();")
 			}
 		case *ast.GoStmt:
 			name, ok := n.Call.Fun.(*ast.Ident)

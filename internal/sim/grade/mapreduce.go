@@ -22,7 +22,7 @@ import (
 
 const (
 	jobsPerProcess = 50               // the goroutines that a run leaves behind take memory until its process ends
-	jobPatience    = 60 * time.Second // for one report
+	jobPatience    = 30 * time.Second // for one report
 )
 
 // findMapReduce loads the MapReduce lab in a directory, and rejects the flags that are for other labs.

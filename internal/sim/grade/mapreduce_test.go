@@ -89,7 +89,7 @@ func TestMapReduce(t *testing.T) {
 		c.write("mr/broken_test.go", "package mr\n\nvar _ int = \"\"\n")
 		c.edit("go.mod", "go 1.22", "go 1.15")
 		c.edit("mr/coordinator.go", "MakeCoordinator", "MakeMaster")
-		if r := c.expect(60, Undecided, "no violation"); r.Runs != 60 || strings.Contains(r.Output, " 0 times") {
+		if r := c.expect(30, Undecided, "no violation"); r.Runs != 30 || strings.Contains(r.Output, " 0 times") {
 			c.Errorf("%d runs:\n%s", r.Runs, r.Output)
 		}
 	})
@@ -103,7 +103,7 @@ func TestMapReduce(t *testing.T) {
 			git.Dir, git.Stdin = dir, strings.NewReader(c.read(name))
 			c.must(git.Run())
 			want := regexp.MustCompile(`(?m)^Verdict: (\w+) (\w+)$`).FindStringSubmatch(c.read(name))
-			r := c.expect(100, want[1], "")
+			r := c.expect(map[string]int{Violated: 50, Stalled: 5}[want[1]], want[1], "")
 			if r.Property != want[2] || r.Story == nil || !strings.HasPrefix(r.File, "mr/") || r.Line == 0 {
 				c.Errorf("got %s at %s:%d, want %s:\n%s", r.Property, r.File, r.Line, want[2], r.Output)
 			}

@@ -16,9 +16,8 @@ const reduceTasks = 10
 
 var inputNames = strings.Fields("alder birch cedar elm fir hazel larch oak")
 
-const vocabulary = `ant ape bat bee boar carp cat cod cow crab crow deer dog dove duck eel elk emu fly fox frog gnu goat
-	gull hare hawk hen ibis jay kite lark lion lynx mole moth mule newt owl ox pig pike ram rat seal swan toad wasp wolf
-	wren yak`
+// vocabulary has two words for each reduce task, so that all take equally long.
+const vocabulary = "ant ape bat bee boar cat cod cow crab crow deer dove elk emu fox hawk hen ibis ox"
 
 // partition is the reduce task of a key, by the course's function ihash.
 func partition(key string) int {
@@ -31,13 +30,7 @@ func partition(key string) int {
 var texts, expected = job()
 
 func job() (texts, lines map[string]string) {
-	var words []string
-	var used [reduceTasks]int
-	for word := range strings.FieldsSeq(vocabulary) {
-		if used[partition(word)]++; used[partition(word)] <= 2 { // so that all tasks take equally long
-			words = append(words, word)
-		}
-	}
+	words := strings.Fields(vocabulary)
 	texts, lines = map[string]string{}, map[string]string{}
 	values := map[string][]string{}
 	for i, name := range inputNames {

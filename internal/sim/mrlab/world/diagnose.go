@@ -29,15 +29,16 @@ func (f *file) doubt(name string) *flaw {
 	for _, h := range slices.Backward(f.writers) {
 		a, first := h.attempt, f.writers[0]
 		d := &flaw{property: mrlab.WholeFiles, blamed: []int{h.created}, shown: []int{first.changed, h.changed, f.changed}}
-		if h.late() {
-			d.property = mrlab.LateWorker
-		}
 		switch {
 		case a.by != first.attempt.by:
+			if h.late() {
+				d.property = mrlab.LateWorker
+			}
 			d.text = fmt.Sprintf("both %s and %s wrote to %s", first.attempt.by.name, a.by.name, name)
 		case h.closed || a.reported != 0:
 			continue
-		case h.late():
+		case h.late() && h.truncated:
+			d.property = mrlab.LateWorker
 			d.text = fmt.Sprintf("the late %s began to write %s again", a.by.name, name)
 		default:
 			d.text = fmt.Sprintf("%s had not finished writing %s", a.by.name, name)

@@ -182,12 +182,15 @@ func link(op, old, new string) error {
 	if err != nil {
 		return &os.LinkError{Op: op, Old: old, New: new, Err: err}
 	}
+	if replaced == f {
+		return nil
+	}
 	moved := []string{from}
 	if f.mode.IsDir() {
 		moved = append(moved, p.w.below(from)...)
 	}
 	for _, at := range moved {
-		if p.w.files[to+at[len(from):]] = p.w.files[at]; op == "rename" && from != to {
+		if p.w.files[to+at[len(from):]] = p.w.files[at]; op == "rename" {
 			delete(p.w.files, at)
 		}
 	}

@@ -35,10 +35,11 @@ type OsFile struct {
 	closed bool
 	listed int // entries of a directory that have been read
 
-	attempt *attempt // that has last changed the file through it
-	changed int      // the event of that
-	created int      // the event of its first change
-	resumed bool     // the attempt had stalled before that
+	attempt   *attempt // that has last changed the file through it
+	changed   int      // the event of that
+	created   int      // the event of its first change
+	truncated bool     // the file existed, and was emptied when it was opened
+	resumed   bool     // the attempt had stalled before that
 }
 
 var (
@@ -76,7 +77,7 @@ func OsOpenFile(name string, flags int, perm fs.FileMode) (*OsFile, error) {
 	case f.mode.IsDir() && h.writable():
 		err = syscall.EISDIR
 	case flags&os.O_TRUNC != 0:
-		f.data, f.writers = nil, nil
+		f.data, f.writers, h.truncated = nil, nil, true
 		h.change(p, "truncates")
 	case !h.writable():
 		p.noteRead(name, f)

@@ -119,6 +119,14 @@ func shrink(t *testing.T, best *world) *world {
 	for i := len(best.fired) - 1; i >= 0; i = min(i, len(best.fired)) - 1 {
 		try(func(p *mrlab.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })
 	}
+	r := rand.New(rand.NewPCG(best.plan.Seed, 2))
+	for tries := 12; tries > 0 && len(best.fired) > 1; tries-- { // one fault may be enough at another time
+		try(func(p *mrlab.Plan) {
+			f := p.Faults[r.IntN(len(p.Faults))]
+			f.Nth = r.IntN(best.counts[counter{f.Slot, f.Op}])
+			p.Faults = []mrlab.Fault{f}
+		})
+	}
 	for best.plan.Workers > 2 && try(func(p *mrlab.Plan) { p.Workers-- }) {
 		continue
 	}

@@ -29,6 +29,7 @@ type process struct {
 	vars   map[any]any // its copies of the package variables, by the address of the original
 	logger *LogLogger
 	random *rand.Rand
+	loop   Loop
 
 	server, overHTTP *RpcServer
 	sockets          map[interface{ hangUp() }]bool
@@ -101,7 +102,7 @@ func (w *world) newProcess(name string, slot int) *process {
 		w: w, name: name, slot: slot, pid: 4100 + 7*len(w.processes), dir: w.dir, env: map[string]string{},
 		vars: map[any]any{}, logger: LogNew(OsStderr, "", 0), server: RpcNewServer(),
 		sockets: map[interface{ hangUp() }]bool{}, exited: make(chan struct{}), computing: map[string]int{},
-		random: rand.New(rand.NewPCG(w.plan.Seed, uint64(len(w.processes)))),
+		loop: NewLoop(false), random: rand.New(rand.NewPCG(w.plan.Seed, uint64(len(w.processes)))),
 	}
 	w.processes = append(w.processes, p)
 	return p
@@ -298,6 +299,9 @@ func (l *Loop) Next() {
 	}
 	l.left, l.since = l.allowance, time.Now()
 }
+
+// Spin is Next for a loop that cannot have a Loop of its own, because it has an init or post statement.
+func Spin() { current().loop.Next() }
 
 // TimeNow takes time, as on a real machine: no two readings are equal, and a sleep lasts longer than was asked.
 func TimeNow() time.Time {
