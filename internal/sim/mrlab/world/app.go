@@ -17,7 +17,7 @@ const reduceTasks = 10
 var inputNames = strings.Fields("alder birch cedar elm fir hazel larch oak")
 
 // vocabulary has two words for each reduce task, so that all take equally long.
-const vocabulary = "ant ape bat bee boar cat cod cow crab crow deer dove elk emu fox hawk hen ibis ox"
+const vocabulary = "ant ape bat bee boa boar cat cod cow crab crow deer dove elk emu fox hawk hen ibis ox"
 
 // partition is the reduce task of a key, by the course's function ihash.
 func partition(key string) int {

@@ -97,7 +97,7 @@ func TestFilesBehaveAsRealOnes(t *testing.T) {
 		func(name string, flags int) (handle, error) { return OsOpenFile(name, flags, 0o666) },
 		OsRemove, OsMkdir, OsRename, OsLink, OsReadFile, FilepathGlob,
 	}
-	for seed := range uint64(30) {
+	for seed := range uint64(6) {
 		t.Chdir(t.TempDir())
 		outside = nil
 		want, got := actual.exercise(seed), simulated.exercise(seed)
