@@ -19,6 +19,8 @@ import (
 	"github.com/mcheck/mcheck/internal/sim/mrlab"
 )
 
+//lint:file-ignore SA1019 The resolution of go/parser is enough here, and go/types would add much to each program.
+
 // The processes of a MapReduce lab run in one. Its source is rewritten so that each has its own package variables,
 // and reaches the system only through package world. No line moves.
 

@@ -123,6 +123,11 @@ func TestMapReduce(t *testing.T) {
 			c.expect(2, e.verdict, e.message)
 		})
 	}
+	run("an early reduce gives up", false, func(c checkout) {
+		c.edit("mr/coordinator.go", "c.maps.left > 0", "false")
+		c.edit("mr/worker.go", "part, _ :=", "part, err :=", "i, t.Number))\n", "i, t.Number))\ncheck(err)\n")
+		c.expect(1, Violated, "before any worker had finished Map of")
+	})
 	run("the socket is a parameter", false, func(c checkout) {
 		c.edit("mr/worker.go", "func Worker(", "func Worker(socket string, ")
 		c.edit("mr/coordinator.go", "func MakeCoordinator(", "func MakeCoordinator(socket string, ")

@@ -12,6 +12,8 @@ import (
 	"time"
 )
 
+//revive:disable:exported,var-naming The replacements have the names and the contracts of what they replace.
+
 // Calls go through the real client and server of net/rpc, and through gob. Only their codecs are ours.
 
 // A message is a request or a reply.

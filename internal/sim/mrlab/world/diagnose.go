@@ -14,8 +14,8 @@ import (
 	"github.com/mcheck/mcheck/internal/sim/mrlab"
 )
 
-// Only what the course's tests could see decides whether a run fails: the output, the end of the coordinator, and
-// whether calls of Map and Reduce overlap. What is known of attempts and files serves to explain a failure.
+// What decides whether a run fails is the output, how processes end, and whether calls of Map and Reduce overlap.
+// What is known of attempts and files serves to explain a failure.
 
 // A flaw is a finding, or a doubt that becomes one if the output is wrong.
 type flaw struct {
@@ -74,7 +74,7 @@ func (p *process) noteMissing(name, at string, err error) {
 	if a == nil {
 		return
 	}
-	a.lastRead = event
+	a.lastRead, a.missing = event, at
 	if gone, ok := w.removed[at]; ok && a.badInput == nil {
 		a.badInput = gone.explain(w, name)
 		a.badInput.text += ", and " + p.name + " needed it"
@@ -225,6 +225,28 @@ func (w *world) unmapped(key, line string, a *attempt) *flaw {
 	return nil
 }
 
+// judgeEarlyReduce looks for a worker that has given up for lack of a file that an unfinished map task wrote later. The
+// output does not show that, because its task is reassigned.
+func (w *world) judgeEarlyReduce() *flaw {
+	for _, p := range w.processes[1:] {
+		a := p.attempt
+		if !p.failed || a == nil || a.task != "" || a.fault == p.exit || w.files[a.missing] == nil {
+			continue
+		}
+		for _, h := range w.files[a.missing].writers {
+			for i, name := range inputNames {
+				task := mapTask(w.inputs[i])
+				if h.attempt.task == task && w.mapped[name] > p.exit {
+					text := fmt.Sprintf("%s needed %s before any worker had finished %s, which writes it",
+						p.name, path.Base(a.missing), task)
+					return &flaw{mrlab.MapsFirst, text, []int{a.assigned}, []int{w.uses[task][0].event, a.lastRead, p.exit}}
+				}
+			}
+		}
+	}
+	return nil
+}
+
 // judgeExit judges the moment at which the coordinator has ended.
 func (w *world) judgeExit(c *process) *flaw {
 	f := w.judgeOutput("when the coordinator exits")
@@ -264,7 +286,7 @@ func (w *world) judgeEndless() *flaw {
 		f.text += ", although the output is complete"
 		f.blamed = []int{w.recordDone("has not returned true from Done")}
 	case !running && !w.plan.Restart:
-		f.text += "; all workers have exited"
+		f.text += "; all workers have exited, and " + wrong
 	}
 	for _, p := range slices.Backward(w.processes[1:]) { // what the workers have come to
 		if p.failed && !slices.ContainsFunc(w.faults, func(s suffered) bool { return s.event == p.exit }) {

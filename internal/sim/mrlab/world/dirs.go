@@ -14,6 +14,8 @@ import (
 	"time"
 )
 
+//revive:disable:exported,var-naming The replacements have the names and the contracts of what they replace.
+
 var errSeparator = errors.New("pattern contains path separator")
 
 func (p *process) absolute(name string) string {

@@ -14,6 +14,8 @@ import (
 	"time"
 )
 
+//revive:disable:exported,var-naming The replacements have the names and the contracts of what they replace.
+
 // A file is a regular file, a directory or a socket. Permissions are not enforced. A crash of a process loses no
 // write, and tears none.
 type file struct {

@@ -7,6 +7,8 @@ import (
 	"strings"
 )
 
+//revive:disable:exported,var-naming The replacements have the names and the contracts of what they replace.
+
 // A LogLogger is a log.Logger whose Fatal ends only the calling process.
 type LogLogger struct{ *log.Logger }
 

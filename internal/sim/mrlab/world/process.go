@@ -17,6 +17,8 @@ import (
 	"github.com/mcheck/mcheck/internal/sim/mrlab"
 )
 
+//revive:disable:exported,var-naming The replacements have the names and the contracts of what they replace.
+
 // A process is the coordinator or a worker. Its goroutines share nothing with those of others, so it is enough that
 // they stop at their next operation once it has ended.
 type process struct {
@@ -57,6 +59,7 @@ type attempt struct {
 	lastRead int
 	reported int
 	stalled  time.Duration // for how long, at most, in the stalls that have ended
+	missing  string        // the path of the last file that it has not found
 	badInput *flaw         // of the first doubtful file that it has read
 }
 

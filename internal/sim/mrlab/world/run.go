@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"reflect"
@@ -145,7 +146,9 @@ func run(t *testing.T, lab Lab, plan mrlab.Plan, telling bool) (w *world) {
 	simnet.Seeded(t, plan.Seed, func(*testing.T) {
 		w = newWorld(lab, plan)
 		w.net, w.telling, present = simnet.New(plan.Seed, simnet.Conditions{}), telling, w
-		w.supervise()
+		if w.supervise(); w.finding == nil || w.finding.property != mrlab.Survival {
+			w.finding = cmp.Or(w.judgeEarlyReduce(), w.finding)
+		}
 		w.took = time.Since(w.begin)
 		for _, p := range w.processes {
 			p.exit = max(p.exit, 1)

@@ -9,6 +9,8 @@ import (
 	"time"
 )
 
+//revive:disable:exported,var-naming The replacements have the names and the contracts of what they replace.
+
 // backlog is how many connections or messages can wait.
 const backlog = 128
 

@@ -117,8 +117,7 @@ func (w *world) tell(r *mrlab.Report) {
 	show = func(events ...int) {
 		for _, i := range events {
 			if e := w.events[i]; !shown[i] {
-				shown[i] = true
-				show(e.request, e.reply)
+				shown[i], shown[e.request], shown[e.reply] = true, true, true
 				if e.attempt != nil && e.by.slot > 0 {
 					show(e.attempt.assigned)
 				}
