@@ -23,13 +23,9 @@ func (w *walk) drawings(v *View) (*Drawings, error) {
 	if len(w.path) == 0 {
 		return nil, nil
 	}
-	var trace []explorer.Step
-	for _, p := range w.path {
-		step, err := w.show(p)
-		if err != nil {
-			return nil, err
-		}
-		trace = append(trace, step)
+	trace, err := w.trace()
+	if err != nil {
+		return nil, err
 	}
 	svg := func(f figure.Figure) string {
 		var b strings.Builder

@@ -17,8 +17,8 @@ import (
 
 // finding is the result of a search: see View.Answer, View.Refuted and View.Violates.
 type finding struct {
-	answer, violates string
-	refuted          bool
+	answer, violates    string
+	refuted, incomplete bool
 }
 
 // find looks for the shortest behaviour that violates a property or shows a witness, and takes its steps, or those of
@@ -91,19 +91,24 @@ func (w *walk) nothing(r *explorer.Result, property string) string {
 	if property != Anything || r.Verdict != explorer.Holds {
 		return answer
 	}
-	unchecked := slices.Clone(r.Ledger.Unchecked)
-	for _, t := range r.Ledger.Temporal {
-		if t.Verdict == "" {
-			unchecked = append(unchecked, t.Name)
-		}
-	}
-	if len(unchecked) > 0 {
-		answer += " Not checked unless selected: " + strings.Join(unchecked, ", ") + "."
+	if names := unchecked(r); len(names) > 0 {
+		answer += " Not checked unless selected: " + strings.Join(names, ", ") + "."
 	}
 	if given := w.given(); w.constants.Bug != "" && len(given) > 0 {
 		answer += " The bug appears with other values of " + strings.Join(slices.Sorted(maps.Keys(given)), ", ") + "."
 	}
 	return answer
+}
+
+// unchecked names the properties that a search has left out.
+func unchecked(r *explorer.Result) []string {
+	names := slices.Clone(r.Ledger.Unchecked)
+	for _, t := range r.Ledger.Temporal {
+		if t.Verdict == "" {
+			names = append(names, t.Name)
+		}
+	}
+	return names
 }
 
 // verdict describes the result of a search that has found no trace.

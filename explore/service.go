@@ -35,6 +35,13 @@ type Request struct {
 	Find string `json:"find,omitempty"`
 	// Draw asks for View.Drawings.
 	Draw bool `json:"draw,omitempty"`
+	// Onward, if it is not 0, asks whether a violation can still follow the state at Path, and limits the search to so
+	// many states. The view shows the violation, or else the state at Path. Find is then ignored.
+	Onward uint64 `json:"onward,omitempty"`
+	// Stage asks for View.Stage and Step.Traffic. Skip is then the number of steps that the caller already has.
+	// For speed, a step in View.Next that has a sentence lacks Changes, Receives, and the replies in Traffic.Sent.
+	Stage bool `json:"stage,omitempty"`
+	Skip  int  `json:"skip,omitempty"`
 }
 
 // Anything, as Request.Find, asks for any violation.
@@ -58,6 +65,7 @@ type Service struct {
 	entries []catalog.Entry
 	lock    sync.Mutex
 	last    *subject // that was asked about
+	kept    *walks   // see resume
 }
 
 // NewService returns a service for the models.
@@ -71,18 +79,32 @@ func (s *Service) Answer(ctx context.Context, r Request) (*View, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.answer(ctx, r, s.walks(of))
+	if !r.Stage {
+		return s.answer(ctx, r, &walk{walks: s.walks(of)})
+	}
+	w := &walk{walks: s.resume(of)}
+	v, err := s.answer(ctx, r, w)
+	if err != nil {
+		return nil, err
+	}
+	s.keep(w)
+	v.skip(r.Skip)
+	return v, nil
 }
 
-func (s *Service) answer(ctx context.Context, r Request, in *walks) (v *View, err error) {
+// answer takes an empty walk to the state that is asked for.
+func (s *Service) answer(ctx context.Context, r Request, w *walk) (v *View, err error) {
 	if steps := strings.Count(r.Path, dot); steps > MaxPathSteps {
 		return nil, fmt.Errorf("the path has %d steps; the limit is %d", steps, MaxPathSteps)
 	}
-	w, found := &walk{walks: in}, finding{}
-	if r.Find == "" {
-		err = w.follow(ctx, r.Path)
-	} else {
+	var found finding
+	switch {
+	case r.Onward > 0:
+		found, err = w.onward(ctx, r.Path, r.Onward, s.Memory)
+	case r.Find != "":
 		found, err = w.find(ctx, r.Find, r.Path, s.Memory)
+	default:
+		err = w.follow(ctx, r.Path)
 	}
 	if err != nil {
 		return nil, err
@@ -96,6 +118,7 @@ func (s *Service) answer(ctx context.Context, r Request, in *walks) (v *View, er
 		}
 	}
 	v.Answer, v.Refuted, v.Violates = found.answer, found.refuted, found.violates
+	v.Incomplete = found.incomplete
 	return v, nil
 }
 
@@ -124,7 +147,8 @@ func (s *Service) Near(ctx context.Context, r Request, most int) (map[string]*Vi
 		return nil, err
 	}
 	in := s.walks(of)
-	end, err := s.answer(ctx, r, in)
+	in.staged = r.Stage
+	end, err := s.answer(ctx, r, &walk{walks: in})
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +162,7 @@ func (s *Service) Near(ctx context.Context, r Request, most int) (map[string]*Vi
 		if r.Path = queue[k].Path; views[r.Path] != nil {
 			continue
 		}
-		v, err := s.answer(ctx, r, in)
+		v, err := s.answer(ctx, r, &walk{walks: in})
 		if errors.As(err, new(*machine.EvaluationError)) { // the search may have ended before this state
 			continue
 		}
@@ -156,8 +180,9 @@ type subject struct {
 	key       string
 	entry     *catalog.Entry
 	constants catalog.Constants
-	machine   *machine.Machine // without reductions, with all properties
-	correct   *machine.Machine // the model without its bug; nil if it has none
+	machine   *machine.Machine       // without reductions, with all properties but those that stageProperties omits
+	declared  []machine.PropertyInfo // all properties
+	correct   *machine.Machine       // the model without its bug; nil if it has none
 }
 
 // subject compiles the model of a request, unless the last one was about the same.
@@ -174,13 +199,13 @@ func (s *Service) subject(r Request) (*subject, error) {
 	if of.constants, err = of.entry.Constants(given, r.Bug); err != nil {
 		return nil, err
 	}
-	of.key = fmt.Sprint(r.Model, of.constants)
+	of.key = fmt.Sprint(r.Model, of.constants, r.Stage)
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	if s.last != nil && s.last.key == of.key {
 		return s.last, nil
 	}
-	if err := of.compile(); err != nil {
+	if err := of.compile(r.Stage); err != nil {
 		return nil, err
 	}
 	s.last = of
@@ -194,7 +219,7 @@ func (s *Service) names() (names []string) {
 	return names
 }
 
-func (s *subject) compile() (err error) {
+func (s *subject) compile(staged bool) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = fmt.Errorf("model %s: its constructor panicked: %v", s.entry.Name, cause)
@@ -206,6 +231,12 @@ func (s *subject) compile() (err error) {
 	}
 	if s.machine, err = model.Untyped().Compile(machine.CompileOptions{Every: true}); err != nil {
 		return err
+	}
+	s.declared = s.machine.Properties
+	if names := s.stageProperties(); staged && len(names) < len(s.declared) {
+		if s.machine, err = model.Untyped().Compile(machine.CompileOptions{Properties: names}); err != nil {
+			return err
+		}
 	}
 	if model, err = original.Of(s.entry, s.constants); model == nil {
 		return err
@@ -241,7 +272,7 @@ func (s *subject) given() map[string]string {
 // properties names those of the given kinds.
 func (s *subject) properties(wanted func(machine.Kind) bool) map[string]bool {
 	names := map[string]bool{}
-	for _, p := range s.machine.Properties {
+	for _, p := range s.declared {
 		if wanted(p.Kind) {
 			names[p.Name] = true
 		}

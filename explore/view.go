@@ -26,6 +26,8 @@ type View struct {
 	Refuted bool   `json:"refuted,omitempty"` // the answer is that something is wrong with the model
 	// Violates names the property that Request.Find has found violated, if any.
 	Violates string `json:"violates,omitempty"`
+	// Incomplete says that the search of Request.Onward has stopped at a limit.
+	Incomplete bool `json:"incomplete,omitempty"`
 	// Steps led to the state, the initial state first. There are none where Next offers several initial states.
 	Steps []Step `json:"steps"`
 	// Processes have the variables that are functions of processes, Variables are the others.
@@ -42,6 +44,8 @@ type View struct {
 	Properties []Property `json:"properties"` // that Request.Find can ask for
 	// Drawings is set if Request.Draw asks for it and an initial state has been chosen.
 	Drawings *Drawings `json:"drawings,omitempty"`
+	// Stage is set if Request.Stage asks for it.
+	Stage *Stage `json:"stage,omitempty"`
 }
 
 // Step is a step, taken or possible, and what it does.
@@ -61,6 +65,8 @@ type Step struct {
 	Excluded bool        `json:"excluded,omitempty"`
 	// Wrong says of the first step that the protocol without the bug does not take what it does: breaks RULE.
 	Wrong string `json:"wrong,omitempty"`
+	// Traffic is set if Request.Stage asks for it.
+	Traffic *Traffic `json:"traffic,omitempty"`
 }
 
 // Violation is a property that a state or a step violates, and how.
@@ -108,14 +114,12 @@ func (w *walk) view() (*View, error) {
 		}.Title(),
 		Processes: []Process{}, Variables: []Variable{}, Messages: []Message{}, Properties: w.offered(),
 	}
-	var trace []explorer.Step
+	trace, err := w.trace()
+	if err != nil {
+		return nil, err
+	}
 	for k, p := range w.path {
-		after, err := w.show(p)
-		if err != nil {
-			return nil, err
-		}
-		trace = append(trace, after)
-		step := w.describe(trace[max(0, k-1)], after, p)
+		step := w.describe(trace[max(0, k-1)], trace[k], p)
 		step.Path = w.text(k, 0, nil)
 		v.Steps = append(v.Steps, step)
 	}
@@ -131,7 +135,7 @@ func (w *walk) view() (*View, error) {
 
 func (w *walk) offered() []Property {
 	all := []Property{}
-	for _, p := range w.machine.Properties {
+	for _, p := range w.declared {
 		all = append(all, Property{Name: p.Name, Doc: p.Doc, Witness: p.Kind == machine.KindReachable})
 	}
 	return all
@@ -142,17 +146,28 @@ func (w *walks) describe(before, after explorer.Step, to *explorer.Place) Step {
 	if s, known := w.told[to]; known {
 		return s
 	}
-	s := Step{
-		Label: after.Label, Rule: after.Rule, Process: after.Node, Shown: to.Shown, Excluded: to.Excluded != "",
-		Changes: display.SideBySide(display.Changes(before.State, after.State), after.State), Sentence: after.Sentence,
-	}
+	s := outline(after, to)
 	if after.Action == "" {
 		s.Changes = display.Whole(after.State)
+	} else {
+		s.Changes = display.SideBySide(display.Changes(before.State, after.State), after.State)
+	}
+	if w.staged {
+		s.Traffic = traffic(before, after)
+	}
+	w.told[to] = s
+	return s
+}
+
+// outline tells of a step what can be told without its states.
+func outline(step explorer.Step, to *explorer.Place) Step {
+	s := Step{
+		Label: step.Label, Rule: step.Rule, Process: step.Node, Sentence: step.Sentence, Shown: to.Shown,
+		Excluded: to.Excluded != "",
 	}
 	for _, name := range slices.Sorted(maps.Keys(to.Violated)) {
 		s.Violated = append(s.Violated, Violation{name, to.Violated[name]})
 	}
-	w.told[to] = s
 	return s
 }
 
@@ -222,8 +237,11 @@ func (w *walk) right(before, after *explorer.Place) bool {
 
 // variables shows the last state of a trace.
 func (w *walk) variables(v *View, trace []explorer.Step) {
-	last := trace[len(trace)-1]
-	before := trace[max(0, len(trace)-2)]
+	ends := []explorer.Step{trace[max(0, len(trace)-2)], trace[len(trace)-1]}
+	if w.staged {
+		explorer.HideUnusedHistory(w.machine, ends)
+	}
+	before, last := ends[0], ends[1]
 	processes := w.machine.ProcessNames()
 	of := map[string][]Variable{}
 	for _, f := range last.State.Fields {
@@ -307,24 +325,45 @@ func (w *walk) next(v *View, trace []explorer.Step) error {
 	default:
 		v.End = "No step is enabled."
 	}
-	v.More = max(0, len(ahead.Places)-w.most)
-	for k, p := range ahead.Places[:len(ahead.Places)-v.More] {
-		after, err := w.show(p)
-		if err != nil {
-			return err
+	if w.staged {
+		v.Stage = w.stage(trace, ahead)
+	}
+	var before explorer.Step
+	if len(trace) > 0 {
+		before = trace[len(trace)-1]
+	}
+	quick := w.previews(ahead)
+	for k, p := range ahead.Places {
+		if w.repeats(p) {
+			continue
 		}
-		before := after
-		if len(trace) > 0 {
-			before = trace[len(trace)-1]
+		if len(v.Next) >= w.most {
+			v.More++
+			continue
 		}
-		s := w.describe(before, after, p)
-		s.Path = w.text(len(w.path)-1, k, p)
-		for _, m := range after.Received {
-			if at := slices.Index(before.InFlight, m); at >= 0 {
-				s.Receives = append(s.Receives, at)
+		s, ok := quick.step(k, p, before)
+		if !ok {
+			if s, err = w.possible(before, p); err != nil {
+				return err
 			}
 		}
+		s.Path = w.text(len(w.path)-1, k, p)
 		v.Next = append(v.Next, s)
 	}
 	return nil
+}
+
+// possible describes a step that can be taken from the state after another.
+func (w *walk) possible(before explorer.Step, to *explorer.Place) (Step, error) {
+	after, err := w.show(to)
+	if err != nil {
+		return Step{}, err
+	}
+	s := w.describe(before, after, to)
+	for _, m := range after.Received {
+		if at := slices.Index(before.InFlight, m); at >= 0 {
+			s.Receives = append(s.Receives, at)
+		}
+	}
+	return s, nil
 }

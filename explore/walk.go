@@ -11,6 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
 // walks keeps what was computed about the states of a model, so that paths that share a state compute it once.
@@ -24,6 +25,8 @@ type walks struct {
 	wrong   map[*explorer.Place]int             // by state: the first step on the way there that the protocol without the bug does not take, or none
 	needs   map[*explorer.Place]int             // by violating state: the faulty step
 
+	worker   machine.Worker      // for previews; nil until it is needed
+	staged   bool                // see Request.Stage
 	protocol *explorer.Navigator // without the bug; nil if there is none, or if it has other variables
 }
 
@@ -58,6 +61,18 @@ type walk struct {
 	*walks
 	path    behaviour.Path
 	numbers []string // of the places of the path, among those that could be chosen
+}
+
+// trace describes the steps of the walk, with their states.
+func (w *walk) trace() (trace []explorer.Step, err error) {
+	for _, p := range w.path {
+		step, err := w.show(p)
+		if err != nil {
+			return nil, err
+		}
+		trace = append(trace, step)
+	}
+	return trace, nil
 }
 
 // A path is written as the numbers of the places that were chosen, the initial state first, and a sum of the last

@@ -33,7 +33,7 @@ const nearby = 400
 func (d *document) explorable(ctx context.Context, evidence []byte) ([]byte, error) {
 	s := &d.subject
 	service := explore.NewService([]catalog.Entry{*s.Entry})
-	r := explore.Request{Model: s.Entry.Name, Constants: map[string]string{}, Bug: s.Constants.Bug}
+	r := explore.Request{Model: s.Entry.Name, Constants: map[string]string{}, Bug: s.Constants.Bug, Stage: true}
 	for _, p := range s.Entry.Params {
 		r.Constants[p.Name] = fmt.Sprint(p.Value(s.Constants.Int(p.Name)))
 	}

@@ -19,9 +19,36 @@ var (
 	document string
 	//go:embed page.css
 	style string
-	//go:embed page.js
-	script string
+	//go:embed dom.js
+	domJS string
+	//go:embed link.js
+	linkJS string
+	//go:embed trace.js
+	traceJS string
+	//go:embed clock.js
+	clockJS string
+	//go:embed stage.js
+	stageJS string
+	//go:embed panels.js
+	panelsJS string
+	//go:embed menus.js
+	menusJS string
+	//go:embed main.js
+	mainJS string
 )
+
+// script joins the JavaScript modules into one. Each import is a single line, and no two modules declare the same name.
+func script() string {
+	var b strings.Builder
+	for _, module := range []string{domJS, linkJS, traceJS, clockJS, stageJS, panelsJS, menusJS, mainJS} {
+		for line := range strings.Lines(module) {
+			if !strings.HasPrefix(line, "import ") {
+				b.WriteString(strings.TrimPrefix(line, "export "))
+			}
+		}
+	}
+	return b.String()
+}
 
 // HTML returns the page with the script that answers its questions, the backend. The backend is JavaScript that defines the global mcheck:
 //
@@ -30,10 +57,13 @@ var (
 //	mcheck.cancel()         stops the answer that is being looked for, if the backend can
 //	mcheck.fixed            the request to begin with, if only the states near it have answers: the page offers neither
 //	                        other models, bugs and constants nor searches
+//	mcheck.scenarios        prepared runs, which a link can name; if there are any, the backend adds an element #home,
+//	                        which the page shows in place of a model when the link is empty
 //
 // The page waits for each answer before it asks for the next one. Neither script may contain the end tag of a script.
 func HTML(backend string) []byte {
-	return []byte(strings.NewReplacer("{{style}}", look.CSS+style, "{{backend}}", backend, "{{script}}", script).Replace(document))
+	parts := strings.NewReplacer("{{style}}", look.CSS+style, "{{backend}}", backend, "{{script}}", script())
+	return []byte(parts.Replace(document))
 }
 
 // Literal writes a value as JavaScript that can stand in a script of a page. It panics if the value is no JSON.
@@ -46,7 +76,8 @@ func Literal(value any) string {
 }
 
 // A link is a query string after #. Its keys are those in linkKeys, the version, and the model's constants. No
-// constant can begin with a dash, since it must be a valid flag name. page.js reads and writes the same format.
+// constant can begin with a dash, since it must be a valid flag name. link.js reads and writes the same format, and
+// has further keys that begin with one dash.
 const (
 	versionKey     = "-v"
 	linkVersion    = "1"  // a link without a version is read as version 1

@@ -17,8 +17,10 @@ function decode(text) {
   return new Uint8Array(out.buffer, 0, Math.floor(text.length * 4 / 5));
 }
 const mcheck = (() => {
-  const models = MODELS, source = WORKER;
-  if (pasted) models.push(pasted.model);
+  const scenarios = SCENARIOS, source = WORKER;
+  addHome(scenarios);
+  const catalog = new Response(new Blob([decode(MODELS)]).stream().pipeThrough(new DecompressionStream("gzip"))).json()
+    .then(models => pasted ? [...models, pasted.model] : models);
   let worker, topic, stop;
   const load = name => new Promise((loaded, failed) => {
     const script = document.createElement("script");
@@ -37,6 +39,7 @@ const mcheck = (() => {
     stop?.(new Error("The search was cancelled."));
   }
   async function answer(request) {
+    const models = await catalog;
     const of = models.find(m => m.name === request.model)?.topic ?? models[0].topic;
     if (of !== topic) {
       cancel();
@@ -53,5 +56,5 @@ const mcheck = (() => {
       worker.postMessage(JSON.stringify({...request, files}));
     });
   }
-  return {models: async () => models, answer, cancel};
+  return {models: () => catalog, answer, cancel, scenarios};
 })();

@@ -39,7 +39,7 @@ func explore(t *testing.T, args ...string) context.Context {
 		t.Fatal(err)
 	}
 	ctx := open(t, strings.TrimSpace(address))
-	until(t, ctx, `document.querySelector("article h2")`)
+	until(t, ctx, loaded)
 	return ctx
 }
 
@@ -62,9 +62,19 @@ func click(t *testing.T, ctx context.Context, text string) {
 	do(t, ctx, chromedp.Evaluate(`[...document.querySelectorAll("button")].find(b => b.textContent.includes("`+text+`")).click()`, nil))
 }
 
+// choose opens the menu of a node or a message, and clicks on the choice that contains a text.
+func choose(t *testing.T, ctx context.Context, selector, text string) {
+	t.Helper()
+	target := fmt.Sprintf("document.querySelector(%q)", selector)
+	until(t, ctx, target)
+	do(t, ctx, chromedp.Evaluate(fmt.Sprintf(`%s.click();
+		[...document.querySelectorAll("#menu button")].find(b => b.textContent.includes(%q)).click()`, target, text), nil))
+}
+
 const (
 	heading = `document.querySelector("article h2").textContent`
-	article = `document.querySelector("article").innerText`
+	loaded  = `document.querySelector("article h2")?.textContent`
+	article = `document.querySelector("main").innerText`
 )
 
 // TestWhyVoteOnce: whoever wonders why a server must not vote twice finds the answer by clicks.
@@ -77,7 +87,10 @@ func TestWhyVoteOnce(t *testing.T) {
 	picture(t, ctx, "explore", "find")
 	click(t, ctx, "Go to the faulty step")
 	until(t, ctx, article+`.includes("votedFor is null or candidateId")`)
-	if got := value[string](t, ctx, `document.querySelector(".acted .changed").innerText`); !strings.Contains(got, "votedFor") {
+	click(t, ctx, "Show variables")
+	until(t, ctx, `document.querySelector("#cover .changed")`)
+	got := value[string](t, ctx, `document.querySelector("#cover .changed").innerText`)
+	if !strings.Contains(got, "votedFor") {
 		t.Errorf("the mistake changes %q, want votedFor", got)
 	}
 	picture(t, ctx, "explore-mistake", "find")
@@ -94,20 +107,20 @@ func TestWhyVoteOnce(t *testing.T) {
 // TestDeliver: a click on a message delivers it, and the link to the state after it leads there again.
 func TestDeliver(t *testing.T) {
 	ctx := explore(t, "raft", "--terms", "1")
-	for _, step := range []struct{ click, want string }{
-		{"Timeout s1", "State 1 of 1: s1 "}, {"RequestVote s1", "State 2 of 2: s1 "},
-		{"s1 → s2 RequestVoteRequest", "State 3 of 3: s2 "},
-		{"s1 → s2 RequestVoteRequest", "State 4 of 4: s2 votes for s1"},
+	const request = `.message[aria-label^="Message from s1 to s2: RequestVoteRequest"]`
+	for _, step := range []struct{ open, click, want string }{
+		{`[data-node="s1"]`, "s1 times out", "State 1 of 1: s1 "},
+		{`[data-node="s1"]`, "s1 asks the others", "State 2 of 2: s1 "},
+		{request, "Deliver it", "State 3 of 3: s2 "},
+		{request, "Deliver it", "State 4 of 4: s2 votes for s1"},
 	} {
-		click(t, ctx, step.click)
+		choose(t, ctx, step.open, step.click)
 		until(t, ctx, heading+`.startsWith("`+step.want+`")`)
 	}
-	if !value[bool](t, ctx, `[...document.querySelectorAll(".message.new")].some(m => m.textContent.includes("RequestVoteResponse"))`) {
-		t.Error("the vote is not marked as a new message")
-	}
+	until(t, ctx, `document.querySelector('.message[aria-label^="Message from s2 to s1: RequestVoteResponse"]')`)
 	state, link := value[string](t, ctx, article), value[string](t, ctx, "location.href")
 	do(t, ctx, chromedp.Navigate("about:blank"), chromedp.Navigate(link))
-	until(t, ctx, `document.querySelector("article h2")`)
+	until(t, ctx, loaded)
 	if again := value[string](t, ctx, article); again != state {
 		t.Errorf("%s shows\n%s\nwant\n%s", link, again, state)
 	}
@@ -124,7 +137,10 @@ func TestLegible(t *testing.T) {
 		}
 		picture(t, ctx, "explore-"+scheme, "find")
 	}
-	if bad := value[int](t, ctx, `[...document.querySelectorAll("button, select")].filter(e => e.tabIndex < 0 || !(e.ariaLabel || e.textContent.trim())).length`); bad > 0 {
+	// The arrow keys reach the steps of the trace.
+	const unusable = `[...document.querySelectorAll("button, select")]
+		.filter(e => e.tabIndex < 0 && !e.closest("nav") || !(e.ariaLabel || e.textContent.trim())).length`
+	if bad := value[int](t, ctx, unusable); bad > 0 {
 		t.Errorf("%d controls cannot be reached or have no name", bad)
 	}
 	do(t, ctx, chromedp.EmulateViewport(400, 900))
@@ -161,7 +177,7 @@ func TestEveryModel(t *testing.T) {
 func TestPlay(t *testing.T) {
 	ctx := explore(t, "raft", "--bug", "double-vote", "--find", "anything")
 	click(t, ctx, "Play")
-	until(t, ctx, heading+`.startsWith("State 1 of 10")`)
+	until(t, ctx, `/^State [1-8] of 10/.test(`+heading+`)`)
 	click(t, ctx, "Pause")
 	time.Sleep(500 * time.Millisecond) // a step may have been under way
 	paused := value[string](t, ctx, heading)
@@ -174,7 +190,7 @@ func TestPlay(t *testing.T) {
 	do(t, ctx, chromedp.KeyEvent(kb.ArrowLeft))
 	until(t, ctx, heading+`.startsWith("State 9 of 10")`)
 	click(t, ctx, "Play")
-	until(t, ctx, heading+`.startsWith("State 10 of 10") && document.querySelector("#play").textContent === "Play"`)
+	until(t, ctx, heading+`.startsWith("State 10 of 10") && document.querySelector("#play").textContent === "Play again"`)
 }
 
 // TestLaptop checks that each state of the double vote shows its nodes and messages without scrolling.
@@ -194,6 +210,6 @@ func TestLaptop(t *testing.T) {
 	do(t, ctx, chromedp.KeyEvent(kb.End))
 	until(t, ctx, heading+`.startsWith("State 10 of 10")`)
 	click(t, ctx, "Show diagrams")
-	until(t, ctx, `[...document.querySelectorAll(".diagrams img")].filter(i => i.naturalWidth > 0).length === 2`)
+	until(t, ctx, `[...document.querySelectorAll("#cover img")].filter(i => i.naturalWidth > 0).length === 2`)
 	picture(t, ctx, "explore-diagrams", "find")
 }

@@ -20,23 +20,38 @@ func TestSite(t *testing.T) {
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	loaded := int64(0)
+	size := int64(0)
 	err := filepath.WalkDir(dir, func(_ string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
 		info, err := entry.Info()
-		loaded += info.Size()
+		size += info.Size()
 		return err
 	})
-	if err != nil || loaded > 6e6 {
-		t.Errorf("%d bytes are loaded, want at most 6,000,000; %v", loaded, err)
+	if err != nil || size > 6e6 {
+		t.Errorf("%d bytes are loaded, want at most 6,000,000; %v", size, err)
 	}
 	ctx := open(t, "file://"+filepath.Join(dir, "index.html")+"#model=raft&bug=double-vote")
-	until(t, ctx, `document.querySelector("article h2")`)
+	until(t, ctx, loaded)
 	click(t, ctx, "Find a violation")
 	until(t, ctx, article+`.includes("s1 and s2 both hold the leadership of term 1")`)
 	picture(t, ctx, "site", "find")
+
+	// The site opens on its scenarios, and one of them plays to its end after a single click.
+	tap(t, ctx, "h1 a")
+	tap(t, ctx, `#home a[href*="double-vote"]`)
+	fastest(t, ctx)
+	until(t, ctx, article+`.includes("s1 and s3 both hold the leadership of term 1")`)
+	until(t, ctx, `document.querySelector("#wall").checkVisibility() && `+article+`.includes("Term 1 has two leaders")`)
+
+	// A partitioned election takes two clicks.
+	tap(t, ctx, "h1 a")
+	tap(t, ctx, "#home li:first-child a")
+	until(t, ctx, `document.title.includes("nodes = 5") && `+leaders+`.length === 1`)
+	tap(t, ctx, "#partition")
+	until(t, ctx, leaders+`.length === 2`)
+	picture(t, ctx, "site", "stage")
 }
 
 // TestReportExplored: whoever grades a report takes other steps than those of the counterexample, without mcheck.
@@ -50,9 +65,10 @@ func TestReportExplored(t *testing.T) {
 	until(t, ctx, article+`.includes("s1 and s2 both hold the leadership of term 1")`)
 	do(t, ctx, chromedp.KeyEvent(kb.Home))
 	until(t, ctx, heading+`.startsWith("State 0 of 10")`)
-	click(t, ctx, "Timeout s3")
+	click(t, ctx, "s3 times out")
 	until(t, ctx, heading+`.startsWith("State 1 of 1: s3 times out")`)
-	if value[bool](t, ctx, `[...document.querySelectorAll("select, #find button")].some(e => e.checkVisibility())`) {
+	const searches = `[...document.querySelectorAll("select, #find button, #check")]`
+	if value[bool](t, ctx, searches+`.some(e => e.checkVisibility())`) {
 		t.Error("the page offers what it has no answers to")
 	}
 	picture(t, ctx, "report-explored", "models")
@@ -67,7 +83,7 @@ func TestPastedModule(t *testing.T) {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	ctx := open(t, "file://"+filepath.Join(dir, "index.html")+"#model=twopc")
-	until(t, ctx, `document.querySelector("article h2")`)
+	until(t, ctx, loaded)
 	paste := func(config string) {
 		const modules = "---- MODULE Top ----\nEXTENDS Base\nSmall == x < 2\n====\n" +
 			"---- MODULE Base ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1\n====\n"
@@ -83,7 +99,7 @@ func TestPastedModule(t *testing.T) {
 	paste("INIT Init NEXT Next INVARIANT Smal")
 	until(t, ctx, `document.querySelector("#problem")?.textContent.includes("Top.cfg:1:31")`)
 	paste("INIT Init NEXT Next INVARIANT Small")
-	until(t, ctx, `document.querySelector("article h2")`)
+	until(t, ctx, loaded)
 	click(t, ctx, "Find a violation")
 	until(t, ctx, heading+`.startsWith("State 2 of 2")`)
 	unfold(t, ctx)

@@ -1,0 +1,87 @@
+package explore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/mcheck/mcheck/behaviour"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/show/display"
+)
+
+// onward searches up to so many states after the end of a path for a violation, and takes the steps that lead to it.
+func (w *walk) onward(ctx context.Context, path string, states, memory uint64) (finding, error) {
+	if err := w.follow(ctx, path); err != nil {
+		return finding{}, err
+	}
+	trace, err := w.trace()
+	if err != nil {
+		return finding{}, err
+	}
+	opts := explorer.CheckOptions{Options: explorer.Options{Memory: memory, MaxStates: states}}
+	for k, step := range trace {
+		state, err := step.State.MarshalJSON() // labels alone may fit several behaviours
+		if err != nil {
+			return finding{}, err
+		}
+		if opts.States = append(opts.States, state); k > 0 {
+			opts.From = append(opts.From, step.Label)
+		}
+	}
+	result, err := search.Once(ctx, w.entry, w.constants, opts)
+	if err != nil {
+		return finding{}, err
+	}
+	found := result.Violation()
+	if found == nil || len(found.Trace) == 0 {
+		return w.safe(result), nil
+	}
+	whole, err := behaviour.NewGuide(w.machine).Along(found.Trace)
+	if err != nil {
+		return finding{}, err
+	}
+	taken := len(w.path)
+	if taken > 0 && len(whole) >= taken && whole[taken-1].Key() != w.last().Key() {
+		return finding{}, errors.New("cannot search from this state: another state has the same steps and variables")
+	}
+	rest := whole[min(taken, len(whole)):]
+	out := finding{answer: "Yes, it already has. " + Found(found), refuted: true}
+	if len(rest) > 0 {
+		out.answer = fmt.Sprintf("Yes, in %s. %s", display.Count(uint64(len(rest)), "step"), Found(found))
+	}
+	if found.Kind == explorer.Safety {
+		out.violates = found.Property
+	}
+	return out, w.along(rest)
+}
+
+// safe reports how far a search from the end of the walk has looked without finding a violation.
+func (w *walk) safe(r *explorer.Result) finding {
+	states := display.Count(r.Distinct, "distinct state")
+	// A search that begins after a prefix never holds. This is its reason if nothing else has limited it.
+	exhausted := strings.HasPrefix(r.Reason, "only the states reachable after ")
+	var out finding
+	switch {
+	case exhausted && len(w.machine.Counters) > 0:
+		out.answer = "Undecided. The checker found no violation in " + states +
+			", but they stand for all others only if the model's counters can be renamed, which a full check tests."
+	case exhausted || r.Verdict == explorer.Holds:
+		out.answer = "No, not within the model's bounds. The checker searched all that can follow: " + states + "."
+	default:
+		ahead := display.Count(uint64(max(0, r.Depth-len(w.path))), "step")
+		reason, _, _ := strings.Cut(r.Reason, "; the search started after ")
+		out.answer = fmt.Sprintf("Undecided. The checker found no violation in %s, up to %s ahead, and stopped: %s.",
+			states, ahead, reason)
+		out.incomplete = true
+	}
+	for _, warning := range r.Warnings {
+		out.answer += " Warning: " + warning + "."
+	}
+	if names := unchecked(r); len(names) > 0 {
+		out.answer += " Not checked: " + strings.Join(names, ", ") + "."
+	}
+	return out
+}

@@ -1,0 +1,42 @@
+// Reads and writes what the address says after #. See Fragment in page.go; step=1 is the initial state.
+
+const named = ["model", "bug", "path", "step", "find"]; // other names without a dash are constants
+const linkVersion = "1";
+const maxLink = 100000; // characters
+
+/** Returns why the address cannot be read, or "". */
+export function linkProblem() {
+  if (location.hash.length > maxLink) return `The link is longer than the limit of ${maxLink} characters.`;
+  const version = new URLSearchParams(location.hash.slice(1)).get("-v") ?? linkVersion;
+  if (version === linkVersion) return "";
+  return `The link has format version ${version.slice(0, 20)}; this mcheck reads version ${linkVersion}.`;
+}
+
+/** Reads the address. The model is empty if it names none. @returns {Link} */
+export function readLink() {
+  /** @type {Link} */
+  const asked = { model: "", constants: {} };
+  for (const [name, value] of new URLSearchParams(linkProblem() ? "" : location.hash.slice(1))) {
+    if (named.includes(name) || name === "-scenario" || name === "-cut") {
+      Object.assign(asked, { [name.replace("-", "")]: value });
+    } else if (name !== "-v") {
+      asked.constants[name.replace(/^--/, "")] = value;
+    }
+  }
+  return asked;
+}
+
+/** @param {Link} link */
+export function writeLink({ model, bug, constants, path, step, find, scenario, cut }) {
+  const own = Object.entries(constants).map(([name, value]) => [named.includes(name) ? `--${name}` : name, value]);
+  const rest = { path, step, find, "-scenario": scenario, "-cut": cut, "-v": linkVersion };
+  const all = [...Object.entries({ model, bug }), ...own, ...Object.entries(rest)];
+  return `#${new URLSearchParams(/** @type {string[][]} */ (all.filter(([, value]) => value)))}`;
+}
+
+/**
+ * Selects a model and a bug at the defaults of the command line, which a link has to name.
+ * @param {Model} model
+ * @returns {Link}
+ */
+export const atDefaults = (model, bug = "") => ({ model: model.name, bug, constants: { ...model.preferred?.[bug] } });

@@ -1,0 +1,441 @@
+// Runs the page: it follows the address, carries out the user's moves one at a time, and drives the clock.
+import { advance, approach, coast, drift, synchronize, withheld } from "./clock.js";
+import { $, button, drawing, fill, listed, make } from "./dom.js";
+import { atDefaults, linkProblem, readLink, writeLink } from "./link.js";
+import { menu, minority, openMenu } from "./menus.js";
+import { allVariables, clearPanels, drawHeader, drawPanels, whyIdle } from "./panels.js";
+import { canPartition, clearStage, drawStage, measure, moveStage } from "./stage.js";
+import { adopt, ask, extend, fresh, load, seek, trace, upcoming } from "./trace.js";
+
+const firstSearch = 100000; // states
+const stillness = matchMedia("(prefers-reduced-motion: reduce)");
+
+/** @type {Model[]} */
+let models = [];
+/**
+ * Resting is a run that has nothing to do. It goes on after the user's next move.
+ * @type {"paused" | "running" | "resting"}
+ */
+let mode = "paused";
+/** The scenario whose steps are shown, until the user departs from it. @type {Scenario | undefined} */
+let scenario;
+/** What was cut off or down from which state on, so that a step back also undoes a partition. @type {Act[]} */
+let outages = [];
+/** Whether the trace comes from a link or a search, so that a run stops at its end. */
+let given = false;
+/** What covers the stage. @type {"" | "variables" | "diagrams"} */
+let cover = "";
+/** The address that the page has last read or written. */
+let followed = "";
+let queue = Promise.resolve();
+let queued = 0;
+let searching = false;
+// Times by performance.now: of the last frame, until which frames are drawn, and until which the run waits for a click.
+const times = { frame: 0, awake: 0, aiming: 0 };
+let frame = 0;
+
+/** Carries out a change after those before it, and draws the result. @param {() => unknown} change */
+function act(change, problem = "") {
+  if (searching) mcheck.cancel?.();
+  queued++;
+  queue = queue.then(async () => {
+    const slow = setTimeout(() => {
+      $("#busy").hidden = mode === "running";
+    }, 600);
+    try {
+      await change();
+      if (cover === "diagrams") await drawDiagrams();
+      fill($("#problem"), problem);
+    } catch (error) {
+      mode = "paused";
+      fill($("#problem"), /** @type {Error} */ (error).message);
+    }
+    clearTimeout(slow);
+    $("#busy").hidden = true;
+    searching = false;
+    queued--;
+    if (trace.here && !atHome()) draw();
+  });
+}
+
+const atHome = () => document.body.classList.contains("home");
+const currentAct = () => scenario?.acts.filter((a) => a.from <= trace.at).at(-1);
+const violated = () => Boolean(trace.steps[trace.at]?.violated);
+
+/** Writes the position into the address. @param {boolean} push the browser's back button is to undo the change */
+function record(push, path = trace.steps.at(-1)?.path) {
+  const step = upcoming() && String(trace.at + 1);
+  const cut = scenario?.path ? undefined : [...withheld.cut].join(",");
+  const address = writeLink({ ...trace.subject, path, step, cut, scenario: scenario?.name });
+  if (location.hash !== followed || address === followed) return; // a new address is about to be followed
+  history[push ? "pushState" : "replaceState"](null, "", address);
+  followed = location.hash;
+}
+
+/** Follows a change of the state that is shown. @param {"ran" | "stepped" | "jumped"} how */
+function arrive(how) {
+  const outage = outages.filter((o) => o.from <= trace.at).at(-1);
+  withheld.cut = new Set(outage?.cut);
+  withheld.down = new Set(outage?.down);
+  synchronize(how);
+}
+
+/** Notes what is cut off or down from the state that is shown on. */
+function noteOutage() {
+  const outage = { from: trace.at, say: "", cut: [...withheld.cut], down: [...withheld.down] };
+  outages = [...outages.filter((o) => o.from < trace.at), outage];
+}
+
+/** Forgets what was said about the trace, since the user has changed it. */
+function depart() {
+  if (scenario?.path) scenario = undefined;
+  given = false;
+  fill($("#found"));
+}
+
+function release() {
+  for (const set of Object.values(withheld)) set.clear();
+}
+
+/** @param {Step} step @param {"ran" | "stepped"} how */
+async function take(step, how) {
+  if (!trace.here.next.some((next) => next.path === step.path) && step.path !== upcoming()?.path) return; // too late
+  const planned = step.path === upcoming()?.path;
+  await extend(step);
+  if (!planned) outages = outages.filter((o) => o.from < trace.at);
+  if (!planned && (how === "stepped" || given)) depart();
+  else if (!planned) fill($("#found"));
+  arrive(how);
+  const stops = fresh(trace.steps[trace.at], trace.steps[trace.at - 1]).length > 0;
+  if (given && planned ? !upcoming() : stops) pause();
+}
+
+function pause() {
+  mode = "paused";
+  record(false);
+}
+
+/** @type {Moves} */
+const moves = {
+  take: (step) =>
+    act(async () => {
+      if (mode === "resting") mode = "running";
+      await take(step, "stepped");
+      record(true);
+    }),
+  show: (at) => show(() => at),
+  open(link) {
+    const address = writeLink(link);
+    if (address === location.hash) follow();
+    else location.hash = address;
+  },
+  withhold: (change, step) =>
+    act(async () => {
+      if (mode === "resting") mode = "running";
+      if (step) await take(step, "stepped");
+      trace.steps = trace.steps.slice(0, trace.at + 1); // the rest may need what is now withheld
+      depart();
+      change();
+      noteOutage();
+      record(true);
+    }),
+};
+
+/** Pauses at another state of the trace. @param {() => number} position */
+function show(position) {
+  act(async () => {
+    const [from, at] = [trace.at, position()];
+    mode = "paused";
+    if (!trace.steps[at] || at === from) return;
+    await seek(at);
+    arrive(at === from + 1 ? "stepped" : "jumped");
+    record(true);
+  });
+}
+
+/** Takes the next step of the trace, or else the one that the clock comes to. */
+function stepForward() {
+  act(async () => {
+    mode = "paused";
+    /** @type {Step | "idle" | undefined} */
+    let due = upcoming();
+    const how = due ? "stepped" : "ran";
+    for (let tenths = 0; !due && tenths < 600; tenths++) due = advance(0.1);
+    if (due === "idle") mode = "resting";
+    else if (due) await take(due, how);
+    record(true);
+  });
+}
+
+function toggleRun() {
+  act(async () => {
+    if (mode === "running") return pause();
+    if (replays()) {
+      await seek(0);
+      arrive("jumped");
+    }
+    if (cover === "diagrams") cover = "";
+    mode = "running";
+  });
+}
+
+/** Reports whether Run starts the trace again, since it has come to a violation or cannot go on. */
+const replays = () =>
+  !upcoming() && trace.at > 0 && (violated() || Boolean(mcheck.fixed) || trace.here.next.length === 0);
+
+/** Shows the answer of a search. @param {View} view @param {(HTMLElement | false | undefined)[]} more */
+function tell({ answer = "", refuted }, ...more) {
+  const [verdict, ...rest] = answer.split(/(?=[:.] )/);
+  fill($("#found"), make("p", {}, make("b", {}, verdict), rest), more).classList.toggle("wrong", Boolean(refuted));
+}
+
+/** Asks whether a violation can follow the state that is shown. @param {number} states the limit of the search */
+function check(states) {
+  act(async () => {
+    const { at, here } = trace;
+    pause();
+    drawControls();
+    searching = true;
+    const view = await ask({ path: here.path, onward: states });
+    const withholds = Object.values(withheld).some((set) => set.size > 0);
+    const leads = view.steps.length - 1 > at;
+    if (leads) {
+      depart();
+      release();
+      noteOutage();
+      given = true;
+      await adopt(view, Math.max(at, 0));
+      arrive("jumped");
+      record(true);
+    }
+    const scope = `The search began in state ${Math.max(at, 0)}${withholds ? ", with nothing withheld" : ""}.`;
+    const play = leads && button("Play the steps that lead there", toggleRun, "main");
+    const further = view.incomplete && button("Search ten times as many states", () => check(10 * states));
+    tell(view, make("p", { class: "note" }, scope), play, further);
+  });
+}
+
+/** Shows what the address asks for. If that fails, the page says so, and stays where it is. */
+function follow() {
+  followed = location.hash;
+  const link = readLink();
+  const problem = linkProblem();
+  const prepared = mcheck.scenarios?.find((s) => s.name === link.scenario);
+  const starts = prepared && !link.model;
+  const home = !link.model && !prepared && Boolean(mcheck.scenarios?.length);
+  const usual = mcheck.fixed ?? atDefaults(models.find((m) => m.name === "raft") ?? models[0]);
+  /** @type {Link} */
+  const asked = starts ? { ...prepared, step: "1" } : link.model ? link : usual;
+  act(async () => {
+    mode = "paused";
+    document.body.classList.toggle("home", home);
+    drawHeader(models, asked, moves);
+    if (home) {
+      document.title = "mcheck";
+      /** @type {HTMLSelectElement} */ ($("#models select")).value = "";
+    }
+    if (home || (problem && trace.here)) return;
+    searching = Boolean(asked.find);
+    const view = await load(asked).catch(async (error) => {
+      if (!trace.here) await begin(await load({ ...asked, path: "", find: "" }), asked);
+      throw error;
+    });
+    begin(view, asked);
+    if (prepared && (prepared.path === "" || prepared.path === view.path)) scenario = prepared;
+    if (scenario?.path) outages = scenario.acts;
+    arrive("jumped");
+    if (starts && !stillness.matches) mode = "running";
+    const shownBelow = view.refuted && violated();
+    if (asked.find && view.answer && !shownBelow) tell(view);
+    record(false, asked.find ? view.path : (asked.path ?? ""));
+  }, problem);
+}
+
+/** Clears the page for a trace that was loaded. @param {View} view @param {Link} asked */
+function begin(view, asked) {
+  scenario = undefined;
+  depart();
+  release();
+  clearStage();
+  clearPanels();
+  withheld.cut = new Set(asked.cut ? asked.cut.split(",") : []);
+  outages = [];
+  noteOutage();
+  given = view.steps.length > 1;
+  drawHeader(models, trace.subject, moves);
+}
+
+async function drawDiagrams() {
+  const { spaceTime, panels } = (await ask({ path: trace.here.path, draw: true, skip: trace.at + 1 })).drawings ?? {};
+  const images = [
+    drawing(spaceTime, "Space-time diagram of the trace"),
+    drawing(panels, "Selected states of the trace"),
+  ];
+  fill($("#cover"), spaceTime ? images : "Diagrams show traces of up to 200 steps.");
+}
+
+/** Changes a button without replacing it, which would lose a click. @param {string} id @param {string} text */
+function label(id, text, enabled = true) {
+  if ($(id).textContent !== text) $(id).textContent = text;
+  $(id).setAttribute("aria-disabled", String(!enabled));
+}
+
+function drawControls() {
+  label("#play", mode === "running" ? "Pause" : replays() ? "Play again" : upcoming() ? "Play" : "Run");
+  label("#back", "Step back", trace.at > 0);
+  label("#partition", withheld.cut.size > 0 ? "Heal the network" : "Partition the network");
+  $("#partition").hidden = !canPartition();
+  $("#partition").title = withheld.cut.size > 0 ? "" : `Cut off ${listed(minority())}`;
+  $("#restore").hidden = withheld.dropped.size === 0;
+  for (const name of ["variables", "diagrams"]) label(`#${name}`, `${cover === name ? "Hide" : "Show"} ${name}`);
+}
+
+function draw() {
+  const focused = document.activeElement;
+  document.title = `${trace.here.title} - mcheck`;
+  $("main").hidden = false;
+  const scene = currentAct();
+  fill($("#story"), scene && [make("b", {}, `${scenario?.title}. `), scene.say]);
+  fill($("#idle"), mode === "resting" && whyIdle());
+  $("#cover").hidden = !cover;
+  if (cover === "variables") fill($("#cover"), allVariables());
+  drawPanels(moves);
+  drawStage();
+  drawControls();
+  if (focused && !focused.isConnected) ($("#choices button") ?? $("#play")).focus({ preventScroll: true });
+  if (mode !== "running")
+    fill(
+      $("#said"),
+      ["article h2", "#faults", "#idle"].map((part) => `${$(part).textContent} `),
+    );
+  wake();
+  moveStage(0, oldest());
+}
+
+/** Returns the first step whose messages are drawn: a scenario leaves out those of its earlier acts. */
+const oldest = () => (scenario?.path ? (currentAct()?.from ?? 0) : 0);
+
+/** Draws frames until everything has come to rest. */
+function wake() {
+  times.awake = performance.now() + 1200;
+  if (frame) return;
+  times.frame = performance.now();
+  frame = requestAnimationFrame(tick);
+}
+
+function tick() {
+  const now = performance.now();
+  const elapsed = Math.min(0.25, (now - times.frame) / 1000);
+  const time = elapsed * 2 ** Number(/** @type {HTMLInputElement} */ ($("#speed input")).value);
+  times.frame = now;
+  frame = !atHome() && (mode === "running" || now < times.awake) ? requestAnimationFrame(tick) : 0;
+  if (mode !== "running") {
+    drift(stillness.matches ? 1 : elapsed);
+  } else if (menu.open || now < times.aiming) {
+    // Time stands still.
+  } else if (queued > 0) {
+    if (!upcoming()) coast(time);
+  } else {
+    const planned = upcoming();
+    const due = planned ? approach(time, planned) && planned : advance(time);
+    if (due === "idle") act(rest);
+    else if (due) act(() => take(due, planned ? "stepped" : "ran"));
+  }
+  moveStage(stillness.matches ? 1 : Math.min(1, 7 * elapsed), oldest());
+}
+
+function rest() {
+  pause();
+  mode = "resting";
+}
+
+function startAgain() {
+  if (scenario) moves.open({ model: "", constants: {}, scenario: scenario.name });
+  else moves.open({ ...trace.subject, path: mcheck.fixed && trace.steps[0]?.path });
+}
+
+function partition() {
+  const cut = withheld.cut.size > 0 ? [] : minority();
+  moves.withhold(() => {
+    withheld.cut = new Set(cut);
+  });
+}
+
+/** @param {typeof cover} name */
+function toggleCover(name) {
+  act(() => {
+    cover = cover === name ? "" : name;
+    if (cover === "diagrams") pause(); // they take too long to draw at each step of a run
+  });
+}
+
+const stepBack = () => show(() => trace.at - 1);
+
+for (const [id, click] of Object.entries({
+  "#play": toggleRun,
+  "#back": stepBack,
+  "#forward": stepForward,
+  "#again": startAgain,
+  "#partition": partition,
+  "#restore": () => moves.withhold(() => withheld.dropped.clear()),
+  "#check": () => check(firstSearch),
+  "#variables": () => toggleCover("variables"),
+  "#diagrams": () => toggleCover("diagrams"),
+  "#busy button": () => mcheck.cancel?.(),
+})) {
+  $(id).addEventListener("click", click);
+}
+
+document.addEventListener("click", (event) => {
+  const target = /** @type {HTMLElement} */ (event.target);
+  const piece = event.composedPath().find((e) => e instanceof HTMLElement && e.matches(".node, .message"));
+  if (piece) openMenu(/** @type {HTMLElement} */ (piece), moves);
+  else if (target === menu || target.closest("#menu button")) menu.close();
+  for (const open of document.querySelectorAll("header details[open]")) {
+    if (!open.contains(target) || target.matches("#find button")) open.removeAttribute("open");
+  }
+});
+
+// The run waits while the user aims at something that would move or change.
+for (const type of ["pointermove", "pointerdown", "focusin"]) {
+  document.addEventListener(type, (event) => {
+    const moving = type === "pointerdown" ? "#stage button, aside button" : ".message, .choice";
+    if (/** @type {Element} */ (event.target).closest?.(moving)) times.aiming = performance.now() + 1000;
+  });
+}
+
+document.addEventListener("keydown", (event) => {
+  const target = /** @type {HTMLElement} */ (event.target);
+  const typing = target.matches("select, input, textarea") || event.ctrlKey || event.altKey || event.metaKey;
+  if (!trace.here || atHome() || menu.open || typing || (event.key === " " && target.matches("button, summary")))
+    return;
+  const move = {
+    " ": toggleRun,
+    ArrowLeft: stepBack,
+    ArrowRight: stepForward,
+    Home: () => show(() => 0),
+    End: () => show(() => trace.steps.length - 1),
+  }[event.key];
+  if (!move) return;
+  event.preventDefault();
+  move();
+});
+
+$("#speed input").addEventListener("input", (event) => {
+  fill($("#speed output"), `${2 ** Number(/** @type {HTMLInputElement} */ (event.target).value)}×`);
+});
+new ResizeObserver(() => {
+  if (!trace.here) return;
+  measure();
+  wake();
+}).observe($("#stage"));
+addEventListener("hashchange", follow);
+$("#busy button").hidden = !mcheck.cancel;
+document.body.classList.toggle("fixed", Boolean(mcheck.fixed));
+mcheck.models().then(
+  (all) => {
+    models = all;
+    follow();
+  },
+  (error) => fill($("#problem"), error.message),
+);

@@ -1,0 +1,85 @@
+// The types of the page's scripts. Those that come as JSON are documented in package explore.
+
+type Constants = Record<string, string>;
+type Subject = { model: string; bug?: string; constants: Constants };
+type Question = Subject & {
+  path?: string;
+  find?: string;
+  onward?: number;
+  draw?: boolean;
+  stage?: boolean;
+  skip?: number;
+};
+/** What a link says. */
+type Link = Subject & { path?: string; step?: string; find?: string; scenario?: string; cut?: string };
+
+type Message = { from: string; to: string; text: string };
+type Violation = { property: string; message: string };
+type Variable = { name: string; value: string; changed?: boolean; was?: string };
+type Traffic = { event?: string; bookkeeping?: boolean; sent?: Message[]; received?: Message[]; learned?: Message[] };
+type Step = {
+  path: string;
+  label: string;
+  rule?: string;
+  process?: string;
+  sentence?: string;
+  changes: string;
+  violated?: Violation[];
+  wrong?: string;
+  traffic: Traffic;
+};
+type Cell = { Text: string; Color: number; Marked: boolean; Wrong: boolean; Linked: boolean; Joined: boolean };
+type Row = { Name: string; Role: string; Badges?: string[]; Cells?: Cell[]; Down?: boolean; Faulty?: boolean };
+type Picture = { Columns?: string[]; Rows?: Row[]; Key?: string[]; Warning: string };
+type Bound = { label: string; needs: string; event?: string };
+type View = {
+  path: string;
+  title: string;
+  values: Constants;
+  answer?: string;
+  refuted?: boolean;
+  incomplete?: boolean;
+  steps: Step[];
+  processes: { name: string; variables: Variable[] }[];
+  variables: Variable[];
+  messages: Message[];
+  next: Step[];
+  more?: number;
+  end?: string;
+  properties: { name: string; doc?: string; witness?: boolean }[];
+  drawings?: { spaceTime?: string; panels?: string };
+  stage: { skipped?: number; picture?: Picture; network?: boolean; repeats?: string[]; bounds?: Bound[] };
+};
+type Model = {
+  name: string;
+  doc: string;
+  topic?: string;
+  constants: { name: string; doc: string; default: string; values: string[] }[];
+  bugs: { name: string; doc: string }[];
+  preferred?: Record<string, Constants>;
+};
+
+/** A prepared run: see explore/site. An act begins in the state with the number `from`. */
+type Act = { from: number; say: string; cut?: string[]; down?: string[] };
+type Scenario = Subject & { name: string; title: string; about: string; path: string; acts: Act[]; picture?: string };
+
+/** A message on its way, since the step with the number `born`. It arrives at progress 1. */
+type Flight = { message: Message; progress: number; latency: number; born: number; repeat: boolean };
+
+/** What the user can do. main.js provides it to the parts of the page. */
+type Moves = {
+  take(step: Step): void;
+  show(at: number): void;
+  open(link: Link): void;
+  /** Changes what is withheld, after taking a step if one is given. */
+  withhold(change: () => void, step?: Step): void;
+};
+
+/** The backend: see page.go. */
+declare const mcheck: {
+  models(): Promise<Model[]>;
+  answer(question: Question): Promise<View>;
+  cancel?(): void;
+  fixed?: Link;
+  scenarios?: Scenario[];
+};
