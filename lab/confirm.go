@@ -44,19 +44,25 @@ func initialValue(run []simnet.Event, node int, matches func(string) bool) strin
 	return valueAt(run, node, at, matches)
 }
 
+// leaderValue returns the recorded role of the first leader of a run, or "".
+func leaderValue(run []simnet.Event) string {
+	for at, e := range run {
+		if _, ok := e.Value.(figure2.AppendEntries); ok && e.Kind == simnet.Sent {
+			return valueAt(run, e.Node, at, isRole)
+		}
+	}
+	return ""
+}
+
 // lateSender reports whether the sender of a leader's request has not led the request's term: since its term last
 // changed, no moment has ended with it in the role of the first leader of the run.
 func lateSender(run []simnet.Event, at int) bool {
-	first := slices.IndexFunc(run[:at], func(e simnet.Event) bool {
-		_, ok := e.Value.(figure2.AppendEntries)
-		return ok && e.Kind == simnet.Sent
-	})
 	e := run[at]
 	q, ok := e.Value.(figure2.AppendEntries)
-	if first < 0 || !ok || e.Kind != simnet.Sent || valueAt(run, e.Node, at, isTerm) != fmt.Sprint(q.Term) {
+	if !ok || e.Kind != simnet.Sent || valueAt(run, e.Node, at, isTerm) != fmt.Sprint(q.Term) {
 		return false
 	}
-	leader, terms := valueAt(run, run[first].Node, first, isRole), writes(run, e.Node, at, isTerm)
+	leader, terms := leaderValue(run[:at]), writes(run, e.Node, at, isTerm)
 	if leader == "" || len(terms) == 0 {
 		return false
 	}

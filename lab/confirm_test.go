@@ -58,6 +58,7 @@ func TestStoryOfLateSender(t *testing.T) {
 	r.state("1", "0", "2")
 	r.add(simnet.Sent, 0, 1, figure2.AppendEntries{Term: 1})
 	r.add(simnet.ReplyDelivered, 0, 1, figure2.AppendEntriesReply{Term: 2})
+	r.add(simnet.Sent, 0, 3, figure2.AppendEntries{Term: 1}) // of a goroutine that was delayed
 	r.state("2", "-1", "0")
 	at := r.add(simnet.Sent, 0, 2, figure2.AppendEntries{Term: 2})
 	r.Run[at].Name, r.Run[at].Peer = "Raft.AppendEntries", 1

@@ -14,6 +14,7 @@ import (
 func (s *story) draw(steps []explorer.Step, servers int) {
 	roles := make([]figure2.Role, servers)
 	seen := make([]int, servers) // by server: the number of events of the run that its role reflects
+	leads := leaderValue(s.run)
 	for k := range steps {
 		p := &picture.State{}
 		for node, server := range steps[k].State.Fields[0].Value.Fields {
@@ -27,6 +28,9 @@ func (s *story) draw(steps []explorer.Step, servers int) {
 				}
 			}
 			row := picture.Row{Name: server.Name, Role: roles[node].String(), Down: roles[node].Down}
+			if own := valueAt(s.run, node, seen[node]-1, isRole); row.Role == "leader" && leads != "" && own != leads {
+				row.Role = figure2.Role{}.String() // the messages do not show that it has stepped down
+			}
 			for _, v := range server.Value.Fields {
 				if !slices.Contains([]string{"role", "state", "status"}, strings.ToLower(v.Name)) {
 					row.Badges = append(row.Badges, v.Name+" = "+v.Value.String())
