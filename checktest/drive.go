@@ -141,7 +141,7 @@ func coverageText(model string, r *drive.Result) string {
 	}
 	var taken, untaken []string
 	for _, name := range slices.Sorted(maps.Keys(r.Actions)) {
-		if c := r.Actions[name]; c.Covered > 0 {
+		if c := r.Actions[name]; c.Covered > 0 || r.Possible[name] {
 			taken = append(taken, fmt.Sprintf("%s %d/%d", name, c.Covered, c.Total))
 		} else {
 			untaken = append(untaken, name)

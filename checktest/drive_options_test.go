@@ -83,6 +83,17 @@ func TestDriveSkip(t *testing.T) {
 	}), "never changed")
 }
 
+// TestDriveFaultyModel has a correct system, which must not be blamed for an update before a guard in the model.
+func TestDriveFaultyModel(t *testing.T) {
+	fill := spec.Do("Fill", func(s *State) bool {
+		s.X++
+		return s.X <= 1
+	})
+	driver := driverOf(map[string]any{"Fill": increment, "Drain": func(s *State) { s.X-- }})
+	driven(t, true, driving(modelOf(fill, tank(1).Actions[1]), driver),
+		"the model fails", "disabled Fill changed the state")
+}
+
 func TestDriveAlternatives(t *testing.T) {
 	model := modelOf(jump("Hit", 0, 1), jump("Miss", 0, 2))
 	choosing := func(outcomes ...int32) stateDriver {
@@ -136,8 +147,8 @@ func TestDriveHiddenState(t *testing.T) {
 		return driving(model, driver)
 	}
 	driven(t, false, tossing(func(s *State) { s.X *= 10 }), "4 of 4 transitions")
-	driven(t, false, tossing(func(s *State) { s.X = 20 }), "2 of 4 transitions", "never taken  Heads, ShowHeads")
-	driven(t, false, tossing(checktest.Skip), "0 of 2 transitions")
+	driven(t, false, tossing(func(s *State) { s.X = 20 }), "2 of 4 transitions", "Heads 0/1", "never taken  ShowHeads")
+	driven(t, false, tossing(checktest.Skip), "0 of 2 transitions", "actions      Heads 0/1, Tails 0/1")
 	driven(t, true, tossing(func(s *State) { s.X = 30 }), "In step 2,", "none of those")
 }
 

@@ -71,8 +71,9 @@ func (c *Count) add(covered bool) {
 // Result is the outcome of a test.
 type Result struct {
 	Coverage
-	Skipped []string // actions
-	Failure *Failure // or nil
+	Skipped  []string        // actions
+	Possible map[string]bool // the actions that the system may have taken, whether or not the view shows it
+	Failure  *Failure        // or nil
 }
 
 // tester holds the state of one test.
@@ -161,6 +162,7 @@ func (d *tester) result() *Result {
 	r := &Result{Coverage: Coverage{
 		Behaviours: d.behaviours, Steps: d.steps, Actions: map[string]Count{}, Partial: g.partial, Excluded: g.excluded,
 	}}
+	r.Possible = map[string]bool{}
 	counts := make([]Count, len(g.handlers))
 	for _, e := range g.edges {
 		switch {
@@ -174,6 +176,9 @@ func (d *tester) result() *Result {
 			if a := h.step.Action(); !slices.Contains(actions, a) {
 				actions = append(actions, a)
 				counts[a].add(e.covered)
+			}
+			if e.possible {
+				r.Possible[g.model.Actions[h.step.Action()].Name] = true
 			}
 		}
 	}

@@ -36,10 +36,11 @@ type edge struct {
 	to   *node
 	hops []hop // the step of the call, unless it is Init or refused, and then the automatic ones
 
-	rank    int  // edges of lower rank are tried first
-	seen    bool // the system may have taken it
-	covered bool // the system has taken it
-	misses  int  // how often the system has taken another
+	rank     int  // edges of lower rank are tried first
+	seen     bool // it has agreed with a step of the system
+	possible bool // it has agreed with the rest of that behaviour too
+	covered  bool // the system has taken it
+	misses   int  // how often the system has taken another
 }
 
 // hop is a step of the model. It leads to nil if a bound or a constraint excludes it.
@@ -153,7 +154,7 @@ func (g *graph) Refused(step machine.Instance, bound int) { g.Cut(step, bound) }
 func (g *graph) successors(n *node, mode Mode) []hop {
 	g.current, g.hops = n, nil
 	g.worker.LoadRaw([]byte(n.state))
-	g.worker.Expand(g, false)
+	g.worker.Expand(g, true) // strictly, or a fault of the model would look like one of the system
 	g.current = nil
 	return slices.DeleteFunc(g.hops, func(h hop) bool { return g.handlers[h.step.Action()].mode != mode })
 }

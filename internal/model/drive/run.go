@@ -181,8 +181,9 @@ func (r *run) finish() {
 		r.fault = fault
 	}
 	for k := len(r.taken) - 1; k >= 0; k-- {
-		if len(r.taken[k]) == 1 {
-			r.taken[k][0].covered = true
+		for _, e := range r.taken[k] {
+			e.possible = true
+			e.covered = e.covered || len(r.taken[k]) == 1
 		}
 		if k > 0 && len(r.taken[k-1]) > 1 {
 			from := map[*node]bool{}
