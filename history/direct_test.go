@@ -245,13 +245,23 @@ func TestPorcupineOperations(t *testing.T) {
 		const format = `{"ClientId":0,"Input":{"Key":"x",%s},"Call":%d,"Output":{%s},"Return":%v}` + "\n"
 		return fmt.Sprintf(format, in, call, out, end)
 	}
+	const timedOut = `holds; operations with an unknown error, such as "timeout", count as having no response: 1`
+	bare := strings.NewReplacer(`"Output":{}`, `"Output":null`).Replace
 	const put, get = `"Op":"Put","Value":"a"`, `"Op":0,"Value":""`
 	expectOutcomes(t, Linearizable, [][2]string{
 		{op(get, 30, `"Value":"a"`, 40) + op(put, 10, "", 20), "holds"},
 		{op(put, 10, "", 20) + op(get, 30, `"Value":""`, 40), "violated"},
 		{op(put, 10, "", 20) + op(get, 20, `"Value":""`, 40), "holds"},
-		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, "", 40) + op(get, 50, `"Value":"a"`, 60), "holds"},
+		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, "", 40) + op(get, 50, `"Value":"a"`, 60), timedOut},
 		{op(put, 10, "", json.Number("9223372036854775807")) + op(get, 30, "", 40), "holds"},
+		{op(put, 10, `"Err":"ok"`, 20) + op(get, 30, `"Err":0`, 40), "violated"},
+		{op(put, 10, `"Err":"<nil>"`, 20) + op(get, 30, `"Err":false`, 40), "violated"},
+		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)) + op(get, 50, `"Value":"a"`, 60),
+			"holds; operations whose Output is null count as having no response: 1"},
+		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)), "violated"},
+		{op(put, 10, `"Value":"a"`, 20) + op(put, 30, `"Value":""`, 40), "holds"},
+		{op(`"Op":2,"Value":"b"`, 10, `"Value":"c"`, 20),
+			`holds; updates that return a value, such as "c", count as successful, and the value is not checked: 1`},
 		{op(put, 10, "", 5), "line 1: the operation's Return (5) precedes its Call (10)"},
 		{op(put, 10, `"Swapped":true`, 20), `line 1: unsupported field "swapped" in Output`},
 		{op(put, 10, `"Ok":false`, 20), `line 1: unsupported field "ok" in Output`},
@@ -271,7 +281,7 @@ func TestPorcupineOperations(t *testing.T) {
 		{written + op(get, 35, late, 50), overlap},
 		{written + op(get, 40, late, 50), overlap},
 		{written + op(get, 41, late, 50), "violated"},
-		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, late, 40), "holds"},
+		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, late, 40), timedOut},
 	})
 }
 

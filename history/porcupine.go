@@ -83,6 +83,12 @@ func checkCode(code any, name string, input, output any) error {
 		code, name, misfit)
 }
 
+// isSuccess reports whether the error of an operation says that there was none.
+func isSuccess(failure any) bool {
+	text, _ := failure.(string)
+	return isZero(failure) || failure == false || slices.Contains([]string{"ok", "<nil>"}, strings.ToLower(text))
+}
+
 // porcupineEvents returns the invocation and the response of the n-th porcupine.Operation of a file.
 func porcupineEvents(v any, n, line int) ([]event, error) {
 	r := recordOf(v)
@@ -99,7 +105,7 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	response := call
 	response.Type, response.Value, response.time = "ok", r["output"], number(r["return"])
 	if out != nil {
-		response.Value = out.take("value", "val")
+		response.Value, response.boxed = out.take("value", "val"), true
 	}
 	if _, named := op.(string); !named {
 		if err := checkCode(op, name, call.Value, response.Value); err != nil {
@@ -122,11 +128,11 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 		response.Value = nil
 	}
 	switch {
-	case failure == nil || failure == "" || failure == "OK" || failure == "ErrNoKey" && readNames[name]:
+	case isSuccess(failure) || failure == "ErrNoKey" && readNames[name]:
 	case failure == "ErrVersion" || failure == "ErrNoKey" && version != nil:
 		response.Type = refused
 	default:
-		response.Type = "info"
+		response.Type, response.failure = "info", string(encode(failure))
 	}
 	if out.take("unknown") == true {
 		response.Type = "info"
@@ -141,6 +147,40 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	}
 	return []event{call, response}, cmp.Or(
 		in.rejectRest("Input", "Op, Key, Value and Version"), out.rejectRest("Output", "Value, Version and Err"))
+}
+
+// reviewOutputs finds the operations of Porcupine that lack a response: their Output is null, where that of others with
+// the same name is an object. The notes say which parts of the outputs the verdict does not rest on.
+func reviewOutputs(events []event) (notes []string) {
+	boxed := map[string]bool{}
+	for k := range events {
+		boxed[events[k].F] = boxed[events[k].F] || events[k].boxed
+	}
+	var missing, failed, ignored []*event
+	for k := range events {
+		switch e := &events[k]; {
+		case e.failure != "":
+			failed = append(failed, e)
+		case !e.whole || e.Type != "ok":
+		case e.Value == nil && !e.boxed && boxed[e.F]:
+			e.Type, missing = "info", append(missing, e)
+		case slices.Contains([]string{"put", "write", "w", "append", "delete"}, e.F) &&
+			!isSuccess(e.Value) && e.Value != true && string(encode(e.Value)) != string(encode(events[k-1].Value)):
+			ignored = append(ignored, e)
+		}
+	}
+	if missing != nil {
+		notes = append(notes, fmt.Sprintf("operations whose Output is null count as having no response: %d", len(missing)))
+	}
+	if failed != nil {
+		const text = "operations with an unknown error, such as %.60s, count as having no response: %d"
+		notes = append(notes, fmt.Sprintf(text, failed[0].failure, len(failed)))
+	}
+	if ignored != nil {
+		const text = "updates that return a value, such as %.60s, count as successful, and the value is not checked: %d"
+		notes = append(notes, fmt.Sprintf(text, encode(ignored[0].Value), len(ignored)))
+	}
+	return notes
 }
 
 // arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.

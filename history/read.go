@@ -122,6 +122,9 @@ type event struct {
 	final bool   // see Operation
 	nanos int64  // its time, if it has an index and an integer time as Jepsen's events do; otherwise at most 0
 	whole bool   // it is half of an operation that the file has as one map
+
+	boxed   bool   // it is the response of such an operation, and its Output is an object
+	failure string // the error in that Output as JSON, if its meaning is unknown
 }
 
 // refused is the type of events that say that an operation was not possible, where others say fail.
@@ -198,7 +201,7 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 	if others > 0 {
 		notes = append(notes, fmt.Sprintf("skipped lines that are not events: %d", others))
 	}
-	return events, notes, nil
+	return events, append(notes, reviewOutputs(events)...), nil
 }
 
 // isTruncated reports whether text is the last line of a file and lacks its closing brace.
