@@ -28,16 +28,10 @@ func light(bug string) spec.Model[bool] {
 	return m
 }
 
-// TestOwnModel: what the program of a new model says of what is often wrong with one.
-func TestOwnModel(t *testing.T) {
-	entry := func(bugs []catalog.Bug, params ...catalog.Param) catalog.Entry {
-		return catalog.Entry{Name: "light", Params: params, Bugs: bugs, New: func(c catalog.Constants) (spec.Checkable, error) { return light(c.Bug), nil }}
-	}
-	stuck := func(violates string) []catalog.Bug {
-		return []catalog.Bug{{Name: "stuck", Doc: "it stays on", Violates: violates}}
-	}
+// receiver is a model whose only step has a struct as its argument, and violates an invariant.
+func receiver() catalog.Entry {
 	type message struct{ From, Term int8 }
-	anyBug := catalog.Single(spec.Model[int8]{
+	return catalog.Single(spec.Model[int8]{
 		Name: "light", Init: spec.Only[int8](0), AllowDeadlock: true,
 		Actions: []spec.Action[int8]{
 			spec.ForAll("Deliver", spec.Only(message{1, 2}), func(term *int8, m message) bool {
@@ -52,6 +46,27 @@ func TestOwnModel(t *testing.T) {
 			return nil
 		})},
 	})
+}
+
+func TestPrintedFieldNamesReplay(t *testing.T) {
+	var printed, replayed strings.Builder
+	Run(t.Context(), []string{"light", "--quiet"}, nil, &printed, &printed, receiver())
+	in := strings.NewReader(printed.String())
+	Run(t.Context(), []string{"light", "replay", "-"}, in, &replayed, &replayed, receiver())
+	if !strings.Contains(replayed.String(), "too late") {
+		t.Errorf("the replay of\n%s\ndoes not reach the violation:\n%s", &printed, &replayed)
+	}
+}
+
+// TestOwnModel: what the program of a new model says of what is often wrong with one.
+func TestOwnModel(t *testing.T) {
+	entry := func(bugs []catalog.Bug, params ...catalog.Param) catalog.Entry {
+		return catalog.Entry{Name: "light", Params: params, Bugs: bugs, New: func(c catalog.Constants) (spec.Checkable, error) { return light(c.Bug), nil }}
+	}
+	stuck := func(violates string) []catalog.Bug {
+		return []catalog.Bug{{Name: "stuck", Doc: "it stays on", Violates: violates}}
+	}
+	anyBug := receiver()
 	anyBug.Bugs = stuck("")
 	for name, tt := range map[string]struct {
 		entry  catalog.Entry

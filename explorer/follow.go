@@ -197,7 +197,7 @@ func (n *Navigator) next(from []*Place, label string) (next []*Place, err error)
 	return next, nil
 }
 
-// described returns the steps from p that have the given sentence, which a printed trace shows in place of the label.
+// described returns the steps from p that a printed trace shows by the given text in place of the label.
 func (n *Navigator) described(p *Place, sentence string) (*Ahead, error) {
 	all, err := n.Ahead(p)
 	if err != nil {
@@ -209,7 +209,7 @@ func (n *Navigator) described(p *Place, sentence string) (*Ahead, error) {
 		if err != nil {
 			return nil, err
 		}
-		if step.Sentence == sentence {
+		if step.Sentence == sentence || step.Named == sentence {
 			matching.Places = append(matching.Places, q)
 		}
 	}
