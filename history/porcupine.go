@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math"
 	"math/big"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -83,6 +84,11 @@ func checkCode(code any, name string, input, output any) error {
 		code, name, misfit)
 }
 
+var (
+	errorName  = regexp.MustCompile(`^Err[A-Z]\w*$`)
+	missingKey = regexp.MustCompile(`(?i)^(err_?)?(no.?(such.)?key|(key.?)?not.?found|key does not exist)$`)
+)
+
 // isSuccess reports whether the error of an operation says that there was none.
 func isSuccess(failure any) bool {
 	text, _ := failure.(string)
@@ -117,8 +123,14 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 		call.Value = []any{call.Value, version}
 	}
 	failure := out.take("err", "error")
-	if failure == "ErrNoKey" {
-		response.Value = nil // not the zero value of its Go type
+	if text, _ := response.Value.(string); out == nil && errorName.MatchString(text) {
+		failure, response.Value = text, nil
+	}
+	if text, _ := failure.(string); missingKey.MatchString(text) {
+		failure, response.Value = "ErrNoKey", nil // not the zero value of its Go type
+		if name == "delete" && version == nil {   // it has only observed that there is no value
+			name, call.F, response.F = "get", "get", "get"
+		}
 	}
 	if version != nil && readNames[name] {
 		response.Value = []any{response.Value, cmp.Or(versioned, any(json.Number("0")))}
@@ -151,12 +163,12 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 
 // reviewOutputs finds the operations of Porcupine that lack a response: their Output is null, where that of others with
 // the same name is an object. The notes say which parts of the outputs the verdict does not rest on.
-func reviewOutputs(events []event) (notes []string) {
+func reviewOutputs(events []event) (notes []string, err error) {
 	boxed := map[string]bool{}
 	for k := range events {
 		boxed[events[k].F] = boxed[events[k].F] || events[k].boxed
 	}
-	var missing, failed, ignored []*event
+	var missing, failed []*event
 	for k := range events {
 		switch e := &events[k]; {
 		case e.failure != "":
@@ -166,7 +178,8 @@ func reviewOutputs(events []event) (notes []string) {
 			e.Type, missing = "info", append(missing, e)
 		case slices.Contains([]string{"put", "write", "w", "append", "delete"}, e.F) &&
 			!isSuccess(e.Value) && e.Value != true && string(encode(e.Value)) != string(encode(events[k-1].Value)):
-			ignored = append(ignored, e)
+			const text = "line %d: the %s returns %.60s, which cannot be checked; write an error in Err, or remove the value"
+			return nil, fmt.Errorf(text, e.line, e.F, encode(e.Value))
 		}
 	}
 	if missing != nil {
@@ -176,11 +189,7 @@ func reviewOutputs(events []event) (notes []string) {
 		const text = "operations with an unknown error, such as %.60s, count as having no response: %d"
 		notes = append(notes, fmt.Sprintf(text, failed[0].failure, len(failed)))
 	}
-	if ignored != nil {
-		const text = "updates that return a value, such as %.60s, count as successful, and the value is not checked: %d"
-		notes = append(notes, fmt.Sprintf(text, encode(ignored[0].Value), len(ignored)))
-	}
-	return notes
+	return notes, nil
 }
 
 // arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.

@@ -201,7 +201,8 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 	if others > 0 {
 		notes = append(notes, fmt.Sprintf("skipped lines that are not events: %d", others))
 	}
-	return events, append(notes, reviewOutputs(events)...), nil
+	assumed, err := reviewOutputs(events)
+	return events, append(notes, assumed...), err
 }
 
 // isTruncated reports whether text is the last line of a file and lacks its closing brace.
