@@ -73,7 +73,7 @@ func Load(module string, opts Options) (*catalog.Entry, error) {
 		Assumptions: loaded.Assumptions, Behaviours: loaded.HasBehaviours(), Lenient: opts.Lenient,
 		Places: loaded.Places, Conclude: loaded.Conclude, Postconditions: len(loaded.Config.Postconditions) > 0,
 	}
-	files.PlusCal, files.Invariants = loaded.PlusCal, map[string]bool{}
+	files.PlusCal, files.Trivial, files.Invariants = loaded.PlusCal, loaded.Trivial, map[string]bool{}
 	for _, n := range loaded.Config.Invariants {
 		files.Invariants[n.Text] = true
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
+	"github.com/mcheck/mcheck/internal/tla/library"
 	"github.com/mcheck/mcheck/internal/tla/temporal"
 )
 
@@ -45,6 +46,9 @@ func (b *builder) build() (*machine.Model, error) {
 	}
 	for _, w := range b.Warnings {
 		b.in.Notes = append(b.in.Notes, w.Error())
+	}
+	for _, e := range spec.Initial {
+		b.noteIfFalse(e, e.Pos())
 	}
 	b.init, b.next, b.in.Space = spec.Init, spec.Next, b.space
 	if f := b.features; f.stateful || f.random {
@@ -155,7 +159,21 @@ func (b *builder) expression(keyword string, n config.Name, most ir.Level) (ir.E
 	if err != nil {
 		return nil, err
 	}
+	switch keyword {
+	case "INIT", "NEXT", "CONSTRAINT", "ACTION_CONSTRAINT":
+		b.noteIfFalse(reference(d), d.At)
+	}
 	return reference(d), nil
+}
+
+// noteIfFalse sets Trivial if a formula that restricts the behaviours is constantly false.
+func (b *builder) noteIfFalse(e ir.Expr, at source.Pos) {
+	if effects := library.Analysis(); b.Trivial != nil || !effects.Info(e).Constant() {
+		return
+	}
+	if holds, err := b.Truth(e); err == nil && !holds { // the search reports an error
+		b.Trivial = source.Errorf(at, "the specification is trivial, because %s is always false", at.Text())
+	}
 }
 
 // specification returns the behaviours that the configuration selects, or nil if there are only assumptions.

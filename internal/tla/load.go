@@ -70,6 +70,8 @@ type Module struct {
 	Warnings []*source.Error
 	// Doubts are warnings to show under the verdict: a PlusCal translation may not be that of its algorithm.
 	Doubts []string
+	// Trivial, unless it is nil, names a part of the specification or a constraint that is constantly false.
+	Trivial error
 
 	// Inputs, unless it is nil, has the files, environment variables and settings that the specification has read.
 	Inputs *source.File

@@ -136,6 +136,9 @@ func (o *Output) Finish(err error) (status int) {
 	case o.result == nil:
 		o.say(general, failure, "The run was stopped, so there is no verdict.")
 		status = statusOther
+	case o.files.Trivial != nil:
+		o.say(2237, failure, "%s", strings.TrimSpace(safe.Error(o.files.Trivial)+"\n"+tlafiles.Excerpt(o.files.Trivial)))
+		status = statusConfig
 	default:
 		status = o.verdict(o.result)
 		o.statistics(o.result)
@@ -194,7 +197,8 @@ func (o *Output) verdict(r *explorer.Result) (status int) {
 		return status
 	}
 	if r.Verdict != explorer.Holds {
-		if r.Stopped || !o.Simulate && r.Distinct > 0 && !search.Exited(r) {
+		// TLC accepts a search without initial states, but no such simulation.
+		if r.Stopped || o.Simulate && r.Walks == 0 || !o.Simulate && r.Distinct > 0 && !search.Exited(r) {
 			o.say(general, failure, "There is no verdict: %s.", r.Reason)
 			return statusOther
 		}

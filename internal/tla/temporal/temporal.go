@@ -44,6 +44,8 @@ type Spec struct {
 	Next ir.Expr // of [][Next]_Sub
 	Sub  ir.Expr
 
+	Initial []ir.Expr // the conjuncts of Init, if Split has made it
+
 	fair    []term // each is an *ir.Fair
 	assumed []term // the other temporal conjuncts
 }
@@ -51,11 +53,10 @@ type Spec struct {
 // Split splits the formula that SPECIFICATION names.
 func Split(def *ir.Def, ev Evaluator) (*Spec, error) {
 	s, x := &Spec{}, newExpander(ev)
-	var initial []ir.Expr
 	err := x.conjuncts(whole(def), true, func(t term) error {
 		switch level := x.Level(t.e); {
 		case level <= ir.StateLevel:
-			initial = append(initial, t.closed())
+			s.Initial = append(s.Initial, t.closed())
 			return nil
 		case level == ir.ActionLevel:
 			return notTemporal(t)
@@ -67,11 +68,11 @@ func Split(def *ir.Def, ev Evaluator) (*Spec, error) {
 		return nil, err
 	case s.Next == nil:
 		return nil, source.Errorf(def.At, "specification %s has no conjunct of the form [][Next]_vars", def.Name)
-	case initial == nil:
+	case s.Initial == nil:
 		return nil, source.Errorf(def.At, "specification %s has no initial predicate", def.Name)
 	}
-	if s.Init = initial[0]; len(initial) > 1 {
-		s.Init = builtin(ir.And, initial...)
+	if s.Init = s.Initial[0]; len(s.Initial) > 1 {
+		s.Init = builtin(ir.And, s.Initial...)
 	}
 	return s, nil
 }
