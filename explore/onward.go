@@ -21,7 +21,8 @@ func (w *walk) onward(ctx context.Context, path string, states, memory uint64) (
 	if err != nil {
 		return finding{}, err
 	}
-	opts := explorer.CheckOptions{Options: explorer.Options{Memory: memory, MaxStates: states}}
+	// Certifying Raft's reductions takes much longer than a search that a user will wait for.
+	opts := explorer.CheckOptions{Options: explorer.Options{Memory: memory, MaxStates: states}, NoReduction: true}
 	for k, step := range trace {
 		state, err := step.State.MarshalJSON() // labels alone may fit several behaviours
 		if err != nil {

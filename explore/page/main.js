@@ -7,7 +7,7 @@ import { allVariables, clearPanels, drawHeader, drawPanels, whyIdle } from "./pa
 import { canPartition, clearStage, drawStage, measure, moveStage } from "./stage.js";
 import { adopt, ask, extend, fresh, load, seek, trace, upcoming } from "./trace.js";
 
-const firstSearch = 100000; // states
+const firstSearch = 50000; // states
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** @type {Model[]} */
