@@ -80,6 +80,10 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 		}
 	}
 	t.Where = p.frames(output)
+	if stuck && len(t.Where) == 0 && !t.Checks {
+		t.Text = "simulated time stands still; possible causes: a loop runs without ever blocking; " +
+			"a goroutine waits for a package-level channel, a file or the real network"
+	}
 	if all := testproc.Goroutines(output); len(all) > 0 {
 		if node, err := strconv.Atoi(strings.TrimPrefix(all[0].Node, "s")); err == nil {
 			t.node = node

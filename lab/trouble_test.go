@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -46,5 +47,11 @@ func TestStuckInOurCode(t *testing.T) {
 		"\t/m/raft/raft.go:9 +0x1\n"
 	if got := (&Program{module: "/m"}).trouble(dump, true).Where; len(got) != 1 || got[0].Place != "raft/raft.go:9" {
 		t.Errorf("the loop is at %v", got)
+	}
+}
+
+func TestStuckWithoutALoop(t *testing.T) {
+	if got := (&Program{module: "/m"}).trouble("SIGQUIT: quit\n", true); !strings.Contains(got.Text, "possible causes") {
+		t.Errorf("no goroutine runs, but the cause is %q", got.Text)
 	}
 }
