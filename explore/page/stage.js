@@ -133,7 +133,8 @@ export function measure() {
   for (const { element, box } of cards.values())
     Object.assign(box, { w: element.offsetWidth, h: element.offsetHeight });
   const crowd = Math.max(0.82, cards.size > 4 ? 1 : 0, cards.size / 7);
-  const needs = { w: (clientWidth < 600 ? 640 : least.w) * crowd, h: Math.max(least.h, 3.4 * tallest()) * crowd };
+  const width = withheld.cut.size > 0 ? 1040 * Math.max(1, crowd) : (clientWidth < 600 ? 640 : least.w) * crowd;
+  const needs = { w: width, h: Math.max(least.h, 3.4 * tallest()) * crowd };
   const scale = Math.min(clientWidth / needs.w, clientHeight / needs.h) || 1;
   Object.assign(area, { w: clientWidth / scale, h: clientHeight / scale });
   $("#scene").style.cssText = `width: ${area.w}px; height: ${area.h}px; transform: scale(${scale})`;
