@@ -25,7 +25,7 @@ var jobRules = map[string]string{
 	mrlab.Output:       "once the coordinator exits, the files mr-out-* have the lines of a sequential run",
 	mrlab.MapsFirst:    "a reduce task reads its input only after all map tasks have finished",
 	mrlab.WholeFiles:   "nobody sees a partly written file; write a temporary file, and rename it when it is complete",
-	mrlab.LateWorker:   "a worker that comes back after its task was reassigned does not change the result",
+	mrlab.LateWorker:   "a worker that is still busy with a task that another one has taken over does no harm",
 	mrlab.Reassignment: "the task of a worker that does not finish it within ten seconds is given to another one",
 	mrlab.Termination:  "the job ends if workers keep running",
 	mrlab.Parallelism:  "workers run map tasks in parallel, and reduce tasks too",

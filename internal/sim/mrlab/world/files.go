@@ -93,7 +93,12 @@ func OsOpenFile(name string, flags int, perm fs.FileMode) (*OsFile, error) {
 
 func (h *OsFile) writable() bool { return h.flags&(os.O_WRONLY|os.O_RDWR) != 0 }
 
-func (h *OsFile) late() bool { return h.resumed && h.attempt.late() }
+// late reports whether the last change came after a long stall, or after another worker had finished the task.
+func (h *OsFile) late() bool {
+	a := h.attempt
+	finished := func(u use) bool { return u.attempt != a && 0 < u.attempt.reported && u.attempt.reported < h.changed }
+	return h.resumed && a.late() || slices.ContainsFunc(a.by.w.uses[a.task], finished)
+}
 
 // change records that p has changed the file.
 func (h *OsFile) change(p *process, verb string) {

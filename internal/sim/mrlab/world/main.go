@@ -116,10 +116,20 @@ func shrink(t *testing.T, best *world) *world {
 		}
 		return false
 	}
-	for i := len(best.fired) - 1; i >= 0; i = min(i, len(best.fired)) - 1 {
-		try(func(p *mrlab.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })
+	drop := func() {
+		for i := len(best.fired) - 1; i >= 0; i = min(i, len(best.fired)) - 1 {
+			try(func(p *mrlab.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) })
+		}
 	}
+	drop()
 	r := rand.New(rand.NewPCG(best.plan.Seed, 2))
+	for tries := 50; tries > 0 && len(best.fired) > 2; tries-- { // the other faults may only set the stage for two
+		try(func(p *mrlab.Plan) {
+			for *p = draw(r.Uint64(), best.counts); len(p.Faults) != 2; {
+				*p = draw(r.Uint64(), best.counts)
+			}
+		})
+	}
 	for tries := 12; tries > 0 && len(best.fired) > 1; tries-- { // one fault may be enough at another time
 		try(func(p *mrlab.Plan) {
 			f := p.Faults[r.IntN(len(p.Faults))]
@@ -127,6 +137,7 @@ func shrink(t *testing.T, best *world) *world {
 			p.Faults = []mrlab.Fault{f}
 		})
 	}
+	drop()
 	for best.plan.Workers > 2 && try(func(p *mrlab.Plan) { p.Workers-- }) {
 		continue
 	}

@@ -20,6 +20,7 @@ type event struct {
 	text    string
 	stack   []uintptr
 	attempt *attempt
+	answer  int // the last reply that its process had received
 
 	method         string // of a call
 	request, reply int    // the other half of a call
@@ -27,7 +28,7 @@ type event struct {
 
 func (p *process) record(format string, args ...any) int {
 	w := p.w
-	e := event{at: time.Since(w.begin), by: p, attempt: p.attempt, text: fmt.Sprintf(format, args...)}
+	e := event{at: time.Since(w.begin), by: p, attempt: p.attempt, answer: p.answer, text: fmt.Sprintf(format, args...)}
 	if w.telling {
 		e.stack = make([]uintptr, 32)
 		e.stack = e.stack[:runtime.Callers(2, e.stack)]
@@ -141,7 +142,7 @@ func (w *world) tell(r *mrlab.Report) {
 		if reply := awaited[e.by]; e.request != 0 {
 			call := w.events[e.request]
 			step.Message, step.From, awaited[call.by] = call.method, position[e.request], i
-		} else if reply != 0 {
+		} else if reply != 0 && reply == e.answer {
 			step.Message, step.From, awaited[e.by] = "reply", position[reply], 0
 		}
 		position[i], r.Story = len(r.Story), append(r.Story, step)
