@@ -240,12 +240,27 @@ func TestWorkloads(t *testing.T) {
 	}
 }
 
+func TestPorcupinePutOfMissingKey(t *testing.T) {
+	const format = `{"Input":{"Op":"put","Key":"x","Value":"a","Version":%d},"Call":%d,"Output":{"Err":%q},"Return":%[2]d}`
+	for failure, want := range map[string]Verdict{"ErrVersion": Holds, "ErrNoKey": Violated} {
+		text := fmt.Sprintf(format, 5, 1, "ErrNoKey") + fmt.Sprintf(format, 0, 2, "OK") + fmt.Sprintf(format, 5, 3, failure)
+		operations, _, err := Read(strings.NewReader(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r, err := Check(t.Context(), Of(Versions()), operations, Options{}); err != nil || r.Verdict != want {
+			t.Errorf("%s: %v, %v; expected %v", failure, r, err, want)
+		}
+	}
+}
+
 func TestPorcupineOperations(t *testing.T) {
 	op := func(in string, call int, out string, end any) string {
 		const format = `{"ClientId":0,"Input":{"Key":"x",%s},"Call":%d,"Output":{%s},"Return":%v}` + "\n"
 		return fmt.Sprintf(format, in, call, out, end)
 	}
 	const timedOut = `holds; operations with an unknown error, such as "timeout", count as having no response: 1`
+	const coded = "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name"
 	bare := strings.NewReplacer(`"Output":{}`, `"Output":null`).Replace
 	const put, get = `"Op":"Put","Value":"a"`, `"Op":0,"Value":""`
 	expectOutcomes(t, Linearizable, [][2]string{
@@ -253,7 +268,8 @@ func TestPorcupineOperations(t *testing.T) {
 		{op(put, 10, "", 20) + op(get, 30, `"Value":""`, 40), "violated"},
 		{op(put, 10, "", 20) + op(get, 20, `"Value":""`, 40), "holds"},
 		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, "", 40) + op(get, 50, `"Value":"a"`, 60), timedOut},
-		{op(put, 10, "", json.Number("9223372036854775807")) + op(get, 30, "", 40), "holds"},
+		{op(put, 10, "", json.Number("9223372036854775807")) + op(get, 30, "", 40),
+			"holds; reads whose Output is {}"},
 		{op(put, 10, `"Err":"ok"`, 20) + op(get, 30, `"Err":0`, 40), "violated"},
 		{op(put, 10, `"Err":"<nil>"`, 20) + op(get, 30, `"Err":false`, 40), "violated"},
 		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)) + op(get, 50, `"Value":"a"`, 60),
@@ -274,7 +290,19 @@ func TestPorcupineOperations(t *testing.T) {
 		{op(`"Op":0,"Value":"a"`, 10, "", 20), "line 1: the code 0 means get"},
 		{op(`"Op":1,"Value":""`, 10, `"Value":"a"`, 20), "line 1: the code 1 means put"},
 		{op(put, 10, "", 20) + op(`"Op":2,"Value":""`, 30, "", 40), "line 2: the code 2 means append"},
-		{op(`"Op":1,"Value":""`, 10, `"Value":""`, 20) + op(`"Op":0,"Value":""`, 30, `"Value":""`, 40), "holds"},
+		{op(`"Op":1,"Value":""`, 10, `"Value":""`, 20) + op(`"Op":0,"Value":""`, 30, `"Value":""`, 40),
+			"holds; " + coded},
+		{strings.Replace(op(put, 10, "", 20), "{", `{"Unknown":true,`, 1), `line 1: unsupported field "unknown" in an op`},
+		{strings.Replace(op(put, 10, "", 20), "{", `{"Metadata":"n1",`, 1) + op(get, 30, `"Value":""`, 40), "violated"},
+		{op(put, 10, "", 20) + op(get, 30, `"Value":""`, int64(1)<<62), "holds"},
+		{op(put, 10, "", 20) + op(`"Op":"get","Value":"a"`, 30, "", 40), "line 2: the get has a Value in its Input"},
+		{op(put, 10, "", 20) + op(get, 30, "", 40),
+			"violated; reads whose Output is {} count as returning nil; Go does not write unexported fields"},
+		{op(`"Op":1,"Value":2`, 10, "", 20) + op(`"Op":1,"Value":3`, 30, "", 40) + op(get, 50, `"Value":5`, 60),
+			"violated; " + coded},
+		{strings.Replace(op(get, 1, "", 2), "{}", `""`, 1) + op(put, 10, "", 20) + bare(op(get, 30, "", 40)),
+			"holds; operations whose Output is null count as having no response: 1"},
+		{op(`"Op":"add","Value":1`, 10, `"Value":7`, 20), "line 1: the add returns 7, which cannot be checked"},
 		{op(`"Op":7`, 10, "", 20), "line 1: unsupported Input"},
 		{op(put, 10, "", 20) + done("read", "nil", "1"), "line 2: an event among Porcupine's operations"},
 	})

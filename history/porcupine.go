@@ -95,25 +95,33 @@ func isSuccess(failure any) bool {
 	return isZero(failure) || failure == false || slices.Contains([]string{"ok", "<nil>"}, strings.ToLower(text))
 }
 
+// isNever reports whether a time is as large as those that programs write for an operation that did not return.
+func isNever(t *big.Float) bool { return t.Cmp(new(big.Float).SetInt64(math.MaxInt64/2)) >= 0 }
+
 // porcupineEvents returns the invocation and the response of the n-th porcupine.Operation of a file.
 func porcupineEvents(v any, n, line int) ([]event, error) {
 	r := recordOf(v)
-	in, out := recordOf(r["input"]), recordOf(r["output"])
+	output, start, finish := r.take("output"), r.take("call"), r.take("return")
+	in, out := recordOf(r.take("input")), recordOf(output)
+	client := cmp.Or(r.take("clientid", "client"), any(json.Number("0")))
+	r.take("metadata") // Porcupine's models do not see it either
 	op := in.take("op", "operation", "optype", "type", "kind", "method")
 	name, _ := op.(string)
 	if name = cmp.Or(strings.ToLower(name), porcupineCodes[fmt.Sprint(op)]); name == "" {
 		return nil, errors.New("unsupported Input; expected an object whose Op is a name, or 0 (get), 1 (put) or 2 (append)")
 	}
 	call := event{
-		Process: cmp.Or(r["clientid"], any(json.Number("0"))), Type: "invoke", F: name, Key: in.take("key"),
-		Value: in.take("value", "val"), Call: n, line: line, time: number(r["call"]), whole: true,
+		Process: client, Type: "invoke", F: name, Key: in.take("key"),
+		Value: in.take("value", "val"), Call: n, line: line, time: number(start), whole: true,
 	}
 	response := call
-	response.Type, response.Value, response.time = "ok", r["output"], number(r["return"])
+	response.Type, response.Value, response.time = "ok", output, number(finish)
 	if out != nil {
+		response.bare = len(out) == 0
 		response.Value, response.boxed = out.take("value", "val"), true
 	}
 	if _, named := op.(string); !named {
+		response.coded = true
 		if err := checkCode(op, name, call.Value, response.Value); err != nil {
 			return nil, err
 		}
@@ -128,7 +136,8 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	}
 	if text, _ := failure.(string); missingKey.MatchString(text) {
 		failure, response.Value = "ErrNoKey", nil // not the zero value of its Go type
-		if name == "delete" && version == nil {   // it has only observed that there is no value
+		if name == "delete" && version == nil || name == "put" && !isZero(version) {
+			// It has only observed that there is no value.
 			name, call.F, response.F = "get", "get", "get"
 		}
 	}
@@ -150,23 +159,45 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 		response.Type = "info"
 	}
 	switch end := response.time; {
-	case call.time == nil || end == nil && r["return"] != nil:
+	case call.time == nil || end == nil && finish != nil:
 		return nil, errors.New("invalid Call or Return; expected numbers")
-	case end == nil || end.Sign() < 0 && call.time.Sign() >= 0 || end.Cmp(new(big.Float).SetInt64(math.MaxInt64)) == 0:
+	case end == nil || end.Sign() < 0 && call.time.Sign() >= 0 || isNever(end) && !isNever(call.time):
 		response.Type, response.time = "info", call.time
 	case end.Cmp(call.time) < 0:
-		return nil, fmt.Errorf("the operation's Return (%v) precedes its Call (%v)", r["return"], r["call"])
+		return nil, fmt.Errorf("the operation's Return (%v) precedes its Call (%v)", finish, start)
 	}
 	return []event{call, response}, cmp.Or(
+		r.rejectRest("an operation", "ClientId, Input, Call, Output, Return and Metadata"),
 		in.rejectRest("Input", "Op, Key, Value and Version"), out.rejectRest("Output", "Value, Version and Err"))
 }
 
+// resultless are the operations for which no built-in specification has a result.
+var resultless = []string{"put", "write", "w", "append", "delete", "add", "remove", "enqueue"}
+
+// reviewReads finds a file in which no read of Porcupine has a result, probably because the results are not in Output.
+func reviewReads(events []event) (notes []string, err error) {
+	for k := range events {
+		switch e := &events[k]; {
+		case !e.whole || e.Type != "ok" || !readNames[e.F]:
+		case e.Value != nil && e.Value != true:
+			return nil, nil
+		case !isZero(events[k-1].Value):
+			const text = "line %d: the %s has a Value in its Input, and no read has one in its Output; write the result there"
+			err = cmp.Or(err, fmt.Errorf(text, e.line, e.F))
+		case e.bare:
+			notes = []string{"reads whose Output is {} count as returning nil; Go does not write unexported fields"}
+		}
+	}
+	return notes, err
+}
+
 // reviewOutputs finds the operations of Porcupine that lack a response: their Output is null, where that of others with
-// the same name is an object. The notes say which parts of the outputs the verdict does not rest on.
+// the same name is an object or "". The notes say what the verdict assumes.
 func reviewOutputs(events []event) (notes []string, err error) {
 	boxed := map[string]bool{}
 	for k := range events {
-		boxed[events[k].F] = boxed[events[k].F] || events[k].boxed
+		e := &events[k]
+		boxed[e.F] = boxed[e.F] || e.boxed || e.whole && e.Type == "ok" && readNames[e.F] && e.Value == ""
 	}
 	var missing, failed []*event
 	for k := range events {
@@ -176,7 +207,7 @@ func reviewOutputs(events []event) (notes []string, err error) {
 		case !e.whole || e.Type != "ok":
 		case e.Value == nil && !e.boxed && boxed[e.F]:
 			e.Type, missing = "info", append(missing, e)
-		case slices.Contains([]string{"put", "write", "w", "append", "delete"}, e.F) &&
+		case slices.Contains(resultless, e.F) &&
 			!isSuccess(e.Value) && e.Value != true && string(encode(e.Value)) != string(encode(events[k-1].Value)):
 			const text = "line %d: the %s returns %.60s, which cannot be checked; write an error in Err, or remove the value"
 			return nil, fmt.Errorf(text, e.line, e.F, encode(e.Value))
@@ -189,7 +220,11 @@ func reviewOutputs(events []event) (notes []string, err error) {
 		const text = "operations with an unknown error, such as %.60s, count as having no response: %d"
 		notes = append(notes, fmt.Sprintf(text, failed[0].failure, len(failed)))
 	}
-	return notes, nil
+	if slices.ContainsFunc(events, func(e event) bool { return e.coded && !readNames[e.F] }) {
+		notes = append(notes, "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name")
+	}
+	unread, err := reviewReads(events)
+	return append(notes, unread...), err
 }
 
 // arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.

@@ -124,6 +124,8 @@ type event struct {
 	whole bool   // it is half of an operation that the file has as one map
 
 	boxed   bool   // it is the response of such an operation, and its Output is an object
+	bare    bool   // that object has no fields
+	coded   bool   // the Op of its Input is a number
 	failure string // the error in that Output as JSON, if its meaning is unknown
 }
 
