@@ -34,7 +34,17 @@ func Specifications() []Specification {
 	}
 }
 
-var ownSpecifications = sync.OnceValue(Specifications)
+// builtIns holds the result of Specifications. An initializer, such as sync.OnceValue, would link their code into every
+// program that imports this package.
+var builtIns struct {
+	once sync.Once
+	all  []Specification
+}
+
+func ownSpecifications() []Specification {
+	builtIns.once.Do(func() { builtIns.all = Specifications() })
+	return builtIns.all
+}
 
 // Holder is the state of a register.
 type Holder struct{ Value Value }
