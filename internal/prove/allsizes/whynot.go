@@ -27,7 +27,9 @@ func WhyNot(ctx context.Context, r *Result, err error) string {
 	}
 	for _, status := range []Status{Refuted, Unknown} {
 		for _, o := range r.Obligations {
-			if o.Status == Refuted {
+			if o.Status == Refuted && o.Kind == Initial {
+				return "the solver refutes that " + o.Statement()
+			} else if o.Status == Refuted {
 				return "the solver refutes that " + o.Statement() + ", possibly from an unreachable state"
 			} else if o.Status == status && r.Consistent != Refuted {
 				return "the solver did not decide whether " + o.Statement()
