@@ -89,7 +89,7 @@ func amend(spec *ir.Spec, cfg *source.File, opts Options) (*source.File, error) 
 			return nil, err
 		}
 	}
-	return config.Amend(cfg, opts.Questions, func(name string) bool { return spec.Names[name] != nil })
+	return config.Amend(cfg, opts.Questions, spec)
 }
 
 // configError is an error that arises once the modules have been read.

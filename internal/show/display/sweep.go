@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -217,6 +218,13 @@ func (t *SweepTable) within(s, o *Swept) bool {
 	for k := range t.entry.Params {
 		p := &t.entry.Params[k]
 		a, b, number := s.Values[p.Name], o.Values[p.Name], p.Choices == nil && !p.Switch
+		if p.Choices != nil { // as the constants of a module are
+			x, errX := strconv.Atoi(p.Choices[a])
+			y, errY := strconv.Atoi(p.Choices[b])
+			if errX == nil && errY == nil && x != y {
+				a, b, number = x, y, true
+			}
+		}
 		if a > b || a != b && !number {
 			return false
 		}

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/tla/ir"
 )
 
 // definitionMark starts a comment that holds a definition, for an expression that was given as a flag.
@@ -19,6 +21,8 @@ const GoalStem = "_Goal"
 var (
 	embedded   = regexp.MustCompile(`(?ms)^-{4,}[ \t]*CONFIG\b[^\n]*\n(.*?)(?:^={4,}|\z)`)
 	identifier = regexp.MustCompile(`^[\w!]+$`)
+	bullet     = regexp.MustCompile(`(^|[:(]|=>|==|\b(IN|THEN|ELSE))\s*(/\\|\\/|∧|∨)`)
+	lineBreak  = regexp.MustCompile(`\r\n?|\n`)
 )
 
 // blank replaces a part of a text with spaces, and keeps its lines.
@@ -45,33 +49,101 @@ func Embedded(text string) (config string, found bool) {
 func Definitions(text string) (all string) {
 	for line := range strings.Lines(text) {
 		if definition, ok := strings.CutPrefix(line, definitionMark); ok {
-			all += strings.TrimSpace(definition) + "\n"
+			all += strings.TrimRight(definition, " \r\n") + "\n"
 		}
 	}
 	return all
 }
 
+// defining returns the comment that defines a name. It keeps the lines and columns of the expression, which give
+// meaning to bulleted lists and comments.
+func defining(name, expression string) (string, error) {
+	lines := lineBreak.Split(strings.TrimRight(expression, " \t\r\n"), -1)
+	if len(lines) == 1 {
+		return definitionMark + name + " == " + strings.TrimSpace(expression) + "\n", nil
+	}
+	// In a script, the first line follows the flag, so its bullets are not in the columns in which they appear to be.
+	atMargin := func(line string) bool { return line != "" && line[0] != ' ' && line[0] != '\t' }
+	if bullet.MatchString(lines[0]) && !slices.ContainsFunc(lines[1:], atMargin) {
+		return "", fmt.Errorf("the columns of the list that begins with %q are ambiguous; "+
+			"start the expression with a line break", strings.TrimSpace(lines[0]))
+	}
+	return definitionMark + name + " ==\n" + definitionMark + strings.Join(lines, "\n"+definitionMark) + "\n", nil
+}
+
+// assignments returns the values that flags give to constants, and the constants in the order of the flags.
+// The last value of each counts.
+func assignments(spec *ir.Spec, flags []string) (names []string, values map[string]string, err error) {
+	values = map[string]string{}
+	for _, given := range flags {
+		constant, value, ok := strings.Cut(given, "=")
+		if constant = strings.TrimSpace(constant); !ok || !identifier.MatchString(constant) || value == "" {
+			return nil, nil, fmt.Errorf("invalid constant %q: expected NAME=VALUE, such as N=3 or 'Nodes={a, b}'", given)
+		}
+		if spec.Names[constant] == nil {
+			return nil, nil, fmt.Errorf("invalid constant %q: the module has no constant %s", given, constant)
+		}
+		if values[constant] == "" {
+			names = append(names, constant)
+		}
+		values[constant] = value
+	}
+	return names, values, nil
+}
+
+// hasValue reports whether a word in a flag stands for a value of the module, and so is not a model value.
+func (c *Config) hasValue(spec *ir.Spec, flags map[string]string, word Name) bool {
+	d := spec.Names[word.Text]
+	if d == nil {
+		return word.Text == "BOOLEAN" || word.Text == "STRING"
+	}
+	if value, ok := flags[word.Text]; ok {
+		return strings.TrimSpace(value) != word.Text
+	}
+	itself := func(b Binding) bool { return b.Name.Text == word.Text && b.Text == word.Text }
+	return !slices.ContainsFunc(c.Constants, itself) && len(d.Params) == 0 && !isUnboundedChoice(d.Body) &&
+		new(ir.Analysis).Def(d).Level == ir.ConstantLevel
+}
+
+// isLiteral reports whether a value can be written in a configuration, and means the same there as in the module.
+func (c *Config) isLiteral(spec *ir.Spec, flags map[string]string, value string) bool {
+	one, err := Parse(&source.File{Text: "CONSTANT c = " + value})
+	if err != nil || len(one.Constants) != 1 || len(one.statements) != 1 {
+		return false
+	}
+	words, err := tokens(&source.File{Text: value})
+	return err == nil && !slices.ContainsFunc(words, func(word Name) bool { return c.hasValue(spec, flags, word) })
+}
+
 // Amend returns a configuration with the statements that flags ask for. They replace those that contradict them.
-// If none selects the behaviours, defined tells whether the module has the usual names for that.
-func Amend(file *source.File, q tlafiles.Questions, defined func(name string) bool) (*source.File, error) {
+// If none selects the behaviours, the usual names do so, provided that the module has them.
+func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File, error) {
 	c, err := Parse(file)
+	if err != nil {
+		return nil, err
+	}
+	constants, values, err := assignments(spec, q.Constants)
 	if err != nil {
 		return nil, err
 	}
 	text := file.Text
 	var more strings.Builder
-	name := func(stem string, n int, expression string) string {
-		if expression = strings.Join(strings.Fields(expression), " "); identifier.MatchString(expression) &&
-			expression != "TRUE" && expression != "FALSE" {
-			return expression
-		}
-		fmt.Fprintf(&more, "%s%s%d == %s\n", definitionMark, stem, n+1, expression)
-		return fmt.Sprint(stem, n+1)
+	var invalid error
+	defined := func(name string) bool { return spec.Names[name] != nil }
+	define := func(stem string, n int, expression string) string {
+		name := fmt.Sprint(stem, n+1)
+		comment, err := defining(name, expression)
+		invalid = cmp.Or(invalid, err)
+		more.WriteString(comment)
+		return name
 	}
 	list := func(keyword, stem string, expressions []string) {
 		for k, e := range expressions {
-			n := name(stem, k, e)
-			fmt.Fprintf(&more, "%s %s\n", keyword, n)
+			name := strings.TrimSpace(e)
+			if !identifier.MatchString(name) || name == "TRUE" || name == "FALSE" {
+				name = define(stem, k, e)
+			}
+			fmt.Fprintf(&more, "%s %s\n", keyword, name)
 		}
 	}
 	drop := func(keywords ...string) {
@@ -80,24 +152,17 @@ func Amend(file *source.File, q tlafiles.Questions, defined func(name string) bo
 			text = blank(text, at.Start, at.End)
 		}
 	}
-	for k, given := range q.Constants {
-		constant, value, ok := strings.Cut(given, "=")
-		if constant = strings.TrimSpace(constant); !ok || !identifier.MatchString(constant) || value == "" {
-			return nil, fmt.Errorf("invalid constant %q: expected NAME=VALUE, such as N=3 or 'Nodes={a, b}'", given)
-		}
-		if !defined(constant) {
-			return nil, fmt.Errorf("invalid constant %q: the module has no constant %s", given, constant)
-		}
+	for k, constant := range constants {
 		for _, b := range c.Constants {
 			if b.Name.Text == constant && b.Module.Text == "" {
 				text = blank(text, b.At.Start, b.At.End)
 			}
 		}
-		line := "CONSTANT " + constant + " = " + strings.Join(strings.Fields(value), " ")
-		if one, err := Parse(&source.File{Text: line}); err != nil || len(one.Constants) != 1 || len(one.statements) != 1 {
-			line = "CONSTANT " + constant + " <- " + name("_Constant", k, "("+value+")")
+		binding := " = " + strings.TrimSpace(values[constant])
+		if !c.isLiteral(spec, values, values[constant]) {
+			binding = " <- " + define("_Constant", k, values[constant])
 		}
-		more.WriteString(line + "\n")
+		more.WriteString("CONSTANT " + constant + binding + "\n")
 	}
 	unselected := c.Specification.Text+c.Init.Text+c.Next.Text+q.Spec+q.Init+q.Next == ""
 	switch {
@@ -113,6 +178,9 @@ func Amend(file *source.File, q tlafiles.Questions, defined func(name string) bo
 	list("PROPERTY", "_Property", q.Properties)
 	list("CONSTRAINT", "_Constraint", q.Constraints)
 	list("_POSSIBLE", GoalStem, q.Reach)
+	if invalid != nil {
+		return nil, invalid
+	}
 	if q.NoDeadlock || len(q.Reach) > 0 && file.Text == "" {
 		drop("CHECK_DEADLOCK")
 		more.WriteString("CHECK_DEADLOCK FALSE\n")

@@ -1,0 +1,44 @@
+package dropin_test
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestFlagsKeepTheirMeaning(t *testing.T) {
+	inCopy(t)
+	write(t, "M.tla", module("CONSTANTS N, S\nSpec == Ring\nMost == 3\nNone == CHOOSE v : v \\notin S"))
+	for _, c := range []struct {
+		flags  string // separated by semicolons
+		status int
+		want   string
+	}{
+		{"--invariant;/\\ x >= 0 \\* a comment\n/\\ x < 2", 12, "x < 2 is false"},
+		{"--invariant;/\\ x = 7 => y = 7\r\n/\\ x < 2", 12, "x < 2 is false"},
+		{"--invariant;\n  /\\ \\/ x >= 0\n     \\/ x = 9\n  /\\ x < 2\n", 12, "x < 2 is false"},
+		{"--invariant;/\\ x = 7 => y = 7\n      /\\ x < 2", 2, "start the expression with a line break"},
+		{`--const;S={"a  b"};--invariant;"a b" \notin S`, 0, "HOLDS"},
+		{`--invariant;"a  b" = "a b"`, 12, "VIOLATED"},
+		{"--const;N=Most;--invariant;N = 3", 0, "HOLDS"},
+		{`--const;S={N, Most};--invariant;S = {1, 3}`, 0, "HOLDS"},
+		{`--const;S=BOOLEAN;--invariant;TRUE \in S`, 0, "HOLDS"},
+		{`--const;S={Most, a}`, 2, "unknown name a"},
+		{`--const;N=N;--const;S={N, Up, None, a};--invariant;N \in S`, 0, "S = {N, Up, None, a}"},
+		{"--const;N=Most+1;--const;N=2;--invariant;N = 2", 0, "HOLDS"},
+	} {
+		status, output := run(t, strings.Split("M.tla;--const;N=1;--const;S={};"+c.flags, ";")...)
+		if status != c.status || !strings.Contains(output, c.want) {
+			t.Errorf("%q: got status %d, want %d and %q in:\n%s", c.flags, status, c.status, c.want, output)
+		}
+	}
+}
+
+func TestSweepComparesNumbers(t *testing.T) {
+	inCopy(t)
+	write(t, "M.tla", module("CONSTANT N\nSpec == Ring"))
+	_, output := run(t, "sweep", "M.tla", "--const", "N=10,2..5", "--invariant", "x < N")
+	want := "\nsmallest failing: N = 2: _Invariant1 is violated\nlargest passing: N = 10\n"
+	if !strings.HasSuffix(output, want) {
+		t.Errorf("want %q at the end of:\n%s", want, output)
+	}
+}
