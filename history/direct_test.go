@@ -263,6 +263,7 @@ func TestPorcupineOperations(t *testing.T) {
 	const coded = "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name"
 	bare := strings.NewReplacer(`"Output":{}`, `"Output":null`).Replace
 	const put, get = `"Op":"Put","Value":"a"`, `"Op":0,"Value":""`
+	const five, remove = `"Op":"put","Value":5`, `"Op":"delete"`
 	expectOutcomes(t, Linearizable, [][2]string{
 		{op(get, 30, `"Value":"a"`, 40) + op(put, 10, "", 20), "holds"},
 		{op(put, 10, "", 20) + op(get, 30, `"Value":""`, 40), "violated"},
@@ -303,6 +304,20 @@ func TestPorcupineOperations(t *testing.T) {
 		{strings.Replace(op(get, 1, "", 2), "{}", `""`, 1) + op(put, 10, "", 20) + bare(op(get, 30, "", 40)),
 			"holds; operations whose Output is null count as having no response: 1"},
 		{op(`"Op":"add","Value":1`, 10, `"Value":7`, 20), "line 1: the add returns 7, which cannot be checked"},
+		{op(put, 10, `"Err":"Success"`, 20) + op(get, 30, `"Value":"","Err":"ErrNone"`, 40), "violated"},
+		{op(put, 10, `"Err":"timeout"`, 20) + op(put, 30, `"Err":"done"`, 40) + op(get, 50, `"Value":"a"`, 60),
+			`holds; operations with an unknown error, such as "done" or "timeout", count as having no response: 2`},
+		{op(put, 10, "", 20) + op(put+`,"Version":1`, 30, "", 40), "line 1: the put has no Version in its Input"},
+		{op(put, 10, "", 20) + op(put, 30, `"Err":"ErrVersion"`, 40), "line 1: the put has no Version in its Input"},
+		{op(`"Op":"read","Version":0`, 10, `"Version":0`, 20) + op(`"Op":"write","Version":1`, 30, "", 40),
+			"the operations have a Version, unlike specification kv"},
+		{op(get, 10, `"Value":0`, 20) + op(five, 30, "", 40) + op(get, 50, `"Value":5,"Found":true`, 60), "holds"},
+		{op(five, 10, "", 20) + op(get, 30, `"Value":0`, 40) + op(get, 50, `"Value":5,"Found":true`, 60), "violated"},
+		{op(five, 10, "", 20) + op(remove, 30, "", 40) + op(get, 50, `"Value":0`, 60), "line 3: the get returns 0"},
+		{op(remove, 30, "", 40) + op(get, 50, `"Value":0,"Found":true`, 60), "violated"},
+		{op(remove, 10, "", 20) + op(`"Op":"put","Value":0`, 30, "", 40) + op(get, 50, `"Value":0`, 60), "holds"},
+		{op(remove, 10, `"Found":true`, 20), "holds; whether an update such as delete found its key is not checked"},
+		{op(put, 10, `"Version":3`, 20), "holds; the Version in the Output of a put is not checked"},
 		{op(`"Op":7`, 10, "", 20), "line 1: unsupported Input"},
 		{op(put, 10, "", 20) + done("read", "nil", "1"), "line 2: an event among Porcupine's operations"},
 	})

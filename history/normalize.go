@@ -11,6 +11,11 @@ import (
 // normalize returns a copy of the operations in the form that the specification expects: independent keys are
 // separated from values, reads have no input, and drains are expanded.
 func (s *Specification) normalize(operations []Operation) (_ []Operation, err error) {
+	if slices.ContainsFunc(operations, func(o Operation) bool { return o.versioned }) {
+		if name := s.builtIn(); name != "" && name != "versions" {
+			return nil, fmt.Errorf("the operations have a Version, unlike specification %s; use --spec versions", s.Name)
+		}
+	}
 	inputless := s.inputless()
 	if s.PerKey || hasIndependentKeys(operations, inputless, s.builtIn() != "") {
 		if operations, err = PerKey(operations); err != nil {

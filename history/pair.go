@@ -116,6 +116,7 @@ func (p *pairing) invoke(e *event, call string, o Operation) (err error) {
 		return errors.New("event has no process field, which is required because transactions overlap")
 	}
 	o.Return, o.transaction, o.final, o.whole = Never, p.transactions[e.F], e.final, e.whole
+	o.versioned = e.versioned
 	p.rest.observe(e, len(p.operations))
 	if !o.transaction {
 		o.Steps = []Step{{Name: e.F, Input: encode(e.Value)}}

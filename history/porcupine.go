@@ -87,12 +87,13 @@ func checkCode(code any, name string, input, output any) error {
 var (
 	errorName  = regexp.MustCompile(`^Err[A-Z]\w*$`)
 	missingKey = regexp.MustCompile(`(?i)^(err_?)?(no.?(such.)?key|(key.?)?not.?found|key does not exist)$`)
+	noError    = regexp.MustCompile(`(?i)^((err_?)?(ok|none|nil|success)|<nil>|no.?err(or)?)$`)
 )
 
 // isSuccess reports whether the error of an operation says that there was none.
 func isSuccess(failure any) bool {
 	text, _ := failure.(string)
-	return isZero(failure) || failure == false || slices.Contains([]string{"ok", "<nil>"}, strings.ToLower(text))
+	return isZero(failure) || failure == false || noError.MatchString(text)
 }
 
 // isNever reports whether a time is as large as those that programs write for an operation that did not return.
@@ -128,8 +129,9 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	}
 	version, versioned := in.take("version"), out.take("version")
 	if version != nil {
-		call.Value = []any{call.Value, version}
+		call.Value, call.versioned, response.versioned = []any{call.Value, version}, true, true
 	}
+	response.stamped = !isZero(versioned)
 	failure := out.take("err", "error")
 	if text, _ := response.Value.(string); out == nil && errorName.MatchString(text) {
 		failure, response.Value = text, nil
@@ -145,8 +147,12 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 		response.Value = []any{response.Value, cmp.Or(versioned, any(json.Number("0")))}
 	}
 	// For a cas, the field might say whether it took effect. It is left over, and so is an error.
-	if name != "cas" && out.take("exists", "found") == false && (readNames[name] || name == "dequeue") {
-		response.Value = nil
+	if name != "cas" {
+		found := out.take("exists", "found")
+		response.found = found == true
+		if found == false && observes(name) {
+			response.Value = nil
+		}
 	}
 	switch {
 	case isSuccess(failure) || failure == "ErrNoKey" && readNames[name]:
@@ -171,6 +177,9 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 		in.rejectRest("Input", "Op, Key, Value and Version"), out.rejectRest("Output", "Value, Version and Err"))
 }
 
+// observes reports whether an operation returns a value that may be missing.
+func observes(name string) bool { return readNames[name] || name == "dequeue" }
+
 // resultless are the operations for which no built-in specification has a result.
 var resultless = []string{"put", "write", "w", "append", "delete", "add", "remove", "enqueue"}
 
@@ -191,6 +200,9 @@ func reviewReads(events []event) (notes []string, err error) {
 	return notes, err
 }
 
+// maxFailuresShown is the number of different unknown errors that a note quotes.
+const maxFailuresShown = 5
+
 // reviewOutputs finds the operations of Porcupine that lack a response: their Output is null, where that of others with
 // the same name is an object or "". The notes say what the verdict assumes.
 func reviewOutputs(events []event) (notes []string, err error) {
@@ -199,11 +211,14 @@ func reviewOutputs(events []event) (notes []string, err error) {
 		e := &events[k]
 		boxed[e.F] = boxed[e.F] || e.boxed || e.whole && e.Type == "ok" && readNames[e.F] && e.Value == ""
 	}
-	var missing, failed []*event
+	var missing []*event
+	failures := map[string]bool{}
+	failed := 0
 	for k := range events {
 		switch e := &events[k]; {
 		case e.failure != "":
-			failed = append(failed, e)
+			failures[fmt.Sprintf("%.60s", e.failure)] = true
+			failed++
 		case !e.whole || e.Type != "ok":
 		case e.Value == nil && !e.boxed && boxed[e.F]:
 			e.Type, missing = "info", append(missing, e)
@@ -216,15 +231,16 @@ func reviewOutputs(events []event) (notes []string, err error) {
 	if missing != nil {
 		notes = append(notes, fmt.Sprintf("operations whose Output is null count as having no response: %d", len(missing)))
 	}
-	if failed != nil {
-		const text = "operations with an unknown error, such as %.60s, count as having no response: %d"
-		notes = append(notes, fmt.Sprintf(text, failed[0].failure, len(failed)))
+	if failed > 0 {
+		const text = "operations with an unknown error, such as %s, count as having no response: %d"
+		shown := slices.Sorted(maps.Keys(failures))[:min(len(failures), maxFailuresShown)]
+		notes = append(notes, fmt.Sprintf(text, strings.Join(shown, " or "), failed))
 	}
 	if slices.ContainsFunc(events, func(e event) bool { return e.coded && !readNames[e.F] }) {
 		notes = append(notes, "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name")
 	}
 	unread, err := reviewReads(events)
-	return append(notes, unread...), err
+	return slices.Concat(notes, unread, uncheckedFields(events)), cmp.Or(err, reviewVersions(events), reviewZeros(events))
 }
 
 // arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.

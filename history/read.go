@@ -123,6 +123,10 @@ type event struct {
 	nanos int64  // its time, if it has an index and an integer time as Jepsen's events do; otherwise at most 0
 	whole bool   // it is half of an operation that the file has as one map
 
+	versioned bool // its Input has a Version
+	stamped   bool // its Output has a Version other than 0
+	found     bool // the Found or Exists of its Output is true
+
 	boxed   bool   // it is the response of such an operation, and its Output is an object
 	bare    bool   // that object has no fields
 	coded   bool   // the Op of its Input is a number

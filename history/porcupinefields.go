@@ -1,0 +1,61 @@
+package history
+
+import (
+	"fmt"
+	"slices"
+)
+
+// reviewVersions returns an error if only some of Porcupine's operations have a Version, as with omitempty.
+func reviewVersions(events []event) error {
+	some := slices.ContainsFunc(events, func(e event) bool {
+		return e.versioned || e.whole && e.F == "put" && e.Type == refused
+	})
+	if k := slices.IndexFunc(events, func(e event) bool { return e.whole && !e.versioned }); some && k >= 0 {
+		const text = "line %d: the %s has no Version in its Input; write one in every operation, even if it is 0"
+		return fmt.Errorf(text, events[k].line, events[k].F)
+	}
+	return nil
+}
+
+// reviewZeros finds the 0 that Go writes for a missing number. It is nil where an omitted Found says so. With deletes
+// and nothing that marks a missing key it is an error, since no initial value could explain it.
+func reviewZeros(events []event) error {
+	marked := slices.ContainsFunc(events, func(e event) bool { return observes(e.F) && e.found })
+	var deletes, explained bool
+	var first *event
+	for k := range events {
+		e := &events[k]
+		if !e.whole {
+			continue
+		}
+		switch zero := string(encode(e.Value)) == "0"; {
+		case e.F == "delete":
+			deletes = true
+		case !observes(e.F):
+			explained = explained || e.Type == "invoke" && zero || !slices.Contains([]string{"put", "write", "w"}, e.F)
+		case e.Type != "ok":
+		case zero && marked && !e.found:
+			e.Value = nil
+		case e.Value == nil:
+			explained = true
+		case zero && first == nil:
+			first = e
+		}
+	}
+	if first == nil || !deletes || marked || explained {
+		return nil
+	}
+	const text = `line %d: the %s returns 0, which nothing writes; for a missing key, write null or "Found": false`
+	return fmt.Errorf(text, first.line, first.F)
+}
+
+// uncheckedFields returns notes about the fields of Porcupine's outputs that are accepted but play no part in the check.
+func uncheckedFields(events []event) (notes []string) {
+	if k := slices.IndexFunc(events, func(e event) bool { return e.found && !observes(e.F) }); k >= 0 {
+		notes = append(notes, fmt.Sprintf("whether an update such as %s found its key is not checked", events[k].F))
+	}
+	if k := slices.IndexFunc(events, func(e event) bool { return e.stamped && !(e.versioned && readNames[e.F]) }); k >= 0 {
+		notes = append(notes, fmt.Sprintf("the Version in the Output of a %s is not checked", events[k].F))
+	}
+	return notes
+}
