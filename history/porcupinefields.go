@@ -49,7 +49,7 @@ func reviewZeros(events []event) error {
 	return fmt.Errorf(text, first.line, first.F)
 }
 
-// uncheckedFields returns notes about the fields of Porcupine's outputs that are accepted but play no part in the check.
+// uncheckedFields returns notes about the fields of Porcupine's outputs that are accepted but not checked.
 func uncheckedFields(events []event) (notes []string) {
 	if k := slices.IndexFunc(events, func(e event) bool { return e.found && !observes(e.F) }); k >= 0 {
 		notes = append(notes, fmt.Sprintf("whether an update such as %s found its key is not checked", events[k].F))
