@@ -67,6 +67,9 @@ func isPorcupine(v any) bool {
 // porcupineCodes are the operations of the key-value model in Porcupine's tests and in MIT's labs.
 var porcupineCodes = map[string]string{"0": "get", "1": "put", "2": "append"}
 
+// redisNames are other names of operations.
+var redisNames = map[string]string{"set": "put", "del": "delete"}
+
 // checkCode returns an error if the values of an operation show that the program numbers its operations differently.
 func checkCode(code any, name string, input, output any) error {
 	var misfit string
@@ -111,6 +114,7 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	if name = cmp.Or(strings.ToLower(name), porcupineCodes[fmt.Sprint(op)]); name == "" {
 		return nil, errors.New("unsupported Input; expected an object whose Op is a name, or 0 (get), 1 (put) or 2 (append)")
 	}
+	name = cmp.Or(redisNames[name], name)
 	call := event{
 		Process: client, Type: "invoke", F: name, Key: in.take("key"),
 		Value: in.take("value", "val"), Call: n, line: line, time: number(start), whole: true,
@@ -240,7 +244,8 @@ func reviewOutputs(events []event) (notes []string, err error) {
 		notes = append(notes, "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name")
 	}
 	unread, err := reviewReads(events)
-	return slices.Concat(notes, unread, uncheckedFields(events)), cmp.Or(err, reviewVersions(events), reviewZeros(events))
+	err = cmp.Or(err, reviewVersions(events), reviewZeros(events), reviewErrorValues(events))
+	return slices.Concat(notes, unread, uncheckedFields(events)), err
 }
 
 // arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.

@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 )
 
@@ -58,4 +59,27 @@ func uncheckedFields(events []event) (notes []string) {
 		notes = append(notes, fmt.Sprintf("the Version in the Output of a %s is not checked", events[k].F))
 	}
 	return notes
+}
+
+var errorWords = regexp.MustCompile(
+	`(?i)time.?d?.?out|deadline|error|^err\b|fail|unknown|unavailable|not.?(found|leader)`)
+
+// reviewErrorValues finds a read that returns what looks like an error, if no such value was written.
+func reviewErrorValues(events []event) error {
+	written := func(e event) bool {
+		text, _ := e.Value.(string)
+		return e.Type == "invoke" && errorWords.MatchString(text)
+	}
+	for k := range events {
+		e := &events[k]
+		if text, _ := e.Value.(string); !e.whole || e.Type != "ok" || !observes(e.F) || !errorWords.MatchString(text) {
+			continue
+		}
+		if slices.ContainsFunc(events, written) {
+			return nil
+		}
+		return fmt.Errorf("line %d: the %s returns %.60s, which nobody wrote; if that is an error, write it in Err",
+			e.line, e.F, encode(e.Value))
+	}
+	return nil
 }
