@@ -105,6 +105,14 @@ func (c *Config) hasValue(spec *ir.Spec, flags map[string]string, word Name) boo
 		new(ir.Analysis).Def(d).Level == ir.ConstantLevel
 }
 
+// replaces reports whether a flag puts one operator in place of another, and neither is a constant value.
+func replaces(spec *ir.Spec, name, by string) bool {
+	varies := func(d *ir.Def) bool {
+		return d != nil && (len(d.Params) > 0 || new(ir.Analysis).Def(d).Level != ir.ConstantLevel)
+	}
+	return name != by && varies(spec.Names[name]) && varies(spec.Names[by])
+}
+
 // isLiteral reports whether a value can be written in a configuration, and means the same there as in the module.
 func (c *Config) isLiteral(spec *ir.Spec, flags map[string]string, value string) bool {
 	one, err := Parse(&source.File{Text: "CONSTANT c = " + value})
@@ -159,7 +167,9 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 			}
 		}
 		binding := " = " + strings.TrimSpace(values[constant])
-		if !c.isLiteral(spec, values, values[constant]) {
+		if by := strings.TrimSpace(values[constant]); replaces(spec, constant, by) {
+			binding = " <- " + by
+		} else if !c.isLiteral(spec, values, values[constant]) {
 			binding = " <- " + define("_Constant", k, values[constant])
 		}
 		more.WriteString("CONSTANT " + constant + binding + "\n")
@@ -181,6 +191,8 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 	if invalid != nil {
 		return nil, invalid
 	}
+	asked := strings.Join(slices.Concat(q.Invariants, q.Properties, q.Constraints, q.Reach), "\n")
+	drop(c.unsuited(spec, values, asked)...)
 	if q.NoDeadlock || len(q.Reach) > 0 && file.Text == "" {
 		drop("CHECK_DEADLOCK")
 		more.WriteString("CHECK_DEADLOCK FALSE\n")
