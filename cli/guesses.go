@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"os"
 	"slices"
 	"strings"
 
@@ -37,7 +38,7 @@ var intents = []intent{
 	{"inductive induction", "check an inductive invariant", "induct MODEL"},
 	{"mermaid", "get a Mermaid diagram", "export MODEL BUG --format mermaid"},
 	{"plantuml uml", "get a PlantUML diagram", "export MODEL BUG --format plantuml"},
-	{"itf convert save", "save a counterexample", "export MODEL BUG --format itf"},
+	{"itf convert save trace dump", "save a counterexample", "export MODEL BUG --format itf"},
 	{
 		"partition partitions split drop loss lossy lose delay reorder duplicate network kill",
 		"choose the faults yourself (a check tries all that the model allows)", "explore MODEL --web",
@@ -87,6 +88,35 @@ func (a *app) taskHint(root *cobra.Command, word string, e *catalog.Entry) strin
 		}
 	}
 	return strings.Join(hints, "; ")
+}
+
+// compoundHint is taskHint for the last word that names a task in a flag such as --list-bugs or --drop-messages.
+func (a *app) compoundHint(root *cobra.Command, name string, e *catalog.Entry) string {
+	words := strings.Split(name, "-")
+	if slices.Contains([]string{"no", "max", "min", "skip", "ignore", "allow", "disable"}, words[0]) {
+		return "" // these limit a task instead of asking for it
+	}
+	for _, word := range slices.Backward(words) {
+		if hint := a.taskHint(root, word, e); hint != "" {
+			return hint
+		}
+	}
+	return ""
+}
+
+// packageHint names the commands that take Go packages, if word is a pattern of packages or a directory.
+func (a *app) packageHint(word string, commands []string) string {
+	if info, err := os.Stat(word); !strings.HasSuffix(word, "/...") && (err != nil || !info.IsDir()) {
+		return ""
+	}
+	var hints []string
+	if slices.Contains(commands, "sim") {
+		hints = append(hints, "to run its Go tests under many schedules, run: "+a.suggest("sim", word))
+	}
+	if slices.Contains(commands, "lab") {
+		hints = append(hints, "to test a course lab, run: "+a.suggest("lab", strings.TrimSuffix(word, "/...")))
+	}
+	return strings.Join(append(hints, `to check a model of your own, use "go run"`), "; ")
 }
 
 // canRun reports whether the program has the optional parts that the line of an intent needs.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -74,6 +75,9 @@ func (a *app) unknownModel(what, word string, commands []string) error {
 	}
 	if hint := didYouMean(word, append(a.names(""), commands...)); hint != "" {
 		return usagef("unknown %s %q%s", what, word, hint)
+	}
+	if hint := a.packageHint(word, commands); hint != "" {
+		return usagef("unknown %s %q; %s", what, word, hint)
 	}
 	var related []string
 	for _, e := range a.entries {
@@ -154,6 +158,7 @@ var flagSynonyms = map[string]string{
 	"parallel": "workers", "steps": "max-depth", "max-steps": "max-depth", "limit": "max-states", "silent": "quiet",
 	"check": "property", "inv": "property", "failures": "crashes", "restarts": "crashes", "entries": "log",
 	"dfs": "order", "bfs": "order", "format": "json", "cluster-size": nodesFlag, "num-nodes": nodesFlag,
+	"part": "tests", "run": "tests",
 }
 
 // tlcFlags advises users of a TLA+ module on flags of TLC, and of Go models, that have no namesake.
@@ -206,6 +211,11 @@ func (a *app) flagError(c *cobra.Command, err error) error {
 	case e != nil && c.Flags().Lookup(name) == nil && (verbNamed(name) != nil || name == "list"):
 		return usagef("unknown flag %s%s; did you mean: %s", dashes, name, a.suggest(name)+" "+a.selector(e))
 	}
+	for _, owner := range []string{"format", "bug"} { // a value in place of its flag, as in --mermaid
+		if f := c.Flags().Lookup(owner); f != nil && e != nil && f.Value.Set(name) == nil {
+			return usagef("unknown flag %s%s; did you mean --%s %[2]s?", dashes, name, owner)
+		}
+	}
 	if exact := c.Flags().Lookup(name) != nil || c.Flags().Lookup(flagSynonyms[name]) != nil; !exact && e != nil {
 		if hint := a.taskHint(c.Root(), name, e); hint != "" {
 			return usagef("unknown flag %s%s; %s", dashes, name, hint)
@@ -215,7 +225,12 @@ func (a *app) flagError(c *cobra.Command, err error) error {
 				a.taskHint(c.Root(), "pdf", e))
 		}
 	}
-	return usagef("unknown flag %s%s; %s", dashes, name, flagHint(c, name))
+	hint := flagHint(c, name)
+	if hint == "" && e != nil {
+		hint = a.compoundHint(c.Root(), name, e)
+	}
+	hint = cmp.Or(hint, "to see the flags, run: "+c.CommandPath()+" --help")
+	return usagef("unknown flag %s%s; %s", dashes, name, hint)
 }
 
 // singleDashFlag returns the name of the flag with one dash that ends in rest. pflag reads such a flag as a list of
@@ -231,6 +246,7 @@ func (a *app) singleDashFlag(rest string) string {
 	return name
 }
 
+// flagHint names the flag of c that name most likely stands for, or returns "".
 func flagHint(c *cobra.Command, name string) string {
 	var names []string
 	c.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
@@ -239,7 +255,7 @@ func flagHint(c *cobra.Command, name string) string {
 			return "did you mean --" + guess + "?"
 		}
 	}
-	return "to see the flags, run: " + c.CommandPath() + " --help"
+	return ""
 }
 
 func noNodesError(e *catalog.Entry) error {
