@@ -6,6 +6,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/version"
 	"io/fs"
 	"os"
 	"path"
@@ -293,6 +294,10 @@ func (f *sourceFile) member(n *ast.SelectorExpr, i *ast.ImportSpec, called bool)
 		}
 		return false, nil
 	}
+	if from == "math/rand" && f.usesGenerator(n.Sel.Name) {
+		f.replace(n, "mcheckworld.Random()."+n.Sel.Name)
+		return true, nil
+	}
 	base := path.Base(from)
 	name := strings.ToUpper(base[:1]) + base[1:] + n.Sel.Name
 	if from == "syscall" && (n.Sel.Name == "Getpid" || n.Sel.Name == "Exit") {
@@ -312,6 +317,13 @@ func (f *sourceFile) member(n *ast.SelectorExpr, i *ast.ImportSpec, called bool)
 	}
 	f.replace(n, fmt.Sprintf("mcheckworld.Unsupported(%q, %s)", what, use))
 	return false, nil
+}
+
+var drawing = regexp.MustCompile(`^((Int|Uint|\w*Float)\d*n?|Perm|Shuffle|Read)$`)
+
+// usesGenerator reports whether a member of math/rand uses the global generator. Seed does nothing from Go 1.24 on.
+func (t *Target) usesGenerator(member string) bool {
+	return drawing.MatchString(member) || member == "Seed" && version.Compare("go"+t.layout.mod.Go, "go1.24") < 0
 }
 
 // classifyKeys decides which keys of a literal of some type are variables, and which are fields. The parser cannot.

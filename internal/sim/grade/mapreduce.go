@@ -204,12 +204,14 @@ const fatalError = "fatal error"
 func (s *submission) lastWords(exit testproc.Exit) (r mrlab.Report, err error) {
 	message, rest, crashed := testproc.Crash(exit.Stderr)
 	if exit.Stuck {
+		still := fmt.Sprintf("simulated time has not advanced for %v", jobPatience)
 		for _, g := range testproc.Goroutines(exit.Stderr) {
 			if site := s.siteIn(g.Traceback); g.Busy() && site != "" {
-				return r, fmt.Errorf("simulated time cannot advance, because a goroutine at %s never blocks", firstLine(site))
+				return r, fmt.Errorf("%s: a goroutine at %s never blocks, or the machine is overloaded",
+					still, firstLine(site))
 			}
 		}
-		return r, errors.New("simulated time does not advance")
+		return r, errors.New(still)
 	}
 	if all := testproc.Goroutines(rest); len(all) > 0 &&
 		(strings.HasPrefix(message, "fatal error: sync: ") || message == "fatal error: stack overflow") {

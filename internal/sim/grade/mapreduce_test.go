@@ -128,6 +128,12 @@ func TestMapReduce(t *testing.T) {
 		c.edit("mr/worker.go", "part, _ :=", "part, err :=", "i, t.Number))\n", "i, t.Number))\ncheck(err)\n")
 		c.expect(1, Violated, "before any worker had finished Map of")
 	})
+	run("a stalled map task gives up", false, func(c checkout) {
+		const probe = `defer time.AfterFunc(time.Second, func() { log.Fatal("too slow") }).Stop()
+			for range 40 { _, _ = os.ReadFile(fmt.Sprintf("part-%d-0", t.Number)) }`
+		c.edit("mr/worker.go", "	contents, err := os", "func() {\n"+probe+"\n}()\n	contents, err := os")
+		c.expect(50, Undecided, "no violation")
+	})
 	run("the socket is a parameter", false, func(c checkout) {
 		c.edit("mr/worker.go", "func Worker(", "func Worker(socket string, ")
 		c.edit("mr/coordinator.go", "func MakeCoordinator(", "func MakeCoordinator(socket string, ")

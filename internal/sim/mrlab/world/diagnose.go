@@ -226,11 +226,11 @@ func (w *world) unmapped(key, line string, a *attempt) *flaw {
 }
 
 // judgeEarlyReduce looks for a worker that has given up for lack of a file that an unfinished map task wrote later. The
-// output does not show that, because its task is reassigned.
+// output does not show that, because its task is reassigned. After a stall, a worker has another reason to give up.
 func (w *world) judgeEarlyReduce() *flaw {
 	for _, p := range w.processes[1:] {
 		a := p.attempt
-		if !p.failed || a == nil || a.task != "" || a.fault == p.exit || w.files[a.missing] == nil {
+		if !p.failed || a == nil || a.task != "" || a.fault != 0 || w.files[a.missing] == nil {
 			continue
 		}
 		for _, h := range w.files[a.missing].writers {

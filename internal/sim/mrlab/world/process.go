@@ -8,6 +8,7 @@ package world
 import (
 	"cmp"
 	"fmt"
+	oldrand "math/rand"
 	"math/rand/v2"
 	"os"
 	"reflect"
@@ -31,6 +32,7 @@ type process struct {
 	vars   map[any]any // its copies of the package variables, by the address of the original
 	logger *LogLogger
 	random *rand.Rand
+	global *oldrand.Rand // what the functions of math/rand use
 	loop   Loop
 
 	server, overHTTP *RpcServer
@@ -80,6 +82,7 @@ const (
 const (
 	timeout = 10 * time.Second // after which the course lets the coordinator give up on a worker
 	budget  = 1_000_000        // operations in a run
+	pulse   = 500              // operations between two signs of life
 )
 
 // present is the world of the run. Go itself initializes the lab's variables before there is one, as process outside.
@@ -142,6 +145,10 @@ func (p *process) spend(d time.Duration) {
 	if p.w.operations++; p.w.operations > budget {
 		p.w.abandoned = true
 		p.w.halt()
+	}
+	if p.w.operations >= p.w.beat+pulse { // a long silence is taken for a loop that never blocks
+		p.w.beat = p.w.operations
+		fmt.Println()
 	}
 	time.Sleep(d/2 + time.Duration(p.random.Int64N(int64(d/2)+1)))
 	p.await()
@@ -315,6 +322,15 @@ func TimeNow() time.Time {
 func TimeSince(t time.Time) time.Duration                 { return TimeNow().Sub(t) }
 func TimeUntil(t time.Time) time.Duration                 { return t.Sub(TimeNow()) }
 func TimeAfterFunc(d time.Duration, f func()) *time.Timer { return time.AfterFunc(d, Guard(f)) }
+
+// Random returns the calling process's copy of the global generator of math/rand.
+func Random() *oldrand.Rand {
+	p := current()
+	if p.global == nil {
+		p.global = oldrand.New(oldrand.NewSource(p.random.Int64()))
+	}
+	return p.global
+}
 
 func OsExit(status int) { quit(fmt.Sprintf("calls os.Exit(%d)", status), status != 0) }
 func OsGetpid() int     { return current().pid }

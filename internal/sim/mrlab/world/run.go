@@ -68,6 +68,7 @@ type world struct {
 	foreign         string           // a missing file that may exist on the author's machine
 
 	operations int
+	beat       int // operations at the last sign of life
 	halted     chan struct{}
 	abandoned  bool
 	refusal    string
