@@ -11,7 +11,10 @@ import (
 // multicast, lookups other than those of host addresses, and the listing of interfaces.
 var ErrNotSimulated = errors.New("not available in a simulation, which supports TCP, UDP and host lookups only")
 
-func notSimulated(what string) error { return fmt.Errorf("simnet: %s is %w", what, ErrNotSimulated) }
+func notSimulated(what string) error {
+	inexact.Store(true)
+	return fmt.Errorf("simnet: %s is %w", what, ErrNotSimulated)
+}
 
 // These are set in intercept_net.go, if package net has the hooks.
 var (

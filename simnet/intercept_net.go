@@ -103,6 +103,7 @@ func interceptLookup(host string) ([]net.IPAddr, bool, error) {
 	defer h.mu.Unlock()
 	ip, err := h.resolve(host)
 	if err != nil {
+		inexact.Store(true)
 		return nil, true, err
 	}
 	return []net.IPAddr{{IP: net.IP(ip.AsSlice()).To16()}}, true, nil

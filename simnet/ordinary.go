@@ -43,6 +43,9 @@ func init() {
 		return func(t *testing.T) { serveOrdinary(t, task, s, f) }
 	}
 	if bubbleID() != 0 { // the whole process is simulated
+		if date := assigned().Confirm; !date.IsZero() {
+			time.Sleep(time.Until(date))
+		}
 		current.Store(&scheduler{sites: map[*site]*visits{}})
 		setHook(atPoint)
 		exactClock(1) // the times of stalls count from here

@@ -16,6 +16,12 @@ func (r *simulation) supervise(done <-chan struct{}) {
 		now, limit := r.now(), time.Duration(r.limit.Load())
 		if r.ended.Load() {
 			limit = now + time.Hour
+		} else if now >= limit && r.sleepsForFree() {
+			limit = 2 * now
+			r.limit.Store(int64(limit))
+		} else if now >= limit && confirming() {
+			r.confirmDeadlock()
+			return
 		} else if now >= limit {
 			if r.task != nil && r.task.Plan == nil { // not while shrinking, which makes hundreds of runs
 				r.pause()
@@ -24,7 +30,11 @@ func (r *simulation) supervise(done <-chan struct{}) {
 			r.fail(ReportDeadlock, strings.Join(append(own, earlier...), "\n\n"))
 		}
 		r.checkBusyLoops()
-		next := min(now+min(max(100*time.Millisecond, now/50), 5*time.Second), limit)
+		step := max(100*time.Millisecond, now/50)
+		if !r.ordinary() || now < time.Hour {
+			step = min(step, 5*time.Second)
+		}
+		next := min(now+step, limit)
 		r.report(Report{Kind: ReportBeat, At: next})
 		select {
 		case <-done:
@@ -56,8 +66,18 @@ func realPause() (pause, stop func()) {
 // Timeout would be reached only after a long time.
 const maxBusy = 2 * time.Minute
 
+// maxBusyOrdinary is maxBusy for an ordinary test. A stress test looks like a busy loop until it ends, and this lets it
+// pass one place 60 million times.
+const maxBusyOrdinary = 50 * time.Minute
+
+func (r *simulation) ordinary() bool { return r.task != nil && r.task.Ordinary }
+
 func (r *simulation) checkBusyLoops() {
-	if !scheduled || r.ended.Load() || time.Duration(current.Load().busy.Load()) < maxBusy {
+	most := maxBusy
+	if r.ordinary() {
+		most = maxBusyOrdinary
+	}
+	if !scheduled || r.ended.Load() || time.Duration(current.Load().busy.Load()) < most {
 		return
 	}
 	time.Sleep(time.Nanosecond) // until the loops are asleep
@@ -99,7 +119,7 @@ func (r *simulation) fail(kind ReportKind, goroutines string) {
 func (r *simulation) checkLeaks() {
 	var left []string
 	waits := []time.Duration{0, time.Second, 9 * time.Second}
-	if r.task == nil || !r.task.Ordinary {
+	if !r.ordinary() {
 		waits = append(waits, 50*time.Second, 9*time.Minute)
 	}
 	for _, wait := range waits {
@@ -125,14 +145,19 @@ func (r *simulation) byOrigin(tracebacks []string) (own, earlier []string) {
 	return own, earlier
 }
 
-// otherGoroutines returns the tracebacks of the test's goroutines in the caller's bubble, except the caller.
-func otherGoroutines() (tracebacks []string) {
+// allGoroutines returns the tracebacks of the process, the caller's first.
+func allGoroutines() []string {
 	var dump []byte
 	for size := 64 << 10; len(dump) == cap(dump); size *= 4 {
 		dump = make([]byte, size)
 		dump = dump[:runtime.Stack(dump, true)]
 	}
-	all := strings.Split(strings.TrimSpace(string(dump)), "\n\n")
+	return strings.Split(strings.TrimSpace(string(dump)), "\n\n")
+}
+
+// otherGoroutines returns the tracebacks of the test's goroutines in the caller's bubble, except the caller.
+func otherGoroutines() (tracebacks []string) {
+	all := allGoroutines()
 	for _, g := range all[1:] {
 		ours := strings.Contains(g, "\ntesting/synctest.") || strings.Contains(g, "simnet.(*simulation).supervise(") ||
 			strings.Contains(g, "\ntesting.(*M).Run(")

@@ -69,6 +69,7 @@ func (p *Node) listenTCP(network, address string) (net.Listener, error) {
 		h.mu.Unlock()
 	}
 	if err != nil {
+		inexact.Store(true)
 		return nil, &net.OpError{Op: "listen", Net: network, Addr: Addr(address), Err: err}
 	}
 	return l, nil
@@ -165,6 +166,7 @@ func (p *Node) dialTCP(ctx context.Context, network, address string) (net.Conn, 
 		err = dialTimeout{}
 	}
 	if err != nil {
+		inexact.Store(true)
 		return nil, &net.OpError{Op: "dial", Net: network, Addr: Addr(address), Err: err}
 	}
 	return c, nil
@@ -301,6 +303,9 @@ func (c *tcpConn) Write(b []byte) (int, error) {
 		return 0, c.fail("write", os.ErrDeadlineExceeded)
 	}
 	n, err := c.out.write(b)
+	if confirming() && c.out.unread() > socketBuffer { // a real write might block
+		inexact.Store(true)
+	}
 	switch {
 	case err == nil:
 		return n, nil
@@ -320,6 +325,9 @@ func (c *tcpConn) Close() error {
 		return c.fail("close", net.ErrClosed)
 	}
 	c.closed = true
+	if confirming() && c.in.unread() > 0 { // a real connection would be reset
+		inexact.Store(true)
+	}
 	return c.conn.Close()
 }
 

@@ -63,6 +63,7 @@ func openUDP(local, remote *net.UDPAddr) (socket any, bound netip.AddrPort, err 
 		return nil, bound, nil
 	}
 	p.Alive()
+	inexact.Store(true) // no datagram is refused, or answered from outside
 	s := &udpSocket{tcpListener: &tcpListener{node: p, closed: make(chan struct{}), change: make(chan struct{})}}
 	host, at := "", local.AddrPort()
 	if remote != nil {

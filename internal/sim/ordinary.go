@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
@@ -98,7 +99,8 @@ const trials = 8
 var misusedSync = regexp.MustCompile(`^(?:panic|fatal error): (?:(?:close of|send on) closed channel|sync: )`)
 
 // try runs an ordinary test undisturbed. Only a test that can pass in a simulation is searched, since otherwise a
-// failure may be due to the simulated clock or network. A race or a misuse of synchronization is a fault in any case.
+// failure may be due to the simulated clock or network. A race, a misuse of synchronization or a confirmed deadlock is
+// a fault in any case.
 func (p *Program) try(ctx context.Context, name string) (Test, error) {
 	test := Test{Package: p.Name, Name: name}
 	var problem *Problem
@@ -124,13 +126,35 @@ func (p *Program) try(ctx context.Context, name string) (Test, error) {
 		return test, nil
 	}
 	plain, err := p.run(ctx, simnet.Task{Test: name, List: true})
-	if err == nil && plain.Problem != nil && !plain.Problem.stuck() {
+	if err != nil {
+		return test, err
+	}
+	if plain.Problem != nil && !plain.Problem.stuck() {
 		test.Skipped = failsAnyway + plain.Problem.Summary()
-	} else if problem.Kind != Panic || !misusedSync.MatchString(problem.Message) {
+		return test, nil
+	}
+	fault := problem.Kind == Panic && misusedSync.MatchString(problem.Message)
+	if problem.Kind == Deadlock {
+		fault, err = p.deadlocks(ctx, name)
+	}
+	if !fault {
 		test.Skipped = notSimulated + "it fails in every undisturbed simulation: " + reason
 	}
 	return test, err
 }
+
+// deadlocks reports whether an undisturbed run ends with no timer pending and all goroutines blocked on what the
+// simulator controls. That run has the date of tomorrow, in case the test is stuck only because it is the year 2000.
+func (p *Program) deadlocks(ctx context.Context, name string) (bool, error) {
+	const day = 24 * time.Hour
+	r, err := p.run(ctx, simnet.Task{
+		Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Confirm: time.Now().Truncate(day).Add(day),
+	})
+	return err == nil && r.Problem != nil && r.Problem.Kind == Panic && allBlocked.MatchString(r.Problem.Message), err
+}
+
+// allBlocked matches the panic of the runtime for a bubble in which nothing can run any more.
+var allBlocked = regexp.MustCompile(`^panic: deadlock: (?:all goroutines in bubble|main bubble goroutine)`)
 
 // leaks repeats an undisturbed run that has passed, and describes the goroutines that outlive it, if there are any.
 func (p *Program) leaks(ctx context.Context, name string, seed uint64) (string, error) {

@@ -43,7 +43,7 @@ var netEdits = []edit{
 	{tcp, "TCPConn.WriteTo", "", onConn("io.Copy(w, s)")},
 	{tcp, "TCPConn.CloseRead", "", onConn("s.CloseRead()")},
 	{tcp, "TCPConn.CloseWrite", "", onConn("s.CloseWrite()")},
-	{tcp, "TCPConn.SetLinger", "", onConn("nil")},
+	{tcp, "TCPConn.SetLinger", "", `if c.sim() != nil { _ = simRefused("SetLinger", ""); return nil }`}, // only noted
 	{tcp, "TCPConn.SetKeepAlive", "", onConn("nil")},
 	{tcp, "TCPConn.SetKeepAlivePeriod", "", onConn("nil")},
 	{tcp, "TCPConn.SetNoDelay", "", onConn("nil")},

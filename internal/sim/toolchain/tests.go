@@ -32,7 +32,8 @@ var ordinary = patch{
 		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && simOrdinary { return }"},
 		{"testing/synctest/synctest.go", "Test", "",
 			"if simID() != 0 { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
-		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", "$0; for simWake() { $0 }"},
+		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", // parallel tests share one bubble, so they take turns
+			"if simID() != 0 { simWaiting.Lock(); defer simWaiting.Unlock() }; $0; for simWake() { $0 }"},
 	}...),
 	added: map[string]string{
 		"sync/atomic": atomicFunctions(),
@@ -42,8 +43,9 @@ var ordinary = patch{
 		"testing/synctest": linked("synctest", simID) + "\nvar simWake = func() bool { return false }\n",
 	},
 	files: map[string]string{
-		"runtime/mcheck_procs.go": "package runtime\n\nvar simProcs, simCPUs int\n",
-		"sync/mcheck_once.go":     "package sync\n\nvar simInOnce bool\n",
+		"runtime/mcheck_procs.go":         "package runtime\n\nvar simProcs, simCPUs int\n",
+		"testing/synctest/mcheck_wait.go": "package synctest\n\nimport \"sync\"\n\nvar simWaiting sync.Mutex\n",
+		"sync/mcheck_once.go":             "package sync\n\nvar simInOnce bool\n",
 	},
 }
 

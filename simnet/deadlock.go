@@ -1,0 +1,51 @@
+package simnet
+
+import (
+	"runtime"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+)
+
+// This file decides whether an ordinary test that does not return is deadlocked. See Task.Confirm.
+
+// inexact is set once the simulated network has done something that a real one might not, such as refusing to connect
+// to a server outside the process.
+var inexact atomic.Bool
+
+// socketBuffer is a number of unread bytes up to which a real connection does not block its writer.
+const socketBuffer = 64 << 10
+
+func confirming() bool { return assigned() != nil && !assigned().Confirm.IsZero() }
+
+// confirmDeadlock returns only if nothing but a timer could still wake the test. Once the supervisor has given up its
+// own timer, the runtime panics if and when there is no other.
+func (r *simulation) confirmDeadlock() {
+	for range 3 { // a finalizer may be what the test waits for
+		runtime.GC()
+	}
+	outside := func(traceback string) bool { return bubbleOf(traceback) == "" } // such as the receiver of signals
+	if inexact.Load() || hadChildren() || runtime.NumCgoCall() > 1 || slices.ContainsFunc(allGoroutines(), outside) {
+		r.fail(ReportUnsupported, "it may be waiting for something that is not simulated")
+	}
+}
+
+// maxBubbled is the simulated time after which an ordinary test counts as deadlocked even inside synctest.Test.
+const maxBubbled = 30 * 24 * time.Hour
+
+// sleepsForFree reports whether an ordinary test is in its own call of synctest.Test, where hours cost no real time.
+func (r *simulation) sleepsForFree() bool {
+	const call = "\ntesting/synctest.Test(" // Seeded has made the first one
+	return r.ordinary() && r.now() < maxBubbled && strings.Count(strings.Join(allGoroutines(), "\n"), call) > 1
+}
+
+// unread returns the number of bytes that have been written and not read, but stops counting after socketBuffer.
+func (s *stream) unread() (n int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for i := 0; i < len(s.parts) && n <= socketBuffer; i++ {
+		n += len(s.parts[i].data)
+	}
+	return n
+}
