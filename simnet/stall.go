@@ -132,6 +132,9 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 		s.rests++
 		s.rested = now.Add(min(time.Millisecond<<min(max(s.rests-shortRests, 0), 10), time.Second))
 		s.busy.Add(int64(s.rested.Sub(now)))
+		if task := assigned(); task != nil && task.Ordinary { // the first rests are too short for the supervisor's beats
+			Report{Kind: ReportBeat}.send()
+		}
 		if s.rests == shortRests+1 && d != nil { // the delay may cause a failure, so the story must have it
 			e := Event{Kind: Logged, Node: NoNode, Text: "simnet: a goroutine loops without blocking at " + at.place +
 				"; it is put to sleep so that simulated time passes"}
