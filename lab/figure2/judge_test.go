@@ -189,6 +189,13 @@ var runs = []struct {
 		r.events = append(r.events, simnet.Event{Kind: simnet.ReplyDelivered, Node: 0, Peer: 1, Call: 1})
 		r.send(0, 2, entries(2, none, 0, 0))
 	}},
+	{"counts an old and a new vote of one of five servers", OldVotes.Name, func(r *run) {
+		r.send(0, 1, RequestVote{Term: 1})
+		r.answer(0, 1, RequestVoteReply{Term: 1, VoteGranted: true})
+		r.vote(0, 1, 2, none)
+		r.events = append(r.events, simnet.Event{Kind: simnet.ReplyDelivered, Node: 0, Peer: 1, Call: 1})
+		r.send(0, 2, entries(2, none, 0, 0))
+	}},
 	{"stays leader in a newer term", NoElection.Name, func(r *run) {
 		r.elect(1)
 		r.entries(0, 2, 1, none, 0, 0)
