@@ -167,6 +167,8 @@ func nameAnomaly(history []*request, r *request) *anomaly {
 		for _, w := range history {
 			switch {
 			case !read.shows(w):
+			case w.Kind == task.Put && strings.LastIndex(read.Output, w.Input) > 0: // however often it was applied
+				return &anomaly{"put appends", of(w) + " did not replace the old value: " + returns(read), read, w, nil}
 			case strings.Count(read.Output, w.Input) > 1:
 				return &anomaly{"applied twice", of(w) + " was applied twice: " + returns(read), read, w, nil}
 			case w.refused():

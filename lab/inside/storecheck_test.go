@@ -26,6 +26,8 @@ func TestAnomalies(t *testing.T) {
 		"no response": {[]*request{op(0, task.Append, 1, never, "[1]", ""), get(3, ""), get(5, "[1]")}, ""},
 		"undone":      {[]*request{op(0, task.Append, 1, 9, "[1]", ""), get(3, "[1]"), get(5, "")}, "no order"},
 		"twice":       {[]*request{first, get(3, "[1][1]")}, "applied twice"},
+		"put twice":   {[]*request{op(0, task.Put, 1, 2, "[1]", ""), get(3, "[1][1]")}, "put appends"},
+		"put behind":  {[]*request{first, op(0, task.Put, 3, 4, "[2]", ""), get(5, "[1][2]")}, "put appends"},
 		"stale":       {[]*request{first, get(3, "")}, "stale read"},
 		"own value":   {[]*request{op(0, task.AppendAndGet, 1, 2, "[1]", "[1]")}, "own value"},
 		"maybe not":   {[]*request{put("ErrMaybe"), missing}, ""},
