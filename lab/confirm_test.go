@@ -52,6 +52,20 @@ func TestConfirmSender(t *testing.T) {
 	}
 }
 
+func TestQuoteBlockedHandler(t *testing.T) {
+	p := &Program{module: t.TempDir()}
+	if err := os.WriteFile(filepath.Join(p.module, "raft.go"), []byte("call\nhandler\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	var r recording
+	sent, delivered := r.add(simnet.Sent, 1, 1, nil), r.add(simnet.Delivered, 0, 1, nil)
+	r.Run[sent].Site, r.Run[delivered].Site = "raft.go:1", "raft.go:2"
+	r.Verdict.Stall = &figure2.Finding{Mistake: figure2.NoReply, Because: []int{sent, delivered}}
+	if got := p.quoteStall(&r.Failure); len(got) != 1 || got[0].Place != "raft.go:2" {
+		t.Errorf("the quotes are %+v, expected the handler", got)
+	}
+}
+
 // The follower that sends a leader's request is not drawn as a leader, and its request has an arrow.
 func TestStoryOfLateSender(t *testing.T) {
 	var r recording

@@ -16,7 +16,11 @@ func (p *Program) quoteStall(f *Failure) (quotes []Quote) {
 		return quotes
 	}
 	quotes = p.quoteWrites(f.Run, confirmStall(f))
-	for _, kind := range []simnet.Kind{simnet.Sent, simnet.ReplySent} {
+	kinds := []simnet.Kind{simnet.Sent, simnet.ReplySent}
+	if f.Verdict.Stall.Name == figure2.NoReply.Name { // the sender is not at fault
+		kinds = []simnet.Kind{simnet.Delivered}
+	}
+	for _, kind := range kinds {
 		for _, at := range slices.Backward(f.Verdict.Stall.Because) {
 			if at < len(f.Run) && f.Run[at].Kind == kind {
 				quotes = append(quotes, p.quote(other(f.Run[at]), f.Run[at].Site)...)
