@@ -141,6 +141,7 @@ func confirmCount(run []simnet.Event, d *figure2.Finding, commit write, base int
 				"entry %d in that term", node, target+base, term, peer, acked[peer])
 			w.why = fmt.Sprintf(" to %s for s%d", match[peer], peer)
 			reply := trigger(run, w.at)
+			restOn(run, d, reply)
 			q, ok := requestIn(run[:w.at], reply.Call).(figure2.AppendEntries)
 			switch {
 			case ok && reply.Kind == simnet.ReplyDelivered && strconv.Itoa(q.Term) != termAt(run, node, w.at):
@@ -157,7 +158,16 @@ func confirmCount(run []simnet.Event, d *figure2.Finding, commit write, base int
 		d.Mistake = figure2.Unacknowledged
 		d.Text = fmt.Sprintf("s%d commits entry %d, which no majority has acknowledged in term %s", node, target+base, term)
 	}
+	restOn(run, d, trigger(run, commit.at))
 	return []write{commit}
+}
+
+// restOn adds the sending of a delivered reply to the events behind a finding, so that the story shows it.
+func restOn(run []simnet.Event, d *figure2.Finding, reply simnet.Event) {
+	at := slices.IndexFunc(run, func(e simnet.Event) bool { return e.Kind == simnet.ReplySent && e.Call == reply.Call })
+	if reply.Kind == simnet.ReplyDelivered && at >= 0 && !slices.Contains(d.Because, at) {
+		d.Because = append(slices.Clone(d.Because), at)
+	}
 }
 
 // termAt returns the recorded term of a server, or else that of its last vote request.

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -106,6 +107,28 @@ func TestConfirmCommit(t *testing.T) {
 		if got := r.expect(t, figure2.Finding{Mistake: figure2.OldReply, At: at}, want, false); !slices.Equal(got, writes) {
 			t.Errorf("%s: events %v are blamed, expected %v", want.Name, got, writes)
 		}
+	}
+}
+
+// s0 takes the reply to a heartbeat for an acknowledgement of entry 1. The story has an arrow for that reply.
+func TestReplyBehindCommit(t *testing.T) {
+	var r recording
+	r.record("term=1", "commitIndex=0", "matchIndex=0,0,0")
+	r.later(simnet.Sent, 0, 1, 7, figure2.AppendEntries{Term: 1})
+	r.later(simnet.ReplySent, 1, 0, 7, figure2.AppendEntriesReply{Term: 1, Success: true})
+	r.later(simnet.ReplyDelivered, 0, 1, 7, figure2.AppendEntriesReply{Term: 1, Success: true})
+	r.record("term=1", "commitIndex=1", "matchIndex=0,1,0")
+	at := r.later(simnet.Effect, 0, 0, 0, figure2.Applied{Index: 1, Command: "a"})
+	r.expect(t, figure2.Finding{Mistake: figure2.Unacknowledged, At: at}, figure2.Unacknowledged, false)
+	story, _ := Story(3, r.Run, r.Verdict)
+	var got []string
+	for _, m := range behaviour.Messages(story.Trace) {
+		if len(m.Received) == 1 && !m.Unsent {
+			got = append(got, m.From+" "+m.To+" "+m.Text)
+		}
+	}
+	if !slices.Contains(got, "s1 s0 reply 7") {
+		t.Errorf("the delivered messages are %q", got)
 	}
 }
 

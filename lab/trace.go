@@ -110,7 +110,7 @@ type letter struct {
 }
 
 // letters lists the messages that the story tells of: the requests that servers answer in
-// it, the votes that make leaders, and the request that the faulty step sends.
+// it, the votes that make leaders, the replies that a finding rests on, and the request that the faulty step sends.
 func (s *story) letters() []letter {
 	var all []letter
 	sent, heard := map[int]int{}, map[int]int{} // by call
@@ -141,12 +141,18 @@ func (s *story) letters() []letter {
 			}
 		}
 		at, ok := heard[e.Call]
-		if _, vote := e.Value.(figure2.RequestVoteReply); !ok || !vote {
+		text := fmt.Sprintf("reply %d", e.Call)
+		if v, vote := e.Value.(figure2.RequestVoteReply); vote && v.VoteGranted {
+			text = fmt.Sprintf("vote %d", e.Call)
+		} else if !s.marked[t.at] {
+			continue
+		}
+		if !ok {
 			continue
 		}
 		for j := k + 1; j < len(s.told); j++ {
 			if s.told[j].node == e.Peer && s.told[j].at >= at {
-				all = append(all, letter{spec.Envelope{From: to, To: from, Text: fmt.Sprintf("vote %d", e.Call)}, k + 1, j + 1})
+				all = append(all, letter{spec.Envelope{From: to, To: from, Text: text}, k + 1, j + 1})
 				break
 			}
 		}
