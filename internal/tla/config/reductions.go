@@ -14,7 +14,7 @@ import (
 var wordPattern = regexp.MustCompile(`\w+(?:!\w+)*`)
 
 // mentions returns the words of a text, and the variables and constants that the definitions among them use.
-// A definition of a chosen value adds the word CHOOSE.
+// A choice in any of them adds the word CHOOSE.
 func mentions(spec *ir.Spec, text string) []string {
 	names := wordPattern.FindAllString(text, -1)
 	for _, word := range slices.Clone(names) {
@@ -28,8 +28,8 @@ func mentions(spec *ir.Spec, text string) []string {
 				names = append(names, e.Var.Name)
 			case *ir.Apply:
 				names = append(names, e.Def.Name)
-				b, ok := e.Def.Body.(*ir.Binder)
-				if ok && b.Kind == ir.Choose && !isUnboundedChoice(b) && len(e.Def.Params) == 0 && !e.Def.Nested {
+			case *ir.Binder:
+				if e.Kind == ir.Choose && !isUnboundedChoice(e) {
 					names = append(names, "CHOOSE")
 				}
 			}

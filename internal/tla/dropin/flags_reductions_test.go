@@ -14,6 +14,7 @@ All == {a, b, c}
 Perms == Permutations(All)
 First == CHOOSE n \in Nodes : TRUE
 Last == CHOOSE n \in Nodes : n # First /\ n # (CHOOSE m \in Nodes \ {First} : TRUE)
+Other(n) == CHOOSE m \in Nodes : m # n /\ m # (CHOOSE k \in Nodes \ {n} : TRUE)
 NotC == owner # c
 Typed == owner \in Nodes \cup {None}
 Free(n) == 0
@@ -38,6 +39,7 @@ func TestFlagsAndReductions(t *testing.T) {
 		{"SYMMETRY Perms", "--invariant owner#b", 12, "VIOLATED"},
 		{"SYMMETRY Perms", "--invariant NotC", 12, "VIOLATED"},
 		{"SYMMETRY Perms", "--invariant owner#Last", 12, "VIOLATED"},
+		{"SYMMETRY Perms", "--invariant owner#Other(None)", 12, "VIOLATED"},
 		{"SYMMETRY Perms", "--invariant Typed", 0, " 5 distinct states"},
 		{"VIEW Shown", "--reach changes=3", 0, "SHOWN"},
 		{"VIEW Shown", "--invariant changes<3", 12, "VIOLATED"},
