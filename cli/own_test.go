@@ -30,11 +30,15 @@ func light(bug string) spec.Model[bool] {
 
 // receiver is a model whose only step has a struct as its argument, and violates an invariant.
 func receiver() catalog.Entry {
-	type message struct{ From, Term int8 }
+	type replica struct{ spec.Index }
+	type message struct {
+		From replica
+		Term int8
+	}
 	return catalog.Single(spec.Model[int8]{
 		Name: "light", Init: spec.Only[int8](0), AllowDeadlock: true,
 		Actions: []spec.Action[int8]{
-			spec.ForAll("Deliver", spec.Only(message{1, 2}), func(term *int8, m message) bool {
+			spec.ForAll("Deliver", spec.Only(message{Term: 2}), func(term *int8, m message) bool {
 				*term = m.Term
 				return true
 			}),
@@ -76,7 +80,7 @@ func TestOwnModel(t *testing.T) {
 	}{
 		"a bug leads to a deadlock": {entry(stuck("")), "--bug stuck", statusDeadlock, "VIOLATED: deadlock"},
 		"and is listed so":          {entry(stuck("")), "list light", statusHolds, "on violates a property or causes a deadlock"},
-		"a bug names no property":   {anyBug, "--bug stuck", statusSafety, "1 Deliver({From: 1, Term: 2})"},
+		"a bug names no property":   {anyBug, "--bug stuck", statusSafety, "1 Deliver({From: nil, Term: 2})"},
 		"a deadlock may be the end": {entry(stuck("")), "--bug stuck", statusDeadlock, "Terminal: func(s *State) bool"},
 		"a bug does something else": {
 			entry(stuck("Fine")), "--bug stuck", statusDeadlock,

@@ -48,6 +48,13 @@ func (p *printer) sprint(v reflect.Value) string {
 	}
 	own := reflect.New(v.Type()).Elem()
 	own.Set(v)
+	if p.names && IsIndex(v.Type()) {
+		p.named = true
+		if ord := Ord(*(*Index)(own.Addr().UnsafePointer())); ord > 0 {
+			return fmt.Sprint(strings.ToLower(v.Type().Name()), ord)
+		}
+		return "nil"
+	}
 	if k := v.Kind(); k == reflect.Pointer || k == reflect.Map {
 		if len(p.open) == maxPrinted || slices.Contains(p.open, v.Pointer()) {
 			return "..."
