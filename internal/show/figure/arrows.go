@@ -82,7 +82,7 @@ func arrowhead(from, tip Point, color Color) Polygon {
 }
 
 // drawLabels writes on each arrow what it carries. Short arrows choose their place first, having the fewest.
-// Messages that are still in the network have had no effect, and get no label.
+// Messages that are still in the network have had no effect, and get no label unless the faulty step sends them.
 func (p *sheet) drawLabels(all []segment) {
 	order := slices.Clone(all)
 	sorting.StableFunc(order, func(a, b segment) int {
@@ -92,7 +92,7 @@ func (p *sheet) drawLabels(all []segment) {
 		return (a.received - a.sent) - (b.received - b.sent)
 	})
 	for _, s := range order {
-		if s.fate == pending {
+		if s.fate == pending && !p.faulty(s.sent) {
 			continue
 		}
 		if text, box, ok := p.placeLabel(s, all); ok {

@@ -193,7 +193,7 @@ func (d *diagram) placeLifelines(head float64) {
 	crossed, wide := make([]bool, len(d.lanes)-1), 0
 	for k := range crossed {
 		crossed[k] = slices.ContainsFunc(slices.Concat(d.arrows, d.learned), func(a arrow) bool {
-			return a.fate != pending && min(a.from, a.to) <= k && k < max(a.from, a.to)
+			return (a.fate != pending || d.faulty(a.sent)) && min(a.from, a.to) <= k && k < max(a.from, a.to)
 		})
 		if crossed[k] {
 			wide++
