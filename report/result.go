@@ -130,8 +130,12 @@ func (d *document) typicalRun(ctx context.Context) {
 		return
 	}
 	if d.ownProof() && tlafiles.Of(d.subject.Entry) != nil {
-		for k := range v.Trace { // it has a position in a file, which the reader may not have
-			v.Trace[k].Origin = nil
+		for k, step := range v.Trace {
+			if step.Origin != nil {
+				origin := *step.Origin
+				origin.File = "" // the reader may not have it
+				v.Trace[k].Origin = &origin
+			}
 		}
 	}
 	d.add("typical", "A typical run", d.spaceTime(v, figure.Options{Unfinished: v.Property == ""}, what)...)
