@@ -109,6 +109,7 @@ func shrink(t *testing.T, best *world) *world {
 			p := best.plan
 			p.Seed, p.Faults = p.Seed+roll, slices.Clone(best.fired)
 			change(&p)
+			fmt.Println() // mcheck stops a process that is silent for long
 			if w := run(t, best.lab, p, false); w.finding != nil && w.finding.property == best.finding.property {
 				best = w
 				return true
