@@ -109,5 +109,5 @@ func ExampleLinearizable() {
 	// violated
 	//   Write(s1)
 	//   Read(s2)
-	// clients have seen 0 before 1, and 1 before 0
+	// the reads and writes need the value 0 both before and after 1
 }
