@@ -261,6 +261,7 @@ func TestPorcupineOperations(t *testing.T) {
 	}
 	const timedOut = `holds; operations with an unknown error, such as "timeout", count as having no response: 1`
 	const coded = "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name"
+	const nullRead = "a read whose Output is null counts as finding no value; for a timeout, omit Return"
 	bare := strings.NewReplacer(`"Output":{}`, `"Output":null`).Replace
 	const put, get = `"Op":"Put","Value":"a"`, `"Op":0,"Value":""`
 	const five, remove = `"Op":"put","Value":5`, `"Op":"delete"`
@@ -275,7 +276,7 @@ func TestPorcupineOperations(t *testing.T) {
 		{op(put, 10, `"Err":"<nil>"`, 20) + op(get, 30, `"Err":false`, 40), "violated"},
 		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)) + op(get, 50, `"Value":"a"`, 60),
 			"holds; operations whose Output is null count as having no response: 1"},
-		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)), "violated"},
+		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)), "violated; " + nullRead},
 		{op(put, 10, `"Value":"a"`, 20) + op(put, 30, `"Value":""`, 40), "holds"},
 		{op(`"Op":2,"Value":"b"`, 10, `"Value":"c"`, 20), `line 1: the append returns "c", which cannot be checked`},
 		{op(put, 10, "", 20) + op(get, 30, `"Err":"key not found"`, 40), "violated"},

@@ -122,7 +122,8 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	response := call
 	response.Type, response.Value, response.time = "ok", output, number(finish)
 	if out != nil {
-		response.bare = len(out) == 0
+		value, present := out["value"]
+		response.bare, response.absent = len(out) == 0, present && value == nil
 		response.Value, response.boxed = out.take("value", "val"), true
 	}
 	if _, named := op.(string); !named {
@@ -142,6 +143,7 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	}
 	if text, _ := failure.(string); missingKey.MatchString(text) {
 		failure, response.Value = "ErrNoKey", nil // not the zero value of its Go type
+		response.absent = true
 		if name == "delete" && version == nil || name == "put" && !isZero(version) {
 			// It has only observed that there is no value.
 			name, call.F, response.F = "get", "get", "get"
@@ -155,7 +157,7 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 		found := out.take("exists", "found")
 		response.found = found == true
 		if found == false && observes(name) {
-			response.Value = nil
+			response.Value, response.absent = nil, true
 		}
 	}
 	switch {
@@ -244,8 +246,8 @@ func reviewOutputs(events []event) (notes []string, err error) {
 		notes = append(notes, "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name")
 	}
 	unread, err := reviewReads(events)
-	err = cmp.Or(err, reviewVersions(events), reviewZeros(events), reviewErrorValues(events))
-	return slices.Concat(notes, unread, uncheckedFields(events)), err
+	err = cmp.Or(err, reviewVersions(events), reviewZeros(events), reviewErrorValues(events), reviewEmpty(events))
+	return slices.Concat(notes, unread, uncheckedFields(events), assumedNulls(events)), err
 }
 
 // arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.

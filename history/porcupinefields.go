@@ -33,7 +33,7 @@ func reviewZeros(events []event) error {
 		case e.F == "delete":
 			deletes = true
 		case !observes(e.F):
-			explained = explained || e.Type == "invoke" && zero || !slices.Contains([]string{"put", "write", "w"}, e.F)
+			explained = explained || e.Type == "invoke" && zero || !overwrites(e.F)
 		case e.Type != "ok":
 		case zero && marked && !e.found:
 			e.Value = nil
@@ -48,6 +48,53 @@ func reviewZeros(events []event) error {
 	}
 	const text = `line %d: the %s returns 0, which nothing writes; for a missing key, write null or "Found": false`
 	return fmt.Errorf(text, first.line, first.F)
+}
+
+// overwrites reports whether an operation replaces the value of a register.
+func overwrites(name string) bool { return name == "put" || name == "write" || name == "w" }
+
+// reviewEmpty finds a read whose correctness depends on the difference between an empty value and a missing key.
+// Registers do not make that difference, so a lost write or a deleted key that reappears would pass.
+func reviewEmpty(events []event) error {
+	var marked, registers bool
+	emptied := map[string]bool{} // by key
+	for k := range events {
+		e := &events[k]
+		marked = marked || readNames[e.F] && e.found
+		registers = registers || overwrites(e.F) || e.F == "delete"
+		if e.whole && e.Type == "invoke" && overwrites(e.F) && (e.Value == nil || e.Value == "") {
+			emptied[string(encode(e.Key))] = true
+		}
+	}
+	for k := range events {
+		var problem string
+		switch e := &events[k]; {
+		case !e.whole || e.Type != "ok" || !readNames[e.F]:
+			continue
+		case e.found && (e.Value == "" || e.Value == nil && registers):
+			problem = "finds its key with an empty value"
+		case e.Value == nil && (e.absent || marked) && emptied[string(encode(e.Key))]:
+			problem = "misses a key to which an empty value is written"
+		default:
+			continue
+		}
+		const text = `line %d: the %s %s, but a register does not tell empty from missing; record empty values as "empty"`
+		return fmt.Errorf(text, events[k].line, events[k].F, problem)
+	}
+	return nil
+}
+
+// assumedNulls returns notes about null outputs that count as responses, although they might stand for timeouts.
+func assumedNulls(events []event) (notes []string) {
+	null := func(e event) bool { return e.whole && e.Type == "ok" && !e.boxed && !e.absent && e.Value == nil }
+	if slices.ContainsFunc(events, func(e event) bool { return null(e) && observes(e.F) }) {
+		notes = append(notes, "a read whose Output is null counts as finding no value; for a timeout, omit Return")
+	}
+	boxed := slices.ContainsFunc(events, func(e event) bool { return e.boxed })
+	if boxed && slices.ContainsFunc(events, func(e event) bool { return null(e) && !observes(e.F) }) {
+		notes = append(notes, "an update whose Output is always null counts as successful; for a timeout, omit Return")
+	}
+	return notes
 }
 
 // uncheckedFields returns notes about the fields of Porcupine's outputs that are accepted but not checked.

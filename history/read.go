@@ -126,6 +126,7 @@ type event struct {
 	versioned bool // its Input has a Version
 	stamped   bool // its Output has a Version other than 0
 	found     bool // the Found or Exists of its Output is true
+	absent    bool // its Output says that there is no value: Found is false, Value is null, or Err names a missing key
 
 	boxed   bool   // it is the response of such an operation, and its Output is an object
 	bare    bool   // that object has no fields
