@@ -191,8 +191,7 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 	if invalid != nil {
 		return nil, invalid
 	}
-	asked := strings.Join(slices.Concat(q.Invariants, q.Properties, q.Constraints, q.Reach), "\n")
-	drop(c.unsuited(spec, values, asked)...)
+	drop(c.unsuited(spec, values, q)...)
 	if q.NoDeadlock || len(q.Reach) > 0 && file.Text == "" {
 		drop("CHECK_DEADLOCK")
 		more.WriteString("CHECK_DEADLOCK FALSE\n")
