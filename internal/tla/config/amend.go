@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/source"
@@ -123,6 +124,16 @@ func (c *Config) isLiteral(spec *ir.Spec, flags map[string]string, value string)
 	return err == nil && !slices.ContainsFunc(words, func(word Name) bool { return c.hasValue(spec, flags, word) })
 }
 
+// onlyResizes reports whether flags add no formula, and set constants only to integers.
+func onlyResizes(q tlafiles.Questions, values map[string]string) bool {
+	for _, value := range values {
+		if _, err := strconv.Atoi(strings.TrimSpace(value)); err != nil {
+			return false
+		}
+	}
+	return q.Spec+q.Init+q.Next == "" && len(slices.Concat(q.Invariants, q.Properties, q.Constraints, q.Reach)) == 0
+}
+
 // Amend returns a configuration with the statements that flags ask for. They replace those that contradict them.
 // If none selects the behaviours, the usual names do so, provided that the module has them.
 func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File, error) {
@@ -191,7 +202,9 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 	if invalid != nil {
 		return nil, invalid
 	}
-	drop(c.unsuited(spec, values, q)...)
+	if !onlyResizes(q, values) {
+		drop("SYMMETRY", "VIEW") // they are sound for the configuration's own formulas, and nothing checks them for others
+	}
 	if q.NoDeadlock || len(q.Reach) > 0 && file.Text == "" {
 		drop("CHECK_DEADLOCK")
 		more.WriteString("CHECK_DEADLOCK FALSE\n")
