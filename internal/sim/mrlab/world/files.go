@@ -94,9 +94,12 @@ func OsOpenFile(name string, flags int, perm fs.FileMode) (*OsFile, error) {
 func (h *OsFile) writable() bool { return h.flags&(os.O_WRONLY|os.O_RDWR) != 0 }
 
 // late reports whether the last change came after a long stall, or after another worker had finished the task.
+// A worker that is given a task which is already finished is not late.
 func (h *OsFile) late() bool {
 	a := h.attempt
-	finished := func(u use) bool { return u.attempt != a && 0 < u.attempt.reported && u.attempt.reported < h.changed }
+	finished := func(u use) bool {
+		return u.attempt != a && a.assigned < u.attempt.reported && u.attempt.reported < h.changed
+	}
 	return h.resumed && a.late() || slices.ContainsFunc(a.by.w.uses[a.task], finished)
 }
 
