@@ -250,9 +250,9 @@ func (w *world) judgeEarlyReduce() *flaw {
 // judgeExit judges the moment at which the coordinator has ended.
 func (w *world) judgeExit(c *process) *flaw {
 	f := w.judgeOutput("when the coordinator exits")
-	// A coordinator that gives up explains an incomplete output, but not wrong values.
+	// A coordinator that gives up explains an incomplete output, but not wrong values or what a late worker did.
 	_, key, _, line := w.difference()
-	if c.panics || c.failed && f != nil && strings.HasPrefix(expected[key], line) {
+	if c.panics || c.failed && f != nil && f.property != mrlab.LateWorker && strings.HasPrefix(expected[key], line) {
 		f = &flaw{property: mrlab.Survival, text: "the coordinator " + w.events[c.exit].text, blamed: []int{c.exit}}
 		for call, server := range w.unanswered {
 			if server == c && (f.shown == nil || call > f.shown[0]) {

@@ -34,3 +34,14 @@ func TestFailedCoordinatorExplainsOnlyIncompleteOutput(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedCoordinatorDoesNotHideALateWorker(t *testing.T) {
+	w := newWorld(Lab{}, mrlab.Plan{})
+	c, late := &process{w: w, failed: true}, &process{w: w}
+	w.processes, c.exit = []*process{c, late}, c.record("calls log.Fatal")
+	_, _, missing, _ := w.difference()
+	w.removed[w.dir+"/"+missing] = removal{event: late.record("removes it"), late: true}
+	if got := w.judgeExit(c).property; got != mrlab.LateWorker {
+		t.Errorf("got %s, want %s", got, mrlab.LateWorker)
+	}
+}
