@@ -32,7 +32,7 @@ type Result struct {
 	// Unobserved says where they were stopped.
 	Abandoned int `json:",omitempty"`
 
-	Busy []string // file:line of the loops that spin without sleeping
+	Busy []string // file:line of the loops that spin and sleep too briefly or not at all
 
 	// Unclear has, by message field, the number of runs that do not show whether its indexes count from 0, from 1 or
 	// from elsewhere: see figure2.Align.

@@ -27,7 +27,7 @@ type TestResult struct {
 	Skipped    string   // why not all runs were made, if so
 	Unrunnable bool     // the reason is the test itself, not a limit that the code has exceeded
 	Unobserved []string // what mcheck could not check, and why
-	Busy       []string // file:line of the loops that spin without sleeping
+	Busy       []string // file:line of the loops that spin and sleep too briefly or not at all
 
 	Departures map[string]int // from Figure 2, by name: in how many runs
 }

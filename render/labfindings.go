@@ -33,8 +33,8 @@ func (p *printer) labDeadlock(f *lab.Failure) {
 // labBusy names the loops that spin.
 func (p *printer) labBusy(places []string) {
 	for _, place := range slices.Compact(slices.Sorted(slices.Values(places))) {
-		p.Entry("busy loop", safe.Line(place)+" repeats without sleeping or waiting, which occupies a processor; "+
-			"mcheck paused it so that simulated time could advance")
+		p.Entry("busy loop", safe.Line(place)+" repeats more than 20,000 times per second, "+
+			"which wastes processor time; mcheck slowed it down so that simulated time could advance")
 	}
 }
 

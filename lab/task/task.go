@@ -83,7 +83,7 @@ type Report struct {
 	Unobserved, Inferred []string
 	DiskUnobserved       bool // some of Unobserved is about the Persister
 
-	Busy []string // file:line of the loops that spin without sleeping
+	Busy []string // file:line of the loops that spin and sleep too briefly or not at all
 
 	Deadlocks []Deadlock // at the end of the run
 
