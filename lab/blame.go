@@ -220,7 +220,7 @@ func (p *Program) blame(f *Failure) []Quote {
 	case f.Trouble != nil:
 		return f.Trouble.Quotes
 	case len(v.Violations) == 0 && len(f.Deadlocks) > 0:
-		return p.quote("the lock is acquired", places(f.Locked))
+		return p.quoteDeadlock(f)
 	case unexplained(&f.Report): // the stalls may hide a departure, so the leader's count need not be at fault
 		return nil
 	case len(v.Violations) > 0 && len(v.Departures) == 0 && len(f.Run) > 0:

@@ -200,6 +200,9 @@ func unsafeWrites(f *Failure) []write {
 			deleted = firstDeletion(f, a, commit.at)
 		}
 	}
+	if deleted == nil {
+		return misplaced(f.Run, v)
+	}
 	return deleted
 }
 

@@ -230,3 +230,42 @@ func TestTraceEndsWithViolation(t *testing.T) {
 		t.Errorf("the last step is %q", last)
 	}
 }
+
+// After a snapshot up to entry 2, s1 appends a command, and applies another than s0 at index 3.
+func TestMisplacedEntry(t *testing.T) {
+	for _, c := range []struct{ appends, applies, blamed string }{
+		{"a", "d", "append"},   // the snapshot covers a
+		{"e", "d", "snapshot"}, // d is entry 4
+		{"e", "x", ""},         // x is not known to have another index
+	} {
+		var r recording
+		for i, command := range []string{"a", "b", "c", "d", "e"} {
+			r.add(simnet.Effect, 0, 0, figure2.Proposed{Index: i + 1, Term: 1, Command: command})
+		}
+		r.set(1, "1:a 1:b", "2", "0 0 0")
+		r.add(simnet.Effect, 1, 0, figure2.SnapshotTaken{Index: 2})
+		want := map[string][]int{"snapshot": {r.set(1, "", "2", "0 0 0")}}
+		r.add(simnet.Delivered, 1, 1, figure2.AppendEntries{})
+		want["append"] = []int{r.set(1, "1:"+c.appends, "2", "0 0 0")}
+		r.disagree(3, "c", c.applies)
+		if got := positions(unsafeWrites(&r.Failure)); !slices.Equal(got, want[c.blamed]) {
+			t.Errorf("%v: events %v are blamed, expected %v", c, got, want[c.blamed])
+		}
+	}
+}
+
+// A follower is said to store an entry only if its recorded log has it.
+func TestStoryChecksStoredEntries(t *testing.T) {
+	for log, want := range map[string]string{"1:a": "s1 stores a", "1:x": "s1 acknowledges a"} {
+		var r recording
+		q := figure2.AppendEntries{Term: 1, Entries: []figure2.Entry{{Term: 1, Command: "a"}}}
+		r.add(simnet.Sent, 0, 1, q)
+		r.add(simnet.Delivered, 1, 1, q)
+		r.set(1, log, "0", "0 0 0")
+		r.add(simnet.ReplySent, 1, 1, figure2.AppendEntriesReply{Term: 1, Success: true})
+		r.disagree(1, "a", "x")
+		if story, _ := Story(r.Servers, r.Run, r.Verdict); !strings.Contains(fmt.Sprint(story.Trace), want) {
+			t.Errorf("%q is not in %v", want, story.Trace)
+		}
+	}
+}

@@ -52,6 +52,14 @@ func (f *Failure) explainDeadlock() {
 	}
 }
 
+// quoteDeadlock quotes the send at which the holder of the lock is blocked, or else the line that acquired the lock.
+func (p *Program) quoteDeadlock(f *Failure) []Quote {
+	if f.HolderSends && len(f.Holds) > 0 {
+		return p.quote("the holder of the lock is blocked", places(f.Holds))
+	}
+	return p.quote("the lock is acquired", places(f.Locked))
+}
+
 // The trace of a deadlock shows so many messages and effects of the server before and after it acquires the lock.
 const stepsBeforeLock, stepsWithLock = 3, 4
 

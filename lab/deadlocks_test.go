@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -45,5 +46,20 @@ func TestDeadlockStory(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, expected %q", got, want)
+	}
+}
+
+// The send is at fault if the holder is blocked at one, however far away the lock was acquired.
+func TestDeadlockQuote(t *testing.T) {
+	p := &Program{module: t.TempDir()}
+	writeSource(t, filepath.Join(p.module, "raft.go"), "rf.mu.Lock()\nrf.applyCh <- m\n")
+	for sends, want := range map[bool]string{false: "raft.go:1", true: "raft.go:2"} {
+		f := &Failure{
+			Report: task.Report{Deadlocks: []task.Deadlock{{}}},
+			Locked: []Frame{{Place: "raft.go:1"}}, Holds: []Frame{{Place: "raft.go:2"}}, HolderSends: sends,
+		}
+		if quotes := p.blame(f); len(quotes) != 1 || quotes[0].Place != want {
+			t.Errorf("%v is quoted, expected %s", quotes, want)
+		}
 	}
 }

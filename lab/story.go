@@ -243,11 +243,17 @@ func (s *story) stores(at int, e simnet.Event, q figure2.AppendEntries, stored m
 			ofInterest = text
 		}
 	}
+	verb := func(index int) string { // a reply alone does not show that the entry is in the log
+		if log := logAt(s.run, e.Node, at); log != nil && !holds(log, q.Entries[index-q.PrevLogIndex-1].Command) {
+			return "acknowledges"
+		}
+		return "stores"
+	}
 	switch end := q.PrevLogIndex + len(q.Entries); {
 	case ofInterest != "":
-		add(entry, "s%d stores %s from s%d as entry %d", e.Node, ofInterest, e.Peer, s.index)
+		add(entry, "s%d %s %s from s%d as entry %d", e.Node, verb(s.index), ofInterest, e.Peer, s.index)
 	case fresh > 0:
-		add(background, "s%d stores entries up to %d from s%d", e.Node, end, e.Peer)
+		add(background, "s%d %s entries up to %d from s%d", e.Node, verb(end), end, e.Peer)
 	case s.marked[at]:
 		add(decisive, "s%d acknowledges that its log matches s%d's up to entry %d", e.Node, e.Peer, end)
 	}
