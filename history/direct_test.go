@@ -277,7 +277,7 @@ func TestPorcupineOperations(t *testing.T) {
 		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)) + op(get, 50, `"Value":"a"`, 60),
 			"holds; operations whose Output is null count as having no response: 1"},
 		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)), "violated; " + nullRead},
-		{op(put, 10, `"Value":"a"`, 20) + op(put, 30, `"Value":""`, 40), "holds"},
+		{op(put, 10, `"Value":"a"`, 20) + op(put, 30, `"Value":""`, 40), `holds; a put that returns "" counts as`},
 		{op(`"Op":2,"Value":"b"`, 10, `"Value":"c"`, 20), `line 1: the append returns "c", which cannot be checked`},
 		{op(put, 10, "", 20) + op(get, 30, `"Err":"key not found"`, 40), "violated"},
 		{op(put, 10, "", 20) + op(`"Op":"delete"`, 30, `"Err":"ErrNoKey"`, 40), "violated"},

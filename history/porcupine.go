@@ -149,6 +149,7 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 			name, call.F, response.F = "get", "get", "get"
 		}
 	}
+	result := response.Value
 	if version != nil && readNames[name] {
 		response.Value = []any{response.Value, cmp.Or(versioned, any(json.Number("0")))}
 	}
@@ -157,6 +158,9 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 		found := out.take("exists", "found")
 		response.found = found == true
 		if found == false && observes(name) {
+			if !isUnset(result) {
+				return nil, fmt.Errorf(valueNotFound, name, encode(result))
+			}
 			response.Value, response.absent = nil, true
 		}
 	}
@@ -180,7 +184,7 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	}
 	return []event{call, response}, cmp.Or(
 		r.rejectRest("an operation", "ClientId, Input, Call, Output, Return and Metadata"),
-		in.rejectRest("Input", "Op, Key, Value and Version"), out.rejectRest("Output", "Value, Version and Err"))
+		in.rejectRest("Input", "Op, Key, Value and Version"), out.rejectRest("Output", "Value, Version, Found and Err"))
 }
 
 // observes reports whether an operation returns a value that may be missing.
@@ -210,12 +214,13 @@ func reviewReads(events []event) (notes []string, err error) {
 const maxFailuresShown = 5
 
 // reviewOutputs finds the operations of Porcupine that lack a response: their Output is null, where that of others with
-// the same name is an object or "". The notes say what the verdict assumes.
+// the same name is an object, "" or an acknowledgement. The notes say what the verdict assumes.
 func reviewOutputs(events []event) (notes []string, err error) {
 	boxed := map[string]bool{}
 	for k := range events {
 		e := &events[k]
-		boxed[e.F] = boxed[e.F] || e.boxed || e.whole && e.Type == "ok" && readNames[e.F] && e.Value == ""
+		boxed[e.F] = boxed[e.F] || e.boxed || e.whole && e.Type == "ok" &&
+			(readNames[e.F] && e.Value == "" || slices.Contains(resultless, e.F) && e.Value != nil)
 	}
 	var missing []*event
 	failures := map[string]bool{}
@@ -246,8 +251,10 @@ func reviewOutputs(events []event) (notes []string, err error) {
 		notes = append(notes, "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name")
 	}
 	unread, err := reviewReads(events)
-	err = cmp.Or(err, reviewVersions(events), reviewZeros(events), reviewErrorValues(events), reviewEmpty(events))
-	return slices.Concat(notes, unread, uncheckedFields(events), assumedNulls(events)), err
+	err = cmp.Or(err, reviewVersions(events), reviewZeros(events), reviewErrorValues(events), reviewEmpty(events),
+		reviewOmittedFound(events), reviewObjects(events))
+	assumed := slices.Concat(assumedNulls(events), assumedAcknowledgements(events))
+	return slices.Concat(notes, unread, uncheckedFields(events), assumed), err
 }
 
 // arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.

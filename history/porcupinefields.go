@@ -18,24 +18,30 @@ func reviewVersions(events []event) error {
 	return nil
 }
 
-// reviewZeros finds the 0 that Go writes for a missing number. It is nil where an omitted Found says so. With deletes
-// and nothing that marks a missing key it is an error, since no initial value could explain it.
+// reviewZeros finds the 0 or -1 that stands for a missing number. It is nil where an omitted Found says so. With
+// deletes or dequeues, and nothing that marks a missing value, it is an error, since no initial value could explain it.
 func reviewZeros(events []event) error {
 	marked := slices.ContainsFunc(events, func(e event) bool { return observes(e.F) && e.found })
 	var deletes, explained bool
 	var first *event
+	written := map[string]bool{}
 	for k := range events {
 		e := &events[k]
 		if !e.whole {
 			continue
 		}
-		switch zero := string(encode(e.Value)) == "0"; {
+		value := string(encode(e.Value))
+		deletes = deletes || e.F == "dequeue"
+		switch zero := value == "0" || value == "-1"; {
 		case e.F == "delete":
 			deletes = true
 		case !observes(e.F):
-			explained = explained || e.Type == "invoke" && zero || !overwrites(e.F)
+			explained = explained || !overwrites(e.F) && e.F != "enqueue"
+			if e.Type == "invoke" && zero {
+				written[value] = true
+			}
 		case e.Type != "ok":
-		case zero && marked && !e.found:
+		case value == "0" && marked && !e.found:
 			e.Value = nil
 		case e.Value == nil:
 			explained = true
@@ -43,11 +49,11 @@ func reviewZeros(events []event) error {
 			first = e
 		}
 	}
-	if first == nil || !deletes || marked || explained {
+	if first == nil || !deletes || marked || explained || written[string(encode(first.Value))] {
 		return nil
 	}
-	const text = `line %d: the %s returns 0, which nothing writes; for a missing key, write null or "Found": false`
-	return fmt.Errorf(text, first.line, first.F)
+	const text = `line %d: the %s returns %s, which nothing writes; for a missing value, write null or "Found": false`
+	return fmt.Errorf(text, first.line, first.F, encode(first.Value))
 }
 
 // overwrites reports whether an operation replaces the value of a register.
@@ -56,12 +62,13 @@ func overwrites(name string) bool { return name == "put" || name == "write" || n
 // reviewEmpty finds a read whose correctness depends on the difference between an empty value and a missing key.
 // Registers do not make that difference, so a lost write or a deleted key that reappears would pass.
 func reviewEmpty(events []event) error {
-	var marked, registers bool
+	var marked, missed, registers bool
 	emptied := map[string]bool{} // by key
 	for k := range events {
 		e := &events[k]
 		marked = marked || readNames[e.F] && e.found
-		registers = registers || overwrites(e.F) || e.F == "delete"
+		missed = missed || readNames[e.F] && e.Type == "ok" && e.absent
+		registers = registers || overwrites(e.F) || e.F == "delete" || e.F == "get"
 		if e.whole && e.Type == "invoke" && overwrites(e.F) && (e.Value == nil || e.Value == "") {
 			emptied[string(encode(e.Key))] = true
 		}
@@ -71,7 +78,7 @@ func reviewEmpty(events []event) error {
 		switch e := &events[k]; {
 		case !e.whole || e.Type != "ok" || !readNames[e.F]:
 			continue
-		case e.found && (e.Value == "" || e.Value == nil && registers):
+		case e.Value == "" && (e.found || missed), e.Value == nil && e.found && registers:
 			problem = "finds its key with an empty value"
 		case e.Value == nil && (e.absent || marked) && emptied[string(encode(e.Key))]:
 			problem = "misses a key to which an empty value is written"
@@ -90,8 +97,7 @@ func assumedNulls(events []event) (notes []string) {
 	if slices.ContainsFunc(events, func(e event) bool { return null(e) && observes(e.F) }) {
 		notes = append(notes, "a read whose Output is null counts as finding no value; for a timeout, omit Return")
 	}
-	boxed := slices.ContainsFunc(events, func(e event) bool { return e.boxed })
-	if boxed && slices.ContainsFunc(events, func(e event) bool { return null(e) && !observes(e.F) }) {
+	if slices.ContainsFunc(events, func(e event) bool { return null(e) && !observes(e.F) }) {
 		notes = append(notes, "an update whose Output is always null counts as successful; for a timeout, omit Return")
 	}
 	return notes
@@ -99,7 +105,8 @@ func assumedNulls(events []event) (notes []string) {
 
 // uncheckedFields returns notes about the fields of Porcupine's outputs that are accepted but not checked.
 func uncheckedFields(events []event) (notes []string) {
-	if k := slices.IndexFunc(events, func(e event) bool { return e.found && !observes(e.F) }); k >= 0 {
+	found := func(e event) bool { return e.found && !observes(e.F) || e.whole && e.F == "delete" && e.Value == true }
+	if k := slices.IndexFunc(events, found); k >= 0 {
 		notes = append(notes, fmt.Sprintf("whether an update such as %s found its key is not checked", events[k].F))
 	}
 	if k := slices.IndexFunc(events, func(e event) bool { return e.stamped && !(e.versioned && readNames[e.F]) }); k >= 0 {
@@ -127,6 +134,70 @@ func reviewErrorValues(events []event) error {
 		}
 		return fmt.Errorf("line %d: the %s returns %.60s, which nobody wrote; if that is an error, write it in Err",
 			e.line, e.F, encode(e.Value))
+	}
+	return nil
+}
+
+const valueNotFound = "the %s returns %.60s, but Found is not true; correct one of the two"
+
+// isUnset reports whether a result is what Go writes for a value that was not set, or the usual -1.
+func isUnset(v any) bool { return isZero(v) || v == false || string(encode(v)) == "-1" }
+
+// reviewOmittedFound finds a read that has a value but no Found, although others have one, as with omitempty.
+func reviewOmittedFound(events []event) error {
+	if !slices.ContainsFunc(events, func(e event) bool { return observes(e.F) && e.found }) {
+		return nil
+	}
+	for k := range events {
+		e := &events[k]
+		if e.whole && e.Type == "ok" && observes(e.F) && !e.found && !e.versioned && !isUnset(e.Value) {
+			return fmt.Errorf("line %d: "+valueNotFound, e.line, e.F, encode(e.Value))
+		}
+	}
+	return nil
+}
+
+// assumedAcknowledgements returns a note about an update with an empty result, where others of its name return "OK" or
+// their value. It may have failed.
+func assumedAcknowledgements(events []event) []string {
+	acknowledged := map[string]any{}
+	update := func(e *event) bool { return e.whole && e.Type == "ok" && slices.Contains(resultless, e.F) }
+	for k := range events {
+		if e := &events[k]; update(e) && !isZero(e.Value) {
+			acknowledged[e.F] = e.Value
+		}
+	}
+	for k := range events {
+		e := &events[k]
+		if !update(e) || acknowledged[e.F] == nil || !isZero(e.Value) {
+			continue
+		}
+		if e.F == "delete" || !isZero(events[k-1].Value) { // otherwise it may return the value that it wrote
+			const text = "a %s that returns %s counts as successful, like one that returns %.60s; write an error in Err"
+			return []string{fmt.Sprintf(text, e.F, encode(e.Value), encode(acknowledged[e.F]))}
+		}
+	}
+	return nil
+}
+
+// reviewObjects finds a read whose Output is an object that is not a wrapper of the result: it is a Go error among
+// plain results, or a stored struct that has a field called Value.
+func reviewObjects(events []event) error {
+	var plain, structs bool
+	for k := range events {
+		e := &events[k]
+		plain = plain || e.whole && e.Type == "ok" && observes(e.F) && !e.boxed && e.Value != nil
+		structs = structs || e.whole && e.Type == "invoke" && recordOf(e.Value).take("value", "val") != nil
+	}
+	for k := range events {
+		e := &events[k]
+		if e.Type != "ok" || !e.boxed || !observes(e.F) {
+			continue
+		}
+		if plain && e.bare || structs && !e.versioned && e.Value != nil && recordOf(e.Value) == nil {
+			const text = "line %d: the Output of the %s is ambiguous; write every result in Value, and every error in Err"
+			return fmt.Errorf(text, e.line, e.F)
+		}
 	}
 	return nil
 }
