@@ -172,18 +172,22 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 		}
 	}
 	for k, constant := range constants {
+		sign, value := "=", strings.TrimSpace(values[constant])
+		if replaces(spec, constant, value) {
+			sign = "<-"
+		} else if !c.isLiteral(spec, values, values[constant]) {
+			sign, value = "<-", define("_Constant", k, values[constant])
+		}
+		fmt.Fprintf(&more, "CONSTANT %s %s %s\n", constant, sign, value)
 		for _, b := range c.Constants {
-			if b.Name.Text == constant && b.Module.Text == "" {
-				text = blank(text, b.At.Start, b.At.End)
+			if b.Name.Text != constant {
+				continue
+			}
+			text = blank(text, b.At.Start, b.At.End)
+			if b.Module.Text != "" { // or else the name would keep its old value in that module
+				fmt.Fprintf(&more, "CONSTANT %s %s [%s] %s\n", constant, sign, b.Module.Text, value)
 			}
 		}
-		binding := " = " + strings.TrimSpace(values[constant])
-		if by := strings.TrimSpace(values[constant]); replaces(spec, constant, by) {
-			binding = " <- " + by
-		} else if !c.isLiteral(spec, values, values[constant]) {
-			binding = " <- " + define("_Constant", k, values[constant])
-		}
-		more.WriteString("CONSTANT " + constant + binding + "\n")
 	}
 	unselected := c.Specification.Text+c.Init.Text+c.Next.Text+q.Spec+q.Init+q.Next == ""
 	switch {
