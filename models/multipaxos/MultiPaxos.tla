@@ -33,8 +33,8 @@ ASSUME /\ Noop \notin Command \cup {Nil}
        /\ Nil \notin Command
        /\ Bug \in Bugs \cup {"none"}
 
-Ballot == Nat \ {0}    \* 0 is less than every ballot.
-Slot   == Nat \ {0}
+Ballot == {b \in Nat : b > 0}    \* 0 is less than every ballot.
+Slot   == {s \in Nat : s > 0}
 Entry  == Command \cup {Noop}
 
 NoVote == [bal |-> 0, val |-> Nil]
@@ -115,40 +115,43 @@ Phase1b(a, b) ==
   /\ UNCHANGED << votes, leading, log, learned >>
 
 (***************************************************************************)
-(* What the promises of Q for ballot b report: the latest vote in slot s,  *)
-(* if there is one.                                                        *)
+(* The promises of Q for ballot b, and whether the promise m reports the   *)
+(* latest vote in slot s among some promises.                              *)
 (***************************************************************************)
 Promises(b, Q) == {m \in msgs : m.type = "1b" /\ m.bal = b /\ m.acc \in Q}
 
-Latest(promises, s) ==
-  LET reported == {m.votes[s] : m \in promises} \cup {NoVote}
-      cast     == reported \ {NoVote}
-  IN  IF Bug = "lowest-vote" /\ cast # {}
-        THEN CHOOSE v \in cast : \A w \in cast : w.bal >= v.bal
-        ELSE CHOOSE v \in reported : \A w \in reported : w.bal <= v.bal
+Latest(promises, m, s) ==
+  /\ m.votes[s].bal > 0
+  /\ \A n \in promises :
+       IF Bug = "lowest-vote"
+         THEN n.votes[s].bal > 0 => n.votes[s].bal >= m.votes[s].bal
+         ELSE n.votes[s].bal <= m.votes[s].bal
 
 (***************************************************************************)
 (* What they oblige the leader of b to propose: in each slot the entry of  *)
 (* the latest vote, up to the last slot with a vote.  Slots before that    *)
-(* which have none are gaps, and are filled with no-ops.                   *)
+(* which have none are gaps, and are filled with no-ops.  Exactly one      *)
+(* length and one function from slots to entries satisfy this.             *)
 (***************************************************************************)
-Adopted(promises) ==
-  LET highest == CHOOSE b \in Ballot \cup {0} :
-                   /\ \E s \in Slot : Latest(promises, s).bal = b
-                   /\ \A s \in Slot : Latest(promises, s).bal <= b
-      respected(s) == /\ Latest(promises, s) # NoVote
-                      /\ IF Bug = "latest-ballot-only"
-                           THEN Latest(promises, s).bal = highest
-                           ELSE TRUE
-      believed(s)  == IF Bug = "noop-over-vote"
-                        THEN \A m \in promises :
-                               m.votes[s] = Latest(promises, s)
-                        ELSE TRUE
-      used   == {s \in Slot : respected(s)}
-      length == IF used = {} THEN 0
-                             ELSE CHOOSE s \in used : \A t \in used : t <= s
-  IN  [s \in 1 .. length |->
-         IF respected(s) /\ believed(s) THEN Latest(promises, s).val ELSE Noop]
+Adopts(promises, length, entry) ==
+  LET respected(s) ==
+        \E m \in promises :
+          /\ m.votes[s].bal > 0
+          /\ IF Bug = "latest-ballot-only"
+               THEN \A n \in promises, t \in Slot :
+                      n.votes[t].bal <= m.votes[s].bal
+               ELSE TRUE
+      dropped(s) ==
+        \/ Bug = "latest-ballot-only" /\ ~ respected(s)
+        \/ Bug = "noop-over-vote" /\ \E m, n \in promises :
+                                       m.votes[s] # n.votes[s]
+      obliged(s, e) ==
+        \/ /\ ~ dropped(s)
+           /\ \E m \in promises : Latest(promises, m, s) /\ m.votes[s].val = e
+        \/ e = Noop /\ (dropped(s) \/ ~ respected(s))
+  IN  /\ length > 0 => respected(length)
+      /\ \A s \in Slot : s > length => ~ respected(s)
+      /\ \A s \in Slot : obliged(s, entry[s])
 
 Heeded(promises) ==
   LET slots(m) == Cardinality({s \in Slot : m.votes[s] # NoVote})
@@ -170,7 +173,10 @@ BecomeLeader(b) ==
     IN  /\ ~ leading[b]
         /\ IF MaySkipPhase1(b) THEN TRUE ELSE {m.acc : m \in promises} = Q
         /\ leading' = [leading EXCEPT ![b] = TRUE]
-        /\ log'     = [log EXCEPT ![b] = Adopted(Heeded(promises))]
+        /\ \E length \in Slot \cup {0}, entry \in [Slot -> Entry] :
+             IF Adopts(Heeded(promises), length, entry)
+               THEN log' = [log EXCEPT ![b] = [s \in 1 .. length |-> entry[s]]]
+               ELSE FALSE
         /\ UNCHANGED << maxBal, votes, learned, msgs >>
 
 (***************************************************************************)
@@ -242,16 +248,16 @@ Agree(p, q) == \A s \in 1 .. Min(Len(p), Len(q)) : p[s] = q[s]
 
 IsChosen(s) == \E b \in Ballot : ChosenIn(b, s)
 
-ChosenLog ==
-  LET first(s) == CHOOSE b \in Ballot : /\ ChosenIn(b, s)
-                                        /\ \A d \in Ballot :
-                                             ChosenIn(d, s) => b <= d
-      prefix   == {s \in Slot : \A t \in 1 .. s : IsChosen(t)}
-  IN  [s \in 1 .. Cardinality(prefix) |-> log[first(s)][s]]
+FirstChosenIn(b, s) ==
+  ChosenIn(b, s) /\ \A d \in Ballot : ChosenIn(d, s) => b <= d
+
+AgreesWithChosen(p) ==
+  \A s \in DOMAIN p, b \in Ballot :
+    FirstChosenIn(b, s) /\ (\A t \in 1 .. s : IsChosen(t)) => p[s] = log[b][s]
 
 PrefixConsistency ==
   /\ \A l, k \in Learner : Agree(learned[l], learned[k])
-  /\ \A l \in Learner : Agree(learned[l], ChosenLog)
+  /\ \A l \in Learner : AgreesWithChosen(learned[l])
 
 (***************************************************************************)
 (* A learner learns an entry only if it has been chosen.                   *)

@@ -12,6 +12,7 @@ import (
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/models/crdt"
+	"github.com/mcheck/mcheck/models/multipaxos"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/pbft"
 	"github.com/mcheck/mcheck/models/raft"
@@ -23,6 +24,7 @@ import (
 
 var provable = []*catalog.Entry{
 	&twopc.Protocol, &voting.Protocol, &raft.Protocol, &paxos.Protocol, &pbft.Protocol, &crdt.Protocol,
+	&multipaxos.Protocol,
 }
 
 func onlyInFull(t *testing.T) {
@@ -138,6 +140,15 @@ func TestBugsBreakAnObligation(t *testing.T) {
 		{&pbft.Protocol, "PBFTProof", "no-prepare-phase", "CommitPrepared/Commit"},
 		{&pbft.Protocol, "PBFTProof", "no-commit-phase", "ExecutedCommitted/Execute"},
 		{&pbft.Protocol, "PBFTProof", "unverified-claims", "AcceptedSafe/Accept"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "skip-phase1", "ChoosableFilled/BecomeLeader"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "accept-below", "ReportLatest/Phase2b"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "noop-over-vote", "ChoosableAdopted/BecomeLeader"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "latest-ballot-only", "ChoosableFilled/BecomeLeader"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "lowest-vote", "ChoosableAdopted/BecomeLeader"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "most-votes", "ChoosableFilled/BecomeLeader"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "learn-minority", "LearnedVoted/Learn"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "learn-gap", "LearnedVoted/Learn"},
+		{&multipaxos.Protocol, "MultiPaxosProof", "learn-across-ballots", "LearnedVoted/Learn"},
 		{&crdt.Protocol, "GCounterProof", "merge-adds", "Merge"},
 		{&crdt.Protocol, "GSetProof", "overwrite", "Merge"},
 		{&crdt.Protocol, "TwoPSetProof", "re-add", "Update"},
