@@ -43,7 +43,8 @@ func Declared(e *catalog.Entry) (all []Declaration) {
 	return all
 }
 
-// Related returns the proofs of an entry, and then those of the other models that its written proof is about.
+// Related returns the proofs of an entry, and then those of the other models that its written proof is about,
+// unless they have a written proof of their own.
 func Related(e *catalog.Entry) []Declaration {
 	all := Declared(e)
 	if e.Proof == nil {
@@ -51,7 +52,7 @@ func Related(e *catalog.Entry) []Declaration {
 	}
 	for _, o := range e.Proof.Obligations {
 		for _, s := range o.Scopes {
-			if s.Entry == nil {
+			if s.Entry == nil || s.Entry.Proof != nil {
 				continue
 			}
 			for _, d := range Declared(s.Entry) {
