@@ -22,6 +22,7 @@ type flaw struct {
 	property, text string
 	blamed         []int // events whose source is quoted
 	shown          []int // further events of the story
+	reduced        int   // the call of Reduce that had wrong values; nothing later explains them
 }
 
 // doubt returns why the contents of a file may be wrong, or nil.
@@ -48,11 +49,20 @@ func (f *file) doubt(name string) *flaw {
 	return nil
 }
 
+// A read is what an attempt has found in a complete file that one worker wrote.
+type read struct {
+	name, data     string
+	writer         *attempt
+	event, changed int
+}
+
 // noteRead records that p opens a file for reading.
 func (p *process) noteRead(name string, f *file) {
 	a := p.attempt
 	a.lastRead = p.record("opens %s", name)
-	if d := f.doubt(name); d != nil && a.badInput == nil {
+	if d := f.doubt(name); d == nil && len(f.writers) > 0 {
+		a.reads = append(a.reads, read{name, string(f.data), f.writers[0].attempt, a.lastRead, f.changed})
+	} else if d != nil && a.badInput == nil {
 		d.text, d.shown = d.text+", and "+p.name+" read it", append(d.shown, a.lastRead)
 		a.badInput = d
 	}
@@ -160,7 +170,7 @@ func (w *world) judgeOutput(when string) *flaw {
 // blameLateReport explains a finding by the report of a late worker. That needs a run in which each fault matters.
 func (w *world) blameLateReport(f *flaw) {
 	for _, s := range w.faults {
-		if a := s.attempt; a.late() && a.reported != 0 {
+		if a := s.attempt; a.late() && a.reported != 0 && (f.reduced == 0 || a.reported < f.reduced) {
 			call := w.events[a.reported]
 			f.property, f.blamed = mrlab.LateWorker, append([]int{call.reply}, f.blamed...)
 			f.text = strings.TrimPrefix(f.text+"; ", "; ") + fmt.Sprintf("the late %s called %s", a.by.name, call.method)
@@ -195,7 +205,7 @@ func (w *world) cause(key, name, line string) *flaw {
 		return d
 	}
 	a := reducer.attempt
-	if d = cmp.Or(w.unmapped(key, line, a), a.badInput); d == nil {
+	if d = cmp.Or(w.unmapped(key, line, a), readTwice(key, line, a, w.inputs), a.badInput); d == nil {
 		d = &flaw{property: mrlab.Output, blamed: []int{cmp.Or(reducer.event, h.changed)}}
 		if h.late() {
 			d.property, d.blamed = mrlab.LateWorker, []int{f.changed}
@@ -204,7 +214,7 @@ func (w *world) cause(key, name, line string) *flaw {
 			d.text = a.by.name + " passed these values to Reduce"
 		}
 	}
-	d.shown = append(d.shown, reducer.event, f.changed)
+	d.shown, d.reduced = append(d.shown, reducer.event, f.changed), reducer.event
 	return d
 }
 
@@ -218,6 +228,30 @@ func (w *world) unmapped(key, line string, a *attempt) *flaw {
 				a.by.name, mapTask(w.inputs[i]))
 			if uses := w.uses[mapTask(w.inputs[i])]; len(uses) > 0 {
 				f.shown = append(f.shown, uses[0].event)
+			}
+			return f
+		}
+	}
+	return nil
+}
+
+// readTwice returns a finding if a line has too many values of an input, and an attempt has read two runs of its task.
+func readTwice(key, line string, a *attempt, inputs []string) *flaw {
+	for i, name := range inputNames {
+		task := mapTask(inputs[i])
+		runs := slices.DeleteFunc(slices.Clone(a.reads), func(r read) bool {
+			return r.writer.task != task || !strings.Contains(r.data, key)
+		})
+		slices.SortStableFunc(runs, func(r, s read) int { return r.changed - s.changed })
+		if len(runs) == 0 || strings.Count(line, name) <= strings.Count(expected[key], name) {
+			continue
+		}
+		if r, s := runs[0], runs[len(runs)-1]; r.writer != s.writer {
+			f := &flaw{property: mrlab.Output, blamed: []int{s.event}, shown: []int{r.changed, s.changed, r.event}}
+			f.text = fmt.Sprintf("%s read the results of two runs of %s: %s of %s and %s of %s",
+				a.by.name, task, r.name, r.writer.by.name, s.name, s.writer.by.name)
+			if s.writer.late() && s.writer.fault < s.changed {
+				f.property = mrlab.LateWorker
 			}
 			return f
 		}
@@ -239,7 +273,8 @@ func (w *world) judgeEarlyReduce() *flaw {
 				if h.attempt.task == task && w.mapped[name] > p.exit {
 					text := fmt.Sprintf("%s needed %s before any worker had finished %s, which writes it",
 						p.name, path.Base(a.missing), task)
-					return &flaw{mrlab.MapsFirst, text, []int{a.assigned}, []int{w.uses[task][0].event, a.lastRead, p.exit}}
+					shown := []int{w.uses[task][0].event, a.lastRead, p.exit}
+					return &flaw{property: mrlab.MapsFirst, text: text, blamed: []int{a.assigned}, shown: shown}
 				}
 			}
 		}
@@ -291,7 +326,7 @@ func (w *world) judgeEndless() *flaw {
 		f.text += "; all workers have exited, and " + wrong
 	}
 	for _, p := range slices.Backward(w.processes[1:]) { // what the workers have come to
-		if p.failed && !slices.ContainsFunc(w.faults, func(s suffered) bool { return s.event == p.exit }) {
+		if p.gaveUp() {
 			f.blamed = append(f.blamed, p.exit)
 			return f
 		}
@@ -299,6 +334,11 @@ func (w *world) judgeEndless() *flaw {
 	last := w.processes[len(w.processes)-1]
 	f.shown = append(f.shown, last.answer, last.exit)
 	return f
+}
+
+// gaveUp reports whether a process has failed by itself.
+func (p *process) gaveUp() bool {
+	return p.failed && !slices.ContainsFunc(p.w.faults, func(s suffered) bool { return s.event == p.exit })
 }
 
 // lostTask reports whether the task of a crashed worker was not run again, and if so adds that to a finding.
@@ -311,6 +351,9 @@ func (w *world) lostTask(f *flaw) bool {
 		tasks = append(tasks, reduceTask(key))
 	}
 	never := slices.IndexFunc(tasks, func(task string) bool { return len(w.uses[task]) == 0 })
+	if slices.ContainsFunc(w.processes[1:], (*process).gaveUp) {
+		never = -1 // the task may have gone to a worker that failed before it called Map or Reduce
+	}
 	for _, s := range slices.Backward(w.faults) {
 		a, text := s.attempt, ""
 		again := func(u use) bool { return u.event > s.event || u.attempt.reported != 0 }

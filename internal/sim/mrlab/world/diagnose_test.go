@@ -1,6 +1,7 @@
 package world
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/sim/mrlab"
@@ -43,5 +44,55 @@ func TestFailedCoordinatorDoesNotHideALateWorker(t *testing.T) {
 	w.removed[w.dir+"/"+missing] = removal{event: late.record("removes it"), late: true}
 	if got := w.judgeExit(c).property; got != mrlab.LateWorker {
 		t.Errorf("got %s, want %s", got, mrlab.LateWorker)
+	}
+}
+
+func TestReducerReadsTwoRunsOfAMapTask(t *testing.T) {
+	for writesLate, want := range map[bool]string{false: mrlab.Output, true: mrlab.LateWorker} {
+		w := newWorld(Lab{}, mrlab.Plan{Shrunk: true})
+		worker := func(name, task string) *process {
+			p := &process{w: w, name: name}
+			w.processes, p.working().task = append(w.processes, p), task
+			return p
+		}
+		write := func(p *process, name, data string, closed bool) {
+			f := &file{data: []byte(data)}
+			(&OsFile{file: f, closed: closed}).change(p, "writes to")
+			w.files[w.dir+"/"+name] = f
+		}
+		const fir = "Map of pg-fir.txt"
+		slow, fast := worker("w1", fir), worker("w2", fir)
+		crashed, reducer := worker("w3", reduceTask("fox")), worker("w4", reduceTask("fox"))
+		write(slow, "a", "fox fir", true)
+		slow.attempt.fault, slow.attempt.stalled = slow.record("stalls"), timeout
+		w.faults = []suffered{{slow.attempt.fault, slow.attempt}}
+		write(fast, "b", "fox fir", true)
+		if writesLate {
+			write(slow, "a", "fox fir", true)
+		}
+		write(crashed, "unrelated", "", false)
+		for _, name := range []string{"unrelated", "a", "b"} {
+			reducer.noteRead(name, w.files[w.dir+"/"+name])
+		}
+		result := expected["fox"][len("fox "):] + ",fir"
+		w.uses[reduceTask("fox")] = []use{{reducer.attempt, reducer.record("reduces"), result}}
+		write(reducer, "mr-out-2", "fox "+result, true)
+		slow.attempt.reported = slow.record("reports")
+		if f := w.judgeOutput(""); f.property != want || !strings.Contains(f.text, "two runs of "+fir) {
+			t.Errorf("got %s: %s; want %s", f.property, f.text, want)
+		}
+	}
+}
+
+func TestFailingWorkersAreNoLostTask(t *testing.T) {
+	for fails, want := range map[bool]string{false: mrlab.Reassignment, true: mrlab.Termination} {
+		w := newWorld(Lab{}, mrlab.Plan{})
+		crashed, other := &process{w: w, failed: true}, &process{w: w, failed: fails}
+		w.processes = []*process{{w: w}, crashed, other}
+		crashed.exit, other.exit = crashed.record("crashes"), other.record("ends")
+		w.faults = []suffered{{crashed.exit, crashed.working()}}
+		if got := w.judgeEndless().property; got != want {
+			t.Errorf("another worker fails: %v; got %s, want %s", fails, got, want)
+		}
 	}
 }

@@ -63,6 +63,7 @@ type attempt struct {
 	stalled  time.Duration // for how long, at most, in the stalls that have ended
 	missing  string        // the path of the last file that it has not found
 	badInput *flaw         // of the first doubtful file that it has read
+	reads    []read        // of complete files
 }
 
 // The kinds of operations before which a worker can crash or stall.
