@@ -134,6 +134,18 @@ func onlyResizes(q tlafiles.Questions, values map[string]string) bool {
 	return q.Spec+q.Init+q.Next == "" && len(slices.Concat(q.Invariants, q.Properties, q.Constraints, q.Reach)) == 0
 }
 
+// splitBy returns the specification of which flags replace only the initial predicate or only the next-state action.
+// Its other parts need not be Init or Next, and may include fairness, so the usual names cannot stand for them.
+func (c *Config) splitBy(q tlafiles.Questions, spec *ir.Spec) string {
+	if q.Spec != "" || (q.Init == "") == (q.Next == "") {
+		return ""
+	}
+	if c.Specification.Text+c.Init.Text+c.Next.Text == "" && spec.Names["Spec"] != nil {
+		return "Spec"
+	}
+	return c.Specification.Text
+}
+
 // Amend returns a configuration with the statements that flags ask for. They replace those that contradict them.
 // If none selects the behaviours, the usual names do so, provided that the module has them.
 func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File, error) {
@@ -188,6 +200,10 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 				fmt.Fprintf(&more, "CONSTANT %s %s [%s] %s\n", constant, sign, b.Module.Text, value)
 			}
 		}
+	}
+	if whole := c.splitBy(q, spec); whole != "" {
+		return nil, fmt.Errorf("cannot replace only one part of the specification %s; give both --initial and --next, "+
+			"or, to have fairness, a formula such as --spec 'Init /\\ [][Next]_vars /\\ WF_vars(Next)'", whole)
 	}
 	unselected := c.Specification.Text+c.Init.Text+c.Next.Text+q.Spec+q.Init+q.Next == ""
 	switch {
