@@ -63,7 +63,7 @@ func TestDomainsFromMaps(t *testing.T) {
 		if r.Verdict != explorer.Holds || r.Distinct != 3*3*3 {
 			t.Errorf("%s with %d states, expected 27", r.Verdict, r.Distinct)
 		}
-		if notes := strings.Join(r.Ledger.State, "\n"); !strings.Contains(notes, "sampled") ||
+		if notes := strings.Join(r.Ledger.State, "\n"); !strings.Contains(notes, "not a proof") ||
 			!strings.Contains(notes, "impurities.bank.Audit") {
 			t.Errorf("the ledger says %q", notes)
 		}
