@@ -2,6 +2,7 @@ package config
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -23,6 +24,7 @@ var (
 	embedded   = regexp.MustCompile(`(?ms)^-{4,}[ \t]*CONFIG\b[^\n]*\n(.*?)(?:^={4,}|\z)`)
 	identifier = regexp.MustCompile(`^[\w!]+$`)
 	bullet     = regexp.MustCompile(`(^|[:(]|=>|==|\b(IN|THEN|ELSE))\s*(/\\|\\/|∧|∨)`)
+	amended    = regexp.MustCompile(`(?ms)^` + regexp.QuoteMeta(definitionMark) + `_\w+ ==.*`)
 	lineBreak  = regexp.MustCompile(`\r\n?|\n`)
 )
 
@@ -48,7 +50,7 @@ func Embedded(text string) (config string, found bool) {
 
 // Definitions returns the definitions that Amend has put into a configuration.
 func Definitions(text string) (all string) {
-	for line := range strings.Lines(text) {
+	for line := range strings.Lines(amended.FindString(text)) { // earlier comments are the user's
 		if definition, ok := strings.CutPrefix(line, definitionMark); ok {
 			all += strings.TrimRight(definition, " \r\n") + "\n"
 		}
@@ -124,6 +126,16 @@ func (c *Config) isLiteral(spec *ir.Spec, flags map[string]string, value string)
 	return err == nil && !slices.ContainsFunc(words, func(word Name) bool { return c.hasValue(spec, flags, word) })
 }
 
+// readsVariable reports whether a flag replaces a state function with a value that names a variable.
+func readsVariable(spec *ir.Spec, name, value string) bool {
+	isVariable := func(word Name) bool {
+		return slices.ContainsFunc(spec.Variables, func(v *ir.Var) bool { return v.Name == word.Text })
+	}
+	words, err := tokens(&source.File{Text: value})
+	return err == nil && slices.ContainsFunc(words, isVariable) &&
+		new(ir.Analysis).Def(spec.Names[name]).Level != ir.ConstantLevel
+}
+
 // onlyResizes reports whether flags add no formula, and set constants only to integers.
 func onlyResizes(q tlafiles.Questions, values map[string]string) bool {
 	for _, value := range values {
@@ -187,7 +199,7 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 		sign, value := "=", strings.TrimSpace(values[constant])
 		if replaces(spec, constant, value) {
 			sign = "<-"
-		} else if !c.isLiteral(spec, values, values[constant]) {
+		} else if !c.isLiteral(spec, values, values[constant]) || readsVariable(spec, constant, value) {
 			sign, value = "<-", define("_Constant", k, values[constant])
 		}
 		fmt.Fprintf(&more, "CONSTANT %s %s %s\n", constant, sign, value)
@@ -200,6 +212,10 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 				fmt.Fprintf(&more, "CONSTANT %s %s [%s] %s\n", constant, sign, b.Module.Text, value)
 			}
 		}
+	}
+	if q.Spec != "" && q.Init+q.Next != "" {
+		return nil, errors.New("cannot combine --spec with --initial or --next; " +
+			"give the whole formula, such as --spec 'Init /\\ [][Next]_vars'")
 	}
 	if whole := c.splitBy(q, spec); whole != "" {
 		return nil, fmt.Errorf("cannot replace only one part of the specification %s; give both --initial and --next, "+
