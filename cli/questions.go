@@ -114,11 +114,16 @@ func alternatives(text string) (all []string) {
 // prepareSweep gives the module's entry a parameter for each constant with several values. It is loaded for each run.
 func (a *app) prepareSweep(opts tlafiles.Options) error {
 	m, files := a.module, new(tlafiles.Files)
-	var fixed []string
+	var fixed, names []string
 	for _, given := range opts.Questions.Constants {
 		name, text, _ := strings.Cut(given, "=")
+		name = strings.TrimSpace(name)
+		if slices.Contains(names, name) {
+			return usagef("--const sets %s twice; list all its values in one flag, such as --const %[1]s=2,4", name)
+		}
+		names = append(names, name)
 		if values := alternatives(text); len(values) > 1 {
-			m.entry.Params = append(m.entry.Params, catalog.Param{Name: strings.TrimSpace(name), Choices: values})
+			m.entry.Params = append(m.entry.Params, catalog.Param{Name: name, Choices: values})
 		} else {
 			fixed = append(fixed, given)
 		}

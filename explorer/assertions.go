@@ -104,9 +104,21 @@ func (a *asserting) Expand(sink machine.Sink, strict bool) (successors int) {
 	a.failed = failedAssertion(a.of.search.machine, func() { successors = a.Worker.Expand(sink, strict) }) != ""
 	if a.failed {
 		a.of.foundInParent(assertInStep)
+		var before tally // the sink has the steps that precede the failure, so they count
+		failedAssertion(a.of.search.machine, func() { a.Worker.Expand(&before, false) })
+		return before.steps
 	}
 	return successors
 }
+
+// tally counts the steps from a state.
+type tally struct {
+	machine.Ignore
+	steps int
+}
+
+func (t *tally) Successor(machine.Instance, uint64) { t.steps++ }
+func (t *tally) Cut(machine.Instance, int)          { t.steps++ }
 
 // Atoms needs no counterpart for steps: StepAtoms runs within Expand.
 func (a *asserting) Atoms(strict bool) (truth ltl.Letter) {

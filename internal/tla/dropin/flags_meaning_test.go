@@ -42,3 +42,32 @@ func TestSweepComparesNumbers(t *testing.T) {
 		t.Errorf("want %q at the end of:\n%s", want, output)
 	}
 }
+
+func TestSweepRefusesARepeatedConstant(t *testing.T) {
+	inCopy(t)
+	write(t, "M.tla", module("CONSTANT N\nSpec == Ring"))
+	for _, second := range []string{"N=3,4", "N = 4"} {
+		status, output := run(t, "sweep", "M.tla", "--const", "N=1,2", "--const", second)
+		if status != 2 || !strings.Contains(output, "sets N twice") {
+			t.Errorf("%s: got status %d:\n%s", second, status, output)
+		}
+	}
+}
+
+// One initial state and its three successors are generated before the assertion fails.
+func TestStepsBeforeAFailedAssertionCount(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "A.tla", `---- MODULE A ----
+EXTENDS Integers, TLC
+VARIABLE x
+Init == x = 0
+Move == x' \in 1..3
+Fail == Assert(FALSE, "no") /\ x' = x
+Next == Move \/ Fail
+====
+`)
+	status, output := run(t, "A.tla", "--json", "--no-deadlock")
+	if status != 12 || !strings.Contains(output, `"generated": 4,`) {
+		t.Errorf("got status %d:\n%s", status, output)
+	}
+}
