@@ -93,7 +93,8 @@ func TestConstantsWinOverFlags(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if v.name != "prove" && !strings.Contains(new(app{out: &remembering{}}).usages(c.Flags(), true), "--"+name+" ") { // prove has no constants
+			constants := new(app{out: &remembering{}}).usages(c.Flags(), true)
+			if v.name != "prove" && !strings.Contains(constants, "--"+name+" ") { // prove has no constants
 				t.Errorf("--%s of %s is not the constant", name, v.name)
 			}
 		}

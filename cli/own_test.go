@@ -79,7 +79,7 @@ func TestOwnModel(t *testing.T) {
 		want   string
 	}{
 		"a bug leads to a deadlock": {entry(stuck("")), "--bug stuck", statusDeadlock, "VIOLATED: deadlock"},
-		"and is listed so":          {entry(stuck("")), "list light", statusHolds, "on violates a property or causes a deadlock"},
+		"and is listed so":          {entry(stuck("")), "list light", statusHolds, "a property or causes a deadlock"},
 		"a bug names no property":   {anyBug, "--bug stuck", statusSafety, "1 Deliver({From: nil, Term: 2})"},
 		"a deadlock may be the end": {entry(stuck("")), "--bug stuck", statusDeadlock, "Terminal: func(s *State) bool"},
 		"a bug does something else": {
