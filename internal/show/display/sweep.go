@@ -24,6 +24,27 @@ type Swept struct {
 	recorded *Suite // replaces Run.Suite for a run from a SweptRecord, which has no traces
 }
 
+// SweepWarnings returns what the summary of a passing run says beyond the word "holds", for a table that has no summaries.
+// The bounds and unrequested properties of a Go model are its own, and the same in every row, so they are left out.
+func SweepWarnings(run Run) (texts []string) {
+	r, l := run.Result, &run.Result.Ledger
+	switch {
+	case r.Verdict != explorer.Holds:
+		return nil
+	case len(held(l)) == 0 && l.Deadlock:
+		texts = append(texts, "no property was checked, only the absence of deadlock")
+	case len(held(l)) == 0:
+		texts = append(texts, "no property was checked, so this proves nothing")
+	}
+	if isModule(r) {
+		for _, text := range unchecked(run) {
+			texts = append(texts, "not checked: "+text)
+		}
+		texts = append(texts, activeConstraints(l)...)
+	}
+	return append(texts, l.Notes...)
+}
+
 // SweepTable writes runs of one model with different constants, as they are made.
 type SweepTable struct {
 	p        *Printer

@@ -183,7 +183,8 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 	list := func(keyword, stem string, expressions []string) {
 		for k, e := range expressions {
 			name := strings.TrimSpace(e)
-			if !identifier.MatchString(name) || name == "TRUE" || name == "FALSE" {
+			variable := slices.ContainsFunc(spec.Variables, func(v *ir.Var) bool { return v.Name == name })
+			if !identifier.MatchString(name) || variable || name == "TRUE" || name == "FALSE" {
 				name = define(stem, k, e)
 			}
 			fmt.Fprintf(&more, "%s %s\n", keyword, name)

@@ -71,3 +71,19 @@ Next == Move \/ Fail
 		t.Errorf("got status %d:\n%s", status, output)
 	}
 }
+
+func TestSweepKeepsTheCaveats(t *testing.T) {
+	inCopy(t)
+	write(t, "M.tla", module("CONSTANT N\nSpec == Ring"))
+	for flags, want := range map[string]string{
+		"":                                    "warning: no property was checked, only the absence of deadlock",
+		"--no-deadlock":                       "warning: no property was checked, so this proves nothing",
+		"--invariant x<9 --constraint x<2":    "warning: only states with",
+		"--temporal <>(x=9) --liveness=false": "warning: not checked: ",
+	} {
+		status, output := run(t, strings.Fields("sweep M.tla --const N=1..2 "+flags)...)
+		if status != 0 || !strings.Contains(output, want) {
+			t.Errorf("%q: got status %d, want %q in:\n%s", flags, status, want, output)
+		}
+	}
+}
