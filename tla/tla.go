@@ -159,10 +159,13 @@ func (n *named) Sizeless(counters bool, more map[string]int) (m *machine.Model, 
 // Untyped implements spec.Checkable.
 func (n *named) Untyped() *machine.Model { return &n.Model }
 
-// constants lists the values that a configuration gives to constants. It leaves out overrides, and constants that only
-// stand for themselves, as in None = None.
+// constants lists the values that a configuration or a flag gives to constants. It leaves out overrides, and those
+// that only stand for themselves, as in None = None.
 func constants(c *config.Config) (list []tlafiles.Constant) {
 	for k, b := range c.Constants {
+		if text, ok := c.FlagExpression(b); ok && b.Module.Text == "" {
+			list = append(list, tlafiles.Constant{Name: b.Name.Text, Value: text})
+		}
 		if b.Value == nil || len(b.Args) > 0 || b.Module.Text != "" || config.Replaced(c.Constants, k) {
 			continue
 		}

@@ -58,6 +58,13 @@ func Definitions(text string) (all string) {
 	return all
 }
 
+// FlagExpression returns the expression, on one line, that a flag has given to a constant.
+func (c *Config) FlagExpression(b Binding) (expression string, ok bool) {
+	_, expression, ok = strings.Cut("\n"+Definitions(c.File.Text), "\n"+b.By.Text+" ==")
+	expression, _, _ = strings.Cut(expression, "\n_")
+	return strings.TrimSpace(strings.ReplaceAll(expression, "\n", " ")), ok && b.By.Text != ""
+}
+
 // defining returns the comment that defines a name. It keeps the lines and columns of the expression, which give
 // meaning to bulleted lists and comments.
 func defining(name, expression string) (string, error) {

@@ -20,6 +20,7 @@ func TestFlagsKeepTheirMeaning(t *testing.T) {
 		{`--const;S={"a  b"};--invariant;"a b" \notin S`, 0, "HOLDS"},
 		{`--invariant;"a  b" = "a b"`, 12, "VIOLATED"},
 		{"--const;N=Most;--invariant;N = 3", 0, "HOLDS"},
+		{"--const;N=Most+1;--const;S=1..N;--invariant;4 \\in S", 0, "with N = Most+1, S = 1..N\n"},
 		{`--const;S={N, Most};--invariant;S = {1, 3}`, 0, "HOLDS"},
 		{`--const;S=BOOLEAN;--invariant;TRUE \in S`, 0, "HOLDS"},
 		{`--const;S={Most, a}`, 2, "unknown name a"},

@@ -141,6 +141,9 @@ func obligation(o smt.Obligation) allsizes.Obligation {
 
 // unbound reads a module again, without its configuration.
 func unbound(m *tla.Module) (*ir.Spec, error) {
+	if config.Definitions(m.Config.File.Text) != "" {
+		return nil, errors.New("a flag gives a formula or an expression; define it in the module, and give its name")
+	}
 	return smt.Resolve(m.Files[0], among(m.Files))
 }
 
