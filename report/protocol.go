@@ -93,11 +93,12 @@ func (d *document) goProtocol() []doc.Block {
 	if parts == nil || strings.Count(listing, "\n") > maxListing {
 		return nil
 	}
-	return []doc.Block{sentence("The protocol is written in Go. Init gives the initial states; a field that it omits is " +
+	const legend = "The protocol is written in Go. Init gives the initial states; a field that it omits is " +
 		"zero or empty. Each step is one of the Actions, which either returns false and is not enabled, or changes the " +
 		"state and returns true. ForAll applies an action to any one element of a set. Receive applies it to any one " +
 		"message in the network, which the step removes unless the network may repeat it. An Invariant is true of a " +
-		"state if it returns no error." + vocabulary(listing)), doc.Code(listing)}
+		"state if it returns no error."
+	return []doc.Block{sentence("%s", legend+vocabulary(listing)), doc.Code(listing)}
 }
 
 // vocabulary explains the names of package spec that a listing uses, and that a reader cannot guess.

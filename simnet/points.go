@@ -45,6 +45,7 @@ const firstFine = 11
 
 // These are set in ordinary.go and observe.go, if the standard library has the hooks.
 var (
+	//lint:ignore U1000 ordinary.go, which uses it, is built only in a simulation
 	exactClock = func(int) {}               // 1 keeps readings from advancing the clock, until -1
 	showWaits  = func() {}                  // tracebacks say for how long a goroutine has been blocked
 	watchNodes = func(*simulation, bool) {} // the argument says whether nodes may crash
