@@ -63,7 +63,7 @@ func click(t *testing.T, ctx context.Context, text string) {
 }
 
 // choose opens the menu of a node or a message, and clicks on the choice that contains a text.
-func choose(t *testing.T, ctx context.Context, selector, text string) {
+func choose(ctx context.Context, t *testing.T, selector, text string) {
 	t.Helper()
 	target := fmt.Sprintf("document.querySelector(%q)", selector)
 	until(t, ctx, target)
@@ -114,7 +114,7 @@ func TestDeliver(t *testing.T) {
 		{request, "Deliver it", "State 3 of 3: s2 "},
 		{request, "Deliver it", "State 4 of 4: s2 votes for s1"},
 	} {
-		choose(t, ctx, step.open, step.click)
+		choose(ctx, t, step.open, step.click)
 		until(t, ctx, heading+`.startsWith("`+step.want+`")`)
 	}
 	until(t, ctx, `document.querySelector('.message[aria-label^="Message from s2 to s1: RequestVoteResponse"]')`)

@@ -23,7 +23,7 @@ const misplaced = `(() => {
 })()`
 
 // tap clicks with the mouse on the middle of an element, once it is visible.
-func tap(t *testing.T, ctx context.Context, selector string) {
+func tap(ctx context.Context, t *testing.T, selector string) {
 	t.Helper()
 	target := fmt.Sprintf("document.querySelector(%q)", selector)
 	until(t, ctx, target+"?.checkVisibility()")
@@ -32,7 +32,7 @@ func tap(t *testing.T, ctx context.Context, selector string) {
 }
 
 // fastest sets the speed to its maximum.
-func fastest(t *testing.T, ctx context.Context) {
+func fastest(ctx context.Context, t *testing.T) {
 	t.Helper()
 	do(t, ctx, chromedp.Evaluate(`{ const e = document.querySelector("#speed input"); e.value = e.max; }`, nil))
 }
@@ -42,20 +42,20 @@ func fastest(t *testing.T, ctx context.Context) {
 func TestPartition(t *testing.T) {
 	ctx := explore(t, "raft", "--nodes", "5", "--terms", "8", "--log", "1", "--crashes", "1")
 	do(t, ctx, chromedp.EmulateViewport(1366, 650)) // what a browser leaves of 1366 x 768
-	fastest(t, ctx)
-	tap(t, ctx, "#play")
+	fastest(ctx, t)
+	tap(ctx, t, "#play")
 	until(t, ctx, leaders+`.length === 1 && `+article+`.includes("commits entry 1")`)
 	until(t, ctx, `document.querySelectorAll(".message").length >= 4 && `+misplaced+` === 0`)
 	old := value[[]string](t, ctx, leaders)[0]
 
-	tap(t, ctx, "#partition")
+	tap(ctx, t, "#partition")
 	until(t, ctx, leaders+`.length === 2 && document.querySelector(".message.held") && `+misplaced+` === 0`)
 	picture(t, ctx, "partition", "stage")
-	tap(t, ctx, "#partition") // heals
+	tap(ctx, t, "#partition") // heals
 	until(t, ctx, leaders+`.length === 1 && !`+leaders+`.includes("`+old+`")`)
 
 	second := value[[]string](t, ctx, leaders)[0]
-	choose(t, ctx, `[data-node="`+second+`"]`, "Crash "+second)
+	choose(ctx, t, `[data-node="`+second+`"]`, "Crash "+second)
 	until(t, ctx, `document.querySelector(".node.down")?.dataset.node === "`+second+`" && `+leaders+`.length === 1`)
 }
 
@@ -63,8 +63,8 @@ func TestPartition(t *testing.T) {
 func TestDrop(t *testing.T) {
 	ctx := explore(t, "twopc", "--rms", "1")
 	click(t, ctx, "r1 prepares")
-	choose(t, ctx, ".message", "Drop")
-	fastest(t, ctx)
+	choose(ctx, t, ".message", "Drop")
+	fastest(ctx, t)
 	click(t, ctx, "Run")
 	until(t, ctx, `document.querySelector("#idle").innerText.includes("The run has ended")`)
 	const trace = `document.querySelector("nav ol").innerText`
@@ -78,7 +78,7 @@ func TestDrop(t *testing.T) {
 // TestBoundAndKeyboard runs a lone server into its bound, with the keyboard alone.
 func TestBoundAndKeyboard(t *testing.T) {
 	ctx := explore(t, "raft", "--terms", "1")
-	fastest(t, ctx)
+	fastest(ctx, t)
 	for _, node := range []string{"s2", "s3"} {
 		selector := `[data-node="` + node + `"]`
 		do(t, ctx, chromedp.Focus(selector, chromedp.ByQuery), chromedp.KeyEvent(kb.Enter))
@@ -98,7 +98,7 @@ func TestCanGoWrong(t *testing.T) {
 	click(t, ctx, "s3 times out")
 	click(t, ctx, "Can this still go wrong?")
 	until(t, ctx, article+`.includes("Yes, in 9 steps") && `+heading+`.startsWith("State 1 of 10: s3 times out")`)
-	fastest(t, ctx)
+	fastest(ctx, t)
 	click(t, ctx, "Play the steps")
 	until(t, ctx, `document.querySelector("#faults").innerText.includes("ElectionSafety is violated")`)
 	until(t, ctx, heading+`.startsWith("State 10 of 10") && document.querySelector("#play").textContent !== "Pause"`)

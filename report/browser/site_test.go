@@ -39,17 +39,17 @@ func TestSite(t *testing.T) {
 	picture(t, ctx, "site", "find")
 
 	// The site opens on its scenarios, and one of them plays to its end after a single click.
-	tap(t, ctx, "h1 a")
-	tap(t, ctx, `#home a[href*="double-vote"]`)
-	fastest(t, ctx)
+	tap(ctx, t, "h1 a")
+	tap(ctx, t, `#home a[href*="double-vote"]`)
+	fastest(ctx, t)
 	until(t, ctx, article+`.includes("s1 and s3 both hold the leadership of term 1")`)
 	until(t, ctx, `document.querySelector("#wall").checkVisibility() && `+article+`.includes("Term 1 has two leaders")`)
 
 	// A partitioned election takes two clicks.
-	tap(t, ctx, "h1 a")
-	tap(t, ctx, "#home li:first-child a")
+	tap(ctx, t, "h1 a")
+	tap(ctx, t, "#home li:first-child a")
 	until(t, ctx, `document.title.includes("nodes = 5") && `+leaders+`.length === 1`)
-	tap(t, ctx, "#partition")
+	tap(ctx, t, "#partition")
 	until(t, ctx, leaders+`.length === 2`)
 	picture(t, ctx, "site", "stage")
 }
