@@ -24,8 +24,8 @@ type Swept struct {
 	recorded *Suite // replaces Run.Suite for a run from a SweptRecord, which has no traces
 }
 
-// SweepWarnings returns what the summary of a passing run says beyond the word "holds", for a table that has no summaries.
-// The bounds and unrequested properties of a Go model are its own, and the same in every row, so they are left out.
+// SweepWarnings returns what the summary of a passing run says beyond the word "holds". The other caveats of a Go
+// model do not depend on the command line, and would repeat in every row.
 func SweepWarnings(run Run) (texts []string) {
 	r, l := run.Result, &run.Result.Ledger
 	switch {
@@ -40,9 +40,9 @@ func SweepWarnings(run Run) (texts []string) {
 		for _, text := range unchecked(run) {
 			texts = append(texts, "not checked: "+text)
 		}
-		texts = append(texts, activeConstraints(l)...)
+		texts = slices.Concat(texts, activeConstraints(l), l.Notes)
 	}
-	return append(texts, l.Notes...)
+	return texts
 }
 
 // SweepTable writes runs of one model with different constants, as they are made.
