@@ -56,8 +56,10 @@ func compare(t *testing.T, e *catalog.Entry, d allsizes.Declaration) *allsizes.R
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, l := range model.Untyped().Induction.Lemmas {
-		r.Lemmas = append(r.Lemmas, l.Name)
+	if induction := model.Untyped().Induction; induction != nil {
+		for _, l := range induction.Lemmas {
+			r.Lemmas = append(r.Lemmas, l.Name)
+		}
 	}
 	r.Conjunctions = []string{"Inv"}
 	r.Comparison = d.Compare(t.Context(), tla.Load, r)
