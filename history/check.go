@@ -168,7 +168,7 @@ type Result struct {
 // Check decides whether the operations can be explained by the specification. The error says that an operation
 // is none of the specification's, or that its code panics.
 func Check(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
-	r, err := checkHistory(ctx, s, operations, o, true)
+	r, err := checkRecorded(ctx, s, operations, o)
 	return r, input.Printable(err)
 }
 

@@ -1,7 +1,6 @@
 package history
 
 import (
-	"encoding/json"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -238,101 +237,6 @@ func TestWorkloads(t *testing.T) {
 			t.Errorf("%s; expected %s for\n%s", got, test[1], test[0])
 		}
 	}
-}
-
-func TestPorcupinePutOfMissingKey(t *testing.T) {
-	const format = `{"Input":{"Op":"put","Key":"x","Value":"a","Version":%d},"Call":%d,"Output":{"Err":%q},"Return":%[2]d}`
-	for failure, want := range map[string]Verdict{"ErrVersion": Holds, "ErrNoKey": Violated} {
-		text := fmt.Sprintf(format, 5, 1, "ErrNoKey") + fmt.Sprintf(format, 0, 2, "OK") + fmt.Sprintf(format, 5, 3, failure)
-		operations, _, err := Read(strings.NewReader(text))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if r, err := Check(t.Context(), Of(Versions()), operations, Options{}); err != nil || r.Verdict != want {
-			t.Errorf("%s: %v, %v; expected %v", failure, r, err, want)
-		}
-	}
-}
-
-func TestPorcupineOperations(t *testing.T) {
-	op := func(in string, call int, out string, end any) string {
-		const format = `{"ClientId":0,"Input":{"Key":"x",%s},"Call":%d,"Output":{%s},"Return":%v}` + "\n"
-		return fmt.Sprintf(format, in, call, out, end)
-	}
-	const timedOut = `holds; operations with an unknown error, such as "timeout", count as having no response: 1`
-	const coded = "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name"
-	const nullRead = "a read whose Output is null counts as finding no value; for a timeout, omit Return"
-	bare := strings.NewReplacer(`"Output":{}`, `"Output":null`).Replace
-	const put, get = `"Op":"Put","Value":"a"`, `"Op":0,"Value":""`
-	const five, remove = `"Op":"put","Value":5`, `"Op":"delete"`
-	expectOutcomes(t, Linearizable, [][2]string{
-		{op(get, 30, `"Value":"a"`, 40) + op(put, 10, "", 20), "holds"},
-		{op(put, 10, "", 20) + op(get, 30, `"Value":""`, 40), "violated"},
-		{op(put, 10, "", 20) + op(get, 20, `"Value":""`, 40), "holds"},
-		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, "", 40) + op(get, 50, `"Value":"a"`, 60), timedOut},
-		{op(put, 10, "", json.Number("9223372036854775807")) + op(get, 30, "", 40),
-			"holds; reads whose Output is {}"},
-		{op(put, 10, `"Err":"ok"`, 20) + op(get, 30, `"Err":0`, 40), "violated"},
-		{op(put, 10, `"Err":"<nil>"`, 20) + op(get, 30, `"Err":false`, 40), "violated"},
-		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)) + op(get, 50, `"Value":"a"`, 60),
-			"holds; operations whose Output is null count as having no response: 1"},
-		{op(put, 10, "", 20) + bare(op(get, 30, "", 40)), "violated; " + nullRead},
-		{op(put, 10, `"Value":"a"`, 20) + op(put, 30, `"Value":""`, 40), `holds; a put that returns "" counts as`},
-		{op(`"Op":2,"Value":"b"`, 10, `"Value":"c"`, 20), `line 1: the append returns "c", which cannot be checked`},
-		{op(put, 10, "", 20) + op(get, 30, `"Err":"key not found"`, 40), "violated"},
-		{op(put, 10, "", 20) + op(`"Op":"delete"`, 30, `"Err":"ErrNoKey"`, 40), "violated"},
-		{op(`"Op":"delete"`, 10, `"Err":"ErrNoKey"`, 20) + op(put, 30, "", 40), "holds"},
-		{strings.Replace(op(get, 10, "", 20), "{}", `"ErrNoKey"`, 1) + op(put, 30, "", 40), "holds"},
-		{op(put, 10, "", 20) + op(get, 30, `"Value":"timeout"`, 40), `line 2: the get returns "timeout", which nobody wrote`},
-		{op(`"Op":"SET","Value":"timeout"`, 10, "", 20) + op(get, 30, `"Value":"timeout"`, 40), "holds"},
-		{op(put, 10, "", 20) + op(`"Op":"DEL"`, 30, "", 40) + op(get, 50, `"Value":"a"`, 60), "violated"},
-		{op(put, 10, "", 5), "line 1: the operation's Return (5) precedes its Call (10)"},
-		{op(put, 10, `"Swapped":true`, 20), `line 1: unsupported field "swapped" in Output`},
-		{op(put, 10, `"Ok":false`, 20), `line 1: unsupported field "ok" in Output`},
-		{op(get, 10, `"Value":0,"Err":"ErrNoKey"`, 20) + op(put, 30, "", 40), "holds"},
-		{op(`"Op":"dequeue"`, 10, `"Value":0,"Found":false`, 20), "holds"},
-		{op(`"Op":"cas","Value":[1,2]`, 10, `"Found":false`, 20), `line 1: unsupported field "found" in Output`},
-		{op(`"Op":0,"Value":"a"`, 10, "", 20), "line 1: the code 0 means get"},
-		{op(`"Op":1,"Value":""`, 10, `"Value":"a"`, 20), "line 1: the code 1 means put"},
-		{op(put, 10, "", 20) + op(`"Op":2,"Value":""`, 30, "", 40), "line 2: the code 2 means append"},
-		{op(`"Op":1,"Value":""`, 10, `"Value":""`, 20) + op(`"Op":0,"Value":""`, 30, `"Value":""`, 40),
-			"holds; " + coded},
-		{strings.Replace(op(put, 10, "", 20), "{", `{"Unknown":true,`, 1), `line 1: unsupported field "unknown" in an op`},
-		{strings.Replace(op(put, 10, "", 20), "{", `{"Metadata":"n1",`, 1) + op(get, 30, `"Value":""`, 40), "violated"},
-		{op(put, 10, "", 20) + op(get, 30, `"Value":""`, int64(1)<<62), "holds"},
-		{op(put, 10, "", 20) + op(`"Op":"get","Value":"a"`, 30, "", 40), "line 2: the get has a Value in its Input"},
-		{op(put, 10, "", 20) + op(get, 30, "", 40),
-			"violated; reads whose Output is {} count as returning nil; Go does not write unexported fields"},
-		{op(`"Op":1,"Value":2`, 10, "", 20) + op(`"Op":1,"Value":3`, 30, "", 40) + op(get, 50, `"Value":5`, 60),
-			"violated; " + coded},
-		{strings.Replace(op(get, 1, "", 2), "{}", `""`, 1) + op(put, 10, "", 20) + bare(op(get, 30, "", 40)),
-			"holds; operations whose Output is null count as having no response: 1"},
-		{op(`"Op":"add","Value":1`, 10, `"Value":7`, 20), "line 1: the add returns 7, which cannot be checked"},
-		{op(put, 10, `"Err":"Success"`, 20) + op(get, 30, `"Value":"","Err":"ErrNone"`, 40), "violated"},
-		{op(put, 10, `"Err":"timeout"`, 20) + op(put, 30, `"Err":"done"`, 40) + op(get, 50, `"Value":"a"`, 60),
-			`holds; operations with an unknown error, such as "done" or "timeout", count as having no response: 2`},
-		{op(put, 10, "", 20) + op(put+`,"Version":1`, 30, "", 40), "line 1: the put has no Version in its Input"},
-		{op(put, 10, "", 20) + op(put, 30, `"Err":"ErrVersion"`, 40), "line 1: the put has no Version in its Input"},
-		{op(`"Op":"read","Version":0`, 10, `"Version":0`, 20) + op(`"Op":"write","Version":1`, 30, "", 40),
-			"the operations have a Version, unlike specification kv"},
-		{op(get, 10, `"Value":0`, 20) + op(five, 30, "", 40) + op(get, 50, `"Value":5,"Found":true`, 60), "holds"},
-		{op(five, 10, "", 20) + op(get, 30, `"Value":0`, 40) + op(get, 50, `"Value":5,"Found":true`, 60), "violated"},
-		{op(five, 10, "", 20) + op(remove, 30, "", 40) + op(get, 50, `"Value":0`, 60), "line 3: the get returns 0"},
-		{op(remove, 30, "", 40) + op(get, 50, `"Value":0,"Found":true`, 60), "violated"},
-		{op(remove, 10, "", 20) + op(`"Op":"put","Value":0`, 30, "", 40) + op(get, 50, `"Value":0`, 60), "holds"},
-		{op(remove, 10, `"Found":true`, 20), "holds; whether an update such as delete found its key is not checked"},
-		{op(put, 10, `"Version":3`, 20), "holds; the Version in the Output of a put is not checked"},
-		{op(`"Op":7`, 10, "", 20), "line 1: unsupported Input"},
-		{op(put, 10, "", 20) + done("read", "nil", "1"), "line 2: an event among Porcupine's operations"},
-	})
-	const overlap = "client 0: get x -> b and get x -> a overlap"
-	written, late := op(put, 10, "", 20)+op(get, 30, `"Value":"b"`, 40), `"Value":"a"`
-	expectOutcomes(t, Sequential, [][2]string{
-		{written + op(get, 35, late, 50), overlap},
-		{written + op(get, 40, late, 50), overlap},
-		{written + op(get, 41, late, 50), "violated"},
-		{op(put, 10, `"Err":"timeout"`, 20) + op(get, 30, late, 40), timedOut},
-	})
 }
 
 func TestDuplicateIDSuggestsNoValue(t *testing.T) {

@@ -29,6 +29,8 @@ type Operation struct {
 	final       bool        // it is marked as a read after the system has come to rest
 	whole       bool        // it was read as one of Porcupine's operations
 	versioned   bool        // the Input of that operation has a Version
+	doubtful    bool        // its Output is empty, and may stand for a timeout
+	zeroed      bool        // its register starts at 0
 	transaction bool        // it was read as a transaction, even if it has one step
 	part        int         // from 1, its position among the operations that one drain was expanded to; may be shared
 	readsSet    bool        // the response is an EDN set of several elements, whose order means nothing

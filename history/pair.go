@@ -152,6 +152,7 @@ func (p *pairing) respond(e *event, call string, place int) (err error) {
 		return err
 	}
 	o.Return, o.answered, o.Refused = e.at, place, e.Type == refused
+	o.doubtful, o.zeroed = e.reply.doubtful, e.reply.zeroed
 	elements, _ := e.Value.([]any)
 	if o.transaction {
 		o.readsSet = slices.ContainsFunc(elements, func(v any) bool {

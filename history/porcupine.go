@@ -13,6 +13,9 @@ import (
 	"strings"
 )
 
+// The Input and Output of a porcupine.Operation are the user's own types, and their meaning is in the user's Go code.
+// This file reads one documented form of them, and rejects the others instead of guessing.
+
 // record holds the fields of a Go struct that was written as JSON, by their names in lower case and without "_".
 type record map[string]any
 
@@ -26,6 +29,14 @@ func recordOf(v any) record {
 		r[plainName(name)] = value
 	}
 	return r
+}
+
+// has reports whether one of the fields is present.
+func (r record) has(names ...string) bool {
+	return slices.ContainsFunc(names, func(name string) bool {
+		_, ok := r[name]
+		return ok
+	})
 }
 
 // take removes the first of the fields that is present, and returns its value.
@@ -44,11 +55,16 @@ func isZero(v any) bool {
 	return slices.Contains([]string{"null", "0", `""`}, string(encode(v)))
 }
 
-// rejectRest returns an error if a field is left that is not empty or 0. It might change the verdict.
+// isPlaceholder reports whether a result is one that programs write if there is no value.
+func isPlaceholder(v any) bool {
+	return isZero(v) || slices.Contains([]string{"false", "-1", "[]"}, string(encode(v)))
+}
+
+// rejectRest returns an error if a field is left, other than an empty text. It might change the verdict.
 func (r record) rejectRest(of, expected string) error {
 	for _, name := range slices.Sorted(maps.Keys(r)) {
-		if !isZero(r[name]) {
-			return fmt.Errorf("unsupported field %q in %s; expected %s", name, of, expected)
+		if r[name] != nil && r[name] != "" {
+			return fmt.Errorf("unsupported field %q in %s; rewrite it as %s, for example with jq", name, of, expected)
 		}
 	}
 	return nil
@@ -60,119 +76,40 @@ func isPorcupine(v any) bool {
 		return false
 	}
 	r := recordOf(v)
-	_, hasInput := r["input"]
-	return hasInput && r["call"] != nil
+	return r.has("input") && r["call"] != nil
 }
 
-// porcupineCodes are the operations of the key-value model in Porcupine's tests and in MIT's labs.
-var porcupineCodes = map[string]string{"0": "get", "1": "put", "2": "append"}
-
-// redisNames are other names of operations.
-var redisNames = map[string]string{"set": "put", "del": "delete"}
-
-// checkCode returns an error if the values of an operation show that the program numbers its operations differently.
-func checkCode(code any, name string, input, output any) error {
-	var misfit string
-	switch {
-	case name == "get" && !isZero(input):
-		misfit = "its Input has a Value"
-	case name == "put" && isZero(input) && !isZero(output):
-		misfit = "only its Output has a Value"
-	case name == "append" && isZero(input):
-		misfit = "its Input has no Value"
-	default:
-		return nil
-	}
-	return fmt.Errorf(`the code %v means %s in Porcupine's tests, but %s; write Op as a name, such as "delete"`,
-		code, name, misfit)
+// reply is what the Output of a porcupine.Operation says besides its value.
+type reply struct {
+	null     bool // the Output is null
+	boxed    bool // it is an object
+	fails    bool // it has a field for failures, which may be empty
+	found    bool // its Found is true
+	missed   bool // its Err names a missing key
+	absent   bool // it says so, or Found is false, or Value is null
+	empty    bool // it is what a program that ignores an error would record too
+	doubtful bool // it is empty, and the file does not show that errors are recorded otherwise
+	zeroed   bool // the values of the file are numbers, and nothing marks a missing one
+	coded    bool // the Op of the Input is a number
 }
-
-var (
-	errorName  = regexp.MustCompile(`^Err[A-Z]\w*$`)
-	missingKey = regexp.MustCompile(`(?i)^(err_?)?(no.?(such.)?key|(key.?)?not.?found|key does not exist)$`)
-	noError    = regexp.MustCompile(`(?i)^((err_?)?(ok|none|nil|success)|<nil>|no.?err(or)?)$`)
-)
-
-// isSuccess reports whether the error of an operation says that there was none.
-func isSuccess(failure any) bool {
-	text, _ := failure.(string)
-	return isZero(failure) || failure == false || noError.MatchString(text)
-}
-
-// isNever reports whether a time is as large as those that programs write for an operation that did not return.
-func isNever(t *big.Float) bool { return t.Cmp(new(big.Float).SetInt64(math.MaxInt64/2)) >= 0 }
 
 // porcupineEvents returns the invocation and the response of the n-th porcupine.Operation of a file.
 func porcupineEvents(v any, n, line int) ([]event, error) {
 	r := recordOf(v)
-	output, start, finish := r.take("output"), r.take("call"), r.take("return")
-	in, out := recordOf(r.take("input")), recordOf(output)
+	in, output, start, finish := recordOf(r.take("input")), r.take("output"), r.take("call"), r.take("return")
 	client := cmp.Or(r.take("clientid", "client"), any(json.Number("0")))
 	r.take("metadata") // Porcupine's models do not see it either
-	op := in.take("op", "operation", "optype", "type", "kind", "method")
-	name, _ := op.(string)
-	if name = cmp.Or(strings.ToLower(name), porcupineCodes[fmt.Sprint(op)]); name == "" {
-		return nil, errors.New("unsupported Input; expected an object whose Op is a name, or 0 (get), 1 (put) or 2 (append)")
+	if err := r.rejectRest("an operation", "ClientId, Input, Call, Output, Return and Metadata"); err != nil {
+		return nil, err
 	}
-	name = cmp.Or(redisNames[name], name)
-	call := event{
-		Process: client, Type: "invoke", F: name, Key: in.take("key"),
-		Value: in.take("value", "val"), Call: n, line: line, time: number(start), whole: true,
+	call := event{Process: client, Type: "invoke", Call: n, line: line, time: number(start), whole: true}
+	if err := call.readInput(in); err != nil {
+		return nil, err
 	}
 	response := call
-	response.Type, response.Value, response.time = "ok", output, number(finish)
-	if out != nil {
-		value, present := out["value"]
-		response.bare, response.absent = len(out) == 0, present && value == nil
-		response.Value, response.boxed = out.take("value", "val"), true
-	}
-	if _, named := op.(string); !named {
-		response.coded = true
-		if err := checkCode(op, name, call.Value, response.Value); err != nil {
-			return nil, err
-		}
-	}
-	version, versioned := in.take("version"), out.take("version")
-	if version != nil {
-		call.Value, call.versioned, response.versioned = []any{call.Value, version}, true, true
-	}
-	response.stamped = !isZero(versioned)
-	failure := out.take("err", "error")
-	if text, _ := response.Value.(string); out == nil && errorName.MatchString(text) {
-		failure, response.Value = text, nil
-	}
-	if text, _ := failure.(string); missingKey.MatchString(text) {
-		failure, response.Value = "ErrNoKey", nil // not the zero value of its Go type
-		response.absent = true
-		if name == "delete" && version == nil || name == "put" && !isZero(version) {
-			// It has only observed that there is no value.
-			name, call.F, response.F = "get", "get", "get"
-		}
-	}
-	result := response.Value
-	if version != nil && readNames[name] {
-		response.Value = []any{response.Value, cmp.Or(versioned, any(json.Number("0")))}
-	}
-	// For a cas, the field might say whether it took effect. It is left over, and so is an error.
-	if name != "cas" {
-		found := out.take("exists", "found")
-		response.found = found == true
-		if found == false && observes(name) {
-			if !isUnset(result) {
-				return nil, fmt.Errorf(valueNotFound, name, encode(result))
-			}
-			response.Value, response.absent = nil, true
-		}
-	}
-	switch {
-	case isSuccess(failure) || failure == "ErrNoKey" && readNames[name]:
-	case failure == "ErrVersion" || failure == "ErrNoKey" && version != nil:
-		response.Type = refused
-	default:
-		response.Type, response.failure = "info", string(encode(failure))
-	}
-	if out.take("unknown") == true {
-		response.Type = "info"
+	response.Type, response.time = "ok", number(finish)
+	if err := response.readOutput(&call, output); err != nil {
+		return nil, err
 	}
 	switch end := response.time; {
 	case call.time == nil || end == nil && finish != nil:
@@ -182,80 +119,173 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	case end.Cmp(call.time) < 0:
 		return nil, fmt.Errorf("the operation's Return (%v) precedes its Call (%v)", finish, start)
 	}
-	return []event{call, response}, cmp.Or(
-		r.rejectRest("an operation", "ClientId, Input, Call, Output, Return and Metadata"),
-		in.rejectRest("Input", "Op, Key, Value and Version"), out.rejectRest("Output", "Value, Version, Found and Err"))
+	return []event{call, response}, nil
+}
+
+// isNever reports whether a time is as large as those that programs write for an operation that did not return.
+func isNever(t *big.Float) bool { return t.Cmp(new(big.Float).SetInt64(math.MaxInt64/2)) >= 0 }
+
+// porcupineNames has the codes of the key-value model in Porcupine's tests and in MIT's labs, and Redis's names.
+var porcupineNames = map[any]string{
+	json.Number("0"): "get", json.Number("1"): "put", json.Number("2"): "append", "set": "put", "del": "delete",
+}
+
+// readInput sets the name, key and argument of an invocation.
+func (e *event) readInput(in record) error {
+	op := in.take("op", "operation", "optype", "type", "kind", "method")
+	e.Key, e.Value = in.take("key"), in.take("value", "val")
+	switch op := op.(type) {
+	case string:
+		e.F = cmp.Or(porcupineNames[strings.ToLower(op)], strings.ToLower(op))
+	case json.Number:
+		_, textKey := e.Key.(string)
+		_, textValue := e.Value.(string)
+		if textKey && textValue && (e.Value == "") == (op == "0") { // otherwise the program has its own codes
+			e.F, e.reply.coded = porcupineNames[op], true
+		}
+	}
+	if e.F == "" {
+		return errors.New(`unsupported Input; rewrite it so that Op is a name, such as "put", for example with jq`)
+	}
+	if recordOf(e.Value).has("value", "val") {
+		return errors.New("the Value of the Input is an object like an Output; rewrite it as a string or a number")
+	}
+	if version := in.take("version"); version != nil {
+		e.Value, e.versioned = []any{e.Value, version}, true
+	}
+	return in.rejectRest("Input", "Op, Key, Value and Version")
+}
+
+// readOutput sets the type and the value of the response to a call.
+func (e *event) readOutput(call *event, output any) error {
+	out := recordOf(output)
+	e.reply.null, e.reply.boxed = output == nil, out != nil
+	if text, _ := output.(string); errorName.MatchString(text) {
+		out = record{"err": text}
+	} else if out == nil {
+		out = record{"value": output}
+	}
+	e.reply.fails = out.has("err", "error", "unknown")
+	e.reply.absent = e.reply.boxed && out.has("value") && out["value"] == nil
+	e.Value = out.take("value", "val")
+	if err := e.readFailure(call, out.take("err", "error")); err != nil {
+		return err
+	}
+	if out["unknown"] == true {
+		e.Type = "info"
+	}
+	var err error
+	switch {
+	case e.Type != "ok":
+	case observes(e.F):
+		err = e.readResult(out)
+	case e.F == "cas":
+		err = e.readSwapped(out)
+	}
+	if err != nil {
+		return err
+	}
+	for _, name := range []string{"unknown", "version", "found", "exists", "swapped"} { // of other operations
+		if isPlaceholder(out[name]) || e.Type == "info" {
+			delete(out, name)
+		}
+	}
+	return out.rejectRest("the Output of the "+e.F, outputFields(e.F))
+}
+
+// outputFields names the fields that the Output of an operation may have.
+func outputFields(name string) string {
+	switch {
+	case observes(name):
+		return "Value, Found and Err"
+	case name == "cas":
+		return "Swapped and Err"
+	}
+	return "Err, or remove it"
+}
+
+var (
+	errorName  = regexp.MustCompile(`^Err[A-Z]\w*$`)
+	missingKey = regexp.MustCompile(`(?i)^(err_?)?(no.?(such.)?key|(key.?)?not.?found|key does not exist)$`)
+	noError    = regexp.MustCompile(`(?i)^((err_?)?(ok|none|nil|success)|<nil>|no.?err(or)?)$`)
+	noResponse = regexp.MustCompile(`(?i)time.?d?.?out|deadline|cancell?ed|connection|\bEOF$|^(err_?)?(maybe|unknown)$`)
+)
+
+// isSuccess reports whether the error of an operation says that there was none.
+func isSuccess(failure any) bool {
+	text, _ := failure.(string)
+	return isZero(failure) || failure == false || noError.MatchString(text)
+}
+
+// readFailure applies the Err of an Output to the response to a call.
+func (e *event) readFailure(call *event, failure any) error {
+	text, _ := failure.(string)
+	switch missing := missingKey.MatchString(text); {
+	case isSuccess(failure):
+	case missing && readNames[e.F]:
+		e.reply.absent, e.reply.missed = true, true
+	case missing && e.F == "put" && e.versioned: // it has only observed that there is no value
+		call.F, e.F = "get", "get"
+		e.reply.absent, e.reply.missed = true, true
+	case text == "ErrVersion" && e.F == "put":
+		e.Type = refused
+	case noResponse.MatchString(text):
+		e.Type = "info"
+	default:
+		const text = `the %s has the unknown Err %.60s; rewrite it as "timeout" if the operation may have taken effect, ` +
+			`as "ErrNoKey" if a read found no key, or remove an operation that had no effect`
+		return fmt.Errorf(text, e.F, encode(failure))
+	}
+	return nil
+}
+
+const valueNotFound = "the %s returns %.60s, but no key was found; correct one of the two"
+
+// readResult completes the response to a read or a dequeue.
+func (e *event) readResult(out record) error {
+	switch found := out.take("found", "exists"); found {
+	case nil:
+	case true:
+		e.reply.found = true
+	case false:
+		e.reply.absent = true
+	default:
+		return fmt.Errorf("invalid Found %.60s; expected true or false", encode(found))
+	}
+	if e.reply.absent && (e.reply.found || !isPlaceholder(e.Value)) {
+		return fmt.Errorf(valueNotFound, e.F, encode(e.Value))
+	}
+	if e.reply.absent {
+		e.Value = nil
+	}
+	e.reply.empty = !e.reply.found && !e.reply.missed && isPlaceholder(e.Value)
+	if e.versioned {
+		version := cmp.Or(out.take("version"), any(json.Number("0")))
+		if isZero(version) && isPlaceholder(e.Value) {
+			e.Value = nil
+		}
+		e.Value, e.reply.empty = []any{e.Value, version}, e.reply.empty && isZero(version)
+	}
+	return nil
+}
+
+// readSwapped completes the response to a compare-and-set.
+func (e *event) readSwapped(out record) error {
+	swapped := out.take("swapped")
+	if !e.reply.boxed {
+		swapped, e.Value = e.Value, nil
+	}
+	if _, ok := swapped.(bool); !ok || !isZero(e.Value) {
+		return errors.New(`unsupported Output of the cas; rewrite it as {"Swapped": true} or {"Swapped": false}`)
+	}
+	if swapped == false {
+		e.Type, e.reply.empty = refused, true
+	}
+	return nil
 }
 
 // observes reports whether an operation returns a value that may be missing.
 func observes(name string) bool { return readNames[name] || name == "dequeue" }
-
-// resultless are the operations for which no built-in specification has a result.
-var resultless = []string{"put", "write", "w", "append", "delete", "add", "remove", "enqueue"}
-
-// reviewReads finds a file in which no read of Porcupine has a result, probably because the results are not in Output.
-func reviewReads(events []event) (notes []string, err error) {
-	for k := range events {
-		switch e := &events[k]; {
-		case !e.whole || e.Type != "ok" || !readNames[e.F]:
-		case e.Value != nil && e.Value != true:
-			return nil, nil
-		case !isZero(events[k-1].Value):
-			const text = "line %d: the %s has a Value in its Input, and no read has one in its Output; write the result there"
-			err = cmp.Or(err, fmt.Errorf(text, e.line, e.F))
-		case e.bare:
-			notes = []string{"reads whose Output is {} count as returning nil; Go does not write unexported fields"}
-		}
-	}
-	return notes, err
-}
-
-// maxFailuresShown is the number of different unknown errors that a note quotes.
-const maxFailuresShown = 5
-
-// reviewOutputs finds the operations of Porcupine that lack a response: their Output is null, where that of others with
-// the same name is an object, "" or an acknowledgement. The notes say what the verdict assumes.
-func reviewOutputs(events []event) (notes []string, err error) {
-	boxed := map[string]bool{}
-	for k := range events {
-		e := &events[k]
-		boxed[e.F] = boxed[e.F] || e.boxed || e.whole && e.Type == "ok" &&
-			(readNames[e.F] && e.Value == "" || slices.Contains(resultless, e.F) && e.Value != nil)
-	}
-	var missing []*event
-	failures := map[string]bool{}
-	failed := 0
-	for k := range events {
-		switch e := &events[k]; {
-		case e.failure != "":
-			failures[fmt.Sprintf("%.60s", e.failure)] = true
-			failed++
-		case !e.whole || e.Type != "ok":
-		case e.Value == nil && !e.boxed && boxed[e.F]:
-			e.Type, missing = "info", append(missing, e)
-		case slices.Contains(resultless, e.F) &&
-			!isSuccess(e.Value) && e.Value != true && string(encode(e.Value)) != string(encode(events[k-1].Value)):
-			const text = "line %d: the %s returns %.60s, which cannot be checked; write an error in Err, or remove the value"
-			return nil, fmt.Errorf(text, e.line, e.F, encode(e.Value))
-		}
-	}
-	if missing != nil {
-		notes = append(notes, fmt.Sprintf("operations whose Output is null count as having no response: %d", len(missing)))
-	}
-	if failed > 0 {
-		const text = "operations with an unknown error, such as %s, count as having no response: %d"
-		shown := slices.Sorted(maps.Keys(failures))[:min(len(failures), maxFailuresShown)]
-		notes = append(notes, fmt.Sprintf(text, strings.Join(shown, " or "), failed))
-	}
-	if slices.ContainsFunc(events, func(e event) bool { return e.coded && !readNames[e.F] }) {
-		notes = append(notes, "Op is taken to be 0 for get, 1 for put and 2 for append; otherwise write it as a name")
-	}
-	unread, err := reviewReads(events)
-	err = cmp.Or(err, reviewVersions(events), reviewZeros(events), reviewErrorValues(events), reviewEmpty(events),
-		reviewOmittedFound(events), reviewObjects(events))
-	assumed := slices.Concat(assumedNulls(events), assumedAcknowledgements(events))
-	return slices.Concat(notes, unread, uncheckedFields(events), assumed), err
-}
 
 // arrangeWhole orders the events of Porcupine's operations. As there, equal times overlap even within one client.
 func arrangeWhole(events []event) error {

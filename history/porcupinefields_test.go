@@ -1,64 +1,172 @@
-package history_test
+package history
 
 import (
+	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/history"
+	"github.com/anishathalye/porcupine"
 )
 
-// An empty value is not silently taken for a missing key, nor an Output that may mean a failure for a response.
-func TestPorcupineEmptyAndNull(t *testing.T) {
-	const (
-		get, remove    = `{"Op":"get","Key":"x"}`, `{"Op":"delete","Key":"x"}`
-		put, putEmpty  = `{"Op":"put","Key":"x","Value":"a"}`, `{"Op":"put","Key":"x","Value":""}`
-		found, missing = `{"Value":"a","Found":true}`, `{"Value":"","Found":false}`
-		dequeue        = `{"Op":"dequeue"}`
-		finds, misses  = "the get finds its key with an empty value", "the get misses a key"
-	)
-	for _, c := range []struct {
-		name       string
-		operations []string // Input and Output, in turn
-		err, note  string
-	}{
-		{"tombstone", []string{put, `{}`, remove, `{}`, get, `{"Value":"","Found":true}`}, "line 3: " + finds, ""},
-		{"tombstone with omitempty", []string{remove, `{}`, get, `{"Found":true}`}, finds, ""},
-		{"lost empty write", []string{putEmpty, `{}`, get, missing}, "line 2: " + misses, ""},
-		{"pointer", []string{putEmpty, `{}`, get, `{"Value":null}`}, misses, ""},
-		{"error", []string{putEmpty, `{}`, get, `{"Err":"ErrNoKey"}`}, misses, ""},
-		{"omitted Found", []string{put, `{}`, get, found, putEmpty, `{}`, get, `{}`}, misses, ""},
-		{"no mark", []string{putEmpty, `{}`, get, `{"Value":""}`}, "", ""},
-		{"deleted", []string{put, `{}`, get, found, remove, `{}`, get, missing}, "", ""},
-		{"null read", []string{put, `true`, get, `null`}, "", "counts as finding no value"},
-		{"null update", []string{put, `null`, get, missing}, "", "counts as successful"},
-		{"plain null update", []string{put, `null`, get, `""`}, "", "counts as successful"},
-		{"null among acknowledgements", []string{put, `"OK"`, put, `null`}, "", "having no response: 1"},
-		{"empty among acknowledgements", []string{put, `"OK"`, put, `""`}, "", `returns "" counts as successful`},
-		{"echo", []string{put, `"a"`, putEmpty, `""`}, "", ""},
-		{"value not found", []string{put, `{}`, get, `{"Value":"a","Found":false}`}, "Found is not true", ""},
-		{"value without Found", []string{put, `{}`, get, found, get, `{"Value":"a"}`}, "line 3: the get returns", ""},
-		{"tombstone without error", []string{get, `{"Err":"ErrNoKey"}`, get, `{"Value":""}`}, "line 2: " + finds, ""},
-		{"tombstone among nulls", []string{get, `{"Value":null}`, get, `{"Value":""}`}, "line 2: " + finds, ""},
-		{"found but never written", []string{get, `{"Found":true}`}, finds, ""},
-		{"empty queue as 0", []string{dequeue, `0`}, "returns 0, which nothing writes", ""},
-		{"empty queue as -1", []string{dequeue, `-1`}, "returns -1, which nothing writes", ""},
-		{"enqueued 0", []string{`{"Op":"enqueue","Value":0}`, `{}`, dequeue, `0`}, "", ""},
-		{"deleted as -1", []string{remove, `{}`, get, `-1`}, "returns -1, which nothing writes", ""},
-		{"Go error", []string{put, `{}`, get, `"a"`, get, `{}`}, "line 3: the Output of the get is ambiguous", ""},
-		{"struct", []string{`{"Op":"put","Value":{"Value":1}}`, `{}`, get, `{"Value":1}`}, "is ambiguous", ""},
-		{"delete returns true", []string{remove, `true`}, "", "found its key is not checked"},
-	} {
-		var text strings.Builder
-		for k := 0; k < len(c.operations); k += 2 {
-			fmt.Fprintf(&text, `{"Input":%s,"Output":%s,"Call":%d,"Return":%d}`+"\n", c.operations[k], c.operations[k+1], k, k+1)
+// inTurns returns Porcupine's operations that do not overlap, given the Input and Output of each.
+func inTurns(parts ...string) (text string) {
+	for k := 0; k < len(parts); k += 2 {
+		text += fmt.Sprintf(`{"Input":%s,"Output":%s,"Call":%d,"Return":%d}`+"\n", parts[k], parts[k+1], k, k+1)
+	}
+	return text
+}
+
+const (
+	inGet, inDelete  = `{"Op":"get","Key":"x"}`, `{"Op":"DEL","Key":"x"}`
+	inPut, inPutNone = `{"Op":"Put","Key":"x","Value":"a"}`, `{"Op":"put","Key":"x","Value":""}`
+	inFive, inCAS    = `{"Op":"set","Key":"x","Value":5}`, `{"Op":"cas","Key":"x","Value":[0,1]}`
+	outA, outMissing = `{"Value":"a","Found":true}`, `{"Value":"","Found":false}`
+)
+
+func TestPorcupineVerdicts(t *testing.T) {
+	const coded = "Op is taken to be 0 for get, 1 for put and 2 for append"
+	expectOutcomes(t, Linearizable, [][2]string{
+		{inTurns(inPut, `{}`, inGet, `{"Value":"a"}`), "holds"},
+		{inTurns(inPut, `null`, inGet, `"b"`), "violated"},
+		{inTurns(inPut, `"OK"`, inDelete, `{}`, inGet, outA), "violated"},
+		{inTurns(inPut, `true`, inGet, outA, inDelete, `{}`, inGet, outMissing), "holds"},
+		{inTurns(inPutNone, `{}`, inGet, `{"Value":""}`), "holds"},
+		{inTurns(inGet, `"ErrNoKey"`, inPut, `"a"`), "holds"},
+		{inTurns(inPut, `{"Err":"i/o timeout"}`, inGet, `{"Err":""}`, inGet, `{"Value":"a"}`), "holds"},
+		{inTurns(inPut, `{"Unknown":true}`, inGet, `{"Unknown":false}`, inGet, `{"Value":"a"}`), "holds"},
+		{inTurns(`{"Op":"put","Value":"timeout"}`, `{}`, `{"Op":"get"}`, `"timeout"`), "holds"},
+		{inTurns(`{"Op":1,"Key":"x","Value":"a"}`, `{"Value":""}`, `{"Op":0,"Key":"x","Value":""}`, `{"Value":"b"}`),
+			"violated; " + coded},
+
+		// An empty result is evidence only where errors are recorded in another way.
+		{inTurns(inPut, `{}`, inGet, `""`), "unknown"},
+		{inTurns(inPut, `{}`, inGet, `{}`), "unknown"},
+		{inTurns(inPut, `{}`, inGet, outMissing), "unknown"},
+		{inTurns(inPut, `{}`, inGet, `{"Value":"a","Err":""}`, inGet, `null`), "unknown"},
+		{inTurns(inPut, `{}`, inGet, `""`, inGet, `"b"`), "violated"},
+		{inTurns(inPut, `{"Err":"<nil>"}`, inGet, `{"Value":"","Err":""}`), "violated"},
+		{inTurns(inPut, `{}`, inGet, `{"Err":"key not found"}`), "violated"},
+		{inTurns(inCAS, `{"Swapped":false}`, inGet, `1`), "unknown"},
+		{inTurns(inCAS, `{"Swapped":false,"Err":""}`, inGet, `1`), "violated"},
+
+		// Numbers start at 0 unless missing values are marked.
+		{inTurns(inGet, `0`, inFive, `null`, inGet, `5`), "holds"},
+		{inTurns(inCAS, `true`, inCAS, `false`), "holds"},
+		{inTurns(inCAS, `true`, inCAS, `true`), "violated"},
+		{inTurns(inFive, `{}`, inGet, `{"Value":0,"Err":""}`), "violated"},
+		{inTurns(inGet, `{"Value":0}`, inFive, `{}`, inGet, `{"Value":5,"Found":true}`), "holds"},
+		{inTurns(inGet, `{"Value":0,"Found":true}`), "violated"},
+		{inTurns(`{"Op":"dequeue"}`, `{"Value":0,"Found":false}`), "holds"},
+	})
+}
+
+func TestPorcupineFormsThatAreRejected(t *testing.T) {
+	const dequeue, finds, misses = `{"Op":"dequeue"}`, "the get finds its key with an empty value", "the get misses a key"
+	expectOutcomes(t, Linearizable, [][2]string{
+		{inTurns(inPut, `{"Ok":false}`), `line 1: unsupported field "ok" in the Output of the put`},
+		{inTurns(inGet, `{"Status":0}`), `line 1: unsupported field "status" in the Output of the get`},
+		{inTurns(inDelete, `{"Found":true}`), `line 1: unsupported field "found"`},
+		{inTurns(inPut, `{"Version":3}`), `line 1: unsupported field "version"`},
+		{inTurns(`{"Op":"cas","Old":0,"Value":1}`, `true`), `line 1: unsupported field "old" in Input`},
+		{inTurns(inCAS, `{}`), "line 1: unsupported Output of the cas"},
+		{inTurns(inPut, `{"Err":"done"}`), `line 1: the put has the unknown Err "done"`},
+		{inTurns(inGet, `{"Err":{}}`), "line 1: the get has the unknown Err {}"},
+		{inTurns(inPut, `null`, inPut, `{}`), "line 2: the Output of the put differs"},
+		{inTurns(inPut, `"OK"`, inPut, `""`), "line 2: the Output of the put differs"},
+		{inTurns(inDelete, `true`), "line 1: the delete returns true, which cannot be checked"},
+		{inTurns(`{"Op":"add","Value":1}`, `1`), "line 1: the add returns 1, which cannot be checked"},
+		{inTurns(`{"Op":0,"Key":"x","Value":"a"}`, `{}`), "line 1: unsupported Input"},
+		{inTurns(`{"Op":2,"Key":"x","Value":""}`, `{}`), "line 1: unsupported Input"},
+		{inTurns(`{"Op":1,"Key":"x","Value":2}`, `{}`), "line 1: unsupported Input"},
+		{inTurns(`{"Op":"put","Value":{"Value":1}}`, `{}`), "line 1: the Value of the Input is an object"},
+		{inTurns(`{"Op":"get","Value":"a"}`, `{}`), "line 1: the get has a Value in its Input"},
+		{inTurns(inPut, `{}`, inGet, `"timeout"`), `line 2: the get returns "timeout", which may not be a value`},
+		{inTurns(inFive, `{}`, inDelete, `{}`, inGet, `0`), "line 3: the get returns 0, which may not"},
+		{inTurns(dequeue, `-1`), "line 1: the dequeue returns -1, which may not"},
+		{inTurns(inGet, `{"Value":"a","Found":false}`), `line 1: the get returns "a", but no key was found`},
+		{inTurns(inGet, outA, inGet, `{"Value":"a"}`), `line 2: the get returns "a", but no key was found`},
+		{inTurns(inDelete, `{}`, inGet, `{"Found":true}`), "line 2: " + finds},
+		{inTurns(inGet, `{"Err":"ErrNoKey"}`, inGet, `{"Value":""}`), "line 2: " + finds},
+		{inTurns(inPutNone, `{}`, inGet, outMissing), "line 2: " + misses},
+		{inTurns(inPut, `{}`, inGet, outA, inPutNone, `{}`, inGet, `{}`), "line 4: " + misses},
+		{inTurns(inPut, `{"Err":"ErrVersion"}`), "line 1: the put has no Version in its Input"},
+		{inTurns(`{"Op":"write","Key":"x","Version":1}`, `{}`), "the operations have a Version, unlike specification kv"},
+		{inTurns(inPut, `{}`) + done("read", "nil", "1"), "line 2: an event among Porcupine's operations"},
+	})
+}
+
+func TestPorcupineTimes(t *testing.T) {
+	op := func(in, out string, call, end int64) string {
+		return fmt.Sprintf(`{"Input":%s,"Output":%s,"Call":%d,"Return":%d,"Metadata":1}`+"\n", in, out, call, end)
+	}
+	const none, b = `{"Value":"","Err":""}`, `{"Value":"b"}`
+	put := op(inPut, `{}`, 10, 20)
+	expectOutcomes(t, Linearizable, [][2]string{
+		{op(inGet, outA, 30, 40) + put, "holds"},
+		{put + op(inGet, none, 20, 40), "holds"},
+		{put + op(inGet, none, 21, 40), "violated"},
+		{put + op(inGet, none, 21, 1<<62), "holds"},
+		{op(inPut, `{}`, 10, 5), "line 1: the operation's Return (5) precedes its Call (10)"},
+	})
+	const overlap = "client 0: get x -> b and get x -> a overlap"
+	expectOutcomes(t, Sequential, [][2]string{
+		{put + op(inGet, b, 30, 40) + op(inGet, `{"Value":"a"}`, 40, 50), overlap},
+		{put + op(inGet, b, 30, 40) + op(inGet, `{"Value":"a"}`, 41, 50), "violated"},
+	})
+}
+
+func TestPorcupinePutOfMissingKey(t *testing.T) {
+	const put = `{"Op":"put","Key":"x","Value":"a","Version":%d}`
+	for failure, want := range map[string]Verdict{"ErrVersion": Holds, "ErrNoKey": Violated} {
+		first, stale := fmt.Sprintf(put, 0), fmt.Sprintf(put, 5)
+		text := inTurns(stale, `{"Err":"ErrNoKey"}`, first, `{"Err":"OK"}`, stale, `{"Err":"`+failure+`"}`)
+		operations, _, err := Read(strings.NewReader(text))
+		if err != nil {
+			t.Fatal(err)
 		}
-		_, notes, err := history.Read(strings.NewReader(text.String()))
-		if (err == nil) != (c.err == "") || err != nil && !strings.Contains(err.Error(), c.err) {
-			t.Errorf("%s: got the error %v, want %q", c.name, err, c.err)
+		if r, err := Check(t.Context(), Of(Versions()), operations, Options{}); err != nil || r.Verdict != want {
+			t.Errorf("%s: %v, %v; expected %v", failure, r, err, want)
 		}
-		if got := strings.Join(notes, "\n"); err == nil && ((got == "") != (c.note == "") || !strings.Contains(got, c.note)) {
-			t.Errorf("%s: got the notes %q, want %q", c.name, got, c.note)
+	}
+}
+
+// A verdict is Porcupine's, whether the author's model takes an empty result for a value or for a timeout.
+func TestPorcupineAgreesUnderBothReadings(t *testing.T) {
+	type input struct{ Op, Value string }
+	model := func(emptyIsTimeout bool) porcupine.Model {
+		return porcupine.Model{Init: func() any { return "" }, Step: func(state, in, out any) (bool, any) {
+			if in := in.(input); in.Op == "put" {
+				return true, in.Value
+			}
+			return out == state || emptyIsTimeout && out == "", state
+		}}
+	}
+	random, seen := rand.New(rand.NewPCG(1, 2)), map[string]bool{}
+	for range 500 {
+		operations := make([]porcupine.Operation, 5)
+		for k := range operations {
+			call, value := random.Int64N(20), []string{"", "a", "b"}[random.IntN(3)]
+			operations[k] = porcupine.Operation{Input: input{Op: "get"}, Output: value, Call: call, Return: call + 3}
+			if value != "" && random.IntN(2) == 0 {
+				operations[k].Input, operations[k].Output = input{"put", value}, nil
+			}
 		}
+		want := "unknown"
+		if porcupine.CheckOperations(model(false), operations) {
+			want = "holds"
+		} else if !porcupine.CheckOperations(model(true), operations) {
+			want = "violated"
+		}
+		text, err := json.Marshal(operations)
+		if err != nil {
+			t.Fatal(err)
+		}
+		seen[want] = true
+		expectOutcomes(t, Linearizable, [][2]string{{string(text), want}})
+	}
+	if len(seen) != 3 {
+		t.Errorf("only the verdicts %v occur", seen)
 	}
 }

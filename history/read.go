@@ -124,14 +124,7 @@ type event struct {
 	whole bool   // it is half of an operation that the file has as one map
 
 	versioned bool // its Input has a Version
-	stamped   bool // its Output has a Version other than 0
-	found     bool // the Found or Exists of its Output is true
-	absent    bool // its Output says that there is no value: Found is false, Value is null, or Err names a missing key
-
-	boxed   bool   // it is the response of such an operation, and its Output is an object
-	bare    bool   // that object has no fields
-	coded   bool   // the Op of its Input is a number
-	failure string // the error in that Output as JSON, if its meaning is unknown
+	reply     reply
 }
 
 // refused is the type of events that say that an operation was not possible, where others say fail.
@@ -208,7 +201,7 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 	if others > 0 {
 		notes = append(notes, fmt.Sprintf("skipped lines that are not events: %d", others))
 	}
-	assumed, err := reviewOutputs(events)
+	assumed, err := reviewWhole(events)
 	return events, append(notes, assumed...), err
 }
 
