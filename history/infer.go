@@ -64,6 +64,8 @@ func Infer(operations []Operation) (Specification, error) {
 	observes := slices.ContainsFunc(slices.Collect(maps.Keys(u.names)), func(n string) bool { return inputless[n] })
 	writes := u.names["w"] || u.names["write"] || u.names["put"]
 	switch {
+	case u.only("get", "put") && slices.ContainsFunc(operations, func(o Operation) bool { return o.versioned }):
+		name = "versions"
 	case !keyed && observes && allPairs(operations), writes && !u.plainWrites && !u.keys:
 		const text = "cannot infer the specification from the operations (%s): a pair may be one value or a key and a value"
 		return Specification{}, fmt.Errorf(text, u.list())

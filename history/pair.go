@@ -148,6 +148,9 @@ func (p *pairing) respond(e *event, call string, place int) (err error) {
 	if o.transaction && o.Steps == nil && isTransaction(e.Value) { // it was invoked without its accesses
 		o.Steps, err = transactionSteps(e.Value, &p.keys)
 	}
+	if e.reply.maybe {
+		o.maybe, o.answered = e.at, place
+	}
 	if p.failed[k] = e.Type == "fail"; err != nil || e.Type == "fail" || e.Type == "info" {
 		return err
 	}

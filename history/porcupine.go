@@ -71,12 +71,13 @@ func (r record) rejectRest(of, expected string) error {
 }
 
 // isPorcupine reports whether a map has the fields of a porcupine.Operation, and not those of an event.
+// One may be missing, as with omitempty: skipping such an operation would change the verdict.
 func isPorcupine(v any) bool {
 	if fields, _ := v.(map[string]any); fields["process"] != nil || fields["type"] != nil {
 		return false
 	}
 	r := recordOf(v)
-	return r.has("input") && r["call"] != nil
+	return r.has("input") && r.has("call", "return") || number(r["call"]) != nil && r.has("output", "return")
 }
 
 // reply is what the Output of a porcupine.Operation says besides its value.
@@ -91,6 +92,7 @@ type reply struct {
 	doubtful bool // it is empty, and the file does not show that errors are recorded otherwise
 	zeroed   bool // the values of the file are numbers, and nothing marks a missing one
 	coded    bool // the Op of the Input is a number
+	maybe    bool // it is the ErrMaybe of a put with a Version
 }
 
 // porcupineEvents returns the invocation and the response of the n-th porcupine.Operation of a file.
@@ -115,11 +117,20 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 	case call.time == nil || end == nil && finish != nil:
 		return nil, errors.New("invalid Call or Return; expected numbers")
 	case end == nil || end.Sign() < 0 && call.time.Sign() >= 0 || isNever(end) && !isNever(call.time):
-		response.Type, response.time = "info", call.time
+		if response.hasResult() {
+			const text = `the %s has a result, but its Return says that it has none; correct Return, or write "Err": "timeout"`
+			return nil, fmt.Errorf(text, response.F)
+		}
+		response.Type, response.time, response.reply.maybe = "info", call.time, false
 	case end.Cmp(call.time) < 0:
 		return nil, fmt.Errorf("the operation's Return (%v) precedes its Call (%v)", finish, start)
 	}
 	return []event{call, response}, nil
+}
+
+// hasResult reports whether a response says more than what programs write for an operation that did not return.
+func (e *event) hasResult() bool {
+	return e.Type == "ok" && (observes(e.F) || e.F == "cas") && !e.reply.empty && !sentinel.Match(encode(e.Value))
 }
 
 // isNever reports whether a time is as large as those that programs write for an operation that did not return.
@@ -132,6 +143,9 @@ var porcupineNames = map[any]string{
 
 // readInput sets the name, key and argument of an invocation.
 func (e *event) readInput(in record) error {
+	if in != nil && len(in) == 0 {
+		return errors.New("the Input is empty; export its fields, since json.Marshal omits the others")
+	}
 	op := in.take("op", "operation", "optype", "type", "kind", "method")
 	e.Key, e.Value = in.take("key"), in.take("value", "val")
 	switch op := op.(type) {
@@ -143,6 +157,10 @@ func (e *event) readInput(in record) error {
 		if textKey && textValue && (e.Value == "") == (op == "0") { // otherwise the program has its own codes
 			e.F, e.reply.coded = porcupineNames[op], true
 		}
+	}
+	if op == json.Number("3") {
+		return errors.New("unsupported Op 3; rewrite Op as a name, and an append that returns the previous value " +
+			`as a "cas" of [previous, new] whose Output is true`)
 	}
 	if e.F == "" {
 		return errors.New(`unsupported Input; rewrite it so that Op is a name, such as "put", for example with jq`)
@@ -190,6 +208,11 @@ func (e *event) readOutput(call *event, output any) error {
 			delete(out, name)
 		}
 	}
+	if _, ambiguous := out["ok"].(bool); ambiguous {
+		const text = `unsupported field "ok" in the Output of the %s; rewrite it as Found where it says that a key exists, ` +
+			`as Swapped for a cas, and as Err only where it marks an error`
+		return fmt.Errorf(text, e.F)
+	}
 	return out.rejectRest("the Output of the "+e.F, outputFields(e.F))
 }
 
@@ -230,7 +253,7 @@ func (e *event) readFailure(call *event, failure any) error {
 	case text == "ErrVersion" && e.F == "put":
 		e.Type = refused
 	case noResponse.MatchString(text):
-		e.Type = "info"
+		e.Type, e.reply.maybe = "info", text == "ErrMaybe" && e.F == "put" && e.versioned
 	default:
 		const text = `the %s has the unknown Err %.60s; rewrite it as "timeout" if the operation may have taken effect, ` +
 			`as "ErrNoKey" if a read found no key, or remove an operation that had no effect`

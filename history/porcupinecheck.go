@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/mcheck/mcheck/spec"
 )
 
 // checkRecorded is checkHistory with the conventions of Porcupine's operations, if these are such.
@@ -15,13 +17,52 @@ func checkRecorded(ctx context.Context, s Specification, operations []Operation,
 	}
 	start := time.Now()
 	r, err := checkHistory(ctx, s, operations, o, true)
-	if err != nil || r.Verdict != Violated {
+	if err != nil || r.Verdict == Unknown {
 		return r, err
 	}
 	if o.Timeout > 0 {
 		o.Timeout = max(o.Timeout-time.Since(start), 1)
 	}
+	if r.Verdict == Holds {
+		return confirmMaybe(ctx, s, operations, o, r)
+	}
 	return confirm(ctx, s, operations, o, r)
+}
+
+// confirmMaybe checks a linearizable history again with ErrMaybe as MIT's lab has it: the put was applied or
+// refused before it returned. Other programs return ErrMaybe for a timeout, so a difference makes the verdict Unknown.
+func confirmMaybe(ctx context.Context, s Specification, all []Operation, o Options, holds *Result) (*Result, error) {
+	maybe := func(o Operation) bool { return o.maybe > 0 }
+	if s.builtIn() != "versions" || holds.Consistency != Linearizable || !slices.ContainsFunc(all, maybe) {
+		return holds, nil
+	}
+	const attempt = "attempt"
+	model := Versions()
+	try := func(v *Versioned, put Versioned) bool {
+		v.replace(put)
+		return true
+	}
+	model.Actions = append(model.Actions, spec.ForAll(attempt, spec.Only(Versioned{}), try))
+	settled := slices.Clone(all)
+	for k := range settled {
+		if put := &settled[k]; maybe(*put) {
+			put.Steps = slices.Clone(put.Steps)
+			put.Steps[0].Name, put.Return = attempt, put.maybe
+		}
+	}
+	r, err := checkHistory(ctx, Of(model), settled, o, false)
+	if err != nil {
+		return nil, err
+	}
+	switch r.Verdict {
+	case Violated:
+		holds.Verdict = Unknown
+		holds.Limit = `the history is not linearizable if each put with ErrMaybe was applied or refused before its Return, ` +
+			`as MIT's lab requires; write "Err": "timeout" for a put that may take effect later or be lost`
+	case Unknown:
+		holds.Verdict, holds.Limit = Unknown, r.Limit
+	}
+	return holds, nil
 }
 
 // confirm checks a history with a violation again, without the responses that may stand for timeouts.

@@ -2,18 +2,20 @@ package history
 
 import (
 	"cmp"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"iter"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // reviewWhole compares Porcupine's operations with one another. It rejects a file whose meaning is not certain, and
 // marks the responses that may stand for timeouts.
 func reviewWhole(events []event) (notes []string, err error) {
 	for _, review := range []func([]event) error{
-		reviewVersions, reviewUpdates, reviewReads, reviewOmittedFound, reviewSentinels, reviewEmpty,
+		reviewVersions, reviewUpdates, reviewReads, reviewOmittedFound, reviewSentinels, reviewEmpty, reviewBytes,
 	} {
 		if err := review(events); err != nil {
 			return nil, err
@@ -109,7 +111,8 @@ func reviewUpdates(events []event) error {
 			this.value = "its argument"
 		case e.Value != false && isSuccess(e.Value), e.Value == true && mayBeTrue:
 		default:
-			const text = "line %d: the %s returns %.60s, which cannot be checked; write an error in Err, or remove the value"
+			const text = "line %d: the %s returns %.60s, which cannot be checked; write an error in Err, " +
+				`and an update that returns the previous value as a "cas" of [previous, new] whose Output is true`
 			return fmt.Errorf(text, e.line, e.F, this.value)
 		}
 		if usual[e.F] = cmp.Or(usual[e.F], this); usual[e.F] != this {
@@ -148,7 +151,7 @@ func reviewOmittedFound(events []event) error {
 }
 
 var sentinel = regexp.MustCompile(`(?i)^(0|-1|false)$|time.?d?.?out|deadline|error|^"err\b|fail|unknown|unavailable|` +
-	`not.?(found|leader)|^"\W*(nil|null|none|missing|empty|absent)\W*"$`)
+	`not.?(found|leader)|^"(\W|\\u00..)*(nil|null|none|missing|empty|absent)(\W|\\u00..)*"$`)
 
 // reviewSentinels finds a read of what looks like an error or a mark for a missing value, such as "timeout" or -1,
 // unless that value was written. Where values are removed, 0 needs Found even then.
@@ -177,6 +180,31 @@ func reviewSentinels(events []event) error {
 		return fmt.Errorf(text, e.line, e.F, value)
 	}
 	return nil
+}
+
+// reviewBytes finds appends to values in base64, which is how Go writes a []byte. Padded texts cannot be joined.
+func reviewBytes(events []event) error {
+	var appended *event
+	padded := false
+	for k := range events {
+		e := &events[k]
+		text, isText := written(e).(string)
+		if !e.whole || e.Type != "invoke" || !isText {
+			continue
+		}
+		if _, err := base64.StdEncoding.Strict().DecodeString(text); err != nil {
+			return nil //nolint:nilerr // the values are not base64
+		}
+		padded = padded || strings.HasSuffix(text, "=")
+		if e.F == "append" {
+			appended = cmp.Or(appended, e)
+		}
+	}
+	if appended == nil || !padded {
+		return nil
+	}
+	const text = "line %d: the append seems to have a []byte in base64; record all values as strings, or in hexadecimal"
+	return fmt.Errorf(text, appended.line)
 }
 
 // overwrites reports whether an operation replaces the value of a register.

@@ -33,6 +33,7 @@ func TestPorcupineVerdicts(t *testing.T) {
 		{inTurns(inPut, `"OK"`, inDelete, `{}`, inGet, outA), "violated"},
 		{inTurns(inPut, `true`, inGet, outA, inDelete, `{}`, inGet, outMissing), "holds"},
 		{inTurns(inPutNone, `{}`, inGet, `{"Value":""}`), "holds"},
+		{inTurns(inPut, `{}`, `{"Op":"append","Key":"x","Value":"YQ=="}`, `{}`, inGet, `"aYQ=="`), "holds"},
 		{inTurns(inGet, `"ErrNoKey"`, inPut, `"a"`), "holds"},
 		{inTurns(inPut, `{"Err":"i/o timeout"}`, inGet, `{"Err":""}`, inGet, `{"Value":"a"}`), "holds"},
 		{inTurns(inPut, `{"Unknown":true}`, inGet, `{"Unknown":false}`, inGet, `{"Value":"a"}`), "holds"},
@@ -70,6 +71,11 @@ func TestPorcupineFormsThatAreRejected(t *testing.T) {
 		{inTurns(inDelete, `{"Found":true}`), `line 1: unsupported field "found"`},
 		{inTurns(inPut, `{"Version":3}`), `line 1: unsupported field "version"`},
 		{inTurns(`{"Op":"cas","Old":0,"Value":1}`, `true`), `line 1: unsupported field "old" in Input`},
+		{inTurns(inGet, `{"Ok":false}`), `line 1: unsupported field "ok" in the Output of the get; rewrite it as Found`},
+		{inTurns(`{}`, `{}`), "line 1: the Input is empty; export its fields"},
+		{inTurns(`{"Op":3,"Key":"x","Value":"a"}`, `{"Value":""}`), "line 1: unsupported Op 3"},
+		{inTurns(`{"Op":"append","Value":"YQ=="}`, `{}`), "line 1: the append seems to have a []byte in base64"},
+		{inTurns(inGet, `"<nil>"`), `line 1: the get returns "\u003cnil\u003e", which may not be a value`},
 		{inTurns(inCAS, `{}`), "line 1: unsupported Output of the cas"},
 		{inTurns(inPut, `{"Err":"done"}`), `line 1: the put has the unknown Err "done"`},
 		{inTurns(inGet, `{"Err":{}}`), "line 1: the get has the unknown Err {}"},
@@ -108,12 +114,40 @@ func TestPorcupineTimes(t *testing.T) {
 		{put + op(inGet, none, 20, 40), "holds"},
 		{put + op(inGet, none, 21, 40), "violated"},
 		{put + op(inGet, none, 21, 1<<62), "holds"},
+		{put + op(inGet, `"timeout"`, 21, 1<<62), "holds"},
+		{put + op(inGet, b, 21, 1<<62), "line 2: the get has a result, but its Return says that it has none"},
+		{put + op(inCAS, `true`, 21, 1<<62), "line 2: the cas has a result"},
 		{op(inPut, `{}`, 10, 5), "line 1: the operation's Return (5) precedes its Call (10)"},
 	})
 	const overlap = "client 0: get x -> b and get x -> a overlap"
 	expectOutcomes(t, Sequential, [][2]string{
 		{put + op(inGet, b, 30, 40) + op(inGet, `{"Value":"a"}`, 40, 50), overlap},
 		{put + op(inGet, b, 30, 40) + op(inGet, `{"Value":"a"}`, 41, 50), "violated"},
+	})
+}
+
+func TestPorcupineOperationsAreNotSkipped(t *testing.T) {
+	const get = `{"Input":` + inGet + `,"Output":"a","Call":5,"Return":6}`
+	expectOutcomes(t, Linearizable, [][2]string{
+		{"kv_test.go:40: " + inTurns(inPut, `{}`, inGet, `"a"`), "holds"},
+		{`{"Input":` + inPut + `,"Output":{},"Return":1}` + get, "line 1: invalid Call or Return"},
+		{`{"Input":` + inPut + `,"Output":{},"Call":null,"Return":1}` + get, "line 1: invalid Call or Return"},
+		{inTurns(inPut, `{}`) + `{"Output":"b","Call":5,"Return":6}`, "line 2: unsupported Input"},
+	})
+}
+
+// MIT's model has applied or refused a put by the time that it returns ErrMaybe.
+func TestPorcupineErrMaybe(t *testing.T) {
+	const get, timeout, maybe = `{"Op":"get","Key":"x","Version":0}`, `{"Err":"timeout"}`, `{"Err":"ErrMaybe"}`
+	const putA, putB = `{"Op":"put","Key":"x","Value":"a","Version":0}`, `{"Op":"put","Key":"x","Value":"b","Version":1}`
+	const ok, a, b = `{"Err":"OK"}`, `{"Value":"a","Version":1,"Err":"OK"}`, `{"Value":"b","Version":2,"Err":"OK"}`
+	expectOutcomes(t, Linearizable, [][2]string{
+		{inTurns(putA, ok, putB, maybe, get, b), "holds"},
+		{inTurns(putA, ok, putA, maybe, get, a), "holds"},
+		{inTurns(putA, ok, putB, maybe, get, a), "unknown"},
+		{inTurns(putB, maybe, putA, ok, get, b), "unknown"},
+		{inTurns(putA, ok, putB, timeout, get, a, get, b), "holds"},
+		{inTurns(putA, ok, putB, maybe, get, b, get, a), "violated"},
 	})
 }
 

@@ -270,7 +270,7 @@ func mapWithin(line string) (v any, prefix, rest string, err error) {
 			return nil, "", "", err
 		}
 		if err == nil {
-			if e, err := eventOf(v); e != nil || err != nil {
+			if e, err := eventOf(v); e != nil || err != nil || isPorcupine(v) {
 				return v, line[:at], rest, nil
 			}
 		} else if !examined {

@@ -121,6 +121,15 @@ func (v *Versioned) UnmarshalJSON(b []byte) error {
 	return errors.Join(json.Unmarshal(pair[0], (*literal)(&v.Value)), json.Unmarshal(pair[1], &v.Version))
 }
 
+// replace writes a value if the register has the version that it replaces, and reports whether it did.
+func (v *Versioned) replace(put Versioned) bool {
+	if v.Version != put.Version {
+		return false
+	}
+	*v = Versioned{put.Value, v.Version + 1}
+	return true
+}
+
 // Versions is a register whose put says which version it replaces, and is refused if there is another.
 func Versions() spec.Model[Versioned] {
 	return spec.Model[Versioned]{
@@ -128,13 +137,7 @@ func Versions() spec.Model[Versioned] {
 		Init: spec.Only(Versioned{}),
 		Actions: []spec.Action[Versioned]{
 			Call("get", nil, func(v *Versioned, _ struct{}) Versioned { return *v }),
-			spec.ForAll("put", spec.Only(Versioned{"a", 0}, Versioned{"b", 1}), func(v *Versioned, put Versioned) bool {
-				if v.Version != put.Version {
-					return false
-				}
-				*v = Versioned{put.Value, v.Version + 1}
-				return true
-			}),
+			spec.ForAll("put", spec.Only(Versioned{"a", 0}, Versioned{"b", 1}), (*Versioned).replace),
 		},
 	}
 }
