@@ -7,9 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -44,6 +46,42 @@ type jobs struct {
 	first                            *mrlab.Report     // the failure with the lowest seed
 	kinds                            map[string]uint64 // the lowest seed of each violated property
 	stopped                          string            // why the work ended early
+	refused                          *refusal          // the one with the lowest seed
+}
+
+// A refusal says why the run of a seed cannot be simulated faithfully.
+type refusal struct {
+	seed   uint64
+	reason string
+}
+
+func (r *refusal) Error() string { return r.reason + "; " + lab.ErrHarness.Error() }
+func (r *refusal) Unwrap() error { return lab.ErrHarness }
+
+// refuse takes note of an error that is a refusal, and returns any other.
+func (j *jobs) refuse(err error) error {
+	var r *refusal
+	if !errors.As(err, &r) {
+		return err
+	}
+	if j.refused == nil || r.seed < j.refused.seed {
+		j.refused = r
+	}
+	return nil
+}
+
+// settle returns the refusal, unless a lower seed has failed. Runs share nothing, and one that gets to what mcheck
+// cannot simulate has no finding, so that failure stands. Those of higher seeds are dropped: which ones ran is chance.
+func (j *jobs) settle() error {
+	if j.refused == nil {
+		return nil
+	}
+	if j.first == nil || j.first.Seed > j.refused.seed {
+		j.first = nil
+		return j.refused
+	}
+	maps.DeleteFunc(j.kinds, func(_ string, seed uint64) bool { return seed > j.refused.seed })
+	return nil
 }
 
 func (j *jobs) add(r mrlab.Report) {
@@ -116,21 +154,31 @@ func (s *submission) searchJobs(ctx context.Context) (*jobs, error) {
 			stop()
 		}
 	}
+	var refused atomic.Bool
+	do := func(ctx context.Context, task mrlab.Task) error { // a refusal lets the tasks with lower seeds finish
+		err := s.doJobs(ctx, task, see)
+		mu.Lock()
+		defer mu.Unlock()
+		err = found.refuse(err)
+		refused.Store(found.refused != nil)
+		return err
+	}
 	// The first seed runs by itself: the result of the seed that was asked for is shown, whatever others find sooner.
-	err := s.doJobs(search, mrlab.Task{First: s.Seed, Runs: 1}, see)
+	err := do(search, mrlab.Task{First: s.Seed, Runs: 1})
 	group, running := errgroup.WithContext(search)
 	group.SetLimit(max(s.o.Workers, 1))
-	for n := 1; err == nil && running.Err() == nil && (s.Seeds == 0 || n < s.Seeds); n += jobsPerProcess {
+	more := func(n int) bool { return running.Err() == nil && !refused.Load() && (s.Seeds == 0 || n < s.Seeds) }
+	for n := 1; err == nil && more(n); n += jobsPerProcess {
 		task := mrlab.Task{First: s.Seed + uint64(n), Runs: jobsPerProcess}
 		if s.Seeds > 0 {
 			task.Runs = min(task.Runs, s.Seeds-n)
 		}
-		group.Go(func() error { return s.doJobs(running, task, see) })
+		group.Go(func() error { return do(running, task) })
 	}
 	if err = cmp.Or(err, group.Wait()); errors.Is(err, context.Canceled) && ctx.Err() == nil {
 		err = nil
 	}
-	return found, err
+	return found, cmp.Or(err, found.settle())
 }
 
 // retellJob shrinks a failure, and repeats the result in a new process for its story.
@@ -175,7 +223,7 @@ func (s *submission) doJobs(ctx context.Context, task mrlab.Task, see func(mrlab
 				return true
 			}
 			if r.Refusal != "" {
-				refused = fmt.Errorf("%s; %w", r.Refusal, lab.ErrHarness)
+				refused = &refusal{task.First, r.Refusal}
 				return false
 			}
 			next(r)
@@ -189,7 +237,7 @@ func (s *submission) doJobs(ctx context.Context, task mrlab.Task, see func(mrlab
 		}
 		r, err := s.lastWords(exit)
 		if err != nil {
-			return fmt.Errorf("seed %d: %w; %w", task.First, err, lab.ErrHarness)
+			return &refusal{task.First, fmt.Sprintf("seed %d: %v", task.First, err)}
 		}
 		r.Seed = task.First
 		next(r)

@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/sim/mrlab"
+	"github.com/mcheck/mcheck/lab"
 )
 
 const mapReduceExample = "../../../examples/mapreduce"
@@ -70,6 +72,30 @@ func (c checkout) expect(seeds int, verdict, message string) LabResult {
 	return r
 }
 
+// expectGuess checks a part of the possible cause, or that there is none. It is never part of the finding.
+func (c checkout) expectGuess(r LabResult, want string) {
+	c.Helper()
+	_, guess, _ := strings.Cut(strings.Join(strings.Fields(r.Output), " "), "possible cause")
+	if !strings.Contains(guess, want) || want == "" && guess != "" || strings.Contains(r.Message, " may ") {
+		c.Errorf("want the possible cause %q:\n%s", want, r.Output)
+	}
+}
+
+func TestRefusalKeepsOnlyEarlierFindings(t *testing.T) {
+	for seed, kinds := range map[uint64]int{4: 0, 6: 1, 60: 2} {
+		j := &jobs{kinds: map[string]uint64{}}
+		j.add(mrlab.Report{Seed: 55, Property: mrlab.Termination})
+		j.add(mrlab.Report{Seed: 5, Property: mrlab.Output})
+		err := errors.Join(j.refuse(&refusal{seed: seed}), j.refuse(&refusal{seed: 99}), j.refuse(nil))
+		if err != nil || !errors.Is(j.refuse(fs.ErrClosed), fs.ErrClosed) {
+			t.Fatalf("refusals and other errors are mixed up: %v", err)
+		}
+		if err := j.settle(); errors.Is(err, lab.ErrHarness) != (kinds == 0) || err == nil && len(j.kinds) != kinds {
+			t.Errorf("seed %d is refused: got %v and %v", seed, err, j.kinds)
+		}
+	}
+}
+
 func TestMapReduce(t *testing.T) {
 	slowtest.Skip(t)
 	dir := filepath.Join(t.TempDir(), "src")
@@ -107,6 +133,8 @@ func TestMapReduce(t *testing.T) {
 			if r.Property != want[2] || r.Story == nil || !strings.HasPrefix(r.File, "mr/") || r.Line == 0 {
 				c.Errorf("got %s at %s:%d, want %s:\n%s", r.Property, r.File, r.Line, want[2], r.Output)
 			}
+			_, guess, _ := strings.Cut(c.read(name), "Possible cause: ")
+			c.expectGuess(r, firstLine(guess))
 		})
 	}
 	const start = "	coordinator, err := rpc.Dial("
@@ -126,7 +154,24 @@ func TestMapReduce(t *testing.T) {
 	run("an early reduce gives up", false, func(c checkout) {
 		c.edit("mr/coordinator.go", "c.maps.left > 0", "false")
 		c.edit("mr/worker.go", "part, _ :=", "part, err :=", "i, t.Number))\n", "i, t.Number))\ncheck(err)\n")
-		c.expect(1, Violated, "before any worker had finished Map of")
+		c.expectGuess(c.expect(1, Violated, "and then calls log.Fatal"), "before any worker had finished Map of")
+	})
+	run("a reassigned task gets stuck", false, func(c checkout) {
+		const mark = `busy := fmt.Sprint("busy-", t.Number)
+			for _, e := os.Stat(busy); e == nil; _, e = os.Stat(busy) { time.Sleep(time.Second) }
+			check(os.WriteFile(busy, nil, 0o666))
+			defer os.Remove(busy)`
+		c.edit("mr/worker.go", "	contents, err := os", mark+"\n	contents, err := os")
+		c.expectGuess(c.expect(5, Stalled, "has stopped calling the coordinator"), "")
+	})
+	run("a refusal follows a finding", false, func(c checkout) {
+		const slow = `begin := time.Now()
+			defer func() { if time.Since(begin) > lease { _ = os.Symlink("a", "b") } }()`
+		c.edit("mr/worker.go", "	contents, err := os", slow+"\n	contents, err := os", `"draft-%d"`, `"mr-out-draft-%d"`)
+		r := c.expect(200, Violated, "mr-out-draft")
+		if !strings.Contains(strings.Join(r.NotChecked, ""), "uses os.Symlink") {
+			c.Errorf("the refusal is not mentioned:\n%s", r.Output)
+		}
 	})
 	run("a stalled map task gives up", false, func(c checkout) {
 		const probe = `defer time.AfterFunc(time.Second, func() { log.Fatal("too slow") }).Stop()

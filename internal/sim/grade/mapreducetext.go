@@ -22,13 +22,10 @@ import (
 
 // jobRules says what each property of a MapReduce lab demands.
 var jobRules = map[string]string{
-	mrlab.Output:       "once the coordinator exits, the files mr-out-* have the lines of a sequential run",
-	mrlab.MapsFirst:    "a reduce task reads its input only after all map tasks have finished",
-	mrlab.WholeFiles:   "nobody sees a partly written file; write a temporary file, and rename it when it is complete",
-	mrlab.LateWorker:   "a worker that is still busy with a task that another one has taken over does no harm",
-	mrlab.Reassignment: "the task of a worker that does not finish it within ten seconds is given to another one",
-	mrlab.Termination:  "the job ends if workers keep running",
-	mrlab.Parallelism:  "workers run map tasks in parallel, and reduce tasks too",
+	mrlab.Output:         "once the coordinator exits, the files mr-out-* have the lines of a sequential run",
+	mrlab.WorkerSurvival: "no worker fails after it has looked for a file that a map task has yet to write",
+	mrlab.Termination:    "the job ends if workers keep running",
+	mrlab.Parallelism:    "workers run map tasks in parallel, and reduce tasks too",
 }
 
 // concludeJobs grades the runs of a MapReduce lab.
@@ -36,6 +33,9 @@ func (s *submission) concludeJobs(j *jobs) error {
 	g := Grade{Package: s.pattern, Runs: j.runs}
 	if j.abandoned > 0 {
 		g.NotChecked = []string{text.Count(uint64(j.abandoned), "run") + " that exceeded the budget of operations"}
+	}
+	if r := j.refused; r != nil {
+		g.NotChecked = append(g.NotChecked, fmt.Sprintf("seeds from %d, because %s", r.seed, r.reason))
 	}
 	f := j.first
 	var quotes []lab.Quote
@@ -46,7 +46,7 @@ func (s *submission) concludeJobs(j *jobs) error {
 		case fatalError, mrlab.Survival:
 			g.set(Failed, outcome.Failed, f.Message)
 			g.Property = ""
-		case mrlab.Reassignment, mrlab.Termination:
+		case mrlab.Termination:
 			g.set(Stalled, outcome.Liveness, f.Message)
 		default:
 			g.set(Violated, outcome.Safety, f.Message)
@@ -104,6 +104,9 @@ func (s *submission) writeJobs(w io.Writer, g Grade, j *jobs, quotes []lab.Quote
 				text.Count(uint64(f.Plan.Workers), "worker")), 10)
 			p.Entry("property", jobRules[f.Property])
 			p.Entry("found", f.Message)
+		}
+		if f.Guess != "" {
+			p.Entry("possible cause", f.Guess)
 		}
 		p.Err = cmp.Or(p.Err, render.LabQuotes(w, quotes))
 		for _, kind := range slices.Sorted(maps.Keys(j.kinds)) {

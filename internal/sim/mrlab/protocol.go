@@ -37,16 +37,13 @@ type Fault struct {
 	Stall time.Duration // 0 for a crash
 }
 
-// The properties that a finding can name.
+// The properties that a finding can name. Each is a symptom that a run shows, not a cause.
 const (
-	Output       = "SequentialOutput" // the output is wrong, and none of the next three explains it
-	MapsFirst    = "MapsBeforeReduces"
-	WholeFiles   = "NoPartialFiles"
-	LateWorker   = "HarmlessLateWorkers"
-	Reassignment = "Reassignment"
-	Termination  = "Termination"
-	Parallelism  = "Parallelism"
-	Survival     = "CoordinatorSurvives"
+	Output         = "SequentialOutput"
+	Termination    = "Termination"
+	Parallelism    = "Parallelism"
+	Survival       = "CoordinatorSurvives"
+	WorkerSurvival = "WorkersSurvive"
 )
 
 // A Report is about one seed.
@@ -55,7 +52,8 @@ type Report struct {
 	Plan      Plan // with the faults that happened
 	Simulated time.Duration
 	Property  string // that is violated, or ""
-	Message   string
+	Message   string // what the run has recorded
+	Guess     string // a possible cause, or ""
 	Refusal   string // why the lab cannot be simulated faithfully, or ""
 	Abandoned bool   // the run exceeded its budget of operations
 

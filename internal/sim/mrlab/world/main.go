@@ -60,7 +60,7 @@ func send(r mrlab.Report) {
 func (w *world) summary(seed uint64) mrlab.Report {
 	r := mrlab.Report{Seed: seed, Plan: w.plan, Simulated: w.took, Refusal: w.refusal, Abandoned: w.abandoned}
 	if r.Plan.Faults = w.fired; w.finding != nil {
-		r.Property, r.Message = w.finding.property, w.finding.text
+		r.Property, r.Message, r.Guess = w.finding.property, w.finding.text, w.finding.guess.text
 	}
 	return r
 }
@@ -102,7 +102,7 @@ func drawStall(r *rand.Rand) time.Duration {
 	return 2*timeout + time.Duration(r.IntN(200))*tenth
 }
 
-// shrink looks for a run with the same finding that has fewer faults and fewer workers.
+// shrink looks for a run with the same symptom that has fewer faults and fewer workers.
 func shrink(t *testing.T, best *world) *world {
 	try := func(change func(*mrlab.Plan)) bool {
 		for roll := range uint64(3) { // without one fault, the others meet another schedule

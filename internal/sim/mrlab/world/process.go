@@ -62,7 +62,8 @@ type attempt struct {
 	reported int
 	stalled  time.Duration // for how long, at most, in the stalls that have ended
 	missing  string        // the path of the last file that it has not found
-	badInput *flaw         // of the first doubtful file that it has read
+	missed   int           // the event of that
+	badInput *guess        // of the first doubtful file that it has read
 	reads    []read        // of complete files
 }
 

@@ -148,7 +148,7 @@ func run(t *testing.T, lab Lab, plan mrlab.Plan, telling bool) (w *world) {
 		w = newWorld(lab, plan)
 		w.net, w.telling, present = simnet.New(plan.Seed, simnet.Conditions{}), telling, w
 		if w.supervise(); w.finding == nil || w.finding.property != mrlab.Survival {
-			w.finding = cmp.Or(w.judgeEarlyReduce(), w.finding)
+			w.finding = cmp.Or(w.judgeWorkers(), w.finding)
 		}
 		w.took = time.Since(w.begin)
 		for _, p := range w.processes {

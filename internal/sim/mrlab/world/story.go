@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path"
@@ -102,7 +103,7 @@ func format(v reflect.Value, depth int) string {
 		}
 		return "{" + strings.Join(parts, ", ") + "}"
 	case kind == reflect.Slice && v.Len() == 1:
-		return "[" + format(v.Index(0), depth-1) + "]"
+		return "[" + cmp.Or(format(v.Index(0), depth-1), "1 item") + "]"
 	case kind == reflect.Slice || kind == reflect.Array || kind == reflect.Map:
 		return fmt.Sprintf("[%d items]", v.Len())
 	case kind == reflect.Bool:
@@ -125,7 +126,8 @@ func (w *world) tell(r *mrlab.Report) {
 			}
 		}
 	}
-	show(slices.Concat(w.finding.blamed, w.finding.shown)...)
+	blamed := slices.Concat(w.finding.blamed, w.finding.guess.blamed)
+	show(slices.Concat(blamed, w.finding.shown, w.finding.guess.shown)...)
 	for _, s := range w.faults {
 		show(s.event, s.attempt.reported)
 		if uses := w.uses[s.attempt.task]; len(uses) > 0 { // who else has had the task
@@ -147,7 +149,7 @@ func (w *world) tell(r *mrlab.Report) {
 		}
 		position[i], r.Story = len(r.Story), append(r.Story, step)
 	}
-	for _, i := range w.finding.blamed {
+	for _, i := range blamed {
 		if i != 0 {
 			r.Blamed = append(r.Blamed, w.step(i))
 		}

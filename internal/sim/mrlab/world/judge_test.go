@@ -1,6 +1,7 @@
 package world
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
@@ -42,13 +43,13 @@ func TestFailedCoordinatorDoesNotHideALateWorker(t *testing.T) {
 	w.processes, c.exit = []*process{c, late}, c.record("calls log.Fatal")
 	_, _, missing, _ := w.difference()
 	w.removed[w.dir+"/"+missing] = removal{event: late.record("removes it"), late: true}
-	if got := w.judgeExit(c).property; got != mrlab.LateWorker {
-		t.Errorf("got %s, want %s", got, mrlab.LateWorker)
+	if f := w.judgeExit(c); !strings.Contains(f.text, "the output lacks") || !strings.Contains(f.guess.text, "removed") {
+		t.Errorf("got %s; possible cause: %s", f.text, f.guess.text)
 	}
 }
 
 func TestReducerReadsTwoRunsOfAMapTask(t *testing.T) {
-	for writesLate, want := range map[bool]string{false: mrlab.Output, true: mrlab.LateWorker} {
+	for _, writesLate := range []bool{false, true} {
 		w := newWorld(Lab{}, mrlab.Plan{Shrunk: true})
 		worker := func(name, task string) *process {
 			p := &process{w: w, name: name}
@@ -78,21 +79,29 @@ func TestReducerReadsTwoRunsOfAMapTask(t *testing.T) {
 		w.uses[reduceTask("fox")] = []use{{reducer.attempt, reducer.record("reduces"), result}}
 		write(reducer, "mr-out-2", "fox "+result, true)
 		slow.attempt.reported = slow.record("reports")
-		if f := w.judgeOutput(""); f.property != want || !strings.Contains(f.text, "two runs of "+fir) {
-			t.Errorf("got %s: %s; want %s", f.property, f.text, want)
+		if f := w.judgeOutput(""); f.property != mrlab.Output || !strings.Contains(f.guess.text, "two runs of "+fir) {
+			t.Errorf("got %s: %s; possible cause: %s", f.property, f.text, f.guess.text)
 		}
 	}
 }
 
 func TestFailingWorkersAreNoLostTask(t *testing.T) {
-	for fails, want := range map[bool]string{false: mrlab.Reassignment, true: mrlab.Termination} {
-		w := newWorld(Lab{}, mrlab.Plan{})
-		crashed, other := &process{w: w, failed: true}, &process{w: w, failed: fails}
-		w.processes = []*process{{w: w}, crashed, other}
-		crashed.exit, other.exit = crashed.record("crashes"), other.record("ends")
-		w.faults = []suffered{{crashed.exit, crashed.working()}}
-		if got := w.judgeEndless().property; got != want {
-			t.Errorf("another worker fails: %v; got %s, want %s", fails, got, want)
+	for _, task := range []string{"", reduceTask("fox")} {
+		for _, fails := range []bool{false, true} {
+			w := newWorld(Lab{}, mrlab.Plan{})
+			crashed, other := &process{w: w, failed: true}, &process{w: w, failed: fails}
+			w.processes, crashed.working().task = []*process{{w: w}, crashed, other}, task
+			crashed.exit, other.exit = crashed.record("crashes"), other.record("ends")
+			w.faults = []suffered{{crashed.exit, crashed.attempt}}
+			if f := w.judgeEndless(); f.property != mrlab.Termination || (f.guess.text == "") != fails {
+				t.Errorf("task %q, another worker fails: %v; got %s, possible cause: %s", task, fails, f.property, f.guess.text)
+			}
 		}
+	}
+}
+
+func TestStoryShowsNoListAsEmpty(t *testing.T) {
+	if got := format(reflect.ValueOf([]string{"a"}), 1); got != "[1 item]" {
+		t.Errorf("got %s", got)
 	}
 }
