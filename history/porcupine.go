@@ -64,7 +64,7 @@ func isPlaceholder(v any) bool {
 func (r record) rejectRest(of, expected string) error {
 	for _, name := range slices.Sorted(maps.Keys(r)) {
 		if r[name] != nil && r[name] != "" {
-			return fmt.Errorf("unsupported field %q in %s; rewrite it as %s, for example with jq", name, of, expected)
+			return fmt.Errorf("unsupported field %q in %s; rewrite it as %s", name, of, expected)
 		}
 	}
 	return nil
@@ -163,7 +163,7 @@ func (e *event) readInput(in record) error {
 			`as a "cas" of [previous, new] whose Output is true`)
 	}
 	if e.F == "" {
-		return errors.New(`unsupported Input; rewrite it so that Op is a name, such as "put", for example with jq`)
+		return errors.New(`unsupported Input; rewrite it so that Op is a name, such as "put"`)
 	}
 	if recordOf(e.Value).has("value", "val") {
 		return errors.New("the Value of the Input is an object like an Output; rewrite it as a string or a number")

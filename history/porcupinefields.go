@@ -193,7 +193,7 @@ func reviewBytes(events []event) error {
 			continue
 		}
 		if _, err := base64.StdEncoding.Strict().DecodeString(text); err != nil {
-			return nil //nolint:nilerr // the values are not base64
+			return nil // the values are not base64
 		}
 		padded = padded || strings.HasSuffix(text, "=")
 		if e.F == "append" {
