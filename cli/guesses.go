@@ -2,12 +2,15 @@ package cli
 
 import (
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 // An intent is something that the program does, and the words that users try for it as a command or a flag.
@@ -15,6 +18,10 @@ type intent struct {
 	words   string // separated by spaces
 	purpose string // completes "to ..."
 	line    string // the arguments that do it, where MODEL stands for the model and BUG for one of its bugs
+}
+
+func (t intent) matches(word string) bool {
+	return slices.Contains(strings.Fields(t.words), strings.ToLower(word))
 }
 
 var intents = []intent{
@@ -65,7 +72,9 @@ var intents = []intent{
 	{"grade grader autograde mit 6.824 6.5840 6824 assignment", "test a course lab", "lab DIR"},
 	{"race races dst stress gotest", "run Go tests under many schedules", "sim ./..."},
 	{"tla tla+ tlaplus pluscal pcal spec translate", "check a TLA+ or PlusCal module", "Spec.tla"},
-	{"tutorial tutorials docs doc manual man guide readme usage commands", "see what there is", "help"},
+	{"tutorial tutorials learn intro quickstart", "watch a protocol in a browser", "explore MODEL --web"},
+	{"tutorial tutorials learn intro quickstart", "get a small model to read and edit", "new lock"},
+	{"docs doc manual man guide readme usage commands", "see the commands, each with its help", "help"},
 	{"test tests", "check a model", "MODEL"},
 	{"test tests", "run Go tests under many schedules", "sim ./..."},
 	{"test tests", "test a course lab", "lab DIR"},
@@ -82,12 +91,73 @@ func (a *app) taskHint(root *cobra.Command, word string, e *catalog.Entry) strin
 	}
 	var hints []string
 	for _, t := range intents {
-		if slices.Contains(strings.Fields(t.words), strings.ToLower(word)) && a.canRun(root, t.line) {
+		if t.matches(word) && a.canRun(root, t.line) {
 			line := strings.NewReplacer("MODEL", model, " BUG", strings.TrimRight(" "+bug, " ")).Replace(t.line)
 			hints = append(hints, "to "+t.purpose+", run: "+a.program+" "+line)
 		}
 	}
 	return strings.Join(hints, "; ")
+}
+
+// fileHint names the command line that checks the first Go file or TLA+ module among the words, or returns "".
+func (a *app) fileHint(words []string) string {
+	for _, word := range words {
+		switch ext := filepath.Ext(word); {
+		case ext == ".go":
+			return "to check a model of your own, run: go run " + packageOf(word)
+		case ext == tlafiles.ModuleExt && a.loadTLA != nil:
+			return "to check the module, run: " + a.program + " " + fileArgument(word)
+		}
+	}
+	return ""
+}
+
+// packageOf returns the directory of a Go file as the go command takes it, quoted for a shell.
+func packageOf(file string) string {
+	dir := filepath.Dir(file)
+	if filepath.IsLocal(dir) && dir != "." {
+		dir = "." + string(filepath.Separator) + dir
+	}
+	return safe.ShellWord(dir)
+}
+
+// commandHint is taskHint for a word in place of a command. If the task is a check, a file among the other arguments
+// says what to check.
+func (a *app) commandHint(root *cobra.Command, word string, rest []string) string {
+	checks := func(t intent) bool { return t.matches(word) && (t.line == "MODEL" || t.line == "Spec.tla") }
+	if hint := a.fileHint(rest); hint != "" && slices.ContainsFunc(intents, checks) {
+		return hint
+	}
+	return a.taskHint(root, word, a.mentionedModel(rest))
+}
+
+// labChoice says why lab has no flag or argument that names the lab.
+const labChoice = "lab recognises Raft, kvsrv, kvraft, shardkv and MapReduce code by itself"
+
+// commandAdvice answers flags that users try on a command without a model, by the names of both.
+var commandAdvice = []struct{ command, flags, advice string }{
+	{"lab", "list lab labs kind type", labChoice + "; to select the course's tests, use --tests TEXT, such as 3C"},
+	{"sim", "list", "to list the tests, run: go test -list . ./..."},
+	{"new", "list template model", "the default is a lock server; use --no-messages for a counter, or --from MODEL"},
+}
+
+// adviceOn returns the advice on a flag that a command lacks, or "".
+func adviceOn(c *cobra.Command, flag string) string {
+	for _, a := range commandAdvice {
+		if a.command == c.Name() && slices.Contains(strings.Fields(a.flags), strings.TrimSuffix(flag, "-tests")) {
+			return a.advice
+		}
+	}
+	return ""
+}
+
+// noLabName rejects the name of a lab before a directory, which would be graded as a submission of its own.
+func (a *app) noLabName(_ *cobra.Command, args []string) error {
+	names := []string{"raft", "kvsrv", "kvraft", "shardkv", "mr", "mapreduce"}
+	if len(args) != 2 || !slices.Contains(names, strings.ToLower(args[0])) || exists(args[0]) || !exists(args[1]) {
+		return nil
+	}
+	return usagef("unexpected argument %q: %s; run: %s", args[0], labChoice, a.suggest("lab", args[1]))
 }
 
 // compoundHint is taskHint for the last word that names a task in a flag such as --list-bugs or --drop-messages.

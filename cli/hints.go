@@ -30,7 +30,7 @@ func (a *app) selectionError(c *cobra.Command, args []string) error {
 	}
 	guessed := ""
 	if len(args) > 0 && !c.HasParent() {
-		guessed = a.taskHint(c, strings.TrimLeft(args[0], "-"), a.mentionedModel(args[1:]))
+		guessed = a.commandHint(c, strings.TrimLeft(args[0], "-"), args[1:])
 	}
 	switch {
 	case c.Name() == "completion" && c.HasParent():
@@ -71,7 +71,7 @@ func (a *app) unknownModel(what, word string, commands []string) error {
 		return usagef("cannot check the file %q: the name of a TLA+ module must end in .tla, in lower case", word)
 	case ext == ".go":
 		return usagef("cannot check the file %q: a model is a Go program that you run with \"go run\"; %s",
-			word, a.whichModels())
+			word, a.fileHint([]string{word}))
 	}
 	if hint := didYouMean(word, append(a.names(""), commands...)); hint != "" {
 		return usagef("unknown %s %q%s", what, word, hint)
@@ -111,10 +111,13 @@ func (a *app) suggest(words ...string) string {
 	return line
 }
 
-// notAModel rejects a model's name where the directory of a report is expected.
+// notAModel rejects a model's name or file where the directory of a report is expected.
 func (a *app) notAModel(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
+	}
+	if hint := a.fileHint(args[:1]); hint != "" && isFile(args[0]) {
+		return usagef("%s expects the directory of a report; %s", c.Name(), hint)
 	}
 	model, ok := resolve(args[0], a.names(""))
 	if _, err := os.Lstat(args[0]); !ok || err == nil {
@@ -158,7 +161,8 @@ var flagSynonyms = map[string]string{
 	"parallel": "workers", "steps": "max-depth", "max-steps": "max-depth", "limit": "max-states", "silent": "quiet",
 	"check": "property", "inv": "property", "failures": "crashes", "restarts": "crashes", "entries": "log",
 	"dfs": "order", "bfs": "order", "format": "json", "cluster-size": nodesFlag, "num-nodes": nodesFlag,
-	"part": "tests", "run": "tests",
+	"part": "tests", "run": "tests", "cfg": "config", "constant": "const", "constants": "const", "html": "out",
+	"report": "out", "runs": "seeds", "iterations": "seeds",
 }
 
 // tlcFlags advises users of a TLA+ module on flags of TLC, and of Go models, that have no namesake.
@@ -225,7 +229,7 @@ func (a *app) flagError(c *cobra.Command, err error) error {
 				a.taskHint(c.Root(), "pdf", e))
 		}
 	}
-	hint := flagHint(c, name)
+	hint := cmp.Or(adviceOn(c, name), flagHint(c, name))
 	if hint == "" && e != nil {
 		hint = a.compoundHint(c.Root(), name, e)
 	}

@@ -68,7 +68,7 @@ func (a *app) printing() (stop func()) {
 
 // notForModules gives the reason why a command does not apply to a TLA+ module.
 var notForModules = map[string]string{
-	"tlc":    "it compares a Go model with its TLA+ module; run TLC on the module itself",
+	"tlc":    "it compares a Go model with its TLA+ module; to check the module, even with TLC's flags, omit tlc",
 	"mirror": "it compares a Go model with its TLA+ module; name the Go model",
 }
 
