@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"runtime"
@@ -61,7 +62,19 @@ func dependencyOf(info *debug.BuildInfo, clone func() string) (dependency, error
 		return dependency{version: ours.Version}, nil
 	}
 	return dependency{}, errors.New(
-		"this development build cannot find the mcheck source code, which a model imports; run it in a clone of mcheck")
+		"this development build cannot find the mcheck source code, which a model imports; " + sourceAdvice)
+}
+
+const sourceAdvice = "add --source DIR, where DIR is a clone of mcheck or its unpacked source"
+
+var ourModule = regexp.MustCompile(`(?m)^module ` + regexp.QuoteMeta(modulePath) + `\s*$`)
+
+// dependencyAt returns the dependency on the source code in a directory.
+func dependencyAt(dir string) (dependency, error) {
+	if text, err := os.ReadFile(filepath.Join(dir, "go.mod")); err != nil || !ourModule.Match(text) {
+		return dependency{}, invalidFlag("source", dir, errors.New("expected the directory with the go.mod of mcheck"))
+	}
+	return dependency{clone: absolute(dir)}, nil
 }
 
 // findClone returns the directory that the program was built from: by the name of this file, unless that was trimmed,

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"path/filepath"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -31,6 +32,18 @@ func TestDependencyOfABuild(t *testing.T) {
 		d, err := dependencyOf(&test.info, func() string { return test.clone })
 		if (err != nil) != (test.want == "") || !strings.HasSuffix(d.goMod("mine"), test.want) {
 			t.Errorf("%s: got %q, %v; want it to end in %q", name, d.goMod("mine"), err, test.want)
+		}
+	}
+}
+
+func TestDependencyOnADirectory(t *testing.T) {
+	d, err := dependencyAt("..")
+	if err != nil || !filepath.IsAbs(d.clone) || !isFile(filepath.Join(d.clone, "LICENSE")) {
+		t.Errorf("the root of the repository: got %+v, %v", d, err)
+	}
+	for _, dir := range []string{".", "../examples/votes", "missing"} { // votes is a module that imports mcheck
+		if d, err := dependencyAt(dir); err == nil {
+			t.Errorf("%s: got %+v, want an error", dir, d)
 		}
 	}
 }
