@@ -39,7 +39,8 @@ func (m *Machine) StateNotes() (notes []string) {
 	if !m.layout.Graph() {
 		return nil
 	}
-	notes = []string{"each step gets a deep copy, in which empty slices are nil and no pointer is a global's"}
+	notes = []string{"each step runs on a copy of the state: empty slices become nil, " +
+		"and a pointer to a global variable points to a copy of it"}
 	if m.layout.HasMaps() {
 		notes = append(notes, "the order of map iteration changed nothing in repeated steps (a test, not a proof)")
 	}

@@ -270,7 +270,7 @@ func properties(r *explorer.Result) []string {
 	return orNone(out)
 }
 
-const noWitness = "none checked, so the properties may hold vacuously"
+const noWitness = "none checked, so the properties may hold only because nothing happens"
 
 func witnesses(l *explorer.Ledger) []string {
 	var out []string

@@ -79,7 +79,7 @@ func Caveats(run Run) (all []Caveat) {
 		add("Hashing", identity(r))
 	}
 	add("Liveness", temporalCaveats(r)...)
-	add("Fairness", assumedFairness(l)...)
+	add("Fairness", exactFairness(l)...)
 	add("Refinement", refinements(l)...)
 	add("Not checked", unchecked(run)...)
 	add("Actions never taken", slices.DeleteFunc(slices.Clone(l.NeverEnabled), excludedByBound(l))...)

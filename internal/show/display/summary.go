@@ -108,7 +108,7 @@ func (p *Printer) scope(run Run) {
 	}
 	p.Entry("state", l.State...)
 	p.Entry("liveness", temporalCaveats(r)...)
-	p.list("fairness", assumedFairness(l), ", ")
+	p.list("fairness", plainFairness(r), "; ")
 	p.Entry("refinement", refinements(l)...)
 	p.Entry("not checked", unchecked(run)...)
 	never := "never enabled"
@@ -231,7 +231,8 @@ func activeConstraints(l *explorer.Ledger) (texts []string) {
 // reductions reports that states were merged, and the constants at which message abstraction was certified.
 func reductions(l *explorer.Ledger) (texts []string) {
 	for _, r := range l.Reductions {
-		text := "equivalent states were merged (soundness " + r.Basis + ")"
+		basis := strings.Replace(r.Basis, "certified", "verified to be harmless", 1)
+		text := "equivalent states were merged (" + basis + ")"
 		if r.Used && r.Name != reduction.ConfluentSends && !slices.Contains(texts, text) {
 			texts = append(texts, text)
 		}
@@ -298,22 +299,6 @@ func temporalCaveats(r *explorer.Result) (texts []string) {
 		}
 	}
 	return texts
-}
-
-// assumedFairness names the fairness conditions on which a temporal property that holds may depend.
-func assumedFairness(l *explorer.Ledger) (names []string) {
-	if !slices.ContainsFunc(l.Temporal, func(t explorer.TemporalStatus) bool { return t.Verdict == explorer.Holds }) {
-		return nil
-	}
-	for _, f := range l.Fairness {
-		if f.Enabled {
-			names = append(names, f.Name)
-		}
-	}
-	if len(names) > 0 {
-		names[0] = "assumes " + names[0]
-	}
-	return names
 }
 
 // missingWitnesses names the required witnesses that the run has not reached.

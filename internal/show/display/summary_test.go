@@ -31,7 +31,7 @@ func TestCaveatsAreVisible(t *testing.T) {
 			l.Bounds, l.NeverEnabled = []explorer.Cut{{Action: "Crash", Name: "n < 0"}}, []string{"Crash"}
 		},
 		"only states with n < 9": func(l *ledger) { l.Constraints = []explorer.Cut{{Name: "n < 9", Steps: 1}} },
-		"certified at --n 1 only": func(l *ledger) {
+		"(verified to be harmless at --n 1 only)": func(l *ledger) {
 			l.Reductions = []explorer.ReductionStatus{{Name: "r", Used: true, Basis: "certified at --n 1 only"}}
 		},
 		"Slow (not requested)": func(l *ledger) { l.Unchecked = []string{"Slow"} },
@@ -41,14 +41,14 @@ func TestCaveatsAreVisible(t *testing.T) {
 		"Live: holds; vacuous": func(l *ledger) {
 			l.Temporal = []explorer.TemporalStatus{{Name: "Live", Verdict: explorer.Holds, Why: "vacuous"}}
 		},
-		"assumes WF(A)": func(l *ledger) {
+		"assumes that steps of A are not postponed forever": func(l *ledger) {
 			l.Temporal = []explorer.TemporalStatus{{Name: "Live", Verdict: explorer.Holds}}
 			l.Fairness = []explorer.FairnessStatus{{Name: "WF(A)", Enabled: true}}
 		},
 		"bit-state hashing":                  func(l *ledger) { l.Bitstate = &explorer.Bitstate{} },
 		"at most 3.0e-02":                    func(l *ledger) { l.CollisionChance = 0.03 },
 		"after 2 given steps":                func(l *ledger) { l.From = []string{"A", "B"} },
-		"may hold vacuously":                 func(l *ledger) { l.Witnesses = nil },
+		"only because nothing happens":       func(l *ledger) { l.Witnesses = nil },
 		"note           a remark":            func(l *ledger) { l.Notes = []string{"a remark"} },
 		"HOLDS: no property was checked, so": func(l *ledger) { l.Properties = nil },
 		"HOLDS: no property was checked, only the absence of deadlock": func(l *ledger) {
@@ -66,6 +66,25 @@ func TestCaveatsAreVisible(t *testing.T) {
 		change(&r.Ledger)
 		if got := summary(t, r); !strings.Contains(got, want) || strings.Contains(got, "< 0") {
 			t.Errorf("expected %q in\n%s", want, got)
+		}
+	}
+}
+
+func TestFairnessInWords(t *testing.T) {
+	for _, tt := range []struct{ model, conditions, want string }{
+		{"m", "Fair()", "that no process stops while it can take a step; --ledger has the exact conditions"},
+		{"m", "WF(Next)", "that the system does not stop"},
+		{"m", "WF(A, B);WFEach(B, C);Fair(D, E)", "that steps of A, B, C and 2 more are not postponed forever;"},
+		{"m", "Fair();SFEach(A)", "a step; steps of A are not postponed forever, even if possible only now and then"},
+		{"M.tla", "WF_v(A(c));SF_v(B)", "assumes WF_v(A(c)), SF_v(B)"},
+	} {
+		r := &explorer.Result{Model: tt.model, Verdict: explorer.Holds}
+		r.Ledger.Temporal = []explorer.TemporalStatus{{Name: "Live", Verdict: explorer.Holds}}
+		for name := range strings.SplitSeq(tt.conditions, ";") {
+			r.Ledger.Fairness = append(r.Ledger.Fairness, explorer.FairnessStatus{Name: name, Enabled: true})
+		}
+		if got := strings.Join(strings.Fields(summary(t, r)), " "); !strings.Contains(got, tt.want) {
+			t.Errorf("%s: expected %q in\n%s", tt.conditions, tt.want, got)
 		}
 	}
 }

@@ -156,21 +156,19 @@ func (u *uncovered) advice(edited bool) []string {
 	if u != nil {
 		otherMode := func(b uncoveredBug) bool { return b.Status == adequacy.OtherMode }
 		if n := len(slices.DeleteFunc(slices.Clone(u.Bugs), otherMode)); n > 0 {
-			gaps = append(gaps, Count(uint64(n), "known bug"))
+			gaps = append(gaps, Count(uint64(n), "injectable bug"))
 		}
-		if n := len(u.Witnesses); n == 1 {
-			gaps = append(gaps, "1 witness")
-		} else if n > 1 {
-			gaps = append(gaps, fmt.Sprint(n, " witnesses"))
+		if n := len(u.Witnesses); n > 0 {
+			gaps = append(gaps, Count(uint64(n), "expected state"))
 		}
 	}
 	if edited {
-		gaps = []string{"an edit"}
+		gaps = []string{"the effect of an edit"}
 	}
 	if gaps == nil {
 		return nil
 	}
-	return []string{series(gaps, "and") + " may need other constants; use --thorough to try more"}
+	return []string{"these constants may miss " + series(gaps, "and") + "; try --thorough"}
 }
 
 // notCovered writes the gaps of a run, followed by the commands, which are never wrapped.
