@@ -74,7 +74,8 @@ const referenceIntroduction = `# Command reference
 <!-- Generated from the command tree: go test ./cmd/mcheck -run TestCommandReference -update -->
 
 ~mcheck MODEL [flags]~ checks a model. Every other task is a command: ~mcheck COMMAND [arguments] [flags]~.
-~mcheck help COMMAND~ prints the text of a section below, and ~mcheck help MODEL~ adds the model's constants and bugs.
+The table below links to the help of each command, which ~mcheck help COMMAND~ also prints. ~mcheck help MODEL~ adds the
+model's constants and bugs.
 
 ## Conventions
 
@@ -92,28 +93,46 @@ const referenceIntroduction = `# Command reference
   Results are coloured on a terminal, unless ~NO_COLOR~ is set or ~TERM~ is ~dumb~.
 `
 
-// TestCommandReference checks that docs/reference/commands.md is current.
+const groupIntroduction = `# Commands: %s
+
+<!-- Generated from the command tree: go test ./cmd/mcheck -run TestCommandReference -update -->
+
+The [command reference](../commands.md) has the other commands, the conventions and the exit statuses.
+`
+
+// TestCommandReference checks that docs/reference/commands.md, and the page of each group of commands, are current.
 func TestCommandReference(t *testing.T) {
-	var page strings.Builder
-	page.WriteString(strings.ReplaceAll(referenceIntroduction, "~", "`"))
-	commands := listedCommands(t)
-	page.WriteString("\n## Commands\n\n| Task | Command | Description |\n|---|---|---|\n")
-	for k, c := range commands {
-		if k > 0 && commands[k-1].group == c.group {
-			c.group = ""
+	const reference = "../../docs/reference/"
+	var index strings.Builder
+	index.WriteString(strings.ReplaceAll(referenceIntroduction, "~", "`"))
+	index.WriteString("\n## Commands\n\n| Task | Command | Description |\n|---|---|---|\n")
+	pages := map[string]string{}
+	for _, c := range listedCommands(t) {
+		group, task := strings.ToLower(c.group), ""
+		page := "commands/" + strings.ReplaceAll(group, " ", "-") + ".md"
+		if pages[page] == "" {
+			pages[page], task = fmt.Sprintf(groupIntroduction, group), c.group
 		}
-		fmt.Fprintf(&page, "| %s | [%s](#%[2]s) | %s |\n", c.group, c.name, c.summary)
+		pages[page] += fmt.Sprintf("\n## %s\n\n```text\n%s```\n", c.name, output(t, c.name, "--help"))
+		fmt.Fprintf(&index, "| %s | [%s](%s#%[2]s) | %[4]s |\n", task, c.name, page, c.summary)
 	}
 	_, statuses, _ := strings.Cut(output(t, "help"), "\nExit status:\n")
 	statuses, _, _ = strings.Cut(statuses, "\n\n")
-	fmt.Fprintf(&page, "\n## Exit status\n\n```text\n%s\n```\n", statuses)
-	for _, c := range commands {
-		fmt.Fprintf(&page, "\n## %s\n\n```text\n%s```\n", c.name, output(t, c.name, "--help"))
+	fmt.Fprintf(&index, "\n## Exit status\n\n```text\n%s\n```\n", statuses)
+	if stored, err := os.ReadDir(reference + "commands"); err != nil || len(stored) > len(pages) {
+		t.Errorf("%scommands must have one page for each group of commands: %v, %v", reference, stored, err)
 	}
+	pages["commands.md"] = index.String()
+	for page, text := range pages {
+		checkPage(t, reference+page, text)
+	}
+}
 
-	const path = "../../docs/reference/commands.md"
+// checkPage compares a generated page with the stored one, or updates that.
+func checkPage(t *testing.T, path, text string) {
+	t.Helper()
 	if *update {
-		if err := os.WriteFile(path, []byte(page.String()), 0o666); err != nil {
+		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -121,7 +140,7 @@ func TestCommandReference(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(string(stored), page.String()); diff != "" {
+	if diff := cmp.Diff(string(stored), text); diff != "" {
 		t.Errorf("%s is out of date; run this test with -update (-stored +current):\n%s", path, diff)
 	}
 }

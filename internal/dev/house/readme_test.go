@@ -25,43 +25,45 @@ const (
 	tableBegins = "<!-- begin: make readme -->\n"
 	tableEnds   = "<!-- end: make readme -->\n"
 	topicHead   = "| model | description | constants (default) |\n|---|---|---|\n"
-	sizesHead   = `
-## Properties and state counts
-
-All figures are for the default constants, with the default [reductions](reductions.md). A witness is a situation that
-the search must be able to reach. The depth is the number of breadth-first levels.
-
-| model | properties | bugs | distinct states | generated states | depth |
-|---|---|--:|--:|--:|--:|
-`
+	sizesHead   = "\n| model | properties | bugs | distinct states | generated states | depth |\n" +
+		"|---|---|--:|--:|--:|--:|\n"
 
 	// A search that visits more states runs only under MCHECK_FULL.
 	fewStates = 30_000
 )
 
-// TestModelTable: the table of models in docs/reference/models.md is what the models say of
-// themselves, and what their default constants lead to. Without MCHECK_FULL the
-// numbers of large models are believed.
+// TestModelTable checks that the tables of models are what the models say of themselves, and what their default
+// constants lead to. Without MCHECK_FULL the numbers of large models are believed.
 func TestModelTable(t *testing.T) {
 	slowtest.Skip(t)
-	path := filepath.Join(root, "docs/reference/models.md")
+	checkGenerated(t, "docs/reference/models.md", func(table *strings.Builder, _ string) {
+		byTopic := map[string]string{}
+		for _, e := range models.All() {
+			byTopic[e.Topic] += about(&e)
+		}
+		for _, topic := range slices.Sorted(maps.Keys(byTopic)) {
+			fmt.Fprintf(table, "\n## %s\n\n%s%s", strings.ToUpper(topic[:1])+topic[1:], topicHead, byTopic[topic])
+		}
+	})
+	checkGenerated(t, "docs/reference/model-sizes.md", func(table *strings.Builder, old string) {
+		table.WriteString(sizesHead)
+		for _, e := range models.All() {
+			fmt.Fprintf(table, "| `%s` | %s | %d |%s", e.Name, properties(t, &e), len(e.Bugs), sizes(t, &e, old))
+		}
+	})
+}
+
+// checkGenerated compares the generated part of a page with what generate writes, or updates it.
+func checkGenerated(t *testing.T, page string, generate func(table *strings.Builder, old string)) {
+	t.Helper()
+	path := filepath.Join(root, page)
 	before, rest, begins := strings.Cut(read(t, path), tableBegins)
 	old, after, ends := strings.Cut(rest, tableEnds)
 	if !begins || !ends {
 		t.Fatalf("%s has no lines %q and %q", path, tableBegins, tableEnds)
 	}
 	var table strings.Builder
-	byTopic := map[string]string{}
-	for _, e := range models.All() {
-		byTopic[e.Topic] += about(&e)
-	}
-	for _, topic := range slices.Sorted(maps.Keys(byTopic)) {
-		fmt.Fprintf(&table, "\n## %s\n\n%s%s", strings.ToUpper(topic[:1])+topic[1:], topicHead, byTopic[topic])
-	}
-	table.WriteString(sizesHead)
-	for _, e := range models.All() {
-		fmt.Fprintf(&table, "| `%s` | %s | %d |%s", e.Name, properties(t, &e), len(e.Bugs), sizes(t, &e, old))
-	}
+	generate(&table, old)
 	if modeltest.Updating() {
 		if err := os.WriteFile(path, []byte(before+tableBegins+table.String()+tableEnds+after), 0o666); err != nil {
 			t.Fatal(err)
