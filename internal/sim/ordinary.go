@@ -101,7 +101,7 @@ var misusedSync = regexp.MustCompile(`^(?:panic|fatal error): (?:(?:close of|sen
 // try runs an ordinary test undisturbed. Only a test that can pass in a simulation is searched, since otherwise a
 // failure may be due to the simulated clock or network. A race, a misuse of synchronization or a confirmed deadlock is
 // a fault in any case.
-func (p *Program) try(ctx context.Context, name string) (Test, error) {
+func (p *Program) try(ctx context.Context, name string, others *company) (Test, error) {
 	test := Test{Package: p.Name, Name: name}
 	var problem *Problem
 	for seed := uint64(1); seed <= trials && (problem == nil || !problem.stuck()); seed++ {
@@ -120,27 +120,37 @@ func (p *Program) try(ctx context.Context, name string) (Test, error) {
 			return test, nil
 		}
 	}
-	reason := strings.TrimPrefix(problem.Summary(), "the test "+notSimulated)
 	if problem.stuck() || problem.Kind == Unsupported {
-		test.Skipped = notSimulated + reason
+		test.Skipped = notSimulated + strings.TrimPrefix(problem.Summary(), "the test "+notSimulated)
 		return test, nil
 	}
+	var err error
+	test.Skipped, err = p.excuse(ctx, name, problem, others)
+	return test, err
+}
+
+// excuse returns why a test that has a problem in every undisturbed run is left out, or "" if the problem is a fault.
+func (p *Program) excuse(ctx context.Context, name string, problem *Problem, others *company) (string, error) {
 	plain, err := p.run(ctx, simnet.Task{Test: name, List: true})
 	if err != nil {
-		return test, err
+		return "", err
 	}
-	if plain.Problem != nil && !plain.Problem.stuck() {
-		test.Skipped = failsAnyway + plain.Problem.Summary()
-		return test, nil
+	if plain.Problem != nil {
+		if passes, err := others.passes(ctx, name); passes || err != nil {
+			return notSimulated + "it passes with the other tests of its package, but not alone", err
+		}
+		if !plain.Problem.stuck() {
+			return failsAnyway + plain.Problem.Summary(), nil
+		}
 	}
 	fault := problem.Kind == Panic && misusedSync.MatchString(problem.Message)
 	if problem.Kind == Deadlock {
 		fault, err = p.deadlocks(ctx, name)
 	}
-	if !fault {
-		test.Skipped = notSimulated + "it fails in every undisturbed simulation: " + reason
+	if fault {
+		return "", err
 	}
-	return test, err
+	return notSimulated + "it fails in every undisturbed simulation: " + problem.Summary(), err
 }
 
 // deadlocks reports whether an undisturbed run ends with no timer pending and all goroutines blocked on what the

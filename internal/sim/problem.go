@@ -87,7 +87,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	switch {
 	case r.end.Kind == simnet.ReportDeadlock:
 		return p.blocked(Deadlock, r.end.Text,
-			fmt.Sprintf("the test has not returned after %v of simulated time", r.end.At))
+			fmt.Sprintf("the test has not returned after %v of simulated time", r.end.At.Round(time.Microsecond)))
 	case r.end.Kind == simnet.ReportSpin:
 		return p.blocked(Spin, r.end.Text,
 			fmt.Sprintf("a goroutine is still in a busy loop after %v of simulated time", r.end.At.Round(time.Second)))
@@ -98,6 +98,8 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + r.end.Text}
 	case r.end.Kind == simnet.ReportFailed:
 		return p.assertion(r)
+	case exit.Stuck && !listing && p.Ordinary(r.Test) && (len(r.listed) == 0 || r.end.Kind == simnet.ReportDone):
+		return p.stuckInMain(r, exit.Stderr)
 	case exit.Stuck:
 		return p.standstill(exit.Stderr)
 	case exit.Err == nil && (r.end.Kind != "" || r.Skipped || listing):
@@ -179,6 +181,19 @@ func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 	return problem
 }
 
+// stuckInMain describes a process that was stopped before or after its ordinary test. Nothing reports the simulated
+// time then, so it is not known whether that has advanced.
+func (p *Program) stuckInMain(r *Run, dump string) *Problem {
+	what := "initialization or TestMain has not reached the test"
+	if len(r.listed) > 0 {
+		what = "the test has returned, but TestMain has not"
+	}
+	problem := &Problem{Kind: Outside, Message: fmt.Sprintf("%s after %v of real time", what, p.Patience)}
+	other := func(g testproc.Goroutine) bool { return !strings.Contains(g.Traceback, "\nruntime.main(") }
+	problem.setGoroutines(group(slices.DeleteFunc(testproc.Goroutines(dump), other), p.frames))
+	return problem
+}
+
 // standstill explains a process in which simulated time no longer advanced.
 func (p *Program) standstill(dump string) *Problem {
 	all := testproc.Goroutines(dump)
@@ -188,12 +203,13 @@ func (p *Program) standstill(dump string) *Problem {
 	problem := &Problem{Kind: Spin, Message: fmt.Sprintf(
 		"a goroutine keeps running, so simulated time has barely advanced in %v", p.Patience)}
 	goroutines := keep(func(g testproc.Goroutine) bool { return g.State == "running" })
-	if len(goroutines) == 0 {
+	calls := func(g testproc.Goroutine) bool { return g.Simulated && g.State == "syscall" }
+	if len(goroutines) == 0 && !slices.ContainsFunc(all, calls) { // a goroutine keeps its turn during a system call
 		goroutines = keep(testproc.Goroutine.Busy)
 	}
 	if len(goroutines) == 0 {
 		problem.Kind, problem.Message = Outside, fmt.Sprintf("simulated time has stood still for %v", p.Patience)
-		waits := func(g testproc.Goroutine) bool { return g.Simulated && !g.Durable }
+		waits := func(g testproc.Goroutine) bool { return g.Simulated && !g.Durable && !g.Busy() }
 		if goroutines = keep(waits); len(goroutines) > 0 {
 			problem.Message = "a goroutine waits for something that is not simulated, so " + problem.Message
 		}

@@ -93,11 +93,13 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	return task
 }
 
+const unlimitedParallel = "-test.parallel=1000000"
+
 // invocation returns the arguments and the additional environment of the process for a task that is stored in a file.
 func (p *Program) invocation(task simnet.Task, file string) (args, env []string) {
 	args = []string{"-test.run=" + exactly(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"}
 	if !task.List { // a subtest that waits for its turn to run in parallel would stop the clock
-		args = append(args, "-test.parallel=1000000")
+		args = append(args, unlimitedParallel)
 	}
 	env = append([]string{simnet.TaskVariable + "=" + file}, p.env...)
 	if task.Ordinary {
@@ -110,13 +112,19 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 var badFlag = regexp.MustCompile(
 	`(?m)^(?:flag provided but not defined:|flag needs an argument:|invalid .*value .* for(?: flag)?) -.*`)
 
+// scratch makes a directory for the temporary files of one process, since a process that fails does not clean up.
+func (p *Program) scratch() (dir string, remove func(), err error) {
+	dir, err = os.MkdirTemp(p.dir, "run-")
+	return dir, func() { _ = os.RemoveAll(dir) }, err
+}
+
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
-	scratch, err := os.MkdirTemp(p.dir, "run-") // a process that fails does not clean up
+	scratch, remove, err := p.scratch()
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = os.RemoveAll(scratch) }()
+	defer remove()
 	task = p.complete(task)
 	encoded, err := json.Marshal(task)
 	if err != nil {
@@ -241,14 +249,16 @@ func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Lab
 // before it calls simnet.Test is listed as skipped.
 func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	var tests []Test
-	for _, name := range p.ordinary {
-		if pattern.admits(name) && !p.flags.skips(name) {
-			test, err := p.try(ctx, name)
-			if err != nil {
-				return nil, err
-			}
-			tests = append(tests, test)
+	selected := slices.DeleteFunc(slices.Clone(p.ordinary), func(name string) bool {
+		return !pattern.admits(name) || p.flags.skips(name)
+	})
+	others := &company{program: p, tests: slices.Clone(selected), states: map[string]string{}}
+	for _, name := range selected {
+		test, err := p.try(ctx, name, others)
+		if err != nil {
+			return nil, err
 		}
+		tests = append(tests, test)
 	}
 	for _, name := range p.candidates {
 		if !pattern.admits(name) {

@@ -1,0 +1,44 @@
+package toolchain
+
+// artefacts tells simnet when an ordinary test would observe the simulator instead of the program: its clock, which
+// does not wait for a child process, its allocations, or its goroutines. The clock does not wait for finalizers either,
+// so runtime.GC does.
+var artefacts = patch{
+	edits: []edit{
+		{"os/exec.go", "StartProcess", "startProcess(name, argv, attr)", "simStarted($0)"},
+		{"os/exec.go", "Process.Wait", "", "if simChild != nil { defer simChild(p, false) }"},
+		{"runtime/mstats.go", "ReadMemStats", "", "if simMeasures != nil { simMeasures(sys.GetCallerPC()) }"},
+		{"runtime/mstats.go", "", "", importSys},
+		{"runtime/mgc.go", "GC", "", "if simWhole && simulated(getg()) { defer simFinalize() }"},
+		{"runtime/mprof.go", "Stack", "return n",
+			"if all && n < len(buf) && simDumps != nil { n = simDumps(buf[:n]) }; $0"},
+	},
+	files: map[string]string{
+		"os/mcheck_child.go": `package os
+
+var simChild func(p *Process, running bool)
+
+func simStarted(p *Process, err error) (*Process, error) {
+	if simChild != nil && err == nil {
+		simChild(p, true)
+	}
+	return p, err
+}
+`,
+		"runtime/mcheck_artefacts.go": `package runtime
+
+var (
+	simMeasures func(pc uintptr)
+	simDumps    func([]byte) int
+)
+
+func simFinalize() {
+	const patience = 1e9 // a finalizer may wait for the caller
+	if fing != nil {
+		blockUntilEmptyFinalizerQueue(patience)
+	}
+	gcCleanups.blockUntilEmpty(patience)
+}
+`,
+	},
+}

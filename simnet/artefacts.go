@@ -1,0 +1,77 @@
+//go:build simnet_net
+
+package simnet
+
+import (
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+	_ "unsafe" // for go:linkname
+)
+
+// This file answers the hooks of artefacts.go in package toolchain. It keeps an ordinary test from failing because of
+// the simulator's clock, allocations or goroutines.
+
+//go:linkname osChild os.simChild
+var osChild func(p *os.Process, running bool)
+
+//go:linkname runtimeMeasures runtime.simMeasures
+var runtimeMeasures func(pc uintptr)
+
+//go:linkname runtimeDumps runtime.simDumps
+var runtimeDumps func(dump []byte) int
+
+func init() {
+	if bubbleID() != 0 { // the whole process is simulated
+		osChild, runtimeMeasures, runtimeDumps = watchChild, refuseMeasuring, hideSimulator
+	}
+}
+
+// children has the processes that have been started and not waited for.
+var children sync.Map
+
+// watchChild ends the run if the clock advances while a child process runs. No real time has passed for the child, so
+// it would miss any timeout. The clock stands still while a goroutine waits for the child or reads its output.
+func watchChild(p *os.Process, running bool) {
+	if !running {
+		children.Delete(p)
+		return
+	}
+	children.Store(p, true)
+	time.AfterFunc(time.Nanosecond, func() {
+		if _, running := children.Load(p); !running {
+			return
+		}
+		for child := range children.Range {
+			_ = child.(*os.Process).Kill() // the test will not get to it
+		}
+		Report{Kind: ReportUnsupported, Text: "simulated time would pass while its child process runs"}.exit()
+	})
+}
+
+// refuseMeasuring ends the run if the test itself reads the statistics of the allocator. A library may do so for its
+// metrics.
+func refuseMeasuring(pc uintptr) {
+	caller, _ := runtime.CallersFrames([]uintptr{pc}).Next()
+	if caller.Function == "testing.AllocsPerRun" || strings.HasSuffix(caller.File, "_test.go") {
+		Report{Kind: ReportUnsupported, Text: "it measures memory, which the simulator allocates too"}.exit()
+	}
+}
+
+// hideSimulator removes the simulator's goroutines from a dump, where a test's own check would take them for leaks. It
+// returns the new length.
+func hideSimulator(dump []byte) int {
+	all := strings.Split(strings.TrimSpace(string(dump)), "\n\n")
+	if strings.Contains(all[0], "simnet.allGoroutines(") {
+		return len(dump)
+	}
+	others := slices.DeleteFunc(all[1:], func(g string) bool {
+		_, creator, _ := strings.Cut(g, "\ncreated by ")
+		supervisor := strings.Contains(creator, "simnet.") && strings.Contains(creator, ".(*simulation).run.")
+		return supervisor || strings.Contains(g, "simnet.Seeded(")
+	})
+	return copy(dump, strings.Join(all[:1+len(others)], "\n\n")+"\n")
+}
