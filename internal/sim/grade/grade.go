@@ -49,6 +49,8 @@ type Grade struct {
 	Output     string   `json:"text,omitempty"` // what is printed without --json
 
 	DeviationsFail bool `json:"deviationsFail,omitempty"` // each of Deviations counts as a failure
+
+	PossibleCause string `json:"possibleCause,omitempty"` // a guess, which is no part of the finding
 }
 
 // A Test is the result of one test.

@@ -79,6 +79,9 @@ func (c checkout) expectGuess(r LabResult, want string) {
 	if !strings.Contains(guess, want) || want == "" && guess != "" || strings.Contains(r.Message, " may ") {
 		c.Errorf("want the possible cause %q:\n%s", want, r.Output)
 	}
+	if !strings.Contains(r.PossibleCause, want) || !strings.Contains(guess, r.PossibleCause) {
+		c.Errorf("the result has the possible cause %q, want %q", r.PossibleCause, want)
+	}
 }
 
 func TestRefusalKeepsOnlyEarlierFindings(t *testing.T) {
@@ -118,6 +121,13 @@ func TestMapReduce(t *testing.T) {
 		if r := c.expect(30, Undecided, "no violation"); r.Runs != 30 || strings.Contains(r.Output, " 0 times") {
 			c.Errorf("%d runs:\n%s", r.Runs, r.Output)
 		}
+	})
+	run("Done waits until workers stop calling", false, func(c checkout) {
+		c.edit("mr/coordinator.go", "return c.reduces.left == 0",
+			"return c.reduces.left == 0 && time.Since(lastCall) > 3*time.Second",
+			`t.Kind = "wait"`, `t.Kind, lastCall = "wait", time.Now()`)
+		c.write("mr/quiet.go", "package mr\n\nimport \"time\"\n\nvar lastCall time.Time\n")
+		c.expect(10, Undecided, "no violation")
 	})
 	mistakes, err := filepath.Glob(mapReduceExample + "/mistakes/*.diff")
 	if err != nil || len(mistakes) == 0 {

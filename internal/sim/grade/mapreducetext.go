@@ -41,7 +41,7 @@ func (s *submission) concludeJobs(j *jobs) error {
 	var quotes []lab.Quote
 	switch {
 	case f != nil:
-		g.Seed, g.Property = &f.Seed, f.Property
+		g.Seed, g.Property, g.PossibleCause = &f.Seed, f.Property, f.Guess
 		switch f.Property {
 		case fatalError, mrlab.Survival:
 			g.set(Failed, outcome.Failed, f.Message)

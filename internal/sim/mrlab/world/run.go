@@ -231,10 +231,20 @@ func (w *world) keepWorker(slot int) {
 		p.spend(10 * time.Millisecond)
 		p.start(func() { w.lab.Worker(socket) })
 		<-p.exited
-		if time.Sleep(time.Second); !w.plan.Restart || w.processes[0].exit != 0 {
+		if time.Sleep(time.Second); !w.plan.Restart || w.processes[0].exit != 0 || w.longComplete() {
 			return
 		}
 	}
+}
+
+// longComplete reports whether the output is complete and the job has long made no progress. Workers are then no longer
+// replaced, because a coordinator may wait for the last of them to leave.
+func (w *world) longComplete() bool {
+	if time.Since(w.progress) <= patience/2 {
+		return false
+	}
+	wrong, _, _, _ := w.difference()
+	return wrong == ""
 }
 
 func goroutines() string {
