@@ -166,6 +166,10 @@ func TestMapReduce(t *testing.T) {
 		c.edit("mr/worker.go", "part, _ :=", "part, err :=", "i, t.Number))\n", "i, t.Number))\ncheck(err)\n")
 		c.expectGuess(c.expect(1, Violated, "and then calls log.Fatal"), "before any worker had finished Map of")
 	})
+	run("a worker leaves instead of waiting", false, func(c checkout) {
+		c.edit("mr/worker.go", "time.Sleep(200 * time.Millisecond)", "time.Sleep(time.Millisecond)\nos.Exit(0)")
+		c.expect(1, Violated, "before the last of these tasks begins, w")
+	})
 	run("a reassigned task gets stuck", false, func(c checkout) {
 		const mark = `busy := fmt.Sprint("busy-", t.Number)
 			for _, e := os.Stat(busy); e == nil; _, e = os.Stat(busy) { time.Sleep(time.Second) }

@@ -269,7 +269,21 @@ func (w *world) judgeParallelism() *flaw {
 		for _, u := range first[:min(len(first), 2)] {
 			f.blamed, f.shown = []int{u.attempt.assigned}, append(f.shown, u.event, u.attempt.reported)
 		}
+		if len(first) > 0 {
+			w.noteEarlyExit(f, first[len(first)-1].event)
+		}
 		return f
 	}
 	return nil
+}
+
+// noteEarlyExit adds to a finding a worker that had ended before the event that begins the last task of a kind.
+func (w *world) noteEarlyExit(f *flaw, last int) {
+	for _, p := range w.processes[1:] {
+		if p.exit != 0 && p.exit < last {
+			f.text += "; before the last of these tasks begins, " + p.name + " " + w.events[p.exit].text
+			f.blamed, f.shown = []int{p.exit}, append(f.shown, p.answer)
+			return
+		}
+	}
 }
