@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/prove/statespace"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -155,5 +156,66 @@ func TestHopelessSizeIsRefusedWithoutEnumerating(t *testing.T) {
 	_, err = induct.Check(t.Context(), n, induct.Options{Workers: 1})
 	if _, ok := errors.AsType[*induct.TooLargeError](err); !ok || evaluations > 0 || induct.Quick(t.Context(), n) {
 		t.Errorf("%v after %d evaluations", err, evaluations)
+	}
+}
+
+// bitsWith returns a model of free bits, whose only action flips the first.
+func bitsWith(t *testing.T, width int, lemmas ...spec.Lemma[[60]bool]) *machine.Inductive {
+	t.Helper()
+	var variables []spec.Variable[[60]bool]
+	for k := range width {
+		variables = append(variables,
+			spec.Choose(fmt.Sprint("bit", k), spec.Only(false, true), func(s *[60]bool, b bool) { s[k] = b }))
+	}
+	m := spec.Model[[60]bool]{
+		Name: "bits", Init: spec.Only([60]bool{}),
+		Actions:   []spec.Action[[60]bool]{spec.Do("Flip", func(s *[60]bool) bool { s[0] = !s[0]; return true })},
+		Induction: &spec.Induction[[60]bool]{States: variables, Lemmas: lemmas},
+	}
+	n, err := m.Untyped().CompileInduction()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return n
+}
+
+func TestLimitOnSteps(t *testing.T) {
+	n := bitsWith(t, 14, spec.NewLemma("Any", func(*[60]bool) error { return nil }))
+	for _, workers := range []int{1, 3} {
+		for limit, fits := range map[uint64]bool{1 << 14: true, 1<<14 - 1: false, 2000: false} {
+			r, err := induct.Check(t.Context(), n, induct.Options{Workers: workers, MaxSteps: limit})
+			large, refused := errors.AsType[*induct.TooLargeError](err)
+			if fits && (err != nil || r.Verdict != induct.Proved) || !fits && (!refused || !large.Steps) {
+				t.Errorf("%d steps with %d workers: %v", limit, workers, err)
+			}
+		}
+	}
+	if _, err := induct.Check(t.Context(), n, induct.Options{Samples: 3000, MaxSteps: 1}); err != nil {
+		t.Errorf("a sample: %v", err)
+	}
+}
+
+// One in 256 values of the first 17 bits satisfies the lemma, so few samples do. The rest make too many states.
+func TestFewSurvivorsDoNotMakeARunQuick(t *testing.T) {
+	var read []string
+	for k := range 17 {
+		read = append(read, fmt.Sprint("bit", k))
+	}
+	for residue := range 12 {
+		rare := spec.NewLemma("Rare", func(s *[60]bool) error {
+			sum := 0
+			for k := range read {
+				if s[k] {
+					sum += 1 << (k % 8)
+				}
+			}
+			if sum%256 != residue {
+				return errors.New("another sum")
+			}
+			return nil
+		})
+		if induct.Quick(t.Context(), bitsWith(t, 30, rare.Reads(read...))) {
+			t.Errorf("quick with residue %d", residue)
+		}
 	}
 }

@@ -3,6 +3,7 @@ package induct
 import (
 	"cmp"
 	"context"
+	"math"
 	"math/rand/v2"
 	"slices"
 
@@ -22,10 +23,10 @@ var (
 )
 
 // Quick estimates whether Check can enumerate the states in seconds, as opposed to minutes. The answer does not
-// depend on the machine.
+// depend on the machine. Where the estimate rests on few samples, it errs towards false.
 func Quick(ctx context.Context, n *machine.Inductive) bool {
 	most := quick(n)
-	return most.spend(estimate(ctx, n, 0, most.partial))
+	return most.spend((&estimator{cautious: true}).estimate(ctx, n, most.partial))
 }
 
 func quick(n *machine.Inductive) cost {
@@ -76,27 +77,22 @@ const (
 	extensions = 50 * population
 )
 
+// fewSurvivors is the number of samples below which a share is uncertain.
+const fewSurvivors = 30
+
+// margin returns the factor by which a share may be too small if only n samples support it. It approximates the upper
+// end of the 95% confidence interval of a Poisson count.
+func margin(n int) float64 {
+	count := float64(n)
+	return (count + 2*math.Sqrt(count) + 2) / count
+}
+
 // estimate predicts the cost by stochastic enumeration: it extends a random population of partial states by one
 // variable at a time, and multiplies the shares that survive. It stops when the partial states exceed most. If the
 // model's code fails, it returns what it has, so that the real run reports the failure. A state
 // survives if lemmas are false for at most slack elements.
-func estimate(ctx context.Context, n *machine.Inductive, slack int, most float64) (c cost) {
-	_ = limit.Call(func() {
-		e := &estimator{prover: n.NewProver(), rng: rand.New(rand.NewPCG(1, 2)), slack: slack, cases: []int{0}}
-		level, states := [][]int{nil}, 1.0
-		for k := 0; k < len(n.Variables) && len(level) > 0; k++ {
-			if c.partial > most || ctx.Err() != nil {
-				return
-			}
-			var tried, kept float64
-			weight := states / float64(len(level))
-			level, tried, kept = e.extend(level, k)
-			c.partial, states = c.partial+weight*tried, weight*kept
-		}
-		c.complete = states
-		c.complete *= 1 + e.successors(level)
-	})
-	return c
+func estimate(ctx context.Context, n *machine.Inductive, slack int, most float64) cost {
+	return (&estimator{slack: slack}).estimate(ctx, n, most)
 }
 
 type estimator struct {
@@ -104,7 +100,32 @@ type estimator struct {
 	rng      *rand.Rand
 	assigned []int // the choices that the prover has
 	slack    int
+	cautious bool  // round up the shares that few samples support
 	cases    []int // for each state of the current level, the number of false cases
+}
+
+func (e *estimator) estimate(ctx context.Context, n *machine.Inductive, most float64) (c cost) {
+	_ = limit.Call(func() {
+		e.prover, e.rng, e.cases = n.NewProver(), rand.New(rand.NewPCG(1, 2)), []int{0}
+		level, states, sampled := [][]int{nil}, 1.0, false
+		for k := 0; k < len(n.Variables) && len(level) > 0; k++ {
+			if c.partial > most || ctx.Err() != nil {
+				return
+			}
+			var tried, kept float64
+			before := len(level)
+			weight := states / float64(before)
+			level, tried, kept = e.extend(level, k)
+			c.partial, states = c.partial+weight*tried, weight*kept
+			if left := len(level); e.cautious && sampled && before >= fewSurvivors && 0 < left && left < fewSurvivors {
+				states *= margin(left)
+			}
+			sampled = sampled || len(level) == population
+		}
+		c.complete = states
+		c.complete *= 1 + e.successors(level)
+	})
+	return c
 }
 
 // extend returns a sample of the extensions of a level that no lemma rejects, and estimates how many extensions there

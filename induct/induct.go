@@ -23,6 +23,8 @@ type Options struct {
 	Seed    uint64
 	// MaxStates is how many partial states to make at most; 0 means 100 million.
 	MaxStates uint64
+	// MaxSteps, if not 0, is how many steps to check at most when all states are made.
+	MaxSteps uint64
 	// MaxSupport is how many states to make at most in order to find out what lemmas
 	// are needed for: all type-correct ones, or else partial ones that fail a lemma for
 	// one element. 0 means 4 million; for derived states 500,000, or 100,000 of a module.
@@ -52,7 +54,8 @@ const (
 type TooLargeError struct {
 	Model string
 	Space *big.Int // type-correct states; nil if that is not known
-	Limit uint64   // partial states
+	Limit uint64   // partial states, unless Steps is set
+	Steps bool     // the limit is Options.MaxSteps
 }
 
 func (e *TooLargeError) Error() string {
@@ -60,8 +63,12 @@ func (e *TooLargeError) Error() string {
 	if e.Space != nil {
 		space = Approximately(e.Space)
 	}
-	return fmt.Sprintf("model %s has %s type-correct states, and more than %d partial states remain after pruning; "+
-		"use smaller constants, a higher limit or sampling", e.Model, space, e.Limit)
+	what := "partial states"
+	if e.Steps {
+		what = "steps"
+	}
+	return fmt.Sprintf("model %s has %s type-correct states, and more than %d %s remain after pruning; "+
+		"use smaller constants, a higher limit or sampling", e.Model, space, e.Limit, what)
 }
 
 // ModelError says that code of the model failed on a type-correct state.

@@ -20,6 +20,7 @@ type budget struct {
 	next     atomic.Int64 // the next unit
 	last     atomic.Int64 // the last unit that is worth while: one failed
 	made     atomic.Uint64
+	steps    atomic.Uint64
 	complete atomic.Uint64 // states; for progress reports only
 	exceeded atomic.Bool
 	stopped  atomic.Bool // by the context
@@ -158,7 +159,14 @@ func (r *run) pass(ctx context.Context, p pass) (*tally, error) {
 	if r.mode != Sampled && total.partial > p.most {
 		return nil, &TooLargeError{Model: r.Machine.Name, Space: r.space, Limit: p.most}
 	}
+	if r.tooManySteps(total.steps) {
+		return nil, &TooLargeError{Model: r.Machine.Name, Space: r.space, Limit: r.opts.MaxSteps, Steps: true}
+	}
 	return total, nil
+}
+
+func (r *run) tooManySteps(steps uint64) bool {
+	return r.mode != Sampled && r.opts.MaxSteps > 0 && steps > r.opts.MaxSteps
 }
 
 // split returns how many variables make a unit: it does not depend on the workers.
@@ -230,6 +238,15 @@ func (w *walker) spend() {
 		if w.limit.made.Add(1<<10) > w.most && w.mode != Sampled {
 			w.limit.exceeded.Store(true)
 		}
+	}
+}
+
+// countStep counts a step from a state that satisfies the lemmas.
+func (w *walker) countStep() {
+	const batch = 1 << 10
+	w.steps++
+	if w.steps%batch == 0 && w.tooManySteps(w.limit.steps.Add(batch)) {
+		w.limit.exceeded.Store(true)
 	}
 }
 
@@ -409,7 +426,7 @@ func (w *walker) successor(step machine.Instance, fp uint64) {
 		w.counterexample(&w.keptAt[i][a], step)
 	}
 	if w.failing == 0 {
-		w.steps++
+		w.countStep()
 		w.taken[a]++
 		if after == 0 && w.arrive(fp) {
 			w.counterexample(&w.outsideAt[a+1], step)

@@ -26,6 +26,9 @@ import (
 // confirmedSamples is the number of states that the checker draws if there are too many to enumerate.
 const confirmedSamples = 2_000
 
+// confirmedWork limits the partial states, and the steps, of an enumeration that was wrongly estimated to be quick.
+const confirmedWork = 6_000_000
+
 // confirm checks the lemmas as the user would: it adds their text to the module, and runs induct on the result.
 func (f *finder) confirm(ctx context.Context, lemmas []infer.Lemma) (answer infer.Confirmation, err error) {
 	f.checked = nil
@@ -45,15 +48,7 @@ func (f *finder) confirm(ctx context.Context, lemmas []infer.Lemma) (answer infe
 	if err != nil {
 		return answer, err
 	}
-	opts := f.options
-	if opts.MaxSupport, opts.MaxReachable = 1, 1; opts.MaxStates == 0 && !induct.Quick(ctx, n) {
-		opts.Samples = confirmedSamples
-	}
-	r, err := induct.Check(ctx, n, opts)
-	if _, large := errors.AsType[*induct.TooLargeError](err); large {
-		opts.Samples = confirmedSamples
-		r, err = induct.Check(ctx, n, opts)
-	}
+	r, err := checkOrSample(ctx, n, f.options)
 	if err != nil {
 		return answer, err
 	}
@@ -64,6 +59,23 @@ func (f *finder) confirm(ctx context.Context, lemmas []infer.Lemma) (answer infe
 		}
 	}
 	return answer, nil
+}
+
+// checkOrSample enumerates the states if that is quick, or within the user's limit. Otherwise it samples them.
+func checkOrSample(ctx context.Context, n *machine.Inductive, opts induct.Options) (*induct.Result, error) {
+	opts.MaxSupport, opts.MaxReachable = 1, 1
+	if opts.MaxStates == 0 {
+		opts.MaxStates, opts.MaxSteps = confirmedWork, confirmedWork
+		if !induct.Quick(ctx, n) {
+			opts.Samples = confirmedSamples
+		}
+	}
+	r, err := induct.Check(ctx, n, opts)
+	if _, large := errors.AsType[*induct.TooLargeError](err); large {
+		opts.Samples = confirmedSamples
+		return induct.Check(ctx, n, opts)
+	}
+	return r, err
 }
 
 var (
