@@ -25,14 +25,15 @@ type cache struct {
 
 // entry is a line of the file: an answer, or the way in which a query was last proved.
 type entry struct {
-	Key     string        `json:"key"`
-	Verdict string        `json:"verdict,omitempty"`
-	Values  []term        `json:"values,omitempty"`
-	Core    []string      `json:"core,omitempty"`
-	Limit   time.Duration `json:"limit,omitempty"`
-	Uses    []string      `json:"uses,omitempty"`
-	Tactic  int           `json:"tactic,omitempty"`
-	Counts  bool          `json:"counts,omitempty"`
+	Key         string        `json:"key"`
+	Verdict     string        `json:"verdict,omitempty"`
+	Values      []term        `json:"values,omitempty"`
+	Core        []string      `json:"core,omitempty"`
+	Limit       time.Duration `json:"limit,omitempty"`
+	Uses        []string      `json:"uses,omitempty"`
+	Tactic      int           `json:"tactic,omitempty"`
+	Counts      bool          `json:"counts,omitempty"`
+	Differences bool          `json:"differences,omitempty"`
 }
 
 func openCache(dir, module string) *cache {

@@ -21,6 +21,7 @@ func (t *translator) isFinite(s *set) truth {
 	case s.knownFinite():
 		return exactly(yes)
 	case t.size > 0:
+		t.inexact = true
 		return truth{no, yes}
 	}
 	return exactly(t.finiteness(s, s.elem))
@@ -33,9 +34,9 @@ func (t *translator) finiteness(s *set, elem typ) term {
 	finite := t.call(name, []leaf{h}, boolSort)
 	if isNew {
 		t.axiom(name, t.everySet(elem, func(a *set) term { return or(t.finiteness(a, elem), t.atLeast(a, 2)) }))
-		t.axiom(name, t.everyPair(elem, func(a, b *set) term {
+		t.axiom(name, t.pairwise(t.everyPair(elem, func(a, b *set) term {
 			return implies(t.finiteness(a, elem), or(t.finiteness(b, elem), t.atLeast(without(b, a), 2)))
-		}))
+		})))
 	}
 	return finite
 }
@@ -58,6 +59,7 @@ func (t *translator) addRange(s *set) {
 // countFinite is the cardinality of a set whose type is infinite. It is undefined unless the set is finite.
 func (t *translator) countFinite(s *set) value {
 	elem, numbers := s.elem, s.elem.String() == integers.String()
+	t.inexact = t.size > 0
 	if t.size > 0 && numbers {
 		return t.countListed(s)
 	} else if t.size > 0 {
@@ -69,17 +71,18 @@ func (t *translator) countFinite(s *set) value {
 	isNew := t.symbols[name] == nil
 	n := intShape(card(s))
 	n.counts = s
+	t.noteCounted(s, name)
 	if isNew {
 		t.axiom(name, t.everySet(elem, func(a *set) term {
 			return implies(finite(a), and(atMost("0", card(a)), same(less("0", card(a)), t.atLeast(a, 1))))
 		}))
-		t.axiom(name, t.everyPair(elem, func(a, b *set) term {
+		t.axiom(name, t.pairwise(t.everyPair(elem, func(a, b *set) term {
 			more := without(b, a)
 			return implies(and(finite(a), finite(b)), and(
 				implies(less(card(a), card(b)), t.atLeast(more, 1)),
 				implies(less(plus(card(a), "1"), card(b)), t.atLeast(more, 2)),
 				implies(and(t.subset(a, b), t.atLeast(more, 1)), less(card(a), card(b)))))
-		}))
+		})))
 	}
 	for k := 0; numbers && k < len(t.ranges); k++ {
 		if key := numbered("counted "+name, k); t.names[key] == "" {
@@ -113,9 +116,9 @@ func (t *translator) countWithin(r *set, name string, card func(*set) term) {
 	t.axiom(name, subsets(func(a *set) term {
 		return and(t.finiteness(a, integers), atMost(card(a), r.size), same(same(card(a), r.size), t.subset(r, a)))
 	}))
-	t.axiom(name, subsets(func(a *set) term {
+	t.axiom(name, t.pairwise(subsets(func(a *set) term {
 		return subsets(func(b *set) term { return implies(less(r.size, plus(card(a), card(b))), t.someOf(a, b.has)) })
-	}))
+	})))
 }
 
 // countListed is countFinite for numbers in a finite instance. It is undefined unless they are few and small.

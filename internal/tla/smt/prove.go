@@ -199,7 +199,7 @@ func (p *prover) refute(o *Obligation, size int, certain bool, limit time.Durati
 	s.done = p.ctx.Done() // a large instance takes seconds
 	queries, err := s.queries(*o)
 	s.done = nil
-	if err != nil {
+	if err != nil || s.inexact && !certain {
 		return false
 	}
 	for _, q := range queries {

@@ -20,7 +20,9 @@ type attempt struct {
 	// choose returns the lemmas and steps to keep. If it is nil, all are kept.
 	choose func(query) []hypothesis
 	counts bool // add the axioms about overlaps
-	known  bool // the hypotheses come from a hint or the cache, and need not be narrowed
+	// differences puts the axioms of that name in place of the pairwise ones. It needs a query that has some.
+	differences bool
+	known       bool // the hypotheses come from a hint or the cache, and need not be narrowed
 }
 
 // attempts returns the ways to run the solvers, each of which proves some obligations that the others do not.
@@ -56,6 +58,11 @@ func (a attempt) using(names []string) attempt {
 
 func counting(a attempt) attempt {
 	a.counts = true
+	return a
+}
+
+func differing(a attempt) attempt {
+	a.differences = true
 	return a
 }
 
@@ -97,7 +104,7 @@ func (p *prover) opening(t *task) []attempt {
 	if t.Kind == Step || t.Kind == Implication { // where a module states that its quorums intersect
 		list = slices.Insert(list, 1, counting(list[0]))
 	}
-	return append(list, quick[:2]...)
+	return append(list, quick[0], quick[1], differing(p.attempts(5)[0]))
 }
 
 // decideQuickly makes short attempts at proof, and at refutation in small instances. It may leave the task undecided.
@@ -114,7 +121,7 @@ func (p *prover) decideQuickly(t *task) {
 // decideByTrial tries more ways and fewer hypotheses, and then the larger instances, which cost more than most proofs.
 func (p *prover) decideByTrial(t *task) {
 	quick := p.attempts(25)
-	counted := []attempt{counting(quick[0]), counting(quick[1])}
+	counted := []attempt{counting(quick[0]), counting(quick[1]), differing(quick[1])}
 	p.try(t, slices.Concat(p.opening(t), quick[2:], p.trials(quick), counted)...)
 	p.refuteAt(t, 3, largestInstance)
 }
@@ -147,7 +154,8 @@ func (p *prover) decideSlowly(t *task) {
 	if !t.hopeless {
 		t.Cause = ""
 	}
-	if p.try(t, append(p.following(p.hinted(*t.Obligation), 1), p.attempts(1)...)...) {
+	slow := p.attempts(1)
+	if p.try(t, slices.Concat(p.following(p.hinted(*t.Obligation), 1), []attempt{differing(slow[0])}, slow)...) {
 		return
 	}
 	t.Cause = cmp.Or(t.Cause, short)
@@ -214,7 +222,7 @@ func (p *prover) try(t *task, list ...attempt) bool {
 		own := list
 		if e, found := p.cache.get(t.key()); found && e.Tactic > 0 && e.Tactic <= len(p.attempts(1)) {
 			own = append([]attempt{p.attempts(10)[e.Tactic-1].using(e.Uses)}, list...)
-			own[0].counts = e.Counts
+			own[0].counts, own[0].differences = e.Counts, e.Differences
 		}
 		if !slices.ContainsFunc(own, func(a attempt) bool { return p.proves(t, a) }) {
 			return false
@@ -239,8 +247,8 @@ func (p *prover) proves(t *task, a attempt) bool {
 		kept = a.choose(q)
 	}
 	narrow := p.cache != nil && !a.known && len(kept) > 0
-	choice := fmt.Sprint(t.proved, kept, a.counts)
-	if t.hopeless && !a.counts || slices.Contains(t.tooFew, choice) || p.ctx.Err() != nil {
+	choice := fmt.Sprint(t.proved, kept, a.counts, a.differences)
+	if t.hopeless && !a.counts && !a.differences || slices.Contains(t.tooFew, choice) || p.ctx.Err() != nil {
 		return false
 	}
 	got := p.ask(t, a, kept, false)
@@ -248,7 +256,7 @@ func (p *prover) proves(t *task, a attempt) bool {
 		t.tooFew = append(t.tooFew, choice)
 	}
 	if got.verdict != unsat {
-		if len(kept) == len(q.others) && p.ctx.Err() == nil {
+		if len(kept) == len(q.others) && !a.differences && p.ctx.Err() == nil {
 			t.failed(a.solver, got.verdict)
 		}
 		return false
@@ -262,7 +270,7 @@ func (p *prover) proves(t *task, a attempt) bool {
 			uses = namesOf(fewer)
 		}
 	}
-	way := entry{Key: t.key(), Uses: uses, Tactic: a.tactic, Counts: a.counts}
+	way := entry{Key: t.key(), Uses: uses, Tactic: a.tactic, Counts: a.counts, Differences: a.differences}
 	if old, _ := p.cache.get(way.Key); t.Lemma != "" && !reflect.DeepEqual(old, way) {
 		p.cache.put(way)
 	}
@@ -318,13 +326,13 @@ func (p *prover) ask(t *task, a attempt, kept []hypothesis, core bool) answer {
 				facts[h.at] = implies(s.call(h.guard(), nil, boolSort), facts[h.at])
 			}
 		}
-		if a.counts {
-			facts = append(facts, s.overlaps(and(facts...))...)
-		}
-		script = renumbered(s.script(facts, nil, a.guided))
+		script = s.queryText(facts, a)
 	})
 	if err != nil {
 		return answer{verdict: "was not run: " + err.Error()}
+	}
+	if script == "" {
+		return answer{verdict: gaveUp}
 	}
 	if core {
 		script = "(set-option :produce-unsat-assumptions true)\n" + strings.TrimSuffix(script, "(check-sat)\n") +
@@ -341,6 +349,22 @@ func (p *prover) ask(t *task, a attempt, kept []hypothesis, core bool) answer {
 	t.asked[key] = got
 	t.CPU += got.cpu
 	return got
+}
+
+// queryText returns the script for some facts and the axioms that an attempt adds, or "" if the attempt does not apply.
+func (t *translator) queryText(facts []term, a attempt) string {
+	var omitted map[term]bool
+	if a.counts {
+		facts = append(facts, t.overlaps(and(facts...))...)
+	}
+	if a.differences {
+		axioms := t.differences(facts)
+		if axioms == nil {
+			return ""
+		}
+		facts, omitted = append(facts, axioms...), t.costly
+	}
+	return renumbered(t.scriptWithout(omitted, facts, nil, a.guided))
 }
 
 // attempted identifies a run of a solver.

@@ -142,6 +142,7 @@ func (t *translator) count(s *set) term {
 			owner.axioms = append(owner.axioms, term(t.names[key]))
 		}
 	}
+	t.noteCounted(s, name)
 	return card(s)
 }
 

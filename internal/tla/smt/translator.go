@@ -17,6 +17,8 @@ type translator struct {
 	*plan
 	// size is 0 for the general translation. Otherwise each constant set has that many elements.
 	size int
+	// inexact says that a finite instance has left a count undefined to which TLA+ may give a value.
+	inexact bool
 
 	symbols  map[string]*symbol
 	axioms   []term // those that belong to no one symbol
@@ -30,6 +32,8 @@ type translator struct {
 	notes     map[*ir.Def]string // what is assumed about a constant
 	premises  *Premises
 	ranges    []*set // the constant intervals so far, whose subsets can be counted
+	counted   []countedSet
+	costly    map[term]bool // the axioms that pairwise has marked
 
 	origins map[string]*origin // by their text; nil unless types are being inferred
 	done    <-chan struct{}    // ends the translation when it is closed; may be nil
@@ -43,13 +47,14 @@ type translator struct {
 
 type symbol struct {
 	declaration string
-	constantOf  string // the sort of a symbol without arguments
+	params      []string // the sorts of its arguments
+	constantOf  string   // the sort of a symbol without arguments
 	axioms      []term
 }
 
 func newTranslator(p *plan, size int) *translator {
 	return &translator{
-		plan: p, size: size, symbols: map[string]*symbol{}, names: map[string]string{},
+		plan: p, size: size, symbols: map[string]*symbol{}, names: map[string]string{}, costly: map[term]bool{},
 		constants: map[*ir.Def]*value{}, notes: map[*ir.Def]string{}, premises: &Premises{unlike: map[[2]head]bool{}},
 	}
 }
@@ -118,6 +123,7 @@ func (t *translator) call(name string, args []leaf, sort string) term {
 	if t.symbols[name] == nil {
 		t.symbols[name] = &symbol{
 			declaration: fmt.Sprintf("(declare-fun %s (%s) %s)\n", name, strings.Join(sorts, " "), sort),
+			params:      sorts,
 		}
 		if len(args) == 0 {
 			t.symbols[name].constantOf = sort
@@ -143,6 +149,11 @@ func (a term) operator() string {
 // script returns a query: whether the facts are satisfiable, and if so the values of some terms. A guided query
 // has patterns for its quantifiers.
 func (t *translator) script(facts, wanted []term, guided bool) string {
+	return t.scriptWithout(nil, facts, wanted, guided)
+}
+
+// scriptWithout is script without some axioms.
+func (t *translator) scriptWithout(omitted map[term]bool, facts, wanted []term, guided bool) string {
 	var head, body strings.Builder
 	head.WriteString("(set-option :produce-models true)\n(set-logic ALL)\n")
 	for _, name := range t.carriers {
@@ -179,7 +190,7 @@ func (t *translator) script(facts, wanted []term, guided bool) string {
 	var p parser
 	for i := 0; i < len(pending); i++ {
 		fact := pending[i]
-		if slices.Contains(pending[:i], fact) {
+		if omitted[fact] || slices.Contains(pending[:i], fact) {
 			continue
 		}
 		if guided {
