@@ -224,6 +224,10 @@ func coverage(r *allsizes.Result) string {
 		text += " The proof also covers the numbers or strings in " + strings.Join(r.Renamed, ", ") +
 			", because it compares them with no value that they could equal."
 	}
+	if r.Searched != nil {
+		text += " The proof is about the module without " + strings.Join(r.Searched, ", ") +
+			". With these bounds, a complete search of the configured instance finds no violation."
+	}
 	if r.Overrides != nil {
 		text += " The proof holds both without and with " + strings.Join(r.Overrides, ", ") + "."
 	}

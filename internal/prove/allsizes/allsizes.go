@@ -200,6 +200,9 @@ type Result struct {
 	// Overrides lists the statements of the configuration that replace a definition on which the proof depends. The
 	// proof is repeated with them.
 	Overrides []string `json:"overrides,omitempty"`
+	// Searched lists such statements instead if all of them bound Nat, Int or Seq, and a complete search of the
+	// configured instance finds that the invariants hold. Nothing is proved about other instances with these bounds.
+	Searched []string `json:"searched,omitempty"`
 	// Renamed names the constants whose configured values are numbers or strings, which the proof covers in place of
 	// model values because it compares them with no value that they could equal.
 	Renamed []string `json:"renamed,omitempty"`
@@ -242,6 +245,8 @@ type Result struct {
 func (r *Result) Range() string {
 	free, given := strings.Join(r.Free, ", "), strings.Join(r.Given, " and ")
 	switch {
+	case r.Sizes == OneSize && r.Searched != nil:
+		return "without the configured bounds"
 	case r.Sizes == OneSize:
 		return "for this instance only"
 	case r.Sizes == AssumedSizes:

@@ -20,25 +20,29 @@ import (
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
-// cover records in r whether the proof of a module as it is written covers the configured instance. It visits no state.
+// cover records in r whether the proof of a module as it is written covers the configured instance.
 //
 // The instance differs from the module in the values of its constants, and in the definitions that it overrides. If
-// the proof depends on such a definition, it is repeated with the overrides. The premises of the last proof are then
-// evaluated on the constants. Loading the module has done the same for its ASSUME statements.
+// the proof depends on such a definition, it is repeated with the overrides. Those that only bound Nat, Int and Seq
+// need no proof if a search of the instance finishes. The premises of the last proof are then evaluated on the
+// constants. Loading the module has done the same for its ASSUME statements.
 func cover(
 	ctx context.Context, m *tla.Module, req allsizes.Request, opts smt.Options, spec *ir.Spec, proof *smt.Result,
 	r *allsizes.Result,
 ) error {
-	changed, replaced, err := overridden(m)
+	changed, err := overridden(m)
 	if err != nil {
 		return err
 	}
-	if r.Overrides = overrides(changed, replaced, m.Config, r); r.Overrides != nil {
+	list, onlyBounds := changed.overrides(m.Config, r)
+	if list != nil && onlyBounds && (searcher{module: m, req: req}).confirms(ctx, r) {
+		r.Searched = list
+	} else if r.Overrides = list; list != nil {
 		var fault string
-		if proof, fault, err = repeat(ctx, changed, replaced, m, req, opts); err != nil {
+		if proof, fault, err = repeat(ctx, changed.spec, changed.replaced, m, req, opts); err != nil {
 			return err
 		}
-		if spec = changed; fault != "" {
+		if spec = changed.spec; fault != "" {
 			r.Uncovered = []string{"with " + strings.Join(r.Overrides, " and ") + ", " + fault}
 			return nil
 		}
@@ -48,12 +52,19 @@ func cover(
 	return nil
 }
 
-// overridden returns the module with the definitions that the configuration replaces, and the set of these. Its
-// declared constants have no values.
-func overridden(m *tla.Module) (spec *ir.Spec, replaced map[*ir.Def]bool, err error) {
-	if spec, err = unbound(m); err != nil {
-		return nil, nil, err
+// A variant is a module with the definitions that the configuration replaces. Its declared constants have no values.
+type variant struct {
+	spec     *ir.Spec
+	replaced map[*ir.Def]bool
+	infinite map[*ir.Def]bool // Nat, Int and Seq, which no longer look like those of the standard modules
+}
+
+func overridden(m *tla.Module) (*variant, error) {
+	spec, err := unbound(m)
+	if err != nil {
+		return nil, err
 	}
+	v := &variant{spec: spec, replaced: map[*ir.Def]bool{}, infinite: map[*ir.Def]bool{}}
 	written := map[*ir.Def]ir.Expr{}
 	for _, d := range spec.Defs {
 		written[d] = d.Body
@@ -61,21 +72,25 @@ func overridden(m *tla.Module) (spec *ir.Spec, replaced map[*ir.Def]bool, err er
 	for _, d := range spec.Names {
 		written[d] = d.Body
 	}
+	for d := range written {
+		v.infinite[d] = isInfinite(d)
+	}
 	if _, err := m.Config.Bind(spec); err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	for _, d := range spec.Constants {
 		d.Body = nil
 	}
-	replaced = map[*ir.Def]bool{}
 	for d, body := range written {
-		replaced[d] = d.Body != body
+		v.replaced[d] = d.Body != body
 	}
-	return spec, replaced, nil
+	return v, nil
 }
 
 // overrides returns the statements that replace a definition on which a proof depends, unless it has fixed that value.
-func overrides(spec *ir.Spec, replaced map[*ir.Def]bool, c *config.Config, r *allsizes.Result) (list []string) {
+// It also reports whether all of them replace the infinite sets of the standard modules.
+func (v *variant) overrides(c *config.Config, r *allsizes.Result) (list []string, onlyBounds bool) {
+	spec, onlyBounds := v.spec, true
 	roots := &ir.Builtin{Op: ir.And}
 	for _, a := range spec.Assumes {
 		roots.Args = append(roots.Args, a.Body)
@@ -94,7 +109,7 @@ func overrides(spec *ir.Spec, replaced map[*ir.Def]bool, c *config.Config, r *al
 		case *ir.Operator:
 			d = e.Def
 		}
-		if !replaced[d] {
+		if !v.replaced[d] {
 			return true
 		}
 		for k, b := range c.Constants {
@@ -103,13 +118,22 @@ func overrides(spec *ir.Spec, replaced map[*ir.Def]bool, c *config.Config, r *al
 			unused := b.Value != nil && config.Replaced(c.Constants, k)
 			// This includes every binding that can affect d: Op, I!Op and Op in a module all end in the name of d.
 			named := name == d.Name || strings.HasSuffix(name, "!"+d.Name)
-			if named && !fixed && !unused && !slices.Contains(list, text) {
+			if !named || fixed || unused {
+				continue
+			}
+			onlyBounds = onlyBounds && v.infinite[d]
+			if !slices.Contains(list, text) {
 				list = append(list, text)
 			}
 		}
 		return true
 	})
-	return list
+	return list, onlyBounds
+}
+
+// isInfinite reports whether d is Nat, Int or Seq of a standard module.
+func isInfinite(d *ir.Def) bool {
+	return slices.Contains([]string{"Naturals!Nat", "Integers!Int", "Sequences!Seq"}, d.Module+"!"+d.Name) && d.Library
 }
 
 // repeat runs a proof on the module with its overrides, or says why that fails.

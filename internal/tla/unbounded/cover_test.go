@@ -171,3 +171,49 @@ Spec == Init /\ [][Next]_x
 		t.Errorf("got %+v and %v", r, err)
 	}
 }
+
+// With a bound on Nat, the step from the greatest number leaves it, so only a search shows that n stays below.
+const bounded = `---- MODULE M ----
+EXTENDS Naturals
+CONSTANT Max
+VARIABLE n
+Few == 0..Max
+Ballot == Nat
+TypeOK == n \in Ballot
+Init == n = 0
+Next == n' = n + 1
+Early == n < 5
+Inv == %claim
+====`
+
+func TestASearchCoversBoundsOnStandardSets(t *testing.T) {
+	slowtest.Skip(t)
+	const small = "Max = 9 Nat <- Few CONSTRAINT Early"
+	for _, c := range []struct {
+		claim, config string
+		want          allsizes.Status
+	}{
+		{"n >= 0", small, allsizes.Proved},
+		{"n < 1000000", small, allsizes.Refuted},                               // true only within the bounds
+		{`\A k \in Nat : k < 10`, small, allsizes.Refuted},                     // likewise
+		{`n + 7 \in Nat`, small, allsizes.Unknown},                             // false only within the bounds
+		{"n >= 0", "Max = 3 Nat <- Few CONSTRAINT Early", allsizes.Unknown},    // the search violates a lemma
+		{"n >= 0", "Max = 1000000000 Nat <- Few", allsizes.Unknown},            // the search does not finish
+		{"n >= 0", "Max = 9 Ballot <- Few CONSTRAINT Early", allsizes.Unknown}, // it may be more than a bound
+	} {
+		text := strings.Replace(bounded, "%claim", c.claim, 1)
+		m, err := tla.Load(fstest.MapFS{"M.tla": {Data: []byte(text)}}, "M", tla.Options{ConfigText: plain + c.config})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := Prove(t.Context(), m, allsizes.Request{})
+		if errors.Is(err, allsizes.ErrNoSolver) {
+			t.Skip(err)
+		} else if err != nil {
+			t.Fatal(err)
+		}
+		if r.Verdict != c.want || (r.Searched != nil) != (c.want == allsizes.Proved) {
+			t.Errorf("%s with %s: got %s, searched %v, %v", c.claim, c.config, r.Verdict, r.Searched, r.Uncovered)
+		}
+	}
+}

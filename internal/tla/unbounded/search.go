@@ -26,6 +26,12 @@ const (
 	walkLength  = 200
 )
 
+// The limits of the search that covers an instance whose configuration bounds Nat, Int or Seq.
+const (
+	coveringStates = 100_000
+	coveringTime   = 30 * time.Second
+)
+
 // searcher looks for a reachable state of the configured instance in which a lemma is false.
 type searcher struct {
 	module *tla.Module
@@ -59,6 +65,30 @@ func (s searcher) load(predicates []string) (*tla.Module, error) {
 	return tla.Read(m.Files[0], &source.File{Name: file.Name, Text: text}, among(m.Files), tla.Options{Lenient: true})
 }
 
+// confirms reports whether a search of the whole configured instance finishes, and finds all that r claims to hold.
+func (s searcher) confirms(ctx context.Context, r *allsizes.Result) bool {
+	predicates := slices.DeleteFunc(r.Invariants(), func(name string) bool { return name == smt.InferredTypes })
+	if r.History != nil || len(r.ActionProperties) > 0 || len(predicates) == 0 {
+		return false
+	}
+	m, err := s.load(predicates)
+	if err != nil {
+		return false
+	}
+	opts := explorer.Options{Workers: s.req.Workers, MaxStates: coveringStates, Timeout: coveringTime}
+	found, err := check(ctx, m, predicates, opts)
+	return err == nil && found.Verdict == explorer.Holds
+}
+
+// check searches a module for violations of some of its invariants, and of nothing else.
+func check(ctx context.Context, m *tla.Module, predicates []string, opts explorer.Options) (*explorer.Result, error) {
+	model := *m.Untyped()
+	model.AllowDeadlock = true
+	return explorer.Check(ctx, untyped{&model}, explorer.CheckOptions{
+		Options: opts, Properties: predicates, NoReduction: true,
+	})
+}
+
 // violation returns nil if it finds none, as in an instance that cannot be searched.
 func (s searcher) violation(ctx context.Context, predicates []string, long bool) *allsizes.Violation {
 	if !long && s.overrides { // a proof may yet succeed without them, and then says which one is in the way
@@ -71,8 +101,6 @@ func (s searcher) violation(ctx context.Context, predicates []string, long bool)
 	if err != nil || len(predicates) == 0 {
 		return nil
 	}
-	model := *m.Untyped()
-	model.AllowDeadlock = true
 	opts := explorer.Options{Workers: 1, MaxStates: briefStates, Timeout: briefTime}
 	if long {
 		opts = explorer.Options{
@@ -80,9 +108,7 @@ func (s searcher) violation(ctx context.Context, predicates []string, long bool)
 			Timeout: cmp.Or(s.req.Timeout, 10*time.Second),
 		}
 	}
-	found, err := explorer.Check(ctx, untyped{&model}, explorer.CheckOptions{
-		Options: opts, Properties: predicates, NoReduction: true,
-	})
+	found, err := check(ctx, m, predicates, opts)
 	if err != nil || found.Violation() == nil || !slices.Contains(predicates, found.Violation().Property) {
 		return nil
 	}
