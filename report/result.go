@@ -93,7 +93,7 @@ func (d *document) generality() []doc.Block {
 	if d.subject.Proof == nil {
 		return []doc.Block{sentence("%s Its machine checks were not run for this report.", text)}
 	}
-	text += " Its reasoning is not checked. The checks of its statements, on finite instances, report: " + d.proofVerdict()
+	text += " Its reasoning is not checked. Its statements are tested on finite instances. " + d.proofVerdict()
 	if d.checked().LeftOut > 0 && !d.subject.Short {
 		text += " The appendix names the skipped checks."
 	}
