@@ -105,7 +105,7 @@ func (j *judge) counts(c *call, q AppendEntries) {
 	switch {
 	case c.unmatched:
 		kind = unmatched
-	case c.match.term != q.Term:
+	case c.match.term != q.Term && c.match.term != anyTerm:
 		kind = oldEntry
 	}
 	n := s.count(q.Term, len(j.servers))

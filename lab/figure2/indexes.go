@@ -19,10 +19,14 @@ import (
 //   - LeaderCommit: nothing is committed when the first leader begins, and followers apply all that they
 //     are told is committed, and no more.
 //
-// The result unclear lists the fields for which no event in the run shows that.
+// The result unclear lists the fields for which no event in the run shows that. Fields of AppendEntries that were not
+// read are taken from what Start has returned; if that fails, PrevLogIndex is unclear.
 func Align(run []simnet.Event) (aligned []simnet.Event, unclear []string) {
 	run = slices.Clone(run)
-	prev, ok := prevOffset(run)
+	prev, ok := 0, complete(run)
+	if ok {
+		prev, ok = prevOffset(run)
+	}
 	if !ok {
 		unclear = append(unclear, "PrevLogIndex")
 	}
@@ -41,6 +45,9 @@ func Align(run []simnet.Event) (aligned []simnet.Event, unclear []string) {
 	last, ok := lastOffset(run)
 	if !ok {
 		unclear = append(unclear, "LastLogIndex")
+	}
+	if partsRead(run)&PrevIndex == 0 {
+		prev = 1 // the log may begin at 0, which excuses more
 	}
 	commit, ok := commitOffset(run, prev)
 	if !ok {
@@ -73,8 +80,6 @@ func prevOffset(run []simnet.Event) (offset int, ok bool) {
 		q, ok := e.Value.(AppendEntries)
 		switch {
 		case !ok || e.Kind != simnet.Sent:
-		case q.TermOnly: // its entries may have indexes of their own that do not follow on PrevLogIndex
-			return 0, false
 		case q.isAll():
 			if first = q.PrevLogIndex; len(q.Entries) > 0 {
 				sent, heads[q.Entries[0].Command] = max(sent, len(q.Entries)), true

@@ -118,10 +118,11 @@ type judge struct {
 	persists  bool                 // what some server writes to its disk changes
 	savesLogs bool                 // some server has written new entries to its disk
 	votes     bool                 // some message asks for a vote
-	unread    bool                 // some field of a message about logs was not found
+	snapshots bool                 // some server sends or persists a snapshot
 
-	unreadVotes bool // likewise of a vote
-	snapshots   bool // some server sends or persists a snapshot
+	// What the run does not show: whether a vote is granted, which entries a request has, whether it succeeds, and what
+	// a snapshot covers.
+	unreadVotes, unreadEntries, unreadReplies, unreadSnapshot bool
 }
 
 // server is what is known about a server.
@@ -171,7 +172,7 @@ func newJudge(servers int, run []simnet.Event) *judge {
 		places: map[Entry]place{}, proposed: map[string]int{},
 	}
 	j.run, j.verdict.Unclear = Align(run)
-	j.unread = slices.Contains(j.verdict.Unclear, "PrevLogIndex")
+	j.unreadEntries = slices.Contains(j.verdict.Unclear, "PrevLogIndex")
 	for i := range j.servers {
 		j.servers[i] = server{voter: newVoter(), follower: newFollower(), committer: newCommitter()}
 	}
@@ -257,8 +258,8 @@ func (j *judge) delivered(c *call) {
 	case InstallSnapshot:
 		s.follows(c, q.Term)
 		s.hearsSnapshot(q)
-		j.unread = j.unread || q.TermOnly // from now on it may have any entry
-		s.bare = 0                        // it may pass this snapshot to its service in a way that is not observed
+		j.unreadSnapshot = j.unreadSnapshot || q.TermOnly // from now on it may have any entry
+		s.bare = 0                                        // it may pass this snapshot to its service in a way that is not observed
 	}
 }
 
@@ -314,8 +315,7 @@ func (j *judge) violate(m Mistake, because []int, format string, args ...any) {
 // that its rule needs were not found. Nothing is certain after a departure or a violation, either: two leaders of a
 // term create different entries of the same index and term, for example.
 func (j *judge) depart(m Mistake, because []int, format string, args ...any) {
-	unread := m.votes && j.unreadVotes || !m.votes && j.unread
-	if !j.votes || unread || j.isOver(j.verdict.Departures) || j.isOver(j.verdict.Violations) {
+	if !j.votes || !j.isKnown(m) || j.isOver(j.verdict.Departures) || j.isOver(j.verdict.Violations) {
 		return
 	}
 	if j.violation != nil && !j.canCause(m, because) {

@@ -115,7 +115,7 @@ func (j *judge) receives(c *call, q AppendEntries) (news bool) {
 // may have become leader all the same, unless the term has another.
 func (j *judge) mayHave(server int, p position) bool {
 	s := &j.servers[server]
-	if p.index <= s.covered || p.term <= 0 {
+	if p.index <= s.covered || p.term <= 0 || p.term == anyTerm {
 		return true
 	}
 	from := s.sent[p]
@@ -132,7 +132,7 @@ func (j *judge) stores(c *call, q AppendEntries, r AppendEntriesReply) {
 	if c.term > q.Term {
 		// It may say so by mistake, and store nothing. The leader believes it only if the
 		// reply has no newer term.
-		if wrote := c.news && c.state != s.state; wrote || r.Term <= q.Term {
+		if wrote := c.news && !j.unreadEntries && c.state != s.state; wrote || r.Term <= q.Term {
 			j.depart(OldLeader, nil, "%v accepts entries from the leader of term %d, although it has reached term %d",
 				id(c.to), q.Term, c.term)
 		}

@@ -32,7 +32,8 @@ type (
 		Entries      []Entry
 		LeaderCommit int
 		TermOnly     bool
-		NoCommit     bool `json:",omitempty"` // LeaderCommit was not found
+		Read         Parts `json:",omitempty"` // with TermOnly: those that were found nevertheless
+		NoCommit     bool  `json:",omitempty"` // LeaderCommit was not found
 	}
 
 	// AppendEntriesReply answers it.

@@ -17,7 +17,6 @@ func (j *judge) survey(at int, e simnet.Event) {
 				s.stood[q.Term] = at
 			}
 		case AppendEntries:
-			j.unread = j.unread || q.TermOnly
 			j.firstLeader(event{e.Node, at}, q.Term)
 		case InstallSnapshot:
 			j.snapshots = true
@@ -31,7 +30,7 @@ func (j *judge) survey(at int, e simnet.Event) {
 		case RequestVoteReply:
 			j.unreadVotes = j.unreadVotes || r.TermOnly
 		case AppendEntriesReply:
-			j.unread = j.unread || r.TermOnly
+			j.unreadReplies = j.unreadReplies || r.TermOnly
 		}
 	case simnet.Effect:
 		switch v := e.Value.(type) {

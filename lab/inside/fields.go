@@ -136,26 +136,46 @@ func (r *reader) bool(name string) bool {
 	return f.IsValid() && !f.IsZero()
 }
 
-// entries reads a list of entries. The first must have index first, if they have
-// indexes of their own.
-func (r *reader) entries(first int) []figure2.Entry {
+// part runs a function that reads fields, and returns p if it has found them all.
+func (r *reader) part(p figure2.Parts, read func()) figure2.Parts {
+	r.partly = false
+	if read(); r.partly {
+		return 0
+	}
+	return p
+}
+
+// appendEntries reads a request whose term is known.
+func (r *reader) appendEntries(term int) figure2.AppendEntries {
+	m := figure2.AppendEntries{Term: term}
+	read := r.part(figure2.PrevIndex, func() { m.PrevLogIndex = r.int("PrevLogIndex") })
+	read |= r.part(figure2.PrevTerm, func() { m.PrevLogTerm = r.int("PrevLogTerm") })
+	m.NoCommit = r.part(figure2.AllParts, func() { m.LeaderCommit = r.int("LeaderCommit") }) == 0
 	list := r.field("Entries", func(v reflect.Value) bool { return v.Kind() == reflect.Slice })
-	if !list.IsValid() {
-		return nil
-	}
-	var entries []figure2.Entry
-	for i := range list.Len() {
-		e := newReader(list.Index(i))
-		if _, ok := e.shape["Index"]; ok && e.int("Index") != first+i {
-			r.partly = true
+	if list.IsValid() {
+		read |= figure2.EntryTerms | figure2.EntryCommands
+		for i := range list.Len() {
+			e := newReader(list.Index(i))
+			entry, parts := e.entry()
+			m.Entries, read = append(m.Entries, entry), read&(parts|figure2.PrevIndex|figure2.PrevTerm)
+			if _, own := e.shape["Index"]; own && read&figure2.PrevIndex != 0 && e.int("Index") != m.PrevLogIndex+1+i {
+				read &^= figure2.PrevIndex | figure2.PrevTerm // they may describe another entry than the previous one
+			}
 		}
-		command := e.field("Command", func(reflect.Value) bool { return true })
-		if entries = append(entries, figure2.Entry{Term: e.int("Term")}); command.IsValid() {
-			entries[i].Command = Text(command.Interface())
-		}
-		r.partly = r.partly || e.partly
 	}
-	return entries
+	if m.TermOnly = read != figure2.AllParts; m.TermOnly {
+		m.Read = read
+	}
+	return m
+}
+
+// entry reads an entry of a log.
+func (r *reader) entry() (e figure2.Entry, read figure2.Parts) {
+	if command := r.field("Command", func(reflect.Value) bool { return true }); command.IsValid() {
+		e.Command, read = Text(command.Interface()), figure2.EntryCommands
+	}
+	read |= r.part(figure2.EntryTerms, func() { e.Term = r.int("Term") })
+	return e, read
 }
 
 // Describe reads a message of Raft, as labrpc sends it. It returns nil for others.
@@ -231,13 +251,5 @@ func (r *reader) message(name string, reply bool) any {
 		m.TermOnly = r.partly
 		return m
 	}
-	m := figure2.AppendEntries{Term: term, PrevLogIndex: r.int("PrevLogIndex"), PrevLogTerm: r.int("PrevLogTerm")}
-	before := r.partly
-	r.partly = false
-	m.LeaderCommit = r.int("LeaderCommit")
-	m.NoCommit = r.partly
-	r.partly = before
-	m.Entries = r.entries(m.PrevLogIndex + 1)
-	m.TermOnly = r.partly
-	return m
+	return r.appendEntries(term)
 }

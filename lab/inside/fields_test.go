@@ -75,6 +75,20 @@ func TestNames(t *testing.T) {
 			LeaderTerm, PrevLogIdx, PervLogTerm, CommittedIndex int
 			LogEntries                                          []*entry
 		}{3, 2, 1, 2, []*entry{{"x", 3, 3}}}, figure2.AppendEntries{Term: 3, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 2, Entries: []figure2.Entry{{Term: 3, Command: "x"}}}},
+		{"AppendEntries", false, struct {
+			Term, Before, PrevLogTerm, LeaderCommit int
+			Entries                                 []entry
+		}{3, 2, 1, 2, []entry{{"x", 3, 3}}}, figure2.AppendEntries{
+			Term: 3, PrevLogTerm: 1, LeaderCommit: 2, Entries: []figure2.Entry{{Term: 3, Command: "x"}},
+			TermOnly: true, Read: figure2.AllParts &^ figure2.PrevIndex,
+		}},
+		{"AppendEntries", false, struct {
+			Term, PrevLogIndex, PrevLogTerm, LeaderCommit int
+			Entries                                       []entry
+		}{3, 2, 1, 2, []entry{{"x", 3, 2}}}, figure2.AppendEntries{
+			Term: 3, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 2, Entries: []figure2.Entry{{Term: 3, Command: "x"}},
+			TermOnly: true, Read: figure2.EntryTerms | figure2.EntryCommands,
+		}},
 		{"InstallSnapshot", false, struct{ TermNumber, LastIncludedCommandIndex, LastIncludedLogIndex, SnapshotTerm int }{3, 1, 2, 1}, figure2.InstallSnapshot{Term: 3, LastIncludedIndex: 2, LastIncludedTerm: 1}},
 		{"RequestVote", false, struct {
 			header
