@@ -125,6 +125,7 @@ func (p *Program) decode(f *Failure) (*Failure, error) {
 	}
 	p.resolveSites(f.Run)
 	if f.Store != nil { // it has its own story
+		f.Quotes = p.quoteStore(f)
 		return f, nil
 	}
 	f.explainDeadlock()
@@ -143,6 +144,11 @@ func (p *Program) Retell(ctx context.Context, r task.Report, o Options) (*Failur
 			return nil, err
 		}
 		runs = []task.Report{smaller, r}
+	}
+	if r.Plan != nil { // a step that an event has provoked may come before that event when the plan is replayed
+		drawn := r
+		drawn.Plan = nil
+		runs = append(runs, drawn)
 	}
 	for _, r := range runs {
 		if f, err := p.Repeat(ctx, r, o); f != nil || err != nil {

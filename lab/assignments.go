@@ -25,19 +25,11 @@ func tracking(file *ast.File) []insertion {
 	var changes []insertion
 	var function *ast.FuncDecl
 	ast.Inspect(file, func(n ast.Node) bool {
-		var list []ast.Stmt
-		switch n := n.(type) {
-		case *ast.FuncDecl:
+		if n, ok := n.(*ast.FuncDecl); ok {
 			function = n
 			return n.Name.Name != "String" && n.Name.Name != "Error" // called while variables are read
-		case *ast.BlockStmt:
-			list = n.List
-		case *ast.CaseClause:
-			list = n.Body
-		case *ast.CommClause:
-			list = n.Body
 		}
-		for _, s := range list {
+		for _, s := range statements(n) {
 			call := ""
 			if changesField(s) {
 				call = "; mcheckAssigned()"
@@ -52,6 +44,19 @@ func tracking(file *ast.File) []insertion {
 		return true
 	})
 	return changes
+}
+
+// statements returns those that a node has as a list, if any.
+func statements(n ast.Node) []ast.Stmt {
+	switch n := n.(type) {
+	case *ast.BlockStmt:
+		return n.List
+	case *ast.CaseClause:
+		return n.Body
+	case *ast.CommClause:
+		return n.Body
+	}
+	return nil
 }
 
 // owner returns the name of a variable that may be the server at a statement of a function, or "": a pointer receiver,

@@ -221,10 +221,8 @@ func (p *Program) blame(f *Failure) []Quote {
 		return f.Trouble.Quotes
 	case len(v.Violations) == 0 && len(f.Deadlocks) > 0:
 		return p.quoteDeadlock(f)
-	case unexplained(&f.Report): // the stalls may hide a departure, so the leader's count need not be at fault
-		return nil
-	case len(v.Violations) > 0 && len(v.Departures) == 0 && len(f.Run) > 0:
-		return p.quoteWrites(f.Run, unsafeWrites(f))
+	case len(v.Violations) > 0 && len(v.Departures) == 0:
+		return p.quoteUnexplained(f)
 	case len(v.Violations) == 0 && v.Stall != nil:
 		return p.quoteStall(f)
 	case len(v.Departures) == 0:
@@ -244,11 +242,21 @@ func (p *Program) blame(f *Failure) []Quote {
 	case len(quotes) > 0:
 		return quotes
 	case d.Name == figure2.LostSnapshot.Name:
-		return p.quote("the last write before the restart leaves no snapshot", f.Run[d.Because[0]].Site)
+		return p.quoteLostSnapshot(f.Run, d)
 	case (d.Name == figure2.OldVotes.Name || d.Name == figure2.NoMajority.Name) && len(d.Because) > 0:
 		return p.quote("the last vote that is counted arrives", f.Run[d.Because[len(d.Because)-1]].Site)
 	}
 	return p.quote("the faulty step", f.Run[d.At].Site)
+}
+
+// quoteLostSnapshot quotes the last write before a restart, and the handler of the snapshot that it lacks.
+func (p *Program) quoteLostSnapshot(run []simnet.Event, d figure2.Finding) []Quote {
+	saved := run[d.Because[0]]
+	if len(d.Because) < 3 {
+		return p.quote("the last write before the restart leaves no snapshot", saved.Site)
+	}
+	return append(p.quote("the snapshot that is not saved arrives", run[d.Because[2]].Site),
+		p.quote("the last write before the restart leaves an older snapshot", saved.Site)...)
 }
 
 // quoteWrites quotes the statements that made the writes, as far as they are known.

@@ -200,6 +200,12 @@ func confirmLeader(run []simnet.Event, d *figure2.Finding) []write {
 	case lateSender(run, d.At):
 		d.Mistake, d.Because = figure2.NotLeader, nil
 		d.Text = fmt.Sprintf("s%d sends AppendEntries with its new term, although its role is not leader in that term", node)
+	case d.Name != figure2.NoElection.Name && len(roles) > 0 && len(terms) > 0 && roles[0].at < terms[0].at &&
+		roles[0].after.Text == leaderValue(run[:d.At]) && run[roles[0].at].At < run[terms[0].at].At:
+		d.Mistake, d.Because = figure2.Unelected, nil
+		d.Text = fmt.Sprintf("s%d starts an election for term %s, but keeps the role of leader from term %s",
+			node, terms[0].after.Text, terms[0].before.Text)
+		return terms
 	case d.Name == figure2.OldVotes.Name && len(d.Because) > 0:
 		// An old vote is certainly counted if it is the one after which the server leads.
 		vote, _ := requestOf(run, d.Because[len(d.Because)-1]).(figure2.RequestVote)

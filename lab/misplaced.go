@@ -3,6 +3,7 @@ package lab
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/lab/figure2"
@@ -10,8 +11,8 @@ import (
 )
 
 // misplaced explains a violation in which one of the two commands is applied at another index than Start gave it. It
-// returns the last write that moved the later entries of that server's log: one that appends a command again behind
-// the snapshot that covers it, or one that removes the beginning of the log.
+// returns the last write that moved the later entries of that server's log: one that keeps a command or appends it
+// again behind the snapshot that covers it, or one that removes the beginning of the log.
 func misplaced(run []simnet.Event, v figure2.Finding) []write {
 	wrong := slices.DeleteFunc(append(slices.Clone(v.Because), v.At), func(at int) bool {
 		a, _ := run[at].Value.(figure2.Applied)
@@ -22,6 +23,9 @@ func misplaced(run []simnet.Event, v figure2.Finding) []write {
 		return nil
 	}
 	at := wrong[0]
+	if kept := keptCovered(run, at); kept != nil {
+		return kept
+	}
 	for _, w := range slices.Backward(writes(run, run[at].Node, at, isEntries)) {
 		if w.why = revived(run, w); w.why != "" {
 			return []write{w}
@@ -30,6 +34,27 @@ func misplaced(run []simnet.Event, v figure2.Finding) []write {
 			a, _ := run[at].Value.(figure2.Applied)
 			index, _ := acceptedAs(run, a.Command)
 			w.why = fmt.Sprintf(" for a snapshot, and then applies command %s of entry %d at index %d",
+				a.Command, index, a.Index)
+			return []write{w}
+		}
+	}
+	return nil
+}
+
+// keptCovered returns the last write that raises the index of a server's snapshot beyond the command which the server
+// applies at an event, if that command stays in its log until then.
+func keptCovered(run []simnet.Event, at int) []write {
+	a, _ := run[at].Value.(figure2.Applied)
+	index, _ := acceptedAs(run, a.Command)
+	isCovered := func(name string) bool { return named("include", "snapshot")(name) && named("index")(name) }
+	for _, w := range last(writes(run, run[at].Node, at, isCovered)) {
+		covered, _ := strconv.Atoi(w.after.Text)
+		removed := slices.ContainsFunc(writes(run, run[at].Node, at, isEntries), func(later write) bool {
+			return later.at > w.at && !holds(later.after.Items, a.Command)
+		})
+		if index < covered && covered < a.Index && holds(logAt(run, run[at].Node, w.at), a.Command) && !removed &&
+			!isRestore(run, w) {
+			w.why = fmt.Sprintf(", but keeps command %s of entry %d in its log, and then applies it at index %d",
 				a.Command, index, a.Index)
 			return []write{w}
 		}

@@ -145,11 +145,12 @@ func (o *overlay) addHarness(t *Target) error {
 	add := func(p goPackage, name, file string, more ...any) error {
 		return o.add(filepath.Join(p.Dir, name), forModule(fmt.Sprintf(file, append([]any{p.Name, t.ours("lab/inside")}, more...)...)))
 	}
+	isStore := t.IsStore()
 	for _, p := range t.module {
 		if p.Dir == t.labrpc.Dir {
 			continue
 		}
-		prints, loops, clients, draws, checks := false, false, false, false, ""
+		prints, loops, clients, draws, stores, checks := false, false, false, false, false, ""
 		begins, catches := goroutines{names: map[string]bool{}}, false
 		if err := o.rewrite(p, begins.survey); err != nil {
 			return err
@@ -169,6 +170,9 @@ func (o *overlay) addHarness(t *Target) error {
 			}
 			if p.Dir == t.Raft.Dir {
 				changes = append(changes, tracking(file)...)
+			}
+			if calls := storing(file); len(calls) > 0 && isStore && p.Dir != t.Raft.Dir && mayPoll(p) {
+				changes, stores = append(changes, calls...), true
 			}
 			if pauses := pacing(file); len(pauses) > 0 && mayPoll(p) {
 				changes, loops = append(changes, pauses...), true
@@ -205,6 +209,11 @@ func (o *overlay) addHarness(t *Target) error {
 		}
 		if draws {
 			if err := add(p, "mcheck_random.go", seeded); err != nil {
+				return err
+			}
+		}
+		if stores {
+			if err := add(p, "mcheck_stored.go", storedFile); err != nil {
 				return err
 			}
 		}

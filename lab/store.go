@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -99,4 +100,62 @@ func (o *overlay) addStore(t *Target) error {
 		return nil
 	}
 	return o.add(filepath.Join(t.Package.Dir, "mcheck_store_test.go"), forModule(source))
+}
+
+// storedFile is added to the packages that storing has changed.
+const storedFile = `package %[1]s
+
+import inside %[2]q
+
+func mcheckTelling() bool { return inside.Telling }
+
+func mcheckStored(key, value interface{}) { inside.Stored(key, value) }
+`
+
+// storing adds a call after each assignment to m[k], so that a run which is shown records where values are stored.
+func storing(file *ast.File) (changes []insertion) {
+	ast.Inspect(file, func(n ast.Node) bool {
+		for _, s := range statements(n) {
+			a, ok := s.(*ast.AssignStmt)
+			if !ok || len(a.Lhs) != 1 {
+				continue
+			}
+			if x, ok := a.Lhs[0].(*ast.IndexExpr); ok && isPath(x) && isKey(x.Index) {
+				call := fmt.Sprintf("; if mcheckTelling() { mcheckStored(%s, %s) }",
+					types.ExprString(x.Index), types.ExprString(x))
+				changes = append(changes, insertion{at(s.End()), at(s.End()), call})
+			}
+		}
+		return true
+	})
+	return changes
+}
+
+// isPath reports whether an expression has only names, fields and indexes, so that it may be evaluated again.
+func isPath(x ast.Expr) bool {
+	switch x := x.(type) {
+	case *ast.Ident:
+		return true
+	case *ast.SelectorExpr:
+		return isPath(x.X)
+	case *ast.IndexExpr:
+		return isPath(x.X) && isPath(x.Index)
+	}
+	return false
+}
+
+func isKey(x ast.Expr) bool {
+	name := strings.ToLower(lastName(x))
+	return name == "k" || strings.Contains(name, "key")
+}
+
+// quoteStore quotes the code behind a failure of a key-value lab.
+func (p *Program) quoteStore(f *Failure) (quotes []Quote) {
+	if len(f.Verdict.Violations) == 0 && len(f.Deadlocks) > 0 {
+		return p.quoteDeadlock(f)
+	}
+	for _, s := range f.Store.Sites {
+		quotes = append(quotes, p.quote(s.What, places(p.frames(s.Traceback)))...)
+	}
+	return quotes
 }

@@ -111,6 +111,10 @@ func TestStore(t *testing.T) {
 	if h := Conflict(t.Context(), f.History); h == nil || len(h.Conflict.Operations) == 0 {
 		t.Errorf("package history finds no conflict in %+v", f.History)
 	}
+	if q := f.Quotes; len(q) != 2 || !strings.Contains(q[0].Lines[q[0].Line-q[0].First], "+= a.Value") ||
+		!strings.HasSuffix(q[0].What, "a second time") || !strings.HasPrefix(q[1].What, "possible cause: ") {
+		t.Errorf("%s: the quotes are %+v", f.Verdict.Violations[0].Text, q)
+	}
 	story := strings.Join(f.Store.Story, "\n")
 	if f.Again != f.Times || f.Store.Faulty == 0 || len(f.Store.Story) > 15 || !strings.Contains(story, "is lost") {
 		t.Errorf("%d of %d times: %s\n%s", f.Again, f.Times, f.Verdict.Violations[0].Text, story)

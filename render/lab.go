@@ -41,7 +41,7 @@ func LabText(w io.Writer, l Lab) error {
 	default:
 		p.labFailure(l.Package, l.Failure)
 	}
-	p.labOthers(l.Result)
+	p.labOthers(l)
 	p.labLimits(l)
 	if l.Stopped != "" && l.Result.Runs > 0 {
 		p.Entry("stopped early", l.Stopped)

@@ -62,8 +62,15 @@ func (p *printer) labQuotes(quotes []lab.Quote) {
 	}
 }
 
+// isShown reports whether the finding on a failure has a deviation already, under this name or another.
+func isShown(d lab.Departure, f *lab.Failure) bool {
+	return f != nil && len(f.Verdict.Departures) > 0 &&
+		(d.Name == f.Verdict.Departures[0].Name || d.First.Seed == f.Seed)
+}
+
 // labOthers lists the findings of a search other than the one that was explained.
-func (p *printer) labOthers(r *lab.Result) {
+func (p *printer) labOthers(l Lab) {
+	r := l.Result
 	for _, kind := range r.OtherKinds() {
 		p.Entry("also found", fmt.Sprintf("seed %d: %s", r.Kinds[kind], kind))
 	}
@@ -75,8 +82,8 @@ func (p *printer) labOthers(r *lab.Result) {
 	if s := r.Stalled; s != nil && s != r.Failure {
 		p.Entry("also found", fmt.Sprintf("seed %d: no agreement", s.Seed))
 	}
-	if r.Trouble != nil {
-		for _, d := range r.Departures {
+	for _, d := range r.Departures {
+		if r.Trouble != nil || r.Failure != nil && !isShown(d, l.Failure) {
 			p.Entry("also found", fmt.Sprintf("seed %d: deviation from Figure 2: %s", d.First.Seed, deviationTitle(d.Name)))
 		}
 	}

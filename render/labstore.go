@@ -41,4 +41,5 @@ func (p *printer) labStore(l Lab) {
 	if f.Times > 0 {
 		p.Entry("reproduced", fmt.Sprintf("%d of %d times", f.Again, f.Times))
 	}
+	p.labQuotes(f.Quotes)
 }

@@ -1,5 +1,7 @@
 package figure2
 
+import "fmt"
+
 // LostSnapshot is the departure of a server that discards entries without persisting the snapshot that replaces them.
 var LostSnapshot = Mistake{
 	Name: "snapshot not persisted",
@@ -12,38 +14,59 @@ const emptySnapshot = "cbf29ce484222325"
 
 // disk is what is known about the snapshot on the disk of a server.
 type disk struct {
-	saved       int  // the event of the last write, or 0
-	hasSnapshot bool // the last write left a snapshot on the disk
-	bare        int  // the last write before a restart without a snapshot; 0 once the server has applied something
+	saved    int         // the event of the last write, or 0
+	snapshot string      // the digest of the snapshot that this write left, or ""
+	had      map[int]int // by index: the last event in which the server took or received a snapshot up to it
+
+	// restarted is the last write before a restart, and 0 once the server has applied something. That write left the
+	// snapshot restored.
+	restarted int
+	restored  string
 }
 
-func (d *disk) restarts() {
-	if d.bare = 0; !d.hasSnapshot {
-		d.bare = d.saved
-	}
-}
+func (d *disk) restarts() { d.restarted, d.restored = d.saved, d.snapshot }
 
-// resumes checks the first command that a server applies after a restart without a snapshot. Its service is in the
-// initial state, so no command may be skipped.
+// resumes checks the first command that a server applies after a restart. Its service has the state of the snapshot on
+// the disk, or the initial one, so no later command may be skipped.
 func (j *judge) resumes(server int, a Applied) {
 	s := &j.servers[server]
-	if s.bare > 0 && j.snapshots && s.covered > 0 && a.Index > j.next(0) {
-		j.depart(LostSnapshot, []int{s.bare, s.started},
+	switch {
+	case s.restarted == 0:
+	case s.restored != "":
+		j.skips(server, a.Index-1, fmt.Sprintf("resumes at index %d", a.Index))
+	case j.snapshots && s.covered > 0 && a.Index > j.next(0):
+		j.depart(LostSnapshot, []int{s.restarted, s.started},
 			"%v restarts without a snapshot on its disk and resumes at index %d; the commands before it are lost",
 			id(server), a.Index)
 	}
-	s.bare = 0
+	s.restarted = 0
 }
 
-// restores checks the first snapshot that a server applies after a restart without one.
+// restores checks the first snapshot that a server applies after a restart.
 func (j *judge) restores(server int, a SnapshotApplied) {
 	s := &j.servers[server]
-	if s.bare > 0 && s.covered > 0 && a.Index > 0 && a.Snapshot == emptySnapshot {
-		j.depart(LostSnapshot, []int{s.bare, s.started},
+	switch {
+	case s.restarted == 0:
+	case s.restored == a.Snapshot:
+		j.skips(server, a.Index, fmt.Sprintf("applies it as one up to index %d", a.Index))
+	case s.restored == "" && s.covered > 0 && a.Index > 0 && a.Snapshot == emptySnapshot:
+		j.depart(LostSnapshot, []int{s.restarted, s.started},
 			"%v restarts without a snapshot on its disk and applies an empty snapshot up to index %d",
 			id(server), a.Index)
 	}
-	s.bare = 0
+	s.restarted = 0
+}
+
+// skips: after a restart, a server acts as if its service had all commands up to an index. It has lost a snapshot if it
+// had one up to that index, and the one on its disk is older.
+func (j *judge) skips(server, index int, how string) {
+	s := &j.servers[server]
+	older, known := j.covers[s.restored]
+	if at, had := s.had[index]; known && had && j.next(older) <= index {
+		j.depart(LostSnapshot, []int{s.restarted, s.started, at},
+			"%v restarts with a snapshot up to index %d on its disk and %s; the commands between are lost",
+			id(server), older, how)
+	}
 }
 
 // askedFirst returns what was on the disk of a server when this candidate first asked for its vote in this term: it may have given it,

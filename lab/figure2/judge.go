@@ -118,6 +118,8 @@ type judge struct {
 	persists  bool                 // what some server writes to its disk changes
 	savesLogs bool                 // some server has written new entries to its disk
 	votes     bool                 // some message asks for a vote
+	appends   bool                 // some message is an AppendEntries
+	covers    map[string]int       // by digest: the index up to which a service has taken the snapshot
 	snapshots bool                 // some server sends or persists a snapshot
 
 	// What the run does not show: whether a vote is granted, which entries a request has, whether it succeeds, and what
@@ -169,12 +171,12 @@ func newJudge(servers int, run []simnet.Event) *judge {
 	j := &judge{
 		servers: make([]server, servers), calls: map[int]*call{},
 		leaders: map[int]event{}, applied: map[int]command{}, disputed: map[int]bool{}, entries: map[position]command{},
-		places: map[Entry]place{}, proposed: map[string]int{},
+		places: map[Entry]place{}, proposed: map[string]int{}, covers: map[string]int{},
 	}
 	j.run, j.verdict.Unclear = Align(run)
 	j.unreadEntries = slices.Contains(j.verdict.Unclear, "PrevLogIndex")
 	for i := range j.servers {
-		j.servers[i] = server{voter: newVoter(), follower: newFollower(), committer: newCommitter()}
+		j.servers[i] = server{disk: disk{had: map[int]int{}}, voter: newVoter(), follower: newFollower(), committer: newCommitter()}
 	}
 	for at, e := range j.run {
 		if j.isServer(e.Node) {
@@ -184,6 +186,7 @@ func newJudge(servers int, run []simnet.Event) *judge {
 	for i := range j.servers {
 		j.servers[i].state = ""
 	}
+	j.unreadEntries = j.unreadEntries || !j.appends // they travel in messages that were not understood
 	return j
 }
 
@@ -220,9 +223,10 @@ func (j *judge) see(e simnet.Event) {
 				s.lastApplied = v.Index
 			}
 		case SnapshotTaken:
-			s.covered = max(s.covered, v.Index)
+			s.covered, s.had[v.Index] = max(s.covered, v.Index), j.now
+			j.covers[v.Snapshot] = v.Index
 		case Persisted:
-			s.state, s.saved, s.hasSnapshot = v.State, j.now, v.Snapshot != ""
+			s.state, s.saved, s.snapshot = v.State, j.now, v.Snapshot
 		}
 	}
 }
@@ -259,7 +263,8 @@ func (j *judge) delivered(c *call) {
 		s.follows(c, q.Term)
 		s.hearsSnapshot(q)
 		j.unreadSnapshot = j.unreadSnapshot || q.TermOnly // from now on it may have any entry
-		s.bare = 0                                        // it may pass this snapshot to its service in a way that is not observed
+		s.had[q.LastIncludedIndex-1] = j.now              // Align has added 1
+		s.restarted = 0                                   // it may pass this snapshot to its service in a way that is not observed
 	}
 }
 

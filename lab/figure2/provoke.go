@@ -54,6 +54,9 @@ func Draw(seed uint64, l simnet.Limits) (simnet.Plan, func(simnet.Event) []simne
 		return plan, c.provoke
 	}
 	p := &provoker{Rand: dice, habit: h, crashes: l.Crashes, up: make([]bool, plan.Nodes), stood: map[int]int{}}
+	if l.Crashes {
+		return plan, crashingInstalls(plan, p.provoke)
+	}
 	return plan, p.provoke
 }
 

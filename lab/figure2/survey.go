@@ -17,6 +17,7 @@ func (j *judge) survey(at int, e simnet.Event) {
 				s.stood[q.Term] = at
 			}
 		case AppendEntries:
+			j.appends = true
 			j.firstLeader(event{e.Node, at}, q.Term)
 		case InstallSnapshot:
 			j.snapshots = true

@@ -2,7 +2,9 @@ package inside
 
 import (
 	"fmt"
+	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -56,8 +58,15 @@ func findDeadlocks(long time.Duration) []task.Deadlock {
 			Node: max(w.Began.Node, w.Taken.Node), Taken: w.Taken.Events, Began: w.Began.Events,
 		})
 	}
+	// While the service waits for a lock, it does not read applyCh. Holders of other locks may only be waiting for that.
+	if i := slices.IndexFunc(found, func(d task.Deadlock) bool { return serviceCall.MatchString(d.Wants) }); i > 0 {
+		found[0], found[i] = found[i], found[0]
+	}
 	return found
 }
+
+// serviceCall matches the traceback of a service that calls its server between two messages on applyCh.
+var serviceCall = regexp.MustCompile(`\)\.(CondInstall)?Snapshot\(`)
 
 // stacks are the tracebacks of all goroutines.
 func stacks() []string {

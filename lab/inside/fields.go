@@ -208,7 +208,37 @@ var (
 	binding = words(`(is|for)?(real|actual|formal|official|final|binding|notpre)(vote|request|election)?`)
 )
 
+// aliases has the name in the paper of each method whose own name does not tell what it is.
+var aliases sync.Map
+
+// alias returns the name in the paper of a method that only the fields of its request identify, or else its own.
+func (r *reader) alias(name string, reply bool) string {
+	has := func(fields ...string) bool {
+		return !slices.ContainsFunc(fields, func(field string) bool { return r.shape[field] == nil })
+	}
+	switch {
+	case reply || methodWords.MatchString(name):
+	case has("PrevLogIndex", "PrevLogTerm", "Entries"):
+		aliases.Store(name, "appendentries")
+	case has("LastIncludedIndex", "LastIncludedTerm") && r.hasBytes():
+		aliases.Store(name, "installsnapshot")
+	}
+	if known, ok := aliases.Load(name); ok {
+		return known.(string)
+	}
+	return name
+}
+
+var methodWords = regexp.MustCompile(`vote|append|heart|snapshot`)
+
+func (r *reader) hasBytes() bool {
+	return slices.ContainsFunc(reflect.VisibleFields(r.v.Type()), func(f reflect.StructField) bool {
+		return f.Type == reflect.TypeFor[[]byte]()
+	})
+}
+
 func (r *reader) message(name string, reply bool) any {
+	name = r.alias(name, reply)
 	if r.shape["PreVote"] != nil && r.bool("PreVote") || strings.Contains(name, "pre") {
 		return nil // it changes neither terms nor votes
 	}
@@ -218,7 +248,7 @@ func (r *reader) message(name string, reply bool) any {
 	kind := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(name, word) })
 	}
-	if !kind("vote", "append", "heart", "snapshot") {
+	if !methodWords.MatchString(name) {
 		return nil
 	}
 	if !reply && (kind("response", "reply", "result") || strings.HasSuffix(name, "ack") || r.shape["Success"] != nil || kind("snapshot") && !kind("install") && r.shape["LastIncludedIndex"] == nil) {

@@ -94,6 +94,19 @@ func TestNames(t *testing.T) {
 			header
 			LastLogIndex, LastLogTerm int
 		}{header{3}, 2, 1}, figure2.RequestVote{Term: 3, LastLogIndex: 2, LastLogTerm: 1}},
+		{"AE", false, struct {
+			Term, PrevLogIndex, PrevLogTerm, LeaderCommit int
+			Logs                                          []entry
+		}{3, 2, 1, 2, nil}, figure2.AppendEntries{Term: 3, PrevLogIndex: 2, PrevLogTerm: 1, LeaderCommit: 2}},
+		{"AE", true, struct {
+			Term    int
+			Success bool
+		}{3, true}, figure2.AppendEntriesReply{Term: 3, Success: true}},
+		{"IS", false, struct {
+			Term, LastIncludedIndex, LastIncludedTerm int
+			Data                                      []byte
+		}{3, 2, 1, nil}, figure2.InstallSnapshot{Term: 3, LastIncludedIndex: 2, LastIncludedTerm: 1}},
+		{"Ask", false, struct{ Term, LastIncludedIndex, LastIncludedTerm int }{3, 2, 1}, nil},
 		{"AppendEntriesResponse", false, struct {
 			Term    int
 			Success bool

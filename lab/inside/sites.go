@@ -37,7 +37,12 @@ func method(node int, name string) string {
 	if !ok {
 		return ""
 	}
-	m, ok := reflect.TypeOf(server).MethodByName(name)
+	return declaration(reflect.TypeOf(server), name)
+}
+
+// declaration is method for a type.
+func declaration(t reflect.Type, name string) string {
+	m, ok := t.MethodByName(name)
 	if !ok {
 		return ""
 	}

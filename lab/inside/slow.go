@@ -74,9 +74,9 @@ func (s *slowness) addTo(plan *simnet.Plan) {
 func overtaking(provoke func(simnet.Event) []simnet.Step) func(simnet.Event) []simnet.Step {
 	return func(e simnet.Event) (steps []simnet.Step) {
 		if stall, ok := e.Value.(simnet.Step); ok && stall.Site == serviceSite {
-			steps = []simnet.Step{{Do: simnet.Partition, Nodes: stall.Nodes}}
+			steps = []simnet.Step{{At: time.Microsecond, Do: simnet.Partition, Nodes: stall.Nodes}}
 			for i := range time.Duration(burst) {
-				steps = append(steps, simnet.Step{At: slowCutOffFor * i / burst, Do: simnet.Request})
+				steps = append(steps, simnet.Step{At: slowCutOffFor * (i + 1) / (burst + 1), Do: simnet.Request})
 			}
 			return append(steps, simnet.Step{At: slowCutOffFor, Do: simnet.Heal})
 		}

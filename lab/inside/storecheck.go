@@ -139,6 +139,9 @@ type anomaly struct {
 	others     []*request // that the argument needs
 }
 
+// staleRead is the kind of an anomaly whose first other request is a write that its read has missed.
+const staleRead = "stale read"
+
 // findAnomaly checks the history of each key, and reports whether it could decide all.
 func findAnomaly(all []*request) (first *anomaly, decided bool) {
 	keys := map[string][]*request{}
@@ -196,7 +199,7 @@ func nameAnomaly(history []*request, r *request) *anomaly {
 		if base == nil || base.Kind != task.Put || base.Return < w.Call && !base.uncertain() ||
 			w.Versioned && base.Version < w.Version {
 			text := returns(r) + ", a stale value: " + of(w) + " had returned before it began"
-			return &anomaly{"stale read", text, r, r, []*request{w, base}}
+			return &anomaly{staleRead, text, r, r, []*request{w, base}}
 		}
 	}
 	var near []*request

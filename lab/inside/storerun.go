@@ -56,8 +56,8 @@ func (l Lab[P, M, R]) runStore(
 		prepare(n, plan.Seed)
 		disks.Clear()
 		n.Describe, n.Watch, n.Locate = nil, nil, nil
-		if tell {
-			n.Describe = describeBriefly
+		if Telling = tell && !racing; tell {
+			n.Describe, n.Locate = describeBriefly, locateRequest
 		}
 		limitRun(n, false)
 		r.net, r.plan, r.ready, deadlocks = n, *plan, make(chan struct{}), nil
@@ -105,6 +105,7 @@ func (r *storeRun) boot(node *simnet.Node, disk any, maxState int) {
 		services, server := r.start(node, r.plan.Nodes, disk, maxState), labrpc.MakeServer()
 		for _, s := range services {
 			server.AddService(labrpc.MakeService(s))
+			serviceTypes.Store(reflect.Indirect(reflect.ValueOf(s)).Type().Name(), reflect.TypeOf(s))
 		}
 		if !r.versioned() {
 			services = services[:1] // it kills its Raft

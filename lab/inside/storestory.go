@@ -40,7 +40,11 @@ func (r *storeRun) report(to *task.Report) {
 		to.Verdict.Violations = []figure2.Finding{{Text: a.text, Mistake: figure2.Mistake{
 			Name: "Linearizability", Rule: "each operation takes effect once, between its call and its return",
 		}}}
+		if r.isLost(a) {
+			a.culprit = a.others[0]
+		}
 		to.Store.Story, to.Store.Faulty = r.story(a)
+		to.Store.Sites = r.sites(a)
 		to.History = r.operations(a.shown.Key)
 	case r.stuck && r.sharded(): // the course sets no deadline for a backlog of changes
 		to.Unobserved = append(to.Unobserved, "liveness in some runs, in which no clerk could read all keys at the end")
@@ -53,7 +57,9 @@ func (r *storeRun) report(to *task.Report) {
 		}}
 		if last := r.history[max(0, len(r.history)-1):]; len(last) > 0 && last[0].Return == never {
 			to.Verdict.Stall.Text += fmt.Sprintf("; %v of c%d never returns", last[0], last[0].Client)
-			to.Store.Story, _ = r.story(&anomaly{shown: last[0], culprit: last[0]})
+			a = &anomaly{shown: last[0], culprit: last[0]}
+			to.Store.Story, _ = r.story(a)
+			to.Store.Sites = r.sites(a)
 		}
 	}
 }

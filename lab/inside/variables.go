@@ -25,6 +25,7 @@ var shown = []string{
 	"curterm", "votedto", "voteto", "vote", "logentries", "commit", "committed", "commitidx", "applied", "matchidx",
 	"isleader", "identity", "currentstate", "currentrole", "raftstate", "raftlog", "commitlength", "lastappliedindex",
 	"currterm", "applyindex", "appliedindex", "highestcommittedindex", "highestappliedindex",
+	"lastincludeindex", "snapshotindex", "snapshotlastindex", "lastsnapshotindex",
 }
 
 // recorded has the variables of each server as they were last recorded in the current run.

@@ -52,7 +52,7 @@ func (s *submission) explore(ctx context.Context) error {
 	suggest := func(purpose, format string, args ...any) {
 		shown.Next = append(shown.Next, s.next(purpose, format, args...))
 	}
-	if shown.Result.Failure == nil && shown.Stopped == "" { // otherwise they are not shown, or there is no time
+	if shown.Stopped == "" { // otherwise there is no time
 		s.program.Confirm(ctx, shown.Result, s.o)
 	}
 	switch found := shown.Result; {
