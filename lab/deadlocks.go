@@ -34,7 +34,7 @@ func (f *Failure) explainDeadlock() {
 		}
 	}
 	taken := step(d.Taken, f.Locked, "s%d acquires the lock")
-	held := step(end, nil, "a goroutine of s%d has ended without releasing the lock")
+	held := step(end, nil, "a function of s%d has returned without releasing the lock")
 	if f.HolderSends {
 		held = step(end, f.Holds, "s%d is blocked sending on a channel while it holds the lock")
 	} else if len(f.Holds) > 0 {

@@ -41,7 +41,7 @@ func TestDeadlockStory(t *testing.T) {
 		"s1 acquires the lock (raft.go:10)",
 		"s1 rejects the vote request of s0 in term 2",
 		"s1 receives RequestVote from s0",
-		"a goroutine of s1 has ended without releasing the lock",
+		"a function of s1 has returned without releasing the lock",
 		"s1 waits for the lock forever (raft.go:20)",
 	}
 	if !slices.Equal(got, want) {

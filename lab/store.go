@@ -155,7 +155,10 @@ func (p *Program) quoteStore(f *Failure) (quotes []Quote) {
 		return p.quoteDeadlock(f)
 	}
 	for _, s := range f.Store.Sites {
-		quotes = append(quotes, p.quote(s.What, places(p.frames(s.Traceback)))...)
+		frames := slices.DeleteFunc(p.frames(s.Traceback), func(f Frame) bool { // the course's wrapper of Call
+			return strings.HasSuffix(f.Function, ".(*Clnt).Call")
+		})
+		quotes = append(quotes, p.quote(s.What, places(frames))...)
 	}
 	return quotes
 }

@@ -26,7 +26,7 @@ func (p *printer) labDeadlock(f *lab.Failure) {
 		p.Entry("cause", "the holder is blocked sending on a channel; release the lock before the send")
 	case len(f.Holds) == 0 && len(f.Locked) > 0:
 		p.Entry("holding", f.Locked[0].Place+"  "+f.Locked[0].Function)
-		p.Entry("cause", "the goroutine that acquired the lock has ended without calling Unlock")
+		p.Entry("cause", "the function that acquired the lock has returned without calling Unlock")
 	}
 }
 
