@@ -24,6 +24,8 @@ type disk struct {
 	restored  string
 }
 
+func newDisk() disk { return disk{had: map[int]int{}} }
+
 func (d *disk) restarts() { d.restarted, d.restored = d.saved, d.snapshot }
 
 // resumes checks the first command that a server applies after a restart. Its service has the state of the snapshot on

@@ -176,7 +176,7 @@ func newJudge(servers int, run []simnet.Event) *judge {
 	j.run, j.verdict.Unclear = Align(run)
 	j.unreadEntries = slices.Contains(j.verdict.Unclear, "PrevLogIndex")
 	for i := range j.servers {
-		j.servers[i] = server{disk: disk{had: map[int]int{}}, voter: newVoter(), follower: newFollower(), committer: newCommitter()}
+		j.servers[i] = server{disk: newDisk(), voter: newVoter(), follower: newFollower(), committer: newCommitter()}
 	}
 	for at, e := range j.run {
 		if j.isServer(e.Node) {
@@ -264,7 +264,8 @@ func (j *judge) delivered(c *call) {
 		s.hearsSnapshot(q)
 		j.unreadSnapshot = j.unreadSnapshot || q.TermOnly // from now on it may have any entry
 		s.had[q.LastIncludedIndex-1] = j.now              // Align has added 1
-		s.restarted = 0                                   // it may pass this snapshot to its service in a way that is not observed
+
+		s.restarted = 0 // it may pass this snapshot to its service in a way that is not observed
 	}
 }
 
