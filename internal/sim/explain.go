@@ -2,6 +2,7 @@ package sim
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -26,16 +27,11 @@ const (
 	shrinkTime  = 2 * time.Minute
 )
 
-// Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
-func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
+// repeat runs the seed of a failure again, unless the run was stuck. The result is valid even if there is an error.
+func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
 	f := &Failure{Run: found, Found: found, ordinary: p.Ordinary(found.Test)}
-	defer func() { f.Problem.doubtDeadlock() }()
-	if found.Problem.stuck() {
-		return f, nil
-	}
-	task := simnet.Task{Test: found.Test, Seed: found.Seed, NoEvents: true}
-	for f.Times < repetitions {
-		r, err := p.run(ctx, task)
+	for f.Times < repetitions && !found.Problem.stuck() {
+		r, err := p.run(ctx, simnet.Task{Test: found.Test, Seed: found.Seed, NoEvents: true})
 		if err != nil {
 			return f, err
 		}
@@ -43,13 +39,42 @@ func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
 			f.Again++
 		}
 	}
+	return f, nil
+}
+
+// Confirm repeats a failure without shrinking it. The result is valid even if there is an error.
+func (p *Program) Confirm(ctx context.Context, found *Run) (*Failure, error) {
+	defer found.Problem.doubtDeadlock()
+	return p.repeat(ctx, found)
+}
+
+// Doubt describes a failure that its repetitions have not confirmed. It returns "" if all of them have failed in the
+// same way, and for a run that was stuck, which is no accusation.
+func (f *Failure) Doubt() string {
+	switch {
+	case f.Again == repetitions || f.Problem.stuck():
+		return ""
+	case f.Again == f.Times:
+		return "the work was stopped before a failure was confirmed: " + f.Problem.Summary()
+	}
+	return fmt.Sprintf("the seed does not decide a failure, which was reproduced %d of %d times: %s",
+		f.Again, f.Times, f.Problem.Summary())
+}
+
+// Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
+func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
+	f, err := p.repeat(ctx, found)
+	defer func() { f.Problem.doubtDeadlock() }()
+	if err != nil || found.Problem.stuck() {
+		return f, err
+	}
+	task := simnet.Task{Test: found.Test, Seed: found.Seed}
 	if f.Again == f.Times {
-		var err error
 		if task.Plan, err = p.shrink(ctx, f); err != nil {
 			return f, err
 		}
 	}
-	task.NoEvents, task.AllEvents = false, found.end.Kind == "" || found.end.Kind == simnet.ReportDone
+	task.AllEvents = found.end.Kind == "" || found.end.Kind == simnet.ReportDone
 	if task.Logs = found.Plan.Nodes > 0; task.Plan != nil {
 		task.Seed = task.Plan.Seed
 	} else if !task.AllEvents && !task.Logs { // the run has reported its events

@@ -20,11 +20,11 @@ type Summary struct {
 	Result  *Result
 	Failure *Failure // or nil
 	Story   Story
-	Others  []*Run // the first failures of further ordinary tests
-	Weak    string // see Program.Weak
-	Stopped string // why the work ended early, if it did
-	Kept    string // the command that repeats the failure with the binary that was kept
-	Log     string // see Target.WriteLog
+	Others  []*Failure // the first failures of further tests; see Failure.Doubt
+	Weak    string     // see Program.Weak
+	Stopped string     // why the work ended early, if it did
+	Kept    string     // the command that repeats the failure with the binary that was kept
+	Log     string     // see Target.WriteLog
 	Next    []text.Command
 }
 
@@ -104,9 +104,12 @@ func (s Summary) WriteText(w io.Writer) error {
 			}
 		}
 	}
-	for _, r := range s.Others {
-		p.Entry("also "+strings.ToLower(r.Problem.Verdict()),
-			fmt.Sprintf("%s, seed %d: %s", r.Label(), r.Seed, r.Problem.Summary()))
+	for _, f := range s.Others {
+		label, message := "also "+strings.ToLower(f.Problem.Verdict()), f.Problem.Summary()
+		if f.Doubt() != "" {
+			label, message = "unconfirmed", f.Doubt()
+		}
+		p.Entry(label, fmt.Sprintf("%s, seed %d: %s", f.Label(), f.Seed, message))
 	}
 	for _, t := range s.Result.Tests {
 		if t.Skipped != "" && t.Runs == 0 {

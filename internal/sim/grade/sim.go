@@ -145,7 +145,7 @@ func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Sum
 	total := summary.Result
 	end, first := time.Now().Add(s.runTime(ctx)-spent), s.Seed
 	open := slices.Clone(total.Tests)
-	for failure := total.Failure; failure != nil; {
+	for failure := total.Failure; ; {
 		open = slices.DeleteFunc(open, func(t sim.Test) bool { return t.Label() == failure.Label() })
 		if s.Seeds > 0 {
 			s.Seeds -= int(failure.Seed - first)
@@ -166,11 +166,16 @@ func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Sum
 		if err != nil {
 			return err
 		}
-		if failure = more.Failure; failure != nil {
-			summary.Others = append(summary.Others, failure)
+		if failure = more.Failure; failure == nil {
+			return nil
 		}
+		begin := time.Now()
+		other, err := suite.Program(failure.Package).Confirm(ctx, failure)
+		if summary.Others = append(summary.Others, other); err != nil {
+			return err
+		}
+		end = end.Add(time.Since(begin))
 	}
-	return nil
 }
 
 // seedSet returns the seeds to run, in ascending order.

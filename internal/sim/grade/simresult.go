@@ -85,10 +85,13 @@ func (r *SimResult) judge() error {
 	}
 	for _, t := range found.Tests {
 		row := Test{Name: t.Label(), Verdict: r.Verdict, Runs: t.Runs}
-		other := slices.IndexFunc(s.Others, func(o *sim.Run) bool { return o.Label() == t.Label() })
+		other := slices.IndexFunc(s.Others, func(o *sim.Failure) bool { return o.Label() == t.Label() })
 		switch {
 		case f != nil && f.Label() == t.Label():
 			row.Failed, row.Message, row.Seed = 1, r.Message, r.Seed
+		case other >= 0 && s.Others[other].Doubt() != "":
+			o := s.Others[other]
+			row.Verdict, row.Skipped, row.Message, row.Seed = Incomplete, true, o.Doubt(), &o.Seed
 		case other >= 0:
 			o := s.Others[other]
 			row.Verdict, row.Failed, row.Message, row.Seed = o.Problem.Verdict(), 1, o.Problem.Summary(), &o.Seed
