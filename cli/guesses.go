@@ -71,7 +71,10 @@ var intents = []intent{
 	{"logs validate conform conformance", "validate the log of a real system", "follow MODEL FILE"},
 	{"grade grader autograde mit 6.824 6.5840 6824 assignment", "test a course lab", "lab DIR"},
 	{"race races dst stress gotest", "run Go tests under many schedules", "sim ./..."},
-	{"tla tla+ tlaplus pluscal pcal spec translate", "check a TLA+ or PlusCal module", "Spec.tla"},
+	{"tla tla+ tlaplus pluscal pcal spec translate parse sany", "check a TLA+ or PlusCal module", "Spec.tla"},
+	{"to-tla to-tla+", "compare the model with its handwritten TLA+ module", "mirror MODEL"},
+	{"to-tla to-tla+", "get a counterexample in TLA+", "export MODEL BUG --format tla"},
+	{"to-test to-tests testgen", "turn a counterexample into a Go test", "export MODEL BUG --format go"},
 	{"tutorial tutorials learn intro quickstart", "watch a protocol in a browser", "explore MODEL --web"},
 	{"tutorial tutorials learn intro quickstart", "get a small model to read and edit", "new lock"},
 	{"docs doc manual man guide readme usage commands", "see the commands, each with its help", "help"},
@@ -122,13 +125,27 @@ func packageOf(file string) string {
 }
 
 // commandHint is taskHint for a word in place of a command. If the task is a check, a file among the other arguments
-// says what to check.
+// says what to check. The word after "generate" says what to convert a model to.
 func (a *app) commandHint(root *cobra.Command, word string, rest []string) string {
 	checks := func(t intent) bool { return t.matches(word) && (t.line == "MODEL" || t.line == "Spec.tla") }
 	if hint := a.fileHint(rest); hint != "" && slices.ContainsFunc(intents, checks) {
 		return hint
 	}
-	return a.taskHint(root, word, a.mentionedModel(rest))
+	e := a.mentionedModel(rest)
+	if (word == "generate" || word == "gen") && len(rest) > 0 {
+		if hint := a.taskHint(root, "to-"+rest[0], e); hint != "" {
+			return hint
+		}
+	}
+	return a.taskHint(root, word, e)
+}
+
+// notListed explains why list refuses its first argument, which may name a part of a model, as in "list bugs".
+func (a *app) notListed(root *cobra.Command, args []string) error {
+	if slices.ContainsFunc(intents, func(t intent) bool { return t.matches(args[0]) && t.line == "list MODEL" }) {
+		return usagef("unknown model %q; %s", args[0], a.taskHint(root, args[0], a.mentionedModel(args[1:])))
+	}
+	return a.unknownModel("model", args[0], nil)
 }
 
 // labChoice says why lab has no flag or argument that names the lab.

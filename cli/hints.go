@@ -162,7 +162,7 @@ var flagSynonyms = map[string]string{
 	"check": "property", "inv": "property", "failures": "crashes", "restarts": "crashes", "entries": "log",
 	"dfs": "order", "bfs": "order", "format": "json", "cluster-size": nodesFlag, "num-nodes": nodesFlag,
 	"part": "tests", "run": "tests", "cfg": "config", "constant": "const", "constants": "const", "html": "out",
-	"report": "out", "runs": "seeds", "iterations": "seeds",
+	"report": "out", "runs": "seeds", "iterations": "seeds", "csv": "json", "yaml": "json",
 }
 
 // tlcFlags advises users of a TLA+ module on flags of TLC, and of Go models, that have no namesake.

@@ -75,10 +75,10 @@ func listCommand(a *app) *cobra.Command {
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return a.names(""), cobra.ShellCompDirectiveNoFileComp
 		},
-		Args: func(_ *cobra.Command, args []string) error {
+		Args: func(c *cobra.Command, args []string) error {
 			switch {
 			case len(args) > 0 && a.entryNamed(args[0]) == nil:
-				return a.unknownModel("model", args[0], nil)
+				return a.notListed(c.Root(), args)
 			case len(args) > 1:
 				return usagef("unexpected argument %q: expected at most one model", args[1])
 			case len(args) == 1 && topic.given:
