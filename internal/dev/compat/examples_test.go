@@ -19,7 +19,7 @@ import (
 // examples holds unmodified copies of the example programs of release d54c5a79.
 const examples = "./testdata/d54c5a79/"
 
-// upgradeEdits are the only changes that the examples get. Each is described in docs/upgrading.md.
+// upgradeEdits are the only changes that the examples get. Each is described in docs/reference/renamed.md.
 var upgradeEdits = []struct{ file, old, new string }{
 	// The wording of messages is not stable.
 	{"election/election_test.go", `!strings.Contains(s.Basis, row.why)`, `strings.TrimSpace(s.Basis) == ""`},

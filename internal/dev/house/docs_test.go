@@ -245,7 +245,8 @@ var mistake = regexp.MustCompile("`mcheck (\\S+) --bug (\\S+)`")
 // TestMistakes: the models have the mistakes that the documentation of mistakes says they have. That each is found
 // is shown by the models' own tests, and with MCHECK_FULL by the commands.
 func TestMistakes(t *testing.T) {
-	for _, doc := range []string{"docs/case-studies/bugs.md", "docs/case-studies/published-errors.md"} {
+	for _, name := range []string{"bugs.md", "published-errors.md", "kafka.md"} {
+		doc := "docs/case-studies/" + name
 		rows := mistake.FindAllStringSubmatch(read(t, filepath.Join(root, doc)), -1)
 		if len(rows) == 0 {
 			t.Fatalf("%s has no commands: has the notation changed?", doc)
