@@ -180,7 +180,7 @@ func unsafeWrites(f *Failure) []write {
 			return nil
 		}
 		commit, ok := firstCommit(f, a, at)
-		if !ok {
+		if !ok || appliedElsewhere(f.Run[:commit.at], a) { // then it was committed earlier, and snapshots may have it
 			continue
 		}
 		holders := 0
@@ -204,6 +204,14 @@ func unsafeWrites(f *Failure) []write {
 		return misplaced(f.Run, v)
 	}
 	return deleted
+}
+
+// appliedElsewhere reports whether any server applies the command of a at another index.
+func appliedElsewhere(run []simnet.Event, a figure2.Applied) bool {
+	return slices.ContainsFunc(run, func(e simnet.Event) bool {
+		other, ok := e.Value.(figure2.Applied)
+		return ok && other.Command == a.Command && other.Index != a.Index
+	})
 }
 
 // firstCommit returns the first write by which a server that has a command commits its index.
@@ -245,10 +253,16 @@ func keptConflict(run []simnet.Event, a figure2.Applied, commit write) []write {
 }
 
 // overcounted returns the last write before a commit by which the leader counts a follower that lacks the command.
+// A leader may count itself before it appends, and a write in an earlier term has no part in the commit.
 func overcounted(f *Failure, a figure2.Applied, commit write) []write {
-	for _, w := range slices.Backward(writes(f.Run, f.Run[commit.at].Node, commit.at, named("match"))) {
+	leader := f.Run[commit.at].Node
+	for _, w := range slices.Backward(writes(f.Run, leader, commit.at, named("match"))) {
+		if termAt(f.Run, leader, w.at) != termAt(f.Run, leader, commit.at) {
+			break
+		}
 		for node := range min(len(w.before.Items), len(w.after.Items), f.Servers) {
-			if reaches(w.before.Items[node], w.after.Items[node], a.Index) && !holds(logAt(f.Run, node, w.at), a.Command) {
+			if node != leader && reaches(w.before.Items[node], w.after.Items[node], a.Index) &&
+				!holds(logAt(f.Run, node, w.at), a.Command) {
 				w.why = fmt.Sprintf(", although s%d does not have command %s", node, a.Command)
 				return []write{w}
 			}

@@ -269,3 +269,46 @@ func TestStoryChecksStoredEntries(t *testing.T) {
 		}
 	}
 }
+
+// Only a write that counts another server in the term of the commit is blamed for it.
+func TestOvercounted(t *testing.T) {
+	for _, c := range []struct {
+		match, term string
+		blamed      int
+	}{{"0 1 0", "1", 1}, {"1 0 0", "1", 0}, {"0 1 0", "2", 0}} {
+		var r recording
+		set := func(term, log, commit, match string) int {
+			at := r.set(0, log, commit, match)
+			r.Run[at].Value = append(r.Run[at].Value.(figure2.Variables), figure2.Variable{Name: "currentTerm", Text: term})
+			return at
+		}
+		r.set(1, "", "0", "0 0 0")
+		set("1", "", "0", "0 0 0")
+		set("1", "", "0", c.match)
+		commit := writes(r.Run, 0, set(c.term, "1:a", "1", c.match), named("commit"))[0]
+		if got := overcounted(&r.Failure, figure2.Applied{Index: 1, Command: "a"}, commit); len(got) != c.blamed {
+			t.Errorf("%v: events %v are blamed", c, positions(got))
+		}
+	}
+}
+
+// s1 installs a snapshot, keeps entry 2 and applies it at index 4. The others have that entry in their snapshots, so
+// the commit is not to blame, and neither is the earlier snapshot of s1.
+func TestCoveredCommandIsNotUncommitted(t *testing.T) {
+	var r recording
+	for i, command := range []string{"a", "b", "c", "d"} {
+		r.add(simnet.Effect, 0, 0, figure2.Proposed{Index: i + 1, Term: 1, Command: command})
+	}
+	r.add(simnet.Effect, 0, 0, figure2.Applied{Index: 2, Command: "b"})
+	r.set(0, "1:d", "4", "0 0 0")
+	r.set(2, "1:d", "4", "0 0 0")
+	r.set(1, "1:a 1:b", "1", "0 0 0")
+	r.add(simnet.Effect, 1, 0, figure2.SnapshotTaken{Index: 1})
+	r.set(1, "1:b", "1", "0 0 0")
+	r.add(simnet.Effect, 1, 0, figure2.SnapshotApplied{Index: 3})
+	r.set(1, "1:b", "4", "0 0 0")
+	r.disagree(4, "d", "b")
+	if got := unsafeWrites(&r.Failure); len(got) > 0 {
+		t.Errorf("event %d is blamed%s", got[0].at, got[0].why)
+	}
+}

@@ -27,6 +27,9 @@ func misplaced(run []simnet.Event, v figure2.Finding) []write {
 		return kept
 	}
 	for _, w := range slices.Backward(writes(run, run[at].Node, at, isEntries)) {
+		if isReplaced(run[w.at:at], run[at].Node) {
+			break
+		}
 		if w.why = revived(run, w); w.why != "" {
 			return []write{w}
 		}
@@ -39,6 +42,14 @@ func misplaced(run []simnet.Event, v figure2.Finding) []write {
 		}
 	}
 	return nil
+}
+
+// isReplaced reports whether a server restarts or applies a snapshot in a run. Either may move its entries.
+func isReplaced(run []simnet.Event, node int) bool {
+	return slices.ContainsFunc(run, func(e simnet.Event) bool {
+		_, applies := e.Value.(figure2.SnapshotApplied)
+		return e.Node == node && (applies || e.Kind == simnet.Started)
+	})
 }
 
 // keptCovered returns the last write that raises the index of a server's snapshot beyond the command which the server

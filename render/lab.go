@@ -243,8 +243,9 @@ func (p *printer) labLimits(l Lab) {
 		return
 	}
 	if r.Calm && !r.Leads && len(r.Unread) == 0 {
-		p.Entry("note", "no leader was elected: in a run without faults, no server sent AppendEntries "+
-			"within 20 election timeouts")
+		p.Entry("note", "no leader was seen: in a run without faults, no AppendEntries was recognized "+
+			"within 20 election timeouts; if yours has another name, use --field to name its PrevLogIndex, "+
+			"PrevLogTerm and Entries")
 	}
 	p.labBusy(r.Busy)
 	for _, gap := range r.Unobserved {
