@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"math"
 	"math/big"
@@ -80,10 +81,27 @@ func isPorcupine(v any) bool {
 	return r.has("input") && r.has("call", "return") || number(r["call"]) != nil && r.has("output", "return")
 }
 
+// isOneList reports whether a text is one JSON array, or a sequence of JSON objects. A skipped or truncated operation
+// may be the write that explains a read, and two arrays may come from two tests.
+func isOneList(text string) bool {
+	d := json.NewDecoder(strings.NewReader(text))
+	for values, arrays := 1, false; ; values++ {
+		var v json.RawMessage
+		if err := d.Decode(&v); err != nil {
+			return errors.Is(err, io.EOF)
+		}
+		if arrays = arrays || v[0] == '['; arrays && values > 1 {
+			return false
+		}
+	}
+}
+
 // reply is what the Output of a porcupine.Operation says besides its value.
 type reply struct {
 	null     bool // the Output is null
 	boxed    bool // it is an object
+	bare     bool // that object has no fields
+	saysOK   bool // its Err is a word for success, such as OK
 	fails    bool // it has a field for failures, which may be empty
 	found    bool // its Found is true
 	missed   bool // its Err names a missing key
@@ -122,6 +140,8 @@ func porcupineEvents(v any, n, line int) ([]event, error) {
 			return nil, fmt.Errorf(text, response.F)
 		}
 		response.Type, response.time, response.reply.maybe = "info", call.time, false
+	case end.Sign() == 0 && call.time.Sign() >= 0:
+		return nil, errors.New("the operation's Return is 0; omit it if the operation did not return")
 	case end.Cmp(call.time) < 0:
 		return nil, fmt.Errorf("the operation's Return (%v) precedes its Call (%v)", finish, start)
 	}
@@ -165,6 +185,9 @@ func (e *event) readInput(in record) error {
 	if e.F == "" {
 		return errors.New(`unsupported Input; rewrite it so that Op is a name, such as "put"`)
 	}
+	if e.Value == nil && slices.Contains([]string{"add", "remove", "enqueue"}, e.F) {
+		return fmt.Errorf("the %s has no Value in its Input; write the element or the amount there", e.F)
+	}
 	if recordOf(e.Value).has("value", "val") {
 		return errors.New("the Value of the Input is an object like an Output; rewrite it as a string or a number")
 	}
@@ -178,6 +201,7 @@ func (e *event) readInput(in record) error {
 func (e *event) readOutput(call *event, output any) error {
 	out := recordOf(output)
 	e.reply.null, e.reply.boxed = output == nil, out != nil
+	e.reply.bare = out != nil && len(out) == 0
 	if text, _ := output.(string); errorName.MatchString(text) {
 		out = record{"err": text}
 	} else if out == nil {
@@ -245,6 +269,7 @@ func (e *event) readFailure(call *event, failure any) error {
 	text, _ := failure.(string)
 	switch missing := missingKey.MatchString(text); {
 	case isSuccess(failure):
+		e.reply.saysOK = text != ""
 	case missing && readNames[e.F]:
 		e.reply.absent, e.reply.missed = true, true
 	case missing && e.F == "put" && e.versioned: // it has only observed that there is no value

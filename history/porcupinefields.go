@@ -2,20 +2,19 @@ package history
 
 import (
 	"cmp"
-	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"iter"
-	"regexp"
 	"slices"
-	"strings"
 )
 
 // reviewWhole compares Porcupine's operations with one another. It rejects a file whose meaning is not certain, and
 // marks the responses that may stand for timeouts.
 func reviewWhole(events []event) (notes []string, err error) {
 	for _, review := range []func([]event) error{
-		reviewVersions, reviewUpdates, reviewReads, reviewOmittedFound, reviewSentinels, reviewEmpty, reviewBytes,
+		reviewVersions, reviewSuccess, reviewUpdates, reviewReads,
+		reviewOmittedFound, reviewSentinels, reviewEmpty, reviewBytes,
 	} {
 		if err := review(events); err != nil {
 			return nil, err
@@ -123,12 +122,37 @@ func reviewUpdates(events []event) error {
 	return nil
 }
 
-// reviewReads finds a read whose result seems to be in its Input.
+// reviewSuccess finds an empty Err where success is OK. It is the reply that a failed RPC leaves behind.
+func reviewSuccess(events []event) error {
+	saysOK := map[string]bool{}
+	for _, e := range answers(events) {
+		saysOK[e.F] = saysOK[e.F] || e.reply.saysOK
+	}
+	for _, e := range answers(events) {
+		if saysOK[e.F] && !e.reply.saysOK && !e.reply.missed {
+			return fmt.Errorf(`line %d: the %s has an empty Err, unlike others; write "OK" or "timeout"`, e.line, e.F)
+		}
+	}
+	return nil
+}
+
+// reviewReads finds reads whose results are not in their Output.
 func reviewReads(events []event) error {
+	reads, bare := 0, 0
 	for call, e := range answers(events) {
-		if observes(e.F) && !e.versioned && !isZero(call.Value) && (e.Value == true || e.reply.empty) {
+		if !observes(e.F) {
+			continue
+		}
+		if !e.versioned && !isZero(call.Value) && (e.Value == true || e.reply.empty || isSuccess(e.Value)) {
 			return fmt.Errorf("line %d: the %s has a Value in its Input; write the result in its Output", e.line, e.F)
 		}
+		reads++
+		if e.reply.bare {
+			bare++
+		}
+	}
+	if reads > 0 && bare == reads {
+		return errors.New("the Output of every read is empty; export its fields, since json.Marshal omits the others")
 	}
 	return nil
 }
@@ -148,63 +172,6 @@ func reviewOmittedFound(events []event) error {
 		e.Value, e.reply.absent = nil, true
 	}
 	return nil
-}
-
-var sentinel = regexp.MustCompile(`(?i)^(0|-1|false)$|time.?d?.?out|deadline|error|^"err\b|fail|unknown|unavailable|` +
-	`not.?(found|leader)|^"(\W|\\u00..)*(nil|null|none|missing|empty|absent)(\W|\\u00..)*"$`)
-
-// reviewSentinels finds a read of what looks like an error or a mark for a missing value, such as "timeout" or -1,
-// unless that value was written. Where values are removed, 0 needs Found even then.
-func reviewSentinels(events []event) error {
-	known := map[string]bool{}
-	removes, sums := false, false
-	for k := range events {
-		if e := &events[k]; e.whole && e.Type == "invoke" {
-			value := encode(written(e))
-			known[string(value)] = true
-			removes = removes || e.F == "delete" || e.F == "dequeue"
-			sums = sums || e.F == "add" || e.F == "append" && sentinel.Match(value)
-		}
-	}
-	known["0"] = true
-	for _, e := range answers(events) {
-		if !observes(e.F) || sums || e.reply.found {
-			continue
-		}
-		value := encode(e.Value)
-		if !sentinel.Match(value) || known[string(value)] && (!removes || !isPlaceholder(e.Value)) {
-			continue
-		}
-		const text = `line %d: the %s returns %.60s, which may not be a value; ` +
-			`write "Found": false for a missing value, and an error in Err`
-		return fmt.Errorf(text, e.line, e.F, value)
-	}
-	return nil
-}
-
-// reviewBytes finds appends to values in base64, which is how Go writes a []byte. Padded texts cannot be joined.
-func reviewBytes(events []event) error {
-	var appended *event
-	padded := false
-	for k := range events {
-		e := &events[k]
-		text, isText := written(e).(string)
-		if !e.whole || e.Type != "invoke" || !isText {
-			continue
-		}
-		if _, err := base64.StdEncoding.Strict().DecodeString(text); err != nil {
-			return nil // the values are not base64
-		}
-		padded = padded || strings.HasSuffix(text, "=")
-		if e.F == "append" {
-			appended = cmp.Or(appended, e)
-		}
-	}
-	if appended == nil || !padded {
-		return nil
-	}
-	const text = "line %d: the append seems to have a []byte in base64; record all values as strings, or in hexadecimal"
-	return fmt.Errorf(text, appended.line)
 }
 
 // overwrites reports whether an operation replaces the value of a register.

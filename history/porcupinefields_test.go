@@ -43,7 +43,7 @@ func TestPorcupineVerdicts(t *testing.T) {
 
 		// An empty result is evidence only where errors are recorded in another way.
 		{inTurns(inPut, `{}`, inGet, `""`), "unknown"},
-		{inTurns(inPut, `{}`, inGet, `{}`), "unknown"},
+		{inTurns(inPut, `{}`, inGet, `"a"`, inGet, `{}`), "unknown"},
 		{inTurns(inPut, `{}`, inGet, outMissing), "unknown"},
 		{inTurns(inPut, `{}`, inGet, `{"Value":"a","Err":""}`, inGet, `null`), "unknown"},
 		{inTurns(inPut, `{}`, inGet, `""`, inGet, `"b"`), "violated"},
@@ -64,6 +64,7 @@ func TestPorcupineVerdicts(t *testing.T) {
 }
 
 func TestPorcupineFormsThatAreRejected(t *testing.T) {
+	const oneList = "expected Porcupine's operations of one test"
 	const dequeue, finds, misses = `{"Op":"dequeue"}`, "the get finds its key with an empty value", "the get misses a key"
 	expectOutcomes(t, Linearizable, [][2]string{
 		{inTurns(inPut, `{"Ok":false}`), `line 1: unsupported field "ok" in the Output of the put`},
@@ -99,8 +100,26 @@ func TestPorcupineFormsThatAreRejected(t *testing.T) {
 		{inTurns(inPut, `{}`, inGet, outA, inPutNone, `{}`, inGet, `{}`), "line 4: " + misses},
 		{inTurns(inPut, `{"Err":"ErrVersion"}`), "line 1: the put has no Version in its Input"},
 		{inTurns(`{"Op":"write","Key":"x","Version":1}`, `{}`), "the operations have a Version, unlike specification kv"},
-		{inTurns(inPut, `{}`) + done("read", "nil", "1"), "line 2: an event among Porcupine's operations"},
+		{inTurns(inPut, `{}`, inGet, `{}`), "the Output of every read is empty"},
+		{inTurns(inPut, `{"Err":"OK"}`, inPut, `{"Err":""}`), "line 2: the put has an empty Err"},
+		{inTurns(inPut, `{}`, inGet, `"connection refused"`), `line 2: the get returns "connection refused", which`},
+		{inTurns(inFive, `{}`, inGet, `"5"`), `line 2: the get returns "5", which may not`},
+		{inTurns(`{"Op":"get","Value":"a"}`, `"ok"`), "line 1: the get has a Value in its Input"},
+		{inTurns(`{"Op":"add","Key":"a"}`, `null`), "line 1: the add has no Value"},
+		{`{"Input":` + inPut + `,"Call":0,"Return":0}`, "line 1: the operation's Return is 0"},
+		{inTurns(inPut, `{}`) + "// " + inTurns(inGet, `"b"`), oneList},
+		{inTurns(inPut, `{}`) + "# " + inTurns(inGet, `"b"`), oneList},
+		{inTurns(inPut, `{}`) + `{"Input":`, oneList},
+		{strings.Repeat("["+inTurns(inPut, `{}`)+"]", 2), oneList},
+		{inTurns(inPut, `{}`) + `{"process":0,"type":"invoke","f":"read"}`, "line 2: an event among Porcupine's"},
 	})
+}
+
+func TestCommentedEventIsSkipped(t *testing.T) {
+	const event = `{"process":0,"type":"%s","f":"%s","value":%d}` + "\n"
+	text := fmt.Sprintf(event+event+"// "+event+"// "+event, "invoke", "write", 1, "ok", "write", 1,
+		"invoke", "read", 0, "ok", "read", 2)
+	expectOutcomes(t, Linearizable, [][2]string{{text, "holds; skipped lines that are not events: 2"}})
 }
 
 func TestPorcupineTimes(t *testing.T) {
@@ -129,7 +148,7 @@ func TestPorcupineTimes(t *testing.T) {
 func TestPorcupineOperationsAreNotSkipped(t *testing.T) {
 	const get = `{"Input":` + inGet + `,"Output":"a","Call":5,"Return":6}`
 	expectOutcomes(t, Linearizable, [][2]string{
-		{"kv_test.go:40: " + inTurns(inPut, `{}`, inGet, `"a"`), "holds"},
+		{"kv_test.go:40: " + inTurns(inPut, `{}`, inGet, `"a"`), "expected Porcupine's operations of one test"},
 		{`{"Input":` + inPut + `,"Output":{},"Return":1}` + get, "line 1: invalid Call or Return"},
 		{`{"Input":` + inPut + `,"Output":{},"Call":null,"Return":1}` + get, "line 1: invalid Call or Return"},
 		{inTurns(inPut, `{}`) + `{"Output":"b","Call":5,"Return":6}`, "line 2: unsupported Input"},
@@ -180,7 +199,8 @@ func TestPorcupineAgreesUnderBothReadings(t *testing.T) {
 	random, seen := rand.New(rand.NewPCG(1, 2)), map[string]bool{}
 	for range 500 {
 		operations := make([]porcupine.Operation, 5)
-		for k := range operations {
+		operations[4] = porcupine.Operation{Input: input{"put", "a"}, Call: 10, Return: 13}
+		for k := range operations[:4] {
 			call, value := random.Int64N(20), []string{"", "a", "b"}[random.IntN(3)]
 			operations[k] = porcupine.Operation{Input: input{Op: "get"}, Output: value, Call: call, Return: call + 3}
 			if value != "" && random.IntN(2) == 0 {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"math/big"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/input"
@@ -169,7 +170,8 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 			}
 		} else {
 			var here string
-			if here, after, _ = strings.Cut(rest, "\n"); here[0] != ';' { // not a comment
+			here, after, _ = strings.Cut(rest, "\n")
+			if here[0] != ';' && !strings.HasPrefix(here, "//") { // not a comment
 				v, prefix, err = onlyMapWithin(here)
 			}
 			if errors.As(err, new(brokenEvent)) && isTruncated(rest) {
@@ -197,6 +199,10 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 		}
 		line += strings.Count(rest[:len(rest)-len(after)], "\n")
 		rest = after
+	}
+	if slices.ContainsFunc(events, func(e event) bool { return e.whole }) && (others > 0 || !isOneList(text)) {
+		return nil, nil, errors.New("expected Porcupine's operations of one test as a complete JSON array, or one " +
+			"object per line, without comments or other text")
 	}
 	if others > 0 {
 		notes = append(notes, fmt.Sprintf("skipped lines that are not events: %d", others))
