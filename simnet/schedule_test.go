@@ -384,3 +384,28 @@ func TestYieldsFindALostUpdate(t *testing.T) {
 		t.Errorf("lost an update in %d runs without yields and %d with them", without, with)
 	}
 }
+
+func TestAWokenGoroutineCanOvertakeACrowd(t *testing.T) {
+	const crowd = 200
+	var places []int32
+	for seed := range uint64(40) {
+		Seeded(t, seed, func(*testing.T) {
+			var passed atomic.Int32
+			gate, first := make(chan struct{}), make(chan struct{})
+			for range crowd {
+				go func() {
+					if <-gate; passed.Add(1) == 1 {
+						close(first)
+					}
+				}()
+			}
+			time.AfterFunc(time.Second, func() { close(gate) })
+			<-first
+			places = append(places, passed.Load())
+			time.Sleep(time.Second)
+		})
+	}
+	if slices.Min(places) > 10 || slices.Max(places) < crowd-10 {
+		t.Errorf("it ran after %v of %d others; expected both early and late turns", places, crowd)
+	}
+}
