@@ -7,6 +7,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
@@ -43,6 +44,9 @@ func foldRepeats(all []Line) (folded []Line) {
 	}
 	for i, l := range all {
 		same := indexes[keys[i]]
+		if l.rank == effect {
+			l.shape = nodeName(l.Node) + number.ReplaceAllString(l.Text, "0")
+		}
 		if l.first = l.At; len(same) > 1 {
 			if i != same[len(same)-1] {
 				continue
@@ -73,23 +77,35 @@ func idleNodes(r *Run, folded []Line) map[int]time.Duration {
 }
 
 // aroundProgress selects the faults, the last effects of each node up to the time at which the last idle node has made
-// progress, what idle nodes have repeated since, and the last lines that they have logged.
+// progress, what idle nodes have repeated since, and the last lines that they have logged. So that routine lines do not
+// displace a rare one, it adds the last effect of each shape, and the last complaints: those of idle nodes, and those
+// that other nodes repeat after that time.
 func aroundProgress(folded []Line, idle map[int]time.Duration) (lines []Line) {
 	end := slices.Max(slices.Collect(maps.Values(idle)))
-	shown := map[[2]int]int{}
+	shown, shapes := map[quota]int{}, map[string]bool{}
+	fits := func(q quota, room int) bool {
+		shown[q]++
+		return shown[q] <= room
+	}
 	for _, l := range slices.Backward(folded) {
 		_, isIdle := idle[l.Node]
-		group, room := [2]int{int(l.rank), l.Node}, 0
+		room, keep := keptPerNode/2, false
+		if isIdle {
+			room = keptPerNode
+		}
 		switch {
 		case l.rank == fault:
-			group[1], room = 0, kept[fault]
-		case isIdle && (l.rank == effect || l.Kind == simnet.Logged):
-			room = keptPerNode
-		case l.rank == effect && l.At <= end:
-			room = keptPerNode / 2
+			keep = fits(quota{"faults", simnet.NoNode}, kept[fault])
+		case l.rank == effect && (isIdle || l.At <= end):
+			rare := !shapes[l.shape] && fits(quota{"shapes", l.Node}, room)
+			shapes[l.shape] = true
+			keep = fits(quota{"effects", l.Node}, room) || rare
+		case l.Kind == simnet.Logged && complaint.MatchString(l.Text):
+			keep = (isIdle || l.At > end && l.first < l.At) && fits(quota{"complaints", l.Node}, room/2)
+		case l.Kind == simnet.Logged:
+			keep = isIdle && fits(quota{"logs", l.Node}, room)
 		}
-		if shown[group] < room {
-			shown[group]++
+		if keep {
 			lines = append(lines, l)
 		}
 	}
@@ -97,8 +113,28 @@ func aroundProgress(folded []Line, idle map[int]time.Duration) (lines []Line) {
 	return lines
 }
 
-// blockedSince returns the goroutines of idle nodes that have been blocked for long, first those that blocked nearest
-// to their node's last progress. It omits those that a crash has left behind.
+// A quota names lines of a node that compete for the room in a story.
+type quota struct {
+	what string
+	node int
+}
+
+// complaint matches a logged line that reports trouble.
+var complaint = regexp.MustCompile(`(?i)\b(?:warn|err(?:or)?\b|fail|reject)`)
+
+// ordinariness is low for the state of a goroutine that is unlikely to be just waiting for work.
+func ordinariness(state string) int {
+	switch {
+	case strings.HasPrefix(state, "chan send"), strings.HasSuffix(state, "Lock"):
+		return 0
+	case strings.HasPrefix(state, "chan receive"), strings.HasPrefix(state, "sync.WaitGroup"):
+		return 1
+	}
+	return 2
+}
+
+// blockedSince returns the goroutines of idle nodes that have been blocked for long: first those in the least ordinary
+// states, and of these the nearest to their node's last progress. It omits those that a crash has left behind.
 func (t *Target) blockedSince(r *Run, idle map[int]time.Duration) []Goroutine {
 	started := map[string]time.Duration{}
 	for _, e := range r.Events {
@@ -116,7 +152,8 @@ func (t *Target) blockedSince(r *Run, idle map[int]time.Duration) []Goroutine {
 		return !isIdle || g.Waited < idleTime || since(g) <= started[g.Node] || isStopped(g)
 	})
 	slices.SortStableFunc(all, func(a, b testproc.Goroutine) int {
-		return cmp.Compare((since(a) - progress[a.Node]).Abs(), (since(b) - progress[b.Node]).Abs())
+		return cmp.Or(cmp.Compare(ordinariness(a.State), ordinariness(b.State)),
+			cmp.Compare((since(a)-progress[a.Node]).Abs(), (since(b)-progress[b.Node]).Abs()))
 	})
 	var blocked []Goroutine
 	for _, g := range all {

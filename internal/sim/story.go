@@ -24,6 +24,7 @@ type Line struct {
 	message    string // its name
 	rank       rank
 	first      time.Duration // when it first happened; see foldRepeats
+	shape      string        // of an effect: its node, and its text without the numbers
 }
 
 // rank says how much of its kind a story keeps.

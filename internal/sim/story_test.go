@@ -3,9 +3,11 @@ package sim
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -53,11 +55,7 @@ func TestRequestsDoNotDisplaceTheLastProgress(t *testing.T) {
 
 // The other nodes go on, and the idle one repeats itself, so none of the last events is the cause.
 func TestStoryOfAnIdleNode(t *testing.T) {
-	r := &Run{
-		Problem: &Problem{Kind: Assertion, Message: "no progress"}, Simulated: 100 * time.Second,
-		Plan:   simnet.Plan{Nodes: 2, Length: 10 * time.Second},
-		Events: []simnet.Event{{Kind: simnet.Effect, Text: "breaks"}},
-	}
+	r := stuckRun(simnet.Event{Kind: simnet.Effect, Text: "breaks"})
 	for i := 1; i <= 100; i++ {
 		at := time.Duration(i) * time.Second
 		r.Events = append(r.Events, simnet.Event{At: at, Kind: simnet.Effect, Text: "retries"},
@@ -70,6 +68,61 @@ func TestStoryOfAnIdleNode(t *testing.T) {
 	want := []string{"s0 breaks", "s0 retries (the last of 100 since 1.000s)", "failure: no progress"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// stuckRun returns a run of two nodes that fails for a lack of progress after 100 seconds.
+func stuckRun(events ...simnet.Event) *Run {
+	return &Run{
+		Problem: &Problem{Kind: Assertion, Message: "no progress"}, Simulated: 100 * time.Second,
+		Plan: simnet.Plan{Nodes: 2, Length: 10 * time.Second}, Events: events,
+	}
+}
+
+func TestRoutineLinesDoNotDisplaceRareOnes(t *testing.T) {
+	r := stuckRun(simnet.Event{Kind: simnet.Effect, Text: "hands over"})
+	add := func(second, node int, kind simnet.Kind, text string) {
+		r.Events = append(r.Events, simnet.Event{At: time.Duration(second) * time.Second, Kind: kind, Node: node, Text: text})
+	}
+	for i := range 50 {
+		add(1, 0, simnet.Effect, fmt.Sprint("appends ", i))
+	}
+	add(2, 1, simnet.Logged, "error: happens once")
+	for second := 3; second <= 100; second++ {
+		add(second, 0, simnet.Logged, "[WARN] term mismatch")
+		add(second, 1, simnet.Logged, "failed to get an entry")
+		add(second, 1, simnet.Logged, "sends a snapshot")
+		add(second, 1, simnet.Effect, fmt.Sprint("appends ", second))
+		for letter := 'a'; letter <= 'z'; letter++ {
+			add(second, 0, simnet.Logged, "step "+string(letter))
+		}
+	}
+	var story strings.Builder
+	new(Target).Story(r).print(&text.Printer{W: &story})
+	for line, want := range map[string]bool{
+		"s0 hands over": true, "s0 appends 49": true, "term mismatch": true, "failed to get": true, "step z": true,
+		"s0 appends 40": false, "happens once": false, "sends a snapshot": false, "step a": false,
+	} {
+		if strings.Contains(story.String(), line) != want {
+			t.Errorf("%q is shown: %v, in\n%s", line, !want, &story)
+		}
+	}
+}
+
+func TestBlockedSendPrecedesLoopsThatWaitForWork(t *testing.T) {
+	r := stuckRun(simnet.Event{At: 5 * time.Second, Kind: simnet.Effect, Text: "appends"})
+	add := func(state string, waited time.Duration, line int) {
+		r.end.Text += fmt.Sprintf("goroutine %d [%s (durable), waited %dns, synctest bubble 1 labels:{\"node\": \"s0\"}]:\n"+
+			"m.f()\n\t/m/a.go:%[1]d +0x1\n\n", line, state, waited)
+	}
+	for line := range maxBlocked {
+		add("select", 95*time.Second, 10+line)
+	}
+	add("chan receive", 96*time.Second, 2)
+	add("chan send", 97*time.Second, 1)
+	got := (&Target{shown: map[string]string{"/m": "."}}).Story(r).Blocked
+	if len(got) != maxBlocked || got[0].Frames[0].Place != "a.go:1" || got[1].Frames[0].Place != "a.go:2" {
+		t.Errorf("got %+v; expected the send and the receive first", got)
 	}
 }
 
