@@ -31,6 +31,7 @@ type Operation struct {
 	versioned   bool        // the Input of that operation has a Version
 	doubtful    bool        // its Output is empty, and may stand for a timeout
 	maybe       int         // the position of its response if that is ErrMaybe, which is no answer; otherwise 0
+	blank       bool        // it observes a Go zero value, which may be the initial one
 	zeroed      bool        // its register starts at 0
 	transaction bool        // it was read as a transaction, even if it has one step
 	part        int         // from 1, its position among the operations that one drain was expanded to; may be shared

@@ -148,6 +148,7 @@ func (p *pairing) respond(e *event, call string, place int) (err error) {
 	if o.transaction && o.Steps == nil && isTransaction(e.Value) { // it was invoked without its accesses
 		o.Steps, err = transactionSteps(e.Value, &p.keys)
 	}
+	o.blank = e.reply.blank
 	if e.reply.maybe {
 		o.maybe, o.answered = e.at, place
 	}

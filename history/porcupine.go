@@ -58,7 +58,20 @@ func isZero(v any) bool {
 
 // isPlaceholder reports whether a result is one that programs write if there is no value.
 func isPlaceholder(v any) bool {
-	return isZero(v) || slices.Contains([]string{"false", "-1", "[]"}, string(encode(v)))
+	return isZero(v) || isBlank(v) || v == json.Number("-1")
+}
+
+// isBlank reports whether a value is the zero value of a Go bool, struct or array, or an empty collection.
+// A list of one element is taken to be a slice.
+func isBlank(v any) bool {
+	isSet := func(part any) bool { return !isZero(part) && !isBlank(part) }
+	switch v := v.(type) {
+	case []any:
+		return len(v) != 1 && !slices.ContainsFunc(v, isSet)
+	case map[string]any:
+		return !slices.ContainsFunc(slices.Collect(maps.Values(v)), isSet)
+	}
+	return v == false
 }
 
 // rejectRest returns an error if a field is left, other than an empty text. It might change the verdict.
@@ -109,6 +122,7 @@ type reply struct {
 	empty    bool // it is what a program that ignores an error would record too
 	doubtful bool // it is empty, and the file does not show that errors are recorded otherwise
 	zeroed   bool // the values of the file are numbers, and nothing marks a missing one
+	blank    bool // the operation observes a blank value, which may be the initial one
 	coded    bool // the Op of the Input is a number
 	maybe    bool // it is the ErrMaybe of a put with a Version
 }
@@ -190,6 +204,9 @@ func (e *event) readInput(in record) error {
 	}
 	if recordOf(e.Value).has("value", "val") {
 		return errors.New("the Value of the Input is an object like an Output; rewrite it as a string or a number")
+	}
+	if pair, _ := e.Value.([]any); e.F == "cas" && len(pair) != 2 {
+		return errors.New("unsupported Input of the cas; rewrite it so that Value is [from, to]")
 	}
 	if version := in.take("version"); version != nil {
 		e.Value, e.versioned = []any{e.Value, version}, true

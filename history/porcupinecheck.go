@@ -20,6 +20,14 @@ func checkRecorded(ctx context.Context, s Specification, operations []Operation,
 	if err != nil || r.Verdict == Unknown {
 		return r, err
 	}
+	at := slices.IndexFunc(operations, func(o Operation) bool { return o.blank })
+	if at >= 0 && r.Verdict == Violated && s.initial == nil && s.builtIn() == "register" {
+		const text = "the history is not %s if registers start at nil, but client %s's %s has a Go zero value; " +
+			"give the initial value with --initial, even if it is nil"
+		r.Verdict, r.Conflict, r.Anomaly = Unknown, nil, nil
+		r.Limit = fmt.Sprintf(text, r.Consistency, operations[at].Client, &operations[at])
+		return r, nil
+	}
 	if o.Timeout > 0 {
 		o.Timeout = max(o.Timeout-time.Since(start), 1)
 	}

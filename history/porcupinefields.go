@@ -25,9 +25,11 @@ func reviewWhole(events []event) (notes []string, err error) {
 		fails[events[k].F] = fails[events[k].F] || events[k].reply.fails && events[k].reply.boxed
 	}
 	zeroed := startsAtZero(events)
+	marked := slices.ContainsFunc(events, func(e event) bool { return e.reply.found })
 	for k := range events {
 		r := &events[k].reply
 		r.zeroed = zeroed
+		r.blank = !marked && events[k].whole && events[k].Type != "invoke" && isBlank(seen(&events[k-1], &events[k]))
 		r.doubtful = r.empty && (!r.boxed || !fails[events[k].F])
 	}
 	if slices.ContainsFunc(events, func(e event) bool { return e.reply.coded && !readNames[e.F] }) {
@@ -59,6 +61,17 @@ func written(call *event) any {
 		return nil
 	}
 	return call.Value
+}
+
+// seen returns the value that an operation has read, or with which it compares.
+func seen(call, response *event) any {
+	if pair, ok := call.Value.([]any); ok && len(pair) == 2 && call.F == "cas" {
+		return pair[0]
+	}
+	if readNames[call.F] && response.Type == "ok" && !call.versioned {
+		return response.Value
+	}
+	return nil
 }
 
 // answers yields the invocation and the response of each of Porcupine's operations that succeeded.

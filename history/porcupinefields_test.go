@@ -63,6 +63,21 @@ func TestPorcupineVerdicts(t *testing.T) {
 	})
 }
 
+func TestPorcupineZeroValues(t *testing.T) {
+	const put, zero = `{"Op":"put","Key":"x","Value":{"A":1}}`, `{"Value":{"A":0},"Err":""}`
+	const putList, swap = `{"Op":"put","Key":"x","Value":[1,2,3]}`, `{"Op":"cas","Value":[false,true]}`
+	expectOutcomes(t, Linearizable, [][2]string{
+		{inTurns(inGet, zero, put, `{}`), "unknown"},
+		{inTurns(inGet, `{"Value":[0,0,0],"Err":""}`, putList, `{}`), "unknown"},
+		{inTurns(swap, `true`), "unknown"},
+		{inTurns(swap, `{"Err":"timeout"}`, `{"Op":"read"}`, `true`), "unknown"},
+		{inTurns(put, `{}`, inDelete, `{}`, inGet, zero), `line 3: the get returns {"A":0}, which may not be a value`},
+		{inTurns(inGet, `{"Value":{"A":0},"Found":false}`, put, `{}`), "holds"},
+		{inTurns(inGet, `{"Value":{"A":0},"Found":true}`, put, `{}`), "violated"},
+		{inTurns(put, `{}`, inGet, `{"Value":{"A":2}}`), "violated"},
+	})
+}
+
 func TestPorcupineFormsThatAreRejected(t *testing.T) {
 	const oneList = "expected Porcupine's operations of one test"
 	const dequeue, finds, misses = `{"Op":"dequeue"}`, "the get finds its key with an empty value", "the get misses a key"
@@ -71,7 +86,7 @@ func TestPorcupineFormsThatAreRejected(t *testing.T) {
 		{inTurns(inGet, `{"Status":0}`), `line 1: unsupported field "status" in the Output of the get`},
 		{inTurns(inDelete, `{"Found":true}`), `line 1: unsupported field "found"`},
 		{inTurns(inPut, `{"Version":3}`), `line 1: unsupported field "version"`},
-		{inTurns(`{"Op":"cas","Old":0,"Value":1}`, `true`), `line 1: unsupported field "old" in Input`},
+		{inTurns(`{"Op":"cas","Old":0,"Value":1}`, `true`), "line 1: unsupported Input of the cas"},
 		{inTurns(inGet, `{"Ok":false}`), `line 1: unsupported field "ok" in the Output of the get; rewrite it as Found`},
 		{inTurns(`{}`, `{}`), "line 1: the Input is empty; export its fields"},
 		{inTurns(`{"Op":3,"Key":"x","Value":"a"}`, `{"Value":""}`), "line 1: unsupported Op 3"},

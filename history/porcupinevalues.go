@@ -55,6 +55,7 @@ func reviewSentinels(events []event) error {
 		value := encode(e.Value)
 		_, isList := e.Value.([]any)
 		unusual := !isList && !isZero(e.Value) && alphabetOf(value)&^usual != 0
+		unusual = unusual || removes && !e.versioned && isBlank(e.Value)
 		if !unusual && !sentinel.Match(value) || known[string(value)] && (!removes || !isPlaceholder(e.Value)) {
 			continue
 		}
