@@ -40,9 +40,9 @@ const batch = 50
 // limits are those of the runs that are drawn.
 var limits = simnet.Limits{Nodes: []int{3, 5}, Length: 8 * time.Second, Crashes: true}
 
-// The search ends early after so many stalls, or so many panics if no run has finished. It goes on before that because
-// a violation is the more important finding.
-const enoughStalls, enoughPanics = 3, 10
+// The search ends early after so many stalls or RPC storms, or so many panics if no run has finished. It goes on before
+// that because a violation is the more important finding.
+const enoughStalls, enoughStorms, enoughPanics = 3, 2, 10
 
 // Explore runs seed after seed until something is violated or the time is over, or it runs all of Options.Seeds.
 func (p *Program) Explore(ctx context.Context, o Options) (*Result, error) {
@@ -64,6 +64,7 @@ type search struct {
 	err              error // the first one; the others follow from the cancellation
 	started          int   // seeds that were given to workers
 	finished, panics int
+	storms           int
 }
 
 func (p *Program) search(ctx context.Context, o Options) (*Result, error) {
@@ -189,6 +190,11 @@ func (s *search) goesOn(err error, t *Trouble) bool {
 		s.result.addTrouble(t)
 		if s.o.Seeds > 0 && !t.Told {
 			s.result.Runs++
+		}
+		if strings.HasPrefix(t.Text, task.StormMark) {
+			if s.storms++; s.storms < enoughStorms {
+				return true
+			}
 		}
 		if s.o.Seeds > 0 && !t.stuck || t.isPanic() && (s.finished > 0 || s.panics < enoughPanics) {
 			return true

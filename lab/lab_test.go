@@ -177,7 +177,8 @@ func TestMistakes(t *testing.T) {
 	for _, mistake := range mistakes {
 		name := filepath.Base(mistake)
 		t.Run(name, func(t *testing.T) {
-			if os.Getenv("MCHECK_FULL") == "" && name != "double-vote.diff" {
+			// With match-index, an RPC storm comes before the violation.
+			if os.Getenv("MCHECK_FULL") == "" && name != "double-vote.diff" && name != "match-index.diff" {
 				t.Skip("takes some seconds; MCHECK_FULL=1 runs it")
 			}
 			diff, err := os.ReadFile(mistake)
