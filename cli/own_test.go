@@ -86,6 +86,7 @@ func TestOwnModel(t *testing.T) {
 			entry(stuck("Fine")), "--bug stuck", statusDeadlock,
 			"bug stuck is declared to violate Fine, but this violation was found first",
 		},
+		"a bug names a deadlock": {entry(stuck("deadlock")), "--bug stuck", statusFailed, "leave Violates empty"},
 		"a bug is misspelt": {
 			entry([]catalog.Bug{{Name: "stuk", Violates: "Fine"}}), "--bug stuk", statusHolds,
 			"check that the model tests for this bug name",
