@@ -3,6 +3,7 @@
 package simnet
 
 import (
+	"cmp"
 	"os"
 	"testing"
 	"time"
@@ -43,7 +44,7 @@ func init() {
 		return func(t *testing.T) { serveOrdinary(t, task, s, f) }
 	}
 	if bubbleID() != 0 { // the whole process is simulated
-		if date := assigned().Confirm; !date.IsZero() {
+		if date := cmp.Or(assigned().Confirm, assigned().Date); !date.IsZero() {
 			time.Sleep(time.Until(date))
 		}
 		current.Store(&scheduler{sites: map[*site]*visits{}})
