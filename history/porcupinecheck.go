@@ -13,7 +13,7 @@ import (
 func checkRecorded(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
 	zeroed := func(o Operation) bool { return o.zeroed }
 	if s.initial == nil && s.builtIn() == "register" && slices.ContainsFunc(operations, zeroed) {
-		s.initial = new(literalOf([]byte("0")))
+		return checkFromZero(ctx, s, operations, o)
 	}
 	start := time.Now()
 	r, err := checkHistory(ctx, s, operations, o, true)
@@ -35,6 +35,31 @@ func checkRecorded(ctx context.Context, s Specification, operations []Operation,
 		return confirmMaybe(ctx, s, operations, o, r)
 	}
 	return confirm(ctx, s, operations, o, r)
+}
+
+// checkFromZero checks registers that are taken to start at 0. They may start without a value instead, which could
+// explain a refused cas. If the violation depends on the difference, the verdict is Unknown.
+func checkFromZero(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
+	start := time.Now()
+	s.initial = new(literalOf([]byte("0")))
+	r, err := checkRecorded(ctx, s, operations, o)
+	isRefused := func(o Operation) bool { return o.Refused }
+	if err != nil || r.Verdict != Violated || !slices.ContainsFunc(operations, isRefused) {
+		return r, err
+	}
+	if o.Timeout > 0 {
+		o.Timeout = max(o.Timeout-time.Since(start), 1)
+	}
+	s.initial = new(literalOf([]byte("null")))
+	fromNil, err := checkRecorded(ctx, s, operations, o)
+	if err != nil {
+		return nil, err
+	}
+	if fromNil.Verdict != Violated {
+		const text = "the history is not %s if registers start at 0; give the initial value with --initial, even if it is nil"
+		r.Verdict, r.Conflict, r.Anomaly, r.Limit = Unknown, nil, nil, fmt.Sprintf(text, r.Consistency)
+	}
+	return r, nil
 }
 
 // confirmMaybe checks a linearizable history again with ErrMaybe as MIT's lab has it: the put was applied or

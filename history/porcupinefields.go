@@ -14,7 +14,7 @@ import (
 func reviewWhole(events []event) (notes []string, err error) {
 	for _, review := range []func([]event) error{
 		reviewVersions, reviewSuccess, reviewUpdates, reviewReads,
-		reviewOmittedFound, reviewSentinels, reviewEmpty, reviewBytes,
+		reviewOmittedFound, reviewSentinels, reviewEmpty, reviewCompared, reviewBytes,
 	} {
 		if err := review(events); err != nil {
 			return nil, err
@@ -41,15 +41,38 @@ func reviewWhole(events []event) (notes []string, err error) {
 // startsAtZero reports whether the registers are Go numbers, which start at 0 and cannot be missing.
 func startsAtZero(events []event) (numbers bool) {
 	for call, e := range answers(events) {
-		if observes(e.F) && (e.Value == nil || e.reply.found) {
-			return false
-		}
 		for _, v := range []any{written(call), e.Value} {
 			_, isNumber := v.(json.Number)
 			numbers = numbers || isNumber
 		}
 	}
-	return numbers
+	return numbers && !marksMissing(events)
+}
+
+// marksMissing reports whether a read or a cas shows that a missing value is not written as a zero value.
+func marksMissing(events []event) bool {
+	for _, e := range answers(events) {
+		if observes(e.F) && (e.Value == nil || e.reply.found) {
+			return true
+		}
+	}
+	for _, from := range comparisons(events) {
+		if from == nil {
+			return true
+		}
+	}
+	return false
+}
+
+// comparisons yields the invocation of each cas among Porcupine's operations, and the value that it expects.
+func comparisons(events []event) iter.Seq2[*event, any] {
+	return func(yield func(call *event, from any) bool) {
+		for k := range events {
+			if e := &events[k]; e.whole && e.Type == "invoke" && e.F == "cas" && !yield(e, seen(e, e)) {
+				return
+			}
+		}
+	}
 }
 
 // written returns the value that an invocation writes.

@@ -78,6 +78,25 @@ func TestPorcupineZeroValues(t *testing.T) {
 	})
 }
 
+func TestPorcupineCASOfMissingValue(t *testing.T) {
+	const create, fromEmpty = `{"Op":"cas","Key":"x","Value":[null,1]}`, `{"Op":"cas","Key":"x","Value":["","a"]}`
+	const no, deleted = `{"Swapped":false,"Err":""}`, "line 3: the cas expects 0, which may stand for a deleted value"
+	expectOutcomes(t, Linearizable, [][2]string{
+		{inTurns(create, `true`, create, no, inGet, `1`), "holds"},
+		{inTurns(create, no, inFive, `{}`), "violated"},
+		{inTurns(create, `{"Err":"timeout"}`, inGet, `1`), "holds"},
+		{inTurns(inFive, `{}`, inDelete, `{}`, create, `true`), "holds"},
+		{inTurns(inCAS, no, inFive, `{}`, inGet, `5`), "unknown"},
+		{inTurns(inGet, `{"Value":0,"Err":""}`, inCAS, no), "violated"},
+		{inTurns(inFive, `{}`, inDelete, `{}`, inCAS, `true`), deleted},
+		{inTurns(inFive, `{}`, inDelete, `{}`, inCAS, no), deleted},
+		{inTurns(inFive, `{}`, inDelete, `{}`, inCAS, no, inGet, `{"Found":false}`), "holds"},
+		{inTurns(inPut, `{}`, inDelete, `{}`, fromEmpty, `true`, inGet, `"a"`), "holds"},
+		{inTurns(fromEmpty, no, inGet, outMissing), `line 1: the cas expects ""`},
+		{inTurns(fromEmpty, `true`, inGet, outA), `line 1: the cas expects ""`},
+	})
+}
+
 func TestPorcupineFormsThatAreRejected(t *testing.T) {
 	const oneList = "expected Porcupine's operations of one test"
 	const dequeue, finds, misses = `{"Op":"dequeue"}`, "the get finds its key with an empty value", "the get misses a key"

@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -62,6 +63,28 @@ func reviewSentinels(events []event) error {
 		const text = `line %d: the %s returns %.60s, which may not be a value; ` +
 			`write "Found": false for a missing value, and an error in Err`
 		return fmt.Errorf(text, e.line, e.F, value)
+	}
+	return nil
+}
+
+// reviewCompared finds a cas that expects a zero value, if the file does not show whether a missing key has that value.
+func reviewCompared(events []event) error {
+	marked := marksMissing(events)
+	removes := slices.ContainsFunc(events, func(e event) bool { return e.F == "delete" })
+	distinct := slices.ContainsFunc(events, func(e event) bool {
+		return readNames[e.F] && (e.reply.found || e.reply.absent)
+	})
+	for call, from := range comparisons(events) {
+		if from == "" && distinct {
+			const text = `line %d: the cas expects "", but a register does not tell empty from missing; ` +
+				`write null for a missing value, and record empty values as "empty"`
+			return fmt.Errorf(text, call.line)
+		}
+		if from != "" && removes && !marked && (isZero(from) || isBlank(from)) {
+			const text = `line %d: the cas expects %.60s, which may stand for a deleted value; ` +
+				`write null for a missing value, and Found in the Output of each read`
+			return fmt.Errorf(text, call.line, encode(from))
+		}
 	}
 	return nil
 }
