@@ -66,12 +66,12 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 	} else if at := exited.FindStringSubmatchIndex(output); at != nil {
 		t.Text = output[at[2]:at[3]]
 		t.exits = !strings.HasPrefix(t.Text, task.StormMark) && !strings.HasPrefix(t.Text, task.BudgetMark)
-		if before := strings.TrimSpace(output[:at[0]]); before != "" && !strings.Contains(t.Text, ": ") {
-			t.Text += fmt.Sprintf(" after printing %.200q", testproc.LastLine(before))
+		if !strings.Contains(t.Text, ": ") {
+			t.Text += afterPrinting(output[:at[0]])
 		}
 		output = output[at[1]:]
-	} else if last := strings.TrimSpace(output); last != "" {
-		t.Text += fmt.Sprintf(" after printing %.200q", testproc.LastLine(last))
+	} else {
+		t.Text += afterPrinting(output)
 	}
 	if !strings.HasPrefix(t.Text, "data race") { // whose report has two goroutines
 		begin := max(strings.Index(output, "\ngoroutine "), 0)
@@ -97,6 +97,19 @@ func (p *Program) trouble(output string, stuck bool) *Trouble {
 	}
 	t.Quotes = p.quote(what, places(t.Where))
 	return t
+}
+
+// ourPlace matches a place in a file that mcheck has added, whether its path is absolute or relative.
+var ourPlace = regexp.MustCompile(`(^|[\s/])(` + regexp.QuoteMeta(directory) + `/|labrpc/|mcheck_)\S*\.go:\d`)
+
+// afterPrinting returns a clause that quotes the last line of output. It returns "" if there is none, or if the line
+// names one of our files, as the end of a stack that a library has printed does.
+func afterPrinting(output string) string {
+	line := testproc.LastLine(strings.TrimSpace(output))
+	if line == "" || ourPlace.MatchString(line) {
+		return ""
+	}
+	return fmt.Sprintf(" after printing %.200q", line)
 }
 
 // spinning returns the traceback of the first goroutine of a dump that runs the student's code, or else is ready to.

@@ -3,6 +3,8 @@ package lab
 import (
 	"strings"
 	"testing"
+
+	"github.com/mcheck/mcheck/lab/task"
 )
 
 // A loop that never blocks is found among the goroutines that the runtime prints.
@@ -53,5 +55,22 @@ func TestStuckInOurCode(t *testing.T) {
 func TestStuckWithoutALoop(t *testing.T) {
 	if got := (&Program{module: "/m"}).trouble("SIGQUIT: quit\n", true); !strings.Contains(got.Text, "possible causes") {
 		t.Errorf("no goroutine runs, but the cause is %q", got.Text)
+	}
+}
+
+// The last line before an exit is quoted unless it names a file of ours.
+func TestExitNamesNoFileOfOurs(t *testing.T) {
+	for line, quoted := range map[string]bool{
+		"raft.go:12: bad term": true,
+		"../" + directory + "/simnet/goroutine.go:40 simnet.(*Node).Go.func1 { f() }": false,
+		"\t/m/labrpc/server.go:80 +0x1d":                                              false,
+		"mcheck_test.go:7 raft.TestMain ???":                                          false,
+	} {
+		for _, exit := range []string{"", task.ExitMark + "os.Exit was called\n"} {
+			got := (&Program{module: "/m"}).trouble("POTENTIAL DEADLOCK:\n"+line+"\n\n"+exit, false).Text
+			if strings.Contains(got, ".go:") != quoted {
+				t.Errorf("after %q the finding is %q", line, got)
+			}
+		}
 	}
 }
