@@ -164,9 +164,9 @@ func (q AppendEntries) last() position {
 	return position{q.PrevLogIndex, q.PrevLogTerm}
 }
 
-// hearsSnapshot: what a snapshot covers is committed.
+// hearsSnapshot: what a snapshot covers is committed. The server may also keep entries that come with it.
 func (s *server) hearsSnapshot(q InstallSnapshot) {
-	s.covered = max(s.covered, q.LastIncludedIndex)
+	s.covered = max(s.covered, q.LastIncludedIndex+q.Entries)
 	s.told = max(s.told, q.LastIncludedIndex)
 	s.known = max(s.known, q.LastIncludedIndex)
 }

@@ -52,3 +52,22 @@ func TestVoteForFormerLeader(t *testing.T) {
 		}
 	}
 }
+
+// A server that deletes an entry is not blamed if another applies a command at the wrong index.
+func TestDeletionMisplacesNothing(t *testing.T) {
+	for command, want := range map[string]int{"a": 0, "of another leader": 1} {
+		var r run
+		r.elect(1)
+		r.effect(0, Proposed{Index: 1, Term: 1, Command: "a"})
+		r.effect(0, Proposed{Index: 2, Term: 1, Command: "b"})
+		r.entries(0, 1, 1, none, 2, 0)
+		r.entries(0, 2, 1, none, 2, 2)
+		r.effect(0, Applied{Index: 1, Command: "a"})
+		r.effect(0, Applied{Index: 2, Command: "b"})
+		r.call(0, 1, entries(1, position{2, 1}, 1, 2), AppendEntriesReply{Term: 1})
+		r.effect(2, Applied{Index: 2, Command: command})
+		if v := Judge(3, r.events); len(v.Violations) != 1 || len(v.Departures) != want {
+			t.Errorf("command %s: expected %d deviations, got %+v", command, want, v)
+		}
+	}
+}

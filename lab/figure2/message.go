@@ -49,6 +49,7 @@ type (
 		LastIncludedIndex int
 		LastIncludedTerm  int
 		TermOnly          bool
+		Entries           int `json:",omitempty"` // how many come with it, which Figure 13 does not provide for
 	}
 
 	// InstallSnapshotReply answers it.

@@ -13,6 +13,7 @@ type installCrasher struct {
 	*rand.Rand
 	end     time.Duration         // no crash is later
 	arrived map[int]time.Duration // by server: when the last snapshot arrived, until the server crashes
+	asked   int                   // how many commands it has submitted
 }
 
 const (
@@ -22,25 +23,32 @@ const (
 	// installTime is for how long after the arrival of a snapshot a write to the disk may be the last.
 	installTime = 200 * time.Millisecond
 
+	// installCommands is how many snapshots of a run are followed by a command. A leader may send a snapshot for each
+	// command, so without a limit the two would feed each other.
+	installCommands = 50
+
 	// A step that is at least an instant later than its event stays after it when the plan is replayed.
 	instant = time.Microsecond
 )
 
 // crashingInstalls extends provoke by the crashes of an installCrasher, in some plans.
 func crashingInstalls(plan simnet.Plan, provoke func(simnet.Event) []simnet.Step) func(simnet.Event) []simnet.Step {
-	c := installCrasher{rand.New(rand.NewPCG(plan.Seed, 5)), plan.Length * 3 / 4, map[int]time.Duration{}}
+	c := installCrasher{rand.New(rand.NewPCG(plan.Seed, 5)), plan.Length * 3 / 4, map[int]time.Duration{}, 0}
 	if c.IntN(installSeeds) > 0 {
 		return provoke
 	}
 	return func(e simnet.Event) []simnet.Step { return append(provoke(e), c.provoke(e)...) }
 }
 
-func (c installCrasher) provoke(e simnet.Event) []simnet.Step {
+func (c *installCrasher) provoke(e simnet.Event) []simnet.Step {
 	switch e.Value.(type) {
 	case InstallSnapshot:
 		if e.Kind == simnet.Delivered && e.At <= c.end {
 			c.arrived[e.Node] = e.At
-			return []simnet.Step{{At: instant, Do: simnet.Request}} // so that entries follow at once
+			if c.asked < installCommands {
+				c.asked++
+				return []simnet.Step{{At: instant, Do: simnet.Request}} // so that entries follow at once
+			}
 		}
 	case Persisted:
 		if at, ok := c.arrived[e.Node]; ok && e.At-at < installTime && c.IntN(2) == 0 {

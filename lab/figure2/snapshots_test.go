@@ -75,3 +75,37 @@ func TestNoRequestIsUnderstood(t *testing.T) {
 		t.Errorf("%+v", d)
 	}
 }
+
+// A leader that sends a snapshot for each command is not driven into an RPC storm.
+func TestCommandsAfterInstallEnd(t *testing.T) {
+	most := 0
+	for seed := range uint64(10) {
+		plan := simnet.Plan{Seed: seed, Length: 8 * time.Second}
+		provoke := crashingInstalls(plan, func(simnet.Event) []simnet.Step { return nil })
+		commands := 0
+		for range 10 * installCommands {
+			commands += len(provoke(simnet.Event{Kind: simnet.Delivered, Node: 1, Value: InstallSnapshot{}}))
+		}
+		most = max(most, commands)
+	}
+	if most != installCommands {
+		t.Errorf("snapshots provoke up to %d commands, expected %d", most, installCommands)
+	}
+}
+
+// Entries that came with a snapshot are not new when AppendEntries brings them again.
+func TestEntriesWithSnapshot(t *testing.T) {
+	for carried, want := range map[int]int{0: 1, 3: 0} {
+		var r run
+		r.elect(1)
+		r.entries(0, 1, 1, none, 1, 0)
+		snapshot := InstallSnapshot{Term: 1, LastIncludedIndex: 2, LastIncludedTerm: 1, Entries: carried}
+		r.call(0, 1, snapshot, InstallSnapshotReply{Term: 1})
+		r.send(0, 1, entries(1, position{2, 1}, 3, 0))
+		r.answer(0, 1, AppendEntriesReply{Term: 1, Success: true})
+		r.effect(0, Proposed{Index: 1, Term: 1, Command: "a"})
+		if d := Judge(3, r.events).Departures; len(d) != want {
+			t.Errorf("%d entries come with the snapshot: %+v", carried, d)
+		}
+	}
+}

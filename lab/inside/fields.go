@@ -237,6 +237,17 @@ func (r *reader) hasBytes() bool {
 	})
 }
 
+// carried returns how many entries of a log a message may have: the elements of its slices, other than bytes.
+func (r *reader) carried() (n int) {
+	for _, f := range reflect.VisibleFields(r.v.Type()) {
+		v, err := r.v.FieldByIndexErr(f.Index)
+		if err == nil && f.IsExported() && v.Kind() == reflect.Slice && f.Type.Elem().Kind() != reflect.Uint8 {
+			n += v.Len()
+		}
+	}
+	return n
+}
+
 func (r *reader) message(name string, reply bool) any {
 	name = r.alias(name, reply)
 	if r.shape["PreVote"] != nil && r.bool("PreVote") || strings.Contains(name, "pre") {
@@ -275,6 +286,7 @@ func (r *reader) message(name string, reply bool) any {
 	case kind("snapshot"):
 		m := figure2.InstallSnapshot{Term: term, LastIncludedIndex: r.int("LastIncludedIndex"), LastIncludedTerm: r.int("LastIncludedTerm")}
 		m.TermOnly = r.partly
+		m.Entries = r.carried()
 		return m
 	case reply:
 		m := figure2.AppendEntriesReply{Term: term, Success: r.bool("Success")}

@@ -106,6 +106,13 @@ func TestNames(t *testing.T) {
 			Term, LastIncludedIndex, LastIncludedTerm int
 			Data                                      []byte
 		}{3, 2, 1, nil}, figure2.InstallSnapshot{Term: 3, LastIncludedIndex: 2, LastIncludedTerm: 1}},
+		{"InstallSnapshot", false, struct {
+			Term, LastIncludedIndex, LastIncludedTerm int
+			Data                                      []byte
+			Rest                                      []entry
+		}{3, 2, 1, []byte("abc"), make([]entry, 2)}, figure2.InstallSnapshot{
+			Term: 3, LastIncludedIndex: 2, LastIncludedTerm: 1, Entries: 2,
+		}},
 		{"Ask", false, struct{ Term, LastIncludedIndex, LastIncludedTerm int }{3, 2, 1}, nil},
 		{"AppendEntriesResponse", false, struct {
 			Term    int
