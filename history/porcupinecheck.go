@@ -1,65 +1,96 @@
 package history
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
-	"time"
 
+	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/spec"
 )
 
-// checkRecorded is checkHistory with the conventions of Porcupine's operations, if these are such.
+// checkRecorded is checkHistory with the conventions of Porcupine's operations, if these are such. Their initial state
+// is in the user's model, so a violation counts only if no likely initial value explains it.
 func checkRecorded(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
-	zeroed := func(o Operation) bool { return o.zeroed }
-	if s.initial == nil && s.builtIn() == "register" && slices.ContainsFunc(operations, zeroed) {
-		return checkFromZero(ctx, s, operations, o)
-	}
-	start := time.Now()
-	r, err := checkHistory(ctx, s, operations, o, true)
-	if err != nil || r.Verdict == Unknown {
-		return r, err
-	}
-	at := slices.IndexFunc(operations, func(o Operation) bool { return o.blank })
-	if at >= 0 && r.Verdict == Violated && s.initial == nil && s.builtIn() == "register" {
-		const text = "the history is not %s if registers start at nil, but client %s's %s has a Go zero value; " +
-			"give the initial value with --initial, even if it is nil"
-		r.Verdict, r.Conflict, r.Anomaly = Unknown, nil, nil
-		r.Limit = fmt.Sprintf(text, r.Consistency, operations[at].Client, &operations[at])
-		return r, nil
+	if len(operations) == 0 || !operations[0].whole {
+		return checkHistory(ctx, s, operations, o, true)
 	}
 	if o.Timeout > 0 {
-		o.Timeout = max(o.Timeout-time.Since(start), 1)
+		var cancel func()
+		ctx, cancel = limit.Start(ctx, o.Timeout, 0)
+		defer cancel()
 	}
-	if r.Verdict == Holds {
+	guessed := s.initial == nil && s.builtIn() == "register"
+	if guessed && slices.ContainsFunc(operations, func(o Operation) bool { return o.zeroed }) {
+		s.initial = new(literalOf([]byte("0")))
+	}
+	r, err := checkHistory(ctx, s, operations, o, true)
+	switch {
+	case err != nil || r.Verdict == Unknown:
+		return r, err
+	case r.Verdict == Holds:
 		return confirmMaybe(ctx, s, operations, o, r)
 	}
-	return confirm(ctx, s, operations, o, r)
-}
-
-// checkFromZero checks registers that are taken to start at 0. They may start without a value instead, which could
-// explain a refused cas. If the violation depends on the difference, the verdict is Unknown.
-func checkFromZero(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
-	start := time.Now()
-	s.initial = new(literalOf([]byte("0")))
-	r, err := checkRecorded(ctx, s, operations, o)
-	isRefused := func(o Operation) bool { return o.Refused }
-	if err != nil || r.Verdict != Violated || !slices.ContainsFunc(operations, isRefused) {
+	if r, err = confirm(ctx, s, operations, o, r); err != nil || r.Verdict != Violated || !guessed {
 		return r, err
 	}
-	if o.Timeout > 0 {
-		o.Timeout = max(o.Timeout-time.Since(start), 1)
+	unknown, err := otherInitial(ctx, s, operations, o, r)
+	return cmp.Or(unknown, r), err
+}
+
+// otherInitial returns Unknown if a violation may disappear with registers that start at nil, at a value in the
+// conflict, or at a Go zero value that was observed. Otherwise it returns nil.
+func otherInitial(ctx context.Context, s Specification, all []Operation, o Options, r *Result) (*Result, error) {
+	tried := map[literal]bool{s.initialValue(): true}
+	values := []json.RawMessage{null}
+	for _, op := range r.Conflict.Operations {
+		values = append(values, op.Steps[0].observed())
 	}
-	s.initial = new(literalOf([]byte("null")))
-	fromNil, err := checkRecorded(ctx, s, operations, o)
-	if err != nil {
-		return nil, err
+	if at := slices.IndexFunc(all, func(o Operation) bool { return o.blank }); at >= 0 {
+		values = append(values, all[at].Steps[0].observed())
 	}
-	if fromNil.Verdict != Violated {
-		const text = "the history is not %s if registers start at 0; give the initial value with --initial, even if it is nil"
-		r.Verdict, r.Conflict, r.Anomaly, r.Limit = Unknown, nil, nil, fmt.Sprintf(text, r.Consistency)
+	for _, value := range values {
+		if value == nil || tried[literalOf(value)] {
+			continue
+		}
+		s.initial = new(literalOf(value))
+		tried[*s.initial] = true
+		other, err := checkHistory(ctx, s, withoutDoubtful(all), o, false)
+		if err != nil {
+			return nil, err
+		}
+		if other.Verdict != Violated {
+			const text = "the history may be %s if registers start at %.60s; give the initial value with --initial, " +
+				"even if it is nil"
+			other.Verdict, other.Limit = Unknown, fmt.Sprintf(text, r.Consistency, value)
+			return other, nil
+		}
 	}
-	return r, nil
+	return nil, nil
+}
+
+// observed returns the value that a read has found, or that a cas expects. It is nil for other steps.
+func (s *Step) observed() json.RawMessage {
+	if readNames[s.Name] {
+		return s.Answer
+	}
+	if from, _, ok := pairOf(s.Input); ok && s.Name == "cas" {
+		return from
+	}
+	return nil
+}
+
+// withoutDoubtful returns the operations without the responses that may stand for timeouts.
+func withoutDoubtful(all []Operation) []Operation {
+	certain := slices.Clone(all)
+	for k := range certain {
+		if certain[k].doubtful {
+			certain[k].Return, certain[k].Refused = Never, false
+		}
+	}
+	return certain
 }
 
 // confirmMaybe checks a linearizable history again with ErrMaybe as MIT's lab has it: the put was applied or
@@ -110,13 +141,7 @@ func confirm(ctx context.Context, s Specification, all []Operation, o Options, v
 	if at := slices.IndexFunc(violation.Conflict.Operations, doubtful); at >= 0 {
 		example = violation.Conflict.Operations[at]
 	}
-	certain := slices.Clone(all)
-	for k := range certain {
-		if certain[k].doubtful {
-			certain[k].Return, certain[k].Refused = Never, false
-		}
-	}
-	r, err := checkHistory(ctx, s, certain, o, true)
+	r, err := checkHistory(ctx, s, withoutDoubtful(all), o, true)
 	if err != nil || r.Verdict == Violated {
 		return r, err
 	}

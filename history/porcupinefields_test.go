@@ -58,7 +58,7 @@ func TestPorcupineVerdicts(t *testing.T) {
 		{inTurns(inCAS, `true`, inCAS, `true`), "violated"},
 		{inTurns(inFive, `{}`, inGet, `{"Value":0,"Err":""}`), "violated"},
 		{inTurns(inGet, `{"Value":0}`, inFive, `{}`, inGet, `{"Value":5,"Found":true}`), "holds"},
-		{inTurns(inGet, `{"Value":0,"Found":true}`), "violated"},
+		{inTurns(inGet, `{"Value":0,"Found":true}`), "unknown"},
 		{inTurns(`{"Op":"dequeue"}`, `{"Value":0,"Found":false}`), "holds"},
 	})
 }
@@ -73,7 +73,7 @@ func TestPorcupineZeroValues(t *testing.T) {
 		{inTurns(swap, `{"Err":"timeout"}`, `{"Op":"read"}`, `true`), "unknown"},
 		{inTurns(put, `{}`, inDelete, `{}`, inGet, zero), `line 3: the get returns {"A":0}, which may not be a value`},
 		{inTurns(inGet, `{"Value":{"A":0},"Found":false}`, put, `{}`), "holds"},
-		{inTurns(inGet, `{"Value":{"A":0},"Found":true}`, put, `{}`), "violated"},
+		{inTurns(inGet, `{"Value":{"A":0},"Found":true}`, put, `{}`), "unknown"},
 		{inTurns(put, `{}`, inGet, `{"Value":{"A":2}}`), "violated"},
 	})
 }
@@ -219,11 +219,12 @@ func TestPorcupinePutOfMissingKey(t *testing.T) {
 	}
 }
 
-// A verdict is Porcupine's, whether the author's model takes an empty result for a value or for a timeout.
+// A violation is one for Porcupine too, whatever initial value the author's model has, and even if it takes an empty
+// result for a timeout.
 func TestPorcupineAgreesUnderBothReadings(t *testing.T) {
 	type input struct{ Op, Value string }
-	model := func(emptyIsTimeout bool) porcupine.Model {
-		return porcupine.Model{Init: func() any { return "" }, Step: func(state, in, out any) (bool, any) {
+	model := func(initial string, emptyIsTimeout bool) porcupine.Model {
+		return porcupine.Model{Init: func() any { return initial }, Step: func(state, in, out any) (bool, any) {
 			if in := in.(input); in.Op == "put" {
 				return true, in.Value
 			}
@@ -241,10 +242,11 @@ func TestPorcupineAgreesUnderBothReadings(t *testing.T) {
 				operations[k].Input, operations[k].Output = input{"put", value}, nil
 			}
 		}
+		explains := func(initial string) bool { return porcupine.CheckOperations(model(initial, true), operations) }
 		want := "unknown"
-		if porcupine.CheckOperations(model(false), operations) {
+		if porcupine.CheckOperations(model("", false), operations) {
 			want = "holds"
-		} else if !porcupine.CheckOperations(model(true), operations) {
+		} else if !explains("") && !explains("a") && !explains("b") {
 			want = "violated"
 		}
 		text, err := json.Marshal(operations)
