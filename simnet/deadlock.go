@@ -3,9 +3,7 @@ package simnet
 import (
 	"runtime"
 	"slices"
-	"strings"
 	"sync/atomic"
-	"time"
 )
 
 // This file decides whether an ordinary test that does not return is deadlocked. See Task.Confirm.
@@ -29,15 +27,6 @@ func (r *simulation) confirmDeadlock() {
 	if inexact.Load() || hadChildren() || runtime.NumCgoCall() > 1 || slices.ContainsFunc(allGoroutines(), outside) {
 		r.fail(ReportUnsupported, "it may be waiting for something that is not simulated")
 	}
-}
-
-// maxBubbled is the simulated time after which an ordinary test counts as deadlocked even inside synctest.Test.
-const maxBubbled = 30 * 24 * time.Hour
-
-// sleepsForFree reports whether an ordinary test is in its own call of synctest.Test, where hours cost no real time.
-func (r *simulation) sleepsForFree() bool {
-	const call = "\ntesting/synctest.Test(" // Seeded has made the first one
-	return r.ordinary() && r.now() < maxBubbled && strings.Count(strings.Join(allGoroutines(), "\n"), call) > 1
 }
 
 // unread returns the number of bytes that have been written and not read, but stops counting after socketBuffer.

@@ -21,6 +21,9 @@ var testingOrdinary bool
 //go:linkname synctestWake testing/synctest.simWake
 var synctestWake func() bool
 
+//go:linkname synctestEnter testing/synctest.simEnter
+var synctestEnter func() (leave func())
+
 //go:linkname runtimeProcs runtime.simProcs
 var runtimeProcs int
 
@@ -70,7 +73,10 @@ func serveOrdinary(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 	r.first, _ = goroutineIDs()
 	exactClock(-1) // only the test's own calls of synctest.Test promise exact times
 	defer exactClock(1)
-	r.run(t, f)
+	r.run(t, func(t *testing.T) {
+		synctestEnter = r.enterBubble
+		f(t)
+	})
 }
 
 // wakeStalled ends the stalls that are under way, and reports whether there were any. They must not count as blocked

@@ -16,6 +16,7 @@ type scheduler struct {
 	rests   int          // the number of consecutive sleeps of busy loops
 	rested  time.Time    // when the last one ends
 	busy    atomic.Int64 // the total time of all such sleeps
+	passed  atomic.Int64 // the number of visits to all sites
 }
 
 // visits is what a run knows of a site.
@@ -104,6 +105,7 @@ func atPoint(op uint8, pc uintptr) {
 	}
 	v.count++
 	v.total++
+	s.passed.Add(1)
 	switch {
 	case v.count >= cmp.Or(max(policy.Patience, 0), defaultPatience):
 		s.rest(d, at, now)

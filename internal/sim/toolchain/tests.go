@@ -28,10 +28,12 @@ var ordinary = patch{
 		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
 		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !simOrdinary"},
 		{"testing/testing.go", "testingSynctestTest", "go tRunner(", "t2.w = t.w; $0"}, // for the reports of subtests
+		// The T of a bubble has no log of its own.
+		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
 		{"testing/testing.go", "T.Deadline", "", "if simOrdinary { return }"},
 		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && simOrdinary { return }"},
 		{"testing/synctest/synctest.go", "Test", "",
-			"if simID() != 0 { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
+			"if simID() != 0 { leave := simEnter(); if !testingSynctestTest(t, f) { t.FailNow() }; leave(); return }"},
 		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", // parallel tests share one bubble, so they take turns
 			"if simID() != 0 { simWaiting.Lock(); defer simWaiting.Unlock() }; $0; for simWake() { $0 }"},
 	}...),
@@ -40,7 +42,8 @@ var ordinary = patch{
 		"context":     linked("context", pointSignature),
 		"testing": "package testing\n\nvar simOrdinary bool\n\n" +
 			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
-		"testing/synctest": linked("synctest", simID) + "\nvar simWake = func() bool { return false }\n",
+		"testing/synctest": linked("synctest", simID) + "\nvar simWake = func() bool { return false }\n" +
+			"\nvar simEnter = func() func() { return func() {} }\n",
 	},
 	files: map[string]string{
 		"runtime/mcheck_procs.go":         "package runtime\n\nvar simProcs, simCPUs int\n",
