@@ -3,7 +3,6 @@
 package simnet
 
 import (
-	"cmp"
 	"os"
 	"testing"
 	"time"
@@ -47,7 +46,7 @@ func init() {
 		return func(t *testing.T) { serveOrdinary(t, task, s, f) }
 	}
 	if bubbleID() != 0 { // the whole process is simulated
-		if date := cmp.Or(assigned().Confirm, assigned().Date); !date.IsZero() {
+		if date := assigned().Confirm; !date.IsZero() {
 			time.Sleep(time.Until(date))
 		}
 		current.Store(&scheduler{sites: map[*site]*visits{}})

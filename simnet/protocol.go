@@ -33,10 +33,8 @@ type Task struct {
 	MaxStall time.Duration `json:"maxStall,omitempty"`
 	Leaks    bool          `json:"leaks,omitempty"` // goroutines that outlive an ordinary test are reported
 
-	Date time.Time `json:"date,omitzero"` // if set, the date on which an ordinary test runs
-
-	// Confirm is like Date, but after the test's timeout the run goes on until no timer is left, and then the runtime
-	// panics, unless the test may be waiting for something that is not simulated.
+	// Confirm, if set, is the date on which an ordinary test runs. After its timeout the run goes on until no timer is
+	// left, and then the runtime panics, unless the test may be waiting for something that is not simulated.
 	Confirm time.Time `json:"confirm,omitzero"`
 
 	// Logs makes events of the lines that nodes print, and adds a dump of the goroutines to a failure of a Cluster.

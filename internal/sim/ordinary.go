@@ -100,7 +100,7 @@ var misusedSync = regexp.MustCompile(`^(?:panic|fatal error): (?:(?:close of|sen
 
 // try runs an ordinary test undisturbed. Only a test that can pass in a simulation is searched, since otherwise a
 // failure may be due to the simulated clock or network. A race, a misuse of synchronization or a confirmed deadlock is
-// a fault in any case, but the last two must also occur at the real date.
+// a fault in any case.
 func (p *Program) try(ctx context.Context, name string, others *company) (Test, error) {
 	test := Test{Package: p.Name, Name: name}
 	var problem *Problem
@@ -124,6 +124,9 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		test.Skipped = notSimulated + strings.TrimPrefix(problem.Summary(), "the test "+notSimulated)
 		return test, nil
 	}
+	if passes, err := p.passesIn2000(ctx, name); passes || err != nil {
+		return test, err
+	}
 	var err error
 	test.Skipped, err = p.excuse(ctx, name, problem, others)
 	return test, err
@@ -144,7 +147,7 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 		}
 	}
 	if problem.Kind == Panic && misusedSync.MatchString(problem.Message) {
-		return p.dated(ctx, name, problem)
+		return "", nil
 	}
 	if problem.Kind == Deadlock {
 		if fault, err := p.deadlocks(ctx, name); fault || err != nil {
@@ -154,32 +157,24 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 	return notSimulated + "it fails in every undisturbed simulation: " + problem.Summary(), nil
 }
 
-// realDate returns a moment of tomorrow at which, unlike at the start of the simulated clock, no day or hour begins.
-func realDate() time.Time {
-	const day = 24 * time.Hour
-	return time.Now().Truncate(day).Add(day + 10*time.Hour + 17*time.Minute + 23*time.Second)
-}
-
-// dated returns why a test that has a problem in every undisturbed run is left out, or "" if it has the same problem at
-// the real date. Another date gives a seed another schedule, so one run is not enough.
-func (p *Program) dated(ctx context.Context, name string, problem *Problem) (string, error) {
-	for seed := uint64(1); seed <= trials; seed++ {
-		r, err := p.run(ctx, simnet.Task{
-			Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Date: realDate(),
-		})
-		if err != nil || problem.same(r.Problem) {
-			return "", err
-		}
+// passesIn2000 reports whether a test passes undisturbed at the date that synctest.Test promises. It then keeps it.
+func (p *Program) passesIn2000(ctx context.Context, name string) (bool, error) {
+	p.in2000.Store(name, true)
+	r, err := p.run(ctx, simnet.Task{Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true})
+	passes := err == nil && r.Problem == nil && !r.Skipped
+	if !passes {
+		p.in2000.Delete(name)
 	}
-	return notSimulated + "it fails at the simulated date, 2000-01-01 00:00, but did not at the real one: " +
-		problem.Summary(), nil
+	return passes, err
 }
 
 // deadlocks reports whether an undisturbed run ends with no timer pending and all goroutines blocked on what the
-// simulator controls. That run has the date of tomorrow, in case the test is stuck only because it is the year 2000.
+// simulator controls. That run has the date of tomorrow, in case the test is stuck only at the simulated date.
 func (p *Program) deadlocks(ctx context.Context, name string) (bool, error) {
+	const day, morning = 24 * time.Hour, 10*time.Hour + 17*time.Minute
+	tomorrow := time.Now().Truncate(day).Add(day + morning)
 	r, err := p.run(ctx, simnet.Task{
-		Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Confirm: realDate(),
+		Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Confirm: tomorrow,
 	})
 	return err == nil && r.Problem != nil && r.Problem.Kind == Panic && allBlocked.MatchString(r.Problem.Message), err
 }

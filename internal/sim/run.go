@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
@@ -38,6 +39,7 @@ type Program struct {
 
 	path, dir string
 	env       []string
+	in2000    sync.Map // has the names of the ordinary tests that need the date of package synctest
 }
 
 // A Run is the result of one process.
@@ -104,6 +106,9 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 	env = append([]string{simnet.TaskVariable + "=" + file}, p.env...)
 	if task.Ordinary {
 		env = append(env, fmt.Sprintf("%s=%d", toolchain.ProcessVariable, task.Seed))
+	}
+	if _, ok := p.in2000.Load(task.Test); ok {
+		env = append(env, toolchain.SynctestDateVariable+"=1")
 	}
 	return append(args, p.flags.Args...), env
 }
