@@ -49,7 +49,11 @@ func Skeleton(ctx context.Context, e *catalog.Entry, constants map[string]int, o
 	if err != nil {
 		return nil, err
 	}
-	return r.Updated()
+	skeleton, err := r.Updated()
+	if errors.Is(err, ErrNotHeld) && ctx.Err() != nil {
+		return nil, fmt.Errorf("%w: %s", ErrUndecided, limit.Reason(ctx))
+	}
+	return skeleton, err
 }
 
 func (c *checker) skeleton(ctx context.Context, constants map[string]int) (string, error) {
