@@ -17,6 +17,9 @@ func checkRecorded(ctx context.Context, s Specification, operations []Operation,
 	if len(operations) == 0 || !operations[0].whole {
 		return checkHistory(ctx, s, operations, o, true)
 	}
+	if err := rejectIgnoredArguments(s, operations); err != nil {
+		return nil, err
+	}
 	if o.Timeout > 0 {
 		var cancel func()
 		ctx, cancel = limit.Start(ctx, o.Timeout, 0)
@@ -38,6 +41,33 @@ func checkRecorded(ctx context.Context, s Specification, operations []Operation,
 	}
 	unknown, err := otherInitial(ctx, s, operations, o, r)
 	return cmp.Or(unknown, r), err
+}
+
+// argumentless are the updates that take no argument in any built-in specification.
+var argumentless = map[string]bool{
+	"delete": true, "acquire": true, "release": true, "dequeue": true, "drain": true, "generate": true,
+}
+
+// rejectIgnoredArguments returns an error if a built-in specification would ignore the Value of an update. The user's
+// model may depend on it, as on the owner of a lock or the value that a conditional delete expects.
+func rejectIgnoredArguments(s Specification, operations []Operation) error {
+	if s.builtIn() == "" {
+		return nil
+	}
+	for k := range operations {
+		o := &operations[k]
+		if len(o.Steps) != 1 || !argumentless[o.Steps[0].Name] || o.versioned {
+			continue
+		}
+		var value any
+		if err := json.Unmarshal(o.Steps[0].Input, &value); err == nil && (isZero(value) || isBlank(value)) {
+			continue
+		}
+		const text = "client %s: the %s has the Value %.60s in its Input, but takes no argument; " +
+			"remove it if your model ignores it, or else write your own specification"
+		return fmt.Errorf(text, o.Client, o.Steps[0].Name, o.Steps[0].Input)
+	}
+	return nil
 }
 
 // otherInitial returns Unknown if a violation may disappear with registers that start at nil, at a value in the

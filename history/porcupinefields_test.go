@@ -149,6 +149,21 @@ func TestPorcupineFormsThatAreRejected(t *testing.T) {
 	})
 }
 
+func TestPorcupineArgumentsAreNotIgnored(t *testing.T) {
+	const acquire, release = `{"Op":"acquire","Value":"A"}`, `{"Op":"release","Value":"B"}`
+	const unless = `{"Op":"delete","Key":"x","Value":"b"}`
+	expectOutcomes(t, Linearizable, [][2]string{
+		{inTurns(acquire, `{}`, release, `{}`), `client 0: the acquire has the Value "A" in its Input`},
+		{inTurns(`{"Op":"acquire"}`, `{}`, release, `{}`), `client 0: the release has the Value "B"`},
+		{inTurns(inPut, `{}`, unless, `{}`, inGet, outA), `client 0: the delete has the Value "b"`},
+		{inTurns(inPut, `{}`, unless, `{"Err":"timeout"}`), `client 0: the delete has the Value "b"`},
+		{inTurns(`{"Op":"dequeue","Value":2}`, `[1,2]`), "client 0: the dequeue has the Value 2"},
+		{inTurns(`{"Op":"generate","Value":10}`, `1`), "client 0: the generate has the Value 10"},
+		{inTurns(inPut, `{}`, `{"Op":"delete","Key":"x","Value":""}`, `{}`, inGet, outA), "violated"},
+		{inTurns(`{"Op":"acquire","Value":0}`, `{}`, `{"Op":"release","Value":false}`, `{}`), "holds"},
+	})
+}
+
 func TestCommentedEventIsSkipped(t *testing.T) {
 	const event = `{"process":0,"type":"%s","f":"%s","value":%d}` + "\n"
 	text := fmt.Sprintf(event+event+"// "+event+"// "+event, "invoke", "write", 1, "ok", "write", 1,
