@@ -185,11 +185,22 @@ func confirmVote(run []simnet.Event, d *figure2.Finding) {
 	case !restarted:
 	case remembersVote(run, first, d.At):
 		d.Mistake = figure2.SecondVote
-		d.Text += "; it did restore that vote"
+		// A leader's own vote is first seen in its first request, and it may have cleared the variable by then.
+		if vote == strconv.Itoa(chosen(e)) {
+			d.Text += "; it did restore that vote"
+		}
 	case slices.ContainsFunc(clearedVote(run, given, d.At), func(w write) bool { return !isRestore(run, w) }):
 		d.Mistake = figure2.SecondVote
 		d.Text += "; it had cleared that vote in the same term"
 	}
+}
+
+// chosen returns for whom an event shows a vote: the candidate in a reply, or a leader in its own request.
+func chosen(e simnet.Event) int {
+	if e.Kind == simnet.ReplySent {
+		return e.Peer
+	}
+	return e.Node
 }
 
 // confirmLeader checks why a server sends as the leader of a term that it has not won.

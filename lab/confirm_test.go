@@ -37,6 +37,27 @@ func TestConfirmVote(t *testing.T) {
 	}
 }
 
+// A leader that cleared its own vote before it crashed has not restored that vote.
+func TestConfirmOwnVote(t *testing.T) {
+	for vote, restored := range map[string]bool{"0": true, "-1": false} {
+		var r recording
+		r.state("1", "0", "1")
+		r.state("1", vote, "2")
+		first := r.add(simnet.Sent, 0, 1, figure2.AppendEntries{Term: 1})
+		r.add(simnet.Started, 0, 0, nil)
+		r.state("1", vote, "0")
+		r.state("1", "2", "0")
+		second := r.add(simnet.ReplySent, 0, 2, nil)
+		r.Run[second-1].At, r.Run[second].At = time.Second, time.Second
+		r.Verdict.Departures = []figure2.Finding{{Mistake: figure2.ForgottenVote, At: second, Because: []int{first}}}
+		confirm(&r.Failure)
+		got := r.Verdict.Departures[0]
+		if got.Mistake != figure2.SecondVote || strings.Contains(got.Text, "did restore") != restored {
+			t.Errorf("vote %s: got %q, %q", vote, got.Name, got.Text)
+		}
+	}
+}
+
 func TestConfirmSender(t *testing.T) {
 	for role, want := range map[string]figure2.Mistake{"0": figure2.NotLeader, "2": figure2.NoElection} {
 		var r recording

@@ -97,6 +97,14 @@ func (n *count) majority(kind, leader int) int {
 	return indexes[(len(indexes)-1)/2]
 }
 
+// all returns up to where every server has acknowledged the log of the leader in its term. No later leader can lack
+// these entries, whatever their terms are (section 5.4.2).
+func (n *count) all(leader int) int {
+	indexes := slices.Clone(n[oldEntry])
+	indexes[leader] = math.MaxInt
+	return slices.Min(indexes)
+}
+
 // counts: the leader c.from hears that c.to has stored entries. It may count them when it
 // leads no longer, since a majority has stored them all the same.
 func (j *judge) counts(c *call, q AppendEntries) {
@@ -110,7 +118,7 @@ func (j *judge) counts(c *call, q AppendEntries) {
 	}
 	n := s.count(q.Term, len(j.servers))
 	n.add(kind, c.to, c.match.index)
-	s.known = max(s.known, n.majority(ownEntry, c.from))
+	s.known = max(s.known, n.majority(ownEntry, c.from), n.all(c.from))
 	if s.leading > q.Term {
 		s.count(s.leading, len(j.servers)).add(oldReply, c.to, c.match.index)
 	}

@@ -30,6 +30,7 @@
 //   - A candidate takes its vote back and gives it to another of the same term.
 //   - Heartbeats are answered without a look at the log, and neither side commits anything
 //     because of that.
+//   - A leader commits an entry of an older term that every server has acknowledged to it.
 //   - Success is said to a leader of an older term, with the newer term in the reply.
 //   - A server does not adopt a newer term that it hears of, or keeps its vote when it does:
 //     Raft then stops, but elects no second leader.

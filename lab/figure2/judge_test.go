@@ -297,6 +297,14 @@ var runs = []struct {
 		r.effect(1, Persisted{State: "x"})
 		r.answer(0, 1, AppendEntriesReply{Term: 1, Success: true})
 	}},
+	{"commits an entry of an older term that every server has", "", func(r *run) {
+		r.elect(2)
+		q := entries(1, none, 1, 0)
+		q.Term = 2
+		r.call(0, 1, q, AppendEntriesReply{Term: 2, Success: true})
+		r.call(0, 2, q, AppendEntriesReply{Term: 2, Success: true})
+		r.entries(0, 1, 2, position{1, 1}, 0, 1)
+	}},
 	{"commits an entry of an older term", OldEntry.Name, func(r *run) {
 		r.elect(2)
 		q := entries(1, none, 1, 0)
