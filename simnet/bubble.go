@@ -1,3 +1,5 @@
+//go:build simnet_net
+
 package simnet
 
 import (
@@ -6,6 +8,7 @@ import (
 	"runtime/pprof"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing/synctest"
 	"time"
 )
@@ -15,10 +18,14 @@ import (
 
 const bubbleLabel = "synctest"
 
+// bubbles counts the calls.
+var bubbles atomic.Int64
+
 // enterBubble begins a call of synctest.Test. The result ends it: it waits for the goroutines of the call, and fails
 // the run if some are blocked, as Go does.
 func (r *simulation) enterBubble() (leave func()) {
-	id := fmt.Sprint(r.bubbles.Add(1))
+	r.report(Report{Kind: ReportBubble})
+	id := fmt.Sprint(bubbles.Add(1))
 	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels(bubbleLabel, id)))
 	return func() {
 		pprof.SetGoroutineLabels(context.Background())
@@ -58,30 +65,3 @@ func labelled(traceback, label string) bool {
 }
 
 func inSimulator(traceback string) bool { return strings.Contains(traceback, "simnet.(*") }
-
-// Inside synctest.Test, hours cost no real time. A test gets minBubbled there, and up to maxBubbled while it has passed
-// fewer than maxBubbledPoints points.
-const (
-	minBubbled       = 30 * 24 * time.Hour
-	maxBubbled       = 100 * 365 * 24 * time.Hour
-	maxBubbledPoints = 1_000_000
-)
-
-// sleepsForFree reports whether an ordinary test that has reached its limit gets more time, because it is in its own
-// call of synctest.Test. A loop of sleeps passes no points, so it cannot be told from one long sleep, and ends the run.
-func (r *simulation) sleepsForFree() bool {
-	const call = "\ntesting/synctest.Test(" // Seeded has made the first one
-	if !r.ordinary() || strings.Count(strings.Join(allGoroutines(), "\n"), call) < 2 {
-		return false
-	}
-	if r.now() < minBubbled {
-		return true
-	}
-	if r.now() >= maxBubbled || current.Load().passed.Load() >= maxBubbledPoints {
-		return false
-	}
-	if slices.ContainsFunc(otherGoroutines(), func(g string) bool { return strings.Contains(g, "\ntime.Sleep(") }) {
-		r.fail(ReportUnsupported, "it still sleeps after more than 30 days in synctest.Test")
-	}
-	return true
-}

@@ -204,8 +204,6 @@ func Seed(t *testing.T) uint64 {
 // A simulation is one run of a simulation test.
 type simulation struct {
 	settings
-	bubbles atomic.Int64 // the number of calls of synctest.Test by an ordinary test
-
 	seed  uint64
 	task  *Task  // nil under plain go test
 	pause func() // see realPause; set if task is

@@ -109,6 +109,9 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		if err != nil {
 			return test, err
 		}
+		if r.bubbled && p.moveTo2000(name) {
+			return p.try(ctx, name, others)
+		}
 		if r.Skipped {
 			test.Skipped = r.skipReason()
 		}
@@ -157,9 +160,17 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 	return notSimulated + "it fails in every undisturbed simulation: " + problem.Summary(), nil
 }
 
+// moveTo2000 gives a test the date that synctest.Test promises, and reports whether it had another.
+func (p *Program) moveTo2000(name string) bool {
+	_, had := p.in2000.LoadOrStore(name, true)
+	return !had
+}
+
 // passesIn2000 reports whether a test passes undisturbed at the date that synctest.Test promises. It then keeps it.
 func (p *Program) passesIn2000(ctx context.Context, name string) (bool, error) {
-	p.in2000.Store(name, true)
+	if !p.moveTo2000(name) {
+		return false, nil
+	}
 	r, err := p.run(ctx, simnet.Task{Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true})
 	passes := err == nil && r.Problem == nil && !r.Skipped
 	if !passes {

@@ -62,6 +62,7 @@ type Run struct {
 	end      simnet.Report // the last one, if the process got that far
 	property string        // the attribute by which package checktest names what is violated
 	failed   bool          // package testing has reported a failure
+	bubbled  bool          // an ordinary test has called synctest.Test
 	skipped  string        // the reason, if the run comes from a Record
 	stdout   tail
 }
@@ -220,6 +221,8 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportNote:
 		r.note = report.Text
 	case simnet.ReportBeat:
+	case simnet.ReportBubble:
+		r.bubbled = true
 	case simnet.ReportSkipped:
 		r.Skipped = true
 	case simnet.ReportMisuse:
