@@ -32,7 +32,7 @@ func (r *simulation) confirmDeadlock() {
 }
 
 // Inside synctest.Test, hours cost no real time. A test gets minBubbled there, and up to maxBubbled while it has passed
-// fewer than maxBubbledPoints points.
+// fewer than maxBubbledPoints points. A test with more points is too costly to follow, but might still end.
 const (
 	minBubbled       = 30 * 24 * time.Hour
 	maxBubbled       = 100 * 365 * 24 * time.Hour
@@ -49,7 +49,10 @@ func (r *simulation) sleepsForFree() bool {
 	if r.now() < minBubbled {
 		return true
 	}
-	if r.now() >= maxBubbled || current.Load().passed.Load() >= maxBubbledPoints {
+	if current.Load().passed.Load() >= maxBubbledPoints {
+		r.fail(ReportUnsupported, "it has not ended after a million switch points and 30 days in synctest.Test")
+	}
+	if r.now() >= maxBubbled {
 		return false
 	}
 	if slices.ContainsFunc(otherGoroutines(), func(g string) bool { return strings.Contains(g, "\ntime.Sleep(") }) {

@@ -69,6 +69,8 @@ const (
 	ReportNote   ReportKind = "note"   // Text is a warning
 	ReportBeat   ReportKind = "beat"   // simulated time advances; At is the time of the next beat
 	ReportBubble ReportKind = "bubble" // an ordinary test calls synctest.Test
+	ReportLate   ReportKind = "late"   // such a call begins at another time than synctest promises
+	ReportLeft   ReportKind = "left"   // such a call is over, but its timers still run
 
 	ReportDone     ReportKind = "done"
 	ReportSkipped  ReportKind = "skipped"

@@ -115,7 +115,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		if r.Skipped {
 			test.Skipped = r.skipReason()
 		}
-		switch problem = r.Problem; {
+		switch problem = r.observed; {
 		case problem == nil && !r.Skipped:
 			test.Note, err = p.leaks(ctx, name, seed)
 			return test, err
@@ -187,7 +187,7 @@ func (p *Program) deadlocks(ctx context.Context, name string) (bool, error) {
 	r, err := p.run(ctx, simnet.Task{
 		Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Confirm: tomorrow,
 	})
-	return err == nil && r.Problem != nil && r.Problem.Kind == Panic && allBlocked.MatchString(r.Problem.Message), err
+	return err == nil && r.observed != nil && r.observed.Kind == Panic && allBlocked.MatchString(r.observed.Message), err
 }
 
 // allBlocked matches the panic of the runtime for a bubble in which nothing can run any more.
@@ -196,10 +196,24 @@ var allBlocked = regexp.MustCompile(`^panic: deadlock: (?:all goroutines in bubb
 // leaks repeats an undisturbed run that has passed, and describes the goroutines that outlive it, if there are any.
 func (p *Program) leaks(ctx context.Context, name string, seed uint64) (string, error) {
 	r, err := p.run(ctx, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Leaks: true})
-	if err != nil || r.Problem == nil || r.Problem.Kind != Leak {
+	if err != nil || r.observed == nil || r.observed.Kind != Leak {
 		return "", err
 	}
-	return r.Problem.Summary(), nil
+	return r.observed.Summary(), nil
+}
+
+// doubtClock withdraws a charge if the run's calls of synctest.Test did not each have a clock of their own, as they do
+// in Go. That includes races and misused channels, which a timer that should be dead can cause.
+func (r *Run) doubtClock(problem *Problem) *Problem {
+	shared := r.late || r.left && r.Simulated > 0
+	if !shared || problem == nil || problem.stuck() || problem.Kind == Unsupported {
+		return problem
+	}
+	return &Problem{
+		Kind: Unsupported, Place: problem.Place, Goroutines: problem.Goroutines,
+		Message: "the test " + notSimulated + "synctest.Test has no clock of its own here, which may explain: " +
+			problem.Message,
+	}
 }
 
 // Ordinary reports whether a test does not call simnet.Test.
