@@ -36,8 +36,11 @@ func checkRecorded(ctx context.Context, s Specification, operations []Operation,
 	case r.Verdict == Holds:
 		return confirmMaybe(ctx, s, operations, o, r)
 	}
-	if r, err = confirm(ctx, s, operations, o, r); err != nil || r.Verdict != Violated || !guessed {
+	if r, err = confirm(ctx, s, operations, o, r); err != nil || r.Verdict != Violated {
 		return r, err
+	}
+	if unknown, err := missingAsZero(ctx, s, operations, o); unknown != nil || err != nil || !guessed {
+		return cmp.Or(unknown, r), err
 	}
 	unknown, err := otherInitial(ctx, s, operations, o, r)
 	return cmp.Or(unknown, r), err
@@ -68,6 +71,63 @@ func rejectIgnoredArguments(s Specification, operations []Operation) error {
 		return fmt.Errorf(text, o.Client, o.Steps[0].Name, o.Steps[0].Input)
 	}
 	return nil
+}
+
+// missingAsZero returns Unknown if a cas expects a Go zero value, and a violation may disappear when a missing key
+// has that value, as in a model that compares with the entry of a map. Otherwise it returns nil.
+func missingAsZero(ctx context.Context, s Specification, all []Operation, o Options) (*Result, error) {
+	zero := expectedZero(all)
+	if zero == nil || s.builtIn() != "register" {
+		return nil, nil
+	}
+	if s.initialValue() == literalOf(zero) {
+		s.initial = new(literalOf(null))
+	}
+	merged := withoutDoubtful(all)
+	for k := range merged {
+		merged[k].Steps = slices.Clone(merged[k].Steps)
+		for i := range merged[k].Steps {
+			merged[k].Steps[i].erase(literalOf(zero))
+		}
+	}
+	r, err := checkHistory(ctx, s, merged, o, false)
+	if err != nil || r.Verdict == Violated {
+		return nil, err
+	}
+	const text = "the history may be %[1]s if a cas finds %.60[2]s in a missing key; " +
+		"write null where it expects a missing value, and record a stored %.60[2]s as another value"
+	r.Verdict, r.Limit = Unknown, fmt.Sprintf(text, r.Consistency, zero)
+	return r, nil
+}
+
+// expectedZero returns the first Go zero value, other than a missing one, that a cas expects. It is nil if none does.
+func expectedZero(all []Operation) json.RawMessage {
+	for k := range all {
+		if len(all[k].Steps) != 1 || all[k].Steps[0].Name != "cas" {
+			continue
+		}
+		from := all[k].Steps[0].observed()
+		value, err := decode(from)
+		if err == nil && value != nil && value != "" && (isZero(value) || isBlank(value)) {
+			return from
+		}
+	}
+	return nil
+}
+
+// erase replaces a value with null in a step on a register.
+func (s *Step) erase(value literal) {
+	erased := func(v json.RawMessage) json.RawMessage {
+		if literalOf(v) == value {
+			return null
+		}
+		return v
+	}
+	if from, to, ok := pairOf(s.Input); ok && s.Name == "cas" {
+		s.Input = fmt.Appendf(nil, "[%s,%s]", erased(from), erased(to))
+		return
+	}
+	s.Input, s.Answer = erased(s.Input), erased(s.Answer)
 }
 
 // otherInitial returns Unknown if a violation may disappear with registers that start at nil, at a value in the

@@ -97,6 +97,21 @@ func TestPorcupineCASOfMissingValue(t *testing.T) {
 	})
 }
 
+func TestPorcupineMissingKeyMayCompareAsZero(t *testing.T) {
+	const putZero, fromFalse = `{"Op":"put","Key":"x","Value":0}`, `{"Op":"cas","Key":"x","Value":[false,true]}`
+	const missing, one = `{"Found":false,"Err":""}`, `{"Value":1,"Found":true,"Err":""}`
+	expectOutcomes(t, Linearizable, [][2]string{
+		{inTurns(inGet, missing, inCAS, `true`, inGet, one), "unknown"},
+		{inTurns(inGet, missing, fromFalse, `true`), "unknown"},
+		{inTurns(inGet, missing, inCAS, `{"Err":"timeout"}`, inGet, one), "unknown"},
+		{inTurns(putZero, `{}`, inDelete, `{}`, inGet, missing, inCAS, `true`), "unknown"},
+		{inTurns(inGet, missing, putZero, `{}`, inCAS, `true`, inGet, one), "holds"},
+		{inTurns(inGet, missing, inCAS, `true`, inCAS, `true`), "violated"},
+		{inTurns(inGet, missing, inCAS, `true`, inGet, missing), "violated"},
+		{inTurns(inGet, missing, inFive, `{}`, inCAS, `true`), "violated"},
+	})
+}
+
 func TestPorcupineFormsThatAreRejected(t *testing.T) {
 	const oneList = "expected Porcupine's operations of one test"
 	const dequeue, finds, misses = `{"Op":"dequeue"}`, "the get finds its key with an empty value", "the get misses a key"
