@@ -61,8 +61,10 @@ func (r *simulation) awaitBubble(b bubble) {
 		left, unknown, helped := b.remaining()
 		doubtful, late := slices.ContainsFunc(left, inSimulator), wait > 10*time.Second
 		switch {
-		case len(left) == 0 && !unknown:
+		case len(left) == 0 && !unknown && wait == time.Millisecond:
 			return
+		case len(left) == 0 && !unknown: // its own timer may have ended it, which Go would not have fired
+			r.fail(ReportUnsupported, "a goroutine that is left in synctest.Test exits only after some time")
 		case late && doubtful:
 			r.fail(ReportUnsupported, "a goroutine that is left in synctest.Test waits for the simulated network")
 		case late && len(left) == 0:
