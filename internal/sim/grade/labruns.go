@@ -58,7 +58,7 @@ func (s *submission) explore(ctx context.Context) error {
 	switch found := shown.Result; {
 	case found.Trouble != nil:
 		shown.Failure = found.TroubleRun
-		suggest("repeat this run", "--seed %d", found.Trouble.Seed)
+		suggest("repeat this run", "--seed %d --seeds 1", found.Trouble.Seed)
 	case found.Failure != nil:
 		seed := found.Failure.Seed
 		s.Progress.Phase(fmt.Sprintf("seed %d fails; shrinking the run", seed))
