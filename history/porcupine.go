@@ -290,6 +290,11 @@ func (e *event) readFailure(call *event, failure any) error {
 	case missing && readNames[e.F]:
 		e.reply.absent, e.reply.missed = true, true
 	case missing && e.F == "put" && e.versioned: // it has only observed that there is no value
+		if pair, _ := call.Value.([]any); len(pair) == 2 && isZero(pair[1]) {
+			const text = `the put of Version 0 has the Err %.60s, but such a put creates a missing key; ` +
+				`if the system does not promise that, remove the operation`
+			return fmt.Errorf(text, encode(failure))
+		}
 		call.F, e.F = "get", "get"
 		e.reply.absent, e.reply.missed = true, true
 	case text == "ErrVersion" && e.F == "put":

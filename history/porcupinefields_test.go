@@ -249,6 +249,16 @@ func TestPorcupinePutOfMissingKey(t *testing.T) {
 	}
 }
 
+// A put of version 0 either creates the key or finds another version, so no state explains ErrNoKey.
+func TestPorcupineFirstPutCannotMissItsKey(t *testing.T) {
+	const first, get = `{"Op":1,"Key":"x","Value":"a","Version":0}`, `{"Op":0,"Key":"x","Value":"","Version":0}`
+	const missing, want = `{"Value":"","Version":0,"Err":"ErrNoKey"}`, "the put of Version 0 has the Err"
+	_, _, err := Read(strings.NewReader(inTurns(first, missing, get, missing)))
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("%v; expected %q", err, want)
+	}
+}
+
 // A violation is one for Porcupine too, whatever initial value the author's model has, and even if it takes an empty
 // result for a timeout.
 func TestPorcupineAgreesUnderBothReadings(t *testing.T) {
