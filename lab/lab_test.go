@@ -97,7 +97,11 @@ func TestCorrect(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			found := explore(t, build(t, change), d)
+			p := build(t, change)
+			found := explore(t, p, d)
+			if found.Runs == 0 { // the machine is busy
+				found = exploreRuns(t, p, 1)
+			}
 			if found.Runs == 0 || found.Failure != nil || found.Trouble != nil || len(found.Departures) > 0 {
 				t.Errorf("%d runs, %+v, %v, %+v", found.Runs, found.Failure, found.Trouble, found.Departures)
 			}

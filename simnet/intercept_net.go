@@ -53,10 +53,20 @@ func init() {
 	httpLife = interceptLife
 }
 
-// caller returns the node on whose behalf package net is called, or nil outside a bubble. A bubble without a network
-// gets one that has no faults or delays.
-func caller() *Node {
+// intercepted reports whether the caller uses a simulated network. In a run without the simulator, a test's own bubble
+// uses the real one.
+func intercepted() bool {
 	if !inBubble() {
+		return false
+	}
+	test := attached.Load()
+	return !scheduled || bubbleID() != 0 || test != nil && inThisBubble(test.net)
+}
+
+// caller returns the node on whose behalf package net is called, or nil outside a bubble. A simulation without a
+// network gets one that has no faults or delays.
+func caller() *Node {
+	if !intercepted() {
 		return nil
 	}
 	if test := attached.Load(); test == nil || !inThisBubble(test.net) {
@@ -112,7 +122,7 @@ func interceptLookup(host string) ([]net.IPAddr, bool, error) {
 // interceptOther rejects the opening of a socket of the network subject, or a call of the function operation.
 func interceptOther(operation, subject string) error {
 	switch {
-	case !inBubble():
+	case !intercepted():
 		return nil
 	case operation == "socket":
 		return notSimulated("network " + subject)

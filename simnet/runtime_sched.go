@@ -10,9 +10,14 @@ const scheduled = true
 
 func init() {
 	reseed = func(uint64) { fresh() }
+}
+
+// arm makes the caller's next bubble a simulation. From then on, waiting for a mutex does not stop the clock.
+func arm(seed uint64) {
 	for _, reason := range []string{"sync.Mutex.Lock", "sync.RWMutex.Lock", "sync.RWMutex.RLock"} {
 		countAsBlocked(reason)
 	}
+	runtimeArm(seed)
 }
 
 //go:linkname countAsBlocked runtime.simBlocks
@@ -21,8 +26,8 @@ func countAsBlocked(reason string)
 //go:linkname fresh runtime.simFresh
 func fresh()
 
-//go:linkname arm runtime.simArm
-func arm(seed uint64)
+//go:linkname runtimeArm runtime.simArm
+func runtimeArm(seed uint64)
 
 //go:linkname leave runtime.simLeave
 func leave()

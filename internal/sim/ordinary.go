@@ -117,6 +117,11 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		}
 		switch problem = r.observed; {
 		case problem == nil && !r.Skipped:
+			if r.bubbled {
+				if test.Skipped, err = p.inRealBubble(ctx, name); test.Skipped != "" || err != nil {
+					return test, err
+				}
+			}
 			test.Note, err = p.leaks(ctx, name, seed)
 			return test, err
 		case problem == nil || problem.Kind == Race:
@@ -158,6 +163,20 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 		}
 	}
 	return notSimulated + "it fails in every undisturbed simulation: " + problem.Summary(), nil
+}
+
+// inRealBubble returns why a test that calls synctest.Test is left out, or "" if it passes without the simulator too.
+// Go's bubble is the stricter: its clock stops while a goroutine waits for a mutex or for something outside.
+func (p *Program) inRealBubble(ctx context.Context, name string) (string, error) {
+	plain, err := p.run(ctx, simnet.Task{Test: name, List: true})
+	switch {
+	case err != nil || plain.Problem == nil:
+		return "", err
+	case plain.Problem.stuck():
+		return notSimulated + "it does not end without the simulator; in synctest.Test, a goroutine that waits " +
+			"for a mutex or for something outside stops the clock", nil
+	}
+	return failsAnyway + plain.Problem.Summary(), nil
 }
 
 // moveTo2000 gives a test the date that synctest.Test promises, and reports whether it had another.
