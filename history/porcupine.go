@@ -265,7 +265,7 @@ func outputFields(name string) string {
 	case name == "cas":
 		return "Swapped and Err"
 	}
-	return "Err, or remove it"
+	return "Err if it marks an error; remove it only if your model ignores it, or else write your own specification"
 }
 
 var (
@@ -303,7 +303,7 @@ func (e *event) readFailure(call *event, failure any) error {
 		e.Type, e.reply.maybe = "info", text == "ErrMaybe" && e.F == "put" && e.versioned
 	default:
 		const text = `the %s has the unknown Err %.60s; rewrite it as "timeout" if the operation may have taken effect, ` +
-			`as "ErrNoKey" if a read found no key, or remove an operation that had no effect`
+			`or as "ErrNoKey" if a read found no key; remove an operation that had no effect only if your model ignores it`
 		return fmt.Errorf(text, e.F, encode(failure))
 	}
 	return nil

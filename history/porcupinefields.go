@@ -46,6 +46,10 @@ func startsAtZero(events []event) (numbers bool) {
 			numbers = numbers || isNumber
 		}
 	}
+	for _, from := range comparisons(events) { // also where every cas is refused
+		_, isNumber := from.(json.Number)
+		numbers = numbers || isNumber
+	}
 	return numbers && !marksMissing(events)
 }
 

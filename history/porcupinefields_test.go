@@ -56,6 +56,8 @@ func TestPorcupineVerdicts(t *testing.T) {
 		{inTurns(inGet, `0`, inFive, `null`, inGet, `5`), "holds"},
 		{inTurns(inCAS, `true`, inCAS, `false`), "holds"},
 		{inTurns(inCAS, `true`, inCAS, `true`), "violated"},
+		{inTurns(inCAS, `false`, inCAS, `false`), "unknown"},
+		{inTurns(inCAS, `{"Swapped":false,"Err":""}`), "unknown"},
 		{inTurns(inFive, `{}`, inGet, `{"Value":0,"Err":""}`), "violated"},
 		{inTurns(inGet, `{"Value":0}`, inFive, `{}`, inGet, `{"Value":5,"Found":true}`), "holds"},
 		{inTurns(inGet, `{"Value":0,"Found":true}`), "unknown"},
@@ -118,7 +120,8 @@ func TestPorcupineFormsThatAreRejected(t *testing.T) {
 	expectOutcomes(t, Linearizable, [][2]string{
 		{inTurns(inPut, `{"Ok":false}`), `line 1: unsupported field "ok" in the Output of the put`},
 		{inTurns(inGet, `{"Status":0}`), `line 1: unsupported field "status" in the Output of the get`},
-		{inTurns(inDelete, `{"Found":true}`), `line 1: unsupported field "found"`},
+		{inTurns(inDelete, `{"Found":true}`), `line 1: unsupported field "found" in the Output of the delete; ` +
+			`rewrite it as Err if it marks an error; remove it only if your model ignores it`},
 		{inTurns(inPut, `{"Version":3}`), `line 1: unsupported field "version"`},
 		{inTurns(`{"Op":"cas","Old":0,"Value":1}`, `true`), "line 1: unsupported Input of the cas"},
 		{inTurns(inGet, `{"Ok":false}`), `line 1: unsupported field "ok" in the Output of the get; rewrite it as Found`},
