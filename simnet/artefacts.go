@@ -24,9 +24,13 @@ var runtimeMeasures func(pc uintptr)
 //go:linkname runtimeDumps runtime.simDumps
 var runtimeDumps func(dump []byte) int
 
+//go:linkname runtimeCounts runtime.simCounts
+var runtimeCounts func() int
+
 func init() {
 	if bubbleID() != 0 { // the whole process is simulated
 		osChild, runtimeMeasures, runtimeDumps = watchChild, refuseMeasuring, hideSimulator
+		runtimeCounts = countGoroutines
 	}
 }
 
@@ -68,10 +72,15 @@ func hideSimulator(dump []byte) int {
 	if strings.Contains(all[0], "simnet.allGoroutines(") {
 		return len(dump)
 	}
-	others := slices.DeleteFunc(all[1:], func(g string) bool {
-		_, creator, _ := strings.Cut(g, "\ncreated by ")
-		supervisor := strings.Contains(creator, "simnet.") && strings.Contains(creator, ".(*simulation).run.")
-		return supervisor || strings.Contains(g, "simnet.Seeded(")
-	})
+	others := slices.DeleteFunc(all[1:], isSimulator)
 	return copy(dump, strings.Join(all[:1+len(others)], "\n\n")+"\n")
+}
+
+// countGoroutines is runtime.NumGoroutine without the simulator's goroutines.
+func countGoroutines() int { return 1 + len(slices.DeleteFunc(allGoroutines()[1:], isSimulator)) }
+
+func isSimulator(traceback string) bool {
+	_, creator, _ := strings.Cut(traceback, "\ncreated by ")
+	supervisor := strings.Contains(creator, "simnet.") && strings.Contains(creator, ".(*simulation).run.")
+	return supervisor || strings.Contains(traceback, "simnet.Seeded(")
 }

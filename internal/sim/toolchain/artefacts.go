@@ -10,6 +10,7 @@ var artefacts = patch{
 		{"runtime/mstats.go", "ReadMemStats", "", "if simMeasures != nil { simMeasures(sys.GetCallerPC()) }"},
 		{"runtime/mstats.go", "", "", importSys},
 		{"runtime/mgc.go", "GC", "", "if simWhole && simulated(getg()) { defer simFinalize() }"},
+		{"runtime/debug.go", "NumGoroutine", "", "if simCounts != nil { return simCounts() }"},
 		{"runtime/mprof.go", "Stack", "return n",
 			"if all && n < len(buf) && simDumps != nil { n = simDumps(buf[:n]) }; $0"},
 	},
@@ -30,6 +31,7 @@ func simStarted(p *Process, err error) (*Process, error) {
 var (
 	simMeasures func(pc uintptr)
 	simDumps    func([]byte) int
+	simCounts   func() int
 )
 
 func simFinalize() {
