@@ -45,6 +45,7 @@ func watchChild(p *os.Process, running bool) {
 		return
 	}
 	children.Store(p, true)
+	defer returnTo(leaveNested())
 	time.AfterFunc(time.Nanosecond, func() {
 		if _, running := children.Load(p); !running {
 			return

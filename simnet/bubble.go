@@ -3,113 +3,64 @@
 package simnet
 
 import (
-	"context"
-	"fmt"
-	"regexp"
-	"runtime/pprof"
-	"slices"
-	"strings"
-	"sync/atomic"
-	"testing/synctest"
-	"time"
+	_ "unsafe" // for go:linkname
 )
 
-// This file keeps the promises of synctest.Test for an ordinary test. Such a call gets no bubble of its own, since the
-// whole process is one, so its goroutines are known by a label.
+// This file answers the hooks of nested.go in package toolchain, which gives each call of synctest.Test in an ordinary
+// test a bubble of its own.
 
-const bubbleLabel = "synctest"
+//go:linkname synctestNests testing/synctest.simNests
+var synctestNests func() bool
 
-// bubbles counts the calls.
-var bubbles atomic.Int64
+//go:linkname runtimeRoundHook runtime.simRoundHook
+var runtimeRoundHook func(rounds uint64)
 
-// midnight is when synctest begins each bubble.
-var midnight = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+//go:linkname runtimeRounds runtime.simAllRounds
+func runtimeRounds() uint64
 
-// A bubble is a call of synctest.Test.
-type bubble struct {
-	label   string          // as tracebacks show it
-	earlier map[string]bool // the numbers of the goroutines that existed before it
+//go:linkname runtimeNested runtime.simNested
+func runtimeNested() bool
+
+//go:linkname leaveNested runtime.simVisit
+func leaveNested() (bubble any)
+
+//go:linkname returnTo runtime.simInside
+func returnTo(bubble any)
+
+//go:linkname netUsed net.simUsed
+var netUsed func()
+
+// maxRounds is how often the clock of a bubble may advance. A bubble with a ticker is never deadlocked for Go, and any
+// of its timers might still end the test, so reaching this limit is no failure.
+const maxRounds = 2_000_000
+
+// roundsPerBeat is how often the clock of a bubble advances between two signs of life.
+const roundsPerBeat = 1000
+
+func init() {
+	nested, nestedRounds = runtimeNested, runtimeRounds
+	netUsed = refuseNestedNetwork
 }
 
-// enterBubble begins a call of synctest.Test. The result ends it: it waits for the goroutines of the call, and fails
-// the run if some are blocked, as Go does.
-func (r *simulation) enterBubble() (leave func()) {
-	r.report(Report{Kind: ReportBubble})
-	if !time.Now().Equal(midnight) {
-		r.report(Report{Kind: ReportLate})
+// nestBubbles makes the later calls of synctest.Test begin bubbles.
+func (r *simulation) nestBubbles() {
+	synctestNests = func() bool {
+		r.report(Report{Kind: ReportBubble})
+		return true
 	}
-	id := fmt.Sprint(bubbles.Add(1))
-	b := bubble{label: fmt.Sprintf("%q: %q", bubbleLabel, id), earlier: map[string]bool{}}
-	for _, g := range allGoroutines() {
-		b.earlier[numberOf(g)] = true
-	}
-	pprof.SetGoroutineLabels(pprof.WithLabels(context.Background(), pprof.Labels(bubbleLabel, id)))
-	return func() {
-		pprof.SetGoroutineLabels(context.Background())
-		r.awaitBubble(b)
-		r.report(Report{Kind: ReportLeft})
-	}
-}
-
-// awaitBubble returns when the goroutines of b have exited. If something else could be what they wait for, that gets
-// some seconds to answer. Those that wait in the simulator, such as for its network, and those that may not belong to
-// b, end the run without a verdict.
-func (r *simulation) awaitBubble(b bubble) {
-	for wait := time.Millisecond; ; wait *= 2 {
-		synctest.Wait()
-		r.stopIfFailed()
-		left, unknown, helped := b.remaining()
-		doubtful, late := slices.ContainsFunc(left, inSimulator), wait > 10*time.Second
-		switch {
-		case len(left) == 0 && !unknown && wait == time.Millisecond:
-			return
-		case len(left) == 0 && !unknown: // its own timer may have ended it, which Go would not have fired
-			r.fail(ReportUnsupported, "a goroutine that is left in synctest.Test exits only after some time")
-		case late && doubtful:
-			r.fail(ReportUnsupported, "a goroutine that is left in synctest.Test waits for the simulated network")
-		case late && len(left) == 0:
-			r.fail(ReportUnsupported, "a goroutine that began during synctest.Test is left, and may belong to it")
-		case late || !doubtful && !helped:
-			r.fail(ReportLeak, strings.Join(left, "\n\n"))
+	runtimeRoundHook = func(rounds uint64) {
+		if rounds >= maxRounds {
+			r.failWithGoroutines(ReportEndless)
 		}
-		r.report(Report{Kind: ReportLeft})
-		time.Sleep(wait)
-	}
-}
-
-// remaining returns the tracebacks with the label of b. It also reports whether another goroutine may belong to b, and
-// whether there is any other that could wake them.
-func (b bubble) remaining() (left []string, unknown, helped bool) {
-	for _, g := range otherGoroutines() {
-		if labelled(g, b.label) {
-			left = append(left, g)
-		} else if !strings.Contains(g, "\ntesting.tRunner(") {
-			helped = true
-			unknown = unknown || b.mayOwn(g)
+		if rounds%roundsPerBeat == 0 {
+			Report{Kind: ReportBeat}.send()
 		}
 	}
-	return left, unknown, helped
 }
 
-var createdBy = regexp.MustCompile(`\ncreated by .* in goroutine (\d+)\n`)
-
-// mayOwn reports whether a goroutine without the label of b could be one of b's that has replaced its labels.
-func (b bubble) mayOwn(traceback string) bool {
-	if b.earlier[numberOf(traceback)] || labelled(traceback, fmt.Sprintf("%q: ", bubbleLabel)) {
-		return false
+// refuseNestedNetwork ends the run if the caller is in a bubble of its own, whose clock the network does not follow.
+func refuseNestedNetwork() {
+	if nested() {
+		Report{Kind: ReportUnsupported, Text: "it uses the network inside synctest.Test"}.exit()
 	}
-	creator := createdBy.FindStringSubmatch(traceback)
-	return creator == nil || !b.earlier[creator[1]]
 }
-
-func numberOf(traceback string) string {
-	number, _, _ := strings.Cut(strings.TrimPrefix(traceback, "goroutine "), " ")
-	return number
-}
-
-func labelled(traceback, label string) bool {
-	header, _, _ := strings.Cut(traceback, "\n")
-	return strings.Contains(header, label)
-}
-
-func inSimulator(traceback string) bool { return strings.Contains(traceback, "simnet.(*") }

@@ -40,7 +40,7 @@ var attached atomic.Pointer[Node]
 
 // attach makes package net use n in the caller's bubble.
 func (n *Network) attach() {
-	if inBubble() && inThisBubble(n) {
+	if inBubble() && !nested() && inThisBubble(n) {
 		attached.Store(&Node{net: n, id: NoNode, crashed: make(chan struct{})})
 	}
 }

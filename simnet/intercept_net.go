@@ -59,6 +59,7 @@ func intercepted() bool {
 	if !inBubble() {
 		return false
 	}
+	refuseNestedNetwork()
 	test := attached.Load()
 	return !scheduled || bubbleID() != 0 || test != nil && inThisBubble(test.net)
 }
@@ -137,6 +138,9 @@ func interceptOther(operation, subject string) error {
 // interceptLife identifies the life of the calling node. It is part of the key of net/http's idle connections, so
 // that nodes do not use each other's connections through http.DefaultTransport.
 func interceptLife() string {
+	if nested() { // where a transport can have a dialer of its own
+		return ""
+	}
 	if p := caller(); p != nil {
 		return fmt.Sprintf("%p", p)
 	}

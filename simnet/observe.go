@@ -24,7 +24,6 @@ var runtimeShowWaits bool
 func runtimeExact(delta int)
 
 func init() {
-	exactClock = runtimeExact
 	showWaits = func() { runtimeShowWaits = true }
 	var crashing, logging atomic.Pointer[simulation] // other goroutines are running when they are set
 	watchNodes = func(r *simulation, crashes bool) {

@@ -20,9 +20,6 @@ var testingOrdinary bool
 //go:linkname synctestWake testing/synctest.simWake
 var synctestWake func() bool
 
-//go:linkname synctestEnter testing/synctest.simEnter
-var synctestEnter func() (leave func())
-
 //go:linkname runtimeProcs runtime.simProcs
 var runtimeProcs int
 
@@ -38,7 +35,7 @@ func init() {
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
 	testingWrap = func(f func(*testing.T)) func(*testing.T) {
 		task := assigned()
-		testingOrdinary = task != nil
+		testingOrdinary = task != nil && !task.List
 		if task == nil || !task.Ordinary {
 			return f
 		}
@@ -51,9 +48,9 @@ func init() {
 		}
 		current.Store(&scheduler{sites: map[*site]*visits{}})
 		setHook(atPoint)
-		exactClock(1) // the times of stalls count from here
+		runtimeExact(1) // the times of stalls count from here
 		processNet = New(assigned().Seed, Conditions{})
-		exactClock(-1)
+		runtimeExact(-1)
 		// A test may start its own binary, which then runs as it does under go test.
 		_, _ = os.Unsetenv(TaskVariable), os.Unsetenv("MCHECK_SIM_PROCESS")
 	}
@@ -70,10 +67,8 @@ func serveOrdinary(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 	Report{Kind: ReportBegin, Text: t.Name()}.send()
 	r := &simulation{settings: s, seed: task.Seed, task: task, pause: func() {}, net: processNet}
 	r.first, _ = goroutineIDs()
-	exactClock(-1) // only the test's own calls of synctest.Test promise exact times
-	defer exactClock(1)
 	r.run(t, func(t *testing.T) {
-		synctestEnter = r.enterBubble
+		r.nestBubbles()
 		f(t)
 	})
 }

@@ -43,15 +43,16 @@ var operations = []string{
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
 const firstFine = 11
 
-// These are set in ordinary.go and observe.go, if the standard library has the hooks.
+// These are set in ordinary.go, bubble.go and observe.go, if the standard library has the hooks.
 var (
-	//lint:ignore U1000 ordinary.go, which uses it, is built only in a simulation
-	exactClock = func(int) {}               // 1 keeps readings from advancing the clock, until -1
 	showWaits  = func() {}                  // tracebacks say for how long a goroutine has been blocked
 	watchNodes = func(*simulation, bool) {} // the argument says whether nodes may crash
 
 	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
+
+	nested       = func() bool { return false } // the caller is in an ordinary test's own call of synctest.Test
+	nestedRounds = func() uint64 { return 0 }   // changes when the clock of such a call advances
 )
 
 // A site is an operation in the source of the program at which goroutines may yield or stall.

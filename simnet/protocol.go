@@ -69,8 +69,6 @@ const (
 	ReportNote   ReportKind = "note"   // Text is a warning
 	ReportBeat   ReportKind = "beat"   // simulated time advances; At is the time of the next beat
 	ReportBubble ReportKind = "bubble" // an ordinary test calls synctest.Test
-	ReportLate   ReportKind = "late"   // such a call begins at another time than synctest promises
-	ReportLeft   ReportKind = "left"   // such a call is over, but its timers still run
 
 	ReportDone     ReportKind = "done"
 	ReportSkipped  ReportKind = "skipped"
@@ -81,6 +79,7 @@ const (
 	ReportMisuse   ReportKind = "misuse"   // Text says what is wrong with the test or the task
 
 	ReportUnsupported ReportKind = "unsupported" // Text says why the test cannot be simulated
+	ReportEndless     ReportKind = "endless"     // a call of synctest.Test goes on and on; Text is a dump
 )
 
 // stdout is standard output, even if a test replaces os.Stdout.

@@ -16,7 +16,6 @@ type scheduler struct {
 	rests   int          // the number of consecutive sleeps of busy loops
 	rested  time.Time    // when the last one ends
 	busy    atomic.Int64 // the total time of all such sleeps
-	passed  atomic.Int64 // the number of visits to all sites
 }
 
 // visits is what a run knows of a site.
@@ -24,6 +23,8 @@ type visits struct {
 	at    time.Time     // of the last visit
 	count int           // of the visits at that time
 	total int           // of all visits
+	round uint64        // nestedRounds at the last visit
+	spins int           // the number of visits since any clock has advanced
 	next  time.Duration // the strategy stalls no goroutine here before this time
 }
 
@@ -64,7 +65,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		}
 	}
 	p.Steps, p.Stalls = nil, nil
-	if bubbleID() != 0 {
+	if bubbleID() != 0 && !nested() {
 		current.Load().planned.Store(d)
 	}
 	return others, func() {
@@ -101,13 +102,16 @@ func atPoint(op uint8, pc uintptr) {
 	}
 	now := time.Now()
 	if !now.Equal(v.at) {
-		v.at, v.count = now, 0
+		v.at, v.count, v.spins = now, 0, 0
+	}
+	if round := nestedRounds(); round != v.round {
+		v.round, v.spins = round, 0
 	}
 	v.count++
+	v.spins++
 	v.total++
-	s.passed.Add(1)
 	switch {
-	case v.count >= cmp.Or(max(policy.Patience, 0), defaultPatience):
+	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience):
 		s.rest(d, at, now)
 	case d == nil || d.stall(at, v):
 	case chance(d.seed, at.hash, uint64(now.UnixNano()), uint64(v.count)) < d.yield:

@@ -16,9 +16,6 @@ func (r *simulation) supervise(done <-chan struct{}) {
 		now, limit := r.now(), time.Duration(r.limit.Load())
 		if r.ended.Load() {
 			limit = now + time.Hour
-		} else if now >= limit && r.sleepsForFree() {
-			limit = 2 * now
-			r.limit.Store(int64(limit))
 		} else if now >= limit && confirming() {
 			r.confirmDeadlock()
 			return
@@ -26,14 +23,10 @@ func (r *simulation) supervise(done <-chan struct{}) {
 			if r.task != nil && r.task.Plan == nil { // not while shrinking, which makes hundreds of runs
 				r.pause()
 			}
-			own, earlier := r.byOrigin(otherGoroutines())
-			r.fail(ReportDeadlock, strings.Join(append(own, earlier...), "\n\n"))
+			r.failWithGoroutines(ReportDeadlock)
 		}
 		r.checkBusyLoops()
-		step := max(100*time.Millisecond, now/50)
-		if !r.ordinary() || now < time.Hour {
-			step = min(step, 5*time.Second)
-		}
+		step := min(max(100*time.Millisecond, now/50), 5*time.Second)
 		next := min(now+step, limit)
 		r.report(Report{Kind: ReportBeat, At: next})
 		select {
@@ -115,6 +108,12 @@ func (r *simulation) fail(kind ReportKind, goroutines string) {
 	}
 }
 
+// failWithGoroutines ends a run with a dump of its goroutines, first those that the test has started.
+func (r *simulation) failWithGoroutines(kind ReportKind) {
+	own, earlier := r.byOrigin(otherGoroutines())
+	r.fail(kind, strings.Join(append(own, earlier...), "\n\n"))
+}
+
 // checkLeaks gives the goroutines of the test ten minutes to exit, and those of an ordinary test ten seconds.
 func (r *simulation) checkLeaks() {
 	var left []string
@@ -155,13 +154,14 @@ func allGoroutines() []string {
 	return strings.Split(strings.TrimSpace(string(dump)), "\n\n")
 }
 
-// otherGoroutines returns the tracebacks of the test's goroutines in the caller's bubble, except the caller.
+// otherGoroutines returns the tracebacks of the test's goroutines in the caller's simulation, except the caller.
 func otherGoroutines() (tracebacks []string) {
 	all := allGoroutines()
+	whole := assigned() != nil && assigned().Ordinary // every bubble is part of the simulation
 	for _, g := range all[1:] {
 		ours := strings.Contains(g, "\ntesting/synctest.") || strings.Contains(g, "simnet.(*simulation).supervise(") ||
 			strings.Contains(g, "\ntesting.(*M).Run(")
-		if bubbleOf(g) == bubbleOf(all[0]) && !ours {
+		if (bubbleOf(g) == bubbleOf(all[0]) || whole && bubbleOf(g) != "") && !ours {
 			tracebacks = append(tracebacks, g)
 		}
 	}

@@ -109,13 +109,10 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		if err != nil {
 			return test, err
 		}
-		if r.bubbled && p.moveTo2000(name) {
-			return p.try(ctx, name, others)
-		}
 		if r.Skipped {
 			test.Skipped = r.skipReason()
 		}
-		switch problem = r.observed; {
+		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
 			if r.bubbled {
 				if test.Skipped, err = p.inRealBubble(ctx, name); test.Skipped != "" || err != nil {
@@ -154,7 +151,7 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 			return failsAnyway + plain.Problem.Summary(), nil
 		}
 	}
-	if problem.Kind == Panic && misusedSync.MatchString(problem.Message) {
+	if problem.inBubble || problem.Kind == Panic && misusedSync.MatchString(problem.Message) {
 		return "", nil
 	}
 	if problem.Kind == Deadlock {
@@ -166,7 +163,6 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 }
 
 // inRealBubble returns why a test that calls synctest.Test is left out, or "" if it passes without the simulator too.
-// Go's bubble is the stricter: its clock stops while a goroutine waits for a mutex or for something outside.
 func (p *Program) inRealBubble(ctx context.Context, name string) (string, error) {
 	plain, err := p.run(ctx, simnet.Task{Test: name, List: true})
 	switch {
@@ -179,17 +175,9 @@ func (p *Program) inRealBubble(ctx context.Context, name string) (string, error)
 	return failsAnyway + plain.Problem.Summary(), nil
 }
 
-// moveTo2000 gives a test the date that synctest.Test promises, and reports whether it had another.
-func (p *Program) moveTo2000(name string) bool {
-	_, had := p.in2000.LoadOrStore(name, true)
-	return !had
-}
-
 // passesIn2000 reports whether a test passes undisturbed at the date that synctest.Test promises. It then keeps it.
 func (p *Program) passesIn2000(ctx context.Context, name string) (bool, error) {
-	if !p.moveTo2000(name) {
-		return false, nil
-	}
+	p.in2000.Store(name, true)
 	r, err := p.run(ctx, simnet.Task{Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true})
 	passes := err == nil && r.Problem == nil && !r.Skipped
 	if !passes {
@@ -206,7 +194,7 @@ func (p *Program) deadlocks(ctx context.Context, name string) (bool, error) {
 	r, err := p.run(ctx, simnet.Task{
 		Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Confirm: tomorrow,
 	})
-	return err == nil && r.observed != nil && r.observed.Kind == Panic && allBlocked.MatchString(r.observed.Message), err
+	return err == nil && r.Problem != nil && r.Problem.Kind == Panic && allBlocked.MatchString(r.Problem.Message), err
 }
 
 // allBlocked matches the panic of the runtime for a bubble in which nothing can run any more.
@@ -215,24 +203,10 @@ var allBlocked = regexp.MustCompile(`^panic: deadlock: (?:all goroutines in bubb
 // leaks repeats an undisturbed run that has passed, and describes the goroutines that outlive it, if there are any.
 func (p *Program) leaks(ctx context.Context, name string, seed uint64) (string, error) {
 	r, err := p.run(ctx, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Leaks: true})
-	if err != nil || r.observed == nil || r.observed.Kind != Leak {
+	if err != nil || r.Problem == nil || r.Problem.Kind != Leak {
 		return "", err
 	}
-	return r.observed.Summary(), nil
-}
-
-// doubtClock withdraws a charge if the run's calls of synctest.Test did not each have a clock of their own, as they do
-// in Go. That includes races and misused channels, which a timer that should be dead can cause.
-func (r *Run) doubtClock(problem *Problem) *Problem {
-	shared := r.late || r.left && r.Simulated > 0
-	if !shared || problem == nil || problem.stuck() || problem.Kind == Unsupported {
-		return problem
-	}
-	return &Problem{
-		Kind: Unsupported, Place: problem.Place, Goroutines: problem.Goroutines,
-		Message: "the test " + notSimulated + "synctest.Test has no clock of its own here, which may explain: " +
-			problem.Message,
-	}
+	return r.Problem.Summary(), nil
 }
 
 // Ordinary reports whether a test does not call simnet.Test.

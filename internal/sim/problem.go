@@ -43,6 +43,9 @@ type Problem struct {
 	Message    string // may have several lines
 	Place      string // file:line, if known
 	Goroutines []Goroutine
+
+	hint     string
+	inBubble bool // Go has found it, by the rules of the test's own call of synctest.Test
 }
 
 // A Goroutine stands for one or more goroutines with the same stack.
@@ -86,14 +89,14 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	cause, rest, crashed := testproc.Crash(exit.Stderr)
 	switch {
 	case r.end.Kind == simnet.ReportDeadlock:
-		return p.blocked(Deadlock, r.end.Text,
-			fmt.Sprintf("the test has not returned after %v of simulated time", r.end.At.Round(time.Microsecond)))
+		return p.overdue(r)
 	case r.end.Kind == simnet.ReportSpin:
 		return p.blocked(Spin, r.end.Text,
 			fmt.Sprintf("a goroutine is still in a busy loop after %v of simulated time", r.end.At.Round(time.Second)))
 	case r.end.Kind == simnet.ReportLeak:
-		return p.blocked(Leak, r.end.Text, text.Count(uint64(len(testproc.Goroutines(r.end.Text))), "goroutine")+
-			" left behind after the test returned")
+		return p.leaked(r.end.Text, "the test")
+	case r.end.Kind == simnet.ReportEndless:
+		return p.endlessBubble(r.end.Text)
 	case r.end.Kind == simnet.ReportUnsupported:
 		return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + r.end.Text}
 	case r.end.Kind == simnet.ReportFailed:
@@ -104,9 +107,12 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return p.standstill(exit.Stderr)
 	case exit.Err == nil && (r.end.Kind != "" || r.Skipped || listing):
 		return nil
+	case r.bubbled && allBlocked.MatchString(cause) && strings.Contains(firstGoroutine(rest).Traceback, inSynctest):
+		return p.blockedBubble(cause, rest)
 	case crashed && exit.Code != 1:
 		problem := &Problem{Kind: Panic, Message: cause}
-		if bubbleRule.MatchString(cause) {
+		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
+		if !own && bubbleRule.MatchString(cause) {
 			_, rule, _ := strings.Cut(cause, ": ")
 			problem.Kind, problem.Message = Unsupported, "the test cannot be simulated: "+rule
 		}
@@ -179,6 +185,11 @@ func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 	library := slices.DeleteFunc(slices.Clone(all), own)
 	problem.setGoroutines(append(group(all, p.frames), group(library, libraryFrames)...))
 	return problem
+}
+
+func (p *Program) leaked(dump, what string) *Problem {
+	return p.blocked(Leak, dump,
+		text.Count(uint64(len(testproc.Goroutines(dump))), "goroutine")+" left behind after "+what+" returned")
 }
 
 // stuckInMain describes a process that was stopped before or after its ordinary test. Nothing reports the simulated

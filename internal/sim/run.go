@@ -63,9 +63,6 @@ type Run struct {
 	property string        // the attribute by which package checktest names what is violated
 	failed   bool          // package testing has reported a failure
 	bubbled  bool          // an ordinary test has called synctest.Test
-	late     bool          // such a call has begun at another time than synctest promises
-	left     bool          // such a call is over
-	observed *Problem      // Problem before doubtClock
 	skipped  string        // the reason, if the run comes from a Record
 	stdout   tail
 }
@@ -170,8 +167,7 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	r.Output = string(r.stdout) + exit.Stderr[max(0, len(exit.Stderr)-maxTail):]
 	r.Plan.Steps = slices.DeleteFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.At > r.Simulated })
 	slices.SortStableFunc(r.Plan.Steps, func(a, b simnet.Step) int { return cmp.Compare(a.At, b.At) })
-	r.observed = p.diagnose(r, exit, task.List)
-	r.Problem = r.doubtClock(r.observed)
+	r.Problem = p.diagnose(r, exit, task.List)
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
 }
@@ -227,10 +223,6 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportBeat:
 	case simnet.ReportBubble:
 		r.bubbled = true
-	case simnet.ReportLate:
-		r.late = true
-	case simnet.ReportLeft:
-		r.left = true
 	case simnet.ReportSkipped:
 		r.Skipped = true
 	case simnet.ReportMisuse:

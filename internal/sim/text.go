@@ -97,11 +97,9 @@ func (s Summary) WriteText(w io.Writer) error {
 	default:
 		p.Hanging("", s.Conclusion(), 0)
 		label := "tests"
-		for _, t := range s.Result.Tests {
-			if t.Runs > 0 {
-				p.Entry(label, t.Label()+", "+text.Count(uint64(t.Runs), "run"))
-				label = ""
-			}
+		for _, t := range s.passed() {
+			p.Entry(label, t.Label()+", "+text.Count(uint64(t.Runs), "run"))
+			label = ""
 		}
 	}
 	for _, f := range s.Others {
@@ -111,11 +109,7 @@ func (s Summary) WriteText(w io.Writer) error {
 		}
 		p.Entry(label, fmt.Sprintf("%s, seed %d: %s", f.Label(), f.Seed, message))
 	}
-	for _, t := range s.Result.Tests {
-		if t.Skipped != "" && t.Runs == 0 {
-			p.Entry("skipped", t.Label()+": "+t.Skipped)
-		}
-	}
+	s.printRemaining(p)
 	notes := s.Notes()
 	for _, note := range notes[:min(len(notes), maxNotes)] {
 		p.Entry("note", note)
@@ -134,6 +128,36 @@ func (s Summary) WriteText(w io.Writer) error {
 	}
 	p.Next(s.Next)
 	return p.Err
+}
+
+// passed returns the tests that have run without a failure.
+func (s Summary) passed() []Test {
+	return slices.DeleteFunc(slices.Clone(s.Result.Tests), func(t Test) bool {
+		its := func(f *Failure) bool { return f != nil && f.Label() == t.Label() }
+		return t.Runs == 0 || its(s.Failure) || slices.ContainsFunc(s.Others, its)
+	})
+}
+
+// printRemaining accounts for the tests that neither the headline nor a failure of the search has named.
+func (s Summary) printRemaining(p *text.Printer) {
+	headline := s.Failure == nil // which has named the first test that fails anyway
+	for _, t := range s.Result.Tests {
+		if t.FailsAnyway() && !headline {
+			p.Entry("also failed", t.Label()+": "+t.Skipped)
+		}
+		headline = headline && !t.FailsAnyway()
+	}
+	searched := s.Failure == nil && s.Broken() != "" || s.Failure != nil && s.Failure.ordinary
+	if passed := s.passed(); searched && len(passed) > 0 {
+		fewest := slices.MinFunc(passed, func(a, b Test) int { return a.Runs - b.Runs })
+		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each",
+			text.Count(uint64(len(passed)), "other test"), text.Count(uint64(fewest.Runs), "run")))
+	}
+	for _, t := range s.Result.Tests {
+		if t.Skipped != "" && t.Runs == 0 && !t.FailsAnyway() {
+			p.Entry("skipped", t.Label()+": "+t.Skipped)
+		}
+	}
 }
 
 // Limits on what the text shows of a failure.
@@ -170,6 +194,9 @@ func (s Summary) printFailure(p *text.Printer) {
 	if hint := hints[problem.Kind]; hint != "" && !f.ordinary {
 		p.Entry("hint", hint)
 	}
+	if problem.hint != "" {
+		p.Entry("hint", problem.hint)
+	}
 	if node := f.crashedNode(); node != "" {
 		p.Entry("hint", node+" crashed earlier. A crash does not stop goroutines that use neither the network nor the "+
 			"disk. If this one is from before the crash, call Node.Alive before it uses shared state")
@@ -194,8 +221,9 @@ func (s Summary) printFailure(p *text.Printer) {
 		}
 		p.Entry("network", network)
 	}
-	if size := f.size(); size != f.Found.size() {
-		p.Entry("shrunk", fmt.Sprintf("from %s to %s", f.Found.size(), size))
+	switches := slices.ContainsFunc(f.Found.Plan.Steps, func(s simnet.Step) bool { return s.Turns > 0 })
+	if before, after := f.Found.size(switches), f.size(switches); before != after {
+		p.Entry("shrunk", fmt.Sprintf("from %s to %s", before, after))
 	}
 	if f.Cut {
 		p.Entry("note", fmt.Sprintf("shrinking was stopped after %v, so a smaller run may exist", shrinkTime))
@@ -239,8 +267,12 @@ func (r *Run) crashedNode() string {
 	return ""
 }
 
-func (r *Run) size() string {
+// size counts the steps of a run. If its stalls are switches, they take no time.
+func (r *Run) size(switches bool) string {
 	faults, stalls := r.Faults()
+	if switches {
+		return text.Count(uint64(stalls), "reordering")
+	}
 	if r.Plan.Nodes == 0 {
 		return text.Count(uint64(stalls), "stall")
 	}

@@ -18,7 +18,7 @@ panic: boom [recovered, repanicked]
 goroutine 7 [running, synctest bubble 1 labels:{"node": "s2"}]:
 example.com/a/b.(*T).f(0x1, {0x2, 0x3})
 	/m/b/t.go:12 +0x1d
-created by example.com/a/b.g in goroutine 6
+created by example.com/a/b/v3.g in goroutine 6
 	/m/b/t.go:30 +0x2
 
 goroutine 8 gp=0xc000 m=nil [chan receive (durable), 2 minutes]:

@@ -16,6 +16,8 @@ var (
 	message = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*|^WARNING: DATA RACE$`)
 	frame   = regexp.MustCompile(`(?m)^(?:created by |  )?(\S+?)(?:\([^()]*\))?(?: in goroutine \d+)?\n\s+(\S.*\.go:\d+)`)
 	header  = regexp.MustCompile(`(?m)^goroutine \d+ [^\[\n]*\[(.*)\].*:$`)
+
+	majorVersion = regexp.MustCompile(`/v\d+\.`) // at the end of an import path, where it is not the package's name
 )
 
 // Crash finds a panic, a fatal error or a data race in standard error. It returns its first line and what follows.
@@ -31,7 +33,8 @@ func Crash(stderr string) (text, rest string, ok bool) {
 func Frames(traceback string) []Frame {
 	var frames []Frame
 	for _, f := range frame.FindAllStringSubmatch(traceback, -1) {
-		frames = append(frames, Frame{Function: f[1][strings.LastIndex(f[1], "/")+1:], Place: f[2]})
+		function := majorVersion.ReplaceAllString(f[1], ".")
+		frames = append(frames, Frame{Function: function[strings.LastIndex(function, "/")+1:], Place: f[2]})
 	}
 	return frames
 }

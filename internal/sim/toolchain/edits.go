@@ -51,7 +51,7 @@ var network = patch{
 	edits: netEdits,
 	added: map[string]string{"net": addedNet, "net/http": "package http\n\nvar simLife func() string\n"},
 	tags:  []string{netTag},
-}.and(clock).and(ordinary).and(process).and(observation).and(artefacts)
+}.and(clock).and(ordinary).and(process).and(nested).and(observation).and(artefacts)
 
 var scheduler = patch{
 	edits: slices.Concat(turnEdits, randomEdits, pointEdits, lockEdits),
@@ -78,16 +78,19 @@ func linked(pkg string, signatures ...string) string {
 }
 
 const (
-	proc     = "runtime/proc.go"
-	timers   = "runtime/time.go"
-	channels = "runtime/chan.go"
-	selects  = "runtime/select.go"
+	proc      = "runtime/proc.go"
+	bubbles   = "runtime/synctest.go"
+	semaphore = "runtime/sema.go"
+	timers    = "runtime/time.go"
+	channels  = "runtime/chan.go"
+	selects   = "runtime/select.go"
 )
 
 // turnEdits let one goroutine of the simulation run at a time.
 var turnEdits = []edit{
 	{"runtime/runtime2.go", "g", "", "sim simG"},
-	{"runtime/synctest.go", "synctestRun", "gp.bubble = bubble", "$0; simEnter(gp)"},
+	{bubbles, "synctestBubble", "", "sim simBubble"},
+	{bubbles, "synctestRun", "gp.bubble = bubble", "$0; simEnter(gp)"},
 	{proc, "newproc1", "newg.trackingSeq = ", "simSpawn(newg, callergp, parked); $0"},
 	{proc, "runqput", "", "if gp.sim.waits || gp.sim.yields { if gp = simAdmit(gp); gp == nil { return } }"},
 	{proc, "execute", "", "if gp.sim.waits && simAdmit(gp) == nil { schedule() }"}, // woken past the run queue
@@ -95,8 +98,8 @@ var turnEdits = []edit{
 	{proc, "goexit0", "", "simExit(gp)"},
 	{proc, "Gosched", "", "if simGoschedAt(sys.GetCallerPC()) { return }"},
 	{"runtime/debug.go", "GOMAXPROCS", "", "if simulated(getg()) { n = 0 }"},
-	{"runtime/sema.go", "poll_runtime_Semacquire", "waitReasonSemacquire", "waitReasonIOWait"},
-	{"runtime/sema.go", "internal_sync_nanotime", "", "if gp := getg(); simulated(gp) { return gp.bubble.now }"},
+	{semaphore, "poll_runtime_Semacquire", "waitReasonSemacquire", "waitReasonIOWait"},
+	{semaphore, "internal_sync_nanotime", "", "if gp := getg(); simulated(gp) { return gp.bubble.now }"},
 	{timers, "timer", "", "sim simTimer"},
 	{timers, "timer.init", "", "simNewTimer(t)"},
 	{timers, "timer.unlockAndRun", "f(arg, seq, delay)",

@@ -15,7 +15,7 @@ func onConn(result string) string   { return "if s := c.sim(); s != nil { return
 func onListener(body string) string { return "if s := l.sim(); s != nil { " + body + " }" }
 
 func onPacket(fd, body string) string {
-	return "if s, ok := " + fd + ".sim.(simPacket); ok { " + body + " }"
+	return "if s, ok := " + fd + ".simSocket().(simPacket); ok { " + body + " }"
 }
 
 // refused makes an operation fail inside a simulation. zero has the results before the error.

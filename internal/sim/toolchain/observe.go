@@ -1,20 +1,18 @@
 package toolchain
 
 // clock makes each reading of the time in a simulated process a nanosecond later than the one before, as if work took
-// time. Timers are not affected.
+// time. Timers are not affected, and neither is synctest.Test, which promises exact times.
 var clock = patch{
 	edits: []edit{
 		{timers, "time_runtimeNow", "", "if t := simReading(); t != 0 { return t / 1e9, int32(t % 1e9), 0 }"},
-		{"testing/synctest/synctest.go", "Test", "", "if simID() != 0 { simExact(1); defer simExact(-1) }"},
 	},
 	files: map[string]string{
-		"testing/synctest/mcheck_clock.go": linked("synctest", "simExact(delta int)"),
 		"runtime/mcheck_clock.go": `package runtime
 
 import _ "unsafe"
 
 var (
-	simExactFor int // the number of running calls of synctest.Test, which promises exact times
+	simExactFor int // readings take no time while this is positive
 	simReadings int64
 )
 
@@ -22,7 +20,7 @@ var (
 func simExact(delta int) { simExactFor += delta }
 
 func simReading() int64 {
-	if gp := getg(); simWhole && simExactFor == 0 && simulated(gp) && !gp.sim.inHook {
+	if gp := getg(); simInWorld() && simExactFor == 0 && !gp.sim.inHook {
 		simReadings++
 		return gp.bubble.now + simReadings
 	}

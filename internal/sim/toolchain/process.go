@@ -18,7 +18,7 @@ const outside = "defer simInside(simOutside())"
 var process = patch{
 	edits: []edit{
 		{proc, "main", "doInit(m.inittasks)", "simProcess(); $0"},
-		{"runtime/synctest.go", "synctestRun", "pc := sys.GetCallerPC()", "$0; simInvite(bubble)"},
+		{bubbles, "synctestRun", "pc := sys.GetCallerPC()", "$0; simInvite(bubble)"},
 		{"os/signal/signal.go", "Notify", "", outside},
 		{"os/signal/signal.go", "Stop", "", outside},
 		{"os/signal/signal.go", "cancel", "", outside},

@@ -26,24 +26,27 @@ var ordinary = patch{
 		{"runtime/debug.go", "NumCPU", "", "if simCPUs != 0 && simulated(getg()) { return simCPUs }"},
 		{"sync/once.go", "Once.doSlow", "f()", "if simInOnce { simQuiet(-1); defer simQuiet(1) }; $0"},
 		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
-		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !simOrdinary"},
+		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && (!simOrdinary || simNested())"},
 		{"testing/testing.go", "testingSynctestTest", "go tRunner(", "t2.w = t.w; $0"}, // for the reports of subtests
 		// The T of a bubble has no log of its own.
 		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
-		{"testing/testing.go", "T.Deadline", "", "if simOrdinary { return }"},
-		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && simOrdinary { return }"},
+		// The cleanup functions of the parents would end the run as a plain failure, before the panic is printed.
+		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
+		{"testing/testing.go", "T.Deadline", "", "if simOrdinary && !simNested() { return }"},
+		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && simOrdinary && !simNested() { return }"},
 		{"testing/synctest/synctest.go", "Test", "",
-			"if simID() != 0 { leave := simEnter(); if !testingSynctestTest(t, f) { t.FailNow() }; leave(); return }"},
+			"if simID() != 0 && !simNests() { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
 		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", // parallel tests share one bubble, so they take turns
-			"if simID() != 0 { simWaiting.Lock(); defer simWaiting.Unlock() }; $0; for simWake() { $0 }"},
+			"if simID() == 0 || simNested() { $0; return }; " +
+				"simWaiting.Lock(); defer simWaiting.Unlock(); $0; for simWake() { $0 }"},
 	}...),
 	added: map[string]string{
 		"sync/atomic": atomicFunctions(),
 		"context":     linked("context", pointSignature),
-		"testing": "package testing\n\nvar simOrdinary bool\n\n" +
+		"testing": linked("testing", simNested) + "\nvar simOrdinary bool\n\n" +
 			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
-		"testing/synctest": linked("synctest", simID) + "\nvar simWake = func() bool { return false }\n" +
-			"\nvar simEnter = func() func() { return func() {} }\n",
+		"testing/synctest": linked("synctest", simID, simNested) +
+			"\nvar simWake, simNests = func() bool { return false }, func() bool { return false }\n",
 	},
 	files: map[string]string{
 		"runtime/mcheck_procs.go":         "package runtime\n\nvar simProcs, simCPUs int\n",
