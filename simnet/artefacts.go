@@ -27,12 +27,21 @@ var runtimeDumps func(dump []byte) int
 //go:linkname runtimeCounts runtime.simCounts
 var runtimeCounts func() int
 
+//go:linkname runtimeCandid runtime.simCandid
+var runtimeCandid bool
+
 func init() {
 	if bubbleID() != 0 { // the whole process is simulated
 		osChild, runtimeMeasures, runtimeDumps = watchChild, refuseMeasuring, hideSimulator
 		runtimeCounts = countGoroutines
+		showSimulator = setCandid
 	}
 }
+
+// setCandid needs no lock, since one goroutine runs at a time.
+//
+//go:norace
+func setCandid(on bool) { runtimeCandid = on }
 
 // children has the processes that have been started and not waited for.
 var children sync.Map
@@ -70,9 +79,6 @@ func refuseMeasuring(pc uintptr) {
 // returns the new length.
 func hideSimulator(dump []byte) int {
 	all := strings.Split(strings.TrimSpace(string(dump)), "\n\n")
-	if strings.Contains(all[0], "simnet.allGoroutines(") {
-		return len(dump)
-	}
 	others := slices.DeleteFunc(all[1:], isSimulator)
 	return copy(dump, strings.Join(all[:1+len(others)], "\n\n")+"\n")
 }

@@ -20,6 +20,9 @@ var testingOrdinary bool
 //go:linkname synctestWake testing/synctest.simWake
 var synctestWake func() bool
 
+//go:linkname synctestWait internal/synctest.Wait
+func synctestWait()
+
 //go:linkname runtimeProcs runtime.simProcs
 var runtimeProcs int
 
@@ -48,6 +51,7 @@ func init() {
 		}
 		current.Store(&scheduler{sites: map[*site]*visits{}})
 		setHook(atPoint)
+		awaitIdle = synctestWait
 		runtimeExact(1) // the times of stalls count from here
 		processNet = New(assigned().Seed, Conditions{})
 		runtimeExact(-1)

@@ -43,13 +43,15 @@ var operations = []string{
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
 const firstFine = 11
 
-// These are set in ordinary.go, bubble.go and observe.go, if the standard library has the hooks.
+// These are set by the files with the build tag simnet_net, if the standard library has the hooks.
 var (
 	showWaits  = func() {}                  // tracebacks say for how long a goroutine has been blocked
 	watchNodes = func(*simulation, bool) {} // the argument says whether nodes may crash
 
 	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
+
+	showSimulator = func(bool) {} // whether runtime.Stack shows the simulator's goroutines and bubble
 
 	nested       = func() bool { return false } // the caller is in an ordinary test's own call of synctest.Test
 	nestedRounds = func() uint64 { return 0 }   // changes when the clock of such a call advances

@@ -114,6 +114,9 @@ func (r *simulation) failWithGoroutines(kind ReportKind) {
 	r.fail(kind, strings.Join(append(own, earlier...), "\n\n"))
 }
 
+// awaitIdle is synctest.Wait, which an ordinary test may call only in a bubble of its own.
+var awaitIdle = synctest.Wait
+
 // checkLeaks gives the goroutines of the test ten minutes to exit, and those of an ordinary test ten seconds.
 func (r *simulation) checkLeaks() {
 	var left []string
@@ -123,7 +126,7 @@ func (r *simulation) checkLeaks() {
 	}
 	for _, wait := range waits {
 		time.Sleep(wait)
-		synctest.Wait()
+		awaitIdle()
 		if left, _ = r.byOrigin(otherGoroutines()); len(left) == 0 {
 			return
 		}
@@ -146,6 +149,8 @@ func (r *simulation) byOrigin(tracebacks []string) (own, earlier []string) {
 
 // allGoroutines returns the tracebacks of the process, the caller's first.
 func allGoroutines() []string {
+	showSimulator(true)
+	defer showSimulator(false)
 	var dump []byte
 	for size := 64 << 10; len(dump) == cap(dump); size *= 4 {
 		dump = make([]byte, size)

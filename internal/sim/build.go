@@ -47,7 +47,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	p := &Program{
 		Target: t, Weak: setup.Warning, Patience: DefaultPatience, dir: dir,
 		path: filepath.Join(dir, "sim.exe"), // Windows starts no program of another name
-		env:  []string{"GOMAXPROCS=1", "GOTRACEBACK=single", "GODEBUG=" + debug},
+		env:  []string{"GOTRACEBACK=single", "GODEBUG=" + debug},
 	}
 	if o.Race { // the story ends at the first race, and a process that passes need not wait for more
 		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))

@@ -21,9 +21,6 @@ import (
 // linkFile has simnet initialized before a package, which may start a server then.
 const linkFile = "package %s\n\nimport _ %q\n"
 
-// newTimers selects the timers of Go 1.23, which the simulated clock needs.
-const newTimers = "//go:debug asynctimerchan=0\n\n"
-
 // overlay writes the files that the build reads in place of the user's, or in addition, and returns them by their path.
 func (t *Target) overlay(dir string) (map[string]string, error) {
 	files := map[string][]byte{}
@@ -44,7 +41,7 @@ func (t *Target) overlay(dir string) (map[string]string, error) {
 				return nil, err
 			}
 		}
-		files[filepath.Join(t.Dir, "mcheck_sim_test.go")] = fmt.Appendf(nil, newTimers+linkFile, t.pkg+"_test", library)
+		files[filepath.Join(t.Dir, "mcheck_sim_test.go")] = fmt.Appendf(nil, linkFile, t.pkg+"_test", library)
 		if t.ImportPath != library {
 			files[filepath.Join(t.Dir, "mcheck_init_test.go")] = fmt.Appendf(nil, linkFile, t.pkg, library)
 		}
@@ -83,14 +80,19 @@ func copySimnet(files map[string][]byte, dir string) error {
 	return nil
 }
 
-// The beginnings of Test.Skipped for an ordinary test that is left out of the search.
+// The beginnings of Test.Skipped for an ordinary test that is left out of the search, or fails outside it.
 const (
 	failsAnyway  = "fails without the simulator too: "
+	failsPlainly = "fails under go test: "
+	endsPlainly  = "is the last to run when go test fails: "
 	notSimulated = "cannot be simulated: "
 )
 
-// FailsAnyway reports whether the test fails under plain go test as well.
-func (t Test) FailsAnyway() bool { return strings.HasPrefix(t.Skipped, failsAnyway) }
+// FailsAnyway reports whether the test fails without the simulator.
+func (t Test) FailsAnyway() bool {
+	begins := func(reason string) bool { return strings.HasPrefix(t.Skipped, reason) }
+	return slices.ContainsFunc([]string{failsAnyway, failsPlainly, endsPlainly}, begins)
+}
 
 // trials is the number of seeds with which an ordinary test may fail undisturbed before it is left out.
 const trials = 8
@@ -128,9 +130,6 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 	if problem.stuck() || problem.Kind == Unsupported {
 		test.Skipped = notSimulated + strings.TrimPrefix(problem.Summary(), "the test "+notSimulated)
 		return test, nil
-	}
-	if passes, err := p.passesIn2000(ctx, name); passes || err != nil {
-		return test, err
 	}
 	var err error
 	test.Skipped, err = p.excuse(ctx, name, problem, others)
@@ -173,17 +172,6 @@ func (p *Program) inRealBubble(ctx context.Context, name string) (string, error)
 			"for a mutex or for something outside stops the clock", nil
 	}
 	return failsAnyway + plain.Problem.Summary(), nil
-}
-
-// passesIn2000 reports whether a test passes undisturbed at the date that synctest.Test promises. It then keeps it.
-func (p *Program) passesIn2000(ctx context.Context, name string) (bool, error) {
-	p.in2000.Store(name, true)
-	r, err := p.run(ctx, simnet.Task{Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true})
-	passes := err == nil && r.Problem == nil && !r.Skipped
-	if !passes {
-		p.in2000.Delete(name)
-	}
-	return passes, err
 }
 
 // deadlocks reports whether an undisturbed run ends with no timer pending and all goroutines blocked on what the

@@ -114,6 +114,9 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
 		if !own && bubbleRule.MatchString(cause) {
 			_, rule, _ := strings.Cut(cause, ": ")
+			if p.Ordinary(r.Test) {
+				rule = "a finalizer or a signal reaches its channels or timers"
+			}
 			problem.Kind, problem.Message = Unsupported, "the test cannot be simulated: "+rule
 		}
 		if all := testproc.Goroutines(rest); len(all) > 0 {
@@ -130,7 +133,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return &Problem{Kind: Exit, Message: "the test did not call simnet.Test in this run"}
 	}
 	when := "in the middle of"
-	if r.end.Kind == simnet.ReportDone {
+	if r.end.Kind == simnet.ReportDone || r.passed {
 		when = "after"
 	} else if len(r.listed) == 0 && !listing {
 		when = "before"

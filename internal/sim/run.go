@@ -12,7 +12,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
@@ -39,7 +38,6 @@ type Program struct {
 
 	path, dir string
 	env       []string
-	in2000    sync.Map // has the names of the ordinary tests that need the date of package synctest
 }
 
 // A Run is the result of one process.
@@ -62,6 +60,7 @@ type Run struct {
 	end      simnet.Report // the last one, if the process got that far
 	property string        // the attribute by which package checktest names what is violated
 	failed   bool          // package testing has reported a failure
+	passed   bool          // package testing has reported that the test has passed
 	bubbled  bool          // an ordinary test has called synctest.Test
 	skipped  string        // the reason, if the run comes from a Record
 	stdout   tail
@@ -96,7 +95,10 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	return task
 }
 
-const unlimitedParallel = "-test.parallel=1000000"
+const (
+	unlimitedParallel = "-test.parallel=1000000"
+	panicOnExit       = "-test.paniconexit0" // as go test does
+)
 
 // invocation returns the arguments and the additional environment of the process for a task that is stored in a file.
 func (p *Program) invocation(task simnet.Task, file string) (args, env []string) {
@@ -105,11 +107,14 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 		args = append(args, unlimitedParallel)
 	}
 	env = append([]string{simnet.TaskVariable + "=" + file}, p.env...)
+	if p.Ordinary(task.Test) {
+		args = append(args, panicOnExit)
+	}
+	if task.Ordinary || !p.Ordinary(task.Test) { // otherwise the test runs as it does under go test
+		env = append(env, "GOMAXPROCS=1")
+	}
 	if task.Ordinary {
 		env = append(env, fmt.Sprintf("%s=%d", toolchain.ProcessVariable, task.Seed))
-	}
-	if _, ok := p.in2000.Load(task.Test); ok {
-		env = append(env, toolchain.SynctestDateVariable+"=1")
 	}
 	return append(args, p.flags.Args...), env
 }
@@ -192,6 +197,7 @@ func (r *Run) read(line []byte) {
 	} else if string(m[2]) == "SKIP" {
 		r.skips = append(r.skips, name)
 	}
+	r.passed = r.passed || string(m[2]) == "PASS" && string(m[3]) == r.Test
 	r.failed = r.failed || string(m[2]) == "FAIL"
 	if name, ok := bytes.CutPrefix(m[4], []byte(propertyAttribute+" ")); ok && string(m[1]) == "ATTR" {
 		r.property = string(name)
@@ -254,7 +260,7 @@ func (t Test) Label() string {
 func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Label() }
 
 // Tests lists the simulation tests and subtests that a pattern selects, as -run of go test does. A test that skips
-// before it calls simnet.Test is listed as skipped.
+// before it calls simnet.Test is listed as skipped. After an error, the result has the ordinary tests that were tried.
 func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	var tests []Test
 	selected := slices.DeleteFunc(slices.Clone(p.ordinary), func(name string) bool {
@@ -264,7 +270,7 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	for _, name := range selected {
 		test, err := p.try(ctx, name, others)
 		if err != nil {
-			return nil, err
+			return tests, err
 		}
 		tests = append(tests, test)
 	}

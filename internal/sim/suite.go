@@ -48,12 +48,25 @@ func (s Suite) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	var all []Test
 	for _, p := range s {
 		tests, err := p.Tests(ctx, pattern)
-		if err != nil {
-			return nil, err
+		if all = append(all, tests...); err != nil {
+			return all, err
 		}
-		all = append(all, tests...)
 	}
 	return all, nil
+}
+
+// FailPlainly is [Program.FailsPlainly] for all packages. The result is valid even if there is an error.
+func (s Suite) FailPlainly(ctx context.Context, tests []Test) (failed []Test, err error) {
+	for _, p := range s {
+		t, err := p.FailsPlainly(ctx, tests)
+		if err != nil {
+			return failed, err
+		}
+		if t != nil {
+			failed = append(failed, *t)
+		}
+	}
+	return failed, nil
 }
 
 // Search runs each test with one seed after another until a run fails. Runs that have started when the time is over

@@ -66,6 +66,22 @@ func (s Summary) Broken() string {
 	return ""
 }
 
+// AddPlainFailures records the result of [Suite.FailPlainly], except for tests that the search has found to fail.
+func (s Summary) AddPlainFailures(failed []Test) {
+	for _, t := range failed {
+		i := slices.IndexFunc(s.Result.Tests, func(u Test) bool { return u.Label() == t.Label() })
+		if i >= 0 && !s.found(t) {
+			s.Result.Tests[i].Skipped = t.Skipped
+		}
+	}
+}
+
+// found reports whether the search has ended with a problem of the test.
+func (s Summary) found(t Test) bool {
+	its := func(f *Failure) bool { return f != nil && f.Label() == t.Label() }
+	return its(s.Failure) || slices.ContainsFunc(s.Others, its)
+}
+
 // Notes returns the warnings about tests.
 func (s Summary) Notes() (notes []string) {
 	for _, t := range s.Result.Tests {
@@ -133,8 +149,7 @@ func (s Summary) WriteText(w io.Writer) error {
 // passed returns the tests that have run without a failure.
 func (s Summary) passed() []Test {
 	return slices.DeleteFunc(slices.Clone(s.Result.Tests), func(t Test) bool {
-		its := func(f *Failure) bool { return f != nil && f.Label() == t.Label() }
-		return t.Runs == 0 || its(s.Failure) || slices.ContainsFunc(s.Others, its)
+		return t.Runs == 0 || t.FailsAnyway() || s.found(t)
 	})
 }
 

@@ -99,31 +99,48 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	tests, err := suite.Tests(ctx, pattern)
 	switch {
 	case err != nil:
+		summary.Result.Tests = tests
 		return summary, err
 	case len(tests) == 0 && s.Tests != "":
 		return summary, fmt.Errorf("%s has %w that matches %q", pkg, sim.ErrNoTests, s.Tests)
 	case len(tests) == 0:
 		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
 	}
+	var plain []sim.Test
+	ordinary := func(t sim.Test) bool { return suite.Program(t.Package).Ordinary(t.Name) }
+	if !s.isShard() && slices.ContainsFunc(tests, ordinary) {
+		s.Progress.Phase("running the tests once without the simulator")
+		plain, err = suite.FailPlainly(ctx, tests)
+	}
+	if summary.Result.Tests = tests; err == nil {
+		err = s.search(ctx, suite, &summary, share)
+	}
+	summary.AddPlainFailures(plain)
+	return summary, err
+}
+
+// search runs the tests of the summary with their seeds, and explains a failure.
+func (s Sim) search(ctx context.Context, suite sim.Suite, summary *sim.Summary, share *Share) (err error) {
 	begin := time.Now()
-	summary.Result, err = s.searchSeeds(ctx, suite, tests, share)
+	summary.Result, err = s.searchSeeds(ctx, suite, summary.Result.Tests, share)
 	if found := summary.Result.Failure; found != nil {
 		program := suite.Program(found.Package)
 		if program == nil {
-			return sim.Summary{Package: pkg, Result: &sim.Result{}}, fmt.Errorf(
-				"a shard has failed in %s, which %s does not name here; merge in the directory of the shards", found.Package, pkg)
+			summary.Result = &sim.Result{}
+			return fmt.Errorf("a shard has failed in %s, which %s does not name here; merge in the directory of the shards",
+				found.Package, summary.Package)
 		}
 		spent := time.Since(begin)
 		s.Progress.Phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
 		summary.Failure, err = program.Explain(ctx, found)
-		if err := s.describe(program, &summary); err != nil {
+		if err := s.describe(program, summary); err != nil {
 			s.Progress.Note(err.Error())
 		}
 		if err == nil && program.Ordinary(found.Test) && !s.sharded() {
-			err = s.searchOthers(ctx, suite, &summary, spent)
+			err = s.searchOthers(ctx, suite, summary, spent)
 		}
 	}
-	return summary, err
+	return err
 }
 
 // describe adds the story and the log of the failure, and keeps its binary if that is wanted.

@@ -1,8 +1,8 @@
 package toolchain
 
 // artefacts tells simnet when an ordinary test would observe the simulator instead of the program: its clock, which
-// does not wait for a child process, its allocations, or its goroutines. The clock does not wait for finalizers either,
-// so runtime.GC does.
+// does not wait for a child process, its allocations, its goroutines or its bubble. The clock does not wait for
+// finalizers either, so runtime.GC does.
 var artefacts = patch{
 	edits: []edit{
 		{"os/exec.go", "StartProcess", "startProcess(name, argv, attr)", "simStarted($0)"},
@@ -12,7 +12,9 @@ var artefacts = patch{
 		{"runtime/mgc.go", "GC", "", "if simWhole && simulated(getg()) { defer simFinalize() }"},
 		{"runtime/debug.go", "NumGoroutine", "", "if simCounts != nil { return simCounts() }"},
 		{"runtime/mprof.go", "Stack", "return n",
-			"if all && n < len(buf) && simDumps != nil { n = simDumps(buf[:n]) }; $0"},
+			"if all && n < len(buf) && simDumps != nil && !simCandid { n = simDumps(buf[:n]) }; $0"},
+		{"runtime/traceback.go", "goroutineheader", "bubble := gp.bubble; bubble != nil", "$0 && !simHides(gp)"},
+		{"runtime/traceback.go", "goroutineheader", `print(" [", status)`, "status = simStatus(gp, status); $0"},
 	},
 	files: map[string]string{
 		"os/mcheck_child.go": `package os
@@ -28,11 +30,26 @@ func simStarted(p *Process, err error) (*Process, error) {
 `,
 		"runtime/mcheck_artefacts.go": `package runtime
 
+import "internal/stringslite"
+
 var (
+	simCandid   bool // the simulator itself calls Stack
 	simMeasures func(pc uintptr)
 	simDumps    func([]byte) int
 	simCounts   func() int
 )
+
+// simHides reports whether Stack is printing a goroutine that the program does not expect to be in a bubble.
+func simHides(gp *g) bool {
+	return getg().writebuf != nil && !simCandid && gp.bubble != nil && gp.bubble == sim.world
+}
+
+func simStatus(gp *g, status string) string {
+	if simHides(gp) {
+		return stringslite.TrimSuffix(status, " (durable)")
+	}
+	return status
+}
 
 func simFinalize() {
 	const patience = 1e9 // a finalizer may wait for the caller

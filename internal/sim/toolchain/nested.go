@@ -6,7 +6,8 @@ import _ "embed" // for the added file
 var addedNested string
 
 const (
-	simNested = "simNested() bool"
+	simNested  = "simNested() bool"
+	simInWorld = "simInWorld() bool"
 
 	otherChannel = "getg().bubble != c.bubble"
 	otherWaiter  = "getg().bubble != s.g.bubble"
@@ -49,6 +50,6 @@ var nested = patch{
 	},
 	files: map[string]string{
 		"runtime/mcheck_nested.go": addedNested,
-		"sync/mcheck_nested.go":    linked("sync", "simInWorld() bool"),
+		"sync/mcheck_nested.go":    linked("sync", simInWorld),
 	},
 }

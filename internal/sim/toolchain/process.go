@@ -5,9 +5,6 @@ import _ "embed" // for the added file
 // ProcessVariable is the environment variable that makes a whole process one simulation. Its value is the seed.
 const ProcessVariable = "MCHECK_SIM_PROCESS"
 
-// SynctestDateVariable is the environment variable that makes such a process begin at the date of package synctest.
-const SynctestDateVariable = "MCHECK_SIM_2000"
-
 //go:embed added/process.go.txt
 var addedProcess string
 

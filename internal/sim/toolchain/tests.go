@@ -26,26 +26,30 @@ var ordinary = patch{
 		{"runtime/debug.go", "NumCPU", "", "if simCPUs != 0 && simulated(getg()) { return simCPUs }"},
 		{"sync/once.go", "Once.doSlow", "f()", "if simInOnce { simQuiet(-1); defer simQuiet(1) }; $0"},
 		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
-		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && (!simOrdinary || simNested())"},
-		{"testing/testing.go", "testingSynctestTest", "go tRunner(", "t2.w = t.w; $0"}, // for the reports of subtests
+		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !t.simLenient()"},
+		{"testing/testing.go", "T", "", "simNested bool"},
+		{"testing/testing.go", "testingSynctestTest", "go tRunner(",
+			"t2.simNested = simNested(); t2.w = t.w; $0"}, // w is for the reports of subtests
 		// The T of a bubble has no log of its own.
 		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
 		// The cleanup functions of the parents would end the run as a plain failure, before the panic is printed.
 		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
-		{"testing/testing.go", "T.Deadline", "", "if simOrdinary && !simNested() { return }"},
-		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && simOrdinary && !simNested() { return }"},
+		{"testing/testing.go", "T.Deadline", "", "if t.simLenient() { return }"},
+		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { return }"},
 		{"testing/synctest/synctest.go", "Test", "",
 			"if simID() != 0 && !simNests() { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
 		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", // parallel tests share one bubble, so they take turns
 			"if simID() == 0 || simNested() { $0; return }; " +
+				`if simInWorld() { panic("goroutine is not in a bubble") }; ` +
 				"simWaiting.Lock(); defer simWaiting.Unlock(); $0; for simWake() { $0 }"},
 	}...),
 	added: map[string]string{
 		"sync/atomic": atomicFunctions(),
 		"context":     linked("context", pointSignature),
 		"testing": linked("testing", simNested) + "\nvar simOrdinary bool\n\n" +
+			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
 			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
-		"testing/synctest": linked("synctest", simID, simNested) +
+		"testing/synctest": linked("synctest", simID, simNested, simInWorld) +
 			"\nvar simWake, simNests = func() bool { return false }, func() bool { return false }\n",
 	},
 	files: map[string]string{
