@@ -18,6 +18,9 @@ import (
 //go:linkname osChild os.simChild
 var osChild func(p *os.Process, running bool)
 
+//go:linkname osChanges os.simChanges
+var osChanges func(name string)
+
 //go:linkname runtimeMeasures runtime.simMeasures
 var runtimeMeasures func(pc uintptr)
 
@@ -35,6 +38,7 @@ func init() {
 		osChild, runtimeMeasures, runtimeDumps = watchChild, refuseMeasuring, hideSimulator
 		runtimeCounts = countGoroutines
 		showSimulator = setCandid
+		osChanges = watchFile
 	}
 }
 
@@ -42,6 +46,18 @@ func init() {
 //
 //go:norace
 func setCandid(on bool) { runtimeCandid = on }
+
+// scratch is the directory that mcheck sim has made for the temporary files of this process.
+var scratch = os.TempDir() + string(os.PathSeparator)
+
+// watchFile tells mcheck sim if an ordinary test changes a file that the process of another run can see.
+func watchFile(name string) {
+	if ordinaryProcess() && name != os.DevNull && !strings.HasPrefix(name, scratch) {
+		reportWrites()
+	}
+}
+
+var reportWrites = sync.OnceFunc(Report{Kind: ReportWrites}.send)
 
 // children has the processes that have been started and not waited for.
 var children sync.Map
@@ -54,6 +70,7 @@ func watchChild(p *os.Process, running bool) {
 		return
 	}
 	children.Store(p, true)
+	reportWrites()
 	defer returnTo(leaveNested())
 	time.AfterFunc(time.Nanosecond, func() {
 		if _, running := children.Load(p); !running {

@@ -34,7 +34,10 @@ func init() {
 			logging.Store(r)
 		}
 	}
-	osOpens = func(name string) { crashing.Load().opens(name) }
+	osOpens = func(name string) {
+		crashing.Load().opens(name)
+		watchFile(name)
+	}
 	osPrints = func(text string) { logging.Load().prints(text) }
 }
 

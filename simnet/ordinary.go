@@ -38,7 +38,7 @@ func init() {
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
 	testingWrap = func(f func(*testing.T)) func(*testing.T) {
 		task := assigned()
-		testingOrdinary = task != nil && !task.List
+		testingOrdinary = task != nil
 		if task == nil || !task.Ordinary {
 			return f
 		}

@@ -37,11 +37,15 @@ var operations = []string{
 	"before send", "before receive", "after receive", "before select", "after select", "before close",
 	"before Lock", "after Unlock", "after go", "at Gosched", "after send",
 	"before an atomic operation", "before a sync.Map operation", "before a sync.Cond operation", "before Context.Err",
-	"before a sync.WaitGroup operation", "before cancel",
+	"before a sync.WaitGroup operation", "before cancel", "before Unlock", "before TryLock",
+	"before cancelling a derived context",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
 const firstFine = 11
+
+// atChildren is the operation inside package context, which the runtime cannot attribute to the program's code.
+const atChildren = 19
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
 var (
@@ -73,13 +77,17 @@ var (
 
 // siteAt returns the site of an operation that returns to pc, or nil.
 func siteAt(op uint8, pc uintptr) *site {
+	alone := false // the goroutine runs nothing but package context
+	if op == atChildren {
+		pc, alone = canceller()
+	}
 	key := uint64(pc)<<5 | uint64(op)
 	s, known := sitesByPC[key]
 	if known {
 		return s
 	}
 	frame, _ := runtime.CallersFrames([]uintptr{pc}).Next()
-	if pkg := packageOf(frame.Function); ownCode(pkg, frame.File) &&
+	if pkg := packageOf(frame.Function); (alone || ownCode(pkg, frame.File)) &&
 		(policy.Exempt == nil || !policy.Exempt(frame.Function, frame.File)) {
 		place := fmt.Sprintf("%s/%s:%d", pkg, path.Base(frame.File), frame.Line)
 		name := place + " " + operations[op]
@@ -92,6 +100,24 @@ func siteAt(op uint8, pc uintptr) *site {
 	}
 	sitesByPC[key] = s
 	return s
+}
+
+// canceller returns where the caller's goroutine has called package context. If it has begun in that package, as it
+// does for a deadline, canceller returns its first call there, and true.
+func canceller() (pc uintptr, alone bool) {
+	var stack [64]uintptr
+	for _, caller := range stack[:runtime.Callers(2, stack[:])] {
+		frame, _ := runtime.CallersFrames([]uintptr{caller}).Next()
+		switch pkg := packageOf(frame.Function); {
+		case pkg == "context":
+			pc = caller
+		case pc != 0 && pkg == "runtime":
+			return pc, true
+		case pc != 0:
+			return caller, false
+		}
+	}
+	return 0, false
 }
 
 // packageOf returns the import path in the name of a function.

@@ -69,6 +69,7 @@ const (
 	ReportNote   ReportKind = "note"   // Text is a warning
 	ReportBeat   ReportKind = "beat"   // simulated time advances; At is the time of the next beat
 	ReportBubble ReportKind = "bubble" // an ordinary test calls synctest.Test
+	ReportWrites ReportKind = "writes" // an ordinary test may change files outside its temporary directory
 
 	ReportDone     ReportKind = "done"
 	ReportSkipped  ReportKind = "skipped"
@@ -105,6 +106,9 @@ var assigned = sync.OnceValue(func() *Task {
 	}
 	return task
 })
+
+// ordinaryProcess reports whether the whole process is the simulation of an ordinary test.
+func ordinaryProcess() bool { return assigned() != nil && assigned().Ordinary }
 
 func (r Report) send() {
 	line, _ := json.Marshal(r) // the Value of an event has been removed

@@ -30,17 +30,19 @@ func (s *stream) some(n int, at time.Time) int {
 	return min(n, int(2*x*float64(n)))
 }
 
-// gather takes the first part, which is readable, and joins some of the readable ones after it to it. The caller holds
-// s.mu.
+// gather takes the first part, which is readable, and joins some of the readable ones after it to it. An ordinary test
+// gets all of them, as it does on a real loopback interface. The caller holds s.mu.
 func (s *stream) gather(readable func(part) bool) {
-	if s.parts[0].taken {
+	if s.parts[0].taken && !ordinaryProcess() {
 		return
 	}
 	last := 0
 	for s.segment > 0 && last+1 < len(s.parts) && s.parts[last+1].data != nil && readable(s.parts[last+1]) {
 		last++
 	}
-	last = s.some(last, time.Now())
+	if !ordinaryProcess() {
+		last = s.some(last, time.Now())
+	}
 	data := s.parts[0].data
 	for i, p := range s.parts[:last+1] {
 		if s.reportDelivered(p, i == last); i > 0 {

@@ -162,7 +162,7 @@ func allGoroutines() []string {
 // otherGoroutines returns the tracebacks of the test's goroutines in the caller's simulation, except the caller.
 func otherGoroutines() (tracebacks []string) {
 	all := allGoroutines()
-	whole := assigned() != nil && assigned().Ordinary // every bubble is part of the simulation
+	whole := ordinaryProcess() // every bubble is part of the simulation
 	for _, g := range all[1:] {
 		ours := strings.Contains(g, "\ntesting/synctest.") || strings.Contains(g, "simnet.(*simulation).supervise(") ||
 			strings.Contains(g, "\ntesting.(*M).Run(")

@@ -18,6 +18,9 @@ import (
 // minHandshake keeps a loop that dials without a pause from stopping the simulated clock.
 const minHandshake = 100 * time.Microsecond
 
+// linuxBacklog is how many connections can wait to be accepted in an ordinary test, which may rely on Linux's default.
+const linuxBacklog = 4096
+
 func splitAddress(network, address string) (host string, port uint16, err error) {
 	if network != "tcp" && network != "tcp4" && network != "tcp6" {
 		return "", 0, notSimulated("network " + network)
@@ -58,8 +61,12 @@ type tcpListener struct {
 
 func (p *Node) listenTCP(network, address string) (net.Listener, error) {
 	p.Alive()
+	waiting := backlog
+	if ordinaryProcess() {
+		waiting = linuxBacklog
+	}
 	l := &tcpListener{
-		node: p, backlog: make(chan *tcpConn, backlog), closed: make(chan struct{}), change: make(chan struct{}),
+		node: p, backlog: make(chan *tcpConn, waiting), closed: make(chan struct{}), change: make(chan struct{}),
 	}
 	host, port, err := splitAddress(network, address)
 	if err == nil {

@@ -52,6 +52,10 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	if o.Race { // the story ends at the first race, and a process that passes need not wait for more
 		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))
 	}
+	p.plain = &plainBinary{build: testproc.Build{
+		Dir: t.Dir, Output: filepath.Join(dir, "plain.exe"), TempDir: dir, Env: o.Env,
+		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)},
+	}}
 	build := testproc.Build{
 		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir, Replace: replace,
 		Flags: append(setup.Flags(), "-vet=off", "-overlay="+overlay),

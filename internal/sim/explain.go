@@ -61,10 +61,21 @@ func (f *Failure) Doubt() string {
 		f.Again, f.Times, f.Problem.Summary())
 }
 
+// Undecided reports whether the failure is no accusation.
+func (f *Failure) Undecided() bool { return f.Problem.Verdict() == "INCOMPLETE" }
+
+// doubtOnce withdraws the charge against an ordinary test if no repetition of the seed fails in the same way.
+func (f *Failure) doubtOnce() {
+	if f.ordinary && f.Times == repetitions && f.Again == 0 && f.Problem.Kind != Race {
+		f.Problem.Kind = Unrepeated
+	}
+}
+
 // Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
 func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
 	f, err := p.repeat(ctx, found)
 	defer func() { f.Problem.doubtDeadlock() }()
+	defer f.doubtOnce()
 	if err != nil || found.Problem.stuck() {
 		return f, err
 	}

@@ -34,6 +34,7 @@ const (
 
 	Unsupported Kind = "unsupported" // the test did what is not possible in a simulation
 	Frozen      Kind = "frozen"      // the test did not return, and may be waiting for a goroutine of a crashed node
+	Unrepeated  Kind = "unrepeated"  // an ordinary test failed, but not when its seed was repeated
 )
 
 // A Problem is what went wrong in a run.
@@ -109,6 +110,10 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return nil
 	case r.bubbled && allBlocked.MatchString(cause) && strings.Contains(firstGoroutine(rest).Traceback, inSynctest):
 		return p.blockedBubble(cause, rest)
+	case listing && strings.HasPrefix(cause, "fatal error: all goroutines are asleep"): // go test would wait for its timeout
+		problem := p.blocked(Deadlock, rest, "all goroutines are blocked")
+		problem.Kind = Outside
+		return problem
 	case crashed && exit.Code != 1:
 		problem := &Problem{Kind: Panic, Message: cause}
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
@@ -236,10 +241,12 @@ func (p *Program) standstill(dump string) *Problem {
 func libraryFrames(traceback string) []testproc.Frame {
 	frames := testproc.Frames(traceback)
 	for i, f := range frames {
-		frames[i].Place = path.Join(path.Base(path.Dir(f.Place)), path.Base(f.Place))
+		frames[i].Place = lastElements(f.Place)
 	}
 	return frames
 }
+
+func lastElements(file string) string { return path.Join(path.Base(path.Dir(file)), path.Base(file)) }
 
 // group merges the goroutines that have the same stack, and omits those of which no frame is shown.
 func group(all []testproc.Goroutine, shown func(traceback string) []testproc.Frame) []Goroutine {

@@ -38,6 +38,8 @@ type Program struct {
 
 	path, dir string
 	env       []string
+	plain     *plainBinary
+	files     sharedFiles
 }
 
 // A Run is the result of one process.
@@ -61,6 +63,7 @@ type Run struct {
 	property string        // the attribute by which package checktest names what is violated
 	failed   bool          // package testing has reported a failure
 	passed   bool          // package testing has reported that the test has passed
+	writes   bool          // an ordinary test may have changed files outside its temporary directory
 	bubbled  bool          // an ordinary test has called synctest.Test
 	skipped  string        // the reason, if the run comes from a Record
 	stdout   tail
@@ -95,6 +98,9 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	return task
 }
 
+// plainly reports whether a task runs its test as go test does.
+func (p *Program) plainly(task simnet.Task) bool { return task.List && p.Ordinary(task.Test) }
+
 const (
 	unlimitedParallel = "-test.parallel=1000000"
 	panicOnExit       = "-test.paniconexit0" // as go test does
@@ -110,7 +116,7 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 	if p.Ordinary(task.Test) {
 		args = append(args, panicOnExit)
 	}
-	if task.Ordinary || !p.Ordinary(task.Test) { // otherwise the test runs as it does under go test
+	if !p.plainly(task) {
 		env = append(env, "GOMAXPROCS=1")
 	}
 	if task.Ordinary {
@@ -131,6 +137,19 @@ func (p *Program) scratch() (dir string, remove func(), err error) {
 
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
+	own, release := p.files.acquire(ctx, task.Test)
+	defer release()
+	r, err := p.runProcess(own, task)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if err == nil && r.writes {
+		p.files.writers.Store(task.Test, true)
+	}
+	return r, err
+}
+
+func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error) {
 	scratch, remove, err := p.scratch()
 	if err != nil {
 		return nil, err
@@ -147,6 +166,11 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	}
 	process := testproc.Process{
 		Path: p.path, Dir: p.Dir, Patience: p.Patience, Memory: p.Memory, Heartbeat: []byte(simnet.ReportMark),
+	}
+	if p.plainly(task) {
+		if process.Path, err = p.plain.path(ctx); err != nil {
+			return nil, err
+		}
 	}
 	process.Args, process.Env = p.invocation(task, file)
 	process.Env = append(process.Env, "TMPDIR="+scratch, "TMP="+scratch)
@@ -227,6 +251,8 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportNote:
 		r.note = report.Text
 	case simnet.ReportBeat:
+	case simnet.ReportWrites:
+		r.writes = true
 	case simnet.ReportBubble:
 		r.bubbled = true
 	case simnet.ReportSkipped:

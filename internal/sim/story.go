@@ -119,7 +119,10 @@ func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 		case simnet.DiskLost:
 			l.Text = who + " loses " + what
 		case simnet.Stalled:
-			place, _ := t.place(e.Site)
+			place, own := t.place(e.Site)
+			if !own {
+				place = lastElements(place)
+			}
 			l.Text = fmt.Sprintf("a goroutine of %s stalls %s %s at %s", who, e.Text, e.Name, place)
 			if e.Text == "" {
 				l.Text = fmt.Sprintf("a goroutine lets others run %s at %s", e.Name, place)

@@ -55,18 +55,15 @@ func (s Suite) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	return all, nil
 }
 
-// FailPlainly is [Program.FailsPlainly] for all packages. The result is valid even if there is an error.
-func (s Suite) FailPlainly(ctx context.Context, tests []Test) (failed []Test, err error) {
+// CheckPlainly is [Program.CheckPlainly] for all packages. The result is valid even if there is an error.
+func (s Suite) CheckPlainly(ctx context.Context, tests []Test) (all []Test, err error) {
 	for _, p := range s {
-		t, err := p.FailsPlainly(ctx, tests)
-		if err != nil {
-			return failed, err
-		}
-		if t != nil {
-			failed = append(failed, *t)
+		found, err := p.CheckPlainly(ctx, tests)
+		if all = append(all, found...); err != nil {
+			return all, err
 		}
 	}
-	return failed, nil
+	return all, nil
 }
 
 // Search runs each test with one seed after another until a run fails. Runs that have started when the time is over

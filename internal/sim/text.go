@@ -37,7 +37,7 @@ func (p *Problem) Verdict() string {
 		return "DEADLOCK"
 	case Leak:
 		return "LEAK"
-	case Spin, Outside, Unsupported, Frozen:
+	case Spin, Outside, Unsupported, Frozen, Unrepeated:
 		return "INCOMPLETE"
 	}
 	return "FAILED"
@@ -66,12 +66,14 @@ func (s Summary) Broken() string {
 	return ""
 }
 
-// AddPlainFailures records the result of [Suite.FailPlainly], except for tests that the search has found to fail.
-func (s Summary) AddPlainFailures(failed []Test) {
-	for _, t := range failed {
+// AddPlain records the result of [Suite.CheckPlainly], except for tests that the search has found to fail.
+func (s Summary) AddPlain(plain []Test) {
+	for _, t := range plain {
 		i := slices.IndexFunc(s.Result.Tests, func(u Test) bool { return u.Label() == t.Label() })
 		if i >= 0 && !s.found(t) {
-			s.Result.Tests[i].Skipped = t.Skipped
+			own := &s.Result.Tests[i]
+			own.Skipped = cmp.Or(t.Skipped, own.Skipped)
+			own.Note = cmp.Or(t.Note, own.Note)
 		}
 	}
 }
@@ -252,8 +254,12 @@ func (s Summary) printFailure(p *text.Printer) {
 		p.Entry("reproduced", fmt.Sprintf("%d of %d times", f.Again, f.Times))
 	}
 	if f.Again < f.Times {
+		causes := "files, the environment, package initialization, or goroutines that were started outside simnet.Test"
+		if f.ordinary {
+			causes = "files, the environment or child processes"
+		}
 		p.Entry("not repeatable", "the seed does not decide this failure, so it was not shrunk. The test may depend on "+
-			"files, the environment, package initialization, or goroutines that were started outside simnet.Test")
+			causes)
 	}
 }
 

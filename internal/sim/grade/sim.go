@@ -110,12 +110,16 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	ordinary := func(t sim.Test) bool { return suite.Program(t.Package).Ordinary(t.Name) }
 	if !s.isShard() && slices.ContainsFunc(tests, ordinary) {
 		s.Progress.Phase("running the tests once without the simulator")
-		plain, err = suite.FailPlainly(ctx, tests)
+		plain, err = suite.CheckPlainly(ctx, tests)
 	}
 	if summary.Result.Tests = tests; err == nil {
 		err = s.search(ctx, suite, &summary, share)
 	}
-	summary.AddPlainFailures(plain)
+	summary.AddPlain(plain)
+	if f := summary.Failure; f != nil && f.Undecided() && summary.Broken() != "" { // which decides the status
+		summary.Others = slices.Insert(summary.Others, 0, f)
+		summary.Failure, summary.Story, summary.Log = nil, sim.Story{}, ""
+	}
 	return summary, err
 }
 
@@ -131,11 +135,7 @@ func (s Sim) search(ctx context.Context, suite sim.Suite, summary *sim.Summary, 
 				found.Package, summary.Package)
 		}
 		spent := time.Since(begin)
-		s.Progress.Phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
-		summary.Failure, err = program.Explain(ctx, found)
-		if err := s.describe(program, summary); err != nil {
-			s.Progress.Note(err.Error())
-		}
+		err = s.explain(ctx, program, summary, found)
 		if err == nil && program.Ordinary(found.Test) && !s.sharded() {
 			err = s.searchOthers(ctx, suite, summary, spent)
 		}
@@ -187,12 +187,32 @@ func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Sum
 			return nil
 		}
 		begin := time.Now()
-		other, err := suite.Program(failure.Package).Confirm(ctx, failure)
-		if summary.Others = append(summary.Others, other); err != nil {
+		if err := s.addFailure(ctx, suite.Program(failure.Package), summary, failure); err != nil {
 			return err
 		}
 		end = end.Add(time.Since(begin))
 	}
+}
+
+// addFailure confirms a further failure. If it is the first with a verdict, it gets the story and decides the status.
+func (s Sim) addFailure(ctx context.Context, program *sim.Program, summary *sim.Summary, found *sim.Run) error {
+	other, err := program.Confirm(ctx, found)
+	if err == nil && summary.Failure.Undecided() && !other.Undecided() && other.Doubt() == "" {
+		other = summary.Failure
+		err = s.explain(ctx, program, summary, found)
+	}
+	summary.Others = append(summary.Others, other)
+	return err
+}
+
+// explain makes a run the failure of the summary.
+func (s Sim) explain(ctx context.Context, program *sim.Program, summary *sim.Summary, found *sim.Run) (err error) {
+	s.Progress.Phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
+	summary.Failure, err = program.Explain(ctx, found)
+	if err := s.describe(program, summary); err != nil {
+		s.Progress.Note(err.Error())
+	}
+	return err
 }
 
 // seedSet returns the seeds to run, in ascending order.

@@ -51,7 +51,7 @@ func classOfKind(k sim.Kind) outcome.Class {
 		return outcome.Deadlock
 	case sim.Panic, sim.Exit:
 		return outcome.Failed
-	case sim.Spin, sim.Outside, sim.Unsupported, sim.Frozen:
+	case sim.Spin, sim.Outside, sim.Unsupported, sim.Frozen, sim.Unrepeated:
 		return outcome.Incomplete
 	}
 	return outcome.Invalid

@@ -8,12 +8,15 @@ import (
 
 // The points that only mcheck sim has. The numbers continue the runtime's list.
 const (
-	atAtomic  = "11"
-	atMap     = "12"
-	atCond    = "13"
-	atContext = "14"
-	atGroup   = "15"
-	atCancel  = "16"
+	atAtomic   = "11"
+	atMap      = "12"
+	atCond     = "13"
+	atContext  = "14"
+	atGroup    = "15"
+	atCancel   = "16"
+	atUnlock   = "17"
+	atTryLock  = "18"
+	atChildren = "19"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -80,7 +83,13 @@ func finePoints() (edits []edit) {
 	add("sync/cond.go", atCond, "Cond", "Wait Signal Broadcast")
 	add("context/context.go", atContext, "cancelCtx", "Err")
 	add("sync/waitgroup.go", atGroup, "WaitGroup", "Add Done Go Wait")
-	return append(edits, edit{"context/context.go", "WithCancel", "c.cancel(", before(atCancel) + "; $0"},
+	imported["sync/mutex.go"], imported["sync/rwmutex.go"] = true, true // by pointEdits
+	add("sync/mutex.go", atUnlock, "Mutex", "Unlock")                   // TryLock can see a critical section that has no other point
+	add("sync/rwmutex.go", atUnlock, "RWMutex", "Unlock RUnlock")
+	add("sync/mutex.go", atTryLock, "Mutex", "TryLock")
+	add("sync/rwmutex.go", atTryLock, "RWMutex", "TryLock TryRLock")
+	return append(edits, edit{"context/context.go", "cancelCtx.cancel", "child.cancel(", before(atChildren) + "; $0"},
+		edit{"context/context.go", "WithCancel", "c.cancel(", before(atCancel) + "; $0"},
 		edit{"context/context.go", "WithCancelCause", "c.cancel(", before(atCancel) + "; $0"},
 		edit{"context/context.go", "WithDeadlineCause", "c.cancel(true, Canceled", before(atCancel) + "; $0"})
 }
