@@ -110,7 +110,8 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return nil
 	case r.bubbled && allBlocked.MatchString(cause) && strings.Contains(firstGoroutine(rest).Traceback, inSynctest):
 		return p.blockedBubble(cause, rest)
-	case listing && strings.HasPrefix(cause, "fatal error: all goroutines are asleep"): // go test would wait for its timeout
+	case listing && strings.HasPrefix(cause, "fatal error: all goroutines are asleep"):
+		// Under go test, the timer of -timeout would make this a hang.
 		problem := p.blocked(Deadlock, rest, "all goroutines are blocked")
 		problem.Kind = Outside
 		return problem

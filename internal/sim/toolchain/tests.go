@@ -84,7 +84,9 @@ func finePoints() (edits []edit) {
 	add("context/context.go", atContext, "cancelCtx", "Err")
 	add("sync/waitgroup.go", atGroup, "WaitGroup", "Add Done Go Wait")
 	imported["sync/mutex.go"], imported["sync/rwmutex.go"] = true, true // by pointEdits
-	add("sync/mutex.go", atUnlock, "Mutex", "Unlock")                   // TryLock can see a critical section that has no other point
+
+	// TryLock can see a critical section that has no other point.
+	add("sync/mutex.go", atUnlock, "Mutex", "Unlock")
 	add("sync/rwmutex.go", atUnlock, "RWMutex", "Unlock RUnlock")
 	add("sync/mutex.go", atTryLock, "Mutex", "TryLock")
 	add("sync/rwmutex.go", atTryLock, "RWMutex", "TryLock TryRLock")
