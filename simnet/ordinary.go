@@ -17,6 +17,9 @@ var testingWrap func(func(*testing.T)) func(*testing.T)
 //go:linkname testingOrdinary testing.simOrdinary
 var testingOrdinary bool
 
+//go:linkname testingDeadline testing.simDeadline
+var testingDeadline time.Time
+
 //go:linkname synctestWake testing/synctest.simWake
 var synctestWake func() bool
 
@@ -71,6 +74,7 @@ func serveOrdinary(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 	Report{Kind: ReportBegin, Text: t.Name()}.send()
 	r := &simulation{settings: s, seed: task.Seed, task: task, pause: func() {}, net: processNet}
 	r.first, _ = goroutineIDs()
+	testingDeadline = time.Now().Add(2 * s.timeout) // a test that hangs is a deadlock before that
 	r.run(t, func(t *testing.T) {
 		r.nestBubbles()
 		f(t)

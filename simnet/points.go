@@ -13,7 +13,8 @@ import (
 	"sync"
 )
 
-// A PointPolicy restricts where goroutines yield and stall. They never do in the standard library or in mcheck.
+// A PointPolicy restricts where goroutines yield and stall. They never do in mcheck, and in the standard library
+// only while a context is cancelled and at a few operations of ordinary tests.
 type PointPolicy struct {
 	// Exempt, if set, reports whether the code of a function in a file is left alone. It is called once for each place.
 	Exempt func(function, file string) bool
@@ -38,14 +39,19 @@ var operations = []string{
 	"before Lock", "after Unlock", "after go", "at Gosched", "after send",
 	"before an atomic operation", "before a sync.Map operation", "before a sync.Cond operation", "before Context.Err",
 	"before a sync.WaitGroup operation", "before cancel", "before Unlock", "before TryLock",
-	"before cancelling a derived context",
+	"before cancelling a derived context", "before writing to a connection", "before an HTTP handler",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
 const firstFine = 11
 
-// atChildren is the operation inside package context, which the runtime cannot attribute to the program's code.
-const atChildren = 19
+// Operations that can be points in the standard library.
+const (
+	atUnlocked = 7
+	atChildren = 19 // the runtime cannot attribute this one to the program's code
+	atWrite    = 20
+	atHandler  = 21
+)
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
 var (
@@ -87,7 +93,7 @@ func siteAt(op uint8, pc uintptr) *site {
 		return s
 	}
 	frame, _ := runtime.CallersFrames([]uintptr{pc}).Next()
-	if pkg := packageOf(frame.Function); (alone || ownCode(pkg, frame.File)) &&
+	if pkg := packageOf(frame.Function); (alone || hidesRaces(op, pkg) || ownCode(pkg, frame.File)) &&
 		(policy.Exempt == nil || !policy.Exempt(frame.Function, frame.File)) {
 		place := fmt.Sprintf("%s/%s:%d", pkg, path.Base(frame.File), frame.Line)
 		name := place + " " + operations[op]
@@ -100,6 +106,13 @@ func siteAt(op uint8, pc uintptr) *site {
 	}
 	sitesByPC[key] = s
 	return s
+}
+
+// hidesRaces reports whether an operation is a point for an ordinary test in any package. The race detector takes
+// writes and logging for synchronization, so without a switch there, it would find all handlers of a server in order.
+func hidesRaces(op uint8, pkg string) bool {
+	logs := op == atUnlocked && (pkg == "log" || pkg == "log/slog")
+	return ordinaryProcess() && (op == atWrite || op == atHandler || logs)
 }
 
 // canceller returns where the caller's goroutine has called package context. If it has begun in that package, as it

@@ -4,7 +4,9 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -46,14 +48,14 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	}
 	p := &Program{
 		Target: t, Weak: setup.Warning, Patience: DefaultPatience, dir: dir,
-		path: filepath.Join(dir, "sim.exe"), // Windows starts no program of another name
-		env:  []string{"GOTRACEBACK=single", "GODEBUG=" + debug},
+		path: t.binary(filepath.Join(dir, "sim")),
+		env:  []string{"GOTRACEBACK=single", "GODEBUG=" + debug, "PWD=" + t.Dir},
 	}
 	if o.Race { // the story ends at the first race, and a process that passes need not wait for more
 		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))
 	}
 	p.plain = &plainBinary{build: testproc.Build{
-		Dir: t.Dir, Output: filepath.Join(dir, "plain.exe"), TempDir: dir, Env: o.Env,
+		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, Env: o.Env,
 		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)},
 	}}
 	build := testproc.Build{
@@ -65,4 +67,13 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		return nil, fmt.Errorf("%s %w: %s", t.ImportPath, testproc.ErrCompile, problems)
 	}
 	return p, err
+}
+
+// binary returns the path of a test binary in dir. It has the name that go test gives it, which some programs check.
+func (t *Target) binary(dir string) string {
+	name := path.Base(t.ImportPath) + ".test"
+	if runtime.GOOS == "windows" {
+		name += ".exe"
+	}
+	return filepath.Join(dir, name)
 }

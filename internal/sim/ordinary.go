@@ -138,16 +138,16 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 
 // excuse returns why a test that has a problem in every undisturbed run is left out, or "" if the problem is a fault.
 func (p *Program) excuse(ctx context.Context, name string, problem *Problem, others *company) (string, error) {
-	plain, err := p.run(ctx, simnet.Task{Test: name, List: true})
+	plain, err := p.alone(ctx, name)
 	if err != nil {
 		return "", err
 	}
-	if plain.Problem != nil {
+	if plain != nil {
 		if passes, err := others.passes(ctx, name); passes || err != nil {
 			return notSimulated + "it passes with the other tests of its package, but not alone", err
 		}
-		if !plain.Problem.stuck() {
-			return failsAnyway + plain.Problem.Summary(), nil
+		if !plain.stuck() {
+			return failsAnyway + plain.Summary(), nil
 		}
 	}
 	if problem.inBubble || problem.Kind == Panic && misusedSync.MatchString(problem.Message) {
@@ -163,15 +163,15 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 
 // inRealBubble returns why a test that calls synctest.Test is left out, or "" if it passes without the simulator too.
 func (p *Program) inRealBubble(ctx context.Context, name string) (string, error) {
-	plain, err := p.run(ctx, simnet.Task{Test: name, List: true})
+	plain, err := p.alone(ctx, name)
 	switch {
-	case err != nil || plain.Problem == nil:
+	case err != nil || plain == nil:
 		return "", err
-	case plain.Problem.stuck():
+	case plain.stuck():
 		return notSimulated + "it does not end without the simulator; in synctest.Test, a goroutine that waits " +
 			"for a mutex or for something outside stops the clock", nil
 	}
-	return failsAnyway + plain.Problem.Summary(), nil
+	return failsAnyway + plain.Summary(), nil
 }
 
 // deadlocks reports whether an undisturbed run ends with no timer pending and all goroutines blocked on what the

@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/simnet"
 )
 
 // This file runs ordinary tests as go test does: in one process, and without the simulator.
@@ -35,10 +36,11 @@ func (b *plainBinary) path(ctx context.Context) (string, error) {
 
 // A plainRun is the result of a process of that binary.
 type plainRun struct {
-	states  map[string]string // the last word of package testing on each test that has begun
-	output  map[string]*tail  // of each test and its subtests
-	speaker string            // the test that package testing has named last
-	exit    testproc.Exit
+	states   map[string]string // the last word of package testing on each test that has begun
+	output   map[string]*tail  // of each test and its subtests
+	speaker  string            // the test that package testing has named last
+	lastLine []byte            // that the process has printed since
+	exit     testproc.Exit
 }
 
 var testState = regexp.MustCompile(`(?:===|---) (RUN|PAUSE|CONT|NAME|PASS|FAIL|SKIP):? +(\S+)`)
@@ -46,14 +48,15 @@ var testState = regexp.MustCompile(`(?:===|---) (RUN|PAUSE|CONT|NAME|PASS|FAIL|S
 func (r *plainRun) read(line []byte) bool {
 	m := testState.FindSubmatch(line)
 	if m == nil {
-		if r.output[r.speaker] != nil && !progress.Match(line) {
+		if !progress.Match(line) {
 			r.output[r.speaker].add(line)
+			r.lastLine = line
 		}
 		return true
 	}
 	state := string(m[1])
 	name, _, subtest := strings.Cut(string(m[2]), "/")
-	r.speaker = name
+	r.speaker, r.lastLine = name, nil
 	r.output[name] = cmp.Or(r.output[name], new(tail))
 	if !subtest && state != "NAME" {
 		r.states[name] = state
@@ -61,9 +64,10 @@ func (r *plainRun) read(line []byte) bool {
 	return true
 }
 
-// runPlainly runs the tests. The result is valid even if there is an error.
-func (p *Program) runPlainly(ctx context.Context, tests []string, flags ...string) (*plainRun, error) {
-	r := &plainRun{states: map[string]string{}, output: map[string]*tail{}}
+// runPlainly runs the tests. Their temporary files are removed unless exact is set, which leaves them go test's
+// directory for those: a longer path may be too long for a socket. The result is valid even if there is an error.
+func (p *Program) runPlainly(ctx context.Context, tests []string, exact bool, flags ...string) (*plainRun, error) {
+	r := &plainRun{states: map[string]string{}, output: map[string]*tail{"": new(tail)}}
 	path, err := p.plain.path(ctx)
 	if err != nil {
 		return r, err
@@ -74,25 +78,44 @@ func (p *Program) runPlainly(ctx context.Context, tests []string, flags ...strin
 	}
 	defer remove()
 	process := testproc.Process{
-		Path: path, Dir: p.Dir, Patience: p.Patience, Memory: p.Memory, Heartbeat: []byte("=== RUN"),
-		Env: append(slices.Clone(p.env), "TMPDIR="+scratch, "TMP="+scratch),
+		Path: path, Dir: p.Dir, Env: p.env, Patience: p.Patience, Memory: p.Memory, Heartbeat: []byte("=== RUN"),
 		Args: slices.Concat([]string{
-			"-test.run=^(" + strings.Join(tests, "|") + ")$", "-test.v", "-test.fullpath", "-test.timeout=0", panicOnExit,
+			"-test.run=^(" + strings.Join(tests, "|") + ")$", "-test.v", "-test.fullpath", "-test.timeout=10m", panicOnExit,
 		}, flags, p.flags.Args),
+	}
+	if !exact {
+		process.Env = append(slices.Clone(p.env), "TMPDIR="+scratch, "TMP="+scratch)
 	}
 	r.exit, err = process.Run(ctx, r.read)
 	return r, cmp.Or(ctx.Err(), err)
 }
 
+// alone runs one test, and returns its problem or nil. It repeats a failure exactly as go test would run it.
+func (p *Program) alone(ctx context.Context, name string) (problem *Problem, err error) {
+	for _, exact := range []bool{false, true} {
+		r, err := p.runPlainly(ctx, []string{name}, exact)
+		if err != nil {
+			return nil, err
+		}
+		if problem = p.plainEnd(r); problem == nil && r.states[name] == "FAIL" {
+			problem = p.assertion(&Run{stdout: *r.output[name]})
+		}
+		if problem == nil || problem.stuck() {
+			break
+		}
+	}
+	return problem, nil
+}
+
 // plainVerdicts runs the tests for as long as the program's patience. It returns those that have failed, and a Note for
 // the one in which it was stopped.
-func (p *Program) plainVerdicts(ctx context.Context, tests []string) (map[string]Test, error) {
+func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool) (map[string]Test, error) {
 	if _, err := p.plain.path(ctx); err != nil { // the build does not count against the patience
 		return nil, err
 	}
 	limited, cancel := context.WithTimeout(ctx, p.Patience)
 	defer cancel()
-	r, err := p.runPlainly(limited, tests)
+	r, err := p.runPlainly(limited, tests, exact)
 	stopped := limited.Err() != nil || r.exit.Stuck || errors.Is(err, testproc.ErrMemory)
 	if ctx.Err() != nil || err != nil && !stopped {
 		return nil, err
@@ -118,15 +141,19 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string) (map[string
 // plainEnd returns why the process has failed, or nil if that is only because tests have.
 func (p *Program) plainEnd(r *plainRun) *Problem {
 	_, _, crashed := testproc.Crash(r.exit.Stderr)
-	if r.exit.Err == nil || !crashed && slices.Contains(slices.Collect(maps.Values(r.states)), "FAIL") {
+	if r.exit.Err == nil || !crashed && !r.exit.Stuck && slices.Contains(slices.Collect(maps.Values(r.states)), "FAIL") {
 		return nil
 	}
-	state := r.states[r.speaker]
-	return p.diagnose(&Run{Test: r.speaker, passed: state == "PASS" || state == "SKIP"}, r.exit, true)
+	run := &Run{Test: r.speaker, stdout: r.lastLine}
+	if state := r.states[r.speaker]; state == "PASS" || state == "SKIP" {
+		run.end.Kind = simnet.ReportDone
+	}
+	return p.diagnose(run, r.exit, true)
 }
 
 // CheckPlainly finds the ordinary tests of the package that fail under go test, as they may because of other tests or
-// of real time. It returns those that fail in two runs, with the reason in Skipped, and those that need a Note.
+// of real time. It returns those that fail in two runs or have a data race, with the reason in Skipped, and those that
+// need a Note.
 func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test, err error) {
 	var names []string
 	for _, t := range tests {
@@ -137,20 +164,25 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 	if len(names) == 0 {
 		return nil, nil
 	}
-	first, err := p.plainVerdicts(ctx, names)
+	first, err := p.plainVerdicts(ctx, names, false)
 	var again map[string]Test
 	for _, t := range tests {
 		verdict := first[t.Name]
 		if t.Package != p.Name || t.FailsAnyway() || verdict == (Test{}) {
 			continue
 		}
-		if verdict.Skipped != "" && again == nil {
-			if again, err = p.plainVerdicts(ctx, names); err != nil {
+		doubtful := verdict.Skipped != "" && !strings.Contains(verdict.Skipped, ": data race: ")
+		if doubtful && again == nil {
+			if again, err = p.plainVerdicts(ctx, names, true); err != nil {
 				return nil, err
 			}
 		}
-		if verdict.Skipped != "" && again[t.Name].Skipped == "" {
-			verdict = Test{Note: "in one of two runs, it " + verdict.Skipped}
+		if doubtful && again[t.Name].Skipped == "" {
+			_, problem, _ := strings.Cut(verdict.Skipped, ": ")
+			if strings.Contains(problem, p.dir) { // the temporary directory is to blame
+				continue
+			}
+			verdict = Test{Note: "only one of two runs without the simulator has failed: " + problem}
 		}
 		found = append(found, Test{Package: t.Package, Name: t.Name, Skipped: verdict.Skipped, Note: verdict.Note})
 	}

@@ -110,11 +110,6 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return nil
 	case r.bubbled && allBlocked.MatchString(cause) && strings.Contains(firstGoroutine(rest).Traceback, inSynctest):
 		return p.blockedBubble(cause, rest)
-	case listing && strings.HasPrefix(cause, "fatal error: all goroutines are asleep"):
-		// Under go test, the timer of -timeout would make this a hang.
-		problem := p.blocked(Deadlock, rest, "all goroutines are blocked")
-		problem.Kind = Outside
-		return problem
 	case crashed && exit.Code != 1:
 		problem := &Problem{Kind: Panic, Message: cause}
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
@@ -139,13 +134,13 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return &Problem{Kind: Exit, Message: "the test did not call simnet.Test in this run"}
 	}
 	when := "in the middle of"
-	if r.end.Kind == simnet.ReportDone || r.passed {
+	if r.end.Kind == simnet.ReportDone {
 		when = "after"
 	} else if len(r.listed) == 0 && !listing {
 		when = "before"
 	}
 	message := fmt.Sprintf("the process ended %s the test (%v)", when, cmp.Or[any](exit.Err, "exit status 0"))
-	if last := strings.TrimSpace(exit.Stderr); last != "" {
+	if last := cmp.Or(strings.TrimSpace(exit.Stderr), strings.TrimSpace(string(r.stdout))); last != "" {
 		message += fmt.Sprintf(" after printing %.200q", testproc.LastLine(last))
 	}
 	return &Problem{Kind: Exit, Message: message}

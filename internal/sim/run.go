@@ -62,7 +62,6 @@ type Run struct {
 	end      simnet.Report // the last one, if the process got that far
 	property string        // the attribute by which package checktest names what is violated
 	failed   bool          // package testing has reported a failure
-	passed   bool          // package testing has reported that the test has passed
 	writes   bool          // an ordinary test may have changed files outside its temporary directory
 	bubbled  bool          // an ordinary test has called synctest.Test
 	skipped  string        // the reason, if the run comes from a Record
@@ -92,14 +91,11 @@ func exactly(test string) string {
 // complete adds to a task what is the same for all runs of its test.
 func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
-	if p.Ordinary(task.Test) && !task.List { // to list an ordinary test is to run it without the simulator
+	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
 	}
 	return task
 }
-
-// plainly reports whether a task runs its test as go test does.
-func (p *Program) plainly(task simnet.Task) bool { return task.List && p.Ordinary(task.Test) }
 
 const (
 	unlimitedParallel = "-test.parallel=1000000"
@@ -112,14 +108,9 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 	if !task.List { // a subtest that waits for its turn to run in parallel would stop the clock
 		args = append(args, unlimitedParallel)
 	}
-	env = append([]string{simnet.TaskVariable + "=" + file}, p.env...)
-	if p.Ordinary(task.Test) {
-		args = append(args, panicOnExit)
-	}
-	if !p.plainly(task) {
-		env = append(env, "GOMAXPROCS=1")
-	}
+	env = append([]string{simnet.TaskVariable + "=" + file, "GOMAXPROCS=1"}, p.env...)
 	if task.Ordinary {
+		args = append(args, panicOnExit)
 		env = append(env, fmt.Sprintf("%s=%d", toolchain.ProcessVariable, task.Seed))
 	}
 	return append(args, p.flags.Args...), env
@@ -166,11 +157,6 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	}
 	process := testproc.Process{
 		Path: p.path, Dir: p.Dir, Patience: p.Patience, Memory: p.Memory, Heartbeat: []byte(simnet.ReportMark),
-	}
-	if p.plainly(task) {
-		if process.Path, err = p.plain.path(ctx); err != nil {
-			return nil, err
-		}
 	}
 	process.Args, process.Env = p.invocation(task, file)
 	process.Env = append(process.Env, "TMPDIR="+scratch, "TMP="+scratch)
@@ -221,7 +207,6 @@ func (r *Run) read(line []byte) {
 	} else if string(m[2]) == "SKIP" {
 		r.skips = append(r.skips, name)
 	}
-	r.passed = r.passed || string(m[2]) == "PASS" && string(m[3]) == r.Test
 	r.failed = r.failed || string(m[2]) == "FAIL"
 	if name, ok := bytes.CutPrefix(m[4], []byte(propertyAttribute+" ")); ok && string(m[1]) == "ATTR" {
 		r.property = string(name)

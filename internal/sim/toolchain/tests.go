@@ -17,6 +17,7 @@ const (
 	atUnlock   = "17"
 	atTryLock  = "18"
 	atChildren = "19"
+	atHandler  = "21" // added/net.go.txt has 20
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -37,7 +38,7 @@ var ordinary = patch{
 		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
 		// The cleanup functions of the parents would end the run as a plain failure, before the panic is printed.
 		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
-		{"testing/testing.go", "T.Deadline", "", "if t.simLenient() { return }"},
+		{"testing/testing.go", "T.Deadline", "", "if t.simLenient() { return simDeadline, !simDeadline.IsZero() }"},
 		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { return }"},
 		{"testing/synctest/synctest.go", "Test", "",
 			"if simID() != 0 && !simNests() { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
@@ -56,6 +57,8 @@ var ordinary = patch{
 			"\nvar simWake, simNests = func() bool { return false }, func() bool { return false }\n",
 	},
 	files: map[string]string{
+		"testing/mcheck_deadline.go":      "package testing\n\nimport \"time\"\n\nvar simDeadline time.Time\n",
+		"net/http/mcheck_point.go":        linked("http", pointSignature),
 		"runtime/mcheck_procs.go":         "package runtime\n\nvar simProcs, simCPUs int\n",
 		"testing/synctest/mcheck_wait.go": "package synctest\n\nimport \"sync\"\n\nvar simWaiting sync.Mutex\n",
 		"sync/mcheck_once.go":             "package sync\n\nvar simInOnce bool\n",
@@ -82,6 +85,7 @@ func finePoints() (edits []edit) {
 	add("sync/map.go", atMap, "Map", common+" Clear LoadOrStore LoadAndDelete Delete CompareAndDelete Range")
 	add("sync/cond.go", atCond, "Cond", "Wait Signal Broadcast")
 	add("context/context.go", atContext, "cancelCtx", "Err")
+	add("net/http/server.go", atHandler, "serverHandler", "ServeHTTP")
 	add("sync/waitgroup.go", atGroup, "WaitGroup", "Add Done Go Wait")
 	imported["sync/mutex.go"], imported["sync/rwmutex.go"] = true, true // by pointEdits
 
