@@ -21,6 +21,12 @@ var osChild func(p *os.Process, running bool)
 //go:linkname osChanges os.simChanges
 var osChanges func(name string)
 
+//go:linkname osSignals os.simSignals
+var osSignals func()
+
+//go:linkname osDates os.simDates
+var osDates func(pc uintptr)
+
 //go:linkname runtimeMeasures runtime.simMeasures
 var runtimeMeasures func(pc uintptr)
 
@@ -30,6 +36,9 @@ var runtimeDumps func(dump []byte) int
 //go:linkname runtimeCounts runtime.simCounts
 var runtimeCounts func() int
 
+//go:linkname runtimeSignalled runtime.simSignalled
+var runtimeSignalled bool
+
 //go:linkname runtimeCandid runtime.simCandid
 var runtimeCandid bool
 
@@ -37,8 +46,10 @@ func init() {
 	if bubbleID() != 0 { // the whole process is simulated
 		osChild, runtimeMeasures, runtimeDumps = watchChild, refuseMeasuring, hideSimulator
 		runtimeCounts = countGoroutines
+		osSignals = func() { reportInexact("it sends a signal") }
 		showSimulator = setCandid
-		osChanges = watchFile
+		signalled = func() bool { return runtimeSignalled }
+		osChanges, osDates = watchFile, watchDate
 	}
 }
 
@@ -59,6 +70,13 @@ func watchFile(name string) {
 
 var reportWrites = sync.OnceFunc(Report{Kind: ReportWrites}.send)
 
+// watchDate notes that the program's own code reads the time of a file.
+func watchDate(pc uintptr) {
+	if caller, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(caller.Function), caller.File) {
+		reportInexact("it reads the time of a file, which follows the real clock")
+	}
+}
+
 // children has the processes that have been started and not waited for.
 var children sync.Map
 
@@ -71,6 +89,7 @@ func watchChild(p *os.Process, running bool) {
 	}
 	children.Store(p, true)
 	reportWrites()
+	reportInexact("it starts a child process, which sees the real machine")
 	defer returnTo(leaveNested())
 	time.AfterFunc(time.Nanosecond, func() {
 		if _, running := children.Load(p); !running {

@@ -15,6 +15,9 @@ var inexact atomic.Bool
 // socketBuffer is a number of unread bytes up to which a real connection does not block its writer.
 const socketBuffer = 64 << 10
 
+// flood is a number of unread bytes at which a real connection is about to block its writer.
+const flood = 1 << 20
+
 func confirming() bool { return assigned() != nil && !assigned().Confirm.IsZero() }
 
 // confirmDeadlock returns only if nothing but a timer could still wake the test. Once the supervisor has given up its
@@ -29,11 +32,22 @@ func (r *simulation) confirmDeadlock() {
 	}
 }
 
-// unread returns the number of bytes that have been written and not read, but stops counting after socketBuffer.
-func (s *stream) unread() (n int) {
+// reportOutsiders tells mcheck sim if an ordinary test that fails has used code that runs in real time.
+func reportOutsiders() {
+	switch {
+	case !ordinaryProcess():
+	case runtime.NumCgoCall() > 1:
+		reportInexact("it calls C code")
+	case signalled():
+		reportInexact("it receives a signal")
+	}
+}
+
+// unread returns the number of bytes that have been written and not read, but stops counting after limit.
+func (s *stream) unread(limit int) (n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for i := 0; i < len(s.parts) && n <= socketBuffer; i++ {
+	for i := 0; i < len(s.parts) && n <= limit; i++ {
 		n += len(s.parts[i].data)
 	}
 	return n

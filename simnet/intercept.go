@@ -13,6 +13,7 @@ var ErrNotSimulated = errors.New("not available in a simulation, which supports 
 
 func notSimulated(what string) error {
 	inexact.Store(true)
+	reportInexact("it uses " + what)
 	return fmt.Errorf("simnet: %s is %w", what, ErrNotSimulated)
 }
 

@@ -115,6 +115,7 @@ func interceptLookup(host string) ([]net.IPAddr, bool, error) {
 	ip, err := h.resolve(host)
 	if err != nil {
 		inexact.Store(true)
+		reportInexact("it looks up the host " + host)
 		return nil, true, err
 	}
 	return []net.IPAddr{{IP: net.IP(ip.AsSlice()).To16()}}, true, nil

@@ -39,7 +39,7 @@ var operations = []string{
 	"before Lock", "after Unlock", "after go", "at Gosched", "after send",
 	"before an atomic operation", "before a sync.Map operation", "before a sync.Cond operation", "before Context.Err",
 	"before a sync.WaitGroup operation", "before cancel", "before Unlock", "before TryLock",
-	"before cancelling a derived context", "before writing to a connection", "before an HTTP handler",
+	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a file operation",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
@@ -48,9 +48,10 @@ const firstFine = 11
 // Operations that can be points in the standard library.
 const (
 	atUnlocked = 7
-	atChildren = 19 // the runtime cannot attribute this one to the program's code
+	atChildren = 19
 	atWrite    = 20
 	atHandler  = 21
+	atFile     = 22
 )
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
@@ -61,7 +62,8 @@ var (
 	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
 
-	showSimulator = func(bool) {} // whether runtime.Stack shows the simulator's goroutines and bubble
+	signalled     = func() bool { return false } // the process has got a signal that it asked for
+	showSimulator = func(bool) {}                // whether runtime.Stack shows the simulator's goroutines and bubble
 
 	nested       = func() bool { return false } // the caller is in an ordinary test's own call of synctest.Test
 	nestedRounds = func() uint64 { return 0 }   // changes when the clock of such a call advances
@@ -84,8 +86,13 @@ var (
 // siteAt returns the site of an operation that returns to pc, or nil.
 func siteAt(op uint8, pc uintptr) *site {
 	alone := false // the goroutine runs nothing but package context
-	if op == atChildren {
-		pc, alone = canceller()
+	switch {
+	case op >= atWrite && !ordinaryProcess():
+		return nil
+	case op == atChildren:
+		pc, alone = callerOf("context")
+	case op == atFile:
+		pc, _ = callerOf("os", "io/ioutil")
 	}
 	key := uint64(pc)<<5 | uint64(op)
 	s, known := sitesByPC[key]
@@ -115,14 +122,14 @@ func hidesRaces(op uint8, pkg string) bool {
 	return ordinaryProcess() && (op == atWrite || op == atHandler || logs)
 }
 
-// canceller returns where the caller's goroutine has called package context. If it has begun in that package, as it
-// does for a deadline, canceller returns its first call there, and true.
-func canceller() (pc uintptr, alone bool) {
+// callerOf returns where the running goroutine has called one of the packages. If it has begun there, as that of a
+// context's deadline does, callerOf returns its first call, and true.
+func callerOf(packages ...string) (pc uintptr, alone bool) {
 	var stack [64]uintptr
 	for _, caller := range stack[:runtime.Callers(2, stack[:])] {
 		frame, _ := runtime.CallersFrames([]uintptr{caller}).Next()
 		switch pkg := packageOf(frame.Function); {
-		case pkg == "context":
+		case slices.Contains(packages, pkg):
 			pc = caller
 		case pc != 0 && pkg == "runtime":
 			return pc, true

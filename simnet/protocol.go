@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -62,14 +63,15 @@ type ReportKind string
 
 // The kinds of reports. Those of the second group end a run.
 const (
-	ReportBegin  ReportKind = "begin" // Text is the name of the test
-	ReportPlan   ReportKind = "plan"  // again with its Limits when Cluster begins
-	ReportStep   ReportKind = "step"  // a stall that has begun
-	ReportEvent  ReportKind = "event"
-	ReportNote   ReportKind = "note"   // Text is a warning
-	ReportBeat   ReportKind = "beat"   // simulated time advances; At is the time of the next beat
-	ReportBubble ReportKind = "bubble" // an ordinary test calls synctest.Test
-	ReportWrites ReportKind = "writes" // an ordinary test may change files outside its temporary directory
+	ReportBegin   ReportKind = "begin" // Text is the name of the test
+	ReportPlan    ReportKind = "plan"  // again with its Limits when Cluster begins
+	ReportStep    ReportKind = "step"  // a stall that has begun
+	ReportEvent   ReportKind = "event"
+	ReportNote    ReportKind = "note"    // Text is a warning
+	ReportBeat    ReportKind = "beat"    // simulated time advances; At is the time of the next beat
+	ReportBubble  ReportKind = "bubble"  // an ordinary test calls synctest.Test
+	ReportInexact ReportKind = "inexact" // Text says what an ordinary test does that is not simulated faithfully
+	ReportWrites  ReportKind = "writes"  // an ordinary test may change files outside its temporary directory
 
 	ReportDone     ReportKind = "done"
 	ReportSkipped  ReportKind = "skipped"
@@ -109,6 +111,15 @@ var assigned = sync.OnceValue(func() *Task {
 
 // ordinaryProcess reports whether the whole process is the simulation of an ordinary test.
 func ordinaryProcess() bool { return assigned() != nil && assigned().Ordinary }
+
+var reportedInexact atomic.Bool
+
+// reportInexact tells mcheck sim of the first thing that could make an ordinary test fail only in a simulation.
+func reportInexact(what string) {
+	if ordinaryProcess() && !reportedInexact.Swap(true) {
+		Report{Kind: ReportInexact, Text: what}.send()
+	}
+}
 
 func (r Report) send() {
 	line, _ := json.Marshal(r) // the Value of an event has been removed

@@ -97,6 +97,7 @@ func (r *simulation) stopIfFailed() {
 func (r *simulation) fail(kind ReportKind, goroutines string) {
 	switch {
 	case r.task != nil:
+		reportOutsiders()
 		r.mu.Lock() // never unlocked, so that nothing else is reported
 		r.sendEvents()
 		Report{Kind: kind, At: r.now(), Text: goroutines}.exit()

@@ -191,6 +191,7 @@ func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, 
 	h := p.net.hosts
 	peer, to, err := p.route(network, address)
 	if err != nil {
+		reportInexact("it dials " + address)
 		time.Sleep(minHandshake)
 		return nil, err
 	}
@@ -274,6 +275,7 @@ type tcpConn struct {
 	mu            sync.Mutex
 	writeDeadline time.Time
 	closed        bool
+	uncounted     int  // bytes that were written since the unread ones were last counted
 	broken        bool // a write has found the other end gone
 }
 
@@ -310,8 +312,14 @@ func (c *tcpConn) Write(b []byte) (int, error) {
 		return 0, c.fail("write", os.ErrDeadlineExceeded)
 	}
 	n, err := c.out.write(b)
-	if confirming() && c.out.unread() > socketBuffer { // a real write might block
+	if confirming() && c.out.unread(socketBuffer) > socketBuffer { // a real write might block
 		inexact.Store(true)
+	}
+	if c.uncounted += n; c.uncounted > socketBuffer && ordinaryProcess() {
+		c.uncounted = 0
+		if c.out.unread(flood) > flood {
+			reportInexact("it writes so much unread data that a real connection might block")
+		}
 	}
 	switch {
 	case err == nil:
@@ -332,7 +340,7 @@ func (c *tcpConn) Close() error {
 		return c.fail("close", net.ErrClosed)
 	}
 	c.closed = true
-	if confirming() && c.in.unread() > 0 { // a real connection would be reset
+	if confirming() && c.in.unread(0) > 0 { // a real connection would be reset
 		inexact.Store(true)
 	}
 	return c.conn.Close()

@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/sim/testproc"
@@ -54,6 +55,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	if o.Race { // the story ends at the first race, and a process that passes need not wait for more
 		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))
 	}
+	p.realClock = sync.OnceValue(t.findRealClock)
 	p.plain = &plainBinary{build: testproc.Build{
 		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, Env: o.Env,
 		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)},

@@ -47,6 +47,7 @@ type Target struct {
 	own        []string          // the Go files of the main modules
 	shown      map[string]string // the short names of the directories of the user's code and its dependencies
 	sources    []string          // the Go files outside the standard library
+	imported   []string          // those of them that are in its test binary
 }
 
 // listed is a package as go list describes it.
@@ -123,7 +124,7 @@ func FindAll(ctx context.Context, pattern string, always bool, flags GoFlags) ([
 			found = append(found, &Target{
 				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), candidates: tests, shown: shown, sources: sources,
 				ordinary: others, pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"], own: own,
-				flags: flags,
+				flags: flags, imported: filesOf(packages, p.ImportPath+".test"),
 			})
 		}
 	}
@@ -146,6 +147,17 @@ func FindAll(ctx context.Context, pattern string, always bool, flags GoFlags) ([
 		found[0].Name = ""
 	}
 	return found, nil
+}
+
+// filesOf returns the Go files outside the standard library on which a package depends.
+func filesOf(packages []listed, importPath string) (files []string) {
+	i := slices.IndexFunc(packages, func(p listed) bool { return p.ImportPath == importPath })
+	for _, p := range packages {
+		if i >= 0 && !p.Standard && slices.Contains(packages[i].Deps, p.ImportPath) {
+			files = append(files, p.paths(p.GoFiles)...)
+		}
+	}
+	return files
 }
 
 func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }

@@ -100,6 +100,8 @@ const trials = 8
 // misusedSync matches the panics for the wrong use of a channel, a lock or a WaitGroup.
 var misusedSync = regexp.MustCompile(`^(?:panic|fatal error): (?:(?:close of|send on) closed channel|sync: )`)
 
+func (p *Problem) misusesSync() bool { return p.Kind == Panic && misusedSync.MatchString(p.Message) }
+
 // try runs an ordinary test undisturbed. Only a test that can pass in a simulation is searched, since otherwise a
 // failure may be due to the simulated clock or network. A race, a misuse of synchronization or a confirmed deadlock is
 // a fault in any case.
@@ -150,7 +152,7 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 			return failsAnyway + plain.Summary(), nil
 		}
 	}
-	if problem.inBubble || problem.Kind == Panic && misusedSync.MatchString(problem.Message) {
+	if problem.inBubble || problem.misusesSync() {
 		return "", nil
 	}
 	if problem.Kind == Deadlock {

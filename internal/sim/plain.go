@@ -165,24 +165,27 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 		return nil, nil
 	}
 	first, err := p.plainVerdicts(ctx, names, false)
-	var again map[string]Test
+	var again []map[string]Test
 	for _, t := range tests {
 		verdict := first[t.Name]
 		if t.Package != p.Name || t.FailsAnyway() || verdict == (Test{}) {
 			continue
 		}
+		confirms := func(run map[string]Test) bool { return run[t.Name].Skipped != "" }
 		doubtful := verdict.Skipped != "" && !strings.Contains(verdict.Skipped, ": data race: ")
-		if doubtful && again == nil {
-			if again, err = p.plainVerdicts(ctx, names, true); err != nil {
+		for doubtful && len(again) < repetitions && !slices.ContainsFunc(again, confirms) {
+			run, err := p.plainVerdicts(ctx, names, true)
+			if err != nil {
 				return nil, err
 			}
+			again = append(again, run)
 		}
-		if doubtful && again[t.Name].Skipped == "" {
+		if doubtful && !slices.ContainsFunc(again, confirms) {
 			_, problem, _ := strings.Cut(verdict.Skipped, ": ")
 			if strings.Contains(problem, p.dir) { // the temporary directory is to blame
 				continue
 			}
-			verdict = Test{Note: "only one of two runs without the simulator has failed: " + problem}
+			verdict = Test{Note: fmt.Sprintf("1 of %d runs without the simulator has failed: %s", 1+len(again), problem)}
 		}
 		found = append(found, Test{Package: t.Package, Name: t.Name, Skipped: verdict.Skipped, Note: verdict.Note})
 	}

@@ -39,6 +39,7 @@ type Program struct {
 	path, dir string
 	env       []string
 	plain     *plainBinary
+	realClock func() string // see Target.findRealClock
 	files     sharedFiles
 }
 
@@ -62,6 +63,7 @@ type Run struct {
 	end      simnet.Report // the last one, if the process got that far
 	property string        // the attribute by which package checktest names what is violated
 	failed   bool          // package testing has reported a failure
+	inexact  string        // the first thing that it has done which is not simulated faithfully
 	writes   bool          // an ordinary test may have changed files outside its temporary directory
 	bubbled  bool          // an ordinary test has called synctest.Test
 	skipped  string        // the reason, if the run comes from a Record
@@ -183,6 +185,9 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.Plan.Steps = slices.DeleteFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.At > r.Simulated })
 	slices.SortStableFunc(r.Plan.Steps, func(a, b simnet.Step) int { return cmp.Compare(a.At, b.At) })
 	r.Problem = p.diagnose(r, exit, task.List)
+	if task.Ordinary && r.Problem != nil {
+		r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
+	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
 }
@@ -236,6 +241,8 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportNote:
 		r.note = report.Text
 	case simnet.ReportBeat:
+	case simnet.ReportInexact:
+		r.inexact = report.Text
 	case simnet.ReportWrites:
 		r.writes = true
 	case simnet.ReportBubble:

@@ -1,5 +1,7 @@
 package toolchain
 
+const readsDate = "if simDates != nil { simDates(sys.GetCallerPC()) }"
+
 // artefacts tells simnet when an ordinary test would observe the simulator instead of the program: its clock, which
 // does not wait for a child process, its allocations, its goroutines or its bubble. The clock does not wait for
 // finalizers either, so runtime.GC does.
@@ -7,8 +9,14 @@ var artefacts = patch{
 	edits: []edit{
 		{"os/exec.go", "StartProcess", "startProcess(name, argv, attr)", "simStarted($0)"},
 		{"os/exec.go", "Process.Wait", "", "if simChild != nil { defer simChild(p, false) }"},
+		{"os/exec.go", "Process.Signal", "", "if simSignals != nil { simSignals() }"},
+		{"os/types_unix.go", "", "", importSys},
+		{"os/types_unix.go", "fileStat.ModTime", "", readsDate},
+		{"os/types_windows.go", "", "", importSys},
+		{"os/types_windows.go", "fileStat.ModTime", "", readsDate},
 		{"runtime/mstats.go", "ReadMemStats", "", "if simMeasures != nil { simMeasures(sys.GetCallerPC()) }"},
 		{"runtime/mstats.go", "", "", importSys},
+		{"runtime/sigqueue.go", "sigsend", "Send:", "simSignalled = true; $0"},
 		{"runtime/mgc.go", "GC", "", "if simWhole && simulated(getg()) { defer simFinalize() }"},
 		{"runtime/debug.go", "NumGoroutine", "", "if simCounts != nil { return simCounts() }"},
 		{"runtime/mprof.go", "Stack", "return n",
@@ -20,6 +28,8 @@ var artefacts = patch{
 		"os/mcheck_child.go": `package os
 
 var simChild func(p *Process, running bool)
+var simDates func(pc uintptr)
+var simSignals func()
 
 func simStarted(p *Process, err error) (*Process, error) {
 	if simChild != nil && err == nil {
@@ -33,6 +43,7 @@ func simStarted(p *Process, err error) (*Process, error) {
 import "internal/stringslite"
 
 var (
+	simSignalled bool
 	simCandid   bool // the simulator itself calls Stack
 	simMeasures func(pc uintptr)
 	simDumps    func([]byte) int

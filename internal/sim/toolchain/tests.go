@@ -1,6 +1,7 @@
 package toolchain
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
@@ -17,7 +18,9 @@ const (
 	atUnlock   = "17"
 	atTryLock  = "18"
 	atChildren = "19"
-	atHandler  = "21" // added/net.go.txt has 20
+	atWrite    = "20" // also in added/net.go.txt
+	atHandler  = "21"
+	atFile     = "22"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -59,6 +62,8 @@ var ordinary = patch{
 	files: map[string]string{
 		"testing/mcheck_deadline.go":      "package testing\n\nimport \"time\"\n\nvar simDeadline time.Time\n",
 		"net/http/mcheck_point.go":        linked("http", pointSignature),
+		"io/mcheck_point.go":              linked("io", pointSignature),
+		"os/mcheck_point.go":              linked("os", pointSignature),
 		"runtime/mcheck_procs.go":         "package runtime\n\nvar simProcs, simCPUs int\n",
 		"testing/synctest/mcheck_wait.go": "package synctest\n\nimport \"sync\"\n\nvar simWaiting sync.Mutex\n",
 		"sync/mcheck_once.go":             "package sync\n\nvar simInOnce bool\n",
@@ -86,6 +91,14 @@ func finePoints() (edits []edit) {
 	add("sync/cond.go", atCond, "Cond", "Wait Signal Broadcast")
 	add("context/context.go", atContext, "cancelCtx", "Err")
 	add("net/http/server.go", atHandler, "serverHandler", "ServeHTTP")
+	add("net/pipe.go", atWrite, "pipe", "Write")
+	add("io/pipe.go", atWrite, "PipeWriter", "Write")
+	for _, function := range [][2]string{
+		{"os/file.go", "OpenFile"}, {"os/file.go", "File.Write"}, {"os/file.go", "Mkdir"}, {"os/file.go", "Rename"},
+		{"os/stat.go", "Stat"}, {"os/file_unix.go", "Remove"}, {"os/file_windows.go", "Remove"},
+	} {
+		edits = append(edits, edit{function[0], function[1], "", "simPoint(" + atFile + ", 0)"}) // simnet finds the caller
+	}
 	add("sync/waitgroup.go", atGroup, "WaitGroup", "Add Done Go Wait")
 	imported["sync/mutex.go"], imported["sync/rwmutex.go"] = true, true // by pointEdits
 
@@ -125,17 +138,18 @@ func atomicFunctions() string {
 	return text
 }
 
-var (
-	atomicImport = regexp.MustCompile(`(?m)^\s*(?:import\s+)?"sync/atomic"`)
-	atomicCall   = regexp.MustCompile(
-		`(^|[^\w."])atomic\.((?:Load|Store|Swap|CompareAndSwap|Add|And|Or)(?:(?:Int|Uint)(?:32|64)|Uintptr|Pointer)\()`)
-)
+var atomicImport = regexp.MustCompile(`(?m)^\s*(?:import\s+)?(?:\(\s*)?(?:(\w+)\s+)?"sync/atomic"`)
 
-// WithAtomicPoints returns the source of a Go file in which the calls of the functions of sync/atomic are points. It
-// compiles only if Setup.Net is set.
+const atomicFunction = `(?:Load|Store|Swap|CompareAndSwap|Add|And|Or)(?:(?:Int|Uint)(?:32|64)|Uintptr|Pointer)\b`
+
+// WithAtomicPoints returns the source of a Go file in which the functions of sync/atomic are points. It compiles only
+// if Setup.Net is set.
 func WithAtomicPoints(source []byte) []byte {
-	if !atomicImport.Match(source) {
+	imported := atomicImport.FindSubmatch(source)
+	if imported == nil {
 		return source
 	}
-	return atomicCall.ReplaceAll(source, []byte("${1}atomic.Sim$2"))
+	name := cmp.Or(string(imported[1]), "atomic")
+	use := regexp.MustCompile(`((?:^|[^\w."])` + name + `\.)(` + atomicFunction + `)`)
+	return use.ReplaceAll(source, []byte("${1}Sim$2"))
 }
