@@ -26,6 +26,9 @@ var synctestWake func() bool
 //go:linkname synctestWait internal/synctest.Wait
 func synctestWait()
 
+//go:linkname runtimeLonger runtime.simLonger
+var runtimeLonger int64
+
 //go:linkname runtimeProcs runtime.simProcs
 var runtimeProcs int
 
@@ -58,6 +61,7 @@ func init() {
 		runtimeExact(1) // the times of stalls count from here
 		processNet = New(assigned().Seed, Conditions{})
 		runtimeExact(-1)
+		runtimeLonger = int64(assigned().Longer)
 		// A test may start its own binary, which then runs as it does under go test.
 		_, _ = os.Unsetenv(TaskVariable), os.Unsetenv("MCHECK_SIM_PROCESS")
 	}

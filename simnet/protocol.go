@@ -38,6 +38,10 @@ type Task struct {
 	// left, and then the runtime panics, unless the test may be waiting for something that is not simulated.
 	Confirm time.Time `json:"confirm,omitzero"`
 
+	// Longer is added to the time that each reading of the clock takes in an ordinary test. If it is negative, a reading
+	// takes the real time since the previous one, so that work takes time.
+	Longer time.Duration `json:"longer,omitempty"`
+
 	// Logs makes events of the lines that nodes print, and adds a dump of the goroutines to a failure of a Cluster.
 	Logs bool `json:"logs,omitempty"`
 

@@ -45,7 +45,11 @@ func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
 // Confirm repeats a failure without shrinking it. The result is valid even if there is an error.
 func (p *Program) Confirm(ctx context.Context, found *Run) (*Failure, error) {
 	defer found.Problem.doubtDeadlock()
-	return p.repeat(ctx, found)
+	f, err := p.repeat(ctx, found)
+	if err == nil {
+		err = p.doubtSpeed(ctx, f)
+	}
+	return f, err
 }
 
 // Doubt describes a failure that its repetitions have not confirmed. It returns "" if all of them have failed in the
@@ -74,28 +78,37 @@ func (f *Failure) doubtOnce() {
 // Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
 func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
 	f, err := p.repeat(ctx, found)
-	defer func() { f.Problem.doubtDeadlock() }()
-	defer f.doubtOnce()
-	if err != nil || found.Problem.stuck() {
-		return f, err
+	if err == nil && !found.Problem.stuck() {
+		err = p.retell(ctx, f)
 	}
+	f.doubtOnce()
+	f.Problem.doubtDeadlock()
+	if err == nil {
+		err = p.doubtSpeed(ctx, f)
+	}
+	return f, err
+}
+
+// retell replaces the run of a failure by the smallest one that it finds, with all its events.
+func (p *Program) retell(ctx context.Context, f *Failure) (err error) {
+	found := f.Found
 	task := simnet.Task{Test: found.Test, Seed: found.Seed}
 	if f.Again == f.Times {
 		if task.Plan, err = p.shrink(ctx, f); err != nil {
-			return f, err
+			return err
 		}
 	}
 	task.AllEvents = found.end.Kind == "" || found.end.Kind == simnet.ReportDone
 	if task.Logs = found.Plan.Nodes > 0; task.Plan != nil {
 		task.Seed = task.Plan.Seed
 	} else if !task.AllEvents && !task.Logs { // the run has reported its events
-		return f, nil
+		return nil
 	}
 	r, err := p.run(ctx, task)
 	if err == nil && found.Problem.same(r.Problem) {
 		f.Run, f.followed = r, task.Plan
 	}
-	return f, err
+	return err
 }
 
 // shrink returns the smallest plan that was seen to fail like f.Found, or nil.

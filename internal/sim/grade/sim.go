@@ -163,7 +163,8 @@ func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Sum
 	end, first := time.Now().Add(s.runTime(ctx)-spent), s.Seed
 	open := slices.Clone(total.Tests)
 	for failure := total.Failure; ; {
-		open = slices.DeleteFunc(open, func(t sim.Test) bool { return t.Label() == failure.Label() })
+		failed := slices.IndexFunc(open, func(t sim.Test) bool { return t.Label() == failure.Label() })
+		open = slices.Delete(open, failed, failed+1)
 		if s.Seeds > 0 {
 			s.Seeds -= int(failure.Seed - first)
 		}
@@ -174,12 +175,15 @@ func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Sum
 		}
 		more, err := suite.Search(ctx, open, o)
 		for i, t := range more.Tests {
-			before := open[i].Runs
+			runs := t.Runs - open[i].Runs
+			if i < failed && runs > 0 { // it has repeated the seed of the failure
+				runs--
+			}
 			k := slices.IndexFunc(total.Tests, func(u sim.Test) bool { return u.Label() == t.Label() })
-			total.Tests[k].Runs += t.Runs - before
+			total.Tests[k].Runs += runs
+			total.Runs += runs
 			total.Tests[k].Note = cmp.Or(total.Tests[k].Note, t.Note)
 		}
-		total.Runs += more.Runs
 		if err != nil {
 			return err
 		}

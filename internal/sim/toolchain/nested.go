@@ -21,6 +21,7 @@ var nested = patch{
 		{bubbles, "synctestRun", "bubble.now = synctestBaseTime", "$0; bubble.sim.nested = outer != nil"},
 		{bubbles, "synctestRun", "gp.bubble = nil", "gp.bubble = outer"},
 		{bubbles, "synctestRun", "gopark(", "simRound(bubble); $0"},
+		{timers, "timers.check", "ran = true", "$0; if simPauses(bubble) { break }"},
 
 		// A goroutine of a nested bubble counts in both bubbles.
 		{proc, "casgstatus", "gp.bubble.changegstatus(", "simChange("},

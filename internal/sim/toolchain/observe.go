@@ -13,7 +13,9 @@ import _ "unsafe"
 
 var (
 	simExactFor int // readings take no time while this is positive
-	simReadings int64
+	simReadings int64 // the time that all readings have taken
+	simLonger int64 // is added to the time of each; if negative, each takes the real time since the last
+	simLastRead int64
 )
 
 //go:linkname simExact
@@ -21,7 +23,14 @@ func simExact(delta int) { simExactFor += delta }
 
 func simReading() int64 {
 	if gp := getg(); simInWorld() && simExactFor == 0 && !gp.sim.inHook {
-		simReadings++
+		if simReadings++; simLonger >= 0 {
+			simReadings += simLonger
+		} else if now := nanotime(); simLastRead == 0 {
+			simLastRead = now
+		} else {
+			simReadings += now - simLastRead
+			simLastRead = now
+		}
 		return gp.bubble.now + simReadings
 	}
 	return 0
