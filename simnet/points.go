@@ -39,7 +39,7 @@ var operations = []string{
 	"before Lock", "after Unlock", "after go", "at Gosched", "after send",
 	"before an atomic operation", "before a sync.Map operation", "before a sync.Cond operation", "before Context.Err",
 	"before a sync.WaitGroup operation", "before cancel", "before Unlock", "before TryLock",
-	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a file operation",
+	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a call of package os",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
@@ -90,9 +90,9 @@ func siteAt(op uint8, pc uintptr) *site {
 	case op >= atWrite && !ordinaryProcess():
 		return nil
 	case op == atChildren:
-		pc, alone = callerOf("context")
+		pc, alone = callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "context" })
 	case op == atFile:
-		pc, _ = callerOf("os", "io/ioutil")
+		pc, _ = callerOf(onBehalf)
 	}
 	key := uint64(pc)<<5 | uint64(op)
 	s, known := sitesByPC[key]
@@ -122,16 +122,22 @@ func hidesRaces(op uint8, pkg string) bool {
 	return ordinaryProcess() && (op == atWrite || op == atHandler || logs)
 }
 
-// callerOf returns where the running goroutine has called one of the packages. If it has begun there, as that of a
-// context's deadline does, callerOf returns its first call, and true.
-func callerOf(packages ...string) (pc uintptr, alone bool) {
+// onBehalf reports whether a frame of the standard library acts for its caller. Package testing does not: it holds
+// locks that the hook needs.
+func onBehalf(f runtime.Frame) bool {
+	pkg := packageOf(f.Function)
+	return strings.HasPrefix(f.File, standardSource()) && pkg != "runtime" && pkg != "testing"
+}
+
+// callerOf returns where the running goroutine has called a sequence of frames that are inside. If it has begun with
+// them, as that of a context's deadline does, callerOf returns the first, and true.
+func callerOf(inside func(runtime.Frame) bool) (pc uintptr, alone bool) {
 	var stack [64]uintptr
 	for _, caller := range stack[:runtime.Callers(2, stack[:])] {
-		frame, _ := runtime.CallersFrames([]uintptr{caller}).Next()
-		switch pkg := packageOf(frame.Function); {
-		case slices.Contains(packages, pkg):
+		switch frame, _ := runtime.CallersFrames([]uintptr{caller}).Next(); {
+		case inside(frame):
 			pc = caller
-		case pc != 0 && pkg == "runtime":
+		case pc != 0 && packageOf(frame.Function) == "runtime":
 			return pc, true
 		case pc != 0:
 			return caller, false

@@ -70,6 +70,23 @@ var ordinary = patch{
 	},
 }
 
+// systemCalls lists the functions of package os through which goroutines can share files and the environment.
+var systemCalls = []struct{ file, functions string }{
+	{"file.go", "OpenFile Mkdir Rename Readlink Chmod Chdir File.Read File.ReadAt File.ReadFrom File.Write File.WriteAt " +
+		"File.WriteTo File.Seek File.Chmod"},
+	{"file_posix.go", "Chtimes File.Close File.Sync File.Truncate"},
+	{"file_unix.go", "Remove Truncate Link Symlink"},
+	{"file_windows.go", "Remove Truncate Link Symlink"},
+	{"stat.go", "Stat Lstat"},
+	{"stat_unix.go", "File.Stat"},
+	{"stat_windows.go", "File.Stat"},
+	{"dir.go", "ReadDir File.ReadDir File.Readdir File.Readdirnames"},
+	{"path.go", "RemoveAll"},
+	{"root.go", "Root.OpenFile Root.Mkdir Root.MkdirAll Root.Remove Root.RemoveAll Root.Rename Root.Stat Root.Lstat " +
+		"Root.Link Root.Symlink Root.Readlink Root.Chmod Root.Chtimes"},
+	{"env.go", "Getenv LookupEnv Setenv Unsetenv"},
+}
+
 func finePoints() (edits []edit) {
 	imported := map[string]bool{}
 	add := func(file, op, types, methods string) {
@@ -93,11 +110,10 @@ func finePoints() (edits []edit) {
 	add("net/http/server.go", atHandler, "serverHandler", "ServeHTTP")
 	add("net/pipe.go", atWrite, "pipe", "Write")
 	add("io/pipe.go", atWrite, "PipeWriter", "Write")
-	for _, function := range [][2]string{
-		{"os/file.go", "OpenFile"}, {"os/file.go", "File.Write"}, {"os/file.go", "Mkdir"}, {"os/file.go", "Rename"},
-		{"os/stat.go", "Stat"}, {"os/file_unix.go", "Remove"}, {"os/file_windows.go", "Remove"},
-	} {
-		edits = append(edits, edit{function[0], function[1], "", "simPoint(" + atFile + ", 0)"}) // simnet finds the caller
+	for _, in := range systemCalls {
+		for function := range strings.FieldsSeq(in.functions) {
+			edits = append(edits, edit{"os/" + in.file, function, "", "simPoint(" + atFile + ", 0)"}) // simnet finds the caller
+		}
 	}
 	add("sync/waitgroup.go", atGroup, "WaitGroup", "Add Done Go Wait")
 	imported["sync/mutex.go"], imported["sync/rwmutex.go"] = true, true // by pointEdits
