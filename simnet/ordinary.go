@@ -81,6 +81,12 @@ func serveOrdinary(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 	testingDeadline = time.Now().Add(2 * s.timeout) // a test that hangs is a deadlock before that
 	r.run(t, func(t *testing.T) {
 		r.nestBubbles()
+		before := current.Load().started.Load()
+		defer func() {
+			if t.Skipped() && current.Load().started.Load() > before {
+				r.report(Report{Kind: ReportConcurrent})
+			}
+		}()
 		f(t)
 	})
 }

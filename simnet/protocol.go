@@ -67,15 +67,16 @@ type ReportKind string
 
 // The kinds of reports. Those of the second group end a run.
 const (
-	ReportBegin   ReportKind = "begin" // Text is the name of the test
-	ReportPlan    ReportKind = "plan"  // again with its Limits when Cluster begins
-	ReportStep    ReportKind = "step"  // a stall that has begun
-	ReportEvent   ReportKind = "event"
-	ReportNote    ReportKind = "note"    // Text is a warning
-	ReportBeat    ReportKind = "beat"    // simulated time advances; At is the time of the next beat
-	ReportBubble  ReportKind = "bubble"  // an ordinary test calls synctest.Test
-	ReportInexact ReportKind = "inexact" // Text says what an ordinary test does that is not simulated faithfully
-	ReportWrites  ReportKind = "writes"  // an ordinary test may change files outside its temporary directory
+	ReportBegin      ReportKind = "begin" // Text is the name of the test
+	ReportPlan       ReportKind = "plan"  // again with its Limits when Cluster begins
+	ReportStep       ReportKind = "step"  // a stall that has begun
+	ReportEvent      ReportKind = "event"
+	ReportNote       ReportKind = "note"       // Text is a warning
+	ReportBeat       ReportKind = "beat"       // simulated time advances; At is the time of the next beat
+	ReportBubble     ReportKind = "bubble"     // an ordinary test calls synctest.Test
+	ReportInexact    ReportKind = "inexact"    // Text says what an ordinary test does that is not simulated faithfully
+	ReportConcurrent ReportKind = "concurrent" // an ordinary test has started a goroutine before it skips
+	ReportWrites     ReportKind = "writes"     // an ordinary test may change files outside its temporary directory
 
 	ReportDone     ReportKind = "done"
 	ReportSkipped  ReportKind = "skipped"

@@ -13,6 +13,7 @@ import (
 type scheduler struct {
 	sites   map[*site]*visits
 	planned atomic.Pointer[disturbance]
+	started atomic.Int64 // the number of go statements
 	rests   int          // the number of consecutive sleeps of busy loops
 	rested  time.Time    // when the last one ends
 	busy    atomic.Int64 // the total time of all such sleeps
@@ -84,6 +85,9 @@ func atPoint(op uint8, pc uintptr) {
 	d := s.planned.Load()
 	if op >= firstFine && (d == nil || !d.fine) {
 		return
+	}
+	if op == atStarted {
+		s.started.Add(1)
 	}
 	at := siteAt(op, pc)
 	if at == nil {

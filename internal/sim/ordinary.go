@@ -113,7 +113,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		if err != nil {
 			return test, err
 		}
-		if r.Skipped {
+		if r.Skipped && !r.concurrent { // otherwise it may fail before it skips
 			test.Skipped = r.skipReason()
 		}
 		switch problem = r.Problem; {

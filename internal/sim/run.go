@@ -57,17 +57,18 @@ type Run struct {
 	Events    []simnet.Event // of a run that failed, as far as the process could report them
 	Output    string         // the end of what the test has printed
 
-	note     string        // a warning of the process
-	listed   []string      // the tests that have called simnet.Test
-	skips    []string      // the subtests that have skipped
-	end      simnet.Report // the last one, if the process got that far
-	property string        // the attribute by which package checktest names what is violated
-	failed   bool          // package testing has reported a failure
-	inexact  string        // the first thing that it has done which is not simulated faithfully
-	writes   bool          // an ordinary test may have changed files outside its temporary directory
-	bubbled  bool          // an ordinary test has called synctest.Test
-	skipped  string        // the reason, if the run comes from a Record
-	stdout   tail
+	note       string        // a warning of the process
+	listed     []string      // the tests that have called simnet.Test
+	skips      []string      // the subtests that have skipped
+	end        simnet.Report // the last one, if the process got that far
+	property   string        // the attribute by which package checktest names what is violated
+	failed     bool          // package testing has reported a failure
+	inexact    string        // the first thing that it has done which is not simulated faithfully
+	concurrent bool          // an ordinary test has started a goroutine before it skips
+	writes     bool          // an ordinary test may have changed files outside its temporary directory
+	bubbled    bool          // an ordinary test has called synctest.Test
+	skipped    string        // the reason, if the run comes from a Record
+	stdout     tail
 }
 
 // tail keeps the end of a text.
@@ -243,6 +244,8 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportBeat:
 	case simnet.ReportInexact:
 		r.inexact = report.Text
+	case simnet.ReportConcurrent:
+		r.concurrent = true
 	case simnet.ReportWrites:
 		r.writes = true
 	case simnet.ReportBubble:

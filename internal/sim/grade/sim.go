@@ -125,8 +125,8 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 
 // search runs the tests of the summary with their seeds, and explains a failure.
 func (s Sim) search(ctx context.Context, suite sim.Suite, summary *sim.Summary, share *Share) (err error) {
-	begin := time.Now()
-	summary.Result, err = s.searchSeeds(ctx, suite, summary.Result.Tests, share)
+	begin, tests := time.Now(), summary.Result.Tests
+	summary.Result, err = s.searchSeeds(ctx, suite, tests, share)
 	if found := summary.Result.Failure; found != nil {
 		program := suite.Program(found.Package)
 		if program == nil {
@@ -137,7 +137,7 @@ func (s Sim) search(ctx context.Context, suite sim.Suite, summary *sim.Summary, 
 		spent := time.Since(begin)
 		err = s.explain(ctx, program, summary, found)
 		if err == nil && program.Ordinary(found.Test) && !s.sharded() {
-			err = s.searchOthers(ctx, suite, summary, spent)
+			err = s.searchOthers(ctx, suite, tests, summary, spent)
 		}
 	}
 	return err
@@ -158,10 +158,12 @@ func (s Sim) describe(program *sim.Program, summary *sim.Summary) (err error) {
 }
 
 // searchOthers continues a search that has failed with the other tests, so that each gets a verdict of its own.
-func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Summary, spent time.Duration) error {
+func (s Sim) searchOthers(
+	ctx context.Context, suite sim.Suite, tests []sim.Test, summary *sim.Summary, spent time.Duration,
+) error {
 	total := summary.Result
 	end, first := time.Now().Add(s.runTime(ctx)-spent), s.Seed
-	open := slices.Clone(total.Tests)
+	open := slices.Clone(tests)
 	for failure := total.Failure; ; {
 		failed := slices.IndexFunc(open, func(t sim.Test) bool { return t.Label() == failure.Label() })
 		open = slices.Delete(open, failed, failed+1)
@@ -182,6 +184,7 @@ func (s Sim) searchOthers(ctx context.Context, suite sim.Suite, summary *sim.Sum
 			k := slices.IndexFunc(total.Tests, func(u sim.Test) bool { return u.Label() == t.Label() })
 			total.Tests[k].Runs += runs
 			total.Runs += runs
+			total.Tests[k].Skipped = cmp.Or(total.Tests[k].Skipped, t.Skipped)
 			total.Tests[k].Note = cmp.Or(total.Tests[k].Note, t.Note)
 		}
 		if err != nil {

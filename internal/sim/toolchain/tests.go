@@ -1,9 +1,12 @@
 package toolchain
 
 import (
-	"cmp"
 	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -21,6 +24,8 @@ const (
 	atWrite    = "20" // also in added/net.go.txt
 	atHandler  = "21"
 	atFile     = "22"
+	atOnce     = "23"
+	atTimer    = "24"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -62,6 +67,7 @@ var ordinary = patch{
 	files: map[string]string{
 		"testing/mcheck_deadline.go":      "package testing\n\nimport \"time\"\n\nvar simDeadline time.Time\n",
 		"net/http/mcheck_point.go":        linked("http", pointSignature),
+		"time/mcheck_point.go":            linked("time", pointSignature),
 		"io/mcheck_point.go":              linked("io", pointSignature),
 		"os/mcheck_point.go":              linked("os", pointSignature),
 		"runtime/mcheck_procs.go":         "package runtime\n\nvar simProcs, simCPUs int\n",
@@ -115,6 +121,12 @@ func finePoints() (edits []edit) {
 			edits = append(edits, edit{"os/" + in.file, function, "", "simPoint(" + atFile + ", 0)"}) // simnet finds the caller
 		}
 	}
+	for function := range strings.FieldsSeq("Cause AfterFunc WithCancel WithCancelCause WithDeadline WithTimeout") {
+		edits = append(edits, edit{"context/context.go", function, "", before(atContext)})
+	}
+	add("sync/once.go", atOnce, "Once", "Do")
+	add("time/sleep.go", atTimer, "Timer", "Stop Reset")
+	add("time/tick.go", atTimer, "Ticker", "Stop Reset")
 	add("sync/waitgroup.go", atGroup, "WaitGroup", "Add Done Go Wait")
 	imported["sync/mutex.go"], imported["sync/rwmutex.go"] = true, true // by pointEdits
 
@@ -154,18 +166,23 @@ func atomicFunctions() string {
 	return text
 }
 
-var atomicImport = regexp.MustCompile(`(?m)^\s*(?:import\s+)?(?:\(\s*)?(?:(\w+)\s+)?"sync/atomic"`)
-
 const atomicFunction = `(?:Load|Store|Swap|CompareAndSwap|Add|And|Or)(?:(?:Int|Uint)(?:32|64)|Uintptr|Pointer)\b`
 
 // WithAtomicPoints returns the source of a Go file in which the functions of sync/atomic are points. It compiles only
 // if Setup.Net is set.
 func WithAtomicPoints(source []byte) []byte {
-	imported := atomicImport.FindSubmatch(source)
-	if imported == nil {
+	file, err := parser.ParseFile(token.NewFileSet(), "", source, parser.ImportsOnly)
+	if err != nil { // the compiler will report it
 		return source
 	}
-	name := cmp.Or(string(imported[1]), "atomic")
+	i := slices.IndexFunc(file.Imports, func(spec *ast.ImportSpec) bool { return spec.Path.Value == `"sync/atomic"` })
+	if i < 0 {
+		return source
+	}
+	name := "atomic"
+	if alias := file.Imports[i].Name; alias != nil {
+		name = regexp.QuoteMeta(alias.Name)
+	}
 	use := regexp.MustCompile(`((?:^|[^\w."])` + name + `\.)(` + atomicFunction + `)`)
 	return use.ReplaceAll(source, []byte("${1}Sim$2"))
 }

@@ -1,0 +1,38 @@
+package simnet
+
+import (
+	"runtime"
+	"slices"
+	"strings"
+)
+
+// This file finds the program's call for a point that is reached through other code.
+
+// synchronizes reports whether a frame is in a package whose methods are points.
+func synchronizes(f runtime.Frame) bool {
+	return slices.Contains([]string{"sync", "sync/atomic", "context", "time", "io", "net"}, packageOf(f.Function))
+}
+
+// onBehalf reports whether a frame of the standard library acts for its caller. Package testing does not: it holds
+// locks that the hook needs.
+func onBehalf(f runtime.Frame) bool {
+	pkg := packageOf(f.Function)
+	return strings.HasPrefix(f.File, standardSource()) && pkg != "runtime" && pkg != "testing"
+}
+
+// callerOf returns where the running goroutine has called a sequence of frames that are inside. If it has begun with
+// them, as that of a context's deadline does, callerOf returns the first, and true.
+func callerOf(inside func(runtime.Frame) bool) (pc uintptr, alone bool) {
+	var stack [64]uintptr
+	for _, caller := range stack[:runtime.Callers(2, stack[:])] {
+		switch frame, _ := runtime.CallersFrames([]uintptr{caller}).Next(); {
+		case inside(frame):
+			pc = caller
+		case pc != 0 && packageOf(frame.Function) == "runtime":
+			return pc, true
+		case pc != 0:
+			return caller, false
+		}
+	}
+	return 0, false
+}
