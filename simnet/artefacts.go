@@ -103,12 +103,13 @@ func watchChild(p *os.Process, running bool) {
 }
 
 // refuseMeasuring ends the run if the test itself reads the statistics of the allocator. A library may do so for its
-// metrics.
+// metrics, which only makes a failure doubtful.
 func refuseMeasuring(pc uintptr) {
 	caller, _ := runtime.CallersFrames([]uintptr{pc}).Next()
 	if caller.Function == "testing.AllocsPerRun" || strings.HasSuffix(caller.File, "_test.go") {
 		Report{Kind: ReportUnsupported, Text: "it measures memory, which the simulator allocates too"}.exit()
 	}
+	reportInexact("it reads statistics of the runtime, which describe the simulator")
 }
 
 // hideSimulator removes the simulator's goroutines from a dump, where a test's own check would take them for leaks. It

@@ -12,6 +12,7 @@ import (
 // supervise ends a run that has failed or takes too long, and shows mcheck sim that simulated time advances. It returns
 // when done is closed.
 func (r *simulation) supervise(done <-chan struct{}) {
+	quiet(1) // marks the goroutine as the simulator's
 	for {
 		now, limit := r.now(), time.Duration(r.limit.Load())
 		if r.ended.Load() {

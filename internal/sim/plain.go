@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/simnet"
@@ -40,6 +41,7 @@ type plainRun struct {
 	output   map[string]*tail  // of each test and its subtests
 	speaker  string            // the test that package testing has named last
 	lastLine []byte            // that the process has printed since
+	since    time.Time         // when it was named
 	exit     testproc.Exit
 }
 
@@ -56,7 +58,7 @@ func (r *plainRun) read(line []byte) bool {
 	}
 	state := string(m[1])
 	name, _, subtest := strings.Cut(string(m[2]), "/")
-	r.speaker, r.lastLine = name, nil
+	r.speaker, r.lastLine, r.since = name, nil, time.Now()
 	r.output[name] = cmp.Or(r.output[name], new(tail))
 	if !subtest && state != "NAME" {
 		r.states[name] = state
@@ -129,6 +131,9 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool)
 	last := verdicts[r.speaker]
 	if stopped {
 		last.Note = fmt.Sprintf("the run without the simulator was stopped here, by --patience (%v) or --mem", p.Patience)
+		if len(tests) > 1 && r.speaker != "" && time.Since(r.since) > p.Patience/2 && p.quick(ctx, r.speaker) {
+			last.Note = mayHang
+		}
 	} else if problem := p.plainEnd(r); problem != nil && last.Skipped != "" {
 		last.Skipped = failsPlainly + problem.Summary()
 	} else if problem != nil { // another test may have ended the process
@@ -136,6 +141,17 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool)
 	}
 	verdicts[r.speaker] = last
 	return verdicts, nil
+}
+
+// mayHang is the Note of a test that was stopped among the others, although it is quick alone.
+const mayHang = "it may hang under go test: it passes at once alone, but was stopped when it ran with the other tests"
+
+// quick reports whether a test passes alone in a small part of the program's patience.
+func (p *Program) quick(ctx context.Context, name string) bool {
+	ctx, cancel := context.WithTimeout(ctx, p.Patience/5)
+	defer cancel()
+	r, err := p.runPlainly(ctx, []string{name}, false)
+	return err == nil && r.states[name] == "PASS"
 }
 
 // plainEnd returns why the process has failed, or nil if that is only because tests have.

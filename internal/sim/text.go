@@ -67,13 +67,16 @@ func (s Summary) Broken() string {
 }
 
 // AddPlain records the result of [Suite.CheckPlainly], except for tests that the search has found to fail.
-func (s Summary) AddPlain(plain []Test) {
+func (s *Summary) AddPlain(plain []Test) {
 	for _, t := range plain {
 		i := slices.IndexFunc(s.Result.Tests, func(u Test) bool { return u.Label() == t.Label() })
 		if i >= 0 && !s.found(t) {
 			own := &s.Result.Tests[i]
 			own.Skipped = cmp.Or(t.Skipped, own.Skipped)
 			own.Note = cmp.Or(t.Note, own.Note)
+			if t.Note == mayHang { // which is no accusation, but no success either
+				s.Stopped = "the run of " + t.Label() + " without the simulator"
+			}
 		}
 	}
 }

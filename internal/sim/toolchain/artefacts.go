@@ -15,8 +15,10 @@ var artefacts = patch{
 		{"os/types_windows.go", "", "", importSys},
 		{"os/types_windows.go", "fileStat.ModTime", "", readsDate},
 		{"runtime/mstats.go", "ReadMemStats", "", "if simMeasures != nil { simMeasures(sys.GetCallerPC()) }"},
+		{"runtime/metrics.go", "readMetrics", "", "if simMeasures != nil { simMeasures(0) }"},
 		{"runtime/mstats.go", "", "", importSys},
 		{"runtime/sigqueue.go", "sigsend", "Send:", "simSignalled = true; $0"},
+		{"time/time.go", "Now", "Local}", "simLocal()}"},
 		{"runtime/mgc.go", "GC", "", "if simWhole && simulated(getg()) { defer simFinalize() }"},
 		{"runtime/debug.go", "NumGoroutine", "", "if simCounts != nil { return simCounts() }"},
 		{"runtime/mprof.go", "Stack", "return n",
@@ -38,9 +40,24 @@ func simStarted(p *Process, err error) (*Process, error) {
 	return p, err
 }
 `,
+		"time/mcheck_local.go": linked("time", "simIsSimulator() bool") + `
+// simLocal keeps the simulator's readings of the clock from racing with a test that sets Local.
+func simLocal() *Location {
+	if simIsSimulator() {
+		return simUnseenLocal()
+	}
+	return Local
+}
+
+//go:norace
+func simUnseenLocal() *Location { return Local }
+`,
 		"runtime/mcheck_artefacts.go": `package runtime
 
-import "internal/stringslite"
+import (
+	"internal/stringslite"
+	_ "unsafe"
+)
 
 var (
 	simSignalled bool
@@ -49,6 +66,14 @@ var (
 	simDumps    func([]byte) int
 	simCounts   func() int
 )
+
+// simIsSimulator reports whether the caller is a hook, the supervisor of a run, or the function of a timer.
+//
+//go:linkname simIsSimulator
+func simIsSimulator() bool {
+	gp := getg()
+	return gp != gp.m.curg || gp.sim.inHook || gp.sim.quiet > 0
+}
 
 // simHides reports whether Stack is printing a goroutine that the program does not expect to be in a bubble.
 func simHides(gp *g) bool {

@@ -46,7 +46,8 @@ var observation = patch{
 		{"os/file.go", "Mkdir", "", "if simChanges != nil { simChanges(name) }"},
 		{"os/root.go", "OpenRoot", "", "if simChanges != nil { simChanges(name) }"},
 		{"os/file.go", "Rename", "", "if simChanges != nil { simChanges(oldpath); simChanges(newpath) }"},
-		{"os/file.go", "File.Write", "", "if simPrints != nil && (f == Stdout || f == Stderr) { simPrints(string(b)) }"},
+		{"os/file.go", "File.Write", "", // a test may be assigning to Stdout
+			`if simPrints != nil && f != nil && (f.name == "/dev/stdout" || f.name == "/dev/stderr") { simPrints(string(b)) }`},
 		{"runtime/runtime2.go", "g", "", "simParked int64;"},
 		{proc, "park_m", "", "if gp.bubble != nil { gp.simParked = gp.bubble.now }"},
 		{"runtime/traceback.go", "goroutineheader", `print(", synctest bubble "`,
