@@ -26,6 +26,7 @@ const (
 	atFile     = "22"
 	atOnce     = "23"
 	atTimer    = "24"
+	atRemove   = "25"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -46,6 +47,8 @@ var ordinary = patch{
 		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
 		// The cleanup functions of the parents would end the run as a plain failure, before the panic is printed.
 		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
+		// A goroutine that is left may run before the process exits, and panics if it logs. A switch has at most 500 turns.
+		{"testing/testing.go", "M.after", "", "if simInWorld() { for range 500 { runtime.Gosched() } }"},
 		{"testing/testing.go", "T.Deadline", "", "if t.simLenient() { return simDeadline, !simDeadline.IsZero() }"},
 		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { return }"},
 		{"testing/synctest/synctest.go", "Test", "",
@@ -58,7 +61,7 @@ var ordinary = patch{
 	added: map[string]string{
 		"sync/atomic": atomicFunctions(),
 		"context":     linked("context", pointSignature),
-		"testing": linked("testing", simNested) + "\nvar simOrdinary bool\n\n" +
+		"testing": linked("testing", simNested, simInWorld) + "\nvar simOrdinary bool\n\n" +
 			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
 			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
 		"testing/synctest": linked("synctest", simID, simNested, simInWorld) +
@@ -124,6 +127,8 @@ func finePoints() (edits []edit) {
 	for function := range strings.FieldsSeq("Cause AfterFunc WithCancel WithCancelCause WithDeadline WithTimeout") {
 		edits = append(edits, edit{"context/context.go", function, "", before(atContext)})
 	}
+	edits = append(edits, edit{"os/removeall_at.go", "", "", importSys},
+		edit{"os/removeall_at.go", "removeAllFrom", "unlinkError := removedirat(", before(atRemove) + "; $0"})
 	add("sync/once.go", atOnce, "Once", "Do")
 	add("time/sleep.go", atTimer, "Timer", "Stop Reset")
 	add("time/tick.go", atTimer, "Ticker", "Stop Reset")
