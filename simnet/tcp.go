@@ -383,6 +383,9 @@ func (c *tcpConn) SetWriteDeadline(t time.Time) error {
 	return c.ifOpen("set", func() { c.writeDeadline = t })
 }
 
+// SetOption stands for the methods that set socket options.
+func (c *tcpConn) SetOption() error { return c.ifOpen("set", func() {}) }
+
 func (c *tcpConn) SyscallConn() (syscall.RawConn, error) { return rawConn{c}, nil }
 
 // rawConn serves code that sets socket options or, like gRPC, reads from the file descriptor.

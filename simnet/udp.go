@@ -225,6 +225,11 @@ func (n *Network) carry(l link, d datagram, to netip.AddrPort) {
 
 // Deadline sets the deadline of reads, of writes, or of both.
 func (s *udpSocket) Deadline(t time.Time, read, write bool) error {
+	select {
+	case <-s.closed:
+		return net.ErrClosed
+	default:
+	}
 	if write {
 		s.mu.Lock()
 		s.writeDeadline = t

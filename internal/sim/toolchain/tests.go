@@ -36,6 +36,7 @@ var ordinary = patch{
 	edits: append(finePoints(), []edit{
 		{"runtime/debug.go", "GOMAXPROCS", "",
 			"if old := simProcs; old != 0 && simulated(getg()) { if n > 0 { simProcs = n }; return old }"},
+		{"runtime/debug.go", "SetDefaultGOMAXPROCS", "", "if simulated(getg()) { simProcs = simCPUs; return }"},
 		{"runtime/debug.go", "NumCPU", "", "if simCPUs != 0 && simulated(getg()) { return simCPUs }"},
 		{"sync/once.go", "Once.doSlow", "f()", "if simInOnce { simQuiet(-1); defer simQuiet(1) }; $0"},
 		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
