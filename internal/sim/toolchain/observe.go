@@ -4,7 +4,7 @@ package toolchain
 // time. Timers are not affected, and neither is synctest.Test, which promises exact times.
 var clock = patch{
 	edits: []edit{
-		{timers, "time_runtimeNow", "", "if t := simReading(); t != 0 { return t / 1e9, int32(t % 1e9), 0 }"},
+		{timers, "time_runtimeNow", "", "if t := simReading(); t != 0 { return t / 1e9, int32(t % 1e9), t }"},
 	},
 	files: map[string]string{
 		"runtime/mcheck_clock.go": `package runtime
