@@ -27,6 +27,9 @@ var osSignals func()
 //go:linkname osDates os.simDates
 var osDates func(pc uintptr)
 
+//go:linkname osReads os.simReads
+var osReads func(name string)
+
 //go:linkname runtimeMeasures runtime.simMeasures
 var runtimeMeasures func(pc uintptr)
 
@@ -49,7 +52,7 @@ func init() {
 		osSignals = func() { reportInexact("it sends a signal") }
 		showSimulator = setCandid
 		signalled = func() bool { return runtimeSignalled }
-		osChanges, osDates = watchFile, watchDate
+		osChanges, osDates, osReads = watchFile, watchDate, watchKernel
 	}
 }
 
@@ -74,6 +77,17 @@ var reportWrites = sync.OnceFunc(Report{Kind: ReportWrites}.send)
 func watchDate(pc uintptr) {
 	if caller, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(caller.Function), caller.File) {
 		reportInexact("it reads the time of a file, which follows the real clock")
+	}
+}
+
+// watchKernel notes that a test reads what the kernel knows of the process or the machine. Many libraries do so when
+// they are initialized, which says nothing about a test.
+func watchKernel(name string) {
+	if !strings.HasPrefix(name, "/proc/") && !strings.HasPrefix(name, "/sys/") && !strings.HasPrefix(name, "/dev/fd") {
+		return
+	}
+	if _, begun := served.Load(assigned().Test); begun {
+		reportInexact("it reads " + name + ", which describes the real machine")
 	}
 }
 

@@ -152,6 +152,8 @@ type stream struct {
 	finished bool      // the writer has closed it
 	stopped  bool      // the reader has
 	shut     bool      // the reader has called CloseRead
+	aborted  bool      // the writer has closed the connection with a reset
+	untold   bool      // and no call of the reader's end has returned that error
 	severed  bool      // the writer has crashed, and the parts that were lost with it are removed
 	reset    bool      // the reader has been told of the crash
 	gathered int       // the number of parts that the reader has taken

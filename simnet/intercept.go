@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"strings"
 	"sync/atomic"
 )
 
@@ -12,9 +13,20 @@ import (
 var ErrNotSimulated = errors.New("not available in a simulation, which supports TCP, UDP and host lookups only")
 
 func notSimulated(what string) error {
+	usesMissing(what)
+	return fmt.Errorf("simnet: %s is %w", what, ErrNotSimulated)
+}
+
+// usesMissing notes that the program uses something of a real network that the simulated one lacks.
+func usesMissing(what string) {
 	inexact.Store(true)
 	reportInexact("it uses " + what)
-	return fmt.Errorf("simnet: %s is %w", what, ErrNotSimulated)
+}
+
+// setsKeepAlive reports whether a function that is given a socket's descriptor is one of gRPC's. These only set options
+// for detecting a dead peer.
+func setsKeepAlive(function string) bool {
+	return strings.Contains(function, "google.golang.org/grpc/")
 }
 
 // These are set in intercept_net.go, if package net has the hooks.

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/netip"
 	"strings"
+	"time"
 	"unsafe"
 )
 
@@ -111,11 +112,16 @@ func interceptLookup(host string) ([]net.IPAddr, bool, error) {
 	}
 	h := p.net.hosts
 	h.mu.Lock()
-	defer h.mu.Unlock()
 	ip, err := h.resolve(host)
-	if err != nil {
+	h.mu.Unlock()
+	if ip != loopback {
 		inexact.Store(true)
 		reportInexact("it looks up the host " + host)
+	}
+	if err != nil {
+		if ordinaryProcess() { // the lookup may be that of a dial
+			time.Sleep(minHandshake)
+		}
 		return nil, true, err
 	}
 	return []net.IPAddr{{IP: net.IP(ip.AsSlice()).To16()}}, true, nil

@@ -63,7 +63,9 @@ func init() {
 		runtimeExact(-1)
 		runtimeLonger = int64(assigned().Longer)
 		// A test may start its own binary, which then runs as it does under go test.
-		_, _ = os.Unsetenv(TaskVariable), os.Unsetenv("MCHECK_SIM_PROCESS")
+		for _, name := range []string{TaskVariable, "MCHECK_SIM_PROCESS", "MCHECK_SIM_DAYS", "GOMAXPROCS"} {
+			_ = os.Unsetenv(name)
+		}
 	}
 }
 

@@ -42,6 +42,9 @@ type Task struct {
 	// takes the real time since the previous one, so that work takes time.
 	Longer time.Duration `json:"longer,omitempty"`
 
+	// Days moves the date of an ordinary test forward.
+	Days int `json:"days,omitempty"`
+
 	// Logs makes events of the lines that nodes print, and adds a dump of the goroutines to a failure of a Cluster.
 	Logs bool `json:"logs,omitempty"`
 

@@ -72,3 +72,21 @@ func (s *stream) sever() {
 	}
 	s.parts = s.parts[:first]
 }
+
+// abort makes the coming end of an ordinary test's stream a reset. As on Linux, the other end can still read what has
+// arrived, and gets the error once, unless the stream has already ended.
+func (s *stream) abort() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if ordinaryProcess() && !s.aborted {
+		s.aborted, s.untold = true, !s.finished
+	}
+}
+
+// tellAbort reports whether the stream was aborted, and whether the caller is the first to learn of it.
+func (s *stream) tellAbort() (aborted, first bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	first, s.untold = s.untold, false
+	return s.aborted, first
+}

@@ -7,6 +7,8 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"reflect"
+	"runtime"
 	"sync"
 	"syscall"
 	"time"
@@ -147,6 +149,7 @@ func (l *tcpListener) Close() error {
 	for {
 		select {
 		case c := <-l.backlog:
+			c.out.abort()
 			_ = c.Close() // fails only if it is closed
 		default:
 			return nil
@@ -295,9 +298,17 @@ func (c *tcpConn) fail(op string, err error) error {
 
 func (c *tcpConn) Read(b []byte) (int, error) {
 	if len(b) == 0 {
-		return 0, nil
+		return 0, c.ifOpen("read", func() {})
 	}
 	n, err := c.conn.Read(b)
+	if errors.Is(err, io.EOF) {
+		if c.in.unread(0) > 0 {
+			usesMissing("Read after CloseRead")
+		}
+		if _, first := c.in.tellAbort(); first {
+			err = errReset
+		}
+	}
 	return n, c.fail("read", err)
 }
 
@@ -321,10 +332,13 @@ func (c *tcpConn) Write(b []byte) (int, error) {
 			reportInexact("it writes so much unread data that a real connection might block")
 		}
 	}
-	switch {
-	case err == nil:
+	if err == nil {
 		return n, nil
-	case errors.Is(err, errReset) && !c.broken:
+	}
+	switch aborted, first := c.in.tellAbort(); {
+	case first:
+		return 0, c.fail("write", errReset)
+	case errors.Is(err, errReset) && !c.broken && !aborted:
 		// TCP learns that the other end is gone from the answer to a write, which cannot overtake what that end sent.
 		// gRPC relies on it: after a failed write, it retries in a busy loop until a read fails too.
 		c.broken = c.in.arrived()
@@ -340,8 +354,8 @@ func (c *tcpConn) Close() error {
 		return c.fail("close", net.ErrClosed)
 	}
 	c.closed = true
-	if confirming() && c.in.unread(0) > 0 { // a real connection would be reset
-		inexact.Store(true)
+	if c.in.unread(0) > 0 {
+		c.out.abort()
 	}
 	return c.conn.Close()
 }
@@ -392,7 +406,12 @@ func (c *tcpConn) SyscallConn() (syscall.RawConn, error) { return rawConn{c}, ni
 type rawConn struct{ c *tcpConn }
 
 // Control does not call its argument: socket options have no effect.
-func (rawConn) Control(func(uintptr)) error { return nil }
+func (rawConn) Control(f func(uintptr)) error {
+	if !setsKeepAlive(runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()) {
+		usesMissing("the file descriptor of a connection")
+	}
+	return nil
+}
 
 func (r rawConn) Write(func(uintptr) bool) error {
 	return r.c.fail("raw-write", notSimulated("writing to the file descriptor of a connection"))

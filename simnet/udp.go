@@ -166,7 +166,13 @@ func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
 	h := s.node.net.hosts
 	h.mu.Lock()
 	peer, err := h.udp.target(s.node.id, to)
+	refused := s.remote.IsValid() && h.udp.listener(peer, to) == nil
 	h.mu.Unlock()
+	if !to.Addr().IsLoopback() {
+		usesMissing("the address " + to.Addr().String())
+	} else if refused {
+		reportInexact("it sends a datagram that a real host would refuse")
+	}
 	if err != nil {
 		return 0, err
 	}

@@ -49,8 +49,10 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	}
 	p := &Program{
 		Target: t, Weak: setup.Warning, Patience: DefaultPatience, dir: dir,
-		path: t.binary(filepath.Join(dir, "sim")),
-		env:  []string{"GOTRACEBACK=single", "GODEBUG=" + debug, "PWD=" + t.Dir},
+		path: t.binary(filepath.Join(dir, "sim")), env: []string{"PWD=" + t.Dir}, debug: debug,
+	}
+	if os.Getenv("GOTRACEBACK") != "" {
+		p.env = append(p.env, "GOTRACEBACK=single")
 	}
 	if o.Race { // the story ends at the first race, and a process that passes need not wait for more
 		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))

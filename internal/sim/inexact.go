@@ -1,12 +1,15 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -27,20 +30,43 @@ func (p *Problem) doubtInexact(what string) {
 	p.Message = "the test " + notSimulated + what + "; that may explain: " + p.Message
 }
 
-// doubtSpeed withdraws a charge if the seed passes once work takes as much time as it really does. The first run is the
-// control: if a nanosecond is enough, the clock has only changed the schedule.
-func (p *Program) doubtSpeed(ctx context.Context, f *Failure) error {
-	if !f.ordinary || !f.Problem.doubtable() {
-		return nil
+// A variation makes the simulated clock more like the real one. If a failing seed then passes, the clock is to blame,
+// unless it also passes with a control: a change so small that it can only have altered the schedule.
+type variation struct {
+	runs, controls []simnet.Task
+	doubt          string
+}
+
+func variations() []variation {
+	all := []variation{{
+		runs: []simnet.Task{{Longer: -1}, {Longer: -1}}, controls: []simnet.Task{{Longer: time.Nanosecond}},
+		doubt: "it passes if work takes time, which in a simulation it does not",
+	}}
+	if days := int(time.Since(toolchain.FirstDate).Hours() / 24); days > 0 {
+		all = append(all, variation{
+			runs: []simnet.Task{{Days: days}, {Days: days + 1}}, controls: []simnet.Task{{Days: 1}, {Days: 2}, {Days: 3}},
+			doubt: "it passes at today's date, but not at the simulated one",
+		})
 	}
-	for _, longer := range []time.Duration{time.Nanosecond, -1, -1} {
-		r, err := p.run(ctx, simnet.Task{Test: f.Test, Seed: f.Found.Seed, NoEvents: true, Longer: longer})
-		if err != nil || (r.Problem == nil) != (longer < 0) {
-			return err
+	return all
+}
+
+// doubtClock withdraws a charge that a variation explains.
+func (p *Program) doubtClock(ctx context.Context, f *Failure) (err error) {
+	all := func(tasks []simnet.Task, pass bool) bool {
+		return !slices.ContainsFunc(tasks, func(task simnet.Task) bool {
+			task.Test, task.Seed, task.NoEvents = f.Test, f.Found.Seed, true
+			r, failed := p.run(ctx, task)
+			err = cmp.Or(err, failed)
+			return err != nil || (r.Problem == nil) != pass
+		})
+	}
+	for _, v := range variations() {
+		if f.ordinary && f.Problem.doubtable() && all(v.runs, true) && all(v.controls, false) {
+			f.Problem.doubtInexact(v.doubt)
 		}
 	}
-	f.Problem.doubtInexact("it passes if work takes time, which in a simulation it does not")
-	return nil
+	return err
 }
 
 // readsClock matches code that reads the clock of the runtime or the system, and not the simulated one of package time.

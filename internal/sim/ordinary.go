@@ -82,16 +82,17 @@ func copySimnet(files map[string][]byte, dir string) error {
 
 // The beginnings of Test.Skipped for an ordinary test that is left out of the search, or fails outside it.
 const (
-	failsAnyway  = "fails without the simulator too: "
-	failsPlainly = "fails under go test: "
-	endsPlainly  = "is the last to run when go test fails: "
-	notSimulated = "cannot be simulated: "
+	failsAnyway   = "fails without the simulator too: "
+	failsPlainly  = "fails under go test: "
+	endsPlainly   = "is the last to run when go test fails: "
+	leavesFailing = "has a goroutine that makes go test fail: "
+	notSimulated  = "cannot be simulated: "
 )
 
 // FailsAnyway reports whether the test fails without the simulator.
 func (t Test) FailsAnyway() bool {
 	begins := func(reason string) bool { return strings.HasPrefix(t.Skipped, reason) }
-	return slices.ContainsFunc([]string{failsAnyway, failsPlainly, endsPlainly}, begins)
+	return slices.ContainsFunc([]string{failsAnyway, failsPlainly, endsPlainly, leavesFailing}, begins)
 }
 
 // trials is the number of seeds with which an ordinary test may fail undisturbed before it is left out.

@@ -136,11 +136,30 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool)
 		}
 	} else if problem := p.plainEnd(r); problem != nil && last.Skipped != "" {
 		last.Skipped = failsPlainly + problem.Summary()
+	} else if culprit := r.culprit(); problem != nil && culprit != r.speaker {
+		verdicts[culprit] = Test{Skipped: leavesFailing + problem.Summary()}
 	} else if problem != nil { // another test may have ended the process
 		last.Skipped = endsPlainly + problem.Summary()
 	}
 	verdicts[r.speaker] = last
 	return verdicts, nil
+}
+
+var mentionedTest = regexp.MustCompile(`\bTest[\pL\pN_]*`)
+
+// culprit returns the earlier test that a crash names in its message or its traceback. If there is none, or if it names
+// the speaker too, it returns the speaker.
+func (r *plainRun) culprit() string {
+	cause, rest, _ := testproc.Crash(r.exit.Stderr)
+	if all := testproc.Goroutines(rest); len(all) > 0 {
+		rest = all[0].Traceback
+	}
+	names := mentionedTest.FindAllString(cause+rest, -1)
+	names = slices.DeleteFunc(names, func(name string) bool { return r.states[name] == "" })
+	if len(names) == 0 || slices.Contains(names, r.speaker) {
+		return r.speaker
+	}
+	return names[0]
 }
 
 // mayHang is the Note of a test that was stopped among the others, although it is quick alone.

@@ -235,7 +235,9 @@ func (p *Program) standstill(dump string) *Problem {
 
 // libraryFrames lists the calls of a traceback that has none in the user's code, with the last directory of each file.
 func libraryFrames(traceback string) []testproc.Frame {
-	frames := testproc.Frames(traceback)
+	frames := slices.DeleteFunc(testproc.Frames(traceback), func(f testproc.Frame) bool {
+		return strings.Contains(f.Place, "/mcheck_")
+	})
 	for i, f := range frames {
 		frames[i].Place = lastElements(f.Place)
 	}
@@ -291,7 +293,10 @@ func (p *Program) assertion(r *Run) *Problem {
 	}
 	for _, m := range slices.Backward(all) {
 		if !logs.MatchString(source(m)) {
-			problem.Place, _ = p.place(fmt.Sprintf("%s:%d", m.file, m.line))
+			place, shown := p.place(fmt.Sprintf("%s:%d", m.file, m.line))
+			if problem.Place = place; !shown && strings.HasSuffix(path.Dir(place), "/src/testing") {
+				problem.Place = lastElements(place)
+			}
 			if m.text != "" && m.text[0] != '\n' { // assertion libraries begin with a line break
 				problem.Message = ""
 			}

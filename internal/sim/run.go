@@ -38,6 +38,7 @@ type Program struct {
 
 	path, dir string
 	env       []string
+	debug     string // GODEBUG for wrapped tests
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     sharedFiles
@@ -115,6 +116,11 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 	if task.Ordinary {
 		args = append(args, panicOnExit)
 		env = append(env, fmt.Sprintf("%s=%d", toolchain.ProcessVariable, task.Seed))
+	} else {
+		env = append(env, "GODEBUG="+p.debug)
+	}
+	if task.Days > 0 {
+		env = append(env, fmt.Sprintf("%s=%d", toolchain.DaysVariable, task.Days))
 	}
 	return append(args, p.flags.Args...), env
 }

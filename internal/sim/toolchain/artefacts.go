@@ -1,6 +1,10 @@
 package toolchain
 
-const readsDate = "if simDates != nil { simDates(sys.GetCallerPC()) }"
+const (
+	readsDate      = "if simDates != nil { simDates(sys.GetCallerPC()) }"
+	readsFile      = "if simReads != nil { simReads(name) }"
+	readsStatistic = "if simMeasures != nil { simMeasures(0) }"
+)
 
 // artefacts tells simnet when an ordinary test would observe the simulator instead of the program: its clock, which
 // does not wait for a child process, its allocations, its goroutines or its bubble. The clock does not wait for
@@ -10,12 +14,15 @@ var artefacts = patch{
 		{"os/exec.go", "StartProcess", "startProcess(name, argv, attr)", "simStarted($0)"},
 		{"os/exec.go", "Process.Wait", "", "if simChild != nil { defer simChild(p, false) }"},
 		{"os/exec.go", "Process.Signal", "", "if simSignals != nil { simSignals() }"},
+		{"os/file.go", "OpenFile", "", readsFile},
+		{"os/file.go", "openDir", "", readsFile},
 		{"os/types_unix.go", "", "", importSys},
 		{"os/types_unix.go", "fileStat.ModTime", "", readsDate},
 		{"os/types_windows.go", "", "", importSys},
 		{"os/types_windows.go", "fileStat.ModTime", "", readsDate},
 		{"runtime/mstats.go", "ReadMemStats", "", "if simMeasures != nil { simMeasures(sys.GetCallerPC()) }"},
-		{"runtime/metrics.go", "readMetrics", "", "if simMeasures != nil { simMeasures(0) }"},
+		{"runtime/metrics.go", "readMetrics", "", readsStatistic},
+		{"runtime/mprof.go", "goroutineProfileWithLabels", "", readsStatistic},
 		{"runtime/mstats.go", "", "", importSys},
 		{"runtime/sigqueue.go", "sigsend", "Send:", "simSignalled = true; $0"},
 		{"time/time.go", "Now", "Local}", "simLocal()}"},
@@ -31,6 +38,7 @@ var artefacts = patch{
 
 var simChild func(p *Process, running bool)
 var simDates func(pc uintptr)
+var simReads func(name string)
 var simSignals func()
 
 func simStarted(p *Process, err error) (*Process, error) {

@@ -5,6 +5,7 @@ import "fmt"
 const (
 	dial       = "net/dial.go"
 	tcp        = "net/tcpsock.go"
+	tcpSocket  = "net/tcpsock_posix.go"
 	udp        = "net/udpsock_posix.go"
 	descriptor = "net/fd_posix.go"
 	lookup     = "net/lookup.go"
@@ -28,36 +29,41 @@ func refused(operation, subject, zero string) string {
 var netEdits = []edit{
 	{descriptor, "netFD", "", "sim any"},
 	{dial, "Dialer.DialContext", "",
-		"if simDial != nil { ctx, cancel := d.dialCtx(ctx); defer cancel(); " +
+		"if simDial != nil && !simLate { ctx, cancel := d.dialCtx(ctx); defer cancel(); " +
 			"if c, ok, err := simDial(ctx, network, address); ok { return c, err } }"},
 	{dial, "ListenConfig.Listen", "",
-		"if simListen != nil { if l, ok, err := simListen(network, address); ok { return l, err } }"},
+		"if simListen != nil && !simLate { if l, ok, err := simListen(network, address); ok { return l, err } }"},
 	{tcp, "dialTCP", "",
-		"if simDial != nil && raddr != nil { " +
+		"if simDial != nil && !simLate && raddr != nil { " +
 			"if c, ok, err := simDial(ctx, network, raddr.String()); ok { return simTCPConn(c), err } }"},
 	{tcp, "ListenTCP", "",
-		"if simListen != nil { a := laddr; if a == nil { a = &TCPAddr{} }; " +
+		"if simListen != nil && !simLate { a := laddr; if a == nil { a = &TCPAddr{} }; " +
 			"if l, ok, err := simListen(network, a.String()); ok { return simTCPListener(l), err } }"},
+	{tcpSocket, "sysDialer.doDialTCPProto", "", "if c, ok, err := sd.simDialTCP(ctx, laddr, raddr); ok { return c, err }"},
+	{tcpSocket, "sysListener.listenTCPProto", "", "if l, ok, err := sl.simListenTCP(laddr); ok { return l, err }"},
+	{"net/rawconn.go", "rawConn.ok", "", `if c != nil { c.fd.simLacks("SyscallConn") }`},
+	{"net/fd_unix.go", "netFD.dup", "", `fd.simLacks("File")`},
 	{tcp, "TCPConn.SyscallConn", "", onConn("s.SyscallConn()")},
 	{tcp, "TCPConn.ReadFrom", "", onConn("io.Copy(s, r)")},
 	{tcp, "TCPConn.WriteTo", "", onConn("io.Copy(w, s)")},
 	{tcp, "TCPConn.CloseRead", "", onConn("s.CloseRead()")},
 	{tcp, "TCPConn.CloseWrite", "", onConn("s.CloseWrite()")},
-	{tcp, "TCPConn.SetLinger", "", // the refusal is only noted
-		`if c.sim() != nil { _ = simRefused("SetLinger", ""); return c.fd.simOption() }`},
+	{tcp, "TCPConn.SetLinger", "", `if c.sim() != nil { c.fd.simLacks("SetLinger"); return c.fd.simOption() }`},
 	{tcp, "TCPConn.SetKeepAlive", "", onConn("c.fd.simOption()")},
 	{tcp, "TCPConn.SetKeepAlivePeriod", "", onConn("c.fd.simOption()")},
 	{tcp, "TCPConn.SetNoDelay", "", onConn("c.fd.simOption()")},
 	{"net/tcpsock_unix.go", "TCPConn.SetKeepAliveConfig", "", onConn("c.fd.simOption()")},
-	{"net/net.go", "conn.SetReadBuffer", "", "if c.ok() && c.fd.sim != nil { return c.fd.simOption() }"},
-	{"net/net.go", "conn.SetWriteBuffer", "", "if c.ok() && c.fd.sim != nil { return c.fd.simOption() }"},
+	{"net/net.go", "conn.SetReadBuffer", "", "if c.ok() && c.fd.sim != nil { return c.fd.simBuffer(bytes) }"},
+	{"net/net.go", "conn.SetWriteBuffer", "", "if c.ok() && c.fd.sim != nil { return c.fd.simBuffer(bytes) }"},
 	{tcp, "TCPListener.Accept", "", onListener("return s.Accept()")},
 	{tcp, "TCPListener.AcceptTCP", "", onListener("c, err := s.Accept(); return simTCPConn(c), err")},
 	{tcp, "TCPListener.Close", "", onListener("return s.Close()")},
 	{tcp, "TCPListener.SetDeadline", "",
 		onListener("return s.(interface{ SetDeadline(time.Time) error }).SetDeadline(t)")},
-	{udp, "sysDialer.dialUDP", "", "if c, err := simUDPConn(laddr, raddr); c != nil || err != nil { return c, err }"},
-	{udp, "sysListener.listenUDP", "", "if c, err := simUDPConn(laddr, nil); c != nil || err != nil { return c, err }"},
+	{udp, "sysDialer.dialUDP", "",
+		"if c, err := simUDPConn(sd.network, laddr, raddr, sd.simControl()); c != nil || err != nil { return c, err }"},
+	{udp, "sysListener.listenUDP", "",
+		"if c, err := simUDPConn(sl.network, laddr, nil, sl.Control); c != nil || err != nil { return c, err }"},
 	{udp, "UDPConn.readFrom", "", onPacket("c.fd",
 		"n, a, err := s.Receive(b); if err != nil { return 0, nil, err }; return n, UDPAddrFromAddrPort(a), nil")},
 	{udp, "UDPConn.readFromAddrPort", "", onPacket("c.fd", "return s.Receive(b)")},
@@ -72,8 +78,7 @@ var netEdits = []edit{
 	{descriptor, "netFD.SetDeadline", "", onPacket("fd", "return s.Deadline(t, true, true)")},
 	{descriptor, "netFD.SetReadDeadline", "", onPacket("fd", "return s.Deadline(t, true, false)")},
 	{descriptor, "netFD.SetWriteDeadline", "", onPacket("fd", "return s.Deadline(t, false, true)")},
-	{lookup, "Resolver.lookupIPAddr", "",
-		"if simLookup != nil { if a, ok, err := simLookup(host); ok { return a, err } }"},
+	{lookup, "Resolver.lookupIPAddr", "", "if a, ok, err := simLookupTraced(ctx, network, host); ok { return a, err }"},
 	{lookup, "Resolver.LookupHost", "",
 		"if simLookup != nil { " +
 			"if a, ok, err := simLookup(host); ok { " +

@@ -1,9 +1,18 @@
 package toolchain
 
-import _ "embed" // for the added file
+import (
+	_ "embed" // for the added file
+	"time"
+)
 
 // ProcessVariable is the environment variable that makes a whole process one simulation. Its value is the seed.
 const ProcessVariable = "MCHECK_SIM_PROCESS"
+
+// DaysVariable is the environment variable that makes such a process begin a number of days after FirstDate.
+const DaysVariable = "MCHECK_SIM_DAYS"
+
+// FirstDate is the day of simDate in added/process.go.txt.
+var FirstDate = time.Date(2026, 11, 18, 0, 0, 0, 0, time.UTC)
 
 //go:embed added/process.go.txt
 var addedProcess string

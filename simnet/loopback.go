@@ -1,0 +1,48 @@
+//go:build simnet_net
+
+package simnet
+
+import (
+	"net/netip"
+	"reflect"
+	"runtime"
+	"strings"
+	_ "unsafe" // for go:linkname
+)
+
+// The network of an ordinary test stands for the IPv4 loopback interface of a real machine. This file notes the sockets
+// that need more, so that a failure is not held against the test.
+
+//go:linkname netLate net.simLate
+var netLate bool
+
+//go:linkname netOpening net.simOpening
+var netOpening func(network string, local, remote netip.AddrPort, control any)
+
+func init() {
+	if bubbleID() != 0 { // the whole process is simulated
+		netLate, netOpening = true, watchSocket
+	}
+}
+
+// firstFreePort is the lowest port that needs no privilege.
+const firstFreePort = 1024
+
+func watchSocket(network string, local, remote netip.AddrPort, control any) {
+	for _, a := range []netip.AddrPort{local, remote} {
+		if ip := a.Addr().Unmap(); ip.IsValid() && !ip.IsUnspecified() && !(ip.Is4() && ip.IsLoopback()) {
+			usesMissing("the address " + ip.String())
+		}
+	}
+	source := local.Port() != 0 || destination(local).Addr() != loopback
+	switch f := reflect.ValueOf(control); {
+	case strings.HasSuffix(network, "6"):
+		usesMissing("IPv6")
+	case f.IsValid() && !f.IsNil() && !setsKeepAlive(runtime.FuncForPC(f.Pointer()).Name()):
+		usesMissing("the Control function of a Dialer or ListenConfig")
+	case strings.HasPrefix(network, "tcp") && remote.Port() != 0 && source:
+		usesMissing("a source address for a TCP connection")
+	case local.Port() != 0 && local.Port() < firstFreePort:
+		usesMissing("a privileged port")
+	}
+}
