@@ -4,6 +4,7 @@ package simnet
 
 import (
 	"os"
+	"runtime"
 	"testing"
 	"time"
 	_ "unsafe" // for go:linkname
@@ -19,6 +20,9 @@ var testingOrdinary bool
 
 //go:linkname testingDeadline testing.simDeadline
 var testingDeadline time.Time
+
+//go:linkname osExits os.simExits
+var osExits func()
 
 //go:linkname synctestWake testing/synctest.simWake
 var synctestWake func() bool
@@ -48,8 +52,7 @@ func init() {
 		if task == nil || !task.Ordinary {
 			return f
 		}
-		s := settings{timeout: time.Hour, allowLeaks: !task.Leaks, maxStall: task.MaxStall, switches: task.MaxStall == 0}
-		return func(t *testing.T) { serveOrdinary(t, task, s, f) }
+		return func(t *testing.T) { process.serveOrdinary(t, f) }
 	}
 	if bubbleID() != 0 { // the whole process is simulated
 		if date := assigned().Confirm; !date.IsZero() {
@@ -66,21 +69,38 @@ func init() {
 		for _, name := range []string{TaskVariable, "MCHECK_SIM_PROCESS", "MCHECK_SIM_DAYS", "GOMAXPROCS"} {
 			_ = os.Unsetenv(name)
 		}
+		process = beginProcess(assigned())
 	}
 }
 
 // processNet is the network of an ordinary test, and of the servers that were started before it.
 var processNet *Network
 
+// process is the simulation of an ordinary test. It includes the initialization of packages, and TestMain.
+var process *simulation
+
+func beginProcess(task *Task) *simulation {
+	s := settings{timeout: time.Hour, allowLeaks: !task.Leaks, maxStall: task.MaxStall, switches: task.MaxStall == 0}
+	r := &simulation{settings: s, seed: task.Seed, task: task, pause: func() {}}
+	r.begin(processNet)
+	osExits = func() { // a goroutine that is left may still run, and panics if it logs
+		r.endStalls()
+		for range maxTurns {
+			runtime.Gosched()
+		}
+	}
+	return r
+}
+
 // serveOrdinary runs a test in the simulation that began with the process.
-func serveOrdinary(t *testing.T, task *Task, s settings, f func(*testing.T)) {
+func (r *simulation) serveOrdinary(t *testing.T, f func(*testing.T)) {
 	if _, again := served.LoadOrStore(t.Name(), true); again {
 		Report{Kind: ReportUnsupported, Text: "TestMain runs it more than once"}.exit()
 	}
 	Report{Kind: ReportBegin, Text: t.Name()}.send()
-	r := &simulation{settings: s, seed: task.Seed, task: task, pause: func() {}, net: processNet}
+	current.Load().planned.Load().renew()
 	r.first, _ = goroutineIDs()
-	testingDeadline = time.Now().Add(2 * s.timeout) // a test that hangs is a deadlock before that
+	testingDeadline = time.Now().Add(2 * r.timeout) // a test that hangs is a deadlock before that
 	r.run(t, func(t *testing.T) {
 		r.nestBubbles()
 		before := current.Load().started.Load()
@@ -91,6 +111,13 @@ func serveOrdinary(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 		}()
 		f(t)
 	})
+}
+
+// renew keeps the stalls so far from counting against maxStalls.
+func (d *disturbance) renew() {
+	d.net.mu.Lock()
+	defer d.net.mu.Unlock()
+	d.drawn = 0
 }
 
 // wakeStalled ends the stalls that are under way, and reports whether there were any. They must not count as blocked

@@ -25,6 +25,9 @@ type Stalls struct {
 // maxStalls is how many stalls a run draws at most.
 const maxStalls = 200
 
+// maxTurns is how many turns a switch gives away at most.
+const maxTurns = 500
+
 // Keys that keep the decisions of the strategy independent of each other.
 const (
 	keyYield = iota
@@ -101,7 +104,7 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 		return 0
 	}
 	d.drawn++
-	return int(logUniform(1, 500, ofVisit(keyLength)))
+	return int(logUniform(1, maxTurns, ofVisit(keyLength)))
 }
 
 // lengthAnywhere draws a stall without regard to the other faults. The same sites are picked throughout the run.

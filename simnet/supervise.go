@@ -83,7 +83,7 @@ func (r *simulation) checkBusyLoops() {
 
 // stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there.
 func (r *simulation) stopIfFailed() {
-	if r.task == nil || !r.t.Failed() {
+	if r.task == nil || r.t == nil || !r.t.Failed() {
 		return
 	}
 	var dump []string

@@ -209,7 +209,7 @@ type simulation struct {
 	pause func() // see realPause; set if task is
 	first uint64 // goroutines with lower numbers were started before the test
 
-	t         *testing.T // of the bubble
+	t         *testing.T // of the bubble; nil until the test begins
 	net       *Network
 	limit     atomic.Int64 // the simulated time at which the test counts as deadlocked
 	ended     atomic.Bool  // the test and its cleanup functions have returned
@@ -235,30 +235,35 @@ func simulationOf(t *testing.T) *simulation {
 
 func (r *simulation) now() time.Duration { return time.Since(r.net.begin) }
 
+// begin lets the plan of the run disturb its goroutines.
+func (r *simulation) begin(n *Network) {
+	if r.net = n; r.task != nil {
+		n.mu.Lock()
+		n.observe = r.observe
+		n.mu.Unlock()
+		switchInOnce(true)
+	}
+	plan := Plan{Seed: r.seed}
+	if given := r.given(); given != nil {
+		plan.Steps, plan.Yield = given.Steps, given.Yield
+	} else if r.switches {
+		plan.Stalls = &Stalls{Switches: true, Share: logUniform(0.05, 1, chance(r.seed, keyShare))}
+	} else {
+		r.drawStalls(&plan, 100*time.Millisecond)
+	}
+	r.report(Report{Kind: ReportPlan, Plan: &Plan{Seed: r.seed, Yield: plan.Yield}})
+	_, r.endStalls = plan.disturb(n)
+}
+
 func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 	Seeded(t, r.seed, func(t *testing.T) {
-		r.t = t
-		if r.net == nil {
-			r.net = New(r.seed, Conditions{})
+		if !r.ordinary() { // whose simulation lasts as long as the process
 			setProcessors(2 + int(7*chance(r.seed, keyProcessors)))
+			r.begin(New(r.seed, Conditions{}))
 		}
-		if r.task != nil {
-			r.net.mu.Lock()
-			r.net.observe = r.observe
-			r.net.mu.Unlock()
-			switchInOnce(true)
-		}
-		plan := Plan{Seed: r.seed}
-		if given := r.given(); given != nil {
-			plan.Steps, plan.Yield = given.Steps, given.Yield
-		} else if r.switches {
-			plan.Stalls = &Stalls{Switches: true, Share: logUniform(0.05, 1, chance(r.seed, keyShare))}
-		} else {
-			r.drawStalls(&plan, 100*time.Millisecond)
-		}
-		r.report(Report{Kind: ReportPlan, Plan: &Plan{Seed: r.seed, Yield: plan.Yield}})
-		_, r.endStalls = plan.disturb(r.net)
-
+		r.net.mu.Lock()
+		r.t = t
+		r.net.mu.Unlock()
 		simulations.Store(t, r)
 		r.limit.Store(int64(r.now().Truncate(time.Millisecond) + r.timeout))
 		done, returned := make(chan struct{}), false
@@ -266,7 +271,9 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 		t.Cleanup(func() { // the last to run
 			defer close(done)
 			defer simulations.Delete(t)
-			r.endStalls()
+			if !r.ordinary() {
+				r.endStalls()
+			}
 			r.ended.Store(true)
 			end := r.now()
 			if r.stopIfFailed(); returned && !t.Failed() && !r.allowLeaks && !r.clustered {

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -110,39 +111,73 @@ func (p *Program) alone(ctx context.Context, name string) (problem *Problem, err
 }
 
 // plainVerdicts runs the tests for as long as the program's patience. It returns those that have failed, and a Note for
-// the one in which it was stopped.
+// the one in which it was stopped. If a failure ends the process early, the other tests run again.
 func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool) (map[string]Test, error) {
 	if _, err := p.plain.path(ctx); err != nil { // the build does not count against the patience
 		return nil, err
 	}
 	limited, cancel := context.WithTimeout(ctx, p.Patience)
 	defer cancel()
-	r, err := p.runPlainly(limited, tests, exact)
-	stopped := limited.Err() != nil || r.exit.Stuck || errors.Is(err, testproc.ErrMemory)
-	if ctx.Err() != nil || err != nil && !stopped {
-		return nil, err
-	}
 	verdicts := map[string]Test{}
-	for name, state := range r.states {
-		if state == "FAIL" {
-			verdicts[name] = Test{Skipped: failsPlainly + p.assertion(&Run{stdout: *r.output[name]}).Summary()}
+	for {
+		r, err := p.runPlainly(limited, tests, exact)
+		stopped := limited.Err() != nil || r.exit.Stuck || errors.Is(err, testproc.ErrMemory)
+		if ctx.Err() != nil || err != nil && !stopped {
+			return nil, err
+		}
+		for name, state := range r.states {
+			if state == "FAIL" {
+				verdicts[name] = Test{Skipped: failsPlainly + p.assertion(&Run{stdout: *r.output[name]}).Summary()}
+			}
+		}
+		if stopped {
+			name := cmp.Or(r.speaker, tests[0])
+			verdicts[name] = Test{Skipped: verdicts[name].Skipped, Note: p.stopNote(ctx, r, tests)}
+			return verdicts, nil
+		}
+		p.blameEnd(r, tests, verdicts)
+		others := slices.DeleteFunc(slices.Clone(tests), func(name string) bool { return verdicts[name] != (Test{}) })
+		if len(others) == len(tests) || r.unfinished(others) == 0 {
+			return verdicts, nil
+		}
+		tests = others
+	}
+}
+
+// unfinished counts the tests that have no result.
+func (r *plainRun) unfinished(tests []string) (n uint64) {
+	for _, name := range tests {
+		if !slices.Contains([]string{"PASS", "FAIL", "SKIP"}, r.states[name]) {
+			n++
 		}
 	}
-	last := verdicts[r.speaker]
-	if stopped {
-		last.Note = fmt.Sprintf("the run without the simulator was stopped here, by --patience (%v) or --mem", p.Patience)
-		if len(tests) > 1 && r.speaker != "" && time.Since(r.since) > p.Patience/2 && p.quick(ctx, r.speaker) {
-			last.Note = mayHang
+	return n
+}
+
+// stopNote describes a run that mcheck has stopped.
+func (p *Program) stopNote(ctx context.Context, r *plainRun, tests []string) string {
+	if len(tests) > 1 && r.speaker != "" && time.Since(r.since) > p.Patience/2 && p.quick(ctx, r.speaker) {
+		return mayHang
+	}
+	return fmt.Sprintf("the run without the simulator was stopped here, by --patience (%v) or --mem, with %s unfinished",
+		p.Patience, text.Count(r.unfinished(tests), "test"))
+}
+
+// blameEnd adds a verdict if the process has failed, and not only because tests have.
+func (p *Program) blameEnd(r *plainRun, tests []string, verdicts map[string]Test) {
+	switch problem, culprit := p.plainEnd(r), r.culprit(); {
+	case problem == nil:
+	case r.speaker == "": // in initialization or TestMain
+		for _, name := range tests {
+			verdicts[name] = Test{Skipped: failsPlainly + problem.Summary()}
 		}
-	} else if problem := p.plainEnd(r); problem != nil && last.Skipped != "" {
-		last.Skipped = failsPlainly + problem.Summary()
-	} else if culprit := r.culprit(); problem != nil && culprit != r.speaker {
+	case r.states[r.speaker] == "FAIL":
+		verdicts[r.speaker] = Test{Skipped: failsPlainly + problem.Summary()}
+	case culprit != r.speaker:
 		verdicts[culprit] = Test{Skipped: leavesFailing + problem.Summary()}
-	} else if problem != nil { // another test may have ended the process
-		last.Skipped = endsPlainly + problem.Summary()
+	default: // another test may have ended the process
+		verdicts[r.speaker] = Test{Skipped: endsPlainly + problem.Summary()}
 	}
-	verdicts[r.speaker] = last
-	return verdicts, nil
 }
 
 var mentionedTest = regexp.MustCompile(`\bTest[\pL\pN_]*`)
@@ -183,7 +218,7 @@ func (p *Program) plainEnd(r *plainRun) *Problem {
 	if state := r.states[r.speaker]; state == "PASS" || state == "SKIP" {
 		run.end.Kind = simnet.ReportDone
 	}
-	return p.diagnose(run, r.exit, true)
+	return p.diagnose(run, r.exit, r.speaker != "")
 }
 
 // CheckPlainly finds the ordinary tests of the package that fail under go test, as they may because of other tests or

@@ -88,6 +88,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return race
 	}
 	cause, rest, crashed := testproc.Crash(exit.Stderr)
+	inMain := !listing && p.Ordinary(r.Test) && (len(r.listed) == 0 || r.end.Kind == simnet.ReportDone)
 	switch {
 	case r.end.Kind == simnet.ReportDeadlock:
 		return p.overdue(r)
@@ -102,7 +103,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + r.end.Text}
 	case r.end.Kind == simnet.ReportFailed:
 		return p.assertion(r)
-	case exit.Stuck && !listing && p.Ordinary(r.Test) && (len(r.listed) == 0 || r.end.Kind == simnet.ReportDone):
+	case exit.Stuck && inMain:
 		return p.stuckInMain(r, exit.Stderr)
 	case exit.Stuck:
 		return p.standstill(exit.Stderr)
@@ -110,6 +111,9 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return nil
 	case r.bubbled && allBlocked.MatchString(cause) && strings.Contains(firstGoroutine(rest).Traceback, inSynctest):
 		return p.blockedBubble(cause, rest)
+	case inMain && allBlocked.MatchString(cause):
+		_, others, _ := strings.Cut(strings.TrimSpace(rest), "\n\n") // the first goroutine runs the clock
+		return p.blocked(Deadlock, others, r.mainPhase()+"; all goroutines are blocked")
 	case crashed && exit.Code != 1:
 		problem := &Problem{Kind: Panic, Message: cause}
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
@@ -196,14 +200,18 @@ func (p *Program) leaked(dump, what string) *Problem {
 		text.Count(uint64(len(testproc.Goroutines(dump))), "goroutine")+" left behind after "+what+" returned")
 }
 
+// mainPhase says whether a process is before or after its ordinary test.
+func (r *Run) mainPhase() string {
+	if len(r.listed) > 0 {
+		return "the test has returned, but TestMain has not"
+	}
+	return "initialization or TestMain has not reached the test"
+}
+
 // stuckInMain describes a process that was stopped before or after its ordinary test. Nothing reports the simulated
 // time then, so it is not known whether that has advanced.
 func (p *Program) stuckInMain(r *Run, dump string) *Problem {
-	what := "initialization or TestMain has not reached the test"
-	if len(r.listed) > 0 {
-		what = "the test has returned, but TestMain has not"
-	}
-	problem := &Problem{Kind: Outside, Message: fmt.Sprintf("%s after %v of real time", what, p.Patience)}
+	problem := &Problem{Kind: Outside, Message: fmt.Sprintf("%s after %v of real time", r.mainPhase(), p.Patience)}
 	other := func(g testproc.Goroutine) bool { return !strings.Contains(g.Traceback, "\nruntime.main(") }
 	problem.setGoroutines(group(slices.DeleteFunc(testproc.Goroutines(dump), other), p.frames))
 	return problem

@@ -48,8 +48,7 @@ var ordinary = patch{
 		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
 		// The cleanup functions of the parents would end the run as a plain failure, before the panic is printed.
 		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
-		// A goroutine that is left may run before the process exits, and panics if it logs. A switch has at most 500 turns.
-		{"testing/testing.go", "M.after", "", "if simInWorld() { for range 500 { runtime.Gosched() } }"},
+		{"os/proc.go", "Exit", "runtime_beforeExit(code)", "if code == 0 && simExits != nil { simExits() }; $0"},
 		{"testing/testing.go", "T.Deadline", "", "if t.simLenient() { return simDeadline, !simDeadline.IsZero() }"},
 		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { return }"},
 		{"testing/synctest/synctest.go", "Test", "",
@@ -62,7 +61,7 @@ var ordinary = patch{
 	added: map[string]string{
 		"sync/atomic": atomicFunctions(),
 		"context":     linked("context", pointSignature),
-		"testing": linked("testing", simNested, simInWorld) + "\nvar simOrdinary bool\n\n" +
+		"testing": linked("testing", simNested) + "\nvar simOrdinary bool\n\n" +
 			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
 			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
 		"testing/synctest": linked("synctest", simID, simNested, simInWorld) +
@@ -73,7 +72,7 @@ var ordinary = patch{
 		"net/http/mcheck_point.go":        linked("http", pointSignature),
 		"time/mcheck_point.go":            linked("time", pointSignature),
 		"io/mcheck_point.go":              linked("io", pointSignature),
-		"os/mcheck_point.go":              linked("os", pointSignature),
+		"os/mcheck_point.go":              linked("os", pointSignature) + "\nvar simExits func()\n",
 		"runtime/mcheck_procs.go":         "package runtime\n\nvar simProcs, simCPUs int\n",
 		"testing/synctest/mcheck_wait.go": "package synctest\n\nimport \"sync\"\n\nvar simWaiting sync.Mutex\n",
 		"sync/mcheck_once.go":             "package sync\n\nvar simInOnce bool\n",
