@@ -206,3 +206,10 @@ func (h *hosts) listener(id int, to netip.AddrPort) *tcpListener {
 	}
 	return nil
 }
+
+// find is listener for a caller that does not hold h.mu.
+func (h *hosts) find(peer int, to netip.AddrPort) *tcpListener {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.listener(peer, to)
+}

@@ -40,7 +40,7 @@ var operations = []string{
 	"before an atomic operation", "before a sync.Map operation", "before a sync.Cond operation",
 	"before a context operation", "before a sync.WaitGroup operation", "before cancel", "before Unlock", "before TryLock",
 	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a call of package os",
-	"before Once.Do", "before a timer operation", "before removing a directory",
+	"before Once.Do", "before a timer operation", "before removing a directory", "before a socket operation",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
@@ -55,6 +55,7 @@ const (
 	atHandler  = 21
 	atFile     = 22
 	atRemove   = 25
+	atSocket   = 26
 )
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
@@ -96,6 +97,8 @@ func siteAt(op uint8, pc uintptr) *site {
 		pc, alone = callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "context" })
 	case op == atFile:
 		pc, _ = callerOf(onBehalf)
+	case op == atSocket:
+		pc, alone = callerOf(onBehalf)
 	}
 	s := siteOf(op, pc, alone)
 	if s == methodValue {

@@ -34,6 +34,9 @@ type Task struct {
 	MaxStall time.Duration `json:"maxStall,omitempty"`
 	Leaks    bool          `json:"leaks,omitempty"` // goroutines that outlive an ordinary test are reported
 
+	// Linger lets the goroutines and timers of an ordinary test go on for ten seconds after it has returned.
+	Linger bool `json:"linger,omitempty"`
+
 	// Confirm, if set, is the date on which an ordinary test runs. After its timeout the run goes on until no timer is
 	// left, and then the runtime panics, unless the test may be waiting for something that is not simulated.
 	Confirm time.Time `json:"confirm,omitzero"`
@@ -79,6 +82,7 @@ const (
 	ReportBubble     ReportKind = "bubble"     // an ordinary test calls synctest.Test
 	ReportInexact    ReportKind = "inexact"    // Text says what an ordinary test does that is not simulated faithfully
 	ReportConcurrent ReportKind = "concurrent" // an ordinary test has started a goroutine before it skips
+	ReportLinger     ReportKind = "linger"     // an ordinary test has returned, and Task.Linger applies
 	ReportWrites     ReportKind = "writes"     // an ordinary test may change files outside its temporary directory
 
 	ReportDone     ReportKind = "done"

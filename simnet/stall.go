@@ -37,6 +37,7 @@ type disturbance struct {
 	links []Step        // the Partition and Heal steps of the plan
 	over  chan struct{} // closed when stalls end
 	fine  bool          // see firstFine
+	shift int64         // Task.Days in nanoseconds, which must not change the schedule
 
 	// Guarded by net.mu.
 	plan    *Plan
@@ -54,6 +55,9 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 	d := &disturbance{
 		net: n, seed: p.Seed, yield: p.Yield, over: make(chan struct{}), fine: p.Nodes == 0,
 		plan: p, ahead: map[string][]Step{}, draw: p.Stalls,
+	}
+	if task := assigned(); task != nil {
+		d.shift = int64(task.Days) * int64(24*time.Hour)
 	}
 	for _, s := range p.Steps {
 		if s.Do == Stall {
@@ -118,7 +122,7 @@ func atPoint(op uint8, pc uintptr) {
 	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience):
 		s.rest(d, at, now)
 	case d == nil || d.stall(at, v):
-	case chance(d.seed, at.hash, uint64(now.UnixNano()), uint64(v.count)) < d.yield:
+	case chance(d.seed, at.hash, uint64(now.UnixNano()-d.shift), uint64(v.count)) < d.yield:
 		yield()
 	}
 }

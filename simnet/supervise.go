@@ -119,12 +119,12 @@ func (r *simulation) failWithGoroutines(kind ReportKind) {
 // awaitIdle is synctest.Wait, which an ordinary test may call only in a bubble of its own.
 var awaitIdle = synctest.Wait
 
-// checkLeaks gives the goroutines of the test ten minutes to exit, and those of an ordinary test ten seconds.
+// checkLeaks gives the goroutines of the test ten minutes to exit. An ordinary test has lingered before.
 func (r *simulation) checkLeaks() {
 	var left []string
-	waits := []time.Duration{0, time.Second, 9 * time.Second}
+	waits := []time.Duration{0}
 	if !r.ordinary() {
-		waits = append(waits, 50*time.Second, 9*time.Minute)
+		waits = append(waits, time.Second, 9*time.Second, 50*time.Second, 9*time.Minute)
 	}
 	for _, wait := range waits {
 		time.Sleep(wait)

@@ -149,8 +149,7 @@ func (l *tcpListener) Close() error {
 	for {
 		select {
 		case c := <-l.backlog:
-			c.out.abort()
-			_ = c.Close() // fails only if it is closed
+			c.reset()
 		default:
 			return nil
 		}
@@ -199,12 +198,19 @@ func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, 
 		return nil, err
 	}
 	for {
+		var l *tcpListener
+		if ordinaryProcess() { // on the loopback interface, the dial races with Listen and Close at once
+			yield()
+			l = h.find(peer, to)
+		}
 		if err := p.handshake(ctx, peer); err != nil {
 			return nil, err
 		}
-		p.Alive()
+		if p.Alive(); !ordinaryProcess() {
+			l = h.find(peer, to)
+		}
 		h.mu.Lock()
-		l, from := h.listener(peer, to), netip.AddrPortFrom(nodeIP(p.id), h.ephemeralPort())
+		from := netip.AddrPortFrom(nodeIP(p.id), h.ephemeralPort())
 		h.mu.Unlock()
 		if l == nil {
 			return nil, os.NewSyscallError("connect", syscall.ECONNREFUSED)
@@ -213,8 +219,14 @@ func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, 
 			from = netip.AddrPortFrom(loopback, from.Port())
 		}
 		out, in := newTCPStream(p, l.node), newTCPStream(l.node, p)
-		if l.offer(&tcpConn{conn: conn{node: l.node, in: out, out: in}, local: to, remote: from}) {
-			return &tcpConn{conn: conn{node: p, in: in, out: out}, local: from, remote: to}, nil
+		client := &tcpConn{conn: conn{node: p, in: in, out: out}, local: from, remote: to}
+		server := &tcpConn{conn: conn{node: l.node, in: out, out: in}, local: to, remote: from}
+		if l.offer(server) {
+			return client, nil
+		}
+		if ordinaryProcess() && !l.open() {
+			server.reset()
+			return client, nil
 		}
 		if err := sleep(ctx, resend); err != nil {
 			return nil, err
@@ -358,6 +370,12 @@ func (c *tcpConn) Close() error {
 		c.out.abort()
 	}
 	return c.conn.Close()
+}
+
+// reset closes a connection that was never accepted.
+func (c *tcpConn) reset() {
+	c.out.abort()
+	_ = c.Close() // fails only if it is closed
 }
 
 // ifOpen runs an operation with c.mu held, or fails if the connection is closed.

@@ -276,6 +276,10 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 			}
 			r.ended.Store(true)
 			end := r.now()
+			if r.stopIfFailed(); returned && r.ordinary() && r.task.Linger {
+				r.report(Report{Kind: ReportLinger})
+				time.Sleep(10 * time.Second)
+			}
 			if r.stopIfFailed(); returned && !t.Failed() && !r.allowLeaks && !r.clustered {
 				r.checkLeaks()
 				r.stopIfFailed()

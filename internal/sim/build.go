@@ -59,7 +59,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	}
 	p.realClock = sync.OnceValue(t.findRealClock)
 	p.plain = &plainBinary{build: testproc.Build{
-		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, Env: o.Env,
+		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, Env: o.Env, MayTrim: true,
 		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)},
 	}}
 	build := testproc.Build{

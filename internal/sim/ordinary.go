@@ -124,7 +124,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 					return test, err
 				}
 			}
-			test.Note, err = p.leaks(ctx, name, seed)
+			test.Note, err = p.afterwards(ctx, name, seed)
 			return test, err
 		case problem == nil || problem.Kind == Race:
 			return test, nil
@@ -190,15 +190,6 @@ func (p *Program) deadlocks(ctx context.Context, name string) (bool, error) {
 
 // allBlocked matches the panic of the runtime for a bubble in which nothing can run any more.
 var allBlocked = regexp.MustCompile(`^panic: deadlock: (?:all goroutines in bubble|main bubble goroutine)`)
-
-// leaks repeats an undisturbed run that has passed, and describes the goroutines that outlive it, if there are any.
-func (p *Program) leaks(ctx context.Context, name string, seed uint64) (string, error) {
-	r, err := p.run(ctx, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Leaks: true})
-	if err != nil || r.Problem == nil || r.Problem.Kind != Leak {
-		return "", err
-	}
-	return r.Problem.Summary(), nil
-}
 
 // Ordinary reports whether a test does not call simnet.Test.
 func (t *Target) Ordinary(test string) bool { return slices.Contains(t.ordinary, test) }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -89,8 +90,17 @@ func (p *Program) runPlainly(ctx context.Context, tests []string, exact bool, fl
 	if !exact {
 		process.Env = append(slices.Clone(p.env), "TMPDIR="+scratch, "TMP="+scratch)
 	}
-	r.exit, err = process.Run(ctx, r.read)
+	untrim := p.untrimmer()
+	r.exit, err = process.Run(ctx, func(line []byte) bool { return r.read([]byte(untrim(string(line)))) })
+	r.exit.Stderr = untrim(r.exit.Stderr)
 	return r, cmp.Or(ctx.Err(), err)
+}
+
+// untrimmer returns a function that restores the directory of the module's files in output of a -trimpath build.
+func (t *Target) untrimmer() func(string) string {
+	trimmed := regexp.MustCompile(`(?m)(^\t|    )` + regexp.QuoteMeta(t.module.Path) + `(/\S*\.go:\d)`)
+	full := "${1}" + strings.ReplaceAll(filepath.ToSlash(t.module.Dir), "$", "$$") + "${2}"
+	return func(output string) string { return trimmed.ReplaceAllString(output, full) }
 }
 
 // alone runs one test, and returns its problem or nil. It repeats a failure exactly as go test would run it.

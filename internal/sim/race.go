@@ -17,6 +17,9 @@ func (p *Program) race(stderr string) *Problem {
 	problem := &Problem{Kind: Race, Message: "data race"}
 	var both []string
 	for _, m := range access.FindAllStringSubmatch(report, 2) {
+		if strings.Contains(m[2], "simnet.atPoint(") {
+			return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + "the simulator itself has a data race"}
+		}
 		g := Goroutine{Count: 1, State: strings.ToLower(m[1]), Frames: p.frames(m[2])}
 		if g.Frames == nil {
 			g.Frames = libraryFrames(m[2])

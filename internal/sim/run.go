@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
@@ -42,6 +43,7 @@ type Program struct {
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     sharedFiles
+	lingering sync.Map // the tests whose runs get Task.Linger
 }
 
 // A Run is the result of one process.
@@ -67,6 +69,7 @@ type Run struct {
 	inexact    string        // the first thing that it has done which is not simulated faithfully
 	concurrent bool          // an ordinary test has started a goroutine before it skips
 	writes     bool          // an ordinary test may have changed files outside its temporary directory
+	late       bool          // an ordinary test has returned, and the run lingers
 	bubbled    bool          // an ordinary test has called synctest.Test
 	skipped    string        // the reason, if the run comes from a Record
 	stdout     tail
@@ -97,6 +100,9 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
+		if _, ok := p.lingering.Load(task.Test); ok {
+			task.Linger = true
+		}
 	}
 	return task
 }
@@ -194,6 +200,9 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.Problem = p.diagnose(r, exit, task.List)
 	if task.Ordinary && r.Problem != nil {
 		r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
+		if r.failsLate() {
+			r.Problem.hint = lateHint
+		}
 	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
@@ -252,6 +261,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.inexact = report.Text
 	case simnet.ReportConcurrent:
 		r.concurrent = true
+	case simnet.ReportLinger:
+		r.late = true
 	case simnet.ReportWrites:
 		r.writes = true
 	case simnet.ReportBubble:

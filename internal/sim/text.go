@@ -66,8 +66,14 @@ func (s Summary) Broken() string {
 	return ""
 }
 
-// AddPlain records the result of [Suite.CheckPlainly], except for tests that the search has found to fail.
+// AddPlain records the result of [Suite.CheckPlainly], except for tests that the search has found to fail. It marks
+// the summary as stopped if a note rules out a success.
 func (s *Summary) AddPlain(plain []Test) {
+	for _, t := range s.Result.Tests {
+		if t.failsLater() && !s.found(t) {
+			s.Stopped = "the runs of " + t.Label() + " end before its goroutines do"
+		}
+	}
 	for _, t := range plain {
 		i := slices.IndexFunc(s.Result.Tests, func(u Test) bool { return u.Label() == t.Label() })
 		if i >= 0 && !s.found(t) {
@@ -115,6 +121,8 @@ func (s Summary) WriteText(w io.Writer) error {
 		p.Hanging("FAILED: ", s.Broken(), 8)
 	case s.Result.Runs == 0 || s.Weak != "":
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
+	case slices.ContainsFunc(s.Result.Tests, Test.failsLater):
+		p.Hanging("INCOMPLETE: ", "a test passes, but a goroutine or timer fails after it has returned", 12)
 	default:
 		p.Hanging("", s.Conclusion(), 0)
 		label := "tests"
@@ -154,7 +162,7 @@ func (s Summary) WriteText(w io.Writer) error {
 // passed returns the tests that have run without a failure.
 func (s Summary) passed() []Test {
 	return slices.DeleteFunc(slices.Clone(s.Result.Tests), func(t Test) bool {
-		return t.Runs == 0 || t.FailsAnyway() || s.found(t)
+		return t.Runs == 0 || t.FailsAnyway() || t.failsLater() || s.found(t)
 	})
 }
 
@@ -167,7 +175,8 @@ func (s Summary) printRemaining(p *text.Printer) {
 		}
 		headline = headline && !t.FailsAnyway()
 	}
-	searched := s.Failure == nil && s.Broken() != "" || s.Failure != nil && s.Failure.ordinary
+	later := slices.ContainsFunc(s.Result.Tests, Test.failsLater)
+	searched := s.Failure == nil && (s.Broken() != "" || later) || s.Failure != nil && s.Failure.ordinary
 	if passed := s.passed(); searched && len(passed) > 0 {
 		fewest := slices.MinFunc(passed, func(a, b Test) int { return a.Runs - b.Runs })
 		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each",

@@ -26,15 +26,20 @@ type Build struct {
 	Flags   []string          // of go test
 	Env     []string          // in addition to the environment of this process
 	Replace map[string]string // the overlay, so that errors name the original files
+	MayTrim bool              // -trimpath in GOFLAGS applies
 
 	// Go, if set, returns the go command to use, with its environment.
 	Go func(ctx context.Context, args ...string) *exec.Cmd
 }
 
 // Compile builds the test binary and returns the errors of the compiler, if any. Tracebacks of the binary have
-// absolute paths.
+// absolute paths, unless MayTrim is set.
 func (b Build) Compile(ctx context.Context) (problems string, err error) {
-	args := slices.Concat([]string{"test", "-c", "-trimpath=false", "-o", b.Output}, b.Flags, []string{"."})
+	args := []string{"test", "-c", "-o", b.Output}
+	if !b.MayTrim {
+		args = append(args, "-trimpath=false")
+	}
+	args = slices.Concat(args, b.Flags, []string{"."})
 	build := child.Command(ctx, "go", args...)
 	if b.Go != nil {
 		build = b.Go(ctx, args...)

@@ -26,7 +26,7 @@ const (
 	atFile     = "22"
 	atOnce     = "23"
 	atTimer    = "24"
-	atRemove   = "25"
+	atRemove   = "25" // added/net.go.txt has the next
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
