@@ -27,6 +27,7 @@ const (
 	atOnce     = "23"
 	atTimer    = "24"
 	atRemove   = "25" // added/net.go.txt has the next
+	atLength   = "27"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -129,6 +130,7 @@ func finePoints() (edits []edit) {
 	}
 	edits = append(edits, edit{"os/removeall_at.go", "", "", importSys},
 		edit{"os/removeall_at.go", "removeAllFrom", "unlinkError := removedirat(", before(atRemove) + "; $0"})
+	edits = append(edits, edit{channels, "chanlen", "", before(atLength)})
 	add("sync/once.go", atOnce, "Once", "Do")
 	add("time/sleep.go", atTimer, "Timer", "Stop Reset")
 	add("time/tick.go", atTimer, "Ticker", "Stop Reset")
