@@ -9,7 +9,6 @@ import (
 	"net"
 	"net/netip"
 	"strings"
-	"time"
 	"unsafe"
 )
 
@@ -120,7 +119,7 @@ func interceptLookup(host string) ([]net.IPAddr, bool, error) {
 	}
 	if err != nil {
 		if ordinaryProcess() { // the lookup may be that of a dial
-			time.Sleep(minHandshake)
+			p.failSlowly()
 		}
 		return nil, true, err
 	}

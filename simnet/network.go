@@ -29,6 +29,7 @@ type Network struct {
 
 	seed  uint64
 	begin time.Time
+	dials dials
 
 	mu         sync.Mutex
 	conditions Conditions

@@ -41,7 +41,7 @@ var operations = []string{
 	"before a context operation", "before a sync.WaitGroup operation", "before cancel", "before Unlock", "before TryLock",
 	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a call of package os",
 	"before Once.Do", "before a timer operation", "before removing a directory", "before a socket operation",
-	"before len of a channel",
+	"before len of a channel", "at its start",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
@@ -57,6 +57,7 @@ const (
 	atFile     = 22
 	atRemove   = 25
 	atSocket   = 26
+	atBegin    = 28
 )
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
@@ -92,7 +93,7 @@ var (
 func siteAt(op uint8, pc uintptr) *site {
 	alone := false // the goroutine runs nothing but package context
 	switch {
-	case op >= atWrite && !ordinaryProcess():
+	case op >= atWrite && op != atBegin && !ordinaryProcess():
 		return nil
 	case op == atChildren:
 		pc, alone = callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "context" })

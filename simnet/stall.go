@@ -167,9 +167,7 @@ func (d *disturbance) stall(at *site, v *visits) bool {
 		return false
 	}
 	step := d.begin(at, v)
-	for range step.Turns {
-		yield()
-	}
+	d.net.dials.giveAway(step.Turns)
 	if step.For <= 0 {
 		return step.Turns > 0
 	}

@@ -194,7 +194,7 @@ func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, 
 	peer, to, err := p.route(network, address)
 	if err != nil {
 		reportInexact("it dials " + address)
-		time.Sleep(minHandshake)
+		p.failSlowly()
 		return nil, err
 	}
 	for {
@@ -255,8 +255,15 @@ func (p *Node) route(network, address string) (peer int, to netip.AddrPort, err 
 	return peer, to, err
 }
 
+// failSlowly takes the time of a dial that finds no host.
+func (p *Node) failSlowly() {
+	defer p.net.dials.begin()()
+	time.Sleep(minHandshake)
+}
+
 // handshake waits for a round trip to a node, for which both links must be whole.
 func (p *Node) handshake(ctx context.Context, peer int) error {
+	defer p.net.dials.begin()()
 	for _, l := range []link{{p.id, peer}, {peer, p.id}} {
 		for again := p.net.whole(l.from, l.to); again != nil; again = p.net.whole(l.from, l.to) {
 			select {

@@ -28,6 +28,7 @@ const (
 	atTimer    = "24"
 	atRemove   = "25" // added/net.go.txt has the next
 	atLength   = "27"
+	atBegin    = "28"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"

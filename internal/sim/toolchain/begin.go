@@ -1,0 +1,40 @@
+package toolchain
+
+// begin adds a point at the start of a goroutine, so that one which only calls the standard library can be late too.
+// Its site is the go statement, or the call of WaitGroup.Go.
+var begin = patch{
+	edits: []edit{
+		{"runtime/runtime2.go", "g", "", "simBody *funcval;"},
+		{proc, "newproc1", "gostartcallfn(&newg.sched, fn)",
+			"gostartcallfn(&newg.sched, simFirst(newg, callergp, fn, parked))"},
+		{"runtime/traceback.go", "tracebackPCs", "if sf.funcID == abi.FuncIDWrapper",
+			"if f.entry() == abi.FuncPCABIInternal(simBegin) || sf.funcID == abi.FuncIDWrapper"},
+		{"sync/waitgroup.go", "WaitGroup.Go", "go func() {",
+			"simPC := sys.GetCallerPC(); $0 simPoint(" + atBegin + ", simPC);"},
+	},
+	files: map[string]string{
+		"runtime/mcheck_begin.go": `package runtime
+
+import "unsafe"
+
+// simFirst returns the function that a new goroutine runs in the place of body.
+func simFirst(child, parent *g, body *funcval, coroutine bool) *funcval {
+	if sim.hook == nil || coroutine || !simulated(parent) || parent != parent.m.curg {
+		return body
+	}
+	child.simBody = body
+	first := simBegin
+	return *(**funcval)(unsafe.Pointer(&first))
+}
+
+// simBegin is hidden from runtime.Callers.
+func simBegin() {
+	gp := getg()
+	body := *(*func())(unsafe.Pointer(&gp.simBody))
+	gp.simBody = nil
+	simPoint(` + atBegin + `, gp.gopc)
+	body()
+}
+`,
+	},
+}

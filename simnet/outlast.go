@@ -1,0 +1,57 @@
+package simnet
+
+import "sync"
+
+// In an ordinary test, a dial or a failed lookup takes a little simulated time, and the clock advances only when every
+// goroutine is blocked. This file lets a goroutine that has been switched out wait too. Otherwise it would always
+// finish before a dial that it races with.
+
+// maxOutlasted is how many dials one switch can outlast. Together they take less than a millisecond.
+const maxOutlasted = 8
+
+// dials has the dials of an ordinary test that are under way.
+type dials struct {
+	mu     sync.Mutex
+	latest chan struct{} // closed when the dial that began last has ended
+}
+
+// begin notes a dial, which ends when the caller calls end.
+func (d *dials) begin() (end func()) {
+	if !ordinaryProcess() {
+		return func() {}
+	}
+	ended := make(chan struct{})
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.latest = ended
+	return func() { close(ended) }
+}
+
+// outlast waits until the dials have ended, and reports whether there were any.
+func (d *dials) outlast() bool {
+	d.mu.Lock()
+	ended := d.latest
+	d.mu.Unlock()
+	if ended == nil {
+		return false
+	}
+	select {
+	case <-ended:
+		return false
+	default:
+		<-ended
+		return true
+	}
+}
+
+// giveAway lets other goroutines have a number of turns. If none can run, those that dial get their turn afterwards.
+func (d *dials) giveAway(turns int) {
+	outlasted := 0
+	for range turns {
+		before, _ := progress()
+		yield()
+		if after, _ := progress(); after == before && outlasted < maxOutlasted && d.outlast() {
+			outlasted++
+		}
+	}
+}
