@@ -68,11 +68,20 @@ func (p *Problem) Headline() string {
 
 // Summary describes the problem in one line.
 func (p *Problem) Summary() string {
-	if p.Place == "" || p.Kind == Race { // whose headline has the places
-		return p.Headline()
+	line := p.Headline()
+	if p.Kind == Assertion && strings.HasSuffix(line, ":") { // the values follow
+		words := strings.Fields(p.Message)
+		if line = strings.Join(words[:min(len(words), maxSummaryWords)], " "); len(words) > maxSummaryWords {
+			line += " ..."
+		}
 	}
-	return p.Headline() + ", at " + p.Place
+	if p.Place == "" || p.Kind == Race { // whose headline has the places
+		return line
+	}
+	return line + ", at " + p.Place
 }
+
+const maxSummaryWords = 20
 
 // same reports whether two runs failed in the same way. Messages are not compared, since they contain values.
 func (p *Problem) same(other *Problem) bool {

@@ -54,8 +54,23 @@ func (s Summary) Conclusion() string {
 	case s.Weak != "":
 		return fmt.Sprintf("%s was not simulated, because the standard library could not be edited", s.Package)
 	}
-	return fmt.Sprintf("No failure in %s of %s: %s, %v of simulated time. This is not a proof.",
-		text.Count(uint64(r.Runs), "run"), s.Package, text.Count(uint64(r.Seeds), "seed"), rounded(r.Simulated))
+	return fmt.Sprintf("No failure in %s of %s: %s, %v of simulated time. This is not a proof.%s",
+		text.Count(uint64(r.Runs), "run"), s.Package, text.Count(uint64(r.Seeds), "seed"), rounded(r.Simulated),
+		s.unsimulated())
+}
+
+// unsimulated returns a further sentence for the conclusion if tests were left out of the search.
+func (s Summary) unsimulated() string {
+	var count uint64
+	for _, t := range s.Result.Tests {
+		if strings.HasPrefix(t.Skipped, notSimulated) {
+			count++
+		}
+	}
+	if count == 0 {
+		return ""
+	}
+	return " " + text.Count(count, "test") + " cannot be simulated."
 }
 
 // Broken describes the first test that fails without the simulator too, or returns "".

@@ -1,0 +1,29 @@
+package sim
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestSummaryKeepsTheValuesOfAnAssertion(t *testing.T) {
+	for message, want := range map[string]string{
+		"got:\n\t1\nwant:\n\t2":            "got: 1 want: 2, at a.go:3",
+		"wrong sum\n\tdetails":             "wrong sum, at a.go:3",
+		"got:" + strings.Repeat("\nx", 30): "got:" + strings.Repeat(" x", 19) + " ..., at a.go:3",
+	} {
+		if got := (&Problem{Kind: Assertion, Message: message, Place: "a.go:3"}).Summary(); got != want {
+			t.Errorf("the summary of %q is %q, want %q", message, got, want)
+		}
+	}
+}
+
+func TestConclusionCountsTestsThatAreNotSimulated(t *testing.T) {
+	tests := []Test{{Name: "TestA", Runs: 1}, {Name: "TestB", Skipped: "too slow"}}
+	for _, want := range []string{"not a proof.", "proof. 1 test cannot be simulated.", " 2 tests cannot be simulated."} {
+		s := Summary{Package: ".", Result: &Result{Runs: 1, Seeds: 1, Tests: tests}}
+		if got := s.Conclusion(); !strings.HasSuffix(got, want) {
+			t.Errorf("%q does not end with %q", got, want)
+		}
+		tests = append(tests, Test{Name: "TestC", Skipped: notSimulated + "it measures memory"})
+	}
+}
