@@ -42,6 +42,9 @@ var runtimeCounts func() int
 //go:linkname runtimeSignalled runtime.simSignalled
 var runtimeSignalled bool
 
+//go:linkname runtimeSingle runtime.simSingle
+var runtimeSingle func()
+
 //go:linkname runtimeCandid runtime.simCandid
 var runtimeCandid bool
 
@@ -50,6 +53,7 @@ func init() {
 		osChild, runtimeMeasures, runtimeDumps = watchChild, refuseMeasuring, hideSimulator
 		runtimeCounts = countGoroutines
 		osSignals = func() { reportInexact("it sends a signal") }
+		runtimeSingle = func() { reportInexact("it sets GOMAXPROCS to 1, with which Go runs goroutines in a fixed order") }
 		showSimulator = setCandid
 		signalled = func() bool { return runtimeSignalled }
 		osChanges, osDates, osReads = watchFile, watchDate, watchKernel

@@ -3,6 +3,7 @@
 package simnet
 
 import (
+	"reflect"
 	"testing"
 	"time"
 	_ "unsafe" // for go:linkname
@@ -56,8 +57,12 @@ func init() {
 
 // serveOrdinary runs a test in the simulation that began with the process.
 func (r *simulation) serveOrdinary(t *testing.T, f func(*testing.T)) {
-	if _, again := served.LoadOrStore(t.Name(), true); again {
+	code := reflect.ValueOf(f).Pointer()
+	switch first, again := served.LoadOrStore(t.Name(), code); {
+	case again && first == code:
 		Report{Kind: ReportUnsupported, Text: "TestMain runs it more than once"}.exit()
+	case again:
+		Report{Kind: ReportUnsupported, Text: "the package and its _test package both have a test of this name"}.exit()
 	}
 	Report{Kind: ReportBegin, Text: t.Name()}.send()
 	current.Load().planned.Load().renew()

@@ -41,7 +41,7 @@ var operations = []string{
 	"before a context operation", "before a sync.WaitGroup operation", "before cancel", "before Unlock", "before TryLock",
 	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a call of package os",
 	"before Once.Do", "before a timer operation", "before removing a directory", "before a socket operation",
-	"before len of a channel", "at its start",
+	"before len of a channel", "at its start", "after the operation", "before a channel operation",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.

@@ -110,6 +110,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 	test := Test{Package: p.Name, Name: name}
 	var problem *Problem
 	for seed := uint64(1); seed <= trials && (problem == nil || !problem.stuck()); seed++ {
+		begin := time.Now()
 		r, err := p.run(ctx, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true})
 		if err != nil {
 			return test, err
@@ -119,6 +120,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		}
 		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
+			p.expected.set(name, r.Simulated+time.Since(begin))
 			if r.bubbled {
 				if test.Skipped, err = p.inRealBubble(ctx, name); test.Skipped != "" || err != nil {
 					return test, err
@@ -148,6 +150,9 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 	if plain != nil {
 		if passes, err := others.passes(ctx, name); passes || err != nil {
 			return notSimulated + "it passes with the other tests of its package, but not alone", err
+		}
+		if !plain.stuck() && p.onlyVerbose(ctx, []string{name}) {
+			return notSimulated + "it fails only if testing.Verbose is true, as it is in a simulation", nil
 		}
 		if !plain.stuck() {
 			return failsAnyway + plain.Summary(), nil

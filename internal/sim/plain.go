@@ -1,11 +1,13 @@
 package sim
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -43,7 +45,6 @@ type plainRun struct {
 	output   map[string]*tail  // of each test and its subtests
 	speaker  string            // the test that package testing has named last
 	lastLine []byte            // that the process has printed since
-	since    time.Time         // when it was named
 	exit     testproc.Exit
 }
 
@@ -60,7 +61,7 @@ func (r *plainRun) read(line []byte) bool {
 	}
 	state := string(m[1])
 	name, _, subtest := strings.Cut(string(m[2]), "/")
-	r.speaker, r.lastLine, r.since = name, nil, time.Now()
+	r.speaker, r.lastLine = name, nil
 	r.output[name] = cmp.Or(r.output[name], new(tail))
 	if !subtest && state != "NAME" {
 		r.states[name] = state
@@ -70,7 +71,10 @@ func (r *plainRun) read(line []byte) bool {
 
 // runPlainly runs the tests. Their temporary files are removed unless exact is set, which leaves them go test's
 // directory for those: a longer path may be too long for a socket. The result is valid even if there is an error.
-func (p *Program) runPlainly(ctx context.Context, tests []string, exact bool, flags ...string) (*plainRun, error) {
+// The process is stopped when no test has begun for the time of patience.
+func (p *Program) runPlainly(
+	ctx context.Context, tests []string, patience time.Duration, exact bool, flags ...string,
+) (*plainRun, error) {
 	r := &plainRun{states: map[string]string{}, output: map[string]*tail{"": new(tail)}}
 	path, err := p.plain.path(ctx)
 	if err != nil {
@@ -82,7 +86,7 @@ func (p *Program) runPlainly(ctx context.Context, tests []string, exact bool, fl
 	}
 	defer remove()
 	process := testproc.Process{
-		Path: path, Dir: p.Dir, Env: p.env, Patience: p.Patience, Memory: p.Memory, Heartbeat: []byte("=== RUN"),
+		Path: path, Dir: p.Dir, Env: p.env, Patience: patience, Memory: p.Memory, Heartbeat: []byte("=== RUN"),
 		Args: slices.Concat([]string{
 			"-test.run=^(" + strings.Join(tests, "|") + ")$", "-test.v", "-test.fullpath", "-test.timeout=10m", panicOnExit,
 		}, flags, p.flags.Args),
@@ -106,7 +110,7 @@ func (t *Target) untrimmer() func(string) string {
 // alone runs one test, and returns its problem or nil. It repeats a failure exactly as go test would run it.
 func (p *Program) alone(ctx context.Context, name string) (problem *Problem, err error) {
 	for _, exact := range []bool{false, true} {
-		r, err := p.runPlainly(ctx, []string{name}, exact)
+		r, err := p.runPlainly(ctx, []string{name}, p.Patience, exact)
 		if err != nil {
 			return nil, err
 		}
@@ -120,17 +124,18 @@ func (p *Program) alone(ctx context.Context, name string) (problem *Problem, err
 	return problem, nil
 }
 
-// plainVerdicts runs the tests for as long as the program's patience. It returns those that have failed, and a Note for
+// plainVerdicts runs the tests for at most plainLimit. It returns those that have failed, and a Note for
 // the one in which it was stopped. If a failure ends the process early, the other tests run again.
 func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool) (map[string]Test, error) {
 	if _, err := p.plain.path(ctx); err != nil { // the build does not count against the patience
 		return nil, err
 	}
-	limited, cancel := context.WithTimeout(ctx, p.Patience)
+	limit := p.plainLimit(tests)
+	limited, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	verdicts := map[string]Test{}
 	for {
-		r, err := p.runPlainly(limited, tests, exact)
+		r, err := p.runPlainly(limited, tests, limit, exact)
 		stopped := limited.Err() != nil || r.exit.Stuck || errors.Is(err, testproc.ErrMemory)
 		if ctx.Err() != nil || err != nil && !stopped {
 			return nil, err
@@ -142,7 +147,7 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool)
 		}
 		if stopped {
 			name := cmp.Or(r.speaker, tests[0])
-			verdicts[name] = Test{Skipped: verdicts[name].Skipped, Note: p.stopNote(ctx, r, tests)}
+			verdicts[name] = Test{Skipped: verdicts[name].Skipped, Note: r.stopNote(tests, limit)}
 			return verdicts, nil
 		}
 		p.blameEnd(r, tests, verdicts)
@@ -164,13 +169,16 @@ func (r *plainRun) unfinished(tests []string) (n uint64) {
 	return n
 }
 
-// stopNote describes a run that mcheck has stopped.
-func (p *Program) stopNote(ctx context.Context, r *plainRun, tests []string) string {
-	if len(tests) > 1 && r.speaker != "" && time.Since(r.since) > p.Patience/2 && p.quick(ctx, r.speaker) {
-		return mayHang
-	}
-	return fmt.Sprintf("the run without the simulator was stopped here, by --patience (%v) or --mem, with %s unfinished",
-		p.Patience, text.Count(r.unfinished(tests), "test"))
+// stoppedPlainly begins the Note of the test in which mcheck has stopped the run. That is no accusation, since the test
+// may be slow, but no success either.
+const stoppedPlainly = "it hangs or is slow under go test: "
+
+func (t Test) stoppedPlainly() bool { return strings.HasPrefix(t.Note, stoppedPlainly) }
+
+func (r *plainRun) stopNote(tests []string, limit time.Duration) string {
+	return fmt.Sprintf("%sthe run without the simulator was stopped here, with %s unfinished. Its limit is %v; "+
+		"see --patience and --mem", stoppedPlainly, text.Count(r.unfinished(tests), "test"),
+		limit.Round(time.Second))
 }
 
 // blameEnd adds a verdict if the process has failed, and not only because tests have.
@@ -207,15 +215,17 @@ func (r *plainRun) culprit() string {
 	return names[0]
 }
 
-// mayHang is the Note of a test that was stopped among the others, although it is quick alone.
-const mayHang = "it may hang under go test: it passes at once alone, but was stopped when it ran with the other tests"
-
-// quick reports whether a test passes alone in a small part of the program's patience.
-func (p *Program) quick(ctx context.Context, name string) bool {
-	ctx, cancel := context.WithTimeout(ctx, p.Patience/5)
-	defer cancel()
-	r, err := p.runPlainly(ctx, []string{name}, false)
-	return err == nil && r.states[name] == "PASS"
+// onlyVerbose reports whether tests that have failed pass without -v, which the other runs need for their output.
+func (p *Program) onlyVerbose(ctx context.Context, tests []string) bool {
+	asks := func(file string) bool {
+		source, err := os.ReadFile(file)
+		return err == nil && bytes.Contains(source, []byte("testing.Verbose()"))
+	}
+	if !slices.ContainsFunc(p.imported, asks) {
+		return false
+	}
+	r, err := p.runPlainly(ctx, tests, p.plainLimit(tests), true, "-test.v=false")
+	return err == nil && r.exit.Err == nil
 }
 
 // plainEnd returns why the process has failed, or nil if that is only because tests have.
@@ -237,14 +247,21 @@ func (p *Program) plainEnd(r *plainRun) *Problem {
 func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test, err error) {
 	var names []string
 	for _, t := range tests {
-		if t.Package == p.Name && p.Ordinary(t.Name) {
+		switch {
+		case t.Package != p.Name || !p.Ordinary(t.Name):
+		case !p.tooSlow(t.Name):
 			names = append(names, t.Name)
+		case t.Note == "":
+			note := fmt.Sprintf("it was not run without the simulator, which would take about %v; see --patience",
+				p.expected.total(t.Name).Round(time.Second))
+			found = append(found, Test{Package: t.Package, Name: t.Name, Note: note})
 		}
 	}
 	if len(names) == 0 {
-		return nil, nil
+		return found, nil
 	}
 	first, err := p.plainVerdicts(ctx, names, false)
+	verbose := slices.ContainsFunc(slices.Collect(maps.Values(first)), Test.FailsAnyway) && p.onlyVerbose(ctx, names)
 	var again []map[string]Test
 	for _, t := range tests {
 		verdict := first[t.Name]
@@ -253,6 +270,10 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 		}
 		confirms := func(run map[string]Test) bool { return run[t.Name].Skipped != "" }
 		doubtful := verdict.Skipped != "" && !strings.Contains(verdict.Skipped, ": data race: ")
+		if doubtful && verbose {
+			_, problem, _ := strings.Cut(verdict.Skipped, ": ")
+			verdict, doubtful = Test{Note: "it has failed under go test -v, but not without -v: " + problem}, false
+		}
 		for doubtful && len(again) < repetitions && !slices.ContainsFunc(again, confirms) {
 			run, err := p.plainVerdicts(ctx, names, true)
 			if err != nil {

@@ -44,6 +44,7 @@ type Program struct {
 	realClock func() string // see Target.findRealClock
 	files     sharedFiles
 	lingering sync.Map // the tests whose runs get Task.Linger
+	expected  forecast
 }
 
 // A Run is the result of one process.

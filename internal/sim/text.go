@@ -95,7 +95,7 @@ func (s *Summary) AddPlain(plain []Test) {
 			own := &s.Result.Tests[i]
 			own.Skipped = cmp.Or(t.Skipped, own.Skipped)
 			own.Note = cmp.Or(t.Note, own.Note)
-			if t.Note == mayHang { // which is no accusation, but no success either
+			if t.stoppedPlainly() {
 				s.Stopped = "the run of " + t.Label() + " without the simulator"
 			}
 		}
@@ -110,9 +110,11 @@ func (s Summary) found(t Test) bool {
 
 // Notes returns the warnings about tests.
 func (s Summary) Notes() (notes []string) {
-	for _, t := range s.Result.Tests {
-		if t.Note != "" {
-			notes = append(notes, t.Label()+": "+t.Note)
+	for _, decisive := range []bool{true, false} { // the text shows only the first ones
+		for _, t := range s.Result.Tests {
+			if t.Note != "" && t.undecided() == decisive {
+				notes = append(notes, t.Label()+": "+t.Note)
+			}
 		}
 	}
 	return notes
@@ -138,6 +140,8 @@ func (s Summary) WriteText(w io.Writer) error {
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.failsLater):
 		p.Hanging("INCOMPLETE: ", "a test passes, but a goroutine or timer fails after it has returned", 12)
+	case slices.ContainsFunc(s.Result.Tests, Test.stoppedPlainly):
+		p.Hanging("INCOMPLETE: ", "no simulated run has failed, but the tests have not finished without the simulator", 12)
 	default:
 		p.Hanging("", s.Conclusion(), 0)
 		label := "tests"
@@ -177,9 +181,12 @@ func (s Summary) WriteText(w io.Writer) error {
 // passed returns the tests that have run without a failure.
 func (s Summary) passed() []Test {
 	return slices.DeleteFunc(slices.Clone(s.Result.Tests), func(t Test) bool {
-		return t.Runs == 0 || t.FailsAnyway() || t.failsLater() || s.found(t)
+		return t.Runs == 0 || t.FailsAnyway() || t.undecided() || s.found(t)
 	})
 }
+
+// undecided reports whether the Note of a test rules out a success.
+func (t Test) undecided() bool { return t.failsLater() || t.stoppedPlainly() }
 
 // printRemaining accounts for the tests that neither the headline nor a failure of the search has named.
 func (s Summary) printRemaining(p *text.Printer) {
@@ -190,8 +197,8 @@ func (s Summary) printRemaining(p *text.Printer) {
 		}
 		headline = headline && !t.FailsAnyway()
 	}
-	later := slices.ContainsFunc(s.Result.Tests, Test.failsLater)
-	searched := s.Failure == nil && (s.Broken() != "" || later) || s.Failure != nil && s.Failure.ordinary
+	open := slices.ContainsFunc(s.Result.Tests, Test.undecided)
+	searched := s.Failure == nil && (s.Broken() != "" || open) || s.Failure != nil && s.Failure.ordinary
 	if passed := s.passed(); searched && len(passed) > 0 {
 		fewest := slices.MinFunc(passed, func(a, b Test) int { return a.Runs - b.Runs })
 		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each",

@@ -18,7 +18,7 @@ type company struct {
 // before that is known is left out of the next attempt.
 func (c *company) passes(ctx context.Context, name string) (bool, error) {
 	for len(c.tests) > 1 && waiting(c.states[name]) {
-		r, err := c.program.runPlainly(ctx, c.tests, false, unlimitedParallel)
+		r, err := c.program.runPlainly(ctx, c.tests, c.program.Patience, false, unlimitedParallel)
 		if err != nil {
 			return false, err
 		}

@@ -141,7 +141,9 @@ var randomEdits = []edit{
 		"if simID() != 0 { for i := range b { b[i] = byte(simRandom()) }; return }"},
 	{"os/tempfile.go", "nextRandom", "runtime_rand()", "simUnseeded()"},
 	{"sync/pool.go", "Pool", "", "sim simPool"},
-	{"sync/pool.go", "Pool.Put", "", "if id := simID(); id != 0 { p.simPut(id, x); return }"},
+	{"sync/pool.go", "Pool.Put", "", "if id := simID(); id != 0 { p.simPut(id, x); " +
+		"if simIsWhole() { " + before(atSignal) + " }; return }"},
+	{"sync/pool.go", "", "", importSys},
 	{"sync/pool.go", "Pool.Get", "", "if id := simID(); id != 0 { return p.simGet(id) }"},
 }
 
