@@ -8,7 +8,7 @@ import (
 // maxExpected limits, in multiples of the patience, the time that slow tests get without the simulator.
 const maxExpected = 5
 
-// A forecast has the time that each ordinary test should take under go test, judging by a simulated run that has passed.
+// A forecast has the time that each ordinary test should take under go test, judging by a simulated run.
 type forecast struct {
 	mu    sync.Mutex
 	takes map[string]time.Duration
