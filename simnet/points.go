@@ -42,6 +42,7 @@ var operations = []string{
 	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a call of package os",
 	"before Once.Do", "before a timer operation", "before removing a directory", "before a socket operation",
 	"before len of a channel", "at its start", "after the operation", "before a channel operation",
+	"before time.Now",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
@@ -130,7 +131,7 @@ var delegated = new(site)
 // delegates reports whether an operation in a package reads or writes such a value.
 func delegates(op uint8, pkg string) bool {
 	return ordinaryProcess() && (op == atLocking || op == atAtomic || op == atMap) &&
-		slices.Contains([]string{"expvar", "log", "log/slog", "mime", "net/http/cookiejar"}, pkg)
+		slices.Contains([]string{"database/sql", "expvar", "log", "log/slog", "mime", "net/http/cookiejar"}, pkg)
 }
 
 // siteOf returns the site of an operation at pc, or nil, methodValue or delegated. With always set, any code has one.

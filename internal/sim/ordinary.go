@@ -152,7 +152,8 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 			return notSimulated + "it passes with the other tests of its package, but not alone", err
 		}
 		if !plain.stuck() && p.onlyVerbose(ctx, []string{name}) {
-			return notSimulated + "it fails only if testing.Verbose is true, as it is in a simulation", nil
+			return notSimulated + "it passes under go test, but has failed with -v and a separate standard error, " +
+				"as in a simulation", nil
 		}
 		if !plain.stuck() {
 			return failsAnyway + plain.Summary(), nil

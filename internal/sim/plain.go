@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -91,6 +90,7 @@ func (p *Program) runPlainly(
 			"-test.run=^(" + strings.Join(tests, "|") + ")$", "-test.v", "-test.fullpath", "-test.timeout=10m", panicOnExit,
 		}, flags, p.flags.Args),
 	}
+	process.OneStream = slices.Contains(flags, notVerbose) // nothing is read from such a run
 	if !exact {
 		process.Env = append(slices.Clone(p.env), "TMPDIR="+scratch, "TMP="+scratch)
 	}
@@ -215,22 +215,31 @@ func (r *plainRun) culprit() string {
 	return names[0]
 }
 
-// onlyVerbose reports whether tests that have failed pass without -v, which the other runs need for their output.
+const notVerbose = "-test.v=false"
+
+// seesOutput matches code that can tell how its output is collected.
+var seesOutput = regexp.MustCompile(`\btesting\.Verbose\(|\bos\.SameFile\(|\bos\.Std(?:out|err)\.Stat\(`)
+
+// onlyVerbose reports whether tests that have failed pass without -v and without a separate standard error. The other
+// runs need both to find out what has happened.
 func (p *Program) onlyVerbose(ctx context.Context, tests []string) bool {
-	asks := func(file string) bool {
+	sees := func(file string) bool {
 		source, err := os.ReadFile(file)
-		return err == nil && bytes.Contains(source, []byte("testing.Verbose()"))
+		return err == nil && seesOutput.Match(source)
 	}
-	if !slices.ContainsFunc(p.imported, asks) {
+	if !slices.ContainsFunc(p.imported, sees) {
 		return false
 	}
-	r, err := p.runPlainly(ctx, tests, p.plainLimit(tests), true, "-test.v=false")
+	r, err := p.runPlainly(ctx, tests, p.plainLimit(tests), true, notVerbose)
 	return err == nil && r.exit.Err == nil
 }
 
 // plainEnd returns why the process has failed, or nil if that is only because tests have.
 func (p *Program) plainEnd(r *plainRun) *Problem {
-	_, _, crashed := testproc.Crash(r.exit.Stderr)
+	cause, _, crashed := testproc.Crash(r.exit.Stderr)
+	if r.exit.Code == 1 && strings.HasPrefix(cause, "panic: ") { // the program has printed it; a real one gives 2
+		crashed = false
+	}
 	if r.exit.Err == nil || !crashed && !r.exit.Stuck && slices.Contains(slices.Collect(maps.Values(r.states)), "FAIL") {
 		return nil
 	}
@@ -252,8 +261,7 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 		case !p.tooSlow(t.Name):
 			names = append(names, t.Name)
 		case t.Note == "":
-			note := fmt.Sprintf("it was not run without the simulator, which would take about %v; see --patience",
-				p.expected.total(t.Name).Round(time.Second))
+			const note = "it was not run without the simulator, because it may be too slow; see --patience"
 			found = append(found, Test{Package: t.Package, Name: t.Name, Note: note})
 		}
 	}
@@ -272,7 +280,7 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 		doubtful := verdict.Skipped != "" && !strings.Contains(verdict.Skipped, ": data race: ")
 		if doubtful && verbose {
 			_, problem, _ := strings.Cut(verdict.Skipped, ": ")
-			verdict, doubtful = Test{Note: "it has failed under go test -v, but not without -v: " + problem}, false
+			verdict, doubtful = Test{Note: "it has failed once, with -v and a separate standard error: " + problem}, false
 		}
 		for doubtful && len(again) < repetitions && !slices.ContainsFunc(again, confirms) {
 			run, err := p.plainVerdicts(ctx, names, true)

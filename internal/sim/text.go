@@ -59,18 +59,23 @@ func (s Summary) Conclusion() string {
 		s.unsimulated())
 }
 
-// unsimulated returns a further sentence for the conclusion if tests were left out of the search.
-func (s Summary) unsimulated() string {
-	var count uint64
+// unsimulated returns further sentences for the conclusion if tests were left out of the search, or have had no turn.
+func (s Summary) unsimulated() (sentences string) {
+	var refused, waiting uint64
 	for _, t := range s.Result.Tests {
 		if strings.HasPrefix(t.Skipped, notSimulated) {
-			count++
+			refused++
+		} else if t.Runs == 0 && t.Skipped == "" {
+			waiting++
 		}
 	}
-	if count == 0 {
-		return ""
+	if refused > 0 {
+		sentences += " " + text.Count(refused, "test") + " cannot be simulated."
 	}
-	return " " + text.Count(count, "test") + " cannot be simulated."
+	if waiting > 0 {
+		sentences += " " + text.Count(waiting, "test") + " did not run."
+	}
+	return sentences
 }
 
 // Broken describes the first test that fails without the simulator too, or returns "".

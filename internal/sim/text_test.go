@@ -27,3 +27,10 @@ func TestConclusionCountsTestsThatAreNotSimulated(t *testing.T) {
 		tests = append(tests, Test{Name: "TestC", Skipped: notSimulated + "it measures memory"})
 	}
 }
+
+func TestConclusionCountsTestsThatHaveNotRun(t *testing.T) {
+	s := Summary{Package: ".", Result: &Result{Runs: 1, Tests: []Test{{Name: "TestA", Runs: 1}, {Name: "TestB"}}}}
+	if got := s.Conclusion(); !strings.HasSuffix(got, "proof. 1 test did not run.") {
+		t.Errorf("the conclusion is %q", got)
+	}
+}

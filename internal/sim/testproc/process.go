@@ -32,6 +32,9 @@ type Process struct {
 	// LastWords matches the line of standard error at which the part that must be kept begins. The default matches a
 	// panic, a fatal error and a dump of the goroutines.
 	LastWords *regexp.Regexp
+
+	// OneStream sends standard error to standard output, as go test does.
+	OneStream bool
 }
 
 // An Exit describes how a process has ended.
@@ -62,6 +65,9 @@ func (p Process) Run(ctx context.Context, line func([]byte) bool) (Exit, error) 
 	stdout, err := c.StdoutPipe()
 	if err != nil {
 		return Exit{}, err
+	}
+	if p.OneStream {
+		c.Stderr = c.Stdout
 	}
 	if err := c.Start(); err != nil {
 		return Exit{}, err

@@ -26,6 +26,11 @@ func Crash(stderr string) (text, rest string, ok bool) {
 	if at == nil {
 		return "", "", false
 	}
+	if strings.HasPrefix(stderr[at[0]:], "panic: ") { // the program may have printed one from which it has recovered
+		if text, rest, ok := Crash(stderr[at[1]:]); ok && !strings.Contains(text, "DATA RACE") {
+			return text, rest, true
+		}
+	}
 	return strings.TrimSuffix(stderr[at[0]:at[1]], " [recovered, repanicked]"), stderr[at[1]:], true
 }
 

@@ -5,8 +5,11 @@ package toolchain
 var clock = patch{
 	edits: []edit{
 		{timers, "time_runtimeNow", "", "if t := simReading(); t != 0 { return t / 1e9, int32(t % 1e9), t }"},
+		{"time/time.go", "", "", importSys},
+		{"time/time.go", "Now", "", "simBeforeNow(sys.GetCallerPC())"},
 	},
 	files: map[string]string{
+		"time/mcheck_clock.go": linked("time", "simBeforeNow(pc uintptr)"),
 		"runtime/mcheck_clock.go": `package runtime
 
 import _ "unsafe"
@@ -21,8 +24,25 @@ var (
 //go:linkname simExact
 func simExact(delta int) { simExactFor += delta }
 
+// simBeforeNow makes the first readings of a goroutine points. If another goroutine reads the clock during the switch,
+// the calls overlap and get the same time, as they can on two processors.
+//
+//go:linkname simBeforeNow
+func simBeforeNow(pc uintptr) {
+	if gp := getg(); simInWorld() && simExactFor == 0 && !gp.sim.inHook && gp.sim.reads < 64 {
+		gp.sim.reads++
+		now, readings := gp.bubble.now, simReadings
+		simPoint(` + atNow + `, pc)
+		gp.sim.ties = gp.bubble.now == now && simReadings != readings
+	}
+}
+
 func simReading() int64 {
 	if gp := getg(); simInWorld() && simExactFor == 0 && !gp.sim.inHook {
+		if gp.sim.ties {
+			gp.sim.ties = false
+			return gp.bubble.now + simReadings
+		}
 		if simReadings++; simLonger >= 0 {
 			simReadings += simLonger
 		} else if now := nanotime(); simLastRead == 0 {

@@ -31,6 +31,7 @@ const (
 	atBegin    = "28"
 	atSignal   = "29" // after an operation that hands data over
 	atReflect  = "30"
+	atNow      = "31" // the last that simnet can tell apart
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
