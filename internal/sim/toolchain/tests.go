@@ -54,7 +54,7 @@ var ordinary = patch{
 const addedProcs = `package runtime
 
 var simProcs, simCPUs int
-var simSingle func() // is told that the program asks for one processor
+var simSingle func() // is called when the program sets GOMAXPROCS to 1
 
 func simSetProcs(n int) {
 	if n == 1 && simSingle != nil {
