@@ -19,7 +19,7 @@ import (
 var osChild func(p *os.Process, running bool)
 
 //go:linkname osChanges os.simChanges
-var osChanges func(name string)
+var osChanges func(name string, tree bool)
 
 //go:linkname osSignals os.simSignals
 var osSignals func()
@@ -64,18 +64,6 @@ func init() {
 //
 //go:norace
 func setCandid(on bool) { runtimeCandid = on }
-
-// scratch is the directory that mcheck sim has made for the temporary files of this process.
-var scratch = os.TempDir() + string(os.PathSeparator)
-
-// watchFile tells mcheck sim if an ordinary test changes a file that the process of another run can see.
-func watchFile(name string) {
-	if ordinaryProcess() && name != os.DevNull && !strings.HasPrefix(name, scratch) {
-		reportWrites()
-	}
-}
-
-var reportWrites = sync.OnceFunc(Report{Kind: ReportWrites}.send)
 
 // watchDate notes that the program's own code reads the time of a file.
 func watchDate(pc uintptr) {

@@ -34,10 +34,7 @@ func init() {
 			logging.Store(r)
 		}
 	}
-	osOpens = func(name string) {
-		crashing.Load().opens(name)
-		watchFile(name)
-	}
+	osOpens = func(name string) { crashing.Load().opens(name) }
 	osPrints = func(text string) { logging.Load().prints(text) }
 }
 

@@ -45,6 +45,11 @@ type Task struct {
 	// takes the real time since the previous one, so that work takes time.
 	Longer time.Duration `json:"longer,omitempty"`
 
+	// Journal is the file to which an ordinary test appends a SavedFile, as a line of JSON, before it changes that file.
+	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
+	Journal string `json:"journal,omitempty"`
+	Shared  bool   `json:"shared,omitempty"`
+
 	// Days moves the date of an ordinary test forward.
 	Days int `json:"days,omitempty"`
 
@@ -94,6 +99,7 @@ const (
 	ReportMisuse   ReportKind = "misuse"   // Text says what is wrong with the test or the task
 
 	ReportUnsupported ReportKind = "unsupported" // Text says why the test cannot be simulated
+	ReportNotAlone    ReportKind = "not alone"   // see Task.Shared
 	ReportEndless     ReportKind = "endless"     // a call of synctest.Test goes on and on; Text is a dump
 )
 

@@ -6,25 +6,44 @@ import (
 	"time"
 )
 
-// sharedFiles keeps the runs of a package from disturbing each other through the real file system. Under go test no two
-// processes run its tests at once, so a test may use a fixed path.
-type sharedFiles struct {
-	writers sync.Map // has the names of the tests that change files outside their temporary directory
-	inUse   sync.RWMutex
+// realFiles keeps runs from disturbing each other through the real file system. Under go test no two processes run the
+// tests of a package at once, so a test may use a fixed path. All packages share the lock, so that no run saves a file
+// while another has changed it.
+var realFiles sync.RWMutex
+
+// A fileUse is what the ordinary tests of a package are known to do with files outside their temporary directory.
+type fileUse struct {
+	writes  sync.Map // says for each test that has run whether it has changed one
+	changed sync.Map // has their paths
 }
 
-// grace is how long the run of a writer may go on after it is no longer needed, so that it can remove its files.
+// harmless reports whether a test has run, and has never changed a file.
+func (u *fileUse) harmless(test string) bool {
+	writes, known := u.writes.Load(test)
+	return known && writes == false
+}
+
+func (u *fileUse) record(r *Run) {
+	if r.writes {
+		u.writes.Store(r.Test, true)
+	} else {
+		u.writes.LoadOrStore(r.Test, false)
+	}
+}
+
+// grace is how long a run that is alone may go on after it is no longer needed. It may then clean up after its child
+// processes, whose changes are not saved.
 const grace = 2 * time.Second
 
-// acquire waits until a test may run, and returns the context for that run.
-func (s *sharedFiles) acquire(ctx context.Context, test string) (run context.Context, release func()) {
-	if _, writes := s.writers.Load(test); !writes {
-		s.inUse.RLock()
-		return ctx, s.inUse.RUnlock
+// acquireFiles waits until a process may start, and returns its context.
+func acquireFiles(ctx context.Context, shared bool) (run context.Context, release func()) {
+	if shared {
+		realFiles.RLock()
+		return ctx, realFiles.RUnlock
 	}
-	s.inUse.Lock()
+	realFiles.Lock()
 	if ctx.Err() != nil {
-		return ctx, s.inUse.Unlock
+		return ctx, realFiles.Unlock
 	}
 	run, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
@@ -33,6 +52,6 @@ func (s *sharedFiles) acquire(ctx context.Context, test string) (run context.Con
 	return run, func() {
 		stop()
 		cancel(nil)
-		s.inUse.Unlock()
+		realFiles.Unlock()
 	}
 }

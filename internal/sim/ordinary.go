@@ -84,7 +84,6 @@ func copySimnet(files map[string][]byte, dir string) error {
 const (
 	failsAnyway   = "fails without the simulator too: "
 	failsPlainly  = "fails under go test: "
-	endsPlainly   = "is the last to run when go test fails: "
 	leavesFailing = "has a goroutine that makes go test fail: "
 	notSimulated  = "cannot be simulated: "
 )
@@ -92,7 +91,7 @@ const (
 // FailsAnyway reports whether the test fails without the simulator.
 func (t Test) FailsAnyway() bool {
 	begins := func(reason string) bool { return strings.HasPrefix(t.Skipped, reason) }
-	return slices.ContainsFunc([]string{failsAnyway, failsPlainly, endsPlainly, leavesFailing}, begins)
+	return slices.ContainsFunc([]string{failsAnyway, failsPlainly, leavesFailing}, begins)
 }
 
 // trials is the number of seeds with which an ordinary test may fail undisturbed before it is left out.

@@ -94,10 +94,10 @@ func (p *Program) runPlainly(
 	if !exact {
 		process.Env = append(slices.Clone(p.env), "TMPDIR="+scratch, "TMP="+scratch)
 	}
-	untrim := p.untrimmer()
+	untrim, saved := p.untrimmer(), p.files.saveChanged()
 	r.exit, err = process.Run(ctx, func(line []byte) bool { return r.read([]byte(untrim(string(line)))) })
 	r.exit.Stderr = untrim(r.exit.Stderr)
-	return r, cmp.Or(ctx.Err(), err)
+	return r, cmp.Or(saved.restore(), ctx.Err(), err)
 }
 
 // untrimmer returns a function that restores the directory of the module's files in output of a -trimpath build.
@@ -150,7 +150,9 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool)
 			verdicts[name] = Test{Skipped: verdicts[name].Skipped, Note: r.stopNote(tests, limit)}
 			return verdicts, nil
 		}
-		p.blameEnd(r, tests, verdicts)
+		if blamed, err := p.blameEnd(ctx, r, tests, verdicts); !blamed || err != nil {
+			return verdicts, err
+		}
 		others := slices.DeleteFunc(slices.Clone(tests), func(name string) bool { return verdicts[name] != (Test{}) })
 		if len(others) == len(tests) || r.unfinished(others) == 0 {
 			return verdicts, nil
@@ -169,11 +171,16 @@ func (r *plainRun) unfinished(tests []string) (n uint64) {
 	return n
 }
 
-// stoppedPlainly begins the Note of the test in which mcheck has stopped the run. That is no accusation, since the test
-// may be slow, but no success either.
-const stoppedPlainly = "it hangs or is slow under go test: "
+// These begin the Note of the test in which the run has ended early. That is no accusation, since the test may be slow
+// or another one at fault, but no success either.
+const (
+	stoppedPlainly = "it hangs or is slow under go test: "
+	endsPlainly    = "go test fails during or after it, but not if it runs alone, so another test may be the cause: "
+)
 
-func (t Test) stoppedPlainly() bool { return strings.HasPrefix(t.Note, stoppedPlainly) }
+func (t Test) stoppedPlainly() bool {
+	return strings.HasPrefix(t.Note, stoppedPlainly) || strings.HasPrefix(t.Note, endsPlainly)
+}
 
 func (r *plainRun) stopNote(tests []string, limit time.Duration) string {
 	return fmt.Sprintf("%sthe run without the simulator was stopped here, with %s unfinished. Its limit is %v; "+
@@ -181,38 +188,46 @@ func (r *plainRun) stopNote(tests []string, limit time.Duration) string {
 		limit.Round(time.Second))
 }
 
-// blameEnd adds a verdict if the process has failed, and not only because tests have.
-func (p *Program) blameEnd(r *plainRun, tests []string, verdicts map[string]Test) {
+// blameEnd adds a verdict if the process has failed, and not only because tests have. It returns false if the test
+// that is at fault is not known: any goroutine can end the process, whichever test is running.
+func (p *Program) blameEnd(ctx context.Context, r *plainRun, tests []string, verdicts map[string]Test) (bool, error) {
 	switch problem, culprit := p.plainEnd(r), r.culprit(); {
 	case problem == nil:
 	case r.speaker == "": // in initialization or TestMain
 		for _, name := range tests {
 			verdicts[name] = Test{Skipped: failsPlainly + problem.Summary()}
 		}
-	case r.states[r.speaker] == "FAIL":
+	case culprit == r.speaker || culprit == "" && r.states[r.speaker] == "FAIL":
 		verdicts[r.speaker] = Test{Skipped: failsPlainly + problem.Summary()}
-	case culprit != r.speaker:
+	case culprit != "":
 		verdicts[culprit] = Test{Skipped: leavesFailing + problem.Summary()}
-	default: // another test may have ended the process
-		verdicts[r.speaker] = Test{Skipped: endsPlainly + problem.Summary()}
+	default:
+		own, err := p.alone(ctx, r.speaker)
+		if own == nil || own.stuck() {
+			verdicts[r.speaker] = Test{Note: endsPlainly + problem.Summary()}
+			return false, err
+		}
+		verdicts[r.speaker] = Test{Skipped: failsPlainly + own.Summary()}
 	}
+	return true, nil
 }
 
 var mentionedTest = regexp.MustCompile(`\bTest[\pL\pN_]*`)
 
-// culprit returns the earlier test that a crash names in its message or its traceback. If there is none, or if it names
-// the speaker too, it returns the speaker.
+// culprit returns the test that a crash or a data race names in its message or its tracebacks, or "". Of several it
+// prefers the speaker.
 func (r *plainRun) culprit() string {
 	cause, rest, _ := testproc.Crash(r.exit.Stderr)
-	if all := testproc.Goroutines(rest); len(all) > 0 {
-		rest = all[0].Traceback
+	evidence := cause + firstGoroutine(rest).Traceback
+	if _, report, ok := strings.Cut(r.exit.Stderr, raceMark); ok {
+		evidence = report
 	}
-	names := mentionedTest.FindAllString(cause+rest, -1)
+	names := mentionedTest.FindAllString(evidence, -1)
 	names = slices.DeleteFunc(names, func(name string) bool { return r.states[name] == "" })
-	if len(names) == 0 || slices.Contains(names, r.speaker) {
+	if slices.Contains(names, r.speaker) {
 		return r.speaker
 	}
-	return names[0]
+	return cmp.Or(names...)
 }
 
 const notVerbose = "-test.v=false"

@@ -5,12 +5,14 @@ import (
 	"strings"
 )
 
+const raceMark = "WARNING: DATA RACE\n"
+
 // access matches one of the two accesses in a report of the race detector, with its traceback.
 var access = regexp.MustCompile(`(?m)^((?:Previous )?(?i:atomic )?(?i:read|write)) at 0x\w+ by .*:\n((?:  .*\n)*)`)
 
 // race describes the first data race in standard error, or returns nil.
 func (p *Program) race(stderr string) *Problem {
-	_, report, ok := strings.Cut(stderr, "WARNING: DATA RACE\n")
+	_, report, ok := strings.Cut(stderr, raceMark)
 	if !ok {
 		return nil
 	}

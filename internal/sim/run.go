@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -42,7 +43,7 @@ type Program struct {
 	debug     string // GODEBUG for wrapped tests
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
-	files     sharedFiles
+	files     fileUse
 	lingering sync.Map // the tests whose runs get Task.Linger
 	expected  forecast
 }
@@ -101,6 +102,7 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
+		task.Journal = cmp.Or(task.Journal, os.DevNull)
 		if _, ok := p.lingering.Load(task.Test); ok {
 			task.Linger = true
 		}
@@ -144,16 +146,17 @@ func (p *Program) scratch() (dir string, remove func(), err error) {
 
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
-	own, release := p.files.acquire(ctx, task.Test)
-	defer release()
+	task.Shared = !p.Ordinary(task.Test) || p.files.harmless(task.Test)
+	own, release := acquireFiles(ctx, task.Shared)
 	r, err := p.runProcess(own, task)
-	if ctx.Err() != nil {
-		return nil, ctx.Err()
+	release()
+	if err != nil || ctx.Err() != nil {
+		return nil, cmp.Or(ctx.Err(), err)
 	}
-	if err == nil && r.writes {
-		p.files.writers.Store(task.Test, true)
+	if p.files.record(r); r.end.Kind == simnet.ReportNotAlone {
+		return p.run(ctx, task)
 	}
-	return r, err
+	return r, nil
 }
 
 func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error) {
@@ -162,6 +165,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 		return nil, err
 	}
 	defer remove()
+	task.Journal = filepath.Join(scratch, "journal.json")
 	task = p.complete(task)
 	encoded, err := json.Marshal(task)
 	if err != nil {
@@ -185,6 +189,11 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 		}
 		return unreadable == nil
 	})
+	if saved := p.files.readJournal(task.Journal); exit.Err != nil || !saved.removed() {
+		if err := saved.restore(); err != nil {
+			return nil, err
+		}
+	}
 	crashed := exit.Code < 0 && !exit.Stuck && !exit.Stopped
 	if ctx.Err() != nil || crashed && testproc.Interrupted(ctx) {
 		return nil, ctx.Err()

@@ -1,16 +1,53 @@
 package toolchain
 
+import "strings"
+
 const (
 	readsDate      = "if simDates != nil { simDates(sys.GetCallerPC()) }"
 	readsFile      = "if simReads != nil { simReads(name) }"
 	readsStatistic = "if simMeasures != nil { simMeasures(0) }"
 )
 
+// fileChanges calls a hook before package os changes a file, or the whole tree below it.
+func fileChanges() (edits []edit) {
+	const opens = "if flag&(O_WRONLY|O_RDWR|O_CREATE|O_TRUNC) != 0 { simChanges(@name, false) }"
+	for _, in := range []struct{ files, function, calls string }{
+		{"file.go", "OpenFile", opens},
+		{"file.go", "Mkdir", "simChanges(@name, false)"},
+		{"file.go", "Chmod", "simChanges(@name, false)"},
+		{"file.go", "Rename", "simChanges(@oldpath, true); simChanges(@newpath, false)"},
+		{"path.go", "RemoveAll", "simChanges(@path, true)"},
+		{"file_unix.go file_windows.go", "Remove", "simChanges(@name, false)"},
+		{"file_unix.go file_windows.go", "Truncate", "simChanges(@name, false)"},
+		{"file_unix.go file_windows.go", "Link", "simChanges(@newname, false)"},
+		{"file_unix.go file_windows.go", "Symlink", "simChanges(@newname, false)"},
+		{"root.go", "Root.OpenFile", opens},
+		{"root.go", "Root.Mkdir", "simChanges(@name, false)"},
+		{"root.go", "Root.MkdirAll", "simChanges(@name, false)"},
+		{"root.go", "Root.Chmod", "simChanges(@name, false)"},
+		{"root.go", "Root.Rename", "simChanges(@oldname, true); simChanges(@newname, false)"},
+		{"root.go", "Root.RemoveAll", "simChanges(@name, true)"},
+		{"root.go", "Root.Remove", "simChanges(@name, false)"},
+		{"root.go", "Root.Link", "simChanges(@newname, false)"},
+		{"root.go", "Root.Symlink", "simChanges(@newname, false)"},
+	} {
+		dir := "" // replaces @
+		if in.files == "root.go" {
+			dir = `r.Name()+"/"+`
+		}
+		text := "if simChanges != nil { " + strings.ReplaceAll(in.calls, "@", dir) + " }"
+		for file := range strings.FieldsSeq(in.files) {
+			edits = append(edits, edit{"os/" + file, in.function, "", text})
+		}
+	}
+	return edits
+}
+
 // artefacts tells simnet when an ordinary test would observe the simulator instead of the program: its clock, which
 // does not wait for a child process, its allocations, its goroutines or its bubble. The clock does not wait for
 // finalizers either, so runtime.GC does.
 var artefacts = patch{
-	edits: []edit{
+	edits: append(fileChanges(), []edit{
 		{"os/exec.go", "StartProcess", "startProcess(name, argv, attr)", "simStarted($0)"},
 		{"os/exec.go", "Process.Wait", "", "if simChild != nil { defer simChild(p, false) }"},
 		{"os/exec.go", "Process.Signal", "", "if simSignals != nil { simSignals() }"},
@@ -32,10 +69,11 @@ var artefacts = patch{
 			"if all && n < len(buf) && simDumps != nil && !simCandid { n = simDumps(buf[:n]) }; $0"},
 		{"runtime/traceback.go", "goroutineheader", "bubble := gp.bubble; bubble != nil", "$0 && !simHides(gp)"},
 		{"runtime/traceback.go", "goroutineheader", `print(" [", status)`, "status = simStatus(gp, status); $0"},
-	},
+	}...),
 	files: map[string]string{
 		"os/mcheck_child.go": `package os
 
+var simChanges func(name string, tree bool)
 var simChild func(p *Process, running bool)
 var simDates func(pc uintptr)
 var simReads func(name string)

@@ -63,9 +63,6 @@ func simReading() int64 {
 var observation = patch{
 	edits: []edit{
 		{"os/file.go", "OpenFile", "", "if simOpens != nil && flag&(O_WRONLY|O_RDWR) != 0 { simOpens(name) }"},
-		{"os/file.go", "Mkdir", "", "if simChanges != nil { simChanges(name) }"},
-		{"os/root.go", "OpenRoot", "", "if simChanges != nil { simChanges(name) }"},
-		{"os/file.go", "Rename", "", "if simChanges != nil { simChanges(oldpath); simChanges(newpath) }"},
 		{"os/file.go", "File.Write", "", // a test may be assigning to Stdout
 			`if simPrints != nil && f != nil && (f.name == "/dev/stdout" || f.name == "/dev/stderr") { simPrints(string(b)) }`},
 		{"runtime/runtime2.go", "g", "", "simParked int64;"},
@@ -75,7 +72,7 @@ var observation = patch{
 				`print(", waited ", gp.bubble.now-gp.simParked, "ns") }; $0`},
 	},
 	files: map[string]string{
-		"os/mcheck_observe.go":      "package os\n\nvar simOpens, simChanges, simPrints func(string)\n",
+		"os/mcheck_observe.go":      "package os\n\nvar simOpens, simPrints func(string)\n",
 		"runtime/mcheck_observe.go": "package runtime\n\nvar simShowWaits bool\n",
 	},
 }

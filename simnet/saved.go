@@ -1,0 +1,47 @@
+package simnet
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+)
+
+// A SavedFile is the state of a real file before an ordinary test changes it. Like Task, it belongs to the protocol of
+// mcheck sim.
+type SavedFile struct {
+	Path   string      `json:"path"` // absolute
+	Absent bool        `json:"absent,omitempty"`
+	Mode   fs.FileMode `json:"mode,omitempty"`
+	Data   []byte      `json:"data,omitempty"` // the content of a regular file, or the target of a symbolic link
+}
+
+// maxSaved limits the bytes that one run saves.
+const maxSaved = 64 << 20
+
+var errTooLarge = errors.New("more than 64 MiB would have to be saved")
+
+// SaveFile returns the state of a regular file, a symbolic link, or a directory without its entries. For other kinds
+// of file the error is errors.ErrUnsupported.
+func SaveFile(path string) (SavedFile, error) {
+	info, err := os.Lstat(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return SavedFile{Path: path, Absent: true}, nil
+	} else if err != nil {
+		return SavedFile{}, err
+	}
+	saved := SavedFile{Path: path, Mode: info.Mode()}
+	switch kind := info.Mode().Type(); {
+	case kind == fs.ModeDir:
+	case kind == fs.ModeSymlink:
+		var target string
+		target, err = os.Readlink(path)
+		saved.Data = []byte(target)
+	case kind != 0:
+		err = errors.ErrUnsupported
+	case info.Size() > maxSaved:
+		err = errTooLarge
+	default:
+		saved.Data, err = os.ReadFile(path)
+	}
+	return saved, err
+}
