@@ -174,7 +174,7 @@ func (r *plainRun) unfinished(tests []string) (n uint64) {
 // These begin the Note of the test in which the run has ended early. That is no accusation, since the test may be slow
 // or another one at fault, but no success either.
 const (
-	stoppedPlainly = "it hangs or is slow under go test: "
+	stoppedPlainly = "it hangs under go test, or the tests are slow: "
 	endsPlainly    = "go test fails during or after it, but not if it runs alone, so another test may be the cause: "
 )
 
