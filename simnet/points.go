@@ -62,6 +62,7 @@ const (
 	atRemove   = 25
 	atSocket   = 26
 	atBegin    = 28
+	atSignal   = 29
 )
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
@@ -146,7 +147,7 @@ func siteOf(op uint8, pc uintptr, always bool) *site {
 		s = methodValue
 	} else if pkg := packageOf(frame.Function); delegates(op, pkg) {
 		s = delegated
-	} else if (always || anywhere(op, pkg) || ownCode(pkg, frame.File)) &&
+	} else if (always || anywhere(op, frame.Function) || ownCode(pkg, frame.File)) &&
 		(policy.Exempt == nil || !policy.Exempt(frame.Function, frame.File)) {
 		place := fmt.Sprintf("%s/%s:%d", pkg, path.Base(frame.File), frame.Line)
 		name := place + " " + operations[op]
@@ -164,9 +165,11 @@ func siteOf(op uint8, pc uintptr, always bool) *site {
 // anywhere reports whether an operation is a point for an ordinary test in any package. The race detector takes
 // writes and logging for synchronization, so without a switch there, it would find all handlers of a server in order.
 // The removal of a directory is that of t.TempDir too.
-func anywhere(op uint8, pkg string) bool {
+func anywhere(op uint8, function string) bool {
+	pkg := packageOf(function)
 	logs := op == atUnlocked && (pkg == "log" || pkg == "log/slog")
-	return ordinaryProcess() && (op == atWrite || op == atHandler || op == atRemove || logs)
+	done := op == atSignal && strings.Contains(function, "(*WaitGroup).Go.")
+	return ordinaryProcess() && (op == atWrite || op == atHandler || op == atRemove || logs || done)
 }
 
 // packageOf returns the import path in the name of a function.

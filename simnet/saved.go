@@ -4,15 +4,17 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"time"
 )
 
 // A SavedFile is the state of a real file before an ordinary test changes it. Like Task, it belongs to the protocol of
 // mcheck sim.
 type SavedFile struct {
-	Path   string      `json:"path"` // absolute
-	Absent bool        `json:"absent,omitempty"`
-	Mode   fs.FileMode `json:"mode,omitempty"`
-	Data   []byte      `json:"data,omitempty"` // the content of a regular file, or the target of a symbolic link
+	Path     string      `json:"path"` // absolute
+	Absent   bool        `json:"absent,omitempty"`
+	Mode     fs.FileMode `json:"mode,omitempty"`
+	Modified time.Time   `json:"modified,omitzero"`
+	Data     []byte      `json:"data,omitempty"` // the content of a regular file, or the target of a symbolic link
 }
 
 // maxSaved limits the bytes that one run saves.
@@ -29,7 +31,7 @@ func SaveFile(path string) (SavedFile, error) {
 	} else if err != nil {
 		return SavedFile{}, err
 	}
-	saved := SavedFile{Path: path, Mode: info.Mode()}
+	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime()}
 	switch kind := info.Mode().Type(); {
 	case kind == fs.ModeDir:
 	case kind == fs.ModeSymlink:

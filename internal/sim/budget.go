@@ -35,6 +35,9 @@ func (f *forecast) total(tests ...string) (sum time.Duration) {
 // tooSlow reports whether a test would not finish without the simulator, so that it would only hold up the others.
 func (p *Program) tooSlow(test string) bool { return p.expected.total(test) > maxExpected*p.Patience }
 
+// longestRun limits the real time of a test's first simulations, which the time of the search does not cover.
+func (p *Program) longestRun() time.Duration { return (1 + maxExpected) * p.Patience }
+
 // plainLimit is for how long tests may run without the simulator.
 func (p *Program) plainLimit(tests []string) time.Duration {
 	return p.Patience + min(p.expected.total(tests...), maxExpected*p.Patience)

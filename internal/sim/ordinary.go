@@ -3,6 +3,7 @@ package sim
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -110,8 +111,13 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 	var problem *Problem
 	for seed := uint64(1); seed <= trials && (problem == nil || !problem.stuck()); seed++ {
 		begin := time.Now()
-		r, err := p.run(ctx, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true})
-		if err != nil {
+		limited, cancel := context.WithTimeout(ctx, p.longestRun())
+		r, err := p.run(limited, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true})
+		cancel()
+		if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+			test.Skipped = fmt.Sprintf("%sone run takes more than %v; see --patience", notSimulated, p.longestRun())
+			return test, nil
+		} else if err != nil {
 			return test, err
 		}
 		if r.Skipped && !r.concurrent { // otherwise it may fail before it skips

@@ -3,13 +3,13 @@ package sim
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -44,12 +44,13 @@ func (u *fileUse) saveChanged() (s snapshot) {
 	return s
 }
 
-// removed reports whether a saved file is gone. After a run that has passed, that may be the cleanup of a file that a
-// child process or a system call has made, so such a run is not undone.
-func (s snapshot) removed() bool {
+// removedOwn reports whether a run has removed a file that it may have made itself, with a system call since it began
+// or with a child process, which can set any time. If the run has passed, that is its cleanup, and is not undone.
+func (s snapshot) removedOwn(r *Run, begin time.Time) bool {
+	const coarse = 2 * time.Second // the resolution of file times
 	return slices.ContainsFunc(s, func(saved simnet.SavedFile) bool {
 		_, err := os.Lstat(saved.Path)
-		return !saved.Absent && err != nil
+		return !saved.Absent && err != nil && (r.inexact != "" || saved.Modified.After(begin.Add(-coarse)))
 	})
 }
 
@@ -67,6 +68,9 @@ func restoreFile(saved simnet.SavedFile) error {
 	path, kind := saved.Path, saved.Mode.Type()
 	now, err := simnet.SaveFile(path)
 	if err == nil && now.Absent == saved.Absent && now.Mode == saved.Mode && bytes.Equal(now.Data, saved.Data) {
+		if kind != fs.ModeSymlink && !now.Modified.Equal(saved.Modified) {
+			_ = os.Chtimes(path, time.Time{}, saved.Modified) // it may belong to someone else
+		}
 		return nil
 	}
 	info, err := os.Lstat(path)
@@ -90,5 +94,7 @@ func restoreFile(saved simnet.SavedFile) error {
 		_ = os.Chmod(path, 0o600) // it may be read-only, or gone
 		err = os.WriteFile(path, saved.Data, 0o600)
 	}
-	return errors.Join(err, os.Chmod(path, saved.Mode))
+	_ = os.Chmod(path, saved.Mode) // only its owner may do these
+	_ = os.Chtimes(path, time.Time{}, saved.Modified)
+	return err
 }

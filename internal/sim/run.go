@@ -182,6 +182,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	process.Env = append(process.Env, "TMPDIR="+scratch, "TMP="+scratch)
 	r := &Run{Package: p.Name, Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
 	var unreadable error
+	begin := time.Now()
 	exit, err := process.Run(ctx, func(line []byte) bool {
 		text, report, ok := bytes.Cut(line, []byte(simnet.ReportMark))
 		if r.read(text); ok {
@@ -189,7 +190,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 		}
 		return unreadable == nil
 	})
-	if saved := p.files.readJournal(task.Journal); exit.Err != nil || !saved.removed() {
+	if saved := p.files.readJournal(task.Journal); exit.Err != nil || !saved.removedOwn(r, begin) {
 		if err := saved.restore(); err != nil {
 			return nil, err
 		}

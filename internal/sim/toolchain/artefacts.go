@@ -16,6 +16,7 @@ func fileChanges() (edits []edit) {
 		{"file.go", "Mkdir", "simChanges(@name, false)"},
 		{"file.go", "Chmod", "simChanges(@name, false)"},
 		{"file.go", "Rename", "simChanges(@oldpath, true); simChanges(@newpath, false)"},
+		{"file.go", "File.Chmod", "if f != nil { simChanges(f.name, false) }"},
 		{"path.go", "RemoveAll", "simChanges(@path, true)"},
 		{"file_unix.go file_windows.go", "Remove", "simChanges(@name, false)"},
 		{"file_unix.go file_windows.go", "Truncate", "simChanges(@name, false)"},

@@ -1,15 +1,16 @@
 package toolchain
 
 // clock makes each reading of the time in a simulated process a nanosecond later than the one before, as if work took
-// time. Timers are not affected, and neither is synctest.Test, which promises exact times.
+// time. Timers keep their own time, and so does synctest.Test, which promises exact times.
 var clock = patch{
 	edits: []edit{
 		{timers, "time_runtimeNow", "", "if t := simReading(); t != 0 { return t / 1e9, int32(t % 1e9), t }"},
 		{"time/time.go", "", "", importSys},
 		{"time/time.go", "Now", "", "simBeforeNow(sys.GetCallerPC())"},
+		{"time/sleep.go", "when", "", "d = Duration(simDelay(int64(d)))"},
 	},
 	files: map[string]string{
-		"time/mcheck_clock.go": linked("time", "simBeforeNow(pc uintptr)"),
+		"time/mcheck_clock.go": linked("time", "simBeforeNow(pc uintptr)", "simDelay(d int64) int64"),
 		"runtime/mcheck_clock.go": `package runtime
 
 import _ "unsafe"
@@ -35,6 +36,17 @@ func simBeforeNow(pc uintptr) {
 		simPoint(` + atNow + `, pc)
 		gp.sim.ties = gp.bubble.now == now && simReadings != readings
 	}
+}
+
+// simDelay gives a delay back the nanoseconds that readings have taken from it, as in context.WithTimeout. Its timer
+// then ties with others of that length, and the seed orders them.
+//
+//go:linkname simDelay
+func simDelay(d int64) int64 {
+	if simInWorld() && simExactFor == 0 && !simIsSimulator() && d%1000 >= 900 && d < 1<<62 {
+		return d - d%1000 + 1000
+	}
+	return d
 }
 
 func simReading() int64 {

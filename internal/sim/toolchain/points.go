@@ -110,6 +110,7 @@ func signalPoints() (edits []edit) {
 	for _, in := range []struct{ file, functions string }{
 		{channels, "closechan"},
 		{"sync/waitgroup.go", "WaitGroup.Done"},
+		{"testing/testing.go", "T.Parallel"}, // otherwise the race detector finds short parallel tests in order
 		{"sync/map.go", "Map.Store Map.LoadOrStore"},
 		{"sync/atomic/value.go", "Value.Store"},
 		{"sync/atomic/type.go", "Bool.Store Pointer.Store Int32.Store Int64.Store Uint32.Store Uint64.Store " +
@@ -119,7 +120,7 @@ func signalPoints() (edits []edit) {
 			edits = append(edits, edit{in.file, function, "", after(atSignal)})
 		}
 	}
-	return edits
+	return append(edits, edit{"testing/testing.go", "", "", importSys})
 }
 
 // reflectPoints are those of channels, for code that uses them through package reflect.

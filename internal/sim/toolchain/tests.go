@@ -32,7 +32,7 @@ var ordinary = patch{
 	added: map[string]string{
 		"sync/atomic": atomicFunctions(),
 		"context":     linked("context", pointSignature),
-		"testing": linked("testing", simNested) + "\nvar simOrdinary bool\n\n" +
+		"testing": linked("testing", simNested, pointSignature) + "\nvar simOrdinary bool\n\n" +
 			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
 			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
 		"testing/synctest": linked("synctest", simID, simNested, simInWorld) +
