@@ -10,8 +10,12 @@ import (
 
 // synchronizes reports whether a frame is in a package whose methods are points.
 func synchronizes(f runtime.Frame) bool {
-	return slices.Contains([]string{"sync", "sync/atomic", "context", "time", "io", "net"}, packageOf(f.Function))
+	packages := []string{"sync", "sync/atomic", "context", "time", "io", "net", "testing"}
+	return slices.Contains(packages, packageOf(f.Function)) || inOnceFunc(f)
 }
+
+// inOnceFunc reports whether a frame is in a result of sync.OnceFunc or the like, which inlining gives another name.
+func inOnceFunc(f runtime.Frame) bool { return f.File == standardSource()+"sync/oncefunc.go" }
 
 // onBehalf reports whether a frame of the standard library acts for its caller. Package testing does not: it holds
 // locks that the hook needs.

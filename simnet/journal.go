@@ -3,6 +3,7 @@
 package simnet
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io/fs"
@@ -15,8 +16,13 @@ import (
 
 // This file saves each real file before an ordinary test first changes it, so that mcheck sim can restore it.
 
-// scratch is the directory that mcheck sim has made for the temporary files of this process.
-var scratch = os.TempDir() + string(os.PathSeparator)
+// scratch returns the directory that mcheck sim has made for the temporary files of this process.
+var scratch = sync.OnceValue(func() string {
+	dir, _ := filepath.EvalSymlinks(tempDir)
+	return cmp.Or(dir, tempDir) + string(os.PathSeparator)
+})
+
+var tempDir = os.TempDir() // before a test changes it
 
 var (
 	journalled    sync.Map // has the paths that were saved
@@ -35,38 +41,53 @@ func reportWrites() bool {
 
 // watchFile precedes a change of a file. If tree is set, the change affects all that is below it too.
 func watchFile(name string, tree bool) {
-	if !ordinaryProcess() || name == "" || !lasting(name) {
+	if !ordinaryProcess() || name == "" || special(name) {
 		return
 	}
 	quiet(1)
 	defer quiet(-1)
-	path, err := filepath.Abs(name)
-	if dir, err := filepath.EvalSymlinks(filepath.Dir(path)); err == nil {
-		path = filepath.Join(dir, filepath.Base(path))
-	}
-	if err != nil || !lasting(path) {
-		return
-	}
-	if reportWrites() && assigned().Shared {
-		Report{Kind: ReportNotAlone}.exit()
-	}
-	if tree {
-		err = filepath.WalkDir(path, func(path string, _ fs.DirEntry, _ error) error { return journal(path) })
-	} else if err = journal(path); err == nil {
-		if target, broken := filepath.EvalSymlinks(path); broken == nil && lasting(target) {
-			err = journal(target)
+	for _, path := range resolve(name, !tree) {
+		if special(path) || strings.HasPrefix(path+string(os.PathSeparator), scratch()) {
+			continue
 		}
-	}
-	if err != nil {
-		Report{Kind: ReportUnsupported, Text: "it changes " + name + ", which could not be restored: " + err.Error()}.exit()
+		if reportWrites() && assigned().Shared {
+			Report{Kind: ReportNotAlone}.exit()
+		}
+		err := journal(path)
+		if tree && err == nil {
+			err = filepath.WalkDir(path, func(path string, _ fs.DirEntry, _ error) error { return journal(path) })
+		}
+		if err != nil {
+			Report{Kind: ReportUnsupported, Text: "it changes " + name + ", which cannot be restored: " + err.Error()}.exit()
+		}
 	}
 }
 
-// lasting reports whether a path may name a file that outlives the process.
-func lasting(path string) bool {
-	under := func(dir string) bool { return strings.HasPrefix(path+string(os.PathSeparator), dir) }
-	special := path == os.DevNull || under("/proc/") || under("/sys/") || under("/dev/") && !under("/dev/shm/")
-	return !special && !under(scratch)
+// resolve returns the absolute path of a name, with no symbolic link among its directories. With follow set, it adds
+// the file that the name leads to.
+func resolve(name string, follow bool) []string {
+	path, err := filepath.Abs(name)
+	if err != nil {
+		return nil
+	}
+	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) { // the last ones may not exist
+		if resolved, err := filepath.EvalSymlinks(dir); err == nil {
+			path = filepath.Join(resolved, path[len(dir):])
+			break
+		}
+	}
+	if _, err := os.Readlink(path); follow && err == nil {
+		if target, err := filepath.EvalSymlinks(path); err == nil {
+			return []string{path, target}
+		}
+	}
+	return []string{path}
+}
+
+// special reports whether a path names a device or a setting of the kernel.
+func special(path string) bool {
+	under := func(dir string) bool { return strings.HasPrefix(path, dir) }
+	return path == os.DevNull || under("/proc/") || under("/sys/") || under("/dev/") && !under("/dev/shm/")
 }
 
 // journal saves a file, unless it has been saved or cannot be read. Tests use paths of that kind to provoke errors.

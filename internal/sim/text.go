@@ -206,8 +206,8 @@ func (s Summary) printRemaining(p *text.Printer) {
 	searched := s.Failure == nil && (s.Broken() != "" || open) || s.Failure != nil && s.Failure.ordinary
 	if passed := s.passed(); searched && len(passed) > 0 {
 		fewest := slices.MinFunc(passed, func(a, b Test) int { return a.Runs - b.Runs })
-		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each",
-			text.Count(uint64(len(passed)), "other test"), text.Count(uint64(fewest.Runs), "run")))
+		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each: %s",
+			text.Count(uint64(len(passed)), "other test"), text.Count(uint64(fewest.Runs), "run"), firstNames(passed)))
 	}
 	for _, t := range s.Result.Tests {
 		if t.Skipped != "" && t.Runs == 0 && !t.FailsAnyway() {
@@ -216,11 +216,23 @@ func (s Summary) printRemaining(p *text.Printer) {
 	}
 }
 
+func firstNames(tests []Test) string {
+	var names []string
+	for _, t := range tests[:min(len(tests), maxNames)] {
+		names = append(names, t.Name)
+	}
+	if len(tests) > maxNames {
+		names = append(names, "and more; --json has all")
+	}
+	return strings.Join(names, ", ")
+}
+
 // Limits on what the text shows of a failure.
 const (
 	maxGoroutines = 10
 	maxFrames     = 8
 	maxNotes      = 5
+	maxNames      = 10
 )
 
 func (s Summary) printFailure(p *text.Printer) {

@@ -20,7 +20,7 @@ func fileChanges() (edits []edit) {
 		{"path.go", "RemoveAll", "simChanges(@path, true)"},
 		{"file_unix.go file_windows.go", "Remove", "simChanges(@name, false)"},
 		{"file_unix.go file_windows.go", "Truncate", "simChanges(@name, false)"},
-		{"file_unix.go file_windows.go", "Link", "simChanges(@newname, false)"},
+		{"file_unix.go file_windows.go", "Link", "simChanges(@oldname, false); simChanges(@newname, false)"},
 		{"file_unix.go file_windows.go", "Symlink", "simChanges(@newname, false)"},
 		{"root.go", "Root.OpenFile", opens},
 		{"root.go", "Root.Mkdir", "simChanges(@name, false)"},

@@ -31,7 +31,8 @@ const (
 	atBegin    = "28"
 	atSignal   = "29" // after an operation that hands data over
 	atReflect  = "30"
-	atNow      = "31" // the last that simnet can tell apart
+	atNow      = "31"
+	atTesting  = "32"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -75,6 +76,7 @@ func finePoints() (edits []edit) {
 	add("context/context.go", atContext, "cancelCtx", "Err")
 	add("net/http/server.go", atHandler, "serverHandler", "ServeHTTP")
 	add("net/pipe.go", atWrite, "pipe", "Write")
+	add("testing/testing.go", atTesting, "common", "Log Logf Helper Cleanup Failed") // whose lock would hide races
 	add("io/pipe.go", atWrite, "PipeWriter", "Write")
 	for _, in := range systemCalls {
 		for function := range strings.FieldsSeq(in.functions) {
@@ -120,7 +122,7 @@ func signalPoints() (edits []edit) {
 			edits = append(edits, edit{in.file, function, "", after(atSignal)})
 		}
 	}
-	return append(edits, edit{"testing/testing.go", "", "", importSys})
+	return edits
 }
 
 // reflectPoints are those of channels, for code that uses them through package reflect.
