@@ -42,7 +42,7 @@ var operations = []string{
 	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a call of package os",
 	"before Once.Do", "before a timer operation", "before removing a directory", "before a socket operation",
 	"before len of a channel", "at its start", "after the operation", "before a channel operation",
-	"before time.Now", "before a method of testing.T",
+	"before time.Now", "before a method of testing.T", "before a system call",
 }
 
 // firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.

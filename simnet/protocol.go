@@ -45,6 +45,11 @@ type Task struct {
 	// takes the real time since the previous one, so that work takes time.
 	Longer time.Duration `json:"longer,omitempty"`
 
+	// Visits says how often an undisturbed run of an ordinary test passes the sites in its loops, so that switches can
+	// aim at the last passes too. A run with Count set reports it with ReportDone.
+	Visits map[uint64]int `json:"visits,omitempty"`
+	Count  bool           `json:"count,omitempty"`
+
 	// Journal is the file to which an ordinary test appends a SavedFile, as a line of JSON, before it changes that file.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
 	Journal string `json:"journal,omitempty"`
@@ -64,13 +69,14 @@ type Task struct {
 
 // A Report is what the process tells mcheck sim.
 type Report struct {
-	Kind   ReportKind    `json:"kind"`
-	At     time.Duration `json:"at,omitempty"`
-	Text   string        `json:"text,omitempty"`
-	Plan   *Plan         `json:"plan,omitempty"`
-	Limits *Limits       `json:"limits,omitempty"`
-	Step   *Step         `json:"step,omitempty"`
-	Event  *Event        `json:"event,omitempty"`
+	Kind   ReportKind     `json:"kind"`
+	At     time.Duration  `json:"at,omitempty"`
+	Text   string         `json:"text,omitempty"`
+	Plan   *Plan          `json:"plan,omitempty"`
+	Limits *Limits        `json:"limits,omitempty"`
+	Step   *Step          `json:"step,omitempty"`
+	Event  *Event         `json:"event,omitempty"`
+	Visits map[uint64]int `json:"visits,omitempty"`
 }
 
 // A ReportKind is a kind of Report.

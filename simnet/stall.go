@@ -12,6 +12,7 @@ import (
 // planned.
 type scheduler struct {
 	sites   map[*site]*visits
+	latest  *visits // the last that was added to sites
 	planned atomic.Pointer[disturbance]
 	started atomic.Int64 // the number of go statements
 	rests   int          // the number of consecutive sleeps of busy loops
@@ -21,12 +22,14 @@ type scheduler struct {
 
 // visits is what a run knows of a site.
 type visits struct {
-	at    time.Time     // of the last visit
-	count int           // of the visits at that time
-	total int           // of all visits
-	round uint64        // nestedRounds at the last visit
-	spins int           // the number of visits since any clock has advanced
-	next  time.Duration // the strategy stalls no goroutine here before this time
+	hash    uint64        // of the site
+	earlier *visits       // the one that was added before
+	at      time.Time     // of the last visit
+	count   int           // of the visits at that time
+	total   int           // of all visits
+	round   uint64        // nestedRounds at the last visit
+	spins   int           // the number of visits since any clock has advanced
+	next    time.Duration // the strategy stalls no goroutine here before this time
 }
 
 // A disturbance applies the yields and stalls of a plan.
@@ -34,10 +37,11 @@ type disturbance struct {
 	net   *Network
 	seed  uint64
 	yield float64
-	links []Step        // the Partition and Heal steps of the plan
-	over  chan struct{} // closed when stalls end
-	fine  bool          // see firstFine
-	shift int64         // Task.Days in nanoseconds, which must not change the schedule
+	links []Step         // the Partition and Heal steps of the plan
+	over  chan struct{}  // closed when stalls end
+	fine  bool           // see firstFine
+	shift int64          // Task.Days in nanoseconds, which must not change the schedule
+	loops map[uint64]int // Task.Visits
 
 	// Guarded by net.mu.
 	plan    *Plan
@@ -58,6 +62,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 	}
 	if task := assigned(); task != nil {
 		d.shift = int64(task.Days) * int64(24*time.Hour)
+		d.loops = task.Visits
 	}
 	for _, s := range p.Steps {
 		if s.Do == Stall {
@@ -105,8 +110,9 @@ func atPoint(op uint8, pc uintptr) {
 	}
 	v := s.sites[at]
 	if v == nil {
-		v = &visits{}
+		v = &visits{hash: at.hash, earlier: s.latest}
 		s.sites[at] = v
+		s.latest = v
 	}
 	now := time.Now()
 	if !now.Equal(v.at) {
@@ -125,6 +131,23 @@ func atPoint(op uint8, pc uintptr) {
 	case chance(d.seed, at.hash, uint64(now.UnixNano()-d.shift), uint64(v.count)) < d.yield:
 		yield()
 	}
+}
+
+// loops returns the counts for Task.Visits, if they are wanted. It needs no lock, since one goroutine runs at a time.
+//
+//go:norace
+func (s *scheduler) loops() map[uint64]int {
+	const few = 16 // each of so many visits is likely enough to be hit
+	if task := assigned(); s == nil || task == nil || !task.Count {
+		return nil
+	}
+	counts := map[uint64]int{}
+	for v := s.latest; v != nil; v = v.earlier {
+		if v.total > few {
+			counts[v.hash] = v.total
+		}
+	}
+	return counts
 }
 
 const defaultPatience = 20_000

@@ -95,12 +95,17 @@ func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration
 	return length
 }
 
-// drawSwitch returns how many turns a goroutine gives away at a site, or 0. Later visits are less likely to be hit, so
-// that a loop does not use up all steps.
+// drawSwitch returns how many turns a goroutine gives away at a site, or 0. The first and the last visits are the most
+// likely to be hit, so that a loop does not use up all steps. The last ones have steps of their own.
 func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
-	if d.drawn >= maxStalls || chance(d.seed, keyPicked, at.hash) >= d.draw.Share ||
-		ofVisit(keyTaken) >= min(0.5, 4/float64(v.total)) {
+	rate, limit := 4/float64(v.total), maxStalls
+	if last, ok := d.loops[at.hash]; ok && v.total > last/2 {
+		if near := 1 / (1 + math.Abs(float64(last-v.total))); near > rate {
+			rate, limit = near, 2*maxStalls
+		}
+	}
+	if d.drawn >= limit || chance(d.seed, keyPicked, at.hash) >= d.draw.Share || ofVisit(keyTaken) >= min(0.5, rate) {
 		return 0
 	}
 	d.drawn++

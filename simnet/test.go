@@ -285,7 +285,7 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 				r.stopIfFailed()
 			}
 			if returned {
-				r.report(Report{Kind: ReportDone, At: end})
+				r.report(Report{Kind: ReportDone, At: end, Visits: current.Load().loops()})
 			} else if t.Skipped() {
 				r.report(Report{Kind: ReportSkipped})
 			}

@@ -112,7 +112,9 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 	for seed := uint64(1); seed <= trials && (problem == nil || !problem.stuck()); seed++ {
 		begin := time.Now()
 		limited, cancel := context.WithTimeout(ctx, p.longestRun())
-		r, err := p.run(limited, simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true})
+		r, err := p.run(limited, simnet.Task{
+			Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Count: true,
+		})
 		cancel()
 		if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
 			test.Skipped = fmt.Sprintf("%sone run takes more than %v; see --patience", notSimulated, p.longestRun())
@@ -125,6 +127,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		}
 		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
+			p.loops.Store(name, r.end.Visits)
 			p.expected.set(name, r.Simulated+time.Since(begin))
 			if r.bubbled {
 				if test.Skipped, err = p.inRealBubble(ctx, name); test.Skipped != "" || err != nil {

@@ -45,6 +45,7 @@ type Program struct {
 	realClock func() string // see Target.findRealClock
 	files     fileUse
 	lingering sync.Map // the tests whose runs get Task.Linger
+	loops     sync.Map // Task.Visits of each test
 	expected  forecast
 }
 
@@ -105,6 +106,9 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 		task.Journal = cmp.Or(task.Journal, os.DevNull)
 		if _, ok := p.lingering.Load(task.Test); ok {
 			task.Linger = true
+		}
+		if visits, ok := p.loops.Load(task.Test); ok {
+			task.Visits = visits.(map[uint64]int)
 		}
 	}
 	return task

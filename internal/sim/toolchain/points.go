@@ -33,6 +33,7 @@ const (
 	atReflect  = "30"
 	atNow      = "31"
 	atTesting  = "32"
+	atSyscall  = "33"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -105,6 +106,31 @@ func finePoints() (edits []edit) {
 		edit{"context/context.go", "WithCancel", "c.cancel(", cancel},
 		edit{"context/context.go", "WithCancelCause", "c.cancel(", cancel},
 		edit{"context/context.go", "WithDeadlineCause", "c.cancel(true, Canceled", cancel})
+}
+
+// syscallPoints are for programs that use files through package syscall. Those in os.Stat follow it, in case the
+// program acts on the result in a way that has no point.
+func syscallPoints() []edit {
+	const paths = "Open Mkdir Mkfifo Unlink Rename Link Symlink Rmdir Access"
+	edits := []edit{
+		{"os/stat.go", "", "", importSys},
+		{"os/stat.go", "Stat", "", after(atSignal)},
+		{"os/stat.go", "Lstat", "", after(atSignal)},
+	}
+	for _, in := range []struct{ file, functions string }{
+		{"syscall_unix.go", "Read Write"},
+		{"syscall_linux.go", paths},
+		{"zsyscall_linux_amd64.go", "Flock Close"},
+		{"zsyscall_linux_arm64.go", "Flock Close"},
+		{"zsyscall_darwin_amd64.go", "Flock Close " + paths},
+		{"zsyscall_darwin_arm64.go", "Flock Close " + paths},
+	} {
+		edits = append(edits, edit{"syscall/" + in.file, "", "", importSys})
+		for function := range strings.FieldsSeq(in.functions) {
+			edits = append(edits, edit{"syscall/" + in.file, function, "", before(atSyscall)})
+		}
+	}
+	return edits
 }
 
 // signalPoints follow the operations that tell other goroutines to go on, which may then overtake the caller.
