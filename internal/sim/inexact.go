@@ -40,12 +40,12 @@ type variation struct {
 func variations() []variation {
 	all := []variation{{
 		runs: []simnet.Task{{Longer: -1}, {Longer: -1}}, controls: []simnet.Task{{Longer: time.Nanosecond}},
-		doubt: "it passes if work takes time, which in a simulation it does not",
+		doubt: "its seed passes if work takes time, which in a simulation it does not",
 	}}
 	if days := int(time.Since(toolchain.FirstDate).Hours() / 24); days > 0 {
 		all = append(all, variation{
 			runs: []simnet.Task{{Days: days}, {Days: days + 1}}, controls: []simnet.Task{{Days: 1}, {Days: 2}, {Days: 3}},
-			doubt: "it passes at today's date, but not at the simulated one",
+			doubt: "its seed passes at today's date, but not at the simulated one",
 		})
 	}
 	return all
@@ -63,10 +63,26 @@ func (p *Program) doubtClock(ctx context.Context, f *Failure) (err error) {
 	}
 	for _, v := range variations() {
 		if f.ordinary && f.Problem.doubtable() && all(v.runs, true) && all(v.controls, false) {
-			f.Problem.doubtInexact(v.doubt)
+			var recurs bool
+			if recurs, err = p.recurs(ctx, f, v.runs[0]); !recurs {
+				f.Problem.doubtInexact(v.doubt)
+			}
 		}
 	}
 	return err
+}
+
+// recurs reports whether another seed has the same problem with a variation, which then is no explanation.
+func (p *Program) recurs(ctx context.Context, f *Failure, task simnet.Task) (bool, error) {
+	const seeds = 500
+	task.Test, task.NoEvents = f.Test, true
+	for end := time.Now().Add(p.Patience); task.Seed < seeds && time.Now().Before(end); {
+		task.Seed++
+		if r, err := p.run(ctx, task); err != nil || f.Found.Problem.same(r.Problem) {
+			return err == nil, err
+		}
+	}
+	return false, nil
 }
 
 // readsClock matches code that reads the clock of the runtime or the system, and not the simulated one of package time.

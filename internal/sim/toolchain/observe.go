@@ -7,6 +7,8 @@ var clock = patch{
 		{timers, "time_runtimeNow", "", "if t := simReading(); t != 0 { return t / 1e9, int32(t % 1e9), t }"},
 		{"time/time.go", "", "", importSys},
 		{"time/time.go", "Now", "", "simBeforeNow(sys.GetCallerPC())"},
+		{"time/time.go", "Since", "", "simBeforeNow(sys.GetCallerPC())"},
+		{"time/time.go", "Until", "", "simBeforeNow(sys.GetCallerPC())"},
 		{"time/sleep.go", "when", "", "d = Duration(simDelay(int64(d)))"},
 	},
 	files: map[string]string{
@@ -25,12 +27,19 @@ var (
 //go:linkname simExact
 func simExact(delta int) { simExactFor += delta }
 
-// simBeforeNow makes the first readings of a goroutine points. If another goroutine reads the clock during the switch,
-// the calls overlap and get the same time, as they can on two processors.
+// simBeforeNow makes the first readings of a goroutine in each instant points. If another goroutine reads the clock
+// during the switch, the calls overlap and get the same time, as they can on two processors.
 //
 //go:linkname simBeforeNow
 func simBeforeNow(pc uintptr) {
-	if gp := getg(); simInWorld() && simExactFor == 0 && !gp.sim.inHook && gp.sim.reads < 64 {
+	gp := getg()
+	if !simInWorld() || simExactFor != 0 || gp.sim.inHook {
+		return
+	}
+	if gp.sim.readAt != gp.bubble.now {
+		gp.sim.readAt, gp.sim.reads = gp.bubble.now, 0
+	}
+	if gp.sim.reads < 64 {
 		gp.sim.reads++
 		now, readings := gp.bubble.now, simReadings
 		simPoint(` + atNow + `, pc)
