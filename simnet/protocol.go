@@ -47,8 +47,8 @@ type Task struct {
 
 	// Visits says how often an undisturbed run of an ordinary test passes the sites in its loops, so that switches can
 	// aim at the last passes too. A run with Count set reports it with ReportDone.
-	Visits map[uint64]int `json:"visits,omitempty"`
-	Count  bool           `json:"count,omitempty"`
+	Visits *VisitCounts `json:"visits,omitempty"`
+	Count  bool         `json:"count,omitempty"`
 
 	// Journal is the file to which an ordinary test appends a SavedFile, as a line of JSON, before it changes that file.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
@@ -67,16 +67,21 @@ type Task struct {
 	AllEvents bool `json:"allEvents,omitempty"`
 }
 
+// VisitCounts is the value of Task.Visits.
+type VisitCounts struct {
+	BySite map[uint64]int `json:"bySite"` // the key is a hash of the site
+}
+
 // A Report is what the process tells mcheck sim.
 type Report struct {
-	Kind   ReportKind     `json:"kind"`
-	At     time.Duration  `json:"at,omitempty"`
-	Text   string         `json:"text,omitempty"`
-	Plan   *Plan          `json:"plan,omitempty"`
-	Limits *Limits        `json:"limits,omitempty"`
-	Step   *Step          `json:"step,omitempty"`
-	Event  *Event         `json:"event,omitempty"`
-	Visits map[uint64]int `json:"visits,omitempty"`
+	Kind   ReportKind    `json:"kind"`
+	At     time.Duration `json:"at,omitempty"`
+	Text   string        `json:"text,omitempty"`
+	Plan   *Plan         `json:"plan,omitempty"`
+	Limits *Limits       `json:"limits,omitempty"`
+	Step   *Step         `json:"step,omitempty"`
+	Event  *Event        `json:"event,omitempty"`
+	Visits *VisitCounts  `json:"visits,omitempty"`
 }
 
 // A ReportKind is a kind of Report.

@@ -62,7 +62,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 	}
 	if task := assigned(); task != nil {
 		d.shift = int64(task.Days) * int64(24*time.Hour)
-		d.loops = task.Visits
+		d.loops = cmp.Or(task.Visits, new(VisitCounts)).BySite
 	}
 	for _, s := range p.Steps {
 		if s.Do == Stall {
@@ -136,7 +136,7 @@ func atPoint(op uint8, pc uintptr) {
 // loops returns the counts for Task.Visits, if they are wanted. It needs no lock, since one goroutine runs at a time.
 //
 //go:norace
-func (s *scheduler) loops() map[uint64]int {
+func (s *scheduler) loops() *VisitCounts {
 	const few = 16 // each of so many visits is likely enough to be hit
 	if task := assigned(); s == nil || task == nil || !task.Count {
 		return nil
@@ -147,7 +147,7 @@ func (s *scheduler) loops() map[uint64]int {
 			counts[v.hash] = v.total
 		}
 	}
-	return counts
+	return &VisitCounts{BySite: counts}
 }
 
 const defaultPatience = 20_000

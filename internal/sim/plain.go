@@ -146,7 +146,7 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool)
 			}
 		}
 		if stopped {
-			name := cmp.Or(r.speaker, tests[0])
+			name := cmp.Or(r.running(tests), r.speaker, tests[0])
 			verdicts[name] = Test{Skipped: verdicts[name].Skipped, Note: r.stopNote(tests, limit)}
 			return verdicts, nil
 		}
@@ -159,6 +159,17 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool)
 		}
 		tests = others
 	}
+}
+
+// running returns a test that has begun and neither ended nor paused, or "". The speaker may have ended since, if tests
+// run in parallel.
+func (r *plainRun) running(tests []string) string {
+	for _, name := range append([]string{r.speaker}, tests...) {
+		if state := r.states[name]; state == "RUN" || state == "CONT" {
+			return name
+		}
+	}
+	return ""
 }
 
 // unfinished counts the tests that have no result.

@@ -108,7 +108,7 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 			task.Linger = true
 		}
 		if visits, ok := p.loops.Load(task.Test); ok {
-			task.Visits = visits.(map[uint64]int)
+			task.Visits = visits.(*simnet.VisitCounts)
 		}
 	}
 	return task
