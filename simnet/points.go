@@ -24,7 +24,7 @@ type PointPolicy struct {
 
 	// Patience, if positive, is how often one place may be passed in one instant before the goroutine sleeps for a
 	// millisecond, so that a busy loop does not stop the clock. By default it is 20,000, and after a few consecutive
-	// sleeps their length doubles, up to a second.
+	// sleeps they grow longer, up to a second.
 	Patience int
 }
 
@@ -103,7 +103,7 @@ func siteAt(op uint8, pc uintptr) *site {
 		return nil
 	case op == atChildren:
 		pc, alone = callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "context" })
-	case op == atFile:
+	case op == atFile || op == atMap && pc == 0:
 		pc, _ = callerOf(onBehalf)
 	case op == atSocket:
 		pc, alone = callerOf(onBehalf)

@@ -16,6 +16,7 @@ type scheduler struct {
 	planned atomic.Pointer[disturbance]
 	started atomic.Int64 // the number of go statements
 	rests   int          // the number of consecutive sleeps of busy loops
+	began   time.Time    // when the first one began
 	rested  time.Time    // when the last one ends
 	busy    atomic.Int64 // the total time of all such sleeps
 }
@@ -152,8 +153,18 @@ func (s *scheduler) loops() *VisitCounts {
 
 const defaultPatience = 20_000
 
-// shortRests is how many consecutive sleeps of busy loops last a millisecond. Later ones double.
+// shortRests is how many consecutive sleeps of busy loops get no note.
 const shortRests = 4
+
+// restLength returns the length of a sleep of busy loops that follows others of the given total length. It grows slowly
+// in an ordinary test, whose loop may just be long, and must not use up its timeouts.
+func restLength(total time.Duration) time.Duration {
+	length := total - (shortRests-2)*time.Millisecond // which doubles each time
+	if ordinaryProcess() {
+		length = total / 8
+	}
+	return min(max(length, time.Millisecond), time.Second)
+}
 
 // rest lets the clock advance for a goroutine in a busy loop. All such goroutines wake together, because the first one
 // to wake would stop the clock again.
@@ -163,11 +174,11 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 		return
 	}
 	if now.After(s.rested) {
-		s.rests = 0
+		s.rests, s.began = 0, now
 	}
 	if !now.Before(s.rested) {
 		s.rests++
-		s.rested = now.Add(min(time.Millisecond<<min(max(s.rests-shortRests, 0), 10), time.Second))
+		s.rested = now.Add(restLength(now.Sub(s.began)))
 		s.busy.Add(int64(s.rested.Sub(now)))
 		if task := assigned(); task != nil && task.Ordinary { // the first rests are too short for the supervisor's beats
 			Report{Kind: ReportBeat}.send()

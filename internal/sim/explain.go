@@ -47,7 +47,7 @@ func (p *Program) Confirm(ctx context.Context, found *Run) (*Failure, error) {
 	defer found.Problem.doubtDeadlock()
 	f, err := p.repeat(ctx, found)
 	if err == nil {
-		err = p.doubtClock(ctx, f)
+		err = p.doubt(ctx, f)
 	}
 	return f, err
 }
@@ -84,7 +84,7 @@ func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
 	f.doubtOnce()
 	f.Problem.doubtDeadlock()
 	if err == nil {
-		err = p.doubtClock(ctx, f)
+		err = p.doubt(ctx, f)
 	}
 	return f, err
 }

@@ -30,6 +30,29 @@ func (p *Problem) doubtInexact(what string) {
 	p.Message = "the test " + notSimulated + what + "; that may explain: " + p.Message
 }
 
+// doubt withdraws a charge if further runs show another cause.
+func (p *Program) doubt(ctx context.Context, f *Failure) error {
+	if err := p.doubtLeftovers(ctx, f); err != nil {
+		return err
+	}
+	return p.doubtClock(ctx, f)
+}
+
+// doubtLeftovers withdraws a charge if the undisturbed run that has passed now fails too. Then something has changed
+// outside the process, and mcheck could not restore it.
+func (p *Program) doubtLeftovers(ctx context.Context, f *Failure) error {
+	passed, ok := p.passing.Load(f.Test)
+	if !ok || f.late || !f.Problem.doubtable() {
+		return nil
+	}
+	seed := passed.(uint64)
+	r, err := p.run(ctx, simnet.Task{Test: f.Test, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true})
+	if err == nil && f.Problem.same(r.Problem) {
+		f.Problem.doubtInexact("an undisturbed run that has passed now fails, so an earlier run may have left something")
+	}
+	return err
+}
+
 // A variation makes the simulated clock more like the real one. If a failing seed then passes, the clock is to blame,
 // unless it also passes with a control: a change so small that it can only have altered the schedule.
 type variation struct {

@@ -127,6 +127,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		}
 		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
+			p.passing.Store(name, seed)
 			p.loops.Store(name, r.end.Visits)
 			p.expected.set(name, r.Simulated+time.Since(begin))
 			if r.bubbled {

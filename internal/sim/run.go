@@ -45,6 +45,7 @@ type Program struct {
 	realClock func() string // see Target.findRealClock
 	files     fileUse
 	lingering sync.Map // the tests whose runs get Task.Linger
+	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
 	loops     sync.Map // Task.Visits of each test
 	expected  forecast
 }

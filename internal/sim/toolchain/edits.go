@@ -60,7 +60,7 @@ var scheduler = patch{
 		"runtime":                 addedRuntime,
 		"sync":                    addedSync,
 		"internal/runtime/maps":   addedMaps,
-		"internal/sync":           linked("sync", "simHashSeed() uint64"),
+		"internal/sync":           linked("sync", "simHashSeed() uint64", pointSignature),
 		"math/rand":               linked("rand", random, simID, "simIsWhole() bool"),
 		"math/rand/v2":            linked("rand", random),
 		"crypto/internal/sysrand": linked("sysrand", random, simID),

@@ -27,20 +27,12 @@ var (
 //go:linkname simExact
 func simExact(delta int) { simExactFor += delta }
 
-// simBeforeNow makes the first readings of a goroutine in each instant points. If another goroutine reads the clock
-// during the switch, the calls overlap and get the same time, as they can on two processors.
+// simBeforeNow is the point before a reading. If another goroutine reads the clock during the switch, the calls
+// overlap and get the same time, as they can on two processors.
 //
 //go:linkname simBeforeNow
 func simBeforeNow(pc uintptr) {
-	gp := getg()
-	if !simInWorld() || simExactFor != 0 || gp.sim.inHook {
-		return
-	}
-	if gp.sim.readAt != gp.bubble.now {
-		gp.sim.readAt, gp.sim.reads = gp.bubble.now, 0
-	}
-	if gp.sim.reads < 64 {
-		gp.sim.reads++
+	if gp := getg(); simInWorld() && simExactFor == 0 && !gp.sim.inHook {
 		now, readings := gp.bubble.now, simReadings
 		simPoint(` + atNow + `, pc)
 		gp.sim.ties = gp.bubble.now == now && simReadings != readings

@@ -91,6 +91,8 @@ func finePoints() (edits []edit) {
 		edit{"os/removeall_at.go", "removeAllFrom", "unlinkError := removedirat(", before(atRemove) + "; $0"})
 	edits = append(edits, edit{"sync/map.go", "Map.Range", "m.m.Range(f)", "pc := sys.GetCallerPC(); " +
 		"m.m.Range(func(k, v any) bool { more := f(k, v); simPoint(" + atMap + ", pc); return more })"})
+	edits = append(edits, edit{"internal/sync/hashtriemap.go", "HashTrieMap.iter", "n := i.children[j].Load()",
+		"if i.parent == nil && runtime_rand()%nChildren == 0 { simPoint(" + atMap + ", 0) }; $0"}) // past empty slots too
 	edits = append(edits, edit{channels, "chanlen", "", before(atLength)})
 	add("sync/once.go", atOnce, "Once", "Do")
 	add("time/sleep.go", atTimer, "Timer", "Stop Reset")
