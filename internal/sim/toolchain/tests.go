@@ -10,6 +10,11 @@ var ordinary = patch{
 		{"runtime/debug.go", "SetDefaultGOMAXPROCS", "", "if simulated(getg()) { simProcs = simCPUs; return }"},
 		{"runtime/debug.go", "NumCPU", "", "if simCPUs != 0 && simulated(getg()) { return simCPUs }"},
 		{"sync/once.go", "Once.doSlow", "f()", "if simInOnce { simQuiet(-1); defer simQuiet(1) }; $0"},
+		// Without these, a race of Add with Wait would name neither them nor their callers.
+		{"sync/waitgroup.go", "WaitGroup.Add", "race.Read(unsafe.Pointer(&wg.sema))",
+			"race.ReadPC(unsafe.Pointer(&wg.sema), sys.GetCallerPC(), simHere())"},
+		{"sync/waitgroup.go", "WaitGroup.Wait", "race.Write(unsafe.Pointer(&wg.sema))",
+			"race.WritePC(unsafe.Pointer(&wg.sema), sys.GetCallerPC(), simHere())"},
 		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
 		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !t.simLenient()"},
 		{"testing/testing.go", "T", "", "simNested bool"},
