@@ -12,6 +12,9 @@ var (
 	//go:embed added/runtime.go.txt
 	addedRuntime string
 
+	//go:embed added/ranks.go.txt
+	addedRanks string
+
 	//go:embed added/sync.go.txt
 	addedSync string
 
@@ -66,6 +69,7 @@ var scheduler = patch{
 		"crypto/internal/sysrand": linked("sysrand", random, simID),
 		"os":                      linked("os", "simUnseeded() uint64"),
 	},
+	files: map[string]string{"runtime/mcheck_ranks.go": addedRanks},
 }
 
 // linked returns a file that declares functions of package runtime in another package.
