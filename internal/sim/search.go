@@ -65,12 +65,15 @@ func search(
 		defer close(jobs)
 		first := true
 		for seed := range o.Seeds {
-			if !first && o.Time > 0 && time.Since(begin) >= o.Time {
-				return
-			}
 			for i, test := range active {
+				if !send(ctx, workers, struct{}{}) {
+					return
+				}
+				if i == 0 && !first && o.Time > 0 && time.Since(begin) >= o.Time {
+					return
+				}
 				j := &job{test: test, last: i == len(active)-1, done: make(chan struct{})}
-				if !send(ctx, workers, struct{}{}) || !send(ctx, jobs, j) {
+				if !send(ctx, jobs, j) {
 					return
 				}
 				running.Go(func() {

@@ -41,7 +41,7 @@ func TestLimitsAreNotExhaustion(t *testing.T) {
 	}
 	synctest.Test(t, func(t *testing.T) {
 		tests, o := []Test{{Name: "A"}}, Options{Seeds: upTo(math.MaxInt64), Workers: 1, Time: 9500 * time.Millisecond}
-		if r, err := search(t.Context(), tests, o, run); err != nil || r.Exhausted || r.Runs < 10 || r.Runs > 11 {
+		if r, err := search(t.Context(), tests, o, run); err != nil || r.Exhausted || r.Runs != 10 {
 			t.Errorf("with a time: %+v, %v", r, err)
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 2500*time.Millisecond)
