@@ -115,7 +115,11 @@ var readsClock = regexp.MustCompile(`(?m)^//go:linkname \w+ (?:time\.now|runtime
 // findRealClock says which source file reads the real clock, or returns "".
 func (t *Target) findRealClock() string {
 	for _, name := range t.imported {
-		if source, err := os.ReadFile(name); err == nil && readsClock.Match(source) {
+		source, err := os.ReadFile(name)
+		if slices.Contains(t.own, name) {
+			source = toolchain.WithSimulatedNanotime(source)
+		}
+		if err == nil && readsClock.Match(source) {
 			place, _ := t.place(filepath.ToSlash(name))
 			return place + " reads the real clock"
 		}

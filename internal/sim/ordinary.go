@@ -30,7 +30,8 @@ func (t *Target) overlay(dir string) (map[string]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		if changed := toolchain.WithAtomicPoints(source); !bytes.Equal(changed, source) {
+		changed := toolchain.WithSimulatedNanotime(toolchain.WithAtomicPoints(source))
+		if !bytes.Equal(changed, source) {
 			files[name] = changed
 		}
 	}

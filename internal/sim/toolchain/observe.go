@@ -1,5 +1,14 @@
 package toolchain
 
+import "regexp"
+
+var linksNanotime = regexp.MustCompile(`(?m)^(//go:linkname \w+ runtime\.)nanotime\b`)
+
+// WithSimulatedNanotime makes a source file that links to runtime.nanotime read the clock of a simulated process.
+func WithSimulatedNanotime(source []byte) []byte {
+	return linksNanotime.ReplaceAll(source, []byte("${1}simNanotime"))
+}
+
 // clock makes each reading of the time in a simulated process a nanosecond later than the one before, as if work took
 // time. Timers keep their own time, and so does synctest.Test, which promises exact times.
 var clock = patch{
@@ -15,7 +24,10 @@ var clock = patch{
 		"time/mcheck_clock.go": linked("time", "simBeforeNow(pc uintptr)", "simDelay(d int64) int64"),
 		"runtime/mcheck_clock.go": `package runtime
 
-import _ "unsafe"
+import (
+	"internal/runtime/sys"
+	_ "unsafe"
+)
 
 var (
 	simExactFor int // readings take no time while this is positive
@@ -44,10 +56,26 @@ func simBeforeNow(pc uintptr) {
 //
 //go:linkname simDelay
 func simDelay(d int64) int64 {
-	if simInWorld() && simExactFor == 0 && !simIsSimulator() && d%1000 >= 900 && d < 1<<62 {
-		return d - d%1000 + 1000
+	unit := int64(1e3)
+	if simLonger < 0 {
+		unit = 1e6
+	}
+	if simInWorld() && simExactFor == 0 && !simIsSimulator() && d%unit >= unit/10*9 && d < 1<<62 {
+		return d - d%unit + unit
 	}
 	return d
+}
+
+// simNanotime counts from the day before simDate, as if the machine had started then.
+//
+//go:linkname simNanotime
+func simNanotime() int64 {
+	if sim.world == nil {
+		return nanotime()
+	}
+	simBeforeNow(sys.GetCallerPC())
+	simReading()
+	return sim.world.now + simReadings - (simDate - 24*3600e9)
 }
 
 func simReading() int64 {
