@@ -32,6 +32,9 @@ func synctestWait()
 //go:linkname runtimeLonger runtime.simLonger
 var runtimeLonger int64
 
+//go:linkname runtimeOverdue runtime.simOverdue
+func runtimeOverdue() time.Duration
+
 //go:linkname runtimeProcs runtime.simProcs
 var runtimeProcs int
 
@@ -42,6 +45,7 @@ var runtimeCPUs int
 var syncInOnce bool
 
 func init() {
+	overdue = runtimeOverdue
 	setProcessors = func(n int) { runtimeProcs, runtimeCPUs = n, n }
 	switchInOnce = func(on bool) { syncInOnce = on }
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }

@@ -42,7 +42,7 @@ type Task struct {
 	Confirm time.Time `json:"confirm,omitzero"`
 
 	// Longer is added to the time that each reading of the clock takes in an ordinary test. If it is negative, a reading
-	// takes the real time since the previous one, so that work takes time.
+	// takes the real time since the previous one, and timers expire during work.
 	Longer time.Duration `json:"longer,omitempty"`
 
 	// Visits says how often an undisturbed run of an ordinary test passes the sites in its loops, so that switches can

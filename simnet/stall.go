@@ -89,6 +89,9 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 	}
 }
 
+// overdue returns the real time of work that the clock must catch up with; see Task.Longer.
+var overdue = func() time.Duration { return 0 }
+
 // atPoint is the hook of the runtime.
 func atPoint(op uint8, pc uintptr) {
 	s := current.Load()
@@ -108,6 +111,9 @@ func atPoint(op uint8, pc uintptr) {
 			return // this is a callback of the network, which must not influence the run
 		}
 		d.net.mu.Unlock()
+	}
+	if worked := overdue(); worked > 0 {
+		time.Sleep(worked)
 	}
 	v := s.sites[at]
 	if v == nil {

@@ -30,8 +30,7 @@ func (t *Target) overlay(dir string) (map[string]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		changed := toolchain.WithSimulatedNanotime(toolchain.WithAtomicPoints(source))
-		if !bytes.Equal(changed, source) {
+		if changed := toolchain.WithAtomicPoints(source); !bytes.Equal(changed, source) {
 			files[name] = changed
 		}
 	}
@@ -137,6 +136,9 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 				}
 			}
 			test.Note, err = p.afterwards(ctx, name, seed)
+			if r.Simulated >= 2*time.Millisecond && p.realClock() != "" && !test.failsLater() { // any run takes 1 ms
+				test.Note = missesClock + p.realClock()
+			}
 			return test, err
 		case problem == nil || problem.Kind == Race:
 			return test, nil

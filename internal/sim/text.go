@@ -92,6 +92,8 @@ func (s *Summary) AddPlain(plain []Test) {
 	for _, t := range s.Result.Tests {
 		if t.failsLater() && !s.found(t) {
 			s.Stopped = "the runs of " + t.Label() + " end before its goroutines do"
+		} else if t.missesClock() && !s.found(t) {
+			s.Stopped = "the runs of " + t.Label() + " may miss code that waits for the real clock"
 		}
 	}
 	for _, t := range plain {
@@ -145,6 +147,8 @@ func (s Summary) WriteText(w io.Writer) error {
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.failsLater):
 		p.Hanging("INCOMPLETE: ", "a test passes, but a goroutine or timer fails after it has returned", 12)
+	case slices.ContainsFunc(s.Result.Tests, Test.missesClock):
+		p.Hanging("INCOMPLETE: ", "no run has failed, but the program reads a clock that is not simulated", 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.stoppedPlainly):
 		p.Hanging("INCOMPLETE: ", "no simulated run has failed, but the tests have not finished without the simulator", 12)
 	default:
@@ -191,7 +195,7 @@ func (s Summary) passed() []Test {
 }
 
 // undecided reports whether the Note of a test rules out a success.
-func (t Test) undecided() bool { return t.failsLater() || t.stoppedPlainly() }
+func (t Test) undecided() bool { return t.failsLater() || t.stoppedPlainly() || t.missesClock() }
 
 // printRemaining accounts for the tests that neither the headline nor a failure of the search has named.
 func (s Summary) printRemaining(p *text.Printer) {

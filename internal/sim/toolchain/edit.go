@@ -30,6 +30,9 @@ type edit struct {
 	text string
 }
 
+// wholeFile as edit.in replaces the anchor anywhere after the package clause, even in comments.
+const wholeFile = "*"
+
 // A source is a parsed file with the changes that are to be made to it.
 type source struct {
 	text    string
@@ -81,6 +84,8 @@ func (t *tree) find(files, name string) (*source, ast.Node) {
 func (s *source) declaration(name string) ast.Node {
 	if name == "" {
 		return s.syntax.Name
+	} else if name == wholeFile {
+		return s.syntax
 	}
 	for _, decl := range s.syntax.Decls {
 		switch d := decl.(type) {
@@ -142,7 +147,7 @@ func (t *tree) plan(e edit) error {
 	}
 	before := len(s.splices)
 	for at := from; at < to; at++ {
-		if strings.HasPrefix(s.text[at:to], e.anchor) && !s.inComment(at) {
+		if strings.HasPrefix(s.text[at:to], e.anchor) && (e.in == wholeFile || !s.inComment(at)) {
 			s.splices = append(s.splices, splice{at, at + len(e.anchor), strings.ReplaceAll(e.text, "$0", e.anchor)})
 			at += len(e.anchor) - 1
 		}

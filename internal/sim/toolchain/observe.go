@@ -1,14 +1,5 @@
 package toolchain
 
-import "regexp"
-
-var linksNanotime = regexp.MustCompile(`(?m)^(//go:linkname \w+ runtime\.)nanotime\b`)
-
-// WithSimulatedNanotime makes a source file that links to runtime.nanotime read the clock of a simulated process.
-func WithSimulatedNanotime(source []byte) []byte {
-	return linksNanotime.ReplaceAll(source, []byte("${1}simNanotime"))
-}
-
 // clock makes each reading of the time in a simulated process a nanosecond later than the one before, as if work took
 // time. Timers keep their own time, and so does synctest.Test, which promises exact times.
 var clock = patch{
@@ -19,6 +10,10 @@ var clock = patch{
 		{"time/time.go", "Since", "", "simBeforeNow(sys.GetCallerPC())"},
 		{"time/time.go", "Until", "", "simBeforeNow(sys.GetCallerPC())"},
 		{"time/sleep.go", "when", "", "d = Duration(simDelay(int64(d)))"},
+
+		// The standard library keeps the real nanotime. Code that links to that name gets simNanotime.
+		{"runtime/time_nofake.go", wholeFile, "//go:linkname nanotime\n", "//go:linkname nanotime runtime.simReal\n"},
+		{"internal/poll/fd_poll_runtime.go", wholeFile, "runtime.nanotime", "runtime.simReal"},
 	},
 	files: map[string]string{
 		"time/mcheck_clock.go": linked("time", "simBeforeNow(pc uintptr)", "simDelay(d int64) int64"),
@@ -34,6 +29,7 @@ var (
 	simReadings int64 // the time that all readings have taken
 	simLonger int64 // is added to the time of each; if negative, each takes the real time since the last
 	simLastRead int64
+	simShortest int64 = maxWhen // the least delay of a timer of the test
 )
 
 //go:linkname simExact
@@ -56,19 +52,52 @@ func simBeforeNow(pc uintptr) {
 //
 //go:linkname simDelay
 func simDelay(d int64) int64 {
+	if !simInWorld() || simExactFor != 0 || simIsSimulator() || d <= 0 || d >= 1<<62 {
+		return d
+	}
+	simShortest = min(simShortest, d)
 	unit := int64(1e3)
 	if simLonger < 0 {
 		unit = 1e6
 	}
-	if simInWorld() && simExactFor == 0 && !simIsSimulator() && d%unit >= unit/10*9 && d < 1<<62 {
+	if d%unit >= unit/10*9 {
 		return d - d%unit + unit
 	}
 	return d
 }
 
+var simWork struct {
+	instant     int64 // of the last point
+	began, last int64 // the real times of the last point before that instant, and of the last one
+}
+
+// simOverdue is called at each point. If work takes real time, it returns that of the current instant, in whole
+// milliseconds, once a timer could have expired in it. Otherwise it returns 0, so that the schedule stays as it is.
+//
+//go:linkname simOverdue
+func simOverdue() int64 {
+	if simLonger >= 0 {
+		return 0
+	}
+	now := nanotime()
+	if simWork.last == 0 {
+		simWork.last = now
+	}
+	if simWork.instant != sim.world.now {
+		simWork.instant = sim.world.now
+		simWork.began = simWork.last
+	}
+	simWork.last = now
+	worked, next := (now-simWork.began)/1e6*1e6, sim.world.timers.wakeTime()
+	if worked >= simShortest || next != 0 && worked >= next-sim.world.now {
+		return worked
+	}
+	return 0
+}
+
 // simNanotime counts from the day before simDate, as if the machine had started then.
 //
-//go:linkname simNanotime
+//go:linkname simNanotime runtime.nanotime
 func simNanotime() int64 {
 	if sim.world == nil {
 		return nanotime()
