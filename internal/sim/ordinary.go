@@ -136,7 +136,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 				}
 			}
 			test.Note, err = p.afterwards(ctx, name, seed)
-			if r.Simulated >= 2*time.Millisecond && p.realClock() != "" && !test.failsLater() { // any run takes 1 ms
+			if r.Simulated >= time.Millisecond && p.realClock() != "" && !test.failsLater() {
 				test.Note = missesClock + p.realClock()
 			}
 			return test, err

@@ -258,7 +258,9 @@ func (r *Run) receive(encoded []byte) error {
 	if err := json.Unmarshal(encoded, &report); err != nil {
 		return fmt.Errorf("reading a report from the test process: %w", err)
 	}
-	r.Simulated = max(r.Simulated, report.At)
+	if report.Kind != simnet.ReportBeat || r.end.Kind == "" { // a beat announces a time that the run may not reach
+		r.Simulated = max(r.Simulated, report.At)
+	}
 	switch report.Kind {
 	case simnet.ReportBegin:
 		r.listed = append(r.listed, report.Text)
