@@ -260,6 +260,7 @@ func (s *stream) read(b []byte) (n int, err error) {
 // receive passes bytes that have arrived to use, which returns how many of them it consumes. If there are none and
 // block is false, it returns nil without calling use.
 func (s *stream) receive(block bool, use func([]byte) int) error {
+	var beaten time.Time // a deadline whose timer had not fired when the reader was woken
 	for {
 		s.mu.Lock()
 		again, cutAt := s.from.net.cutSince(s.from.id, s.to.id)
@@ -270,17 +271,18 @@ func (s *stream) receive(block bool, use func([]byte) int) error {
 		readable := func(p part) bool {
 			return p.taken || !p.arrives.After(now) && (again == nil || p.arrives.Before(cutAt))
 		}
+		deadline, ready := s.deadline, len(s.parts) > 0 && readable(s.parts[0])
 		switch {
 		case s.stopped:
 			s.mu.Unlock()
 			return net.ErrClosed
-		case !wake.IsZero() && !wake.After(now):
+		case !wake.IsZero() && !wake.After(now) && !(ready && deadline.Equal(beaten) && ordinaryProcess()):
 			s.mu.Unlock()
 			return os.ErrDeadlineExceeded
 		case s.shut:
 			s.mu.Unlock()
 			return io.EOF
-		case len(s.parts) > 0 && readable(s.parts[0]):
+		case ready:
 			defer s.mu.Unlock()
 			if s.gather(readable); s.parts[0].data == nil {
 				return io.EOF
@@ -306,6 +308,7 @@ func (s *stream) receive(block bool, use func([]byte) int) error {
 		timeout, stop := alarm(wake)
 		select {
 		case <-change:
+			beaten = deadline
 		case <-again:
 		case <-crashed:
 		case <-timeout:

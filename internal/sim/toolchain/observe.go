@@ -27,7 +27,6 @@ import (
 var (
 	simExactFor int // readings take no time while this is positive
 	simReadings int64 // the time that all readings have taken
-	simLonger int64 // is added to the time of each; if negative, each takes the real time since the last
 	simLastRead int64
 	simShortest int64 = maxWhen // the least delay of a timer of the test
 )
@@ -52,7 +51,12 @@ func simBeforeNow(pc uintptr) {
 //
 //go:linkname simDelay
 func simDelay(d int64) int64 {
-	if !simInWorld() || simExactFor != 0 || simIsSimulator() || d <= 0 || d >= 1<<62 {
+	if !simInWorld() || simExactFor != 0 || simIsSimulator() || d >= 1<<62 {
+		return d
+	}
+	if d <= 0 && simOldTimers { // which need not be ready at once
+		return int64(simChooseN(2))
+	} else if d <= 0 {
 		return d
 	}
 	simShortest = min(simShortest, d)
@@ -66,33 +70,23 @@ func simDelay(d int64) int64 {
 	return d
 }
 
-var simWork struct {
-	instant     int64 // of the last point
-	began, last int64 // the real times of the last point before that instant, and of the last one
-}
-
-// simOverdue is called at each point. If work takes real time, it returns that of the current instant, in whole
-// milliseconds, once a timer could have expired in it. Otherwise it returns 0, so that the schedule stays as it is.
+// simOverdue is called at each point. If work takes real time, it returns that of the caller, in whole milliseconds,
+// once a timer could have expired in it, or a goroutine that waits for its turn could have started one. Otherwise it
+// returns 0, so that the schedule stays as it is.
 //
 //go:linkname simOverdue
 func simOverdue() int64 {
 	if simLonger >= 0 {
 		return 0
 	}
-	now := nanotime()
-	if simWork.last == 0 {
-		simWork.last = now
+	gp := getg()
+	simCharge(gp)
+	worked, next := gp.sim.worked/1e6*1e6, sim.world.timers.wakeTime()
+	if worked < min(simShortest, 4e6) && (next == 0 || worked < next-sim.world.now) {
+		return 0
 	}
-	if simWork.instant != sim.world.now {
-		simWork.instant = sim.world.now
-		simWork.began = simWork.last
-	}
-	simWork.last = now
-	worked, next := (now-simWork.began)/1e6*1e6, sim.world.timers.wakeTime()
-	if worked >= simShortest || next != 0 && worked >= next-sim.world.now {
-		return worked
-	}
-	return 0
+	gp.sim.worked -= worked
+	return worked
 }
 
 // simNanotime counts from the day before simDate, as if the machine had started then.
