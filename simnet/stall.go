@@ -92,6 +92,15 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 // overdue returns the real time of work that the clock must catch up with; see Task.Longer.
 var overdue = func() time.Duration { return 0 }
 
+// catchUp sleeps for the overdue work of the caller. It does so in the standard library too, since a call such as the
+// Done of WaitGroup.Go tells others that the work is over.
+func (d *disturbance) catchUp() {
+	if worked := overdue(); worked > 0 && d != nil && d.net.mu.TryLock() {
+		d.net.mu.Unlock()
+		time.Sleep(worked)
+	}
+}
+
 // atPoint is the hook of the runtime.
 func atPoint(op uint8, pc uintptr) {
 	s := current.Load()
@@ -102,6 +111,7 @@ func atPoint(op uint8, pc uintptr) {
 	if op == atStarted {
 		s.started.Add(1)
 	}
+	d.catchUp()
 	at := siteAt(op, pc)
 	if at == nil {
 		return
@@ -111,9 +121,6 @@ func atPoint(op uint8, pc uintptr) {
 			return // this is a callback of the network, which must not influence the run
 		}
 		d.net.mu.Unlock()
-	}
-	if worked := overdue(); worked > 0 {
-		time.Sleep(worked)
 	}
 	v := s.sites[at]
 	if v == nil {
