@@ -17,6 +17,9 @@ var testingWrap func(func(*testing.T)) func(*testing.T)
 //go:linkname testingOrdinary testing.simOrdinary
 var testingOrdinary bool
 
+//go:linkname testingCompleted testing.simCompleted
+var testingCompleted bool
+
 //go:linkname testingDeadline testing.simDeadline
 var testingDeadline time.Time
 
@@ -46,6 +49,7 @@ var syncInOnce bool
 
 func init() {
 	overdue = runtimeOverdue
+	forbidLogs = setCompleted
 	setProcessors = func(n int) { runtimeProcs, runtimeCPUs = n, n }
 	switchInOnce = func(on bool) { syncInOnce = on }
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
@@ -58,6 +62,11 @@ func init() {
 		return func(t *testing.T) { process.serveOrdinary(t, f) }
 	}
 }
+
+// setCompleted needs no lock, since one goroutine runs at a time.
+//
+//go:norace
+func setCompleted(on bool) { testingCompleted = on }
 
 // serveOrdinary runs a test in the simulation that began with the process.
 func (r *simulation) serveOrdinary(t *testing.T, f func(*testing.T)) {

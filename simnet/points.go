@@ -72,6 +72,7 @@ var (
 	watchNodes = func(*simulation, bool) {} // the argument says whether nodes may crash
 
 	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation
+	forbidLogs    = func(bool) {} // whether t.Log panics, as it does after go test has completed the test
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
 
 	signalled     = func() bool { return false } // the process has got a signal that it asked for

@@ -96,6 +96,23 @@ func (p *Program) doubtClock(ctx context.Context, f *Failure) (err error) {
 	return err
 }
 
+// needsWork returns why a test is left out if it has the problem in every undisturbed run, and in none of them if work
+// takes time. Otherwise it returns "".
+func (p *Program) needsWork(ctx context.Context, name string, problem *Problem) (string, error) {
+	for seed := uint64(1); seed <= trials; seed++ {
+		task := simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Longer: -1}
+		if r, err := p.run(ctx, task); err != nil || r.Problem != nil {
+			return "", err
+		}
+		task.Longer = 0
+		if r, err := p.run(ctx, task); err != nil || !problem.same(r.Problem) {
+			return "", err
+		}
+	}
+	return notSimulated + "it passes if work takes time, which in a simulation it does not; that may explain: " +
+		problem.Summary(), nil
+}
+
 // recurs reports whether another seed has the same problem with a variation, which then is no explanation.
 func (p *Program) recurs(ctx context.Context, f *Failure, task simnet.Task) (bool, error) {
 	const seeds = 500

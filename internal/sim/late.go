@@ -31,12 +31,17 @@ func (r *Run) failsLate() bool {
 // afterwards repeats an undisturbed run that has passed, lets it linger, and returns a note on what the test leaves
 // behind. If that has a fault, all later runs of the test linger, so that the search reports it.
 func (p *Program) afterwards(ctx context.Context, name string, seed uint64) (string, error) {
-	r, err := p.run(ctx, simnet.Task{
-		Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Leaks: true, Linger: true,
-	})
+	task := simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Leaks: true, Linger: true}
+	r, err := p.run(ctx, task)
 	switch {
-	case err != nil || r.Problem == nil:
+	case err != nil:
 		return "", err
+	case r.Problem == nil: // a worker may still outlast the test if its work takes time, which no seed repeats
+		task.Longer = -1
+		if r, err = p.run(ctx, task); err != nil || !r.failsLate() {
+			return "", err
+		}
+		return failsLater + r.Problem.Summary(), nil
 	case r.Problem.Kind == Leak:
 		return r.Problem.Summary(), nil
 	case !r.failsLate():

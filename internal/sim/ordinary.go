@@ -140,8 +140,11 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 				test.Note = missesClock + p.realClock()
 			}
 			return test, err
-		case problem == nil || problem.Kind == Race:
+		case problem == nil:
 			return test, nil
+		case problem.Kind == Race:
+			test.Skipped, err = p.needsWork(ctx, name, problem)
+			return test, err
 		}
 	}
 	if problem.stuck() || problem.Kind == Unsupported {
@@ -171,8 +174,10 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 			return failsAnyway + plain.Summary(), nil
 		}
 	}
-	if problem.inBubble || problem.misusesSync() {
+	if problem.inBubble {
 		return "", nil
+	} else if problem.misusesSync() {
+		return p.needsWork(ctx, name, problem)
 	}
 	if problem.Kind == Deadlock {
 		if fault, err := p.deadlocks(ctx, name); fault || err != nil {

@@ -22,6 +22,7 @@ var ordinary = patch{
 			"t2.simNested = simNested(); t2.w = t.w; $0"}, // w is for the reports of subtests
 		// The T of a bubble has no log of its own.
 		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
+		{"testing/testing.go", "common.log", "if n == nil", "$0 || simCompleted"},
 		// The cleanup functions of the parents would end the run as a plain failure, before the panic is printed.
 		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
 		{"os/proc.go", "Exit", "runtime_beforeExit(code)", "if code == 0 && simExits != nil { simExits() }; $0"},
@@ -37,7 +38,7 @@ var ordinary = patch{
 	added: map[string]string{
 		"sync/atomic": atomicFunctions(),
 		"context":     linked("context", pointSignature),
-		"testing": linked("testing", simNested, pointSignature) + "\nvar simOrdinary bool\n\n" +
+		"testing": linked("testing", simNested, pointSignature) + "\nvar simOrdinary, simCompleted bool\n\n" +
 			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
 			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
 		"testing/synctest": linked("synctest", simID, simNested, simInWorld) +
