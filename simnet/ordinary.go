@@ -93,13 +93,6 @@ func (r *simulation) serveOrdinary(t *testing.T, f func(*testing.T)) {
 	})
 }
 
-// renew keeps the stalls so far from counting against maxStalls.
-func (d *disturbance) renew() {
-	d.net.mu.Lock()
-	defer d.net.mu.Unlock()
-	d.drawn = 0
-}
-
 // wakeStalled ends the stalls that are under way, and reports whether there were any. They must not count as blocked
 // for synctest.Wait.
 func (d *disturbance) wakeStalled() (woken bool) {

@@ -34,8 +34,11 @@ type Task struct {
 	MaxStall time.Duration `json:"maxStall,omitempty"`
 	Leaks    bool          `json:"leaks,omitempty"` // goroutines that outlive an ordinary test are reported
 
-	// Linger lets the goroutines and timers of an ordinary test go on for ten seconds after it has returned.
-	Linger bool `json:"linger,omitempty"`
+	// Linger lets the goroutines and timers of an ordinary test go on for ten seconds after it has returned, or until
+	// they have visited as many sites as the test did, and Passes more. With Completed, t.Log panics meanwhile.
+	Linger    bool `json:"linger,omitempty"`
+	Passes    int  `json:"passes,omitempty"`
+	Completed bool `json:"completed,omitempty"`
 
 	// Confirm, if set, is the date on which an ordinary test runs. After its timeout the run goes on until no timer is
 	// left, and then the runtime panics, unless the test may be waiting for something that is not simulated.

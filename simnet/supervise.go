@@ -28,6 +28,9 @@ func (r *simulation) supervise(done <-chan struct{}) {
 		}
 		r.checkBusyLoops()
 		step := min(max(100*time.Millisecond, now/50), 5*time.Second)
+		if r.ordinary() && r.ended.Load() {
+			step = max(step, min(now/2, 5*time.Second))
+		}
 		next := min(now+step, limit)
 		r.report(Report{Kind: ReportBeat, At: next})
 		select {

@@ -277,10 +277,7 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 			r.ended.Store(true)
 			end := r.now()
 			if r.stopIfFailed(); returned && r.ordinary() && r.task.Linger {
-				r.report(Report{Kind: ReportLinger})
-				forbidLogs(r.task.Longer < 0) // that run can only leave the test undecided
-				time.Sleep(10 * time.Second)
-				forbidLogs(false)
+				r.linger()
 			}
 			if r.stopIfFailed(); returned && !t.Failed() && !r.allowLeaks && !r.clustered {
 				r.checkLeaks()

@@ -1,8 +1,13 @@
 package sim
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"sync"
 	"time"
+
+	"github.com/mcheck/mcheck/simnet"
 )
 
 // maxExpected limits, in multiples of the patience, the time that slow tests get without the simulator.
@@ -35,8 +40,23 @@ func (f *forecast) total(tests ...string) (sum time.Duration) {
 // tooSlow reports whether a test would not finish without the simulator, so that it would only hold up the others.
 func (p *Program) tooSlow(test string) bool { return p.expected.total(test) > maxExpected*p.Patience }
 
-// longestRun limits the real time of a test's first simulations, which the time of the search does not cover.
-func (p *Program) longestRun() time.Duration { return (1 + maxExpected) * p.Patience }
+// An excess says which limit a run has exceeded.
+type excess string
+
+func (e excess) Error() string { return string(e) }
+
+// runLimited is run for a test's first simulations, which the time of the search does not cover. A test that takes too
+// long gives an excess, so that the others still get their verdicts.
+func (p *Program) runLimited(ctx context.Context, task simnet.Task) (*Run, error) {
+	longest := (1 + maxExpected) * p.Patience
+	limited, cancel := context.WithTimeout(ctx, longest)
+	defer cancel()
+	r, err := p.run(limited, task)
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		err = excess(fmt.Sprintf("one run takes more than %v; see --patience", longest))
+	}
+	return r, err
+}
 
 // plainLimit is for how long tests may run without the simulator.
 func (p *Program) plainLimit(tests []string) time.Duration {

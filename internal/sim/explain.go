@@ -31,7 +31,7 @@ const (
 func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
 	f := &Failure{Run: found, Found: found, ordinary: p.Ordinary(found.Test)}
 	for f.Times < repetitions && !found.Problem.stuck() {
-		r, err := p.run(ctx, simnet.Task{Test: found.Test, Seed: found.Seed, NoEvents: true})
+		r, err := p.runSeed(ctx, simnet.Task{Test: found.Test, Seed: found.Seed, NoEvents: true})
 		if err != nil {
 			return f, err
 		}
@@ -104,7 +104,7 @@ func (p *Program) retell(ctx context.Context, f *Failure) (err error) {
 	} else if !task.AllEvents && !task.Logs { // the run has reported its events
 		return nil
 	}
-	r, err := p.run(ctx, task)
+	r, err := p.runSeed(ctx, task)
 	if err == nil && found.Problem.same(r.Problem) {
 		f.Run, f.followed = r, task.Plan
 	}
@@ -122,7 +122,7 @@ func (p *Program) shrink(ctx context.Context, f *Failure) (best *simnet.Plan, er
 			return 0, false
 		}
 		var r *Run
-		r, err = p.run(ctx, simnet.Task{Test: found.Test, Seed: plan.Seed, Plan: &plan, NoEvents: true})
+		r, err = p.runSeed(ctx, simnet.Task{Test: found.Test, Seed: plan.Seed, Plan: &plan, NoEvents: true})
 		if err != nil || !found.Problem.same(r.Problem) {
 			return 0, false
 		}

@@ -27,7 +27,7 @@ func (p *Problem) doubtInexact(what string) {
 	if what == "" || !p.doubtable() {
 		return
 	}
-	p.Kind = Unsupported
+	p.Kind, p.doubted = Unsupported, true
 	p.Message = "the test " + notSimulated + what + "; that may explain: " + p.Message
 }
 
@@ -43,7 +43,7 @@ func (p *Program) doubt(ctx context.Context, f *Failure) error {
 // outside the process, and mcheck could not restore it.
 func (p *Program) doubtLeftovers(ctx context.Context, f *Failure) error {
 	passed, ok := p.passing.Load(f.Test)
-	if !ok || f.late || !f.Problem.doubtable() {
+	if !ok || !f.Problem.doubtable() {
 		return nil
 	}
 	seed := passed.(uint64)
@@ -80,7 +80,7 @@ func (p *Program) doubtClock(ctx context.Context, f *Failure) (err error) {
 	all := func(tasks []simnet.Task, pass bool) bool {
 		return !slices.ContainsFunc(tasks, func(task simnet.Task) bool {
 			task.Test, task.Seed, task.NoEvents = f.Test, f.Found.Seed, true
-			r, failed := p.run(ctx, task)
+			r, failed := p.runSeed(ctx, task)
 			err = cmp.Or(err, failed)
 			return err != nil || (r.Problem == nil) != pass
 		})
@@ -119,7 +119,7 @@ func (p *Program) recurs(ctx context.Context, f *Failure, task simnet.Task) (boo
 	task.Test, task.NoEvents = f.Test, true
 	for end := time.Now().Add(p.Patience); task.Seed < seeds && time.Now().Before(end); {
 		task.Seed++
-		if r, err := p.run(ctx, task); err != nil || f.Found.Problem.same(r.Problem) {
+		if r, err := p.runSeed(ctx, task); err != nil || f.Found.Problem.same(r.Problem) {
 			return err == nil, err
 		}
 	}

@@ -21,6 +21,9 @@ func (p *Program) Keep(f *Failure, dir string) (string, error) {
 		return "", err
 	}
 	task := p.complete(simnet.Task{Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true})
+	if f.late {
+		task = p.lingering(task)
+	}
 	encoded, err := json.Marshal(task)
 	if err != nil {
 		return "", err

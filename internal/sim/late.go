@@ -2,6 +2,9 @@ package sim
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"math/bits"
 	"regexp"
 	"strings"
 
@@ -17,38 +20,95 @@ const lateHint = "this happens after the test has returned, so go test shows it 
 // that nothing waits for, or only a watchdog, so it is neither an accusation nor a success.
 const failsLater = "what it leaves behind fails after it has returned: "
 
+// notWatched begins the Note of a test whose runs cannot linger.
+const notWatched = "what it leaves behind was not checked: "
+
 func (t Test) failsLater() bool { return strings.HasPrefix(t.Note, failsLater) }
 
 // runtimeFault matches the panics that no program raises on purpose.
 var runtimeFault = regexp.MustCompile(`^(?:panic: (?:runtime error|assignment to entry in nil map)|fatal error)`)
 
-// failsLate reports whether a run has failed while it lingered.
-func (r *Run) failsLate() bool {
-	return r.late && r.end.Kind != simnet.ReportDone && r.Problem != nil &&
-		r.Problem.Kind != Leak && r.Problem.Verdict() != "INCOMPLETE"
+// The range of Task.Passes.
+const (
+	fewestPasses = 1 << 11
+	mostPasses   = 1 << 20
+)
+
+// lingering sets how the run of a seed goes on after an ordinary test. With an even seed the process ends at once, as
+// it does after the last test. Of the other seeds, half as many get twice the passes, so a ticker costs little.
+func (p *Program) lingering(task simnet.Task) simnet.Task {
+	if always, decided := p.lingers.Load(task.Test); decided {
+		task.Linger, task.Passes = always.(bool), mostPasses
+	} else if p.Ordinary(task.Test) && task.Seed%2 == 1 {
+		task.Linger = true
+		task.Completed = task.Seed%3 == 0 // not always, since the panic of a t.Log hides what follows it
+		task.Passes = fewestPasses << bits.TrailingZeros64((task.Seed+1)/2|mostPasses/fewestPasses)
+	}
+	return task
 }
 
-// afterwards repeats an undisturbed run that has passed, lets it linger, and returns a note on what the test leaves
-// behind. If that has a fault, all later runs of the test linger, so that the search reports it.
-func (p *Program) afterwards(ctx context.Context, name string, seed uint64) (string, error) {
-	task := simnet.Task{Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Leaks: true, Linger: true}
-	r, err := p.run(ctx, task)
-	switch {
-	case err != nil:
-		return "", err
-	case r.Problem == nil: // a worker may still outlast the test if its work takes time, which no seed repeats
-		task.Longer = -1
-		if r, err = p.run(ctx, task); err != nil || !r.failsLate() {
-			return "", err
-		}
-		return failsLater + r.Problem.Summary(), nil
-	case r.Problem.Kind == Leak:
-		return r.Problem.Summary(), nil
-	case !r.failsLate():
-		return "", nil
-	case r.Problem.doubtable() && !runtimeFault.MatchString(r.Problem.Message):
-		return failsLater + r.Problem.Summary(), nil
+// runSeed is run for the search, and for repeating what that has found. A problem after the test that is no fault
+// becomes a note, and the seed runs again without lingering.
+func (p *Program) runSeed(ctx context.Context, task simnet.Task) (*Run, error) {
+	late, err := p.run(ctx, p.lingering(task))
+	if err != nil || !late.late || late.Problem == nil || late.lateFault() {
+		return late, err
 	}
-	p.lingering.Store(name, true)
-	return "", nil
+	r, err := p.run(ctx, task)
+	if note := p.lateNote(late); note != "" && err == nil {
+		r.note = fmt.Sprintf("%s (seed %d)", note, task.Seed)
+	}
+	return r, err
+}
+
+// lateFault reports whether a run has had a data race, a runtime error or a misused channel or lock while it lingered.
+func (r *Run) lateFault() bool {
+	p := r.Problem
+	return r.late && r.end.Kind == "" && p != nil &&
+		(p.Kind == Race || p.misusesSync() || p.Kind == Panic && runtimeFault.MatchString(p.Message))
+}
+
+// lateNote describes what has happened while a run lingered, or returns "". If that cannot be simulated, no further
+// run of the test lingers, since each would use up the patience.
+func (p *Program) lateNote(r *Run) string {
+	switch {
+	case !r.late || r.Problem == nil || r.end.Kind == simnet.ReportDone: // TestMain may not expect the delay
+		return ""
+	case r.Problem.Kind == Leak:
+		return r.Problem.Summary()
+	case r.Problem.Verdict() == "INCOMPLETE" && !r.Problem.doubted:
+		p.lingers.Store(r.Test, false)
+		return notWatched + r.Problem.Summary()
+	}
+	return failsLater + r.Problem.Summary()
+}
+
+// afterwards repeats an undisturbed run that has passed, lets it linger, and notes what the test leaves behind. It
+// does so again with work that takes time, since a worker may then outlast the test. No seed repeats that run.
+func (p *Program) afterwards(ctx context.Context, test *Test, seed uint64) error {
+	for _, task := range []simnet.Task{
+		{Leaks: true, Passes: mostPasses},
+		{Longer: -1, Completed: true, Passes: fewestPasses},
+	} {
+		task.Test, task.Seed, task.Plan = test.Name, seed, &simnet.Plan{Seed: seed}
+		task.NoEvents, task.Linger = true, true
+		r, err := p.runLimited(ctx, task)
+		if errors.As(err, new(excess)) && task.Leaks {
+			p.lingers.Store(test.Name, false)
+			test.AddNote(notWatched + err.Error())
+		}
+		if errors.As(err, new(excess)) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		if r.lateFault() && task.Leaks { // so that the search reports it, whatever its seeds
+			p.lingers.Store(test.Name, true)
+		}
+		test.AddNote(p.lateNote(r))
+		if _, decided := p.lingers.Load(test.Name); decided || test.failsLater() {
+			break
+		}
+	}
+	return nil
 }

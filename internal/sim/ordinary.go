@@ -111,13 +111,11 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 	var problem *Problem
 	for seed := uint64(1); seed <= trials && (problem == nil || !problem.stuck()); seed++ {
 		begin := time.Now()
-		limited, cancel := context.WithTimeout(ctx, p.longestRun())
-		r, err := p.run(limited, simnet.Task{
+		r, err := p.runLimited(ctx, simnet.Task{
 			Test: name, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true, Count: true,
 		})
-		cancel()
-		if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-			test.Skipped = fmt.Sprintf("%sone run takes more than %v; see --patience", notSimulated, p.longestRun())
+		if errors.As(err, new(excess)) {
+			test.Skipped = notSimulated + err.Error()
 			return test, nil
 		} else if err != nil {
 			return test, err
@@ -135,9 +133,9 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 					return test, err
 				}
 			}
-			test.Note, err = p.afterwards(ctx, name, seed)
-			if r.Simulated >= time.Millisecond && p.realClock() != "" && !test.failsLater() {
-				test.Note = missesClock + p.realClock()
+			err = p.afterwards(ctx, &test, seed)
+			if r.Simulated >= time.Millisecond && p.realClock() != "" {
+				test.AddNote(missesClock + p.realClock())
 			}
 			return test, err
 		case problem == nil:
@@ -184,7 +182,7 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 			return "", err
 		}
 	}
-	return notSimulated + "it fails in every undisturbed simulation: " + problem.Summary(), nil
+	return notSimulated + "it fails in every undisturbed simulation, where work takes no time: " + problem.Summary(), nil
 }
 
 // inRealBubble returns why a test that calls synctest.Test is left out, or "" if it passes without the simulator too.

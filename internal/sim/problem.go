@@ -46,6 +46,7 @@ type Problem struct {
 	Goroutines []Goroutine
 
 	hint     string
+	doubted  bool // it was a charge, but the simulator may have caused it
 	inBubble bool // Go has found it, by the rules of the test's own call of synctest.Test
 }
 

@@ -19,6 +19,7 @@ import (
 type Record struct {
 	Simulated []time.Duration `json:"simulated_ns"`      // of each run
 	Skipped   map[int]string  `json:"skipped,omitempty"` // the reasons, by index in Simulated
+	Notes     map[int]string  `json:"notes,omitempty"`   // likewise
 	Failure   *Run            `json:"failure,omitempty"` // the last run, if it failed
 	End       simnet.Report   `json:"end,omitzero"`      // of Failure
 }
@@ -29,6 +30,12 @@ func (rec *Record) add(r *Run) {
 			rec.Skipped = map[int]string{}
 		}
 		rec.Skipped[len(rec.Simulated)] = r.skipReason()
+	}
+	if r.note != "" {
+		if rec.Notes == nil {
+			rec.Notes = map[int]string{}
+		}
+		rec.Notes[len(rec.Simulated)] = r.note
 	}
 	if rec.Simulated = append(rec.Simulated, r.Simulated); r.Problem != nil {
 		rec.Failure, rec.End = r, simnet.Report{Kind: r.end.Kind}
@@ -57,7 +64,7 @@ func Merge(tests []Test, seeds int, records []Record) *Result {
 		rec := &records[part]
 		for i, test := range tested {
 			k := position*len(tested) + i
-			run := &Run{Simulated: rec.Simulated[k]}
+			run := &Run{Simulated: rec.Simulated[k], note: rec.Notes[k]}
 			run.skipped, run.Skipped = rec.Skipped[k]
 			if rec.Failure != nil && k == len(rec.Simulated)-1 {
 				run, rec.Failure.end = rec.Failure, rec.End

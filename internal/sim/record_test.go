@@ -19,6 +19,9 @@ func TestMergeEqualsOneSearch(t *testing.T) {
 			if test == "A" && seed >= firstFailing {
 				r.Problem = &Problem{Kind: Assertion}
 			}
+			if test == "B" && seed == 4 {
+				r.note = failsLater + "too slow"
+			}
 			return r, nil
 		}
 		searchPart := func(p shard.Part) (*Result, Record) {

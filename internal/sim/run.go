@@ -44,7 +44,7 @@ type Program struct {
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     fileUse
-	lingering sync.Map // the tests whose runs get Task.Linger
+	lingers   sync.Map // whether all runs of a test linger or none, unless the seed decides
 	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
 	loops     sync.Map // Task.Visits of each test
 	expected  forecast
@@ -105,9 +105,6 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
 		task.Journal = cmp.Or(task.Journal, os.DevNull)
-		if _, ok := p.lingering.Load(task.Test); ok {
-			task.Linger = true
-		}
 		if visits, ok := p.loops.Load(task.Test); ok {
 			task.Visits = visits.(*simnet.VisitCounts)
 		}
@@ -216,7 +213,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.Problem = p.diagnose(r, exit, task.List)
 	if task.Ordinary && r.Problem != nil {
 		r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
-		if r.failsLate() {
+		if r.lateFault() {
 			r.Problem.hint = lateHint
 		}
 	}
@@ -302,6 +299,13 @@ type Test struct {
 	Runs    int    // that passed or failed
 	Skipped string // why it skipped, if it ever has
 	Note    string // a warning that does not make it fail
+}
+
+// AddNote keeps the first note, or the first that rules out a success.
+func (t *Test) AddNote(note string) {
+	if t.Note == "" || !t.undecided() && (Test{Note: note}).undecided() {
+		t.Note = note
+	}
 }
 
 // Label names the test among all those of a search.

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"iter"
@@ -137,7 +136,7 @@ func (r *Result) add(j *job, o Options) {
 	} else if j.last {
 		r.Seeds++
 	}
-	j.test.Note = cmp.Or(j.test.Note, j.run.note)
+	j.test.AddNote(j.run.note)
 	if j.run.Skipped {
 		j.test.Skipped = j.run.skipReason()
 		return

@@ -75,6 +75,6 @@ func (s Suite) Search(ctx context.Context, tests []Test, o Options) (*Result, er
 	}
 	return search(ctx, tests, o, func(ctx context.Context, label string, seed uint64) (*Run, error) {
 		t := labelled[label]
-		return s.Program(t.Package).run(ctx, simnet.Task{Test: t.Name, Seed: seed})
+		return s.Program(t.Package).runSeed(ctx, simnet.Task{Test: t.Name, Seed: seed})
 	})
 }

@@ -89,10 +89,13 @@ func (s Summary) Broken() string {
 // AddPlain records the result of [Suite.CheckPlainly], except for tests that the search has found to fail. It marks
 // the summary as stopped if a note rules out a success.
 func (s *Summary) AddPlain(plain []Test) {
-	for _, t := range s.Result.Tests {
-		if t.failsLater() && !s.found(t) {
+	for i, t := range s.Result.Tests {
+		switch {
+		case t.failsLater() && s.found(t):
+			s.Result.Tests[i].Note = ""
+		case t.failsLater():
 			s.Stopped = "the runs of " + t.Label() + " end before its goroutines do"
-		} else if t.missesClock() && !s.found(t) {
+		case t.missesClock() && !s.found(t):
 			s.Stopped = "the runs of " + t.Label() + " may miss code that waits for the real clock"
 		}
 	}
@@ -101,10 +104,11 @@ func (s *Summary) AddPlain(plain []Test) {
 		if i >= 0 && !s.found(t) {
 			own := &s.Result.Tests[i]
 			own.Skipped = cmp.Or(t.Skipped, own.Skipped)
-			own.Note = cmp.Or(t.Note, own.Note)
 			if t.stoppedPlainly() {
 				s.Stopped = "the run of " + t.Label() + " without the simulator"
 			}
+			t.AddNote(own.Note)
+			own.Note = t.Note
 		}
 	}
 }

@@ -185,7 +185,7 @@ func (s Sim) searchOthers(
 			total.Tests[k].Runs += runs
 			total.Runs += runs
 			total.Tests[k].Skipped = cmp.Or(total.Tests[k].Skipped, t.Skipped)
-			total.Tests[k].Note = cmp.Or(total.Tests[k].Note, t.Note)
+			total.Tests[k].AddNote(t.Note)
 		}
 		if err != nil {
 			return err

@@ -1,0 +1,40 @@
+package simnet
+
+import "time"
+
+// lingerTime is for how long the goroutines and timers of an ordinary test go on after it; see Task.Linger.
+const lingerTime = 10 * time.Second
+
+// linger lets what a test has left behind go on, as it does under go test while further tests run.
+func (r *simulation) linger() {
+	r.report(Report{Kind: ReportLinger})
+	s := current.Load()
+	s.planned.Load().renew()
+	quiet(1)
+	defer quiet(-1)
+	forbidLogs(r.task.Completed)
+	defer forbidLogs(false)
+	last := 2*s.passed() + r.task.Passes
+	for slept := time.Duration(0); slept < lingerTime && s.passed() <= last; {
+		step := min(max(slept/2, time.Millisecond), lingerTime-slept)
+		time.Sleep(step)
+		slept += step
+	}
+}
+
+// passed counts the visits of all sites. It needs no lock, since one goroutine runs at a time.
+//
+//go:norace
+func (s *scheduler) passed() (total int) {
+	for v := s.latest; v != nil; v = v.earlier {
+		total += v.total
+	}
+	return total
+}
+
+// renew keeps the stalls so far from counting against maxStalls.
+func (d *disturbance) renew() {
+	d.net.mu.Lock()
+	defer d.net.mu.Unlock()
+	d.drawn = 0
+}
