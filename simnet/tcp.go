@@ -347,9 +347,7 @@ func (c *tcpConn) Write(b []byte) (int, error) {
 	}
 	if c.uncounted += n; c.uncounted > socketBuffer && ordinaryProcess() {
 		c.uncounted = 0
-		if c.out.unread(flood) > flood {
-			reportInexact("it writes so much unread data that a real connection might block")
-		}
+		c.out.checkUnread()
 	}
 	if err == nil {
 		return n, nil

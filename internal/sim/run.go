@@ -330,7 +330,8 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	for _, name := range selected {
 		test, err := p.try(ctx, name, others)
 		if err != nil {
-			return tests, err
+			test.Skipped = "the work was stopped during its first runs"
+			return append(tests, test), err
 		}
 		tests = append(tests, test)
 	}

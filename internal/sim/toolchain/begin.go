@@ -9,13 +9,17 @@ var begin = patch{
 			"gostartcallfn(&newg.sched, simFirst(newg, callergp, fn, parked))"},
 		{"runtime/traceback.go", "tracebackPCs", "if sf.funcID == abi.FuncIDWrapper",
 			"if f.entry() == abi.FuncPCABIInternal(simBegin) || sf.funcID == abi.FuncIDWrapper"},
+		{"runtime/traceback.go", "traceback1", "", "if simPrintUnstarted(gp) { return }"},
 		{"sync/waitgroup.go", "WaitGroup.Go", "go func() {",
 			"simPC := sys.GetCallerPC(); $0 simPoint(" + atBegin + ", simPC);"},
 	},
 	files: map[string]string{
 		"runtime/mcheck_begin.go": `package runtime
 
-import "unsafe"
+import (
+	"internal/abi"
+	"unsafe"
+)
 
 // simFirst returns the function that a new goroutine runs in the place of body.
 func simFirst(child, parent *g, body *funcval, coroutine bool) *funcval {
@@ -31,9 +35,28 @@ func simFirst(child, parent *g, body *funcval, coroutine bool) *funcval {
 func simBegin() {
 	gp := getg()
 	body := *(*func())(unsafe.Pointer(&gp.simBody))
-	gp.simBody = nil
 	simPoint(` + atBegin + `, gp.gopc)
+	gp.simBody = nil
 	body()
+}
+
+// simPrintUnstarted prints the traceback that Go has for a goroutine which has not reached its function. Leak checkers
+// tell goroutines apart by that.
+func simPrintUnstarted(gp *g) bool {
+	if gp.simBody == nil || gp == getg().m.curg {
+		return false
+	}
+	frame := func(pc uintptr) {
+		f := findfunc(pc)
+		file, line := funcline(f, pc)
+		printFuncName(funcname(f))
+		print("()\n\t", file, ":", line, "\n")
+	}
+	if frame(gp.simBody.fn); findfunc(gp.simBody.fn).funcID == abi.FuncIDWrapper {
+		frame(abi.FuncPCABI0(goexit))
+	}
+	printcreatedby(gp)
+	return true
 }
 `,
 	},
