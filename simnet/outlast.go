@@ -15,7 +15,7 @@ type dials struct {
 	latest chan struct{} // closed when the dial that began last has ended
 }
 
-// begin notes a dial, which ends when the caller calls end.
+// begin notes a dial, which ends when the caller calls end. Until then its timers are the simulator's.
 func (d *dials) begin() (end func()) {
 	if !ordinaryProcess() {
 		return func() {}
@@ -24,7 +24,11 @@ func (d *dials) begin() (end func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.latest = ended
-	return func() { close(ended) }
+	quiet(1)
+	return func() {
+		close(ended)
+		quiet(-1)
+	}
 }
 
 // outlast waits until the dials have ended, and reports whether there were any.

@@ -80,7 +80,6 @@ func simOverdue() int64 {
 		return 0
 	}
 	gp := getg()
-	simCharge(gp)
 	worked, next := gp.sim.worked/1e6*1e6, sim.world.timers.wakeTime()
 	if worked < min(simShortest, 4e6) && (next == 0 || worked < next-sim.world.now) {
 		return 0
@@ -109,10 +108,10 @@ func simReading() int64 {
 		}
 		if simReadings++; simLonger >= 0 {
 			simReadings += simLonger
-		} else if now := nanotime(); simLastRead == 0 {
+		} else if now := nanotime() - simHooked; simLastRead == 0 {
 			simLastRead = now
 		} else {
-			simReadings += now - simLastRead
+			simReadings += max(0, now-simLastRead)
 			simLastRead = now
 		}
 		return gp.bubble.now + simReadings
