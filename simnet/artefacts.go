@@ -97,6 +97,8 @@ func watchChild(p *os.Process, running bool) {
 	reportWrites()
 	reportInexact("it starts a child process, which sees the real machine")
 	defer returnTo(leaveNested())
+	quiet(1) // the timer is not the test's
+	defer quiet(-1)
 	time.AfterFunc(time.Nanosecond, func() {
 		if _, running := children.Load(p); !running {
 			return
@@ -118,19 +120,5 @@ func refuseMeasuring(pc uintptr) {
 	reportInexact("it reads statistics of the runtime, which describe the simulator")
 }
 
-// hideSimulator removes the simulator's goroutines from a dump, where a test's own check would take them for leaks. It
-// returns the new length.
-func hideSimulator(dump []byte) int {
-	all := strings.Split(strings.TrimSpace(string(dump)), "\n\n")
-	others := slices.DeleteFunc(all[1:], isSimulator)
-	return copy(dump, strings.Join(all[:1+len(others)], "\n\n")+"\n")
-}
-
 // countGoroutines is runtime.NumGoroutine without the simulator's goroutines.
 func countGoroutines() int { return 1 + len(slices.DeleteFunc(allGoroutines()[1:], isSimulator)) }
-
-func isSimulator(traceback string) bool {
-	_, creator, _ := strings.Cut(traceback, "\ncreated by ")
-	supervisor := strings.Contains(creator, "simnet.") && strings.Contains(creator, ".(*simulation).run.")
-	return supervisor || strings.Contains(traceback, "simnet.Seeded(")
-}

@@ -38,6 +38,9 @@ var runtimeLonger int64
 //go:linkname runtimeOverdue runtime.simOverdue
 func runtimeOverdue() time.Duration
 
+//go:linkname runtimeShortest runtime.simShortestTimer
+func runtimeShortest() time.Duration
+
 //go:linkname runtimeProcs runtime.simProcs
 var runtimeProcs int
 
@@ -49,6 +52,7 @@ var syncInOnce bool
 
 func init() {
 	overdue = runtimeOverdue
+	shortestTimer = runtimeShortest
 	forbidLogs = setCompleted
 	setProcessors = func(n int) { runtimeProcs, runtimeCPUs = n, n }
 	switchInOnce = func(on bool) { syncInOnce = on }

@@ -1,10 +1,13 @@
 package simnet
 
-import "sync"
+import (
+	"sync"
+	"time"
+)
 
 // In an ordinary test, a dial or a failed lookup takes a little simulated time, and the clock advances only when every
 // goroutine is blocked. This file lets a goroutine that has been switched out wait too. Otherwise it would always
-// finish before a dial that it races with.
+// finish before a dial that it races with, or a timer that is shorter than any real switch.
 
 // maxOutlasted is how many dials one switch can outlast. Together they take less than a millisecond.
 const maxOutlasted = 8
@@ -13,6 +16,7 @@ const maxOutlasted = 8
 type dials struct {
 	mu     sync.Mutex
 	latest chan struct{} // closed when the dial that began last has ended
+	waited time.Duration // for brief timers; only the hook uses it
 }
 
 // begin notes a dial, which ends when the caller calls end. Until then its timers are the simulator's.
@@ -48,13 +52,28 @@ func (d *dials) outlast() bool {
 	}
 }
 
+// shortestTimer returns the least delay that an ordinary test has given to a timer.
+var shortestTimer = func() time.Duration { return time.Hour }
+
+// outlastTimer waits for timers of up to a microsecond, and reports whether it did. All such waits together are too
+// short to use up a timeout.
+func (d *dials) outlastTimer() bool {
+	brief := shortestTimer()
+	if brief > time.Microsecond || d.waited >= 100*brief {
+		return false
+	}
+	d.waited += brief
+	time.Sleep(brief)
+	return true
+}
+
 // giveAway lets other goroutines have a number of turns. If none can run, those that dial get their turn afterwards.
 func (d *dials) giveAway(turns int) {
 	outlasted := 0
 	for range turns {
 		before, _ := progress()
 		yield()
-		if after, _ := progress(); after == before && outlasted < maxOutlasted && d.outlast() {
+		if after, _ := progress(); after == before && outlasted < maxOutlasted && (d.outlast() || d.outlastTimer()) {
 			outlasted++
 		}
 	}

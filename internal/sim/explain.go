@@ -19,7 +19,11 @@ type Failure struct {
 
 	followed *simnet.Plan // by Run, or nil if it has drawn its own
 	ordinary bool         // the test does not call simnet.Test, so its options are no remedy
+	selector string
 }
+
+// Selector returns the pattern that selects what has run, and no other test.
+func (f *Failure) Selector() string { return f.selector }
 
 const (
 	repetitions = 3
@@ -29,7 +33,7 @@ const (
 
 // repeat runs the seed of a failure again, unless the run was stuck. The result is valid even if there is an error.
 func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
-	f := &Failure{Run: found, Found: found, ordinary: p.Ordinary(found.Test)}
+	f := &Failure{Run: found, Found: found, ordinary: p.Ordinary(found.Test), selector: p.selector(found.Test)}
 	for f.Times < repetitions && !found.Problem.stuck() {
 		r, err := p.runSeed(ctx, simnet.Task{Test: found.Test, Seed: found.Seed, NoEvents: true})
 		if err != nil {

@@ -116,4 +116,4 @@ func LoadGoFlags(ctx context.Context, args []string) (GoFlags, error) {
 }
 
 // skips reports whether -skip leaves out a whole test function.
-func (f GoFlags) skips(test string) bool { return len(f.Skip) == 1 && f.Skip.admits(test) }
+func (f GoFlags) skips(test string) bool { return f.Skip != nil && f.Skip.selects(test) }

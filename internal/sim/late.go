@@ -18,10 +18,10 @@ const lateHint = "this happens after the test has returned, so go test shows it 
 
 // failsLater begins the Note of a test that leaves behind something that fails on purpose. That may be an assertion
 // that nothing waits for, or only a watchdog, so it is neither an accusation nor a success.
-const failsLater = "what it leaves behind fails after it has returned: "
+const failsLater = "a goroutine or timer fails if the process goes on after it: "
 
 // notWatched begins the Note of a test whose runs cannot linger.
-const notWatched = "what it leaves behind was not checked: "
+const notWatched = "the time after it was not checked: "
 
 func (t Test) failsLater() bool { return strings.HasPrefix(t.Note, failsLater) }
 

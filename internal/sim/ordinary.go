@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -182,7 +183,8 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 			return "", err
 		}
 	}
-	return notSimulated + "it fails in every undisturbed simulation, where work takes no time: " + problem.Summary(), nil
+	reason, err := p.needsWork(ctx, name, problem)
+	return cmp.Or(reason, notSimulated+"it fails in every undisturbed simulation: "+problem.Summary()), err
 }
 
 // inRealBubble returns why a test that calls synctest.Test is left out, or "" if it passes without the simulator too.

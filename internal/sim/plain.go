@@ -87,7 +87,7 @@ func (p *Program) runPlainly(
 	process := testproc.Process{
 		Path: path, Dir: p.Dir, Env: p.env, Patience: patience, Memory: p.Memory, Heartbeat: []byte("=== RUN"),
 		Args: slices.Concat([]string{
-			"-test.run=^(" + strings.Join(tests, "|") + ")$", "-test.v", "-test.fullpath", "-test.timeout=10m", panicOnExit,
+			"-test.run=" + p.pattern.within(tests...), "-test.v", "-test.fullpath", "-test.timeout=10m", panicOnExit,
 		}, flags, p.flags.Args),
 	}
 	process.OneStream = slices.Contains(flags, notVerbose) // nothing is read from such a run

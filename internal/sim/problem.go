@@ -148,17 +148,32 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return &Problem{Kind: Exit, Message: "the test did not call simnet.Test in this run"}
 	}
 	when := "in the middle of"
-	if r.end.Kind == simnet.ReportDone {
+	if r.end.Kind == simnet.ReportDone || r.late {
 		when = "after"
 	} else if len(r.listed) == 0 && !listing {
 		when = "before"
 	}
 	message := fmt.Sprintf("the process ended %s the test (%v)", when, cmp.Or[any](exit.Err, "exit status 0"))
 	if last := cmp.Or(strings.TrimSpace(exit.Stderr), strings.TrimSpace(string(r.stdout))); last != "" {
-		message += fmt.Sprintf(" after printing %.200q", testproc.LastLine(last))
+		message += " after printing " + lastWords(last)
 	}
 	return &Problem{Kind: Exit, Message: message}
 }
+
+// lastWords quotes the last line of an output. If that ends with tracebacks, as a leak checker's does, it quotes the
+// line before them, and the first traceback follows.
+func lastWords(output string) string {
+	m := beforeTraceback.FindStringSubmatch(output)
+	if m == nil || !endsInTraceback.MatchString(output) {
+		return fmt.Sprintf("%.200q", testproc.LastLine(output))
+	}
+	return fmt.Sprintf("%.200q\n%s", m[1], m[2])
+}
+
+var (
+	beforeTraceback = regexp.MustCompile(`(.+)\n+(\W*[Gg]oroutine \d+ .*:(?:\n.*\n\t.*){1,16})`)
+	endsInTraceback = regexp.MustCompile(`\n\t.*\.go:\d+.*\W*$`)
+)
 
 // bubbleRule matches what the runtime and packages testing and sync say about code that breaks a rule of synctest.
 var bubbleRule = regexp.MustCompile(`synctest.* bubble`)

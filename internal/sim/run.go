@@ -40,7 +40,8 @@ type Program struct {
 
 	path, dir string
 	env       []string
-	debug     string // GODEBUG for wrapped tests
+	pattern   Pattern // of the last call of Tests
+	debug     string  // GODEBUG for wrapped tests
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     fileUse
@@ -66,6 +67,7 @@ type Run struct {
 
 	note       string        // a warning of the process
 	listed     []string      // the tests that have called simnet.Test
+	begun      []string      // the tests and subtests that package testing has started
 	skips      []string      // the subtests that have skipped
 	end        simnet.Report // the last one, if the process got that far
 	property   string        // the attribute by which package checktest names what is violated
@@ -75,7 +77,7 @@ type Run struct {
 	writes     bool          // an ordinary test may have changed files outside its temporary directory
 	late       bool          // an ordinary test has returned, and the run lingers
 	bubbled    bool          // an ordinary test has called synctest.Test
-	skipped    string        // the reason, if the run comes from a Record
+	skipped    string        // the reason, unless the test has printed it
 	stdout     tail
 }
 
@@ -88,15 +90,6 @@ func (t *tail) add(text []byte) {
 	if *t = append(*t, text...); len(*t) > 2*maxTail {
 		*t = append((*t)[:0], (*t)[len(*t)-maxTail:]...)
 	}
-}
-
-// exactly returns the value of -test.run that selects one test or subtest.
-func exactly(test string) string {
-	parts := strings.Split(test, "/")
-	for i, part := range parts {
-		parts[i] = "^" + regexp.QuoteMeta(part) + "$"
-	}
-	return strings.Join(parts, "/")
 }
 
 // complete adds to a task what is the same for all runs of its test.
@@ -119,7 +112,7 @@ const (
 
 // invocation returns the arguments and the additional environment of the process for a task that is stored in a file.
 func (p *Program) invocation(task simnet.Task, file string) (args, env []string) {
-	args = []string{"-test.run=" + exactly(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"}
+	args = []string{"-test.run=" + p.selector(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"}
 	if !task.List { // a subtest that waits for its turn to run in parallel would stop the clock
 		args = append(args, unlimitedParallel)
 	}
@@ -217,6 +210,9 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 			r.Problem.hint = lateHint
 		}
 	}
+	if task.Ordinary && !r.Skipped && !slices.ContainsFunc(append(r.begun, r.Test), p.pattern.selects) {
+		r.Skipped, r.skipped = true, "no subtest matches --run"
+	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
 }
@@ -240,6 +236,9 @@ func (r *Run) read(line []byte) {
 		r.Skipped = true
 	} else if string(m[2]) == "SKIP" {
 		r.skips = append(r.skips, name)
+	}
+	if string(m[1]) == "RUN" {
+		r.begun = append(r.begun, string(m[3]))
 	}
 	r.failed = r.failed || string(m[2]) == "FAIL"
 	if name, ok := bytes.CutPrefix(m[4], []byte(propertyAttribute+" ")); ok && string(m[1]) == "ATTR" {
@@ -323,6 +322,7 @@ func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Lab
 // before it calls simnet.Test is listed as skipped. After an error, the result has the ordinary tests that were tried.
 func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	var tests []Test
+	p.pattern = pattern
 	selected := slices.DeleteFunc(slices.Clone(p.ordinary), func(name string) bool {
 		return !pattern.admits(name) || p.flags.skips(name)
 	})
@@ -379,31 +379,3 @@ func (r *Run) skipReason() string {
 	}
 	return calledSkip
 }
-
-// A Pattern selects tests. It has an expression for each level of subtests; an empty one selects all tests.
-type Pattern []*regexp.Regexp
-
-// ParsePattern parses regular expressions that are separated by slashes.
-func ParsePattern(text string) (Pattern, error) {
-	var pattern Pattern
-	for part := range strings.SplitSeq(text, "/") {
-		expression, err := regexp.Compile(part)
-		if err != nil {
-			return nil, err
-		}
-		pattern = append(pattern, expression)
-	}
-	return pattern, nil
-}
-
-func (p Pattern) admits(test string) bool {
-	for i, part := range strings.Split(test, "/") {
-		if i < len(p) && !p[i].MatchString(part) {
-			return false
-		}
-	}
-	return true
-}
-
-// Selector returns the pattern that selects the test of the run, and no other.
-func (r *Run) Selector() string { return exactly(r.Test) }

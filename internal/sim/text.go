@@ -94,7 +94,7 @@ func (s *Summary) AddPlain(plain []Test) {
 		case t.failsLater() && s.found(t):
 			s.Result.Tests[i].Note = ""
 		case t.failsLater():
-			s.Stopped = "the runs of " + t.Label() + " end before its goroutines do"
+			s.Stopped = "goroutines or timers outlast the runs of " + t.Label()
 		case t.missesClock() && !s.found(t):
 			s.Stopped = "the runs of " + t.Label() + " may miss code that waits for the real clock"
 		}

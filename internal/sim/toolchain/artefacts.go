@@ -67,7 +67,7 @@ var artefacts = patch{
 		{"runtime/mgc.go", "GC", "", "if simWhole && simulated(getg()) { defer simFinalize() }"},
 		{"runtime/debug.go", "NumGoroutine", "", "if simCounts != nil { return simCounts() }"},
 		{"runtime/mprof.go", "Stack", "return n",
-			"if all && n < len(buf) && simDumps != nil && !simCandid { n = simDumps(buf[:n]) }; $0"},
+			"if n < len(buf) && simDumps != nil && !simCandid { n = simDumps(buf[:n:len(buf)]) }; $0"},
 		{"runtime/traceback.go", "goroutineheader", "bubble := gp.bubble; bubble != nil", "$0 && !simHides(gp)"},
 		{"runtime/traceback.go", "goroutineheader", `print(" [", status)`, "status = simStatus(gp, status); $0"},
 	}...),
@@ -128,7 +128,9 @@ func simHides(gp *g) bool {
 }
 
 func simStatus(gp *g, status string) string {
-	if simHides(gp) {
+	if simHides(gp) && gp.simBody != nil {
+		return "runnable"
+	} else if simHides(gp) {
 		return stringslite.TrimSuffix(status, " (durable)")
 	}
 	return status

@@ -1,10 +1,10 @@
 package toolchain
 
-// begin adds a point at the start of a goroutine, so that one which only calls the standard library can be late too.
-// Its site is the go statement, or the call of WaitGroup.Go.
+// begin adds points at the start and the end of a goroutine, so that one which only calls the standard library can be
+// late too. Their site is the go statement, the call of WaitGroup.Go, or the function of a timer.
 var begin = patch{
 	edits: []edit{
-		{"runtime/runtime2.go", "g", "", "simBody *funcval;"},
+		{"runtime/runtime2.go", "g", "", "simBody *funcval; simTimed bool;"},
 		{proc, "newproc1", "gostartcallfn(&newg.sched, fn)",
 			"gostartcallfn(&newg.sched, simFirst(newg, callergp, fn, parked))"},
 		{"runtime/traceback.go", "tracebackPCs", "if sf.funcID == abi.FuncIDWrapper",
@@ -23,7 +23,8 @@ import (
 
 // simFirst returns the function that a new goroutine runs in the place of body.
 func simFirst(child, parent *g, body *funcval, coroutine bool) *funcval {
-	if sim.hook == nil || coroutine || !simulated(parent) || parent != parent.m.curg {
+	child.simTimed = parent.sim.timer != nil && sim.world != nil
+	if sim.hook == nil || coroutine || !simulated(parent) || parent != parent.m.curg && !child.simTimed {
 		return body
 	}
 	child.simBody = body
@@ -34,13 +35,19 @@ func simFirst(child, parent *g, body *funcval, coroutine bool) *funcval {
 // simBegin is hidden from runtime.Callers.
 func simBegin() {
 	gp := getg()
-	body := *(*func())(unsafe.Pointer(&gp.simBody))
-	simPoint(` + atBegin + `, gp.gopc)
+	body, pc := gp.simBody, gp.gopc
+	if gp.simTimed {
+		pc = body.fn + 1
+	}
+	simPoint(` + atBegin + `, pc)
 	gp.simBody = nil
-	body()
+	(*(*func())(unsafe.Pointer(&body)))()
+	gp.simBody = body
+	simPoint(` + atEnd + `, pc)
+	gp.simBody = nil
 }
 
-// simPrintUnstarted prints the traceback that Go has for a goroutine which has not reached its function. Leak checkers
+// simPrintUnstarted prints the traceback that Go has for a goroutine before or after its function. Leak checkers
 // tell goroutines apart by that.
 func simPrintUnstarted(gp *g) bool {
 	if gp.simBody == nil || gp == getg().m.curg {

@@ -70,6 +70,9 @@ func simDelay(d int64) int64 {
 	return d
 }
 
+//go:linkname simShortestTimer
+func simShortestTimer() int64 { return simShortest }
+
 // simOverdue is called at each point. If work takes real time, it returns that of the caller, in whole milliseconds,
 // once a timer could have expired in it, or a goroutine that waits for its turn could have started one. Otherwise it
 // returns 0, so that the schedule stays as it is.
