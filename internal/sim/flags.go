@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/child"
@@ -17,6 +18,10 @@ type GoFlags struct {
 	Args []string // of the test binary
 	Race bool
 	Skip Pattern // or nil
+
+	Parallel []string // further arguments for ordinary tests
+	Run      string   // the value of -run in GOFLAGS
+	Ignored  []string // the entries of GOFLAGS that could change a result of go test, and do not apply
 }
 
 // The flags of go test that are not the test's own.
@@ -24,7 +29,7 @@ var (
 	buildSwitches = strings.Fields("a asan buildvcs modcacherw msan trimpath")
 	buildValues   = strings.Fields("asmflags compiler gcflags ldflags mod modfile p pgo tags toolexec")
 	refusedFlags  = strings.Fields("bench c count cover covermode coverpkg coverprofile cpu exec failfast fuzz json " +
-		"list o overlay parallel run shuffle timeout v vet")
+		"list o overlay run shuffle timeout v vet")
 	ownFlags = map[string]string{
 		"count": "--seeds", "json": "--json", "o": "--keep", "run": "--run", "timeout": "--timeout", "v": "--verbose",
 	}
@@ -42,7 +47,7 @@ func ParseGoFlags(args []string) (GoFlags, error) {
 		if !strings.HasPrefix(arg, "-") { // the value of one of the test's own flags
 			name = ""
 		}
-		if !valued && (name == "skip" || slices.Contains(buildValues, name)) {
+		if !valued && (name == "skip" || name == "parallel" || slices.Contains(buildValues, name)) {
 			if len(args) == 0 {
 				return f, fmt.Errorf("%s needs a value", arg)
 			}
@@ -53,9 +58,14 @@ func ParseGoFlags(args []string) (GoFlags, error) {
 		case name == "args":
 			f.Args, args = append(f.Args, args...), nil
 		case name == "race":
-			f.Race = value != "false"
+			f.Race, _ = strconv.ParseBool(cmp.Or(value, "true"))
 		case name == "short":
 			f.Args = append(f.Args, "-test.short="+cmp.Or(value, "true"))
+		case name == "parallel":
+			if n, err := strconv.Atoi(value); err != nil || n < 1 {
+				return f, fmt.Errorf("-parallel needs a positive number, but got %q", value)
+			}
+			f.Parallel = []string{"-test.parallel=" + value}
 		case name == "skip":
 			var err error
 			if f.Skip, err = ParsePattern(value); err != nil {
@@ -101,14 +111,22 @@ func LoadGoFlags(ctx context.Context, args []string) (GoFlags, error) {
 		return ParseGoFlags(args)
 	}
 	goflags := strings.TrimSpace(string(out))
-	var inherited []string // go test -c applies the others itself
+	var run string
+	var inherited, ignored []string // go test -c applies the others itself
 	for _, flag := range toolchain.SplitFlags(goflags) {
-		name, _, _ := strings.Cut(strings.TrimLeft(flag, "-"), "=")
-		if name == "race" || name == "short" || name == "skip" {
+		switch name, value, _ := strings.Cut(strings.TrimLeft(flag, "-"), "="); strings.TrimPrefix(name, "test.") {
+		case "race", "short", "skip", "parallel":
 			inherited = append(inherited, flag)
+		case "run":
+			run = value
+		case "count", "cpu", "exec", "shuffle", "timeout":
+			if flag != "-count=1" {
+				ignored = append(ignored, flag)
+			}
 		}
 	}
 	f, err := ParseGoFlags(append(inherited, args...))
+	f.Run, f.Ignored = run, ignored
 	if len(f.Env) > 0 {
 		f.Env[0] = strings.Replace(f.Env[0], "=", "="+goflags+" ", 1)
 	}

@@ -110,6 +110,7 @@ func (p *Problem) misusesSync() bool { return p.Kind == Panic && misusedSync.Mat
 func (p *Program) try(ctx context.Context, name string, others *company) (Test, error) {
 	test := Test{Package: p.Name, Name: name}
 	var problem *Problem
+	var last string // subtest
 	for seed := uint64(1); seed <= trials && (problem == nil || !problem.stuck()); seed++ {
 		begin := time.Now()
 		r, err := p.runLimited(ctx, simnet.Task{
@@ -124,6 +125,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		if r.Skipped && !r.concurrent { // otherwise it may fail before it skips
 			test.Skipped = r.skipReason()
 		}
+		last = r.subtests.current
 		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
 			p.passing.Store(name, seed)
@@ -148,11 +150,30 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 	}
 	if problem.stuck() || problem.Kind == Unsupported {
 		test.Skipped = notSimulated + strings.TrimPrefix(problem.Summary(), "the test "+notSimulated)
+		if strings.Contains(last, "/") {
+			test.Skipped += " (last subtest: " + last + "; -- -skip leaves one out)"
+		}
 		return test, nil
 	}
 	var err error
 	test.Skipped, err = p.excuse(ctx, name, problem, others)
 	return test, err
+}
+
+// qualify adds to the run of an ordinary test what limits its meaning.
+func (p *Program) qualify(r *Run) {
+	switch {
+	case r.Problem != nil:
+		r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
+		if r.lateFault() {
+			r.Problem.hint = lateHint
+		}
+	case r.Skipped:
+	case !p.pattern.selects(r.Test) && !slices.ContainsFunc(r.subtests.begun, p.pattern.selects):
+		r.Skipped, r.skipped = true, "no subtest matches --run"
+	case r.subtests.allSkipped(r.skips):
+		r.note = "all its subtests called t.Skip"
+	}
 }
 
 // excuse returns why a test that has a problem in every undisturbed run is left out, or "" if the problem is a fault.

@@ -88,7 +88,7 @@ func (p *Program) runPlainly(
 		Path: path, Dir: p.Dir, Env: p.env, Patience: patience, Memory: p.Memory, Heartbeat: []byte("=== RUN"),
 		Args: slices.Concat([]string{
 			"-test.run=" + p.pattern.within(tests...), "-test.v", "-test.fullpath", "-test.timeout=10m", panicOnExit,
-		}, flags, p.flags.Args),
+		}, flags, p.flags.Parallel, p.flags.Args),
 	}
 	process.OneStream = slices.Contains(flags, notVerbose) // nothing is read from such a run
 	if !exact {

@@ -43,6 +43,7 @@ type Problem struct {
 	Property   string // of a Violation
 	Message    string // may have several lines
 	Place      string // file:line, if known
+	Subtest    string // whose assertion has failed, if known
 	Goroutines []Goroutine
 
 	hint     string
@@ -309,6 +310,7 @@ func (p *Program) assertion(r *Run) *Problem {
 		problem.Kind = Violation
 	}
 	all := messages(string(r.stdout))
+	total := len(all)
 	files := map[string][]string{}
 	source := func(m message) string {
 		if _, ok := files[m.file]; !ok {
@@ -324,8 +326,9 @@ func (p *Program) assertion(r *Run) *Problem {
 	if first := slices.IndexFunc(all, plain); first >= 0 {
 		all = all[:first+1]
 	}
-	for _, m := range slices.Backward(all) {
+	for i, m := range slices.Backward(all) {
 		if !logs.MatchString(source(m)) {
+			problem.Subtest = r.subtests.speaker(total - 1 - i)
 			place, shown := p.place(fmt.Sprintf("%s:%d", m.file, m.line))
 			if problem.Place = place; !shown && strings.HasSuffix(path.Dir(place), "/src/testing") {
 				problem.Place = lastElements(place)

@@ -67,7 +67,6 @@ type Run struct {
 
 	note       string        // a warning of the process
 	listed     []string      // the tests that have called simnet.Test
-	begun      []string      // the tests and subtests that package testing has started
 	skips      []string      // the subtests that have skipped
 	end        simnet.Report // the last one, if the process got that far
 	property   string        // the attribute by which package checktest names what is violated
@@ -78,6 +77,7 @@ type Run struct {
 	late       bool          // an ordinary test has returned, and the run lingers
 	bubbled    bool          // an ordinary test has called synctest.Test
 	skipped    string        // the reason, unless the test has printed it
+	subtests   subtests
 	stdout     tail
 }
 
@@ -118,7 +118,7 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 	}
 	env = append([]string{simnet.TaskVariable + "=" + file, "GOMAXPROCS=1"}, p.env...)
 	if task.Ordinary {
-		args = append(args, panicOnExit)
+		args = slices.Concat(args, []string{panicOnExit}, p.flags.Parallel)
 		env = append(env, fmt.Sprintf("%s=%d", toolchain.ProcessVariable, task.Seed))
 	} else {
 		env = append(env, "GODEBUG="+p.debug)
@@ -204,14 +204,8 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.Plan.Steps = slices.DeleteFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.At > r.Simulated })
 	slices.SortStableFunc(r.Plan.Steps, func(a, b simnet.Step) int { return cmp.Compare(a.At, b.At) })
 	r.Problem = p.diagnose(r, exit, task.List)
-	if task.Ordinary && r.Problem != nil {
-		r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
-		if r.lateFault() {
-			r.Problem.hint = lateHint
-		}
-	}
-	if task.Ordinary && !r.Skipped && !slices.ContainsFunc(append(r.begun, r.Test), p.pattern.selects) {
-		r.Skipped, r.skipped = true, "no subtest matches --run"
+	if task.Ordinary {
+		p.qualify(r)
 	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
@@ -230,6 +224,7 @@ func (r *Run) read(line []byte) {
 	m := progress.FindSubmatch(line)
 	if m == nil {
 		r.stdout.add(line)
+		r.subtests.hear(line)
 		return
 	}
 	if name := string(m[3]); string(m[2]) == "SKIP" && (name == r.Test || strings.HasPrefix(r.Test, name+"/")) {
@@ -237,9 +232,7 @@ func (r *Run) read(line []byte) {
 	} else if string(m[2]) == "SKIP" {
 		r.skips = append(r.skips, name)
 	}
-	if string(m[1]) == "RUN" {
-		r.begun = append(r.begun, string(m[3]))
-	}
+	r.subtests.announce(string(m[1]), string(m[3]))
 	r.failed = r.failed || string(m[2]) == "FAIL"
 	if name, ok := bytes.CutPrefix(m[4], []byte(propertyAttribute+" ")); ok && string(m[1]) == "ATTR" {
 		r.property = string(name)

@@ -169,6 +169,9 @@ func (s Summary) WriteText(w io.Writer) error {
 			label, message = "unconfirmed", f.Doubt()
 		}
 		p.Entry(label, fmt.Sprintf("%s, seed %d: %s", f.Label(), f.Seed, message))
+		if f.ordinary && f.Problem.Subtest != "" {
+			p.Entry("", "in "+f.Problem.Subtest)
+		}
 	}
 	s.printRemaining(p)
 	notes := s.Notes()
@@ -255,6 +258,7 @@ func (s Summary) printFailure(p *text.Printer) {
 		p.Linef("    %s", strings.ReplaceAll(safe.Text(strings.TrimRight(line, "\n")), "\t", "    "))
 	}
 	p.Entry("test", fmt.Sprintf("%s in %s, seed %d", f.Test, cmp.Or(f.Package, s.Package), f.Found.Seed))
+	f.printSubtest(p)
 	if len(problem.Goroutines) == 0 && problem.Place != "" {
 		p.Entry("at", problem.Place)
 	}
@@ -319,6 +323,14 @@ func (s Summary) printFailure(p *text.Printer) {
 		}
 		p.Entry("not repeatable", "the seed does not decide this failure, so it was not shrunk. The test may depend on "+
 			causes)
+	}
+}
+
+func (f *Failure) printSubtest(p *text.Printer) {
+	if name := f.Problem.Subtest; name != "" && name != f.Test {
+		p.Entry("subtest", name)
+	} else if last := f.subtests.current; len(last) > len(f.Test) && f.end.Kind != simnet.ReportFailed && !f.late {
+		p.Entry("last subtest", last)
 	}
 }
 

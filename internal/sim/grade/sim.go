@@ -58,10 +58,6 @@ func (s Sim) Run(ctx context.Context, pkg string) (r SimResult, err error) {
 // simulate builds and runs the tests, and explains a failure. After a limit it returns what is known so far.
 func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summary, error) {
 	summary := sim.Summary{Package: pkg, Result: &sim.Result{}}
-	pattern, err := sim.ParsePattern(s.Tests)
-	if err != nil {
-		return summary, usageError{err}
-	}
 	ctx, dir, end, err := child.Scope(ctx, "mcheck-sim-")
 	if err != nil {
 		return summary, err
@@ -72,6 +68,14 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 		args = append([]string{"-short"}, args...)
 	}
 	flags, err := sim.LoadGoFlags(ctx, args)
+	if err != nil {
+		return summary, usageError{err}
+	}
+	for _, flag := range flags.Ignored {
+		s.Progress.Note(flag + " in GOFLAGS does not apply to a simulation")
+	}
+	s.Tests = cmp.Or(s.Tests, flags.Run)
+	pattern, err := sim.ParsePattern(s.Tests)
 	if err != nil {
 		return summary, usageError{err}
 	}

@@ -30,6 +30,7 @@ func (r SimResult) JSON(w io.Writer) error { return writeJSON(w, r) }
 type SimFailure struct {
 	Package     string          `json:"package"`
 	Test        string          `json:"test"`
+	Subtest     string          `json:"subtest,omitempty"`
 	Kind        sim.Kind        `json:"kind"`
 	Place       string          `json:"place,omitempty"`
 	Goroutines  []sim.Goroutine `json:"goroutines,omitempty"`
@@ -70,7 +71,7 @@ func (r *SimResult) judge() error {
 		r.Failure = &SimFailure{
 			Package: cmp.Or(f.Package, s.Package), Test: f.Test, Kind: p.Kind, Place: p.Place, Goroutines: p.Goroutines,
 			Reproduced: f.Again, Repetitions: f.Times, Command: s.Next[0].Line, Plan: f.Plan, Story: s.Story.Lines,
-			Blocked: s.Story.Blocked, Kept: s.Kept,
+			Blocked: s.Story.Blocked, Kept: s.Kept, Subtest: p.Subtest,
 		}
 	case s.Broken() != "":
 		r.set(Failed, outcome.Safety, s.Broken())
