@@ -58,6 +58,9 @@ type Task struct {
 	Journal string `json:"journal,omitempty"`
 	Shared  bool   `json:"shared,omitempty"`
 
+	// YieldSteps makes steps of the yields of Plan, so that they can be shrunk and told.
+	YieldSteps bool `json:"yieldSteps,omitempty"`
+
 	// Days moves the date of an ordinary test forward.
 	Days int `json:"days,omitempty"`
 

@@ -43,6 +43,7 @@ type disturbance struct {
 	fine  bool           // see firstFine
 	shift int64          // Task.Days in nanoseconds, which must not change the schedule
 	loops map[uint64]int // Task.Visits
+	tells bool           // Task.YieldSteps
 
 	// Guarded by net.mu.
 	plan    *Plan
@@ -64,6 +65,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 	if task := assigned(); task != nil {
 		d.shift = int64(task.Days) * int64(24*time.Hour)
 		d.loops = cmp.Or(task.Visits, new(VisitCounts)).BySite
+		d.tells = task.YieldSteps
 	}
 	for _, s := range p.Steps {
 		if s.Do == Stall {
@@ -142,9 +144,13 @@ func atPoint(op uint8, pc uintptr) {
 	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience):
 		s.rest(d, at, now)
 	case d == nil || d.stall(at, v):
-	case chance(d.seed, at.hash, uint64(now.UnixNano()-d.shift), uint64(v.count)) < d.yield:
+	case d.yields(at, v):
 		yield()
 	}
+}
+
+func (d *disturbance) yields(at *site, v *visits) bool {
+	return chance(d.seed, at.hash, uint64(v.at.UnixNano()-d.shift), uint64(v.count)) < d.yield
 }
 
 // loops returns the counts for Task.Visits, if they are wanted. It needs no lock, since one goroutine runs at a time.
@@ -210,7 +216,7 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 
 // stall delays the calling goroutine if the plan says so, and reports whether it did.
 func (d *disturbance) stall(at *site, v *visits) bool {
-	if d.draw == nil && len(d.ahead) == 0 {
+	if d.draw == nil && len(d.ahead) == 0 && !d.tells {
 		return false
 	}
 	step := d.begin(at, v)
@@ -254,6 +260,9 @@ func (d *disturbance) begin(at *site, v *visits) Step {
 		step.Turns = d.drawSwitch(at, v, step.At)
 	} else if d.draw != nil {
 		step.For = d.drawStall(at, v, node, step.At)
+	} else if d.tells && d.drawn < 10*maxStalls && d.yields(at, v) {
+		step.Turns = 1
+		d.drawn++
 	}
 	if step.For <= 0 && step.Turns <= 0 {
 		return Step{}

@@ -80,6 +80,9 @@ var served sync.Map
 
 // serve does the task of mcheck sim.
 func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
+	if task.Ordinary {
+		Report{Kind: ReportUnsupported, Text: "it calls simnet.Test, but its source does not refer to that call"}.exit()
+	}
 	if _, again := served.LoadOrStore(t.Name(), true); again {
 		Report{Kind: ReportMisuse, Text: "simnet.Test is called more than once; put each call in a subtest"}.exit()
 	}

@@ -118,7 +118,7 @@ func (p *Program) retell(ctx context.Context, f *Failure) (err error) {
 // shrink returns the smallest plan that was seen to fail like f.Found, or nil.
 func (p *Program) shrink(ctx context.Context, f *Failure) (best *simnet.Plan, err error) {
 	found, deadline := f.Found, time.Now().Add(shrinkTime)
-	if len(found.Plan.Steps) == 0 && found.Plan.Nodes == 0 {
+	if len(found.Plan.Steps) == 0 && found.Plan.Nodes == 0 && found.Plan.Yield == 0 {
 		return nil, nil
 	}
 	fails := func(plan simnet.Plan) (time.Duration, bool) {
@@ -137,7 +137,17 @@ func (p *Program) shrink(ctx context.Context, f *Failure) (best *simnet.Plan, er
 	if plan.Nodes == 0 {
 		plan = retime(plan, fails)
 	}
-	simnet.Shrink(plan, tries, fails)
+	if plan = simnet.Shrink(plan, tries, fails); err != nil || plan.Nodes > 0 || plan.Yield == 0 {
+		return best, err
+	}
+	told, err := p.run(ctx, simnet.Task{Test: found.Test, Seed: plan.Seed, Plan: &plan, NoEvents: true, YieldSteps: true})
+	if err != nil {
+		return best, err
+	}
+	plan.Steps, plan.Yield = told.Plan.Steps, 0
+	if _, failed := fails(plan); failed {
+		simnet.Shrink(plan, tries, fails)
+	}
 	return best, err
 }
 

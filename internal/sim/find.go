@@ -11,15 +11,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/child"
@@ -41,6 +36,7 @@ type Target struct {
 	flags      GoFlags
 	candidates []string          // the test functions that may call simnet.Test
 	ordinary   []string          // the others, if they are to be run
+	all        bool              // a candidate that does not call it joins those
 	pkg        string            // the name of the package
 	module     *module           // nil outside a module
 	linked     bool              // its tests import simnet
@@ -124,6 +120,7 @@ func FindAll(ctx context.Context, pattern string, always bool, flags GoFlags) ([
 			found = append(found, &Target{
 				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), candidates: tests, shown: shown, sources: sources,
 				ordinary: others, pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"], own: own,
+				all:   always && p.Module != nil && p.Module.Main,
 				flags: flags, imported: filesOf(packages, p.ImportPath+".test"),
 			})
 		}
@@ -241,95 +238,4 @@ func (t *Target) frames(traceback string) (frames []testproc.Frame) {
 		}
 	}
 	return frames
-}
-
-// candidates returns the test functions that refer to simnet.Test, directly or through other declarations. Names are
-// compared without their packages or receivers, which can only add candidates. It also returns the other tests.
-func candidates(testFiles, helpers []string) (wrapped, ordinary []string, err error) {
-	users := map[string][]string{} // the declarations that mention a name
-	var tests []string
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(testFiles, helpers)))) {
-		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
-		if err != nil {
-			return nil, nil, err
-		}
-		imported := simnetName(file)
-		if slices.Contains(testFiles, name) {
-			ordinary = append(ordinary, testFunctions(file)...)
-		}
-		for declared, body := range declarations(file) {
-			if _, ok := body.(*ast.BlockStmt); ok && strings.HasPrefix(declared, "Test") && declared != "TestMain" &&
-				slices.Contains(testFiles, name) {
-				tests = append(tests, declared)
-			}
-			ast.Inspect(body, func(n ast.Node) bool {
-				switch n := n.(type) {
-				case *ast.SelectorExpr:
-					if x, ok := n.X.(*ast.Ident); ok && x.Name == imported && n.Sel.Name == "Test" {
-						users[simnetPath] = append(users[simnetPath], declared)
-					}
-				case *ast.Ident:
-					if users[n.Name] = append(users[n.Name], declared); imported == "." && n.Name == "Test" {
-						users[simnetPath] = append(users[simnetPath], declared)
-					}
-				}
-				return true
-			})
-		}
-	}
-	reaches := map[string]bool{}
-	for todo := []string{simnetPath}; len(todo) > 0; todo = todo[1:] {
-		if name := todo[0]; !reaches[name] {
-			reaches[name], todo = true, append(todo, users[name]...)
-		}
-	}
-	slices.Sort(tests)
-	wrapped = slices.DeleteFunc(slices.Compact(tests), func(name string) bool { return !reaches[name] })
-	slices.Sort(ordinary)
-	return wrapped, slices.DeleteFunc(slices.Compact(ordinary), func(name string) bool { return reaches[name] }), nil
-}
-
-var testName = regexp.MustCompile(`^Test($|\P{Ll})`)
-
-// testFunctions returns the functions of a file that go test runs as tests.
-func testFunctions(file *ast.File) (names []string) {
-	for _, decl := range file.Decls {
-		if d, ok := decl.(*ast.FuncDecl); ok && d.Recv == nil && testName.MatchString(d.Name.Name) &&
-			d.Name.Name != "TestMain" {
-			names = append(names, d.Name.Name)
-		}
-	}
-	return names
-}
-
-// simnetName returns the name under which a file imports simnet, or "".
-func simnetName(file *ast.File) string {
-	for _, spec := range file.Imports {
-		if importPath, _ := strconv.Unquote(spec.Path.Value); importPath == simnetPath && spec.Name != nil {
-			return spec.Name.Name
-		} else if importPath == simnetPath {
-			return "simnet"
-		}
-	}
-	return ""
-}
-
-// declarations yields the functions of a file with their bodies, and its variables with their declarations.
-func declarations(file *ast.File) func(yield func(string, ast.Node) bool) {
-	return func(yield func(string, ast.Node) bool) {
-		for _, decl := range file.Decls {
-			switch d := decl.(type) {
-			case *ast.FuncDecl:
-				if d.Body != nil && !yield(d.Name.Name, d.Body) {
-					return
-				}
-			case *ast.GenDecl:
-				for _, spec := range d.Specs {
-					if v, ok := spec.(*ast.ValueSpec); ok && !yield(v.Names[0].Name, v) {
-						return
-					}
-				}
-			}
-		}
-	}
 }

@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -110,10 +111,9 @@ func LoadGoFlags(ctx context.Context, args []string) (GoFlags, error) {
 	if err != nil { // go list will say what is wrong
 		return ParseGoFlags(args)
 	}
-	goflags := strings.TrimSpace(string(out))
 	var run string
-	var inherited, ignored []string // go test -c applies the others itself
-	for _, flag := range toolchain.SplitFlags(goflags) {
+	var inherited, ignored, kept []string // go test -c applies those that are kept
+	for _, flag := range toolchain.SplitFlags(strings.TrimSpace(string(out))) {
 		switch name, value, _ := strings.Cut(strings.TrimLeft(flag, "-"), "="); strings.TrimPrefix(name, "test.") {
 		case "race", "short", "skip", "parallel":
 			inherited = append(inherited, flag)
@@ -123,13 +123,22 @@ func LoadGoFlags(ctx context.Context, args []string) (GoFlags, error) {
 			if flag != "-count=1" {
 				ignored = append(ignored, flag)
 			}
+		case "cover", "covermode", "coverpkg", "coverprofile": // the tool would not read the files that have the points
+			ignored = append(ignored, flag)
+			flag = "-cover=false"
+		case "overlay":
+			if value != "" {
+				return GoFlags{}, errors.New("-overlay in GOFLAGS does not apply to a simulation, which needs its own")
+			}
 		}
+		kept = append(kept, quoted(flag))
 	}
 	f, err := ParseGoFlags(append(inherited, args...))
 	f.Run, f.Ignored = run, ignored
 	if len(f.Env) > 0 {
-		f.Env[0] = strings.Replace(f.Env[0], "=", "="+goflags+" ", 1)
+		kept = append(kept, strings.TrimPrefix(f.Env[0], "GOFLAGS="))
 	}
+	f.Env = []string{"GOFLAGS=" + strings.Join(kept, " ")}
 	return f, err
 }
 

@@ -35,7 +35,7 @@ func (t *Target) overlay(dir string) (map[string]string, error) {
 			files[name] = changed
 		}
 	}
-	if len(t.ordinary) > 0 {
+	if len(t.ordinary) > 0 || t.all {
 		library := simnetPath
 		if !t.linked {
 			library = t.module.Path + "/mcheck_simnet"

@@ -127,6 +127,9 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		return p.blocked(Deadlock, others, r.mainPhase()+"; all goroutines are blocked")
 	case crashed && exit.Code != 1:
 		problem := &Problem{Kind: Panic, Message: cause}
+		if lines, _, _ := strings.Cut(rest, "\n\ngoroutine "); cause == "panic: " {
+			problem.Message += strings.TrimSpace(lines)
+		}
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
 		if !own && bubbleRule.MatchString(cause) {
 			_, rule, _ := strings.Cut(cause, ": ")
@@ -327,21 +330,21 @@ func (p *Program) assertion(r *Run) *Problem {
 		all = all[:first+1]
 	}
 	for i, m := range slices.Backward(all) {
-		if !logs.MatchString(source(m)) {
+		if !logs.MatchString(source(m)) || asserts.MatchString(source(m)) {
 			problem.Subtest = r.subtests.speaker(total - 1 - i)
 			place, shown := p.place(fmt.Sprintf("%s:%d", m.file, m.line))
 			if problem.Place = place; !shown && strings.HasSuffix(path.Dir(place), "/src/testing") {
 				problem.Place = lastElements(place)
 			}
-			if m.text != "" && m.text[0] != '\n' { // assertion libraries begin with a line break
-				problem.Message = ""
-			}
-			problem.Message += m.text
+			problem.Message = cmp.Or(strings.TrimSpace(m.text), problem.Message)
 			if found := testifyError.FindStringSubmatch(m.text); found != nil {
 				problem.Message = strings.Join(strings.Fields(found[1]), " ") + m.text
 			}
-			break
+			return problem
 		}
+	}
+	if len(all) > 0 {
+		problem.Message += fmt.Sprintf(" after logging %.200q", all[len(all)-1].text)
 	}
 	return problem
 }

@@ -316,6 +316,10 @@ func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Lab
 func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	var tests []Test
 	p.pattern = pattern
+	wrapped, err := p.wrappedTests(ctx, pattern)
+	if err != nil {
+		return nil, err
+	}
 	selected := slices.DeleteFunc(slices.Clone(p.ordinary), func(name string) bool {
 		return !pattern.admits(name) || p.flags.skips(name)
 	})
@@ -328,6 +332,11 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 		}
 		tests = append(tests, test)
 	}
+	return append(tests, wrapped...), nil
+}
+
+// wrappedTests lists the selected calls of simnet.Test. A candidate without one is an ordinary test.
+func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Test, err error) {
 	for _, name := range p.candidates {
 		if !pattern.admits(name) {
 			continue
@@ -335,6 +344,10 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 		r, err := p.run(ctx, simnet.Task{Test: name, List: true})
 		if err != nil {
 			return nil, err
+		}
+		if p.all && p.Weak == "" && len(r.listed) == 0 {
+			p.ordinary = append(p.ordinary, name)
+			continue
 		}
 		if r.Problem != nil {
 			advice := ""

@@ -302,7 +302,8 @@ func (s Summary) printFailure(p *text.Printer) {
 		p.Entry("network", network)
 	}
 	switches := slices.ContainsFunc(f.Found.Plan.Steps, func(s simnet.Step) bool { return s.Turns > 0 })
-	if before, after := f.Found.size(switches), f.size(switches); before != after {
+	before, after := f.Found.size(switches), f.size(switches)
+	if before != after && len(f.Plan.Steps) <= len(f.Found.Plan.Steps) {
 		p.Entry("shrunk", fmt.Sprintf("from %s to %s", before, after))
 	}
 	if f.Cut {

@@ -1,0 +1,141 @@
+package sim
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// This file tells from the source which tests may call simnet.Test.
+
+// candidates returns the test functions that refer to simnet.Test, directly or through other declarations. Names are
+// compared without their packages or receivers, which can only add candidates. It also returns the other tests.
+func candidates(testFiles, helpers []string) (wrapped, ordinary []string, err error) {
+	refs := references{users: map[string][]string{}, uses: map[string][]string{}}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(testFiles, helpers)))) {
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
+		if err != nil {
+			return nil, nil, err
+		}
+		if refs.addFile(file); slices.Contains(testFiles, name) {
+			ordinary = append(ordinary, testFunctions(file)...)
+		}
+	}
+	slices.Sort(ordinary)
+	ordinary = slices.Compact(ordinary)
+	reaches := refs.reaching()
+	wrapped = slices.DeleteFunc(slices.Clone(ordinary), func(name string) bool { return !reaches[name] })
+	return wrapped, slices.DeleteFunc(ordinary, func(name string) bool { return reaches[name] }), nil
+}
+
+// references is the graph of declarations and the names that they mention. simnetPath stands for simnet.Test.
+type references struct {
+	users, uses map[string][]string
+	variables   []string
+}
+
+func (r *references) add(user, name string) {
+	r.users[name] = append(r.users[name], user)
+	r.uses[user] = append(r.uses[user], name)
+}
+
+func (r *references) addFile(file *ast.File) {
+	imported := simnetName(file)
+	declare := func(declared string, body ast.Node) {
+		for _, name := range mentions(body, imported) {
+			r.add(declared, name)
+		}
+	}
+	ast.Inspect(file, func(n ast.Node) bool {
+		switch d := n.(type) {
+		case *ast.FuncDecl:
+			if d.Body != nil {
+				declare(d.Name.Name, d.Body)
+			}
+			if d.Recv.NumFields() > 0 && strings.HasPrefix(d.Name.Name, "Test") { // a suite finds it by reflection
+				for _, receiver := range mentions(d.Recv.List[0].Type, "") {
+					r.add(receiver, d.Name.Name)
+				}
+			}
+		case *ast.TypeSpec:
+			declare(d.Name.Name, d.Type)
+		case *ast.ValueSpec:
+			for _, name := range d.Names {
+				declare(name.Name, d)
+				r.variables = append(r.variables, name.Name)
+			}
+		default:
+			return true
+		}
+		return false
+	})
+}
+
+// mentions returns the names in a node of a file that imports simnet under a name.
+func mentions(node ast.Node, imported string) (names []string) {
+	for n := range ast.Preorder(node) {
+		switch n := n.(type) {
+		case *ast.SelectorExpr:
+			if x, ok := n.X.(*ast.Ident); ok && x.Name == imported && n.Sel.Name == "Test" {
+				names = append(names, simnetPath)
+			}
+		case *ast.Ident:
+			if imported == "." && n.Name == "Test" {
+				names = append(names, simnetPath)
+			} else if n.Name != "_" {
+				names = append(names, n.Name)
+			}
+		}
+	}
+	return names
+}
+
+// reaching returns the declarations that lead to simnet.Test. If code that runs before the tests does, it may have
+// stored a wrapped function in any variable that it uses.
+func (r *references) reaching() map[string]bool {
+	direct := closure(r.users, []string{simnetPath})
+	early := slices.DeleteFunc([]string{"init", "TestMain", "_"}, func(name string) bool { return !direct[name] })
+	used := closure(r.uses, early)
+	stores := slices.DeleteFunc(slices.Clone(r.variables), func(name string) bool { return !used[name] })
+	return closure(r.users, append(stores, simnetPath))
+}
+
+func closure(edges map[string][]string, todo []string) map[string]bool {
+	found := map[string]bool{}
+	for ; len(todo) > 0; todo = todo[1:] {
+		if name := todo[0]; !found[name] {
+			found[name] = true
+			todo = append(todo, edges[name]...)
+		}
+	}
+	return found
+}
+
+var testName = regexp.MustCompile(`^Test($|\P{Ll})`)
+
+// testFunctions returns the functions of a file that go test runs as tests.
+func testFunctions(file *ast.File) (names []string) {
+	for _, decl := range file.Decls {
+		if d, ok := decl.(*ast.FuncDecl); ok && d.Recv == nil && testName.MatchString(d.Name.Name) &&
+			d.Name.Name != "TestMain" {
+			names = append(names, d.Name.Name)
+		}
+	}
+	return names
+}
+
+// simnetName returns the name under which a file imports simnet, or "".
+func simnetName(file *ast.File) string {
+	for _, spec := range file.Imports {
+		if importPath, _ := strconv.Unquote(spec.Path.Value); importPath == simnetPath && spec.Name != nil {
+			return spec.Name.Name
+		} else if importPath == simnetPath {
+			return "simnet"
+		}
+	}
+	return ""
+}
