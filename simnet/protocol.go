@@ -58,6 +58,11 @@ type Task struct {
 	Journal string `json:"journal,omitempty"`
 	Shared  bool   `json:"shared,omitempty"`
 
+	// Mixed skips the subtests of an ordinary test that call Test, since they have tasks of their own. Siblings runs those
+	// that precede the subtest of this task, as plain go test does.
+	Mixed    bool `json:"mixed,omitempty"`
+	Siblings bool `json:"siblings,omitempty"`
+
 	// YieldSteps makes steps of the yields of Plan, so that they can be shrunk and told.
 	YieldSteps bool `json:"yieldSteps,omitempty"`
 

@@ -80,8 +80,10 @@ var served sync.Map
 
 // serve does the task of mcheck sim.
 func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
-	if task.Ordinary {
-		Report{Kind: ReportUnsupported, Text: "it calls simnet.Test, but its source does not refer to that call"}.exit()
+	if task.Mixed {
+		t.SkipNow()
+	} else if task.Ordinary {
+		Report{Kind: ReportUnsupported, Text: "it calls simnet.Test, but was not recognized as a wrapped test"}.exit()
 	}
 	if _, again := served.LoadOrStore(t.Name(), true); again {
 		Report{Kind: ReportMisuse, Text: "simnet.Test is called more than once; put each call in a subtest"}.exit()
@@ -91,6 +93,9 @@ func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 			// Listing has ended the parent before this subtest, so it would never run.
 			Report{Kind: ReportMisuse, Text: "simnet.Test is called before a subtest that calls it too; " +
 				"put each call in a subtest"}.exit()
+		}
+		if _, late := served.Load(task.Test); task.Siblings && !late {
+			(&simulation{settings: s, seed: 1}).run(t, f)
 		}
 		return // a parent or a subtest of the test
 	}

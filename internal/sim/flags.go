@@ -107,7 +107,7 @@ func quoted(flag string) string {
 
 // LoadGoFlags is ParseGoFlags for the flags in GOFLAGS, followed by args.
 func LoadGoFlags(ctx context.Context, args []string) (GoFlags, error) {
-	out, err := child.Command(ctx, "go", "env", "GOFLAGS").Output()
+	out, err := child.Command(ctx, "go", "env", "-json=false", "GOFLAGS").Output()
 	if err != nil { // go list will say what is wrong
 		return ParseGoFlags(args)
 	}

@@ -24,15 +24,22 @@ func (p *Problem) doubtable() bool {
 
 // doubtInexact turns the problem into a refusal if the run has done something that is not simulated faithfully.
 func (p *Problem) doubtInexact(what string) {
-	if what == "" || !p.doubtable() {
-		return
+	if what != "" && p.doubtable() {
+		p.withdraw(what)
 	}
+}
+
+// withdraw turns the problem into a refusal.
+func (p *Problem) withdraw(what string) {
 	p.Kind, p.doubted = Unsupported, true
 	p.Message = "the test " + notSimulated + what + "; that may explain: " + p.Message
 }
 
 // doubt withdraws a charge if further runs show another cause.
 func (p *Program) doubt(ctx context.Context, f *Failure) error {
+	if !f.ordinary {
+		return p.doubtSiblings(ctx, f)
+	}
 	if err := p.doubtLeftovers(ctx, f); err != nil {
 		return err
 	}
@@ -86,7 +93,7 @@ func (p *Program) doubtClock(ctx context.Context, f *Failure) (err error) {
 		})
 	}
 	for _, v := range variations() {
-		if f.ordinary && f.Problem.doubtable() && all(v.runs, true) && all(v.controls, false) {
+		if f.Problem.doubtable() && all(v.runs, true) && all(v.controls, false) {
 			var recurs bool
 			if recurs, err = p.recurs(ctx, f, v.runs[0]); !recurs {
 				f.Problem.doubtInexact(v.doubt)

@@ -358,7 +358,7 @@ type message struct {
 
 var (
 	printed = regexp.MustCompile(`(?m)^.*?    ((?:/|[A-Za-z]:)[^\n:]*\.go):(\d+): ?(.*(?:\n        .*)*)`)
-	asserts = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require)\.\w+\(`)
+	asserts = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require|Assert\(\)|Require\(\))\.\w+\(`)
 	logs    = regexp.MustCompile(`\.Logf?\(`)
 
 	// testifyError matches the field Error of a message of testify, with up to two more lines of it.

@@ -40,8 +40,9 @@ type Program struct {
 
 	path, dir string
 	env       []string
-	pattern   Pattern // of the last call of Tests
-	debug     string  // GODEBUG for wrapped tests
+	pattern   Pattern  // of the last call of Tests
+	mixed     []string // the ordinary tests that have wrapped subtests
+	debug     string   // GODEBUG for wrapped tests
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     fileUse
@@ -97,6 +98,7 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
+		task.Mixed = slices.Contains(p.mixed, task.Test)
 		task.Journal = cmp.Or(task.Journal, os.DevNull)
 		if visits, ok := p.loops.Load(task.Test); ok {
 			task.Visits = visits.(*simnet.VisitCounts)
@@ -112,7 +114,15 @@ const (
 
 // invocation returns the arguments and the additional environment of the process for a task that is stored in a file.
 func (p *Program) invocation(task simnet.Task, file string) (args, env []string) {
-	args = []string{"-test.run=" + p.selector(task.Test), "-test.v", "-test.fullpath", "-test.timeout=0"}
+	test := task.Test
+	if task.Siblings {
+		test, _, _ = strings.Cut(test, "/")
+	}
+	selector := exactly(test)
+	if task.Ordinary {
+		selector = p.selector(test)
+	}
+	args = []string{"-test.run=" + selector, "-test.v", "-test.fullpath", "-test.timeout=0"}
 	if !task.List { // a subtest that waits for its turn to run in parallel would stop the clock
 		args = append(args, unlimitedParallel)
 	}
@@ -335,7 +345,8 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	return append(tests, wrapped...), nil
 }
 
-// wrappedTests lists the selected calls of simnet.Test. A candidate without one is an ordinary test.
+// wrappedTests lists the selected calls of simnet.Test. A candidate without one, or with other subtests too, is an
+// ordinary test.
 func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Test, err error) {
 	for _, name := range p.candidates {
 		if !pattern.admits(name) {
@@ -345,16 +356,16 @@ func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Te
 		if err != nil {
 			return nil, err
 		}
-		if p.all && p.Weak == "" && len(r.listed) == 0 {
+		all := p.all && p.Weak == ""
+		switch {
+		case all && len(r.listed) == 0 && (r.Problem == nil || !r.Problem.stuck()):
 			p.ordinary = append(p.ordinary, name)
 			continue
-		}
-		if r.Problem != nil {
-			advice := ""
-			if len(r.listed) > 0 {
-				advice = "; each subtest runs in a process of its own, so check its results in that subtest"
-			}
-			return nil, fmt.Errorf("%s fails outside simnet.Test: %s%s", r.Label(), r.Problem.Summary(), advice)
+		case r.Problem != nil:
+			return nil, p.listingError(r)
+		case all && r.hasPlain(pattern):
+			p.ordinary = append(p.ordinary, name)
+			p.mixed = append(p.mixed, name)
 		}
 		if r.Skipped && len(r.listed) == 0 {
 			tests = append(tests, Test{Package: p.Name, Name: name, Skipped: r.skipReason()})

@@ -21,6 +21,7 @@ type Summary struct {
 	Failure *Failure // or nil
 	Story   Story
 	Others  []*Failure // the first failures of further tests; see Failure.Doubt
+	Resumed bool       // the search has gone on after Failure
 	Weak    string     // see Program.Weak
 	Stopped string     // why the work ended early, if it did
 	Kept    string     // the command that repeats the failure with the binary that was kept
@@ -104,7 +105,7 @@ func (s *Summary) AddPlain(plain []Test) {
 		if i >= 0 && !s.found(t) {
 			own := &s.Result.Tests[i]
 			own.Skipped = cmp.Or(t.Skipped, own.Skipped)
-			if t.stoppedPlainly() {
+			if t.stoppedPlainly() && s.Result.Runs > 0 {
 				s.Stopped = "the run of " + t.Label() + " without the simulator"
 			}
 			t.AddNote(own.Note)
@@ -214,7 +215,10 @@ func (s Summary) printRemaining(p *text.Printer) {
 		headline = headline && !t.FailsAnyway()
 	}
 	open := slices.ContainsFunc(s.Result.Tests, Test.undecided)
-	searched := s.Failure == nil && (s.Broken() != "" || open) || s.Failure != nil && s.Failure.ordinary
+	searched := s.Failure == nil && (s.Broken() != "" || open) || s.Failure != nil && (s.Failure.ordinary || s.Resumed)
+	if others := len(active(s.Result.Tests)) - 1; s.Failure != nil && !searched && others > 0 {
+		p.Entry("no verdict", text.Count(uint64(others), "other test")+"; with --all, the search goes on after a failure")
+	}
 	if passed := s.passed(); searched && len(passed) > 0 {
 		fewest := slices.MinFunc(passed, func(a, b Test) int { return a.Runs - b.Runs })
 		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each: %s",
@@ -271,7 +275,7 @@ func (s Summary) printFailure(p *text.Printer) {
 		p.Entry("last progress", fmt.Sprintf("%s; the run ends at %.3fs", strings.Join(idle, ", "), f.Simulated.Seconds()))
 		printGoroutines(p, &Problem{Goroutines: s.Story.Blocked})
 	}
-	if hint := hints[problem.Kind]; hint != "" && !f.ordinary {
+	if hint := hints[problem.Kind]; hint != "" && !f.ordinary && !problem.doubted {
 		p.Entry("hint", hint)
 	}
 	if problem.hint != "" {

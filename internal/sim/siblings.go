@@ -1,0 +1,53 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// This file deals with the code around a wrapped subtest, which runs in a process of its own.
+
+// hasPlain reports whether a listing has run a selected subtest that neither calls simnet.Test nor contains a call.
+func (r *Run) hasPlain(pattern Pattern) bool {
+	return !slices.Contains(r.listed, r.Test) && slices.ContainsFunc(r.subtests.begun, func(name string) bool {
+		within := func(other string) bool { return strings.HasPrefix(other+"/", name+"/") }
+		return pattern.selects(name) && !slices.ContainsFunc(r.listed, within) && !slices.Contains(r.skips, name)
+	})
+}
+
+// listingError describes the problem of a run in which simnet.Test skips.
+func (p *Program) listingError(r *Run) error {
+	advice := ""
+	if r.Problem.stuck() {
+		return fmt.Errorf("%s hangs or takes over %v outside simnet.Test, when the wrapped functions are skipped; "+
+			"see --patience", r.Label(), p.Patience)
+	} else if len(r.listed) > 0 {
+		advice = "; mcheck first skips the wrapped functions, and then each subtest runs in a process of its own, " +
+			"so check its results and clean up inside simnet.Test"
+	}
+	return fmt.Errorf("%s fails outside simnet.Test: %s%s", r.Label(), r.Problem.Summary(), advice)
+}
+
+// doubtSiblings withdraws a charge against a wrapped subtest whose seed passes after the other subtests. Those may also
+// have changed its schedule, so the charge stays if any of further seeds fails after them.
+func (p *Program) doubtSiblings(ctx context.Context, f *Failure) error {
+	if !strings.Contains(f.Test, "/") || f.Undecided() {
+		return nil
+	}
+	task := simnet.Task{Test: f.Test, Seed: f.Found.Seed, NoEvents: true, Siblings: true}
+	r, err := p.run(ctx, task)
+	if err != nil || r.end.Kind != simnet.ReportDone || f.Found.Problem.same(r.Problem) {
+		return err
+	}
+	task.Seed = 0
+	recurs, err := p.recurs(ctx, f, task)
+	if !recurs {
+		f.Problem.withdraw("it runs without the other subtests, and passes after them")
+		f.Problem.hint = "let each wrapped subtest set up what it needs, or wrap their parent instead"
+	}
+	return err
+}
