@@ -57,6 +57,7 @@ func TestCases(t *testing.T) {
 	if p.Weak != "" {
 		t.Skip(p.Weak)
 	}
+	p.Patience = time.Minute // validating a log takes seconds on a slow machine
 	search := func(t *testing.T, name string, seeds uint64) (*Result, error) {
 		pattern, _ := ParsePattern(exactly(name))
 		tests, err := p.Tests(t.Context(), pattern)
