@@ -57,6 +57,8 @@ func init() {
 		showSimulator = setCandid
 		signalled = func() bool { return runtimeSignalled }
 		osChanges, osDates, osReads = watchFile, watchDate, watchKernel
+	} else if task := assigned(); task != nil && (task.List || task.Siblings) && task.Journal != "" {
+		osChanges = watchFile // these run the plain subtests
 	}
 }
 

@@ -41,7 +41,7 @@ func reportWrites() bool {
 
 // watchFile precedes a change of a file. If tree is set, the change affects all that is below it too.
 func watchFile(name string, tree bool) {
-	if !ordinaryProcess() || name == "" || special(name) {
+	if name == "" || special(name) {
 		return
 	}
 	quiet(1)
@@ -57,7 +57,7 @@ func watchFile(name string, tree bool) {
 		if tree && err == nil {
 			err = filepath.WalkDir(path, func(path string, _ fs.DirEntry, _ error) error { return journal(path) })
 		}
-		if err != nil {
+		if err != nil && ordinaryProcess() {
 			Report{Kind: ReportUnsupported, Text: "it changes " + name + ", which cannot be restored: " + err.Error()}.exit()
 		}
 	}

@@ -171,6 +171,8 @@ func (p *Program) qualify(r *Run) {
 	case r.Skipped:
 	case !p.pattern.selects(r.Test) && !slices.ContainsFunc(r.subtests.begun, p.pattern.selects):
 		r.Skipped, r.skipped = true, "no subtest matches --run"
+	case slices.Contains(p.mixed, r.Test):
+		r.note = "this name stands for its code outside simnet.Test"
 	case r.subtests.allSkipped(r.skips):
 		r.note = "all its subtests called t.Skip"
 	}

@@ -283,7 +283,7 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 	var names []string
 	for _, t := range tests {
 		switch {
-		case t.Package != p.Name || !p.Ordinary(t.Name):
+		case t.Package != p.Name || !p.Ordinary(t.Name) || slices.Contains(p.mixed, t.Name):
 		case !p.tooSlow(t.Name):
 			names = append(names, t.Name)
 		case t.Note == "":

@@ -128,7 +128,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	case crashed && exit.Code != 1:
 		problem := &Problem{Kind: Panic, Message: cause}
 		if lines, _, _ := strings.Cut(rest, "\n\ngoroutine "); cause == "panic: " {
-			problem.Message += strings.TrimSpace(lines)
+			problem.Message += strings.TrimSuffix(strings.TrimSpace(lines), " [recovered, repanicked]")
 		}
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
 		if !own && bubbleRule.MatchString(cause) {

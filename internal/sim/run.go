@@ -77,6 +77,7 @@ type Run struct {
 	writes     bool          // an ordinary test may have changed files outside its temporary directory
 	late       bool          // an ordinary test has returned, and the run lingers
 	bubbled    bool          // an ordinary test has called synctest.Test
+	beside     string        // see noteBeside
 	skipped    string        // the reason, unless the test has printed it
 	subtests   subtests
 	stdout     tail
@@ -152,6 +153,7 @@ func (p *Program) scratch() (dir string, remove func(), err error) {
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	task.Shared = !p.Ordinary(task.Test) || p.files.harmless(task.Test)
+	task.Shared = task.Shared && !task.List && !task.Siblings // which run plain subtests
 	own, release := acquireFiles(ctx, task.Shared)
 	r, err := p.runProcess(own, task)
 	release()
@@ -216,6 +218,8 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.Problem = p.diagnose(r, exit, task.List)
 	if task.Ordinary {
 		p.qualify(r)
+	} else if p.all && r.beside != "" {
+		r.note = besideWrapped + r.beside
 	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
@@ -241,6 +245,9 @@ func (r *Run) read(line []byte) {
 		r.Skipped = true
 	} else if string(m[2]) == "SKIP" {
 		r.skips = append(r.skips, name)
+	}
+	if string(m[1]) == "RUN" {
+		r.noteBeside(string(m[3]))
 	}
 	r.subtests.announce(string(m[1]), string(m[3]))
 	r.failed = r.failed || string(m[2]) == "FAIL"
@@ -345,7 +352,7 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	return append(tests, wrapped...), nil
 }
 
-// wrappedTests lists the selected calls of simnet.Test. A candidate without one, or with other subtests too, is an
+// wrappedTests lists the selected calls of simnet.Test. A candidate without one, or with calls only in subtests, is an
 // ordinary test.
 func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Test, err error) {
 	for _, name := range p.candidates {
@@ -363,7 +370,7 @@ func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Te
 			continue
 		case r.Problem != nil:
 			return nil, p.listingError(r)
-		case all && r.hasPlain(pattern):
+		case all && !slices.Contains(r.listed, name):
 			p.ordinary = append(p.ordinary, name)
 			p.mixed = append(p.mixed, name)
 		}

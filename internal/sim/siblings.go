@@ -3,7 +3,6 @@ package sim
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/simnet"
@@ -11,12 +10,17 @@ import (
 
 // This file deals with the code around a wrapped subtest, which runs in a process of its own.
 
-// hasPlain reports whether a listing has run a selected subtest that neither calls simnet.Test nor contains a call.
-func (r *Run) hasPlain(pattern Pattern) bool {
-	return !slices.Contains(r.listed, r.Test) && slices.ContainsFunc(r.subtests.begun, func(name string) bool {
-		within := func(other string) bool { return strings.HasPrefix(other+"/", name+"/") }
-		return pattern.selects(name) && !slices.ContainsFunc(r.listed, within) && !slices.Contains(r.skips, name)
-	})
+// besideWrapped begins the Note of a test with a subtest that can be searched neither as wrapped nor as ordinary.
+const besideWrapped = "a subtest outside its call of simnet.Test was not simulated; give the call its own subtest: "
+
+func (t Test) besideWrapped() bool { return strings.HasPrefix(t.Note, besideWrapped) }
+
+// noteBeside is told of a subtest that begins in a run of a wrapped test.
+func (r *Run) noteBeside(name string) {
+	before := len(r.listed) == 0 && !strings.Contains(r.Test, "/") // otherwise the parent's ordinary runs include it
+	if strings.HasPrefix(name, r.Test+"/") && (before || r.end.Kind != "") {
+		r.beside = name
+	}
 }
 
 // listingError describes the problem of a run in which simnet.Test skips.

@@ -96,6 +96,8 @@ func (s *Summary) AddPlain(plain []Test) {
 			s.Result.Tests[i].Note = ""
 		case t.failsLater():
 			s.Stopped = "goroutines or timers outlast the runs of " + t.Label()
+		case t.besideWrapped():
+			s.Stopped = "a subtest of " + t.Label() + " was not searched"
 		case t.missesClock() && !s.found(t):
 			s.Stopped = "the runs of " + t.Label() + " may miss code that waits for the real clock"
 		}
@@ -152,6 +154,8 @@ func (s Summary) WriteText(w io.Writer) error {
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.failsLater):
 		p.Hanging("INCOMPLETE: ", "a test passes, but a goroutine or timer fails after it has returned", 12)
+	case slices.ContainsFunc(s.Result.Tests, Test.besideWrapped):
+		p.Hanging("INCOMPLETE: ", "no run has failed, but a subtest was not simulated", 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.missesClock):
 		p.Hanging("INCOMPLETE: ", "no run has failed, but the program reads a clock that is not simulated", 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.stoppedPlainly):
@@ -203,7 +207,9 @@ func (s Summary) passed() []Test {
 }
 
 // undecided reports whether the Note of a test rules out a success.
-func (t Test) undecided() bool { return t.failsLater() || t.stoppedPlainly() || t.missesClock() }
+func (t Test) undecided() bool {
+	return t.failsLater() || t.stoppedPlainly() || t.missesClock() || t.besideWrapped()
+}
 
 // printRemaining accounts for the tests that neither the headline nor a failure of the search has named.
 func (s Summary) printRemaining(p *text.Printer) {
