@@ -49,7 +49,7 @@ type Task struct {
 	Longer time.Duration `json:"longer,omitempty"`
 
 	// Visits says how often an undisturbed run of an ordinary test passes the sites in its loops, so that switches can
-	// aim at the last passes too. A run with Count set reports it with ReportDone.
+	// aim at the last passes too. A run with Count set reports it with ReportDone; a wrapped test for all sites.
 	Visits *VisitCounts `json:"visits,omitempty"`
 	Count  bool         `json:"count,omitempty"`
 

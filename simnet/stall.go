@@ -163,7 +163,7 @@ func (s *scheduler) loops() *VisitCounts {
 	}
 	counts := map[uint64]int{}
 	for v := s.latest; v != nil; v = v.earlier {
-		if v.total > few {
+		if v.total > few || !ordinaryProcess() {
 			counts[v.hash] = v.total
 		}
 	}

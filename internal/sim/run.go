@@ -42,6 +42,7 @@ type Program struct {
 	env       []string
 	pattern   Pattern  // of the last call of Tests
 	mixed     []string // the ordinary tests that have wrapped subtests
+	dependent []string // the wrapped subtests that run after their siblings
 	debug     string   // GODEBUG for wrapped tests
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
@@ -97,6 +98,7 @@ func (t *tail) add(text []byte) {
 // complete adds to a task what is the same for all runs of its test.
 func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
+	task.Siblings = task.Siblings || slices.Contains(p.dependent, task.Test)
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
 		task.Mixed = slices.Contains(p.mixed, task.Test)
@@ -152,8 +154,8 @@ func (p *Program) scratch() (dir string, remove func(), err error) {
 
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
-	task.Shared = !p.Ordinary(task.Test) || p.files.harmless(task.Test)
-	task.Shared = task.Shared && !task.List && !task.Siblings // which run plain subtests
+	journals := p.Ordinary(task.Test) || task.List || p.complete(task).Siblings
+	task.Shared = !journals || p.files.harmless(task.Test)
 	own, release := acquireFiles(ctx, task.Shared)
 	r, err := p.runProcess(own, task)
 	release()
@@ -373,6 +375,9 @@ func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Te
 		case all && !slices.Contains(r.listed, name):
 			p.ordinary = append(p.ordinary, name)
 			p.mixed = append(p.mixed, name)
+		}
+		if err := p.findDependent(ctx, r); err != nil {
+			return nil, err
 		}
 		if r.Skipped && len(r.listed) == 0 {
 			tests = append(tests, Test{Package: p.Name, Name: name, Skipped: r.skipReason()})

@@ -3,6 +3,8 @@ package sim
 import (
 	"context"
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/simnet"
@@ -34,6 +36,43 @@ func (p *Program) listingError(r *Run) error {
 			"so check its results and clean up inside simnet.Test"
 	}
 	return fmt.Errorf("%s fails outside simnet.Test: %s%s", r.Label(), r.Problem.Summary(), advice)
+}
+
+// findDependent notes the selected subtests of a listing that act differently after their siblings, as one does that
+// loops over what another has prepared. All their runs include the siblings, as under go test. A Cluster that passes
+// alone is left alone: the caches of libraries would change it, and each sibling would add a long run.
+func (p *Program) findDependent(ctx context.Context, listing *Run) error {
+	for _, name := range listing.listed {
+		first := slices.Index(listing.subtests.begun, name) <= 1
+		if first || !p.pattern.admits(name) {
+			continue
+		}
+		task := simnet.Task{Test: name, Seed: 1, NoEvents: true, Count: true}
+		alone, err := p.run(ctx, task)
+		if err != nil {
+			return err
+		} else if alone.Problem == nil && alone.Plan.Nodes > 0 {
+			continue
+		}
+		task.Siblings = true
+		after, err := p.run(ctx, task)
+		if err != nil {
+			return err
+		}
+		if after.differs(alone) {
+			p.dependent = append(p.dependent, name)
+		}
+	}
+	return nil
+}
+
+// differs reports whether a run with siblings has a verdict on its own subtest, and another course than one without.
+func (r *Run) differs(alone *Run) bool {
+	if r.Problem == nil {
+		return alone.Problem != nil || !reflect.DeepEqual(r.end, alone.end)
+	}
+	own := len(r.listed) > 0 && r.end.Kind != simnet.ReportDone && r.Problem.Verdict() != "INCOMPLETE"
+	return own && !r.Problem.same(alone.Problem)
 }
 
 // doubtSiblings withdraws a charge against a wrapped subtest whose seed passes after the other subtests. Those may also
