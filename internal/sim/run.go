@@ -42,7 +42,6 @@ type Program struct {
 	env       []string
 	pattern   Pattern  // of the last call of Tests
 	mixed     []string // the ordinary tests that have wrapped subtests
-	dependent []string // the wrapped subtests that run after their siblings
 	debug     string   // GODEBUG for wrapped tests
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
@@ -50,6 +49,7 @@ type Program struct {
 	lingers   sync.Map // whether all runs of a test linger or none, unless the seed decides
 	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
 	loops     sync.Map // Task.Visits of each test
+	periods   sync.Map // a wrapped subtest runs after its siblings with the multiples of this seed
 	expected  forecast
 }
 
@@ -98,7 +98,9 @@ func (t *tail) add(text []byte) {
 // complete adds to a task what is the same for all runs of its test.
 func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
-	task.Siblings = task.Siblings || slices.Contains(p.dependent, task.Test)
+	if period, ok := p.periods.Load(task.Test); ok && task.Seed%period.(uint64) == 0 {
+		task.Siblings = true
+	}
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
 		task.Mixed = slices.Contains(p.mixed, task.Test)
@@ -376,7 +378,7 @@ func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Te
 			p.ordinary = append(p.ordinary, name)
 			p.mixed = append(p.mixed, name)
 		}
-		if err := p.findDependent(ctx, r); err != nil {
+		if err := p.planSiblings(ctx, r); err != nil {
 			return nil, err
 		}
 		if r.Skipped && len(r.listed) == 0 {

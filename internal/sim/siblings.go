@@ -38,29 +38,28 @@ func (p *Program) listingError(r *Run) error {
 	return fmt.Errorf("%s fails outside simnet.Test: %s%s", r.Label(), r.Problem.Summary(), advice)
 }
 
-// findDependent notes the selected subtests of a listing that act differently after their siblings, as one does that
-// loops over what another has prepared. All their runs include the siblings, as under go test. A Cluster that passes
-// alone is left alone: the caches of libraries would change it, and each sibling would add a long run.
-func (p *Program) findDependent(ctx context.Context, listing *Run) error {
+// planSiblings decides how often each selected subtest of a listing runs after its siblings, as it does under go test.
+// One whose first seed they change always does. They may still set values for any other, so the nth does with every nth
+// seed, which about doubles its cost. A Cluster is changed by the mere caches of libraries.
+func (p *Program) planSiblings(ctx context.Context, listing *Run) error {
 	for _, name := range listing.listed {
-		first := slices.Index(listing.subtests.begun, name) <= 1
-		if first || !p.pattern.admits(name) {
+		position := slices.Index(listing.subtests.begun, name)
+		if position <= 1 || !p.pattern.admits(name) {
 			continue
 		}
 		task := simnet.Task{Test: name, Seed: 1, NoEvents: true, Count: true}
 		alone, err := p.run(ctx, task)
 		if err != nil {
 			return err
-		} else if alone.Problem == nil && alone.Plan.Nodes > 0 {
-			continue
 		}
 		task.Siblings = true
-		after, err := p.run(ctx, task)
-		if err != nil {
+		switch after, err := p.run(ctx, task); {
+		case err != nil:
 			return err
-		}
-		if after.differs(alone) {
-			p.dependent = append(p.dependent, name)
+		case after.differs(alone):
+			p.periods.Store(name, uint64(1))
+		case after.Problem == nil:
+			p.periods.Store(name, uint64(position))
 		}
 	}
 	return nil
@@ -69,7 +68,7 @@ func (p *Program) findDependent(ctx context.Context, listing *Run) error {
 // differs reports whether a run with siblings has a verdict on its own subtest, and another course than one without.
 func (r *Run) differs(alone *Run) bool {
 	if r.Problem == nil {
-		return alone.Problem != nil || !reflect.DeepEqual(r.end, alone.end)
+		return alone.Problem != nil || alone.Plan.Nodes == 0 && !reflect.DeepEqual(r.end, alone.end)
 	}
 	own := len(r.listed) > 0 && r.end.Kind != simnet.ReportDone && r.Problem.Verdict() != "INCOMPLETE"
 	return own && !r.Problem.same(alone.Problem)
