@@ -172,7 +172,7 @@ func (p *Program) qualify(r *Run) {
 	case !p.pattern.selects(r.Test) && !slices.ContainsFunc(r.subtests.begun, p.pattern.selects):
 		r.Skipped, r.skipped = true, "no subtest matches --run"
 	case slices.Contains(p.mixed, r.Test):
-		r.note = "this name stands for its code outside simnet.Test"
+		r.note = "this name stands for its code outside the subtests that call simnet.Test"
 	case r.subtests.allSkipped(r.skips):
 		r.note = "all its subtests called t.Skip"
 	}

@@ -372,6 +372,13 @@ func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Te
 		case all && len(r.listed) == 0 && (r.Problem == nil || !r.Problem.stuck()):
 			p.ordinary = append(p.ordinary, name)
 			continue
+		case all && r.Problem != nil && !r.Problem.stuck():
+			plain, err := p.alone(ctx, name)
+			if err != nil || !r.Problem.same(plain) {
+				return nil, cmp.Or(err, p.listingError(r))
+			}
+			tests = append(tests, Test{Package: p.Name, Name: name, Skipped: failsAnyway + plain.Summary()})
+			continue
 		case r.Problem != nil:
 			return nil, p.listingError(r)
 		case all && !slices.Contains(r.listed, name):
