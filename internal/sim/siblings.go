@@ -17,7 +17,7 @@ const besideWrapped = "a subtest outside its call of simnet.Test was not simulat
 
 func (t Test) besideWrapped() bool { return strings.HasPrefix(t.Note, besideWrapped) }
 
-// noteBeside is told of a subtest that begins in a run of a wrapped test.
+// noteBeside records a subtest of a wrapped test that begins outside its call of simnet.Test.
 func (r *Run) noteBeside(name string) {
 	before := len(r.listed) == 0 && !strings.Contains(r.Test, "/") // otherwise the parent's ordinary runs include it
 	if strings.HasPrefix(name, r.Test+"/") && (before || r.end.Kind != "") {
