@@ -15,7 +15,11 @@ func (r *simulation) linger() {
 	forbidLogs(r.task.Completed)
 	defer forbidLogs(false)
 	last := 2*s.passed() + r.task.Passes
-	for slept := time.Duration(0); slept < lingerTime && s.passed() <= last; {
+	for slept := time.Duration(0); slept < lingerTime; {
+		if s.passed() > last {
+			r.allowLeaks = r.allowLeaks || r.task.Plan == nil // what a seed has left may just need longer
+			return
+		}
 		step := min(max(slept/2, time.Millisecond), lingerTime-slept)
 		time.Sleep(step)
 		slept += step

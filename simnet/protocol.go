@@ -58,9 +58,11 @@ type Task struct {
 	Journal string `json:"journal,omitempty"`
 	Shared  bool   `json:"shared,omitempty"`
 
-	// Mixed skips the subtests of an ordinary test that call Test, since they have tasks of their own. Siblings runs those
-	// that precede the subtest of this task, as plain go test does.
-	Mixed    bool `json:"mixed,omitempty"`
+	// Mixed lets an ordinary test call Test, which then is like synctest.Test, or with Hollow returns at once.
+	Mixed  bool `json:"mixed,omitempty"`
+	Hollow bool `json:"hollow,omitempty"`
+
+	// Siblings runs the other wrapped functions of the test function too, as plain go test does.
 	Siblings bool `json:"siblings,omitempty"`
 
 	// YieldSteps makes steps of the yields of Plan, so that they can be shrunk and told.
@@ -108,7 +110,9 @@ const (
 	ReportBeat       ReportKind = "beat"       // simulated time advances; At is the time of the next beat
 	ReportBubble     ReportKind = "bubble"     // an ordinary test calls synctest.Test
 	ReportInexact    ReportKind = "inexact"    // Text says what an ordinary test does that is not simulated faithfully
-	ReportConcurrent ReportKind = "concurrent" // an ordinary test has started a goroutine before it skips
+	ReportConcurrent ReportKind = "concurrent" // an ordinary test that skips, or a Mixed one, may depend on the schedule
+	ReportEnter      ReportKind = "enter"      // a wrapped function of a Mixed test begins
+	ReportLeave      ReportKind = "leave"      // it has passed
 	ReportLinger     ReportKind = "linger"     // an ordinary test has returned, and Task.Linger applies
 	ReportWrites     ReportKind = "writes"     // an ordinary test may change files outside its temporary directory
 

@@ -35,15 +35,16 @@ type visits struct {
 
 // A disturbance applies the yields and stalls of a plan.
 type disturbance struct {
-	net   *Network
-	seed  uint64
-	yield float64
-	links []Step         // the Partition and Heal steps of the plan
-	over  chan struct{}  // closed when stalls end
-	fine  bool           // see firstFine
-	shift int64          // Task.Days in nanoseconds, which must not change the schedule
-	loops map[uint64]int // Task.Visits
-	tells bool           // Task.YieldSteps
+	net    *Network
+	seed   uint64
+	yield  float64
+	links  []Step         // the Partition and Heal steps of the plan
+	over   chan struct{}  // closed when stalls end
+	fine   bool           // see firstFine
+	shift  int64          // Task.Days in nanoseconds, which must not change the schedule
+	loops  map[uint64]int // Task.Visits
+	tells  bool           // Task.YieldSteps
+	probes bool           // see noteOutside
 
 	// Guarded by net.mu.
 	plan    *Plan
@@ -66,6 +67,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		d.shift = int64(task.Days) * int64(24*time.Hour)
 		d.loops = cmp.Or(task.Visits, new(VisitCounts)).BySite
 		d.tells = task.YieldSteps
+		d.probes = task.Mixed && task.Count
 	}
 	for _, s := range p.Steps {
 		if s.Do == Stall {
@@ -123,6 +125,9 @@ func atPoint(op uint8, pc uintptr) {
 			return // this is a callback of the network, which must not influence the run
 		}
 		d.net.mu.Unlock()
+		if d.probes {
+			d.noteOutside(at)
+		}
 	}
 	v := s.sites[at]
 	if v == nil {

@@ -81,7 +81,8 @@ var served sync.Map
 // serve does the task of mcheck sim.
 func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 	if task.Mixed {
-		t.SkipNow()
+		runMixed(t, task, f)
+		return
 	} else if task.Ordinary {
 		Report{Kind: ReportUnsupported, Text: "it calls simnet.Test, but was not recognized as a wrapped test"}.exit()
 	}
@@ -94,13 +95,16 @@ func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 			Report{Kind: ReportMisuse, Text: "simnet.Test is called before a subtest that calls it too; " +
 				"put each call in a subtest"}.exit()
 		}
-		if _, late := served.Load(task.Test); task.Siblings && !late {
+		if task.Siblings {
 			(&simulation{settings: s, seed: 1}).run(t, f)
 		}
 		return // a parent or a subtest of the test
 	}
 	Report{Kind: ReportBegin, Text: t.Name()}.send()
-	if task.List {
+	if task.List && task.Siblings {
+		(&simulation{settings: s, seed: 1}).run(t, f)
+		return
+	} else if task.List {
 		t.SkipNow()
 	}
 	pause, stop := realPause()
@@ -121,6 +125,9 @@ func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) System) []Event {
 	t.Helper()
 	r := simulationOf(t)
+	if ordinaryProcess() {
+		Report{Kind: ReportUnsupported, Text: "it calls simnet.Cluster outside a wrapped run"}.exit()
+	}
 	if r.clustered {
 		misuse(t, "simnet.Cluster is called more than once in a run")
 	}

@@ -34,9 +34,6 @@ func init() {
 // processNet is the network of an ordinary test, and of the servers that were started before it.
 var processNet *Network
 
-// process is the simulation of an ordinary test. It includes the initialization of packages, and TestMain.
-var process *simulation
-
 func beginProcess(task *Task) *simulation {
 	s := settings{timeout: time.Hour, allowLeaks: !task.Leaks, maxStall: task.MaxStall, switches: task.MaxStall == 0}
 	r := &simulation{settings: s, seed: task.Seed, task: task, pause: func() {}}

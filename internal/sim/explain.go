@@ -140,7 +140,9 @@ func (p *Program) shrink(ctx context.Context, f *Failure) (best *simnet.Plan, er
 	if plan = simnet.Shrink(plan, tries, fails); err != nil || plan.Nodes > 0 || plan.Yield == 0 {
 		return best, err
 	}
-	told, err := p.run(ctx, simnet.Task{Test: found.Test, Seed: plan.Seed, Plan: &plan, NoEvents: true, YieldSteps: true})
+	told, err := p.runSeed(ctx, simnet.Task{
+		Test: found.Test, Seed: plan.Seed, Plan: &plan, NoEvents: true, YieldSteps: true,
+	})
 	if err != nil {
 		return best, err
 	}

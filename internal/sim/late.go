@@ -39,7 +39,9 @@ const (
 func (p *Program) lingering(task simnet.Task) simnet.Task {
 	if always, decided := p.lingers.Load(task.Test); decided {
 		task.Linger, task.Passes = always.(bool), mostPasses
-	} else if p.Ordinary(task.Test) && task.Seed%2 == 1 {
+	} else if task.Seed%2 == 1 {
+		_, known := p.leaky.Load(task.Test)
+		task.Leaks = !known
 		task.Linger = true
 		task.Completed = task.Seed%3 == 0 // not always, since the panic of a t.Log hides what follows it
 		task.Passes = fewestPasses << bits.TrailingZeros64((task.Seed+1)/2|mostPasses/fewestPasses)
@@ -50,6 +52,9 @@ func (p *Program) lingering(task simnet.Task) simnet.Task {
 // runSeed is run for the search, and for repeating what that has found. A problem after the test that is no fault
 // becomes a note, and the seed runs again without lingering.
 func (p *Program) runSeed(ctx context.Context, task simnet.Task) (*Run, error) {
+	if !p.Ordinary(task.Test) {
+		return p.runWrapped(ctx, task)
+	}
 	late, err := p.run(ctx, p.lingering(task))
 	if err != nil || !late.late || late.Problem == nil || late.lateFault() {
 		return late, err
@@ -104,6 +109,9 @@ func (p *Program) afterwards(ctx context.Context, test *Test, seed uint64) error
 		}
 		if r.lateFault() && task.Leaks { // so that the search reports it, whatever its seeds
 			p.lingers.Store(test.Name, true)
+		}
+		if task.Leaks && r.end.Kind == simnet.ReportLeak {
+			p.leaky.Store(test.Name, true)
 		}
 		test.AddNote(p.lateNote(r))
 		if _, decided := p.lingers.Load(test.Name); decided || test.failsLater() {

@@ -131,7 +131,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 			p.passing.Store(name, seed)
 			p.loops.Store(name, r.end.Visits)
 			p.expected.set(name, r.Simulated+time.Since(begin))
-			if r.bubbled {
+			if r.bubbled && !isMixed(name) {
 				if test.Skipped, err = p.inRealBubble(ctx, name); test.Skipped != "" || err != nil {
 					return test, err
 				}
@@ -148,6 +148,9 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 			return test, err
 		}
 	}
+	if slices.Contains(p.hollow, name) {
+		problem.withdraw(hollowNote)
+	}
 	if problem.stuck() || problem.Kind == Unsupported {
 		test.Skipped = notSimulated + strings.TrimPrefix(problem.Summary(), "the test "+notSimulated)
 		if strings.Contains(last, "/") {
@@ -163,6 +166,9 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 // qualify adds to the run of an ordinary test what limits its meaning.
 func (p *Program) qualify(r *Run) {
 	switch {
+	case r.entered > 0:
+		r.Problem = nil // the runs of the wrapped test judge it
+		r.Skipped, r.skipped = true, "a wrapped function has ended its runs"
 	case r.Problem != nil:
 		r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
 		if r.lateFault() {
@@ -171,8 +177,8 @@ func (p *Program) qualify(r *Run) {
 	case r.Skipped:
 	case !p.pattern.selects(r.Test) && !slices.ContainsFunc(r.subtests.begun, p.pattern.selects):
 		r.Skipped, r.skipped = true, "no subtest matches --run"
-	case slices.Contains(p.mixed, r.Test):
-		r.note = "this name stands for its code outside the subtests that call simnet.Test"
+	case slices.Contains(p.hollow, r.Test):
+		r.note = hollowNote
 	case r.subtests.allSkipped(r.skips):
 		r.note = "all its subtests called t.Skip"
 	}
@@ -185,7 +191,7 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 		return "", err
 	}
 	if plain != nil {
-		if passes, err := others.passes(ctx, name); passes || err != nil {
+		if passes, err := others.passes(ctx, goName(name)); passes || err != nil {
 			return notSimulated + "it passes with the other tests of its package, but not alone", err
 		}
 		if !plain.stuck() && p.onlyVerbose(ctx, []string{name}) {
@@ -238,4 +244,6 @@ func (p *Program) deadlocks(ctx context.Context, name string) (bool, error) {
 var allBlocked = regexp.MustCompile(`^panic: deadlock: (?:all goroutines in bubble|main bubble goroutine)`)
 
 // Ordinary reports whether a test does not call simnet.Test.
-func (t *Target) Ordinary(test string) bool { return slices.Contains(t.ordinary, test) }
+func (t *Target) Ordinary(test string) bool {
+	return isMixed(test) || slices.Contains(t.ordinary, test)
+}

@@ -44,7 +44,7 @@ func splitOutside(text, separator string) (parts []string) {
 }
 
 func (a alternative) admits(test string) bool {
-	for i, part := range strings.Split(test, "/") {
+	for i, part := range strings.Split(goName(test), "/") {
 		if i < len(a) && !a[i].MatchString(part) {
 			return false
 		}
@@ -87,7 +87,7 @@ func (p Pattern) within(tests ...string) string {
 
 // exactly returns the value of -test.run that selects one test or subtest.
 func exactly(test string) string {
-	parts := strings.Split(test, "/")
+	parts := strings.Split(goName(test), "/")
 	for i, part := range parts {
 		parts[i] = "^" + regexp.QuoteMeta(part) + "$"
 	}

@@ -109,6 +109,7 @@ func (t *Target) untrimmer() func(string) string {
 
 // alone runs one test, and returns its problem or nil. It repeats a failure exactly as go test would run it.
 func (p *Program) alone(ctx context.Context, name string) (problem *Problem, err error) {
+	name = goName(name)
 	for _, exact := range []bool{false, true} {
 		r, err := p.runPlainly(ctx, []string{name}, p.Patience, exact)
 		if err != nil {
@@ -283,7 +284,7 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 	var names []string
 	for _, t := range tests {
 		switch {
-		case t.Package != p.Name || !p.Ordinary(t.Name) || slices.Contains(p.mixed, t.Name):
+		case t.Package != p.Name || !p.Ordinary(t.Name) || isMixed(t.Name):
 		case !p.tooSlow(t.Name):
 			names = append(names, t.Name)
 		case t.Note == "":

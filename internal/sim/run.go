@@ -41,15 +41,16 @@ type Program struct {
 	path, dir string
 	env       []string
 	pattern   Pattern  // of the last call of Tests
-	mixed     []string // the ordinary tests that have wrapped subtests
+	hollow    []string // the tests with Task.Hollow
 	debug     string   // GODEBUG for wrapped tests
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     fileUse
 	lingers   sync.Map // whether all runs of a test linger or none, unless the seed decides
+	leaky     sync.Map // the ordinary tests that leave goroutines behind even undisturbed
 	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
 	loops     sync.Map // Task.Visits of each test
-	periods   sync.Map // a wrapped subtest runs after its siblings with the multiples of this seed
+	periods   sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
 	expected  forecast
 }
 
@@ -74,11 +75,12 @@ type Run struct {
 	property   string        // the attribute by which package checktest names what is violated
 	failed     bool          // package testing has reported a failure
 	inexact    string        // the first thing that it has done which is not simulated faithfully
-	concurrent bool          // an ordinary test has started a goroutine before it skips
+	concurrent bool          // see ReportConcurrent
 	writes     bool          // an ordinary test may have changed files outside its temporary directory
 	late       bool          // an ordinary test has returned, and the run lingers
 	bubbled    bool          // an ordinary test has called synctest.Test
-	beside     string        // see noteBeside
+	entered    int           // the number of ReportEnter without a ReportLeave
+	siblings   bool          // Task.Siblings
 	skipped    string        // the reason, unless the test has printed it
 	subtests   subtests
 	stdout     tail
@@ -98,12 +100,10 @@ func (t *tail) add(text []byte) {
 // complete adds to a task what is the same for all runs of its test.
 func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
-	if period, ok := p.periods.Load(task.Test); ok && task.Seed%period.(uint64) == 0 {
-		task.Siblings = true
-	}
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
-		task.Mixed = slices.Contains(p.mixed, task.Test)
+		task.Mixed = isMixed(task.Test)
+		task.Hollow = slices.Contains(p.hollow, task.Test)
 		task.Journal = cmp.Or(task.Journal, os.DevNull)
 		if visits, ok := p.loops.Load(task.Test); ok {
 			task.Visits = visits.(*simnet.VisitCounts)
@@ -156,7 +156,7 @@ func (p *Program) scratch() (dir string, remove func(), err error) {
 
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
-	journals := p.Ordinary(task.Test) || task.List || p.complete(task).Siblings
+	journals := p.Ordinary(task.Test) || task.List || task.Siblings
 	task.Shared = !journals || p.files.harmless(task.Test)
 	own, release := acquireFiles(ctx, task.Shared)
 	r, err := p.runProcess(own, task)
@@ -192,6 +192,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	process.Args, process.Env = p.invocation(task, file)
 	process.Env = append(process.Env, "TMPDIR="+scratch, "TMP="+scratch)
 	r := &Run{Package: p.Name, Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
+	r.siblings = task.Siblings
 	var unreadable error
 	begin := time.Now()
 	exit, err := process.Run(ctx, func(line []byte) bool {
@@ -222,8 +223,6 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.Problem = p.diagnose(r, exit, task.List)
 	if task.Ordinary {
 		p.qualify(r)
-	} else if p.all && r.beside != "" {
-		r.note = besideWrapped + r.beside
 	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
@@ -245,13 +244,10 @@ func (r *Run) read(line []byte) {
 		r.subtests.hear(line)
 		return
 	}
-	if name := string(m[3]); string(m[2]) == "SKIP" && (name == r.Test || strings.HasPrefix(r.Test, name+"/")) {
+	if name := string(m[3]); string(m[2]) == "SKIP" && within(goName(r.Test), name) {
 		r.Skipped = true
 	} else if string(m[2]) == "SKIP" {
 		r.skips = append(r.skips, name)
-	}
-	if string(m[1]) == "RUN" {
-		r.noteBeside(string(m[3]))
 	}
 	r.subtests.announce(string(m[1]), string(m[3]))
 	r.failed = r.failed || string(m[2]) == "FAIL"
@@ -295,6 +291,10 @@ func (r *Run) receive(encoded []byte) error {
 		r.writes = true
 	case simnet.ReportBubble:
 		r.bubbled = true
+	case simnet.ReportEnter:
+		r.entered++
+	case simnet.ReportLeave:
+		r.entered--
 	case simnet.ReportSkipped:
 		r.Skipped = true
 	case simnet.ReportMisuse:
@@ -303,107 +303,6 @@ func (r *Run) receive(encoded []byte) error {
 		r.end, r.Simulated = report, report.At
 	}
 	return nil
-}
-
-// A Test is a simulation test, and how often it has run.
-type Test struct {
-	Package string // see Target.Name
-	Name    string
-	Runs    int    // that passed or failed
-	Skipped string // why it skipped, if it ever has
-	Note    string // a warning that does not make it fail
-}
-
-// AddNote keeps the first note, or the first that rules out a success.
-func (t *Test) AddNote(note string) {
-	if t.Note == "" || !t.undecided() && (Test{Note: note}).undecided() {
-		t.Note = note
-	}
-}
-
-// Label names the test among all those of a search.
-func (t Test) Label() string {
-	if t.Package == "" {
-		return t.Name
-	}
-	return t.Name + " in " + t.Package
-}
-
-// Label is that of the run's test.
-func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Label() }
-
-// Tests lists the simulation tests and subtests that a pattern selects, as -run of go test does. A test that skips
-// before it calls simnet.Test is listed as skipped. After an error, the result has the ordinary tests that were tried.
-func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
-	var tests []Test
-	p.pattern = pattern
-	wrapped, err := p.wrappedTests(ctx, pattern)
-	if err != nil {
-		return nil, err
-	}
-	selected := slices.DeleteFunc(slices.Clone(p.ordinary), func(name string) bool {
-		return !pattern.admits(name) || p.flags.skips(name)
-	})
-	others := &company{program: p, tests: slices.Clone(selected), states: map[string]string{}}
-	for _, name := range selected {
-		test, err := p.try(ctx, name, others)
-		if err != nil {
-			test.Skipped = "the work was stopped during its first runs"
-			return append(tests, test), err
-		}
-		tests = append(tests, test)
-	}
-	return append(tests, wrapped...), nil
-}
-
-// wrappedTests lists the selected calls of simnet.Test. A candidate without one, or with calls only in subtests, is an
-// ordinary test.
-func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Test, err error) {
-	for _, name := range p.candidates {
-		if !pattern.admits(name) {
-			continue
-		}
-		r, err := p.run(ctx, simnet.Task{Test: name, List: true})
-		if err != nil {
-			return nil, err
-		}
-		all := p.all && p.Weak == ""
-		switch {
-		case all && len(r.listed) == 0 && (r.Problem == nil || !r.Problem.stuck()):
-			p.ordinary = append(p.ordinary, name)
-			continue
-		case all && r.Problem != nil && !r.Problem.stuck():
-			plain, err := p.alone(ctx, name)
-			if err != nil || !r.Problem.same(plain) {
-				return nil, cmp.Or(err, p.listingError(r))
-			}
-			tests = append(tests, Test{Package: p.Name, Name: name, Skipped: failsAnyway + plain.Summary()})
-			continue
-		case r.Problem != nil:
-			return nil, p.listingError(r)
-		case all && !slices.Contains(r.listed, name):
-			p.ordinary = append(p.ordinary, name)
-			p.mixed = append(p.mixed, name)
-		}
-		if err := p.planSiblings(ctx, r); err != nil {
-			return nil, err
-		}
-		if r.Skipped && len(r.listed) == 0 {
-			tests = append(tests, Test{Package: p.Name, Name: name, Skipped: r.skipReason()})
-		}
-		for _, name := range r.listed {
-			if pattern.admits(name) {
-				tests = append(tests, Test{Package: p.Name, Name: name})
-			}
-		}
-		for _, name := range r.skips {
-			reached := func(listed string) bool { return strings.HasPrefix(listed+"/", name+"/") }
-			if pattern.admits(name) && !slices.ContainsFunc(r.listed, reached) {
-				tests = append(tests, Test{Package: p.Name, Name: name, Skipped: calledSkip})
-			}
-		}
-	}
-	return tests, nil
 }
 
 const calledSkip = "the test called t.Skip"

@@ -12,39 +12,13 @@ import (
 
 // This file deals with the code around a wrapped subtest, which runs in a process of its own.
 
-// besideWrapped begins the Note of a test with a subtest that can be searched neither as wrapped nor as ordinary.
-const besideWrapped = "a subtest outside its call of simnet.Test was not simulated; give the call its own subtest: "
-
-func (t Test) besideWrapped() bool { return strings.HasPrefix(t.Note, besideWrapped) }
-
-// noteBeside records a subtest of a wrapped test that begins outside its call of simnet.Test.
-func (r *Run) noteBeside(name string) {
-	before := len(r.listed) == 0 && !strings.Contains(r.Test, "/") // otherwise the parent's ordinary runs include it
-	if strings.HasPrefix(name, r.Test+"/") && (before || r.end.Kind != "") {
-		r.beside = name
-	}
-}
-
-// listingError describes the problem of a run in which simnet.Test skips.
-func (p *Program) listingError(r *Run) error {
-	advice := ""
-	if r.Problem.stuck() {
-		return fmt.Errorf("%s hangs or takes over %v outside simnet.Test, when the wrapped functions are skipped; "+
-			"see --patience", r.Label(), p.Patience)
-	} else if len(r.listed) > 0 {
-		advice = "; mcheck first skips the wrapped functions, and then each subtest runs in a process of its own, " +
-			"so check its results and clean up inside simnet.Test"
-	}
-	return fmt.Errorf("%s fails outside simnet.Test: %s%s", r.Label(), r.Problem.Summary(), advice)
-}
-
-// planSiblings decides how often each selected subtest of a listing runs after its siblings, as it does under go test.
-// One whose first seed they change always does. They may still set values for any other, so the nth does with every nth
-// seed, which about doubles its cost. A Cluster is changed by the mere caches of libraries.
+// planSiblings decides how often each selected subtest of a listing runs among its siblings, as it does under go test.
+// One whose first seed they change always does. They may still set values for any other, so each of n subtests does
+// with every nth seed, which about doubles its cost. A Cluster is changed by the mere caches of libraries.
 func (p *Program) planSiblings(ctx context.Context, listing *Run) error {
 	for _, name := range listing.listed {
-		position := slices.Index(listing.subtests.begun, name)
-		if position <= 1 || !p.pattern.admits(name) {
+		sibling := func(other string) bool { return !within(name, other) && !within(other, name) }
+		if !p.pattern.admits(name) || !slices.ContainsFunc(listing.subtests.begun, sibling) {
 			continue
 		}
 		task := simnet.Task{Test: name, Seed: 1, NoEvents: true, Count: true}
@@ -58,8 +32,8 @@ func (p *Program) planSiblings(ctx context.Context, listing *Run) error {
 			return err
 		case after.differs(alone):
 			p.periods.Store(name, uint64(1))
-		case after.Problem == nil:
-			p.periods.Store(name, uint64(position))
+		case after.Problem == nil || !after.Problem.stuck():
+			p.periods.Store(name, uint64(len(listing.subtests.begun)-1))
 		}
 	}
 	return nil
@@ -67,11 +41,49 @@ func (p *Program) planSiblings(ctx context.Context, listing *Run) error {
 
 // differs reports whether a run with siblings has a verdict on its own subtest, and another course than one without.
 func (r *Run) differs(alone *Run) bool {
-	if r.Problem == nil {
+	if r.Problem == nil || r.end.Kind == simnet.ReportDone && !r.Problem.stuck() {
 		return alone.Problem != nil || alone.Plan.Nodes == 0 && !reflect.DeepEqual(r.end, alone.end)
 	}
-	own := len(r.listed) > 0 && r.end.Kind != simnet.ReportDone && r.Problem.Verdict() != "INCOMPLETE"
-	return own && !r.Problem.same(alone.Problem)
+	return !r.failsBeside() && r.Problem.Verdict() != "INCOMPLETE" && !r.Problem.same(alone.Problem)
+}
+
+// failsBeside reports whether a run has a problem before or after its wrapped function.
+func (r *Run) failsBeside() bool {
+	over := r.end.Kind == simnet.ReportDone || r.end.Kind == simnet.ReportSkipped
+	return r.Problem != nil && (len(r.listed) == 0 || over)
+}
+
+// siblingFails begins the Note of a subtest that passes in a run in which its test function fails. That is no success if
+// the whole function is selected.
+const siblingFails = "it passes, but its test function fails: "
+
+func (t Test) siblingFails() bool { return strings.HasPrefix(t.Note, siblingFails) }
+
+// runWrapped is runSeed for a wrapped test. A failure of a sibling is not charged to it.
+func (p *Program) runWrapped(ctx context.Context, task simnet.Task) (*Run, error) {
+	period, ok := p.periods.Load(task.Test)
+	task.Siblings = task.Siblings || ok && task.Seed%period.(uint64) == 0
+	r, err := p.run(ctx, task)
+	if err != nil || !task.Siblings || !r.failsBeside() {
+		return r, err
+	}
+	task.Siblings = false
+	alone, err := p.run(ctx, task)
+	if err != nil || r.Problem.same(alone.Problem) {
+		return alone, err
+	}
+	note := "it passes, but code that --run leaves out fails: "
+	if function, _, _ := strings.Cut(task.Test, "/"); p.pattern.selects(function) {
+		note = siblingFails
+	}
+	note += fmt.Sprintf("%s (seed %d)", r.Problem.Summary(), task.Seed)
+	if len(r.listed) == 0 {
+		r = alone
+	} else {
+		r.Problem = nil
+	}
+	r.note = note
+	return r, nil
 }
 
 // doubtSiblings withdraws a charge against a wrapped subtest whose seed passes after the other subtests. Those may also
@@ -88,7 +100,7 @@ func (p *Program) doubtSiblings(ctx context.Context, f *Failure) error {
 	task.Seed = 0
 	recurs, err := p.recurs(ctx, f, task)
 	if !recurs {
-		f.Problem.withdraw("it runs without the other subtests, and passes after them")
+		f.Problem.withdraw("it runs without the other subtests, and passes among them")
 		f.Problem.hint = "let each wrapped subtest set up what it needs, or wrap their parent instead"
 	}
 	return err

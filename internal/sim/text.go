@@ -96,8 +96,10 @@ func (s *Summary) AddPlain(plain []Test) {
 			s.Result.Tests[i].Note = ""
 		case t.failsLater():
 			s.Stopped = "goroutines or timers outlast the runs of " + t.Label()
-		case t.besideWrapped():
-			s.Stopped = "a subtest of " + t.Label() + " was not searched"
+		case t.siblingFails() && s.explains(t):
+			s.Result.Tests[i].Note = ""
+		case t.siblingFails():
+			s.Stopped = "the test function of " + t.Label() + " has failed"
 		case t.missesClock() && !s.found(t):
 			s.Stopped = "the runs of " + t.Label() + " may miss code that waits for the real clock"
 		}
@@ -120,6 +122,14 @@ func (s *Summary) AddPlain(plain []Test) {
 func (s Summary) found(t Test) bool {
 	its := func(f *Failure) bool { return f != nil && f.Label() == t.Label() }
 	return its(s.Failure) || slices.ContainsFunc(s.Others, its)
+}
+
+// explains reports whether some part of the function of a subtest has a failure of its own.
+func (s Summary) explains(t Test) bool {
+	function, _, _ := strings.Cut(t.Name, "/")
+	return slices.ContainsFunc(s.Result.Tests, func(u Test) bool {
+		return u.Package == t.Package && within(goName(u.Name), function) && (u.FailsAnyway() || s.found(u))
+	})
 }
 
 // Notes returns the warnings about tests.
@@ -154,8 +164,8 @@ func (s Summary) WriteText(w io.Writer) error {
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.failsLater):
 		p.Hanging("INCOMPLETE: ", "a test passes, but a goroutine or timer fails after it has returned", 12)
-	case slices.ContainsFunc(s.Result.Tests, Test.besideWrapped):
-		p.Hanging("INCOMPLETE: ", "no run has failed, but a subtest was not simulated", 12)
+	case slices.ContainsFunc(s.Result.Tests, Test.siblingFails):
+		p.Hanging("INCOMPLETE: ", "a wrapped subtest passes, but code outside it fails", 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.missesClock):
 		p.Hanging("INCOMPLETE: ", "no run has failed, but the program reads a clock that is not simulated", 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.stoppedPlainly):
@@ -208,7 +218,7 @@ func (s Summary) passed() []Test {
 
 // undecided reports whether the Note of a test rules out a success.
 func (t Test) undecided() bool {
-	return t.failsLater() || t.stoppedPlainly() || t.missesClock() || t.besideWrapped()
+	return t.failsLater() || t.stoppedPlainly() || t.missesClock() || t.siblingFails()
 }
 
 // printRemaining accounts for the tests that neither the headline nor a failure of the search has named.
@@ -340,7 +350,7 @@ func (s Summary) printFailure(p *text.Printer) {
 func (f *Failure) printSubtest(p *text.Printer) {
 	if name := f.Problem.Subtest; name != "" && name != f.Test {
 		p.Entry("subtest", name)
-	} else if last := f.subtests.current; len(last) > len(f.Test) && f.end.Kind != simnet.ReportFailed && !f.late {
+	} else if last := f.subtests.current; len(last) > len(goName(f.Test)) && f.end.Kind != simnet.ReportFailed && !f.late {
 		p.Entry("last subtest", last)
 	}
 }
