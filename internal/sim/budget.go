@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -13,7 +14,7 @@ import (
 // maxExpected limits, in multiples of the patience, the time that slow tests get without the simulator.
 const maxExpected = 5
 
-// A forecast has the time that each ordinary test should take under go test, judging by a simulated run.
+// A forecast has the real time that each ordinary test should take, judging by a simulated run.
 type forecast struct {
 	mu    sync.Mutex
 	takes map[string]time.Duration
@@ -39,6 +40,26 @@ func (f *forecast) total(tests ...string) (sum time.Duration) {
 
 // tooSlow reports whether a test would not finish without the simulator, so that it would only hold up the others.
 func (p *Program) tooSlow(test string) bool { return p.expected.total(test) > maxExpected*p.Patience }
+
+// SlowNote names the tests that will take most of the time of a search, or returns "".
+func (s Suite) SlowNote(tests []Test) string {
+	const slow = 2 * time.Second
+	var names []string
+	var theirs, others time.Duration
+	for _, t := range active(tests) {
+		if cost := s.Program(t.Package).costs.total(t.Name); cost < slow {
+			others += cost
+		} else {
+			theirs += cost
+			names = append(names, exactly(t.Name))
+		}
+	}
+	if others == 0 || theirs < others {
+		return ""
+	}
+	return fmt.Sprintf("slow tests take %v of each seed; to give the others more seeds, add -- -skip='%s'",
+		theirs.Round(time.Second), strings.Join(names, "|"))
+}
 
 // An excess says which limit a run has exceeded.
 type excess string

@@ -36,6 +36,7 @@ type Target struct {
 	flags      GoFlags
 	candidates []string          // the test functions that may call simnet.Test
 	ordinary   []string          // the others, if they are to be run
+	omitted    []string          // the ordinary tests of all matched packages, if they are not
 	all        bool              // a candidate that does not call it joins those
 	pkg        string            // the name of the package
 	module     *module           // nil outside a module
@@ -126,9 +127,13 @@ func FindAll(ctx context.Context, pattern string, always bool, flags GoFlags) ([
 		}
 	}
 	if !always && slices.ContainsFunc(found, func(t *Target) bool { return len(t.candidates) > 0 }) {
+		var omitted []string
+		for _, t := range found {
+			omitted = append(omitted, t.ordinary...)
+		}
 		found = slices.DeleteFunc(found, func(t *Target) bool { return len(t.candidates) == 0 })
 		for _, t := range found {
-			t.ordinary = nil
+			t.ordinary, t.omitted = nil, omitted
 		}
 	}
 	switch {
@@ -144,6 +149,16 @@ func FindAll(ctx context.Context, pattern string, always bool, flags GoFlags) ([
 		found[0].Name = ""
 	}
 	return found, nil
+}
+
+// Omitted counts the selected ordinary tests that are left out because some test is wrapped.
+func (t *Target) Omitted(pattern Pattern) (n uint64) {
+	for _, name := range t.omitted {
+		if pattern.admits(name) && !t.flags.skips(name) {
+			n++
+		}
+	}
+	return n
 }
 
 // filesOf returns the Go files outside the standard library on which a package depends.

@@ -130,6 +130,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		case problem == nil && !r.Skipped:
 			p.passing.Store(name, seed)
 			p.loops.Store(name, r.end.Visits)
+			p.costs.set(name, time.Since(begin))
 			p.expected.set(name, r.Simulated+time.Since(begin))
 			if r.bubbled && !isMixed(name) {
 				if test.Skipped, err = p.inRealBubble(ctx, name); test.Skipped != "" || err != nil {

@@ -51,7 +51,8 @@ type Program struct {
 	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
 	loops     sync.Map // Task.Visits of each test
 	periods   sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
-	expected  forecast
+	expected  forecast // under go test
+	costs     forecast // in a simulation
 }
 
 // A Run is the result of one process.

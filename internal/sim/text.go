@@ -22,6 +22,7 @@ type Summary struct {
 	Story   Story
 	Others  []*Failure // the first failures of further tests; see Failure.Doubt
 	Resumed bool       // the search has gone on after Failure
+	Omitted uint64     // see Target.Omitted
 	Weak    string     // see Program.Weak
 	Stopped string     // why the work ended early, if it did
 	Kept    string     // the command that repeats the failure with the binary that was kept
@@ -176,6 +177,9 @@ func (s Summary) WriteText(w io.Writer) error {
 		for _, t := range s.passed() {
 			p.Entry(label, t.Label()+", "+text.Count(uint64(t.Runs), "run"))
 			label = ""
+		}
+		if s.Omitted > 0 {
+			p.Entry("left out", text.Count(s.Omitted, "ordinary test")+"; see --all")
 		}
 	}
 	for _, f := range s.Others {

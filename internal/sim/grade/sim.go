@@ -83,6 +83,7 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	if err != nil {
 		return summary, err
 	}
+	summary.Omitted = targets[0].Omitted(pattern)
 	suite, err := sim.Build(ctx, targets, pattern, dir, toolchain.Options{
 		Race: s.Race, Debug: s.Keep != "",
 		Compiling: func() { s.Progress.Phase("compiling the standard library for simulation; this is needed only once") },
@@ -105,10 +106,15 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	case err != nil:
 		summary.Result.Tests = tests
 		return summary, err
+	case len(tests) == 0 && s.Tests != "" && summary.Omitted > 0:
+		return summary, fmt.Errorf("%s has %w that matches %q; --all adds the ordinary tests", pkg, sim.ErrNoTests, s.Tests)
 	case len(tests) == 0 && s.Tests != "":
 		return summary, fmt.Errorf("%s has %w that matches %q", pkg, sim.ErrNoTests, s.Tests)
 	case len(tests) == 0:
 		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
+	}
+	if note := suite.SlowNote(tests); note != "" {
+		s.Progress.Note(note)
 	}
 	var plain []sim.Test
 	ordinary := func(t sim.Test) bool { return suite.Program(t.Package).Ordinary(t.Name) }
