@@ -217,7 +217,7 @@ func (r *reader) alias(name string, reply bool) string {
 		return !slices.ContainsFunc(fields, func(field string) bool { return r.shape[field] == nil })
 	}
 	switch {
-	case reply || methodWords.MatchString(name):
+	case reply || hasMethodWord(name):
 	case has("PrevLogIndex", "PrevLogTerm", "Entries"):
 		aliases.Store(name, "appendentries")
 	case has("LastIncludedIndex", "LastIncludedTerm") && r.hasBytes():
@@ -229,7 +229,11 @@ func (r *reader) alias(name string, reply bool) string {
 	return name
 }
 
-var methodWords = regexp.MustCompile(`vote|append|heart|snapshot`)
+// hasMethodWord is called for each message, which is too often for a regular expression.
+func hasMethodWord(name string) bool {
+	has := func(word string) bool { return strings.Contains(name, word) }
+	return has("append") || has("vote") || has("heart") || has("snapshot")
+}
 
 func (r *reader) hasBytes() bool {
 	return slices.ContainsFunc(reflect.VisibleFields(r.v.Type()), func(f reflect.StructField) bool {
@@ -259,7 +263,7 @@ func (r *reader) message(name string, reply bool) any {
 	kind := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(name, word) })
 	}
-	if !methodWords.MatchString(name) {
+	if !hasMethodWord(name) {
 		return nil
 	}
 	if !reply && (kind("response", "reply", "result") || strings.HasSuffix(name, "ack") || r.shape["Success"] != nil || kind("snapshot") && !kind("install") && r.shape["LastIncludedIndex"] == nil) {

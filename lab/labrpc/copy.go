@@ -59,8 +59,8 @@ func move(from, to reflect.Value) int {
 	switch from.Kind() {
 	case reflect.Struct:
 		for i := range from.NumField() {
-			if from.Type().Field(i).IsExported() {
-				size += move(from.Field(i), to.Field(i))
+			if field := to.Field(i); field.CanSet() { // it is exported
+				size += move(from.Field(i), field)
 			}
 		}
 	case reflect.Slice:

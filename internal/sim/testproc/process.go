@@ -120,10 +120,13 @@ func outgrows(ctx context.Context, pid int, limit uint64) bool {
 		case <-time.After(pause):
 		}
 		begin := time.Now()
-		if child.Resident(pid) > limit {
+		used := child.Resident(pid)
+		if used > limit {
 			return true
 		}
-		pause = min(max(10*time.Millisecond, 5*time.Since(begin)), 100*time.Millisecond) // on macOS it starts a process
+		safe := time.Duration((limit - used) / 16) // no process gains 16 bytes in a nanosecond
+		affordable := 5 * time.Since(begin)        // on macOS it starts a process
+		pause = min(max(10*time.Millisecond, safe, affordable), 100*time.Millisecond)
 	}
 }
 
