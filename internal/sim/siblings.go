@@ -53,8 +53,8 @@ func (r *Run) failsBeside() bool {
 	return r.Problem != nil && (len(r.listed) == 0 || over)
 }
 
-// siblingFails begins the Note of a subtest that passes in a run in which its test function fails. That is no success if
-// the whole function is selected.
+// siblingFails begins the Note of a subtest that passes in a run in which its test function fails. That is no success
+// if the whole function is selected.
 const siblingFails = "it passes, but its test function fails: "
 
 func (t Test) siblingFails() bool { return strings.HasPrefix(t.Note, siblingFails) }
