@@ -57,8 +57,8 @@ func init() {
 		showSimulator = setCandid
 		signalled = func() bool { return runtimeSignalled }
 		osChanges, osDates, osReads = watchFile, watchDate, watchKernel
-	} else if task := assigned(); task != nil && (task.List || task.Siblings) && task.Journal != "" {
-		osChanges = watchFile // these run the plain subtests
+	} else if task := assigned(); task != nil && task.Journal != "" {
+		osChanges, osReads = watchFile, watchRead
 	}
 }
 
@@ -80,7 +80,8 @@ func watchKernel(name string) {
 	if !strings.HasPrefix(name, "/proc/") && !strings.HasPrefix(name, "/sys/") && !strings.HasPrefix(name, "/dev/fd") {
 		return
 	}
-	if _, begun := served.Load(assigned().Test); begun {
+	test, _, _ := strings.Cut(assigned().Test, " ") // the name of a Mixed test goes on
+	if _, begun := served.Load(test); begun {
 		reportInexact("it reads " + name + ", which describes the real machine")
 	}
 }

@@ -17,6 +17,7 @@ type Event struct {
 	Peer int `json:"peer"`
 
 	// Call numbers the calls of a run from 1. A request and its reply share it.
+	// In the report of a switch to mcheck sim, it identifies the goroutine.
 	Call int `json:"call,omitempty"`
 
 	// Name is the method of a call, such as Raft.RequestVote, or says which effect

@@ -14,7 +14,7 @@ import (
 	"sync/atomic"
 )
 
-// This file saves each real file before an ordinary test first changes it, so that mcheck sim can restore it.
+// This file saves each real file before a test first changes it, so that mcheck sim can restore it.
 
 // scratch returns the directory that mcheck sim has made for the temporary files of this process.
 var scratch = sync.OnceValue(func() string {
@@ -26,6 +26,8 @@ var tempDir = os.TempDir() // before a test changes it
 
 var (
 	journalled    sync.Map // has the paths that were saved
+	revisited     sync.Map // has those with an entry of SavedFile.Again
+	inputs        sync.Map // has the paths that a wrapped test has read or renamed
 	journalSize   atomic.Int64
 	reportedWrite atomic.Bool
 )
@@ -37,6 +39,15 @@ func reportWrites() bool {
 	}
 	Report{Kind: ReportWrites}.send()
 	return true
+}
+
+// watchRead precedes a wrapped test's reading of a file.
+func watchRead(name string) {
+	quiet(1)
+	defer quiet(-1)
+	for _, path := range resolve(name, true) {
+		inputs.Store(path, true)
+	}
 }
 
 // watchFile precedes a change of a file. If tree is set, the change affects all that is below it too.
@@ -53,9 +64,11 @@ func watchFile(name string, tree bool) {
 		if reportWrites() && assigned().Shared {
 			Report{Kind: ReportNotAlone}.exit()
 		}
-		err := journal(path)
-		if tree && err == nil {
+		var err error
+		if tree {
 			err = filepath.WalkDir(path, func(path string, _ fs.DirEntry, _ error) error { return journal(path) })
+		} else {
+			err = journal(path)
 		}
 		if err != nil && ordinaryProcess() {
 			Report{Kind: ReportUnsupported, Text: "it changes " + name + ", which cannot be restored: " + err.Error()}.exit()
@@ -93,8 +106,9 @@ func special(path string) bool {
 // journal saves a file, unless it has been saved or cannot be read. Tests use paths of that kind to provoke errors.
 func journal(path string) error {
 	if _, again := journalled.LoadOrStore(path, true); again {
-		return nil
+		return journalAgain(path)
 	}
+	_, read := inputs.Load(path)
 	saved, err := SaveFile(path)
 	if err != nil && !errors.Is(err, errTooLarge) {
 		return nil
@@ -103,6 +117,23 @@ func journal(path string) error {
 	if err != nil || journalSize.Add(perFile+int64(len(saved.Data))) > maxSaved {
 		return errTooLarge
 	}
+	saved.Input = !saved.Absent && read
+	return appendEntry(saved)
+}
+
+// journalAgain records, once, that a wrapped test changes a file that it has written.
+func journalAgain(path string) error {
+	if _, done := revisited.Load(path); done || ordinaryProcess() {
+		return nil
+	}
+	if _, err := os.Lstat(path); err != nil {
+		return nil
+	}
+	revisited.Store(path, true)
+	return appendEntry(SavedFile{Path: path, Again: true})
+}
+
+func appendEntry(saved SavedFile) error {
 	file, err := os.OpenFile(assigned().Journal, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
 		return err

@@ -9,9 +9,6 @@ import (
 
 // runMixed calls a wrapped function as plain go test does, since the code that follows may depend on it.
 func runMixed(t *testing.T, task *Task, f func(*testing.T)) {
-	if task.Hollow {
-		return
-	}
 	process.stopIfFailed()
 	Report{Kind: ReportEnter}.send()
 	Bubble(t, func(t *testing.T) {

@@ -50,7 +50,7 @@ var warnedOfFile atomic.Bool // a process of mcheck sim has one run
 
 // opens warns of the first real file that a node opens for writing.
 func (r *simulation) opens(name string) {
-	if r.runningNode() == nil || name == os.DevNull || warnedOfFile.Swap(true) {
+	if r.runningNode() == nil || name == os.DevNull || name == r.task.Journal || warnedOfFile.Swap(true) {
 		return
 	}
 	Report{Kind: ReportNote, Text: "a node writes the real file " + name[strings.LastIndexAny(name, `/\`)+1:] +

@@ -53,14 +53,13 @@ type Task struct {
 	Visits *VisitCounts `json:"visits,omitempty"`
 	Count  bool         `json:"count,omitempty"`
 
-	// Journal is the file to which an ordinary test appends a SavedFile, as a line of JSON, before it changes that file.
+	// Journal is the file to which a test appends a SavedFile, as a line of JSON, before it changes that file.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
 	Journal string `json:"journal,omitempty"`
 	Shared  bool   `json:"shared,omitempty"`
 
-	// Mixed lets an ordinary test call Test, which then is like synctest.Test, or with Hollow returns at once.
-	Mixed  bool `json:"mixed,omitempty"`
-	Hollow bool `json:"hollow,omitempty"`
+	// Mixed lets an ordinary test call Test, which then is like synctest.Test.
+	Mixed bool `json:"mixed,omitempty"`
 
 	// Siblings runs the other wrapped functions of the test function too, as plain go test does.
 	Siblings bool `json:"siblings,omitempty"`
@@ -114,7 +113,7 @@ const (
 	ReportEnter      ReportKind = "enter"      // a wrapped function of a Mixed test begins
 	ReportLeave      ReportKind = "leave"      // it has passed
 	ReportLinger     ReportKind = "linger"     // an ordinary test has returned, and Task.Linger applies
-	ReportWrites     ReportKind = "writes"     // an ordinary test may change files outside its temporary directory
+	ReportWrites     ReportKind = "writes"     // a test may change files outside its temporary directory
 
 	ReportDone     ReportKind = "done"
 	ReportSkipped  ReportKind = "skipped"

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// A SavedFile is the state of a real file before an ordinary test changes it. Like Task, it belongs to the protocol of
+// A SavedFile is the state of a real file before a test changes it. Like Task, it belongs to the protocol of
 // mcheck sim.
 type SavedFile struct {
 	Path     string      `json:"path"` // absolute
@@ -15,6 +15,10 @@ type SavedFile struct {
 	Mode     fs.FileMode `json:"mode,omitempty"`
 	Modified time.Time   `json:"modified,omitzero"`
 	Data     []byte      `json:"data,omitempty"` // the content of a regular file, or the target of a symbolic link
+
+	// These help to tell the output of a wrapped test from the files that it would have put back.
+	Input bool `json:"input,omitempty"` // it has read or renamed the file
+	Again bool `json:"again,omitempty"` // it changes the file once more; only Path is set
 }
 
 // maxSaved limits the bytes that one run saves.

@@ -206,6 +206,9 @@ func (r *simulation) observe(e Event) {
 		e.Text, e.Value = "", nil
 		if step.Turns == 0 {
 			e.Text = "for " + step.For.String()
+		} else {
+			number, _ := goroutineIDs()
+			e.Call = int(number)
 		}
 	}
 	if !r.task.NoEvents {

@@ -126,7 +126,7 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	t.Helper()
 	r := simulationOf(t)
 	if ordinaryProcess() {
-		Report{Kind: ReportUnsupported, Text: "it calls simnet.Cluster outside a wrapped run"}.exit()
+		Report{Kind: ReportUnsupported, Text: "only its wrapped runs can call simnet.Cluster"}.exit()
 	}
 	if r.clustered {
 		misuse(t, "simnet.Cluster is called more than once in a run")

@@ -81,5 +81,5 @@ func (p *Program) runLimited(ctx context.Context, task simnet.Task) (*Run, error
 
 // plainLimit is for how long tests may run without the simulator.
 func (p *Program) plainLimit(tests []string) time.Duration {
-	return p.Patience + min(p.expected.total(tests...), maxExpected*p.Patience)
+	return p.Patience + min(p.expected.total(tests...)*3/2, maxExpected*p.Patience)
 }

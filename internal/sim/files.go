@@ -11,16 +11,18 @@ import (
 // while another has changed it.
 var realFiles sync.RWMutex
 
-// A fileUse is what the ordinary tests of a package are known to do with files outside their temporary directory.
+// A fileUse is what the tests of a package are known to do with files outside their temporary directory.
 type fileUse struct {
-	writes  sync.Map // says for each test that has run whether it has changed one
-	changed sync.Map // has their paths
+	writes   sync.Map // says for each test that has run whether it has changed one
+	changed  sync.Map // has their paths
+	borrowed sync.Map // has those that a wrapped test has changed and put back
+	results  sync.Map // has those that one has changed without its siblings
 }
 
-// harmless reports whether a test has run, and has never changed a file.
-func (u *fileUse) harmless(test string) bool {
+// harmless reports whether a test has never changed a file. Before its first run, it returns presumed.
+func (u *fileUse) harmless(test string, presumed bool) bool {
 	writes, known := u.writes.Load(test)
-	return known && writes == false
+	return writes == false || !known && presumed
 }
 
 func (u *fileUse) record(r *Run) {

@@ -28,23 +28,23 @@ var ErrNoTests = errors.New("no simulation test")
 
 // A Target is a package with simulation tests.
 type Target struct {
+	testFunctions
+
 	ImportPath, Dir string
 
 	// Name is an argument of the command that selects only this package. It is empty if the user's argument does.
 	Name string
 
-	flags      GoFlags
-	candidates []string          // the test functions that may call simnet.Test
-	ordinary   []string          // the others, if they are to be run
-	omitted    []string          // the ordinary tests of all matched packages, if they are not
-	all        bool              // a candidate that does not call it joins those
-	pkg        string            // the name of the package
-	module     *module           // nil outside a module
-	linked     bool              // its tests import simnet
-	own        []string          // the Go files of the main modules
-	shown      map[string]string // the short names of the directories of the user's code and its dependencies
-	sources    []string          // the Go files outside the standard library
-	imported   []string          // those of them that are in its test binary
+	flags    GoFlags
+	omitted  []string          // the ordinary tests of all matched packages, if they are not to be run
+	all      bool              // a candidate that does not call simnet.Test is ordinary too
+	pkg      string            // the name of the package
+	module   *module           // nil outside a module
+	linked   bool              // its tests import simnet
+	own      []string          // the Go files of the main modules
+	shown    map[string]string // the short names of the directories of the user's code and its dependencies
+	sources  []string          // the Go files outside the standard library
+	imported []string          // those of them that are in its test binary
 }
 
 // listed is a package as go list describes it.
@@ -110,17 +110,17 @@ func FindAll(ctx context.Context, pattern string, always bool, flags GoFlags) ([
 		}
 		matched++
 		constrained = constrained || slices.ContainsFunc(p.IgnoredGoFiles, isTestFile)
-		tests, others, err := candidates(p.paths(slices.Concat(p.TestGoFiles, p.XTestGoFiles)), helpers)
+		tests, err := scanTests(p.paths(slices.Concat(p.TestGoFiles, p.XTestGoFiles)), helpers)
 		if err != nil {
 			return nil, fmt.Errorf("%s %w: %w", p.ImportPath, testproc.ErrCompile, err)
 		}
 		if p.Module == nil || !p.Module.Main { // an overlay cannot add files to the module cache
-			others = nil
+			tests.ordinary = nil
 		}
-		if len(tests)+len(others) > 0 {
+		if len(tests.candidates)+len(tests.ordinary) > 0 {
 			found = append(found, &Target{
-				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), candidates: tests, shown: shown, sources: sources,
-				ordinary: others, pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"], own: own,
+				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), testFunctions: tests, shown: shown, sources: sources,
+				pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"], own: own,
 				all:   always && p.Module != nil && p.Module.Main,
 				flags: flags, imported: filesOf(packages, p.ImportPath+".test"),
 			})

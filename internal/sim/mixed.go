@@ -9,31 +9,26 @@ import (
 	"github.com/mcheck/mcheck/simnet"
 )
 
-// This file makes an ordinary test of the code that a test function has around its calls of simnet.Test.
+// This file makes an ordinary test of a function that has code around its calls of simnet.Test.
 
-// outside ends the name of such a test.
-const outside = " (outside simnet.Test)"
+// asWhole ends the name of such a test.
+const asWhole = " (as a whole)"
 
-func isMixed(test string) bool { return strings.HasSuffix(test, outside) }
+func isMixed(test string) bool { return strings.HasSuffix(test, asWhole) }
 
 // goName returns the name by which package testing knows a test.
-func goName(test string) string { return strings.TrimSuffix(test, outside) }
+func goName(test string) string { return strings.TrimSuffix(test, asWhole) }
 
 // addMixed adds that test for a function, unless the code has neither subtests of its own nor a point of switching.
-// Its wrapped functions are left out if they fail, or need more than a bubble of synctest.
 func (p *Program) addMixed(ctx context.Context, listing *Run) error {
-	name := listing.Test + outside
-	task := simnet.Task{Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Count: true}
-	r, err := p.runLimited(ctx, task)
-	if errors.As(err, new(excess)) || err == nil && r.entered > 0 {
-		p.hollow = append(p.hollow, name)
-		r, err = p.runLimited(ctx, task)
-	}
+	name := listing.Test + asWhole
+	r, err := p.runLimited(ctx, simnet.Task{Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Count: true})
 	if err != nil && !errors.As(err, new(excess)) {
 		return err
 	}
 	plain := func(subtest string) bool { return !listing.reaches(subtest) }
-	if err != nil || r.Problem != nil || r.concurrent || slices.ContainsFunc(r.subtests.begun, plain) {
+	seenAll := err == nil && (r.Problem == nil || r.entered > 0 && p.endsWrapped[listing.Test])
+	if !seenAll || r.concurrent || slices.ContainsFunc(listing.subtests.begun, plain) {
 		p.ordinary = append(p.ordinary, name)
 	}
 	return nil
@@ -47,4 +42,9 @@ func (r *Run) reaches(test string) bool {
 // within reports whether a test is parent or one of its subtests.
 func within(test, parent string) bool { return strings.HasPrefix(test+"/", parent+"/") }
 
-const hollowNote = "it runs without the wrapped functions, since one fails or needs more than synctest.Test offers"
+// doubtWrapped withdraws a charge that may be due to the stricter rules of synctest.Test for a wrapped function.
+func (r *Run) doubtWrapped() {
+	if r.end.Kind == simnet.ReportDeadlock || bubbleRule.MatchString(r.Problem.Message) {
+		r.Problem.doubtInexact("here its wrapped functions run as in synctest.Test")
+	}
+}

@@ -149,9 +149,6 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 			return test, err
 		}
 	}
-	if slices.Contains(p.hollow, name) {
-		problem.withdraw(hollowNote)
-	}
 	if problem.stuck() || problem.Kind == Unsupported {
 		test.Skipped = notSimulated + strings.TrimPrefix(problem.Summary(), "the test "+notSimulated)
 		if strings.Contains(last, "/") {
@@ -167,10 +164,10 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 // qualify adds to the run of an ordinary test what limits its meaning.
 func (p *Program) qualify(r *Run) {
 	switch {
-	case r.entered > 0:
-		r.Problem = nil // the runs of the wrapped test judge it
-		r.Skipped, r.skipped = true, "a wrapped function has ended its runs"
 	case r.Problem != nil:
+		if r.entered > 0 {
+			r.doubtWrapped()
+		}
 		r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
 		if r.lateFault() {
 			r.Problem.hint = lateHint
@@ -178,8 +175,6 @@ func (p *Program) qualify(r *Run) {
 	case r.Skipped:
 	case !p.pattern.selects(r.Test) && !slices.ContainsFunc(r.subtests.begun, p.pattern.selects):
 		r.Skipped, r.skipped = true, "no subtest matches --run"
-	case slices.Contains(p.hollow, r.Test):
-		r.note = hollowNote
 	case r.subtests.allSkipped(r.skips):
 		r.note = "all its subtests called t.Skip"
 	}

@@ -21,16 +21,63 @@ import (
 type snapshot []simnet.SavedFile
 
 // readJournal returns what a simulation has saved. A file whose entry is incomplete has not been changed.
-func (u *fileUse) readJournal(name string) (s snapshot) {
+func (u *fileUse) readJournal(name string) (s snapshot, again []string) {
 	content, _ := os.ReadFile(name) // most runs save nothing
 	for line := range bytes.Lines(content) {
 		var saved simnet.SavedFile
-		if json.Unmarshal(line, &saved) == nil {
+		if json.Unmarshal(line, &saved) != nil {
+			continue
+		}
+		if saved.Again {
+			again = append(again, saved.Path)
+		} else {
 			s = append(s, saved)
 			u.changed.Store(saved.Path, true)
 		}
 	}
-	return s
+	return s, again
+}
+
+// cleanUp restores the files of a run that began at some time. A wrapped test may write results, so only the cleanup
+// that its failure has cut short is made up for. Among its siblings it keeps what it has also written alone.
+func (u *fileUse) cleanUp(task simnet.Task, r *Run, passed bool, begin time.Time) error {
+	s, again := u.readJournal(task.Journal)
+	for _, saved := range s {
+		if passed && slices.Contains(again, saved.Path) && unchanged(saved) {
+			u.borrowed.Store(saved.Path, true)
+		}
+	}
+	if passed && s.removedOwn(r, begin) {
+		return nil
+	} else if task.Ordinary || task.List {
+		return s.restore()
+	}
+	return slices.DeleteFunc(slices.Clone(s), func(saved simnet.SavedFile) bool {
+		if !task.Siblings {
+			u.results.Store(saved.Path, true)
+		}
+		_, own := u.results.Load(saved.Path)
+		return passed && own || !passed && !u.wouldPutBack(s, saved)
+	}).restore()
+}
+
+// wouldPutBack reports whether a wrapped test that has failed seems to have changed a file only for the time being.
+func (u *fileUse) wouldPutBack(all snapshot, saved simnet.SavedFile) bool {
+	if _, borrowed := u.borrowed.Load(saved.Path); borrowed || saved.Input {
+		return true
+	}
+	now, err := simnet.SaveFile(saved.Path)
+	if err != nil || !saved.Absent {
+		return err == nil && (now.Absent || now.Mode != saved.Mode)
+	}
+	entries, _ := os.ReadDir(saved.Path)
+	copied := func(other simnet.SavedFile) bool { return other.Input && bytes.Equal(other.Data, now.Data) }
+	return len(entries) == 0 && (len(now.Data) == 0 || slices.ContainsFunc(all, copied))
+}
+
+func unchanged(saved simnet.SavedFile) bool {
+	now, err := simnet.SaveFile(saved.Path)
+	return err == nil && now.Absent == saved.Absent && now.Mode == saved.Mode && bytes.Equal(now.Data, saved.Data)
 }
 
 // saveChanged saves the files that simulations have changed, for a process that keeps no journal.
@@ -66,9 +113,8 @@ func (s snapshot) restore() (first error) {
 
 func restoreFile(saved simnet.SavedFile) error {
 	path, kind := saved.Path, saved.Mode.Type()
-	now, err := simnet.SaveFile(path)
-	if err == nil && now.Absent == saved.Absent && now.Mode == saved.Mode && bytes.Equal(now.Data, saved.Data) {
-		if kind != fs.ModeSymlink && !now.Modified.Equal(saved.Modified) {
+	if unchanged(saved) {
+		if now, err := os.Lstat(path); err == nil && kind != fs.ModeSymlink && !now.ModTime().Equal(saved.Modified) {
 			_ = os.Chtimes(path, time.Time{}, saved.Modified) // it may belong to someone else
 		}
 		return nil

@@ -40,9 +40,8 @@ type Program struct {
 
 	path, dir string
 	env       []string
-	pattern   Pattern  // of the last call of Tests
-	hollow    []string // the tests with Task.Hollow
-	debug     string   // GODEBUG for wrapped tests
+	pattern   Pattern // of the last call of Tests
+	debug     string  // GODEBUG for wrapped tests
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     fileUse
@@ -104,7 +103,6 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
 		task.Mixed = isMixed(task.Test)
-		task.Hollow = slices.Contains(p.hollow, task.Test)
 		task.Journal = cmp.Or(task.Journal, os.DevNull)
 		if visits, ok := p.loops.Load(task.Test); ok {
 			task.Visits = visits.(*simnet.VisitCounts)
@@ -157,8 +155,7 @@ func (p *Program) scratch() (dir string, remove func(), err error) {
 
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
-	journals := p.Ordinary(task.Test) || task.List || task.Siblings
-	task.Shared = !journals || p.files.harmless(task.Test)
+	task.Shared = p.files.harmless(task.Test, !p.Ordinary(task.Test))
 	own, release := acquireFiles(ctx, task.Shared)
 	r, err := p.runProcess(own, task)
 	release()
@@ -203,10 +200,8 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 		}
 		return unreadable == nil
 	})
-	if saved := p.files.readJournal(task.Journal); exit.Err != nil || !saved.removedOwn(r, begin) {
-		if err := saved.restore(); err != nil {
-			return nil, err
-		}
+	if err := p.files.cleanUp(task, r, exit.Err == nil, begin); err != nil {
+		return nil, err
 	}
 	crashed := exit.Code < 0 && !exit.Stuck && !exit.Stopped
 	if ctx.Err() != nil || crashed && testproc.Interrupted(ctx) {

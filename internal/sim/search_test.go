@@ -74,7 +74,8 @@ func TestByVariable() { start(nil, nil) }
 func TestByHelpers() { helper() }
 func helper() { helper(); other.New().Simulate() }
 func TestBubble() { sn.Bubble(nil, nil); synctest.Test(nil, nil) }`)
-	got, _, err := candidates(tests, helpers)
+	found, err := scanTests(tests, helpers)
+	got := found.candidates
 	if want := []string{"TestByHelpers", "TestByVariable", "TestDirect"}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %v, %v; expected %v", got, err, want)
 	}

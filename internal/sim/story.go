@@ -98,6 +98,7 @@ func lastLines(all []Line) (lines []Line) {
 // lines describes events. The changes of links at one moment become one line.
 func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 	cut, crashed := map[[2]int]bool{}, map[int]bool{}
+	goroutine := goroutineNames(events)
 	for _, e := range events {
 		l := Line{At: e.At, Kind: e.Kind, Node: e.Node, peer: simnet.NoNode}
 		who, what := nodeName(e.Node), strings.TrimSpace(e.Name+" "+e.Text)
@@ -125,7 +126,7 @@ func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 			}
 			l.Text = fmt.Sprintf("a goroutine of %s stalls %s %s at %s", who, e.Text, e.Name, place)
 			if e.Text == "" {
-				l.Text = fmt.Sprintf("a goroutine lets others run %s at %s", e.Name, place)
+				l.Text = fmt.Sprintf("%s lets others run %s at %s", goroutine(e), e.Name, place)
 			}
 		case simnet.Panicked:
 			continue // it is the failure
@@ -141,6 +142,22 @@ func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 		all = append(all, l)
 	}
 	return abridgeLosses(all)
+}
+
+// goroutineNames returns a function that names the goroutine of a switch. Several are numbered as they appear.
+func goroutineNames(events []simnet.Event) func(simnet.Event) string {
+	var all []int
+	for _, e := range events {
+		if e.Kind == simnet.Stalled && e.Text == "" && !slices.Contains(all, e.Call) {
+			all = append(all, e.Call)
+		}
+	}
+	return func(e simnet.Event) string {
+		if len(all) == 1 {
+			return "a goroutine"
+		}
+		return fmt.Sprint("goroutine ", 1+slices.Index(all, e.Call))
+	}
 }
 
 // keptLosses is how many of the first and of the last losses of one crash are shown.

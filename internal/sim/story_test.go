@@ -147,3 +147,13 @@ Goroutine 9 (running) created at:
 		t.Errorf("got %q, want %q", got.Summary(), want)
 	}
 }
+
+func TestGoroutineNames(t *testing.T) {
+	a, b := simnet.Event{Kind: simnet.Stalled, Call: 9}, simnet.Event{Kind: simnet.Stalled, Call: 7}
+	if got := goroutineNames([]simnet.Event{a, a})(a); got != "a goroutine" {
+		t.Errorf("the only goroutine is called %q", got)
+	}
+	if got := goroutineNames([]simnet.Event{a, a, b})(b); got != "goroutine 2" {
+		t.Errorf("the second goroutine is called %q", got)
+	}
+}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -12,29 +13,41 @@ import (
 
 // This file tells from the source which tests may call simnet.Test.
 
-// candidates returns the test functions that refer to simnet.Test, directly or through other declarations. Names are
-// compared without their packages or receivers, which can only add candidates. It also returns the other tests.
-func candidates(testFiles, helpers []string) (wrapped, ordinary []string, err error) {
-	refs := references{users: map[string][]string{}, uses: map[string][]string{}}
+// testFunctions are those of a package.
+type testFunctions struct {
+	candidates  []string        // that may call simnet.Test
+	ordinary    []string        // the others, if they are to be run
+	endsWrapped map[string]bool // whether nothing follows a function's call of simnet.Test
+}
+
+// scanTests finds the test functions that refer to simnet.Test, directly or through other declarations. Names are
+// compared without their packages or receivers, which can only add candidates.
+func scanTests(testFiles, helpers []string) (testFunctions, error) {
+	var ordinary []string
+	refs := references{users: map[string][]string{}, uses: map[string][]string{}, enders: map[string][]string{}}
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(testFiles, helpers)))) {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
 		if err != nil {
-			return nil, nil, err
+			return testFunctions{}, err
 		}
 		if refs.addFile(file); slices.Contains(testFiles, name) {
-			ordinary = append(ordinary, testFunctions(file)...)
+			ordinary = append(ordinary, testNames(file)...)
 		}
 	}
 	slices.Sort(ordinary)
 	ordinary = slices.Compact(ordinary)
 	reaches := refs.reaching()
-	wrapped = slices.DeleteFunc(slices.Clone(ordinary), func(name string) bool { return !reaches[name] })
-	return wrapped, slices.DeleteFunc(ordinary, func(name string) bool { return reaches[name] }), nil
+	return testFunctions{
+		candidates:  slices.DeleteFunc(slices.Clone(ordinary), func(name string) bool { return !reaches[name] }),
+		ordinary:    slices.DeleteFunc(ordinary, func(name string) bool { return reaches[name] }),
+		endsWrapped: closure(refs.enders, []string{simnetPath}),
+	}, nil
 }
 
 // references is the graph of declarations and the names that they mention. simnetPath stands for simnet.Test.
 type references struct {
 	users, uses map[string][]string
+	enders      map[string][]string // the functions that end with a call of each name
 	variables   []string
 }
 
@@ -55,6 +68,8 @@ func (r *references) addFile(file *ast.File) {
 		case *ast.FuncDecl:
 			if d.Body != nil {
 				declare(d.Name.Name, d.Body)
+				last := lastCall(d.Body, imported)
+				r.enders[last] = append(r.enders[last], d.Name.Name)
 			}
 			if d.Recv.NumFields() > 0 && strings.HasPrefix(d.Name.Name, "Test") { // a suite finds it by reflection
 				for _, receiver := range mentions(d.Recv.List[0].Type, "") {
@@ -73,6 +88,39 @@ func (r *references) addFile(file *ast.File) {
 		}
 		return false
 	})
+}
+
+// lastCall returns the name of the function that is the last thing that a block runs, or "". It looks into a final loop
+// or subtest.
+func lastCall(block *ast.BlockStmt, imported string) string {
+	runsLater := func(s ast.Stmt) bool {
+		_, deferred := s.(*ast.DeferStmt)
+		names := mentions(s, imported)
+		return deferred || slices.Contains(names, "Cleanup") || slices.Contains(names, "Run")
+	}
+	last := len(block.List) - 1
+	if last < 0 || slices.ContainsFunc(block.List[:last], runsLater) {
+		return ""
+	}
+	switch s := block.List[last].(type) {
+	case *ast.RangeStmt:
+		if len(s.Body.List) == 1 {
+			return lastCall(s.Body, imported)
+		}
+	case *ast.ExprStmt:
+		call, ok := s.X.(*ast.CallExpr)
+		if !ok {
+			return ""
+		}
+		names := mentions(call.Fun, imported)
+		if slices.Contains(names, "Run") && len(call.Args) == 2 {
+			if f, ok := call.Args[1].(*ast.FuncLit); ok && len(f.Body.List) == 1 {
+				return lastCall(f.Body, imported)
+			}
+		}
+		return cmp.Or(names...)
+	}
+	return ""
 }
 
 // mentions returns the names in a node of a file that imports simnet under a name.
@@ -117,8 +165,8 @@ func closure(edges map[string][]string, todo []string) map[string]bool {
 
 var testName = regexp.MustCompile(`^Test($|\P{Ll})`)
 
-// testFunctions returns the functions of a file that go test runs as tests.
-func testFunctions(file *ast.File) (names []string) {
+// testNames returns the functions of a file that go test runs as tests.
+func testNames(file *ast.File) (names []string) {
 	for _, decl := range file.Decls {
 		if d, ok := decl.(*ast.FuncDecl); ok && d.Recv == nil && testName.MatchString(d.Name.Name) &&
 			d.Name.Name != "TestMain" {

@@ -102,6 +102,9 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 		s.Progress.Note(summary.Weak)
 	}
 	tests, err := suite.Tests(ctx, pattern)
+	if note := suite.SlowNote(tests); note != "" {
+		s.Progress.Note(note)
+	}
 	switch {
 	case err != nil:
 		summary.Result.Tests = tests
@@ -112,9 +115,6 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 		return summary, fmt.Errorf("%s has %w that matches %q", pkg, sim.ErrNoTests, s.Tests)
 	case len(tests) == 0:
 		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
-	}
-	if note := suite.SlowNote(tests); note != "" {
-		s.Progress.Note(note)
 	}
 	var plain []sim.Test
 	ordinary := func(t sim.Test) bool { return suite.Program(t.Package).Ordinary(t.Name) }
