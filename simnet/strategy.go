@@ -105,12 +105,20 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 			rate, limit = near, 2*maxStalls
 		}
 	}
-	if d.drawn >= limit || chance(d.seed, keyPicked, at.hash) >= d.draw.Share || ofVisit(keyTaken) >= min(0.5, rate) {
+	share, rate, turns := d.draw.Share, min(0.5, rate), float64(maxTurns)
+	if dense(d.seed) {
+		share, rate, turns = 0.5, min(0.9, 32/float64(v.total)), 30
+	}
+	if d.drawn >= limit || chance(d.seed, keyPicked, at.hash) >= share || ofVisit(keyTaken) >= rate {
 		return 0
 	}
 	d.drawn++
-	return int(logUniform(1, maxTurns, ofVisit(keyLength)))
+	return int(logUniform(1, turns, ofVisit(keyLength)))
 }
+
+// dense reports whether a seed makes many short switches, for bugs that need several, such as ABA. The first seeds are
+// left to the bugs that need few.
+func dense(seed uint64) bool { return seed > 100 && chance(seed, keyMode) < 1.0/3 }
 
 // lengthAnywhere draws a stall without regard to the other faults. The same sites are picked throughout the run.
 func (d *disturbance) lengthAnywhere(at *site, v *visits, now time.Duration) time.Duration {
