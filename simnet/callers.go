@@ -24,6 +24,13 @@ func onBehalf(f runtime.Frame) bool {
 	return strings.HasPrefix(f.File, standardSource()) && pkg != "runtime" && pkg != "testing"
 }
 
+// inDisk reports whether a frame belongs to a Disk or to package disk.
+func inDisk(f runtime.Frame) bool {
+	_, rest, _ := strings.Cut(f.Function, "/mcheck/simnet")
+	return strings.HasPrefix(rest, ".(*Disk)") || strings.HasPrefix(rest, ".(*diskFile)") ||
+		strings.HasPrefix(rest, "/disk.")
+}
+
 // callerOf returns where the running goroutine has called a sequence of frames that are inside. If it has begun with
 // them, as that of a context's deadline does, callerOf returns the first, and true.
 func callerOf(inside func(runtime.Frame) bool) (pc uintptr, alone bool) {

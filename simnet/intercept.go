@@ -13,7 +13,9 @@ import (
 var ErrNotSimulated = errors.New("not available in a simulation, which supports TCP, UDP and host lookups only")
 
 func notSimulated(what string) error {
-	usesMissing(what)
+	if usesMissing(what); !strings.Contains(what, "Lookup") { // many clients try optional lookups
+		reportUnavailable("it uses " + what)
+	}
 	return fmt.Errorf("simnet: %s is %w", what, ErrNotSimulated)
 }
 

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/netip"
 	"strings"
+	"sync/atomic"
 	"unsafe"
 )
 
@@ -77,6 +78,9 @@ func caller() *Node {
 	return cmp.Or(test.net.Running(), test)
 }
 
+// listensOutside is set if the process has a real listener.
+var listensOutside atomic.Bool
+
 func interceptDial(ctx context.Context, network, address string) (net.Conn, bool, error) {
 	p := caller()
 	if p == nil || strings.HasPrefix(network, "udp") { // package net goes on to openUDP
@@ -84,6 +88,9 @@ func interceptDial(ctx context.Context, network, address string) (net.Conn, bool
 	}
 	c, err := p.dialTCP(ctx, network, address)
 	if err != nil {
+		if listensOutside.Load() {
+			reportUnavailable("a dial has failed, and cannot reach the server that was started outside simnet.Test")
+		}
 		return nil, true, err
 	}
 	return wrapConn(c), true, nil
@@ -92,6 +99,7 @@ func interceptDial(ctx context.Context, network, address string) (net.Conn, bool
 func interceptListen(network, address string) (net.Listener, bool, error) {
 	p := caller()
 	if p == nil {
+		listensOutside.Store(true)
 		return nil, false, nil
 	}
 	l, err := p.listenTCP(network, address)

@@ -25,11 +25,10 @@ var scratch = sync.OnceValue(func() string {
 var tempDir = os.TempDir() // before a test changes it
 
 var (
-	journalled    sync.Map // has the paths that were saved
-	revisited     sync.Map // has those with an entry of SavedFile.Again
-	inputs        sync.Map // has the paths that a wrapped test has read or renamed
-	journalSize   atomic.Int64
-	reportedWrite atomic.Bool
+	journalled  sync.Map // has the paths that were saved
+	revisited   sync.Map // has those with an entry of SavedFile.Again
+	inputs      sync.Map // has the paths that a wrapped test has read or renamed
+	journalSize atomic.Int64
 )
 
 // reportWrites tells mcheck sim that the run may disturb others, and reports whether that is news.

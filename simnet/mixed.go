@@ -2,14 +2,25 @@ package simnet
 
 import (
 	"strings"
+	"sync/atomic"
 	"testing"
 )
 
 // This file serves Task.Mixed, which searches the code around the calls of Test.
 
+// entered counts the wrapped functions that are running.
+var entered atomic.Int32
+
 // runMixed calls a wrapped function as plain go test does, since the code that follows may depend on it.
 func runMixed(t *testing.T, task *Task, f func(*testing.T)) {
+	if task.Unwrapped {
+		simulations.LoadOrStore(t, process)
+		f(t)
+		return
+	}
 	process.stopIfFailed()
+	entered.Add(1)
+	defer entered.Add(-1)
 	Report{Kind: ReportEnter}.send()
 	Bubble(t, func(t *testing.T) {
 		simulations.Store(t, &simulation{seed: task.Seed})
@@ -23,7 +34,7 @@ var process *simulation
 
 // noteOutside reports the first operation of a test outside its wrapped functions, apart from the methods of testing.T.
 func (d *disturbance) noteOutside(at *site) {
-	if !nested() && process.t != nil && !strings.HasSuffix(at.op, "testing.T") {
+	if entered.Load() == 0 && process.t != nil && !strings.HasSuffix(at.op, "testing.T") {
 		d.probes = false
 		Report{Kind: ReportConcurrent}.send()
 	}

@@ -50,7 +50,11 @@ var runtimeCPUs int
 //go:linkname syncInOnce sync.simInOnce
 var syncInOnce bool
 
+//go:linkname runtimePoint runtime.simPoint
+func runtimePoint(op uint8, pc uintptr)
+
 func init() {
+	diskPoint = func() { runtimePoint(atDisk, 0) }
 	overdue = runtimeOverdue
 	shortestTimer = runtimeShortest
 	forbidLogs = setCompleted

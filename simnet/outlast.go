@@ -59,7 +59,7 @@ var shortestTimer = func() time.Duration { return time.Hour }
 // short to use up a timeout.
 func (d *dials) outlastTimer() bool {
 	brief := shortestTimer()
-	if brief > time.Microsecond || d.waited >= 100*brief {
+	if !ordinaryProcess() || brief > time.Microsecond || d.waited >= 100*brief {
 		return false
 	}
 	d.waited += brief

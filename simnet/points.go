@@ -42,10 +42,10 @@ var operations = []string{
 	"before cancelling a derived context", "before a write", "before an HTTP handler", "before a call of package os",
 	"before Once.Do", "before a timer operation", "before removing a directory", "before a socket operation",
 	"before len of a channel", "at its start", "after the operation", "before a channel operation",
-	"before time.Now", "before a method of testing.T", "before a system call", "at its end",
+	"before time.Now", "before a method of testing.T", "before a system call", "at its end", "before a disk operation",
 }
 
-// firstFine is the first of the operations that are not points during a Cluster, whose stalls they would dilute.
+// firstFine is the first of the operations at which a Cluster has no stalls, which they would dilute.
 const firstFine = 11
 
 // Operations that need special treatment.
@@ -64,6 +64,7 @@ const (
 	atSocket   = 26
 	atBegin    = 28
 	atSignal   = 29
+	atDisk     = 35
 )
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
@@ -75,6 +76,7 @@ var (
 	forbidLogs    = func(bool) {} // whether t.Log panics, as it does after go test has completed the test
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
 
+	diskPoint     = func() {}                    // is a point for the caller of a Disk
 	signalled     = func() bool { return false } // the process has got a signal that it asked for
 	showSimulator = func(bool) {}                // whether runtime.Stack shows the simulator's goroutines and bubble
 
@@ -100,11 +102,13 @@ var (
 func siteAt(op uint8, pc uintptr) *site {
 	alone := false // the goroutine runs nothing but package context
 	switch {
-	case op >= atWrite && op != atBegin && !ordinaryProcess():
+	case op >= atWrite && op != atBegin && !allPoints():
 		return nil
 	case op == atChildren:
 		pc, alone = callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "context" })
-	case op == atFile || op == atMap && pc == 0:
+	case op == atFile || op == atDisk:
+		pc, _ = callerOf(func(f runtime.Frame) bool { return onBehalf(f) || inDisk(f) })
+	case op == atMap && pc == 0:
 		pc, _ = callerOf(onBehalf)
 	case op == atSocket:
 		pc, alone = callerOf(onBehalf)
@@ -143,7 +147,7 @@ func delegates(op uint8, f runtime.Frame) bool {
 	pkg := packageOf(f.Function)
 	top, _, _ := strings.Cut(pkg, "/")
 	switch {
-	case !ordinaryProcess():
+	case !allPoints():
 		return false
 	case op == atLocking: // the others have points of their own, or locks that the hook needs
 		return onBehalf(f) &&
@@ -192,7 +196,7 @@ func anywhere(op uint8, function string) bool {
 	top, _, _ := strings.Cut(pkg, "/")
 	begins := op == atBegin &&
 		(slices.Contains([]string{"context", "database", "net"}, top) || strings.HasSuffix(function, "-fm"))
-	return ordinaryProcess() && (op == atWrite || op == atHandler || op == atRemove || logs || done || begins)
+	return allPoints() && (op == atWrite || op == atHandler || op == atRemove || logs || done || begins)
 }
 
 // packageOf returns the import path in the name of a function.

@@ -58,8 +58,9 @@ type Task struct {
 	Journal string `json:"journal,omitempty"`
 	Shared  bool   `json:"shared,omitempty"`
 
-	// Mixed lets an ordinary test call Test, which then is like synctest.Test.
-	Mixed bool `json:"mixed,omitempty"`
+	// Mixed lets an ordinary test call Test, which then is like synctest.Test, or with Unwrapped a plain call.
+	Mixed     bool `json:"mixed,omitempty"`
+	Unwrapped bool `json:"unwrapped,omitempty"`
 
 	// Siblings runs the other wrapped functions of the test function too, as plain go test does.
 	Siblings bool `json:"siblings,omitempty"`
@@ -108,7 +109,7 @@ const (
 	ReportNote       ReportKind = "note"       // Text is a warning
 	ReportBeat       ReportKind = "beat"       // simulated time advances; At is the time of the next beat
 	ReportBubble     ReportKind = "bubble"     // an ordinary test calls synctest.Test
-	ReportInexact    ReportKind = "inexact"    // Text says what an ordinary test does that is not simulated faithfully
+	ReportInexact    ReportKind = "inexact"    // Text says what a test does that is not simulated faithfully
 	ReportConcurrent ReportKind = "concurrent" // an ordinary test that skips, or a Mixed one, may depend on the schedule
 	ReportEnter      ReportKind = "enter"      // a wrapped function of a Mixed test begins
 	ReportLeave      ReportKind = "leave"      // it has passed
@@ -155,11 +156,18 @@ var assigned = sync.OnceValue(func() *Task {
 // ordinaryProcess reports whether the whole process is the simulation of an ordinary test.
 func ordinaryProcess() bool { return assigned() != nil && assigned().Ordinary }
 
-var reportedInexact atomic.Bool
+var reportedInexact, reportedWrite atomic.Bool
 
 // reportInexact tells mcheck sim of the first thing that could make an ordinary test fail only in a simulation.
 func reportInexact(what string) {
-	if ordinaryProcess() && !reportedInexact.Swap(true) {
+	if ordinaryProcess() {
+		reportUnavailable(what)
+	}
+}
+
+// reportUnavailable is reportInexact for what a wrapped test does not expect either.
+func reportUnavailable(what string) {
+	if assigned() != nil && !reportedInexact.Swap(true) {
 		Report{Kind: ReportInexact, Text: what}.send()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 )
@@ -60,7 +61,7 @@ type disturbance struct {
 // when it begins, under n.mu, and recorded as an event. After stop no goroutine is stalled.
 func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 	d := &disturbance{
-		net: n, seed: p.Seed, yield: p.Yield, over: make(chan struct{}), fine: p.Nodes == 0,
+		net: n, seed: p.Seed, yield: p.Yield, over: make(chan struct{}), fine: p.Nodes == 0 || p.Switches,
 		plan: p, ahead: map[string][]Step{}, draw: p.Stalls,
 	}
 	if task := assigned(); task != nil {
@@ -146,12 +147,18 @@ func atPoint(op uint8, pc uintptr) {
 	v.spins++
 	v.total++
 	switch {
-	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience):
+	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience) && !d.onlySwitches(op, pc, at):
 		s.rest(d, at, now)
 	case d == nil || d.stall(at, v):
 	case d.yields(at, v):
 		yield()
 	}
+}
+
+// onlySwitches reports whether a wrapped test has a point only with Plan.Switches. No time may pass there.
+func (d *disturbance) onlySwitches(op uint8, pc uintptr, at *site) bool {
+	return switching() && (op >= atWrite || op >= firstFine && d.plan.Nodes > 0 ||
+		siteOf(op, pc, false) == delegated || strings.HasPrefix(at.file, standardSource()))
 }
 
 func (d *disturbance) yields(at *site, v *visits) bool {

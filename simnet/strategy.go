@@ -40,7 +40,22 @@ const (
 	keyLength
 	keyMode
 	keyProcessors
+	keySwitches
 )
+
+// switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.
+func switching() bool {
+	task := assigned()
+	if task == nil || task.Ordinary || task.List {
+		return false
+	} else if task.Plan != nil {
+		return task.Plan.Switches
+	}
+	return chance(task.Seed, keySwitches) < 0.25
+}
+
+// allPoints reports whether this process has the points of an ordinary test.
+func allPoints() bool { return ordinaryProcess() || switching() }
 
 // DrawYields sets p.Yield from the seed: goroutines yield never in some runs, and at half of the sites in others.
 func (p *Plan) DrawYields() {

@@ -84,9 +84,10 @@ func (r *simulation) checkBusyLoops() {
 	}
 }
 
-// stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there.
+// stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there. A wrapped test
+// that has changed real files only reports it, and goes on to clean up.
 func (r *simulation) stopIfFailed() {
-	if r.task == nil || r.t == nil || !r.t.Failed() {
+	if r.task == nil || r.t == nil || r.finishing.Load() || !r.t.Failed() {
 		return
 	}
 	var dump []string
@@ -94,7 +95,15 @@ func (r *simulation) stopIfFailed() {
 		showWaits()
 		dump = otherGoroutines()
 	}
-	r.fail(ReportFailed, strings.Join(dump, "\n\n"))
+	goroutines := strings.Join(dump, "\n\n")
+	if r.ordinary() || !reportedWrite.Load() {
+		r.fail(ReportFailed, goroutines)
+	}
+	r.finishing.Store(true)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.sendEvents()
+	Report{Kind: ReportFailed, At: r.now(), Text: goroutines}.send()
 }
 
 // fail ends a run. It returns only under plain go test, and only after a leak.

@@ -141,7 +141,7 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 		misuse(t, fmt.Sprintf("Limits.Nodes is %v; expected positive numbers", limits.Nodes))
 	}
 	r.clustered = true
-	switchInOnce(false)
+	switchInOnce(switching())
 	if r.task != nil {
 		watchNodes(r, limits.Crashes)
 	}
@@ -187,7 +187,9 @@ func (r *simulation) clusterPlan(limits Limits) Plan {
 
 // drawStalls lets a plan draw stalls up to the limit of the test, or else the given one.
 func (r *simulation) drawStalls(p *Plan, longest time.Duration) {
-	if p.DrawYields(); r.maxStall >= 0 {
+	if p.Switches = switching(); p.Switches || r.switches {
+		p.Stalls = &Stalls{Switches: true, Share: logUniform(0.05, 1, chance(r.seed, keyShare))}
+	} else if p.DrawYields(); r.maxStall >= 0 {
 		p.DrawStalls(cmp.Or(r.maxStall, longest))
 	}
 }
@@ -228,6 +230,7 @@ type simulation struct {
 	net       *Network
 	limit     atomic.Int64 // the simulated time at which the test counts as deadlocked
 	ended     atomic.Bool  // the test and its cleanup functions have returned
+	finishing atomic.Bool  // it has reported its failure, and goes on to clean up
 	endStalls func()       // of the time before Cluster
 	clustered bool         // Cluster was called
 
@@ -261,12 +264,10 @@ func (r *simulation) begin(n *Network) {
 	plan := Plan{Seed: r.seed}
 	if given := r.given(); given != nil {
 		plan.Steps, plan.Yield = given.Steps, given.Yield
-	} else if r.switches {
-		plan.Stalls = &Stalls{Switches: true, Share: logUniform(0.05, 1, chance(r.seed, keyShare))}
 	} else {
 		r.drawStalls(&plan, 100*time.Millisecond)
 	}
-	r.report(Report{Kind: ReportPlan, Plan: &Plan{Seed: r.seed, Yield: plan.Yield}})
+	r.report(Report{Kind: ReportPlan, Plan: &Plan{Seed: r.seed, Yield: plan.Yield, Switches: switching()}})
 	_, r.endStalls = plan.disturb(n)
 }
 

@@ -14,7 +14,7 @@ import (
 	"github.com/mcheck/mcheck/simnet"
 )
 
-// This file withdraws a charge against an ordinary test if the simulator may have caused the failure.
+// This file withdraws a charge against a test if the simulator may have caused the failure.
 
 // doubtable reports whether the problem is a charge that the simulator could have caused. A race or a misuse of
 // synchronization is a fault in any case.
@@ -29,6 +29,16 @@ func (p *Problem) doubtInexact(what string) {
 	}
 }
 
+// doubtNetwork withdraws a charge against a wrapped test that needs the real network. In a Cluster, dials often fail.
+func (r *Run) doubtNetwork() {
+	message := r.Problem.Message
+	if strings.Contains(message, simnet.ErrNotSimulated.Error()) {
+		r.Problem.doubtInexact(cmp.Or(r.inexact, "it needs more than TCP, UDP and host lookups"))
+	} else if r.Plan.Nodes == 0 || strings.Contains(message, "connection refused") {
+		r.Problem.doubtInexact(r.inexact)
+	}
+}
+
 // withdraw turns the problem into a refusal.
 func (p *Problem) withdraw(what string) {
 	p.Kind, p.doubted = Unsupported, true
@@ -38,7 +48,7 @@ func (p *Problem) withdraw(what string) {
 // doubt withdraws a charge if further runs show another cause.
 func (p *Program) doubt(ctx context.Context, f *Failure) error {
 	if !f.ordinary {
-		return p.doubtSiblings(ctx, f)
+		return cmp.Or(p.doubtSiblings(ctx, f), p.hintUnwrapped(ctx, f))
 	}
 	if err := p.doubtLeftovers(ctx, f); err != nil {
 		return err

@@ -40,14 +40,14 @@ func (u *fileUse) readJournal(name string) (s snapshot, again []string) {
 
 // cleanUp restores the files of a run that began at some time. A wrapped test may write results, so only the cleanup
 // that its failure has cut short is made up for. Among its siblings it keeps what it has also written alone.
-func (u *fileUse) cleanUp(task simnet.Task, r *Run, passed bool, begin time.Time) error {
+func (u *fileUse) cleanUp(task simnet.Task, r *Run, finished bool, begin time.Time) error {
 	s, again := u.readJournal(task.Journal)
 	for _, saved := range s {
-		if passed && slices.Contains(again, saved.Path) && unchanged(saved) {
+		if finished && slices.Contains(again, saved.Path) && unchanged(saved) {
 			u.borrowed.Store(saved.Path, true)
 		}
 	}
-	if passed && s.removedOwn(r, begin) {
+	if finished && s.removedOwn(r, begin) {
 		return nil
 	} else if task.Ordinary || task.List {
 		return s.restore()
@@ -57,7 +57,7 @@ func (u *fileUse) cleanUp(task simnet.Task, r *Run, passed bool, begin time.Time
 			u.results.Store(saved.Path, true)
 		}
 		_, own := u.results.Load(saved.Path)
-		return passed && own || !passed && !u.wouldPutBack(s, saved)
+		return finished && own || !finished && !u.wouldPutBack(s, saved)
 	}).restore()
 }
 

@@ -192,15 +192,19 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r := &Run{Package: p.Name, Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
 	r.siblings = task.Siblings
 	var unreadable error
+	var finished bool // package testing has come to its end after a failure
 	begin := time.Now()
 	exit, err := process.Run(ctx, func(line []byte) bool {
+		if finished = finished || string(line) == "FAIL\n"; r.end.Kind == simnet.ReportFailed {
+			return true // the test cleans up
+		}
 		text, report, ok := bytes.Cut(line, []byte(simnet.ReportMark))
 		if r.read(text); ok {
 			unreadable = r.receive(report)
 		}
 		return unreadable == nil
 	})
-	if err := p.files.cleanUp(task, r, exit.Err == nil, begin); err != nil {
+	if err := p.files.cleanUp(task, r, exit.Err == nil || finished && !task.Ordinary, begin); err != nil {
 		return nil, err
 	}
 	crashed := exit.Code < 0 && !exit.Stuck && !exit.Stopped
@@ -219,6 +223,8 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.Problem = p.diagnose(r, exit, task.List)
 	if task.Ordinary {
 		p.qualify(r)
+	} else if r.Problem != nil {
+		r.doubtNetwork()
 	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil

@@ -190,6 +190,8 @@ func (s Summary) WriteText(w io.Writer) error {
 		p.Entry(label, fmt.Sprintf("%s, seed %d: %s", f.Label(), f.Seed, message))
 		if f.ordinary && f.Problem.Subtest != "" {
 			p.Entry("", "in "+f.Problem.Subtest)
+		} else if !f.ordinary && f.Problem.hint != "" {
+			p.Entry("", f.Problem.hint)
 		}
 	}
 	s.printRemaining(p)
@@ -387,13 +389,14 @@ func (r *Run) crashedNode() string {
 // size counts the steps of a run. If its stalls are switches, they take no time.
 func (r *Run) size(switches bool) string {
 	faults, stalls := r.Faults()
+	noun := "stall"
 	if switches {
-		return text.Count(uint64(stalls), "reordering")
+		noun = "reordering"
 	}
 	if r.Plan.Nodes == 0 {
-		return text.Count(uint64(stalls), "stall")
+		return text.Count(uint64(stalls), noun)
 	}
-	return text.Count(uint64(faults), "fault") + " and " + text.Count(uint64(stalls), "stall")
+	return text.Count(uint64(faults), "fault") + " and " + text.Count(uint64(stalls), noun)
 }
 
 func printGoroutines(p *text.Printer, problem *Problem) {

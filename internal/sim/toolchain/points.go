@@ -34,7 +34,7 @@ const (
 	atNow      = "31"
 	atTesting  = "32"
 	atSyscall  = "33"
-	atEnd      = "34"
+	atEnd      = "34" // simnet has the next
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
