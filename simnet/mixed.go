@@ -1,7 +1,6 @@
 package simnet
 
 import (
-	"strings"
 	"sync/atomic"
 	"testing"
 )
@@ -32,9 +31,9 @@ func runMixed(t *testing.T, task *Task, f func(*testing.T)) {
 // process is the simulation of an ordinary test. It includes the initialization of packages, and TestMain.
 var process *simulation
 
-// noteOutside reports the first operation of a test outside its wrapped functions, apart from the methods of testing.T.
-func (d *disturbance) noteOutside(at *site) {
-	if entered.Load() == 0 && process.t != nil && !strings.HasSuffix(at.op, "testing.T") {
+// noteOutside reports the first operation of a test outside its wrapped functions, apart from those of a mere set-up.
+func (d *disturbance) noteOutside(op uint8) {
+	if entered.Load() == 0 && process.t != nil && op != atFile && op != atNow && op != atTesting {
 		d.probes = false
 		Report{Kind: ReportConcurrent}.send()
 	}

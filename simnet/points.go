@@ -64,6 +64,8 @@ const (
 	atSocket   = 26
 	atBegin    = 28
 	atSignal   = 29
+	atNow      = 31
+	atTesting  = 32
 	atDisk     = 35
 )
 
@@ -102,7 +104,7 @@ var (
 func siteAt(op uint8, pc uintptr) *site {
 	alone := false // the goroutine runs nothing but package context
 	switch {
-	case op >= atWrite && op != atBegin && !allPoints():
+	case op >= atWrite && op != atBegin && op != atDisk && !allPoints():
 		return nil
 	case op == atChildren:
 		pc, alone = callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "context" })

@@ -110,7 +110,7 @@ func (d *disturbance) catchUp() {
 func atPoint(op uint8, pc uintptr) {
 	s := current.Load()
 	d := s.planned.Load()
-	if op >= firstFine && (d == nil || !d.fine) {
+	if op >= firstFine && (d == nil || !d.fine && op != atDisk) { // a crash must be able to fall between two writes
 		return
 	}
 	if op == atStarted {
@@ -127,7 +127,7 @@ func atPoint(op uint8, pc uintptr) {
 		}
 		d.net.mu.Unlock()
 		if d.probes {
-			d.noteOutside(at)
+			d.noteOutside(op)
 		}
 	}
 	v := s.sites[at]
@@ -147,7 +147,7 @@ func atPoint(op uint8, pc uintptr) {
 	v.spins++
 	v.total++
 	switch {
-	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience) && !d.onlySwitches(op, pc, at):
+	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience) && !d.neverRests(op, pc, at):
 		s.rest(d, at, now)
 	case d == nil || d.stall(at, v):
 	case d.yields(at, v):
@@ -155,9 +155,9 @@ func atPoint(op uint8, pc uintptr) {
 	}
 }
 
-// onlySwitches reports whether a wrapped test has a point only with Plan.Switches. No time may pass there.
-func (d *disturbance) onlySwitches(op uint8, pc uintptr, at *site) bool {
-	return switching() && (op >= atWrite || op >= firstFine && d.plan.Nodes > 0 ||
+// neverRests reports whether a long loop takes no time at a point: one of a Disk, or one that only Plan.Switches adds.
+func (d *disturbance) neverRests(op uint8, pc uintptr, at *site) bool {
+	return op == atDisk || switching() && (op >= atWrite || op >= firstFine && d.plan.Nodes > 0 ||
 		siteOf(op, pc, false) == delegated || strings.HasPrefix(at.file, standardSource()))
 }
 

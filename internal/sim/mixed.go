@@ -61,7 +61,11 @@ func (p *Program) hintUnwrapped(ctx context.Context, f *Failure) error {
 			return err
 		}
 		task.Test, task.Unwrapped = f.Test+asWhole, true
-		if r, err := p.run(ctx, task); err != nil || r.Problem != nil || r.Skipped {
+		r, err := p.run(ctx, task)
+		if err == nil && strings.HasSuffix(r.inexact, "real clock") {
+			f.Problem.hint = r.inexact
+		}
+		if err != nil || r.Problem != nil || r.Skipped {
 			return ctx.Err() // an older simnet does not know the task
 		}
 	}
