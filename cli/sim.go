@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -57,20 +58,20 @@ func Sim(a *app) *cobra.Command {
 	s.all, s.short, s.stall = boolean(), boolean(), duration()
 	s.race, s.keep = boolean(), name()
 	cmd := &cobra.Command{
-		Use: "sim [PACKAGE]", Short: "test a Go package under simulated schedules and faults",
+		Use: "sim [PACKAGE...]", Short: "test a Go package under simulated schedules and faults",
 		Long: simHelp, GroupID: groupVerbs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var goFlags []string
 			if dash := cmd.ArgsLenAtDash(); dash >= 0 {
-				if dash == 0 && len(args) > 0 && !strings.HasPrefix(args[0], "-") { // sim -- PACKAGE
-					dash = 1
+				if dash == 0 { // sim -- PACKAGE...
+					dash = slices.IndexFunc(append(args, "-"), func(arg string) bool { return strings.HasPrefix(arg, "-") })
 				}
 				args, goFlags = args[:dash:dash], args[dash:]
 			}
-			if len(args) > 1 {
-				return usagef("sim takes one package or a pattern such as ./..., but got %d arguments", len(args))
+			if len(args) == 0 {
+				args = []string{"."}
 			}
-			return s.run(cmd.Context(), append(args, ".")[0], goFlags)
+			return s.run(cmd.Context(), args, goFlags)
 		},
 	}
 	f := cmd.Flags()
@@ -98,7 +99,7 @@ func Sim(a *app) *cobra.Command {
 	return cmd
 }
 
-func (s *simulator) run(ctx context.Context, pkg string, goFlags []string) error {
+func (s *simulator) run(ctx context.Context, packages, goFlags []string) error {
 	if len(goFlags) > 0 && !strings.HasPrefix(goFlags[0], "-") {
 		return usagef("expected flags of go test after --, but got %q", goFlags[0])
 	}
@@ -117,7 +118,7 @@ func (s *simulator) run(ctx context.Context, pkg string, goFlags []string) error
 	if s.shards.active() && !s.seeds.given {
 		return usagef("--shard divides the runs by seed; add --seeds N")
 	}
-	if err := s.shards.begin([]string{pkg}, false); err != nil {
+	if err := s.shards.begin(packages, false); err != nil {
 		return err
 	}
 	common, err := s.begin()
@@ -130,7 +131,7 @@ func (s *simulator) run(ctx context.Context, pkg string, goFlags []string) error
 	if s.verbose.value {
 		job.Output = s.err
 	}
-	r, err := job.Run(ctx, pkg)
+	r, err := job.Run(ctx, packages...)
 	if err != nil || s.shards.running() {
 		return s.finish(r, r.Share, err)
 	}

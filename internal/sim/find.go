@@ -14,6 +14,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -66,12 +67,14 @@ type module struct {
 // Find loads the packages with simulation tests that a directory or a pattern of the go command stands for. If no test
 // calls simnet.Test, it loads the ordinary tests. It is an error if there are none.
 func Find(ctx context.Context, pattern string) ([]*Target, error) {
-	return FindAll(ctx, pattern, false, GoFlags{})
+	return FindAll(ctx, []string{pattern}, false, GoFlags{})
 }
 
-// FindAll is Find, but with always set it loads the ordinary tests in any case. The targets keep the flags.
-func FindAll(ctx context.Context, pattern string, always bool, flags GoFlags) ([]*Target, error) {
-	packages, err := list(ctx, pattern, flags.Env)
+// FindAll is Find for several patterns. With always set it loads the ordinary tests in any case. The targets keep the
+// flags.
+func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags) ([]*Target, error) {
+	pattern := strings.Join(patterns, " ")
+	packages, err := list(ctx, patterns, flags.Env)
 	if err != nil {
 		return nil, err
 	}
@@ -174,21 +177,33 @@ func filesOf(packages []listed, importPath string) (files []string) {
 
 func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
 
-func list(ctx context.Context, pattern string, env []string) ([]listed, error) {
+// unmatched finds the pattern of which go list only warns.
+var unmatched = regexp.MustCompile(`warning: "(.*)" matched no packages`)
+
+func list(ctx context.Context, patterns []string, env []string) ([]listed, error) {
 	c := child.Command(ctx, "go", "list", "-e", "-deps", "-test",
 		"-json=ImportPath,Dir,ForTest,Name,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles,"+
 			"Error,Module",
 		"--")
-	if info, err := os.Stat(pattern); err == nil && info.IsDir() { // which may be in another module
-		c.Dir, pattern = pattern, "."
+	for _, pattern := range patterns {
+		switch info, err := os.Stat(pattern); {
+		case err != nil || !info.IsDir():
+		case len(patterns) == 1: // which may be in another module
+			c.Dir, pattern = pattern, "."
+		case filepath.IsLocal(pattern):
+			pattern = "./" + pattern
+		}
+		c.Args = append(c.Args, pattern)
 	}
 	var stderr bytes.Buffer
-	c.Args, c.Env, c.Stderr = append(c.Args, pattern), append(child.Environ(ctx, c), env...), &stderr
+	c.Env, c.Stderr = append(child.Environ(ctx, c), env...), &stderr
 	out, err := c.Output()
 	if err != nil && testproc.Interrupted(ctx) {
 		return nil, ctx.Err()
 	} else if err != nil {
 		return nil, fmt.Errorf("go list: %s", cmp.Or(strings.TrimSpace(stderr.String()), err.Error()))
+	} else if m := unmatched.FindSubmatch(stderr.Bytes()); m != nil && len(patterns) > 1 {
+		return nil, fmt.Errorf("%s matches no package", m[1])
 	}
 	var packages []listed
 	for dec := json.NewDecoder(bytes.NewReader(out)); dec.More(); {

@@ -33,13 +33,13 @@ type Sim struct {
 	Keep     string        // if set, the directory that receives the binary of a test that fails
 }
 
-// Run runs the simulation tests of a package or a pattern. The grade is valid even if there is an error. A limit or an
+// Run runs the simulation tests of packages or patterns. The grade is valid even if there is an error. A limit or an
 // interrupt is an error only for a shard, which has all its seeds or no result.
-func (s Sim) Run(ctx context.Context, pkg string) (r SimResult, err error) {
+func (s Sim) Run(ctx context.Context, packages ...string) (r SimResult, err error) {
 	ctx, cancel := limit.Start(ctx, s.Timeout, 0)
 	defer cancel()
 	defer s.Progress.Clear()
-	r.Summary, err = s.simulate(ctx, pkg, &r.Share)
+	r.Summary, err = s.simulate(ctx, packages, &r.Share)
 	if reason := s.stopReason(ctx, err); reason != "" && s.isShard() {
 		err = &limit.Error{Reason: reason}
 	} else if reason != "" {
@@ -48,15 +48,16 @@ func (s Sim) Run(ctx context.Context, pkg string) (r SimResult, err error) {
 	if err != nil {
 		r.Grade = failed(err)
 	} else if !s.isShard() {
-		r.Summary.Next = s.suggestions(r.Summary)
+		r.Summary.Next = s.suggestions(r.Summary, packages)
 		err = r.judge()
 	}
-	r.Submission = pkg
+	r.Submission = r.Summary.Package
 	return r, err
 }
 
 // simulate builds and runs the tests, and explains a failure. After a limit it returns what is known so far.
-func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summary, error) {
+func (s Sim) simulate(ctx context.Context, packages []string, share *Share) (sim.Summary, error) {
+	pkg := strings.Join(packages, " ")
 	summary := sim.Summary{Package: pkg, Result: &sim.Result{}}
 	ctx, dir, end, err := child.Scope(ctx, "mcheck-sim-")
 	if err != nil {
@@ -79,7 +80,7 @@ func (s Sim) simulate(ctx context.Context, pkg string, share *Share) (sim.Summar
 	if err != nil {
 		return summary, usageError{err}
 	}
-	targets, err := sim.FindAll(ctx, pkg, s.All, flags)
+	targets, err := sim.FindAll(ctx, packages, s.All, flags)
 	if err != nil {
 		return summary, err
 	}
@@ -266,12 +267,15 @@ func (s Sim) searchOptions(ctx context.Context, tests int) sim.Options {
 }
 
 // suggestions returns the commands that repeat a failure or continue the search.
-func (s Sim) suggestions(summary sim.Summary) []text.Command {
-	pkg, pattern := summary.Package, s.Tests
+func (s Sim) suggestions(summary sim.Summary, packages []string) []text.Command {
+	pattern := s.Tests
 	if f := summary.Failure; f != nil {
-		pkg, pattern = cmp.Or(f.Package, pkg), f.Selector()
+		packages, pattern = []string{cmp.Or(f.Package, packages[0])}, f.Selector()
 	}
-	line := s.Program + " sim " + safe.ShellWord(pkg)
+	line := s.Program + " sim"
+	for _, pkg := range packages {
+		line += " " + safe.ShellWord(pkg)
+	}
 	if s.Patience > 0 {
 		line += " --patience " + s.Patience.String()
 	}
