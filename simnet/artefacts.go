@@ -81,6 +81,9 @@ func watchKernel(name string) {
 		return
 	}
 	test, _, _ := strings.Cut(assigned().Test, " ") // the name of a Mixed test goes on
+	if assigned().Together {
+		test = ""
+	}
 	if _, begun := served.Load(test); begun {
 		reportInexact("it reads " + name + ", which describes the real machine")
 	}

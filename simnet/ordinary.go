@@ -14,6 +14,12 @@ import (
 //go:linkname testingWrap testing.simWrap
 var testingWrap func(func(*testing.T)) func(*testing.T)
 
+//go:linkname testingWrapAll testing.simWrapAll
+var testingWrapAll func(func(*testing.T)) func(*testing.T)
+
+//go:linkname testingLeftOut testing.simLeftOut
+var testingLeftOut func(subtest string)
+
 //go:linkname testingOrdinary testing.simOrdinary
 var testingOrdinary bool
 
@@ -61,10 +67,22 @@ func init() {
 	setProcessors = func(n int) { runtimeProcs, runtimeCPUs = n, n }
 	switchInOnce = func(on bool) { syncInOnce = on }
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
-	testingWrap = func(f func(*testing.T)) func(*testing.T) {
+	testingWrap, testingWrapAll = simulateIf(false), simulateIf(true)
+	testingLeftOut = func(subtest string) {
+		if assigned() != nil {
+			Report{Kind: ReportLeftOut, Text: subtest}.send()
+		}
+	}
+}
+
+// simulateIf returns the wrapper of a test function, or with together set of the function that runs all of them.
+func simulateIf(together bool) func(func(*testing.T)) func(*testing.T) {
+	return func(f func(*testing.T)) func(*testing.T) {
 		task := assigned()
-		testingOrdinary = task != nil
-		if task == nil || !task.Ordinary {
+		if together { // no test has begun
+			testingOrdinary = task != nil
+		}
+		if task == nil || !task.Ordinary || task.Together != together {
 			return f
 		}
 		return func(t *testing.T) { process.serveOrdinary(t, f) }

@@ -62,6 +62,9 @@ type Task struct {
 	Mixed     bool `json:"mixed,omitempty"`
 	Unwrapped bool `json:"unwrapped,omitempty"`
 
+	// Together makes one ordinary test of all the test functions that the process runs.
+	Together bool `json:"together,omitempty"`
+
 	// Siblings runs the other wrapped functions of the test function too, as plain go test does.
 	Siblings bool `json:"siblings,omitempty"`
 
@@ -114,6 +117,7 @@ const (
 	ReportEnter      ReportKind = "enter"      // a wrapped function of a Mixed test begins
 	ReportLeave      ReportKind = "leave"      // it has passed
 	ReportLinger     ReportKind = "linger"     // an ordinary test has returned, and Task.Linger applies
+	ReportLeftOut    ReportKind = "left out"   // Text is a subtest that -run or -skip has left out
 	ReportWrites     ReportKind = "writes"     // a test may change files outside its temporary directory
 
 	ReportDone     ReportKind = "done"

@@ -104,7 +104,9 @@ func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration
 	}
 	d.drawn++
 	v.next = now + length
-	if !s.AtPartitions {
+	if d.relentless() {
+		v.next = now
+	} else if !s.AtPartitions {
 		v.next += time.Duration(2 * chance(d.seed, keyGap, at.hash, uint64(now), uint64(v.count)) * float64(s.Gap))
 	}
 	return length
@@ -135,11 +137,23 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 // left to the bugs that need few.
 func dense(seed uint64) bool { return seed > 100 && chance(seed, keyMode) < 1.0/3 }
 
+// relentless reports whether a run without nodes stalls at every visit of its sites, and almost to the limit, so that
+// a timeout expires several times in a row.
+func (d *disturbance) relentless() bool {
+	return d.plan.Nodes == 0 && dense(d.seed) && chance(d.seed, keyGap) < 0.5
+}
+
 // lengthAnywhere draws a stall without regard to the other faults. The same sites are picked throughout the run.
 func (d *disturbance) lengthAnywhere(at *site, v *visits, now time.Duration) time.Duration {
 	s := d.draw
 	ofSite := func(key uint64) float64 { return chance(d.seed, key, at.hash) }
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
+	if d.relentless() {
+		if ofSite(keyPicked) >= 0.3 {
+			return 0
+		}
+		return time.Duration(float64(s.Longest) * logUniform(0.9, 1, ofVisit(keyLength)))
+	}
 	if ofSite(keyPicked) >= s.Share {
 		return 0
 	}

@@ -47,9 +47,10 @@ func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
 }
 
 // Confirm repeats a failure without shrinking it. The result is valid even if there is an error.
-func (p *Program) Confirm(ctx context.Context, found *Run) (*Failure, error) {
+func (p *Program) Confirm(ctx context.Context, found *Run) (f *Failure, err error) {
+	defer p.files.saveChanged().restoreOr(&err)
 	defer found.Problem.doubtDeadlock()
-	f, err := p.repeat(ctx, found)
+	f, err = p.repeat(ctx, found)
 	if err == nil {
 		err = p.doubt(ctx, f)
 	}
@@ -80,8 +81,10 @@ func (f *Failure) doubtOnce() {
 }
 
 // Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
-func (p *Program) Explain(ctx context.Context, found *Run) (*Failure, error) {
-	f, err := p.repeat(ctx, found)
+// The files stay as the search has left them.
+func (p *Program) Explain(ctx context.Context, found *Run) (f *Failure, err error) {
+	defer p.files.saveChanged().restoreOr(&err)
+	f, err = p.repeat(ctx, found)
 	if err == nil && !found.Problem.stuck() {
 		err = p.retell(ctx, f)
 	}

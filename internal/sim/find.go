@@ -42,7 +42,6 @@ type Target struct {
 	pkg      string            // the name of the package
 	module   *module           // nil outside a module
 	linked   bool              // its tests import simnet
-	own      []string          // the Go files of the main modules
 	shown    map[string]string // the short names of the directories of the user's code and its dependencies
 	sources  []string          // the Go files outside the standard library
 	imported []string          // those of them that are in its test binary
@@ -80,7 +79,7 @@ func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags)
 	}
 	shown := map[string]string{}
 	var helpers []string // the files of other packages that may call simnet.Test
-	var sources, own []string
+	var sources []string
 	linked := map[string]bool{}
 	for _, p := range packages {
 		linked[p.ImportPath] = slices.ContainsFunc(p.Deps, func(dep string) bool {
@@ -91,9 +90,6 @@ func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags)
 		}
 		if p.Standard || p.ImportPath == simnetPath || p.Dir == "" || strings.HasSuffix(p.ImportPath, ".test") {
 			continue
-		}
-		if p.Module != nil && p.Module.Main {
-			own = append(own, p.paths(p.GoFiles)...)
 		}
 		if dir := filepath.ToSlash(p.Dir); shown[dir] == "" {
 			shown[dir] = p.shortDir()
@@ -123,7 +119,7 @@ func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags)
 		if len(tests.candidates)+len(tests.ordinary) > 0 {
 			found = append(found, &Target{
 				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), testFunctions: tests, shown: shown, sources: sources,
-				pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"], own: own,
+				pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"],
 				all:   always && p.Module != nil && p.Module.Main,
 				flags: flags, imported: filesOf(packages, p.ImportPath+".test"),
 			})

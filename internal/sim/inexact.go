@@ -48,7 +48,7 @@ func (p *Problem) withdraw(what string) {
 // doubt withdraws a charge if further runs show another cause.
 func (p *Program) doubt(ctx context.Context, f *Failure) error {
 	if !f.ordinary {
-		return cmp.Or(p.doubtSiblings(ctx, f), p.hintUnwrapped(ctx, f))
+		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtWrapper(ctx, f))
 	}
 	if err := p.doubtLeftovers(ctx, f); err != nil {
 		return err

@@ -60,7 +60,8 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 		}
 		tests = append(tests, test)
 	}
-	return append(tests, wrapped...), nil
+	tests, err = p.addTogether(ctx, tests)
+	return append(tests, wrapped...), err
 }
 
 // wrappedTests lists the selected calls of simnet.Test. A candidate without one is an ordinary test.

@@ -48,27 +48,3 @@ func (r *Run) doubtWrapped() {
 		r.Problem.doubtInexact("here its wrapped functions run as in synctest.Test")
 	}
 }
-
-// hintUnwrapped explains an assertion that always fails in a wrapped test, and never without simnet.Test. The charge
-// stays, since go test gives the wrapped function the same clock.
-func (p *Program) hintUnwrapped(ctx context.Context, f *Failure) error {
-	if f.Problem.Kind != Assertion || f.Plan.Nodes > 0 || f.siblings || p.Weak != "" || !p.files.harmless(f.Test, true) {
-		return nil
-	}
-	for seed := uint64(1); seed <= trials; seed++ {
-		task := simnet.Task{Test: f.Test, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true}
-		if r, err := p.runSeed(ctx, task); err != nil || !f.Problem.same(r.Problem) {
-			return err
-		}
-		task.Test, task.Unwrapped = f.Test+asWhole, true
-		r, err := p.run(ctx, task)
-		if err == nil && strings.HasSuffix(r.inexact, "real clock") {
-			f.Problem.hint = r.inexact
-		}
-		if err != nil || r.Problem != nil || r.Skipped {
-			return ctx.Err() // an older simnet does not know the task
-		}
-	}
-	f.Problem.hint = "it passes without simnet.Test, inside which the clock starts in 2000 and work takes no time"
-	return nil
-}

@@ -14,7 +14,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -23,18 +22,9 @@ import (
 // linkFile has simnet initialized before a package, which may start a server then.
 const linkFile = "package %s\n\nimport _ %q\n"
 
-// overlay writes the files that the build reads in place of the user's, or in addition, and returns them by their path.
+// overlay writes the files that the build reads in addition to the user's, and returns them by their path.
 func (t *Target) overlay(dir string) (map[string]string, error) {
 	files := map[string][]byte{}
-	for _, name := range t.own {
-		source, err := os.ReadFile(name)
-		if err != nil {
-			return nil, err
-		}
-		if changed := toolchain.WithAtomicPoints(source); !bytes.Equal(changed, source) {
-			files[name] = changed
-		}
-	}
 	if len(t.ordinary) > 0 || t.all {
 		library := simnetPath
 		if !t.linked {
@@ -129,10 +119,13 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
 			p.passing.Store(name, seed)
+			if r.subtests.parallel && name != together && !isMixed(name) {
+				p.parallel = append(p.parallel, name)
+			}
 			p.loops.Store(name, r.end.Visits)
 			p.costs.set(name, time.Since(begin))
 			p.expected.set(name, r.Simulated+time.Since(begin))
-			if r.bubbled && !isMixed(name) {
+			if r.bubbled && !isMixed(name) && name != together {
 				if test.Skipped, err = p.inRealBubble(ctx, name); test.Skipped != "" || err != nil {
 					return test, err
 				}
@@ -163,20 +156,15 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 
 // qualify adds to the run of an ordinary test what limits its meaning.
 func (p *Program) qualify(r *Run) {
-	switch {
-	case r.Problem != nil:
-		if r.entered > 0 {
-			r.doubtWrapped()
-		}
-		r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
-		if r.lateFault() {
-			r.Problem.hint = lateHint
-		}
-	case r.Skipped:
-	case !p.pattern.selects(r.Test) && !slices.ContainsFunc(r.subtests.begun, p.pattern.selects):
-		r.Skipped, r.skipped = true, "no subtest matches --run"
-	case r.subtests.allSkipped(r.skips):
-		r.note = "all its subtests called t.Skip"
+	if r.Problem == nil {
+		return
+	}
+	if r.entered > 0 {
+		r.doubtWrapped()
+	}
+	r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
+	if r.lateFault() {
+		r.Problem.hint = lateHint
 	}
 }
 
@@ -186,7 +174,7 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 	if err != nil {
 		return "", err
 	}
-	if plain != nil {
+	if plain != nil && name != together { // whose members CheckPlainly judges
 		if passes, err := others.passes(ctx, goName(name)); passes || err != nil {
 			return notSimulated + "it passes with the other tests of its package, but not alone", err
 		}
@@ -241,5 +229,5 @@ var allBlocked = regexp.MustCompile(`^panic: deadlock: (?:all goroutines in bubb
 
 // Ordinary reports whether a test does not call simnet.Test.
 func (t *Target) Ordinary(test string) bool {
-	return isMixed(test) || slices.Contains(t.ordinary, test)
+	return isMixed(test) || test == together || slices.Contains(t.ordinary, test)
 }

@@ -64,7 +64,7 @@ func (p Pattern) selects(test string) bool {
 	})
 }
 
-// within returns the value of -test.run for what the pattern selects of some test functions.
+// within returns the value of -test.run for what the pattern selects of some tests or subtests.
 func (p Pattern) within(tests ...string) string {
 	var paths []string
 	for _, test := range tests {
@@ -74,7 +74,7 @@ func (p Pattern) within(tests ...string) string {
 		}
 		for _, a := range p {
 			levels := []string{exactly(test)}
-			for _, level := range a[1:] {
+			for _, level := range a[min(len(a), 1+strings.Count(test, "/")):] {
 				levels = append(levels, level.String())
 			}
 			if a.admits(test) {
@@ -83,6 +83,13 @@ func (p Pattern) within(tests ...string) string {
 		}
 	}
 	return strings.Join(paths, "|")
+}
+
+// around is within for one subtest and its siblings.
+func (p Pattern) around(test string) string {
+	function, _, _ := strings.Cut(test, "/")
+	siblings := exactly(function) + strings.Repeat("/.", strings.Count(test, "/"))
+	return strings.ReplaceAll(p.within(test), exactly(test), siblings)
 }
 
 // exactly returns the value of -test.run that selects one test or subtest.
@@ -95,9 +102,4 @@ func exactly(test string) string {
 }
 
 // selector returns the value of -test.run for the runs of a test.
-func (p *Program) selector(test string) string {
-	if p.Ordinary(test) {
-		return p.pattern.within(test)
-	}
-	return exactly(test)
-}
+func (p *Program) selector(test string) string { return p.pattern.within(p.functions(test)...) }

@@ -44,6 +44,7 @@ type plainRun struct {
 	output   map[string]*tail  // of each test and its subtests
 	speaker  string            // the test that package testing has named last
 	lastLine []byte            // that the process has printed since
+	skips    bool              // a test or a subtest has skipped
 	exit     testproc.Exit
 }
 
@@ -61,6 +62,7 @@ func (r *plainRun) read(line []byte) bool {
 	state := string(m[1])
 	name, _, subtest := strings.Cut(string(m[2]), "/")
 	r.speaker, r.lastLine = name, nil
+	r.skips = r.skips || state == "SKIP"
 	r.output[name] = cmp.Or(r.output[name], new(tail))
 	if !subtest && state != "NAME" {
 		r.states[name] = state
@@ -109,14 +111,17 @@ func (t *Target) untrimmer() func(string) string {
 
 // alone runs one test, and returns its problem or nil. It repeats a failure exactly as go test would run it.
 func (p *Program) alone(ctx context.Context, name string) (problem *Problem, err error) {
-	name = goName(name)
+	names := p.functions(name)
 	for _, exact := range []bool{false, true} {
-		r, err := p.runPlainly(ctx, []string{name}, p.Patience, exact)
+		r, err := p.runPlainly(ctx, names, p.Patience, exact)
 		if err != nil {
 			return nil, err
 		}
-		if problem = p.plainEnd(r); problem == nil && r.states[name] == "FAIL" {
-			problem = p.assertion(&Run{stdout: *r.output[name]})
+		problem = p.plainEnd(r)
+		for _, name := range names {
+			if problem == nil && r.states[name] == "FAIL" {
+				problem = p.assertion(&Run{stdout: *r.output[name]})
+			}
 		}
 		if problem == nil || problem.stuck() {
 			break
@@ -284,7 +289,7 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 	var names []string
 	for _, t := range tests {
 		switch {
-		case t.Package != p.Name || !p.Ordinary(t.Name) || isMixed(t.Name):
+		case t.Package != p.Name || !p.Ordinary(t.Name) || isMixed(t.Name) || t.Name == together:
 		case !p.tooSlow(t.Name):
 			names = append(names, t.Name)
 		case t.Note == "":

@@ -59,6 +59,9 @@ type Goroutine struct {
 	Frames []testproc.Frame `json:"frames"`
 }
 
+// mayNeedTime reports whether a timer could be what the goroutine waits for.
+func (g Goroutine) mayNeedTime() bool { return !strings.HasPrefix(g.State, "sync.") }
+
 // Headline describes the problem in one line, without its place.
 func (p *Problem) Headline() string {
 	if p.Property != "" {
@@ -331,7 +334,9 @@ func (p *Program) assertion(r *Run) *Problem {
 	}
 	for i, m := range slices.Backward(all) {
 		if !logs.MatchString(source(m)) || asserts.MatchString(source(m)) {
-			problem.Subtest = r.subtests.speaker(total - 1 - i)
+			if speaker := r.subtests.speaker(total - 1 - i); strings.Contains(speaker, "/") || r.Test == together {
+				problem.Subtest = speaker
+			}
 			place, shown := p.place(fmt.Sprintf("%s:%d", m.file, m.line))
 			if problem.Place = place; !shown && strings.HasSuffix(path.Dir(place), "/src/testing") {
 				problem.Place = lastElements(place)

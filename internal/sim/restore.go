@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -110,6 +111,9 @@ func (s snapshot) restore() (first error) {
 	}
 	return first
 }
+
+// restoreOr is restore for a defer statement. It keeps an earlier error.
+func (s snapshot) restoreOr(err *error) { *err = cmp.Or(*err, s.restore()) }
 
 func restoreFile(saved simnet.SavedFile) error {
 	path, kind := saved.Path, saved.Mode.Type()

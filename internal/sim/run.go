@@ -12,7 +12,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -45,6 +44,7 @@ type Program struct {
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     fileUse
+	parallel  []string // the functions of the test together
 	lingers   sync.Map // whether all runs of a test linger or none, unless the seed decides
 	leaky     sync.Map // the ordinary tests that leave goroutines behind even undisturbed
 	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
@@ -102,7 +102,7 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
-		task.Mixed = isMixed(task.Test)
+		task.Mixed, task.Together = isMixed(task.Test), task.Test == together
 		task.Journal = cmp.Or(task.Journal, os.DevNull)
 		if visits, ok := p.loops.Load(task.Test); ok {
 			task.Visits = visits.(*simnet.VisitCounts)
@@ -118,13 +118,11 @@ const (
 
 // invocation returns the arguments and the additional environment of the process for a task that is stored in a file.
 func (p *Program) invocation(task simnet.Task, file string) (args, env []string) {
-	test := task.Test
-	if task.Siblings {
-		test, _, _ = strings.Cut(test, "/")
-	}
-	selector := exactly(test)
-	if task.Ordinary {
-		selector = p.selector(test)
+	selector := p.selector(task.Test)
+	if task.List {
+		selector = exactly(task.Test)
+	} else if task.Siblings {
+		selector = p.pattern.around(task.Test)
 	}
 	args = []string{"-test.run=" + selector, "-test.v", "-test.fullpath", "-test.timeout=0"}
 	if !task.List { // a subtest that waits for its turn to run in parallel would stop the clock
@@ -226,6 +224,9 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	} else if r.Problem != nil {
 		r.doubtNetwork()
 	}
+	if !task.List && !r.Skipped && r.Problem == nil {
+		p.noteUnrun(r)
+	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
 }
@@ -291,6 +292,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.late = true
 	case simnet.ReportWrites:
 		r.writes = true
+	case simnet.ReportLeftOut:
+		r.subtests.leftOut = append(r.subtests.leftOut, report.Text)
 	case simnet.ReportBubble:
 		r.bubbled = true
 	case simnet.ReportEnter:

@@ -30,6 +30,11 @@ type Result struct {
 	Failure   *Run // the first in the order of seeds, and then of tests; or nil
 }
 
+// Empty reports whether no test has run, other than those whose subtests were all skipped.
+func (r *Result) Empty() bool {
+	return !slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Runs > 0 && t.Note != noSubtestRan })
+}
+
 // A job is a run that has been started.
 type job struct {
 	test *Test

@@ -185,7 +185,7 @@ func abridgeLosses(all []Line) (short []Line) {
 var messageFormats = map[simnet.Kind]string{
 	simnet.Sent:           "%s sends to %s: %s",
 	simnet.Delivered:      "%s receives from %s: %s",
-	simnet.Lost:           "a request from %s to %s is lost: %s",
+	simnet.Lost:           "a message from %s to %s is lost: %s",
 	simnet.ReplySent:      "%s replies to %s: %s",
 	simnet.ReplyDelivered: "%s receives the reply of %s: %s",
 	simnet.ReplyLost:      "a reply from %s to %s is lost: %s",

@@ -11,6 +11,8 @@ type subtests struct {
 	begun    []string // with the test itself
 	current  string
 	speakers []string // of each message
+	leftOut  []string // by --run or -skip
+	parallel bool     // a test function has called t.Parallel
 }
 
 // announce takes a line such as "=== RUN name".
@@ -18,6 +20,7 @@ func (s *subtests) announce(action, name string) {
 	if action == "RUN" {
 		s.begun = append(s.begun, name)
 	}
+	s.parallel = s.parallel || action == "PAUSE" && !strings.Contains(name, "/")
 	if action == "RUN" || action == "CONT" || action == "NAME" {
 		s.current = name
 	}
@@ -30,9 +33,9 @@ func (s *subtests) hear(line []byte) {
 	}
 }
 
-// speaker returns the subtest that has printed a message, which so many others have followed, or "".
+// speaker returns the test or subtest that has printed a message, which so many others have followed, or "".
 func (s *subtests) speaker(later int) string {
-	if i := len(s.speakers) - 1 - later; i >= 0 && strings.Contains(s.speakers[i], "/") {
+	if i := len(s.speakers) - 1 - later; i >= 0 {
 		return s.speakers[i]
 	}
 	return ""
@@ -43,4 +46,18 @@ func (s *subtests) allSkipped(skips []string) bool {
 	return len(skips) > 0 && !slices.ContainsFunc(s.begun, func(name string) bool {
 		return !slices.ContainsFunc(skips, func(skip string) bool { return strings.HasPrefix(skip+"/", name+"/") })
 	})
+}
+
+// noSubtestRan is the Note of a test that has subtests, none of which has run.
+const noSubtestRan = "all its subtests were skipped"
+
+// noteUnrun marks a run that has passed if it may have checked nothing.
+func (p *Program) noteUnrun(r *Run) {
+	matched := p.pattern.selects(r.Test) || slices.ContainsFunc(r.subtests.begun, p.pattern.selects)
+	switch {
+	case !matched && (p.Ordinary(r.Test) || len(r.subtests.leftOut) > 0):
+		r.Skipped, r.skipped = true, "no subtest matches --run"
+	case r.subtests.allSkipped(slices.Concat(r.skips, r.subtests.leftOut)):
+		r.note = noSubtestRan
+	}
 }

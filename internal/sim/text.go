@@ -53,6 +53,8 @@ func (s Summary) Conclusion() string {
 		return fmt.Sprintf("%s before any run of %s finished; nothing was checked", s.Stopped, s.Package)
 	case r.Runs == 0:
 		return fmt.Sprintf("all simulation tests of %s were skipped; nothing was checked", s.Package)
+	case r.Empty():
+		return fmt.Sprintf("all subtests of %s were skipped; only the code around them was checked", s.Package)
 	case s.Weak != "":
 		return fmt.Sprintf("%s was not simulated, because the standard library could not be edited", s.Package)
 	}
@@ -161,7 +163,7 @@ func (s Summary) WriteText(w io.Writer) error {
 		s.printFailure(p)
 	case s.Broken() != "":
 		p.Hanging("FAILED: ", s.Broken(), 8)
-	case s.Result.Runs == 0 || s.Weak != "":
+	case s.Result.Empty() || s.Weak != "":
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.failsLater):
 		p.Hanging("INCOMPLETE: ", "a test passes, but a goroutine or timer fails after it has returned", 12)
@@ -297,7 +299,8 @@ func (s Summary) printFailure(p *text.Printer) {
 		p.Entry("last progress", fmt.Sprintf("%s; the run ends at %.3fs", strings.Join(idle, ", "), f.Simulated.Seconds()))
 		printGoroutines(p, &Problem{Goroutines: s.Story.Blocked})
 	}
-	if hint := hints[problem.Kind]; hint != "" && !f.ordinary && !problem.doubted {
+	timeless := problem.Kind == Deadlock && !slices.ContainsFunc(problem.Goroutines, Goroutine.mayNeedTime)
+	if hint := hints[problem.Kind]; hint != "" && !f.ordinary && !problem.doubted && !timeless {
 		p.Entry("hint", hint)
 	}
 	if problem.hint != "" {
@@ -354,9 +357,14 @@ func (s Summary) printFailure(p *text.Printer) {
 }
 
 func (f *Failure) printSubtest(p *text.Printer) {
+	label := "subtest"
+	if f.Test == together {
+		label = "in"
+	}
 	if name := f.Problem.Subtest; name != "" && name != f.Test {
-		p.Entry("subtest", name)
-	} else if last := f.subtests.current; len(last) > len(goName(f.Test)) && f.end.Kind != simnet.ReportFailed && !f.late {
+		p.Entry(label, name)
+	} else if last := f.subtests.current; within(last, goName(f.Test)) && last != goName(f.Test) &&
+		f.end.Kind != simnet.ReportFailed && !f.late {
 		p.Entry("last subtest", last)
 	}
 }

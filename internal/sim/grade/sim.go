@@ -110,7 +110,7 @@ func (s Sim) simulate(ctx context.Context, packages []string, share *Share) (sim
 	case err != nil:
 		summary.Result.Tests = tests
 		return summary, err
-	case len(tests) == 0 && s.Tests != "" && summary.Omitted > 0:
+	case len(tests) == 0 && s.Tests != "" && (summary.Omitted > 0 || len(suite) > 0 && !s.All):
 		return summary, fmt.Errorf("%s has %w that matches %q; --all adds the ordinary tests", pkg, sim.ErrNoTests, s.Tests)
 	case len(tests) == 0 && s.Tests != "":
 		return summary, fmt.Errorf("%s has %w that matches %q", pkg, sim.ErrNoTests, s.Tests)

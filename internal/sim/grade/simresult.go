@@ -75,7 +75,7 @@ func (r *SimResult) judge() error {
 		}
 	case s.Broken() != "":
 		r.set(Failed, outcome.Safety, s.Broken())
-	case found.Runs == 0 || s.Weak != "":
+	case found.Empty() || s.Weak != "":
 		r.set(Incomplete, outcome.Incomplete, s.Conclusion())
 	case s.Stopped != "":
 		r.set(Incomplete, outcome.Incomplete, s.Stopped)

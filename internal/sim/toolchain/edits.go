@@ -146,7 +146,7 @@ var randomEdits = []edit{
 	{"os/tempfile.go", "nextRandom", "runtime_rand()", "simUnseeded()"},
 	{"sync/pool.go", "Pool", "", "sim simPool"},
 	{"sync/pool.go", "Pool.Put", "", "if id := simID(); id != 0 { p.simPut(id, x); " +
-		"if simIsWhole() { " + before(atSignal) + " }; return }"},
+		"if simInOnce { " + before(atSignal) + " }; return }"},
 	{"sync/pool.go", "", "", importSys},
 	{"sync/pool.go", "Pool.Get", "", "if id := simID(); id != 0 { return p.simGet(id) }"},
 }

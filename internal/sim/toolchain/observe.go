@@ -125,10 +125,13 @@ func simReading() int64 {
 	},
 }
 
+const opensFile = "if simOpens != nil && flag&(O_WRONLY|O_RDWR) != 0 { simOpens(name) }"
+
 // observation tells mcheck sim what the program writes, and for how long its goroutines have been blocked.
 var observation = patch{
 	edits: []edit{
-		{"os/file.go", "OpenFile", "", "if simOpens != nil && flag&(O_WRONLY|O_RDWR) != 0 { simOpens(name) }"},
+		{"os/file.go", "OpenFile", "", opensFile},
+		{"os/root.go", "Root.OpenFile", "", opensFile},
 		{"os/file.go", "File.Write", "", // a test may be assigning to Stdout
 			`if simPrints != nil && f != nil && (f.name == "/dev/stdout" || f.name == "/dev/stderr") { simPrints(string(b)) }`},
 		{"runtime/runtime2.go", "g", "", "simParked int64;"},

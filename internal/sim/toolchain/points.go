@@ -1,14 +1,6 @@
 package toolchain
 
-import (
-	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"regexp"
-	"slices"
-	"strings"
-)
+import "strings"
 
 // The points that only mcheck sim has. The numbers continue the runtime's list.
 const (
@@ -164,54 +156,4 @@ func reflectPoints() []edit {
 		edits = append(edits, edit{file, function, "", "simPoint(" + atReflect + ", simsys.GetCallerPC())"})
 	}
 	return edits
-}
-
-// atomicFunctions returns a file with a variant of each function of sync/atomic that has a point. The functions
-// themselves cannot be edited, because the compiler replaces their calls by instructions.
-func atomicFunctions() string {
-	text := "package atomic\n\nimport (\n\"internal/runtime/sys\"\n\"unsafe\"\n)\n\n" +
-		"//go:linkname simPoint runtime.simPoint\nfunc " + pointSignature + "\n"
-	for _, name := range []string{"Int32", "Int64", "Uint32", "Uint64", "Uintptr", "Pointer"} {
-		shapes := [][3]string{
-			{"Load", "(p *T) T", "return F(p)"}, {"Store", "(p *T, v T)", "F(p, v)"},
-			{"Swap", "(p *T, v T) T", "return F(p, v)"}, {"CompareAndSwap", "(p *T, v, w T) bool", "return F(p, v, w)"},
-		}
-		typ := "unsafe.Pointer"
-		if name != "Pointer" {
-			typ = strings.ToLower(name)
-			for _, op := range []string{"Add", "And", "Or"} {
-				shapes = append(shapes, [3]string{op, "(p *T, v T) T", "return F(p, v)"})
-			}
-		}
-		for _, s := range shapes {
-			fill := strings.NewReplacer("T", typ, "F", s[0]+name).Replace
-			points := before(atAtomic)
-			if s[0] == "Store" || s[0] == "CompareAndSwap" {
-				points += "; " + after(atSignal)
-			}
-			text += fmt.Sprintf("\nfunc Sim%s%s%s { %s; %s }\n", s[0], name, fill(s[1]), points, fill(s[2]))
-		}
-	}
-	return text
-}
-
-const atomicFunction = `(?:Load|Store|Swap|CompareAndSwap|Add|And|Or)(?:(?:Int|Uint)(?:32|64)|Uintptr|Pointer)\b`
-
-// WithAtomicPoints returns the source of a Go file in which the functions of sync/atomic are points. It compiles only
-// if Setup.Net is set.
-func WithAtomicPoints(source []byte) []byte {
-	file, err := parser.ParseFile(token.NewFileSet(), "", source, parser.ImportsOnly)
-	if err != nil { // the compiler will report it
-		return source
-	}
-	i := slices.IndexFunc(file.Imports, func(spec *ast.ImportSpec) bool { return spec.Path.Value == `"sync/atomic"` })
-	if i < 0 {
-		return source
-	}
-	name := "atomic"
-	if alias := file.Imports[i].Name; alias != nil {
-		name = regexp.QuoteMeta(alias.Name)
-	}
-	use := regexp.MustCompile(`((?:^|[^\w."])` + name + `\.)(` + atomicFunction + `)`)
-	return use.ReplaceAll(source, []byte("${1}Sim$2"))
 }

@@ -16,10 +16,13 @@ var ordinary = patch{
 		{"sync/waitgroup.go", "WaitGroup.Wait", "race.Write(unsafe.Pointer(&wg.sema))",
 			"race.WritePC(unsafe.Pointer(&wg.sema), sys.GetCallerPC(), simHere())"},
 		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
+		{"testing/testing.go", "runTests", "tRunner(", "simRunner("},
+		{"testing/testing.go", "T.Run", "if !ok || shouldFailFast() {", "$0 if t.level > 0 { simLeftOut(testName) };"},
 		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !t.simLenient()"},
 		{"testing/testing.go", "T", "", "simNested bool"},
 		{"testing/testing.go", "testingSynctestTest", "go tRunner(",
 			"t2.simNested = simNested(); t2.w = t.w; $0"}, // w is for the reports of subtests
+		{"testing/testing.go", "testingSynctestTest", "t.level + 1", "t.level + min(t.level, 1)"}, // for simWrapAll
 		// The T of a bubble has no log of its own.
 		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
 		{"testing/testing.go", "common.log", "if n == nil", "$0 || simCompleted"},
@@ -27,7 +30,8 @@ var ordinary = patch{
 		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
 		{"os/proc.go", "Exit", "runtime_beforeExit(code)", "if code == 0 && simExits != nil { simExits() }; $0"},
 		{"testing/testing.go", "T.Deadline", "", "if t.simLenient() { return simDeadline, !simDeadline.IsZero() }"},
-		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { return }"},
+		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { " +
+			`if t.chatty != nil { t.chatty.Updatef(t.name, "=== PAUSE %s\n", t.name) }; return }`},
 		{"testing/synctest/synctest.go", "Test", "",
 			"if simID() != 0 && !simNests() { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
 		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", // parallel tests share one bubble, so they take turns
@@ -40,7 +44,9 @@ var ordinary = patch{
 		"context":     linked("context", pointSignature),
 		"testing": linked("testing", simNested, pointSignature) + "\nvar simOrdinary, simCompleted bool\n\n" +
 			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
-			"var simWrap = func(f func(*T)) func(*T) { return f }\n",
+			"func simSame(f func(*T)) func(*T) { return f }\n\n" +
+			"var simWrap, simWrapAll, simLeftOut = simSame, simSame, func(string) {}\n\n" +
+			"func simRunner(t *T, f func(*T)) { tRunner(t, simWrapAll(f)) }\n",
 		"testing/synctest": linked("synctest", simID, simNested, simInWorld) +
 			"\nvar simWake, simNests = func() bool { return false }, func() bool { return false }\n",
 	},
@@ -54,7 +60,6 @@ var ordinary = patch{
 		"os/mcheck_point.go":              linked("os", pointSignature) + "\nvar simExits func()\n",
 		"runtime/mcheck_procs.go":         addedProcs,
 		"testing/synctest/mcheck_wait.go": "package synctest\n\nimport \"sync\"\n\nvar simWaiting sync.Mutex\n",
-		"sync/mcheck_once.go":             "package sync\n\nvar simInOnce bool\n",
 	},
 }
 

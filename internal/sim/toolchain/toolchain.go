@@ -56,10 +56,11 @@ type Setup struct {
 	// GOROOT is where tracebacks of the program place the standard library.
 	GOROOT string
 
-	program string
-	tags    []string
-	ldflags string // of GOFLAGS
-	options Options
+	program  string
+	tags     []string
+	ldflags  string // of GOFLAGS
+	toolexec string // set if Net is
+	options  Options
 }
 
 // The build tags that select files of simnet.
@@ -82,6 +83,9 @@ func (s *Setup) Flags() []string {
 	flags := []string{"-trimpath=false", "-tags=" + strings.Join(s.tags, ","), link}
 	if s.options.Race {
 		flags = append(flags, "-race")
+	}
+	if s.toolexec != "" {
+		flags = append(flags, "-toolexec="+s.toolexec)
 	}
 	return flags
 }
@@ -111,7 +115,7 @@ func (s *Setup) WriteOverlay(file string, more map[string]string) error {
 type installed struct{ GOROOT, GOVERSION, GOCACHE, GOMODCACHE, GOFLAGS, GOOS, GOARCH, GOEXPERIMENT, GOEXE string }
 
 // Prepare returns the Setup for the toolchain that go uses in o.Dir. If that toolchain cannot be edited, the Setup has
-// a Warning. It returns an error only if go does not run at all or ctx ends.
+// a Warning. It returns an error only if go does not run at all, this program is not found, or ctx ends.
 func Prepare(ctx context.Context, o Options) (*Setup, error) {
 	return prepare(ctx, o, scheduler, network)
 }
@@ -144,6 +148,9 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 		} else {
 			s = both
 			s.Net = true
+			if s.toolexec, err = toolexec(flagValue(in.GOFLAGS, "toolexec")); err != nil {
+				return nil, err
+			}
 		}
 	}
 	if ctx.Err() != nil {

@@ -1,0 +1,55 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// This file tells whether a wrapped test fails only because of the clock or the network that simnet.Test gives it.
+
+// seesRealTime matches the reports of files and child processes. Under go test the wrapped function's clock is not
+// theirs either.
+var seesRealTime = regexp.MustCompile(`real (?:clock|machine)$`)
+
+// doubtWrapper withdraws a charge against a wrapped test that has the problem in every undisturbed run, if it passes
+// without simnet.Test, or under go test.
+func (p *Program) doubtWrapper(ctx context.Context, f *Failure) error {
+	if !f.Problem.doubtable() || f.Problem.Kind == Leak || f.Plan.Nodes > 0 || f.siblings || p.Weak != "" {
+		return nil
+	}
+	unwrapped, inexact := true, ""
+	for seed := uint64(1); seed <= trials; seed++ {
+		task := simnet.Task{Test: f.Test, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true}
+		if r, err := p.runSeed(ctx, task); err != nil || !f.Problem.same(r.Problem) {
+			return err
+		}
+		if unwrapped {
+			task.Test, task.Unwrapped = f.Test+asWhole, true
+			r, err := p.run(ctx, task)
+			if err != nil {
+				return ctx.Err() // an older simnet does not know the task
+			}
+			unwrapped, inexact = r.Problem == nil && !r.Skipped, r.inexact
+		}
+	}
+	switch {
+	case unwrapped:
+		f.Problem.withdraw("it passes without simnet.Test")
+		f.Problem.hint = "inside simnet.Test the clock starts in 2000, work takes no time, and the network is " +
+			"simpler; remove the wrapper if the test depends on one of these"
+	case seesRealTime.MatchString(inexact):
+		f.Problem.withdraw(inexact)
+	case p.passesPlainly(ctx, f.Test):
+		f.Problem.withdraw(cmp.Or(inexact, "it fails in every undisturbed simulation, but passes under go test"))
+	}
+	return ctx.Err()
+}
+
+// passesPlainly reports whether a test passes without the simulator, and skips nothing.
+func (p *Program) passesPlainly(ctx context.Context, test string) bool {
+	r, err := p.runPlainly(ctx, []string{test}, p.Patience, false)
+	return err == nil && r.exit.Err == nil && !r.skips
+}
