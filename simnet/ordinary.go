@@ -20,6 +20,9 @@ var testingWrapAll func(func(*testing.T)) func(*testing.T)
 //go:linkname testingLeftOut testing.simLeftOut
 var testingLeftOut func(subtest string)
 
+//go:linkname testingFailed testing.simFailed
+func testingFailed(t *testing.T) bool
+
 //go:linkname testingOrdinary testing.simOrdinary
 var testingOrdinary bool
 
@@ -64,6 +67,7 @@ func init() {
 	overdue = runtimeOverdue
 	shortestTimer = runtimeShortest
 	forbidLogs = setCompleted
+	hasFailed = testingFailed
 	setProcessors = func(n int) { runtimeProcs, runtimeCPUs = n, n }
 	switchInOnce = func(on bool) { syncInOnce = on }
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
@@ -82,10 +86,18 @@ func simulateIf(together bool) func(func(*testing.T)) func(*testing.T) {
 		if together { // no test has begun
 			testingOrdinary = task != nil
 		}
-		if task == nil || !task.Ordinary || task.Together != together {
+		switch {
+		case task == nil || !task.Ordinary || together && !task.Together:
 			return f
+		case together == task.Together:
+			return func(t *testing.T) { process.serveOrdinary(t, f) }
 		}
-		return func(t *testing.T) { process.serveOrdinary(t, f) }
+		return func(t *testing.T) { // one of several, each of which may have maxStalls
+			quiet(1)
+			current.Load().planned.Load().renew()
+			quiet(-1)
+			f(t)
+		}
 	}
 }
 

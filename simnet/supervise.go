@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"testing"
 	"testing/synctest"
 	"time"
 )
@@ -84,10 +85,13 @@ func (r *simulation) checkBusyLoops() {
 	}
 }
 
+// hasFailed is replaced by a function that the race detector does not see, since the test may have ended.
+var hasFailed = (*testing.T).Failed
+
 // stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there. A wrapped test
 // that has changed real files only reports it, and goes on to clean up.
 func (r *simulation) stopIfFailed() {
-	if r.task == nil || r.t == nil || r.finishing.Load() || !r.t.Failed() {
+	if r.task == nil || r.t == nil || r.finishing.Load() || !hasFailed(r.t) {
 		return
 	}
 	var dump []string
@@ -179,7 +183,7 @@ func otherGoroutines() (tracebacks []string) {
 	whole := ordinaryProcess() // every bubble is part of the simulation
 	for _, g := range all[1:] {
 		ours := strings.Contains(g, "\ntesting/synctest.") || strings.Contains(g, "simnet.(*simulation).supervise(") ||
-			strings.Contains(g, "\ntesting.(*M).Run(")
+			strings.Contains(g, "\ntesting.(*M).Run(") || strings.Contains(g, "\ntesting.runTests.func1(")
 		if (bubbleOf(g) == bubbleOf(all[0]) || whole && bubbleOf(g) != "") && !ours {
 			tracebacks = append(tracebacks, g)
 		}

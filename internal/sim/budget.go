@@ -47,9 +47,11 @@ func (s Suite) SlowNote(tests []Test) string {
 	var names []string
 	var theirs, others time.Duration
 	for _, t := range active(tests) {
-		if cost := s.Program(t.Package).costs.total(t.Name); cost < slow {
+		switch cost := s.Program(t.Package).costs.total(t.Name); {
+		case t.Together():
+		case cost < slow:
 			others += cost
-		} else {
+		default:
 			theirs += cost
 			names = append(names, exactly(t.Name))
 		}

@@ -22,7 +22,7 @@ type Failure struct {
 	selector string
 }
 
-// Selector returns the pattern that selects what has run, and no other test.
+// Selector returns the pattern that selects what has run, and no other test. It is empty for the tests together.
 func (f *Failure) Selector() string { return f.selector }
 
 const (
@@ -33,7 +33,10 @@ const (
 
 // repeat runs the seed of a failure again, unless the run was stuck. The result is valid even if there is an error.
 func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
-	f := &Failure{Run: found, Found: found, ordinary: p.Ordinary(found.Test), selector: p.selector(found.Test)}
+	f := &Failure{Run: found, Found: found, ordinary: p.Ordinary(found.Test)}
+	if found.Test != together {
+		f.selector = p.selector(found.Test)
+	}
 	for f.Times < repetitions && !found.Problem.stuck() {
 		r, err := p.runSeed(ctx, simnet.Task{Test: found.Test, Seed: found.Seed, NoEvents: true})
 		if err != nil {

@@ -16,6 +16,7 @@ type fileUse struct {
 	writes   sync.Map // says for each test that has run whether it has changed one
 	changed  sync.Map // has their paths
 	borrowed sync.Map // has those that a wrapped test has changed and put back
+	spared   sync.Map // has those that were not restored, because of snapshot.removedOwn
 	results  sync.Map // has those that one has changed without its siblings
 }
 

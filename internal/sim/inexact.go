@@ -50,6 +50,7 @@ func (p *Program) doubt(ctx context.Context, f *Failure) error {
 	if !f.ordinary {
 		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtWrapper(ctx, f))
 	}
+	p.doubtAbsent(f)
 	if err := p.doubtLeftovers(ctx, f); err != nil {
 		return err
 	}

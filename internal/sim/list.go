@@ -40,7 +40,7 @@ func (r *Run) Label() string { return Test{Package: r.Package, Name: r.Test}.Lab
 // before it calls simnet.Test is listed as skipped. After an error, the result has the ordinary tests that were tried.
 func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	var tests []Test
-	p.pattern = pattern
+	p.pattern, p.roster = pattern, roster{}
 	wrapped, err := p.wrappedTests(ctx, pattern)
 	if err != nil {
 		return nil, err
@@ -73,6 +73,9 @@ func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Te
 		r, err := p.listCalls(ctx, name)
 		if err != nil {
 			return nil, err
+		}
+		if !p.flags.skips(name) {
+			p.roster[name] = false
 		}
 		all := p.all && p.Weak == ""
 		switch {

@@ -26,6 +26,7 @@ func (p *Program) addMixed(ctx context.Context, listing *Run) error {
 	if err != nil && !errors.As(err, new(excess)) {
 		return err
 	}
+	p.roster[listing.Test] = err == nil && r.Problem == nil
 	plain := func(subtest string) bool { return !listing.reaches(subtest) }
 	seenAll := err == nil && (r.Problem == nil || r.entered > 0 && p.endsWrapped[listing.Test])
 	if !seenAll || r.concurrent || slices.ContainsFunc(listing.subtests.begun, plain) {

@@ -80,6 +80,13 @@ const (
 	notSimulated  = "cannot be simulated: "
 )
 
+const needsCompany = notSimulated + "it passes with the other tests of its package, but not alone"
+
+// skipsItself reports whether the test has called t.Skip.
+func (t Test) skipsItself() bool {
+	return t.Skipped != "" && !t.FailsAnyway() && !strings.HasPrefix(t.Skipped, notSimulated)
+}
+
 // FailsAnyway reports whether the test fails without the simulator.
 func (t Test) FailsAnyway() bool {
 	begins := func(reason string) bool { return strings.HasPrefix(t.Skipped, reason) }
@@ -119,13 +126,13 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
 			p.passing.Store(name, seed)
-			if r.subtests.parallel && name != together && !isMixed(name) {
-				p.parallel = append(p.parallel, name)
-			}
 			p.loops.Store(name, r.end.Visits)
 			p.costs.set(name, time.Since(begin))
 			p.expected.set(name, r.Simulated+time.Since(begin))
-			if r.bubbled && !isMixed(name) && name != together {
+			if name == together {
+				return test, nil
+			}
+			if r.bubbled && !isMixed(name) {
 				if test.Skipped, err = p.inRealBubble(ctx, name); test.Skipped != "" || err != nil {
 					return test, err
 				}
@@ -156,7 +163,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 
 // qualify adds to the run of an ordinary test what limits its meaning.
 func (p *Program) qualify(r *Run) {
-	if r.Problem == nil {
+	if r.Problem == nil || r.end.Kind == simnet.ReportLeak { // which is only a note
 		return
 	}
 	if r.entered > 0 {
@@ -174,9 +181,11 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 	if err != nil {
 		return "", err
 	}
-	if plain != nil && name != together { // whose members CheckPlainly judges
+	if name == together && plain != nil && !plain.stuck() { // CheckPlainly names the test
+		return "they fail undisturbed, and without the simulator too", nil
+	} else if name != together && plain != nil {
 		if passes, err := others.passes(ctx, goName(name)); passes || err != nil {
-			return notSimulated + "it passes with the other tests of its package, but not alone", err
+			return needsCompany, err
 		}
 		if !plain.stuck() && p.onlyVerbose(ctx, []string{name}) {
 			return notSimulated + "it passes under go test, but has failed with -v and a separate standard error, " +

@@ -289,7 +289,7 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 	var names []string
 	for _, t := range tests {
 		switch {
-		case t.Package != p.Name || !p.Ordinary(t.Name) || isMixed(t.Name) || t.Name == together:
+		case t.Package != p.Name || !p.Ordinary(t.Name) || isMixed(t.Name) || t.Together():
 		case !p.tooSlow(t.Name):
 			names = append(names, t.Name)
 		case t.Note == "":

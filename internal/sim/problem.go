@@ -74,7 +74,7 @@ func (p *Problem) Headline() string {
 // Summary describes the problem in one line.
 func (p *Problem) Summary() string {
 	line := p.Headline()
-	if p.Kind == Assertion && strings.HasSuffix(line, ":") { // the values follow
+	if p.Kind == Assertion && line != p.Message && strings.TrimRight(line, ": ") != line { // the values follow
 		words := strings.Fields(p.Message)
 		if line = strings.Join(words[:min(len(words), maxSummaryWords)], " "); len(words) > maxSummaryWords {
 			line += " ..."

@@ -19,7 +19,7 @@ func (p *Program) race(stderr string) *Problem {
 	problem := &Problem{Kind: Race, Message: "data race"}
 	var both []string
 	for _, m := range access.FindAllStringSubmatch(report, 2) {
-		if strings.Contains(m[2], "simnet.atPoint(") {
+		if strings.Contains(m[2], "simnet.atPoint(") || strings.Contains(m[2], "simnet.(*simulation).supervise(") {
 			return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + "the simulator itself has a data race"}
 		}
 		g := Goroutine{Count: 1, State: strings.ToLower(m[1]), Frames: p.frames(m[2])}

@@ -48,9 +48,18 @@ func (u *fileUse) cleanUp(task simnet.Task, r *Run, finished bool, begin time.Ti
 			u.borrowed.Store(saved.Path, true)
 		}
 	}
-	if finished && s.removedOwn(r, begin) {
+	switch {
+	case task.Together:
+		return slices.DeleteFunc(s, func(saved simnet.SavedFile) bool {
+			_, spared := u.spared.Load(saved.Path)
+			return finished && spared
+		}).restore()
+	case finished && s.removedOwn(r, begin):
+		for _, saved := range s {
+			u.spared.Store(saved.Path, true)
+		}
 		return nil
-	} else if task.Ordinary || task.List {
+	case task.Ordinary || task.List:
 		return s.restore()
 	}
 	return slices.DeleteFunc(slices.Clone(s), func(saved simnet.SavedFile) bool {

@@ -44,7 +44,7 @@ type Program struct {
 	plain     *plainBinary
 	realClock func() string // see Target.findRealClock
 	files     fileUse
-	parallel  []string // the functions of the test together
+	roster    roster
 	lingers   sync.Map // whether all runs of a test linger or none, unless the seed decides
 	leaky     sync.Map // the ordinary tests that leave goroutines behind even undisturbed
 	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
@@ -102,7 +102,8 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	task.Version = simnet.ProtocolVersion
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
-		task.Mixed, task.Together = isMixed(task.Test), task.Test == together
+		task.Together = task.Test == together
+		task.Mixed = task.Together || isMixed(task.Test)
 		task.Journal = cmp.Or(task.Journal, os.DevNull)
 		if visits, ok := p.loops.Load(task.Test); ok {
 			task.Visits = visits.(*simnet.VisitCounts)

@@ -32,7 +32,7 @@ type Result struct {
 
 // Empty reports whether no test has run, other than those whose subtests were all skipped.
 func (r *Result) Empty() bool {
-	return !slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Runs > 0 && t.Note != noSubtestRan })
+	return !slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Runs > 0 && !t.Together() && t.Note != noSubtestRan })
 }
 
 // A job is a run that has been started.
@@ -147,6 +147,9 @@ func (r *Result) add(j *job, o Options) {
 		return
 	}
 	j.test.Runs++
+	if j.test.Together() {
+		return
+	}
 	r.Runs++
 	r.Simulated += j.run.Simulated
 	if o.Progress != nil {

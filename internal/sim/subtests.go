@@ -12,7 +12,6 @@ type subtests struct {
 	current  string
 	speakers []string // of each message
 	leftOut  []string // by --run or -skip
-	parallel bool     // a test function has called t.Parallel
 }
 
 // announce takes a line such as "=== RUN name".
@@ -20,7 +19,6 @@ func (s *subtests) announce(action, name string) {
 	if action == "RUN" {
 		s.begun = append(s.begun, name)
 	}
-	s.parallel = s.parallel || action == "PAUSE" && !strings.Contains(name, "/")
 	if action == "RUN" || action == "CONT" || action == "NAME" {
 		s.current = name
 	}

@@ -66,7 +66,7 @@ func (s Summary) Conclusion() string {
 // unsimulated returns further sentences for the conclusion if tests were left out of the search, or have had no turn.
 func (s Summary) unsimulated() (sentences string) {
 	var refused, waiting uint64
-	for _, t := range s.Result.Tests {
+	for _, t := range slices.DeleteFunc(slices.Clone(s.Result.Tests), Test.Together) {
 		if strings.HasPrefix(t.Skipped, notSimulated) {
 			refused++
 		} else if t.Runs == 0 && t.Skipped == "" {
@@ -185,6 +185,9 @@ func (s Summary) WriteText(w io.Writer) error {
 		}
 	}
 	for _, f := range s.Others {
+		if s.Repeated(f) {
+			continue
+		}
 		label, message := "also "+strings.ToLower(f.Problem.Verdict()), f.Problem.Summary()
 		if f.Doubt() != "" {
 			label, message = "unconfirmed", f.Doubt()
@@ -243,7 +246,7 @@ func (s Summary) printRemaining(p *text.Printer) {
 	if others := len(active(s.Result.Tests)) - 1; s.Failure != nil && !searched && others > 0 {
 		p.Entry("no verdict", text.Count(uint64(others), "other test")+"; with --all, the search goes on after a failure")
 	}
-	if passed := s.passed(); searched && len(passed) > 0 {
+	if passed := slices.DeleteFunc(s.passed(), Test.Together); searched && len(passed) > 0 {
 		fewest := slices.MinFunc(passed, func(a, b Test) int { return a.Runs - b.Runs })
 		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each: %s",
 			text.Count(uint64(len(passed)), "other test"), text.Count(uint64(fewest.Runs), "run"), firstNames(passed)))
@@ -357,15 +360,14 @@ func (s Summary) printFailure(p *text.Printer) {
 }
 
 func (f *Failure) printSubtest(p *text.Printer) {
-	label := "subtest"
+	label, parent := "subtest", goName(f.Test)
 	if f.Test == together {
-		label = "in"
+		label, parent = "function", ""
 	}
 	if name := f.Problem.Subtest; name != "" && name != f.Test {
 		p.Entry(label, name)
-	} else if last := f.subtests.current; within(last, goName(f.Test)) && last != goName(f.Test) &&
-		f.end.Kind != simnet.ReportFailed && !f.late {
-		p.Entry("last subtest", last)
+	} else if last := f.subtests.current; len(last) > len(parent) && f.end.Kind != simnet.ReportFailed && !f.late {
+		p.Entry("last "+label, last)
 	}
 }
 

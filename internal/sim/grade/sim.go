@@ -195,7 +195,9 @@ func (s Sim) searchOthers(
 			}
 			k := slices.IndexFunc(total.Tests, func(u sim.Test) bool { return u.Label() == t.Label() })
 			total.Tests[k].Runs += runs
-			total.Runs += runs
+			if !t.Together() {
+				total.Runs += runs
+			}
 			total.Tests[k].Skipped = cmp.Or(total.Tests[k].Skipped, t.Skipped)
 			total.Tests[k].AddNote(t.Note)
 		}
@@ -213,10 +215,12 @@ func (s Sim) searchOthers(
 	}
 }
 
-// addFailure confirms a further failure. If it is the first with a verdict, it gets the story and decides the status.
+// addFailure confirms a further failure. If it is the first with a verdict of its own, it gets the story and decides
+// the status.
 func (s Sim) addFailure(ctx context.Context, program *sim.Program, summary *sim.Summary, found *sim.Run) error {
 	other, err := program.Confirm(ctx, found)
-	if err == nil && summary.Failure.Undecided() && !other.Undecided() && other.Doubt() == "" {
+	replaceable := summary.Failure.Undecided() || summary.Failure.Repeats(other)
+	if err == nil && replaceable && !other.Undecided() && other.Doubt() == "" && !other.Repeats(summary.Failure) {
 		other = summary.Failure
 		err = s.explain(ctx, program, summary, found)
 	}
@@ -270,7 +274,7 @@ func (s Sim) searchOptions(ctx context.Context, tests int) sim.Options {
 func (s Sim) suggestions(summary sim.Summary, packages []string) []text.Command {
 	pattern := s.Tests
 	if f := summary.Failure; f != nil {
-		packages, pattern = []string{cmp.Or(f.Package, packages[0])}, f.Selector()
+		packages, pattern = []string{cmp.Or(f.Package, packages[0])}, cmp.Or(f.Selector(), pattern)
 	}
 	line := s.Program + " sim"
 	for _, pkg := range packages {

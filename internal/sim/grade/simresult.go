@@ -90,6 +90,8 @@ func (r *SimResult) judge() error {
 		switch {
 		case f != nil && f.Label() == t.Label():
 			row.Failed, row.Message, row.Seed = 1, r.Message, r.Seed
+		case other >= 0 && s.Repeated(s.Others[other]):
+			continue
 		case other >= 0 && s.Others[other].Doubt() != "":
 			o := s.Others[other]
 			row.Verdict, row.Skipped, row.Message, row.Seed = Incomplete, true, o.Doubt(), &o.Seed

@@ -30,8 +30,7 @@ var ordinary = patch{
 		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
 		{"os/proc.go", "Exit", "runtime_beforeExit(code)", "if code == 0 && simExits != nil { simExits() }; $0"},
 		{"testing/testing.go", "T.Deadline", "", "if t.simLenient() { return simDeadline, !simDeadline.IsZero() }"},
-		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { " +
-			`if t.chatty != nil { t.chatty.Updatef(t.name, "=== PAUSE %s\n", t.name) }; return }`},
+		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { return }"},
 		{"testing/synctest/synctest.go", "Test", "",
 			"if simID() != 0 && !simNests() { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
 		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", // parallel tests share one bubble, so they take turns
@@ -44,6 +43,7 @@ var ordinary = patch{
 		"context":     linked("context", pointSignature),
 		"testing": linked("testing", simNested, pointSignature) + "\nvar simOrdinary, simCompleted bool\n\n" +
 			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
+			"//go:norace\nfunc simFailed(t *T) bool { return t.failed }\n\n" +
 			"func simSame(f func(*T)) func(*T) { return f }\n\n" +
 			"var simWrap, simWrapAll, simLeftOut = simSame, simSame, func(string) {}\n\n" +
 			"func simRunner(t *T, f func(*T)) { tRunner(t, simWrapAll(f)) }\n",
