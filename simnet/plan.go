@@ -19,7 +19,7 @@ type Plan struct {
 	// Recovery, if positive, is how long the system has after Length to become available again. See System.Recover.
 	Recovery time.Duration `json:"recovery,omitempty"`
 
-	// Switches marks a run of mcheck sim that has the points and switches of an ordinary test, in place of stalls.
+	// Switches marks a run of mcheck sim that has the points of an ordinary test.
 	Switches bool `json:"switches,omitempty"`
 
 	// Yield is the probability that a goroutine lets another run at a channel operation, a lock or a go statement.

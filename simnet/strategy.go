@@ -54,6 +54,9 @@ func switching() bool {
 	return chance(task.Seed, keySwitches) < 0.25
 }
 
+// stallsEverywhere reports whether such a seed has stalls at its points, for goroutines that are some time apart.
+func stallsEverywhere(seed uint64) bool { return chance(seed, keySwitches, keyMode) < 0.5 }
+
 // allPoints reports whether this process has the points of an ordinary test.
 func allPoints() bool { return ordinaryProcess() || switching() }
 

@@ -187,7 +187,8 @@ func (r *simulation) clusterPlan(limits Limits) Plan {
 
 // drawStalls lets a plan draw stalls up to the limit of the test, or else the given one.
 func (r *simulation) drawStalls(p *Plan, longest time.Duration) {
-	if p.Switches = switching(); p.Switches || r.switches {
+	p.Switches = switching()
+	if r.switches || p.Switches && (r.maxStall < 0 || !stallsEverywhere(r.seed)) {
 		p.Stalls = &Stalls{Switches: true, Share: logUniform(0.05, 1, chance(r.seed, keyShare))}
 	} else if p.DrawYields(); r.maxStall >= 0 {
 		p.DrawStalls(cmp.Or(r.maxStall, longest))

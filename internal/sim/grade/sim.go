@@ -147,7 +147,7 @@ func (s Sim) search(ctx context.Context, suite sim.Suite, summary *sim.Summary, 
 		}
 		spent := time.Since(begin)
 		err = s.explain(ctx, program, summary, found)
-		if err == nil && (program.Ordinary(found.Test) || s.All) && !s.sharded() {
+		if err == nil && (program.Ordinary(found.Test) || s.All || summary.Failure.Undecided()) && !s.sharded() {
 			summary.Resumed = true
 			err = s.searchOthers(ctx, suite, tests, summary, spent)
 		}

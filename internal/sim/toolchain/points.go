@@ -27,6 +27,7 @@ const (
 	atTesting  = "32"
 	atSyscall  = "33"
 	atEnd      = "34" // simnet has the next
+	atSetting  = "36"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -45,7 +46,8 @@ var systemCalls = []struct{ file, functions string }{
 	{"path.go", "RemoveAll"},
 	{"root.go", "Root.OpenFile Root.Mkdir Root.MkdirAll Root.Remove Root.RemoveAll Root.Rename Root.Stat Root.Lstat " +
 		"Root.Link Root.Symlink Root.Readlink Root.Chmod Root.Chtimes"},
-	{"env.go", "Getenv LookupEnv Setenv Unsetenv"},
+	{"env.go", "Getenv LookupEnv Setenv Unsetenv Environ Clearenv"},
+	{"getwd.go", "Getwd"},
 }
 
 func finePoints() (edits []edit) {
@@ -105,10 +107,11 @@ func finePoints() (edits []edit) {
 		edit{"context/context.go", "WithDeadlineCause", "c.cancel(true, Canceled", cancel})
 }
 
-// syscallPoints are for programs that use files through package syscall. Those in os.Stat follow it, in case the
-// program acts on the result in a way that has no point.
+// syscallPoints are for programs that use files and the environment through package syscall. Those in os.Stat follow
+// it, in case the program acts on the result in a way that has no point.
 func syscallPoints() []edit {
 	const paths = "Open Mkdir Mkfifo Unlink Rename Link Symlink Rmdir Access"
+	const generated = "Flock Close Umask Chdir "
 	edits := []edit{
 		{"os/stat.go", "", "", importSys},
 		{"os/stat.go", "Stat", "", after(atSignal)},
@@ -117,14 +120,30 @@ func syscallPoints() []edit {
 	for _, in := range []struct{ file, functions string }{
 		{"syscall_unix.go", "Read Write"},
 		{"syscall_linux.go", paths},
-		{"zsyscall_linux_amd64.go", "Flock Close"},
-		{"zsyscall_linux_arm64.go", "Flock Close"},
-		{"zsyscall_darwin_amd64.go", "Flock Close " + paths},
-		{"zsyscall_darwin_arm64.go", "Flock Close " + paths},
+		{"env_unix.go", "Getenv Setenv Unsetenv"},
+		{"rlimit.go", "Setrlimit"},
+		{"zsyscall_linux_amd64.go", generated},
+		{"zsyscall_linux_arm64.go", generated},
+		{"zsyscall_darwin_amd64.go", generated + paths},
+		{"zsyscall_darwin_arm64.go", generated + paths},
 	} {
 		edits = append(edits, edit{"syscall/" + in.file, "", "", importSys})
 		for function := range strings.FieldsSeq(in.functions) {
 			edits = append(edits, edit{"syscall/" + in.file, function, "", before(atSyscall)})
+		}
+	}
+	return edits
+}
+
+// settingPoints precede the functions that change a setting of the whole process.
+func settingPoints() (edits []edit) {
+	for _, in := range []struct{ file, functions string }{
+		{"runtime/debug.go", "GOMAXPROCS"},
+		{"runtime/debug/garbage.go", "SetGCPercent SetMemoryLimit SetMaxStack SetMaxThreads"},
+	} {
+		edits = append(edits, edit{in.file, "", "", `import simsys "internal/runtime/sys"`})
+		for function := range strings.FieldsSeq(in.functions) {
+			edits = append(edits, edit{in.file, function, "", "simPoint(" + atSetting + ", simsys.GetCallerPC())"})
 		}
 	}
 	return edits

@@ -4,7 +4,7 @@ import "slices"
 
 // ordinary lets tests that know nothing of simnet run in a simulation, and adds the points that lock-free code needs.
 var ordinary = patch{
-	edits: slices.Concat(finePoints(), signalPoints(), reflectPoints(), syscallPoints(), []edit{
+	edits: slices.Concat(finePoints(), signalPoints(), reflectPoints(), syscallPoints(), settingPoints(), []edit{
 		{"runtime/debug.go", "GOMAXPROCS", "",
 			"if old := simProcs; old != 0 && simulated(getg()) { simSetProcs(n); return old }"},
 		{"runtime/debug.go", "SetDefaultGOMAXPROCS", "", "if simulated(getg()) { simProcs = simCPUs; return }"},
@@ -56,6 +56,7 @@ var ordinary = patch{
 		"time/mcheck_point.go":            linked("time", pointSignature),
 		"reflect/mcheck_point.go":         linked("reflect", pointSignature),
 		"syscall/mcheck_point.go":         linked("syscall", pointSignature),
+		"runtime/debug/mcheck_point.go":   linked("debug", pointSignature),
 		"io/mcheck_point.go":              linked("io", pointSignature),
 		"os/mcheck_point.go":              linked("os", pointSignature) + "\nvar simExits func()\n",
 		"runtime/mcheck_procs.go":         addedProcs,
