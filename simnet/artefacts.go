@@ -48,13 +48,16 @@ var runtimeSingle func()
 //go:linkname runtimeCandid runtime.simCandid
 var runtimeCandid bool
 
+//go:linkname runtimeCollected runtime.simCollected
+func runtimeCollected() bool
+
 func init() {
 	if bubbleID() != 0 { // the whole process is simulated
 		osChild, runtimeMeasures, runtimeDumps = watchChild, refuseMeasuring, hideSimulator
 		runtimeCounts = countGoroutines
 		osSignals = func() { reportInexact("it sends a signal") }
 		runtimeSingle = func() { reportInexact("it sets GOMAXPROCS to 1, with which Go runs goroutines in a fixed order") }
-		showSimulator = setCandid
+		showSimulator, collected = setCandid, runtimeCollected
 		signalled = func() bool { return runtimeSignalled }
 		osChanges, osDates, osReads = watchFile, watchDate, watchKernel
 	} else if task := assigned(); task != nil && task.Journal != "" {

@@ -43,8 +43,15 @@ func reportOutsiders() {
 		reportInexact("it calls C code")
 	case signalled():
 		reportInexact("it receives a signal")
+	case current.Load().hasFinalizers() && collected():
+		reportInexact("it has finalizers or cleanups, which follow the garbage collector in real time")
 	}
 }
+
+// hasFinalizers needs no lock, since one goroutine runs at a time.
+//
+//go:norace
+func (s *scheduler) hasFinalizers() bool { return s.finalizers }
 
 // unread returns the number of bytes that have been written and not read, but stops counting after limit.
 func (s *stream) unread(limit int) (n int) {

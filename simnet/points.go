@@ -43,7 +43,7 @@ var operations = []string{
 	"before Once.Do", "before a timer operation", "before removing a directory", "before a socket operation",
 	"before len of a channel", "at its start", "after the operation", "before a channel operation",
 	"before time.Now", "before a method of testing.T", "before a system call", "at its end", "before a disk operation",
-	"before a setting of the process",
+	"before a setting of the process", "before setting a finalizer",
 }
 
 // firstFine is the first of the operations at which only Plan.Switches gives a Cluster stalls, which they dilute.
@@ -51,23 +51,24 @@ const firstFine = 11
 
 // Operations that need special treatment.
 const (
-	atLocking  = 6
-	atUnlocked = 7
-	atStarted  = 8
-	atAtomic   = 11
-	atMap      = 12
-	atChildren = 19
-	atWrite    = 20
-	atHandler  = 21
-	atFile     = 22
-	atOnce     = 23
-	atRemove   = 25
-	atSocket   = 26
-	atBegin    = 28
-	atSignal   = 29
-	atNow      = 31
-	atTesting  = 32
-	atDisk     = 35
+	atLocking   = 6
+	atUnlocked  = 7
+	atStarted   = 8
+	atAtomic    = 11
+	atMap       = 12
+	atChildren  = 19
+	atWrite     = 20
+	atHandler   = 21
+	atFile      = 22
+	atOnce      = 23
+	atRemove    = 25
+	atSocket    = 26
+	atBegin     = 28
+	atSignal    = 29
+	atNow       = 31
+	atTesting   = 32
+	atDisk      = 35
+	atFinalizer = 37
 )
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
@@ -80,6 +81,7 @@ var (
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
 
 	diskPoint     = func() {}                    // is a point for the caller of a Disk
+	collected     = func() bool { return false } // the garbage collector has run of its own accord
 	signalled     = func() bool { return false } // the process has got a signal that it asked for
 	showSimulator = func(bool) {}                // whether runtime.Stack shows the simulator's goroutines and bubble
 

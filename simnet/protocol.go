@@ -86,6 +86,7 @@ type Task struct {
 // VisitCounts is the value of Task.Visits.
 type VisitCounts struct {
 	BySite map[uint64]int `json:"bySite"` // the key is a hash of the site
+	Total  int            `json:"total"`  // of all sites, also outside loops
 }
 
 // A Report is what the process tells mcheck sim.

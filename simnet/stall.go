@@ -20,6 +20,8 @@ type scheduler struct {
 	began   time.Time    // when the first one began
 	rested  time.Time    // when the last one ends
 	busy    atomic.Int64 // the total time of all such sleeps
+
+	finalizers bool // the program has set a finalizer or a cleanup
 }
 
 // visits is what a run knows of a site.
@@ -44,6 +46,7 @@ type disturbance struct {
 	fine   bool           // see firstFine
 	shift  int64          // Task.Days in nanoseconds, which must not change the schedule
 	loops  map[uint64]int // Task.Visits
+	aim    int            // see soleSwitch
 	tells  bool           // Task.YieldSteps
 	probes bool           // see noteOutside
 
@@ -52,6 +55,7 @@ type disturbance struct {
 	ahead   map[string][]Step // by Site
 	draw    *Stalls
 	drawn   int
+	visited int // counts up to aim
 	stopped bool
 	asleep  []*time.Timer // of the stalls that may not have ended
 }
@@ -66,7 +70,8 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 	}
 	if task := assigned(); task != nil {
 		d.shift = int64(task.Days) * int64(24*time.Hour)
-		d.loops = cmp.Or(task.Visits, new(VisitCounts)).BySite
+		counts := cmp.Or(task.Visits, new(VisitCounts))
+		d.loops, d.aim = counts.BySite, soleSwitch(p.Seed, counts.Total)
 		d.tells = task.YieldSteps
 		d.probes = task.Mixed && task.Count
 	}
@@ -119,6 +124,10 @@ func atPoint(op uint8, pc uintptr) {
 	d.catchUp()
 	at := siteAt(op, pc)
 	if at == nil {
+		return
+	}
+	if op == atFinalizer {
+		s.finalizers = true
 		return
 	}
 	if d != nil {
@@ -179,7 +188,7 @@ func (s *scheduler) loops() *VisitCounts {
 			counts[v.hash] = v.total
 		}
 	}
-	return &VisitCounts{BySite: counts}
+	return &VisitCounts{BySite: counts, Total: s.passed()}
 }
 
 const defaultPatience = 20_000

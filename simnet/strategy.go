@@ -119,6 +119,13 @@ func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration
 // likely to be hit, so that a loop does not use up all steps. The last ones have steps of their own.
 func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
+	if d.aim > 0 {
+		d.visited++
+		if d.visited != d.aim {
+			return 0
+		}
+		return maxTurns
+	}
 	rate, limit := 4/float64(v.total), maxStalls
 	if last, ok := d.loops[at.hash]; ok && v.total > last/2 {
 		if near := 1 / (1 + math.Abs(float64(last-v.total))); near > rate {
@@ -139,6 +146,16 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 // dense reports whether a seed makes many short switches, for bugs that need several, such as ABA. The first seeds are
 // left to the bugs that need few.
 func dense(seed uint64) bool { return seed > 100 && chance(seed, keyMode) < 1.0/3 }
+
+// soleSwitch returns the number of the only visit at which a seed switches, or 0 if it draws its switches. Early
+// switches let the other goroutines finish, so only a sole one finds them waiting in the middle of a loop. Multiples of
+// the golden ratio spread the seeds evenly over the visits.
+func soleSwitch(seed uint64, visits int) int {
+	if seed <= 100 || seed%2 == 1 || dense(seed) || visits <= 16 {
+		return 0
+	}
+	return 1 + int(float64(seed/2*0x9e3779b97f4a7c15>>11)/(1<<53)*float64(visits))
+}
 
 // relentless reports whether a run without nodes stalls at every visit of its sites, and almost to the limit, so that
 // a timeout expires several times in a row.

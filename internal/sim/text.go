@@ -248,8 +248,12 @@ func (s Summary) printRemaining(p *text.Printer) {
 	}
 	if passed := slices.DeleteFunc(s.passed(), Test.Together); searched && len(passed) > 0 {
 		fewest := slices.MinFunc(passed, func(a, b Test) int { return a.Runs - b.Runs })
+		tests := text.Count(uint64(len(passed)), "other test")
+		if s.Failure != nil && s.Failure.Test == together {
+			tests = text.Count(uint64(len(passed)), "test") + " alone"
+		}
 		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each: %s",
-			text.Count(uint64(len(passed)), "other test"), text.Count(uint64(fewest.Runs), "run"), firstNames(passed)))
+			tests, text.Count(uint64(fewest.Runs), "run"), firstNames(passed)))
 	}
 	for _, t := range s.Result.Tests {
 		if t.Skipped != "" && t.Runs == 0 && !t.FailsAnyway() {

@@ -66,6 +66,8 @@ var artefacts = patch{
 		{"runtime/mstats.go", "", "", importSys},
 		{"runtime/sigqueue.go", "sigsend", "Send:", "simSignalled = true; $0"},
 		{"time/time.go", "Now", "Local}", "simLocal()}"},
+		{"runtime/mfinal.go", "SetFinalizer", "", before(atFinalizer)},
+		{"runtime/mcleanup.go", "AddCleanup", "", before(atFinalizer)},
 		{"runtime/mgc.go", "GC", "", "if simWhole && simulated(getg()) { defer simFinalize() }"},
 		{"runtime/debug.go", "NumGoroutine", "", "if simCounts != nil { return simCounts() }"},
 		{"runtime/mprof.go", "Stack", "return n",
@@ -137,6 +139,9 @@ func simStatus(gp *g, status string) string {
 	}
 	return status
 }
+
+//go:linkname simCollected
+func simCollected() bool { return memstats.numgc > memstats.numforcedgc }
 
 func simFinalize() {
 	const patience = 1e9 // a finalizer may wait for the caller

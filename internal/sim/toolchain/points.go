@@ -4,30 +4,31 @@ import "strings"
 
 // The points that only mcheck sim has. The numbers continue the runtime's list.
 const (
-	atAtomic   = "11"
-	atMap      = "12"
-	atCond     = "13"
-	atContext  = "14"
-	atGroup    = "15"
-	atCancel   = "16"
-	atUnlock   = "17"
-	atTryLock  = "18"
-	atChildren = "19"
-	atWrite    = "20" // also in added/net.go.txt
-	atHandler  = "21"
-	atFile     = "22"
-	atOnce     = "23"
-	atTimer    = "24"
-	atRemove   = "25" // added/net.go.txt has the next
-	atLength   = "27"
-	atBegin    = "28"
-	atSignal   = "29" // after an operation that hands data over
-	atReflect  = "30"
-	atNow      = "31"
-	atTesting  = "32"
-	atSyscall  = "33"
-	atEnd      = "34" // simnet has the next
-	atSetting  = "36"
+	atAtomic    = "11"
+	atMap       = "12"
+	atCond      = "13"
+	atContext   = "14"
+	atGroup     = "15"
+	atCancel    = "16"
+	atUnlock    = "17"
+	atTryLock   = "18"
+	atChildren  = "19"
+	atWrite     = "20" // also in added/net.go.txt
+	atHandler   = "21"
+	atFile      = "22"
+	atOnce      = "23"
+	atTimer     = "24"
+	atRemove    = "25" // added/net.go.txt has the next
+	atLength    = "27"
+	atBegin     = "28"
+	atSignal    = "29" // after an operation that hands data over
+	atReflect   = "30"
+	atNow       = "31"
+	atTesting   = "32"
+	atSyscall   = "33"
+	atEnd       = "34" // simnet has the next
+	atSetting   = "36"
+	atFinalizer = "37"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
