@@ -32,7 +32,8 @@ type Result struct {
 
 // Empty reports whether no test has run, other than those whose subtests were all skipped.
 func (r *Result) Empty() bool {
-	return !slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Runs > 0 && !t.Together() && t.Note != noSubtestRan })
+	checked := func(t Test) bool { return t.Runs > 0 && !t.Together() && t.Note != noSubtestRan }
+	return !slices.ContainsFunc(r.Tests, checked)
 }
 
 // A job is a run that has been started.
