@@ -126,6 +126,14 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 		}
 		return maxTurns
 	}
+	if d.relentless() {
+		const turns = 50 // the same for all, so that they keep in step
+		if d.drawn >= 2*maxStalls || chance(d.seed, keyPicked, at.hash) >= relentlessShare {
+			return 0
+		}
+		d.drawn++
+		return turns
+	}
 	rate, limit := 4/float64(v.total), maxStalls
 	if last, ok := d.loops[at.hash]; ok && v.total > last/2 {
 		if near := 1 / (1 + math.Abs(float64(last-v.total))); near > rate {
@@ -157,8 +165,11 @@ func soleSwitch(seed uint64, visits int) int {
 	return 1 + int(float64(seed/2*0x9e3779b97f4a7c15>>11)/(1<<53)*float64(visits))
 }
 
-// relentless reports whether a run without nodes stalls at every visit of its sites, and almost to the limit, so that
-// a timeout expires several times in a row.
+// relentlessShare is the probability that a relentless run picks a site.
+const relentlessShare = 0.3
+
+// relentless reports whether a run without nodes delays every visit of its sites. Its switches gather many goroutines
+// at one place. Its stalls almost reach the limit, so that a timeout expires several times in a row.
 func (d *disturbance) relentless() bool {
 	return d.plan.Nodes == 0 && dense(d.seed) && chance(d.seed, keyGap) < 0.5
 }
@@ -169,7 +180,7 @@ func (d *disturbance) lengthAnywhere(at *site, v *visits, now time.Duration) tim
 	ofSite := func(key uint64) float64 { return chance(d.seed, key, at.hash) }
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
 	if d.relentless() {
-		if ofSite(keyPicked) >= 0.3 {
+		if ofSite(keyPicked) >= relentlessShare {
 			return 0
 		}
 		return time.Duration(float64(s.Longest) * logUniform(0.9, 1, ofVisit(keyLength)))

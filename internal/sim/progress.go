@@ -63,7 +63,7 @@ func foldRepeats(all []Line) (folded []Line) {
 // its faults have ended. Progress is an effect that the node has not had before.
 func idleNodes(r *Run, folded []Line) map[int]time.Duration {
 	timed := r.Problem.Kind == Assertion || r.Problem.Kind == Deadlock
-	if !timed || r.Plan.Nodes == 0 || r.Simulated < r.Plan.Length+time.Second {
+	if !timed || r.Plan.Nodes == 0 || r.Simulated < r.Plan.Length {
 		return nil
 	}
 	last := map[int]time.Duration{}
