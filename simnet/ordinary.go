@@ -20,6 +20,9 @@ var testingWrapAll func(func(*testing.T)) func(*testing.T)
 //go:linkname testingLeftOut testing.simLeftOut
 var testingLeftOut func(subtest string)
 
+//go:linkname testingAsserts testing.simAsserts
+var testingAsserts func()
+
 //go:linkname testingFailed testing.simFailed
 func testingFailed(t *testing.T) bool
 
@@ -72,10 +75,16 @@ func init() {
 	switchInOnce = func(on bool) { syncInOnce = on }
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
 	testingWrap, testingWrapAll = simulateIf(false), simulateIf(true)
-	testingLeftOut = func(subtest string) {
-		if assigned() != nil {
-			Report{Kind: ReportLeftOut, Text: subtest}.send()
-		}
+	testingLeftOut = func(subtest string) { Report{Kind: ReportLeftOut, Text: subtest}.sendQuietly() }
+	testingAsserts = Report{Kind: ReportAssertion}.sendQuietly
+}
+
+// sendQuietly is send without a switch of goroutines. It does nothing under plain go test.
+func (r Report) sendQuietly() {
+	if assigned() != nil {
+		quiet(1)
+		defer quiet(-1)
+		r.send()
 	}
 }
 

@@ -118,6 +118,7 @@ const (
 	ReportEnter      ReportKind = "enter"      // a wrapped function of a Mixed test begins
 	ReportLeave      ReportKind = "leave"      // it has passed
 	ReportLinger     ReportKind = "linger"     // an ordinary test has returned, and Task.Linger applies
+	ReportAssertion  ReportKind = "assertion"  // the last message was that of t.Error or t.Fatal
 	ReportLeftOut    ReportKind = "left out"   // Text is a subtest that -run or -skip has left out
 	ReportWrites     ReportKind = "writes"     // a test may change files outside its temporary directory
 

@@ -76,9 +76,10 @@ func (f *Failure) Doubt() string {
 // Undecided reports whether the failure is no accusation.
 func (f *Failure) Undecided() bool { return f.Problem.Verdict() == "INCOMPLETE" }
 
-// doubtOnce withdraws the charge against an ordinary test if no repetition of the seed fails in the same way.
+// doubtOnce withdraws the charge against an ordinary test or an overlapped run if no repetition of the seed fails in
+// the same way.
 func (f *Failure) doubtOnce() {
-	if f.ordinary && f.Times == repetitions && f.Again == 0 && f.Problem.Kind != Race {
+	if (f.ordinary || f.Found.overlapped()) && f.Times == repetitions && f.Again == 0 && f.Problem.Kind != Race {
 		f.Problem.Kind = Unrepeated
 	}
 }

@@ -191,6 +191,9 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 			return notSimulated + "it passes under go test, but has failed with -v and a separate standard error, " +
 				"as in a simulation", nil
 		}
+		if problem.same(plain) && problem.Kind == Assertion { // whose message is certain
+			plain = problem
+		}
 		if !plain.stuck() {
 			return failsAnyway + plain.Summary(), nil
 		}

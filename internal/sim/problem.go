@@ -308,8 +308,9 @@ func group(all []testproc.Goroutine, shown func(traceback string) []testproc.Fra
 }
 
 // assertion finds the message of a failed test. The process exits soon after the first failure. Package testing prints
-// t.Log and t.Error alike, so it takes the first message whose line of source is plainly an assertion. If there is
-// none, as with a helper function, it takes the last one whose line does not call Log.
+// t.Log and t.Error alike, so unless the simulator has marked one, it takes the first message whose line of source is
+// plainly an assertion. If there is none, as with a helper function, it takes the last one whose line does not call
+// Log.
 func (p *Program) assertion(r *Run) *Problem {
 	problem := &Problem{Kind: Assertion, Property: r.property, Message: "the test failed"}
 	if r.property != "" {
@@ -329,11 +330,14 @@ func (p *Program) assertion(r *Run) *Problem {
 		return ""
 	}
 	plain := func(m message) bool { return asserts.MatchString(source(m)) && !logs.MatchString(source(m)) }
-	if first := slices.IndexFunc(all, plain); first >= 0 {
+	known := r.asserted != nil && slices.Contains(all, *r.asserted)
+	if known {
+		all = all[:slices.Index(all, *r.asserted)+1]
+	} else if first := slices.IndexFunc(all, plain); first >= 0 {
 		all = all[:first+1]
 	}
 	for i, m := range slices.Backward(all) {
-		if !logs.MatchString(source(m)) || asserts.MatchString(source(m)) {
+		if known || !logs.MatchString(source(m)) || asserts.MatchString(source(m)) {
 			if speaker := r.subtests.speaker(total - 1 - i); strings.Contains(speaker, "/") || r.Test == together {
 				problem.Subtest = speaker
 			}
@@ -369,6 +373,14 @@ var (
 	// testifyError matches the field Error of a message of testify, with up to two more lines of it.
 	testifyError = regexp.MustCompile(`\n\s*Error: +\t(.*(?:\n\t +\t.*){0,2})`)
 )
+
+// lastMessage returns nil if there is none.
+func lastMessage(output string) *message {
+	if all := messages(output); len(all) > 0 {
+		return &all[len(all)-1]
+	}
+	return nil
+}
 
 func messages(output string) (all []message) {
 	for _, m := range printed.FindAllStringSubmatch(output, -1) {

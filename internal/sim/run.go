@@ -82,6 +82,7 @@ type Run struct {
 	entered    int           // the number of ReportEnter without a ReportLeave
 	siblings   bool          // Task.Siblings
 	skipped    string        // the reason, unless the test has printed it
+	asserted   *message      // that of the first ReportAssertion
 	subtests   subtests
 	stdout     tail
 }
@@ -293,6 +294,10 @@ func (r *Run) receive(encoded []byte) error {
 		r.late = true
 	case simnet.ReportWrites:
 		r.writes = true
+	case simnet.ReportAssertion:
+		if r.asserted == nil {
+			r.asserted = lastMessage(string(r.stdout))
+		}
 	case simnet.ReportLeftOut:
 		r.subtests.leftOut = append(r.subtests.leftOut, report.Text)
 	case simnet.ReportBubble:

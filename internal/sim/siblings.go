@@ -27,7 +27,7 @@ func (p *Program) planSiblings(ctx context.Context, listing *Run) error {
 			return err
 		}
 		task.Siblings = true
-		switch after, err := p.run(ctx, task); {
+		switch after, err := p.runSteadily(ctx, task); {
 		case err != nil:
 			return err
 		case after.differs(alone):
@@ -59,11 +59,26 @@ const siblingFails = "it passes, but its test function fails: "
 
 func (t Test) siblingFails() bool { return strings.HasPrefix(t.Note, siblingFails) }
 
+// overlapped reports whether a sibling may have run outside the simulation, and at the same time. While that holds a
+// lock of package testing, the simulated clock can run ahead.
+func (r *Run) overlapped() bool { return r.siblings && r.subtests.parallel }
+
+// runSteadily is run, but a failure of an overlapped run counts only if it recurs.
+func (p *Program) runSteadily(ctx context.Context, task simnet.Task) (r *Run, err error) {
+	for range 1 + repetitions {
+		r, err = p.run(ctx, task)
+		if err != nil || r.Problem == nil || r.Problem.stuck() || r.Problem.Kind == Race || !r.overlapped() {
+			break
+		}
+	}
+	return r, err
+}
+
 // runWrapped is runSeed for a wrapped test. A failure of a sibling is not charged to it.
 func (p *Program) runWrapped(ctx context.Context, task simnet.Task) (*Run, error) {
 	period, ok := p.periods.Load(task.Test)
 	task.Siblings = task.Siblings || ok && task.Seed%period.(uint64) == 0
-	r, err := p.run(ctx, task)
+	r, err := p.runSteadily(ctx, task)
 	if err != nil || !task.Siblings || !r.failsBeside() {
 		return r, err
 	}

@@ -11,6 +11,7 @@ type subtests struct {
 	begun    []string // with the test itself
 	current  string
 	speakers []string // of each message
+	parallel bool     // one has paused in t.Parallel
 	leftOut  []string // by --run or -skip
 }
 
@@ -19,6 +20,7 @@ func (s *subtests) announce(action, name string) {
 	if action == "RUN" {
 		s.begun = append(s.begun, name)
 	}
+	s.parallel = s.parallel || action == "PAUSE"
 	if action == "RUN" || action == "CONT" || action == "NAME" {
 		s.current = name
 	}

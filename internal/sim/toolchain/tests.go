@@ -2,6 +2,9 @@ package toolchain
 
 import "slices"
 
+// asserts follows the message of a failure, which package testing prints like that of t.Log.
+const asserts = "if c.chatty != nil { simAsserts() }; $0"
+
 // ordinary lets tests that know nothing of simnet run in a simulation, and adds the points that lock-free code needs.
 var ordinary = patch{
 	edits: slices.Concat(finePoints(), signalPoints(), reflectPoints(), syscallPoints(), settingPoints(), []edit{
@@ -16,6 +19,10 @@ var ordinary = patch{
 		{"sync/waitgroup.go", "WaitGroup.Wait", "race.Write(unsafe.Pointer(&wg.sema))",
 			"race.WritePC(unsafe.Pointer(&wg.sema), sys.GetCallerPC(), simHere())"},
 		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
+		{"testing/testing.go", "common.Error", "c.Fail()", asserts},
+		{"testing/testing.go", "common.Errorf", "c.Fail()", asserts},
+		{"testing/testing.go", "common.Fatal", "c.FailNow()", asserts},
+		{"testing/testing.go", "common.Fatalf", "c.FailNow()", asserts},
 		{"testing/testing.go", "runTests", "tRunner(", "simRunner("},
 		{"testing/testing.go", "T.Run", "if !ok || shouldFailFast() {", "$0 if t.level > 0 { simLeftOut(testName) };"},
 		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !t.simLenient()"},
@@ -45,7 +52,7 @@ var ordinary = patch{
 			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
 			"//go:norace\nfunc simFailed(t *T) bool { return t.failed }\n\n" +
 			"func simSame(f func(*T)) func(*T) { return f }\n\n" +
-			"var simWrap, simWrapAll, simLeftOut = simSame, simSame, func(string) {}\n\n" +
+			"var simWrap, simWrapAll, simLeftOut, simAsserts = simSame, simSame, func(string) {}, func() {}\n\n" +
 			"func simRunner(t *T, f func(*T)) { tRunner(t, simWrapAll(f)) }\n",
 		"testing/synctest": linked("synctest", simID, simNested, simInWorld) +
 			"\nvar simWake, simNests = func() bool { return false }, func() bool { return false }\n",
