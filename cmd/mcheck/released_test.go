@@ -78,6 +78,9 @@ func TestReleasedFilesOpen(t *testing.T) {
 // Evidence of format 1 promises that d332c90d can verify it. See docs/api.md for what to do if this test fails.
 func TestEvidenceFormat1IsAsReleased(t *testing.T) {
 	eachReleasedReport(t, func(t *testing.T, dir, arguments string) {
+		if _, err := exec.LookPath("z3"); err != nil && filepath.Base(dir) == "write-up" {
+			t.Skip("the released report has proofs for all sizes: ", err)
+		}
 		was, differ := readEvidence(t, dir), evidenceComparison(t)
 		enterInputs(t)
 		if status, _, stderr := mcheck(t, "report "+arguments+" --out now"); status == 1 || status == 2 {
