@@ -72,6 +72,8 @@ func setCandid(on bool) { runtimeCandid = on }
 
 // watchDate notes that the program's own code reads the time of a file.
 func watchDate(pc uintptr) {
+	hide(1)
+	defer hide(-1)
 	if caller, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(caller.Function), caller.File) {
 		reportInexact("it reads the time of a file, which follows the real clock")
 	}
@@ -98,6 +100,8 @@ var children sync.Map
 // watchChild ends the run if the clock advances while a child process runs. No real time has passed for the child, so
 // it would miss any timeout. The clock stands still while a goroutine waits for the child or reads its output.
 func watchChild(p *os.Process, running bool) {
+	hide(1)
+	defer hide(-1)
 	if !running {
 		children.Delete(p)
 		return

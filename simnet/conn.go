@@ -107,23 +107,46 @@ type conn struct {
 	node          *Node
 	in, out       *stream
 	local, remote Addr
+	fd            descriptor
 }
 
 func (c *conn) LocalAddr() net.Addr  { return c.local }
 func (c *conn) RemoteAddr() net.Addr { return c.remote }
 
 func (c *conn) Read(b []byte) (int, error) {
+	c.fd.begin()
+	defer c.fd.end()
 	n, err := c.in.read(b)
+	c.didRead(b[:n], err)
 	c.node.Alive()
 	return n, err
 }
 
 func (c *conn) Write(b []byte) (int, error) {
 	c.node.Alive()
-	return c.out.write(b)
+	c.fd.begin()
+	defer c.fd.end()
+	return c.write(b)
+}
+
+// write and didRead order an error after the Close of the other end, for the race detector.
+func (c *conn) write(b []byte) (int, error) {
+	c.fd.willWrite(b)
+	n, err := c.out.write(b)
+	if err != nil {
+		acquire(c.in)
+	}
+	return n, err
+}
+
+func (c *conn) didRead(b []byte, err error) {
+	if c.fd.didRead(b, err); err != nil {
+		acquire(c.in)
+	}
 }
 
 func (c *conn) Close() error {
+	c.fd.order()
 	c.in.stop()
 	c.out.finish()
 	return nil
@@ -134,6 +157,7 @@ func (c *conn) SetDeadline(t time.Time) error {
 }
 
 func (c *conn) SetReadDeadline(t time.Time) error {
+	c.fd.order()
 	c.in.setDeadline(t)
 	return nil
 }
@@ -146,7 +170,7 @@ type stream struct {
 	from, to *Node
 	segment  int // the most bytes in a part, or 0 if each write is one part and is read separately
 
-	mu       sync.Mutex
+	mu       mutex
 	parts    []part
 	last     time.Time // when the last part arrives: none overtakes another
 	finished bool      // the writer has closed it
@@ -212,7 +236,7 @@ func (s *stream) send(b []byte) {
 func (s *stream) finish() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.finished && s.from.Up() {
+	if release(s); !s.finished && s.from.Up() {
 		s.finished = true
 		s.send(nil)
 	}

@@ -49,8 +49,6 @@ func reportOutsiders() {
 }
 
 // hasFinalizers needs no lock, since one goroutine runs at a time.
-//
-//go:norace
 func (s *scheduler) hasFinalizers() bool { return s.finalizers }
 
 // unread returns the number of bytes that have been written and not read, but stops counting after limit.

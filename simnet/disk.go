@@ -7,7 +7,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
 )
@@ -30,7 +29,7 @@ type Disk struct {
 
 // A volume is the state of a disk, shared by all lives of a node.
 type volume struct {
-	mu      sync.Mutex
+	mu      mutex
 	root    *inode
 	changes []*dirChange // not synced yet, oldest first
 	clock   int          // numbers the writes and directory changes

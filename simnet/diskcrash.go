@@ -121,6 +121,8 @@ func (v *volume) commit(chosen func(*dirChange) bool) {
 // sync makes durable what was done to a file or directory before the call. It takes simulated time, so that a crash
 // can interrupt it, unless a caller that holds a mutex would then stop the clock.
 func (d *Disk) sync(n *inode) {
+	hide(1)
+	defer hide(-1)
 	d.lock()
 	last := d.clock
 	d.mu.Unlock()
@@ -152,6 +154,7 @@ func (n *Network) crashDisk(id int) {
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
+	acquire(&v.mu)
 	d := n.diskDice(id, "/")
 	survival := []float64{0, 0.5, 0.5, 1}[d.IntN(4)]
 	v.commit(func(*dirChange) bool { return d.Float64() < survival })

@@ -28,6 +28,7 @@ type diskFile struct {
 	inode *inode
 	name  string
 	flag  int
+	fd    descriptor
 
 	// Guarded by disk.mu.
 	offset int64
@@ -38,6 +39,8 @@ func (f *diskFile) writable() bool { return f.flag&(os.O_WRONLY|os.O_RDWR) != 0 
 
 // do runs an operation on the open file with the disk locked.
 func (f *diskFile) do(op string, run func() error) error {
+	f.fd.begin()
+	defer f.fd.end()
 	f.disk.lock()
 	defer f.disk.mu.Unlock()
 	if f.closed {
@@ -72,6 +75,7 @@ func (f *diskFile) Read(b []byte) (n int, err error) {
 		f.offset += int64(n)
 		return err
 	})
+	f.fd.didRead(b[:n], err)
 	return n, err
 }
 
@@ -82,6 +86,7 @@ func (f *diskFile) ReadAt(b []byte, offset int64) (n int, err error) {
 		}
 		return err
 	})
+	f.fd.didRead(b[:n], err)
 	return n, err
 }
 
@@ -94,6 +99,7 @@ func (f *diskFile) writeAt(b []byte, offset int64) error {
 	case offset > maxFileSize-int64(len(b)):
 		return syscall.EFBIG
 	case len(b) > 0:
+		f.fd.willWrite(b)
 		f.disk.write(f.inode, fileWrite{offset: int(offset), data: append([]byte{}, b...)})
 	}
 	return nil

@@ -6,13 +6,12 @@ import (
 	"net/netip"
 	"strconv"
 	"strings"
-	"sync"
 	"syscall"
 )
 
 // hosts holds the host names, IP addresses and TCP ports of a network.
 type hosts struct {
-	mu       sync.Mutex
+	mu       mutex
 	names    map[string]int     // node by name, other than those of Host
 	ips      map[netip.Addr]int // node by address, other than those of nodeIP
 	ports    map[uint16][]*tcpListener

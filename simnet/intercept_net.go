@@ -156,6 +156,8 @@ func interceptLife() string {
 		return ""
 	}
 	if p := caller(); p != nil {
+		hide(1) // fmt has a pool
+		defer hide(-1)
 		return fmt.Sprintf("%p", p)
 	}
 	return ""

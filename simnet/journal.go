@@ -42,6 +42,8 @@ func reportWrites() bool {
 
 // watchRead precedes a wrapped test's reading of a file.
 func watchRead(name string) {
+	hide(1)
+	defer hide(-1)
 	quiet(1)
 	defer quiet(-1)
 	for _, path := range resolve(name, true) {
@@ -51,6 +53,8 @@ func watchRead(name string) {
 
 // watchFile precedes a change of a file. If tree is set, the change affects all that is below it too.
 func watchFile(name string, tree bool) {
+	hide(1)
+	defer hide(-1)
 	if name == "" || special(name) {
 		return
 	}

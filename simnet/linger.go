@@ -27,8 +27,6 @@ func (r *simulation) linger() {
 }
 
 // passed counts the visits of all sites. It needs no lock, since one goroutine runs at a time.
-//
-//go:norace
 func (s *scheduler) passed() (total int) {
 	for v := s.latest; v != nil; v = v.earlier {
 		total += v.total

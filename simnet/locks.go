@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"runtime"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 	"unsafe"
@@ -31,7 +30,7 @@ type lockWatch struct {
 	bubble  uint64
 	holders bool
 
-	mu    sync.Mutex
+	mu    mutex
 	locks map[unsafe.Pointer]*watchedLock // without holders, only those that goroutines wait for
 }
 

@@ -120,6 +120,7 @@ func (n *Network) arrive(m letter, ready func() bool) bool {
 	time.Sleep(m.delay)
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	acquire(&n.cut)
 	e := m.event
 	arrived := !m.lost && !n.cut[m.link] && ready()
 	if arrived {
@@ -161,6 +162,7 @@ func (p *Node) Call(to int, name string, request any) (reply any, ok bool) {
 	back := make(chan answer, 1)
 	go func() {
 		var reply any
+		acquire(&server.handler)
 		server.Do(func() { reply = handler(p.id, name, request) })
 		server.Alive()
 		back <- answer{n.post(replies, Event{Node: to, Peer: p.id, Call: out.event.Call, Name: name}, reply), reply}

@@ -3,7 +3,6 @@ package simnet
 import (
 	"context"
 	"maps"
-	"sync"
 	"time"
 	"unsafe"
 )
@@ -31,7 +30,9 @@ type Network struct {
 	begin time.Time
 	dials dials
 
-	mu         sync.Mutex
+	callbacks byte // orders the calls of Locate, Watch and System.Provoke for the race detector
+
+	mu         mutex
 	conditions Conditions
 	up         map[int]*Node
 	running    map[unsafe.Pointer]*Node // by the labels of their goroutines
@@ -92,11 +93,13 @@ func (n *Network) Record(e Event) {
 func (n *Network) record(e Event) {
 	e.At = time.Since(n.begin)
 	if n.Locate != nil && e.Site == "" {
-		e.Site = n.Locate(e)
+		inTurn(&n.callbacks, func() { e.Site = n.Locate(e) })
 	}
 	n.add(e)
 	if n.Watch != nil {
-		for _, more := range n.Watch(e) {
+		var others []Event
+		inTurn(&n.callbacks, func() { others = n.Watch(e) })
+		for _, more := range others {
 			more.At = e.At
 			n.add(more)
 		}
@@ -105,7 +108,8 @@ func (n *Network) record(e Event) {
 		return
 	}
 	if n.provoke != nil {
-		if steps := n.provoke(e); len(steps) > 0 {
+		var steps []Step
+		if inTurn(&n.callbacks, func() { steps = n.provoke(e) }); len(steps) > 0 {
 			for i := range steps {
 				steps[i].At += e.At
 			}
@@ -130,7 +134,14 @@ func (n *Network) add(e Event) {
 func (n *Network) Events() []Event {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	n.follow()
 	return n.events[:len(n.events):len(n.events)]
+}
+
+// follow orders the caller, for the race detector, after all who have used the network.
+func (n *Network) follow() {
+	acquire(&n.mu)
+	acquire(&n.callbacks)
 }
 
 type link struct{ from, to int }
@@ -148,6 +159,7 @@ func (n *Network) setLink(l link, cut bool, kind Kind) {
 		if n.cut[l], n.cutAt[l] = cut, time.Now(); !cut {
 			delete(n.cutAt, l)
 		}
+		release(&n.cut)
 		close(n.relinked)
 		n.relinked = make(chan struct{})
 		n.record(Event{Kind: kind, Node: l.from, Peer: l.to})
@@ -165,7 +177,7 @@ func (n *Network) whole(from, to int) <-chan struct{} {
 func (n *Network) cutSince(from, to int) (<-chan struct{}, time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.cut[link{from, to}] {
+	if acquire(&n.cut); n.cut[link{from, to}] {
 		return n.relinked, n.cutAt[link{from, to}]
 	}
 	return nil, time.Time{}
@@ -210,7 +222,9 @@ func (n *Network) Crash(id int) *Node {
 	if p != nil {
 		delete(n.up, id)
 		p.crashedAt, p.cutAt = time.Now(), maps.Clone(n.cutAt)
+		release(&p.crashed)
 		close(p.crashed)
+		n.follow()
 		n.record(Event{Kind: Crashed, Node: id})
 		n.crashDisk(id)
 	}
@@ -224,6 +238,7 @@ func (p *Node) ID() int { return p.id }
 func (p *Node) Handle(h Handler) {
 	p.net.mu.Lock()
 	defer p.net.mu.Unlock()
+	release(&p.handler)
 	p.handler = h
 }
 
@@ -231,6 +246,7 @@ func (p *Node) Handle(h Handler) {
 func (p *Node) Up() bool {
 	select {
 	case <-p.crashed:
+		acquire(&p.crashed)
 		return false
 	default:
 		return true

@@ -50,6 +50,8 @@ var warnedOfFile atomic.Bool // a process of mcheck sim has one run
 
 // opens warns of the first real file that a node opens for writing.
 func (r *simulation) opens(name string) {
+	hide(1)
+	defer hide(-1)
 	if r.runningNode() == nil || name == os.DevNull || name == r.task.Journal || warnedOfFile.Swap(true) {
 		return
 	}

@@ -1,7 +1,6 @@
 package simnet
 
 import (
-	"sync"
 	"time"
 )
 
@@ -14,7 +13,7 @@ const maxOutlasted = 8
 
 // dials has the dials of an ordinary test that are under way.
 type dials struct {
-	mu     sync.Mutex
+	mu     mutex
 	latest chan struct{} // closed when the dial that began last has ended
 	waited time.Duration // for brief timers; only the hook uses it
 }

@@ -27,7 +27,9 @@ func readThroughPipe(data []byte, eof bool, read func(uintptr) bool) (n int, don
 	if len(data) == 0 {
 		return 0, read(uintptr(ends[0])), nil
 	}
-	if n, err = syscall.Write(ends[1], data[:min(len(data), pipeCapacity)]); err != nil {
+	hide(1)
+	n, err = syscall.Write(ends[1], data[:min(len(data), pipeCapacity)])
+	if hide(-1); err != nil {
 		return 0, false, err
 	}
 	done = read(uintptr(ends[0]))

@@ -101,6 +101,7 @@ func (p *Plan) Run(t *testing.T, prepare func(*Network) System) []Event {
 // run executes the plan in the current bubble. The times of the plan count from the creation of n.
 func (p *Plan) run(n *Network, s System) {
 	n.mu.Lock()
+	release(&n.callbacks)
 	n.provoke = s.Provoke
 	n.mu.Unlock()
 	all := make([]int, p.Nodes)
@@ -120,6 +121,7 @@ func (p *Plan) run(n *Network, s System) {
 		}
 		select {
 		case provoked := <-n.provoked:
+			acquire(&n.callbacks)
 			ahead = append(slices.Clone(ahead), provoked...)
 			slices.SortStableFunc(ahead, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 			continue
@@ -130,7 +132,7 @@ func (p *Plan) run(n *Network, s System) {
 			if p.Recovery > 0 && s.Recover != nil {
 				r.recover()
 			}
-			if s.End != nil {
+			if n.follow(); s.End != nil {
 				s.End()
 			}
 			return

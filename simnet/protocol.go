@@ -173,12 +173,16 @@ func reportInexact(what string) {
 
 // reportUnavailable is reportInexact for what a wrapped test does not expect either.
 func reportUnavailable(what string) {
+	hide(1)
+	defer hide(-1)
 	if assigned() != nil && !reportedInexact.Swap(true) {
 		Report{Kind: ReportInexact, Text: what}.send()
 	}
 }
 
 func (r Report) send() {
+	hide(1)
+	defer hide(-1)
 	line, _ := json.Marshal(r) // the Value of an event has been removed
 	if _, err := stdout.Write(append(append([]byte(ReportMark), line...), '\n')); err != nil {
 		os.Exit(1) // the command is gone

@@ -19,7 +19,7 @@ func bubbleID() uint64 { return 0 }
 func progress() (digest, outside uint64) { return 0, 0 }
 
 // setHook sets the function that goroutines call at channel operations and locks, until the simulation ends. While a
-// goroutine is in a hook, it calls no other. The race detector sees all hooks as a single goroutine.
+// goroutine is in a hook, it calls no other. It is hidden from the race detector.
 func setHook(func(op uint8, pc uintptr)) {}
 
 // yield lets another goroutine of the simulation run.
@@ -38,3 +38,14 @@ func goroutineIDs() (number, id uint64) { return 0, 0 }
 // setLockHook sets the function that goroutines of all simulations call with a lockEvent and the address of a
 // sync.Mutex or sync.RWMutex.
 func setLockHook(func(event uint8, lock unsafe.Pointer)) {}
+
+// hide adds to a counter of the calling goroutine, and returns the sum. While that is positive, the race detector sees
+// neither its accesses nor its synchronization, apart from release and acquire. The same holds for the timers that it
+// makes.
+func hide(int32) (level int32) { return 0 }
+
+func releaseAddress(unsafe.Pointer) {}
+func acquireAddress(unsafe.Pointer) {}
+
+// access shows the race detector a read or a write of a buffer.
+func access([]byte, bool) {}

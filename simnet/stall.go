@@ -175,8 +175,6 @@ func (d *disturbance) yields(at *site, v *visits) bool {
 }
 
 // loops returns the counts for Task.Visits, if they are wanted. It needs no lock, since one goroutine runs at a time.
-//
-//go:norace
 func (s *scheduler) loops() *VisitCounts {
 	const few = 16 // each of so many visits is likely enough to be hit
 	if task := assigned(); s == nil || task == nil || !task.Count {

@@ -14,6 +14,7 @@ import (
 // when done is closed.
 func (r *simulation) supervise(done <-chan struct{}) {
 	quiet(1) // marks the goroutine as the simulator's
+	hide(1)
 	for {
 		now, limit := r.now(), time.Duration(r.limit.Load())
 		if r.ended.Load() {

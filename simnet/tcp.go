@@ -9,7 +9,6 @@ import (
 	"os"
 	"reflect"
 	"runtime"
-	"sync"
 	"syscall"
 	"time"
 )
@@ -52,17 +51,20 @@ type tcpListener struct {
 	addr    netip.AddrPort
 	backlog chan *tcpConn
 	closed  chan struct{}
+	fd      descriptor
 
 	//lint:ignore U1000 udp.go, which uses it, is built only in a simulation
 	receive func(data []byte, from netip.AddrPort) bool //nolint:unused // of a UDP socket; see udp.go
 
-	mu       sync.Mutex
+	mu       mutex
 	deadline time.Time
 	change   chan struct{} // closed when the deadline changes
 }
 
 func (p *Node) listenTCP(network, address string) (net.Listener, error) {
 	p.Alive()
+	hide(1)
+	defer hide(-1)
 	waiting := backlog
 	if ordinaryProcess() {
 		waiting = linuxBacklog
@@ -70,6 +72,7 @@ func (p *Node) listenTCP(network, address string) (net.Listener, error) {
 	l := &tcpListener{
 		node: p, backlog: make(chan *tcpConn, waiting), closed: make(chan struct{}), change: make(chan struct{}),
 	}
+	release(&l.addr)
 	host, port, err := splitAddress(network, address)
 	if err == nil {
 		h := p.net.hosts
@@ -103,6 +106,8 @@ func (l *tcpListener) fail(op string, err error) error {
 
 func (l *tcpListener) Accept() (net.Conn, error) {
 	defer l.node.Alive()
+	l.fd.begin()
+	defer l.fd.end()
 	for {
 		l.mu.Lock()
 		deadline, change := l.deadline, l.change
@@ -117,6 +122,7 @@ func (l *tcpListener) Accept() (net.Conn, error) {
 		select {
 		case c := <-l.backlog:
 			stop()
+			acquire(&c.remote)
 			return wrapConn(c), nil
 		case <-l.closed:
 		case <-timeout:
@@ -129,6 +135,7 @@ func (l *tcpListener) Accept() (net.Conn, error) {
 func expired(deadline time.Time) bool { return !deadline.IsZero() && !deadline.After(time.Now()) }
 
 func (l *tcpListener) SetDeadline(t time.Time) error {
+	l.fd.order()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	close(l.change)
@@ -138,6 +145,7 @@ func (l *tcpListener) SetDeadline(t time.Time) error {
 
 // Close also closes the connections that have not been accepted.
 func (l *tcpListener) Close() error {
+	l.fd.order()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	select {
@@ -171,6 +179,10 @@ func (p *Node) dialTCP(ctx context.Context, network, address string) (net.Conn, 
 	p.Alive()
 	defer p.Alive()
 	c, err := p.connect(ctx, network, address)
+	select {
+	case <-ctx.Done(): // for the race detector, since connect is hidden
+	default:
+	}
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = dialTimeout{}
 	}
@@ -190,6 +202,8 @@ func (dialTimeout) Temporary() bool   { return true }
 func (dialTimeout) Is(err error) bool { return err == context.DeadlineExceeded }
 
 func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, error) {
+	hide(1)
+	defer hide(-1)
 	h := p.net.hosts
 	peer, to, err := p.route(network, address)
 	if err != nil {
@@ -221,7 +235,8 @@ func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, 
 		out, in := newTCPStream(p, l.node), newTCPStream(l.node, p)
 		client := &tcpConn{conn: conn{node: p, in: in, out: out}, local: from, remote: to}
 		server := &tcpConn{conn: conn{node: l.node, in: out, out: in}, local: to, remote: from}
-		if l.offer(server) {
+		release(&server.remote)
+		if acquire(&l.addr); l.offer(server) {
 			return client, nil
 		}
 		if ordinaryProcess() && !l.open() {
@@ -294,7 +309,7 @@ type tcpConn struct {
 	conn
 	local, remote netip.AddrPort
 
-	mu            sync.Mutex
+	mu            mutex
 	writeDeadline time.Time
 	closed        bool
 	uncounted     int  // bytes that were written since the unread ones were last counted
@@ -333,6 +348,8 @@ func (c *tcpConn) Read(b []byte) (int, error) {
 
 func (c *tcpConn) Write(b []byte) (int, error) {
 	c.node.Alive()
+	c.fd.begin()
+	defer c.fd.end()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closed {
@@ -341,7 +358,7 @@ func (c *tcpConn) Write(b []byte) (int, error) {
 	if expired(c.writeDeadline) {
 		return 0, c.fail("write", os.ErrDeadlineExceeded)
 	}
-	n, err := c.out.write(b)
+	n, err := c.write(b)
 	if confirming() && c.out.unread(socketBuffer) > socketBuffer { // a real write might block
 		inexact.Store(true)
 	}
@@ -365,6 +382,7 @@ func (c *tcpConn) Write(b []byte) (int, error) {
 }
 
 func (c *tcpConn) Close() error {
+	c.fd.order()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closed {
@@ -385,6 +403,7 @@ func (c *tcpConn) reset() {
 
 // ifOpen runs an operation with c.mu held, or fails if the connection is closed.
 func (c *tcpConn) ifOpen(op string, run func()) error {
+	c.fd.order()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closed {
@@ -444,10 +463,13 @@ func (r rawConn) Write(func(uintptr) bool) error {
 func (r rawConn) Read(f func(uintptr) bool) error {
 	for block := false; ; block = true {
 		var data []byte
+		r.c.fd.begin()
 		err := r.c.in.receive(block, func(b []byte) int {
 			data = b
 			return 0
 		})
+		r.c.didRead(nil, err)
+		r.c.fd.end()
 		r.c.node.Alive()
 		if err != nil && !errors.Is(err, io.EOF) {
 			return r.c.fail("read", err)

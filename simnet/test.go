@@ -235,7 +235,7 @@ type simulation struct {
 	endStalls func()       // of the time before Cluster
 	clustered bool         // Cluster was called
 
-	mu      sync.Mutex // serializes reports
+	mu      mutex // serializes reports
 	unsent  []Event
 	traffic int // how many of unsent are about bytes on connections
 }

@@ -6,10 +6,9 @@ import (
 	"net"
 	"net/netip"
 	"os"
-	"slices"
 	"syscall"
 	"time"
-	_ "unsafe" // for go:linkname
+	"unsafe"
 )
 
 // This file implements the sockets behind *net.UDPConn.
@@ -63,6 +62,8 @@ func openUDP(local, remote *net.UDPAddr) (socket any, bound netip.AddrPort, err 
 		return nil, bound, nil
 	}
 	p.Alive()
+	hide(1)
+	defer hide(-1)
 	inexact.Store(true) // no datagram is refused, or answered from outside
 	s := &udpSocket{tcpListener: &tcpListener{node: p, closed: make(chan struct{}), change: make(chan struct{})}}
 	host, at := "", local.AddrPort()
@@ -110,6 +111,8 @@ func (h *hosts) sameSocket(id int, a, b netip.AddrPort) bool {
 // Receive returns the next datagram, cut to the length of b.
 func (s *udpSocket) Receive(b []byte) (int, netip.AddrPort, error) {
 	defer s.node.Alive()
+	s.fd.begin()
+	defer s.fd.end()
 	for {
 		s.mu.Lock()
 		deadline, change := s.deadline, s.change
@@ -123,7 +126,13 @@ func (s *udpSocket) Receive(b []byte) (int, netip.AddrPort, error) {
 			d := s.inbox[0]
 			s.inbox = s.inbox[1:]
 			s.mu.Unlock()
-			return copy(b, d.data), d.from, nil
+			n := copy(b, d.data)
+			s.fd.transfer(b[:n], true)
+			acquire(unsafe.SliceData(d.data))
+			if s.remote.IsValid() {
+				acquire(&written)
+			}
+			return n, d.from, nil
 		}
 		if s.mu.Unlock(); err != nil {
 			return 0, netip.AddrPort{}, err
@@ -141,6 +150,8 @@ func (s *udpSocket) Receive(b []byte) (int, netip.AddrPort, error) {
 // Send sends a datagram to an address, or to the peer that the socket was dialled to.
 func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
 	s.node.Alive()
+	s.fd.begin()
+	defer s.fd.end()
 	s.mu.Lock()
 	deadline := s.writeDeadline
 	s.mu.Unlock()
@@ -180,7 +191,13 @@ func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
 	if from.Addr() == anyIP {
 		from = netip.AddrPortFrom(source(s.node.id, to), from.Port())
 	}
-	s.node.net.carry(link{s.node.id, peer}, datagram{slices.Clone(b), from}, to)
+	data := append(make([]byte, 0, len(b)+1), b...) // whose address stands for the datagram, even if it is empty
+	s.fd.transfer(b, false)
+	release(unsafe.SliceData(data))
+	if s.remote.IsValid() { // package syscall orders reads after write, and not after sendto
+		release(&written)
+	}
+	s.node.net.carry(link{s.node.id, peer}, datagram{data, from}, to)
 	return len(b), nil
 }
 
@@ -231,6 +248,7 @@ func (n *Network) carry(l link, d datagram, to netip.AddrPort) {
 
 // Deadline sets the deadline of reads, of writes, or of both.
 func (s *udpSocket) Deadline(t time.Time, read, write bool) error {
+	s.fd.order()
 	select {
 	case <-s.closed:
 		return net.ErrClosed

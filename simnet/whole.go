@@ -9,7 +9,7 @@ import (
 )
 
 // This file begins the simulation of a whole process. Its name must sort after every other file that has an init
-// function: the race detector orders the hooks only after what was written before beginProcess.
+// function, since those set the hooks.
 
 func init() {
 	if bubbleID() != 0 { // the whole process is simulated

@@ -10,6 +10,15 @@ const raceMark = "WARNING: DATA RACE\n"
 // access matches one of the two accesses in a report of the race detector, with its traceback.
 var access = regexp.MustCompile(`(?m)^((?:Previous )?(?i:atomic )?(?i:read|write)) at 0x\w+ by .*:\n((?:  .*\n)*)`)
 
+// inSimnet matches a traceback that begins in package simnet or its copy, apart from calls of the runtime.
+var inSimnet = regexp.MustCompile(`^(?:  runtime\..*\n.*\n)*  \S+/(?:mcheck/|mcheck_)simnet\.(.*)\n.*\.go:`)
+
+// bySimulator reports whether an access is to the simulator's own memory, and not to a buffer that it was given.
+func bySimulator(traceback string) bool {
+	m := inSimnet.FindStringSubmatch(traceback)
+	return m != nil && !strings.Contains(m[1], "transfer")
+}
+
 // race describes the first data race in standard error, or returns nil.
 func (p *Program) race(stderr string) *Problem {
 	_, report, ok := strings.Cut(stderr, raceMark)
@@ -18,10 +27,11 @@ func (p *Program) race(stderr string) *Problem {
 	}
 	problem := &Problem{Kind: Race, Message: "data race"}
 	var both []string
-	for _, m := range access.FindAllStringSubmatch(report, 2) {
-		if strings.Contains(m[2], "simnet.atPoint(") || strings.Contains(m[2], "simnet.(*simulation).supervise(") {
-			return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + "the simulator itself has a data race"}
-		}
+	accesses := access.FindAllStringSubmatch(report, 2)
+	if len(accesses) == 2 && bySimulator(accesses[0][2]) && bySimulator(accesses[1][2]) {
+		return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + "the simulator itself has a data race"}
+	}
+	for _, m := range accesses {
 		g := Goroutine{Count: 1, State: strings.ToLower(m[1]), Frames: p.frames(m[2])}
 		if g.Frames == nil {
 			g.Frames = libraryFrames(m[2])

@@ -63,11 +63,12 @@ func (t Test) siblingFails() bool { return strings.HasPrefix(t.Note, siblingFail
 // lock of package testing, the simulated clock can run ahead.
 func (r *Run) overlapped() bool { return r.siblings && r.subtests.parallel }
 
-// runSteadily is run, but a failure of an overlapped run counts only if it recurs.
+// runSteadily is run, but a deadlock of an overlapped run counts only if it recurs. Any other failure that does not
+// recur becomes undecided when it is explained.
 func (p *Program) runSteadily(ctx context.Context, task simnet.Task) (r *Run, err error) {
 	for range 1 + repetitions {
 		r, err = p.run(ctx, task)
-		if err != nil || r.Problem == nil || r.Problem.stuck() || r.Problem.Kind == Race || !r.overlapped() {
+		if err != nil || r.Problem == nil || r.Problem.Kind != Deadlock || !r.overlapped() {
 			break
 		}
 	}

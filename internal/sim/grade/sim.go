@@ -114,6 +114,8 @@ func (s Sim) simulate(ctx context.Context, packages []string, share *Share) (sim
 		return summary, fmt.Errorf("%s has %w that matches %q; --all adds the ordinary tests", pkg, sim.ErrNoTests, s.Tests)
 	case len(tests) == 0 && s.Tests != "":
 		return summary, fmt.Errorf("%s has %w that matches %q", pkg, sim.ErrNoTests, s.Tests)
+	case len(tests) == 0 && flags.Skip != nil:
+		return summary, fmt.Errorf("%s has %w that -skip does not leave out", pkg, sim.ErrNoTests)
 	case len(tests) == 0:
 		return summary, fmt.Errorf("%s has %w: no test called simnet.Test", pkg, sim.ErrNoTests)
 	}

@@ -15,6 +15,9 @@ var (
 	//go:embed added/ranks.go.txt
 	addedRanks string
 
+	//go:embed added/race.go.txt
+	addedRace string
+
 	//go:embed added/sync.go.txt
 	addedSync string
 
@@ -57,7 +60,7 @@ var network = patch{
 }.and(clock).and(ordinary).and(begin).and(process).and(nested).and(observation).and(artefacts)
 
 var scheduler = patch{
-	edits: slices.Concat(turnEdits, randomEdits, pointEdits, lockEdits),
+	edits: slices.Concat(turnEdits, randomEdits, pointEdits, lockEdits, raceEdits),
 	tags:  []string{linkTag, schedTag},
 	added: map[string]string{
 		"runtime":                 addedRuntime,
@@ -69,7 +72,7 @@ var scheduler = patch{
 		"crypto/internal/sysrand": linked("sysrand", random, simID),
 		"os":                      linked("os", "simUnseeded() uint64"),
 	},
-	files: map[string]string{"runtime/mcheck_ranks.go": addedRanks},
+	files: map[string]string{"runtime/mcheck_ranks.go": addedRanks, "runtime/mcheck_race.go": addedRace},
 }
 
 // linked returns a file that declares functions of package runtime in another package.
@@ -108,7 +111,7 @@ var turnEdits = []edit{
 	{timers, "timer", "", "sim simTimer"},
 	{timers, "timer.init", "", "simNewTimer(t)"},
 	{timers, "timer.unlockAndRun", "f(arg, seq, delay)",
-		"if bubble != nil { getg().sim.timer = t }; $0; if bubble != nil { getg().sim.timer = nil }"},
+		"if bubble != nil { simFires(t) }; $0; if bubble != nil { simFires(nil) }"},
 }
 
 const (
@@ -194,6 +197,27 @@ var lockEdits = []edit{
 	{"sync/rwmutex.go", "RWMutex.RLock", "runtime_SemacquireRWMutexR(", "rw.w.simTell(simWaits); $0"},
 	{"sync/rwmutex.go", "RWMutex.TryRLock", "return true", "rw.w.simTell(simReadAcquired); $0"},
 	{"sync/rwmutex.go", "RWMutex.RUnlock", "", "defer rw.w.simTell(simReadReleased)"},
+}
+
+const (
+	races     = "runtime/race.go"
+	unordered = "if simUnordered(gp, addr) { return }"
+)
+
+// raceEdits keep the simulator from ordering goroutines for the race detector.
+var raceEdits = []edit{
+	{races, "raceinit", "", "simStarts = [2]*uintptr{&racearenastart, &racedatastart}"},
+	{races, "isvalidaddr", "racearenastart", "$0&^simUnseen"},
+	{races, "isvalidaddr", "racedatastart", "$0&^simUnseen"},
+	{races, "raceacquireg", "", unordered},
+	{races, "racereleaseg", "", unordered},
+	{races, "racereleaseacquireg", "", unordered},
+	{races, "racereleasemergeg", "", unordered},
+	{proc, "execute", "gogo(&gp.sched)", "simRuns(gp); $0"},
+	{proc, "exitsyscall", "gp.throwsplit = false", "simRuns(gp); $0"},
+	{timers, "timer.unlockAndRun", "",
+		"if raceenabled && bubble != nil && bubble.id == sim.bubble " +
+			"{ bubble.timers.raceCtx = sim.processors[t.sim.processor] }"},
 }
 
 // reseedable lists what simnet/runtime.go, the fallback, links to.

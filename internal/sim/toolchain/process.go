@@ -25,9 +25,6 @@ var process = patch{
 	edits: []edit{
 		{proc, "main", "doInit(m.inittasks)", "simProcess(); $0"},
 		{bubbles, "synctestRun", "pc := sys.GetCallerPC()", "$0; simInvite(bubble)"},
-		{timers, "timer.unlockAndRun", "",
-			"if raceenabled && bubble != nil && bubble == sim.world " +
-				"{ bubble.timers.raceCtx = sim.processors[t.sim.processor] }"},
 		{"os/signal/signal.go", "Notify", "", outside},
 		{"os/signal/signal.go", "Stop", "", outside},
 		{"os/signal/signal.go", "cancel", "", outside},
