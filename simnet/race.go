@@ -10,7 +10,7 @@ import (
 // The locks, channels and timers of the simulator would order the goroutines that use it, and so hide their data races.
 // The simulator therefore hides its work from the race detector, and states the order that real sockets and files give.
 
-// A mutex hides its holder from the race detector. It orders nothing, except that acquire(m) follows all who have locked m.
+// A mutex hides its holder from the race detector. It orders nothing, but acquire(m) follows all who have locked m.
 type mutex struct{ plain sync.Mutex }
 
 func (m *mutex) Lock() {

@@ -38,14 +38,3 @@ func goroutineIDs() (number, id uint64) { return 0, 0 }
 // setLockHook sets the function that goroutines of all simulations call with a lockEvent and the address of a
 // sync.Mutex or sync.RWMutex.
 func setLockHook(func(event uint8, lock unsafe.Pointer)) {}
-
-// hide adds to a counter of the calling goroutine, and returns the sum. While that is positive, the race detector sees
-// neither its accesses nor its synchronization, apart from release and acquire. The same holds for the timers that it
-// makes.
-func hide(int32) (level int32) { return 0 }
-
-func releaseAddress(unsafe.Pointer) {}
-func acquireAddress(unsafe.Pointer) {}
-
-// access shows the race detector a read or a write of a buffer.
-func access([]byte, bool) {}

@@ -58,15 +58,3 @@ func setOwner(owner unsafe.Pointer)
 
 //go:linkname goroutineIDs runtime.simGoroutine
 func goroutineIDs() (number, id uint64)
-
-//go:linkname hide runtime.simHide
-func hide(delta int32) (level int32)
-
-//go:linkname releaseAddress runtime.simRaceRelease
-func releaseAddress(variable unsafe.Pointer)
-
-//go:linkname acquireAddress runtime.simRaceAcquire
-func acquireAddress(variable unsafe.Pointer)
-
-//go:linkname access runtime.simAccess
-func access(b []byte, write bool)

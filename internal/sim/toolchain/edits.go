@@ -215,9 +215,6 @@ var raceEdits = []edit{
 	{races, "racereleasemergeg", "", unordered},
 	{proc, "execute", "gogo(&gp.sched)", "simRuns(gp); $0"},
 	{proc, "exitsyscall", "gp.throwsplit = false", "simRuns(gp); $0"},
-	{timers, "timer.unlockAndRun", "",
-		"if raceenabled && bubble != nil && bubble.id == sim.bubble " +
-			"{ bubble.timers.raceCtx = sim.processors[t.sim.processor] }"},
 }
 
 // reseedable lists what simnet/runtime.go, the fallback, links to.

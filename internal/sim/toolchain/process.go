@@ -25,6 +25,9 @@ var process = patch{
 	edits: []edit{
 		{proc, "main", "doInit(m.inittasks)", "simProcess(); $0"},
 		{bubbles, "synctestRun", "pc := sys.GetCallerPC()", "$0; simInvite(bubble)"},
+		{timers, "timer.unlockAndRun", "",
+			"if raceenabled && bubble != nil && bubble.id == sim.bubble " +
+				"{ bubble.timers.raceCtx = sim.processors[t.sim.processor] }"},
 		{"os/signal/signal.go", "Notify", "", outside},
 		{"os/signal/signal.go", "Stop", "", outside},
 		{"os/signal/signal.go", "cancel", "", outside},

@@ -1,0 +1,19 @@
+//go:build simnet_net
+
+package simnet
+
+import "unsafe"
+
+// These functions are described in race_plain.go.
+
+//go:linkname hide runtime.simHide
+func hide(delta int32) (level int32)
+
+//go:linkname releaseAddress runtime.simRaceRelease
+func releaseAddress(variable unsafe.Pointer)
+
+//go:linkname acquireAddress runtime.simRaceAcquire
+func acquireAddress(variable unsafe.Pointer)
+
+//go:linkname access runtime.simAccess
+func access(b []byte, write bool)

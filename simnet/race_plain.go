@@ -1,0 +1,18 @@
+//go:build !simnet_net
+
+package simnet
+
+import "unsafe"
+
+// Outside mcheck sim these functions do nothing, so the lock of a network orders its users, as that of labrpc does.
+
+// hide adds to a counter of the calling goroutine, and returns the sum. While that is positive, the race detector sees
+// neither its accesses nor its synchronization, apart from release and acquire. The same holds for the timers that it
+// makes.
+func hide(int32) (level int32) { return 0 }
+
+func releaseAddress(unsafe.Pointer) {}
+func acquireAddress(unsafe.Pointer) {}
+
+// access shows the race detector a read or a write of a buffer.
+func access([]byte, bool) {}
