@@ -129,7 +129,7 @@ func (c *conn) Write(b []byte) (int, error) {
 	return c.write(b)
 }
 
-// write and didRead order an error after the Close of the other end, for the race detector.
+// write and didRead order an error after stream.finish at the other end, for the race detector.
 func (c *conn) write(b []byte) (int, error) {
 	c.fd.willWrite(b)
 	n, err := c.out.write(b)
@@ -236,7 +236,10 @@ func (s *stream) send(b []byte) {
 func (s *stream) finish() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if release(s); !s.finished && s.from.Up() {
+	if s.segment == 0 { // the end of a real TCP connection orders nothing
+		release(s)
+	}
+	if !s.finished && s.from.Up() {
 		s.finished = true
 		s.send(nil)
 	}

@@ -46,9 +46,6 @@ func inTurn[T any](variable *T, f func()) {
 	f()
 }
 
-// written is the variable by which, as in package syscall, any write to a stream or a file precedes any later read.
-var written byte
-
 // A descriptor stands for that of a real socket or file, whose calls the race detector finds in order.
 type descriptor struct{ _ byte }
 

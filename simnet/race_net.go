@@ -4,7 +4,10 @@ package simnet
 
 import "unsafe"
 
-// These functions are described in race_plain.go.
+// These are described in race_plain.go.
+
+//go:linkname written syscall.ioSync
+var written int64
 
 //go:linkname hide runtime.simHide
 func hide(delta int32) (level int32)

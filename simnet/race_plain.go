@@ -6,6 +6,9 @@ import "unsafe"
 
 // Outside mcheck sim these functions do nothing, so the lock of a network orders its users, as that of labrpc does.
 
+// written is the variable by which package syscall orders any write before any later read.
+var written int64
+
 // hide adds to a counter of the calling goroutine, and returns the sum. While that is positive, the race detector sees
 // neither its accesses nor its synchronization, apart from release and acquire. The same holds for the timers that it
 // makes.

@@ -72,7 +72,6 @@ func (p *Node) listenTCP(network, address string) (net.Listener, error) {
 	l := &tcpListener{
 		node: p, backlog: make(chan *tcpConn, waiting), closed: make(chan struct{}), change: make(chan struct{}),
 	}
-	release(&l.addr)
 	host, port, err := splitAddress(network, address)
 	if err == nil {
 		h := p.net.hosts
@@ -122,7 +121,6 @@ func (l *tcpListener) Accept() (net.Conn, error) {
 		select {
 		case c := <-l.backlog:
 			stop()
-			acquire(&c.remote)
 			return wrapConn(c), nil
 		case <-l.closed:
 		case <-timeout:
@@ -235,8 +233,7 @@ func (p *Node) connect(ctx context.Context, network, address string) (*tcpConn, 
 		out, in := newTCPStream(p, l.node), newTCPStream(l.node, p)
 		client := &tcpConn{conn: conn{node: p, in: in, out: out}, local: from, remote: to}
 		server := &tcpConn{conn: conn{node: l.node, in: out, out: in}, local: to, remote: from}
-		release(&server.remote)
-		if acquire(&l.addr); l.offer(server) {
+		if l.offer(server) {
 			return client, nil
 		}
 		if ordinaryProcess() && !l.open() {

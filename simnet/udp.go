@@ -6,9 +6,10 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"slices"
 	"syscall"
 	"time"
-	"unsafe"
+	_ "unsafe" // for go:linkname
 )
 
 // This file implements the sockets behind *net.UDPConn.
@@ -108,6 +109,20 @@ func (h *hosts) sameSocket(id int, a, b netip.AddrPort) bool {
 	return err == nil && first == second && a.Port() == b.Port()
 }
 
+// Read and Write order goroutines for the race detector. As with real sockets, Receive and Send do not.
+func (s *udpSocket) Read(b []byte) (int, error) {
+	n, _, err := s.Receive(b)
+	if err == nil {
+		acquire(&written)
+	}
+	return n, err
+}
+
+func (s *udpSocket) Write(b []byte) (int, error) {
+	release(&written)
+	return s.Send(b, netip.AddrPort{})
+}
+
 // Receive returns the next datagram, cut to the length of b.
 func (s *udpSocket) Receive(b []byte) (int, netip.AddrPort, error) {
 	defer s.node.Alive()
@@ -128,10 +143,6 @@ func (s *udpSocket) Receive(b []byte) (int, netip.AddrPort, error) {
 			s.mu.Unlock()
 			n := copy(b, d.data)
 			s.fd.transfer(b[:n], true)
-			acquire(unsafe.SliceData(d.data))
-			if s.remote.IsValid() {
-				acquire(&written)
-			}
 			return n, d.from, nil
 		}
 		if s.mu.Unlock(); err != nil {
@@ -191,13 +202,8 @@ func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
 	if from.Addr() == anyIP {
 		from = netip.AddrPortFrom(source(s.node.id, to), from.Port())
 	}
-	data := append(make([]byte, 0, len(b)+1), b...) // whose address stands for the datagram, even if it is empty
 	s.fd.transfer(b, false)
-	release(unsafe.SliceData(data))
-	if s.remote.IsValid() { // package syscall orders reads after write, and not after sendto
-		release(&written)
-	}
-	s.node.net.carry(link{s.node.id, peer}, datagram{data, from}, to)
+	s.node.net.carry(link{s.node.id, peer}, datagram{slices.Clone(b), from}, to)
 	return len(b), nil
 }
 

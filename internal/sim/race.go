@@ -2,6 +2,7 @@ package sim
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -14,8 +15,8 @@ var access = regexp.MustCompile(`(?m)^((?:Previous )?(?i:atomic )?(?i:read|write
 var inSimnet = regexp.MustCompile(`^(?:  runtime\..*\n.*\n)*  \S+/(?:mcheck/|mcheck_)simnet\.(.*)\n.*\.go:`)
 
 // bySimulator reports whether an access is to the simulator's own memory, and not to a buffer that it was given.
-func bySimulator(traceback string) bool {
-	m := inSimnet.FindStringSubmatch(traceback)
+func bySimulator(access []string) bool {
+	m := inSimnet.FindStringSubmatch(access[2])
 	return m != nil && !strings.Contains(m[1], "transfer")
 }
 
@@ -28,7 +29,9 @@ func (p *Program) race(stderr string) *Problem {
 	problem := &Problem{Kind: Race, Message: "data race"}
 	var both []string
 	accesses := access.FindAllStringSubmatch(report, 2)
-	if len(accesses) == 2 && bySimulator(accesses[0][2]) && bySimulator(accesses[1][2]) {
+	inHook := func(m []string) bool { return strings.Contains(m[2], "simnet.atPoint(") }
+	internal := len(accesses) == 2 && bySimulator(accesses[0]) && bySimulator(accesses[1])
+	if internal || slices.ContainsFunc(accesses, inHook) {
 		return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + "the simulator itself has a data race"}
 	}
 	for _, m := range accesses {
