@@ -47,6 +47,7 @@ type disturbance struct {
 	shift  int64          // Task.Days in nanoseconds, which must not change the schedule
 	loops  map[uint64]int // Task.Visits
 	aim    int            // see soleSwitch
+	even   float64        // see evenRate
 	tells  bool           // Task.YieldSteps
 	probes bool           // see noteOutside
 
@@ -72,6 +73,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		d.shift = int64(task.Days) * int64(24*time.Hour)
 		counts := cmp.Or(task.Visits, new(VisitCounts))
 		d.loops, d.aim = counts.BySite, soleSwitch(p.Seed, counts.Total)
+		d.even = evenRate(p.Seed, counts.Total)
 		d.tells = task.YieldSteps
 		d.probes = task.Mixed && task.Count
 	}

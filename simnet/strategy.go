@@ -41,6 +41,7 @@ const (
 	keyMode
 	keyProcessors
 	keySwitches
+	keyEven
 )
 
 // switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.
@@ -119,6 +120,16 @@ func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration
 // likely to be hit, so that a loop does not use up all steps. The last ones have steps of their own.
 func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
+	if d.even > 0 {
+		if d.drawn >= maxStalls || ofVisit(keyTaken) >= d.even {
+			return 0
+		}
+		d.drawn++
+		if chance(d.seed, keyEven, keyLength) < 0.5 {
+			return maxTurns
+		}
+		return int(logUniform(1, 50, ofVisit(keyLength)))
+	}
 	if d.aim > 0 {
 		d.visited++
 		if d.visited != d.aim {
@@ -163,6 +174,20 @@ func soleSwitch(seed uint64, visits int) int {
 		return 0
 	}
 	return 1 + int(float64(seed/2*0x9e3779b97f4a7c15>>11)/(1<<53)*float64(visits))
+}
+
+// evenRate returns the probability with which a seed switches at any visit, whatever its site, or 0 if the seed picks
+// sites. Such seeds find bugs that need several switches at certain visits of the same sites. They become frequent once
+// soleSwitch has covered the visits.
+func evenRate(seed uint64, visits int) float64 {
+	share := 0.1
+	if seed > 100+4*uint64(visits) {
+		share = 0.4
+	}
+	if seed <= 100 || visits == 0 || chance(seed, keyEven) >= share {
+		return 0
+	}
+	return logUniform(0.1, 0.5, chance(seed, keyEven, keyShare)) * min(1, 150/float64(visits))
 }
 
 // relentlessShare is the probability that a relentless run picks a site.

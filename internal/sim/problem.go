@@ -188,6 +188,9 @@ var bubbleRule = regexp.MustCompile(`synctest.* bubble`)
 // stoppedByCrash is the State of a goroutine that has used the network or the disk after the crash of its node.
 const stoppedByCrash = "stopped by a crash"
 
+// atSocket matches the traceback of a goroutine that waits for a simulated socket.
+var atSocket = regexp.MustCompile(`simnet\.\(\*(?:stream\)\.receive|udpSocket\)\.Receive|\w*[lL]istener\)\.Accept)\(`)
+
 func isStopped(g testproc.Goroutine) bool {
 	return g.State == "select (no cases)" && strings.Contains(g.Traceback, "\n"+simnetPath+".(*")
 }
@@ -295,6 +298,9 @@ func group(all []testproc.Goroutine, shown func(traceback string) []testproc.Fra
 		frames := shown(stack)
 		for _, f := range shown("created by " + creator) {
 			frames = append(frames, testproc.Frame{Function: "started by " + f.Function, Place: f.Place})
+		}
+		if g.State == "select" && atSocket.MatchString(stack) {
+			g.State = "IO wait" // as Go calls it
 		}
 		key := fmt.Sprint(g.State, g.Node, frames)
 		if i, ok := index[key]; ok {

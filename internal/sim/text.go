@@ -342,6 +342,11 @@ func (s Summary) printFailure(p *text.Printer) {
 	if before != after && len(f.Plan.Steps) <= len(f.Found.Plan.Steps) {
 		p.Entry("shrunk", fmt.Sprintf("from %s to %s", before, after))
 	}
+	undisturbed := len(f.Plan.Steps) == 0 && f.Plan.Yield == 0 && f.Again == repetitions
+	if f.ordinary && undisturbed && timed && !f.Undecided() {
+		p.Entry("schedule", "no goroutine has to be interrupted. The seed still decides which one runs next when "+
+			"another blocks, as well as select, the order of maps and random numbers")
+	}
 	if f.Cut {
 		p.Entry("note", fmt.Sprintf("shrinking was stopped after %v, so a smaller run may exist", shrinkTime))
 	}
