@@ -182,6 +182,7 @@ type stream struct {
 	reset    bool      // the reader has been told of the crash
 	gathered int       // the number of parts that the reader has taken
 	deadline time.Time // of reading
+	window   window    // limits only a TCP connection
 	change   chan struct{}
 }
 
@@ -191,6 +192,11 @@ type part struct {
 	arrives time.Time
 	taken   bool     // the reader has seen it
 	write   *traffic // which it belongs to, if that is reported
+}
+
+// readable reports whether the part has arrived, over a link that has been cut since cutAt unless that is zero.
+func (p part) readable(now, cutAt time.Time) bool {
+	return p.taken || !p.arrives.After(now) && (cutAt.IsZero() || p.arrives.Before(cutAt))
 }
 
 func newStream(from, to *Node) *stream {
@@ -220,12 +226,14 @@ func (s *stream) write(b []byte) (int, error) {
 
 // send puts a part on its way. The caller holds mu.
 func (s *stream) send(b []byte) {
-	arrives := time.Now().Add(s.from.net.latency(s.from.id, s.to.id))
+	delay, resent := s.from.net.transit(s.from.id, s.to.id)
+	arrives := time.Now().Add(delay)
 	if arrives.Before(s.last) {
 		arrives = s.last
 	}
 	s.last = arrives
-	sent := s.reportSent(b)
+	s.window.held += len(b)
+	sent := s.reportSent(b, resent)
 	for ; s.segment > 0 && len(b) > s.segment; b = b[s.segment:] {
 		s.parts = append(s.parts, part{data: b[:s.segment:s.segment], arrives: arrives, write: sent})
 	}
@@ -242,6 +250,7 @@ func (s *stream) finish() {
 	if !s.finished && s.from.Up() {
 		s.finished = true
 		s.send(nil)
+		s.window.wake()
 	}
 }
 
@@ -249,6 +258,7 @@ func (s *stream) stop() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.stopped = true
+	s.window.wake()
 	s.changed()
 }
 
@@ -295,9 +305,7 @@ func (s *stream) receive(block bool, use func([]byte) int) error {
 		if !up {
 			s.sever()
 		}
-		readable := func(p part) bool {
-			return p.taken || !p.arrives.After(now) && (again == nil || p.arrives.Before(cutAt))
-		}
+		readable := func(p part) bool { return p.readable(now, cutAt) }
 		deadline, ready := s.deadline, len(s.parts) > 0 && readable(s.parts[0])
 		switch {
 		case s.stopped:
@@ -346,6 +354,9 @@ func (s *stream) receive(block bool, use func([]byte) int) error {
 
 // consume removes bytes from the first part. The caller holds mu.
 func (s *stream) consume(n int) {
+	s.window.held -= n
+	s.window.read += min(n, maxReceiveBuffer-s.window.read)
+	s.window.wake()
 	if s.parts[0].data = s.parts[0].data[n:]; len(s.parts[0].data) == 0 {
 		s.parts = s.parts[1:]
 	}
@@ -358,6 +369,14 @@ func (s *stream) skip(n int) {
 	if len(s.parts) > 0 && n <= len(s.parts[0].data) {
 		s.consume(n)
 	}
+}
+
+// hasUnread reports whether bytes have arrived that the reader has not consumed.
+func (s *stream) hasUnread() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	_, cutAt := s.from.net.cutSince(s.from.id, s.to.id)
+	return len(s.parts) > 0 && s.parts[0].data != nil && s.parts[0].readable(time.Now(), cutAt)
 }
 
 // arrived reports whether all that was sent has reached the reader, and more could.

@@ -93,19 +93,26 @@ func (n *Network) dice(r route) dice {
 // The result depends on the time and not on how many writes there were before: whether a library such as gRPC sends
 // two frames of one moment in one write or in two is up to the order of its goroutines.
 func (n *Network) latency(from, to int) time.Duration {
+	delay, _ := n.transit(from, to)
+	return delay
+}
+
+// transit is latency, and also reports whether the bytes are lost at first.
+func (n *Network) transit(from, to int) (delay time.Duration, resent bool) {
 	n.mu.Lock()
 	c := n.conditions
 	n.mu.Unlock()
 	if from == to { // the bytes do not leave the host
-		return c.MinDelay
+		return c.MinDelay, false
 	}
 	key := n.seed ^ uint64(from)<<48 ^ uint64(to)<<32
 	d := dice{rand.New(rand.NewPCG(key, uint64(time.Since(n.begin))))}
-	delay := d.between(c.MinDelay, c.MaxDelay)
+	delay = d.between(c.MinDelay, c.MaxDelay)
 	for i := 0; i < resends && d.Float64() < c.Loss; i++ {
 		delay += resend
+		resent = true
 	}
-	return delay
+	return delay, resent
 }
 
 // TCP sends again after some time what was lost, and not for ever.

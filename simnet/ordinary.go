@@ -67,6 +67,7 @@ func runtimePoint(op uint8, pc uintptr)
 
 func init() {
 	diskPoint = func() { runtimePoint(atDisk, 0) }
+	socketPoint = func() { runtimePoint(atSocket, 0) }
 	overdue = runtimeOverdue
 	shortestTimer = runtimeShortest
 	forbidLogs = setCompleted

@@ -81,6 +81,7 @@ var (
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
 
 	diskPoint     = func() {}                    // is a point for the caller of a Disk
+	socketPoint   = func() {}                    // is one for the caller of package net
 	collected     = func() bool { return false } // the garbage collector has run of its own accord
 	signalled     = func() bool { return false } // the process has got a signal that it asked for
 	showSimulator = func(bool) {}                // whether runtime.Stack shows the simulator's goroutines and bubble

@@ -8,10 +8,10 @@ import (
 // This file makes a TCP connection a stream of bytes. A read may return several writes, or some of the segments of one,
 // and a crash may cut the stream short. Small writes are never split, because real systems rarely do that.
 
-// The maximum segment sizes of Ethernet and of Linux's loopback interface.
+// The maximum segment size of Ethernet, and that with which a connection begins on Linux's loopback interface.
 const (
 	segmentSize         = 1460
-	loopbackSegmentSize = 65483
+	loopbackSegmentSize = 32741
 )
 
 func newTCPStream(from, to *Node) *stream {
@@ -73,12 +73,12 @@ func (s *stream) sever() {
 	s.parts = s.parts[:first]
 }
 
-// abort makes the coming end of an ordinary test's stream a reset. As on Linux, the other end can still read what has
+// abort makes the coming end of a stream a reset. As on Linux, the other end can still read what has
 // arrived, and gets the error once, unless the stream has already ended.
 func (s *stream) abort() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if ordinaryProcess() && !s.aborted {
+	if s.from.Up() && !s.aborted {
 		s.aborted, s.untold = true, !s.finished
 	}
 }
@@ -87,6 +87,8 @@ func (s *stream) abort() {
 func (s *stream) tellAbort() (aborted, first bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	first, s.untold = s.untold, false
+	if first, s.untold = s.untold, false; first {
+		s.reportReset()
+	}
 	return s.aborted, first
 }

@@ -3,18 +3,15 @@ package simnet
 import (
 	"context"
 	"errors"
-	"io"
 	"net"
 	"net/netip"
 	"os"
-	"reflect"
-	"runtime"
 	"syscall"
 	"time"
 )
 
-// This file implements the listeners and connections behind net.Listen and net.Dial. Unlike those of Node.Listen and
-// Node.Dial, they have the addresses and errors of TCP.
+// This file implements net.Listen and net.Dial. Unlike Node.Listen and Node.Dial, they have the addresses and errors of
+// TCP.
 
 // minHandshake keeps a loop that dials without a pause from stopping the simulated clock.
 const minHandshake = 100 * time.Microsecond
@@ -299,184 +296,5 @@ func sleep(ctx context.Context, d time.Duration) error {
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
-	}
-}
-
-type tcpConn struct {
-	conn
-	local, remote netip.AddrPort
-
-	mu            mutex
-	writeDeadline time.Time
-	closed        bool
-	uncounted     int  // bytes that were written since the unread ones were last counted
-	broken        bool // a write has found the other end gone
-}
-
-func (c *tcpConn) LocalAddr() net.Addr  { return net.TCPAddrFromAddrPort(c.local) }
-func (c *tcpConn) RemoteAddr() net.Addr { return net.TCPAddrFromAddrPort(c.remote) }
-
-// fail gives an error the form that it has in package net.
-func (c *tcpConn) fail(op string, err error) error {
-	switch {
-	case err == nil || errors.Is(err, io.EOF):
-		return err
-	case errors.Is(err, errReset):
-		err = os.NewSyscallError(op, syscall.ECONNRESET)
-	}
-	return &net.OpError{Op: op, Net: "tcp", Source: c.LocalAddr(), Addr: c.RemoteAddr(), Err: err}
-}
-
-func (c *tcpConn) Read(b []byte) (int, error) {
-	if len(b) == 0 {
-		return 0, c.ifOpen("read", func() {})
-	}
-	n, err := c.conn.Read(b)
-	if errors.Is(err, io.EOF) {
-		if c.in.unread(0) > 0 {
-			usesMissing("Read after CloseRead")
-		}
-		if _, first := c.in.tellAbort(); first {
-			err = errReset
-		}
-	}
-	return n, c.fail("read", err)
-}
-
-func (c *tcpConn) Write(b []byte) (int, error) {
-	c.node.Alive()
-	c.fd.begin()
-	defer c.fd.end()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.closed {
-		return 0, c.fail("write", net.ErrClosed)
-	}
-	if expired(c.writeDeadline) {
-		return 0, c.fail("write", os.ErrDeadlineExceeded)
-	}
-	n, err := c.write(b)
-	if confirming() && c.out.unread(socketBuffer) > socketBuffer { // a real write might block
-		inexact.Store(true)
-	}
-	if c.uncounted += n; c.uncounted > socketBuffer && ordinaryProcess() {
-		c.uncounted = 0
-		c.out.checkUnread()
-	}
-	if err == nil {
-		return n, nil
-	}
-	switch aborted, first := c.in.tellAbort(); {
-	case first:
-		return 0, c.fail("write", errReset)
-	case errors.Is(err, errReset) && !c.broken && !aborted:
-		// TCP learns that the other end is gone from the answer to a write, which cannot overtake what that end sent.
-		// gRPC relies on it: after a failed write, it retries in a busy loop until a read fails too.
-		c.broken = c.in.arrived()
-		return len(b), nil
-	}
-	return 0, c.fail("write", os.NewSyscallError("write", syscall.EPIPE))
-}
-
-func (c *tcpConn) Close() error {
-	c.fd.order()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.closed {
-		return c.fail("close", net.ErrClosed)
-	}
-	c.closed = true
-	if c.in.unread(0) > 0 {
-		c.out.abort()
-	}
-	return c.conn.Close()
-}
-
-// reset closes a connection that was never accepted.
-func (c *tcpConn) reset() {
-	c.out.abort()
-	_ = c.Close() // fails only if it is closed
-}
-
-// ifOpen runs an operation with c.mu held, or fails if the connection is closed.
-func (c *tcpConn) ifOpen(op string, run func()) error {
-	c.fd.order()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.closed {
-		return c.fail(op, net.ErrClosed)
-	}
-	run()
-	return nil
-}
-
-func (c *tcpConn) CloseWrite() error { return c.ifOpen("close", c.out.finish) }
-
-func (c *tcpConn) CloseRead() error {
-	return c.ifOpen("close", func() {
-		c.in.mu.Lock()
-		defer c.in.mu.Unlock()
-		c.in.shut = true
-		c.in.changed()
-	})
-}
-
-func (c *tcpConn) SetDeadline(t time.Time) error {
-	return c.ifOpen("set", func() {
-		c.writeDeadline = t
-		c.in.setDeadline(t)
-	})
-}
-
-func (c *tcpConn) SetReadDeadline(t time.Time) error {
-	return c.ifOpen("set", func() { c.in.setDeadline(t) })
-}
-
-func (c *tcpConn) SetWriteDeadline(t time.Time) error {
-	return c.ifOpen("set", func() { c.writeDeadline = t })
-}
-
-// SetOption stands for the methods that set socket options.
-func (c *tcpConn) SetOption() error { return c.ifOpen("set", func() {}) }
-
-func (c *tcpConn) SyscallConn() (syscall.RawConn, error) { return rawConn{c}, nil }
-
-// rawConn serves code that sets socket options or, like gRPC, reads from the file descriptor.
-type rawConn struct{ c *tcpConn }
-
-// Control does not call its argument: socket options have no effect.
-func (rawConn) Control(f func(uintptr)) error {
-	if !setsKeepAlive(runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()) {
-		usesMissing("the file descriptor of a connection")
-	}
-	return nil
-}
-
-func (r rawConn) Write(func(uintptr) bool) error {
-	return r.c.fail("raw-write", notSimulated("writing to the file descriptor of a connection"))
-}
-
-// Read passes f a pipe that holds bytes that have arrived, until f returns true.
-func (r rawConn) Read(f func(uintptr) bool) error {
-	for block := false; ; block = true {
-		var data []byte
-		r.c.fd.begin()
-		err := r.c.in.receive(block, func(b []byte) int {
-			data = b
-			return 0
-		})
-		r.c.didRead(nil, err)
-		r.c.fd.end()
-		r.c.node.Alive()
-		if err != nil && !errors.Is(err, io.EOF) {
-			return r.c.fail("read", err)
-		}
-		n, done, err := readThroughPipe(data, err != nil, f)
-		if n > 0 {
-			r.c.in.skip(n)
-		}
-		if done || err != nil {
-			return r.c.fail("raw-read", err)
-		}
 	}
 }

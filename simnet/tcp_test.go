@@ -130,7 +130,7 @@ func TestTCPFaults(t *testing.T) {
 			expectError(t, "write before the end of the stream has arrived", err, nil)
 		}
 		_, err = c.Read(make([]byte, 1))
-		expectError(t, "read of a connection that was never accepted", err, io.EOF)
+		expectError(t, "read of a connection that was never accepted", err, syscall.ECONNRESET)
 		expectError(t, "Close", c.Close(), nil)
 		_, err = c.Write([]byte("x"))
 		expectError(t, "write after Close", err, net.ErrClosed)

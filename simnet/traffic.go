@@ -26,10 +26,18 @@ type traffic struct {
 	head       []byte
 	read       int  // how many bytes the reader has taken
 	split      bool // a read has ended inside it
+	resent     bool // it is late because it was lost
 }
 
-// String quotes the beginning of the first line, if that is text.
 func (t *traffic) String() string {
+	if t.resent {
+		return t.quote() + " (retransmitted)"
+	}
+	return t.quote()
+}
+
+// quote quotes the beginning of the first line, if that is text.
+func (t *traffic) quote() string {
 	line, _, _ := bytes.Cut(t.head, []byte("\n"))
 	line = bytes.TrimSuffix(line, []byte("\r"))
 	binary := func(r rune) bool { return r == utf8.RuneError || !unicode.IsPrint(r) && r != '\t' }
@@ -52,7 +60,7 @@ func (s *stream) reported() bool {
 }
 
 // reportSent returns the description of a write, or nil if it is not reported.
-func (s *stream) reportSent(b []byte) *traffic {
+func (s *stream) reportSent(b []byte, resent bool) *traffic {
 	if !s.reported() || !s.to.Up() {
 		return nil
 	}
@@ -61,6 +69,7 @@ func (s *stream) reportSent(b []byte) *traffic {
 	defer n.mu.Unlock()
 	n.calls++
 	t := &traffic{call: n.calls, size: len(b), head: slices.Clone(b[:min(len(b), quotedBytes)])}
+	t.resent = resent
 	n.observe(Event{At: time.Since(n.begin), Kind: Sent, Node: s.from.id, Peer: s.to.id, Call: t.call, Value: t})
 	return t
 }

@@ -3,6 +3,7 @@
 package simnet
 
 import (
+	"cmp"
 	"net"
 	"net/netip"
 	"os"
@@ -22,6 +23,9 @@ func init() { netUDP = openUDP }
 const (
 	maxDatagram  = 65_507 // bytes
 	maxDatagrams = 4096   // that a socket holds; it drops further ones
+
+	udpBuffer   = 212_992 // bytes, by default on Linux
+	udpOverhead = 512     // the least that Linux adds to the size of a datagram
 )
 
 type datagram struct {
@@ -37,6 +41,8 @@ type udpSocket struct {
 	// Guarded by mu. The listener's change is also closed when a datagram arrives.
 	inbox         []datagram
 	writeDeadline time.Time
+	held, buffer  int // bytes; see overflows
+	overflowed    bool
 }
 
 // destination returns an address in the form that hosts uses.
@@ -94,10 +100,35 @@ func (s *udpSocket) accept(data []byte, from netip.AddrPort) bool {
 	if s.remote.IsValid() && !s.node.net.hosts.sameSocket(s.node.id, s.remote, from) || len(s.inbox) == maxDatagrams {
 		return false
 	}
+	if s.overflows() {
+		return false
+	}
 	s.inbox = append(s.inbox, datagram{data, from})
+	s.held += len(data) + udpOverhead
 	close(s.change)
 	s.change = make(chan struct{})
 	return true
+}
+
+// overflows reports whether the socket drops a datagram, as it would on Linux if its reader were so far behind. Only
+// even seeds do, since a real reader usually keeps up with a sender that never blocks. The caller holds s.mu.
+func (s *udpSocket) overflows() bool {
+	if task := assigned(); task == nil || task.Seed%2 == 1 || s.held <= cmp.Or(s.buffer, udpBuffer) {
+		return false
+	}
+	if !s.overflowed {
+		s.overflowed = true
+		s.node.Record(Event{Kind: Logged, Text: "simnet: the buffer of a UDP socket is full, so datagrams are dropped"})
+	}
+	return true
+}
+
+// SetReadBuffer is that of net.UDPConn.
+func (s *udpSocket) SetReadBuffer(bytes int) error {
+	s.mu.Lock()
+	s.buffer = max(2*bufferSize(bytes), 4*udpOverhead)
+	s.mu.Unlock()
+	return s.Deadline(time.Time{}, false, false)
 }
 
 // sameSocket reports whether two addresses mean the same UDP port of one host to a node.
@@ -140,6 +171,7 @@ func (s *udpSocket) Receive(b []byte) (int, netip.AddrPort, error) {
 		case len(s.inbox) > 0:
 			d := s.inbox[0]
 			s.inbox = s.inbox[1:]
+			s.held -= len(d.data) + udpOverhead
 			s.mu.Unlock()
 			n := copy(b, d.data)
 			s.fd.transfer(b[:n], true)

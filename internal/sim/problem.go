@@ -74,7 +74,7 @@ func (p *Problem) Headline() string {
 // Summary describes the problem in one line.
 func (p *Problem) Summary() string {
 	line := p.Headline()
-	if p.Kind == Assertion && line != p.Message && strings.TrimRight(line, ": ") != line { // the values follow
+	if (p.Kind == Assertion || p.Kind == Panic) && line != p.Message && strings.TrimRight(line, ": ") != line { // the values follow
 		words := strings.Fields(p.Message)
 		if line = strings.Join(words[:min(len(words), maxSummaryWords)], " "); len(words) > maxSummaryWords {
 			line += " ..."
@@ -189,7 +189,7 @@ var bubbleRule = regexp.MustCompile(`synctest.* bubble`)
 const stoppedByCrash = "stopped by a crash"
 
 // atSocket matches the traceback of a goroutine that waits for a simulated socket.
-var atSocket = regexp.MustCompile(`simnet\.\(\*(?:stream\)\.receive|udpSocket\)\.Receive|\w*[lL]istener\)\.Accept)\(`)
+var atSocket = regexp.MustCompile(`simnet\.\(\*\w+\)\.(?:[rR]eceive|Write|Accept)\(`)
 
 func isStopped(g testproc.Goroutine) bool {
 	return g.State == "select (no cases)" && strings.Contains(g.Traceback, "\n"+simnetPath+".(*")

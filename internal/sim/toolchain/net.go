@@ -15,6 +15,12 @@ const (
 func onConn(result string) string   { return "if s := c.sim(); s != nil { return " + result + " }" }
 func onListener(body string) string { return "if s := l.sim(); s != nil { " + body + " }" }
 
+// onSocket sets the size of a buffer, if the simulated socket has that one.
+func onSocket(setter string) string {
+	return fmt.Sprintf("if c.ok() && c.fd.sim != nil { if s, ok := c.fd.sim.(interface{ %s(int) error }); ok "+
+		"{ c.fd.simSocket(); return s.%[1]s(bytes) }; return c.fd.simOption() }", setter)
+}
+
 func onPacket(fd, body string) string {
 	return "if s, ok := " + fd + ".simSocket().(simPacket); ok { " + body + " }"
 }
@@ -48,13 +54,13 @@ var netEdits = []edit{
 	{tcp, "TCPConn.WriteTo", "", onConn("io.Copy(w, s)")},
 	{tcp, "TCPConn.CloseRead", "", onConn("s.CloseRead()")},
 	{tcp, "TCPConn.CloseWrite", "", onConn("s.CloseWrite()")},
-	{tcp, "TCPConn.SetLinger", "", `if c.sim() != nil { c.fd.simLacks("SetLinger"); return c.fd.simOption() }`},
+	{tcp, "TCPConn.SetLinger", "", onConn("s.SetLinger(sec)")},
 	{tcp, "TCPConn.SetKeepAlive", "", onConn("c.fd.simOption()")},
 	{tcp, "TCPConn.SetKeepAlivePeriod", "", onConn("c.fd.simOption()")},
 	{tcp, "TCPConn.SetNoDelay", "", onConn("c.fd.simOption()")},
 	{"net/tcpsock_unix.go", "TCPConn.SetKeepAliveConfig", "", onConn("c.fd.simOption()")},
-	{"net/net.go", "conn.SetReadBuffer", "", "if c.ok() && c.fd.sim != nil { return c.fd.simBuffer(bytes) }"},
-	{"net/net.go", "conn.SetWriteBuffer", "", "if c.ok() && c.fd.sim != nil { return c.fd.simBuffer(bytes) }"},
+	{"net/net.go", "conn.SetReadBuffer", "", onSocket("SetReadBuffer")},
+	{"net/net.go", "conn.SetWriteBuffer", "", onSocket("SetWriteBuffer")},
 	{tcp, "TCPListener.Accept", "", onListener("return s.Accept()")},
 	{tcp, "TCPListener.AcceptTCP", "", onListener("c, err := s.Accept(); return simTCPConn(c), err")},
 	{tcp, "TCPListener.Close", "", onListener("return s.Close()")},
