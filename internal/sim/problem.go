@@ -74,7 +74,8 @@ func (p *Problem) Headline() string {
 // Summary describes the problem in one line.
 func (p *Problem) Summary() string {
 	line := p.Headline()
-	if (p.Kind == Assertion || p.Kind == Panic) && line != p.Message && strings.TrimRight(line, ": ") != line { // the values follow
+	goesOn := line != p.Message && strings.TrimRight(line, ": ") != line // the values follow
+	if goesOn && (p.Kind == Assertion || p.Kind == Panic) {
 		words := strings.Fields(p.Message)
 		if line = strings.Join(words[:min(len(words), maxSummaryWords)], " "); len(words) > maxSummaryWords {
 			line += " ..."
