@@ -21,6 +21,9 @@ var osChild func(p *os.Process, running bool)
 //go:linkname osChanges os.simChanges
 var osChanges func(name string, tree bool)
 
+//go:linkname syscallChanges syscall.simChanges
+var syscallChanges func(caller uintptr, name string, tree bool)
+
 //go:linkname osSignals os.simSignals
 var osSignals func()
 
@@ -63,12 +66,29 @@ func init() {
 	} else if task := assigned(); task != nil && task.Journal != "" {
 		osChanges, osReads = watchFile, watchRead
 	}
+	if osChanges != nil {
+		syscallChanges = watchDirectChange
+	}
 }
 
 // setCandid needs no lock, since one goroutine runs at a time.
 //
 //go:norace
 func setCandid(on bool) { runtimeCandid = on }
+
+// watchDirectChange precedes a change of a file that the program makes through package syscall.
+func watchDirectChange(pc uintptr, name string, tree bool) {
+	hide(1)
+	defer hide(-1)
+	quiet(1)
+	defer quiet(-1)
+	if caller, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(caller.Function), caller.File) {
+		if tree {
+			osReads(name)
+		}
+		watchFile(name, tree)
+	}
+}
 
 // watchDate notes that the program's own code reads the time of a file.
 func watchDate(pc uintptr) {

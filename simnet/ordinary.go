@@ -3,7 +3,10 @@
 package simnet
 
 import (
+	"fmt"
 	"reflect"
+	"runtime"
+	"sync/atomic"
 	"testing"
 	"time"
 	_ "unsafe" // for go:linkname
@@ -22,6 +25,12 @@ var testingLeftOut func(subtest string)
 
 //go:linkname testingAsserts testing.simAsserts
 var testingAsserts func()
+
+//go:linkname testingFails testing.simFails
+var testingFails func(test string)
+
+//go:linkname testingSkips testing.simSkips
+var testingSkips func(test string)
 
 //go:linkname testingFailed testing.simFailed
 func testingFailed(t *testing.T) bool
@@ -78,6 +87,26 @@ func init() {
 	testingWrap, testingWrapAll = simulateIf(false), simulateIf(true)
 	testingLeftOut = func(subtest string) { Report{Kind: ReportLeftOut, Text: subtest}.sendQuietly() }
 	testingAsserts = Report{Kind: ReportAssertion}.sendQuietly
+	testingSkips = func(test string) { Report{Kind: ReportBubbleSkips, Text: test}.sendQuietly() }
+	testingFails = reportFailing
+}
+
+var reportedFailing atomic.Bool
+
+// reportFailing names the first test that fails, and the program's call that makes it fail.
+func reportFailing(test string) {
+	hide(1)
+	defer hide(-1)
+	quiet(1)
+	defer quiet(-1)
+	if reportedFailing.Swap(true) {
+		return
+	}
+	pc, _ := callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "testing" })
+	if f, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(f.Function), f.File) {
+		test += fmt.Sprintf("\n%s:%d", f.File, f.Line)
+	}
+	Report{Kind: ReportFailing, Text: test}.sendQuietly()
 }
 
 // sendQuietly is send without a switch of goroutines. It does nothing under plain go test.

@@ -43,7 +43,7 @@ var operations = []string{
 	"before Once.Do", "before a timer operation", "before removing a directory", "before a socket operation",
 	"before len of a channel", "at its start", "after the operation", "before a channel operation",
 	"before time.Now", "before a method of testing.T", "before a system call", "at its end", "before a disk operation",
-	"before a setting of the process", "before setting a finalizer",
+	"before a setting of the process", "before setting a finalizer", "before a call of the runtime",
 }
 
 // firstFine is the first of the operations at which only Plan.Switches gives a Cluster stalls, which they dilute.

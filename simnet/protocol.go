@@ -106,21 +106,23 @@ type ReportKind string
 
 // The kinds of reports. Those of the second group end a run.
 const (
-	ReportBegin      ReportKind = "begin" // Text is the name of the test
-	ReportPlan       ReportKind = "plan"  // again with its Limits when Cluster begins
-	ReportStep       ReportKind = "step"  // a stall that has begun
-	ReportEvent      ReportKind = "event"
-	ReportNote       ReportKind = "note"       // Text is a warning
-	ReportBeat       ReportKind = "beat"       // simulated time advances; At is the time of the next beat
-	ReportBubble     ReportKind = "bubble"     // an ordinary test calls synctest.Test
-	ReportInexact    ReportKind = "inexact"    // Text says what a test does that is not simulated faithfully
-	ReportConcurrent ReportKind = "concurrent" // an ordinary test that skips, or a Mixed one, may depend on the schedule
-	ReportEnter      ReportKind = "enter"      // a wrapped function of a Mixed test begins
-	ReportLeave      ReportKind = "leave"      // it has passed
-	ReportLinger     ReportKind = "linger"     // an ordinary test has returned, and Task.Linger applies
-	ReportAssertion  ReportKind = "assertion"  // the last message was that of t.Error or t.Fatal
-	ReportLeftOut    ReportKind = "left out"   // Text is a subtest that -run or -skip has left out
-	ReportWrites     ReportKind = "writes"     // a test may change files outside its temporary directory
+	ReportBegin       ReportKind = "begin" // Text is the name of the test
+	ReportPlan        ReportKind = "plan"  // again with its Limits when Cluster begins
+	ReportStep        ReportKind = "step"  // a stall that has begun
+	ReportEvent       ReportKind = "event"
+	ReportNote        ReportKind = "note"         // Text is a warning
+	ReportBeat        ReportKind = "beat"         // simulated time advances; At is the time of the next beat
+	ReportBubble      ReportKind = "bubble"       // an ordinary test calls synctest.Test
+	ReportInexact     ReportKind = "inexact"      // Text says what a test does that is not simulated faithfully
+	ReportConcurrent  ReportKind = "concurrent"   // an ordinary test that skips, or a Mixed one, may depend on the schedule
+	ReportEnter       ReportKind = "enter"        // a wrapped function of a Mixed test begins
+	ReportLeave       ReportKind = "leave"        // it has passed
+	ReportLinger      ReportKind = "linger"       // an ordinary test has returned, and Task.Linger applies
+	ReportAssertion   ReportKind = "assertion"    // the last message was that of t.Error or t.Fatal
+	ReportFailing     ReportKind = "failing"      // Text is the first test or subtest to fail, and on a second line where it did
+	ReportBubbleSkips ReportKind = "bubble skips" // Text is a test whose call of synctest.Test has skipped
+	ReportLeftOut     ReportKind = "left out"     // Text is a subtest that -run or -skip has left out
+	ReportWrites      ReportKind = "writes"       // a test may change files outside its temporary directory
 
 	ReportDone     ReportKind = "done"
 	ReportSkipped  ReportKind = "skipped"

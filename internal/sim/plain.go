@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -41,7 +42,7 @@ func (b *plainBinary) path(ctx context.Context) (string, error) {
 // A plainRun is the result of a process of that binary.
 type plainRun struct {
 	states   map[string]string // the last word of package testing on each test that has begun
-	output   map[string]*tail  // of each test and its subtests
+	output   map[string]*Run   // of each test and its subtests
 	speaker  string            // the test that package testing has named last
 	lastLine []byte            // that the process has printed since
 	skips    bool              // a test or a subtest has skipped
@@ -54,7 +55,7 @@ func (r *plainRun) read(line []byte) bool {
 	m := testState.FindSubmatch(line)
 	if m == nil {
 		if !progress.Match(line) {
-			r.output[r.speaker].add(line)
+			r.output[r.speaker].read(line)
 			r.lastLine = line
 		}
 		return true
@@ -63,7 +64,8 @@ func (r *plainRun) read(line []byte) bool {
 	name, _, subtest := strings.Cut(string(m[2]), "/")
 	r.speaker, r.lastLine = name, nil
 	r.skips = r.skips || state == "SKIP"
-	r.output[name] = cmp.Or(r.output[name], new(tail))
+	r.output[name] = cmp.Or(r.output[name], &Run{Test: name})
+	r.output[name].read(line[bytes.Index(line, m[0]):])
 	if !subtest && state != "NAME" {
 		r.states[name] = state
 	}
@@ -76,7 +78,7 @@ func (r *plainRun) read(line []byte) bool {
 func (p *Program) runPlainly(
 	ctx context.Context, tests []string, patience time.Duration, exact bool, flags ...string,
 ) (*plainRun, error) {
-	r := &plainRun{states: map[string]string{}, output: map[string]*tail{"": new(tail)}}
+	r := &plainRun{states: map[string]string{}, output: map[string]*Run{"": {}}}
 	path, err := p.plain.path(ctx)
 	if err != nil {
 		return r, err
@@ -120,7 +122,7 @@ func (p *Program) alone(ctx context.Context, name string) (problem *Problem, err
 		problem = p.plainEnd(r)
 		for _, name := range names {
 			if problem == nil && r.states[name] == "FAIL" {
-				problem = p.assertion(&Run{stdout: *r.output[name]})
+				problem = p.assertion(r.output[name])
 			}
 		}
 		if problem == nil || problem.stuck() {
@@ -148,7 +150,7 @@ func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool)
 		}
 		for name, state := range r.states {
 			if state == "FAIL" {
-				verdicts[name] = Test{Skipped: failsPlainly + p.assertion(&Run{stdout: *r.output[name]}).Summary()}
+				verdicts[name] = Test{Skipped: failsPlainly + p.assertion(r.output[name]).Summary()}
 			}
 		}
 		if stopped {

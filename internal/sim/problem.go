@@ -340,10 +340,20 @@ func (p *Program) assertion(r *Run) *Problem {
 	known := r.asserted != nil && slices.Contains(all, *r.asserted)
 	if known {
 		all = all[:slices.Index(all, *r.asserted)+1]
-	} else if first := slices.IndexFunc(all, plain); first >= 0 {
-		all = all[:first+1]
+	} else {
+		for i, m := range all {
+			if plain(m) && !r.subtests.unrelated(total-1-i) {
+				all = all[:i+1]
+				break
+			}
+		}
 	}
+	var logged *message
 	for i, m := range slices.Backward(all) {
+		if !known && r.subtests.unrelated(total-1-i) {
+			continue
+		}
+		logged = cmp.Or(logged, &m)
 		if known || !logs.MatchString(source(m)) || asserts.MatchString(source(m)) {
 			if speaker := r.subtests.speaker(total - 1 - i); strings.Contains(speaker, "/") || r.Test == together {
 				problem.Subtest = speaker
@@ -359,8 +369,14 @@ func (p *Program) assertion(r *Run) *Problem {
 			return problem
 		}
 	}
-	if len(all) > 0 {
-		problem.Message += fmt.Sprintf(" after logging %.200q", all[len(all)-1].text)
+	if name := r.subtests.failing; strings.Contains(name, "/") || r.Test == together {
+		problem.Subtest = name
+	}
+	if place, shown := p.place(r.subtests.failsAt); shown {
+		problem.Message += " at " + place
+	}
+	if logged != nil {
+		problem.Message += fmt.Sprintf(" after logging %.200q", logged.text)
 	}
 	return problem
 }

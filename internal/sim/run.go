@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -255,7 +256,10 @@ func (r *Run) read(line []byte) {
 		r.skips = append(r.skips, name)
 	}
 	r.subtests.announce(string(m[1]), string(m[3]))
-	r.failed = r.failed || string(m[2]) == "FAIL"
+	if name := string(m[3]); string(m[2]) == "FAIL" {
+		r.failed = true
+		r.subtests.fail(name)
+	}
 	if name, ok := bytes.CutPrefix(m[4], []byte(propertyAttribute+" ")); ok && string(m[1]) == "ATTR" {
 		r.property = string(name)
 	}
@@ -300,8 +304,13 @@ func (r *Run) receive(encoded []byte) error {
 		}
 	case simnet.ReportLeftOut:
 		r.subtests.leftOut = append(r.subtests.leftOut, report.Text)
+	case simnet.ReportFailing:
+		r.subtests.failing, r.subtests.failsAt, _ = strings.Cut(report.Text, "\n")
 	case simnet.ReportBubble:
 		r.bubbled = true
+		r.subtests.bubbles++
+	case simnet.ReportBubbleSkips:
+		r.subtests.skippedBubbles = append(r.subtests.skippedBubbles, report.Text)
 	case simnet.ReportEnter:
 		r.entered++
 	case simnet.ReportLeave:

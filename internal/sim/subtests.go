@@ -13,6 +13,25 @@ type subtests struct {
 	speakers []string // of each message
 	parallel bool     // one has paused in t.Parallel
 	leftOut  []string // by --run or -skip
+
+	failing string // the first that has failed
+	failsAt string // the file and line at which it did, if that is known
+
+	bubbles        int      // the number of calls of synctest.Test
+	skippedBubbles []string // the test of each that has skipped
+}
+
+// fail takes a line such as "--- FAIL: name". That of a test precedes those of its subtests.
+func (s *subtests) fail(name string) {
+	if s.failing == "" || strings.HasPrefix(name, s.failing+"/") && s.failsAt == "" {
+		s.failing = name
+	}
+}
+
+// unrelated reports whether a message, which so many others have followed, is not that of the failing test.
+func (s *subtests) unrelated(later int) bool {
+	speaker := s.speaker(later)
+	return speaker != "" && s.failing != "" && speaker != s.failing
 }
 
 // announce takes a line such as "=== RUN name".
@@ -54,10 +73,14 @@ const noSubtestRan = "all its subtests were skipped"
 // noteUnrun marks a run that has passed if it may have checked nothing.
 func (p *Program) noteUnrun(r *Run) {
 	matched := p.pattern.selects(r.Test) || slices.ContainsFunc(r.subtests.begun, p.pattern.selects)
+	skips := slices.Concat(r.skips, r.subtests.leftOut)
+	if len(r.subtests.skippedBubbles) == r.subtests.bubbles {
+		skips = append(skips, r.subtests.skippedBubbles...)
+	}
 	switch {
 	case !matched && (p.Ordinary(r.Test) || len(r.subtests.leftOut) > 0):
 		r.Skipped, r.skipped = true, "no subtest matches --run"
-	case r.subtests.allSkipped(slices.Concat(r.skips, r.subtests.leftOut)):
+	case r.subtests.allSkipped(skips):
 		r.note = noSubtestRan
 	}
 }

@@ -1,6 +1,10 @@
 package toolchain
 
-import "strings"
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
 
 const (
 	readsDate      = "if simDates != nil { simDates(sys.GetCallerPC()) }"
@@ -46,11 +50,37 @@ func fileChanges() (edits []edit) {
 	return edits
 }
 
+// changeHook is the type of the hook of directChanges.
+const changeHook = "func(caller uintptr, name string, tree bool)\n"
+
+// directChanges is fileChanges for the common functions of package syscall.
+func directChanges() (edits []edit) {
+	change := func(name string, tree bool) string {
+		return fmt.Sprintf("if simChanges != nil { simChanges(sys.GetCallerPC(), %s, %t) }", name, tree)
+	}
+	for _, in := range []struct{ file, truncate, from, to, link string }{
+		{"syscall_linux.go", "zsyscall_linux_amd64.go", "oldpath", "newpath", "newpath"},
+		{"zsyscall_darwin_arm64.go", "zsyscall_darwin_arm64.go", "from", "to", "link"},
+		{"zsyscall_darwin_amd64.go", "zsyscall_darwin_amd64.go", "from", "to", "link"},
+	} {
+		file := "syscall/" + in.file
+		for function := range strings.FieldsSeq("Chmod Mkdir Mkfifo Rmdir Unlink") {
+			edits = append(edits, edit{file, function, "", change("path", false)})
+		}
+		edits = append(edits, edit{file, "Rename", "", change(in.from, true) + "; " + change(in.to, false)},
+			edit{file, "Link", "", change(in.link, false)}, edit{file, "Symlink", "", change(in.link, false)},
+			edit{file, "Open", "", "if mode&(O_WRONLY|O_RDWR|O_CREAT|O_TRUNC) != 0 { " + change("path", false) + "}"},
+			edit{"syscall/" + in.truncate, "Truncate", "", change("path", false)})
+	}
+	return append(edits, edit{"syscall/syscall_linux.go", "Creat", "", change("path", false)},
+		edit{"syscall/zsyscall_linux_arm64.go", "Truncate", "", change("path", false)})
+}
+
 // artefacts tells simnet when an ordinary test would observe the simulator instead of the program: its clock, which
 // does not wait for a child process, its allocations, its goroutines or its bubble. The clock does not wait for
 // finalizers either, so runtime.GC does.
 var artefacts = patch{
-	edits: append(fileChanges(), []edit{
+	edits: slices.Concat(fileChanges(), directChanges(), []edit{
 		{"os/exec.go", "StartProcess", "startProcess(name, argv, attr)", "simStarted($0)"},
 		{"os/exec.go", "Process.Wait", "", "if simChild != nil { defer simChild(p, false) }"},
 		{"os/exec.go", "Process.Signal", "", "if simSignals != nil { simSignals() }"},
@@ -69,12 +99,13 @@ var artefacts = patch{
 		{"runtime/mfinal.go", "SetFinalizer", "", before(atFinalizer)},
 		{"runtime/mcleanup.go", "AddCleanup", "", before(atFinalizer)},
 		{"runtime/mgc.go", "GC", "", "if simWhole && simulated(getg()) { defer simFinalize() }"},
-		{"runtime/debug.go", "NumGoroutine", "", "if simCounts != nil { return simCounts() }"},
+		{"runtime/debug.go", "NumGoroutine", "",
+			"simPoint(" + atState + ", simsys.GetCallerPC()); if simCounts != nil { return simCounts() }"},
 		{"runtime/mprof.go", "Stack", "return n",
 			"if n < len(buf) && simDumps != nil && !simCandid { n = simDumps(buf[:n:len(buf)]) }; $0"},
 		{"runtime/traceback.go", "goroutineheader", "bubble := gp.bubble; bubble != nil", "$0 && !simHides(gp)"},
 		{"runtime/traceback.go", "goroutineheader", `print(" [", status)`, "status = simStatus(gp, status); $0"},
-	}...),
+	}),
 	files: map[string]string{
 		"os/mcheck_child.go": `package os
 

@@ -29,6 +29,7 @@ const (
 	atEnd       = "34" // simnet has the next
 	atSetting   = "36"
 	atFinalizer = "37"
+	atState     = "38"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -136,15 +137,19 @@ func syscallPoints() []edit {
 	return edits
 }
 
-// settingPoints precede the functions that change a setting of the whole process.
+// settingPoints precede the functions that change a setting of the whole process, or that show or change its state.
 func settingPoints() (edits []edit) {
-	for _, in := range []struct{ file, functions string }{
-		{"runtime/debug.go", "GOMAXPROCS"},
-		{"runtime/debug/garbage.go", "SetGCPercent SetMemoryLimit SetMaxStack SetMaxThreads"},
+	for _, in := range []struct{ file, op, functions string }{
+		{"runtime/debug.go", atSetting, "GOMAXPROCS"},
+		{"runtime/debug/garbage.go", atSetting, "SetGCPercent SetMemoryLimit SetMaxStack SetMaxThreads"},
+		{"runtime/mgc.go", atState, "GC"},
+		{"runtime/mcleanup.go", atState, "Cleanup.Stop"},
+		{"os/signal/signal.go", atSetting, "Ignore Ignored Notify Reset Stop"},
+		{"weak/pointer.go", atState, "Pointer.Value"},
 	} {
 		edits = append(edits, edit{in.file, "", "", `import simsys "internal/runtime/sys"`})
 		for function := range strings.FieldsSeq(in.functions) {
-			edits = append(edits, edit{in.file, function, "", "simPoint(" + atSetting + ", simsys.GetCallerPC())"})
+			edits = append(edits, edit{in.file, function, "", "simPoint(" + in.op + ", simsys.GetCallerPC())"})
 		}
 	}
 	return edits
@@ -175,5 +180,6 @@ func reflectPoints() []edit {
 	for function := range strings.FieldsSeq("Select Value.Send Value.TrySend Value.Recv Value.TryRecv Value.Close") {
 		edits = append(edits, edit{file, function, "", "simPoint(" + atReflect + ", simsys.GetCallerPC())"})
 	}
-	return edits
+	length := "if v.kind() == Chan { simPoint(" + atLength + ", simsys.GetCallerPC()) }"
+	return append(edits, edit{file, "Value.Len", "", length})
 }

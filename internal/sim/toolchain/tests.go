@@ -23,6 +23,9 @@ var ordinary = patch{
 		{"testing/testing.go", "common.Errorf", "c.Fail()", asserts},
 		{"testing/testing.go", "common.Fatal", "c.FailNow()", asserts},
 		{"testing/testing.go", "common.Fatalf", "c.FailNow()", asserts},
+		{"testing/testing.go", "common.Fail", "", "simFails(c.name)"},
+		{"testing/testing.go", "testingSynctestTest", "return !t2.failed",
+			"if t2.simNested && t2.skipped { simSkips(t.name) }; $0"},
 		{"testing/testing.go", "runTests", "tRunner(", "simRunner("},
 		{"testing/testing.go", "T.Run", "if !ok || shouldFailFast() {", "$0 if t.level > 0 { simLeftOut(testName) };"},
 		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !t.simLenient()"},
@@ -53,6 +56,7 @@ var ordinary = patch{
 			"//go:norace\nfunc simFailed(t *T) bool { return t.failed }\n\n" +
 			"func simSame(f func(*T)) func(*T) { return f }\n\n" +
 			"var simWrap, simWrapAll, simLeftOut, simAsserts = simSame, simSame, func(string) {}, func() {}\n\n" +
+			"var simFails, simSkips = func(string) {}, func(string) {}\n\n" +
 			"func simRunner(t *T, f func(*T)) { tRunner(t, simWrapAll(f)) }\n",
 		"testing/synctest": linked("synctest", simID, simNested, simInWorld) +
 			"\nvar simWake, simNests = func() bool { return false }, func() bool { return false }\n",
@@ -62,8 +66,10 @@ var ordinary = patch{
 		"net/http/mcheck_point.go":        linked("http", pointSignature),
 		"time/mcheck_point.go":            linked("time", pointSignature),
 		"reflect/mcheck_point.go":         linked("reflect", pointSignature),
-		"syscall/mcheck_point.go":         linked("syscall", pointSignature),
+		"syscall/mcheck_point.go":         linked("syscall", pointSignature) + "\nvar simChanges " + changeHook,
 		"runtime/debug/mcheck_point.go":   linked("debug", pointSignature),
+		"os/signal/mcheck_point.go":       linked("signal", pointSignature),
+		"weak/mcheck_point.go":            linked("weak", pointSignature),
 		"io/mcheck_point.go":              linked("io", pointSignature),
 		"os/mcheck_point.go":              linked("os", pointSignature) + "\nvar simExits func()\n",
 		"runtime/mcheck_procs.go":         addedProcs,
