@@ -114,12 +114,12 @@ const (
 	ReportBeat        ReportKind = "beat"         // simulated time advances; At is the time of the next beat
 	ReportBubble      ReportKind = "bubble"       // an ordinary test calls synctest.Test
 	ReportInexact     ReportKind = "inexact"      // Text says what a test does that is not simulated faithfully
-	ReportConcurrent  ReportKind = "concurrent"   // an ordinary test that skips, or a Mixed one, may depend on the schedule
+	ReportConcurrent  ReportKind = "concurrent"   // a Mixed test, or one that skips, may depend on the schedule
 	ReportEnter       ReportKind = "enter"        // a wrapped function of a Mixed test begins
 	ReportLeave       ReportKind = "leave"        // it has passed
 	ReportLinger      ReportKind = "linger"       // an ordinary test has returned, and Task.Linger applies
 	ReportAssertion   ReportKind = "assertion"    // the last message was that of t.Error or t.Fatal
-	ReportFailing     ReportKind = "failing"      // Text is the first test or subtest to fail, and on a second line where it did
+	ReportFailing     ReportKind = "failing"      // Text is the first test to fail, and on a second line the place
 	ReportBubbleSkips ReportKind = "bubble skips" // Text is a test whose call of synctest.Test has skipped
 	ReportLeftOut     ReportKind = "left out"     // Text is a subtest that -run or -skip has left out
 	ReportWrites      ReportKind = "writes"       // a test may change files outside its temporary directory
