@@ -193,6 +193,7 @@ type Node struct {
 	id      int
 	crashed chan struct{}
 	labels  context.Context
+	doom    *doom
 
 	handler Handler // guarded by net.mu
 

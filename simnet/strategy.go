@@ -42,6 +42,7 @@ const (
 	keyProcessors
 	keySwitches
 	keyEven
+	keyStart
 )
 
 // switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.
@@ -189,6 +190,9 @@ func evenRate(seed uint64, visits int) float64 {
 	}
 	return logUniform(0.1, 0.5, chance(seed, keyEven, keyShare)) * min(1, 150/float64(visits))
 }
+
+// crashesInStart reports whether a seed lets nodes crash in System.Start.
+func crashesInStart(seed uint64) bool { return seed > 100 && chance(seed, keyStart) < 0.25 }
 
 // relentlessShare is the probability that a relentless run picks a site.
 const relentlessShare = 0.3

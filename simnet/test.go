@@ -148,14 +148,14 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	r.endStalls()
 	r.limit.Add(int64(limits.Length))
 	plan := r.clusterPlan(limits)
+	starter := newStarter(r, &plan, limits)
 	r.report(Report{Kind: ReportPlan, Plan: &plan, Limits: &limits})
 	r.net.SetConditions(plan.Conditions)
 	s := prepare(r.net, plan.Nodes)
 	if s.Start == nil {
 		misuse(t, "System.Start is not set")
 	}
-	start := s.Start
-	s.Start = func(p *Node) { p.Do(func() { start(p) }) } // what it starts belongs to the node
+	starter.start, s.Start = s.Start, starter.begin
 	if request := s.Request; request != nil {
 		s.Request = func(i int) {
 			r.observe(Event{At: r.now(), Kind: Kind(Request), Node: NoNode, Call: i})

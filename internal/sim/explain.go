@@ -52,7 +52,7 @@ func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
 // Confirm repeats a failure without shrinking it. The result is valid even if there is an error.
 func (p *Program) Confirm(ctx context.Context, found *Run) (f *Failure, err error) {
 	defer p.files.saveChanged().restoreOr(&err)
-	defer found.Problem.doubtDeadlock()
+	defer found.doubtDeadlock()
 	f, err = p.repeat(ctx, found)
 	if err == nil {
 		err = p.doubt(ctx, f)
@@ -93,7 +93,7 @@ func (p *Program) Explain(ctx context.Context, found *Run) (f *Failure, err erro
 		err = p.retell(ctx, f)
 	}
 	f.doubtOnce()
-	f.Problem.doubtDeadlock()
+	f.doubtDeadlock()
 	if err == nil {
 		err = p.doubt(ctx, f)
 	}

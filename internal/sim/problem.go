@@ -199,9 +199,10 @@ func isStopped(g testproc.Goroutine) bool {
 // doubtDeadlock withdraws the charge of a deadlock if a crash has stopped a goroutine. A real crash would have ended
 // the process, along with its locks and whatever waited for it. The run should be shrunk first, since that removes the
 // crashes that do not matter.
-func (p *Problem) doubtDeadlock() {
-	stopped := func(g Goroutine) bool { return g.State == stoppedByCrash }
-	if p.Kind == Deadlock && slices.ContainsFunc(p.Goroutines, stopped) {
+func (r *Run) doubtDeadlock() {
+	p, stopped := r.Problem, func(g Goroutine) bool { return g.State == stoppedByCrash }
+	inStart := slices.ContainsFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.Op == simnet.InStart })
+	if p.Kind == Deadlock && (inStart || slices.ContainsFunc(p.Goroutines, stopped)) {
 		p.Kind, p.Message = Frozen, p.Message+", and may be waiting for a goroutine of a crashed node"
 	}
 }
