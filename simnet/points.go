@@ -106,12 +106,12 @@ var (
 
 // siteAt returns the site of an operation that returns to pc, or nil.
 func siteAt(op uint8, pc uintptr) *site {
-	alone := false // the goroutine runs nothing but package context
+	alone := false // the goroutine runs nothing but the standard library
 	switch {
 	case op >= atWrite && op != atBegin && op != atDisk && !allPoints():
 		return nil
-	case op == atChildren:
-		pc, alone = callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "context" })
+	case op == atChildren: // package testing holds no lock while it calls a cleanup function
+		pc, alone = callerOf(func(f runtime.Frame) bool { return onBehalf(f) || packageOf(f.Function) == "testing" })
 	case op == atFile || op == atDisk:
 		pc, _ = callerOf(func(f runtime.Frame) bool { return onBehalf(f) || inDisk(f) })
 	case op == atMap && pc == 0:
