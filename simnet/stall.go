@@ -21,6 +21,9 @@ type scheduler struct {
 	rested  time.Time    // when the last one ends
 	busy    atomic.Int64 // the total time of all such sleeps
 
+	asleepAt time.Time     // when a busy loop of an ordinary test last began to sleep
+	roused   chan struct{} // closed to wake such loops early
+
 	finalizers bool // the program has set a finalizer or a cleanup
 }
 
@@ -232,7 +235,28 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 			d.net.Record(e)
 		}
 	}
-	time.Sleep(s.rested.Sub(now))
+	if !ordinaryProcess() {
+		time.Sleep(s.rested.Sub(now))
+		return
+	}
+	if s.roused == nil {
+		s.roused = make(chan struct{})
+	}
+	s.asleepAt = now
+	timer := time.NewTimer(s.rested.Sub(now))
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+	case <-s.roused:
+	}
+}
+
+// rouse ends the sleep of busy loops, which in reality would run while the caller lets others run.
+func (s *scheduler) rouse(now time.Time) {
+	if s.roused != nil && now.After(s.asleepAt) && now.Before(s.rested) {
+		close(s.roused)
+		s.roused = nil
+	}
 }
 
 // stall delays the calling goroutine if the plan says so, and reports whether it did.
@@ -241,6 +265,9 @@ func (d *disturbance) stall(at *site, v *visits) bool {
 		return false
 	}
 	step := d.begin(at, v)
+	if step.Turns > 0 {
+		current.Load().rouse(v.at)
+	}
 	d.net.dials.giveAway(step.Turns)
 	if step.For <= 0 {
 		return step.Turns > 0
