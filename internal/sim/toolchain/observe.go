@@ -73,9 +73,9 @@ func simDelay(d int64) int64 {
 //go:linkname simShortestTimer
 func simShortestTimer() int64 { return simShortest }
 
-// simOverdue is called at each point. If work takes real time, it returns that of the caller, in whole milliseconds,
-// once a timer could have expired in it, or a goroutine that waits for its turn could have started one. Otherwise it
-// returns 0, so that the schedule stays as it is.
+// simOverdue is called at each point. If work takes real time, it returns that of the caller, in whole milliseconds or
+// up to the next timer, once a timer could have expired in it, or a goroutine that waits for its turn could have
+// started one. Otherwise it returns 0, so that the schedule stays as it is.
 //
 //go:linkname simOverdue
 func simOverdue() int64 {
@@ -84,6 +84,9 @@ func simOverdue() int64 {
 	}
 	gp := getg()
 	worked, next := gp.sim.worked/1e6*1e6, sim.world.timers.wakeTime()
+	if due := next - sim.world.now; worked > 0 && worked < due && due <= gp.sim.worked {
+		worked = due
+	}
 	if worked < min(simShortest, 4e6) && (next == 0 || worked < next-sim.world.now) {
 		return 0
 	}
