@@ -93,12 +93,12 @@ func (n *Network) Record(e Event) {
 func (n *Network) record(e Event) {
 	e.At = time.Since(n.begin)
 	if n.Locate != nil && e.Site == "" {
-		inTurn(&n.callbacks, func() { e.Site = n.Locate(e) })
+		n.callBack(func() { e.Site = n.Locate(e) })
 	}
 	n.add(e)
 	if n.Watch != nil {
 		var others []Event
-		inTurn(&n.callbacks, func() { others = n.Watch(e) })
+		n.callBack(func() { others = n.Watch(e) })
 		for _, more := range others {
 			more.At = e.At
 			n.add(more)
@@ -109,7 +109,7 @@ func (n *Network) record(e Event) {
 	}
 	if n.provoke != nil {
 		var steps []Step
-		if inTurn(&n.callbacks, func() { steps = n.provoke(e) }); len(steps) > 0 {
+		if n.callBack(func() { steps = n.provoke(e) }); len(steps) > 0 {
 			for i := range steps {
 				steps[i].At += e.At
 			}

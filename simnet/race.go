@@ -46,6 +46,22 @@ func inTurn[T any](variable *T, f func()) {
 	f()
 }
 
+// callBack runs Locate, Watch or Provoke, whose calls do not overlap. To show that to the race detector orders all who
+// cause events, and hides their races. So with even seeds the detector does not see the function's accesses instead.
+func (n *Network) callBack(f func()) {
+	if n.seed%2 == 1 {
+		inTurn(&n.callbacks, f)
+		return
+	}
+	level := hide(0)
+	hide(-level)
+	defer hide(level)
+	unwatch(unsafe.Pointer(&n.callbacks))
+	defer unwatch(nil)
+	defer release(&n.callbacks)
+	f()
+}
+
 // A descriptor stands for that of a real socket or file, whose calls the race detector finds in order.
 type descriptor struct{ _ byte }
 

@@ -18,5 +18,8 @@ func releaseAddress(variable unsafe.Pointer)
 //go:linkname acquireAddress runtime.simRaceAcquire
 func acquireAddress(variable unsafe.Pointer)
 
+//go:linkname unwatch runtime.simUnwatch
+func unwatch(turn unsafe.Pointer)
+
 //go:linkname access runtime.simAccess
 func access(b []byte, write bool)

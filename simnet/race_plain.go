@@ -17,5 +17,9 @@ func hide(int32) (level int32) { return 0 }
 func releaseAddress(unsafe.Pointer) {}
 func acquireAddress(unsafe.Pointer) {}
 
+// unwatch hides the accesses of the calling goroutine, but not its synchronization, until it is called with nil. At an
+// atomic operation the goroutine acquires the argument, and its accesses are seen again.
+func unwatch(unsafe.Pointer) {}
+
 // access shows the race detector a read or a write of a buffer.
 func access([]byte, bool) {}
