@@ -64,8 +64,7 @@ const (
 
 // A System is the code that runs on the nodes.
 type System struct {
-	// Start starts it on a node, again after each crash. In a [Cluster], a crash can end Start at a disk operation
-	// that follows a write. Then its deferred calls run, and the node starts again at once, without a call of Crash.
+	// Start starts it on a node, again after each crash. See also [CrashInStart].
 	Start func(*Node)
 
 	// Crash is told that a node has crashed, before it may start again.

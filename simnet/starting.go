@@ -1,6 +1,8 @@
 package simnet
 
 import (
+	"fmt"
+	"path"
 	"runtime"
 	"slices"
 	"time"
@@ -19,6 +21,7 @@ type starter struct {
 	planned []Step
 	until   time.Duration // before which crashes are drawn
 	starts  uint64
+	warns   bool // if Start writes the disk
 }
 
 // newStarter takes its steps out of a plan.
@@ -30,7 +33,11 @@ func newStarter(r *simulation, plan *Plan, limits Limits) *starter {
 		}
 		return step.Op == InStart
 	})
-	if r.task != nil && scheduled && r.given() == nil && limits.Crashes && crashesInStart(r.seed) {
+	if r.task == nil || !scheduled || !limits.Crashes {
+		return s
+	}
+	s.warns = !r.inStart
+	if r.inStart && r.given() == nil && crashesInStart(r.seed) {
 		s.until = plan.Length - limits.Length/4
 	}
 	return s
@@ -56,14 +63,14 @@ func (s *starter) next(id int) (Step, bool) {
 func (s *starter) begin(p *Node) {
 	step, crashes := s.next(p.id)
 	if !crashes {
-		p.Do(func() { s.start(p) })
+		s.uninterrupted(p)
 		return
 	}
 	done, returned := make(chan struct{}), false
 	go func() {
 		defer close(done)
 		quiet(1)
-		p.doom = &doom{run: s.run, step: step, clock: p.Disk().clock}
+		p.doom = &doom{run: s.run, step: step, clock: p.Disk().writes()}
 		p.doom.goroutine, _ = goroutineIDs()
 		p.Do(func() { s.start(p) })
 		returned = true
@@ -78,6 +85,24 @@ func (s *starter) begin(p *Node) {
 	} else if !returned { // as after t.Fatal
 		runtime.Goexit()
 	}
+}
+
+// uninterrupted starts a node, and warns if that is a part of its use of the disk which no seed tests.
+func (s *starter) uninterrupted(p *Node) {
+	before := p.Disk().writes()
+	p.Do(func() { s.start(p) })
+	if s.warns && p.Disk().writes() != before {
+		s.warns = false
+		s.run.report(Report{Kind: ReportNote,
+			Text: "Start writes the disk, and no crash interrupts it; pass simnet.CrashInStart() to simnet.Test"})
+	}
+}
+
+// writes returns how often the disk has been changed.
+func (v *volume) writes() int {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return v.clock
 }
 
 // A doom is the crash that awaits the goroutine of System.Start.
@@ -99,6 +124,10 @@ func (m *doom) strike(d *Disk) {
 	}
 	if d.node.Up() {
 		m.run.report(Report{Kind: ReportStep, At: m.run.now(), Step: &m.step})
+		pc, _ := callerOf(func(f runtime.Frame) bool { return inDisk(f) || onBehalf(f) })
+		f, _ := runtime.CallersFrames([]uintptr{pc}).Next()
+		d.node.Record(Event{Kind: Logged,
+			Text: fmt.Sprintf("simnet: Start ends before the disk operation at %s:%d", path.Base(f.File), f.Line)})
 		d.node.net.Crash(d.node.id)
 	}
 	runtime.Goexit()

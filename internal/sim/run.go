@@ -288,7 +288,7 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportEvent:
 		r.Events = append(r.Events, *report.Event)
 	case simnet.ReportNote:
-		r.note = report.Text
+		r.note = strings.TrimPrefix(r.note+"; "+report.Text, "; ")
 	case simnet.ReportBeat:
 	case simnet.ReportInexact:
 		r.inexact = report.Text
