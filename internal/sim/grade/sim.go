@@ -102,6 +102,7 @@ func (s Sim) simulate(ctx context.Context, packages []string, share *Share) (sim
 	if summary.Weak != "" {
 		s.Progress.Note(summary.Weak)
 	}
+	defer s.noteChanges(suite, suite.Inventory(s.Keep))
 	tests, err := suite.Tests(ctx, pattern)
 	if note := suite.SlowNote(tests); note != "" {
 		s.Progress.Note(note)
@@ -134,6 +135,13 @@ func (s Sim) simulate(ctx context.Context, packages []string, share *Share) (sim
 		summary.Failure, summary.Story, summary.Log = nil, sim.Story{}, ""
 	}
 	return summary, err
+}
+
+// noteChanges names the files that the tests have left changed. Shards would see each other's files.
+func (s Sim) noteChanges(suite sim.Suite, before sim.Inventory) {
+	if note := before.Changes(suite.Inventory(s.Keep)); note != "" && !s.sharded() {
+		s.Progress.Note(note)
+	}
 }
 
 // search runs the tests of the summary with their seeds, and explains a failure.
