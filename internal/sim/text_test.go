@@ -11,8 +11,10 @@ func TestSummaryKeepsTheValuesOfAnAssertion(t *testing.T) {
 		"wrong sum\n\tdetails":             "wrong sum, at a.go:3",
 		"got:" + strings.Repeat("\nx", 30): "got:" + strings.Repeat(" x", 19) + " ..., at a.go:3",
 	} {
-		if got := (&Problem{Kind: Assertion, Message: message, Place: "a.go:3"}).Summary(); got != want {
-			t.Errorf("the summary of %q is %q, want %q", message, got, want)
+		for _, p := range []Problem{{Kind: Assertion}, {Kind: Panic}} {
+			if p.Message, p.Place = message, "a.go:3"; p.Summary() != want {
+				t.Errorf("the summary of %q is %q, want %q", message, p.Summary(), want)
+			}
 		}
 	}
 }

@@ -73,7 +73,7 @@ var netEdits = []edit{
 	{udp, "UDPConn.readFrom", "", onPacket("c.fd",
 		"n, a, err := s.Receive(b); if err != nil { return 0, nil, err }; return n, UDPAddrFromAddrPort(a), nil")},
 	{udp, "UDPConn.readFromAddrPort", "", onPacket("c.fd", "return s.Receive(b)")},
-	{udp, "UDPConn.readMsg", "", onPacket("c.fd", "n, a, err := s.Receive(b); return n, 0, 0, a, err")},
+	{udp, "UDPConn.readMsg", "", onPacket("c.fd", "return simReadMsg(s, b)")},
 	{udp, "UDPConn.writeTo", "", onPacket("c.fd", "return s.Send(b, addr.AddrPort())")},
 	{udp, "UDPConn.writeToAddrPort", "", onPacket("c.fd", "return s.Send(b, addr)")},
 	{udp, "UDPConn.writeMsg", "", onPacket("c.fd", "n, err := s.Send(b, addr.AddrPort()); return n, 0, err")},
