@@ -57,7 +57,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	if o.Race { // the story ends at the first race, and a process that passes need not wait for more
 		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))
 	}
-	p.realClock = sync.OnceValue(t.findRealClock)
+	p.realClock = sync.OnceValue(p.findRealClock)
 	p.plain = &plainBinary{build: testproc.Build{
 		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, Env: o.Env, MayTrim: true,
 		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)},

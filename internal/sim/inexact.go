@@ -3,9 +3,6 @@ package sim
 import (
 	"cmp"
 	"context"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -142,24 +139,4 @@ func (p *Program) recurs(ctx context.Context, f *Failure, task simnet.Task) (boo
 		}
 	}
 	return false, nil
-}
-
-// readsClock matches code that reads the clock of the runtime or the system, and not the simulated one of package time.
-var readsClock = regexp.MustCompile(`(?m)^//go:linkname \w+ (?:time\.now|runtime\.(?:nanotime1|walltime))\s*$|` +
-	`\b(?:syscall|unix)\.(?:Gettimeofday|ClockGettime)\(`)
-
-// missesClock begins the Note of a test that lets simulated time pass, although its program reads the real clock.
-const missesClock = "not all of the program sees the time that it lets pass: "
-
-func (t Test) missesClock() bool { return strings.HasPrefix(t.Note, missesClock) }
-
-// findRealClock says which source file reads the real clock, or returns "".
-func (t *Target) findRealClock() string {
-	for _, name := range t.imported {
-		if source, err := os.ReadFile(name); err == nil && readsClock.Match(source) {
-			place, _ := t.place(filepath.ToSlash(name))
-			return place + " reads the real clock"
-		}
-	}
-	return ""
 }

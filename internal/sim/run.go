@@ -43,7 +43,7 @@ type Program struct {
 	pattern   Pattern // of the last call of Tests
 	debug     string  // GODEBUG for wrapped tests
 	plain     *plainBinary
-	realClock func() string // see Target.findRealClock
+	realClock func() string // see Program.findRealClock
 	files     fileUse
 	roster    roster
 	lingers   sync.Map // whether all runs of a test linger or none, unless the seed decides
