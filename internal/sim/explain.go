@@ -144,7 +144,7 @@ func (p *Program) shrink(ctx context.Context, f *Failure) (best *simnet.Plan, er
 	if plan.Nodes == 0 {
 		plan = retime(plan, fails)
 	}
-	if plan = simnet.Shrink(plan, tries, fails); err != nil || plan.Nodes > 0 || plan.Yield == 0 {
+	if plan = simnet.Shrink(plan, tries, fails); err != nil || plan.Yield == 0 {
 		return best, err
 	}
 	told, err := p.runSeed(ctx, simnet.Task{
