@@ -76,7 +76,7 @@ func (p *Node) Disk() *Disk {
 // lock locks the volume, or blocks forever if the node has crashed.
 func (d *Disk) lock() {
 	diskPoint()
-	d.node.doom.strike(d)
+	d.strike()
 	d.mu.Lock()
 	if !d.node.Up() {
 		d.mu.Unlock()

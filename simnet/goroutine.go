@@ -38,6 +38,7 @@ func (p *Node) Do(f func()) {
 	}
 	defer func() {
 		if v := recover(); v != nil {
+			aboutToPanic(v)
 			p.Record(Event{Kind: Panicked, Text: fmt.Sprint(v)})
 			if p.net.Panicked != nil {
 				p.net.Panicked()

@@ -3,6 +3,7 @@
 package simnet
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"sync/atomic"
@@ -16,6 +17,12 @@ var osOpens func(name string)
 
 //go:linkname osPrints os.simPrints
 var osPrints func(text string)
+
+//go:linkname osEnds os.simEnds
+var osEnds func()
+
+//go:linkname runtimePanics runtime.simPanics
+var runtimePanics func(value any)
 
 //go:linkname runtimeShowWaits runtime.simShowWaits
 var runtimeShowWaits bool
@@ -35,6 +42,9 @@ func init() {
 		}
 	}
 	osOpens = func(name string) { crashing.Load().opens(name) }
+	osEnds = func() { crashing.Load().stopIfCrashed("has called os.Exit") }
+	runtimePanics = func(value any) { crashing.Load().stopIfCrashed("has panicked: ", value) }
+	aboutToPanic = runtimePanics
 	osPrints = func(text string) { logging.Load().prints(text) }
 }
 
@@ -44,6 +54,22 @@ func (r *simulation) runningNode() *Node {
 		return p
 	}
 	return nil
+}
+
+var warnedOfEnd atomic.Bool
+
+// stopIfCrashed keeps a goroutine of a crashed node from ending the process. A real crash would have ended it before.
+func (r *simulation) stopIfCrashed(what ...any) {
+	p := r.runningNode()
+	if p == nil || p.Up() {
+		return
+	}
+	if !warnedOfEnd.Swap(true) {
+		text, _, _ := strings.Cut(fmt.Sprint(what...), "\n")
+		text = fmt.Sprintf("after its crash, s%d %s; the goroutine was stopped", p.id, text)
+		Report{Kind: ReportNote, Text: text}.sendQuietly()
+	}
+	select {}
 }
 
 var warnedOfFile atomic.Bool // a process of mcheck sim has one run

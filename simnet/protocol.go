@@ -6,6 +6,7 @@ import (
 	"os"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 )
 
@@ -187,12 +188,12 @@ func (r Report) send() {
 	defer hide(-1)
 	line, _ := json.Marshal(r) // the Value of an event has been removed
 	if _, err := stdout.Write(append(append([]byte(ReportMark), line...), '\n')); err != nil {
-		os.Exit(1) // the command is gone
+		syscall.Exit(1) // the command is gone
 	}
 }
 
 // exit sends the last report of a process that has failed.
 func (r Report) exit() {
 	r.send()
-	os.Exit(1)
+	syscall.Exit(1) // os.Exit would stop a goroutine of a crashed node
 }

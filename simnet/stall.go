@@ -292,7 +292,7 @@ func (d *disturbance) begin(at *site, v *visits) Step {
 	step := Step{At: v.at.Sub(n.begin), Do: Stall, Site: at.place, Op: at.op, Skip: v.count - 1}
 	node := NoNode
 	if p := (*Node)(owner()); p != nil && p.net == n {
-		if n.up[p.id] != p {
+		if n.up[p.id] != p || p.doom != nil { // a Start that is interrupted must not return after the next one
 			return Step{}
 		}
 		node = p.id

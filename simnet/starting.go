@@ -43,44 +43,49 @@ func newStarter(r *simulation, plan *Plan, limits Limits) *starter {
 	return s
 }
 
-// next returns the crash of a node that starts now, if it has one.
-func (s *starter) next(id int) (Step, bool) {
+// next returns the crash that awaits a node that starts now, or nil.
+func (s *starter) next(id int) *doom {
 	const slack = 100 * time.Millisecond // shrinking moves a start a little
 	now := s.run.now()
 	due := func(step Step) bool { return slices.Contains(step.Nodes, id) && step.At <= now+slack }
 	if i := slices.IndexFunc(s.planned, due); i >= 0 {
 		step := s.planned[i]
 		s.planned = slices.Delete(s.planned, i, i+1)
-		return step, true
+		return &doom{run: s.run, step: step}
 	}
-	s.starts++
-	skip := int(logUniform(1, 30, chance(s.run.seed, keyStart, keyLength, s.starts))) - 1
-	step := Step{At: now, Do: Crash, Nodes: []int{id}, Op: InStart, Skip: skip}
-	return step, now+slack < s.until && chance(s.run.seed, keyStart, keyTaken, s.starts) < 0.5
+	if s.starts++; now+slack >= s.until || chance(s.run.seed, keyStart, keyTaken, s.starts) < 0.5 {
+		return nil
+	}
+	return &doom{
+		run: s.run, step: Step{At: now, Do: Crash, Nodes: []int{id}, Op: InStart}, start: s.starts,
+		rate: logUniform(0.02, 0.5, chance(s.run.seed, keyStart, keyLength, s.starts)), visits: map[callStack]int{},
+	}
 }
 
 // begin starts a node, and again if it crashes meanwhile. What it starts belongs to the node.
 func (s *starter) begin(p *Node) {
-	step, crashes := s.next(p.id)
-	if !crashes {
+	m := s.next(p.id)
+	if m == nil {
 		s.uninterrupted(p)
 		return
 	}
+	m.clock = p.Disk().writes()
+	p.setDoom(m)
 	done, returned := make(chan struct{}), false
 	go func() {
 		defer close(done)
 		quiet(1)
-		p.doom = &doom{run: s.run, step: step, clock: p.Disk().writes()}
-		p.doom.goroutine, _ = goroutineIDs()
 		p.Do(func() { s.start(p) })
 		returned = true
+		p.setDoom(nil)
 	}()
 	select {
 	case <-done:
 	case <-p.crashed:
 	}
 	if !p.Up() {
-		time.Sleep(time.Millisecond) // for its deferred calls
+		time.Sleep(time.Millisecond) // in which Start may still return, if another goroutine was at the disk
+		acquire(&p.doom)
 		s.begin(p.net.Start(p.id))
 	} else if !returned { // as after t.Fatal
 		runtime.Goexit()
@@ -105,30 +110,59 @@ func (v *volume) writes() int {
 	return v.clock
 }
 
-// A doom is the crash that awaits the goroutine of System.Start.
+// A doom is the crash that awaits a node until System.Start returns.
 type doom struct {
-	run       *simulation
-	step      Step
-	goroutine uint64
-	clock     int // of the disk at the start
-	passed    int
+	run    *simulation
+	step   Step
+	clock  int // of the disk at the start
+	passed int // the operations since that has changed
+
+	// If visits is set, step.Skip has yet to be drawn.
+	visits map[callStack]int
+	rate   float64
+	start  uint64
 }
 
-// strike precedes a disk operation. At the crash it ends the goroutine, whose deferred calls release the test's locks.
-func (m *doom) strike(d *Disk) {
-	if caller, _ := goroutineIDs(); m == nil || caller != m.goroutine || d.clock == m.clock && d.node.Up() {
+type callStack [16]uintptr
+
+func (p *Node) setDoom(m *doom) {
+	release(&p.doom)
+	hide(1)
+	defer hide(-1)
+	p.doom = m
+}
+
+// due reports whether the crash precedes the caller's operation. The passes of a loop get ever smaller chances, so that
+// a crash is likely enough after it, however long it is.
+func (m *doom) due() bool {
+	if m.passed++; m.visits == nil {
+		return m.passed > m.step.Skip
+	}
+	var stack callStack
+	runtime.Callers(3, stack[:])
+	m.visits[stack]++
+	m.step.Skip = m.passed - 1
+	return chance(m.run.seed, keyStart, m.start, uint64(m.passed)) < m.rate/float64(m.visits[stack])
+}
+
+// strike precedes a disk operation, and crashes a node whose doom is due. What Start has done so far precedes the next
+// start for the race detector.
+func (d *Disk) strike() {
+	hide(1)
+	defer hide(-1)
+	m := d.node.doom
+	if m == nil {
 		return
 	}
-	if m.passed++; m.passed <= m.step.Skip {
+	if release(&d.node.doom); d.clock == m.clock || !d.node.Up() || !m.due() {
 		return
 	}
-	if d.node.Up() {
-		m.run.report(Report{Kind: ReportStep, At: m.run.now(), Step: &m.step})
-		pc, _ := callerOf(func(f runtime.Frame) bool { return inDisk(f) || onBehalf(f) })
-		f, _ := runtime.CallersFrames([]uintptr{pc}).Next()
-		d.node.Record(Event{Kind: Logged,
-			Text: fmt.Sprintf("simnet: Start ends before the disk operation at %s:%d", path.Base(f.File), f.Line)})
-		d.node.net.Crash(d.node.id)
-	}
-	runtime.Goexit()
+	quiet(1)
+	defer quiet(-1)
+	m.run.report(Report{Kind: ReportStep, At: m.run.now(), Step: &m.step})
+	pc, _ := callerOf(func(f runtime.Frame) bool { return inDisk(f) || onBehalf(f) })
+	f, _ := runtime.CallersFrames([]uintptr{pc}).Next()
+	d.node.Record(Event{Kind: Logged,
+		Text: fmt.Sprintf("simnet: Start ends before the disk operation at %s:%d", path.Base(f.File), f.Line)})
+	d.node.net.Crash(d.node.id)
 }

@@ -192,7 +192,7 @@ func evenRate(seed uint64, visits int) float64 {
 }
 
 // crashesInStart reports whether a seed lets nodes crash in System.Start.
-func crashesInStart(seed uint64) bool { return chance(seed, keyStart) < 0.25 }
+func crashesInStart(seed uint64) bool { return chance(seed, keyStart) < 0.5 }
 
 // relentlessShare is the probability that a relentless run picks a site.
 const relentlessShare = 0.3

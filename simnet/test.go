@@ -33,9 +33,10 @@ func Timeout(d time.Duration) Option { return func(s *settings) { s.timeout = d 
 // AllowLeaks accepts goroutines that outlive the test. They are always accepted in a test that calls [Cluster].
 func AllowLeaks() Option { return func(s *settings) { s.allowLeaks = true } }
 
-// CrashInStart lets a crash of a [Cluster] end System.Start at a disk operation that follows a write. Its deferred
-// calls then run, and the node starts again at once, without a call of System.Crash. So Start must unlock with defer,
-// and only the disk can tell it whether the node has started before. It has no effect on plain go test.
+// CrashInStart lets a node of a [Cluster] crash during System.Start, at a disk operation that follows a write. That
+// operation never returns, and the node starts again at once, without a call of System.Crash. So Start must not hold a
+// lock of the test while it uses the disk, and only the disk can tell it whether the node has started before. The
+// option has no effect on plain go test.
 func CrashInStart() Option { return func(s *settings) { s.inStart = true } }
 
 // NoStalls keeps goroutines from being delayed in simulated time, for a test that asserts exact durations. The seed

@@ -127,9 +127,10 @@ func TestCases(t *testing.T) {
 		}
 	})
 	t.Run("a panic keeps its events", func(t *testing.T) {
-		f := explain(t, "TestPanicAfterCrash", Panic, "still running")
-		if faults, _ := f.Faults(); faults != 1 || f.crashedNode() == "" {
-			t.Errorf("expected one crash, of the node of %+v; got %+v", f.Problem, f.Events)
+		f := explain(t, "TestPanicAfterCrash", Panic, "started again")
+		crash := func(e simnet.Event) bool { return e.Kind == simnet.Crashed }
+		if faults, _ := f.Faults(); faults != 1 || !slices.ContainsFunc(f.Events, crash) {
+			t.Errorf("expected one crash before %+v; got %+v", f.Problem, f.Events)
 		}
 	})
 	t.Run("a log that a model rejects", func(t *testing.T) {

@@ -313,10 +313,6 @@ func (s Summary) printFailure(p *text.Printer) {
 	if problem.hint != "" {
 		p.Entry("hint", problem.hint)
 	}
-	if node := f.crashedNode(); node != "" {
-		p.Entry("hint", node+" crashed earlier. A crash does not stop goroutines that use neither the network nor the "+
-			"disk. If this one is from before the crash, call Node.Alive before it uses shared state")
-	}
 	long := func(s simnet.Step) bool { return s.For >= 2*time.Millisecond } // any stall shrinks to less if it can
 	timed := slices.Contains([]Kind{Assertion, Panic, Deadlock, Leak}, problem.Kind)
 	if timed && !f.ordinary && f.Plan.Nodes == 0 && slices.ContainsFunc(f.Plan.Steps, long) {
@@ -391,18 +387,6 @@ var hints = map[Kind]string{
 		"outside simnet.Test",
 	Frozen: "a goroutine that a crash has stopped never returns or releases its locks. Check Node.Up before you close " +
 		"or wait for a node's server, also in t.Cleanup. If nothing waits for such a goroutine, this is a deadlock",
-}
-
-// crashedNode returns the node of a goroutine that has panicked, if that node has crashed before.
-func (r *Run) crashedNode() string {
-	if r.Problem.Kind == Panic && len(r.Problem.Goroutines) > 0 {
-		for _, e := range r.Events {
-			if node := r.Problem.Goroutines[0].Node; e.Kind == simnet.Crashed && nodeName(e.Node) == node {
-				return node
-			}
-		}
-	}
-	return ""
 }
 
 // size counts the steps of a run. If its stalls are switches, they take no time.

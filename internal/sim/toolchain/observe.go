@@ -130,13 +130,16 @@ func simReading() int64 {
 
 const opensFile = "if simOpens != nil && flag&(O_WRONLY|O_RDWR) != 0 { simOpens(name) }"
 
-// observation tells mcheck sim what the program writes, and for how long its goroutines have been blocked.
+// observation tells mcheck sim what the program writes, when it is about to end, and for how long its goroutines
+// have been blocked.
 var observation = patch{
 	edits: []edit{
 		{"os/file.go", "OpenFile", "", opensFile},
 		{"os/root.go", "Root.OpenFile", "", opensFile},
 		{"os/file.go", "File.Write", "", // a test may be assigning to Stdout
 			`if simPrints != nil && f != nil && (f.name == "/dev/stdout" || f.name == "/dev/stderr") { simPrints(string(b)) }`},
+		{"os/proc.go", "Exit", "", "if simEnds != nil { simEnds() }"},
+		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
 		{"runtime/runtime2.go", "g", "", "simParked int64;"},
 		{proc, "park_m", "", "if gp.bubble != nil { gp.simParked = gp.bubble.now }"},
 		{"runtime/traceback.go", "goroutineheader", `print(", synctest bubble "`,
@@ -144,7 +147,7 @@ var observation = patch{
 				`print(", waited ", gp.bubble.now-gp.simParked, "ns") }; $0`},
 	},
 	files: map[string]string{
-		"os/mcheck_observe.go":      "package os\n\nvar simOpens, simPrints func(string)\n",
-		"runtime/mcheck_observe.go": "package runtime\n\nvar simShowWaits bool\n",
+		"os/mcheck_observe.go":      "package os\n\nvar simOpens, simPrints func(string)\n\nvar simEnds func()\n",
+		"runtime/mcheck_observe.go": "package runtime\n\nvar simShowWaits bool\n\nvar simPanics func(any)\n",
 	},
 }

@@ -163,13 +163,14 @@ func TestRejectedLog(t *testing.T) {
 func TestPanicAfterCrash(t *testing.T) {
 	simnet.Test(t, func(t *testing.T) {
 		simnet.Cluster(t, simnet.Limits{Crashes: true}, func(*simnet.Network, int) simnet.System {
+			started := map[int]bool{}
 			return simnet.System{Start: func(node *simnet.Node) {
-				go func() {
-					for node.Up() {
-						time.Sleep(time.Second)
-					}
-					panic("still running") // place TestPanicAfterCrash
-				}()
+				if started[node.ID()] {
+					go func() {
+						panic("started again") // place TestPanicAfterCrash
+					}()
+				}
+				started[node.ID()] = true
 			}}
 		})
 	})
