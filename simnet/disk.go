@@ -80,7 +80,7 @@ func (d *Disk) lock() {
 	d.mu.Lock()
 	if !d.node.Up() {
 		d.mu.Unlock()
-		select {}
+		d.node.stop()
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"reflect"
+	"runtime"
 	"strings"
 	"sync/atomic"
 )
@@ -25,10 +27,10 @@ func usesMissing(what string) {
 	reportInexact("it uses " + what)
 }
 
-// setsKeepAlive reports whether a function that is given a socket's descriptor is one of gRPC's. These only set options
-// for detecting a dead peer.
-func setsKeepAlive(function string) bool {
-	return strings.Contains(function, "google.golang.org/grpc/")
+// dispensable reports whether a function that is given a socket's descriptor is one of gRPC's. These only set options
+// for detecting a dead peer, or read them for channelz.
+func dispensable(control any) bool {
+	return strings.Contains(runtime.FuncForPC(reflect.ValueOf(control).Pointer()).Name(), "google.golang.org/grpc/")
 }
 
 // These are set in intercept_net.go, if package net has the hooks.

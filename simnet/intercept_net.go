@@ -28,6 +28,9 @@ var netLookup func(host string) ([]net.IPAddr, bool, error)
 //go:linkname netRefuse net.simRefuse
 var netRefuse func(operation, subject string) error
 
+//go:linkname netIgnores net.simIgnores
+var netIgnores func(control any) bool
+
 //go:linkname netWrapConn net.simWrapConn
 var netWrapConn func(net.Conn) *net.TCPConn
 
@@ -51,7 +54,7 @@ func init() {
 	inThisBubble = func(n *Network) bool { return synctestAssociate(unsafe.Pointer(n)) == currentBubble }
 	wrapConn = func(c net.Conn) net.Conn { return netWrapConn(c) }
 	netDial, netListen, netLookup, netRefuse = interceptDial, interceptListen, interceptLookup, interceptOther
-	httpLife = interceptLife
+	httpLife, netIgnores = interceptLife, dispensable
 }
 
 // intercepted reports whether the caller uses a simulated network. In a run without the simulator, a test's own bubble
@@ -143,6 +146,8 @@ func interceptOther(operation, subject string) error {
 		return notSimulated("network " + subject)
 	case subject == "":
 		return notSimulated("net." + operation)
+	case strings.HasSuffix(subject, ".localhost"): // which has no such records on a real machine either
+		return &net.DNSError{Err: "no such host", Name: subject, IsNotFound: true}
 	}
 	// Callers such as gRPC's resolver go on without optional records if the error is a permanent DNSError.
 	err := notSimulated("net." + operation)

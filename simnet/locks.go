@@ -30,13 +30,15 @@ type lockWatch struct {
 	bubble  uint64
 	holders bool
 
-	mu    mutex
-	locks map[unsafe.Pointer]*watchedLock // without holders, only those that goroutines wait for
+	mu      mutex
+	locks   map[unsafe.Pointer]*watchedLock // without holders, only those that goroutines wait for
+	stopped map[uint64]*Node                // by goroutine; see Node.stop
 }
 
 type watchedLock struct {
 	waits    map[uint64]LockWait // by goroutine
 	holder   LockUse
+	holds    []LockUse // that have not been released
 	released time.Time
 }
 
@@ -46,6 +48,7 @@ var lockWatcher atomic.Pointer[lockWatch]
 // set it also records who acquires each lock and where, which is slow. It has no effect unless [Deterministic] is true.
 func (n *Network) WatchLocks(holders bool) {
 	w := &lockWatch{net: n, bubble: bubbleID(), holders: holders, locks: map[unsafe.Pointer]*watchedLock{}}
+	w.stopped = map[uint64]*Node{}
 	if lockWatcher.Swap(w) == nil {
 		setLockHook(atLock)
 	}
@@ -77,11 +80,16 @@ func atLock(event uint8, lock unsafe.Pointer) {
 			stack := make([]uintptr, 16)
 			use.Stack = stack[:runtime.Callers(2, stack)]
 			l.holder = use
+			l.holds = append(l.holds, use)
 		} else if len(l.waits) == 0 {
 			delete(w.locks, lock)
 		}
 	case lockReleased, lockReadReleased:
 		l.released = time.Now()
+		if len(l.holds) > 0 { // any goroutine may unlock
+			i := max(0, slices.IndexFunc(l.holds, func(hold LockUse) bool { return hold.Goroutine == use.Goroutine }))
+			l.holds = slices.Delete(l.holds, i, i+1)
+		}
 	}
 }
 

@@ -5,7 +5,6 @@ package simnet
 import (
 	"net/netip"
 	"reflect"
-	"runtime"
 	"strings"
 	_ "unsafe" // for go:linkname
 )
@@ -38,7 +37,7 @@ func watchSocket(network string, local, remote netip.AddrPort, control any) {
 	switch f := reflect.ValueOf(control); {
 	case strings.HasSuffix(network, "6"):
 		usesMissing("IPv6")
-	case f.IsValid() && !f.IsNil() && !setsKeepAlive(runtime.FuncForPC(f.Pointer()).Name()):
+	case f.IsValid() && !f.IsNil() && !dispensable(control):
 		usesMissing("the Control function of a Dialer or ListenConfig")
 	case strings.HasPrefix(network, "tcp") && remote.Port() != 0 && source:
 		usesMissing("a source address for a TCP connection")

@@ -195,6 +195,8 @@ type Node struct {
 	labels  context.Context
 	doom    *doom
 
+	startedAt time.Time
+
 	handler Handler // guarded by net.mu
 
 	// Set before crashed is closed.
@@ -209,7 +211,7 @@ func (n *Network) Start(id int) *Node {
 	if n.up[id] != nil {
 		panic("simnet: cannot start a node that is already running")
 	}
-	p := &Node{net: n, id: id, crashed: make(chan struct{}), labels: labels(id)}
+	p := &Node{net: n, id: id, crashed: make(chan struct{}), labels: labels(id), startedAt: time.Now()}
 	n.up[id] = p
 	n.record(Event{Kind: Started, Node: id})
 	return p
@@ -228,6 +230,7 @@ func (n *Network) Crash(id int) *Node {
 		n.follow()
 		n.record(Event{Kind: Crashed, Node: id})
 		n.crashDisk(id)
+		p.noteCrash()
 	}
 	return p
 }
@@ -257,7 +260,7 @@ func (p *Node) Up() bool {
 // Alive returns if the node is up, and blocks for ever if it has crashed.
 func (p *Node) Alive() {
 	if !p.Up() {
-		select {}
+		p.stop()
 	}
 }
 

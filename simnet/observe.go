@@ -32,18 +32,19 @@ func runtimeExact(delta int)
 
 func init() {
 	showWaits = func() { runtimeShowWaits = true }
-	var crashing, logging atomic.Pointer[simulation] // other goroutines are running when they are set
-	watchNodes = func(r *simulation, crashes bool) {
-		if crashes {
-			crashing.Store(r)
-		}
+	if assigned() == nil {
+		return
+	}
+	var logging atomic.Pointer[simulation] // other goroutines are running when it is set
+	watchNodes = func(r *simulation) {
 		if r.task.Logs {
 			logging.Store(r)
 		}
 	}
-	osOpens = func(name string) { crashing.Load().opens(name) }
-	osEnds = func() { crashing.Load().stopIfCrashed("has called os.Exit") }
-	runtimePanics = func(value any) { crashing.Load().stopIfCrashed("has panicked: ", value) }
+	var files realWrites
+	osOpens, expectCrashes = files.opens, files.expectCrashes
+	osEnds = func() { stopIfCrashed("has called os.Exit") }
+	runtimePanics = func(value any) { stopIfCrashed("has panicked: ", value) }
 	aboutToPanic = runtimePanics
 	osPrints = func(text string) { logging.Load().prints(text) }
 }
@@ -59,8 +60,8 @@ func (r *simulation) runningNode() *Node {
 var warnedOfEnd atomic.Bool
 
 // stopIfCrashed keeps a goroutine of a crashed node from ending the process. A real crash would have ended it before.
-func (r *simulation) stopIfCrashed(what ...any) {
-	p := r.runningNode()
+func stopIfCrashed(what ...any) {
+	p := (*Node)(owner())
 	if p == nil || p.Up() {
 		return
 	}
@@ -69,20 +70,40 @@ func (r *simulation) stopIfCrashed(what ...any) {
 		text = fmt.Sprintf("after its crash, s%d %s; the goroutine was stopped", p.id, text)
 		Report{Kind: ReportNote, Text: text}.sendQuietly()
 	}
-	select {}
+	p.stop()
 }
 
-var warnedOfFile atomic.Bool // a process of mcheck sim has one run
+// realWrites warns of the first real file that a node opens for writing, once nodes are known to crash.
+type realWrites struct {
+	first           atomic.Pointer[string]
+	crashes, warned atomic.Bool
+}
 
-// opens warns of the first real file that a node opens for writing.
-func (r *simulation) opens(name string) {
+func (w *realWrites) opens(name string) {
 	hide(1)
 	defer hide(-1)
-	if r.runningNode() == nil || name == os.DevNull || name == r.task.Journal || warnedOfFile.Swap(true) {
-		return
+	quiet(1)
+	defer quiet(-1)
+	if owner() != nil && name != os.DevNull && name != assigned().Journal {
+		w.first.CompareAndSwap(nil, &name)
+		w.warn()
 	}
-	Report{Kind: ReportNote, Text: "a node writes the real file " + name[strings.LastIndexAny(name, `/\`)+1:] +
-		", which a crash does not affect; use Node.Disk to test recovery"}.send()
+}
+
+func (w *realWrites) expectCrashes() {
+	hide(1)
+	defer hide(-1)
+	quiet(1)
+	defer quiet(-1)
+	w.crashes.Store(true)
+	w.warn()
+}
+
+func (w *realWrites) warn() {
+	if name := w.first.Load(); name != nil && w.crashes.Load() && !w.warned.Swap(true) {
+		Report{Kind: ReportNote, Text: "a node writes the real file " + (*name)[strings.LastIndexAny(*name, `/\`)+1:] +
+			", which a crash does not affect; use Node.Disk to test recovery"}.send()
+	}
 }
 
 // prints turns what a node writes to standard output or standard error into events, apart from the indented messages

@@ -73,9 +73,10 @@ const (
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
 var (
-	showWaits    = func() {}                  // tracebacks say for how long a goroutine has been blocked
-	aboutToPanic = func(any) {}               // may block for ever
-	watchNodes   = func(*simulation, bool) {} // the argument says whether nodes may crash
+	showWaits     = func() {}    // tracebacks say for how long a goroutine has been blocked
+	aboutToPanic  = func(any) {} // may block for ever
+	watchNodes    = func(*simulation) {}
+	expectCrashes = func() {}
 
 	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation
 	forbidLogs    = func(bool) {} // whether t.Log panics, as it does after go test has completed the test

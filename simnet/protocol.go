@@ -54,6 +54,9 @@ type Task struct {
 	Visits *VisitCounts `json:"visits,omitempty"`
 	Count  bool         `json:"count,omitempty"`
 
+	// Locks makes a wrapped test send ReportOrphan.
+	Locks bool `json:"locks,omitempty"`
+
 	// Journal is the file to which a test appends a SavedFile, as a line of JSON, before it changes that file.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
 	Journal string `json:"journal,omitempty"`
@@ -111,6 +114,7 @@ const (
 	ReportPlan        ReportKind = "plan"  // again with its Limits when Cluster begins
 	ReportStep        ReportKind = "step"  // a stall that has begun
 	ReportEvent       ReportKind = "event"
+	ReportOrphan      ReportKind = "orphan"       // Text is empty, or names a lock that a crashed node keeps from others
 	ReportNote        ReportKind = "note"         // Text is a warning
 	ReportBeat        ReportKind = "beat"         // simulated time advances; At is the time of the next beat
 	ReportBubble      ReportKind = "bubble"       // an ordinary test calls synctest.Test

@@ -29,6 +29,7 @@ func (r *simulation) supervise(done <-chan struct{}) {
 			r.failWithGoroutines(ReportDeadlock)
 		}
 		r.checkBusyLoops()
+		r.reportOrphans()
 		step := min(max(100*time.Millisecond, now/50), 5*time.Second)
 		if r.ordinary() && r.ended.Load() {
 			step = max(step, min(now/2, 5*time.Second))
@@ -95,6 +96,7 @@ func (r *simulation) stopIfFailed() {
 	if r.task == nil || r.t == nil || r.finishing.Load() || !hasFailed(r.t) {
 		return
 	}
+	r.reportOrphans()
 	var dump []string
 	if r.task.Logs && r.clustered {
 		showWaits()
@@ -146,7 +148,7 @@ func (r *simulation) checkLeaks() {
 	for _, wait := range waits {
 		time.Sleep(wait)
 		awaitIdle()
-		if left, _ = r.byOrigin(otherGoroutines()); len(left) == 0 {
+		if left, _ = r.byOrigin(slices.DeleteFunc(otherGoroutines(), leftByCrash)); len(left) == 0 {
 			return
 		}
 	}

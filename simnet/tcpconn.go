@@ -6,8 +6,6 @@ import (
 	"net"
 	"net/netip"
 	"os"
-	"reflect"
-	"runtime"
 	"syscall"
 	"time"
 )
@@ -200,7 +198,7 @@ type rawConn struct{ c *tcpConn }
 
 // Control does not call its argument: socket options have no effect.
 func (rawConn) Control(f func(uintptr)) error {
-	if !setsKeepAlive(runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()) {
+	if !dispensable(f) {
 		usesMissing("the file descriptor of a connection")
 	}
 	return nil

@@ -150,7 +150,10 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	r.clustered = true
 	switchInOnce(switching())
 	if r.task != nil {
-		watchNodes(r, limits.Crashes)
+		watchNodes(r)
+	}
+	if limits.Crashes {
+		expectCrashes()
 	}
 	r.endStalls()
 	r.limit.Add(int64(limits.Length))
@@ -268,6 +271,9 @@ func (r *simulation) begin(n *Network) {
 		n.observe = r.observe
 		n.mu.Unlock()
 		switchInOnce(true)
+		if r.task.Locks {
+			n.WatchLocks(true)
+		}
 	}
 	plan := Plan{Seed: r.seed}
 	if given := r.given(); given != nil {

@@ -45,13 +45,27 @@ func (p *Problem) withdraw(what string) {
 // doubt withdraws a charge if further runs show another cause.
 func (p *Program) doubt(ctx context.Context, f *Failure) error {
 	if !f.ordinary {
-		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtWrapper(ctx, f))
+		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtWrapper(ctx, f), p.doubtLocks(ctx, f))
 	}
 	p.doubtAbsent(f)
 	if err := p.doubtLeftovers(ctx, f); err != nil {
 		return err
 	}
 	return p.doubtClock(ctx, f)
+}
+
+// doubtLocks withdraws a charge if a crashed node keeps a lock from others when the test fails.
+func (p *Program) doubtLocks(ctx context.Context, f *Failure) error {
+	crash := func(e simnet.Event) bool { return e.Kind == simnet.Crashed }
+	if !f.Problem.doubtable() || f.Plan.Nodes == 0 && !slices.ContainsFunc(f.Events, crash) {
+		return nil
+	}
+	r, err := p.runSeed(ctx, simnet.Task{Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Locks: true})
+	if err == nil && r.orphan != "" {
+		f.Problem.withdraw(r.orphan)
+		f.Problem.hint = "a real crash releases all locks of the process; give each start of a node its own lock"
+	}
+	return err
 }
 
 // doubtLeftovers withdraws a charge if the undisturbed run that has passed now fails too. Then something has changed

@@ -359,7 +359,7 @@ func (p *Program) assertion(r *Run) *Problem {
 			if speaker := r.subtests.speaker(total - 1 - i); strings.Contains(speaker, "/") || r.Test == together {
 				problem.Subtest = speaker
 			}
-			place, shown := p.place(fmt.Sprintf("%s:%d", m.file, m.line))
+			place, shown := p.place(m.place())
 			if problem.Place = place; !shown && strings.HasSuffix(path.Dir(place), "/src/testing") {
 				problem.Place = lastElements(place)
 			}
@@ -389,7 +389,17 @@ type message struct {
 	text string
 }
 
+// place is that of the call. Some functions of testify do not mark themselves as helpers, but name their caller.
+func (m message) place() string {
+	if found := testifyTrace.FindStringSubmatch(m.text); found != nil && strings.Contains(m.file, "/stretchr/testify") {
+		return found[1]
+	}
+	return fmt.Sprintf("%s:%d", m.file, m.line)
+}
+
 var (
+	testifyTrace = regexp.MustCompile(`\n\s*Error Trace:\s+(.+\.go:\d+)`)
+
 	printed = regexp.MustCompile(`(?m)^.*?    ((?:/|[A-Za-z]:)[^\n:]*\.go):(\d+): ?(.*(?:\n        .*)*)`)
 	asserts = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require|Assert\(\)|Require\(\))\.\w+\(`)
 	logs    = regexp.MustCompile(`\.Logf?\(`)

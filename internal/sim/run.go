@@ -76,6 +76,7 @@ type Run struct {
 	property   string        // the attribute by which package checktest names what is violated
 	failed     bool          // package testing has reported a failure
 	inexact    string        // the first thing that it has done which is not simulated faithfully
+	orphan     string        // see simnet.ReportOrphan
 	concurrent bool          // see ReportConcurrent
 	writes     bool          // an ordinary test may have changed files outside its temporary directory
 	late       bool          // an ordinary test has returned, and the run lingers
@@ -289,6 +290,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.Events = append(r.Events, *report.Event)
 	case simnet.ReportNote:
 		r.note = strings.TrimPrefix(r.note+"; "+report.Text, "; ")
+	case simnet.ReportOrphan:
+		r.orphan = report.Text
 	case simnet.ReportBeat:
 	case simnet.ReportInexact:
 		r.inexact = report.Text

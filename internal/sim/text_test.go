@@ -36,3 +36,15 @@ func TestConclusionCountsTestsThatHaveNotRun(t *testing.T) {
 		t.Errorf("the conclusion is %q", got)
 	}
 }
+
+func TestPlaceOfTestifyIsItsCaller(t *testing.T) {
+	const text = "\n\tError Trace:\ta_test.go:7\n\t            \ta_test.go:9\n\tError:      \ttoo small"
+	for file, want := range map[string]string{
+		"/mod/github.com/stretchr/testify@v1.7.0/assert/compare.go": "a_test.go:7",
+		"/own/a_test.go": "/own/a_test.go:9",
+	} {
+		if got := (message{file, 9, text}).place(); got != want {
+			t.Errorf("the place of a message from %s is %s, want %s", file, got, want)
+		}
+	}
+}

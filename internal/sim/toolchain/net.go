@@ -47,6 +47,8 @@ var netEdits = []edit{
 			"if l, ok, err := simListen(network, a.String()); ok { return simTCPListener(l), err } }"},
 	{tcpSocket, "sysDialer.doDialTCPProto", "", "if c, ok, err := sd.simDialTCP(ctx, laddr, raddr); ok { return c, err }"},
 	{tcpSocket, "sysListener.listenTCPProto", "", "if l, ok, err := sl.simListenTCP(laddr); ok { return l, err }"},
+	{"net/rawconn.go", "rawConn.Control", "",
+		"if c != nil && c.fd != nil && c.fd.sim != nil && simIgnores(f) { return nil }"},
 	{"net/rawconn.go", "rawConn.ok", "", `if c != nil { c.fd.simLacks("SyscallConn") }`},
 	{"net/fd_unix.go", "netFD.dup", "", `fd.simLacks("File")`},
 	{tcp, "TCPConn.SyscallConn", "", onConn("s.SyscallConn()")},

@@ -140,6 +140,9 @@ var observation = patch{
 			`if simPrints != nil && f != nil && (f.name == "/dev/stdout" || f.name == "/dev/stderr") { simPrints(string(b)) }`},
 		{"os/proc.go", "Exit", "", "if simEnds != nil { simEnds() }"},
 		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
+		{"context/context.go", "afterFuncCtx", "", "simOwner simIdentity"}, // f acts as the node that has passed it
+		{"context/context.go", "AfterFunc", "f: f,", "$0 simOwner: simIdentity{simOwner(), simLabels()},"},
+		{"context/context.go", "afterFuncCtx.cancel", "go a.f()", "defer simActAs(simActAs(a.simOwner)); $0"},
 		{"runtime/runtime2.go", "g", "", "simParked int64;"},
 		{proc, "park_m", "", "if gp.bubble != nil { gp.simParked = gp.bubble.now }"},
 		{"runtime/traceback.go", "goroutineheader", `print(", synctest bubble "`,
@@ -147,6 +150,34 @@ var observation = patch{
 				`print(", waited ", gp.bubble.now-gp.simParked, "ns") }; $0`},
 	},
 	files: map[string]string{
+		"context/mcheck_owner.go": `package context
+
+import "unsafe"
+
+type simIdentity struct{ owner, labels unsafe.Pointer }
+
+//go:linkname simOwner runtime.simOwner
+func simOwner() unsafe.Pointer
+
+//go:linkname simSetOwner runtime.simSetOwner
+func simSetOwner(unsafe.Pointer)
+
+//go:linkname simLabels runtime/pprof.runtime_getProfLabel
+func simLabels() unsafe.Pointer
+
+//go:linkname simSetLabels runtime/pprof.runtime_setProfLabel
+func simSetLabels(unsafe.Pointer)
+
+// simActAs changes the node to which the caller belongs, and returns the old one.
+func simActAs(next simIdentity) simIdentity {
+	old := simIdentity{simOwner(), simLabels()}
+	if next.owner != old.owner {
+		simSetOwner(next.owner)
+		simSetLabels(next.labels)
+	}
+	return old
+}
+`,
 		"os/mcheck_observe.go":      "package os\n\nvar simOpens, simPrints func(string)\n\nvar simEnds func()\n",
 		"runtime/mcheck_observe.go": "package runtime\n\nvar simShowWaits bool\n\nvar simPanics func(any)\n",
 	},
