@@ -31,6 +31,7 @@ func (p *Node) Do(f func()) {
 	if scheduled {
 		defer setOwner(owner())
 		setOwner(unsafe.Pointer(p))
+		defer release(p)
 	} else {
 		p.net.mu.Lock()
 		p.net.running[label()] = p

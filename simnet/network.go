@@ -35,6 +35,8 @@ type Network struct {
 	mu         mutex
 	conditions Conditions
 	up         map[int]*Node
+	down       map[int]*Node // the last life that has crashed
+	memory     *memory
 	running    map[unsafe.Pointer]*Node // by the labels of their goroutines
 	cut        map[link]bool
 	cutAt      map[link]time.Time // since when, for the links that are cut
@@ -62,6 +64,7 @@ func New(seed uint64, c Conditions) *Network {
 	n := &Network{
 		seed: seed, begin: time.Now(), conditions: c,
 		up:        map[int]*Node{},
+		down:      map[int]*Node{},
 		running:   map[unsafe.Pointer]*Node{},
 		cut:       map[link]bool{},
 		cutAt:     map[link]time.Time{},
@@ -189,6 +192,10 @@ type Handler func(from int, name string, message any) (reply any)
 // A Node is one life of a node, from its start to its crash. A crashed node has no
 // effect any more: its calls fail, and a goroutine that uses a connection of it blocks for ever.
 type Node struct {
+	// dead is read by the runtime, and must come first. The race detector sees no more accesses of the node's goroutines
+	// then, and finds their earlier ones before acquire(node).
+	dead bool
+
 	net     *Network
 	id      int
 	crashed chan struct{}
@@ -206,8 +213,12 @@ type Node struct {
 
 // Start begins a life of node id. A life before it must have ended.
 func (n *Network) Start(id int) *Node {
+	n.prepareStart(id)
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	if last := n.down[id]; last != nil {
+		acquire(last)
+	}
 	if n.up[id] != nil {
 		panic("simnet: cannot start a node that is already running")
 	}
@@ -224,6 +235,7 @@ func (n *Network) Crash(id int) *Node {
 	p := n.up[id]
 	if p != nil {
 		delete(n.up, id)
+		n.down[id], p.dead = p, true
 		p.crashedAt, p.cutAt = time.Now(), maps.Clone(n.cutAt)
 		release(&p.crashed)
 		close(p.crashed)

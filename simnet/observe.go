@@ -24,6 +24,9 @@ var osEnds func()
 //go:linkname runtimePanics runtime.simPanics
 var runtimePanics func(value any)
 
+//go:linkname runtimeVariables runtime.simVariables
+var runtimeVariables []variable
+
 //go:linkname runtimeShowWaits runtime.simShowWaits
 var runtimeShowWaits bool
 
@@ -41,6 +44,7 @@ func init() {
 			logging.Store(r)
 		}
 	}
+	variables = func() []variable { return runtimeVariables }
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes
 	osEnds = func() { stopIfCrashed("has called os.Exit") }

@@ -57,6 +57,9 @@ type Task struct {
 	// Locks makes a wrapped test send ReportOrphan.
 	Locks bool `json:"locks,omitempty"`
 
+	// Reset gives the package-level variables of the user's module their first values whenever a node restarts.
+	Reset bool `json:"reset,omitempty"`
+
 	// Journal is the file to which a test appends a SavedFile, as a line of JSON, before it changes that file.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
 	Journal string `json:"journal,omitempty"`
@@ -115,6 +118,7 @@ const (
 	ReportStep        ReportKind = "step"  // a stall that has begun
 	ReportEvent       ReportKind = "event"
 	ReportOrphan      ReportKind = "orphan"       // Text is empty, or names a lock that a crashed node keeps from others
+	ReportVariables   ReportKind = "variables"    // Text lists the package-level variables that have changed at a restart
 	ReportNote        ReportKind = "note"         // Text is a warning
 	ReportBeat        ReportKind = "beat"         // simulated time advances; At is the time of the next beat
 	ReportBubble      ReportKind = "bubble"       // an ordinary test calls synctest.Test

@@ -140,6 +140,9 @@ func atPoint(op uint8, pc uintptr) {
 			return // this is a callback of the network, which must not influence the run
 		}
 		d.net.mu.Unlock()
+		if p := (*Node)(owner()); wereReset.Load() && p != nil && p.dead {
+			p.stop()
+		}
 		if d.probes {
 			d.noteOutside(op)
 		}
@@ -292,7 +295,7 @@ func (d *disturbance) begin(at *site, v *visits) Step {
 	step := Step{At: v.at.Sub(n.begin), Do: Stall, Site: at.place, Op: at.op, Skip: v.count - 1}
 	node := NoNode
 	if p := (*Node)(owner()); p != nil && p.net == n {
-		if n.up[p.id] != p || p.doom != nil { // a Start that is interrupted must not return after the next one
+		if n.up[p.id] != p || p.doom.inStart() { // a Start that is interrupted must not return after the next one
 			return Step{}
 		}
 		node = p.id

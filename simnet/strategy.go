@@ -191,8 +191,10 @@ func evenRate(seed uint64, visits int) float64 {
 	return logUniform(0.1, 0.5, chance(seed, keyEven, keyShare)) * min(1, 150/float64(visits))
 }
 
-// crashesInStart reports whether a seed lets nodes crash in System.Start.
-func crashesInStart(seed uint64) bool { return chance(seed, keyStart) < 0.5 }
+// crashesAtDisk reports whether a seed aims crashes at disk operations. It is more likely with CrashInStart.
+func crashesAtDisk(seed uint64, inStart bool) bool {
+	return inStart && chance(seed, keyStart) < 0.5 || seed > 100 && chance(seed, keyStart) < 0.25
+}
 
 // relentlessShare is the probability that a relentless run picks a site.
 const relentlessShare = 0.3

@@ -45,7 +45,8 @@ func (p *Problem) withdraw(what string) {
 // doubt withdraws a charge if further runs show another cause.
 func (p *Program) doubt(ctx context.Context, f *Failure) error {
 	if !f.ordinary {
-		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtWrapper(ctx, f), p.doubtLocks(ctx, f))
+		f.doubtRegistry()
+		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtWrapper(ctx, f), p.doubtLocks(ctx, f), p.doubtVariables(ctx, f))
 	}
 	p.doubtAbsent(f)
 	if err := p.doubtLeftovers(ctx, f); err != nil {

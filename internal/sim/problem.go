@@ -201,8 +201,7 @@ func isStopped(g testproc.Goroutine) bool {
 // crashes that do not matter.
 func (r *Run) doubtDeadlock() {
 	p, stopped := r.Problem, func(g Goroutine) bool { return g.State == stoppedByCrash }
-	inStart := slices.ContainsFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.Op == simnet.InStart })
-	if p.Kind == Deadlock && (inStart || slices.ContainsFunc(p.Goroutines, stopped)) {
+	if p.Kind == Deadlock && slices.ContainsFunc(p.Goroutines, stopped) {
 		p.Kind, p.Message = Frozen, p.Message+", and may be waiting for a goroutine of a crashed node"
 	}
 }

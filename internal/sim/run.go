@@ -77,6 +77,7 @@ type Run struct {
 	failed     bool          // package testing has reported a failure
 	inexact    string        // the first thing that it has done which is not simulated faithfully
 	orphan     string        // see simnet.ReportOrphan
+	variables  string        // see simnet.ReportVariables
 	concurrent bool          // see ReportConcurrent
 	writes     bool          // an ordinary test may have changed files outside its temporary directory
 	late       bool          // an ordinary test has returned, and the run lingers
@@ -230,6 +231,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	}
 	if !task.List && !r.Skipped && r.Problem == nil {
 		p.noteUnrun(r)
+		r.addNote(r.surviving())
 	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
@@ -269,6 +271,8 @@ func (r *Run) read(line []byte) {
 // propertyAttribute is the key of testing.T.Attr under which package checktest names a violated property.
 const propertyAttribute = "mcheck.violated"
 
+func (r *Run) addNote(note string) { r.note = strings.Trim(r.note+"; "+note, "; ") }
+
 func (r *Run) receive(encoded []byte) error {
 	var report simnet.Report
 	if err := json.Unmarshal(encoded, &report); err != nil {
@@ -289,7 +293,9 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportEvent:
 		r.Events = append(r.Events, *report.Event)
 	case simnet.ReportNote:
-		r.note = strings.TrimPrefix(r.note+"; "+report.Text, "; ")
+		r.addNote(report.Text)
+	case simnet.ReportVariables:
+		r.variables = report.Text
 	case simnet.ReportOrphan:
 		r.orphan = report.Text
 	case simnet.ReportBeat:

@@ -213,6 +213,7 @@ var raceEdits = []edit{
 	{races, "racereleaseg", "", unordered},
 	{races, "racereleaseacquireg", "", unordered},
 	{races, "racereleasemergeg", "", unordered},
+	{proc, "goexit1", "", "simOrderLives(getg())"},
 	{proc, "execute", "gogo(&gp.sched)", "simRuns(gp); $0"},
 	{proc, "exitsyscall", "gp.throwsplit = false", "simRuns(gp); $0"},
 }

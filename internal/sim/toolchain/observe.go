@@ -130,6 +130,12 @@ func simReading() int64 {
 
 const opensFile = "if simOpens != nil && flag&(O_WRONLY|O_RDWR) != 0 { simOpens(name) }"
 
+// shared returns a file that passes what a variable points to to simShare.
+func shared(pkg, variable string) string {
+	return linked(pkg, "simShare(name string, address any)") +
+		"\nfunc init() { simShare(\"" + pkg + "." + variable + "\", " + variable + ") }\n"
+}
+
 // observation tells mcheck sim what the program writes, when it is about to end, and for how long its goroutines
 // have been blocked.
 var observation = patch{
@@ -150,6 +156,8 @@ var observation = patch{
 				`print(", waited ", gp.bubble.now-gp.simParked, "ns") }; $0`},
 	},
 	files: map[string]string{
+		"net/http/mcheck_share.go": shared("http", "DefaultServeMux"),
+		"net/rpc/mcheck_share.go":  shared("rpc", "DefaultServer"),
 		"context/mcheck_owner.go": `package context
 
 import "unsafe"
@@ -178,7 +186,26 @@ func simActAs(next simIdentity) simIdentity {
 	return old
 }
 `,
-		"os/mcheck_observe.go":      "package os\n\nvar simOpens, simPrints func(string)\n\nvar simEnds func()\n",
-		"runtime/mcheck_observe.go": "package runtime\n\nvar simShowWaits bool\n\nvar simPanics func(any)\n",
+		"os/mcheck_observe.go": "package os\n\nvar simOpens, simPrints func(string)\n\nvar simEnds func()\n",
+		"runtime/mcheck_observe.go": `package runtime
+
+import _ "unsafe"
+
+var (
+	simShowWaits bool
+	simPanics    func(any)
+	simVariables []simShared
+)
+
+type simShared struct {
+	name    string
+	address any
+}
+
+// simShare is called for each package-level variable of a module with wrapped tests.
+//
+//go:linkname simShare
+func simShare(name string, address any) { simVariables = append(simVariables, simShared{name, address}) }
+`,
 	},
 }

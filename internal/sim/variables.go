@@ -1,0 +1,126 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// This file deals with package-level variables, which a simulated crash does not reset.
+
+// shareFile gives the runtime the addresses of variables. Its arguments are the package, a suffix and the calls.
+const shareFile = `package %s
+
+import _ "unsafe"
+
+//go:linkname mcheckShare%[2]s runtime.simShare
+func mcheckShare%[2]s(name string, address interface{})
+
+func init() {
+%s}
+`
+
+// shareVariables adds the files that show simnet the package-level variables of the user's module.
+func (t *Target) shareVariables(files map[string][]byte) {
+	type part struct{ dir, pkg, suffix string }
+	root, calls := t.module.Dir, map[part]string{}
+	if strings.HasPrefix(simnetPath, t.module.Path+"/") {
+		root = t.Dir
+	}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(t.imported))) {
+		inside, err := filepath.Rel(root, name)
+		if err != nil || !filepath.IsLocal(inside) || strings.HasPrefix(filepath.ToSlash(inside), "vendor/") {
+			continue
+		}
+		pkg, declared := variablesOf(name)
+		in := part{dir: filepath.Dir(name), pkg: pkg}
+		if isTestFile(name) {
+			in.suffix = "_test"
+		}
+		for _, v := range declared {
+			calls[in] += fmt.Sprintf("\tmcheckShare%s(%q, &%s)\n", in.suffix, pkg+"."+v, v)
+		}
+	}
+	for in, text := range calls {
+		name := filepath.Join(in.dir, "mcheck_"+in.pkg+"_variables"+in.suffix+".go")
+		files[name] = fmt.Appendf(nil, shareFile, in.pkg, in.suffix, text)
+	}
+}
+
+// variablesOf returns the package-level variables of a file. It omits those that a function with an assertion uses in
+// a test file, since they hold the test's own records.
+func variablesOf(name string) (pkg string, declared []string) {
+	source, _ := os.ReadFile(name) // the compiler reports any error
+	file, err := parser.ParseFile(token.NewFileSet(), "", source, parser.SkipObjectResolution)
+	if err != nil {
+		return "", nil
+	}
+	omitted := map[string]bool{"_": true}
+	for _, decl := range file.Decls {
+		if d, ok := decl.(*ast.GenDecl); ok && d.Tok == token.VAR {
+			for _, spec := range d.Specs {
+				for _, id := range spec.(*ast.ValueSpec).Names {
+					declared = append(declared, id.Name)
+				}
+			}
+		} else if isTestFile(name) && asserts.Match(source[decl.Pos()-file.FileStart:decl.End()-file.FileStart]) {
+			for node := range ast.Preorder(decl) {
+				if id, ok := node.(*ast.Ident); ok {
+					omitted[id.Name] = true
+				}
+			}
+		}
+	}
+	return file.Name.Name, slices.DeleteFunc(declared, func(v string) bool { return omitted[v] })
+}
+
+// surviving says which variables have kept their values across a crash, or returns "".
+func (r *Run) surviving() string {
+	const shown = 3
+	names := strings.Fields(r.variables)
+	switch {
+	case len(names) == 0:
+		return ""
+	case len(names) > shown:
+		names = append(names[:shown], "and more")
+	}
+	return "a crash does not reset package-level variables, and these have changed: " + strings.Join(names, ", ")
+}
+
+// registersTwice matches the panics of the usual package-level registries.
+var registersTwice = regexp.MustCompile(`conflicts with pattern|multiple registrations|Reuse of exported var|` +
+	`flag redefined|Register called twice|duplicate metrics collector`)
+
+// doubtRegistry withdraws a panic that comes of starting several nodes, or one several times, in one process.
+func (r *Run) doubtRegistry() {
+	if p := r.Problem; p.Kind == Panic && r.Plan.Nodes > 0 && registersTwice.MatchString(p.Message) {
+		p.withdraw("all starts of nodes share the package-level variables of one process")
+		p.hint = "let Start create a registry of its own, such as http.NewServeMux or rpc.NewServer"
+	}
+}
+
+// doubtVariables withdraws a charge that goes away if a restart resets those variables, with the smallest plan and with
+// that of the seed.
+func (p *Program) doubtVariables(ctx context.Context, f *Failure) error {
+	if !f.Problem.doubtable() || f.variables == "" {
+		return nil
+	}
+	for _, task := range []simnet.Task{{Seed: f.Seed, Plan: f.followed}, {Seed: f.Found.Seed}} {
+		task.Test, task.NoEvents, task.Reset = f.Test, true, true
+		if r, err := p.runSeed(ctx, task); err != nil || f.Problem.same(r.Problem) {
+			return err
+		}
+	}
+	f.Problem.withdraw(f.surviving())
+	f.Problem.hint = "the failure goes away if a restart resets them; keep a node's state in values that Start creates"
+	return nil
+}
