@@ -130,25 +130,13 @@ func simReading() int64 {
 
 const opensFile = "if simOpens != nil && flag&(O_WRONLY|O_RDWR) != 0 { simOpens(name) }"
 
-// shared returns a file that passes what a variable points to to simShare.
-func shared(pkg, variable string) string {
-	return linked(pkg, "simShare(name string, address any)") +
-		"\nfunc init() { simShare(\"" + pkg + "." + variable + "\", " + variable + ") }\n"
-}
-
-// observation tells mcheck sim what the program writes, when it is about to end, and for how long its goroutines
-// have been blocked.
+// observation tells mcheck sim what the program writes, and for how long its goroutines have been blocked.
 var observation = patch{
 	edits: []edit{
 		{"os/file.go", "OpenFile", "", opensFile},
 		{"os/root.go", "Root.OpenFile", "", opensFile},
 		{"os/file.go", "File.Write", "", // a test may be assigning to Stdout
 			`if simPrints != nil && f != nil && (f.name == "/dev/stdout" || f.name == "/dev/stderr") { simPrints(string(b)) }`},
-		{"os/proc.go", "Exit", "", "if simEnds != nil { simEnds() }"},
-		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
-		{"context/context.go", "afterFuncCtx", "", "simOwner simIdentity"}, // f acts as the node that has passed it
-		{"context/context.go", "AfterFunc", "f: f,", "$0 simOwner: simIdentity{simOwner(), simLabels()},"},
-		{"context/context.go", "afterFuncCtx.cancel", "go a.f()", "defer simActAs(simActAs(a.simOwner)); $0"},
 		{"runtime/runtime2.go", "g", "", "simParked int64;"},
 		{proc, "park_m", "", "if gp.bubble != nil { gp.simParked = gp.bubble.now }"},
 		{"runtime/traceback.go", "goroutineheader", `print(", synctest bubble "`,
@@ -156,56 +144,7 @@ var observation = patch{
 				`print(", waited ", gp.bubble.now-gp.simParked, "ns") }; $0`},
 	},
 	files: map[string]string{
-		"net/http/mcheck_share.go": shared("http", "DefaultServeMux"),
-		"net/rpc/mcheck_share.go":  shared("rpc", "DefaultServer"),
-		"context/mcheck_owner.go": `package context
-
-import "unsafe"
-
-type simIdentity struct{ owner, labels unsafe.Pointer }
-
-//go:linkname simOwner runtime.simOwner
-func simOwner() unsafe.Pointer
-
-//go:linkname simSetOwner runtime.simSetOwner
-func simSetOwner(unsafe.Pointer)
-
-//go:linkname simLabels runtime/pprof.runtime_getProfLabel
-func simLabels() unsafe.Pointer
-
-//go:linkname simSetLabels runtime/pprof.runtime_setProfLabel
-func simSetLabels(unsafe.Pointer)
-
-// simActAs changes the node to which the caller belongs, and returns the old one.
-func simActAs(next simIdentity) simIdentity {
-	old := simIdentity{simOwner(), simLabels()}
-	if next.owner != old.owner {
-		simSetOwner(next.owner)
-		simSetLabels(next.labels)
-	}
-	return old
-}
-`,
-		"os/mcheck_observe.go": "package os\n\nvar simOpens, simPrints func(string)\n\nvar simEnds func()\n",
-		"runtime/mcheck_observe.go": `package runtime
-
-import _ "unsafe"
-
-var (
-	simShowWaits bool
-	simPanics    func(any)
-	simVariables []simShared
-)
-
-type simShared struct {
-	name    string
-	address any
-}
-
-// simShare is called for each package-level variable of a module with wrapped tests.
-//
-//go:linkname simShare
-func simShare(name string, address any) { simVariables = append(simVariables, simShared{name, address}) }
-`,
+		"os/mcheck_observe.go":      "package os\n\nvar simOpens, simPrints func(string)\n",
+		"runtime/mcheck_observe.go": "package runtime\n\nvar simShowWaits bool\n",
 	},
 }
