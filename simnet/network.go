@@ -3,6 +3,7 @@ package simnet
 import (
 	"context"
 	"maps"
+	"slices"
 	"time"
 	"unsafe"
 )
@@ -192,9 +193,9 @@ type Handler func(from int, name string, message any) (reply any)
 // A Node is one life of a node, from its start to its crash. A crashed node has no
 // effect any more: its calls fail, and a goroutine that uses a connection of it blocks for ever.
 type Node struct {
-	// dead is read by the runtime, and must come first. The race detector sees no more accesses of the node's goroutines
-	// then, and finds their earlier ones before acquire(node).
-	dead bool
+	// unwatched is read by the runtime, and must come first. It hides the accesses of the node's goroutines from the race
+	// detector, as after a crash. Their earlier ones precede acquire(node).
+	unwatched bool
 
 	net     *Network
 	id      int
@@ -223,6 +224,9 @@ func (n *Network) Start(id int) *Node {
 		panic("simnet: cannot start a node that is already running")
 	}
 	p := &Node{net: n, id: id, crashed: make(chan struct{}), labels: labels(id), startedAt: time.Now()}
+	if task := assigned(); task != nil && task.Watched != nil {
+		p.unwatched = !slices.Contains(task.Watched, id)
+	}
 	n.up[id] = p
 	n.record(Event{Kind: Started, Node: id})
 	return p
@@ -235,7 +239,7 @@ func (n *Network) Crash(id int) *Node {
 	p := n.up[id]
 	if p != nil {
 		delete(n.up, id)
-		n.down[id], p.dead = p, true
+		n.down[id], p.unwatched = p, true
 		p.crashedAt, p.cutAt = time.Now(), maps.Clone(n.cutAt)
 		release(&p.crashed)
 		close(p.crashed)

@@ -7,7 +7,7 @@ import (
 	"os"
 	"strings"
 	"sync/atomic"
-	_ "unsafe" // for go:linkname
+	"unsafe"
 )
 
 // This file answers the hooks of observe.go in package toolchain.
@@ -27,6 +27,12 @@ var runtimePanics func(value any)
 //go:linkname runtimeVariables runtime.simVariables
 var runtimeVariables []variable
 
+//go:linkname runtimeObject runtime.simObject
+func runtimeObject(address uintptr) []byte
+
+//go:linkname runtimeClosed runtime.simClosed
+func runtimeClosed(channel unsafe.Pointer) *uint32
+
 //go:linkname runtimeShowWaits runtime.simShowWaits
 var runtimeShowWaits bool
 
@@ -45,6 +51,7 @@ func init() {
 		}
 	}
 	variables = func() []variable { return runtimeVariables }
+	heapObject, closedFlag = runtimeObject, runtimeClosed
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes
 	osEnds = func() { stopIfCrashed("has called os.Exit") }

@@ -101,9 +101,10 @@ func lockPlace(stack []uintptr) string {
 	}
 }
 
-// reportOrphans tells mcheck sim the present result of orphaned, if it has asked.
+// reportOrphans tells mcheck sim the present result of orphaned and the changed variables, if it has asked.
 func (r *simulation) reportOrphans() {
 	if w := lockWatcher.Load(); w != nil && r.task != nil && r.task.Locks {
 		r.report(Report{Kind: ReportOrphan, Text: w.orphaned()})
+		r.net.reportShared()
 	}
 }

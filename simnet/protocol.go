@@ -54,11 +54,14 @@ type Task struct {
 	Visits *VisitCounts `json:"visits,omitempty"`
 	Count  bool         `json:"count,omitempty"`
 
-	// Locks makes a wrapped test send ReportOrphan.
+	// Locks makes a wrapped test send ReportOrphan and ReportShared.
 	Locks bool `json:"locks,omitempty"`
 
-	// Reset gives the package-level variables of the user's module their first values whenever a node restarts.
-	Reset bool `json:"reset,omitempty"`
+	// Reset gives the package-level variables of the user's module their first values when a node restarts.
+	Reset string `json:"reset,omitempty"`
+
+	// Watched, if not empty, has the only nodes whose accesses the race detector sees.
+	Watched []int `json:"watched,omitempty"`
 
 	// Journal is the file to which a test appends a SavedFile, as a line of JSON, before it changes that file.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
@@ -90,6 +93,12 @@ type Task struct {
 	AllEvents bool `json:"allEvents,omitempty"`
 }
 
+// The values of Task.Reset.
+const (
+	ResetAlways = "always"
+	ResetAlone  = "alone" // if no node is up
+)
+
 // VisitCounts is the value of Task.Visits.
 type VisitCounts struct {
 	BySite map[uint64]int `json:"bySite"` // the key is a hash of the site
@@ -119,6 +128,7 @@ const (
 	ReportEvent       ReportKind = "event"
 	ReportOrphan      ReportKind = "orphan"       // Text is empty, or names a lock that a crashed node keeps from others
 	ReportVariables   ReportKind = "variables"    // Text lists the package-level variables that have changed at a restart
+	ReportShared      ReportKind = "shared"       // Text lists those that have changed at any time
 	ReportNote        ReportKind = "note"         // Text is a warning
 	ReportBeat        ReportKind = "beat"         // simulated time advances; At is the time of the next beat
 	ReportBubble      ReportKind = "bubble"       // an ordinary test calls synctest.Test

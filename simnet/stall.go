@@ -51,6 +51,7 @@ type disturbance struct {
 	loops  map[uint64]int // Task.Visits
 	aim    int            // see soleSwitch
 	even   float64        // see evenRate
+	passes bool           // see aimsAtPass
 	tells  bool           // Task.YieldSteps
 	probes bool           // see noteOutside
 
@@ -77,6 +78,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		counts := cmp.Or(task.Visits, new(VisitCounts))
 		d.loops, d.aim = counts.BySite, soleSwitch(p.Seed, counts.Total)
 		d.even = evenRate(p.Seed, counts.Total)
+		d.passes = aimsAtPass(p.Seed, counts.BySite)
 		d.tells = task.YieldSteps
 		d.probes = task.Mixed && task.Count
 	}
@@ -140,7 +142,7 @@ func atPoint(op uint8, pc uintptr) {
 			return // this is a callback of the network, which must not influence the run
 		}
 		d.net.mu.Unlock()
-		if p := (*Node)(owner()); wereReset.Load() && p != nil && p.dead {
+		if p := (*Node)(owner()); wereReset.Load() && p != nil && p.unwatched {
 			p.stop()
 		}
 		if d.probes {
@@ -184,18 +186,20 @@ func (d *disturbance) yields(at *site, v *visits) bool {
 
 // loops returns the counts for Task.Visits, if they are wanted. It needs no lock, since one goroutine runs at a time.
 func (s *scheduler) loops() *VisitCounts {
-	const few = 16 // each of so many visits is likely enough to be hit
 	if task := assigned(); s == nil || task == nil || !task.Count {
 		return nil
 	}
 	counts := map[uint64]int{}
 	for v := s.latest; v != nil; v = v.earlier {
-		if v.total > few || !ordinaryProcess() {
+		if v.total > fewVisits || !ordinaryProcess() {
 			counts[v.hash] = v.total
 		}
 	}
 	return &VisitCounts{BySite: counts, Total: s.passed()}
 }
+
+// fewVisits is the number of visits of a site of which each is likely enough to be hit.
+const fewVisits = 16
 
 const defaultPatience = 20_000
 

@@ -43,6 +43,7 @@ const (
 	keySwitches
 	keyEven
 	keyStart
+	keyPass
 )
 
 // switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.
@@ -121,6 +122,9 @@ func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration
 // likely to be hit, so that a loop does not use up all steps. The last ones have steps of their own.
 func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
+	if d.passes {
+		return d.drawAtPass(at, v, ofVisit(keyTaken))
+	}
 	if d.even > 0 {
 		if d.drawn >= maxStalls || ofVisit(keyTaken) >= d.even {
 			return 0
@@ -161,6 +165,54 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	}
 	d.drawn++
 	return int(logUniform(1, turns, ofVisit(keyLength)))
+}
+
+// aimsAtPass reports whether a seed uses drawAtPass, which needs a loop.
+func aimsAtPass(seed uint64, visits map[uint64]int) bool {
+	for _, count := range visits {
+		if count > fewVisits {
+			return seed > 100 && chance(seed, keyPass) < 0.2
+		}
+	}
+	return false
+}
+
+// drawAtPass is drawSwitch for a bug that needs a goroutine to wait outside a loop until a certain pass of it, such as
+// the one that fills a batch. In half of the seeds the number of that pass is round, as sizes usually are.
+func (d *disturbance) drawAtPass(at *site, v *visits, u float64) int {
+	count, rate := d.loops[at.hash], 0.0
+	which := chance(d.seed, keyPass, keyFirst)
+	pass := 1 + int(which*float64(count))
+	if count > fewVisits && chance(d.seed, keyPass, keyMode) < 0.5 {
+		pass = roundNumber(count, which) + int(2*chance(d.seed, keyPass, keyGap))
+	}
+	switch {
+	case count <= fewVisits:
+		rate = min(0.4, 2/float64(v.total))
+	case v.total == pass:
+		rate = 0.8
+	case v.total <= 2:
+		rate = 0.25
+	}
+	if u >= rate || d.drawn >= maxStalls {
+		return 0
+	}
+	d.drawn++
+	return maxTurns
+}
+
+// roundNumber maps u in [0, 1) to a power of two, or a number with one significant digit, from 8 to most.
+func roundNumber(most int, u float64) int {
+	var all []int
+	for n := 8; n <= most; n *= 2 {
+		all = append(all, n)
+	}
+	for unit := 10; unit <= most; unit *= 10 {
+		for n := unit; n <= min(most, 9*unit); n += unit {
+			all = append(all, n)
+		}
+	}
+	return all[int(u*float64(len(all)))]
 }
 
 // dense reports whether a seed makes many short switches, for bugs that need several, such as ABA. The first seeds are

@@ -173,6 +173,9 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 		}
 	}
 	plan.run(r.net, s)
+	if plan.Nodes > 1 {
+		r.net.reportShared()
+	}
 	return r.net.Events()
 }
 

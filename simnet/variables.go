@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"reflect"
 	"regexp"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -20,8 +21,12 @@ type variable struct {
 	address any
 }
 
-// variables is set in observe.go.
-var variables = func() []variable { return nil }
+// These are set in observe.go.
+var (
+	variables  = func() []variable { return nil }
+	heapObject func(address uintptr) []byte
+	closedFlag func(channel unsafe.Pointer) *uint32
+)
 
 // wereReset is set once variables have been reset. Crashed nodes must then leave them alone.
 var wereReset atomic.Bool
@@ -51,9 +56,25 @@ func (n *Network) prepareStart(id int) {
 	quiet(1)
 	defer quiet(-1)
 	if n.memory == nil {
+		if assigned().Reset != "" {
+			debug.SetGCPercent(-1) // which cannot see the pointers in the copies of closures
+		}
 		n.memory = remember(variables())
-	} else if n.down[id] != nil {
-		n.memory.compare(assigned().Reset)
+	} else if reset := assigned().Reset; n.down[id] != nil {
+		n.memory.compare(ReportVariables, reset == ResetAlways || reset == ResetAlone && len(n.up) == 0)
+	} else if assigned().Locks {
+		n.reportShared()
+	}
+}
+
+// reportShared names the variables that have changed since the first start.
+func (n *Network) reportShared() {
+	hide(1)
+	defer hide(-1)
+	quiet(1)
+	defer quiet(-1)
+	if n.memory != nil {
+		n.memory.compare(ReportShared, false)
 	}
 }
 
@@ -70,7 +91,7 @@ func remember(all []variable) *memory {
 }
 
 // compare reports the variables that have changed, and may reset them.
-func (m *memory) compare(reset bool) {
+func (m *memory) compare(kind ReportKind, reset bool) {
 	var names []string
 	for _, c := range m.cells {
 		if !c.changed() {
@@ -82,7 +103,7 @@ func (m *memory) compare(reset bool) {
 		}
 	}
 	if names = slices.Compact(names); len(names) > 0 {
-		Report{Kind: ReportVariables, Text: strings.Join(names, " ")}.send()
+		Report{Kind: kind, Text: strings.Join(names, " ")}.send()
 	}
 }
 
@@ -90,7 +111,7 @@ func (m *memory) compare(reset bool) {
 var opaque = regexp.MustCompile(`^(?:bufio|context|crypto|database|encoding|flag|html|internal/poll|io|log|math|net|` +
 	`os|reflect|regexp|runtime|syscall|testing|text|time|unicode|github.com/mcheck/mcheck/simnet)(?:/|$)`)
 
-// follow remembers what a value refers to. A struct or array must be addressable.
+// follow remembers what a value refers to. The value must be addressable.
 func (m *memory) follow(v reflect.Value) {
 	switch t := v.Type(); t.Kind() {
 	case reflect.Pointer:
@@ -103,7 +124,12 @@ func (m *memory) follow(v reflect.Value) {
 	case reflect.Map:
 		m.keepMap(reflect.ValueOf(v.Interface()))
 	case reflect.Chan:
-		m.keepLength(reflect.ValueOf(v.Interface()))
+		if !v.IsNil() {
+			m.keep(reflect.ValueOf(unsafe.Slice(closedFlag(v.UnsafePointer()), 1)))
+			m.keepLength(reflect.ValueOf(v.Interface()))
+		}
+	case reflect.Func:
+		m.keepObject(*(*uintptr)(v.Addr().UnsafePointer()), 1)
 	case reflect.Interface:
 		if !v.IsNil() {
 			m.follow(copyOf(v.Elem()))
@@ -149,6 +175,15 @@ func (m *memory) keep(live reflect.Value) {
 	})
 	for i := 0; i < saved.Len() && refers(saved.Type().Elem()); i++ {
 		m.follow(saved.Index(i))
+	}
+}
+
+// keepObject remembers a closure and, at depth 1, the variables that it has captured. Their types are not known.
+func (m *memory) keepObject(address uintptr, depth int) {
+	object := heapObject(address)
+	m.keep(reflect.ValueOf(object))
+	for ; depth > 0 && len(object) >= int(unsafe.Sizeof(address)); object = object[unsafe.Sizeof(address):] {
+		m.keepObject(*(*uintptr)(unsafe.Pointer(&object[0])), depth-1)
 	}
 }
 

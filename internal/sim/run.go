@@ -77,6 +77,7 @@ type Run struct {
 	failed     bool          // package testing has reported a failure
 	inexact    string        // the first thing that it has done which is not simulated faithfully
 	orphan     string        // see simnet.ReportOrphan
+	shared     string        // see simnet.ReportShared
 	variables  string        // see simnet.ReportVariables
 	concurrent bool          // see ReportConcurrent
 	writes     bool          // an ordinary test may have changed files outside its temporary directory
@@ -231,7 +232,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	}
 	if !task.List && !r.Skipped && r.Problem == nil {
 		p.noteUnrun(r)
-		r.addNote(r.surviving())
+		r.addNote(cmp.Or(r.surviving(), r.sharing()))
 	}
 	r.Skipped = r.Skipped && r.Problem == nil
 	return r, nil
@@ -296,6 +297,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.addNote(report.Text)
 	case simnet.ReportVariables:
 		r.variables = report.Text
+	case simnet.ReportShared:
+		r.shared = report.Text
 	case simnet.ReportOrphan:
 		r.orphan = report.Text
 	case simnet.ReportBeat:

@@ -80,6 +80,9 @@ func (p *Program) runWrapped(ctx context.Context, task simnet.Task) (*Run, error
 	period, ok := p.periods.Load(task.Test)
 	task.Siblings = task.Siblings || ok && task.Seed%period.(uint64) == 0
 	r, err := p.runSteadily(ctx, task)
+	if err == nil {
+		err = p.probeVariables(ctx, task, r)
+	}
 	if err != nil || !task.Siblings || !r.failsBeside() {
 		return r, err
 	}

@@ -83,17 +83,82 @@ func variablesOf(name string) (pkg string, declared []string) {
 	return file.Name.Name, slices.DeleteFunc(declared, func(v string) bool { return omitted[v] })
 }
 
-// surviving says which variables have kept their values across a crash, or returns "".
-func (r *Run) surviving() string {
+// variableList shortens the text of a report of variables.
+func variableList(report string) string {
 	const shown = 3
-	names := strings.Fields(r.variables)
-	switch {
-	case len(names) == 0:
-		return ""
-	case len(names) > shown:
+	names := strings.Fields(report)
+	if len(names) > shown {
 		names = append(names[:shown], "and more")
 	}
-	return "a crash does not reset package-level variables, and these have changed: " + strings.Join(names, ", ")
+	return strings.Join(names, ", ")
+}
+
+// surviving says which variables have kept their values across a crash, or returns "".
+func (r *Run) surviving() string {
+	if r.variables == "" {
+		return ""
+	}
+	return "a crash does not reset package-level variables, and these have changed: " + variableList(r.variables)
+}
+
+// sharing says which variables have changed while several nodes were running, or returns "".
+func (r *Run) sharing() string {
+	if r.shared == "" {
+		return ""
+	}
+	return "all nodes share package-level variables, and these have changed: " + variableList(r.shared)
+}
+
+// needsVariables begins the Note of a test that passes only because variables survive a crash.
+const needsVariables = "it fails if a crash resets "
+
+func (t Test) needsVariables() bool { return strings.HasPrefix(t.Note, needsVariables) }
+
+// probeVariables repeats a run that has passed with changed variables, and resets them when all nodes have crashed.
+func (p *Program) probeVariables(ctx context.Context, task simnet.Task, r *Run) error {
+	if r.Problem != nil || r.variables == "" || task.Plan != nil || task.Reset != "" {
+		return nil
+	}
+	task.Reset, task.NoEvents = simnet.ResetAlone, true
+	fresh, err := p.run(ctx, task)
+	if err == nil && fresh.Problem != nil && fresh.Problem.doubtable() {
+		r.note = fmt.Sprintf("%s%s, as a real one does: %s (seed %d)",
+			needsVariables, variableList(r.variables), fresh.Problem.Summary(), task.Seed)
+	}
+	return err
+}
+
+const ownState = "keep a node's state in values that Start creates"
+
+// doubtSharing withdraws a charge against several nodes that change package-level variables, which real ones would not
+// share. It does so for a race that no node has alone, and for a problem that does not depend on the seed.
+func (p *Program) doubtSharing(ctx context.Context, f *Failure) error {
+	if f.Undecided() || f.Plan.Nodes < 2 || f.Problem.stuck() {
+		return nil
+	}
+	race, shared := f.Problem.Kind == Race, ""
+	for i := range max(trials, f.Plan.Nodes+1) {
+		task := simnet.Task{Test: f.Test, Seed: uint64(i + 1), NoEvents: true, Locks: true}
+		if race { // first with no node, so that the run goes on
+			task.Seed, task.Plan, task.Watched = f.Seed, f.followed, []int{i - 1}
+		}
+		r, err := p.runSeed(ctx, task)
+		if err != nil {
+			return err
+		}
+		if r.shared != "" {
+			shared = r.sharing()
+			f.Problem.hint = shared + "; " + ownState
+		}
+		if f.Problem.same(r.Problem) == race {
+			return nil
+		}
+	}
+	if shared != "" {
+		f.Problem.withdraw(shared)
+		f.Problem.hint = ownState
+	}
+	return nil
 }
 
 // registersTwice matches the panics of the usual package-level registries.
@@ -111,16 +176,16 @@ func (r *Run) doubtRegistry() {
 // doubtVariables withdraws a charge that goes away if a restart resets those variables, with the smallest plan and with
 // that of the seed.
 func (p *Program) doubtVariables(ctx context.Context, f *Failure) error {
-	if !f.Problem.doubtable() || f.variables == "" {
+	if f.Undecided() || f.Problem.Kind == Race || f.variables == "" {
 		return nil
 	}
 	for _, task := range []simnet.Task{{Seed: f.Seed, Plan: f.followed}, {Seed: f.Found.Seed}} {
-		task.Test, task.NoEvents, task.Reset = f.Test, true, true
+		task.Test, task.NoEvents, task.Reset = f.Test, true, simnet.ResetAlways
 		if r, err := p.runSeed(ctx, task); err != nil || f.Problem.same(r.Problem) {
 			return err
 		}
 	}
 	f.Problem.withdraw(f.surviving())
-	f.Problem.hint = "the failure goes away if a restart resets them; keep a node's state in values that Start creates"
+	f.Problem.hint = "the failure goes away if a restart resets them; " + ownState
 	return nil
 }

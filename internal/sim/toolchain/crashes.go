@@ -50,7 +50,26 @@ func simActAs(next simIdentity) simIdentity {
 		"os/mcheck_crashes.go": "package os\n\nvar simEnds func()\n",
 		"runtime/mcheck_crashes.go": `package runtime
 
-import _ "unsafe"
+import "unsafe"
+
+// simObject returns the rest of the small heap object at an address, or nil. Of a block that tiny objects share, it
+// returns one word at most.
+//
+//go:linkname simObject
+func simObject(address uintptr) []byte {
+	s := spanOfHeap(address)
+	if s == nil || s.elemsize > 256 {
+		return nil
+	}
+	size := s.base() + (s.objIndex(address)+1)*s.elemsize - address
+	if s.spanclass == tinySpanClass {
+		size = min(size, 8-address%8)
+	}
+	return unsafe.Slice((*byte)(unsafe.Pointer(address)), size)
+}
+
+//go:linkname simClosed
+func simClosed(c unsafe.Pointer) *uint32 { return &(*hchan)(c).closed }
 
 var (
 	simPanics    func(any)
