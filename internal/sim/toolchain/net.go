@@ -82,6 +82,8 @@ var netEdits = []edit{
 	{udp, "UDPConn.writeMsgAddrPort", "", onPacket("c.fd", "n, err := s.Send(b, addr); return n, 0, err")},
 	{descriptor, "netFD.Read", "", onPacket("fd", "return s.Read(p)")},
 	{descriptor, "netFD.Write", "", onPacket("fd", "return s.Write(p)")},
+	{"net/writev_unix.go", "netFD.writeBuffers", "", onPacket("fd", "return simWriteBuffers(s, v)")},
+	{"net/fd_windows.go", "netFD.writeBuffers", "", onPacket("fd", "return simWriteBuffers(s, buf)")},
 	{descriptor, "netFD.Close", "", onPacket("fd", "return s.Close()")},
 	{descriptor, "netFD.SetDeadline", "", onPacket("fd", "return s.Deadline(t, true, true)")},
 	{descriptor, "netFD.SetReadDeadline", "", onPacket("fd", "return s.Deadline(t, true, false)")},
