@@ -171,7 +171,7 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 func aimsAtPass(seed uint64, visits map[uint64]int) bool {
 	for _, count := range visits {
 		if count > fewVisits {
-			return seed > 100 && chance(seed, keyPass) < 0.2
+			return seed > 100 && chance(seed, keyPass) < 0.3
 		}
 	}
 	return false
@@ -180,7 +180,7 @@ func aimsAtPass(seed uint64, visits map[uint64]int) bool {
 // drawAtPass is drawSwitch for a bug that needs a goroutine to wait outside a loop until a certain pass of it, such as
 // the one that fills a batch. In half of the seeds the number of that pass is round, as sizes usually are.
 func (d *disturbance) drawAtPass(at *site, v *visits, u float64) int {
-	count, rate := d.loops[at.hash], 0.0
+	count, rate, turns := d.loops[at.hash], 0.0, 3 // which lets the others begin, and does not outlast a wait
 	which := chance(d.seed, keyPass, keyFirst)
 	pass := 1 + int(which*float64(count))
 	if count > fewVisits && chance(d.seed, keyPass, keyMode) < 0.5 {
@@ -188,17 +188,17 @@ func (d *disturbance) drawAtPass(at *site, v *visits, u float64) int {
 	}
 	switch {
 	case count <= fewVisits:
-		rate = min(0.4, 2/float64(v.total))
+		rate, turns = 0.3, maxTurns
 	case v.total == pass:
-		rate = 0.8
-	case v.total <= 2:
-		rate = 0.25
+		rate, turns = 0.9, maxTurns
+	case v.total >= 2 && v.total <= 4:
+		rate = 0.5
 	}
 	if u >= rate || d.drawn >= maxStalls {
 		return 0
 	}
 	d.drawn++
-	return maxTurns
+	return turns
 }
 
 // roundNumber maps u in [0, 1) to a power of two, or a number with one significant digit, from 8 to most.
