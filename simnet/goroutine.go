@@ -29,8 +29,10 @@ func (p *Node) Do(f func()) {
 	pprof.SetGoroutineLabels(p.labels)
 	defer pprof.SetGoroutineLabels(context.Background())
 	if scheduled {
+		defer p.net.enterCopy()
 		defer setOwner(owner())
 		setOwner(unsafe.Pointer(p))
+		p.net.enterCopy()
 		defer release(p)
 	} else {
 		p.net.mu.Lock()

@@ -37,6 +37,7 @@ type Network struct {
 	conditions Conditions
 	up         map[int]*Node
 	down       map[int]*Node // the last life that has crashed
+	copies     *copies
 	memory     *memory
 	running    map[unsafe.Pointer]*Node // by the labels of their goroutines
 	cut        map[link]bool

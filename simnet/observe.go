@@ -33,6 +33,9 @@ func runtimeObject(address uintptr) []byte
 //go:linkname runtimeClosed runtime.simClosed
 func runtimeClosed(channel unsafe.Pointer) *uint32
 
+//go:linkname runtimeResumes runtime.simResumes
+var runtimeResumes func()
+
 //go:linkname runtimeShowWaits runtime.simShowWaits
 var runtimeShowWaits bool
 
@@ -52,6 +55,7 @@ func init() {
 	}
 	variables = func() []variable { return runtimeVariables }
 	heapObject, closedFlag = runtimeObject, runtimeClosed
+	onResume = func(f func()) { runtimeResumes = f }
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes
 	osEnds = func() { stopIfCrashed("has called os.Exit") }

@@ -97,6 +97,7 @@ type Task struct {
 const (
 	ResetAlways = "always"
 	ResetAlone  = "alone" // if no node is up
+	ResetApart  = "apart" // each life of a node has values of its own
 )
 
 // VisitCounts is the value of Task.Visits.

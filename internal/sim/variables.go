@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"go/ast"
@@ -130,29 +131,36 @@ func (p *Program) probeVariables(ctx context.Context, task simnet.Task, r *Run) 
 
 const ownState = "keep a node's state in values that Start creates"
 
-// doubtSharing withdraws a charge against several nodes that change package-level variables, which real ones would not
-// share. It does so for a race that no node has alone, and for a problem that does not depend on the seed.
+// doubtSharing withdraws a charge against several nodes if its seed passes when each has package-level variables of its
+// own, as real ones do.
 func (p *Program) doubtSharing(ctx context.Context, f *Failure) error {
-	if f.Undecided() || f.Plan.Nodes < 2 || f.Problem.stuck() {
+	if f.Undecided() || f.Plan.Nodes < 2 {
 		return nil
+	} else if f.Problem.Kind == Race {
+		return p.doubtRace(ctx, f)
 	}
-	race, shared := f.Problem.Kind == Race, ""
-	for i := range max(trials, f.Plan.Nodes+1) {
-		task := simnet.Task{Test: f.Test, Seed: uint64(i + 1), NoEvents: true, Locks: true}
-		if race { // first with no node, so that the run goes on
-			task.Seed, task.Plan, task.Watched = f.Seed, f.followed, []int{i - 1}
-		}
-		r, err := p.runSeed(ctx, task)
-		if err != nil {
+	r, err := p.runSeed(ctx, simnet.Task{Test: f.Test, Seed: f.Found.Seed, NoEvents: true, Reset: simnet.ResetApart})
+	if err != nil || r.shared == "" || f.Problem.same(r.Problem) {
+		return err
+	}
+	if f.Problem.hint = r.sharing() + "; " + ownState; r.Problem == nil {
+		f.Problem.withdraw(r.sharing())
+		f.Problem.hint = "the seed passes if each node has its own; " + ownState
+	}
+	return nil
+}
+
+// doubtRace withdraws a race that no node has alone, if the nodes change package-level variables.
+func (p *Program) doubtRace(ctx context.Context, f *Failure) error {
+	shared := ""
+	for id := simnet.NoNode; id < f.Plan.Nodes; id++ { // first with none, so that the run goes on
+		r, err := p.runSeed(ctx, simnet.Task{
+			Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Locks: true, Watched: []int{id},
+		})
+		if err != nil || f.Problem.same(r.Problem) {
 			return err
 		}
-		if r.shared != "" {
-			shared = r.sharing()
-			f.Problem.hint = shared + "; " + ownState
-		}
-		if f.Problem.same(r.Problem) == race {
-			return nil
-		}
+		shared = cmp.Or(shared, r.sharing())
 	}
 	if shared != "" {
 		f.Problem.withdraw(shared)

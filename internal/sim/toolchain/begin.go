@@ -24,11 +24,13 @@ import (
 // simFirst returns the function that a new goroutine runs in the place of body.
 func simFirst(child, parent *g, body *funcval, coroutine bool) *funcval {
 	child.simTimed = parent.sim.timer != nil && sim.world != nil
-	if sim.hook == nil || coroutine || !simulated(parent) || parent != parent.m.curg && !child.simTimed {
+	first := simBegin
+	if simResumes != nil && parent.sim.timer != nil {
+		first = simBeginTimer
+	} else if sim.hook == nil || coroutine || !simulated(parent) || parent != parent.m.curg && !child.simTimed {
 		return body
 	}
 	child.simBody = body
-	first := simBegin
 	return *(**funcval)(unsafe.Pointer(&first))
 }
 
@@ -39,6 +41,7 @@ func simBegin() {
 	if gp.simTimed {
 		pc = body.fn + 1
 	}
+	simGetsTurn()
 	simPoint(` + atBegin + `, pc)
 	gp.simBody = nil
 	(*(*func())(unsafe.Pointer(&body)))()

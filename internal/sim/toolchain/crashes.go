@@ -12,6 +12,8 @@ var crashes = patch{
 	edits: []edit{
 		{"os/proc.go", "Exit", "", "if simEnds != nil { simEnds() }"},
 		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
+		{proc, "gopark", "mcall(park_m)", "$0; simGetsTurn()"},
+		{proc, "goyield", "mcall(goyield_m)", "$0; simGetsTurn()"},
 		{"context/context.go", "afterFuncCtx", "", "simOwner simIdentity"}, // f acts as the node that has passed it
 		{"context/context.go", "AfterFunc", "f: f,", "$0 simOwner: simIdentity{simOwner(), simLabels()},"},
 		{"context/context.go", "afterFuncCtx.cancel", "go a.f()", "defer simActAs(simActAs(a.simOwner)); $0"},
@@ -68,10 +70,31 @@ func simObject(address uintptr) []byte {
 	return unsafe.Slice((*byte)(unsafe.Pointer(address)), size)
 }
 
+// simGetsTurn is called when a goroutine gets the turn, even in a hook.
+//
+//go:yeswritebarrierrec
+func simGetsTurn() {
+	if gp := getg(); simResumes != nil && simulated(gp) && gp == gp.m.curg && gp.m.locks == 0 {
+		was := gp.sim.inHook
+		simInHook(gp, true)
+		simResumes()
+		simInHook(gp, was)
+	}
+}
+
+// simBeginTimer is simBegin without points.
+func simBeginTimer() {
+	body := getg().simBody
+	getg().simBody = nil
+	simGetsTurn()
+	(*(*func())(unsafe.Pointer(&body)))()
+}
+
 //go:linkname simClosed
 func simClosed(c unsafe.Pointer) *uint32 { return &(*hchan)(c).closed }
 
 var (
+	simResumes   func()
 	simPanics    func(any)
 	simVariables []simShared
 )

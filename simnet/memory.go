@@ -1,0 +1,186 @@
+package simnet
+
+import (
+	"bytes"
+	"reflect"
+	"regexp"
+	"sync"
+	"unsafe"
+)
+
+// This file copies package-level variables, with what they refer to, so that they can be compared and restored.
+
+// A memory has the variables, and what they point to, as they were before the first node started.
+type memory struct {
+	cells []cell
+	seen  map[unsafe.Pointer]reflect.Type
+	room  int // in bytes, for the current variable
+	name  string
+}
+
+// A cell is a part of a variable.
+type cell struct {
+	name    string
+	changed func() bool
+	restore func()
+	save    func() (load func()) // of the present value; nil for a channel
+}
+
+func remember(all []variable) *memory {
+	const roomPerVariable = 64 << 10
+	m := &memory{seen: map[unsafe.Pointer]reflect.Type{}}
+	for _, v := range all {
+		m.name, m.room = v.name, roomPerVariable
+		if to := reflect.ValueOf(v.address); to.Type() != reflect.TypeFor[*sync.Pool]() {
+			m.keep(reflect.SliceAt(to.Type().Elem(), to.UnsafePointer(), 1))
+		}
+	}
+	return m
+}
+
+// opaque matches the packages whose values stand for the outside world or the simulator, or are only caches.
+var opaque = regexp.MustCompile(`^(?:bufio|context|crypto|database|encoding|flag|html|internal/poll|io|log|math|net|` +
+	`os|reflect|regexp|runtime|syscall|testing|text|time|unicode|github.com/mcheck/mcheck/simnet)(?:/|$)`)
+
+// follow remembers what a value refers to. The value must be addressable.
+func (m *memory) follow(v reflect.Value) {
+	switch t := v.Type(); t.Kind() {
+	case reflect.Pointer:
+		if to := t.Elem(); !v.IsNil() && m.seen[v.UnsafePointer()] != t && !isOpaque(to) {
+			m.seen[v.UnsafePointer()] = t
+			m.keep(reflect.SliceAt(to, v.UnsafePointer(), 1))
+		}
+	case reflect.Slice:
+		m.keep(v.Slice(0, v.Len()))
+	case reflect.Map:
+		m.keepMap(reflect.ValueOf(v.Interface()))
+	case reflect.Chan:
+		if !v.IsNil() {
+			m.keep(reflect.ValueOf(unsafe.Slice(closedFlag(v.UnsafePointer()), 1)))
+			m.keepLength(reflect.ValueOf(v.Interface()))
+		}
+	case reflect.Func:
+		m.keepObject(*(*uintptr)(v.Addr().UnsafePointer()), 1)
+	case reflect.Interface:
+		if !v.IsNil() {
+			m.follow(copyOf(v.Elem()))
+		}
+	case reflect.Array:
+		for i := 0; i < v.Len() && refers(t.Elem()); i++ {
+			m.follow(v.Index(i))
+		}
+	case reflect.Struct:
+		for i := 0; i < v.NumField() && !isOpaque(t); i++ {
+			field := v.Field(i)
+			m.follow(reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem())
+		}
+	}
+}
+
+func isOpaque(t reflect.Type) bool {
+	return opaque.MatchString(t.PkgPath()) || t == reflect.TypeFor[sync.Pool]()
+}
+
+func refers(t reflect.Type) bool { return t.Kind() >= reflect.Array && t.Kind() != reflect.String }
+
+// fits takes the room for a copy, if there is enough.
+func (m *memory) fits(count int, of reflect.Type) bool {
+	size := count * max(int(of.Size()), 1)
+	if size > m.room {
+		return false
+	}
+	m.room -= size
+	return true
+}
+
+// keep remembers the elements of a slice.
+func (m *memory) keep(live reflect.Value) {
+	if live.Len() == 0 || !m.fits(live.Len(), live.Type().Elem()) {
+		return
+	}
+	saved := copyOfSlice(live)
+	m.cells = append(m.cells, cell{m.name,
+		func() bool { return !bytes.Equal(bytesOf(live), bytesOf(saved)) },
+		func() { reflect.Copy(live, saved) },
+		func() func() {
+			now := copyOfSlice(live)
+			return func() { reflect.Copy(live, now) }
+		},
+	})
+	for i := 0; i < saved.Len() && refers(saved.Type().Elem()); i++ {
+		m.follow(saved.Index(i))
+	}
+}
+
+// keepObject remembers a closure and, at depth 1, the variables that it has captured. Their types are not known.
+func (m *memory) keepObject(address uintptr, depth int) {
+	object := heapObject(address)
+	m.keep(reflect.ValueOf(object))
+	for ; depth > 0 && len(object) >= int(unsafe.Sizeof(address)); object = object[unsafe.Sizeof(address):] {
+		m.keepObject(*(*uintptr)(unsafe.Pointer(&object[0])), depth-1)
+	}
+}
+
+func (m *memory) keepMap(live reflect.Value) {
+	if live.IsNil() || !m.fits(live.Len(), live.Type().Elem()) {
+		return
+	}
+	values := func(keys []reflect.Value) reflect.Value {
+		all := reflect.MakeSlice(reflect.SliceOf(live.Type().Elem()), len(keys), len(keys))
+		for i, key := range keys {
+			if value := live.MapIndex(key); value.IsValid() {
+				all.Index(i).Set(value)
+			}
+		}
+		return all
+	}
+	save := func() func() {
+		keys := live.MapKeys()
+		now := values(keys)
+		return func() {
+			live.Clear()
+			for i, key := range keys {
+				live.SetMapIndex(key, now.Index(i))
+			}
+		}
+	}
+	keys := live.MapKeys()
+	saved := values(keys)
+	changed := func() bool { return live.Len() != len(keys) || !bytes.Equal(bytesOf(values(keys)), bytesOf(saved)) }
+	m.cells = append(m.cells, cell{m.name, changed, save(), save})
+	for i := range keys {
+		m.follow(saved.Index(i))
+	}
+}
+
+// keepLength remembers the state of a channel that serves as a semaphore.
+func (m *memory) keepLength(c reflect.Value) {
+	if c.Cap() == 0 || c.Type().ChanDir() != reflect.BothDir {
+		return
+	}
+	length := c.Len()
+	m.cells = append(m.cells, cell{m.name, func() bool { return c.Len() != length }, func() {
+		for c.Len() > length {
+			c.TryRecv()
+		}
+		for c.Len() < length && c.Type().Elem().Size() <= 1 {
+			c.TrySend(reflect.Zero(c.Type().Elem()))
+		}
+	}, nil})
+}
+
+func copyOf(v reflect.Value) reflect.Value {
+	c := reflect.New(v.Type()).Elem()
+	c.Set(v)
+	return c
+}
+
+func copyOfSlice(v reflect.Value) reflect.Value {
+	c := reflect.MakeSlice(v.Type(), v.Len(), v.Len())
+	reflect.Copy(c, v)
+	return c
+}
+
+func bytesOf(slice reflect.Value) []byte {
+	return unsafe.Slice((*byte)(slice.UnsafePointer()), slice.Len()*int(slice.Type().Elem().Size()))
+}
