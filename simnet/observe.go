@@ -36,6 +36,9 @@ func runtimeClosed(channel unsafe.Pointer) *uint32
 //go:linkname runtimeResumes runtime.simResumes
 var runtimeResumes func()
 
+//go:linkname runtimeTicks runtime.simTicks
+var runtimeTicks bool
+
 //go:linkname runtimeShowWaits runtime.simShowWaits
 var runtimeShowWaits bool
 
@@ -56,6 +59,7 @@ func init() {
 	variables = func() []variable { return runtimeVariables }
 	heapObject, closedFlag = runtimeObject, runtimeClosed
 	onResume = func(f func()) { runtimeResumes = f }
+	startTicking = func() { runtimeTicks = true }
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes
 	osEnds = func() { stopIfCrashed("has called os.Exit") }

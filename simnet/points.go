@@ -76,6 +76,7 @@ var (
 	showWaits     = func() {}    // tracebacks say for how long a goroutine has been blocked
 	aboutToPanic  = func(any) {} // may block for ever
 	watchNodes    = func(*simulation) {}
+	startTicking  = func() {} // see Task.Today
 	expectCrashes = func() {}
 
 	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation

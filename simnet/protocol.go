@@ -63,6 +63,9 @@ type Task struct {
 	// Watched, if not empty, has the only nodes whose accesses the race detector sees.
 	Watched []int `json:"watched,omitempty"`
 
+	// Today, if set, is when a wrapped test begins. Each reading of its clock then takes a nanosecond.
+	Today time.Time `json:"today,omitzero"`
+
 	// Journal is the file to which a test appends a SavedFile, as a line of JSON, before it changes that file.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
 	Journal string `json:"journal,omitempty"`

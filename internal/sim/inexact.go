@@ -47,7 +47,7 @@ func (p *Program) doubt(ctx context.Context, f *Failure) error {
 	if !f.ordinary {
 		f.doubtRegistry()
 		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtWrapper(ctx, f), p.doubtLocks(ctx, f),
-			p.doubtVariables(ctx, f), p.doubtSharing(ctx, f))
+			p.doubtVariables(ctx, f), p.doubtSharing(ctx, f), p.doubtStillClock(ctx, f))
 	}
 	p.doubtAbsent(f)
 	if err := p.doubtLeftovers(ctx, f); err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"regexp"
+	"time"
 
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -42,14 +43,35 @@ func (p *Program) doubtWrapper(ctx context.Context, f *Failure) error {
 			"simpler; remove the wrapper if the test depends on one of these"
 	case seesRealTime.MatchString(inexact):
 		f.Problem.withdraw(inexact)
-	case p.passesPlainly(ctx, f.Test):
+	case p.passesPlainly(ctx, f.Test, inexact != ""):
 		f.Problem.withdraw(cmp.Or(inexact, "it fails in every undisturbed simulation, but passes under go test"))
 	}
 	return ctx.Err()
 }
 
-// passesPlainly reports whether a test passes without the simulator, and skips nothing.
-func (p *Program) passesPlainly(ctx context.Context, test string) bool {
+// passesPlainly reports whether a test passes without the simulator. A test with SimulatesNet may skip there.
+func (p *Program) passesPlainly(ctx context.Context, test string, maySkip bool) bool {
 	r, err := p.runPlainly(ctx, []string{test}, p.Patience, false)
-	return err == nil && r.exit.Err == nil && !r.skips
+	return err == nil && r.exit.Err == nil && (maySkip || !r.skips)
+}
+
+// doubtStillClock withdraws a charge that no seed has with a clock that starts today and never repeats a reading. That
+// also changes schedules, so only a failure that the first seeds find is expected to recur.
+func (p *Program) doubtStillClock(ctx context.Context, f *Failure) error {
+	const frequent = 20
+	if !f.Problem.doubtable() || f.Found.Seed > frequent || f.Again < repetitions || p.Weak != "" {
+		return nil
+	}
+	today := time.Now().Add(time.Hour).Round(time.Hour)
+	task := simnet.Task{Test: f.Test, Seed: f.Found.Seed, NoEvents: true, Today: today}
+	if r, err := p.runSeed(ctx, task); err != nil || r.Problem != nil {
+		return err
+	}
+	task.Seed = 0
+	recurs, err := p.recurs(ctx, f, task)
+	if err == nil && !recurs {
+		f.Problem.withdraw("it passes with a clock that starts today and advances with each reading")
+		f.Problem.hint = "inside simnet.Test the clock starts in 2000, and work takes no time"
+	}
+	return err
 }

@@ -28,6 +28,7 @@ var (
 	simExactFor int // readings take no time while this is positive
 	simReadings int64 // the time that all readings have taken
 	simLastRead int64
+	simTicks    bool // readings take time in a wrapped test too
 	simShortest int64 = maxWhen // the least delay of a timer of the test
 )
 
@@ -107,6 +108,10 @@ func simNanotime() int64 {
 }
 
 func simReading() int64 {
+	if gp := getg(); simTicks && simulated(gp) && !gp.sim.inHook {
+		simReadings++
+		return gp.bubble.now + simReadings
+	}
 	if gp := getg(); simInWorld() && simExactFor == 0 && !gp.sim.inHook {
 		if gp.sim.ties {
 			gp.sim.ties = false
