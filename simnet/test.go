@@ -291,12 +291,15 @@ func (r *simulation) begin(n *Network) {
 func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 	Seeded(t, r.seed, func(t *testing.T) {
 		if !r.ordinary() { // whose simulation lasts as long as the process
-			if r.task != nil && !r.task.Today.IsZero() {
+			today := r.task != nil && !r.task.Today.IsZero()
+			if today {
 				time.Sleep(time.Until(r.task.Today))
-				startTicking()
 			}
 			setProcessors(2 + int(7*chance(r.seed, keyProcessors)))
 			r.begin(New(r.seed, Conditions{}))
+			if today { // only now, since stalls count from the network's reading and see no later ones
+				startTicking()
+			}
 		}
 		r.net.mu.Lock()
 		r.t = t
