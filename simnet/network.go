@@ -3,7 +3,6 @@ package simnet
 import (
 	"context"
 	"maps"
-	"slices"
 	"time"
 	"unsafe"
 )
@@ -226,7 +225,7 @@ func (n *Network) Start(id int) *Node {
 	}
 	p := &Node{net: n, id: id, crashed: make(chan struct{}), labels: labels(id), startedAt: time.Now()}
 	if task := assigned(); task != nil && task.Watched != nil {
-		p.unwatched = !slices.Contains(task.Watched, id)
+		p.unwatched = id != *task.Watched
 	}
 	n.up[id] = p
 	n.record(Event{Kind: Started, Node: id})

@@ -60,8 +60,8 @@ type Task struct {
 	// Reset gives the package-level variables of the user's module their first values when a node restarts.
 	Reset string `json:"reset,omitempty"`
 
-	// Watched, if not empty, has the only nodes whose accesses the race detector sees.
-	Watched []int `json:"watched,omitempty"`
+	// Watched, if set, is the only node whose accesses the race detector sees.
+	Watched *int `json:"watched,omitempty"`
 
 	// Today, if set, is when a wrapped test begins. Each reading of its clock then takes a nanosecond.
 	Today time.Time `json:"today,omitzero"`

@@ -155,7 +155,7 @@ func (p *Program) doubtRace(ctx context.Context, f *Failure) error {
 	shared := ""
 	for id := simnet.NoNode; id < f.Plan.Nodes; id++ { // first with none, so that the run goes on
 		r, err := p.runSeed(ctx, simnet.Task{
-			Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Locks: true, Watched: []int{id},
+			Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Locks: true, Watched: &id,
 		})
 		if err != nil || f.Problem.same(r.Problem) {
 			return err
