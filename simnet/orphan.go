@@ -13,7 +13,7 @@ import (
 )
 
 // A real crash ends a process with all its goroutines and locks. A simulated one leaves the goroutines behind, and a
-// lock held for ever if it is shared, as a package-level one is. This file keeps them from causing an accusation.
+// lock held forever if it is shared, as a package-level one is. This file keeps them from causing an accusation.
 
 // What crashes have done in this process. Under mcheck sim it has one run.
 var (
@@ -42,7 +42,7 @@ func leftByCrash(traceback string) bool {
 	return crashed
 }
 
-// stop blocks for ever a goroutine that has used a crashed node.
+// stop blocks forever a goroutine that has used a crashed node.
 func (p *Node) stop() {
 	hide(1)
 	quiet(1)

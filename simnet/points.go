@@ -74,7 +74,7 @@ const (
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
 var (
 	showWaits     = func() {}    // tracebacks say for how long a goroutine has been blocked
-	aboutToPanic  = func(any) {} // may block for ever
+	aboutToPanic  = func(any) {} // may block forever
 	watchNodes    = func(*simulation) {}
 	startTicking  = func() {} // see Task.Today
 	expectCrashes = func() {}
