@@ -107,6 +107,7 @@ func reportFailing(test string) {
 		test += fmt.Sprintf("\n%s:%d", f.File, f.Line)
 	}
 	Report{Kind: ReportFailing, Text: test}.sendQuietly()
+	reportPosthumous()
 }
 
 // sendQuietly is send without a switch of goroutines. It does nothing under plain go test.

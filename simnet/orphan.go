@@ -1,11 +1,13 @@
 package simnet
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"path"
 	"regexp"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"sync"
@@ -54,6 +56,25 @@ func (p *Node) stop() {
 		w.mu.Unlock()
 	}
 	select {}
+}
+
+// killing is set by Task.Kill, and once variables have been reset, which crashed nodes must then leave alone.
+var killing atomic.Bool
+
+// killAt stops a goroutine of a crashed node at a point, unless it is about to release a lock.
+func killAt(op uint8, pc uintptr) {
+	p := (*Node)(owner())
+	if p != nil && p.unwatched && op != atUnlocking && siteAt(op, pc) != nil && p.net.mu.TryLock() {
+		p.net.mu.Unlock()
+		p.stop()
+	}
+}
+
+// reportPosthumous tells mcheck sim if the caller belongs to a crashed node, and is not the test in Node.Do.
+func reportPosthumous() {
+	if p := (*Node)(owner()); p != nil && !p.Up() && !bytes.Contains(debug.Stack(), []byte("\ntesting.tRunner(")) {
+		Report{Kind: ReportPosthumous, Text: fmt.Sprint("s", p.id)}.send()
+	}
 }
 
 // crashedNode returns the life whose crash would have ended a goroutine, or nil.

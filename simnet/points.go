@@ -56,6 +56,7 @@ const (
 	atStarted   = 8
 	atAtomic    = 11
 	atMap       = 12
+	atUnlocking = 17
 	atChildren  = 19
 	atWrite     = 20
 	atHandler   = 21

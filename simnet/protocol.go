@@ -60,6 +60,12 @@ type Task struct {
 	// Reset gives the package-level variables of the user's module their first values when a node restarts.
 	Reset string `json:"reset,omitempty"`
 
+	// Module, if set, extends Reset to the variables of a module in the module cache.
+	Module string `json:"module,omitempty"`
+
+	// Kill stops the goroutines of a crashed node at their next point.
+	Kill bool `json:"kill,omitempty"`
+
 	// Watched, if set, is the only node whose accesses the race detector sees.
 	Watched *int `json:"watched,omitempty"`
 
@@ -131,6 +137,7 @@ const (
 	ReportStep        ReportKind = "step"  // a stall that has begun
 	ReportEvent       ReportKind = "event"
 	ReportOrphan      ReportKind = "orphan"       // Text is empty, or names a lock that a crashed node keeps from others
+	ReportPosthumous  ReportKind = "posthumous"   // Text is the crashed node whose goroutine makes the test fail
 	ReportVariables   ReportKind = "variables"    // Text lists the package-level variables that have changed at a restart
 	ReportShared      ReportKind = "shared"       // Text lists those that have changed at any time
 	ReportNote        ReportKind = "note"         // Text is a warning

@@ -120,6 +120,9 @@ func (d *disturbance) catchUp() {
 
 // atPoint is the hook of the runtime.
 func atPoint(op uint8, pc uintptr) {
+	if killing.Load() {
+		killAt(op, pc)
+	}
 	s := current.Load()
 	d := s.planned.Load()
 	if op >= firstFine && (d == nil || !d.fine && op != atDisk) { // a crash must be able to fall between two writes
@@ -142,9 +145,6 @@ func atPoint(op uint8, pc uintptr) {
 			return // this is a callback of the network, which must not influence the run
 		}
 		d.net.mu.Unlock()
-		if p := (*Node)(owner()); wereReset.Load() && p != nil && p.unwatched {
-			p.stop()
-		}
 		if d.probes {
 			d.noteOutside(op)
 		}

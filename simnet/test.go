@@ -274,6 +274,7 @@ func (r *simulation) begin(n *Network) {
 		n.observe = r.observe
 		n.mu.Unlock()
 		switchInOnce(true)
+		killing.Store(r.task.Kill)
 		if r.task.Locks {
 			n.WatchLocks(true)
 		}

@@ -4,14 +4,13 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"unsafe"
 )
 
 // A real node restarts with fresh package-level variables, and a simulated one with those that it has left. This file
 // names the variables that differ, and resets them if mcheck sim wants to know whether they explain a failure.
 
-// A variable is one of the user's module, or a default server of the standard library. The runtime has the same type.
+// A variable is one of the program, or a default server of the standard library. The runtime has the same type.
 type variable struct {
 	name    string
 	address any
@@ -25,8 +24,13 @@ var (
 	closedFlag func(channel unsafe.Pointer) *uint32
 )
 
-// wereReset is set once variables have been reset. Crashed nodes must then leave them alone.
-var wereReset atomic.Bool
+// chosenVariables omits those of modules in the module cache, other than Task.Module. Their names are "MODULE:NAME".
+func chosenVariables() []variable {
+	return slices.DeleteFunc(slices.Clone(variables()), func(v variable) bool {
+		module, _, cached := strings.Cut(v.name, ":")
+		return cached && module != assigned().Module
+	})
+}
 
 // prepareStart precedes each start of a node.
 func (n *Network) prepareStart(id int) {
@@ -41,7 +45,7 @@ func (n *Network) prepareStart(id int) {
 		if assigned().Reset != "" {
 			debug.SetGCPercent(-1) // which cannot see the pointers in the copies of closures
 		}
-		if n.memory = remember(variables()); assigned().Reset == ResetApart {
+		if n.memory = remember(chosenVariables()); assigned().Reset == ResetApart {
 			n.copies = &copies{resident: owner(), loads: map[unsafe.Pointer][]func(){}}
 			onResume(n.enterCopy)
 		}
@@ -71,7 +75,7 @@ func (m *memory) compare(kind ReportKind, reset bool) {
 			continue
 		}
 		if names = append(names, c.name); reset {
-			wereReset.Store(true)
+			killing.Store(true)
 			c.restore()
 		}
 	}

@@ -66,6 +66,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir, Replace: replace,
 		Flags: append(setup.Flags(), "-vet=off", "-overlay="+overlay),
 	}
+	build.Flags = append(build.Flags, setup.VariableFlags(t.cachedModules())...)
 	problems, err := build.Compile(ctx)
 	if problems != "" {
 		return nil, fmt.Errorf("%s %w: %s", t.ImportPath, testproc.ErrCompile, problems)

@@ -45,6 +45,7 @@ type Target struct {
 	shown    map[string]string // the short names of the directories of the user's code and its dependencies
 	sources  []string          // the Go files outside the standard library
 	imported []string          // those of them that are in its test binary
+	stateful []listed          // if it has wrapped tests, the packages whose variables nodes may use
 }
 
 // listed is a package as go list describes it.
@@ -59,8 +60,22 @@ type listed struct {
 }
 
 type module struct {
-	Main      bool
-	Path, Dir string
+	Main               bool
+	Path, Dir, Version string
+	Replace            *module
+}
+
+// cached reports whether the package is in the module cache, or a vendored copy of one that is.
+func (p listed) cached() bool { return cmp.Or(p.Module.Replace, p.Module).Version != "" }
+
+// statefulPackages returns those of a test binary, apart from mcheck's own.
+func statefulPackages(imported []listed, dir string) []listed {
+	return slices.DeleteFunc(slices.Clone(imported), func(p listed) bool {
+		if p.Module == nil || strings.HasPrefix(p.ImportPath+" ", simnetPath+" ") {
+			return true
+		}
+		return strings.HasPrefix(simnetPath, p.Module.Path+"/") && !strings.HasPrefix(p.Dir, dir)
+	})
 }
 
 // Find loads the packages with simulation tests that a directory or a pattern of the go command stands for. If no test
@@ -117,12 +132,20 @@ func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags)
 			tests.ordinary = nil
 		}
 		if len(tests.candidates)+len(tests.ordinary) > 0 {
-			found = append(found, &Target{
+			imported := dependencies(packages, p.ImportPath+".test")
+			t := &Target{
 				ImportPath: p.ImportPath, Dir: p.Dir, Name: p.argument(), testFunctions: tests, shown: shown, sources: sources,
 				pkg: p.Name, module: p.Module, linked: linked[p.ImportPath+".test"],
 				all:   always && p.Module != nil && p.Module.Main,
-				flags: flags, imported: filesOf(packages, p.ImportPath+".test"),
-			})
+				flags: flags,
+			}
+			for _, dep := range imported {
+				t.imported = append(t.imported, dep.paths(dep.GoFiles)...)
+			}
+			if len(tests.candidates) > 0 && p.Module != nil && p.Module.Main && p.ImportPath != simnetPath {
+				t.stateful = statefulPackages(imported, p.Dir)
+			}
+			found = append(found, t)
 		}
 	}
 	if !always && slices.ContainsFunc(found, func(t *Target) bool { return len(t.candidates) > 0 }) {
@@ -160,15 +183,15 @@ func (t *Target) Omitted(pattern Pattern) (n uint64) {
 	return n
 }
 
-// filesOf returns the Go files outside the standard library on which a package depends.
-func filesOf(packages []listed, importPath string) (files []string) {
+// dependencies returns the packages outside the standard library on which a package depends.
+func dependencies(packages []listed, importPath string) (all []listed) {
 	i := slices.IndexFunc(packages, func(p listed) bool { return p.ImportPath == importPath })
 	for _, p := range packages {
 		if i >= 0 && !p.Standard && slices.Contains(packages[i].Deps, p.ImportPath) {
-			files = append(files, p.paths(p.GoFiles)...)
+			all = append(all, p)
 		}
 	}
-	return files
+	return all
 }
 
 func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }

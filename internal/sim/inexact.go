@@ -46,28 +46,16 @@ func (p *Problem) withdraw(what string) {
 func (p *Program) doubt(ctx context.Context, f *Failure) error {
 	if !f.ordinary {
 		f.doubtRegistry()
+		f.doubtPosthumous()
 		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtWrapper(ctx, f), p.doubtLocks(ctx, f),
-			p.doubtVariables(ctx, f), p.doubtSharing(ctx, f), p.doubtStillClock(ctx, f))
+			p.doubtVariables(ctx, f), p.doubtSharing(ctx, f), p.doubtCrashed(ctx, f), p.doubtModules(ctx, f),
+			p.doubtStillClock(ctx, f))
 	}
 	p.doubtAbsent(f)
 	if err := p.doubtLeftovers(ctx, f); err != nil {
 		return err
 	}
 	return p.doubtClock(ctx, f)
-}
-
-// doubtLocks withdraws a charge if a crashed node keeps a lock from others when the test fails.
-func (p *Program) doubtLocks(ctx context.Context, f *Failure) error {
-	crash := func(e simnet.Event) bool { return e.Kind == simnet.Crashed }
-	if !f.Problem.doubtable() || f.Plan.Nodes == 0 && !slices.ContainsFunc(f.Events, crash) {
-		return nil
-	}
-	r, err := p.runSeed(ctx, simnet.Task{Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Locks: true})
-	if err == nil && r.orphan != "" {
-		f.Problem.withdraw(r.orphan)
-		f.Problem.hint = "a real crash releases all locks of the process; give each start of a node its own lock"
-	}
-	return err
 }
 
 // doubtLeftovers withdraws a charge if the undisturbed run that has passed now fails too. Then something has changed
@@ -155,4 +143,34 @@ func (p *Program) recurs(ctx context.Context, f *Failure, task simnet.Task) (boo
 		}
 	}
 	return false, nil
+}
+
+// follow runs the plan of a failure with a seed.
+func (p *Program) follow(ctx context.Context, f *Failure, task simnet.Task, seed uint64) (*Run, error) {
+	plan := *cmp.Or(f.followed, &f.Plan)
+	plan.Seed = seed
+	task.Test, task.Seed, task.Plan, task.NoEvents = f.Test, seed, &plan, true
+	return p.runSeed(ctx, task)
+}
+
+// explains reports whether a change of the simulation ends a failure. A change may just alter the schedule, so the plan
+// must also fail with several other seeds, and with none of them after the change.
+func (p *Program) explains(ctx context.Context, f *Failure, change simnet.Task) (bool, error) {
+	const enough, seedsForEach = 6, 50
+	if r, err := p.follow(ctx, f, change, f.Seed); err != nil || r.Problem != nil {
+		return false, err
+	}
+	failed, end := 0, time.Now().Add(p.Patience)
+	for i := 1; failed < enough && i <= (1+failed)*seedsForEach && (i <= enough || time.Now().Before(end)); i++ {
+		seed := f.Seed + uint64(i)
+		if r, err := p.follow(ctx, f, change, seed); err != nil || f.Problem.same(r.Problem) {
+			return false, err
+		}
+		if r, err := p.follow(ctx, f, simnet.Task{}, seed); err != nil {
+			return false, err
+		} else if f.Problem.same(r.Problem) {
+			failed++
+		}
+	}
+	return failed == enough, nil
 }

@@ -38,9 +38,7 @@ func (t *Target) overlay(dir string) (map[string]string, error) {
 			files[filepath.Join(t.Dir, "mcheck_init_test.go")] = fmt.Appendf(nil, linkFile, t.pkg, library)
 		}
 	}
-	if len(t.candidates) > 0 && t.module != nil && t.module.Main && t.ImportPath != simnetPath {
-		t.shareVariables(files)
-	}
+	t.shareVariables(files)
 	replace := map[string]string{}
 	for name, content := range files {
 		replace[name] = filepath.Join(dir, fmt.Sprintf("%d-%s", len(replace), filepath.Base(name)))

@@ -77,6 +77,7 @@ type Run struct {
 	failed     bool          // package testing has reported a failure
 	inexact    string        // the first thing that it has done which is not simulated faithfully
 	orphan     string        // see simnet.ReportOrphan
+	posthumous string        // see simnet.ReportPosthumous
 	shared     string        // see simnet.ReportShared
 	variables  string        // see simnet.ReportVariables
 	concurrent bool          // see ReportConcurrent
@@ -301,6 +302,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.shared = report.Text
 	case simnet.ReportOrphan:
 		r.orphan = report.Text
+	case simnet.ReportPosthumous:
+		r.posthumous = report.Text
 	case simnet.ReportBeat:
 	case simnet.ReportInexact:
 		r.inexact = report.Text

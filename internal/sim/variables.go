@@ -5,83 +5,86 @@ import (
 	"context"
 	"fmt"
 	"go/ast"
-	"go/parser"
 	"go/token"
-	"os"
+	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 
 // This file deals with package-level variables, which a simulated crash does not reset.
 
-// shareFile gives the runtime the addresses of variables. Its arguments are the package, a suffix and the calls.
-const shareFile = `package %s
-
-import _ "unsafe"
-
-//go:linkname mcheckShare%[2]s runtime.simShare
-func mcheckShare%[2]s(name string, address interface{})
-
-func init() {
-%s}
-`
-
-// shareVariables adds the files that show simnet the package-level variables of the user's module.
+// shareVariables adds the files that show simnet the package-level variables outside the module cache.
 func (t *Target) shareVariables(files map[string][]byte) {
-	type part struct{ dir, pkg, suffix string }
-	root, calls := t.module.Dir, map[part]string{}
-	if strings.HasPrefix(simnetPath, t.module.Path+"/") {
-		root = t.Dir
-	}
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(t.imported))) {
-		inside, err := filepath.Rel(root, name)
-		if err != nil || !filepath.IsLocal(inside) || strings.HasPrefix(filepath.ToSlash(inside), "vendor/") {
+	for _, p := range t.stateful {
+		if p.cached() {
 			continue
 		}
-		pkg, declared := variablesOf(name)
-		in := part{dir: filepath.Dir(name), pkg: pkg}
-		if isTestFile(name) {
-			in.suffix = "_test"
+		for _, forTests := range []bool{false, true} {
+			sources := slices.DeleteFunc(p.paths(p.GoFiles), func(name string) bool { return isTestFile(name) != forTests })
+			if name, text := toolchain.VariablesFile("", sources, recordsOf); text != nil {
+				files[filepath.Join(p.Dir, name)] = text
+			}
 		}
-		for _, v := range declared {
-			calls[in] += fmt.Sprintf("\tmcheckShare%s(%q, &%s)\n", in.suffix, pkg+"."+v, v)
-		}
-	}
-	for in, text := range calls {
-		name := filepath.Join(in.dir, "mcheck_"+in.pkg+"_variables"+in.suffix+".go")
-		files[name] = fmt.Appendf(nil, shareFile, in.pkg, in.suffix, text)
 	}
 }
 
-// variablesOf returns the package-level variables of a file. It omits those that a function with an assertion uses in
-// a test file, since they hold the test's own records.
-func variablesOf(name string) (pkg string, declared []string) {
-	source, _ := os.ReadFile(name) // the compiler reports any error
-	file, err := parser.ParseFile(token.NewFileSet(), "", source, parser.SkipObjectResolution)
-	if err != nil {
-		return "", nil
+// cachedModules returns the modules of the other packages, by import path.
+func (t *Target) cachedModules() map[string]string {
+	modules := map[string]string{}
+	for _, p := range t.stateful {
+		if p.cached() {
+			importPath, _, _ := strings.Cut(p.ImportPath, " ")
+			modules[importPath] = p.Module.Path
+		}
 	}
-	omitted := map[string]bool{"_": true}
-	for _, decl := range file.Decls {
-		if d, ok := decl.(*ast.GenDecl); ok && d.Tok == token.VAR {
-			for _, spec := range d.Specs {
-				for _, id := range spec.(*ast.ValueSpec).Names {
-					declared = append(declared, id.Name)
-				}
-			}
-		} else if isTestFile(name) && asserts.Match(source[decl.Pos()-file.FileStart:decl.End()-file.FileStart]) {
-			for node := range ast.Preorder(decl) {
-				if id, ok := node.(*ast.Ident); ok {
-					omitted[id.Name] = true
-				}
+	return modules
+}
+
+// recordsOf returns the names that a function with an assertion reads in a test file. Such variables hold the test's
+// own records. A function literal counts by itself.
+func recordsOf(name string, file *ast.File, source []byte) map[string]bool {
+	records := map[string]bool{}
+	if !isTestFile(name) {
+		return records
+	}
+	for node := range ast.Preorder(file) {
+		switch node.(type) {
+		case *ast.FuncDecl, *ast.FuncLit:
+			if reads, asserting := readsOf(node, source, file.FileStart); asserting {
+				maps.Insert(records, maps.All(reads))
 			}
 		}
 	}
-	return file.Name.Name, slices.DeleteFunc(declared, func(v string) bool { return omitted[v] })
+	return records
+}
+
+// readsOf returns the names in a function, apart from those that it only resets, and whether it has an assertion.
+func readsOf(function ast.Node, source []byte, start token.Pos) (reads map[string]bool, asserting bool) {
+	reads, resets := map[string]bool{}, map[ast.Node]bool{}
+	ast.Inspect(function, func(node ast.Node) bool {
+		switch n := node.(type) {
+		case *ast.FuncLit:
+			return node == function
+		case *ast.AssignStmt:
+			for _, target := range n.Lhs {
+				resets[target] = true
+			}
+		case *ast.CallExpr:
+			asserting = asserting || asserts.Match(source[n.Pos()-start:n.Lparen+1-start])
+			id, ok := n.Fun.(*ast.Ident)
+			return !ok || id.Name != "clear"
+		case *ast.Ident:
+			reads[n.Name] = reads[n.Name] || !resets[n]
+		}
+		return true
+	})
+	maps.DeleteFunc(reads, func(_ string, read bool) bool { return !read })
+	return reads, asserting
 }
 
 // variableList shortens the text of a report of variables.
@@ -152,10 +155,15 @@ func (p *Program) doubtSharing(ctx context.Context, f *Failure) error {
 
 // doubtRace withdraws a race that no node has alone, if the nodes change package-level variables.
 func (p *Program) doubtRace(ctx context.Context, f *Failure) error {
-	shared := ""
+	shared, module := "", ""
+	for _, m := range p.cachedModules() {
+		if strings.HasPrefix(f.Problem.Place, m+"/") && len(m) > len(module) {
+			module = m
+		}
+	}
 	for id := simnet.NoNode; id < f.Plan.Nodes; id++ { // first with none, so that the run goes on
 		r, err := p.runSeed(ctx, simnet.Task{
-			Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Locks: true, Watched: &id,
+			Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Locks: true, Watched: &id, Module: module,
 		})
 		if err != nil || f.Problem.same(r.Problem) {
 			return err
@@ -195,5 +203,33 @@ func (p *Program) doubtVariables(ctx context.Context, f *Failure) error {
 	}
 	f.Problem.withdraw(f.surviving())
 	f.Problem.hint = "the failure goes away if a restart resets them; " + ownState
+	return nil
+}
+
+// doubtModules withdraws a charge that the variables of a module in the module cache explain. Most such variables are
+// caches, so they get no note, and a reset that ends one run's failure proves little.
+func (p *Program) doubtModules(ctx context.Context, f *Failure) error {
+	if f.Undecided() || f.Problem.Kind == Race || f.Plan.Nodes < 2 && !f.hasCrash() {
+		return nil
+	}
+	for _, module := range slices.Compact(slices.Sorted(maps.Values(p.cachedModules()))) {
+		for _, reset := range []string{simnet.ResetApart, simnet.ResetAlways} {
+			change := simnet.Task{Reset: reset, Module: module}
+			r, err := p.follow(ctx, f, change, f.Seed)
+			if err != nil {
+				return err
+			}
+			if r.Problem != nil || !strings.Contains(r.shared+r.variables, module+":") {
+				continue
+			}
+			if explained, err := p.explains(ctx, f, change); err != nil {
+				return err
+			} else if explained {
+				f.Problem.withdraw(cmp.Or(r.surviving(), r.sharing()))
+				f.Problem.hint = "the failure goes away if each start of a node has its own; " + ownState
+				return nil
+			}
+		}
+	}
 	return nil
 }

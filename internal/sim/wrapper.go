@@ -55,20 +55,16 @@ func (p *Program) passesPlainly(ctx context.Context, test string, maySkip bool) 
 	return err == nil && r.exit.Err == nil && (maySkip || !r.skips)
 }
 
-// doubtStillClock withdraws a charge that no seed has with a clock that starts today and never repeats a reading. That
-// also changes schedules, so only a failure that the first seeds find is expected to recur.
+// doubtStillClock withdraws a charge that no seed has with a clock that starts today and never repeats a reading.
 func (p *Program) doubtStillClock(ctx context.Context, f *Failure) error {
-	const frequent = 20
-	if !f.Problem.doubtable() || f.Found.Seed > frequent || f.Again < repetitions || p.Weak != "" {
+	if !f.Problem.doubtable() || f.Again < repetitions || p.Weak != "" {
 		return nil
 	}
-	today := time.Now().Add(time.Hour).Round(time.Hour)
-	task := simnet.Task{Test: f.Test, Seed: f.Found.Seed, NoEvents: true, Today: today}
-	if r, err := p.runSeed(ctx, task); err != nil || r.Problem != nil {
+	change := simnet.Task{Today: time.Now().Add(time.Hour).Round(time.Hour)}
+	if explained, err := p.explains(ctx, f, change); !explained {
 		return err
 	}
-	task.Seed = 0
-	recurs, err := p.recurs(ctx, f, task)
+	recurs, err := p.recurs(ctx, f, change)
 	if err == nil && !recurs {
 		f.Problem.withdraw("it passes with a clock that starts today and advances with each reading")
 		f.Problem.hint = "inside simnet.Test the clock starts in 2000, and work takes no time"

@@ -59,6 +59,7 @@ type Setup struct {
 	program  string
 	tags     []string
 	ldflags  string // of GOFLAGS
+	gcflags  string // those of GOFLAGS that apply to all packages
 	toolexec string // set if Net is
 	options  Options
 }
@@ -139,6 +140,9 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 	}
 	plain.GOROOT, plain.tags = in.GOROOT, userTags(in.GOFLAGS)
 	plain.ldflags = flagValue(in.GOFLAGS, "ldflags")
+	if flags, ok := strings.CutPrefix(flagValue(in.GOFLAGS, "gcflags"), "all="); ok {
+		plain.gcflags = flags
+	}
 
 	const realNet = "net.Dial and net.Listen use the real network"
 	s, err := plain.edited(ctx, in, scheduler)

@@ -43,7 +43,11 @@ func toolexec(user string) (string, error) {
 }
 
 func runTool(args []string) error {
-	if err := replaceSources(args); err != nil {
+	args, err := addVariables(args)
+	if err == nil {
+		err = replaceSources(args)
+	}
+	if err != nil {
 		return err
 	}
 	c := exec.CommandContext(context.Background(), args[0], args[1:]...)
