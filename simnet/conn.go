@@ -191,6 +191,7 @@ type part struct {
 	data    []byte // nil is the end
 	arrives time.Time
 	taken   bool     // the reader has seen it
+	waits   bool     // it is beyond the window, so the reader may drain what precedes it first
 	write   *traffic // which it belongs to, if that is reported
 }
 
@@ -232,12 +233,7 @@ func (s *stream) send(b []byte) {
 		arrives = s.last
 	}
 	s.last = arrives
-	s.window.held += len(b)
-	sent := s.reportSent(b, resent)
-	for ; s.segment > 0 && len(b) > s.segment; b = b[s.segment:] {
-		s.parts = append(s.parts, part{data: b[:s.segment:s.segment], arrives: arrives, write: sent})
-	}
-	s.parts = append(s.parts, part{data: b, arrives: arrives, write: sent})
+	s.add(part{data: b, arrives: arrives, write: s.reportSent(b, resent)})
 	s.changed()
 }
 

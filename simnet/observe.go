@@ -3,8 +3,10 @@
 package simnet
 
 import (
+	"bytes"
 	"fmt"
 	"os"
+	"runtime/debug"
 	"strings"
 	"sync/atomic"
 	"unsafe"
@@ -90,6 +92,13 @@ func stopIfCrashed(what ...any) {
 		Report{Kind: ReportNote, Text: text}.sendQuietly()
 	}
 	p.stop()
+}
+
+// reportPosthumous tells mcheck sim if the caller belongs to a crashed node, and is not the test in Node.Do.
+func reportPosthumous() {
+	if p := (*Node)(owner()); p != nil && !p.Up() && !bytes.Contains(debug.Stack(), []byte("\ntesting.tRunner(")) {
+		Report{Kind: ReportPosthumous, Text: fmt.Sprint("s", p.id)}.send()
+	}
 }
 
 // realWrites warns of the first real file that a node opens for writing, once nodes are known to crash.

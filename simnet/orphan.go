@@ -1,13 +1,11 @@
 package simnet
 
 import (
-	"bytes"
 	"fmt"
 	"maps"
 	"path"
 	"regexp"
 	"runtime"
-	"runtime/debug"
 	"slices"
 	"strconv"
 	"sync"
@@ -67,13 +65,6 @@ func killAt(op uint8, pc uintptr) {
 	if p != nil && p.unwatched && op != atUnlocking && siteAt(op, pc) != nil && p.net.mu.TryLock() {
 		p.net.mu.Unlock()
 		p.stop()
-	}
-}
-
-// reportPosthumous tells mcheck sim if the caller belongs to a crashed node, and is not the test in Node.Do.
-func reportPosthumous() {
-	if p := (*Node)(owner()); p != nil && !p.Up() && !bytes.Contains(debug.Stack(), []byte("\ntesting.tRunner(")) {
-		Report{Kind: ReportPosthumous, Text: fmt.Sprint("s", p.id)}.send()
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 )
 
 // This file makes a TCP connection a stream of bytes. A read may return several writes, or some of the segments of one,
-// and a crash may cut the stream short. Small writes are never split, because real systems rarely do that.
+// and a crash may cut the stream short. A small write is split only where unread bytes fill a segment.
 
 // The maximum segment size of Ethernet, and that with which a connection begins on Linux's loopback interface.
 const (
@@ -22,6 +22,23 @@ func newTCPStream(from, to *Node) *stream {
 	return s
 }
 
+// add appends a part, cut into segments that begin with the unread bytes. The caller holds s.mu.
+func (s *stream) add(p part) {
+	for rest := p.data; ; {
+		n := len(rest)
+		if s.segment > 0 {
+			filled := s.window.held % s.segment
+			n = min(n, s.segment-filled)
+			p.waits = filled == 0 && s.window.held >= firstWindow && s.from.net.seed%2 == 1
+		}
+		p.data, rest = rest[:n:n], rest[n:]
+		s.parts = append(s.parts, p)
+		if s.window.held += n; len(rest) == 0 {
+			return
+		}
+	}
+}
+
 // some returns n in half of the cases, and otherwise a smaller number. It depends on the seed, the link, the time and
 // the position in the stream.
 func (s *stream) some(n int, at time.Time) int {
@@ -31,13 +48,14 @@ func (s *stream) some(n int, at time.Time) int {
 }
 
 // gather takes the first part, which is readable, and joins some of the readable ones after it to it. An ordinary test
-// gets all of them, as it does on a real loopback interface. The caller holds s.mu.
+// gets all that do not wait, as on a real loopback interface. The caller holds s.mu.
 func (s *stream) gather(readable func(part) bool) {
 	if s.parts[0].taken && !ordinaryProcess() {
 		return
 	}
 	last := 0
-	for s.segment > 0 && last+1 < len(s.parts) && s.parts[last+1].data != nil && readable(s.parts[last+1]) {
+	joins := func(p part) bool { return p.data != nil && !p.waits && readable(p) }
+	for s.segment > 0 && last+1 < len(s.parts) && joins(s.parts[last+1]) {
 		last++
 	}
 	if !ordinaryProcess() {

@@ -55,7 +55,7 @@ func TestReadsMergeAndSplitWrites(t *testing.T) {
 			b := make([]byte, 4096)
 			k, err := server.Read(b)
 			expectError(t, "read", err, nil)
-			if (k == 5+1460) != (last == "the first 1460 of 2000 bytes") {
+			if (k == 1460) != (last == "the first 1455 of 2000 bytes") {
 				t.Errorf("a read of %d bytes is reported as %q", k, last)
 			}
 			expectRead(t, server, strings.TrimPrefix(strings.Join(writes, ""), string(b[:k])), nil)
@@ -63,7 +63,7 @@ func TestReadsMergeAndSplitWrites(t *testing.T) {
 		})
 	}
 	slices.Sort(sizes)
-	if got, want := slices.Compact(sizes), []int{2, 5, 5 + 1460, 2005}; !slices.Equal(got, want) {
+	if got, want := slices.Compact(sizes), []int{2, 5, 1460, 2005}; !slices.Equal(got, want) {
 		t.Errorf("the first read returned %v bytes, want %v", got, want)
 	}
 }
@@ -83,7 +83,7 @@ func TestCrashCutsStreamShort(t *testing.T) {
 		})
 	}
 	slices.Sort(sizes)
-	if got, want := slices.Compact(sizes), []int{7, 7 + 1460, 2007}; !slices.Equal(got, want) {
+	if got, want := slices.Compact(sizes), []int{7, 1460, 2007}; !slices.Equal(got, want) {
 		t.Errorf("%v bytes arrived, want %v", got, want)
 	}
 }

@@ -129,7 +129,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	case inMain && allBlocked.MatchString(cause):
 		_, others, _ := strings.Cut(strings.TrimSpace(rest), "\n\n") // the first goroutine runs the clock
 		return p.blocked(Deadlock, others, r.mainPhase()+"; all goroutines are blocked")
-	case crashed && exit.Code != 1:
+	case crashed && exit.Code != 1 && exit.Err != nil:
 		problem := &Problem{Kind: Panic, Message: cause}
 		if lines, _, _ := strings.Cut(rest, "\n\ngoroutine "); cause == "panic: " {
 			problem.Message += strings.TrimSuffix(strings.TrimSpace(lines), " [recovered, repanicked]")
@@ -353,7 +353,9 @@ func (p *Program) assertion(r *Run) *Problem {
 		if !known && r.subtests.unrelated(total-1-i) {
 			continue
 		}
-		logged = cmp.Or(logged, &m)
+		if logged == nil || m.adjoins(r.subtests.failsAt) && !logged.adjoins(r.subtests.failsAt) {
+			logged = &m
+		}
 		if known || !logs.MatchString(source(m)) || asserts.MatchString(source(m)) {
 			if speaker := r.subtests.speaker(total - 1 - i); strings.Contains(speaker, "/") || r.Test == together {
 				problem.Subtest = speaker
@@ -386,6 +388,11 @@ type message struct {
 	file string
 	line int
 	text string
+}
+
+// adjoins reports whether the call is on the line of a place, or on the one before.
+func (m message) adjoins(place string) bool {
+	return place == fmt.Sprintf("%s:%d", m.file, m.line) || place == fmt.Sprintf("%s:%d", m.file, m.line+1)
 }
 
 // place is that of the call. Some functions of testify do not mark themselves as helpers, but name their caller.

@@ -30,6 +30,10 @@ func (p *Program) doubtWrapper(ctx context.Context, f *Failure) error {
 		if unwrapped {
 			task.Test, task.Unwrapped = f.Test+asWhole, true
 			r, err := p.run(ctx, task)
+			if err == nil && r.Problem != nil {
+				task.Longer = -1
+				r, err = p.run(ctx, task)
+			}
 			if err != nil {
 				return ctx.Err() // an older simnet does not know the task
 			}

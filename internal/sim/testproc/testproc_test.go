@@ -42,6 +42,23 @@ main.h()
 	}
 }
 
+func TestCrashIsTheLastPanic(t *testing.T) {
+	const stack = "\n\ngoroutine 7 [running]:\nmain.f()\n\t/m/f.go:3 +0x1\n"
+	for stderr, want := range map[string]string{
+		"closing... panic: real" + stack:                             "panic: real",
+		"panic: old" + stack + "closing... panic: real" + stack:      "panic: real",
+		"panic: old" + stack + "... fatal error: real" + stack:       "fatal error: real",
+		"log: fatal error: old" + stack + "panic: real" + stack:      "panic: real",
+		"panic: worker panic: real\n\tpanic: again" + stack:          "panic: worker panic: real",
+		"... panic: real\n[signal SIGSEGV: code=0x1]" + stack:        "panic: real",
+		"log: recovered from panic: old\nlog: done\nexit status 3\n": "",
+	} {
+		if got, _, _ := Crash(stderr); got != want {
+			t.Errorf("Crash(%q) = %q, want %q", stderr, got, want)
+		}
+	}
+}
+
 // TestChatter is the child process of TestRun. It prints forever.
 func TestChatter(t *testing.T) {
 	if os.Getenv("TESTPROC_CHILD") == "" {

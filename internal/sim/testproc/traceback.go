@@ -14,6 +14,7 @@ type Frame struct {
 
 var (
 	message = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*|^WARNING: DATA RACE$`)
+	midLine = regexp.MustCompile(`(?m)^[^\t\n].*?((?:panic|fatal error): .*)(?:\n[\t[].*)*\n\ngoroutine \d`)
 	frame   = regexp.MustCompile(`(?m)^(?:created by |  )?(\S+?)(?:\([^()]*\))?(?: in goroutine \d+)?\n\s+(\S.*\.go:\d+)`)
 	header  = regexp.MustCompile(`(?m)^goroutine \d+ [^\[\n]*\[(.*)\].*:$`)
 
@@ -23,10 +24,15 @@ var (
 // Crash finds a panic, a fatal error or a data race in standard error. It returns its first line and what follows.
 func Crash(stderr string) (text, rest string, ok bool) {
 	at := message.FindStringIndex(stderr)
+	m := midLine.FindStringSubmatchIndex(stderr)
+	unfinished := m != nil && (at == nil || m[0] < at[0]) // a line that the program has begun
+	if unfinished {
+		at = m[2:]
+	}
 	if at == nil {
 		return "", "", false
 	}
-	if strings.HasPrefix(stderr[at[0]:], "panic: ") { // the program may have printed one from which it has recovered
+	if unfinished || strings.HasPrefix(stderr[at[0]:], "panic: ") { // the program may print one and recover
 		if text, rest, ok := Crash(stderr[at[1]:]); ok && !strings.Contains(text, "DATA RACE") {
 			return text, rest, true
 		}
