@@ -118,6 +118,12 @@ func (s *simulator) run(ctx context.Context, packages, goFlags []string) error {
 	if s.shards.active() && !s.seeds.given {
 		return usagef("--shard divides the runs by seed; add --seeds N")
 	}
+	if err := sim.CheckLog(s.report.value); s.report.given && err != nil {
+		return usagef("--out: %w", err)
+	}
+	if err := sim.CheckKeep(s.keep.value); s.keep.given && err != nil {
+		return usagef("--keep: %w", err)
+	}
 	if err := s.shards.begin(packages, false); err != nil {
 		return err
 	}
@@ -157,7 +163,7 @@ func (s *simulator) writeFailure(ctx context.Context, r grade.SimResult) error {
 			Output: strings.Join(lines[max(0, len(lines)-maxReportedLines):], ""),
 		})
 		if err == nil {
-			log := filepath.Join(s.report.value, "log.txt")
+			log := filepath.Join(s.report.value, sim.LogFile)
 			written, err = append(written, log), os.WriteFile(log, []byte(r.Summary.Log), 0o666)
 		}
 		if err := s.wrote(written, err); err != nil {

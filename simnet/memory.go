@@ -2,9 +2,12 @@ package simnet
 
 import (
 	"bytes"
+	"maps"
 	"reflect"
 	"regexp"
+	"strings"
 	"sync"
+	"syscall"
 	"unsafe"
 )
 
@@ -35,12 +38,30 @@ func remember(all []variable) *memory {
 			m.keep(reflect.SliceAt(to.Type().Elem(), to.UnsafePointer(), 1))
 		}
 	}
+	m.keepDirectory()
 	return m
 }
 
+// keepDirectory remembers the working directory.
+func (m *memory) keepDirectory() {
+	save := func() func() {
+		dir, _ := syscall.Getwd()
+		return func() { _ = syscall.Chdir(dir) } // it may have been removed
+	}
+	first, _ := syscall.Getwd()
+	changed := func() bool {
+		dir, _ := syscall.Getwd()
+		return dir != first
+	}
+	m.cells = append(m.cells, cell{"os.Getwd", changed, save(), save})
+}
+
 // opaque matches the packages whose values stand for the outside world or the simulator, or are only caches.
-var opaque = regexp.MustCompile(`^(?:bufio|context|crypto|database|encoding|flag|html|internal/poll|io|log|math|net|` +
+var opaque = regexp.MustCompile(`^(?:bufio|context|crypto|database|encoding|html|internal/poll|io|log|math|net|` +
 	`os|reflect|regexp|runtime|syscall|testing|text|time|unicode|github.com/mcheck/mcheck/simnet)(?:/|$)`)
+
+// registries matches the types in those packages that hold a program's handlers.
+var registries = regexp.MustCompile(`^(?:http\.(?:[sS]erveMux|routing|mapping\[|entry\[)|rpc\.Server$)`)
 
 // follow remembers what a value refers to. The value must be addressable.
 func (m *memory) follow(v reflect.Value) {
@@ -51,7 +72,8 @@ func (m *memory) follow(v reflect.Value) {
 			m.keep(reflect.SliceAt(to, v.UnsafePointer(), 1))
 		}
 	case reflect.Slice:
-		m.keep(v.Slice(0, v.Len()))
+		const spare = 256 // elements that an append may fill
+		m.keep(v.Slice(0, min(v.Cap(), v.Len()+spare)))
 	case reflect.Map:
 		m.keepMap(reflect.ValueOf(v.Interface()))
 	case reflect.Chan:
@@ -70,6 +92,13 @@ func (m *memory) follow(v reflect.Value) {
 			m.follow(v.Index(i))
 		}
 	case reflect.Struct:
+		if t == reflect.TypeFor[sync.Map]() {
+			m.keepSyncMap((*sync.Map)(v.Addr().UnsafePointer()))
+			return
+		} else if t.PkgPath() == "sync/atomic" && strings.HasPrefix(t.Name(), "Pointer[") {
+			m.follow(reflect.NewAt(t.Field(0).Type.Elem(), v.Addr().UnsafePointer()).Elem()) // that field is a [0]*T
+			return
+		}
 		for i := 0; i < v.NumField() && !isOpaque(t); i++ {
 			field := v.Field(i)
 			m.follow(reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem())
@@ -78,7 +107,7 @@ func (m *memory) follow(v reflect.Value) {
 }
 
 func isOpaque(t reflect.Type) bool {
-	return opaque.MatchString(t.PkgPath()) || t == reflect.TypeFor[sync.Pool]()
+	return opaque.MatchString(t.PkgPath()) && !registries.MatchString(t.String()) || t == reflect.TypeFor[sync.Pool]()
 }
 
 func refers(t reflect.Type) bool { return t.Kind() >= reflect.Array && t.Kind() != reflect.String }
@@ -98,17 +127,47 @@ func (m *memory) keep(live reflect.Value) {
 	if live.Len() == 0 || !m.fits(live.Len(), live.Type().Elem()) {
 		return
 	}
+	own := len(m.cells)
+	m.cells = append(m.cells, cell{})
+	for i := 0; i < live.Len() && refers(live.Type().Elem()); i++ { // first, since that initializes a sync.Map
+		m.follow(live.Index(i))
+	}
 	saved := copyOfSlice(live)
-	m.cells = append(m.cells, cell{m.name,
+	m.cells[own] = cell{m.name,
 		func() bool { return !bytes.Equal(bytesOf(live), bytesOf(saved)) },
 		func() { reflect.Copy(live, saved) },
 		func() func() {
 			now := copyOfSlice(live)
 			return func() { reflect.Copy(live, now) }
 		},
-	})
-	for i := 0; i < saved.Len() && refers(saved.Type().Elem()); i++ {
-		m.follow(saved.Index(i))
+	}
+}
+
+// keepSyncMap remembers the entries of a map, and what they refer to.
+func (m *memory) keepSyncMap(live *sync.Map) {
+	entries := func() map[any]any { return maps.Collect(live.Range) }
+	save := func() func() {
+		now := entries()
+		return func() {
+			for key := range live.Range { // Clear would replace the root, which another cell has
+				live.Delete(key)
+			}
+			for key, value := range now {
+				live.Store(key, value)
+			}
+		}
+	}
+	saved := entries()
+	if !m.fits(len(saved), reflect.TypeFor[[2]any]()) {
+		return
+	}
+	words := func(value any) [2]uintptr { return *(*[2]uintptr)(unsafe.Pointer(&value)) }
+	changed := func() bool {
+		return !maps.EqualFunc(entries(), saved, func(a, b any) bool { return words(a) == words(b) })
+	}
+	m.cells = append(m.cells, cell{m.name, changed, save(), save})
+	for _, value := range saved {
+		m.follow(reflect.ValueOf(&value).Elem())
 	}
 }
 

@@ -38,6 +38,7 @@ type Network struct {
 	down       map[int]*Node // the last life that has crashed
 	copies     *copies
 	memory     *memory
+	lives      int                      // the number of starts
 	running    map[unsafe.Pointer]*Node // by the labels of their goroutines
 	cut        map[link]bool
 	cutAt      map[link]time.Time // since when, for the links that are cut
@@ -199,6 +200,7 @@ type Node struct {
 
 	net     *Network
 	id      int
+	life    int // its number among the starts of all nodes
 	crashed chan struct{}
 	labels  context.Context
 	doom    *doom
@@ -223,7 +225,8 @@ func (n *Network) Start(id int) *Node {
 	if n.up[id] != nil {
 		panic("simnet: cannot start a node that is already running")
 	}
-	p := &Node{net: n, id: id, crashed: make(chan struct{}), labels: labels(id), startedAt: time.Now()}
+	n.lives++
+	p := &Node{net: n, id: id, life: n.lives, crashed: make(chan struct{}), labels: labels(id), startedAt: time.Now()}
 	if task := assigned(); task != nil && task.Watched != nil {
 		p.unwatched = id != *task.Watched
 	}

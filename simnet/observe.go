@@ -23,6 +23,9 @@ var osPrints func(text string)
 //go:linkname osEnds os.simEnds
 var osEnds func()
 
+//go:linkname osNode os.simNode
+var osNode func() (host string, pid int)
+
 //go:linkname runtimePanics runtime.simPanics
 var runtimePanics func(value any)
 
@@ -64,7 +67,7 @@ func init() {
 	startTicking = func() { runtimeTicks = true }
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes
-	osEnds = func() { stopIfCrashed("has called os.Exit") }
+	osEnds, osNode = nodeExits, nodeIdentity
 	runtimePanics = func(value any) { stopIfCrashed("has panicked: ", value) }
 	aboutToPanic = runtimePanics
 	osPrints = func(text string) { logging.Load().prints(text) }
@@ -76,6 +79,21 @@ func (r *simulation) runningNode() *Node {
 		return p
 	}
 	return nil
+}
+
+// nodeIdentity returns zero values outside a node. The process ID is above those of Linux, so no signal reaches it.
+func nodeIdentity() (host string, pid int) {
+	if p := (*Node)(owner()); p != nil {
+		return fmt.Sprint("s", p.id), 5_000_000 + p.life
+	}
+	return "", 0
+}
+
+// nodeExits precedes os.Exit.
+func nodeExits() {
+	if stopIfCrashed("has called os.Exit"); owner() != nil {
+		reportCaller("", onBehalf)
+	}
 }
 
 var warnedOfEnd atomic.Bool

@@ -95,6 +95,11 @@ var reportedFailing atomic.Bool
 
 // reportFailing names the first test that fails, and the program's call that makes it fail.
 func reportFailing(test string) {
+	reportCaller(test, func(f runtime.Frame) bool { return packageOf(f.Function) == "testing" })
+}
+
+// reportCaller sends the first ReportFailing, with the program's call of the frames that are inside.
+func reportCaller(test string, inside func(runtime.Frame) bool) {
 	hide(1)
 	defer hide(-1)
 	quiet(1)
@@ -102,7 +107,7 @@ func reportFailing(test string) {
 	if reportedFailing.Swap(true) {
 		return
 	}
-	pc, _ := callerOf(func(f runtime.Frame) bool { return packageOf(f.Function) == "testing" })
+	pc, _ := callerOf(inside)
 	if f, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(f.Function), f.File) {
 		test += fmt.Sprintf("\n%s:%d", f.File, f.Line)
 	}

@@ -60,7 +60,7 @@ type Task struct {
 	// Reset gives the package-level variables of the user's module their first values when a node restarts.
 	Reset string `json:"reset,omitempty"`
 
-	// Module, if set, extends Reset to the variables of a module in the module cache.
+	// Module extends Reset to the variables of some modules in the module cache. Spaces separate them.
 	Module string `json:"module,omitempty"`
 
 	// Kill stops the goroutines of a crashed node at their next point.

@@ -10,7 +10,7 @@ import (
 // A real node restarts with fresh package-level variables, and a simulated one with those that it has left. This file
 // names the variables that differ, and resets them if mcheck sim wants to know whether they explain a failure.
 
-// A variable is one of the program, or a default server of the standard library. The runtime has the same type.
+// A variable is one of the program, or a setting of the standard library. The runtime has the same type.
 type variable struct {
 	name    string
 	address any
@@ -26,9 +26,10 @@ var (
 
 // chosenVariables omits those of modules in the module cache, other than Task.Module. Their names are "MODULE:NAME".
 func chosenVariables() []variable {
+	chosen := strings.Fields(assigned().Module)
 	return slices.DeleteFunc(slices.Clone(variables()), func(v variable) bool {
 		module, _, cached := strings.Cut(v.name, ":")
-		return cached && module != assigned().Module
+		return cached && !slices.Contains(chosen, module)
 	})
 }
 

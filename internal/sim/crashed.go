@@ -9,9 +9,9 @@ import (
 
 // This file tells whether a test fails only because a simulated crash leaves goroutines and their locks behind.
 
-func (f *Failure) hasCrash() bool {
-	return slices.ContainsFunc(f.Events, func(e simnet.Event) bool { return e.Kind == simnet.Crashed }) ||
-		slices.ContainsFunc(f.Plan.Steps, func(s simnet.Step) bool { return s.Do == simnet.Crash })
+func (r *Run) hasCrash() bool {
+	return slices.ContainsFunc(r.Events, func(e simnet.Event) bool { return e.Kind == simnet.Crashed }) ||
+		slices.ContainsFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.Do == simnet.Crash })
 }
 
 // doubtLocks withdraws a charge if a crashed node keeps a lock from others when the test fails.

@@ -60,7 +60,7 @@ type listed struct {
 }
 
 type module struct {
-	Main               bool
+	Main, Indirect     bool
 	Path, Dir, Version string
 	Replace            *module
 }

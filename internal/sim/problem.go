@@ -165,7 +165,11 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	if last := cmp.Or(strings.TrimSpace(exit.Stderr), strings.TrimSpace(string(r.stdout))); last != "" {
 		message += " after printing " + lastWords(last)
 	}
-	return &Problem{Kind: Exit, Message: message}
+	problem := &Problem{Kind: Exit, Message: message}
+	if place, shown := p.place(r.subtests.failsAt); shown && r.subtests.failing == "" {
+		problem.Place = place
+	}
+	return problem
 }
 
 // lastWords quotes the last line of an output. If that ends with tracebacks, as a leak checker's does, it quotes the
@@ -365,8 +369,8 @@ func (p *Program) assertion(r *Run) *Problem {
 				problem.Place = lastElements(place)
 			}
 			problem.Message = cmp.Or(strings.TrimSpace(m.text), problem.Message)
-			if found := testifyError.FindStringSubmatch(m.text); found != nil {
-				problem.Message = strings.Join(strings.Fields(found[1]), " ") + m.text
+			if headline := m.testifyHeadline(); headline != "" {
+				problem.Message = headline + p.withoutSimulator(m.text)
 			}
 			return problem
 		}
@@ -404,14 +408,9 @@ func (m message) place() string {
 }
 
 var (
-	testifyTrace = regexp.MustCompile(`\n\s*Error Trace:\s+(.+\.go:\d+)`)
-
 	printed = regexp.MustCompile(`(?m)^.*?    ((?:/|[A-Za-z]:)[^\n:]*\.go):(\d+): ?(.*(?:\n        .*)*)`)
 	asserts = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require|Assert\(\)|Require\(\))\.\w+\(`)
 	logs    = regexp.MustCompile(`\.Logf?\(`)
-
-	// testifyError matches the field Error of a message of testify, with up to two more lines of it.
-	testifyError = regexp.MustCompile(`\n\s*Error: +\t(.*(?:\n\t +\t.*){0,2})`)
 )
 
 // lastMessage returns nil if there is none.

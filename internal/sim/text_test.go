@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -34,6 +35,20 @@ func TestConclusionCountsTestsThatHaveNotRun(t *testing.T) {
 	s := Summary{Package: ".", Result: &Result{Runs: 1, Tests: []Test{{Name: "TestA", Runs: 1}, {Name: "TestB"}}}}
 	if got := s.Conclusion(); !strings.HasSuffix(got, "proof. 1 test did not run.") {
 		t.Errorf("the conclusion is %q", got)
+	}
+}
+
+func TestMessageOfTestify(t *testing.T) {
+	own, simulator := filepath.ToSlash(t.TempDir()), filepath.ToSlash(t.TempDir())
+	trace := "\n\tError Trace:\t" + own + "/a_test.go:7\n\t            \t\t\t\t" + own + "/a_test.go:9"
+	const fields = "\n\tError:      \tShould be false\n\tTest:       \tTestA\n\tMessages:   \t3 was given twice"
+	m := message{text: trace + "\n\t            \t\t\t\t" + simulator + "/plan.go:1" + fields}
+	if got, want := m.testifyHeadline(), "3 was given twice: Should be false"; got != want {
+		t.Errorf("the headline is %q, want %q", got, want)
+	}
+	target := Target{shown: map[string]string{own: "."}}
+	if got := target.withoutSimulator(m.text); got != trace+fields {
+		t.Errorf("the text is %q, want %q", got, trace+fields)
 	}
 }
 

@@ -4,88 +4,16 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"go/ast"
-	"go/token"
 	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 
 // This file deals with package-level variables, which a simulated crash does not reset.
-
-// shareVariables adds the files that show simnet the package-level variables outside the module cache.
-func (t *Target) shareVariables(files map[string][]byte) {
-	for _, p := range t.stateful {
-		if p.cached() {
-			continue
-		}
-		for _, forTests := range []bool{false, true} {
-			sources := slices.DeleteFunc(p.paths(p.GoFiles), func(name string) bool { return isTestFile(name) != forTests })
-			if name, text := toolchain.VariablesFile("", sources, recordsOf); text != nil {
-				files[filepath.Join(p.Dir, name)] = text
-			}
-		}
-	}
-}
-
-// cachedModules returns the modules of the other packages, by import path.
-func (t *Target) cachedModules() map[string]string {
-	modules := map[string]string{}
-	for _, p := range t.stateful {
-		if p.cached() {
-			importPath, _, _ := strings.Cut(p.ImportPath, " ")
-			modules[importPath] = p.Module.Path
-		}
-	}
-	return modules
-}
-
-// recordsOf returns the names that a function with an assertion reads in a test file. Such variables hold the test's
-// own records. A function literal counts by itself.
-func recordsOf(name string, file *ast.File, source []byte) map[string]bool {
-	records := map[string]bool{}
-	if !isTestFile(name) {
-		return records
-	}
-	for node := range ast.Preorder(file) {
-		switch node.(type) {
-		case *ast.FuncDecl, *ast.FuncLit:
-			if reads, asserting := readsOf(node, source, file.FileStart); asserting {
-				maps.Insert(records, maps.All(reads))
-			}
-		}
-	}
-	return records
-}
-
-// readsOf returns the names in a function, apart from those that it only resets, and whether it has an assertion.
-func readsOf(function ast.Node, source []byte, start token.Pos) (reads map[string]bool, asserting bool) {
-	reads, resets := map[string]bool{}, map[ast.Node]bool{}
-	ast.Inspect(function, func(node ast.Node) bool {
-		switch n := node.(type) {
-		case *ast.FuncLit:
-			return node == function
-		case *ast.AssignStmt:
-			for _, target := range n.Lhs {
-				resets[target] = true
-			}
-		case *ast.CallExpr:
-			asserting = asserting || asserts.Match(source[n.Pos()-start:n.Lparen+1-start])
-			id, ok := n.Fun.(*ast.Ident)
-			return !ok || id.Name != "clear"
-		case *ast.Ident:
-			reads[n.Name] = reads[n.Name] || !resets[n]
-		}
-		return true
-	})
-	maps.DeleteFunc(reads, func(_ string, read bool) bool { return !read })
-	return reads, asserting
-}
 
 // variableList shortens the text of a report of variables.
 func variableList(report string) string {
@@ -119,17 +47,52 @@ const needsVariables = "it fails if a crash resets "
 func (t Test) needsVariables() bool { return strings.HasPrefix(t.Note, needsVariables) }
 
 // probeVariables repeats a run that has passed with changed variables, and resets them when all nodes have crashed.
+// Some seeds do the same for the direct dependencies in the module cache. A reset may break those, so only a failed
+// check counts there.
 func (p *Program) probeVariables(ctx context.Context, task simnet.Task, r *Run) error {
-	if r.Problem != nil || r.variables == "" || task.Plan != nil || task.Reset != "" {
+	const firstSeeds, thenEach = 32, 8
+	if r.Problem != nil || task.Plan != nil || task.Reset != "" {
 		return nil
 	}
-	task.Reset, task.NoEvents = simnet.ResetAlone, true
-	fresh, err := p.run(ctx, task)
-	if err == nil && fresh.Problem != nil && fresh.Problem.doubtable() {
-		r.note = fmt.Sprintf("%s%s, as a real one does: %s (seed %d)",
-			needsVariables, variableList(r.variables), fresh.Problem.Summary(), task.Seed)
+	var probes []string
+	if r.variables != "" {
+		probes = append(probes, "")
 	}
-	return err
+	if direct := p.directModules(); direct != "" && r.hasCrash() && (task.Seed <= firstSeeds || task.Seed%thenEach == 0) {
+		probes = append(probes, direct)
+	}
+	for _, task.Module = range probes {
+		task.Reset, task.NoEvents = simnet.ResetAlone, true
+		fresh, err := p.run(ctx, task)
+		if err != nil {
+			return err
+		}
+		if found := fresh.Problem; found != nil && found.doubtable() && fresh.variables != "" &&
+			(task.Module == "" || found.Kind == Assertion || found.Kind == Violation) {
+			r.note = fmt.Sprintf("%s%s, as a real one does: %s (seed %d)",
+				needsVariables, variableList(fresh.variables), found.Summary(), task.Seed)
+			break
+		}
+	}
+	return nil
+}
+
+// doubtIdentity withdraws a charge against several starts if the program chooses an identity while it is initialized.
+func (t *Target) doubtIdentity(f *Failure) {
+	if !f.Problem.doubtable() || f.Plan.Nodes < 2 && !f.hasCrash() {
+		return
+	}
+	for _, p := range slices.DeleteFunc(slices.Clone(t.stateful), listed.cached) {
+		for _, name := range slices.DeleteFunc(p.paths(p.GoFiles), isTestFile) {
+			if call := initialIdentity(name); call != "" {
+				place, _ := t.place(filepath.ToSlash(name))
+				f.Problem.withdraw(fmt.Sprintf("%s calls %s during initialization, so all starts of nodes get one result",
+					place, call))
+				f.Problem.hint = ownState
+				return
+			}
+		}
+	}
 }
 
 const ownState = "keep a node's state in values that Start creates"

@@ -1,16 +1,23 @@
 package toolchain
 
-// shared returns a file that passes what a variable points to to simShare.
-func shared(pkg, variable string) string {
-	return linked(pkg, "simShare(name string, address any)") +
-		"\nfunc init() { simShare(\"" + pkg + "." + variable + "\", " + variable + ") }\n"
+import "fmt"
+
+// shared returns a file that passes pairs of a name and an address to simShare.
+func shared(pkg string, pairs ...string) string {
+	text := linked(pkg, "simShare(name string, address any)")
+	for i := 0; i < len(pairs); i += 2 {
+		text += fmt.Sprintf("\nfunc init() { simShare(%q, %s) }\n", pairs[i], pairs[i+1])
+	}
+	return text
 }
 
 // crashes lets simnet follow what a crashed node leaves behind: goroutines that would end the process, functions that
-// wait for a context, and package-level variables.
+// wait for a context, and package-level variables. It also gives each node a host name and a process ID.
 var crashes = patch{
 	edits: []edit{
 		{"os/proc.go", "Exit", "", "if simEnds != nil { simEnds() }"},
+		{"os/exec.go", "Getpid", "", "if simNode != nil { if _, pid := simNode(); pid != 0 { return pid } }"},
+		{"os/sys.go", "Hostname", "", "if simNode != nil { if host, pid := simNode(); pid != 0 { return host, nil } }"},
 		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
 		{proc, "gopark", "mcall(park_m)", "$0; simGetsTurn()"},
 		{proc, "goyield", "mcall(goyield_m)", "$0; simGetsTurn()"},
@@ -19,8 +26,17 @@ var crashes = patch{
 		{"context/context.go", "afterFuncCtx.cancel", "go a.f()", "defer simActAs(simActAs(a.simOwner)); $0"},
 	},
 	files: map[string]string{
-		"net/http/mcheck_share.go": shared("http", "DefaultServeMux"),
-		"net/rpc/mcheck_share.go":  shared("rpc", "DefaultServer"),
+		"expvar/mcheck_share.go":   shared("expvar", "expvar", "&vars"),
+		"flag/mcheck_share.go":     shared("flag", "flag.CommandLine", "&CommandLine"),
+		"log/mcheck_share.go":      shared("log", "log.Default", "Default()"),
+		"log/slog/mcheck_share.go": shared("slog", "slog.Default", "&defaultLogger"),
+		"net/http/mcheck_share.go": shared("http", "http.DefaultServeMux", "&DefaultServeMux",
+			"http.DefaultClient", "DefaultClient", "http.DefaultClient", "&DefaultClient",
+			"http.DefaultTransport", "&DefaultTransport"),
+		"net/rpc/mcheck_share.go": shared("rpc", "rpc.DefaultServer", "&DefaultServer"),
+		"os/mcheck_share.go":      shared("os", "os.Args", "&Args", "os.Stdout", "&Stdout", "os.Stderr", "&Stderr"),
+		"syscall/mcheck_share.go": "//go:build unix\n\n" + shared("syscall", "os.Environ", "&envs", "os.Environ", "&env"),
+		"time/mcheck_share.go":    shared("time", "time.Local", "&Local"),
 		"context/mcheck_owner.go": `package context
 
 import "unsafe"
@@ -49,7 +65,7 @@ func simActAs(next simIdentity) simIdentity {
 	return old
 }
 `,
-		"os/mcheck_crashes.go": "package os\n\nvar simEnds func()\n",
+		"os/mcheck_crashes.go": "package os\n\nvar simEnds func()\nvar simNode func() (host string, pid int)\n",
 		"runtime/mcheck_crashes.go": `package runtime
 
 import "unsafe"

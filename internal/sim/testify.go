@@ -1,0 +1,43 @@
+package sim
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+// This file reads the messages of testify.
+
+var (
+	testifyTrace  = regexp.MustCompile(`\n\s*Error Trace:\s+(.+\.go:\d+)`)
+	testifyCaller = regexp.MustCompile(`\n\t +\t+.+\.go:\d+`) // a further line of that field
+
+	// These match a field with up to two more lines of it.
+	testifyError    = regexp.MustCompile(`\n\s*Error: +\t(.*(?:\n\t +\t.*){0,2})`)
+	testifyMessages = regexp.MustCompile(`\n\s*Messages: +\t(.*(?:\n\t +\t.*){0,2})`)
+)
+
+// testifyHeadline returns the user's message, if any, and testify's own. It returns "" for other messages.
+func (m message) testifyHeadline() string {
+	found := testifyError.FindStringSubmatch(m.text)
+	if found == nil {
+		return ""
+	}
+	headline := found[1]
+	if own := testifyMessages.FindStringSubmatch(m.text); own != nil {
+		headline = strings.TrimRight(own[1], ".: ") + ": " + headline
+	}
+	return strings.Join(strings.Fields(headline), " ")
+}
+
+// withoutSimulator removes the callers in the simulator and the standard library from the field Error Trace.
+func (t *Target) withoutSimulator(text string) string {
+	field := testifyError.FindStringIndex(text)[0]
+	return testifyCaller.ReplaceAllStringFunc(text[:field], func(line string) string {
+		place := strings.TrimSpace(line)
+		if _, shown := t.place(place); !shown && filepath.IsAbs(place) {
+			return ""
+		}
+		return line
+	}) + text[field:]
+}
