@@ -3,8 +3,10 @@ package simnet
 import (
 	"context"
 	"maps"
+	"os"
 	"time"
 	"unsafe"
+	"weak"
 )
 
 // A Network carries messages between nodes, which have numbers. Make it in the
@@ -204,6 +206,7 @@ type Node struct {
 	crashed chan struct{}
 	labels  context.Context
 	doom    *doom
+	files   []weak.Pointer[os.File] // the real ones that it has opened
 
 	startedAt time.Time
 

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"unsafe"
+	"weak"
 )
 
 // This file answers the hooks of observe.go in package toolchain.
@@ -22,6 +23,9 @@ var osPrints func(text string)
 
 //go:linkname osEnds os.simEnds
 var osEnds func()
+
+//go:linkname osOpened os.simOpened
+var osOpened func(*os.File)
 
 //go:linkname osNode os.simNode
 var osNode func() (host string, pid int)
@@ -67,7 +71,7 @@ func init() {
 	startTicking = func() { runtimeTicks = true }
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes
-	osEnds, osNode = nodeExits, nodeIdentity
+	osEnds, osNode, osOpened = nodeExits, nodeIdentity, nodeOpens
 	runtimePanics = func(value any) { stopIfCrashed("has panicked: ", value) }
 	aboutToPanic = runtimePanics
 	osPrints = func(text string) { logging.Load().prints(text) }
@@ -87,6 +91,15 @@ func nodeIdentity() (host string, pid int) {
 		return fmt.Sprint("s", p.id), 5_000_000 + p.life
 	}
 	return "", 0
+}
+
+// nodeOpens remembers a real file of a node. The pointer is weak, so that a forgotten file is still closed.
+func nodeOpens(f *os.File) {
+	hide(1)
+	defer hide(-1)
+	if p := (*Node)(owner()); p != nil {
+		p.files = append(p.files, weak.Make(f))
+	}
 }
 
 // nodeExits precedes os.Exit.
@@ -147,7 +160,7 @@ func (w *realWrites) expectCrashes() {
 
 func (w *realWrites) warn() {
 	if name := w.first.Load(); name != nil && w.crashes.Load() && !w.warned.Swap(true) {
-		Report{Kind: ReportNote, Text: "a node writes the real file " + (*name)[strings.LastIndexAny(*name, `/\`)+1:] +
+		Report{Kind: ReportNote, Text: WritesRealFile + (*name)[strings.LastIndexAny(*name, `/\`)+1:] +
 			", which a crash does not affect; use Node.Disk to test recovery"}.send()
 	}
 }

@@ -26,6 +26,20 @@ func (p *Node) noteCrash() {
 	if assigned() != nil {
 		crashedIDs.Store(p.id, true)
 		expectCrashes()
+		p.unlockFiles()
+	}
+}
+
+// unlockFiles releases the locks of flock, as the end of a process does.
+func (p *Node) unlockFiles() {
+	hide(1)
+	defer hide(-1)
+	quiet(1)
+	defer quiet(-1)
+	for _, f := range p.files {
+		if raw, err := f.Value().SyscallConn(); err == nil {
+			_ = raw.Control(unlockFile) // it may be closed
+		}
 	}
 }
 

@@ -18,6 +18,9 @@ const (
 	// TaskVariable is the environment variable that names a file with a Task as JSON.
 	TaskVariable = "MCHECK_SIM_TASK"
 
+	// WritesRealFile begins a ReportNote.
+	WritesRealFile = "a node writes the real file "
+
 	// ReportMark precedes each Report on standard output. The rest of its line is JSON.
 	ReportMark = "\x1emcheck-sim "
 )

@@ -3,6 +3,7 @@ package sim
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -42,7 +43,13 @@ func (p *Program) doubtCrashed(ctx context.Context, f *Failure) error {
 	if f.Undecided() || f.Problem.Kind == Race || !f.hasCrash() {
 		return nil
 	}
-	explained, err := p.explains(ctx, f, simnet.Task{Kill: true})
+	kill := simnet.Task{Kill: true}
+	explained, err := p.explains(ctx, f, kill)
+	if err == nil && !explained && strings.Contains(f.note, simnet.WritesRealFile) { // two lives may have written it
+		var r *Run
+		r, err = p.follow(ctx, f, kill, f.Seed)
+		explained = err == nil && r.Problem == nil
+	}
 	if explained {
 		f.Problem.withdraw("it passes if a crash stops the node's goroutines at once")
 		f.Problem.hint = checkUp

@@ -85,15 +85,17 @@ func readsOf(function ast.Node, source []byte, start token.Pos) (reads map[strin
 	return reads, asserting
 }
 
-// directModules returns the direct dependencies in the module cache, as Task.Module.
+// directModules returns the modules in the module cache that other code imports, as Task.Module.
 func (t *Target) directModules() string {
-	var modules []string
+	cached, direct := t.cachedModules(), map[string]bool{}
 	for _, p := range t.stateful {
-		if p.cached() && !p.Module.Indirect {
-			modules = append(modules, p.Module.Path)
+		for _, importPath := range p.Imports {
+			if module, ok := cached[importPath]; ok && !p.cached() {
+				direct[module] = true
+			}
 		}
 	}
-	return strings.Join(slices.Compact(modules), " ")
+	return strings.Join(slices.Sorted(maps.Keys(direct)), " ")
 }
 
 // identifies matches a call whose result tells one process from another.

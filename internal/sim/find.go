@@ -52,7 +52,7 @@ type Target struct {
 type listed struct {
 	ImportPath, Dir, ForTest, Name     string
 	Standard, DepOnly                  bool
-	Deps                               []string
+	Deps, Imports                      []string
 	GoFiles, TestGoFiles, XTestGoFiles []string
 	IgnoredGoFiles                     []string
 	Error                              *struct{ Err string }
@@ -60,7 +60,7 @@ type listed struct {
 }
 
 type module struct {
-	Main, Indirect     bool
+	Main               bool
 	Path, Dir, Version string
 	Replace            *module
 }
@@ -202,7 +202,7 @@ var unmatched = regexp.MustCompile(`warning: "(.*)" matched no packages`)
 func list(ctx context.Context, patterns []string, env []string) ([]listed, error) {
 	c := child.Command(ctx, "go", "list", "-e", "-deps", "-test",
 		"-json=ImportPath,Dir,ForTest,Name,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles,"+
-			"Error,Module",
+			"Imports,Error,Module",
 		"--")
 	for _, pattern := range patterns {
 		switch info, err := os.Stat(pattern); {

@@ -58,8 +58,10 @@ func (p *Program) probeVariables(ctx context.Context, task simnet.Task, r *Run) 
 	if r.variables != "" {
 		probes = append(probes, "")
 	}
-	if direct := p.directModules(); direct != "" && r.hasCrash() && (task.Seed <= firstSeeds || task.Seed%thenEach == 0) {
-		probes = append(probes, direct)
+	if r.hasCrash() && (task.Seed <= firstSeeds || task.Seed%thenEach == 0) {
+		if direct := p.directModules(); direct != "" {
+			probes = append(probes, direct)
+		}
 	}
 	for _, task.Module = range probes {
 		task.Reset, task.NoEvents = simnet.ResetAlone, true

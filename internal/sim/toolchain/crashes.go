@@ -12,12 +12,13 @@ func shared(pkg string, pairs ...string) string {
 }
 
 // crashes lets simnet follow what a crashed node leaves behind: goroutines that would end the process, functions that
-// wait for a context, and package-level variables. It also gives each node a host name and a process ID.
+// wait for a context, open files, and package-level variables. It also gives each node a host name and a process ID.
 var crashes = patch{
 	edits: []edit{
 		{"os/proc.go", "Exit", "", "if simEnds != nil { simEnds() }"},
 		{"os/exec.go", "Getpid", "", "if simNode != nil { if _, pid := simNode(); pid != 0 { return pid } }"},
 		{"os/sys.go", "Hostname", "", "if simNode != nil { if host, pid := simNode(); pid != 0 { return host, nil } }"},
+		{"os/file.go", "OpenFile", "return f, nil", "if simOpened != nil { simOpened(f) }; $0"},
 		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
 		{proc, "gopark", "mcall(park_m)", "$0; simGetsTurn()"},
 		{proc, "goyield", "mcall(goyield_m)", "$0; simGetsTurn()"},
@@ -65,7 +66,8 @@ func simActAs(next simIdentity) simIdentity {
 	return old
 }
 `,
-		"os/mcheck_crashes.go": "package os\n\nvar simEnds func()\nvar simNode func() (host string, pid int)\n",
+		"os/mcheck_crashes.go": "package os\n\nvar simEnds func()\n\nvar simOpened func(*File)\n\n" +
+			"var simNode func() (host string, pid int)\n",
 		"runtime/mcheck_crashes.go": `package runtime
 
 import "unsafe"

@@ -1,0 +1,5 @@
+//go:build !unix || aix || solaris
+
+package simnet
+
+func unlockFile(uintptr) {}
