@@ -62,9 +62,6 @@ func runtimeOverdue() time.Duration
 //go:linkname runtimeShortest runtime.simShortestTimer
 func runtimeShortest() time.Duration
 
-//go:linkname runtimeProcs runtime.simProcs
-var runtimeProcs int
-
 //go:linkname runtimeCPUs runtime.simCPUs
 var runtimeCPUs int
 
@@ -81,7 +78,7 @@ func init() {
 	shortestTimer = runtimeShortest
 	forbidLogs = setCompleted
 	hasFailed = testingFailed
-	setProcessors = func(n int) { runtimeProcs, runtimeCPUs = n, n }
+	simulatesCPUs = runtimeCPUs != 0
 	switchInOnce = func(on bool) { syncInOnce = on }
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
 	testingWrap, testingWrapAll = simulateIf(false), simulateIf(true)

@@ -80,7 +80,7 @@ var (
 	startTicking  = func() {} // see Task.Today
 	expectCrashes = func() {}
 
-	setProcessors = func(int) {}  // what GOMAXPROCS and NumCPU return in a simulation
+	simulatesCPUs bool            // mcheck sim has set what GOMAXPROCS and NumCPU return
 	forbidLogs    = func(bool) {} // whether t.Log panics, as it does after go test has completed the test
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
 

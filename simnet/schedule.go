@@ -26,7 +26,9 @@ func Seeded(t *testing.T, seed uint64, f func(*testing.T)) {
 	if scheduled && bubbleID() == 0 {
 		oneAtATime.Lock()
 		defer oneAtATime.Unlock()
-		runtime.GOMAXPROCS(1) // libraries size their pools by it
+		if !simulatesCPUs {
+			runtime.GOMAXPROCS(1) // libraries size their pools by it
+		}
 		current.Store(&scheduler{sites: map[*site]*visits{}})
 		arm(seed)
 		setHook(atPoint)

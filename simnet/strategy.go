@@ -39,7 +39,7 @@ const (
 	keyTaken
 	keyLength
 	keyMode
-	keyProcessors
+	_
 	keySwitches
 	keyEven
 	keyStart

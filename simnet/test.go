@@ -296,7 +296,6 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 			if today {
 				time.Sleep(time.Until(r.task.Today))
 			}
-			setProcessors(2 + int(7*chance(r.seed, keyProcessors)))
 			r.begin(New(r.seed, Conditions{}))
 			if today { // only now, since stalls count from the network's reading and see no later ones
 				startTicking()

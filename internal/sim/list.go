@@ -96,7 +96,7 @@ func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Te
 				return nil, err
 			}
 		}
-		if err := p.planSiblings(ctx, r); err != nil {
+		if err := cmp.Or(p.pinProcessors(ctx, r), p.planSiblings(ctx, r)); err != nil {
 			return nil, err
 		}
 		if r.Skipped && len(r.listed) == 0 {

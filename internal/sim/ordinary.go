@@ -178,7 +178,7 @@ func (p *Program) qualify(r *Run) {
 
 // excuse returns why a test that has a problem in every undisturbed run is left out, or "" if the problem is a fault.
 func (p *Program) excuse(ctx context.Context, name string, problem *Problem, others *company) (string, error) {
-	plain, err := p.alone(ctx, name)
+	plain, err := p.aloneRepeatedly(ctx, name)
 	if err != nil {
 		return "", err
 	}

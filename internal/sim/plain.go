@@ -132,6 +132,16 @@ func (p *Program) alone(ctx context.Context, name string) (problem *Problem, err
 	return problem, nil
 }
 
+// aloneRepeatedly is alone, but does not trust one pass of a quick test.
+func (p *Program) aloneRepeatedly(ctx context.Context, name string) (*Problem, error) {
+	problem, err := p.alone(ctx, name)
+	quick := p.Patience / 10
+	for i, end := 0, time.Now().Add(quick); i < trials && problem == nil && err == nil && time.Now().Before(end); i++ {
+		problem, err = p.alone(ctx, name)
+	}
+	return problem, err
+}
+
 // plainVerdicts runs the tests for at most plainLimit. It returns those that have failed, and a Note for
 // the one in which it was stopped. If a failure ends the process early, the other tests run again.
 func (p *Program) plainVerdicts(ctx context.Context, tests []string, exact bool) (map[string]Test, error) {

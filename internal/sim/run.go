@@ -51,6 +51,7 @@ type Program struct {
 	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
 	loops     sync.Map // Task.Visits of each test
 	periods   sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
+	pinned    sync.Map // the wrapped test functions whose subtests depend on the number of CPUs
 	expected  forecast // under go test
 	costs     forecast // in a simulation
 }
@@ -140,7 +141,7 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 		args = slices.Concat(args, []string{panicOnExit}, p.flags.Parallel)
 		env = append(env, fmt.Sprintf("%s=%d", toolchain.ProcessVariable, task.Seed))
 	} else {
-		env = append(env, "GODEBUG="+p.debug)
+		env = append(env, "GODEBUG="+p.debug, fmt.Sprintf("%s=%d", toolchain.CPUsVariable, p.processors(task)))
 	}
 	if task.Days > 0 {
 		env = append(env, fmt.Sprintf("%s=%d", toolchain.DaysVariable, task.Days))

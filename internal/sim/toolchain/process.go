@@ -11,6 +11,9 @@ const ProcessVariable = "MCHECK_SIM_PROCESS"
 // DaysVariable is the environment variable that makes such a process begin a number of days after FirstDate.
 const DaysVariable = "MCHECK_SIM_DAYS"
 
+// CPUsVariable is the environment variable that sets what NumCPU and GOMAXPROCS return in any other process.
+const CPUsVariable = "MCHECK_SIM_CPUS"
+
 // FirstDate is the day of simDate in added/process.go.txt.
 var FirstDate = time.Date(2026, 11, 18, 0, 0, 0, 0, time.UTC)
 

@@ -9,9 +9,9 @@ const asserts = "if c.chatty != nil { simAsserts() }; $0"
 var ordinary = patch{
 	edits: slices.Concat(finePoints(), signalPoints(), reflectPoints(), syscallPoints(), settingPoints(), []edit{
 		{"runtime/debug.go", "GOMAXPROCS", "",
-			"if old := simProcs; old != 0 && simulated(getg()) { simSetProcs(n); return old }"},
-		{"runtime/debug.go", "SetDefaultGOMAXPROCS", "", "if simulated(getg()) { simProcs = simCPUs; return }"},
-		{"runtime/debug.go", "NumCPU", "", "if simCPUs != 0 && simulated(getg()) { return simCPUs }"},
+			"if old := simProcs; old != 0 { simSetProcs(n); return old }"},
+		{"runtime/debug.go", "SetDefaultGOMAXPROCS", "", "if simCPUs != 0 { simProcs = simCPUs; return }"},
+		{"runtime/debug.go", "NumCPU", "", "if simCPUs != 0 { return simCPUs }"},
 		{"sync/once.go", "Once.doSlow", "f()", "if simInOnce { simQuiet(-1); defer simQuiet(1) }; $0"},
 		// Without these, a race of Add with Wait would name neither them nor their callers.
 		{"sync/waitgroup.go", "WaitGroup.Add", "race.Read(unsafe.Pointer(&wg.sema))",
