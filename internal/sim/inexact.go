@@ -162,15 +162,18 @@ func (p *Program) explains(ctx context.Context, f *Failure, change simnet.Task) 
 		return false, err
 	}
 	failed, end := 0, time.Now().Add(p.Patience)
-	for i := 1; failed < enough && i <= (1+failed)*seedsForEach && (i <= enough || time.Now().Before(end)); i++ {
-		seed := f.Seed + uint64(i)
-		if r, err := p.follow(ctx, f, change, seed); err != nil || f.Problem.same(r.Problem) {
-			return false, err
+	for tried := 0; failed < enough && tried < (1+failed)*seedsForEach; tried++ {
+		if tried > 2*failed && time.Now().After(end) { // a frequent failure may take longer
+			break
 		}
+		seed := f.Seed + 1 + uint64(tried)
 		if r, err := p.follow(ctx, f, simnet.Task{}, seed); err != nil {
 			return false, err
 		} else if f.Problem.same(r.Problem) {
 			failed++
+		}
+		if r, err := p.follow(ctx, f, change, seed); err != nil || f.Problem.same(r.Problem) {
+			return false, err
 		}
 	}
 	return failed == enough, nil

@@ -177,24 +177,35 @@ func (p *Program) doubtModules(ctx context.Context, f *Failure) error {
 	if f.Undecided() || f.Problem.Kind == Race || f.Plan.Nodes < 2 && !f.hasCrash() {
 		return nil
 	}
-	for _, module := range slices.Compact(slices.Sorted(maps.Values(p.cachedModules()))) {
-		for _, reset := range []string{simnet.ResetApart, simnet.ResetAlways} {
-			change := simnet.Task{Reset: reset, Module: module}
-			r, err := p.follow(ctx, f, change, f.Seed)
-			if err != nil {
-				return err
-			}
-			if r.Problem != nil || !strings.Contains(r.shared+r.variables, module+":") {
+	modules := slices.Compact(slices.Sorted(maps.Values(p.cachedModules())))
+	if len(modules) == 0 {
+		return nil
+	}
+	seen, err := p.follow(ctx, f, simnet.Task{Locks: true, Module: strings.Join(modules, " ")}, f.Seed)
+	if err != nil {
+		return err
+	}
+	for _, module := range modules {
+		changed := &Run{variables: ofModule(seen.variables, module), shared: ofModule(seen.shared, module)}
+		for _, way := range [][2]string{{simnet.ResetAlways, changed.surviving()}, {simnet.ResetApart, changed.sharing()}} {
+			reset, cause := way[0], way[1]
+			if cause == "" {
 				continue
 			}
-			if explained, err := p.explains(ctx, f, change); err != nil {
+			if explained, err := p.explains(ctx, f, simnet.Task{Reset: reset, Module: module}); err != nil {
 				return err
 			} else if explained {
-				f.Problem.withdraw(cmp.Or(r.surviving(), r.sharing()))
+				f.Problem.withdraw(cause)
 				f.Problem.hint = "the failure goes away if each start of a node has its own; " + ownState
 				return nil
 			}
 		}
 	}
 	return nil
+}
+
+// ofModule returns the part of a report of variables that belongs to a module in the module cache.
+func ofModule(report, module string) string {
+	other := func(name string) bool { return !strings.HasPrefix(name, module+":") }
+	return strings.Join(slices.DeleteFunc(strings.Fields(report), other), " ")
 }
