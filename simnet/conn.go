@@ -183,6 +183,7 @@ type stream struct {
 	gathered int       // the number of parts that the reader has taken
 	deadline time.Time // of reading
 	window   window    // limits only a TCP connection
+	silence  silence
 	change   chan struct{}
 }
 
@@ -320,7 +321,7 @@ func (s *stream) receive(block bool, use func([]byte) int) error {
 			}
 			s.consume(use(s.parts[0].data))
 			return nil
-		case !up && len(s.parts) == 0 && again == nil:
+		case !up && len(s.parts) == 0 && again == nil && !s.crashUnnoticed():
 			s.reportReset()
 			s.mu.Unlock()
 			return errReset

@@ -275,7 +275,7 @@ func (d *Disk) SyncDir(name string) error {
 }
 
 func (n *inode) info(name string) fs.FileInfo {
-	return fileInfo{name, int64(len(n.data)), n.mode, n.modified}
+	return fileInfo{name, int64(len(n.data)), n.mode, n.modified, n}
 }
 
 type fileInfo struct {
@@ -283,6 +283,13 @@ type fileInfo struct {
 	size     int64
 	mode     fs.FileMode
 	modified time.Time
+	inode    *inode
+}
+
+// SimnetSameFile is os.SameFile under mcheck sim.
+func (i fileInfo) SimnetSameFile(other fs.FileInfo) bool {
+	o, ok := other.(fileInfo)
+	return ok && o.inode == i.inode
 }
 
 func (i fileInfo) Name() string       { return i.name }

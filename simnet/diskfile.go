@@ -23,6 +23,11 @@ type File = interface {
 // maxFileSize keeps a wild offset from exhausting the memory, in which files are held.
 const maxFileSize = 1 << 30
 
+func tooLarge() error {
+	reportLack("a file of over 1 GiB")
+	return syscall.EFBIG
+}
+
 type diskFile struct {
 	disk  *Disk
 	inode *inode
@@ -97,7 +102,7 @@ func (f *diskFile) writeAt(b []byte, offset int64) error {
 	case !f.writable():
 		return syscall.EBADF
 	case offset > maxFileSize-int64(len(b)):
-		return syscall.EFBIG
+		return tooLarge()
 	case len(b) > 0:
 		f.fd.willWrite(b)
 		f.disk.write(f.inode, fileWrite{offset: int(offset), data: append([]byte{}, b...)})
@@ -168,7 +173,7 @@ func (f *diskFile) Truncate(size int64) error {
 		case size < 0 || !f.writable():
 			return syscall.EINVAL
 		case size > maxFileSize:
-			return syscall.EFBIG
+			return tooLarge()
 		}
 		f.disk.truncate(f.inode, int(size))
 		return nil

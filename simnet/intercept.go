@@ -15,7 +15,10 @@ import (
 var ErrNotSimulated = errors.New("not available in a simulation, which supports TCP, UDP and host lookups only")
 
 func notSimulated(what string) error {
-	if usesMissing(what); !strings.Contains(what, "Lookup") { // many clients try optional lookups
+	if strings.Contains(what, "Lookup") { // many clients try optional lookups
+		usesUnusual(what)
+	} else {
+		usesMissing(what)
 		reportUnavailable("it uses " + what)
 	}
 	return fmt.Errorf("simnet: %s is %w", what, ErrNotSimulated)
@@ -23,6 +26,12 @@ func notSimulated(what string) error {
 
 // usesMissing notes that the program uses something of a real network that the simulated one lacks.
 func usesMissing(what string) {
+	usesUnusual(what)
+	reportLack(what)
+}
+
+// usesUnusual is usesMissing for what only an ordinary test misses.
+func usesUnusual(what string) {
 	inexact.Store(true)
 	reportInexact("it uses " + what)
 }

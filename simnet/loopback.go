@@ -21,7 +21,25 @@ var netOpening func(network string, local, remote netip.AddrPort, control any)
 func init() {
 	if bubbleID() != 0 { // the whole process is simulated
 		netLate, netOpening = true, watchSocket
+	} else {
+		netOpening = watchOptions
 	}
+}
+
+// watchOptions notes the options of a wrapped test's socket that have no effect.
+func watchOptions(network string, local, _ netip.AddrPort, control any) {
+	if controls(control) {
+		reportLack(controlFunction)
+	} else if strings.HasPrefix(network, "tcp") && local.Port() != 0 {
+		reportLack("a source port for a TCP connection")
+	}
+}
+
+const controlFunction = "the Control function of a Dialer or ListenConfig"
+
+func controls(control any) bool {
+	f := reflect.ValueOf(control)
+	return f.IsValid() && !f.IsNil() && !dispensable(control)
 }
 
 // firstFreePort is the lowest port that needs no privilege.
@@ -34,11 +52,11 @@ func watchSocket(network string, local, remote netip.AddrPort, control any) {
 		}
 	}
 	source := local.Port() != 0 || destination(local).Addr() != loopback
-	switch f := reflect.ValueOf(control); {
+	switch {
 	case strings.HasSuffix(network, "6"):
 		usesMissing("IPv6")
-	case f.IsValid() && !f.IsNil() && !dispensable(control):
-		usesMissing("the Control function of a Dialer or ListenConfig")
+	case controls(control):
+		usesMissing(controlFunction)
 	case strings.HasPrefix(network, "tcp") && remote.Port() != 0 && source:
 		usesMissing("a source address for a TCP connection")
 	case local.Port() != 0 && local.Port() < firstFreePort:

@@ -147,6 +147,7 @@ const (
 	ReportBeat        ReportKind = "beat"         // simulated time advances; At is the time of the next beat
 	ReportBubble      ReportKind = "bubble"       // an ordinary test calls synctest.Test
 	ReportInexact     ReportKind = "inexact"      // Text says what a test does that is not simulated faithfully
+	ReportLack        ReportKind = "lack"         // Text is something that a wrapped test uses, and that is not simulated
 	ReportConcurrent  ReportKind = "concurrent"   // a Mixed test, or one that skips, may depend on the schedule
 	ReportEnter       ReportKind = "enter"        // a wrapped function of a Mixed test begins
 	ReportLeave       ReportKind = "leave"        // it has passed
@@ -212,6 +213,20 @@ func reportUnavailable(what string) {
 	defer hide(-1)
 	if assigned() != nil && !reportedInexact.Swap(true) {
 		Report{Kind: ReportInexact, Text: what}.send()
+	}
+}
+
+var reportedLacks sync.Map
+
+// reportLack tells mcheck sim of each thing that a wrapped test uses, and that the simulation does not have.
+func reportLack(what string) {
+	hide(1)
+	defer hide(-1)
+	if assigned() == nil || ordinaryProcess() {
+		return
+	}
+	if _, again := reportedLacks.LoadOrStore(what, true); !again {
+		Report{Kind: ReportLack, Text: what}.send()
 	}
 }
 

@@ -55,6 +55,7 @@ type tcpListener struct {
 
 	mu       mutex
 	deadline time.Time
+	noProbes bool
 	change   chan struct{} // closed when the deadline changes
 }
 
@@ -166,6 +167,7 @@ func (l *tcpListener) offer(c *tcpConn) bool {
 	if !l.open() || len(l.backlog) == cap(l.backlog) {
 		return false
 	}
+	c.SetProbes(!l.noProbes)
 	l.backlog <- c
 	return true
 }

@@ -101,7 +101,8 @@ func (c *tcpConn) writeNow(b []byte) (deadline time.Time, err error) {
 	if expired(c.writeDeadline) {
 		return deadline, os.ErrDeadlineExceeded
 	}
-	if _, err = c.write(b); err == nil {
+	_, err = c.write(b)
+	if c.noteWrite(); err == nil {
 		return c.writeDeadline, nil
 	}
 	// TCP learns that the other end is gone from the answer to a write, which cannot overtake what that end sent.

@@ -43,6 +43,7 @@ type udpSocket struct {
 	writeDeadline time.Time
 	held, buffer  int // bytes; see overflows
 	overflowed    bool
+	refused       bool // the next read or write fails
 }
 
 // destination returns an address in the form that hosts uses.
@@ -71,7 +72,7 @@ func openUDP(local, remote *net.UDPAddr) (socket any, bound netip.AddrPort, err 
 	p.Alive()
 	hide(1)
 	defer hide(-1)
-	inexact.Store(true) // no datagram is refused, or answered from outside
+	inexact.Store(true) // no datagram is answered from outside
 	s := &udpSocket{tcpListener: &tcpListener{node: p, closed: make(chan struct{}), change: make(chan struct{})}}
 	host, at := "", local.AddrPort()
 	if remote != nil {
@@ -108,6 +109,17 @@ func (s *udpSocket) accept(data []byte, from netip.AddrPort) bool {
 	close(s.change)
 	s.change = make(chan struct{})
 	return true
+}
+
+// refuse tells a socket that was dialled that its peer's port is closed, as an ICMP message does.
+func (s *udpSocket) refuse() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.remote.IsValid() {
+		s.refused = true
+		close(s.change)
+		s.change = make(chan struct{})
+	}
 }
 
 // overflows reports whether the socket drops a datagram, as it would on Linux if its reader were so far behind. Only
@@ -168,6 +180,8 @@ func (s *udpSocket) Receive(b []byte) (int, netip.AddrPort, error) {
 			err = net.ErrClosed
 		case expired(deadline):
 			err = os.ErrDeadlineExceeded
+		case s.refused:
+			s.refused, err = false, os.NewSyscallError("read", syscall.ECONNREFUSED)
 		case len(s.inbox) > 0:
 			d := s.inbox[0]
 			s.inbox = s.inbox[1:]
@@ -196,13 +210,16 @@ func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
 	s.fd.begin()
 	defer s.fd.end()
 	s.mu.Lock()
-	deadline := s.writeDeadline
+	deadline, refused := s.writeDeadline, s.refused
+	s.refused = false
 	s.mu.Unlock()
 	switch named := to != (netip.AddrPort{}); {
 	case !s.open():
 		return 0, net.ErrClosed
 	case expired(deadline):
 		return 0, os.ErrDeadlineExceeded
+	case refused:
+		return 0, os.NewSyscallError("write", syscall.ECONNREFUSED)
 	case len(b) > maxDatagram:
 		return 0, os.NewSyscallError("sendto", syscall.EMSGSIZE)
 	case named && s.remote.IsValid():
@@ -220,12 +237,9 @@ func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
 	h := s.node.net.hosts
 	h.mu.Lock()
 	peer, err := h.udp.target(s.node.id, to)
-	refused := s.remote.IsValid() && h.udp.listener(peer, to) == nil
 	h.mu.Unlock()
 	if !to.Addr().IsLoopback() {
-		usesMissing("the address " + to.Addr().String())
-	} else if refused {
-		reportInexact("it sends a datagram that a real host would refuse")
+		usesUnusual("the address " + to.Addr().String())
 	}
 	if err != nil {
 		return 0, err
@@ -235,12 +249,13 @@ func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
 		from = netip.AddrPortFrom(source(s.node.id, to), from.Port())
 	}
 	s.fd.transfer(b, false)
-	s.node.net.carry(link{s.node.id, peer}, datagram{slices.Clone(b), from}, to)
+	s.node.net.carry(link{s.node.id, peer}, datagram{slices.Clone(b), from}, to, s.refuse)
 	return len(b), nil
 }
 
-// carry delays or loses a datagram like a request. Within one host it arrives at once.
-func (n *Network) carry(l link, d datagram, to netip.AddrPort) {
+// carry delays or loses a datagram like a request. Within one host it arrives at once. If its host is up but has no
+// such socket, it calls refuse.
+func (n *Network) carry(l link, d datagram, to netip.AddrPort, refuse func()) {
 	description := &traffic{size: len(d.data), head: d.data[:min(len(d.data), quotedBytes)]}
 	e := Event{Node: l.from, Peer: l.to, Name: "UDP", Value: description}
 	if len(d.data) == 0 {
@@ -270,7 +285,11 @@ func (n *Network) carry(l link, d datagram, to netip.AddrPort) {
 		n.hosts.mu.Lock()
 		socket := n.hosts.udp.listener(l.to, to)
 		n.hosts.mu.Unlock()
-		if lost || socket == nil || n.whole(l.from, l.to) != nil || !socket.receive(d.data, d.from) {
+		reaches := !lost && n.whole(l.from, l.to) == nil
+		if reaches && socket == nil && (l.to == NoNode || n.isUp(l.to)) && n.whole(l.to, l.from) == nil {
+			defer refuse()
+		}
+		if !reaches || socket == nil || !socket.receive(d.data, d.from) {
 			report(Lost)
 			return
 		}

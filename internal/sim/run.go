@@ -77,6 +77,7 @@ type Run struct {
 	property   string        // the attribute by which package checktest names what is violated
 	failed     bool          // package testing has reported a failure
 	inexact    string        // the first thing that it has done which is not simulated faithfully
+	lacks      []string      // see simnet.ReportLack
 	orphan     string        // see simnet.ReportOrphan
 	posthumous string        // see simnet.ReportPosthumous
 	shared     string        // see simnet.ReportShared
@@ -308,6 +309,8 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportBeat:
 	case simnet.ReportInexact:
 		r.inexact = report.Text
+	case simnet.ReportLack:
+		r.lacks = append(r.lacks, report.Text)
 	case simnet.ReportConcurrent:
 		r.concurrent = true
 	case simnet.ReportLinger:

@@ -27,7 +27,7 @@ func (m message) testifyHeadline() string {
 	if own := testifyMessages.FindStringSubmatch(m.text); own != nil {
 		headline = strings.TrimRight(own[1], ".: ") + ": " + headline
 	}
-	return strings.Join(strings.Fields(headline), " ")
+	return strings.TrimSuffix(strings.Join(strings.Fields(headline), " "), ":")
 }
 
 // withoutSimulator removes the callers in the simulator and the standard library from the field Error Trace.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"regexp"
+	"slices"
 	"time"
 
 	"github.com/mcheck/mcheck/simnet"
@@ -51,6 +52,31 @@ func (p *Program) doubtWrapper(ctx context.Context, f *Failure) error {
 		f.Problem.withdraw(cmp.Or(inexact, "it fails in every undisturbed simulation, but passes under go test"))
 	}
 	return ctx.Err()
+}
+
+// doubtLacks withdraws a charge if the run has used something that is not simulated. That does no harm if the run also
+// uses it without faults and stalls, and then passes.
+func (p *Program) doubtLacks(ctx context.Context, f *Failure) error {
+	if f.Undecided() || f.Problem.Kind == Race || len(f.lacks) == 0 {
+		return nil
+	}
+	plan := f.Found.Plan
+	plan.Yield, plan.Conditions = 0, simnet.Conditions{MinDelay: time.Millisecond, MaxDelay: time.Millisecond}
+	plan.Steps = slices.DeleteFunc(slices.Clone(plan.Steps), func(s simnet.Step) bool { return s.Do != simnet.Request })
+	var harmless []string
+	for seed := f.Seed; seed < f.Seed+trials && harmless == nil; seed++ {
+		plan.Seed = seed
+		calm, err := p.runSeed(ctx, simnet.Task{Test: f.Test, Seed: seed, Plan: &plan, NoEvents: true})
+		if err != nil {
+			return err
+		} else if calm.Problem == nil {
+			harmless = calm.lacks
+		}
+	}
+	if i := slices.IndexFunc(f.lacks, func(what string) bool { return !slices.Contains(harmless, what) }); i >= 0 {
+		f.Problem.withdraw("it uses " + f.lacks[i])
+	}
+	return nil
 }
 
 // passesPlainly reports whether a test passes without the simulator. A test with SimulatesNet may skip there.

@@ -19,6 +19,8 @@ var crashes = patch{
 		{"os/exec.go", "Getpid", "", "if simNode != nil { if _, pid := simNode(); pid != 0 { return pid } }"},
 		{"os/sys.go", "Hostname", "", "if simNode != nil { if host, pid := simNode(); pid != 0 { return host, nil } }"},
 		{"os/file.go", "OpenFile", "return f, nil", "if simOpened != nil { simOpened(f) }; $0"},
+		{"os/types.go", "SameFile", "",
+			"if s, ok := fi1.(interface{ SimnetSameFile(FileInfo) bool }); ok { return s.SimnetSameFile(fi2) }"},
 		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
 		{proc, "gopark", "mcall(park_m)", "$0; simGetsTurn()"},
 		{proc, "goyield", "mcall(goyield_m)", "$0; simGetsTurn()"},

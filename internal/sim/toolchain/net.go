@@ -36,9 +36,10 @@ var netEdits = []edit{
 	{descriptor, "netFD", "", "sim any"},
 	{dial, "Dialer.DialContext", "",
 		"if simDial != nil && !simLate { ctx, cancel := d.dialCtx(ctx); defer cancel(); " +
-			"if c, ok, err := simDial(ctx, network, address); ok { return c, err } }"},
+			"if c, ok, err := simDial(ctx, network, address); ok { d.simApply(network, c); return c, err } }"},
 	{dial, "ListenConfig.Listen", "",
-		"if simListen != nil && !simLate { if l, ok, err := simListen(network, address); ok { return l, err } }"},
+		"if simListen != nil && !simLate { " +
+			"if l, ok, err := simListen(network, address); ok { lc.simApply(network, l); return l, err } }"},
 	{tcp, "dialTCP", "",
 		"if simDial != nil && !simLate && raddr != nil { " +
 			"if c, ok, err := simDial(ctx, network, raddr.String()); ok { return simTCPConn(c), err } }"},
@@ -57,10 +58,10 @@ var netEdits = []edit{
 	{tcp, "TCPConn.CloseRead", "", onConn("s.CloseRead()")},
 	{tcp, "TCPConn.CloseWrite", "", onConn("s.CloseWrite()")},
 	{tcp, "TCPConn.SetLinger", "", onConn("s.SetLinger(sec)")},
-	{tcp, "TCPConn.SetKeepAlive", "", onConn("c.fd.simOption()")},
+	{tcp, "TCPConn.SetKeepAlive", "", onConn("c.fd.simKeepAlive(keepalive)")},
 	{tcp, "TCPConn.SetKeepAlivePeriod", "", onConn("c.fd.simOption()")},
 	{tcp, "TCPConn.SetNoDelay", "", onConn("c.fd.simOption()")},
-	{"net/tcpsock_unix.go", "TCPConn.SetKeepAliveConfig", "", onConn("c.fd.simOption()")},
+	{"net/tcpsock_unix.go", "TCPConn.SetKeepAliveConfig", "", onConn("c.fd.simKeepAlive(config.Enable)")},
 	{"net/net.go", "conn.SetReadBuffer", "", onSocket("SetReadBuffer")},
 	{"net/net.go", "conn.SetWriteBuffer", "", onSocket("SetWriteBuffer")},
 	{tcp, "TCPListener.Accept", "", onListener("return s.Accept()")},
