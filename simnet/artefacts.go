@@ -64,7 +64,8 @@ func init() {
 		signalled = func() bool { return runtimeSignalled }
 		osChanges, osDates, osReads = watchFile, watchDate, watchKernel
 	} else if task := assigned(); task != nil && task.Journal != "" {
-		osChanges, osReads = watchFile, watchRead
+		osChanges, osReads, osDates = watchFile, watchRead, watchDate
+		osChild = func(*os.Process, bool) { reportLack("a child process") }
 	}
 	if osChanges != nil {
 		syscallChanges = watchDirectChange
@@ -96,6 +97,7 @@ func watchDate(pc uintptr) {
 	defer hide(-1)
 	if caller, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(caller.Function), caller.File) {
 		reportInexact("it reads the time of a file, which follows the real clock")
+		reportLack("the time of a real file")
 	}
 }
 

@@ -158,7 +158,9 @@ func (d *Disk) OpenFile(name string, flag int, perm fs.FileMode) (File, error) {
 	case flag&os.O_TRUNC != 0:
 		d.truncate(n, 0)
 	}
-	f.inode = s.inode()
+	if f.inode = s.inode(); f.writable() && f.inode.mode&0o200 == 0 {
+		reportLack("the permissions of a file")
+	}
 	return f, nil
 }
 

@@ -149,6 +149,9 @@ func interceptOther(operation, subject string) error {
 	case strings.HasSuffix(subject, ".localhost"): // which has no such records on a real machine either
 		return &net.DNSError{Err: "no such host", Name: subject, IsNotFound: true}
 	}
+	if !strings.Contains(subject, "grpc") { // whose resolver gets along without
+		reportLack("net." + operation)
+	}
 	// Callers such as gRPC's resolver go on without optional records if the error is a permanent DNSError.
 	err := notSimulated("net." + operation)
 	return &net.DNSError{UnwrapErr: err, Err: err.Error(), Name: subject, IsNotFound: true}

@@ -30,12 +30,15 @@ func init() {
 func watchOptions(network string, local, _ netip.AddrPort, control any) {
 	if controls(control) {
 		reportLack(controlFunction)
-	} else if strings.HasPrefix(network, "tcp") && local.Port() != 0 {
-		reportLack("a source port for a TCP connection")
+	} else if strings.HasPrefix(network, "tcp") && (local.Port() != 0 || local.Addr().IsValid()) {
+		reportLack(sourceAddress)
 	}
 }
 
-const controlFunction = "the Control function of a Dialer or ListenConfig"
+const (
+	controlFunction = "the Control function of a Dialer or ListenConfig"
+	sourceAddress   = "a source address for a TCP connection"
+)
 
 func controls(control any) bool {
 	f := reflect.ValueOf(control)
@@ -58,7 +61,7 @@ func watchSocket(network string, local, remote netip.AddrPort, control any) {
 	case controls(control):
 		usesMissing(controlFunction)
 	case strings.HasPrefix(network, "tcp") && remote.Port() != 0 && source:
-		usesMissing("a source address for a TCP connection")
+		usesMissing(sourceAddress)
 	case local.Port() != 0 && local.Port() < firstFreePort:
 		usesMissing("a privileged port")
 	}

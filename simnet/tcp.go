@@ -30,6 +30,9 @@ func splitAddress(network, address string) (host string, port uint16, err error)
 	if err != nil {
 		return "", 0, err
 	}
+	if network == "tcp6" || host == "::1" {
+		reportLack("IPv6")
+	}
 	if port, ok := map[string]uint16{"http": 80, "https": 443}[service]; ok {
 		return host, port, nil
 	}
@@ -38,6 +41,7 @@ func splitAddress(network, address string) (host string, port uint16, err error)
 	}
 	a, err := netip.ParseAddrPort("0.0.0.0:" + service)
 	if err != nil {
+		reportLack("the port name " + service)
 		return "", 0, &net.AddrError{Err: "invalid port", Addr: service}
 	}
 	return host, a.Port(), nil
@@ -164,7 +168,10 @@ func (l *tcpListener) Close() error {
 func (l *tcpListener) offer(c *tcpConn) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if !l.open() || len(l.backlog) == cap(l.backlog) {
+	if !l.open() {
+		return false
+	} else if len(l.backlog) == cap(l.backlog) {
+		reportLack("a longer backlog than that of a simulated listener")
 		return false
 	}
 	c.SetProbes(!l.noProbes)

@@ -241,6 +241,9 @@ func (s *udpSocket) Send(b []byte, to netip.AddrPort) (int, error) {
 	if !to.Addr().IsLoopback() {
 		usesUnusual("the address " + to.Addr().String())
 	}
+	if to.Addr().As16()[15] == 255 {
+		reportLack("broadcast")
+	}
 	if err != nil {
 		return 0, err
 	}

@@ -41,7 +41,7 @@ var netEdits = []edit{
 		"if simListen != nil && !simLate { " +
 			"if l, ok, err := simListen(network, address); ok { lc.simApply(network, l); return l, err } }"},
 	{tcp, "dialTCP", "",
-		"if simDial != nil && !simLate && raddr != nil { " +
+		"if simDial != nil && !simLate && raddr != nil { simOpening(network, laddr.AddrPort(), netip.AddrPort{}, nil); " +
 			"if c, ok, err := simDial(ctx, network, raddr.String()); ok { return simTCPConn(c), err } }"},
 	{tcp, "ListenTCP", "",
 		"if simListen != nil && !simLate { a := laddr; if a == nil { a = &TCPAddr{} }; " +
