@@ -5,6 +5,7 @@ import (
 	"maps"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -16,6 +17,7 @@ import (
 // A memory has the variables, and what they point to, as they were before the first node started.
 type memory struct {
 	cells []cell
+	areas [][]byte // of the cells that are copied as they are
 	seen  map[unsafe.Pointer]reflect.Type
 	room  int // in bytes, for the current variable
 	name  string
@@ -129,6 +131,7 @@ func (m *memory) keep(live reflect.Value) {
 	}
 	own := len(m.cells)
 	m.cells = append(m.cells, cell{})
+	m.areas = append(m.areas, bytesOf(live))
 	for i := 0; i < live.Len() && refers(live.Type().Elem()); i++ { // first, since that initializes a sync.Map
 		m.follow(live.Index(i))
 	}
@@ -141,6 +144,13 @@ func (m *memory) keep(live reflect.Value) {
 			return func() { reflect.Copy(live, now) }
 		},
 	}
+}
+
+// holds reports whether an address is in one of the areas.
+func (m *memory) holds(address unsafe.Pointer) bool {
+	return slices.ContainsFunc(m.areas, func(area []byte) bool {
+		return uintptr(address)-uintptr(unsafe.Pointer(unsafe.SliceData(area))) < uintptr(len(area))
+	})
 }
 
 // keepSyncMap remembers the entries of a map, and what they refer to.

@@ -45,6 +45,9 @@ func runtimeClosed(channel unsafe.Pointer) *uint32
 //go:linkname runtimeResumes runtime.simResumes
 var runtimeResumes func()
 
+//go:linkname runtimeQueues runtime.simQueues
+var runtimeQueues func(semaphore *uint32) *uint32
+
 //go:linkname runtimeTicks runtime.simTicks
 var runtimeTicks bool
 
@@ -68,6 +71,7 @@ func init() {
 	variables = func() []variable { return runtimeVariables }
 	heapObject, closedFlag = runtimeObject, runtimeClosed
 	onResume = func(f func()) { runtimeResumes = f }
+	onQueue = func(f func(*uint32) *uint32) { runtimeQueues = f }
 	startTicking = func() { runtimeTicks = true }
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes

@@ -110,7 +110,11 @@ const (
 	ResetAlways = "always"
 	ResetAlone  = "alone" // if no node is up
 	ResetApart  = "apart" // each life of a node has values of its own
+	ResetNodes  = "nodes" // like ResetApart, but the variables of test files stay shared
 )
+
+// TestVariable precedes the name under which a variable of a test file is given to the runtime.
+const TestVariable = "test "
 
 // VisitCounts is the value of Task.Visits.
 type VisitCounts struct {

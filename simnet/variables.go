@@ -21,16 +21,22 @@ var (
 	variables  = func() []variable { return nil }
 	heapObject func(address uintptr) []byte
 	onResume   func(hook func())
+	onQueue    func(hook func(semaphore *uint32) (key *uint32))
 	closedFlag func(channel unsafe.Pointer) *uint32
 )
 
 // chosenVariables omits those of modules in the module cache, other than Task.Module. Their names are "MODULE:NAME".
-func chosenVariables() []variable {
-	chosen := strings.Fields(assigned().Module)
-	return slices.DeleteFunc(slices.Clone(variables()), func(v variable) bool {
-		module, _, cached := strings.Cut(v.name, ":")
-		return cached && !slices.Contains(chosen, module)
-	})
+func chosenVariables() (chosen []variable) {
+	modules := strings.Fields(assigned().Module)
+	for _, v := range variables() {
+		name, ofTest := strings.CutPrefix(v.name, TestVariable)
+		module, _, cached := strings.Cut(name, ":")
+		if ofTest && assigned().Reset == ResetNodes || cached && !slices.Contains(modules, module) {
+			continue
+		}
+		chosen = append(chosen, variable{name, v.address})
+	}
+	return chosen
 }
 
 // prepareStart precedes each start of a node.
@@ -46,9 +52,13 @@ func (n *Network) prepareStart(id int) {
 		if assigned().Reset != "" {
 			debug.SetGCPercent(-1) // which cannot see the pointers in the copies of closures
 		}
-		if n.memory = remember(chosenVariables()); assigned().Reset == ResetApart {
-			n.copies = &copies{resident: owner(), loads: map[unsafe.Pointer][]func(){}}
+		n.memory = remember(chosenVariables())
+		if reset := assigned().Reset; reset == ResetApart || reset == ResetNodes {
+			n.copies = &copies{
+				memory: n.memory, resident: owner(), loads: map[unsafe.Pointer][]func(){}, keys: map[ownLock]*uint32{},
+			}
 			onResume(n.enterCopy)
+			onQueue(n.copies.queue)
 		}
 	} else if reset := assigned().Reset; n.down[id] != nil {
 		n.memory.compare(ReportVariables, reset == ResetAlways || reset == ResetAlone && len(n.up) == 0)
@@ -87,9 +97,34 @@ func (m *memory) compare(kind ReportKind, reset bool) {
 
 // copies gives each life of a node, and the test, its own values of the variables; see ResetApart.
 type copies struct {
+	memory   *memory
 	resident unsafe.Pointer              // the owner whose values the variables have
 	loads    map[unsafe.Pointer][]func() // what the others have changed
+	keys     map[ownLock]*uint32
 	reported bool
+}
+
+// An ownLock is one owner's copy of the semaphore in a lock or a WaitGroup.
+type ownLock struct {
+	owner     unsafe.Pointer
+	semaphore *uint32
+}
+
+// queue returns the key by which the runtime finds the waiters of a semaphore. All copies have one address, but each
+// needs its own waiters.
+func (c *copies) queue(semaphore *uint32) *uint32 {
+	hide(1)
+	defer hide(-1)
+	quiet(1)
+	defer quiet(-1)
+	if !c.memory.holds(unsafe.Pointer(semaphore)) {
+		return semaphore
+	}
+	own := ownLock{c.resident, semaphore}
+	if c.keys[own] == nil {
+		c.keys[own] = new(uint32)
+	}
+	return c.keys[own]
 }
 
 // enterCopy gives the variables the values of the caller's node, if nodes have their own.

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/sim/toolchain"
+	"github.com/mcheck/mcheck/simnet"
 )
 
 // This file finds the package-level variables of a program in its source.
@@ -22,9 +23,9 @@ func (t *Target) shareVariables(files map[string][]byte) {
 		if p.cached() {
 			continue
 		}
-		for _, forTests := range []bool{false, true} {
+		for forTests, prefix := range map[bool]string{false: "", true: simnet.TestVariable} {
 			sources := slices.DeleteFunc(p.paths(p.GoFiles), func(name string) bool { return isTestFile(name) != forTests })
-			if name, text := toolchain.VariablesFile("", sources, recordsOf); text != nil {
+			if name, text := toolchain.VariablesFile(prefix, sources, recordsOf); text != nil {
 				files[filepath.Join(p.Dir, name)] = text
 			}
 		}

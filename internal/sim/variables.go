@@ -41,38 +41,57 @@ func (r *Run) sharing() string {
 	return "all nodes share package-level variables, and these have changed: " + variableList(r.shared)
 }
 
-// needsVariables begins the Note of a test that passes only because variables survive a crash.
-const needsVariables = "it fails if a crash resets "
+// These begin the Note of a test that passes only because variables survive a crash, or because nodes share them.
+const (
+	needsVariables = "it fails if a crash resets "
+	needsSharing   = "it fails if each node has its own "
+)
 
 func (t Test) needsVariables() bool { return strings.HasPrefix(t.Note, needsVariables) }
 
-// probeVariables repeats a run that has passed with changed variables, and resets them when all nodes have crashed.
-// Some seeds do the same for the direct dependencies in the module cache. A reset may break those, so only a failed
-// check counts there.
-func (p *Program) probeVariables(ctx context.Context, task simnet.Task, r *Run) error {
+func (t Test) needsSharing() bool { return strings.HasPrefix(t.Note, needsSharing) }
+
+// probes returns the ways of treating variables as real nodes do that may make a run fail. Those that have changed are
+// reset when all nodes have crashed. Some seeds also reset the direct dependencies in the module cache, and give each
+// node its own variables, among which may be a lock.
+func (p *Program) probes(r *Run) (probes []simnet.Task) {
 	const firstSeeds, thenEach = 32, 8
+	sampled := r.Seed <= firstSeeds || r.Seed%thenEach == 0
+	if r.variables != "" {
+		probes = append(probes, simnet.Task{Reset: simnet.ResetAlone})
+	}
+	if sampled && r.hasCrash() {
+		if direct := p.directModules(); direct != "" {
+			probes = append(probes, simnet.Task{Reset: simnet.ResetAlone, Module: direct})
+		}
+	}
+	if sampled && r.Plan.Nodes > 1 {
+		probes = append(probes, simnet.Task{Reset: simnet.ResetNodes})
+	}
+	return probes
+}
+
+// probeVariables repeats a run that has passed with its probes. Those of the sampled seeds may break a program, so only
+// a failed check counts there.
+func (p *Program) probeVariables(ctx context.Context, task simnet.Task, r *Run) error {
 	if r.Problem != nil || task.Plan != nil || task.Reset != "" {
 		return nil
 	}
-	var probes []string
-	if r.variables != "" {
-		probes = append(probes, "")
-	}
-	if r.hasCrash() && (task.Seed <= firstSeeds || task.Seed%thenEach == 0) {
-		if direct := p.directModules(); direct != "" {
-			probes = append(probes, direct)
-		}
-	}
-	for _, task.Module = range probes {
-		task.Reset, task.NoEvents = simnet.ResetAlone, true
+	for _, probe := range p.probes(r) {
+		task.Reset, task.Module, task.NoEvents = probe.Reset, probe.Module, true
 		fresh, err := p.run(ctx, task)
 		if err != nil {
 			return err
 		}
-		if found := fresh.Problem; found != nil && found.doubtable() && fresh.variables != "" &&
-			(task.Module == "" || found.Kind == Assertion || found.Kind == Violation) {
+		found, need, names := fresh.Problem, needsVariables, fresh.variables
+		if probe.Reset == simnet.ResetNodes {
+			need, names = needsSharing, fresh.shared
+		}
+		harmless := probe == simnet.Task{Reset: simnet.ResetAlone}
+		if found != nil && found.doubtable() && names != "" &&
+			(harmless || found.Kind == Assertion || found.Kind == Violation) {
 			r.note = fmt.Sprintf("%s%s, as a real one does: %s (seed %d)",
-				needsVariables, variableList(fresh.variables), found.Summary(), task.Seed)
+				need, variableList(names), found.Summary(), task.Seed)
 			break
 		}
 	}

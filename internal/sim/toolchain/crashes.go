@@ -24,6 +24,10 @@ var crashes = patch{
 		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
 		{proc, "gopark", "mcall(park_m)", "$0; simGetsTurn()"},
 		{proc, "goyield", "mcall(goyield_m)", "$0; simGetsTurn()"},
+		{semaphore, "semacquire1", "", "simKey := simQueue(addr)"},
+		{semaphore, "semacquire1", "root.queue(addr,", "root.queue(simKey,"},
+		{semaphore, "semrelease1", "", "simKey := simQueue(addr)"},
+		{semaphore, "semrelease1", "root.dequeue(addr)", "root.dequeue(simKey)"},
 		{"context/context.go", "afterFuncCtx", "", "simOwner simIdentity"}, // f acts as the node that has passed it
 		{"context/context.go", "AfterFunc", "f: f,", "$0 simOwner: simIdentity{simOwner(), simLabels()},"},
 		{"context/context.go", "afterFuncCtx.cancel", "go a.f()", "defer simActAs(simActAs(a.simOwner)); $0"},
@@ -102,6 +106,16 @@ func simGetsTurn() {
 	}
 }
 
+// simQueue returns the key of the queue in which the caller waits for a semaphore.
+//
+//go:yeswritebarrierrec
+func simQueue(addr *uint32) *uint32 {
+	if gp := getg(); simQueues != nil && simulated(gp) && gp == gp.m.curg && gp.m.locks == 0 {
+		return simQueues(addr)
+	}
+	return addr
+}
+
 // simBeginTimer is simBegin without points.
 func simBeginTimer() {
 	body := getg().simBody
@@ -115,6 +129,7 @@ func simClosed(c unsafe.Pointer) *uint32 { return &(*hchan)(c).closed }
 
 var (
 	simResumes   func()
+	simQueues    func(*uint32) *uint32
 	simPanics    func(any)
 	simVariables []simShared
 )
