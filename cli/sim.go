@@ -157,8 +157,12 @@ func (s *simulator) writeFailure(ctx context.Context, r grade.SimResult) error {
 	story := r.Summary.Story.Behaviour(f.Problem)
 	if s.report.given {
 		lines := strings.SplitAfter(f.Output, "\n")
+		title := f.Test + " fails"
+		if f.Undecided() {
+			title = f.Test + " has no verdict"
+		}
 		written, err := report.SaveSim(s.report.value, report.Sim{
-			Title: f.Test + " fails", Subtitle: fmt.Sprintf("Package %s, seed %d", r.Failure.Package, f.Found.Seed),
+			Title: title, Subtitle: fmt.Sprintf("Package %s, seed %d", r.Failure.Package, f.Found.Seed),
 			Failure: r.Message, Story: story, Text: r.Output,
 			Output: strings.Join(lines[max(0, len(lines)-maxReportedLines):], ""),
 		})

@@ -48,8 +48,8 @@ var runtimeResumes func()
 //go:linkname runtimeQueues runtime.simQueues
 var runtimeQueues func(semaphore *uint32) *uint32
 
-//go:linkname runtimeTicks runtime.simTicks
-var runtimeTicks bool
+//go:linkname runtimeStartTicking runtime.simStartTicking
+func runtimeStartTicking(shift int64, ticks func() bool)
 
 //go:linkname runtimeShowWaits runtime.simShowWaits
 var runtimeShowWaits bool
@@ -72,7 +72,7 @@ func init() {
 	heapObject, closedFlag = runtimeObject, runtimeClosed
 	onResume = func(f func()) { runtimeResumes = f }
 	onQueue = func(f func(*uint32) *uint32) { runtimeQueues = f }
-	startTicking = func() { runtimeTicks = true }
+	startTicking = func() { runtimeStartTicking(assigned().shift(), programUsesClock) }
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes
 	osEnds, osNode, osOpened = nodeExits, nodeIdentity, nodeOpens

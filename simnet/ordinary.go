@@ -104,8 +104,7 @@ func reportCaller(test string, inside func(runtime.Frame) bool) {
 	if reportedFailing.Swap(true) {
 		return
 	}
-	pc, _ := callerOf(inside)
-	if f, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(f.Function), f.File) {
+	if f := failingCall(inside); f.File != "" {
 		test += fmt.Sprintf("\n%s:%d", f.File, f.Line)
 	}
 	Report{Kind: ReportFailing, Text: test}.sendQuietly()

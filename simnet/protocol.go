@@ -72,7 +72,7 @@ type Task struct {
 	// Watched, if set, is the only node whose accesses the race detector sees.
 	Watched *int `json:"watched,omitempty"`
 
-	// Today, if set, is when a wrapped test begins. Each reading of its clock then takes a nanosecond.
+	// Today, if set, is when a wrapped test begins. The program's readings of the clock then all differ.
 	Today time.Time `json:"today,omitzero"`
 
 	// Journal is the file to which a test appends a SavedFile, as a line of JSON, before it changes that file.
@@ -103,6 +103,14 @@ type Task struct {
 	// they survive a panic.
 	NoEvents  bool `json:"noEvents,omitempty"`
 	AllEvents bool `json:"allEvents,omitempty"`
+}
+
+// shift returns the nanoseconds by which Days or Today move the clock. They must not change the schedule.
+func (t *Task) shift() int64 {
+	if !t.Today.IsZero() {
+		return int64(t.Today.Sub(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)))
+	}
+	return int64(t.Days) * int64(24*time.Hour)
 }
 
 // The values of Task.Reset.

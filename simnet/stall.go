@@ -47,7 +47,7 @@ type disturbance struct {
 	links  []Step         // the Partition and Heal steps of the plan
 	over   chan struct{}  // closed when stalls end
 	fine   bool           // see firstFine
-	shift  int64          // Task.Days in nanoseconds, which must not change the schedule
+	shift  int64          // see Task.shift
 	loops  map[uint64]int // Task.Visits
 	aim    int            // see soleSwitch
 	even   float64        // see evenRate
@@ -74,7 +74,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		plan: p, ahead: map[string][]Step{}, draw: p.Stalls,
 	}
 	if task := assigned(); task != nil {
-		d.shift = int64(task.Days) * int64(24*time.Hour)
+		d.shift = task.shift()
 		counts := cmp.Or(task.Visits, new(VisitCounts))
 		d.loops, d.aim = counts.BySite, soleSwitch(p.Seed, counts.Total)
 		d.even = evenRate(p.Seed, counts.Total)

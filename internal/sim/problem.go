@@ -133,6 +133,8 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		problem := &Problem{Kind: Panic, Message: cause}
 		if lines, _, _ := strings.Cut(rest, "\n\ngoroutine "); cause == "panic: " {
 			problem.Message += strings.TrimSuffix(strings.TrimSpace(lines), " [recovered, repanicked]")
+		} else if strings.HasSuffix(cause, " [recovered]") { // a further panic follows
+			problem.Message += strings.TrimSuffix(strings.TrimRight(lines, "\n"), " [recovered, repanicked]")
 		}
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
 		if !own && bubbleRule.MatchString(cause) {
@@ -364,10 +366,7 @@ func (p *Program) assertion(r *Run) *Problem {
 			if speaker := r.subtests.speaker(total - 1 - i); strings.Contains(speaker, "/") || r.Test == together {
 				problem.Subtest = speaker
 			}
-			place, shown := p.place(m.place())
-			if problem.Place = place; !shown && strings.HasSuffix(path.Dir(place), "/src/testing") {
-				problem.Place = lastElements(place)
-			}
+			problem.Place = p.placeOf(m, r.subtests.failsAt)
 			problem.Message = cmp.Or(strings.TrimSpace(m.text), problem.Message)
 			if headline := m.testifyHeadline(); headline != "" {
 				problem.Message = headline + p.withoutSimulator(m.text)
@@ -385,6 +384,18 @@ func (p *Program) assertion(r *Run) *Problem {
 		problem.Message += fmt.Sprintf(" after logging %.200q", logged.text)
 	}
 	return problem
+}
+
+// placeOf shortens the place of a message. If that is in the standard library or in testify, as it is for a panic that
+// a helper has recovered, the program's failing call says more.
+func (t *Target) placeOf(m message, failingCall string) string {
+	place, shown := t.place(m.place())
+	if call, known := t.place(failingCall); known && (!shown || strings.Contains(place, "/stretchr/testify/")) {
+		return call
+	} else if !shown && strings.HasSuffix(path.Dir(place), "/src/testing") {
+		return lastElements(place)
+	}
+	return place
 }
 
 // A message is what one call of t.Log, t.Error or t.Skip has printed.

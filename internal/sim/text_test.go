@@ -63,3 +63,11 @@ func TestPlaceOfTestifyIsItsCaller(t *testing.T) {
 		}
 	}
 }
+
+func TestPlaceOfAMockIsTheFailingCall(t *testing.T) {
+	const mock = "github.com/stretchr/testify/mock"
+	target := Target{shown: map[string]string{"/own": ".", "/mod/mock": mock}}
+	if got := target.placeOf(message{"/mod/mock/mock.go", 351, "unexpected"}, "/own/a_test.go:5"); got != "a_test.go:5" {
+		t.Errorf("the place is %s, want a_test.go:5", got)
+	}
+}

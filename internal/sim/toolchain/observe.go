@@ -28,9 +28,13 @@ var (
 	simExactFor int // readings take no time while this is positive
 	simReadings int64 // the time that all readings have taken
 	simLastRead int64
-	simTicks    bool // readings take time in a wrapped test too
+	simTicks    func() bool // reports whether the caller's reading takes time in a wrapped test too
+	simTicked   int64 // the last such reading
 	simShortest int64 = maxWhen // the least delay of a timer of the test
 )
+
+//go:linkname simStartTicking
+func simStartTicking(shift int64, ticks func() bool) { sim.shift, simTicks = shift, ticks }
 
 //go:linkname simExact
 func simExact(delta int) { simExactFor += delta }
@@ -52,6 +56,9 @@ func simBeforeNow(pc uintptr) {
 //
 //go:linkname simDelay
 func simDelay(d int64) int64 {
+	if simTicks != nil && d%1e3 >= 900 && d < 1<<62 && simulated(getg()) && simTicks() {
+		return d - d%1e3 + 1e3
+	}
 	if !simInWorld() || simExactFor != 0 || simIsSimulator() || d >= 1<<62 {
 		return d
 	}
@@ -108,9 +115,9 @@ func simNanotime() int64 {
 }
 
 func simReading() int64 {
-	if gp := getg(); simTicks && simulated(gp) && !gp.sim.inHook {
-		simReadings++
-		return gp.bubble.now + simReadings
+	if gp := getg(); simTicks != nil && simulated(gp) && !gp.sim.inHook && simTicks() {
+		simTicked = max(simTicked+1, gp.bubble.now)
+		return simTicked
 	}
 	if gp := getg(); simInWorld() && simExactFor == 0 && !gp.sim.inHook {
 		if gp.sim.ties {
