@@ -1,7 +1,6 @@
 package simnet
 
 import (
-	"reflect"
 	"runtime"
 	"slices"
 	"strings"
@@ -47,44 +46,4 @@ func callerOf(inside func(runtime.Frame) bool) (pc uintptr, alone bool) {
 		}
 	}
 	return 0, false
-}
-
-// programUsesClock reports whether package time has been called by other code than the simulator.
-func programUsesClock() bool {
-	hide(1)
-	defer hide(-1)
-	quiet(1)
-	defer quiet(-1)
-	var stack [16]uintptr
-	inTime := false
-	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])]), true; more; {
-		var f runtime.Frame
-		f, more = frames.Next()
-		if pkg := packageOf(f.Function); pkg == "time" {
-			inTime = true
-		} else if inTime {
-			return pkg != reflect.TypeFor[site]().PkgPath() || ownCode(pkg, f.File)
-		}
-	}
-	return false
-}
-
-// failingCall returns the program's call that has led to the frames that are inside. During a panic that is the one
-// that has panicked. Assertions of testify count as their callers.
-func failingCall(inside func(runtime.Frame) bool) (found runtime.Frame) {
-	var stack [128]uintptr
-	entered := false
-	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])]), true; more; {
-		var f runtime.Frame
-		f, more = frames.Next()
-		switch pkg := packageOf(f.Function); {
-		case f.Function == "runtime.gopanic":
-			found = runtime.Frame{}
-		case inside(f):
-			entered = true
-		case entered && found.File == "" && ownCode(pkg, f.File) && !strings.Contains(pkg, "/stretchr/testify/"):
-			found = f
-		}
-	}
-	return found
 }

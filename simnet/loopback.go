@@ -18,7 +18,11 @@ var netLate bool
 //go:linkname netOpening net.simOpening
 var netOpening func(network string, local, remote netip.AddrPort, control any)
 
+//go:linkname netMisses net.simMisses
+var netMisses func(what string)
+
 func init() {
+	netMisses = usesMissing
 	if bubbleID() != 0 { // the whole process is simulated
 		netLate, netOpening = true, watchSocket
 	} else {

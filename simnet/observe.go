@@ -6,6 +6,8 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"reflect"
+	"runtime"
 	"runtime/debug"
 	"strings"
 	"sync/atomic"
@@ -186,4 +188,24 @@ func (r *simulation) prints(text string) {
 	if r.task.AllEvents {
 		r.sendEvents()
 	}
+}
+
+// programUsesClock reports whether package time has been called by other code than the simulator.
+func programUsesClock() bool {
+	hide(1)
+	defer hide(-1)
+	quiet(1)
+	defer quiet(-1)
+	var stack [16]uintptr
+	inTime := false
+	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])]), true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		if pkg := packageOf(f.Function); pkg == "time" {
+			inTime = true
+		} else if inTime {
+			return pkg != reflect.TypeFor[site]().PkgPath() || ownCode(pkg, f.File)
+		}
+	}
+	return false
 }

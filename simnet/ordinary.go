@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"runtime"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -109,6 +110,26 @@ func reportCaller(test string, inside func(runtime.Frame) bool) {
 	}
 	Report{Kind: ReportFailing, Text: test}.sendQuietly()
 	reportPosthumous()
+}
+
+// failingCall returns the program's call that has led to the frames that are inside. During a panic that is the one
+// that has panicked. Assertions of testify count as their callers.
+func failingCall(inside func(runtime.Frame) bool) (found runtime.Frame) {
+	var stack [128]uintptr
+	entered := false
+	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])]), true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		switch pkg := packageOf(f.Function); {
+		case f.Function == "runtime.gopanic":
+			found = runtime.Frame{}
+		case inside(f):
+			entered = true
+		case entered && found.File == "" && ownCode(pkg, f.File) && !strings.Contains(pkg, "/stretchr/testify/"):
+			found = f
+		}
+	}
+	return found
 }
 
 // sendQuietly is send without a switch of goroutines. It does nothing under plain go test.

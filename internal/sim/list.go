@@ -48,10 +48,7 @@ func (p *Program) Tests(ctx context.Context, pattern Pattern) ([]Test, error) {
 	selected := slices.DeleteFunc(slices.Clone(p.ordinary), func(name string) bool {
 		return !pattern.admits(name) || p.flags.skips(name)
 	})
-	others := &company{program: p, states: map[string]string{}}
-	for _, name := range selected {
-		others.tests = append(others.tests, goName(name))
-	}
+	others := newCompany(p, selected)
 	for _, name := range selected {
 		test, err := p.try(ctx, name, others)
 		if err != nil {

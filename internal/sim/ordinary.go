@@ -185,7 +185,7 @@ func (p *Program) excuse(ctx context.Context, name string, problem *Problem, oth
 	if name == together && plain != nil && !plain.stuck() { // CheckPlainly names the test
 		return "they fail undisturbed, and without the simulator too", nil
 	} else if name != together && plain != nil {
-		if passes, err := others.passes(ctx, goName(name)); passes || err != nil {
+		if needed, err := others.neededBy(ctx, name); needed || err != nil {
 			return needsCompany, err
 		}
 		if !plain.stuck() && p.onlyVerbose(ctx, []string{name}) {

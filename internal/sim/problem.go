@@ -214,7 +214,8 @@ func (r *Run) doubtDeadlock() {
 
 func (p *Problem) setGoroutines(all []Goroutine) {
 	if p.Goroutines = all; len(all) > 0 {
-		p.Place = all[0].Frames[0].Place
+		own := func(f testproc.Frame) bool { return !inTestify(f.Place) }
+		p.Place = all[0].Frames[max(0, slices.IndexFunc(all[0].Frames, own))].Place
 	}
 }
 
@@ -390,7 +391,7 @@ func (p *Program) assertion(r *Run) *Problem {
 // a helper has recovered, the program's failing call says more.
 func (t *Target) placeOf(m message, failingCall string) string {
 	place, shown := t.place(m.place())
-	if call, known := t.place(failingCall); known && (!shown || strings.Contains(place, "/stretchr/testify/")) {
+	if call, known := t.place(failingCall); known && (!shown || inTestify(place)) {
 		return call
 	} else if !shown && strings.HasSuffix(path.Dir(place), "/src/testing") {
 		return lastElements(place)
@@ -412,7 +413,7 @@ func (m message) adjoins(place string) bool {
 
 // place is that of the call. Some functions of testify do not mark themselves as helpers, but name their caller.
 func (m message) place() string {
-	if found := testifyTrace.FindStringSubmatch(m.text); found != nil && strings.Contains(m.file, "/stretchr/testify") {
+	if found := testifyTrace.FindStringSubmatch(m.text); found != nil && inTestify(m.file) {
 		return found[1]
 	}
 	return fmt.Sprintf("%s:%d", m.file, m.line)

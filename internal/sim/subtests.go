@@ -70,6 +70,9 @@ func (s *subtests) allSkipped(skips []string) bool {
 // noSubtestRan is the Note of a test that has subtests, none of which has run.
 const noSubtestRan = "all its subtests were skipped"
 
+// emptySuite is what testify logs if it selects no method.
+const emptySuite = ": warning: no tests to run\n"
+
 // noteUnrun marks a run that has passed if it may have checked nothing.
 func (p *Program) noteUnrun(r *Run) {
 	matched := p.pattern.selects(r.Test) || slices.ContainsFunc(r.subtests.begun, p.pattern.selects)
@@ -80,7 +83,7 @@ func (p *Program) noteUnrun(r *Run) {
 	switch {
 	case !matched && (p.Ordinary(r.Test) || len(r.subtests.leftOut) > 0):
 		r.Skipped, r.skipped = true, "no subtest matches --run"
-	case r.subtests.allSkipped(skips):
+	case r.subtests.allSkipped(skips), len(r.subtests.begun) == 1 && bytes.Contains(r.stdout, []byte(emptySuite)):
 		r.note = noSubtestRan
 	}
 }

@@ -17,6 +17,8 @@ var (
 	testifyMessages = regexp.MustCompile(`\n\s*Messages: +\t(.*(?:\n\t +\t.*){0,2})`)
 )
 
+func inTestify(file string) bool { return strings.Contains(file, "/stretchr/testify") }
+
 // testifyHeadline returns the user's message, if any, and testify's own. It returns "" for other messages.
 func (m message) testifyHeadline() string {
 	found := testifyError.FindStringSubmatch(m.text)

@@ -36,7 +36,7 @@ var netEdits = []edit{
 	{descriptor, "netFD", "", "sim any"},
 	{dial, "Dialer.DialContext", "",
 		"if simDial != nil && !simLate { ctx, cancel := d.dialCtx(ctx); defer cancel(); " +
-			"if c, ok, err := simDial(ctx, network, address); ok { d.simApply(network, c); return c, err } }"},
+			"if c, ok, err := simDial(ctx, network, address); ok { d.simApply(ctx, network, address, c); return c, err } }"},
 	{dial, "ListenConfig.Listen", "",
 		"if simListen != nil && !simLate { " +
 			"if l, ok, err := simListen(network, address); ok { lc.simApply(network, l); return l, err } }"},
@@ -89,10 +89,11 @@ var netEdits = []edit{
 	{descriptor, "netFD.SetDeadline", "", onPacket("fd", "return s.Deadline(t, true, true)")},
 	{descriptor, "netFD.SetReadDeadline", "", onPacket("fd", "return s.Deadline(t, true, false)")},
 	{descriptor, "netFD.SetWriteDeadline", "", onPacket("fd", "return s.Deadline(t, false, true)")},
-	{lookup, "Resolver.lookupIPAddr", "", "if a, ok, err := simLookupTraced(ctx, network, host); ok { return a, err }"},
+	{lookup, "Resolver.lookupIPAddr", "",
+		"if a, ok, err := simLookupTraced(ctx, network, host); ok { r.simIgnored(); return a, err }"},
 	{lookup, "Resolver.LookupHost", "",
 		"if simLookup != nil { " +
-			"if a, ok, err := simLookup(host); ok { " +
+			"if a, ok, err := simLookup(host); ok { r.simIgnored(); " +
 			"for _, ip := range a { addrs = append(addrs, ip.String()) }; return addrs, err } }"},
 	{lookup, "Resolver.LookupCNAME", "", refused("LookupCNAME", "host", `""`)},
 	{lookup, "Resolver.LookupSRV", "", refused("LookupSRV", "name", `"", nil`)},
