@@ -34,7 +34,7 @@ func inDisk(f runtime.Frame) bool {
 // callerOf returns where the running goroutine has called a sequence of frames that are inside. If it has begun with
 // them, as that of a context's deadline does, callerOf returns the first, and true.
 func callerOf(inside func(runtime.Frame) bool) (pc uintptr, alone bool) {
-	var stack [64]uintptr
+	var stack [256]uintptr
 	for _, caller := range stack[:runtime.Callers(2, stack[:])] {
 		switch frame, _ := runtime.CallersFrames([]uintptr{caller}).Next(); {
 		case inside(frame):

@@ -269,8 +269,7 @@ func (p *Program) standstill(dump string) *Problem {
 	problem := &Problem{Kind: Spin, Message: fmt.Sprintf(
 		"a goroutine keeps running, so simulated time has barely advanced in %v", p.Patience)}
 	goroutines := keep(func(g testproc.Goroutine) bool { return g.State == "running" })
-	calls := func(g testproc.Goroutine) bool { return g.Simulated && g.State == "syscall" }
-	if len(goroutines) == 0 && !slices.ContainsFunc(all, calls) { // a goroutine keeps its turn during a system call
+	if len(goroutines) == 0 && !slices.ContainsFunc(all, keepsTurn) {
 		goroutines = keep(testproc.Goroutine.Busy)
 	}
 	if len(goroutines) == 0 {
@@ -282,6 +281,14 @@ func (p *Program) standstill(dump string) *Problem {
 	}
 	problem.setGoroutines(goroutines)
 	return problem
+}
+
+// passesTurn matches the states of goroutines that let others run, or that soon go on.
+var passesTurn = regexp.MustCompile(`^(?:chan |select|IO wait|sync\.|semacquire|coroutine|preempted|copystack)|GC|garbage`)
+
+// keepsTurn reports whether a goroutine waits where no other can run, as in a system call.
+func keepsTurn(g testproc.Goroutine) bool {
+	return g.Simulated && !g.Durable && !g.Busy() && !passesTurn.MatchString(g.State)
 }
 
 // libraryFrames lists the calls of a traceback that has none in the user's code, with the last directory of each file.

@@ -98,7 +98,7 @@ func lastLines(all []Line) (lines []Line) {
 // lines describes events. The changes of links at one moment become one line.
 func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 	cut, crashed := map[[2]int]bool{}, map[int]bool{}
-	goroutine := goroutineNames(events)
+	goroutine, late := goroutineNames(events), lateDatagrams(events)
 	for _, e := range events {
 		l := Line{At: e.At, Kind: e.Kind, Node: e.Node, peer: simnet.NoNode}
 		who, what := nodeName(e.Node), strings.TrimSpace(e.Name+" "+e.Text)
@@ -138,10 +138,24 @@ func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 				l.Text, l.rank = fmt.Sprintf(format, who, nodeName(e.Peer), what), traffic
 				l.peer, l.call, l.message = e.Peer, e.Call, cmp.Or(e.Name, "TCP")
 			}
+			if late[e.Call] && e.Kind == simnet.Sent {
+				l.Text += " (still under way at the end)"
+			}
 		}
 		all = append(all, l)
 	}
 	return abridgeLosses(all)
+}
+
+// lateDatagrams returns the calls of those that have neither arrived nor been lost, although time has passed.
+func lateDatagrams(events []simnet.Event) map[int]bool {
+	late := map[int]bool{}
+	for _, e := range events {
+		if e.Name == "UDP" {
+			late[e.Call] = e.Kind == simnet.Sent && e.At < events[len(events)-1].At
+		}
+	}
+	return late
 }
 
 // goroutineNames returns a function that names the goroutine of a switch. Several are numbered as they appear.

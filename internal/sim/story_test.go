@@ -157,3 +157,17 @@ func TestGoroutineNames(t *testing.T) {
 		t.Errorf("the second goroutine is called %q", got)
 	}
 }
+
+func TestStoryMarksALateDatagram(t *testing.T) {
+	lines := new(Target).lines([]simnet.Event{
+		{Kind: simnet.Sent, Name: "UDP", Call: 1},
+		{Kind: simnet.Sent, Name: "UDP", Call: 2},
+		{At: 1, Kind: simnet.Delivered, Name: "UDP", Call: 2},
+		{At: 1, Kind: simnet.Sent, Name: "UDP", Call: 3},
+	}, 1)
+	for i, want := range []bool{true, false, false, false} {
+		if strings.Contains(lines[i].Text, "under way") != want {
+			t.Errorf("line %d is %q", i, lines[i].Text)
+		}
+	}
+}

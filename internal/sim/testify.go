@@ -10,7 +10,7 @@ import (
 
 var (
 	testifyTrace  = regexp.MustCompile(`\n\s*Error Trace:\s+(.+\.go:\d+)`)
-	testifyCaller = regexp.MustCompile(`\n\t +\t+.+\.go:\d+`) // a further line of that field
+	testifyCaller = regexp.MustCompile(`\n\t +\t+.+\.(?:go|s):\d+`) // a further line of that field
 
 	// These match a field with up to two more lines of it.
 	testifyError    = regexp.MustCompile(`\n\s*Error: +\t(.*(?:\n\t +\t.*){0,2})`)

@@ -57,7 +57,8 @@ var network = patch{
 	edits: netEdits,
 	added: map[string]string{"net": addedNet, "net/http": "package http\n\nvar simLife func() string\n"},
 	tags:  []string{netTag},
-}.and(clock).and(ordinary).and(begin).and(process).and(nested).and(observation).and(crashes).and(artefacts)
+}.and(clock).and(ordinary).and(begin).and(process).and(nested).and(observation).and(crashes).and(artefacts).
+	and(linkedRuntime)
 
 var scheduler = patch{
 	edits: slices.Concat(turnEdits, randomEdits, pointEdits, lockEdits, raceEdits),
