@@ -161,6 +161,8 @@ func delegates(op uint8, f runtime.Frame) bool {
 		return false
 	case pkg == "runtime": // whose call16, call32 and so on make the calls of package reflect
 		return strings.HasPrefix(f.Function, "runtime.call") && op != atBegin
+	case strings.HasPrefix(f.Function, pkg+".(*pipe).") && (pkg == "io" || pkg == "net"):
+		return true
 	case op == atLocking: // the others have points of their own, or locks that the hook needs
 		return onBehalf(f) &&
 			!slices.Contains([]string{"context", "internal", "io", "os", "reflect", "sync", "syscall", "time"}, top)

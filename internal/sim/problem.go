@@ -140,7 +140,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		if !own && bubbleRule.MatchString(cause) {
 			_, rule, _ := strings.Cut(cause, ": ")
 			if p.Ordinary(r.Test) {
-				rule = "a finalizer or a signal reaches its channels or timers"
+				rule = "it shares a channel or timer with a goroutine outside the simulation, such as that of a finalizer"
 			}
 			problem.Kind, problem.Message = Unsupported, "the test cannot be simulated: "+rule
 		}
@@ -284,7 +284,8 @@ func (p *Program) standstill(dump string) *Problem {
 }
 
 // passesTurn matches the states of goroutines that let others run, or that soon go on.
-var passesTurn = regexp.MustCompile(`^(?:chan |select|IO wait|sync\.|semacquire|coroutine|preempted|copystack)|GC|garbage`)
+var passesTurn = regexp.MustCompile(
+	`^(?:chan |select|IO wait|sync\.|semacquire|coroutine|preempted|copystack)|GC|garbage`)
 
 // keepsTurn reports whether a goroutine waits where no other can run, as in a system call.
 func keepsTurn(g testproc.Goroutine) bool {

@@ -16,6 +16,29 @@ import (
 // withAtomicPoints, so change this name whenever that function's results change.
 const variant = "Switch"
 
+// showCaller adds the caller of a function of sync/atomic to the race detector's tracebacks, which otherwise lack it.
+const showCaller = "if simRacing { simEnterFrame(sys.GetCallerPC()); defer simLeaveFrame() }"
+
+// callerFiles has what showCaller needs, with and without the race detector.
+var callerFiles = patch{files: map[string]string{
+	"sync/atomic/mcheck_race.go": "//go:build race\n\n" +
+		linked("atomic", "simEnterFrame(pc uintptr)", "simLeaveFrame()") + "\nconst simRacing = true\n",
+	"sync/atomic/mcheck_norace.go": "//go:build !race\n\npackage atomic\n\nconst simRacing = false\n\n" +
+		"func simEnterFrame(uintptr) {}\n\nfunc simLeaveFrame() {}\n",
+	"runtime/mcheck_frames.go": `//go:build race
+
+package runtime
+
+import _ "unsafe"
+
+//go:linkname simEnterFrame
+func simEnterFrame(pc uintptr) { racefuncenter(pc) }
+
+//go:linkname simLeaveFrame
+func simLeaveFrame() { racefuncexit() }
+`,
+}}
+
 // atomicFunctions returns a file with a variant of each function of sync/atomic that has a point. The functions
 // themselves cannot be edited, because the compiler replaces their calls by instructions.
 func atomicFunctions() string {
@@ -35,7 +58,7 @@ func atomicFunctions() string {
 		}
 		for _, s := range shapes {
 			fill := strings.NewReplacer("T", typ, "F", s[0]+name).Replace
-			points := before(atAtomic)
+			points := before(atAtomic) + "; " + showCaller
 			if s[0] == "Store" || s[0] == "CompareAndSwap" {
 				points += "; " + after(atSignal)
 			}

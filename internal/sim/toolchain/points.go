@@ -59,9 +59,13 @@ func finePoints() (edits []edit) {
 			imported[file] = true
 			edits = append(edits, edit{file, "", "", importSys})
 		}
+		text := before(op)
+		if op == atAtomic {
+			text += "; " + showCaller
+		}
 		for typ := range strings.FieldsSeq(types) {
 			for method := range strings.FieldsSeq(methods) {
-				edits = append(edits, edit{file, typ + "." + method, "", before(op)})
+				edits = append(edits, edit{file, typ + "." + method, "", text})
 			}
 		}
 	}
@@ -85,6 +89,7 @@ func finePoints() (edits []edit) {
 		edits = append(edits, edit{"context/context.go", function, "", before(atContext)})
 	}
 	edits = append(edits, edit{"os/removeall_at.go", "", "", importSys},
+		edit{"os/removeall_at.go", "removeAllFrom", "err := removefileat(", "simPoint(" + atFile + ", 0); $0"},
 		edit{"os/removeall_at.go", "removeAllFrom", "unlinkError := removedirat(", before(atRemove) + "; $0"})
 	edits = append(edits, edit{"sync/map.go", "Map.Range", "m.m.Range(f)", "pc := sys.GetCallerPC(); " +
 		"m.m.Range(func(k, v any) bool { more := f(k, v); simPoint(" + atMap + ", pc); return more })"})
