@@ -15,7 +15,7 @@ type hosts struct {
 	names    map[string]int     // node by name, other than those of Host
 	ips      map[netip.Addr]int // node by address, other than those of nodeIP
 	ports    map[uint16][]*tcpListener
-	lastPort uint16 // the ephemeral port that was last given out
+	lastPort uint16 // stands for the ephemeral port that was last given out; see scattered
 
 	udp *hosts // has the same names and addresses, and the UDP ports; guarded by mu
 }
@@ -165,11 +165,25 @@ func hostText(id int) string {
 // ephemeralPort returns a port that no node has listened at, unless all have been used.
 func (h *hosts) ephemeralPort() uint16 {
 	for range firstEphemeralPort {
-		if h.lastPort = max(h.lastPort+1, firstEphemeralPort); h.ports[h.lastPort] == nil {
+		if h.lastPort = max(h.lastPort+1, firstEphemeralPort); h.ports[scattered(h.lastPort)] == nil {
 			break
 		}
 	}
-	return h.lastPort
+	return scattered(h.lastPort)
+}
+
+// scattered permutes the ephemeral ports with the later seeds of mcheck sim, since Linux picks them at random.
+func scattered(port uint16) uint16 {
+	task := assigned()
+	if task == nil || task.Seed <= 100 {
+		return port
+	}
+	const mask = firstEphemeralPort - 1
+	for round := range uint64(3) {
+		port = (port*0x2c9b + uint16(chance(task.Seed, round)*mask)) & mask
+		port ^= port >> 7
+	}
+	return firstEphemeralPort | port
 }
 
 // target returns the node that a connection from a node to an address goes to.

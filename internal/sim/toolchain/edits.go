@@ -58,7 +58,7 @@ var network = patch{
 	added: map[string]string{"net": addedNet, "net/http": "package http\n\nvar simLife func() string\n"},
 	tags:  []string{netTag},
 }.and(clock).and(ordinary).and(begin).and(process).and(nested).and(observation).and(crashes).and(artefacts).
-	and(linkedRuntime).and(callerFiles)
+	and(linkedRuntime).and(callerFiles).and(variety)
 
 var scheduler = patch{
 	edits: slices.Concat(turnEdits, randomEdits, pointEdits, lockEdits, raceEdits),
@@ -120,7 +120,7 @@ const (
 	hashKeys = "runtime/alg.go " + mapsDir + "runtime_alg.go"
 
 	// The seed of a map is set at its first assignment, because the compiler itself seeds maps on the stack.
-	fixSeed = "if m != nil && m.used == 0 { m.seed = 1 }"
+	fixSeed = "if m != nil && m.used == 0 { m.seed = uintptr(simMapSeed()) }"
 )
 
 // randomEdits replace the sources of random numbers.
