@@ -75,6 +75,9 @@ type Task struct {
 	// Today, if set, is when a wrapped test begins. The program's readings of the clock then all differ.
 	Today time.Time `json:"today,omitzero"`
 
+	// Later delays the beginning of a wrapped test.
+	Later time.Duration `json:"later,omitempty"`
+
 	// Journal is the file to which a test appends a SavedFile, as a line of JSON, before it changes that file.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
 	Journal string `json:"journal,omitempty"`
@@ -105,12 +108,12 @@ type Task struct {
 	AllEvents bool `json:"allEvents,omitempty"`
 }
 
-// shift returns the nanoseconds by which Days or Today move the clock. They must not change the schedule.
+// shift returns the nanoseconds by which Days, Today or Later move the clock. They must not change the schedule.
 func (t *Task) shift() int64 {
 	if !t.Today.IsZero() {
 		return int64(t.Today.Sub(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)))
 	}
-	return int64(t.Days) * int64(24*time.Hour)
+	return int64(t.Days)*int64(24*time.Hour) + int64(t.Later)
 }
 
 // The values of Task.Reset.

@@ -295,6 +295,8 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 			today := r.task != nil && !r.task.Today.IsZero()
 			if today {
 				time.Sleep(time.Until(r.task.Today))
+			} else if r.task != nil && r.task.Later > 0 {
+				time.Sleep(r.task.Later)
 			}
 			r.begin(New(r.seed, Conditions{}))
 			if today { // only now, since stalls count from the network's reading and see no later ones

@@ -58,6 +58,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))
 	}
 	p.realClock = sync.OnceValue(p.findRealClock)
+	p.startRange = sync.OnceValue(p.findStartRange)
 	p.plain = &plainBinary{build: testproc.Build{
 		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, Env: o.Env, MayTrim: true,
 		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)},

@@ -135,9 +135,16 @@ func (p *Program) needsWork(ctx context.Context, name string, problem *Problem) 
 
 // recurs reports whether another seed has the same problem with a variation, which then is no explanation.
 func (p *Program) recurs(ctx context.Context, f *Failure, task simnet.Task) (bool, error) {
-	const seeds = 500
+	const seeds, wanted = 500, 100
 	task.Test, task.NoEvents = f.Test, true
-	for end := time.Now().Add(p.Patience); task.Seed < seeds && time.Now().Before(end); {
+	for begin := time.Now(); task.Seed < seeds; {
+		limit := p.Patience
+		if task.Seed < wanted { // so that a busy machine gives the same answer
+			limit *= 1 + maxExpected
+		}
+		if time.Since(begin) > limit {
+			break
+		}
 		task.Seed++
 		if r, err := p.runSeed(ctx, task); err != nil || f.Found.Problem.same(r.Problem) {
 			return err == nil, err

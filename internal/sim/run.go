@@ -38,22 +38,23 @@ type Program struct {
 	// MaxStall, if positive, lets the goroutines of ordinary tests stall for so long.
 	MaxStall time.Duration
 
-	path, dir string
-	env       []string
-	pattern   Pattern // of the last call of Tests
-	debug     string  // GODEBUG for wrapped tests
-	plain     *plainBinary
-	realClock func() string // see Program.findRealClock
-	files     fileUse
-	roster    roster
-	lingers   sync.Map // whether all runs of a test linger or none, unless the seed decides
-	leaky     sync.Map // the ordinary tests that leave goroutines behind even undisturbed
-	passing   sync.Map // a seed with which each ordinary test has passed undisturbed
-	loops     sync.Map // Task.Visits of each test
-	periods   sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
-	pinned    sync.Map // the wrapped test functions whose subtests depend on the number of CPUs
-	expected  forecast // under go test
-	costs     forecast // in a simulation
+	path, dir  string
+	env        []string
+	pattern    Pattern // of the last call of Tests
+	debug      string  // GODEBUG for wrapped tests
+	plain      *plainBinary
+	realClock  func() string        // see Program.findRealClock
+	startRange func() time.Duration // see Target.findStartRange
+	files      fileUse
+	roster     roster
+	lingers    sync.Map // whether all runs of a test linger or none, unless the seed decides
+	leaky      sync.Map // the ordinary tests that leave goroutines behind even undisturbed
+	passing    sync.Map // a seed with which each ordinary test has passed undisturbed
+	loops      sync.Map // Task.Visits of each test
+	periods    sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
+	pinned     sync.Map // the wrapped test functions whose subtests depend on the number of CPUs
+	expected   forecast // under go test
+	costs      forecast // in a simulation
 }
 
 // A Run is the result of one process.

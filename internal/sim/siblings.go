@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -81,7 +82,7 @@ func (p *Program) runWrapped(ctx context.Context, task simnet.Task) (*Run, error
 	task.Siblings = task.Siblings || ok && task.Seed%period.(uint64) == 0
 	r, err := p.runSteadily(ctx, task)
 	if err == nil {
-		err = p.probeVariables(ctx, task, r)
+		err = cmp.Or(p.probeVariables(ctx, task, r), p.probeStart(ctx, task, r))
 	}
 	if err != nil || !task.Siblings || !r.failsBeside() {
 		return r, err

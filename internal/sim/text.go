@@ -107,6 +107,8 @@ func (s *Summary) AddPlain(plain []Test) {
 			s.Stopped = "the runs of " + t.Label() + " need package-level variables to survive a crash"
 		case t.needsSharing() && !s.found(t):
 			s.Stopped = "the runs of " + t.Label() + " need nodes to share package-level variables"
+		case t.needsStart() && !s.found(t):
+			s.Stopped = "the runs of " + t.Label() + " depend on the instant at which the clock starts"
 		case t.missesClock() && !s.found(t):
 			s.Stopped = "the runs of " + t.Label() + " may miss code that waits for the real clock"
 		}
@@ -177,6 +179,8 @@ func (s Summary) WriteText(w io.Writer) error {
 		p.Hanging("INCOMPLETE: ", "a test passes only because package-level variables survive a simulated crash", 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.needsSharing):
 		p.Hanging("INCOMPLETE: ", "a test passes only because simulated nodes share package-level variables", 12)
+	case slices.ContainsFunc(s.Result.Tests, Test.needsStart):
+		p.Hanging("INCOMPLETE: ", "a test passes only because the simulated clock always starts at the same instant", 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.missesClock):
 		p.Hanging("INCOMPLETE: ", "no run has failed, but the program reads a clock that is not simulated", 12)
 	case slices.ContainsFunc(s.Result.Tests, Test.stoppedPlainly):
@@ -238,7 +242,7 @@ func (s Summary) passed() []Test {
 // undecided reports whether the Note of a test rules out a success.
 func (t Test) undecided() bool {
 	return t.failsLater() || t.stoppedPlainly() || t.missesClock() || t.siblingFails() || t.needsVariables() ||
-		t.needsSharing()
+		t.needsSharing() || t.needsStart()
 }
 
 // printRemaining accounts for the tests that neither the headline nor a failure of the search has named.

@@ -1,0 +1,76 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// This file looks for the failures that a wrapped test misses because its clock always starts at the same instant.
+
+// needsStart begins the Note of a test that passes with some starts of the clock, and fails with another.
+const needsStart = "it fails if its clock starts "
+
+func (t Test) needsStart() bool { return strings.HasPrefix(t.Note, needsStart) }
+
+const clockNumber = `\.(?:Unix(?:Nano|Micro|Milli)?|Nanosecond|Second|Minute)\(\)`
+
+var (
+	readsNumber = regexp.MustCompile(clockNumber)
+	drawsNumber = regexp.MustCompile(clockNumber + `\)*\s*(?:%|&[^&]|\^|>>)`)
+	seedsRand   = regexp.MustCompile(`rand\.(?:NewSource|Seed|NewPCG)\(.*`) // the later seeds vary those in any case
+)
+
+// findStartRange says by how much the start of the clock is worth moving, or returns 0. Code that only reads the clock
+// as a number may divide time into windows, and its tests may count on beginning at the edge of one.
+func (t *Target) findStartRange() (limit time.Duration) {
+	for _, p := range slices.DeleteFunc(slices.Clone(t.stateful), listed.cached) {
+		for _, name := range p.paths(p.GoFiles) {
+			source, _ := os.ReadFile(name) // it has been compiled
+			source = seedsRand.ReplaceAll(source, nil)
+			if drawsNumber.Match(source) || isTestFile(name) && readsNumber.Match(source) {
+				return time.Hour
+			} else if readsNumber.Match(source) {
+				limit = time.Microsecond
+			}
+		}
+	}
+	return limit
+}
+
+// probeStart repeats some of the runs that have passed with a later start of the clock. A test that passes with no
+// later start relies on the usual one, as it may.
+func (p *Program) probeStart(ctx context.Context, task simnet.Task, r *Run) error {
+	const each, controls = 3, 3
+	if r.Problem != nil || r.Skipped || task.Seed%each != 0 || task.Plan != nil || task.Reset != "" ||
+		!task.Today.IsZero() || p.startRange() == 0 {
+		return nil
+	}
+	random := rand.New(rand.NewPCG(task.Seed, 0))
+	later := func() time.Duration { return 1 + time.Duration(random.Int64N(int64(p.startRange()-1))) }
+	task.Later, task.NoEvents = later(), true
+	moved, err := p.run(ctx, task)
+	if err != nil || moved.Problem == nil || moved.Problem.Verdict() == "INCOMPLETE" {
+		return err
+	}
+	note := fmt.Sprintf("%s%v later: %s (seed %d); take random choices from simnet.Seed, not from the clock",
+		needsStart, task.Later, moved.Problem.Summary(), task.Seed)
+	for range controls {
+		task.Seed++
+		task.Later = later()
+		if control, err := p.run(ctx, task); err != nil {
+			return err
+		} else if control.Problem == nil {
+			r.note = note
+			break
+		}
+	}
+	return nil
+}
