@@ -232,10 +232,22 @@ func (p *Program) blocked(kind Kind, dump, message string) *Problem {
 			all[i].State += ", in a deferred call after a panic"
 		}
 	}
+	if i := slices.IndexFunc(all, holdsUpTest); i > 0 && kind == Deadlock { // the first gives the problem its place
+		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
+	}
 	own := func(g testproc.Goroutine) bool { return p.frames(g.Traceback) != nil }
 	library := slices.DeleteFunc(slices.Clone(all), own)
 	problem.setGoroutines(append(group(all, p.frames), group(library, libraryFrames)...))
 	return problem
+}
+
+// waitsForTests matches the calls in which a test waits for its subtests, its turn, or its bubble.
+var waitsForTests = regexp.MustCompile(`(?m)^(?:testing\.\(\*T\)\.(?:Run|Parallel)|testing/synctest\.Test)\(`)
+
+// holdsUpTest reports whether a goroutine is that of a test, and is blocked in the program's own code.
+func holdsUpTest(g testproc.Goroutine) bool {
+	before, _, isTest := strings.Cut(g.Traceback, "\ntesting.tRunner(")
+	return isTest && strings.Contains(before, "_test.go:") && !waitsForTests.MatchString(before)
 }
 
 func (p *Program) leaked(dump, what string) *Problem {

@@ -113,12 +113,31 @@ func (s snapshot) removedOwn(r *Run, begin time.Time) bool {
 
 // restore restores as many files as it can, and returns the first error.
 func (s snapshot) restore() (first error) {
+	s.renameBack()
 	for _, saved := range slices.Backward(s) {
 		if err := restoreFile(saved); err != nil && first == nil {
 			first = fmt.Errorf("a test has changed %s, which could not be restored: %w", saved.Path, err)
 		}
 	}
 	return first
+}
+
+// renameBack gives renamed files their old names, so that they keep their hard links and owners.
+func (s snapshot) renameBack() {
+	for _, old := range s {
+		if old.Absent || !old.Mode.IsRegular() || !unchanged(simnet.SavedFile{Path: old.Path, Absent: true}) {
+			continue
+		}
+		for _, added := range s {
+			info, err := os.Lstat(added.Path)
+			moved := old
+			moved.Path = added.Path
+			if added.Absent && err == nil && info.ModTime().Equal(old.Modified) && unchanged(moved) {
+				_ = os.Rename(added.Path, old.Path) // or else it is written again
+				break
+			}
+		}
+	}
 }
 
 // restoreOr is restore for a defer statement. It keeps an earlier error.

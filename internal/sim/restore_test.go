@@ -1,0 +1,35 @@
+package sim
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+func TestRestoreKeepsLinksOfRenamedFile(t *testing.T) {
+	dir := t.TempDir()
+	name, link, moved := filepath.Join(dir, "name"), filepath.Join(dir, "link"), filepath.Join(dir, "moved")
+	if err := os.WriteFile(name, []byte("text"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Link(name, link); err != nil {
+		t.Skip(err)
+	}
+	saved, err := simnet.SaveFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Rename(name, moved); err != nil {
+		t.Fatal(err)
+	}
+	if err := (snapshot{saved, {Path: moved, Absent: true}}).restore(); err != nil {
+		t.Fatal(err)
+	}
+	restored, _ := os.Stat(name)
+	other, _ := os.Stat(link)
+	if _, err := os.Stat(moved); err == nil || !os.SameFile(restored, other) {
+		t.Error("the file has not been renamed back")
+	}
+}
