@@ -18,9 +18,21 @@ type Conditions struct {
 	LateRequests, LateReplies float64
 	LateBy                    time.Duration
 
+	// StrayUntil, if positive, lets a tenth of the late messages arrive at any time up to this one, so that they can
+	// outlast long timeouts.
+	StrayUntil time.Duration `json:",omitempty"`
+
 	// GiveUp is how long a caller waits at most before it learns that there will
 	// be no reply.
 	GiveUp time.Duration
+}
+
+// lateness draws the further delay of a late message that would have arrived at some time.
+func (c Conditions) lateness(d dice, due time.Duration) time.Duration {
+	if c.StrayUntil > due && d.IntN(10) == 0 {
+		return d.between(0, c.StrayUntil-due)
+	}
+	return d.between(0, c.LateBy)
 }
 
 // A leg is one way of a call: the request or the reply.
@@ -72,7 +84,7 @@ func (n *Network) post(l leg, e Event, message any) letter {
 	}
 	m.lost = d.Float64() < c.Loss
 	if d.Float64() < late {
-		m.delay += d.between(0, c.LateBy)
+		m.delay += c.lateness(d, time.Since(n.begin)+m.delay)
 	}
 	return m
 }

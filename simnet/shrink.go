@@ -17,6 +17,7 @@ func Shrink(p Plan, tries int, fails func(Plan) (at time.Duration, failed bool))
 		}
 	}
 	s.improve(func(c *Conditions) { c.Loss = 0 })
+	s.improve(func(c *Conditions) { c.StrayUntil = 0 })
 	s.improve(func(c *Conditions) { c.LateRequests, c.LateReplies = 0, 0 })
 	s.improve(func(c *Conditions) { c.MaxDelay = c.MinDelay })
 	s.dropSites()

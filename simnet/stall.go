@@ -52,6 +52,7 @@ type disturbance struct {
 	aim    int            // see soleSwitch
 	even   float64        // see evenRate
 	passes bool           // see aimsAtPass
+	lap    int            // see lapLength
 	tells  bool           // Task.YieldSteps
 	probes bool           // see noteOutside
 
@@ -79,6 +80,9 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		d.loops, d.aim = counts.BySite, soleSwitch(p.Seed, counts.Total)
 		d.even = evenRate(p.Seed, counts.Total)
 		d.passes = aimsAtPass(p.Seed, counts.BySite)
+		if !task.Ordinary || len(counts.BySite) > 0 {
+			d.lap = lapLength(p.Seed)
+		}
 		d.tells = task.YieldSteps
 		d.probes = task.Mixed && task.Count
 	}

@@ -44,6 +44,8 @@ const (
 	keyEven
 	keyStart
 	keyPass
+	keyStray
+	keyLap
 )
 
 // switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.
@@ -122,6 +124,9 @@ func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration
 // likely to be hit, so that a loop does not use up all steps. The last ones have steps of their own.
 func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
+	if d.lap > 0 {
+		return d.drawAtLap(at, v)
+	}
 	if d.passes {
 		return d.drawAtPass(at, v, ofVisit(keyTaken))
 	}
@@ -200,6 +205,32 @@ func (d *disturbance) drawAtPass(at *site, v *visits, u float64) int {
 	d.drawn++
 	return turns
 }
+
+// lapLength returns the power of two by which a seed uses drawAtLap, or 0. Half of the laps are those of a byte.
+func lapLength(seed uint64) int {
+	switch {
+	case seed <= 500 || chance(seed, keyLap) >= 0.15:
+		return 0
+	case chance(seed, keyLap, keyMode) < 0.5:
+		return 256
+	}
+	return 8 << int(8*chance(seed, keyLap, keyLength))
+}
+
+// drawAtLap is drawSwitch for a bug that needs a counter or a ring to wrap around while a goroutine waits. That one
+// waits at a picked site, and the others give the turn back after a lap.
+func (d *disturbance) drawAtLap(at *site, v *visits) int {
+	const share = 0.12
+	waits := chance(d.seed, keyPicked, at.hash) < share
+	if d.drawn >= maxStalls || !waits && (v.total == 1 || v.total%d.lap != 1) {
+		return 0
+	}
+	d.drawn++
+	return 1
+}
+
+// hasStrays reports whether a seed sets Conditions.StrayUntil.
+func hasStrays(seed uint64) bool { return seed > 100 && chance(seed, keyStray) < 0.5 }
 
 // roundNumber maps u in [0, 1) to a power of two, or a number with one significant digit, from 8 to most.
 func roundNumber(most int, u float64) int {

@@ -191,6 +191,9 @@ func (r *simulation) clusterPlan(limits Limits) Plan {
 	if r.drawStalls(&p, limits.Length/5); p.Stalls != nil {
 		p.Stalls.Until += now
 	}
+	if hasStrays(r.seed) && p.Conditions.LateBy > 0 {
+		p.Conditions.StrayUntil = now + limits.Length*3/4 // the last quarter is calm
+	}
 	for i := range p.Steps {
 		p.Steps[i].At += now
 	}

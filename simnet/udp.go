@@ -278,7 +278,7 @@ func (n *Network) carry(l link, d datagram, to netip.AddrPort, refuse func()) {
 	n.mu.Unlock()
 	delay, lost := dice.between(c.MinDelay, c.MaxDelay), dice.Float64() < c.Loss
 	if dice.Float64() < c.LateRequests {
-		delay += dice.between(0, c.LateBy)
+		delay += c.lateness(dice, time.Since(n.begin)+delay)
 	}
 	if l.from == l.to {
 		delay, lost = 0, false

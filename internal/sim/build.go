@@ -49,7 +49,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	}
 	p := &Program{
 		Target: t, Weak: setup.Warning, Patience: DefaultPatience, dir: dir,
-		path: t.binary(filepath.Join(dir, "sim")), env: []string{"PWD=" + t.Dir}, debug: debug,
+		path: t.binary(filepath.Join(dir, "sim")), env: []string{"PWD=" + t.Dir}, debug: debug, races: o.Race,
 	}
 	if os.Getenv("GOTRACEBACK") != "" {
 		p.env = append(p.env, "GOTRACEBACK=single")

@@ -207,10 +207,6 @@ const (
 	endsPlainly    = "go test fails during or after it, but not if it runs alone, so another test may be the cause: "
 )
 
-func (t Test) stoppedPlainly() bool {
-	return strings.HasPrefix(t.Note, stoppedPlainly) || strings.HasPrefix(t.Note, endsPlainly)
-}
-
 func (r *plainRun) stopNote(tests []string, limit time.Duration) string {
 	return fmt.Sprintf("%sthe run without the simulator was stopped here, with %s unfinished. Its limit is %v; "+
 		"see --patience and --mem", stoppedPlainly, text.Count(r.unfinished(tests), "test"),
@@ -313,6 +309,12 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 		return found, nil
 	}
 	first, err := p.plainVerdicts(ctx, names, false)
+	if err != nil {
+		return nil, err
+	}
+	hasVerdict := func(name string) bool { return first[name] != Test{} }
+	second, err := p.checkSecondRun(ctx, slices.DeleteFunc(slices.Clone(names), hasVerdict))
+	found = append(found, second...)
 	verbose := slices.ContainsFunc(slices.Collect(maps.Values(first)), Test.FailsAnyway) && p.onlyVerbose(ctx, names)
 	var again []map[string]Test
 	for _, t := range tests {

@@ -133,7 +133,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		problem := &Problem{Kind: Panic, Message: cause}
 		if lines, _, _ := strings.Cut(rest, "\n\ngoroutine "); cause == "panic: " {
 			problem.Message += strings.TrimSuffix(strings.TrimSpace(lines), " [recovered, repanicked]")
-		} else if strings.HasSuffix(cause, " [recovered]") { // a further panic follows
+		} else if strings.HasSuffix(cause, recovered) { // a further panic follows
 			problem.Message += strings.TrimSuffix(strings.TrimRight(lines, "\n"), " [recovered, repanicked]")
 		}
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
@@ -145,8 +145,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 			problem.Kind, problem.Message = Unsupported, "the test cannot be simulated: "+rule
 		}
 		if all := testproc.Goroutines(rest); len(all) > 0 {
-			// A deferred function may have raised the panic again.
-			all[0].Traceback = all[0].Traceback[max(0, strings.LastIndex(all[0].Traceback, "\npanic(")):]
+			problem.Message, all[0].Traceback = fatalPanic(problem.Message, all[0].Traceback)
 			problem.setGoroutines(group(all[:1], p.frames))
 		}
 		return problem

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"cmp"
+	"context"
 	"regexp"
 	"slices"
 	"strings"
@@ -48,4 +50,27 @@ func (p *Program) race(stderr string) *Problem {
 		problem.Message += ": " + strings.Join(both, ", ")
 	}
 	return problem
+}
+
+// racesAgain begins the Note of a test that has a data race only after its first run in a process.
+const racesAgain = "go test -race -count=2 fails: "
+
+// checkSecondRun looks for a race that initialization on first use hides, since that orders goroutines. Each simulation
+// is a first run. The race is no charge, since a test need not be fit to run twice.
+func (p *Program) checkSecondRun(ctx context.Context, tests []string) ([]Test, error) {
+	slow := func(name string) bool { return p.expected.total(name) > p.Patience/4 }
+	if tests = slices.DeleteFunc(tests, slow); !p.races || len(tests) == 0 {
+		return nil, nil
+	}
+	limited, cancel := context.WithTimeout(ctx, p.plainLimit(tests))
+	defer cancel()
+	r, err := p.runPlainly(limited, tests, p.Patience, false, "-test.count=2")
+	if limited.Err() != nil || err != nil {
+		return nil, ctx.Err()
+	}
+	problem, name := p.race(r.exit.Stderr), cmp.Or(r.culprit(), r.speaker)
+	if problem == nil || name == "" {
+		return nil, nil
+	}
+	return []Test{{Package: p.Name, Name: name, Note: racesAgain + problem.Summary()}}, nil
 }

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 	"sync"
 )
 
@@ -22,8 +21,6 @@ var (
 
 // missesClock begins the Note of a test that lets simulated time pass, although its program reads the real clock.
 const missesClock = "not all of the program sees the time that it lets pass: "
-
-func (t Test) missesClock() bool { return strings.HasPrefix(t.Note, missesClock) }
 
 // findRealClock says which source file reads the real clock in code that the linker has kept, or returns "".
 func (p *Program) findRealClock() string {

@@ -42,6 +42,7 @@ type Program struct {
 	env        []string
 	pattern    Pattern // of the last call of Tests
 	debug      string  // GODEBUG for wrapped tests
+	races      bool    // the binaries have the race detector
 	plain      *plainBinary
 	realClock  func() string        // see Program.findRealClock
 	startRange func() time.Duration // see Target.findStartRange

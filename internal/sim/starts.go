@@ -7,7 +7,6 @@ import (
 	"os"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/mcheck/mcheck/simnet"
@@ -17,8 +16,6 @@ import (
 
 // needsStart begins the Note of a test that passes with some starts of the clock, and fails with another.
 const needsStart = "it fails if its clock starts "
-
-func (t Test) needsStart() bool { return strings.HasPrefix(t.Note, needsStart) }
 
 const clockNumber = `\.(?:Unix(?:Nano|Micro|Milli)?|Nanosecond|Second|Minute)\(\)`
 

@@ -98,7 +98,7 @@ func lastLines(all []Line) (lines []Line) {
 // lines describes events. The changes of links at one moment become one line.
 func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 	cut, crashed := map[[2]int]bool{}, map[int]bool{}
-	goroutine, late := goroutineNames(events), lateDatagrams(events)
+	goroutine, late, overtaken := goroutineNames(events), lateDatagrams(events), overtakenDatagrams(events)
 	for _, e := range events {
 		l := Line{At: e.At, Kind: e.Kind, Node: e.Node, peer: simnet.NoNode}
 		who, what := nodeName(e.Node), strings.TrimSpace(e.Name+" "+e.Text)
@@ -140,11 +140,31 @@ func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 			}
 			if late[e.Call] && e.Kind == simnet.Sent {
 				l.Text += " (still under way at the end)"
+			} else if sent, ok := overtaken[e.Call]; ok && e.Kind == simnet.Delivered {
+				l.Text += fmt.Sprintf(" (sent at %.6fs, and overtaken)", sent.Seconds())
 			}
 		}
 		all = append(all, l)
 	}
 	return abridgeLosses(all)
+}
+
+// overtakenDatagrams returns, by call, when those were sent that have arrived after a later one between the same hosts.
+func overtakenDatagrams(events []simnet.Event) map[int]time.Duration {
+	sent, overtaken, latest := map[int]time.Duration{}, map[int]time.Duration{}, map[[2]int]int{}
+	for _, e := range events {
+		switch link := [2]int{e.Node, e.Peer}; {
+		case e.Name != "UDP":
+		case e.Kind == simnet.Sent:
+			sent[e.Call] = e.At
+		case e.Kind != simnet.Delivered:
+		case e.Call < latest[link]:
+			overtaken[e.Call] = sent[e.Call]
+		default:
+			latest[link] = e.Call
+		}
+	}
+	return overtaken
 }
 
 // lateDatagrams returns the calls of those that have neither arrived nor been lost, although time has passed.

@@ -94,23 +94,11 @@ func (s Summary) Broken() string {
 // the summary as stopped if a note rules out a success.
 func (s *Summary) AddPlain(plain []Test) {
 	for i, t := range s.Result.Tests {
-		switch {
-		case t.failsLater() && s.found(t):
+		switch r := firstReservation(t); {
+		case t.failsLater() && s.found(t), t.siblingFails() && s.explains(t):
 			s.Result.Tests[i].Note = ""
-		case t.failsLater():
-			s.Stopped = "goroutines or timers outlast the runs of " + t.Label()
-		case t.siblingFails() && s.explains(t):
-			s.Result.Tests[i].Note = ""
-		case t.siblingFails():
-			s.Stopped = "the test function of " + t.Label() + " has failed"
-		case t.needsVariables() && !s.found(t):
-			s.Stopped = "the runs of " + t.Label() + " need package-level variables to survive a crash"
-		case t.needsSharing() && !s.found(t):
-			s.Stopped = "the runs of " + t.Label() + " need nodes to share package-level variables"
-		case t.needsStart() && !s.found(t):
-			s.Stopped = "the runs of " + t.Label() + " depend on the instant at which the clock starts"
-		case t.missesClock() && !s.found(t):
-			s.Stopped = "the runs of " + t.Label() + " may miss code that waits for the real clock"
+		case t.undecided() && !s.found(t):
+			s.Stopped = fmt.Sprintf(r.stopped, t.Label())
 		}
 	}
 	for _, t := range plain {
@@ -118,8 +106,8 @@ func (s *Summary) AddPlain(plain []Test) {
 		if i >= 0 && !s.found(t) {
 			own := &s.Result.Tests[i]
 			own.Skipped = cmp.Or(t.Skipped, own.Skipped)
-			if t.stoppedPlainly() && s.Result.Runs > 0 {
-				s.Stopped = "the run of " + t.Label() + " without the simulator"
+			if t.undecided() && s.Result.Runs > 0 {
+				s.Stopped = fmt.Sprintf(firstReservation(t).stopped, t.Label())
 			}
 			t.AddNote(own.Note)
 			own.Note = t.Note
@@ -171,20 +159,8 @@ func (s Summary) WriteText(w io.Writer) error {
 		p.Hanging("FAILED: ", s.Broken(), 8)
 	case s.Result.Empty() || s.Weak != "":
 		p.Hanging("INCOMPLETE: ", s.Conclusion(), 12)
-	case slices.ContainsFunc(s.Result.Tests, Test.failsLater):
-		p.Hanging("INCOMPLETE: ", "a test passes, but a goroutine or timer fails after it has returned", 12)
-	case slices.ContainsFunc(s.Result.Tests, Test.siblingFails):
-		p.Hanging("INCOMPLETE: ", "a wrapped subtest passes, but code outside it fails", 12)
-	case slices.ContainsFunc(s.Result.Tests, Test.needsVariables):
-		p.Hanging("INCOMPLETE: ", "a test passes only because package-level variables survive a simulated crash", 12)
-	case slices.ContainsFunc(s.Result.Tests, Test.needsSharing):
-		p.Hanging("INCOMPLETE: ", "a test passes only because simulated nodes share package-level variables", 12)
-	case slices.ContainsFunc(s.Result.Tests, Test.needsStart):
-		p.Hanging("INCOMPLETE: ", "a test passes only because the simulated clock always starts at the same instant", 12)
-	case slices.ContainsFunc(s.Result.Tests, Test.missesClock):
-		p.Hanging("INCOMPLETE: ", "no run has failed, but the program reads a clock that is not simulated", 12)
-	case slices.ContainsFunc(s.Result.Tests, Test.stoppedPlainly):
-		p.Hanging("INCOMPLETE: ", "no simulated run has failed, but the tests have not finished without the simulator", 12)
+	case slices.ContainsFunc(s.Result.Tests, Test.undecided):
+		p.Hanging("INCOMPLETE: ", firstReservation(s.Result.Tests...).headline, 12)
 	default:
 		p.Hanging("", s.Conclusion(), 0)
 		label := "tests"
@@ -237,12 +213,6 @@ func (s Summary) passed() []Test {
 	return slices.DeleteFunc(slices.Clone(s.Result.Tests), func(t Test) bool {
 		return t.Runs == 0 || t.FailsAnyway() || t.undecided() || s.found(t)
 	})
-}
-
-// undecided reports whether the Note of a test rules out a success.
-func (t Test) undecided() bool {
-	return t.failsLater() || t.stoppedPlainly() || t.missesClock() || t.siblingFails() || t.needsVariables() ||
-		t.needsSharing() || t.needsStart()
 }
 
 // printRemaining accounts for the tests that neither the headline nor a failure of the search has named.
@@ -343,6 +313,9 @@ func (s Summary) printFailure(p *text.Printer) {
 		}
 		if c.LateRequests+c.LateReplies > 0 {
 			network += fmt.Sprintf(", some messages late by up to %v", rounded(c.LateBy))
+			if c.StrayUntil > 0 {
+				network += fmt.Sprintf(", and a few until %v", rounded(c.StrayUntil))
+			}
 		}
 		p.Entry("network", network)
 	}

@@ -47,10 +47,6 @@ const (
 	needsSharing   = "it fails if each node has its own "
 )
 
-func (t Test) needsVariables() bool { return strings.HasPrefix(t.Note, needsVariables) }
-
-func (t Test) needsSharing() bool { return strings.HasPrefix(t.Note, needsSharing) }
-
 // probes returns the ways of treating variables as real nodes do that may make a run fail. Those that have changed are
 // reset when all nodes have crashed. Some seeds also reset the direct dependencies in the module cache, and give each
 // node its own variables, among which may be a lock.
