@@ -170,19 +170,29 @@ func (r *Run) doubtRegistry() {
 }
 
 // doubtVariables withdraws a charge that goes away if a restart resets those variables, with the smallest plan and with
-// that of the seed.
+// that of the seed. If that breaks the test in another way, those of test files may be its disks, and are left alone.
 func (p *Program) doubtVariables(ctx context.Context, f *Failure) error {
 	if f.Undecided() || f.Problem.Kind == Race || f.variables == "" {
 		return nil
 	}
-	for _, task := range []simnet.Task{{Seed: f.Seed, Plan: f.followed}, {Seed: f.Found.Seed}} {
-		task.Test, task.NoEvents, task.Reset = f.Test, true, simnet.ResetAlways
-		if r, err := p.runSeed(ctx, task); err != nil || f.Problem.same(r.Problem) {
-			return err
+	hint := ownState
+	for _, reset := range []string{simnet.ResetAlways, simnet.ResetNodes} {
+		passes := false
+		for _, task := range []simnet.Task{{Seed: f.Seed, Plan: f.followed}, {Seed: f.Found.Seed}} {
+			task.Test, task.NoEvents, task.Reset = f.Test, true, reset
+			r, err := p.runSeed(ctx, task)
+			if err != nil || f.Problem.same(r.Problem) {
+				return err
+			}
+			passes = passes || r.Problem == nil
+		}
+		if passes {
+			hint = "the failure goes away if a restart resets them; " + ownState
+			break
 		}
 	}
 	f.Problem.withdraw(f.surviving())
-	f.Problem.hint = "the failure goes away if a restart resets them; " + ownState
+	f.Problem.hint = hint
 	return nil
 }
 
