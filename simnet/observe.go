@@ -53,6 +53,9 @@ var runtimeQueues func(semaphore *uint32) *uint32
 //go:linkname runtimeStartTicking runtime.simStartTicking
 func runtimeStartTicking(shift int64, ticks func() bool)
 
+//go:linkname runtimeSwapTimers runtime.simSwapTimers
+func runtimeSwapTimers(value int32) int32
+
 //go:linkname runtimeShowWaits runtime.simShowWaits
 var runtimeShowWaits bool
 
@@ -75,6 +78,7 @@ func init() {
 	onResume = func(f func()) { runtimeResumes = f }
 	onQueue = func(f func(*uint32) *uint32) { runtimeQueues = f }
 	startTicking = func() { runtimeStartTicking(assigned().shift(), programUsesClock) }
+	allowOldTimers = func() { runtimeSwapTimers(0) } // package time has its own copy of the setting
 	var files realWrites
 	osOpens, expectCrashes = files.opens, files.expectCrashes
 	osEnds, osNode, osOpened = nodeExits, nodeIdentity, nodeOpens

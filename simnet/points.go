@@ -74,11 +74,12 @@ const (
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
 var (
-	showWaits     = func() {}    // tracebacks say for how long a goroutine has been blocked
-	aboutToPanic  = func(any) {} // may block forever
-	watchNodes    = func(*simulation) {}
-	startTicking  = func() {} // see Task.Today
-	expectCrashes = func() {}
+	showWaits      = func() {}    // tracebacks say for how long a goroutine has been blocked
+	aboutToPanic   = func(any) {} // may block forever
+	watchNodes     = func(*simulation) {}
+	startTicking   = func() {} // see Task.Today
+	allowOldTimers = func() {} // lets a bubble begin with the timers of a module before Go 1.23
+	expectCrashes  = func() {}
 
 	simulatesCPUs bool            // mcheck sim has set what GOMAXPROCS and NumCPU return
 	forbidLogs    = func(bool) {} // whether t.Log panics, as it does after go test has completed the test

@@ -34,6 +34,7 @@ func Seeded(t *testing.T, seed uint64, f func(*testing.T)) {
 		setHook(atPoint)
 		defer leave()
 	}
+	allowOldTimers()
 	done := false
 	defer func() {
 		if v := recover(); v != nil && !done {

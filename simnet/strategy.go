@@ -46,6 +46,7 @@ const (
 	keyPass
 	keyStray
 	keyLap
+	keyTempo
 )
 
 // switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.

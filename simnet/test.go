@@ -188,6 +188,7 @@ func (r *simulation) clusterPlan(limits Limits) Plan {
 		return p
 	}
 	p := Draw(r.seed, limits)
+	p.varyTempo()
 	if r.drawStalls(&p, limits.Length/5); p.Stalls != nil {
 		p.Stalls.Until += now
 	}

@@ -44,11 +44,13 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	if setup.Warning != "" {
 		debug += ",asyncpreemptoff=1"
 	}
-	if own := os.Getenv("GODEBUG"); own != "" {
-		debug = own + "," + debug
+	defaults := t.ownDefaults(ctx)
+	if !setup.Net {
+		defaults = nil
 	}
+	debug = joinSettings(joinSettings(defaults...), os.Getenv("GODEBUG"), debug)
 	p := &Program{
-		Target: t, Weak: setup.Warning, Patience: DefaultPatience, dir: dir,
+		Target: t, Weak: setup.Warning, Patience: DefaultPatience, dir: dir, defaults: defaults,
 		path: t.binary(filepath.Join(dir, "sim")), env: []string{"PWD=" + t.Dir}, debug: debug, races: o.Race,
 	}
 	if os.Getenv("GOTRACEBACK") != "" {

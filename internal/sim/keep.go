@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -69,7 +70,8 @@ func (p *Program) Keep(f *Failure, dir string) (string, error) {
 		return "", err
 	}
 	path, file := filepath.Join(dir, filepath.Base(p.path)), filepath.Join(dir, taskFile)
-	if old, err := os.ReadFile(path); err == nil && !bytes.Contains(old, []byte(simnet.TaskVariable)) {
+	if old, err := os.ReadFile(path); err == nil && !bytes.Equal(old, binary) &&
+		!bytes.Contains(old, []byte(toolchain.ProcessVariable)) { // only an edited runtime reads that
 		return "", foreign(path)
 	}
 	if err := os.WriteFile(path, binary, 0o777); err != nil {

@@ -88,15 +88,16 @@ func (p *Program) runPlainly(
 		return r, err
 	}
 	defer remove()
+	env := p.withDefaults(slices.ContainsFunc(tests, p.mayWrap))
 	process := testproc.Process{
-		Path: path, Dir: p.Dir, Env: p.env, Patience: patience, Memory: p.Memory, Heartbeat: []byte("=== RUN"),
+		Path: path, Dir: p.Dir, Env: env, Patience: patience, Memory: p.Memory, Heartbeat: []byte("=== RUN"),
 		Args: slices.Concat([]string{
 			"-test.run=" + p.pattern.within(tests...), "-test.v", "-test.fullpath", "-test.timeout=10m", panicOnExit,
 		}, flags, p.flags.Parallel, p.flags.Args),
 	}
 	process.OneStream = slices.Contains(flags, notVerbose) // nothing is read from such a run
 	if !exact {
-		process.Env = append(slices.Clone(p.env), "TMPDIR="+scratch, "TMP="+scratch)
+		process.Env = append(env, "TMPDIR="+scratch, "TMP="+scratch)
 	}
 	untrim, saved := p.untrimmer(), p.files.saveChanged()
 	r.exit, err = process.Run(ctx, func(line []byte) bool { return r.read([]byte(untrim(string(line)))) })
@@ -305,8 +306,9 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 			found = append(found, Test{Package: t.Package, Name: t.Name, Note: note})
 		}
 	}
-	if len(names) == 0 {
-		return found, nil
+	racing, err := p.racingExamples(ctx)
+	if found = append(found, racing...); err != nil || len(names) == 0 {
+		return found, err
 	}
 	first, err := p.plainVerdicts(ctx, names, false)
 	if err != nil {

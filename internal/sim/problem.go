@@ -400,6 +400,10 @@ func (p *Program) assertion(r *Run) *Problem {
 	if place, shown := p.place(r.subtests.failsAt); shown {
 		problem.Message += " at " + place
 	}
+	if last := testproc.LastLine(strings.TrimRight(string(r.stdout), "\n")); ofOutput.MatchString(last) &&
+		!printed.MatchString(last) && r.subtests.current == r.subtests.failing {
+		logged = &message{text: strings.TrimSpace(last)}
+	}
 	if logged != nil {
 		problem.Message += fmt.Sprintf(" after logging %.200q", logged.text)
 	}
@@ -439,9 +443,10 @@ func (m message) place() string {
 }
 
 var (
-	printed = regexp.MustCompile(`(?m)^.*?    ((?:/|[A-Za-z]:)[^\n:]*\.go):(\d+): ?(.*(?:\n        .*)*)`)
-	asserts = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require|Assert\(\)|Require\(\))\.\w+\(`)
-	logs    = regexp.MustCompile(`\.Logf?\(`)
+	printed  = regexp.MustCompile(`(?m)^.*?    ((?:/|[A-Za-z]:)[^\n:]*\.go):(\d+): ?(.*(?:\n        .*)*)`)
+	asserts  = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require|Assert\(\)|Require\(\))\.\w+\(`)
+	ofOutput = regexp.MustCompile(`^    \S`) // a line that was written to t.Output
+	logs     = regexp.MustCompile(`\.Logf?\(`)
 )
 
 // lastMessage returns nil if there is none.

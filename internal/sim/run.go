@@ -40,9 +40,10 @@ type Program struct {
 
 	path, dir  string
 	env        []string
-	pattern    Pattern // of the last call of Tests
-	debug      string  // GODEBUG for wrapped tests
-	races      bool    // the binaries have the race detector
+	pattern    Pattern  // of the last call of Tests
+	debug      string   // GODEBUG for wrapped tests
+	defaults   []string // see Target.ownDefaults
+	races      bool     // the binaries have the race detector
 	plain      *plainBinary
 	realClock  func() string        // see Program.findRealClock
 	startRange func() time.Duration // see Target.findStartRange
@@ -139,7 +140,7 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 	if !task.List { // a subtest that waits for its turn to run in parallel would stop the clock
 		args = append(args, unlimitedParallel)
 	}
-	env = append([]string{simnet.TaskVariable + "=" + file, "GOMAXPROCS=1"}, p.env...)
+	env = append([]string{simnet.TaskVariable + "=" + file, "GOMAXPROCS=1"}, p.withDefaults(false)...)
 	if task.Ordinary {
 		args = slices.Concat(args, []string{panicOnExit}, p.flags.Parallel)
 		env = append(env, fmt.Sprintf("%s=%d", toolchain.ProcessVariable, task.Seed))

@@ -21,8 +21,8 @@ const clockNumber = `\.(?:Unix(?:Nano|Micro|Milli)?|Nanosecond|Second|Minute)\(\
 
 var (
 	readsNumber = regexp.MustCompile(clockNumber)
-	drawsNumber = regexp.MustCompile(clockNumber + `\)*\s*(?:%|&[^&]|\^|>>)`)
-	seedsRand   = regexp.MustCompile(`rand\.(?:NewSource|Seed|NewPCG)\(.*`) // the later seeds vary those in any case
+	drawsNumber = regexp.MustCompile(clockNumber + `\)*\s*(?:%|&[^&]|\^|>>)|(?i:seed|rand\.).*` + clockNumber)
+	seedsRand   = regexp.MustCompile(`rand\.(?:NewSource|Seed)\(time\.Now\(\)\.Unix\w*\(\)\)`) // later seeds vary it
 )
 
 // findStartRange says by how much the start of the clock is worth moving, or returns 0. Code that only reads the clock

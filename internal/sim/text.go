@@ -16,18 +16,19 @@ import (
 
 // A Summary is everything that the command reports.
 type Summary struct {
-	Package string // as the user has named it
-	Result  *Result
-	Failure *Failure // or nil
-	Story   Story
-	Others  []*Failure // the first failures of further tests; see Failure.Doubt
-	Resumed bool       // the search has gone on after Failure
-	Omitted uint64     // see Target.Omitted
-	Weak    string     // see Program.Weak
-	Stopped string     // why the work ended early, if it did
-	Kept    string     // the command that repeats the failure with the binary that was kept
-	Log     string     // see Target.WriteLog
-	Next    []text.Command
+	Package  string // as the user has named it
+	Result   *Result
+	Failure  *Failure // or nil
+	Story    Story
+	Others   []*Failure // the first failures of further tests; see Failure.Doubt
+	Resumed  bool       // the search has gone on after Failure
+	Omitted  uint64     // see Target.Omitted
+	Examples uint64     // see Suite.Examples
+	Weak     string     // see Program.Weak
+	Stopped  string     // why the work ended early, if it did
+	Kept     string     // the command that repeats the failure with the binary that was kept
+	Log      string     // see Target.WriteLog
+	Next     []text.Command
 }
 
 // Verdict returns the word that introduces a failure.
@@ -103,7 +104,9 @@ func (s *Summary) AddPlain(plain []Test) {
 	}
 	for _, t := range plain {
 		i := slices.IndexFunc(s.Result.Tests, func(u Test) bool { return u.Label() == t.Label() })
-		if i >= 0 && !s.found(t) {
+		if i < 0 { // an example
+			s.Result.Tests = append(s.Result.Tests, t)
+		} else if !s.found(t) {
 			own := &s.Result.Tests[i]
 			own.Skipped = cmp.Or(t.Skipped, own.Skipped)
 			if t.undecided() && s.Result.Runs > 0 {
@@ -170,6 +173,9 @@ func (s Summary) WriteText(w io.Writer) error {
 		}
 		if s.Omitted > 0 {
 			p.Entry("left out", text.Count(s.Omitted, "ordinary test")+"; see --all")
+		}
+		if s.Examples > 0 {
+			p.Entry("not simulated", "examples and fuzz tests: "+fmt.Sprint(s.Examples))
 		}
 	}
 	for _, f := range s.Others {

@@ -50,6 +50,10 @@ func (p *Program) doubtWrapper(ctx context.Context, f *Failure) error {
 		f.Problem.withdraw(inexact)
 	case p.passesPlainly(ctx, f.Test, inexact != ""):
 		f.Problem.withdraw(cmp.Or(inexact, "it fails in every undisturbed simulation, but passes under go test"))
+		if slices.Contains(p.defaults, oldTimers) {
+			f.Problem.hint = "the simulation has the timers of your module's Go version, which keep a value after " +
+				"Stop or Reset; go test in the workspace has those of Go 1.23"
+		}
 	}
 	return ctx.Err()
 }

@@ -104,6 +104,7 @@ func (s Sim) simulate(ctx context.Context, packages []string, share *Share) (sim
 	}
 	defer s.noteChanges(suite, suite.Inventory(s.Keep))
 	tests, err := suite.Tests(ctx, pattern)
+	summary.Examples = suite.Examples()
 	if note := suite.SlowNote(tests); note != "" {
 		s.Progress.Note(note)
 	}
