@@ -44,6 +44,7 @@ var operations = []string{
 	"before len of a channel", "at its start", "after the operation", "before a channel operation",
 	"before time.Now", "before a method of testing.T", "before a system call", "at its end", "before a disk operation",
 	"before a setting of the process", "before setting a finalizer", "before a call of the runtime",
+	"between two pages of a write",
 }
 
 // firstFine is the first of the operations at which only Plan.Switches gives a Cluster stalls, which they dilute.
@@ -70,6 +71,7 @@ const (
 	atTesting   = 32
 	atDisk      = 35
 	atFinalizer = 37
+	atPage      = 39
 )
 
 // These are set by the files with the build tag simnet_net, if the standard library has the hooks.
@@ -117,7 +119,7 @@ func siteAt(op uint8, pc uintptr) *site {
 		return nil
 	case op == atChildren: // package testing holds no lock while it calls a cleanup function
 		pc, alone = callerOf(func(f runtime.Frame) bool { return onBehalf(f) || packageOf(f.Function) == "testing" })
-	case op == atFile || op == atDisk:
+	case op == atFile || op == atPage || op == atDisk:
 		pc, _ = callerOf(func(f runtime.Frame) bool { return onBehalf(f) || inDisk(f) })
 	case op == atMap && pc == 0:
 		pc, _ = callerOf(onBehalf)

@@ -23,6 +23,7 @@ type Summary struct {
 	Others   []*Failure // the first failures of further tests; see Failure.Doubt
 	Resumed  bool       // the search has gone on after Failure
 	Omitted  uint64     // see Target.Omitted
+	NotKept  string     // why Kept is empty, although it was wanted
 	Examples uint64     // see Suite.Examples
 	Weak     string     // see Program.Weak
 	Stopped  string     // why the work ended early, if it did
@@ -134,6 +135,9 @@ func (s Summary) explains(t Test) bool {
 
 // Notes returns the warnings about tests.
 func (s Summary) Notes() (notes []string) {
+	if s.NotKept != "" {
+		notes = append(notes, s.NotKept)
+	}
 	for _, decisive := range []bool{true, false} { // the text shows only the first ones
 		for _, t := range s.Result.Tests {
 			if t.Note != "" && t.undecided() == decisive {

@@ -244,7 +244,7 @@ func (s Sim) explain(ctx context.Context, program *sim.Program, summary *sim.Sum
 	s.Progress.Phase(fmt.Sprintf("%s fails with seed %d; repeating and shrinking the run", found.Label(), found.Seed))
 	summary.Failure, err = program.Explain(ctx, found)
 	if err := s.describe(program, summary); err != nil {
-		s.Progress.Note(err.Error())
+		summary.NotKept = err.Error()
 	}
 	return err
 }

@@ -30,6 +30,7 @@ const (
 	atSetting   = "36"
 	atFinalizer = "37"
 	atState     = "38"
+	atPage      = "39"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
