@@ -80,7 +80,7 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		d.loops, d.aim = counts.BySite, soleSwitch(p.Seed, counts.Total)
 		d.even = evenRate(p.Seed, counts.Total)
 		d.passes = aimsAtPass(p.Seed, counts.BySite)
-		if !task.Ordinary || len(counts.BySite) > 0 {
+		if !d.passes && (!task.Ordinary || len(counts.BySite) > 0) {
 			d.lap = lapLength(p.Seed)
 		}
 		d.tells = task.YieldSteps
@@ -316,7 +316,7 @@ func (d *disturbance) begin(at *site, v *visits) Step {
 		step.For, step.Turns = ahead[i].For, ahead[i].Turns
 		d.ahead[at.place] = slices.Delete(ahead, i, i+1)
 	} else if d.draw != nil && d.draw.Switches {
-		step.Turns = d.drawSwitch(at, v, step.At)
+		step.Turns = d.lengthen(d.drawSwitch(at, v, step.At))
 	} else if d.draw != nil {
 		step.For = d.drawStall(at, v, node, step.At)
 	} else if d.tells && d.drawn < 10*maxStalls && d.yields(at, v) {

@@ -47,6 +47,7 @@ const (
 	keyStray
 	keyLap
 	keyTempo
+	keyLong
 )
 
 // switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.
@@ -171,6 +172,17 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	}
 	d.drawn++
 	return int(logUniform(1, turns, ofVisit(keyLength)))
+}
+
+// lengthen makes one of the first switches of some later seeds outlast a bounded loop of retries. It stays below
+// defaultPatience, after which such a loop would let time pass.
+func (d *disturbance) lengthen(turns int) int {
+	const share, among, longest = 0.25, 3, 16_000
+	u := chance(d.seed, keyLong) / share
+	if turns == 0 || d.seed <= 100 || d.passes || d.lap > 0 || u >= 1 || d.aim == 0 && d.drawn != 1+int(u*among) {
+		return turns
+	}
+	return longest
 }
 
 // aimsAtPass reports whether a seed uses drawAtPass, which needs a loop.

@@ -70,7 +70,7 @@ func (s *subtests) allSkipped(skips []string) bool {
 // noSubtestRan is the Note of a test that has subtests, none of which has run.
 const noSubtestRan = "all its subtests were skipped"
 
-// emptySuite is what testify logs if it selects no method.
+// emptySuite is what some releases of testify log if it selects no method.
 const emptySuite = ": warning: no tests to run\n"
 
 // noteUnrun marks a run that has passed if it may have checked nothing.
@@ -80,10 +80,11 @@ func (p *Program) noteUnrun(r *Run) {
 	if len(r.subtests.skippedBubbles) == r.subtests.bubbles {
 		skips = append(skips, r.subtests.skippedBubbles...)
 	}
+	isSuite := slices.Contains(p.suites, r.Test) || bytes.Contains(r.stdout, []byte(emptySuite))
 	switch {
 	case !matched && (p.Ordinary(r.Test) || len(r.subtests.leftOut) > 0):
 		r.Skipped, r.skipped = true, "no subtest matches --run"
-	case r.subtests.allSkipped(skips), len(r.subtests.begun) == 1 && bytes.Contains(r.stdout, []byte(emptySuite)):
+	case r.subtests.allSkipped(skips), len(r.subtests.begun) == 1 && isSuite:
 		r.note = noSubtestRan
 	}
 }

@@ -1,12 +1,15 @@
 package sim
 
 import (
+	"go/ast"
+	"go/types"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 )
 
-// This file reads the messages of testify.
+// This file reads the messages and finds the suites of testify.
 
 var (
 	testifyTrace  = regexp.MustCompile(`\n\s*Error Trace:\s+(.+\.go:\d+)`)
@@ -18,6 +21,29 @@ var (
 )
 
 func inTestify(file string) bool { return strings.Contains(file, "/stretchr/testify") }
+
+// suiteRunners returns the functions of a file that call suite.Run.
+func suiteRunners(file *ast.File) (names []string) {
+	i := slices.IndexFunc(file.Imports, func(s *ast.ImportSpec) bool {
+		return strings.HasSuffix(s.Path.Value, `/testify/suite"`)
+	})
+	if i < 0 {
+		return nil
+	}
+	run := "suite.Run"
+	if name := file.Imports[i].Name; name != nil {
+		run = name.Name + ".Run"
+	}
+	for _, decl := range file.Decls {
+		for node := range ast.Preorder(decl) {
+			f, isFunction := decl.(*ast.FuncDecl)
+			if call, ok := node.(*ast.CallExpr); ok && isFunction && types.ExprString(call.Fun) == run {
+				names = append(names, f.Name.Name)
+			}
+		}
+	}
+	return names
+}
 
 // testifyHeadline returns the user's message, if any, and testify's own. It returns "" for other messages.
 func (m message) testifyHeadline() string {

@@ -18,12 +18,13 @@ type testFunctions struct {
 	candidates  []string        // that may call simnet.Test
 	ordinary    []string        // the others, if they are to be run
 	endsWrapped map[string]bool // whether nothing follows a function's call of simnet.Test
+	suites      []string        // that run a suite of testify
 }
 
 // scanTests finds the test functions that refer to simnet.Test, directly or through other declarations. Names are
 // compared without their packages or receivers, which can only add candidates.
 func scanTests(testFiles, helpers []string) (testFunctions, error) {
-	var ordinary []string
+	var ordinary, suites []string
 	refs := references{users: map[string][]string{}, uses: map[string][]string{}, enders: map[string][]string{}}
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(testFiles, helpers)))) {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
@@ -32,6 +33,7 @@ func scanTests(testFiles, helpers []string) (testFunctions, error) {
 		}
 		if refs.addFile(file); slices.Contains(testFiles, name) {
 			ordinary = append(ordinary, testNames(file)...)
+			suites = append(suites, suiteRunners(file)...)
 		}
 	}
 	slices.Sort(ordinary)
@@ -40,6 +42,7 @@ func scanTests(testFiles, helpers []string) (testFunctions, error) {
 	return testFunctions{
 		candidates:  slices.DeleteFunc(slices.Clone(ordinary), func(name string) bool { return !reaches[name] }),
 		ordinary:    slices.DeleteFunc(ordinary, func(name string) bool { return reaches[name] }),
+		suites:      suites,
 		endsWrapped: closure(refs.enders, []string{simnetPath}),
 	}, nil
 }
