@@ -1,8 +1,10 @@
 package simnet
 
 import (
+	"slices"
 	"sync/atomic"
 	"testing"
+	"time"
 )
 
 // This file serves Task.Mixed, which searches the code around the calls of Test.
@@ -26,6 +28,34 @@ func runMixed(t *testing.T, task *Task, f func(*testing.T)) {
 		f(t)
 	})
 	Report{Kind: ReportLeave}.send()
+}
+
+// calmCluster is Cluster for such a function. Faults are left to its wrapped runs.
+func (r *simulation) calmCluster(limits Limits, prepare func(*Network, int) System) []Event {
+	reportInexact(CalmCluster)
+	plan := Draw(r.seed, limits)
+	plan.Steps = slices.DeleteFunc(plan.Steps, func(s Step) bool { return s.Do != Request })
+	plan.Conditions = Conditions{MinDelay: time.Millisecond, MaxDelay: 5 * time.Millisecond}
+	plan.Recovery = limits.Length
+	n := New(r.seed, plan.Conditions)
+	s := prepare(n, plan.Nodes)
+	start, request, end := s.Start, s.Request, s.End
+	s.Start = func(p *Node) { withSwitches(func() { p.Do(func() { start(p) }) }) }
+	if request != nil {
+		s.Request = func(i int) { withSwitches(func() { request(i) }) }
+	}
+	if end != nil {
+		s.End = func() { withSwitches(end) }
+	}
+	plan.run(n, s)
+	return n.Events()
+}
+
+// withSwitches lets other tests run within a callback of a plan, which is otherwise one step.
+func withSwitches(f func()) {
+	quiet(-1)
+	defer quiet(1)
+	f()
 }
 
 // process is the simulation of an ordinary test. It includes the initialization of packages, and TestMain.

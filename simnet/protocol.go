@@ -21,6 +21,9 @@ const (
 	// WritesRealFile begins a ReportNote.
 	WritesRealFile = "a node writes the real file "
 
+	// CalmCluster is the text of a ReportInexact.
+	CalmCluster = "here it runs a Cluster among other code"
+
 	// ReportMark precedes each Report on standard output. The rest of its line is JSON.
 	ReportMark = "\x1emcheck-sim "
 )
@@ -74,6 +77,9 @@ type Task struct {
 
 	// Today, if set, is when a wrapped test begins. The program's readings of the clock then all differ.
 	Today time.Time `json:"today,omitzero"`
+
+	// Timeout, if positive, replaces the default of the option Timeout.
+	Timeout time.Duration `json:"timeout,omitempty"`
 
 	// Later delays the beginning of a wrapped test.
 	Later time.Duration `json:"later,omitempty"`

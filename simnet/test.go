@@ -67,6 +67,9 @@ func MaxStall(d time.Duration) Option { return func(s *settings) { s.maxStall = 
 func Test(t *testing.T, f func(*testing.T), options ...Option) {
 	t.Helper()
 	s := settings{seeds: 3, timeout: time.Hour}
+	if task := assigned(); task != nil && task.Timeout > 0 {
+		s.timeout = task.Timeout
+	}
 	for _, option := range options {
 		option(&s)
 	}
@@ -132,7 +135,7 @@ func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) System) []Event {
 	t.Helper()
 	r := simulationOf(t)
-	if ordinaryProcess() {
+	if ordinaryProcess() && !nested() {
 		Report{Kind: ReportUnsupported, Text: "only its wrapped runs can call simnet.Cluster"}.exit()
 	}
 	if r.clustered {
@@ -147,7 +150,9 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	if slices.Min(limits.Nodes) < 1 {
 		misuse(t, fmt.Sprintf("Limits.Nodes is %v; expected positive numbers", limits.Nodes))
 	}
-	r.clustered = true
+	if r.clustered = true; ordinaryProcess() {
+		return r.calmCluster(limits, prepare)
+	}
 	switchInOnce(switching())
 	if r.task != nil {
 		watchNodes(r)

@@ -39,6 +39,7 @@ type Target struct {
 	flags    GoFlags
 	omitted  []string          // the ordinary tests of all matched packages, if they are not to be run
 	all      bool              // a candidate that does not call simnet.Test is ordinary too
+	overlaps bool              // it has wrapped tests, and may run them in parallel
 	pkg      string            // the name of the package
 	module   *module           // nil outside a module
 	linked   bool              // its tests import simnet
@@ -144,6 +145,7 @@ func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags)
 			}
 			if len(tests.candidates) > 0 && p.Module != nil && p.Module.Main && p.ImportPath != simnetPath {
 				t.stateful = statefulPackages(imported, p.Dir)
+				t.overlaps = slices.ContainsFunc(t.imported, testFileWith(".Parallel()"))
 			}
 			found = append(found, t)
 		}
@@ -195,6 +197,17 @@ func dependencies(packages []listed, importPath string) (all []listed) {
 }
 
 func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
+
+// testFileWith returns a function that reports whether a file is a test file with some text.
+func testFileWith(text string) func(name string) bool {
+	return func(name string) bool {
+		if !isTestFile(name) {
+			return false
+		}
+		source, _ := os.ReadFile(name) // it has been listed
+		return bytes.Contains(source, []byte(text))
+	}
+}
 
 // unmatched finds the pattern of which go list only warns.
 var unmatched = regexp.MustCompile(`warning: "(.*)" matched no packages`)

@@ -88,7 +88,7 @@ func (p *Program) wrappedTests(ctx context.Context, pattern Pattern) (tests []Te
 			continue
 		case r.Problem != nil:
 			return nil, p.listingError(r)
-		case all:
+		case all || p.overlaps && p.Weak == "" && r.subtests.parallel:
 			if err := p.addMixed(ctx, r); err != nil {
 				return nil, err
 			}

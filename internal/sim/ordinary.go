@@ -25,7 +25,7 @@ const linkFile = "package %s\n\nimport _ %q\n"
 // overlay writes the files that the build reads in addition to the user's, and returns them by their path.
 func (t *Target) overlay(dir string) (map[string]string, error) {
 	files := map[string][]byte{}
-	if len(t.ordinary) > 0 || t.all {
+	if len(t.ordinary) > 0 || t.all || t.overlaps {
 		library := simnetPath
 		if !t.linked {
 			library = t.module.Path + "/mcheck_simnet"
@@ -169,6 +169,9 @@ func (p *Program) qualify(r *Run) {
 	}
 	if r.entered > 0 {
 		r.doubtWrapped()
+	}
+	if r.inexact == simnet.CalmCluster && r.Problem.Verdict() != "INCOMPLETE" { // even a race may be one between nodes
+		r.Problem.withdraw(r.inexact)
 	}
 	r.Problem.doubtInexact(cmp.Or(r.inexact, p.realClock()))
 	if r.lateFault() {

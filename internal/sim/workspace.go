@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"bytes"
 	"context"
 	"os"
 	"path"
@@ -27,18 +26,10 @@ func (t *Target) ownDefaults(ctx context.Context) []string {
 		return nil
 	}
 	defaults := list([]string{"GOWORK=off", "GOPROXY=off"}, "-mod=readonly", "-test", "-f={{.DefaultGODEBUG}}", ".")
-	if slices.ContainsFunc(t.imported, callsSynctest) { // which refuses them
+	if slices.ContainsFunc(t.imported, testFileWith(`"testing/synctest"`)) { // which refuses them
 		defaults = slices.DeleteFunc(defaults, func(setting string) bool { return setting == oldTimers })
 	}
 	return defaults
-}
-
-func callsSynctest(name string) bool {
-	if !isTestFile(name) {
-		return false
-	}
-	source, _ := os.ReadFile(name) // it has been listed
-	return bytes.Contains(source, []byte(`"testing/synctest"`))
 }
 
 // withDefaults returns the environment of a process with those defaults. Without the simulator, a wrapped test cannot

@@ -58,6 +58,26 @@ func (p *Program) doubtWrapper(ctx context.Context, f *Failure) error {
 	return ctx.Err()
 }
 
+// doubtTimeout withdraws the charge of a deadlock if the test always outlasts the default timeout, and then passes.
+func (p *Program) doubtTimeout(ctx context.Context, f *Failure) error {
+	const year = 365 * 24 * time.Hour
+	if f.Problem.Kind != Deadlock || f.Plan.Nodes > 0 {
+		return nil
+	}
+	limited, cancel := context.WithTimeout(ctx, p.Patience/2) // a ticker may go on for all that time
+	defer cancel()
+	task := simnet.Task{Test: f.Test, Seed: f.Seed, Plan: &simnet.Plan{Seed: f.Seed}, NoEvents: true}
+	if r, err := p.runSeed(limited, task); err != nil || !f.Problem.same(r.Problem) {
+		return ctx.Err()
+	}
+	task.Timeout = year
+	if r, err := p.runSeed(limited, task); err == nil && r.Problem == nil {
+		f.Problem.withdraw("it needs " + rounded(r.Simulated).String() + " of simulated time")
+		f.Problem.hint = "give it more with simnet.Timeout"
+	}
+	return ctx.Err()
+}
+
 // doubtLacks withdraws a charge if the run has used something that is not simulated. That does no harm if the run also
 // uses it without faults and stalls, and then passes.
 func (p *Program) doubtLacks(ctx context.Context, f *Failure) error {

@@ -33,9 +33,10 @@ var crashes = patch{
 		{"context/context.go", "afterFuncCtx.cancel", "go a.f()", "defer simActAs(simActAs(a.simOwner)); $0"},
 	},
 	files: map[string]string{
-		"expvar/mcheck_share.go":   shared("expvar", "expvar", "&vars"),
-		"flag/mcheck_share.go":     shared("flag", "flag.CommandLine", "&CommandLine"),
-		"log/mcheck_share.go":      shared("log", "log.Default", "Default()"),
+		"expvar/mcheck_share.go": shared("expvar", "expvar", "&vars"),
+		"flag/mcheck_share.go":   shared("flag", "flag.CommandLine", "&CommandLine"),
+		"log/mcheck_share.go": shared("log", "log.Default", "&std.out", "log.Default", "&std.prefix", // not its lock
+			"log.Default", "&std.flag", "log.Default", "&std.isDiscard"),
 		"log/slog/mcheck_share.go": shared("slog", "slog.Default", "&defaultLogger"),
 		"net/http/mcheck_share.go": shared("http", "http.DefaultServeMux", "&DefaultServeMux",
 			"http.DefaultClient", "DefaultClient", "http.DefaultClient", "&DefaultClient",
