@@ -54,7 +54,8 @@ type Network struct {
 	provoke    func(Event) []Step
 	provoked   chan []Step
 	events     []Event
-	counted    uint64 // the number of events, without annotations and those of Watch
+	unseen     []Event // stalls that the callbacks have yet to see
+	counted    uint64  // the number of events, without annotations and those of Watch
 }
 
 // maxProvoked is how many events of one moment can provoke steps.
@@ -99,15 +100,32 @@ func (n *Network) Record(e Event) {
 
 func (n *Network) record(e Event) {
 	e.At = time.Since(n.begin)
-	if n.Locate != nil && e.Site == "" {
+	// A goroutine may stall while it holds a lock that the callbacks of a test take. They see that with the next event.
+	waits := e.Kind == Stalled && assigned() != nil
+	for ; len(n.unseen) > 0 && !waits; n.unseen = n.unseen[1:] {
+		n.show(n.unseen[0], e.At)
+	}
+	if n.Locate != nil && e.Site == "" && !waits {
 		n.callBack(func() { e.Site = n.Locate(e) })
 	}
-	n.add(e)
+	if n.add(e); !waits {
+		n.show(e, e.At)
+	} else if n.Watch != nil || n.provoke != nil {
+		n.unseen = append(n.unseen, e)
+	}
+	if _, ok := e.Value.(Annotation); !ok {
+		n.counted++
+		reseed(n.seed + n.counted<<32)
+	}
+}
+
+// show passes an event to Watch and System.Provoke.
+func (n *Network) show(e Event, now time.Duration) {
 	if n.Watch != nil {
 		var others []Event
 		n.callBack(func() { others = n.Watch(e) })
 		for _, more := range others {
-			more.At = e.At
+			more.At = now
 			n.add(more)
 		}
 	}
@@ -126,8 +144,6 @@ func (n *Network) record(e Event) {
 			}
 		}
 	}
-	n.counted++
-	reseed(n.seed + n.counted<<32)
 }
 
 func (n *Network) add(e Event) {

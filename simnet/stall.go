@@ -332,7 +332,7 @@ func (d *disturbance) begin(at *site, v *visits) Step {
 	d.plan.Steps = append(d.plan.Steps, step)
 	e := Event{Kind: Stalled, Node: node, Name: at.op, Value: step,
 		Text: fmt.Sprintf("a goroutine stalls for %v %s at %s", step.For, at.op, at.place)}
-	if n.Locate == nil {
+	if n.Locate == nil || assigned() != nil {
 		e.Site = at.file
 	}
 	n.record(e)

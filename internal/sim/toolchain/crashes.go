@@ -22,7 +22,8 @@ var crashes = patch{
 		{"os/types.go", "SameFile", "",
 			"if s, ok := fi1.(interface{ SimnetSameFile(FileInfo) bool }); ok { return s.SimnetSameFile(fi2) }"},
 		{"runtime/panic.go", "gopanic", "preprintpanics(&p)", "if simPanics != nil { simPanics(e) }; $0"},
-		{proc, "gopark", "mcall(park_m)", "$0; simGetsTurn()"},
+		// A call may be preempted, which a worker of the garbage collector must not be when it wakes.
+		{proc, "gopark", "mcall(park_m)", "$0; if getg().bubble != nil { simGetsTurn() }"},
 		{proc, "goyield", "mcall(goyield_m)", "$0; simGetsTurn()"},
 		{semaphore, "semacquire1", "", "simKey := simQueue(addr)"},
 		{semaphore, "semacquire1", "root.queue(addr,", "root.queue(simKey,"},
