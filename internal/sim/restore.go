@@ -124,16 +124,19 @@ func (s snapshot) restore() (first error) {
 
 // renameBack gives renamed files their old names, so that they keep their hard links and owners.
 func (s snapshot) renameBack() {
+	added := map[int64][]string{} // the new files, by the time of their last change
+	for _, saved := range s {
+		if info, err := os.Lstat(saved.Path); saved.Absent && err == nil {
+			added[info.ModTime().UnixNano()] = append(added[info.ModTime().UnixNano()], saved.Path)
+		}
+	}
 	for _, old := range s {
 		if old.Absent || !old.Mode.IsRegular() || !unchanged(simnet.SavedFile{Path: old.Path, Absent: true}) {
 			continue
 		}
-		for _, added := range s {
-			info, err := os.Lstat(added.Path)
-			moved := old
-			moved.Path = added.Path
-			if added.Absent && err == nil && info.ModTime().Equal(old.Modified) && unchanged(moved) {
-				_ = os.Rename(added.Path, old.Path) // or else it is written again
+		for _, name := range added[old.Modified.UnixNano()] {
+			if unchanged(simnet.SavedFile{Path: name, Mode: old.Mode, Data: old.Data}) {
+				_ = os.Rename(name, old.Path) // or else it is written again
 				break
 			}
 		}
