@@ -52,7 +52,7 @@ type Step struct {
 // An Action is what a step does.
 type Action string
 
-// A run begins with all nodes started, and the network whole.
+// A run begins with the network whole, and with all nodes started that no Delay names.
 const (
 	Crash     Action = "crash"
 	Restart   Action = "restart"   // those that are down
@@ -60,6 +60,7 @@ const (
 	Heal      Action = "heal"      // the network is whole again
 	Request   Action = "request"   // a client asks for something
 	Stall     Action = "stall"     // a goroutine is delayed
+	Delay     Action = "delay"     // the first start of the nodes comes after the time For
 )
 
 // A System is the code that runs on the nodes.
@@ -113,7 +114,8 @@ func (p *Plan) run(n *Network, s System) {
 	defer quiet(-1)
 	ahead, endStalls := p.disturb(n)
 	defer endStalls()
-	r.start(all)
+	ahead, first := postpone(ahead, all)
+	r.start(first)
 	for {
 		next := p.Length
 		if len(ahead) > 0 {

@@ -48,6 +48,7 @@ const (
 	keyLap
 	keyTempo
 	keyLong
+	keyDelay
 )
 
 // switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.

@@ -19,6 +19,7 @@ type settings struct {
 	timeout    time.Duration
 	allowLeaks bool
 	inStart    bool          // see CrashInStart
+	lateStarts bool          // see LateStarts
 	maxStall   time.Duration // 0 for the default, negative for none
 	switches   bool          // goroutines are only reordered
 }
@@ -38,6 +39,11 @@ func AllowLeaks() Option { return func(s *settings) { s.allowLeaks = true } }
 // lock of the test while it uses the disk, and only the disk can tell it whether the node has started before. The
 // option has no effect on plain go test.
 func CrashInStart() Option { return func(s *settings) { s.inStart = true } }
+
+// LateStarts lets the nodes of a [Cluster] first start in any order, up to half of its length late. System.Start,
+// System.Request and the running nodes must then cope with a node that has never started. Without the option, all
+// start at one instant, in the order of their numbers.
+func LateStarts() Option { return func(s *settings) { s.lateStarts = true } }
 
 // NoStalls keeps goroutines from being delayed in simulated time, for a test that asserts exact durations. The seed
 // still decides the order in which goroutines run.
@@ -177,6 +183,7 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 			request(i)
 		}
 	}
+	r.tellDelays(plan)
 	plan.run(r.net, s)
 	if plan.Nodes > 1 {
 		r.net.reportShared()
@@ -194,6 +201,9 @@ func (r *simulation) clusterPlan(limits Limits) Plan {
 	}
 	p := Draw(r.seed, limits)
 	p.varyTempo()
+	if r.lateStarts {
+		p.delayStarts()
+	}
 	if r.drawStalls(&p, limits.Length/5); p.Stalls != nil {
 		p.Stalls.Until += now
 	}

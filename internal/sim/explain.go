@@ -209,11 +209,11 @@ func fair(found *Run, plan simnet.Plan) bool {
 		slices.Equal(ends(plan), ends(found.Plan))
 }
 
-// Faults counts the crashes and partitions of a run, and its stalls.
+// Faults counts the crashes, late starts and partitions of a run, and its stalls.
 func (r *Run) Faults() (faults, stalls int) {
 	for _, s := range r.Plan.Steps {
 		switch s.Do {
-		case simnet.Crash, simnet.Partition:
+		case simnet.Crash, simnet.Delay, simnet.Partition:
 			faults++
 		case simnet.Stall:
 			stalls++

@@ -45,6 +45,7 @@ var kept = [...]int{fault: 40, effect: 20, request: 8, traffic: 12}
 const (
 	networkLine simnet.Kind = "network"
 	failureLine simnet.Kind = "failure"
+	delayLine               = simnet.Kind(simnet.Delay)
 )
 
 // A Story is the part of a failing run that is shown.
@@ -97,7 +98,7 @@ func lastLines(all []Line) (lines []Line) {
 
 // lines describes events. The changes of links at one moment become one line.
 func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
-	cut, crashed := map[[2]int]bool{}, map[int]bool{}
+	cut, comesUp := map[[2]int]bool{}, map[int]string{}
 	goroutine, late, overtaken := goroutineNames(events), lateDatagrams(events), overtakenDatagrams(events)
 	for _, e := range events {
 		l := Line{At: e.At, Kind: e.Kind, Node: e.Node, peer: simnet.NoNode}
@@ -110,11 +111,13 @@ func (t *Target) lines(events []simnet.Event, nodes int) (all []Line) {
 			}
 			l.Kind, l.Node, l.Text = networkLine, simnet.NoNode, describeLinks(cut, nodes)
 		case simnet.Started:
-			if l.Text = who + " restarts"; !crashed[e.Node] {
+			if l.Text = who + comesUp[e.Node]; comesUp[e.Node] == "" {
 				continue
 			}
 		case simnet.Crashed:
-			l.Text, crashed[e.Node] = who+" crashes", true
+			l.Text, comesUp[e.Node] = who+" crashes", " restarts"
+		case delayLine:
+			l.Text, comesUp[e.Node] = who+" has not started yet", " starts"
 		case simnet.Kind(simnet.Request):
 			l.Text, l.rank = fmt.Sprintf("a client makes request %d", e.Call), request
 		case simnet.DiskLost:
@@ -300,6 +303,8 @@ func (l Line) draw(row, lifelines []byte) {
 	switch row[x] = '*'; l.Kind {
 	case simnet.Crashed:
 		row[x], lifelines[x] = 'X', ' '
+	case delayLine:
+		row[x], lifelines[x] = ' ', ' '
 	case simnet.Started:
 		lifelines[x] = '|'
 	case simnet.Stalled:
