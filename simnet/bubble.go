@@ -61,6 +61,6 @@ func (r *simulation) nestBubbles() {
 // refuseNestedNetwork ends the run if the caller is in a bubble of its own, whose clock the network does not follow.
 func refuseNestedNetwork() {
 	if nested() {
-		Report{Kind: ReportUnsupported, Text: "it uses the network inside synctest.Test"}.exit()
+		Report{Kind: ReportUnsupported, Text: NestedNetwork}.exit()
 	}
 }

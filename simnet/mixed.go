@@ -2,6 +2,7 @@ package simnet
 
 import (
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -14,7 +15,12 @@ var entered atomic.Int32
 
 // runMixed calls a wrapped function as plain go test does, since the code that follows may depend on it.
 func runMixed(t *testing.T, task *Task, f func(*testing.T)) {
-	if task.Unwrapped {
+	function, _, _ := strings.Cut(t.Name(), "/")
+	networked := slices.Contains(strings.Fields(task.Networked), function)
+	if networked {
+		reportInexact("here wrapped functions with sockets share one network and one clock")
+	}
+	if task.Unwrapped || networked {
 		simulations.LoadOrStore(t, process)
 		f(t)
 		return

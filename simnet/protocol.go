@@ -24,6 +24,9 @@ const (
 	// CalmCluster is the text of a ReportInexact.
 	CalmCluster = "here it runs a Cluster among other code"
 
+	// NestedNetwork is the text of a ReportUnsupported.
+	NestedNetwork = "it uses the network inside synctest.Test"
+
 	// ReportMark precedes each Report on standard output. The rest of its line is JSON.
 	ReportMark = "\x1emcheck-sim "
 )
@@ -92,6 +95,9 @@ type Task struct {
 	// Mixed lets an ordinary test call Test, which then is like synctest.Test, or with Unwrapped a plain call.
 	Mixed     bool `json:"mixed,omitempty"`
 	Unwrapped bool `json:"unwrapped,omitempty"`
+
+	// Networked names the test functions for which Unwrapped holds, since they use sockets. Spaces separate them.
+	Networked string `json:"networked,omitempty"`
 
 	// Together makes one ordinary test of all the test functions that the process runs.
 	Together bool `json:"together,omitempty"`

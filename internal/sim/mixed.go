@@ -22,7 +22,12 @@ func goName(test string) string { return strings.TrimSuffix(test, asWhole) }
 // addMixed adds that test for a function, unless the code has neither subtests of its own nor a point of switching.
 func (p *Program) addMixed(ctx context.Context, listing *Run) error {
 	name := listing.Test + asWhole
-	r, err := p.runLimited(ctx, simnet.Task{Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Count: true})
+	task := simnet.Task{Test: name, Seed: 1, Plan: &simnet.Plan{Seed: 1}, NoEvents: true, Count: true}
+	r, err := p.runLimited(ctx, task)
+	if err == nil && r.end.Text == simnet.NestedNetwork && listing.subtests.parallel {
+		p.networked = append(p.networked, listing.Test)
+		r, err = p.runLimited(ctx, task)
+	}
 	if err != nil && !errors.As(err, new(excess)) {
 		return err
 	}

@@ -49,6 +49,7 @@ type Program struct {
 	startRange func() time.Duration // see Target.findStartRange
 	files      fileUse
 	roster     roster
+	networked  []string // see Task.Networked
 	lingers    sync.Map // whether all runs of a test linger or none, unless the seed decides
 	leaky      sync.Map // the ordinary tests that leave goroutines behind even undisturbed
 	passing    sync.Map // a seed with which each ordinary test has passed undisturbed
@@ -115,6 +116,7 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
 		task.Together = task.Test == together
 		task.Mixed = task.Together || isMixed(task.Test)
+		task.Networked = strings.Join(p.networked, " ")
 		task.Journal = cmp.Or(task.Journal, os.DevNull)
 		if visits, ok := p.loops.Load(task.Test); ok {
 			task.Visits = visits.(*simnet.VisitCounts)

@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"regexp"
-	"slices"
 	"time"
 
 	"github.com/mcheck/mcheck/simnet"
@@ -28,13 +27,16 @@ var (
 // findStartRange says by how much the start of the clock is worth moving, or returns 0. Code that only reads the clock
 // as a number may divide time into windows, and its tests may count on beginning at the edge of one.
 func (t *Target) findStartRange() (limit time.Duration) {
-	for _, p := range slices.DeleteFunc(slices.Clone(t.stateful), listed.cached) {
+	for _, p := range t.stateful {
 		for _, name := range p.paths(p.GoFiles) {
-			source, _ := os.ReadFile(name) // it has been compiled
+			source, _ := os.ReadFile(name)  // it has been compiled
+			if !readsNumber.Match(source) { // which is quick
+				continue
+			}
 			source = seedsRand.ReplaceAll(source, nil)
 			if drawsNumber.Match(source) || isTestFile(name) && readsNumber.Match(source) {
 				return time.Hour
-			} else if readsNumber.Match(source) {
+			} else if readsNumber.Match(source) && !p.cached() { // most dependencies do
 				limit = time.Microsecond
 			}
 		}
