@@ -60,8 +60,8 @@ var runtimeLonger int64
 //go:linkname runtimeOverdue runtime.simOverdue
 func runtimeOverdue() time.Duration
 
-//go:linkname runtimeShortest runtime.simShortestTimer
-func runtimeShortest() time.Duration
+//go:linkname runtimeBrief runtime.simBriefTimers
+func runtimeBrief() (longest time.Duration, pending bool)
 
 //go:linkname runtimeCPUs runtime.simCPUs
 var runtimeCPUs int
@@ -76,7 +76,7 @@ func init() {
 	diskPoint = func() { runtimePoint(atDisk, 0) }
 	socketPoint = func() { runtimePoint(atSocket, 0) }
 	overdue = runtimeOverdue
-	shortestTimer = runtimeShortest
+	briefTimers = runtimeBrief
 	forbidLogs = setCompleted
 	hasFailed = testingFailed
 	simulatesCPUs = runtimeCPUs != 0

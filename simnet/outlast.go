@@ -51,14 +51,18 @@ func (d *dials) outlast() bool {
 	}
 }
 
-// shortestTimer returns the least delay that an ordinary test has given to a timer.
-var shortestTimer = func() time.Duration { return time.Hour }
+// briefTimers describes the timers and sleeps of up to a microsecond that an ordinary test has begun. A ticker is
+// pending only until its first tick.
+var briefTimers = func() (longest time.Duration, pending bool) { return 0, false }
 
-// outlastTimer waits for timers of up to a microsecond, and reports whether it did. All such waits together are too
-// short to use up a timeout.
+// outlastTimer waits for those timers, and reports whether it did. All such waits together are too short to use up a
+// timeout.
 func (d *dials) outlastTimer() bool {
-	brief := shortestTimer()
-	if !ordinaryProcess() || brief > time.Microsecond || d.waited >= 100*brief {
+	if !ordinaryProcess() {
+		return false
+	}
+	brief, pending := briefTimers()
+	if d.waited >= 300*time.Microsecond || !pending && d.waited >= 100*brief {
 		return false
 	}
 	d.waited += brief

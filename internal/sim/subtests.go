@@ -84,6 +84,7 @@ func (p *Program) noteUnrun(r *Run) {
 	switch {
 	case !matched && (p.Ordinary(r.Test) || len(r.subtests.leftOut) > 0):
 		r.Skipped, r.skipped = true, "no subtest matches --run"
+	case r.Test == together:
 	case r.subtests.allSkipped(skips), len(r.subtests.begun) == 1 && isSuite:
 		r.note = noSubtestRan
 	}

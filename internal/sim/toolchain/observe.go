@@ -10,6 +10,7 @@ var clock = patch{
 		{"time/time.go", "Since", "", "simBeforeNow(sys.GetCallerPC())"},
 		{"time/time.go", "Until", "", "simBeforeNow(sys.GetCallerPC())"},
 		{"time/sleep.go", "when", "", "d = Duration(simDelay(int64(d)))"},
+		{timers, "timeSleep", "", "simNoteBrief(ns)"},
 
 		// The standard library keeps the real nanotime. Code that links to that name gets simNanotime.
 		{"runtime/time_nofake.go", wholeFile, "//go:linkname nanotime\n", "//go:linkname nanotime runtime.simReal\n"},
@@ -31,6 +32,8 @@ var (
 	simTicks    func() bool // reports whether the caller's reading takes time in a wrapped test too
 	simTicked   int64 // the last such reading
 	simShortest int64 = maxWhen // the least delay of a timer of the test
+	simBrief    int64 // the greatest delay or sleep of up to a microsecond
+	simBriefEnd int64 // when the last of those ends
 )
 
 //go:linkname simStartTicking
@@ -68,6 +71,7 @@ func simDelay(d int64) int64 {
 		return d
 	}
 	simShortest = min(simShortest, d)
+	simNoteBrief(d)
 	unit := int64(1e3)
 	if simLonger < 0 {
 		unit = 1e6
@@ -78,8 +82,14 @@ func simDelay(d int64) int64 {
 	return d
 }
 
-//go:linkname simShortestTimer
-func simShortestTimer() int64 { return simShortest }
+func simNoteBrief(d int64) {
+	if d > 0 && d <= 1e3 && simInWorld() && simExactFor == 0 && !simIsSimulator() {
+		simBrief, simBriefEnd = max(simBrief, d), max(simBriefEnd, sim.world.now+d)
+	}
+}
+
+//go:linkname simBriefTimers
+func simBriefTimers() (longest int64, pending bool) { return simBrief, simBriefEnd > sim.world.now }
 
 // simOverdue is called at each point. If work takes real time, it returns that of the caller, in whole milliseconds or
 // up to the next timer, once a timer could have expired in it, or a goroutine that waits for its turn could have
