@@ -109,7 +109,12 @@ func (m *memory) follow(v reflect.Value) {
 }
 
 func isOpaque(t reflect.Type) bool {
-	return opaque.MatchString(t.PkgPath()) && !registries.MatchString(t.String()) || t == reflect.TypeFor[sync.Pool]()
+	return opaque.MatchString(t.PkgPath()) && !registries.MatchString(t.String()) && !isDotless(t.PkgPath()) ||
+		t == reflect.TypeFor[sync.Pool]()
+}
+
+func isDotless(pkg string) bool {
+	return assigned() != nil && slices.Contains(strings.Fields(assigned().Dotless), pkg)
 }
 
 func refers(t reflect.Type) bool { return t.Kind() >= reflect.Array && t.Kind() != reflect.String }

@@ -1,6 +1,7 @@
 package simnet
 
 import (
+	"context"
 	"time"
 )
 
@@ -8,13 +9,15 @@ import (
 // goroutine is blocked. This file lets a goroutine that has been switched out wait too. Otherwise it would always
 // finish before a dial that it races with, or a timer that is shorter than any real switch.
 
-// maxOutlasted is how many dials one switch can outlast. Together they take less than a millisecond.
+// maxOutlasted is after how many dials during one switch further ones take no time. Together they take less than a
+// millisecond.
 const maxOutlasted = 8
 
 // dials has the dials of an ordinary test that are under way.
 type dials struct {
 	mu     mutex
 	latest chan struct{} // closed when the dial that began last has ended
+	hurry  int           // the number of switches that wait for no further dial
 	waited time.Duration // for brief timers; only the hook uses it
 }
 
@@ -32,6 +35,25 @@ func (d *dials) begin() (end func()) {
 		close(ended)
 		quiet(-1)
 	}
+}
+
+// hasten counts a switch that waits for no further dial, or with -1 its end.
+func (d *dials) hasten(delta int) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.hurry += delta
+}
+
+// hurries reports whether a dial takes no time. One with a close deadline must be able to time out.
+func (d *dials) hurries(ctx context.Context) bool {
+	d.mu.Lock()
+	hurry := d.hurry
+	d.mu.Unlock()
+	if hurry == 0 {
+		return false
+	}
+	deadline, ok := ctx.Deadline()
+	return !ok || time.Until(deadline) > minHandshake
 }
 
 // outlast waits until the dials have ended, and reports whether there were any.
@@ -55,29 +77,34 @@ func (d *dials) outlast() bool {
 // pending only until its first tick.
 var briefTimers = func() (longest time.Duration, pending bool) { return 0, false }
 
-// outlastTimer waits for those timers, and reports whether it did. All such waits together are too short to use up a
-// timeout.
-func (d *dials) outlastTimer() bool {
+// outlastTimer waits for those timers; with tick set, even if none is pending. All such waits together are too short to
+// use up a timeout.
+func (d *dials) outlastTimer(tick bool) {
 	if !ordinaryProcess() {
-		return false
+		return
 	}
 	brief, pending := briefTimers()
-	if d.waited >= 300*time.Microsecond || !pending && d.waited >= 100*brief {
-		return false
+	if pending && d.waited < 300*time.Microsecond || tick && d.waited < 100*brief {
+		d.waited += brief
+		time.Sleep(brief)
 	}
-	d.waited += brief
-	time.Sleep(brief)
-	return true
 }
 
 // giveAway lets other goroutines have a number of turns. If none can run, those that dial get their turn afterwards.
 func (d *dials) giveAway(turns int) {
-	outlasted := 0
+	outlasted, idle := 0, 0
 	for range turns {
 		before, _ := progress()
 		yield()
-		if after, _ := progress(); after == before && outlasted < maxOutlasted && (d.outlast() || d.outlastTimer()) {
-			outlasted++
+		if after, _ := progress(); after != before {
+			continue
+		}
+		if outlasted > maxOutlasted || !d.outlast() {
+			idle++
+			d.outlastTimer(idle <= maxOutlasted)
+		} else if outlasted++; outlasted == maxOutlasted { // the next dial may have begun
+			d.hasten(1)
+			defer d.hasten(-1)
 		}
 	}
 }

@@ -160,7 +160,7 @@ func delegates(op uint8, f runtime.Frame) bool {
 	pkg := packageOf(f.Function)
 	top, _, _ := strings.Cut(pkg, "/")
 	switch {
-	case !allPoints():
+	case !allPoints() || !strings.HasPrefix(f.File, standardSource()): // a module may be named log/kv
 		return false
 	case pkg == "runtime": // whose call16, call32 and so on make the calls of package reflect
 		return strings.HasPrefix(f.Function, "runtime.call") && op != atBegin

@@ -72,6 +72,9 @@ type Task struct {
 	// Module extends Reset to the variables of some modules in the module cache. Spaces separate them.
 	Module string `json:"module,omitempty"`
 
+	// Dotless lists the user's packages whose paths look like those of the standard library. Spaces separate them.
+	Dotless string `json:"dotless,omitempty"`
+
 	// Kill stops the goroutines of a crashed node at their next point.
 	Kill bool `json:"kill,omitempty"`
 

@@ -282,6 +282,9 @@ func (p *Node) failSlowly() {
 // handshake waits for a round trip to a node, for which both links must be whole.
 func (p *Node) handshake(ctx context.Context, peer int) error {
 	defer p.net.dials.begin()()
+	if p.net.dials.hurries(ctx) {
+		return ctx.Err()
+	}
 	for _, l := range []link{{p.id, peer}, {peer, p.id}} {
 		for again := p.net.whole(l.from, l.to); again != nil; again = p.net.whole(l.from, l.to) {
 			select {

@@ -111,7 +111,7 @@ func (t *tail) add(text []byte) {
 
 // complete adds to a task what is the same for all runs of its test.
 func (p *Program) complete(task simnet.Task) simnet.Task {
-	task.Version = simnet.ProtocolVersion
+	task.Version, task.Dotless = simnet.ProtocolVersion, p.dotless()
 	if p.Ordinary(task.Test) {
 		task.Ordinary, task.MaxStall = true, p.MaxStall
 		task.Together = task.Test == together

@@ -25,6 +25,18 @@ func variableList(report string) string {
 	return strings.Join(names, ", ")
 }
 
+// dotless returns the value of Task.Dotless.
+func (t *Target) dotless() string {
+	var paths []string
+	for _, p := range t.stateful {
+		importPath, _, _ := strings.Cut(p.ImportPath, " ")
+		if top, _, _ := strings.Cut(importPath, "/"); !strings.Contains(top, ".") {
+			paths = append(paths, importPath)
+		}
+	}
+	return strings.Join(paths, " ")
+}
+
 // surviving says which variables have kept their values across a crash, or returns "".
 func (r *Run) surviving() string {
 	if r.variables == "" {
