@@ -22,6 +22,7 @@ type scheduler struct {
 	busy    atomic.Int64 // the total time of all such sleeps
 
 	asleepAt time.Time     // when a busy loop of an ordinary test last began to sleep
+	spared   int           // see sparedRests
 	roused   chan struct{} // closed to wake such loops early
 
 	finalizers bool // the program has set a finalizer or a cleanup
@@ -118,6 +119,9 @@ var overdue = func() time.Duration { return 0 }
 func (d *disturbance) catchUp() {
 	if worked := overdue(); worked > 0 && d != nil && d.net.mu.TryLock() {
 		d.net.mu.Unlock()
+		if current.Load().spared > 0 { // a long switch outlasts this too
+			defer d.net.dials.begin()()
+		}
 		time.Sleep(worked)
 	}
 }
@@ -207,6 +211,9 @@ const fewVisits = 16
 
 const defaultPatience = 20_000
 
+// sparedRests is how often loops use up their patience during a long switch before they sleep, which ends it.
+const sparedRests = 16
+
 // shortRests is how many consecutive sleeps of busy loops get no note.
 const shortRests = 4
 
@@ -223,6 +230,11 @@ func restLength(total time.Duration) time.Duration {
 // rest lets the clock advance for a goroutine in a busy loop. All such goroutines wake together, because the first one
 // to wake would stop the clock again.
 func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
+	if s.spared > 0 {
+		s.spared--
+		s.sites[at].spins = 0
+		return
+	}
 	if policy.Patience > 0 {
 		time.Sleep(time.Millisecond)
 		return
@@ -264,7 +276,7 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 
 // rouse ends the sleep of busy loops, which in reality would run while the caller lets others run.
 func (s *scheduler) rouse(now time.Time) {
-	if s.roused != nil && now.After(s.asleepAt) && now.Before(s.rested) {
+	if s.roused != nil && (now.After(s.asleepAt) || s.spared > 0) && now.Before(s.rested) {
 		close(s.roused)
 		s.roused = nil
 	}
@@ -276,6 +288,10 @@ func (d *disturbance) stall(at *site, v *visits) bool {
 		return false
 	}
 	step := d.begin(at, v)
+	if s := current.Load(); step.Turns == longTurns && ordinaryProcess() {
+		s.spared = sparedRests
+		defer func() { s.spared = 0 }()
+	}
 	if step.Turns > 0 {
 		current.Load().rouse(v.at)
 	}

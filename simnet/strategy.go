@@ -175,15 +175,17 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	return int(logUniform(1, turns, ofVisit(keyLength)))
 }
 
-// lengthen makes one of the first switches of some later seeds outlast a bounded loop of retries. It stays below
-// defaultPatience, after which such a loop would let time pass.
+// longTurns is below defaultPatience, after which a loop of retries that yields would let time pass.
+const longTurns = 16_000
+
+// lengthen makes one of the first switches of some later seeds outlast a bounded loop.
 func (d *disturbance) lengthen(turns int) int {
-	const share, among, longest = 0.25, 3, 16_000
+	const share, among = 0.25, 3
 	u := chance(d.seed, keyLong) / share
 	if turns == 0 || d.seed <= 100 || d.passes || d.lap > 0 || u >= 1 || d.aim == 0 && d.drawn != 1+int(u*among) {
 		return turns
 	}
-	return longest
+	return longTurns
 }
 
 // aimsAtPass reports whether a seed uses drawAtPass, which needs a loop.

@@ -137,10 +137,14 @@ func (p *Program) needsWork(ctx context.Context, name string, problem *Problem) 
 // recurs reports whether another seed has the same problem with a variation, which then is no explanation.
 func (p *Program) recurs(ctx context.Context, f *Failure, task simnet.Task) (bool, error) {
 	const seeds, wanted = 500, 100
-	task.Test, task.NoEvents = f.Test, true
-	for begin := time.Now(); task.Seed < seeds; {
+	task.Test, task.Seed, task.NoEvents = f.Test, 0, true
+	if f.Found.Seed > wanted { // it may need a strategy that the first seeds lack
+		task.Seed = f.Found.Seed
+	}
+	begin := time.Now()
+	for tried := range seeds {
 		limit := p.Patience
-		if task.Seed < wanted { // so that a busy machine gives the same answer
+		if tried < wanted { // so that a busy machine gives the same answer
 			limit *= 1 + maxExpected
 		}
 		if time.Since(begin) > limit {

@@ -117,7 +117,6 @@ func (p *Program) doubtSiblings(ctx context.Context, f *Failure) error {
 	if err != nil || r.end.Kind != simnet.ReportDone || f.Found.Problem.same(r.Problem) {
 		return err
 	}
-	task.Seed = 0
 	recurs, err := p.recurs(ctx, f, task)
 	if !recurs {
 		f.Problem.withdraw("it runs without the other subtests, and passes among them")
