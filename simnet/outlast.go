@@ -44,12 +44,16 @@ func (d *dials) hasten(delta int) {
 	d.hurry += delta
 }
 
-// hurries reports whether a dial takes no time. One with a close deadline must be able to time out.
+// hurries reports whether a dial takes no time. It may not if the program measures it, or if its deadline is close.
 func (d *dials) hurries(ctx context.Context) bool {
+	if !ordinaryProcess() {
+		return false
+	}
 	d.mu.Lock()
-	hurry := d.hurry
+	hurry, timed := d.hurry, current.Load().timed
+	current.Load().timed = false
 	d.mu.Unlock()
-	if hurry == 0 {
+	if hurry == 0 || timed {
 		return false
 	}
 	deadline, ok := ctx.Deadline()

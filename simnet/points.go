@@ -103,6 +103,16 @@ type site struct {
 	op    string
 	file  string // with directory and line
 	hash  uint64
+
+	inCall bool // the operation is within a function that the line calls
+}
+
+// name describes the operation for a story.
+func (s *site) name() string {
+	if s.inCall {
+		return s.op + " within the call"
+	}
+	return s.op
 }
 
 // Only the hook uses these caches.
@@ -131,6 +141,8 @@ func siteAt(op uint8, pc uintptr) *site {
 		pc, _ = callerOf(onBehalf)
 		if s = siteOf(op, pc, false); s == delegated {
 			return nil
+		} else if s != nil && s != methodValue {
+			s.inCall = true
 		}
 	}
 	if s == methodValue {
@@ -194,7 +206,7 @@ func siteOf(op uint8, pc uintptr, always bool) *site {
 		if s = sitesByName[name]; s == nil {
 			h := fnv.New64a()
 			_, _ = h.Write([]byte(name))
-			s = &site{place, operations[op], fmt.Sprintf("%s:%d", frame.File, frame.Line), h.Sum64()}
+			s = &site{place: place, op: operations[op], file: fmt.Sprintf("%s:%d", frame.File, frame.Line), hash: h.Sum64()}
 			sitesByName[name] = s
 		}
 	}

@@ -25,6 +25,7 @@ type scheduler struct {
 	spared   int           // see sparedRests
 	roused   chan struct{} // closed to wake such loops early
 
+	timed      bool // the program has read the clock since the last dial began
 	finalizers bool // the program has set a finalizer or a cleanup
 }
 
@@ -83,6 +84,9 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		d.passes = aimsAtPass(p.Seed, counts.BySite)
 		if !d.passes && (!task.Ordinary || len(counts.BySite) > 0) {
 			d.lap = lapLength(p.Seed)
+		}
+		if visit := counts.sweptVisit(p.Seed); visit > 0 {
+			d.aim, d.even, d.passes, d.lap = visit, 0, false, 0
 		}
 		d.tells = task.YieldSteps
 		d.probes = task.Mixed && task.Count
@@ -144,6 +148,7 @@ func atPoint(op uint8, pc uintptr) {
 	if at == nil {
 		return
 	}
+	s.timed = s.timed || op == atNow
 	if op == atFinalizer {
 		s.finalizers = true
 		return
@@ -346,7 +351,7 @@ func (d *disturbance) begin(at *site, v *visits) Step {
 		step.Nodes = []int{node}
 	}
 	d.plan.Steps = append(d.plan.Steps, step)
-	e := Event{Kind: Stalled, Node: node, Name: at.op, Value: step,
+	e := Event{Kind: Stalled, Node: node, Name: at.name(), Value: step,
 		Text: fmt.Sprintf("a goroutine stalls for %v %s at %s", step.For, at.op, at.place)}
 	if n.Locate == nil || assigned() != nil {
 		e.Site = at.file

@@ -276,6 +276,22 @@ func soleSwitch(seed uint64, visits int) int {
 	return 1 + int(float64(seed/2*0x9e3779b97f4a7c15>>11)/(1<<53)*float64(visits))
 }
 
+// After seed sweepsFrom, the even seeds pass over all visits of an ordinary test, with one switch each. They do so
+// several times, since the seed also decides which goroutine begins.
+const sweepsFrom, sweeps = 1000, 4
+
+// LastSweep returns the seed up to which single switches are tried at each of the visits in turn.
+func (c VisitCounts) LastSweep() uint64 { return sweepsFrom + 2*sweeps*uint64(c.Total) }
+
+// sweptVisit is soleSwitch for those seeds.
+func (c VisitCounts) sweptVisit(seed uint64) int {
+	const stride = 2654435761 // a prime
+	if seed <= sweepsFrom || seed > c.LastSweep() || seed%2 == 1 {
+		return 0
+	}
+	return 1 + int(seed/2*stride%uint64(c.Total))
+}
+
 // evenRate returns the probability with which a seed switches at any visit, whatever its site, or 0 if the seed picks
 // sites. Such seeds find bugs that need several switches at certain visits of the same sites. They become frequent once
 // soleSwitch has covered the visits.

@@ -38,3 +38,17 @@ func TestStallsAtPartitions(t *testing.T) {
 		}
 	}
 }
+
+func TestSweeps(t *testing.T) {
+	for _, total := range []int{1, 17, 1000, 4096} {
+		counts, hits := VisitCounts{Total: total}, map[int]int{}
+		for seed := range counts.LastSweep() + 100 {
+			hits[counts.sweptVisit(seed)]++
+		}
+		for visit := 1; visit <= total; visit++ {
+			if hits[visit] != 4 {
+				t.Fatalf("visit %d of %d has %d seeds, want 4", visit, total, hits[visit])
+			}
+		}
+	}
+}

@@ -16,6 +16,8 @@ type Test struct {
 	Runs    int    // that passed or failed
 	Skipped string // why it skipped, if it ever has
 	Note    string // a warning that does not make it fail
+
+	points int // that an undisturbed run of an ordinary test passes
 }
 
 // AddNote keeps the first note, or the first that rules out a success.

@@ -128,6 +128,7 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		case problem == nil && !r.Skipped:
 			p.passing.Store(name, seed)
 			p.loops.Store(name, r.end.Visits)
+			test.points = cmp.Or(r.end.Visits, new(simnet.VisitCounts)).Total
 			p.costs.set(name, time.Since(begin))
 			p.expected.set(name, r.Simulated+time.Since(begin))
 			if name == together {

@@ -175,6 +175,7 @@ func (s Summary) WriteText(w io.Writer) error {
 			p.Entry(label, t.Label()+", "+text.Count(uint64(t.Runs), "run"))
 			label = ""
 		}
+		s.printDepth(p)
 		if s.Omitted > 0 {
 			p.Entry("left out", text.Count(s.Omitted, "ordinary test")+"; see --all")
 		}
@@ -223,6 +224,20 @@ func (s Summary) passed() []Test {
 	return slices.DeleteFunc(slices.Clone(s.Result.Tests), func(t Test) bool {
 		return t.Runs == 0 || t.FailsAnyway() || t.undecided() || s.found(t)
 	})
+}
+
+// printDepth names the longest test if the seeds were too few to switch at each of its points.
+func (s Summary) printDepth(p *text.Printer) {
+	const few = 100 // points, which the first seeds cover
+	tests := slices.DeleteFunc(s.passed(), func(t Test) bool { return t.Together() || t.points <= few })
+	if len(tests) == 0 {
+		return
+	}
+	t := slices.MaxFunc(tests, func(a, b Test) int { return a.points - b.points })
+	if needed := (simnet.VisitCounts{Total: t.points}).LastSweep(); uint64(t.Runs) < needed {
+		p.Entry("sampled", fmt.Sprintf("%s passes %s; switching at each in turn takes %s",
+			t.Label(), text.Count(uint64(t.points), "point"), text.Count(needed, "seed")))
+	}
 }
 
 // printRemaining accounts for the tests that neither the headline nor a failure of the search has named.
