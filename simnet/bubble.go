@@ -27,6 +27,9 @@ func leaveNested() (bubble any)
 //go:linkname returnTo runtime.simInside
 func returnTo(bubble any)
 
+//go:linkname testingForbids testing.simForbids
+var testingForbids func(call string)
+
 //go:linkname netUsed net.simUsed
 var netUsed func()
 
@@ -39,12 +42,13 @@ const roundsPerBeat = 1000
 
 func init() {
 	nested, nestedRounds = runtimeNested, runtimeRounds
-	netUsed = refuseNestedNetwork
+	netUsed, testingForbids = refuseNestedNetwork, refuseInWrapped
 }
 
 // nestBubbles makes the later calls of synctest.Test begin bubbles.
 func (r *simulation) nestBubbles() {
 	synctestNests = func() bool {
+		refuseInWrapped("synctest.Test")
 		r.report(Report{Kind: ReportBubble})
 		return true
 	}
@@ -55,6 +59,14 @@ func (r *simulation) nestBubbles() {
 		if rounds%roundsPerBeat == 0 {
 			Report{Kind: ReportBeat}.send()
 		}
+	}
+}
+
+// refuseInWrapped ends the run before a call that simnet.Test allows, and for which synctest.Test panics. Deferred calls
+// could turn that panic into another failure.
+func refuseInWrapped(call string) {
+	if nested() && entered.Load() > 0 {
+		Report{Kind: ReportUnsupported, Text: "here simnet.Test acts as synctest.Test, which forbids " + call}.exit()
 	}
 }
 

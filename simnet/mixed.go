@@ -29,7 +29,8 @@ func runMixed(t *testing.T, task *Task, f func(*testing.T)) {
 	entered.Add(1)
 	defer entered.Add(-1)
 	Report{Kind: ReportEnter}.send()
-	Bubble(t, func(t *testing.T) {
+	inSeededBubble(t, 0, func(t *testing.T, done func()) {
+		t.Cleanup(done) // the last to run
 		simulations.Store(t, &simulation{seed: task.Seed})
 		f(t)
 	})

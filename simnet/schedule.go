@@ -23,6 +23,14 @@ var current atomic.Pointer[scheduler]
 // decides which. It also decides select statements, the order of timers of one instant, the order of maps, and the
 // results of math/rand, math/rand/v2 and crypto/rand. Concurrent calls then run one after another.
 func Seeded(t *testing.T, seed uint64, f func(*testing.T)) {
+	inSeededBubble(t, seed, func(t *testing.T, done func()) {
+		defer done()
+		f(t)
+	})
+}
+
+// inSeededBubble is Seeded. The goroutines of the bubble may all be blocked only after f has called done.
+func inSeededBubble(t *testing.T, seed uint64, f func(t *testing.T, done func())) {
 	if scheduled && bubbleID() == 0 {
 		oneAtATime.Lock()
 		defer oneAtATime.Unlock()
@@ -42,8 +50,7 @@ func Seeded(t *testing.T, seed uint64, f func(*testing.T)) {
 		}
 	}()
 	synctest.Test(t, func(t *testing.T) {
-		defer func() { done = true }()
-		f(t)
+		f(t, func() { done = true })
 	})
 }
 

@@ -28,7 +28,7 @@ var ordinary = patch{
 			"if t2.simNested && t2.skipped { simSkips(t.name) }; $0"},
 		{"testing/testing.go", "runTests", "tRunner(", "simRunner("},
 		{"testing/testing.go", "T.Run", "if !ok || shouldFailFast() {", "$0 if t.level > 0 { simLeftOut(testName) };"},
-		{"testing/testing.go", "T.Run", "if t.isSynctest", "$0 && !t.simLenient()"},
+		{"testing/testing.go", "T.Run", "if t.isSynctest", `$0 && !t.simLenient("t.Run")`},
 		{"testing/testing.go", "T", "", "simNested bool"},
 		{"testing/testing.go", "testingSynctestTest", "go tRunner(",
 			"t2.simNested = simNested(); t2.w = t.w; $0"}, // w is for the reports of subtests
@@ -39,8 +39,9 @@ var ordinary = patch{
 		// The cleanup functions of the parents would end the run as a plain failure, before the panic is printed.
 		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { panic(err) }"},
 		{"os/proc.go", "Exit", "runtime_beforeExit(code)", "if code == 0 && simExits != nil { simExits() }; $0"},
-		{"testing/testing.go", "T.Deadline", "", "if t.simLenient() { return simDeadline, !simDeadline.IsZero() }"},
-		{"testing/testing.go", "T.Parallel", "", "if t.isSynctest && t.simLenient() { return }"},
+		{"testing/testing.go", "T.Deadline", "",
+			`if t.simLenient("t.Deadline") { return simDeadline, !simDeadline.IsZero() }`},
+		{"testing/testing.go", "T.Parallel", "", `if t.isSynctest && t.simLenient("t.Parallel") { return }`},
 		{"testing/synctest/synctest.go", "Test", "",
 			"if simID() != 0 && !simNests() { if !testingSynctestTest(t, f) { t.FailNow() }; return }"},
 		{"testing/synctest/synctest.go", "Wait", "synctest.Wait()", // parallel tests share one bubble, so they take turns
@@ -52,7 +53,9 @@ var ordinary = patch{
 		"sync/atomic": atomicFunctions(),
 		"context":     linked("context", pointSignature),
 		"testing": linked("testing", simNested, pointSignature) + "\nvar simOrdinary, simCompleted bool\n\n" +
-			"func (t *T) simLenient() bool { return simOrdinary && !t.simNested }\n\n" +
+			"var simForbids = func(call string) {}\n\n" +
+			"func (t *T) simLenient(call string) bool {\n" +
+			"if t.simNested { simForbids(call) }; return simOrdinary && !t.simNested }\n\n" +
 			"//go:norace\nfunc simFailed(t *T) bool { return t.failed }\n\n" +
 			"func simSame(f func(*T)) func(*T) { return f }\n\n" +
 			"var simWrap, simWrapAll, simLeftOut, simAsserts = simSame, simSame, func(string) {}, func() {}\n\n" +
