@@ -280,8 +280,15 @@ func soleSwitch(seed uint64, visits int) int {
 // several times, since the seed also decides which goroutine begins.
 const sweepsFrom, sweeps = 1000, 4
 
-// LastSweep returns the seed up to which single switches are tried at each of the visits in turn.
-func (c VisitCounts) LastSweep() uint64 { return sweepsFrom + 2*sweeps*uint64(c.Total) }
+// LastSweep returns the seed up to which single switches are tried at each of the visits in turn. It is 0 for a
+// short test, whose later seeds are left to the bugs that need several switches.
+func (c VisitCounts) LastSweep() uint64 {
+	const few = 200
+	if c.Total <= few {
+		return 0
+	}
+	return sweepsFrom + 2*sweeps*uint64(c.Total)
+}
 
 // sweptVisit is soleSwitch for those seeds.
 func (c VisitCounts) sweptVisit(seed uint64) int {

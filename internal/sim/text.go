@@ -228,8 +228,7 @@ func (s Summary) passed() []Test {
 
 // printDepth names the longest test if the seeds were too few to switch at each of its points.
 func (s Summary) printDepth(p *text.Printer) {
-	const few = 100 // points, which the first seeds cover
-	tests := slices.DeleteFunc(s.passed(), func(t Test) bool { return t.Together() || t.points <= few })
+	tests := slices.DeleteFunc(s.passed(), Test.Together)
 	if len(tests) == 0 {
 		return
 	}
