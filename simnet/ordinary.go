@@ -66,6 +66,9 @@ func runtimeBrief() (longest time.Duration, pending bool)
 //go:linkname runtimeCPUs runtime.simCPUs
 var runtimeCPUs int
 
+//go:linkname runtimePauses runtime.simPausesAlways
+var runtimePauses bool
+
 //go:linkname syncInOnce sync.simInOnce
 var syncInOnce bool
 
@@ -81,6 +84,7 @@ func init() {
 	hasFailed = testingFailed
 	simulatesCPUs = runtimeCPUs != 0
 	switchInOnce = func(on bool) { syncInOnce = on }
+	pauseAtTies = func(on bool) { runtimePauses = on }
 	synctestWake = func() bool { return bubbleID() != 0 && current.Load().planned.Load().wakeStalled() }
 	testingWrap, testingWrapAll = simulateIf(false), simulateIf(true)
 	testingLeftOut = func(subtest string) { Report{Kind: ReportLeftOut, Text: subtest}.sendQuietly() }

@@ -86,6 +86,7 @@ var (
 	simulatesCPUs bool            // mcheck sim has set what GOMAXPROCS and NumCPU return
 	forbidLogs    = func(bool) {} // whether t.Log panics, as it does after go test has completed the test
 	switchInOnce  = func(bool) {} // whether there are points inside sync.Once.Do
+	pauseAtTies   = func(bool) {} // whether goroutines may run between any two timers of one instant
 
 	diskPoint     = func() {}                    // is a point for the caller of a Disk
 	socketPoint   = func() {}                    // is one for the caller of package net

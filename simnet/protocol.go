@@ -58,8 +58,9 @@ type Task struct {
 	// takes the real time since the previous one, and timers expire during work.
 	Longer time.Duration `json:"longer,omitempty"`
 
-	// Visits says how often an undisturbed run of an ordinary test passes the sites in its loops, so that switches can
-	// aim at the last passes too. A run with Count set reports it with ReportDone; a wrapped test for all sites.
+	// Visits says how often an undisturbed run passes the sites in its loops, so that switches can aim at the last
+	// passes too. A run with Count set reports it with ReportDone; a wrapped test for all sites. With a Plan as well, a
+	// wrapped test skips at Cluster.
 	Visits *VisitCounts `json:"visits,omitempty"`
 	Count  bool         `json:"count,omitempty"`
 

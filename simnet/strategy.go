@@ -51,7 +51,8 @@ const (
 	keyDelay
 )
 
-// switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds do.
+// switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds and
+// all sweeps do.
 func switching() bool {
 	task := assigned()
 	if task == nil || task.Ordinary || task.List {
@@ -59,11 +60,13 @@ func switching() bool {
 	} else if task.Plan != nil {
 		return task.Plan.Switches
 	}
-	return chance(task.Seed, keySwitches) < 0.25
+	return chance(task.Seed, keySwitches) < 0.25 || task.sweeps()
 }
 
 // stallsEverywhere reports whether such a seed has stalls at its points, for goroutines that are some time apart.
-func stallsEverywhere(seed uint64) bool { return chance(seed, keySwitches, keyMode) < 0.5 }
+func (r *simulation) stallsEverywhere() bool {
+	return chance(r.seed, keySwitches, keyMode) < 0.5 && !r.task.sweeps()
+}
 
 // allPoints reports whether this process has the points of an ordinary test.
 func allPoints() bool { return ordinaryProcess() || switching() }
@@ -276,8 +279,8 @@ func soleSwitch(seed uint64, visits int) int {
 	return 1 + int(float64(seed/2*0x9e3779b97f4a7c15>>11)/(1<<53)*float64(visits))
 }
 
-// After seed sweepsFrom, the even seeds pass over all visits of an ordinary test, with one switch each. They do so
-// several times, since the seed also decides which goroutine begins.
+// After seed sweepsFrom, the even seeds pass over all visits of a test, with one switch each. They do so several
+// times, since the seed also decides which goroutine begins.
 const sweepsFrom, sweeps = 1000, 4
 
 // LastSweep returns the seed up to which single switches are tried at each of the visits in turn. It is 0 for a
@@ -298,6 +301,8 @@ func (c VisitCounts) sweptVisit(seed uint64) int {
 	}
 	return 1 + int(seed/2*stride%uint64(c.Total))
 }
+
+func (t *Task) sweeps() bool { return t != nil && t.Visits != nil && t.Visits.sweptVisit(t.Seed) > 0 }
 
 // evenRate returns the probability with which a seed switches at any visit, whatever its site, or 0 if the seed picks
 // sites. Such seeds find bugs that need several switches at certain visits of the same sites. They become frequent once

@@ -158,6 +158,8 @@ func Cluster(t *testing.T, limits Limits, prepare func(n *Network, nodes int) Sy
 	}
 	if r.clustered = true; ordinaryProcess() {
 		return r.calmCluster(limits, prepare)
+	} else if r.given() != nil && r.task.Count {
+		t.SkipNow() // the points of a Cluster depend on its faults
 	}
 	switchInOnce(switching())
 	if r.task != nil {
@@ -220,7 +222,7 @@ func (r *simulation) clusterPlan(limits Limits) Plan {
 // drawStalls lets a plan draw stalls up to the limit of the test, or else the given one.
 func (r *simulation) drawStalls(p *Plan, longest time.Duration) {
 	p.Switches = switching()
-	if r.switches || p.Switches && (r.maxStall < 0 || !stallsEverywhere(r.seed)) {
+	if r.switches || p.Switches && (r.maxStall < 0 || !r.stallsEverywhere()) {
 		p.Stalls = &Stalls{Switches: true, Share: logUniform(0.05, 1, chance(r.seed, keyShare))}
 	} else if p.DrawYields(); r.maxStall >= 0 {
 		p.DrawStalls(cmp.Or(r.maxStall, longest))
@@ -293,6 +295,7 @@ func (r *simulation) begin(n *Network) {
 		n.observe = r.observe
 		n.mu.Unlock()
 		switchInOnce(true)
+		pauseAtTies(switching())
 		killing.Store(r.task.Kill)
 		if r.task.Locks {
 			n.WatchLocks(true)

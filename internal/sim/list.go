@@ -17,7 +17,7 @@ type Test struct {
 	Skipped string // why it skipped, if it ever has
 	Note    string // a warning that does not make it fail
 
-	points int // that an undisturbed run of an ordinary test passes
+	points int // that an undisturbed run passes, if they were counted
 }
 
 // AddNote keeps the first note, or the first that rules out a success.

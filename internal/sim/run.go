@@ -53,8 +53,9 @@ type Program struct {
 	lingers    sync.Map // whether all runs of a test linger or none, unless the seed decides
 	leaky      sync.Map // the ordinary tests that leave goroutines behind even undisturbed
 	passing    sync.Map // a seed with which each ordinary test has passed undisturbed
-	loops      sync.Map // Task.Visits of each test
+	loops      sync.Map // Task.Visits of each ordinary test
 	periods    sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
+	counted    sync.Map // see Program.countVisits
 	pinned     sync.Map // the wrapped test functions whose subtests depend on the number of CPUs
 	expected   forecast // under go test
 	costs      forecast // in a simulation
@@ -74,26 +75,27 @@ type Run struct {
 	Events    []simnet.Event // of a run that failed, as far as the process could report them
 	Output    string         // the end of what the test has printed
 
-	note       string        // a warning of the process
-	listed     []string      // the tests that have called simnet.Test
-	skips      []string      // the subtests that have skipped
-	end        simnet.Report // the last one, if the process got that far
-	property   string        // the attribute by which package checktest names what is violated
-	failed     bool          // package testing has reported a failure
-	inexact    string        // the first thing that it has done which is not simulated faithfully
-	lacks      []string      // see simnet.ReportLack
-	orphan     string        // see simnet.ReportOrphan
-	posthumous string        // see simnet.ReportPosthumous
-	shared     string        // see simnet.ReportShared
-	variables  string        // see simnet.ReportVariables
-	concurrent bool          // see ReportConcurrent
-	writes     bool          // an ordinary test may have changed files outside its temporary directory
-	late       bool          // an ordinary test has returned, and the run lingers
-	bubbled    bool          // an ordinary test has called synctest.Test
-	entered    int           // the number of ReportEnter without a ReportLeave
-	siblings   bool          // Task.Siblings
-	skipped    string        // the reason, unless the test has printed it
-	asserted   *message      // that of the first ReportAssertion
+	note       string              // a warning of the process
+	listed     []string            // the tests that have called simnet.Test
+	skips      []string            // the subtests that have skipped
+	end        simnet.Report       // the last one, if the process got that far
+	property   string              // the attribute by which package checktest names what is violated
+	failed     bool                // package testing has reported a failure
+	inexact    string              // the first thing that it has done which is not simulated faithfully
+	lacks      []string            // see simnet.ReportLack
+	orphan     string              // see simnet.ReportOrphan
+	posthumous string              // see simnet.ReportPosthumous
+	shared     string              // see simnet.ReportShared
+	variables  string              // see simnet.ReportVariables
+	concurrent bool                // see ReportConcurrent
+	writes     bool                // an ordinary test may have changed files outside its temporary directory
+	late       bool                // an ordinary test has returned, and the run lingers
+	bubbled    bool                // an ordinary test has called synctest.Test
+	entered    int                 // the number of ReportEnter without a ReportLeave
+	siblings   bool                // Task.Siblings
+	skipped    string              // the reason, unless the test has printed it
+	asserted   *message            // that of the first ReportAssertion
+	visits     *simnet.VisitCounts // see Program.countVisits
 	subtests   subtests
 	stdout     tail
 }

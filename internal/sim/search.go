@@ -148,6 +148,9 @@ func (r *Result) add(j *job, o Options) {
 		return
 	}
 	j.test.Runs++
+	if j.run.visits != nil {
+		j.test.points = j.run.visits.Total
+	}
 	if j.test.Together() {
 		return
 	}

@@ -80,8 +80,12 @@ func (p *Program) runSteadily(ctx context.Context, task simnet.Task) (r *Run, er
 func (p *Program) runWrapped(ctx context.Context, task simnet.Task) (*Run, error) {
 	period, ok := p.periods.Load(task.Test)
 	task.Siblings = task.Siblings || ok && task.Seed%period.(uint64) == 0
+	if err := p.countVisits(ctx, &task); err != nil {
+		return nil, err
+	}
 	r, err := p.runSteadily(ctx, task)
 	if err == nil {
+		r.visits = task.Visits
 		err = cmp.Or(p.probeVariables(ctx, task, r), p.probeStart(ctx, task, r))
 	}
 	if err != nil || !task.Siblings || !r.failsBeside() {

@@ -351,7 +351,8 @@ func (s Summary) printFailure(p *text.Printer) {
 	undisturbed := len(f.Plan.Steps) == 0 && f.Plan.Yield == 0 && f.Again == repetitions
 	if f.ordinary && undisturbed && timed && !f.Undecided() {
 		p.Entry("schedule", "no goroutine has to be interrupted. The seed still decides which one runs next when "+
-			"another blocks, as well as select, the order of maps, random numbers and when a second or millisecond ends")
+			"another blocks, as well as select, tied timers, the order of maps, random numbers and when a second or "+
+			"millisecond ends")
 	}
 	if f.Cut {
 		p.Entry("note", fmt.Sprintf("shrinking was stopped after %v, so a smaller run may exist", shrinkTime))

@@ -22,6 +22,7 @@ var nested = patch{
 		{bubbles, "synctestRun", "gp.bubble = nil", "gp.bubble = outer"},
 		{bubbles, "synctestRun", "gopark(", "simRound(bubble); $0"},
 		{timers, "timers.check", "ran = true", "$0; if simPauses(bubble) { break }"},
+		{timers, "timer.modify", "", "simNoteSetting(t)"},
 
 		// A goroutine of a nested bubble counts in both bubbles.
 		{proc, "casgstatus", "gp.bubble.changegstatus(", "simChange("},
