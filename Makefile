@@ -15,7 +15,7 @@ FUZZTIME = 1m
 PART = 1
 PARTS = 1
 
-.PHONY: help test test-slow test-full check fmt vet staticcheck lint race fuzz vuln browser site bench bench-peers golden readme tlc release
+.PHONY: help test test-slow test-full check fmt vet staticcheck lint race race-quick race-slow fuzz vuln browser site bench bench-peers golden readme tlc release
 
 help:
 	@echo 'usage: make TARGET'
@@ -47,8 +47,12 @@ staticcheck: ## staticcheck, built by go run
 lint: ## linters and type checks for new code, and actionlint
 	.ci/lint
 
-race: ## the tests of concurrent code, with the race detector
+race: race-quick race-slow ## the tests of concurrent code, with the race detector
+
+race-quick:
 	GOGC=400 go test -race -vet=off -short -timeout 20m $(RACE)
+
+race-slow:
 	go test -race -vet=off -timeout 20m $(RACE_SLOW)
 
 fuzz: ## run each fuzz target for FUZZTIME

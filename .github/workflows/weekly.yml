@@ -9,6 +9,20 @@ permissions:
   contents: read
 
 jobs:
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # .ci/lint compares with an earlier commit
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+      - run: sudo apt-get update && sudo apt-get install -y z3 poppler-utils pkg-config openmpi-bin libopenmpi-dev
+      - run: CI_MINUTES=180 .ci/run
+
   full:
     strategy:
       fail-fast: false
