@@ -24,6 +24,9 @@ const (
 	// CalmCluster is the text of a ReportInexact.
 	CalmCluster = "here it runs a Cluster among other code"
 
+	// BusyLoop is the text of the ReportBeat by which a wrapped test says that a loop has been put to sleep.
+	BusyLoop = "busy loop"
+
 	// NestedNetwork is the text of a ReportUnsupported.
 	NestedNetwork = "it uses the network inside synctest.Test"
 
@@ -78,6 +81,9 @@ type Task struct {
 
 	// Kill stops the goroutines of a crashed node at their next point.
 	Kill bool `json:"kill,omitempty"`
+
+	// Restless puts no loop of a wrapped test to sleep, so one that waits for the clock does not end.
+	Restless bool `json:"restless,omitempty"`
 
 	// Watched, if set, is the only node whose accesses the race detector sees.
 	Watched *int `json:"watched,omitempty"`

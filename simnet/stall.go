@@ -65,7 +65,7 @@ type disturbance struct {
 	drawn   int
 	visited int // counts up to aim
 	stopped bool
-	asleep  []*time.Timer // of the stalls that may not have ended
+	asleep  []*time.Timer // of the stalls and rests that may not have ended
 }
 
 // disturb makes goroutines of the current simulation yield and stall as planned, in the place of any earlier plan.
@@ -235,8 +235,9 @@ func restLength(total time.Duration) time.Duration {
 // rest lets the clock advance for a goroutine in a busy loop. All such goroutines wake together, because the first one
 // to wake would stop the clock again.
 func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
-	if s.spared > 0 {
-		s.spared--
+	task := assigned()
+	if s.spared > 0 || task != nil && task.Restless {
+		s.spared = max(s.spared-1, 0)
 		s.sites[at].spins = 0
 		return
 	}
@@ -251,8 +252,10 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 		s.rests++
 		s.rested = now.Add(restLength(now.Sub(s.began)))
 		s.busy.Add(int64(s.rested.Sub(now)))
-		if task := assigned(); task != nil && task.Ordinary { // the first rests are too short for the supervisor's beats
+		if task != nil && task.Ordinary { // the first rests are too short for the supervisor's beats
 			Report{Kind: ReportBeat}.send()
+		} else if task != nil && s.rests == 1 {
+			Report{Kind: ReportBeat, Text: BusyLoop}.send()
 		}
 		if s.rests == shortRests+1 && d != nil { // the delay may cause a failure, so the story must have it
 			e := Event{Kind: Logged, Node: NoNode, Text: "simnet: a goroutine loops without blocking at " + at.place +
@@ -264,7 +267,11 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 		}
 	}
 	if !ordinaryProcess() {
-		time.Sleep(s.rested.Sub(now))
+		timer := d.wakeable(s.rested.Sub(now))
+		<-timer.C
+		if time.Now().Equal(now) { // synctest.Wait has ended it
+			s.sites[at].spins = 0
+		}
 		return
 	}
 	if s.roused == nil {
@@ -304,16 +311,24 @@ func (d *disturbance) stall(at *site, v *visits) bool {
 	if step.For <= 0 {
 		return step.Turns > 0
 	}
-	timer := time.NewTimer(step.For)
+	timer := d.wakeable(step.For)
 	defer timer.Stop()
-	d.net.mu.Lock()
-	d.asleep = append(d.asleep, timer)
-	d.net.mu.Unlock()
 	select {
 	case <-timer.C:
 	case <-d.over:
 	}
 	return true
+}
+
+// wakeable returns a timer that synctest.Wait ends early. d may be nil.
+func (d *disturbance) wakeable(length time.Duration) *time.Timer {
+	timer := time.NewTimer(length)
+	if d != nil {
+		d.net.mu.Lock()
+		defer d.net.mu.Unlock()
+		d.asleep = append(d.asleep, timer)
+	}
+	return timer
 }
 
 // begin returns the stall of the calling goroutine, or a zero Step, and records it.

@@ -57,7 +57,9 @@ func (p *Program) Keep(f *Failure, dir string) (string, error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return "", err
 	}
-	task := p.complete(simnet.Task{Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Siblings: f.siblings})
+	task := p.complete(simnet.Task{
+		Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Siblings: f.siblings, Restless: f.restless,
+	})
 	if f.late {
 		task = p.lingering(task)
 	}

@@ -56,6 +56,7 @@ type Program struct {
 	loops      sync.Map // Task.Visits of each ordinary test
 	periods    sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
 	counted    sync.Map // see Program.countVisits
+	polls      sync.Map // the wrapped tests with a loop that does not end unless it sleeps
 	pinned     sync.Map // the wrapped test functions whose subtests depend on the number of CPUs
 	expected   forecast // under go test
 	costs      forecast // in a simulation
@@ -91,6 +92,8 @@ type Run struct {
 	writes     bool                // an ordinary test may have changed files outside its temporary directory
 	late       bool                // an ordinary test has returned, and the run lingers
 	bubbled    bool                // an ordinary test has called synctest.Test
+	rested     bool                // see simnet.BusyLoop
+	restless   bool                // Task.Restless
 	entered    int                 // the number of ReportEnter without a ReportLeave
 	siblings   bool                // Task.Siblings
 	skipped    string              // the reason, unless the test has printed it
@@ -179,7 +182,7 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	if p.files.record(r); r.end.Kind == simnet.ReportNotAlone {
 		return p.run(ctx, task)
 	}
-	return r, nil
+	return p.doubtRests(ctx, task, r)
 }
 
 func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error) {
@@ -204,7 +207,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	process.Args, process.Env = p.invocation(task, file)
 	process.Env = append(process.Env, "TMPDIR="+scratch, "TMP="+scratch)
 	r := &Run{Package: p.Name, Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
-	r.siblings = task.Siblings
+	r.siblings, r.restless = task.Siblings, task.Restless
 	var unreadable error
 	var finished bool // package testing has come to its end after a failure
 	begin := time.Now()
@@ -314,6 +317,7 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportPosthumous:
 		r.posthumous = report.Text
 	case simnet.ReportBeat:
+		r.rested = r.rested || report.Text == simnet.BusyLoop
 	case simnet.ReportInexact:
 		r.inexact = report.Text
 	case simnet.ReportLack:
