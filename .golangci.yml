@@ -30,6 +30,10 @@ linters:
       # old and new are the states before and after a step, as x and x' in TLA+.
       - linters: [revive]
         text: redefinition of the built-in function new
+      # simnet's hide does something only with the build tags that mcheck sim sets.
+      - linters: [staticcheck]
+        path: simnet/
+        text: "SA4017: hide "
       # One Deprecated comment covers each group of aliases.
       - linters: [revive]
         path: deprecated\.go$

@@ -14,7 +14,8 @@ type SavedFile struct {
 	Absent   bool        `json:"absent,omitempty"`
 	Mode     fs.FileMode `json:"mode,omitempty"`
 	Modified time.Time   `json:"modified,omitzero"`
-	Data     []byte      `json:"data,omitempty"` // the content of a regular file, or the target of a symbolic link
+	Data     []byte      `json:"data,omitempty"`  // the content of a regular file, or the target of a symbolic link
+	Inode    uint64      `json:"inode,omitempty"` // 0 if the system has none
 
 	// These help to tell the output of a wrapped test from the files that it would have put back.
 	Input bool `json:"input,omitempty"` // it has read or renamed the file
@@ -35,7 +36,7 @@ func SaveFile(path string) (SavedFile, error) {
 	} else if err != nil {
 		return SavedFile{}, err
 	}
-	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime()}
+	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime(), Inode: inodeOf(info)}
 	switch kind := info.Mode().Type(); {
 	case kind == fs.ModeDir:
 	case kind == fs.ModeSymlink:

@@ -131,11 +131,14 @@ func (s snapshot) renameBack() {
 		}
 	}
 	for _, old := range s {
-		if old.Absent || !old.Mode.IsRegular() || !unchanged(simnet.SavedFile{Path: old.Path, Absent: true}) {
+		if old.Absent || !old.Mode.IsRegular() {
 			continue
 		}
+		vacant := unchanged(simnet.SavedFile{Path: old.Path, Absent: true})
 		for _, name := range added[old.Modified.UnixNano()] {
-			if unchanged(simnet.SavedFile{Path: name, Mode: old.Mode, Data: old.Data}) {
+			moved, _ := simnet.SaveFile(name)
+			original := old.Inode != 0 && moved.Inode == old.Inode // which may replace a file that has taken its place
+			if (vacant || original) && moved.Mode == old.Mode && bytes.Equal(moved.Data, old.Data) {
 				_ = os.Rename(name, old.Path) // or else it is written again
 				break
 			}

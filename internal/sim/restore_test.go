@@ -9,6 +9,11 @@ import (
 )
 
 func TestRestoreKeepsLinksOfRenamedFile(t *testing.T) {
+	t.Run("vacant", func(t *testing.T) { restoreRenamed(t, false) })
+	t.Run("replaced", func(t *testing.T) { restoreRenamed(t, true) })
+}
+
+func restoreRenamed(t *testing.T, replace bool) {
 	dir := t.TempDir()
 	name, link, moved := filepath.Join(dir, "name"), filepath.Join(dir, "link"), filepath.Join(dir, "moved")
 	if err := os.WriteFile(name, []byte("text"), 0o600); err != nil {
@@ -23,6 +28,14 @@ func TestRestoreKeepsLinksOfRenamedFile(t *testing.T) {
 	}
 	if err := os.Rename(name, moved); err != nil {
 		t.Fatal(err)
+	}
+	if replace {
+		if saved.Inode == 0 {
+			t.Skip("files have no inodes")
+		}
+		if err := os.WriteFile(name, nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
 	}
 	if err := (snapshot{saved, {Path: moved, Absent: true}}).restore(); err != nil {
 		t.Fatal(err)
