@@ -113,6 +113,9 @@ func (s snapshot) removedOwn(r *Run, begin time.Time) bool {
 
 // restore restores as many files as it can, and returns the first error.
 func (s snapshot) restore() (first error) {
+	if err := s.clearPaths(); err != nil {
+		return fmt.Errorf("the files that a test has changed could not be restored: %w", err)
+	}
 	s.renameBack()
 	for _, saved := range slices.Backward(s) {
 		if err := restoreFile(saved); err != nil && first == nil {
@@ -120,6 +123,30 @@ func (s snapshot) restore() (first error) {
 		}
 	}
 	return first
+}
+
+// clearPaths removes the links and files that have taken the place of directories with saved files. Restoring those
+// through a link would change other files. What it removes is saved too, and is restored after them.
+func (s snapshot) clearPaths() error {
+	parents := map[string]bool{}
+	for _, saved := range s {
+		for dir := filepath.Dir(saved.Path); !parents[dir]; dir = filepath.Dir(dir) {
+			parents[dir] = true
+		}
+	}
+	outerFirst := func(a, b simnet.SavedFile) int { return strings.Compare(a.Path, b.Path) }
+	for _, saved := range slices.SortedFunc(slices.Values(s), outerFirst) {
+		now, err := os.Lstat(saved.Path)
+		if !parents[saved.Path] || err != nil || now.IsDir() {
+			continue
+		}
+		if now.Mode().Type() == fs.ModeSymlink || saved.Mode.IsDir() {
+			if err := os.Remove(saved.Path); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // renameBack gives renamed files their old names, so that they keep their hard links and owners.

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -44,5 +45,45 @@ func restoreRenamed(t *testing.T, replace bool) {
 	other, _ := os.Stat(link)
 	if _, err := os.Stat(moved); err == nil || !os.SameFile(restored, other) {
 		t.Error("the file has not been renamed back")
+	}
+}
+
+func TestRestoreFollowsNoLink(t *testing.T) {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var s snapshot
+	save := func(names ...string) {
+		for _, name := range names {
+			path, _ := filepath.Abs(name)
+			saved, err := simnet.SaveFile(path)
+			must(err)
+			s = append(s, saved)
+		}
+	}
+	t.Chdir(t.TempDir())
+	for _, dir := range []string{"linked", "filled", "other"} {
+		must(errors.Join(os.Mkdir(dir, 0o700), os.WriteFile(dir+"/f", []byte(dir), 0o600)))
+	}
+	if err := os.Symlink("other", "link"); err != nil {
+		t.Skip(err)
+	}
+
+	// Directories give way to a link and a file, and a link to a directory for a while.
+	save("linked", "linked/f", "filled", "filled/f", "link")
+	must(errors.Join(os.RemoveAll("linked"), os.Symlink("other", "linked")))
+	must(errors.Join(os.RemoveAll("filled"), os.WriteFile("filled", nil, 0o600)))
+	must(errors.Join(os.Remove("link"), os.Mkdir("link", 0o700)))
+	save("link/f")
+	must(errors.Join(os.Remove("link"), os.Symlink("other", "link")))
+
+	must(s.restore())
+	for dir, want := range map[string]string{"linked": "linked", "filled": "filled", "other": "other", "link": "other"} {
+		if got, err := os.ReadFile(dir + "/f"); string(got) != want {
+			t.Errorf("%s/f has %q (%v), want %q", dir, got, err, want)
+		}
 	}
 }
