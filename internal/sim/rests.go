@@ -12,7 +12,7 @@ func (p *Program) doubtRests(ctx context.Context, task simnet.Task, r *Run) (*Ru
 	if _, polls := p.polls.Load(task.Test); polls || r.Problem == nil || !r.rested {
 		return r, nil
 	}
-	limited, cancel := context.WithTimeout(ctx, 2*p.Patience) // a loop may send reports for ever
+	limited, cancel := context.WithTimeout(ctx, 2*p.Patience) // a loop may send reports forever
 	defer cancel()
 	task.Restless = true
 	switch again, err := p.run(limited, task); {
