@@ -9,15 +9,19 @@ import (
 // goroutine is blocked. This file lets a goroutine that has been switched out wait too. Otherwise it would always
 // finish before a dial that it races with, or a timer that is shorter than any real switch.
 
-// maxOutlasted is after how many dials during one switch further ones take no time. Together they take less than a
-// millisecond.
-const maxOutlasted = 8
+// A switch outlasts maxOutlasted dials, and further ones that begin within outlastsFor. That takes less than a
+// millisecond. After the first unhurried ones, dials take little or no time.
+const (
+	maxOutlasted = 8
+	unhurried    = 4
+	outlastsFor  = maxOutlasted * minHandshake
+)
 
 // dials has the dials of an ordinary test that are under way.
 type dials struct {
 	mu     mutex
 	latest chan struct{} // closed when the dial that began last has ended
-	hurry  int           // the number of switches that wait for no further dial
+	hurry  int           // the number of switches during which dials hurry
 	waited time.Duration // for brief timers; only the hook uses it
 }
 
@@ -37,14 +41,15 @@ func (d *dials) begin() (end func()) {
 	}
 }
 
-// hasten counts a switch that waits for no further dial, or with -1 its end.
+// hasten counts a switch during which dials hurry, or with -1 its end.
 func (d *dials) hasten(delta int) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.hurry += delta
 }
 
-// hurries reports whether a dial takes no time. It may not if the program measures it, or if its deadline is close.
+// hurries reports whether a dial has taken less than the usual time: none, or a microsecond if the program may measure
+// it. A dial with a close deadline does not hurry.
 func (d *dials) hurries(ctx context.Context) bool {
 	if !ordinaryProcess() {
 		return false
@@ -53,11 +58,13 @@ func (d *dials) hurries(ctx context.Context) bool {
 	hurry, timed := d.hurry, current.Load().timed
 	current.Load().timed = false
 	d.mu.Unlock()
-	if hurry == 0 || timed {
+	if deadline, ok := ctx.Deadline(); hurry == 0 || ok && time.Until(deadline) <= minHandshake {
 		return false
 	}
-	deadline, ok := ctx.Deadline()
-	return !ok || time.Until(deadline) > minHandshake
+	if timed {
+		time.Sleep(time.Microsecond)
+	}
+	return true
 }
 
 // outlast waits until the dials have ended, and reports whether there were any.
@@ -96,17 +103,20 @@ func (d *dials) outlastTimer(tick bool) {
 
 // giveAway lets other goroutines have a number of turns. If none can run, those that dial get their turn afterwards.
 func (d *dials) giveAway(turns int) {
-	outlasted, idle := 0, 0
+	if turns == 0 {
+		return
+	}
+	outlasted, idle, begin := 0, 0, time.Now()
 	for range turns {
 		before, _ := progress()
 		yield()
 		if after, _ := progress(); after != before {
 			continue
 		}
-		if outlasted > maxOutlasted || !d.outlast() {
+		if outlasted > maxOutlasted && time.Since(begin) > outlastsFor || !d.outlast() {
 			idle++
 			d.outlastTimer(idle <= maxOutlasted)
-		} else if outlasted++; outlasted == maxOutlasted { // the next dial may have begun
+		} else if outlasted++; outlasted == unhurried { // the next dial may have begun
 			d.hasten(1)
 			defer d.hasten(-1)
 		}

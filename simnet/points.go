@@ -55,6 +55,7 @@ const (
 	atLocking   = 6
 	atUnlocked  = 7
 	atStarted   = 8
+	atSent      = 10
 	atAtomic    = 11
 	atMap       = 12
 	atUnlocking = 17

@@ -82,8 +82,8 @@ type Task struct {
 	// Kill stops the goroutines of a crashed node at their next point.
 	Kill bool `json:"kill,omitempty"`
 
-	// Restless puts no loop of a wrapped test to sleep, so one that waits for the clock does not end.
-	Restless bool `json:"restless,omitempty"`
+	// Restless, if positive, is after how many passes a loop of a wrapped test is put to sleep for the first time.
+	Restless int `json:"restless,omitempty"`
 
 	// Watched, if set, is the only node whose accesses the race detector sees.
 	Watched *int `json:"watched,omitempty"`

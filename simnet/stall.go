@@ -38,6 +38,7 @@ type visits struct {
 	total   int           // of all visits
 	round   uint64        // nestedRounds at the last visit
 	spins   int           // the number of visits since any clock has advanced
+	polls   bool          // a loop has been put to sleep here
 	next    time.Duration // the strategy stalls no goroutine here before this time
 }
 
@@ -57,6 +58,8 @@ type disturbance struct {
 	lap    int            // see lapLength
 	tells  bool           // Task.YieldSteps
 	probes bool           // see noteOutside
+
+	handovers []string // see sweeps
 
 	// Guarded by net.mu.
 	plan    *Plan
@@ -85,8 +88,9 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		if !d.passes && (!task.Ordinary || len(counts.BySite) > 0) {
 			d.lap = lapLength(p.Seed)
 		}
-		if visit := counts.sweptVisit(p.Seed); visit > 0 {
-			d.aim, d.even, d.passes, d.lap = visit, 0, false, 0
+		if visit, handovers := counts.sweptVisit(p.Seed); visit > 0 {
+			d.aim, d.handovers = visit, handovers
+			d.even, d.passes, d.lap = 0, false, 0
 		}
 		d.tells = task.YieldSteps
 		d.probes = task.Mixed && task.Count
@@ -179,12 +183,19 @@ func atPoint(op uint8, pc uintptr) {
 	v.spins++
 	v.total++
 	switch {
-	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience) && !d.neverRests(op, pc, at):
+	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience) && !v.restless() && !d.neverRests(op, pc, at):
+		v.polls = true
 		s.rest(d, at, now)
 	case d == nil || d.stall(at, v):
 	case d.yields(at, v):
 		yield()
 	}
+}
+
+// restless reports whether Task.Restless keeps a loop from sleeping.
+func (v *visits) restless() bool {
+	task := assigned()
+	return task != nil && !v.polls && v.spins < task.Restless
 }
 
 // neverRests reports whether a long loop takes no time at a point: one of a Disk, or one that only Plan.Switches adds.
@@ -235,9 +246,8 @@ func restLength(total time.Duration) time.Duration {
 // rest lets the clock advance for a goroutine in a busy loop. All such goroutines wake together, because the first one
 // to wake would stop the clock again.
 func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
-	task := assigned()
-	if s.spared > 0 || task != nil && task.Restless {
-		s.spared = max(s.spared-1, 0)
+	if s.spared > 0 {
+		s.spared--
 		s.sites[at].spins = 0
 		return
 	}
@@ -252,7 +262,7 @@ func (s *scheduler) rest(d *disturbance, at *site, now time.Time) {
 		s.rests++
 		s.rested = now.Add(restLength(now.Sub(s.began)))
 		s.busy.Add(int64(s.rested.Sub(now)))
-		if task != nil && task.Ordinary { // the first rests are too short for the supervisor's beats
+		if task := assigned(); task != nil && task.Ordinary { // the first rests are too short for the supervisor's beats
 			Report{Kind: ReportBeat}.send()
 		} else if task != nil && s.rests == 1 {
 			Report{Kind: ReportBeat, Text: BusyLoop}.send()

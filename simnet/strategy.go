@@ -148,10 +148,12 @@ func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	}
 	if d.aim > 0 {
 		d.visited++
-		if d.visited != d.aim {
-			return 0
+		if d.visited == d.aim {
+			return maxTurns
+		} else if d.visited < d.aim && v.total <= fewVisits && slices.Contains(d.handovers, at.op) {
+			return 1
 		}
-		return maxTurns
+		return 0
 	}
 	if d.relentless() {
 		const turns = 50 // the same for all, so that they keep in step
@@ -185,7 +187,10 @@ const longTurns = 16_000
 func (d *disturbance) lengthen(turns int) int {
 	const share, among = 0.25, 3
 	u := chance(d.seed, keyLong) / share
-	if turns == 0 || d.seed <= 100 || d.passes || d.lap > 0 || u >= 1 || d.aim == 0 && d.drawn != 1+int(u*among) {
+	if turns == 0 || d.visited < d.aim || d.seed <= 100 || d.passes || d.lap > 0 {
+		return turns
+	}
+	if u >= 1 || d.aim == 0 && d.drawn != 1+int(u*among) {
 		return turns
 	}
 	return longTurns
@@ -278,31 +283,6 @@ func soleSwitch(seed uint64, visits int) int {
 	}
 	return 1 + int(float64(seed/2*0x9e3779b97f4a7c15>>11)/(1<<53)*float64(visits))
 }
-
-// After seed sweepsFrom, the even seeds pass over all visits of a test, with one switch each. They do so several
-// times, since the seed also decides which goroutine begins.
-const sweepsFrom, sweeps = 1000, 4
-
-// LastSweep returns the seed up to which single switches are tried at each of the visits in turn. It is 0 for a
-// short test, whose later seeds are left to the bugs that need several switches.
-func (c VisitCounts) LastSweep() uint64 {
-	const few = 200
-	if c.Total <= few {
-		return 0
-	}
-	return sweepsFrom + 2*sweeps*uint64(c.Total)
-}
-
-// sweptVisit is soleSwitch for those seeds.
-func (c VisitCounts) sweptVisit(seed uint64) int {
-	const stride = 2654435761 // a prime
-	if seed <= sweepsFrom || seed > c.LastSweep() || seed%2 == 1 {
-		return 0
-	}
-	return 1 + int(seed/2*stride%uint64(c.Total))
-}
-
-func (t *Task) sweeps() bool { return t != nil && t.Visits != nil && t.Visits.sweptVisit(t.Seed) > 0 }
 
 // evenRate returns the probability with which a seed switches at any visit, whatever its site, or 0 if the seed picks
 // sites. Such seeds find bugs that need several switches at certain visits of the same sites. They become frequent once

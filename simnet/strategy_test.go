@@ -40,14 +40,17 @@ func TestStallsAtPartitions(t *testing.T) {
 }
 
 func TestSweeps(t *testing.T) {
-	for _, total := range []int{201, 1000, 4096} {
-		counts, hits := VisitCounts{Total: total}, map[int]int{}
-		for seed := range counts.LastSweep() + 100 {
-			hits[counts.sweptVisit(seed)]++
+	for total, want := range map[int]int{50: 2, 201: 6, 1000: 6, 4096: 6} {
+		counts, hits, handedOver := VisitCounts{Total: total}, map[int]int{}, map[int]int{}
+		for seed := range max(counts.LastSweep(), 2000) + 100 {
+			visit, handovers := counts.sweptVisit(seed)
+			hits[visit]++
+			handedOver[visit] += min(len(handovers), 1)
 		}
 		for visit := 1; visit <= total; visit++ {
-			if hits[visit] != 4 {
-				t.Fatalf("visit %d of %d has %d seeds, want 4", visit, total, hits[visit])
+			if hits[visit] != want || handedOver[visit] != 2 {
+				t.Fatalf("visit %d of %d has %d seeds, %d with handovers; want %d and 2",
+					visit, total, hits[visit], handedOver[visit], want)
 			}
 		}
 	}

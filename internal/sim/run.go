@@ -56,7 +56,7 @@ type Program struct {
 	loops      sync.Map // Task.Visits of each ordinary test
 	periods    sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
 	counted    sync.Map // see Program.countVisits
-	polls      sync.Map // the wrapped tests with a loop that does not end unless it sleeps
+	polls      sync.Map // by wrapped test, how many of restlessPasses are too many
 	pinned     sync.Map // the wrapped test functions whose subtests depend on the number of CPUs
 	expected   forecast // under go test
 	costs      forecast // in a simulation
@@ -93,7 +93,7 @@ type Run struct {
 	late       bool                // an ordinary test has returned, and the run lingers
 	bubbled    bool                // an ordinary test has called synctest.Test
 	rested     bool                // see simnet.BusyLoop
-	restless   bool                // Task.Restless
+	restless   int                 // Task.Restless
 	entered    int                 // the number of ReportEnter without a ReportLeave
 	siblings   bool                // Task.Siblings
 	skipped    string              // the reason, unless the test has printed it
