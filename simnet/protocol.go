@@ -115,6 +115,9 @@ type Task struct {
 	// Siblings runs the other wrapped functions of the test function too, as plain go test does.
 	Siblings bool `json:"siblings,omitempty"`
 
+	// Twice runs a wrapped function once before, as plain go test does.
+	Twice bool `json:"twice,omitempty"`
+
 	// YieldSteps makes steps of the yields of Plan, so that they can be shrunk and told.
 	YieldSteps bool `json:"yieldSteps,omitempty"`
 

@@ -123,6 +123,9 @@ func serve(t *testing.T, task *Task, s settings, f func(*testing.T)) {
 	} else if task.List {
 		t.SkipNow()
 	}
+	if task.Twice {
+		(&simulation{settings: s, seed: task.Seed}).run(t, f)
+	}
 	pause, stop := realPause()
 	defer stop()
 	(&simulation{settings: s, seed: task.Seed, task: task, pause: pause}).run(t, f)

@@ -243,7 +243,7 @@ var mentionedTest = regexp.MustCompile(`\bTest[\pL\pN_]*`)
 // culprit returns the test that a crash or a data race names in its message or its tracebacks, or "". Of several it
 // prefers the speaker.
 func (r *plainRun) culprit() string {
-	cause, rest, _ := testproc.Crash(r.exit.Stderr)
+	cause, rest, _ := r.exit.Crash()
 	evidence := cause + firstGoroutine(rest).Traceback
 	if _, report, ok := strings.Cut(r.exit.Stderr, raceMark); ok {
 		evidence = report
@@ -277,10 +277,7 @@ func (p *Program) onlyVerbose(ctx context.Context, tests []string) bool {
 
 // plainEnd returns why the process has failed, or nil if that is only because tests have.
 func (p *Program) plainEnd(r *plainRun) *Problem {
-	cause, _, crashed := testproc.Crash(r.exit.Stderr)
-	if r.exit.Code == 1 && strings.HasPrefix(cause, "panic: ") { // the program has printed it; a real one gives 2
-		crashed = false
-	}
+	_, _, crashed := r.exit.Crash()
 	if r.exit.Err == nil || !crashed && !r.exit.Stuck && slices.Contains(slices.Collect(maps.Values(r.states)), "FAIL") {
 		return nil
 	}

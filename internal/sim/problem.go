@@ -102,7 +102,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	if race := p.race(exit.Stderr); race != nil {
 		return race
 	}
-	cause, rest, crashed := testproc.Crash(exit.Stderr)
+	cause, rest, crashed := exit.Crash()
 	inMain := !listing && p.Ordinary(r.Test) && (len(r.listed) == 0 || r.end.Kind == simnet.ReportDone)
 	switch {
 	case r.end.Kind == simnet.ReportDeadlock:
@@ -129,7 +129,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 	case inMain && allBlocked.MatchString(cause):
 		_, others, _ := strings.Cut(strings.TrimSpace(rest), "\n\n") // the first goroutine runs the clock
 		return p.blocked(Deadlock, others, r.mainPhase()+"; all goroutines are blocked")
-	case crashed && exit.Code != 1 && exit.Err != nil:
+	case crashed && exit.Err != nil:
 		problem := &Problem{Kind: Panic, Message: cause}
 		if lines, _, _ := strings.Cut(rest, "\n\ngoroutine "); cause == "panic: " {
 			problem.Message += strings.TrimSuffix(strings.TrimSpace(lines), " [recovered, repanicked]")

@@ -3,9 +3,12 @@ package sim
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mcheck/mcheck/simnet"
 )
 
 const raceMark = "WARNING: DATA RACE\n"
@@ -53,7 +56,7 @@ func (p *Program) race(stderr string) *Problem {
 }
 
 // racesAgain begins the Note of a test that has a data race only after its first run in a process.
-const racesAgain = "go test -race -count=2 fails: "
+const racesAgain = "repeated in one process, as by go test -race -count, it has a "
 
 // checkSecondRun looks for a race that initialization on first use hides, since that orders goroutines. Each simulation
 // is a first run. The race is no charge, since a test need not be fit to run twice.
@@ -64,8 +67,10 @@ func (p *Program) checkSecondRun(ctx context.Context, tests []string) ([]Test, e
 	}
 	limited, cancel := context.WithTimeout(ctx, p.plainLimit(tests))
 	defer cancel()
-	r, err := p.runPlainly(limited, tests, p.Patience, false, "-test.count=2")
-	if limited.Err() != nil || err != nil {
+	const most = 20 // since a sync.Pool may order the goroutines too
+	count := min(max(2, int(p.Patience/10/(p.expected.total(tests...)+1))), most)
+	r, err := p.runPlainly(limited, tests, p.Patience, false, fmt.Sprint("-test.count=", count))
+	if ctx.Err() != nil || err != nil && limited.Err() == nil {
 		return nil, ctx.Err()
 	}
 	problem, name := p.race(r.exit.Stderr), cmp.Or(r.culprit(), r.speaker)
@@ -73,4 +78,22 @@ func (p *Program) checkSecondRun(ctx context.Context, tests []string) ([]Test, e
 		return nil, nil
 	}
 	return []Test{{Package: p.Name, Name: name, Note: racesAgain + problem.Summary()}}, nil
+}
+
+// probeSecondRun is checkSecondRun for some of the runs of a wrapped test that have passed.
+func (p *Program) probeSecondRun(ctx context.Context, task simnet.Task, r *Run) error {
+	const each = 5
+	_, unfit := p.onlyOnce.Load(task.Test)
+	if !p.races || unfit || r.Problem != nil || r.Skipped || task.Seed%each != 1 || task.Plan != nil {
+		return nil
+	}
+	task.Twice, task.NoEvents = true, true
+	again, err := p.run(ctx, task)
+	switch {
+	case err != nil || again.Problem != nil && again.Problem.stuck():
+		p.onlyOnce.Store(task.Test, true)
+	case again.Problem != nil && again.Problem.Kind == Race:
+		r.note = racesAgain + again.Problem.Summary()
+	}
+	return ctx.Err()
 }

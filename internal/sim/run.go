@@ -56,6 +56,7 @@ type Program struct {
 	loops      sync.Map // Task.Visits of each ordinary test
 	periods    sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
 	counted    sync.Map // see Program.countVisits
+	onlyOnce   sync.Map // the wrapped tests whose second run in a process does not end
 	polls      sync.Map // by wrapped test, how many of restlessPasses are too many
 	pinned     sync.Map // the wrapped test functions whose subtests depend on the number of CPUs
 	expected   forecast // under go test

@@ -86,7 +86,7 @@ func (p *Program) runWrapped(ctx context.Context, task simnet.Task) (*Run, error
 	r, err := p.runSteadily(ctx, task)
 	if err == nil {
 		r.visits = task.Visits
-		err = cmp.Or(p.probeVariables(ctx, task, r), p.probeStart(ctx, task, r))
+		err = cmp.Or(p.probeVariables(ctx, task, r), p.probeStart(ctx, task, r), p.probeSecondRun(ctx, task, r))
 	}
 	if err != nil || !task.Siblings || !r.failsBeside() {
 		return r, err

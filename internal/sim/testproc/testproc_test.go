@@ -59,6 +59,35 @@ func TestCrashIsTheLastPanic(t *testing.T) {
 	}
 }
 
+func TestPrintedPanicIsNoCrash(t *testing.T) {
+	const (
+		plain    = "\n\ngoroutine 7 [running]:\nmain.f()\n\t/m/f.go:3 +0x1\n"
+		deferred = plain + "panic({0x1?, 0x2?})\n\t/go/panic.go:8 +0x1\nmain.g()\n\t/m/f.go:9 +0x1\n"
+	)
+	for _, c := range []struct {
+		code   int
+		stderr string
+		want   bool
+	}{
+		{2, "panic: x" + plain, true},
+		{-1, "panic: x" + plain, true},
+		{2, "panic: x [recovered, repanicked]" + deferred, true},
+		{2, "panic: x\n\ty [recovered, repanicked]" + deferred, true},
+		{2, "panic: x\n\tpanic: y" + deferred, true},
+		{2, "panic: old" + deferred + "panic: x" + plain, true},
+		{2, "fatal error: sync: unlock of unlocked mutex" + deferred, true},
+		{66, "WARNING: DATA RACE\n", true},
+		{2, "panic: x" + deferred, false},
+		{2, "panic: x\n", false},
+		{3, "panic: x" + plain, false},
+		{3, "fatal error: no configuration\n", false},
+	} {
+		if _, _, got := (Exit{Code: c.code, Stderr: c.stderr}).Crash(); got != c.want {
+			t.Errorf("status %d after %q: crashed = %v, want %v", c.code, c.stderr, got, c.want)
+		}
+	}
+}
+
 // TestChatter is the child process of TestRun. It prints forever.
 func TestChatter(t *testing.T) {
 	if os.Getenv("TESTPROC_CHILD") == "" {

@@ -18,6 +18,9 @@ var (
 	frame   = regexp.MustCompile(`(?m)^(?:created by |  )?(\S+?)(?:\([^()]*\))?(?: in goroutine \d+)?\n\s+(\S.*\.go:\d+)`)
 	header  = regexp.MustCompile(`(?m)^goroutine \d+ [^\[\n]*\[(.*)\].*:$`)
 
+	inDeferredCall = regexp.MustCompile(`\n\t.*\npanic\(`)
+	continued      = regexp.MustCompile(`\[recovered|\n\tpanic: `)
+
 	majorVersion = regexp.MustCompile(`/v\d+\.`) // at the end of an import path, where it is not the package's name
 )
 
@@ -38,6 +41,28 @@ func Crash(stderr string) (text, rest string, ok bool) {
 		}
 	}
 	return strings.TrimSuffix(stderr[at[0]:at[1]], " [recovered, repanicked]"), stderr[at[1]:], true
+}
+
+// Crash is the function Crash for a process that has ended. It ignores what the program has printed before it exited,
+// such as a panic that it has recovered.
+func (e Exit) Crash() (text, rest string, ok bool) {
+	const status = 2 // of the runtime
+	text, rest, ok = Crash(e.Stderr)
+	if !strings.Contains(text, "DATA RACE") && (e.Code >= 0 && e.Code != status || e.recovered(text, rest)) {
+		return "", "", false
+	}
+	return text, rest, ok
+}
+
+// recovered reports whether the program has printed a panic: without a traceback, or with that of a deferred call. If
+// the runtime prints such a traceback, its message says that the panic was recovered, or has a second one.
+func (e Exit) recovered(text, rest string) bool {
+	lines, tracebacks, traced := strings.Cut(rest, "\ngoroutine ")
+	first, _, _ := strings.Cut(tracebacks, "\n\n")
+	before := strings.TrimSuffix(e.Stderr, rest)
+	whole := before[strings.LastIndexByte(before, '\n')+1:] + lines
+	return strings.HasPrefix(text, "panic: ") &&
+		(!traced || inDeferredCall.MatchString(first) && !continued.MatchString(whole))
 }
 
 // Frames lists the calls of a traceback, the innermost first.

@@ -29,6 +29,8 @@ var (
 	simExactFor int // readings take no time while this is positive
 	simReadings int64 // the time that all readings have taken
 	simLastRead int64
+	simReader   uint64 // the goroutine that has made the last reading
+	simChanged  int // how often that has changed
 	simTicks    func() bool // reports whether the caller's reading takes time in a wrapped test too
 	simTicked   int64 // the last such reading
 	simShortest int64 = maxWhen // the least delay of a timer of the test
@@ -124,6 +126,18 @@ func simNanotime() int64 {
 	return sim.world.now + simReadings - (simDate - 24*3600e9)
 }
 
+// simChangeReader returns the time that passes between readings of two goroutines. With half of the later seeds, the
+// first changes take a microsecond, so that coarser timestamps differ too.
+func simChangeReader(gp *g) int64 {
+	last := simReader
+	simReader = gp.goid
+	if last == 0 || last == gp.goid || simChanged >= 100 || sim.seed <= 100 || simMix(sim.seed, 9)%2 == 1 {
+		return 0
+	}
+	simChanged++
+	return 1e3
+}
+
 func simReading() int64 {
 	if gp := getg(); simTicks != nil && simulated(gp) && !gp.sim.inHook && simTicks() {
 		simTicked = max(simTicked+1, gp.bubble.now)
@@ -134,6 +148,7 @@ func simReading() int64 {
 			gp.sim.ties = false
 			return gp.bubble.now + simReadings
 		}
+		simReadings += simChangeReader(gp)
 		if simReadings++; simLonger >= 0 {
 			simReadings += simLonger
 		} else if now := nanotime() - simHooked; simLastRead == 0 {
