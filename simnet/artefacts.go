@@ -19,10 +19,10 @@ import (
 var osChild func(p *os.Process, running bool)
 
 //go:linkname osChanges os.simChanges
-var osChanges func(name string, tree bool)
+var osChanges func(name string, tree bool, to ...string)
 
 //go:linkname syscallChanges syscall.simChanges
-var syscallChanges func(caller uintptr, name string, tree bool)
+var syscallChanges func(caller uintptr, name string, tree bool, to ...string)
 
 //go:linkname osSignals os.simSignals
 var osSignals func()
@@ -78,7 +78,7 @@ func init() {
 func setCandid(on bool) { runtimeCandid = on }
 
 // watchDirectChange precedes a change of a file that the program makes through package syscall.
-func watchDirectChange(pc uintptr, name string, tree bool) {
+func watchDirectChange(pc uintptr, name string, tree bool, to ...string) {
 	hide(1)
 	defer hide(-1)
 	quiet(1)
@@ -87,7 +87,7 @@ func watchDirectChange(pc uintptr, name string, tree bool) {
 		if tree {
 			osReads(name)
 		}
-		watchFile(name, tree)
+		watchFile(name, tree, to...)
 	}
 }
 
@@ -130,6 +130,7 @@ func watchChild(p *os.Process, running bool) {
 	}
 	children.Store(p, true)
 	reportWrites()
+	Report{Kind: ReportChild}.send()
 	reportInexact("it starts a child process, which sees the real machine")
 	defer returnTo(leaveNested())
 	quiet(1) // the timer is not the test's

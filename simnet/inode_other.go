@@ -4,4 +4,4 @@ package simnet
 
 import "io/fs"
 
-func inodeOf(fs.FileInfo) uint64 { return 0 }
+func inodeOf(fs.FileInfo) (inode uint64, linked bool) { return 0, false }

@@ -7,9 +7,9 @@ import (
 	"syscall"
 )
 
-func inodeOf(info fs.FileInfo) uint64 {
+func inodeOf(info fs.FileInfo) (inode uint64, linked bool) {
 	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
-		return stat.Ino
+		return stat.Ino + uint64(stat.Dev)*0x9e3779b97f4a7c15, stat.Nlink > 1 //nolint:unconvert // Dev varies by system
 	}
-	return 0
+	return 0, false
 }

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -51,16 +52,21 @@ func watchRead(name string) {
 	}
 }
 
-// watchFile precedes a change of a file. If tree is set, the change affects all that is below it too.
-func watchFile(name string, tree bool) {
+// watchFile precedes a change of a file. If tree is set, the change affects all that is below it too. A rename
+// also passes the new name.
+func watchFile(name string, tree bool, to ...string) {
 	hide(1)
 	defer hide(-1)
-	if name == "" || special(name) {
+	if special(name) && len(to) == 0 {
 		return
 	}
 	quiet(1)
 	defer quiet(-1)
-	for _, path := range resolve(name, !tree) {
+	paths := resolve(name, !tree)
+	if len(to) > 0 {
+		paths = append(paths, resolve(to[0], false)...)
+	}
+	for _, path := range paths {
 		if special(path) || strings.HasPrefix(path+string(os.PathSeparator), scratch()) {
 			continue
 		}
@@ -69,7 +75,7 @@ func watchFile(name string, tree bool) {
 		}
 		var err error
 		if tree {
-			err = filepath.WalkDir(path, func(path string, _ fs.DirEntry, _ error) error { return journal(path) })
+			err = journalTree(path, paths[0], len(to) > 0)
 		} else {
 			err = journal(path)
 		}
@@ -79,11 +85,24 @@ func watchFile(name string, tree bool) {
 	}
 }
 
+// journalTree saves path, and below it the names that are below source. So the destination of a rename has an entry for
+// each file that arrives there.
+func journalTree(path, source string, moved bool) error {
+	if info, err := os.Lstat(source); moved && err == nil && info.IsDir() {
+		if err := appendEntry(SavedFile{Path: path, Moved: true}); err != nil {
+			return err
+		}
+	}
+	return filepath.WalkDir(source, func(below string, _ fs.DirEntry, _ error) error {
+		return journal(path + below[len(source):])
+	})
+}
+
 // resolve returns the absolute path of a name, with no symbolic link among its directories. With follow set, it adds
 // the file that the name leads to.
 func resolve(name string, follow bool) []string {
 	path, err := filepath.Abs(name)
-	if err != nil {
+	if err != nil || name == "" {
 		return nil
 	}
 	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) { // the last ones may not exist
@@ -92,12 +111,26 @@ func resolve(name string, follow bool) []string {
 			break
 		}
 	}
-	if _, err := os.Readlink(path); follow && err == nil {
-		if target, err := filepath.EvalSymlinks(path); err == nil {
-			return []string{path, target}
-		}
+	if follow {
+		return followLinks(path)
 	}
 	return []string{path}
+}
+
+// followLinks returns a path and, if it is a symbolic link, the file that it leads to, which need not exist.
+func followLinks(path string) []string {
+	const most = 40 // as in Linux
+	target := path
+	for range most {
+		link, err := os.Readlink(target)
+		if err != nil {
+			break
+		} else if !filepath.IsAbs(link) {
+			link = filepath.Join(filepath.Dir(target), link)
+		}
+		target = resolve(link, false)[0]
+	}
+	return slices.Compact([]string{path, target})
 }
 
 // special reports whether a path names a device or a setting of the kernel.

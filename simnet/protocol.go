@@ -186,6 +186,7 @@ const (
 	ReportNote        ReportKind = "note"         // Text is a warning
 	ReportBeat        ReportKind = "beat"         // simulated time advances; At is the time of the next beat
 	ReportBubble      ReportKind = "bubble"       // an ordinary test calls synctest.Test
+	ReportChild       ReportKind = "child"        // an ordinary test has started a child process
 	ReportInexact     ReportKind = "inexact"      // Text says what a test does that is not simulated faithfully
 	ReportLack        ReportKind = "lack"         // Text is something that a wrapped test uses, and that is not simulated
 	ReportConcurrent  ReportKind = "concurrent"   // a Mixed test, or one that skips, may depend on the schedule

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"time"
 )
 
@@ -14,12 +15,14 @@ type SavedFile struct {
 	Absent   bool        `json:"absent,omitempty"`
 	Mode     fs.FileMode `json:"mode,omitempty"`
 	Modified time.Time   `json:"modified,omitzero"`
-	Data     []byte      `json:"data,omitempty"`  // the content of a regular file, or the target of a symbolic link
-	Inode    uint64      `json:"inode,omitempty"` // 0 if the system has none
+	Data     []byte      `json:"data,omitempty"`   // the content of a regular file, or the target of a symbolic link
+	Inode    uint64      `json:"inode,omitempty"`  // identifies the file and its device; 0 if the system has none
+	Linked   bool        `json:"linked,omitempty"` // the file has several names
 
 	// These help to tell the output of a wrapped test from the files that it would have put back.
 	Input bool `json:"input,omitempty"` // it has read or renamed the file
 	Again bool `json:"again,omitempty"` // it changes the file once more; only Path is set
+	Moved bool `json:"moved,omitempty"` // it renames a directory from or to this name; only Path is set
 }
 
 // maxSaved limits the bytes that one run saves.
@@ -28,15 +31,16 @@ const maxSaved = 64 << 20
 var errTooLarge = errors.New("more than 64 MiB would have to be saved")
 
 // SaveFile returns the state of a regular file, a symbolic link, or a directory without its entries. For other kinds
-// of file the error is errors.ErrUnsupported.
+// of file the error is errors.ErrUnsupported. Whatever is below a file or a symbolic link is absent.
 func SaveFile(path string) (SavedFile, error) {
 	info, err := os.Lstat(path)
-	if errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) || belowFile(path) {
 		return SavedFile{Path: path, Absent: true}, nil
 	} else if err != nil {
 		return SavedFile{}, err
 	}
-	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime(), Inode: inodeOf(info)}
+	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime()}
+	saved.Inode, saved.Linked = inodeOf(info)
 	switch kind := info.Mode().Type(); {
 	case kind == fs.ModeDir:
 	case kind == fs.ModeSymlink:
@@ -51,4 +55,14 @@ func SaveFile(path string) (SavedFile, error) {
 		saved.Data, err = os.ReadFile(path)
 	}
 	return saved, err
+}
+
+// belowFile reports whether a regular file or a symbolic link is where path has a directory.
+func belowFile(path string) bool {
+	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if info, err := os.Lstat(dir); err == nil && info.Mode()&(fs.ModeDir|fs.ModeIrregular) == 0 {
+			return true
+		}
+	}
+	return false
 }

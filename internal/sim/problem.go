@@ -197,8 +197,10 @@ const stoppedByCrash = "stopped by a crash"
 // atSocket matches the traceback of a goroutine that waits for a simulated socket.
 var atSocket = regexp.MustCompile(`simnet\.\(\*\w+\)\.(?:[rR]eceive|Write|Accept)\(`)
 
+var inStop = regexp.MustCompile(`(?m)^\S+simnet\.\(\*Node\)\.stop\(`)
+
 func isStopped(g testproc.Goroutine) bool {
-	return g.State == "select (no cases)" && strings.Contains(g.Traceback, "\n"+simnetPath+".(*")
+	return g.State == "select (no cases)" && inStop.MatchString(g.Traceback)
 }
 
 // doubtDeadlock withdraws the charge of a deadlock if a crash has stopped a goroutine. A real crash would have ended

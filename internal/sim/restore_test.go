@@ -14,8 +14,17 @@ func TestRestoreKeepsLinksOfRenamedFile(t *testing.T) {
 	t.Run("replaced", func(t *testing.T) { restoreRenamed(t, true) })
 }
 
+// realTempDir has no symbolic link among its directories, like the paths of a journal.
+func realTempDir(t *testing.T) string {
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
 func restoreRenamed(t *testing.T, replace bool) {
-	dir := t.TempDir()
+	dir := realTempDir(t)
 	name, link, moved := filepath.Join(dir, "name"), filepath.Join(dir, "link"), filepath.Join(dir, "moved")
 	if err := os.WriteFile(name, []byte("text"), 0o600); err != nil {
 		t.Fatal(err)
@@ -64,7 +73,7 @@ func TestRestoreFollowsNoLink(t *testing.T) {
 			s = append(s, saved)
 		}
 	}
-	t.Chdir(t.TempDir())
+	t.Chdir(realTempDir(t))
 	for _, dir := range []string{"linked", "filled", "other"} {
 		must(errors.Join(os.Mkdir(dir, 0o700), os.WriteFile(dir+"/f", []byte(dir), 0o600)))
 	}

@@ -93,6 +93,7 @@ type Run struct {
 	writes     bool                // an ordinary test may have changed files outside its temporary directory
 	late       bool                // an ordinary test has returned, and the run lingers
 	bubbled    bool                // an ordinary test has called synctest.Test
+	child      bool                // see simnet.ReportChild
 	rested     bool                // see simnet.BusyLoop
 	restless   int                 // Task.Restless
 	entered    int                 // the number of ReportEnter without a ReportLeave
@@ -321,6 +322,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.rested = r.rested || report.Text == simnet.BusyLoop
 	case simnet.ReportInexact:
 		r.inexact = report.Text
+	case simnet.ReportChild:
+		r.child = true
 	case simnet.ReportLack:
 		r.lacks = append(r.lacks, report.Text)
 	case simnet.ReportConcurrent:

@@ -12,14 +12,14 @@ const (
 	readsStatistic = "if simMeasures != nil { simMeasures(0) }"
 )
 
-// fileChanges calls a hook before package os changes a file, or the whole tree below it.
+// fileChanges calls a hook before package os changes a file or the tree below it, or moves that to another name.
 func fileChanges() (edits []edit) {
 	const opens = "if flag&(O_WRONLY|O_RDWR|O_CREATE|O_TRUNC) != 0 { simChanges(@name, false) }"
 	for _, in := range []struct{ files, function, calls string }{
 		{"file.go", "OpenFile", opens},
 		{"file.go", "Mkdir", "simChanges(@name, false)"},
 		{"file.go", "Chmod", "simChanges(@name, false)"},
-		{"file.go", "Rename", "simReads(oldpath); simChanges(@oldpath, true); simChanges(@newpath, false)"},
+		{"file.go", "Rename", "simReads(oldpath); simChanges(@oldpath, true, @newpath)"},
 		{"file.go", "File.Chmod", "if f != nil { simChanges(f.name, false) }"},
 		{"file_posix.go", "File.Truncate", "if f != nil { simChanges(f.name, false) }"},
 		{"path.go", "RemoveAll", "simChanges(@path, true)"},
@@ -32,10 +32,10 @@ func fileChanges() (edits []edit) {
 		{"root.go", "Root.Mkdir", "simChanges(@name, false)"},
 		{"root.go", "Root.MkdirAll", "simChanges(@name, false)"},
 		{"root.go", "Root.Chmod", "simChanges(@name, false)"},
-		{"root.go", "Root.Rename", "simChanges(@oldname, true); simChanges(@newname, false)"},
+		{"root.go", "Root.Rename", "simChanges(@oldname, true, @newname)"},
 		{"root.go", "Root.RemoveAll", "simChanges(@name, true)"},
 		{"root.go", "Root.Remove", "simChanges(@name, false)"},
-		{"root.go", "Root.Link", "simChanges(@newname, false)"},
+		{"root.go", "Root.Link", "simChanges(@oldname, false); simChanges(@newname, false)"},
 		{"root.go", "Root.Symlink", "simChanges(@newname, false)"},
 	} {
 		dir := "" // replaces @
@@ -51,29 +51,29 @@ func fileChanges() (edits []edit) {
 }
 
 // changeHook is the type of the hook of directChanges.
-const changeHook = "func(caller uintptr, name string, tree bool)\n"
+const changeHook = "func(caller uintptr, name string, tree bool, to ...string)\n"
 
 // directChanges is fileChanges for the common functions of package syscall.
 func directChanges() (edits []edit) {
-	change := func(name string, tree bool) string {
-		return fmt.Sprintf("if simChanges != nil { simChanges(sys.GetCallerPC(), %s, %t) }", name, tree)
-	}
-	for _, in := range []struct{ file, truncate, from, to, link string }{
-		{"syscall_linux.go", "zsyscall_linux_amd64.go", "oldpath", "newpath", "newpath"},
-		{"zsyscall_darwin_arm64.go", "zsyscall_darwin_arm64.go", "from", "to", "link"},
-		{"zsyscall_darwin_amd64.go", "zsyscall_darwin_amd64.go", "from", "to", "link"},
+	const call = "if simChanges != nil { simChanges(sys.GetCallerPC(), %s) }"
+	change := func(name string) string { return fmt.Sprintf(call, name+", false") }
+	for _, in := range []struct{ file, truncate, from, to, linked, link string }{
+		{"syscall_linux.go", "zsyscall_linux_amd64.go", "oldpath", "newpath", "oldpath", "newpath"},
+		{"zsyscall_darwin_arm64.go", "zsyscall_darwin_arm64.go", "from", "to", "path", "link"},
+		{"zsyscall_darwin_amd64.go", "zsyscall_darwin_amd64.go", "from", "to", "path", "link"},
 	} {
 		file := "syscall/" + in.file
 		for function := range strings.FieldsSeq("Chmod Mkdir Mkfifo Rmdir Unlink") {
-			edits = append(edits, edit{file, function, "", change("path", false)})
+			edits = append(edits, edit{file, function, "", change("path")})
 		}
-		edits = append(edits, edit{file, "Rename", "", change(in.from, true) + "; " + change(in.to, false)},
-			edit{file, "Link", "", change(in.link, false)}, edit{file, "Symlink", "", change(in.link, false)},
-			edit{file, "Open", "", "if mode&(O_WRONLY|O_RDWR|O_CREAT|O_TRUNC) != 0 { " + change("path", false) + "}"},
-			edit{"syscall/" + in.truncate, "Truncate", "", change("path", false)})
+		edits = append(edits, edit{file, "Rename", "", fmt.Sprintf(call, in.from+", true, "+in.to)},
+			edit{file, "Link", "", change(in.linked) + "; " + change(in.link)},
+			edit{file, "Symlink", "", change(in.link)},
+			edit{file, "Open", "", "if mode&(O_WRONLY|O_RDWR|O_CREAT|O_TRUNC) != 0 { " + change("path") + "}"},
+			edit{"syscall/" + in.truncate, "Truncate", "", change("path")})
 	}
-	return append(edits, edit{"syscall/syscall_linux.go", "Creat", "", change("path", false)},
-		edit{"syscall/zsyscall_linux_arm64.go", "Truncate", "", change("path", false)})
+	return append(edits, edit{"syscall/syscall_linux.go", "Creat", "", change("path")},
+		edit{"syscall/zsyscall_linux_arm64.go", "Truncate", "", change("path")})
 }
 
 // artefacts tells simnet when an ordinary test would observe the simulator instead of the program: its clock, which
@@ -109,7 +109,7 @@ var artefacts = patch{
 	files: map[string]string{
 		"os/mcheck_child.go": `package os
 
-var simChanges func(name string, tree bool)
+var simChanges func(name string, tree bool, to ...string)
 var simChild func(p *Process, running bool)
 var simDates func(pc uintptr)
 var simReads func(name string)

@@ -1,0 +1,163 @@
+package sim
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/rand"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// A snapshot has the files that a process has changed, as they were before.
+type snapshot []simnet.SavedFile
+
+// restore restores as many files as it can, and returns the first error. Directories come before their entries, so
+// nothing is written through a symbolic link, and a file is written only if it is the one that was saved.
+func (s snapshot) restore() (first error) {
+	s = s.byPath()
+	parked := s.park()
+	for _, saved := range s {
+		if err := restoreFile(saved, parked); err != nil && first == nil {
+			first = fmt.Errorf("a test has changed %s, which could not be restored: %w", saved.Path, err)
+		}
+	}
+	for _, name := range parked.temporary {
+		_ = os.Remove(name)
+	}
+	for _, saved := range slices.Backward(s) {
+		restoreMetadata(saved)
+	}
+	return first
+}
+
+// restoreOr is restore for a defer statement. It keeps an earlier error.
+func (s snapshot) restoreOr(err *error) { *err = cmp.Or(*err, s.restore()) }
+
+// byPath sorts a copy of s. The names of one file all get its earliest state, since a write to one changes the others.
+func (s snapshot) byPath() snapshot {
+	s = slices.Clone(s)
+	earliest := map[uint64]simnet.SavedFile{}
+	for i, saved := range s {
+		if same, ok := earliest[saved.Inode]; ok {
+			s[i], s[i].Path = same, saved.Path
+		} else if saved.Linked && saved.Mode.IsRegular() {
+			earliest[saved.Inode] = saved
+		}
+	}
+	slices.SortFunc(s, func(a, b simnet.SavedFile) int { return strings.Compare(a.Path, b.Path) })
+	return s
+}
+
+// originals has names of the saved files that have lost one, so that they keep their hard links and owners.
+type originals struct {
+	byInode   map[uint64]string
+	temporary []string
+}
+
+// park gives a temporary name to each saved file that has lost its name and is found under another.
+func (s snapshot) park() originals {
+	found := map[uint64]string{}
+	var lost snapshot
+	for _, saved := range s {
+		now, _ := simnet.SaveFile(saved.Path)
+		if now.Inode != 0 && now.Mode.IsRegular() {
+			found[now.Inode] = saved.Path
+		}
+		if saved.Mode.IsRegular() && saved.Inode != 0 && (saved.Inode != now.Inode || !now.Mode.IsRegular()) {
+			lost = append(lost, saved)
+		}
+	}
+	o := originals{byInode: map[uint64]string{}}
+	for _, saved := range lost {
+		if found[saved.Inode] == "" || o.byInode[saved.Inode] != "" {
+			continue
+		}
+		name := filepath.Join(lastingDirectory(saved.Path), ".mcheck-"+rand.Text())
+		if os.Link(found[saved.Inode], name) == nil { // or else it is written again
+			o.byInode[saved.Inode] = name
+			o.temporary = append(o.temporary, name)
+		}
+	}
+	return o
+}
+
+// lastingDirectory returns the innermost directory of a saved file that still exists.
+func lastingDirectory(path string) string {
+	dir := filepath.Dir(path)
+	if now, _ := simnet.SaveFile(dir); now.Mode.IsDir() || dir == path {
+		return dir
+	}
+	return lastingDirectory(dir)
+}
+
+// restoreFile restores all but the permissions and the time. The owner can write to what it has changed.
+func restoreFile(saved simnet.SavedFile, o originals) error {
+	path, kind := saved.Path, saved.Mode.Type()
+	now, _ := simnet.SaveFile(path) // which has the mode and inode of a file that it cannot read
+	same := saved.Absent == now.Absent && kind == now.Mode.Type() && (kind != 0 || saved.Inode == now.Inode) &&
+		(kind != fs.ModeSymlink || bytes.Equal(saved.Data, now.Data))
+	if !same && !now.Absent {
+		if err := os.RemoveAll(path); err != nil {
+			return err
+		}
+	}
+	if !same && !saved.Absent {
+		if err := o.create(saved); err != nil {
+			return err
+		}
+		now, _ = simnet.SaveFile(path)
+	}
+	switch {
+	case saved.Absent:
+	case kind == fs.ModeDir && now.Mode&0o700 != 0o700:
+		_ = os.Chmod(path, now.Mode|0o700) // it may belong to someone else
+	case kind == 0 && (now.Data == nil || !bytes.Equal(saved.Data, now.Data)):
+		_ = os.Chmod(path, 0o600)
+		return os.WriteFile(path, saved.Data, 0o600)
+	}
+	return nil
+}
+
+// create makes a file of the saved kind. A regular one need not have its content yet.
+func (o originals) create(saved simnet.SavedFile) error {
+	if err := os.MkdirAll(filepath.Dir(saved.Path), 0o777); err != nil {
+		return err
+	}
+	switch original := o.byInode[saved.Inode]; {
+	case saved.Mode.Type() == fs.ModeSymlink:
+		return os.Symlink(string(saved.Data), saved.Path)
+	case saved.Mode.IsDir():
+		return os.Mkdir(saved.Path, 0o700)
+	case original != "" && os.Link(original, saved.Path) == nil:
+		return nil
+	}
+	file, err := os.OpenFile(saved.Path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	if saved.Linked {
+		o.byInode[saved.Inode] = saved.Path
+	}
+	return file.Close()
+}
+
+// restoreMetadata ignores errors, since only the owner of a file may do this.
+func restoreMetadata(saved simnet.SavedFile) {
+	now, _ := simnet.SaveFile(saved.Path)
+	if saved.Absent || now.Absent || now.Mode.Type() == fs.ModeSymlink {
+		return
+	}
+	if now.Mode != saved.Mode {
+		_ = os.Chmod(saved.Path, saved.Mode)
+	}
+	if !now.Modified.Equal(saved.Modified) {
+		_ = os.Chtimes(saved.Path, time.Time{}, saved.Modified)
+	}
+}
