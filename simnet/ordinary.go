@@ -110,10 +110,21 @@ func reportCaller(test string, inside func(runtime.Frame) bool) {
 		return
 	}
 	if f := failingCall(inside); f.File != "" {
-		test += fmt.Sprintf("\n%s:%d", f.File, f.Line)
+		test += fmt.Sprintf("\n%s:%d", f.File, f.Line) + callerPlaces()
 	}
 	Report{Kind: ReportFailing, Text: test}.sendQuietly()
 	reportPosthumous()
+}
+
+// callerPlaces has a line for each call on the stack.
+func callerPlaces() (lines string) {
+	var stack [128]uintptr
+	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])]), true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		lines += fmt.Sprintf("\n%s:%d", f.File, f.Line)
+	}
+	return lines
 }
 
 // failingCall returns the program's call that has led to the frames that are inside. During a panic that is the one

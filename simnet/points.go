@@ -58,6 +58,7 @@ const (
 	atSent      = 10
 	atAtomic    = 11
 	atMap       = 12
+	atGroup     = 15
 	atUnlocking = 17
 	atChildren  = 19
 	atWrite     = 20

@@ -194,7 +194,7 @@ const (
 	ReportLeave       ReportKind = "leave"        // it has passed
 	ReportLinger      ReportKind = "linger"       // an ordinary test has returned, and Task.Linger applies
 	ReportAssertion   ReportKind = "assertion"    // the last message was that of t.Error or t.Fatal
-	ReportFailing     ReportKind = "failing"      // Text is the first test to fail, and on a second line the place
+	ReportFailing     ReportKind = "failing"      // Text has lines: the first test to fail, the place, and its stack
 	ReportBubbleSkips ReportKind = "bubble skips" // Text is a test whose call of synctest.Test has skipped
 	ReportLeftOut     ReportKind = "left out"     // Text is a subtest that -run or -skip has left out
 	ReportWrites      ReportKind = "writes"       // a test may change files outside its temporary directory

@@ -60,6 +60,7 @@ type disturbance struct {
 	probes bool           // see noteOutside
 
 	handovers []string // see sweeps
+	bursts    *bursts
 
 	// Guarded by net.mu.
 	plan    *Plan
@@ -91,6 +92,8 @@ func (p *Plan) disturb(n *Network) (others []Step, stop func()) {
 		if visit, handovers := counts.sweptVisit(p.Seed); visit > 0 {
 			d.aim, d.handovers = visit, handovers
 			d.even, d.passes, d.lap = 0, false, 0
+		} else if d.lap == 0 {
+			d.bursts = newBursts(p.Seed, *counts)
 		}
 		d.tells = task.YieldSteps
 		d.probes = task.Mixed && task.Count

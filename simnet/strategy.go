@@ -49,6 +49,7 @@ const (
 	keyTempo
 	keyLong
 	keyDelay
+	keyBurst
 )
 
 // switching reports whether this process runs a wrapped test with Plan.Switches, as a quarter of the seeds and
@@ -130,6 +131,13 @@ func (d *disturbance) drawStall(at *site, v *visits, node int, now time.Duration
 // likely to be hit, so that a loop does not use up all steps. The last ones have steps of their own.
 func (d *disturbance) drawSwitch(at *site, v *visits, now time.Duration) int {
 	ofVisit := func(key uint64) float64 { return chance(d.seed, key, at.hash, uint64(now), uint64(v.count)) }
+	if d.bursts != nil {
+		if d.drawn >= maxStalls || !d.bursts.ends(at) {
+			return 0
+		}
+		d.drawn++
+		return 1
+	}
 	if d.lap > 0 {
 		return d.drawAtLap(at, v)
 	}
@@ -187,7 +195,7 @@ const longTurns = 16_000
 func (d *disturbance) lengthen(turns int) int {
 	const share, among = 0.25, 3
 	u := chance(d.seed, keyLong) / share
-	if turns == 0 || d.visited < d.aim || d.seed <= 100 || d.passes || d.lap > 0 {
+	if turns == 0 || d.visited < d.aim || d.seed <= 100 || d.passes || d.lap > 0 || d.bursts != nil {
 		return turns
 	}
 	if u >= 1 || d.aim == 0 && d.drawn != 1+int(u*among) {

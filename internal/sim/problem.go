@@ -370,21 +370,23 @@ func (p *Program) assertion(r *Run) *Problem {
 		all = all[:slices.Index(all, *r.asserted)+1]
 	} else {
 		for i, m := range all {
-			if plain(m) && !r.subtests.unrelated(total-1-i) {
+			if plain(m) && r.subtests.mayAssert(m) && !r.subtests.unrelated(total-1-i) {
 				all = all[:i+1]
 				break
 			}
 		}
 	}
-	var logged *message
+	var logged, next *message // before and after the failure
 	for i, m := range slices.Backward(all) {
 		if !known && r.subtests.unrelated(total-1-i) {
 			continue
 		}
-		if logged == nil || m.adjoins(r.subtests.failsAt) && !logged.adjoins(r.subtests.failsAt) {
+		if r.subtests.followsFailure(total - 1 - i) {
+			next = &m
+		} else if logged == nil || m.adjoins(r.subtests.failsAt) && !logged.adjoins(r.subtests.failsAt) {
 			logged = &m
 		}
-		if known || !logs.MatchString(source(m)) || asserts.MatchString(source(m)) {
+		if known || r.subtests.mayAssert(m) && (!logs.MatchString(source(m)) || asserts.MatchString(source(m))) {
 			if speaker := r.subtests.speaker(total - 1 - i); strings.Contains(speaker, "/") || r.Test == together {
 				problem.Subtest = speaker
 			}
@@ -408,6 +410,8 @@ func (p *Program) assertion(r *Run) *Problem {
 	}
 	if logged != nil {
 		problem.Message += fmt.Sprintf(" after logging %.200q", logged.text)
+	} else if next != nil {
+		problem.Message += fmt.Sprintf(" and then logged %.200q", next.text)
 	}
 	return problem
 }

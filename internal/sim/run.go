@@ -339,7 +339,7 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportLeftOut:
 		r.subtests.leftOut = append(r.subtests.leftOut, report.Text)
 	case simnet.ReportFailing:
-		r.subtests.failing, r.subtests.failsAt, _ = strings.Cut(report.Text, "\n")
+		r.subtests.beginFailure(report.Text)
 	case simnet.ReportBubble:
 		r.bubbled = true
 		r.subtests.bubbles++

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -14,8 +15,10 @@ type subtests struct {
 	parallel bool     // one has paused in t.Parallel
 	leftOut  []string // by --run or -skip
 
-	failing string // the first that has failed
-	failsAt string // the file and line at which it did, if that is known
+	failing string   // the first that has failed
+	failsAt string   // the file and line at which it did, if that is known
+	stack   []string // the places of all calls that led there
+	earlier int      // the number of messages before the failure
 
 	bubbles        int      // the number of calls of synctest.Test
 	skippedBubbles []string // the test of each that has skipped
@@ -26,6 +29,25 @@ func (s *subtests) fail(name string) {
 	if s.failing == "" || strings.HasPrefix(name, s.failing+"/") && s.failsAt == "" {
 		s.failing = name
 	}
+}
+
+// beginFailure takes the text of a simnet.ReportFailing.
+func (s *subtests) beginFailure(text string) {
+	var places string
+	s.failing, places, _ = strings.Cut(text, "\n")
+	if s.failsAt, places, _ = strings.Cut(places, "\n"); places != "" {
+		s.stack, s.earlier = strings.Split(places, "\n"), len(s.speakers)
+	}
+}
+
+// mayAssert reports whether a message may be that of the call that has failed.
+func (s *subtests) mayAssert(m message) bool {
+	return s.stack == nil || slices.Contains(s.stack, fmt.Sprintf("%s:%d", m.file, m.line))
+}
+
+// followsFailure reports whether a message, which so many others have followed, was printed after the failure.
+func (s *subtests) followsFailure(later int) bool {
+	return s.stack != nil && later < len(s.speakers)-s.earlier
 }
 
 // unrelated reports whether a message, which so many others have followed, is not that of the failing test.
