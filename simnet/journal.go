@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -101,13 +102,17 @@ func journalTree(path, source string, moved bool) error {
 // resolve returns the absolute path of a name, with no symbolic link among its directories. With follow set, it adds
 // the file that the name leads to.
 func resolve(name string, follow bool) []string {
-	path, err := filepath.Abs(name)
+	full, err := absolute(name)
 	if err != nil || name == "" {
 		return nil
 	}
-	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) { // the last ones may not exist
-		if resolved, err := filepath.EvalSymlinks(dir); err == nil {
-			path = filepath.Join(resolved, path[len(dir):])
+	path := filepath.Clean(full)
+	for dir := full; dir != ""; { // the last ones may not exist
+		dir, _ = filepath.Split(strings.TrimRight(dir, string(os.PathSeparator)))
+		if resolved, err := filepath.EvalSymlinks(dir); err == nil && filepath.IsAbs(resolved) {
+			path = filepath.Join(resolved, full[len(dir):])
+			break
+		} else if dir == filepath.VolumeName(dir) {
 			break
 		}
 	}
@@ -115,6 +120,17 @@ func resolve(name string, follow bool) []string {
 		return followLinks(path)
 	}
 	return []string{path}
+}
+
+// absolute is filepath.Abs, but keeps each "..", which outside Windows leaves the target of a symbolic link.
+func absolute(name string) (string, error) {
+	if runtime.GOOS == "windows" {
+		return filepath.Abs(name)
+	} else if filepath.IsAbs(name) {
+		return name, nil
+	}
+	dir, err := os.Getwd()
+	return dir + "/" + name, err
 }
 
 // followLinks returns a path and, if it is a symbolic link, the file that it leads to, which need not exist.
@@ -126,7 +142,7 @@ func followLinks(path string) []string {
 		if err != nil {
 			break
 		} else if !filepath.IsAbs(link) {
-			link = filepath.Join(filepath.Dir(target), link)
+			link = filepath.Dir(target) + string(os.PathSeparator) + link
 		}
 		target = resolve(link, false)[0]
 	}

@@ -14,35 +14,36 @@ const (
 
 // fileChanges calls a hook before package os changes a file or the tree below it, or moves that to another name.
 func fileChanges() (edits []edit) {
-	const opens = "if flag&(O_WRONLY|O_RDWR|O_CREATE|O_TRUNC) != 0 { simChanges(@name, false) }"
+	const opens = "if flag&(O_WRONLY|O_RDWR|O_CREATE|O_TRUNC) != 0 { simChanges(name, false) }"
 	for _, in := range []struct{ files, function, calls string }{
 		{"file.go", "OpenFile", opens},
-		{"file.go", "Mkdir", "simChanges(@name, false)"},
-		{"file.go", "Chmod", "simChanges(@name, false)"},
-		{"file.go", "Rename", "simReads(oldpath); simChanges(@oldpath, true, @newpath)"},
-		{"file.go", "File.Chmod", "if f != nil { simChanges(f.name, false) }"},
-		{"file_posix.go", "File.Truncate", "if f != nil { simChanges(f.name, false) }"},
-		{"path.go", "RemoveAll", "simChanges(@path, true)"},
-		{"file_unix.go file_windows.go", "Remove", "simChanges(@name, false)"},
-		{"file_unix.go file_windows.go", "Truncate", "simChanges(@name, false)"},
+		{"file.go", "Chdir", "simLeaves()"},
+		{"file_posix.go", "File.Chdir", "simLeaves()"},
+		{"file.go", "Mkdir", "simChanges(name, false)"},
+		{"file.go", "Chmod", "simChanges(name, false)"},
+		{"file.go", "Rename", "simReads(oldpath); simChanges(oldpath, true, newpath)"},
+		{"file.go", "File.Chmod", "if f != nil { simChangesIn(f.name, ``, false) }"},
+		{"file_posix.go", "File.Truncate", "if f != nil { simChangesIn(f.name, ``, false) }"},
+		{"path.go", "RemoveAll", "simChanges(path, true)"},
+		{"file_unix.go file_windows.go", "Remove", "simChanges(name, false)"},
+		{"file_unix.go file_windows.go", "Truncate", "simChanges(name, false)"},
 		{"file_unix.go file_windows.go", "Link",
-			"simReads(oldname); simChanges(@oldname, false); simChanges(@newname, false)"},
-		{"file_unix.go file_windows.go", "Symlink", "simChanges(@newname, false)"},
+			"simReads(oldname); simChanges(oldname, false); simChanges(newname, false)"},
+		{"file_unix.go file_windows.go", "Symlink", "simChanges(newname, false)"},
 		{"root.go", "Root.OpenFile", opens},
-		{"root.go", "Root.Mkdir", "simChanges(@name, false)"},
-		{"root.go", "Root.MkdirAll", "simChanges(@name, false)"},
-		{"root.go", "Root.Chmod", "simChanges(@name, false)"},
-		{"root.go", "Root.Rename", "simChanges(@oldname, true, @newname)"},
-		{"root.go", "Root.RemoveAll", "simChanges(@name, true)"},
-		{"root.go", "Root.Remove", "simChanges(@name, false)"},
-		{"root.go", "Root.Link", "simChanges(@oldname, false); simChanges(@newname, false)"},
-		{"root.go", "Root.Symlink", "simChanges(@newname, false)"},
+		{"root.go", "Root.Mkdir", "simChanges(name, false)"},
+		{"root.go", "Root.MkdirAll", "simChanges(name, false)"},
+		{"root.go", "Root.Chmod", "simChanges(name, false)"},
+		{"root.go", "Root.Rename", "simChanges(oldname, true, newname)"},
+		{"root.go", "Root.RemoveAll", "simChanges(name, true)"},
+		{"root.go", "Root.Remove", "simChanges(name, false)"},
+		{"root.go", "Root.Link", "simChanges(oldname, false); simChanges(newname, false)"},
+		{"root.go", "Root.Symlink", "simChanges(newname, false)"},
 	} {
-		dir := "" // replaces @
+		text := "if simChanges != nil { " + in.calls + " }"
 		if in.files == "root.go" {
-			dir = `r.Name()+"/"+`
+			text = strings.ReplaceAll(text, "simChanges(", `simChangesIn(r.Name()+"/", `)
 		}
-		text := "if simChanges != nil { " + strings.ReplaceAll(in.calls, "@", dir) + " }"
 		for file := range strings.FieldsSeq(in.files) {
 			edits = append(edits, edit{"os/" + file, in.function, "", text})
 		}
@@ -107,6 +108,50 @@ var artefacts = patch{
 		{"runtime/traceback.go", "goroutineheader", `print(" [", status)`, "status = simStatus(gp, status); $0"},
 	}),
 	files: map[string]string{
+		"os/mcheck_handles.go": `package os
+
+import (
+	"internal/filepathlite"
+	"syscall"
+)
+
+// simLeft lists the earlier working directories. The name of an open file or Root may be relative to any of them.
+var simLeft *simDirectory
+
+type simDirectory struct {
+	path string
+	next *simDirectory
+}
+
+//go:norace
+func simLeaves() {
+	path, err := syscall.Getwd()
+	for d := simLeft; d != nil; d = d.next {
+		if d.path == path+"/" {
+			return
+		}
+	}
+	if err == nil {
+		simLeft = &simDirectory{path + "/", simLeft}
+	}
+}
+
+// simChangesIn is simChanges for names that follow that of an open file or Root.
+//
+//go:norace
+func simChangesIn(handle, name string, tree bool, to ...string) {
+	for d := (&simDirectory{"", simLeft}); d != nil; d = d.next {
+		if prefix := d.path + handle; len(to) > 0 {
+			simChanges(prefix+name, tree, prefix+to[0])
+		} else {
+			simChanges(prefix+name, tree)
+		}
+		if filepathlite.IsAbs(handle) {
+			return
+		}
+	}
+}
+`,
 		"os/mcheck_child.go": `package os
 
 var simChanges func(name string, tree bool, to ...string)

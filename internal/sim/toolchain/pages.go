@@ -10,7 +10,7 @@ var pages = patch{
 		{"os/file.go", "File.WriteAt", "f.pwrite(b, off)", "f.simWrite(b, off)"},
 		{"os/file.go", "OpenFile", "", "if flag&(O_WRONLY|O_RDWR) != 0 { simSettle(nil) }"},
 		{"os/root.go", "Root.OpenFile", "", "if flag&(O_WRONLY|O_RDWR) != 0 { simSettle(nil) }"},
-		{"os/file.go", "File.ReadFrom", "", "simSettle(nil)"},
+		{"os/file.go", "File.ReadFrom", "", "if f != nil && simSplits() { return genericReadFrom(f, r) }"},
 		{"os/file.go", "File.Seek", "", "simSettle(f)"},
 		{"os/file.go", "File.Read", "", "simSettle(f)"},
 		{"os/file.go", "File.WriteTo", "", "simSettle(f)"},
