@@ -364,6 +364,10 @@ func (p *Program) assertion(r *Run) *Problem {
 		}
 		return ""
 	}
+	logsOnly := func(m message) bool { // a deferred call has the line at which its function returns
+		return logs.MatchString(source(m)) ||
+			returns.MatchString(source(m)) && slices.ContainsFunc(files[m.file], defersLog.MatchString)
+	}
 	plain := func(m message) bool { return asserts.MatchString(source(m)) && !logs.MatchString(source(m)) }
 	known := r.asserted != nil && slices.Contains(all, *r.asserted)
 	if known {
@@ -386,7 +390,7 @@ func (p *Program) assertion(r *Run) *Problem {
 		} else if logged == nil || m.adjoins(r.subtests.failsAt) && !logged.adjoins(r.subtests.failsAt) {
 			logged = &m
 		}
-		if known || r.subtests.mayAssert(m) && (!logs.MatchString(source(m)) || asserts.MatchString(source(m))) {
+		if known || r.subtests.mayAssert(m) && (!logsOnly(m) || asserts.MatchString(source(m))) {
 			if speaker := r.subtests.speaker(total - 1 - i); strings.Contains(speaker, "/") || r.Test == together {
 				problem.Subtest = speaker
 			}
@@ -453,6 +457,9 @@ var (
 	asserts  = regexp.MustCompile(`\b(?:t|tb)\.(?:Error|Fatal)f?\(|\b(?:assert|require|Assert\(\)|Require\(\))\.\w+\(`)
 	ofOutput = regexp.MustCompile(`^    \S`) // a line that was written to t.Output
 	logs     = regexp.MustCompile(`\.Logf?\(`)
+
+	returns   = regexp.MustCompile(`^\s*(?:\}\)?|return)\s*$`)
+	defersLog = regexp.MustCompile(`\bdefer \S+\.Logf?\(`)
 )
 
 // lastMessage returns nil if there is none.

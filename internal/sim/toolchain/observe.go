@@ -148,7 +148,9 @@ func simReading() int64 {
 			gp.sim.ties = false
 			return gp.bubble.now + simReadings
 		}
-		simReadings += simChangeReader(gp)
+		if simLonger == 0 { // so a failure that needs this time is not blamed on a lack of time
+			simReadings += simChangeReader(gp)
+		}
 		if simReadings++; simLonger >= 0 {
 			simReadings += simLonger
 		} else if now := nanotime() - simHooked; simLastRead == 0 {
