@@ -118,22 +118,27 @@ func finePoints() (edits []edit) {
 // syscallPoints are for programs that use files and the environment through package syscall. Those in os.Stat follow
 // it, in case the program acts on the result in a way that has no point.
 func syscallPoints() []edit {
-	const paths = "Open Mkdir Mkfifo Unlink Rename Link Symlink Rmdir Access"
-	const generated = "Flock Close Umask Chdir "
+	const paths = "Open Mkdir Mkfifo Unlink Rename Link Symlink Rmdir Access Chmod Readlink Getrlimit"
+	const generated = "Flock Close Umask Chdir Fchdir Fchmod Ftruncate Fsync Fstat Seek Truncate " +
+		"Getpriority Setpriority "
+	const stats = "Stat Lstat "
 	edits := []edit{
 		{"os/stat.go", "", "", importSys},
 		{"os/stat.go", "Stat", "", after(atSignal)},
 		{"os/stat.go", "Lstat", "", after(atSignal)},
 	}
 	for _, in := range []struct{ file, functions string }{
-		{"syscall_unix.go", "Read Write"},
-		{"syscall_linux.go", paths},
-		{"env_unix.go", "Getenv Setenv Unsetenv"},
+		{"syscall_unix.go", "Read Write Pread Pwrite"},
+		{"syscall_linux.go", "Getwd " + paths},
+		{"syscall_linux_amd64.go", stats},
+		{"syscall_linux_arm64.go", stats},
+		{"syscall_bsd.go", "Getwd"},
+		{"env_unix.go", "Getenv Setenv Unsetenv Clearenv Environ"},
 		{"rlimit.go", "Setrlimit"},
 		{"zsyscall_linux_amd64.go", generated},
 		{"zsyscall_linux_arm64.go", generated},
-		{"zsyscall_darwin_amd64.go", generated + paths},
-		{"zsyscall_darwin_arm64.go", generated + paths},
+		{"zsyscall_darwin_amd64.go", generated + stats + paths},
+		{"zsyscall_darwin_arm64.go", generated + stats + paths},
 	} {
 		edits = append(edits, edit{"syscall/" + in.file, "", "", importSys})
 		for function := range strings.FieldsSeq(in.functions) {
@@ -146,7 +151,10 @@ func syscallPoints() []edit {
 // settingPoints precede the functions that change a setting of the whole process, or that show or change its state.
 func settingPoints() (edits []edit) {
 	for _, in := range []struct{ file, op, functions string }{
-		{"runtime/debug.go", atSetting, "GOMAXPROCS"},
+		{"runtime/debug.go", atSetting, "GOMAXPROCS SetDefaultGOMAXPROCS"},
+		{"runtime/mprof.go", atSetting, "SetBlockProfileRate SetMutexProfileFraction"},
+		{"runtime/cpuprof.go", atSetting, "SetCPUProfileRate"},
+		{"runtime/debug/stack.go", atSetting, "SetCrashOutput"},
 		{"runtime/debug/garbage.go", atSetting, "SetGCPercent SetMemoryLimit SetMaxStack SetMaxThreads"},
 		{"runtime/mgc.go", atState, "GC"},
 		{"runtime/mcleanup.go", atState, "Cleanup.Stop"},
