@@ -13,3 +13,10 @@ func inodeOf(info fs.FileInfo) (inode uint64, linked bool) {
 	}
 	return 0, false
 }
+
+func ownerOf(info fs.FileInfo) [2]int {
+	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
+		return [2]int{int(stat.Uid), int(stat.Gid)}
+	}
+	return [2]int{}
+}

@@ -18,6 +18,7 @@ type SavedFile struct {
 	Data     []byte      `json:"data,omitempty"`   // the content of a regular file, or the target of a symbolic link
 	Inode    uint64      `json:"inode,omitempty"`  // identifies the file and its device; 0 if the system has none
 	Linked   bool        `json:"linked,omitempty"` // the file has several names
+	Owner    [2]int      `json:"owner,omitzero"`   // the user and the group
 
 	// These help to tell the output of a wrapped test from the files that it would have put back.
 	Input bool `json:"input,omitempty"` // it has read or renamed the file
@@ -41,6 +42,7 @@ func SaveFile(path string) (SavedFile, error) {
 	}
 	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime()}
 	saved.Inode, saved.Linked = inodeOf(info)
+	saved.Owner = ownerOf(info)
 	switch kind := info.Mode().Type(); {
 	case kind == fs.ModeDir:
 	case kind == fs.ModeSymlink:

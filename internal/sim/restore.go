@@ -82,7 +82,7 @@ func (u *fileUse) wouldPutBack(all snapshot, saved simnet.SavedFile) bool {
 	}
 	now, err := simnet.SaveFile(saved.Path)
 	if err != nil || !saved.Absent {
-		return err == nil && (now.Absent || now.Mode != saved.Mode)
+		return err == nil && (now.Absent || now.Mode != saved.Mode || now.Owner != saved.Owner)
 	}
 	entries, _ := os.ReadDir(saved.Path)
 	copied := func(other simnet.SavedFile) bool {

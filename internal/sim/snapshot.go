@@ -97,7 +97,7 @@ func lastingDirectory(path string) string {
 	return lastingDirectory(dir)
 }
 
-// restoreFile restores all but the permissions and the time. The owner can write to what it has changed.
+// restoreFile restores all but the owner, permissions and time. The owner can write to what it has changed.
 func restoreFile(saved simnet.SavedFile, o originals) error {
 	path, kind := saved.Path, saved.Mode.Type()
 	now, _ := simnet.SaveFile(path) // which has the mode and inode of a file that it cannot read
@@ -151,10 +151,16 @@ func (o originals) create(saved simnet.SavedFile) error {
 // restoreMetadata ignores errors, since only the owner of a file may do this.
 func restoreMetadata(saved simnet.SavedFile) {
 	now, _ := simnet.SaveFile(saved.Path)
-	if saved.Absent || now.Absent || now.Mode.Type() == fs.ModeSymlink {
+	if saved.Absent || now.Absent {
 		return
 	}
-	if now.Mode != saved.Mode {
+	if now.Owner != saved.Owner {
+		_ = os.Lchown(saved.Path, saved.Owner[0], saved.Owner[1])
+	}
+	if now.Mode.Type() == fs.ModeSymlink {
+		return
+	}
+	if now.Mode != saved.Mode || now.Owner != saved.Owner { // a new owner clears the setuid bit
 		_ = os.Chmod(saved.Path, saved.Mode)
 	}
 	if !now.Modified.Equal(saved.Modified) {
