@@ -71,7 +71,7 @@ func directChanges() (edits []edit) {
 		{"zsyscall_darwin_amd64.go", "zsyscall_darwin_amd64.go", "from", "to", "path", "link"},
 	} {
 		file := "syscall/" + in.file
-		for function := range strings.FieldsSeq("Chmod Mkdir Mkfifo Rmdir Unlink") {
+		for function := range strings.FieldsSeq("Chmod Chown Mkdir Mkfifo Rmdir Unlink") {
 			edits = append(edits, edit{file, function, "", change("path")})
 		}
 		edits = append(edits, edit{file, "Rename", "", fmt.Sprintf(call, in.from+", true, "+in.to)},
@@ -79,6 +79,15 @@ func directChanges() (edits []edit) {
 			edit{file, "Symlink", "", change(in.link)},
 			edit{file, "Open", "", "if mode&(O_WRONLY|O_RDWR|O_CREAT|O_TRUNC) != 0 { " + change("path") + "}"},
 			edit{"syscall/" + in.truncate, "Truncate", "", change("path")})
+	}
+	for _, in := range []struct{ files, function string }{
+		{"syscall_linux.go syscall_bsd.go", "Utimes"},
+		{"syscall_linux.go syscall_bsd.go", "UtimesNano"},
+		{"syscall_linux_amd64.go syscall_linux_arm64.go zsyscall_darwin_amd64.go zsyscall_darwin_arm64.go", "Lchown"},
+	} {
+		for file := range strings.FieldsSeq(in.files) {
+			edits = append(edits, edit{"syscall/" + file, in.function, "", change("path")})
+		}
 	}
 	return append(edits, edit{"syscall/syscall_linux.go", "Creat", "", change("path")},
 		edit{"syscall/zsyscall_linux_arm64.go", "Truncate", "", change("path")})
