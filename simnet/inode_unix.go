@@ -20,3 +20,6 @@ func ownerOf(info fs.FileInfo) [2]int {
 	}
 	return [2]int{}
 }
+
+// hardLink is os.Link, without its entry in the journal.
+func hardLink(file, name string) error { return syscall.Link(file, name) }

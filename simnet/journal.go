@@ -170,7 +170,8 @@ func journal(path string) error {
 		return errTooLarge
 	}
 	saved.Input = !saved.Absent && read
-	return appendEntry(saved)
+	err = saved.KeepIn(scratch())
+	return errors.Join(err, appendEntry(saved))
 }
 
 // journalAgain records, once, that a wrapped test changes a file that it has written.

@@ -2,6 +2,7 @@ package simnet
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -18,6 +19,7 @@ type SavedFile struct {
 	Data     []byte      `json:"data,omitempty"`   // the content of a regular file, or the target of a symbolic link
 	Inode    uint64      `json:"inode,omitempty"`  // identifies the file and its device; 0 if the system has none
 	Linked   bool        `json:"linked,omitempty"` // the file has several names
+	Spare    string      `json:"spare,omitempty"`  // see KeepIn
 	Owner    [2]int      `json:"owner,omitzero"`   // the user and the group
 
 	// These help to tell the output of a wrapped test from the files that it would have put back.
@@ -57,6 +59,20 @@ func SaveFile(path string) (SavedFile, error) {
 		saved.Data, err = os.ReadFile(path)
 	}
 	return saved, err
+}
+
+// KeepIn gives a regular file that has several names one more, in dir. So it can be restored under all of them, even
+// if a test removes the only one that is known.
+func (s *SavedFile) KeepIn(dir string) error {
+	if !s.Linked || !s.Mode.IsRegular() {
+		return nil
+	}
+	spare := filepath.Join(dir, fmt.Sprint("link-", s.Inode))
+	if err := hardLink(s.Path, spare); err != nil && !errors.Is(err, fs.ErrExist) {
+		return fmt.Errorf("it has other hard links, and none can be made in the temporary directory: %w", err)
+	}
+	s.Spare = spare
+	return nil
 }
 
 // belowFile reports whether a regular file or a symbolic link is where path has a directory.

@@ -97,9 +97,10 @@ func unchanged(saved simnet.SavedFile) bool {
 }
 
 // saveChanged saves the files that simulations have changed, for a process that keeps no journal.
-func (u *fileUse) saveChanged() (s snapshot) {
+func (u *fileUse) saveChanged(scratch string) (s snapshot) {
 	for path := range u.changed.Range {
 		if saved, err := simnet.SaveFile(path.(string)); err == nil {
+			_ = saved.KeepIn(scratch) // or else only this name is restored
 			s = append(s, saved)
 		}
 	}

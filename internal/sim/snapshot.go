@@ -70,6 +70,9 @@ func (s snapshot) park() originals {
 		if now.Inode != 0 && now.Mode.IsRegular() {
 			found[now.Inode] = saved.Path
 		}
+		if spare, _ := simnet.SaveFile(saved.Spare); saved.Spare != "" && spare.Inode == saved.Inode {
+			found[saved.Inode] = saved.Spare
+		}
 		if saved.Mode.IsRegular() && saved.Inode != 0 && (saved.Inode != now.Inode || !now.Mode.IsRegular()) {
 			lost = append(lost, saved)
 		}
