@@ -1,6 +1,8 @@
 package simnet
 
 import (
+	"fmt"
+	"hash/fnv"
 	"runtime"
 	"slices"
 	"strings"
@@ -46,4 +48,17 @@ func callerOf(inside func(runtime.Frame) bool) (pc uintptr, alone bool) {
 		}
 	}
 	return 0, false
+}
+
+// callersHash identifies the innermost lines of the program on the caller's stack, in any build of it.
+func callersHash() string {
+	var stack [32]uintptr
+	hash := fnv.New64a()
+	frames := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])])
+	for frame, _ := frames.Next(); frame.PC != 0; frame, _ = frames.Next() {
+		if ownCode(packageOf(frame.Function), frame.File) {
+			_, _ = fmt.Fprintln(hash, frame.File, frame.Line)
+		}
+	}
+	return fmt.Sprintf("%x", hash.Sum64())
 }

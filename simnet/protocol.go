@@ -82,8 +82,9 @@ type Task struct {
 	// Kill stops the goroutines of a crashed node at their next point.
 	Kill bool `json:"kill,omitempty"`
 
-	// Restless, if positive, is after how many passes a loop of a wrapped test is put to sleep for the first time.
-	Restless int `json:"restless,omitempty"`
+	// Restless keeps the long loops of a wrapped test awake, apart from those in Polls. They send ReportLoop instead.
+	Restless bool   `json:"restless,omitempty"`
+	Polls    string `json:"polls,omitempty"` // spaces separate them
 
 	// Watched, if set, is the only node whose accesses the race detector sees.
 	Watched *int `json:"watched,omitempty"`
@@ -189,6 +190,7 @@ const (
 	ReportChild       ReportKind = "child"        // an ordinary test has started a child process
 	ReportInexact     ReportKind = "inexact"      // Text says what a test does that is not simulated faithfully
 	ReportLack        ReportKind = "lack"         // Text is something that a wrapped test uses, and that is not simulated
+	ReportLoop        ReportKind = "loop"         // Text identifies a long loop that goes on; see Task.Restless
 	ReportConcurrent  ReportKind = "concurrent"   // a Mixed test, or one that skips, may depend on the schedule
 	ReportEnter       ReportKind = "enter"        // a wrapped function of a Mixed test begins
 	ReportLeave       ReportKind = "leave"        // it has passed

@@ -38,7 +38,6 @@ type visits struct {
 	total   int           // of all visits
 	round   uint64        // nestedRounds at the last visit
 	spins   int           // the number of visits since any clock has advanced
-	polls   bool          // a loop has been put to sleep here
 	next    time.Duration // the strategy stalls no goroutine here before this time
 }
 
@@ -186,8 +185,7 @@ func atPoint(op uint8, pc uintptr) {
 	v.spins++
 	v.total++
 	switch {
-	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience) && !v.restless() && !d.neverRests(op, pc, at):
-		v.polls = true
+	case v.spins >= cmp.Or(max(policy.Patience, 0), defaultPatience) && !d.neverRests(op, pc, at) && !v.restless():
 		s.rest(d, at, now)
 	case d == nil || d.stall(at, v):
 	case d.yields(at, v):
@@ -195,10 +193,19 @@ func atPoint(op uint8, pc uintptr) {
 	}
 }
 
-// restless reports whether Task.Restless keeps a loop from sleeping.
+// restless reports whether Task.Restless keeps the caller's loop from sleeping, and if so begins a new count.
 func (v *visits) restless() bool {
 	task := assigned()
-	return task != nil && !v.polls && v.spins < task.Restless
+	if task == nil || !task.Restless {
+		return false
+	}
+	loop := callersHash()
+	if slices.Contains(strings.Fields(task.Polls), loop) {
+		return false
+	}
+	v.spins = 0
+	Report{Kind: ReportLoop, Text: loop}.send()
+	return true
 }
 
 // neverRests reports whether a long loop takes no time at a point: one of a Disk, or one that only Plan.Switches adds.

@@ -58,7 +58,8 @@ func (p *Program) Keep(f *Failure, dir string) (string, error) {
 		return "", err
 	}
 	task := p.complete(simnet.Task{
-		Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Siblings: f.siblings, Restless: f.restless,
+		Test: f.Test, Seed: f.Seed, Plan: f.followed, NoEvents: true, Siblings: f.siblings,
+		Restless: f.awake.restless, Polls: f.awake.polls,
 	})
 	if f.late {
 		task = p.lingering(task)

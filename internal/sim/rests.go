@@ -2,34 +2,61 @@ package sim
 
 import (
 	"context"
-	"math"
+	"slices"
+	"strings"
+	"time"
 
 	"github.com/mcheck/mcheck/simnet"
 )
 
-// restlessPasses has the values of Task.Restless to try. The second is for a test that also has a loop that waits for
-// the clock.
-var restlessPasses = []int{math.MaxInt32, 1_000_000}
-
-// doubtRests repeats a failed run of a wrapped test without the sleep of its long loops. A loop that ends by itself
-// takes no time in a bubble, so the first repetition that ends has the verdict.
+// doubtRests repeats a failed run of a wrapped test without the sleep of its long loops, since a loop that ends by
+// itself takes no time in a bubble. Loops that outlast the patience wait for the clock, and sleep in the next
+// repetition. The first one that ends has the verdict.
 func (p *Program) doubtRests(ctx context.Context, task simnet.Task, r *Run) (*Run, error) {
-	known, _ := p.polls.Load(task.Test)
-	stuck, _ := known.(int)
-	if stuck == len(restlessPasses) || task.Restless > 0 || r.Problem == nil || !r.rested {
+	if task.Restless || r.Problem == nil || !r.rested {
 		return r, nil
 	}
-	limited, cancel := context.WithTimeout(ctx, 2*p.Patience) // a loop may send reports forever
-	defer cancel()
-	restless := task
-	restless.Restless = restlessPasses[stuck]
-	switch again, err := p.run(limited, restless); {
-	case err != nil && (ctx.Err() != nil || limited.Err() == nil):
-		return nil, err
-	case err != nil || again.Problem != nil && again.Problem.stuck():
-		p.polls.Store(task.Test, stuck+1)
-		return p.doubtRests(ctx, task, r)
-	default:
-		return again, nil
+	known, _ := p.polls.Load(task.Test)
+	task.Polls, _ = known.(string)
+	task.Restless = true
+	for {
+		again, err := p.run(ctx, task)
+		switch {
+		case err != nil:
+			return nil, err
+		case len(again.awake.endless) > 0:
+			task.Polls += " " + strings.Join(again.awake.endless, " ")
+			p.polls.Store(task.Test, task.Polls)
+		case again.Problem != nil && again.Problem.stuck():
+			return r, nil
+		default:
+			return again, nil
+		}
+	}
+}
+
+// awakeLoops follows the reports of a run with Task.Restless.
+type awakeLoops struct {
+	restless bool   // Task.Restless
+	polls    string // Task.Polls
+	patience time.Duration
+
+	simulated time.Duration
+	since     time.Time // when the first loop was reported at that simulated time
+	recent    []string  // the loops that were reported in the second half of the patience
+	endless   []string  // recent, once the patience is used up
+}
+
+// hear takes a simnet.ReportLoop.
+func (a *awakeLoops) hear(loop string, simulated time.Duration) {
+	if a.since.IsZero() || simulated != a.simulated {
+		a.simulated, a.since, a.recent = simulated, time.Now(), nil
+	}
+	waited := time.Since(a.since)
+	if waited > a.patience/2 && !slices.Contains(a.recent, loop) {
+		a.recent = append(a.recent, loop)
+	}
+	if waited > a.patience {
+		a.endless = a.recent
 	}
 }

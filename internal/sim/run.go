@@ -57,7 +57,7 @@ type Program struct {
 	periods    sync.Map // a wrapped subtest runs among its siblings with the multiples of this seed
 	counted    sync.Map // see Program.countVisits
 	onlyOnce   sync.Map // the wrapped tests whose second run in a process does not end
-	polls      sync.Map // by wrapped test, how many of restlessPasses are too many
+	polls      sync.Map // Task.Polls of each wrapped test
 	pinned     sync.Map // the wrapped test functions whose subtests depend on the number of CPUs
 	expected   forecast // under go test
 	costs      forecast // in a simulation
@@ -95,12 +95,12 @@ type Run struct {
 	bubbled    bool                // an ordinary test has called synctest.Test
 	child      bool                // see simnet.ReportChild
 	rested     bool                // see simnet.BusyLoop
-	restless   int                 // Task.Restless
 	entered    int                 // the number of ReportEnter without a ReportLeave
 	siblings   bool                // Task.Siblings
 	skipped    string              // the reason, unless the test has printed it
 	asserted   *message            // that of the first ReportAssertion
 	visits     *simnet.VisitCounts // see Program.countVisits
+	awake      awakeLoops
 	subtests   subtests
 	stdout     tail
 }
@@ -209,7 +209,8 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	process.Args, process.Env = p.invocation(task, file)
 	process.Env = append(process.Env, "TMPDIR="+scratch, "TMP="+scratch)
 	r := &Run{Package: p.Name, Test: task.Test, Seed: task.Seed, Plan: simnet.Plan{Seed: task.Seed}}
-	r.siblings, r.restless = task.Siblings, task.Restless
+	r.siblings = task.Siblings
+	r.awake = awakeLoops{restless: task.Restless, polls: task.Polls, patience: p.Patience}
 	var unreadable error
 	var finished bool // package testing has come to its end after a failure
 	begin := time.Now()
@@ -221,7 +222,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 		if r.read(text); ok {
 			unreadable = r.receive(report)
 		}
-		return unreadable == nil
+		return unreadable == nil && r.awake.endless == nil
 	})
 	if err := p.files.cleanUp(task, r, exit.Err == nil || finished && !task.Ordinary, begin); err != nil {
 		return nil, err
@@ -320,6 +321,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.posthumous = report.Text
 	case simnet.ReportBeat:
 		r.rested = r.rested || report.Text == simnet.BusyLoop
+	case simnet.ReportLoop:
+		r.awake.hear(report.Text, r.Simulated)
 	case simnet.ReportInexact:
 		r.inexact = report.Text
 	case simnet.ReportChild:
