@@ -51,7 +51,7 @@ func (c *company) neededBy(ctx context.Context, name string) (bool, error) {
 // left out of the next attempt.
 func (c *round) passes(ctx context.Context, p *Program, name string) (bool, error) {
 	for len(c.tests) > 1 && waiting(c.states[name]) {
-		r, err := p.runPlainly(ctx, c.tests, p.Patience, false, unlimitedParallel)
+		r, err := p.runPlainly(ctx, c.tests, p.Patience, false, p.unlimitedParallel()...)
 		if err != nil {
 			return false, err
 		}

@@ -43,6 +43,7 @@ type Target struct {
 	pkg      string            // the name of the package
 	module   *module           // nil outside a module
 	linked   bool              // its tests import simnet
+	ginkgo   bool              // they import Ginkgo
 	shown    map[string]string // the short names of the directories of the user's code and its dependencies
 	sources  []string          // the Go files outside the standard library
 	imported []string          // those of them that are in its test binary
@@ -142,6 +143,7 @@ func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags)
 			}
 			for _, dep := range imported {
 				t.imported = append(t.imported, dep.paths(dep.GoFiles)...)
+				t.ginkgo = t.ginkgo || strings.HasPrefix(dep.ImportPath, "github.com/onsi/ginkgo")
 			}
 			if len(tests.candidates) > 0 && p.Module != nil && p.Module.Main && p.ImportPath != simnetPath {
 				t.stateful = statefulPackages(imported, p.Dir)

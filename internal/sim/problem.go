@@ -351,6 +351,13 @@ func (p *Program) assertion(r *Run) *Problem {
 	if r.property != "" {
 		problem.Kind = Violation
 	}
+	if text, file := ginkgoFailure(string(r.stdout)); p.ginkgo && text != "" {
+		problem.Message = text
+		if place, shown := p.place(file); shown {
+			problem.Place = place
+		}
+		return problem
+	}
 	all := messages(string(r.stdout))
 	total := len(all)
 	files := map[string][]string{}

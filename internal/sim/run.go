@@ -132,10 +132,15 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 	return task
 }
 
-const (
-	unlimitedParallel = "-test.parallel=1000000"
-	panicOnExit       = "-test.paniconexit0" // as go test does
-)
+const panicOnExit = "-test.paniconexit0" // as go test does
+
+// unlimitedParallel returns the arguments that let all parallel tests run at once. Ginkgo refuses the flag.
+func (t *Target) unlimitedParallel() []string {
+	if t.ginkgo {
+		return nil
+	}
+	return []string{"-test.parallel=1000000"}
+}
 
 // invocation returns the arguments and the additional environment of the process for a task that is stored in a file.
 func (p *Program) invocation(task simnet.Task, file string) (args, env []string) {
@@ -147,7 +152,7 @@ func (p *Program) invocation(task simnet.Task, file string) (args, env []string)
 	}
 	args = []string{"-test.run=" + selector, "-test.v", "-test.fullpath", "-test.timeout=0"}
 	if !task.List { // a subtest that waits for its turn to run in parallel would stop the clock
-		args = append(args, unlimitedParallel)
+		args = append(args, p.unlimitedParallel()...)
 	}
 	env = append([]string{simnet.TaskVariable + "=" + file, "GOMAXPROCS=1"}, p.withDefaults(false)...)
 	if task.Ordinary {
