@@ -82,7 +82,8 @@ type Task struct {
 	// Kill stops the goroutines of a crashed node at their next point.
 	Kill bool `json:"kill,omitempty"`
 
-	// Restless keeps the long loops of a wrapped test awake, apart from those in Polls. They send ReportLoop instead.
+	// Restless keeps the long loops of a wrapped test awake, and they send ReportLoop instead. Those in Polls sleep for
+	// a nanosecond per pass.
 	Restless bool   `json:"restless,omitempty"`
 	Polls    string `json:"polls,omitempty"` // spaces separate them
 

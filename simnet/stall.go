@@ -246,6 +246,9 @@ const shortRests = 4
 // restLength returns the length of a sleep of busy loops that follows others of the given total length. It grows slowly
 // in an ordinary test, whose loop may just be long, and must not use up its timeouts.
 func restLength(total time.Duration) time.Duration {
+	if task := assigned(); task != nil && task.Restless {
+		return defaultPatience * time.Nanosecond // no machine is faster
+	}
 	length := total - (shortRests-2)*time.Millisecond // which doubles each time
 	if ordinaryProcess() {
 		length = total / 8

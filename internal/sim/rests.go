@@ -10,8 +10,8 @@ import (
 )
 
 // doubtRests repeats a failed run of a wrapped test without the sleep of its long loops, since a loop that ends by
-// itself takes no time in a bubble. Loops that outlast the patience wait for the clock, and sleep in the next
-// repetition. The first one that ends has the verdict.
+// itself takes no time in a bubble. Loops that outlast the patience wait for the clock; in the next repetition
+// they take as little time as on the fastest machine. The first one that ends has the verdict.
 func (p *Program) doubtRests(ctx context.Context, task simnet.Task, r *Run) (*Run, error) {
 	if task.Restless || r.Problem == nil || !r.rested {
 		return r, nil
@@ -20,18 +20,30 @@ func (p *Program) doubtRests(ctx context.Context, task simnet.Task, r *Run) (*Ru
 	task.Polls, _ = known.(string)
 	task.Restless = true
 	for {
-		again, err := p.run(ctx, task)
+		limited, cancel := context.WithTimeout(ctx, 3*p.Patience)
+		again, err := p.run(limited, task)
+		late := limited.Err() != nil
+		cancel()
 		switch {
-		case err != nil:
+		case err != nil && (ctx.Err() != nil || !late):
 			return nil, err
-		case len(again.awake.endless) > 0:
+		case err == nil && len(again.awake.endless) > 0:
 			task.Polls += " " + strings.Join(again.awake.endless, " ")
 			p.polls.Store(task.Test, task.Polls)
-		case again.Problem != nil && again.Problem.stuck():
+		case err != nil || again.Problem != nil && again.Problem.stuck():
+			r.Problem.blameRests()
 			return r, nil
 		default:
 			return again, nil
 		}
+	}
+}
+
+// blameRests withdraws a charge that the sleep of a loop may have caused.
+func (p *Problem) blameRests() {
+	if p.doubtable() {
+		p.Kind, p.Property, p.doubted = Spin, "", true
+		p.Message = "a loop that never blocks was put to sleep; that may explain: " + p.Message
 	}
 }
 
