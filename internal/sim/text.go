@@ -261,6 +261,7 @@ func (s Summary) printRemaining(p *text.Printer) {
 		}
 		p.Entry("no failure", fmt.Sprintf("%s, in at least %s each: %s",
 			tests, text.Count(uint64(fewest.Runs), "run"), firstNames(passed)))
+		s.printDepth(p)
 	}
 	for _, t := range s.Result.Tests {
 		if t.Skipped != "" && t.Runs == 0 && !t.FailsAnyway() {
