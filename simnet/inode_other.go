@@ -2,13 +2,8 @@
 
 package simnet
 
-import (
-	"errors"
-	"io/fs"
-)
+import "io/fs"
 
-func inodeOf(fs.FileInfo) (inode uint64, linked bool) { return 0, false }
+func inodeOf(fs.FileInfo) (inode uint64, links int) { return 0, 0 }
 
 func ownerOf(fs.FileInfo) [2]int { return [2]int{} }
-
-func hardLink(_, _ string) error { return errors.ErrUnsupported }

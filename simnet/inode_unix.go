@@ -7,11 +7,11 @@ import (
 	"syscall"
 )
 
-func inodeOf(info fs.FileInfo) (inode uint64, linked bool) {
+func inodeOf(info fs.FileInfo) (inode uint64, links int) {
 	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
-		return stat.Ino + uint64(stat.Dev)*0x9e3779b97f4a7c15, stat.Nlink > 1 //nolint:unconvert // Dev varies by system
+		return stat.Ino + uint64(stat.Dev)*0x9e3779b97f4a7c15, int(stat.Nlink) //nolint:unconvert // Dev varies by system
 	}
-	return 0, false
+	return 0, 0
 }
 
 func ownerOf(info fs.FileInfo) [2]int {
@@ -20,6 +20,3 @@ func ownerOf(info fs.FileInfo) [2]int {
 	}
 	return [2]int{}
 }
-
-// hardLink is os.Link, without its entry in the journal.
-func hardLink(file, name string) error { return syscall.Link(file, name) }

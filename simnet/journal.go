@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -58,11 +59,11 @@ func watchRead(name string) {
 func watchFile(name string, tree bool, to ...string) {
 	hide(1)
 	defer hide(-1)
-	if special(name) && len(to) == 0 {
-		return
-	}
 	quiet(1)
 	defer quiet(-1)
+	if name = withoutDescriptor(name); special(name) && len(to) == 0 {
+		return
+	}
 	paths := resolve(name, !tree)
 	if len(to) > 0 {
 		paths = append(paths, resolve(to[0], false)...)
@@ -102,7 +103,7 @@ func journalTree(path, source string, moved bool) error {
 // resolve returns the absolute path of a name, with no symbolic link among its directories. With follow set, it adds
 // the file that the name leads to.
 func resolve(name string, follow bool) []string {
-	full, err := absolute(name)
+	full, err := absolute(withoutDescriptor(name))
 	if err != nil || name == "" {
 		return nil
 	}
@@ -120,6 +121,18 @@ func resolve(name string, follow bool) []string {
 		return followLinks(path)
 	}
 	return []string{path}
+}
+
+// withoutDescriptor replaces a descriptor at the beginning of a name with the path of its file, if it has one.
+func withoutDescriptor(name string) string {
+	const descriptors = "/proc/self/fd/"
+	if rest, ok := strings.CutPrefix(name, descriptors); ok {
+		number, below, _ := strings.Cut(rest, "/")
+		if path, _ := os.Readlink(descriptors + number); filepath.IsAbs(path) {
+			return strings.TrimSuffix(path+"/"+below, "/")
+		}
+	}
+	return name
 }
 
 // absolute is filepath.Abs, but keeps each "..", which outside Windows leaves the target of a symbolic link.
@@ -170,8 +183,7 @@ func journal(path string) error {
 		return errTooLarge
 	}
 	saved.Input = !saved.Absent && read
-	err = saved.KeepIn(scratch())
-	return errors.Join(err, appendEntry(saved))
+	return appendEntry(saved)
 }
 
 // journalAgain records, once, that a wrapped test changes a file that it has written.
@@ -191,5 +203,6 @@ func appendEntry(saved SavedFile) error {
 	if err != nil {
 		return err
 	}
+	saved.Path = strconv.Quote(saved.Path)
 	return errors.Join(json.NewEncoder(file).Encode(saved), file.Close())
 }

@@ -2,7 +2,6 @@ package simnet
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -12,15 +11,14 @@ import (
 // A SavedFile is the state of a real file before a test changes it. Like Task, it belongs to the protocol of
 // mcheck sim.
 type SavedFile struct {
-	Path     string      `json:"path"` // absolute
+	Path     string      `json:"path"` // absolute; quoted in a journal, since it need not be UTF-8
 	Absent   bool        `json:"absent,omitempty"`
 	Mode     fs.FileMode `json:"mode,omitempty"`
 	Modified time.Time   `json:"modified,omitzero"`
-	Data     []byte      `json:"data,omitempty"`   // the content of a regular file, or the target of a symbolic link
-	Inode    uint64      `json:"inode,omitempty"`  // identifies the file and its device; 0 if the system has none
-	Linked   bool        `json:"linked,omitempty"` // the file has several names
-	Spare    string      `json:"spare,omitempty"`  // see KeepIn
-	Owner    [2]int      `json:"owner,omitzero"`   // the user and the group
+	Data     []byte      `json:"data,omitempty"`  // the content of a regular file, or the target of a symbolic link
+	Inode    uint64      `json:"inode,omitempty"` // identifies the file and its device; 0 if the system has none
+	Links    int         `json:"links,omitempty"` // the number of its names
+	Owner    [2]int      `json:"owner,omitzero"`  // the user and the group
 
 	// These help to tell the output of a wrapped test from the files that it would have put back.
 	Input bool `json:"input,omitempty"` // it has read or renamed the file
@@ -43,7 +41,7 @@ func SaveFile(path string) (SavedFile, error) {
 		return SavedFile{}, err
 	}
 	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime()}
-	saved.Inode, saved.Linked = inodeOf(info)
+	saved.Inode, saved.Links = inodeOf(info)
 	saved.Owner = ownerOf(info)
 	switch kind := info.Mode().Type(); {
 	case kind == fs.ModeDir:
@@ -61,18 +59,10 @@ func SaveFile(path string) (SavedFile, error) {
 	return saved, err
 }
 
-// KeepIn gives a regular file that has several names one more, in dir. So it can be restored under all of them, even
-// if a test removes the only one that is known.
-func (s *SavedFile) KeepIn(dir string) error {
-	if !s.Linked || !s.Mode.IsRegular() {
-		return nil
-	}
-	spare := filepath.Join(dir, fmt.Sprint("link-", s.Inode))
-	if err := hardLink(s.Path, spare); err != nil && !errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("it has other hard links, and none can be made in the temporary directory: %w", err)
-	}
-	s.Spare = spare
-	return nil
+// SameFile reports whether info describes the saved file, under any name.
+func (s SavedFile) SameFile(info fs.FileInfo) bool {
+	inode, _ := inodeOf(info)
+	return inode != 0 && inode == s.Inode
 }
 
 // belowFile reports whether a regular file or a symbolic link is where path has a directory.

@@ -99,7 +99,7 @@ func (p *Program) runPlainly(
 	if !exact {
 		process.Env = append(env, "TMPDIR="+scratch, "TMP="+scratch)
 	}
-	untrim, saved := p.untrimmer(), p.files.saveChanged(scratch)
+	untrim, saved := p.untrimmer(), p.files.saveChanged()
 	r.exit, err = process.Run(ctx, func(line []byte) bool { return r.read([]byte(untrim(string(line)))) })
 	r.exit.Stderr = untrim(r.exit.Stderr)
 	return r, cmp.Or(saved.restore(), ctx.Err(), err)

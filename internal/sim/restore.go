@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -24,6 +25,7 @@ func (u *fileUse) readJournal(name string) (s snapshot, again []string) {
 		if json.Unmarshal(line, &saved) != nil {
 			continue
 		}
+		saved.Path, _ = strconv.Unquote(saved.Path)
 		switch {
 		case saved.Again:
 			again = append(again, saved.Path)
@@ -58,7 +60,7 @@ func (u *fileUse) cleanUp(task simnet.Task, r *Run, finished bool, begin time.Ti
 			_, spared := u.spared.Load(saved.Path)
 			return finished && spared
 		}).restore()
-	case finished && s.removedOwn(r, begin):
+	case finished && s.byPath().removedOwn(r, begin):
 		for _, saved := range s {
 			u.spared.Store(saved.Path, true)
 		}
@@ -97,10 +99,9 @@ func unchanged(saved simnet.SavedFile) bool {
 }
 
 // saveChanged saves the files that simulations have changed, for a process that keeps no journal.
-func (u *fileUse) saveChanged(scratch string) (s snapshot) {
+func (u *fileUse) saveChanged() (s snapshot) {
 	for path := range u.changed.Range {
 		if saved, err := simnet.SaveFile(path.(string)); err == nil {
-			_ = saved.KeepIn(scratch) // or else only this name is restored
 			s = append(s, saved)
 		}
 	}

@@ -20,9 +20,9 @@ type snapshot []simnet.SavedFile
 
 // restore restores as many files as it can, and returns the first error. Directories come before their entries, so
 // nothing is written through a symbolic link, and a file is written only if it is the one that was saved.
-func (s snapshot) restore() (first error) {
+func (s snapshot) restore() error {
 	s = s.byPath()
-	parked := s.park()
+	parked, first := s.park()
 	for _, saved := range s {
 		if err := restoreFile(saved, parked); err != nil && first == nil {
 			first = fmt.Errorf("a test has changed %s, which could not be restored: %w", saved.Path, err)
@@ -47,7 +47,7 @@ func (s snapshot) byPath() snapshot {
 	for i, saved := range s {
 		if same, ok := earliest[saved.Inode]; ok {
 			s[i], s[i].Path = same, saved.Path
-		} else if saved.Linked && saved.Mode.IsRegular() {
+		} else if saved.Links > 1 && saved.Mode.IsRegular() {
 			earliest[saved.Inode] = saved
 		}
 	}
@@ -61,24 +61,29 @@ type originals struct {
 	temporary []string
 }
 
-// park gives a temporary name to each saved file that has lost its name and is found under another.
-func (s snapshot) park() originals {
-	found := map[uint64]string{}
+// park gives a temporary name to each saved file that has lost its name and is found under another. The error is for
+// one that has a name that cannot be found.
+func (s snapshot) park() (o originals, err error) {
+	found, names := map[uint64]string{}, map[uint64]int{}
 	var lost snapshot
 	for _, saved := range s {
+		names[saved.Inode]++
 		now, _ := simnet.SaveFile(saved.Path)
 		if now.Inode != 0 && now.Mode.IsRegular() {
 			found[now.Inode] = saved.Path
-		}
-		if spare, _ := simnet.SaveFile(saved.Spare); saved.Spare != "" && spare.Inode == saved.Inode {
-			found[saved.Inode] = saved.Spare
 		}
 		if saved.Mode.IsRegular() && saved.Inode != 0 && (saved.Inode != now.Inode || !now.Mode.IsRegular()) {
 			lost = append(lost, saved)
 		}
 	}
-	o := originals{byInode: map[uint64]string{}}
+	o.byInode = map[uint64]string{}
 	for _, saved := range lost {
+		if found[saved.Inode] == "" && names[saved.Inode] < saved.Links { // so the inode has not been reused
+			if found[saved.Inode] = otherName(saved); found[saved.Inode] == "" {
+				err = fmt.Errorf("a test has removed %s; it is back as a copy, since its other hard links were not found",
+					saved.Path)
+			}
+		}
 		if found[saved.Inode] == "" || o.byInode[saved.Inode] != "" {
 			continue
 		}
@@ -88,7 +93,27 @@ func (s snapshot) park() originals {
 			o.temporary = append(o.temporary, name)
 		}
 	}
-	return o
+	return o, err
+}
+
+// otherName looks for a hard link of a file in ever larger directories around it, and returns "" if it gives up.
+func otherName(saved simnet.SavedFile) (name string) {
+	left := 100_000
+	for inner, dir := "", lastingDirectory(saved.Path); name == "" && left > 0 && dir != inner; {
+		_ = filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
+			if left--; name != "" || left <= 0 {
+				return fs.SkipAll
+			} else if err != nil || path == inner {
+				return fs.SkipDir
+			}
+			if info, err := entry.Info(); err == nil && saved.SameFile(info) {
+				name = path
+			}
+			return nil
+		})
+		inner, dir = dir, filepath.Dir(dir)
+	}
+	return name
 }
 
 // lastingDirectory returns the innermost directory of a saved file that still exists.
@@ -145,7 +170,7 @@ func (o originals) create(saved simnet.SavedFile) error {
 	if err != nil {
 		return err
 	}
-	if saved.Linked {
+	if saved.Links > 1 {
 		o.byInode[saved.Inode] = saved.Path
 	}
 	return file.Close()

@@ -61,7 +61,7 @@ func fileChanges() (edits []edit) {
 // changeHook is the type of the hook of directChanges.
 const changeHook = "func(caller uintptr, name string, tree bool, to ...string)\n"
 
-// directChanges is fileChanges for the common functions of package syscall.
+// directChanges is fileChanges for package syscall.
 func directChanges() (edits []edit) {
 	const call = "if simChanges != nil { simChanges(sys.GetCallerPC(), %s) }"
 	change := func(name string) string { return fmt.Sprintf(call, name+", false") }
@@ -89,8 +89,26 @@ func directChanges() (edits []edit) {
 			edits = append(edits, edit{"syscall/" + file, in.function, "", change("path")})
 		}
 	}
-	return append(edits, edit{"syscall/syscall_linux.go", "Creat", "", change("path")},
-		edit{"syscall/zsyscall_linux_arm64.go", "Truncate", "", change("path")})
+	const generated = "zsyscall_linux_amd64.go zsyscall_linux_arm64.go"
+	inDirectory := change("simAt(dirfd, path)")
+	for _, in := range []struct{ files, functions, text string }{
+		{"syscall_linux.go", "Creat Mknod", change("path")},
+		{"syscall_linux.go", "Fchmodat Futimesat Unlinkat", inDirectory},
+		{"syscall_linux.go", "Futimes", change("simAt(fd, ``)")},
+		{"syscall_linux.go", "Openat", "if flags&(O_WRONLY|O_RDWR|O_CREAT|O_TRUNC) != 0 { " + inDirectory + "}"},
+		{generated, "Fchownat Mkdirat Mknodat", inDirectory},
+		{generated, "Fchmod Fchown", change("simAt(fd, ``)")},
+		{generated, "Renameat", fmt.Sprintf(call, "simAt(olddirfd, oldpath), true, simAt(newdirfd, newpath)")},
+		{"zsyscall_linux_amd64.go syscall_linux_arm64.go", "Utime", change("path")},
+		{"zsyscall_linux_arm64.go", "Truncate", change("path")},
+	} {
+		for file := range strings.FieldsSeq(in.files) {
+			for function := range strings.FieldsSeq(in.functions) {
+				edits = append(edits, edit{"syscall/" + file, function, "", in.text})
+			}
+		}
+	}
+	return edits
 }
 
 // artefacts tells simnet when an ordinary test would observe the simulator instead of the program: its clock, which
@@ -166,6 +184,20 @@ func simChangesIn(handle, name string, tree bool, to ...string) {
 			return
 		}
 	}
+}
+`,
+		"syscall/mcheck_at.go": `package syscall
+
+// simAt returns the name in Linux of a path that is relative to a descriptor.
+func simAt(fd int, path string) string {
+	if fd < 0 || path != "" && path[0] == '/' {
+		return path
+	}
+	number := string(rune('0' + fd%10))
+	for fd /= 10; fd > 0; fd /= 10 {
+		number = string(rune('0'+fd%10)) + number
+	}
+	return "/proc/self/fd/" + number + "/" + path
 }
 `,
 		"os/mcheck_child.go": `package os
