@@ -42,6 +42,15 @@ main.h()
 	}
 }
 
+func TestFramesOfGenericFunctions(t *testing.T) {
+	const report = "  a/b.(*Pool[go.shape.struct { F func(int) a/c.T; G []int }]).Put.func1()\n      /m/b.go:8 +0x1\n" +
+		"  a/b.bump[interface {}]()\n      /m/b.go:9 +0x1\n"
+	want := []Frame{{"b.(*Pool[...]).Put.func1", "/m/b.go:8"}, {"b.bump[...]", "/m/b.go:9"}}
+	if got := Frames(report); !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v, expected %v", got, want)
+	}
+}
+
 func TestCrashIsTheLastPanic(t *testing.T) {
 	const stack = "\n\ngoroutine 7 [running]:\nmain.f()\n\t/m/f.go:3 +0x1\n"
 	for stderr, want := range map[string]string{

@@ -15,8 +15,11 @@ type Frame struct {
 var (
 	message = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*|^WARNING: DATA RACE$`)
 	midLine = regexp.MustCompile(`(?m)^[^\t\n].*?((?:panic|fatal error): .*)(?:\n[\t[].*)*\n\ngoroutine \d`)
-	frame   = regexp.MustCompile(`(?m)^(?:created by |  )?(\S+?)(?:\([^()]*\))?(?: in goroutine \d+)?\n\s+(\S.*\.go:\d+)`)
 	header  = regexp.MustCompile(`(?m)^goroutine \d+ [^\[\n]*\[(.*)\].*:$`)
+
+	frame = regexp.MustCompile(
+		`(?m)^(?:created by |  )?(\S+?(?:\[.*\]\S*?)?)(?:\([^()]*\))?(?: in goroutine \d+)?\n\s+(\S.*\.go:\d+)`)
+	typeArguments = regexp.MustCompile(`\[.*\]`) // which the race detector spells out
 
 	inDeferredCall = regexp.MustCompile(`\n\t.*\npanic\(`)
 	continued      = regexp.MustCompile(`\[recovered|\n\tpanic: `)
@@ -69,7 +72,7 @@ func (e Exit) recovered(text, rest string) bool {
 func Frames(traceback string) []Frame {
 	var frames []Frame
 	for _, f := range frame.FindAllStringSubmatch(traceback, -1) {
-		function := majorVersion.ReplaceAllString(f[1], ".")
+		function := majorVersion.ReplaceAllString(typeArguments.ReplaceAllString(f[1], "[...]"), ".")
 		frames = append(frames, Frame{Function: function[strings.LastIndex(function, "/")+1:], Place: f[2]})
 	}
 	return frames
