@@ -28,8 +28,15 @@ func (f *Failure) Selector() string { return f.selector }
 const (
 	repetitions = 3
 	tries       = 400 // smaller plans
-	shrinkTime  = 2 * time.Minute
 )
+
+// shrinkTime limits the search for a smaller plan. It is longer for a Cluster, whose runs are slower.
+func (f *Failure) shrinkTime() time.Duration {
+	if f.Found.Plan.Nodes > 0 {
+		return 2 * time.Minute
+	}
+	return 30 * time.Second
+}
 
 // repeat runs the seed of a failure again, unless the run was stuck. The result is valid even if there is an error.
 func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
@@ -124,7 +131,7 @@ func (p *Program) retell(ctx context.Context, f *Failure) (err error) {
 
 // shrink returns the smallest plan that was seen to fail like f.Found, or nil.
 func (p *Program) shrink(ctx context.Context, f *Failure) (best *simnet.Plan, err error) {
-	found, deadline := f.Found, time.Now().Add(shrinkTime)
+	found, deadline := f.Found, time.Now().Add(f.shrinkTime())
 	if len(found.Plan.Steps) == 0 && found.Plan.Nodes == 0 && found.Plan.Yield == 0 {
 		return nil, nil
 	}

@@ -356,7 +356,7 @@ func (s Summary) printFailure(p *text.Printer) {
 			"millisecond ends")
 	}
 	if f.Cut {
-		p.Entry("note", fmt.Sprintf("shrinking was stopped after %v, so a smaller run may exist", shrinkTime))
+		p.Entry("note", fmt.Sprintf("shrinking was stopped after %v, so a smaller run may exist", f.shrinkTime()))
 	}
 	if len(s.Story.Idle) > 0 {
 		p.Entry("not shown", text.Count(uint64(s.Story.Omitted), "event")+"; --out writes them to log.txt")

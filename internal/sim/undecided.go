@@ -26,7 +26,7 @@ var reservations = []reservation{
 	{missesClock, "the runs of %s may miss code that waits for the real clock",
 		"no run has failed, but the program reads a clock that is not simulated"},
 	{racesAgain, "the runs of %s are each the first in their process",
-		"no simulated run has failed, but a test has a data race when it runs a second time"},
+		"no simulated run has failed, but a test has a data race when it is repeated in one process"},
 	{stoppedPlainly, "the run of %s without the simulator", unfinishedPlainly},
 	{endsPlainly, "the run of %s without the simulator", unfinishedPlainly},
 }

@@ -126,6 +126,9 @@ func (s Sim) simulate(ctx context.Context, packages []string, share *Share) (sim
 	if !s.isShard() && slices.ContainsFunc(tests, ordinary) {
 		s.Progress.Phase("running the tests once without the simulator")
 		plain, err = suite.CheckPlainly(ctx, tests)
+		if i := slices.IndexFunc(plain, sim.Test.FailsAnyway); i >= 0 {
+			s.Progress.Note(plain[i].Label() + " fails without the simulator; the report follows the search")
+		}
 	}
 	if summary.Result.Tests = tests; err == nil {
 		err = s.search(ctx, suite, &summary, share)
@@ -160,6 +163,10 @@ func (s Sim) search(ctx context.Context, suite sim.Suite, summary *sim.Summary, 
 		err = s.explain(ctx, program, summary, found)
 		if err == nil && (program.Ordinary(found.Test) || s.All || summary.Failure.Undecided()) && !s.sharded() {
 			summary.Resumed = true
+			if len(tests) > 1 {
+				s.Progress.Note(fmt.Sprintf("%s fails with seed %d; the report follows the search of the other tests",
+					found.Label(), found.Seed))
+			}
 			err = s.searchOthers(ctx, suite, tests, summary, spent)
 		}
 	}
