@@ -3,6 +3,7 @@ package simnet
 import (
 	"fmt"
 	"hash/fnv"
+	"path"
 	"runtime"
 	"slices"
 	"strings"
@@ -12,8 +13,15 @@ import (
 
 // synchronizes reports whether a frame is in a package whose methods are points.
 func synchronizes(f runtime.Frame) bool {
-	packages := []string{"sync", "sync/atomic", "context", "time", "io", "net", "testing"}
-	return slices.Contains(packages, packageOf(f.Function)) || inOnceFunc(f)
+	packages := []string{"sync", "context", "time", "io", "net", "testing"}
+	return slices.Contains(packages, packageOf(f.Function)) || inOnceFunc(f) || inHelper(f)
+}
+
+// inHelper reports whether a frame is in a standard package that reaches points only in functions that it is given,
+// or in sync/atomic, which has the wrappers of Pointer's methods. Inlining gives such frames other names.
+func inHelper(f runtime.Frame) bool {
+	dir, standard := strings.CutPrefix(path.Dir(f.File), standardSource())
+	return standard && slices.Contains([]string{"bytes", "iter", "maps", "slices", "sort", "strings", "sync/atomic"}, dir)
 }
 
 // inOnceFunc reports whether a frame is in a result of sync.OnceFunc or the like, which inlining gives another name.
