@@ -42,6 +42,9 @@ type Task struct {
 	Seed    uint64 `json:"seed"`
 	Plan    *Plan  `json:"plan,omitempty"` // if set, it is followed, and no faults or stalls are drawn
 
+	// Args has a line for each argument of the process, since the program may remove them from os.Args.
+	Args string `json:"args,omitempty"`
+
 	// Ordinary simulates a test that does not call Test. Its goroutines are only reordered, unless MaxStall is set.
 	Ordinary bool          `json:"ordinary,omitempty"`
 	MaxStall time.Duration `json:"maxStall,omitempty"`

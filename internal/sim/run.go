@@ -129,6 +129,8 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 			task.Visits = visits.(*simnet.VisitCounts)
 		}
 	}
+	args, _ := p.invocation(task, "")
+	task.Args = strings.Join(args, "\n")
 	return task
 }
 
@@ -189,7 +191,10 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	if p.files.record(r); r.end.Kind == simnet.ReportNotAlone {
 		return p.run(ctx, task)
 	}
-	return p.doubtRests(ctx, task, r)
+	if r, err = p.doubtRests(ctx, task, r); err != nil {
+		return nil, err
+	}
+	return p.doubtStopwatch(ctx, task, r)
 }
 
 func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error) {

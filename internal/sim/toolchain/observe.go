@@ -53,6 +53,8 @@ func simBeforeNow(pc uintptr) {
 		now, readings := gp.bubble.now, simReadings
 		simPoint(` + atNow + `, pc)
 		gp.sim.ties = gp.bubble.now == now && simReadings != readings
+	} else if simPausesAlways && !simInWorld() {
+		simPoint(` + atNow + `, pc)
 	}
 }
 

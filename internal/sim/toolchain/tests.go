@@ -19,6 +19,8 @@ var ordinary = patch{
 		{"sync/waitgroup.go", "WaitGroup.Wait", "race.Write(unsafe.Pointer(&wg.sema))",
 			"race.WritePC(unsafe.Pointer(&wg.sema), sys.GetCallerPC(), simHere())"},
 		{"testing/testing.go", "runTests", "test.F)", "simWrap(test.F))"},
+		{"testing/testing.go", "Init", "initRan = true", "$0; simFlags = flag.CommandLine"},
+		{"testing/testing.go", "M.Run", "if chatty.json {", "simParsed(simFlags); $0"},
 		{"testing/testing.go", "common.Error", "c.Fail()", asserts},
 		{"testing/testing.go", "common.Errorf", "c.Fail()", asserts},
 		{"testing/testing.go", "common.Fatal", "c.FailNow()", asserts},
@@ -66,6 +68,7 @@ var ordinary = patch{
 	},
 	files: map[string]string{
 		"testing/mcheck_deadline.go":      "package testing\n\nimport \"time\"\n\nvar simDeadline time.Time\n",
+		"testing/mcheck_flags.go":         addedFlags,
 		"net/http/mcheck_point.go":        linked("http", pointSignature),
 		"time/mcheck_point.go":            linked("time", pointSignature),
 		"reflect/mcheck_point.go":         linked("reflect", pointSignature),
@@ -79,6 +82,14 @@ var ordinary = patch{
 		"testing/synctest/mcheck_wait.go": "package synctest\n\nimport \"sync\"\n\nvar simWaiting sync.Mutex\n",
 	},
 }
+
+const addedFlags = `package testing
+
+import "flag"
+
+var simFlags *flag.FlagSet
+var simParsed = func(*flag.FlagSet) {}
+`
 
 const addedProcs = `package runtime
 
