@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -57,7 +56,8 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		p.env = append(p.env, "GOTRACEBACK=single")
 	}
 	if o.Race { // the story ends at the first race, and a process that passes need not wait for more
-		p.env = append(p.env, "GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0"))
+		const history = "history_size=27 " // ten times the default, since the simulator's calls take a part of it
+		p.env = append(p.env, "GORACE="+history+os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0")
 	}
 	p.realClock = sync.OnceValue(p.findRealClock)
 	p.startRange = sync.OnceValue(p.findStartRange)

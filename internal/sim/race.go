@@ -34,9 +34,8 @@ func (p *Program) race(stderr string) *Problem {
 	problem := &Problem{Kind: Race, Message: "data race"}
 	var both []string
 	accesses := access.FindAllStringSubmatch(report, 2)
-	inHook := func(m []string) bool { return strings.Contains(m[2], "simnet.atPoint(") }
-	internal := len(accesses) == 2 && bySimulator(accesses[0]) && bySimulator(accesses[1])
-	if internal || slices.ContainsFunc(accesses, inHook) {
+	byProgram := func(m []string) bool { return !bySimulator(m) && !strings.HasPrefix(m[2], "  sync/atomic.") }
+	if slices.ContainsFunc(accesses, bySimulator) && !slices.ContainsFunc(accesses, byProgram) { // hooks have no frames
 		return &Problem{Kind: Unsupported, Message: "the test " + notSimulated + "the simulator itself has a data race"}
 	}
 	for _, m := range accesses {

@@ -30,7 +30,7 @@ type edit struct {
 	text string
 }
 
-// wholeFile as edit.in replaces the anchor anywhere after the package clause, even in comments.
+// wholeFile as edit.in replaces the anchor anywhere after the package clause, even in comments. It also suits assembly.
 const wholeFile = "*"
 
 // A source is a parsed file with the changes that are to be made to it.
@@ -67,7 +67,9 @@ func (t *tree) find(files, name string) (*source, ast.Node) {
 			// A newer Go may have syntax that this parser rejects. It still returns the declarations that it understands.
 			const mode = parser.ParseComments | parser.SkipObjectResolution | parser.AllErrors
 			syntax, _ := parser.ParseFile(token.NewFileSet(), file, text, mode)
-			if syntax == nil || !syntax.Package.IsValid() {
+			if filepath.Ext(file) == ".s" {
+				syntax = &ast.File{Package: 1, FileStart: 1, Name: &ast.Ident{NamePos: 1, Name: string(text)}} // spans it
+			} else if syntax == nil || !syntax.Package.IsValid() {
 				continue
 			}
 			s = &source{text: string(text), syntax: syntax}

@@ -214,6 +214,11 @@ var raceEdits = []edit{
 	{races, "racereleaseg", "", unordered},
 	{races, "racereleaseacquireg", "", unordered},
 	{races, "racereleasemergeg", "", unordered},
+	{races, "racegoend", "", "if simKeepsHistory() { return }"},
+	{"runtime/race_amd64.s", wholeFile, "// void __tsan_func_e", // the calls in a hook would fill the history
+		"CMPB (g_sim+simG_inHook)(R14), $(0); JEQ 2(PC); RET $0"},
+	{"runtime/race_arm64.s", wholeFile, "// void __tsan_func_e",
+		"MOVBU (g_sim+simG_inHook)(g), R9; CBZ R9, 2(PC); RET $0"},
 	{proc, "goexit1", "", "simOrderLives(getg())"},
 	{proc, "execute", "gogo(&gp.sched)", "simRuns(gp); $0"},
 	{proc, "exitsyscall", "gp.throwsplit = false", "simRuns(gp); $0"},
