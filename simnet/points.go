@@ -52,6 +52,7 @@ const firstFine = 11
 
 // Operations that need special treatment.
 const (
+	atSelect    = 3
 	atLocking   = 6
 	atUnlocked  = 7
 	atStarted   = 8
@@ -220,7 +221,7 @@ func siteOf(op uint8, pc uintptr, always bool) *site {
 // anywhere reports whether an operation is a point for an ordinary test in any package. The race detector takes
 // writes and logging for synchronization, so without a switch there, it would find all handlers of a server in order.
 // The removal of a directory is that of t.TempDir too. A goroutine of the standard library, such as that of a
-// deadline, can start late.
+// deadline, can start late, and find several cases of a select ready.
 func anywhere(op uint8, function string) bool {
 	pkg := packageOf(function)
 	logs := op == atUnlocked && (pkg == "log" || pkg == "log/slog")
@@ -228,7 +229,8 @@ func anywhere(op uint8, function string) bool {
 	top, _, _ := strings.Cut(pkg, "/")
 	begins := op == atBegin &&
 		(slices.Contains([]string{"context", "database", "net"}, top) || strings.HasSuffix(function, "-fm"))
-	return allPoints() && (op == atWrite || op == atHandler || op == atRemove || logs || done || begins)
+	selects := op == atSelect && (top == "database" || top == "net")
+	return allPoints() && (selects || op == atWrite || op == atHandler || op == atRemove || logs || done || begins)
 }
 
 // packageOf returns the import path in the name of a function.

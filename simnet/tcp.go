@@ -183,6 +183,12 @@ func (p *Node) dialTCP(ctx context.Context, network, address string) (net.Conn, 
 	p.Alive()
 	defer p.Alive()
 	c, err := p.connect(ctx, network, address)
+	if err == nil && ordinaryProcess() && ctx.Done() != nil { // the listener may accept before the dial returns
+		socketPoint()
+		if err = ctx.Err(); err != nil {
+			_ = c.Close()
+		}
+	}
 	select {
 	case <-ctx.Done(): // for the race detector, since connect is hidden
 	default:
