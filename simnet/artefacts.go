@@ -119,7 +119,7 @@ func watchKernel(name string) {
 // children has the processes that have been started and not waited for.
 var children sync.Map
 
-// watchChild ends the run if the clock advances while a child process runs. No real time has passed for the child, so
+// watchChild refuses the run if the clock advances while a child process runs. No real time has passed for the child, so
 // it would miss any timeout. The clock stands still while a goroutine waits for the child or reads its output.
 func watchChild(p *os.Process, running bool) {
 	hide(1)
@@ -129,6 +129,7 @@ func watchChild(p *os.Process, running bool) {
 		return
 	}
 	children.Store(p, true)
+	startedChild.Store(true)
 	reportWrites()
 	Report{Kind: ReportChild}.send()
 	reportInexact("it starts a child process, which sees the real machine")
@@ -136,13 +137,10 @@ func watchChild(p *os.Process, running bool) {
 	quiet(1) // the timer is not the test's
 	defer quiet(-1)
 	time.AfterFunc(time.Nanosecond, func() {
-		if _, running := children.Load(p); !running {
-			return
+		if _, running := children.Load(p); running { // the test goes on to its cleanup
+			Report{Kind: ReportUnsupported, Text: "simulated time would pass while its child process runs"}.send()
+			time.AfterFunc(time.Minute, func() { _ = p.Kill() }) // in case it does not get there
 		}
-		for child := range children.Range {
-			_ = child.(*os.Process).Kill() // the test will not get to it
-		}
-		Report{Kind: ReportUnsupported, Text: "simulated time would pass while its child process runs"}.exit()
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -87,11 +88,14 @@ func (r *simulation) checkBusyLoops() {
 	}
 }
 
+// startedChild is set once an ordinary test has started a child process.
+var startedChild atomic.Bool
+
 // hasFailed is replaced by a function that the race detector does not see, since the test may have ended.
 var hasFailed = (*testing.T).Failed
 
-// stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there. A wrapped test
-// that has changed real files only reports it, and goes on to clean up.
+// stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there. A test whose
+// changes to real files may not be undone only reports it, and goes on to clean up.
 func (r *simulation) stopIfFailed() {
 	if r.task == nil || r.t == nil || r.finishing.Load() || !hasFailed(r.t) {
 		return
@@ -103,7 +107,7 @@ func (r *simulation) stopIfFailed() {
 		dump = otherGoroutines()
 	}
 	goroutines := strings.Join(dump, "\n\n")
-	if r.ordinary() || !reportedWrite.Load() {
+	if r.ordinary() && !startedChild.Load() || !reportedWrite.Load() {
 		r.fail(ReportFailed, goroutines)
 	}
 	r.finishing.Store(true)

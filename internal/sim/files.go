@@ -17,6 +17,7 @@ type fileUse struct {
 	changed  sync.Map // has their paths
 	borrowed sync.Map // has those that a wrapped test has changed and put back
 	spared   sync.Map // has those that were not restored, because of snapshot.removedOwn
+	children sync.Map // has the tests that have started a child process
 	results  sync.Map // has those that one has changed without its siblings
 }
 
@@ -27,6 +28,9 @@ func (u *fileUse) harmless(test string, presumed bool) bool {
 }
 
 func (u *fileUse) record(r *Run) {
+	if r.child {
+		u.children.Store(r.Test, true)
+	}
 	if r.writes {
 		u.writes.Store(r.Test, true)
 	} else {

@@ -3,6 +3,7 @@ package sim
 import (
 	"bytes"
 	"encoding/json"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -105,6 +106,28 @@ func (u *fileUse) saveChanged() (s snapshot) {
 			s = append(s, saved)
 		}
 	}
+	return s
+}
+
+// saveFixtures saves the files in testdata before a run that may start a child process, whose changes no journal has.
+// They are for a run that ends before its cleanup. The user may be changing any other file meanwhile.
+func (u *fileUse) saveFixtures(task simnet.Task, dir string) (s snapshot) {
+	_, known := u.writes.Load(task.Test)
+	if _, starts := u.children.Load(task.Test); !task.Ordinary || known && !starts {
+		return nil
+	}
+	left := int64(16 << 20)
+	_ = filepath.Walk(filepath.Join(dir, "testdata"), func(path string, info fs.FileInfo, err error) error {
+		const perFile = 4096
+		if err != nil || info.Size()+perFile > left || isOutput(info) {
+			return nil //nolint:nilerr // it is left out
+		}
+		if saved, err := simnet.SaveFile(path); err == nil && !saved.Absent {
+			left -= info.Size() + perFile
+			s = append(s, saved)
+		}
+		return nil
+	})
 	return s
 }
 

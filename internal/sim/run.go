@@ -223,9 +223,11 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.awake = awakeLoops{restless: task.Restless, polls: task.Polls, patience: p.Patience}
 	var unreadable error
 	var finished bool // package testing has come to its end after a failure
+	fixtures := p.files.saveFixtures(task, p.Dir)
 	begin := time.Now()
 	exit, err := process.Run(ctx, func(line []byte) bool {
-		if finished = finished || string(line) == "FAIL\n"; r.end.Kind == simnet.ReportFailed {
+		finished = finished || string(line) == "FAIL\n"
+		if r.end.Kind == simnet.ReportFailed || r.end.Kind == simnet.ReportUnsupported {
 			return true // the test cleans up
 		}
 		text, report, ok := bytes.Cut(line, []byte(simnet.ReportMark))
@@ -236,6 +238,11 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	})
 	if err := p.files.cleanUp(task, r, exit.Err == nil || finished && !task.Ordinary, begin); err != nil {
 		return nil, err
+	}
+	if r.child && exit.Err != nil && !finished {
+		if err := fixtures.restore(); err != nil {
+			return nil, err
+		}
 	}
 	crashed := exit.Code < 0 && !exit.Stuck && !exit.Stopped
 	if ctx.Err() != nil || crashed && testproc.Interrupted(ctx) {
