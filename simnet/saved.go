@@ -31,8 +31,8 @@ const maxSaved = 64 << 20
 
 var errTooLarge = errors.New("more than 64 MiB would have to be saved")
 
-// SaveFile returns the state of a regular file, a symbolic link, or a directory without its entries. For other kinds
-// of file the error is errors.ErrUnsupported. Whatever is below a file or a symbolic link is absent.
+// SaveFile returns the state of a file, without the entries of a directory or the content of a pipe or device.
+// Whatever is below a file or a symbolic link is absent.
 func SaveFile(path string) (SavedFile, error) {
 	info, err := os.Lstat(path)
 	if errors.Is(err, fs.ErrNotExist) || belowFile(path) {
@@ -44,13 +44,11 @@ func SaveFile(path string) (SavedFile, error) {
 	saved.Inode, saved.Links = inodeOf(info)
 	saved.Owner = ownerOf(info)
 	switch kind := info.Mode().Type(); {
-	case kind == fs.ModeDir:
 	case kind == fs.ModeSymlink:
 		var target string
 		target, err = os.Readlink(path)
 		saved.Data = []byte(target)
 	case kind != 0:
-		err = errors.ErrUnsupported
 	case info.Size() > maxSaved:
 		err = errTooLarge
 	default:

@@ -2,7 +2,9 @@ package sim
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -110,7 +112,7 @@ func (u *fileUse) saveChanged() (s snapshot) {
 }
 
 // saveFixtures saves the files in testdata before a run that may start a child process, whose changes no journal has.
-// They are for a run that ends before its cleanup. The user may be changing any other file meanwhile.
+// See rescue.
 func (u *fileUse) saveFixtures(task simnet.Task, dir string) (s snapshot) {
 	_, known := u.writes.Load(task.Test)
 	if _, starts := u.children.Load(task.Test); !task.Ordinary || known && !starts {
@@ -122,13 +124,30 @@ func (u *fileUse) saveFixtures(task simnet.Task, dir string) (s snapshot) {
 		if err != nil || info.Size()+perFile > left || isOutput(info) {
 			return nil //nolint:nilerr // it is left out
 		}
-		if saved, err := simnet.SaveFile(path); err == nil && !saved.Absent {
+		if saved, err := simnet.SaveFile(path); err == nil && saved.Mode.IsRegular() && !saved.Absent {
 			left -= info.Size() + perFile
 			s = append(s, saved)
 		}
 		return nil
 	})
 	return s
+}
+
+// rescue follows a run with a child process that has ended before its cleanup. It does not restore a fixture, since
+// the user may have changed it. Its error keeps further runs from overwriting the test's own backup.
+func (s snapshot) rescue(test string) error {
+	if s = slices.DeleteFunc(s, unchanged); len(s) == 0 {
+		return nil
+	}
+	dir, err := os.MkdirTemp("", "mcheck-saved-")
+	for _, saved := range s {
+		name := filepath.Join(dir, strings.TrimPrefix(saved.Path, filepath.VolumeName(saved.Path)))
+		if err == nil {
+			err = cmp.Or(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, saved.Data, saved.Mode))
+		}
+	}
+	return cmp.Or(err, fmt.Errorf("a run of %s with a child process has ended before its cleanup, and %s has changed; "+
+		"what it had before is below %s", test, s[0].Path, dir))
 }
 
 // removedOwn reports whether a run has removed a file that it may have made itself, with a system call since it began

@@ -3,7 +3,9 @@ package sim
 import (
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"runtime"
 	"testing"
 
 	"github.com/mcheck/mcheck/simnet"
@@ -54,6 +56,22 @@ func restoreRenamed(t *testing.T, replace bool) {
 	other, _ := os.Stat(link)
 	if _, err := os.Stat(moved); err == nil || !os.SameFile(restored, other) {
 		t.Error("the file has not been renamed back")
+	}
+}
+
+func TestRestoreKeepsMovedPipe(t *testing.T) {
+	dir := realTempDir(t)
+	name, moved := filepath.Join(dir, "pipe"), filepath.Join(dir, "moved")
+	if err := exec.CommandContext(t.Context(), "mkfifo", name).Run(); err != nil || runtime.GOOS == "windows" {
+		t.Skip("needs mkfifo")
+	}
+	saved, err := simnet.SaveFile(name)
+	s := snapshot{saved, {Path: moved, Absent: true}}
+	if err := errors.Join(err, os.Rename(name, moved), s.restore()); err != nil {
+		t.Fatal(err)
+	}
+	if info, err := os.Lstat(name); err != nil || info.Mode().Type() != os.ModeNamedPipe {
+		t.Errorf("got %v, %v", info, err)
 	}
 }
 

@@ -239,8 +239,8 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	if err := p.files.cleanUp(task, r, exit.Err == nil || finished && !task.Ordinary, begin); err != nil {
 		return nil, err
 	}
-	if r.child && exit.Err != nil && !finished {
-		if err := fixtures.restore(); err != nil {
+	if r.child && exit.Err != nil && !finished && ctx.Err() == nil {
+		if err := fixtures.rescue(task.Test); err != nil {
 			return nil, err
 		}
 	}

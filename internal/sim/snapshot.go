@@ -69,10 +69,10 @@ func (s snapshot) park() (o originals, err error) {
 	for _, saved := range s {
 		names[saved.Inode]++
 		now, _ := simnet.SaveFile(saved.Path)
-		if now.Inode != 0 && now.Mode.IsRegular() {
+		if linkable(now) {
 			found[now.Inode] = saved.Path
 		}
-		if saved.Mode.IsRegular() && saved.Inode != 0 && (saved.Inode != now.Inode || !now.Mode.IsRegular()) {
+		if linkable(saved) && (saved.Inode != now.Inode || saved.Mode.Type() != now.Mode.Type()) {
 			lost = append(lost, saved)
 		}
 	}
@@ -94,6 +94,11 @@ func (s snapshot) park() (o originals, err error) {
 		}
 	}
 	return o, err
+}
+
+// linkable reports whether a file can be found by its inode and given another name.
+func linkable(f simnet.SavedFile) bool {
+	return f.Inode != 0 && f.Mode&(fs.ModeDir|fs.ModeSymlink) == 0
 }
 
 // otherName looks for a hard link of a file in ever larger directories around it, and returns "" if it gives up.
@@ -164,6 +169,8 @@ func (o originals) create(saved simnet.SavedFile) error {
 	case saved.Mode.IsDir():
 		return os.Mkdir(saved.Path, 0o700)
 	case original != "" && os.Link(original, saved.Path) == nil:
+		return nil
+	case !saved.Mode.IsRegular(): // a pipe or a socket that the test has removed
 		return nil
 	}
 	file, err := os.OpenFile(saved.Path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)

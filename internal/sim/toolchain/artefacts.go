@@ -16,7 +16,12 @@ const (
 func fileChanges() (edits []edit) {
 	const opens = "if flag&(O_WRONLY|O_RDWR|O_CREATE|O_TRUNC) != 0 { simChanges(name, false) }"
 	for _, in := range []struct{ files, function, calls string }{
-		{"file.go", "OpenFile", opens},
+		{"file.go", "File.Write", "f.simUses()"},
+		{"file.go", "File.WriteAt", "f.simUses()"},
+		{"file.go", "File.ReadFrom", "f.simUses()"},
+		{"file.go", "File.Fd", "f.simUses()"},
+		{"file.go", "File.SyscallConn", "f.simUses()"},
+		{"file_posix.go", "File.Truncate", "f.simUses()"},
 		{"file.go", "Chdir", "simLeaves()"},
 		{"file_posix.go", "File.Chdir", "simLeaves()"},
 		{"file.go", "Mkdir", "simChanges(name, false)"},
@@ -55,7 +60,11 @@ func fileChanges() (edits []edit) {
 			edits = append(edits, edit{"os/" + file, in.function, "", text})
 		}
 	}
-	return edits
+	return append(edits,
+		edit{"os/file_unix.go", "file", "", "simUnused bool"}, edit{"os/file_windows.go", "file", "", "simUnused bool"},
+		edit{"os/file.go", "OpenFile", "",
+			"simLater := simChanges != nil && simMayOnlyRead(name, flag); if simChanges != nil && !simLater { " + opens + " }"},
+		edit{"os/file.go", "OpenFile", "f.appendMode =", "f.simUnused = simLater; $0"})
 }
 
 // changeHook is the type of the hook of directChanges.
@@ -170,6 +179,25 @@ func simLeaves() {
 	}
 }
 
+// simMayOnlyRead reports whether simUses can announce the changes to a file that is being opened. If there are none,
+// the user's own edits are not undone.
+func simMayOnlyRead(name string, flag int) bool {
+	if flag&(O_RDWR|O_TRUNC) != O_RDWR {
+		return false
+	}
+	info, err := statNolog(name)
+	_, noDescriptors := statNolog("/proc/self/fd")
+	return err == nil && noDescriptors == nil && info.Mode().IsRegular()
+}
+
+//go:norace
+func (f *File) simUses() {
+	if f != nil && f.file != nil && f.simUnused && int(f.pfd.Sysfd) >= 0 {
+		f.simUnused = false
+		simChanges(simAt(int(f.pfd.Sysfd), ""), false)
+	}
+}
+
 // simChangesIn is simChanges for names that follow that of an open file or Root.
 //
 //go:norace
@@ -186,20 +214,8 @@ func simChangesIn(handle, name string, tree bool, to ...string) {
 	}
 }
 `,
-		"syscall/mcheck_at.go": `package syscall
-
-// simAt returns the name in Linux of a path that is relative to a descriptor.
-func simAt(fd int, path string) string {
-	if fd < 0 || path != "" && path[0] == '/' {
-		return path
-	}
-	number := string(rune('0' + fd%10))
-	for fd /= 10; fd > 0; fd /= 10 {
-		number = string(rune('0'+fd%10)) + number
-	}
-	return "/proc/self/fd/" + number + "/" + path
-}
-`,
+		"syscall/mcheck_at.go": "package syscall\n" + addedAt,
+		"os/mcheck_at.go":      "package os\n" + addedAt,
 		"os/mcheck_child.go": `package os
 
 var simChanges func(name string, tree bool, to ...string)
@@ -277,3 +293,17 @@ func simFinalize() {
 `,
 	},
 }
+
+const addedAt = `
+// simAt returns the name in Linux of a path that is relative to a descriptor.
+func simAt(fd int, path string) string {
+	if fd < 0 || path != "" && path[0] == '/' {
+		return path
+	}
+	number := string(rune('0' + fd%10))
+	for fd /= 10; fd > 0; fd /= 10 {
+		number = string(rune('0'+fd%10)) + number
+	}
+	return "/proc/self/fd/" + number + "/" + path
+}
+`
