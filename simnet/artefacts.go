@@ -119,8 +119,8 @@ func watchKernel(name string) {
 // children has the processes that have been started and not waited for.
 var children sync.Map
 
-// watchChild refuses the run if the clock advances while a child process runs. No real time has passed for the child, so
-// it would miss any timeout. The clock stands still while a goroutine waits for the child or reads its output.
+// watchChild refuses the run if the clock advances while a child process runs. No real time has passed for the child,
+// so it would miss any timeout. The clock stands still while a goroutine waits for the child or reads its output.
 func watchChild(p *os.Process, running bool) {
 	hide(1)
 	defer hide(-1)
