@@ -3,6 +3,7 @@ package sim
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -19,6 +20,8 @@ type fileUse struct {
 	spared   sync.Map // has those that were not restored, because of snapshot.removedOwn
 	children sync.Map // has the tests that have started a child process
 	results  sync.Map // has those that one has changed without its siblings
+
+	halted atomic.Pointer[error] // of snapshot.rescue, for the runs that other workers are about to start
 }
 
 // harmless reports whether a test has never changed a file. Before its first run, it returns presumed.

@@ -198,6 +198,9 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 }
 
 func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error) {
+	if err := p.files.halted.Load(); err != nil {
+		return nil, *err
+	}
 	scratch, remove, err := p.scratch()
 	if err != nil {
 		return nil, err
@@ -241,6 +244,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	}
 	if r.child && exit.Err != nil && !finished && ctx.Err() == nil {
 		if err := fixtures.rescue(task.Test); err != nil {
+			p.files.halted.Store(&err)
 			return nil, err
 		}
 	}

@@ -40,7 +40,8 @@ func (t *Target) delaysStopwatch(s simnet.Step) bool {
 	}
 	for _, line := range slices.Backward(lines[:n]) {
 		if strings.HasPrefix(line, "func ") {
-			return strings.Contains(line, "testing.") || strings.HasPrefix(strings.TrimSpace(lines[n-1]), "return time.Since(")
+			return strings.Contains(line, "testing.") ||
+				strings.HasPrefix(strings.TrimSpace(lines[n-1]), "return time.Since(")
 		}
 	}
 	return false

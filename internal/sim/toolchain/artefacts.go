@@ -63,7 +63,8 @@ func fileChanges() (edits []edit) {
 	return append(edits,
 		edit{"os/file_unix.go", "file", "", "simUnused bool"}, edit{"os/file_windows.go", "file", "", "simUnused bool"},
 		edit{"os/file.go", "OpenFile", "",
-			"simLater := simChanges != nil && simMayOnlyRead(name, flag); if simChanges != nil && !simLater { " + opens + " }"},
+			"simLater := simChanges != nil && simMayOnlyRead(name, flag); " +
+				"if simChanges != nil && !simLater { " + opens + " }"},
 		edit{"os/file.go", "OpenFile", "f.appendMode =", "f.simUnused = simLater; $0"})
 }
 
