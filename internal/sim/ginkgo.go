@@ -11,6 +11,19 @@ var (
 	ginkgoReport = regexp.MustCompile(`(?s)^.*\n +\[(?:FAILED|PANICKED|TIMEDOUT)\] (.*)`)
 )
 
+// describeSpec gives a problem the message and place of the spec that has failed, and reports whether there is one.
+func (t *Target) describeSpec(problem *Problem, r *Run) bool {
+	text, file := ginkgoFailure(string(r.stdout))
+	if text == "" {
+		return false
+	}
+	problem.Message = text
+	if place, shown := t.place(file); shown {
+		problem.Place = place
+	}
+	return true
+}
+
 // ginkgoFailure returns the first failure that Ginkgo has printed, which it does not pass to package testing.
 func ginkgoFailure(output string) (text, place string) {
 	output = colour.ReplaceAllString(output, "")

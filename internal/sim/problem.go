@@ -351,11 +351,7 @@ func (p *Program) assertion(r *Run) *Problem {
 	if r.property != "" {
 		problem.Kind = Violation
 	}
-	if text, file := ginkgoFailure(string(r.stdout)); p.ginkgo && text != "" {
-		problem.Message = text
-		if place, shown := p.place(file); shown {
-			problem.Place = place
-		}
+	if p.ginkgo && p.describeSpec(problem, r) {
 		return problem
 	}
 	all := messages(string(r.stdout))

@@ -143,7 +143,10 @@ func (s snapshot) rescue(test string) error {
 	for _, saved := range s {
 		name := filepath.Join(dir, strings.TrimPrefix(saved.Path, filepath.VolumeName(saved.Path)))
 		if err == nil {
-			err = cmp.Or(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, saved.Data, saved.Mode))
+			err = os.MkdirAll(filepath.Dir(name), 0o777)
+		}
+		if err == nil {
+			err = os.WriteFile(name, saved.Data, saved.Mode)
 		}
 	}
 	return cmp.Or(err, fmt.Errorf("a run of %s with a child process has ended before its cleanup, and %s has changed; "+
