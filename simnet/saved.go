@@ -17,6 +17,7 @@ type SavedFile struct {
 	Modified time.Time   `json:"modified,omitzero"`
 	Data     []byte      `json:"data,omitempty"`  // the content of a regular file, or the target of a symbolic link
 	Inode    uint64      `json:"inode,omitempty"` // identifies the file and its device; 0 if the system has none
+	Born     int64       `json:"born,omitempty"`  // tells files apart that have had one inode; 0 if unknown
 	Links    int         `json:"links,omitempty"` // the number of its names
 	Owner    [2]int      `json:"owner,omitzero"`  // the user and the group
 
@@ -43,6 +44,9 @@ func SaveFile(path string) (SavedFile, error) {
 	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime()}
 	saved.Inode, saved.Links = inodeOf(info)
 	saved.Owner = ownerOf(info)
+	if saved.Links > 1 {
+		saved.Born = birthOf(path)
+	}
 	switch kind := info.Mode().Type(); {
 	case kind == fs.ModeSymlink:
 		var target string
@@ -57,10 +61,10 @@ func SaveFile(path string) (SavedFile, error) {
 	return saved, err
 }
 
-// SameFile reports whether info describes the saved file, under any name.
-func (s SavedFile) SameFile(info fs.FileInfo) bool {
+// SameFile reports whether path, which info describes, is a name of the saved file.
+func (s SavedFile) SameFile(path string, info fs.FileInfo) bool {
 	inode, _ := inodeOf(info)
-	return inode != 0 && inode == s.Inode
+	return inode != 0 && inode == s.Inode && (s.Born == 0 || s.Born == birthOf(path))
 }
 
 // belowFile reports whether a regular file or a symbolic link is where path has a directory.

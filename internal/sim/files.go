@@ -21,7 +21,8 @@ type fileUse struct {
 	children sync.Map // has the tests that have started a child process
 	results  sync.Map // has those that one has changed without its siblings
 
-	halted atomic.Pointer[error] // of snapshot.rescue, for the runs that other workers are about to start
+	copies copies
+	halted atomic.Pointer[error] // of fileUse.rescue, for the runs that other workers are about to start
 }
 
 // harmless reports whether a test has never changed a file. Before its first run, it returns presumed.

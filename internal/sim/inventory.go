@@ -49,29 +49,35 @@ func (s Suite) Inventory(keep string) Inventory {
 
 // Changes names the first files in which a later inventory differs, or returns "".
 func (before Inventory) Changes(after Inventory) string {
-	const shown = 3
 	if before == nil || after == nil {
 		return ""
 	}
 	all := maps.Clone(before)
 	maps.Copy(all, after)
+	paths := slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(path string) bool {
+		return sameFile(before[path], after[path]) || isOutput(after[path])
+	})
+	if len(paths) == 0 {
+		return ""
+	}
+	return "changed while the tests ran, and not restored: " + someFiles(paths)
+}
+
+// someFiles names the first of some files.
+func someFiles(paths []string) string {
+	const shown = 3
 	here, _ := os.Getwd()
 	var names []string
-	for _, path := range slices.Sorted(maps.Keys(all)) {
-		if sameFile(before[path], after[path]) || isOutput(after[path]) {
-			continue
-		}
+	for _, path := range paths {
 		if short, err := filepath.Rel(here, path); err == nil {
 			path = short
 		}
 		names = append(names, path)
 	}
-	if len(names) == 0 {
-		return ""
-	} else if len(names) > shown {
+	if len(names) > shown {
 		names = append(names[:shown], fmt.Sprintf("and %d more", len(names)-shown))
 	}
-	return "changed while the tests ran, and not restored: " + strings.Join(names, ", ")
+	return strings.Join(names, ", ")
 }
 
 func sameFile(a, b fs.FileInfo) bool {

@@ -102,7 +102,7 @@ func (p *Program) runPlainly(
 	untrim, saved := p.untrimmer(), p.files.saveChanged()
 	r.exit, err = process.Run(ctx, func(line []byte) bool { return r.read([]byte(untrim(string(line)))) })
 	r.exit.Stderr = untrim(r.exit.Stderr)
-	return r, cmp.Or(saved.restore(), ctx.Err(), err)
+	return r, cmp.Or(p.files.copies.restore("", saved), ctx.Err(), err)
 }
 
 // untrimmer returns a function that restores the directory of the module's files in output of a -trimpath build.

@@ -57,27 +57,28 @@ func (u *fileUse) cleanUp(task simnet.Task, r *Run, finished bool, begin time.Ti
 			u.borrowed.Store(saved.Path, true)
 		}
 	}
+	err := u.copies.noteIdle(task.Test, s)
 	switch {
 	case task.Together:
-		return slices.DeleteFunc(s, func(saved simnet.SavedFile) bool {
+		s = slices.DeleteFunc(s, func(saved simnet.SavedFile) bool {
 			_, spared := u.spared.Load(saved.Path)
 			return finished && spared
-		}).restore()
+		})
 	case finished && s.byPath().removedOwn(r, begin):
 		for _, saved := range s {
 			u.spared.Store(saved.Path, true)
 		}
-		return nil
-	case task.Ordinary || task.List:
-		return s.restore()
+		return err
+	case !task.Ordinary && !task.List:
+		s = slices.DeleteFunc(slices.Clone(s), func(saved simnet.SavedFile) bool {
+			if !task.Siblings {
+				u.results.Store(saved.Path, true)
+			}
+			_, own := u.results.Load(saved.Path)
+			return finished && own || !finished && !u.wouldPutBack(s, saved)
+		})
 	}
-	return slices.DeleteFunc(slices.Clone(s), func(saved simnet.SavedFile) bool {
-		if !task.Siblings {
-			u.results.Store(saved.Path, true)
-		}
-		_, own := u.results.Load(saved.Path)
-		return finished && own || !finished && !u.wouldPutBack(s, saved)
-	}).restore()
+	return cmp.Or(u.copies.restore(task.Test, s), err)
 }
 
 // wouldPutBack reports whether a wrapped test that has failed seems to have changed a file only for the time being.
@@ -111,46 +112,65 @@ func (u *fileUse) saveChanged() (s snapshot) {
 	return s
 }
 
-// saveFixtures saves the files in testdata before a run that may start a child process, whose changes no journal has.
-// See rescue.
-func (u *fileUse) saveFixtures(task simnet.Task, dir string) (s snapshot) {
+// saveFixtures saves the files of a module, nearest first, before a run that may start a child process, whose changes
+// no journal has. See rescue.
+func (u *fileUse) saveFixtures(task simnet.Task, t *Target) (s snapshot) {
 	_, known := u.writes.Load(task.Test)
 	if _, starts := u.children.Load(task.Test); !task.Ordinary || known && !starts {
 		return nil
 	}
 	left := int64(16 << 20)
-	_ = filepath.Walk(filepath.Join(dir, "testdata"), func(path string, info fs.FileInfo, err error) error {
-		const perFile = 4096
-		if err != nil || info.Size()+perFile > left || isOutput(info) {
+	for _, dir := range slices.Compact([]string{t.testdata(), t.Dir, cmp.Or(t.module, &module{Dir: t.Dir}).Dir}) {
+		if dir, err := filepath.EvalSymlinks(dir); err == nil && filepath.IsAbs(dir) {
+			s = saveTree(s, dir, &left)
+		}
+	}
+	return s
+}
+
+// testdata returns the real path of the package's directory of that name, or "".
+func (t *Target) testdata() string {
+	dir, _ := filepath.EvalSymlinks(filepath.Join(t.Dir, "testdata"))
+	return dir
+}
+
+// saveTree adds to s the regular files below dir that it lacks, apart from hidden directories, while bytes are left.
+func saveTree(s snapshot, dir string, left *int64) snapshot {
+	const perFile = 4096
+	has := map[string]bool{}
+	for _, saved := range s {
+		has[saved.Path] = true
+	}
+	_ = filepath.Walk(dir, func(path string, info fs.FileInfo, err error) error {
+		switch {
+		case *left < perFile:
+			return fs.SkipAll
+		case err == nil && info.IsDir() && info.Name()[0] == '.' && path != dir:
+			return fs.SkipDir
+		case err != nil || has[path] || !info.Mode().IsRegular() || info.Size()+perFile > *left || isOutput(info):
 			return nil //nolint:nilerr // it is left out
 		}
-		if saved, err := simnet.SaveFile(path); err == nil && saved.Mode.IsRegular() && !saved.Absent {
-			left -= info.Size() + perFile
-			s = append(s, saved)
+		if data, err := os.ReadFile(path); err == nil {
+			*left -= info.Size() + perFile
+			s = append(s, simnet.SavedFile{Path: path, Mode: info.Mode(), Data: data})
 		}
 		return nil
 	})
 	return s
 }
 
-// rescue follows a run with a child process that has ended before its cleanup. It does not restore a fixture, since
-// the user may have changed it. Its error keeps further runs from overwriting the test's own backup.
-func (s snapshot) rescue(test string) error {
-	if s = slices.DeleteFunc(s, unchanged); len(s) == 0 {
-		return nil
-	}
-	dir, err := os.MkdirTemp("", "mcheck-saved-")
-	for _, saved := range s {
-		name := filepath.Join(dir, strings.TrimPrefix(saved.Path, filepath.VolumeName(saved.Path)))
-		if err == nil {
-			err = os.MkdirAll(filepath.Dir(name), 0o777)
+// rescue follows a run with a child process that has ended before its cleanup. It keeps copies and restores nothing,
+// since the user may have made the change. For testdata, its error keeps further runs from overwriting a backup.
+func (u *fileUse) rescue(test, testdata string, fixtures snapshot) (err error) {
+	for _, saved := range slices.DeleteFunc(fixtures, unchanged) {
+		name, failed := u.copies.keep(saved)
+		if name != "" && testdata != "" && below(saved.Path, testdata) {
+			failed = cmp.Or(failed, fmt.Errorf("a run of %s with a child process has ended before its cleanup, and %s "+
+				"has changed; what it had before is in %s", test, saved.Path, name))
 		}
-		if err == nil {
-			err = os.WriteFile(name, saved.Data, saved.Mode)
-		}
+		err = cmp.Or(err, failed)
 	}
-	return cmp.Or(err, fmt.Errorf("a run of %s with a child process has ended before its cleanup, and %s has changed; "+
-		"what it had before is below %s", test, s[0].Path, dir))
+	return err
 }
 
 // removedOwn reports whether a run has removed a file that it may have made itself, with a system call since it began

@@ -114,3 +114,29 @@ func TestRestoreFollowsNoLink(t *testing.T) {
 		}
 	}
 }
+
+func TestRestoreSparesFileWithReusedInode(t *testing.T) {
+	dir := realTempDir(t)
+	name, link, other := filepath.Join(dir, "name"), filepath.Join(dir, "link"), filepath.Join(dir, "other")
+	if err := errors.Join(os.WriteFile(name, []byte("text"), 0o600), os.Link(name, link)); err != nil {
+		t.Skip(err)
+	}
+	saved, err := simnet.SaveFile(name)
+	if err := errors.Join(err, os.Remove(name), os.Remove(link), os.WriteFile(other, []byte("mine"), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if saved.Born == 0 {
+		t.Skip("files have no time of birth")
+	}
+	heir, _ := simnet.SaveFile(other)
+	saved.Inode = heir.Inode
+	saved.Born-- // the clock of files is coarse
+	if err := (snapshot{saved}).restore(); err == nil {
+		t.Error("the lost link is not reported")
+	}
+	for path, want := range map[string]string{name: "text", other: "mine"} {
+		if got, _ := os.ReadFile(path); string(got) != want {
+			t.Errorf("%s has %q, want %q", path, got, want)
+		}
+	}
+}

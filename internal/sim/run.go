@@ -226,7 +226,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.awake = awakeLoops{restless: task.Restless, polls: task.Polls, patience: p.Patience}
 	var unreadable error
 	var finished bool // package testing has come to its end after a failure
-	fixtures := p.files.saveFixtures(task, p.Dir)
+	fixtures := p.files.saveFixtures(task, p.Target)
 	begin := time.Now()
 	exit, err := process.Run(ctx, func(line []byte) bool {
 		finished = finished || string(line) == "FAIL\n"
@@ -243,7 +243,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 		return nil, err
 	}
 	if r.child && exit.Err != nil && !finished && ctx.Err() == nil {
-		if err := fixtures.rescue(task.Test); err != nil {
+		if err := p.files.rescue(task.Test, p.testdata(), fixtures); err != nil {
 			p.files.halted.Store(&err)
 			return nil, err
 		}

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/rand"
 	"fmt"
 	"io/fs"
@@ -36,9 +35,6 @@ func (s snapshot) restore() error {
 	}
 	return first
 }
-
-// restoreOr is restore for a defer statement. It keeps an earlier error.
-func (s snapshot) restoreOr(err *error) { *err = cmp.Or(*err, s.restore()) }
 
 // byPath sorts a copy of s. The names of one file all get its earliest state, since a write to one changes the others.
 func (s snapshot) byPath() snapshot {
@@ -78,7 +74,7 @@ func (s snapshot) park() (o originals, err error) {
 	}
 	o.byInode = map[uint64]string{}
 	for _, saved := range lost {
-		if found[saved.Inode] == "" && names[saved.Inode] < saved.Links { // so the inode has not been reused
+		if found[saved.Inode] == "" && names[saved.Inode] < saved.Links {
 			if found[saved.Inode] = otherName(saved); found[saved.Inode] == "" {
 				err = fmt.Errorf("a test has removed %s; it is back as a copy, since its other hard links were not found",
 					saved.Path)
@@ -111,7 +107,7 @@ func otherName(saved simnet.SavedFile) (name string) {
 			} else if err != nil || path == inner {
 				return fs.SkipDir
 			}
-			if info, err := entry.Info(); err == nil && saved.SameFile(info) {
+			if info, err := entry.Info(); err == nil && saved.SameFile(path, info) {
 				name = path
 			}
 			return nil

@@ -183,7 +183,7 @@ func simLeaves() {
 // simMayOnlyRead reports whether simUses can announce the changes to a file that is being opened. If there are none,
 // the user's own edits are not undone.
 func simMayOnlyRead(name string, flag int) bool {
-	if flag&(O_RDWR|O_TRUNC) != O_RDWR {
+	if flag&(O_RDWR|O_WRONLY) == 0 || flag&O_TRUNC != 0 {
 		return false
 	}
 	info, err := statNolog(name)
