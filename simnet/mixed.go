@@ -71,7 +71,8 @@ var process *simulation
 // noteOutside reports the first operation of a test outside its wrapped functions, apart from those of a mere set-up.
 // It needs no lock, since one goroutine runs at a time.
 func (d *disturbance) noteOutside(op uint8) {
-	if entered.Load() == 0 && process.t != nil && op != atFile && op != atPage && op != atNow && op != atTesting {
+	sequential := op == atFile || op == atPage || op == atNow || op == atTesting || op == atCleanup
+	if entered.Load() == 0 && process.t != nil && !sequential {
 		d.probes = false
 		Report{Kind: ReportConcurrent}.send()
 	}

@@ -58,7 +58,7 @@ var network = patch{
 	added: map[string]string{"net": addedNet, "net/http": "package http\n\nvar simLife func() string\n"},
 	tags:  []string{netTag},
 }.and(clock).and(ordinary).and(begin).and(process).and(nested).and(observation).and(crashes).and(artefacts).
-	and(linkedRuntime).and(callerFiles).and(variety).and(pages)
+	and(linkedRuntime).and(callerFiles).and(variety).and(pages).and(cleanupPoints)
 
 var scheduler = patch{
 	edits: slices.Concat(turnEdits, randomEdits, pointEdits, lockEdits, raceEdits),

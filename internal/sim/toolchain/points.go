@@ -31,6 +31,7 @@ const (
 	atFinalizer = "37"
 	atState     = "38"
 	atPage      = "39"
+	atCleanup   = "40"
 )
 
 const pointSignature = "simPoint(op uint8, pc uintptr)"
@@ -174,6 +175,9 @@ func signalPoints() (edits []edit) {
 	for _, in := range []struct{ file, functions string }{
 		{channels, "closechan"},
 		{"sync/waitgroup.go", "WaitGroup.Done"},
+		{"sync/cond.go", "Cond.Signal Cond.Broadcast"},
+		{"time/sleep.go", "AfterFunc"},
+		{"context/context.go", "AfterFunc"},
 		{"testing/testing.go", "T.Parallel"}, // otherwise the race detector finds short parallel tests in order
 		{"sync/map.go", "Map.Store Map.LoadOrStore"},
 		{"sync/atomic/value.go", "Value.Store"},
@@ -185,6 +189,43 @@ func signalPoints() (edits []edit) {
 		}
 	}
 	return edits
+}
+
+// cleanupPoints precede the cleanup of a test, which package testing calls. Their sites are the calls that ask for it.
+var cleanupPoints = patch{
+	edits: []edit{
+		{"testing/testing.go", "common", "", "simContext uintptr;"},
+		{"testing/testing.go", "common.Context", "", "c.simAsks(sys.GetCallerPC())"},
+		{"testing/testing.go", "common.runCleanup", "c.cancelCtx()", "c.simCancels(); $0"},
+		{"testing/testing.go", "common.Cleanup", "name := callerName(0)", "simCleansUp(cleanupPc); $0"},
+	},
+	files: map[string]string{"testing/mcheck_cleanup.go": `package testing
+
+import (
+	"runtime"
+	"strings"
+)
+
+//go:norace
+func (c *common) simAsks(pc uintptr) { c.simContext = pc }
+
+//go:norace
+func (c *common) simCancels() {
+	if c.simContext != 0 {
+		simPoint(` + atCleanup + `, c.simContext)
+	}
+}
+
+// simCleansUp skips the frames of methods such as Setenv.
+func simCleansUp(callers []uintptr) {
+	for _, pc := range callers {
+		if frame, _ := runtime.CallersFrames([]uintptr{pc}).Next(); !strings.HasPrefix(frame.Function, "testing.") {
+			simPoint(` + atCleanup + `, pc)
+			return
+		}
+	}
+}
+`},
 }
 
 // reflectPoints are those of channels, for code that uses them through package reflect.
