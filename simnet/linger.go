@@ -2,7 +2,7 @@ package simnet
 
 import "time"
 
-// lingerTime is for how long the goroutines and timers of an ordinary test go on after it; see Task.Linger.
+// lingerTime is for how long the goroutines and timers of a test go on after it; see Task.Linger.
 const lingerTime = 10 * time.Second
 
 // linger lets what a test has left behind go on, as it does under go test while further tests run.
@@ -24,6 +24,11 @@ func (r *simulation) linger() {
 		time.Sleep(step)
 		slept += step
 	}
+}
+
+// lingersWrapped reports whether a wrapped test lingers. One that changes files does not, since those changes stay.
+func (r *simulation) lingersWrapped() bool {
+	return r.task != nil && r.task.Linger && r.task.Shared && !r.ordinary() && !r.clustered
 }
 
 // passed counts the visits of all sites. It needs no lock, since one goroutine runs at a time.

@@ -50,7 +50,7 @@ type Task struct {
 	MaxStall time.Duration `json:"maxStall,omitempty"`
 	Leaks    bool          `json:"leaks,omitempty"` // goroutines that outlive an ordinary test are reported
 
-	// Linger lets the goroutines and timers of an ordinary test go on for ten seconds after it has returned, or until
+	// Linger lets the goroutines and timers of a test go on for ten seconds after it has returned, or until
 	// they have visited as many sites as the test did, and Passes more. With Completed, t.Log panics meanwhile.
 	Linger    bool `json:"linger,omitempty"`
 	Passes    int  `json:"passes,omitempty"`
@@ -198,7 +198,7 @@ const (
 	ReportConcurrent  ReportKind = "concurrent"   // a Mixed test, or one that skips, may depend on the schedule
 	ReportEnter       ReportKind = "enter"        // a wrapped function of a Mixed test begins
 	ReportLeave       ReportKind = "leave"        // it has passed
-	ReportLinger      ReportKind = "linger"       // an ordinary test has returned, and Task.Linger applies
+	ReportLinger      ReportKind = "linger"       // a test has returned, and Task.Linger applies
 	ReportAssertion   ReportKind = "assertion"    // the last message was that of t.Error or t.Fatal
 	ReportFailing     ReportKind = "failing"      // Text has lines: the first test to fail, the place, and its stack
 	ReportBubbleSkips ReportKind = "bubble skips" // Text is a test whose call of synctest.Test has skipped

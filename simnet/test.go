@@ -350,6 +350,10 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 				r.checkLeaks()
 				r.stopIfFailed()
 			}
+			if returned && !t.Failed() && r.lingersWrapped() {
+				r.linger()
+				r.stopIfFailed()
+			}
 			if returned {
 				r.report(Report{Kind: ReportDone, At: end, Visits: current.Load().loops()})
 			} else if t.Skipped() {

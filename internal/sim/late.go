@@ -11,7 +11,7 @@ import (
 	"github.com/mcheck/mcheck/simnet"
 )
 
-// This file watches the goroutines and timers that an ordinary test leaves behind.
+// This file watches the goroutines and timers that a test leaves behind.
 
 const lateHint = "this happens after the test has returned, so go test shows it only if the process still runs, " +
 	"as it may with -count or further tests"
@@ -64,6 +64,47 @@ func (p *Program) runSeed(ctx context.Context, task simnet.Task) (*Run, error) {
 		r.note = fmt.Sprintf("%s (seed %d)", note, task.Seed)
 	}
 	return r, err
+}
+
+// runOnward runs a wrapped test, and lets it linger with an odd seed. Under go test its clock stops when it returns, so
+// a later problem is only a note, and none at all if the undisturbed runs have it too.
+func (p *Program) runOnward(ctx context.Context, task simnet.Task) (*Run, error) {
+	onward := task
+	if task.Plan == nil {
+		lingering := p.lingering(task)
+		onward.Linger, onward.Passes = lingering.Linger, lingering.Passes
+	}
+	late, err := p.runSteadily(ctx, onward)
+	if err != nil || !late.late || late.Problem == nil {
+		return late, err
+	}
+	note := p.lateNote(late)
+	if strings.HasPrefix(note, failsLater) {
+		always, err := p.alwaysFailsLater(ctx, onward)
+		if err != nil {
+			return nil, err
+		} else if always {
+			p.lingers.Store(task.Test, false)
+			note = notWatched + "it always ends with " + late.Problem.Summary()
+		}
+	}
+	r, err := p.runSteadily(ctx, task)
+	if note != "" && err == nil {
+		r.note = fmt.Sprintf("%s (seed %d)", note, task.Seed)
+	}
+	return r, err
+}
+
+// alwaysFailsLater reports whether several undisturbed runs of a wrapped test all have a problem while they linger.
+func (p *Program) alwaysFailsLater(ctx context.Context, task simnet.Task) (bool, error) {
+	const tries = 8
+	for seed := range uint64(tries) {
+		task.Seed, task.Plan, task.NoEvents = seed+1, &simnet.Plan{Seed: seed + 1}, true
+		if r, err := p.run(ctx, task); err != nil || !r.late || r.Problem == nil {
+			return false, err
+		}
+	}
+	return true, nil
 }
 
 // lateFault reports whether a run has had a data race, a runtime error or a misused channel or lock while it lingered.

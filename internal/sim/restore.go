@@ -70,12 +70,17 @@ func (u *fileUse) cleanUp(task simnet.Task, r *Run, finished bool, begin time.Ti
 		}
 		return err
 	case !task.Ordinary && !task.List:
+		failed := r.failed || r.end.Kind == simnet.ReportFailed
 		s = slices.DeleteFunc(slices.Clone(s), func(saved simnet.SavedFile) bool {
 			if !task.Siblings {
 				u.results.Store(saved.Path, true)
 			}
 			_, own := u.results.Load(saved.Path)
-			return finished && own || !finished && !u.wouldPutBack(s, saved)
+			if !finished {
+				return !u.wouldPutBack(s, saved)
+			}
+			skipped := failed && (!saved.Absent && u.wouldPutBack(s, saved) || s.hasCopyAt(saved))
+			return own && !skipped
 		})
 	}
 	return cmp.Or(u.copies.restore(task.Test, s), err)
@@ -91,10 +96,15 @@ func (u *fileUse) wouldPutBack(all snapshot, saved simnet.SavedFile) bool {
 		return err == nil && (now.Absent || now.Mode != saved.Mode || now.Owner != saved.Owner)
 	}
 	entries, _ := os.ReadDir(saved.Path)
-	copied := func(other simnet.SavedFile) bool {
+	return len(entries) == 0 && len(now.Data) == 0 || all.hasCopyAt(saved)
+}
+
+// hasCopyAt reports whether a new file has the content of one that the test has read or renamed, as a backup does.
+func (s snapshot) hasCopyAt(saved simnet.SavedFile) bool {
+	now, _ := simnet.SaveFile(saved.Path)
+	return saved.Absent && len(now.Data) > 0 && slices.ContainsFunc(s, func(other simnet.SavedFile) bool {
 		return other.Input && !other.Absent && bytes.Equal(other.Data, now.Data)
-	}
-	return len(entries) == 0 && (len(now.Data) == 0 || slices.ContainsFunc(all, copied))
+	})
 }
 
 func unchanged(saved simnet.SavedFile) bool {

@@ -91,7 +91,7 @@ type Run struct {
 	variables  string              // see simnet.ReportVariables
 	concurrent bool                // see ReportConcurrent
 	writes     bool                // an ordinary test may have changed files outside its temporary directory
-	late       bool                // an ordinary test has returned, and the run lingers
+	late       bool                // the test has returned, and the run lingers
 	bubbled    bool                // an ordinary test has called synctest.Test
 	child      bool                // see simnet.ReportChild
 	rested     bool                // see simnet.BusyLoop

@@ -83,7 +83,7 @@ func (p *Program) runWrapped(ctx context.Context, task simnet.Task) (*Run, error
 	if err := p.countVisits(ctx, &task); err != nil {
 		return nil, err
 	}
-	r, err := p.runSteadily(ctx, task)
+	r, err := p.runOnward(ctx, task)
 	if err == nil {
 		r.visits = task.Visits
 		err = cmp.Or(p.probeVariables(ctx, task, r), p.probeStart(ctx, task, r), p.probeSecondRun(ctx, task, r))
