@@ -72,6 +72,9 @@ func watchFile(name string, tree bool, to ...string) {
 		if special(path) || strings.HasPrefix(path+string(os.PathSeparator), scratch()) {
 			continue
 		}
+		if readOnly.Load() {
+			Report{Kind: ReportUnsupported, Text: "it would change " + name}.exit()
+		}
 		if reportWrites() && assigned().Shared {
 			Report{Kind: ReportNotAlone}.exit()
 		}

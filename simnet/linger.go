@@ -1,6 +1,9 @@
 package simnet
 
-import "time"
+import (
+	"sync/atomic"
+	"time"
+)
 
 // lingerTime is for how long the goroutines and timers of a test go on after it; see Task.Linger.
 const lingerTime = 10 * time.Second
@@ -26,9 +29,18 @@ func (r *simulation) linger() {
 	}
 }
 
-// lingersWrapped reports whether a wrapped test lingers. One that changes files does not, since those changes stay.
-func (r *simulation) lingersWrapped() bool {
-	return r.task != nil && r.task.Linger && r.task.Shared && !r.ordinary() && !r.clustered
+// readOnly is set while a wrapped test lingers, since its changes to real files would stay.
+var readOnly atomic.Bool
+
+// lingerWrapped is linger for a wrapped test that has passed, if its task asks for that.
+func (r *simulation) lingerWrapped() {
+	if r.task == nil || !r.task.Linger || r.ordinary() || r.clustered {
+		return
+	}
+	readOnly.Store(true)
+	defer readOnly.Store(false)
+	r.linger()
+	r.stopIfFailed()
 }
 
 // passed counts the visits of all sites. It needs no lock, since one goroutine runs at a time.

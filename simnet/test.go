@@ -350,9 +350,8 @@ func (r *simulation) run(t *testing.T, f func(*testing.T)) {
 				r.checkLeaks()
 				r.stopIfFailed()
 			}
-			if returned && !t.Failed() && r.lingersWrapped() {
-				r.linger()
-				r.stopIfFailed()
+			if returned && !t.Failed() {
+				r.lingerWrapped()
 			}
 			if returned {
 				r.report(Report{Kind: ReportDone, At: end, Visits: current.Load().loops()})

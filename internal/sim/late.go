@@ -124,7 +124,7 @@ func (p *Program) lateNote(r *Run) string {
 		return r.Problem.Summary()
 	case r.Problem.Verdict() == "INCOMPLETE" && !r.Problem.doubted:
 		p.lingers.Store(r.Test, false)
-		return notWatched + r.Problem.Summary()
+		return notWatched + strings.TrimPrefix(r.Problem.Summary(), "the test "+notSimulated)
 	}
 	return failsLater + r.Problem.Summary()
 }
