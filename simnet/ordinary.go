@@ -75,7 +75,11 @@ var syncInOnce bool
 //go:linkname runtimePoint runtime.simPoint
 func runtimePoint(op uint8, pc uintptr)
 
+//go:linkname runtimePanicking runtime.simPanicking
+func runtimePanicking() bool
+
 func init() {
+	failsByPanic = func() bool { return failedInPanic.Load() && runtimePanicking() }
 	diskPoint = func() { runtimePoint(atDisk, 0) }
 	socketPoint = func() { runtimePoint(atSocket, 0) }
 	overdue = runtimeOverdue
@@ -93,7 +97,7 @@ func init() {
 	testingFails = reportFailing
 }
 
-var reportedFailing atomic.Bool
+var reportedFailing, failedInPanic atomic.Bool
 
 // reportFailing names the first test that fails, and the program's call that makes it fail.
 func reportFailing(test string) {
@@ -109,6 +113,7 @@ func reportCaller(test string, inside func(runtime.Frame) bool) {
 	if reportedFailing.Swap(true) {
 		return
 	}
+	failedInPanic.Store(runtimePanicking())
 	if f := failingCall(inside); f.File != "" {
 		test += fmt.Sprintf("\n%s:%d", f.File, f.Line) + callerPlaces()
 	}

@@ -94,10 +94,14 @@ var startedChild atomic.Bool
 // hasFailed is replaced by a function that the race detector does not see, since the test may have ended.
 var hasFailed = (*testing.T).Failed
 
+// failsByPanic reports whether the first failure has come during a panic that is still under way. If that ends the
+// process, it is the cause.
+var failsByPanic = func() bool { return false }
+
 // stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there. A test whose
 // changes to real files may not be undone only reports it, and goes on to clean up.
 func (r *simulation) stopIfFailed() {
-	if r.task == nil || r.t == nil || r.finishing.Load() || !hasFailed(r.t) {
+	if r.task == nil || r.t == nil || r.finishing.Load() || !hasFailed(r.t) || failsByPanic() {
 		return
 	}
 	r.reportOrphans()

@@ -151,11 +151,23 @@ func (p *Program) recurs(ctx context.Context, f *Failure, task simnet.Task) (boo
 			break
 		}
 		task.Seed++
-		if r, err := p.runSeed(ctx, task); err != nil || f.Found.Problem.same(r.Problem) {
-			return err == nil, err
+		r, err := p.runSeed(ctx, task)
+		if err != nil {
+			return false, err
+		}
+		pauses := task.Longer < 0 && f.Found.Seed <= wanted && slices.ContainsFunc(r.Plan.Steps, outlastsWork)
+		if f.Found.Problem.same(r.Problem) && !pauses {
+			return true, nil
 		}
 	}
 	return false, nil
+}
+
+// outlastsWork reports whether a step is one of the long switches of later seeds. If work takes time, such a switch
+// lasts as long as any work, so it does not confirm a failure that has needed none.
+func outlastsWork(s simnet.Step) bool {
+	const mostOfEarlySeeds = 500
+	return s.Turns > mostOfEarlySeeds
 }
 
 // follow runs the plan of a failure with a seed.

@@ -281,6 +281,20 @@ func simStatus(gp *g, status string) string {
 	return status
 }
 
+// simPanicking reports whether some goroutine is running deferred calls for a panic that has not been recovered.
+//
+//go:linkname simPanicking
+func simPanicking() (found bool) {
+	mp := acquirem() // so that no stack moves
+	forEachGRace(func(gp *g) {
+		for p := gp._panic; p != nil && !p.goexit; p = p.link {
+			found = found || !p.recovered
+		}
+	})
+	releasem(mp)
+	return found
+}
+
 //go:linkname simCollected
 func simCollected() bool { return memstats.numgc > memstats.numforcedgc }
 
