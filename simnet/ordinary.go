@@ -76,10 +76,11 @@ var syncInOnce bool
 func runtimePoint(op uint8, pc uintptr)
 
 //go:linkname runtimePanicking runtime.simPanicking
-func runtimePanicking() bool
+func runtimePanicking() any
 
 func init() {
-	failsByPanic = func() bool { return failedInPanic.Load() && runtimePanicking() }
+	failsByPanic = func() bool { return failedInPanic.Load() && runtimePanicking() != nil }
+	reportPanic = reportPendingPanic
 	diskPoint = func() { runtimePoint(atDisk, 0) }
 	socketPoint = func() { runtimePoint(atSocket, 0) }
 	overdue = runtimeOverdue
@@ -113,12 +114,26 @@ func reportCaller(test string, inside func(runtime.Frame) bool) {
 	if reportedFailing.Swap(true) {
 		return
 	}
-	failedInPanic.Store(runtimePanicking())
+	failedInPanic.Store(reportPendingPanic())
 	if f := failingCall(inside); f.File != "" {
 		test += fmt.Sprintf("\n%s:%d", f.File, f.Line) + callerPlaces()
 	}
 	Report{Kind: ReportFailing, Text: test}.sendQuietly()
 	reportPosthumous()
+}
+
+// reportPendingPanic sends the value of a panic that is under way, and reports whether there is one. Go never prints
+// it if a deferred call blocks or calls t.Fatal.
+func reportPendingPanic() bool {
+	hide(1)
+	defer hide(-1)
+	quiet(1)
+	defer quiet(-1)
+	value := runtimePanicking()
+	if value != nil {
+		Report{Kind: ReportPanicking, Text: fmt.Sprintf("%.200s", fmt.Sprint(value))}.send()
+	}
+	return value != nil
 }
 
 // callerPlaces has a line for each call on the stack.
@@ -195,7 +210,7 @@ func (r *simulation) serveOrdinary(t *testing.T, f func(*testing.T)) {
 	case again && first == code:
 		Report{Kind: ReportUnsupported, Text: "TestMain runs it more than once"}.exit()
 	case again:
-		Report{Kind: ReportUnsupported, Text: "the package and its _test package both have a test of this name"}.exit()
+		Report{Kind: ReportUnsupported, Text: "two tests have this name, as in a package and its _test package"}.exit()
 	}
 	Report{Kind: ReportBegin, Text: t.Name()}.send()
 	current.Load().planned.Load().renew()

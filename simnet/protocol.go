@@ -201,6 +201,7 @@ const (
 	ReportLinger      ReportKind = "linger"       // a test has returned, and Task.Linger applies
 	ReportAssertion   ReportKind = "assertion"    // the last message was that of t.Error or t.Fatal
 	ReportFailing     ReportKind = "failing"      // Text has lines: the first test to fail, the place, and its stack
+	ReportPanicking   ReportKind = "panicking"    // Text is the value of a panic that is under way at a failure
 	ReportBubbleSkips ReportKind = "bubble skips" // Text is a test whose call of synctest.Test has skipped
 	ReportLeftOut     ReportKind = "left out"     // Text is a subtest that -run or -skip has left out
 	ReportWrites      ReportKind = "writes"       // a test may change files outside its temporary directory

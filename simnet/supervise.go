@@ -27,6 +27,9 @@ func (r *simulation) supervise(done <-chan struct{}) {
 			if r.task != nil && r.task.Plan == nil { // not while shrinking, which makes hundreds of runs
 				r.pause()
 			}
+			if r.task != nil {
+				reportPanic()
+			}
 			r.failWithGoroutines(ReportDeadlock)
 		}
 		r.checkBusyLoops()
@@ -97,6 +100,9 @@ var hasFailed = (*testing.T).Failed
 // failsByPanic reports whether the first failure has come during a panic that is still under way. If that ends the
 // process, it is the cause.
 var failsByPanic = func() bool { return false }
+
+// reportPanic sends a ReportPanicking if a panic is under way.
+var reportPanic = func() bool { return false }
 
 // stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there. A test whose
 // changes to real files may not be undone only reports it, and goes on to clean up.

@@ -10,6 +10,13 @@ const recovered = " [recovered]"
 // furtherPanic matches the beginning of each message of the runtime after the first, which deferred calls have caused.
 var furtherPanic = regexp.MustCompile(`\n\t(?:panic|fatal error): `)
 
+// namePanic adds the value of a panic that was under way to a problem that may be its consequence. p may be nil.
+func (p *Problem) namePanic(value string) {
+	if line, _, _ := strings.Cut(value, "\n"); p != nil && line != "" && (p.Kind == Assertion || p.Kind == Deadlock) {
+		p.Message = "during a panic (" + line + "): " + p.Message
+	}
+}
+
 // fatalPanic returns the message and the calls of the panic that is to blame for a crash. That is the first one, unless
 // it was recovered and a further one follows that does not just repeat it.
 func fatalPanic(message, traceback string) (string, string) {

@@ -292,6 +292,9 @@ func (p *Program) standstill(dump string) *Problem {
 			problem.Message = "a goroutine waits for something that is not simulated, so " + problem.Message
 		}
 	}
+	for _, g := range goroutines { // the compiler may give the jump of an empty loop no line
+		g.Frames[0].Place = strings.TrimSuffix(g.Frames[0].Place, ":1")
+	}
 	problem.setGoroutines(goroutines)
 	return problem
 }

@@ -85,6 +85,7 @@ type Run struct {
 	failed     bool                // package testing has reported a failure
 	inexact    string              // the first thing that it has done which is not simulated faithfully
 	lacks      []string            // see simnet.ReportLack
+	panicking  string              // see simnet.ReportPanicking
 	orphan     string              // see simnet.ReportOrphan
 	posthumous string              // see simnet.ReportPosthumous
 	shared     string              // see simnet.ReportShared
@@ -262,6 +263,7 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.Plan.Steps = slices.DeleteFunc(r.Plan.Steps, func(s simnet.Step) bool { return s.At > r.Simulated })
 	slices.SortStableFunc(r.Plan.Steps, func(a, b simnet.Step) int { return cmp.Compare(a.At, b.At) })
 	r.Problem = p.diagnose(r, exit, task.List)
+	r.Problem.namePanic(r.panicking)
 	if task.Ordinary {
 		p.qualify(r)
 	} else if r.Problem != nil {
@@ -336,6 +338,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.variables = report.Text
 	case simnet.ReportShared:
 		r.shared = report.Text
+	case simnet.ReportPanicking:
+		r.panicking = report.Text
 	case simnet.ReportOrphan:
 		r.orphan = report.Text
 	case simnet.ReportPosthumous:

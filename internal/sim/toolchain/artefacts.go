@@ -281,18 +281,20 @@ func simStatus(gp *g, status string) string {
 	return status
 }
 
-// simPanicking reports whether some goroutine is running deferred calls for a panic that has not been recovered.
+// simPanicking returns the value of a panic that has not been recovered, for which a goroutine runs deferred calls.
 //
 //go:linkname simPanicking
-func simPanicking() (found bool) {
+func simPanicking() (value any) {
 	mp := acquirem() // so that no stack moves
 	forEachGRace(func(gp *g) {
 		for p := gp._panic; p != nil && !p.goexit; p = p.link {
-			found = found || !p.recovered
+			if !p.recovered {
+				value = p.arg
+			}
 		}
 	})
 	releasem(mp)
-	return found
+	return value
 }
 
 //go:linkname simCollected
