@@ -18,12 +18,13 @@ func (r *simulation) linger() {
 	forbidLogs(r.task.Completed)
 	defer forbidLogs(false)
 	last := 2*s.passed() + r.task.Passes
-	for slept := time.Duration(0); slept < lingerTime; {
+	length := max(lingerTime, r.task.LingerFor)
+	for slept := time.Duration(0); slept < length; {
 		if s.passed() > last {
 			r.allowLeaks = r.allowLeaks || r.task.Plan == nil // what a seed has left may just need longer
 			return
 		}
-		step := min(max(slept/2, time.Millisecond), lingerTime-slept)
+		step := min(max(slept/2, time.Millisecond), length-slept)
 		time.Sleep(step)
 		slept += step
 	}

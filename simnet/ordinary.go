@@ -76,11 +76,11 @@ var syncInOnce bool
 func runtimePoint(op uint8, pc uintptr)
 
 //go:linkname runtimePanicking runtime.simPanicking
-func runtimePanicking() any
+func runtimePanicking(anywhere bool) any
 
 func init() {
-	failsByPanic = func() bool { return failedInPanic.Load() && runtimePanicking() != nil }
-	reportPanic = reportPendingPanic
+	failsByPanic = func() bool { return failedInPanic.Load() && runtimePanicking(true) != nil }
+	reportBlockedPanic = func() { reportPanic(runtimePanicking(true)) }
 	diskPoint = func() { runtimePoint(atDisk, 0) }
 	socketPoint = func() { runtimePoint(atSocket, 0) }
 	overdue = runtimeOverdue
@@ -114,7 +114,8 @@ func reportCaller(test string, inside func(runtime.Frame) bool) {
 	if reportedFailing.Swap(true) {
 		return
 	}
-	failedInPanic.Store(reportPendingPanic())
+	failedInPanic.Store(runtimePanicking(true) != nil)
+	reportPanic(runtimePanicking(false))
 	if f := failingCall(inside); f.File != "" {
 		test += fmt.Sprintf("\n%s:%d", f.File, f.Line) + callerPlaces()
 	}
@@ -122,18 +123,24 @@ func reportCaller(test string, inside func(runtime.Frame) bool) {
 	reportPosthumous()
 }
 
-// reportPendingPanic sends the value of a panic that is under way, and reports whether there is one. Go never prints
-// it if a deferred call blocks or calls t.Fatal.
-func reportPendingPanic() bool {
+// reportPanic sends the value of a panic that is under way, unless that is nil. Go never prints it if a deferred call
+// blocks or calls t.Fatal. No method of the program is called, since it may block too.
+func reportPanic(value any) {
+	if value == nil {
+		return
+	}
 	hide(1)
 	defer hide(-1)
 	quiet(1)
 	defer quiet(-1)
-	value := runtimePanicking()
-	if value != nil {
-		Report{Kind: ReportPanicking, Text: fmt.Sprintf("%.200s", fmt.Sprint(value))}.send()
+	text := fmt.Sprintf("%T", value)
+	switch pkg, _, _ := strings.Cut(strings.TrimPrefix(text, "*"), "."); {
+	case pkg == "string", pkg == "runtime", pkg == "fmt", text == "*errors.errorString":
+		text = fmt.Sprintf("%.200v", value)
+	default:
+		text = "a value of type " + text
 	}
-	return value != nil
+	Report{Kind: ReportPanicking, Text: text}.send()
 }
 
 // callerPlaces has a line for each call on the stack.

@@ -22,6 +22,7 @@ type dials struct {
 	mu     mutex
 	latest chan struct{} // closed when the dial that began last has ended
 	hurry  int           // the number of switches during which dials hurry
+	local  int           // the number of dials within one host
 	waited time.Duration // for brief timers; only the hook uses it
 }
 
@@ -39,6 +40,16 @@ func (d *dials) begin() (end func()) {
 		close(ended)
 		quiet(-1)
 	}
+}
+
+// lags reports whether a dial within one host takes longer, so that the next one overtakes it. If none did, a client of
+// net/http could get the connection of its previous dial each time, and retry a failing request for ever.
+func (d *dials) lags() bool {
+	const period = 100
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.local++
+	return d.local%period == 0
 }
 
 // hasten counts a switch during which dials hurry, or with -1 its end.

@@ -56,6 +56,9 @@ type Task struct {
 	Passes    int  `json:"passes,omitempty"`
 	Completed bool `json:"completed,omitempty"`
 
+	// LingerFor, if longer, replaces those ten seconds.
+	LingerFor time.Duration `json:"lingerFor,omitempty"`
+
 	// Confirm, if set, is the date on which an ordinary test runs. After its timeout the run goes on until no timer is
 	// left, and then the runtime panics, unless the test may be waiting for something that is not simulated.
 	Confirm time.Time `json:"confirm,omitzero"`
@@ -199,6 +202,7 @@ const (
 	ReportEnter       ReportKind = "enter"        // a wrapped function of a Mixed test begins
 	ReportLeave       ReportKind = "leave"        // it has passed
 	ReportLinger      ReportKind = "linger"       // a test has returned, and Task.Linger applies
+	ReportOutlasted   ReportKind = "outlasted"    // a wrapped test has returned, and time passes for its goroutines
 	ReportAssertion   ReportKind = "assertion"    // the last message was that of t.Error or t.Fatal
 	ReportFailing     ReportKind = "failing"      // Text has lines: the first test to fail, the place, and its stack
 	ReportPanicking   ReportKind = "panicking"    // Text is the value of a panic that is under way at a failure

@@ -28,7 +28,7 @@ func (r *simulation) supervise(done <-chan struct{}) {
 				r.pause()
 			}
 			if r.task != nil {
-				reportPanic()
+				reportBlockedPanic()
 			}
 			r.failWithGoroutines(ReportDeadlock)
 		}
@@ -101,8 +101,8 @@ var hasFailed = (*testing.T).Failed
 // process, it is the cause.
 var failsByPanic = func() bool { return false }
 
-// reportPanic sends a ReportPanicking if a panic is under way.
-var reportPanic = func() bool { return false }
+// reportBlockedPanic sends a ReportPanicking if a panic is under way.
+var reportBlockedPanic = func() {}
 
 // stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there. A test whose
 // changes to real files may not be undone only reports it, and goes on to clean up.
@@ -155,18 +155,39 @@ var awaitIdle = synctest.Wait
 // checkLeaks gives the goroutines of the test ten minutes to exit. An ordinary test has lingered before.
 func (r *simulation) checkLeaks() {
 	var left []string
+	var fired func(traceback string) bool
 	waits := []time.Duration{0}
 	if !r.ordinary() {
 		waits = append(waits, time.Second, 9*time.Second, 50*time.Second, 9*time.Minute)
 	}
 	for _, wait := range waits {
+		if wait == time.Second {
+			r.report(Report{Kind: ReportOutlasted})
+		}
 		time.Sleep(wait)
 		awaitIdle()
-		if left, _ = r.byOrigin(slices.DeleteFunc(otherGoroutines(), leftByCrash)); len(left) == 0 {
+		if left, _ = r.byOrigin(slices.DeleteFunc(otherGoroutines(), leftByCrash)); fired == nil {
+			fired = firedAfter(left)
+		}
+		if left = slices.DeleteFunc(left, fired); len(left) == 0 {
 			return
 		}
 	}
 	r.fail(ReportLeak, strings.Join(left, "\n\n"))
+}
+
+// firedAfter returns a function that reports whether a goroutine is that of a timer, and is not among those that a test
+// has left. The timer has then fired only because they have kept the clock running.
+func firedAfter(left []string) func(traceback string) bool {
+	known := map[string]bool{}
+	name := func(traceback string) string {
+		before, _, _ := strings.Cut(traceback, " [")
+		return before
+	}
+	for _, g := range left {
+		known[name(g)] = true
+	}
+	return func(g string) bool { return !known[name(g)] && strings.Contains(g, "\ncreated by time.goFunc") }
 }
 
 // byOrigin separates the tracebacks of the goroutines that were started before the test.

@@ -291,6 +291,11 @@ func (p *Node) handshake(ctx context.Context, peer int) error {
 	if p.net.dials.hurries(ctx) {
 		return ctx.Err()
 	}
+	if peer == p.id && p.net.dials.lags() {
+		if err := sleep(ctx, 2*minHandshake); err != nil {
+			return err
+		}
+	}
 	for _, l := range []link{{p.id, peer}, {peer, p.id}} {
 		for again := p.net.whole(l.from, l.to); again != nil; again = p.net.whole(l.from, l.to) {
 			select {

@@ -48,7 +48,7 @@ func (p *Program) doubt(ctx context.Context, f *Failure) error {
 		f.doubtRegistry()
 		f.doubtPosthumous()
 		p.doubtIdentity(f)
-		return cmp.Or(p.doubtSiblings(ctx, f), p.doubtTimeout(ctx, f), p.doubtWrapper(ctx, f),
+		return cmp.Or(p.doubtWatchdog(ctx, f), p.doubtSiblings(ctx, f), p.doubtTimeout(ctx, f), p.doubtWrapper(ctx, f),
 			p.doubtLacks(ctx, f), p.doubtLocks(ctx, f),
 			p.doubtVariables(ctx, f), p.doubtSharing(ctx, f), p.doubtCrashed(ctx, f), p.doubtModules(ctx, f),
 			p.doubtStillClock(ctx, f))

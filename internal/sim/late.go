@@ -7,6 +7,7 @@ import (
 	"math/bits"
 	"regexp"
 	"strings"
+	"time"
 
 	"github.com/mcheck/mcheck/simnet"
 )
@@ -80,12 +81,12 @@ func (p *Program) runOnward(ctx context.Context, task simnet.Task) (*Run, error)
 	}
 	note := p.lateNote(late)
 	if strings.HasPrefix(note, failsLater) {
-		always, err := p.alwaysFailsLater(ctx, onward)
+		always, err := p.always(ctx, onward, func(r *Run) bool { return late.Problem.same(r.Problem) })
 		if err != nil {
 			return nil, err
 		} else if always {
 			p.lingers.Store(task.Test, false)
-			note = notWatched + "it always ends with " + late.Problem.Summary()
+			note = notWatched + "it fails in every run: " + late.Problem.Summary()
 		}
 	}
 	r, err := p.runSteadily(ctx, task)
@@ -95,16 +96,35 @@ func (p *Program) runOnward(ctx context.Context, task simnet.Task) (*Run, error)
 	return r, err
 }
 
-// alwaysFailsLater reports whether several undisturbed runs of a wrapped test all have a problem while they linger.
-func (p *Program) alwaysFailsLater(ctx context.Context, task simnet.Task) (bool, error) {
+// always reports whether something holds for each of several undisturbed runs.
+func (p *Program) always(ctx context.Context, task simnet.Task, holds func(*Run) bool) (bool, error) {
 	const tries = 8
 	for seed := range uint64(tries) {
 		task.Seed, task.Plan, task.NoEvents = seed+1, &simnet.Plan{Seed: seed + 1}, true
-		if r, err := p.run(ctx, task); err != nil || !r.late || r.Problem == nil {
+		if r, err := p.run(ctx, task); err != nil || !holds(r) {
 			return false, err
 		}
 	}
 	return true, nil
+}
+
+// doubtWatchdog withdraws a charge against a wrapped test whose goroutines keep the clock running until a timer fires
+// that every run leaves, such as a watchdog. Undisturbed runs then have the same problem, some only if they linger.
+func (p *Program) doubtWatchdog(ctx context.Context, f *Failure) error {
+	const leakCheck = 10 * time.Minute
+	if !f.Found.outlasted || !f.Problem.doubtable() || f.Problem.Kind == Leak {
+		return nil
+	}
+	task := simnet.Task{Test: f.Test, Siblings: f.siblings, Linger: true, LingerFor: leakCheck, Passes: fewestPasses}
+	lingered := false
+	always, err := p.always(ctx, task, func(r *Run) bool {
+		lingered = lingered || r.late
+		return f.Problem.same(r.Problem)
+	})
+	if always && lingered {
+		f.Problem.withdraw("a goroutine outlasts it until a timer fires that it never stops")
+	}
+	return err
 }
 
 // lateFault reports whether a run has had a data race, a runtime error or a misused channel or lock while it lingered.

@@ -93,6 +93,7 @@ type Run struct {
 	concurrent bool                // see ReportConcurrent
 	writes     bool                // an ordinary test may have changed files outside its temporary directory
 	late       bool                // the test has returned, and the run lingers
+	outlasted  bool                // see simnet.ReportOutlasted
 	bubbled    bool                // an ordinary test has called synctest.Test
 	child      bool                // see simnet.ReportChild
 	rested     bool                // see simnet.BusyLoop
@@ -358,6 +359,8 @@ func (r *Run) receive(encoded []byte) error {
 		r.concurrent = true
 	case simnet.ReportLinger:
 		r.late = true
+	case simnet.ReportOutlasted:
+		r.outlasted = true
 	case simnet.ReportWrites:
 		r.writes = true
 	case simnet.ReportAssertion:

@@ -22,7 +22,7 @@ var (
 	typeArguments = regexp.MustCompile(`\[.*\]`) // which the race detector spells out
 
 	inDeferredCall = regexp.MustCompile(`\n\t.*\npanic\(`)
-	continued      = regexp.MustCompile(`\[recovered|\n\tpanic: `)
+	continued      = regexp.MustCompile(`\[recovered|\n\t(?:panic|fatal error): `)
 
 	majorVersion = regexp.MustCompile(`/v\d+\.`) // at the end of an import path, where it is not the package's name
 )

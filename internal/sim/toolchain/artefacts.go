@@ -281,16 +281,15 @@ func simStatus(gp *g, status string) string {
 	return status
 }
 
-// simPanicking returns the value of a panic that has not been recovered, for which a goroutine runs deferred calls.
+// simPanicking returns the value of a panic that has not been recovered, for which the caller runs deferred calls,
+// or with anywhere set, any goroutine.
 //
 //go:linkname simPanicking
-func simPanicking() (value any) {
+func simPanicking(anywhere bool) (value any) {
 	mp := acquirem() // so that no stack moves
 	forEachGRace(func(gp *g) {
-		for p := gp._panic; p != nil && !p.goexit; p = p.link {
-			if !p.recovered {
-				value = p.arg
-			}
+		if p := gp._panic; p != nil && !p.goexit && !p.recovered && (anywhere || gp == mp.curg) {
+			value = p.arg
 		}
 	})
 	releasem(mp)
