@@ -18,8 +18,14 @@ func (p *Problem) namePanic(value string) {
 }
 
 // fatalPanic returns the message and the calls of the panic that is to blame for a crash. That is the first one, unless
-// it was recovered and a further one follows that does not just repeat it.
+// it was recovered and a further one follows that does not just repeat it. A fatal error names both, since the panic
+// may have caused it, or may have been expected.
 func fatalPanic(message, traceback string) (string, string) {
+	if first, last, ok := strings.Cut(message, "\n\tfatal error: "); ok && !strings.HasSuffix(first, recovered) {
+		first, _, _ = strings.Cut(strings.TrimPrefix(first, "panic: "), "\n")
+		last, _, _ = strings.Cut(last, "\n")
+		return "fatal error: " + last + " (during a panic: " + first + ")", traceback
+	}
 	starts := []int{0}
 	for _, m := range furtherPanic.FindAllStringIndex(message, -1) {
 		starts = append(starts, m[0]+len("\n\t"))

@@ -133,7 +133,7 @@ func (p *Program) diagnose(r *Run, exit testproc.Exit, listing bool) *Problem {
 		problem := &Problem{Kind: Panic, Message: cause}
 		if lines, _, _ := strings.Cut(rest, "\n\ngoroutine "); cause == "panic: " {
 			problem.Message += strings.TrimSuffix(strings.TrimSpace(lines), " [recovered, repanicked]")
-		} else if strings.HasSuffix(cause, recovered) { // a further panic follows
+		} else if furtherPanic.MatchString(lines) {
 			problem.Message += strings.TrimSuffix(strings.TrimRight(lines, "\n"), " [recovered, repanicked]")
 		}
 		own := listing || r.bubbled && firstGoroutine(rest).Simulated // the bubble is one that the test has begun
