@@ -33,6 +33,9 @@ var testingFails func(test string)
 //go:linkname testingSkips testing.simSkips
 var testingSkips func(test string)
 
+//go:linkname testingEnds testing.simEnds
+var testingEnds func(test string, panicked bool)
+
 //go:linkname testingFailed testing.simFailed
 func testingFailed(t *testing.T) bool
 
@@ -95,7 +98,18 @@ func init() {
 	testingLeftOut = func(subtest string) { Report{Kind: ReportLeftOut, Text: subtest}.sendQuietly() }
 	testingAsserts = Report{Kind: ReportAssertion}.sendQuietly
 	testingSkips = func(test string) { Report{Kind: ReportBubbleSkips, Text: test}.sendQuietly() }
-	testingFails = reportFailing
+	testingFails, testingEnds = reportFailing, reportEnd
+}
+
+// reportEnd says that a test or subtest is over, which package testing prints only when its parent is too.
+func reportEnd(test string, panicked bool) {
+	hide(1)
+	defer hide(-1)
+	if panicked {
+		Report{Kind: ReportPanicked, Text: test}.sendQuietly()
+	} else {
+		Report{Kind: ReportEnded, Text: test}.sendQuietly()
+	}
 }
 
 var reportedFailing, failedInPanic atomic.Bool

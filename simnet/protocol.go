@@ -206,6 +206,8 @@ const (
 	ReportAssertion   ReportKind = "assertion"    // the last message was that of t.Error or t.Fatal
 	ReportFailing     ReportKind = "failing"      // Text has lines: the first test to fail, the place, and its stack
 	ReportPanicking   ReportKind = "panicking"    // Text is the value of a panic that is under way at a failure
+	ReportPanicked    ReportKind = "panicked"     // Text is the test or subtest whose own goroutine has panicked
+	ReportEnded       ReportKind = "ended"        // Text is one that has ended otherwise, with its cleanup
 	ReportBubbleSkips ReportKind = "bubble skips" // Text is a test whose call of synctest.Test has skipped
 	ReportLeftOut     ReportKind = "left out"     // Text is a subtest that -run or -skip has left out
 	ReportWrites      ReportKind = "writes"       // a test may change files outside its temporary directory

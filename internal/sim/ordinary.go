@@ -124,6 +124,9 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 			test.Skipped = r.skipReason()
 		}
 		last = r.subtests.current
+		if r.subtests.parallel {
+			last = r.subtests.running(goName(r.Test))
+		}
 		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
 			p.passing.Store(name, seed)

@@ -367,6 +367,10 @@ func (r *Run) receive(encoded []byte) error {
 		if r.asserted == nil {
 			r.asserted = lastMessage(string(r.stdout))
 		}
+	case simnet.ReportPanicked:
+		r.subtests.panicked = report.Text
+	case simnet.ReportEnded:
+		r.subtests.announce("END", report.Text)
 	case simnet.ReportLeftOut:
 		r.subtests.leftOut = append(r.subtests.leftOut, report.Text)
 	case simnet.ReportFailing:

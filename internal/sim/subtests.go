@@ -3,6 +3,8 @@ package sim
 import (
 	"bytes"
 	"fmt"
+	"maps"
+	"path"
 	"slices"
 	"strings"
 )
@@ -14,6 +16,9 @@ type subtests struct {
 	speakers []string // of each message
 	parallel bool     // one has paused in t.Parallel
 	leftOut  []string // by --run or -skip
+
+	active   map[string]bool // those that have begun, and have neither paused nor ended
+	panicked string          // the one whose own goroutine has
 
 	failing string   // the first that has failed
 	failsAt string   // the file and line at which it did, if that is known
@@ -65,6 +70,29 @@ func (s *subtests) announce(action, name string) {
 	if action == "RUN" || action == "CONT" || action == "NAME" {
 		s.current = name
 	}
+	if s.active == nil {
+		s.active = map[string]bool{}
+	}
+	if action == "RUN" || action == "CONT" {
+		s.active[name] = true
+	} else if action == "PAUSE" || action == "END" {
+		delete(s.active, name)
+	}
+}
+
+// running names the first active subtests that have no active ones of their own, apart from a parent.
+func (s *subtests) running(parent string) string {
+	const shown = 5
+	inner := maps.Clone(s.active)
+	delete(inner, parent)
+	for name := range s.active {
+		delete(inner, path.Dir(name))
+	}
+	names := slices.Sorted(maps.Keys(inner))
+	if len(names) > shown {
+		names = append(names[:shown], fmt.Sprintf("and %d more", len(names)-shown))
+	}
+	return strings.Join(names, ", ")
 }
 
 // hear takes any other line.

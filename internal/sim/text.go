@@ -381,10 +381,14 @@ func (f *Failure) printSubtest(p *text.Printer) {
 	if f.Test == together {
 		label, parent = "function", ""
 	}
-	if name := f.Problem.Subtest; name != "" && name != f.Test {
+	switch name, s := cmp.Or(f.Problem.Subtest, f.subtests.panicked), &f.subtests; {
+	case name != "" && name != f.Test && name != parent:
 		p.Entry(label, name)
-	} else if last := f.subtests.current; len(last) > len(parent) && f.end.Kind != simnet.ReportFailed && !f.late {
-		p.Entry("last "+label, last)
+	case f.end.Kind == simnet.ReportFailed || f.late || s.panicked != "":
+	case s.parallel && s.running(parent) != "":
+		p.Entry("running", s.running(parent))
+	case !s.parallel && len(s.current) > len(parent):
+		p.Entry("last "+label, s.current)
 	}
 }
 
