@@ -39,7 +39,8 @@ var ordinary = patch{
 		{"testing/testing.go", "common.destination", "if !parent.done", "$0 && !parent.isSynctest"},
 		{"testing/testing.go", "common.log", "if n == nil", "$0 || simCompleted"},
 		// The cleanup functions of the parents would end the run as a plain failure, before the panic is printed.
-		{"testing/testing.go", "tRunner", "doPanic := func(err any) {", "$0 if simOrdinary { simEnds(t.name, true); panic(err) }"},
+		{"testing/testing.go", "tRunner", "doPanic := func(err any) {",
+			"$0 if simOrdinary { simEnds(t.name, true); panic(err) }"},
 		{"testing/testing.go", "tRunner", "t.report()", "if !t.isSynctest { simEnds(t.name, false) }; $0"},
 		{"os/proc.go", "Exit", "runtime_beforeExit(code)", "if code == 0 && simExits != nil { simExits() }; $0"},
 		{"testing/testing.go", "T.Deadline", "",
