@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,35 +19,31 @@ import (
 type copies struct {
 	mu    sync.Mutex
 	dir   string
-	kept  map[[sha256.Size]byte]bool // by path and content
-	paths []string                   // of the originals
-	idle  sync.Map                   // has each opening after which a run has left the file as it was
-	first sync.Map                   // has the SavedFile that was first undone for any other opening
+	kept  map[string][][sha256.Size]byte // the versions of each path
+	idle  sync.Map                       // has each opening after which a run has left the file as it was
+	first sync.Map                       // has the SavedFile that was first undone for any other opening
 }
 
 // An opening is that of a file by a test. Without a test, it stands for any.
 type opening struct{ test, path string }
 
-// keep copies a regular file into a temporary directory, once for each content.
+// keep copies a regular file into a temporary directory, once for each of its first versions.
 func (c *copies) keep(f simnet.SavedFile) (name string, err error) {
 	const most = 100
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	id := sha256.Sum256(slices.Concat([]byte(f.Path), []byte{0}, f.Data))
-	if f.Absent || !f.Mode.IsRegular() || c.kept[id] || len(c.kept) >= most {
+	id, versions := sha256.Sum256(f.Data), c.kept[f.Path]
+	if f.Absent || !f.Mode.IsRegular() || slices.Contains(versions, id) || len(versions) >= most {
 		return "", nil
 	}
 	if c.dir == "" {
-		c.kept = map[[sha256.Size]byte]bool{}
+		c.kept = map[string][][sha256.Size]byte{}
 		if c.dir, err = os.MkdirTemp("", "mcheck-saved-"); err != nil {
 			return "", err
 		}
 	}
-	c.kept[id] = true
-	if !slices.Contains(c.paths, f.Path) {
-		c.paths = append(c.paths, f.Path)
-	}
-	name = filepath.Join(c.dir, strconv.Itoa(len(c.kept)), strings.TrimPrefix(f.Path, filepath.VolumeName(f.Path)))
+	c.kept[f.Path] = append(versions, id)
+	name = filepath.Join(c.dir, strconv.Itoa(len(versions)+1), strings.TrimPrefix(f.Path, filepath.VolumeName(f.Path)))
 	return name, cmp.Or(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, f.Data, f.Mode))
 }
 
@@ -93,9 +90,9 @@ func (p *Program) CopiesNote() string {
 	c := &p.files.copies
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.paths) == 0 {
+	if len(c.kept) == 0 {
 		return ""
 	}
 	return fmt.Sprintf("changed in only some runs, perhaps not by a test: %s; the other versions are below %s",
-		someFiles(c.paths), c.dir)
+		someFiles(slices.Sorted(maps.Keys(c.kept))), c.dir)
 }

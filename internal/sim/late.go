@@ -68,7 +68,7 @@ func (p *Program) runSeed(ctx context.Context, task simnet.Task) (*Run, error) {
 }
 
 // runOnward runs a wrapped test, and lets it linger with an odd seed. Under go test its clock stops when it returns, so
-// a later problem is only a note, and none at all if the undisturbed runs have it too.
+// a later problem is no accusation. It rules out a success unless the undisturbed runs have it too.
 func (p *Program) runOnward(ctx context.Context, task simnet.Task) (*Run, error) {
 	onward := task
 	if task.Plan == nil {

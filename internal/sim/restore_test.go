@@ -2,6 +2,7 @@ package sim
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -137,6 +138,26 @@ func TestRestoreSparesFileWithReusedInode(t *testing.T) {
 	for path, want := range map[string]string{name: "text", other: "mine"} {
 		if got, _ := os.ReadFile(path); string(got) != want {
 			t.Errorf("%s has %q, want %q", path, got, want)
+		}
+	}
+}
+
+func TestRescueKeepsEveryFixture(t *testing.T) {
+	dir := realTempDir(t)
+	t.Setenv("TMPDIR", t.TempDir())
+	var removed snapshot
+	for i := range 150 {
+		name := fmt.Sprint(i)
+		removed = append(removed, simnet.SavedFile{Path: filepath.Join(dir, name), Mode: 0o600, Data: []byte(name)})
+	}
+	var u fileUse
+	if err := u.rescue("TestChild", dir, removed); err == nil {
+		t.Error("the search goes on")
+	}
+	for _, saved := range removed {
+		name := filepath.Join(u.copies.dir, "1", saved.Path[len(filepath.VolumeName(saved.Path)):])
+		if got, err := os.ReadFile(name); string(got) != string(saved.Data) {
+			t.Fatalf("the copy of %s has %q (%v)", saved.Path, got, err)
 		}
 	}
 }
