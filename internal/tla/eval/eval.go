@@ -19,8 +19,11 @@ type Program struct {
 	spec  *ir.Spec
 	opts  Options
 	spare sync.Pool // of *Context, for constants and lazy values
-	// warned holds the source.Pos of each warning that was printed.
-	warned sync.Map
+	// warned holds the source.Pos of each warning that was printed. It is a *sync.Map, which every importer would
+	// compile again if the field had that type.
+	warned interface {
+		LoadOrStore(key, value any) (any, bool)
+	}
 	// storesSymbolic reports that TLC may hold a variable in the form symbolic.
 	storesSymbolic atomic.Bool
 	fieldNames     fieldNames // empty if the comparison is lenient
@@ -61,6 +64,7 @@ func New(spec *ir.Spec, opts Options) *Program {
 	p := &Program{
 		spec: spec, opts: opts, weights: map[ir.Expr]int{}, branching: map[ir.Expr]bool{},
 		constants: map[ir.Expr]*constant{}, defining: map[*ir.Binder]int{}, salts: map[ir.Expr]uint64{},
+		warned: new(sync.Map),
 	}
 	p.analysis = library.Analysis()
 	if !opts.Lenient {
