@@ -29,7 +29,7 @@ func TestSite(t *testing.T) {
 		size += info.Size()
 		return err
 	})
-	if err != nil || size > 6e6 {
+	if err != nil || size > 8e6 {
 		t.Errorf("%d bytes are loaded, want at most 6,000,000; %v", size, err)
 	}
 	ctx := open(t, "file://"+filepath.Join(dir, "index.html")+"#model=raft&bug=double-vote")

@@ -1,13 +1,12 @@
 package gostate
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
+	"go/format"
 	"go/token"
 	"maps"
 	"math/big"
-	"os/exec"
 	"reflect"
 	"regexp"
 	"slices"
@@ -239,23 +238,12 @@ func (g *Model) Go(lemmas []infer.Lemma, conjuncts []string, header string) (Sou
 		imports[parts[1]] = true
 		return parts[2] + "." + parts[3]
 	})
-	text, err := gofmt(fmt.Appendf(nil, "%s\n\npackage %s\n\nimport (\n%s\n\n\"%s\"\n)\n\n%s", header, home,
+	text, err := format.Source(fmt.Appendf(nil, "%s\n\npackage %s\n\nimport (\n%s\n\n\"%s\"\n)\n\n%s", header, home,
 		strings.Join(standard, "\n"), strings.Join(slices.Sorted(maps.Keys(imports)), "\"\n\""), code))
 	if err != nil {
 		return Source{}, fmt.Errorf("cannot write the lemmas as Go: %w", err)
 	}
 	return Source{string(text), mainFunc + "(" + strings.Join(args, ", ") + ")"}, nil
-}
-
-// gofmt formats Go source with the command of that name, or returns it as it is if there is none. Package go/format
-// would add 400 KB to every user's program.
-func gofmt(source []byte) ([]byte, error) {
-	cmd := exec.Command("gofmt")
-	if cmd.Err != nil {
-		return source, nil
-	}
-	cmd.Stdin = bytes.NewReader(source)
-	return cmd.Output()
 }
 
 // lemmaCode returns an element of a list of lemmas.
