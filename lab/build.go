@@ -57,12 +57,17 @@ func (t *Target) Build(ctx context.Context, dir string) (*Program, error) {
 
 // prepare edits a copy of the runtime of the Go toolchain, so that a seed decides the schedule.
 func (t *Target) prepare(ctx context.Context) (err error) {
-	o := toolchain.Options{Dir: t.Package.Dir, Env: []string{"GO111MODULE=on"}, Race: t.Race, Compiling: t.Compiling}
-	if t.layout.synthetic {
-		o.Env = append(o.Env, "GOWORK=off")
-	}
+	o := toolchain.Options{Dir: t.Package.Dir, Env: t.goEnv(), Race: t.Race, Compiling: t.Compiling}
 	t.setup, err = toolchain.Prepare(ctx, o)
 	return err
+}
+
+// goEnv returns the variables that the go command needs for the layout of the target.
+func (t *Target) goEnv() []string {
+	if t.layout.synthetic {
+		return []string{"GO111MODULE=on", "GOWORK=off"}
+	}
+	return []string{"GO111MODULE=on"}
 }
 
 // Warning returns why a seed does not decide the schedule of the program that Build has compiled, or "" if it does.
@@ -97,18 +102,36 @@ func (t *Target) blame(ctx context.Context, dir, problems string) error {
 	if err != nil {
 		return err
 	}
-	own, err := t.compile(ctx, o, filepath.Join(dir, "plain.exe"))
+	own, err := t.compilePlainly(ctx, o)
 	switch {
 	case err != nil:
 		return err
 	case own != "":
 		return t.compileError(own)
+	case t.Warning() != "":
+		problems += "; " + t.Warning()
 	case strings.Contains(problems, "labrpc.") || strings.Contains(problems, ".Call"):
 		return fmt.Errorf("the changes to package labrpc are not supported, because mcheck replaces it: %s; %w",
 			problems, ErrHarness)
 	}
 	return fmt.Errorf("%s compiles with go test, but not with the simulator: %s; %w",
 		t.Package.ImportPath, problems, ErrHarness)
+}
+
+// compilePlainly is compile as go test does it: with the user's own toolchain, and none of our edits or flags.
+func (t *Target) compilePlainly(ctx context.Context, o *overlay) (problems string, err error) {
+	file, err := o.write(&toolchain.Setup{})
+	if err != nil {
+		return "", err
+	}
+	b := testproc.Build{
+		Dir: t.Package.Dir, Output: filepath.Join(o.dir, "plain.exe"), TempDir: o.dir, Replace: o.Replace,
+		Flags: []string{"-vet=off", "-overlay=" + file}, Env: t.goEnv(),
+	}
+	if t.layout.synthetic {
+		b.Flags = append(b.Flags, "-mod=readonly")
+	}
+	return b.Compile(ctx)
 }
 
 // compile builds the test binary and returns the errors of the compiler, if any.

@@ -89,6 +89,8 @@ func (t *Target) WriteTest(dir string, plan *simnet.Plan) (command string, err e
 	program := t.setup.Command(context.Background()).Args[0]
 	if program != "go" { // a toolchain in the module cache takes an overlay only under another path
 		words = append(words, "GOROOT="+safe.ShellWord(t.setup.GOROOT), "GOTOOLCHAIN=local")
+	} else {
+		words = append(words, t.setup.Release.Env...)
 	}
 	words = append(words, safe.ShellWord(program), "test -run TestMcheckRun")
 	for _, flag := range t.flags(file) {

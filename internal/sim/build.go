@@ -62,8 +62,8 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	p.realClock = sync.OnceValue(p.findRealClock)
 	p.startRange = sync.OnceValue(p.findStartRange)
 	p.plain = &plainBinary{build: testproc.Build{
-		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, Env: o.Env, MayTrim: true,
-		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)},
+		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, MayTrim: true,
+		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)}, Env: slices.Concat(o.Env, setup.Release.Env),
 	}}
 	build := testproc.Build{
 		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir, Replace: replace,
@@ -72,9 +72,26 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 	build.Flags = append(build.Flags, setup.VariableFlags(t.cachedModules())...)
 	problems, err := build.Compile(ctx)
 	if problems != "" {
-		return nil, fmt.Errorf("%s %w: %s", t.ImportPath, testproc.ErrCompile, problems)
+		return nil, t.blame(ctx, dir, o.Env, problems, setup.Warning)
 	}
 	return p, err
+}
+
+// blame compiles the tests as the user's go test does, to tell whose fault the problems of the simulator's build are.
+func (t *Target) blame(ctx context.Context, dir string, env []string, problems, warning string) error {
+	control := testproc.Build{
+		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "control")), TempDir: dir, Env: env, Flags: []string{"-vet=off"},
+	}
+	own, err := control.Compile(ctx)
+	switch {
+	case err != nil:
+		return err
+	case own != "":
+		return fmt.Errorf("%s %w: %s", t.ImportPath, testproc.ErrCompile, own)
+	case warning != "":
+		problems += "; " + warning
+	}
+	return fmt.Errorf("%s compiles with go test, but not with the simulator: %s", t.ImportPath, problems)
 }
 
 // binary returns the path of a test binary in dir. It has the name that go test gives it, which some programs check.

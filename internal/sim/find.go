@@ -20,6 +20,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 )
 
 const simnetPath = "github.com/mcheck/mcheck/simnet"
@@ -229,8 +230,13 @@ func list(ctx context.Context, patterns []string, env []string) ([]listed, error
 		}
 		c.Args = append(c.Args, pattern)
 	}
+	// Build constraints select files by the release. If the go command does not run, go list says why.
+	release, err := toolchain.Select(ctx, c.Dir, env)
+	if err == nil && release.Check() != nil {
+		return nil, release.Check()
+	}
 	var stderr bytes.Buffer
-	c.Env, c.Stderr = append(child.Environ(ctx, c), env...), &stderr
+	c.Env, c.Stderr = slices.Concat(child.Environ(ctx, c), env, release.Env), &stderr
 	out, err := c.Output()
 	if err != nil && testproc.Interrupted(ctx) {
 		return nil, ctx.Err()

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -10,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 	"github.com/mcheck/mcheck/simnet"
 )
 
@@ -81,12 +80,11 @@ func Merge(tests []Test, seeds int, records []Record) *Result {
 // Digest returns a hash of the Go files of the target and its dependencies, and of the Go version. It does not depend
 // on where the files are.
 func (t *Target) Digest(ctx context.Context) (string, error) {
-	c := child.Command(ctx, "go", "env", "GOVERSION")
-	c.Dir = t.Dir
-	text, err := c.Output()
+	release, err := toolchain.Select(ctx, t.Dir, t.flags.Env)
 	if err != nil {
-		return "", fmt.Errorf("go env: %w", cmp.Or(ctx.Err(), err))
+		return "", err
 	}
+	text := fmt.Appendln(nil, release.Version())
 	for _, name := range t.sources {
 		source, err := os.ReadFile(name)
 		if err != nil {

@@ -56,6 +56,9 @@ type Setup struct {
 	// GOROOT is where tracebacks of the program place the standard library.
 	GOROOT string
 
+	// Release is the toolchain, without the edits.
+	Release Release
+
 	program  string
 	tags     []string
 	ldflags  string // of GOFLAGS
@@ -112,11 +115,9 @@ func (s *Setup) WriteOverlay(file string, more map[string]string) error {
 	return writeFile(file, content)
 }
 
-// installed is what go env says of a toolchain.
-type installed struct{ GOROOT, GOVERSION, GOCACHE, GOMODCACHE, GOFLAGS, GOOS, GOARCH, GOEXPERIMENT, GOEXE string }
-
-// Prepare returns the Setup for the toolchain that go uses in o.Dir. If that toolchain cannot be edited, the Setup has
-// a Warning. It returns an error only if go does not run at all, this program is not found, or ctx ends.
+// Prepare returns the Setup for the toolchain that Select chooses in o.Dir. If that toolchain cannot be edited, the
+// Setup has a Warning. It returns an error only if go does not run at all or is too old, this program is not found, or
+// ctx ends.
 func Prepare(ctx context.Context, o Options) (*Setup, error) {
 	return prepare(ctx, o, scheduler, network)
 }
@@ -125,19 +126,16 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 	if o.Compiling != nil {
 		o.Compiling = sync.OnceFunc(o.Compiling)
 	}
-	plain := &Setup{program: "go", options: o}
-	out, err := plain.Command(ctx, "env", "-json",
-		"GOROOT", "GOVERSION", "GOCACHE", "GOMODCACHE", "GOFLAGS", "GOOS", "GOARCH", "GOEXPERIMENT", "GOEXE").Output()
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(exit.Stderr) > 0 {
-		err = errors.New(firstProblem(exit.Stderr))
-	}
-	var in installed
-	if err == nil {
-		err = json.Unmarshal(out, &in)
-	}
+	release, err := Select(ctx, o.Dir, o.Env)
 	if err != nil {
-		return nil, cmp.Or(ctx.Err(), fmt.Errorf("go env: %w", err))
+		return nil, err
 	}
+	if err := release.Check(); err != nil {
+		return nil, err
+	}
+	o.Env = slices.Concat(o.Env, release.Env)
+	plain := &Setup{Release: release, program: "go", options: o}
+	in := release.in
 	plain.GOROOT, plain.tags = in.GOROOT, userTags(in.GOFLAGS)
 	plain.ldflags = flagValue(in.GOFLAGS, "ldflags")
 	if flags, ok := strings.CutPrefix(flagValue(in.GOFLAGS, "gcflags"), "all="); ok {
@@ -149,6 +147,7 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 	if err == nil && o.Net {
 		if both, err := plain.edited(ctx, in, network.and(scheduler)); err != nil {
 			s.Warning = fmt.Sprintf("cannot edit package net of %s (%v); %s", in.GOVERSION, err, realNet)
+			s.addAdvice()
 		} else {
 			s = both
 			s.Net = true
@@ -168,10 +167,18 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 	if o.Net {
 		plain.Warning += "; " + realNet
 	}
+	plain.addAdvice()
 	if _, err := newTree(in.GOROOT).apply(reseedable); err == nil {
 		plain.tags = append(plain.tags, linkTag)
 	}
 	return plain, nil
+}
+
+// addAdvice ends the warning about an unsupported toolchain with the release that is needed.
+func (s *Setup) addAdvice() {
+	if s.Release.advice != "" {
+		s.Warning += "; " + s.Release.advice
+	}
 }
 
 // userTags returns the build tags in GOFLAGS, which a -tags flag would otherwise override.
@@ -260,7 +267,8 @@ func (s *Setup) compile(ctx context.Context, overlay string, packages []string) 
 // firstProblem returns the first message in the output of the go command.
 func firstProblem(out []byte) string {
 	for line := range strings.Lines(string(out)) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
+		isProgress := strings.HasPrefix(line, "#") || strings.HasPrefix(line, "go: downloading ")
+		if line = strings.TrimSpace(line); line != "" && !isProgress {
 			return line
 		}
 	}
