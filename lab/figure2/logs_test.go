@@ -24,6 +24,23 @@ func TestVoteAfterTruncation(t *testing.T) {
 	}
 }
 
+// A retried request may get its vote again after the voter has stored entries of the leader that won the term.
+func TestRepeatedVote(t *testing.T) {
+	for repeated, want := range map[bool]int{true: 0, false: 1} {
+		var r run
+		if repeated {
+			r.vote(2, 1, 1, none)
+		}
+		r.vote(0, 3, 1, none)
+		r.vote(0, 4, 1, none)
+		r.entries(0, 1, 1, none, 1, 0)
+		r.vote(2, 1, 1, none)
+		if v := Judge(5, r.events); len(v.Departures) != want || want > 0 && v.Departures[0].Mistake != OlderLog {
+			t.Errorf("repeated %t: expected %d votes for an older log, got %+v", repeated, want, v.Departures)
+		}
+	}
+}
+
 // A vote that leaves the disk unchanged may be on it already if the previous vote was for the same candidate.
 func TestVoteAlreadyOnDisk(t *testing.T) {
 	for previous, want := range map[int]int{2: 0, 0: 1} {
