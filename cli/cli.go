@@ -25,6 +25,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/memory"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/cluster/ranks"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/engine/codec"
@@ -122,8 +123,11 @@ func (p *Program) run(ctx context.Context, args []string, stdin io.Reader, stdou
 	stderr, detach := detachable(stderr)
 	defer detach()
 	a := &app{
-		entries: p.Models, commands: p.Commands, examples: p.Examples, web: p.Web, loadTLA: p.TLA,
+		entries: p.Models, commands: p.Commands, examples: p.Examples, web: p.Web,
 		in: stdin, out: &remembering{w: stdout}, err: stderr, rank: r,
+	}
+	if p.TLA != nil {
+		a.loadTLA = a.declaringInputs(p.TLA)
 	}
 	name := programName(args)
 	if a.program = name; len(args) > 0 {
@@ -191,6 +195,7 @@ type app struct {
 	started     bool          // the command line is in order as far as cobra can tell
 	class       outcome.Class // of the result; only deliver sets it
 	output      outputFlags
+	files       userfile.Guard
 	merged      *shard.Set // the shards whose command is being merged, or nil
 	rank        *rank      // of an MPI job, or nil
 
@@ -222,6 +227,9 @@ func failureClass(err error) outcome.Class {
 		return outcome.Failed // whichever command met it
 	}
 	if errors.As(err, new(*usageError)) || errors.As(err, new(*search.ConstantsError)) {
+		return outcome.Usage
+	}
+	if errors.As(err, new(*userfile.ConflictError)) {
 		return outcome.Usage
 	}
 	if _, ok := errors.AsType[*machine.AssumptionError](err); ok {

@@ -6,12 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/internal/show/lesson"
 	"github.com/mcheck/mcheck/lab"
@@ -35,7 +36,7 @@ const (
 
 func newDrawings() drawings {
 	picture := oneOf("picture", []string{tracePicture, spaceTimePicture, statesPicture})
-	return drawings{dot: file(), svg: file(), png: file(), picture: picture}
+	return drawings{dot: outputPath(), svg: outputPath(), png: outputPath(), picture: picture}
 }
 
 // addPicture adds the flag that chooses among the pictures of a counterexample.
@@ -98,17 +99,7 @@ func (d *drawings) creatable() error {
 			}
 			continue
 		}
-		_, err := os.Stat(one.value)
-		isNew := errors.Is(err, fs.ErrNotExist)
-		f, err := os.OpenFile(one.value, os.O_WRONLY|os.O_CREATE, 0o666)
-		if err != nil {
-			return fmt.Errorf("--%s: %w", one.flag, err)
-		}
-		err = f.Close()
-		if isNew {
-			err = errors.Join(err, os.Remove(one.value))
-		}
-		if err != nil {
+		if err := userfile.Writable(one.value); err != nil {
 			return fmt.Errorf("--%s: %w", one.flag, err)
 		}
 	}
@@ -138,9 +129,10 @@ func (d *drawings) writeCounterexample(ctx context.Context, run render.Run, v *e
 }
 
 // writeFailure draws the failing run of a lab as a space-time diagram, if it has steps to show.
-func (d *drawings) writeFailure(ctx context.Context, f *lab.Failure) error {
+func (d *drawings) writeFailure(ctx context.Context, f *lab.Failure, stderr io.Writer) error {
 	story, faulty := lab.Story(f.Servers, f.Run, f.Verdict)
 	if story == nil {
+		d.skip(stderr)
 		return nil
 	}
 	return d.write(ctx, nil, figure.Whole(story, figure.Options{Faulty: faulty}))
@@ -179,14 +171,13 @@ func (d *drawings) write(ctx context.Context, dot []byte, figures ...figure.Figu
 	return errors.Join(errs...)
 }
 
-// remove deletes the drawings of an earlier run if there is nothing to draw: they would be taken for those of this
-// run.
-func (d *drawings) remove() error {
-	var errs []error
+// skip says that there is nothing to draw. An existing file stays, and could be taken for a drawing of this run.
+func (d *drawings) skip(stderr io.Writer) {
 	for _, one := range d.wanted() {
-		if info, err := os.Lstat(one.value); err == nil && info.Mode().IsRegular() { // and no device
-			errs = append(errs, os.Remove(one.value))
+		older := ""
+		if _, err := os.Stat(one.value); err == nil {
+			older = "; the existing file is from an earlier run"
 		}
+		_, _ = fmt.Fprintf(stderr, "nothing to draw, so %s was not written%s\n", safe.Line(one.value), older)
 	}
-	return errors.Join(errs...)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 )
@@ -103,7 +104,7 @@ func addLemmas(e *catalog.Entry, path, definitions string) error {
 	if err != nil {
 		return err
 	}
-	return replaceFile(path, []byte(text))
+	return userfile.Update(path, []byte(text))
 }
 
 // foundLemmas returns the name of the invariant that --find wrote, if the module of an entry defines it.

@@ -49,6 +49,9 @@ type option[T any] struct {
 	text  string // as given, or the default that help shows
 	given bool
 	parse func(string) (T, error)
+
+	role     fileRole
+	defaults []string // the files that may be read if the flag is not given
 }
 
 // Set implements pflag.Value.
@@ -161,7 +164,7 @@ func name() *option[string] {
 	return &option[string]{kind: "NAME", parse: func(text string) (string, error) { return text, nil }}
 }
 
-// file accepts a path.
+// file accepts a path. For one that is read or replaced, use inputPath or outputPath.
 func file() *option[string] {
 	return &option[string]{kind: "FILE", parse: func(text string) (string, error) {
 		if text == "" {

@@ -54,6 +54,9 @@ func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		f := cmd.Flags() // a model's constant with the name of such a flag has another type, and is ignored
+		if err := a.protectInputs(f, args); err != nil {
+			return err
+		}
 		g := &limit.Guard{Grace: limit.WhileSearching, MayAbandon: a.out.abandon, Memory: flagValue[uint64](f, "mem")}
 		if !perRun {
 			g.Time = max(flagValue[time.Duration](f, "timeout"), flagValue[time.Duration](f, "time"))

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
@@ -17,12 +18,13 @@ import (
 type resultFile struct {
 	*option[string]
 	flag, format string
+	mark         string // is near the start of every file of the format
 	// failed writes the result of a run that came to no answer, and why.
 	failed func(w io.Writer, why string) error
 }
 
 func newJUnit() resultFile {
-	return resultFile{file(), "junit", "JUnit XML", func(w io.Writer, why string) error {
+	return resultFile{outputPath(), "junit", "JUnit XML", "<testsuite", func(w io.Writer, why string) error {
 		s := render.Suite{Name: "mcheck"}
 		s.Err("the run", why)
 		return render.JUnit(w, s)
@@ -30,7 +32,7 @@ func newJUnit() resultFile {
 }
 
 func newSARIF() resultFile {
-	return resultFile{file(), "sarif", "SARIF", func(w io.Writer, why string) error {
+	return resultFile{outputPath(), "sarif", "SARIF", "sarif-2.1.0", func(w io.Writer, why string) error {
 		return report.SARIF(w, ownVersion(), []report.Finding{{What: "run", Wrong: []string{why}}})
 	}}
 }
@@ -41,8 +43,12 @@ func (r resultFile) add(f *pflag.FlagSet) { f.Var(r, r.flag, "write the result a
 // what an earlier run has written would be taken for the result of this one.
 func (r resultFile) begin() error { return r.fail(errors.New("the run did not finish")) }
 
-// fail writes that the run has ended with an error.
+// fail writes that the run has ended with an error. It replaces only an earlier result: any other file may be an
+// input that the command has not come to, such as an extended module.
 func (r resultFile) fail(err error) error {
+	if r.given && userfile.Foreign(r.value, r.mark) {
+		return r.about(userfile.Writable(r.value))
+	}
 	return r.write(func(w io.Writer) error { return r.failed(w, oneLine(err)) })
 }
 
@@ -56,6 +62,11 @@ func (r resultFile) write(fill func(io.Writer) error) error {
 	if err == nil {
 		err = os.WriteFile(r.value, b.Bytes(), 0o666)
 	}
+	return r.about(err)
+}
+
+// about adds the flag to an error, which may be nil.
+func (r resultFile) about(err error) error {
 	if err != nil {
 		return fmt.Errorf("--%s: %w", r.flag, err)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -26,7 +27,7 @@ func (a *app) translate(f *pflag.FlagSet) error {
 		_, err := fmt.Fprintf(a.out, "the translation in %s is up to date\n", path)
 		return err
 	}
-	if err := replaceFile(path, []byte(text.String())); err != nil {
+	if err := userfile.Update(path, []byte(text.String())); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(a.out, "wrote the translation into %s\n", path)

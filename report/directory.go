@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/show/pdf"
 )
 
@@ -42,6 +43,7 @@ func CheckDir(dir string) error {
 		return err == nil && pattern.Match(head)
 	}
 	var names []string
+	manifest := userfile.ReadManifest(root)
 	complete := starts(EvidenceFile, evidenceStart)
 	if !complete { // in a complete report, the PDF may also have been compiled from report.tex
 		if content, err := readIn(root, pdfFile, maxPDFBytes); err != nil || !pdf.IsOurs(content) {
@@ -53,16 +55,18 @@ func CheckDir(dir string) error {
 	if !earlier {
 		names = append(names, pageFile, markdownFile)
 	}
-	// A figure is part of an earlier report if that shows it, or was cut short before its Markdown was written.
-	markdown, err := readIn(root, markdownFile, maxEvidenceBytes)
-	figures, _ := fs.ReadDir(root.FS(), figureDir) // writing reports a directory that cannot be read
-	for _, f := range figures {
-		if m := figureFile.FindStringSubmatch(f.Name()); m != nil && (!earlier || err == nil && !shows(markdown, m[1])) {
-			names = append(names, filepath.Join(figureDir, f.Name()))
-		}
+	// Every figure is part of an earlier report that was cut short before its Markdown was written.
+	_, err = readIn(root, markdownFile, 1)
+	cutShort := err != nil
+	own, others := figuresIn(root)
+	if !earlier {
+		names = append(names, own...)
+	}
+	if !earlier || !cutShort {
+		names = append(names, others...)
 	}
 	for _, name := range names {
-		if _, err := root.Lstat(name); err == nil {
+		if _, err := root.Lstat(name); err == nil && !manifest.Has(name) {
 			return fmt.Errorf("%s exists and is not part of an earlier report; move it or use another directory",
 				filepath.Join(dir, name))
 		}
@@ -73,12 +77,31 @@ func CheckDir(dir string) error {
 // maxPDFBytes limits how much of an existing PDF is read to identify it.
 const maxPDFBytes = 64 << 20
 
-// shows reports whether the Markdown of a report includes a figure.
-func shows(markdown []byte, figure string) bool {
-	return bytes.Contains(markdown, []byte("]("+link(figure)+")"))
+// figuresIn lists the files that have the name of a figure: those of the report in root, and the others.
+func figuresIn(root *os.Root) (own, others []string) {
+	manifest := userfile.ReadManifest(root)
+	// Reports of earlier releases have no manifest, and an edit may have removed a figure from one of their texts.
+	markdown, _ := readIn(root, markdownFile, maxEvidenceBytes)
+	latex, _ := readIn(root, latexFile, maxEvidenceBytes)
+	entries, _ := fs.ReadDir(root.FS(), figureDir) // writing reports a directory that cannot be used
+	for _, e := range entries {
+		m := figureFile.FindStringSubmatch(e.Name())
+		if m == nil {
+			continue
+		}
+		shown := bytes.Contains(markdown, []byte("]("+link(m[1])+")")) ||
+			bytes.Contains(latex, []byte("{"+figureDir+"/"+m[1]+"."))
+		if name := figureDir + "/" + e.Name(); shown || manifest.Has(name) {
+			own = append(own, name)
+		} else {
+			others = append(others, name)
+		}
+	}
+	return own, others
 }
 
 // save writes the PDF, the page, the Markdown and the document's other files into a directory, and returns their paths.
+// Those of the copies of edited files come last.
 func (d *document) save(ctx context.Context, dir string) (paths []string, err error) {
 	if d.err != nil {
 		return nil, d.err
@@ -100,7 +123,8 @@ func (d *document) save(ctx context.Context, dir string) (paths []string, err er
 	if err != nil {
 		return nil, err
 	}
-	if err := writeFiles(ctx, dir, d.files, modules); err != nil {
+	copies, err := writeFiles(ctx, dir, d.files, modules)
+	if err != nil {
 		return nil, fmt.Errorf("writing the report to %s: %w", dir, err)
 	}
 	first := []string{pdfFile, pageFile, exploreFile, markdownFile, latexFile, EvidenceFile}
@@ -109,32 +133,36 @@ func (d *document) save(ctx context.Context, dir string) (paths []string, err er
 			paths = append(paths, path)
 		}
 	}
+	for _, name := range copies {
+		paths = append(paths, filepath.Join(dir, name))
+	}
 	return paths, nil
 }
 
-// writeFiles replaces the report in dir, whole or not at all, without following symbolic links out of it.
-func writeFiles(ctx context.Context, dir string, files map[string][]byte, obsolete []string) error {
+// writeFiles replaces the report in dir, whole or not at all, without following symbolic links out of it. It returns
+// the names of the copies that it keeps of edited files.
+func writeFiles(ctx context.Context, dir string, files map[string][]byte, oldModules []string) ([]string, error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
-		return err
+		return nil, err
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer func() { _ = root.Close() }()
-	old, err := readIn(root, markdownFile, maxEvidenceBytes)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%s: %w", markdownFile, err)
-	}
-	// The figures of an earlier report could contradict the new one.
-	figures, err := fs.ReadDir(root.FS(), figureDir)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	for _, f := range figures {
-		if m := figureFile.FindStringSubmatch(f.Name()); m != nil && shows(old, m[1]) {
-			obsolete = append(obsolete, filepath.Join(figureDir, f.Name()))
+	oldFigures, _ := figuresIn(root) // they could contradict the new report
+	replaced := slices.Clone(oldFigures)
+	for name := range files {
+		if filepath.Dir(name) != moduleDir { // obsoleteModules has refused an edited module
+			replaced = append(replaced, name)
 		}
 	}
-	return replaceFiles(ctx, root, files, obsolete)
+	copies, err := userfile.ReadManifest(root).Copies(root, replaced, files)
+	if err != nil {
+		return nil, err
+	}
+	all := maps.Clone(files)
+	maps.Copy(all, copies)
+	all[userfile.ManifestFile] = userfile.EncodeManifest(files)
+	return slices.Sorted(maps.Keys(copies)), replaceFiles(ctx, root, all, slices.Concat(oldModules, oldFigures))
 }

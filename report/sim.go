@@ -16,6 +16,7 @@ type Sim struct {
 	Story           *explorer.Behaviour // or nil if the run has no events
 	Text            string              // what the command prints
 	Output          string              // what the test has printed
+	Log             string              // the content of log.txt; there is no such file if it is empty
 }
 
 // SaveSim writes the report on a failing run into a directory, which it creates. It returns the paths of the files that
@@ -32,6 +33,9 @@ func SaveSim(dir string, s Sim) ([]string, error) {
 	d.add("again", "Result", doc.Code(s.Text))
 	if s.Output != "" {
 		d.detail("output", "Output of the test", doc.Code(safe.Text(s.Output)))
+	}
+	if s.Log != "" {
+		d.files["log.txt"] = []byte(s.Log)
 	}
 	return d.save(context.Background(), dir)
 }

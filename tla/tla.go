@@ -64,12 +64,13 @@ func Load(module string, opts Options) (*catalog.Entry, error) {
 	if opts.Translate != nil {
 		return translate(module, opts)
 	}
-	loaded, err := load(module, opts)
+	var opened []string
+	loaded, err := load(module, opts, func(path string) { opened = append(opened, path) })
 	if err != nil {
 		return nil, err
 	}
 	files := &tlafiles.Files{
-		FS: loaded.Sources(), Constants: constants(loaded.Config),
+		FS: loaded.Sources(), Constants: constants(loaded.Config), Opened: opened,
 		Assumptions: loaded.Assumptions, Behaviours: loaded.HasBehaviours(), Lenient: opts.Lenient,
 		Places: loaded.Places, Conclude: loaded.Conclude, Postconditions: len(loaded.Config.Postconditions) > 0,
 	}
@@ -117,7 +118,7 @@ func translate(module string, opts Options) (*catalog.Entry, error) {
 	}}, err
 }
 
-func load(module string, opts Options) (*tla.Module, error) {
+func load(module string, opts Options, opening func(path string)) (*tla.Module, error) {
 	with := tla.Options{Config: opts.Config, Path: opts.Libraries, Lenient: opts.Lenient, Legacy: opts.Legacy}
 	with.Questions, with.Seed, with.Walks, with.Depth = opts.Questions, opts.Seed, opts.Walks, opts.Depth
 	if opts.Output != nil {
@@ -131,6 +132,7 @@ func load(module string, opts Options) (*tla.Module, error) {
 	if opts.FS != nil {
 		return tla.Load(opts.FS, module, with)
 	}
+	with.Opening = opening
 	return tla.LoadFile(module, with)
 }
 

@@ -39,6 +39,8 @@ type Options struct {
 	Path []string
 	// Print, unless it is nil, receives the output of Print and PrintT. It must be safe for concurrent use.
 	Print func(line string)
+	// Opening, unless it is nil, receives the path of each file that LoadFile tries to read.
+	Opening func(path string)
 	// Lenient and Legacy are as in the public package tla.
 	Lenient, Legacy bool
 	// Questions add to the configuration. Seed, Walks and Depth describe the run, as in the public package tla.
@@ -104,7 +106,12 @@ func Load(fsys fs.FS, module string, opts Options) (*Module, error) {
 
 // LoadFile is Load for paths of the operating system.
 func LoadFile(module string, opts Options) (*Module, error) {
-	open := func(name string) (fs.File, error) { return os.Open(name) }
+	open := func(name string) (fs.File, error) {
+		if opts.Opening != nil {
+			opts.Opening(name)
+		}
+		return os.Open(name)
+	}
 	opts.environment = true
 	return load(files{open, filepath.Dir, filepath.Join}, module, opts)
 }

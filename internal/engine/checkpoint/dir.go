@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +22,9 @@ type Dir struct {
 }
 
 const suffix = ".checkpoint"
+
+// ownName matches the files that a Dir writes. It removes no others, such as a user's copy of a checkpoint.
+var ownName = regexp.MustCompile(`^\d{6,}\.checkpoint(\.\d+\.tmp)?$`)
 
 // files lists the checkpoints, the last one first.
 func (d Dir) files() ([]string, error) {
@@ -53,7 +57,7 @@ func (d Dir) Open(resume bool) error {
 	}
 	entries, err := os.ReadDir(d.Path)
 	for _, e := range entries {
-		if strings.HasSuffix(e.Name(), ".tmp") && strings.Contains(e.Name(), suffix+".") {
+		if strings.HasSuffix(e.Name(), ".tmp") && ownName.MatchString(e.Name()) {
 			err = errors.Join(err, os.Remove(filepath.Join(d.Path, e.Name())))
 		}
 	}
@@ -149,6 +153,9 @@ func (d Dir) Clear() {
 
 func (d Dir) remove(files []string) {
 	for _, file := range files {
+		if !ownName.MatchString(filepath.Base(file)) {
+			continue
+		}
 		if err := os.Remove(file); err != nil {
 			d.warn(err)
 		}

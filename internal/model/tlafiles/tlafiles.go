@@ -53,6 +53,7 @@ type Files struct {
 	Places     map[string]Place // of the actions and the definitions of the root module, by name
 	Invariants map[string]bool  // that the configuration names
 	Paths      []string         // from which the modules were read
+	Opened     []string         // every path of the operating system that loading tried to read, also of data
 	Trivial    error            // names a constantly false part of the specification, which TLC rejects
 	// Conclude evaluates the postconditions, if there are Postconditions, after a search with the given counts.
 	Conclude       func(generated, walks uint64) ([]Conclusion, Counts)
