@@ -39,6 +39,10 @@ func (u *unbounded) show(w io.Writer, s *plan.Unbounded) error {
 		showDifferences(p, r)
 		u.showLedger(p, r)
 	}
+	if s.Violates != "" {
+		p.Linef("")
+		p.Hanging("note: ", "bug "+s.Bug+" violates "+s.Violates+" in the model; this proof does not rule that out", 6)
+	}
 	if len(s.Stale)+len(s.Steps) > 0 {
 		p.Linef("")
 	}

@@ -12,8 +12,13 @@ const markAllSizes = "ALL SIZES:"
 var qualifiedName = regexp.MustCompile(`^\w+!\w+$`)
 
 // citeAllSizes reads a paragraph such as ALL SIZES: `TwoPhaseProof!CommitSent`, `TwoPhaseProof!AbortSent`.
+// It may end with a restriction, such as ", for the voting rules".
 func (s *Step) citeAllSizes(words string) error {
-	for name := range strings.SplitSeq(strings.TrimSuffix(strings.TrimPrefix(words, markAllSizes), "."), ",") {
+	names, only, restricted := strings.Cut(strings.TrimSuffix(strings.TrimPrefix(words, markAllSizes), "."), ", for ")
+	if restricted {
+		s.AllSizesFor = only
+	}
+	for name := range strings.SplitSeq(names, ",") {
 		if name = strings.TrimSpace(name); !qualifiedName.MatchString(name) {
 			return fmt.Errorf("%s: %.60q: expected %s followed by names such as `Module!Lemma`",
 				s.Path(), words, markAllSizes)
@@ -39,4 +44,12 @@ func (d *Document) AllSizes() (steps []*Step) {
 func (s *Step) ProvedBy(proved []string) bool {
 	missing := func(name string) bool { return !slices.Contains(proved, name) }
 	return len(s.AllSizes) > 0 && !slices.ContainsFunc(s.AllSizes, missing)
+}
+
+// Equivalents returns the steps that state all that s does: s itself and, if it has one, its Q.E.D. step.
+func (s *Step) Equivalents() []*Step {
+	if k := slices.IndexFunc(s.Steps, (*Step).concludes); k >= 0 {
+		return append([]*Step{s}, s.Steps[k].Equivalents()...)
+	}
+	return []*Step{s}
 }

@@ -46,6 +46,8 @@ type Step struct {
 	Argument string
 	// AllSizes lists the TLA+ invariants, each as Module!Name, that state the step for mcheck prove --all-sizes.
 	AllSizes []string
+	// AllSizesFor restricts what those invariants are about, as in "the voting rules". It may be empty.
+	AllSizesFor string
 	// Needs is the generated list of the lemmas that the step needs, as Markdown, without "NEEDS:". It may be empty.
 	Needs string
 

@@ -82,6 +82,14 @@ func (d *Document) Mark(s *Step, r *Result) Mark {
 	return Mark{Status: NotRun}
 }
 
+// MayBeVacuous reports whether a lemma or theorem cites witnesses, none of which was found in the scope. That its
+// statements hold there is then no evidence for it.
+func (r *Result) MayBeVacuous(claim *Step, scope string) bool {
+	witness := func(c Citation) bool { return r.witnesses[c.Obligation] }
+	found := func(row Row) bool { return row.Step == claim.Path() && row.Scope == scope && row.status() == Witnessed }
+	return slices.ContainsFunc(claim.Checks, witness) && !slices.ContainsFunc(r.Rows, found)
+}
+
 func (o Outcome) status() Status {
 	switch {
 	case o.Verdict == Fails:

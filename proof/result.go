@@ -44,9 +44,10 @@ type Result struct {
 	// Source is the text of the write-up if it is self-contained, see [Adopt]; otherwise it is empty.
 	Source string
 
-	document *Document
-	edits    []edit // that refresh the NEEDS paragraphs and the list of lemmas
-	edited   string // a line of the author's in the list of lemmas, which the edits would remove
+	document  *Document
+	witnesses map[string]bool // the obligations that look for an example, including skipped ones
+	edits     []edit          // that refresh the NEEDS paragraphs and the list of lemmas
+	edited    string          // a line of the author's in the list of lemmas, which the edits would remove
 }
 
 // Row is what was found about an obligation in one scope.

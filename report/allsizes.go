@@ -23,24 +23,58 @@ const allSizesField = "all_sizes"
 
 // The marks of a step that cites invariants for all sizes.
 const (
-	markAllSizes    = "[%s proved for all sizes]"
-	markAssumed     = "[%s proved for the sizes that its module assumes]"
+	markProved      = "[%s proved %s]"
 	markNotAllSizes = "[%s not proved for all sizes in this report]"
+	forAllSizes     = "for all sizes"
 )
+
+// installSolver begins the advice to a user who has no solver.
+const installSolver = "no SMT solver is installed; install z3, and the report will "
 
 // ProveAllSizes runs the entry's proofs for all sizes, so that the report can mark the steps that they prove. The
 // function load is tla.Load. Without it, or without a solver, nothing is proved, and the report says so.
 func (p *Proved) ProveAllSizes(
 	ctx context.Context, e *catalog.Entry, load func(module string, opts tlafiles.Options) (*catalog.Entry, error),
 ) (err error) {
-	if proofs := allsizes.Related(e); load != nil && proofs != nil {
-		req := allsizes.Request{StopAtFailure: true, Cache: allsizes.UserCache()}
-		p.allSizes, err = allsizes.Model(ctx, load, e.Name, proofs, "", req)
+	return p.solve(ctx, e, allsizes.Related(e), load)
+}
+
+// ProveVariant is [Proved.ProveAllSizes] without the proofs about other variants than the constants select, which a
+// report at these constants ignores.
+func (p *Proved) ProveVariant(
+	ctx context.Context, e *catalog.Entry, c catalog.Constants,
+	load func(module string, opts tlafiles.Options) (*catalog.Entry, error),
+) error {
+	proofs := allsizes.Covering(e, c)
+	if len(proofs) == 0 && allsizes.Related(e) != nil {
+		p.unsolved = "the model's proofs for a solver are about other variants"
 	}
+	return p.solve(ctx, e, proofs, load)
+}
+
+func (p *Proved) solve(
+	ctx context.Context, e *catalog.Entry, proofs []allsizes.Declaration, load tlafiles.Loader,
+) (err error) {
+	if load == nil || len(proofs) == 0 {
+		return nil
+	}
+	req := allsizes.Request{StopAtFailure: true, Cache: allsizes.UserCache()}
+	p.allSizes, err = allsizes.Model(ctx, load, e.Name, proofs, "", req)
 	if errors.Is(err, allsizes.ErrNoSolver) {
+		p.unsolved = installSolver + "add the solver's proof of the invariants of " +
+			strings.Join(allsizes.Modules(proofs), ", ")
 		return nil
 	}
 	return err
+}
+
+// Unsolved says why no solver ran, if none is installed or the model's proofs for all sizes are about other variants.
+// Otherwise, or if p is nil, it returns "".
+func (p *Proved) Unsolved() string {
+	if p == nil {
+		return ""
+	}
+	return p.unsolved
 }
 
 // withAllSizes adds the proved invariants, if any, to a JSON object that has fields.
@@ -53,36 +87,88 @@ func withAllSizes(object []byte, proved []string) ([]byte, error) {
 	return fmt.Appendf(open, ",%q:%s}", allSizesField, names), err
 }
 
+// provedForAllSizes returns what a solver found about the variant of this report, or nil.
 func (d *document) provedForAllSizes() *allsizes.Summary {
 	if r := d.subject.Solved.proved(); r != nil {
 		return allsizes.Summarize(d.subject.Entry.Name, "", r)
 	}
-	if d.subject.Proof == nil {
+	if d.subject.Proof == nil || d.subject.Proof.allSizes == nil || d.subject.Constants.Bug != "" {
 		return nil
 	}
-	return d.subject.Proof.allSizes
+	covering := allsizes.Modules(allsizes.Covering(d.subject.Entry, d.subject.Constants))
+	proofs := slices.DeleteFunc(slices.Clone(d.subject.Proof.allSizes.Proofs), func(r *allsizes.Result) bool {
+		return !slices.Contains(covering, r.Module)
+	})
+	return allsizes.Summarize(d.subject.Entry.Name, "", proofs...)
 }
 
-// allSizesMark relies only on what the solver proved for this report, and never on the write-up's word.
+// solution is what a solver proved of the invariants that some steps cite.
+type solution struct {
+	proofs []*allsizes.Result
+	names  []string // for each of the proofs, as in "P, Q in Module"
+	extent string   // as in "for the voting rules, for all sizes"
+}
+
+// solution relies only on what the solver proved for this report, and never on the write-up's word.
+func (d *document) solution(steps ...*proof.Step) (found solution) {
+	summary := d.provedForAllSizes()
+	if summary == nil {
+		return found
+	}
+	proved, sizes := summary.Proves(), forAllSizes
+	var only []string
+	for _, r := range summary.Proofs {
+		var names []string
+		for _, s := range steps {
+			for _, cited := range s.AllSizes {
+				name, own := strings.CutPrefix(cited, r.Module+"!")
+				if !own || !slices.Contains(proved, cited) {
+					continue
+				}
+				names = including(names, name)
+				if s.AllSizesFor != "" {
+					only = including(only, "for "+s.AllSizesFor)
+				}
+			}
+		}
+		if names == nil {
+			continue
+		}
+		found.proofs = append(found.proofs, r)
+		found.names = append(found.names, strings.Join(names, ", ")+" in "+r.Module)
+		if r.Sizes != allsizes.AllSizes {
+			sizes = "for the sizes that its module assumes"
+		}
+	}
+	found.extent = strings.Join(append(only, sizes), ", ")
+	return found
+}
+
+func including(list []string, item string) []string {
+	if slices.Contains(list, item) {
+		return list
+	}
+	return append(list, item)
+}
+
+// allSizesMark says which of the invariants that a step cites are proved.
 func (d *document) allSizesMark(s *proof.Step) doc.Text {
 	var names []string
 	for _, cited := range s.AllSizes {
 		_, name, _ := strings.Cut(cited, "!")
-		names = append(names, name)
+		names = including(names, name)
 	}
-	mark, style := markNotAllSizes, doc.Remark
 	if names == nil {
 		return nil
-	} else if s.ProvedBy(d.provedForAllSizes().Proves()) {
-		mark, style = markAllSizes, doc.Proved
-		for _, r := range d.provedForAllSizes().Proofs {
-			cites := func(name string) bool { return strings.HasPrefix(name, r.Module+"!") }
-			if r.Sizes != allsizes.AllSizes && slices.ContainsFunc(s.AllSizes, cites) {
-				mark = markAssumed
-			}
-		}
 	}
-	return doc.Text{{Text: " "}, {Text: fmt.Sprintf(mark, strings.Join(names, ", ")), Style: style}}
+	found, list := d.solution(s), strings.Join(names, ", ")
+	if found.proofs == nil {
+		return doc.Text{{Text: " "}, {Text: fmt.Sprintf(markNotAllSizes, list), Style: doc.Remark}}
+	}
+	if !s.ProvedBy(d.provedForAllSizes().Proves()) {
+		list = "only " + strings.Join(found.names, "; ")
+	}
+	return doc.Text{{Text: " "}, {Text: fmt.Sprintf(markProved, list, found.extent), Style: doc.Proved}}
 }
 
 func (d *document) allSizesLegend() []doc.Block {
@@ -91,11 +177,12 @@ func (d *document) allSizesLegend() []doc.Block {
 	}
 	summary := d.provedForAllSizes()
 	blocks := []doc.Block{doc.Para(
-		doc.Styled(doc.Proved, fmt.Sprintf(markAllSizes, "P")),
+		doc.Styled(doc.Proved, fmt.Sprintf(markProved, "P", forAllSizes)),
 		doc.Plain(" means that an SMT solver proved the invariant P of a TLA+ module, for any size of its constants. "+
 			"P may cover only part of the statement, and the solver does not read the argument. "),
 		doc.Styled(doc.Remark, fmt.Sprintf(markNotAllSizes, "P")),
-		doc.Plain(" means that no solver was run, that it did not succeed, or that the module has only one size."),
+		doc.Plain(" means that no solver was run, that it did not succeed, or that the module has only one size "+
+			"or is about another variant."),
 	)}
 	if summary == nil {
 		return blocks
@@ -176,7 +263,11 @@ func (v *Verifier) allSizes(ctx context.Context, c *claim) (Finding, error) {
 		return f.skip("not re-checked: " + err.Error()), nil
 	}
 	var undecided, notes []string
+	covering := allsizes.Modules(allsizes.Covering(c.entry, c.constants))
 	for _, r := range summary.Proofs {
+		if !slices.Contains(covering, r.Module) {
+			notes = append(notes, "; module "+r.Module+" is about another variant")
+		}
 		if r.Sizes != allsizes.AllSizes {
 			notes = append(notes, "; module "+r.Module+" is proved "+r.Range())
 		}

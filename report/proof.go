@@ -23,6 +23,7 @@ type Proved struct {
 	Result *proof.Result
 
 	allSizes *allsizes.Summary // nil unless a solver was run
+	unsolved string            // see Unsolved
 }
 
 // provedEvidence is the part of the evidence about the proof.

@@ -28,7 +28,7 @@ type Solved struct {
 }
 
 // Solve asks an SMT solver, for at most a minute, to prove the invariants of an entry that was loaded from TLA+. It
-// uses the lemmas that the written proof selects, if there is one. It returns nil if no solver is installed.
+// uses the lemmas that the written proof selects, if there is one. Without a solver, the outcome says so.
 func Solve(ctx context.Context, e *catalog.Entry) *Solved {
 	ctx, cancel := context.WithTimeout(ctx, solverTime)
 	defer cancel()
@@ -37,7 +37,8 @@ func Solve(ctx context.Context, e *catalog.Entry) *Solved {
 	req.Timeout = queryTime
 	r, err := allsizes.Module(ctx, e, req)
 	if errors.Is(err, allsizes.ErrNoSolver) {
-		return nil
+		s.whyNot = installSolver + "try to prove the invariants"
+		return s
 	}
 	s.result, s.whyNot = r, allsizes.WhyNot(ctx, r, err)
 	if s.whyNot == "" && r.Sizes == allsizes.OneSize {
@@ -82,6 +83,9 @@ func theorems(r *allsizes.Result) []string {
 
 // solved states the solver's theorem on the first page.
 func (d *document) solved() []doc.Block {
+	if why := d.subject.Proof.Unsolved(); why != "" {
+		return []doc.Block{sentence("Nothing is marked as proved for all sizes: %s", period(why))}
+	}
 	s := d.subject.Solved
 	r := s.proved()
 	if s == nil {

@@ -24,10 +24,7 @@ func (d *document) theorems() []doc.Block {
 		if s.Claim == nil || !strings.HasPrefix(s.Claim.Name, "Theorem") {
 			continue
 		}
-		support, proofs := d.provedSupport(s.Claim)
-		if finite, fails := d.finiteSupport(s.Claim); support == nil || fails {
-			support, proofs = finite, nil
-		}
+		support, proofs := d.support(s.Claim)
 		title := s.Title
 		if d.writeUp.SelfContained() { // it has few theorems, and no sketch that states them
 			title += ": " + s.Claim.Statement
@@ -41,7 +38,8 @@ func (d *document) theorems() []doc.Block {
 	if cited == nil {
 		return blocks
 	}
-	text := "A solver proved the named properties of the TLA+ modules, which may cover only part of a theorem."
+	text := "A solver proved the named properties of the TLA+ modules. " +
+		"That they state a theorem is the author's claim."
 	for k, r := range cited {
 		if r.Scope != "" && slices.Index(cited, r) == k {
 			text += " Scope of " + r.Module + ": " + period(r.Scope)
@@ -59,41 +57,26 @@ func flattened(s *proof.Step) []*proof.Step {
 	return all
 }
 
-// provedSupport names what a solver proved of a theorem for this report, and returns these proofs. An invariant that
-// only a substep cites counts if it is a property of its module, and not just a lemma.
-func (d *document) provedSupport(theorem *proof.Step) (text doc.Text, proofs []*allsizes.Result) {
-	summary := d.provedForAllSizes()
-	if summary == nil {
-		return nil, nil
+// support says what this report has established of a theorem, and returns the solver's proofs that it names. Only the
+// invariants that the theorem itself or its Q.E.D. step cites state all of it.
+func (d *document) support(theorem *proof.Step) (doc.Text, []*allsizes.Result) {
+	finite, fails := d.finiteSupport(theorem)
+	part := d.solution(flattened(theorem)...)
+	if fails || part.proofs == nil {
+		return finite, nil
 	}
-	label, parts := "Proved for all sizes:", []string(nil)
-	for _, r := range summary.Proofs {
-		var names []string
-		for _, s := range flattened(theorem) {
-			for _, cited := range s.AllSizes {
-				name, own := strings.CutPrefix(cited, r.Module+"!")
-				main := s == theorem || slices.Contains(slices.Concat(r.Properties, r.ActionProperties), name)
-				if own && main && s.ProvedBy(summary.Proves()) && !slices.Contains(names, name) {
-					names = append(names, name)
-				}
-			}
-		}
-		if names == nil {
-			continue
-		}
-		parts, proofs = append(parts, strings.Join(names, ", ")+" in "+r.Module), append(proofs, r)
-		if r.Sizes != allsizes.AllSizes {
-			label = "Proved for the sizes that its module assumes:"
-		}
+	stating := theorem.Equivalents()
+	open := func(s *proof.Step) bool { return s.AllSizes != nil && !s.ProvedBy(d.provedForAllSizes().Proves()) }
+	if whole := d.solution(stating...); whole.proofs != nil && !slices.ContainsFunc(stating, open) {
+		label := doc.Styled(doc.Proved, "Proved "+whole.extent+":")
+		return slices.Concat(label, doc.Plain(" "+strings.Join(whole.names, "; "))), whole.proofs
 	}
-	if parts == nil {
-		return nil, nil
-	}
-	return slices.Concat(doc.Styled(doc.Proved, label), doc.Plain(" "+strings.Join(parts, "; "))), proofs
+	rest := ". A part is proved " + part.extent + ": " + strings.Join(part.names, "; ")
+	return slices.Concat(finite, doc.Plain(rest)), part.proofs
 }
 
-// finiteSupport names the instances on which statements of a theorem were checked for this report.
-// It also reports whether a check fails.
+// finiteSupport names the instances on which statements of a theorem were checked for this report, except those in
+// which it may be vacuous. It also reports whether a check fails.
 func (d *document) finiteSupport(theorem *proof.Step) (text doc.Text, fails bool) {
 	var labels []string
 	unproved, skipped := false, false
@@ -110,13 +93,15 @@ func (d *document) finiteSupport(theorem *proof.Step) (text doc.Text, fails bool
 	}
 	var scopes []string
 	for _, in := range slices.Backward(d.writeUp.Instances(d.checked())) {
-		if slices.Contains(labels, in.Label) {
+		if slices.Contains(labels, in.Label) && !d.checked().MayBeVacuous(theorem, in.Scope) {
 			scopes = append(scopes, "`"+in.Scope+"`")
 		}
 	}
 	switch {
 	case scopes == nil && unproved:
 		return doc.Styled(doc.Bold, "Unproved"), false
+	case scopes == nil && labels != nil:
+		return doc.Styled(doc.Remark, "Argued only; it may be vacuous in the instances that were tested"), false
 	case scopes == nil && skipped:
 		return doc.Styled(doc.Remark, "Argued only; its checks were not run"), false
 	case scopes == nil:

@@ -97,6 +97,10 @@ func (d *document) mark(s *proof.Step) doc.Text {
 	switch m.Status {
 	case proof.BySubsteps:
 		return d.allSizesMark(s)
+	case proof.Argued:
+		if !s.Unproved() && s.ProvedBy(d.provedForAllSizes().Proves()) {
+			return d.allSizesMark(s)
+		}
 	case proof.Checked, proof.Witnessed:
 		style = doc.Checked
 	case proof.Refuted:

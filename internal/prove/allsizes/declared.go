@@ -65,6 +65,14 @@ func Related(e *catalog.Entry) []Declaration {
 	return all
 }
 
+// Modules returns the names of the proofs' modules.
+func Modules(proofs []Declaration) (names []string) {
+	for _, d := range proofs {
+		names = append(names, d.Module)
+	}
+	return names
+}
+
 // ErrNoSuchBug is returned if no module of a proof specifies the bug.
 var ErrNoSuchBug = errors.New("the bug is not specified")
 
@@ -134,6 +142,9 @@ func (d Declaration) Load(load tlafiles.Loader, bug string) (loaded *catalog.Ent
 		scope = strings.Join(strings.Fields(strings.ReplaceAll(m[1], `\*`, "")), " ")
 	}
 	if bug != "" {
+		if !d.admits(bug) {
+			return nil, "", fmt.Errorf("%s: %w", d.Module, ErrNoSuchBug)
+		}
 		correct := regexp.MustCompile(`\b` + regexp.QuoteMeta(d.owner.Bug) + `\s*=\s*"none"`)
 		files[config] = correct.ReplaceAllLiteralString(files[config], d.owner.Bug+" = "+strconv.Quote(bug))
 	}
@@ -148,7 +159,8 @@ func (d Declaration) Load(load tlafiles.Loader, bug string) (loaded *catalog.Ent
 		return nil, "", err
 	}
 	injected := tlafiles.Constant{Name: d.owner.Bug, Value: strconv.Quote(bug)}
-	if bug != "" && !slices.Contains(tlafiles.Of(loaded).Constants, injected) {
+	takesEffect := slices.Contains(tlafiles.Of(loaded).Constants, injected) && specifies(loaded, files, bug)
+	if bug != "" && !takesEffect {
 		return nil, "", fmt.Errorf("%s: %w", d.Module, ErrNoSuchBug)
 	}
 	return loaded, scope, nil

@@ -30,6 +30,8 @@ type Unbounded struct {
 	Stale []string `json:"stale,omitempty"`
 	// Steps names the steps of the written proof whose invariants are proved.
 	Steps []string `json:"-"`
+	// Violates is the property that the injected bug violates, if the proof of other properties survives the bug.
+	Violates string `json:"violates,omitempty"`
 }
 
 var solverClasses = map[allsizes.Status]outcome.Class{
@@ -84,6 +86,11 @@ func AllSizes(ctx context.Context, e *catalog.Entry, req AllSizesRequest) (*Unbo
 		return nil, err
 	}
 	u := &Unbounded{Summary: summary}
+	for _, b := range e.Bugs {
+		if b.Name == req.Bug && u.Verdict == allsizes.Proved {
+			u.Violates = b.Violates
+		}
+	}
 	if e.Proof == nil || u.Verdict != allsizes.Proved || !req.whole() {
 		return u, nil
 	}
@@ -133,12 +140,8 @@ func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*allsiz
 	}
 	summary, err := allsizes.Model(ctx, req.Load, e.Name, proofs, req.Bug, req.Request)
 	if errors.Is(err, allsizes.ErrNoSuchBug) {
-		var modules []string
-		for _, d := range proofs {
-			modules = append(modules, d.Module)
-		}
 		return nil, refuse("--bug %s: the proof for all sizes (%s) leaves out the part of the protocol that this bug "+
-			"changes", req.Bug, strings.Join(modules, ", "))
+			"changes", req.Bug, strings.Join(allsizes.Modules(proofs), ", "))
 	}
 	return summary, err
 }
