@@ -33,6 +33,9 @@ func (e *unshortenedError) Error() string { return e.why }
 
 func unshortened(what string, violations ...*Behaviour) *unshortenedError {
 	why := "found " + what + " with this reduction, then searched again without it for a shortest trace"
+	if len(violations) == 0 { // it may be unreachable, as when a property names one of several symmetric processes
+		why = "no replay confirmed a finding with this reduction, so the search was repeated without it"
+	}
 	return &unshortenedError{why: why, what: what, violations: violations}
 }
 
@@ -140,8 +143,11 @@ func (v *Behaviour) outline() Outline {
 }
 
 // fallBack adds to a result the violations that were found with confluent sends, if the search for shortest
-// traces has ended before it found them again.
+// traces has ended before it found them again. It says nothing of a finding whose trace was never replayed.
 func (k *checker) fallBack(r *Result, m *machine.Machine) {
+	if len(k.fallback) == 0 {
+		return
+	}
 	deeper := false
 	for _, b := range k.fallback {
 		again := func(v *Behaviour) bool { return v.Property == b.Property }
