@@ -134,6 +134,7 @@ func (d *document) solution(steps ...*proof.Step) (found solution) {
 		if names == nil {
 			continue
 		}
+		only = including(only, d.switchesOf(r.Module)...)
 		found.proofs = append(found.proofs, r)
 		found.names = append(found.names, strings.Join(names, ", ")+" in "+r.Module)
 		if r.Sizes != allsizes.AllSizes {
@@ -144,11 +145,26 @@ func (d *document) solution(steps ...*proof.Step) (found solution) {
 	return found
 }
 
-func including(list []string, item string) []string {
-	if slices.Contains(list, item) {
-		return list
+// switchesOf names the switches that a proof sets otherwise than this report, as in "with Recovery = TRUE".
+func (d *document) switchesOf(module string) (clauses []string) {
+	for _, declared := range allsizes.Declared(d.subject.Entry) {
+		if declared.Module != module || d.subject.Solved != nil {
+			continue
+		}
+		for _, k := range declared.Conflicts(d.subject.Constants) {
+			clauses = append(clauses, "with "+k.Name+" = "+k.Value)
+		}
 	}
-	return append(list, item)
+	return clauses
+}
+
+func including(list []string, items ...string) []string {
+	for _, item := range items {
+		if !slices.Contains(list, item) {
+			list = append(list, item)
+		}
+	}
+	return list
 }
 
 // allSizesMark says which of the invariants that a step cites are proved.

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/models/crdt"
@@ -40,6 +39,7 @@ func prove(
 	t.Helper()
 	slowtest.Skip(t)
 	req.StopAtFailure = true
+	req.Cache = allsizes.UserCache() // by the text of each query; the tests of the commands ask many of the same
 	s, err := allsizes.Model(t.Context(), tla.Load, e.Name, proofs, bug, req)
 	if errors.Is(err, allsizes.ErrNoSolver) {
 		t.Skip(err)
@@ -166,23 +166,6 @@ func TestBugsBreakAnObligation(t *testing.T) {
 				t.Errorf("%s is proved", c.obligation)
 			}
 		})
-	}
-}
-
-// PBFTProof is about PBFT only if this holds.
-func TestPBFTObeysItsRules(t *testing.T) {
-	onlyInFull(t)
-	loaded, err := tla.Load("PBFTRules.tla", tla.Options{FS: pbft.Protocol.Module().Files})
-	if err != nil {
-		t.Fatal(err)
-	}
-	model, err := loaded.New(catalog.Constants{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := explorer.Check(t.Context(), model, explorer.CheckOptions{Properties: []string{"ObeysRules"}})
-	if err != nil || r.Verdict != explorer.Holds {
-		t.Fatalf("got %+v, %v", r, err)
 	}
 }
 

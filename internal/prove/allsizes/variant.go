@@ -11,12 +11,16 @@ import (
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
-// Covering returns those of the related proofs that are about the variant which the constants select.
+// Covering returns the related proofs, without those about another module or another choice than the constants select.
+// A proof that differs only in a switch stays, since a write-up may treat both settings; its marks name its Conflicts.
 func Covering(e *catalog.Entry, c catalog.Constants) []Declaration {
 	if specifiedElsewhere(e.Module(), c) {
 		return nil
 	}
-	return slices.DeleteFunc(Related(e), func(d Declaration) bool { return d.entry == e && d.conflicts(c) > 0 })
+	choice := func(k tlafiles.Constant) bool { return k.Value != "TRUE" && k.Value != "FALSE" }
+	return slices.DeleteFunc(Related(e), func(d Declaration) bool {
+		return d.entry == e && slices.ContainsFunc(d.Conflicts(c), choice)
+	})
 }
 
 // specifiedElsewhere reports whether the constants select a variant that has a module of its own.
@@ -32,17 +36,17 @@ func specifiedElsewhere(m *catalog.TLAModule, c catalog.Constants) bool {
 // these, whereas it leaves numbers and sets free.
 var fixedConstant = regexp.MustCompile(`\\\*.*|(?s:\(\*.*?\*\))|(\w+)\s*=\s*("[^"]*"|TRUE\b|FALSE\b)`)
 
-// conflicts counts the constants, other than the bug, that the proof fixes at another value.
-func (d Declaration) conflicts(c catalog.Constants) (n int) {
+// Conflicts returns the constants, other than the bug, that the proof fixes at another value.
+func (d Declaration) Conflicts(c catalog.Constants) (all []tlafiles.Constant) {
 	config, _ := fs.ReadFile(d.owner.Files, d.Module+tlafiles.ConfigExt) // Load reports a failure
-	values, _ := d.owner.Values(d.entry, c)                              // none, unless the model maps its parameters to constants
+	values, _ := d.owner.Values(d.entry, c)                              // none if a parameter has no constant
 	for _, m := range fixedConstant.FindAllStringSubmatch(string(config), -1) {
 		name, fixed := m[1], m[2]
 		if value, mapped := values[name]; mapped && name != d.owner.Bug && value != fixed {
-			n++
+			all = append(all, tlafiles.Constant{Name: name, Value: fixed})
 		}
 	}
-	return n
+	return all
 }
 
 // admits reports whether the model has the bug in the variant that the proof is about. The module may accept the name
@@ -57,7 +61,7 @@ func (d Declaration) admits(bug string) bool {
 			continue
 		}
 		for v, last := p.Range(); v <= last; v++ {
-			if other := c.With(p.Name, v); d.conflicts(other) < d.conflicts(c) {
+			if other := c.With(p.Name, v); len(d.Conflicts(other)) < len(d.Conflicts(c)) {
 				c = other
 			}
 		}

@@ -1,0 +1,123 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/models/crdt"
+	"github.com/mcheck/mcheck/models/multipaxos"
+	"github.com/mcheck/mcheck/models/paxos"
+	"github.com/mcheck/mcheck/models/pbft"
+	"github.com/mcheck/mcheck/models/raft"
+	"github.com/mcheck/mcheck/models/twopc"
+	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/tla"
+)
+
+// asIfSolved returns a document for which a solver has proved every invariant that the write-up cites.
+func asIfSolved(t *testing.T, e *catalog.Entry, flags map[string]string) *document {
+	t.Helper()
+	given, err := e.Parse(flags)
+	if err != nil {
+		t.Fatal(err)
+	}
+	summary := &allsizes.Summary{}
+	d := &document{subject: Subject{Entry: e, Proof: &Proved{allSizes: summary}}}
+	if d.subject.Constants, err = e.Constants(given, ""); err != nil {
+		t.Fatal(err)
+	}
+	if d.writeUp, err = proof.Open(e); err != nil {
+		t.Fatal(err)
+	}
+	for _, module := range allsizes.Modules(allsizes.Related(e)) {
+		r := &allsizes.Result{Module: module, Verdict: allsizes.Proved, Sizes: allsizes.AllSizes}
+		for _, s := range d.writeUp.AllSizes() {
+			for _, cited := range s.AllSizes {
+				if name, own := strings.CutPrefix(cited, module+"!"); own {
+					r.Properties = append(r.Properties, name)
+				}
+			}
+		}
+		summary.Proofs = append(summary.Proofs, r)
+	}
+	return d
+}
+
+func supportOf(d *document, theorem string) string {
+	var words strings.Builder
+	for _, claim := range d.writeUp.Claims {
+		if claim.Name == theorem {
+			text, _ := d.support(claim)
+			for _, span := range text {
+				words.WriteString(span.Text)
+			}
+		}
+	}
+	return words.String()
+}
+
+func TestTheoremsAreProvedOnlyAsAWhole(t *testing.T) {
+	const (
+		none  = "Argued only; its checks were not run"
+		part  = none + ". A part is proved for all sizes"
+		whole = "Proved for all sizes"
+	)
+	for _, c := range []struct {
+		entry         *catalog.Entry
+		flags         map[string]string
+		theorem, want string
+	}{
+		{&crdt.Protocol, map[string]string{"type": "rga"}, "Theorem 9", none},
+		{&crdt.Protocol, nil, "Theorem 9", part},
+		{&pbft.Protocol, nil, "Theorem 9", "Proved for the voting rules, for all sizes"},
+		{&raft.Protocol, nil, "Theorem 3", whole},
+		{&raft.Protocol, map[string]string{"timers": "settling"}, "Theorem 3", none},
+		{&raft.Protocol, nil, "Theorem 4", part},
+		{&paxos.Protocol, nil, "Theorem 6", part},
+		{&paxos.Protocol, nil, "Theorem 11", whole},
+		{&multipaxos.Protocol, nil, "Theorem 6", whole},
+		{&twopc.Protocol, map[string]string{"recovery": "true"}, "Theorem 8", part},
+		{&twopc.Protocol, nil, "Theorem 8", none + ". A part is proved with Recovery = TRUE, for all sizes"},
+	} {
+		got := supportOf(asIfSolved(t, c.entry, c.flags), c.theorem)
+		if label, _, _ := strings.Cut(got, ":"); label != c.want {
+			t.Errorf("%s %v, %s: got %q, want %q", c.entry.Name, c.flags, c.theorem, got, c.want)
+		}
+	}
+}
+
+// With one sequence number, there is no gap for a null request to fill.
+func TestVacuousTheoremIsNotChecked(t *testing.T) {
+	opts := proof.Options{Quick: true, Obligations: []string{"NullFillsGap", "NullExecuted", "Agreement", "Adopted"}}
+	result, err := proof.Check(t.Context(), &pbft.Protocol, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := asIfSolved(t, &pbft.Protocol, nil)
+	d.subject.Proof = &Proved{Result: result}
+	for theorem, want := range map[string]string{"Theorem 9": "Checked", "Theorem 11": "Argued only; it may be vacuous"} {
+		if got := supportOf(d, theorem); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %q, want %q", theorem, got, want)
+		}
+	}
+}
+
+func TestReportSaysWhatASolverWouldAdd(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	d := asIfSolved(t, &twopc.Protocol, nil)
+	if err := d.subject.Proof.ProveVariant(t.Context(), d.subject.Entry, d.subject.Constants, tla.Load); err != nil {
+		t.Fatal(err)
+	}
+	module, err := tla.Load("TwoPhaseProof.tla", tla.Options{FS: twopc.Protocol.Module().Files})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, said := range []string{d.subject.Proof.Unsolved(), fmt.Sprint(d.solved()), Solve(t.Context(), module).Line()} {
+		if !strings.Contains(said, "install z3") {
+			t.Errorf("got %q, want the advice to install a solver", said)
+		}
+	}
+}
