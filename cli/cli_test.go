@@ -63,7 +63,7 @@ func TestExploreAgain(t *testing.T) {
 	if got, want := x.again(r), "mcheck explore queue --nodes 2 --lossy=true --order fifo --bug forgets --path 0.1-abc"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}
-	x.entries, x.from.value, x.logged = x.entries[:1], "the steps.json", true
+	x.app.entries, x.from.value, x.logged = x.app.entries[:1], "the steps.json", true
 	if got, want := x.again(explore.Request{}), "mcheck explore --from 'the steps.json'"; got != want {
 		t.Errorf("%s\nwant %s", got, want)
 	}

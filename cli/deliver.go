@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -93,12 +92,3 @@ type assembled struct {
 func (r assembled) Outcome() outcome.Outcome { return r.outcome }
 func (r assembled) Text(w io.Writer) error   { return r.text(w) }
 func (r assembled) JSON(w io.Writer) error   { return r.json(w) }
-
-// oneCase returns an outcome with a single test case, whose details are the text of the result.
-func oneCase(title string, class outcome.Class, reason string, text func(io.Writer) error) outcome.Outcome {
-	var details strings.Builder
-	_ = text(&details) // a Builder does not fail
-	s := outcome.Suite{Name: title}
-	outcome.Add(&s, "the run", class, reason, details.String())
-	return outcome.Outcome{Class: class, Reason: reason, Suites: []outcome.Suite{s}}
-}

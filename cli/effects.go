@@ -2,43 +2,46 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/internal/model/effects"
+	"github.com/mcheck/mcheck/internal/job"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
-// effects analyses the sources of the model that the command line selects, for a command that builds it at several
-// sizes. That command reports it if the model cannot be built.
-func (s *subject) effects(ctx context.Context) (found effects.Report, err error) {
-	if s.entry.New == nil { // a module that is not loaded
-		return found, nil
-	}
-	if model, _, failed := s.build(&render.Saved{}); failed == nil {
-		found, err = effects.Check(ctx, model)
-	}
-	return found, err
+// build is subject.build for a command whose result has no place for the warnings of the model.
+func (a *app) build(ctx context.Context, s *subject) (spec.Checkable, catalog.Constants, error) {
+	m, err := s.build(ctx, &render.Saved{})
+	a.warn(m.Warnings()...)
+	return m.Checkable, m.Constants, err
 }
 
-// withoutEffects returns a function that refuses a model which certainly depends on time, randomness or goroutines.
-func withoutEffects(ctx context.Context) func(spec.Checkable) error {
-	return func(model spec.Checkable) error {
-		_, err := effects.Check(ctx, model)
-		return err
+// buildToShow is build for a command that only shows behaviours. They are real even if the model reads the clock, so
+// that is a warning.
+func (a *app) buildToShow(
+	ctx context.Context, s *subject, from *render.Saved,
+) (spec.Checkable, catalog.Constants, error) {
+	m, err := s.build(ctx, from)
+	a.warn(m.Warnings()...)
+	if errors.As(err, new(*job.EffectsError)) {
+		a.warn(err.Error())
+		err = nil
 	}
+	return m.Checkable, m.Constants, err
 }
 
-// warnOfEffects runs a command whose result has no place for warnings, and writes those of the model after it.
-func (a *app) warnOfEffects(ctx context.Context, s *subject, run func() error) error {
-	found, err := s.effects(ctx)
-	if err == nil {
-		err = run()
-	}
-	for _, warning := range slices.Concat(found.Warnings, found.Unseen) {
+// precheck is job.Precheck, and prints its warnings.
+func (a *app) precheck(ctx context.Context, e *catalog.Entry, given map[string]int, bug string) error {
+	warnings, err := job.Precheck(ctx, e, given, bug)
+	a.warn(warnings...)
+	return err
+}
+
+func (a *app) warn(warnings ...string) {
+	for _, warning := range warnings {
 		_, _ = fmt.Fprintf(a.err, "warning: %s\n", safe.Line(warning))
 	}
-	return err
 }

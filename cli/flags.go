@@ -35,10 +35,33 @@ func addSwitch(f *pflag.FlagSet, o *option[bool], name, usage string) {
 	f.VarPF(o, name, shorthand, usage).NoOptDefVal = "true"
 }
 
-// addGuardFlags adds --timeout and --mem to a command that leaves their enforcement to the guard.
-func addGuardFlags(f *pflag.FlagSet) {
-	f.Var(duration(), "timeout", timeoutHelp)
-	f.Var(size(), "mem", memHelp)
+// sharedFlags are the flags that most commands have. A command adds one itself only to describe another meaning.
+type sharedFlags struct {
+	workers     *option[int]
+	timeout     *option[time.Duration]
+	mem         *option[uint64]
+	json, quiet *option[bool]
+}
+
+func newSharedFlags() sharedFlags {
+	return sharedFlags{
+		workers: number(1, maxWorkers), timeout: duration(), mem: size(), json: boolean(), quiet: boolean(),
+	}
+}
+
+func (s sharedFlags) addWorkers(f *pflag.FlagSet) {
+	f.Var(s.workers, "workers", "threads; the result is the same for any number (default: all CPUs)")
+}
+
+// addGuard adds the limits that the guard enforces.
+func (s sharedFlags) addGuard(f *pflag.FlagSet) {
+	f.Var(s.timeout, "timeout", timeoutHelp)
+	f.Var(s.mem, "mem", memHelp)
+}
+
+func (s sharedFlags) addOutput(f *pflag.FlagSet) {
+	addSwitch(f, s.json, "json", jsonHelp)
+	addSwitch(f, s.quiet, "quiet", quietHelp)
 }
 
 // option is a flag that refuses bad values while the command line is parsed, with

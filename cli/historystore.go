@@ -3,7 +3,6 @@ package cli
 import (
 	"os"
 	"path/filepath"
-	"slices"
 )
 
 // historyFile returns the history in a directory of Jepsen's store: that of one run, or of the latest run below it.
@@ -21,15 +20,4 @@ func historyFile(name string) (string, error) {
 		}
 	}
 	return "", usagef("%s: the directory has no history.edn or latest/history.edn; name the directory of one run", name)
-}
-
-// convergingWorkload returns the name of the Maelstrom workload whose store contains the file, if that workload
-// promises only that the final reads are right. Maelstrom writes to store/WORKLOAD/TIME.
-func convergingWorkload(name string) (string, bool) {
-	path, err := filepath.EvalSymlinks(name)
-	if err == nil {
-		path, err = filepath.Abs(path)
-	}
-	workload := filepath.Base(filepath.Dir(filepath.Dir(path)))
-	return workload, err == nil && slices.Contains([]string{"g-set", "g-counter", "pn-counter"}, workload)
 }

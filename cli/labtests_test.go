@@ -80,6 +80,18 @@ func junitCases(t *testing.T, name string) (cases []string) {
 	return cases
 }
 
+func TestLabKeepsAnEarlierDrawing(t *testing.T) {
+	slowtest.Skip(t)
+	kvLabs(t, "none")
+	if err := os.WriteFile("mine.svg", []byte("mine"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	runLabTests(t, 0, "none/kv", "--tests", "TestReliable", "--count", "1", "--svg", "mine.svg")
+	if text, err := os.ReadFile("mine.svg"); string(text) != "mine" {
+		t.Errorf("the file has %q, %v", text, err)
+	}
+}
+
 // A read that misses the client's own write is invoked at the simulated instant at which the write returns.
 func TestLabStaleRead(t *testing.T) {
 	slowtest.Skip(t)

@@ -165,7 +165,7 @@ func TestExploreNamesPreferredConstants(t *testing.T) {
 			find: name(), from: file(), path: name(),
 		}
 		x.path.value, x.path.given = path, path != ""
-		_, request, err := x.begin()
+		_, request, err := x.begin(t.Context())
 		if got, _ := json.Marshal(request.Constants); err != nil || string(got) != want {
 			t.Errorf("path %q: constants %s, %v; expected %s", path, got, err, want)
 		}

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/transform"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
@@ -69,7 +70,11 @@ func (s *subject) saved(in io.Reader, name string) (*render.Saved, error) {
 
 // takes reports whether the model can take the steps of a trace.
 func (s *subject) takes(saved *render.Saved) bool {
-	model, _, err := s.build(saved)
+	given, constants, err := s.resolve(saved)
+	if err != nil {
+		return false
+	}
+	model, _, err := search.Build(s.entry, constants, given)
 	if err != nil {
 		return false
 	}

@@ -91,6 +91,10 @@ model's constants and bugs.
   ~lab~ the time excludes compilation. A second Ctrl-C ends the program immediately.
 - **Output.** Results go to standard output; progress and errors go to standard error. ~--quiet~ hides progress.
   Results are coloured on a terminal, unless ~NO_COLOR~ is set or ~TERM~ is ~dumb~.
+- **Files.** An output that is one of the command's inputs, also through a link, or your Go source code, is refused
+  with status 2. Only ~--translate~, ~prove --update~ and ~induct --find --out~ edit an input. Any other file that a
+  flag names is replaced by the result, and stays if there is nothing to draw. After an error, ~--junit~ and ~--sarif~
+  replace only an earlier result. A report [keeps a copy of your edits](reports.md#files).
 `
 
 const groupIntroduction = `# Commands: %s

@@ -48,7 +48,7 @@ const withoutTLA = "spec spec/* catalog checktest cli mcp explore/web report"
 const besideTLA = "internal/tla/dropin internal/tla/mirror internal/tla/tlc"
 
 // folders lists the directories of internal from the bottom up. A package may import its own and those below.
-var folders = []string{"base", "cluster", "sim", "engine", "model", "show", "prove", "tla", "dev"}
+var folders = []string{"base", "cluster", "sim", "engine", "model", "show", "prove", "tla", "job", "dev"}
 
 // standalone packages are compiled into other people's programs. They use only the standard library and each other.
 const standalone = "trace simnet simnet/disk lab/figure2 lab/labrpc lab/locks lab/task lab/inside"

@@ -23,6 +23,7 @@ type Thorough struct {
 	Time       time.Duration
 	Properties []string                             // that the user named, if any
 	Progress   func(s *Size, elapsed time.Duration) // optional; may be called from another goroutine
+	Inspect    func(spec.Checkable) error           // optional; its error is the result of that size
 }
 
 // Coverage is what a thorough check has established.
@@ -263,7 +264,10 @@ func (t *thorough) check(
 	}
 	return limit.Await(ctx, limit.WhileWorking, func() (*Result, error) {
 		model, err := allowedModel(e, s.Constants)
-		if model == nil {
+		if model != nil && t.Inspect != nil {
+			err = t.Inspect(model)
+		}
+		if model == nil || err != nil {
 			return nil, err
 		}
 		if opts.Properties = choose(model.Untyped()); opts.Properties == nil {

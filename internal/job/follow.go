@@ -1,0 +1,34 @@
+package job
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+
+	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/render"
+)
+
+// Followed is the result of validating a log.
+type Followed render.Followed
+
+// Text implements outcome.Result.
+func (r Followed) Text(w io.Writer) error { return render.FollowedText(w, render.Followed(r)) }
+
+// JSON implements outcome.Result.
+func (r Followed) JSON(w io.Writer) error { return render.FollowedJSON(w, render.Followed(r)) }
+
+// Outcome implements outcome.Result.
+func (r Followed) Outcome() (o outcome.Outcome) {
+	switch {
+	case r.Answer == nil || r.Result == nil:
+		return o
+	case r.Undecided != "":
+		o.Class, o.Reason = outcome.Incomplete, r.Undecided
+	case r.Refusal != nil:
+		o.Class, o.Reason = outcome.Safety, fmt.Sprintf("line %d is invalid", cmp.Or(r.First, r.Refusal).Line.Number)
+	default:
+		o.Class = outcome.Success
+	}
+	return OneCase(r.Name, o.Class, o.Reason, r.Text)
+}
