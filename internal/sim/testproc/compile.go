@@ -27,6 +27,7 @@ type Build struct {
 	Env     []string          // in addition to the environment of this process
 	Replace map[string]string // the overlay, so that errors name the original files
 	MayTrim bool              // -trimpath in GOFLAGS applies
+	Relink  bool              // no cached binary is used, since the go command would not notice a changed C library
 
 	// Go, if set, returns the go command to use, with its environment.
 	Go func(ctx context.Context, args ...string) *exec.Cmd
@@ -46,9 +47,12 @@ func (b Build) Compile(ctx context.Context) (problems string, err error) {
 	}
 	build.Env = slices.Concat(build.Environ(), []string{"GOTMPDIR=" + b.TempDir, "PWD=" + b.Dir}, b.Env)
 	build.Dir = b.Dir
+	entry := b.cacheEntry()
+	fetched := entry.fetch(b.Output)
 	out, err := build.CombinedOutput()
 	switch {
 	case err == nil:
+		entry.store(b.Output, fetched)
 		return "", nil
 	case Interrupted(ctx):
 		return "", ctx.Err()

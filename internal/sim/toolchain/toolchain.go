@@ -6,6 +6,7 @@ package toolchain
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -143,18 +144,19 @@ func prepare(ctx context.Context, o Options, scheduler, network patch) (*Setup, 
 	}
 
 	const realNet = "net.Dial and net.Listen use the real network"
+	var withoutNet error
+	if o.Net {
+		var both *Setup
+		if both, withoutNet = plain.edited(ctx, in, network.and(scheduler)); withoutNet == nil {
+			both.Net = true
+			both.toolexec, err = toolexec(flagValue(in.GOFLAGS, "toolexec"))
+			return both, err
+		}
+	}
 	s, err := plain.edited(ctx, in, scheduler)
 	if err == nil && o.Net {
-		if both, err := plain.edited(ctx, in, network.and(scheduler)); err != nil {
-			s.Warning = fmt.Sprintf("cannot edit package net of %s (%v); %s", in.GOVERSION, err, realNet)
-			s.addAdvice()
-		} else {
-			s = both
-			s.Net = true
-			if s.toolexec, err = toolexec(flagValue(in.GOFLAGS, "toolexec")); err != nil {
-				return nil, err
-			}
-		}
+		s.Warning = fmt.Sprintf("cannot edit package net of %s (%v); %s", in.GOVERSION, withoutNet, realNet)
+		s.addAdvice()
 	}
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
@@ -212,7 +214,8 @@ func (s Setup) edited(ctx context.Context, in installed, p patch) (*Setup, error
 	if os.Getenv(Variable) == "off" {
 		return nil, errors.New(Variable + " is off")
 	}
-	files, err := newTree(in.GOROOT).apply(p.edits)
+	cache := cacheDir(s.options.Cache, in.GOCACHE)
+	files, err := newTree(in.GOROOT).applyCached(cache, p.edits)
 	if err != nil {
 		return nil, err
 	}
@@ -220,7 +223,6 @@ func (s Setup) edited(ctx context.Context, in installed, p patch) (*Setup, error
 		files[dir+"/"+addedName] = text
 	}
 	maps.Copy(files, p.files)
-	cache := cacheDir(s.options.Cache, in.GOCACHE)
 	if within(in.GOMODCACHE, in.GOROOT) {
 		if s.GOROOT, err = alias(cache, in.GOROOT); err != nil {
 			return nil, err
@@ -228,7 +230,7 @@ func (s Setup) edited(ctx context.Context, in installed, p patch) (*Setup, error
 		s.program = filepath.Join(s.GOROOT, "bin", "go"+in.GOEXE)
 		s.options.Env = append(slices.Clone(s.options.Env), "GOROOT="+s.GOROOT, "GOTOOLCHAIN=local")
 	}
-	dir := filepath.Join(cache, digest(s.GOROOT, in.GOVERSION, files))
+	dir := filepath.Join(cache, digest(s.GOROOT, in.GOVERSION, sha256.Sum256(pack(files))))
 	s.Replace = map[string]string{}
 	for name, text := range files {
 		file := filepath.Join(dir, strings.ReplaceAll(name, "/", "-"))
