@@ -2,54 +2,21 @@ package lab
 
 import (
 	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/sim/workdir"
 )
 
-// Limits on the copy of a module. A checkout may contain binaries and logs of any size.
-const (
-	maxCopiedFile  = 4 << 20
-	maxCopiedBytes = 64 << 20
-	maxCopiedFiles = 5000
-)
-
-// copyModule copies the target's module below dir and returns the path of the package in the copy. Tests
-// find the files that they would find under go test, and what they write does not reach the checkout.
+// copyModule copies the target's module below dir and returns the path of the package in the copy.
 func (t *Target) copyModule(dir string) (string, error) {
-	parent := filepath.Dir(t.Package.Module.Dir)
-	copied := func(name string) string { return filepath.Join(dir, moduleCopy, name[len(parent):]) }
-	size, files := int64(0), 0
-	visit := func(name string, d fs.DirEntry, err error) error {
-		if files++; files > maxCopiedFiles {
-			return fs.SkipAll
-		}
-		switch {
-		case err != nil:
-			return nil
-		case d.IsDir() && (d.Name() == ".git" || name == dir || exists(copied(name)) && name == t.Package.Dir):
-			return fs.SkipDir
-		case d.IsDir():
-			return os.MkdirAll(copied(name), 0o777)
-		}
-		info, err := os.Stat(name)
-		if err != nil || !info.Mode().IsRegular() || info.Size() > min(maxCopiedFile, maxCopiedBytes-size) {
-			return nil
-		}
-		content, err := os.ReadFile(name)
-		if err != nil {
-			return nil
-		}
-		size += info.Size()
-		return os.WriteFile(copied(name), content, info.Mode().Perm()|0o600)
+	o := workdir.Options{FileBytes: 4 << 20, Bytes: 64 << 20, Files: 5000}
+	c, err := workdir.New(filepath.Join(dir, moduleCopy), t.Package.Module.Dir, []string{t.Package.Dir}, o)
+	if err != nil {
+		return "", err
 	}
-	for _, root := range []string{t.Package.Dir, t.Package.Module.Dir} { // the package first, in case of a limit
-		if err := filepath.WalkDir(root, visit); err != nil {
-			return "", err
-		}
-	}
-	return filepath.Rel(parent, t.Package.Dir)
+	return filepath.Rel(c.Root(), c.Path(t.Package.Dir))
 }
 
 // moduleCopy is the subdirectory of a Program's directory that holds the copy.

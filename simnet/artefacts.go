@@ -19,10 +19,7 @@ import (
 var osChild func(p *os.Process, running bool)
 
 //go:linkname osChanges os.simChanges
-var osChanges func(name string, tree bool, to ...string)
-
-//go:linkname syscallChanges syscall.simChanges
-var syscallChanges func(caller uintptr, name string, tree bool, to ...string)
+var osChanges func(name string, entry bool, to ...string)
 
 //go:linkname osSignals os.simSignals
 var osSignals func()
@@ -64,11 +61,8 @@ func init() {
 		signalled = func() bool { return runtimeSignalled }
 		osChanges, osDates, osReads = watchFile, watchDate, watchKernel
 	} else if task := assigned(); task != nil && task.Journal != "" {
-		osChanges, osReads, osDates = watchFile, watchRead, watchDate
+		osChanges, osDates = watchFile, watchDate
 		osChild = func(*os.Process, bool) { reportLack("a child process") }
-	}
-	if osChanges != nil {
-		syscallChanges = watchDirectChange
 	}
 }
 
@@ -76,20 +70,6 @@ func init() {
 //
 //go:norace
 func setCandid(on bool) { runtimeCandid = on }
-
-// watchDirectChange precedes a change of a file that the program makes through package syscall.
-func watchDirectChange(pc uintptr, name string, tree bool, to ...string) {
-	hide(1)
-	defer hide(-1)
-	quiet(1)
-	defer quiet(-1)
-	if caller, _ := runtime.CallersFrames([]uintptr{pc}).Next(); ownCode(packageOf(caller.Function), caller.File) {
-		if tree {
-			osReads(name)
-		}
-		watchFile(name, tree, to...)
-	}
-}
 
 // watchDate notes that the program's own code reads the time of a file.
 func watchDate(pc uintptr) {
@@ -129,7 +109,7 @@ func watchChild(p *os.Process, running bool) {
 		return
 	}
 	children.Store(p, true)
-	startedChild.Store(true)
+	leavesTraces.Store(true)
 	reportWrites()
 	Report{Kind: ReportChild}.send()
 	reportInexact("it starts a child process, which sees the real machine")

@@ -153,7 +153,7 @@ func (w *realWrites) opens(name string) {
 	defer hide(-1)
 	quiet(1)
 	defer quiet(-1)
-	if owner() != nil && name != os.DevNull && name != assigned().Journal {
+	if owner() != nil && name != os.DevNull {
 		w.first.CompareAndSwap(nil, &name)
 		w.warn()
 	}

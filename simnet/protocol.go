@@ -35,6 +35,9 @@ const (
 )
 
 // A Task is what mcheck sim asks of one process.
+//
+// Its fields are the protocol of that runner, and are exported only for it. They stay for compatibility, but their
+// effects may change with the simulator. A test should neither read nor set them.
 type Task struct {
 	Version int    `json:"version"`
 	Test    string `json:"test"`           // as testing.T.Name returns it
@@ -105,7 +108,7 @@ type Task struct {
 	// Later delays the beginning of a wrapped test.
 	Later time.Duration `json:"later,omitempty"`
 
-	// Journal is the file to which a test appends a SavedFile, as a line of JSON, before it changes that file.
+	// Journal makes a wrapped test send ReportWrites before it changes a file, unless it is empty. It is not opened.
 	// If Shared is set, other runs are under way, and the run ends with ReportNotAlone instead.
 	Journal string `json:"journal,omitempty"`
 	Shared  bool   `json:"shared,omitempty"`
@@ -166,7 +169,8 @@ type VisitCounts struct {
 	Total  int            `json:"total"`  // of all sites, also outside loops
 }
 
-// A Report is what the process tells mcheck sim.
+// A Report is what the process tells mcheck sim. Like those of [Task], its fields are the runner's protocol, and of
+// no use to a test.
 type Report struct {
 	Kind   ReportKind    `json:"kind"`
 	At     time.Duration `json:"at,omitempty"`
@@ -210,7 +214,7 @@ const (
 	ReportEnded       ReportKind = "ended"        // Text is one that has ended otherwise, with its cleanup
 	ReportBubbleSkips ReportKind = "bubble skips" // Text is a test whose call of synctest.Test has skipped
 	ReportLeftOut     ReportKind = "left out"     // Text is a subtest that -run or -skip has left out
-	ReportWrites      ReportKind = "writes"       // a test may change files outside its temporary directory
+	ReportWrites      ReportKind = "writes"       // a test may change real files; Text may be one outside its copy
 
 	ReportDone     ReportKind = "done"
 	ReportSkipped  ReportKind = "skipped"

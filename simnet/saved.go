@@ -8,16 +8,17 @@ import (
 	"time"
 )
 
-// A SavedFile is the state of a real file before a test changes it. Like Task, it belongs to the protocol of
-// mcheck sim.
+// A SavedFile is the state of a real file before a test changes it.
+//
+// Deprecated: mcheck sim runs tests in a copy of their module, and saves no files.
 type SavedFile struct {
-	Path     string      `json:"path"` // absolute; quoted in a journal, since it need not be UTF-8
+	Path     string      `json:"path"` // absolute
 	Absent   bool        `json:"absent,omitempty"`
 	Mode     fs.FileMode `json:"mode,omitempty"`
 	Modified time.Time   `json:"modified,omitzero"`
 	Data     []byte      `json:"data,omitempty"`  // the content of a regular file, or the target of a symbolic link
 	Inode    uint64      `json:"inode,omitempty"` // identifies the file and its device; 0 if the system has none
-	Born     int64       `json:"born,omitempty"`  // tells files apart that have had one inode; 0 if unknown
+	Born     int64       `json:"born,omitempty"`  // always 0
 	Links    int         `json:"links,omitempty"` // the number of its names
 	Owner    [2]int      `json:"owner,omitzero"`  // the user and the group
 
@@ -27,13 +28,15 @@ type SavedFile struct {
 	Moved bool `json:"moved,omitempty"` // it renames a directory from or to this name; only Path is set
 }
 
-// maxSaved limits the bytes that one run saves.
+// maxSaved limits the bytes of a file.
 const maxSaved = 64 << 20
 
 var errTooLarge = errors.New("more than 64 MiB would have to be saved")
 
 // SaveFile returns the state of a file, without the entries of a directory or the content of a pipe or device.
 // Whatever is below a file or a symbolic link is absent.
+//
+// Deprecated: mcheck sim runs tests in a copy of their module, and saves no files.
 func SaveFile(path string) (SavedFile, error) {
 	info, err := os.Lstat(path)
 	if errors.Is(err, fs.ErrNotExist) || belowFile(path) {
@@ -44,9 +47,6 @@ func SaveFile(path string) (SavedFile, error) {
 	saved := SavedFile{Path: path, Mode: info.Mode(), Modified: info.ModTime()}
 	saved.Inode, saved.Links = inodeOf(info)
 	saved.Owner = ownerOf(info)
-	if saved.Links > 1 {
-		saved.Born = birthOf(path)
-	}
 	switch kind := info.Mode().Type(); {
 	case kind == fs.ModeSymlink:
 		var target string
@@ -61,10 +61,10 @@ func SaveFile(path string) (SavedFile, error) {
 	return saved, err
 }
 
-// SameFile reports whether path, which info describes, is a name of the saved file.
-func (s SavedFile) SameFile(path string, info fs.FileInfo) bool {
+// SameFile reports whether info describes the saved file.
+func (s SavedFile) SameFile(_ string, info fs.FileInfo) bool {
 	inode, _ := inodeOf(info)
-	return inode != 0 && inode == s.Inode && (s.Born == 0 || s.Born == birthOf(path))
+	return inode != 0 && inode == s.Inode
 }
 
 // belowFile reports whether a regular file or a symbolic link is where path has a directory.

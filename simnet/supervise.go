@@ -91,8 +91,9 @@ func (r *simulation) checkBusyLoops() {
 	}
 }
 
-// startedChild is set once an ordinary test has started a child process.
-var startedChild atomic.Bool
+// leavesTraces is set once an ordinary test has started a child process.
+// leavesTraces is set when a test starts a child process, or changes a file outside the copy of its module.
+var leavesTraces atomic.Bool
 
 // hasFailed is replaced by a function that the race detector does not see, since the test may have ended.
 var hasFailed = (*testing.T).Failed
@@ -105,7 +106,7 @@ var failsByPanic = func() bool { return false }
 var reportBlockedPanic = func() {}
 
 // stopIfFailed ends the process of mcheck sim at the first failure, so that the story ends there. A test whose
-// changes to real files may not be undone only reports it, and goes on to clean up.
+// changes to real files may stay only reports it, and goes on to clean up.
 func (r *simulation) stopIfFailed() {
 	if r.task == nil || r.t == nil || r.finishing.Load() || !hasFailed(r.t) || failsByPanic() {
 		return
@@ -117,7 +118,7 @@ func (r *simulation) stopIfFailed() {
 		dump = otherGoroutines()
 	}
 	goroutines := strings.Join(dump, "\n\n")
-	if r.ordinary() && !startedChild.Load() || !reportedWrite.Load() {
+	if r.ordinary() && !leavesTraces.Load() || !reportedWrite.Load() {
 		r.fail(ReportFailed, goroutines)
 	}
 	r.finishing.Store(true)

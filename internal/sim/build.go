@@ -59,14 +59,16 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		const history = "history_size=27 " // ten times the default, since the simulator's calls take a part of it
 		p.env = append(p.env, "GORACE="+history+os.Getenv("GORACE")+" halt_on_error=1 atexit_sleep_ms=0")
 	}
+	p.files.copy = t.newCopy(dir)
 	p.realClock = sync.OnceValue(p.findRealClock)
 	p.startRange = sync.OnceValue(p.findStartRange)
 	p.plain = &plainBinary{build: testproc.Build{
 		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "plain")), TempDir: dir, MayTrim: true,
 		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)}, Env: slices.Concat(o.Env, setup.Release.Env),
+		Relink: t.cgo,
 	}}
 	build := testproc.Build{
-		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir, Replace: replace,
+		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir, Replace: replace, Relink: t.cgo,
 		Flags: append(setup.Flags(), "-vet=off", "-overlay="+overlay),
 	}
 	build.Flags = append(build.Flags, setup.VariableFlags(t.cachedModules())...)

@@ -58,7 +58,8 @@ func (p *Program) repeat(ctx context.Context, found *Run) (*Failure, error) {
 
 // Confirm repeats a failure without shrinking it. The result is valid even if there is an error.
 func (p *Program) Confirm(ctx context.Context, found *Run) (f *Failure, err error) {
-	defer p.files.copies.restoreOr(p.files.saveChanged(), &err)
+	p.files.repeating.Store(true)
+	defer p.files.repeating.Store(false)
 	defer found.doubtDeadlock()
 	f, err = p.repeat(ctx, found)
 	if err == nil {
@@ -94,7 +95,8 @@ func (f *Failure) doubtOnce() {
 // Explain repeats a failure and, if it repeats every time, shrinks it. The result is valid even if there is an error.
 // The files stay as the search has left them.
 func (p *Program) Explain(ctx context.Context, found *Run) (f *Failure, err error) {
-	defer p.files.copies.restoreOr(p.files.saveChanged(), &err)
+	p.files.repeating.Store(true)
+	defer p.files.repeating.Store(false)
 	f, err = p.repeat(ctx, found)
 	if err == nil && !found.Problem.stuck() {
 		err = p.retell(ctx, f)

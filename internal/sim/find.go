@@ -45,6 +45,7 @@ type Target struct {
 	module   *module           // nil outside a module
 	linked   bool              // its tests import simnet
 	ginkgo   bool              // they import Ginkgo
+	cgo      bool              // they import C code outside the standard library
 	shown    map[string]string // the short names of the directories of the user's code and its dependencies
 	sources  []string          // the Go files outside the standard library
 	imported []string          // those of them that are in its test binary
@@ -57,7 +58,7 @@ type listed struct {
 	Standard, DepOnly                  bool
 	Deps, Imports                      []string
 	GoFiles, TestGoFiles, XTestGoFiles []string
-	IgnoredGoFiles                     []string
+	IgnoredGoFiles, CgoFiles           []string
 	Error                              *struct{ Err string }
 	Module                             *module
 }
@@ -144,6 +145,7 @@ func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags)
 			}
 			for _, dep := range imported {
 				t.imported = append(t.imported, dep.paths(dep.GoFiles)...)
+				t.cgo = t.cgo || len(dep.CgoFiles) > 0
 				t.ginkgo = t.ginkgo || strings.HasPrefix(dep.ImportPath, "github.com/onsi/ginkgo")
 			}
 			if len(tests.candidates) > 0 && p.Module != nil && p.Module.Main && p.ImportPath != simnetPath {
@@ -218,7 +220,7 @@ var unmatched = regexp.MustCompile(`warning: "(.*)" matched no packages`)
 func list(ctx context.Context, patterns []string, env []string) ([]listed, error) {
 	c := child.Command(ctx, "go", "list", "-e", "-deps", "-test",
 		"-json=ImportPath,Dir,ForTest,Name,Standard,DepOnly,Deps,GoFiles,TestGoFiles,XTestGoFiles,IgnoredGoFiles,"+
-			"Imports,Error,Module",
+			"CgoFiles,Imports,Error,Module",
 		"--")
 	for _, pattern := range patterns {
 		switch info, err := os.Stat(pattern); {

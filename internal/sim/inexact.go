@@ -61,7 +61,7 @@ func (p *Program) doubt(ctx context.Context, f *Failure) error {
 }
 
 // doubtLeftovers withdraws a charge if the undisturbed run that has passed now fails too. Then something has changed
-// outside the process, and mcheck could not restore it.
+// outside the process and the copy of the module.
 func (p *Program) doubtLeftovers(ctx context.Context, f *Failure) error {
 	passed, ok := p.passing.Load(f.Test)
 	if !ok || !f.Problem.doubtable() {
@@ -69,7 +69,7 @@ func (p *Program) doubtLeftovers(ctx context.Context, f *Failure) error {
 	}
 	seed := passed.(uint64)
 	r, err := p.run(ctx, simnet.Task{Test: f.Test, Seed: seed, Plan: &simnet.Plan{Seed: seed}, NoEvents: true})
-	if err == nil && f.Problem.same(r.Problem) {
+	if err == nil && (f.Problem.same(r.Problem) || r.Problem != nil && p.files.writesOutside(f.Test)) {
 		f.Problem.doubtInexact("an undisturbed run that has passed now fails, so an earlier run may have left something")
 	}
 	return err

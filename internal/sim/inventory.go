@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// This file finds the changes that no journal has: those of child processes, C code and raw system calls. They are
-// reported and not undone, since they cannot be told from the user's own edits.
+// This file finds the changes that reach the checkout in spite of the copy, as they do through an absolute path. They
+// cannot be told from the user's own edits.
 
 // An Inventory has the files in and below the directories of some packages, by their paths.
 type Inventory map[string]fs.FileInfo
@@ -60,7 +60,7 @@ func (before Inventory) Changes(after Inventory) string {
 	if len(paths) == 0 {
 		return ""
 	}
-	return "changed while the tests ran, and not restored: " + someFiles(paths)
+	return "changed while the tests ran: " + someFiles(paths)
 }
 
 // someFiles names the first of some files.

@@ -127,6 +127,11 @@ func (p *Program) try(ctx context.Context, name string, others *company) (Test, 
 		if r.subtests.parallel {
 			last = r.subtests.running(goName(r.Test))
 		}
+		failsAnew := problem != nil && r.Problem != nil && !problem.same(r.Problem)
+		if failsAnew && p.files.writesOutside(name) {
+			test.Skipped = notSimulated + leftOutside + r.Problem.Summary()
+			return test, nil
+		}
 		switch problem = r.Problem; {
 		case problem == nil && !r.Skipped:
 			p.passing.Store(name, seed)
@@ -226,6 +231,8 @@ func (p *Program) inRealBubble(ctx context.Context, name string) (string, error)
 	switch {
 	case err != nil || plain == nil:
 		return "", err
+	case p.files.writesOutside(name):
+		return notSimulated + leftOutside + plain.Summary(), nil
 	case plain.stuck():
 		return notSimulated + "it does not end without the simulator; in synctest.Test, a goroutine that waits " +
 			"for a mutex or for something outside stops the clock", nil

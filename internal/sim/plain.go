@@ -99,10 +99,33 @@ func (p *Program) runPlainly(
 	if !exact {
 		process.Env = append(env, "TMPDIR="+scratch, "TMP="+scratch)
 	}
-	untrim, saved := p.untrimmer(), p.files.saveChanged()
-	r.exit, err = process.Run(ctx, func(line []byte) bool { return r.read([]byte(untrim(string(line)))) })
-	r.exit.Stderr = untrim(r.exit.Stderr)
-	return r, cmp.Or(p.files.copies.restore("", saved), ctx.Err(), err)
+	// A failure may be due to the copy, so tests that have not changed it are repeated in the checkout.
+	copied := !exact || slices.ContainsFunc(tests, p.files.writesPlainly)
+	untrim, names := p.untrimmer(), strings.NewReplacer()
+	if copied {
+		if names, err = p.files.copy.enter(&process); err != nil {
+			return r, err
+		}
+	}
+	r.exit, err = process.Run(ctx, func(line []byte) bool { return r.read([]byte(untrim(names.Replace(string(line))))) })
+	r.exit.Stderr = untrim(names.Replace(r.exit.Stderr))
+	if copied {
+		err = cmp.Or(p.files.afterPlainRun(tests, slices.ContainsFunc(tests, p.Ordinary)), err)
+	}
+	return r, cmp.Or(ctx.Err(), err)
+}
+
+// needsCheckout reports whether a test fails in the copy of its module, and passes in the original.
+func (p *Program) needsCheckout(ctx context.Context, name string) bool {
+	for range repetitions { // or else it may be flaky
+		for _, exact := range []bool{false, true} {
+			r, err := p.runPlainly(ctx, []string{name}, p.Patience, exact)
+			if err != nil || r.exit.Stuck || (r.exit.Err == nil) != exact {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // untrimmer returns a function that restores the directory of the module's files in output of a -trimpath build.
@@ -311,6 +334,7 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 	if err != nil {
 		return nil, err
 	}
+	copied := slices.ContainsFunc(names, p.files.writesPlainly) // so the repetitions run in the copy too
 	hasVerdict := func(name string) bool { return first[name] != Test{} }
 	second, err := p.checkSecondRun(ctx, slices.DeleteFunc(slices.Clone(names), hasVerdict))
 	found = append(found, second...)
@@ -326,6 +350,12 @@ func (p *Program) CheckPlainly(ctx context.Context, tests []Test) (found []Test,
 		if doubtful && verbose {
 			_, problem, _ := strings.Cut(verdict.Skipped, ": ")
 			verdict, doubtful = Test{Note: "it has failed once, with -v and a separate standard error: " + problem}, false
+		}
+		if doubtful && p.files.writesOutside(t.Name) {
+			verdict, doubtful = Test{Note: leftOutside + verdict.Skipped}, false
+		}
+		if doubtful && copied && p.needsCheckout(ctx, t.Name) {
+			continue
 		}
 		for doubtful && len(again) < repetitions && !slices.ContainsFunc(again, confirms) {
 			run, err := p.plainVerdicts(ctx, names, true)

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -95,7 +94,7 @@ type Run struct {
 	late       bool                // the test has returned, and the run lingers
 	outlasted  bool                // see simnet.ReportOutlasted
 	bubbled    bool                // an ordinary test has called synctest.Test
-	child      bool                // see simnet.ReportChild
+	outside    []string            // the first files that it has changed outside the copy
 	rested     bool                // see simnet.BusyLoop
 	entered    int                 // the number of ReportEnter without a ReportLeave
 	siblings   bool                // Task.Siblings
@@ -126,7 +125,7 @@ func (p *Program) complete(task simnet.Task) simnet.Task {
 		task.Together = task.Test == together
 		task.Mixed = task.Together || isMixed(task.Test)
 		task.Networked = strings.Join(p.networked, " ")
-		task.Journal = cmp.Or(task.Journal, os.DevNull)
+		task.Journal = os.DevNull
 		if visits, ok := p.loops.Load(task.Test); ok {
 			task.Visits = visits.(*simnet.VisitCounts)
 		}
@@ -183,10 +182,7 @@ func (p *Program) scratch() (dir string, remove func(), err error) {
 
 // run does a task in a new process.
 func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
-	task.Shared = p.files.harmless(task.Test, !p.Ordinary(task.Test))
-	own, release := acquireFiles(ctx, task.Shared)
-	r, err := p.runProcess(own, task)
-	release()
+	r, err := p.runInTurn(ctx, task)
 	if err != nil || ctx.Err() != nil {
 		return nil, cmp.Or(ctx.Err(), err)
 	}
@@ -199,16 +195,13 @@ func (p *Program) run(ctx context.Context, task simnet.Task) (*Run, error) {
 	return p.doubtStopwatch(ctx, task, r)
 }
 
-func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error) {
-	if err := p.files.halted.Load(); err != nil {
-		return nil, *err
-	}
+func (p *Program) runProcess(ctx context.Context, task simnet.Task, copied bool) (*Run, error) {
 	scratch, remove, err := p.scratch()
 	if err != nil {
 		return nil, err
 	}
 	defer remove()
-	task.Journal = filepath.Join(scratch, "journal.json")
+	task.Journal = os.DevNull
 	task = p.complete(task)
 	encoded, err := json.Marshal(task)
 	if err != nil {
@@ -227,29 +220,23 @@ func (p *Program) runProcess(ctx context.Context, task simnet.Task) (*Run, error
 	r.siblings = task.Siblings
 	r.awake = awakeLoops{restless: task.Restless, polls: task.Polls, patience: p.Patience}
 	var unreadable error
-	var finished bool // package testing has come to its end after a failure
-	fixtures := p.files.saveFixtures(task, p.Target)
-	begin := time.Now()
+	names := strings.NewReplacer()
+	if copied {
+		if names, err = p.files.copy.enter(&process); err != nil {
+			return nil, err
+		}
+	}
 	exit, err := process.Run(ctx, func(line []byte) bool {
-		finished = finished || string(line) == "FAIL\n"
 		if r.end.Kind == simnet.ReportFailed || r.end.Kind == simnet.ReportUnsupported {
 			return true // the test cleans up
 		}
 		text, report, ok := bytes.Cut(line, []byte(simnet.ReportMark))
-		if r.read(text); ok {
+		if r.read([]byte(names.Replace(string(text)))); ok {
 			unreadable = r.receive(report)
 		}
 		return unreadable == nil && r.awake.endless == nil
 	})
-	if err := p.files.cleanUp(task, r, exit.Err == nil || finished && !task.Ordinary, begin); err != nil {
-		return nil, err
-	}
-	if r.child && exit.Err != nil && !finished && ctx.Err() == nil {
-		if err := p.files.rescue(task.Test, p.testdata(), fixtures); err != nil {
-			p.files.halted.Store(&err)
-			return nil, err
-		}
-	}
+	exit.Stderr = names.Replace(exit.Stderr)
 	crashed := exit.Code < 0 && !exit.Stuck && !exit.Stopped
 	if ctx.Err() != nil || crashed && testproc.Interrupted(ctx) {
 		return nil, ctx.Err()
@@ -351,8 +338,7 @@ func (r *Run) receive(encoded []byte) error {
 		r.awake.hear(report.Text, r.Simulated)
 	case simnet.ReportInexact:
 		r.inexact = report.Text
-	case simnet.ReportChild:
-		r.child = true
+	case simnet.ReportChild: // which follows a ReportWrites
 	case simnet.ReportLack:
 		r.lacks = append(r.lacks, report.Text)
 	case simnet.ReportConcurrent:
@@ -362,7 +348,11 @@ func (r *Run) receive(encoded []byte) error {
 	case simnet.ReportOutlasted:
 		r.outlasted = true
 	case simnet.ReportWrites:
+		const enough = 10
 		r.writes = true
+		if report.Text != "" && len(r.outside) < enough && !slices.Contains(r.outside, report.Text) {
+			r.outside = append(r.outside, report.Text)
+		}
 	case simnet.ReportAssertion:
 		if r.asserted == nil {
 			r.asserted = lastMessage(string(r.stdout))

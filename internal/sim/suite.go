@@ -30,6 +30,11 @@ func Build(
 		if err != nil {
 			return nil, err
 		}
+		sameModule := func(other *Program) bool { return other.files.copy.module == p.files.copy.module }
+		if i := slices.IndexFunc(suite, sameModule); i >= 0 {
+			p.files.copy = suite[i].files.copy
+			p.files.copy.packages = append(p.files.copy.packages, p.Dir)
+		}
 		suite = append(suite, p)
 	}
 	return suite, nil

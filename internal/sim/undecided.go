@@ -27,6 +27,8 @@ var reservations = []reservation{
 		"no run has failed, but the program reads a clock that is not simulated"},
 	{racesAgain, "the runs of %s are each the first in their process",
 		"no simulated run has failed, but a test has a data race when it is repeated in one process"},
+	{leftOutside, "the runs of %s leave files behind",
+		"no simulated run has failed, but a test fails without the simulator after its earlier runs have written files"},
 	{stoppedPlainly, "the run of %s without the simulator", unfinishedPlainly},
 	{endsPlainly, "the run of %s without the simulator", unfinishedPlainly},
 }

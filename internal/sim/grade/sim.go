@@ -141,15 +141,13 @@ func (s Sim) simulate(ctx context.Context, packages []string, share *Share) (sim
 	return summary, err
 }
 
-// noteChanges names the files that the tests have left changed, and their copies. Shards would see each other's files.
+// noteChanges names the files that the tests have changed. Shards would see each other's files.
 func (s Sim) noteChanges(suite sim.Suite, before sim.Inventory) {
 	if note := before.Changes(suite.Inventory(s.Keep)); note != "" && !s.sharded() {
 		s.Progress.Note(note)
 	}
-	for _, program := range suite {
-		if note := program.CopiesNote(); note != "" {
-			s.Progress.Note(note)
-		}
+	for _, note := range suite.FileNotes() {
+		s.Progress.Note(note)
 	}
 }
 

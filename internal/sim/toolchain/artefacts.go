@@ -1,7 +1,6 @@
 package toolchain
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
@@ -12,109 +11,37 @@ const (
 	readsStatistic = "if simMeasures != nil { simMeasures(0) }"
 )
 
-// fileChanges calls a hook before package os changes a file or the tree below it, or moves that to another name.
+// These environment variables make runtime.Caller, by which tests find their fixtures, name the files of a copy. It
+// replaces the first directory by the second.
+const (
+	SourceVariable = "MCHECK_SIM_SOURCE"
+	MovedVariable  = "MCHECK_SIM_MOVED"
+)
+
+// fileChanges calls a hook before package os changes a file.
 func fileChanges() (edits []edit) {
-	const opens = "if flag&(O_WRONLY|O_RDWR|O_CREATE|O_TRUNC) != 0 { simChanges(name, false) }"
-	for _, in := range []struct{ files, function, calls string }{
-		{"file.go", "File.Write", "f.simUses()"},
-		{"file.go", "File.WriteAt", "f.simUses()"},
-		{"file.go", "File.ReadFrom", "f.simUses()"},
-		{"file.go", "File.Fd", "f.simUses()"},
-		{"file.go", "File.SyscallConn", "f.simUses()"},
-		{"file_posix.go", "File.Truncate", "f.simUses()"},
-		{"file.go", "Chdir", "simLeaves()"},
-		{"file_posix.go", "File.Chdir", "simLeaves()"},
-		{"file.go", "Mkdir", "simChanges(name, false)"},
-		{"file.go", "Chmod", "simChanges(name, false)"},
-		{"file.go", "Rename", "simReads(oldpath); simChanges(oldpath, true, newpath)"},
-		{"file.go", "File.Chmod", "if f != nil { simChangesIn(f.name, ``, false) }"},
-		{"file_posix.go", "File.Truncate", "if f != nil { simChangesIn(f.name, ``, false) }"},
-		{"file_posix.go", "Chtimes", "simChanges(name, false)"},
-		{"file_posix.go", "Chown", "simChanges(name, false)"},
-		{"file_posix.go", "Lchown", "simChanges(name, false)"},
-		{"file_posix.go", "File.Chown", "if f != nil { simChangesIn(f.name, ``, false) }"},
+	const system = "file_unix.go file_windows.go"
+	for _, in := range []struct{ files, functions, call string }{
+		{"file.go root.go", "OpenFile", "if flag&(O_WRONLY|O_RDWR|O_CREATE|O_TRUNC) != 0 { simChanges(@name, false) }"},
+		{"file.go root.go", "Mkdir Chmod", "simChanges(@name, false)"},
+		{"file.go", "Rename", "simChanges(oldpath, true, newpath)"},
+		{"file.go", "File.Chmod", "if f != nil { simChanges(f.name, false) }"},
+		{"file_posix.go root.go", "Chtimes Chown Lchown", "simChanges(@name, false)"},
 		{"path.go", "RemoveAll", "simChanges(path, true)"},
-		{"file_unix.go file_windows.go", "Remove", "simChanges(name, false)"},
-		{"file_unix.go file_windows.go", "Truncate", "simChanges(name, false)"},
-		{"file_unix.go file_windows.go", "Link",
-			"simReads(oldname); simChanges(oldname, false); simChanges(newname, false)"},
-		{"file_unix.go file_windows.go", "Symlink", "simChanges(newname, false)"},
-		{"root.go", "Root.OpenFile", opens},
-		{"root.go", "Root.Mkdir", "simChanges(name, false)"},
-		{"root.go", "Root.MkdirAll", "simChanges(name, false)"},
-		{"root.go", "Root.Chmod", "simChanges(name, false)"},
-		{"root.go", "Root.Chtimes", "simChanges(name, false)"},
-		{"root.go", "Root.Chown", "simChanges(name, false)"},
-		{"root.go", "Root.Lchown", "simChanges(name, false)"},
-		{"root.go", "Root.Rename", "simChanges(oldname, true, newname)"},
-		{"root.go", "Root.RemoveAll", "simChanges(name, true)"},
-		{"root.go", "Root.Remove", "simChanges(name, false)"},
-		{"root.go", "Root.Link", "simChanges(oldname, false); simChanges(newname, false)"},
-		{"root.go", "Root.Symlink", "simChanges(newname, false)"},
-	} {
-		text := "if simChanges != nil { " + in.calls + " }"
-		if in.files == "root.go" {
-			text = strings.ReplaceAll(text, "simChanges(", `simChangesIn(r.Name()+"/", `)
-		}
-		for file := range strings.FieldsSeq(in.files) {
-			edits = append(edits, edit{"os/" + file, in.function, "", text})
-		}
-	}
-	return append(edits,
-		edit{"os/file_unix.go", "file", "", "simUnused bool"}, edit{"os/file_windows.go", "file", "", "simUnused bool"},
-		edit{"os/file.go", "OpenFile", "",
-			"simLater := simChanges != nil && simMayOnlyRead(name, flag); " +
-				"if simChanges != nil && !simLater { " + opens + " }"},
-		edit{"os/file.go", "OpenFile", "f.appendMode =", "f.simUnused = simLater; $0"})
-}
-
-// changeHook is the type of the hook of directChanges.
-const changeHook = "func(caller uintptr, name string, tree bool, to ...string)\n"
-
-// directChanges is fileChanges for package syscall.
-func directChanges() (edits []edit) {
-	const call = "if simChanges != nil { simChanges(sys.GetCallerPC(), %s) }"
-	change := func(name string) string { return fmt.Sprintf(call, name+", false") }
-	for _, in := range []struct{ file, truncate, from, to, linked, link string }{
-		{"syscall_linux.go", "zsyscall_linux_amd64.go", "oldpath", "newpath", "oldpath", "newpath"},
-		{"zsyscall_darwin_arm64.go", "zsyscall_darwin_arm64.go", "from", "to", "path", "link"},
-		{"zsyscall_darwin_amd64.go", "zsyscall_darwin_amd64.go", "from", "to", "path", "link"},
-	} {
-		file := "syscall/" + in.file
-		for function := range strings.FieldsSeq("Chmod Chown Mkdir Mkfifo Rmdir Unlink") {
-			edits = append(edits, edit{file, function, "", change("path")})
-		}
-		edits = append(edits, edit{file, "Rename", "", fmt.Sprintf(call, in.from+", true, "+in.to)},
-			edit{file, "Link", "", change(in.linked) + "; " + change(in.link)},
-			edit{file, "Symlink", "", change(in.link)},
-			edit{file, "Open", "", "if mode&(O_WRONLY|O_RDWR|O_CREAT|O_TRUNC) != 0 { " + change("path") + "}"},
-			edit{"syscall/" + in.truncate, "Truncate", "", change("path")})
-	}
-	for _, in := range []struct{ files, function string }{
-		{"syscall_linux.go syscall_bsd.go", "Utimes"},
-		{"syscall_linux.go syscall_bsd.go", "UtimesNano"},
-		{"syscall_linux_amd64.go syscall_linux_arm64.go zsyscall_darwin_amd64.go zsyscall_darwin_arm64.go", "Lchown"},
+		{system, "Truncate", "simChanges(name, false)"},
+		{system + " root.go", "Remove", "simChanges(@name, true)"},
+		{system + " root.go", "Link Symlink", "simChanges(@newname, true)"},
+		{"root.go", "MkdirAll RemoveAll", "simChanges(@name, true)"},
+		{"root.go", "Rename", "simChanges(@oldname, true, @newname)"},
 	} {
 		for file := range strings.FieldsSeq(in.files) {
-			edits = append(edits, edit{"syscall/" + file, in.function, "", change("path")})
-		}
-	}
-	const generated = "zsyscall_linux_amd64.go zsyscall_linux_arm64.go"
-	inDirectory := change("simAt(dirfd, path)")
-	for _, in := range []struct{ files, functions, text string }{
-		{"syscall_linux.go", "Creat Mknod", change("path")},
-		{"syscall_linux.go", "Fchmodat Futimesat Unlinkat", inDirectory},
-		{"syscall_linux.go", "Futimes", change("simAt(fd, ``)")},
-		{"syscall_linux.go", "Openat", "if flags&(O_WRONLY|O_RDWR|O_CREAT|O_TRUNC) != 0 { " + inDirectory + "}"},
-		{generated, "Fchownat Mkdirat Mknodat", inDirectory},
-		{generated, "Fchmod Fchown", change("simAt(fd, ``)")},
-		{generated, "Renameat", fmt.Sprintf(call, "simAt(olddirfd, oldpath), true, simAt(newdirfd, newpath)")},
-		{"zsyscall_linux_amd64.go syscall_linux_arm64.go", "Utime", change("path")},
-		{"zsyscall_linux_arm64.go", "Truncate", change("path")},
-	} {
-		for file := range strings.FieldsSeq(in.files) {
+			receiver, dir := "", "" // the latter replaces @
+			if file == "root.go" {
+				receiver, dir = "Root.", `r.Name()+"/"+`
+			}
+			text := "if simChanges != nil { " + strings.ReplaceAll(in.call, "@", dir) + " }"
 			for function := range strings.FieldsSeq(in.functions) {
-				edits = append(edits, edit{"syscall/" + file, function, "", in.text})
+				edits = append(edits, edit{"os/" + file, receiver + function, "", text})
 			}
 		}
 	}
@@ -125,7 +52,8 @@ func directChanges() (edits []edit) {
 // does not wait for a child process, its allocations, its goroutines or its bubble. The clock does not wait for
 // finalizers either, so runtime.GC does.
 var artefacts = patch{
-	edits: slices.Concat(fileChanges(), directChanges(), []edit{
+	edits: slices.Concat(fileChanges(), []edit{
+		{"runtime/extern.go", "Caller", "frame.File", "simMoved($0)"},
 		{"os/exec.go", "StartProcess", "startProcess(name, argv, attr)", "simStarted($0)"},
 		{"os/exec.go", "Process.Wait", "", "if simChild != nil { defer simChild(p, false) }"},
 		{"os/exec.go", "Process.Signal", "", "if simSignals != nil { simSignals() }"},
@@ -152,74 +80,9 @@ var artefacts = patch{
 		{"runtime/traceback.go", "goroutineheader", `print(" [", status)`, "status = simStatus(gp, status); $0"},
 	}),
 	files: map[string]string{
-		"os/mcheck_handles.go": `package os
-
-import (
-	"internal/filepathlite"
-	"syscall"
-)
-
-// simLeft lists the earlier working directories. The name of an open file or Root may be relative to any of them.
-var simLeft *simDirectory
-
-type simDirectory struct {
-	path string
-	next *simDirectory
-}
-
-//go:norace
-func simLeaves() {
-	path, err := syscall.Getwd()
-	for d := simLeft; d != nil; d = d.next {
-		if d.path == path+"/" {
-			return
-		}
-	}
-	if err == nil {
-		simLeft = &simDirectory{path + "/", simLeft}
-	}
-}
-
-// simMayOnlyRead reports whether simUses can announce the changes to a file that is being opened. If there are none,
-// the user's own edits are not undone.
-func simMayOnlyRead(name string, flag int) bool {
-	if flag&(O_RDWR|O_WRONLY) == 0 || flag&O_TRUNC != 0 {
-		return false
-	}
-	info, err := statNolog(name)
-	_, noDescriptors := statNolog("/proc/self/fd")
-	return err == nil && noDescriptors == nil && info.Mode().IsRegular()
-}
-
-//go:norace
-func (f *File) simUses() {
-	if f != nil && f.file != nil && f.simUnused && int(f.pfd.Sysfd) >= 0 {
-		f.simUnused = false
-		simChanges(simAt(int(f.pfd.Sysfd), ""), false)
-	}
-}
-
-// simChangesIn is simChanges for names that follow that of an open file or Root.
-//
-//go:norace
-func simChangesIn(handle, name string, tree bool, to ...string) {
-	for d := (&simDirectory{"", simLeft}); d != nil; d = d.next {
-		if prefix := d.path + handle; len(to) > 0 {
-			simChanges(prefix+name, tree, prefix+to[0])
-		} else {
-			simChanges(prefix+name, tree)
-		}
-		if filepathlite.IsAbs(handle) {
-			return
-		}
-	}
-}
-`,
-		"syscall/mcheck_at.go": "package syscall\n" + addedAt,
-		"os/mcheck_at.go":      "package os\n" + addedAt,
 		"os/mcheck_child.go": `package os
 
-var simChanges func(name string, tree bool, to ...string)
+var simChanges func(name string, entry bool, to ...string)
 var simChild func(p *Process, running bool)
 var simDates func(pc uintptr)
 var simReads func(name string)
@@ -258,6 +121,13 @@ var (
 	simDumps    func([]byte) int
 	simCounts   func() int
 )
+
+func simMoved(file string) string {
+	if source := gogetenv("` + SourceVariable + `"); source != "" && stringslite.HasPrefix(file, source) {
+		return gogetenv("` + MovedVariable + `") + file[len(source):]
+	}
+	return file
+}
 
 // simIsSimulator reports whether the caller is a hook, the supervisor of a run, or the function of a timer.
 //
@@ -309,17 +179,3 @@ func simFinalize() {
 `,
 	},
 }
-
-const addedAt = `
-// simAt returns the name in Linux of a path that is relative to a descriptor.
-func simAt(fd int, path string) string {
-	if fd < 0 || path != "" && path[0] == '/' {
-		return path
-	}
-	number := string(rune('0' + fd%10))
-	for fd /= 10; fd > 0; fd /= 10 {
-		number = string(rune('0'+fd%10)) + number
-	}
-	return "/proc/self/fd/" + number + "/" + path
-}
-`

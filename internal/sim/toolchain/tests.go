@@ -75,7 +75,7 @@ var ordinary = patch{
 		"net/http/mcheck_point.go":        linked("http", pointSignature),
 		"time/mcheck_point.go":            linked("time", pointSignature),
 		"reflect/mcheck_point.go":         linked("reflect", pointSignature),
-		"syscall/mcheck_point.go":         linked("syscall", pointSignature) + "\nvar simChanges " + changeHook,
+		"syscall/mcheck_point.go":         linked("syscall", pointSignature),
 		"runtime/debug/mcheck_point.go":   linked("debug", pointSignature),
 		"os/signal/mcheck_point.go":       linked("signal", pointSignature),
 		"weak/mcheck_point.go":            linked("weak", pointSignature),

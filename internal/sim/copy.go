@@ -1,0 +1,121 @@
+package sim
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
+	"github.com/mcheck/mcheck/internal/sim/workdir"
+	"github.com/mcheck/mcheck/simnet"
+)
+
+// This file runs ordinary tests in a temporary copy of their module. They are compiled where they are, so the path of
+// the copy does not matter to any cache.
+
+// A moduleCopy is shared by the programs of a module, and made when the first one needs it.
+type moduleCopy struct {
+	module    string
+	packages  []string
+	get       func() (*workdir.Copy, error)
+	discarded map[string]bool // paths; guarded by realFiles
+}
+
+func (t *Target) newCopy(dir string) *moduleCopy {
+	c := &moduleCopy{module: t.Dir, packages: []string{t.Dir}, discarded: map[string]bool{}}
+	if t.module != nil {
+		c.module = cmp.Or(t.module.Dir, t.Dir)
+	}
+	c.get = sync.OnceValues(func() (*workdir.Copy, error) {
+		o := workdir.Options{FileBytes: 64 << 20, Bytes: 256 << 20, Files: 10_000, Links: true}
+		return workdir.New(filepath.Join(dir, "copy"), c.module, c.packages, o)
+	})
+	return c
+}
+
+// enter moves a process into the copy. The result gives the files in its output their original names.
+func (c *moduleCopy) enter(process *testproc.Process) (*strings.Replacer, error) {
+	made, err := c.get()
+	if err != nil {
+		return nil, fmt.Errorf("copying the module: %w", err)
+	}
+	copied := made.Path(c.module)
+	from, to := filepath.ToSlash(c.module), filepath.ToSlash(copied)
+	process.Dir = made.Path(process.Dir)
+	process.Env = append(process.Env, "PWD="+process.Dir, "MCHECK_SIM_COPY="+made.Root(),
+		toolchain.SourceVariable+"="+from+"/", toolchain.MovedVariable+"="+to+"/")
+	return strings.NewReplacer(copied, c.module, to, from), nil
+}
+
+// refresh discards what tests have written, and reports whether there was anything. The caller has locked realFiles.
+func (c *moduleCopy) refresh(note bool) (bool, error) {
+	made, err := c.get()
+	if err != nil {
+		return false, err
+	}
+	changes, err := made.Refresh()
+	if err != nil {
+		return false, fmt.Errorf("refreshing the copy of the module: %w", err)
+	}
+	if note {
+		for _, path := range changes.Paths {
+			c.discarded[path] = true
+		}
+	}
+	return changes.Any, nil
+}
+
+// inCopy reports whether a task runs in the copy. The search of a wrapped test does not, since its files may be
+// results. The repetitions of its failure must neither replace those, nor a backup that it has failed to put back.
+func (p *Program) inCopy(task simnet.Task) bool {
+	plainSubtests := p.all && (task.List || task.Siblings)
+	repeatsWrites := p.files.repeating.Load() && !p.files.harmless(task.Test, true)
+	return p.Ordinary(task.Test) || plainSubtests || repeatsWrites
+}
+
+// runInTurn is runProcess at a time when the files of other runs do not disturb it.
+func (p *Program) runInTurn(ctx context.Context, task simnet.Task) (*Run, error) {
+	copied := p.inCopy(task)
+	task.Shared = p.files.harmless(task.Test, !copied)
+	own, release := acquireFiles(ctx, task.Shared)
+	defer func() { release() }()
+	r, err := p.runProcess(own, task, copied)
+	if !copied || task.Shared && (err != nil || !r.writes) {
+		return r, err
+	}
+	if task.Shared { // it may have started its first child process
+		release()
+		_, release = acquireFiles(ctx, false)
+	}
+	changed, failed := p.files.copy.refresh(p.Ordinary(task.Test))
+	if changed { // perhaps not through package os
+		p.files.writes.Store(task.Test, true)
+	}
+	return r, cmp.Or(err, failed)
+}
+
+// FileNotes says what has become of the files that the tests have written.
+func (s Suite) FileNotes() (notes []string) {
+	discarded, outside := map[string]bool{}, map[string]bool{}
+	for _, p := range s {
+		maps.Copy(discarded, p.files.copy.discarded)
+		for path := range p.files.lasting.Range {
+			outside[path.(string)] = true
+		}
+	}
+	if len(discarded) > 0 {
+		notes = append(notes, "the tests ran in a temporary copy of the module, so their writes were discarded: "+
+			someFiles(slices.Sorted(maps.Keys(discarded))))
+	}
+	if len(outside) > 0 {
+		notes = append(notes, "the tests' writes outside the copy of the module stay, as under go test: "+
+			someFiles(slices.Sorted(maps.Keys(outside))))
+	}
+	return notes
+}
