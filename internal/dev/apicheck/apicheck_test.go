@@ -3,10 +3,14 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 )
+
+// releasedBreak matches the one incompatible change that has been released, in 09c773e6. Undoing it would be another.
+var releasedBreak = regexp.MustCompile(`^models/multipaxos: State\.Ballot: .*\[3\]BallotState\] to .*\[4\]BallotState`)
 
 // TestReleases checks this repository against the baseline of every release.
 func TestReleases(t *testing.T) {
@@ -23,7 +27,7 @@ func TestReleases(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, line := range breaks {
+		for _, line := range slices.DeleteFunc(breaks, releasedBreak.MatchString) {
 			t.Errorf("since %s: %s", filepath.Base(filepath.Dir(baseline)), line)
 		}
 	}
@@ -51,6 +55,11 @@ func reply() any { return struct{ Error string ` + "`json:\"error\"`" + ` }{} }
 import "example.test/m/print"
 type Options struct{ Wide bool }
 func Show(print.Run, print.Options) {}
+type State struct{ Ballot print.Box[[3]byte] }
+func (*State) Votes(of int) []print.Box[map[int]print.Run] { return nil }
+type Log []print.Box[int8]
+type Term = print.Box[int16]
+var Empty print.Box[print.Box[int32]]
 `
 )
 
@@ -106,6 +115,13 @@ func TestOnlyAdditionsPass(t *testing.T) {
 			{"Done()", "done()", "print: Run.Done: removed"},
 			{"hidden bool", "hidden []bool", "print: Run: old is comparable, new is not"},
 			{"print.Options", "Options", "use: Show: changed"},
+			{"[3]byte", "[3]uint8", ""},
+			{"(of int)", "(voter int)", ""},
+			{"[3]byte", "[4]byte", "use: State.Ballot: changed from print.Box[[3]byte] to print.Box[[4]byte]"},
+			{"map[int]print.Run", "map[int]*print.Run", "use: State.Votes: changed"},
+			{"[int8]", "[int]", "use: Log, underlying type: changed"},
+			{"[int16]", "[int]", "use: Term: changed"},
+			{"[int32]", "[int]", "use: Empty: changed"},
 			{"use/use.go", "other/use.go", "use: package removed"},
 			{`"states"`, `"count"`, "Run: JSON field states:number removed"},
 			{"Error string", "Error int", "JSON field error:string removed"},

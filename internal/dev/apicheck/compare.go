@@ -35,6 +35,7 @@ func apiBreaks(baseline []byte, current *tree) (breaks []string, err error) {
 		changes := []string{"package removed"}
 		if after, ok := now.packages[path]; ok {
 			changes = append(incompatible(before, after), behindAliases(old, before, after)...)
+			changes = append(changes, retyped(before, after)...)
 		}
 		for _, change := range changes {
 			breaks = append(breaks, strings.ReplaceAll(path+": "+change, current.module+"/", ""))
@@ -84,13 +85,18 @@ func incompatible(before, after *types.Package) (messages []string) {
 // behindAliases compares the fields and methods of types that a package exports as aliases of types in other
 // packages of the module. For such a type, apidiff compares only the name.
 func behindAliases(old *tree, before, after *types.Package) (messages []string) {
+	compared := map[[2]*types.Package][]string{}
 	for _, name := range before.Scope().Names() {
 		was, is := definition(before, name), definition(after, name)
 		if was == nil || is == nil || !old.owns(was.Pkg()) || was.Pkg() == before && is.Pkg() == after {
 			continue
 		}
 		about := regexp.MustCompile(`^(\(\*?)?` + was.Name() + `\b|method set of \*?` + was.Name() + `\b`)
-		for _, message := range incompatible(was.Pkg(), is.Pkg()) {
+		pair := [2]*types.Package{was.Pkg(), is.Pkg()}
+		if _, ok := compared[pair]; !ok {
+			compared[pair] = incompatible(was.Pkg(), is.Pkg())
+		}
+		for _, message := range compared[pair] {
 			if about.MatchString(message) {
 				messages = append(messages, message)
 			}
