@@ -51,7 +51,7 @@ func checkReleases(t *testing.T, kinds ...string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checked := map[string]bool{}
+	checked, seen := map[string]bool{}, map[string]bool{} // releases have most lines in common
 	for _, list := range lists {
 		text, err := os.ReadFile(list)
 		if err != nil {
@@ -59,10 +59,10 @@ func checkReleases(t *testing.T, kinds ...string) {
 		}
 		for line := range strings.Lines(string(text)) {
 			kind, _, _ := strings.Cut(line, " ")
-			if !slices.Contains(kinds, kind) {
+			if !slices.Contains(kinds, kind) || seen[line] {
 				continue
 			}
-			checked[kind] = true
+			checked[kind], seen[line] = true, true
 			if lost := lostFrom(t, line); len(lost) > 0 {
 				t.Errorf("%s: %.60s...: no longer supported: %q", list, line, lost)
 			}

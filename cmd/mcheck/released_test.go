@@ -16,8 +16,8 @@ import (
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
-// The files below testdata/d332c90d, other than its inputs, were written by that release. Never regenerate them.
-const released = "testdata/d332c90d/"
+// releases wrote the files below testdata/RELEASE, other than d332c90d/inputs. Never regenerate them.
+var releases = []string{"d332c90d", "09c773e6"}
 
 // releasedReports has the arguments of the report command that wrote each report.
 var releasedReports = map[string]string{
@@ -27,9 +27,28 @@ var releasedReports = map[string]string{
 	"module":    "Lock.tla",
 	"write-up":  "twopc --rms 1 --write-up mine.md",
 	"all-sizes": "twopc --rms 2",
+
+	"raft":       "raft --nodes 3 --terms 1 --log 1 --proof none",
+	"snapshots":  "snapshots --nodes 2 --terms 2 --log 2 --proof none",
+	"multipaxos": "multipaxos --acceptors 2 --learners 1 --commands 2 --ballots 2 --slots 2 --proof none",
 }
 
-func eachReleasedReport(t *testing.T, test func(t *testing.T, dir, arguments string)) {
+// releasedCopies returns the directories of a report, by the releases that wrote one of that name.
+func releasedCopies(t *testing.T, name string) map[string]string {
+	dirs := map[string]string{}
+	for _, release := range releases {
+		dir := "testdata/" + release + "/reports/" + name
+		if _, err := os.Stat(dir); err == nil {
+			dirs[release] = dir
+		}
+	}
+	if len(dirs) == 0 {
+		t.Fatalf("no release has the report %s", name)
+	}
+	return dirs
+}
+
+func eachReleasedReport(t *testing.T, test func(t *testing.T, name, arguments string)) {
 	for name, arguments := range releasedReports {
 		t.Run(name, func(t *testing.T) {
 			if name == "all-sizes" {
@@ -38,25 +57,33 @@ func eachReleasedReport(t *testing.T, test func(t *testing.T, dir, arguments str
 					t.Skip(err)
 				}
 			}
-			test(t, released+"reports/"+name, arguments)
+			test(t, name, arguments)
 		})
 	}
 }
 
 func TestReleasedReportsVerify(t *testing.T) {
-	eachReleasedReport(t, func(t *testing.T, dir, _ string) {
+	eachReleasedReport(t, func(t *testing.T, name, _ string) {
 		want := map[string]string{
 			"all-sizes": "26 invariants proved again", "write-up": "1 check of mine.md repeated",
-		}[filepath.Base(dir)]
-		status, stdout, stderr := mcheck(t, "verify "+dir)
-		out := string(stdout)
-		if status != 0 || !strings.Contains(out, "level digests") || !strings.Contains(out, want) {
-			t.Errorf("status %d; want 0, the digests and %q\n%s%s", status, want, out, stderr)
+		}[name]
+		for _, dir := range releasedCopies(t, name) {
+			status, stdout, stderr := mcheck(t, "verify "+dir)
+			out := string(stdout)
+			if status != 0 || !strings.Contains(out, "level digests") || !strings.Contains(out, want) {
+				t.Errorf("%s: status %d; want 0, the digests and %q\n%s%s", dir, status, want, out, stderr)
+			}
 		}
 	})
 }
 
 func TestReleasedFilesOpen(t *testing.T) {
+	for _, release := range releases {
+		openReleasedFiles(t, "testdata/"+release+"/")
+	}
+}
+
+func openReleasedFiles(t *testing.T, released string) {
 	for _, c := range []struct {
 		line   string
 		status int
@@ -65,7 +92,7 @@ func TestReleasedFilesOpen(t *testing.T) {
 		{"replay raft " + released + "traces/raft-violated.json", 0, "ElectionSafety"},
 		{"replay twopc " + released + "traces/twopc-lasso.json", 0, "a counterexample to Termination"},
 		{"explain twopc --from " + released + "traces/twopc-lasso.json", 0, "Termination is violated"},
-		{"prove twopc --write-up " + released + "inputs/mine.md", 0, "true in all 12 states"},
+		{"prove twopc --write-up testdata/d332c90d/inputs/mine.md", 0, "true in all 12 states"},
 		{"merge " + released + "shards", 3, "other build 1-2"},
 	} {
 		status, stdout, stderr := mcheck(t, c.line)
@@ -75,20 +102,25 @@ func TestReleasedFilesOpen(t *testing.T) {
 	}
 }
 
-// Evidence of format 1 promises that d332c90d can verify it. See docs/api.md for what to do if this test fails.
+// Evidence of format 1 promises that the releases can verify it. See docs/api.md for what to do if this test fails.
 func TestEvidenceFormat1IsAsReleased(t *testing.T) {
-	eachReleasedReport(t, func(t *testing.T, dir, arguments string) {
-		if _, err := exec.LookPath("z3"); err != nil && filepath.Base(dir) == "write-up" {
+	eachReleasedReport(t, func(t *testing.T, name, arguments string) {
+		if _, err := exec.LookPath("z3"); err != nil && name == "write-up" {
 			t.Skip("the released report has proofs for all sizes: ", err)
 		}
-		was, differ := readEvidence(t, dir), evidenceComparison(t)
-		enterInputs(t)
-		if status, _, stderr := mcheck(t, "report "+arguments+" --out now"); status == 1 || status == 2 {
-			t.Fatalf("status %d: %s", status, stderr)
-		}
-		if now := readEvidence(t, "now"); now["format"] == was["format"] {
-			for _, path := range differ("", was, now) {
-				t.Errorf("%s differs from what d332c90d wrote, but the format is still %q", path, now["format"])
+		var now map[string]any
+		t.Run("report", func(t *testing.T) { // in another directory
+			enterInputs(t)
+			if status, _, stderr := mcheck(t, "report "+arguments+" --out now"); status == 1 || status == 2 {
+				t.Fatalf("status %d: %s", status, stderr)
+			}
+			now = readEvidence(t, "now")
+		})
+		for release, dir := range releasedCopies(t, name) {
+			if was := readEvidence(t, dir); now["format"] == was["format"] {
+				for _, path := range evidenceComparison(t, release)("", was, now) {
+					t.Errorf("%s differs from what %s wrote, but the format is still %q", path, release, now["format"])
+				}
 			}
 		}
 	})
@@ -96,8 +128,10 @@ func TestEvidenceFormat1IsAsReleased(t *testing.T) {
 
 // d332c90d constructs all initial states whatever the limit, so it cannot repeat a run that stopped among them.
 func TestEvidenceOfLimitedInitialStates(t *testing.T) {
-	if status, stdout, _ := mcheck(t, "verify "+released+"reports/initial-states"); status != 0 {
-		t.Errorf("the released report: status %d\n%s", status, stdout)
+	for _, dir := range releasedCopies(t, "initial-states") {
+		if status, stdout, _ := mcheck(t, "verify "+dir); status != 0 {
+			t.Errorf("%s: status %d\n%s", dir, status, stdout)
+		}
 	}
 	enterInputs(t)
 	for limit, want := range map[string]string{"10": "mcheck evidence 2", "40": "mcheck evidence 1"} {
@@ -112,7 +146,7 @@ func TestEvidenceOfLimitedInitialStates(t *testing.T) {
 }
 
 func TestEvidenceChangesAreCaught(t *testing.T) {
-	differ := evidenceComparison(t)
+	differ := evidenceComparison(t, releases[0])
 	const was = `{"options":{},"digests":["a"],"result":{"depth":1,"message":"a","state":{"message":1}}}`
 	for edit, want := range map[[2]string][]string{
 		{`["a"]`, `["b"]`}:                 {".digests[0]"},
@@ -152,9 +186,9 @@ var uncompared = strings.Fields(`.asymmetric .basis .command .condition .conjunc
 	.bounds[].name .constraints[].name .fairness[].name .rules[].name`)
 
 // evidenceComparison returns a function that lists the paths at which two pieces of evidence differ. Inside a result,
-// it accepts the fields in uncompared, and new fields with names that d332c90d does not know.
-func evidenceComparison(t *testing.T) (differ func(path string, was, now any) []string) {
-	known, err := os.ReadFile("../../api/d332c90d/json.txt")
+// it accepts the fields in uncompared, and new fields with names that the release does not know.
+func evidenceComparison(t *testing.T, release string) (differ func(path string, was, now any) []string) {
+	known, err := os.ReadFile("../../api/" + release + "/json.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

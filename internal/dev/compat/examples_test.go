@@ -14,10 +14,14 @@ import (
 	_ "github.com/mcheck/mcheck/checktest"
 	_ "github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	_ "github.com/mcheck/mcheck/models/raft"
 )
 
 // examples holds unmodified copies of the example programs of release d54c5a79.
 const examples = "./testdata/d54c5a79/"
+
+// copiedRaft holds the Go files that "mcheck new myraft --from raft" wrote in release 09c773e6.
+const copiedRaft = "./testdata/09c773e6/myraft"
 
 // upgradeEdits are the only changes that the examples get. Each is described in docs/reference/renamed.md.
 var upgradeEdits = []struct{ file, old, new string }{
@@ -62,7 +66,7 @@ func TestOldExamplesPassTheirTests(t *testing.T) {
 func TestOldExamplesRun(t *testing.T) {
 	slowtest.Skip(t)
 	bin := t.TempDir()
-	goUpgraded(t, "build", "-o", bin+string(filepath.Separator))
+	goUpgraded(t, "build", "-o", bin+string(filepath.Separator), copiedRaft)
 	// The counts of election are TLC's, from its spaces.txt.
 	for _, c := range []struct {
 		command, verdict string
@@ -74,6 +78,7 @@ func TestOldExamplesRun(t *testing.T) {
 		{"election election --servers 4 --no-reduction", "holds", 0, 328},
 		{"election election --bug double-vote", "violated", 12, 0},
 		{"election election --bug half-quorum", "violated", 12, 0},
+		{"myraft --nodes 3 --terms 1 --log 1", "holds", 0, 106}, // as in that release's report of raft
 	} {
 		words := strings.Fields(c.command + " --json --quiet")
 		cmd := exec.CommandContext(t.Context(), filepath.Join(bin, words[0]), words[1:]...)

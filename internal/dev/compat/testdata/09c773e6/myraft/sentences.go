@@ -1,0 +1,230 @@
+package main
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/mcheck/mcheck/picture"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// sentences describe the steps of Model that describe does not.
+func sentences() spec.Sentences {
+	return spec.Sentences{
+		"Timeout":                     "{0} times out and starts an election",
+		"RequestVote":                 "{0} asks the others for votes",
+		"BecomeLeader":                "{0} becomes leader",
+		"ClientRequest":               "{0} appends a client's entry",
+		"AppendEntries":               "{0} sends AppendEntries to {1}",
+		"AdvanceCommitIndex":          "{0} advances its commit index",
+		"Restart":                     "{0} crashes and restarts",
+		"UpdateTerm":                  "{0.To} learns of term {0.Term} from {0.From}",
+		"HandleRequestVoteRequest":    "{0.To} refuses to vote for {0.From} in term {0.Term}",
+		"HandleRequestVoteResponse":   "{0.To} counts {0.From}'s vote of term {0.Term}",
+		"HandleAppendEntriesRequest":  "{0.To} rejects {0.From}'s AppendEntries of term {0.Term}",
+		"HandleAppendEntriesResponse": "{0.To} learns that {0.From} {0.Success?has|does not match} entry {0.Index}",
+	}
+}
+
+// liveSentences describe the steps of LiveModel. They name no terms, because it stores terms as ranks.
+func liveSentences() spec.Sentences {
+	all := sentences()
+	all["Receive"] = "{0} handles the latest message from {1}"
+	all["Settle"] = "timers become slow compared with messages"
+	return all
+}
+
+// describe returns the sentences that depend on the states.
+func (c *Config) describe(old, new *State, step spec.Step) string {
+	switch arg := step.Args()[0].(type) {
+	case Server:
+		return c.describeAction(old.Server.At(arg), new.Server.At(arg), arg, step)
+	case Message:
+		was, n := old.Server.At(arg.To), new.Server.At(arg.To)
+		switch step.Action {
+		case "HandleRequestVoteRequest":
+			return describeVote(was, c.replyTo(old, arg, c.handleRequestVoteRequest), arg)
+		case "HandleAppendEntriesRequest":
+			if c.replyTo(old, arg, c.handleAppendEntriesRequest).Success {
+				return describeAppend(was, n, arg)
+			}
+		case "HandleAppendEntriesResponse":
+			if arg.Index == 0 {
+				return fmt.Sprintf("%v receives %v's reply to AppendEntries", arg.To, arg.From)
+			}
+		}
+	}
+	return ""
+}
+
+// replyTo runs a handler on a copy of the receiver and returns its reply. The network does not show it, because the
+// same reply may have been sent before.
+func (c *Config) replyTo(s *State, m Message, handle func(*ServerState, Message, *spec.Outbox[Message]) bool) Message {
+	var out spec.Outbox[Message]
+	n := s.Server.Get(m.To)
+	handle(&n, m, &out)
+	return out.Sent()[0]
+}
+
+func (c *Config) describeAction(was, n *ServerState, i Server, step spec.Step) string {
+	switch step.Action {
+	case "Timeout":
+		return fmt.Sprintf("%v times out and starts an election for term %d", i, n.CurrentTerm)
+	case "BecomeLeader":
+		return fmt.Sprintf("%v becomes leader of term %d", i, n.CurrentTerm)
+	case "ClientRequest":
+		return fmt.Sprintf("%v appends entry %d in term %d", i, n.Log.Len(), n.CurrentTerm)
+	case "AdvanceCommitIndex":
+		k := int(n.CommitIndex)
+		return fmt.Sprintf("%v, leader of term %d, commits entry %d of term %d", i, n.CurrentTerm, k, n.Log.Get(k).Term)
+	case "Restart":
+		if was.VotedFor != n.VotedFor {
+			return fmt.Sprintf("%v restarts and forgets its vote for %v", i, was.VotedFor)
+		}
+	case "AppendEntries":
+		j := step.Args()[1].(Server)
+		if step.Args()[2] == 0 {
+			return fmt.Sprintf("%v sends a heartbeat to %v", i, j)
+		}
+		return fmt.Sprintf("%v sends entry %d to %v", i, n.NextIndex.Get(j), j)
+	}
+	return ""
+}
+
+func describeVote(was *ServerState, reply, m Message) string {
+	switch {
+	case !reply.Granted:
+		return ""
+	case !spec.None(was.VotedFor) && was.VotedFor != m.From:
+		return fmt.Sprintf("%v votes for %v in term %d, after voting for %v", m.To, m.From, m.Term, was.VotedFor)
+	}
+	return fmt.Sprintf("%v votes for %v in term %d", m.To, m.From, m.Term)
+}
+
+// describeAppend describes an accepted AppendEntries request.
+func describeAppend(was, n *ServerState, m Message) string {
+	same := 0 // length of the common prefix of the two logs
+	for same < min(was.Log.Len(), n.Log.Len()) && was.Log.Get(same+1) == n.Log.Get(same+1) {
+		same++
+	}
+	var text string
+	switch lost, gained := same < was.Log.Len(), same < n.Log.Len(); {
+	case lost && gained:
+		text = fmt.Sprintf("%v overwrites entry %d of term %d with %v's of term %d",
+			m.To, same+1, was.Log.Get(same+1).Term, m.From, n.Log.Get(same+1).Term)
+	case gained:
+		text = fmt.Sprintf("%v stores entry %d of term %d from %v", m.To, same+1, n.Log.Get(same+1).Term, m.From)
+	case lost:
+		text = fmt.Sprintf("%v deletes its log from entry %d on %v's request", m.To, same+1, m.From)
+	case m.entries() > 0:
+		text = fmt.Sprintf("%v acknowledges %v's entry %d", m.To, m.From, m.PrevLogIndex+1)
+	default:
+		text = fmt.Sprintf("%v accepts %v's heartbeat", m.To, m.From)
+	}
+	if n.CommitIndex > was.CommitIndex {
+		text += fmt.Sprintf(" and commits entry %d", n.CommitIndex)
+	}
+	return text
+}
+
+// draw shows the logs as in Figures 7 and 8: one box per entry, coloured by term, with committed entries marked.
+func (c *Config) draw(servers *PerServer[ServerState]) (p picture.State) {
+	ambiguous := c.ambiguousTerms(servers)
+	for i := range c.Servers.All() {
+		n := servers.At(i)
+		row := picture.Row{Name: i.String(), Role: n.Role.String(), Badges: []string{fmt.Sprint("term ", n.CurrentTerm)}}
+		if c.MaxLog == 0 && !spec.None(n.VotedFor) {
+			row.Badges = append(row.Badges, fmt.Sprint("voted for ", n.VotedFor))
+		}
+		for k := 1; k <= n.Log.Len(); k++ {
+			e := n.Log.Get(k)
+			cell := picture.Cell{Text: fmt.Sprint(e.Term), Color: int(e.Term), Marked: k <= int(n.CommitIndex)}
+			if ambiguous[e.Term] {
+				cell.Text = e.String()
+			}
+			row.Cells = append(row.Cells, cell)
+			if k > len(p.Columns) {
+				p.Columns = append(p.Columns, strconv.Itoa(k))
+			}
+		}
+		p.Rows = append(p.Rows, row)
+	}
+	if len(p.Columns) > 0 {
+		p.Key = []string{"Each box is a log entry. Its number and colour show its term; its index is above the column."}
+	}
+	if len(ambiguous) > 0 {
+		p.Key = append(p.Key, "Where two leaders created entries in one term, a box also names the entry's creator.")
+	}
+	return p
+}
+
+// ambiguousTerms returns the terms of which the logs have entries by different leaders.
+func (c *Config) ambiguousTerms(servers *PerServer[ServerState]) map[Term]bool {
+	creator, ambiguous := map[Term]Server{}, map[Term]bool{}
+	for i := range c.Servers.All() {
+		for e := range servers.At(i).Log.Values() {
+			if other, ok := creator[e.Term]; ok && other != e.Leader {
+				ambiguous[e.Term] = true
+			}
+			creator[e.Term] = e.Leader
+		}
+	}
+	return ambiguous
+}
+
+// atStake describes the first committed entry that a leader lacks, or returns "" if there is none. A deposed leader
+// may lack entries that were committed after its term.
+func (c *Config) atStake(s *State) string {
+	for i := range c.Servers.All() {
+		n := s.Server.At(i)
+		if n.Role != Leader {
+			continue
+		}
+		lacks := func(k int, e Entry) bool { return k > n.Log.Len() || n.Log.Get(k) != e }
+		for k, was := range s.Committed.All() {
+			if was.By < n.CurrentTerm && lacks(k, was.Entry) {
+				return c.describeLoss(s, i, k, was.Entry)
+			}
+		}
+		for j := range c.Servers.Others(i) {
+			o := s.Server.At(j)
+			for k := 1; o.CurrentTerm < n.CurrentTerm && k <= min(int(o.CommitIndex), o.Log.Len()); k++ {
+				if lacks(k, o.Log.Get(k)) {
+					return c.describeLoss(s, i, k, o.Log.Get(k))
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// describeLoss says what the leader i can do to the committed entry e at index k, which it lacks.
+func (c *Config) describeLoss(s *State, i Server, k int, e Entry) string {
+	n := s.Server.At(i)
+	var holders []string
+	for j := range c.Servers.Others(i) {
+		if o := s.Server.At(j); o.CurrentTerm <= n.CurrentTerm && k <= o.Log.Len() && o.Log.Get(k) == e {
+			holders = append(holders, j.String())
+		}
+	}
+	text := fmt.Sprintf("%v lacks committed entry %d of term %d", i, k, e.Term)
+	if len(holders) == 0 {
+		return text
+	}
+	own := "its next entry"
+	if k <= n.Log.Len() {
+		own = fmt.Sprint("its entry of term ", n.Log.Get(k).Term)
+	} else if k > n.Log.Len()+1 {
+		own = "a new entry"
+	}
+	return fmt.Sprintf("%s, and can now overwrite it on %s with %s", text, strings.Join(holders, " and "), own)
+}
+
+func (c *Config) picture(s *State) picture.State {
+	p := c.draw(&s.Server)
+	p.Warning = c.atStake(s)
+	return p
+}
+
+func (c *Config) livePicture(s *LiveState) picture.State { return c.draw(&s.Server) }
