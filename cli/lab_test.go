@@ -3,32 +3,17 @@ package cli_test
 import (
 	"bytes"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
-// TestLab goes from a checkout with a mistake to the page about it.
-func TestLab(t *testing.T) {
-	slowtest.Skip(t)
-	source, page := t.TempDir(), filepath.Join(t.TempDir(), "page")
-	if err := os.CopyFS(source, os.DirFS("../examples/lab/src")); err != nil {
-		t.Fatal(err)
-	}
-	diff, err := filepath.Abs("../examples/lab/mistakes/double-vote.diff")
-	if err != nil {
-		t.Fatal(err)
-	}
-	git := exec.CommandContext(t.Context(), "git", "apply", diff)
-	git.Dir = source
-	if out, err := git.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	t.Chdir(source)
+// testLabPage goes from the checkout of TestLabFormats that votes twice to the page about it.
+func testLabPage(t *testing.T) {
+	page := filepath.Join(t.TempDir(), "page")
+	t.Chdir("votes")
 	var out, errs bytes.Buffer
 	program := cli.Program{Commands: []cli.Command{cli.Lab}}
 	status := program.Run(t.Context(), []string{"mcheck", "lab", "./raft1", "--quiet", "--out", page}, nil, &out, &errs)

@@ -39,6 +39,7 @@ func TestLabFormats(t *testing.T) {
 	if err := os.WriteFile("=broken/raft1/x.go", []byte("package raft\n\nvar _ = missing\n"), 0o666); err != nil {
 		t.Fatal(err)
 	}
+	t.Run("page", testLabPage) // here, because Go compiles the simulator again for each checkout
 	run := func(args ...string) []byte {
 		var out, errs bytes.Buffer
 		program := cli.Program{Commands: []cli.Command{cli.Lab}}

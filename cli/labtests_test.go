@@ -18,7 +18,17 @@ import (
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
-// kvLabs enters a new directory with a submission for each bug of testdata/kvlab, in BUG/kv.
+// The submissions share a module, because Go compiles the simulator again for each one.
+func TestLabTests(t *testing.T) {
+	slowtest.Skip(t)
+	kvLabs(t, "none", "caches", "duplicates", "broken", "hoards", "spins")
+	t.Run("keeps an earlier drawing", testLabKeepsAnEarlierDrawing)
+	t.Run("stale read", testLabStaleRead)
+	t.Run("as JSON", testLabTestsAsJSON)
+	t.Run("of many", testLabTestsOfMany)
+}
+
+// kvLabs enters a new module with a submission for each bug of testdata/kvlab, in BUG/kv.
 func kvLabs(t *testing.T, bugs ...string) {
 	sums, err := os.ReadFile("../go.sum")
 	own, err2 := os.ReadFile("../go.mod")
@@ -28,16 +38,20 @@ func kvLabs(t *testing.T, bugs ...string) {
 	module := fmt.Sprintf("module example.com/lab\n\ngo 1.25\n\nrequire %s\n",
 		regexp.MustCompile(`github.com/anishathalye/porcupine \S+`).Find(own))
 	root := t.TempDir()
+	if err := errors.Join(
+		os.CopyFS(filepath.Join(root, "labrpc"), os.DirFS("../examples/lab/src/labrpc")),
+		os.WriteFile(filepath.Join(root, "go.mod"), []byte(module), 0o666),
+		os.WriteFile(filepath.Join(root, "go.sum"), sums, 0o666),
+	); err != nil {
+		t.Fatal(err)
+	}
 	for _, bug := range bugs {
 		dir, constant := filepath.Join(root, bug), fmt.Sprintf("package kv\n\nconst bug = %q\n", bug)
 		if bug == "broken" {
 			constant = "package kv\n"
 		}
 		if err := errors.Join(
-			os.CopyFS(filepath.Join(dir, "labrpc"), os.DirFS("../examples/lab/src/labrpc")),
 			os.CopyFS(filepath.Join(dir, "kv"), os.DirFS("testdata/kvlab")),
-			os.WriteFile(filepath.Join(dir, "go.mod"), []byte(module), 0o666),
-			os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o666),
 			os.WriteFile(filepath.Join(dir, "kv", "bug.go"), []byte(constant), 0o666),
 		); err != nil {
 			t.Fatal(err)
@@ -80,9 +94,7 @@ func junitCases(t *testing.T, name string) (cases []string) {
 	return cases
 }
 
-func TestLabKeepsAnEarlierDrawing(t *testing.T) {
-	slowtest.Skip(t)
-	kvLabs(t, "none")
+func testLabKeepsAnEarlierDrawing(t *testing.T) {
 	if err := os.WriteFile("mine.svg", []byte("mine"), 0o666); err != nil {
 		t.Fatal(err)
 	}
@@ -93,9 +105,7 @@ func TestLabKeepsAnEarlierDrawing(t *testing.T) {
 }
 
 // A read that misses the client's own write is invoked at the simulated instant at which the write returns.
-func TestLabStaleRead(t *testing.T) {
-	slowtest.Skip(t)
-	kvLabs(t, "caches")
+func testLabStaleRead(t *testing.T) {
 	text := runLabTests(t, 12, "caches/kv", "--tests", "TestReliable", "--out", "page", "--dot", "history.dot")
 	page, err := os.ReadFile("page/index.html")
 	dot, err2 := os.ReadFile("history.dot")
@@ -115,9 +125,7 @@ func TestLabStaleRead(t *testing.T) {
 	}
 }
 
-func TestLabTestsAsJSON(t *testing.T) {
-	slowtest.Skip(t)
-	kvLabs(t, "duplicates")
+func testLabTestsAsJSON(t *testing.T) {
 	var got struct {
 		Verdict, Property, Message, Text string
 		Status, Runs, Seed               int
@@ -149,9 +157,7 @@ func TestLabTestsAsJSON(t *testing.T) {
 }
 
 // A submission that does not compile, exhausts memory or never finishes costs only its own row.
-func TestLabTestsOfMany(t *testing.T) {
-	slowtest.Skip(t)
-	kvLabs(t, "broken", "hoards", "spins", "none")
+func testLabTestsOfMany(t *testing.T) {
 	text := runLabTests(t, 12, "--tests", "TestReliable", "--mem", "256MiB", "--junit", "out.xml",
 		"broken/kv", "hoards/kv", "spins/kv", "absent", "none/kv")
 	rows, err := csv.NewReader(strings.NewReader(text)).ReadAll()
