@@ -43,7 +43,10 @@ func TestRead(t *testing.T) {
 // The labs of 2018 have no module, and their checker is not Porcupine.
 func TestHistoryWithoutModule(t *testing.T) {
 	slowtest.Skip(t)
-	source := filepath.Join(t.TempDir(), "src")
+	source := copyExample(t) // only for its place, in which TestLayouts compiles our packages too
+	if err := os.RemoveAll(source); err != nil {
+		t.Fatal(err)
+	}
 	for name, text := range map[string]string{
 		"labrpc/labrpc.go": "package labrpc\n", "linearizability/check.go": oldChecker,
 		"kv/kv.go": "package kv\n", "kv/kv_test.go": oldCheckerTest,

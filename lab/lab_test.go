@@ -8,11 +8,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/sim/toolchain"
 )
 
 const example = "../examples/lab"
@@ -47,16 +49,28 @@ func copyExample(t *testing.T) string {
 	return source
 }
 
+// built has the programs that have been compiled, by all that they were compiled from.
+var built = map[[3]string]*Program{}
+
 func buildPackage(t *testing.T, source, pattern string) *Program {
 	t.Helper()
+	key := [3]string{pattern, contentsOf(t, source), os.Getenv(toolchain.Variable)}
+	if p, ok := built[key]; ok {
+		return p
+	}
+	dir := filepath.Join(copies, strconv.Itoa(len(built)))
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		t.Fatal(err)
+	}
 	target, err := Find(t.Context(), source, pattern)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := target.Build(t.Context(), t.TempDir())
+	p, err := target.Build(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
+	built[key] = p
 	return p
 }
 
@@ -65,7 +79,7 @@ func explore(t *testing.T, p *Program, d time.Duration) *Result {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	found, err := p.Explore(ctx, Options{Workers: 2, Time: d, Seed: 1, Progress: func(r Result) {
+	found, err := p.Explore(ctx, Options{Workers: 1, Time: d, Seed: 1, Progress: func(r Result) {
 		if len(r.Departures) > 0 {
 			stop()
 		}
@@ -79,9 +93,9 @@ func explore(t *testing.T, p *Program, d time.Duration) *Result {
 // TestCorrect: nothing is said of correct code, be it as the paper has it or full of liberties.
 func TestCorrect(t *testing.T) {
 	slowtest.Skip(t)
-	d := 2 * time.Second
+	runs := 20
 	if os.Getenv("MCHECK_FULL") != "" {
-		d = time.Minute
+		runs = 2000
 	}
 	for name, change := range map[string]func(string){
 		"example": func(string) {},
@@ -97,11 +111,7 @@ func TestCorrect(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := build(t, change)
-			found := explore(t, p, d)
-			if found.Runs == 0 { // the machine is busy
-				found = exploreRuns(t, p, 1)
-			}
+			found := exploreRuns(t, build(t, change), runs)
 			if found.Runs == 0 || found.Failure != nil || found.Trouble != nil || len(found.Departures) > 0 {
 				t.Errorf("%d runs, %+v, %v, %+v", found.Runs, found.Failure, found.Trouble, found.Departures)
 			}

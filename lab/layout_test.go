@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
@@ -51,9 +50,9 @@ func TestLayouts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			source := copyExample(t)
 			withoutModule(t, source, prefix)
-			if prefix == "course/" {
+			if prefix == "course/" { // with the Go version of the other layouts, so that our packages are compiled once
 				for _, p := range []string{"labrpc", "raft1", "raftapi", "tester1"} {
-					writeFile(t, filepath.Join(source, p, "go.mod"), "module course/"+p+"\n\ngo 1.22\n\n"+
+					writeFile(t, filepath.Join(source, p, "go.mod"), "module course/"+p+"\n\ngo 1.21\n\n"+
 						"require course/labrpc v0.0.0\n\nreplace course/labrpc => ../labrpc\n")
 				}
 			}
@@ -140,10 +139,10 @@ func TestBlame(t *testing.T) {
 // A correct Raft whose Persister has other method names is crashed, and is not accused.
 func TestRenamedPersister(t *testing.T) {
 	slowtest.Skip(t)
-	found := explore(t, build(t, func(source string) {
+	found := exploreRuns(t, build(t, func(source string) {
 		edit(t, filepath.Join(source, "tester1", "persister.go"), "", ") Save(", ") Store(")
 		edit(t, filepath.Join(source, "raft1", "raft.go"), "", "disk.Save(", "disk.Store(")
-	}), 2*time.Second)
+	}), 20)
 	if !found.Persists || len(found.Unobserved) > 0 || found.Failure != nil || len(found.Departures) > 0 {
 		t.Errorf("%+v", found)
 	}

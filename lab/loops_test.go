@@ -1,8 +1,6 @@
 package lab
 
 import (
-	"context"
-	"errors"
 	"go/format"
 	"go/parser"
 	"go/token"
@@ -11,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
@@ -132,16 +129,10 @@ func TestPanicInTest(t *testing.T) {
 	}
 }
 
-// exploreRuns searches until so many runs have finished.
+// exploreRuns runs the first seeds.
 func exploreRuns(t *testing.T, p *Program, runs int) *Result {
-	ctx, stop := context.WithCancel(t.Context())
-	defer stop()
-	found, err := p.Explore(ctx, Options{Workers: 1, Time: time.Minute, Seed: 1, Progress: func(r Result) {
-		if r.Runs >= runs {
-			stop()
-		}
-	}})
-	if err != nil && !errors.Is(err, context.Canceled) || found.Runs < runs {
+	found, err := p.Explore(t.Context(), Options{Workers: 2, Seed: 1, Seeds: runs})
+	if err != nil || found.Runs < runs {
 		t.Fatal(found.Runs, err)
 	}
 	return found

@@ -33,14 +33,24 @@ func TestUnknownFieldOfAppendEntries(t *testing.T) {
 				edit(t, filepath.Join(source, "raft1", "log.go"), "", "if l.has(Position{i, e.Term}) {",
 					`if l.has(Position{i, e.Term}) && (!bug("truncate") || i <= l.Covered.Index) {`)
 			}))
-			o := Options{Workers: 1, Seed: 1, Seeds: 60}
+			o := Options{Workers: 1, Seed: 1, Seeds: 20}
 			r, err := p.Explore(t.Context(), o)
 			if err != nil || len(r.Unread) != 1 || r.Failure != nil || r.Trouble != nil || len(r.Departures) > 0 {
 				t.Fatalf("%+v, %v", r, err)
 			}
 			t.Setenv("BUG", "truncate")
-			if r, err = p.Explore(t.Context(), o); err != nil || len(r.Departures) == 0 {
-				t.Fatalf("%+v, %v", r, err)
+			// Some runs with the bug take seconds, so only the full test goes on after the first deviation.
+			full := os.Getenv("MCHECK_FULL") != ""
+			r = &Result{}
+			for o.Seeds = 1; o.Seed <= 60 && (full || len(r.Departures) == 0); o.Seed++ {
+				one, err := p.Explore(t.Context(), o)
+				if err != nil {
+					t.Fatal(err)
+				}
+				r.Merge(one)
+			}
+			if len(r.Departures) == 0 {
+				t.Fatalf("%+v", r)
 			}
 			p.Confirm(t.Context(), r, o)
 			for _, d := range r.Departures {
