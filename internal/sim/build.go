@@ -82,7 +82,8 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 // blame compiles the tests as the user's go test does, to tell whose fault the problems of the simulator's build are.
 func (t *Target) blame(ctx context.Context, dir string, env []string, problems, warning string) error {
 	control := testproc.Build{
-		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "control")), TempDir: dir, Env: env, Flags: []string{"-vet=off"},
+		Dir: t.Dir, Output: t.binary(filepath.Join(dir, "control")), TempDir: dir, Env: env,
+		Flags: []string{"-vet=off"},
 	}
 	own, err := control.Compile(ctx)
 	switch {
