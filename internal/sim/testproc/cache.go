@@ -32,9 +32,8 @@ func (b Build) cacheEntry() cacheEntry {
 	if err != nil || b.Relink {
 		return ""
 	}
-	lasting := slices.DeleteFunc(slices.Clone(b.Flags), func(flag string) bool {
-		return strings.Contains(flag, b.TempDir) || strings.HasPrefix(flag, "-toolexec=")
-	})
+	self, _ := os.Executable() // which is in -toolexec, and temporary under go run
+	lasting := strings.NewReplacer(b.TempDir, "", self, "").Replace(strings.Join(b.Flags, " "))
 	key := sha256.Sum256(fmt.Appendf(nil, "%q", []any{b.Dir, filepath.Base(b.Output), lasting, b.Env}))
 	return cacheEntry(filepath.Join(caches, "mcheck", "binaries", fmt.Sprintf("%.16x", key)))
 }

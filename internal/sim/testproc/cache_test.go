@@ -37,6 +37,19 @@ func TestCacheHasOnlyWholeBinaries(t *testing.T) {
 	}
 }
 
+func TestEntryDependsOnLastingFlags(t *testing.T) {
+	entry := func(temp, tool string) cacheEntry {
+		return Build{TempDir: temp, Flags: []string{"-overlay=" + temp + "/o.json", "-toolexec=" + tool}}.cacheEntry()
+	}
+	first := entry("/one", "a")
+	if first == "" {
+		t.Skip("there is no cache directory")
+	}
+	if first != entry("/two", "a") || first == entry("/one", "b") {
+		t.Error("expected one entry for each tool, whatever the temporary directory")
+	}
+}
+
 func TestTrimKeepsWhatWasUsedLast(t *testing.T) {
 	dir := t.TempDir()
 	content := append([]byte("binary"), checksum([]byte("binary"))...)

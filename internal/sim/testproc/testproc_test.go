@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 func TestGoroutines(t *testing.T) {
@@ -131,6 +133,7 @@ func TestRun(t *testing.T) {
 
 // The message of a panic is kept, however much is written before and after it.
 func TestPanicAfterLog(t *testing.T) {
+	slowtest.Skip(t)
 	h := &head{lastWords: lastWords}
 	line := strings.Repeat("s0 is a follower ", 1000) + "\n"
 	for _, text := range []string{line, "panic: no such index\n", line} {
