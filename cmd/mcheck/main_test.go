@@ -63,6 +63,7 @@ func TestScripts(t *testing.T) {
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
 			"run":     run,
 			"status":  status,
+			"sim":     simulate,
 			"waitfor": waitFor,
 			"oneline": oneLine,
 			"jsonis":  jsonIs,

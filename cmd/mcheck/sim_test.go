@@ -1,0 +1,65 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"github.com/mcheck/mcheck/internal/sim/grade"
+)
+
+// simulate is the script command "sim STATUS ARG...". It acts like "status STATUS mcheck sim ARG...", and also checks
+// the verdict of each test. One run serves both, since the JSON result includes the text.
+func simulate(ts *testscript.TestScript, _ bool, args []string) {
+	status(ts, false, slices.Concat([]string{args[0], "mcheck", "sim", "--json"}, args[1:]))
+	var result grade.Grade
+	ts.Check(json.Unmarshal([]byte(ts.ReadFile("stdout")), &result))
+	progress := ts.ReadFile("stderr")
+	_, err := io.WriteString(ts.Stderr(), progress)
+	ts.Check(errors.Join(err, result.Text(ts.Stdout())))
+
+	tests := map[string][]string{}
+	for _, test := range result.Tests {
+		if !strings.HasPrefix(test.Name, "the tests together") { // which is left out if it repeats another failure
+			tests[test.Verdict] = append(tests[test.Verdict], test.Name)
+		}
+	}
+	command := strings.NewReplacer(ts.Getenv("WORK"), "$WORK", " --quiet", "").Replace(strings.Join(args[1:], " "))
+	row := fmt.Sprintf("%s => %d", command, result.Status)
+	for _, verdict := range slices.Sorted(maps.Keys(tests)) {
+		row += fmt.Sprintf("; %s %s", verdict, strings.Join(tests[verdict], ", "))
+	}
+	checkVerdicts(ts, command, row)
+}
+
+// rewritten has the tables that -update has begun anew.
+var rewritten sync.Map
+
+// checkVerdicts compares a row with the script's table, if -update has recorded its command there. The tables are
+// those of Linux, where some fixtures have further tests.
+func checkVerdicts(ts *testscript.TestScript, command, row string) {
+	if runtime.GOOS != "linux" {
+		return
+	}
+	file := filepath.Join(ts.Getenv("MCHECK_SOURCE"), "cmd", "mcheck", "testdata", "simverdicts", ts.Name()+".txt")
+	table, _ := os.ReadFile(file) // a new script has none
+	recorded := strings.Contains("\n"+string(table), "\n"+command+" => ")
+	if *update {
+		if _, begun := rewritten.LoadOrStore(file, true); !begun {
+			table = nil
+		}
+		ts.Check(os.WriteFile(file, fmt.Appendln(table, row), 0o666))
+	} else if recorded && !slices.Contains(strings.Split(string(table), "\n"), row) {
+		ts.Fatalf("the verdicts have changed; %s has no row\n%s", file, row)
+	}
+}
