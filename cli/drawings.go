@@ -176,7 +176,7 @@ func (d *drawings) skip(stderr io.Writer) {
 	for _, one := range d.wanted() {
 		older := ""
 		if _, err := os.Stat(one.value); err == nil {
-			older = "; the existing file is from an earlier run"
+			older = "; the existing file is unchanged"
 		}
 		_, _ = fmt.Fprintf(stderr, "nothing to draw, so %s was not written%s\n", safe.Line(one.value), older)
 	}

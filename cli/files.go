@@ -26,6 +26,7 @@ const (
 	undeclared fileRole = iota // not a file, or one whose command applies the rule itself
 	isRead
 	isWritten
+	isExported // is written, and may be a Go test from an earlier export
 )
 
 // inputPath accepts the path of a file that is read. Without the flag, the command may read the defaults.
@@ -78,9 +79,9 @@ func (a *app) declareFile(flag string, o *option[string]) error {
 		return a.files.Reads(o.value)
 	case o.role == isRead:
 		return a.files.Reads(o.defaults...)
-	case o.role != isWritten || !o.given:
+	case o.role == undeclared || !o.given:
 		return nil
-	case userfile.IsGoSource(o.value) && userfile.Foreign(o.value, exportedTest):
+	case userfile.IsGoSource(o.value) && (o.role != isExported || userfile.Foreign(o.value, exportedTest)):
 		// Only the go command knows which sources a model or a tested package has.
 		return usagef("--%s: writing %s would replace Go source code; use another name", flag, o.value)
 	}
@@ -116,7 +117,7 @@ func (a *app) declareReport(dir string, e *catalog.Entry) error {
 	return a.files.Writes("--out", paths...)
 }
 
-// noteCopies names the copies that saving a report has kept, even with --quiet. It returns the other paths.
+// noteCopies names the copies that were kept of replaced files, even with --quiet. It returns the other paths.
 func (a *app) noteCopies(paths []string) (written []string) {
 	for _, path := range paths {
 		original, isCopy := userfile.Original(path)

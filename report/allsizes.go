@@ -65,11 +65,25 @@ func (p *Proved) solve(
 			strings.Join(allsizes.Modules(proofs), ", ")
 		return nil
 	}
+	p.unsolved = whyUnsolved(ctx, p.allSizes, err)
 	return err
 }
 
-// Unsolved says why no solver ran, if none is installed or the model's proofs for all sizes are about other variants.
-// Otherwise, or if p is nil, it returns "".
+// whyUnsolved explains the first proof that did not succeed, or returns "".
+func whyUnsolved(ctx context.Context, s *allsizes.Summary, err error) string {
+	if err != nil {
+		return allsizes.WhyNot(ctx, nil, err)
+	}
+	for _, r := range s.Proofs {
+		if why := allsizes.WhyNot(ctx, r, nil); why != "" {
+			return "in module " + r.Module + ", " + why
+		}
+	}
+	return ""
+}
+
+// Unsolved says why a proof for all sizes is missing: no solver is installed, it did not finish or succeed, or the
+// model's proofs are about other variants. Otherwise, or if p is nil, it returns "".
 func (p *Proved) Unsolved() string {
 	if p == nil {
 		return ""

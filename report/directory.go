@@ -151,18 +151,24 @@ func writeFiles(ctx context.Context, dir string, files map[string][]byte, oldMod
 	}
 	defer func() { _ = root.Close() }()
 	oldFigures, _ := figuresIn(root) // they could contradict the new report
-	replaced := slices.Clone(oldFigures)
-	for name := range files {
-		if filepath.Dir(name) != moduleDir { // obsoleteModules has refused an edited module
-			replaced = append(replaced, name)
-		}
-	}
-	copies, err := userfile.ReadManifest(root).Copies(root, replaced, files)
+	manifest := userfile.ReadManifest(root)
+	oldModules = slices.DeleteFunc(oldModules, func(name string) bool { return manifest.Foreign(root, name) })
+	replaced := slices.AppendSeq(slices.Clone(oldFigures), maps.Keys(files))
+	copies, err := manifest.Copies(root, replaced, files)
 	if err != nil {
 		return nil, err
 	}
+	// A module that the user wrote or edited in place stays the user's, although the report now has the same text.
+	generated := maps.Clone(files)
+	maps.DeleteFunc(generated, func(name string, content []byte) bool {
+		if filepath.Dir(name) != moduleDir || !manifest.Foreign(root, name) {
+			return false
+		}
+		old, err := readCopy(root, name)
+		return err == nil && bytes.Equal(old, content)
+	})
 	all := maps.Clone(files)
 	maps.Copy(all, copies)
-	all[userfile.ManifestFile] = userfile.EncodeManifest(files)
+	all[userfile.ManifestFile] = userfile.EncodeManifest(generated)
 	return slices.Sorted(maps.Keys(copies)), replaceFiles(ctx, root, all, slices.Concat(oldModules, oldFigures))
 }

@@ -5,6 +5,8 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path/filepath"
+	"slices"
 	"testing"
 	"testing/fstest"
 )
@@ -48,6 +50,33 @@ func TestReplaceFilesIsAllOrNothing(t *testing.T) {
 				t.Errorf("error %v and files %v; want %v", err, got, tt.want)
 			}
 		})
+	}
+}
+
+func TestModuleEditedInPlaceIsKept(t *testing.T) {
+	const module, kept = "modules/M.tla", "modules/M.kept-1.tla"
+	dir := t.TempDir()
+	write := func(text string, want ...string) {
+		t.Helper()
+		copies, err := writeFiles(t.Context(), dir, map[string][]byte{module: []byte(text)}, nil)
+		if err != nil || !slices.Equal(copies, want) {
+			t.Fatalf("writing %q: copies %v, error %v; want %v", text, copies, err, want)
+		}
+	}
+	write("first")
+	if err := os.WriteFile(filepath.Join(dir, module), []byte("edited"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	write("edited")
+	write("edited")
+	other := map[string][]byte{"modules/Other.tla": []byte("other")}
+	if _, err := writeFiles(t.Context(), dir, other, []string{module}); err != nil {
+		t.Fatal(err)
+	}
+	write("first", kept)
+	write("second")
+	if got := contents(t, os.DirFS(dir))[kept]; got != "edited" {
+		t.Errorf("the copy has %q, want the edit", got)
 	}
 }
 

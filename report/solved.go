@@ -84,6 +84,9 @@ func theorems(r *allsizes.Result) []string {
 // solved states the solver's theorem on the first page.
 func (d *document) solved() []doc.Block {
 	if why := d.subject.Proof.Unsolved(); why != "" {
+		if len(d.provedForAllSizes().Proves()) > 0 {
+			return []doc.Block{sentence("The solver's proofs for all sizes are incomplete: %s", period(why))}
+		}
 		return []doc.Block{sentence("Nothing is marked as proved for all sizes: %s", period(why))}
 	}
 	s := d.subject.Solved

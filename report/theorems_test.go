@@ -1,6 +1,7 @@
 package report
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -120,4 +121,30 @@ func TestReportSaysWhatASolverWouldAdd(t *testing.T) {
 			t.Errorf("got %q, want the advice to install a solver", said)
 		}
 	}
+}
+
+func TestReportSaysThatTheSolverDidNotFinish(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	d := asIfSolved(t, &twopc.Protocol, nil)
+	p := d.subject.Proof
+	want := func(start string) {
+		t.Helper()
+		if said := fmt.Sprint(d.solved()); !strings.Contains(said, start) || !strings.Contains(said, "did not finish") {
+			t.Errorf("got %q, want %q and the reason", said, start)
+		}
+	}
+	if why := whyUnsolved(ctx, p.allSizes, nil); why != "" {
+		t.Errorf("got %q for finished proofs", why)
+	}
+	p.allSizes.Proofs = append(p.allSizes.Proofs, &allsizes.Result{Module: "Late", Verdict: allsizes.Unknown})
+	p.unsolved = whyUnsolved(ctx, p.allSizes, nil)
+	want("incomplete: in module Late")
+
+	*p = Proved{}
+	stopped := func(string, tla.Options) (*catalog.Entry, error) { return nil, ctx.Err() }
+	if p.ProveVariant(ctx, d.subject.Entry, d.subject.Constants, stopped) == nil {
+		t.Error("no error from a stopped proof")
+	}
+	want("Nothing is marked")
 }

@@ -217,8 +217,11 @@ func obsoleteModules(dir string, files map[string][]byte) (names []string, err e
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if _, err := root.Lstat(name); err == nil && path.Dir(name) == moduleDir && !isCopy(name) {
-			return nil, fmt.Errorf("%s exists and is not part of an earlier report; move it or use another directory",
-				filepath.Join(dir, name))
+			why := "exists and is not part of an earlier report"
+			if _, stored := earlier[name]; stored {
+				why = "was edited after the earlier report"
+			}
+			return nil, fmt.Errorf("%s %s; move it or use another directory", filepath.Join(dir, name), why)
 		}
 	}
 	for name := range earlier {

@@ -94,7 +94,9 @@ model's constants and bugs.
 - **Files.** An output that is one of the command's inputs, also through a link, or your Go source code, is refused
   with status 2. Only ~--translate~, ~prove --update~ and ~induct --find --out~ edit an input. Any other file that a
   flag names is replaced by the result, and stays if there is nothing to draw. After an error, ~--junit~ and ~--sarif~
-  replace only an earlier result. A report [keeps a copy of your edits](reports.md#files).
+  replace only an earlier result. A report [keeps a copy of your edits](reports.md#files). The only Go source
+  that is replaced is an exported test, by ~export --out~: if it differs, a copy such as ~x_test.go.kept-1~ is kept and
+  named on standard error.
 `
 
 const groupIntroduction = `# Commands: %s

@@ -113,7 +113,7 @@ func TestRunWithoutAResultKeepsFiles(t *testing.T) {
 	wantKept(t, "store/history.edn", verdictCase{2, "history --junit store/history.edn"}, "expected one file")
 	writeFile(t, "Broken.tla", "---- MODULE Broken ----\nEXTENDS Base\nInit ==\n====\n")
 	wantKept(t, "Base.tla", verdictCase{2, "Broken.tla --junit Base.tla"}, "Broken.tla:")
-	wantKept(t, "log", verdictCase{0, "history store --svg log"}, "nothing to draw")
+	wantKept(t, "log", verdictCase{0, "history store --svg log"}, "the existing file is unchanged")
 	if os.Symlink("absent.svg", "link.svg") == nil {
 		runCase(t, verdictCase{0, "mcheck history store --svg link.svg"})
 		_, err := os.Readlink("link.svg")
@@ -173,5 +173,20 @@ func TestReportKeepsEdits(t *testing.T) {
 		{"out/modules/Spec.cfg", "report out/modules/Spec.tla --const N=2 --out out"},
 	} {
 		wantKept(t, c.file, verdictCase{2, c.line}, "would replace")
+	}
+}
+
+func TestExportKeepsAnEditedTest(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const line = "export twopc --rms 2 --bug abort-prepared --format go --out x_test.go"
+	runCase(t, verdictCase{0, "mcheck " + line})
+	edited := readFile(t, "x_test.go") + "// mine\n"
+	writeFile(t, "x_test.go", edited)
+	writeFile(t, "x_test.go.kept-1", "older")
+	wantKept(t, "x_test.go", verdictCase{2, "twopc --junit x_test.go"}, "would replace Go source")
+	wantKept(t, "x_test.go.kept-1", verdictCase{0, line}, "kept a copy as x_test.go.kept-2")
+	wantKept(t, "x_test.go", verdictCase{0, line}, "")
+	if files, _ := filepath.Glob("*"); len(files) != 3 || readFile(t, "x_test.go.kept-2") != edited {
+		t.Errorf("files %v; want one new copy, with the edit", files)
 	}
 }

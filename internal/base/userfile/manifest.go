@@ -40,6 +40,12 @@ func ReadManifest(root *os.Root) Manifest {
 // Has reports whether mcheck generated a file of that name.
 func (m Manifest) Has(name string) bool { return m[filepath.ToSlash(name)] != "" }
 
+// Foreign reports whether root has a file of that name with content that mcheck did not generate.
+func (m Manifest) Foreign(root *os.Root, name string) bool {
+	content, err := readRegular(root, name)
+	return err != nil || len(content) > 0 && m[filepath.ToSlash(name)] != hash(content)
+}
+
 // Copies returns the files to add to root so that no edit is lost when the named files are deleted, or replaced by
 // those in next. Each copy has an unused name beside its original.
 func (m Manifest) Copies(root *os.Root, names []string, next map[string][]byte) (map[string][]byte, error) {
@@ -58,8 +64,34 @@ func (m Manifest) Copies(root *os.Root, names []string, next map[string][]byte) 
 	return copies, nil
 }
 
+// Keep copies an existing file that no manifest describes, unless its content is next. It returns the path of the
+// copy, if any.
+func Keep(path string, next []byte) (kept []string, err error) {
+	if path, err = filepath.EvalSymlinks(path); err != nil {
+		return nil, err
+	}
+	dir, name := filepath.Dir(path), filepath.Base(path)
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = root.Close() }()
+	copies, err := Manifest{}.Copies(root, []string{name}, map[string][]byte{name: next})
+	for name, content := range copies {
+		path := filepath.Join(dir, name)
+		if err := Create(path, content); err != nil {
+			return nil, err
+		}
+		kept = append(kept, path)
+	}
+	return kept, err
+}
+
 func copyName(root *os.Root, name string) string {
 	ext := filepath.Ext(name)
+	if ext == ".go" { // the go command would compile the copy too
+		ext = ""
+	}
 	for n := 1; ; n++ {
 		candidate := fmt.Sprintf("%s.kept-%d%s", strings.TrimSuffix(name, ext), n, ext)
 		if _, err := root.Lstat(candidate); err != nil {
@@ -68,7 +100,7 @@ func copyName(root *os.Root, name string) string {
 	}
 }
 
-var copySuffix = regexp.MustCompile(`\.kept-\d+(\.\w+)$`)
+var copySuffix = regexp.MustCompile(`\.kept-\d+(\.\w+)?$`)
 
 // Original returns the file of which path is a copy, or false if [Manifest.Copies] gives no such name.
 func Original(path string) (string, bool) {
