@@ -67,6 +67,9 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)}, Env: slices.Concat(o.Env, setup.Release.Env),
 		Relink: t.cgo,
 	}}
+	if err := p.plain.moveCallers(p.files.copy.module, t.imported); err != nil {
+		return nil, err
+	}
 	build := testproc.Build{
 		Go: setup.Command, Dir: t.Dir, Output: p.path, TempDir: dir, Replace: replace, Relink: t.cgo,
 		Flags: append(setup.Flags(), "-vet=off", "-overlay="+overlay),

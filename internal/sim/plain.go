@@ -22,7 +22,7 @@ import (
 
 // This file runs ordinary tests as go test does: in one process, and without the simulator.
 
-// A plainBinary is the test binary that go test would build, without any edit. It is built when it is first needed.
+// A plainBinary is the test binary that go test would build, but for moveCallers. It is built when first needed.
 type plainBinary struct {
 	build testproc.Build
 	once  sync.Once

@@ -147,7 +147,7 @@ func (s Sim) noteChanges(suite sim.Suite, before sim.Inventory) {
 		s.Progress.Note(note)
 	}
 	for _, note := range suite.FileNotes() {
-		s.Progress.Note(note)
+		s.Progress.Warn(note)
 	}
 }
 

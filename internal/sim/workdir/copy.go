@@ -18,7 +18,7 @@ type Options struct {
 	FileBytes, Bytes int64
 	Files            int
 
-	// Links adds symbolic links to what is not copied: .git, what exceeds a limit, and what is around the module.
+	// Links adds symbolic links to what is not copied: .git, what exceeds a limit, and what is around the project.
 	// Without it nothing leads out of the copy, and a link to a file becomes that file.
 	Links bool
 }
@@ -55,12 +55,28 @@ func New(root, module string, packages []string, o Options) (*Copy, error) {
 		c.addTree(resolved(dir))
 	}
 	c.addTree(c.module)
+	if o.Links { // links would not do for fixtures beside the module, since filepath.Walk does not follow them
+		c.addTree(project(c.module))
+	}
 	for _, parent := range parents {
 		if o.Links && !parent.filled {
 			c.addNeighbours(parent.source)
 		}
 	}
 	return c, c.complete()
+}
+
+// project returns the nearest repository or workspace that has the module, or else the module.
+func project(module string) string {
+	home, _ := os.UserHomeDir() // which may be a repository of settings
+	for dir := module; dir != home && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		for _, mark := range []string{".git", "go.work"} {
+			if _, err := os.Stat(filepath.Join(dir, mark)); err == nil {
+				return dir
+			}
+		}
+	}
+	return module
 }
 
 // Root returns the directory that holds the copy. Its path has no symbolic link.

@@ -131,3 +131,17 @@ func TestWhatIsNotCopied(t *testing.T) {
 		}
 	}
 }
+
+func TestFixturesBesideTheModuleAreCopied(t *testing.T) {
+	for _, mark := range []string{"../.git/x", "../go.work"} {
+		dir := module(t, "go.mod", mark, "../fixtures/a")
+		c, err := New(t.TempDir(), dir, []string{dir}, Options{FileBytes: 100, Bytes: 1000, Files: 100, Links: true})
+		must(t, err)
+		for _, name := range []string{"../fixtures", "../fixtures/a"} {
+			info, err := os.Lstat(filepath.Join(c.Path(dir), name))
+			if err != nil || info.Mode()&os.ModeSymlink != 0 {
+				t.Errorf("with %s, %s is not copied: %v", mark, name, err)
+			}
+		}
+	}
+}
