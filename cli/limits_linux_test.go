@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/tla"
 )
 
@@ -24,6 +25,7 @@ var greedyModules = map[string]string{
 
 // Limits on a process need a process of their own.
 func TestLimitsOfAProcess(t *testing.T) {
+	slowtest.Skip(t)
 	if line, ok := os.LookupEnv(limitedArguments); ok {
 		os.Args = strings.Fields("prog " + line)
 		(&Program{Models: builtBy(func(int) {}).Models, TLA: tla.Load}).Main()

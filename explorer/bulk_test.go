@@ -29,8 +29,11 @@ func (s *tokens3) three() *tokens3 { return s }
 
 type threeTokens interface{ three() *tokens3 }
 
+// bulkFrom is the number of states that these tests watch for impure code, which is slow.
+const bulkFrom = 1000
+
 // hopping is three tokens on 50 places each: the first goes to the next place, the others to
-// any higher one. Of its 125,000 states those beyond the first 100,000 are expanded in
+// any higher one. Of its 125,000 states most beyond the first bulkFrom are expanded in
 // bulk, many with more steps than go into one batch, and lead to new ones.
 func hopping[S any, P interface {
 	*S
@@ -66,6 +69,7 @@ func hopping[S any, P interface {
 // The second and the third token, at k, have 49-k steps, in 2500 states of the others.
 func TestExpandInBulk(t *testing.T) {
 	slowtest.Skip(t)
+	defer explorer.SetStrictStates(explorer.SetStrictStates(bulkFrom))
 	const (
 		states = 50 * 50 * 50
 		hops   = 2500 * 49 * 50 / 2
@@ -101,6 +105,7 @@ func TestExpandInBulk(t *testing.T) {
 // Code that panics in bulk is named as elsewhere.
 func TestPanicInBulk(t *testing.T) {
 	slowtest.Skip(t)
+	defer explorer.SetStrictStates(explorer.SetStrictStates(bulkFrom))
 	m, err := hopping[tokens12](true).Untyped().Compile(machine.CompileOptions{})
 	if err != nil {
 		t.Fatal(err)

@@ -148,6 +148,9 @@ var stuttering = []string{"breaker.Refuse"}
 func TestMirrors(t *testing.T) {
 	for _, e := range models.All() {
 		t.Run(e.Name, func(t *testing.T) {
+			if !slices.Contains(proved, e.Name) {
+				slowtest.Skip(t)
+			}
 			t.Parallel()
 			steps := map[string]int{}
 			for _, row := range mirrorRows(t, &e) {

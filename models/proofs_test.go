@@ -23,12 +23,12 @@ func sketched(e *catalog.Entry) bool { return e.Proof != nil && !slices.Contains
 // write-up says what was found. With -update it is made to say so. Without MCHECK_FULL
 // what takes long is believed.
 func TestProofs(t *testing.T) {
+	slowtest.Skip(t)
 	each(t, func(t *testing.T, e *catalog.Entry) {
 		switch {
 		case sketched(e):
 			checkSketch(t, e, checkProof(t, e))
 		case e.Proof != nil:
-			slowtest.Skip(t)
 			checkProof(t, e)
 		}
 	})

@@ -51,8 +51,10 @@ func releasedCopies(t *testing.T, name string) map[string]string {
 func eachReleasedReport(t *testing.T, test func(t *testing.T, name, arguments string)) {
 	for name, arguments := range releasedReports {
 		t.Run(name, func(t *testing.T) {
-			if name == "all-sizes" {
+			if name == "all-sizes" || name == "write-up" { // they run the solver
 				slowtest.Skip(t)
+			}
+			if name == "all-sizes" {
 				if _, err := exec.LookPath("z3"); err != nil {
 					t.Skip(err)
 				}

@@ -3,6 +3,7 @@ package etcdraft_test
 import (
 	_ "embed"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -61,7 +62,8 @@ func TestStateMachineSafety(t *testing.T) {
 func TestReducedAsUnreduced(t *testing.T) {
 	entry := etcdraft.Protocol
 	entry.Bugs = slices.DeleteFunc(slices.Clone(entry.Bugs), func(b catalog.Bug) bool {
-		return b.Name == etcdraft.VoteByLength
+		large := b.Name == etcdraft.NoLogCheck || b.Name == etcdraft.OldSnapshot
+		return b.Name == etcdraft.VoteByLength || large && os.Getenv("MCHECK_FULL") == ""
 	})
 	modeltest.ReducedAsUnreduced(t, &entry, nil, map[string]int{"members": 2, "log": 0})
 }

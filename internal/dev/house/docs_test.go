@@ -221,6 +221,10 @@ func TestPictures(t *testing.T) {
 	bin := programs(t)
 	all := maps.Clone(pictures)
 	for name, command := range figures {
+		large := name == "raft-figure8"
+		if large && os.Getenv("MCHECK_FULL") == "" && !modeltest.Updating() {
+			continue
+		}
 		for _, kind := range []string{"space-time", "states"} {
 			all[name+"-"+kind+".svg"] = command + " --quiet --picture " + kind + " --svg"
 		}

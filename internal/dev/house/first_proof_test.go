@@ -38,10 +38,11 @@ func TestFirstProof(t *testing.T) {
 		}
 	}
 	page := read(t, filepath.Join(root, "docs", "tutorials", firstProof))
+	printed := ""
 	for _, m := range tutorialBlock.FindAllStringSubmatch(page, -1) {
 		switch block := m[3]; m[2] {
 		case "console":
-			followSession(t, module, block)
+			printed += followSession(t, module, block)
 		case "diff":
 			replace(m[1], diffSide(block, "+"), diffSide(block, "-"))
 		case "markdown":
@@ -57,6 +58,12 @@ func TestFirstProof(t *testing.T) {
 	if pdf := read(t, filepath.Join(module, "report", "report.pdf")); !strings.HasPrefix(pdf, "%PDF") {
 		t.Error("report/report.pdf is not a PDF")
 	}
+	if !strings.Contains(printed, "Induction: lemmas(clients),") {
+		t.Errorf("induct --find does not say how to add the lemmas:\n%s", printed)
+	}
+	if out := run(t, module, "go", "run", ".", "induct", "--clients", "4"); !strings.Contains(out, "\nPROVED: ") {
+		t.Errorf("the lemmas do not prove another size:\n%s", out)
+	}
 }
 
 // diffSide returns the text of a diff without the lines that begin with the marker.
@@ -70,7 +77,7 @@ func diffSide(diff, without string) (text string) {
 }
 
 // followSession runs the commands of a console block in a directory, and compares what they print.
-func followSession(t *testing.T, dir, block string) {
+func followSession(t *testing.T, dir, block string) (printed string) {
 	t.Helper()
 	outputs := command.Split(block, -1)[1:]
 	for k, m := range command.FindAllStringSubmatch(block, -1) {
@@ -80,5 +87,7 @@ func followSession(t *testing.T, dir, block string) {
 		if missing, ok := excerpt(outputs[k], string(out)); !ok {
 			t.Fatalf("%s (%v) does not print, or not in this order:\n%s\nIt prints:\n%s", m[1], err, missing, out)
 		}
+		printed += string(out)
 	}
+	return printed
 }

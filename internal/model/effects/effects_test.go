@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/models/raft"
 )
 
@@ -27,6 +28,7 @@ func must[T any](v T, err error) func(*testing.T) T {
 }
 
 func TestUserModels(t *testing.T) {
+	slowtest.Skip(t)
 	dir, cache := t.TempDir(), t.TempDir()
 	must(0, os.CopyFS(dir, os.DirFS("testdata/user")))(t)
 	clone := must(filepath.Abs("../../.."))(t)

@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/prove/plan"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
@@ -224,6 +225,7 @@ func TestFindDoesNotAccuseConstantsThatItLowered(t *testing.T) {
 
 // The declared states are few only with one round. The first model is wrong only there, and the second everywhere.
 func TestInductDoesNotAccuseConstantsThatItLowered(t *testing.T) {
+	slowtest.Skip(t)
 	type state struct{ Bits [48]bool }
 	for wrongUpTo, want := range map[int]outcome.Class{1: outcome.Incomplete, 2: outcome.Safety} {
 		e := catalog.Entry{Name: "wide", Params: []catalog.Param{{Name: "rounds", Min: 1, Max: 2, Default: 2}},

@@ -11,6 +11,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/prove/found"
 	"github.com/mcheck/mcheck/internal/prove/plan"
@@ -115,6 +116,7 @@ func TestInductLowersADeclaredSizeToOne(t *testing.T) {
 
 // A write-up starts at a smaller size only if induct would report that size.
 func TestSizeAgreesWithInduct(t *testing.T) {
+	slowtest.Skip(t)
 	type state struct{ Bits [24]bool }
 	for _, c := range []struct {
 		falseAt int  // the value of rounds at which the lemma is false

@@ -173,25 +173,3 @@ func main() { shapes.Print(os.Stdout, shapes.Found) }`,
 		}
 	}
 }
-
-// The lemmas of the lock server, written to a file and added as the output says, prove it at another size.
-func TestLockServer(t *testing.T) {
-	slowtest.Skip(t)
-	const lock = "../../../../examples/lock"
-	out := filepath.Join(t.TempDir(), "lemmas.go")
-	text := run(t, nil, lock, "induct", "--find", "--out", out)
-	if !strings.Contains(text, "Induction: lemmas(clients),") {
-		t.Fatalf("unexpected output:\n%s", text)
-	}
-	files := map[string]string{}
-	for name, path := range map[string]string{"lemmas.go": out, "main.go": lock + "/main.go"} {
-		text, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		files[lock+"/"+name] = strings.Replace(string(text), "Init: ", "Induction: lemmas(l.clients),\nInit: ", 1)
-	}
-	if text := run(t, files, lock, "induct", "--clients", "4"); !strings.Contains(text, "\nPROVED: ") {
-		t.Errorf("unexpected output:\n%s", text)
-	}
-}
