@@ -7,15 +7,13 @@ run:
 
 linters:
   default: none
+  # go vet and staticcheck run separately, on all code. The settings for staticcheck below apply where .ci/lint enables it.
   enable:
     - errcheck
-    - govet
     - ineffassign
     - lll
     - revive
-    - staticcheck
     - unconvert
-    - unused
     - usetesting
   settings:
     lll:

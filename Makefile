@@ -1,21 +1,28 @@
 # Run make without a target to list the targets.
 
-STATICCHECK ?= go run -trimpath honnef.co/go/tools/cmd/staticcheck@v0.8.2
+STATICCHECK ?= go run honnef.co/go/tools/cmd/staticcheck@v0.8.2
 GORELEASER = go run github.com/goreleaser/goreleaser/v2@v2.15.1
 GOVULNCHECK = go run golang.org/x/vuln/cmd/govulncheck@latest
 # The race detector runs the quick tests of RACE, whose goroutines share memory, and all tests of RACE_SLOW.
 RACE = ./explorer ./induct ./cli ./internal/base/... ./internal/sim ./internal/tla ./internal/tla/eval \
-	./internal/tla/value ./internal/engine/stateset
-RACE_SLOW = ./internal/engine/machine ./internal/engine/reduction ./lab/...
-# make test builds the tests of five models. Package models checks small state spaces of all the others.
-QUICK = $(shell go list ./... | grep -v /models/) $(addprefix ./models/,raft paxos twopc crdt pbft)
+	./internal/tla/value ./internal/engine/stateset ./lab/...
+RACE_SLOW = ./internal/engine/machine ./internal/engine/reduction
+# These slow tests cover lab's worker pools. Its others work in child processes, which the race detector does not see.
+RACE_LAB = TestSeeds|TestService|TestMemoryLimit
+# make test runs the packages of QUICK. Building a test binary often costs more than running it, so the others are
+# exercised through these: cmd/mcheck runs the commands, and models checks small state spaces of every model.
+QUICK = ./cmd/mcheck ./cli ./explorer ./internal/engine/... ./spec ./invariants \
+	./models $(addprefix ./models/,raft paxos twopc crdt pbft) \
+	./internal/tla $(addprefix ./internal/tla/,dropin eval library pluscal value) \
+	./report ./render ./proof ./induct ./history ./follow ./mcp
+PACKAGES = ./...
 COUNT = 6
 FUZZTIME = 1m
 # make test-full PART=2 PARTS=8 tests every eighth package, beginning with the second.
 PART = 1
 PARTS = 1
 
-.PHONY: help test test-slow test-full check fmt vet staticcheck lint race race-quick race-slow fuzz vuln browser site bench bench-peers golden readme tlc release
+.PHONY: help test test-slow test-full slowest check fmt vet staticcheck vet-modules lint race race-quick race-slow fuzz vuln browser site bench bench-peers golden readme tlc release
 
 help:
 	@echo 'usage: make TARGET'
@@ -28,21 +35,32 @@ test: ## the quick tests; a few minutes
 	@GOGC=400 go test -short -vet=off $(TESTFLAGS) $(QUICK)
 
 test-slow: ## all tests but the largest state spaces
-	GOGC=400 go test -vet=off -timeout 2h $(TESTFLAGS) $${MCHECK_SKIP:+-skip "$$MCHECK_SKIP"} ./...
+	GOGC=400 go test -vet=off -timeout 2h $(TESTFLAGS) $(PACKAGES)
 
 test-full: ## all tests, with the largest state spaces; PART=I PARTS=N runs a part of the packages
 	MCHECK_FULL=1 go test -vet=off -timeout 5h $(TESTFLAGS) $$(go list ./... | awk '(NR - $(PART)) % $(PARTS) == 0')
+
+slowest: ## print the tests of PACKAGES that take the most CPU time; needs Linux and Perl
+	@log=$$(mktemp); CPU_LOG=$$log $(MAKE) -s test-slow TESTFLAGS='-exec "$(CURDIR)/.ci/cputime" $(TESTFLAGS)' >&2; \
+	status=$$?; sort -rn $$log | head -n 40; rm $$log; exit $$status
 
 check: fmt vet staticcheck race ## formatting, static analysis and the race detector
 
 fmt: ## check formatting with gofmt
 	@files=$$(gofmt -l .); if [ -n "$$files" ]; then echo "gofmt -w these:"; echo "$$files"; exit 1; fi
 
-vet: ## go vet
+vet: ## go vet, also with the build tags that mcheck sim sets
 	go vet ./...
+	go vet -tags simnet_runtime ./simnet ./lab/inside
+	go vet -tags simnet_runtime,simnet_sched,simnet_net ./simnet ./lab/inside
 
 staticcheck: ## staticcheck, built by go run
 	$(STATICCHECK) ./...
+
+vet-modules: ## go vet and staticcheck for the nested modules; needs Open MPI
+	@for dir in $$(git ls-files '*/go.mod' ':!*/testdata/*' | xargs -n1 dirname); do \
+		echo "== $$dir"; (cd $$dir && go vet ./... && $(STATICCHECK) ./...) || failed=1; \
+	done; [ -z "$$failed" ]
 
 lint: ## linters and type checks for new code, and actionlint
 	.ci/lint
@@ -54,6 +72,7 @@ race-quick:
 
 race-slow:
 	go test -race -vet=off -timeout 20m $(RACE_SLOW)
+	go test -race -vet=off -timeout 20m -run '^($(RACE_LAB))$$' ./lab
 
 fuzz: ## run each fuzz target for FUZZTIME
 	@failed=; for found in $$(git grep -oE '^func Fuzz[[:alnum:]_]*' -- '*_test.go' ':!*/testdata/*' | sed 's/:func /:/'); do \
@@ -65,7 +84,7 @@ vuln: ## look for known vulnerabilities with govulncheck
 	$(GOVULNCHECK) ./...
 
 browser: ## test the report and explore pages in headless Chromium, if installed
-	@if command -v chromium || command -v chromium-browser || command -v google-chrome; then cd report/browser && go vet . && go test -count 1 .; \
+	@if command -v chromium || command -v chromium-browser || command -v google-chrome; then cd report/browser && go test -vet=off -count 1 .; \
 	else echo "skipped: neither Chromium nor Chrome is installed"; fi
 
 site: ## build the explore page as a static site in site/

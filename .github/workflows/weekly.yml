@@ -21,7 +21,8 @@ jobs:
         with:
           go-version: "1.26"
       - run: sudo apt-get update && sudo apt-get install -y z3 poppler-utils pkg-config openmpi-bin libopenmpi-dev
-      - run: CI_MINUTES=180 .ci/run
+      - run: .ci/run
+      - run: make site
 
   full:
     strategy:
