@@ -28,7 +28,7 @@ type Solved struct {
 }
 
 // Solve asks an SMT solver, for at most a minute, to prove the invariants of an entry that was loaded from TLA+. It
-// uses the lemmas that the written proof selects, if there is one. Without a solver, the outcome says so.
+// uses the lemmas that the written proof selects, if there is one. It returns nil if no solver is installed.
 func Solve(ctx context.Context, e *catalog.Entry) *Solved {
 	ctx, cancel := context.WithTimeout(ctx, solverTime)
 	defer cancel()
@@ -37,8 +37,7 @@ func Solve(ctx context.Context, e *catalog.Entry) *Solved {
 	req.Timeout = queryTime
 	r, err := allsizes.Module(ctx, e, req)
 	if errors.Is(err, allsizes.ErrNoSolver) {
-		s.whyNot = installSolver + "try to prove the invariants"
-		return s
+		return nil
 	}
 	s.result, s.whyNot = r, allsizes.WhyNot(ctx, r, err)
 	if s.whyNot == "" && r.Sizes == allsizes.OneSize {
@@ -46,6 +45,9 @@ func Solve(ctx context.Context, e *catalog.Entry) *Solved {
 	}
 	return s
 }
+
+// NoSolver returns an outcome for when [Solve] has none. It says what installing a solver would add.
+func NoSolver() *Solved { return &Solved{whyNot: installSolver + "try to prove the invariants"} }
 
 func solverRequest(e *catalog.Entry) (req allsizes.Request) {
 	req.Lemmas, req.Type = proof.Selection(e)

@@ -116,7 +116,10 @@ func TestReportSaysWhatASolverWouldAdd(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, said := range []string{d.subject.Proof.Unsolved(), fmt.Sprint(d.solved()), Solve(t.Context(), module).Line()} {
+	if s := Solve(t.Context(), module); s != nil {
+		t.Errorf("Solve returns %q, want nil", s.Line())
+	}
+	for _, said := range []string{d.subject.Proof.Unsolved(), fmt.Sprint(d.solved()), NoSolver().Line()} {
 		if !strings.Contains(said, "install z3") {
 			t.Errorf("got %q, want the advice to install a solver", said)
 		}
