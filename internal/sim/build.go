@@ -67,7 +67,7 @@ func (t *Target) Build(ctx context.Context, dir string, o toolchain.Options) (*P
 		Flags: []string{"-vet=off", fmt.Sprintf("-race=%t", o.Race)}, Env: slices.Concat(o.Env, setup.Release.Env),
 		Relink: t.cgo,
 	}}
-	if err := p.plain.moveCallers(p.files.copy.module, t.imported); err != nil {
+	if err := p.plain.moveCallers(t.editable); err != nil {
 		return nil, err
 	}
 	build := testproc.Build{

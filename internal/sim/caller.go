@@ -9,13 +9,12 @@ import (
 	"go/types"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/mcheck/mcheck/internal/sim/toolchain"
 )
 
 // Tests find their fixtures through runtime.Caller, so it must name the copy in which they run. A simulation has an
-// edited runtime for that. The binary without the simulator has not, so this file edits the module's calls instead.
+// edited runtime for that. The binary without the simulator has not, so this file edits the user's calls instead.
 
 // The additions to a file. They move no line.
 const (
@@ -30,13 +29,10 @@ func %s(pc uintptr, file string, line int, ok bool) (uintptr, string, int, bool)
 `
 )
 
-// moveCallers gives the build an overlay for those of the files that are in the module and call runtime.Caller.
-func (b *plainBinary) moveCallers(module string, files []string) error {
+// moveCallers gives the build an overlay for those of the files that call runtime.Caller.
+func (b *plainBinary) moveCallers(files []string) error {
 	replace := map[string]string{}
 	for k, file := range files {
-		if !strings.HasPrefix(file, module+string(filepath.Separator)) {
-			continue
-		}
 		source, _ := os.ReadFile(file) // the compiler reports an unreadable file
 		name := fmt.Sprint("mcheckMoved", k)
 		if edited := wrapCallers(source, name); edited != nil {

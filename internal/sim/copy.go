@@ -5,10 +5,12 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/internal/sim/toolchain"
@@ -23,12 +25,13 @@ import (
 type moduleCopy struct {
 	module    string
 	packages  []string
+	began     time.Time
 	get       func() (*workdir.Copy, error)
 	discarded map[string]bool // paths; guarded by realFiles
 }
 
 func (t *Target) newCopy(dir string) *moduleCopy {
-	c := &moduleCopy{module: t.Dir, packages: []string{t.Dir}, discarded: map[string]bool{}}
+	c := &moduleCopy{module: t.Dir, packages: []string{t.Dir}, began: time.Now(), discarded: map[string]bool{}}
 	if t.module != nil {
 		c.module = cmp.Or(t.module.Dir, t.Dir)
 	}
@@ -102,9 +105,16 @@ func (p *Program) runInTurn(ctx context.Context, task simnet.Task) (*Run, error)
 
 // FileNotes says what has become of the files that the tests have written.
 func (s Suite) FileNotes() (notes []string) {
-	discarded, outside := map[string]bool{}, map[string]bool{}
+	discarded, both, outside := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for _, p := range s {
-		maps.Copy(discarded, p.files.copy.discarded)
+		for path := range p.files.copy.discarded {
+			// A dependency may have led the run without the simulator to the original; see caller.go.
+			if info, err := os.Lstat(path); err == nil && info.ModTime().After(p.files.copy.began) {
+				both[path] = true
+			} else {
+				discarded[path] = true
+			}
+		}
 		for path := range p.files.lasting.Range {
 			outside[path.(string)] = true
 		}
@@ -112,6 +122,10 @@ func (s Suite) FileNotes() (notes []string) {
 	if len(discarded) > 0 {
 		notes = append(notes, "the tests ran in a temporary copy of the module, so their writes were discarded: "+
 			someFiles(slices.Sorted(maps.Keys(discarded))))
+	}
+	if len(both) > 0 {
+		notes = append(notes, "files that the tests wrote in the copy of the module have changed in the checkout too: "+
+			someFiles(slices.Sorted(maps.Keys(both))))
 	}
 	if len(outside) > 0 {
 		notes = append(notes, "the tests' writes outside the copy of the module stay, as under go test: "+

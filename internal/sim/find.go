@@ -49,6 +49,7 @@ type Target struct {
 	shown    map[string]string // the short names of the directories of the user's code and its dependencies
 	sources  []string          // the Go files outside the standard library
 	imported []string          // those of them that are in its test binary
+	editable []string          // those of imported that are outside the module cache, which an overlay cannot change
 	stateful []listed          // if it has wrapped tests, the packages whose variables nodes may use
 }
 
@@ -145,6 +146,9 @@ func FindAll(ctx context.Context, patterns []string, always bool, flags GoFlags)
 			}
 			for _, dep := range imported {
 				t.imported = append(t.imported, dep.paths(dep.GoFiles)...)
+				if dep.Module != nil && !dep.cached() {
+					t.editable = append(t.editable, dep.paths(dep.GoFiles)...)
+				}
 				t.cgo = t.cgo || len(dep.CgoFiles) > 0
 				t.ginkgo = t.ginkgo || strings.HasPrefix(dep.ImportPath, "github.com/onsi/ginkgo")
 			}
