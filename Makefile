@@ -72,7 +72,7 @@ race-quick:
 
 race-slow:
 	go test -race -vet=off -timeout 20m $(RACE_SLOW)
-	go test -race -vet=off -timeout 20m -run '^($(RACE_LAB))$$' ./lab
+	go test -race -vet=off -timeout 1h -run '^($(RACE_LAB))$$' ./lab
 
 fuzz: ## run each fuzz target for FUZZTIME
 	@failed=; for found in $$(git grep -oE '^func Fuzz[[:alnum:]_]*' -- '*_test.go' ':!*/testdata/*' | sed 's/:func /:/'); do \

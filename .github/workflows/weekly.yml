@@ -22,7 +22,7 @@ jobs:
           go-version: "1.26"
       - run: sudo apt-get update && sudo apt-get install -y z3 poppler-utils pkg-config openmpi-bin libopenmpi-dev
       - run: .ci/run
-      - run: make site
+      - run: make site race-slow RACE_LAB='.*'
 
   full:
     strategy:
