@@ -13,8 +13,21 @@ type Basis struct {
 	Sizes []Size `json:"sizes,omitempty"`
 	// AtLimit names the bounds that the model cannot raise.
 	AtLimit []string `json:"at_limit,omitempty"`
+	// OutOfRange lists the numbers of the question that their variables did not reach in any search.
+	OutOfRange []Number `json:"out_of_range,omitempty"`
 	// Past is nil unless the question was asked again from every state with the given values.
 	Past *Past `json:"past,omitempty"`
+}
+
+// Number is a number that a question compares with a variable, or uses as an index.
+type Number struct {
+	Of      string `json:"of"` // what it is a value of, such as "the index of msgs"
+	Named   int    `json:"named"`
+	Reached int    `json:"reached"` // the greatest value in a search
+	// Missing is set if the model has no such index, so that the question had no value in some state.
+	Missing bool `json:"missing,omitempty"`
+	// Limit names the bound on which Reached depends, if the model's limit on it is too low.
+	Limit string `json:"limit,omitempty"`
 }
 
 // Origin says how the states in which a search starts were obtained from given values. It is empty if there are none.
@@ -22,7 +35,7 @@ type Origin string
 
 // The origins.
 const (
-	Completed    Origin = "completed"    // the model added what the values imply; no run to that state was sought
+	Completed    Origin = "completed"    // the model added what the values imply; no run to that state is known
 	Reachable    Origin = "reachable"    // a run leads to the initial state with these values
 	Nearest      Origin = "nearest"      // the first states of runs that have these values
 	Hypothetical Origin = "hypothetical" // the initial state with these values, which no run has
@@ -37,6 +50,10 @@ type Start struct {
 	Origin Origin `json:"origin,omitempty"`
 	// Full names the constant that bounds terms, ballots or views, if the model's limit allows no further one.
 	Full string `json:"full,omitempty"`
+	// Rounds counts the terms, ballots or views that the states have used.
+	Rounds int `json:"-"`
+	// Planned is set if the model's own method knows a run that leads to the given situation.
+	Planned bool `json:"-"`
 	// Searched counts the states that were visited to find the start.
 	Searched uint64 `json:"-"`
 	// Runs lead to the Nearest states, in their order.
@@ -91,4 +108,6 @@ type Model interface {
 	Start() Start
 	// Unchanged lists the variables that have had one value whenever the named goal or invariant was evaluated.
 	Unchanged(property string) []string
+	// OutOfRange lists the numbers of the named goal or invariant that were not reached whenever it was evaluated.
+	OutOfRange(property string) []Number
 }

@@ -55,6 +55,8 @@ func (a *answering) Unchanged(property string) []string {
 	return a.parts[property].predicate.constancy.unchanged()
 }
 
+func (a *answering) OutOfRange(string) []answer.Number { return nil }
+
 // own returns the model with only the properties of the protocol.
 func (a *answering) own() catalog.Checkable {
 	m := a.Untyped()
