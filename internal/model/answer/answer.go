@@ -8,7 +8,9 @@ type Basis struct {
 	// Unchanged lists the variables of the question that had the same value in all states.
 	Unchanged []string `json:"unchanged,omitempty"`
 	// Moved has the constants that were changed, after the first ones had given the opposite answer.
-	Moved map[string]int `json:"-"`
+	Moved map[string]int `json:"moved,omitempty"`
+	// Typed has the constants with which to ask again for the same answer. It is nil if that takes all of them.
+	Typed map[string]int `json:"-"`
 	// Sizes lists the further constants that were searched, and gave no other answer.
 	Sizes []Size `json:"sizes,omitempty"`
 	// AtLimit names the bounds that the model cannot raise.

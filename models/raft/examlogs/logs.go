@@ -26,9 +26,10 @@ const (
 
 // Notation is the flag.
 var Notation = &catalog.Notation{
-	Flag: "given-logs",
-	Doc:  "can `LOGS` such as '1 2; 1; -' occur? With --reach, start there",
-	Read: read,
+	Flag:  "given-logs",
+	Doc:   "can `LOGS` such as '1 2; 1; -' occur? With --reach, start there",
+	Read:  read,
+	Round: "election",
 }
 
 // A log has a byte for each entry, its term. So comparing prefixes and using logs as keys need no code.
@@ -118,13 +119,14 @@ func read(text string, given map[string]int, assumed bool) (*catalog.Situation, 
 		}
 		s.Expr, s.Remark = assignments(logs), startingTerm+votes(logs)
 		s.Condition = condition(logs)
-		s.Solve = sync.OnceValue(func() catalog.Solution { return catalog.Solution{Impossible: neverOccur(logs)} })
+		s.Solve = sync.OnceValue(func() catalog.Solution { return solveUnbounded(logs) })
 		return s, nil
 	}
 	makeRoom(logs, c, given)
 	s.Expr = condition(logs)
 	s.Solve = func() catalog.Solution {
 		solution := solve(logs, bounds{c["terms"], c["log"], c["crashes"]})
+		solution.Bounded = solution.Impossible != "" && neverOccur(logs) == ""
 		if solution.Phases != nil {
 			solution.Findings = future(logs)
 		}

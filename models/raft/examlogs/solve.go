@@ -26,23 +26,27 @@ func solve(logs []log, b bounds) catalog.Solution {
 }
 
 // neverOccur says why no number of terms, entries and restarts leads to the logs. It returns "" if that is not known.
-func neverOccur(logs []log) string {
+func neverOccur(logs []log) string { return solveUnbounded(logs).Impossible }
+
+// solveUnbounded decides, if it can, whether any number of terms, entries and restarts leads to the logs.
+func solveUnbounded(logs []log) catalog.Solution {
 	if why := violated(logs); why != "" {
-		return why
+		return catalog.Solution{Impossible: why}
 	}
 	term, length := extent(logs)
 	term += len(logs) / 2                                       // for leaders that only copy entries
 	for _, tries := range []breadth{directMoves, usefulMoves} { // most logs have a simple plan, which is found sooner
 		if newPlanner(logs, bounds{term, length, term}, tries).run() {
-			return ""
+			return catalog.Solution{Possible: true}
 		}
 	}
 	p := refute(logs)
 	if p == nil {
-		return ""
+		return catalog.Solution{}
 	}
-	return fmt.Sprintf("no sequence of elections and replication leads there, for %d servers and any number of terms, "+
+	why := fmt.Sprintf("no sequence of elections and replication leads there, for %d servers and any number of terms, "+
 		"entries and restarts%s", len(logs), p.obstacle())
+	return catalog.Solution{Impossible: why}
 }
 
 // obstacle returns a further sentence about the election that an exhaustive search could not get past, if there is one.
