@@ -34,8 +34,8 @@ type thoroughSize struct {
 	implied bool   // it holds, and so does a larger size
 }
 
-// AddThorough records in a run what a thorough check has covered.
-func AddThorough(r *Run, e *catalog.Entry, c *search.Coverage) {
+// addThorough records in a run what a thorough check has covered.
+func addThorough(r *Run, e *catalog.Entry, c *search.Coverage) {
 	r.thorough = &thorough{
 		Params: Constants(e, c.Base), ElapsedS: c.Elapsed.Seconds(), Sizes: []thoroughSize{}, Open: c.Open,
 		base: search.Flags(e, c.Base.Values),

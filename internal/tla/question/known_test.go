@@ -3,6 +3,7 @@ package question_test
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -63,29 +64,26 @@ var pollEntry = &catalog.Entry{
 // settled answers a question as the command line does.
 func settled(t *testing.T, e *catalog.Entry, fixed sizes, q catalog.Question, o explorer.CheckOptions) display.Run {
 	q.Method = catalog.Checked
-	asked, err := question.Ask(e, q)
+	asked, fitted, err := question.Pose(e, q, question.Setting{Typed: fixed})
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := asked.Constants(fixed, "")
+	maps.Copy(fitted, fixed)
+	c, err := asked.Constants(fitted, "")
 	if err != nil {
 		t.Fatal(err)
-	}
-	for name, v := range question.Suit(asked, c, fixed) {
-		c = c.With(name, v)
 	}
 	o.Workers = 1
-	req := search.Request{Options: o}
+	req := search.Request{Options: o, Fixed: fixed}
 	if q.HasOneGoal() {
 		req.Options.Show = catalog.Goal
 	}
-	r, err := search.Run(t.Context(), asked, c, req)
+	r, err := search.Decide(t.Context(), asked, c, req)
 	if err != nil {
 		t.Fatalf("%+v: %v", q, err)
 	}
-	r = (&question.Inquiry{Entry: asked, Request: req, Fixed: fixed}).Settle(t.Context(), r)
-	run := display.Run{Result: r.Result}
-	if err := run.Blame(asked, r.Constants); err != nil {
+	run, err := display.Describe(asked, r, display.Setting{})
+	if err != nil {
 		t.Fatal(err)
 	}
 	return run

@@ -13,9 +13,9 @@ import (
 	"github.com/mcheck/mcheck/internal/model/search"
 )
 
-// Suit returns the bounds to raise before the question of e is first asked: so that its names exist, and its given
+// suit returns the bounds to raise before the question of e is first asked: so that its names exist, and its given
 // state can occur. The constants in fixed do not change.
-func Suit(e *catalog.Entry, c catalog.Constants, fixed map[string]int) map[string]int {
+func suit(e *catalog.Entry, c catalog.Constants, fixed map[string]int) map[string]int {
 	suited := withRoom(e, c, fixed)
 	if !suits(e, suited) {
 		for _, p := range freeBounds(e, fixed) {
@@ -67,7 +67,7 @@ func roundsParam(e *catalog.Entry, q catalog.Question) (p catalog.Param, ok bool
 	return e.Params[k], true
 }
 
-// withRoom raises the bound on rounds to those of the starting state. Inquiry adds one more.
+// withRoom raises the bound on rounds to those of the starting state. inquiry adds one more.
 func withRoom(e *catalog.Entry, c catalog.Constants, fixed map[string]int) catalog.Constants {
 	p, ok := roundsParam(e, catalog.AskedOf(e).Question)
 	if _, isFixed := fixed[p.Name]; !ok || isFixed {

@@ -39,9 +39,9 @@ func (a *answering) inModelNames(texts ...string) (all []string) {
 	return all
 }
 
-// FitStory returns the constants that suit the story of an entry that Ask has returned. If the question goes on from
+// fitStory returns the constants that suit the story of an entry that Ask has returned. If the question goes on from
 // there, they leave room for one more term, ballot or view.
-func FitStory(e *catalog.Entry, given map[string]int, bug string) (map[string]int, error) {
+func fitStory(e *catalog.Entry, given map[string]int, bug string) (map[string]int, error) {
 	asked := catalog.AskedOf(e)
 	build := func(c catalog.Constants) (catalog.Checkable, error) { return search.Make(asked.Base, c) }
 	fitted, err := play.Fit(asked.Base, asked.Question, given, bug, build)
@@ -56,7 +56,7 @@ func FitStory(e *catalog.Entry, given map[string]int, bug string) (map[string]in
 	if err != nil {
 		return nil, err
 	}
-	// An error may go away with the bounds that Suit raises. If not, the search reports it.
+	// An error may go away with the bounds that suit raises. If not, the search reports it.
 	if a, err := answeringAt(e, c); err == nil && a.rounds == c.Int(p.Name) && a.rounds < p.Max {
 		if roomy := c.With(p.Name, a.rounds+1); suits(e, roomy) {
 			return roomy.Values, nil

@@ -1,0 +1,41 @@
+package display
+
+import (
+	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/model/variant"
+)
+
+// Setting is what a description needs besides the result.
+type Setting struct {
+	Command  string           // checks the model, given its flags
+	Selected bool             // see Run.Selected
+	Edit     *variant.Outlook // what the edit of a copy that holds does, if the caller has examined that
+}
+
+// Describe returns all that there is to say about a result of search.Decide. It replays traces, but searches nothing.
+// After an error, the run lacks only the steps to blame.
+func Describe(e *catalog.Entry, decided *search.Result, s Setting) (run Run, err error) {
+	c := decided.Constants
+	run = Run{Result: decided.Result, Constants: Constants(e, c), Bug: c.Bug, Selected: s.Selected}
+	if decided.Coverage != nil {
+		addThorough(&run, e, decided.Coverage)
+	}
+	run.Assess(e, c, s.Command)
+	AddEdit(&run, e, s.Edit)
+	defer search.Caught(e, "its constructor, called without the bug,", &err)
+	err = run.blame(e, decided)
+	return run, err
+}
+
+// FullAnswer is the answer to the question of a run with its scope, followed by the reason.
+func FullAnswer(run Run) string {
+	_, why := Answer(run)
+	if run.Result.Reason != "" && run.Result.Stopped {
+		why = run.Result.Reason + "; " + why
+	}
+	return ScopedAnswer(run) + ": " + why
+}
+
+// EditOf returns what is known of the edit of a copy that holds, or nil.
+func EditOf(r Run) *Edit { return r.edit }
