@@ -32,6 +32,7 @@ import (
 //	Typical   *Typical                                // the run that a report shows if the properties hold
 //	Rename    func(text string) string                // rewrites the names of nodes in diagrams
 //	Work      []string                                // the witnesses that an edited copy must reach; empty for all
+//	Shortcut  func(Constants) string                  // what the properties do not check unless Constants.Edited
 //	Simplifications []Simplification                  // where the model departs from the protocol
 //
 // The method Constants completes given values with defaults and checks their ranges. The result is the argument
@@ -94,7 +95,8 @@ type Lesson = catalog.Lesson
 //	Values map[string]int
 //	Bug    string // empty for the correct protocol
 //
-// The methods Int and Bool return a value by name. With and WithBug return a modified copy.
+// The methods Int and Bool return a value by name. With and WithBug return a modified copy. Edited reports whether
+// the model is for an edited copy, whose properties must assume nothing about its rules.
 type Constants = catalog.Constants
 
 // Single returns the entry of a model without constants.
@@ -113,6 +115,7 @@ func Single[S any](m spec.Model[S]) Entry {
 //	Instances map[string]TLAInstance     // for each module NAMEProof, where its lemmas are compared with the model's
 //	Fields    map[string]string          // in TLA+, each field of the state that is not a variable of the same name
 //	Proofs    map[string]TLAProof        // for each module NAMEProof, how it is tied to an edited copy of the model
+//	Edited    map[string]string          // the CONSTANTS that follow Constants.Edited, with their values
 type TLAModule = catalog.TLAModule
 
 // TLAProof says how a proof for all sizes is tied to the Go model of an edited copy.

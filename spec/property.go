@@ -95,6 +95,14 @@ func (p Property[S]) OnRequest() Property[S] {
 	return p
 }
 
+// Supporting declares that the property is not a promise of the protocol, and only supports those: a type, or a law
+// about its internal state. An edited copy that violates only such properties is not called unsafe.
+func (p Property[S]) Supporting() Property[S] {
+	p.is = p.is.Copy()
+	p.is.Supporting = true
+	return p
+}
+
 // OfActions declares that a step invariant or a witness of steps says something about the
 // steps of these actions only. It is not evaluated on the steps of others.
 func (p Property[S]) OfActions(names ...string) Property[S] {

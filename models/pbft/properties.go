@@ -31,6 +31,15 @@ func (c Config) typeOK(s *State) error {
 	return nil
 }
 
+func (c Config) within(s *State) bool {
+	for r := range c.replicas().All() {
+		if l := s.Replica.At(r); l.View >= c.Views || l.Executed.Len() > c.Seqs {
+			return false
+		}
+	}
+	return true
+}
+
 // slots iterates over the views and sequence numbers.
 func (c Config) slots() iter.Seq2[View, int] {
 	return func(yield func(View, int) bool) {
@@ -46,10 +55,18 @@ func (c Config) slots() iter.Seq2[View, int] {
 
 // agreement is Agreement. The faulty replicas execute nothing here.
 func (c Config) agreement() spec.Property[State] {
-	return invariants.PrefixConsistency("Agreement", c.replicas().All(), invariants.Log[State, Replica, Request]{
-		Len: func(s *State, r Replica) int { return s.Replica.At(r).Executed.Len() },
-		At:  func(s *State, r Replica, n int) Request { return s.Replica.At(r).Executed.Get(n) },
-	})
+	return invariants.PrefixConsistency("Agreement", c.replicas().All(), executions)
+}
+
+var executions = invariants.Log[State, Replica, Request]{
+	Len: func(s *State, r Replica) int { return s.Replica.At(r).Executed.Len() },
+	At:  func(s *State, r Replica, n int) Request { return s.Replica.At(r).Executed.Get(n) },
+}
+
+// executedStays is what agreement assumes: the state shows every request that was ever executed.
+func (c Config) executedStays() spec.Property[State] {
+	return invariants.AppendOnly("ExecutedStays", c.replicas().All(), executions, nil).
+		Doc("an executed request stays executed, so that Agreement sees it").Supporting()
 }
 
 // validity is Validity.

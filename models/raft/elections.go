@@ -12,6 +12,7 @@ type Config struct {
 	Timers     Timers // but for AnyTimers, those of LiveModel
 
 	recorded bool // history is written even without crashes, because a question reads it
+	edited   bool // history is written and read even without crashes, because the rules may be wrong
 	unranked bool // the terms of LiveModel are not renamed
 	// follows says that Model is to follow the log of a running system: logs and terms are as long as there, and
 	// servers crash as often, so that there is no history.

@@ -13,7 +13,7 @@ import (
 var log = &catalog.Log{
 	New: func(k catalog.Constants) (spec.Checkable, error) {
 		c := config(k)
-		c.follows, c.MaxCrashes = true, 0
+		c.follows, c.MaxCrashes, c.edited = true, 0, false
 		return c.model(), nil
 	},
 	Nodes:  "nodes",

@@ -41,6 +41,9 @@ func (e inWords) String() string { return fmt.Sprintf("%v's command of term %d",
 // the first leader of the term, and every leader is compared with that one.
 func (c *Config) electionSafety() spec.Property[State] {
 	const name = "ElectionSafety"
+	if c.edited {
+		return spec.Invariant(name, c.aloneInTerm).ReadsHistory()
+	}
 	if c.MaxCrashes > 0 {
 		return spec.Invariant(name, c.firstOfTerm).ReadsHistory()
 	}
@@ -59,6 +62,25 @@ func (c *Config) firstOfTerm(s *State) error {
 	for i := range c.Servers.All() {
 		n := s.Server.At(i)
 		if first := s.LeaderOf[n.CurrentTerm]; n.Role == Leader && first != i {
+			return fmt.Errorf("%v is leader in term %d, but %v was already elected in that term", i, n.CurrentTerm, first)
+		}
+	}
+	return nil
+}
+
+// aloneInTerm is firstOfTerm for edited rules, which may make a leader without writing history.
+func (c *Config) aloneInTerm(s *State) error {
+	for i := range c.Servers.All() {
+		n := s.Server.At(i)
+		if n.Role != Leader {
+			continue
+		}
+		for j := range c.Servers.Others(i) {
+			if o := s.Server.At(j); o.Role == Leader && o.CurrentTerm == n.CurrentTerm {
+				return fmt.Errorf("%v and %v both hold %v", i, j, leadership{n.CurrentTerm})
+			}
+		}
+		if first := s.LeaderOf[n.CurrentTerm]; !spec.None(first) && first != i {
 			return fmt.Errorf("%v is leader in term %d, but %v was already elected in that term", i, n.CurrentTerm, first)
 		}
 	}
@@ -92,30 +114,40 @@ func (t termOf) String() string { return fmt.Sprintf("term %d", uint8(t)) }
 //
 // With crashes, history tells what was committed in which term. Without, the
 // leaders are compared with what servers of lower terms know to be committed:
-// that was committed in a lower term.
+// that was committed in a lower term. Edited rules need both comparisons, since they
+// may commit without writing history.
 func (c *Config) leaderCompleteness(s *State) error {
 	for i := range c.Servers.All() {
 		n := s.Server.At(i)
 		if n.Role != Leader {
 			continue
 		}
-		if c.MaxCrashes > 0 {
+		if c.MaxCrashes == 0 || c.edited {
+			if err := c.hasKnown(s, i); err != nil {
+				return err
+			}
+		}
+		if c.readsHistory() {
 			if err := c.hasCommitted(s, i); err != nil {
 				return err
 			}
+		}
+	}
+	return nil
+}
+
+func (c *Config) hasKnown(s *State, i Server) error {
+	n := s.Server.At(i)
+	for j := range c.Servers.Others(i) {
+		o := s.Server.At(j)
+		if o.CurrentTerm >= n.CurrentTerm {
 			continue
 		}
-		for j := range c.Servers.Others(i) {
-			o := s.Server.At(j)
-			if o.CurrentTerm >= n.CurrentTerm {
-				continue
-			}
-			for k := 1; k <= min(int(o.CommitIndex), o.Log.Len()); k++ {
-				e := o.Log.Get(k)
-				if k > n.Log.Len() || n.Log.Get(k) != e {
-					return fmt.Errorf("%v, leader in term %d, lacks entry %d of term %d, which %v knows to be committed",
-						i, n.CurrentTerm, k, e.Term, j)
-				}
+		for k := 1; k <= min(int(o.CommitIndex), o.Log.Len()); k++ {
+			e := o.Log.Get(k)
+			if k > n.Log.Len() || n.Log.Get(k) != e {
+				return fmt.Errorf("%v, leader in term %d, lacks entry %d of term %d, which %v knows to be committed",
+					i, n.CurrentTerm, k, e.Term, j)
 			}
 		}
 	}
@@ -182,7 +214,7 @@ func (c *Config) appliers() iter.Seq[applier] {
 				return
 			}
 		}
-		if c.MaxCrashes > 0 {
+		if c.readsHistory() {
 			yield(applier{})
 		}
 	}

@@ -101,8 +101,8 @@ type Commit struct {
 type State struct {
 	Server   PerServer[ServerState]
 	Messages spec.Messages[Message]
-	// History, written only when servers may crash or a question reads it, and never overwritten. All
-	// entries up to an index are committed at once, so committed is a sequence.
+	// History, written only when servers may crash, a rule is edited or a question reads it, and never overwritten.
+	// All entries up to an index are committed at once, so committed is a sequence.
 	LeaderOf  [MaxTerms + 1]Server                 `spec:"history"` // by term
 	Committed spec.Vec[Commit, [MaxEntries]Commit] `spec:"history"`
 }

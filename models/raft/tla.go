@@ -12,6 +12,7 @@ var sources embed.FS
 var module = &catalog.TLAModule{
 	Module: "MCRaft", Files: sources, Bug: "Bug", Instances: instances,
 	Fields: fieldsInTLA,
+	Edited: map[string]string{"History": "TRUE"},
 	Proofs: map[string]catalog.TLAProof{"RaftProof": solverProof, "RaftSafetyProof": solverProof},
 	Constants: map[string]catalog.TLAConstant{
 		"nodes":   catalog.AsSet("Server", "s"),

@@ -27,7 +27,7 @@ type Model struct {
 	Environment             Environment
 	Network                 *steps.Network
 	Mail                    func(s unsafe.Pointer) []Envelope
-	Constraints             []Constraint
+	Constraints, Limits     []Constraint
 	Properties              []*Property
 	Fairness                []Fairness
 	Specification           *Specification // nil unless the model comes from a TLA+ module
@@ -82,6 +82,7 @@ type Property struct {
 	Kind         Kind
 	ReadsHistory bool     // it reads history variables
 	OnRequest    bool     // it is checked only if it is asked for by name
+	Supporting   bool     // it is no promise of the protocol
 	Actions      []string // whose steps a property of steps is about; nil for all
 	Needs        string   // the constants that a witness needs; Unmet says that the model has others
 	Unmet        bool

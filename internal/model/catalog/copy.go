@@ -14,6 +14,7 @@ type Copy struct {
 	Twins         []string
 	Unedited      map[string]string
 	InheritsProof bool // the entry's written proof is that of its original
+	NoShortcuts   bool // the constructors of the entry and of its original get constants that are Edited
 }
 
 // Part says what a file of a copy is for. The values appear in JSON.

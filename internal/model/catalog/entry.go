@@ -79,6 +79,9 @@ type Entry struct {
 	// Work names the witnesses that show the protocol doing its work, which every edited copy must reach too. If it is
 	// empty, a copy must reach all witnesses.
 	Work []string
+	// Shortcut is set if the properties rely on the rules being correct, unless Constants.Edited is true. It says what
+	// they therefore do not check at the constants, or returns "".
+	Shortcut func(Constants) string
 	// Diagrams reads the file of --story. If it is nil, that file is a story to replay on the model.
 	Diagrams DiagramReader
 
@@ -229,6 +232,18 @@ type Lesson struct {
 type Constants struct {
 	Values map[string]int
 	Bug    string // empty for the correct protocol
+
+	edited bool
+}
+
+// Edited reports whether the model is for an edited copy, or is compared with one. Its properties must then assume
+// nothing about its rules: see Entry.Shortcut.
+func (c Constants) Edited() bool { return c.edited }
+
+// AsEdited returns constants for which Edited is true.
+func AsEdited(c Constants) Constants {
+	c.edited = true
+	return c
 }
 
 // Int returns the value of a constant.

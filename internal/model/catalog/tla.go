@@ -3,6 +3,7 @@ package catalog
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -47,6 +48,8 @@ type TLAModule struct {
 	Form func(Constants) *TLAModule
 	// Proofs describes the modules that state a proof, by their names.
 	Proofs map[string]TLAProof
+	// Edited gives the CONSTANTS, with their values, by which the module follows a model whose constants are Edited.
+	Edited map[string]string
 }
 
 // TLAProof says how a proof for all sizes relates to a model: see catalog.TLAProof.
@@ -132,6 +135,9 @@ func Unread() TLAConstant { return TLAConstant{} }
 // constants decide.
 func (t *TLAModule) Values(e *Entry, c Constants) (map[string]string, error) {
 	values := map[string]string{}
+	if e.copied != nil && e.copied.NoShortcuts {
+		maps.Copy(values, t.Edited)
+	}
 	for _, p := range e.Params {
 		k, ok := t.Constants[p.Name]
 		if !ok {
