@@ -10,14 +10,32 @@ import (
 )
 
 // command returns the command line that repeats the run, without the program's name.
-func (s *Subject) command() string {
+func (s *Subject) command() string { return s.commandWith(s.Constants.Values) }
+
+// repeatCommand is the command of the subject, but that of a question has only the constants that the user typed. The
+// others must stay free, since the answer may rest on searches with larger ones.
+func (d *document) repeatCommand() string {
+	s, basis := d.subject, d.run.Result.Basis
+	if basis == nil || basis.Typed == nil {
+		return s.command()
+	}
+	if basis.Moved != nil { // the limit is that of a further search, and might stop the first
+		s.Options.MaxStates = 0
+	}
+	return s.commandWith(basis.Typed)
+}
+
+// commandWith is command with only some constants.
+func (s *Subject) commandWith(constants map[string]int) string {
 	words := []string{s.Entry.Name}
 	files := tlafiles.Of(s.Entry)
 	if files != nil {
 		words = moduleArguments(files)
 	}
 	for _, p := range s.Entry.Params {
-		words = append(words, p.Flag(s.Constants.Int(p.Name)))
+		if v, ok := constants[p.Name]; ok {
+			words = append(words, p.Flag(v))
+		}
 	}
 	if s.Constants.Bug != "" {
 		words = append(words, "--bug "+s.Constants.Bug)

@@ -28,9 +28,14 @@ type Number struct {
 	Reached int    `json:"reached"` // the greatest value in a search
 	// Missing is set if the model has no such index, so that the question had no value in some state.
 	Missing bool `json:"missing,omitempty"`
-	// Limit names the bound on which Reached depends, if the model's limit on it is too low.
-	Limit string `json:"limit,omitempty"`
+	// Bound names a constant with which Reached grows, if no search with enough of it was finished.
+	Bound string `json:"bound,omitempty"`
+	// Limit is the greatest value of Bound that the model allows, if that is not enough.
+	Limit int `json:"limit,omitempty"`
 }
+
+// Undecides reports whether a search that has not reached the number leaves the question open.
+func (n Number) Undecides() bool { return n.Missing || n.Bound != "" }
 
 // Origin says how the states in which a search starts were obtained from given values. It is empty if there are none.
 type Origin string

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/mcheck/mcheck/explorer"
@@ -44,13 +45,13 @@ func addBasis(r *explorer.Result, q catalog.Question, model catalog.Checkable) {
 	unrefuted := Unrefuted(q, r)
 	for _, name := range unrefuted {
 		b.Unchanged = append(b.Unchanged, m.Unchanged(name)...)
+		b.OutOfRange = append(b.OutOfRange, m.OutOfRange(name)...)
 	}
 	slices.Sort(b.Unchanged)
 	b.Unchanged = slices.Compact(b.Unchanged)
 
-	hasRun := slices.ContainsFunc(r.Violations, func(v *explorer.Behaviour) bool { return len(v.Trace) > 0 })
 	switch {
-	case unrefuted == nil || hasRun || q.Story != "" && r.Solution != nil: // an impossible story needs no room
+	case unrefuted == nil || hasRun(r) || q.Story != "" && r.Solution != nil: // an impossible story needs no room
 		return
 	case b.Start.Origin == answer.Unconfirmed:
 		r.Reason = "no run to the given state was found, so that state may lack messages that would change the answer"
@@ -58,7 +59,31 @@ func addBasis(r *explorer.Result, q catalog.Question, model catalog.Checkable) {
 		r.Reason = "the starting state uses up the model's limit on --" + b.Start.Full +
 			", and one more could change the answer"
 	default:
+		WithdrawOutOfRange(r)
 		return
+	}
+	r.Verdict, r.Violations = explorer.Incomplete, nil
+}
+
+func hasRun(r *explorer.Result) bool {
+	return slices.ContainsFunc(r.Violations, func(v *explorer.Behaviour) bool { return len(v.Trace) > 0 })
+}
+
+// WithdrawOutOfRange withdraws a claim about all runs if the basis of a result has a number that leaves it open.
+func WithdrawOutOfRange(r *explorer.Result) {
+	k := slices.IndexFunc(r.Basis.OutOfRange, answer.Number.Undecides)
+	if k < 0 || hasRun(r) {
+		return
+	}
+	n := r.Basis.OutOfRange[k]
+	r.Reason = fmt.Sprintf("the question needs %s to reach %d, ", n.Of, n.Named)
+	switch {
+	case n.Limit > 0:
+		r.Reason += fmt.Sprintf("which is beyond the model's limit of --%s %d", n.Bound, n.Limit)
+	case n.Missing:
+		r.Reason += "but the model has no such index"
+	default:
+		r.Reason += fmt.Sprintf("and the search with a larger --%s did not finish; set it to search further", n.Bound)
 	}
 	r.Verdict, r.Violations = explorer.Incomplete, nil
 }

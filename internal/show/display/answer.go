@@ -13,7 +13,13 @@ import (
 	"github.com/mcheck/mcheck/internal/model/search"
 )
 
-const dependsOnPast = "it depends on what happened before"
+// Short answers. A search within bounds says what it has not found, and never "no" or "always".
+const (
+	dependsOnPast = "it depends on what happened before"
+	noRun         = "no run was found"
+	noViolation   = "no violation was found"
+	notBeyond     = "; nothing is claimed beyond these bounds"
+)
 
 // Answer answers the question of a run in a word or two, and gives the reason.
 func Answer(run Run) (short, why string) {
@@ -32,10 +38,9 @@ func Answer(run Run) (short, why string) {
 	case p.basis.Depends():
 		return dependsOnPast, p.bothPasts()
 	case r.Verdict == explorer.Incomplete && p.basis.Start.Full != "" && r.Ledger.Exhausted:
-		if p.Story != nil {
-			return "undecided", "the answer may need more than the model's limit of " + p.basis.Start.Full
-		}
-		return "undecided", "only the order of the " + p.basis.Start.Full + " matters, so try lower numbers"
+		return "undecided", "the answer may need more than the model's limit of " + p.basis.Start.Full
+	case r.Verdict == explorer.Incomplete && slices.ContainsFunc(p.basis.OutOfRange, answer.Number.Undecides):
+		return "undecided", "no finished search got as far as the numbers in the question"
 	case r.Verdict == explorer.Incomplete:
 		return "undecided", "this run does not cover all behaviours"
 	case r.Verdict == explorer.Shown && p.Story != nil:
@@ -44,18 +49,28 @@ func Answer(run Run) (short, why string) {
 		return "yes", "it is already so at the start"
 	case r.Verdict == explorer.Shown:
 		return "yes", "a run of " + Count(uint64(len(r.Witness.Trace)-1), "step") + " gets there"
+	case r.Solution != nil && run.bounded():
+		return run.notFound(), r.Solution.Impossible + notBeyond
 	case r.Solution != nil:
 		return "no", r.Solution.Impossible
+	case r.Verdict == explorer.NotShown && run.bounded():
+		return run.notFound(), tried + ", and none gets there" + p.ruledOut(&r.Ledger) + notBeyond
 	case r.Verdict == explorer.NotShown:
 		return "no", tried + ", and none gets there" + p.ruledOut(&r.Ledger)
 	case v == nil && p.Asks() == nil:
-		return "no violation", tried
+		return noViolation, tried
+	case refuted >= 0 && r.Violations[refuted].Kind == explorer.Unreachable && run.bounded():
+		return noRunFor(r.Violations[refuted]), tried + ", and none gets there" + notBeyond
 	case refuted >= 0 && len(p.Asks()) > 1:
 		return "not all", Headline(r.Violations[refuted]) + "; ask one question at a time for separate answers"
 	case refuted >= 0:
 		return "no", Headline(r.Violations[refuted])
 	case p.invalid(v):
 		return p.invalidStart(v)
+	case q.Invariants != nil && r.Ledger.Exhausted && run.bounded() && q.Reach != nil:
+		return "every goal was reached, and " + noViolation, tried + notBeyond
+	case q.Invariants != nil && r.Ledger.Exhausted && run.bounded():
+		return noViolation, tried + notBeyond
 	case p.Asks() != nil && r.Ledger.Exhausted && q.Reach != nil:
 		return "yes to each", tried + "; ask for one goal alone to see a run"
 	case p.Asks() != nil && r.Ledger.Exhausted:
@@ -66,6 +81,44 @@ func Answer(run Run) (short, why string) {
 		return "a violation", Headline(v)
 	}
 	return "undecided", "the search ended for another reason: " + Headline(v)
+}
+
+// bounded reports whether a claim about all runs holds only within bounds. Any constant of a module may be one.
+func (r Run) bounded() bool {
+	l := &r.Result.Ledger
+	if s := r.Result.Solution; s != nil {
+		return s.Bounded
+	}
+	declared := slices.ContainsFunc(r.entry.Params, func(p catalog.Param) bool { return p.Bound })
+	ofModel := slices.ContainsFunc(l.Bounds, func(c explorer.Cut) bool { return c.Name != catalog.Restriction })
+	return declared || ofModel || len(l.Constraints) > 0 || isModule(r.Result) && len(r.Constants) > 0
+}
+
+// notFound is the short answer for a goal that a bounded search has not reached.
+func (r Run) notFound() string {
+	p, declared := r.posed, r.entry.Questions
+	q := p.Question
+	onlySituation := q.Situation != "" && q.Assumes() && q.Given == nil && q.After == nil
+	if !onlySituation || declared.Rounds == nil || declared.Notation.Round == "" || len(p.basis.OutOfRange) > 0 {
+		return noRun
+	}
+	if p.basis.Widest(r.values.Values)[declared.Rounds.Param] != p.basis.Start.Rounds+1 {
+		return noRun
+	}
+	return "not in the next " + declared.Notation.Round
+}
+
+func noRunFor(goal *explorer.Behaviour) string { return noRun + " for " + goal.Property }
+
+// assumedStart returns the end of a headline if no run is known to lead to the given state, and otherwise "".
+func (p *Posed) assumedStart() string {
+	switch {
+	case !p.Question.Assumes() || p.occurs() || p.basis.Start.Planned:
+		return ""
+	case p.basis.Start.Origin == answer.Hypothetical:
+		return ", from an assumed state that no run reaches at these constants"
+	}
+	return ", from an assumed state"
 }
 
 // occurs reports whether a run is known to lead to the given state.
@@ -90,14 +143,14 @@ func (p *Posed) invalidStart(v *explorer.Behaviour) (short, why string) {
 }
 
 func (p *Posed) bothPasts() string {
-	first, other := "no", "yes"
+	first := noRun
 	if p.Question.Reach == nil {
-		first, other = other, first
+		first = noViolation
 	}
 	if len(p.Asks()) > 1 {
 		return "another past with the same values changes an answer; ask one question at a time"
 	}
-	return fmt.Sprintf("%s from the assumed state, but %s after another past with the same values", first, other)
+	return first + " from the assumed state, but there is one after another past with the same values"
 }
 
 // ScopedAnswer is the short answer with every condition that it depends on. It is true without the rest of the output.
@@ -109,38 +162,71 @@ func ScopedAnswer(run Run) string {
 	case p.Replayed():
 		return text + run.cluster() + p.Story.summary()
 	case r.Verdict == explorer.Incomplete || p.basis.Depends():
-		return text
+		return text + p.limitInWords()
 	case p.invalid(r.Violation()) && hypothetical && r.Violation().Property != "TypeOK":
 		return text + run.scopeInWords()
 	case p.invalid(r.Violation()):
 		return text
+	case !Universal(run):
+		return text + p.conditionsOfRun(r) + run.movedInWords()
+	case r.Solution != nil && !r.Solution.Bounded: // it holds at all bounds
+		return text + run.cluster()
 	}
-	universal := Universal(run)
-	if universal && (p.Concerned != nil || len(p.basis.Unchanged) > 0 && !p.restricted()) {
-		text += " in this simplified model"
+	scope := run.scopeInWords()
+	if strings.HasSuffix(text, " found") {
+		scope = strings.TrimPrefix(scope, ",")
 	}
+	return text + scope + p.conditionsOfAll()
+}
+
+// conditionsOfRun continues an answer that a run shows.
+func (p *Posed) conditionsOfRun(r *explorer.Result) string {
 	switch {
-	case p.basis.Start.Origin.Doubtful():
-		text += ", from a hypothetical state"
 	case p.Story != nil:
-		text += ", after the story"
-	case universal && p.Question.Moves():
-		text += ", from the given state on"
-	case universal && p.constraints != nil:
-		text += ", within the constraints"
+		return ", after the story"
 	case p.later(r):
-		text += ", in a later state"
+		return ", in a later state" + p.assumedStart()
 	}
-	if universal && len(p.Question.Only)+len(p.Question.Never) > 0 {
+	return p.assumedStart()
+}
+
+// conditionsOfAll continues an answer about all runs.
+func (p *Posed) conditionsOfAll() (text string) {
+	switch {
+	case p.assumedStart() != "":
+		text = p.assumedStart()
+	case p.Story != nil:
+		text = ", after the story"
+	case p.Question.Moves():
+		text = ", from the given state on"
+	case p.constraints != nil:
+		text = ", within the constraints"
+	}
+	if len(p.Question.Only)+len(p.Question.Never) > 0 {
 		text += ", without the excluded steps"
 	}
-	if universal {
-		return text + run.scopeInWords()
-	}
-	if p.basis.Moved != nil {
-		text += ", with " + search.Flags(run.entry, p.basis.Moved)
+	if p.narrowed || len(p.basis.Unchanged) > 0 && !p.restricted() {
+		text += ", in this simplified model"
 	}
 	return text
+}
+
+// movedInWords continues an answer with the constants that were changed to find its run.
+func (r Run) movedInWords() string {
+	if r.posed.basis.Moved == nil {
+		return ""
+	}
+	return ", with " + search.Flags(r.entry, r.posed.basis.Moved)
+}
+
+// limitInWords continues an answer with the limit of the model that leaves it undecided, if there is one.
+func (p *Posed) limitInWords() string {
+	for _, n := range p.basis.OutOfRange {
+		if n.Limit > 0 {
+			return fmt.Sprintf(", since the model's limit is --%s %d", n.Bound, n.Limit)
+		}
+	}
+	return ""
 }
 
 // restricted reports whether the question itself excludes some runs.
@@ -251,6 +337,9 @@ func Qualifications(run Run) (all []Caveat) {
 	if len(b.Unchanged) > 0 {
 		add("never changed", series(b.Unchanged, "and")+", in any run that was tried")
 	}
+	add("out of range", Convert(b.OutOfRange, func(n answer.Number) string {
+		return fmt.Sprintf("the question needs %d, but %s is at most %d at the first constants", n.Named, n.Of, n.Reached)
+	})...)
 	add("same answer", run.furtherSizes(true)...)
 	add("not decided", run.furtherSizes(false)...)
 	if b.AtLimit != nil {
@@ -285,15 +374,12 @@ func (r Run) furtherSizes(finished bool) (texts []string) {
 // violatedAsAsked is the headline of a violation, with the conditions that a question adds.
 func (r Run) violatedAsAsked(v *explorer.Behaviour) string {
 	switch p := r.posed; {
-	case p == nil || isModule(r.Result):
+	case p == nil:
+		return r.violated(v)
 	case p.invalid(v), v.Asked && p.basis.Depends(), p.Story != nil:
 		return ScopedAnswer(r)
-	case p.basis.Start.Origin.Doubtful():
-		return r.violated(v) + ", from a hypothetical state"
 	case v.Asked && v.Kind == explorer.Unreachable:
-		return r.violated(v) + r.scopeInWords()
-	case p.basis.Moved != nil:
-		return r.violated(v) + ", with " + search.Flags(r.entry, p.basis.Moved)
+		return r.violated(v) + r.scopeInWords() + p.conditionsOfAll()
 	}
-	return r.violated(v)
+	return r.violated(v) + r.posed.assumedStart() + r.movedInWords()
 }

@@ -13,26 +13,30 @@ import (
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
-// WithModuleQuestion returns the run of a module as the answer to its flags, for a document. The generated definitions
-// get the names that they have in a Go model, so the returned result is not for evidence. Other runs are returned as
-// they are, as are those that check more than an answer could tell, or only invariants that the module names.
+// WithModuleQuestion returns the run of a module as the answer to its flags, for a reader. The generated definitions
+// get the names that they have in a Go model, so the returned result is not for evidence or JSON. A run that checks
+// more than an answer could tell, or only invariants that the module names, gets these names but no question.
 func WithModuleQuestion(run Run) Run {
-	if run.entry == nil || tlafiles.Of(run.entry) == nil {
+	if run.entry == nil || tlafiles.Of(run.entry) == nil || run.Result == nil || run.posed != nil {
 		return run
 	}
 	files := tlafiles.Of(run.entry)
 	q := catalog.Question{Reach: files.Asked.Reach, Invariants: files.Asked.Invariants}
 	names := askedNames(files, q)
 	expression := slices.ContainsFunc(q.Invariants, func(text string) bool { return names[strings.TrimSpace(text)] == "" })
-	if len(q.Reach) == 0 && !expression || len(files.Asked.Properties) > 0 || !names.answeredBy(run.Result) {
+	if len(q.Reach) == 0 && !expression {
 		return run
 	}
+	answered := len(files.Asked.Properties) == 0 && names.answeredBy(run.Result)
 	run.Result = names.apply(run.Result)
 	for _, v := range run.Result.Violations {
 		// Its message points to a generated line, which is not in the user's file.
 		if k := slices.Index(q.Properties()[len(q.Reach):], v.Property); k >= 0 {
 			v.Message = q.Invariants[k] + " is false"
 		}
+	}
+	if !answered {
+		return run
 	}
 	run.posed = &Posed{Question: q}
 	for _, c := range run.Result.Ledger.Constraints {
@@ -93,7 +97,7 @@ func (names renaming) apply(result *explorer.Result) *explorer.Result {
 	}
 	renamed := func(v *explorer.Behaviour) *explorer.Behaviour {
 		own := *v
-		own.Asked = rename(&own.Property)
+		own.Asked = rename(&own.Property) || own.Asked
 		return &own
 	}
 	r := *result
@@ -102,9 +106,10 @@ func (names renaming) apply(result *explorer.Result) *explorer.Result {
 		r.Witness = renamed(r.Witness)
 	}
 	r.Ledger.Witnesses = Convert(r.Ledger.Witnesses, func(w explorer.Witness) explorer.Witness {
-		w.Asked = rename(&w.Name)
+		w.Asked = rename(&w.Name) || w.Asked
 		return w
 	})
-	r.Ledger.Properties = Convert(r.Ledger.Properties, func(name string) string { return cmp.Or(names[name], name) })
+	shown := func(name string) string { return cmp.Or(names[name], name) }
+	r.Ledger.Properties, r.Ledger.Unchecked = Convert(r.Ledger.Properties, shown), Convert(r.Ledger.Unchecked, shown)
 	return &r
 }

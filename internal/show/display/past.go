@@ -78,7 +78,7 @@ func (p *Posed) OtherPast() string {
 
 // origin says how the starting state was obtained from the given values.
 func (p *Posed) origin() []string {
-	const unchecked = "it was not checked whether that state can occur"
+	const unchecked = "no run to that state is known"
 	switch p.basis.Start.Origin {
 	case answer.Reachable:
 		return []string{"everything else is as in the initial state; a run leads there"}

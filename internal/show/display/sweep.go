@@ -117,7 +117,7 @@ func (t *SweepTable) Add(s Swept) error {
 		if r.Depth > 0 {
 			depth = fmt.Sprint(r.Depth)
 		}
-		t.row(values, Group(r.Distinct), Group(r.Generated), depth, Brief(r.Elapsed), s.verdict())
+		t.row(values, Group(r.Distinct), Group(r.Generated), depth, Brief(r.Elapsed), s.verdict(t.entry))
 		for _, warning := range r.Warnings {
 			t.p.Hanging("  warning: ", warning, 11)
 		}
@@ -146,8 +146,8 @@ func Brief(d time.Duration) string {
 }
 
 // verdict says in a few words what was found.
-func (s *Swept) verdict() string {
-	switch r := s.Result; {
+func (s *Swept) verdict(e *catalog.Entry) string {
+	switch r := WithModuleQuestion(Run{Result: s.Result, entry: e}).Result; {
 	case r == nil:
 		return "none"
 	case r.Verdict == explorer.Violated:
@@ -203,7 +203,7 @@ func (t *SweepTable) extremes(head string, verdict explorer.Verdict) {
 			shown, _ := t.split(s.Constants)
 			line := head + Run{Constants: shown}.constants()
 			if verdict == explorer.Violated {
-				line += ": " + s.verdict()
+				line += ": " + s.verdict(t.entry)
 			} else if len(s.Result.Warnings) > 0 {
 				line += " (see the warning above)"
 			}

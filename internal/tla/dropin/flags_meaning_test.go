@@ -38,7 +38,7 @@ func TestSweepComparesNumbers(t *testing.T) {
 	inCopy(t)
 	write(t, "M.tla", module("CONSTANT N\nSpec == Ring"))
 	_, output := run(t, "sweep", "M.tla", "--const", "N=10,2..5", "--invariant", "x < N")
-	want := "\nsmallest failing: N = 2: _Invariant1 is violated\nlargest passing: N = 10\n"
+	want := "\nsmallest failing: N = 2: the given invariant is violated\nlargest passing: N = 10\n"
 	if !strings.HasSuffix(output, want) {
 		t.Errorf("want %q at the end of:\n%s", want, output)
 	}

@@ -81,32 +81,32 @@ func TestCommandsAgree(t *testing.T) {
 	slowtest.Skip(t)
 	const (
 		small   = "SPECIFICATION Spec INVARIANT Small PROPERTY Bad"
-		shown   = "SHOWN: _Goal1, after 2 steps"
+		shown   = "SHOWN: yes"
 		limited = "INCOMPLETE: the depth limit"
 		exited  = "INCOMPLETE: the specification ended the run"
 	)
 	for _, a := range []answer{
-		{"", "--reach x=2", 0, "shown", shown, "in state 2, x=2"},
+		{"", "--reach x=2", 0, "shown", shown, "a run of 2 steps gets there"},
 		{"", "--reach x'=2", 0, "shown", shown, ""},
 		{"", "--reach x=2 --simulate", 0, "shown", shown, ""},
 		{"", "--reach x=7", 14, "unreachable", "NOT REACHABLE", ""},
 		{"", "--reach x=3 --constraint x<2", 14, "unreachable", "NOT REACHABLE", "only states with"},
 		{"", "--reach x=3 --max-depth 2", 3, "incomplete", limited, ""},
-		{"", "--reach x=1 --reach x=2", 0, "holds", "HOLDS: every goal is reachable", "reached _Goal1, _Goal2"},
-		{"", "--reach x=1 --reach x=7", 14, "violated", "VIOLATED: the required witness _Goal2", "reached _Goal1"},
-		{"", "--reach x=1 --reach x=3 --max-depth 2", 3, "incomplete", limited, "not reached _Goal2"},
-		{"", "--reach x=2 --invariant x<4", 0, "holds", "HOLDS: no violation", "reached _Goal1"},
-		{"", "--reach x=7 --invariant x<4", 14, "violated", "VIOLATED: the required witness _Goal1", "x=7"},
-		{"", "--reach x=3 --invariant Small", 12, "violated", "VIOLATED: Small", "not reached _Goal1"},
-		{"", "--reach x=7 --invariant Small --continue", 12, "violated", "VIOLATED: Small", "unreachable _Goal1"},
-		{"", "--reach x=7 --temporal Bad", 13, "violated", "VIOLATED: Bad", "unreachable _Goal1"},
-		{"", "--reach x=2 --temporal Bad", 13, "violated", "VIOLATED: Bad", "reached _Goal1"},
-		{"", "--reach x=7 --temporal Good", 14, "violated", "VIOLATED: the required witness _Goal1", ""},
-		{"", "--reach x=2 --temporal Good", 0, "holds", "HOLDS: no violation", "reached _Goal1"},
+		{"", "--reach x=1 --reach x=2", 0, "holds", "HOLDS: every goal is reachable", "reached the goal 1, the goal 2"},
+		{"", "--reach x=1 --reach x=7", 14, "violated", "VIOLATED: no run was found for the goal 2", "reached the goal 1"},
+		{"", "--reach x=1 --reach x=3 --max-depth 2", 3, "incomplete", limited, "not reached the goal 2"},
+		{"", "--reach x=2 --invariant x<4", 0, "holds", "HOLDS: no violation", "reached the goal"},
+		{"", "--reach x=7 --invariant x<4", 14, "violated", "VIOLATED: no run was found for the goal", "x=7"},
+		{"", "--reach x=3 --invariant Small", 12, "violated", "VIOLATED: Small", "not reached the goal"},
+		{"", "--reach x=7 --invariant Small --continue", 12, "violated", "VIOLATED: Small", "unreachable the goal"},
+		{"", "--reach x=7 --temporal Bad", 13, "violated", "VIOLATED: Bad", "unreachable the goal"},
+		{"", "--reach x=2 --temporal Bad", 13, "violated", "VIOLATED: Bad", "reached the goal"},
+		{"", "--reach x=7 --temporal Good", 14, "violated", "VIOLATED: no run was found for the goal", ""},
+		{"", "--reach x=2 --temporal Good", 0, "holds", "HOLDS: no violation", "reached the goal"},
 		{"", "--reach x=3 --spec Asserts", 12, "violated", "VIOLATED: Assert", ""},
 		{small, "--reach x=2", 0, "shown", shown, "not checked: Small, Bad, deadlock"},
 		{small, "--reach Small", 0, "shown", "SHOWN: Small", ""},
-		{"SPECIFICATION Spec", "--reach x=1 --reach x=7", 11, "violated", "VIOLATED: deadlock", "not reached _Goal2"},
+		{"SPECIFICATION Spec", "--reach x=1 --reach x=7", 11, "violated", "VIOLATED: deadlock", "not reached the goal 2"},
 
 		// An expression has no value beyond the trace, or in a property that was not checked.
 		{"", "--spec Divides --invariant Small", 12, "violated", "VIOLATED: Small", ""},
@@ -124,7 +124,7 @@ func TestCommandsAgree(t *testing.T) {
 	for _, a := range []answer{
 		{"", "--invariant Small", 3, "incomplete", exited, "1 distinct state"},
 		{"", "--invariant Small --simulate", 3, "incomplete", exited, ""},
-		{"", "--invariant x>0", 12, "violated", "VIOLATED: _Invariant1, in an initial state", ""},
+		{"", "--invariant x>0", 12, "violated", "VIOLATED: the given invariant, in an initial state", ""},
 	} {
 		assumes := strings.Replace(counter, "====", `ASSUME TLCSet("exit", TRUE)`+"\n====", 1)
 		t.Run("ASSUME "+a.flags, func(t *testing.T) { a.check(t, assumes) })

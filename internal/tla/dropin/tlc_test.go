@@ -86,7 +86,7 @@ func TestCommandLines(t *testing.T) {
 		{"M.tla --const N=3 --invariant Small", 12, "after 3 steps"},
 		{"M.tla --const N=1..2 --invariant x+1\\notin(N)", 12, "in an initial state"},
 		{"M.tla --const K=3 --const N=3", 2, "no constant K"},
-		{"M.tla --const N=3 --reach x+y=4", 0, "_Goal1"},
+		{"M.tla --const N=3 --reach x+y=4", 0, "SHOWN: yes"},
 		{"M.tla --const N=3 --spec Line --no-deadlock --temporal <>(x=3)", 13, "_Property1"},
 		{"M.tla --config Ring.cfg --const N=9", 0, "N = 9"},
 		{"sweep M.tla --const N=3..4 --invariant Small", 12, "holds"},

@@ -1,6 +1,7 @@
 package question_test
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -14,6 +15,7 @@ import (
 	"github.com/mcheck/mcheck/internal/tla/question"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
+	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -63,7 +65,7 @@ var pollEntry = &catalog.Entry{
 
 // settled answers a question as the command line does.
 func settled(t *testing.T, e *catalog.Entry, fixed sizes, q catalog.Question, o explorer.CheckOptions) display.Run {
-	q.Method = catalog.Checked
+	q.Method = cmp.Or(q.Method, catalog.Latest)
 	asked, fitted, err := question.Pose(e, q, question.Setting{Typed: fixed})
 	if err != nil {
 		t.Fatal(err)
@@ -102,8 +104,12 @@ func from(given, goal string) catalog.Question {
 	return catalog.Question{Given: []string{given}, Reach: []string{goal}}
 }
 
+func always(invariant string) catalog.Question {
+	return catalog.Question{Invariants: []string{invariant}}
+}
+
 func TestKnownAnswers(t *testing.T) {
-	const raised = ", with up to 3 rounds and up to 2 crashes"
+	const none = "no run was found with up to 3 rounds and up to 2 crashes"
 	for _, c := range []struct {
 		q     catalog.Question
 		fixed sizes
@@ -111,21 +117,31 @@ func TestKnownAnswers(t *testing.T) {
 	}{
 		{q: reach("counted"), want: "yes (2)"},
 		{q: reach(`counted' /\ ~counted`), want: "yes (2)"},
-		{q: reach(`counted /\ ~counted'`), want: "no" + raised},
+		{q: reach(`counted /\ ~counted'`), want: none},
 		{q: reach("round = 3"), want: "yes, with --rounds 3 (3)"},
-		{q: reach("round = 3"), fixed: sizes{"rounds": 2, "faults": 0}, want: "no, with up to 2 rounds and no crashes"},
-		{q: reach("round = 4"), want: "no" + raised},
-		{q: reach("faults = 2"), want: "no, with up to 3 rounds and up to 1 crash"}, // that run violates Sound
-		{q: reach("unused"), want: "no in this simplified model" + raised},
-		{q: reach(`voted /\ ~sent`), want: "no in this simplified model" + raised},
-		{q: catalog.Question{Invariants: []string{"round < 3"}}, want: "no, with --rounds 3"},
-		{q: catalog.Question{Invariants: []string{"counted => voted"}}, want: "yes, with up to 3 rounds and up to 1 crash"},
+		{
+			q: reach("round = 3"), fixed: sizes{"rounds": 2, "faults": 0},
+			want: "no run was found with up to 2 rounds and no crashes",
+		},
+		{q: reach("round = 4"), want: "yes, with --rounds 4 --faults 0 (4)"},
+		{q: reach("3 < round"), fixed: sizes{"faults": 1}, want: "yes, with --rounds 4 (4)"},
+		{q: reach(`round \in {1, 4} /\ round # 1 /\ faults = 1`), want: "yes, with --rounds 4 (5)"},
+		{q: reach(`round = 4 /\ counted /\ ~voted`), want: "no run was found with up to 4 rounds and up to 1 crash"},
+		{q: reach("round = 5"), want: "undecided, since the model's limit is --rounds 4"},
+		{q: catalog.Question{Reach: []string{"round = 4"}, Method: catalog.Checked}, want: none},
+		{q: reach("faults = 2"), want: "undecided"}, // that run violates Sound
+		{q: reach("unused"), want: none + ", in this simplified model"},
+		{q: reach(`voted /\ ~sent`), want: none + ", in this simplified model"},
+		{q: always("round < 3"), want: "no, with --rounds 3"},
+		{q: always("round <= 3"), want: "no, with --rounds 4 --faults 0"},
+		{q: always("round < 9"), want: "undecided, since the model's limit is --rounds 4"},
+		{q: always("counted => voted"), want: "no violation was found with up to 3 rounds and up to 1 crash"},
 
 		{q: from("voted", "counted"), want: "yes (1)"}, // the assigned state lacks the message
 		{q: from(`voted \/ counted`, "counted"), want: "yes (1)"},
 		{q: from("left", "counted"), want: "it depends on what happened before"},
-		{q: from(`left /\ ~voted`, "counted"), want: "no, from the given state on" + raised},
-		{q: from("unused", "counted"), want: "yes, from a hypothetical state (2)"},
+		{q: from(`left /\ ~voted`, "counted"), want: none + ", from the given state on"},
+		{q: from("unused", "counted"), want: "yes, from an assumed state that no run reaches at these constants (2)"},
 		{
 			q:    from(`counted /\ ~voted`, "left"),
 			want: "the given situation cannot occur, with up to 2 rounds and up to 1 crash",
@@ -165,9 +181,47 @@ func TestRaisedBoundWithoutTrace(t *testing.T) {
 	}
 }
 
+// afterLogs asks for a goal after Raft's logs, and after given values unless they are empty.
+func afterLogs(logs, given, goal string) catalog.Question {
+	q := catalog.Question{Situation: logs, Reach: []string{goal}}
+	if given != "" {
+		q.Given = []string{given}
+	}
+	return q
+}
+
+func TestFlatNo(t *testing.T) {
+	logs := catalog.Question{Situation: "1 1 3; 1 2 3"} // they violate Log Matching
+	if got, want := headline(t, &raft.Protocol, nil, logs), "no, with 3 servers"; got != want {
+		t.Errorf("logs alone: got %q, want %q", got, want)
+	}
+	entry := *pollEntry
+	entry.Params = []catalog.Param{
+		{Name: "rounds", Max: 4, Default: 2, Counts: "round"}, {Name: "faults", Max: 1, Counts: "crash"},
+	}
+	if got, want := headline(t, &entry, nil, reach("round = 9")), "no, with 2 rounds and no crashes"; got != want {
+		t.Errorf("without bounds: got %q, want %q", got, want)
+	}
+}
+
+func TestPermissiveSimplification(t *testing.T) {
+	entry := *pollEntry
+	entry.Simplifications = []catalog.Simplification{{Text: "Anyone may send.", Concerns: []string{"sent"}}}
+	entry.Simplifications[0].Permissive = true
+	const want = "no run was found with up to 3 rounds and up to 2 crashes"
+	if got := headline(t, &entry, nil, reach(`voted /\ ~sent`)); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestKnownAnswersOfProtocols(t *testing.T) {
 	election := sizes{"nodes": 2, "terms": 1, "log": 1, "crashes": 0}
+	pair := sizes{"nodes": 2, "crashes": 0}
 	twoBallots := sizes{"ballots": 2, "values": 2, "crashes": 0}
+	const beyondBallots = "undecided, since the model's limit is --ballots 4"
+	aborts := from("msgs.commit", "rmState[r2] = aborted")
+	stored := aborts
+	stored.Method = catalog.Checked
 	deaf := reach(`\E i \in Server : server[i].role = leader`)
 	deaf.Never = []string{"HandleRequestVoteResponse"}
 	for _, c := range []struct {
@@ -176,13 +230,41 @@ func TestKnownAnswersOfProtocols(t *testing.T) {
 		q     catalog.Question
 		want  string
 	}{
-		{&raft.Protocol, election, deaf, "no, without the excluded steps"},
+		{&raft.Protocol, election, deaf, "no run was found with 2 servers"},
 		{&raft.Protocol, election, reach("Len(committed) > 0"), "yes"},
 		{&paxos.Protocol, twoBallots, from(`maxBal[a1] = 1 /\ maxBal[a2] = 1`, "Accepted(a1, 0, v1)"), "it depends"},
-		{&paxos.Protocol, twoBallots, from("Chosen(v1)", "Chosen(v2)"), "no"},
+		{&paxos.Protocol, twoBallots, from("Chosen(v1)", "Chosen(v2)"), "no run was found"},
 		{
 			&paxos.Protocol, twoBallots, from(`Accepted(a1, 0, v1) /\ Accepted(a2, 0, v2)`, "Chosen(v2)"),
 			"the given situation cannot occur",
+		},
+
+		// Numbers above the bounds.
+		{&paxos.Protocol, sizes{"acceptors": 1}, reach("maxVBal[a1] = 10"), beyondBallots},
+		{&paxos.Protocol, sizes{"acceptors": 1}, reach("Accepted(a1, 5, v1)"), beyondBallots},
+		{&paxos.Protocol, sizes{"acceptors": 1}, reach("~Accepted(a1, 5, v1)"), beyondBallots},
+		{&paxos.Protocol, sizes{"acceptors": 1, "ballots": 2}, reach("Accepted(a1, 5, v1)"), "undecided"},
+		{&paxos.Protocol, sizes{"acceptors": 1, "ballots": 2}, reach("maxVBal[a1] = 10"), "no run was found"},
+		{&raft.Protocol, sizes{"nodes": 1}, reach("server[s1].currentTerm = 5"), "yes, with --terms 5"},
+		{&raft.Protocol, sizes{"nodes": 1, "terms": 1}, reach("server[s1].commitIndex = 4"), "yes, with --log 4"},
+		{&raft.Protocol, sizes{"nodes": 1, "terms": 1}, reach("server[s1].log[4].term = 1"), "yes, with --log 4"},
+		{&raft.Protocol, sizes{"nodes": 1, "log": 1}, reach("Terms(s1) = <<5>>"), "yes, with --terms 5"},
+		{&raft.Protocol, sizes{"nodes": 1, "terms": 1}, always("Len(server[s1].log) <= 3"), "no, with --log 4"},
+		{&twopc.Protocol, nil, reach("Cardinality(tmPrepared) = 4"), "no run was found with 3 participants"},
+
+		// The decision precedes its message. A stored question keeps the method that overlooked that.
+		{&twopc.Protocol, nil, aborts, "no run was found"},
+		{&twopc.Protocol, nil, stored, "yes, from an assumed state"},
+		{&twopc.Protocol, nil, from(`msgs.commit /\ tmDown`, "rmState[r2] = committed"), "yes ("},
+		{&twopc.Protocol, nil, from(`msgs.commit /\ msgs.abort`, "rmState[r2] = aborted"), "the given situation cannot"},
+
+		// s1 does not vote for a shorter log, and an acknowledgement needs the entry.
+		{&raft.Protocol, pair, afterLogs("1; -", "", "server[s2].role = leader"), "not in the next election, with"},
+		{&raft.Protocol, pair, afterLogs("1; -", "", "server[s1].role = leader"), "yes, in a later state ("},
+		{
+			&raft.Protocol, pair,
+			afterLogs("1; -", `server[s1].role = leader /\ server[s1].matchIndex[s2] = 1`, "server[s1].commitIndex = 1"),
+			"yes, in a later state, from an assumed state",
 		},
 	} {
 		if got := headline(t, c.entry, c.at, c.q); !strings.HasPrefix(got, c.want) {

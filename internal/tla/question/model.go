@@ -35,11 +35,11 @@ type answering struct {
 	vocabulary *vocabulary
 	symmetry   []codec.Domain // of the restricted model, before the goals and invariants are added
 
-	parts  map[string]part // by the name of their property
-	given  *predicate      // the given values as a condition; nil if there are none, or they are only assigned
-	story  *play.Account   // nil if there is none
-	start  answer.Start
-	rounds int // how many terms, ballots or views the starting states have used
+	parts     map[string]part // by the name of their property
+	condition string          // the given values as one expression
+	given     *predicate      // the given values as a condition; nil if there are none, or they are only assigned
+	story     *play.Account   // nil if there is none
+	start     answer.Start
 }
 
 // part is a goal or an invariant of a question.
@@ -55,7 +55,9 @@ func (a *answering) Unchanged(property string) []string {
 	return a.parts[property].predicate.constancy.unchanged()
 }
 
-func (a *answering) OutOfRange(string) []answer.Number { return nil }
+func (a *answering) OutOfRange(property string) []answer.Number {
+	return a.parts[property].predicate.gauges.outOfRange()
+}
 
 // own returns the model with only the properties of the protocol.
 func (a *answering) own() catalog.Checkable {
@@ -168,12 +170,23 @@ func (a *answering) addProperties(goals, invariants []string) error {
 		if err != nil {
 			return err
 		}
+		if a.fitsNumbers() {
+			p.excused = !goal
+			p.gauges.watch(p.x)
+		}
 		m.Symmetry = slices.DeleteFunc(slices.Clone(m.Symmetry), p.x.distinguishes)
 		a.parts[names[k]] = part{p, goal, text}
 		added = append(added, a.property(names[k], a.parts[names[k]]))
 	}
 	m.Properties = append(added, m.Properties...)
 	return nil
+}
+
+// fitsNumbers reports whether the numbers in the goals and invariants are values of the model. A situation has fitted
+// the constants to its own, and a story may have renumbered its rounds.
+func (a *answering) fitsNumbers() bool {
+	q := a.asked.Question
+	return q.Method >= catalog.Sought && !q.Occurs() && q.Story == ""
 }
 
 func (a *answering) property(name string, p part) *machine.Property {

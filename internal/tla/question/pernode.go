@@ -87,9 +87,10 @@ func (c *combiner) solve(ctx context.Context) catalog.Solution {
 	if c.candidates > 0 || !l.readsLocally() {
 		return catalog.Solution{}
 	}
-	return catalog.Solution{Impossible: fmt.Sprintf("within the model's constants, each node was given every message "+
+	why := fmt.Sprintf("within the model's constants, each node was given every message "+
 		"that any node can send, in every order; no combination of the %d resulting node states has what was asked for",
-		l.facts-len(l.sent))}
+		l.facts-len(l.sent))
+	return catalog.Solution{Impossible: why, Bounded: true}
 }
 
 // updateViews examines the new local states, and returns the number of combinations.

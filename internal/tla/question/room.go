@@ -83,10 +83,10 @@ func withRoom(e *catalog.Entry, c catalog.Constants, fixed map[string]int) catal
 			continue
 		}
 		c = c.With(p.Name, v)
-		if a.rounds <= v {
+		if a.start.Rounds <= v {
 			break
 		}
-		v = a.rounds - 1
+		v = a.start.Rounds - 1
 	}
 	return c
 }
@@ -98,8 +98,8 @@ func (a *answering) countRounds() {
 		return
 	}
 	states := slices.Collect(a.model.Init)
-	for ; a.rounds < p.Max; a.rounds++ {
-		text := fmt.Sprintf(`\E _n \in (%s) : _n > %d`, a.vocabulary.help.Rounds.Used, a.rounds)
+	for ; a.start.Rounds < p.Max; a.start.Rounds++ {
+		text := fmt.Sprintf(`\E _n \in (%s) : _n > %d`, a.vocabulary.help.Rounds.Used, a.start.Rounds)
 		more, err := a.predicate("--given", text)
 		// An error means that this form of the model keeps its rounds elsewhere. The answer still names the bound.
 		if err != nil || !slices.ContainsFunc(states, more.satisfied) {

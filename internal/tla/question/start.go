@@ -2,7 +2,8 @@ package question
 
 // This file decides where a search with given values starts. Assigning them to the initial state says "nothing else has
 // happened", and reaches situations that are too deep for a search. But the other variables may then contradict them,
-// as when the messages of given votes are missing. So the assigned state is kept only if it is consistent.
+// as when the messages of given votes are missing. So a run to the assigned state is sought first, then
+// one to another state with these values. Only if neither is found is the assigned state assumed.
 
 import (
 	"context"
@@ -28,11 +29,6 @@ type unreachedError struct{ error }
 // correct reports whether the proved facts about the protocol apply to the model.
 func (a *answering) correct() bool { return a.constants.Bug == "" && a.asked.Base.Original == nil }
 
-// condition returns the given values as one expression.
-func (a *answering) condition() string {
-	return "(" + strings.Join(a.asked.Question.Given, `) /\ (`) + ")"
-}
-
 // begin chooses the initial states. The situation may be nil.
 func (a *answering) begin(s *catalog.Situation) error {
 	unassigned := a.assume(s)
@@ -44,11 +40,15 @@ func (a *answering) begin(s *catalog.Situation) error {
 		return unassigned
 	}
 	a.start.Origin = answer.Completed
+	a.condition = "(" + strings.Join(a.asked.Question.Given, `) /\ (`) + ")"
 	if s != nil {
-		return a.checkSituation(s)
+		if err := a.checkSituation(s); err != nil {
+			return err
+		}
+		return a.seekWithSituation(s)
 	}
 	var err error
-	if a.given, err = a.predicate("--given", a.condition()); err != nil {
+	if a.given, err = a.predicate("--given", a.condition); err != nil {
 		return err
 	}
 	if a.given.ofSteps {
@@ -74,10 +74,30 @@ func (a *answering) checkSituation(s *catalog.Situation) error {
 	if s.Solve == nil || !a.correct() {
 		return nil
 	}
-	if why := s.Solve().Impossible; why != "" {
+	solution := s.Solve()
+	if why := solution.Impossible; why != "" {
 		return fmt.Errorf("--%s: this situation cannot occur: %s", a.vocabulary.help.Notation.Flag, why)
 	}
+	a.start.Planned = solution.Possible && a.asked.Question.Given == nil
 	return nil
+}
+
+// seekWithSituation seeks a run to a situation and the values that are given beside it. If it finds none, the assigned
+// state stays. No lemma is tested on that, since a situation makes up the details that it leaves open.
+func (a *answering) seekWithSituation(s *catalog.Situation) (err error) {
+	q := a.asked.Question
+	if q.Method < catalog.Sought || q.Given == nil || s.Condition == "" {
+		return nil
+	}
+	a.condition = "(" + s.Condition + `) /\ ` + a.condition
+	if a.given, err = a.predicate("--given", a.condition); err != nil {
+		return err
+	}
+	err = a.seek(slices.Collect(a.model.Init))
+	if a.start.Origin == answer.Unconfirmed {
+		a.start.Origin = answer.Completed
+	}
+	return err
 }
 
 // checkAssigned keeps the assigned states if they are consistent, and otherwise looks for better ones.
@@ -89,7 +109,8 @@ func (a *answering) checkAssigned(assigned []unsafe.Pointer) error {
 		lemma = a.brokenLemma(assigned)
 	}
 	consistent := !overwritten && !violating && lemma == nil
-	if consistent && a.vocabulary.help.Implied != nil {
+	completed := consistent && a.vocabulary.help.Implied != nil
+	if completed && a.asked.Question.Method == catalog.Checked {
 		return nil
 	}
 	if !consistent {
@@ -99,6 +120,8 @@ func (a *answering) checkAssigned(assigned []unsafe.Pointer) error {
 		return err
 	}
 	switch {
+	case completed && a.start.Origin == answer.Unconfirmed: // it may be too deep for a search
+		a.start.Origin = answer.Completed
 	case violating: // the search reports it
 	case overwritten:
 		return &unreachedError{errors.New("--given: these values contradict each other, or what they imply in this model")}
@@ -197,7 +220,7 @@ func (a *answering) seekReduced() error {
 	if len(a.vocabulary.model.Reductions()) == 0 {
 		return nil
 	}
-	goal := derive(a.asked.Base, catalog.Question{Reach: []string{a.condition()}, Method: catalog.Checked})
+	goal := derive(a.asked.Base, catalog.Question{Reach: []string{a.condition}, Method: catalog.Checked})
 	opts := explorer.CheckOptions{Show: catalog.Goal, Options: explorer.Options{MaxStates: censusStates}}
 	r, err := search.Once(context.Background(), goal, a.constants, opts) // a constructor has no context
 	if err != nil {

@@ -57,8 +57,8 @@ func fitStory(e *catalog.Entry, given map[string]int, bug string) (map[string]in
 		return nil, err
 	}
 	// An error may go away with the bounds that suit raises. If not, the search reports it.
-	if a, err := answeringAt(e, c); err == nil && a.rounds == c.Int(p.Name) && a.rounds < p.Max {
-		if roomy := c.With(p.Name, a.rounds+1); suits(e, roomy) {
+	if a, err := answeringAt(e, c); err == nil && a.start.Rounds == c.Int(p.Name) && a.start.Rounds < p.Max {
+		if roomy := c.With(p.Name, a.start.Rounds+1); suits(e, roomy) {
 			return roomy.Values, nil
 		}
 	}

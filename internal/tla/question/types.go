@@ -128,6 +128,8 @@ func (t *typer) literal(e *ir.Literal) *govalue.Type {
 	switch v := e.Value.(type) {
 	case bool:
 		return boolean()
+	case int64:
+		return t.x.numbers.numeral(v)
 	case value.Value:
 		if !v.IsInt() {
 			t.x.mentioned[v.Hash()] = true
@@ -169,7 +171,13 @@ func (t *typer) library(e *ir.Apply) *govalue.Type {
 			e.Args[k] = t.call("_Sequence", arg)
 		}
 	}
-	switch e.Def.Name {
+	result := t.libraryType(e.Def.Name, args)
+	t.x.numbers.applied(e.Def.Name, args, result)
+	return result
+}
+
+func (t *typer) libraryType(name string, args []*govalue.Type) *govalue.Type {
+	switch name {
 	case "Len", "Cardinality", "+", "-", "-.", "*", "%":
 		return number()
 	case "..":
@@ -178,7 +186,7 @@ func (t *typer) library(e *ir.Apply) *govalue.Type {
 	if t.lax {
 		return nil
 	}
-	return libraryResult(e.Def.Name, args)
+	return libraryResult(name, args)
 }
 
 // libraryResult returns the types of the operators of standard modules that a lax check leaves unknown.
@@ -267,10 +275,14 @@ func (t *typer) builtin(e *ir.Builtin) *govalue.Type {
 		return boolean()
 	case ir.In, ir.NotIn:
 		of := t.whole(e.Args[0])
-		t.agree(e, of, t.members(&e.Args[1]))
+		members := t.members(&e.Args[1])
+		t.agree(e, of, members)
+		t.x.numbers.equated(of, members)
 		if listed, ok := e.Args[1].(*ir.Builtin); ok && listed.Op == ir.Set {
 			for _, member := range listed.Args {
-				t.agree(e, of, t.whole(member))
+				other := t.whole(member)
+				t.agree(e, of, other)
+				t.x.numbers.equated(of, other)
 			}
 		}
 		return boolean()
@@ -368,7 +380,9 @@ func (t *typer) index(e *ir.Builtin) (part *govalue.Type) {
 	case of.Kind == machine.AtomValue || of.Kind == machine.SetValue || dotted:
 		panic(source.Errorf(e.Pos(), "%s is %s, and has no such part", e.Args[0].Pos().Text(), of))
 	default:
-		t.agree(e, t.domain(e.Args[0]).Elem, t.whole(e.Args[1]))
+		domain, index := t.domain(e.Args[0]), t.whole(e.Args[1])
+		t.agree(e, domain.Elem, index)
+		t.x.numbers.indexed(of, index)
 		if literal, ok := e.Args[1].(*ir.Literal); ok && literal.Value == int64(0) && of.Kind == machine.SequenceValue {
 			panic(source.Errorf(e.Pos(), "the indexes of a sequence begin at 1"))
 		}
@@ -396,6 +410,7 @@ func (t *typer) compare(e *ir.Builtin) {
 	if t.assigns { // Write checks the value, and accepts more than could be compared
 		return
 	}
+	t.x.numbers.equated(a, b)
 	if is(a, machine.ArrayValue) && is(b, machine.SequenceValue) {
 		e.Args[0] = t.call("_Sequence", e.Args[0])
 		a, b = a.Elem, b.Elem
