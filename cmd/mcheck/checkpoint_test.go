@@ -36,7 +36,7 @@ func copyCheckpoint(t *testing.T, name string) string {
 func TestReleasedCheckpoints(t *testing.T) {
 	for name, reason := range map[string]string{
 		"d54c5a79": "it has format 1", "d95bc500": "source code",
-		"d332c90d": "", "09c773e6": "", "88116df6": "", // they may restart
+		"d332c90d": "", "09c773e6": "", "88116df6": "", "4e825de2": "", // they may restart
 	} {
 		status, stdout, stderr := mcheck(t, "resume "+copyCheckpoint(t, name)+" --max-states 100000 --json")
 		if status != 0 || found(t, stdout)["distinct"] != 8832.0 || !strings.Contains(stderr, reason) {
@@ -45,9 +45,17 @@ func TestReleasedCheckpoints(t *testing.T) {
 	}
 }
 
+// The checkpoint is of "pbft --views 2 --requests 1 --max-states 100". That release finds 5,855 states in all.
+func TestReleasedCheckpointWithReductions(t *testing.T) {
+	status, stdout, stderr := mcheck(t, "resume "+copyCheckpoint(t, "4e825de2-pbft")+" --max-states 100000 --json")
+	if status != 0 || found(t, stdout)["distinct"] != 5855.0 {
+		t.Errorf("status %d, stderr %q, stdout %s", status, stderr, stdout)
+	}
+}
+
 // If the sources are the same, the states in a checkpoint of format 2 or 3 are reused.
 func TestReleasedStatesAreReused(t *testing.T) {
-	for _, release := range []string{"d95bc500", "d332c90d", "09c773e6", "88116df6"} {
+	for _, release := range []string{"d95bc500", "d332c90d", "09c773e6", "88116df6", "4e825de2"} {
 		t.Run(release, func(t *testing.T) { reuseStates(t, copyCheckpoint(t, release)) })
 	}
 }

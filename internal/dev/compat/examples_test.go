@@ -27,6 +27,10 @@ const copiedRaft = "./testdata/09c773e6/myraft"
 // promised. Its directory reports has what it wrote with that release.
 const editedPaxos = "./testdata/88116df6/mypaxos"
 
+// editedTwoPhase holds a copy of twopc from release 4e825de2, in which a participant aborts on its own only before the
+// first vote. Its directory reports has what it wrote with that release.
+const editedTwoPhase = "./testdata/4e825de2/mytwopc"
+
 // upgradeEdits are the only changes that the examples get. Each is described in docs/reference/renamed.md.
 var upgradeEdits = []struct{ file, old, new string }{
 	// The wording of messages is not stable.
@@ -70,11 +74,14 @@ func TestOldExamplesPassTheirTests(t *testing.T) {
 func TestOldExamplesRun(t *testing.T) {
 	slowtest.Skip(t)
 	bin := t.TempDir()
-	goUpgraded(t, "build", "-o", bin+string(filepath.Separator), copiedRaft, editedPaxos)
-	for _, report := range []string{"holds", "question"} {
-		cmd := exec.CommandContext(t.Context(), filepath.Join(bin, "mypaxos"), "verify", editedPaxos+"/reports/"+report)
+	goUpgraded(t, "build", "-o", bin+string(filepath.Separator), copiedRaft, editedPaxos, editedTwoPhase)
+	for _, c := range []struct{ program, report string }{
+		{editedPaxos, "holds"}, {editedPaxos, "question"}, {editedTwoPhase, "holds"},
+	} {
+		dir := c.program + "/reports/" + c.report
+		cmd := exec.CommandContext(t.Context(), filepath.Join(bin, filepath.Base(c.program)), "verify", dir)
 		if out, err := cmd.CombinedOutput(); err != nil || strings.Contains(string(out), "IN PART") {
-			t.Errorf("verify %s: %v\n%s", report, err, out)
+			t.Errorf("verify %s: %v\n%s", dir, err, out)
 		}
 	}
 	// The counts of election are TLC's, from its spaces.txt.
