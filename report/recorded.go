@@ -1,6 +1,7 @@
 package report
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/mcheck/mcheck/catalog"
@@ -48,8 +49,8 @@ func (c *claim) useRecordedProperties() {
 	whole, reduced := c.entry, *c.entry
 	reduced.New = func(k catalog.Constants) (spec.Checkable, error) {
 		model, err := whole.New(k)
-		if err != nil {
-			return nil, err
+		if err != nil || !maps.Equal(k.Values, c.constants.Values) { // the report lists the properties at its own only
+			return model, err
 		}
 		return recordedModel{model, recorded.names, recorded.checked}, nil
 	}
