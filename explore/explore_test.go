@@ -80,7 +80,8 @@ func TestFind(t *testing.T) {
 	}
 	v = answer(t, s, explore.Request{Model: "twopc", Find: explore.Anything})
 	if len(v.Steps) != 1 || v.Refuted ||
-		v.Answer != "No violation in any reachable state (288 distinct states explored). "+
+		v.Answer != "No violation in any reachable state (288 distinct states explored in twopc with "+
+			strings.TrimPrefix(v.Title, "twopc with ")+"). "+
 			"Not checked unless selected: TCommit, Termination." {
 		t.Errorf("%d steps: %s", len(v.Steps), v.Answer)
 	}

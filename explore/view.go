@@ -19,8 +19,9 @@ type View struct {
 	Constants map[string]string `json:"constants,omitempty"`
 	Bug       string            `json:"bug,omitempty"`
 	Path      string            `json:"path"`
-	Values    map[string]string `json:"values"` // of all constants
-	Title     string            `json:"title"`  // the model with all its constants, in words
+	Chosen    []string          `json:"chosen,omitempty"` // see Request.Chosen
+	Values    map[string]string `json:"values"`           // of all constants
+	Title     string            `json:"title"`            // the model with all its constants, in words
 	// Answer says what Request.Find has found, if that was asked.
 	Answer  string `json:"answer,omitempty"`
 	Refuted bool   `json:"refuted,omitempty"` // the answer is that something is wrong with the model

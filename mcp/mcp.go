@@ -159,8 +159,13 @@ func (t *tools) execute(ctx context.Context, call toolCall) (string, error) {
 
 // run runs a command line, and returns what it prints; if that is nothing, the error has what it complains of.
 func (t *tools) run(ctx context.Context, words ...string) (string, error) {
+	return t.runOn(ctx, "", words...)
+}
+
+// runOn is run with an input.
+func (t *tools) runOn(ctx context.Context, input string, words ...string) (string, error) {
 	var out, complaint bytes.Buffer
-	t.program.Run(ctx, append([]string{"mcheck"}, words...), strings.NewReader(""), &out, &complaint)
+	t.program.Run(ctx, append([]string{"mcheck"}, words...), strings.NewReader(input), &out, &complaint)
 	if out.Len() == 0 {
 		return "", errors.New(strings.TrimSpace(strings.TrimPrefix(complaint.String(), "mcheck: ")))
 	}
@@ -214,7 +219,7 @@ func (t *tools) check(ctx context.Context, r checkRequest, l limits) (string, er
 	if err != nil {
 		return "", err
 	}
-	text, err := t.run(ctx, append(words, "--json")...)
+	text, err := t.runOn(ctx, r.Story, append(words, "--json")...)
 	if err != nil {
 		return "", err
 	}
@@ -230,7 +235,7 @@ func (t *tools) explain(ctx context.Context, r checkRequest, l limits) (string, 
 	if err != nil {
 		return "", err
 	}
-	return t.run(ctx, append([]string{"explain"}, words...)...)
+	return t.runOn(ctx, r.Story, append([]string{"explain"}, words...)...)
 }
 
 type exploreRequest struct {
@@ -256,7 +261,7 @@ func (t *tools) explore(ctx context.Context, r exploreRequest, l limits) (string
 	if err != nil {
 		return "", err
 	}
-	steps.Memory = l.memory
+	steps.Memory, steps.Time = l.memory, 0 // ctx has the time limit
 	view, err := steps.Answer(ctx, request)
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = incomplete(limit.Time(l.timeout))

@@ -19,6 +19,8 @@ export function readLink() {
   for (const [name, value] of new URLSearchParams(linkProblem() ? "" : location.hash.slice(1))) {
     if (named.includes(name) || name === "-scenario" || name === "-cut") {
       Object.assign(asked, { [name.replace("-", "")]: value });
+    } else if (name === "-chosen") {
+      asked.chosen = value.split(",");
     } else if (name !== "-v") {
       asked.constants[name.replace(/^--/, "")] = value;
     }
@@ -27,9 +29,9 @@ export function readLink() {
 }
 
 /** @param {Link} link */
-export function writeLink({ model, bug, constants, path, step, find, scenario, cut }) {
+export function writeLink({ model, bug, constants, chosen, path, step, find, scenario, cut }) {
   const own = Object.entries(constants).map(([name, value]) => [named.includes(name) ? `--${name}` : name, value]);
-  const rest = { path, step, find, "-scenario": scenario, "-cut": cut, "-v": linkVersion };
+  const rest = { "-chosen": chosen?.join(","), path, step, find, "-scenario": scenario, "-cut": cut, "-v": linkVersion };
   const all = [...Object.entries({ model, bug }), ...own, ...Object.entries(rest)];
   return `#${new URLSearchParams(/** @type {string[][]} */ (all.filter(([, value]) => value)))}`;
 }

@@ -6,7 +6,7 @@ import { menu, minority, openMenu } from "./menus.js";
 import { allVariables, clearPanels, drawHeader, drawPanels, whyIdle } from "./panels.js";
 import { downloadRun, offerQuestions, typedQuestion } from "./question.js";
 import { canPartition, clearStage, drawStage, measure, moveStage } from "./stage.js";
-import { adopt, ask, extend, fresh, load, seek, trace, upcoming } from "./trace.js";
+import { adopt, ask, constantsOf, extend, fresh, load, seek, trace, upcoming } from "./trace.js";
 
 const firstSearch = 50000; // states
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
@@ -236,12 +236,12 @@ function inquire() {
     searching = true;
     const view = await ask({ path: trace.here.path, question });
     if (view.reached) {
-      const link = { ...trace.subject, constants: view.constants ?? {}, path: view.path };
+      const link = { ...trace.subject, ...constantsOf(view), path: view.path };
       begin(await load(link), link);
       arrive("jumped");
       record(true);
     }
-    tell(view, make("p", { class: "note" }, `Asked of the runs from the start:\n${Object.values(question)}`));
+    tell(view, make("p", { class: "note" }, `The question:\n${Object.values(question)}`));
   });
 }
 
@@ -283,7 +283,10 @@ function follow() {
     if (scenario?.path) outages = scenario.acts;
     arrive("jumped");
     if (starts && !stillness.matches) mode = "running";
-    const shownBelow = view.refuted && violated();
+    const moved = Object.keys({ ...asked.constants, ...view.constants }).some(
+      (name) => asked.constants[name] !== view.values[name],
+    );
+    const shownBelow = view.refuted && violated() && !moved;
     if (asked.find && view.answer && !shownBelow) tell(view);
     record(false, asked.find ? view.path : (asked.path ?? ""));
   }, problem);

@@ -82,6 +82,7 @@ func Literal(value any) string {
 // has further keys that begin with one dash.
 const (
 	versionKey     = "-v"
+	chosenKey      = "-chosen"
 	linkVersion    = "1"  // a link without a version is read as version 1
 	constantPrefix = "--" // before a constant whose name is in linkKeys
 )
@@ -105,6 +106,7 @@ func Fragment(r explore.Request) string {
 			add(name, r.Constants[name])
 		}
 	}
+	add(chosenKey, strings.Join(r.Chosen, ","))
 	add("path", r.Path)
 	add("find", r.Find)
 	add(versionKey, linkVersion)

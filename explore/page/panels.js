@@ -23,7 +23,7 @@ const option = (value, text = value) => make("option", { value }, text);
  * Draws the pickers of the model, its bug and its constants.
  * @param {Model[]} models @param {Subject} subject @param {Moves} moves
  */
-export function drawHeader(models, { model: name, bug = "", constants }, moves) {
+export function drawHeader(models, { model: name, bug = "", constants, chosen = [] }, moves) {
   const named = (/** @type {string} */ wanted) => models.find((m) => m.name === wanted) ?? models[0];
   const model = named(name);
   const topics = [...new Set(models.map((m) => m.topic))].map((topic) =>
@@ -34,10 +34,10 @@ export function drawHeader(models, { model: name, bug = "", constants }, moves) 
     ),
   );
   $("#models").hidden = models.length === 1;
-  picker($("#models select"), topics, model.name, (chosen) => moves.open(atDefaults(named(chosen))));
+  picker($("#models select"), topics, model.name, (picked) => moves.open(atDefaults(named(picked))));
   $("#bugs").hidden = model.bugs.length === 0;
   const bugs = [option("", "none"), ...model.bugs.map((b) => option(b.name, `${b.name}: ${b.doc}`))];
-  picker($("#bugs select"), bugs, bug, (chosen) => moves.open(atDefaults(model, chosen)));
+  picker($("#bugs select"), bugs, bug, (picked) => moves.open(atDefaults(model, picked)));
   const mistake = model.bugs.find((b) => b.name === bug);
   const injected = mistake && [". ", make("b", {}, `Injected bug: ${mistake.doc}.`)];
   fill($("#doc"), models.length === 1 && `${model.name}: `, model.doc, injected);
@@ -47,7 +47,9 @@ export function drawHeader(models, { model: name, bug = "", constants }, moves) 
   $("#constants").hidden = model.constants.length === 0;
   fill($("#constants summary"), model.constants.map((c) => `${c.name} ${value(c)}`).join(", "));
   const settings = model.constants.map((c) => {
-    const set = (/** @type {string} */ v) => moves.open({ model: name, bug, constants: { ...constants, [c.name]: v } });
+    const withIt = [...new Set([...chosen, c.name])];
+    const set = (/** @type {string} */ v) =>
+      moves.open({ model: name, bug, constants: { ...constants, [c.name]: v }, chosen: withIt });
     const select = picker(
       make("select", {}),
       c.values.map((v) => option(v)),
@@ -59,7 +61,7 @@ export function drawHeader(models, { model: name, bug = "", constants }, moves) 
   fill($("#constants div"), settings);
 
   const search = (/** @type {string} */ text, /** @type {string} */ find) =>
-    button(text, () => moves.open({ model: name, bug, constants, path: loaded && trace.here.path, find }));
+    button(text, () => moves.open({ model: name, bug, constants, chosen, path: loaded && trace.here.path, find }));
   const goals = (loaded?.properties ?? []).map((p) =>
     make("p", {}, search(p.witness ? `Reach ${p.name}` : `Violate ${p.name}`, p.name), " ", p.doc),
   );

@@ -13,7 +13,7 @@ export function offerQuestions(model) {
   if (model === questioned) return;
   questioned = model;
   const kinds = model?.questions ?? [];
-  const names = { reach: "Can this condition become true?", situation: "Can this situation occur?" };
+  const names = { reach: "Can this condition become true from here on?", situation: "Can this situation occur?" };
   $("#question").hidden = kinds.length === 0;
   fill(
     questionKind,

@@ -38,11 +38,15 @@ export async function adopt(view, at = Infinity) {
   if (at < trace.at) await seek(at);
 }
 
+/** Returns the constants of a view, and which of them the user has chosen. @param {View} view */
+export const constantsOf = ({ constants = {}, chosen = [] }) => ({ constants, chosen });
+
 /** Shows what a link asks for, and returns the view of its last state. @param {Link} link */
-export async function load({ model, bug, constants, path, step, find }) {
-  const view = await mcheck.answer({ model, bug, constants, path, find, stage: true });
+export async function load({ model, bug, constants, chosen = [], path, step, find }) {
+  const view = await mcheck.answer({ model, bug, constants, chosen, path, find, stage: true });
   views.clear();
-  trace.subject = { model, bug, constants };
+  // What a search finds may need other constants.
+  trace.subject = find ? { model, bug, ...constantsOf(view) } : { model, bug, constants, chosen };
   const moved = find && view.path !== path;
   await adopt(view, !moved && Number(step) >= 1 ? Math.floor(Number(step)) - 1 : Infinity);
   return view;

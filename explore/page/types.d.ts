@@ -1,7 +1,7 @@
 // The types of the page's scripts. Those that come as JSON are documented in package explore.
 
 type Constants = Record<string, string>;
-type Subject = { model: string; bug?: string; constants: Constants };
+type Subject = { model: string; bug?: string; constants: Constants; chosen?: string[] };
 type Query = { reach?: string; situation?: string };
 type Question = Subject & {
   path?: string;
@@ -38,6 +38,7 @@ type Picture = { Columns?: string[]; Rows?: Row[]; Key?: string[]; Warning: stri
 type Bound = { label: string; needs: string; event?: string };
 type View = {
   constants?: Record<string, string>;
+  chosen?: string[];
   path: string;
   title: string;
   values: Constants;

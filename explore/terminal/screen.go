@@ -70,7 +70,8 @@ func newScreen(ctx context.Context, service *explore.Service, begin explore.Requ
 
 // request asks for a state of the model that is shown.
 func (s *screen) request(path string) explore.Request {
-	return explore.Request{Model: s.view.Model, Constants: s.view.Constants, Bug: s.view.Bug, Path: path}
+	v := s.view
+	return explore.Request{Model: v.Model, Constants: v.Constants, Chosen: v.Chosen, Bug: v.Bug, Path: path}
 }
 
 // press does what a key is for. The key is what it types, or its name.

@@ -24,6 +24,11 @@ func (p *player) deliver(r run, c cue) ([]run, error) {
 	if len(letters) == 0 {
 		return nil, p.nothingToDeliver(r, from, to, c.selectors)
 	}
+	if p.stage.model.Network == nil && len(textsOf(letters)) > 1 && p.removesOnDelivery(r) {
+		if ready := filter(letters, r.canTake); len(ready) > 0 { // such as the head of the model's own queue
+			letters = ready
+		}
+	}
 	if texts := textsOf(letters); len(texts) > 1 {
 		return nil, fmt.Errorf("%s -> %s is ambiguous; add a colon and first, last, or words of one of: %s",
 			from, to, strings.Join(texts, "; "))
@@ -120,6 +125,22 @@ func (p *player) nothingToDeliver(r run, from, to string, selectors []string) er
 func (p *player) ordered() bool {
 	net := p.stage.model.Network
 	return net != nil && net.Kind == steps.Links
+}
+
+// removesOnDelivery reports whether a message leaves the network when it is delivered. A model that keeps its own
+// queues does not declare that, so the steps that it has taken and can take now must show it.
+func (p *player) removesOnDelivery(r run) bool {
+	if net := p.stage.model.Network; net != nil {
+		return net.Kind != steps.GrowingSet
+	}
+	taken := func(e story.Event) bool { return e.After.(*position).removesMessage() }
+	return slices.ContainsFunc(r.way, taken) || slices.ContainsFunc(r.at().next(), (*position).removesMessage)
+}
+
+// canTake reports whether the receiver of a letter has a step for it now, or once it is sent.
+func (r run) canTake(l letter) bool {
+	receives := func(q *position) bool { return slices.Contains(q.step().Received, l.message) }
+	return slices.ContainsFunc(cmp.Or(l.sending, r.at()).next(), receives)
 }
 
 func between(letters []letter, from, to string) []letter {
@@ -233,7 +254,11 @@ func (p *player) handle(r run, m spec.Envelope) ([]run, error) {
 	if r.at() != before {
 		return []run{r}, nil
 	}
-	if net := p.stage.model.Network; net != nil && net.Kind != steps.GrowingSet { // it would stay in the channel
+	if p.removesOnDelivery(r) { // so m, which stays in flight, has not arrived
+		if ahead := filter(between(r.pending, m.From, m.To), r.canTake); len(ahead) > 0 {
+			return nil, fmt.Errorf("%s cannot receive %s now, but can receive %s; %w",
+				m.To, m.Text, ahead[0].message.Text, errUnlisted)
+		}
 		return nil, fmt.Errorf("%s cannot receive %s now; %w", m.To, m.Text, errUnlisted)
 	}
 	sentence := fmt.Sprintf("%s takes no step on receiving %s", m.To, m.Text)

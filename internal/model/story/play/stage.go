@@ -113,6 +113,15 @@ func (p *position) action() string { return p.stage.machine.Actions[p.place.Acti
 
 func (p *position) moves() bool { return p.Key() != p.before.Key() }
 
+// removesMessage reports whether the step takes a message that it receives out of flight.
+func (p *position) removesMessage() bool {
+	if p.before == nil {
+		return false
+	}
+	gone := without(slices.Clone(p.before.step().InFlight), p.step().InFlight)
+	return slices.ContainsFunc(p.step().Received, func(m spec.Envelope) bool { return slices.Contains(gone, m) })
+}
+
 // sent returns the messages that the step sends.
 func (p *position) sent() []spec.Envelope {
 	added := slices.Clone(p.step().InFlight)

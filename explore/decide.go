@@ -1,0 +1,61 @@
+package explore
+
+// This file runs the searches that may end at other constants than those of the request.
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
+	marks "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/show/display"
+)
+
+// decide checks an entry as the command line does.
+func (s *Service) decide(
+	ctx context.Context, e *catalog.Entry, at catalog.Constants, chosen map[string]int, opts explorer.CheckOptions,
+) (display.Run, error) {
+	if marks.AskedOf(e) != nil {
+		var cancel context.CancelFunc
+		ctx, cancel = limit.Start(ctx, s.Time, 0)
+		defer cancel()
+	}
+	opts.Memory = s.Memory
+	decided, err := search.Decide(ctx, e, at, search.Request{Options: opts, Fixed: chosen})
+	if err != nil {
+		return display.Run{}, err
+	}
+	return display.Describe(e, decided, display.Setting{})
+}
+
+// chosen returns the constants of the subject that a request about it has fixed.
+func (s *subject) chosen(r Request) map[string]int {
+	names := r.Chosen
+	if names == nil {
+		names = slices.Collect(maps.Keys(r.Constants))
+	}
+	values := map[string]int{}
+	maps.Copy(values, s.constants.Values)
+	maps.DeleteFunc(values, func(name string, _ int) bool { return !slices.Contains(names, name) })
+	return values
+}
+
+// moved returns a request about the subject with the constants of a run. A chosen bound that the run has lowered is no
+// longer the user's choice.
+func (s *subject) moved(r Request, run display.Run) Request {
+	_, found := display.SubjectOf(run)
+	chosen := s.chosen(r)
+	r.Constants, r.Chosen = map[string]string{}, []string{}
+	for _, p := range s.entry.Params {
+		r.Constants[p.Name] = fmt.Sprint(p.Value(found.Int(p.Name)))
+		if v, ok := chosen[p.Name]; ok && v == found.Int(p.Name) {
+			r.Chosen = append(r.Chosen, p.Name)
+		}
+	}
+	return r
+}

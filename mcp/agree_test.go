@@ -1,0 +1,248 @@
+package mcp
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/cli"
+	"github.com/mcheck/mcheck/explore"
+	"github.com/mcheck/mcheck/internal/dev/motion"
+	marks "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/variant"
+	"github.com/mcheck/mcheck/models/bully"
+	"github.com/mcheck/mcheck/models/paxos"
+	"github.com/mcheck/mcheck/models/raft"
+	"github.com/mcheck/mcheck/models/twopc"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// forgetful returns a copy of Raft in which a restart forgets the vote.
+func forgetful() catalog.Entry {
+	e := raft.Protocol
+	e.Name, e.Original, e.Bugs, e.Proof, e.Sources = "forgetful", &raft.Protocol, nil, nil, fstest.MapFS{}
+	e.New = func(c catalog.Constants) (spec.Checkable, error) { return raft.Protocol.New(c.WithBug("forget-vote")) }
+	marks.SetCopy(&e, &marks.Copy{FS: e.Sources, Changes: []marks.Change{{Part: variant.Rules}}})
+	e.New = variant.Adapt(new(e), e.New, func(variant.Changed) string { return "" })
+	return e
+}
+
+// asking is a question, or a check of an edit, and whether the protocol has a run that answers it.
+type asking struct {
+	model, bug   string
+	constants    map[string]int
+	reach, given string
+	run          bool
+}
+
+func (a asking) flags() (words []string) {
+	for _, name := range slices.Sorted(maps.Keys(a.constants)) {
+		words = append(words, fmt.Sprintf("--%s=%d", name, a.constants[name]))
+	}
+	for flag, value := range map[string]string{"bug": a.bug, "reach": a.reach, "given": a.given} {
+		if value != "" {
+			words = append(words, "--"+flag, value)
+		}
+	}
+	return words
+}
+
+func (a asking) arguments() arguments {
+	all := arguments{"model": a.model, "bug": a.bug, "timeout": "10m"}
+	if a.constants != nil {
+		all["constants"] = a.constants
+	}
+	for name, value := range map[string]string{"reach": a.reach, "given": a.given} {
+		if value != "" {
+			all[name] = []string{value}
+		}
+	}
+	return all
+}
+
+// doors are the ways of asking.
+type doors struct {
+	*testing.T
+	program *cli.Program
+	asking
+}
+
+// command runs a command, and returns its output in lower case and on one line.
+func (d doors) command(words ...string) (string, int) {
+	var out bytes.Buffer
+	status := d.program.Run(d.Context(), append([]string{"mcheck"}, words...), strings.NewReader(""), &out, &out)
+	return strings.ToLower(strings.Join(strings.Fields(out.String()), " ")), status
+}
+
+func (d doors) tool(name string, all arguments, result any) {
+	encoded, _ := json.Marshal(all)
+	text, err := newTools(d.program).execute(d.Context(), toolCall{name, encoded})
+	if err != nil {
+		d.Fatalf("MCP's %s: %v", name, err)
+	}
+	if err := json.Unmarshal([]byte(text), result); err != nil {
+		d.Fatalf("MCP's %s: %v", name, err)
+	}
+}
+
+// page starts explore --web without the question, unless the page has no field for it, and asks there.
+func (d doors) page() (view *explore.View) {
+	r := explore.Request{Model: d.model, Bug: d.bug, Constants: map[string]string{}, Find: explore.Anything, Stage: true}
+	for name, v := range d.constants {
+		r.Constants[name] = fmt.Sprint(v)
+	}
+	started := d.asking
+	if d.reach != "" {
+		r.Find, r.Question, started.reach = "", &explore.Question{Reach: d.reach}, ""
+	}
+	program := *d.program
+	program.Web = func(ctx context.Context, at net.Listener, s *explore.Service) (err error) {
+		defer func() { _ = at.Close() }()
+		s.Time = 0
+		view, err = s.Answer(ctx, r)
+		return err
+	}
+	d.program = &program
+	if out, status := d.command(slices.Concat([]string{"explore", d.model, "--web"}, started.flags())...); status != 0 {
+		d.Fatal(out)
+	}
+	return view
+}
+
+// TestAllWaysAgree asks through check, explain, report with verify, the page and MCP.
+func TestAllWaysAgree(t *testing.T) {
+	half := motion.Copy(motion.Edit{Passes: motion.Half})
+	program := &cli.Program{
+		Models: []catalog.Entry{raft.Protocol, paxos.Protocol, twopc.Protocol, bully.Protocol, forgetful(), *half},
+	}
+	const split = `\E a, b \in RM : rmState[a] = committed /\ rmState[b] = aborted`
+	const fourth = `server[s1].role = leader /\ server[s1].currentTerm = 4`
+	for name, a := range map[string]asking{
+		"at the defaults":           {model: "twopc", reach: "tmState = committed", run: true},
+		"never":                     {model: "twopc", constants: map[string]int{"rms": 2}, reach: split},
+		"a name that needs crashes": {model: "twopc", reach: "tmDown", run: true},
+		"a larger bound":            {model: "bully", reach: "processes[p1].leader = p1", run: true},
+		"another constant typed":    {model: "raft", constants: map[string]int{"log": 0}, reach: fourth, run: true},
+		"that constant typed":       {model: "raft", constants: map[string]int{"log": 0, "terms": 2}, reach: "Len(server[s1].log) > 0"},
+		"a bug's small constants":   {model: "raft", bug: "double-vote", reach: "server[s1].commitIndex > 0", run: true},
+		"a given state": {
+			model: "twopc", constants: map[string]int{"rms": 2}, given: "msgs.commit", reach: "rmState[r2] = aborted",
+		},
+		"an edit":                    {model: "mine", run: true},
+		"an edit at its typed size":  {model: "mine", constants: map[string]int{"nodes": 3}},
+		"an edit that needs a crash": {model: "forgetful", constants: map[string]int{"terms": 1, "log": 0}, run: true},
+		"an edit without crashes":    {model: "forgetful", constants: map[string]int{"terms": 1, "log": 0, "crashes": 0}},
+	} {
+		t.Run(name, func(t *testing.T) { doors{t, program, a}.compare() })
+	}
+}
+
+func (d doors) compare() {
+	verdicts := map[bool]string{true: "violated", false: "holds"}
+	statuses := map[bool]int{true: 12, false: 0}
+	if d.reach != "" {
+		verdicts, statuses = map[bool]string{true: "shown", false: "unreachable"}, map[bool]int{true: 0, false: 14}
+	}
+	checked, status := d.command(append([]string{d.model}, d.flags()...)...)
+	if status != statuses[d.run] {
+		d.Fatalf("check has status %d, expected %d: %s", status, statuses[d.run], checked)
+	}
+	explained, status := d.command(append([]string{"explain", d.model}, d.flags()...)...)
+	if (status == 0) != d.run {
+		d.Errorf("explain has status %d: %s", status, explained)
+	}
+
+	// With a typed size, the report of an edit also says what happens at others.
+	dir := d.TempDir()
+	reported, status := d.command(append([]string{"report", d.model, "--short", "--proof=none", "--out", dir}, d.flags()...)...)
+	if status != statuses[d.run] && (d.run || d.reach != "") {
+		d.Errorf("report has status %d: %s", status, reported)
+	}
+	verified, status := d.command("verify", dir)
+	if status != 0 {
+		d.Errorf("verify has status %d: %s", status, verified)
+	}
+
+	var result struct{ Verdict string }
+	if d.tool("check", d.arguments(), &result); result.Verdict != verdicts[d.run] {
+		d.Errorf("MCP's check says %s, expected %s", result.Verdict, verdicts[d.run])
+	}
+	views, all := map[string]*explore.View{"MCP's explore": {}}, d.arguments()
+	if d.reach == "" {
+		all["find"] = explore.Anything
+	}
+	d.tool("explore", all, views["MCP's explore"])
+	if d.given == "" {
+		views["the page"] = d.page()
+	}
+	for door, view := range views {
+		if shown := len(view.Steps) > 1; shown != d.run {
+			d.Errorf("%s shows %d states: %s", door, len(view.Steps), view.Answer)
+		}
+		if d.reach == "" {
+			continue
+		}
+		headline, _, _ := strings.Cut(strings.ToLower(view.Answer), ": ")
+		texts := map[string]string{"check": checked, "report": reported, "verify": verified}
+		if !d.run {
+			texts["explain"] = explained
+		}
+		for command, text := range texts {
+			if !strings.Contains(text, headline) {
+				d.Errorf("%s says %q, but %s says: %s", door, headline, command, text)
+			}
+		}
+	}
+}
+
+// Once the coordinator has aborted, nobody commits; from the start, someone can.
+func TestPageAsksFromItsState(t *testing.T) {
+	program := &cli.Program{Models: []catalog.Entry{twopc.Protocol}}
+	program.Web = func(ctx context.Context, at net.Listener, s *explore.Service) error {
+		defer func() { _ = at.Close() }()
+		r := explore.Request{Model: "twopc", Constants: map[string]string{"rms": "2"}}
+		for _, c := range []struct {
+			reach, says string
+			states      int
+		}{
+			{"tmState = aborted", "from the start", 2},
+			{"rmState[r1] = committed", "what can follow state 1", 2},
+			{"rmState[r1] = prepared", "what can follow state 1", 3},
+		} {
+			r.Question = &explore.Question{Reach: c.reach}
+			view, err := s.Answer(ctx, r)
+			if err != nil {
+				return err
+			}
+			if len(view.Steps) != c.states || view.Steps[1].Label != "TMAbort" || !strings.Contains(view.Answer, c.says) {
+				t.Errorf("%s: %d states, expected %d: %s", c.reach, len(view.Steps), c.states, view.Answer)
+			}
+			r.Constants, r.Chosen, r.Path = view.Constants, view.Chosen, view.Path
+		}
+		return nil
+	}
+	if out, status := (doors{T: t, program: program}).command("explore", "twopc", "--web"); status != 0 {
+		t.Error(out)
+	}
+}
+
+func TestStory(t *testing.T) {
+	d := doors{T: t, program: &cli.Program{Models: []catalog.Entry{paxos.Protocol}}}
+	for story, want := range map[string]string{
+		"A: p1 a1(x) p2 a2(x)\nB: p1 p2\nC:": "shown",
+		"A: p1 a1(x) p2 a2(y)\nB: p1 p2\nC:": "unreachable", // A has reported x
+	} {
+		var result struct{ Verdict string }
+		if d.tool("check", arguments{"model": "paxos", "story": story}, &result); result.Verdict != want {
+			t.Errorf("%q: got %s, expected %s", story, result.Verdict, want)
+		}
+	}
+}
