@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"net"
@@ -25,11 +26,56 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-// forgetful returns a copy of Raft in which a restart forgets the vote.
+type voter struct {
+	Term, Votes, Crashes int8
+	Voted                bool
+}
+
+// voting has a server that votes once in each term, unless a restart forgets the vote.
+func voting(name string, forgets bool) *catalog.Entry {
+	params := []catalog.Param{
+		{Name: "terms", Min: 1, Max: 4, Default: 2, Bound: true}, {Name: "crashes", Max: 2, Bound: true},
+	}
+	return &catalog.Entry{Name: name, Params: params, New: func(c catalog.Constants) (spec.Checkable, error) {
+		advance := func(s *voter) bool {
+			if int(s.Term) == c.Int("terms") {
+				return false
+			}
+			*s = voter{Term: s.Term + 1, Crashes: s.Crashes}
+			return true
+		}
+		vote := func(s *voter) bool {
+			if s.Voted {
+				return false
+			}
+			s.Voted, s.Votes = true, s.Votes+1
+			return true
+		}
+		restart := func(s *voter) bool {
+			if int(s.Crashes) == c.Int("crashes") {
+				return false
+			}
+			s.Crashes, s.Voted = s.Crashes+1, s.Voted && !forgets
+			return true
+		}
+		once := func(s *voter) error {
+			if s.Votes > 1 {
+				return errors.New("two votes in one term")
+			}
+			return nil
+		}
+		return spec.Model[voter]{
+			Name: name, Init: spec.Only(voter{}), AllowDeadlock: true,
+			Actions:    []spec.Action[voter]{spec.Do("Advance", advance), spec.Do("Vote", vote), spec.Do("Restart", restart)},
+			Properties: []spec.Property[voter]{spec.Invariant("OneVote", once)},
+		}, nil
+	}}
+}
+
+// forgetful returns an edited copy that only a crash exposes.
 func forgetful() catalog.Entry {
-	e := raft.Protocol
-	e.Name, e.Original, e.Bugs, e.Proof, e.Sources = "forgetful", &raft.Protocol, nil, nil, fstest.MapFS{}
-	e.New = func(c catalog.Constants) (spec.Checkable, error) { return raft.Protocol.New(c.WithBug("forget-vote")) }
+	e := *voting("forgetful", true)
+	e.Original, e.Sources = voting("voting", false), fstest.MapFS{}
 	marks.SetCopy(&e, &marks.Copy{FS: e.Sources, Changes: []marks.Change{{Part: variant.Rules}}})
 	e.New = variant.Adapt(new(e), e.New, func(variant.Changed) string { return "" })
 	return e
@@ -120,26 +166,28 @@ func (d doors) page() (view *explore.View) {
 // TestAllWaysAgree asks through check, explain, report with verify, the page and MCP.
 func TestAllWaysAgree(t *testing.T) {
 	half := motion.Copy(motion.Edit{Passes: motion.Half})
+	half.Name = "motion" // as its models are called
 	program := &cli.Program{
-		Models: []catalog.Entry{raft.Protocol, paxos.Protocol, twopc.Protocol, bully.Protocol, forgetful(), *half},
+		Models: []catalog.Entry{raft.Protocol, twopc.Protocol, bully.Protocol, forgetful(), *half},
 	}
 	const split = `\E a, b \in RM : rmState[a] = committed /\ rmState[b] = aborted`
-	const fourth = `server[s1].role = leader /\ server[s1].currentTerm = 4`
+	const fourthTerm = `server[s1].role = leader /\ server[s1].currentTerm = 4`
+	type sizes = map[string]int
 	for name, a := range map[string]asking{
 		"at the defaults":           {model: "twopc", reach: "tmState = committed", run: true},
-		"never":                     {model: "twopc", constants: map[string]int{"rms": 2}, reach: split},
-		"a name that needs crashes": {model: "twopc", reach: "tmDown", run: true},
+		"never":                     {model: "twopc", constants: sizes{"rms": 2}, reach: split},
+		"a name that needs a crash": {model: "twopc", reach: "tmDown", run: true},
 		"a larger bound":            {model: "bully", reach: "processes[p1].leader = p1", run: true},
-		"another constant typed":    {model: "raft", constants: map[string]int{"log": 0}, reach: fourth, run: true},
-		"that constant typed":       {model: "raft", constants: map[string]int{"log": 0, "terms": 2}, reach: "Len(server[s1].log) > 0"},
-		"a bug's small constants":   {model: "raft", bug: "double-vote", reach: "server[s1].commitIndex > 0", run: true},
-		"a given state": {
-			model: "twopc", constants: map[string]int{"rms": 2}, given: "msgs.commit", reach: "rmState[r2] = aborted",
-		},
-		"an edit":                    {model: "mine", run: true},
-		"an edit at its typed size":  {model: "mine", constants: map[string]int{"nodes": 3}},
-		"an edit that needs a crash": {model: "forgetful", constants: map[string]int{"terms": 1, "log": 0}, run: true},
-		"an edit without crashes":    {model: "forgetful", constants: map[string]int{"terms": 1, "log": 0, "crashes": 0}},
+		"another constant typed":    {model: "raft", constants: sizes{"nodes": 2, "log": 0}, reach: fourthTerm, run: true},
+		"that constant typed":       {model: "bully", constants: sizes{"crashes": 1}, reach: "processes[p1].leader = p1"},
+		"a bug":                     {model: "twopc", bug: twopc.Protocol.Bugs[0].Name, reach: "tmState = aborted", run: true},
+		"a given state":             {model: "twopc", constants: sizes{"rms": 2}, given: "msgs.commit", reach: "msgs.abort"},
+
+		"an edit":                    {model: "motion", run: true},
+		"an edit at its typed size":  {model: "motion", constants: sizes{"nodes": 3}},
+		"an edit that needs a crash": {model: "forgetful", run: true},
+		"with its defaults typed":    {model: "forgetful", constants: sizes{"terms": 2}, run: true},
+		"with crashes ruled out":     {model: "forgetful", constants: sizes{"crashes": 0}},
 	} {
 		t.Run(name, func(t *testing.T) { doors{t, program, a}.compare() })
 	}
@@ -162,7 +210,8 @@ func (d doors) compare() {
 
 	// With a typed size, the report of an edit also says what happens at others.
 	dir := d.TempDir()
-	reported, status := d.command(append([]string{"report", d.model, "--short", "--proof=none", "--out", dir}, d.flags()...)...)
+	report := []string{"report", d.model, "--short", "--proof=none", "--out", dir}
+	reported, status := d.command(append(report, d.flags()...)...)
 	if status != statuses[d.run] && (d.run || d.reach != "") {
 		d.Errorf("report has status %d: %s", status, reported)
 	}

@@ -234,3 +234,12 @@ func TestCutAtCheckpoints(t *testing.T) {
 		}
 	}
 }
+
+// A delivery follows the process's own earlier events, too: e comes after b, c and d.
+func TestLateDelivery(t *testing.T) {
+	f, _ := solved(t, "P1: a\nP2: b c d e\na -> e\n")
+	e := f.Events[slices.IndexFunc(f.Events, func(s stamped) bool { return s.Name == "e" })]
+	if e.Lamport != 4 || !slices.Equal(e.Vector, []int{1, 4}) {
+		t.Errorf("e has the timestamps %d and %v, expected 4 and [1 4]", e.Lamport, e.Vector)
+	}
+}
