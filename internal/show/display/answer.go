@@ -67,8 +67,8 @@ func Answer(run Run) (short, why string) {
 		return "no", Headline(r.Violations[refuted])
 	case p.invalid(v):
 		return p.invalidStart(v)
-	case q.Invariants != nil && r.Ledger.Exhausted && run.bounded() && q.Reach != nil:
-		return "every goal was reached, and " + noViolation, tried + notBeyond
+	case q.Invariants != nil && r.Ledger.Exhausted && q.Reach != nil:
+		return noViolation, tried + ", and every goal was reached"
 	case q.Invariants != nil && r.Ledger.Exhausted && run.bounded():
 		return noViolation, tried + notBeyond
 	case p.Asks() != nil && r.Ledger.Exhausted && q.Reach != nil:

@@ -21,6 +21,10 @@ func goal(v *explorer.Behaviour) string {
 // Explanation writes a minimized counterexample of a run.
 func Explanation(w io.Writer, run Run, e *behaviour.Explanation) error {
 	p := citingPrinter(w)
+	if isModule(run.Result) {
+		e = new(*e)
+		e.Behaviour = withAskedName(e.Behaviour)
+	}
 	v := e.Behaviour
 	head := Headline(v)
 	p.Hanging("", head+" in "+run.Title(), 2)

@@ -45,6 +45,23 @@ func WithModuleQuestion(run Run) Run {
 	return run
 }
 
+// withAskedName is WithModuleQuestion for one behaviour of a module, if its flags are not at hand.
+func withAskedName(v *explorer.Behaviour) *explorer.Behaviour {
+	for stem, name := range map[string]string{tlafiles.GoalStem: catalog.Goal, tlafiles.InvariantStem: catalog.Invariant} {
+		number, generated := strings.CutPrefix(v.Property, stem)
+		if !generated {
+			continue
+		}
+		own := *v
+		own.Property, own.Asked = name, true
+		if number != "1" {
+			own.Property += " " + number
+		}
+		return &own
+	}
+	return v
+}
+
 // renaming has, by the name of a property that a flag asks for, the name to show.
 type renaming map[string]string
 

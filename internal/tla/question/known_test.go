@@ -216,6 +216,7 @@ func TestPermissiveSimplification(t *testing.T) {
 
 func TestKnownAnswersOfProtocols(t *testing.T) {
 	election := sizes{"nodes": 2, "terms": 1, "log": 1, "crashes": 0}
+	oneAcceptor := sizes{"acceptors": 1, "values": 1, "crashes": 0}
 	pair := sizes{"nodes": 2, "crashes": 0}
 	twoBallots := sizes{"ballots": 2, "values": 2, "crashes": 0}
 	const beyondBallots = "undecided, since the model's limit is --ballots 4"
@@ -240,12 +241,12 @@ func TestKnownAnswersOfProtocols(t *testing.T) {
 		},
 
 		// Numbers above the bounds.
-		{&paxos.Protocol, sizes{"acceptors": 1}, reach("maxVBal[a1] = 10"), beyondBallots},
-		{&paxos.Protocol, sizes{"acceptors": 1}, reach("Accepted(a1, 5, v1)"), beyondBallots},
-		{&paxos.Protocol, sizes{"acceptors": 1}, reach("~Accepted(a1, 5, v1)"), beyondBallots},
+		{&paxos.Protocol, oneAcceptor, reach("maxVBal[a1] = 10"), beyondBallots},
+		{&paxos.Protocol, oneAcceptor, reach("Accepted(a1, 5, v1)"), beyondBallots},
+		{&paxos.Protocol, oneAcceptor, reach("~Accepted(a1, 5, v1)"), beyondBallots},
 		{&paxos.Protocol, sizes{"acceptors": 1, "ballots": 2}, reach("Accepted(a1, 5, v1)"), "undecided"},
 		{&paxos.Protocol, sizes{"acceptors": 1, "ballots": 2}, reach("maxVBal[a1] = 10"), "no run was found"},
-		{&raft.Protocol, sizes{"nodes": 1}, reach("server[s1].currentTerm = 5"), "yes, with --terms 5"},
+		{&raft.Protocol, sizes{"nodes": 1, "log": 0}, reach("server[s1].currentTerm = 5"), "yes, with --terms 5"},
 		{&raft.Protocol, sizes{"nodes": 1, "terms": 1}, reach("server[s1].commitIndex = 4"), "yes, with --log 4"},
 		{&raft.Protocol, sizes{"nodes": 1, "terms": 1}, reach("server[s1].log[4].term = 1"), "yes, with --log 4"},
 		{&raft.Protocol, sizes{"nodes": 1, "log": 1}, reach("Terms(s1) = <<5>>"), "yes, with --terms 5"},
