@@ -79,8 +79,8 @@ func TestVersion(t *testing.T) {
 		{debug.BuildInfo{Main: ours}, "v1.2.3"},
 		{debug.BuildInfo{Main: debug.Module{Path: "example.com/mine"}, Deps: []*debug.Module{&ours}}, "(devel), mcheck v1.2.3"},
 	} {
-		if got := version(&test.info); got != test.want {
-			t.Errorf("version(%+v) = %q, want %q", test.info, got, test.want)
+		if got := moduleVersions(&test.info); got != test.want {
+			t.Errorf("moduleVersions(%+v) = %q, want %q", test.info, got, test.want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"strings"
 
 	"github.com/spf13/cobra"
 )
@@ -25,9 +26,24 @@ func versionCommand(a *app, name string) *cobra.Command {
 	}
 }
 
-// version returns the version of this library in a build, and the program's own
-// when that is another module.
+// version identifies a build. Unless the versions of its modules do that, it ends with a hash of the executable.
 func version(info *debug.BuildInfo) string {
+	const digits = 12
+	text := moduleVersions(info)
+	committed := text != "(devel)" && !strings.HasSuffix(text, "+dirty")
+	if committed && info.Main.Path == modulePath { // another module may have replaced mcheck
+		return text
+	}
+	identity, err := executableIdentity()
+	if err != nil {
+		return text + ", unknown build"
+	}
+	return text + ", build " + identity[len(identity)-digits:]
+}
+
+// moduleVersions returns the version of this library in a build, and the program's own
+// when that is another module.
+func moduleVersions(info *debug.BuildInfo) string {
 	own := func(m debug.Module) string {
 		if m.Version == "" {
 			return "(devel)"

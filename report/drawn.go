@@ -8,9 +8,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"slices"
+	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/prove/inherit"
 	"github.com/mcheck/mcheck/internal/show/lesson"
 	"github.com/mcheck/mcheck/render"
 )
@@ -32,8 +35,32 @@ func drawnEvidenceOf(run render.Run, v *explorer.Behaviour) (*drawnEvidence, err
 	return e, json.Unmarshal(b.Bytes(), e)
 }
 
-// drawnRun replays the drawn run at its own constants. It never confirms the verdict, which is about the search's.
-func drawnRun(ctx context.Context, c *claim) []Finding {
+// drawnEvidence returns the counterexample that the document relies on, or nil if its search has it or there is none.
+func (d *document) drawnEvidence() (*drawnEvidence, error) {
+	if d.shown != nil {
+		return d.shown.evidence, nil
+	}
+	found := d.subject.assessed
+	if found == nil {
+		return nil, nil
+	}
+	// The search of a copy holds, but the title may say "not safe" or "can block".
+	b := found.Blocks
+	if found.Answer == inherit.Unsafe {
+		b = found.Broken
+	}
+	if b == nil || b.Result == nil {
+		return nil, nil
+	}
+	run := render.Run{Result: b.Result, Constants: render.Constants(d.subject.Entry, b.Constants)}
+	return drawnEvidenceOf(run, b.Result.Violation())
+}
+
+// claimsDrawnRun reports whether the title rests on the drawn run, and not on the search.
+func (c *claim) claimsDrawnRun() bool { return c.Drawn != nil && c.verdict() == explorer.Holds }
+
+// drawnRun checks the drawn run at its own constants. It never confirms the verdict, which is about the search's.
+func (v *Verifier) drawnRun(ctx context.Context, c *claim) []Finding {
 	if c.Drawn == nil {
 		return nil
 	}
@@ -43,7 +70,11 @@ func drawnRun(ctx context.Context, c *claim) []Finding {
 	if err != nil {
 		return []Finding{f.wrong(c, "drawn.params: "+err.Error())}
 	}
-	f = replay(own, violation, f)
+	if hasNoRun(violation) {
+		f = v.neverReached(ctx, own, textAt(violation, "property"), f)
+	} else {
+		f = replay(own, violation, f)
+	}
 	f.decisive = false
 	if !f.rechecked || len(f.Wrong) > 0 {
 		return []Finding{f}
@@ -58,10 +89,52 @@ func drawnRun(ctx context.Context, c *claim) []Finding {
 	}
 	other := maps.Clone(own.constants.Values)
 	maps.DeleteFunc(other, func(name string, value int) bool { return c.constants.Values[name] == value })
+	where := ""
 	if len(other) > 0 {
-		f.Note = "with " + search.Flags(c.entry, other) + ", " + f.Note
+		where = " with " + search.Flags(c.entry, other)
+		f.Note = strings.TrimSpace(where) + ", " + f.Note
+	}
+	if c.claimsDrawnRun() && !f.Skipped {
+		f.Answer = []string{refutation(violation) + where}
 	}
 	return []Finding{f}
+}
+
+// refutation says what a counterexample shows of a copy, beginning with the words of the title.
+func refutation(violation any) string {
+	property := pathElement(textAt(violation, "property"))
+	switch explorer.BehaviourKind(textAt(violation, "kind")) {
+	case explorer.Safety:
+		return "not safe: " + property + " is violated"
+	case explorer.Deadlock:
+		return "can block: there is a deadlock"
+	case explorer.Unreachable:
+		return "can block: no run reaches " + property
+	}
+	return "can block: " + property + " is violated"
+}
+
+// hasNoRun reports whether a violation is of a witness that is unreachable, which only a full search shows.
+func hasNoRun(violation any) bool {
+	return textAt(violation, "kind") == string(explorer.Unreachable) && len(listAt(violation, "trace")) == 0
+}
+
+// neverReached searches the claim's model again, and expects a witness to be unreachable.
+func (v *Verifier) neverReached(ctx context.Context, c *claim, witness string, f Finding) Finding {
+	if v.Quick {
+		return f.skip("not re-checked with --quick")
+	}
+	r, err := v.Check(ctx, c.entry, c.constants, explorer.CheckOptions{})
+	if err != nil || ctx.Err() != nil {
+		f, _ = searchFailed(ctx, c, f, err) // the next search reports that ctx has ended
+		return f
+	}
+	unreached := func(b *explorer.Behaviour) bool { return b.Kind == explorer.Unreachable && b.Property == witness }
+	if !slices.ContainsFunc(r.Violations, unreached) {
+		return f.wrong(c, "drawn.violation: the search does not show that "+brief(witness)+" is unreachable")
+	}
+	f.Note, f.rechecked = "searched again; no run reaches "+pathElement(witness), true
+	return f
 }
 
 // atDrawnConstants returns a copy of the claim with the constants of the drawn run.

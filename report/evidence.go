@@ -30,7 +30,7 @@ type evidence struct {
 	Result  json.RawMessage `json:"result"`  // as --json reports it, without time, memory and workers
 	Proof   *provedEvidence `json:"proof,omitempty"`
 	TLA     *tlaEvidence    `json:"tla,omitempty"` // the model itself, if it is a TLA+ module
-	// Drawn is the counterexample that the pages show, if it is not that of Result.
+	// Drawn is the counterexample that the pages show or the title claims, if it is not that of Result.
 	Drawn *drawnEvidence `json:"drawn,omitempty"`
 	// Program defines the model, if mcheck does not.
 	Program *programEvidence `json:"program,omitempty"`

@@ -24,6 +24,8 @@ type Finding struct {
 	Remarks []string
 	// Command is set if only the program that wrote the report can verify it. Run it in that program's module.
 	Command string
+	// Answer is set in at most one finding: the answer as it was computed again, followed by lines with its details.
+	Answer []string
 
 	rechecked bool     // a claim about the run was confirmed on the model
 	decisive  bool     // the verdict follows from this part alone

@@ -3,6 +3,8 @@ package report
 import (
 	"regexp"
 	"slices"
+
+	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // evidenceFormat is a version of evidence.json.
@@ -30,6 +32,10 @@ var evidenceFormats = []evidenceFormat{
 		return at(result, "question", "method") != nil || at(result, changesField) != nil || e.Drawn != nil ||
 			e.Options.Sparse
 	}},
+	{"mcheck evidence 5", func(e *evidence) bool {
+		result, _ := tree(e.Result) // nil if there is none
+		return countAt(result, "question", "method") >= uint64(catalog.Sought) || drawsNoRun(e)
+	}},
 }
 
 // declaredWorkFormat is the first format in which the original's Work decides which witnesses a copy must reach.
@@ -41,6 +47,15 @@ func (e *evidence) predates(format string) bool {
 		return slices.IndexFunc(evidenceFormats, func(f evidenceFormat) bool { return f.name == name })
 	}
 	return position(e.Format) < position(format)
+}
+
+// drawsNoRun reports whether the drawn violation has no trace, which 4e825de2 takes for a malformed one.
+func drawsNoRun(e *evidence) bool {
+	if e.Drawn == nil {
+		return false
+	}
+	violation, _ := tree(e.Drawn.Violation) // nil if there is none
+	return hasNoRun(violation)
 }
 
 // hasLargeRaftConstants reports whether the constants exceed the limits of 09c773e6.

@@ -40,29 +40,13 @@ func (c *claim) story() string {
 	return strings.TrimRight(textAt(c.result, "question", "story"), "\n")
 }
 
-// storyAnswer states the answer of the repeated run. The report's own sentences are not verified, so it quotes none.
-func (c *claim) storyAnswer() Finding {
-	f := Finding{What: "story"}
-	e, err := newEvidence(&Subject{Entry: c.entry, Constants: c.constants, Blind: c.Hidden != ""}, c.repeated)
-	if err != nil {
-		return f.failed(c, err)
-	}
-	result, err := tree(e.Result)
-	if err != nil {
-		return f.failed(c, err)
-	}
-	f.Note = "answered again: " + textAt(result, "question", "answer")
-	for _, finding := range listAt(result, "question", "findings") {
-		if text := textAt(finding); !strings.Contains(f.Note, text) {
-			f.Remarks = append(f.Remarks, text)
-		}
-	}
-	return f
-}
-
 // basis repeats the further searches that the answer to a question cites. It returns an error only if ctx has ended.
 func (v *Verifier) basis(ctx context.Context, c *claim) (Finding, error) {
-	f := Finding{What: "answer", Note: "every further search that the answer relies on was repeated"}
+	f := Finding{What: "answer", Note: "computed again"}
+	if c.basis.Sizes == nil && c.basis.Past == nil {
+		return f, nil
+	}
+	f.Note += ", with every further search that it relies on"
 	if c.repeated == nil || c.repeated.Basis == nil {
 		return f.skip("larger bounds and other pasts were not re-checked"), nil
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
+	"github.com/mcheck/mcheck/internal/model/answer"
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
@@ -59,7 +60,12 @@ func (c *claim) stopsByItself() bool {
 	return o.MaxStates > 0 || o.MaxDepth > 0 || o.Bitstate > 0 || o.Order == explorer.Simulate ||
 		len(o.From)+len(o.States) > 0 || c.result["bounded"] != nil || countAt(c.result, "distinct") == 0 ||
 		uncheckedLiveness(o, c.result) || c.mayHaveExited() ||
-		c.basis.Start.Full != "" || c.basis.Start.Origin.Doubtful()
+		c.basis.Start.Full != "" || c.basis.Start.Origin.Doubtful() || c.outOfRange()
+}
+
+// outOfRange reports whether the report leaves a question undecided because no search reached a number in it.
+func (c *claim) outOfRange() bool {
+	return slices.ContainsFunc(c.basis.OutOfRange, answer.Number.Undecides)
 }
 
 // repeatedSearch reports whether the run may have found a behaviour with confluent sends and searched again without
@@ -105,6 +111,10 @@ func (v *Verifier) search(ctx context.Context, c *claim, opts explorer.CheckOpti
 	}
 	if err = cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
+	}
+	if result.Basis != nil && result.Ledger.Exhausted && c.outOfRange() { // as the further searches did
+		result.Basis.OutOfRange = c.basis.OutOfRange
+		search.WithdrawOutOfRange(result)
 	}
 	r := &rerun{Result: result, today: today}
 	if now := *result; opts.Liveness && search.UncheckedLiveness(c.entry, c.constants, &now, "mcheck "+c.entry.Name) {

@@ -13,8 +13,8 @@ import (
 // traces replays every counterexample and witness of the evidence.
 func traces(c *claim) (out []Finding) {
 	for k, b := range behaviours(c.result) {
-		if textAt(b, "kind") == string(explorer.Unreachable) && len(listAt(b, "trace")) == 0 {
-			continue // only a full search shows that a witness is unreachable
+		if hasNoRun(b) {
+			continue
 		}
 		f := replay(c, b, Finding{What: fmt.Sprintf("trace %d", len(out)+1)})
 		f.decisive = f.decisive && k == 0 // the verdict names the first

@@ -12,10 +12,14 @@ import (
 	classes "github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/worked"
 	"github.com/mcheck/mcheck/internal/model/consistency"
+	exercises "github.com/mcheck/mcheck/internal/show/solution"
 )
 
 // exerciseFormat is the first format that can hold an exercise.
 const exerciseFormat = declaredWorkFormat
+
+// answerWidth is the number of columns for the tables and paragraphs of a recomputed answer.
+const answerWidth = 100
 
 // exerciseEvidence is what evidence.json holds for an Exercise.
 type exerciseEvidence struct {
@@ -72,17 +76,16 @@ func (v *Verifier) exercise(ctx context.Context, raw []byte) ([]Finding, error) 
 	if answer.Wrong, err = e.differences(raw, a); err != nil {
 		return nil, err
 	}
-	if a.Headline != e.Result.Reason {
-		answer.Remarks = []string{"result.reason has other words, which were not checked"}
-	}
+	answer = answer.worded(v.wrote(e.Version), differences("result.reason", e.Result.Reason, a.Headline))
 	answer.Note = "computed again: " + a.Headline
+	answer.Answer = append([]string{a.Headline}, exercises.Sections(a, answerWidth)...)
 	answer.rechecked = true
 	answer.Partial = a.Class == classes.Incomplete
 	return []Finding{given, answer}, nil
 }
 
-// differences compares the whole file with the evidence for an answer, so that it can have no unchecked field. Only the
-// headline may be reworded.
+// differences compares the whole file with the evidence for an answer, so that it can have no unchecked field. It leaves
+// out the headline, which another build may have worded differently.
 func (e exerciseEvidence) differences(raw []byte, a *worked.Answer) ([]string, error) {
 	expected := exerciseEvidence{Format: exerciseFormat, Version: e.Version, Input: e.Input, Result: a.Record()}
 	expected.Result.Reason = e.Result.Reason

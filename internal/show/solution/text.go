@@ -13,12 +13,20 @@ import (
 
 // Text writes an answer for a terminal. Like a verdict, the headline comes last.
 func Text(w io.Writer, a *worked.Answer) error {
-	const indent = "  "
 	width := text.WidthOf(w)
 	lines := text.Lines(a.Title, width)
 	if a.Exercise != "" {
 		lines = append(lines, text.Lines("Title: "+a.Exercise, width)...)
 	}
+	lines = append(lines, Sections(a, width)...)
+	lines = append(lines, "", text.Verdict(w, strings.Join(text.Lines(a.Headline, width), "\n")), "")
+	_, err := io.WriteString(w, strings.Join(lines, "\n"))
+	return err
+}
+
+// Sections returns the lines of an answer's sections, each of which begins with an empty one.
+func Sections(a *worked.Answer, width int) (lines []string) {
+	const indent = "  "
 	for _, s := range a.Sections {
 		lines = append(lines, "", text.OneLine(s.Title))
 		var body []string
@@ -29,9 +37,7 @@ func Text(w io.Writer, a *worked.Answer) error {
 			lines = append(lines, indent+line)
 		}
 	}
-	lines = append(lines, "", text.Verdict(w, strings.Join(text.Lines(a.Headline, width), "\n")), "")
-	_, err := io.WriteString(w, strings.Join(lines, "\n"))
-	return err
+	return lines
 }
 
 // table aligns the columns, and wraps the last one.

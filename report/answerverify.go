@@ -1,0 +1,143 @@
+package report
+
+// This file computes the answer to a question again, and compares it with the stored one.
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/show/display"
+)
+
+// answer returns the findings about a question, or none if the report has none. It returns an error only if ctx has
+// ended.
+func (v *Verifier) answer(ctx context.Context, c *claim) ([]Finding, error) {
+	f, err := v.basis(ctx, c)
+	switch {
+	case err != nil || f.Skipped:
+		return []Finding{f}, err
+	case c.repeated == nil:
+		return c.correctedMethod(), nil
+	}
+	result := c.repeated
+	if len(f.Wrong) == 0 { // otherwise the answer has the scope of the first search alone
+		result = c.withFurtherSearches()
+	}
+	// The words of a scope depend on the defaults, which were the command line's.
+	s := &Subject{Entry: c.entry.Current(), Constants: c.constants, Blind: c.Hidden != ""}
+	run, err := s.run(result)
+	if err != nil {
+		return []Finding{f.failed(c, err)}, nil
+	}
+	if run = display.WithModuleQuestion(run); display.QuestionOf(run) == nil {
+		return nil, nil
+	}
+	f.Answer = answerLines(run)
+	stored, err := storedQuestion(s, result)
+	if err != nil {
+		return []Finding{f.failed(c, err)}, nil
+	}
+	f = f.worded(c.sameBuild, differences("result.question", c.result["question"], stored))
+	corrected := c.correctedMethod()
+	if corrected != nil {
+		f.Answer[0] += " (by an earlier method; ask again)"
+	}
+	var story []Finding
+	if c.story() != "" {
+		story = []Finding{{What: "story", Note: "replayed again"}}
+	}
+	return slices.Concat(story, []Finding{f}, corrected), nil
+}
+
+// withFurtherSearches returns the repeated result with what the report says of further searches. Check these first.
+func (c *claim) withFurtherSearches() *explorer.Result {
+	if c.repeated.Basis == nil {
+		return c.repeated
+	}
+	result, basis := *c.repeated, c.basis
+	basis.Start = result.Basis.Start
+	if basis.Sizes == nil { // otherwise a variable may have changed at a larger size
+		basis.Unchanged = result.Basis.Unchanged
+	}
+	basis.Moved = maps.Clone(basis.Moved)
+	for name := range basis.Moved { // the report is of the search at these values
+		basis.Moved[name] = c.constants.Values[name]
+	}
+	result.Basis = &basis
+	return &result
+}
+
+// storedQuestion returns what this build stores as result.question.
+func storedQuestion(s *Subject, result *explorer.Result) (any, error) {
+	e, err := newEvidence(s, result)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := tree(e.Result)
+	return at(stored, "question"), err
+}
+
+// answerLines returns the answer as the title has it, then what else follows, and the state after a story.
+func answerLines(run display.Run) []string {
+	q := display.QuestionOf(run)
+	lines := []string{display.ScopedAnswer(run)}
+	for _, finding := range q.Findings {
+		if !strings.Contains(lines[0], finding) {
+			lines = append(lines, finding)
+		}
+	}
+	if q.Story != nil {
+		lines = append(lines, q.Story.StateHeading()+":")
+		for _, line := range q.Story.State() {
+			lines = append(lines, "  "+line)
+		}
+	}
+	return lines
+}
+
+// worded adds the differences between the stored words of an answer and today's. They are mismatches only if the same
+// build wrote both.
+func (f Finding) worded(sameBuild bool, differing []string) Finding {
+	if sameBuild {
+		f.Wrong = append(f.Wrong, differing...)
+	} else if len(differing) > 0 {
+		f.Remarks = append(f.Remarks, "another build stored the answer in other words, which were not checked")
+	}
+	return f
+}
+
+// correctedMethod returns a finding if a later method may give the report's question another answer.
+func (c *claim) correctedMethod() []Finding {
+	asked := catalog.AskedOf(c.entry)
+	if asked == nil {
+		return nil
+	}
+	var flaw string
+	q := asked.Question
+	// A run stands whichever method found it, and so does the model's own decision on a situation.
+	bounded := c.verdict() != explorer.Shown && len(q.Properties()) > 0 && !c.refutedByRun() &&
+		at(c.result, "question", "impossible") == nil
+	switch {
+	case q.Method < catalog.Checked && q.Assumes():
+		flaw = "did not check that the given state can occur"
+	case q.Method < catalog.Checked && bounded:
+		flaw = "tried no larger bounds"
+	case q.Method < catalog.Sought && len(q.Given) > 0:
+		flaw = "did not always seek a run to the given state"
+	default:
+		return nil
+	}
+	return []Finding{Finding{What: "method"}.skip("ask again, as the answer may differ: " +
+		"the release that wrote this report " + flaw)}
+}
+
+// refutedByRun reports whether the result has a counterexample to the only thing that was asked.
+func (c *claim) refutedByRun() bool {
+	asked := catalog.AskedOf(c.entry).Question.Properties()
+	return len(asked) == 1 && textAt(c.result, "violation", "property") == asked[0] &&
+		len(listAt(c.result, "violation", "trace")) > 0
+}
