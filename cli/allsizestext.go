@@ -9,10 +9,11 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/mcheck/mcheck/internal/job"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
-	"github.com/mcheck/mcheck/internal/prove/plan"
 	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/tla/tie"
 )
 
 // maxUndecided is how many obligations that are not proved the text lists for one module.
@@ -20,7 +21,7 @@ const maxUndecided = 8
 
 // show prints, for each module, the matrix, the obligations that are not proved, the verdict and its ledger. Then it
 // names the steps of the written proof that are stale, and those whose invariants are proved.
-func (u *unbounded) show(w io.Writer, s *plan.Unbounded) error {
+func (u *unbounded) show(w io.Writer, s *job.Unbounded) error {
 	p := display.NewPrinter(w)
 	for k, r := range s.Proofs {
 		if k > 0 {
@@ -35,16 +36,12 @@ func (u *unbounded) show(w io.Writer, s *plan.Unbounded) error {
 		}
 		showFailures(p, r)
 		p.Linef("")
-		showVerdict(p, r)
+		showVerdict(p, r, s.SpecificationOnly)
 		showDifferences(p, r)
-		u.showLedger(p, r)
+		u.showLedger(p, r, s.SpecificationOnly)
 	}
-	for k, clause := range u.compared {
-		if k == 0 {
-			p.Linef("")
-			p.Linef("The Go model and its TLA+ module agree in:")
-		}
-		p.Hanging("  ", withoutCode(clause), 4)
+	if s.Mirror != nil {
+		showComparison(p, s.Mirror)
 	}
 	if s.Violates != "" {
 		p.Linef("")
@@ -60,6 +57,19 @@ func (u *unbounded) show(w io.Writer, s *plan.Unbounded) error {
 		p.Hanging("", "Steps of "+u.entry.Proof.File+" whose invariants this proves: "+strings.Join(s.Steps, ", "), 2)
 	}
 	return p.Err
+}
+
+// showComparison says where a Go model agrees with its module, or why that is not known.
+func showComparison(p *display.Printer, tied *tie.Result) {
+	p.Linef("")
+	if tied.Uncompared {
+		p.Hanging("", "The Go model cannot be compared with its TLA+ module: "+withoutCode(tied.Reason), 2)
+		return
+	}
+	p.Linef("The Go model and its TLA+ module agree in:")
+	for _, clause := range tied.Compared {
+		p.Hanging("  ", withoutCode(clause), 4)
+	}
 }
 
 // showMatrix has a row for the initial states and for each action, and a column for each lemma.
@@ -158,7 +168,7 @@ func showFailures(p *display.Printer, r *allsizes.Result) {
 	}
 }
 
-func showVerdict(p *display.Printer, r *allsizes.Result) {
+func showVerdict(p *display.Printer, r *allsizes.Result, specificationOnly bool) {
 	total := display.Count(uint64(len(r.Obligations)), "obligation")
 	say := func(word, format string, args ...any) {
 		p.Hanging(word+": ", fmt.Sprintf(format, args...), utf8.RuneCountInString(word)+2)
@@ -170,7 +180,11 @@ func showVerdict(p *display.Printer, r *allsizes.Result) {
 			names = r.Lemmas
 		}
 		names = slices.Concat(names, r.ActionProperties)
-		say("PROVED", "%s in module %s, %s (%s)%s", strings.Join(names, ", "), r.Module, r.Range(), total, r.Caveat())
+		subject := strings.Join(names, ", ")
+		if specificationOnly {
+			subject = "only the specification, not the Go model: " + subject
+		}
+		say("PROVED", "%s in module %s, %s (%s)%s", subject, r.Module, r.Range(), total, r.Caveat())
 	case r.Violation != nil:
 		steps := display.Count(uint64(len(r.Violation.Steps)), "step")
 		where := "of the configured instance"
@@ -249,7 +263,7 @@ func coverage(r *allsizes.Result) string {
 	return text
 }
 
-func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
+func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result, specificationOnly bool) {
 	entry := func(label string, texts ...string) {
 		for _, text := range texts {
 			if text != "" {
@@ -292,7 +306,7 @@ func (u *unbounded) showLedger(p *display.Printer, r *allsizes.Result) {
 		}
 	}
 	entry("trusted", "mcheck's translation to SMT-LIB, and the solver ("+strings.Join(r.Solvers, ", ")+")")
-	if declared {
+	if declared && !specificationOnly {
 		entry("", "that the module specifies the Go model, which can be tested only on finite instances")
 	}
 	if r.Reused > 0 {

@@ -3,6 +3,7 @@ package models
 
 import (
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/model/builtin"
 	"github.com/mcheck/mcheck/models/abd"
 	"github.com/mcheck/mcheck/models/afs"
 	"github.com/mcheck/mcheck/models/algorand"
@@ -69,7 +70,7 @@ import (
 
 // All returns the models, in the order of their names. Their bugs have Found and Missed filled in.
 func All() []catalog.Entry {
-	return withSizes([]catalog.Entry{
+	all := withSizes([]catalog.Entry{
 		abd.Protocol,
 		afs.Protocol,
 		algorand.Protocol,
@@ -133,4 +134,8 @@ func All() []catalog.Entry {
 		vsr.Protocol,
 		zab.Protocol,
 	})
+	for k, e := range all {
+		all[k] = builtin.Mark(e)
+	}
+	return all
 }

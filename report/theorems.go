@@ -44,14 +44,14 @@ func (d *document) theoremsOf(sections []*proof.Section) (blocks, scopes []doc.B
 		return blocks, nil
 	}
 	text := "The solver proved formulas about a TLA+ specification of the protocol. " +
-		"No tool checks that these formulas say the same as the theorems' words."
+		"No tool checks that these formulas say the same as the theorems' words." + d.uncompared()
 	for k, r := range cited {
 		if r.Scope != "" && slices.Index(cited, r) == k {
 			scope := "Scope of the solver's proof " + r.Module + ": " + period(r.Scope)
 			scopes = append(scopes, doc.Para(doc.Styled(doc.Remark, scope)))
 		}
 	}
-	return append(blocks, doc.Para(doc.Styled(doc.Remark, text))), scopes
+	return append(blocks, doc.Para(doc.Styled(doc.Remark, strings.ReplaceAll(text, "`", "")))), scopes
 }
 
 // announce passes the support of the theorems to Subject.Supported, in the words of the table.

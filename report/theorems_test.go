@@ -2,11 +2,15 @@ package report
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/model/builtin"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/multipaxos"
@@ -15,26 +19,45 @@ import (
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/tla"
 )
 
-// asIfSolved returns a document for which a solver has proved every invariant that the write-up cites.
-func asIfSolved(t *testing.T, e *catalog.Entry, flags map[string]string) *document {
+// answering is a module whose solver has a fixed answer.
+type answering struct {
+	spec.Checkable
+	result *allsizes.Result
+}
+
+func (a answering) ProveAllSizes(context.Context, allsizes.Request) (*allsizes.Result, error) {
+	return a.result, nil
+}
+
+// asIfSolved returns a document for which a solver has proved every invariant that the write-up cites, except in the
+// undecided modules.
+func asIfSolved(t *testing.T, e *catalog.Entry, flags map[string]string, undecided ...string) *document {
 	t.Helper()
+	e = new(builtin.Mark(*e))
 	given, err := e.Parse(flags)
 	if err != nil {
 		t.Fatal(err)
 	}
-	summary := &allsizes.Summary{}
-	d := &document{subject: Subject{Entry: e, Proof: &Proved{allSizes: summary}}}
+	d := &document{subject: Subject{Entry: e, Proof: &Proved{}}}
 	if d.subject.Constants, err = e.Constants(given, ""); err != nil {
 		t.Fatal(err)
 	}
 	if d.writeUp, err = proof.Open(e); err != nil {
 		t.Fatal(err)
 	}
-	for _, module := range allsizes.Modules(allsizes.Related(e)) {
-		r := &allsizes.Result{Module: module, Verdict: allsizes.Proved, Sizes: allsizes.AllSizes}
+	load := func(file string, _ tla.Options) (*catalog.Entry, error) {
+		module := strings.TrimSuffix(file, ".tla")
+		if !strings.HasSuffix(module, allsizes.Suffix) {
+			return nil, errors.New("lemmas are not compared")
+		}
+		r := &allsizes.Result{Module: module, Verdict: allsizes.Proved, Sizes: allsizes.AllSizes, Lemmas: []string{"TypeOK"}}
+		if slices.Contains(undecided, module) {
+			r.Verdict = allsizes.Unknown
+		}
 		for _, s := range d.writeUp.AllSizes() {
 			for _, cited := range s.AllSizes {
 				if name, own := strings.CutPrefix(cited, module+"!"); own {
@@ -42,7 +65,11 @@ func asIfSolved(t *testing.T, e *catalog.Entry, flags map[string]string) *docume
 				}
 			}
 		}
-		summary.Proofs = append(summary.Proofs, r)
+		build := func(catalog.Constants) (spec.Checkable, error) { return answering{result: r}, nil }
+		return &catalog.Entry{Sources: &tlafiles.Files{}, New: build}, nil
+	}
+	if err := d.subject.Proof.ProveAllSizes(t.Context(), e, load); err != nil {
+		t.Fatal(err)
 	}
 	return d
 }
@@ -137,12 +164,12 @@ func TestReportSaysThatTheSolverDidNotFinish(t *testing.T) {
 			t.Errorf("got %q, want %q and the reason", said, start)
 		}
 	}
-	if why := whyUnsolved(ctx, p.allSizes, nil); why != "" {
+	if why := whyUnsolved(ctx, p.grant.Solved(), nil); why != "" {
 		t.Errorf("got %q for finished proofs", why)
 	}
-	p.allSizes.Proofs = append(p.allSizes.Proofs, &allsizes.Result{Module: "Late", Verdict: allsizes.Unknown})
-	p.unsolved = whyUnsolved(ctx, p.allSizes, nil)
-	want("incomplete: in module Late")
+	*p = *asIfSolved(t, &twopc.Protocol, nil, "TwoPhaseRecoveryProof").subject.Proof
+	p.unsolved = whyUnsolved(ctx, p.grant.Solved(), nil)
+	want("incomplete: in module TwoPhaseRecoveryProof")
 
 	*p = Proved{}
 	stopped := func(string, tla.Options) (*catalog.Entry, error) { return nil, ctx.Err() }

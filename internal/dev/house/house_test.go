@@ -45,7 +45,7 @@ const notInTests = "lab lab/* simnet github.com/yuin/goldmark"
 const withoutTLA = "spec spec/* catalog checktest explore/web"
 
 // besideTLA are the packages in internal/tla that do not depend on the front end.
-const besideTLA = "internal/tla/dropin internal/tla/mirror internal/tla/tlc"
+const besideTLA = "internal/tla/dropin internal/tla/mirror"
 
 // folders lists the directories of internal from the bottom up. A package may import its own and those below.
 var folders = []string{"base", "cluster", "sim", "engine", "model", "show", "prove", "tla", "job", "dev"}

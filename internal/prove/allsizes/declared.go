@@ -30,6 +30,9 @@ type Declaration struct {
 	owner  *catalog.TLAModule
 }
 
+// Entry returns the model that the proof is about.
+func (d Declaration) Entry() *catalog.Entry { return d.entry }
+
 // Declared returns the proofs among the TLA+ files of an entry.
 func Declared(e *catalog.Entry) (all []Declaration) {
 	owner := e.Module()
@@ -77,7 +80,7 @@ func Modules(proofs []Declaration) (names []string) {
 var ErrNoSuchBug = errors.New("the bug is not specified")
 
 // Model runs the given proofs of an entry. It leaves out the modules that lack the bug, or a lemma that the request
-// names.
+// names. Only package gate may call it: the results are about modules, and not yet about the Go model.
 func Model(
 	ctx context.Context, load tlafiles.Loader, name string, proofs []Declaration, bug string, req Request,
 ) (*Summary, error) {

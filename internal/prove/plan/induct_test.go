@@ -12,7 +12,6 @@ import (
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/prove/found"
 	"github.com/mcheck/mcheck/internal/prove/plan"
 	"github.com/mcheck/mcheck/proof"
@@ -56,7 +55,7 @@ func runInduct(t *testing.T, e catalog.Entry, class outcome.Class, bug string, w
 func TestUnlistedVerdictsAreInvalid(t *testing.T) {
 	for k, o := range []outcome.Outcome{
 		(&plan.Induction{Result: &induct.Result{}}).Outcome(), plan.OfFound(&found.Report{}),
-		plan.OfProof(&proof.Result{}), (&plan.Unbounded{Summary: &allsizes.Summary{}}).Outcome(),
+		plan.OfProof(&proof.Result{}),
 	} {
 		if o.Class != outcome.Invalid {
 			t.Errorf("result %d has no verdict, but the class %v", k, o.Class)

@@ -6,6 +6,7 @@
 package lockstep
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -23,6 +24,8 @@ type Options struct {
 	Scripts [][]string
 	// Original, unless it is nil, is a model whose fields the conversion is known to cover.
 	Original *machine.Model
+	// Persistent goes on with other walks after a mismatch that an encoding may explain, to find a clearer one.
+	Persistent bool
 }
 
 // Result is the outcome of the walks.
@@ -38,17 +41,21 @@ type run struct {
 	module  *Module
 	matcher *matcher
 	result  Result
+	// matched has the actions of which both sides have taken a step, and missed the first mismatch of each.
+	matched map[string]bool
+	missed  map[string]*Mismatch
 }
 
 // Run takes the walks, until the first step that the module lacks. The error is a *ConversionError if a field's
 // value cannot be computed from the module's state.
 func Run(ctx context.Context, model *machine.Model, module *Module, opts Options) (_ *Result, err error) {
 	r := &run{module: module, matcher: newMatcher(model, opts.Original, module)}
+	r.matched, r.missed = map[string]bool{}, map[string]*Mismatch{}
 	failure := limit.Call(func() {
 		if r.walker, err = newWalker(model, opts); err != nil {
 			return
 		}
-		for left := opts.Steps; left > 0 && err == nil && r.result.Mismatch == nil; {
+		for left := opts.Steps; left > 0 && err == nil && !r.decided(opts); {
 			w := r.walker.next()
 			left -= len(w.steps) + 1
 			err = r.follow(ctx, w)
@@ -59,6 +66,23 @@ func Run(ctx context.Context, model *machine.Model, module *Module, opts Options
 	}
 	r.matcher.root.collect(&r.result)
 	return &r.result, err
+}
+
+// decided reports whether further walks would add nothing.
+func (r *run) decided(opts Options) bool {
+	x := r.result.Mismatch
+	return x != nil && (!opts.Persistent || x.Behaviour == nil || x.Disabled)
+}
+
+// judge makes the clearest mismatch that of the result, given what is now known of an action.
+func (r *run) judge(action string, x *Mismatch) {
+	if x == nil {
+		return
+	}
+	x.Familiar = r.matched[action] && x.Omitted == nil
+	if best := r.result.Mismatch; best == nil || !best.Disabled && (x.Disabled || x.Familiar && !best.Familiar) {
+		r.result.Mismatch = x
+	}
 }
 
 // follow repeats a walk in the module. Several of its states may fit, if it has variables that the model lacks.
@@ -75,14 +99,19 @@ func (r *run) follow(ctx context.Context, w walk) error {
 		}
 		var next []eval.State
 		for _, taken := range append(slices.Clip(s.siblings), s) {
-			var err error
-			if next, err = r.take(states, taken); err != nil {
+			fitting, x, err := r.take(states, taken)
+			if err != nil {
 				return err
 			}
-			if next == nil {
-				r.result.Mismatch.Behaviour = r.walker.labels(w.start, append(w.steps[:k:k], taken))
+			action := r.walker.action(taken)
+			if x != nil {
+				x.Behaviour = r.walker.labels(w.start, append(w.steps[:k:k], taken))
+				r.missed[action] = cmp.Or(r.missed[action], x)
+				r.judge(action, x)
 				return nil
 			}
+			next, r.matched[action] = fitting, true
+			r.judge(action, r.missed[action])
 			r.result.Steps++
 		}
 		states = next
@@ -90,24 +119,25 @@ func (r *run) follow(ctx context.Context, w walk) error {
 	return nil
 }
 
-// take returns the successors that fit a step of the model, or records the mismatch.
-func (r *run) take(from []eval.State, s step) ([]eval.State, error) {
+// take returns the successors that fit a step of the model, or else the mismatch.
+func (r *run) take(from []eval.State, s step) ([]eval.State, *Mismatch, error) {
 	after := r.walker.view(s.to)
 	own, others := r.module.actionsFor(r.walker.action(s))
 	var likeliest []eval.State
 	for k, actions := range [][]*eval.Action{own, others} {
 		successors, err := r.module.successors(from, actions)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		if fitting := r.matcher.fitting(after, successors); fitting != nil || r.matcher.err != nil {
-			return fitting, r.matcher.err
+			return fitting, nil, r.matcher.err
 		}
 		if k == 0 || own == nil {
 			likeliest = successors
 		}
 	}
 	// The module may also stay where it is, which is nearest if its guard is false.
-	r.result.Mismatch = r.matcher.nearest(after, slices.Concat(likeliest, from))
-	return nil, r.matcher.err
+	x := r.matcher.nearest(after, slices.Concat(likeliest, from))
+	x.Disabled = likeliest == nil && x.Omitted == nil
+	return nil, x, r.matcher.err
 }

@@ -64,7 +64,7 @@ func (m *matcher) match(at *place, ours *machine.Value, theirs value.Value) bool
 		theirs = value.Value{}
 	}
 	kind := value.KindFunc
-	if ours.Kind == machine.SetValue {
+	if ours.Kind == machine.SetValue || ours.Kind == machine.BagValue && theirs.Kind() == value.KindSet {
 		kind = value.KindSet
 	}
 	if !theirs.IsZero() && theirs.Kind() != kind {

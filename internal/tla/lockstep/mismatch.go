@@ -15,6 +15,26 @@ type Mismatch struct {
 	Behaviour   []string     // the labels of the steps; empty if the module lacks the initial state
 	Differences []Difference // from the most similar state that the module can reach instead
 	Omitted     *Field       // a differing field for which the module has never had a value, or nil
+
+	// The module may only store a value in another form. Each of these speaks against that.
+	Disabled  bool // the action has no step at all in the module
+	Familiar  bool // other steps of the action have had the same result on both sides
+	Converted bool // a definition gives the form in Go of a differing field
+}
+
+// Encoding says in a clause what the module must define if it stores a value in another form.
+func (x *Mismatch) Encoding() string {
+	switch {
+	case x.Omitted != nil:
+		return fmt.Sprintf("the module has no value for the field `%s`; %s", x.Omitted.Path, x.Omitted.Remedy())
+	case x.Differences == nil:
+		return "a step changes only a field that a Display method hides"
+	}
+	when, d := "initially", x.Differences[0]
+	if x.Behaviour != nil {
+		when = "after " + x.Behaviour[len(x.Behaviour)-1]
+	}
+	return fmt.Sprintf("%s differs %s (Go: %s; TLA+: %s); %s", d.Place, when, d.Model, d.Module, Advice)
 }
 
 // Difference is a part of the state with its two values.
@@ -63,7 +83,13 @@ func (m *matcher) nearest(ours machine.Value, candidates []eval.State) *Mismatch
 	if k := slices.IndexFunc(best.places, func(p *place) bool { return p.omitted() != nil }); k >= 0 {
 		x.Omitted = best.places[k].omitted()
 	}
+	x.Converted = x.Omitted == nil && slices.ContainsFunc(best.places, m.converts)
 	return x
+}
+
+// converts reports whether the module has a definition for a field, or for one around it.
+func (m *matcher) converts(p *place) bool {
+	return p.parent != nil && (definition(m.module.spec, prefix+p.name) != nil || m.converts(p.parent))
 }
 
 // differ lists a difference if that is wanted, and reports whether the comparison goes on.

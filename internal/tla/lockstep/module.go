@@ -49,15 +49,11 @@ type relation interface {
 
 // Load loads the module that an entry declares. A module's own definition of a field replaces the declared one.
 func Load(load tlafiles.Loader, e *catalog.Entry, c catalog.Constants) (*Module, error) {
-	files, err := mirror.Files(e, c)
+	plain, err := relationOf(mirror.Load(load, e, c))
 	if err != nil {
 		return nil, err
 	}
 	declared, _ := e.Module().For(c, nil)
-	plain, err := loadRelation(load, files, declared.Module)
-	if err != nil {
-		return nil, err
-	}
 	spec, _, _ := plain.Relation()
 	var text strings.Builder
 	fmt.Fprintf(&text, "---- MODULE %s ----\nEXTENDS %s, Integers, Sequences, TLC\n%s\n",
@@ -67,21 +63,24 @@ func Load(load tlafiles.Loader, e *catalog.Entry, c catalog.Constants) (*Module,
 			fmt.Fprintf(&text, "%s%s ==\n%s\n", prefix, name, declared.Fields[name])
 		}
 	}
-	files[conversionModule+tlafiles.ModuleExt] = text.String() + "====\n"
-	files[conversionModule+tlafiles.ConfigExt] = files[declared.Module+tlafiles.ConfigExt]
-	extended, err := loadRelation(load, files, conversionModule)
+	extended, err := relationOf(mirror.LoadExtension(load, e, c, conversionModule, text.String()+"====\n"))
 	if err != nil {
 		return nil, &ConversionError{err}
 	}
 	return compile(extended, declared.Actions)
 }
 
-func loadRelation(load tlafiles.Loader, files map[string]string, root string) (relation, error) {
-	dir, err := tlafiles.InMemory(files)
+// Of returns a loaded module, with only its own definitions of fields. See mirror.Options.Actions for operators.
+func Of(loaded *catalog.Entry, operators map[string][]string) (*Module, error) {
+	r, err := relationOf(loaded, nil)
 	if err != nil {
 		return nil, err
 	}
-	loaded, err := load(root+tlafiles.ModuleExt, tlafiles.Options{FS: dir})
+	return compile(r, operators)
+}
+
+// relationOf takes the results of a loader.
+func relationOf(loaded *catalog.Entry, err error) (relation, error) {
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +91,7 @@ func loadRelation(load tlafiles.Loader, files map[string]string, root string) (r
 	if holder, ok := model.(interface{ Module() any }); ok && model.Untyped().Init != nil {
 		return holder.Module().(relation), nil
 	}
-	return nil, fmt.Errorf("module %s has no next-state relation", root)
+	return nil, fmt.Errorf("module %s has no next-state relation", loaded.Name)
 }
 
 func compile(r relation, operators map[string][]string) (*Module, error) {

@@ -33,6 +33,8 @@ type Difference struct {
 	// Step is the step that the other side lacks, and Enabled lists the steps of the other side.
 	Step    string   `json:"step,omitempty"`
 	Enabled []string `json:"enabled,omitempty"`
+	// AtBound reports that a bound or a constraint excludes some step of the other side there, which may be this one.
+	AtBound bool `json:"-"`
 	// Property is the property that is violated, with its message.
 	Property string `json:"property,omitempty"`
 	Message  string `json:"message,omitempty"`
@@ -159,6 +161,7 @@ func (p *partition) unanswered(d *Difference, at [2]int32, side int, e edge) [2]
 		}
 	}
 	d.Kind, d.Side, d.Step, d.Enabled = KindStep, p.graphs[side].side, p.graphs[side].text(e.label), enabled
+	d.AtBound = other.nodes[at[1-side]].bounded
 	return at
 }
 

@@ -1,51 +1,64 @@
 package mirror
 
 import (
+	"cmp"
+	"fmt"
 	"io/fs"
 	"maps"
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
-	"github.com/mcheck/mcheck/internal/tla/tlc"
 )
 
 // Load loads the module that an entry declares for the constants. Its configuration gets these constants and the bug,
 // as it does for TLC. The loaded entry is named after the module's file.
 func Load(load tlafiles.Loader, e *catalog.Entry, c catalog.Constants) (*catalog.Entry, error) {
-	files, err := Files(e, c)
-	if err != nil {
-		return nil, err
-	}
-	dir, err := tlafiles.InMemory(files)
-	if err != nil {
-		return nil, err
-	}
-	module, _ := e.Module().For(c, nil)
-	return load(module.Module+tlafiles.ModuleExt, tlafiles.Options{FS: dir})
+	return LoadExtension(load, e, c, "", "")
 }
 
-// Files returns the texts of the modules and of the configuration that Load reads, by their names.
-func Files(e *catalog.Entry, c catalog.Constants) (map[string]string, error) {
-	job := &tlc.Job{Entry: e, Constants: c}
-	config, err := job.Config()
+// LoadExtension is Load for a further module with the given name and text, which extends the declared one.
+func LoadExtension(
+	load tlafiles.Loader, e *catalog.Entry, c catalog.Constants, name, text string,
+) (*catalog.Entry, error) {
+	if e.Module() == nil {
+		return nil, fmt.Errorf("model %s has no TLA+ module", e.Name)
+	}
+	module, _ := e.Module().For(c, nil)
+	values, err := module.Values(e, c)
 	if err != nil {
 		return nil, err
 	}
-	module, _ := e.Module().For(c, nil)
 	names, err := fs.Glob(module.Files, "*"+tlafiles.ModuleExt)
 	if err != nil {
 		return nil, err
 	}
-	files := map[string]string{module.Module + tlafiles.ConfigExt: config}
-	for _, name := range names {
+	files, config := map[string]string{}, module.Module+tlafiles.ConfigExt
+	for _, name := range append(names, config) {
 		text, err := fs.ReadFile(module.Files, name)
 		if err != nil {
 			return nil, err
 		}
 		files[name] = string(text)
 	}
-	return files, nil
+	if name != "" {
+		files[name+tlafiles.ModuleExt], files[name+tlafiles.ConfigExt] = text, files[config]
+	}
+	dir, err := tlafiles.InMemory(files)
+	if err != nil {
+		return nil, err
+	}
+	return WithConstants(load, values)(cmp.Or(name, module.Module)+tlafiles.ModuleExt, tlafiles.Options{FS: dir})
+}
+
+// WithConstants returns a loader that gives constants other values than the configuration does.
+func WithConstants(load tlafiles.Loader, values map[string]string) tlafiles.Loader {
+	return func(module string, opts tlafiles.Options) (*catalog.Entry, error) {
+		for _, name := range slices.Sorted(maps.Keys(values)) {
+			opts.Questions.Constants = append(opts.Questions.Constants, name+"="+values[name])
+		}
+		return load(module, opts)
+	}
 }
 
 // Declared returns the options with what the entry declares about the actions of its module at the constants. Where

@@ -39,6 +39,7 @@ type node struct {
 	via      edge  // the first edge to this node, reversed
 	end      int32 // of its edges, which start where those of the previous node end
 	violated violations
+	bounded  bool // a bound or a constraint excludes one of its steps
 }
 
 type edge struct{ label, to int32 }
@@ -204,6 +205,12 @@ func (g *graph) Successor(instance machine.Instance, _ uint64) {
 		g.steps = append(g.steps, step{instance, to})
 	}
 }
+
+// Cut implements machine.Sink.
+func (g *graph) Cut(machine.Instance, int) { g.nodes[g.current].bounded = true }
+
+// Refused implements machine.Sink.
+func (g *graph) Refused(machine.Instance, int) { g.nodes[g.current].bounded = true }
 
 // Violated implements machine.Sink.
 func (g *graph) Violated(instance machine.Instance, property int, _ error) {

@@ -56,13 +56,27 @@ func (r *Result) Text(w io.Writer, title string) error {
 	if r.Values.Differ() {
 		r.Values.writeDifferences(&p)
 	}
+	if r.Walks != nil {
+		r.Walks.write(&p)
+	}
 	p.line("")
 	r.scope(&p)
 	if r.Values != nil {
-		r.Values.writeScope(&p)
+		r.Values.writeScope(&p, r.Walks != nil && r.Walks.Uncompared == "")
 	}
 	_, err := io.WriteString(w, strings.TrimRight(p.String(), "\n")+"\n")
 	return err
+}
+
+func (w *Walks) write(p *page) {
+	switch {
+	case w.Difference != "":
+		p.WriteString(safe.Text(w.Difference))
+	case w.Uncompared != "":
+		p.line("Not every field was compared: %s.", w.Uncompared)
+	default:
+		p.line("Every field has the same value in %s of the model.", count(w.Steps, "random step"))
+	}
 }
 
 func (r *Result) extent(p *page) {

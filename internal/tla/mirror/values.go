@@ -269,11 +269,14 @@ func (v *Values) writeDifferences(p *page) {
 	p.behaviour("Behaviour", v.Differences[0].Behaviour)
 }
 
-func (v *Values) writeScope(p *page) {
+func (v *Values) writeScope(p *page, walked bool) {
 	var left []string
 	for _, u := range v.Uncompared {
 		left = append(left, u.Name+" ("+string(u.Side)+")")
 	}
 	p.list("Variables with equal values", v.Equal)
+	if walked { // the walks have compared the others
+		return
+	}
 	p.list("Variables not compared, because the other side has none of that name and shape", left)
 }

@@ -27,7 +27,7 @@ func Along(
 	for _, s := range trace[1:] {
 		labels = append(labels, s.Label)
 	}
-	c := &checker{load: load, entry: e, walked: map[string]*lockstep.Result{}}
+	c := newChecker(load, e)
 	// An unsafe model may fail behind its violation, which shows no difference.
 	_, _ = c.walk(ctx, at, lockstep.Options{Steps: briefSteps, Scripts: [][]string{labels}})
 	if c.result.Verdict != mirror.Differ {

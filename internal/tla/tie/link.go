@@ -80,16 +80,11 @@ func (c *checker) editsRoot() bool {
 }
 
 func (c *checker) loadLink(body string, at catalog.Constants) (spec.Checkable, error) {
-	own, err := (&tlc.Job{Entry: c.entry, Constants: at}).Config()
+	bindings, err := (&tlc.Job{Entry: c.entry, Constants: at}).Bindings()
 	if err != nil {
 		return nil, err
 	}
-	config := "SPECIFICATION LinkSpec PROPERTY Refines INVARIANT SameTheorem CHECK_DEADLOCK FALSE\n"
-	for line := range strings.Lines(own) {
-		if strings.HasPrefix(line, "CONSTANT") {
-			config += line
-		}
-	}
+	config := "SPECIFICATION LinkSpec PROPERTY Refines INVARIANT SameTheorem CHECK_DEADLOCK FALSE\n" + bindings
 	files := modules(c.entry)
 	files[linkModule+tlafiles.ModuleExt] = "---- MODULE " + linkModule + " ----\n" + body + "\n====\n"
 	files[linkModule+tlafiles.ConfigExt] = config

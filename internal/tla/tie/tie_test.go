@@ -106,7 +106,7 @@ func editedFiles(t *testing.T, replacements []string) fstest.MapFS {
 
 func check(t *testing.T, e *catalog.Entry) *tie.Result {
 	t.Helper()
-	r, err := tie.Check(t.Context(), tla.Load, e, allsizes.Declared(e))
+	r, err := tie.Copy(t.Context(), tla.Load, e, allsizes.Declared(e))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -105,13 +105,18 @@ func (c *checker) walk(ctx context.Context, at catalog.Constants, opts lockstep.
 	case r.Mismatch != nil && r.Mismatch.Omitted != nil:
 		return nil, c.omits(*r.Mismatch.Omitted)
 	case r.Mismatch != nil:
-		c.result.Detail = r.Mismatch.String() + "Note: " + strings.ReplaceAll(lockstep.Advice, "`", "") + ".\n"
-		c.result.How = lacking(r.Mismatch)
-		return nil, c.differs(at)
+		return nil, c.lacks(at, r.Mismatch)
 	}
 	c.walked[c.title(at)] = r
 	c.size(at).Steps = r.Steps
 	return r, nil
+}
+
+// lacks ends the check with a step that the module cannot take.
+func (c *checker) lacks(at catalog.Constants, x *lockstep.Mismatch) error {
+	c.result.Detail = x.String() + "Note: " + strings.ReplaceAll(lockstep.Advice, "`", "") + ".\n"
+	c.result.How = lacking(x)
+	return c.differs(at)
 }
 
 func (c *checker) omits(f lockstep.Field) error {
@@ -126,4 +131,24 @@ func (c *checker) original(at catalog.Constants) *machine.Model {
 		return nil
 	}
 	return model.Untyped()
+}
+
+// Fields takes the walks for a strict comparison, in which only another shape of the state excuses a different value.
+func Fields(ctx context.Context, model *machine.Model, load func() (*lockstep.Module, error)) mirror.Walks {
+	var r *lockstep.Result
+	module, err := load()
+	if err == nil {
+		r, err = lockstep.Run(ctx, model, module, lockstep.Options{Steps: deepSteps, Persistent: true})
+	}
+	if err != nil {
+		first, _, _ := strings.Cut(err.Error(), "\n")
+		return mirror.Walks{Uncompared: first}
+	}
+	w := mirror.Walks{Steps: r.Steps}
+	if x := r.Mismatch; x != nil && (x.Disabled || x.Familiar || x.Converted) {
+		w.Difference = x.String()
+	} else if x != nil {
+		w.Uncompared = strings.ReplaceAll(x.Encoding(), "`", "")
+	}
+	return w
 }

@@ -55,12 +55,12 @@ func jobOf(config string, properties []string) *Job {
 }
 
 const constants = `SPECIFICATION Spec
-CONSTANTS Server = {s1, s2, s3}
-CONSTANTS Kind = "bag"
-CONSTANTS Fast = TRUE
-CONSTANTS Bug = "odd"
-CONSTANTS MaxTerm = 4
-CONSTANTS   Timeout <- MCTimeout
+CONSTANT Server = {s1, s2, s3}
+CONSTANT Kind = "bag"
+CONSTANT Fast = TRUE
+CONSTANT Bug = "odd"
+CONSTANT MaxTerm = 4
+CONSTANT Timeout <- MCTimeout
 `
 
 func TestConfig(t *testing.T) {
@@ -68,10 +68,10 @@ func TestConfig(t *testing.T) {
 		properties []string
 		want       string
 	}{
-		{nil, "INVARIANTS   TypeOK\nINVARIANTS   Safe\nPROPERTY   GrowsProp\n"},
+		{nil, "INVARIANT TypeOK\nINVARIANT Safe\nPROPERTY GrowsProp\n"},
 		{[]string{}, ""},
-		{[]string{"Safe"}, "INVARIANTS   Safe\n"},
-		{[]string{"Grows", "TypeOK"}, "INVARIANTS   TypeOK\nPROPERTY   GrowsProp\n"},
+		{[]string{"Safe"}, "INVARIANT Safe\n"},
+		{[]string{"Grows", "TypeOK"}, "INVARIANT TypeOK\nPROPERTY GrowsProp\n"},
 	} {
 		got, err := jobOf(sample, row.properties).Config()
 		if err != nil {
@@ -83,10 +83,19 @@ func TestConfig(t *testing.T) {
 	}
 }
 
+func TestConfigInAnyLayout(t *testing.T) {
+	want, err := jobOf(sample, []string{"Safe"}).Config()
+	if err != nil {
+		t.Fatal(err)
+	}
+	oneLine := "(* prose *) " + strings.Join(strings.Fields(strings.TrimPrefix(sample, `\* prose`)), " ")
+	if got, err := jobOf(oneLine, []string{"Safe"}).Config(); got != want {
+		t.Errorf("got %q, %v; want %q", got, err, want)
+	}
+}
+
 func TestConfigRefuses(t *testing.T) {
 	without := strings.Replace(sample, "  MaxTerm = 2\n", "", 1)
-	several := strings.Replace(sample, "  TypeOK\n", "", 1)
-	several = strings.Replace(several, "INVARIANTS\n", "INVARIANTS TypeOK Safe\n", 1)
 	unknown := jobOf(sample, nil)
 	unknown.Entry.Params = append(unknown.Entry.Params, catalog.Param{Name: "colors"})
 	moduleless := jobOf(sample, nil)
@@ -96,8 +105,7 @@ func TestConfigRefuses(t *testing.T) {
 	for says, job := range map[string]*Job{
 		"no property Unsafe":                       jobOf(sample, []string{"Unsafe"}),
 		"no line for the constants map[MaxTerm:4]": jobOf(without, nil),
-		"expected one name per line":               jobOf(several, nil),
-		"line is outside any known section":        jobOf("Server = {s1}\n", nil),
+		"expected a keyword":                       jobOf("Server = {s1}\n", nil),
 		"has no CONSTANT for parameter colors":     unknown,
 		"model sampled has no TLA+ module":         moduleless,
 		"Sample does not support injected bugs":    bugless,
@@ -127,7 +135,7 @@ func lively(properties []string, fast int, symmetry bool) *Job {
 }
 
 func TestLive(t *testing.T) {
-	const header, safe, done = "SPECIFICATION LiveSpec\nCONSTANTS Server = {s1, s2, s3}\nCONSTANTS Bug = \"odd\"\n", "INVARIANT Safe\n", "PROPERTY Done\n"
+	const header, safe, done = "SPECIFICATION LiveSpec\nCONSTANT Server = {s1, s2, s3}\nCONSTANT Bug = \"odd\"\n", "INVARIANT Safe\n", "PROPERTY Done\n"
 	for _, row := range []struct {
 		job    *Job
 		module string

@@ -3,12 +3,15 @@ package tlc
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/source"
+	"github.com/mcheck/mcheck/internal/tla/config"
 )
 
 // Job is what TLC is to check.
@@ -41,7 +44,7 @@ func (j *Job) prepare(dir string) error {
 			return err
 		}
 	}
-	config, err := j.Config()
+	cfg, err := j.Config()
 	if err != nil {
 		return err
 	}
@@ -57,12 +60,12 @@ func (j *Job) prepare(dir string) error {
 		}
 		slices.Sort(renamings)
 		text += "Renamings == " + strings.Join(renamings, ` \cup `) + "\n"
-		config += "SYMMETRY Renamings\n"
+		cfg += "SYMMETRY Renamings\n"
 	}
 	if err := os.WriteFile(filepath.Join(dir, root+".tla"), []byte(text+"====\n"), 0o666); err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, root+".cfg"), []byte(config), 0o666)
+	return os.WriteFile(filepath.Join(dir, root+".cfg"), []byte(cfg), 0o666)
 }
 
 func copyFile(to string, files fs.FS, name string) error {
@@ -97,80 +100,88 @@ func (j *Job) Module() string {
 // Config returns the module's own configuration with the constants of the job, and
 // with those properties that it checks.
 func (j *Job) Config() (string, error) {
-	module, temporal, err := j.module()
+	own, err := j.parse()
 	if err != nil {
 		return "", err
 	}
-	text, err := fs.ReadFile(module.Files, module.Module+".cfg")
+	bindings, err := j.Bindings()
 	if err != nil {
 		return "", err
 	}
-	c := config{wanted: j.Properties, missing: slices.Clone(j.Properties)}
-	if live := j.Entry.Module().At(j.Constants).Live; live != nil && !temporal {
-		c.unwanted = live.Temporal
+	for _, wanted := range j.Properties {
+		named := func(n config.Name) bool { return strings.TrimSuffix(n.Text, propertySuffix) == wanted }
+		if !slices.ContainsFunc(slices.Concat(own.Invariants, own.Properties), named) {
+			return "", fmt.Errorf("%s has no property %s", own.File.Name, wanted)
+		}
 	}
-	if c.values, err = module.Values(j.Entry, j.Constants); err != nil {
+	text := statements("SPECIFICATION", own.Specification) + statements("INIT", own.Init) + statements("NEXT", own.Next)
+	text += bindings
+	text += statements("INVARIANT", slices.DeleteFunc(own.Invariants, j.omits)...)
+	text += statements("PROPERTY", slices.DeleteFunc(own.Properties, j.omits)...)
+	text += statements("CONSTRAINT", own.Constraints...) + statements("ACTION_CONSTRAINT", own.ActionConstraints...)
+	text += statements("VIEW", own.View)
+	if !own.CheckDeadlock {
+		text += "CHECK_DEADLOCK FALSE\n"
+	}
+	return text, nil
+}
+
+// Bindings returns the CONSTANT statements of Config.
+func (j *Job) Bindings() (text string, err error) {
+	own, err := j.parse()
+	if err != nil {
 		return "", err
 	}
-	for line := range strings.Lines(string(text)) {
-		if err := c.line(line); err != nil {
-			return "", fmt.Errorf("%s.cfg: %q: %w", module.Module, strings.TrimSpace(line), err)
+	module, _, _ := j.module() // parse has succeeded
+	values, err := module.Values(j.Entry, j.Constants)
+	if err != nil {
+		return "", err
+	}
+	missing := maps.Clone(values)
+	for _, b := range own.Constants {
+		binding := b.At.Text()
+		if value, given := values[b.Name.Text]; given {
+			binding = b.Name.Text + " = " + value
 		}
+		delete(missing, b.Name.Text)
+		text += "CONSTANT " + binding + "\n"
 	}
-	if len(c.values) > 0 {
-		return "", fmt.Errorf("%s.cfg has no line for the constants %v", module.Module, c.values)
+	if len(missing) > 0 {
+		return "", fmt.Errorf("%s has no line for the constants %v", own.File.Name, missing)
 	}
-	if len(c.missing) > 0 {
-		return "", fmt.Errorf("%s.cfg has no property %s", module.Module, strings.Join(c.missing, ", "))
-	}
-	return c.out.String(), nil
+	return text, nil
 }
 
-// config rewrites a configuration line by line.
-type config struct {
-	wanted   []string          // properties; nil means all but the unwanted
-	unwanted []string          // properties
-	values   map[string]string // CONSTANTs that were not met yet
-	missing  []string          // properties that were not met yet
-	section  string
-	out      strings.Builder
+func (j *Job) parse() (*config.Config, error) {
+	module, _, err := j.module()
+	if err != nil {
+		return nil, err
+	}
+	name := module.Module + ".cfg"
+	text, err := fs.ReadFile(module.Files, name)
+	if err != nil {
+		return nil, err
+	}
+	return config.Parse(&source.File{Name: name, Text: string(text)})
 }
 
-func (c *config) line(line string) error {
-	words := strings.Fields(line)
-	if len(words) == 0 || strings.HasPrefix(words[0], `\*`) {
-		return nil
+// omits reports whether the job leaves a property of the configuration unchecked.
+func (j *Job) omits(property config.Name) bool {
+	name := strings.TrimSuffix(property.Text, propertySuffix)
+	if j.Properties != nil {
+		return !slices.Contains(j.Properties, name)
 	}
-	switch words[0] {
-	case "SPECIFICATION", "INIT", "NEXT", "CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS",
-		"CHECK_DEADLOCK":
-		c.section = ""
-		c.out.WriteString(line)
-		return nil
-	case "CONSTANT", "CONSTANTS", "INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES":
-		if len(words) > 2 && !slices.Contains([]string{"=", "<-", `\*`}, words[2]) {
-			return fmt.Errorf("expected one name per line")
+	live := j.Entry.Module().At(j.Constants).Live
+	return live != nil && slices.Contains(live.Temporal, name)
+}
+
+func statements(keyword string, names ...config.Name) (text string) {
+	for _, n := range names {
+		if n.Text != "" {
+			text += keyword + " " + n.Text + "\n"
 		}
-		c.section = words[0]
-		return c.line(strings.Join(words[1:], " ") + "\n")
 	}
-	switch c.section {
-	case "CONSTANT", "CONSTANTS":
-		if v, ok := c.values[words[0]]; ok {
-			line = words[0] + " = " + v + "\n"
-			delete(c.values, words[0])
-		}
-	case "INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES":
-		name := strings.TrimSuffix(words[0], propertySuffix)
-		if c.wanted != nil && !slices.Contains(c.wanted, name) || slices.Contains(c.unwanted, name) {
-			return nil
-		}
-		c.missing = slices.DeleteFunc(c.missing, func(p string) bool { return p == name })
-	default:
-		return fmt.Errorf("line is outside any known section")
-	}
-	c.out.WriteString(c.section + " " + line)
-	return nil
+	return text
 }
 
 // propertySuffix ends the name of an action property that is named after an action.

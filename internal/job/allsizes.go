@@ -1,4 +1,4 @@
-package plan
+package job
 
 import (
 	"context"
@@ -12,7 +12,10 @@ import (
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/tla/gate"
+	"github.com/mcheck/mcheck/internal/tla/tie"
 	"github.com/mcheck/mcheck/proof"
 )
 
@@ -21,8 +24,8 @@ type AllSizesRequest struct {
 	allsizes.Request
 	Bug  string
 	Load tlafiles.Loader // nil in a program that cannot read TLA+
-	// Proofs, unless it is nil, replaces the proofs that the model declares.
-	Proofs []allsizes.Declaration
+	// Comparing, unless it is nil, is called before a Go model is searched and compared with its module.
+	Comparing func()
 }
 
 // Unbounded is the result of AllSizes. It is also the JSON object.
@@ -34,7 +37,14 @@ type Unbounded struct {
 	Steps []string `json:"-"`
 	// Violates is the property that the injected bug violates, if the proof of other properties survives the bug.
 	Violates string `json:"violates,omitempty"`
+	// Mirror is what the searches of a Go model and its comparison with the module found, or nil.
+	Mirror *tie.Result `json:"mirror,omitempty"`
+	// SpecificationOnly reports that the proofs say nothing of the Go model, for the reason in Mirror.
+	SpecificationOnly bool `json:"specification_only,omitempty"`
 }
+
+// Refused reports whether Mirror has withheld all proofs.
+func (u *Unbounded) Refused() bool { return u.Mirror != nil && u.Mirror.Proofs == nil }
 
 var solverClasses = map[allsizes.Status]outcome.Class{
 	allsizes.Proved: outcome.Success, allsizes.Refuted: outcome.Safety, allsizes.Unknown: outcome.Incomplete,
@@ -49,6 +59,9 @@ func (u *Unbounded) Outcome() outcome.Outcome {
 	name := "the proof for all sizes"
 	if k := slices.IndexFunc(u.Proofs, func(r *allsizes.Result) bool { return r.Sizes != allsizes.AllSizes }); k >= 0 {
 		name = "the proof " + u.Proofs[k].Range()
+	}
+	if u.SpecificationOnly {
+		name += ", of the specification only"
 	}
 	reasons := slices.Clone(u.Stale)
 	for _, r := range u.Proofs {
@@ -66,7 +79,9 @@ func (u *Unbounded) Outcome() outcome.Outcome {
 			reasons = append(reasons, "the configured instance is not covered: "+strings.Join(r.Uncovered, "; "))
 		}
 	}
-	o := single(u.Model, name, class, strings.Join(reasons, "; "))
+	whole, reason := outcome.Suite{Name: u.Model}, strings.Join(reasons, "; ")
+	outcome.Add(&whole, name, class, reason, "")
+	o := outcome.Outcome{Class: class, Reason: reason, Suites: []outcome.Suite{whole}}
 	for _, r := range u.Proofs {
 		s := outcome.Suite{Name: r.Module}
 		for _, each := range r.Obligations {
@@ -83,17 +98,16 @@ func (u *Unbounded) Outcome() outcome.Outcome {
 // AllSizes proves the invariants of a module, or of the modules that a model declares, and compares them with those
 // that the model's written proof cites. If only that proof cannot be read, it returns both a result and an error.
 func AllSizes(ctx context.Context, e *catalog.Entry, req AllSizesRequest) (*Unbounded, error) {
-	summary, err := req.prove(ctx, e)
+	u, err := req.prove(ctx, e)
 	if err != nil {
 		return nil, err
 	}
-	u := &Unbounded{Summary: summary}
 	for _, b := range e.Bugs {
 		if b.Name == req.Bug && u.Verdict == allsizes.Proved {
 			u.Violates = b.Violates
 		}
 	}
-	if e.Proof == nil || u.Verdict != allsizes.Proved || !req.whole() {
+	if e.Proof == nil || u.Verdict != allsizes.Proved || !req.whole(e) {
 		return u, nil
 	}
 	d, err := proof.Open(e)
@@ -111,12 +125,13 @@ func AllSizes(ctx context.Context, e *catalog.Entry, req AllSizesRequest) (*Unbo
 	return u, nil
 }
 
-// whole reports whether the request is for the proof as the model declares it.
-func (req AllSizesRequest) whole() bool {
-	return req.Bug == "" && req.Lemmas == nil && req.Steps == nil && req.Select == nil && req.Proofs == nil
+// whole reports whether the request is for the proof as the model declares it. A copy has only those proofs
+// that are about its edit.
+func (req AllSizesRequest) whole(e *catalog.Entry) bool {
+	return req.Bug == "" && req.Lemmas == nil && req.Steps == nil && req.Select == nil && variant.Of(e) == nil
 }
 
-func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*allsizes.Summary, error) {
+func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*Unbounded, error) {
 	if tlafiles.Of(e) != nil {
 		r, err := allsizes.Module(ctx, e, req.Request)
 		if err != nil {
@@ -126,7 +141,7 @@ func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*allsiz
 			r.Verdict, r.Renamed = allsizes.Unknown, nil
 			r.Uncovered = append(r.Uncovered, "a search of it fails: "+fault)
 		}
-		return allsizes.Summarize(e.Name, "", r), nil
+		return &Unbounded{Summary: allsizes.Summarize(e.Name, "", r)}, nil
 	}
 	proofs := allsizes.Declared(e)
 	switch {
@@ -137,17 +152,30 @@ func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*allsiz
 			"TLA+ files", e.Name, allsizes.Suffix)
 	case req.Load == nil:
 		return nil, refuse("this program cannot read TLA+; set TLA: tla.Load in its cli.Program")
-	case req.Proofs != nil:
-		proofs = req.Proofs
-	case req.whole():
+	case req.whole(e):
 		proofs = allsizes.Related(e)
 	}
-	summary, err := allsizes.Model(ctx, req.Load, e.Name, proofs, req.Bug, req.Request)
+	grant, err := gate.Prove(ctx, e, gate.Request{
+		Request: req.Request, Load: req.Load, Proofs: proofs, Bug: req.Bug, Comparing: req.Comparing,
+	})
 	if errors.Is(err, allsizes.ErrNoSuchBug) {
 		return nil, refuse("--bug %s: the proof for all sizes (%s) leaves out the part of the protocol that this bug "+
 			"changes", req.Bug, strings.Join(allsizes.Modules(proofs), ", "))
+	} else if err != nil {
+		return nil, err
 	}
-	return summary, err
+	u := &Unbounded{Summary: grant.Solved(), Mirror: grant.Comparison(), SpecificationOnly: grant.SpecificationOnly()}
+	if u.Refused() {
+		u.Summary = allsizes.Summarize(e.Name, req.Bug, []*allsizes.Result{}...)
+	}
+	if u.Refused() && u.Mirror.Violates != "" {
+		u.Verdict = allsizes.Refuted
+	}
+	return u, nil
+}
+
+func refuse(format string, args ...any) error {
+	return &allsizes.RequestError{Message: fmt.Sprintf(format, args...)}
 }
 
 // refusedComparison matches the evaluator's errors about values of different types.

@@ -1,0 +1,113 @@
+// Package gate decides whether a Go model is proved for all sizes. A solver reads only TLA+, so its answer reaches
+// commands and reports only inside a Grant, after the model has been searched and compared with its module.
+package gate
+
+import (
+	"context"
+	"slices"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/model/builtin"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/model/variant"
+	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/tla/tie"
+)
+
+// Request says what to prove of a Go model.
+type Request struct {
+	allsizes.Request
+	Load   tlafiles.Loader
+	Proofs []allsizes.Declaration // at least one
+	Bug    string
+	// Comparing, unless it is nil, is called before the model is searched and compared.
+	Comparing func()
+}
+
+// Grant is the answer of Prove. A nil or zero Grant proves nothing.
+type Grant struct {
+	solved *allsizes.Summary
+	tied   *tie.Result
+}
+
+// Solved returns the solver's results, which may be failures. It is nil if the model is refused; Comparison says why.
+func (g *Grant) Solved() *allsizes.Summary {
+	if g == nil {
+		return nil
+	}
+	return g.solved
+}
+
+// Comparison returns what the searches and comparisons found, or nil if none was needed.
+func (g *Grant) Comparison() *tie.Result {
+	if g == nil {
+		return nil
+	}
+	return g.tied
+}
+
+// SpecificationOnly reports whether the solver's proofs say nothing of the Go model, because the two cannot be
+// compared. Whoever presents them must say so in the headline.
+func (g *Grant) SpecificationOnly() bool {
+	return g.Solved() != nil && g.tied != nil && g.tied.Uncompared
+}
+
+// Prove runs the proofs of a Go model. It is the only way to such a proof. With an error, nothing is proved, and the
+// grant is nil unless the error is the solver's.
+func Prove(ctx context.Context, e *catalog.Entry, req Request) (*Grant, error) {
+	switch {
+	case builtin.Unedited(e):
+		return req.solve(ctx, e, nil)
+	case variant.Of(e) != nil:
+		return req.proveCopy(ctx, e)
+	}
+	return req.proveOwn(ctx, e)
+}
+
+// proveCopy compares first, since that tells which of the proofs are about the edit.
+func (req Request) proveCopy(ctx context.Context, e *catalog.Entry) (*Grant, error) {
+	req.announce()
+	tied, err := tie.Copy(ctx, req.Load, e, req.Proofs)
+	if err != nil {
+		return nil, err
+	}
+	if tied.Proofs == nil {
+		return &Grant{tied: tied}, nil
+	}
+	req.Proofs = tied.Proofs
+	return req.solve(ctx, e, tied)
+}
+
+// proveOwn asks the solver first, since its results tell at which sizes the model must hold.
+func (req Request) proveOwn(ctx context.Context, e *catalog.Entry) (*Grant, error) {
+	g, err := req.solve(ctx, e, nil)
+	if err != nil {
+		return g, err
+	}
+	var proved []tie.Proof
+	for _, r := range g.solved.Proofs {
+		if r.Verdict == allsizes.Proved {
+			declared := req.Proofs[slices.Index(allsizes.Modules(req.Proofs), r.Module)]
+			proved = append(proved, tie.Proof{Declared: declared, Result: r})
+		}
+	}
+	if proved == nil {
+		return g, nil
+	}
+	req.announce()
+	if g.tied = tie.Own(ctx, req.Load, proved, req.Bug); g.tied.Proofs == nil {
+		g.solved = nil
+	}
+	return g, nil
+}
+
+func (req Request) solve(ctx context.Context, e *catalog.Entry, tied *tie.Result) (*Grant, error) {
+	solved, err := allsizes.Model(ctx, req.Load, e.Name, req.Proofs, req.Bug, req.Request)
+	return &Grant{solved, tied}, err
+}
+
+func (req Request) announce() {
+	if req.Comparing != nil {
+		req.Comparing()
+	}
+}

@@ -1,0 +1,85 @@
+package tie
+
+import (
+	"context"
+	"slices"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/model/variant"
+	"github.com/mcheck/mcheck/internal/tla/mirror"
+	"github.com/mcheck/mcheck/spec"
+)
+
+// The states of a search at the default constants, which the author has chosen, and at any others.
+const (
+	defaultStates = 2_000_000
+	otherStates   = 200_000
+)
+
+// unsafe ends the check if a check of the Go model that starts at the constants finds a violation. The proof states the
+// properties in proved. Unless only is set, the protocol's other promises count too.
+func (c *checker) unsafe(ctx context.Context, at catalog.Constants, proved []string, only bool) error {
+	counts := func(at catalog.Constants, property string) bool {
+		p := variant.Property(variant.Build(c.entry, at), property)
+		return slices.Contains(proved, property) || !only && (p == nil || !p.Supporting)
+	}
+	refutes := func(r *search.Result) bool {
+		v := r.Violation()
+		return v != nil && v.Kind == explorer.Safety && counts(r.Constants, v.Property)
+	}
+	var req search.Request
+	req.Options.MaxStates = otherStates
+	if len(variant.Given(c.entry, at)) == 0 {
+		req.Options.MaxStates = defaultStates
+	}
+	r, err := search.Decide(ctx, c.entry, at, req)
+	if err == nil && r.Violation() != nil && !refutes(r) { // that has ended the search too early
+		req.Options.Properties = slices.DeleteFunc(safety(variant.Build(c.entry, at)), func(property string) bool {
+			return !counts(at, property)
+		})
+		r, err = search.Decide(ctx, allowingDeadlock(c.entry), at, req)
+	}
+	if err != nil {
+		return err
+	}
+	v := r.Violation()
+	if !refutes(r) || slices.Contains(r.Shared, v.Property) {
+		return nil
+	}
+	c.result.Violates, c.result.Operators = v.Property, nil
+	c.result.Undisputed = !slices.Contains(proved, v.Property)
+	if variant.Of(c.entry) != nil { // the walks may have missed a rare step of the trace
+		if slip := Along(ctx, c.load, c.entry, r.Constants, v.Trace); slip != nil {
+			c.result.Detail = slip.Detail
+		}
+	}
+	return c.end(mirror.Differ, "the Go model violates %s in `%s`: %s", v.Property, c.title(r.Constants), v.Message)
+}
+
+// safety names the safety properties that a check examines by default.
+func safety(m *machine.Model) []string {
+	names := []string{}
+	for _, p := range m.Properties {
+		if p != nil && p.Kind != machine.KindReachable && !p.Kind.Temporal() && !p.OnRequest {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+func allowingDeadlock(e *catalog.Entry) *catalog.Entry {
+	allowing := *e
+	allowing.New = func(at catalog.Constants) (spec.Checkable, error) {
+		model, err := e.New(at)
+		if err != nil {
+			return nil, err
+		}
+		m := *model.Untyped()
+		m.AllowDeadlock = true
+		return untyped{&m}, nil
+	}
+	return &allowing
+}
