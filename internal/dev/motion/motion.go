@@ -32,6 +32,7 @@ type Edit struct {
 	Passes    func(s *State, members int8) bool // the guard of Pass, which may also change the state
 	NewField  bool                              // the copy has another field, and an action that only sets it
 	Redefines bool                              // the witness Close is true in other states
+	Laws      bool                              // both models check Backed and TypeOK, which support OneOutcome
 }
 
 // Majority is the original's rule.
@@ -67,6 +68,24 @@ func Forgets(s *State, n int8) bool {
 	return true
 }
 
+// Casts adds the chair's vote when the motion passes. That is safe, but there can be more votes than members.
+func Casts(s *State, n int8) bool {
+	if !Majority(s, n) {
+		return false
+	}
+	s.For++
+	return true
+}
+
+// Shreds is Half, and clears the votes for the motion. Backed is false at any size, and OneOutcome at even ones.
+func Shreds(s *State, n int8) bool {
+	if !Half(s, n) {
+		return false
+	}
+	s.For = 0
+	return true
+}
+
 func model[S any](edit Edit, n int8) spec.Model[S] {
 	on := func(f func(*State) bool) func(*S) bool {
 		return func(s *S) bool { return f((*State)(unsafe.Pointer(s))) }
@@ -90,7 +109,9 @@ func model[S any](edit Edit, n int8) spec.Model[S] {
 		*outcome = *outcome || allowed
 		return allowed
 	}
-	return spec.Model[S]{
+	backed := invariant("Backed", func(s *State) bool { return !s.Passed || Majority(s, n) }).
+		Doc("a motion that has passed has a majority")
+	m := spec.Model[S]{
 		Name: "motion", Init: spec.Only(*new(S)), AllowDeadlock: true,
 		Actions: []spec.Action[S]{
 			spec.Do("Aye", on(func(s *State) bool { return vote(s, &s.For) })),
@@ -101,13 +122,19 @@ func model[S any](edit Edit, n int8) spec.Model[S] {
 		Fairness: []spec.Fairness{spec.WF("Aye", "No", "Pass", "Reject")},
 		Properties: []spec.Property[S]{
 			invariant("OneOutcome", func(s *State) bool { return !s.Passed || !s.Rejected }),
-			invariant("Backed", func(s *State) bool { return !s.Passed || Majority(s, n) }).
-				Doc("a motion that has passed has a majority").OnRequest(),
+			backed.OnRequest(),
 			spec.Reachable("Close", on(func(s *State) bool { return s.Passed && s.Against > 0 || edit.Redefines })),
 			spec.Reachable("Carried", on(func(s *State) bool { return s.Passed })).OnRequest(),
 			spec.Eventually("Decides", on(func(s *State) bool { return s.Passed || s.Rejected })),
 		},
 	}
+	if edit.Laws {
+		counted := func(s *State) bool { return s.For+s.Against <= n }
+		m.Properties[1] = backed.Supporting()
+		m.Properties = append(m.Properties, invariant("TypeOK", counted).Supporting())
+		m.Limits = []spec.Constraint[S]{{Name: "votes <= members", Holds: on(counted)}}
+	}
+	return m
 }
 
 func entry(name string, edit Edit) *catalog.Entry {
@@ -136,7 +163,7 @@ func Copy(edit Edit) *catalog.Entry {
 		fmt.Sprintf(claim, "Lemma 1", "A motion that has passed has a majority.", "By the guard of Pass.", "Backed") +
 		fmt.Sprintf(claim, "Theorem 2", "There is one outcome.", "By Lemma 1.", "OneOutcome")
 	e := entry("mine", edit)
-	e.Original = entry("motion", Edit{Passes: Majority})
+	e.Original = entry("motion", Edit{Passes: Majority, Laws: edit.Laws})
 	e.Sources = fstest.MapFS{"motion.md": {Data: []byte(text)}}
 	e.Proof = &catalog.Proof{Files: e.Sources, File: "motion.md", Obligations: []catalog.Obligation{
 		catalog.Holds("Backed", catalog.Scope{}), catalog.Holds("OneOutcome", catalog.Scope{}),

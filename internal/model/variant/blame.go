@@ -2,7 +2,6 @@ package variant
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/mcheck/mcheck/catalog"
@@ -40,7 +39,7 @@ func OriginalViolates(ctx context.Context, e *catalog.Entry, c catalog.Constants
 
 // suits reports whether the protocol is meant for the constants, as far as a brief search shows.
 func suits(ctx context.Context, e *catalog.Entry, c catalog.Constants) bool {
-	key := request{model: e.Name, constants: fmt.Sprint(c), files: Of(e)}
+	key := sizeKey(e, c)
 	if known, ok := comparerOf(ctx).suitable.Load(key); ok {
 		return known.(bool)
 	}

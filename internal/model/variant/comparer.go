@@ -3,6 +3,7 @@ package variant
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"runtime"
 	"sync"
 	"sync/atomic"
@@ -16,6 +17,7 @@ type comparer struct {
 	effects  sync.Map     // from request to *Effect
 	suitable sync.Map     // from request to bool
 	locks    sync.Map     // from request to *sync.Mutex
+	searched sync.Map     // from request to true, for the sizes at which the copy holds
 	workers  atomic.Int64 // 0 means one per CPU
 }
 
@@ -47,6 +49,15 @@ func (c *comparer) lock(key request) (unlock func()) {
 	mutex := stored.(*sync.Mutex)
 	mutex.Lock()
 	return mutex.Unlock
+}
+
+// Searched records that a copy holds at a further size, which [Next] then does not suggest.
+func Searched(ctx context.Context, e *catalog.Entry, c catalog.Constants) {
+	comparerOf(ctx).searched.Store(sizeKey(e, c), true)
+}
+
+func sizeKey(e *catalog.Entry, c catalog.Constants) request {
+	return request{model: e.Name, constants: fmt.Sprint(c), files: Of(e)}
 }
 
 // maxWorkers bounds the memory of simultaneous comparisons.

@@ -18,7 +18,7 @@ type Answer int
 // The answers.
 const (
 	Undecided   Answer = iota
-	Unsafe             // a run violates a safety property of the model
+	Unsafe             // a run violates a promise of the protocol
 	ProofBreaks        // a statement of the original's proof is false, or no longer inductive
 	LemmasHold         // the statements of that proof that could be checked are true
 	OnlyRemoves        // the copy had no step of its own in any state that was compared
@@ -77,7 +77,7 @@ func Assess(ctx context.Context, e *catalog.Entry, known Evidence) (*Assessment,
 			a.Edit.Next = variant.Next(ctx, e, at, a.held.others...)
 		}
 	}
-	a.refute(ctx, at)
+	a.refute(ctx, at, known.Search != nil)
 	a.Answer = a.decide(known.Solved)
 	switch {
 	case a.Answer == Unsafe:
@@ -145,17 +145,24 @@ func (a *Assessment) compare(ctx context.Context) {
 	}
 }
 
-// refute looks for a violation at sizes that the evidence does not cover.
-func (a *Assessment) refute(ctx context.Context, held catalog.Constants) {
-	if a.Removed != nil || a.Broken != nil && a.Broken.Unsafe {
+// refute adds what a check of the copy finds beyond the evidence, so that no answer contradicts that check.
+func (a *Assessment) refute(ctx context.Context, at catalog.Constants, held bool) {
+	refuted := a.Broken != nil && a.Broken.Unsafe
+	if refuted || variant.Unedited(a.entry) || held && a.Removed != nil {
 		return
 	}
-	r := search.Refute(ctx, a.entry, held, search.Request{})
-	if r == nil && a.Broken != nil && !a.Broken.Mapping { // a false lemma is a reason to look further
-		r = search.RefuteAtNext(ctx, a.entry, held)
+	var r *search.Result
+	if held || variant.Of(a.entry) == nil { // Decide does not follow the edit of a copy without its unedited files
+		r = search.Refute(ctx, a.entry, at, search.Request{})
+	} else {
+		r, _ = search.Decide(ctx, a.entry, at, search.Request{}) // after an error, the evidence stands alone
 	}
-	if r != nil {
-		a.Broken = breakIn(a.entry, r.Constants, r.Result)
+	if r == nil || r.Violation() == nil || r.Violation().Kind != explorer.Safety || r.Shared != nil {
+		return
+	}
+	explained := a.Broken != nil && a.Broken.Result != nil
+	if b := breakIn(a.entry, r.Constants, r.Result); b.Unsafe || !explained {
+		a.Broken = b
 	}
 }
 

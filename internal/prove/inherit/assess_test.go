@@ -57,6 +57,10 @@ func TestAnswers(t *testing.T) {
 		"even":      {motion.Edit{Passes: motion.Half}, Unsafe, Unsafe, Unsafe, "--nodes 4"},
 		"six":       {motion.Edit{Passes: motion.Three}, Unsafe, Unsafe, Unsafe, "--nodes 6"},
 
+		"law":       {motion.Edit{Passes: motion.Forgets, Laws: true}, ProofBreaks, ProofBreaks, Proved, "here: Backed"},
+		"law, even": {motion.Edit{Passes: motion.Shreds, Laws: true}, Unsafe, Unsafe, Unsafe, "--nodes 4"},
+		"outgrows":  {motion.Edit{Passes: motion.Casts, Laws: true}, Undecided, LemmasHold, Proved, "is still true"},
+
 		"field, removes": {motion.Edit{Passes: motion.Patient, NewField: true}, OnlyRemoves, OnlyRemoves, Proved, "≤ 6"},
 		"field only":     {motion.Edit{Passes: motion.Majority, NewField: true}, Undecided, LemmasHold, Proved, "new fields"},
 		"field, six":     {motion.Edit{Passes: motion.Three, NewField: true}, Unsafe, Unsafe, Unsafe, "--nodes 6"},

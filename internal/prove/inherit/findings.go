@@ -32,7 +32,7 @@ type Break struct {
 	proof.Row
 	Property  string
 	Constants catalog.Constants
-	Unsafe    bool // it is a safety property of the model itself
+	Unsafe    bool // it is a safety property that the protocol promises
 	Temporal  bool
 	Mapping   bool // it is a refinement, which another mapping may satisfy
 	// Result has the counterexample. It is nil if the statement is true, but no longer inductive.
@@ -151,13 +151,15 @@ func breakIn(e *catalog.Entry, at catalog.Constants, r *explorer.Result) *Break 
 	v := r.Violation()
 	b := &Break{Property: v.Property, Constants: at, Result: r}
 	b.Scope = Instance(e, at)
-	b.Unsafe = v.Kind == explorer.Safety
-	b.Temporal = !b.Unsafe
+	b.Temporal = v.Kind != explorer.Safety
+	b.Unsafe = !b.Temporal && !variant.IsSupporting(e, at, v.Property)
+	b.meaning = v.Claim
 	return b
 }
 
 func (b *Break) classify(e *catalog.Entry) {
-	b.Unsafe = slices.Contains(search.SafetyProperties(variant.Build(e, b.Constants)), b.Property)
+	checked := slices.Contains(search.SafetyProperties(variant.Build(e, b.Constants)), b.Property)
+	b.Unsafe = checked && !variant.IsSupporting(e, b.Constants, b.Property)
 	if p := variant.Property(variant.Build(withLemmas(e), b.Constants), b.Property); p != nil {
 		b.Temporal = p.Kind.Temporal()
 		b.Mapping = p.Kind == machine.KindRefinement

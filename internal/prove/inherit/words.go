@@ -40,6 +40,9 @@ func (b *Break) Sentence() string {
 // falseLemma states the lemma, and says where it is false.
 func (b *Break) falseLemma() string {
 	text := b.Property + ", which " + b.Step + " cites, "
+	if b.Step == "" {
+		text = "the supporting property " + b.Property + " "
+	}
 	if b.meaning != "" {
 		text += `says "` + b.meaning + `". That `
 	}

@@ -1,0 +1,100 @@
+package edits
+
+import (
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+)
+
+// command is a command line for a copy, in which DIR is a directory that its commands share. The output includes the
+// report in that directory.
+type command struct {
+	args     string
+	status   int
+	says     []string
+	neverSay string
+}
+
+const short = " --proof none --short --out DIR"
+
+var verdicts = map[string][]command{
+	// Two leaders of one term are never leaders at the same time.
+	"yield-slip": {{"", 12, []string{"VIOLATED: ElectionSafety", "was already elected in that term"}, ""}},
+	"yield": {
+		{"--nodes 3 --terms 2 --log 1", 0, []string{"HOLDS"}, "earlier release"},
+		{"mirror --nodes 2 --terms 2 --log 1", 0, []string{"AGREE"}, ""},
+	},
+	"leader-as-vote": {{"mirror --nodes 3 --terms 1 --log 0", 0, []string{"AGREE"}, ""}},
+	// A handler cannot write history, which must not count against it.
+	"elected-by-handler": {{"--nodes 3 --terms 2 --log 1 --crashes 0", 0, []string{"HOLDS"}, ""}},
+	"no-op": {
+		{"--nodes 3 --terms 2 --log 1", 0, []string{"HOLDS", "only states with Len(log) <= 1"}, "TypeOK is"},
+		{"report --nodes 2 --terms 2 --log 1" + short, 0, []string{"no violation at this size"}, "not safe"},
+		{"verify DIR", 0, []string{"VERIFIED"}, ""},
+	},
+	"skips-a-term": {
+		{"--nodes 3 --terms 2 --log 0 --property ElectionSafety", 0, []string{"only states with currentTerm <= 2"}, ""},
+	},
+	// The leader and one follower are a majority of three, and meet every majority of four.
+	"follower-commits":   {{"", 12, []string{"VIOLATED: LeaderCompleteness", "--nodes 5 --terms 2 --log 1"}, ""}},
+	"commits-old-term":   {{"", 12, []string{"VIOLATED: LeaderCompleteness", "--terms 4 --log 1"}, ""}},
+	"both-greater":       {{"", 12, []string{"VIOLATED: LeaderCompleteness"}, ""}},
+	"append-clears-vote": {{"", 12, []string{"VIOLATED: ElectionSafety"}, ""}},
+	"consecutive-slip": {
+		{"report" + short, 12, []string{"VIOLATED: Agreement", "ballots = 4", "the variant is not safe", "What went wrong"}, ""},
+	},
+	"compact": {
+		{"--replicas 2", 12, []string{"VIOLATED: MergeIdempotent", "only supports", "the promises hold"}, "not safe"},
+		{"prove", 3, []string{"needs repair"}, "not safe"},
+		{"report --replicas 2" + short, 12, []string{"the supporting property MergeIdempotent fails"}, "not safe"},
+		{"verify DIR", 0, []string{"MergeIdempotent"}, "not safe"},
+	},
+	"purge": {
+		{"", 12, []string{"VIOLATED: QueryMeetsSpec", "MergeIdempotent fails too"}, ""},
+		{"prove", 12, []string{"not safe"}, ""},
+		{"report" + short, 12, []string{"a replica reads a wrong value", "the variant is not safe"}, ""},
+		{"verify DIR", 0, []string{"QueryMeetsSpec"}, ""},
+	},
+}
+
+func TestVerdicts(t *testing.T) {
+	slowtest.Skip(t)
+	program := build(t)
+	for name, commands := range verdicts {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			for _, c := range commands {
+				c.run(t, program, name, dir)
+			}
+		})
+	}
+}
+
+func (c command) run(t *testing.T, program, name, dir string) {
+	t.Helper()
+	args := append([]string{name}, strings.Fields(c.args)...)
+	for k := range args {
+		args[k] = strings.Replace(args[k], "DIR", dir, 1)
+	}
+	cmd := exec.CommandContext(t.Context(), program, args...)
+	out, err := cmd.CombinedOutput()
+	if cmd.ProcessState.ExitCode() != c.status {
+		t.Errorf("%q: %v; expected status %d:\n%s", c.args, err, c.status, out)
+		return
+	}
+	if args = args[1:]; len(args) > 0 && args[0] == "report" {
+		out = append(out, read(t, filepath.Join(dir, "report.md"))...)
+	}
+	text := strings.Join(strings.Fields(string(out)), " ")
+	for _, want := range c.says {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q: expected %q in:\n%s", c.args, want, out)
+		}
+	}
+	if c.neverSay != "" && strings.Contains(text, c.neverSay) {
+		t.Errorf("%q: did not expect %q in:\n%s", c.args, c.neverSay, out)
+	}
+}

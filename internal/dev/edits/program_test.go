@@ -1,0 +1,128 @@
+package edits
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/model/fork"
+	"github.com/mcheck/mcheck/internal/tla/prune"
+	"github.com/mcheck/mcheck/models/crdt"
+	"github.com/mcheck/mcheck/models/paxos"
+	"github.com/mcheck/mcheck/models/raft"
+)
+
+var keep = flag.String("keep", "", "build the copies in `DIR`, and leave them there")
+
+var originals = map[string]*catalog.Entry{"raft": &raft.Protocol, "paxos": &paxos.Protocol, "crdt": &crdt.Protocol}
+
+// edit is an entry of testdata/edits.json.
+type edit struct {
+	Model string
+	Edits [][3]string // the file, the old text and the new text
+}
+
+// mainFile links all copies into one program, since linking takes longest. Its first argument selects a copy.
+const mainFile = `package main
+
+import (
+	"os"
+
+	"github.com/mcheck/mcheck/cli"
+%s)
+
+func main() {
+	name := os.Args[1]
+	os.Args = append(os.Args[:1], os.Args[2:]...)
+	switch name {
+%s	}
+}
+`
+
+const mainCase = `	case %q:
+		%s.Protocol.Original = &%s.Protocol
+		%[2]s.Protocol.Sources = os.DirFS(%[4]q)
+		cli.Main(%[2]s.Protocol)
+`
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func write(t *testing.T, path, text string) {
+	t.Helper()
+	must(t, os.MkdirAll(filepath.Dir(path), 0o750))
+	must(t, os.WriteFile(path, []byte(text), 0o600))
+}
+
+func read(t *testing.T, path string) []byte {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	must(t, err)
+	return text
+}
+
+// edited returns the files of a copy with an edit.
+func edited(t *testing.T, e edit) map[string]string {
+	t.Helper()
+	modules, err := prune.Modules(originals[e.Model])
+	must(t, err)
+	c, err := fork.New(originals[e.Model], "mine", modules)
+	must(t, err)
+	for _, x := range e.Edits {
+		if !strings.Contains(c.Files[x[0]], x[1]) {
+			t.Fatalf("%s of %s lacks %q", x[0], e.Model, x[1])
+		}
+		c.Files[x[0]] = strings.Replace(c.Files[x[0]], x[1], x[2], 1)
+	}
+	return c.Files
+}
+
+// build returns the path of the program with all copies.
+func build(t *testing.T) string {
+	t.Helper()
+	var all map[string]edit
+	must(t, json.Unmarshal(read(t, "testdata/edits.json"), &all))
+	dir := *keep
+	if dir == "" {
+		dir = t.TempDir()
+	}
+	var imports, cases strings.Builder
+	for model := range originals {
+		fmt.Fprintf(&imports, "\t\"github.com/mcheck/mcheck/models/%s\"\n", model)
+	}
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		pkg, sources := strings.ReplaceAll(name, "-", ""), filepath.Join(dir, "_sources", name)
+		for file, text := range edited(t, all[name]) {
+			write(t, filepath.Join(sources, file), text)
+			if filepath.Ext(file) == ".go" && !strings.HasPrefix(file, "main") {
+				write(t, filepath.Join(dir, pkg, file), strings.Replace(text, "package main", "package "+pkg, 1))
+			}
+		}
+		fmt.Fprintf(&imports, "\t\"copies/%s\"\n", pkg)
+		fmt.Fprintf(&cases, mainCase, name, pkg, all[name].Model, sources)
+	}
+	root, err := filepath.Abs("../../..")
+	must(t, err)
+	write(t, filepath.Join(dir, "main.go"), fmt.Sprintf(mainFile, &imports, &cases))
+	write(t, filepath.Join(dir, "go.sum"), string(read(t, filepath.Join(root, "go.sum"))))
+	write(t, filepath.Join(dir, "go.mod"), fmt.Sprintf(
+		"module copies\ngo 1.26.0\nrequire %s v0.0.0\nreplace %[1]s => %q\n", "github.com/mcheck/mcheck", root))
+	cmd := exec.CommandContext(t.Context(), "go", "build", "-mod=mod", "-ldflags=-s -w", "-o", "copies.exe", ".")
+	cmd.Dir = dir
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return filepath.Join(dir, "copies.exe")
+}

@@ -1,0 +1,78 @@
+package search
+
+// This file looks for harm after a copy has violated a property that only supports the promises of its protocol.
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/model/variant"
+)
+
+// Harmful reports whether a result violates a safety property that does not merely support others.
+func (r *Result) Harmful(e *catalog.Entry) bool {
+	return slices.ContainsFunc(r.Violations, func(v *explorer.Behaviour) bool {
+		return v.Kind == explorer.Safety && !variant.IsSupporting(e, r.Constants, v.Property)
+	})
+}
+
+// seekHarm returns a violation of a promise in place of one of a supporting property, if it finds one there or at the
+// sizes after first. It returns any other result as it is.
+func (req Request) seekHarm(ctx context.Context, e *catalog.Entry, first catalog.Constants, r *Result) *Result {
+	v := r.Violation()
+	onlySupporting := v != nil && v.Kind == explorer.Safety && !r.Harmful(e)
+	selected := req.Options.Properties != nil
+	if !onlySupporting || selected || variant.Unedited(e) || req.staysAtConstants() {
+		return r
+	}
+	req = req.forSafety()
+	req.Options.Properties = promises(e, r.Constants)
+	if len(req.Options.Properties) == 0 {
+		return r
+	}
+	here, err := Run(ctx, e, r.Constants, req.within(firstStates))
+	if err != nil { // the rules may fail in a state that the supporting property excludes
+		r.Ledger.Notes = append(r.Ledger.Notes, "the search for a broken promise failed: "+err.Error())
+		return r
+	}
+	harm := here
+	if !here.Harmful(e) || originalFails(ctx, e, here) {
+		harm = req.refute(ctx, e, first, promises)
+	}
+	if harm == nil {
+		r.Ledger.Notes = append(r.Ledger.Notes, keptPromises(here)...)
+		return r
+	}
+	if harm.Reason == "" { // the limit played no part
+		harm.Options.MaxStates = 0
+	}
+	harm.Coverage = r.Coverage
+	harm.Ledger.Notes = append(harm.Ledger.Notes,
+		"the supporting property "+v.Property+" fails too; the check went on to a run that breaks a promise")
+	return harm
+}
+
+// promises names the safety properties of a copy that are checked by default, and are not supporting ones.
+func promises(e *catalog.Entry, at catalog.Constants) []string {
+	m := variant.Build(e, at)
+	if m == nil {
+		return nil
+	}
+	return slices.DeleteFunc(SafetyProperties(m), func(name string) bool { return variant.IsSupporting(e, at, name) })
+}
+
+// keptPromises says how far a search of the promises has found them to hold.
+func keptPromises(r *Result) []string {
+	names := strings.Join(r.Options.Properties, ", ")
+	switch r.Verdict {
+	case explorer.Holds:
+		return []string{"the promises hold in every state at these constants: " + names}
+	case explorer.Incomplete:
+		return []string{fmt.Sprintf("the promises are undecided, with no violation in %d states: %s", r.Distinct, names)}
+	}
+	return nil
+}
