@@ -141,10 +141,13 @@ func (w *walk) view() (*View, error) {
 func (w *walk) offered() []Property {
 	all := []Property{}
 	for _, p := range w.declared {
-		all = append(all, Property{Name: p.Name, Doc: p.Doc, Witness: p.Kind == machine.KindReachable})
+		all = append(all, Property{Name: w.shownName(p.Name), Doc: p.Doc, Witness: p.Kind == machine.KindReachable})
 	}
 	return all
 }
+
+// shownName returns what the user calls a property.
+func (s *subject) shownName(property string) string { return display.ShownName(s.entry, property) }
 
 // describe tells of a step all but the path.
 func (w *walks) describe(before, after explorer.Step, to *explorer.Place) Step {
@@ -152,6 +155,13 @@ func (w *walks) describe(before, after explorer.Step, to *explorer.Place) Step {
 		return s
 	}
 	s := outline(after, to)
+	s.Shown = nil
+	for _, name := range to.Shown {
+		s.Shown = append(s.Shown, w.shownName(name))
+	}
+	for k := range s.Violated {
+		s.Violated[k].Property = w.shownName(s.Violated[k].Property)
+	}
 	if after.Action == "" {
 		s.Changes = display.Whole(after.State)
 	} else {

@@ -62,6 +62,16 @@ func withAskedName(v *explorer.Behaviour) *explorer.Behaviour {
 	return v
 }
 
+// ShownName returns what a reader calls a property. Only the definitions that a module's flags generate are renamed.
+func ShownName(e *catalog.Entry, property string) string {
+	files := tlafiles.Of(e)
+	if files == nil {
+		return property
+	}
+	names := askedNames(files, catalog.Question{Reach: files.Asked.Reach, Invariants: files.Asked.Invariants})
+	return cmp.Or(names[property], property)
+}
+
 // renaming has, by the name of a property that a flag asks for, the name to show.
 type renaming map[string]string
 
