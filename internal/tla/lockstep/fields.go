@@ -130,3 +130,22 @@ func newValues(v machine.Value, known *govalue.Type, path string, to map[string]
 		newValues(f.Value, part, path+f.Name+".", to)
 	}
 }
+
+// addChanges adds the paths of the fields whose values differ. It does not look into the members of sets and bags.
+func addChanges(before, after machine.Value, path string, to map[string]bool) {
+	if before.Equal(after) {
+		return
+	}
+	to[path] = true
+	for k := range min(len(before.Fields), len(after.Fields)) {
+		part := path
+		if after.Kind == machine.RecordValue {
+			part = strings.TrimPrefix(path+"."+after.Fields[k].Name, ".")
+		}
+		addChanges(before.Fields[k].Value, after.Fields[k].Value, part, to)
+	}
+	indexed := after.Kind == machine.ArrayValue || after.Kind == machine.SequenceValue
+	for k := 0; indexed && k < min(len(before.Elems), len(after.Elems)); k++ {
+		addChanges(before.Elems[k], after.Elems[k], path, to)
+	}
+}

@@ -44,6 +44,7 @@ type run struct {
 	// matched has the actions of which both sides have taken a step, and missed the first mismatch of each.
 	matched map[string]bool
 	missed  map[string]*Mismatch
+	changed map[string]bool // the paths of the fields that a matched step has changed; nil unless Persistent
 }
 
 // Run takes the walks, until the first step that the module lacks. The error is a *ConversionError if a field's
@@ -51,6 +52,9 @@ type run struct {
 func Run(ctx context.Context, model *machine.Model, module *Module, opts Options) (_ *Result, err error) {
 	r := &run{module: module, matcher: newMatcher(model, opts.Original, module)}
 	r.matched, r.missed = map[string]bool{}, map[string]*Mismatch{}
+	if opts.Persistent {
+		r.changed = map[string]bool{}
+	}
 	failure := limit.Call(func() {
 		if r.walker, err = newWalker(model, opts); err != nil {
 			return
@@ -79,7 +83,8 @@ func (r *run) judge(action string, x *Mismatch) {
 	if x == nil {
 		return
 	}
-	x.Familiar = r.matched[action] && x.Omitted == nil
+	untested := func(path string) bool { return !r.changed[path] }
+	x.Familiar = r.matched[action] && x.Omitted == nil && x.paths != nil && !slices.ContainsFunc(x.paths, untested)
 	if best := r.result.Mismatch; best == nil || !best.Disabled && (x.Disabled || x.Familiar && !best.Familiar) {
 		r.result.Mismatch = x
 	}
@@ -93,6 +98,7 @@ func (r *run) follow(ctx context.Context, w walk) error {
 		r.result.Mismatch = r.matcher.nearest(start, r.module.initial)
 		return r.matcher.err
 	}
+	from := w.start
 	for k, s := range w.steps {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
@@ -111,10 +117,13 @@ func (r *run) follow(ctx context.Context, w walk) error {
 				return nil
 			}
 			next, r.matched[action] = fitting, true
+			if r.changed != nil {
+				addChanges(r.walker.view(from), r.walker.view(taken.to), "", r.changed)
+			}
 			r.judge(action, r.missed[action])
 			r.result.Steps++
 		}
-		states = next
+		states, from = next, s.to
 	}
 	return nil
 }

@@ -97,3 +97,40 @@ func TestRenamedVariable(t *testing.T) {
 		t.Errorf("error %v, want a ConversionError", err)
 	}
 }
+
+// A mismatch speaks against an encoding only if the sides have agreed on other changes of the same field.
+func TestFamiliarMismatch(t *testing.T) {
+	type late struct{ Count, Last uint8 }
+	model := spec.Model[late]{Name: "late", Init: spec.Only(late{}), Actions: []spec.Action[late]{
+		spec.Do("Tick", func(s *late) bool {
+			if s.Count == 5 {
+				return false
+			}
+			s.Count++
+			if s.Count > 2 {
+				s.Last = s.Count
+			}
+			return true
+		}),
+	}}
+	for last, want := range map[string]bool{"count' + 10": false, "IF count' = 5 THEN 0 ELSE count'": true} {
+		e := catalog.Single(model)
+		e.TLA = &catalog.TLAModule{Module: "Late", Files: fstest.MapFS{
+			"Late.cfg": {Data: []byte("INIT Init NEXT Tick")},
+			"Late.tla": {Data: []byte("---- MODULE Late ----\nEXTENDS Naturals\nVARIABLES count, last\n" +
+				"Init == count = 0 /\\ last = 0\n" +
+				"Tick == count' = count + 1 /\\ last' = IF count < 2 THEN 0 ELSE " + last + "\n====\n")},
+		}}
+		module, err := lockstep.Load(tla.Load, &e, catalog.Constants{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := lockstep.Run(t.Context(), model.Untyped(), module, lockstep.Options{Steps: 20, Persistent: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if x := r.Mismatch; x == nil || x.Familiar != want || x.Disabled {
+			t.Errorf("last' = %s: got %+v, want a mismatch with Familiar = %t", last, x, want)
+		}
+	}
+}

@@ -18,8 +18,10 @@ type Mismatch struct {
 
 	// The module may only store a value in another form. Each of these speaks against that.
 	Disabled  bool // the action has no step at all in the module
-	Familiar  bool // other steps of the action have had the same result on both sides
+	Familiar  bool // the sides have agreed on other steps of the action, and on other changes of the differing fields
 	Converted bool // a definition gives the form in Go of a differing field
+
+	paths []string // of the differing fields, or of the sets and bags around them
 }
 
 // Encoding says in a clause what the module must define if it stores a value in another form.
@@ -82,6 +84,12 @@ func (m *matcher) nearest(ours machine.Value, candidates []eval.State) *Mismatch
 	x := &Mismatch{Differences: best.differences}
 	if k := slices.IndexFunc(best.places, func(p *place) bool { return p.omitted() != nil }); k >= 0 {
 		x.Omitted = best.places[k].omitted()
+	}
+	for _, p := range best.places {
+		for p.member {
+			p = p.parent
+		}
+		x.paths = append(x.paths, p.Path)
 	}
 	x.Converted = x.Omitted == nil && slices.ContainsFunc(best.places, m.converts)
 	return x
