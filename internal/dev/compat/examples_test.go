@@ -31,6 +31,10 @@ const editedPaxos = "./testdata/88116df6/mypaxos"
 // first vote. Its directory reports has what it wrote with that release.
 const editedTwoPhase = "./testdata/4e825de2/mytwopc"
 
+// provedTwoPhase holds a copy of twopc from release 88116df6, in which a participant that aborts sends a message. Its
+// report also claims the proof of the form with crashes, which lacks the edit.
+const provedTwoPhase = "./testdata/88116df6/provedtwopc"
+
 // upgradeEdits are the only changes that the examples get. Each is described in docs/reference/renamed.md.
 var upgradeEdits = []struct{ file, old, new string }{
 	// The wording of messages is not stable.
@@ -69,6 +73,16 @@ func goUpgraded(t *testing.T, verb string, args ...string) {
 func TestOldExamplesPassTheirTests(t *testing.T) {
 	slowtest.Skip(t)
 	goUpgraded(t, "test", "-vet=off")
+}
+
+func TestOverstatedProofAccusesNoOne(t *testing.T) {
+	slowtest.Skip(t)
+	run := []string{"run", "-ldflags=-s -w", provedTwoPhase, "verify", provedTwoPhase + "/reports/proved"}
+	out, err := exec.CommandContext(t.Context(), "go", run...).CombinedOutput()
+	text := string(out)
+	if err != nil || !strings.Contains(text, "not about the edit") || !strings.Contains(text, "VERIFIED IN PART") {
+		t.Errorf("%v\n%s", err, out)
+	}
 }
 
 func TestOldExamplesRun(t *testing.T) {
