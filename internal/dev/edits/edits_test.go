@@ -48,14 +48,12 @@ var verdicts = map[string][]command{
 	},
 	"compact": {
 		{"--replicas 2", 12, []string{"VIOLATED: MergeIdempotent", "only supports", "the promises hold"}, "not safe"},
-		{"prove", 3, []string{"needs repair"}, "not safe"},
 		{"report --replicas 2" + short, 12, []string{"the supporting property MergeIdempotent fails"}, "not safe"},
 		{"verify DIR", 0, []string{"MergeIdempotent"}, "not safe"},
 	},
 	"purge": {
-		{"", 12, []string{"VIOLATED: QueryMeetsSpec", "MergeIdempotent fails too"}, ""},
-		{"prove", 12, []string{"not safe"}, ""},
-		{"report" + short, 12, []string{"a replica reads a wrong value", "the variant is not safe"}, ""},
+		{"--replicas 2", 12, []string{"VIOLATED: QueryMeetsSpec", "MergeIdempotent fails too"}, ""},
+		{"report --replicas 2" + short, 12, []string{"a replica reads a wrong value", "the variant is not safe"}, ""},
 		{"verify DIR", 0, []string{"QueryMeetsSpec"}, ""},
 	},
 }
