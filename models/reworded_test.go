@@ -2,9 +2,11 @@ package models_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/models"
 	"github.com/mcheck/mcheck/report"
@@ -17,27 +19,13 @@ func TestRewordedSources(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := string(content)
-	for _, e := range models.All() {
-		_, rest, listed := strings.Cut(text, "\n"+e.Name+" ")
-		now, err := report.Sources(&e)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !listed {
-			continue
-		}
-		// A report must list all properties of a model that is only reworded.
-		gained := !checksAsReleased(t, &e)
-		if hashes := strings.Fields(rest); gained && modeltest.Updating() {
-			text = strings.Replace(text, "\n"+e.Name+" "+hashes[0]+" "+hashes[1], "", 1)
-		} else if gained {
-			t.Errorf("%s checks other properties than released: run make golden, which deletes its line in %s", e.Name, file)
-		} else if modeltest.Updating() {
-			text = strings.Replace(text, hashes[0]+" "+hashes[1], hashes[0]+" "+now, 1)
-		} else if hashes[1] != now {
-			t.Errorf("%s has changed: if it behaves as released, run make golden; otherwise delete its line in %s",
-				e.Name, file)
+	// The properties of the earliest release are on record. The lines after this heading are about a later one.
+	const heading = "# Since 4e825de2.\n"
+	earliest, later, _ := strings.Cut(string(content), heading)
+	text := ""
+	for _, section := range []string{earliest, heading + later} {
+		for line := range strings.Lines(section) {
+			text += currentLine(t, line, section == earliest)
 		}
 	}
 	if modeltest.Updating() {
@@ -45,4 +33,30 @@ func TestRewordedSources(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+}
+
+// currentLine checks a line of reworded.txt, and returns what make golden writes in its place.
+func currentLine(t *testing.T, line string, recorded bool) string {
+	t.Helper()
+	all, fields := models.All(), strings.Fields(line)
+	k := slices.IndexFunc(all, func(e catalog.Entry) bool { return e.Name == fields[0] })
+	if k < 0 {
+		return line
+	}
+	now, err := report.Sources(&all[k])
+	if err != nil {
+		t.Fatal(err)
+	}
+	// A report must list all properties of a model that is only reworded.
+	if recorded && !checksAsReleased(t, &all[k]) {
+		if !modeltest.Updating() {
+			t.Errorf("%s checks other properties than released: run make golden, which deletes its line", fields[0])
+		}
+		return ""
+	}
+	if fields[2] != now && !modeltest.Updating() {
+		t.Errorf("%s has changed: if it behaves as released, run make golden; otherwise delete its lines in reworded.txt",
+			fields[0])
+	}
+	return strings.Replace(line, " "+fields[2]+"\n", " "+now+"\n", 1)
 }
