@@ -70,7 +70,7 @@ func TestOwnModels(t *testing.T) {
 			return tie
 		}))
 	}
-	// The vote that completes a majority also rejects, which takes two steps in the module.
+	// The last of unanimous objections also rejects, which takes two steps in the module.
 	hastens := func(m *spec.Model[ballot.State], n int) {
 		nodes := spec.NewDomain[ballot.Node](n).All()
 		m.Actions[1] = spec.ForAll("Object", nodes, func(s *ballot.State, by ballot.Node) bool {
@@ -78,7 +78,7 @@ func TestOwnModels(t *testing.T) {
 				return false
 			}
 			s.No.Add(by)
-			s.Rejected = s.Rejected || 2*s.No.Len() > n
+			s.Rejected = s.Rejected || s.No.Len() == n
 			return true
 		})
 	}

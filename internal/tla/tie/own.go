@@ -57,6 +57,7 @@ type own struct {
 // trial is what the breadth-first comparison leaves to the walks at one size.
 type trial struct {
 	at        catalog.Constants
+	deep      bool       // it is the first size, which gets the most states and steps
 	exhausted bool       // the steps agree in all states
 	surplus   bool       // the model has an action for which no operator is left
 	scripts   [][]string // after which a variable differs, unless the module converts it
@@ -72,8 +73,8 @@ func (o *own) check(ctx context.Context, sizes []catalog.Constants) error {
 
 	// The names of the steps can be compared however the states are stored.
 	var trials []trial
-	for _, at := range sizes {
-		t, err := o.steps(ctx, at)
+	for k, at := range sizes {
+		t, err := o.steps(ctx, trial{at: at, deep: k == 0})
 		if _, excluded := errors.AsType[*machine.AssumptionError](err); excluded {
 			continue
 		}
@@ -170,8 +171,11 @@ func (o *own) search(ctx context.Context, at catalog.Constants) error {
 
 // steps ends the check if one side has a step that the other lacks. It leaves it to the walks if a name, an argument or
 // a bound can explain that.
-func (o *own) steps(ctx context.Context, at catalog.Constants) (trial, error) {
-	t := trial{at: at}
+func (o *own) steps(ctx context.Context, t trial) (trial, error) {
+	at, states := t.at, largerStates
+	if t.deep {
+		states = smallStates
+	}
 	loaded, err := mirror.Load(o.load, o.entry, at)
 	if err != nil {
 		return t, err
@@ -179,7 +183,7 @@ func (o *own) steps(ctx context.Context, at catalog.Constants) (trial, error) {
 	if err := o.readByProof(loaded, at.Bug); err != nil {
 		return t, err
 	}
-	r, err := o.breadthFirst(ctx, at, loaded)
+	r, err := o.breadthFirst(ctx, at, loaded, states)
 	if unnamed, ok := errors.AsType[*mirror.NameError](err); ok {
 		t.surplus = unnamed.Side == mirror.Model && unnamed.Candidates == nil
 		return t, nil
@@ -220,9 +224,9 @@ func (o *own) readByProof(compared *catalog.Entry, bug string) error {
 
 // values takes the walks, and ends the check at a step that no encoding explains.
 func (o *own) values(ctx context.Context, t trial) error {
-	opts := lockstep.Options{Steps: deepSteps, Scripts: t.scripts, Persistent: true}
-	if t.exhausted {
-		opts.Steps = briefSteps
+	opts := lockstep.Options{Steps: briefSteps, Scripts: t.scripts, Persistent: true}
+	if t.deep && !t.exhausted {
+		opts.Steps = deepSteps
 	}
 	module, err := lockstep.Load(o.load, o.entry, t.at)
 	if err != nil {

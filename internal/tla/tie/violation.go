@@ -16,15 +16,14 @@ import (
 // The states of a search at the default constants, which the author has chosen, and at any others.
 const (
 	defaultStates = 2_000_000
-	otherStates   = 200_000
+	otherStates   = 100_000
 )
 
 // unsafe ends the check if a check of the Go model that starts at the constants finds a violation. The proof states the
 // properties in proved. Unless only is set, the protocol's other promises count too.
 func (c *checker) unsafe(ctx context.Context, at catalog.Constants, proved []string, only bool) error {
 	counts := func(at catalog.Constants, property string) bool {
-		p := variant.Property(variant.Build(c.entry, at), property)
-		return slices.Contains(proved, property) || !only && (p == nil || !p.Supporting)
+		return slices.Contains(proved, property) || !only && !variant.IsSupporting(c.entry, at, property)
 	}
 	refutes := func(r *search.Result) bool {
 		v := r.Violation()
