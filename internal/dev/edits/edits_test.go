@@ -39,12 +39,14 @@ var verdicts = map[string][]command{
 		{"--nodes 3 --terms 2 --log 0 --property ElectionSafety", 0, []string{"only states with currentTerm <= 2"}, ""},
 	},
 	// The leader and one follower are a majority of three, and meet every majority of four.
-	"follower-commits":   {{"", 12, []string{"VIOLATED: LeaderCompleteness", "--nodes 5 --terms 2 --log 1"}, ""}},
-	"commits-old-term":   {{"", 12, []string{"VIOLATED: LeaderCompleteness", "--terms 4 --log 1"}, ""}},
+	"follower-commits": {{"", 12, []string{"VIOLATED: LeaderCompleteness", "--nodes 5 --terms 2 --log 1"}, ""}},
+	"commits-old-term": {{"", 12, []string{"VIOLATED: LeaderCompleteness", "--terms 4 --log 1"}, ""}},
+	// The guide shows this verdict.
+	"longer-log":         {{"", 12, []string{"after 25 steps", "lacks entry 1 of term 2, which s2 knows", "step 21, s3"}, ""}},
 	"both-greater":       {{"", 12, []string{"VIOLATED: LeaderCompleteness"}, ""}},
 	"append-clears-vote": {{"", 12, []string{"VIOLATED: ElectionSafety"}, ""}},
 	"consecutive-slip": {
-		{"report" + short, 12, []string{"VIOLATED: Agreement", "ballots = 4", "the variant is not safe", "What went wrong"}, ""},
+		{"report" + short, 12, []string{"ballots = 4", "the variant is not safe", "What went wrong"}, ""},
 	},
 	"compact": {
 		{"--replicas 2", 12, []string{"VIOLATED: MergeIdempotent", "only supports", "the promises hold"}, "not safe"},

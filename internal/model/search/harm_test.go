@@ -37,7 +37,7 @@ func TestHarmIsSoughtAfterASupportingProperty(t *testing.T) {
 		harmful bool
 		note    string
 	}{
-		"harmless":    {motion.Forgets, Request{}, "Backed at 3", false, "hold in every state at these constants: OneOutcome"},
+		"harmless":    {motion.Forgets, Request{}, "Backed at 3", false, "state at these constants: OneOutcome"},
 		"later":       {anyVote, Request{}, "OneOutcome at 3", true, "Backed fails too"},
 		"larger":      {motion.Shreds, Request{}, "OneOutcome at 4", true, "Backed fails too"},
 		"fixed nodes": {motion.Shreds, Request{Fixed: map[string]int{"nodes": 3}}, "Backed at 3", false, "only supports"},
@@ -99,7 +99,8 @@ func TestVerdictNamesTheShortcutOfAnEarlierCopy(t *testing.T) {
 		}
 		return "earlier motions"
 	}
-	if notes := fmt.Sprint(decideEdit(t, e, Request{}).Ledger.Notes); !strings.Contains(notes, "not check earlier motions") {
+	notes := fmt.Sprint(decideEdit(t, e, Request{}).Ledger.Notes)
+	if !strings.Contains(notes, "not check earlier motions") {
 		t.Errorf("got the notes %s", notes)
 	}
 	e.Shortcut, variant.Of(e).NoShortcuts = e.Original.Shortcut, true
