@@ -26,6 +26,8 @@ type Finding struct {
 	Command string
 	// Answer is set in at most one finding: the answer as it was computed again, followed by lines with its details.
 	Answer []string
+	// Unrelated is set if this part is a file that was not written together with the evidence.
+	Unrelated bool
 
 	rechecked bool     // a claim about the run was confirmed on the model
 	decisive  bool     // the verdict follows from this part alone

@@ -32,5 +32,6 @@ func pdfOf(dir string) []Finding {
 	default:
 		f.Note = "listed in " + userfile.ManifestFile + " with this evidence, which rules out a mix-up but not a forgery"
 	}
+	f.Unrelated = f.Skipped
 	return []Finding{f}
 }

@@ -62,6 +62,9 @@ func conclude(v *report.Verifier, findings []report.Finding, stopped bool) Verif
 		if v.Quick {
 			r.Reason = fmt.Sprintf("VERIFIED IN PART, by --quick --seed %d", v.Seed)
 		}
+		if k := slices.IndexFunc(findings, func(f report.Finding) bool { return f.Unrelated }); k >= 0 {
+			r.Reason += ".\n" + findings[k].What + " does not belong to this evidence, so do not rely on what it says."
+		}
 	case report.Mismatch:
 		r.Class, r.Verdict = outcome.Forged, "mismatch"
 	case report.ModelChanged:

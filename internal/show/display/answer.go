@@ -102,7 +102,7 @@ func (r Run) notFound() string {
 	if !onlySituation || declared.Rounds == nil || declared.Notation.Round == "" || len(p.basis.OutOfRange) > 0 {
 		return noRun
 	}
-	if p.basis.Widest(r.values.Values)[declared.Rounds.Param] != p.basis.Start.Rounds+1 {
+	if r.widest()[declared.Rounds.Param] != p.basis.Start.Rounds+1 {
 		return noRun
 	}
 	return "not in the next " + declared.Notation.Round
@@ -197,6 +197,8 @@ func (p *Posed) conditionsOfAll() (text string) {
 		text = p.assumedStart()
 	case p.Story != nil:
 		text = ", after the story"
+	case p.Question.Moves() && !p.Question.Assumes():
+		text = ", after the steps taken"
 	case p.Question.Moves():
 		text = ", from the given state on"
 	case p.constraints != nil:
@@ -247,9 +249,20 @@ func Universal(run Run) bool {
 	return r.Ledger.Exhausted && r.Witness == nil && !slices.ContainsFunc(r.Violations, hasRun)
 }
 
+// widest returns the largest constants at which the answer is known. One more round says more than any other bound.
+func (r Run) widest() map[string]int {
+	basis, first := r.posed.basis, r.values.Values
+	if declared := r.entry.Questions; declared != nil && declared.Rounds != nil {
+		rounds := declared.Rounds.Param
+		fewerRounds := func(s answer.Size) bool { return s.Values[rounds] <= first[rounds] }
+		basis.Sizes = slices.Concat(slices.DeleteFunc(slices.Clone(basis.Sizes), fewerRounds), basis.Sizes)
+	}
+	return basis.Widest(first)
+}
+
 // scopeInWords continues an answer with the largest constants at which it is known.
 func (r Run) scopeInWords() string {
-	values := r.posed.basis.Widest(r.values.Values)
+	values := r.widest()
 	worded := slices.ContainsFunc(r.entry.Params, func(p catalog.Param) bool { return p.Counts != "" })
 	var parts []string
 	for _, p := range r.entry.Params {
@@ -337,10 +350,12 @@ func Qualifications(run Run) (all []Caveat) {
 	if len(b.Unchanged) > 0 {
 		add("never changed", series(b.Unchanged, "and")+", in any run that was tried")
 	}
-	add("out of range", Convert(b.OutOfRange, func(n answer.Number) string {
-		return fmt.Sprintf("the question needs %d, but %s is at most %d at the first constants", n.Named, n.Of, n.Reached)
-	})...)
-	add("same answer", run.furtherSizes(true)...)
+	add("out of range", OutOfRange(run)...)
+	if run.Result.Verdict == explorer.Incomplete {
+		add("also searched", run.furtherSizes(true)...)
+	} else {
+		add("same answer", run.furtherSizes(true)...)
+	}
 	add("not decided", run.furtherSizes(false)...)
 	if b.AtLimit != nil {
 		add("at the limit", "the model allows no larger --"+strings.Join(b.AtLimit, " or --"))
@@ -353,6 +368,20 @@ func Qualifications(run Run) (all []Caveat) {
 		add("other pasts", "other states with the given values were searched only in part")
 	}
 	return all
+}
+
+// OutOfRange says which numbers of the question the first search did not reach.
+func OutOfRange(run Run) (texts []string) {
+	for _, n := range run.posed.basis.OutOfRange {
+		texts = append(texts, fmt.Sprintf("the question needs %d, but %s is at most %d with %s",
+			n.Named, n.Of, n.Reached, run.constants()))
+	}
+	declared := run.entry.Questions
+	takesRows := declared != nil && declared.Stories != nil && declared.Stories.Rows != nil
+	if takesRows && run.posed.limitInWords() != "" {
+		texts = append(texts, "to ask about one run with these numbers, write it as rows for --story")
+	}
+	return texts
 }
 
 // furtherSizes returns the flags of the sizes that were finished, or of those that were not.

@@ -124,7 +124,8 @@ func (a *answering) checkAssigned(assigned []unsafe.Pointer) error {
 		a.start.Origin = answer.Completed
 	case violating: // the search reports it
 	case overwritten:
-		return &unreachedError{errors.New("--given: these values contradict each other, or what they imply in this model")}
+		return &unreachedError{errors.New("--given: no run was found to these values, which contradict each other " +
+			"or what they imply in this model")}
 	case lemma != nil && a.correct():
 		sameName := func(p *machine.Property) bool { return p.Name == lemma.Name }
 		a.model.Properties = append(slices.DeleteFunc(a.model.Properties, sameName), lemma)
