@@ -10,6 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/dev/ballot"
+	"github.com/mcheck/mcheck/internal/dev/motion"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/model/builtin"
 	"github.com/mcheck/mcheck/models/paxos"
@@ -40,7 +41,7 @@ func TestCommandsAgreeOnTheProofOfAnOwnModel(t *testing.T) {
 		{"same", ballot.Edit{}, 0, "PROVED: TypeOK, OneOutcome in module", "Proved for all sizes:", 0, "proved again"},
 		{
 			"unsafe", ballot.Edit{Enough: func(k, n int) bool { return k >= (n+1)/2 }}, 12,
-			"NOT PROVED: the Go model violates OneOutcome in vote --members 4", "Nothing is marked as proved",
+			"NOT PROVED: the Go model violates OneOutcome in vote --members 4", "OneOutcome",
 			16, "violates OneOutcome",
 		},
 		{
@@ -51,7 +52,7 @@ func TestCommandsAgreeOnTheProofOfAnOwnModel(t *testing.T) {
 	} {
 		own := editedCopy{entry: ballot.Entry(test.edit)}
 		own.expect(t, "prove --all-sizes", test.status, test.prove)
-		own.expect(t, "report --write-up one.md --out "+test.name, 0)
+		own.expect(t, "report --write-up one.md --out "+test.name, test.status)
 		text, err := os.ReadFile(filepath.Join(test.name, "report.md"))
 		if err != nil {
 			t.Fatal(err)
@@ -136,4 +137,16 @@ func TestCopyThatACheckRefutesIsNotProved(t *testing.T) {
 	c.replace(t, "tla/Paxos.tla", "LearnQuorum == Quorum", `LearnQuorum == OfSize((Cardinality(Acceptor) + 1) \div 2)`)
 	c.expect(t, "", 12, "--acceptors 5")
 	c.expect(t, "prove --all-sizes", 12, "the Go model violates Agreement", "--acceptors 5")
+}
+
+// Theorem 2 is true of three members, which is the proof's only instance, and false of four.
+func TestNothingStillHoldsOfAnUnsafeCopy(t *testing.T) {
+	var out strings.Builder
+	half := motion.Copy(motion.Edit{Passes: motion.Half})
+	status := Run(t.Context(), []string{"mine", "prove"}, nil, &out, &out, *half)
+	text := strings.Join(strings.Fields(out.String()), " ")
+	expectAll(t, text, "VIOLATED Theorem 2: OneOutcome", "false Lemma 1: Backed", "--nodes 4")
+	if status != 12 || strings.Contains(text, "still holds") {
+		t.Errorf("status %d:\n%s", status, &out)
+	}
 }

@@ -108,3 +108,15 @@ func TestVerdictNamesTheShortcutOfAnEarlierCopy(t *testing.T) {
 		t.Errorf("a new copy has the notes %s", notes)
 	}
 }
+
+// With three members the motion never passes. With four, half of them pass it while the others reject it.
+func TestHarmIsPreferredToAStall(t *testing.T) {
+	passes := func(s *motion.State, n int8) bool { return n > 3 && motion.Half(s, n) }
+	e := motion.Copy(motion.Edit{Passes: passes})
+	if got := violatedAt(decideEdit(t, e, Request{})); got != "OneOutcome at 4" {
+		t.Errorf("got %s, want OneOutcome at 4", got)
+	}
+	if got := violatedAt(decideEdit(t, e, Request{Fixed: map[string]int{"nodes": 3}})); got != "Carried at 3" {
+		t.Errorf("with three members: got %s, want Carried at 3", got)
+	}
+}

@@ -27,9 +27,11 @@ const (
 
 // Evidence is what a command has found out about a copy. Any part may be missing.
 type Evidence struct {
-	Search *search.Result     // that holds
-	Proof  *proof.Result      // of Check
-	Solved []*allsizes.Result // of modules that agree with the Go model
+	Search *search.Result // that holds
+	// Decided is the result of [Decide], if there is no Search.
+	Decided *search.Result
+	Proof   *proof.Result      // of Check
+	Solved  []*allsizes.Result // of modules that agree with the Go model
 	// Explain asks for the Reason, which may take another induction.
 	Explain bool
 }
@@ -77,8 +79,11 @@ func Assess(ctx context.Context, e *catalog.Entry, known Evidence) (*Assessment,
 			a.Edit.Next = variant.Next(ctx, e, at, a.held.others...)
 		}
 	}
-	a.refute(ctx, at, known.Search != nil)
+	a.refute(ctx, at, known)
 	a.Answer = a.decide(known.Solved)
+	if a.Answer == Unsafe {
+		a.falsifyClaims()
+	}
 	switch {
 	case a.Answer == Unsafe:
 		a.Removed = nil
@@ -145,17 +150,43 @@ func (a *Assessment) compare(ctx context.Context) {
 	}
 }
 
+// Decide returns the result of a plain check of an edited copy. It is nil for any other model, and after an error,
+// which that check shows.
+func Decide(ctx context.Context, e *catalog.Entry) *search.Result {
+	if variant.Of(e) == nil || variant.Unedited(e) {
+		return nil
+	}
+	r, _ := search.Decide(ctx, e, variant.Defaults(e), search.Request{})
+	return r
+}
+
+// Worthwhile returns the obligations to check after [Decide]: nil for all, unless the copy breaks a promise. The states
+// of such a copy are often too many for the other obligations, and no result of theirs would change the answer.
+func Worthwhile(e *catalog.Entry, decided *search.Result) []string {
+	if decided == nil || !decided.Harmful(e) || decided.Shared != nil {
+		return nil
+	}
+	names := []string{}
+	for _, o := range e.Proof.Obligations {
+		if o.Claim == catalog.ClaimHolds && o.Property == decided.Violation().Property {
+			names = append(names, o.Name())
+		}
+	}
+	return names
+}
+
 // refute adds what a check of the copy finds beyond the evidence, so that no answer contradicts that check.
-func (a *Assessment) refute(ctx context.Context, at catalog.Constants, held bool) {
+func (a *Assessment) refute(ctx context.Context, at catalog.Constants, known Evidence) {
+	held := known.Search != nil
 	refuted := a.Broken != nil && a.Broken.Unsafe
 	if refuted || variant.Unedited(a.entry) || held && a.Removed != nil {
 		return
 	}
-	var r *search.Result
+	r := known.Decided
 	if held || variant.Of(a.entry) == nil { // Decide does not follow the edit of a copy without its unedited files
 		r = search.Refute(ctx, a.entry, at, search.Request{})
-	} else {
-		r, _ = search.Decide(ctx, a.entry, at, search.Request{}) // after an error, the evidence stands alone
+	} else if r == nil {
+		r = Decide(ctx, a.entry)
 	}
 	if r == nil || r.Violation() == nil || r.Violation().Kind != explorer.Safety || r.Shared != nil {
 		return

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +26,8 @@ type Claim struct {
 	Holding, Failed []string // the properties
 	Scopes          []string
 	Violated        bool // a property of the model itself is among those that failed
+
+	step *proof.Step
 }
 
 // Break is a statement that the copy does not satisfy. Its Step is empty unless a check of the proof found it.
@@ -65,7 +68,32 @@ func (a *Assessment) read(ctx context.Context, d *proof.Document, r *proof.Resul
 		c.Violated = slices.ContainsFunc([]*Break{a.Broken, a.Blocks}, func(b *Break) bool {
 			return b != nil && (b.Unsafe || b.Temporal) && slices.Contains(c.Failed, b.Property)
 		})
+		c.step = s.Claim
 		a.Claims = append(a.Claims, c)
+	}
+}
+
+// falsifyClaims marks the claims that the counterexample of an unsafe copy makes false. The instances of their own
+// checks may have been too small for that.
+func (a *Assessment) falsifyClaims() {
+	b := a.Broken
+	violated := []string{b.Property}
+	for _, place := range along(a.entry, b.Constants, b.Result.Violation()) {
+		violated = including(violated, slices.Sorted(maps.Keys(place.Violated))...)
+	}
+	promised := func(property string) bool {
+		return slices.Contains(search.SafetyProperties(variant.Build(a.entry, b.Constants)), property) &&
+			!variant.IsSupporting(a.entry, b.Constants, property)
+	}
+	for k := range a.Claims {
+		c := &a.Claims[k]
+		for _, property := range violated {
+			step, _ := citing([]*proof.Step{c.step}, map[string]string{property: ""})
+			if step != nil && inForm(a.entry, c.step, b.Constants) {
+				c.Failed = including(c.Failed, property)
+				c.Violated = c.Violated || promised(property)
+			}
+		}
 	}
 }
 
@@ -74,6 +102,9 @@ func (a *Assessment) moreTelling(ctx context.Context, first, b *Break) *Break {
 	explained := first != nil && first.Result != nil
 	if explained && (!b.Unsafe || first.Unsafe) {
 		return first
+	}
+	if b.Unsafe && b.Claim == catalog.ClaimHolds { // a time limit must not turn a known violation into a false lemma
+		ctx = context.WithoutCancel(ctx)
 	}
 	b.Result = b.search(ctx, withLemmas(a.entry))
 	b.Unsafe = b.Unsafe && b.Result != nil
@@ -235,16 +266,7 @@ func (b *Break) Positions(e *catalog.Entry) (found []string) {
 // FirstFalse returns the step of the proof that a counterexample falsifies first, and what is wrong. The step is nil if
 // there is none.
 func FirstFalse(e *catalog.Entry, c catalog.Constants, d *proof.Document, v *explorer.Behaviour) (*proof.Step, string) {
-	model, err := withLemmas(e).New(c)
-	if err != nil {
-		return nil, ""
-	}
-	m, err := model.Untyped().Compile(machine.CompileOptions{Every: true})
-	if err != nil {
-		return nil, ""
-	}
-	path, _ := behaviour.NewGuide(m).Along(v.Trace) // the explanation is optional
-	for _, place := range path {
+	for _, place := range along(e, c, v) {
 		if s, property := citing(d.Claims, place.Violated); s != nil {
 			return s, place.Violated[property]
 		}
@@ -254,6 +276,21 @@ func FirstFalse(e *catalog.Entry, c catalog.Constants, d *proof.Document, v *exp
 		return s, v.Message
 	}
 	return nil, ""
+}
+
+// along returns the states of a counterexample, with the lemmas and properties that each violates. It returns nil if
+// the model with its lemmas does not have that run.
+func along(e *catalog.Entry, c catalog.Constants, v *explorer.Behaviour) behaviour.Path {
+	model, err := withLemmas(e).New(c)
+	if err != nil {
+		return nil
+	}
+	m, err := model.Untyped().Compile(machine.CompileOptions{Every: true})
+	if err != nil {
+		return nil
+	}
+	path, _ := behaviour.NewGuide(m).Along(v.Trace)
+	return path
 }
 
 // citing returns the first step that cites one of the properties, and that property.

@@ -49,6 +49,7 @@ func (c *checker) unsafe(ctx context.Context, at catalog.Constants, proved []str
 		return nil
 	}
 	c.result.Violates, c.result.Operators = v.Property, nil
+	c.result.At = r.Constants
 	c.result.Undisputed = !slices.Contains(proved, v.Property)
 	if variant.Of(c.entry) != nil { // the walks may have missed a rare step of the trace
 		if slip := Along(ctx, c.load, c.entry, r.Constants, v.Trace); slip != nil {
