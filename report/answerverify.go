@@ -29,7 +29,7 @@ func (v *Verifier) answer(ctx context.Context, c *claim) ([]Finding, error) {
 	}
 	// The words of a scope depend on the defaults, which were the command line's.
 	s := &Subject{Entry: c.entry.Current(), Constants: c.constants, Blind: c.Hidden != ""}
-	run, err := s.run(result)
+	run, err := s.run(ctx, result)
 	if err != nil {
 		return []Finding{f.failed(c, err)}, nil
 	}
@@ -37,7 +37,7 @@ func (v *Verifier) answer(ctx context.Context, c *claim) ([]Finding, error) {
 		return nil, nil
 	}
 	f.Answer = answerLines(run)
-	stored, err := storedQuestion(s, result)
+	stored, err := storedQuestion(ctx, s, result)
 	if err != nil {
 		return []Finding{f.failed(c, err)}, nil
 	}
@@ -72,8 +72,8 @@ func (c *claim) withFurtherSearches() *explorer.Result {
 }
 
 // storedQuestion returns what this build stores as result.question.
-func storedQuestion(s *Subject, result *explorer.Result) (any, error) {
-	e, err := newEvidence(s, result)
+func storedQuestion(ctx context.Context, s *Subject, result *explorer.Result) (any, error) {
+	e, err := newEvidence(ctx, s, result)
 	if err != nil {
 		return nil, err
 	}

@@ -3,6 +3,7 @@ package report
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -103,8 +104,8 @@ func (o *options) wrong(module bool) error {
 	return nil
 }
 
-func evidenceOf(s Subject, result *explorer.Result) ([]byte, error) {
-	e, err := newEvidence(&s, result)
+func evidenceOf(ctx context.Context, s Subject, result *explorer.Result) ([]byte, error) {
+	e, err := newEvidence(ctx, &s, result)
 	if err != nil {
 		return nil, err
 	}
@@ -121,8 +122,8 @@ func evidenceOf(s Subject, result *explorer.Result) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-func newEvidence(s *Subject, result *explorer.Result) (*evidence, error) {
-	run, err := s.run(result)
+func newEvidence(ctx context.Context, s *Subject, result *explorer.Result) (*evidence, error) {
+	run, err := s.run(ctx, result)
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func TestReportOfAnotherProgram(t *testing.T) {
 	}
 	own := catalog.Single(model)
 	own.Sources = fstest.MapFS{}
-	raw, err := evidenceOf(Subject{Entry: &own, Build: &debug.BuildInfo{
+	raw, err := evidenceOf(t.Context(), Subject{Entry: &own, Build: &debug.BuildInfo{
 		Path: "example.com/mine/cmd/check", Main: debug.Module{Path: "example.com/mine"},
 		Deps: []*debug.Module{{Path: mcheckModule, Version: "v1.2.3", Replace: &debug.Module{Path: "../mcheck"}}},
 	}}, result)

@@ -124,7 +124,7 @@ func (v *Verifier) search(ctx context.Context, c *claim, opts explorer.CheckOpti
 			*result = now
 		}
 	}
-	e, err := newEvidence(&Subject{Entry: c.entry, Constants: c.constants}, result)
+	e, err := newEvidence(ctx, &Subject{Entry: c.entry, Constants: c.constants}, result)
 	if err != nil {
 		return nil, err
 	}

@@ -2,12 +2,13 @@ package variant
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
-	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/original"
 )
 
@@ -20,6 +21,10 @@ const (
 // OriginalViolates reports whether a search of about so many states finds the original of a copy unsafe. Without
 // names, it checks the default properties.
 func OriginalViolates(ctx context.Context, e *catalog.Entry, c catalog.Constants, states uint64, names ...string) bool {
+	key := request{model: e.Name, constants: fmt.Sprint(c, states, names), files: Of(e), asked: catalog.AskedOf(e)}
+	if known, ok := comparerOf(ctx).unsafe.Load(key); ok {
+		return known.(bool)
+	}
 	violates := false
 	_ = limit.Call(func() { // a panic shows no violation
 		model, err := original.At(e, c)
@@ -34,20 +39,15 @@ func OriginalViolates(ctx context.Context, e *catalog.Entry, c catalog.Constants
 		r, err := explorer.Check(ctx, model, opts)
 		violates = err == nil && r.Violation() != nil && r.Violation().Kind == explorer.Safety
 	})
+	if ctx.Err() == nil {
+		comparerOf(ctx).unsafe.Store(key, violates)
+	}
 	return violates
 }
 
 // suits reports whether the protocol is meant for the constants, as far as a brief search shows.
 func suits(ctx context.Context, e *catalog.Entry, c catalog.Constants) bool {
-	key := sizeKey(e, c)
-	if known, ok := comparerOf(ctx).suitable.Load(key); ok {
-		return known.(bool)
-	}
-	ok := Build(e, c) != nil && !OriginalViolates(ctx, e, c, leastOfOriginal)
-	if ctx.Err() == nil {
-		comparerOf(ctx).suitable.Store(key, ok)
-	}
-	return ok
+	return Build(e, c) != nil && !OriginalViolates(ctx, e, c, leastOfOriginal)
 }
 
 // fitted returns a larger cluster as it is, or else with each setting, such as a quorum, whose least increase makes

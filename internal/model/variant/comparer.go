@@ -15,7 +15,7 @@ import (
 // through exported functions of report, whose signatures are fixed.
 type comparer struct {
 	effects  sync.Map     // from request to *Effect
-	suitable sync.Map     // from request to bool
+	unsafe   sync.Map     // from request to bool; see OriginalViolates
 	locks    sync.Map     // from request to *sync.Mutex
 	searched sync.Map     // from request to true, for the sizes at which the copy holds
 	workers  atomic.Int64 // 0 means one per CPU

@@ -53,6 +53,37 @@ func (b *Break) falseLemma() string {
 	return text
 }
 
+// Row is a lemma or theorem, and what is known of it.
+type Row struct{ Status, Claim string }
+
+// Table returns a row for each claim, and the instances in which some hold. Stopped is set if the checks ended early.
+// An unsafe copy gets only the false claims: the others may be true only because their instances are small.
+func (a *Assessment) Table(stopped bool) (rows []Row, scopes []string) {
+	for _, c := range a.Claims {
+		failed := c.Title + ": " + strings.Join(c.Failed, ", ")
+		switch {
+		case c.Violated:
+			rows = append(rows, Row{"VIOLATED", failed})
+		case a.Answer == Unsafe && c.Failed != nil:
+			rows = append(rows, Row{"false", failed})
+		case a.Answer == Unsafe:
+		case c.Failed != nil:
+			rows = append(rows, Row{"needs repair", failed})
+		case c.Holding != nil && stopped:
+			rows = append(rows, Row{"holds so far", c.Title})
+		case c.Holding != nil:
+			rows = append(rows, Row{"still holds", c.Title})
+		default:
+			rows = append(rows, Row{"not checked", c.Title})
+		}
+		if a.Answer != Unsafe {
+			scopes = including(scopes, c.Scopes...)
+		}
+	}
+	slices.Sort(scopes)
+	return rows, scopes
+}
+
 // Conclusion says in sentences what follows for the copy. Text between backquotes is code.
 func (a *Assessment) Conclusion() string {
 	if a.Blocks != nil { // a violation comes first

@@ -168,6 +168,15 @@ type Name struct {
 	Values string `json:"values"`
 }
 
+// Names lists what a new question can name: the [Variables] of an entry's model, and its definitions.
+func Names(e *catalog.Entry, c catalog.Constants, model catalog.Checkable) []Name {
+	all := Variables(model)
+	for _, d := range catalog.Definitions(e, c, catalog.Latest) {
+		all = append(all, Name{Name: d.Head, Values: d.Doc})
+	}
+	return all
+}
+
 // Variables lists the sets of a model's nodes and values, and its variables down to their atoms.
 func Variables(model catalog.Checkable) (all []Name) {
 	m := model.Untyped()
