@@ -180,7 +180,7 @@ func TestAllWaysAgree(t *testing.T) {
 		"a larger bound":            {model: "bully", reach: "processes[p1].leader = p1", run: true},
 		"another constant typed":    {model: "raft", constants: sizes{"nodes": 2, "log": 0}, reach: fourthTerm, run: true},
 		"that constant typed":       {model: "bully", constants: sizes{"crashes": 1}, reach: "processes[p1].leader = p1"},
-		"a bug":                     {model: "twopc", bug: twopc.Protocol.Bugs[0].Name, reach: "tmState = aborted", run: true},
+		"a bug":                     {model: "twopc", bug: "lost-vote", reach: "tmState = aborted", run: true},
 		"a given state":             {model: "twopc", constants: sizes{"rms": 2}, given: "msgs.commit", reach: "msgs.abort"},
 
 		"an edit":                    {model: "motion", run: true},

@@ -9,8 +9,8 @@ import (
 )
 
 // pdfOf compares the PDF and the evidence in dir with their manifest. It returns nothing unless dir has all three.
-// Anyone can rewrite a manifest, so this detects a mix-up but not a forgery. A difference accuses no one: the author may
-// have compiled the PDF from LaTeX.
+// Anyone can rewrite a manifest, so this detects a mix-up but not a forgery. A difference accuses no one: the author
+// may have compiled the PDF from LaTeX.
 func pdfOf(dir string) []Finding {
 	root, err := os.OpenRoot(dir)
 	if err != nil {

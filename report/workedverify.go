@@ -84,8 +84,8 @@ func (v *Verifier) exercise(ctx context.Context, raw []byte) ([]Finding, error) 
 	return []Finding{given, answer}, nil
 }
 
-// differences compares the whole file with the evidence for an answer, so that it can have no unchecked field. It leaves
-// out the headline, which another build may have worded differently.
+// differences compares the whole file with the evidence for an answer, so that it can have no unchecked field. It
+// leaves out the headline, which another build may have worded differently.
 func (e exerciseEvidence) differences(raw []byte, a *worked.Answer) ([]string, error) {
 	expected := exerciseEvidence{Format: exerciseFormat, Version: e.Version, Input: e.Input, Result: a.Record()}
 	expected.Result.Reason = e.Result.Reason

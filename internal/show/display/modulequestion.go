@@ -32,7 +32,7 @@ func WithModuleQuestion(run Run) Run {
 	for _, v := range run.Result.Violations {
 		// Its message points to a generated line, which is not in the user's file.
 		if k := slices.Index(q.Properties()[len(q.Reach):], v.Property); k >= 0 {
-			v.Message = q.Invariants[k] + " is false"
+			v.Message = strings.TrimSpace(q.Invariants[k]) + " is false"
 		}
 	}
 	if !answered {

@@ -135,7 +135,8 @@ func lively(properties []string, fast int, symmetry bool) *Job {
 }
 
 func TestLive(t *testing.T) {
-	const header, safe, done = "SPECIFICATION LiveSpec\nCONSTANT Server = {s1, s2, s3}\nCONSTANT Bug = \"odd\"\n", "INVARIANT Safe\n", "PROPERTY Done\n"
+	const header = "SPECIFICATION LiveSpec\nCONSTANT Server = {s1, s2, s3}\nCONSTANT Bug = \"odd\"\n"
+	const safe, done = "INVARIANT Safe\n", "PROPERTY Done\n"
 	for _, row := range []struct {
 		job    *Job
 		module string
