@@ -150,3 +150,24 @@ func TestNothingStillHoldsOfAnUnsafeCopy(t *testing.T) {
 		t.Errorf("status %d:\n%s", status, &out)
 	}
 }
+
+// A motion that needs all votes is safe, but the module lets a majority decide.
+func TestTitleNamesAnOwnModelThatDiffers(t *testing.T) {
+	slowtest.Skip(t)
+	if _, err := exec.LookPath("z3"); err != nil {
+		t.Skip("z3 is not installed")
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("one.md", []byte(oneOutcome), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	own := editedCopy{entry: ballot.Entry(ballot.Edit{Enough: func(k, n int) bool { return k == n }})}
+	var out strings.Builder
+	Run(t.Context(), []string{"mine", "report", "--write-up", "one.md", "--out", "r"}, nil, &out, &out, own.entry)
+	text, err := os.ReadFile(filepath.Join("r", "report.md"))
+	if err != nil {
+		t.Fatalf("%v\n%s", err, &out)
+	}
+	title, _, _ := strings.Cut(string(text), "\n")
+	expectAll(t, title, "all checked properties hold, but the Go model differs from its specification")
+}

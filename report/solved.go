@@ -87,9 +87,9 @@ func theorems(r *allsizes.Result) []string {
 func (d *document) solved() []doc.Block {
 	if why := d.subject.Proof.Unsolved(); why != "" {
 		if len(d.provedForAllSizes().Proves()) > 0 {
-			return []doc.Block{sentence("The solver's proofs for all sizes are incomplete: %s", period(why))}
+			return []doc.Block{doc.Para(doc.WithCode("The solver's proofs for all sizes are incomplete: " + period(why)))}
 		}
-		return []doc.Block{sentence("Nothing is marked as proved for all sizes: %s", period(why))}
+		return []doc.Block{doc.Para(doc.WithCode("Nothing is marked as proved for all sizes: " + period(why)))}
 	}
 	s := d.subject.Solved
 	r := s.proved()

@@ -50,6 +50,10 @@ var verdicts = map[string][]command{
 	"consecutive-slip": {
 		{"report" + short, 12, []string{"ballots = 4", "the variant is not safe", "What went wrong"}, ""},
 	},
+	// Only in Go does half of an even number of acceptors choose a value.
+	"half-learner-slip": {{"prove --all-sizes", 3, []string{"NOT PROVED", "no definition that the properties"}, ""}},
+	// The edit is in the form with recovery, so no other form is worth suggesting.
+	"early-abort": {{"", 0, []string{"HOLDS", "--recovery=true"}, "--recovery=false"}},
 	"compact": {
 		{"--replicas 2", 12, []string{"VIOLATED: MergeIdempotent", "only supports", "the promises hold"}, "not safe"},
 		{"report --replicas 2" + short, 12, []string{"the supporting property MergeIdempotent fails"}, "not safe"},

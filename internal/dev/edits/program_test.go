@@ -18,11 +18,14 @@ import (
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
+	"github.com/mcheck/mcheck/models/twopc"
 )
 
 var keep = flag.String("keep", "", "build the copies in `DIR`, and leave them there")
 
-var originals = map[string]*catalog.Entry{"raft": &raft.Protocol, "paxos": &paxos.Protocol, "crdt": &crdt.Protocol}
+var originals = map[string]*catalog.Entry{
+	"raft": &raft.Protocol, "paxos": &paxos.Protocol, "crdt": &crdt.Protocol, "twopc": &twopc.Protocol,
+}
 
 // edit is an entry of testdata/edits.json.
 type edit struct {

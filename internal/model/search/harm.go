@@ -76,3 +76,14 @@ func keptPromises(r *Result) []string {
 	}
 	return nil
 }
+
+// noteRedefined warns that the steps of an unsafe copy may be harmless, if its edit also changes its properties.
+func (r *Result) noteRedefined(ctx context.Context, e *catalog.Entry) {
+	if !variant.Assessable(e) || r.Constants.Bug != "" || !r.Harmful(e) {
+		return
+	}
+	if f := variant.Compare(ctx, e, r.Constants, variant.Brief); f.Kind == variant.Adds && f.Redefined != nil {
+		r.Ledger.Notes = append(r.Ledger.Notes, "the edit also changes the meaning of "+strings.Join(f.Redefined, ", ")+
+			", and perhaps of other properties, so the cause may be there and not in a step")
+	}
+}

@@ -120,3 +120,12 @@ func TestHarmIsPreferredToAStall(t *testing.T) {
 		t.Errorf("with three members: got %s, want Carried at 3", got)
 	}
 }
+
+func TestRedefinedPropertyIsNoted(t *testing.T) {
+	for _, redefines := range []bool{false, true} {
+		r := decideEdit(t, motion.Copy(motion.Edit{Passes: motion.Half, Redefines: redefines}), Request{})
+		if noted := strings.Contains(fmt.Sprint(r.Ledger.Notes), "changes the meaning of Close"); noted != redefines {
+			t.Errorf("with Redefines %t, %s has the notes %q", redefines, violatedAt(r), r.Ledger.Notes)
+		}
+	}
+}

@@ -149,5 +149,5 @@ func (c *checker) sameProperties(ctx context.Context, d allsizes.Declaration, f 
 		return c.end(mirror.Incomplete, "the edit changes the meaning of %s, which cannot be compared with module %s",
 			strings.Join(f.Redefined, ", "), d.Module)
 	}
-	return nil
+	return c.editedAlike(ctx, d, f, stated.Properties)
 }
