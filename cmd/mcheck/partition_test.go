@@ -11,6 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
+	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 )
@@ -36,6 +37,7 @@ func BenchmarkPartition(b *testing.B) {
 		{"healed", "raft --story - --reach Terms(s1)=(<<2>>)", healed, 0},
 		{"minority elects", elects, "", 14},
 		{"small quorums", elects + " --bug minority-quorum", "", 0},
+		{"minority accepts", "paxos --partition a1,a2|a3,a4,a5 --reach maxVal[a1]=v1", "", 14},
 	}
 	baseline := "raft"
 	if testing.Short() {
@@ -64,7 +66,7 @@ func cpuOfCommand(b *testing.B, args, input string, want int) float64 {
 		return usage.Utime.Nano() + usage.Stime.Nano()
 	}
 	b.Setenv("XDG_CACHE_HOME", b.TempDir())
-	program, before := cli.Program{Models: []catalog.Entry{raft.Protocol, twopc.Protocol}}, used()
+	program, before := cli.Program{Models: []catalog.Entry{paxos.Protocol, raft.Protocol, twopc.Protocol}}, used()
 	status := program.Run(b.Context(), strings.Fields("mcheck "+args), strings.NewReader(input), io.Discard, io.Discard)
 	if status != want {
 		b.Fatalf("%s: status %d; want %d", args, status, want)

@@ -43,6 +43,7 @@ type cause struct {
 type nodeFacts struct {
 	known         map[string]bool
 	states, inbox []*fact
+	idle          bool // it cannot affect the goal, so only its first state is kept
 }
 
 // locals is a growing collection of facts.
@@ -51,6 +52,8 @@ type locals struct {
 	net   *steps.Network
 	nodes []nodeFacts
 	sent  map[string]bool
+
+	blocked func(message unsafe.Pointer) bool // nil without a partition
 
 	facts, deliveries int
 	nonlocal          bool // a step has changed more than one node's state
@@ -106,7 +109,7 @@ func (l *locals) newFact(node int, memory []byte, why cause) *fact {
 }
 
 func (l *locals) add(node int, memory []byte, why cause) {
-	if n := &l.nodes[node]; !n.known[string(memory)] {
+	if n := &l.nodes[node]; !n.idle && !n.known[string(memory)] {
 		n.known[string(memory)] = true
 		n.states = append(n.states, l.newFact(node, memory, why))
 	}
@@ -115,6 +118,9 @@ func (l *locals) add(node int, memory []byte, why cause) {
 func (l *locals) send(messages *codec.Slice, why cause) {
 	for k := range messages.Len() {
 		m := l.net.Messages.At(messages, k)
+		if l.blocked != nil && l.blocked(m) {
+			continue
+		}
 		if memory := memoryAt(m, l.net.Message.Size()); !l.sent[string(memory)] {
 			l.sent[string(memory)] = true
 			to := l.net.To(m) - 1
