@@ -63,6 +63,10 @@ func checkPerNode(
 	} else if solution.Phases != nil {
 		solved = replay(ctx, model, solution)
 	}
+	if solved == nil && ctx.Err() != nil { // another search would stop in its first state
+		r.Reason = limit.Reason(ctx)
+		return r, nil
+	}
 	if solved == nil || solved.Witness != nil && !outOfReach(len(solved.Witness.Trace), r, o.MaxStates) {
 		r, err = explorer.Check(ctx, model, o)
 		if err != nil || solved == nil || r.Verdict != explorer.Incomplete {

@@ -51,6 +51,9 @@ func (r *Result) Withdraw(e *catalog.Entry, reason string) bool {
 		when = " during --thorough"
 	}
 	r.Verdict, r.Reason, r.Stopped, r.Withdrawn = explorer.Incomplete, reason+when, true, true
+	if r.Solution != nil { // it has stood in for a search
+		r.Ledger.Exhausted = false
+	}
 	r.Violations, r.Solution, r.Cleared, r.Live = nil, nil, nil, nil
 	return true
 }
