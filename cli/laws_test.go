@@ -26,6 +26,7 @@ const (
 	allowsFault                    // it keeps every violation
 	stopsEarly                     // the verdict is never HOLDS
 	asksQuestion                   // the verdict is about something else
+	cutsNetwork                    // only one vote arrives, so the poll is safe and never done
 )
 
 // lawOption is one use of a flag. DIR stands for an empty directory, and STEPS for a file with one step.
@@ -47,7 +48,7 @@ var lawOptions = []lawOption{
 	{"--simulate --walks=5 --seed=1", stopsEarly}, {"--simulate --walks=5 --seeds=2", stopsEarly},
 	{"--show=CanFinish", asksQuestion}, {"--reach=done", asksQuestion}, {"--invariant=TRUE", asksQuestion},
 	{"--given=done", asksQuestion}, {"--never=Vote", asksQuestion}, {"--story=STEPS", asksQuestion},
-	{"--only=Stop", asksQuestion}, {"--partition=n1|others", asksQuestion},
+	{"--only=Stop", asksQuestion}, {"--partition=n2|others", cutsNetwork},
 }
 
 // irrelevantFlags cannot change a verdict, or are covered in another way.
@@ -145,6 +146,9 @@ func TestLawsOfOptionPairs(t *testing.T) {
 	}
 	for _, s := range subjects {
 		s.known = map[string]lawAnswer{}
+		if got := s.ask(t, "", "--partition=n2|others"); got.rejected() {
+			t.Fatalf("%s allows no partition: %s", s.name, got.output)
+		}
 	}
 	random := rand.New(rand.NewPCG(1, 2))
 	statuses := map[int]int{}
@@ -181,7 +185,17 @@ func (s *lawSubject) brokenLaws(t *testing.T, got lawAnswer, a, b lawOption) (br
 	either := func(kind optionKind) bool { return a.kind == kind || b.kind == kind }
 	claimsProgress := strings.Contains(got.headline, "makes progress") || strings.Contains(got.headline, "only progress")
 	law("5: a form without the edit holds", s.lacking && got.holds() && claimsProgress)
-	if got.rejected() || either(asksQuestion) {
+	if either(cutsNetwork) && !got.rejected() {
+		const cut = "the partition {n2} | {chair, n1, n3"
+		waits := !strings.Contains(a.args+b.args, "--given") // in the given state, n2 has already voted
+		law("1: a vote crosses the partition", waits && (got.violated() || strings.HasPrefix(got.headline, "SHOWN")))
+		law("1: the partition is not assumed", !strings.Contains(got.output, cut))
+		law("1: the headline omits the partition", got.holds() && !strings.Contains(got.headline, cut))
+		law("5: a stopped search holds", either(stopsEarly) && got.holds() && !strings.Contains(got.output, "exhaustive"))
+		law("6: explain finds a run", waits && s.ask(t, "explain", a.args, b.args).status == 0)
+		law("6: sweep ignores the partition", !s.ask(t, "sweep", a.args, b.args).rejected())
+	}
+	if got.rejected() || either(asksQuestion) || either(cutsNetwork) {
 		law("1: the answer to a question vouches for the model", strings.Contains(got.headline, "is safe"))
 		return broken
 	}

@@ -299,3 +299,19 @@ func TestStory(t *testing.T) {
 		}
 	}
 }
+
+func TestPartition(t *testing.T) {
+	d := doors{T: t, program: &cli.Program{Models: []catalog.Entry{twopc.Protocol}}}
+	for sides, possible := range map[string]bool{"r1 | others": false, "r2 | others": true} {
+		asked := arguments{"model": "twopc", "partition": sides, "reach": []string{`r1 \in tmPrepared`}}
+		var result struct{ Verdict string }
+		if d.tool("check", asked, &result); result.Verdict != map[bool]string{true: "shown", false: "unreachable"}[possible] {
+			t.Errorf("check with %s: got %s", sides, result.Verdict)
+		}
+		asked["reach"] = []string{"rmState[r1] = prepared"}
+		var view struct{ Next []struct{ Label string } }
+		if d.tool("explore", asked, &view); strings.Contains(fmt.Sprint(view), "TMRcvPrepared(r1)") != possible {
+			t.Errorf("explore with %s: got %v", sides, view)
+		}
+	}
+}

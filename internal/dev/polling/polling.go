@@ -70,6 +70,7 @@ func entry(change string) *catalog.Entry {
 		Bugs: []catalog.Bug{
 			{Name: Unanimous}, {Name: Mute}, {Name: Twice}, {Name: Retried, Exposed: map[string]int{"retries": 1}},
 		},
+		Questions: &catalog.Questions{Links: &catalog.Links{Nodes: members}},
 		Liveness: &catalog.Liveness{
 			Down: "down", Form: []string{"timed", "down"}, Fit: fit,
 			Premises: func(c catalog.Constants) catalog.Premises {
@@ -83,6 +84,11 @@ func entry(change string) *catalog.Entry {
 			return model(c, change+c.Bug), nil
 		},
 	}
+}
+
+// members names the chair, which counts the votes, and the nodes.
+func members(c catalog.Constants) []string {
+	return []string{"chair", "n1", "n2", "n3", "n4", "n5"}[:1+c.Int("nodes")]
 }
 
 func fit(typed map[string]int) map[string]int {
@@ -108,6 +114,11 @@ func (r rules) vote(s *poll) bool {
 		r.finish(s)
 	}
 	return true
+}
+
+// ballot returns the message of the next vote. The nodes vote in turn.
+func (r rules) ballot(s *poll) []spec.Envelope {
+	return []spec.Envelope{{From: fmt.Sprint("n", s.Votes%r.nodes+1), To: "chair"}}
 }
 
 func (r rules) finish(s *poll) bool {
@@ -154,7 +165,7 @@ func model(c catalog.Constants, change string) spec.Model[poll] {
 	done := func(s *poll) bool { return s.Done }
 	m := spec.Model[poll]{
 		Name: "poll", Init: spec.Only(poll{}), AllowDeadlock: true,
-		Actions:    []spec.Action[poll]{spec.Do("Vote", r.vote), spec.Do("Stop", r.stop)},
+		Actions:    []spec.Action[poll]{spec.Do("Vote", r.vote).Receives(r.ballot), spec.Do("Stop", r.stop)},
 		Properties: []spec.Property[poll]{spec.Invariant("OneEach", r.oneEach), spec.Reachable("CanFinish", done)},
 	}
 	if change == Announced {

@@ -11,6 +11,8 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/tla/question"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
@@ -34,13 +36,21 @@ func expectReach(t *testing.T, e *catalog.Entry, at sizes, q catalog.Question, w
 			t.Errorf("%s, %+v, without reductions %v: got %s; want %s", e.Name, q, plain, r.Verdict, verdict)
 		}
 	}
+	if want && p.ruledOut(t.Context()) != "" {
+		t.Errorf("%+v is impossible per node", q)
+	}
+}
+
+// ruledOut returns the reason why the goal is impossible per node, or "".
+func (p posedAt) ruledOut(ctx context.Context) string {
 	s := p.model.(catalog.Questioned).Checkable.(interface {
 		Separable() bool
 		SolvePerNode(context.Context) catalog.Solution
 	})
-	if want && s.Separable() && s.SolvePerNode(t.Context()).Impossible != "" {
-		t.Errorf("%+v is impossible per node", q)
+	if !s.Separable() {
+		return ""
 	}
+	return s.SolvePerNode(ctx).Impossible
 }
 
 // TestRandomPartitions expects what follows from counting the nodes on the side of the first.
@@ -127,4 +137,135 @@ func TestPartitionOfMailboxes(t *testing.T) {
 	}
 	expectReach(t, e, nil, during("client | others", "got"), false)
 	expectReach(t, e, nil, during("store | others", "got"), true)
+	if !poseAt(t, e, nil, during("client | others", "got")).model.Untyped().AllowDeadlock {
+		t.Error("a node that waits for another side counts as a deadlock")
+	}
+
+	e.Questions.Links.Nodes = func(catalog.Constants) []string { return []string{"server", "store"} }
+	p := poseAt(t, e, nil, during("store | server", "got"))
+	r, err := explorer.Check(t.Context(), p.model, explorer.CheckOptions{})
+	if !strings.Contains(fmt.Sprint(err), "Links.Nodes has only") {
+		t.Errorf("an undeclared sender: got %+v, %v", r, err)
+	}
+}
+
+// Only s2 and s3 can lead. Each goal names s1, and reads the other side in another way.
+func TestSidesThatAGoalReads(t *testing.T) {
+	const leads = "L(i) == server[i].role = leader "
+	for _, goal := range []string{
+		`IN L(s1) \/ L(s2)`,
+		`IN L(s2) \/ L(s1)`,
+		`IN \E j \in {s1, s3} : L(j)`,
+		`IN L(s1) \/ \E j \in Server : L(j)`,
+		`IN \E j \in Server \ {s1} : L(j)`,
+		`IN L(s1) \/ L(IF L(s1) THEN s1 ELSE s2)`,
+		`IN L(s1) \/ SelectSeq(<<s2>>, L) # <<>>`,
+		`IN \E <<j, k>> \in {<<s1, s2>>} : L(j) \/ L(k)`,
+		`IN \E j \in Server \cap Server : L(j)`,
+		`peer == s2 IN L(s1) \/ L(peer)`,
+		`all == server IN L(s1) \/ all[s2].role = leader`,
+	} {
+		expectReach(t, &raft.Protocol, sizes{"terms": 1, "log": 0}, during("s1 | others", "LET "+leads+goal), true)
+	}
+	for _, goal := range []string{"server[s1].role = leader", `\E i \in {s1, s2} : Terms(i)=<<1>>`} {
+		p := poseAt(t, &raft.Protocol, sizes{"nodes": 5, "crashes": 1}, during("s1 s2 | others", goal))
+		if why := p.ruledOut(t.Context()); !strings.Contains(why, "on a side that the question names") {
+			t.Errorf("%s: got %q; want a search of one side", goal, why)
+		}
+	}
+}
+
+func TestOneSideAgreesWithTheFullSearch(t *testing.T) {
+	random, narrowed := rand.New(rand.NewPCG(2, 3)), 0
+	tests := []string{"role = leader", "votedFor = s2", "commitIndex = 1", "currentTerm = 1", "log # <<>>"}
+	atom := func() string { return fmt.Sprintf("server[s%d].%s", 1+random.IntN(3), tests[random.IntN(len(tests))]) }
+	for range 20 {
+		q := during(fmt.Sprintf("s%d | others", 1+random.IntN(3)), atom()+" && "+atom())
+		crashes := random.IntN(2)
+		p := poseAt(t, &raft.Protocol, sizes{"terms": 1, "log": 1 - crashes, "crashes": crashes}, q)
+		if strings.Contains(p.ruledOut(t.Context()), "the question names") {
+			narrowed++
+			if r := p.check(t, explorer.CheckOptions{NoReduction: true}); r.Witness != nil || !r.Ledger.Exhausted {
+				t.Errorf("%+v is impossible per node, but the search ends with %s", q, r.Verdict)
+			}
+		}
+	}
+	if narrowed == 0 {
+		t.Error("no side was left out")
+	}
+}
+
+func TestPartitionKeepsOnlyValidReductions(t *testing.T) {
+	p := poseAt(t, &raft.Protocol, nil, during("s1 | others", "TRUE"))
+	asked, m := p.model.(catalog.Questioned), p.model.Untyped()
+	if !asked.Uncertified {
+		t.Error("the certificate of the unrestricted handlers is reused")
+	}
+	renaming := asked.Checkable.(interface {
+		CheckSymmetric(context.Context, explorer.CheckOptions) *explorer.Result
+	})
+	if renaming.CheckSymmetric(t.Context(), explorer.CheckOptions{Show: catalog.Goal}) != nil {
+		t.Error("servers of different sides count as symmetric")
+	}
+	if first := m.Network.Reductions[0].Name; len(m.Symmetry) > 0 || !strings.Contains(first, "partition") {
+		t.Errorf("got the symmetry %v, and first the reduction %q", m.Symmetry, first)
+	}
+}
+
+func TestPosePartition(t *testing.T) {
+	afterStory := catalog.Question{Partition: "a1 | others", Story: "A: p1", Method: catalog.Latest}
+	for _, c := range []struct {
+		q     catalog.Question
+		typed sizes
+		want  string
+	}{
+		{during("a5 | others", "TRUE"), nil, "map[acceptors:5] <nil>"},
+		{during("a5 | others", "TRUE"), sizes{"acceptors": 3}, "map[] <nil>"},
+		{during("", "TRUE"), sizes{"down": 1, "crashes": 1}, "cannot combine --down with --crashes 1"},
+		{afterStory, nil, "begins after the story"},
+	} {
+		_, fitted, err := question.Pose(t.Context(), &paxos.Protocol, c.q, question.Setting{Typed: c.typed})
+		if got := fmt.Sprint(fitted, err); !strings.Contains(got, c.want) {
+			t.Errorf("%+v at %v: got %s; want %s", c.q, c.typed, got, c.want)
+		}
+	}
+}
+
+func TestOneSideIsSearchedAtLargerBounds(t *testing.T) {
+	at := sizes{"nodes": 5, "log": 0, "crashes": 0}
+	p := poseAt(t, &raft.Protocol, at, during("s1 s2 | others", "server[s1].currentTerm = 5"))
+	req := search.Request{Options: explorer.CheckOptions{Show: catalog.Goal}, Fixed: at}
+	if r, err := search.Decide(t.Context(), p.entry, p.constants, req); err != nil || r.Verdict != explorer.Shown {
+		t.Errorf("got %+v, %v; want a run with five terms", r, err)
+	}
+}
+
+// The second step of s2 writes marked[s1], which is not part of the local state of s1.
+func TestAnySideMayWriteAnotherVariable(t *testing.T) {
+	type message struct{ To raft.Server }
+	type state struct {
+		Count  raft.PerServer[uint8]
+		Marked raft.PerServer[bool]
+		Net    spec.Messages[message]
+	}
+	domain := spec.NewDomain[raft.Server](2)
+	servers, to := slices.Collect(domain.All()), func(m *message) raft.Server { return m.To }
+	net := &spec.Network[state, raft.Server, uint8, message]{
+		Channel: func(s *state) spec.Channel[message] { return &s.Net },
+		Node:    func(s *state, i raft.Server) *uint8 { return s.Count.At(i) },
+		From:    to, To: to,
+	}
+	m := spec.Model[state]{Name: "marks", Init: spec.Only(state{}), Domains: []spec.AnyDomain{domain}, Network: net}
+	m.Actions = []spec.Action[state]{
+		spec.Handle("Ignore", net, func(*uint8, message, *spec.Outbox[message]) bool { return false }),
+		spec.Do("Step", func(s *state) bool {
+			*s.Marked.At(servers[0]) = *s.Count.At(servers[1]) == 1
+			*s.Count.At(servers[1]) = 1
+			return true
+		}),
+	}
+	e := &catalog.Entry{Name: m.Name, Questions: &catalog.Questions{Local: true}}
+	e.New = func(catalog.Constants) (catalog.Checkable, error) { return m, nil }
+	expectReach(t, e, nil, during("s1 | s2", "marked[s1]"), true)
+	expectReach(t, e, nil, during("s1 | s2", "marked[s1] && count[s1] = 0"), true)
 }

@@ -66,6 +66,9 @@ func TestKnownAnswers(t *testing.T) {
 		{"Homework A2|A: p1 a1(x)|B: p1 a1(x)", "x is chosen"},
 		{"A: p1 a1v1|B: p1 a1(v1)", "the values 1 and v1 are ambiguous"},
 		{"A: p1 (forgets it, oops) p2", `line 1: unknown event "p1 (forgets it, oops)"`},
+		{"partition A / B C|A: p1|B: p1", "cannot reach B"},
+		{"partition A / B C|A: p1|heal|A: a1(x)|B: p1 a1(x)", "x is chosen"},
+		{"partition A / B C|A: p1|A: p2", "line 3"},
 		{"A: p1 b1", `line 1: unknown event "b1"`},
 	} {
 		a, err := replay(strings.ReplaceAll(c[0], "|", "\n"), nil)

@@ -2,10 +2,16 @@ package partition
 
 import (
 	"fmt"
+	"reflect"
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/base/rowtext"
+	"github.com/mcheck/mcheck/internal/engine/codec"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/steps"
 	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/spec"
 )
 
 func TestRead(t *testing.T) {
@@ -33,5 +39,69 @@ func TestChanges(t *testing.T) {
 	}
 	if rest != "Partition tolerance\n\na -> b\n\n# heal\n" {
 		t.Errorf("got the rest %q", rest)
+	}
+}
+
+func TestRoamingNodeKeepsItsFirstSide(t *testing.T) {
+	p, err := Read("a | b", []string{"a", "b"}, []string{"x"})
+	toA, toB := spec.Envelope{From: "x", To: "a"}, spec.Envelope{From: "x", To: "b"}
+	if err != nil || p.Blocks(toA) || p.Blocks(toB) {
+		t.Fatalf("x has a side in %+v, %v", p, err)
+	}
+	p.Pin("x", "a")
+	p.Pin("x", "b")
+	if p.Blocks(toA) || !p.Blocks(toB) {
+		t.Errorf("x is on side %d; want 1", p.Side("x"))
+	}
+}
+
+func TestCheck(t *testing.T) {
+	sheet := &rowtext.Sheet{Lines: []rowtext.Line{{Number: 2}}}
+	cut, heal := Change{1, "a | b"}, Change{Line: 3}
+	if Check([]Change{cut, heal}, sheet) != nil || Check([]Change{cut, heal, heal}, sheet) == nil {
+		t.Error("a partition must heal at most once")
+	}
+	sheet.Remarks = []rowtext.Line{{Number: 4, Whole: "then b rejoins"}}
+	if Check([]Change{cut}, sheet) == nil {
+		t.Error("a healing in prose is ignored")
+	}
+}
+
+func TestNetworkOf(t *testing.T) {
+	links := &catalog.Links{Nodes: func(catalog.Constants) []string { return []string{"a"} }, Tallies: []string{"Count"}}
+	for _, c := range []struct {
+		links                  *catalog.Links
+		action, constant, want string
+	}{
+		{links, "Get", "", "<nil>"},
+		{nil, "Get", "", "no partition"},
+		{links, "Count", "", "no partition"},
+		{links, "Lose", "", "no partition"},
+		{links, "Get", "down", "--down cannot"},
+		{links, "Get", "timed", "--timed cannot"},
+	} {
+		e := &catalog.Entry{Questions: &catalog.Questions{Links: c.links}}
+		e.Liveness = &catalog.Liveness{Down: "down", Form: []string{"timed"}}
+		m := &machine.Model{Environment: machine.Environment{"Lose": spec.Loss}}
+		m.Actions = []*steps.Action{{Name: c.action, Received: func() {}}}
+		_, err := NetworkOf(e, catalog.Constants{Values: map[string]int{c.constant: 1}}, m)
+		if !strings.HasPrefix(fmt.Sprint(err), c.want) {
+			t.Errorf("%+v: got %v", c, err)
+		}
+	}
+}
+
+type node struct{ spec.Index }
+
+func TestMessagesBesideTheNetworkNeedLinks(t *testing.T) {
+	net := &steps.Network{Name: reflect.TypeFor[node]()}
+	m := &machine.Model{Network: net, Domains: []codec.Domain{{Type: net.Name, Size: 2}}}
+	m.Actions = []*steps.Action{{Name: "Handle", Receives: net}}
+	if n, err := NetworkOf(&catalog.Entry{}, catalog.Constants{}, m); err != nil || len(n.Nodes) != 2 {
+		t.Fatalf("got %+v, %v", n, err)
+	}
+	m.Actions = append(m.Actions, &steps.Action{Name: "Get", Received: func() {}})
+	if _, err := NetworkOf(&catalog.Entry{}, catalog.Constants{}, m); err == nil {
+		t.Error("the senders of Get are unknown, but a partition is allowed")
 	}
 }
