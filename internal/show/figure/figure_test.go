@@ -181,6 +181,20 @@ func TestFolding(t *testing.T) {
 	}
 }
 
+func TestSkippedNumbersAreExplained(t *testing.T) {
+	const note = "A skipped number"
+	v := exchange()
+	if got := words(SpaceTime(v, Options{})...); !strings.Contains(got, note) {
+		t.Errorf("steps 2 and 3 have no row, but the diagram does not say why: %s", got)
+	}
+	for k := range v.Trace {
+		v.Trace[k].Bookkeeping = false
+	}
+	if got := words(SpaceTime(v, Options{})...); strings.Contains(got, note) {
+		t.Errorf("every step has a row, but the diagram says: %s", got)
+	}
+}
+
 func TestPartsShowEveryStep(t *testing.T) {
 	v := &explorer.Behaviour{Trace: make([]explorer.Step, 101)}
 	for k := range v.Trace {

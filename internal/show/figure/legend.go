@@ -1,6 +1,9 @@
 package figure
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // key is an entry of a legend. Its symbol is drawn around a point, and is at most keyWidth wide.
 type key struct {
@@ -90,8 +93,12 @@ func (d *diagram) legend(f *Figure, y float64) float64 {
 		}})
 	}
 	height := f.writeLegend(keys, y, d.Width)
-	if d.Note != "" {
-		text := style{smallSize, false, grey}.wrap(d.Note, d.Width-2*margin)
+	note := d.Note
+	if len(d.rowOf) < d.last() {
+		note = strings.TrimSpace(note + " A skipped number is a routine step, drawn with its node's previous or next one.")
+	}
+	if note != "" {
+		text := style{smallSize, false, grey}.wrap(note, d.Width-2*margin)
 		f.write(text, margin, y+height+margin)
 		height += margin + text.height
 	}
