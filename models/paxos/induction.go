@@ -140,7 +140,7 @@ func (c Config) latestVote(s *State, a Acceptor) error {
 	}
 	for b := bal + 1; b < Ballot(c.Ballots); b++ {
 		if s.voted(a, b).Len() > 0 {
-			return invariants.Errorf("%v has voted in ballot %d but remembers ballot %d", a, b, bal)
+			return invariants.Errorf("%v has voted in ballot %d but does not remember that vote", a, b)
 		}
 	}
 	return nil

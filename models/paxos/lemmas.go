@@ -18,9 +18,12 @@ func (c Config) lemmas() []spec.Property[State] {
 		spec.StepInvariant("NothingTakenBack", c.nothingTakenBack).
 			Doc("messages are never removed, and an acceptor's ballot never decreases"),
 		spec.StepInvariant("VotesPermitted", c.votesPermitted).Doc("an acceptor never votes below its current ballot"),
-		spec.StepInvariant("ShownStays", c.shownStays).Doc("a value that a quorum shows to be safe stays safe"),
-		spec.StepInvariant("SafeStays", c.safeStays).Doc("a safe value stays safe"),
-		spec.Invariant("ShownSafe", c.shownSafe).Doc("a value that a quorum shows to be safe is safe"),
+		spec.StepInvariant("ShownStays", c.shownStays).
+			Doc("once a majority's promises and votes allow a proposal, they always do"),
+		spec.StepInvariant("SafeStays", c.safeStays).
+			Doc("a value stays safe in a ballot, which means that no other can be chosen in a lower one"),
+		spec.Invariant("ShownSafe", c.shownSafe).
+			Doc("if a majority's promises and votes allow a proposal, no other value can be chosen in a lower ballot"),
 		spec.Invariant("LatestVote", everywhere(acceptors, c.latestVote)).
 			Doc("an acceptor's stored vote is the latest vote that it has sent"),
 		spec.Invariant("VotePromised", everywhere(acceptors, c.votePromised)).
@@ -30,7 +33,9 @@ func (c Config) lemmas() []spec.Property[State] {
 			Doc("a promise reports the acceptor's latest vote below that ballot"),
 		spec.Invariant("OneProposal", everywhere(c.ballots(), c.oneProposal)).Doc("at most one value is proposed per ballot"),
 		spec.Invariant("VoteProposed", everywhere(seats, c.voteProposed)).Doc("every vote is for the proposed value"),
-		spec.Invariant("ProposalShown", c.proposalShown).Doc("a quorum shows that the proposed value is safe"),
+		spec.Invariant("ProposalShown", c.proposalShown).
+			Doc("for each proposal, some majority has promised its ballot or a higher one, " +
+				"and that majority's highest earlier vote, if any, is for the proposed value"),
 		spec.Invariant("ProposalSafe", everywhere(c.ballots(), c.proposalSafe)).
 			Doc("no value other than the proposed one was or will be chosen in a lower ballot"),
 		spec.Invariant("LearnedChosen", c.learnedChosen).
@@ -146,7 +151,7 @@ func (c Config) shownStays(old, new *State, _ spec.Step) error {
 	for b, v := range c.proposals() {
 		for q := range quorum.Majority(c.Acceptors).Minimal() {
 			if old.showsSafeAt(q, b, v) && !new.showsSafeAt(q, b, v) {
-				return fmt.Errorf("%v no longer shows that %v is safe in ballot %d", q, v, b)
+				return fmt.Errorf("the promises and votes of %v no longer allow %v in ballot %d", q, v, b)
 			}
 		}
 	}
@@ -165,7 +170,7 @@ func (c Config) safeStays(old, new *State, _ spec.Step) error {
 func (c Config) shownSafe(s *State) error {
 	for b, v := range c.proposals() {
 		if c.shown(s, b, v) && !c.safe(s, b, v) {
-			return fmt.Errorf("a quorum shows that %v is safe in ballot %d, but it is not", v, b)
+			return fmt.Errorf("a majority allows %v in ballot %d, but a lower ballot can choose another value", v, b)
 		}
 	}
 	return nil
@@ -174,7 +179,7 @@ func (c Config) shownSafe(s *State) error {
 func (c Config) proposalShown(s *State) error {
 	for b, v := range c.proposals() {
 		if s.Msgs[b].Phase2a.Has(v) && !c.shown(s, b, v) {
-			return fmt.Errorf("%v is proposed in ballot %d, but no quorum shows that it is safe", v, b)
+			return fmt.Errorf("%v is proposed in ballot %d, but no majority's promises and votes allow that", v, b)
 		}
 	}
 	return nil

@@ -30,11 +30,11 @@ func (c Config) lemmas() []spec.Property[State] {
 		spec.Invariant("CommitsPrepared", c.commitsPrepared).
 			Doc("a correct replica sends a commit only for a request that it has accepted and that has prepared"),
 		spec.Invariant("ViewChangesTrue", c.viewChangesTrue).
-			Doc("a correct replica's view-change reports exactly the requests it committed to in earlier views"),
+			Doc("a correct replica's view-change reports exactly the requests that it prepared in earlier views"),
 		spec.Invariant("ClaimsPrepared", c.claimsPrepared).
 			Doc("every certificate in a valid view-change is for a prepared request"),
 		spec.Invariant("EnteredJustified", c.enteredJustified).
-			Doc("a replica that has accepted a request in a later view has accepted all of an O that follows from 2f + 1 view-changes"),
+			Doc("a replica that votes in a later view has accepted the proposals that follow from 2f + 1 view-changes"),
 		spec.Invariant("AcceptedSafe", c.laterAcceptedSafe).
 			Doc("once a request is committed in a view, correct replicas accept no other request in later views"),
 		spec.Invariant("PreparedSafe", c.preparedSafe).
@@ -80,6 +80,11 @@ func (b Ballot) String() string {
 	return Certificate{View: b.View, Seq: uint8(b.Seq), Request: b.Request}.String()
 }
 
+// text describes the ballot in words.
+func (b Ballot) text() string {
+	return fmt.Sprintf("%s as number %d in view %d", b.Request.text(), b.Seq, b.View)
+}
+
 func (c Config) ballots() iter.Seq[Ballot] {
 	return func(yield func(Ballot) bool) {
 		for v, n := range c.slots() {
@@ -105,7 +110,8 @@ func committers(s *State, b Ballot) spec.Subset[Replica] {
 func (c Config) certificatesCorrect(s *State) error {
 	for b := range c.ballots() {
 		if c.prepared(s, b.View, b.Seq, b.Request) && acceptors(s, b).Len() <= c.Faults {
-			return fmt.Errorf("%v has prepared, but only %v have accepted it", b, acceptors(s, b))
+			return fmt.Errorf("in the prepare phase, %s has enough votes, but of the correct replicas only %v accepted it",
+				b.text(), acceptors(s, b))
 		}
 		if c.committed(s, b.View, b.Seq, b.Request) && committers(s, b).Len() <= c.Faults {
 			return fmt.Errorf("in the commit phase of view %d, %s has enough commits for number %d, "+
@@ -124,7 +130,7 @@ func (c Config) nothingTakenBack(old, new *State, _ spec.Step) error {
 	}
 	for b := range c.ballots() {
 		if !acceptors(new, b).Contains(acceptors(old, b)) || !committers(new, b).Contains(committers(old, b)) {
-			return fmt.Errorf("a vote for %v was withdrawn", b)
+			return fmt.Errorf("a vote for %v was withdrawn", b.text())
 		}
 	}
 	for m := range old.ViewChanges.All() {
@@ -140,8 +146,11 @@ func (c Config) votesInView(old, new *State, _ spec.Step) error {
 		before, after := acceptors(old, b), acceptors(new, b)
 		for r := range after.Union(committers(new, b)).All() {
 			voted := after.Has(r) && !before.Has(r) || committers(new, b).Has(r) && !committers(old, b).Has(r)
-			if l := new.Replica.At(r); voted && (l.View != b.View || l.Waiting) {
-				return fmt.Errorf("%v votes for %v but is in view %d (waiting: %v)", r, b, l.View, l.Waiting)
+			switch l := new.Replica.At(r); {
+			case voted && l.Waiting:
+				return fmt.Errorf("%v votes for %s while it waits for view %d", r, b.text(), l.View)
+			case voted && l.View != b.View:
+				return fmt.Errorf("%v votes for %s but is in view %d", r, b.text(), l.View)
 			}
 		}
 	}
@@ -154,7 +163,7 @@ func (c Config) everyOneAccepted(s *State) error {
 		for x := range c.orderable() {
 			some := acceptors(s, Ballot{v, n, x})
 			if twice := all.Intersect(some); twice.Len() > 0 {
-				return fmt.Errorf("%v have accepted both %v and another request for sequence number %d in view %d", twice, x, n, v)
+				return fmt.Errorf("%v accepted both %v and another request as number %d in view %d", twice, x.text(), n, v)
 			}
 			all = all.Union(some)
 		}
@@ -166,10 +175,10 @@ func (c Config) commitsPrepared(s *State) error {
 	for b := range c.ballots() {
 		done := committers(s, b)
 		if !acceptors(s, b).Contains(done) {
-			return fmt.Errorf("%v have committed to %v, but only %v have accepted it", done, b, acceptors(s, b))
+			return fmt.Errorf("%v sent a commit for %s, but only %v accepted it", done, b.text(), acceptors(s, b))
 		}
 		if done.Len() > 0 && !c.prepared(s, b.View, b.Seq, b.Request) {
-			return fmt.Errorf("%v have committed to %v, which has not prepared", done, b)
+			return fmt.Errorf("%v sent a commit for %s, which has no prepared certificate", done, b.text())
 		}
 	}
 	return nil
@@ -178,12 +187,16 @@ func (c Config) commitsPrepared(s *State) error {
 func (c Config) viewChangesTrue(s *State) error {
 	for m := range s.ViewChanges.All() {
 		if s.Replica.At(m.From).View < m.View {
-			return fmt.Errorf("the sender of %v is in view %d", m, s.Replica.At(m.From).View)
+			return fmt.Errorf("%v has asked for view %d, but is in view %d", m.From, m.View, s.Replica.At(m.From).View)
 		}
 		for b := range c.ballots() {
 			told := m.P.Has(Certificate{View: b.View, Seq: uint8(b.Seq), Request: b.Request})
-			if done := b.View < m.View && committers(s, b).Has(m.From); told != done {
-				return fmt.Errorf("%v reports %v: %v; its sender has committed to it: %v", m, b, told, done)
+			switch done := b.View < m.View && committers(s, b).Has(m.From); {
+			case done && !told:
+				return fmt.Errorf("%v prepared %s, but its view-change for view %d omits that", m.From, b.text(), m.View)
+			case told && !done:
+				return fmt.Errorf("%v's view-change for view %d reports %s, which it had not prepared",
+					m.From, m.View, b.text())
 			}
 		}
 	}
@@ -196,7 +209,8 @@ func (c Config) claimsPrepared(s *State) error {
 			for _, m := range c.viewChanges(s, w, r) {
 				for cert := range m.P.All() {
 					if cert.View >= w || !c.prepared(s, cert.View, int(cert.Seq), cert.Request) {
-						return fmt.Errorf("%v: %v has not prepared", m, cert)
+						return fmt.Errorf("%v can report %s, which has not prepared before view %d",
+							r, Ballot{cert.View, int(cert.Seq), cert.Request}.text(), w)
 					}
 				}
 			}
@@ -209,7 +223,8 @@ func (c Config) enteredJustified(s *State) error {
 	for b := range c.ballots() {
 		for r := range acceptors(s, b).All() {
 			if b.View > 0 && !c.entersWith(s, r, b.View) {
-				return fmt.Errorf("%v has accepted %v, but not all of any O that follows from view-changes", r, b)
+				return fmt.Errorf("%v has accepted %s, but not the proposals that follow from any quorum of view-changes",
+					r, b.text())
 			}
 		}
 	}
@@ -251,7 +266,7 @@ func (c Config) safeFrom(s *State, taken func(b, d Ballot) bool) error {
 		}
 		for d := range c.ballots() {
 			if d.Seq == b.Seq && d.Request != b.Request && taken(b, d) {
-				return fmt.Errorf("%v is committed, but %v conflicts with it", b, d)
+				return fmt.Errorf("%v is committed, but %v conflicts with it", b.text(), d.text())
 			}
 		}
 	}
@@ -276,7 +291,7 @@ func (c Config) allExecutedCommitted(s *State) error {
 func (c Config) acceptedRequested(s *State) error {
 	for b := range c.ballots() {
 		if acceptors(s, b).Len() > 0 && !spec.None(b.Request) && !s.Requested.Has(b.Request) {
-			return fmt.Errorf("%v is accepted, but no client has requested it", b)
+			return fmt.Errorf("%v is accepted, but no client has requested it", b.text())
 		}
 	}
 	return nil
@@ -285,7 +300,7 @@ func (c Config) acceptedRequested(s *State) error {
 func (c Config) nullFillsGap(s *State) error {
 	for b := range c.ballots() {
 		if spec.None(b.Request) && acceptors(s, b).Len() > 0 && !c.gapBefore(s, b) {
-			return fmt.Errorf("%v is accepted, but no request has prepared with a higher sequence number in an earlier view", b)
+			return fmt.Errorf("%s is accepted, but no higher number has prepared in an earlier view", b.text())
 		}
 	}
 	return nil

@@ -96,22 +96,27 @@ func (c *Config) nextIndexInLog(s *State) error {
 		for j := range c.Servers.Others(i) {
 			match, next := n.MatchIndex.Get(j), n.NextIndex.Get(j)
 			if match >= next || int(next) > n.Log.Len()+1 {
-				return fmt.Errorf("matchIndex[%v][%v] = %d, nextIndex[%v][%v] = %d, and the log has %d entries", i, j, match, i, j, next, n.Log.Len())
+				return fmt.Errorf("for %v, %v has matchIndex %d and nextIndex %d, and a log of length %d",
+					j, i, match, next, n.Log.Len())
 			}
 		}
 	}
 	return nil
 }
 
+// origin says who created an entry, and when.
+func (e Entry) origin() string { return fmt.Sprintf("%v's of term %d", e.Leader, e.Term) }
+
 // agree returns an error unless log[i] and log[j] have the same entries up to an index.
 func (s *State) agree(i, j Server, upTo int) error {
 	a, b := &s.Server.At(i).Log, &s.Server.At(j).Log
 	if a.Len() < upTo || b.Len() < upTo {
-		return fmt.Errorf("the logs of %v and %v have %d and %d entries; expected %d", i, j, a.Len(), b.Len(), upTo)
+		return fmt.Errorf("the logs of %v and %v should agree up to entry %d, but their lengths are %d and %d",
+			i, j, upTo, a.Len(), b.Len())
 	}
 	for k := 1; k <= upTo; k++ {
 		if a.Get(k) != b.Get(k) {
-			return fmt.Errorf("entry %d of %v is %v, but that of %v is %v", k, i, a.Get(k), j, b.Get(k))
+			return fmt.Errorf("entry %d is %s at %v, but %s at %v", k, a.Get(k).origin(), i, b.Get(k).origin(), j)
 		}
 	}
 	return nil
@@ -139,11 +144,11 @@ func onlyConflictsDeleted(i Server, old, new *ServerState) error {
 	for k, e := range old.Log.All() {
 		switch {
 		case k > new.Log.Len():
-			return fmt.Errorf("%v deletes entry %d, %v, without replacing it", i, k, e)
+			return fmt.Errorf("%v deletes entry %d of term %d without replacing it", i, k, e.Term)
 		case new.Log.Get(k).Term != e.Term:
 			return nil
 		case new.Log.Get(k) != e:
-			return fmt.Errorf("%v replaces entry %d, %v, with %v of the same term", i, k, e, new.Log.Get(k))
+			return fmt.Errorf("%v replaces entry %d of term %d with another of the same term", i, k, e.Term)
 		}
 	}
 	return nil
@@ -156,7 +161,7 @@ func (c *Config) matchStored(s *State) error {
 			continue
 		}
 		if err := s.agree(i, j, int(leader.MatchIndex.Get(j))); err != nil {
-			return fmt.Errorf("matchIndex[%v][%v] = %d: %w", i, j, leader.MatchIndex.Get(j), err)
+			return fmt.Errorf("%v's matchIndex for %v is %d; %w", i, j, leader.MatchIndex.Get(j), err)
 		}
 	}
 	return nil
@@ -169,7 +174,7 @@ func (c *Config) commitsOwnTerm(old, new *State, _ spec.Step) error {
 			continue
 		}
 		if e := is.Log.Get(int(is.CommitIndex)); e.Term != is.CurrentTerm {
-			return fmt.Errorf("%v, leader in term %d, commits up to %v", i, is.CurrentTerm, e)
+			return fmt.Errorf("%v, leader in term %d, commits up to an entry of term %d", i, is.CurrentTerm, e.Term)
 		}
 	}
 	return nil
@@ -202,7 +207,7 @@ func (c *Config) committedInLeader(s *State) error {
 			continue
 		}
 		if err := s.agree(i, j, int(knows.CommitIndex)); err != nil {
-			return fmt.Errorf("commitIndex[%v] = %d, and %v leads: %w", j, knows.CommitIndex, i, err)
+			return fmt.Errorf("%v has committed entry %d, and %v leads; %w", j, knows.CommitIndex, i, err)
 		}
 	}
 	return nil

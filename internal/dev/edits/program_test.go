@@ -16,6 +16,7 @@ import (
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/leadership"
 	"github.com/mcheck/mcheck/models/paxos"
+	"github.com/mcheck/mcheck/models/pbft"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 )
@@ -24,7 +25,7 @@ var keep = flag.String("keep", "", "build the copies in `DIR`, and leave them th
 
 var originals = map[string]*catalog.Entry{
 	"raft": &raft.Protocol, "paxos": &paxos.Protocol, "crdt": &crdt.Protocol, "twopc": &twopc.Protocol,
-	"leadership": &leadership.Protocol,
+	"leadership": &leadership.Protocol, "pbft": &pbft.Protocol,
 }
 
 // edit is an entry of a file in testdata.
@@ -106,6 +107,7 @@ func build(t testing.TB, dir string, names []string) string {
 	var all map[string]edit
 	must(t, json.Unmarshal(read(t, "testdata/edits.json"), &all))
 	must(t, json.Unmarshal(read(t, "testdata/progress.json"), &all))
+	must(t, json.Unmarshal(read(t, "testdata/firstpage.json"), &all))
 	var imports, cases strings.Builder
 	imported := map[string]bool{"paxos": true, "pbft": true, "raft": true}
 	for _, name := range names {

@@ -93,6 +93,8 @@ type Entry struct {
 	Drawable map[string]int
 	// Network says in a clause what may happen to messages in a check of safety. It may be nil.
 	Network func(Constants) string
+	// Cluster gives sizes that the model derives from its constants, as in "4 replicas, quorum 3". It may be nil.
+	Cluster func(Constants) string
 
 	stable *Entry // the entry that Current was called on
 	asked  *Asked // see AskedOf

@@ -10,6 +10,8 @@ import (
 	"github.com/mcheck/mcheck/internal/model/original"
 )
 
+var errResized = errors.New("the number of processes or values was changed")
+
 // sharing re-encodes the states of a copy that has added fields as states of its original.
 type sharing struct {
 	*original.Projection
@@ -24,7 +26,7 @@ func (s *side) shareWith(from *side) error {
 	same := original.SameState(s.model, from.model)
 	resized := func(size string) bool { return !slices.Contains(s.machine.Sizes, size) }
 	if same && !s.fits(from) || slices.ContainsFunc(from.machine.Sizes, resized) {
-		return errors.New("the number of processes or values was changed")
+		return errResized
 	}
 	if same {
 		return nil

@@ -1,0 +1,60 @@
+package edits
+
+import (
+	"cmp"
+	"maps"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
+)
+
+// firstPages holds the flags of a report, and what page 1 of its PDF says, in that order.
+var firstPages = map[string]command{
+	"match-length": {"", 12, []string{
+		"What the change breaks", "s1's matchIndex for s2 is 2", "commits entry 2", "becomes leader of term 2", "Outcome.",
+	}, "votes only for a candidate"},
+	"all-prepared": {"", 12, []string{
+		"one participant commits and another aborts", "is the faulty step", "aborts on the TM's decision", "Outcome.",
+	}, "several parts"},
+	"ask-peer":      {"", 0, []string{"safe where compared", "same result as RMAskPeer", "Page 1 of 1 "}, "never took effect"},
+	"commit-quorum": {"", 12, []string{"in the commit phase of view 0", "What went wrong", "Outcome."}, "prepare phase"},
+	"view-quorum": {"", 12, []string{
+		"{r3, r4} form a committed certificate", "{r2} form a view-change quorum",
+		"commits from {r1, r3, r4}", "view-changes from {r1, r2}", "Outcome.",
+	}, "prepare phase"},
+	"five-replicas": {"--nodes 5 --views 1", 0, []string{"5 replicas, quorum 4"}, "quorum of 2f + 1"},
+}
+
+func TestFirstPages(t *testing.T) {
+	slowtest.Skip(t)
+	if _, err := exec.LookPath("pdftotext"); err != nil {
+		t.Skip("pdftotext is not installed")
+	}
+	names := slices.Sorted(maps.Keys(firstPages))
+	program := build(t, filepath.Join(cmp.Or(*keep, t.TempDir()), "firstpages"), names)
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) {
+			want, dir := firstPages[name], t.TempDir()
+			command{args: "report --out DIR " + want.args, status: want.status}.run(t, program, name, dir)
+			pdf := filepath.Join(dir, "report.pdf")
+			out, err := exec.CommandContext(t.Context(), "pdftotext", "-l", "1", pdf, "-").Output()
+			if err != nil {
+				t.Fatal(err)
+			}
+			rest := strings.Join(strings.Fields(string(out)), " ") + " "
+			if strings.Contains(rest, want.neverSay) {
+				t.Errorf("did not expect %q in:\n%s", want.neverSay, out)
+			}
+			for _, text := range want.says {
+				var found bool
+				if _, rest, found = strings.Cut(rest, text); !found {
+					t.Fatalf("%q is missing or out of order in:\n%s", text, out)
+				}
+			}
+		})
+	}
+}
