@@ -86,6 +86,7 @@ func newModel(c catalog.Constants, extras Config) (spec.Checkable, error) {
 	return t.Model(Config{
 		Replicas: spec.NewDomain[Replica](c.Int("replicas")), Elements: spec.NewDomain[Element](c.Int("elements")),
 		MaxUpdates: c.Int("updates"), Bug: c.Bug, Lemmas: extras.Lemmas, senders: extras.senders,
+		edited: c.Edited(),
 	}), nil
 }
 

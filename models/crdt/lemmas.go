@@ -1,6 +1,7 @@
 package crdt
 
 import (
+	"errors"
 	"fmt"
 	"iter"
 
@@ -19,11 +20,16 @@ type formed interface {
 	Forms() []form
 }
 
+// wrongPayloadError has the payload that a form expects.
+type wrongPayloadError struct{ want Value }
+
+func (e wrongPayloadError) Error() string { return fmt.Sprint("expected the payload ", e.want) }
+
 // payloadIs is the form that a payload is what is given of the updates in it.
 func payloadIs(name, doc string, want func(h *History, seen Dots) Value) []form {
 	return []form{{name, doc, func(h *History, p *Value, seen Dots) error {
 		if want := want(h, seen); *p != want {
-			return fmt.Errorf("%v is the payload with %v; expected %v", p, seen, want)
+			return wrongPayloadError{want}
 		}
 		return nil
 	}}}
@@ -38,7 +44,11 @@ func (m *machine) forms(versions func(*State) iter.Seq[Version]) (all []spec.Pro
 	for _, f := range data.Forms() {
 		all = append(all, spec.Invariant(f.name, func(s *State) error {
 			for v := range versions(s) {
-				if err := f.check(&s.History, &v.Payload, v.Seen); err != nil {
+				err := f.check(&s.History, &v.Payload, v.Seen)
+				if wrong, ok := errors.AsType[wrongPayloadError](err); ok {
+					return fmt.Errorf("the updates %v give %q instead of %q", v.Seen, m.plain(v.Payload), m.plain(wrong.want))
+				}
+				if err != nil {
 					return err
 				}
 			}
@@ -116,13 +126,13 @@ func (h *History) countsSeen(seen Dots, kind Kind) (n counts) {
 
 // Forms implements formed.
 func (c gCounter) Forms() []form {
-	return payloadIs("CountsSeen", "a count is the number of the updates that were seen",
+	return payloadIs("CountsSeen", "each count is the number of the seen updates of its replica",
 		func(h *History, seen Dots) Value { return Value{in: inCounts, counts: h.countsSeen(seen, Inc)} })
 }
 
 // Forms implements formed.
 func (c pnCounter) Forms() []form {
-	return payloadIs("CountsSeen", "a count is the number of the updates that were seen",
+	return payloadIs("CountsSeen", "each count is the number of the seen increments, or decrements, of its replica",
 		func(h *History, seen Dots) Value {
 			return Value{in: inBoth, both: incsAndDecs{h.countsSeen(seen, Inc), h.countsSeen(seen, Dec)}}
 		})

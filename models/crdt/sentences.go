@@ -18,7 +18,7 @@ func (m *machine) describe(old, new *State, step spec.Step) string {
 		if write := m.outcome(old, new, i, arg, id); write.in == inStamped {
 			text += fmt.Sprint("; the write has time ", write.stamped.Time)
 		}
-		return text
+		return text + m.describeStored(new, i)
 	case Message: // a printed trace can identify this step by its first clause alone, so that must not change
 		text := fmt.Sprint("merges a payload with the updates ", arg.Seen)
 		if arg.ID.N > 0 {
@@ -30,11 +30,19 @@ func (m *machine) describe(old, new *State, step spec.Step) string {
 		text = fmt.Sprintf("%v %s and reads %v; %s", i, text, m.value(new, i), m.describeArrival(old, i, arg))
 		was, is := old.Replica.At(i).Payload, new.Replica.At(i).Payload
 		if is.in == inStamped && is != was && is != arg.Payload {
-			text += fmt.Sprintf(", but %v stores %q", i, m.plain(is))
+			return text + fmt.Sprintf(", but %v stores %q", i, m.plain(is))
 		}
-		return text
+		return text + m.describeStored(new, i)
 	}
 	return ""
+}
+
+// describeStored returns a clause with the payload of replica i if the model is edited, or "".
+func (m *machine) describeStored(s *State, i Replica) string {
+	if !m.edited {
+		return ""
+	}
+	return fmt.Sprintf("; %v now stores %q", i, m.plain(s.Replica.At(i).Payload))
 }
 
 // outcome returns what an update of replica i makes: the operation that is broadcast, or else the new payload.
@@ -139,8 +147,8 @@ func (m *machine) perElement(text func(Element) string) string {
 var payloadKeys = map[field]string{
 	inCounts:  "It has one count of increments per replica.",
 	inBoth:    "P counts the increments of each replica, and N the decrements.",
-	inTagged:  "An element is in the set if it has a tag without a tombstone.",
-	inLive:    "An element is in the set if it has a tag.",
+	inTagged:  "A tag names an addition, and a tombstone is a removed tag.",
+	inLive:    "A tag names an addition.",
 	inStamped: "A value is named after the update that writes it.",
 	inDots:    "A value is named after the update that writes it.",
 	inAtoms:   `An element is named after the update that inserts it; "at 1" is its timestamp.`,

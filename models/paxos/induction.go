@@ -22,7 +22,7 @@ func (c Config) induction() *spec.Induction[State] {
 			spec.LemmaForAll("VotePromised", acceptors, c.votePromised).Reads("maxBal", "vote").
 				Doc("a vote also raises the acceptor's stored promise"),
 			spec.LemmaForAll("PromiseKept", seats, c.promiseKept).Reads("maxBal", "1b").
-				Doc("an acceptor takes part in no ballot below its promise"),
+				Doc("an acceptor's stored promise, maxBal, is at least every ballot that it has promised"),
 			spec.LemmaForAll("ReportTrue", seats, c.reportTrue).Reads("1b", "2b").
 				Doc("a promise reports the acceptor's latest vote below that ballot"),
 			spec.LemmaForAll("OneProposal", c.ballots(), c.oneProposal).Reads("2a").

@@ -28,7 +28,8 @@ func (c Config) lemmas() []spec.Property[State] {
 			Doc("an acceptor's stored vote is the latest vote that it has sent"),
 		spec.Invariant("VotePromised", everywhere(acceptors, c.votePromised)).
 			Doc("a vote also raises the acceptor's stored promise"),
-		spec.Invariant("PromiseKept", everywhere(seats, c.promiseKept)).Doc("an acceptor takes part in no ballot below its promise"),
+		spec.Invariant("PromiseKept", everywhere(seats, c.promiseKept)).
+			Doc("an acceptor's stored promise, maxBal, is at least every ballot that it has promised"),
 		spec.Invariant("ReportTrue", everywhere(seats, c.reportTrue)).
 			Doc("a promise reports the acceptor's latest vote below that ballot"),
 		spec.Invariant("OneProposal", everywhere(c.ballots(), c.oneProposal)).Doc("at most one value is proposed per ballot"),

@@ -43,6 +43,12 @@ func (c Config) describe(old, new *State, step spec.Step) string {
 	promised, voted, value := old.MaxBal.Get(a), old.MaxVBal.Get(a), old.MaxVal.Get(a)
 	switch action := step.Action; {
 	case action == "Phase1b" && voted != NoBallot && !new.Msgs[args[1].(Ballot)].Phase1b.At(a).Votes[voted].Has(value):
+		for other := range c.ballots() {
+			if new.Msgs[args[1].(Ballot)].Phase1b.At(a).Votes[other].Has(value) {
+				return fmt.Sprintf("%v promises ballot %v and reports %v with ballot %v, although it accepted it in ballot %v",
+					a, args[1], value, other, voted)
+			}
+		}
 		return fmt.Sprintf("%v promises ballot %v, but does not report that it accepted %v in ballot %v",
 			a, args[1], value, voted)
 	case action == "Phase1b" && args[1].(Ballot) < promised:

@@ -2,6 +2,7 @@ package pbft
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/mcheck/mcheck/spec"
 )
@@ -74,7 +75,16 @@ func rcvRequest(_ *State, r Replica, x Request) []spec.Envelope {
 
 func (c *Config) rcvPrePrepare(s *State, r Replica, n int, x Request) []spec.Envelope {
 	v, _ := c.voting(s, r)
-	return []spec.Envelope{ordering(prePrepare, v, n, x, s.primary(v), r)}
+	return []spec.Envelope{ordering(prePrepare, v, n, x, c.proposer(s, v, n, x), r)}
+}
+
+// proposer returns the sender of the pre-prepare for (v, n, x). Only an edited rule accepts one of a faulty backup.
+func (c *Config) proposer(s *State, v View, n int, x Request) Replica {
+	needsFaulty := c.prePrepared(s, v, n, x) && !c.sentOnly().prePrepared(s, v, n, x)
+	if needsFaulty && !s.Faulty.Has(s.primary(v)) {
+		return slices.Collect(s.Faulty.All())[0]
+	}
+	return s.primary(v)
 }
 
 func (c *Config) rcvPrepares(s *State, r Replica, n int, x Request) []spec.Envelope {

@@ -26,6 +26,19 @@ var firstPages = map[string]command{
 		"{r3, r4} form a committed certificate", "{r2} form a view-change quorum",
 		"commits from {r1, r3, r4}", "view-changes from {r1, r2}", "Outcome.",
 	}, "prepare phase"},
+	"any-proposer": {"", 12, []string{"from Byzantine r2, not from the primary r1", "Outcome."}, "without receiving"},
+	"two-reports": {"", 12, []string{
+		"no request carried over", "reports x1 as prepared", "Outcome.",
+	}, "without receiving"},
+	"one-count": {"--type g-counter", 12, []string{
+		"instead of", "faulty step", "r2 now stores", "Outcome.",
+	}, "more changes"},
+
+	"any-tombstone": {"", 12, []string{"tombstones {r1.1}", "Outcome."}, "An element is in the set if"},
+	"unrecorded":    {"", 12, []string{"stored promise", "but its maxBal is -1", "Outcome."}, "takes part in no ballot"},
+	"misreported": {"", 12, []string{
+		"v1 with ballot 1, although it accepted it in ballot 0", "Outcome.",
+	}, "not report"},
 	"five-replicas": {"--nodes 5 --views 1", 0, []string{"5 replicas, quorum 4"}, "quorum of 2f + 1"},
 }
 
@@ -45,14 +58,15 @@ func TestFirstPages(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			rest := strings.Join(strings.Fields(string(out)), " ") + " "
+			page := strings.Join(strings.Fields(string(out)), " ") + " "
+			rest := page
 			if strings.Contains(rest, want.neverSay) {
-				t.Errorf("did not expect %q in:\n%s", want.neverSay, out)
+				t.Errorf("did not expect %q in:\n%s", want.neverSay, page)
 			}
 			for _, text := range want.says {
 				var found bool
 				if _, rest, found = strings.Cut(rest, text); !found {
-					t.Fatalf("%q is missing or out of order in:\n%s", text, out)
+					t.Fatalf("%q is missing or out of order in:\n%s", text, page)
 				}
 			}
 		})
