@@ -38,6 +38,7 @@ import (
 //	Feasible func(typed map[string]int) map[string]int // the other constants with which a search ends in seconds
 //	Drawable map[string]int                            // constants at which the state graph can be drawn
 //	Network  func(Constants) string                    // what may happen to messages in a check of safety
+//	Cluster  func(Constants) string                    // derived sizes, such as "4 replicas, quorum 3"
 //
 // The method Constants completes given values with defaults and checks their ranges. The result is the argument
 // of New.
