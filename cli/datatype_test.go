@@ -75,3 +75,24 @@ func TestReportOfDataTypeWithOneLaw(t *testing.T) {
 		}
 	}
 }
+
+// Addition commutes, but is not idempotent, so the search for the first law is cut short by the constraint.
+func TestReportStatesTheLimitOfFurtherSearches(t *testing.T) {
+	type sum struct{ N int }
+	inc := func(s *sum, _ replicated.Update) bool {
+		s.N++
+		return true
+	}
+	entry := replicated.States[sum, int]{
+		New: func(string) *sum { return &sum{} }, Read: func(s *sum) int { return s.N },
+		Ops:   map[string]func(*sum, replicated.Update) bool{"inc": inc},
+		Merge: func(s, other *sum) { s.N += other.N },
+	}.Entry()
+	dir := t.TempDir()
+	var out strings.Builder
+	cli.Run(t.Context(), []string{"sum", "report", "--updates", "1", "--out", dir}, nil, &out, &out, entry)
+	text, err := os.ReadFile(filepath.Join(dir, "report.md"))
+	if err != nil || !strings.Contains(string(text), "It covers only runs with at most one read") {
+		t.Errorf("the limit is missing: %v\n%s%s", err, &out, text)
+	}
+}

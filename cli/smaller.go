@@ -36,7 +36,13 @@ func (c *check) showOrAdvise(live *progress) func(explorer.Progress) {
 // quicker lists what to run in place of the search. It returns nil unless the model knows that the search is large.
 func (c *check) quicker() (instead []render.Command) {
 	typed, walks := c.set(), c.simulating || c.simulate.value
-	hasOwnSize := len(c.fitted) > 0 && !c.asked().Empty() || c.from.given
+	q := c.asked()
+	hasOwnSize := len(c.fitted) > 0 && !q.Empty() || c.from.given
+	if q.Partition != "" && !q.Moves() && !q.Occurs() { // it fits only the number of nodes
+		hasOwnSize = c.from.given
+		typed = maps.Collect(maps.All(c.fitted))
+		maps.Copy(typed, c.set())
+	}
 	if c.entry.Feasible == nil || len(typed) == 0 || walks || hasOwnSize {
 		return nil
 	}
@@ -49,7 +55,9 @@ func (c *check) quicker() (instead []render.Command) {
 	switch {
 	case lower != nil && len(lower) == 0:
 		return nil
-	case c.bug.given: // lower bounds could hide it
+	case !q.Empty() && lower == nil: // the other commands would drop the question
+		return nil
+	case c.bug.given && q.Empty(): // lower bounds could hide it
 		add(c.app.line(verb, c.entry, "--bug "+quoted(c.bug.value)+out), "constants that expose the bug")
 		return instead
 	case lower != nil:

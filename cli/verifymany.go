@@ -19,6 +19,8 @@ import (
 	"github.com/mcheck/mcheck/report"
 )
 
+const notVerified = "NOT VERIFIED"
+
 // rankingOfReports chooses the exit status for several reports.
 var rankingOfReports = outcome.Ranking{
 	outcome.Forged, outcome.Changed, outcome.Failed, outcome.Incomplete, outcome.Success,
@@ -81,7 +83,7 @@ func (row verifiedRow) summary() string {
 	}
 	unrelated := slices.ContainsFunc(r.Findings, func(f report.Finding) bool { return f.Unrelated })
 	if r.Class != outcome.Success || unrelated {
-		return strings.Join(strings.Fields(r.Reason), " ")
+		return strings.Join(strings.Fields(strings.TrimPrefix(r.Reason, notVerified+":")), " ")
 	}
 	return r.Findings[0].Note
 }
@@ -91,7 +93,7 @@ func (rows verifiedRows) Text(w io.Writer) error {
 	for _, row := range rows {
 		word := strings.ToUpper(row.result.Verdict)
 		if row.result.Class != outcome.Success {
-			word = "NOT VERIFIED"
+			word = notVerified
 			failed++
 		}
 		_, _ = fmt.Fprintf(table, "%s\t%s\t%s\n", safe.Line(row.path), word, safe.Line(row.summary())) // Flush reports it

@@ -44,7 +44,7 @@ func (m *system) spec() spec.Model[state] {
 		Name: m.name, Doc: m.summary(),
 		Domains: []spec.AnyDomain{m.domain}, Init: m.init, Actions: actions, AllowDeadlock: true,
 		Constraints: []spec.Constraint[state]{{
-			Name:  "at most one read or redundant message that changed a replica",
+			Name:  datatype.Constraint,
 			Holds: func(s *state) bool { return s.Sent.Silent <= 1 },
 		}},
 		Properties:  m.properties(),

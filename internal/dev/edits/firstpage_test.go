@@ -20,7 +20,9 @@ var firstPages = map[string]command{
 	"all-prepared": {"", 12, []string{
 		"one participant commits and another aborts", "is the faulty step", "aborts on the TM's decision", "Outcome.",
 	}, "several parts"},
-	"ask-peer":      {"", 0, []string{"safe where compared", "same result as RMAskPeer", "Page 1 of 1 "}, "never took effect"},
+	"ask-peer": {"", 0, []string{
+		"safe where compared", "same result as RMAskPeer", "Page 1 of 1 ",
+	}, "never took effect"},
 	"commit-quorum": {"", 12, []string{"in the commit phase of view 0", "What went wrong", "Outcome."}, "prepare phase"},
 	"view-quorum": {"", 12, []string{
 		"{r3, r4} form a committed certificate", "{r2} form a view-change quorum",

@@ -32,3 +32,6 @@ func Of(model spec.Checkable) *Model {
 type Fault string
 
 func (f Fault) Error() string { return string(f) }
+
+// Constraint names the limit that keeps the search of a type finite.
+const Constraint = "at most one read or redundant message that changed a replica"
