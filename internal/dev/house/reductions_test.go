@@ -51,18 +51,26 @@ var reducible = map[string]map[string]int{
 	"tendermint":      {"rounds": 1},
 }
 
-// TestReductions: docs/reference/reductions.md says how many states each model has with and
-// without each reduction. Without MCHECK_FULL the numbers of large models are believed.
+// mainModels are those whose rows the manual shows.
+var mainModels = []string{"raft", "paxos", "twopc", "crdt", "pbft"}
+
+// TestReductions: models/reductions.txt says how many states each model has with and without each reduction, and
+// docs/reference/reductions.md repeats the rows of the main models. Without MCHECK_FULL the numbers of large models
+// are believed.
 func TestReductions(t *testing.T) {
 	slowtest.Skip(t)
-	path := filepath.Join(root, "docs/reference/reductions.md")
+	path := filepath.Join(root, "models/reductions.txt")
 	before, old, found := strings.Cut(read(t, path), reductionsHead)
 	if !found {
 		t.Fatalf("%s has no table", path)
 	}
-	var rows strings.Builder
+	var rows, mainRows strings.Builder
 	for _, e := range models.All() {
-		rows.WriteString(reductions(t, &e, old))
+		row := reductions(t, &e, old)
+		rows.WriteString(row)
+		if slices.Contains(mainModels, e.Name) {
+			mainRows.WriteString(row)
+		}
 	}
 	if modeltest.Updating() {
 		if err := os.WriteFile(path, []byte(before+reductionsHead+rows.String()), 0o666); err != nil {
@@ -71,6 +79,9 @@ func TestReductions(t *testing.T) {
 	} else if diff := cmp.Diff(old, rows.String()); diff != "" {
 		t.Errorf("%s is stale, make readme updates it (-file +models)\n%s", path, diff)
 	}
+	checkGenerated(t, "docs/reference/reductions.md", func(table *strings.Builder) {
+		fmt.Fprintf(table, "\n%s%s\n", reductionsHead, &mainRows)
+	})
 }
 
 // reductions returns the row of a model; the old one, if it has many states.
