@@ -1,5 +1,6 @@
-// Package examples holds the sources of the programs below it: mcheck new copies them, and
-// docs/tutorials/first-model.md quotes them.
+// Package examples implements part of the mcheck command; to write a model, use [github.com/mcheck/mcheck/spec].
+//
+// It holds the sources of the programs below it: mcheck new copies them, and docs/tutorials/first-model.md quotes them.
 package examples
 
 import "embed"

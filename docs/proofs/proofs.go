@@ -1,4 +1,7 @@
-// Package proofs holds the written proofs and the proof sketches, for the models whose steps they cite.
+// Package proofs implements part of the mcheck command; to get a model with its proof, use
+// [github.com/mcheck/mcheck/models].
+//
+// It holds the written proofs and the proof sketches, for the models whose steps they cite.
 package proofs
 
 import (

@@ -1,4 +1,7 @@
-// Package page is the page on which a model's steps are chosen in a browser. It is one document that needs no other file, and
+// Package page implements part of the mcheck command; to give your program the page, use
+// [github.com/mcheck/mcheck/explore/web].
+//
+// It is the page on which a model's steps are chosen in a browser. It is one document that needs no other file, and
 // runs wherever something answers its questions: a server of this machine, WebAssembly, or a table of answers.
 package page
 
