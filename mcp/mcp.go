@@ -28,7 +28,8 @@ import (
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
-const help = `Run a Model Context Protocol (MCP) server on standard input and output, until the input ends.
+const help = `Run a Model Context Protocol (MCP) server on standard input and output. When the input ends,
+the server answers the requests that it has read, and exits.
 Configure your coding agent to start the command mcheck with the argument mcp.
 
 A tool call is limited to ` + defaultTimeout + ` and ` + defaultMemory + `, unless it sets timeout or memory.`

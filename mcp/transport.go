@@ -25,7 +25,7 @@ const (
 func newTransport(in io.Reader, out io.Writer) sdk.Transport {
 	w := &lockedWriter{w: out}
 	r := &messageFilter{lines: bufio.NewReaderSize(in, maxMessageSize+1), replies: w, batched: map[jsonrpc.ID]bool{}}
-	return &sdk.IOTransport{Reader: io.NopCloser(r), Writer: w}
+	return drainingTransport{&sdk.IOTransport{Reader: io.NopCloser(r), Writer: w}}
 }
 
 // lockedWriter keeps the messages of the SDK and of the filter from being interleaved.

@@ -154,11 +154,19 @@ func checkPage(t *testing.T, path, text string) {
 
 // exampleFiles are the input files that examples name.
 var exampleFiles = map[string]string{
-	"system.log": "S1 [T0 F] starting election\nS2 [T1 F] granted vote to S1 T1\n",
+	"system.log": "S1 [T0 F] starting election\nS2 [T1 F] granted vote to S1 T1\nS1 [T1 L] became leader\n",
 	"history.jsonl": `{"process":0,"type":"invoke","f":"put","key":"x","value":"a"}
 {"process":0,"type":"ok","f":"put","key":"x","value":"a"}
 `,
-	"requests.jsonl": "",
+	"requests.jsonl": `{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"2025-06-18"}}
+{"jsonrpc":"2.0","method":"notifications/initialized"}
+{"jsonrpc":"2.0","id":2,"method":"tools/call","params":{"name":"check","arguments":{"model":"twopc"}}}
+`,
+}
+
+// exampleAnswers match what the examples that read those files must print or write, by command.
+var exampleAnswers = map[string]string{
+	"mcp": `"id":2,"result".*holds`, "history": "^HOLDS", "follow": `^EXPLAINED|"verdict": "explained"`,
 }
 
 // TestExamples runs the two examples in the help of every command.
@@ -197,15 +205,17 @@ func TestExamples(t *testing.T) {
 					}
 				}
 				for line := range strings.Lines(example[1]) {
-					status, errs := shell(t, line)
-					works := slices.Contains([]int{0, 3, 12}, status)
+					status, out, errs := shell(t, line)
+					answers := out != "" && regexp.MustCompile(exampleAnswers[c.name]).MatchString(out)
+					writes := strings.Contains(line, " --out ") || strings.Contains(line, " --svg ")
+					works := slices.Contains([]int{0, 3, 12}, status) && (answers || writes)
 					for prefix, message := range lacking {
 						if strings.HasPrefix(line, "  "+prefix) {
 							works = strings.Contains(errs, message) && !strings.Contains(errs, "flag")
 						}
 					}
 					if !works {
-						t.Errorf("%s: status %d: %s", strings.TrimSpace(line), status, errs)
+						t.Errorf("%s: status %d: %s%s", strings.TrimSpace(line), status, errs, out)
 					}
 				}
 			})
@@ -213,10 +223,13 @@ func TestExamples(t *testing.T) {
 	}
 }
 
-// shell runs a line of mcheck commands with pipes and redirections, and returns the last status and standard error.
-func shell(t *testing.T, line string) (status int, stderr string) {
+// shell runs a line of mcheck commands with pipes and redirections, and returns the last status and output.
+func shell(t *testing.T, line string) (status int, output, stderr string) {
 	t.Helper()
 	input := ""
+	if strings.TrimSpace(line) == "mcheck mcp" { // as an agent would send it
+		input = exampleFiles["requests.jsonl"]
+	}
 	for command := range strings.SplitSeq(line, " | ") {
 		command, target, _ := strings.Cut(strings.TrimSpace(command), " > ")
 		command, source, _ := strings.Cut(command, " < ")
@@ -227,7 +240,7 @@ func shell(t *testing.T, line string) (status int, stderr string) {
 		var out, errs strings.Builder
 		var stdout io.Writer = &out
 		if strings.Contains(command, "--web") { // serves until it is interrupted
-			stdout = cancelling(cancel)
+			stdout = io.MultiWriter(stdout, cancelling(cancel))
 		}
 		status = program.Run(ctx, strings.Fields(command), strings.NewReader(input), stdout, &errs)
 		cancel()
@@ -238,7 +251,7 @@ func shell(t *testing.T, line string) (status int, stderr string) {
 			}
 		}
 	}
-	return status, stderr
+	return status, input, stderr
 }
 
 // cancelling is a writer that cancels a context.
