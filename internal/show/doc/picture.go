@@ -45,14 +45,36 @@ func (p *Picture) Load(content []byte) error {
 	if err != nil {
 		return err
 	}
-	flat := image.NewRGBA(image.Rect(0, 0, size.Width, size.Height))
-	draw.Draw(flat, flat.Rect, image.White, image.Point{}, draw.Src)
-	draw.Draw(flat, flat.Rect, decoded, image.Point{}, draw.Over)
-	var encoded bytes.Buffer
+	flat := onWhite(decoded, size.Width, size.Height)
 	if format == "jpeg" {
 		for range quarterTurns(content) {
 			flat = turned(flat)
 		}
+	}
+	return p.encode(flat, format)
+}
+
+// Widen adds a white margin on the right of a loaded picture, so that it has the given width.
+func (p *Picture) Widen(width int) error {
+	decoded, _, err := image.Decode(bytes.NewReader(p.Data))
+	if err != nil {
+		return err
+	}
+	return p.encode(onWhite(decoded, width, p.Height), p.Format)
+}
+
+// onWhite draws an image on a white background of the given size.
+func onWhite(from image.Image, width, height int) *image.RGBA {
+	flat := image.NewRGBA(image.Rect(0, 0, width, height))
+	draw.Draw(flat, flat.Rect, image.White, image.Point{}, draw.Src)
+	draw.Draw(flat, flat.Rect, from, image.Point{}, draw.Over)
+	return flat
+}
+
+// encode makes an image the content of p: a JPEG file if the format says so, or else a PNG file.
+func (p *Picture) encode(flat *image.RGBA, format string) (err error) {
+	var encoded bytes.Buffer
+	if format == "jpeg" {
 		err = jpeg.Encode(&encoded, flat, &jpeg.Options{Quality: 90})
 	} else {
 		format = "png"
