@@ -184,5 +184,6 @@ func writeFiles(ctx context.Context, dir string, files map[string][]byte, oldMod
 	all := maps.Clone(files)
 	maps.Copy(all, copies)
 	all[userfile.ManifestFile] = userfile.EncodeManifest(generated)
-	return slices.Sorted(maps.Keys(copies)), replaceFiles(ctx, root, all, slices.Concat(oldModules, oldFigures))
+	kept := slices.Sorted(maps.Keys(copies))
+	return kept, replaceFiles(ctx, root, all, kept, slices.Concat(oldModules, oldFigures))
 }

@@ -46,7 +46,7 @@ func TestReplaceFilesIsAllOrNothing(t *testing.T) {
 			defer func() { _ = root.Close() }()
 			text := []byte("new")
 			files := map[string][]byte{EvidenceFile: text, "report.md": text, "added/b": text, tt.extra: text}
-			err = replaceFiles(tt.ctx, root, files, []string{"figures/old.svg"})
+			err = replaceFiles(tt.ctx, root, files, []string{"added/b"}, []string{"figures/old.svg"})
 			if got := contents(t, root.FS()); (err == nil) != (tt.name == "written") || !maps.Equal(got, tt.want) {
 				t.Errorf("error %v and files %v; want %v", err, got, tt.want)
 			}
@@ -79,6 +79,42 @@ func TestLeftoverStagingIsNoError(t *testing.T) {
 	}
 	if !remains {
 		t.Skip("this user can remove a read-only directory")
+	}
+}
+
+// TestKilledReplacement stops a replacement after each of its moves. The next report must remove what that leaves, and
+// keep the user's edit.
+func TestKilledReplacement(t *testing.T) {
+	const kept, edit = "report.kept-1.md", "edited by the user"
+	for moves := 0; ; moves++ {
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, markdownFile), []byte(edit), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		root, err := os.OpenRoot(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = root.Close() }()
+		killed := &replacement{root: root, staging: stagingPrefix + "killed"}
+		files := map[string][]byte{EvidenceFile: []byte("new"), markdownFile: []byte("new"), kept: []byte(edit)}
+		err = errors.Join(root.Mkdir(killed.staging, 0o777), killed.apply(t.Context(), files, []string{kept}, nil))
+		for _, undo := range slices.Backward(killed.undo[moves:]) {
+			err = errors.Join(err, undo())
+		}
+		delete(files, kept)
+		if _, failed := writeFiles(t.Context(), dir, files, nil); err != nil || failed != nil {
+			t.Fatal(err, failed)
+		}
+		if _, err := root.Lstat(killed.staging); err == nil {
+			t.Errorf("killed after %d moves: the staging directory remains", moves)
+		}
+		if got := contents(t, root.FS()); got[kept] != edit || got[markdownFile] != "new" {
+			t.Errorf("killed after %d moves: the files are %v", moves, got)
+		}
+		if moves == len(killed.undo) {
+			return
+		}
 	}
 }
 
