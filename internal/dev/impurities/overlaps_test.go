@@ -286,6 +286,41 @@ func TestCounterexampleThatOnlyCopiesHave(t *testing.T) {
 	refused(t, m, explorer.CheckOptions{}, "A and B", "Step1")
 }
 
+type lateMedian struct {
+	Match  []int
+	Counts [2]int
+	Median int
+}
+
+// A step that sorts the result of append reorders the state if the slice has spare capacity. This one is enabled only
+// in the last of 201 × 201 states, when no other test for impure code still looks at every step.
+func TestLateSortOfAnAppend(t *testing.T) {
+	const limit = 200
+	count := func(k int) func(*lateMedian) bool {
+		return func(s *lateMedian) bool {
+			if s.Counts[k] == limit {
+				return false
+			}
+			s.Counts[k]++
+			return true
+		}
+	}
+	median := func(s *lateMedian) bool {
+		if s.Counts != [2]int{limit, limit} {
+			return false
+		}
+		all := append(s.Match, 1)
+		slices.Sort(all)
+		s.Median = all[1]
+		return true
+	}
+	m := modelOf(lateMedian{Match: append(make([]int, 0, 4), 3, 2)}, count(0), count(1), median)
+	verdict, err := check(t, m, explorer.CheckOptions{Options: explorer.Options{Workers: 1}})
+	if want := "action Step2 gives match = [1, 2]"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("verdict %q, error %v; expected %q", verdict, err, want)
+	}
+}
+
 func TestHarmlessOverlaps(t *testing.T) {
 	type flat = flatLogs
 	constant := []int{7}
