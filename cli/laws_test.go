@@ -16,6 +16,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/dev/polling"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/model/variant"
 )
 
@@ -211,7 +212,7 @@ func TestLawsOfOptionPairs(t *testing.T) {
 				continue
 			}
 			tried := subjects
-			if testing.Short() {
+			if slowtest.Short(t) {
 				tried = subjects[random.IntN(len(subjects)):][:1]
 			}
 			for _, s := range tried {

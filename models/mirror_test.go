@@ -129,11 +129,11 @@ func (r mirrorRow) compare(t *testing.T, bug string, opts mirror.Options) (*mirr
 	return mirror.Compare(t.Context(), model, module, opts.Declared(r.entry, r.constants))
 }
 
-func (r mirrorRow) limits() mirror.Options {
+func (r mirrorRow) limits(t *testing.T) mirror.Options {
 	switch {
 	case os.Getenv("MCHECK_FULL") != "":
 		return mirror.Options{MaxStates: fullMirror}
-	case r.constants.Bug != "" && testing.Short():
+	case r.constants.Bug != "" && slowtest.Short(t):
 		return mirror.Options{MaxStates: shortMirror, MaxDepth: r.depth}
 	case r.depth > 0:
 		return mirror.Options{MaxDepth: r.depth}
@@ -154,7 +154,7 @@ func TestMirrors(t *testing.T) {
 			t.Parallel()
 			steps := map[string]int{}
 			for _, row := range mirrorRows(t, &e) {
-				opts := row.limits()
+				opts := row.limits(t)
 				opts.Strict = slices.Contains(proved, e.Name) && row.constants.Bug == ""
 				r, err := row.compare(t, row.constants.Bug, opts)
 				if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/dev/spaces"
 	"github.com/mcheck/mcheck/internal/tla"
 	"github.com/mcheck/mcheck/internal/tla/tlc"
@@ -15,11 +16,11 @@ import (
 )
 
 // moduleSteps returns the size of the largest rows to run, in generated states, or 0 to run all.
-func moduleSteps() uint64 {
+func moduleSteps(t *testing.T) uint64 {
 	switch {
 	case os.Getenv("MCHECK_FULL") != "":
 		return 0
-	case testing.Short():
+	case slowtest.Short(t):
 		return 200
 	}
 	return 10_000
@@ -44,8 +45,8 @@ func TestModulesGiveTheNumbersOfTLC(t *testing.T) {
 }
 
 func checkModule(t *testing.T, entry *catalog.Entry, row spaces.Row, workers int) {
-	limit, violated := moduleSteps(), row.Verdict == "violated"
-	if limit > 0 && row.Generated > limit || violated && testing.Short() {
+	limit, violated := moduleSteps(t), row.Verdict == "violated"
+	if limit > 0 && row.Generated > limit || violated && slowtest.Short(t) {
 		t.Skip("large: set MCHECK_FULL to run it")
 	}
 	opts := explorer.CheckOptions{Options: explorer.Options{Workers: workers}}

@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/models"
 )
 
 // TestSmallSpaces checks the small recorded state spaces of every model in one test binary. make test relies on it
 // for the models whose own packages it does not build.
 func TestSmallSpaces(t *testing.T) {
-	if !testing.Short() {
+	if !slowtest.Short(t) {
 		t.Skip("the tests of each model check these state spaces, and larger ones")
 	}
 	for _, e := range models.All() {

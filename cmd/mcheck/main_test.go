@@ -43,7 +43,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestScripts(t *testing.T) {
-	if !testing.Short() {
+	if !slowtest.Short(t) {
 		debug.SetGCPercent(100) // with the Makefile's GOGC, all scripts together take over 10 GB
 	}
 	caches, err := os.UserCacheDir()

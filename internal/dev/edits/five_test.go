@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/pbft"
@@ -43,7 +44,7 @@ func largeCases() [][]string {
 // answered if it gets a run within ten times that, and within 1 GiB.
 func BenchmarkFiveServers(b *testing.B) {
 	cases, copies := largeCases(), []string{"any-log", "two-copies", "commits-old-term"}
-	if testing.Short() {
+	if slowtest.Short(b) {
 		cases = [][]string{{"raft/double-vote", builtIn, "raft", "--nodes=5", "--bug", raft.DoubleVote}}
 		copies = nil
 	}

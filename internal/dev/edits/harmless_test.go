@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // BenchmarkHarmlessEdit reports the CPU time of the plain check of a harmless edit of Raft, as a multiple of that of
@@ -14,7 +16,7 @@ func BenchmarkHarmlessEdit(b *testing.B) {
 	const name = "leader-as-vote"
 	program := build(b, cmp.Or(*keep, b.TempDir()), []string{name})
 	args := []string{name, "--workers=1"}
-	if testing.Short() {
+	if slowtest.Short(b) {
 		args = append(args, "--terms=1", "--log=0")
 	}
 	run := func(flags ...string) time.Duration {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -154,15 +155,15 @@ func naiveSearch(program []instruction) (depths map[string]int, generated uint64
 	return depths, generated
 }
 
-func seeds() uint64 {
-	if testing.Short() {
+func seeds(t *testing.T) uint64 {
+	if slowtest.Short(t) {
 		return 6
 	}
 	return 40
 }
 
 func TestRandomHeapsAgreeWithNaiveSearch(t *testing.T) {
-	for seed := range seeds() {
+	for seed := range seeds(t) {
 		rng := rand.New(rand.NewPCG(seed, 41))
 		program := make([]instruction, 5)
 		for k := range program {

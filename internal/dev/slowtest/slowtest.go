@@ -17,6 +17,16 @@ func Skip(t *testing.T) {
 	}
 }
 
+// Short reports whether a test is to do less than usual, as under -short. If so, it logs that, which tells .ci/once to
+// run the test again with the slow ones.
+func Short(t testing.TB) bool {
+	t.Helper()
+	if testing.Short() {
+		t.Log("shortened:", t.Name())
+	}
+	return testing.Short()
+}
+
 // Size returns the size of a benchmark's input: n, or a twentieth of it under -short.
 func Size(n int) int {
 	if testing.Short() {
