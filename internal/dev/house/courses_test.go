@@ -1,6 +1,7 @@
 package house
 
 import (
+	"cmp"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -10,15 +11,17 @@ import (
 	"github.com/mcheck/mcheck/models"
 )
 
-var course = regexp.MustCompile("(?m)^\\| (\\w+) \\|.*\\| `(mcheck (\\w+)[^`]*)` \\|")
+var course = regexp.MustCompile("(?m)^\\| (?:(\\w+) )?\\|.*\\| `(mcheck (\\w+)[^`]*)` \\|")
 
 // TestCourses: docs/reference/courses.md has all models under their topics, and each command answers what it is
 // there for.
 func TestCourses(t *testing.T) {
 	slowtest.Skip(t)
 	bin, topics := programs(t), map[string]string{}
+	var topic string
 	for _, row := range course.FindAllStringSubmatch(read(t, filepath.Join(root, "docs/reference/courses.md")), -1) {
-		topic, command, model := row[1], row[2], row[3]
+		topic = cmp.Or(row[1], topic) // only the first row of a topic names it
+		command, model := row[2], row[3]
 		topics[model] = topic
 		want := "\nHOLDS: "
 		switch {

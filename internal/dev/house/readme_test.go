@@ -15,14 +15,13 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/model/census"
 	"github.com/mcheck/mcheck/models"
 )
 
 const (
 	tableBegins = "<!-- begin: make readme -->\n"
 	tableEnds   = "<!-- end: make readme -->\n"
-	topicHead   = "| model | description | constants (default) |\n|---|---|---|\n"
+	topicHead   = "| model | description |\n|---|---|\n"
 
 	// A search that visits more states runs only under MCHECK_FULL.
 	fewStates = 30_000
@@ -68,14 +67,5 @@ var citation = regexp.MustCompile(` \([^)]*\)`)
 
 // about returns a model's row in the table of its topic, without the citations in its description.
 func about(e *catalog.Entry) string {
-	var constants []string
-	for _, p := range e.Current().Params {
-		flag := fmt.Sprintf("`--%s` (%v)", p.Name, p.Value(p.Default))
-		if census.IsSurplus(e, p) {
-			flag += " or `--nodes`"
-		}
-		constants = append(constants, flag)
-	}
-	return fmt.Sprintf("| [`%s`](../../models/%s/doc.go) | %s | %s |\n",
-		e.Name, e.Name, citation.ReplaceAllString(e.Doc, ""), strings.Join(constants, ", "))
+	return fmt.Sprintf("| [`%s`](../../models/%s/doc.go) | %s |\n", e.Name, e.Name, citation.ReplaceAllString(e.Doc, ""))
 }
