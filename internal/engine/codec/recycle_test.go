@@ -8,6 +8,28 @@ import (
 )
 
 func TestRecycledValuesKeepNothingOfEarlierOnes(t *testing.T) {
+	t.Run("Recycle", func(t *testing.T) { keepsNothing(t, (*Scratch).Recycle) })
+	t.Run("Reuse", func(t *testing.T) { keepsNothing(t, (*Scratch).Reuse) })
+}
+
+func TestRecycleAfterReuse(t *testing.T) {
+	type state struct{ Items map[int]*[]int }
+	l, err := Of(reflect.TypeFor[state](), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	first, second := state{map[int]*[]int{1: {1}}}, state{map[int]*[]int{2: {2, 3}, 4: {5}}}
+	encoding, memory := l.Append(nil, unsafe.Pointer(&first)), l.NewScratch()
+	var got state
+	memory.Recycle(unsafe.Pointer(&got), encoding)
+	memory.Reuse(unsafe.Pointer(&got), l.Append(nil, unsafe.Pointer(&second)))
+	memory.Recycle(unsafe.Pointer(&got), encoding)
+	if !reflect.DeepEqual(got, first) {
+		t.Errorf("got %v, want %v", got, first)
+	}
+}
+
+func keepsNothing(t *testing.T, decode func(*Scratch, unsafe.Pointer, []byte)) {
 	type item struct {
 		Votes map[int]bool
 		Next  *item
@@ -30,7 +52,7 @@ func TestRecycledValuesKeepNothingOfEarlierOnes(t *testing.T) {
 			}
 			want.Items[k] = it
 		}
-		memory.Recycle(unsafe.Pointer(&got), l.Append(nil, unsafe.Pointer(&want)))
+		decode(memory, unsafe.Pointer(&got), l.Append(nil, unsafe.Pointer(&want)))
 		if !reflect.DeepEqual(got, want) || len(foreign) != 1 || !foreign[7] {
 			t.Fatalf("got %v, want %v; the foreign map is %v", got, want, foreign)
 		}

@@ -74,6 +74,7 @@ type States interface {
 	Fingerprint() uint64
 	// Representatives returns those that Expand has made. Recall is Fingerprint, which looks among the given ones
 	// for the expected fingerprint first. Their workers must not expand states meanwhile.
+	// Encode must be called before the current state changes.
 	Representatives() *Representatives
 	Recall(made []*Representatives, expected uint64) uint64
 	// Encode appends the encoding of the current state's representative, after
