@@ -111,7 +111,7 @@ func (b *bundle) searchBesideProof(ctx context.Context, theorem *search.Theorem)
 	}
 	found, err := b.search(ctx)
 	if err == nil && found.result.Verdict == explorer.Holds {
-		found.decided.Theorem = theorem
+		found.decided.Theorem, found.covered = theorem, covered
 		found.result.Ledger.Notes = append(found.result.Ledger.Notes,
 			"the proof for all sizes also covers "+covered+", which is too large to search")
 	}

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
 )
 
@@ -25,8 +27,14 @@ func (d *document) creditProof() {
 		return
 	}
 	text := strings.TrimRight(d.Subtitle, ". ") + ". The proof comes with mcheck"
+	if d.subject.Covered != "" {
+		text += ", and covers " + d.subject.Covered
+	}
 	if !strings.Contains(text, d.run.Title()) {
 		text += ". Searched: " + d.run.Title()
+		if live := d.checkedProgress(); live != nil {
+			text += "; for progress, " + search.PremisesOf(display.SubjectOf(*live)).Failures
+		}
 	}
 	d.Subtitle = strings.TrimPrefix(text, ". ")
 }

@@ -42,6 +42,7 @@ func (d *document) blockedVariant(ctx context.Context, found *inherit.Assessment
 	// The evidence is that of the search for safety, so its sections replace those about the other search.
 	ofSearch := func(s doc.Section) bool { return slices.Contains([]string{"again", "verify", "ledger"}, s.ID) }
 	d.Document, d.blocked = blocked.Document, true
+	d.Subtitle = period(d.Subtitle) + " A separate search finds no violation of safety"
 	d.Sections = slices.DeleteFunc(d.Sections, ofSearch)
 	grounds := blocked.provenance(*blocked.shown)
 	if texts := blocked.shown.fairness(); blocked.shown.explainedWithoutFairness() && texts != nil {
