@@ -70,10 +70,19 @@ func TestSignalEndsTheWaitForAnswers(t *testing.T) {
 	}
 }
 
+// endOfInput is an empty reader that closes a pipe when it is read.
+type endOfInput struct{ pipe *io.PipeReader }
+
+func (e endOfInput) Read([]byte) (int, error) {
+	_ = e.pipe.Close()
+	return 0, io.EOF
+}
+
+// The first answer waits in a pipe that nobody reads, which breaks when the server has read all requests.
 func TestBrokenOutputEndsTheWaitForAnswers(t *testing.T) {
 	answers, out := io.Pipe()
-	_ = answers.Close()
-	if err := serve(t.Context(), twoPhaseProgram(), strings.NewReader(handshake+checkTwoPhase), out); err == nil {
+	requests := io.MultiReader(strings.NewReader(handshake+checkTwoPhase), endOfInput{answers})
+	if err := serve(t.Context(), twoPhaseProgram(), requests, out); err == nil {
 		t.Error("no error, although nothing could be written")
 	}
 }
