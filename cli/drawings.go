@@ -17,6 +17,7 @@ import (
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/internal/show/lesson"
+	"github.com/mcheck/mcheck/internal/show/raster"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/render/draw"
@@ -80,7 +81,7 @@ func (d drawing) convert(ctx context.Context, w io.Writer, dot []byte, figures [
 	case format == draw.SVG:
 		return figures[0].SVG(w)
 	}
-	return figures[0].PNG(w)
+	return raster.PNG(w, figures[0])
 }
 
 // creatable returns an error if a drawing could not be written, so that this is

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/show/figure"
+	"github.com/mcheck/mcheck/internal/show/raster"
 )
 
 // TestCharts: whatever a run counted can be drawn.
@@ -19,7 +20,7 @@ func TestCharts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := chart(bars)
-			if err := f.PNG(io.Discard); err != nil || len(bars) > 40 {
+			if err := raster.PNG(io.Discard, f); err != nil || len(bars) > 40 {
 				t.Errorf("%d bars, %v", len(bars), err)
 			}
 			for _, s := range f.Shapes {

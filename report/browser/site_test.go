@@ -29,8 +29,8 @@ func TestSite(t *testing.T) {
 		size += info.Size()
 		return err
 	})
-	if err != nil || size > 8.5e6 {
-		t.Errorf("%d bytes are loaded, want at most 8,500,000; %v", size, err)
+	if err != nil || size > 8e6 {
+		t.Errorf("%d bytes are loaded, want at most 8,000,000; %v", size, err)
 	}
 	ctx := open(t, "file://"+filepath.Join(dir, "index.html")+"#model=raft&bug=double-vote")
 	until(t, ctx, loaded)

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"encoding/xml"
 	"fmt"
-	"image/png"
-	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -234,7 +232,7 @@ func TestTextStaysText(t *testing.T) {
 	v := exchange()
 	v.Message, v.Trace[5].Sentence = markup+"\x1b\xff\uffff", markup
 	for name, layout := range layouts {
-		var svg, image bytes.Buffer
+		var svg bytes.Buffer
 		f := layout(v, Options{})[0]
 		if err := f.SVG(&svg); err != nil {
 			t.Fatal(err)
@@ -244,12 +242,6 @@ func TestTextStaysText(t *testing.T) {
 		}
 		if err := xml.Unmarshal(svg.Bytes(), &parsed); err != nil || !slices.Contains(parsed.Text, markup) {
 			t.Errorf("%s: the SVG has the texts %q, error %v", name, parsed.Text, err)
-		}
-		if err := f.PNG(&image); err != nil {
-			t.Fatal(err)
-		}
-		if size, err := png.DecodeConfig(&image); err != nil || size.Width != int(math.Ceil(f.Width*pixelsPerPoint)) {
-			t.Errorf("%s: the PNG is %d wide, error %v", name, size.Width, err)
 		}
 	}
 }

@@ -54,7 +54,7 @@ func counterexample(t *testing.T, e *catalog.Entry, bug catalog.Bug, from ...str
 var mainModels = []string{"raft", "paxos", "twopc", "pbft", "crdt"}
 
 // TestModels checks the geometry of the figures of the main models' bugs and each other model's first, or with
-// MCHECK_FULL of all, if a small search finds them. If FIGURES names a directory, it writes them there as PNG.
+// MCHECK_FULL of all, if a small search finds them. If FIGURES names a directory, it writes them there as SVG.
 func TestModels(t *testing.T) {
 	slowtest.Skip(t)
 	for _, e := range models.All() {
@@ -84,11 +84,11 @@ func save(t *testing.T, f Figure, name string) {
 	if dir == "" {
 		return
 	}
-	file, err := os.Create(filepath.Join(dir, name+".png"))
+	file, err := os.Create(filepath.Join(dir, name+".svg"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := f.PNG(file); err != nil {
+	if err := f.SVG(file); err != nil {
 		t.Error(err)
 	}
 	if err := file.Close(); err != nil {
