@@ -68,5 +68,6 @@ type State struct {
 	Servers spec.Fn[Server, Stamped, [MaxServers]Stamped]                  // server[i]
 	Clients spec.Fn[Client, Operation, [MaxWriters + MaxReaders]Operation] // client[c]
 	Sent    spec.Set[Stamped]                                              // sent
-	Seen    invariants.Register                                            // seen
+	//lint:ignore SA1019 Traces that users have saved contain this register.
+	Seen invariants.Register // seen
 }

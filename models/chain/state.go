@@ -69,7 +69,8 @@ type State struct {
 	Clients spec.Fn[Client, Reader, [MaxClients]Reader]   // client[c]
 	Written uint8                                         // written
 	Failed  uint8                                         // failed
-	Seen    invariants.Register                           // seen
+	//lint:ignore SA1019 Traces that users have saved contain this register.
+	Seen invariants.Register // seen
 }
 
 func (s *State) head() Server { return s.Chain.Get(1) }
