@@ -97,6 +97,14 @@ func TestOwnVerdicts(t *testing.T) {
 	}
 }
 
+func TestModelWithoutParametersHasNoLargestInstance(t *testing.T) {
+	e := toyEntry(nil)
+	sized, build := constants{Values: map[string]int{"nodes": 3}}, e.New
+	e.Params, e.TLA.Constants = nil, nil
+	e.New = func(constants) (spec.Checkable, error) { return build(sized) }
+	expect(t, tie.Own(t.Context(), tla.Load, solved(e), ""), "agree", "is tested, not proved.]", "!largest")
+}
+
 func TestOwnSizes(t *testing.T) {
 	type (
 		entry  = catalog.Entry

@@ -4,7 +4,6 @@ package tie
 // sentences follow a solver's theorem wherever that appears.
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -36,8 +35,11 @@ func (r *Result) Findings() []string {
 
 // tested says where the Go model agreed with the modules of some proofs, and what those tests left out.
 func (c *checker) tested(modules ...string) []string {
-	all := []string{fmt.Sprintf("That the Go model agrees with module %s is tested, not proved; the largest instances "+
-		"were %s.", strings.Join(modules, " and module "), inherit.Largest(c.entry, c.result.Instances()))}
+	agreement := "That the Go model agrees with module " + strings.Join(modules, " and module ") + " is tested, not proved"
+	if len(c.entry.Params) > 0 { // otherwise the model has only one instance
+		agreement += "; the largest instances were " + inherit.Largest(c.entry, c.result.Instances())
+	}
+	all := []string{agreement + "."}
 	if idle := c.idleActions(); idle != nil {
 		all = append(all, "These actions never ran in the tests, or changed nothing: "+strings.Join(idle, ", ")+".")
 	}

@@ -188,7 +188,7 @@ const startingTerm = "Terms count on from the highest one in the logs, although 
 // votes says who can vote for whom.
 func votes(logs []log) string {
 	text := fmt.Sprintf("A server votes only for a candidate whose log is at least as up to date as its own, and a "+
-		"leader needs %d of %d votes, including its own. With these logs:", len(logs)/2+1, len(logs))
+		"leader needs %d of %d votes, including its own. With the initial logs:", len(logs)/2+1, len(logs))
 	for i := range logs {
 		var names []string
 		for _, j := range voters(logs, i) {
