@@ -5,21 +5,29 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-// Entry describes a model and how to construct it. Only Name and New are required.
+// Entry describes a model to the command line. Most authors need only these fields, and only Name and New are required:
 //
-//	Name, Doc string
+//	Name, Doc     string
+//	New           func(Constants) (spec.Checkable, error) // constructs the model; the constants are in range
+//	Params        []Param    // its constants, each of which becomes a flag
+//	Nodes         NodeCount  // the constant that --nodes stands for
+//	Bugs          []Bug      // the bugs that --bug can inject
+//	Sources       fs.FS      // the source files, which reports print and hash
+//	TLA           *TLAModule // the TLA+ module that the model mirrors
+//	AllProperties bool       // check temporal properties too, as a test does
+//
+// For a model without constants, [Single] fills them in.
+//
+// # Further fields
+//
+// The built-in models use these to tune searches, reports and explanations:
+//
 //	Topic     string                                  // the course topic under which it is listed
-//	Params    []Param                                 // its constants
-//	Nodes     NodeCount                               // the constant that --nodes stands for
-//	Bugs      []Bug                                   // the bugs that --bug can inject
-//	New       func(Constants) (spec.Checkable, error) // constructs the model; the constants are in range
 //	Correct   func(Constants) (spec.Checkable, error) // like New without the bug, but with the bug's variables
 //	Small     func(Constants) Constants               // constants at which reductions are certified quickly
 //	Instance  map[string]int                          // default constants of mcheck induct
-//	TLA       *TLAModule                              // the TLA+ module that the model mirrors
 //	Log       *Log                                    // how mcheck follow reads logs
 //	Proof     *Proof                                  // the written proof
-//	Sources   fs.FS                                   // source files, hashed in reports and checkpoints
 //	Symbol    string                                  // the variable that holds the entry: "import/path.Name"
 //	Preferred map[string]int                          // defaults of the command line, if not Param.Default
 //	States    func(Constants) uint64                  // the known size of the state space, or 0
@@ -36,7 +44,6 @@ import (
 //	Shortcut  func(Constants) string                  // what the properties do not check unless Constants.Edited
 //	Specification   Specification                     // what else an edited copy is checked for, and what it is not
 //	Simplifications []Simplification                  // where the model departs from the protocol
-//	AllProperties   bool                              // check temporal properties too, unless --liveness=false
 //	Feasible func(typed map[string]int) map[string]int // the other constants with which a search ends in seconds
 //	Drawable map[string]int                            // constants at which the state graph can be drawn
 //	Network  func(Constants) string                    // what may happen to messages in a check of safety

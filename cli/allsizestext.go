@@ -36,7 +36,7 @@ func (u *unbounded) show(w io.Writer, s *job.Unbounded) error {
 		}
 		showFailures(p, r)
 		p.Linef("")
-		showVerdict(p, r, s.SpecificationOnly)
+		showVerdict(p, r, s)
 		if r.Verdict == allsizes.Proved || k == len(s.Proofs)-1 {
 			showFindings(p, s.Mirror.Findings())
 		}
@@ -74,6 +74,10 @@ func showFindings(p *display.Printer, sentences []string) {
 // showComparison says where a Go model agrees with its module, or why that is not known.
 func showComparison(p *display.Printer, tied *tie.Result) {
 	p.Linef("")
+	if tied.ValuesDiffer {
+		p.Hanging("", "Correct the Go model or its TLA+ module: "+withoutCode(tied.Reason), 2)
+		return
+	}
 	if tied.Uncompared {
 		p.Hanging("", "The Go model cannot be compared with its TLA+ module: "+withoutCode(tied.Reason), 2)
 		return
@@ -180,7 +184,7 @@ func showFailures(p *display.Printer, r *allsizes.Result) {
 	}
 }
 
-func showVerdict(p *display.Printer, r *allsizes.Result, specificationOnly bool) {
+func showVerdict(p *display.Printer, r *allsizes.Result, of *job.Unbounded) {
 	total := display.Count(uint64(len(r.Obligations)), "obligation")
 	say := func(word, format string, args ...any) {
 		p.Hanging(word+": ", fmt.Sprintf(format, args...), utf8.RuneCountInString(word)+2)
@@ -192,11 +196,13 @@ func showVerdict(p *display.Printer, r *allsizes.Result, specificationOnly bool)
 			names = r.Lemmas
 		}
 		names = slices.Concat(names, r.ActionProperties)
-		subject := strings.Join(names, ", ")
-		if specificationOnly {
-			subject = "only the specification, not the Go model: " + subject
+		word, subject := "PROVED", strings.Join(names, ", ")
+		if of.SpecificationOnly && of.Mirror.ValuesDiffer {
+			word, subject = "NOT PROVED", "the Go model differs from its module, as shown below. The solver proved only "+subject
+		} else if of.SpecificationOnly {
+			word, subject = "UNKNOWN", "only the specification is proved, and not the Go model: "+subject
 		}
-		say("PROVED", "%s in module %s, %s (%s)%s", subject, r.Module, r.Range(), total, r.Caveat())
+		say(word, "%s in module %s, %s (%s)%s", subject, r.Module, r.Range(), total, r.Caveat())
 	case r.Violation != nil:
 		steps := display.Count(uint64(len(r.Violation.Steps)), "step")
 		where := "of the configured instance"

@@ -48,13 +48,16 @@ func TestCommandsAgreeOnTheProofOfAnOwnModel(t *testing.T) {
 			16, "violates OneOutcome",
 		},
 		{
-			"encoded", ballot.Edit{Module: []string{"accepted", "carried"}}, 0,
-			"PROVED: only the specification, not the Go model", "Proved only for the TLA+ specification, for all sizes:",
+			"encoded", ballot.Edit{Module: []string{"accepted", "carried"}}, 3,
+			"UNKNOWN: only the specification is proved, and not the Go model", "Proved only for the TLA+ specification, for all sizes:",
 			0, "VERIFIED IN PART",
 		},
 	} {
 		own := editedCopy{entry: ballot.Entry(test.edit)}
 		own.expect(t, "prove --all-sizes", test.status, test.prove)
+		if test.name == "encoded" { // the check holds, and the report says what is proved
+			test.status = 0
+		}
 		own.expect(t, "report --write-up one.md --out "+test.name, test.status)
 		text, err := os.ReadFile(filepath.Join(test.name, "report.md"))
 		if err != nil {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,10 +8,9 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/internal/job"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
-	"github.com/mcheck/mcheck/internal/tla/tie"
+	"github.com/mcheck/mcheck/internal/tla/gate"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
@@ -25,7 +23,7 @@ type unprovedError struct{ why string }
 
 func (e *unprovedError) Error() string { return "the lemmas in TLA+ are not proved: " + e.why }
 
-// solvedLemmas returns the proofs that the gate grants to an own model at the constants of --init, and these. There are
+// solvedLemmas returns the solver's proofs of an own model's modules, and the constants of --init. There are
 // none if the skeleton is to have the model's lemmas in Go.
 func (p *proving) solvedLemmas(ctx context.Context) ([]*allsizes.Result, catalog.Constants, error) {
 	if allsizes.Own(p.entry) == nil || p.app.loadTLA == nil {
@@ -38,17 +36,14 @@ func (p *proving) solvedLemmas(ctx context.Context) ([]*allsizes.Result, catalog
 	live := newProgress(p.app.err, p.quiet.value)
 	live.update(work{label: "proving", detail: "the lemmas in TLA+"})
 	req := allsizes.Request{StopAtFailure: true, Cache: allsizes.AllowedCache(ctx), Workers: p.workers.value}
-	unwritten := *p.entry
-	unwritten.Proof = nil // what an earlier write-up cites does not matter
-	r, err := job.AllSizes(live.ofPhases(ctx), &unwritten, job.AllSizesRequest{Request: req, Load: p.app.loadTLA})
+	proofs, err := gate.Lemmas(live.ofPhases(ctx), p.entry, gate.Request{
+		Request: req, Load: p.app.loadTLA, Proofs: allsizes.Own(p.entry),
+	})
 	live.clear()
-	why := whyUnproved(ctx, r, err)
+	why := whyUnproved(ctx, proofs, err)
 	switch {
 	case why == "":
-		for _, v := range cmp.Or(r.Mirror, &tie.Result{}).Uncovered { // the skeleton has a theorem for each invariant
-			p.app.warn(safe.Line(withoutCode(v.Reason)))
-		}
-		return r.Proofs, model.Constants, nil
+		return proofs, model.Constants, nil
 	case ctx.Err() != nil:
 		return nil, model.Constants, fmt.Errorf("%w: %s", proof.ErrUndecided, why)
 	case model.Checkable.Untyped().Induction != nil || errors.Is(err, allsizes.ErrNoSolver):
@@ -61,14 +56,11 @@ func (p *proving) solvedLemmas(ctx context.Context) ([]*allsizes.Result, catalog
 }
 
 // whyUnproved returns the reason why not all proofs of a Go model have succeeded, or "".
-func whyUnproved(ctx context.Context, r *job.Unbounded, err error) string {
-	switch {
-	case err != nil:
+func whyUnproved(ctx context.Context, proofs []*allsizes.Result, err error) string {
+	if err != nil {
 		return allsizes.WhyNot(ctx, nil, err)
-	case r.Refused():
-		return withoutCode(r.Mirror.Why())
 	}
-	for _, each := range r.Proofs {
+	for _, each := range proofs {
 		if why := allsizes.WhyNot(ctx, each, nil); why != "" {
 			return "in module " + each.Module + ", " + why
 		}

@@ -52,7 +52,7 @@ func TestLemmasAreWrittenOnce(t *testing.T) {
 	unsafe := editedCopy{entry: ballot.Entry(ballot.Edit{Enough: func(k, n int) bool { return k >= (n+1)/2 }})}
 	unsafe.expect(t, "verify alone", 16, "violates OneOutcome")
 	unsafe.expect(t, "report --out unsafe", 12, "VIOLATED: OneOutcome")
-	unsafe.expect(t, "prove --init", 1, "violates OneOutcome", "--all-sizes")
+	unsafe.expect(t, "prove --init --members 4", 1, "is not known to hold")
 
 	own.expect(t, "prove --init", 0, "Created proof.md")
 	text := expectFile(t, "proof.md", "CASE: The step is `Accept`", "ALL SIZES: `VoteProof!OneOutcome`.")

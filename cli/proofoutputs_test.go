@@ -11,6 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
+	"github.com/mcheck/mcheck/internal/model/builtin"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/tla"
 )
@@ -57,7 +58,7 @@ func TestAllSizesWithAStaleWriteUp(t *testing.T) {
 		e.TLA = module
 		e.Proof = &catalog.Proof{File: "up.md", Files: fstest.MapFS{"up.md": file(
 			"# Up\n\n### Lemma 1 (Safe)\n\nIt is safe.\n\nALL SIZES: `UpProof!" + cited + "`.\n\nPROOF: By induction.\n")}}
-		text := inEachFormat(t, e, "prove twopc --all-sizes", status, "proved")
+		text := inEachFormat(t, builtin.Mark(e), "prove twopc --all-sizes", status, "proved")
 		if strings.Contains(text, "\nSTALE: ") != (status != 0) {
 			t.Errorf("the write-up cites %s:\n%s", cited, text)
 		}

@@ -57,8 +57,8 @@ func openResults(c *cobra.Command, e *catalog.Entry, reads bool) *reuse.Session 
 	c.Flags().Visit(func(f *pflag.Flag) {
 		allowed = allowed && (paramNamed(e, f.Name) != nil || slices.Contains(reusableFlags, f.Name))
 	})
-	provesBuiltIn := reads && builtin.Unedited(e) // its plain check has nothing to keep
-	if !allowed || !provesBuiltIn && !fork.Hermetic(e) {
+	keepsNothing := !reads && e.Original == nil // only the check of a copy has searches that a proof repeats
+	if !allowed || keepsNothing || !builtin.Unedited(e) && !fork.Hermetic(e) {
 		return nil
 	}
 	caches, err := os.UserCacheDir()

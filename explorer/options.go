@@ -58,6 +58,8 @@ type Options struct {
 	// Glance looks for slips in the model's code only in a small sample of the states, and does not explain why a search
 	// keeps growing. It suits a short search of code that another search has examined.
 	Glance bool
+	// NoHints leaves out only that explanation, for a search whose notes nobody reads.
+	NoHints bool
 
 	// If a limit stops a search with temporal properties, the part that was explored is searched for a violation,
 	// unless NoPartialLiveness is set. EarlyLiveness also does so while the search runs, and in a simulation.

@@ -145,6 +145,8 @@ type Step struct {
 	// Operations describes the clients' operations that the step begins or ends, such as "c1 gets the response 3". It is
 	// nil unless the model has an invariants.LinearizableObject.
 	Operations []string `json:"-"`
+	// Encoded is State as the engine stores it. checktest.States decodes it.
+	Encoded string `json:"-"`
 }
 
 // Name names the step for people. Label identifies it in files.

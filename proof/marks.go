@@ -26,6 +26,8 @@ type Mark struct {
 	Status Status
 	// Instances holds the labels of the instances on which the step was checked, or on which it failed.
 	Instances []string
+	// Inductive and Reachable say how a Checked step was checked. Both may be set.
+	Inductive, Reachable bool
 }
 
 // String returns the mark as in "machine-checked on I1, I2".
@@ -66,17 +68,21 @@ func (d *Document) Mark(s *Step, r *Result) Mark {
 	case len(s.Checks) == 0:
 		return Mark{Status: Argued}
 	}
-	labels := map[Status][]string{}
+	labels, claims := map[Status][]string{}, map[catalog.Claim]bool{}
 	for _, in := range d.Instances(r) {
 		for _, row := range r.Rows {
 			if row.Step == s.Path() && row.Scope == in.Scope {
 				labels[row.status()] = append(labels[row.status()], in.Label)
+				claims[row.Claim] = claims[row.Claim] || row.status() == Checked
 			}
 		}
 	}
 	for _, status := range []Status{Refuted, Checked, Witnessed} {
 		if len(labels[status]) > 0 {
-			return Mark{Status: status, Instances: slices.Compact(labels[status])}
+			return Mark{
+				Status: status, Instances: slices.Compact(labels[status]),
+				Inductive: claims[catalog.ClaimInductive], Reachable: claims[catalog.ClaimHolds],
+			}
 		}
 	}
 	return Mark{Status: NotRun}

@@ -18,7 +18,8 @@ func (c *checker) decideOrReuse(ctx context.Context, o catalog.Obligation, in *i
 	}
 	constructor := runtime.FuncForPC(reflect.ValueOf(in.make).Pointer()).Name() // an inherited proof may wrap it
 	key := reuse.Key{Kind: reuse.Obligations, Entry: c.entry, Inputs: []any{
-		o.Name(), in.words, in.constants, in.From, constructor, c.opts.MaxStates, sha256.Sum256(c.document.source),
+		o.Name(), in.words, in.constants, in.From, constructor, c.opts.MaxStates, c.opts.AsSearched,
+		sha256.Sum256(c.document.source),
 	}}
 	// The other properties of a search decide which reductions it uses, and so its count.
 	for _, other := range c.asked() {

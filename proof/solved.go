@@ -8,12 +8,14 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/prove/statespace"
 )
 
-// This file writes the skeleton of a Go model whose lemmas are in TLA+. The induction is the solver's, so only the
-// theorems are checked on the Go model.
+// This file writes the skeleton of a Go model whose lemmas are not checked by induction in Go. Its statements are
+// checked in the reachable states, and any induction is the solver's.
 
-// solvedSkeleton returns a write-up with a lemma for each of the solver's proofs, and a theorem for each invariant.
+// solvedSkeleton returns a write-up with a lemma for each of the solver's proofs, or else one for the lemmas in Go, and
+// a theorem for each invariant.
 func (c *checker) solvedSkeleton(in *instance, proofs []*allsizes.Result) (string, error) {
 	m, err := in.model.Untyped().Compile(machine.CompileOptions{})
 	if err != nil {
@@ -27,16 +29,22 @@ func (c *checker) solvedSkeleton(in *instance, proofs []*allsizes.Result) (strin
 			theorems = append(theorems, theorem{name: p.Name, meaning: inParentheses(p.Doc), checked: true})
 		}
 	}
+	inGo := lemmaNames(in.model.Untyped())
+	if len(proofs)+len(inGo)+len(theorems) == 0 {
+		return "", fmt.Errorf("model %s: %w", c.entry.Name, statespace.ErrNoLemmas)
+	}
+	if w.inv = catalog.Inv; proofs == nil {
+		w.reachableInvariance(m, inGo, theorems)
+	}
 	for k, r := range proofs {
-		w.inv = catalog.Inv
 		if len(proofs) > 1 {
-			w.inv += fmt.Sprint(k + 1)
+			w.inv = catalog.Inv + fmt.Sprint(k+1)
 		}
-		w.solvedInvariance(k+1, r)
+		w.solvedInvariance(k+1, r, inGo)
 		theorems = withTheoremsOf(theorems, r, k+1, w.inv)
 	}
 	for k, t := range theorems {
-		w.text("## Theorem %d (%s)", len(proofs)+k+1, literal(t.name))
+		w.text("## Theorem %d (%s)", max(len(proofs), 1)+k+1, literal(t.name))
 		quantifier, subject := c.quantifier(), ""
 		if t.proof != nil {
 			quantifier = "For all values of the constants that satisfy the assumptions, "
@@ -53,6 +61,7 @@ func (c *checker) solvedSkeleton(in *instance, proofs []*allsizes.Result) (strin
 type theorem struct {
 	name, meaning string
 	checked       bool             // the Go model has it
+	conjunct      bool             // it is a part of the Inv that was written from the Go model
 	proof         *allsizes.Result // nil if the solver has not proved it
 	lemma         int              // the number of the lemma about that proof
 	inv           string           // and the name of its inductive invariant
@@ -76,23 +85,35 @@ func withTheoremsOf(all []theorem, r *allsizes.Result, lemma int, inv string) []
 }
 
 // solvedInvariance writes the proof of a module's inductive invariant, with a case for each action of the module.
-func (w *outliner) solvedInvariance(number int, r *allsizes.Result) {
+func (w *outliner) solvedInvariance(number int, r *allsizes.Result, inGo []string) {
 	w.text("## Lemma %d (%s is an invariant)", number, w.inv)
 	w.text("Let %s be the conjunction of %s, as the module %s defines them. %[1]s is true in every reachable state.",
-		w.inv, codeList("", r.Lemmas), literal(r.Module))
+		w.inv, conjuncts(r.Lemmas), literal(r.Module))
+	w.byCases(r.Actions, "module")
+	for _, name := range inGo {
+		if slices.Contains(r.Lemmas, name) {
+			w.text("  %s `%s`", markChecked, name)
+		}
+	}
+	w.citeProved("  ", r, r.Lemmas...)
+}
+
+// byCases writes the steps of an induction, none of which has a check of its own.
+func (w *outliner) byCases(actions []string, owner string) {
 	w.step(1, 1, w.inv+" is true in every initial state.", markProof)
 	w.step(1, 2, "ASSUME: "+w.inv+" is true before a step. PROVE: "+w.inv+" is true after it.")
-	for k, action := range r.Actions {
+	for k, action := range actions {
 		w.step(2, k+1, "CASE: The step is `"+action+"`.", markProof)
 	}
-	w.conclusion(2, len(r.Actions)+1, "The cases above cover all actions of the module.")
+	w.conclusion(2, len(actions)+1, "The cases above cover all actions of the "+owner+".")
 	w.conclusion(1, 3, "By <1>1 and <1>2, and induction on the number of steps.")
-	w.citeProved("  ", r, r.Lemmas...)
 }
 
 // theorem writes the proof of a theorem.
 func (w *outliner) theorem(t theorem) {
 	switch {
+	case t.conjunct:
+		w.text("%s By Lemma 1, since it is a conjunct of %s.", markProof, w.inv)
 	case t.proof == nil:
 		w.text(markProof)
 	case slices.Contains(t.proof.Lemmas, t.name):
@@ -122,4 +143,16 @@ func (w *outliner) citeProved(indent string, r *allsizes.Result, names ...string
 
 func codeList(prefix string, names []string) string {
 	return "`" + prefix + strings.Join(names, "`, `"+prefix) + "`"
+}
+
+// conjuncts lists the lemmas of a solver's proof. The first has no name if the solver has inferred the types.
+func conjuncts(lemmas []string) string {
+	const types = "the types of the variables"
+	switch {
+	case qualifiedName.MatchString("M!" + lemmas[0]):
+		return codeList("", lemmas)
+	case len(lemmas) == 1:
+		return types
+	}
+	return types + " and " + codeList("", lemmas[1:])
 }

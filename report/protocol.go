@@ -26,8 +26,8 @@ const tlaLegend = "A behaviour begins in an initial state, and each step satisfi
 // protocol states the protocol and its properties.
 func (d *document) protocol() {
 	if tlafiles.Of(d.subject.Entry) == nil {
+		d.add("modules", "The specification and its lemmas", d.ownModules()...) // a proof cites these
 		d.add("protocol", "The protocol", d.goProtocol()...)
-		d.add("modules", "The specification and its lemmas", d.ownModules()...)
 		return
 	}
 	model, err := build(d.subject.Entry, d.subject.Constants)

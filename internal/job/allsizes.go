@@ -54,6 +54,9 @@ var solverClasses = map[allsizes.Status]outcome.Class{
 // Outcome classifies the result. It has a test case for each obligation, and one for the whole.
 func (u *Unbounded) Outcome() outcome.Outcome {
 	class := solverClasses[u.Verdict]
+	if u.SpecificationOnly && u.Mirror.ValuesDiffer && class == outcome.Incomplete {
+		class = outcome.Differs
+	}
 	if class == outcome.Success && (len(u.Stale) > 0 || slices.ContainsFunc(u.Proofs, (*allsizes.Result).Differs)) {
 		class = outcome.Differs
 	}
@@ -61,10 +64,10 @@ func (u *Unbounded) Outcome() outcome.Outcome {
 	if k := slices.IndexFunc(u.Proofs, func(r *allsizes.Result) bool { return r.Sizes != allsizes.AllSizes }); k >= 0 {
 		name = "the proof " + u.Proofs[k].Range()
 	}
-	if u.SpecificationOnly {
-		name += ", of the specification only"
-	}
 	reasons := slices.Clone(u.Stale)
+	if u.SpecificationOnly {
+		reasons = append(reasons, "only the specification is proved: "+u.Mirror.Reason)
+	}
 	for _, r := range u.Proofs {
 		name += r.Caveat()
 		if v := r.Violation; v != nil {
@@ -175,6 +178,10 @@ func (req AllSizesRequest) prove(ctx context.Context, e *catalog.Entry) (*Unboun
 	u := &Unbounded{Summary: grant.Solved(), Mirror: grant.Comparison(), SpecificationOnly: grant.SpecificationOnly()}
 	if u.Refused() {
 		u.Summary = allsizes.Summarize(e.Name, req.Bug, []*allsizes.Result{}...)
+	}
+	if u.SpecificationOnly && u.Verdict == allsizes.Proved { // the user has asked about the Go model
+		u.Summary = new(*u.Summary)
+		u.Verdict = allsizes.Unknown
 	}
 	if u.Refused() && u.Mirror.Violates != "" {
 		u.Verdict = allsizes.Refuted

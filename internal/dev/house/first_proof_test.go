@@ -14,16 +14,19 @@ import (
 const firstProof = "first-proof.md"
 
 var (
-	tutorialBlock = regexp.MustCompile("(?ms)^(?:<!-- edit (\\S+) -->\n)?```(console|diff|markdown)\n(.*?)^```$")
+	tutorialBlock = regexp.MustCompile("(?ms)^(?:<!-- (?:edit|create) (\\S+) -->\n)?```(console|diff|markdown|tla|text)\n(.*?)^```$")
 	// argument matches the text after a PROOF label, up to the next empty line.
 	argument = regexp.MustCompile(`(?m)PROOF: .*(\n +\S.*)*`)
 )
 
 // TestFirstProofGolden follows the tutorial in a new module. A console block is run, and a diff block is applied to the
-// file that its comment names. A markdown block fills in the next empty PROOF paragraphs, and is then a part of
-// proof.md.
+// file that its comment names. A block of TLA+ or text becomes that file. A markdown block fills in the next empty
+// PROOF paragraphs, and is then a part of proof.md.
 func TestFirstProofGolden(t *testing.T) {
 	slowtest.Skip(t)
+	if _, err := exec.LookPath("z3"); err != nil {
+		t.Skip("z3 is not installed")
+	}
 	t.Parallel()
 	module := filepath.Join(t.TempDir(), "lock")
 	run(t, root, filepath.Join(programs(t), "mcheck"), "new", module)
@@ -47,6 +50,10 @@ func TestFirstProofGolden(t *testing.T) {
 			printed += followSession(t, page, module, block)
 		case "diff":
 			replace(m[1], diffSide(block, "+"), diffSide(block, "-"))
+		case "tla", "text":
+			if err := os.WriteFile(filepath.Join(module, m[1]), []byte(block), 0o666); err != nil {
+				t.Fatal(err)
+			}
 		case "markdown":
 			for _, paragraph := range argument.FindAllString(block, -1) {
 				replace("proof.md", "PROOF:\n", paragraph+"\n")
@@ -56,6 +63,9 @@ func TestFirstProofGolden(t *testing.T) {
 	}
 	if pdf := read(t, filepath.Join(module, "report", "report.pdf")); !strings.HasPrefix(pdf, "%PDF") {
 		t.Error("report/report.pdf is not a PDF")
+	}
+	if !strings.Contains(printed, "reused earlier results (comparisons: 1") {
+		t.Errorf("the report does not reuse the comparison of prove --all-sizes:\n%s", printed)
 	}
 	if !strings.Contains(printed, "Induction: lemmas(clients),") {
 		t.Errorf("induct --find does not say how to add the lemmas:\n%s", printed)
@@ -81,7 +91,7 @@ func followSession(t *testing.T, page, dir, block string) (printed string) {
 	outputs := command.Split(block, -1)[1:]
 	for k, m := range command.FindAllStringSubmatch(block, -1) {
 		cmd := exec.CommandContext(t.Context(), "sh", "-c", m[1])
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOFLAGS=-mod=mod")
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), "GOFLAGS=-mod=mod", "MCHECK_REUSE=")
 		out, err := cmd.CombinedOutput()
 		if checkQuotation(t, page, m[0], outputs[k], string(out)); t.Failed() {
 			t.Fatalf("%s (%v) prints:\n%s", m[1], err, out)

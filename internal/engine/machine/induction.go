@@ -174,6 +174,8 @@ type Prover interface {
 	Current() unsafe.Pointer
 	// Failing returns the lemmas that the current state fails.
 	Failing() uint64
+	// FailingAmong is Failing, but evaluates only the given lemmas.
+	FailingAmong(lemmas uint64) uint64
 	// Explain returns why the current state fails a lemma, or nil.
 	Explain(lemma int) error
 	// Inside reports whether the current state is within the bounds on states.
@@ -402,9 +404,11 @@ func (v *prover) Expand(sink Sink, strict bool) int {
 	return n
 }
 
-func (v *prover) Failing() (failing uint64) {
+func (v *prover) Failing() uint64 { return v.FailingAmong(^uint64(0)) }
+
+func (v *prover) FailingAmong(lemmas uint64) (failing uint64) {
 	for i := range v.proof.induction.Lemmas {
-		if v.Explain(i) != nil {
+		if lemmas&(1<<i) != 0 && v.Explain(i) != nil {
 			failing |= 1 << i
 		}
 	}

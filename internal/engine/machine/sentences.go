@@ -38,7 +38,7 @@ func (w *worker) Sentence(id Instance, after []byte) string {
 	action, args := w.actions[id.Action()].Name, w.Args(id)
 	if describe := w.model.Describe; describe != nil {
 		before := w.layout.Append(nil, w.parent)
-		if text := describe(w.decoded(before), w.decoded(after), steps.StepWith(action, args)); text != "" {
+		if text := describe(w.Decode(before), w.Decode(after), steps.StepWith(action, args)); text != "" {
 			return w.Named(text)
 		}
 	}
@@ -58,7 +58,7 @@ func Learned(from Worker, id Instance, after []byte) []Envelope {
 	}
 	defer func() { _ = recover() }()
 	before := w.layout.Append(nil, w.parent)
-	return w.model.Learns(w.decoded(before), w.decoded(after), steps.StepWith(w.actions[id.Action()].Name, w.Args(id)))
+	return w.model.Learns(w.Decode(before), w.Decode(after), steps.StepWith(w.actions[id.Action()].Name, w.Args(id)))
 }
 
 // Picture draws the state with the given raw encoding. It returns nil if the model has no pictures, or if its code
@@ -68,10 +68,11 @@ func (m *Machine) Picture(raw []byte) *picture.State {
 		return nil
 	}
 	defer func() { _ = recover() }()
-	return new(m.model.Picture(m.decoded(raw)))
+	return new(m.model.Picture(m.Decode(raw)))
 }
 
-func (m *Machine) decoded(raw []byte) unsafe.Pointer {
+// Decode returns a new state that has the given encoding.
+func (m *Machine) Decode(raw []byte) unsafe.Pointer {
 	s := m.layout.New()
 	m.layout.NewScratch().Decode(s, raw)
 	return s

@@ -90,10 +90,27 @@ var (
 	readsInput = regexp.MustCompile(`\b(fmt\.Scan|IOEnv|IOUtils)`)
 )
 
-// Hermetic reports whether an entry is a copy whose behaviour is known to depend only on its executable.
+// Hermetic reports whether the behaviour of a copy, or of a user's model with a module, is known to depend only on its
+// executable.
 func Hermetic(e *catalog.Entry) bool {
-	b := builtOf(e)
-	return b != nil && b.embedded && closed(b.texts)
+	if b := builtOf(e); b != nil {
+		return b.embedded && closed(b.texts)
+	}
+	if e.Module() == nil || e.Original != nil {
+		return false
+	}
+	texts := map[string]string{}
+	for _, files := range []fs.FS{e.Sources, e.Module().Files} {
+		if _, embedded := files.(embed.FS); !embedded {
+			return false
+		}
+		_ = fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, _ error) error { // it is in memory
+			text, _ := fs.ReadFile(files, name) // a directory has none
+			texts[name] = string(text)
+			return nil
+		})
+	}
+	return closed(texts)
 }
 
 // closed reports whether some sources are a whole program that reads nothing.

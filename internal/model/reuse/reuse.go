@@ -18,13 +18,15 @@ type Kind string
 // The kinds.
 const (
 	Searches    Kind = "searches"
-	Comparisons Kind = "comparisons" // of a copy with its original or its module
+	Comparisons Kind = "comparisons" // of a copy with its original, or of a model with its module
 	Obligations Kind = "obligations"
+	Proofs      Kind = "proofs" // by a solver, for all sizes
 )
 
 // Session is the use that one command makes of the results.
 type Session struct {
 	Dir     string
+	Memory  *sync.Map      // if it is not nil, it holds the results in place of Dir, and no file is read or written
 	Program string         // the hash of the executable
 	Entry   *catalog.Entry // must depend on nothing but the executable
 	Reads   bool           // otherwise the command only adds results
@@ -68,7 +70,7 @@ func Do[T any](ctx context.Context, k Key, compute func() (T, error), keep func(
 	var known T
 	key := fmt.Sprintf("%q %q %s %s %T %#v", s.Program, s.Entry.Name, s.role(k.Entry), k.Kind, known, k.Inputs)
 	if s.Reads {
-		if data, ok := load(s.Dir, key); ok && decode(data, &known) {
+		if data, ok := s.load(key); ok && decode(data, &known) {
 			s.record(key, k.Kind, true)
 			return known, nil
 		}
@@ -79,9 +81,26 @@ func Do[T any](ctx context.Context, k Key, compute func() (T, error), keep func(
 	}
 	if data, ok := encode(&result); ok {
 		s.record(key, k.Kind, false)
-		save(s.Dir, key, data)
+		s.save(key, data)
 	}
 	return result, nil
+}
+
+func (s *Session) load(key string) ([]byte, bool) {
+	if s.Memory == nil {
+		return load(s.Dir, key)
+	}
+	stored, _ := s.Memory.Load(key)
+	data, found := stored.([]byte)
+	return data, found
+}
+
+func (s *Session) save(key string, data []byte) {
+	if s.Memory == nil {
+		save(s.Dir, key, data)
+	} else {
+		s.Memory.Store(key, data)
+	}
 }
 
 // role says which of the session's models an entry builds. It returns "" if a caller has wrapped or replaced a

@@ -7,17 +7,16 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/model/reuse"
-	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/spec"
 )
 
-// checkOrReuse is checkWithin, but it may reuse a search of a copy that has found nothing.
+// checkOrReuse is checkWithin, but it may reuse a search that has found nothing.
 func checkOrReuse(
 	ctx context.Context, e *catalog.Entry, c catalog.Constants, model spec.Checkable, o explorer.CheckOptions,
 ) (*explorer.Result, error) {
 	search := func() (*explorer.Result, error) { return checkWithin(ctx, e, model, o) }
 	dependsOnMachine := o.Timeout > 0 || o.Memory > 0 || o.Checkpoints != nil || o.Cluster != nil
-	if variant.Of(e) == nil || dependsOnMachine {
+	if dependsOnMachine {
 		return search()
 	}
 	// The key starts from all options, so that a new one cannot be forgotten. SmallName stands for Small.

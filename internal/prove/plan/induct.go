@@ -80,6 +80,9 @@ func unevaluable(r *induct.Result) (err error) {
 // Size returns the constants at which Induct would check all states, and notes on how they were chosen. If Induct
 // would reject the smaller size, the error wraps proof.ErrNotInductive or proof.ErrUndecided.
 func Size(ctx context.Context, s Subject) (catalog.Constants, []string, error) {
+	if s.Model.Enumerable() != nil {
+		return s.Constants, nil, fmt.Errorf("%w: the state has maps, pointers or interfaces", proof.ErrUndecided)
+	}
 	z := &sizer{Subject: &s}
 	usual, chosen, err := z.choose(ctx)
 	// A written proof is checked seldom, so it is worth a wait to keep the size at which its lemmas were found.
@@ -87,7 +90,9 @@ func Size(ctx context.Context, s Subject) (catalog.Constants, []string, error) {
 	if err == nil && found && chosen.proof != usual.proof && usual.affordable(ctx) {
 		chosen = usual
 	}
-	if err == nil && chosen.samples > 0 {
+	if err == nil && chosen.samples > 0 && s.Model.Interpreted == nil {
+		err = fmt.Errorf("%w: there are too many type-correct states to check them all", proof.ErrUndecided)
+	} else if err == nil && chosen.samples > 0 {
 		err = refuse("model %s has too many type-correct states to check them all; use smaller constants", s.Entry.Name)
 	}
 	if err != nil || chosen.proof == usual.proof {

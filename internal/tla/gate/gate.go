@@ -70,11 +70,21 @@ func (g *Grant) Findings() []string {
 func Prove(ctx context.Context, e *catalog.Entry, req Request) (*Grant, error) {
 	switch {
 	case builtin.Unedited(e):
-		return req.solve(ctx, e, nil)
+		return req.solveBuiltIn(ctx, e)
 	case variant.Of(e) != nil:
 		return req.proveCopy(ctx, e)
 	}
 	return req.proveOwn(ctx, e)
+}
+
+// Lemmas runs only the solver, for the skeleton of a written proof. That names the lemmas and actions of the modules,
+// and a report checks what it cites. The results say nothing of the Go model.
+func Lemmas(ctx context.Context, e *catalog.Entry, req Request) ([]*allsizes.Result, error) {
+	g, err := req.solve(ctx, e, nil)
+	if err != nil {
+		return nil, err
+	}
+	return g.solved.Proofs, nil
 }
 
 // proveCopy compares first, since that tells which of the proofs are about the edit.

@@ -8,6 +8,7 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/tla/govalue"
+	"github.com/mcheck/mcheck/internal/tla/mirror"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
 
@@ -52,6 +53,25 @@ func (m *Module) firstNumber(set string) int64 {
 
 func isWord(v value.Value) bool { return v.Kind() == value.KindString || v.Kind() == value.KindModel }
 
+// isNamed reports whether a value of the module is the name that a number has in the model's source.
+func isNamed(ours *machine.Value, theirs value.Value) bool {
+	return ours.Constant != "" && isWord(theirs) && strings.EqualFold(ours.Constant, theirs.Text())
+}
+
+// isZero reports whether a value of the module mirrors the zero value of a Go type.
+func isZero(v value.Value) bool {
+	switch {
+	case isWord(v):
+		return mirror.MeansNothing(v.Text())
+	case v.Kind() == value.KindSet:
+		return len(v.Elems()) == 0
+	case v.Kind() == value.KindFunc:
+		isRecord := len(v.Vals()) > 0 && v.KeyAt(0).Kind() == value.KindString
+		return len(v.Vals()) == 0 || isRecord && !slices.ContainsFunc(v.Vals(), func(x value.Value) bool { return !isZero(x) })
+	}
+	return v.Kind() == value.KindBool && !v.Bool() || v.IsInt() && v.Int() == 0
+}
+
 // same compares an atom of the model with a value of the module. If the module has none, the atom must be zero: a Go
 // struct has the fields of all types of message, and an array has room for the largest constants.
 func (a *atoms) same(ours any, theirs value.Value) bool {
@@ -64,7 +84,7 @@ func (a *atoms) same(ours any, theirs value.Value) bool {
 	case uint64:
 		return absent && ours == 0 || theirs.IsInt() && theirs.Int() == int64(ours)
 	case string:
-		return absent && a.zeros[ours] || a.sameWord(ours, theirs)
+		return absent && a.zeros[ours] || a.sameWord(ours, theirs) || ours == "" && isWord(theirs) && isZero(theirs)
 	}
 	return absent || a.isNil(theirs)
 }

@@ -15,7 +15,7 @@ func BothViews(m *machine.Model) (compared, own []machine.Value, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	plain := &walker{worker: compiled.NewWorker()}
+	plain := &walker{model: m, worker: compiled.NewWorker()}
 	for _, s := range w.next().steps {
 		compared = append(compared, w.view(s.to))
 		own = append(own, plain.view(s.to))

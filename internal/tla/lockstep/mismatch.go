@@ -20,6 +20,7 @@ type Mismatch struct {
 	Disabled  bool // the action has no step at all in the module
 	Familiar  bool // the sides have agreed on other steps of the action, and on other changes of the differing fields
 	Converted bool // a definition gives the form in Go of a differing field
+	Alike     bool // wherever the sides differ, they have values of the same kind
 
 	paths []string // of the differing fields, or of the sets and bags around them
 }
@@ -68,6 +69,7 @@ func (x *Mismatch) String() string {
 type explanation struct {
 	differences []Difference
 	places      []*place // one for each unit of distance
+	unlike      bool     // see Mismatch.Alike
 }
 
 // nearest describes the first of the candidates that differ least from the model's state.
@@ -81,7 +83,7 @@ func (m *matcher) nearest(ours machine.Value, candidates []eval.State) *Mismatch
 		}
 	}
 	m.explanation = nil
-	x := &Mismatch{Differences: best.differences}
+	x := &Mismatch{Differences: best.differences, Alike: best.differences != nil && !best.unlike}
 	if k := slices.IndexFunc(best.places, func(p *place) bool { return p.omitted() != nil }); k >= 0 {
 		x.Omitted = best.places[k].omitted()
 	}
@@ -110,7 +112,21 @@ func (m *matcher) differ(at *place, ours *machine.Value, theirs value.Value) boo
 	default:
 		m.list(at, ours.String(), theirs.String())
 	}
+	m.explanation.unlike = m.explanation.unlike || !alike(ours, theirs)
 	return true
+}
+
+// alike reports whether two values that differ are both numbers, Booleans, words or sequences.
+func alike(ours *machine.Value, theirs value.Value) bool {
+	switch ours.Atom.(type) {
+	case bool:
+		return theirs.Kind() == value.KindBool
+	case int64, uint64:
+		return theirs.IsInt() || ours.Constant != "" && isWord(theirs)
+	case string:
+		return isWord(theirs)
+	}
+	return (ours.Kind == machine.SequenceValue || ours.Resizable) && isSequence(theirs)
 }
 
 // differInMembers is differ for the members of collections that have no partner.
@@ -122,6 +138,7 @@ func (m *matcher) differInMembers(at *place, ours []*machine.Value, theirs []val
 		m.explainMember(at, ours[0], theirs)
 		return true
 	}
+	m.explanation.unlike = m.explanation.unlike || len(ours) == len(theirs) // they may only be spelled differently
 	for _, member := range ours {
 		m.list(at, "has "+member.String(), "lacks it")
 		m.explanation.places = append(m.explanation.places, at) // that is further off than a different field
@@ -145,6 +162,7 @@ func (m *matcher) explainMember(at *place, ours *machine.Value, theirs []value.V
 	}
 	whole.differences = append(whole.differences, best.differences...)
 	whole.places = append(whole.places, best.places...)
+	whole.unlike = whole.unlike || best.unlike
 	m.explanation = whole
 }
 
@@ -161,3 +179,6 @@ func (m *matcher) list(at *place, ours, theirs string) {
 	e.differences = append(e.differences, Difference{strings.TrimPrefix(name, "."), ours, theirs})
 	e.places = append(e.places, at)
 }
+
+// telling reports whether the mismatch is hard to explain by another form of the same value.
+func (x *Mismatch) telling() bool { return x.Familiar || x.Alike }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -191,14 +192,34 @@ func (p *partition) violation(d *Difference, kind Kind, side, property int, n, t
 // split returns two states of one side that correspond to one state of the other, or nil if the bisimilar graphs have
 // the same numbers of states at all depths.
 func (p *partition) split() *Difference {
-	for level, end := range p.graphs[0].levels {
-		if other := p.graphs[1].levels[level]; end > other {
+	model, module := p.graphs[0], p.graphs[1]
+	if slices.Equal(model.levels, module.levels) || slices.Equal(model.mirroredLevels(), module.levels) {
+		return nil
+	}
+	for level, end := range model.levels {
+		if other := module.levels[level]; end > other {
 			return p.collision(0, end)
 		} else if end < other {
 			return p.collision(1, other)
 		}
 	}
 	return nil
+}
+
+// mirroredLevels returns the levels that the model would have if the states with the same mirror were one. They may
+// differ in which objects they share, or in a key whose value is zero.
+func (g *graph) mirroredLevels() (levels []int32) {
+	if !codec.IsGraph(g.model.State) {
+		return g.levels
+	}
+	seen, f, n := map[uint64]bool{}, newForm(), int32(1)
+	for _, end := range g.levels {
+		for ; n < end; n++ {
+			seen[codec.Hash([]byte(f.normal(g.contents(n), Model).Key()))] = true
+		}
+		levels = append(levels, int32(len(seen))+1) // and the root
+	}
+	return levels
 }
 
 // collision follows on the other side the shortest behaviour to each node of one side before end. The other side has

@@ -17,6 +17,7 @@ import (
 type graph struct {
 	machine.Ignore
 	side    Side
+	model   *machine.Model
 	machine *machine.Machine
 	worker  machine.Worker
 	numbers []int // of the machine's properties, among the compared ones
@@ -77,7 +78,7 @@ func newGraph(side Side, m *machine.Model, numbers map[string]int) (*graph, erro
 	own := *m
 	own.Properties, own.Fairness = nil, nil
 	g := &graph{
-		side: side, nodes: []node{{}}, levels: []int32{1}, byState: map[string]int32{}, byLabel: map[string]int32{},
+		side: side, model: m, nodes: []node{{}}, levels: []int32{1}, byState: map[string]int32{}, byLabel: map[string]int32{},
 		names: map[string]string{},
 	}
 	for _, p := range m.Properties {

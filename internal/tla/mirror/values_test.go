@@ -91,3 +91,35 @@ func TestStrictNeedsAVariable(t *testing.T) {
 		}
 	}
 }
+
+// Under an ALIAS, the field shown may change although the variable of its name does not.
+func TestAliasedValuesAreHashedInEveryState(t *testing.T) {
+	type state struct{ N, Shown int }
+	module, err := tla.Model("M.tla", tla.Options{FS: fstest.MapFS{
+		"M.cfg": {Data: []byte("INIT Init NEXT Up ALIAS Alias")},
+		"M.tla": {Data: []byte(`---- MODULE M ----
+EXTENDS Integers
+VARIABLES n, shown
+Init == n = 0 /\ shown = 0
+Up == n < 2 /\ n' = n + 1 /\ shown' = shown
+Alias == [n |-> n, shown |-> n]
+====`)},
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for step, want := range []mirror.Verdict{mirror.Differ, mirror.Agree} {
+		model := spec.Model[state]{Name: "m", Init: spec.Only(state{}), Actions: []spec.Action[state]{
+			spec.Do("Up", func(s *state) bool {
+				if s.N == 2 {
+					return false
+				}
+				s.N, s.Shown = s.N+1, s.Shown+step
+				return true
+			}),
+		}}
+		if r, err := mirror.Compare(t.Context(), model, module, mirror.Options{Values: true}); err != nil || r.Verdict != want {
+			t.Errorf("shown grows by %d: got %+v, %v; want %s", step, r, err, want)
+		}
+	}
+}

@@ -56,11 +56,12 @@ var hole = regexp.MustCompile(`#[A-Za-z]|[$%]v`)
 
 type generator struct {
 	*rand.Rand
+	rules  map[byte][]string
 	serial int
 }
 
 func (g *generator) expand(symbol byte, depth int, scope []string) string {
-	rules := grammar[symbol]
+	rules := g.rules[symbol]
 	if depth <= 0 {
 		rules = rules[:2]
 	}
@@ -127,7 +128,7 @@ func TestAgreesWithTheEvaluator(t *testing.T) {
 	slowtest.Skip(t)
 	counts := map[smt.Status]int{}
 	for seed := range *seeds {
-		g, x := &generator{Rand: rand.New(rand.NewPCG(uint64(seed), 40))}, []string{"x"}
+		g, x := &generator{Rand: rand.New(rand.NewPCG(uint64(seed), 40)), rules: grammar}, []string{"x"}
 		body := fmt.Sprintf(randomModule, g.expand('A', 3, x), g.expand('B', 3, x), g.expand('B', 3, x))
 		r, err := prove(t, body, smt.Problem{Lemmas: []string{"Lemma"}, Goals: []string{"Goal"}},
 			smt.Options{Timeout: time.Second})

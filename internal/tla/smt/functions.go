@@ -100,7 +100,7 @@ func (t *translator) except(base value, path []value, change func(old value) val
 		}
 		changed := t.except(key.defined().through(s.lookup), path[1:], change)
 		f := *s
-		f.result, f.handle = join(s.result, changed.typ()), leaf{}
+		f.result, f.handle, f.bag = join(s.result, changed.typ()), leaf{}, false
 		f.at = func(x *shape) value { return merge(t.equal(key, x.value()), changed.defined(), s.lookup(x)) }
 		return f.value().unless(and(inside, changed.bad))
 	}).unless(key.bad)

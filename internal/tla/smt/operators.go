@@ -166,6 +166,8 @@ func (t *translator) library(e *ir.Apply, env *binding, f *frame) value {
 			v = t.finiteSets(name, t.eval(exprs[0], env, f))
 		case "Sequences":
 			v = t.sequential(name, t.evalAll(exprs, env, f))
+		case "Bags":
+			v = t.bagOperator(name, t.evalAll(exprs, env, f))
 		case "TLC":
 			v = t.functional(name, exprs, env, f)
 		}

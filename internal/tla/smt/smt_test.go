@@ -18,7 +18,7 @@ import (
 )
 
 func module(body string) string {
-	return "---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n" + body + "\n===="
+	return "---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets, TLC, Bags\n" + body + "\n===="
 }
 
 // prove skips the test if there is no solver. The constant Nil, if there is one, is a model value.

@@ -48,6 +48,7 @@ type form struct {
 	// The rest only guides the inference of types, and is not relied on.
 	domain  *origin // of a function
 	endless bool    // a set may be infinite
+	bag     bool    // a function comes from the operators of Bags
 }
 
 // typ is a union of forms with different heads, in a fixed order.
@@ -84,6 +85,7 @@ func join(a, b typ) typ {
 			parts[k] = join(out[i].parts[k], f.parts[k])
 		}
 		out[i].parts, out[i].endless = parts, out[i].endless || f.endless
+		out[i].bag = out[i].bag && f.bag
 		if out[i].domain != f.domain {
 			out[i].domain = nil
 		}
@@ -116,6 +118,7 @@ type shape struct {
 	result typ  // of at
 	handle leaf // a function or a sequence as a term, if it has one
 	counts *set // the set whose cardinality a number is, if that is known
+	bag    bool // see form
 }
 
 // alt is a shape under a condition.
@@ -177,7 +180,7 @@ func (v value) typ() typ {
 		case sequenceKind:
 			f.parts = []typ{a.result}
 		case functionKind:
-			f.parts, f.domain = []typ{a.set.elem, a.result}, a.set.origin
+			f.parts, f.domain, f.bag = []typ{a.set.elem, a.result}, a.set.origin, a.bag
 		default:
 			for _, p := range a.parts {
 				f.parts = append(f.parts, p.typ())
@@ -250,7 +253,7 @@ func mergeShapes(c term, a, b *shape) *shape {
 	if a == b {
 		return a
 	}
-	s := &shape{head: a.head, term: ite(c, a.term, b.term), result: join(a.result, b.result)}
+	s := &shape{head: a.head, term: ite(c, a.term, b.term), result: join(a.result, b.result), bag: a.bag && b.bag}
 	for i := range a.parts {
 		s.parts = append(s.parts, merge(c, a.parts[i], b.parts[i]))
 	}

@@ -197,7 +197,8 @@ func TestFields(t *testing.T) {
 		"disabled":  {toyEntry(nil, longer), true, false},
 		"familiar":  {toyEntry(nil, slipsLate("Tick")), true, false},
 		"converted": {toyEntry([]string{"Next ==", "GoLast == n\nNext =="}), true, false},
-		"encoded":   {toyEntry(nil, catchesUp), false, true},
+		"number":    {toyEntry(nil, catchesUp), true, false},
+		"encoded":   {toyEntry([]string{"last = 0", `last = "none"`}), false, true},
 	} {
 		at := variant.Defaults(test.entry)
 		w := tie.Fields(t.Context(), variant.Build(test.entry, at), func() (*lockstep.Module, error) {

@@ -36,3 +36,17 @@ func (c *checker) withInputsOf(other *checker) checker {
 	out.result.Proofs = other.result.Proofs
 	return out
 }
+
+// ownOrReuse returns the result of compare, unless an earlier command has found the sides to agree. The key has what
+// the comparison reads of the solver's results.
+func ownOrReuse(ctx context.Context, proofs []Proof, bug string, compare func() *Result) *Result {
+	key := reuse.Key{Kind: reuse.Comparisons, Entry: proofs[0].Declared.Entry(), Inputs: []any{bug}}
+	for _, p := range proofs {
+		r := p.Result
+		key.Inputs = append(key.Inputs,
+			p.Declared.Identity(), r.Invariants(), r.Lemmas, r.Properties, r.ActionProperties, r.Sizes, r.Given, r.Free)
+	}
+	agrees := func(r *Result) bool { return r.Verdict == mirror.Agree && r.Uncovered == nil }
+	r, _ := reuse.Do(ctx, key, func() (*Result, error) { return compare(), nil }, agrees) // only compute can fail
+	return r
+}

@@ -4,9 +4,11 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/phase"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/variant"
@@ -20,6 +22,8 @@ const (
 	otherStates   = 100_000
 )
 
+const progressInterval = 200 * time.Millisecond
+
 // unsafe ends the check if a check of the Go model that starts at the constants finds a violation. The proof states the
 // properties in proved. Unless only is set, the protocol's other promises count too.
 func (c *checker) unsafe(ctx context.Context, at catalog.Constants, proved []string, only bool) error {
@@ -31,10 +35,15 @@ func (c *checker) unsafe(ctx context.Context, at catalog.Constants, proved []str
 		return v != nil && v.Kind == explorer.Safety && counts(r.Constants, v.Property)
 	}
 	var req search.Request
-	req.Options.MaxStates = otherStates
+	req.Options.MaxStates, req.Options.NoHints = otherStates, true
 	if len(variant.Given(c.entry, at)) == 0 {
 		req.Options.MaxStates = defaultStates
 	}
+	req.Options.Interval = progressInterval
+	req.Options.Progress = func(now explorer.Progress) {
+		phase.Report(ctx, phase.Progress{Label: "searching", Done: int(now.Distinct), Unit: "states", Detail: c.title(at)})
+	}
+	phase.Report(ctx, phase.Progress{Label: "searching", Detail: c.title(at)})
 	r, err := search.Decide(ctx, c.entry, at, req)
 	if err == nil && r.Violation() == nil && r.FalseLemma != nil { // the proof may state that lemma
 		r = r.FalseLemma
