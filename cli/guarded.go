@@ -48,6 +48,9 @@ func stoppedResult(reason string, text, json stopReport) outcome.Result {
 	}
 }
 
+// timedPerArgument marks a command that applies --timeout to each of several arguments by itself.
+const timedPerArgument = "timed per argument"
+
 // guardCommand makes cmd honour interrupts, and its flags --mem and --timeout, from its start. With perRun the flags
 // limit parts of the command, which enforces them itself.
 func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
@@ -61,6 +64,9 @@ func (a *app) guardCommand(cmd *cobra.Command, perRun bool) {
 		if !perRun {
 			g.Time = max(flagValue[time.Duration](f, "timeout"), flagValue[time.Duration](f, "time"))
 			g.Grace = limit.WhileWorking
+			if cmd.Annotations[timedPerArgument] != "" && len(args) > 1 {
+				g.Time = 0
+			}
 		} else if usual, _ := limit.Default(); g.Memory <= usual || usual == 0 {
 			g.Memory = 0
 		}

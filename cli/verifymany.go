@@ -50,20 +50,26 @@ func (v *verification) runMany(ctx context.Context, paths []string) error {
 	}
 	var rows verifiedRows
 	for _, path := range paths {
-		var r job.Verification
-		dir, err := reportAt(path)
-		if err == nil && ctx.Err() == nil {
-			r, err = v.verify(ctx, dir)
-		}
-		switch {
-		case r.Findings == nil && ctx.Err() != nil:
-			r = job.Verification{Class: outcome.Incomplete, Verdict: "incomplete", Reason: limit.Reason(ctx)}
-		case err != nil:
-			r = job.Verification{Class: outcome.Failed, Verdict: "error", Reason: safe.Error(err)}
-		}
-		rows = append(rows, verifiedRow{path, verified{r}})
+		rows = append(rows, verifiedRow{path, verified{v.verifyOneOfMany(ctx, path)}})
 	}
 	return v.app.deliver(rows)
+}
+
+// verifyOneOfMany gives a report the whole time limit, so that a slow one costs the others nothing.
+func (v *verification) verifyOneOfMany(ctx context.Context, path string) (r job.Verification) {
+	ctx, stop := limit.Start(ctx, v.timeout.value, 0)
+	defer stop()
+	dir, err := reportAt(path)
+	if err == nil && ctx.Err() == nil {
+		r, err = limit.Await(ctx, limit.WhileWorking/2, func() (job.Verification, error) { return v.verify(ctx, dir) })
+	}
+	switch {
+	case r.Findings == nil && ctx.Err() != nil:
+		return job.Verification{Class: outcome.Incomplete, Verdict: "incomplete", Reason: limit.Reason(ctx)}
+	case err != nil:
+		return job.Verification{Class: outcome.Failed, Verdict: "error", Reason: safe.Error(err)}
+	}
+	return r
 }
 
 func (rows verifiedRows) Outcome() outcome.Outcome {

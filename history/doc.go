@@ -36,7 +36,7 @@
 // linear time (see Anomaly). Single operations on registers, queues, growing sets, counters and identifiers have direct
 // methods (direct). What those leave open is decided by a search, without the updates that nobody observed (prune).
 //
-// Porcupine (github.com/anishathalye/porcupine) looks for an order of operations, between their calls and returns, in
+// The search (findOrder) looks for an order of operations, between their calls and returns, in
 // which each is possible in the state that it comes to. Most other consistency models are reduced to that question:
 // all operations are under way at the same time, and the state also says whose turn it is (lines), or which
 // transactions have taken their snapshots (isolation). Only causal and eventual consistency have searches of their

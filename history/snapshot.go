@@ -3,8 +3,6 @@ package history
 import (
 	"bytes"
 	"slices"
-
-	"github.com/anishathalye/porcupine"
 )
 
 // isolation looks for moments at which each transaction takes its snapshot, and at which it commits.
@@ -36,16 +34,13 @@ const (
 
 func (t *trial) isolated(calls []*call) Verdict {
 	i := &isolation{trial: t, calls: calls, size: len(t.initial())}
-	var events []porcupine.Event
+	var events []span
 	for k, c := range calls {
 		i.writes, i.waits = append(i.writes, t.written(c)), append(i.waits, t.predecessors(calls[:k], c))
 		i.quiet, i.blind = append(i.quiet, c.Answered() && t.idle(c)), append(i.blind, t.always(c))
 		for _, end := range []bool{false, true} {
-			events = append(events, porcupine.Event{Kind: porcupine.CallEvent, Id: len(events), Value: half{k, end}})
+			events = append(events, span{call: half{k, end}})
 		}
-	}
-	for id := range events {
-		events = append(events, porcupine.Event{Kind: porcupine.ReturnEvent, Id: id})
 	}
 	first := t.initial() + string(make([]byte, len(calls)*(1+2*i.size)))
 	v := t.ask(events, first, func(state, event any) any { return i.step(state.(string), event.(half)) })

@@ -2,11 +2,7 @@ package history
 
 import (
 	"fmt"
-	"hash/maphash"
 	"slices"
-	"sort"
-
-	"github.com/anishathalye/porcupine"
 )
 
 // trial judges operations that belong together.
@@ -129,57 +125,34 @@ func (t *trial) heardOf(c *call) *call {
 	return t.open(c)
 }
 
-// ask lets Porcupine look for an order of the events in which step is possible for each call. States are
-// comparable. Step returns nil where it is not possible.
-func (t *trial) ask(events []porcupine.Event, initial any, step func(state, call any) any) Verdict {
-	ended, seed := false, maphash.MakeSeed()
-	explained := porcupine.CheckEvents(porcupine.Model{
-		Init: func() any { return initial },
-		Step: func(state, call, _ any) (possible bool, next any) {
-			if ended = ended || t.limits.over(); ended {
-				return false, state // so Porcupine finds nothing more, and returns
-			}
-			defer func() {
-				if p := recover(); p != nil {
-					t.limits.failure, ended, possible = fmt.Errorf("specification %s panicked: %v", t.name, p), true, false
-				}
-			}()
-			next = step(state, call)
-			t.limits.spend(t.work)
-			t.work = 0
-			return next != nil, next
-		},
-		Hash: func(state any) uint64 { return maphash.Comparable(seed, state) },
-	}, events)
-	switch {
-	case explained:
-		return Holds
-	case ended:
-		return Unknown
-	}
-	return Violated
+// ask looks for an order of the spans in which step is possible for each. States are comparable. Step returns nil
+// where it is not possible.
+func (t *trial) ask(spans []span, initial any, step func(state, call any) any) (v Verdict) {
+	defer func() {
+		if p := recover(); p != nil {
+			t.limits.failure, v = fmt.Errorf("specification %s panicked: %v", t.name, p), Unknown
+		}
+	}()
+	return findOrder(spans, initial, t.limits.over, func(state, call any) any {
+		next := step(state, call)
+		t.limits.spend(t.work)
+		t.work = 0
+		return next
+	})
 }
 
-// inRealTime lists the calls and returns of operations in their order.
-func inRealTime(calls []*call) []porcupine.Event {
-	events := anyTime(calls)
-	at := func(e porcupine.Event) int {
-		if c := calls[e.Id]; e.Kind == porcupine.ReturnEvent {
-			return c.Return
-		}
-		return calls[e.Id].Call
+// inRealTime lets each operation take effect between its call and its return.
+func inRealTime(calls []*call) (spans []span) {
+	for _, c := range calls {
+		spans = append(spans, span{call: c, from: c.Call, to: c.Return})
 	}
-	sort.SliceStable(events, func(i, j int) bool { return at(events[i]) < at(events[j]) })
-	return events
+	return spans
 }
 
 // anyTime lets all operations be under way at the same time.
-func anyTime(calls []*call) (events []porcupine.Event) {
-	for k, c := range calls {
-		events = append(events, porcupine.Event{Kind: porcupine.CallEvent, Value: c, Id: k})
+func anyTime(calls []*call) (spans []span) {
+	for _, c := range calls {
+		spans = append(spans, span{call: c})
 	}
-	for k := range calls {
-		events = append(events, porcupine.Event{Kind: porcupine.ReturnEvent, Id: k})
-	}
-	return events
+	return spans
 }

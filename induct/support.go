@@ -14,12 +14,19 @@ import (
 type family struct{ sets []uint64 }
 
 func (f *family) add(set uint64) {
+	if !f.covers(set) {
+		f.sets = append(slices.DeleteFunc(f.sets, func(s uint64) bool { return set&^s == 0 }), set)
+	}
+}
+
+// covers reports whether a member is a subset of the set, which then adds nothing.
+func (f *family) covers(set uint64) bool {
 	for _, s := range f.sets {
 		if s&^set == 0 {
-			return
+			return true
 		}
 	}
-	f.sets = append(slices.DeleteFunc(f.sets, func(s uint64) bool { return set&^s == 0 }), set)
+	return false
 }
 
 func (f *family) merge(g *family) {

@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/bits"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -45,6 +46,7 @@ type walker struct {
 	at      int       // how many variables are assigned
 	found   []finding // in the steps from the state at hand
 	failing uint64    // lemmas that the state at hand fails
+	own     uint64    // its fingerprint
 	err     error
 }
 
@@ -366,11 +368,12 @@ func (w *walker) examine(failing uint64) {
 	if failing == 0 {
 		w.satisfying++
 	}
-	if bits.OnesCount64(failing) <= 1 {
-		w.states.add(w.prover.Fingerprint())
+	if w.own = w.prover.Fingerprint(); bits.OnesCount64(failing) <= 1 {
+		w.states.add(w.own)
 	}
 	strict := failing == 0 // a proof rests on these states, so the code must keep its contract in all of them
-	if w.hunted == nil {
+	isNews := func(f family) bool { return failing == 0 || w.Space.Derived() || !f.covers(failing) }
+	if w.hunted == nil && slices.ContainsFunc(w.implied, isNews) {
 		w.prover.CheckState(strict, func(p int, _ error) {
 			w.implied[p].add(failing)
 			w.counterexample(&w.impliedAt[p], 0)
@@ -380,6 +383,21 @@ func (w *walker) examine(failing uint64) {
 		w.prover.Expand(w, strict)
 	}
 	w.record()
+}
+
+// informative returns the lemmas whose failure after an action would be news. Most states fail several lemmas, and so
+// only tell which lemmas the preservation of another needs. A family that has a subset of these knows that already.
+func (w *walker) informative(action int) (lemmas uint64) {
+	// A lemma may panic in a derived space, and what a worker has seen before must not decide whether it does.
+	if bits.OnesCount64(w.failing) <= 1 || w.Space.Derived() {
+		return math.MaxUint64
+	}
+	for i := range w.kept {
+		if !w.kept[i][action].covers(w.failing) {
+			lemmas |= 1 << i
+		}
+	}
+	return lemmas
 }
 
 // counterexample notes that the state at hand, or a step from it, is one.
@@ -420,7 +438,10 @@ func (w *walker) successor(step machine.Instance, fp uint64) {
 		}
 		return
 	}
-	after := w.prover.Failing()
+	after := w.failing
+	if stays := fp == w.own && w.failing != 0; !stays { // only the support relies on equal fingerprints
+		after = w.prover.FailingAmong(w.informative(a))
+	}
 	for _, i := range lemmasIn(after) {
 		w.kept[i][a].add(w.failing)
 		w.counterexample(&w.keptAt[i][a], step)
