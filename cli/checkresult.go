@@ -16,21 +16,20 @@ import (
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // This file prints and draws the result of a check.
 
 // runOf describes a result for the printers.
-func (s *subject) runOf(r *explorer.Result, constants catalog.Constants) render.Run {
-	return render.Run{Result: r, Constants: render.Constants(s.entry, constants), Bug: constants.Bug}
+func (s *subject) runOf(r *explorer.Result, constants catalog.Constants) display.Run {
+	return display.Run{Result: r, Constants: display.Constants(s.entry, constants), Bug: constants.Bug}
 }
 
 // searchResult is the result of a search, in which each property is a test case.
 type searchResult struct {
-	run        render.Run
+	run        display.Run
 	class      outcome.Class
-	text, json func(io.Writer, render.Run) error
+	text, json func(io.Writer, display.Run) error
 }
 
 func (r searchResult) Outcome() outcome.Outcome {
@@ -46,7 +45,7 @@ func (r searchResult) Text(w io.Writer) error { return r.text(w, r.run) }
 func (r searchResult) JSON(w io.Writer) error { return r.json(w, r.run) }
 
 // describe returns all that there is to say about a result. The edit may be nil.
-func (c *check) describe(found *searched, edit *variant.Outlook) (render.Run, error) {
+func (c *check) describe(found *searched, edit *variant.Outlook) (display.Run, error) {
 	c.advise(found)
 	selected := c.properties != nil || c.omitsTemporal(&found.opts)
 	setting := display.Setting{Command: c.app.line("", c.entry), Selected: selected, Edit: edit}
@@ -68,10 +67,10 @@ func (c *check) yieldOutput(cmd *cobra.Command) {
 }
 
 // present prints and draws the result of a search.
-func (c *check) present(ctx context.Context, run render.Run, found *searched) error {
-	result := searchResult{run, found.class(), render.Text, render.JSON}
+func (c *check) present(ctx context.Context, run display.Run, found *searched) error {
+	result := searchResult{run, found.class(), display.Text, display.JSON}
 	if c.ledger.value {
-		result.text = render.FullText
+		result.text = display.FullText
 	}
 	drawn := run
 	blocking := display.BlockingOf(run)
@@ -99,7 +98,7 @@ func (c *check) present(ctx context.Context, run render.Run, found *searched) er
 }
 
 // draw draws the behaviour that was found.
-func (c *check) draw(ctx context.Context, run render.Run) error {
+func (c *check) draw(ctx context.Context, run display.Run) error {
 	if display.StoryOf(run) != nil {
 		return c.drawings.writeStory(ctx, run)
 	}

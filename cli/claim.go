@@ -24,7 +24,6 @@ import (
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/tla/gate"
-	"github.com/mcheck/mcheck/render"
 )
 
 // claim is the command prove with --all-sizes and a question.
@@ -108,7 +107,7 @@ func (c *claim) run(ctx context.Context, flags *pflag.FlagSet) error {
 	class, verdict := outcome.Incomplete, allsizes.Unknown
 	if display.ProofOf(run) != nil {
 		class, verdict = outcome.Success, allsizes.Proved
-		run.Next = []render.Command{{Line: c.check.again(explorer.Holds, "report", "--out DIR"), Tells: "write a report"}}
+		run.Next = []display.Command{{Line: c.check.again(explorer.Holds, "report", "--out DIR"), Tells: "write a report"}}
 	} else if !gate.Open(found.result) && !display.Universal(run) {
 		class, verdict = outcome.Safety, allsizes.Refuted
 	}
@@ -141,19 +140,19 @@ func (c *check) proveAnswer(ctx context.Context, found *searched, req allsizes.R
 }
 
 // proofOfAnswer suggests the command that extends a bounded answer to all sizes, if it may.
-func (c *check) proofOfAnswer(found *searched) []render.Command {
+func (c *check) proofOfAnswer(found *searched) []display.Command {
 	mayBeProved := gate.Open(found.result) && !gate.NeedsPartition(found.result)
 	if c.asked().Empty() || !mayBeProved || gate.Claimable(c.entry, found.constants) != nil {
 		return nil
 	}
 	line := c.app.line("prove", c.entry, search.Flags(c.entry, c.set()), "--all-sizes")
-	return []render.Command{{Line: line, Tells: "try to prove it for all sizes"}}
+	return []display.Command{{Line: line, Tells: "try to prove it for all sizes"}}
 }
 
 // writeClaim writes the verdict on a claim, and the object of the command check.
-func writeClaim(w io.Writer, run render.Run, verdict allsizes.Status) error {
+func writeClaim(w io.Writer, run display.Run, verdict allsizes.Status) error {
 	var check bytes.Buffer
-	if err := render.JSON(&check, run); err != nil {
+	if err := display.JSON(&check, run); err != nil {
 		return err
 	}
 	reason := ""

@@ -19,7 +19,6 @@ import (
 	"github.com/mcheck/mcheck/internal/show/lesson"
 	"github.com/mcheck/mcheck/internal/show/raster"
 	"github.com/mcheck/mcheck/lab"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/render/draw"
 )
 
@@ -110,13 +109,13 @@ func (d *drawings) creatable() error {
 }
 
 // writeCounterexample draws a behaviour as --picture asks.
-func (d *drawings) writeCounterexample(ctx context.Context, run render.Run, v *explorer.Behaviour) error {
+func (d *drawings) writeCounterexample(ctx context.Context, run display.Run, v *explorer.Behaviour) error {
 	return d.writeOrdered(ctx, run, v, nil)
 }
 
 // writeOrdered is writeCounterexample for a behaviour whose order in figures is already chosen, unless shown is nil.
 func (d *drawings) writeOrdered(
-	ctx context.Context, run render.Run, v *explorer.Behaviour, shown *lesson.Ordered,
+	ctx context.Context, run display.Run, v *explorer.Behaviour, shown *lesson.Ordered,
 ) error {
 	var figures []figure.Figure
 	layout := map[string]func(*explorer.Behaviour, figure.Options) []figure.Figure{
@@ -138,14 +137,14 @@ func (d *drawings) writeOrdered(
 		figures = layout(shown.Behaviour, options)
 	}
 	var dot bytes.Buffer
-	if err := render.TraceDOT(&dot, run, v); err != nil {
+	if err := display.TraceDOT(&dot, run, v); err != nil {
 		return err
 	}
 	return d.write(ctx, dot.Bytes(), figures...)
 }
 
 // writeStory draws the story of a question, and the run that continues it.
-func (d *drawings) writeStory(ctx context.Context, run render.Run) error {
+func (d *drawings) writeStory(ctx context.Context, run display.Run) error {
 	if len(d.wanted()) == 0 {
 		return nil
 	}
@@ -172,7 +171,7 @@ func (d *drawings) writeFailure(ctx context.Context, f *lab.Failure, stderr io.W
 }
 
 // writeFollowed draws the end of a validated log as a space-time diagram.
-func (d *drawings) writeFollowed(ctx context.Context, f render.Followed) error {
+func (d *drawings) writeFollowed(ctx context.Context, f display.Followed) error {
 	diagram, err := figure.Followed(f)
 	if err != nil {
 		return err

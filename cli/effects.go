@@ -8,13 +8,13 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/job"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
 )
 
 // build is subject.build for a command whose result has no place for the warnings of the model.
 func (a *app) build(ctx context.Context, s *subject) (spec.Checkable, catalog.Constants, error) {
-	m, err := s.build(ctx, &render.Saved{})
+	m, err := s.build(ctx, &display.Saved{})
 	a.warn(m.Warnings()...)
 	return m.Checkable, m.Constants, err
 }
@@ -22,7 +22,7 @@ func (a *app) build(ctx context.Context, s *subject) (spec.Checkable, catalog.Co
 // buildToShow is build for a command that only shows behaviours. They are real even if the model reads the clock, so
 // that is a warning.
 func (a *app) buildToShow(
-	ctx context.Context, s *subject, from *render.Saved,
+	ctx context.Context, s *subject, from *display.Saved,
 ) (spec.Checkable, catalog.Constants, error) {
 	m, err := s.build(ctx, from)
 	a.warn(m.Warnings()...)

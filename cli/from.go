@@ -10,12 +10,11 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // startFrom applies --from. A search starts after a finite trace. A liveness counterexample has no end, and whether
 // it is fair depends on the state graph, so the check that found it is repeated instead.
-func (c *check) startFrom(from *render.Saved, m *machine.Machine, opts *explorer.CheckOptions) error {
+func (c *check) startFrom(from *display.Saved, m *machine.Machine, opts *explorer.CheckOptions) error {
 	asked := c.liveness.value || slices.Contains(c.properties, from.Property) ||
 		c.presents && c.properties == nil && opts.Show == ""
 	lasso := from.Loop != nil && slices.Contains(temporalNames(m), from.Property) && asked
@@ -50,7 +49,7 @@ const statesAfterSaved = 20_000
 
 // presentSaved prepares the report of a run that the browser page has saved. The constants of the page are meant for
 // watching, and are often far too large for a whole search, or for certifying its reductions.
-func (c *check) presentSaved(from *render.Saved, opts *explorer.CheckOptions) error {
+func (c *check) presentSaved(from *display.Saved, opts *explorer.CheckOptions) error {
 	if _, byPage := display.SavedByPage(from); !byPage || !c.presents || !c.typed().Empty() {
 		return nil
 	}
@@ -68,7 +67,7 @@ func (c *check) presentSaved(from *render.Saved, opts *explorer.CheckOptions) er
 
 // expandLabels replaces abbreviated steps by their labels, by which a stored checkpoint identifies its run. It does
 // so in place, since the options of the search share the slice.
-func expandLabels(from *render.Saved, m *machine.Machine) {
+func expandLabels(from *display.Saved, m *machine.Machine) {
 	if len(from.Labels) == 0 || len(from.States) > 0 {
 		return
 	}
@@ -85,7 +84,7 @@ func expandLabels(from *render.Saved, m *machine.Machine) {
 }
 
 // lassoNotes warns if repeating the check of a saved liveness counterexample has found another one.
-func lassoNotes(from *render.Saved, opts *explorer.CheckOptions, r *explorer.Result) []string {
+func lassoNotes(from *display.Saved, opts *explorer.CheckOptions, r *explorer.Result) []string {
 	if from.Loop == nil || opts.From != nil || opts.States != nil {
 		return nil
 	}

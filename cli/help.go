@@ -14,7 +14,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/text"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // width is the number of columns at which results and help are wrapped.
@@ -263,7 +263,7 @@ func (a *app) selectedUsages(flags *pflag.FlagSet, wanted func(*pflag.Flag) bool
 }
 
 func (a *app) wrapped(words, indent string) string {
-	return indent + strings.Join(render.Lines(words, a.width()-len(indent)), "\n"+indent)
+	return indent + strings.Join(display.Lines(words, a.width()-len(indent)), "\n"+indent)
 }
 
 // sentence turns the one-line summary of a command into a sentence.

@@ -19,7 +19,6 @@ import (
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // listed is a model as list shows it.
@@ -170,7 +169,7 @@ func (a *app) listLines(only string) error {
 		first := cmp.Or(topic, "others")
 		for _, e := range a.entries {
 			if e.Topic == topic {
-				doc := strings.Join(render.Lines(source.ReplaceAllString(e.Doc, ""), room), "\n\t\t")
+				doc := strings.Join(display.Lines(source.ReplaceAllString(e.Doc, ""), room), "\n\t\t")
 				_, _ = fmt.Fprintf(w, "%s\t%s\t%s\n", safe.Line(first), safe.Line(e.Name), doc)
 				first = ""
 			}
@@ -263,8 +262,8 @@ func (a *app) columns(rows [][3]string) {
 		}
 	}
 	for _, r := range rows {
-		second := render.Lines(r[1], a.width()-name-6)
-		third := render.Lines(r[2], a.width()-name-middle-8)
+		second := display.Lines(r[1], a.width()-name-6)
+		third := display.Lines(r[2], a.width()-name-middle-8)
 		if len(r[1]) <= middle {
 			second[0] = strings.TrimRight(fmt.Sprintf("%-*s  %s", middle, r[1], third[0]), " ")
 			third = third[1:]
@@ -280,7 +279,7 @@ func (a *app) columns(rows [][3]string) {
 
 // listText writes one model as text. Write errors are remembered by a.out.
 func (a *app) listText(l *listed) {
-	_, _ = fmt.Fprintln(a.out, strings.Join(render.Lines(l.Name+": "+l.Doc, a.width()-2), "\n  "))
+	_, _ = fmt.Fprintln(a.out, strings.Join(display.Lines(l.Name+": "+l.Doc, a.width()-2), "\n  "))
 	var rows [][3]string
 	row := func(name, what, doc string) {
 		rows = append(rows, [3]string{safe.Line(name), display.OneLine(what), doc})
@@ -323,7 +322,7 @@ func (a *app) listText(l *listed) {
 	a.listQuestions(l.Name, l.listedQuestions)
 	section("bugs (inject one with --bug NAME)", len(l.Bugs))
 	for _, b := range l.Bugs {
-		_, _ = fmt.Fprintf(a.out, "    %s\n", strings.Join(render.Lines(b.Name+": "+b.Doc, a.width()-8), "\n        "))
+		_, _ = fmt.Fprintf(a.out, "    %s\n", strings.Join(display.Lines(b.Name+": "+b.Doc, a.width()-8), "\n        "))
 		breaks := "violates a property or causes a deadlock"
 		if b.Violates != "" {
 			breaks = "violates " + b.Violates
@@ -334,9 +333,9 @@ func (a *app) listText(l *listed) {
 		if b.Rule != "" {
 			breaks += "; broken rule: " + b.Rule
 		}
-		_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines(breaks, a.width()-8), "\n        "))
+		_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(display.Lines(breaks, a.width()-8), "\n        "))
 		if b.Why != "" {
-			_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(render.Lines("why: "+b.Why, a.width()-8), "\n        "))
+			_, _ = fmt.Fprintf(a.out, "      %s\n", strings.Join(display.Lines("why: "+b.Why, a.width()-8), "\n        "))
 		}
 	}
 	if l.Error != "" {

@@ -10,9 +10,9 @@ import (
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/tla/gate"
 	"github.com/mcheck/mcheck/proof"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
 
@@ -29,7 +29,7 @@ func (p *proving) solvedLemmas(ctx context.Context) ([]*allsizes.Result, catalog
 	if allsizes.Own(p.entry) == nil || p.app.loadTLA == nil {
 		return nil, catalog.Constants{}, nil
 	}
-	model, err := p.size.build(ctx, &render.Saved{})
+	model, err := p.size.build(ctx, &display.Saved{})
 	if err != nil {
 		return nil, model.Constants, err
 	}

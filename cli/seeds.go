@@ -12,7 +12,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // consistentSeeds checks the flags that belong to --seeds.
@@ -67,7 +67,7 @@ func (c *check) runSeeds(
 }
 
 // setShardInputs identifies what a simulation reads besides the executable: a TLA+ module, and the trace of --from.
-func (c *check) setShardInputs(from *render.Saved) error {
+func (c *check) setShardInputs(from *display.Saved) error {
 	if !c.shards.active() || !c.seeds.given {
 		return nil
 	}

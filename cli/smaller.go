@@ -11,7 +11,6 @@ import (
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // patience is how long a search runs before it suggests other commands.
@@ -50,7 +49,7 @@ func (c *check) showOrAdvise(live *progress, watch *searchWatch) func(explorer.P
 }
 
 // quicker lists what to run in place of the search. It returns nil unless the model knows that the search is large.
-func (c *check) quicker() (instead []render.Command) {
+func (c *check) quicker() (instead []display.Command) {
 	typed, walks := c.set(), c.simulating || c.simulate.value
 	q := c.asked()
 	hasOwnSize := len(c.fitted) > 0 && !q.Empty() || c.from.given
@@ -66,7 +65,7 @@ func (c *check) quicker() (instead []render.Command) {
 	if c.reportDir != "" {
 		verb, out = "report", " --out "+quoted(c.reportDir)
 	}
-	add := func(line, tells string) { instead = append(instead, render.Command{Line: line, Tells: tells}) }
+	add := func(line, tells string) { instead = append(instead, display.Command{Line: line, Tells: tells}) }
 	lower := c.lowerBounds(typed)
 	switch {
 	case lower != nil && len(lower) == 0:

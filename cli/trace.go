@@ -13,20 +13,19 @@ import (
 	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
 
 // origin reads the trace that --from says to start after, which is empty if it is not given.
-func (s *subject) origin(in io.Reader, from *option[string]) (*render.Saved, error) {
+func (s *subject) origin(in io.Reader, from *option[string]) (*display.Saved, error) {
 	if !from.given {
-		return &render.Saved{}, nil
+		return &display.Saved{}, nil
 	}
 	return s.saved(in, from.value)
 }
 
 // saved reads the trace in the file with the given name, or from in if that is -.
-func (s *subject) saved(in io.Reader, name string) (*render.Saved, error) {
+func (s *subject) saved(in io.Reader, name string) (*display.Saved, error) {
 	title := name
 	if s.source != name {
 		title = s.source + " " + name
@@ -40,7 +39,7 @@ func (s *subject) saved(in io.Reader, name string) (*render.Saved, error) {
 		in = f
 	}
 	failing := &reader{r: in}
-	saved, err := render.ReadTrace(decoded(failing))
+	saved, err := display.ReadTrace(decoded(failing))
 	switch {
 	case failing.err != nil:
 		return nil, s.about(failing.err)
@@ -75,7 +74,7 @@ func (s *subject) saved(in io.Reader, name string) (*render.Saved, error) {
 }
 
 // takes reports whether the model can take the steps of a trace.
-func (s *subject) takes(saved *render.Saved) bool {
+func (s *subject) takes(saved *display.Saved) bool {
 	given, constants, err := s.resolve(saved)
 	if err != nil {
 		return false

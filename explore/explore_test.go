@@ -13,8 +13,8 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -175,11 +175,11 @@ func TestEnds(t *testing.T) {
 // TestRetrace: a trace goes on where the model stutters, and ends where a constraint excludes the state, which is said.
 func TestRetrace(t *testing.T) {
 	s := explore.NewService([]catalog.Entry{several})
-	v, err := s.Retrace(explore.Request{Model: "several"}, &render.Saved{Labels: []string{"Grow", explorer.Stutters}})
+	v, err := s.Retrace(explore.Request{Model: "several"}, &display.Saved{Labels: []string{"Grow", explorer.Stutters}})
 	if err != nil || len(v.Steps) != 2 {
 		t.Errorf("%v, want a view of 2 steps", err)
 	}
-	_, err = s.Retrace(explore.Request{Model: "several"}, &render.Saved{Labels: []string{"Grow", "Grow", "Grow"}})
+	_, err = s.Retrace(explore.Request{Model: "several"}, &display.Saved{Labels: []string{"Grow", "Grow", "Grow"}})
 	if astray, ok := errors.AsType[*explorer.AstrayError](err); !ok || astray.At != 3 || astray.Constraint != "small" {
 		t.Errorf("%v, want that a constraint refuses the third step", err)
 	}

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explore"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models"
-	"github.com/mcheck/mcheck/render"
 )
 
 // TestOnwardKeepsFaults uses a coordinator that counts a missing vote. Nothing goes wrong while it is down.
@@ -48,7 +48,7 @@ func TestSavedFaults(t *testing.T) {
 	r := after(t, s, explore.Request{Model: "twopc", Stage: true}, "RMPrepare(r1)")
 	r.Save, r.Down = true, []explore.Outage{{Node: "TM", From: 1, Until: new(3)}, {Node: "r1", From: 2}}
 	read := func(text string) (explore.Faults, error) {
-		saved, err := render.ReadTrace(strings.NewReader(text))
+		saved, err := display.ReadTrace(strings.NewReader(text))
 		if err != nil {
 			t.Fatal(err)
 		}

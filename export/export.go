@@ -9,7 +9,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // Counterexample is what is written: a violation, or the way to a witness.
@@ -66,7 +65,7 @@ func Write(w io.Writer, name string, c *Counterexample) error {
 
 // title says in a line of what this is a counterexample.
 func (c *Counterexample) title() string {
-	run := render.Run{Result: &explorer.Result{Model: c.Entry.Name}, Constants: render.Constants(c.Entry, c.Constants)}
+	run := display.Run{Result: &explorer.Result{Model: c.Entry.Name}, Constants: display.Constants(c.Entry, c.Constants)}
 	if !c.Blind {
 		run.Bug = c.Constants.Bug
 	}
@@ -75,7 +74,7 @@ func (c *Counterexample) title() string {
 
 // shows says in a line what is wrong, or what was to be shown.
 func (c *Counterexample) shows() string {
-	return render.Headline(c.Behaviour) + ": " + c.Behaviour.Message
+	return display.Headline(c.Behaviour) + ": " + c.Behaviour.Message
 }
 
 // loop returns the position of the state that the behaviour returns to for ever, -1 if

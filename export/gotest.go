@@ -10,7 +10,6 @@ import (
 	asked "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // goTest writes a test in Go that takes the steps of the trace on the model, and
@@ -63,7 +62,7 @@ func goTest(c *Counterexample) (string, error) {
 func (p *printer) row(c *Counterexample, k int, before, s *explorer.Step) {
 	p.linef("\t\t\tLabel: %q,", s.Label)
 	p.linef("\t\t\tChanges: []string{")
-	for _, change := range render.Changes(before.State.Plain(), s.State.Plain()) {
+	for _, change := range display.Changes(before.State.Plain(), s.State.Plain()) {
 		p.linef("\t\t\t\t%q,", change.String())
 	}
 	p.linef("\t\t\t},")

@@ -7,7 +7,7 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // scheduleFormat names the layout of a schedule.
@@ -74,7 +74,7 @@ func (p *plan) event(c *Counterexample, k int, before, s *explorer.Step) event {
 			}
 		}
 	}
-	for _, change := range render.LocalChanges(before, s) {
+	for _, change := range display.LocalChanges(before, s) {
 		e.Changes = append(e.Changes, change.String())
 	}
 	return e

@@ -9,7 +9,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/traffic"
-	"github.com/mcheck/mcheck/render"
 )
 
 // errSilent says why there is nothing to show for ShiViz.
@@ -45,7 +44,7 @@ func shiViz(c *Counterexample) (string, error) {
 			return "", err
 		}
 		event := []string{trace[k].Name()}
-		for _, change := range render.LocalChanges(&trace[k-1], &trace[k]) {
+		for _, change := range display.LocalChanges(&trace[k-1], &trace[k]) {
 			event = append(event, change.String())
 		}
 		if k == len(trace)-1 {

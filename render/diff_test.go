@@ -8,7 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -73,7 +73,7 @@ func TestChanges(t *testing.T) {
 	} {
 		t.Run(test.reason, func(t *testing.T) {
 			var got []string
-			for _, c := range render.Changes(record(test.from), record(test.to)) {
+			for _, c := range display.Changes(record(test.from), record(test.to)) {
 				got = append(got, fmt.Sprint(c))
 			}
 			if !slices.Equal(got, test.want) {
@@ -90,7 +90,7 @@ func TestChangesOrder(t *testing.T) {
 		name := fmt.Sprintf("f%d", k)
 		from, to, want = append(from, name, atom(0)), append(to, name, atom(1)), append(want, name+": 0 -> 1")
 	}
-	for k, c := range render.Changes(fields(machine.RecordValue, from...), fields(machine.RecordValue, to...)) {
+	for k, c := range display.Changes(fields(machine.RecordValue, from...), fields(machine.RecordValue, to...)) {
 		if fmt.Sprint(c) != want[k] {
 			t.Errorf("change %d is %v, want %v", k, c, want[k])
 		}
@@ -145,7 +145,7 @@ func TestChangesOfLinks(t *testing.T) {
 	}
 	trace := run(t, m, explorer.Options{}).Result.Violation().Trace
 	var got []string
-	for _, c := range render.Changes(trace[1].State, trace[2].State) {
+	for _, c := range display.Changes(trace[1].State, trace[2].State) {
 		got = append(got, c.String())
 	}
 	want := []string{"got[s2]: 0 -> 1", "net: - [from: s1, to: s2, number: 1]", "net: + [from: s2, to: s1, number: 2]"}

@@ -6,15 +6,15 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/twopc"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
 func TestTraceDOTGolden(t *testing.T) {
 	for _, test := range []struct {
 		name string
-		run  render.Run
+		run  display.Run
 	}{
 		{"twopc-broken.dot", brokenRun(t)},
 		{"election.dot", doubleVoteRun(t)},
@@ -23,7 +23,7 @@ func TestTraceDOTGolden(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			golden(t, test.name, text(t, func(b *strings.Builder) error {
-				return render.TraceDOT(b, test.run, test.run.Result.Violation())
+				return display.TraceDOT(b, test.run, test.run.Result.Violation())
 			}))
 		})
 	}
@@ -61,7 +61,7 @@ func TestGraphGolden(t *testing.T) {
 		{"twopc-graph.dot", twopc.Config{RMs: spec.NewDomain[twopc.RM](1)}.Model(), 12, 19},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			g, err := render.Graph(compile(t, test.model), 0)
+			g, err := display.Graph(compile(t, test.model), 0)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -77,7 +77,7 @@ func TestGraphGolden(t *testing.T) {
 func TestGraphCounts(t *testing.T) {
 	m := twopc.Config{RMs: spec.NewDomain[twopc.RM](3)}.Model()
 	r := run(t, m, explorer.Options{}).Result
-	g, err := render.Graph(compile(t, m), 288)
+	g, err := display.Graph(compile(t, m), 288)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func TestGraphCounts(t *testing.T) {
 }
 
 func TestGraphRefuses(t *testing.T) {
-	_, err := render.Graph(compile(t, twopc.Config{RMs: spec.NewDomain[twopc.RM](3)}.Model()), 100)
+	_, err := display.Graph(compile(t, twopc.Config{RMs: spec.NewDomain[twopc.RM](3)}.Model()), 100)
 	const want = "the state graph of twopc exceeds the limit of 100 states (101 found up to depth 5); " +
 		"use smaller constants or a larger limit"
 	if err == nil || err.Error() != want {
@@ -96,7 +96,7 @@ func TestGraphRefuses(t *testing.T) {
 	}
 	m := counting(3)
 	m.Properties = []spec.Property[counter]{spec.Invariant("Panics", func(*counter) error { panic("out of order") })}
-	if _, err := render.Graph(compile(t, m), 0); err == nil || err.Error() != "state graph of counter: Panics: out of order" {
+	if _, err := display.Graph(compile(t, m), 0); err == nil || err.Error() != "state graph of counter: Panics: out of order" {
 		t.Errorf("got %v", err)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/render/draw"
 )
 
@@ -15,9 +15,9 @@ import (
 func TestLabelsAreLiteral(t *testing.T) {
 	const text = `a\N\G\n\\"<B>&lt;&#65;\`
 	v := &explorer.Behaviour{Kind: explorer.Safety, Property: "P", Trace: []explorer.Step{{}, {Action: text, Label: text}}}
-	run := render.Run{Result: &explorer.Result{Model: "m"}}
+	run := display.Run{Result: &explorer.Result{Model: "m"}}
 	var dot, svg bytes.Buffer
-	if err := render.TraceDOT(&dot, run, v); err != nil {
+	if err := display.TraceDOT(&dot, run, v); err != nil {
 		t.Fatal(err)
 	}
 	if err := draw.Render(t.Context(), &svg, dot.Bytes(), "svg"); err != nil {

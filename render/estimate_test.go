@@ -9,6 +9,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/forecast"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/render"
 )
 
@@ -33,7 +34,7 @@ func TestIntervals(t *testing.T) {
 
 // TestEstimate: a run that was cut short says what it has not seen.
 func TestEstimate(t *testing.T) {
-	cut := render.Run{Result: &explorer.Result{Model: "made", Distinct: 130_431, Elapsed: time.Second}}
+	cut := display.Run{Result: &explorer.Result{Model: "made", Distinct: 130_431, Elapsed: time.Second}}
 	e := &render.Estimate{
 		Run: cut, States: &forecast.Interval{Low: 2e5, High: 3e6}, Seconds: &forecast.Interval{Low: 2, High: 90},
 		Smaller: []render.Less{
@@ -58,7 +59,7 @@ approximate size of smaller checks
 }
 
 func TestGrowingEstimateHasNoUpperBound(t *testing.T) {
-	cut := render.Run{Result: &explorer.Result{Model: "made", Distinct: 130_431, Elapsed: time.Second}}
+	cut := display.Run{Result: &explorer.Result{Model: "made", Distinct: 130_431, Elapsed: time.Second}}
 	e := &render.Estimate{
 		Run: cut, States: &forecast.Interval{Low: 2e5, High: 3e6}, Seconds: &forecast.Interval{Low: 2, High: 90},
 		Growing: true,

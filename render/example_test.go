@@ -6,7 +6,7 @@ import (
 	"os"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -42,7 +42,7 @@ func ExampleCounterexamples() {
 		fmt.Println(err)
 		return
 	}
-	if err := render.Counterexamples(os.Stdout, render.Run{Result: result}); err != nil {
+	if err := display.Counterexamples(os.Stdout, display.Run{Result: result}); err != nil {
 		fmt.Println(err)
 	}
 	// Output:

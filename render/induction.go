@@ -17,7 +17,7 @@ import (
 // invariant: its result, and the model's constants.
 type Induction struct {
 	Result    *induct.Result
-	Constants []Constant
+	Constants []display.Constant
 	Bug       string
 	Without   []string // lemmas that were left out
 	Size      []string // notes on how the constants, or sampling, were chosen
@@ -25,7 +25,7 @@ type Induction struct {
 }
 
 func (i Induction) title() string {
-	title := Run{Result: &explorer.Result{Model: i.Result.Model}, Constants: i.Constants, Bug: i.Bug}.Title()
+	title := display.Run{Result: &explorer.Result{Model: i.Result.Model}, Constants: i.Constants, Bug: i.Bug}.Title()
 	if len(i.Without) > 0 {
 		title += ", without " + strings.Join(i.Without, ", ")
 	}

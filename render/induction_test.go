@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
@@ -25,7 +26,7 @@ func induction(t *testing.T, opts induct.Options, without ...string) render.Indu
 		t.Fatal(err)
 	}
 	r.Elapsed = 0
-	return render.Induction{Result: r, Constants: []render.Constant{{Name: "rms", Value: 2}}, Without: without}
+	return render.Induction{Result: r, Constants: []display.Constant{{Name: "rms", Value: 2}}, Without: without}
 }
 
 func TestInductionGolden(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/twopc"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -24,7 +24,7 @@ func TestJSONGolden(t *testing.T) {
 	}))
 	for _, test := range []struct {
 		name string
-		run  render.Run
+		run  display.Run
 	}{
 		{"twopc-broken.json", brokenRun(t)},
 		{"election.json", doubleVoteRun(t)},
@@ -33,7 +33,7 @@ func TestJSONGolden(t *testing.T) {
 		{"holds.json", run(t, twopc.Config{RMs: spec.NewDomain[twopc.RM](2)}.Model(), explorer.Options{})},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			got := text(t, func(b *strings.Builder) error { return render.JSON(b, test.run) })
+			got := text(t, func(b *strings.Builder) error { return display.JSON(b, test.run) })
 			if !json.Valid([]byte(got)) {
 				t.Error("invalid JSON")
 			}
@@ -45,9 +45,9 @@ func TestJSONGolden(t *testing.T) {
 // What JSON writes can be read back and followed.
 func TestReadTraceRoundTrip(t *testing.T) {
 	r := doubleVoteRun(t)
-	r.Constants = append(r.Constants, render.Constant{Name: "bytes", Value: 1_000_000})
-	js := text(t, func(b *strings.Builder) error { return render.JSON(b, r) })
-	saved, err := render.ReadTrace(strings.NewReader(js))
+	r.Constants = append(r.Constants, display.Constant{Name: "bytes", Value: 1_000_000})
+	js := text(t, func(b *strings.Builder) error { return display.JSON(b, r) })
+	saved, err := display.ReadTrace(strings.NewReader(js))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +60,7 @@ func TestReadTraceRoundTrip(t *testing.T) {
 		t.Errorf("read %+v", saved)
 	}
 	text := "# a comment\n\nInit\n  " + strings.Join(saved.Labels, "\r\n\t") + "\n"
-	if again, err := render.ReadTrace(strings.NewReader(text)); err != nil || !slices.Equal(again.Labels, want) {
+	if again, err := display.ReadTrace(strings.NewReader(text)); err != nil || !slices.Equal(again.Labels, want) {
 		t.Errorf("as text: %+v, %v", again, err)
 	}
 	after := run(t, doubleVote(), explorer.Options{From: saved.Labels[:2]})
@@ -89,7 +89,7 @@ func TestReadTraceErrors(t *testing.T) {
 		{"huge", strings.Repeat(" ", 64<<20+1), "trace: the file is larger than the limit of 64 MiB"},
 	} {
 		t.Run(test.reason, func(t *testing.T) {
-			_, err := render.ReadTrace(strings.NewReader(test.in))
+			_, err := display.ReadTrace(strings.NewReader(test.in))
 			if err == nil || !strings.HasPrefix(err.Error(), test.want) || strings.Contains(err.Error(), "\n") {
 				t.Errorf("got %v, want %s", err, test.want)
 			}
@@ -103,7 +103,7 @@ func FuzzReadTrace(f *testing.F) {
 	f.Add("# c\n\n\xff")
 	f.Add(`{"violation":{"trace":[1]}}`)
 	f.Fuzz(func(t *testing.T, in string) {
-		saved, err := render.ReadTrace(strings.NewReader(in))
+		saved, err := display.ReadTrace(strings.NewReader(in))
 		if err != nil {
 			if strings.ContainsAny(err.Error(), "\n\r") {
 				t.Errorf("error of several lines: %q", err)
@@ -111,7 +111,7 @@ func FuzzReadTrace(f *testing.F) {
 			return
 		}
 		labels := saved.Labels
-		again, err := render.ReadTrace(strings.NewReader("#\n" + strings.Join(labels, "\n")))
+		again, err := display.ReadTrace(strings.NewReader("#\n" + strings.Join(labels, "\n")))
 		if len(labels) > 0 && labels[0] != "Init" && labels[0][0] != '#' && (err != nil || len(again.Labels) > len(labels)) {
 			t.Errorf("%q read back as %+v, %v", labels, again, err)
 		}

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/history"
 	"github.com/mcheck/mcheck/internal/show/display"
@@ -25,7 +24,7 @@ type Lab struct {
 	Failure *lab.Failure // the failure that is told, or nil
 	Stopped string       // why the work ended early, if it did
 	Store   bool         // the package is a key-value lab
-	Next    []Command
+	Next    []display.Command
 }
 
 // LabText writes the story of a failure, or how much was run without one.
@@ -164,26 +163,13 @@ func (p *printer) story(trace []explorer.Step, wrong int) {
 			continue
 		}
 		p.Hanging(head, s.Label, 9)
-		if changes := Changes(trace[k-1].State, s.State); len(changes) > 0 {
-			p.Hanging("       ", SideBySide(changes, s.State), 9)
+		if changes := display.Changes(trace[k-1].State, s.State); len(changes) > 0 {
+			p.Hanging("       ", display.SideBySide(changes, s.State), 9)
 		}
 		for line := range strings.Lines(s.Note) {
 			p.Hanging("       | ", strings.TrimSpace(line), 9)
 		}
 	}
-}
-
-// LabDOT draws the messages of a failure, or nothing if there is no story to it.
-func LabDOT(w io.Writer, f *lab.Failure) error {
-	story, wrong := lab.Story(f.Servers, f.Run, f.Verdict)
-	if story == nil {
-		return nil
-	}
-	run := Run{}
-	if wrong >= 0 {
-		run.Divergences = map[*explorer.Behaviour]*behaviour.Divergence{story: {At: wrong, Step: &story.Trace[wrong]}}
-	}
-	return SequenceDOT(w, run, story)
 }
 
 // labQuiet says that nothing was violated, tells the first departure from Figure 2, and lists all.
@@ -294,7 +280,7 @@ type LabTests struct {
 	Results []lab.TestResult
 	Failure *lab.Failure // the worst run, repeated, or nil
 	Stopped string       // why the work ended early, if it did
-	Next    []Command
+	Next    []display.Command
 
 	History *history.Result // why the history of Failure is not linearizable, or nil
 }

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/twopc"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -44,7 +44,7 @@ func bulbs(wears bool) spec.Model[bulb] {
 	}
 }
 
-func lively(t *testing.T, m spec.Checkable) render.Run {
+func lively(t *testing.T, m spec.Checkable) display.Run {
 	t.Helper()
 	r, err := explorer.Check(context.Background(), m, explorer.CheckOptions{Liveness: true, Options: explorer.Options{Workers: 1}})
 	if err != nil {
@@ -52,7 +52,7 @@ func lively(t *testing.T, m spec.Checkable) render.Run {
 	}
 	r.Elapsed, r.PeakRSS = 0, 0
 	r.Ledger.Graph.StateBytes, r.Ledger.Graph.StepBytes = 0, 0
-	return render.Run{Result: r}
+	return display.Run{Result: r}
 }
 
 func TestLassosGolden(t *testing.T) {
@@ -62,7 +62,7 @@ func TestLassosGolden(t *testing.T) {
 	bounded.Properties = []spec.Property[bulb]{spec.Eventually("WornOut", func(s *bulb) bool { return s.Worn > 2 })}
 	for _, test := range []struct {
 		name    string
-		run     render.Run
+		run     display.Run
 		verdict explorer.Verdict
 	}{
 		{"sleepy", lively(t, sleepy), explorer.Violated},
@@ -74,10 +74,10 @@ func TestLassosGolden(t *testing.T) {
 			if got := test.run.Result.Verdict; got != test.verdict {
 				t.Fatalf("verdict %s, want %s", got, test.verdict)
 			}
-			golden(t, "lasso-"+test.name+".txt", text(t, func(b *strings.Builder) error { return render.Text(b, test.run) }))
-			golden(t, "lasso-"+test.name+".json", text(t, func(b *strings.Builder) error { return render.JSON(b, test.run) }))
+			golden(t, "lasso-"+test.name+".txt", text(t, func(b *strings.Builder) error { return display.Text(b, test.run) }))
+			golden(t, "lasso-"+test.name+".json", text(t, func(b *strings.Builder) error { return display.JSON(b, test.run) }))
 			for _, v := range append(test.run.Result.Violations, test.run.Result.Bounded...) {
-				golden(t, "lasso-"+test.name+".dot", text(t, func(b *strings.Builder) error { return render.TraceDOT(b, test.run, v) }))
+				golden(t, "lasso-"+test.name+".dot", text(t, func(b *strings.Builder) error { return display.TraceDOT(b, test.run, v) }))
 			}
 		})
 	}
@@ -100,9 +100,9 @@ func TestFairnessGolden(t *testing.T) {
 			t.Fatal(err)
 		}
 		needs.Result.Elapsed, needs.Result.PeakRSS = 0, 0
-		run := render.Run{Result: needs.Result}
-		golden(t, test.name+".txt", text(t, func(b *strings.Builder) error { return render.Fairness(b, run, needs) }))
-		golden(t, test.name+".json", text(t, func(b *strings.Builder) error { return render.FairnessJSON(b, run, needs) }))
+		run := display.Run{Result: needs.Result}
+		golden(t, test.name+".txt", text(t, func(b *strings.Builder) error { return display.Fairness(b, run, needs) }))
+		golden(t, test.name+".json", text(t, func(b *strings.Builder) error { return display.FairnessJSON(b, run, needs) }))
 	}
 }
 
@@ -120,7 +120,7 @@ func TestManyInstances(t *testing.T) {
 		Fairness:   []spec.Fairness{spec.WFEach("Wear")},
 		Properties: []spec.Property[bulb]{spec.Eventually("On", func(s *bulb) bool { return s.On })},
 	}
-	out := text(t, func(b *strings.Builder) error { return render.FullText(b, lively(t, m)) })
+	out := text(t, func(b *strings.Builder) error { return display.FullText(b, lively(t, m)) })
 	if want := "- WFEach(Wear) for 20 instances: not enabled in any repeated state\n"; !strings.Contains(out, want) {
 		t.Errorf("no %q in\n%s", want, out)
 	}

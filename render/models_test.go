@@ -10,8 +10,8 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	goldenfile "github.com/mcheck/mcheck/internal/dev/golden"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/twopc"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -22,7 +22,7 @@ func golden(t *testing.T, name, got string) {
 }
 
 // run checks a model and takes away what differs from run to run.
-func run(t *testing.T, m spec.Checkable, opts explorer.Options) render.Run {
+func run(t *testing.T, m spec.Checkable, opts explorer.Options) display.Run {
 	t.Helper()
 	opts.Workers = 1
 	r, err := explorer.Check(context.Background(), m, explorer.CheckOptions{Options: opts})
@@ -30,7 +30,7 @@ func run(t *testing.T, m spec.Checkable, opts explorer.Options) render.Run {
 		t.Fatal(err)
 	}
 	r.Elapsed, r.PeakRSS = 0, 0
-	return render.Run{Result: r}
+	return display.Run{Result: r}
 }
 
 // compile compiles a model without reductions.
@@ -58,9 +58,9 @@ func brokenTwopc() spec.Model[twopc.State] {
 	return m
 }
 
-func brokenRun(t *testing.T) render.Run {
+func brokenRun(t *testing.T) display.Run {
 	r := run(t, brokenTwopc(), explorer.Options{})
-	r.Constants, r.Bug = []render.Constant{{Name: "rms", Value: 3}}, "too-eager"
+	r.Constants, r.Bug = []display.Constant{{Name: "rms", Value: 3}}, "too-eager"
 	return r
 }
 
@@ -172,9 +172,9 @@ func doubleVote() spec.Model[cluster] {
 	}
 }
 
-func doubleVoteRun(t *testing.T) render.Run {
+func doubleVoteRun(t *testing.T) display.Run {
 	r := run(t, doubleVote(), explorer.Options{})
-	r.Constants, r.Bug = []render.Constant{{Name: "nodes", Value: 3}, {Name: "terms", Value: 1}}, "double-vote"
+	r.Constants, r.Bug = []display.Constant{{Name: "nodes", Value: 3}, {Name: "terms", Value: 1}}, "double-vote"
 	return r
 }
 

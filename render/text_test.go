@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/render"
@@ -20,7 +21,7 @@ func TestTextGolden(t *testing.T) {
 	}
 	for _, test := range []struct {
 		name string
-		run  render.Run
+		run  display.Run
 	}{
 		{"twopc-broken.txt", brokenRun(t)},
 		{"election.txt", doubleVoteRun(t)},
@@ -33,7 +34,7 @@ func TestTextGolden(t *testing.T) {
 		{"simulation.txt", run(t, counting(5), explorer.Options{Order: explorer.Simulate, Walks: 3, MaxDepth: 3})},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			golden(t, test.name, text(t, func(b *strings.Builder) error { return render.Text(b, test.run) }))
+			golden(t, test.name, text(t, func(b *strings.Builder) error { return display.Text(b, test.run) }))
 		})
 	}
 }
@@ -44,7 +45,7 @@ func TestUnchecked(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	said := text(t, func(b *strings.Builder) error { return render.Text(b, render.Run{Result: r}) })
+	said := text(t, func(b *strings.Builder) error { return display.Text(b, display.Run{Result: r}) })
 	if !strings.Contains(said, "not checked    Settled: "+r.Reason+"\n") ||
 		strings.Contains(said, "not requested") {
 		t.Errorf("it says\n%s", said)
@@ -53,7 +54,7 @@ func TestUnchecked(t *testing.T) {
 
 func TestCost(t *testing.T) {
 	r := &explorer.Result{Generated: 5_000_000, Elapsed: 2500 * time.Millisecond, PeakRSS: 1 << 30, Workers: 2}
-	got := text(t, func(b *strings.Builder) error { return render.Ledger(b, render.Run{Result: r}) })
+	got := text(t, func(b *strings.Builder) error { return display.Ledger(b, display.Run{Result: r}) })
 	want := "2.5s, 2,000,000 states generated per second, 1,024 MiB of memory, 2 workers"
 	if !strings.Contains(got, want) {
 		t.Errorf("the ledger is\n%s\nwant %q in it", got, want)
@@ -74,11 +75,11 @@ func (f *full) Write(p []byte) (int, error) {
 func TestWriteErrors(t *testing.T) {
 	r := brokenRun(t)
 	for room := 0; room < 6000; room += 100 {
-		if err := render.Text(&full{room}, r); err != nil && !errors.Is(err, errFull) {
+		if err := display.Text(&full{room}, r); err != nil && !errors.Is(err, errFull) {
 			t.Fatalf("room %d: %v", room, err)
 		}
 	}
-	if err := render.Text(&full{0}, r); !errors.Is(err, errFull) {
+	if err := display.Text(&full{0}, r); !errors.Is(err, errFull) {
 		t.Errorf("got %v, want %v", err, errFull)
 	}
 }

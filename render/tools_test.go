@@ -7,6 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/lab/task"
@@ -17,12 +18,12 @@ import (
 
 func TestEveryCommandShowsWarnings(t *testing.T) {
 	warnings := []string{"field x may overflow"}
-	run := render.Run{Result: &explorer.Result{Model: "m", Verdict: explorer.Holds, Warnings: warnings}}
+	run := display.Run{Result: &explorer.Result{Model: "m", Verdict: explorer.Holds, Warnings: warnings}}
 	needs := &explorer.FairnessNeeds{Result: run.Result, Minimal: []explorer.FairnessSet{{}}}
 	proved := &proof.Result{Verdict: proof.Holds, Warnings: warnings}
 	sweep := func(w io.Writer, asJSON bool) error {
-		table := render.NewSweep(w, &catalog.Entry{Name: "m"}, "", nil, 1, asJSON)
-		if err := table.Add(render.Swept{Run: run}); err != nil {
+		table := display.NewSweep(w, &catalog.Entry{Name: "m"}, "", nil, 1, asJSON)
+		if err := table.Add(display.Swept{Run: run}); err != nil {
 			return err
 		}
 		return table.End()
@@ -32,8 +33,8 @@ func TestEveryCommandShowsWarnings(t *testing.T) {
 		"sweep JSON":    func(b *strings.Builder) error { return sweep(b, true) },
 		"estimate":      func(b *strings.Builder) error { return render.WriteEstimate(b, &render.Estimate{Run: run}) },
 		"estimate JSON": func(b *strings.Builder) error { return render.EstimateJSON(b, &render.Estimate{Run: run}) },
-		"fairness":      func(b *strings.Builder) error { return render.Fairness(b, run, needs) },
-		"fairness JSON": func(b *strings.Builder) error { return render.FairnessJSON(b, run, needs) },
+		"fairness":      func(b *strings.Builder) error { return display.Fairness(b, run, needs) },
+		"fairness JSON": func(b *strings.Builder) error { return display.FairnessJSON(b, run, needs) },
 		"prove":         func(b *strings.Builder) error { return render.ProofText(b, proved) },
 		"prove JSON":    func(b *strings.Builder) error { return render.ProofJSON(b, proved) },
 	} {

@@ -16,7 +16,7 @@ type comparison struct {
 	wrong, remarks []string
 }
 
-// result compares two results as render.JSON writes them.
+// result compares two results as display.JSON writes them.
 func (d *comparison) result(claimed, found any) {
 	d.fields("result", claimed, found, "verdict", "distinct", "generated", "depth", "walks")
 	if c, f := at(claimed, "reason") != nil, at(found, "reason") != nil; c != f {

@@ -12,8 +12,8 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/dev/released"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/twopc"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 )
 
@@ -129,7 +129,7 @@ func TestWindowsEncodings(t *testing.T) {
 		dir := t.TempDir()
 		put(dir, report.EvidenceFile, encoded)
 		wantOutcome(t, realVerifier(), must(report.ReadEvidence(dir)), report.Verified)
-		if saved, err := render.ReadTrace(bytes.NewReader(encoded)); err != nil || len(saved.Labels) != 10 {
+		if saved, err := display.ReadTrace(bytes.NewReader(encoded)); err != nil || len(saved.Labels) != 10 {
 			t.Errorf("file starting with %x: trace %v, %v; want 10 steps", encoded[:2], saved, err)
 		}
 	}
@@ -137,7 +137,7 @@ func TestWindowsEncodings(t *testing.T) {
 
 func TestTextTraceLineEndings(t *testing.T) {
 	for _, end := range []string{"\n", "\r\n", "\r"} {
-		saved, err := render.ReadTrace(strings.NewReader("# comment" + end + "A" + end + "B"))
+		saved, err := display.ReadTrace(strings.NewReader("# comment" + end + "A" + end + "B"))
 		if err != nil || strings.Join(saved.Labels, ",") != "A,B" {
 			t.Errorf("line ending %q: trace %v, %v; want A and B", end, saved, err)
 		}

@@ -16,7 +16,6 @@ import (
 	"github.com/mcheck/mcheck/internal/prove/inherit"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/lesson"
-	"github.com/mcheck/mcheck/render"
 )
 
 // drawnEvidence has the fields of a result that identify a counterexample. The model and the bug are the search's.
@@ -25,11 +24,11 @@ type drawnEvidence struct {
 	Violation json.RawMessage `json:"violation"`
 }
 
-func drawnEvidenceOf(run render.Run, v *explorer.Behaviour) (*drawnEvidence, error) {
+func drawnEvidenceOf(run display.Run, v *explorer.Behaviour) (*drawnEvidence, error) {
 	run.Result = new(*run.Result)
 	run.Result.Violations = []*explorer.Behaviour{v}
 	var b bytes.Buffer
-	if err := render.JSON(&b, display.AsStored(run)); err != nil {
+	if err := display.JSON(&b, display.AsStored(run)); err != nil {
 		return nil, err
 	}
 	e := &drawnEvidence{}
@@ -53,7 +52,7 @@ func (d *document) drawnEvidence() (*drawnEvidence, error) {
 	if b == nil || b.Result == nil {
 		return nil, nil
 	}
-	run := render.Run{Result: b.Result, Constants: render.Constants(d.subject.Entry, b.Constants)}
+	run := display.Run{Result: b.Result, Constants: display.Constants(d.subject.Entry, b.Constants)}
 	return drawnEvidenceOf(run, b.Result.Violation())
 }
 

@@ -16,7 +16,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // evidence is what evidence.json holds.
@@ -146,7 +145,7 @@ func newEvidence(ctx context.Context, s *Subject, result *explorer.Result) (*evi
 		run = stated(run)
 	}
 	var b bytes.Buffer
-	if err := render.JSON(&b, display.AsStored(display.WithoutProgress(run))); err != nil {
+	if err := display.JSON(&b, display.AsStored(display.WithoutProgress(run))); err != nil {
 		return nil, err
 	}
 	sources, err := Sources(s.Entry)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/dev/released"
 	"github.com/mcheck/mcheck/models"
@@ -149,7 +150,7 @@ func TestUncheckedClaims(t *testing.T) {
 			v := realVerifier()
 			v.Quick, v.Memory = tt.quick, 1<<30
 			var xml strings.Builder
-			must(0, report.JUnit(&xml, wantOutcome(t, v, edited(t, tt.fixture, tt.edits), tt.want)))
+			must(0, outcome.JUnit(&xml, report.Suite(wantOutcome(t, v, edited(t, tt.fixture, tt.edits), tt.want))))
 			want := `name="` + tt.skipped + "\" classname=\"mcheck verify\">\n      <skipped"
 			if !strings.Contains(xml.String(), want) {
 				t.Errorf("test case %q is not skipped:\n%s", tt.skipped, &xml)

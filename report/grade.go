@@ -6,16 +6,12 @@ import (
 	"io"
 	"strings"
 
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
-// JUnit writes findings as a JUnit test suite. A part that was not re-checked is skipped, and one that differs after a
-// change of the model is an error rather than a failure.
-func JUnit(w io.Writer, findings []Finding) error { return render.JUnit(w, Suite(findings)) }
-
 // Suite returns the test cases that JUnit writes.
-func Suite(findings []Finding) render.Suite {
-	suite := render.Suite{Name: "mcheck verify"}
+func Suite(findings []Finding) display.Suite {
+	suite := display.Suite{Name: "mcheck verify"}
 	for _, f := range findings {
 		switch {
 		case f.Changed:

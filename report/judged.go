@@ -10,12 +10,11 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // stated returns a run with the verdict that its evidence states. The failure of an edited copy whose search holds has
 // other constants, so the evidence has it as the drawn run, and not as a violation.
-func stated(run render.Run) render.Run {
+func stated(run display.Run) display.Run {
 	judged := display.Judged(run)
 	failsElsewhere := func(x explorer.Reservation) bool {
 		return x.Kind == reservation.EditBlocks || x.Kind == reservation.EditFailsElsewhere

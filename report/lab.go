@@ -14,14 +14,8 @@ import (
 	"github.com/mcheck/mcheck/render"
 )
 
-// WriteLab writes the report of a failing run of a lab's Raft into a directory, which it creates: the explanation,
-// the pictures, and the trace to step through.
-func WriteLab(_ context.Context, dir string, l render.Lab) error {
-	_, err := SaveLab(dir, l)
-	return err
-}
-
-// SaveLab is like WriteLab, and returns the paths of the files that it wrote, the PDF first.
+// SaveLab writes the report of a failing run of a lab's Raft into a directory, which it creates: the explanation,
+// the pictures, and the trace to step through. It returns the paths of the files, the PDF first.
 func SaveLab(dir string, l render.Lab) ([]string, error) {
 	f := l.Failure
 	story, faulty := lab.Story(f.Servers, f.Run, f.Verdict)
@@ -32,7 +26,7 @@ func SaveLab(dir string, l render.Lab) ([]string, error) {
 	if stall != nil && len(f.Deadlocks) == 0 {
 		story.Property = "Liveness" // the name of a stall is its cause
 	}
-	d := &document{violation: story, files: map[string][]byte{}, run: render.Run{Result: &explorer.Result{
+	d := &document{violation: story, files: map[string][]byte{}, run: display.Run{Result: &explorer.Result{
 		Verdict: explorer.Violated, Violations: []*explorer.Behaviour{story},
 	}}}
 	d.Title = d.headline()

@@ -8,6 +8,7 @@ import (
 	"io"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/render/draw"
@@ -26,13 +27,13 @@ func SaveLabHistory(ctx context.Context, dir string, l render.LabTests) ([]strin
 	d.add("why", "What went wrong",
 		sentence("Each operation must appear to take effect once, between its invocation and its response. "+
 			"No such order explains the responses below, whether or not the other operations took effect."),
-		doc.Code(d.printed(func(b *bytes.Buffer) error { return render.HistoryText(b, h) })))
+		doc.Code(d.printed(func(b *bytes.Buffer) error { return display.HistoryText(b, h) })))
 	d.labDiagram(ctx, h)
 	return d.save(ctx, dir)
 }
 
 // SaveLabStore is SaveLabHistory for a failing random run of a key-value lab. The Result of h may be nil.
-func SaveLabStore(ctx context.Context, dir string, l render.Lab, h render.History) ([]string, error) {
+func SaveLabStore(ctx context.Context, dir string, l render.Lab, h display.History) ([]string, error) {
 	f := l.Failure
 	d := &document{files: map[string][]byte{}}
 	d.Title = "The service stops answering"
@@ -49,10 +50,10 @@ func SaveLabStore(ctx context.Context, dir string, l render.Lab, h render.Histor
 }
 
 // labDiagram adds the diagram of the operations that contradict each other, if there is one.
-func (d *document) labDiagram(ctx context.Context, h render.History) {
+func (d *document) labDiagram(ctx context.Context, h display.History) {
 	if h.Result != nil && h.Drawable() {
 		f := &doc.Figure{Path: figureDir + "/history", Caption: "The operations of each client. Time runs to the right."}
-		dot := d.file(f.Path+".dot", func(w io.Writer) error { return render.HistoryDOT(w, h) })
+		dot := d.file(f.Path+".dot", func(w io.Writer) error { return display.HistoryDOT(w, h) })
 		f.SVG = d.file(f.Path+".svg", func(w io.Writer) error { return draw.Render(ctx, w, dot, draw.SVG) })
 		d.file(f.Path+".png", func(w io.Writer) error { return draw.Render(ctx, w, dot, draw.PNG) })
 		d.detail("diagram", "Diagram", f)

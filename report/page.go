@@ -7,9 +7,9 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/internal/show/look"
-	"github.com/mcheck/mcheck/render"
 )
 
 //go:embed page.html
@@ -93,7 +93,7 @@ func (d *document) steps() (out []shownStep) {
 			s.Changes = changes(trace[k-1].State, trace[k].State)
 		}
 		s.Nodes, s.Rows = columns(trace, k)
-		title, changes := render.Abstract(v, k)
+		title, changes := display.Abstract(v, k)
 		s.Abstract, s.AbstractChanges = title, inWords(changes)
 		if k > 0 && k == d.stepped.options.Faulty {
 			s.Wrong = "This is the faulty step."
@@ -111,13 +111,13 @@ func (d *document) closed(steps []shownStep) []shownStep {
 	v := d.stepped.Behaviour
 	last := &steps[len(steps)-1]
 	if l := v.Lasso; l != nil && l.Back != nil {
-		steps[l.Loop].Note = strings.TrimSpace("The loop starts here: " + render.Repeats(v) + ". " + steps[l.Loop].Note)
+		steps[l.Loop].Note = strings.TrimSpace("The loop starts here: " + display.Repeats(v) + ". " + steps[l.Loop].Note)
 		back := shownStep{
 			Title: fmt.Sprintf("%s: back to state %d", l.Back.Name(), l.Loop),
 			Rule:  l.Back.Rule, Node: l.Back.Node, Note: l.Back.Note,
 		}
 		if l.Raised > 0 {
-			back.Note = strings.TrimPrefix(back.Note+"; "+render.Growth(l), "; ")
+			back.Note = strings.TrimPrefix(back.Note+"; "+display.Growth(l), "; ")
 		}
 		before := v.Trace[len(v.Trace)-1]
 		back.Changes = changes(before.State, l.Back.State)
@@ -127,7 +127,7 @@ func (d *document) closed(steps []shownStep) []shownStep {
 	} else if l != nil {
 		last.Note = "The system stays in this state forever."
 	}
-	last.Wrong = strings.TrimSpace(last.Wrong + " " + render.Headline(v) + ": " + d.plain(v).Message)
+	last.Wrong = strings.TrimSpace(last.Wrong + " " + display.Headline(v) + ": " + d.plain(v).Message)
 	return steps
 }
 
@@ -193,13 +193,13 @@ func cellOf(value, old machine.Value) cell {
 }
 
 func changes(from, to machine.Value) []string {
-	if out := inWords(render.Changes(from, to)); out != nil {
+	if out := inWords(display.Changes(from, to)); out != nil {
 		return out
 	}
 	return []string{"nothing"}
 }
 
-func inWords(changes []render.Change) (out []string) {
+func inWords(changes []display.Change) (out []string) {
 	for _, c := range changes {
 		out = append(out, c.String())
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // plain returns a copy of a behaviour whose message suits a reader who knows neither Go nor temporal logic. The
@@ -70,7 +69,7 @@ var advice = regexp.MustCompile(`[.;] [^.;]*(?:\b(?:Model|spec)\.[A-Z]|If this i
 
 // withoutAdvice returns a run whose notes lack the advice to the author of the model. It also omits the optional
 // properties, such as lemmas, which the checks of the proof may cover.
-func withoutAdvice(run render.Run) render.Run {
+func withoutAdvice(run display.Run) display.Run {
 	result := *run.Result
 	result.Ledger.Notes = nil
 	if e, _ := display.SubjectOf(run); e != nil && e.Proof != nil && tlafiles.Of(e) == nil {

@@ -17,10 +17,10 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/released"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/proof"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/report"
 	"github.com/mcheck/mcheck/tla"
 )
@@ -126,7 +126,7 @@ func TestReleasedTracesReplay(t *testing.T) {
 	all := models.All()
 	for _, file := range files {
 		t.Run(file, func(t *testing.T) {
-			saved, err := render.ReadTrace(bytes.NewReader(released.Read(t, file)))
+			saved, err := display.ReadTrace(bytes.NewReader(released.Read(t, file)))
 			if err != nil {
 				t.Fatal(err)
 			}

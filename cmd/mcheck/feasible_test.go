@@ -8,8 +8,8 @@ import (
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models"
-	"github.com/mcheck/mcheck/render"
 )
 
 func TestDrawableConstantsFit(t *testing.T) {
@@ -29,7 +29,7 @@ func TestDrawableConstantsFit(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := render.Graph(m, render.DefaultGraphStates); err != nil {
+		if _, err := display.Graph(m, display.DefaultGraphStates); err != nil {
 			t.Error(err)
 		}
 	}

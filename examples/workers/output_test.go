@@ -6,7 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // The README and the first tutorial quote this trace, and the whole of workers_test.go.
@@ -16,7 +16,7 @@ func TestQuotedTraceGolden(t *testing.T) {
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	if err := render.Text(&text, render.Run{Result: result}); err != nil {
+	if err := display.Text(&text, display.Run{Result: result}); err != nil {
 		t.Fatal(err)
 	}
 	modeltest.Golden(t, "trace", text.String())

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/explore"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // narrow is the least width of a column that values are broken into.
@@ -86,7 +86,7 @@ func (r cells) lines(first int, widths []int) []line {
 	broken := make([][]string, len(widths))
 	height := 0
 	for i, v := range r.values {
-		broken[i] = render.Lines(v.Value, widths[i])
+		broken[i] = display.Lines(v.Value, widths[i])
 		height = max(height, len(broken[i]))
 	}
 	out := make([]line, height)

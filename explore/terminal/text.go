@@ -6,7 +6,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/render"
 )
 
 // style says what a text is, for the terminal to show it in its way.
@@ -64,7 +63,7 @@ func (l line) cut(to int) line {
 // wrap breaks text into lines that begin with the given number of spaces.
 func wrap(s string, style style, indent, columns int) []line {
 	var out []line
-	for _, l := range render.Lines(s, max(1, columns-indent)) {
+	for _, l := range display.Lines(s, max(1, columns-indent)) {
 		out = append(out, line{{strings.Repeat(" ", indent), plain}, {l, style}})
 	}
 	return out
@@ -81,7 +80,7 @@ func flow(words []span, indent, columns int) []line {
 		if used > indent && used+1+width(w.text) > columns {
 			out, used = append(out, line{{strings.Repeat(" ", indent), plain}}), indent
 		}
-		for n, part := range render.Lines(w.text, max(1, columns-indent-1)) {
+		for n, part := range display.Lines(w.text, max(1, columns-indent-1)) {
 			if n > 0 {
 				out, used = append(out, line{{strings.Repeat(" ", indent), plain}}), indent
 			}

@@ -6,17 +6,17 @@ import (
 	"io"
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // Followed is the result of validating a log.
-type Followed render.Followed
+type Followed display.Followed
 
 // Text implements outcome.Result.
-func (r Followed) Text(w io.Writer) error { return render.FollowedText(w, render.Followed(r)) }
+func (r Followed) Text(w io.Writer) error { return display.FollowedText(w, display.Followed(r)) }
 
 // JSON implements outcome.Result.
-func (r Followed) JSON(w io.Writer) error { return render.FollowedJSON(w, render.Followed(r)) }
+func (r Followed) JSON(w io.Writer) error { return display.FollowedJSON(w, display.Followed(r)) }
 
 // Outcome implements outcome.Result.
 func (r Followed) Outcome() (o outcome.Outcome) {

@@ -7,17 +7,17 @@ import (
 
 	"github.com/mcheck/mcheck/history"
 	"github.com/mcheck/mcheck/internal/base/outcome"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // History is the result of checking a client history.
-type History render.History
+type History display.History
 
 // Text implements outcome.Result.
-func (r History) Text(w io.Writer) error { return render.HistoryText(w, render.History(r)) }
+func (r History) Text(w io.Writer) error { return display.HistoryText(w, display.History(r)) }
 
 // JSON implements outcome.Result.
-func (r History) JSON(w io.Writer) error { return render.HistoryJSON(w, render.History(r)) }
+func (r History) JSON(w io.Writer) error { return display.HistoryJSON(w, display.History(r)) }
 
 // Outcome implements outcome.Result.
 func (r History) Outcome() (o outcome.Outcome) {

@@ -7,12 +7,11 @@ import (
 	"github.com/mcheck/mcheck/internal/prove/plan"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/proof"
-	"github.com/mcheck/mcheck/render"
 )
 
 // Report has the parts of the command report that decide its outcome.
 type Report struct {
-	Run    render.Run
+	Run    display.Run
 	Class  outcome.Class // of the search
 	Proof  *proof.Result // nil if none was checked
 	Stop   string        // why no report was written, if a limit or an interrupt is the reason

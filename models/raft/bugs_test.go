@@ -11,9 +11,9 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/models/raft"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -54,7 +54,7 @@ func labels(t *testing.T, file string) []string {
 		t.Fatal(err)
 	}
 	defer func() { _ = f.Close() }()
-	saved, err := render.ReadTrace(f)
+	saved, err := display.ReadTrace(f)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,8 +11,8 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/raft"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
 )
@@ -99,7 +99,7 @@ func TestLivelocksGolden(t *testing.T) {
 				t.Fatalf("%s, want a violation of %s in which terms grow", r.Verdict, row.property)
 			}
 			var text strings.Builder
-			if err := render.Counterexamples(&text, render.Run{Result: r}); err != nil {
+			if err := display.Counterexamples(&text, display.Run{Result: r}); err != nil {
 				t.Fatal(err)
 			}
 			modeltest.Golden(t, row.name, text.String())

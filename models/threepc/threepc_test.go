@@ -7,8 +7,8 @@ import (
 	"github.com/mcheck/mcheck/checktest"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/threepc"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/spec/spectest"
 )
@@ -66,7 +66,7 @@ func TestAssumptionsGolden(t *testing.T) {
 				t.Fatalf("%s, want a violation of TCConsistent", modeltest.Found(r))
 			}
 			var text strings.Builder
-			if err := render.Counterexamples(&text, render.Run{Result: r, Constants: render.Constants(&threepc.Protocol, c)}); err != nil {
+			if err := display.Counterexamples(&text, display.Run{Result: r, Constants: display.Constants(&threepc.Protocol, c)}); err != nil {
 				t.Fatal(err)
 			}
 			modeltest.Golden(t, name, text.String())

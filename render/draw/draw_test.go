@@ -15,7 +15,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/render/draw"
 )
 
@@ -92,9 +92,9 @@ func TestHostileText(t *testing.T) {
 	v := &explorer.Behaviour{Kind: explorer.Safety, Property: evil, Message: evil, Trace: []explorer.Step{
 		{Label: "Init", State: state}, {Label: evil, Rule: evil, Node: evil, State: next},
 	}}
-	run := render.Run{Result: &explorer.Result{Model: evil}, Bug: evil, Constants: []render.Constant{{Name: evil, Value: 1}}}
+	run := display.Run{Result: &explorer.Result{Model: evil}, Bug: evil, Constants: []display.Constant{{Name: evil, Value: 1}}}
 	var dot strings.Builder
-	if err := render.TraceDOT(&dot, run, v); err != nil {
+	if err := display.TraceDOT(&dot, run, v); err != nil {
 		t.Fatal(err)
 	}
 	wellFormed(t, draws(t, dot.String(), draw.SVG))

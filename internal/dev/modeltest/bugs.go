@@ -14,7 +14,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -39,12 +39,12 @@ func Bugs(t *testing.T, entry *catalog.Entry, from map[string][]string) {
 			if r.Violation().Lasso == nil {
 				replay(t, entry, c, r.Violation())
 			}
-			run := render.Run{Result: r, Constants: render.Constants(entry, c), Bug: bug.Name}
+			run := display.Run{Result: r, Constants: display.Constants(entry, c), Bug: bug.Name}
 			if err := run.Blame(entry, c); err != nil {
 				t.Fatal(err)
 			}
 			var text strings.Builder
-			if err := render.Counterexamples(&text, run); err != nil {
+			if err := display.Counterexamples(&text, run); err != nil {
 				t.Fatal(err)
 			}
 			Golden(t, bug.Name, text.String())

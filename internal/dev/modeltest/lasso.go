@@ -6,7 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/show/display"
 )
 
 // Lasso: at the constants a behaviour of the model violates the temporal property. Its
@@ -19,7 +19,7 @@ func Lasso(t *testing.T, entry *catalog.Entry, c catalog.Constants, property, na
 		t.Fatalf("%s of %v: %s (%s), want a lasso", property, c.Values, Found(r), r.Reason)
 	}
 	var text strings.Builder
-	if err := render.Counterexamples(&text, render.Run{Result: r, Constants: render.Constants(entry, c), Bug: c.Bug}); err != nil {
+	if err := display.Counterexamples(&text, display.Run{Result: r, Constants: display.Constants(entry, c), Bug: c.Bug}); err != nil {
 		t.Fatal(err)
 	}
 	Golden(t, name, text.String())
