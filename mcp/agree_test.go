@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +16,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/explore"
+	"github.com/mcheck/mcheck/explore/web"
 	"github.com/mcheck/mcheck/internal/dev/motion"
 	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/variant"
@@ -129,12 +129,14 @@ type doors struct {
 	*testing.T
 	program *cli.Program
 	asking
+	visitor func(context.Context, *explore.Service) error // of explore --web
 }
 
 // command runs a command, and returns its output in lower case and on one line.
 func (d doors) command(words ...string) (string, int) {
 	var out bytes.Buffer
-	status := d.program.Run(d.Context(), append([]string{"mcheck"}, words...), strings.NewReader(""), &out, &out)
+	ctx := web.WithVisitor(d.Context(), d.visitor)
+	status := d.program.Run(ctx, append([]string{"mcheck"}, words...), strings.NewReader(""), &out, &out)
 	return strings.ToLower(strings.Join(strings.Fields(out.String()), " ")), status
 }
 
@@ -159,14 +161,11 @@ func (d doors) page() (view *explore.View) {
 	if d.reach != "" {
 		r.Find, r.Question, started.reach = "", &explore.Question{Reach: d.reach}, ""
 	}
-	program := *d.program
-	program.Web = func(ctx context.Context, at net.Listener, s *explore.Service) (err error) {
-		defer func() { _ = at.Close() }()
+	d.visitor = func(ctx context.Context, s *explore.Service) (err error) {
 		s.Time = 0
 		view, err = s.Answer(ctx, r)
 		return err
 	}
-	d.program = &program
 	if out, status := d.command(slices.Concat([]string{"explore", d.model, "--web"}, started.flags())...); status != 0 {
 		d.Fatal(out)
 	}
@@ -204,7 +203,7 @@ func TestAllWaysAgree(t *testing.T) {
 		"with its defaults typed":    {model: "forgetful", constants: sizes{"terms": 2}, run: true},
 		"with crashes ruled out":     {model: "forgetful", constants: sizes{"crashes": 0}, missesEdit: true},
 	} {
-		t.Run(name, func(t *testing.T) { doors{t, program, a}.compare() })
+		t.Run(name, func(t *testing.T) { doors{T: t, program: program, asking: a}.compare() })
 	}
 }
 
@@ -280,8 +279,7 @@ func (d doors) compare() {
 // Once the coordinator has aborted, nobody commits; from the start, someone can.
 func TestPageAsksFromItsState(t *testing.T) {
 	program := &cli.Program{Models: []catalog.Entry{twopc.Protocol}}
-	program.Web = func(ctx context.Context, at net.Listener, s *explore.Service) error {
-		defer func() { _ = at.Close() }()
+	visitor := func(ctx context.Context, s *explore.Service) error {
 		r := explore.Request{Model: "twopc", Constants: map[string]string{"rms": "2"}}
 		for _, c := range []struct {
 			reach, says string
@@ -303,7 +301,7 @@ func TestPageAsksFromItsState(t *testing.T) {
 		}
 		return nil
 	}
-	if out, status := (doors{T: t, program: program}).command("explore", "twopc", "--web"); status != 0 {
+	if out, status := (doors{T: t, program: program, visitor: visitor}).command("explore", "twopc", "--web"); status != 0 {
 		t.Error(out)
 	}
 }

@@ -29,7 +29,7 @@ func TestAllWaysAgreeOnProgress(t *testing.T) {
 	} {
 		c.model = c.entry.Name
 		program := &cli.Program{Models: []catalog.Entry{*c.entry, paxos.Protocol}}
-		t.Run(name, func(t *testing.T) { doors{t, program, c.asking}.compare() })
+		t.Run(name, func(t *testing.T) { doors{T: t, program: program, asking: c.asking}.compare() })
 	}
 }
 
@@ -44,7 +44,8 @@ func TestDownHidesNoBug(t *testing.T) {
 		for _, bug := range e.Bugs {
 			name := e.Name + "/" + bug.Name
 			t.Run(name, func(t *testing.T) {
-				d := doors{t, program, asking{model: e.Name, bug: bug.Name, constants: map[string]int{"down": 1}, run: true}}
+				asked := asking{model: e.Name, bug: bug.Name, constants: map[string]int{"down": 1}, run: true}
+				d := doors{T: t, program: program, asking: asked}
 				if slices.Contains(sample, name) {
 					d.compare()
 					d.compareSingleSearches()

@@ -23,7 +23,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/explore/web"
 	"github.com/mcheck/mcheck/internal/dev/golden"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
@@ -76,7 +75,7 @@ func TestScripts(t *testing.T) {
 }
 
 // programs are those that run knows.
-var programs = map[string]*cli.Program{"mcheck": &program, "zoo": {Models: zoo, Web: web.Serve}}
+var programs = map[string]*cli.Program{"mcheck": &program, "zoo": {Models: zoo}}
 
 // directory guards the working directory of this process.
 var directory sync.Mutex

@@ -20,8 +20,18 @@ import (
 //go:embed backend.js
 var backend string
 
+type visitorKey struct{}
+
+// WithVisitor returns a context in which Serve hands its service to a test, in place of serving browsers.
+func WithVisitor(ctx context.Context, visit func(context.Context, *explore.Service) error) context.Context {
+	return context.WithValue(ctx, visitorKey{}, visit)
+}
+
 // Serve answers at the listener until the context is cancelled.
 func Serve(ctx context.Context, at net.Listener, s *explore.Service) error {
+	if visit, ok := ctx.Value(visitorKey{}).(func(context.Context, *explore.Service) error); ok {
+		return errors.Join(visit(ctx, s), at.Close())
+	}
 	server := &http.Server{
 		Handler: Handler(s), ReadTimeout: 10 * time.Second, IdleTimeout: time.Minute, // and a search may take its time
 		BaseContext: func(net.Listener) context.Context { return ctx },

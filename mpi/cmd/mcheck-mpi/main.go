@@ -8,7 +8,6 @@ package main
 import (
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/examples"
-	"github.com/mcheck/mcheck/explore/web"
 	"github.com/mcheck/mcheck/history"
 	"github.com/mcheck/mcheck/mcp"
 	"github.com/mcheck/mcheck/models"
@@ -25,7 +24,6 @@ var program = cli.Program{
   mpirun -n 4 mcheck-mpi Spec.tla --checkpoint DIR   check a TLA+ module, and save progress
   mpirun -n 4 mcheck-mpi resume DIR                  continue that check
 `,
-	Web: web.Serve,
 	TLA: tla.Load,
 }
 
