@@ -5,8 +5,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/original"
 )
 
 // EditedSteps returns the position of the first step of each action in which a trace of an edited copy differs from the

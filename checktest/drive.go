@@ -11,7 +11,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/safe"
 	words "github.com/mcheck/mcheck/internal/base/text"
-	"github.com/mcheck/mcheck/internal/model/drive"
+	"github.com/mcheck/mcheck/internal/conform/drive"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/mirror"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
-	"github.com/mcheck/mcheck/internal/tla/mirror"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -10,10 +10,10 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/internal/job"
+	"github.com/mcheck/mcheck/internal/mirror/tie"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/internal/tla/tie"
 )
 
 // maxUndecided is how many obligations that are not proved the text lists for one module.

@@ -76,7 +76,7 @@
 //
 // # Files
 //
-// A command reads its flags, shows progress, and calls a job that decides the verdict: internal/model/search,
+// A command reads its flags, shows progress, and calls a job that decides the verdict: internal/check/search,
 // internal/prove/plan or internal/job/grade. It passes the result to deliver (deliver.go), which chooses the format
 // and sets the exit status.
 //

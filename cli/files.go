@@ -13,7 +13,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/userfile"
-	"github.com/mcheck/mcheck/internal/model/fork"
+	"github.com/mcheck/mcheck/internal/check/fork"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/report"
 )

@@ -10,9 +10,9 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/mcheck/mcheck/internal/base/rowtext"
 	"github.com/mcheck/mcheck/internal/base/worked"
-	"github.com/mcheck/mcheck/internal/model/consistency"
+	"github.com/mcheck/mcheck/internal/exercise/consistency"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/report"
 )
 

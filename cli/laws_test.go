@@ -15,10 +15,10 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/reservation"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/polling"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/tla"
 )
 

@@ -14,10 +14,10 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/check/census"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/census"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 

@@ -12,9 +12,9 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/models/twopc"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/census"
+	"github.com/mcheck/mcheck/internal/check/census"
 )
 
 const nodesFlag = "nodes"

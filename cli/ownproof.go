@@ -8,10 +8,10 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/mirror/gate"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/internal/tla/gate"
 	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/report"
 )

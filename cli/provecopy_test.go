@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/cli"
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/motion"
-	"github.com/mcheck/mcheck/internal/model/variant"
 )
 
 // The author's own proof is checked with three members, where half of them are a majority. With four they are not.

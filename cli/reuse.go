@@ -18,9 +18,9 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/check/fork"
+	"github.com/mcheck/mcheck/internal/check/reuse"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	"github.com/mcheck/mcheck/internal/model/fork"
-	"github.com/mcheck/mcheck/internal/model/reuse"
 )
 
 const noCacheHelp = "neither use nor keep earlier results"

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/mcheck/mcheck/internal/base/rowtext"
 	"github.com/mcheck/mcheck/internal/base/worked"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/report"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/input"
+	"github.com/mcheck/mcheck/internal/check/fork"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/model/fork"
 	"github.com/mcheck/mcheck/internal/tla/prune"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/paxos"

@@ -9,8 +9,8 @@ import (
 	"testing/fstest"
 
 	"github.com/mcheck/mcheck/internal/base/input"
-	"github.com/mcheck/mcheck/internal/model/fork"
-	"github.com/mcheck/mcheck/internal/model/variant"
+	"github.com/mcheck/mcheck/internal/check/fork"
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/models/twopc"
 )
 

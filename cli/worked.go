@@ -11,10 +11,10 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/outcome"
-	"github.com/mcheck/mcheck/internal/base/rowtext"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/worked"
-	"github.com/mcheck/mcheck/internal/model/consistency"
+	"github.com/mcheck/mcheck/internal/exercise/consistency"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/show/solution"
 	"github.com/mcheck/mcheck/report"
 )

@@ -10,8 +10,8 @@ import (
 
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/base/rowtext"
-	"github.com/mcheck/mcheck/internal/model/story/partition"
+	"github.com/mcheck/mcheck/internal/exercise/partition"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/spec"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/search"
 )
 
 // Limit is a constant that sets a bound.

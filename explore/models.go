@@ -5,7 +5,7 @@ import (
 	"maps"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/adequacy"
+	"github.com/mcheck/mcheck/internal/check/adequacy"
 )
 
 // Model is a model that can be asked about.

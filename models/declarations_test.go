@@ -9,11 +9,11 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	asked "github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/tla/question"
+	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/models/abd"
 )
 

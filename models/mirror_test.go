@@ -12,7 +12,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/tla/mirror"
+	"github.com/mcheck/mcheck/internal/mirror"
 	"github.com/mcheck/mcheck/models"
 	"github.com/mcheck/mcheck/tla"
 )

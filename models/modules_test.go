@@ -10,8 +10,8 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/dev/spaces"
+	"github.com/mcheck/mcheck/internal/mirror/tlc"
 	"github.com/mcheck/mcheck/internal/tla"
-	"github.com/mcheck/mcheck/internal/tla/tlc"
 	"github.com/mcheck/mcheck/models"
 )
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/mirror"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
-	"github.com/mcheck/mcheck/internal/tla/mirror"
 	"github.com/mcheck/mcheck/internal/tla/prune"
 	"github.com/mcheck/mcheck/models"
 )

@@ -15,12 +15,12 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/mirror"
 	marks "github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/variant"
-	"github.com/mcheck/mcheck/internal/tla/mirror"
 	"github.com/mcheck/mcheck/spec"
 )
 

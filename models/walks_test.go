@@ -5,8 +5,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/mirror/lockstep"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
-	"github.com/mcheck/mcheck/internal/tla/lockstep"
 	"github.com/mcheck/mcheck/models"
 	"github.com/mcheck/mcheck/tla"
 )

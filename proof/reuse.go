@@ -7,7 +7,7 @@ import (
 	"runtime"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/reuse"
+	"github.com/mcheck/mcheck/internal/check/reuse"
 )
 
 // decideOrReuse is decide, but it may reuse an outcome that has no counterexample.

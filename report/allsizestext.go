@@ -9,12 +9,12 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/mirror"
+	"github.com/mcheck/mcheck/internal/mirror/gate"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/prove/inherit"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
-	"github.com/mcheck/mcheck/internal/tla/gate"
-	"github.com/mcheck/mcheck/internal/tla/mirror"
 	"github.com/mcheck/mcheck/proof"
 )
 

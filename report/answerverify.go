@@ -10,8 +10,8 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/internal/tla/question"
 )
 
 // answer returns the findings about a question, or none if the report has none. It returns an error only if ctx has

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
+	searches "github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/released"
-	searches "github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/report"
 )
 

@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/mirror"
+	"github.com/mcheck/mcheck/internal/mirror/gate"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/show/doc"
-	"github.com/mcheck/mcheck/internal/tla/gate"
-	"github.com/mcheck/mcheck/internal/tla/mirror"
 )
 
 // This file reports and verifies the TLA+ modules that a user has written beside a Go model.

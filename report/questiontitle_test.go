@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	searching "github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	searching "github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/show/pdf"
-	"github.com/mcheck/mcheck/internal/tla/question"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/report"
 )

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/tla/question"
+	"github.com/mcheck/mcheck/internal/question"
 )
 
 // askAgain makes the claim's entry answer the question that the evidence records, if there is one.

@@ -13,12 +13,12 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/text"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
 	"github.com/mcheck/mcheck/internal/model/answer"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/internal/tla/question"
 )
 
 // run repeats as much of the search as can be compared with the report. It returns an error only if ctx has ended.

@@ -5,8 +5,8 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/tla/question"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/question"
 )
 
 // reservations returns what a grader must not conclude from a confirmed verdict. Those of the repeated search come from

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/mirror/gate"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
-	"github.com/mcheck/mcheck/internal/tla/gate"
 	"github.com/mcheck/mcheck/proof"
 )
 

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/rowtext"
+	"github.com/mcheck/mcheck/internal/exercise/partition"
+	"github.com/mcheck/mcheck/internal/exercise/play"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/story/partition"
-	"github.com/mcheck/mcheck/internal/model/story/play"
 )
 
 const partitionCorrected = "an earlier release wrote this report, and how the model behaves under a partition " +

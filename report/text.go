@@ -7,8 +7,8 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/story"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 

@@ -7,11 +7,11 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/check/variant"
+	"github.com/mcheck/mcheck/internal/mirror/tie"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
-	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/internal/prove/inherit"
 	"github.com/mcheck/mcheck/internal/show/doc"
-	"github.com/mcheck/mcheck/internal/tla/tie"
 )
 
 // differenceField says, in the evidence's result, how a copy differs from its edited module.

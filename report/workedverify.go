@@ -11,9 +11,9 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/input"
 	classes "github.com/mcheck/mcheck/internal/base/outcome"
-	"github.com/mcheck/mcheck/internal/base/rowtext"
 	"github.com/mcheck/mcheck/internal/base/worked"
-	"github.com/mcheck/mcheck/internal/model/consistency"
+	"github.com/mcheck/mcheck/internal/exercise/consistency"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	exercises "github.com/mcheck/mcheck/internal/show/solution"
 )
 

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models"
 )

@@ -11,12 +11,12 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/outcome"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/check/variant"
+	"github.com/mcheck/mcheck/internal/mirror/gate"
+	"github.com/mcheck/mcheck/internal/mirror/tie"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
-	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
-	"github.com/mcheck/mcheck/internal/tla/gate"
-	"github.com/mcheck/mcheck/internal/tla/tie"
 	"github.com/mcheck/mcheck/proof"
 )
 

@@ -7,9 +7,9 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/tla/tlc"
+	"github.com/mcheck/mcheck/internal/mirror/tlc"
 )
 
 // Comparison is a request to compare the results of mcheck and TLC.

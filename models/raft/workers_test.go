@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/models/raft"
 )
 

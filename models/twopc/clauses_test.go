@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
-	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/model/search"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/pbft"
 	"github.com/mcheck/mcheck/models/raft"

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/fork"
+	"github.com/mcheck/mcheck/internal/check/fork"
 	"github.com/mcheck/mcheck/internal/tla/prune"
 	"github.com/mcheck/mcheck/models/abd"
 	"github.com/mcheck/mcheck/models/afs"
@@ -69,7 +69,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/pbft"
 	"github.com/mcheck/mcheck/models/raft"

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/model/variant"
 )
 
 // workspace is a copy of twopc in a module of its own, as mcheck new writes it, with an empty cache.

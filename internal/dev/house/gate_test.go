@@ -12,9 +12,9 @@ import (
 // The solver's answer about a Go model must pass the gate.
 func TestOnlyTheGateProvesGoModels(t *testing.T) {
 	for call, want := range map[string][]string{
-		"allsizes.Model(": {"internal/tla/gate/gate.go"},
-		"proof.Derive(":   {"internal/tla/gate/claim.go"},
-		"answer.Proof{":   {"internal/tla/gate/claim.go"},
+		"allsizes.Model(": {"internal/mirror/gate/gate.go"},
+		"proof.Derive(":   {"internal/mirror/gate/claim.go"},
+		"answer.Proof{":   {"internal/mirror/gate/claim.go"},
 	} {
 		if callers := filesWith(t, call); !slices.Equal(callers, want) {
 			t.Errorf("%s is in %v, want only %v", call, callers, want)

@@ -12,7 +12,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/reservation"
-	jobs "github.com/mcheck/mcheck/internal/model/search"
+	jobs "github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/spec"
 )
 

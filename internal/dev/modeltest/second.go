@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/tla/tlc"
+	"github.com/mcheck/mcheck/internal/mirror/tlc"
 )
 
 // opinion asks TLC about rows, and appends what it says to a file. A nil one does

@@ -10,7 +10,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/dev/spaces"
-	"github.com/mcheck/mcheck/internal/tla/tlc"
+	"github.com/mcheck/mcheck/internal/mirror/tlc"
 )
 
 // Spaces runs the rows of the current directory's spaces.txt, unreduced, and compares

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/exercise/play"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/story/play"
 )
 
 // Story replays a story at the constants that fit it. It returns the sentences of its outcome, joined by semicolons, or

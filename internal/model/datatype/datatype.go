@@ -1,7 +1,7 @@
 // Package datatype tells searches and reports what they need to know about a model of package replicated.
 package datatype
 
-import "github.com/mcheck/mcheck/spec"
+import "github.com/mcheck/mcheck/internal/model/catalog"
 
 // The names of the model's constants, and of the actions that other packages refer to.
 const (
@@ -13,7 +13,7 @@ const (
 
 // Model is the model of a user's replicated data type. Its states refer to values in the memory of this process.
 type Model struct {
-	spec.Checkable
+	catalog.Checkable
 	Code Code
 	Size string // such as "3 replicas and 4 updates"
 
@@ -37,14 +37,14 @@ type Code struct {
 
 // Alternative is the model of the same type under another assumption.
 type Alternative struct {
-	Model   spec.Checkable
+	Model   catalog.Checkable
 	Setting string // what selects it in a description, such as "Clock: replicated.LamportClock"
 	Note    string // what to tell the user if it holds
 }
 
 // Of returns the data type that a model checks, or nil.
-func Of(model spec.Checkable) *Model {
-	if adapted, ok := model.(interface{ Unwrap() spec.Checkable }); ok {
+func Of(model catalog.Checkable) *Model {
+	if adapted, ok := model.(interface{ Unwrap() catalog.Checkable }); ok {
 		return Of(adapted.Unwrap())
 	}
 	m, _ := model.(*Model)

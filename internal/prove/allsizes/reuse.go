@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/mcheck/mcheck/internal/model/reuse"
+	"github.com/mcheck/mcheck/internal/check/reuse"
 )
 
 // AllowedCache is [UserCache], unless the command refuses earlier results.

@@ -1,6 +1,6 @@
 package inherit
 
-import "github.com/mcheck/mcheck/internal/model/search"
+import "github.com/mcheck/mcheck/internal/check/search"
 
 // Answers returns the three answers of the check, with what the proof and further searches have added to them. It
 // returns nil if the check has none, as for a copy without an edit.

@@ -2,7 +2,7 @@ package inherit
 
 import (
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/variant"
+	"github.com/mcheck/mcheck/internal/check/variant"
 )
 
 // Says returns what a theorem or lemma of an unedited model says, as a sentence without its period. It is empty if

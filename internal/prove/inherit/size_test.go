@@ -3,8 +3,8 @@ package inherit
 import (
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/motion"
-	"github.com/mcheck/mcheck/internal/model/variant"
 	"github.com/mcheck/mcheck/proof"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/variant"
+	"github.com/mcheck/mcheck/internal/check/variant"
 )
 
 // TestedAt returns the sizes at which statements of the proof were found to hold.

@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/motion"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/model/variant"
 )
 
 // Without a stop, this edit only removes steps and makes progress; see TestAnswers.

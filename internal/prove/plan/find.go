@@ -14,7 +14,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/text"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/found"
 	"github.com/mcheck/mcheck/internal/prove/infer"

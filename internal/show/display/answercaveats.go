@@ -9,8 +9,8 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/search"
 )
 
 const sameAnswer = "same answer"

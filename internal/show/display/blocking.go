@@ -4,8 +4,8 @@ package display
 
 import (
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/search"
 )
 
 // editProgress is the search for progress that decides. Its exported fields are those of the JSON result.

@@ -3,8 +3,8 @@ package display
 import (
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/variant"
 )
 
 func TestTheConditionSeparatesAllStatesAndOccursInTheCode(t *testing.T) {

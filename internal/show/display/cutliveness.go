@@ -2,7 +2,7 @@ package display
 
 import (
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/check/search"
 )
 
 // boundAdvice returns what to do about counterexamples that stop at a bound.

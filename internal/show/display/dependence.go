@@ -4,9 +4,9 @@ package display
 
 import (
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/search"
 )
 
 func (p *Posed) addDependence(model catalog.Checkable, r *explorer.Result) {

@@ -2,9 +2,9 @@ package display
 
 import (
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/model/variant"
 )
 
 // Setting is what a description needs besides the result.

@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/internal/tla/question"
 	"github.com/mcheck/mcheck/models/delivery"
 	"github.com/mcheck/mcheck/models/dynamo"
 	"github.com/mcheck/mcheck/models/twopc"

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/adequacy"
+	"github.com/mcheck/mcheck/internal/check/adequacy"
 )
 
 // mostExamples is how many other sizes a summary names.

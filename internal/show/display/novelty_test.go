@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/variant"
 )
 
 func TestTheObstacleIsWhatNoOccasionShares(t *testing.T) {

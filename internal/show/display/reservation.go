@@ -7,7 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/reservation"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/check/search"
 )
 
 // Reservations returns the reasons why the verdict of a run may not be the answer to its request.

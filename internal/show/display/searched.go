@@ -10,8 +10,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/sorting"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/model/variant"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/check/variant"
 )
 
 // searchedSize is one size. Its exported fields are those of the JSON result.

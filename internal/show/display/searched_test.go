@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/model/variant"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/check/variant"
 )
 
 func TestLargestOmitsASettingWithWhichTheOriginalFails(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/check/census"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/census"
 )
 
 // ConstantsInWords continues a phrase with the constants that describe a run: " with 3 servers and up to 2 terms". It

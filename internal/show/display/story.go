@@ -11,8 +11,8 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/exercise/play"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/story/play"
 	"github.com/mcheck/mcheck/picture"
 	"github.com/mcheck/mcheck/spec"
 )

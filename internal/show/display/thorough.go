@@ -10,7 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/sorting"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/check/search"
 )
 
 // thorough is what --thorough has covered. Its exported fields are those of the JSON result.

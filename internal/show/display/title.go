@@ -10,8 +10,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/census"
 	asked "github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/census"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 

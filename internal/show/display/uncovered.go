@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/adequacy"
-	"github.com/mcheck/mcheck/internal/model/search"
+	"github.com/mcheck/mcheck/internal/check/adequacy"
+	"github.com/mcheck/mcheck/internal/check/search"
 )
 
 // maxNames is the length of a shortened list.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	cuts "github.com/mcheck/mcheck/internal/model/story/partition"
+	cuts "github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 

@@ -7,8 +7,8 @@ import (
 	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/search"
-	"github.com/mcheck/mcheck/internal/model/stretch"
+	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/check/stretch"
 )
 
 // stretched returns the steps of a lesson with those that a larger cluster needs to violate the property, or nil.

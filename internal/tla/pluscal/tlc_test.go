@@ -10,7 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/tla/mirror"
+	"github.com/mcheck/mcheck/internal/mirror"
 	"github.com/mcheck/mcheck/tla"
 )
 

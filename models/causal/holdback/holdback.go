@@ -7,7 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/worked"
-	"github.com/mcheck/mcheck/internal/model/events"
+	"github.com/mcheck/mcheck/internal/exercise/events"
 )
 
 // Reader is the diagram reader of the model causal.

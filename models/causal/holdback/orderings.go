@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/worked"
-	"github.com/mcheck/mcheck/internal/model/events"
+	"github.com/mcheck/mcheck/internal/exercise/events"
 )
 
 // ordering is a guarantee, and whether the arrivals satisfy it.

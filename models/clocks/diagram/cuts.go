@@ -3,7 +3,7 @@ package diagram
 import (
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/model/events"
+	"github.com/mcheck/mcheck/internal/exercise/events"
 )
 
 // cut has a number of events for each process.

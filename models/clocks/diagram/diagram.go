@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/base/rowtext"
 	"github.com/mcheck/mcheck/internal/base/worked"
-	"github.com/mcheck/mcheck/internal/model/events"
+	"github.com/mcheck/mcheck/internal/exercise/events"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 )
 
 // Reader is the diagram reader of the model clocks.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"github.com/mcheck/mcheck/internal/base/worked"
-	"github.com/mcheck/mcheck/internal/model/events"
+	"github.com/mcheck/mcheck/internal/exercise/events"
 )
 
 // picture draws the events with their timestamps. A dashed line joins the insets that have a tone.

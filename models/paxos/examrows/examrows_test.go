@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/exercise/play"
+	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/story"
-	"github.com/mcheck/mcheck/internal/model/story/play"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/paxos/examrows"
 )

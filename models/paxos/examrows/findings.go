@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/rowtext"
-	"github.com/mcheck/mcheck/internal/model/story"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/models/voting"
 )
 

@@ -5,7 +5,7 @@ package examrows
 import (
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/rowtext"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 )
 
 const (

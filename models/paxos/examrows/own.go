@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/model/story"
+	"github.com/mcheck/mcheck/internal/exercise/story"
 )
 
 // setOwn records the own value of a proposal, and reports whether that agrees with the earlier rows.

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/rowtext"
-	"github.com/mcheck/mcheck/internal/model/story"
-	"github.com/mcheck/mcheck/internal/model/story/partition"
+	"github.com/mcheck/mcheck/internal/exercise/partition"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/spec"
 )
 

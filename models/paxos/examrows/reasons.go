@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/rowtext"
-	"github.com/mcheck/mcheck/internal/model/story"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/exercise/story"
 )
 
 // reasons explains, for each proposal, where its value comes from and whether it is chosen.

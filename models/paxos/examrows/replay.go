@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/model/story"
+	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/models/voting"
 	"github.com/mcheck/mcheck/spec"
 )

@@ -13,7 +13,7 @@ import (
 	"sync"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/model/story"
+	"github.com/mcheck/mcheck/internal/exercise/story"
 )
 
 // The limits of the model's constants.

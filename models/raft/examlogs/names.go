@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/base/rowtext"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 )
 
 // assign gives each log its server.

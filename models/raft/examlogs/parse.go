@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/base/rowtext"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 )
 
 const (

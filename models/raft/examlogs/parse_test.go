@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/internal/model/catalog"
-	"github.com/mcheck/mcheck/internal/model/story"
 	"github.com/mcheck/mcheck/models/raft/examlogs"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/base/rowtext"
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 )
 
 // cluster turns moves into the model's steps. It follows only as much of the state as their labels show.

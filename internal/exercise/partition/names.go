@@ -1,0 +1,89 @@
+package partition
+
+// This file lets the flag call the nodes as an exercise does. A story does that itself, for all of its lines.
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+)
+
+var (
+	numberedName = rowtext.Pattern(`^(\pL+)(\d{1,2})$`)
+	letterName   = rowtext.Pattern(`^\pL$`)
+	plainName    = rowtext.Pattern(`^\pL+$`)
+	anyName      = rowtext.Pattern(`[\pL\pN_]+`)
+)
+
+// inModelNames rewrites a change whose names are all unlike those of the model's numbered nodes, and says in a clause
+// which node each name stands for. It leaves any other text as it is, so that a mistyped name is still an error.
+func (c Change) inModelNames(nodes []string) (text, legend string, err error) {
+	names := slices.DeleteFunc(c.Names(), func(name string) bool { return strings.HasPrefix(name, Proposer) })
+	var family []string
+	for _, node := range nodes {
+		if numberedName().MatchString(node) && (family == nil || rowtext.Alike(node, family[0])) {
+			family = append(family, node)
+			continue
+		}
+		count := len(names)
+		names = slices.DeleteFunc(names, func(name string) bool { return find([]string{node}, name) == 0 })
+		if len(names) == count {
+			return c.Text, "", nil // an unknown name may mean this node, such as the coordinator
+		}
+	}
+	slices.Sort(names)
+	names = slices.Compact(names)
+	places := c.places(names, family)
+	if places == nil {
+		return c.Text, "", nil
+	}
+	var pairs []string
+	for k, name := range names {
+		if places[k] >= len(family) {
+			return "", "", unknown(name, nodes)
+		}
+		pairs = append(pairs, name+" is "+family[places[k]])
+	}
+	return anyName().ReplaceAllStringFunc(rowtext.Expand(rowtext.Plain(c.Text)), func(word string) string {
+		if k := slices.Index(names, word); k >= 0 {
+			return family[places[k]]
+		}
+		return word
+	}), rowtext.Series(pairs, "and"), nil
+}
+
+// places returns the position of each of some sorted names among the model's, or nil if they are not an exercise's own.
+func (c Change) places(names, family []string) (all []int) {
+	if len(names) == 0 || len(family) == 0 {
+		return nil
+	}
+	first := 1
+	for k, name := range names {
+		m := numberedName().FindStringSubmatch(name)
+		// Beside "others", a single word is more likely a mistake than a name.
+		isWord := letterName().MatchString(name) || plainName().MatchString(name) && !c.HasRest()
+		switch {
+		case slices.ContainsFunc(names[:k], func(other string) bool { return strings.EqualFold(other, name) }):
+			return nil
+		case m != nil && rowtext.Alike(name, names[0]):
+			number, _ := strconv.Atoi(m[2]) // it has two digits at most
+			first = min(first, number)
+			all = append(all, number)
+		case isWord && !numberedName().MatchString(names[0]):
+			all = append(all, k+1)
+		default:
+			return nil
+		}
+	}
+	stem := func(name string) string { return strings.ToLower(strings.TrimRight(name, "0123456789")) }
+	isShifted := first == 0 && find(family, stem(names[0])+"0") < 0
+	if numberedName().MatchString(names[0]) && stem(names[0]) == stem(family[0]) && !isShifted {
+		return nil
+	}
+	for k := range all {
+		all[k] -= first
+	}
+	return all
+}
