@@ -4,7 +4,7 @@ project_name: mcheck
 
 before:
   hooks:
-    - release/extras
+    - .ci/release/extras
 
 builds:
   - main: ./cmd/mcheck

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/conform/follow"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/ui/explore"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -15,7 +15,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/check/fork"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
-	"github.com/mcheck/mcheck/report"
+	"github.com/mcheck/mcheck/internal/report"
 )
 
 // This file applies the rule of package userfile to every command.

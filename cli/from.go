@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
 	"github.com/mcheck/mcheck/internal/show/display"
+	"github.com/mcheck/mcheck/internal/ui/explore"
 )
 
 // startFrom applies --from. A search starts after a finite trace. A liveness counterexample has no end, and whether

@@ -13,7 +13,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/worked"
 	"github.com/mcheck/mcheck/internal/exercise/consistency"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
-	"github.com/mcheck/mcheck/report"
+	"github.com/mcheck/mcheck/internal/report"
 )
 
 // historyReport is the flags that ask for a report on a history.

@@ -11,9 +11,9 @@ import (
 	"github.com/mcheck/mcheck/internal/mirror/gate"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/prove/proof"
+	"github.com/mcheck/mcheck/internal/report"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/proof"
-	"github.com/mcheck/mcheck/report"
 )
 
 // This file lets the commands use the lemmas that a user has written in TLA+, beside a Go model.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/proof"
 )
 
 var claimName = regexp.MustCompile(`^(Lemma|Theorem) \d+`)

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/explore"
+	"github.com/mcheck/mcheck/internal/ui/explore"
 	"github.com/mcheck/mcheck/spec"
 )
 

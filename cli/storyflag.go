@@ -13,7 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/worked"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
-	"github.com/mcheck/mcheck/report"
+	"github.com/mcheck/mcheck/internal/report"
 )
 
 // storyFlag is --story, which gives a run. A model with a diagram reader answers it directly. For any other, its text

@@ -12,8 +12,8 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/report"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/report"
 )
 
 // origin reads the trace that --from says to start after, which is empty if it is not given.

@@ -16,7 +16,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/job"
-	"github.com/mcheck/mcheck/report"
+	"github.com/mcheck/mcheck/internal/report"
 )
 
 const notVerified = "NOT VERIFIED"

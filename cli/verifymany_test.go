@@ -13,7 +13,7 @@ import (
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/model/builtin"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
-	"github.com/mcheck/mcheck/report"
+	"github.com/mcheck/mcheck/internal/report"
 	"github.com/mcheck/mcheck/spec"
 	"github.com/mcheck/mcheck/tla"
 )

@@ -15,8 +15,8 @@ import (
 	"github.com/mcheck/mcheck/internal/base/worked"
 	"github.com/mcheck/mcheck/internal/exercise/consistency"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/report"
 	"github.com/mcheck/mcheck/internal/show/solution"
-	"github.com/mcheck/mcheck/report"
 )
 
 // handIn says which files to write for an exercise.

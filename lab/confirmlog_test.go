@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/behaviour"
+	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/simnet"
 )

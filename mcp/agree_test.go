@@ -15,11 +15,11 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/explore"
-	"github.com/mcheck/mcheck/explore/web"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/motion"
 	marks "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/ui/explore"
+	"github.com/mcheck/mcheck/internal/ui/web"
 	"github.com/mcheck/mcheck/models/bully"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"

@@ -23,9 +23,9 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
+	"github.com/mcheck/mcheck/internal/ui/explore"
 )
 
 const help = `Run a Model Context Protocol (MCP) server on standard input and output. When the input ends,

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/report"
 	"github.com/mcheck/mcheck/models"
-	"github.com/mcheck/mcheck/report"
 )
 
 // This is not part of -update: if the decision is wrong, verify accuses the authors of honest reports.
@@ -19,7 +19,7 @@ var rewordedModels = flag.String("reworded", "",
 
 // TestRewordedSources asks for a decision whenever the sources of a released model change.
 func TestRewordedSources(t *testing.T) {
-	const file = "../report/reworded.txt"
+	const file = "../internal/report/reworded.txt"
 	content, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

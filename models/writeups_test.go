@@ -8,7 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/prove/excerpt"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // TestWriteUps checks what a report takes from each write-up. It runs no search.

@@ -7,10 +7,10 @@ import (
 	"testing/fstest"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/export"
-	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/conform/follow"
+	"github.com/mcheck/mcheck/internal/show/export"
+	"github.com/mcheck/mcheck/internal/ui/explore"
 	"github.com/mcheck/mcheck/tla"
 )
 

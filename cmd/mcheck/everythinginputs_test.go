@@ -15,8 +15,8 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/mcheck/mcheck/checktest"
-	"github.com/mcheck/mcheck/explore"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/ui/explore"
 	"github.com/mcheck/mcheck/models/threepc"
 	"github.com/mcheck/mcheck/spec"
 )

@@ -7,9 +7,9 @@ import (
 	"testing/cryptotest"
 	"time"
 
+	"github.com/mcheck/mcheck/internal/ui/render"
 	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/lab/figure2"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/simnet"
 )
 

@@ -17,7 +17,7 @@ import (
 	"github.com/mcheck/mcheck/internal/mirror/tie"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // AllSizesRequest asks for a proof for all sizes.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/prove/plan"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/proof"
 )
 
 // Report has the parts of the command report that decide its outcome.

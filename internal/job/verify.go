@@ -12,7 +12,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/phase"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/prove/inherit"
-	"github.com/mcheck/mcheck/report"
+	"github.com/mcheck/mcheck/internal/report"
 )
 
 // Verification is the result of verifying a report.

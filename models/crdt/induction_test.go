@@ -4,8 +4,8 @@ import (
 	"os"
 	"testing"
 
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/spec"
 )
 

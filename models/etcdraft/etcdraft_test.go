@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/conform/follow"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/models/etcdraft"
 	"github.com/mcheck/mcheck/spec"

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/spec"
 )
 

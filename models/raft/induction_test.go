@@ -5,9 +5,9 @@ import (
 	"os"
 	"testing"
 
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/spec"
 )

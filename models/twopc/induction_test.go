@@ -3,8 +3,8 @@ package twopc_test
 import (
 	"testing"
 
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/models/twopc"
 )
 

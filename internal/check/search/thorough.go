@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/adequacy"
+	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"

@@ -13,7 +13,7 @@ import (
 func TestVerdictsComeFromDecide(t *testing.T) {
 	single := regexp.MustCompile(`\b(search\.(Run|Once)|explorer\.Check)\(`)
 	var callers []string
-	for _, pattern := range []string{"cli/*.go", "explore/*.go", "explore/*/*.go", "mcp/*.go"} {
+	for _, pattern := range []string{"cli/*.go", "internal/ui/*/*.go", "mcp/*.go"} {
 		names, _ := filepath.Glob(filepath.Join(root, pattern))
 		for _, name := range names {
 			text, err := os.ReadFile(name)
@@ -25,7 +25,7 @@ func TestVerdictsComeFromDecide(t *testing.T) {
 			}
 		}
 	}
-	if want := []string{"cli/estimate.go", "cli/seeds.go", "explore/onward.go"}; !slices.Equal(callers, want) {
+	if want := []string{"cli/estimate.go", "cli/seeds.go", "internal/ui/explore/onward.go"}; !slices.Equal(callers, want) {
 		t.Errorf("single searches are run by %v, expected only %v", callers, want)
 	}
 }

@@ -14,7 +14,7 @@ func TestSuiteSelection(t *testing.T) {
 		{changed: "explorer/search.go"},
 		{changed: "lab/inside/new.go", want: "lab"},
 		{changed: "internal/sim/README.md"},
-		{changed: "follow/README.md", want: "follow"},
+		{changed: "internal/conform/follow/README.md", want: "follow"},
 		{changed: "simnet/net.go", want: "sim lab"},
 		{changed: "cmd/mcheck/testdata/simverdicts/sim.txt", want: "sim"},
 		{changed: "cli/follow.go", want: "follow"},

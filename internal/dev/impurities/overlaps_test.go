@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	jobs "github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -15,8 +15,8 @@ import (
 	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/sim/mrlab"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
+	"github.com/mcheck/mcheck/internal/ui/render"
 	"github.com/mcheck/mcheck/lab"
-	"github.com/mcheck/mcheck/render"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/multipaxos"
 	"github.com/mcheck/mcheck/models/paxos"
@@ -17,7 +18,6 @@ import (
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 	"github.com/mcheck/mcheck/models/voting"
-	"github.com/mcheck/mcheck/proof"
 	"github.com/mcheck/mcheck/tla"
 )
 

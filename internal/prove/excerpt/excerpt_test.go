@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 func TestExcerptHasWhatTheTheoremNeeds(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // Sketches has the sketches of single properties, by their names. One that consists of a claim continues with the

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/internal/prove/infer"
 	"github.com/mcheck/mcheck/internal/show/display"
 )

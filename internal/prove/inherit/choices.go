@@ -14,7 +14,7 @@ import (
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // additions is what an assessment knows of the choices that a copy has added.

@@ -3,7 +3,7 @@ package inherit
 import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // Contradiction is a statement of a written proof that a run makes false.

@@ -10,14 +10,14 @@ import (
 	"strings"
 	"unsafe"
 
-	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/prove/excerpt"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -3,8 +3,8 @@ package inherit
 import (
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/models/twopc"
-	"github.com/mcheck/mcheck/proof"
 )
 
 // Theorem 4 says that two-phase commit blocks. Consistency with recovery relies on Lemma 7, but not on that theorem.

@@ -8,7 +8,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/dev/motion"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // Among seven members, one vote passes the motion. The check tries at most six, and the proof checks only its lemma

@@ -12,7 +12,7 @@ import (
 	"github.com/mcheck/mcheck/internal/check/adequacy"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // quickStates limits each search of a quick check. An edit can make any instance far larger than the original's.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/motion"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 func recordedIn(scope string, verdict proof.Verdict) []proof.Row {

@@ -9,10 +9,10 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/internal/prove/plan"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/spec"
 )
 

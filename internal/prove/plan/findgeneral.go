@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/internal/prove/infer"
 )
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/outcome"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/induct"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // Induction is the result of Induct.

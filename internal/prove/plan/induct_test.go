@@ -9,13 +9,13 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/induct"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/prove/found"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	"github.com/mcheck/mcheck/internal/prove/plan"
-	"github.com/mcheck/mcheck/proof"
-	"github.com/mcheck/mcheck/render"
+	"github.com/mcheck/mcheck/internal/prove/proof"
+	"github.com/mcheck/mcheck/internal/ui/render"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
-	"github.com/mcheck/mcheck/proof"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 )
 
 // single returns an outcome with one test case.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/conform/follow"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 

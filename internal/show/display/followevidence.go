@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/follow"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/conform/follow"
 )
 
 // conflicting prints two lines that contradict an invariant by themselves.

@@ -4,7 +4,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/mcheck/mcheck/follow"
+	"github.com/mcheck/mcheck/internal/conform/follow"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/behaviour"
 )
 
 // pictured is the counterexample that a report draws in place of the first one that was found.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/follow"
 	"github.com/mcheck/mcheck/history"
+	"github.com/mcheck/mcheck/internal/conform/follow"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/show/draw"
 	"github.com/mcheck/mcheck/internal/show/figure"
-	"github.com/mcheck/mcheck/render/draw"
 )
 
 // Graphviz keeps the positions, the painting order and the text of a figure.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/mcheck/mcheck/behaviour"
+	"github.com/mcheck/mcheck/internal/check/behaviour"
 )
 
 // learnedPitch is the distance between the arrows of one step, which leaves room for their labels.

@@ -3,8 +3,8 @@ package figure
 import (
 	"maps"
 
-	"github.com/mcheck/mcheck/behaviour"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/behaviour"
 )
 
 // Passage is the part of a run that leads to one of the states of [Panels].

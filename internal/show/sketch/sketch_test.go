@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/dev/golden"
+	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/internal/show/figure"
-	"github.com/mcheck/mcheck/proof"
 )
 
 const writeUps = "../../../docs/proofs"

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	_ "github.com/mcheck/mcheck/render/draw"
+	_ "github.com/mcheck/mcheck/internal/show/draw"
 )
 
 // TestMain is the program that the test starts: it prints where temporary files go.

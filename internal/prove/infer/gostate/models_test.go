@@ -147,7 +147,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/mcheck/mcheck/induct"
+	"github.com/mcheck/mcheck/internal/prove/induct"
 	model "github.com/mcheck/mcheck/models/%s"
 )
 
