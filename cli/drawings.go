@@ -14,12 +14,12 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/userfile"
+	"github.com/mcheck/mcheck/internal/lab"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/draw"
 	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/internal/show/lesson"
 	"github.com/mcheck/mcheck/internal/show/raster"
-	"github.com/mcheck/mcheck/lab"
 )
 
 // drawings are the files that a command draws.

@@ -7,11 +7,11 @@ import (
 	"fmt"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/lab"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/internal/ui/render"
-	"github.com/mcheck/mcheck/lab"
 )
 
 // SaveLab writes the report of a failing run of a lab's Raft into a directory, which it creates: the explanation,

@@ -11,8 +11,8 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/lab/figure2"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/lab/figure2"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/spec"
 )

@@ -12,7 +12,7 @@ func TestSuiteSelection(t *testing.T) {
 	const all = "sim lab follow mpi"
 	for _, c := range []struct{ changed, base, argument, want string }{
 		{changed: "explorer/search.go"},
-		{changed: "lab/inside/new.go", want: "lab"},
+		{changed: "internal/lab/inside/new.go", want: "lab"},
 		{changed: "internal/sim/README.md"},
 		{changed: "internal/conform/follow/README.md", want: "follow"},
 		{changed: "simnet/net.go", want: "sim lab"},
@@ -21,9 +21,9 @@ func TestSuiteSelection(t *testing.T) {
 		{changed: "mpi/go.mod", want: "mpi"},
 		{changed: "go.mod"},
 		{changed: "go.mod", argument: "due", want: "go.mod"},
-		{changed: "lab/new.go", argument: "due"},
+		{changed: "internal/lab/new.go", argument: "due"},
 		{changed: "README.md", argument: "all", want: all},
-		{changed: "lab/new.go", base: "$(git rev-parse HEAD) go1.0", want: "lab"},
+		{changed: "internal/lab/new.go", base: "$(git rev-parse HEAD) go1.0", want: "lab"},
 		{changed: "README.md", base: "$(git rev-parse HEAD) go1.0", argument: "due", want: "Go's version"},
 		{changed: "README.md", base: "0123456789 $(go env GOVERSION)", want: all},
 	} {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/internal/lab"
 )
 
 // submissionTime is the default time limit for each of several submissions, in addition to Job.Time.

@@ -15,9 +15,9 @@ import (
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/text"
+	"github.com/mcheck/mcheck/internal/lab"
 	"github.com/mcheck/mcheck/internal/sim"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
-	"github.com/mcheck/mcheck/lab"
 )
 
 // The verdicts. Those of a failure that sim finds come from [sim.Problem.Verdict].

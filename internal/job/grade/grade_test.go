@@ -11,10 +11,10 @@ import (
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/lab"
+	"github.com/mcheck/mcheck/internal/lab/figure2"
+	"github.com/mcheck/mcheck/internal/lab/task"
 	"github.com/mcheck/mcheck/internal/ui/render"
-	"github.com/mcheck/mcheck/lab"
-	"github.com/mcheck/mcheck/lab/figure2"
-	"github.com/mcheck/mcheck/lab/task"
 )
 
 func TestSpreadsheetCell(t *testing.T) {

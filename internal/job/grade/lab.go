@@ -15,8 +15,8 @@ import (
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/text"
+	"github.com/mcheck/mcheck/internal/lab"
 	"github.com/mcheck/mcheck/internal/ui/render"
-	"github.com/mcheck/mcheck/lab"
 )
 
 // Lab is a job of the command lab.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/lab"
 	"github.com/mcheck/mcheck/internal/ui/render"
-	"github.com/mcheck/mcheck/lab"
 )
 
 // search makes random runs until one fails, the time is up, or it is stopped.

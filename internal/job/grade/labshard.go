@@ -12,7 +12,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/cluster/shard"
-	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/internal/lab"
 )
 
 // sharesSeeds reports whether the seeds of the submission are divided among shards. A batch is divided by submission.

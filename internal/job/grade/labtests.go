@@ -11,9 +11,9 @@ import (
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/lab"
+	"github.com/mcheck/mcheck/internal/lab/task"
 	"github.com/mcheck/mcheck/internal/ui/render"
-	"github.com/mcheck/mcheck/lab"
-	"github.com/mcheck/mcheck/lab/task"
 )
 
 // runTests runs the course's tests that Lab.Tests selects.

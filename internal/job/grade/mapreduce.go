@@ -17,9 +17,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/mcheck/mcheck/internal/base/limit"
-	"github.com/mcheck/mcheck/internal/sim/mrlab"
+	"github.com/mcheck/mcheck/internal/lab"
+	"github.com/mcheck/mcheck/internal/lab/mrlab"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
-	"github.com/mcheck/mcheck/lab"
 )
 
 const (

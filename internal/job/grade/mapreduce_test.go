@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/sim/mrlab"
-	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/internal/lab"
+	"github.com/mcheck/mcheck/internal/lab/mrlab"
 )
 
 const mapReduceExample = "../../../examples/mapreduce"

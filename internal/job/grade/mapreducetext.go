@@ -13,10 +13,10 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/outcome"
 	"github.com/mcheck/mcheck/internal/base/text"
-	"github.com/mcheck/mcheck/internal/sim/mrlab"
+	"github.com/mcheck/mcheck/internal/lab"
+	"github.com/mcheck/mcheck/internal/lab/mrlab"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 	"github.com/mcheck/mcheck/internal/ui/render"
-	"github.com/mcheck/mcheck/lab"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -11,9 +11,9 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/history"
+	"github.com/mcheck/mcheck/internal/lab"
+	"github.com/mcheck/mcheck/internal/lab/figure2"
 	"github.com/mcheck/mcheck/internal/show/display"
-	"github.com/mcheck/mcheck/lab"
-	"github.com/mcheck/mcheck/lab/figure2"
 )
 
 // Lab is what runs of a lab's Raft have shown.

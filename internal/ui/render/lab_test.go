@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/lab"
 	"github.com/mcheck/mcheck/internal/ui/render"
-	"github.com/mcheck/mcheck/lab"
 )
 
 // TestNotCompared: which indexes were not compared is said if most runs do not show how they count.

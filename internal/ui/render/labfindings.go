@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
-	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/internal/lab"
 )
 
 // labStall writes why the servers made no progress.

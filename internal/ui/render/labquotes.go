@@ -3,7 +3,7 @@ package render
 import (
 	"io"
 
-	"github.com/mcheck/mcheck/lab"
+	"github.com/mcheck/mcheck/internal/lab"
 )
 
 // LabQuotes writes excerpts of a lab's source.

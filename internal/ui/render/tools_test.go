@@ -7,12 +7,12 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/lab"
+	"github.com/mcheck/mcheck/internal/lab/figure2"
+	"github.com/mcheck/mcheck/internal/lab/task"
 	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/ui/render"
-	"github.com/mcheck/mcheck/lab"
-	"github.com/mcheck/mcheck/lab/figure2"
-	"github.com/mcheck/mcheck/lab/task"
 	"github.com/mcheck/mcheck/simnet"
 )
 
