@@ -145,14 +145,3 @@ func TestTableOfModels(t *testing.T) {
 		}
 	}
 }
-
-// TestDecoded: files are read as programs on Windows write them, too. Other text stays as it is.
-func TestDecoded(t *testing.T) {
-	for text, want := range map[string]string{
-		"\xff\xfe{\x00}\x00\r\x00\n\x00": "{}\r\n", "\xef\xbb\xbf{}": "{}", "{}\xff": "{}\xff", "": "",
-	} {
-		if got, err := io.ReadAll(decoded(strings.NewReader(text))); string(got) != want || err != nil {
-			t.Errorf("%q is read as %q, %v, want %q", text, got, err, want)
-		}
-	}
-}

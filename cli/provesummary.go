@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/prove/proof"
 	"github.com/mcheck/mcheck/internal/show/display"
@@ -65,7 +66,7 @@ func (p *proving) summarize(w io.Writer, e *catalog.Entry, r *proof.Result) erro
 	if err != nil {
 		return err
 	}
-	d, err := proof.Parse(source)
+	d, err := proof.Parse(input.Decoded(source))
 	if err != nil {
 		return err
 	}

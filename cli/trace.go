@@ -6,9 +6,6 @@ import (
 	"io"
 	"os"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
@@ -39,7 +36,7 @@ func (s *subject) saved(in io.Reader, name string) (*display.Saved, error) {
 		in = f
 	}
 	failing := &reader{r: in}
-	saved, err := display.ReadTrace(decoded(failing))
+	saved, err := display.ReadTrace(failing)
 	switch {
 	case failing.err != nil:
 		return nil, s.about(failing.err)
@@ -88,11 +85,6 @@ func (s *subject) takes(saved *display.Saved) bool {
 		_, err = explorer.NewNavigator(m).Find(saved.Labels, saved.States)
 	}
 	return err == nil
-}
-
-// decoded returns text as UTF-8: Windows PowerShell writes what a command prints to a file in UTF-16, with a mark that tells so.
-func decoded(text io.Reader) io.Reader {
-	return transform.NewReader(text, unicode.BOMOverride(transform.Nop))
 }
 
 // about says that an error is about the trace.

@@ -160,11 +160,19 @@ func (s Step) Name() string {
 // MessageKeys has a hash of each message of a step. A list is empty if the model supplies only the envelopes.
 type MessageKeys struct{ Received, InFlight []uint64 }
 
+// Onward says how a search that began after some given steps has ended. Such a search never holds.
+type Onward struct {
+	Exhausted bool   // it has visited all that can follow those steps
+	Reason    string // otherwise, what has limited it
+}
+
 // Result is the answer of a run, with the evidence for it.
 type Result struct {
 	Model      string
 	Verdict    Verdict
 	Reason     string       // why the run is incomplete
+	Exited     bool         // the model has ended its own run before there was a verdict
+	Onward     Onward       // how a search that began after Options.From has ended
 	Violations []*Behaviour // the first one found first; with Continue, one a property
 	Witness    *Behaviour   // the answer to CheckOptions.Show; nil if no state shows the witness
 	// Bounded holds behaviours that would violate a temporal property, but are fair

@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/child"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/lab/internal/splice"
 	"github.com/mcheck/mcheck/internal/sim/testproc"
 )
@@ -76,22 +77,6 @@ func ancestors(dir string) []string {
 	return all
 }
 
-// moduleDir returns the directory of the go.mod that governs dir, or "".
-func moduleDir(dir string) string {
-	for !exists(dir, "go.mod") {
-		if filepath.Dir(dir) == dir {
-			return ""
-		}
-		dir = filepath.Dir(dir)
-	}
-	return dir
-}
-
-func within(root, dir string) bool {
-	rel, err := filepath.Rel(root, dir)
-	return err == nil && filepath.IsLocal(rel)
-}
-
 // readLayout loads the package in dir, and the packages of the checkout that it and its tests import.
 func readLayout(ctx context.Context, dir string) (*layout, error) {
 	goroot, err := goOutput(ctx, dir, "env", "GOROOT")
@@ -99,7 +84,7 @@ func readLayout(ctx context.Context, dir string) (*layout, error) {
 		return nil, err
 	}
 	l := &layout{goroot: strings.TrimSpace(string(goroot)), seen: map[string]bool{}, synthetic: true}
-	if l.mod.dir = moduleDir(dir); l.mod.dir != "" {
+	if l.mod.dir = userfile.ModuleDir(dir); l.mod.dir != "" {
 		out, err := goOutput(ctx, dir, "mod", "edit", "-json")
 		if err != nil {
 			return nil, err
@@ -116,7 +101,7 @@ func readLayout(ctx context.Context, dir string) (*layout, error) {
 	if l.synthetic {
 		module.Path, module.Dir = syntheticModule, dir
 		for _, p := range l.packages {
-			for !within(module.Dir, p.Dir) && filepath.Dir(module.Dir) != module.Dir {
+			for !userfile.Within(module.Dir, p.Dir) && filepath.Dir(module.Dir) != module.Dir {
 				module.Dir = filepath.Dir(module.Dir)
 			}
 		}
@@ -173,7 +158,7 @@ func below(module, name string) (rest string, ok bool) {
 func (l *layout) resolve(from, name string) string {
 	if rest, ok := below(l.mod.Module.Path, name); ok && hasGoFiles(filepath.Join(l.mod.dir, rest)) {
 		dir := filepath.Join(l.mod.dir, rest)
-		l.synthetic = l.synthetic || moduleDir(dir) != l.mod.dir
+		l.synthetic = l.synthetic || userfile.ModuleDir(dir) != l.mod.dir
 		return dir
 	}
 	var candidates []string

@@ -18,7 +18,12 @@ type Setting struct {
 	Typed map[string]int // those that the user has chosen, which never change
 	Saved map[string]int // those of a trace or of the page, which may be raised
 	Bug   string
+	// Sought names the properties that the user asks about. One about progress makes a partition a question of progress.
+	Sought []string
 }
+
+// With returns all constants of a question for which Pose has returned the fitted ones.
+func (s Setting) With(fitted map[string]int) map[string]int { return merged(s.Saved, fitted, s.Typed) }
 
 // Pose returns the entry that answers a new question, and the constants that the question needs. A stored question has
 // its constants, and uses [Ask].
@@ -26,7 +31,8 @@ func Pose(
 	ctx context.Context, e *catalog.Entry, q catalog.Question, s Setting,
 ) (asked *catalog.Entry, fitted map[string]int, err error) {
 	// The form for progress has a partition only in this question. A path of the explorer selects it by its constants.
-	q.Progress = q.Progress || IsOnlyPartition(q) && e.Liveness.BreaksLinks() && selectsForm(e, s.Typed)
+	inFormForProgress := e.Liveness.BreaksLinks() && selectsForm(e, s.Typed)
+	q.Progress = q.Progress || IsOnlyPartition(q) && (inFormForProgress || NamesProgress(e, s.Sought...))
 	if asked, err = Ask(e, q); err != nil || q.Empty() {
 		return asked, nil, err
 	}
@@ -47,7 +53,7 @@ func Pose(
 	if err != nil {
 		return nil, nil, err
 	}
-	c, err := asked.Constants(merged(s.Saved, fitted, s.Typed), s.Bug)
+	c, err := asked.Constants(s.With(fitted), s.Bug)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -64,7 +70,7 @@ func Pose(
 	if q.Given != nil && ctx.Err() != nil { // the constants may not suit it yet
 		return nil, nil, limit.Cause(ctx)
 	}
-	if c, err := asked.Constants(merged(s.Saved, fitted, s.Typed), s.Bug); err == nil {
+	if c, err := asked.Constants(s.With(fitted), s.Bug); err == nil {
 		if quotes := ignoredProse(asked, c); quotes != "" {
 			return nil, nil, rowtext.NotApplied(quotes)
 		}

@@ -66,8 +66,8 @@ func tlaEvidenceOf(e *catalog.Entry) (*tlaEvidence, error) {
 	return out, nil
 }
 
-// load loads the model from the evidence alone. It reads no file.
-func (t *tlaEvidence) load(load tlafiles.Loader, legacy bool) (*catalog.Entry, error) {
+// directory returns the files as they were stored.
+func (t *tlaEvidence) directory() (fs.FS, error) {
 	texts := map[string]string{}
 	for _, f := range t.Files {
 		if _, twice := texts[f.Name]; twice {
@@ -75,7 +75,23 @@ func (t *tlaEvidence) load(load tlafiles.Loader, legacy bool) (*catalog.Entry, e
 		}
 		texts[f.Name] = f.content()
 	}
-	dir, err := tlafiles.InMemory(texts)
+	return tlafiles.InMemory(texts)
+}
+
+// hasHash reports whether the stored files have a hash. Earlier releases stored and hashed a byte order mark, which
+// the loaded model lacks.
+func (t *tlaEvidence) hasHash(hash string) bool {
+	dir, err := t.directory()
+	if err != nil {
+		return false
+	}
+	stored, err := Sources(&catalog.Entry{Sources: dir})
+	return err == nil && stored == hash
+}
+
+// load loads the model from the evidence alone. It reads no file.
+func (t *tlaEvidence) load(load tlafiles.Loader, legacy bool) (*catalog.Entry, error) {
+	dir, err := t.directory()
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +167,7 @@ func (d *document) specification() {
 			d.algorithm(f)
 		}
 		if f.Name == t.Config {
-			config = strings.TrimSpace(strings.ReplaceAll(strings.TrimPrefix(f.content(), "\ufeff"), "\r", ""))
+			config = strings.TrimSpace(strings.ReplaceAll(f.content(), "\r", ""))
 		}
 	}
 	if !d.subject.Short {

@@ -2,9 +2,7 @@
 package tla
 
 import (
-	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -155,17 +153,12 @@ func (f files) open(name string) (*source.File, error) {
 		return nil, err
 	}
 	defer func() { _ = file.Close() }() // it was only read
-	text, err := io.ReadAll(io.LimitReader(file, maxFile+1))
+	text, err := io.ReadAll(io.LimitReader(input.UTF8(file), maxFile+1))
 	if err != nil {
 		return nil, err
 	}
 	if len(text) > maxFile {
 		return nil, source.Errorf(source.Pos{File: &source.File{Name: name}}, "%v", input.TooLarge("the file", maxFile))
-	}
-	if bytes.HasPrefix(text, []byte("\xff\xfe")) || bytes.HasPrefix(text, []byte("\xfe\xff")) { // as PowerShell writes it
-		if text, err = io.ReadAll(input.UTF8(bytes.NewReader(text))); err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
-		}
 	}
 	return &source.File{Name: name, Text: string(text)}, nil
 }

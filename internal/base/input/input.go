@@ -80,21 +80,13 @@ func (r *reader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// ReadAll reads all of r within the limits. Rejected input is held in memory only once.
+// ReadAll reads all of r within the limits.
 func (l Limits) ReadAll(ctx context.Context, r io.Reader) (string, error) {
-	r = l.Reader(ctx, r)
-	var chunks []string
-	buffer := make([]byte, 32<<10)
-	for {
-		n, err := r.Read(buffer)
-		chunks = append(chunks, string(buffer[:n]))
-		if errors.Is(err, io.EOF) {
-			return strings.Join(chunks, ""), nil
-		}
-		if err != nil {
-			return "", err
-		}
+	text, err := io.ReadAll(l.Reader(ctx, r))
+	if err != nil {
+		return "", err
 	}
+	return string(text), nil
 }
 
 // CheckDepth rejects JSON text whose arrays and objects are nested more than limit levels deep.

@@ -47,3 +47,14 @@ func TestExcerpt(t *testing.T) {
 		}
 	}
 }
+
+// Files are read as programs on Windows write them, too. Other text stays as it is.
+func TestUTF8(t *testing.T) {
+	for text, want := range map[string]string{
+		"\xff\xfe{\x00}\x00\r\x00\n\x00": "{}\r\n", "\xef\xbb\xbf{}": "{}", "{}\xff": "{}\xff", "": "",
+	} {
+		if got, err := io.ReadAll(input.UTF8(strings.NewReader(text))); string(got) != want || err != nil {
+			t.Errorf("%q is read as %q, %v, want %q", text, got, err, want)
+		}
+	}
+}

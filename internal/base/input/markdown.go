@@ -2,13 +2,9 @@ package input
 
 import (
 	"regexp"
-	"strings"
 )
 
 var (
-	lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
-	// comment also matches code, in which no comment begins.
-	comment = regexp.MustCompile("(?s)```.*?```|`[^`\n]*`|<!--.*?-->")
 	// settings matches YAML or TOML between two rules.
 	settings = regexp.MustCompile(`\A\s*(?:---|\+\+\+)[ \t\r]*\n` +
 		`(?:[\w-]+(?: \w+)? *[:=].*\n|(?:[ \t]|- ).*\n|\[+[\w.]+\]+\r?\n|\r?\n)+?(?:---|\+\+\+|\.\.\.)[ \t\r]*(?:\n|\z)`)
@@ -22,14 +18,4 @@ func FrontMatter(markdown string) string {
 		return found
 	}
 	return ""
-}
-
-// Markdown returns a text without its comments, and with LF at the ends of its lines.
-func Markdown(text string) string {
-	return comment.ReplaceAllStringFunc(lineEnds.Replace(text), func(found string) string {
-		if found[0] == '`' {
-			return found
-		}
-		return ""
-	})
 }

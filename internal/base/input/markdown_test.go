@@ -17,10 +17,3 @@ func TestFrontMatter(t *testing.T) {
 		}
 	}
 }
-
-func TestMarkdownKeepsCode(t *testing.T) {
-	const want = "a\n`<!--` b -->\n```\n<!-- c -->\n```"
-	if got := Markdown("a<!-- `x`\n\ny -->\r`<!--` b -->\r\n```\n<!-- c -->\n```"); got != want {
-		t.Errorf("got %q; want %q", got, want)
-	}
-}

@@ -1,6 +1,7 @@
 package input
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"regexp"
@@ -25,6 +26,12 @@ const (
 
 // UTF8 converts text that starts with a byte order mark, as Windows tools write it, to UTF-8 without one.
 func UTF8(r io.Reader) io.Reader { return transform.NewReader(r, unicode.BOMOverride(transform.Nop)) }
+
+// Decoded is UTF8 for a file that is already in memory.
+func Decoded(file []byte) []byte {
+	text, _ := io.ReadAll(UTF8(bytes.NewReader(file))) // the decoder replaces what is invalid, and does not fail
+	return text
+}
 
 // CheckShape returns an error if a JSON text exceeds MaxNesting or MaxValues. It does not check the syntax.
 func CheckShape(text []byte) error {

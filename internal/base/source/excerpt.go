@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/hbollon/go-edlib"
 )
 
 // Excerpt returns two lines, each with a final newline: the numbered source line on which the range starts, and carets
@@ -35,7 +37,7 @@ func Excerpt(at Pos) string {
 }
 
 func printable(s string) []rune {
-	out := []rune(strings.TrimPrefix(s, "\ufeff"))
+	out := []rune(s)
 	for i, r := range out {
 		if unicode.IsSpace(r) {
 			out[i] = ' '
@@ -55,7 +57,8 @@ func Suggest(name string, candidates []string) string {
 		if c == name || len(c) > longest || max(len(c)-len(name), len(name)-len(c)) > least {
 			continue
 		}
-		if d := distance(strings.ToLower(name), strings.ToLower(c)); d < least || d == least && c < best {
+		d := edlib.OSADamerauLevenshteinDistance(strings.ToLower(name), strings.ToLower(c)) // a swap counts once
+		if d < least || d == least && c < best {
 			best, least = c, d
 		}
 	}
@@ -63,27 +66,4 @@ func Suggest(name string, candidates []string) string {
 		return ""
 	}
 	return "; did you mean " + best + "?"
-}
-
-// distance counts the insertions, deletions, replacements and swaps of neighbors that turn a into b.
-func distance(a, b string) int {
-	older, old, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		older, old, row = old, row, older
-		row[0] = i + 1
-		for j := range len(b) {
-			d := old[j]
-			if a[i] != b[j] {
-				d++
-			}
-			if i > 0 && j > 0 && a[i] == b[j-1] && a[i-1] == b[j] {
-				d = min(d, older[j-1]+1)
-			}
-			row[j+1] = min(d, old[j+1]+1, row[j]+1)
-		}
-	}
-	return row[len(b)]
 }

@@ -33,7 +33,7 @@ func (p Pos) LineColumn() (line, column int) {
 	if p.File == nil {
 		return 0, 0
 	}
-	before := strings.TrimPrefix(p.File.Text[:p.Start], "\ufeff")
+	before := p.File.Text[:p.Start]
 	line = 1 + strings.Count(before, "\n") + strings.Count(before, "\r") - strings.Count(before, "\r\n")
 	return line, 1 + utf8.RuneCountInString(before[strings.LastIndexAny(before, "\r\n")+1:])
 }

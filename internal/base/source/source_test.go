@@ -8,7 +8,7 @@ import (
 func TestExcerpt(t *testing.T) {
 	for _, c := range []struct{ text, part, want string }{
 		{"a\r\nx\t≜ foo\r\nb", "foo", "    2 | x ≜ foo\n      |     ^^^\n"},
-		{"\ufeffab\ncd", "b\ncd", "    1 | ab\n      |  ^\n"},
+		{"ab\ncd", "b\ncd", "    1 | ab\n      |  ^\n"},
 		{"a\x1b[2Jb", "b", "    1 | a\ufffd[2Jb\n      |      ^\n"},
 		{"old\rmac", "mac", "    2 | mac\n      | ^^^\n"},
 		{strings.Repeat("x", 500) + "y", "y",

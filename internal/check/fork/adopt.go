@@ -14,7 +14,7 @@ import (
 	"testing/fstest"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/base/input"
+	"github.com/mcheck/mcheck/internal/base/markdown"
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	marks "github.com/mcheck/mcheck/internal/model/catalog"
@@ -125,7 +125,7 @@ func withConstructors(e catalog.Entry, wrap func(variant.Constructor) variant.Co
 }
 
 func withoutComments(text string) string {
-	return strings.TrimSpace(input.Markdown(text))
+	return strings.TrimSpace(markdown.WithoutComments(text))
 }
 
 // read returns nil for sources without the unedited files.

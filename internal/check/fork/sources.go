@@ -4,7 +4,6 @@ package fork
 // it may also hold pictures, backups and the files of other tools.
 
 import (
-	"bytes"
 	"go/build"
 	"io"
 	"io/fs"
@@ -106,11 +105,7 @@ func compiled(sources map[string]string) map[string]string {
 
 func readText(tree fs.FS, name string) (string, error) {
 	raw, err := fs.ReadFile(tree, name)
-	if err != nil {
-		return "", err
-	}
-	text, err := io.ReadAll(input.UTF8(bytes.NewReader(raw)))
-	return strings.ReplaceAll(string(text), "\r\n", "\n"), err
+	return strings.ReplaceAll(string(input.Decoded(raw)), "\r\n", "\n"), err
 }
 
 var moduleHeader = regexp.MustCompile(`----\s*MODULE\s+(\w+)`)

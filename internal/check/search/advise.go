@@ -68,7 +68,7 @@ func sufficientFairness(
 		f := FairnessFor(v.Lasso.Starved[k])
 		m.Fairness = append(slices.Clip(m.Fairness), f)
 		added = append(added, f)
-		r, err := explorer.Check(ctx, untyped{new(m)}, opts)
+		r, err := explorer.Check(ctx, new(m), opts)
 		if err != nil {
 			break
 		}

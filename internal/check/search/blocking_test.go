@@ -83,7 +83,7 @@ func TestDroppedReductionsAreAnnounced(t *testing.T) {
 			}
 			m := *model.Untyped()
 			m.Properties = m.Properties[:1]
-			return untyped{&m}, nil
+			return &m, nil
 		}
 		announced := false
 		req := Request{Waiting: Waiting{Unreduced: func(int, *Result) { announced = true }}}

@@ -17,9 +17,6 @@ func ofPostcondition(v *explorer.Behaviour) bool {
 	return strings.HasPrefix(v.Property, tlafiles.Postcondition)
 }
 
-// Exited reports whether a TLA+ module has ended its own run before there was a verdict.
-func Exited(r *explorer.Result) bool { return r.Reason == tlafiles.ErrExit.Error() }
-
 // conclude completes the outcome of a search of a TLA+ module that has a postcondition, or has ended its own run.
 // A postcondition counts only if nothing else is violated, and no limit has stopped the search.
 func conclude(
@@ -31,7 +28,7 @@ func conclude(
 		return r, err
 	}
 	if exited {
-		r = &explorer.Result{Model: e.Name, Verdict: explorer.Incomplete, Reason: tlafiles.ErrExit.Error()}
+		r = &explorer.Result{Model: e.Name, Verdict: explorer.Incomplete, Reason: tlafiles.ErrExit.Error(), Exited: true}
 		r.Ledger.Order = cmp.Or(o.Order, explorer.BFS)
 	}
 	r.Violations = slices.DeleteFunc(r.Violations, ofPostcondition)

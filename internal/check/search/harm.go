@@ -69,7 +69,7 @@ func (req Request) harmPastDeadlock(ctx context.Context, e *catalog.Entry, stuck
 	}
 	tolerant, past := *m, req.within(firstStates)
 	tolerant.AllowDeadlock = true
-	past.Model = untyped{&tolerant}
+	past.Model = &tolerant
 	r, err := runOnce(withPurpose(ctx, forDeadlock), e, stuck.Constants, past)
 	if err != nil {
 		return nil

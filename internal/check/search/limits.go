@@ -68,7 +68,7 @@ func watching(model spec.Checkable, o *explorer.CheckOptions, stop context.Cance
 			}
 			return p.State(s)
 		}
-		return untyped{&m}
+		return &m
 	}
 	return nil
 }

@@ -105,7 +105,7 @@ func (req Request) glance(
 	}
 	tolerant, brief := *m, req.within(states)
 	tolerant.AllowDeadlock, tolerant.Unexamined = true, true
-	brief.Model, brief.Options.Glance, brief.Options.Certify = untyped{&tolerant}, true, false
+	brief.Model, brief.Options.Glance, brief.Options.Certify = &tolerant, true, false
 	r, err := runOnce(withPurpose(ctx, forListed), e, at, brief)
 	if err != nil { // Decide reports a panic
 		return nil, nil

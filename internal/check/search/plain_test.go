@@ -110,7 +110,7 @@ func TestAQuestionIsAskedWithoutDownToo(t *testing.T) {
 			goal.Name = catalog.Goal
 		}
 		m.Properties = []*machine.Property{goal}
-		return catalog.Questioned{Checkable: rungQuestion{Checkable: untyped{&m}}}, nil
+		return catalog.Questioned{Checkable: rungQuestion{Checkable: &m}}, nil
 	}
 	catalog.SetAsked(e, &catalog.Asked{Question: catalog.Question{Reach: []string{"done"}, Method: catalog.Latest}})
 	req := Request{Options: explorer.CheckOptions{Show: catalog.Goal}, Fixed: values{"down": 1}}

@@ -116,7 +116,7 @@ func TestPostconditions(t *testing.T) {
 	}
 	model := ladder{}.model(2, false)
 	r, err := conclude(t.Context(), module(ladder{}, holds), model, &explorer.CheckOptions{}, nil, tlafiles.ErrExit)
-	if err != nil || !Exited(r) || r.Verdict != explorer.Incomplete || r.Distinct != 7 || r.Coverage.Expanded != 7-2 {
+	if err != nil || !r.Exited || r.Verdict != explorer.Incomplete || r.Distinct != 7 || r.Coverage.Expanded != 7-2 {
 		t.Errorf("after an exit: got %+v, %v", r, err)
 	}
 }
@@ -137,7 +137,7 @@ func TestAModuleHasTheClassesOfTLC(t *testing.T) {
 func TestAGoalOfAModuleNamesWhatWasNotChecked(t *testing.T) {
 	m := ladder{}.model(2, false).Untyped()
 	m.Interpreted, m.AllowDeadlock = &machine.Interpretation{}, false
-	req := Request{Model: untyped{m}, Options: explorer.CheckOptions{Show: "Tidy"}}
+	req := Request{Model: m, Options: explorer.CheckOptions{Show: "Tidy"}}
 	notes := req.notes(ladder{}.entry(), &Result{Result: &explorer.Result{Verdict: explorer.Shown}})
 	expectText(t, "notes", fmt.Sprint(notes), "[only the goal was searched for; not checked: Safe, deadlock]")
 }

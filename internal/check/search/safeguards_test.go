@@ -30,7 +30,7 @@ func TestUndecidedOriginalAccusesNoEdit(t *testing.T) {
 		}
 		m := *model.Untyped()
 		m.Properties = slices.DeleteFunc(slices.Clone(m.Properties), isTemporal)
-		return untyped{&m}, nil
+		return &m, nil
 	}
 	if r := decidePoll(t, e, "", withLiveness(nil)); r.Verdict == explorer.Violated {
 		t.Errorf("got %s; want no violation", planned(e, r))

@@ -19,11 +19,6 @@ const (
 	vettedModuleTime   = 2 * time.Second
 )
 
-// untyped offers a model to explorer.Check.
-type untyped struct{ model *machine.Model }
-
-func (u untyped) Untyped() *machine.Model { return u.model }
-
 // Vet applies the checks of a search to the first reachable states of a model, and returns the error that the search
 // would report. A proof about a model that breaks its contract, or cannot be evaluated, would mean nothing.
 func Vet(ctx context.Context, m *machine.Model, workers int) error {
@@ -33,7 +28,7 @@ func Vet(ctx context.Context, m *machine.Model, workers int) error {
 	}
 	tolerant := *m
 	tolerant.AllowDeadlock = true
-	_, err := explorer.Check(ctx, untyped{&tolerant}, explorer.CheckOptions{
+	_, err := explorer.Check(ctx, &tolerant, explorer.CheckOptions{
 		Options: opts, Properties: append([]string{}, SafetyProperties(m)...),
 		NoReduction: m.Interpreted == nil || m.Interpreted.View == "",
 	})

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
@@ -102,11 +103,10 @@ var moduleLine = regexp.MustCompile(`(?m)^module\s+"?([^\s"]+)`)
 
 // moduleOf returns the directory and the path of the module that contains dir. They are empty if there is none.
 func moduleOf(dir string) (root, path string) {
-	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		text, _ := fs.ReadFile(os.DirFS(dir), "go.mod") // most directories have none
-		if line := moduleLine.FindSubmatch(text); line != nil {
-			return dir, string(line[1])
-		}
+	root = userfile.ModuleDir(dir)
+	text, _ := fs.ReadFile(os.DirFS(root), "go.mod") // there may be none
+	if line := moduleLine.FindSubmatch(text); line != nil {
+		return root, string(line[1])
 	}
 	return "", ""
 }

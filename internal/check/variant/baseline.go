@@ -10,7 +10,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/original"
-	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
@@ -96,14 +95,9 @@ func (b *Baseline) search(ctx context.Context, e *catalog.Entry, at catalog.Cons
 	case !b.Certified && at.Bug == "":
 		o.MaxStates = unreducedStates
 	}
-	r, err := explorer.Check(ctx, compiled{&m}, b.Options)
+	r, err := explorer.Check(ctx, &m, b.Options)
 	if err != nil {
 		return nil, err
 	}
 	return r.AsSearched(), nil // only its violations matter to the comparison
 }
-
-// compiled is a model that exists only in its untyped form.
-type compiled struct{ model *machine.Model }
-
-func (c compiled) Untyped() *machine.Model { return c.model }

@@ -73,7 +73,7 @@ func (a *Answer) withoutSizes(module resizable, counters bool, unseen map[Fact]b
 	}
 	log, nodes := a.Log.with(lines), len(a.f.names.nodes)
 	search := func(m *machine.Model) *Result {
-		e := &catalog.Entry{New: func(catalog.Constants) (spec.Checkable, error) { return sizeless{m}, nil }}
+		e := &catalog.Entry{New: func(catalog.Constants) (spec.Checkable, error) { return m, nil }}
 		return a.probe(e, log, assumed, probeWork/4+explicitWorkPerLine*len(lines))
 	}
 	if len(m.Interpreted.Nodes()) != nodes || !a.confirmedBy(search(m)) {
@@ -145,11 +145,6 @@ func (f *follower) unseen(lines []*Line) (unseen map[Fact]bool) {
 	}
 	return unseen
 }
-
-type sizeless struct{ m *machine.Model }
-
-// Untyped implements spec.Checkable.
-func (s sizeless) Untyped() *machine.Model { return s.m }
 
 // loggedWords returns the numbers and strings in a logged value.
 func loggedWords(value string) []string {

@@ -76,7 +76,7 @@ const maxExpandedSize = 1 << 20
 // mapVersion is the newest format of map files.
 const mapVersion = 1
 
-var versionComment = regexp.MustCompile(`^\x{FEFF}?#\s*` + input.FormatKey + `:\s*(.*)$`)
+var versionComment = regexp.MustCompile(`^#\s*` + input.FormatKey + `:\s*(.*)$`)
 
 // ParsePatterns parses the contents of a map file.
 func ParsePatterns(text string) (*Patterns, error) {
@@ -92,7 +92,7 @@ func parsePatterns(text string) (*Patterns, error) {
 	n, allowance := 0, maxExpandedSize
 	for line := range strings.Lines(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)) {
 		n++
-		line = strings.TrimSpace(strings.TrimPrefix(line, "\uFEFF"))
+		line = strings.TrimSpace(line)
 		if found := versionComment.FindStringSubmatch(line); found != nil {
 			if err := input.CheckVersion("map file", found[1], mapVersion); err != nil {
 				return nil, fmt.Errorf("line %d: %w", n, err)

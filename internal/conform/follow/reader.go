@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hbollon/go-edlib"
+
 	"github.com/mcheck/mcheck/internal/base/input"
 )
 
@@ -43,7 +45,7 @@ func readLog(
 		r.events[a] = &Kind{Action: a}
 	}
 	r.beginRun()
-	lines := bufio.NewReader(input.Limits{File: MaxLogSize, Line: MaxLineSize}.Reader(ctx, in))
+	lines := bufio.NewReader(input.Limits{File: MaxLogSize, Line: MaxLineSize}.Reader(ctx, input.UTF8(in)))
 	for n, atEnd := 0, false; !atEnd; {
 		text, err := lines.ReadString('\n')
 		if atEnd = errors.Is(err, io.EOF); err != nil && !atEnd {
@@ -57,7 +59,7 @@ func readLog(
 			if strings.Contains(part, "\x1b") {
 				part = colours.ReplaceAllString(part, "")
 			}
-			if err := r.read(&Line{Number: n, Text: strings.TrimPrefix(part, "\uFEFF")}); err != nil {
+			if err := r.read(&Line{Number: n, Text: part}); err != nil {
 				return nil, fmt.Errorf("line %d: %w", n, err)
 			}
 		}
@@ -316,7 +318,10 @@ func (r *reader) misspeltEventKey(line *Line, object map[string]json.RawMessage)
 func (r *reader) unknownEvent(line *Line, event string, object map[string]json.RawMessage) {
 	name, closest, least := fold(event), "", 3
 	for _, action := range slices.Sorted(maps.Keys(r.events)) {
-		if d := editDistance(name, strings.ToLower(action), least); d < least && 3*d < len(action) {
+		if len(name) >= len(action)+least { // a log may have very long names
+			continue
+		}
+		if d := edlib.LevenshteinDistance(name, strings.ToLower(action)); d < least && 3*d < len(action) {
 			closest, least = action, d
 		}
 	}
@@ -335,15 +340,4 @@ func (r *reader) unknownEvent(line *Line, event string, object map[string]json.R
 		return
 	}
 	r.log.report(line, fmt.Sprintf("has the unknown event %.60q; did you mean %s?", event, closest), false, true)
-}
-
-// editDistance returns the Levenshtein distance of two strings, or limit if it is larger.
-func editDistance(a, b string, limit int) int {
-	for a != "" && b != "" && a[0] == b[0] {
-		a, b = a[1:], b[1:]
-	}
-	if a == "" || b == "" || limit == 0 {
-		return min(limit, len(a)+len(b))
-	}
-	return 1 + min(editDistance(a[1:], b, limit-1), editDistance(a, b[1:], limit-1), editDistance(a[1:], b[1:], limit-1))
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/base/worked"
 )
 
@@ -219,7 +220,7 @@ func (h *history) headline(findings []finding) string {
 	for _, f := range findings {
 		are[f.verdict()] = append(are[f.verdict()], f.model.adjective)
 	}
-	yes, no := joined(are[holds], "and"), joined(are[violated], "or")
+	yes, no := text.Series(are[holds], "and"), text.Series(are[violated], "or")
 	denial := "The history is not " + no + end
 	if len(are[violated]) > 1 {
 		denial = "The history is neither " + strings.Join(are[violated], " nor ") + end
@@ -241,7 +242,7 @@ func (h *history) headline(findings []finding) string {
 	case no != "":
 		sentences = append(sentences, denial)
 	}
-	if open := joined(are[unknown], "or"); open != "" {
+	if open := text.Series(are[unknown], "or"); open != "" {
 		sentences = append(sentences, "It is undecided whether the history is "+open+".")
 	}
 	return strings.Join(sentences, " ")
@@ -286,7 +287,7 @@ func (h *history) initialValues(keys []int) string {
 	for _, key := range keys {
 		parts = append(parts, h.keys[key]+" = "+shown(h.initial[key]))
 	}
-	return joined(parts, "and")
+	return text.Series(parts, "and")
 }
 
 func (h *history) summary(findings []finding) worked.Section {
@@ -350,7 +351,7 @@ func (h *history) section(f *finding) worked.Section {
 	case f.verdict() == unknown:
 		s.Paragraphs = []string{"The search reached its limit before it found an order or a conflict."}
 	case f.verdict() == violated:
-		s.Paragraphs = []string{"No order explains " + joined(h.namesOf(f.conflict), "and") + "."}
+		s.Paragraphs = []string{"No order explains " + text.Series(h.namesOf(f.conflict), "and") + "."}
 		if f.culprit != 0 {
 			s.Paragraphs = slices.Insert(s.Paragraphs, 0, h.blame(f)+". Without it, the history is "+f.model.adjective+".")
 		}

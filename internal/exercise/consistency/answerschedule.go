@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/outcome"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/base/worked"
 )
 
@@ -137,7 +138,7 @@ func (s *schedule) caveat() string {
 	if len(aborted) == 0 || len(aborted) == len(s.transactions) {
 		return ""
 	}
-	return " This ignores the aborted " + joined(aborted, "and") + "."
+	return " This ignores the aborted " + text.Series(aborted, "and") + "."
 }
 
 // classify adds the classes of the schedule to the facts, and returns their table.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/base/worked"
 )
 
@@ -175,7 +176,7 @@ func (a *schedulerAnswer) addLocking(ends string) {
 func (a *schedulerAnswer) waits(run lockRun) string {
 	var parts []string
 	for _, w := range run.Waits {
-		parts = append(parts, a.s.steps[w.Step].text+" waits for "+joined(w.For, "and"))
+		parts = append(parts, a.s.steps[w.Step].text+" waits for "+text.Series(w.For, "and"))
 	}
 	if parts == nil {
 		return "no step waits."
@@ -223,7 +224,7 @@ func (a *schedulerAnswer) addTimestamps(order []string, basis string) {
 		a.addRow("the same, Thomas's rule", len(thomas.Aborted) == 0, a.objections(thomas))
 	}
 	a.details = append(a.details, section)
-	aborted := cmp.Or(joined(basic.Aborted, "and"), "no transaction")
+	aborted := cmp.Or(text.Series(basic.Aborted, "and"), "no transaction")
 	a.addBrief("basic timestamp ordering", "aborts "+aborted+" with timestamps "+ages+", "+basis+".")
 }
 

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/base/text"
 )
 
 // reasons explains a conflict. Where each read has one possible source, that is usually a cycle of operations, each of
@@ -226,13 +228,5 @@ func (f *finding) values() string {
 	if f.partial {
 		all = append(all, "perhaps others (the search stopped early)")
 	}
-	return joined(all, "or")
-}
-
-func joined(parts []string, conjunction string) string {
-	last := len(parts) - 1
-	if last < 1 {
-		return strings.Join(parts, "")
-	}
-	return strings.Join(parts[:last], ", ") + " " + conjunction + " " + parts[last]
+	return text.Series(all, "or")
 }

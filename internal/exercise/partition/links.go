@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -111,7 +112,7 @@ func (l *links) checkArrows() error {
 	doubtful = slices.DeleteFunc(doubtful, func(c chain) bool { return len(c[0]) == 1 })
 	typed := strings.NewReplacer("{", "", "}", "", ",", "").Replace
 	return fmt.Errorf("it is ambiguous whether %s also hear each other; if not, write '%s'; if so, write '%[2]s | %s'",
-		rowtext.Series(doubtful[0][0], "and"), typed(apart.String()), typed((&links{chains: doubtful}).String()))
+		text.Series(doubtful[0][0], "and"), typed(apart.String()), typed((&links{chains: doubtful}).String()))
 }
 
 // Partial reports whether only some links are broken, so that the nodes have no sides.
@@ -159,9 +160,9 @@ func (p Partition) BrokenClauses() []string {
 			}
 		}
 		if apart != nil {
-			clauses = append(clauses, node+" has no link to "+rowtext.Series(apart, "or"))
+			clauses = append(clauses, node+" has no link to "+text.Series(apart, "or"))
 		}
-		if text := rowtext.Series(senders, "or"); text != "" {
+		if text := text.Series(senders, "or"); text != "" {
 			if deaf[text] == nil {
 				unheard = append(unheard, text)
 			}
@@ -173,7 +174,7 @@ func (p Partition) BrokenClauses() []string {
 		if len(deaf[senders]) > 1 {
 			verb = " receive"
 		}
-		clauses = append(clauses, rowtext.Series(deaf[senders], "and")+verb+" nothing from "+senders)
+		clauses = append(clauses, text.Series(deaf[senders], "and")+verb+" nothing from "+senders)
 	}
 	return clauses
 }

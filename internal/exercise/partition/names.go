@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 )
 
@@ -19,7 +20,7 @@ var (
 
 // inModelNames rewrites a change whose names are all unlike those of the model's numbered nodes, and says in a clause
 // which node each name stands for. It leaves any other text as it is, so that a mistyped name is still an error.
-func (c Change) inModelNames(nodes []string) (text, legend string, err error) {
+func (c Change) inModelNames(nodes []string) (renamed, legend string, err error) {
 	names := slices.DeleteFunc(c.Names(), func(name string) bool { return strings.HasPrefix(name, Proposer) })
 	var family []string
 	for _, node := range nodes {
@@ -51,7 +52,7 @@ func (c Change) inModelNames(nodes []string) (text, legend string, err error) {
 			return family[places[k]]
 		}
 		return word
-	}), rowtext.Series(pairs, "and"), nil
+	}), text.Series(pairs, "and"), nil
 }
 
 // places returns the position of each of some sorted names among the model's, or nil if they are not an exercise's own.

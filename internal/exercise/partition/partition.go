@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -113,7 +114,7 @@ func unknown(name string, known []string) error {
 
 func omitted(nodes []string) error {
 	return fmt.Errorf("%w %s; name every node, add the word others to one side, or set fewer nodes",
-		ErrOmittedNode, rowtext.Series(nodes, "or"))
+		ErrOmittedNode, text.Series(nodes, "or"))
 }
 
 // Read divides the nodes as a text says. Each needs a side, except for the roaming ones. In a partial partition, these

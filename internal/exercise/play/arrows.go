@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
@@ -166,7 +167,7 @@ func (p *player) reading(sheet *rowtext.Sheet, nodes []string) string {
 	if messages > 0 {
 		parts = append(parts, rowtext.Count(messages, "message"))
 	}
-	return sheet.Reading(rowtext.Series(parts, "and"))
+	return sheet.Reading(text.Series(parts, "and"))
 }
 
 func texts(words []rowtext.Word) (all []string) {

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/sorting"
-	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -241,7 +241,7 @@ func (p *player) withMissingArrows(runs []run, c cue, why error) error {
 
 func linesOf(a attempt) string {
 	if len(a.lines) > 1 {
-		return "lines " + rowtext.Series(a.lines, "and")
+		return "lines " + text.Series(a.lines, "and")
 	}
 	return "line " + a.lines[0]
 }

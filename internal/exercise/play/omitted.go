@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
@@ -101,7 +101,7 @@ func (r run) restartOutside(c cue, node string) ([]run, error) {
 func (p *player) noteOmissions(r run) {
 	if names := r.omitted.messages; names != nil {
 		p.script.Notes = append(p.script.Notes,
-			"these messages have no effect, because the model leaves them out: "+rowtext.Series(names, "and"))
+			"these messages have no effect, because the model leaves them out: "+text.Series(names, "and"))
 	}
 	p.script.Ignored = r.omitted.weighty
 }

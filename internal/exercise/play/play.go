@@ -9,6 +9,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/exercise/story"
@@ -148,7 +149,7 @@ func declaredFor(e *catalog.Entry, c catalog.Constants, q catalog.Question) cata
 // addIgnored adds to the skipped prose the lines that the replay has skipped.
 func (a *Account) addIgnored() {
 	quotes := filter(append([]string{a.Ignored}, a.Script.Ignored...), func(quote string) bool { return quote != "" })
-	a.Ignored = rowtext.Series(quotes, "and")
+	a.Ignored = text.Series(quotes, "and")
 }
 
 // addEnding records what depends on the last state alone.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/sorting"
+	"github.com/mcheck/mcheck/internal/base/text"
 )
 
 // Ignore records words that a reader skips in a line which it otherwise reads.
@@ -29,7 +30,7 @@ func (s *Sheet) Reading(parts ...string) string {
 		clauses = append(clauses, "the words of the title "+quoted(s.Title)+" are not applied")
 	}
 	if skipped := s.skipped(); len(skipped) > 0 {
-		clauses = append(clauses, "the answer ignores "+Series(located(skipped), "and"))
+		clauses = append(clauses, "the answer ignores "+text.Series(located(skipped), "and"))
 	}
 	return strings.Join(clauses, "; ")
 }
@@ -48,7 +49,7 @@ func (s *Sheet) Ignored(nodes ...string) string {
 	if further := len(quotes) - mostQuoted; further > 0 {
 		quotes = append(quotes[:mostQuoted], Count(further, "further remark"))
 	}
-	return Series(quotes, "and")
+	return text.Series(quotes, "and")
 }
 
 // NotApplied refuses an exercise with prose that may change its run, given the quotes of [Sheet.Ignored].

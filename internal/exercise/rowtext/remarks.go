@@ -34,15 +34,6 @@ func Listed(names []string, one, many string) string {
 	return fmt.Sprintf("%d %s (%s)", len(names), many, strings.Join(names, ", "))
 }
 
-// Series returns words such as "A, B and C".
-func Series(words []string, conjunction string) string {
-	last := len(words) - 1
-	if last <= 0 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:last], ", ") + " " + conjunction + " " + words[last]
-}
-
 // Count returns words such as "9 messages".
 func Count(n int, noun string) string { return text.Count(uint64(n), noun) }
 

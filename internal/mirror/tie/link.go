@@ -110,10 +110,6 @@ func modules(e *catalog.Entry) map[string]string {
 	return texts
 }
 
-type untyped struct{ model *machine.Model }
-
-func (u untyped) Untyped() *machine.Model { return u.model }
-
 // sameProperties compares the invariants of both sides in random states, if the edit has changed what they mean. In
 // reachable states both are true, whatever they say.
 func (c *checker) sameProperties(ctx context.Context, d allsizes.Declaration, f *variant.Effect) error {
@@ -137,7 +133,7 @@ func (c *checker) sameProperties(ctx context.Context, d allsizes.Declaration, f 
 				m.Induction.Lemmas = append(m.Induction.Lemmas, lemma)
 			}
 		}
-		return untyped{m}, nil
+		return m, nil
 	}
 	proofs := allsizes.Declared(&asLemmas)
 	found := proofs[slices.Index(allsizes.Modules(proofs), d.Module)].Compare(ctx, c.load, stated)

@@ -121,7 +121,7 @@ func allowingDeadlock(e *catalog.Entry) *catalog.Entry {
 		}
 		m := *model.Untyped()
 		m.AllowDeadlock = true
-		return untyped{&m}, nil
+		return &m, nil
 	}
 	return &allowing
 }

@@ -7,6 +7,7 @@ import (
 	"sort"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/input"
 )
 
 // Open reads the write-up of the entry's proof.
@@ -15,7 +16,7 @@ func Open(e *catalog.Entry) (*Document, error) {
 	if err != nil {
 		return nil, err
 	}
-	d, err := Parse(source)
+	d, err := Parse(input.Decoded(source))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", e.Proof.File, err)
 	}

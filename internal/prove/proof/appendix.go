@@ -148,9 +148,6 @@ func (d *Document) compose(found map[string]string, edits []edit) []byte {
 	}
 	sorting.Func(edits, func(a, b edit) int { return a.begin - b.begin })
 	var out []byte
-	if d.marked {
-		out = []byte(byteOrderMark)
-	}
 	at, crlf := 0, bytes.Contains(d.source, []byte("\r\n"))
 	for _, e := range edits {
 		if crlf {

@@ -29,7 +29,6 @@ type Document struct {
 	prose    []string  // paragraphs outside of claims
 	appendix *appendix // nil if results are stored in the CHECKED paragraphs
 
-	marked    bool     // the source began with a byte order mark
 	instances []string // of the INSTANCE lines, as on the command line
 	misplaced []string // defects of the layout
 }
@@ -104,8 +103,6 @@ const (
 
 	markNeeds    = "NEEDS:"
 	markInstance = "INSTANCE:"
-
-	byteOrderMark = "\ufeff"
 )
 
 var errEncoding = errors.New("the file is not UTF-8 text; save it as UTF-8")
@@ -129,8 +126,7 @@ func Parse(source []byte) (*Document, error) {
 	if bytes.IndexByte(source, '\n') < 0 && bytes.IndexByte(source, '\r') >= 0 {
 		return nil, errors.New("the lines end with CR; save the file with LF or CRLF line endings")
 	}
-	source, marked := bytes.CutPrefix(source, []byte(byteOrderMark))
-	r := &reader{Document: &Document{source: source, marked: marked}}
+	r := &reader{Document: &Document{source: source}}
 	body := text.NewReader(source)
 	body.Advance(len(input.FrontMatter(string(source))))
 	root := goldmark.DefaultParser().Parse(body)

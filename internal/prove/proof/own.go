@@ -42,9 +42,7 @@ func (r *reader) instanceBlock(n ast.Node) bool {
 
 // ModelOf returns the model that the first INSTANCE line of a write-up names, or "" if it has no such line.
 func ModelOf(source []byte) string {
-	// Without its zero bytes, UTF-16 is recognised too, and Parse then says what is wrong with it.
-	text := strings.NewReplacer("\x00", "", byteOrderMark, "", "\r", "\n").Replace(string(source))
-	if m := instanceLine.FindStringSubmatch(text); m != nil {
+	if m := instanceLine.FindStringSubmatch(string(source)); m != nil {
 		if words := strings.Fields(m[1]); len(words) > 0 {
 			return words[0]
 		}

@@ -127,8 +127,8 @@ func TestUpdateChangesOnlyGeneratedText(t *testing.T) {
 	stale := strings.NewReplacer(
 		"all 8 ", "all 9 ", "NEEDS: `CAfterA`.", "NEEDS:", "- `BAfterA`\n", "", "SetB` on I1.", "SetB`").Replace(current)
 	for name, saved := range map[string]func(string) string{
-		"LF":           func(s string) string { return s },
-		"BOM and CRLF": func(s string) string { return "\ufeff" + strings.ReplaceAll(s, "\n", "\r\n") },
+		"LF":   func(s string) string { return s },
+		"CRLF": func(s string) string { return strings.ReplaceAll(s, "\n", "\r\n") },
 	} {
 		r := checkOwn(t, relay(nil), saved(stale))
 		got, err := r.Updated()

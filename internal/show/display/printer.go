@@ -36,6 +36,7 @@ var (
 	Verdict = text.Verdict
 	colored = text.Colored
 	escape  = text.EscapeXML
+	series  = text.Series
 )
 
 const (

@@ -20,6 +20,7 @@ import (
 	"sync"
 
 	"github.com/mcheck/mcheck/internal/base/child"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 )
 
 // Options describe the build that is to be prepared.
@@ -231,7 +232,7 @@ func (s Setup) edited(ctx context.Context, in installed, p patch) (*Setup, error
 		files[dir+"/"+addedName] = text
 	}
 	maps.Copy(files, p.files)
-	if within(in.GOMODCACHE, in.GOROOT) {
+	if userfile.Within(in.GOMODCACHE, in.GOROOT) {
 		if s.GOROOT, err = alias(cache, in.GOROOT); err != nil {
 			return nil, err
 		}

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/mcheck/mcheck/internal/base/userfile"
 )
 
 // Options limit a copy, since a checkout may contain binaries and logs of any size.
@@ -96,11 +98,6 @@ func resolved(path string) string {
 	return path
 }
 
-func within(dir, path string) bool {
-	rel, err := filepath.Rel(dir, path)
-	return err == nil && filepath.IsLocal(rel)
-}
-
 func (c *Copy) add(e *entry) {
 	if path := c.path(e.source); c.byPath[path] == nil {
 		c.byPath[path] = e
@@ -159,7 +156,7 @@ func (c *Copy) addDirectory(dir string) []fs.DirEntry {
 	names, unreadable := os.ReadDir(dir)
 	if e == nil { // so no package needs it
 		info, gone := os.Stat(dir)
-		unwanted := filepath.Base(dir) == ".git" || within(dir, c.root)
+		unwanted := filepath.Base(dir) == ".git" || userfile.Within(dir, c.root)
 		if gone != nil || unreadable != nil || unwanted || len(names) > c.left.Files {
 			c.omit(dir)
 			return nil
@@ -174,7 +171,7 @@ func (c *Copy) addDirectory(dir string) []fs.DirEntry {
 
 func (c *Copy) addFile(source string) {
 	if target, err := os.Readlink(source); err == nil && c.left.Links {
-		if filepath.IsAbs(target) && within(c.module, resolved(target)) {
+		if filepath.IsAbs(target) && userfile.Within(c.module, resolved(target)) {
 			target = c.Path(target)
 		}
 		c.add(&entry{source: source, link: target})

@@ -16,7 +16,7 @@ func texts(names []Name) (all []string) {
 	return all
 }
 
-const everything = "\ufeff" + `(* a (* nested *) comment *) SPECIFICATION Spec \* INIT X
+const everything = `(* a (* nested *) comment *) SPECIFICATION Spec \* INIT X
 CONSTANTS N = -3 S = {b, a, {"x y"}, {}} On = TRUE Nat <- [M] Small I!Op <- Other F(1, a) = c
 INVARIANTS A B INVARIANT A C PROPERTIES P PROPERTY Q CONSTRAINT K ACTION_CONSTRAINTS L
 POSTCONDITION

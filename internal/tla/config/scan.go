@@ -11,7 +11,7 @@ import (
 // tokens splits a file into words, strings and symbols. The last token is empty.
 func tokens(file *source.File) (all []Name, err error) {
 	text := file.Text
-	for at := len(text) - len(strings.TrimPrefix(text, "\ufeff")); at < len(text); {
+	for at := 0; at < len(text); {
 		rest := text[at:]
 		r, n := utf8.DecodeRuneInString(rest)
 		skip := false

@@ -198,7 +198,7 @@ func (o *Output) verdict(r *explorer.Result) (status int) {
 	}
 	if r.Verdict != explorer.Holds {
 		// TLC accepts a search without initial states, but no such simulation.
-		if r.Stopped || o.Simulate && r.Walks == 0 || !o.Simulate && r.Distinct > 0 && !search.Exited(r) {
+		if r.Stopped || o.Simulate && r.Walks == 0 || !o.Simulate && r.Distinct > 0 && !r.Exited {
 			o.say(general, failure, "There is no verdict: %s.", r.Reason)
 			return statusOther
 		}

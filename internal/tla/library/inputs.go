@@ -79,7 +79,7 @@ func ndJSONDeserialize(env *Env, args []val, _ []Op) val {
 
 func (env *Env) parseJSON(text string) (val, error) {
 	var raw json.RawMessage // decoding it checks the syntax and limits the nesting
-	if err := json.Unmarshal([]byte(strings.TrimPrefix(text, "\ufeff")), &raw); err != nil {
+	if err := json.Unmarshal([]byte(text), &raw); err != nil {
 		return val{}, err
 	}
 	d := json.NewDecoder(bytes.NewReader(raw))

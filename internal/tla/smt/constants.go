@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 )
 
@@ -229,14 +230,10 @@ func inferUses(spec *ir.Spec) map[*ir.Def]kind {
 
 // assumptions returns what the translation so far assumes about the constants.
 func (t *translator) assumptions() (list []string) {
-	series := func(names []string) string {
-		last := len(names) - 1
-		return strings.Join(names[:last], ", ") + " and " + names[last]
-	}
 	if len(t.carriers) == 1 {
 		list = append(list, t.carriers[0]+" is a finite, non-empty set of model values.")
 	} else if len(t.carriers) > 1 {
-		list = append(list, series(t.carriers)+" are finite, non-empty, disjoint sets of model values.")
+		list = append(list, text.Series(t.carriers, "and")+" are finite, non-empty, disjoint sets of model values.")
 	}
 	outside := ""
 	if len(t.carriers) > 0 {
@@ -245,7 +242,7 @@ func (t *translator) assumptions() (list []string) {
 	if len(t.lone) == 1 {
 		list = append(list, t.lone[0]+" is a model value"+outside+".")
 	} else if len(t.lone) > 1 {
-		list = append(list, series(t.lone)+" are distinct model values"+outside+".")
+		list = append(list, text.Series(t.lone, "and")+" are distinct model values"+outside+".")
 	}
 	var notes []string
 	for _, note := range t.notes {

@@ -169,7 +169,7 @@ func TestProofsAreSkipped(t *testing.T) {
 }
 
 func TestTextAroundTheModule(t *testing.T) {
-	file := &source.File{Text: "\ufeffnotes \" (*\n------MODULE M------\n\\* ignored\n\n(* One *)\n\\* two\n" +
+	file := &source.File{Text: "notes \" (*\n------MODULE M------\n\\* ignored\n\n(* One *)\n\\* two\n" +
 		"a == 1 \\* trailing\nb == 2\n---- MODULE In ----\n====\n======\n\xff \" (*\n---- MODULE N ----\nc == 3\n===="}
 	m, err := Parse(file)
 	if err != nil {

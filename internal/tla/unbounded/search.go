@@ -10,7 +10,6 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/source"
-	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/tla"
@@ -55,10 +54,6 @@ func newSearcher(m *tla.Module, problem smt.Problem, n notes, req allsizes.Reque
 	})}
 }
 
-type untyped struct{ model *machine.Model }
-
-func (u untyped) Untyped() *machine.Model { return u.model }
-
 // load returns the configured instance with more invariants.
 func (s searcher) load(predicates []string) (*tla.Module, error) {
 	m := s.module
@@ -91,7 +86,7 @@ func (s searcher) confirms(ctx context.Context, r *allsizes.Result) bool {
 func check(ctx context.Context, m *tla.Module, predicates []string, opts explorer.Options) (*explorer.Result, error) {
 	model := *m.Untyped()
 	model.AllowDeadlock = true
-	return explorer.Check(ctx, untyped{&model}, explorer.CheckOptions{
+	return explorer.Check(ctx, &model, explorer.CheckOptions{
 		Options: opts, Properties: predicates, NoReduction: true,
 	})
 }

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
-	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/figure"
 	"github.com/mcheck/mcheck/spec"
@@ -96,7 +96,7 @@ func (h withheld) sides() string {
 func (h withheld) assumed() string {
 	var parts []string
 	if h.cut != nil {
-		parts = append(parts, "the partition that cuts off "+rowtext.Series(h.cut, "and")+" never heals")
+		parts = append(parts, "the partition that cuts off "+text.Series(h.cut, "and")+" never heals")
 	}
 	for _, node := range h.down {
 		parts = append(parts, node+" stays down")
@@ -135,7 +135,7 @@ func (f Faults) Mark(trace []explorer.Step) (changes []display.NetworkChange) {
 		if !slices.Equal(now.cut, before.cut) {
 			sides, err := partition.Change{Text: now.sides()}.Read(nodes, nil)
 			if err != nil { // a node has no part in the trace, or has a name that --partition cannot read
-				events = append(events, "a partition cuts off "+rowtext.Series(now.cut, "and"))
+				events = append(events, "a partition cuts off "+text.Series(now.cut, "and"))
 			} else {
 				events = append(events, sides.Sentence())
 			}

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -98,8 +99,7 @@ func (w *walk) goWrong(rest behaviour.Path, found *explorer.Behaviour) (finding,
 // safe reports how far a search from the end of the walk has looked without finding a violation.
 func (w *walk) safe(r *explorer.Result, limit uint64) finding {
 	states := display.Count(r.Distinct, "distinct state")
-	// A search that begins after a prefix never holds. This is its reason if nothing else has limited it.
-	exhausted := strings.HasPrefix(r.Reason, "only the states reachable after ")
+	exhausted := r.Onward.Exhausted
 	var out finding
 	switch {
 	case exhausted && len(w.machine.Counters) > 0:
@@ -110,7 +110,7 @@ func (w *walk) safe(r *explorer.Result, limit uint64) finding {
 	default:
 		states = display.Count(min(r.Distinct, limit), "distinct state") // the checker tests its limit only now and then
 		ahead := display.Count(uint64(max(0, r.Depth-len(w.path))), "step")
-		reason, _, _ := strings.Cut(r.Reason, "; the search started after ")
+		reason := cmp.Or(r.Onward.Reason, r.Reason)
 		out.answer = fmt.Sprintf("Undecided. The checker found no violation in %s, up to %s ahead, and stopped: %s.",
 			states, ahead, reason)
 		out.incomplete = true

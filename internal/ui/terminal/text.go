@@ -3,7 +3,8 @@ package terminal
 import (
 	"fmt"
 	"strings"
-	"unicode/utf8"
+
+	"github.com/mattn/go-runewidth"
 
 	"github.com/mcheck/mcheck/internal/show/display"
 )
@@ -33,10 +34,13 @@ type line []span
 
 func text(s string) line { return line{{s, plain}} }
 
-func width(s string) int { return utf8.RuneCountInString(s) }
+// cellsOf measures text as the screen does. It ignores the locale, in which some symbols would count as wide.
+var cellsOf = &runewidth.Condition{StrictEmojiNeutral: true}
+
+func width(s string) int { return cellsOf.StringWidth(s) }
 
 // pad fills text with spaces up to a width.
-func pad(s string, to int) string { return s + strings.Repeat(" ", max(0, to-width(s))) }
+func pad(s string, to int) string { return cellsOf.FillRight(s, to) }
 
 func (l line) width() (sum int) {
 	for _, s := range l {
@@ -52,8 +56,7 @@ func (l line) cut(to int) line {
 		s.text = display.OneLine(s.text)
 		if n := width(s.text); n > to {
 			const more = "..."
-			keep := max(0, to-len(more))
-			return append(out, span{string([]rune(s.text)[:keep]) + more[:min(to, len(more))], s.style})
+			return append(out, span{cellsOf.Truncate(s.text, to, more[:min(to, len(more))]), s.style})
 		}
 		out, to = append(out, s), to-width(s.text)
 	}

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/models/voting"
 )
@@ -46,18 +46,18 @@ func (s *search) outcome() story.Outcome {
 	var reasons []string
 	for ballot, number := range s.x.names.numbers {
 		if s.complete[0].prepared[ballot] && s.x.valuesOf(number) == nil {
-			text, values := s.carries(ballot)
-			findings = append(findings, text)
+			finding, values := s.carries(ballot)
+			findings = append(findings, finding)
 			if reports := s.reports(ballot); len(values) == 1 && values[0] != anyValue && reports != nil {
 				reasons = append(reasons, fmt.Sprintf("proposal %d adopts %s, because %s with its promise",
-					ballot, values[0], rowtext.Series(reports, "or")))
+					ballot, values[0], text.Series(reports, "or")))
 			}
 			o.Facts["values of "+number] = s.inUserNames(values)
 		}
 	}
-	text, values := s.chosen()
+	finding, values := s.chosen()
 	o.Facts["chosen"] = s.inUserNames(values)
-	o.Findings = s.inUserNames(append(findings, text))
+	o.Findings = s.inUserNames(append(findings, finding))
 	o.Summary = slices.Clone(o.Findings[refusals:])
 	o.Findings = append(o.Findings, s.inUserNames(reasons)...) // too long for the headline
 	o.Reasons = s.reasons()
@@ -66,21 +66,21 @@ func (s *search) outcome() story.Outcome {
 
 func (s *search) inUserNames(texts []string) []string {
 	all := []string{}
-	for _, text := range texts {
-		all = append(all, s.x.names.toUser(text))
+	for _, finding := range texts {
+		all = append(all, s.x.names.toUser(finding))
 	}
 	return all
 }
 
-func added(list []string, text string) []string {
-	if slices.Contains(list, text) {
+func added(list []string, finding string) []string {
+	if slices.Contains(list, finding) {
 		return list
 	}
-	return append(list, text)
+	return append(list, finding)
 }
 
 // carries says which values a proposal can have, if the rows give it none.
-func (s *search) carries(ballot int) (text string, values []string) {
+func (s *search) carries(ballot int) (finding string, values []string) {
 	_, sent := s.complete[0].carried(ballot, unknown)
 	var grounds []string
 	quorums := map[string][]string{}
@@ -101,23 +101,23 @@ func (s *search) carries(ballot int) (text string, values []string) {
 	if grounds == nil {
 		return fmt.Sprintf("proposal %d has too few promises to send accepts", ballot), nil
 	}
-	text = fmt.Sprintf("accept %d", ballot)
+	finding = fmt.Sprintf("accept %d", ballot)
 	if !sent {
-		text = "with the promises so far, an " + text
+		finding = "with the promises so far, an " + finding
 	}
 	if slices.Contains(values, anyValue) {
 		values = []string{anyValue}
 	} else if len(values) == 1 {
-		return text + " must carry " + values[0], values
+		return finding + " must carry " + values[0], values
 	}
 	verb := " can carry "
 	if len(grounds) == 1 && grounds[0] != "any value" {
 		verb = " must carry "
 	}
 	for k, ground := range grounds {
-		grounds[k] = ground + ", by the promises of " + rowtext.Series(quorums[ground], "or")
+		grounds[k] = ground + ", by the promises of " + text.Series(quorums[ground], "or")
 	}
-	return text + verb + strings.Join(grounds, "; or "), values
+	return finding + verb + strings.Join(grounds, "; or "), values
 }
 
 // reports returns the reports that decide the value of a proposal, or nil if its proposer can have been free to choose.
@@ -184,7 +184,7 @@ func (p *progress) reported(o offer) (ballot int) {
 }
 
 // chosen says what is chosen at the end. The model's picture marks that, by its own rule.
-func (s *search) chosen() (text string, values []string) {
+func (s *search) chosen() (finding string, values []string) {
 	var ends []string
 	for _, p := range s.complete {
 		var clauses []string
@@ -201,7 +201,7 @@ func (s *search) chosen() (text string, values []string) {
 			}
 			values = added(values, fact)
 			clauses = append(clauses, fmt.Sprintf("%s is chosen in proposal %d, by %s",
-				name, ballot, rowtext.Series(voters, "and")))
+				name, ballot, text.Series(voters, "and")))
 		}
 		if clauses == nil {
 			clauses = []string{"nothing is chosen"}
@@ -236,7 +236,7 @@ func (s *search) obstacle() string {
 	if offers == nil {
 		who := "no acceptor"
 		if p.promised[ballot] != nil {
-			who = "only " + rowtext.Series(p.promised[ballot], "and")
+			who = "only " + text.Series(p.promised[ballot], "and")
 		}
 		return fmt.Sprintf("accept %d needs the promises of a quorum, but %s can have promised %[1]d by then", ballot, who)
 	}
@@ -247,15 +247,15 @@ func (s *search) obstacle() string {
 			reports = added(reports, report)
 		}
 	}
-	text := fmt.Sprintf("accept %d cannot carry %s", ballot, valueName(s.wanted(e)[0]))
+	finding := fmt.Sprintf("accept %d cannot carry %s", ballot, valueName(s.wanted(e)[0]))
 	if own, ok := s.x.ownValue(ballot); ok {
-		text += " (its proposer wants " + valueName(own) + ")"
+		finding += " (its proposer wants " + valueName(own) + ")"
 	}
 	if reports == nil {
-		return text
+		return finding
 	}
 	return fmt.Sprintf("%s: %s. The proposer has at most the promises of %s, and must adopt a quorum's latest report",
-		text, rowtext.Series(reports, "and"), rowtext.Series(p.promised[ballot], "and"))
+		finding, text.Series(reports, "and"), text.Series(p.promised[ballot], "and"))
 }
 
 // states describes each acceptor at the ends of some ways.
@@ -276,7 +276,7 @@ func (s *search) states(ways []story.Way) (lines []string) {
 			}
 		}
 		lines = append(lines, fmt.Sprintf("%s: promised %s, accepted %s",
-			a, rowtext.Series(promises, "or"), rowtext.Series(votes, "or")))
+			a, text.Series(promises, "or"), text.Series(votes, "or")))
 	}
 	return s.inUserNames(lines)
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/story"
 )
 
@@ -26,7 +26,7 @@ func (s *search) reasons() (all []string) {
 			anyChosen = true
 		} else if voters != nil {
 			text := fmt.Sprintf("proposal %d has not chosen its value, because it is accepted only by %s",
-				ballot, rowtext.Series(voters, "and"))
+				ballot, text.Series(voters, "and"))
 			all = append(all, s.x.names.toUser(text)+", and not by "+majority)
 		}
 	}
@@ -68,15 +68,15 @@ func (s *search) whyCarried(ballot int) (all []string) {
 	}
 	if free != nil {
 		all = append(all, fmt.Sprintf("with the promises of %s, the proposer of %d is free to choose its value, because "+
-			"none of them reports an accepted one", rowtext.Series(free, "or"), ballot))
+			"none of them reports an accepted one", text.Series(free, "or"), ballot))
 	}
 	if bound != nil {
 		all = append(all, fmt.Sprintf("if its promises report accepted values, the proposer of %d must take that of "+
-			"the highest proposal: %s", ballot, rowtext.Series(bound, "or")))
+			"the highest proposal: %s", ballot, text.Series(bound, "or")))
 	}
 	if promised := s.complete[0].promised[ballot]; all == nil && bound == nil && promised != nil {
 		all = append(all, fmt.Sprintf("the proposer of %d needs the promises of a majority, and has only those of %s",
-			ballot, rowtext.Series(promised, "and")))
+			ballot, text.Series(promised, "and")))
 	}
 	return all
 }

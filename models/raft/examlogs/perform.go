@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/exercise/rowtext"
+	"github.com/mcheck/mcheck/internal/base/text"
 )
 
 // cluster turns moves into the model's steps. It follows only as much of the state as their labels show.
@@ -176,4 +176,4 @@ func entries(after, last int) string {
 	return fmt.Sprintf("entries %d to %d", after+1, last)
 }
 
-func series(names []string) string { return rowtext.Series(names, "and") }
+func series(names []string) string { return text.Series(names, "and") }
