@@ -30,6 +30,9 @@
 // Histories are read from files (Read) or recorded by a program (Recorder). An operation without an answer may
 // have taken effect or not, at any time after it was called.
 //
+// The names for users are [Check], [Read], [Recorder], [Operation], [Options], [Result], [Of], [Call], [Judge], and
+// the ready-made specifications, such as [Register] and [Queue]. The others serve the mcheck command, and may change.
+//
 // # How it is decided
 //
 // Transactions on lists, and on registers with unique writes, are checked through their dependency graph, in about

@@ -1,7 +1,4 @@
-// Package report implements part of the mcheck command; to write reports of your models, use
-// [github.com/mcheck/mcheck/cli].
-//
-// It writes what a run found as a bundle that can be handed in, and verifies such a bundle.
+// Package report writes what a run found as a bundle that can be handed in, and verifies such a bundle.
 //
 // A bundle is a directory: report.pdf; index.html, one page that needs nothing else; explore.html, on which other
 // steps can be chosen; report.md and report.tex, which show the files in figures; and evidence.json, from which Verify

@@ -9,22 +9,6 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
-// EditedSteps returns the position of the first step of each action in which a trace of an edited copy differs from the
-// entry's Original. Each step is compared from the copy's own state, so one edit does not hide later ones. It returns
-// nil if e is not a comparable copy.
-func EditedSteps(e *catalog.Entry, c catalog.Constants, trace []explorer.Step) ([]int, error) {
-	if c.Bug != "" {
-		return nil, nil
-	}
-	v := &explorer.Behaviour{Trace: trace}
-	found, err := Divergences(e, c, []*explorer.Behaviour{v})
-	d := found[v]
-	if d == nil || d.At == 0 {
-		return nil, err
-	}
-	return firstOfEach(trace, slices.Sorted(slices.Values(append(d.Others, d.At)))), nil
-}
-
 // Suspects returns the faulty step, and the first later step of each other action that differs too. If there are
 // several in an edited copy, the first may only change the steps that lead to the harmful one.
 func (d *Divergence) Suspects(trace []explorer.Step) []int {

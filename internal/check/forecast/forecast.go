@@ -1,7 +1,5 @@
-// Package forecast implements part of the mcheck command; to give your program the command estimate, use
-// [github.com/mcheck/mcheck/cli].
-//
-// It says how many states a breadth-first search will have found in the end, and what that will take, while it goes on.
+// Package forecast says how many states a breadth-first search will have found in the end, and what that will take,
+// while it goes on.
 //
 // The sizes of the levels rise, peak and fall, and the ratio of one to the one before falls from level to
 // level. Of continues the trend of the last third of them. Its intervals are as wide as it takes to hold the

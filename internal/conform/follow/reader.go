@@ -28,12 +28,6 @@ type reader struct {
 	early         map[string]bool  // the forms of candidacies that show the term before the election
 }
 
-// Read reads a log. A line is an event if it is a JSON object whose "event" is one of the actions, or if it matches
-// one of the patterns, which may be nil.
-func Read(r io.Reader, actions []string, patterns *Patterns) (*Log, error) {
-	return readLog(context.Background(), r, actions, patterns, nil, &vocabulary{})
-}
-
 func readLog(
 	ctx context.Context, in io.Reader, actions []string, user, builtIn *Patterns, words *vocabulary,
 ) (*Log, error) {

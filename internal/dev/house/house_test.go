@@ -5,9 +5,11 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -18,40 +20,57 @@ const (
 	root   = "../../.."
 )
 
-// layers lists our packages from the bottom up, as patterns of path.Match. A package may import its own layer and
-// those below; tests are exempt. An internal package needs no entry: its imports then count as those of its importers.
-var layers = []struct{ name, packages string }{
-	{"storage", "internal/base/* internal/engine/codec internal/engine/hashtable internal/engine/checkpoint " +
-		"internal/engine/spool internal/engine/stateset internal/engine/parents internal/engine/gaps"},
-	{"semantics", "picture internal/engine/* internal/prove/statespace"},
-	{"language", "spec spec/* catalog invariants quorum replicated"},
-	{"models", "models models/* models/*/* docs/proofs"},
-	{"search", "explorer induct history"},
-	{"analysis", "behaviour internal/show/traffic follow forecast proof simnet simnet/disk trace lab lab/*"},
-	{"output", "internal/show/display render render/* export"},
-	{"tools", "checktest explore explore/engine explore/page explore/terminal explore/web report tla"},
-	{"commands", "cli mcp examples"},
-	{"programs", "cmd/* bench/* examples/* explore/site internal/dev/modeltest"},
+// A place is a directory in the table of layers of docs/design.md. It has the packages below it that no longer
+// entry has.
+type place struct {
+	directory, layer string
+	height           int
 }
 
-// Only the last two layers and lab/inside, which is part of a test, may print, exit or read flags.
+var (
+	tableOfLayers = regexp.MustCompile(`(?s)\n\| Layer \|.*?\n\n`)
+	directoryName = regexp.MustCompile("`([a-z/]+)\\*?`")
+)
+
+func readPlaces(t *testing.T) (places []place) {
+	t.Helper()
+	rows := strings.Split(strings.TrimSpace(tableOfLayers.FindString(read(t, path.Join(root, "docs/design.md")))), "\n")
+	for k, row := range rows {
+		cells := strings.Split(row, "|")
+		for _, name := range directoryName.FindAllStringSubmatch(cells[2], -1) {
+			places = append(places, place{directory: name[1], layer: strings.TrimSpace(cells[1]), height: len(rows) - k})
+		}
+	}
+	return places
+}
+
+// placeOf returns the zero place for a package that is in no layer.
+func placeOf(places []place, name string) (found place) {
+	for _, p := range places {
+		contains := name == p.directory || strings.HasPrefix(name, strings.TrimSuffix(p.directory, "/")+"/")
+		if contains && len(p.directory) > len(found.directory) {
+			found = p
+		}
+	}
+	return found
+}
+
+// Only commands, programs and the part of a lab that runs inside a test may print, exit or read flags.
 const commandLine = "flag log log/slog os/signal github.com/spf13/*"
 
 // notInTests are dependencies that would slow down the build of a user's go test.
-const notInTests = "lab lab/* simnet github.com/yuin/goldmark"
+const notInTests = "internal/lab internal/lab/* simnet github.com/yuin/goldmark"
 
 // withoutTLA are the packages that a user's model and its tests import. They must not depend on the TLA+ front
 // end.
-const withoutTLA = "spec spec/* catalog checktest replicated explore/web"
+const withoutTLA = "spec spec/* catalog checktest replicated internal/ui/web"
 
-// besideTLA are the packages in internal/tla that do not depend on the front end.
-const besideTLA = "internal/tla/dropin internal/tla/mirror"
-
-// folders lists the directories of internal from the bottom up. A package may import its own and those below.
-var folders = []string{"base", "cluster", "sim", "engine", "model", "show", "prove", "tla", "job", "dev"}
+// besideTLA is the package in internal/tla that does not depend on the front end.
+const besideTLA = "internal/tla/dropin"
 
 // standalone packages are compiled into other people's programs. They use only the standard library and each other.
-const standalone = "trace simnet simnet/disk lab/figure2 lab/labrpc lab/locks lab/task lab/inside"
+const standalone = "trace simnet simnet/disk simnet/internal/* internal/lab/figure2 internal/lab/labrpc " +
+	"internal/lab/locks internal/lab/task internal/lab/inside"
 
 // A node is a package in the import graph. Our own packages are named relative to the module.
 type node struct {
@@ -66,16 +85,6 @@ func matches(patterns, name string) bool {
 		ok, _ := path.Match(pattern, name)
 		return ok
 	})
-}
-
-// layerOf returns the index of a package's layer, or -1.
-func layerOf(name string) int {
-	return slices.IndexFunc(layers, func(l struct{ name, packages string }) bool { return matches(l.packages, name) })
-}
-
-// folderOf returns the index of an internal package's directory, or -1.
-func folderOf(name string) int {
-	return slices.IndexFunc(folders, func(f string) bool { return strings.HasPrefix(name+"/", "internal/"+f+"/") })
 }
 
 func importGraph(t *testing.T) map[string]*node {
@@ -104,59 +113,57 @@ func importGraph(t *testing.T) map[string]*node {
 	return graph
 }
 
-// effectiveImports returns the imports of p, looking through our packages that have no layer.
-func effectiveImports(graph map[string]*node, p *node) (imports []string) {
-	for _, name := range p.Imports {
-		if q := graph[name]; q != nil && q.own && layerOf(name) < 0 {
-			imports = append(imports, effectiveImports(graph, q)...)
-		} else {
-			imports = append(imports, name)
+// reaches reports whether a chain of imports leads from one directory to another.
+func reaches(imports map[string]map[string]bool, from, to string, seen map[string]bool) bool {
+	seen[from] = true
+	for next := range imports[from] {
+		if next == to || !seen[next] && reaches(imports, next, to, seen) {
+			return true
 		}
 	}
-	return imports
+	return false
 }
 
-func importViolations(graph map[string]*node) (found []string) {
+func importViolations(places []place, graph map[string]*node) (found []string) {
 	report := func(format string, args ...any) { found = append(found, fmt.Sprintf(format, args...)) }
+	between := map[string]map[string]bool{} // the imports between directories
+	for _, p := range places {
+		between[p.directory] = map[string]bool{}
+	}
 	for name, p := range graph {
-		layer := layerOf(name)
-		if !p.own || layer < 0 {
-			if p.own && !slices.Contains(strings.Split(name, "/"), "internal") {
-				report("%s is in no layer", name)
-			}
+		at := placeOf(places, name)
+		if !p.own {
+			continue
+		} else if at.layer == "" {
+			report("%s is in no layer", name)
 			continue
 		}
-		library := layer < layerOf("cli") && name != "lab/inside"
-		for _, i := range effectiveImports(graph, p) {
-			switch q := graph[i]; {
-			case q == nil: // "C"
-			case q.own && layerOf(i) > layer:
-				report("%s (%s) imports %s (%s), a higher layer", name, layers[layer].name, i, layers[layerOf(i)].name)
-			case matches("models models/*", i) && layer != layerOf(i) && layer != len(layers)-1:
+		mayPrint := at.layer == "programs" || matches("cli mcp internal/lab/inside", name)
+		for _, i := range p.Imports {
+			q, there := graph[i], placeOf(places, i)
+			if q == nil { // "C"
+				continue
+			}
+			if q.own && there != at {
+				between[at.directory][there.directory] = true
+			}
+			switch {
+			case q.own && there.height > at.height:
+				report("%s (%s) imports %s (%s), a higher layer", name, at.layer, i, there.layer)
+			case matches("models models/*", i) && at.directory != "models" && at.layer != "programs":
 				report("%s imports %s: only programs and models may import a model", name, i)
-			case library && matches(commandLine, i):
+			case !mayPrint && matches(commandLine, i):
 				report("%s imports %s: a library must not print, exit or read flags", name, i)
 			case matches(standalone, name) && !q.Standard && !matches(standalone, i):
 				report("%s imports %s: it may use only the standard library", name, i)
-			}
-		}
-		for _, i := range p.Imports {
-			if matches("models/*", name) && strings.HasPrefix(i, "internal/") {
+			case matches("models/*", name) && strings.HasPrefix(i, "internal/"):
 				report("%s imports %s: a model may use only the public API", name, i)
 			}
 		}
 	}
-	for name, p := range graph {
-		if !p.own || !strings.HasPrefix(name, "internal/") {
-			continue
-		}
-		if folderOf(name) < 0 {
-			report("%s is in none of the directories %v", name, folders)
-		}
-		for _, i := range p.Imports {
-			if folderOf(i) > folderOf(name) {
-				report("%s imports %s, from a higher directory", name, i)
-			}
+	for directory := range between {
+		if reaches(between, directory, directory, map[string]bool{}) {
+			report("%s is on a cycle of imports between directories", directory)
 		}
 	}
 	for _, dep := range graph["checktest"].Deps {
@@ -177,30 +184,49 @@ func importViolations(graph map[string]*node) (found []string) {
 }
 
 func TestImportsRunDownwards(t *testing.T) {
-	graph := importGraph(t)
-	for _, violation := range importViolations(graph) {
+	places, graph := readPlaces(t), importGraph(t)
+	for _, violation := range importViolations(places, graph) {
 		t.Error(violation)
 	}
 
 	// Each rule rejects an import that breaks it.
-	graph["internal/model/helper"] = &node{own: true, Imports: []string{"render"}}
+	graph["internal/helper"] = &node{own: true}
 	for _, c := range []struct{ from, to, want string }{
 		{"spec", "explorer", "a higher layer"},
-		{"explorer", "internal/model/helper", "explorer (search) imports render"},
+		{"explorer", "internal/helper", "internal/helper is in no layer"},
 		{"cli", "models/raft", "only programs and models"},
-		{"render", "flag", "must not print"},
+		{"internal/ui/render", "flag", "must not print"},
 		{"trace", "spec", "only the standard library"},
 		{"models/raft", "internal/engine/machine", "only the public API"},
 		{"checktest", "simnet", "checktest depends on simnet"},
 		{"checktest", "internal/tla", "must not link"},
-		{"internal/model/fork", "internal/show/doc", "a higher directory"},
+		{"internal/model/catalog", "spec", "spec is on a cycle"},
 	} {
 		p := graph[c.from]
 		saved := *p
 		p.Imports, p.Deps = append(slices.Clip(p.Imports), c.to), append(slices.Clip(p.Deps), c.to)
-		if got := strings.Join(importViolations(graph), "\n"); !strings.Contains(got, c.want) {
+		if got := strings.Join(importViolations(places, graph), "\n"); !strings.Contains(got, c.want) {
 			t.Errorf("%s imports %s: got %q, want %q", c.from, c.to, got, c.want)
 		}
 		*p = saved
+	}
+}
+
+// Each directory of internal says what lives there, in a README or in its package comment.
+func TestInternalDirectoriesAreDescribed(t *testing.T) {
+	internal := os.DirFS(path.Join(root, "internal"))
+	directories, err := fs.ReadDir(internal, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, d := range directories {
+		files, _ := fs.Glob(internal, d.Name()+"/*.*") // the pattern is valid
+		describes := func(file string) bool {
+			return path.Base(file) == "README.md" ||
+				strings.Contains(read(t, path.Join(root, "internal", file)), "// Package "+d.Name()+" ")
+		}
+		if !slices.ContainsFunc(files, describes) {
+			t.Errorf("internal/%s has neither a README nor a package comment", d.Name())
+		}
 	}
 }

@@ -1,8 +1,5 @@
-// Package figure2 implements part of the mcheck command; to simulate your own code, use
-// [github.com/mcheck/mcheck/simnet].
-//
-// It judges a run of any implementation of Raft by what is seen from outside: its messages, what it applies and what it
-// persists.
+// Package figure2 judges a run of any implementation of Raft by what is seen from outside: its messages, what it
+// applies and what it persists.
 //
 // A run is a slice of simnet.Event whose values are the types of this package.
 // "Figure 2" and "Figure 3" are those of Ongaro and Ousterhout, In Search of an

@@ -1,9 +1,6 @@
-// Package labrpc implements part of the mcheck command; to simulate your own code, use
-// [github.com/mcheck/mcheck/simnet].
-//
-// It stands in for the package of that name of MIT's course 6.5840, with the same functions, on a simulated network.
-// The course's package documents what they do: a network that loses, delays and reorders requests and replies, and
-// disconnects hosts, but delivers no request twice.
+// Package labrpc stands in for the package of that name of MIT's course 6.5840, with the same functions, on a simulated
+// network. The course's package documents what they do: a network that loses, delays and reorders requests and replies,
+// and disconnects hosts, but delivers no request twice.
 //
 // mcheck compiles it into a student's module in the place of the course's. It imports
 // the standard library and simnet only.

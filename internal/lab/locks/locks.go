@@ -1,9 +1,6 @@
-// Package locks implements part of the mcheck command; to simulate your own code, use
-// [github.com/mcheck/mcheck/simnet].
-//
-// It stands in for package sync where a lab's code imports it, since two habits of labs would stop the clock of a
-// bubble of testing/synctest. A goroutine that waits for a lock of sync does not count as blocked there, so that a lock
-// that is held during a call would never be released. And a loop that only locks, looks and unlocks never blocks.
+// Package locks stands in for package sync where a lab's code imports it, since two habits of labs would stop the clock
+// of a bubble of testing/synctest. A goroutine that waits for a lock of sync does not count as blocked there, so that a
+// lock that is held during a call would never be released. And a loop that only locks, looks and unlocks never blocks.
 //
 // It is the fallback for a Go toolchain whose runtime mcheck cannot edit; otherwise labs use package sync itself.
 // mcheck compiles it into the student's module. It imports the standard library only.

@@ -1,7 +1,5 @@
-// Package task implements part of the mcheck command; to simulate your own code, use [github.com/mcheck/mcheck/simnet].
-//
-// It defines what mcheck lab and the processes that it starts send to each other. Package inside, which runs in these
-// processes, is not linked into mcheck for that.
+// Package task defines what mcheck lab and the processes that it starts send to each other. Package inside, which runs
+// in these processes, is not linked into mcheck for that.
 package task
 
 import (

@@ -1,8 +1,6 @@
-// Package induct implements part of the mcheck command; to give your program the command induct, use
-// [github.com/mcheck/mcheck/cli].
-//
-// It establishes inductive invariants on finite instances: that the lemmas of a model hold initially, that every step
-// from a type-correct state which satisfies all of them preserves each, and that they imply the model's invariants.
+// Package induct establishes inductive invariants on finite instances: that the lemmas of a model hold initially, that
+// every step from a type-correct state which satisfies all of them preserves each, and that they imply the model's
+// invariants.
 //
 // It looks at all type-correct states and not at the reachable ones, so that what it
 // finds is a proof about the instance that needs no search; and where the proof fails,

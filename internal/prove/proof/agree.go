@@ -148,11 +148,8 @@ func (d *Document) citations() (all []located) {
 	return all
 }
 
-// Unchecked are the steps that only mathematics covers: those without steps of their
-// own where nothing is checked of them, nor of a step or claim that they are part of.
-func (d *Document) Unchecked() (paths []string) { return d.unchecked(nil) }
-
-// unchecked is like Unchecked, but the given witnesses do not cover the substeps of the step that cites them.
+// unchecked returns the steps that only mathematics covers: those without substeps of which nothing is checked, nor
+// of a step or claim above them. The given witnesses do not cover the substeps of the step that cites them.
 func (d *Document) unchecked(witnesses map[string]bool) (paths []string) {
 	for _, claim := range d.Claims {
 		claim.all(func(s *Step) {

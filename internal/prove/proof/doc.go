@@ -1,8 +1,5 @@
-// Package proof implements part of the mcheck command; to give your program the command prove, use
-// [github.com/mcheck/mcheck/cli].
-//
-// It reads the write-up of a proof, and checks of its steps what finite instances can tell: the obligations that the
-// model declares, see catalog.Proof.
+// Package proof reads the write-up of a proof, and checks of its steps what finite instances can tell: the obligations
+// that the model declares, see catalog.Proof.
 //
 // A write-up is Markdown. A heading "Lemma 1 (Name)" or "Theorem 2 (Name)" begins a
 // claim. Its proof is a list in Lamport's hierarchical style, one item a step:

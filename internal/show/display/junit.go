@@ -99,8 +99,3 @@ func (r Run) story(v *explorer.Behaviour) string {
 	p.reasons(r, v)
 	return b.String()
 }
-
-// ChecksNoProperty reports whether the run's verdict is HOLDS although no property was checked.
-func ChecksNoProperty(r Run) bool {
-	return Reservations(r).Has(reservation.NoProperty)
-}

@@ -1,7 +1,4 @@
-// Package draw implements part of the mcheck command; to draw the results of your models, use
-// [github.com/mcheck/mcheck/cli].
-//
-// It lays Graphviz drawings out and writes them as SVG or PNG.
+// Package draw lays Graphviz drawings out and writes them as SVG or PNG.
 //
 // It is a package of its own because the layout engine, Graphviz as WebAssembly, is loaded when a program
 // that imports it starts: some 50 ms, and nearly a second the first time, when its machine code is put in a

@@ -1,8 +1,5 @@
-// Package export implements part of the mcheck command; to give your program the command export, use
-// [github.com/mcheck/mcheck/cli].
-//
-// It writes counterexamples in the formats of other tools: traces for Apalache and Quint, for TLC and for ShiViz,
-// sequence diagrams for Mermaid and PlantUML, a Go test, and a schedule for a simulated network.
+// Package export writes counterexamples in the formats of other tools: traces for Apalache and Quint, for TLC and for
+// ShiViz, sequence diagrams for Mermaid and PlantUML, a Go test, and a schedule for a simulated network.
 //
 // # ITF and TLA+
 //

@@ -1,9 +1,6 @@
 //go:build js && wasm
 
-// Package engine implements part of the mcheck command; to give your program the page, use
-// [github.com/mcheck/mcheck/internal/ui/web].
-//
-// It answers the requests of a page as WebAssembly, in a worker of the browser: see package site.
+// Package engine answers the requests of a page as WebAssembly, in a worker of the browser: see package site.
 package engine
 
 import (

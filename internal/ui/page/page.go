@@ -1,8 +1,6 @@
-// Package page implements part of the mcheck command; to give your program the page, use
-// [github.com/mcheck/mcheck/internal/ui/web].
-//
-// It is the page on which a model's steps are chosen in a browser. It is one document that needs no other file, and
-// runs wherever something answers its questions: a server of this machine, WebAssembly, or a table of answers.
+// Package page is the page on which a model's steps are chosen in a browser. It is one document that needs no other
+// file, and runs wherever something answers its questions: a server of this machine, WebAssembly, or a table of
+// answers.
 package page
 
 import (

@@ -1,9 +1,6 @@
-// Package render implements part of the mcheck command; to print and draw the results of your models, use
-// [github.com/mcheck/mcheck/cli].
-//
-// It shows what a run found: as text for a terminal, as JSON for programs, and as Graphviz drawings of a counterexample
-// or of a whole small state graph. It writes to an io.Writer and decides nothing else; package internal/show/draw turns
-// drawings into SVG and PNG.
+// Package render shows what a run found: as text for a terminal, as JSON for programs, and as Graphviz drawings of a
+// counterexample or of a whole small state graph. It writes to an io.Writer and decides nothing else; package
+// internal/show/draw turns drawings into SVG and PNG.
 //
 // Only what a run cost, that is Elapsed, PeakRSS and Workers of its Result, differs
 // between runs with the same answer. Where Elapsed is 0, no text tells of it.

@@ -1,7 +1,4 @@
-// Package terminal implements part of the mcheck command; to give your program the command explore, use
-// [github.com/mcheck/mcheck/cli].
-//
-// It lets its user choose the steps of a model on a text terminal.
+// Package terminal lets its user choose the steps of a model on a text terminal.
 package terminal
 
 import (
