@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -118,6 +119,9 @@ func measure(b *testing.B, dir, line string) cost {
 		cmd.Path, cmd.Args = test, []string{test, "-test.run=^$", "-test.bench=^BenchmarkEverything$", "-test.benchtime=1x"}
 		cmd.Env = append(cmd.Env, callVariable+"="+args[1]+" "+args[2])
 	}
+	// On Linux, the peak memory of a process begins at that of its parent, so the parent lowers its own.
+	debug.FreeOSMemory()
+	_ = os.WriteFile("/proc/self/clear_refs", []byte("5"), 0o200) // other systems lack the file
 	out, err := cmd.CombinedOutput()
 	if exit, ok := errors.AsType[*exec.ExitError](err); err != nil && (!ok || exit.ExitCode() < statusIncomplete) {
 		b.Fatalf("%s: %v\n%s", line, err, out)

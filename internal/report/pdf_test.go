@@ -77,7 +77,7 @@ func TestReportOfProof(t *testing.T) {
 	if !bytes.Contains(files["index.html"], []byte("no instances or results to list")) {
 		t.Error("the page does not say why it lists no checks")
 	}
-	wantInTextFormats(t, files, false, "CHECKED:", "statement checked on I") // this report ran no check
+	wantInTextFormats(t, files, false, "CHECKED:", "checked on I", "checked by induction") // this report ran no check
 
 	files = saved(t, report.Subject{Entry: &twopc.Protocol, Short: true}, small, "")
 	wantInTextFormats(t, files, true, "HOLDS", "Proof sketch")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/motion"
 	"github.com/mcheck/mcheck/spec"
@@ -208,8 +209,10 @@ func TestADisabledActionIsAReservation(t *testing.T) {
 			spec.Do("Kept", step(true, 1)), spec.Do("Dropped", step(!edited, 2)), spec.Do("Unused", step(false, 3)),
 		}
 	})
-	got := fmt.Sprint(decideEdit(t, e, Request{}).Reservations.Texts())
-	expectText(t, "reservations", got, "[the edit disables every step of Dropped]")
+	// Unlike a real copy, this model is also audited as a user's own.
+	isOfAudit := func(r explorer.Reservation) bool { return r.Kind == reservation.UnusedAction }
+	got := slices.DeleteFunc(decideEdit(t, e, Request{}).Reservations, isOfAudit)
+	expectText(t, "reservations", fmt.Sprint(got.Texts()), "[the edit disables every step of Dropped]")
 }
 
 // The edit takes effect only after 5,000 steps, which no sample reaches, and only with a larger bound.

@@ -55,7 +55,7 @@ func placeOf(places []place, name string) (found place) {
 	return found
 }
 
-// Only commands, programs and the part of a lab that runs inside a test may print, exit or read flags.
+// Only commands, programs and the parts of a lab that run inside a test may print, exit or read flags.
 const commandLine = "flag log log/slog os/signal github.com/spf13/*"
 
 // notInTests are dependencies that would slow down the build of a user's go test.
@@ -138,7 +138,7 @@ func importViolations(places []place, graph map[string]*node) (found []string) {
 			report("%s is in no layer", name)
 			continue
 		}
-		mayPrint := at.layer == "programs" || matches("cli mcp internal/lab/inside", name)
+		mayPrint := at.layer == "programs" || matches("cli mcp internal/lab/inside internal/lab/mrlab/world", name)
 		for _, i := range p.Imports {
 			q, there := graph[i], placeOf(places, i)
 			if q == nil { // "C"

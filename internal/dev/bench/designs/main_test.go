@@ -9,13 +9,14 @@ import (
 )
 
 // These are the results of the release 21337234, which had none of the shortcuts that the designs now take. The
-// result of raft is that of 6eec7609.
+// result of raft is that of 6eec7609. The digests of paxos and raft include the import paths of their messages, so they
+// are those of aa94685f with the designs in this directory.
 func TestResultsOfTheRelease(t *testing.T) {
 	slowtest.Skip(t)
 	for name, want := range map[string]string{
-		"paxos":      "holds: 10961 distinct states, 37649 generated, digest 28dd33f6",
+		"paxos":      "holds: 10961 distinct states, 37649 generated, digest d9f0d316",
 		"ptwopc":     "holds: 25833 distinct states, 115406 generated, digest 42715a77",
-		"raft":       "holds: 17408 distinct states, 71414 generated, digest 78a1c0a5",
+		"raft":       "holds: 17408 distinct states, 71414 generated, digest f41fe0e1",
 		"readindex":  "holds: 84776 distinct states, 262718 generated, digest a5410f29",
 		"replicaset": "holds: 36865 distinct states, 97397 generated, digest f114501c",
 		"river":      "holds: 36008 distinct states, 122329 generated, digest d04797d8",
