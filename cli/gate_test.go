@@ -49,8 +49,8 @@ func TestCommandsAgreeOnTheProofOfAnOwnModel(t *testing.T) {
 		},
 		{
 			"encoded", ballot.Edit{Module: []string{"accepted", "carried"}}, 3,
-			"UNKNOWN: only the specification is proved, and not the Go model", "Proved only for the TLA+ specification, for all sizes:",
-			0, "VERIFIED IN PART",
+			"UNKNOWN: only the specification is proved, and not the Go model",
+			"Proved only for the TLA+ specification, for all sizes:", 0, "VERIFIED IN PART",
 		},
 	} {
 		own := editedCopy{entry: ballot.Entry(test.edit)}

@@ -41,7 +41,8 @@ func TestSkeletonOfAModelWithAMap(t *testing.T) {
 	own := leasing(2)
 	own.expect(t, "prove --init", 0, "Created proof.md with 2 empty", "in the reachable states, and not by induction")
 	text := expectFile(t, "proof.md", "CASE: The step is `Renew`", "CHECKED: `Small`", "true in all 3 states")
-	if err := os.WriteFile("proof.md", []byte(strings.ReplaceAll(text, "PROOF:\n", "PROOF: Clear.\n")), 0o600); err != nil {
+	written := strings.ReplaceAll(text, "PROOF:\n", "PROOF: Clear.\n")
+	if err := os.WriteFile("proof.md", []byte(written), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	own.expect(t, "prove", 0, "HOLD")

@@ -4,8 +4,8 @@
 // counterexamples, and the [Ledger]: the scope and assumptions of the verdict. [Run] searches a machine from
 // [Compile] as it is. A [Navigator] takes single steps, which a user chooses or a trace names.
 //
-// The names for users are those above, [CheckOptions], [Options], [CompileOptions], [Machine], [Replay], [Replayed], and
-// what a Result holds, such as [Behaviour], [Step] and [Value]. The others serve the mcheck command, and may change.
+// The names for users are those above, [CheckOptions], [Options], [CompileOptions], [Machine], [Replay], [Replayed],
+// and what a Result holds, such as [Behaviour], [Step] and [Value]. The others serve the mcheck command, and may change.
 //
 // # The search
 //

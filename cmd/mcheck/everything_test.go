@@ -167,7 +167,8 @@ func install(b *testing.B) (dir string) {
 	b.Helper()
 	if os.Getenv(programVariable) == "" { // unlike the test binary, it reuses results
 		built := filepath.Join(b.TempDir(), "mcheck.exe")
-		if out, err := exec.CommandContext(b.Context(), "go", "build", "-ldflags=-w", "-o", built, ".").CombinedOutput(); err != nil {
+		build := exec.CommandContext(b.Context(), "go", "build", "-ldflags=-w", "-o", built, ".")
+		if out, err := build.CombinedOutput(); err != nil {
 			b.Fatalf("%v\n%s", err, out)
 		}
 		b.Setenv(programVariable, built)

@@ -7,6 +7,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/unicode"
 )
 
 // convertLineEnds rewrites the text files below the current directory, as Git does with core.autocrlf.
@@ -52,5 +55,37 @@ func TestReportPassesThroughGitForWindows(t *testing.T) {
 			t.Fatal(err)
 		}
 		write()
+	}
+}
+
+// Windows tools save text with a byte order mark, in UTF-8 or UTF-16.
+func TestEncodingChangesNoResult(t *testing.T) {
+	for _, c := range []struct{ line, files, want string }{
+		{"Lock.tla", "Lock.tla Lock.cfg", "HOLDS: "},
+		{"prove twopc --quick --write-up mine.md", "mine.md", "HOLD: 1 check"},
+		{"history stale.edn", "stale.edn", "VIOLATED: "},
+		{"follow raft own.log --map own.map", "own.log own.map", "EXPLAINED: "},
+	} {
+		for _, saved := range []encoding.Encoding{
+			unicode.UTF8, unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
+		} {
+			enterInputs(t)
+			texts := map[string]string{"own.log": "S1 awakes\n", "own.map": "(?P<node>S.) awakes => Timeout\n"}
+			for _, name := range strings.Fields(c.files) {
+				text, err := os.ReadFile(name)
+				if err != nil {
+					text = []byte(texts[name])
+				}
+				if text, err = saved.NewEncoder().Bytes(text); err == nil {
+					err = os.WriteFile(name, text, 0o600)
+				}
+				if err != nil {
+					t.Fatal(err)
+				}
+			}
+			if _, stdout, stderr := mcheck(t, c.line); !bytes.Contains(stdout, []byte(c.want)) {
+				t.Errorf("%s in %v: want %s\n%s%s", c.line, saved, c.want, stdout, stderr)
+			}
+		}
 	}
 }

@@ -28,6 +28,23 @@ type election struct {
 	Messages map[message]bool
 }
 
+// disk is the storage of a server, which knows of the servers 1 to servers.
+type disk struct {
+	*raft.MemoryStorage
+	servers int
+}
+
+func (d *disk) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
+	hard, _, err := d.MemoryStorage.InitialState()
+	return hard, &raftpb.ConfState{Voters: []uint64{1, 2, 3}[:d.servers]}, err
+}
+
+func (d *disk) forgetVote() {
+	if hard, _, _ := d.InitialState(); !raft.IsEmptyHardState(hard) {
+		_ = d.SetHardState(&raftpb.HardState{Term: hard.Term, Commit: hard.Commit}) // never fails in memory
+	}
+}
+
 // cluster is three servers, and the messages that they have sent.
 type cluster struct {
 	bug   string

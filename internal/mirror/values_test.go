@@ -118,7 +118,8 @@ Alias == [n |-> n, shown |-> n]
 				return true
 			}),
 		}}
-		if r, err := mirror.Compare(t.Context(), model, module, mirror.Options{Values: true}); err != nil || r.Verdict != want {
+		r, err := mirror.Compare(t.Context(), model, module, mirror.Options{Values: true})
+		if err != nil || r.Verdict != want {
 			t.Errorf("shown grows by %d: got %+v, %v; want %s", step, r, err, want)
 		}
 	}

@@ -66,7 +66,8 @@ func TestAssumptionsGolden(t *testing.T) {
 				t.Fatalf("%s, want a violation of TCConsistent", modeltest.Found(r))
 			}
 			var text strings.Builder
-			if err := display.Counterexamples(&text, display.Run{Result: r, Constants: display.Constants(&threepc.Protocol, c)}); err != nil {
+			run := display.Run{Result: r, Constants: display.Constants(&threepc.Protocol, c)}
+			if err := display.Counterexamples(&text, run); err != nil {
 				t.Fatal(err)
 			}
 			modeltest.Golden(t, name, text.String())

@@ -14,7 +14,8 @@ import (
 const firstProof = "first-proof.md"
 
 var (
-	tutorialBlock = regexp.MustCompile("(?ms)^(?:<!-- (?:edit|create) (\\S+) -->\n)?```(console|diff|markdown|tla|text)\n(.*?)^```$")
+	tutorialBlock = regexp.MustCompile(
+		"(?ms)^(?:<!-- (?:edit|create) (\\S+) -->\n)?```(console|diff|markdown|tla|text)\n(.*?)^```$")
 	// argument matches the text after a PROOF label, up to the next empty line.
 	argument = regexp.MustCompile(`(?m)PROOF: .*(\n +\S.*)*`)
 )

@@ -29,9 +29,8 @@ func stubbedClone(t *testing.T) string {
 		files[name] = &fstest.MapFile{Data: []byte(read(t, filepath.Join(root, name))), Mode: 0o777}
 	}
 	for dir, names := range map[string]string{
-		".ci":     "archive cross lint mpi once select",
-		"release": "extras",
-		"bin":     "apt-get chromium cvc5 gcc go make micromamba mpirun npm pdflatex pdftotext pkg-config z3",
+		".ci": "archive cross lint mpi once select release/extras",
+		"bin": "apt-get chromium cvc5 gcc go make micromamba mpirun npm pdflatex pdftotext pkg-config z3",
 	} {
 		for _, name := range strings.Fields(names) {
 			files[dir+"/"+name] = &fstest.MapFile{Data: []byte(stub), Mode: 0o777}

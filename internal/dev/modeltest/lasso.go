@@ -19,7 +19,8 @@ func Lasso(t *testing.T, entry *catalog.Entry, c catalog.Constants, property, na
 		t.Fatalf("%s of %v: %s (%s), want a lasso", property, c.Values, Found(r), r.Reason)
 	}
 	var text strings.Builder
-	if err := display.Counterexamples(&text, display.Run{Result: r, Constants: display.Constants(entry, c), Bug: c.Bug}); err != nil {
+	run := display.Run{Result: r, Constants: display.Constants(entry, c), Bug: c.Bug}
+	if err := display.Counterexamples(&text, run); err != nil {
 		t.Fatal(err)
 	}
 	Golden(t, name, text.String())

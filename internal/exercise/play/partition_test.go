@@ -39,7 +39,7 @@ func TestDecoratedLinesChangeNoAnswer(t *testing.T) {
 	const rounds = 6
 	r := rand.New(rand.NewPCG(1, 5))
 	for _, e := range []*catalog.Entry{&raft.Protocol, &paxos.Protocol, &twopc.Protocol, &crdt.Protocol} {
-		content, err := os.ReadFile("../../../../examples/runs/partition-" + e.Name + ".txt")
+		content, err := os.ReadFile("../../../examples/runs/partition-" + e.Name + ".txt")
 		if err != nil {
 			t.Fatal(err)
 		}

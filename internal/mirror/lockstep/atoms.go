@@ -67,7 +67,8 @@ func isZero(v value.Value) bool {
 		return len(v.Elems()) == 0
 	case v.Kind() == value.KindFunc:
 		isRecord := len(v.Vals()) > 0 && v.KeyAt(0).Kind() == value.KindString
-		return len(v.Vals()) == 0 || isRecord && !slices.ContainsFunc(v.Vals(), func(x value.Value) bool { return !isZero(x) })
+		nonzero := func(x value.Value) bool { return !isZero(x) }
+		return len(v.Vals()) == 0 || isRecord && !slices.ContainsFunc(v.Vals(), nonzero)
 	}
 	return v.Kind() == value.KindBool && !v.Bool() || v.IsInt() && v.Int() == 0
 }

@@ -89,9 +89,14 @@ func (r *run) judge(action string, x *Mismatch) {
 	}
 	untested := func(path string) bool { return !r.changed[path] }
 	x.Familiar = r.matched[action] && x.Omitted == nil && x.paths != nil && !slices.ContainsFunc(x.paths, untested)
-	if best := r.result.Mismatch; best == nil || !best.Disabled && (x.Disabled || x.Familiar && !best.Familiar || x.Alike && !best.telling()) {
+	if best := r.result.Mismatch; best == nil || x.clearerThan(best) {
 		r.result.Mismatch = x
 	}
+}
+
+// clearerThan reports whether x points to the difference between the model and the module better than other does.
+func (x *Mismatch) clearerThan(other *Mismatch) bool {
+	return !other.Disabled && (x.Disabled || x.Familiar && !other.Familiar || x.Alike && !other.telling())
 }
 
 // follow repeats a walk in the module. Several of its states may fit, if it has variables that the model lacks.

@@ -90,9 +90,11 @@ func Size(ctx context.Context, s Subject) (catalog.Constants, []string, error) {
 	if err == nil && found && chosen.proof != usual.proof && usual.affordable(ctx) {
 		chosen = usual
 	}
-	if err == nil && chosen.samples > 0 && s.Model.Interpreted == nil {
+	switch {
+	case err != nil || chosen.samples == 0:
+	case s.Model.Interpreted == nil: // the lemmas of a Go model can still be checked on its reachable states
 		err = fmt.Errorf("%w: there are too many type-correct states to check them all", proof.ErrUndecided)
-	} else if err == nil && chosen.samples > 0 {
+	default:
 		err = refuse("model %s has too many type-correct states to check them all; use smaller constants", s.Entry.Name)
 	}
 	if err != nil || chosen.proof == usual.proof {

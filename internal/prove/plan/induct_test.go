@@ -121,7 +121,10 @@ func TestSizeAgreesWithInduct(t *testing.T) {
 		falseAt int  // the value of rounds at which the lemma is false
 		assumes bool // the model refuses one round
 		want    error
-	}{{0, false, nil}, {1, false, proof.ErrUndecided}, {2, false, proof.ErrNotInductive}, {1, true, nil}} {
+	}{
+		{0, false, nil}, {1, false, proof.ErrUndecided}, {2, false, proof.ErrNotInductive},
+		{1, true, proof.ErrUndecided}, // only the size with 16 million states remains
+	} {
 		e := catalog.Entry{Name: "wide", Params: []catalog.Param{{Name: "rounds", Min: 1, Max: 2, Default: 2}},
 			New: func(constants catalog.Constants) (spec.Checkable, error) {
 				rounds, n := constants.Int("rounds"), &spec.Induction[state]{}
@@ -139,11 +142,8 @@ func TestSizeAgreesWithInduct(t *testing.T) {
 				}, nil
 			}}
 		constants, _, err := plan.Size(t.Context(), subject(t, e, nil, ""))
-		if c.assumes {
-			if _, refused := errors.AsType[*plan.RequestError](err); !refused || constants.Int("rounds") != 2 {
-				t.Errorf("%+v: got %v, %v", c, constants, err)
-			}
-		} else if !errors.Is(err, c.want) || err == nil && constants.Int("rounds") != 1 {
+		rounds := constants.Int("rounds")
+		if !errors.Is(err, c.want) || err == nil && rounds != 1 || c.assumes && rounds != 2 {
 			t.Errorf("%+v: got %v, %v", c, constants, err)
 		}
 	}

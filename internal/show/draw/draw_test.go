@@ -92,7 +92,9 @@ func TestHostileText(t *testing.T) {
 	v := &explorer.Behaviour{Kind: explorer.Safety, Property: evil, Message: evil, Trace: []explorer.Step{
 		{Label: "Init", State: state}, {Label: evil, Rule: evil, Node: evil, State: next},
 	}}
-	run := display.Run{Result: &explorer.Result{Model: evil}, Bug: evil, Constants: []display.Constant{{Name: evil, Value: 1}}}
+	run := display.Run{
+		Result: &explorer.Result{Model: evil}, Bug: evil, Constants: []display.Constant{{Name: evil, Value: 1}},
+	}
 	var dot strings.Builder
 	if err := display.TraceDOT(&dot, run, v); err != nil {
 		t.Fatal(err)

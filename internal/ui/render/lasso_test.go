@@ -77,7 +77,8 @@ func TestLassosGolden(t *testing.T) {
 			golden(t, "lasso-"+test.name+".txt", text(t, func(b *strings.Builder) error { return display.Text(b, test.run) }))
 			golden(t, "lasso-"+test.name+".json", text(t, func(b *strings.Builder) error { return display.JSON(b, test.run) }))
 			for _, v := range append(test.run.Result.Violations, test.run.Result.Bounded...) {
-				golden(t, "lasso-"+test.name+".dot", text(t, func(b *strings.Builder) error { return display.TraceDOT(b, test.run, v) }))
+				dot := text(t, func(b *strings.Builder) error { return display.TraceDOT(b, test.run, v) })
+				golden(t, "lasso-"+test.name+".dot", dot)
 			}
 		})
 	}

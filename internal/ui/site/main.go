@@ -231,7 +231,13 @@ func program(symbols []string) ([]byte, error) {
 		fmt.Fprintf(&imports, "%q\n", s[:dot])
 		fmt.Fprintf(&entries, "%s,", path.Base(s))
 	}
-	return format.Source(fmt.Appendf(nil, "package main\nimport (\n\"github.com/mcheck/mcheck/internal/ui/engine\"\n%s)\nfunc main() { engine.Run(%s) }\n", imports.String(), entries.String()))
+	const source = `package main
+import (
+"github.com/mcheck/mcheck/internal/ui/engine"
+%s)
+func main() { engine.Run(%s) }
+`
+	return format.Source(fmt.Appendf(nil, source, imports.String(), entries.String()))
 }
 
 // output runs a command. An error has what the command says.

@@ -125,7 +125,8 @@ func (w *work) buildSpin(ctx context.Context, dir string) error {
 
 func buildRumur(ctx context.Context, dir, binary string, rms int, pack string) error {
 	model := binary + ".m"
-	if err := instance("internal/dev/bench/twophase/twophase.m", model, map[string]string{"const N: 3;": fmt.Sprintf("const N: %d;", rms)}); err != nil {
+	sized := map[string]string{"const N: 3;": fmt.Sprintf("const N: %d;", rms)}
+	if err := instance("internal/dev/bench/twophase/twophase.m", model, sized); err != nil {
 		return err
 	}
 	if err := do(ctx, dir, "rumur", "--deadlock-detection", "off", "--threads", "2", "--pack-state", pack, "--output", binary+".c", model); err != nil {
