@@ -60,6 +60,15 @@ func TestReportsOfAClassShareTheirProof(t *testing.T) {
 	if one == 0 || all != one {
 		t.Errorf("modules were loaded %d times for four reports, and %d times for one", all, one)
 	}
+
+	// Any other model might read its surroundings, which can change between two reports.
+	class.entry = ballot.Entry(ballot.Edit{})
+	class.expect(t, "report --write-up one.md --out c", 0)
+	class.expect(t, "report --write-up one.md --members 4 --out d", 0)
+	one, _ = verify(0, "c")
+	if both, _ := verify(0, "c", "d"); both != 2*one {
+		t.Errorf("an own model's modules were loaded %d times for two reports, and %d times for one", both, one)
+	}
 }
 
 func TestTheTimeLimitIsForEachReport(t *testing.T) {

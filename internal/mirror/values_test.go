@@ -124,3 +124,31 @@ Alias == [n |-> n, shown |-> n]
 		}
 	}
 }
+
+// derived shows a value of Shown that depends on N.
+type derived struct{ N, Shown int }
+
+func (d derived) Display() any { return struct{ N, Shown int }{d.N, d.N} }
+
+func TestDisplayedValuesAreHashedInEveryState(t *testing.T) {
+	model := spec.Model[derived]{Name: "m", Init: spec.Only(derived{}), Actions: []spec.Action[derived]{
+		spec.Do("Up", func(s *derived) bool { s.N = (s.N + 1) % 3; return true }),
+	}}
+	for shown, want := range map[string]mirror.Verdict{"n'": mirror.Agree, "0": mirror.Differ} {
+		module, err := tla.Model("M.tla", tla.Options{FS: fstest.MapFS{
+			"M.cfg": {Data: []byte("INIT Init NEXT Up")},
+			"M.tla": {Data: []byte(`---- MODULE M ----
+EXTENDS Integers
+VARIABLES n, shown
+Init == n = 0 /\ shown = 0
+Up == n' = (n + 1) % 3 /\ shown' = ` + shown + "\n====")},
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := mirror.Compare(t.Context(), model, module, mirror.Options{Values: true})
+		if err != nil || r.Verdict != want {
+			t.Errorf("shown' = %s: got %+v, %v; want %s", shown, r, err, want)
+		}
+	}
+}

@@ -1,6 +1,13 @@
 package fork
 
-import "testing"
+import (
+	"embed"
+	"io/fs"
+	"testing"
+	"testing/fstest"
+
+	"github.com/mcheck/mcheck/catalog"
+)
 
 func TestOnlyAProgramThatReadsNothingIsClosed(t *testing.T) {
 	for _, test := range []struct {
@@ -18,6 +25,20 @@ func TestOnlyAProgramThatReadsNothingIsClosed(t *testing.T) {
 	} {
 		if got := closed(map[string]string{"main.go": "package main", test.name: test.text}); got != test.want {
 			t.Errorf("%s with %s: got %t", test.name, test.text, got)
+		}
+	}
+}
+
+//go:embed outside.go
+var readsFiles embed.FS
+
+func TestAnOwnModelThatMayReadItsSurroundingsIsNotHermetic(t *testing.T) {
+	for why, files := range map[string]fs.FS{
+		"its files can change after the build": fstest.MapFS{"main.go": {Data: []byte("package main")}},
+		"it imports os":                        readsFiles,
+	} {
+		if Hermetic(&catalog.Entry{Sources: files, TLA: &catalog.TLAModule{Files: files}}) {
+			t.Errorf("a model is hermetic although %s", why)
 		}
 	}
 }

@@ -221,6 +221,24 @@ func TestSupport(t *testing.T) {
 	}
 }
 
+// Only a state that fails both Early and Slow has a step to hour 5, so either of them preserves NotFive.
+func TestSupportFromStatesThatFailSeveralLemmas(t *testing.T) {
+	m := even(small("NotFive", 4), small("Early", 2), slow)
+	m.Induction.Implies = []string{}
+	m.Actions = []spec.Action[clock]{spec.Do("Jump", func(s *clock) bool {
+		if !s.Fast || s.Hour != 3 {
+			return false
+		}
+		s.Hour = 5
+		return true
+	})}
+	r := try(t, induct.Check, m, induct.Options{})
+	support := r.Obligations[1].Actions[0].Support
+	if r.Obligations[1].Name != "NotFive" || !slices.Contains(support, "Early") && !slices.Contains(support, "Slow") {
+		t.Errorf("%s needs %v", r.Obligations[1].Name, support)
+	}
+}
+
 // A lemma that keeps steps from leading out of the type-correct states is needed, and so is an only one.
 func TestNeededForTypes(t *testing.T) {
 	m := even()

@@ -37,6 +37,24 @@ func TestLemmasAboutABag(t *testing.T) {
 	}
 }
 
+// A function that can have a count of 0 is no bag, although its first value is one.
+func TestOnlyTheOperatorsOfBagsGiveTheTypeOfABag(t *testing.T) {
+	for _, next := range []string{`[net EXCEPT ![n] = 0]`, `[k \in {n} |-> 0]`} {
+		r := proveUntyped(t, `CONSTANT Node VARIABLE net Inv == TRUE Init == net = SetToBag(Node)
+Next == \E n \in DOMAIN net : net' = `+next, 0)
+		if !r.Proved() {
+			t.Errorf("%s: inferred %q, failures %q", next, r.Inferred, failures(r))
+		}
+	}
+}
+
+func TestAnOperatorOfBagsNeedsABag(t *testing.T) {
+	const operation = `BagToSet(IF x = 1 THEN 1 ELSE EmptyBag) = {}`
+	if agree(t, "TRUE", operation, "TRUE") || !agree(t, "x # 1", operation, "TRUE") {
+		t.Error("expected a proof only with the guard")
+	}
+}
+
 // bagModule has a bag g that has up to two copies of each node.
 const bagModule = `CONSTANTS Node, Nil
 VARIABLES s, f, moved

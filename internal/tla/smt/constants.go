@@ -197,7 +197,7 @@ func inferUses(spec *ir.Spec) map[*ir.Def]kind {
 		case *ir.Apply:
 			if m := e.Def.Module; e.Def.Library && (m == "Naturals" || m == "Integers") {
 				mark(integerKind, e.Args...)
-			} else if e.Def.Library && (m == "FiniteSets" || e.Def.Name == "Seq") {
+			} else if e.Def.Library && (m == "FiniteSets" || e.Def.Name == "Seq" || e.Def.Name == "SetToBag") {
 				mark(setKind, e.Args...)
 			}
 		case *ir.Builtin:
