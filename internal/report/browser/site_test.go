@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"context"
 	"fmt"
 	"io/fs"
 	"os"
@@ -92,7 +93,11 @@ func TestPastedModule(t *testing.T) {
 			[form.modules.value, form.config.value] = [%q, %q];
 			setTimeout(() => form.requestSubmit());
 		}`, modules, config)
-		if _, err := chromedp.RunResponse(ctx, chromedp.Evaluate(submit, nil)); err != nil { // the page reloads
+		reload := chromedp.ActionFunc(func(ctx context.Context) error {
+			_ = chromedp.Evaluate(submit, nil).Do(ctx) // the page may be gone before it answers
+			return nil
+		})
+		if _, err := chromedp.RunResponse(ctx, reload); err != nil {
 			t.Fatal(err)
 		}
 	}

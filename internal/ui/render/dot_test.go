@@ -96,8 +96,8 @@ func TestGraphRefuses(t *testing.T) {
 	}
 	m := counting(3)
 	m.Properties = []spec.Property[counter]{spec.Invariant("Panics", func(*counter) error { panic("out of order") })}
-	const want = "state graph of counter: Panics: out of order"
-	if _, err := display.Graph(compile(t, m), 0); err == nil || err.Error() != want {
+	const panicked = "state graph of counter: Panics: out of order"
+	if _, err := display.Graph(compile(t, m), 0); err == nil || err.Error() != panicked {
 		t.Errorf("got %v", err)
 	}
 }
