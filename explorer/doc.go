@@ -5,7 +5,7 @@
 // [Compile] as it is. A [Navigator] takes single steps, which a user chooses or a trace names.
 //
 // The names for users are those above, [CheckOptions], [Options], [CompileOptions], [Machine], [Replay], [Replayed],
-// and what a Result holds, such as [Behaviour], [Step] and [Value]. The others serve the mcheck command, and may change.
+// and what a Result holds, such as [Behaviour], [Step] and [Value]. The others serve the command, and may change.
 //
 // # The search
 //
