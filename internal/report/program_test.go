@@ -48,6 +48,13 @@ func TestReportOfAnotherProgram(t *testing.T) {
 			t.Errorf("no command changes the replace directive: %s", remarks)
 		}
 	}
+	shared := new(Shared)
+	for _, copied := range []string{dir, dir + " again"} {
+		found, err := (&Verifier{Dir: copied, Shared: shared}).Verify(t.Context(), raw)
+		if err != nil || !strings.HasSuffix(found[0].Command, safe.ShellWord(copied)) {
+			t.Errorf("got %+v, %v; want a command that names %s", found, err, copied)
+		}
+	}
 	for _, bad := range []string{"", "example.com/x@latest", "-exec=sh", "./../x", "./x; ls", "./a...", ".\n"} {
 		quoted, _ := json.Marshal(bad)
 		edited := strings.Replace(string(raw), `"./cmd/check"`, string(quoted), 1)
