@@ -32,9 +32,12 @@ func (r *Result) withdrawRenumbered(ctx context.Context, e *catalog.Entry) {
 		return
 	}
 	reason := variant.Remember(ctx, e, r.Constants, "real numbers", func() (string, bool) {
-		reason := dependenceOnNumbers(ctx, e, r.Constants)
-		if at, ok := endlessRounds(e); ok && reason == "" {
-			reason = dependenceOnNumbers(ctx, e, at)
+		reason := dependenceOnNumbers(ctx, e, r.Constants, audit.Renumbered)
+		if at, ok := endlessRounds(e, addedNumber); ok && reason == "" {
+			reason = dependenceOnNumbers(ctx, e, at, audit.Renumbered)
+		}
+		if at, ok := endlessRounds(e, addedLargeNumber); ok && reason == "" {
+			reason = dependenceOnNumbers(ctx, e, at, audit.Climbing)
 		}
 		return reason, ctx.Err() == nil
 	})
@@ -46,10 +49,13 @@ func (r *Result) withdrawRenumbered(ctx context.Context, e *catalog.Entry) {
 // addedNumber matches an added line that could single out a term: it has a number above 1, or takes a remainder.
 var addedNumber = regexp.MustCompile(`^\+.*(\b([2-9]|\d\d+)\b|%[^a-z])`)
 
+// addedLargeNumber matches an added line that could single out a term which short runs do not reach.
+var addedLargeNumber = regexp.MustCompile(`^\+.*(\b\d\w+\b|<<|Max(Int|Uint)8)`)
+
 // endlessRounds returns the size of the original's classic livelock, whose runs reach far higher terms than others. It
-// reports false if there is none, or if the edit names no number.
-func endlessRounds(e *catalog.Entry) (_ catalog.Constants, ok bool) {
-	namesNumber := func(c variant.Change) bool { return slices.ContainsFunc(c.Lines, addedNumber.MatchString) }
+// reports false if there is none, or if no line of the edit matches number.
+func endlessRounds(e *catalog.Entry, number *regexp.Regexp) (_ catalog.Constants, ok bool) {
+	namesNumber := func(c variant.Change) bool { return slices.ContainsFunc(c.Lines, number.MatchString) }
 	live, files := e.Original.Liveness, variant.Of(e)
 	if live == nil || live.Livelock == nil || files == nil || !slices.ContainsFunc(files.In(variant.Rules), namesNumber) {
 		return catalog.Constants{}, false
@@ -59,7 +65,10 @@ func endlessRounds(e *catalog.Entry) (_ catalog.Constants, ok bool) {
 }
 
 // dependenceOnNumbers says how the model behaves differently with real numbers in place of its ranks, or returns "".
-func dependenceOnNumbers(ctx context.Context, e *catalog.Entry, at catalog.Constants) string {
+func dependenceOnNumbers(
+	ctx context.Context, e *catalog.Entry, at catalog.Constants,
+	compare func(ctx context.Context, ranked, plain *machine.Machine) string,
+) string {
 	model := variant.Build(e, at)
 	if model == nil || model.Ranks == nil {
 		return ""
@@ -74,7 +83,7 @@ func dependenceOnNumbers(ctx context.Context, e *catalog.Entry, at catalog.Const
 	if errRanked != nil || errPlain != nil {
 		return ""
 	}
-	action := audit.Renumbered(ctx, ranked, plain)
+	action := compare(ctx, ranked, plain)
 	if action == "" {
 		return ""
 	}
