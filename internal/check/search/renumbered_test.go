@@ -7,6 +7,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
+	"github.com/mcheck/mcheck/internal/engine/audit"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
 )
@@ -26,9 +27,21 @@ func TestTheOriginalRulesDoNotDependOnNumbers(t *testing.T) {
 			if err != nil || variant.Build(e, at) == nil || variant.Build(e, at).Ranks == nil {
 				t.Fatalf("%s has no ranks with %v: %v", e.Name, given, err)
 			}
-			if got := dependenceOnNumbers(t.Context(), e, at); got != "" {
+			if got := dependenceOnNumbers(t.Context(), e, at, audit.Renumbered); got != "" {
 				t.Errorf("%s with %v: %s", e.Name, given, strings.SplitN(got, ",", 3)[1])
 			}
+		}
+	}
+}
+
+func TestTheOriginalRulesDoNotDependOnHighNumbers(t *testing.T) {
+	for _, e := range []*catalog.Entry{&raft.Protocol, &paxos.Protocol} {
+		at, err := e.Constants(e.Liveness.Livelock.Values, "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := dependenceOnNumbers(t.Context(), e, at, audit.Climbing); got != "" {
+			t.Errorf("%s: %s", e.Name, got)
 		}
 	}
 }
