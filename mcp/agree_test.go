@@ -17,7 +17,6 @@ import (
 	"github.com/mcheck/mcheck/cli"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/motion"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/ui/explore"
 	"github.com/mcheck/mcheck/internal/ui/web"
 	"github.com/mcheck/mcheck/models/bully"
@@ -77,7 +76,7 @@ func voting(name string, forgets bool) *catalog.Entry {
 func forgetful() catalog.Entry {
 	e := *voting("forgetful", true)
 	e.Original, e.Sources = voting("voting", false), fstest.MapFS{}
-	marks.SetCopy(&e, &marks.Copy{FS: e.Sources, Changes: []marks.Change{{Part: variant.Rules}}})
+	catalog.SetCopy(&e, &catalog.Copy{FS: e.Sources, Changes: []catalog.Change{{Part: variant.Rules}}})
 	e.New = variant.Adapt(new(e), e.New, func(variant.Changed) string { return "" })
 	return e
 }

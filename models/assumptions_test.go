@@ -10,7 +10,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/models"
 )
 
@@ -18,7 +18,7 @@ import (
 // the given values.
 func decisive(t *testing.T, e *catalog.Entry, given map[string]int) (texts []string) {
 	t.Helper()
-	for _, s := range asked.Simplifications(e, modeltest.Constants(t, e.Current(), given, "")) {
+	for _, s := range entries.Simplifications(e, modeltest.Constants(t, e.Current(), given, "")) {
 		if s.Decisive && s.With == "" {
 			texts = append(texts, s.Text)
 		}

@@ -9,10 +9,10 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/modeltest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/models/abd"
 )
@@ -27,9 +27,9 @@ func declaredNames(t *testing.T, e *catalog.Entry) (words, witnesses []string) {
 		forms = append(forms, modeltest.Constants(t, e, nil, bug.Name))
 	}
 	for _, c := range forms {
-		model := modeltest.Model(t, e, asked.AsEdited(c)) // only an edited copy needs the witnesses of Work
+		model := modeltest.Model(t, e, catalog.AsEdited(c)) // only an edited copy needs the witnesses of Work
 		listed := fmt.Sprint(question.Variables(model), question.Actions(model))
-		for _, d := range asked.Definitions(e, c, asked.Checked) {
+		for _, d := range catalog.Definitions(e, c, asking.Checked) {
 			listed += " " + d.Head
 		}
 		words = append(words, word.FindAllString(listed, -1)...)
@@ -132,11 +132,11 @@ func TestDeclaredRoundsCountUpToTheirBound(t *testing.T) {
 		}
 		needsTwo := func(size map[string]int) *explorer.Result {
 			goal := `\E used \in (` + rounds.Used + `) : used >= 2`
-			with, err := question.Ask(e, asked.Question{Reach: []string{goal}})
+			with, err := question.Ask(e, asking.Question{Reach: []string{goal}})
 			if err != nil {
 				t.Fatal(err)
 			}
-			opts := explorer.CheckOptions{Show: asked.Goal, NoReduction: true}
+			opts := explorer.CheckOptions{Show: asking.Goal, NoReduction: true}
 			return modeltest.Check(t, with, modeltest.Constants(t, with, size, ""), opts)
 		}
 		if needsTwo(map[string]int{rounds.Param: 2}).Witness == nil {

@@ -20,15 +20,14 @@ import (
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/mirror"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
 // asEdited returns the entry as an edited copy has it.
 func asEdited(e *catalog.Entry) *catalog.Entry {
 	edited := *e
-	edited.New = func(c catalog.Constants) (spec.Checkable, error) { return e.New(marks.AsEdited(c)) }
-	marks.SetCopy(&edited, &marks.Copy{NoShortcuts: true})
+	edited.New = func(c catalog.Constants) (spec.Checkable, error) { return e.New(catalog.AsEdited(c)) }
+	catalog.SetCopy(&edited, &catalog.Copy{NoShortcuts: true})
 	return &edited
 }
 

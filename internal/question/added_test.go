@@ -5,9 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/pbft"
 )
@@ -24,13 +25,13 @@ func TestAddedBehaviourQualifiesARun(t *testing.T) {
 	}}
 	for _, tt := range []struct {
 		name      string
-		question  catalog.Question
+		question  asking.Question
 		qualified bool
 	}{
 		{"a variable", reach("sent"), true},
 		{"nested operators", reach("Outer"), true},
-		{"a refuted invariant", catalog.Question{Invariants: []string{"~sent"}}, true},
-		{"several goals", catalog.Question{Reach: []string{"sent", "round = 1"}}, true},
+		{"a refuted invariant", asking.Question{Invariants: []string{"~sent"}}, true},
+		{"several goals", asking.Question{Reach: []string{"sent", "round = 1"}}, true},
 		{"an operator that corrects for it", reach("Corrected"), false},
 		{"a simplification that adds nothing", reach("round = 1"), false},
 		{"no run", reach(`voted /\ ~sent`), false},
@@ -51,9 +52,9 @@ func TestRepliesOfPBFT(t *testing.T) {
 	const twice = `\E i \in Correct : ExecutedAt(i, 1, x1) /\ ExecutedAt(i, 2, x1)`
 	const listedTwice = `\E i \in Correct : replica[i].executed[1] = x1 /\ replica[i].executed[2] = x1`
 	stored := reach(twice)
-	stored.Method = catalog.Sought
+	stored.Method = asking.Sought
 	for _, tt := range []struct {
-		question catalog.Question
+		question asking.Question
 		want     string
 	}{
 		{reach(twice), "no run was found"},

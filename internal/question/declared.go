@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 )
 
 // inheriting returns a copy's entry with the declarations that only its original has, because an earlier release wrote
@@ -43,9 +44,9 @@ func attributed(e *catalog.Entry) []catalog.Simplification {
 }
 
 // recording returns the entry whose models write the history and the senders that a question reads.
-func recording(e *catalog.Entry, q catalog.Question) *catalog.Entry {
+func recording(e *catalog.Entry, q asking.Question) *catalog.Entry {
 	e = breakingLinks(withSenders(e, q), q)
-	if q.Method == catalog.Assigned || e.Questions == nil || e.Questions.History == nil {
+	if q.Method == asking.Assigned || e.Questions == nil || e.Questions.History == nil {
 		return e
 	}
 	v := vocabulary{help: *e.Questions}

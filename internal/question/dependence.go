@@ -3,9 +3,9 @@ package question
 // This file finds out whether a question may have another answer in the protocol than in its model.
 
 import (
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/tla/govalue"
 )
 

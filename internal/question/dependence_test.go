@@ -3,7 +3,7 @@ package question_test
 import (
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 

@@ -4,8 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/engine/steps"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // KeepDown changes an entry from [Pose] so that some nodes take no steps after those of Question.After. It leaves a
@@ -18,7 +19,7 @@ func KeepDown(e *catalog.Entry, nodes []string) {
 		if err != nil {
 			return nil, err
 		}
-		q := model.(catalog.Questioned)
+		q := model.(entries.Questioned)
 		a := q.Checkable.(*answering)
 		declaresNode := func(act *steps.Action) bool { return act.Node != nil || act.Received != nil }
 		if a.model.Network != nil && !slices.ContainsFunc(a.model.Actions, declaresNode) {

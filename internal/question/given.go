@@ -8,10 +8,11 @@ import (
 	"strings"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
@@ -63,7 +64,7 @@ func (a *answering) assume(s *catalog.Situation) error {
 // originalReads reports whether the model is a copy whose original knows all names in a text.
 func (a *answering) originalReads(text string) bool {
 	e := a.asked.Base
-	if e.Original == nil || a.asked.Question.Method == catalog.Assigned {
+	if e.Original == nil || a.asked.Question.Method == asking.Assigned {
 		return false
 	}
 	shared, err := original.Constants(e, a.constants)

@@ -8,9 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/paxos"
@@ -64,8 +65,8 @@ var pollEntry = &catalog.Entry{
 }
 
 // settled answers a question as the command line does.
-func settled(t *testing.T, e *catalog.Entry, fixed sizes, q catalog.Question, o explorer.CheckOptions) display.Run {
-	q.Method = cmp.Or(q.Method, catalog.Latest)
+func settled(t *testing.T, e *catalog.Entry, fixed sizes, q asking.Question, o explorer.CheckOptions) display.Run {
+	q.Method = cmp.Or(q.Method, asking.Latest)
 	asked, fitted, err := question.Pose(t.Context(), e, q, question.Setting{Typed: fixed})
 	if err != nil {
 		t.Fatal(err)
@@ -78,7 +79,7 @@ func settled(t *testing.T, e *catalog.Entry, fixed sizes, q catalog.Question, o 
 	o.Workers = 1
 	req := search.Request{Options: o, Fixed: fixed}
 	if q.HasOneGoal() {
-		req.Options.Show = catalog.Goal
+		req.Options.Show = asking.Goal
 	}
 	r, err := search.Decide(t.Context(), asked, c, req)
 	if err != nil {
@@ -91,7 +92,7 @@ func settled(t *testing.T, e *catalog.Entry, fixed sizes, q catalog.Question, o 
 	return run
 }
 
-func headline(t *testing.T, e *catalog.Entry, fixed sizes, q catalog.Question) string {
+func headline(t *testing.T, e *catalog.Entry, fixed sizes, q asking.Question) string {
 	run := settled(t, e, fixed, q, explorer.CheckOptions{})
 	text := display.ScopedAnswer(run)
 	if w := run.Result.Witness; w != nil {
@@ -100,19 +101,19 @@ func headline(t *testing.T, e *catalog.Entry, fixed sizes, q catalog.Question) s
 	return text
 }
 
-func from(given, goal string) catalog.Question {
-	return catalog.Question{Given: []string{given}, Reach: []string{goal}}
+func from(given, goal string) asking.Question {
+	return asking.Question{Given: []string{given}, Reach: []string{goal}}
 }
 
-func always(invariant string) catalog.Question {
-	return catalog.Question{Invariants: []string{invariant}}
+func always(invariant string) asking.Question {
+	return asking.Question{Invariants: []string{invariant}}
 }
 
 func TestKnownAnswers(t *testing.T) {
 	const none = "no run was found with up to 3 rounds and up to 2 crashes"
 	const noRoom = "undecided, since no further round fits in the model"
 	for _, c := range []struct {
-		q     catalog.Question
+		q     asking.Question
 		fixed sizes
 		want  string
 	}{
@@ -129,7 +130,7 @@ func TestKnownAnswers(t *testing.T) {
 		{q: reach(`round \in {1, 4} /\ round # 1 /\ faults = 1`), want: "yes, with --rounds 4 (5)"},
 		{q: reach(`round = 4 /\ counted /\ ~voted`), want: "no run was found with up to 4 rounds and up to 1 crash"},
 		{q: reach("round = 5"), want: "undecided, since the model's limit is --rounds 4"},
-		{q: catalog.Question{Reach: []string{"round = 4"}, Method: catalog.Checked}, want: none},
+		{q: asking.Question{Reach: []string{"round = 4"}, Method: asking.Checked}, want: none},
 		{q: reach("faults = 2"), want: "undecided"}, // that run violates Sound
 		{q: reach("unused"), want: none + ", in this simplified model"},
 		{q: reach(`voted /\ ~sent`), want: none + ", in this simplified model"},
@@ -150,7 +151,7 @@ func TestKnownAnswers(t *testing.T) {
 		{q: from("round = 3", "round' > round"), want: "yes, in this model's steps, with --rounds 4 (1)"},
 		{q: from("round = 4", "round' > round"), want: noRoom + ", in this model's steps"},
 		{
-			q:    catalog.Question{After: strings.Fields("Tick Tick Tick"), Reach: []string{"round = 4"}},
+			q:    asking.Question{After: strings.Fields("Tick Tick Tick"), Reach: []string{"round = 4"}},
 			want: "yes, with --rounds 4 (1)",
 		},
 	} {
@@ -162,7 +163,7 @@ func TestKnownAnswers(t *testing.T) {
 
 // A second crash can occur once the bound allows it, so the headline must not include that bound.
 func TestInvalidStartKeepsItsScope(t *testing.T) {
-	q := catalog.Question{Given: []string{`faults = 2 /\ round = 3`}, Invariants: []string{"counted => sent"}}
+	q := asking.Question{Given: []string{`faults = 2 /\ round = 3`}, Invariants: []string{"counted => sent"}}
 	o := explorer.CheckOptions{}
 	o.Continue = true
 	entry := *pollEntry
@@ -174,7 +175,7 @@ func TestInvalidStartKeepsItsScope(t *testing.T) {
 }
 
 func TestRaisedBoundWithoutTrace(t *testing.T) {
-	q := catalog.Question{Reach: []string{"round = 3", "unused"}}
+	q := asking.Question{Reach: []string{"round = 3", "unused"}}
 	const want = "no room for one of the goals; it was found with --rounds 3"
 	got := fmt.Sprint(display.Qualifications(settled(t, pollEntry, nil, q, explorer.CheckOptions{})))
 	if !strings.Contains(got, want) {
@@ -183,8 +184,8 @@ func TestRaisedBoundWithoutTrace(t *testing.T) {
 }
 
 // afterLogs asks for a goal after Raft's logs, and after given values unless they are empty.
-func afterLogs(logs, given, goal string) catalog.Question {
-	q := catalog.Question{Situation: logs, Reach: []string{goal}}
+func afterLogs(logs, given, goal string) asking.Question {
+	q := asking.Question{Situation: logs, Reach: []string{goal}}
 	if given != "" {
 		q.Given = []string{given}
 	}
@@ -192,7 +193,7 @@ func afterLogs(logs, given, goal string) catalog.Question {
 }
 
 func TestFlatNo(t *testing.T) {
-	logs := catalog.Question{Situation: "1 1 3; 1 2 3"} // they violate Log Matching
+	logs := asking.Question{Situation: "1 1 3; 1 2 3"} // they violate Log Matching
 	if got, want := headline(t, &raft.Protocol, nil, logs), "no, with 3 servers"; got != want {
 		t.Errorf("logs alone: got %q, want %q", got, want)
 	}
@@ -223,13 +224,13 @@ func TestKnownAnswersOfProtocols(t *testing.T) {
 	const beyondBallots = "undecided, since the model's limit is --ballots 4"
 	aborts := from("msgs.commit", "rmState[r2] = aborted")
 	stored := aborts
-	stored.Method = catalog.Checked
+	stored.Method = asking.Checked
 	deaf := reach(`\E i \in Server : server[i].role = leader`)
 	deaf.Never = []string{"HandleRequestVoteResponse"}
 	for _, c := range []struct {
 		entry *catalog.Entry
 		at    sizes
-		q     catalog.Question
+		q     asking.Question
 		want  string
 	}{
 		{&raft.Protocol, election, deaf, "no run was found with 2 servers"},

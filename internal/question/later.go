@@ -10,12 +10,13 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
 	shipped "github.com/mcheck/mcheck/internal/model/builtin"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // laterStates limits the first search without the cut, unless the user has set a limit.
@@ -145,14 +146,14 @@ func runOf(r *explorer.Result) *explorer.Behaviour {
 }
 
 // reachesMore reports whether a search without the cut has reached a goal that the one with the cut has not.
-func reachesMore(q catalog.Question, cut, whole *explorer.Result) bool {
+func reachesMore(q asking.Question, cut, whole *explorer.Result) bool {
 	return slices.ContainsFunc(whole.Ledger.Witnesses, func(w explorer.Witness) bool {
 		return w.Found && slices.Contains(search.Unrefuted(q, cut), w.Name)
 	})
 }
 
 // laterFrom compares the results with and without the cut. It also returns the run with the other answer, or nil.
-func laterFrom(q catalog.Question, cut, whole *search.Result) (*answer.Later, *explorer.Behaviour) {
+func laterFrom(q asking.Question, cut, whole *search.Result) (*answer.Later, *explorer.Behaviour) {
 	later, run := &answer.Later{}, runOf(whole.Result)
 	switch {
 	case run != nil:

@@ -8,21 +8,22 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/twopc"
 )
 
 // decideCommit answers a question about two-phase commit with two participants and no crashes.
-func decideCommit(t *testing.T, q catalog.Question, bug string, most uint64) (*catalog.Entry, *search.Result) {
+func decideCommit(t *testing.T, q asking.Question, bug string, most uint64) (*catalog.Entry, *search.Result) {
 	t.Helper()
 	at := sizes{"rms": 2, "coordinator-crashes": 0, "participant-crashes": 0}
-	q.Method = catalog.Latest
+	q.Method = asking.Latest
 	e, err := question.Ask(&twopc.Protocol, q)
 	if err != nil {
 		t.Fatal(err)
@@ -34,7 +35,7 @@ func decideCommit(t *testing.T, q catalog.Question, bug string, most uint64) (*c
 	req := search.Request{Fixed: at}
 	req.Options.MaxStates = most
 	if q.HasOneGoal() {
-		req.Options.Show = catalog.Goal
+		req.Options.Show = asking.Goal
 	}
 	r, err := search.Decide(t.Context(), e, c, req)
 	if err != nil {
@@ -54,7 +55,7 @@ const (
 func TestLaterPartition(t *testing.T) {
 	const later, undecided = reservation.PartitionBeginsLater, reservation.PartitionOnlyFromStart
 	for name, c := range map[string]struct {
-		q        catalog.Question
+		q        asking.Question
 		most     uint64
 		kind     reservation.Kind
 		headline string
@@ -62,12 +63,12 @@ func TestLaterPartition(t *testing.T) {
 		"an earlier vote":    {q: during(alone, commits), kind: later, headline: "can happen if the partition begins"},
 		"never":              {q: during(alone, differ), headline: "whenever the partition"},
 		"yes":                {q: during(alone, "tmState = aborted"), headline: "yes, "},
-		"no question":        {q: catalog.Question{Partition: alone}, headline: "whenever the partition"},
-		"an invariant":       {q: catalog.Question{Partition: alone, Invariants: []string{waits}}, kind: later},
-		"one of two goals":   {q: catalog.Question{Partition: alone, Reach: []string{"TRUE", commits}}, kind: later},
-		"an unfinished one":  {q: catalog.Question{Partition: "TM | others"}, most: 20, kind: undecided},
-		"only a partition":   {q: catalog.Question{Story: "partition " + alone, Reach: []string{commits}}, kind: later},
-		"a story's own time": {q: catalog.Question{Story: voted, Reach: []string{differ}}, headline: "during the partition"},
+		"no question":        {q: asking.Question{Partition: alone}, headline: "whenever the partition"},
+		"an invariant":       {q: asking.Question{Partition: alone, Invariants: []string{waits}}, kind: later},
+		"one of two goals":   {q: asking.Question{Partition: alone, Reach: []string{"TRUE", commits}}, kind: later},
+		"an unfinished one":  {q: asking.Question{Partition: "TM | others"}, most: 20, kind: undecided},
+		"only a partition":   {q: asking.Question{Story: "partition " + alone, Reach: []string{commits}}, kind: later},
+		"a story's own time": {q: asking.Question{Story: voted, Reach: []string{differ}}, headline: "during the partition"},
 	} {
 		e, r := decideCommit(t, c.q, "", c.most)
 		var kinds []reservation.Kind
@@ -90,7 +91,7 @@ func TestLaterPartition(t *testing.T) {
 }
 
 func TestViolationBeforeThePartitionIsTheResult(t *testing.T) {
-	for _, q := range []catalog.Question{{Partition: alone}, {Partition: alone, Invariants: []string{"TRUE"}}} {
+	for _, q := range []asking.Question{{Partition: alone}, {Partition: alone, Invariants: []string{"TRUE"}}} {
 		_, r := decideCommit(t, q, twopc.AbortPrepared, 0)
 		if v := r.Violation(); v == nil || v.Kind != explorer.Safety || r.Entry == nil {
 			t.Fatalf("%+v: got %s, %+v; want a violation of safety without the partition", q, r.Verdict, v)
@@ -133,7 +134,7 @@ func TestFalseClaimAboutALaterPartitionIsNotConfirmed(t *testing.T) {
 }
 
 func TestPropertyAfterAStory(t *testing.T) {
-	q := catalog.Question{Story: voted, Invariants: []string{"TCConsistent"}}
+	q := asking.Question{Story: voted, Invariants: []string{"TCConsistent"}}
 	for bug, want := range map[string]explorer.Verdict{"": explorer.Holds, twopc.AbortPrepared: explorer.Violated} {
 		if _, r := decideCommit(t, q, bug, 0); r.Verdict != want {
 			t.Errorf("bug %q: got %s; want %s", bug, r.Verdict, want)
@@ -146,7 +147,7 @@ func TestPropertyAfterAStory(t *testing.T) {
 }
 
 func TestLostVoteNeedsNoMessage(t *testing.T) {
-	q := catalog.Question{Story: "RMPrepare(r1)\npartition " + alone, Reach: []string{commits}}
+	q := asking.Question{Story: "RMPrepare(r1)\npartition " + alone, Reach: []string{commits}}
 	_, r := decideCommit(t, q, twopc.LostVote, 0)
 	if r.Witness == nil {
 		t.Fatalf("got %s", r.Verdict)
@@ -160,7 +161,7 @@ func TestLostVoteNeedsNoMessage(t *testing.T) {
 
 func TestIgnoredProseIsAReservation(t *testing.T) {
 	for title, want := range map[string]bool{"The loss of r1": true, "Exercise 1": false} {
-		_, r := decideCommit(t, catalog.Question{Story: title + "\nRMPrepare(r1)"}, "", 0)
+		_, r := decideCommit(t, asking.Question{Story: title + "\nRMPrepare(r1)"}, "", 0)
 		if r.Reservations.Has(reservation.IgnoredProse) != want {
 			t.Errorf("%q: got %v", title, r.Reservations)
 		}

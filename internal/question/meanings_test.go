@@ -10,11 +10,12 @@ import (
 	"testing/fstest"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/tla"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
@@ -157,7 +158,7 @@ func (in instance) ofModel(t *testing.T) (image, string) {
 	c := must(in.entry.Constants(in.at, ""))
 	model := must(search.Make(in.entry, c))
 	v := must(newVocabulary(in.entry, model))
-	v.method, v.help.Definitions = catalog.Latest, catalog.Definitions(in.entry, c, catalog.Latest)
+	v.method, v.help.Definitions = asking.Latest, catalog.Definitions(in.entry, c, asking.Latest)
 	probe := in.probe
 	if probe == "" {
 		probe = probes[in.proof]

@@ -10,13 +10,15 @@ import (
 	"sync/atomic"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/exercise/play"
 	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // alwaysTrue is TRUE, in words that no story can rename.
@@ -87,7 +89,7 @@ func answeringAt(e *catalog.Entry, c catalog.Constants) (*answering, error) {
 	if err != nil {
 		return nil, err
 	}
-	return model.(catalog.Questioned).Checkable.(*answering), nil
+	return model.(entries.Questioned).Checkable.(*answering), nil
 }
 
 // questioned returns the model that answers a question about base.
@@ -160,12 +162,12 @@ func questioned(
 	if q.Occurs() {
 		m.Properties[0].Doc = story.Words(asked, s)
 	}
-	return catalog.Questioned{Checkable: a, Base: base, Uncertified: q.Assumes() || handlers}, nil
+	return entries.Questioned{Checkable: a, Base: base, Uncertified: q.Assumes() || handlers}, nil
 }
 
 // relevant returns what can still be expected of a model. Its witnesses need not be reached in a part of its
 // behaviours, and a refinement must begin in an initial state.
-func relevant(properties []*machine.Property, q catalog.Question) (kept []*machine.Property) {
+func relevant(properties []*machine.Property, q asking.Question) (kept []*machine.Property) {
 	for _, p := range properties {
 		if p.Kind == machine.KindRefinement && q.Moves() {
 			continue
@@ -223,7 +225,7 @@ func (a *answering) addProperties(goals, invariants []string) error {
 // the constants to its own, and a story may have renumbered its rounds.
 func (a *answering) fitsNumbers() bool {
 	q := a.asked.Question
-	return q.Method >= catalog.Sought && !q.Occurs() && q.Story == ""
+	return q.Method >= asking.Sought && !q.Occurs() && q.Story == ""
 }
 
 func (a *answering) property(name string, p part) *machine.Property {

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/audit"
 	"github.com/mcheck/mcheck/internal/engine/codec"
@@ -17,7 +19,6 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/steps"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // severance is the partition that is in force throughout a search.
@@ -141,7 +142,7 @@ func (s *severance) bounded(a steps.Action) *steps.Action {
 		a.Update = guarded(reflect.ValueOf(a.Update), allows).Interface()
 	}
 	// A disabled action keeps the bound, since the engine does not call the Update of an action that has none.
-	a.Bounds = append(slices.Clip(a.Bounds), steps.Bound{Name: catalog.Severance, Allows: allows.Interface()})
+	a.Bounds = append(slices.Clip(a.Bounds), steps.Bound{Name: asking.Severance, Allows: allows.Interface()})
 	return &a
 }
 
@@ -206,7 +207,7 @@ func (s *severance) blocks(state any, m machine.Envelope) bool {
 
 // fitPartition returns the least number of nodes from that of c at which the names of a partition exist. It returns
 // nil if there is none; building the model then reports the error.
-func fitPartition(e *catalog.Entry, c catalog.Constants, q catalog.Question, fixed map[string]int) map[string]int {
+func fitPartition(e *catalog.Entry, c catalog.Constants, q asking.Question, fixed map[string]int) map[string]int {
 	name := cmp.Or(e.Nodes.Param, "nodes")
 	k := slices.IndexFunc(e.Params, func(p catalog.Param) bool { return p.Name == name })
 	if _, isFixed := fixed[name]; isFixed || k < 0 {
@@ -230,7 +231,7 @@ func fitPartition(e *catalog.Entry, c catalog.Constants, q catalog.Question, fix
 }
 
 // withSenders returns the entry whose messages have senders, if a question needs them.
-func withSenders(e *catalog.Entry, q catalog.Question) *catalog.Entry {
+func withSenders(e *catalog.Entry, q asking.Question) *catalog.Entry {
 	if e.Questions == nil || e.Questions.Links == nil || e.Questions.Links.New == nil || !play.NeedsSenders(q) {
 		return e
 	}

@@ -8,10 +8,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/paxos"
@@ -20,12 +22,12 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
-func during(sides, goal string) catalog.Question {
-	return catalog.Question{Partition: sides, Reach: []string{goal}, Method: catalog.Latest}
+func during(sides, goal string) asking.Question {
+	return asking.Question{Partition: sides, Reach: []string{goal}, Method: asking.Latest}
 }
 
 // expectReach checks an answer with and without reductions, and per node where that applies.
-func expectReach(t *testing.T, e *catalog.Entry, at sizes, q catalog.Question, want bool) {
+func expectReach(t *testing.T, e *catalog.Entry, at sizes, q asking.Question, want bool) {
 	t.Helper()
 	p, verdict := poseAt(t, e, at, q), explorer.NotShown
 	if want {
@@ -43,7 +45,7 @@ func expectReach(t *testing.T, e *catalog.Entry, at sizes, q catalog.Question, w
 
 // ruledOut returns the reason why the goal is impossible per node, or "".
 func (p posedAt) ruledOut(ctx context.Context) string {
-	s := p.model.(catalog.Questioned).Checkable.(interface {
+	s := p.model.(entries.Questioned).Checkable.(interface {
 		Separable() bool
 		SolvePerNode(context.Context) catalog.Solution
 	})
@@ -197,14 +199,14 @@ func TestOneSideAgreesWithTheFullSearch(t *testing.T) {
 
 func TestPartitionKeepsOnlyValidReductions(t *testing.T) {
 	p := poseAt(t, &raft.Protocol, nil, during("s1 | others", "TRUE"))
-	asked, m := p.model.(catalog.Questioned), p.model.Untyped()
+	asked, m := p.model.(entries.Questioned), p.model.Untyped()
 	if !asked.Uncertified {
 		t.Error("the certificate of the unrestricted handlers is reused")
 	}
 	renaming := asked.Checkable.(interface {
 		CheckSymmetric(context.Context, explorer.CheckOptions) *explorer.Result
 	})
-	if renaming.CheckSymmetric(t.Context(), explorer.CheckOptions{Show: catalog.Goal}) != nil {
+	if renaming.CheckSymmetric(t.Context(), explorer.CheckOptions{Show: asking.Goal}) != nil {
 		t.Error("servers of different sides count as symmetric")
 	}
 	if first := m.Network.Reductions[0].Name; len(m.Symmetry) > 0 || !strings.Contains(first, "partition") {
@@ -213,9 +215,9 @@ func TestPartitionKeepsOnlyValidReductions(t *testing.T) {
 }
 
 func TestPosePartition(t *testing.T) {
-	afterStory := catalog.Question{Partition: "a1 | others", Story: "A: p1", Method: catalog.Latest}
+	afterStory := asking.Question{Partition: "a1 | others", Story: "A: p1", Method: asking.Latest}
 	for _, c := range []struct {
-		q     catalog.Question
+		q     asking.Question
 		typed sizes
 		want  string
 	}{
@@ -234,7 +236,7 @@ func TestPosePartition(t *testing.T) {
 func TestOneSideIsSearchedAtLargerBounds(t *testing.T) {
 	at := sizes{"nodes": 5, "log": 0, "crashes": 0}
 	p := poseAt(t, &raft.Protocol, at, during("s1 s2 | others", "server[s1].currentTerm = 5"))
-	req := search.Request{Options: explorer.CheckOptions{Show: catalog.Goal}, Fixed: at}
+	req := search.Request{Options: explorer.CheckOptions{Show: asking.Goal}, Fixed: at}
 	if r, err := search.Decide(t.Context(), p.entry, p.constants, req); err != nil || r.Verdict != explorer.Shown {
 		t.Errorf("got %+v, %v; want a run with five terms", r, err)
 	}

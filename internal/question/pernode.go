@@ -9,11 +9,12 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Beyond these limits the question is left to the search.
@@ -28,23 +29,23 @@ const deliveriesPerState = 25
 
 // Separable reports whether SolvePerNode applies to the question.
 func (a *answering) Separable() bool {
-	q, goal := a.asked.Question, a.parts[catalog.Goal].predicate
+	q, goal := a.asked.Question, a.parts[asking.Goal].predicate
 	declared := a.vocabulary.help.Local && a.asked.Base.Original == nil
 	// The timers of a form for liveness watch all nodes.
 	timed := slices.ContainsFunc(a.model.Properties, func(p *machine.Property) bool { return p.Kind.Temporal() })
 	asymmetric := q.Situation != "" && q.Story == "" || partition.In(q) || a.keptDown
-	return declared && !timed && q.Method != catalog.Assigned && asymmetric && goal != nil && goal.flat && !goal.ofSteps
+	return declared && !timed && q.Method != asking.Assigned && asymmetric && goal != nil && goal.flat && !goal.ofSteps
 }
 
 // SolvePerNode returns the zero value if it cannot decide. Its "impossible" holds at the model's constants only.
 func (a *answering) SolvePerNode(ctx context.Context) (solution catalog.Solution) {
 	_ = limit.Call(func() { // the model and the goal may fail in combinations that cannot be reached
-		m, err := a.Untyped().Compile(machine.CompileOptions{Properties: []string{catalog.Goal}})
+		m, err := a.Untyped().Compile(machine.CompileOptions{Properties: []string{asking.Goal}})
 		l := newLocals(a.Untyped())
 		if err != nil || l == nil {
 			return
 		}
-		c := &combiner{locals: l, goal: a.parts[catalog.Goal].predicate, nav: explorer.NewNavigator(m)}
+		c := &combiner{locals: l, goal: a.parts[asking.Goal].predicate, nav: explorer.NewNavigator(m)}
 		if !a.cut.Whole() {
 			a.cut.narrow(l, c.goal)
 		}

@@ -7,10 +7,11 @@ import (
 	"fmt"
 	"maps"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Setting is what is known of the constants before a question is read.
@@ -28,7 +29,7 @@ func (s Setting) With(fitted map[string]int) map[string]int { return merged(s.Sa
 // Pose returns the entry that answers a new question, and the constants that the question needs. A stored question has
 // its constants, and uses [Ask].
 func Pose(
-	ctx context.Context, e *catalog.Entry, q catalog.Question, s Setting,
+	ctx context.Context, e *catalog.Entry, q asking.Question, s Setting,
 ) (asked *catalog.Entry, fitted map[string]int, err error) {
 	// The form for progress has a partition only in this question. A path of the explorer selects it by its constants.
 	inFormForProgress := e.Liveness.BreaksLinks() && selectsForm(e, s.Typed)

@@ -10,13 +10,14 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -47,7 +48,7 @@ var errNotOnlyProgress = errors.New("progress under a partition cannot be checke
 	"--from, --reach or --invariant; use only --partition and --liveness")
 
 // IsOnlyPartition reports whether a question has nothing but a partition and restrictions of steps.
-func IsOnlyPartition(q catalog.Question) bool {
+func IsOnlyPartition(q asking.Question) bool {
 	return q.Partition != "" && !q.Moves() && q.Properties() == nil
 }
 
@@ -58,7 +59,7 @@ func selectsForm(e *catalog.Entry, typed map[string]int) bool {
 }
 
 // fitProgress returns the constants at which a model with a form for progress is checked under a partition.
-func fitProgress(e *catalog.Entry, q catalog.Question, s Setting) (map[string]int, error) {
+func fitProgress(e *catalog.Entry, q asking.Question, s Setting) (map[string]int, error) {
 	l := e.Liveness
 	if !l.BreaksLinks() {
 		return nil, withoutForm(e, q, s)
@@ -93,7 +94,7 @@ func boundsWithSenders(e *catalog.Entry, typed map[string]int) map[string]int {
 
 // withoutForm rejects a model whose form for progress knows nothing of partitions. If one side has a majority of the
 // nodes, the error gives the command in which the others stop, since the majority cannot tell the difference.
-func withoutForm(e *catalog.Entry, q catalog.Question, s Setting) error {
+func withoutForm(e *catalog.Entry, q asking.Question, s Setting) error {
 	c, err := e.Constants(s.Typed, "")
 	if err != nil {
 		return err
@@ -132,7 +133,7 @@ func withoutForm(e *catalog.Entry, q catalog.Question, s Setting) error {
 }
 
 // breakingLinks returns the entry whose form for progress has the partition of a question, if it has such a form.
-func breakingLinks(e *catalog.Entry, q catalog.Question) *catalog.Entry {
+func breakingLinks(e *catalog.Entry, q asking.Question) *catalog.Entry {
 	if !q.Progress || !e.Liveness.BreaksLinks() {
 		return e
 	}
@@ -159,7 +160,7 @@ func breakingLinks(e *catalog.Entry, q catalog.Question) *catalog.Entry {
 	return &out
 }
 
-func cutOfForm(e *catalog.Entry, q catalog.Question, c catalog.Constants) (partition.Partition, error) {
+func cutOfForm(e *catalog.Entry, q asking.Question, c catalog.Constants) (partition.Partition, error) {
 	return partition.Flag(q).Read(e.Liveness.Partition.Nodes(c), nil)
 }
 

@@ -7,11 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/polling"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
@@ -19,7 +20,7 @@ import (
 
 func decideProgress(t *testing.T, e *catalog.Entry, typed sizes, bug, sides string) (*search.Result, error) {
 	t.Helper()
-	q := catalog.Question{Partition: sides, Progress: true, Method: catalog.Latest}
+	q := asking.Question{Partition: sides, Progress: true, Method: asking.Latest}
 	asked, fitted, err := question.Pose(t.Context(), e, q, question.Setting{Typed: typed, Bug: bug})
 	if err != nil {
 		return nil, err
@@ -121,7 +122,7 @@ func TestABugIsNotBlamedForThePartition(t *testing.T) {
 }
 
 func TestAStoppedComparisonLeavesTheCauseOpen(t *testing.T) {
-	q := catalog.Question{Partition: "s1 | others", Progress: true, Method: catalog.Latest}
+	q := asking.Question{Partition: "s1 | others", Progress: true, Method: asking.Latest}
 	r, err := decideProgress(t, &raft.Protocol, nil, raft.KeepVote, q.Partition)
 	if err != nil || r.Verdict != explorer.Violated || r.Uncompared != nil {
 		t.Fatalf("got %+v, %v; want a violation that is due to the bug", r, err)
@@ -146,7 +147,7 @@ func TestALeaderNeedsAVoteOverAWorkingLink(t *testing.T) {
 
 // Only the centre of a star can win an election, so one entry that it lacks is enough to end all progress.
 func TestProgressDoesNotDependOnTheFirstLengthOfLogs(t *testing.T) {
-	q := catalog.Question{Partition: "s1 s2 | s1 s3 | s1 s4", Progress: true, Method: catalog.Latest}
+	q := asking.Question{Partition: "s1 s2 | s1 s3 | s1 s4", Progress: true, Method: asking.Latest}
 	asked, err := question.Ask(&raft.Protocol, q)
 	if err != nil {
 		t.Fatal(err)

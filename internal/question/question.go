@@ -15,20 +15,21 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
 // Ask returns an entry whose models answer q. The expressions are read when a model is built, since the names that they
 // may use depend on the constants.
-func Ask(e *catalog.Entry, q catalog.Question) (*catalog.Entry, error) {
+func Ask(e *catalog.Entry, q asking.Question) (*catalog.Entry, error) {
 	switch {
 	case q.Empty():
 		return e, nil
-	case q.Method < catalog.Assigned || q.Method > catalog.Latest:
+	case q.Method < asking.Assigned || q.Method > asking.Latest:
 		return nil, fmt.Errorf("unknown method %d of answering a question; use a later release", q.Method)
 	case tlafiles.Of(e) != nil:
 		return nil, errors.New("this kind of question needs a Go model; for a module, write it into the configuration")
@@ -50,7 +51,7 @@ func Ask(e *catalog.Entry, q catalog.Question) (*catalog.Entry, error) {
 }
 
 // fit returns the constants that suit the situation of q, if it has one. Ask must have accepted q.
-func fit(e *catalog.Entry, q catalog.Question, given map[string]int) (map[string]int, error) {
+func fit(e *catalog.Entry, q asking.Question, given map[string]int) (map[string]int, error) {
 	s, err := situation(e, q, given)
 	if s == nil {
 		return nil, err
@@ -58,7 +59,7 @@ func fit(e *catalog.Entry, q catalog.Question, given map[string]int) (map[string
 	return s.Constants, nil
 }
 
-func situation(e *catalog.Entry, q catalog.Question, given map[string]int) (*catalog.Situation, error) {
+func situation(e *catalog.Entry, q asking.Question, given map[string]int) (*catalog.Situation, error) {
 	if q.Situation == "" {
 		return nil, nil
 	}
@@ -69,7 +70,7 @@ func situation(e *catalog.Entry, q catalog.Question, given map[string]int) (*cat
 	return s, nil
 }
 
-func derive(e *catalog.Entry, q catalog.Question) *catalog.Entry {
+func derive(e *catalog.Entry, q asking.Question) *catalog.Entry {
 	return new(lifetime).derive(recording(e, q), q, nil)
 }
 
@@ -100,7 +101,7 @@ func (l *lifetime) context() context.Context {
 }
 
 // derive returns the entry that answers q about e without the omitted properties.
-func (l *lifetime) derive(e *catalog.Entry, q catalog.Question, omitted []string) *catalog.Entry {
+func (l *lifetime) derive(e *catalog.Entry, q asking.Question, omitted []string) *catalog.Entry {
 	asked := &catalog.Asked{Question: q, Base: e}
 	asked.Situation = within(l, remembered(func(_ context.Context, c catalog.Constants) (*catalog.Situation, error) {
 		return situation(e, q, c.Values)

@@ -6,10 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	public "github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
@@ -19,7 +20,7 @@ import (
 
 type sizes = map[string]int
 
-func ask(t testing.TB, e *catalog.Entry, at sizes, q catalog.Question, plain bool) (*explorer.Result, error) {
+func ask(t testing.TB, e *catalog.Entry, at sizes, q asking.Question, plain bool) (*explorer.Result, error) {
 	asked, err := question.Ask(e, q)
 	if err != nil {
 		return nil, err
@@ -30,12 +31,12 @@ func ask(t testing.TB, e *catalog.Entry, at sizes, q catalog.Question, plain boo
 	}
 	opts := explorer.CheckOptions{Options: explorer.Options{Workers: 1}, NoReduction: plain}
 	if q.HasOneGoal() {
-		opts.Show = catalog.Goal
+		opts.Show = asking.Goal
 	}
 	return search.Once(t.Context(), asked, c, opts)
 }
 
-func reach(text string) catalog.Question { return catalog.Question{Reach: []string{text}} }
+func reach(text string) asking.Question { return asking.Question{Reach: []string{text}} }
 
 func TestReductionsKeepAnswers(t *testing.T) {
 	for _, c := range []struct {
@@ -85,7 +86,7 @@ func TestReductionsKeepAnswers(t *testing.T) {
 			case 3:
 				q.Never = []string{pick(c.steps...)}
 			case 4:
-				q = catalog.Question{Invariants: []string{"~(" + q.Reach[0] + ")"}}
+				q = asking.Question{Invariants: []string{"~(" + q.Reach[0] + ")"}}
 			}
 			answer := func(plain bool) string {
 				r, err := ask(t, c.entry, c.at, q, plain)
@@ -109,7 +110,7 @@ func TestReductionsKeepAnswers(t *testing.T) {
 }
 
 func TestMistakesAreErrors(t *testing.T) {
-	for want, q := range map[string]catalog.Question{
+	for want, q := range map[string]asking.Question{
 		"did you mean leader?":          reach("server[s1].role = leadr"),
 		"did you mean candidate?":       reach(`server[s1].role = "candidat"`),
 		"did you mean role?":            reach("server[s1].rol = leader"),
@@ -174,7 +175,7 @@ func TestOrdinaryGoTypes(t *testing.T) {
 		{"paid = <<>>", "paid[1] = 1", 2},
 		{"paid = <<>>", `len(paid) > 2 || 3 \in paid`, -1},
 	} {
-		r, err := ask(t, &e, nil, catalog.Question{Given: []string{c.given}, Reach: []string{c.goal}}, false)
+		r, err := ask(t, &e, nil, asking.Question{Given: []string{c.given}, Reach: []string{c.goal}}, false)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -191,7 +192,7 @@ func TestOrdinaryGoTypes(t *testing.T) {
 // BenchmarkInvariant compares a search with and without an expression over a few variables.
 func BenchmarkInvariant(b *testing.B) {
 	const text = `\A r \in RM : rmState[r] = committed => tmState = committed`
-	for name, q := range map[string]catalog.Question{"without": {}, "with": {Invariants: []string{text}}} {
+	for name, q := range map[string]asking.Question{"without": {}, "with": {Invariants: []string{text}}} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				if r, err := ask(b, &twopc.Protocol, sizes{"rms": 7}, q, true); err != nil || r.Verdict != explorer.Holds {

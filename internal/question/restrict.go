@@ -10,11 +10,11 @@ import (
 	"strings"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/steps"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // byMessage shows how to name a step whose arguments a trace abbreviates.
@@ -32,7 +32,7 @@ func (r *restriction) allows(label func() string) bool {
 }
 
 // restrict applies --only and --never to m, and reports whether that changes a handler.
-func (v *vocabulary) restrict(m *machine.Model, q catalog.Question) (handlers bool, err error) {
+func (v *vocabulary) restrict(m *machine.Model, q asking.Question) (handlers bool, err error) {
 	all := map[string]restriction{}
 	for k, text := range slices.Concat(q.Only, q.Never) {
 		p, err := v.pattern(text)
@@ -77,7 +77,7 @@ func (r *restriction) bounded(a steps.Action) *steps.Action {
 		}
 		return []reflect.Value{reflect.ValueOf(r.allows(label))}
 	})
-	a.Bounds = append(slices.Clip(a.Bounds), steps.Bound{Name: catalog.Restriction, Allows: allows.Interface()})
+	a.Bounds = append(slices.Clip(a.Bounds), steps.Bound{Name: asking.Restriction, Allows: allows.Interface()})
 	return &a
 }
 

@@ -9,10 +9,11 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // suit returns the bounds to raise before the question of e is first asked: so that its names exist, and its given
@@ -60,8 +61,8 @@ func freeBounds(e *catalog.Entry, fixed map[string]int) []catalog.Param {
 }
 
 // roundsParam returns the constant that bounds the rounds, if the question of e needs room for one more.
-func roundsParam(e *catalog.Entry, q catalog.Question) (p catalog.Param, ok bool) {
-	asksOnwards := q.Method != catalog.Assigned && q.Moves() && !q.Replays() && len(q.Properties()) > 0
+func roundsParam(e *catalog.Entry, q asking.Question) (p catalog.Param, ok bool) {
+	asksOnwards := q.Method != asking.Assigned && q.Moves() && !q.Replays() && len(q.Properties()) > 0
 	if !asksOnwards || e.Questions == nil || e.Questions.Rounds == nil {
 		return p, false
 	}

@@ -8,10 +8,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
@@ -25,7 +27,7 @@ type posedAt struct {
 	model     catalog.Checkable
 }
 
-func poseAt(t *testing.T, e *catalog.Entry, at sizes, q catalog.Question) (p posedAt) {
+func poseAt(t *testing.T, e *catalog.Entry, at sizes, q asking.Question) (p posedAt) {
 	t.Helper()
 	var err error
 	if p.entry, err = question.Ask(e, q); err != nil {
@@ -48,7 +50,7 @@ func poseAt(t *testing.T, e *catalog.Entry, at sizes, q catalog.Question) (p pos
 func (p posedAt) check(t *testing.T, o explorer.CheckOptions) *explorer.Result {
 	t.Helper()
 	if q := catalog.AskedOf(p.entry).Question; q.HasOneGoal() {
-		o.Show = catalog.Goal
+		o.Show = asking.Goal
 	} else {
 		o.Properties = q.Properties()
 	}
@@ -146,11 +148,11 @@ func TestNamedNodesAgreeWithNoReduction(t *testing.T) {
 			random, verdicts := rand.New(rand.NewPCG(1, 2)), map[explorer.Verdict]bool{}
 			expression := func() string { return randomConjunction(random, c.atoms, 2+random.IntN(2), c.nodes) }
 			for k := range 24 {
-				q := []catalog.Question{
+				q := []asking.Question{
 					reach(expression()), {Invariants: []string{"~(" + expression() + ")"}},
 					{Reach: []string{expression(), expression()}},
 				}[k%3]
-				q.Method = catalog.Checked
+				q.Method = asking.Checked
 				p := poseAt(t, c.entry, c.at, q)
 				fast, plain := p.check(t, explorer.CheckOptions{}), p.check(t, explorer.CheckOptions{NoReduction: true})
 				if got, want := p.summary(t, fast), p.summary(t, plain); got != want {
@@ -170,7 +172,7 @@ func TestNamedNodesAgreeWithNoReduction(t *testing.T) {
 
 func TestStoredQuestionKeepsItsSearch(t *testing.T) {
 	q := reach(`server[s1].role = leader /\ server[s2].role = leader`)
-	q.Method = catalog.Assigned
+	q.Method = asking.Assigned
 	p := poseAt(t, &raft.Protocol, sizes{"nodes": 2, "terms": 1, "log": 1}, q)
 	if r := p.check(t, explorer.CheckOptions{}); r.Verdict != explorer.NotShown || len(r.Ledger.Symmetry) > 0 {
 		t.Errorf("got %s with symmetry over %v", r.Verdict, r.Ledger.Symmetry)
@@ -185,9 +187,9 @@ func TestPerNodeAgreesWithSearch(t *testing.T) {
 	no, yes := 0, 0
 	for k := range 18 {
 		q := reach(randomConjunction(random, raftAtoms, 2, 3))
-		q.Situation, q.Method = logs[k%len(logs)], catalog.Checked
+		q.Situation, q.Method = logs[k%len(logs)], asking.Checked
 		p := poseAt(t, &raft.Protocol, sizes{"log": 1, "crashes": 0}, q)
-		switch s := p.model.(catalog.Questioned).Checkable.(solver).SolvePerNode(t.Context()); {
+		switch s := p.model.(entries.Questioned).Checkable.(solver).SolvePerNode(t.Context()); {
 		case s.Impossible != "":
 			no++
 			exact := explorer.CheckOptions{Options: explorer.Options{Exact: true}}
@@ -196,7 +198,7 @@ func TestPerNodeAgreesWithSearch(t *testing.T) {
 			}
 		case s.Phases != nil:
 			yes++
-			if !p.decidedBy(catalog.Goal, s.Phases[0].Steps) {
+			if !p.decidedBy(asking.Goal, s.Phases[0].Steps) {
 				t.Errorf("%+v: %v does not reach the goal", q, s.Phases[0].Steps)
 			}
 		}
@@ -215,7 +217,7 @@ func TestFigure8WithoutRestrictions(t *testing.T) {
 		{"1 2 4; 1 2 4; 1 2 4; 1; 1 3", "server[s5].role = leader", explorer.NotShown},
 		{"1 2 4; 1 2; 1 2; 1; 1 3", `\A i \in Server : server[i].log[2].term = 3`, explorer.Shown},
 	} {
-		q := catalog.Question{Situation: c.logs, Reach: []string{c.goal}, Method: catalog.Checked}
+		q := asking.Question{Situation: c.logs, Reach: []string{c.goal}, Method: asking.Checked}
 		limited := explorer.CheckOptions{Options: explorer.Options{MaxStates: 10_000}}
 		if r := poseAt(t, &raft.Protocol, sizes{"crashes": 0}, q).check(t, limited); r.Verdict != c.want {
 			t.Errorf("%s: got %s, want %s", c.logs, r.Verdict, c.want)

@@ -13,12 +13,13 @@ import (
 	"strings"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // errFound makes a state a hit of a census.
@@ -33,7 +34,7 @@ func (a *answering) correct() bool { return a.constants.Bug == "" && a.asked.Bas
 // begin chooses the initial states. The situation may be nil.
 func (a *answering) begin(ctx context.Context, s *catalog.Situation) error {
 	unassigned := a.assume(s)
-	if a.asked.Question.Method == catalog.Assigned {
+	if a.asked.Question.Method == asking.Assigned {
 		return unassigned
 	}
 	isCondition := s == nil && errors.As(unassigned, new(*assignmentError))
@@ -87,7 +88,7 @@ func (a *answering) checkSituation(s *catalog.Situation) error {
 // state stays. No lemma is tested on that, since a situation makes up the details that it leaves open.
 func (a *answering) seekWithSituation(ctx context.Context, s *catalog.Situation) (err error) {
 	q := a.asked.Question
-	if q.Method < catalog.Sought || q.Given == nil || s.Condition == "" {
+	if q.Method < asking.Sought || q.Given == nil || s.Condition == "" {
 		return nil
 	}
 	a.condition = "(" + s.Condition + `) /\ ` + a.condition
@@ -111,7 +112,7 @@ func (a *answering) checkAssigned(ctx context.Context, assigned []unsafe.Pointer
 	}
 	consistent := !overwritten && !violating && lemma == nil
 	completed := consistent && a.vocabulary.help.Implied != nil
-	if completed && a.asked.Question.Method == catalog.Checked {
+	if completed && a.asked.Question.Method == asking.Checked {
 		return nil
 	}
 	if !consistent {
@@ -222,8 +223,8 @@ func (a *answering) seekReduced(ctx context.Context) error {
 	if len(a.vocabulary.model.Reductions()) == 0 {
 		return nil
 	}
-	goal := derive(a.asked.Base, catalog.Question{Reach: []string{a.condition}, Method: catalog.Checked})
-	opts := explorer.CheckOptions{Show: catalog.Goal, Options: explorer.Options{MaxStates: censusStates}}
+	goal := derive(a.asked.Base, asking.Question{Reach: []string{a.condition}, Method: asking.Checked})
+	opts := explorer.CheckOptions{Show: asking.Goal, Options: explorer.Options{MaxStates: censusStates}}
 	r, err := search.Once(ctx, goal, a.constants, opts)
 	if ctx.Err() != nil {
 		return limit.Cause(ctx)

@@ -5,8 +5,9 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/limit"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 )
 
@@ -14,7 +15,7 @@ func TestSearchForTheGivenStateIsCancelled(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	q := from("counted = TRUE", "left")
-	q.Method = catalog.Latest
+	q.Method = asking.Latest
 	if _, _, err := question.Pose(ended, pollEntry, q, question.Setting{}); !errors.As(err, new(*limit.Error)) {
 		t.Errorf("Pose: got %v, want an interruption", err)
 	}
@@ -42,7 +43,7 @@ func TestConstructorsEndWithTheCommand(t *testing.T) {
 	copied := *pollEntry
 	copied.Original, copied.Correct = pollEntry, pollEntry.New
 	q := from("counted = TRUE", "left")
-	q.Method = catalog.Latest
+	q.Method = asking.Latest
 	asked, err := question.Ask(&copied, q)
 	if err != nil {
 		t.Fatal(err)

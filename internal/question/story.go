@@ -10,7 +10,9 @@ import (
 	"strings"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/codec"
@@ -18,7 +20,6 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/steps"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 var errTwoStarts = errors.New("--story begins in the initial state or in given logs, so it cannot have another start")
@@ -161,7 +162,7 @@ func fitStory(e *catalog.Entry, given map[string]int, bug string) (map[string]in
 		if _, err := situation(e, q, given); err != nil {
 			return nil, err
 		}
-		start = derive(start, catalog.Question{Situation: q.Situation, Reach: []string{"TRUE"}, Method: q.Method})
+		start = derive(start, asking.Question{Situation: q.Situation, Reach: []string{"TRUE"}, Method: q.Method})
 	}
 	build := func(c catalog.Constants) (catalog.Checkable, error) {
 		model, err := search.Make(start, c)

@@ -6,14 +6,14 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 )
 
-func after(story, goal string) catalog.Question {
-	return catalog.Question{Story: story, Reach: []string{goal}, Method: catalog.Latest}
+func after(story, goal string) asking.Question {
+	return asking.Question{Story: story, Reach: []string{goal}, Method: asking.Latest}
 }
 
 func TestACrashedServerStaysDown(t *testing.T) {
@@ -41,7 +41,7 @@ func TestRecoveryOfTextbooks(t *testing.T) {
 		commits = "rmState[r1] = committed"
 	)
 	for _, c := range []struct {
-		q           catalog.Question
+		q           asking.Question
 		fixed       sizes
 		want        string
 		namesSwitch bool
@@ -84,8 +84,8 @@ func TestOnlyAHealingLetsAMessageArriveLater(t *testing.T) {
 // The story has chosen the number of nodes, so even the shortest title names it.
 func TestEveryTitleNamesTheSize(t *testing.T) {
 	const voted = "r1 votes yes\nr2 votes yes\nTM crashes"
-	for _, q := range []catalog.Question{
-		{Story: voted, Method: catalog.Latest}, after(voted, "tmDown"), after(voted, "tmState = committed"),
+	for _, q := range []asking.Question{
+		{Story: voted, Method: asking.Latest}, after(voted, "tmDown"), after(voted, "tmState = committed"),
 	} {
 		run := settled(t, &twopc.Protocol, sizes{}, q, explorer.CheckOptions{})
 		for _, title := range append(display.ShorterAnswers(run), display.ScopedAnswer(run)) {
@@ -122,7 +122,7 @@ func TestAnEarlierMethodLetsACrashedNodeRestart(t *testing.T) {
 	q := after("RMPrepare(r1)\nRMPrepare(r2)\nTM crashes", "rmState[r1] = aborted")
 	at := sizes{"rms": 2, "log-recovery": 1}
 	expectReach(t, &twopc.Protocol, at, q, false)
-	q.Method = catalog.Faithful
+	q.Method = asking.Faithful
 	expectReach(t, &twopc.Protocol, at, q, true)
 }
 
@@ -135,12 +135,12 @@ func TestNoClaimAboutAllRunsWithoutRoomForATerm(t *testing.T) {
 	steps := func(terms int) []string { return append(slices.Repeat([]string{"Timeout(s1)"}, terms), "Restart(s1)") }
 	story := func(terms int) string { return strings.Join(steps(terms), "\n") }
 	for _, c := range []struct {
-		q    catalog.Question
+		q    asking.Question
 		want string
 	}{
 		{after(story(8), leads), undecided},
-		{catalog.Question{Story: story(8), Invariants: []string{"server[s1].role # leader"}}, undecided},
-		{catalog.Question{After: steps(8), Reach: []string{leads}}, undecided},
+		{asking.Question{Story: story(8), Invariants: []string{"server[s1].role # leader"}}, undecided},
+		{asking.Question{After: steps(8), Reach: []string{leads}}, undecided},
 		{after(story(8), "server[s1].role = follower"), "yes"},
 		{after(story(7), leads), "yes"},
 	} {

@@ -10,9 +10,9 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // CheckSymmetric answers a question that names nodes with symmetry. It returns nil if the caller must search without.
@@ -50,7 +50,7 @@ func (a *answering) CheckSymmetric(ctx context.Context, o explorer.CheckOptions)
 // qualify: it inherits the declaration, which a search only tests, and its edit may well concern the named node.
 func (a *answering) regainsSymmetry() bool {
 	q := a.asked.Question
-	if q.Method == catalog.Assigned || q.Moves() || q.Occurs() || a.asked.Base.Original != nil {
+	if q.Method == asking.Assigned || q.Moves() || q.Occurs() || a.asked.Base.Original != nil {
 		return false
 	}
 	for _, p := range a.parts {

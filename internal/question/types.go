@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/tla/govalue"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
@@ -40,7 +40,7 @@ func (x *expression) checkTypes(assigns bool) (err error) {
 
 func newTyper(x *expression, assigns bool) *typer {
 	t := &typer{
-		x: x, assigns: assigns, lax: x.vocabulary.method == catalog.Assigned, position: number(),
+		x: x, assigns: assigns, lax: x.vocabulary.method == asking.Assigned, position: number(),
 		params: map[*ir.Param]*govalue.Type{}, partial: map[*ir.Builtin]*govalue.Type{},
 	}
 	if !t.lax {

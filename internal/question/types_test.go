@@ -4,16 +4,17 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
 )
 
 // outcome returns the error of a goal, or else its verdict.
-func outcome(t *testing.T, e *catalog.Entry, at sizes, goal string, method catalog.Method) string {
-	r, err := ask(t, e, at, catalog.Question{Reach: []string{goal}, Method: method}, true)
+func outcome(t *testing.T, e *catalog.Entry, at sizes, goal string, method asking.Method) string {
+	r, err := ask(t, e, at, asking.Question{Reach: []string{goal}, Method: method}, true)
 	if err != nil {
 		return err.Error()
 	}
@@ -66,7 +67,7 @@ func TestGoalsAreReadAsTyped(t *testing.T) {
 		}},
 	} {
 		for goal, want := range c.goals {
-			if got := outcome(t, c.entry, c.at, goal, catalog.Checked); !strings.Contains(got, want) {
+			if got := outcome(t, c.entry, c.at, goal, asking.Checked); !strings.Contains(got, want) {
 				t.Errorf("%s: got %q, want %q", goal, got, want)
 			}
 		}
@@ -75,7 +76,7 @@ func TestGoalsAreReadAsTyped(t *testing.T) {
 
 func TestStoredGoalsKeepTheirMeaning(t *testing.T) {
 	for _, goal := range []string{"Terms(s1)[0] = 1", "Terms(s1)[-1] = 1", "Terms(s1) = <<1, leader>>"} {
-		got := outcome(t, &raft.Protocol, sizes{"nodes": 1, "terms": 1, "log": 1}, goal, catalog.Assigned)
+		got := outcome(t, &raft.Protocol, sizes{"nodes": 1, "terms": 1, "log": 1}, goal, asking.Assigned)
 		if got != "verdict "+string(explorer.NotShown) {
 			t.Errorf("%s: got %q", goal, got)
 		}

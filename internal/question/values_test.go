@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/raft"
 )
 
@@ -27,13 +27,13 @@ func TestValuesThatDecideAQuestion(t *testing.T) {
 		{`TRUE`, ``},
 	} {
 		negation := "~(" + c.condition + ")"
-		for _, q := range []catalog.Question{{Reach: []string{c.condition}}, {Invariants: []string{negation}}} {
-			q.Method, q.Only = catalog.Latest, []string{"Timeout(s1)"}
+		for _, q := range []asking.Question{{Reach: []string{c.condition}}, {Invariants: []string{negation}}} {
+			q.Method, q.Only = asking.Latest, []string{"Timeout(s1)"}
 			e := must(Ask(&raft.Protocol, q))
 			at := must(e.Constants(map[string]int{"nodes": 2, "terms": 1, "log": 1}, ""))
 			opts := explorer.CheckOptions{Options: explorer.Options{Workers: 1}}
 			if q.HasOneGoal() {
-				opts.Show = catalog.Goal
+				opts.Show = asking.Goal
 			}
 			run := must(search.Once(t.Context(), e, at, opts)).Behaviours()[0]
 			got, err := must(answeringAt(e, at)).Values(run)

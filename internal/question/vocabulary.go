@@ -10,10 +10,11 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/steps"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/tla/govalue"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
@@ -23,7 +24,7 @@ type vocabulary struct {
 	model   *machine.Model // without the question
 	machine *machine.Machine
 	help    catalog.Questions
-	method  catalog.Method
+	method  asking.Method
 	names   *value.Names
 	state   *govalue.Type
 	words   map[string]bool // the values that have names
@@ -171,7 +172,7 @@ type Name struct {
 // Names lists what a new question can name: the [Variables] of an entry's model, and its definitions.
 func Names(e *catalog.Entry, c catalog.Constants, model catalog.Checkable) []Name {
 	all := Variables(model)
-	for _, d := range catalog.Definitions(e, c, catalog.Latest) {
+	for _, d := range catalog.Definitions(e, c, asking.Latest) {
 		all = slices.DeleteFunc(all, func(variable Name) bool { return variable.Name == d.Head }) // d describes it better
 		all = append(all, Name{Name: d.Head, Values: d.Doc})
 	}

@@ -8,8 +8,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // fitNumbers searches at bounds that have room for the numbers that are out of range. Of those that no finished search

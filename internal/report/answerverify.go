@@ -8,8 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
@@ -153,11 +154,11 @@ func (c *claim) correctedMethod() []Finding {
 	bounded := c.verdict() != explorer.Shown && len(q.Properties()) > 0 && !c.refutedByRun() &&
 		at(c.result, "question", "impossible") == nil
 	switch {
-	case q.Method < catalog.Checked && q.Assumes():
+	case q.Method < asking.Checked && q.Assumes():
 		flaw = "did not check that the given state can occur"
-	case q.Method < catalog.Checked && bounded:
+	case q.Method < asking.Checked && bounded:
 		flaw = "tried no larger bounds"
-	case q.Method < catalog.Sought && len(q.Given) > 0:
+	case q.Method < asking.Sought && len(q.Given) > 0:
 		flaw = "did not always seek a run to the given state"
 	default:
 		return nil

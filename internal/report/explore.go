@@ -16,7 +16,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/ui/explore"
 	"github.com/mcheck/mcheck/internal/ui/page"
@@ -44,7 +44,7 @@ func (d *document) explorable(ctx context.Context, evidence []byte) ([]byte, err
 		}
 		constants, shown, title, evidence = d.shown.constants, d.shown.Behaviour, d.told().run.Title(), drawn
 	}
-	for _, p := range asked.Stated(s.Entry, constants) {
+	for _, p := range entries.Stated(s.Entry, constants) {
 		r.Constants[p.Name] = fmt.Sprint(p.Value(constants.Int(p.Name)))
 	}
 	begin, err := service.Answer(ctx, r)

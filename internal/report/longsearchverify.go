@@ -12,10 +12,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/mirror/gate"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // provedSizeField holds, in the evidence's result, the provedSize. Earlier releases ignore it there.
@@ -117,7 +119,7 @@ func (c *claim) describeByProof(f *Finding, printed *claim) {
 // provedProperties confirms that the proof covers the model's own properties at the size that the report prints, and
 // sets c.provedNames. It returns no finding if only the answer to a question rests on the proof.
 func (v *Verifier) provedProperties(ctx context.Context, c, printed *claim, earlier []Finding) ([]Finding, error) {
-	base, q := c.entry, catalog.Question{}
+	base, q := c.entry, asking.Question{}
 	if asked := catalog.AskedOf(c.entry); asked != nil {
 		base, q = asked.Base, asked.Question
 	}
@@ -176,7 +178,7 @@ func (c *claim) verdictByProof(printed *claim, ofProof, all []Finding) Finding {
 	}
 	f.Note = printed.verdictText() + " confirmed by the proof for all sizes"
 	if c.provedAt != nil {
-		size := search.Flags(c.entry, catalog.Given(c.entry.Current(), *c.provedAt))
+		size := search.Flags(c.entry, entries.Given(c.entry.Current(), *c.provedAt))
 		f.Note += ", which covers " + c.entry.Name + " " + size
 	}
 	if c.provedNames != nil {

@@ -9,10 +9,11 @@ import (
 	"io"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/internal/show/draw"
@@ -32,7 +33,7 @@ func (d *document) cutModelOf(e *catalog.Entry) cutModel {
 	}
 	model, err := search.Make(e, d.subject.Constants)
 	d.check(err)
-	questioned, _ := model.(catalog.Questioned)
+	questioned, _ := model.(entries.Questioned)
 	m, _ := questioned.Checkable.(cutModel)
 	return m
 }

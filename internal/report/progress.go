@@ -9,9 +9,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/internal/show/figure"
@@ -155,7 +156,7 @@ func (v *Verifier) progress(ctx context.Context, c *claim, entry *catalog.Entry)
 	live.useRecordedProperties()
 	f, err := v.run(ctx, live)
 	f.What = what
-	f.Note = search.Flags(entry, catalog.Given(entry, live.constants)) + ": " + f.Note
+	f.Note = search.Flags(entry, entries.Given(entry, live.constants)) + ": " + f.Note
 	// The verdict needs both searches, so this one can only add to what the first has confirmed.
 	c.progressOpen = !f.decisive || len(f.Wrong) > 0
 	f.decisive = false

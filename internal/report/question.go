@@ -6,9 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/doc"
 	"github.com/mcheck/mcheck/internal/show/figure"
@@ -143,7 +144,7 @@ func (d *document) decidingValues(v *explorer.Behaviour) string {
 	}
 	model, err := search.Make(d.subject.Entry, d.subject.Constants)
 	d.check(err)
-	questioned, _ := model.(catalog.Questioned)
+	questioned, _ := model.(entries.Questioned)
 	m, ok := questioned.Checkable.(valuer)
 	if !ok {
 		return ""
@@ -244,7 +245,7 @@ func (d *document) qualifications(q *display.Posed) (blocks []doc.Block) {
 
 // declaredSimplifications returns those of the model at the report's constants.
 func (d *document) declaredSimplifications() []catalog.Simplification {
-	return catalog.Simplifications(d.subject.Entry, d.subject.Constants)
+	return entries.Simplifications(d.subject.Entry, d.subject.Constants)
 }
 
 // simplifications lists those that do not stand beside the answer, if it is a claim about all runs of the model.

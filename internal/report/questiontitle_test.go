@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	searching "github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/report"
 	"github.com/mcheck/mcheck/internal/show/pdf"
@@ -23,7 +23,7 @@ func TestAnswerWithReservationsHasAShortTitleAndVerifies(t *testing.T) {
 	reaches := fmt.Sprintf(contrast, "run", "it can happen")
 	selected, never := []string{"TCConsistent"}, []string{"rmState[r1] = committed && rmState[r2] = aborted"}
 	for name, c := range map[string]struct {
-		q          catalog.Question
+		q          asking.Question
 		properties []string
 		blind      bool
 		further    explorer.ReservationKind // a reservation that verify cannot derive
@@ -31,17 +31,17 @@ func TestAnswerWithReservationsHasAShortTitleAndVerifies(t *testing.T) {
 	}{
 		"selected": {properties: selected, title: "No violation was found"},
 		"blind":    {blind: true, title: "No violation was found"},
-		"a goal":   {q: catalog.Question{Reach: []string{"tmState = committed"}}, title: reaches},
-		"bounds":   {q: catalog.Question{Reach: never}, title: "No run was found"},
-		"further":  {q: catalog.Question{Reach: never}, further: "progress_undecided", title: "with the reservations below"},
+		"a goal":   {q: asking.Question{Reach: []string{"tmState = committed"}}, title: reaches},
+		"bounds":   {q: asking.Question{Reach: never}, title: "No run was found"},
+		"further":  {q: asking.Question{Reach: never}, further: "progress_undecided", title: "with the reservations below"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c.q.Partition, c.q.Method = cut, catalog.Latest
+			c.q.Partition, c.q.Method = cut, asking.Latest
 			at := map[string]int{"rms": 2, "coordinator-crashes": 0, "participant-crashes": 0}
 			s := report.Subject{Entry: must(question.Ask(&twopc.Protocol, c.q)), Blind: c.blind, Short: true, Version: "v1"}
 			s.Constants, s.Options.Properties = must(s.Entry.Constants(at, "")), c.properties
 			if c.q.HasOneGoal() {
-				s.Options.Show = catalog.Goal
+				s.Options.Show = asking.Goal
 			}
 			r := must(searching.Decide(t.Context(), s.Entry, s.Constants, searching.Request{Fixed: at, Options: s.Options}))
 			if c.further != "" {

@@ -8,9 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 )
 
@@ -18,7 +19,7 @@ import (
 func (c *claim) askAgain() error {
 	var stored struct {
 		Question struct {
-			catalog.Question
+			asking.Question
 			answer.Basis
 		} `json:"question"`
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -45,7 +45,7 @@ func (c *claim) useRecordedProperties() {
 			c.added = append(c.added, p.Name)
 		}
 	}
-	if _, isQuestion := model.(asked.Questioned); isQuestion { // a wrapper would hide its start and story from the search
+	if _, isQuestion := model.(entries.Questioned); isQuestion { // a wrapper would hide its start and story from the search
 		c.entry = question.Omitting(c.entry, c.added)
 		return
 	}

@@ -2,10 +2,13 @@ package report
 
 // This file verifies the answer to whether a situation, such as Raft's given logs, can occur.
 
-import "github.com/mcheck/mcheck/internal/model/catalog"
+import (
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
+)
 
 // findings compares what two questions conclude from a situation. These sentences are the only record of that, so
-// rewording them needs a new catalog.Method. The releases that stored no method stored no findings either.
+// rewording them needs a new asking.Method. The releases that stored no method stored no findings either.
 func (d *comparison) findings(claimed, found any) {
 	recorded := at(claimed, "method") != nil || at(claimed, "findings") != nil
 	if recorded && at(claimed, "situation") != nil {
@@ -15,9 +18,9 @@ func (d *comparison) findings(claimed, found any) {
 
 // searchedForSituation reports whether an earlier release answered by a search because its planner failed. Today's
 // planner may succeed, which would give other counts.
-func (c *claim) searchedForSituation(q catalog.Question) bool {
+func (c *claim) searchedForSituation(q asking.Question) bool {
 	planned := at(c.result, "question", "phases") != nil || at(c.result, "question", "impossible") != nil
-	return q.Method == catalog.Assigned && q.Occurs() && !planned
+	return q.Method == asking.Assigned && q.Occurs() && !planned
 }
 
 // withoutPlanner returns an entry that leaves its situations to the search.

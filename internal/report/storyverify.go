@@ -8,10 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/play"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 const partitionCorrected = "an earlier release wrote this report, and how the model behaves under a partition " +
@@ -30,7 +31,7 @@ func (v *Verifier) verifyAsRead(ctx context.Context, raw []byte) ([]Finding, err
 	}
 	outcome := OutcomeOf(findings)
 	confirmed := outcome == Verified || outcome == VerifiedInPart
-	earlierPartition := partition.In(catalog.Question{Story: stored, Partition: textAt(question, "partition")}) &&
+	earlierPartition := partition.In(asking.Question{Story: stored, Partition: textAt(question, "partition")}) &&
 		(&evidence{Format: textAt(all, "format")}).predates(partitionFormat)
 	if stored == "" && earlierPartition && !confirmed {
 		return []Finding{Finding{What: "partition"}.abandon(partitionCorrected)}, nil
@@ -40,8 +41,8 @@ func (v *Verifier) verifyAsRead(ctx context.Context, raw []byte) ([]Finding, err
 	var sheet *rowtext.Sheet
 	var rejected error
 	text, titles := rowtext.Retitled(stored, func(text string) error {
-		method := catalog.Method(countAt(question, "method"))
-		sheet, rejected = play.Sheet(&v.Entries[k], catalog.Question{Story: text, Method: method})
+		method := asking.Method(countAt(question, "method"))
+		sheet, rejected = play.Sheet(&v.Entries[k], asking.Question{Story: text, Method: method})
 		return rejected
 	})
 	f := Finding{What: "story", Remarks: strings.Split(strings.TrimRight(stored, "\n"), "\n")}

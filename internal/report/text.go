@@ -5,10 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -57,7 +59,7 @@ func (s *Subject) commandWith(constants map[string]int) string {
 	if files != nil {
 		words = moduleArguments(files)
 	}
-	for _, p := range catalog.Stated(s.Entry, catalog.Constants{Values: constants}) {
+	for _, p := range entries.Stated(s.Entry, catalog.Constants{Values: constants}) {
 		if v, ok := constants[p.Name]; ok {
 			words = append(words, p.Flag(v))
 		}
@@ -76,7 +78,7 @@ func (s *Subject) commandWith(constants map[string]int) string {
 	}
 	if files != nil && len(files.Asked.Reach) == 1 && o.Show == tlafiles.GoalStem+"1" {
 		words = append(words, "--reach "+safe.ShellWord(files.Asked.Reach[0]))
-	} else if o.Show != "" && o.Show != catalog.Goal {
+	} else if o.Show != "" && o.Show != asking.Goal {
 		words = append(words, "--show "+safe.ShellWord(o.Show))
 	}
 	for _, p := range o.Properties {

@@ -14,7 +14,6 @@ import (
 	"github.com/mcheck/mcheck/internal/check/fork"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/tla/prune"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -75,7 +74,7 @@ func (v *Verifier) changes(ctx context.Context, c *claim) []Finding {
 
 // copiedFrom names the original of a copy, and reports whether the copy's unedited files are known to be that model's.
 func copiedFrom(e *catalog.Entry) (source string, known bool) {
-	if q := asked.AskedOf(e); q != nil { // the original of a question has that question too
+	if q := catalog.AskedOf(e); q != nil { // the original of a question has that question too
 		e = q.Base
 	}
 	unedited := variant.Of(e).Unedited

@@ -6,10 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/models/raft"
 )
@@ -17,8 +18,8 @@ import (
 // outlookOn asks about a network with low bounds on the past, on which the cases do not depend.
 func outlookOn(t *testing.T, w wiring) *catalog.Outlook {
 	t.Helper()
-	asked, err := question.Ask(&raft.Protocol, catalog.Question{
-		Partition: w.String(), Progress: true, Method: catalog.Latest,
+	asked, err := question.Ask(&raft.Protocol, asking.Question{
+		Partition: w.String(), Progress: true, Method: asking.Latest,
 	})
 	if err != nil {
 		t.Fatal(err)

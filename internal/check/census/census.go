@@ -3,8 +3,8 @@
 package census
 
 import (
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // IsSurplus reports whether p counts the nodes beyond a minimum, so that a reader cannot tell their number from it.

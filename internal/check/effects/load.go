@@ -267,8 +267,7 @@ func (p *program) suspect() (found bool) {
 // basic lists the packages that the declarations of a trusted package need in order to be useful. Its other imports
 // are left out, which saves reading most of the standard library. The types that come from them are invalid.
 var basic = []string{
-	"cmp", "iter", "time", "context", "hash", "io", specPath, module + "/catalog", module + "/internal/model/catalog",
-	module + "/internal/engine/codec",
+	"cmp", "iter", "time", "context", "hash", "io", specPath, module + "/catalog", module + "/internal/engine/codec",
 }
 
 type importer func(name string) (*types.Package, error)

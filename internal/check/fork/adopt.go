@@ -17,7 +17,6 @@ import (
 	"github.com/mcheck/mcheck/internal/base/markdown"
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Adopt completes the entry of a copy with what it inherits from its original, and finds its changed lines. Other
@@ -32,7 +31,7 @@ func Adopt(e catalog.Entry, describe func(variant.Changed) string) (catalog.Entr
 	}
 	if files != nil {
 		e.Sources = files.FS
-		marks.SetCopy(&e, files)
+		catalog.SetCopy(&e, files)
 		inheritProof(&e, files)
 		inheritModule(&e, files)
 		// A copy from an earlier release cannot do without shortcuts, so its original must keep them too.
@@ -98,7 +97,7 @@ func preferAddedChoice(e *catalog.Entry) {
 // withoutShortcuts returns the entry whose properties assume nothing about its rules.
 func withoutShortcuts(e catalog.Entry) catalog.Entry {
 	return withConstructors(e, func(construct variant.Constructor) variant.Constructor {
-		return func(c catalog.Constants) (marks.Checkable, error) { return construct(marks.AsEdited(c)) }
+		return func(c catalog.Constants) (catalog.Checkable, error) { return construct(catalog.AsEdited(c)) }
 	})
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // checksMoreMark is the comment of the archive of a copy that checks its original's optional properties. Copies from
@@ -18,12 +18,12 @@ const checksMoreMark = "checks optional properties"
 
 // revised is a model with other properties.
 type revised struct {
-	model  marks.Checkable
+	model  catalog.Checkable
 	revise func([]*machine.Property) []*machine.Property // gets a slice that it may change
 }
 
 // Unwrap returns the model as its author wrote it.
-func (r revised) Unwrap() marks.Checkable { return r.model }
+func (r revised) Unwrap() catalog.Checkable { return r.model }
 
 // Untyped implements spec.Checkable.
 func (r revised) Untyped() *machine.Model {
@@ -35,14 +35,14 @@ func (r revised) Untyped() *machine.Model {
 // withoutLacking returns the original of a copy without the properties that it has gained since the copy was created.
 // Otherwise a comparison would conclude that the edit has deleted them.
 func withoutLacking(e *catalog.Entry) *catalog.Entry {
-	lacking := marks.Lacking(e)
+	lacking := entries.Lacking(e)
 	if len(lacking) == 0 {
 		return e.Original
 	}
 	isLacking := func(p *machine.Property) bool { return p != nil && slices.Contains(lacking, p.Name) }
 	remove := func(all []*machine.Property) []*machine.Property { return slices.DeleteFunc(all, isLacking) }
 	return new(withConstructors(*e.Original, func(construct variant.Constructor) variant.Constructor {
-		return func(c catalog.Constants) (marks.Checkable, error) {
+		return func(c catalog.Constants) (catalog.Checkable, error) {
 			model, err := construct(c)
 			if err != nil || model == nil {
 				return model, err
@@ -56,7 +56,7 @@ func withoutLacking(e *catalog.Entry) *catalog.Entry {
 // e checks only on request. A safe edit may violate a lemma or outgrow a refinement's mapping, so only the declared
 // promises can make a copy unsafe.
 func withOptional(e catalog.Entry) variant.Constructor {
-	return func(c catalog.Constants) (marks.Checkable, error) {
+	return func(c catalog.Constants) (catalog.Checkable, error) {
 		model, err := e.New(c)
 		if err != nil || model == nil || c.Bug != "" { // a bug names the property that it violates first
 			return model, err

@@ -9,7 +9,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -18,7 +17,7 @@ func Of(e *catalog.Entry, c catalog.Constants) (spec.Checkable, error) {
 	switch {
 	case c.Bug != "":
 		model, err := e.WithoutBug(c)
-		if err != nil && asked.AskedOf(e) != nil { // the question may begin with steps that only the bug allows
+		if err != nil && catalog.AskedOf(e) != nil { // the question may begin with steps that only the bug allows
 			return nil, nil
 		}
 		if err != nil {
@@ -63,7 +62,7 @@ func Constants(e *catalog.Entry, c catalog.Constants) (catalog.Constants, error)
 		shared[p.Name] = v
 	}
 	theirs, err := e.Original.Constants(shared, "")
-	return asked.WithBrokenLinks(theirs, c.BrokenLinks()), err
+	return catalog.WithBrokenLinks(theirs, c.BrokenLinks()), err
 }
 
 // At returns the original of a copy at the copy's constants, whatever their variables.

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
 )
 
 //go:noinline

@@ -12,7 +12,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -21,7 +20,7 @@ const adviceStates, adviceRounds = 50_000, 8
 
 // isOwnCheck reports whether e checks the properties of a user's Go model, which no test of ours vouches for.
 func isOwnCheck(e *catalog.Entry) bool {
-	return !builtin.OrCopy(e) && tlafiles.Of(e) == nil && asked.AskedOf(e) == nil
+	return !builtin.OrCopy(e) && tlafiles.Of(e) == nil && catalog.AskedOf(e) == nil
 }
 
 // Advise fits the advice in a result to what the Go model declares.

@@ -6,11 +6,13 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/play"
 	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -36,18 +38,18 @@ func (q rungQuestion) Settle(_ context.Context, _ *catalog.Entry, first *Result,
 	return first
 }
 
-func (q rungQuestion) decide(t *testing.T, asked catalog.Question, bug string) (*Result, error) {
+func (q rungQuestion) decide(t *testing.T, asked asking.Question, bug string) (*Result, error) {
 	t.Helper()
 	m := q.ladder.model(2, false)
-	m.Properties = append(m.Properties, spec.Reachable(catalog.Goal, func(s *climber) bool { return s.For == q.rung }))
+	m.Properties = append(m.Properties, spec.Reachable(asking.Goal, func(s *climber) bool { return s.For == q.rung }))
 	q.Checkable = m
 	e := q.ladder.entry()
-	e.New = func(catalog.Constants) (spec.Checkable, error) { return catalog.Questioned{Checkable: q}, nil }
-	asked.Method = catalog.Latest
+	e.New = func(catalog.Constants) (spec.Checkable, error) { return entries.Questioned{Checkable: q}, nil }
+	asked.Method = asking.Latest
 	catalog.SetAsked(e, &catalog.Asked{Question: asked, Situation: func(catalog.Constants) (*catalog.Situation, error) {
 		return &catalog.Situation{Solve: func() catalog.Solution { return q.solution }}, nil
 	}})
-	return Decide(t.Context(), e, withTop(2).WithBug(bug), Request{Options: explorer.CheckOptions{Show: catalog.Goal}})
+	return Decide(t.Context(), e, withTop(2).WithBug(bug), Request{Options: explorer.CheckOptions{Show: asking.Goal}})
 }
 
 func TestWhenAnAnswerAboutAllRunsIsWithdrawn(t *testing.T) {
@@ -73,7 +75,7 @@ func TestWhenAnAnswerAboutAllRunsIsWithdrawn(t *testing.T) {
 		{number(answer.Number{Bound: "top"}),
 			needs + "and the search with a larger --top did not finish; set it to search further"},
 	} {
-		r, err := c.question.decide(t, catalog.Question{Reach: []string{"goal"}, Given: []string{"start"}}, "")
+		r, err := c.question.decide(t, asking.Question{Reach: []string{"goal"}, Given: []string{"start"}}, "")
 		expectText(t, "answer", summed(r, err), c.want)
 		if err == nil && (r.Basis.Unchanged != nil) != (c.question.rung == 3) {
 			t.Errorf("%s: got the basis %+v", c.want, r.Basis)
@@ -87,12 +89,12 @@ func plan(step string, times int) catalog.Solution {
 
 // A plan counts only if it can be replayed, and a reason against one only for the correct protocol.
 func TestWhenASolutionReplacesTheSearch(t *testing.T) {
-	situation, told := catalog.Question{Situation: "s"}, catalog.Question{Story: "s"}
+	situation, told := asking.Question{Situation: "s"}, asking.Question{Story: "s"}
 	ruledOut := rungQuestion{rung: 2, solution: catalog.Solution{Impossible: "too high"}}
 	untrue := rungQuestion{account: &play.Account{Outcome: story.Outcome{Impossible: "no such step"}}}
 	for name, c := range map[string]struct {
 		question  rungQuestion
-		asked     catalog.Question
+		asked     asking.Question
 		bug, want string // the result, whether it has a solution, and the limit of states
 	}{
 		"plan":       {rungQuestion{rung: 2, solution: plan("Up", 2)}, situation, "", "shown true 200000"},
@@ -100,7 +102,7 @@ func TestWhenASolutionReplacesTheSearch(t *testing.T) {
 		"wrong plan": {rungQuestion{rung: 3, solution: plan("Up", 3)}, situation, "", "unreachable false 200000"},
 		"ruled out":  {ruledOut, situation, "", "unreachable true 200000"},
 		"with a bug": {ruledOut, situation, "absent", "shown false 200000"},
-		"a goal":     {ruledOut, catalog.Question{Reach: []string{"goal"}}, "", "shown false 0"},
+		"a goal":     {ruledOut, asking.Question{Reach: []string{"goal"}}, "", "shown false 0"},
 		"story":      {rungQuestion{}, told, "", "shown true 2000000"},
 		"untrue":     {untrue, told, "", "unreachable true 2000000"},
 	} {
@@ -135,7 +137,7 @@ func TestShortcutsAreTakenOnlyBeyondAQuickSearch(t *testing.T) {
 			return true
 		})
 		m.MayBeUnused = nil
-		m.Properties = append(m.Properties, spec.Reachable(catalog.Goal, func(s *climber) bool { return s.For == goal }))
+		m.Properties = append(m.Properties, spec.Reachable(asking.Goal, func(s *climber) bool { return s.For == goal }))
 		return m
 	}
 	ruledOut := catalog.Solution{Impossible: "off the grid"}
@@ -152,8 +154,8 @@ func TestShortcutsAreTakenOnlyBeyondAQuickSearch(t *testing.T) {
 		"within reach": {separable{grid(120), nil, plan("Up", 120)}, 0, "shown false"},
 		"out of reach": {separable{grid(120), nil, plan("Up", 120)}, 6000, "shown true"},
 	} {
-		o := explorer.CheckOptions{Show: catalog.Goal, Options: explorer.Options{MaxStates: c.states, Workers: 1}}
-		r, err := checkFast(t.Context(), catalog.Questioned{Checkable: c.model}, o)
+		o := explorer.CheckOptions{Show: asking.Goal, Options: explorer.Options{MaxStates: c.states, Workers: 1}}
+		r, err := checkFast(t.Context(), entries.Questioned{Checkable: c.model}, o)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,12 +8,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/steps"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // CompareViolations sets Shared, Uncompared and Unfair.
@@ -60,7 +61,7 @@ func (r *Result) withoutChange(ctx context.Context, e *catalog.Entry, v *explore
 func (r *Result) testedWithoutChange(e *catalog.Entry, v *explorer.Behaviour) bool {
 	at := r.Constants
 	if at.Bug != "" { // at other constants than the bug's own, the protocol itself may block
-		mayBlock := v != nil && v.Kind == explorer.Liveness && len(catalog.Given(e, at)) > 0
+		mayBlock := v != nil && v.Kind == explorer.Liveness && len(entries.Given(e, at)) > 0
 		return !isOwnCheck(e) && !mayBlock
 	}
 	optional := v != nil && propertyAt(e, at, func(p *machine.Property) bool {

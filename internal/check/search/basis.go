@@ -4,14 +4,16 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // Unrefuted names the goals of a question that an exhaustive search has not reached, and the invariants that it has not
 // seen violated. Unlike a run that was found, such an answer may change with larger bounds.
-func Unrefuted(q catalog.Question, r *explorer.Result) []string {
+func Unrefuted(q asking.Question, r *explorer.Result) []string {
 	if !r.Ledger.Exhausted || r.Witness != nil {
 		return nil
 	}
@@ -28,16 +30,16 @@ func Unrefuted(q catalog.Question, r *explorer.Result) []string {
 
 // addBasis marks what belongs to the question in a result, and withdraws a claim about all runs if its starting state
 // does not support one.
-func addBasis(r *explorer.Result, q catalog.Question, model catalog.Checkable) {
+func addBasis(r *explorer.Result, q asking.Question, model catalog.Checkable) {
 	for _, v := range r.Behaviours() {
 		v.Asked = q.Adds(v.Property)
 	}
 	for k, w := range r.Ledger.Witnesses {
 		r.Ledger.Witnesses[k].Asked = q.Adds(w.Name)
 	}
-	questioned, _ := model.(catalog.Questioned)
+	questioned, _ := model.(entries.Questioned)
 	m, ok := questioned.Checkable.(answer.Model)
-	if !ok || q.Method == catalog.Assigned {
+	if !ok || q.Method == asking.Assigned {
 		return
 	}
 	b := &answer.Basis{Start: m.Start()}
@@ -55,7 +57,7 @@ func addBasis(r *explorer.Result, q catalog.Question, model catalog.Checkable) {
 }
 
 // DependsOnStart reports whether a result is a claim about all runs, which needs room after a state that can occur.
-func DependsOnStart(q catalog.Question, r *explorer.Result) bool {
+func DependsOnStart(q asking.Question, r *explorer.Result) bool {
 	isImpossibleStory := q.Story != "" && r.Solution != nil && !r.Solution.Bounded
 	return Unrefuted(q, r) != nil && !hasRun(r) && !isImpossibleStory
 }

@@ -12,8 +12,8 @@ import (
 	"sync"
 	"weak"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Only tests change these.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/reservation"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // standing orders the outcomes of parts. The highest one decides, so a plan holds only if all of its parts do.
@@ -94,7 +94,7 @@ func (p *Plan) noteOn(x, deciding *part) []string {
 	if x.result != nil {
 		at = x.result.Constants
 	}
-	size := exposure(p.entry, catalog.Given(p.entry, at))
+	size := exposure(p.entry, entries.Given(p.entry, at))
 	subject := "safety"
 	temporal := propertyAt(p.entry, at, p.request.wantsTemporal)
 	if x.role != roleSafety && temporal != "" {

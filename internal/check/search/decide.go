@@ -4,9 +4,10 @@ import (
 	"context"
 	"maps"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // The default limits of a search from a situation, or for one, and of a search after a story. The user has not chosen
@@ -160,7 +161,7 @@ func (req Request) widen(ctx context.Context, e *catalog.Entry, first *Result) (
 	if err != nil {
 		return nil, err
 	}
-	return model.(catalog.Questioned).Checkable.(settler).Settle(ctx, e, first, req), nil
+	return model.(entries.Questioned).Checkable.(settler).Settle(ctx, e, first, req), nil
 }
 
 // allowed returns the size nearest to c whose runs are also runs at the constants that the user has fixed: a fixed

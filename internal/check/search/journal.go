@@ -8,9 +8,9 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // purpose says why a size is searched.

@@ -11,7 +11,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // annotate completes the notes of a result.
@@ -98,7 +97,7 @@ const noTemporal = " has no temporal property at these constants"
 // bugNotes says why a bug that was asked for may not have been found, or that the model has another one.
 func (req *Request) bugNotes(e *catalog.Entry, r *Result) (notes []string) {
 	k := slices.IndexFunc(e.Bugs, func(b catalog.Bug) bool { return b.Name == r.Constants.Bug })
-	if k < 0 || req.Options.Show != "" || asked.AskedOf(e) != nil {
+	if k < 0 || req.Options.Show != "" || catalog.AskedOf(e) != nil {
 		return nil
 	}
 	bug := e.Bugs[k]

@@ -8,10 +8,11 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // BeforePartition continues the headline of a violation that a search without the requested partition has found.
@@ -71,7 +72,7 @@ const decisiveStates = 10_000_000
 // one at a time, since a loop is found much sooner at the least size that has it. Fixed constants keep their values.
 func DecisiveSizes(e *catalog.Entry, at catalog.Constants, fixed map[string]int) (sizes []catalog.Constants) {
 	model, _ := Make(e, at) // the search reports an error
-	questioned, _ := model.(catalog.Questioned)
+	questioned, _ := model.(entries.Questioned)
 	m, ok := questioned.Checkable.(interface{ Decisive() map[string]int })
 	if !ok {
 		return nil

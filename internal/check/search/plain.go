@@ -9,11 +9,11 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/stretch"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // plainSize returns the constants with which the check of a part begins, and the typed ones that limit its further

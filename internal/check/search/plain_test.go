@@ -8,11 +8,13 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/polling"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -103,17 +105,17 @@ func TestAQuestionIsAskedWithoutDownToo(t *testing.T) {
 			return nil, err
 		}
 		m := *model.Untyped()
-		never := spec.Reachable(catalog.Goal, func(*struct{}) bool { return false })
+		never := spec.Reachable(asking.Goal, func(*struct{}) bool { return false })
 		goal := spec.Model[struct{}]{Properties: []spec.Property[struct{}]{never}}.Untyped().Properties[0]
 		if canFinish := variant.Property(&m, "CanFinish"); canFinish != nil {
 			goal = canFinish.Copy()
-			goal.Name = catalog.Goal
+			goal.Name = asking.Goal
 		}
 		m.Properties = []*machine.Property{goal}
-		return catalog.Questioned{Checkable: rungQuestion{Checkable: &m}}, nil
+		return entries.Questioned{Checkable: rungQuestion{Checkable: &m}}, nil
 	}
-	catalog.SetAsked(e, &catalog.Asked{Question: catalog.Question{Reach: []string{"done"}, Method: catalog.Latest}})
-	req := Request{Options: explorer.CheckOptions{Show: catalog.Goal}, Fixed: values{"down": 1}}
+	catalog.SetAsked(e, &catalog.Asked{Question: asking.Question{Reach: []string{"done"}, Method: asking.Latest}})
+	req := Request{Options: explorer.CheckOptions{Show: asking.Goal}, Fixed: values{"down": 1}}
 	expectText(t, "goal", reserved(e, decidePoll(t, e, "", req)), "shown at nodes 3")
 }
 
@@ -133,9 +135,9 @@ func TestLargerBoundsOfAQuestionKeepTheCheckpoint(t *testing.T) {
 	build := e.New
 	e.New = func(c catalog.Constants) (catalog.Checkable, error) {
 		model, err := build(c)
-		return catalog.Questioned{Checkable: checkpointedQuestion{rungQuestion{Checkable: model}, &writes}}, err
+		return entries.Questioned{Checkable: checkpointedQuestion{rungQuestion{Checkable: model}, &writes}}, err
 	}
-	catalog.SetAsked(e, &catalog.Asked{Question: catalog.Question{Method: catalog.Latest}})
+	catalog.SetAsked(e, &catalog.Asked{Question: asking.Question{Method: asking.Latest}})
 	var req Request
 	req.Options.Checkpoints = &explorer.Checkpoints{Dir: t.TempDir()}
 	if decidePoll(t, e, "", req); writes {

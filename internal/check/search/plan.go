@@ -6,10 +6,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // role is what a part of a plan vouches for.

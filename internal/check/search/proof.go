@@ -9,11 +9,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // The states after which a search that still grows is long. That of the usual cluster often ends soon after a proof
@@ -46,7 +47,7 @@ type Theorem struct {
 // MayProve reports whether a proof for all sizes could decide everything that the request asks: that is, safety in all
 // runs of the correct built-in model.
 func (req *Request) MayProve(e *catalog.Entry, at catalog.Constants) bool {
-	var q catalog.Question
+	var q asking.Question
 	if asked := catalog.AskedOf(e); asked != nil {
 		q = asked.Question
 	}
@@ -63,7 +64,7 @@ func (req *Request) MayProve(e *catalog.Entry, at catalog.Constants) bool {
 
 // asksForSearch reports whether the request has an option that only a search can honour, such as a limit, an order or
 // the temporal properties. It lists the options that are harmless, so that a new one rules out the proof by default.
-func (req *Request) asksForSearch(q catalog.Question) bool {
+func (req *Request) asksForSearch(q asking.Question) bool {
 	o := req.Options
 	harmless := explorer.CheckOptions{Properties: o.Properties, LiveSymmetry: o.LiveSymmetry}
 	harmless.Workers, harmless.Interval = o.Workers, o.Interval
@@ -142,7 +143,7 @@ func (req Request) prove(ctx context.Context, e *catalog.Entry, at catalog.Const
 	if err != nil || hasRun(r.Result) {
 		return nil
 	}
-	base, q := e, catalog.Question{}
+	base, q := e, asking.Question{}
 	if asked := catalog.AskedOf(e); asked != nil {
 		base, q = asked.Base, asked.Question
 	}
@@ -179,7 +180,7 @@ func (req Request) prove(ctx context.Context, e *catalog.Entry, at catalog.Const
 
 // Needed names the model's own properties that a proof must establish before it may end a search. These are the
 // selected ones or, if there is neither a selection nor a question, the safety properties that users rely on.
-func Needed(base *catalog.Entry, at catalog.Constants, q catalog.Question, selected []string) []string {
+func Needed(base *catalog.Entry, at catalog.Constants, q asking.Question, selected []string) []string {
 	if selected == nil && len(q.Properties()) == 0 {
 		return promises(base, at)
 	}

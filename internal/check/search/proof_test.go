@@ -5,11 +5,12 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/polling"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
@@ -108,7 +109,7 @@ func TestWhatNeverGetsTheProof(t *testing.T) {
 	if (&Request{Prover: &credulous{}, Thorough: &Thorough{}}).MayProve(&raft.Protocol, variant.Defaults(&raft.Protocol)) {
 		t.Error("--thorough may get the proof")
 	}
-	for _, q := range []catalog.Question{{Story: "heal"}, {Given: []string{"done"}}, {Situation: "1 1"}} {
+	for _, q := range []asking.Question{{Story: "heal"}, {Given: []string{"done"}}, {Situation: "1 1"}} {
 		e := polling.Entry()
 		catalog.SetAsked(e, &catalog.Asked{Question: q})
 		if req.MayProve(e, variant.Defaults(e)) {
@@ -118,15 +119,15 @@ func TestWhatNeverGetsTheProof(t *testing.T) {
 }
 
 func TestWhatAProofMustEstablish(t *testing.T) {
-	at, question := variant.Defaults(&twopc.Protocol), catalog.Question{Invariants: []string{"TRUE"}}
+	at, question := variant.Defaults(&twopc.Protocol), asking.Question{Invariants: []string{"TRUE"}}
 	for _, c := range []struct {
-		q              catalog.Question
+		q              asking.Question
 		selected, want []string
 	}{
 		{want: []string{"TypeOK", "TCConsistent", "CommitNeedsAllPrepared"}},
 		{selected: []string{"TCommit"}, want: []string{"TCommit"}},
 		{q: question},
-		{q: question, selected: []string{"TCommit", catalog.Invariant}, want: []string{"TCommit"}},
+		{q: question, selected: []string{"TCommit", asking.Invariant}, want: []string{"TCommit"}},
 	} {
 		if got := Needed(&twopc.Protocol, at, c.q, c.selected); !slices.Equal(got, c.want) {
 			t.Errorf("%+v: got %q", c, got)
@@ -160,7 +161,7 @@ func TestWhenASearchIsLong(t *testing.T) {
 func TestALongSearchAfterAStorySaysWhy(t *testing.T) {
 	shortenLongSearches(t, 100)
 	e, calls := polling.Entry(), 0
-	catalog.SetAsked(e, &catalog.Asked{Question: catalog.Question{Story: "heal"}})
+	catalog.SetAsked(e, &catalog.Asked{Question: asking.Question{Story: "heal"}})
 	req := Request{Waiting: Waiting{AfterStory: func() { calls++ }}}
 	req.warnOfLongStory(e, variant.Defaults(e))
 	req.Options.Level(explorer.Level{Depth: 1, States: 100})

@@ -4,10 +4,12 @@ import (
 	"context"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // check is explorer.Check, but for a question it first does what needs no search. It updates the options to those that
@@ -49,7 +51,7 @@ func checkQuestion(
 	if o.Show != "" && asked.Question.Assumes() {
 		return showFromAssumed(ctx, model, o, correct)
 	}
-	if !asked.Question.Occurs() || o.Show != catalog.Goal {
+	if !asked.Question.Occurs() || o.Show != asking.Goal {
 		return checkFast(ctx, model, *o)
 	}
 	situation, err := asked.Situation(c)
@@ -75,7 +77,7 @@ func checkQuestion(
 // replay returns the result of taking the steps of a solution, or nil if they do not end in the goal, as may happen
 // with a bug or an edit.
 func replay(ctx context.Context, model catalog.Checkable, solution catalog.Solution) *explorer.Result {
-	o := explorer.CheckOptions{Show: catalog.Goal, NoReduction: true}
+	o := explorer.CheckOptions{Show: asking.Goal, NoReduction: true}
 	o.Workers, o.MaxStates = 1, 1
 	for _, p := range solution.Phases {
 		o.From = append(o.From, p.Steps...)
@@ -123,7 +125,7 @@ func Violates(model catalog.Checkable, steps []explorer.Step) bool {
 // certifyQuestion chooses the certificate of a model that answers a question. That of the model without the question
 // covers any part of its behaviours. For others, the search certifies itself, or else does without message abstraction.
 func certifyQuestion(e *catalog.Entry, at catalog.Constants, model catalog.Checkable, o *explorer.CheckOptions) error {
-	if q, ok := model.(catalog.Questioned); ok && !q.Uncertified && e.Original == nil {
+	if q, ok := model.(entries.Questioned); ok && !q.Uncertified && e.Original == nil {
 		return Certificate(catalog.AskedOf(e).Base, at, q.Base, o)
 	}
 	m, err := model.Untyped().Compile(machine.CompileOptions{Every: true})

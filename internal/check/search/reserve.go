@@ -8,13 +8,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/adequacy"
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -142,7 +143,7 @@ func (r *Result) skipsOwnTemporal(e *catalog.Entry) bool {
 // steps. A loop that needs such a step, as a livelock with growing tokens does, was then not seen.
 func LivenessIsCut(r *explorer.Result) bool {
 	holds := func(t explorer.TemporalStatus) bool { return t.Verdict == explorer.Holds }
-	cuts := func(c explorer.Cut) bool { return c.Steps > 0 && c.Name != catalog.Restriction && !c.AssumedToEnd }
+	cuts := func(c explorer.Cut) bool { return c.Steps > 0 && c.Name != asking.Restriction && !c.AssumedToEnd }
 	l := &r.Ledger
 	return r.Verdict == explorer.Holds && !isModule(r) && slices.ContainsFunc(l.Temporal, holds) &&
 		slices.ContainsFunc(slices.Concat(l.Bounds, l.Constraints), cuts)

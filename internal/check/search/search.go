@@ -11,7 +11,6 @@ import (
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -191,7 +190,7 @@ func Certificate(e *catalog.Entry, at catalog.Constants, model spec.Checkable, o
 	if e.Small == nil || len(model.Untyped().Reductions()) == 0 || opts.NoReduction {
 		return nil
 	}
-	if asked.AskedOf(e) != nil {
+	if catalog.AskedOf(e) != nil {
 		return certifyQuestion(e, at, model, opts)
 	}
 	small := e.Small(at).WithBug(at.Bug)

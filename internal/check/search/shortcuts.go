@@ -6,9 +6,11 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/limit"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // shortcuts is implemented by a model that answers a question.
@@ -23,7 +25,7 @@ const quickStates = 5000
 
 // checkFast is explorer.Check for a model that answers a question.
 func checkFast(ctx context.Context, model catalog.Checkable, o explorer.CheckOptions) (*explorer.Result, error) {
-	questioned, _ := model.(catalog.Questioned)
+	questioned, _ := model.(entries.Questioned)
 	s, ok := questioned.Checkable.(shortcuts)
 	if !ok {
 		return explorer.Check(ctx, model, o)
@@ -33,7 +35,7 @@ func checkFast(ctx context.Context, model catalog.Checkable, o explorer.CheckOpt
 	}
 	ordinary := cmp.Or(o.Order, explorer.BFS) == explorer.BFS && !o.NoReduction && !o.Exact && o.Bitstate == 0
 	narrowed := o.MaxDepth > 0 || len(o.From) > 0 || o.MaxStates > 0 && o.MaxStates <= quickStates
-	if o.Show == catalog.Goal && ordinary && !narrowed && s.Separable() {
+	if o.Show == asking.Goal && ordinary && !narrowed && s.Separable() {
 		return checkPerNode(ctx, model, s, o)
 	}
 	return explorer.Check(ctx, model, o)
@@ -87,6 +89,6 @@ func outOfReach(length int, quick *explorer.Result, most uint64) bool {
 func impossible(model string, order explorer.Order, solution catalog.Solution) *explorer.Result {
 	r := &explorer.Result{Model: model, Verdict: explorer.NotShown, Solution: &solution}
 	r.Ledger = explorer.Ledger{Order: cmp.Or(order, explorer.BFS), Exhausted: true}
-	r.Ledger.Witnesses = []explorer.Witness{{Name: catalog.Goal, Required: true}}
+	r.Ledger.Witnesses = []explorer.Witness{{Name: asking.Goal, Required: true}}
 	return r
 }

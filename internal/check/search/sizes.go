@@ -9,7 +9,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/adequacy"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // Group says which properties are checked at a size. The values appear in JSON.
@@ -135,7 +135,7 @@ func (f *frontier) learn(s, other *Size) {
 
 // raise adds the sizes that have one constant larger than s. Unless beyond is set, none exceeds the user's constant.
 func (f *frontier) raise(s *Size, beyond bool) {
-	for _, p := range asked.Stated(f.entry, s.Constants) {
+	for _, p := range entries.Stated(f.entry, s.Constants) {
 		v, steps := s.Constants.Int(p.Name)+1, s.steps
 		if v > f.base.Int(p.Name) {
 			steps++

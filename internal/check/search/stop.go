@@ -9,9 +9,9 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // stops notes the limits that end a search but not its context: those on memory, depth and states.

@@ -4,8 +4,9 @@ import (
 	"context"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -56,10 +57,10 @@ func TestStoppedSolverKeepsTheQuickSearch(t *testing.T) {
 		spec.Do("Add", func(s *counter) bool { s.N++; return true }),
 		spec.Do("Double", func(s *counter) bool { s.N *= 2; return true }),
 	}}
-	m.Properties = append(m.Properties, spec.Reachable(catalog.Goal, func(*counter) bool { return false }))
+	m.Properties = append(m.Properties, spec.Reachable(asking.Goal, func(*counter) bool { return false }))
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	r, err := checkPerNode(ctx, m, stoppedSolver{stop: stop}, explorer.CheckOptions{Show: catalog.Goal})
+	r, err := checkPerNode(ctx, m, stoppedSolver{stop: stop}, explorer.CheckOptions{Show: asking.Goal})
 	if err != nil || r.Verdict != explorer.Incomplete || r.Distinct < quickStates {
 		t.Errorf("got %+v, %v", r, err)
 	}

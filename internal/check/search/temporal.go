@@ -9,7 +9,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // Elsewhere is a property that a model has only at other constants than those of a run.
@@ -47,7 +47,7 @@ func elsewhere(e *catalog.Entry, at catalog.Constants, wanted func(*machine.Prop
 		if name == "" {
 			continue
 		}
-		changed, given := maps.Clone(c.Values), asked.Given(e, c)
+		changed, given := maps.Clone(c.Values), entries.Given(e, c)
 		maps.DeleteFunc(changed, func(name string, v int) bool { return v == at.Values[name] })
 		maps.Copy(given, changed)
 		found := &Elsewhere{Property: name, Changed: Flags(e, changed), Flags: Flags(e, given), constants: c}
@@ -61,7 +61,7 @@ func elsewhere(e *catalog.Entry, at catalog.Constants, wanted func(*machine.Prop
 
 // Livelock returns the classic livelock of a model, or nil. It need not exist with a bug, an edit or a question.
 func Livelock(e *catalog.Entry, at catalog.Constants) *catalog.Livelock {
-	if e.Liveness == nil || e.Original != nil || at.Bug != "" || asked.AskedOf(e) != nil {
+	if e.Liveness == nil || e.Original != nil || at.Bug != "" || catalog.AskedOf(e) != nil {
 		return nil
 	}
 	return e.Liveness.Livelock

@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/original"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // unreducedStates limits the search of an original whose reductions are not certified. Its states are slow.

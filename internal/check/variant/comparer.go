@@ -8,8 +8,8 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/reuse"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // comparer remembers the comparisons of one command. It travels in the context, because the calls that share it pass

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/original"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Counts are the numbers of distinct states in two searches with the same properties and reductions.

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/original"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Kind says what an edit does to the steps of a model. The values appear in JSON.

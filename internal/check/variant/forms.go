@@ -4,9 +4,9 @@ package variant
 // constants select. This file finds out whether another form of a copy has the edits of the main one.
 
 import (
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Gap is an edit of a copy's main form that another form lacks.

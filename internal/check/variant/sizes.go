@@ -13,7 +13,7 @@ import (
 	"github.com/mcheck/mcheck/internal/check/adequacy"
 	"github.com/mcheck/mcheck/internal/check/original"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // Defaults returns the constants of a command line that gives none.
@@ -108,7 +108,7 @@ func Sizes(e *catalog.Entry) []catalog.Constants {
 	for _, x := range bugs {
 		add(x.Constants)
 	}
-	for _, p := range marks.Stated(e, base) {
+	for _, p := range entries.Stated(e, base) {
 		if p.Name == Nodes(e) {
 			add(base.With(p.Name, base.Int(p.Name)-1))
 		}
@@ -479,5 +479,5 @@ func Likely(ctx context.Context, e *catalog.Entry, x Exposing) bool {
 
 // Given returns the constants that a command line must give.
 func Given(e *catalog.Entry, c catalog.Constants) map[string]int {
-	return marks.Given(e.Stable().Current(), c.WithBug(""))
+	return entries.Given(e.Stable().Current(), c.WithBug(""))
 }

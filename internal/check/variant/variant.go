@@ -2,7 +2,7 @@
 // constants. No result depends on time or on the number of workers, so a report can be verified.
 package variant
 
-import "github.com/mcheck/mcheck/internal/model/catalog"
+import "github.com/mcheck/mcheck/catalog"
 
 // The places in a copy's directory.
 const (

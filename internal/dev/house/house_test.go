@@ -200,7 +200,7 @@ func TestImportsRunDownwards(t *testing.T) {
 		{"models/raft", "internal/engine/machine", "only the public API"},
 		{"checktest", "simnet", "checktest depends on simnet"},
 		{"checktest", "internal/tla", "must not link"},
-		{"internal/model/catalog", "spec", "spec is on a cycle"},
+		{"spec", "internal/model/answer", "spec is on a cycle"},
 	} {
 		p := graph[c.from]
 		saved := *p

@@ -6,7 +6,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -15,7 +14,7 @@ import (
 // the action of its name, if there is one, and is added otherwise.
 func Refutes[S any](t *testing.T, entry *catalog.Entry, given map[string]int, property string, slip spec.Action[S]) {
 	t.Helper()
-	m := Model(t, entry, marks.AsEdited(Constants(t, entry, given, ""))).(spec.Model[S])
+	m := Model(t, entry, catalog.AsEdited(Constants(t, entry, given, ""))).(spec.Model[S])
 	var opts explorer.CheckOptions
 	check := func() *explorer.Result {
 		r, err := explorer.Check(t.Context(), m, opts)

@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Story replays a story at the constants that fit it. It returns the sentences of its outcome, joined by semicolons, or
@@ -24,7 +25,7 @@ func StoryReasons(t *testing.T, entry *catalog.Entry, bug, text string) string {
 
 func replayed(t *testing.T, entry *catalog.Entry, given map[string]int, bug, text string) *play.Account {
 	t.Helper()
-	q, construct := catalog.Question{Story: text, Method: catalog.Latest}, entry.New
+	q, construct := asking.Question{Story: text, Method: asking.Latest}, entry.New
 	if links := entry.Questions.Links; links != nil && links.New != nil {
 		construct = links.New
 	}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -176,7 +175,7 @@ func Copy(edit Edit) *catalog.Entry {
 	e.Proof = &catalog.Proof{Files: e.Sources, File: "motion.md", Obligations: []catalog.Obligation{
 		catalog.Holds("Backed", catalog.Scope{}), catalog.Holds("OneOutcome", catalog.Scope{}),
 	}}
-	marks.SetCopy(e, &marks.Copy{FS: e.Sources, Changes: []marks.Change{{Part: variant.Rules}}, InheritsProof: true})
+	catalog.SetCopy(e, &catalog.Copy{FS: e.Sources, Changes: []catalog.Change{{Part: variant.Rules}}, InheritsProof: true})
 	e.New = variant.Adapt(new(*e), e.New, func(variant.Changed) string { return "" })
 	return e
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -39,7 +38,7 @@ func Copy(change string, gaps ...variant.Gap) *catalog.Entry {
 	e.Bugs = nil
 	e.Original = Entry()
 	e.Sources = fstest.MapFS{}
-	marks.SetCopy(e, &marks.Copy{FS: files{e.Sources, gaps}, Changes: []marks.Change{{Part: variant.Rules}}})
+	catalog.SetCopy(e, &catalog.Copy{FS: files{e.Sources, gaps}, Changes: []catalog.Change{{Part: variant.Rules}}})
 	e.New = variant.Adapt(new(*e), e.New, func(variant.Changed) string { return "" })
 	return e
 }

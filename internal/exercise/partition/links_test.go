@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 )
 
 func TestBrokenLinks(t *testing.T) {
@@ -54,7 +54,7 @@ func TestAnArrowBlocksOneDirection(t *testing.T) {
 
 func TestAStoryCanBreakOneDirection(t *testing.T) {
 	const story = "Partition: what leader -> follower means\npartition s1 -> others\ns1 -> s2"
-	if changes := Changes(catalog.Question{Story: story}); len(changes) != 1 || changes[0].Text != "s1 -> others" {
+	if changes := Changes(asking.Question{Story: story}); len(changes) != 1 || changes[0].Text != "s1 -> others" {
 		t.Errorf("got the changes %v", changes)
 	}
 }
@@ -87,7 +87,7 @@ func TestTheFlagHasOneReading(t *testing.T) {
 		{servers, "s1 A | others", `no node "A"`},
 		{servers, "leader | others", `no node "leader"`},
 	} {
-		p, err := Flag(catalog.Question{Partition: c.text, Method: catalog.Latest}).Read(c.nodes, nil)
+		p, err := Flag(asking.Question{Partition: c.text, Method: asking.Latest}).Read(c.nodes, nil)
 		got := fmt.Sprint(err)
 		if err == nil && p.Partial() {
 			got = fmt.Sprintf("%s (%s)", p.BrokenInWords(), p.Legend)
@@ -99,7 +99,7 @@ func TestTheFlagHasOneReading(t *testing.T) {
 		}
 	}
 	// Given logs have their own order of names.
-	q := catalog.Question{Partition: "A | others", Situation: "B: 1; A: 2", Method: catalog.Latest}
+	q := asking.Question{Partition: "A | others", Situation: "B: 1; A: 2", Method: asking.Latest}
 	if _, err := Flag(q).Read(servers, nil); err == nil {
 		t.Error("the flag has named the nodes beside a situation")
 	}

@@ -7,11 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/steps"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -35,7 +36,7 @@ func TestRead(t *testing.T) {
 
 func TestChanges(t *testing.T) {
 	const story = "Partition tolerance\n1. Partition: a | b # why\na -> b\nThe partition heals.\n# heal\npartition a b"
-	changes := Changes(catalog.Question{Story: story, Partition: "b | a"})
+	changes := Changes(asking.Question{Story: story, Partition: "b | a"})
 	if !slices.Equal(changes, []Change{{Line: 2, Text: "a | b"}, {Line: 4}, {Text: "b | a"}}) {
 		t.Errorf("got the changes %v", changes)
 	}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 const network = `(?i)^(?:(?:the )?network )?`
@@ -119,9 +119,9 @@ func (c Change) Locate(err error) error {
 }
 
 // Changes returns those of a question: the ones in its story, and then that of its flag.
-func Changes(q catalog.Question) (all []Change) {
+func Changes(q asking.Question) (all []Change) {
 	for _, l := range rowtext.Directives(q.Story, IsChange) {
-		all = append(all, Change{Line: l.Number, Text: sidesIn(l.Text), strict: q.Method >= catalog.Literal})
+		all = append(all, Change{Line: l.Number, Text: sidesIn(l.Text), strict: q.Method >= asking.Literal})
 	}
 	if q.Partition != "" {
 		all = append(all, Flag(q))
@@ -130,13 +130,13 @@ func Changes(q catalog.Question) (all []Change) {
 }
 
 // Flag returns the change that --partition gives.
-func Flag(q catalog.Question) Change {
-	isNew := q.Method >= catalog.Literal
+func Flag(q asking.Question) Change {
+	isNew := q.Method >= asking.Literal
 	return Change{Text: q.Partition, strict: isNew, ownNames: isNew && q.Story == "" && q.Situation == ""}
 }
 
 // In reports whether a question has a partition, in its flag or in its story.
-func In(q catalog.Question) bool { return Changes(q) != nil }
+func In(q asking.Question) bool { return Changes(q) != nil }
 
 const forms = `expected "partition a b | c" or "heal"`
 

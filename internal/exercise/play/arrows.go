@@ -8,12 +8,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // cue is a step, the delivery of one message, or a change of the network.
@@ -57,11 +58,11 @@ func arrowNotation(actions []string, textbook bool) rowtext.Notation {
 
 // readArrows reads a story that begins in a situation, or in an initial state if that is nil.
 func readArrows(
-	q catalog.Question, s *stage, declared catalog.Stories, start *catalog.Situation,
+	q asking.Question, s *stage, declared catalog.Stories, start *catalog.Situation,
 ) (*rowtext.Sheet, *story.Script, error) {
 	changes := partition.Changes(q)
 	p := &player{stage: s, declared: declared, changes: changes, textbook: isTextbook(q)}
-	p.literal, p.continues = q.Method >= catalog.Literal, !q.Replays()
+	p.literal, p.continues = q.Method >= asking.Literal, !q.Replays()
 	sheet, err := rowtext.Read(q.Story, arrowNotation(p.knownActions(), p.textbook))
 	if err != nil {
 		return nil, nil, err

@@ -5,7 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -50,7 +51,7 @@ func TestStoriesOfReceive(t *testing.T) {
 		{"", "Send\nSend", "possible"},
 	} {
 		got := "possible"
-		if a, err := replay(relay(c.sender), catalog.Question{Story: c.story}); err != nil {
+		if a, err := replay(relay(c.sender), asking.Question{Story: c.story}); err != nil {
 			got = "error: " + err.Error()
 		} else if a.Outcome.Impossible != "" {
 			got = "impossible: " + a.Outcome.Impossible

@@ -6,10 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/exercise/play"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/threepc"
 	"github.com/mcheck/mcheck/models/twopc"
@@ -91,7 +92,7 @@ func TestAPossibleStoryEndsWithAReachableEvent(t *testing.T) {
 		constants := must(c.entry.Constants(c.at, ""))
 		model, lines := must(c.entry.New(constants)), strings.Split(c.lines, ",")
 		possible := func(text string, reach ...string) *play.Account {
-			q := catalog.Question{Story: text, Reach: reach, Method: catalog.Latest}
+			q := asking.Question{Story: text, Reach: reach, Method: asking.Latest}
 			if a, err := play.Replay(c.entry, constants, model, q); err == nil && a.Outcome.Impossible == "" {
 				return a
 			}

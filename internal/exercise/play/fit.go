@@ -10,10 +10,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/engine/steps"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // roomError means that a story needs larger constants.
@@ -30,7 +31,7 @@ type roomError struct {
 // Fit returns constants at which the story of a question can be replayed. It keeps the given ones. The function
 // build makes a model of e, or rejects the constants.
 func Fit(
-	e *catalog.Entry, q catalog.Question, given map[string]int, bug string,
+	e *catalog.Entry, q asking.Question, given map[string]int, bug string,
 	build func(catalog.Constants) (catalog.Checkable, error),
 ) (map[string]int, error) {
 	if _, script, err := readRows(e, q, given); err != nil {
@@ -84,7 +85,7 @@ func Fit(
 
 // sized returns the constants with the nodes and the bounds that a story needs.
 func (f fitter) sized(
-	e *catalog.Entry, q catalog.Question, c catalog.Constants, mayShrink bool,
+	e *catalog.Entry, q asking.Question, c catalog.Constants, mayShrink bool,
 ) (map[string]int, error) {
 	model, err := f.build(c)
 	if err != nil {
@@ -112,7 +113,7 @@ type fitter struct {
 }
 
 // withPreferred turns on the switches that the phrases of a story prefer, as far as the given constants allow that.
-func (f fitter) withPreferred(e *catalog.Entry, q catalog.Question, c catalog.Constants) catalog.Constants {
+func (f fitter) withPreferred(e *catalog.Entry, q asking.Question, c catalog.Constants) catalog.Constants {
 	sheet, err := Sheet(e, q)
 	if err != nil {
 		return c // the replay reports it
@@ -142,7 +143,7 @@ func (f fitter) withPreferred(e *catalog.Entry, q catalog.Question, c catalog.Co
 
 // withNamedNodes returns the constants with just the nodes that the story and its question name. It returns nil if
 // their number is given, if they name only one, or if they speak of others.
-func (f fitter) withNamedNodes(e *catalog.Entry, q catalog.Question, c catalog.Constants) (map[string]int, error) {
+func (f fitter) withNamedNodes(e *catalog.Entry, q asking.Question, c catalog.Constants) (map[string]int, error) {
 	sheet, err := Sheet(e, q)
 	isFree := slices.ContainsFunc(f.free, func(p catalog.Param) bool { return p.Name == f.nodes })
 	if err != nil || !isFree || slices.ContainsFunc(partition.Changes(q), partition.Change.HasRest) {

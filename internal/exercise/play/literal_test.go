@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/threepc"
 	"github.com/mcheck/mcheck/models/twopc"
@@ -85,7 +86,7 @@ func TestNothingIsAddedToAStory(t *testing.T) {
 
 		{r, oldReply, "s1 accepts"},
 	} {
-		if got := transcript(c.entry, c.story, catalog.Latest); !strings.Contains(got, c.want) {
+		if got := transcript(c.entry, c.story, asking.Latest); !strings.Contains(got, c.want) {
 			t.Errorf("%s, %q:\n got %s\nwant %s", c.entry.Name, c.story, got, c.want)
 		}
 	}
@@ -101,7 +102,7 @@ func TestTheMethodTextbookKeepsItsReading(t *testing.T) {
 		{&twopc.Protocol, bothVote + "r1 commits", "impossible: line 3"},
 		{&twopc.Protocol, "partition TM -> r1 r2 | r1 -> TM", "possible: "},
 	} {
-		if got := transcript(c.entry, c.story, catalog.Textbook); !strings.Contains(got, c.want) {
+		if got := transcript(c.entry, c.story, asking.Textbook); !strings.Contains(got, c.want) {
 			t.Errorf("%s, %q:\n got %s\nwant %s", c.entry.Name, c.story, got, c.want)
 		}
 	}

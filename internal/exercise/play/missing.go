@@ -142,7 +142,7 @@ func (p *player) inWords() bool {
 	return p.textbook && !slices.ContainsFunc(p.cues, isFormal)
 }
 
-// assume is followLiterally for the method catalog.Textbook, which may add any receiving step at any point.
+// assume is followLiterally for the method asking.Textbook, which may add any receiving step at any point.
 func (p *player) assume(runs []run) (after []run, done int, err error) {
 	searches := []completion{{lazy: true}, {}}
 	if p.allowsSuspicions() { // a story gets wrong timeouts only if it cannot do without

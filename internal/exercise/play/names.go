@@ -10,9 +10,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 var (
@@ -126,7 +127,7 @@ func (p *player) isNodeType(t reflect.Type) bool {
 
 // nameValues gives the story's own names for values, such as the elements of a set, to those of the model that the
 // story does not mention. It changes user, which has the names of the first two domains.
-func (p *player) nameValues(user []string, q catalog.Question) error {
+func (p *player) nameValues(user []string, q asking.Question) error {
 	if p.declared.Values == nil {
 		return nil
 	}

@@ -5,7 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/models/mutex"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -63,7 +64,7 @@ func TestNoOvertaking(t *testing.T) {
 		{&mutex.Protocol, requested + "p1 -> p2: last", "error: line 4: p2 cannot receive Acknowledge now"},
 	} {
 		got := "possible"
-		if a, err := replay(c.model, catalog.Question{Story: c.story}); err != nil {
+		if a, err := replay(c.model, asking.Question{Story: c.story}); err != nil {
 			got = "error: " + err.Error()
 		} else if a.Outcome.Impossible != "" {
 			got = "impossible: " + a.Outcome.Impossible

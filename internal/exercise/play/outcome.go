@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // resultTeller is a state that says what a run has produced, such as a snapshot.

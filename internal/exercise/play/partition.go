@@ -6,10 +6,10 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -99,13 +99,13 @@ func (r run) allows(q *position) bool {
 }
 
 // isStepless reports whether a story of arrows only changes the network.
-func isStepless(q catalog.Question) bool {
+func isStepless(q asking.Question) bool {
 	sheet, err := rowtext.Read(q.Story, arrowNotation(nil, isTextbook(q)))
 	return err == nil && len(sheet.Lines) == 0
 }
 
 // NeedsSenders reports whether a question has a partition or an arrow.
-func NeedsSenders(q catalog.Question) bool {
+func NeedsSenders(q asking.Question) bool {
 	sheet, err := rowtext.Read(q.Story, arrowNotation(nil, isTextbook(q)))
 	return partition.In(q) || err == nil && len(sheet.Of(rowtext.Arrow)) > 0
 }

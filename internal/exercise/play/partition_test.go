@@ -8,9 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
@@ -46,10 +47,10 @@ func TestDecoratedLinesChangeNoAnswer(t *testing.T) {
 		example := string(content)
 		// On the first line, a partition that is not read would be the title.
 		for _, text := range []string{example, example[strings.Index(example, "partition"):]} {
-			plain, err := replay(e, catalog.Question{Story: text})
+			plain, err := replay(e, asking.Question{Story: text})
 			if err != nil { // it lacks the steps before the partition
 				text, _, _ = strings.Cut(text, "\n")
-				if plain, err = replay(e, catalog.Question{Story: text}); err != nil {
+				if plain, err = replay(e, asking.Question{Story: text}); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -61,7 +62,7 @@ func TestDecoratedLinesChangeNoAnswer(t *testing.T) {
 					}
 				}
 				typed := strings.Join(lines, pick(r, "\n", "\r\n"))
-				a, err := replay(e, catalog.Question{Story: typed})
+				a, err := replay(e, asking.Question{Story: typed})
 				if err != nil || fmt.Sprint(eventsOf(a)) != fmt.Sprint(eventsOf(plain)) {
 					t.Fatalf("%s: the answer changes (%v):\n%s", e.Name, err, typed)
 				}
@@ -83,7 +84,7 @@ func TestTitleThatNamesANodeIsQuoted(t *testing.T) {
 		{&paxos.Protocol, "Partition A\nA: p1\nB: p1", "'Partition A' in line 1"},
 		{&paxos.Protocol, "Partition A\nS1: p1\nS2: p1", ""},
 	} {
-		if a, err := replay(c.e, catalog.Question{Story: c.story}); err != nil || a.Ignored != c.want {
+		if a, err := replay(c.e, asking.Question{Story: c.story}); err != nil || a.Ignored != c.want {
 			t.Errorf("%q: got %+v, %v; want %q", c.story, a, err, c.want)
 		}
 	}
@@ -97,7 +98,7 @@ func TestUnknownArgumentIsAnError(t *testing.T) {
 		"Update(r1, remove  e1)": "impossible", // it needs an earlier add
 	} {
 		got := "possible"
-		if a, err := replay(&crdt.Protocol, catalog.Question{Story: text}); err != nil {
+		if a, err := replay(&crdt.Protocol, asking.Question{Story: text}); err != nil {
 			got = strings.TrimPrefix(err.Error(), "line 1: ")
 		} else if a.Outcome.Impossible != "" {
 			got = "impossible"
@@ -112,7 +113,7 @@ func TestUnknownNodeRaisesTheirNumber(t *testing.T) {
 	e := crdt.Protocol
 	e.Params = slices.Clone(e.Params)
 	e.Params[slices.IndexFunc(e.Params, func(p catalog.Param) bool { return p.Name == "replicas" })].Default = 2
-	fitted, err := play.Fit(&e, catalog.Question{Story: "Update(r3, add e1)"}, nil, "", e.New)
+	fitted, err := play.Fit(&e, asking.Question{Story: "Update(r3, add e1)"}, nil, "", e.New)
 	if err != nil || fitted["replicas"] != 3 {
 		t.Errorf("got %v, %v", fitted, err)
 	}
@@ -134,7 +135,7 @@ func TestConstantsFitSidesAndArguments(t *testing.T) {
 		{story: cut, given: map[string]int{"replicas": 3}, want: "no side has r3"},
 		{story: "partition r1 | r3", want: "no side has r2"},
 	} {
-		fitted, err := play.Fit(&crdt.Protocol, catalog.Question{Story: c.story}, c.given, "", crdt.Protocol.New)
+		fitted, err := play.Fit(&crdt.Protocol, asking.Question{Story: c.story}, c.given, "", crdt.Protocol.New)
 		if got := fmt.Sprint(fitted["replicas"], " and ", fitted["elements"], err); !strings.Contains(got, c.want) {
 			t.Errorf("%q: got %s; want %s", c.story, got, c.want)
 		}

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/picture"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -32,7 +32,7 @@ var (
 	command   = rowtext.Pattern(`(?i)^(time ?out|crash|restart) (?:the )?([\pL\pN_]+)[.,;]?$`)
 	// decision accepts only the names of nodes, because stored stories may have "everyone votes yes" as a remark.
 	decision = rowtext.Pattern(`(?i)^(?:(\pL+\d+) (votes yes|votes no)|(TM) (commits|aborts))[.,;]?$`)
-	// act replaces decision in the method catalog.Textbook.
+	// act replaces decision in the method asking.Textbook.
 	act = rowtext.Pattern(`(?i)^(?:the )?([\pL\pN_]+) ` +
 		`(votes yes|votes no|commits|aborts|pre-?commits|sends pre-?commit|takes over)[.,;]?$`)
 	// election accepts only short names, so that "Nobody becomes leader" can still be a title.

@@ -6,8 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/raft"
@@ -15,7 +16,7 @@ import (
 )
 
 // lastWords returns the error of a story, why it cannot happen, or the sentence of its last step.
-func lastWords(e *catalog.Entry, q catalog.Question) string {
+func lastWords(e *catalog.Entry, q asking.Question) string {
 	a, err := replay(e, q)
 	switch {
 	case err != nil:
@@ -53,7 +54,7 @@ func TestPhrases(t *testing.T) {
 		elected + "s1 crashes and s2 times out":          "error: line 4: cannot read",
 		elected + "s1 -> s3: vote\ns3 -> s1":             "s1 ignores RequestVoteResponse",
 	} {
-		if got := lastWords(&raft.Protocol, catalog.Question{Story: text}); !strings.HasPrefix(got, want) {
+		if got := lastWords(&raft.Protocol, asking.Question{Story: text}); !strings.HasPrefix(got, want) {
 			t.Errorf("%q: got %s, want %s", text, got, want)
 		}
 	}
@@ -87,7 +88,7 @@ func TestStoriesOfOtherModels(t *testing.T) {
 				"the model allows at most 3 set elements",
 		},
 	} {
-		q := catalog.Question{Story: c.story, Reach: []string{c.reach}}
+		q := asking.Question{Story: c.story, Reach: []string{c.reach}}
 		if got := lastWords(c.entry, q); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%q: got %s, want %s", c.story, got, c.want)
 		}
@@ -119,7 +120,7 @@ func TestConstantsFitTheStory(t *testing.T) {
 		{"TM restarts", "", map[string]int{"recovery": 1}, "line 1: TMRestart needs --log-recovery; --log-recovery restarts"},
 		{"TM crashes\nTM restarts", "", map[string]int{"log-recovery": 0}, "line 2: TMRestart needs --log-recovery"},
 	} {
-		q := catalog.Question{Story: c.story, Reach: []string{c.reach}}
+		q := asking.Question{Story: c.story, Reach: []string{c.reach}}
 		v, err := play.Fit(&twopc.Protocol, q, c.given, "", builder(&twopc.Protocol))
 		got := fmt.Sprint(v["rms"], v["coordinator-crashes"], v["participant-crashes"], v["log-recovery"])
 		if err != nil {
@@ -133,7 +134,7 @@ func TestConstantsFitTheStory(t *testing.T) {
 
 func TestARoleInAnArrowIsAParaphrase(t *testing.T) {
 	for end, want := range map[string]bool{"TM": false, "coordinator": true} {
-		a, err := replay(&twopc.Protocol, catalog.Question{Story: "RMPrepare(r1)\nr1 -> " + end})
+		a, err := replay(&twopc.Protocol, asking.Question{Story: "RMPrepare(r1)\nr1 -> " + end})
 		if err != nil || a.Script.Paraphrased != want {
 			t.Errorf("%s: got %v, %v", end, a, err)
 		}
@@ -147,7 +148,7 @@ func TestOnlyNeededConventionsAreListed(t *testing.T) {
 		elected + "ClientRequest(s1)\ns1 -> s2": 3,
 		elected + "ClientRequest(s1)\ns1 -> s2 s3": 4,
 	} {
-		a, err := replay(&raft.Protocol, catalog.Question{Story: text})
+		a, err := replay(&raft.Protocol, asking.Question{Story: text})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -169,7 +170,7 @@ func TestABugHasNoDeclaredObstacle(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, err := play.Replay(e, c, model, catalog.Question{Story: "TMCommit"})
+	a, err := play.Replay(e, c, model, asking.Question{Story: "TMCommit"})
 	if err != nil || !strings.HasSuffix(a.Outcome.Impossible, "the step is not enabled") {
 		t.Errorf("got %v, %v", a, err)
 	}
@@ -207,7 +208,7 @@ func TestAStoryBeyondALimitNamesIt(t *testing.T) {
 		strings.Repeat("s1 times out\n", 8) + strings.Repeat("s1 restarts\n", 4): "allows at most --crashes 3",
 		strings.Repeat("s1 restarts\n", 3) + strings.Repeat("s1 times out\n", 9): "--terms 8 at these constants",
 	} {
-		if got := lastWords(&raft.Protocol, catalog.Question{Story: text}); !strings.HasSuffix(got, want) {
+		if got := lastWords(&raft.Protocol, asking.Question{Story: text}); !strings.HasSuffix(got, want) {
 			t.Errorf("%q: got %s, want %s", text, got, want)
 		}
 	}

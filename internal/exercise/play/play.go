@@ -8,12 +8,14 @@ import (
 	"slices"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -46,7 +48,7 @@ type Account struct {
 
 // Of returns the story of a model that answers a question, or nil.
 func Of(model catalog.Checkable) *Account {
-	questioned, _ := model.(catalog.Questioned)
+	questioned, _ := model.(entries.Questioned)
 	if m, ok := questioned.Checkable.(interface{ Story() *Account }); ok {
 		return m.Story()
 	}
@@ -54,7 +56,7 @@ func Of(model catalog.Checkable) *Account {
 }
 
 // Replay replays the story of a question on the model of e at some constants.
-func Replay(e *catalog.Entry, c catalog.Constants, model catalog.Checkable, q catalog.Question) (*Account, error) {
+func Replay(e *catalog.Entry, c catalog.Constants, model catalog.Checkable, q asking.Question) (*Account, error) {
 	sheet, script, err := readRows(e, q, c.Values)
 	if err != nil {
 		return nil, err
@@ -119,13 +121,13 @@ func declared(e *catalog.Entry) catalog.Stories {
 	return *e.Questions.Stories
 }
 
-func isTextbook(q catalog.Question) bool { return q.Method >= catalog.Textbook }
+func isTextbook(q asking.Question) bool { return q.Method >= asking.Textbook }
 
 // isCorrect reports whether a model has the rules of its protocol, of which declared reasons speak.
 func isCorrect(e *catalog.Entry, c catalog.Constants) bool { return c.Bug == "" && e.Original == nil }
 
 // declaredFor returns the declarations that apply to a question. A stored one keeps the reading of its method.
-func declaredFor(e *catalog.Entry, c catalog.Constants, q catalog.Question) catalog.Stories {
+func declaredFor(e *catalog.Entry, c catalog.Constants, q asking.Question) catalog.Stories {
 	s := declared(e)
 	if !isCorrect(e, c) {
 		s.Obstacle, s.Reasons, s.IfLost = nil, nil, nil
@@ -133,7 +135,7 @@ func declaredFor(e *catalog.Entry, c catalog.Constants, q catalog.Question) cata
 	if s.Arrivals == nil && e.Original != nil { // an earlier release wrote the copy
 		s.Arrivals = declared(e.Original).Arrivals
 	}
-	if q.Method < catalog.Literal {
+	if q.Method < asking.Literal {
 		s.Outdated = nil
 	}
 	isPartial := func(c partition.Change) bool { return partition.MayBePartial(c.Text) }
@@ -164,7 +166,7 @@ func (a *Account) addEnding(s *stage, declared catalog.Stories) {
 }
 
 // situation returns the one in which the story begins, or nil.
-func situation(e *catalog.Entry, q catalog.Question, given map[string]int) (*catalog.Situation, error) {
+func situation(e *catalog.Entry, q asking.Question, given map[string]int) (*catalog.Situation, error) {
 	if q.Situation == "" {
 		return nil, nil
 	}
@@ -173,7 +175,7 @@ func situation(e *catalog.Entry, q catalog.Question, given map[string]int) (*cat
 
 // Sheet separates a story about e from its prose, and rejects a line of prose that holds a step. It needs no model, so
 // it does not know steps without arguments.
-func Sheet(e *catalog.Entry, q catalog.Question) (*rowtext.Sheet, error) {
+func Sheet(e *catalog.Entry, q asking.Question) (*rowtext.Sheet, error) {
 	reader, hasRows := declared(e).Rows.(*story.Reader)
 	notation := arrowNotation(nil, isTextbook(q))
 	if hasRows {
@@ -196,7 +198,7 @@ func Sheet(e *catalog.Entry, q catalog.Question) (*rowtext.Sheet, error) {
 }
 
 // readRows returns nothing if the model's stories have arrows.
-func readRows(e *catalog.Entry, q catalog.Question, given map[string]int) (*rowtext.Sheet, *story.Script, error) {
+func readRows(e *catalog.Entry, q asking.Question, given map[string]int) (*rowtext.Sheet, *story.Script, error) {
 	reader, ok := declared(e).Rows.(*story.Reader)
 	if !ok {
 		return nil, nil, nil

@@ -6,9 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/ring"
@@ -25,7 +26,7 @@ func builder(e *catalog.Entry) func(catalog.Constants) (catalog.Checkable, error
 	}
 }
 
-func replay(e *catalog.Entry, q catalog.Question) (*play.Account, error) {
+func replay(e *catalog.Entry, q asking.Question) (*play.Account, error) {
 	fitted, err := play.Fit(e, q, nil, "", builder(e))
 	if err != nil {
 		return nil, err
@@ -98,7 +99,7 @@ func TestArrows(t *testing.T) {
 		{elected + "Timeuot(s2)", "error", "unknown step"},
 		{strings.Repeat(exchange, 101), "error", "too long"},
 	} {
-		a, err := replay(&raft.Protocol, catalog.Question{Story: c.story})
+		a, err := replay(&raft.Protocol, asking.Question{Story: c.story})
 		variable, got := c.variable, ""
 		switch {
 		case err != nil:
@@ -145,7 +146,7 @@ func TestRandomElections(t *testing.T) {
 			}
 			winner = votes >= 3 && term[i] == asked
 		}
-		a, err := replay(&raft.Protocol, catalog.Question{Story: text})
+		a, err := replay(&raft.Protocol, asking.Question{Story: text})
 		if err != nil || a.Outcome.Impossible != "" {
 			t.Fatalf("%s: %v", text, err)
 		}
@@ -172,7 +173,7 @@ func TestStorySelectsInitialStates(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, err := play.Replay(e, c, model, catalog.Question{Story: "Start(A) Start(B)\nA -> B"})
+	a, err := play.Replay(e, c, model, asking.Question{Story: "Start(A) Start(B)\nA -> B"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -186,7 +187,7 @@ func FuzzReplay(f *testing.F) {
 	f.Add("A: p1.1 a1.1(x) reboot p2\nB: p1.1 p2 a2v?\nC:", `Chosen(y) /\ maxBal[A] = 3`)
 	f.Fuzz(func(t *testing.T, text, goal string) {
 		for _, e := range []*catalog.Entry{&paxos.Protocol, &raft.Protocol} {
-			a, err := replay(e, catalog.Question{Story: text, Reach: []string{goal}})
+			a, err := replay(e, asking.Question{Story: text, Reach: []string{goal}})
 			switch {
 			case err != nil && strings.Contains(err.Error(), "\n"):
 				t.Errorf("an error of several lines: %v", err)

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -29,8 +29,8 @@ type player struct {
 	cues      []cue
 	changes   []partition.Change
 	script    *story.Script
-	textbook  bool // see catalog.Textbook
-	literal   bool // see catalog.Literal
+	textbook  bool // see asking.Textbook
+	literal   bool // see asking.Literal
 	continues bool // a question follows the story
 }
 

@@ -8,9 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/worked"
 	"github.com/mcheck/mcheck/internal/exercise/consistency"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/causal/holdback"
 	"github.com/mcheck/mcheck/models/clocks/diagram"
 	"github.com/mcheck/mcheck/models/paxos"
@@ -50,7 +51,7 @@ func factsOf(solve func(worked.Input) (*worked.Answer, error)) func(string) (any
 
 func outcomeOf(e *catalog.Entry) func(string) (any, error) {
 	return func(text string) (any, error) {
-		a, err := replay(e, catalog.Question{Story: text})
+		a, err := replay(e, asking.Question{Story: text})
 		if err != nil {
 			return nil, err
 		}

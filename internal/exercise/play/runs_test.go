@@ -8,10 +8,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/threepc"
@@ -173,7 +174,7 @@ func TestEveryRunCanBeToldAsAStory(t *testing.T) {
 			t.Run(c.entry.Name+" in "+in.name, func(t *testing.T) {
 				for seed := range uint64(runs) {
 					run, end := randomRun(c.entry, model, in, rand.New(rand.NewPCG(seed, 1)))
-					q := catalog.Question{Story: in.write(run), Method: catalog.Latest}
+					q := asking.Question{Story: in.write(run), Method: asking.Latest}
 					if why := mismatch(c.entry, constants, q, in, run[len(run)-1], end); why != "" {
 						t.Errorf("seed %d: %s, in the story\n%s", seed, why, q.Story)
 					}
@@ -185,7 +186,7 @@ func TestEveryRunCanBeToldAsAStory(t *testing.T) {
 
 // mismatch says why a story does not end as its run does, or returns "".
 func mismatch(
-	e *catalog.Entry, c catalog.Constants, q catalog.Question, in notation, last explorer.Step, end string,
+	e *catalog.Entry, c catalog.Constants, q asking.Question, in notation, last explorer.Step, end string,
 ) string {
 	if in.name == inRows.name && !strings.Contains(q.Story, " p") { // no message has reached an acceptor
 		return ""

@@ -8,13 +8,13 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/steps"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/picture"
 	"github.com/mcheck/mcheck/spec"
 )

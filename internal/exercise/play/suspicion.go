@@ -9,9 +9,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/partition"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -84,7 +85,7 @@ func (p *player) hintsAtSuspicion(r run, failed cue) bool {
 
 // networkFor returns what the partition of a question cuts. A model with wrong timeouts declares no network, because
 // only a replay knows to turn them on.
-func (s *stage) networkFor(e *catalog.Entry, q catalog.Question) (*partition.Network, error) {
+func (s *stage) networkFor(e *catalog.Entry, q asking.Question) (*partition.Network, error) {
 	if suspicionOf(declaredFor(e, s.constants, q)) != "" && q.Replays() {
 		return &partition.Network{Nodes: s.nodes()}, nil
 	}
@@ -100,7 +101,7 @@ func isSuspicious(err error) bool { return errors.As(err, new(*suspicionError)) 
 // withSuspicions returns the constants with as many wrong timeouts as a story needs. It is given those that fit it
 // without any. The user's own limit stays: 0 rules the story out, and another that is too low is an error.
 func (f fitter) withSuspicions(
-	e *catalog.Entry, q catalog.Question, c catalog.Constants, given map[string]int,
+	e *catalog.Entry, q asking.Question, c catalog.Constants, given map[string]int,
 ) (map[string]int, error) {
 	declared := declaredFor(e, c, q)
 	action := suspicionOf(declared)

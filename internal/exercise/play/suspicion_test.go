@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/play"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/threepc"
 )
 
@@ -41,7 +41,7 @@ func TestWrongTimeoutsFitTheStory(t *testing.T) {
 		{bothVote + cut + "TM precommits", -1, "0 ."},
 		{cut + bothVote + "TM precommits", -1, "0 line 4"},
 	} {
-		q, given := catalog.Question{Story: c.story, Method: catalog.Latest}, map[string]int{}
+		q, given := asking.Question{Story: c.story, Method: asking.Latest}, map[string]int{}
 		if c.given >= 0 {
 			given[constant] = c.given
 		}

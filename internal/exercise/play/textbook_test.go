@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/threepc"
@@ -18,8 +19,8 @@ const (
 )
 
 // transcript returns the error of a story, why it cannot happen, or else its steps, notes and ignored lines.
-func transcript(e *catalog.Entry, text string, method catalog.Method) string {
-	a, err := replay(e, catalog.Question{Story: text, Method: method})
+func transcript(e *catalog.Entry, text string, method asking.Method) string {
+	a, err := replay(e, asking.Question{Story: text, Method: method})
 	switch {
 	case err != nil:
 		return "error: " + err.Error()
@@ -112,7 +113,7 @@ func TestTextbookStories(t *testing.T) {
 		{three, bothVote + "partition r2 | the Coordinator, r1", "{TM, r1}"},
 		{two, "RMPrepare(r1).\nr2 votes yes.\nr1 r2 -> TM.", "counts r2 as prepared"},
 	} {
-		if got := transcript(c.entry, c.story, catalog.Latest); !strings.Contains(got, c.want) {
+		if got := transcript(c.entry, c.story, asking.Latest); !strings.Contains(got, c.want) {
 			t.Errorf("%s, %q:\n got %s\nwant %s", c.entry.Name, c.story, got, c.want)
 		}
 	}
@@ -131,7 +132,7 @@ func TestAnEarlierMethodKeepsItsReading(t *testing.T) {
 		{&threepc.Protocol, "RMPrepare(r1)\nRMPrepare(r2)\nr1 r2 -> TM", "the coordinator sends precommit |"},
 		{&raft.Protocol, "s1 times out\ns1 -> s2\nClientRequest(s1)", "impossible: line 3"},
 	} {
-		if got := transcript(c.entry, c.story, catalog.Faithful); !strings.Contains(got, c.want) {
+		if got := transcript(c.entry, c.story, asking.Faithful); !strings.Contains(got, c.want) {
 			t.Errorf("%s, %q:\n got %s\nwant %s", c.entry.Name, c.story, got, c.want)
 		}
 	}
@@ -139,7 +140,7 @@ func TestAnEarlierMethodKeepsItsReading(t *testing.T) {
 
 func TestTheLegendNeedsAnEntry(t *testing.T) {
 	for text, want := range map[string]bool{elected: false, elected + "ClientRequest(s1)": true} {
-		if a := must(replay(&raft.Protocol, catalog.Question{Story: text})); (a.Legend != "") != want {
+		if a := must(replay(&raft.Protocol, asking.Question{Story: text})); (a.Legend != "") != want {
 			t.Errorf("%q: got the legend %q", text, a.Legend)
 		}
 	}

@@ -2,7 +2,7 @@ package story
 
 // This file restates a pasted situation without its prose, for commands and captions.
 
-import "github.com/mcheck/mcheck/internal/model/catalog"
+import "github.com/mcheck/mcheck/catalog"
 
 // plainForms is written only while packages are initialized.
 var plainForms = map[*catalog.Notation]func(string) string{}

@@ -11,12 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/mirror/gate"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/models/paxos"
@@ -25,13 +26,13 @@ import (
 	"github.com/mcheck/mcheck/tla"
 )
 
-func reach(text string) catalog.Question { return catalog.Question{Reach: []string{text}} }
+func reach(text string) asking.Question { return asking.Question{Reach: []string{text}} }
 
-func always(text string) catalog.Question { return catalog.Question{Invariants: []string{text}} }
+func always(text string) asking.Question { return asking.Question{Invariants: []string{text}} }
 
-func pose(t *testing.T, e catalog.Entry, q catalog.Question, at map[string]int) (*catalog.Entry, catalog.Constants) {
+func pose(t *testing.T, e catalog.Entry, q asking.Question, at map[string]int) (*catalog.Entry, catalog.Constants) {
 	t.Helper()
-	q.Method = catalog.Latest
+	q.Method = asking.Latest
 	asked, err := question.Ask(new(builtin.Mark(e)), q)
 	if err != nil {
 		t.Fatal(err)
@@ -55,7 +56,7 @@ func TestClaims(t *testing.T) {
 	req := claimRequest(t)
 	for _, c := range []struct {
 		entry    *catalog.Entry
-		question catalog.Question
+		question asking.Question
 		want     string // matches the module and the grounds, or the error
 	}{
 		{
@@ -89,7 +90,7 @@ func TestClaims(t *testing.T) {
 			`^RaftSafetyProof .*OnceElected`,
 		},
 		{&raft.Protocol, reach(`leaderOf[1] = s1`), "leaderOf has no definition"},
-		{&raft.Protocol, catalog.Question{Given: []string{"server[s1].currentTerm = 1"}}, "given state"},
+		{&raft.Protocol, asking.Question{Given: []string{"server[s1].currentTerm = 1"}}, "given state"},
 	} {
 		t.Run(fmt.Sprint(c.question.Reach, c.question.Invariants), func(t *testing.T) {
 			if c.entry != &twopc.Protocol || strings.Contains(c.want, "derive") { // a failure uses up the time
@@ -167,7 +168,7 @@ func TestReachedGoalsAreNeverExcluded(t *testing.T) {
 			for reached := 0; reached < 6; {
 				goal := randomGoal(random, atoms)
 				asked, at := pose(t, *c.entry, reach(goal), c.at)
-				opts := explorer.CheckOptions{Options: explorer.Options{MaxStates: 2000, Workers: 1}, Show: catalog.Goal}
+				opts := explorer.CheckOptions{Options: explorer.Options{MaxStates: 2000, Workers: 1}, Show: asking.Goal}
 				r, err := search.Once(t.Context(), asked, at, opts)
 				if err != nil {
 					t.Fatal(goal, err)

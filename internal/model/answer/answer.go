@@ -2,7 +2,7 @@
 // began, and what other searches have found. Package question finds it out, and printers only choose words for it.
 package answer
 
-import "github.com/mcheck/mcheck/internal/model/catalog"
+import "github.com/mcheck/mcheck/catalog"
 
 // Basis is what an answer rests on.
 type Basis struct {

@@ -1,7 +1,7 @@
 // Package datatype tells searches and reports what they need to know about a model of package replicated.
 package datatype
 
-import "github.com/mcheck/mcheck/internal/model/catalog"
+import "github.com/mcheck/mcheck/catalog"
 
 // The names of the model's constants, and of the actions that other packages refer to.
 const (

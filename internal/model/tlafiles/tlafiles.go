@@ -8,9 +8,9 @@ import (
 	"io/fs"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/base/source"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // The extensions of modules and configurations.

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/source"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 func TestInMemory(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
 )
 
 // ErrNoSolver is returned if no solver is installed.

@@ -12,7 +12,6 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"github.com/mcheck/mcheck/catalog"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -75,10 +74,10 @@ func Adopt(e *catalog.Entry, name string, source []byte) (*catalog.Entry, error)
 	p.Files, p.File = fstest.MapFS{name: {Data: source}}, name
 	adopted := *e
 	adopted.Proof = &p
-	if copied := marks.CopyOf(e); copied != nil {
+	if copied := catalog.CopyOf(e); copied != nil {
 		own := *copied
 		own.InheritsProof = false
-		marks.SetCopy(&adopted, &own)
+		catalog.SetCopy(&adopted, &own)
 	}
 	return &adopted, nil
 }

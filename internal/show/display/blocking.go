@@ -3,9 +3,9 @@ package display
 // This file describes what the plain check of an edited copy has found about its progress.
 
 import (
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // editProgress is the search for progress that decides. Its exported fields are those of the JSON result.

@@ -3,7 +3,8 @@ package display
 import (
 	"strings"
 
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // Clauses are the parts of its protocol's specification against which an edited copy was not checked. The exported
@@ -19,7 +20,7 @@ func clausesOf(e *catalog.Entry, unedited bool) Clauses {
 	if unedited {
 		return Clauses{}
 	}
-	return Clauses{Abstracted: catalog.Abstracted(e), Lacking: catalog.Lacking(e)}
+	return Clauses{Abstracted: entries.Abstracted(e), Lacking: entries.Lacking(e)}
 }
 
 // omittedClauses says what the verdict on an edit, which may be nil, says nothing about.

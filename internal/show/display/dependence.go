@@ -3,14 +3,15 @@ package display
 // This file words what makes an answer one about the model, and not about its protocol.
 
 import (
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 func (p *Posed) addDependence(model catalog.Checkable, r *explorer.Result) {
-	questioned, _ := model.(catalog.Questioned)
+	questioned, _ := model.(entries.Questioned)
 	if m, ok := questioned.Checkable.(answer.Model); ok {
 		p.dependence = m.Dependence()
 	}

@@ -1,10 +1,10 @@
 package display
 
 import (
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Setting is what a description needs besides the result.

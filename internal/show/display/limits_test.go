@@ -4,9 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/question"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/models/delivery"
@@ -60,13 +61,13 @@ func TestVerdictTellsBothStartsOfAPartitionApart(t *testing.T) {
 		"rmState[r1] = committed && rmState[r2] = aborted": "with the partition from the start; a second search, " +
 			"without the partition, covered every later start",
 	} {
-		q := catalog.Question{Partition: "r1 | others", Reach: []string{goal}, Method: catalog.Latest}
+		q := asking.Question{Partition: "r1 | others", Reach: []string{goal}, Method: asking.Latest}
 		e, err := question.Ask(&twopc.Protocol, q)
 		if err != nil {
 			t.Fatal(err)
 		}
 		at := map[string]int{"rms": 2, "coordinator-crashes": 0, "participant-crashes": 0}
-		if got := verdictAt(t, e, at, explorer.CheckOptions{Show: catalog.Goal}); !strings.Contains(got, want) {
+		if got := verdictAt(t, e, at, explorer.CheckOptions{Show: asking.Goal}); !strings.Contains(got, want) {
 			t.Errorf("got %s\nwant %s", got, want)
 		}
 	}

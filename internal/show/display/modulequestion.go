@@ -8,8 +8,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -21,7 +22,7 @@ func WithModuleQuestion(run Run) Run {
 		return run
 	}
 	files := tlafiles.Of(run.entry)
-	q := catalog.Question{Reach: files.Asked.Reach, Invariants: files.Asked.Invariants}
+	q := asking.Question{Reach: files.Asked.Reach, Invariants: files.Asked.Invariants}
 	names := askedNames(files, q)
 	expression := slices.ContainsFunc(q.Invariants, func(text string) bool { return names[strings.TrimSpace(text)] == "" })
 	if len(q.Reach) == 0 && !expression {
@@ -47,7 +48,7 @@ func WithModuleQuestion(run Run) Run {
 
 // withAskedName is WithModuleQuestion for one behaviour of a module, if its flags are not at hand.
 func withAskedName(v *explorer.Behaviour) *explorer.Behaviour {
-	for stem, name := range map[string]string{tlafiles.GoalStem: catalog.Goal, tlafiles.InvariantStem: catalog.Invariant} {
+	for stem, name := range map[string]string{tlafiles.GoalStem: asking.Goal, tlafiles.InvariantStem: asking.Invariant} {
 		number, generated := strings.CutPrefix(v.Property, stem)
 		if !generated {
 			continue
@@ -68,14 +69,14 @@ func ShownName(e *catalog.Entry, property string) string {
 	if files == nil {
 		return property
 	}
-	names := askedNames(files, catalog.Question{Reach: files.Asked.Reach, Invariants: files.Asked.Invariants})
+	names := askedNames(files, asking.Question{Reach: files.Asked.Reach, Invariants: files.Asked.Invariants})
 	return cmp.Or(names[property], property)
 }
 
 // renaming has, by the name of a property that a flag asks for, the name to show.
 type renaming map[string]string
 
-func askedNames(files *tlafiles.Files, q catalog.Question) renaming {
+func askedNames(files *tlafiles.Files, q asking.Question) renaming {
 	names, shown := renaming{}, q.Properties()
 	add := func(stem string, texts, shown []string) {
 		for k, text := range texts {

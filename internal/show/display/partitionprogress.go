@@ -8,11 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/model/builtin"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -61,7 +62,7 @@ func (p *Posed) addProgress(e *catalog.Entry, c catalog.Constants, model catalog
 		begins := slices.IndexFunc(v.Trace, func(s explorer.Step) bool { return s.Action == declared.Begins })
 		p.changes[0].Step, p.progress.uncut = max(begins, 0), begins < 0
 	}
-	if m, ok := model.(catalog.Questioned).Checkable.(explainer); ok && !p.progress.uncut {
+	if m, ok := model.(entries.Questioned).Checkable.(explainer); ok && !p.progress.uncut {
 		p.progress.cause = m.Cause(v)
 	}
 }

@@ -13,10 +13,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/base/input"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/typedstep"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 )
 
 // Limits on what ReadTrace accepts: far beyond any trace that a search finds.
@@ -48,7 +48,7 @@ type Saved struct {
 	// Printed is set if the file is terminal output, in which Labels may be the sentences of steps.
 	Printed bool
 
-	question catalog.Question
+	question asking.Question
 	byPage   bool
 	faults   json.RawMessage
 }
@@ -85,15 +85,15 @@ func ReadTrace(r io.Reader) (*Saved, error) {
 
 // savedRun is what is read of a run that JSON wrote.
 type savedRun struct {
-	Format    any              `json:"format"`
-	Model     string           `json:"model"`
-	Params    map[string]any   `json:"params"`
-	Bug       string           `json:"bug"`
-	Question  catalog.Question `json:"question"`
-	Violation *savedBehaviour  `json:"violation"`
-	Witness   *savedBehaviour  `json:"witness"`   // in its place, if that was to be shown
-	Behaviour *savedBehaviour  `json:"behaviour"` // in its place, if that explains a log
-	Faults    json.RawMessage  `json:"faults"`
+	Format    any             `json:"format"`
+	Model     string          `json:"model"`
+	Params    map[string]any  `json:"params"`
+	Bug       string          `json:"bug"`
+	Question  asking.Question `json:"question"`
+	Violation *savedBehaviour `json:"violation"`
+	Witness   *savedBehaviour `json:"witness"`   // in its place, if that was to be shown
+	Behaviour *savedBehaviour `json:"behaviour"` // in its place, if that explains a log
+	Faults    json.RawMessage `json:"faults"`
 }
 
 type savedBehaviour struct {

@@ -4,8 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/census"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // ConstantsInWords continues a phrase with the constants that describe a run: " with 3 servers and up to 2 terms". It
@@ -28,7 +29,7 @@ func describeConstants(e *catalog.Entry, c catalog.Constants, run Run, bounds bo
 	}
 	var parts []string
 	stops := e.Liveness.Stops(c.Values) && e.Liveness.Premises != nil
-	for _, p := range catalog.Stated(e, c) {
+	for _, p := range entries.Stated(e, c) {
 		v := c.Values[p.Name]
 		_, selected := exposed[p.Name]
 		off := v == 0 && p.Default == 0 && (p.Choices == nil || !selected)

@@ -11,7 +11,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/census"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
 
@@ -32,7 +32,7 @@ func Constants(e *catalog.Entry, c catalog.Constants) []Constant {
 			out = append(out, Constant{Name: c.Name, Value: c.Value})
 		}
 	}
-	for _, p := range asked.Stated(e, c) {
+	for _, p := range entries.Stated(e, c) {
 		v := c.Int(p.Name)
 		off := isOff(e, p, v) || boundsNothing(e, c, p)
 		out = append(out, Constant{Name: p.Name, Value: p.Value(v), off: off, words: nodesInWords(e, c, p)})

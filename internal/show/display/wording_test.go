@@ -4,12 +4,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/exercise/play"
 	"github.com/mcheck/mcheck/internal/exercise/story"
 	"github.com/mcheck/mcheck/internal/model/answer"
-	"github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
@@ -19,7 +21,7 @@ import (
 type inquiry struct {
 	spec.Checkable
 	entry    *catalog.Entry
-	question catalog.Question
+	question asking.Question
 	result   *explorer.Result
 	basis    answer.Basis
 	account  *play.Account
@@ -29,10 +31,10 @@ func (q *inquiry) Story() *play.Account { return q.account }
 
 func (s *sheet) ask(changes ...func(*inquiry)) display.Run {
 	q := &inquiry{Checkable: word(letters(2)), entry: wordEntry(), result: roomResult()}
-	q.question = catalog.Question{Reach: []string{"P"}, Method: catalog.Latest}
+	q.question = asking.Question{Reach: []string{"P"}, Method: asking.Latest}
 	q.result.Model, q.result.Verdict, q.result.Basis = "word", explorer.NotShown, &q.basis
 	q.result.Ledger.Properties = []string{"Short"}
-	q.result.Ledger.Witnesses = []explorer.Witness{{Name: catalog.Goal, Asked: true, Required: true}}
+	q.result.Ledger.Witnesses = []explorer.Witness{{Name: asking.Goal, Asked: true, Required: true}}
 	q.entry.Questions = &catalog.Questions{
 		Notation: &catalog.Notation{Round: "stroke"}, Rounds: &catalog.Rounds{Param: "letters"},
 	}
@@ -40,7 +42,7 @@ func (s *sheet) ask(changes ...func(*inquiry)) display.Run {
 		change(q)
 	}
 	q.entry.New = func(catalog.Constants) (spec.Checkable, error) {
-		return catalog.Questioned{Checkable: q, Base: q.Checkable}, nil
+		return entries.Questioned{Checkable: q, Base: q.Checkable}, nil
 	}
 	situation := func(catalog.Constants) (*catalog.Situation, error) {
 		if q.question.Situation == "" {
@@ -55,7 +57,7 @@ func (s *sheet) ask(changes ...func(*inquiry)) display.Run {
 // typing returns the run that types a number of letters.
 func typing(kind explorer.BehaviourKind, property string, steps int) *explorer.Behaviour {
 	v := &explorer.Behaviour{Kind: kind, Property: property, Message: "it is so"}
-	v.Asked = property == catalog.Goal || property == catalog.Invariant
+	v.Asked = property == asking.Goal || property == asking.Invariant
 	for k := range steps + 1 {
 		v.Trace = append(v.Trace, explorer.Step{Label: "Type", State: rec("text", ">"+strings.Repeat("x", k))})
 	}
@@ -64,7 +66,7 @@ func typing(kind explorer.BehaviourKind, property string, steps int) *explorer.B
 
 func reachedAfter(steps int) func(*inquiry) {
 	return func(q *inquiry) {
-		q.result.Verdict, q.result.Witness = explorer.Shown, typing(explorer.Reached, catalog.Goal, steps)
+		q.result.Verdict, q.result.Witness = explorer.Shown, typing(explorer.Reached, asking.Goal, steps)
 	}
 }
 
@@ -123,7 +125,7 @@ func TestWordingOfAnswersGolden(t *testing.T) {
 	show("at the start", reachedAfter(0))
 	show("with more letters", reachedAfter(1), func(q *inquiry) { q.basis.Moved = letters(2).Values })
 	show("an invariant holds", asInvariant)
-	show("an invariant fails", asInvariant, violatedAfter(catalog.Invariant, 1))
+	show("an invariant fails", asInvariant, violatedAfter(asking.Invariant, 1))
 	show("stopped", undecided, func(q *inquiry) { q.result.Stopped, q.result.Ledger.Exhausted = true, false })
 	show("out of range", undecided, func(q *inquiry) {
 		q.basis.OutOfRange = []answer.Number{{Of: "the length", Named: 12, Reached: 2, Bound: "letters", Limit: 9}}

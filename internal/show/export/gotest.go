@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/explorer"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
@@ -80,7 +80,7 @@ func (p *printer) row(c *Counterexample, k int, before, s *explorer.Step) {
 // values writes the constants as the elements of a map.
 func (c *Counterexample) values() string {
 	var pairs []string
-	for _, p := range asked.Stated(c.Entry, c.Constants) {
+	for _, p := range entries.Stated(c.Entry, c.Constants) {
 		pairs = append(pairs, fmt.Sprintf("%q: %d", p.Name, c.Constants.Int(p.Name)))
 	}
 	return strings.Join(pairs, ", ")

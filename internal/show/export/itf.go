@@ -7,7 +7,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	asked "github.com/mcheck/mcheck/internal/model/catalog"
+	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
 // itf writes the Informal Trace Format of Apalache and Quint (ADR 015 of Apalache).
@@ -51,7 +51,7 @@ func itf(c *Counterexample) (string, error) {
 // origin returns what mcheck replay needs besides the labels of the steps, with the keys of a JSON result.
 func (c *Counterexample) origin() object {
 	params := object{}
-	for _, p := range asked.Stated(c.Entry, c.Constants) {
+	for _, p := range entries.Stated(c.Entry, c.Constants) {
 		params = append(params, member{p.Name, p.Value(c.Constants.Int(p.Name))})
 	}
 	origin := object{{"model", c.Entry.Name}, {"params", params}}

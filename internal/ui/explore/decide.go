@@ -13,7 +13,6 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/internal/check/search"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/lesson"
 )
@@ -22,7 +21,7 @@ import (
 func (s *Service) decide(
 	ctx context.Context, e *catalog.Entry, at catalog.Constants, chosen map[string]int, opts explorer.CheckOptions,
 ) (display.Run, *search.Result, error) {
-	if marks.AskedOf(e) != nil {
+	if catalog.AskedOf(e) != nil {
 		var cancel context.CancelFunc
 		ctx, cancel = limit.Start(ctx, s.Time, 0)
 		defer cancel()

@@ -9,11 +9,11 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/adequacy"
 	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 
@@ -114,11 +114,11 @@ func (s *Service) find(ctx context.Context, r *Request, w *walk) (finding, error
 
 // FindAnswer returns the value of Request.Find that answers the question of an entry. It is empty if there is none.
 func FindAnswer(e *catalog.Entry) string {
-	switch asked := marks.AskedOf(e); {
+	switch asked := catalog.AskedOf(e); {
 	case asked == nil || asked.Question.Properties() == nil:
 		return ""
 	case asked.Question.HasOneGoal():
-		return marks.Goal
+		return asking.Goal
 	}
 	return Anything
 }

@@ -4,8 +4,9 @@ import (
 	"encoding/json"
 	"errors"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 
@@ -14,7 +15,7 @@ type savedRun struct {
 	Model     string            `json:"model"`
 	Params    map[string]string `json:"params"`
 	Bug       string            `json:"bug,omitempty"`
-	Question  *marks.Question   `json:"question,omitempty"`
+	Question  *asking.Question  `json:"question,omitempty"`
 	Faults    Faults            `json:"faults,omitzero"`
 	Behaviour struct {
 		Trace []savedStep `json:"trace"`
@@ -45,7 +46,7 @@ func (w *walk) saved(faults Faults) (string, error) {
 	}
 	run := savedRun{Model: w.entry.Name, Params: w.values(), Bug: w.constants.Bug}
 	run.Faults = faults.UpTo(len(trace)-1, false)
-	if asked := marks.AskedOf(w.entry); asked != nil {
+	if asked := catalog.AskedOf(w.entry); asked != nil {
 		run.Question = &asked.Question
 	}
 	for _, step := range trace {

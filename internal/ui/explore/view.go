@@ -10,7 +10,6 @@ import (
 	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/engine/machine"
-	marks "github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -160,7 +159,7 @@ func (w *walk) offered() []Property {
 	for _, p := range w.declared {
 		all = append(all, Property{Name: w.shownName(p.Name), Doc: p.Doc, Witness: p.Kind == machine.KindReachable})
 	}
-	if !w.staged && marks.AskedOf(w.entry) == nil { // a report's page cannot move to other constants
+	if !w.staged && catalog.AskedOf(w.entry) == nil { // a report's page cannot move to other constants
 		for _, p := range search.LiveProperties(w.entry, w.constants) {
 			all = append(all, Property{Name: p.Name, Doc: p.Doc})
 		}

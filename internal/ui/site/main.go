@@ -153,8 +153,8 @@ func encode(data []byte) string {
 var notInlined = []string{
 	"internal/show/...", "internal/check/search", "internal/exercise/...", "internal/ui/...", "internal/check/variant",
 	"internal/check/adequacy", "internal/engine/audit", "internal/question", "internal/tla/syntax",
-	"internal/tla/resolve", "internal/tla/pluscal", "internal/check/behaviour", "catalog", "internal/model/catalog",
-	"internal/model/answer", "internal/check/stretch", "internal/base/worked",
+	"internal/tla/resolve", "internal/tla/pluscal", "internal/check/behaviour", "catalog", "internal/model/entries",
+	"internal/model/answer", "internal/check/stretch", "internal/base/worked", "internal/base/asking",
 	"internal/base/text", "internal/base/input", "models/raft/examlogs", "models/paxos/examrows",
 }
 

@@ -8,15 +8,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/play"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/paxos/examrows"
 )
 
 func replay(text string, given map[string]int, goals ...string) (*play.Account, error) {
-	e, q := &paxos.Protocol, catalog.Question{Story: text, Reach: goals}
+	e, q := &paxos.Protocol, asking.Question{Story: text, Reach: goals}
 	fitted, err := play.Fit(e, q, given, "", e.New)
 	if err != nil {
 		return nil, err
@@ -235,7 +235,7 @@ func FuzzRead(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		reader := examrows.Stories.Rows.(*story.Reader)
 		var script *story.Script
-		sheet, err := play.Sheet(&paxos.Protocol, catalog.Question{Story: text})
+		sheet, err := play.Sheet(&paxos.Protocol, asking.Question{Story: text})
 		if err == nil {
 			script, err = reader.Read(sheet, nil, nil, nil)
 		}

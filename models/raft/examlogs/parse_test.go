@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/exercise/story"
-	"github.com/mcheck/mcheck/internal/model/catalog"
 	"github.com/mcheck/mcheck/models/raft/examlogs"
 )
 
@@ -65,7 +66,7 @@ func TestAnnotatedLogsAndTheirPlainForm(t *testing.T) {
 		"[2, 3], [2]": "[2, 3], [2]",
 	} {
 		asked := &catalog.Asked{
-			Question: catalog.Question{Situation: text},
+			Question: asking.Question{Situation: text},
 			Base:     &catalog.Entry{Questions: &catalog.Questions{Notation: examlogs.Notation}},
 		}
 		if got := story.Plain(asked).Question.Situation; got != want {

@@ -11,14 +11,23 @@ import (
 	"github.com/mcheck/mcheck/internal/base/safe"
 )
 
-// Entry is a model as a command line offers it: its constants with their
-// ranges, its deliberate bugs, and how to make it.
+// Entry describes a model to the command line. Only Name and New are required. Most authors need no fields but those,
+// Doc, Params, Nodes, Bugs, Sources, TLA and AllProperties. The built-in models use the others to tune searches, reports
+// and explanations. For a model without constants, [Single] fills in the fields.
+//
+// Links, traces, checkpoints and Go programs may omit constants, so Param.Default and Bug.Exposed must not change once
+// a model is published. To give the command line other defaults, set Preferred.
 type Entry struct {
-	Name   string
-	Doc    string
-	Topic  string // of a course, under which the model is listed; empty for none
+	// Name selects the model on the command line.
+	Name string
+	// Doc says in one line what the model is.
+	Doc string
+	// Topic is the topic of a course under which the model is listed. It may be empty.
+	Topic string
+	// Params lists the model's constants, each of which becomes a flag.
 	Params []Param
-	Bugs   []Bug
+	// Bugs lists the deliberate mistakes that --bug can switch on.
+	Bugs []Bug
 	// New returns the model for the given constants, all of them in range.
 	New func(Constants) (Checkable, error)
 	// Correct returns the model without a bug, but with the variables that it has with
@@ -123,7 +132,7 @@ func (e *Entry) WithoutBug(c Constants) (Checkable, error) {
 }
 
 // Param is a constant of a model: TLA+'s CONSTANT, with its range. It is a number
-// in Min..Max, or one of several Choices, or a Switch.
+// in Min..Max, or one of several Choices, or a Switch. It becomes a command-line flag.
 type Param struct {
 	Name    string // of the flag, without dashes
 	Doc     string
@@ -134,6 +143,8 @@ type Param struct {
 	Default int
 	// Bound marks a number that only keeps the search finite: a larger one allows more runs of the same protocol, in the
 	// same cluster and under the same assumptions. Questions try larger values before they answer "no".
+	// Terms, lengths and tolerated crashes are bounds. Cluster sizes, quorums, thresholds and broken assumptions are not,
+	// because another value changes what a question means.
 	Bound bool
 	// Counts is what the number counts, in the singular: "term", or "request per client". It may be empty.
 	Counts string
@@ -145,34 +156,6 @@ type Param struct {
 	Optional bool
 	// Defaults replaces the defaults of other constants if this switch is given as true, so that it has an effect alone.
 	Defaults map[string]int
-}
-
-// Stated returns the parameters that a description of c lists: all but the optional ones that have their defaults.
-func Stated(e *Entry, c Constants) []Param {
-	return slices.DeleteFunc(slices.Clone(e.Params), func(p Param) bool {
-		return p.Optional && c.Values[p.Name] == p.Default
-	})
-}
-
-// Given returns the values that a command line needs, besides the bug, to select c.
-func Given(e *Entry, c Constants) map[string]int {
-	given := map[string]int{}
-	if e.Liveness.Stops(c.Values) {
-		given[e.Liveness.Down] = c.Values[e.Liveness.Down]
-	}
-	for complete := false; !complete; { // a given value can change the others' defaults; see Liveness.Down
-		selected, err := e.Constants(given, c.Bug)
-		if err != nil {
-			return maps.Clone(c.Values)
-		}
-		complete = true
-		for name, v := range c.Values {
-			if usual, ok := selected.Values[name]; ok && usual != v {
-				given[name], complete = v, false
-			}
-		}
-	}
-	return given
 }
 
 // names returns the names of the values, nil for numbers.
@@ -235,6 +218,9 @@ func (p *Param) Parse(text string) (int, error) {
 }
 
 // Bug is a deliberate mistake in a model.
+//
+// A HOLDS verdict names the bugs that its constants are not known to expose. It calls the constants too small for a bug
+// only if they are listed in Missed.
 type Bug struct {
 	Name     string
 	Doc      string
@@ -262,7 +248,8 @@ type Bug struct {
 	Nickname string
 }
 
-// Lesson describes an additional counterexample, which explanations show. No verdict depends on it.
+// Lesson describes an additional counterexample, such as one with four replicas where the shortest has one. Reports and
+// mcheck explain show it if a short search finds it. No verdict depends on it.
 type Lesson struct {
 	Values   map[string]int // the constants that differ from those of the requested run
 	Property string         // the property whose violation a client would notice; empty for that of the requested run
@@ -293,7 +280,7 @@ func AsEdited(c Constants) Constants {
 	return c
 }
 
-// Int returns the value of a constant.
+// Int returns the value of a constant. It panics if the entry has no parameter of that name.
 func (c Constants) Int(name string) int {
 	v, ok := c.Values[name]
 	if !ok {
@@ -346,7 +333,7 @@ func unknown(model, kind, name string, known []string) error {
 }
 
 // Constants completes the given values with those at which the bug is exposed
-// and with defaults, in this order of preference, and checks names and ranges.
+// and with defaults, in this order of preference, and checks names and ranges. The result is the argument of New.
 // If the given values let nodes stop, the constants that this needs come first; see Liveness.Down.
 func (e *Entry) Constants(given map[string]int, bug string) (Constants, error) {
 	c := Constants{Values: map[string]int{}, Bug: bug}

@@ -1,11 +1,11 @@
 package catalog
 
 import (
-	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/picture"
+	"github.com/mcheck/mcheck/spec"
 )
 
-// Stories declares what a story about a model leaves unsaid.
+// Stories declares what the file of --story leaves unsaid. Arrows also work without it.
 type Stories struct {
 	// Prompt names the actions that a node takes as soon as it can, such as becoming leader.
 	Prompt []string
@@ -49,7 +49,7 @@ type Stories struct {
 	Implicit []string
 	// Tallied describes a reply that has no step of its own, because its receiver later acts on all such replies at once.
 	// It returns "" for other messages, and may be nil.
-	Tallied func(m machine.Envelope) string
+	Tallied func(m spec.Envelope) string
 	// Done reports whether a state already has the effect of a step, so that a line which names the step only repeats
 	// what has happened. It may be nil.
 	Done func(state any, action string, arguments []string) bool
@@ -61,13 +61,13 @@ type Stories struct {
 	Arrivals []string
 	// Outdated reports whether the sender of a reply has since moved on, as to a later term. An arrow then prefers any
 	// other message. It may be nil.
-	Outdated func(state any, m machine.Envelope) bool
+	Outdated func(state any, m spec.Envelope) bool
 	// IfLost says in a clause what follows in a state if a crashed node's message never arrives. It is not asked about
 	// a bug or an edited copy, and may be nil.
-	IfLost func(c Constants, state any, m machine.Envelope) string
+	IfLost func(c Constants, state any, m spec.Envelope) string
 }
 
-// Omission is a message that a model leaves out. An arrow for it has no effect.
+// Omission is a message that textbooks draw, but that a model leaves out. An arrow for it has no effect.
 type Omission struct {
 	Name  string   // such as "the request to prepare"
 	Words []string // in lower case; an arrow with a label stands for the message only if the label has one of them
@@ -80,8 +80,10 @@ type Omission struct {
 }
 
 // Phrase is a step in words. In its fields, {node} stands for the name of any node.
+//
+// If the step for "crashes" is a spec.Restart, the story keeps the node down until it says that the node restarts.
 type Phrase struct {
-	Text string // a node, and then a verb that package play knows, such as "crashes"
+	Text string // a node, and then a verb such as "times out", "crashes", "restarts", "votes yes" or "commits"
 	// Step is the label. It is empty for the restart of a node that the model keeps down; Otherwise then describes it.
 	Step string
 	// Otherwise says what happens if a node that is up times out, but the step is not enabled. If it is empty, the story
@@ -105,7 +107,7 @@ type Moment struct {
 	Broken  BrokenLinks // nil if the network is whole
 	// Sentence and Event describe what has just happened.
 	Sentence string
-	Event    machine.EventKind
+	Event    spec.EventKind
 	// Received has the messages that have just arrived, even if they were refused.
-	Received []machine.Envelope
+	Received []spec.Envelope
 }

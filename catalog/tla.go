@@ -54,12 +54,18 @@ type TLAModule struct {
 	Edited map[string]string
 }
 
-// TLAProof says how a proof for all sizes relates to a model: see catalog.TLAProof.
+// TLAProof says how a proof for all sizes is tied to the Go model of an edited copy.
 type TLAProof struct {
-	About          func(Constants) bool
-	Walks          []map[string]int
-	Restated, Link string
-	Meanings       *Meanings
+	// About reports whether the constants select the form of the model that is proved. If it is nil, any form is.
+	About func(Constants) bool
+	// Walks lists larger sizes, at which random walks compare the model with its module.
+	Walks []map[string]int
+	// Restated names the module in which the proof restates the protocol's actions, if it does.
+	Restated string
+	// Link is needed with Restated. It is the body of a module that defines LinkSpec, Refines and SameTheorem.
+	Link string
+	// Meanings translates the names in questions. Only those of a built-in model are used.
+	Meanings *Meanings
 }
 
 // Meanings gives the names in questions a meaning in the module of a proof, so that a solver can prove an answer. They
@@ -80,11 +86,17 @@ type Meanings struct {
 	Narrower func(Constants) *Meanings
 }
 
-// TLAInstance is a finite instance of both a model and a module: see catalog.TLAInstance.
+// TLAInstance is a finite instance on which mcheck prove --all-sizes compares the lemmas of a model with the TLA+
+// definitions of the same names, in random states of the model's Induction.
 type TLAInstance struct {
-	Params                 map[string]int
-	Constants, Definitions string
-	State                  func(state any) string
+	// Params holds the constants of the model. The others keep their defaults.
+	Params map[string]int
+	// Constants gives the same instance as the CONSTANTS of a configuration, as in RM = {"r1", "r2"}.
+	Constants string
+	// Definitions are TLA+ definitions that Constants and State may use.
+	Definitions string
+	// State formats a pointer to a state as a conjunction with x = value for each variable of the module.
+	State func(state any) string
 }
 
 // At returns the module that specifies the model at the constants: a variant, or t.
@@ -135,7 +147,8 @@ func (t *TLAModule) For(c Constants, properties []string) (module *TLAModule, te
 	return module, temporal
 }
 
-// TLAConstant is the CONSTANT of a module that a parameter stands for.
+// TLAConstant is the CONSTANT of a module that a parameter stands for. Create one with [AsSet], [AsValue] or
+// [Unread].
 type TLAConstant struct {
 	name   string
 	letter string // that the names of model values begin with
