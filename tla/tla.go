@@ -14,7 +14,7 @@
 //
 //	program := cli.Program{Models: models, TLA: tla.Load}
 //
-// Only programs that import this package contain the parser and the evaluator.
+// cli.Main and cli.Run set that field themselves. A test that imports only spec and checktest does not link this code.
 package tla
 
 import (

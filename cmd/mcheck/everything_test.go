@@ -189,7 +189,7 @@ func install(b *testing.B) (dir string) {
 	return dir
 }
 
-// BenchmarkEverything prints the table of docs/reference/performance.md. With -short, it only tries the small inputs
+// BenchmarkEverything prints the table of README.md in this directory. With -short, it only tries the small inputs
 // of the quick rows.
 func BenchmarkEverything(b *testing.B) {
 	if name, size, isChild := strings.Cut(os.Getenv(callVariable), " "); isChild {

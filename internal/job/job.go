@@ -1,5 +1,5 @@
 // Package job takes the request of a command to its outcome. It builds and inspects the model, and classifies results.
-// Only package cli imports it, so the analysis of Go sources stays out of the explorer that runs in a browser.
+// Only cli and mcp import it, so the analysis of Go sources stays out of the explorer that runs in a browser.
 package job
 
 import (

@@ -13,7 +13,7 @@ import (
 const (
 	// renumberedSteps is the total length of the runs. They must be long, since real values and ranks begin alike.
 	renumberedSteps = 3000
-	climbingSteps   = 60_000 // the same for Climbing
+	climbingSteps   = 60_000 // the same for Climbing, whose run ends at about term 220 or ballot 120
 	furthestRetreat = 30     // steps
 )
 

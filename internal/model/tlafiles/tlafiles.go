@@ -1,5 +1,5 @@
 // Package tlafiles describes a model that was loaded from TLA+ files. Commands and reports use it in place of the
-// parser and the evaluator, so that only programs that import the public package tla contain those.
+// parser and the evaluator, so that checktest and the browser's engine for Go models need not link the front end.
 package tlafiles
 
 import (

@@ -1,5 +1,5 @@
 // Package allsizes describes proofs of invariants for all sizes, and finds those that a model declares. Commands and
-// reports use it in place of the translator, so that only programs that import the public package tla contain that.
+// reports use it in place of the translator, which they reach only through a module that tla.Load has loaded.
 package allsizes
 
 import (

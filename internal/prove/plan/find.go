@@ -39,7 +39,7 @@ type FindRequest struct {
 	Command    string   // checks the model, for the advice
 }
 
-// Module is implemented by a loaded TLA+ module. The interface keeps the front end out of other programs.
+// Module is implemented by a loaded TLA+ module. With the interface, this package need not import internal/tla.
 type Module interface {
 	LemmaSubject(ctx context.Context, predicates []string, opts induct.Options) (*found.Subject, error)
 }
