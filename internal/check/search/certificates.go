@@ -63,27 +63,32 @@ func (req *Request) checkSoon(ctx context.Context, e *catalog.Entry, r *Result) 
 		r.Result, err = check(ctx, e, r.Constants, req.Model, &r.Options)
 		return err
 	}
-	certifying, stop := context.WithCancel(ctx)
-	defer stop()
-	var early *Result
-	watched, tried := r.Options, false
-	watched.Certifying = func(states uint64) {
-		if states <= costlyCertificate || tried {
-			return
-		}
-		tried = true
-		if early = req.searchUncertified(ctx, e, r); early != nil {
-			stop()
-		}
-	}
-	r.Result, err = check(certifying, e, r.Constants, req.Model, &watched)
-	if early != nil {
-		r.Result, r.Options = early.Result, early.Options
-		return nil
-	}
-	watched.Certifying = nil
-	r.Options = watched
+	asked := *req
+	asked.Options = r.Options
+	rivals := []rival{req.uncertifiedRun(e, r)}
+	first, _, err := asked.race(ctx, rivals, func(ctx context.Context, req Request) (_ *Result, err error) {
+		searched := &Result{Options: req.Options}
+		searched.Result, err = check(ctx, e, r.Constants, req.Model, &searched.Options)
+		return searched, err
+	})
+	r.Result, r.Options = first.Result, first.Options
 	return err
+}
+
+// uncertifiedRun is the rival that tries a short search like that of r, once the certificate has proved costly.
+func (req *Request) uncertifiedRun(e *catalog.Entry, r *Result) rival {
+	var early *Result
+	tried := false
+	return rival{
+		when: duringCertificate,
+		wins: func(ctx context.Context, now event) bool {
+			if now.certificate > costlyCertificate && !tried {
+				early, tried = req.searchUncertified(ctx, e, r), true
+			}
+			return early != nil
+		},
+		answer: func(context.Context, *Result) *Result { return early },
+	}
 }
 
 // searchUncertified returns the result of a short search like that of r, but with Certify, so that no certificate

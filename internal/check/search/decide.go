@@ -71,7 +71,9 @@ func (req Request) settle(
 ) (_ *Result, err error) {
 	// The user's constants come first: a run that is found there needs no others.
 	if r == nil {
-		if r, err = req.runOrProve(ctx, e, at); err != nil || r.RestsOnProof() {
+		first, elsewhere := req, !req.Pinned && !req.staysAtConstants()
+		first.warnOfLongStory(e, at)
+		if r, err = first.runWithRivals(ctx, e, at, elsewhere); err != nil || r.RestsOnProof() {
 			return r, err
 		}
 	}

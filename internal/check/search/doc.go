@@ -14,10 +14,9 @@
 //  1. The plain check of an edited copy, if the request has another size (plain.go). A run that it finds is stretched
 //     to the requested size, and replaces step 3.
 //  2. The progress of an edit that is not plainly unsafe, since those searches are short (execute.go).
-//  3. The search for safety at the requested size. While that of a large cluster is long, a scout tries to stretch a
-//     run of a smaller size (scout.go). A copy that holds is searched again to certify its reductions (search.go).
-//     A certificate that proves costly waits for a short search, and for one at a bug's own size (certificates.go).
-//     The proof for all sizes may end a long search of a built-in model, and with it the whole check (proof.go).
+//  3. The search for safety at the requested size. If it is long, a cheaper answer may end it: the proof for all sizes,
+//     which also ends the whole check, or a run from a smaller size. runWithRivals lists them in order (rivals.go).
+//     A copy that holds is searched again to certify its reductions (search.go).
 //  4. Further sizes: larger bounds for a question, the fixed list for any edit (listed.go), those at which each piece
 //     of the edit takes effect (pieces.go), others that may expose it (edit.go), and those of --thorough (thorough.go).
 //  5. A search for harm, after a deadlock, a run without progress or a violation of a supporting property (harm.go).

@@ -222,19 +222,3 @@ func attemptOfRank(e *catalog.Entry, at catalog.Constants, rank variant.Rank) at
 	}
 	return attempt{why: forLikeliest, at: at, states: likeliestStates}
 }
-
-// runOnce is Run, but it never repeats the search to certify its reductions.
-func runOnce(ctx context.Context, e *catalog.Entry, at catalog.Constants, req Request) (_ *Result, err error) {
-	if err := req.complete(e, at); err != nil {
-		return nil, err
-	}
-	r := &Result{Constants: at, Options: req.Options}
-	err = req.search(ctx, e, r)
-	omitWork(e, r.Result)
-	if r.Result, err = conclude(ctx, e, req.Model, &r.Options, r.Result, err); err != nil {
-		return nil, err
-	}
-	req.stops.note(r)
-	req.annotate(e, r)
-	return r, nil
-}

@@ -101,7 +101,8 @@ func (req Request) harmPastSupport(ctx context.Context, e *catalog.Entry, first 
 	if same.Options.Properties = promises(e, r.Constants); len(same.Options.Properties) == 0 {
 		return nil
 	}
-	harm, err := same.runOrScout(withPurpose(ctx, forPromises), e, r.Constants, false)
+	same.Prover = nil // only a run is sought
+	harm, err := same.runWithRivals(withPurpose(ctx, forPromises), e, r.Constants, false)
 	harm.withdrawUnreached(e)
 	if err != nil { // the rules may fail in a state that the supporting property excludes
 		r.Ledger.Notes = append(r.Ledger.Notes, "the search for a violation of the other properties failed: "+err.Error())

@@ -20,10 +20,10 @@ const (
 	slowdown   = 0.82 // of that growth with each level
 )
 
-// pacer runs a scout as a coroutine, between the levels of a search.
+// pacer runs a scout as a coroutine, between the levels of a search. The zero value is ready for use.
 type pacer struct {
-	resume func() (uint64, bool)
-	stop   func() // ends the scout
+	resume func() (uint64, bool) // nil until the scout has had a share
+	end    func()
 
 	states, last uint64 // of the current search, and of its latest level; a check may start its search again
 	most         uint64 // of the largest search
@@ -31,21 +31,29 @@ type pacer struct {
 	spent        uint64 // by the scout
 }
 
-// newPacer returns the pacer of a scout. Its calls of spend block until it may continue, or else return false.
-func newPacer(scout func(spend func(states uint64) bool)) *pacer {
-	p := &pacer{}
-	p.resume, p.stop = iter.Pull(func(yield func(uint64) bool) {
+// A scouting is the work of a scout. Its calls of spend block until it may continue, or else return false.
+type scouting func(spend func(states uint64) bool)
+
+// start makes a coroutine of the scout.
+func (p *pacer) start(scout scouting) {
+	p.resume, p.end = iter.Pull(func(yield func(uint64) bool) {
 		wanted := true
 		scout(func(states uint64) bool {
 			wanted = wanted && yield(states)
 			return wanted
 		})
 	})
-	return p
 }
 
-// advance counts a level of the search, and lets the scout use its share.
-func (p *pacer) advance(l explorer.Level) {
+// stop ends the scout, if it has begun.
+func (p *pacer) stop() {
+	if p.end != nil {
+		p.end()
+	}
+}
+
+// advance counts a level of the search, and lets the scout use its share. A scout that has begun goes on.
+func (p *pacer) advance(l explorer.Level, scout scouting) {
 	if l.Depth == 1 {
 		p.states = 0
 		p.last = l.States
@@ -59,6 +67,9 @@ func (p *pacer) advance(l explorer.Level) {
 		return
 	}
 	for p.states >= longSearch && float64(p.spent) < scoutShare*float64(expected) {
+		if p.resume == nil {
+			p.start(scout)
+		}
 		states, running := p.resume()
 		if !running {
 			return

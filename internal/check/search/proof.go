@@ -78,63 +78,61 @@ func (req *Request) asksForSearch(q asking.Question) bool {
 	return !reflect.DeepEqual(o, harmless) || req.Thorough != nil || req.Seeds != nil
 }
 
-// runOrProve is runOrScout, but it pauses a long search for the proof, and ends it if that succeeds.
-func (req Request) runOrProve(ctx context.Context, e *catalog.Entry, at catalog.Constants) (*Result, error) {
-	elsewhere := !req.Pinned && !req.staysAtConstants()
-	if !req.MayProve(e, at) {
-		req.warnOfLongStory(e, at)
-		return req.runOrScout(ctx, e, at, elsewhere)
-	}
-	long, stop := context.WithCancel(ctx)
-	defer stop()
+// proofForAllSizes is the rival that tries the proof once the search is long.
+func (req Request) proofForAllSizes(e *catalog.Entry, at catalog.Constants) rival {
 	var proved *Result
-	watched := req
-	watched.whenLong(e, at, func() {
-		if proved = req.prove(ctx, e, at); proved != nil {
-			stop()
-		}
-	})
-	r, err := watched.runOrScout(long, e, at, elsewhere)
-	switch {
-	case err != nil:
-		return nil, err
-	case proved != nil && !hasRun(r.Result):
-		return proved, nil
+	becomesLong := watchLength(e, at)
+	return rival{
+		when: afterLevel,
+		wins: func(ctx context.Context, now event) bool {
+			if becomesLong(now.level) {
+				proved = req.prove(ctx, e, at)
+			}
+			return proved != nil
+		},
+		answer: func(_ context.Context, givenUp *Result) *Result {
+			if givenUp == nil || hasRun(givenUp.Result) { // a proof must hide neither an error nor a run
+				return givenUp
+			}
+			return proved
+		},
 	}
-	r.Options.Level = req.Options.Level
-	return r, nil
 }
 
-// whenLong makes the search of the request call do once, if it becomes long before it has found a violation.
-func (req *Request) whenLong(e *catalog.Entry, at catalog.Constants, do func()) {
+// watchLength returns a function that is to be given each level of a search. It returns true once, if the search
+// becomes long before it has found a violation.
+func watchLength(e *catalog.Entry, at catalog.Constants) (becomesLong func(explorer.Level) bool) {
 	long := LongInUsualCluster
 	if at.Values[variant.Nodes(e)] > usualNodes(e, "") {
 		long = LongInLargeCluster
 	}
 	var states, last uint64
-	earlier, over := req.Options.Level, false
-	req.Options.Level = func(l explorer.Level) {
-		if earlier != nil {
-			earlier(l)
-		}
+	over := false
+	return func(l explorer.Level) bool {
 		if l.Depth == 1 { // a check may start its search again
 			states = 0
 		}
 		states += l.States
 		grows := l.States > last
 		last, over = l.States, over || l.Shortening
-		if states >= long && grows && !over {
-			over = true
-			do()
-		}
+		isLong := states >= long && grows && !over
+		over = over || isLong
+		return isLong
 	}
 }
 
 // warnOfLongStory makes a long search after a story call Waiting.AfterStory.
 func (req *Request) warnOfLongStory(e *catalog.Entry, at catalog.Constants) {
-	if asked := catalog.AskedOf(e); asked != nil && asked.Question.Story != "" && req.Waiting.AfterStory != nil {
-		req.whenLong(e, at, req.Waiting.AfterStory)
+	asked, warn := catalog.AskedOf(e), req.Waiting.AfterStory
+	if asked == nil || asked.Question.Story == "" || warn == nil {
+		return
 	}
+	becomesLong := watchLength(e, at)
+	req.afterEachLevel(func(l explorer.Level) {
+		if becomesLong(l) {
+			warn()
+		}
+	})
 }
 
 // prove returns a result that rests on a proof, or nil. It is that of a brief search, which a report can repeat.

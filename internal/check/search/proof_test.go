@@ -147,10 +147,12 @@ func TestWhenASearchIsLong(t *testing.T) {
 		"past its widest":   {[]uint64{1, 60, 50, 10}, false, 0},
 		"after a violation": {[]uint64{1, 10, 100}, true, 0},
 	} {
-		e, req, calls := polling.Entry(), Request{}, 0
-		req.whenLong(e, variant.Defaults(e), func() { calls++ })
+		e, calls := polling.Entry(), 0
+		becomesLong := watchLength(e, variant.Defaults(e))
 		for k, states := range c.levels {
-			req.Options.Level(explorer.Level{Depth: k + 1, States: states, Shortening: c.shortening})
+			if becomesLong(explorer.Level{Depth: k + 1, States: states, Shortening: c.shortening}) {
+				calls++
+			}
 		}
 		if calls != c.want {
 			t.Errorf("%s: %d calls; want %d", name, calls, c.want)

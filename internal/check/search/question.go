@@ -12,27 +12,24 @@ import (
 	"github.com/mcheck/mcheck/internal/model/entries"
 )
 
-// check is explorer.Check, but for a question it first does what needs no search. It updates the options to those that
-// repeat the result. The verdict is that of the search alone: see [Result.Judged].
+// check is explorer.Check with what each search of an entry needs: for a question it first does what needs no search,
+// and for a TLA+ module it judges the postconditions. It updates the options to those that repeat the result. The
+// verdict is that of the search alone: see [Result.Judged].
 func check(
 	ctx context.Context, e *catalog.Entry, c catalog.Constants, model catalog.Checkable, o *explorer.CheckOptions,
-) (*explorer.Result, error) {
+) (r *explorer.Result, err error) {
 	asked := catalog.AskedOf(e)
 	if asked == nil {
-		r, err := checkOrReuse(ctx, e, c, model, *o)
-		if err == nil {
+		if r, err = checkOrReuse(ctx, e, c, model, *o); err == nil {
 			r = r.AsSearched()
 		}
 		record(ctx, e, c, o, r)
-		return r, err
+	} else if r, err = checkQuestion(ctx, e, c, model, o); err == nil {
+		r = r.AsSearched()
+		addBasis(r, asked.Question, model)
 	}
-	r, err := checkQuestion(ctx, e, c, model, o)
-	if err != nil {
-		return nil, err
-	}
-	r = r.AsSearched()
-	addBasis(r, asked.Question, model)
-	return r, nil
+	omitWork(e, r)
+	return conclude(ctx, e, model, o, r, err)
 }
 
 func checkQuestion(

@@ -20,84 +20,70 @@ import (
 // stretchWeight is how many states a search stores in the time in which package stretch expands one.
 const stretchWeight = 10
 
-// runOrScout is run, but it ends the long search of a large cluster as soon as any run answers the request.
-func (req Request) runOrScout(
-	ctx context.Context, e *catalog.Entry, at catalog.Constants, elsewhere bool,
-) (*Result, error) {
-	if !req.mayScout(e, at) {
-		return req.runOrTryBug(ctx, e, at, elsewhere)
-	}
+// runOfSmallerCluster is the rival that stretches a run of a smaller size. It works whenever pace gives it a share.
+func (req Request) runOfSmallerCluster(e *catalog.Entry, at catalog.Constants, pace *pacer) rival {
 	var found *Result
-	pace := newPacer(func(spend func(uint64) bool) { found = req.scout(ctx, e, at, smallerSizes(e, at), spend) })
-	defer pace.stop()
-	long, stop := context.WithCancel(ctx)
-	defer stop()
-
-	watched := req
-	watched.stops = nil // a stop for a run is not the user's
-	watched.Options.Level = func(l explorer.Level) {
-		if req.Options.Level != nil {
-			req.Options.Level(l)
-		}
-		pace.advance(l)
-		if found != nil || pace.holdsBack() {
-			stop()
-		}
+	return rival{
+		when: afterLevel,
+		wins: func(ctx context.Context, now event) bool {
+			pace.advance(now.level, func(spend func(uint64) bool) {
+				found = req.scout(ctx, e, at, smallerSizes(e, at), spend)
+			})
+			return found != nil
+		},
+		answer: func(_ context.Context, givenUp *Result) *Result { return found.inPlaceOf(givenUp, pace.most) },
 	}
-	r, err := watched.runOrTryBug(long, e, at, elsewhere)
-	if err == nil && pace.holdsBack() && ctx.Err() == nil {
-		if known := finiteRun(r); known != nil {
-			found = req.replayed(ctx, e, at, known.Trace, "the search for a shorter run was long, and was stopped"+seeShortest)
-		}
-		if found == nil { // only the whole search confirms this finding, as for a deadlock
-			return req.run(ctx, e, at, elsewhere)
-		}
-	}
-	if found != nil {
-		found.BeforeReplay = pace.most
-		if r != nil {
-			found.Elapsed = r.Elapsed
-			found.Origin = r
-		}
-		return found, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	r.Options.Level = req.Options.Level
-	req.stops.note(r)
-	return r, nil
 }
 
-// runOrTryBug is run, but it does not wait for a costly certificate if a run at the bug's own constants answers the
-// request.
-func (req Request) runOrTryBug(
-	ctx context.Context, e *catalog.Entry, at catalog.Constants, elsewhere bool,
-) (*Result, error) {
-	sizes := sizesOfBug(e, at)
-	if sizes == nil || e.Small == nil || !req.acceptsAnyRun(e, at) {
-		return req.run(ctx, e, at, elsewhere)
+// unshortenedRun is the rival that replays a run which the search has found, if the search for a shorter one is long.
+func (req Request) unshortenedRun(e *catalog.Entry, at catalog.Constants, pace *pacer) rival {
+	return rival{
+		when: afterLevel,
+		wins: func(context.Context, event) bool { return pace.holdsBack() },
+		answer: func(ctx context.Context, givenUp *Result) *Result {
+			if givenUp == nil || ctx.Err() != nil {
+				return givenUp
+			}
+			known := finiteRun(givenUp)
+			if known == nil {
+				return nil
+			}
+			const how = "the search for a shorter run was long, and was stopped" + seeShortest
+			return req.replayed(ctx, e, at, known.Trace, how).inPlaceOf(givenUp, pace.most)
+		},
 	}
-	long, stop := context.WithCancel(ctx)
-	defer stop()
+}
+
+// runAtSizeOfBug is the rival that stretches a run of the bug's own constants, to avoid a costly certificate.
+func (req Request) runAtSizeOfBug(e *catalog.Entry, at catalog.Constants, sizes []catalog.Constants) rival {
 	var found *Result
-	watched := req
-	watched.stops = nil // a stop for a run is not the user's
-	watched.beforeCertificate = func() {
-		if found = req.scout(ctx, e, at, sizes, func(uint64) bool { return true }); found != nil {
-			stop()
-		}
+	return rival{
+		when: beforeCertificate,
+		wins: func(ctx context.Context, _ event) bool {
+			if found == nil {
+				found = req.scout(ctx, e, at, sizes, func(uint64) bool { return true })
+			}
+			return found != nil
+		},
+		answer: func(_ context.Context, givenUp *Result) *Result {
+			if givenUp == nil {
+				return found
+			}
+			return found.inPlaceOf(givenUp, givenUp.Distinct)
+		},
 	}
-	r, err := watched.run(long, e, at, elsewhere)
-	if err != nil {
-		return nil, err
+}
+
+// inPlaceOf records that the replay r has replaced a search of so many states, and returns r. Both may be nil.
+func (r *Result) inPlaceOf(givenUp *Result, states uint64) *Result {
+	if r == nil {
+		return nil
 	}
-	if found != nil {
-		found.BeforeReplay, found.Elapsed, found.Origin = r.Distinct, r.Elapsed, r
-		return found, nil
+	r.BeforeReplay = states
+	if givenUp != nil {
+		r.Elapsed, r.Origin = givenUp.Elapsed, givenUp
 	}
-	req.stops.note(r)
-	return r, nil
+	return r
 }
 
 // sizesOfBug returns the constants with each number lowered to that of their bug, or nil if that lowers none.

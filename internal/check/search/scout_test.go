@@ -157,14 +157,15 @@ func TestKnownViolationIsNotHeldBack(t *testing.T) {
 func TestScoutGetsAtMostAFifth(t *testing.T) {
 	for _, switches := range []uint64{15, 17, 20, 30} { // level k has the states in which k switches are on
 		var spent uint64
-		pace := newPacer(func(spend func(uint64) bool) {
+		var pace pacer
+		scout := func(spend func(uint64) bool) {
 			for spend(1000) {
 				spent += 1000
 			}
-		})
+		}
 		level := uint64(1)
 		for k := range switches + 1 {
-			pace.advance(explorer.Level{Depth: int(k) + 1, States: level})
+			pace.advance(explorer.Level{Depth: int(k) + 1, States: level}, scout)
 			level = level * (switches - k) / (k + 1)
 		}
 		pace.stop()

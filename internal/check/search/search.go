@@ -124,9 +124,9 @@ func (req Request) run(
 	}
 	if req.Seeds != nil {
 		r.Result, err = req.Seeds.run(ctx, req.Model, &r.Options)
+		omitWork(e, r.Result)
 	} else {
 		err = req.search(ctx, e, r)
-		r.Result, err = conclude(ctx, e, req.Model, &r.Options, r.Result, err)
 	}
 	if err == nil && r.Options.Cluster == nil && r.reductionsMayHideEdit(e) {
 		if elsewhere { // only a broken promise skips the certificate, so whatever holds still has one
@@ -152,13 +152,26 @@ func (req Request) run(
 		}, nil)
 	}
 	req.stops.note(r)
-	omitWork(e, r.Result)
 	if isOwnCheck(e) {
 		Advise(ctx, req.Model.Untyped(), r.Result)
 	}
 	if req.Liveness {
 		UncheckedLiveness(e, constants, r.Result, req.Command)
 	}
+	req.annotate(e, r)
+	return r, nil
+}
+
+// runOnce is Run, but it never repeats the search to certify its reductions.
+func runOnce(ctx context.Context, e *catalog.Entry, at catalog.Constants, req Request) (*Result, error) {
+	if err := req.complete(e, at); err != nil {
+		return nil, err
+	}
+	r := &Result{Constants: at, Options: req.Options}
+	if err := req.search(ctx, e, r); err != nil {
+		return nil, err
+	}
+	req.stops.note(r)
 	req.annotate(e, r)
 	return r, nil
 }
@@ -171,9 +184,7 @@ func Once(
 	if err := req.complete(e, constants); err != nil {
 		return nil, err
 	}
-	r, err := check(ctx, e, constants, req.Model, &req.Options)
-	omitWork(e, r)
-	return conclude(ctx, e, req.Model, &req.Options, r, err)
+	return check(ctx, e, constants, req.Model, &req.Options)
 }
 
 func (req *Request) complete(e *catalog.Entry, constants catalog.Constants) (err error) {
