@@ -36,7 +36,7 @@ func copyCheckpoint(t *testing.T, name string) string {
 func TestReleasedCheckpoints(t *testing.T) {
 	for name, reason := range map[string]string{
 		"d54c5a79": "it has format 1", "4e825de2": "", "b825f81d": "", "b0b143c2": "", "87561458": "", "46b9b1c0": "",
-		"21337234": "", "6eec7609": "", "aa94685f": "",
+		"21337234": "", "6eec7609": "", "aa94685f": "", "4d877989": "",
 		"d95bc500": "", "d332c90d": "", "09c773e6": "", "88116df6": "", // these four may restart
 	} {
 		status, stdout, stderr := mcheck(t, "resume "+copyCheckpoint(t, name)+" --max-states 100000 --json")

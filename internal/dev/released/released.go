@@ -26,7 +26,7 @@ var archives embed.FS
 // names lists the releases from the oldest to the newest.
 var names = []string{
 	"d54c5a79", "d95bc500", "d332c90d", "09c773e6", "88116df6", "4e825de2", "b825f81d", "b0b143c2", "87561458",
-	"46b9b1c0", "21337234", "6eec7609", "aa94685f",
+	"46b9b1c0", "21337234", "6eec7609", "aa94685f", "4d877989",
 }
 
 // Since returns the name of a release, followed by those of all later ones.
