@@ -107,8 +107,6 @@ func TestOutcomes(t *testing.T) {
 		says   []string
 	}{
 		{"holds", func(t testing.TB) { checktest.Run(t, counter(9)) }, false, []string{"HOLDS", "4 distinct"}},
-		{"strict", func(t testing.TB) { checktest.RunStrict(t, counter(9)) }, false, []string{"HOLDS"}},
-		{"strict, violated", func(t testing.TB) { checktest.RunStrict(t, counter(2)) }, true, []string{"VIOLATED"}},
 		{"reserved", func(t testing.TB) { checktest.Run(t, idleRestart()) }, true,
 			[]string{"INCOMPLETE: the fault Restart never changes the state"}},
 		{"violated", func(t testing.TB) { checktest.Run(t, counter(2)) }, true,

@@ -132,20 +132,22 @@ func TestEmptyChecks(t *testing.T) {
 	}
 }
 
-func TestScopeFailsOnlyWithNoReservations(t *testing.T) {
+func TestNoteOnScopeDoesNotFail(t *testing.T) {
 	onlyDeadlock := counter(9)
 	onlyDeadlock.Properties, onlyDeadlock.AllowDeadlock = nil, false
 	onlyDeadlock.Terminal = func(*State) bool { return true }
-	checktest.Run(t, onlyDeadlock)
-	failed, log := outcomeOf(t, func(t testing.TB) { checktest.Run(t, onlyDeadlock, checktest.NoReservations) })
-	if !failed || !strings.HasSuffix(log, "the model holds, but no property was checked") {
-		t.Errorf("failed = %t:\n%s", failed, log)
+	if r := checktest.Run(t, onlyDeadlock); r.Reservations.Clauses() != "no property was checked" {
+		t.Errorf("got the reservations %q", r.Reservations.Clauses())
 	}
 }
 
 func TestBoundOnRequestsOrFaults(t *testing.T) {
 	for _, kind := range []spec.EventKind{spec.Request, spec.Restart} {
-		failed, log := outcomeOf(t, func(t testing.TB) { checktest.RunStrict(t, jobs(kind), checktest.NoReservations) })
+		failed, log := outcomeOf(t, func(t testing.TB) {
+			if r := checktest.Run(t, jobs(kind)); len(r.Reservations) > 0 {
+				t.Fatalf("got the reservations %q", r.Reservations.Clauses())
+			}
+		})
 		if failed || strings.Contains(log, "livelock") || !strings.Contains(log, "assumes that Ask steps stop") {
 			t.Errorf("%s: failed = %t:\n%s", kind, failed, log)
 		}

@@ -21,14 +21,22 @@ import (
 
 const modulePath = "github.com/mcheck/mcheck/"
 
+// upgrades has the steps of CHANGELOG.md that the programs of a release need, as pairs of an old and a new text.
+var upgrades = map[string][]string{
+	"aa94685f": {
+		"checktest.RunStrict(", "checktest.Run(", ", checktest.NoReservations)", ")",
+		"checktest RunStrict\n", "", "checktest NoReservations\n", "", // lines of names.txt
+	},
+}
+
 // TestDocumentedProgramsCompile type-checks what each release has shown its users: its templates, a copy of every
 // model, and the examples of its manual. It also looks up each name that the documentation shows. It links nothing.
 func TestDocumentedProgramsCompile(t *testing.T) {
 	slowtest.Skip(t)
 	for _, release := range released.Since("aa94685f") {
-		fset := token.NewFileSet()
-		programs := parsePrograms(t, fset, released.Files(t, release))
-		names := slices.Collect(strings.Lines(string(released.Read(t, release+"/manual/names.txt"))))
+		fset, upgrade := token.NewFileSet(), strings.NewReplacer(upgrades[release]...)
+		programs := parsePrograms(t, fset, released.Files(t, release), upgrade)
+		names := slices.Collect(strings.Lines(upgrade.Replace(string(released.Read(t, release+"/manual/names.txt")))))
 		var needed []string
 		for _, line := range names {
 			needed = append(needed, modulePath+strings.Fields(line)[0])
@@ -50,8 +58,8 @@ func TestDocumentedProgramsCompile(t *testing.T) {
 	}
 }
 
-// parsePrograms returns the Go files of an archive, with one entry for each package.
-func parsePrograms(t *testing.T, fset *token.FileSet, archive fs.FS) map[string][]*ast.File {
+// parsePrograms returns the upgraded Go files of an archive, with one entry for each package.
+func parsePrograms(t *testing.T, fset *token.FileSet, archive fs.FS, upgrade *strings.Replacer) map[string][]*ast.File {
 	programs := map[string][]*ast.File{}
 	must(t, fs.WalkDir(archive, ".", func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || path.Ext(name) != ".go" {
@@ -59,7 +67,7 @@ func parsePrograms(t *testing.T, fset *token.FileSet, archive fs.FS) map[string]
 		}
 		text, err := fs.ReadFile(archive, name)
 		must(t, err)
-		file, err := parser.ParseFile(fset, name, text, parser.SkipObjectResolution)
+		file, err := parser.ParseFile(fset, name, upgrade.Replace(string(text)), parser.SkipObjectResolution)
 		must(t, err)
 		program := path.Join(path.Dir(name), file.Name.Name)
 		programs[program] = append(programs[program], file)
