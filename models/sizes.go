@@ -32,7 +32,6 @@ func withSizes(entries []catalog.Entry) []catalog.Entry {
 		if err != nil {
 			continue
 		}
-		record := maps.Clone(values) // it must also fit older programs, whose Params lack the optional constants
 		for _, p := range e.Params {
 			if _, listed := values[p.Name]; p.Optional && !listed {
 				values[p.Name] = p.Default
@@ -58,9 +57,9 @@ func withSizes(entries []catalog.Entry) []catalog.Entry {
 		for i := range e.Bugs {
 			switch b := &e.Bugs[i]; {
 			case slices.Contains(found, b.Name):
-				b.Found = append(slices.Clip(b.Found), record)
+				b.Found = append(slices.Clip(b.Found), values)
 			case slices.Contains(missed, b.Name):
-				b.Missed = append(slices.Clip(b.Missed), record)
+				b.Missed = append(slices.Clip(b.Missed), values)
 			}
 		}
 	}

@@ -160,7 +160,7 @@ func measureRow(
 func constantsText(e *catalog.Entry, c catalog.Constants) string {
 	var pairs []string
 	for _, p := range e.Params {
-		if !p.Optional || c.Int(p.Name) != p.Default { // a row must also fit programs that lack an optional constant
+		if !p.Optional || c.Int(p.Name) != p.Default { // so a new optional constant changes no row
 			pairs = append(pairs, fmt.Sprintf("%s=%v", p.Name, p.Value(c.Int(p.Name))))
 		}
 	}

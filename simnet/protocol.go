@@ -36,8 +36,8 @@ const (
 
 // A Task is what mcheck sim asks of one process.
 //
-// Its fields are the protocol of that runner, and are exported only for it. They stay for compatibility, but their
-// effects may change with the simulator. A test should neither read nor set them.
+// Its fields are the protocol of that runner, and are exported only for it. They may change with the simulator, so a
+// test should neither read nor set them.
 type Task struct {
 	Version int    `json:"version"`
 	Test    string `json:"test"`           // as testing.T.Name returns it

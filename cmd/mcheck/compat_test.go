@@ -10,6 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/check/original"
 )
 
 const constantsFile = "testdata/constants.list"
@@ -90,20 +91,17 @@ func omittedFlags(e *catalog.Entry, bug string) []string {
 	return flags
 }
 
-// A program may call New with only the constants that its release had.
-func TestNewWithoutOptionalConstants(t *testing.T) {
+// A copy has only the constants of its release. To verify its reports, mcheck must still build its original.
+func TestOriginalOfCopyWithoutOptionalConstants(t *testing.T) {
 	for _, e := range program.Models {
-		c, err := e.Constants(nil, "")
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, p := range e.Params {
-			if p.Optional {
-				delete(c.Values, p.Name)
-			}
-		}
+		old := catalog.Entry{Original: &e}
+		old.Params = slices.DeleteFunc(slices.Clone(e.Params), func(p catalog.Param) bool { return p.Optional })
+		c, err := old.Constants(nil, "")
+		check(t, err)
+		c, err = original.Constants(&old, c)
+		check(t, err)
 		if panicked := limit.Call(func() { _, err = e.New(c) }); panicked != nil || err != nil {
-			t.Errorf("%s: panic %v, error %v; read an optional constant from Values", e.Name, panicked, err)
+			t.Errorf("%s: panic %v, error %v", e.Name, panicked, err)
 		}
 	}
 }

@@ -34,7 +34,7 @@ var module = &catalog.TLAModule{
 	},
 }
 
-// downModule returns the module of the form in which nodes stop, or nil. Copies of earlier releases lack its constant.
+// downModule returns the module of the form in which nodes stop, or nil. A stored report on an older copy lacks down.
 func downModule(c catalog.Constants) *catalog.TLAModule {
 	if c.Values["down"] == 0 {
 		return nil

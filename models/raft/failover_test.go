@@ -140,6 +140,13 @@ func TestFailoverRanks(t *testing.T) {
 	}
 }
 
+// fitted returns all constants of the form for liveness. Unlike Entry.Constants, it does not reject invalid values.
+func fitted(typed map[string]int) catalog.Constants {
+	values := map[string]int{"late": 0}
+	maps.Copy(values, fit(typed))
+	return catalog.Constants{Values: values}
+}
+
 func TestFit(t *testing.T) {
 	const settling, restless = int(SettlingTimers), int(RestlessTimers)
 	for _, row := range []struct {
@@ -157,7 +164,7 @@ func TestFit(t *testing.T) {
 		if got := [5]int{v["nodes"], v["terms"], v["log"], v["timers"], v["down"]}; got != row.want {
 			t.Errorf("%v: nodes, terms, log, timers and down are %v, want %v", row.typed, got, row.want)
 		}
-		if _, err := Protocol.New(catalog.Constants{Values: v}); err != nil {
+		if _, err := Protocol.New(fitted(row.typed)); err != nil {
 			t.Errorf("%v: %v", row.typed, err)
 		}
 	}
@@ -170,7 +177,7 @@ func TestDownIsRejected(t *testing.T) {
 		"expected at most 3 with --down":  {"down": 1, "log": 4},
 		"expected at least 1 with --late": {"down": 0, "late": 1},
 	} {
-		_, err := Protocol.New(catalog.Constants{Values: fit(typed)})
+		_, err := Protocol.New(fitted(typed))
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: error %v, want %q", typed, err, want)
 		}
@@ -181,7 +188,7 @@ func TestDownIsRejected(t *testing.T) {
 func TestTextbookFailover(t *testing.T) {
 	for _, typed := range []map[string]int{{}, {"terms": 1, "log": 1}, {"down": 2}, {"nodes": 4}, {"nodes": 5}} {
 		t.Run(fmt.Sprint(typed), func(t *testing.T) {
-			k := catalog.Constants{Values: fit(maps.Clone(typed))}
+			k := fitted(typed)
 			m, err := config(k).FailoverModel().Untyped().Compile(machine.CompileOptions{})
 			if err != nil {
 				t.Fatal(err)
