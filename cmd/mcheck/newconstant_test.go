@@ -2,18 +2,15 @@ package main
 
 import (
 	"bytes"
-	"os"
 	"path"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/rogpeppe/go-internal/txtar"
-
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/dev/released"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // withNewConstant runs mcheck after every model has gained a constant, as CONTRIBUTING.md describes. Its default is not
@@ -41,19 +38,22 @@ func wantSameWithNewConstant(t *testing.T, line string) {
 }
 
 // The newest archive has a report of every kind.
-func TestNewConstantChangesNoVerification(t *testing.T) {
-	slowtest.Skip(t)
-	newest := releases[len(releases)-1]
-	for _, dir := range released.Glob(t, "reports/*", newest) {
-		t.Run(path.Base(dir), func(t *testing.T) { wantSameWithNewConstant(t, "verify "+released.Unpack(t, dir)) })
+func expectSameWithNewConstant(today, later *batch) {
+	newest, reports := releases[len(releases)-1], map[string]storedReport{}
+	for _, dir := range released.Glob(today.t, "reports/*", newest) {
+		reports[path.Base(dir)] = unpacked(dir)
 	}
-	for _, f := range txtar.Parse(released.Read(t, newest+"/questions.txtar")).Files {
-		t.Run(f.Name, func(t *testing.T) {
-			dir := t.TempDir()
-			if err := os.WriteFile(filepath.Join(dir, "evidence.json"), f.Data, 0o600); err != nil {
-				t.Fatal(err)
+	for name, evidence := range releasedQuestions(today.t, newest) {
+		reports["question-"+name] = withEvidence(evidence)
+	}
+	for name, report := range reports {
+		today.t.Run(newest+"/new-constant/"+name, func(t *testing.T) {
+			dir := report(t)
+			want, got := today.add(dir), later.add(dir)
+			t.Parallel()
+			if want.Verdict == "error" || !reflect.DeepEqual(got, want) {
+				t.Errorf("got %+v\nwant %+v", got, want)
 			}
-			wantSameWithNewConstant(t, "verify "+dir)
 		})
 	}
 }

@@ -1,9 +1,6 @@
 package main
 
 import (
-	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,7 +9,6 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/mcheck/mcheck/internal/dev/released"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // questionStarts are the kinds of start in each release's questions.txtar, which has evidence named START-GOAL.
@@ -27,15 +23,19 @@ var questionGoals = map[string]string{
 // correctedStarts lists the starts from which a release answered some goal by a method that was corrected later.
 var correctedStarts = map[string][]string{"88116df6": questionStarts, "4e825de2": {"given", "restricted"}}
 
-func TestReleasedQuestionsVerify(t *testing.T) {
-	slowtest.Skip(t)
+// releasedQuestions returns the evidence in a release's questions.txtar, by its name.
+func releasedQuestions(t *testing.T, release string) map[string][]byte {
+	evidence := map[string][]byte{}
+	for _, f := range txtar.Parse(released.Read(t, release+"/questions.txtar")).Files {
+		evidence[f.Name] = f.Data
+	}
+	return evidence
+}
+
+func expectQuestions(b *batch) {
 	const first = "88116df6" // that had questions
 	for _, release := range released.Since(first) {
-		archive := txtar.Parse(released.Read(t, release+"/questions.txtar"))
-		evidence := map[string][]byte{}
-		for _, f := range archive.Files {
-			evidence[f.Name] = f.Data
-		}
+		evidence := releasedQuestions(b.t, release)
 		for _, start := range questionStarts {
 			for goal, verdict := range questionGoals {
 				name := start + "-" + goal
@@ -43,71 +43,55 @@ func TestReleasedQuestionsVerify(t *testing.T) {
 				if refused {
 					continue
 				}
-				t.Run(release+"/"+name, func(t *testing.T) {
-					verifyQuestion(t, evidence[name], verdict, slices.Contains(correctedStarts[release], start))
-				})
+				corrected := slices.Contains(correctedStarts[release], start)
+				b.expectOf(release+"/questions/"+name, withEvidence(evidence[name]), wantAnswer(verdict, corrected))
 			}
+		}
+	}
+}
+
+func wantAnswer(verdict string, corrected bool) expectation {
+	return func(t *testing.T, status int, out string) {
+		last := "\nVERIFIED\n"
+		if corrected && strings.Contains(out, "ask again") {
+			last = "\nVERIFIED IN PART"
+		}
+		if status != 0 || !strings.Contains(out, verdict+" confirmed") || !strings.Contains(out, last) {
+			t.Errorf("status %d; want 0, %s confirmed and %q\n%s", status, verdict, last, out)
 		}
 	}
 }
 
 // A model may change in ways that leave an answer as it was.
-func TestQuestionsOfChangedModelVerify(t *testing.T) {
-	slowtest.Skip(t)
-	archive := txtar.Parse(released.Read(t, "b825f81d/questions.txtar"))
+func expectQuestionsOfChangedModel(b *batch) {
+	evidence := releasedQuestions(b.t, "b825f81d")
 	hash := regexp.MustCompile(`("sources": ?"(?:sha256:)?)[0-9a-f]{8}`)
 	for _, name := range []string{"given-invariant", "story-invariant"} {
-		k := slices.IndexFunc(archive.Files, func(f txtar.File) bool { return f.Name == name })
-		dir, evidence := t.TempDir(), hash.ReplaceAll(archive.Files[k].Data, []byte("${1}00000000"))
-		if err := os.WriteFile(filepath.Join(dir, "evidence.json"), evidence, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		status, stdout, stderr := mcheck(t, "verify "+dir)
-		out := string(stdout)
-		if status != 0 || !strings.Contains(out, "hash differs") || !strings.Contains(out, "HOLDS confirmed") {
-			t.Errorf("%s: status %d\n%s%s", name, status, out, stderr)
-		}
-	}
-}
-
-func verifyQuestion(t *testing.T, evidence []byte, verdict string, corrected bool) {
-	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "evidence.json"), evidence, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	status, stdout, stderr := mcheck(t, "verify "+dir)
-	out, last := string(stdout), "\nVERIFIED\n"
-	if corrected && strings.Contains(out, "ask again") {
-		last = "\nVERIFIED IN PART"
-	}
-	if status != 0 || !strings.Contains(out, verdict+" confirmed") || !strings.Contains(out, last) {
-		t.Errorf("status %d; want 0, %s confirmed and %q\n%s%s", status, verdict, last, out, stderr)
+		changed := withEvidence(hash.ReplaceAll(evidence[name], []byte("${1}00000000")))
+		b.expectOf("b825f81d/changed-model/"+name, changed, func(t *testing.T, status int, out string) {
+			if status != 0 || !strings.Contains(out, "hash differs") || !strings.Contains(out, "HOLDS confirmed") {
+				t.Errorf("status %d\n%s", status, out)
+			}
+		})
 	}
 }
 
 // A proved claim names the lemmas that it follows from, so today's module must still have them, and strong enough.
-func TestReleasedProvedClaimsVerify(t *testing.T) {
-	slowtest.Skip(t)
-	if _, err := exec.LookPath("z3"); err != nil {
-		t.Skip(err)
-	}
+func expectProvedClaims(b *batch) {
 	for _, name := range []string{"proved-claim", "proved-step", "proved-recovery"} {
-		for _, dir := range releasedCopies(t, name) {
-			status, stdout, stderr := mcheck(t, "verify "+dir)
-			out := string(stdout)
-			if status != 0 || !strings.Contains(out, "proved again") || !strings.Contains(out, "\nVERIFIED\n") {
-				t.Errorf("%s: status %d\n%s%s", dir, status, out, stderr)
-			}
+		for _, report := range reportsNamed(b.t, name) {
+			b.expect("proved-claims", report, func(t *testing.T, status int, out string) {
+				skipWithoutZ3(t)
+				if status != 0 || !strings.Contains(out, "proved again") || !strings.Contains(out, "\nVERIFIED\n") {
+					t.Errorf("status %d\n%s", status, out)
+				}
+			})
 		}
 	}
 }
 
 // A proof ended these searches of twopc. Release 21337234 stored the size of the first only in a note.
-func TestReleasedLongSearchesVerify(t *testing.T) {
-	slowtest.Skip(t)
-	if _, err := exec.LookPath("z3"); err != nil {
-		t.Skip(err)
-	}
+func expectLongSearches(b *batch) {
 	for name, want := range map[string]struct {
 		status       int
 		claim, final string
@@ -121,13 +105,18 @@ func TestReleasedLongSearchesVerify(t *testing.T) {
 		"aa94685f/long-holds":     {0, "HOLDS for twopc --rms 14 ", "HOLDS confirmed by the proof"},
 		"aa94685f/long-invariant": {0, "HOLDS for twopc --rms 14 ", "HOLDS confirmed by the proof"},
 		"aa94685f/long-no":        {0, "UNREACHABLE for twopc --rms 14 ", "UNREACHABLE confirmed by the proof"},
+		"4d877989/long-holds":     {0, "HOLDS for twopc --rms 14 ", "HOLDS confirmed by the proof"},
+		"4d877989/long-invariant": {0, "HOLDS for twopc --rms 14 ", "HOLDS confirmed by the proof"},
+		"4d877989/long-no":        {0, "UNREACHABLE for twopc --rms 14 ", "UNREACHABLE confirmed by the proof"},
 		// Termination was selected too, and is violated.
 		"21337234/long-dropped": {3, "HOLDS for twopc --rms 8 ", "ask again"},
 	} {
-		status, stdout, stderr := verifyReleased(t, name)
-		out := string(stdout)
-		if status != want.status || !strings.Contains(out, "claims "+want.claim) || !strings.Contains(out, want.final) {
-			t.Errorf("%s: status %d; want %+v\n%s%s", name, status, want, out, stderr)
-		}
+		b.expect("long-searches", name, func(t *testing.T, status int, out string) {
+			skipWithoutZ3(t)
+			claims := strings.Contains(out, "claims "+want.claim)
+			if status != want.status || !claims || !strings.Contains(out, want.final) {
+				t.Errorf("status %d; want %+v\n%s", status, want, out)
+			}
+		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -160,15 +161,14 @@ func TestReleasedReportsOfHarmlessEditsAndDataTypeVerify(t *testing.T) {
 	}
 }
 
-// Release 21337234 wrote the lock of "mcheck new", and six edited copies. Three of them violate only a lemma, or have a
-// deadlock.
+// Release 21337234 wrote six edited copies. Three of them violate only a lemma, or have a deadlock.
 func TestReleasedReportsOfLemmasAndDeadlockVerify(t *testing.T) {
 	slowtest.Skip(t)
 	enterModule(t, "21337234")
 	bin := t.TempDir() + string(filepath.Separator)
-	build(t, bin, "./21337234/...")
+	const dir = "./21337234/"
+	build(t, bin, dir+"myraft", dir+"mypaxos", dir+"mytwopc", dir+"mymutex", dir+"myricart", dir+"mythreepc")
 	for _, c := range []struct{ program, report, want string }{
-		{"mylock", "holds", "HOLDS confirmed"},
 		{"myraft", "holds", corrected},          // --terms 1 --log 1; a function is extracted, which changes no step
 		{"mypaxos", "holds", "HOLDS confirmed"}, // --ballots 2; acceptors send refusals
 		{"mytwopc", "proved", "proved again"},   // --rms 2; the edit of the earlier releases
@@ -177,49 +177,84 @@ func TestReleasedReportsOfLemmasAndDeadlockVerify(t *testing.T) {
 		{"mythreepc", "deadlock", "VIOLATED (deadlock) confirmed"},
 	} {
 		t.Run(c.program, func(t *testing.T) {
-			verifyReport(t, bin+c.program, "21337234/"+c.program+"/reports/"+c.report, c.want)
+			verifyReport(t, bin+c.program, dir+c.program+"/reports/"+c.report, c.want)
 		})
 	}
 }
 
-// Release 6eec7609 wrote the lock of "mcheck new", and three copies with the edits of the same names in 21337234.
+// Release 6eec7609 wrote three copies with the edits of the same names in 21337234.
 func TestReleasedReportsWithThreeAnswersVerify(t *testing.T) {
 	slowtest.Skip(t)
 	enterModule(t, "6eec7609")
 	bin := t.TempDir() + string(filepath.Separator)
-	build(t, bin, "./6eec7609/...")
+	const dir = "./6eec7609/"
+	build(t, bin, dir+"myraft", dir+"mytwopc", dir+"mymutex")
 	for _, c := range []struct{ program, report, want string }{
-		{"mylock", "holds", "HOLDS confirmed"},
 		{"myraft", "holds", corrected},        // --terms 1 --log 1 --proof none
 		{"mytwopc", "proved", "proved again"}, // --rms 2
 		{"mymutex", "lemma", "needs repair"},  // --proof none
 	} {
 		t.Run(c.program, func(t *testing.T) {
-			verifyReport(t, bin+c.program, "6eec7609/"+c.program+"/reports/"+c.report, c.want)
+			verifyReport(t, bin+c.program, dir+c.program+"/reports/"+c.report, c.want)
 		})
 	}
 }
 
-// Release aa94685f wrote its three templates, and a copy of twopc with the edit of the earlier releases.
+// The releases of one row wrote the same program for a template of "mcheck new", so only the first is built.
 func TestReleasedReportsOfTemplatesVerify(t *testing.T) {
 	slowtest.Skip(t)
-	enterModule(t, "aa94685f")
-	bin := t.TempDir() + string(filepath.Separator)
-	build(t, bin, "./aa94685f/...")
-	for _, c := range []struct{ program, report, want string }{
-		{"mylock", "holds", "HOLDS confirmed"},
-		{"mycounter", "holds", "HOLDS confirmed"},
-		{"myset", "holds", "HOLDS confirmed"}, // --replicas 2 --updates 3
-		{"mytwopc", "proved", "proved again"}, // --rms 2
+	enterModule(t, released.Since("21337234")...)
+	for _, c := range []struct{ program, releases string }{
+		{"mylock", "21337234 6eec7609 aa94685f 4d877989"},
+		{"mycounter", "aa94685f"},
+		{"mycounter", "4d877989"},
+		{"myset", "aa94685f 4d877989"}, // --replicas 2 --updates 3
 	} {
-		t.Run(c.program, func(t *testing.T) {
-			verifyReport(t, bin+c.program, "aa94685f/"+c.program+"/reports/"+c.report, c.want)
+		releases := strings.Fields(c.releases)
+		t.Run(releases[0]+"/"+c.program, func(t *testing.T) {
+			bin, built := t.TempDir()+string(filepath.Separator), "./"+releases[0]+"/"+c.program
+			build(t, bin, built)
+			for _, release := range releases {
+				dir := release + "/" + c.program
+				if !maps.Equal(programFiles(t, dir), programFiles(t, built)) {
+					t.Errorf("%s differs from %s, so it needs its own row", dir, built)
+				}
+				verifyReport(t, bin+c.program, dir+"/reports/holds", "HOLDS confirmed")
+			}
 		})
 	}
-	// Unlike an older copy, this one still runs new checks.
-	out, err := exec.CommandContext(t.Context(), bin+"mytwopc", "--rms", "2", "--quiet").CombinedOutput()
-	if err != nil || !strings.HasPrefix(string(out), "HOLDS") {
-		t.Errorf("%v; want HOLDS\n%s", err, out)
+}
+
+// programFiles returns the files from which a template is built.
+func programFiles(t *testing.T, dir string) map[string]string {
+	entries, err := os.ReadDir(dir)
+	must(t, err)
+	files := map[string]string{}
+	for _, entry := range entries {
+		if name := entry.Name(); !entry.IsDir() && !strings.HasSuffix(name, "_test.go") {
+			text, err := os.ReadFile(filepath.Join(dir, name))
+			must(t, err)
+			files[name] = string(text)
+		}
+	}
+	return files
+}
+
+// Each of these releases wrote a copy of twopc with the edit of the earlier ones. Unlike an older copy, it still runs
+// new checks.
+func TestReleasedCopiesVerifyAndCheck(t *testing.T) {
+	slowtest.Skip(t)
+	for _, release := range released.Since("aa94685f") {
+		t.Run(release, func(t *testing.T) {
+			enterModule(t, release)
+			bin, dir := t.TempDir()+string(filepath.Separator), "./"+release+"/mytwopc"
+			build(t, bin, dir)
+			out, err := exec.CommandContext(t.Context(), bin+"mytwopc", "--rms", "2", "--quiet").CombinedOutput()
+			if err != nil || !strings.HasPrefix(string(out), "HOLDS") {
+				t.Errorf("%v; want HOLDS\n%s", err, out)
+			}
+			verifyReport(t, bin+"mytwopc", dir+"/reports/proved", "proved again") // --rms 2
+		})
 	}
 }
 
