@@ -12,8 +12,8 @@ import (
 )
 
 // Entry describes a model to the command line. Only Name and New are required. Most authors need no fields but those,
-// Doc, Params, Nodes, Bugs, Sources, TLA and AllProperties. The built-in models use the others to tune searches, reports
-// and explanations. For a model without constants, [Single] fills in the fields.
+// Doc, Params, Nodes, Bugs, Sources, TLA and AllProperties. The built-in models use the others to tune searches,
+// reports and explanations. For a model without constants, [Single] fills in the fields.
 //
 // Links, traces, checkpoints and Go programs may omit constants, so Param.Default and Bug.Exposed must not change once
 // a model is published. To give the command line other defaults, set Preferred.

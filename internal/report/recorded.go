@@ -45,7 +45,8 @@ func (c *claim) useRecordedProperties() {
 			c.added = append(c.added, p.Name)
 		}
 	}
-	if _, isQuestion := model.(entries.Questioned); isQuestion { // a wrapper would hide its start and story from the search
+	// A wrapper would hide the start and the story of a question from the search.
+	if _, isQuestion := model.(entries.Questioned); isQuestion {
 		c.entry = question.Omitting(c.entry, c.added)
 		return
 	}

@@ -1,19 +1,21 @@
-package catalog
+package entries
 
 import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/mcheck/mcheck/catalog"
 )
 
 // cluster needs a single term if nodes stop, and has three otherwise.
-var cluster = &Entry{
+var cluster = &catalog.Entry{
 	Name: "cluster",
-	Params: []Param{
+	Params: []catalog.Param{
 		{Name: "terms", Max: 5, Default: 3},
 		{Name: "down", Max: 2, Optional: true},
 	},
-	Liveness: &Liveness{
+	Liveness: &catalog.Liveness{
 		Down: "down",
 		Fit:  func(map[string]int) map[string]int { return map[string]int{"terms": 1, "down": 1} },
 	},
