@@ -81,8 +81,8 @@ func forgetful() catalog.Entry {
 	return e
 }
 
-// asking is a question, or a check of an edit, and whether the protocol has a run that answers it.
-type asking struct {
+// inquiry is a question, or a check of an edit, and whether the protocol has a run that answers it.
+type inquiry struct {
 	missesEdit   bool // the constants are too small for the edit to take effect
 	model, bug   string
 	constants    map[string]int
@@ -93,7 +93,7 @@ type asking struct {
 	blocks       bool // the run violates a temporal property
 }
 
-func (a asking) flags() (words []string) {
+func (a inquiry) flags() (words []string) {
 	for _, name := range slices.Sorted(maps.Keys(a.constants)) {
 		words = append(words, fmt.Sprintf("--%s=%d", name, a.constants[name]))
 	}
@@ -107,7 +107,7 @@ func (a asking) flags() (words []string) {
 	return words
 }
 
-func (a asking) arguments() arguments {
+func (a inquiry) arguments() arguments {
 	all := arguments{"model": a.model, "bug": a.bug, "timeout": "10m"}
 	if a.partition != "" {
 		all["partition"] = a.partition
@@ -127,7 +127,7 @@ func (a asking) arguments() arguments {
 type doors struct {
 	*testing.T
 	program *cli.Program
-	asking
+	inquiry
 	visitor func(context.Context, *explore.Service) error // of explore --web
 }
 
@@ -156,7 +156,7 @@ func (d doors) page() (view *explore.View) {
 	for name, v := range d.constants {
 		r.Constants[name] = fmt.Sprint(v)
 	}
-	started := d.asking
+	started := d.inquiry
 	if d.reach != "" {
 		r.Find, r.Question, started.reach = "", &explore.Question{Reach: d.reach}, ""
 	}
@@ -181,7 +181,7 @@ func TestAllWaysAgree(t *testing.T) {
 	const split = `\E a, b \in RM : rmState[a] = committed /\ rmState[b] = aborted`
 	const fourthTerm = `server[s1].role = leader /\ server[s1].currentTerm = 4`
 	type sizes = map[string]int
-	for name, a := range map[string]asking{
+	for name, a := range map[string]inquiry{
 		"at the defaults":           {model: "twopc", reach: "tmState = committed", run: true},
 		"never":                     {model: "twopc", constants: sizes{"rms": 2}, reach: split},
 		"a name that needs a crash": {model: "twopc", reach: "tmDown", run: true},
@@ -202,7 +202,7 @@ func TestAllWaysAgree(t *testing.T) {
 		"with its defaults typed":    {model: "forgetful", constants: sizes{"terms": 2}, run: true},
 		"with crashes ruled out":     {model: "forgetful", constants: sizes{"crashes": 0}, missesEdit: true},
 	} {
-		t.Run(name, func(t *testing.T) { doors{T: t, program: program, asking: a}.compare() })
+		t.Run(name, func(t *testing.T) { doors{T: t, program: program, inquiry: a}.compare() })
 	}
 }
 

@@ -19,17 +19,17 @@ func TestAllWaysAgreeOnProgress(t *testing.T) {
 	oneDown := map[string]int{"down": 1}
 	for name, c := range map[string]struct {
 		entry *catalog.Entry
-		asking
+		inquiry
 	}{
-		"correct":             {polling.Entry(), asking{constants: oneDown}},
-		"too many failures":   {polling.Entry(), asking{constants: map[string]int{"down": 2}, run: true, blocks: true}},
-		"a bug of safety":     {polling.Entry(), asking{constants: oneDown, bug: polling.Retried, run: true}},
-		"an edit that blocks": {polling.Copy(polling.Unanimous), asking{constants: oneDown, run: true, blocks: true}},
-		"a harmless edit":     {polling.Copy(polling.Tidy), asking{constants: oneDown}},
+		"correct":             {polling.Entry(), inquiry{constants: oneDown}},
+		"too many failures":   {polling.Entry(), inquiry{constants: map[string]int{"down": 2}, run: true, blocks: true}},
+		"a bug of safety":     {polling.Entry(), inquiry{constants: oneDown, bug: polling.Retried, run: true}},
+		"an edit that blocks": {polling.Copy(polling.Unanimous), inquiry{constants: oneDown, run: true, blocks: true}},
+		"a harmless edit":     {polling.Copy(polling.Tidy), inquiry{constants: oneDown}},
 	} {
 		c.model = c.entry.Name
 		program := &cli.Program{Models: []catalog.Entry{*c.entry, paxos.Protocol}}
-		t.Run(name, func(t *testing.T) { doors{T: t, program: program, asking: c.asking}.compare() })
+		t.Run(name, func(t *testing.T) { doors{T: t, program: program, inquiry: c.inquiry}.compare() })
 	}
 }
 
@@ -44,8 +44,8 @@ func TestDownHidesNoBug(t *testing.T) {
 		for _, bug := range e.Bugs {
 			name := e.Name + "/" + bug.Name
 			t.Run(name, func(t *testing.T) {
-				asked := asking{model: e.Name, bug: bug.Name, constants: map[string]int{"down": 1}, run: true}
-				d := doors{T: t, program: program, asking: asked}
+				asked := inquiry{model: e.Name, bug: bug.Name, constants: map[string]int{"down": 1}, run: true}
+				d := doors{T: t, program: program, inquiry: asked}
 				if slices.Contains(sample, name) {
 					d.compare()
 					d.compareSingleSearches()
