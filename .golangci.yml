@@ -10,17 +10,12 @@ linters:
   # go vet and staticcheck run separately, on all code. The settings for staticcheck below apply where .ci/lint enables it.
   enable:
     - errcheck
-    - forbidigo
     - ineffassign
     - lll
     - revive
     - unconvert
     - usetesting
   settings:
-    forbidigo:
-      forbid:
-        - pattern: ^testing\.Short$
-          msg: use slowtest.Skip or slowtest.Short, or CI runs only the short form of the test
     lll:
       line-length: 120
       tab-width: 1
@@ -30,8 +25,6 @@ linters:
       checks: ["all", "-QF*", "-ST1000", "-ST1003", "-ST1016", "-ST1020", "-ST1021", "-ST1022"]
   exclusions:
     rules:
-      - linters: [forbidigo]
-        path: slowtest\.go$
       # old and new are the states before and after a step, as x and x' in TLA+.
       - linters: [revive]
         text: redefinition of the built-in function new

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -13,6 +14,9 @@ import (
 // The model is in a program of its own, since the functions of mcheck's packages are not inspected.
 func TestEveryCommandInspectsTheModel(t *testing.T) {
 	slowtest.Skip(t)
+	if _, err := os.ReadDir("testdata/lease"); err != nil { // Go's test cache then notices a change of the program
+		t.Fatal(err)
+	}
 	dir := t.TempDir()
 	program := filepath.Join(dir, "lease.exe")
 	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-w", "-o", program, "./testdata/lease")

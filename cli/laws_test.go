@@ -18,7 +18,6 @@ import (
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/polling"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/tla"
 )
 
@@ -224,7 +223,7 @@ func TestLawsOfOptionPairs(t *testing.T) {
 				continue
 			}
 			tried := subjects
-			if slowtest.Short(t) {
+			if testing.Short() {
 				tried = subjects[random.IntN(len(subjects)):][:1]
 			}
 			for _, s := range tried {

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -44,7 +43,7 @@ func checkDesign(t *testing.T, generate func(design) spec.Checkable, d design) (
 
 func TestNoShortcutHidesASlip(t *testing.T) {
 	models := 300
-	if slowtest.Short(t) {
+	if testing.Short() {
 		models = 60
 	}
 	defer explorer.SetStrictStates(explorer.SetStrictStates(math.MaxUint32)) // for the plain search

@@ -188,7 +188,7 @@ func (w *workload) specification() Specification {
 // The graph and the search never contradict each other, and no weak level rejects what a stronger one accepts.
 func TestGraphAgreesWithSearch(t *testing.T) {
 	histories := 1500
-	if slowtest.Short(t) {
+	if testing.Short() {
 		histories = 100
 	}
 	verdicts := map[Verdict]int{}

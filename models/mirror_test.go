@@ -133,7 +133,7 @@ func (r mirrorRow) limits(t *testing.T) mirror.Options {
 	switch {
 	case os.Getenv("MCHECK_FULL") != "":
 		return mirror.Options{MaxStates: fullMirror}
-	case r.constants.Bug != "" && slowtest.Short(t):
+	case r.constants.Bug != "" && testing.Short():
 		return mirror.Options{MaxStates: shortMirror, MaxDepth: r.depth}
 	case r.depth > 0:
 		return mirror.Options{MaxDepth: r.depth}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/internal/dev/spaces"
 	"github.com/mcheck/mcheck/internal/mirror/tlc"
 	"github.com/mcheck/mcheck/internal/tla"
@@ -20,7 +19,7 @@ func moduleSteps(t *testing.T) uint64 {
 	switch {
 	case os.Getenv("MCHECK_FULL") != "":
 		return 0
-	case slowtest.Short(t):
+	case testing.Short():
 		return 200
 	}
 	return 10_000
@@ -46,7 +45,7 @@ func TestModulesGiveTheNumbersOfTLC(t *testing.T) {
 
 func checkModule(t *testing.T, entry *catalog.Entry, row spaces.Row, workers int) {
 	limit, violated := moduleSteps(t), row.Verdict == "violated"
-	if limit > 0 && row.Generated > limit || violated && slowtest.Short(t) {
+	if limit > 0 && row.Generated > limit || violated && testing.Short() {
 		t.Skip("large: set MCHECK_FULL to run it")
 	}
 	opts := explorer.CheckOptions{Options: explorer.Options{Workers: workers}}

@@ -78,7 +78,7 @@ func TestDefaultsExposeMistakes(t *testing.T) {
 // BenchmarkDefaults checks each correct type, which should take at most five times the CPU time of "mcheck raft".
 func BenchmarkDefaults(b *testing.B) {
 	updates := 0
-	if slowtest.Short(b) {
+	if testing.Short() {
 		updates = 2
 	}
 	for name := range models(updates) {

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/models/crdt"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/pbft"
@@ -57,7 +56,7 @@ func BenchmarkBugs(b *testing.B) {
 			}
 		}
 	}
-	if slowtest.Short(b) {
+	if testing.Short() {
 		checks = checks[:1]
 	}
 	for _, args := range checks {

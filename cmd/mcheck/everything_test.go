@@ -17,8 +17,6 @@ import (
 	"testing"
 	"text/tabwriter"
 	"time"
-
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // feature is a row of the benchmark. In its command lines, N stands for each of the two sizes, and ROOT for the
@@ -205,12 +203,12 @@ func BenchmarkEverything(b *testing.B) {
 			if f.needs != "" && missing != nil || f.needs == "java" && os.Getenv("TLA2TOOLS") == "" {
 				b.Skip("it needs " + f.needs)
 			}
-			if slowtest.Short(b) && (f.needs != "" || f.name == "prove") {
+			if testing.Short() && (f.needs != "" || f.name == "prove") {
 				b.Skip("it takes seconds")
 			}
 			last, search := f.run(b, caches, f.sizes[0])
 			cells := []string{f.name, fmt.Sprintf("%.2f", last.cpu.Seconds()), "-", "", "-", "-"}
-			if small := last; f.sizes[1] != "" && !slowtest.Short(b) {
+			if small := last; f.sizes[1] != "" && !testing.Short() {
 				last, search = f.run(b, caches, f.sizes[1])
 				cells[2], cells[4] = fmt.Sprintf("%.2f", last.cpu.Seconds()), ratio(last, small)
 			}

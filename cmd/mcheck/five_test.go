@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // BenchmarkProofEndsSearch reports the CPU time of commands for five nodes, with an empty solver cache, as a multiple
@@ -24,7 +22,7 @@ func BenchmarkProofEndsSearch(b *testing.B) {
 		{"each-side", "raft", cut, leaders},
 		{"one-term", "raft", "--nodes=5", leaders + " && server[s1].currentTerm = server[s3].currentTerm"},
 	}
-	if slowtest.Short(b) {
+	if testing.Short() {
 		cases = cases[:1]
 	}
 	program := filepath.Join(b.TempDir(), "mcheck.exe")

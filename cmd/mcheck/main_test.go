@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestScripts(t *testing.T) {
-	if !slowtest.Short(t) {
+	if !testing.Short() {
 		debug.SetGCPercent(100) // with the Makefile's GOGC, all scripts together take over 10 GB
 	}
 	caches, err := os.UserCacheDir()

@@ -11,7 +11,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/cli"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/raft"
 	"github.com/mcheck/mcheck/models/twopc"
@@ -41,7 +40,7 @@ func BenchmarkPartition(b *testing.B) {
 		{"minority accepts", "paxos --partition a1,a2|a3,a4,a5 --reach maxVal[a1]=v1", "", 14},
 	}
 	baseline := "raft"
-	if slowtest.Short(b) {
+	if testing.Short() {
 		questions, baseline = questions[:1], "raft --terms 1 --log 0"
 	}
 	plain := cpuOfCommand(b, baseline, "", 0)

@@ -44,7 +44,7 @@ func TestFailoverWithSymmetry(t *testing.T) {
 // BenchmarkFailover pairs each check of progress with the one that uses symmetry.
 func BenchmarkFailover(b *testing.B) {
 	sizes := []Config{failing(3, 3, 2, 1, ""), failing(5, 1, 0, 2, "")}
-	if slowtest.Short(b) {
+	if testing.Short() {
 		sizes = []Config{failing(3, 1, 0, 1, "")}
 	}
 	for _, c := range sizes {

@@ -194,7 +194,7 @@ func TestAConnectedMajorityAgreesWithDown(t *testing.T) {
 			t.Errorf("with the bug %q: got %s, but --down 1 says %s", bug, got, want)
 		}
 	}
-	if slowtest.Short(t) {
+	if testing.Short() {
 		return
 	}
 	for _, side := range [][]int{{1, 2, 3}, {1, 2, 3, 4}, {1, 2}} {

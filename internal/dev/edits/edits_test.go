@@ -124,8 +124,22 @@ const perProgram = 6
 // -update run them.
 var weekly = strings.Fields(`
 	prevote-silent leader-timer commit-with-entry below-commit inflight no-truncate no-heartbeat commit-once
-	sticky pipeline safe-decrement prevote exact-majority both-greater raft-wipe raft-vote-unrecorded
+	sticky pipeline safe-decrement prevote exact-majority both-greater raft-wipe
 	raft-vote-not-persisted raft-torn-write`)
+
+// sample has the edits that CI checks unless their model has changed. The journals of all but the last line have every
+// combination of a purpose and a result, and every status. The last line adds cheap edits with other sentences.
+var sample = strings.Fields(`
+	abstain all-but-one any-proposer compact consecutive-slip keep-match mapreduce-count-reduces pbft-stays-waiting
+	raft-index-zero raft-newer-append raft-torn-vote raft-vote-unrecorded ricartagrawala-same-number threepc-always-abort
+	threepc-no-acks twopc-commit-early twopc-restart-aborts twopc-three-prepared
+	append-clears-vote early-abort longer-log purge`)
+
+// affected reports whether the change that CI tests can affect an edit, or the first of a pair.
+func affected(t *testing.T, name string) bool {
+	first, _, _ := strings.Cut(name, together)
+	return slowtest.Affected(allEdits(t)[first].Model)
+}
 
 func allVerdicts() map[string][]command {
 	all := maps.Clone(verdicts)
@@ -139,7 +153,13 @@ func TestVerdicts(t *testing.T) {
 	slowtest.Skip(t)
 	all := allVerdicts()
 	if !wantsAllJournals() {
-		maps.DeleteFunc(all, func(name string, _ []command) bool { return slices.Contains(weekly, name) })
+		for name, e := range allEdits(t) {
+			if slices.Contains(sample, name) && affected(t, name) {
+				all[name] = slices.Clone(all[name]) // even without commands, it has a journal
+			} else if !slowtest.Changed(e.Model) || slices.Contains(weekly, name) {
+				delete(all, name)
+			}
+		}
 	} else {
 		for name, e := range allEdits(t) {
 			all[name] = slices.Clone(all[name])
@@ -158,13 +178,22 @@ func TestVerdicts(t *testing.T) {
 				}
 				dir := t.TempDir()
 				isRecorded := func(c command) bool { return c.args == journalArgs[name] }
-				if wantsAllJournals() && !slices.ContainsFunc(all[name], isRecorded) {
+				needsJournal := wantsAllJournals() || slices.Contains(sample, name)
+				if needsJournal && !slices.ContainsFunc(all[name], isRecorded) {
 					execute(t, program, name, journalArgs[name], dir)
 				}
 				for _, c := range all[name] {
 					c.run(t, program, name, dir)
 				}
 			})
+		}
+	}
+}
+
+func TestSampleHasOnlyRecordedEdits(t *testing.T) {
+	for _, name := range sample {
+		if _, ok := allEdits(t)[name]; !ok {
+			t.Errorf("no edit is named %s", name)
 		}
 	}
 }

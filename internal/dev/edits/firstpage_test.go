@@ -83,7 +83,10 @@ func TestFirstPages(t *testing.T) {
 	if _, err := exec.LookPath("pdftotext"); err != nil {
 		t.Skip("pdftotext is not installed")
 	}
-	names := slices.Sorted(maps.Keys(firstPages))
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(firstPages)), func(name string) bool { return !affected(t, name) })
+	if len(names) == 0 {
+		t.Skip("none of these models has changed")
+	}
 	program := build(t, filepath.Join(cmp.Or(*keep, t.TempDir()), "firstpages"), names)
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {

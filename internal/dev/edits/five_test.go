@@ -9,7 +9,6 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/check/search"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/models/paxos"
 	"github.com/mcheck/mcheck/models/pbft"
 	"github.com/mcheck/mcheck/models/raft"
@@ -44,7 +43,7 @@ func largeCases() [][]string {
 // answered if it gets a run within ten times that, and within 1 GiB.
 func BenchmarkFiveServers(b *testing.B) {
 	cases, copies := largeCases(), []string{"any-log", "two-copies", "commits-old-term"}
-	if slowtest.Short(b) {
+	if testing.Short() {
 		cases = [][]string{{"raft/double-vote", builtIn, "raft", "--nodes=5", "--bug", raft.DoubleVote}}
 		copies = nil
 	}

@@ -6,8 +6,6 @@ import (
 	"os/exec"
 	"testing"
 	"time"
-
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 )
 
 // BenchmarkHarmlessEdit reports the CPU time of the plain check of a harmless edit of Raft, as a multiple of that of
@@ -16,7 +14,7 @@ func BenchmarkHarmlessEdit(b *testing.B) {
 	const name = "leader-as-vote"
 	program := build(b, cmp.Or(*keep, b.TempDir()), []string{name})
 	args := []string{name, "--workers=1"}
-	if slowtest.Short(b) {
+	if testing.Short() {
 		args = append(args, "--terms=1", "--log=0")
 	}
 	run := func(flags ...string) time.Duration { return cpuTime(b, program, append(args, flags...)...) }
@@ -33,7 +31,7 @@ func BenchmarkHarmlessEdit(b *testing.B) {
 // the flag -keep, in a checkout of another commit. Without the variable, it reports the seconds.
 func BenchmarkWaiting(b *testing.B) {
 	names := []string{"raft-vote-unrecorded", "raft-equivalent", "raft-prevote"}
-	if slowtest.Short(b) {
+	if testing.Short() {
 		names = names[:1]
 	}
 	program := build(b, cmp.Or(*keep, b.TempDir()), names)

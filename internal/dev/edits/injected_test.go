@@ -51,11 +51,15 @@ var costly = strings.Fields(`
 
 func TestBugsThatTheDefaultSizesMissAreRefutedAsEdits(t *testing.T) {
 	slowtest.Skip(t)
-	var bugs, byCheck, byReport int
+	var bugs, leftOut, byCheck, byReport int
 	isFull := os.Getenv("MCHECK_FULL") != ""
 	for _, model := range models.All() {
 		for _, b := range model.Bugs {
 			if !isMissedByDefault(&model, b) || !isFull && slices.Contains(costly, model.Name+"/"+b.Name) {
+				continue
+			}
+			if !isFull && !slowtest.Affected(model.Name) {
+				leftOut++
 				continue
 			}
 			t.Run(model.Name+"/"+b.Name, func(t *testing.T) {
@@ -81,7 +85,7 @@ func TestBugsThatTheDefaultSizesMissAreRefutedAsEdits(t *testing.T) {
 	}
 	t.Logf("of %d bugs, the check refutes %d, and the report %d", bugs, byCheck, byReport)
 	if !isFull {
-		if want := 58 - len(costly); bugs != want || byCheck != want {
+		if want := 58 - len(costly) - leftOut; bugs != want || byCheck != want {
 			t.Errorf("want %d bugs, all refuted by the check", want)
 		}
 	} else if bugs != 58 || byCheck < 45 || byReport < 50 {

@@ -66,6 +66,7 @@ func TestNoCommandHoldsForARefutedEdit(t *testing.T) {
 		cases = append(cases[:4], [2]string{"longer-log", "--nodes 5 --down 2"}) // the README's edit
 		cases = append(cases, [2]string{"twopc-three-prepared", lawReport})
 	}
+	cases = slices.DeleteFunc(cases, func(c [2]string) bool { return !affected(t, c[0]) })
 	var names []string
 	for _, c := range cases {
 		names = append(names, c[0])

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
+	_ "github.com/mcheck/mcheck/cli" // the copies import it, so Go's test cache must notice a change of it
 	"github.com/mcheck/mcheck/internal/check/fork"
 	"github.com/mcheck/mcheck/internal/tla/prune"
 	"github.com/mcheck/mcheck/models/abd"

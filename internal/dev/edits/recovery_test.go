@@ -71,6 +71,7 @@ func TestAHarmlessEditHidesNoUnsafeOne(t *testing.T) {
 			}
 		}
 	}
+	names = slices.DeleteFunc(names, func(name string) bool { return !affected(t, name) })
 	for names := range slices.Chunk(names, perProgram) {
 		program := build(t, filepath.Join(cmp.Or(*keep, t.TempDir()), names[0]), names)
 		for _, name := range names {

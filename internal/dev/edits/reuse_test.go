@@ -113,6 +113,9 @@ func (w *workspace) compare(flags string) handedIn {
 
 func TestReuseNeverChangesTheEvidence(t *testing.T) {
 	slowtest.Skip(t)
+	if !slowtest.Affected("twopc") {
+		t.Skip("twopc has not changed")
+	}
 	const guard = "tmAbort(s *State) bool {\n\tif s.TMState != TMInit"
 	w, random := newWorkspace(t), rand.New(rand.NewPCG(1, 2))
 	flags := []string{"--rms 2", "--rms 4", "--property TypeOK", "--proof none", "--short"}

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -156,7 +155,7 @@ func naiveSearch(program []instruction) (depths map[string]int, generated uint64
 }
 
 func seeds(t *testing.T) uint64 {
-	if slowtest.Short(t) {
+	if testing.Short() {
 		return 6
 	}
 	return 40

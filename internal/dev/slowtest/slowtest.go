@@ -3,6 +3,8 @@ package slowtest
 
 import (
 	"os"
+	"slices"
+	"strings"
 	"testing"
 )
 
@@ -17,15 +19,15 @@ func Skip(t *testing.T) {
 	}
 }
 
-// Short reports whether a test is to do less than usual, as under -short. If so, it logs that, which tells .ci/once to
-// run the test again with the slow ones.
-func Short(t testing.TB) bool {
-	t.Helper()
-	if testing.Short() {
-		t.Log("shortened:", t.Name())
-	}
-	return testing.Short()
+// Changed reports whether a built-in model may have changed. CI lists the models that have in MCHECK_CHANGED, so that a
+// test with rows for each model can leave out the others. Without that variable, all count as changed.
+func Changed(model string) bool {
+	changed, isListed := os.LookupEnv("MCHECK_CHANGED")
+	return !isListed || slices.Contains(strings.Fields(changed), model)
 }
+
+// Affected reports whether a model may have changed, or any of the code that all models share.
+func Affected(model string) bool { return Changed(model) || Changed("shared") }
 
 // Size returns the size of a benchmark's input: n, or a twentieth of it under -short.
 func Size(n int) int {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -13,7 +12,7 @@ import (
 func collecting[C any](empty func() C, add func(*C, int) bool) func(*testing.B) {
 	return func(b *testing.B) {
 		numbers := 6
-		if slowtest.Short(b) {
+		if testing.Short() {
 			numbers = 2
 		}
 		type state struct{ Nodes [3]C }

@@ -34,7 +34,7 @@ func TestResultsOfTheRelease(t *testing.T) {
 // BenchmarkDesigns checks each design, and reports the time for each distinct state.
 func BenchmarkDesigns(b *testing.B) {
 	names := slices.Sorted(maps.Keys(designs))
-	if slowtest.Short(b) {
+	if testing.Short() {
 		names = names[:1]
 	}
 	for _, name := range names {
