@@ -13,7 +13,7 @@ import (
 	"github.com/mcheck/mcheck/internal/dev/released"
 )
 
-// withNewConstant runs mcheck after every model has gained a constant, as CONTRIBUTING.md describes. Its default is not
+// withNewConstant runs mcheck after every model has gained a constant, as docs/releasing.md says. Its default is not
 // 0, which is what a map gives for a name that it lacks.
 func withNewConstant(t *testing.T, line string) (status int, stdout []byte, stderr string) {
 	t.Helper()
