@@ -40,7 +40,7 @@ func (req Request) runWithRivals(
 		return req.run(ctx, e, at, elsewhere)
 	})
 	switch {
-	case won && r == nil: // only the whole search confirms what was found, as for a deadlock
+	case won && r == nil && err == nil: // only the whole search confirms what was found, as for a deadlock
 		req.stops = stops
 		return req.run(ctx, e, at, elsewhere)
 	case !won && err == nil:
@@ -56,7 +56,7 @@ type rival struct {
 	// wins does the rival's work, if any is due, and reports whether the search is to be given up.
 	wins func(context.Context, event) bool
 	// answer returns the result of a rival that has won, or nil if the search must be repeated after all. It gets the
-	// result of the search that was given up, which is nil if that has ended with an error.
+	// result of the search that was given up. That is nil after an error, which stands unless there is an answer.
 	answer func(ctx context.Context, givenUp *Result) *Result
 }
 
@@ -110,7 +110,10 @@ func (req Request) race(
 	if winner == len(rivals) {
 		return r, false, err
 	}
-	return rivals[winner].answer(ctx, r), true, nil
+	if r = rivals[winner].answer(ctx, r); r == nil {
+		return nil, true, err
+	}
+	return r, true, nil
 }
 
 // afterEachLevel makes the search of the request call do at the end of each level, after the callback that it has.

@@ -67,7 +67,7 @@ func (req Request) runAtSizeOfBug(e *catalog.Entry, at catalog.Constants, sizes 
 		},
 		answer: func(_ context.Context, givenUp *Result) *Result {
 			if givenUp == nil {
-				return found
+				return nil
 			}
 			return found.inPlaceOf(givenUp, givenUp.Distinct)
 		},
