@@ -7,6 +7,10 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+
+	// The programs import these, so CI must run the tests of this package after a change of them.
+	_ "github.com/mcheck/mcheck/cli"
+	_ "github.com/mcheck/mcheck/mcp"
 )
 
 // built is where our programs are, once programs was called.

@@ -52,6 +52,10 @@ func TestSelection(t *testing.T) {
 			suites: "commands core edits follow manual models modules mpi race stored",
 			slow:   "explorer models/saga internal/tla", quick: "internal/lab", none: "internal/base/safe",
 		},
+		{
+			files: "cli/next.go", models: "shared", suites: "commands core edits manual modules race release stored",
+			slow: "cmd/mcheck internal/dev/house", none: "explorer",
+		},
 		{files: "internal/tla/smt/new_test.go", suites: "core", slow: "internal/tla/smt", none: "internal/prove/allsizes"},
 		{files: "internal/ui/render/testdata/election.dot", suites: "core manual modules", slow: "internal/show/draw"},
 		{files: "internal/dev/edits/testdata/edits.json", suites: "edits", models: everyRow},
