@@ -129,7 +129,7 @@ func (r mirrorRow) compare(t *testing.T, bug string, opts mirror.Options) (*mirr
 	return mirror.Compare(t.Context(), model, module, opts.Declared(r.entry, r.constants))
 }
 
-func (r mirrorRow) limits(t *testing.T) mirror.Options {
+func (r mirrorRow) limits() mirror.Options {
 	switch {
 	case os.Getenv("MCHECK_FULL") != "":
 		return mirror.Options{MaxStates: fullMirror}
@@ -154,7 +154,7 @@ func TestMirrors(t *testing.T) {
 			t.Parallel()
 			steps := map[string]int{}
 			for _, row := range mirrorRows(t, &e) {
-				opts := row.limits(t)
+				opts := row.limits()
 				opts.Values = true
 				opts.Strict = slices.Contains(proved, e.Name) && row.constants.Bug == ""
 				r, err := row.compare(t, row.constants.Bug, opts)

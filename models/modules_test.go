@@ -15,7 +15,7 @@ import (
 )
 
 // moduleSteps returns the size of the largest rows to run, in generated states, or 0 to run all.
-func moduleSteps(t *testing.T) uint64 {
+func moduleSteps() uint64 {
 	switch {
 	case os.Getenv("MCHECK_FULL") != "":
 		return 0
@@ -44,7 +44,7 @@ func TestModulesGiveTheNumbersOfTLC(t *testing.T) {
 }
 
 func checkModule(t *testing.T, entry *catalog.Entry, row spaces.Row, workers int) {
-	limit, violated := moduleSteps(t), row.Verdict == "violated"
+	limit, violated := moduleSteps(), row.Verdict == "violated"
 	if limit > 0 && row.Generated > limit || violated && testing.Short() {
 		t.Skip("large: set MCHECK_FULL to run it")
 	}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/catalog"
-	public "github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/asking"
 	"github.com/mcheck/mcheck/internal/check/search"
@@ -149,7 +148,7 @@ func TestOrdinaryGoTypes(t *testing.T) {
 		Accounts map[string]*account
 		Paid     []int
 	}
-	e := public.Single(spec.Model[state]{
+	e := catalog.Single(spec.Model[state]{
 		Name: "bank", AllowDeadlock: true,
 		Init: spec.Only(state{Accounts: map[string]*account{"ann": {2, "open"}}}),
 		Actions: []spec.Action[state]{spec.Do("Pay", func(s *state) bool {

@@ -154,7 +154,7 @@ func naiveSearch(program []instruction) (depths map[string]int, generated uint64
 	return depths, generated
 }
 
-func seeds(t *testing.T) uint64 {
+func seeds() uint64 {
 	if testing.Short() {
 		return 6
 	}
@@ -162,7 +162,7 @@ func seeds(t *testing.T) uint64 {
 }
 
 func TestRandomHeapsAgreeWithNaiveSearch(t *testing.T) {
-	for seed := range seeds(t) {
+	for seed := range seeds() {
 		rng := rand.New(rand.NewPCG(seed, 41))
 		program := make([]instruction, 5)
 		for k := range program {

@@ -121,7 +121,7 @@ func replayAll[S any, P places[S]](initial func() P, program []sliceStep) (state
 
 func compareWithReplay[S any, P places[S]](t *testing.T, empty func() P) {
 	outcomes := map[string]int{}
-	for seed := range 60 + 4*seeds(t) {
+	for seed := range 60 + 4*seeds() {
 		random := rand.New(rand.NewPCG(seed, 50))
 		spare, overlapping := random.IntN(3), random.IntN(8) == 0
 		initial := func() P {

@@ -44,7 +44,8 @@ func TestSelection(t *testing.T) {
 		},
 		{
 			files: "history/new.go", suites: "commands core manual models modules",
-			slow: "history checktest cli cmd/mcheck models/percolator", quick: "internal/lab internal/dev/edits", none: "models/raft",
+			slow:  "history checktest cli cmd/mcheck models/percolator",
+			quick: "internal/lab internal/dev/edits", none: "models/raft",
 		},
 		{files: "internal/ui/page/main.js", suites: "browser commands core manual", slow: "internal/report", none: "tla"},
 		{

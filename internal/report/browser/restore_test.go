@@ -69,7 +69,7 @@ func TestLinkWhileRunning(t *testing.T) {
 	fastest(ctx, t)
 	click(t, ctx, "Run")
 	const current = `(() => {
-		const state = new URLSearchParams(location.hash).get("path").split(".").length - 1;
+		const state = new URLSearchParams(location.hash).get("path")?.split(".").length - 1;
 		const running = document.querySelector("#play").textContent === "Pause";
 		return running && state >= 10 && ` + heading + `.startsWith("State " + state + " ") &&
 			(window.seen = [location.href, ` + heading + `]);
