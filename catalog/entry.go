@@ -12,7 +12,7 @@ import (
 )
 
 // Entry describes a model to the command line. Only Name and New are required. Most authors need no fields but those,
-// Doc, Params, Nodes, Bugs, Sources, TLA and AllProperties. The built-in models use the others to tune searches,
+// Doc, Params, Nodes, Bugs, Sources and TLA. The built-in models use the others to tune searches,
 // reports and explanations. For a model without constants, [Single] fills in the fields.
 //
 // Links, traces, checkpoints and Go programs may omit constants, so Param.Default and Bug.Exposed must not change once
@@ -94,7 +94,8 @@ type Entry struct {
 	Specification Specification
 	// Diagrams reads the file of --story. If it is nil, that file is a story to replay on the model.
 	Diagrams DiagramReader
-	// AllProperties makes a check include the temporal properties by default, as checktest.Run does.
+	// AllProperties makes a check include the temporal properties by default, although Liveness declares a Form for
+	// them. Without such a form, a check of your own model includes them anyway, as checktest.Run does.
 	AllProperties bool
 	// Feasible returns values for the constants that the user has not typed, with which a search ends in seconds. It
 	// returns nil if it knows none, and may be nil.

@@ -10,9 +10,8 @@ import (
 // With cli.Main(entry), this entry is a program that has the flag --hours.
 func ExampleEntry() {
 	entry := catalog.Entry{
-		Name:          "clock",
-		Params:        []catalog.Param{{Name: "hours", Doc: "hours on the dial", Min: 2, Max: 24, Default: 12}},
-		AllProperties: true,
+		Name:   "clock",
+		Params: []catalog.Param{{Name: "hours", Doc: "hours on the dial", Min: 2, Max: 24, Default: 12}},
 		New: func(c catalog.Constants) (spec.Checkable, error) {
 			hours := c.Int("hours")
 			tick := func(hour *int) bool {

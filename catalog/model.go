@@ -13,10 +13,10 @@ type Checkable = spec.Checkable
 // Asynchronous is the Network of an [Entry] whose messages may be received at any time, any number of times, or never.
 func Asynchronous(Constants) string { return "messages may be lost, delayed, duplicated and reordered" }
 
-// Single returns the entry of a model without constants. It sets AllProperties, so a command checks what a test does.
+// Single returns the entry of a model without constants.
 func Single[S any](m spec.Model[S]) Entry {
 	model := func(Constants) (spec.Checkable, error) { return m, nil }
-	return Entry{Name: m.Name, Doc: m.Doc, New: model, AllProperties: true}
+	return Entry{Name: m.Name, Doc: m.Doc, New: model}
 }
 
 // IfEdited returns m, with the given properties too if it is for an edited copy. They state the clauses that the

@@ -113,7 +113,7 @@ func TestEveryFormatFollowsTheClass(t *testing.T) {
 		if want.status == 0 {
 			continue
 		}
-		claimHolds(t, out, "mcheck evidence 12")
+		claimHolds(t, out, "mcheck evidence 13")
 		expectWorkers(t, 16, "NOT VERIFIED", "verify", out)
 		claimHolds(t, out, "mcheck evidence 1")
 		expectWorkers(t, 3, "CORRECTED: the report says HOLDS, but today it is "+strings.ToUpper(want.verdict), "verify", out)

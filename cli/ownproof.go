@@ -72,7 +72,7 @@ func whyUnproved(ctx context.Context, proofs []*allsizes.Result, err error) stri
 // Result. It is nil if the report is not to have such proofs.
 func (b *bundle) solveAlone(ctx context.Context, found *searched) *report.Proved {
 	e := b.check.entry
-	unwanted := b.proof.value == proofNone || b.blind.value || b.check.show.given || !b.check.asked().Empty()
+	unwanted := b.proof.value == proofNone || b.check.blind.value || b.check.show.given || !b.check.asked().Empty()
 	holds := found.result.Verdict == explorer.Holds && found.constants.Bug == ""
 	if unwanted || !holds || e.Proof != nil || allsizes.Own(e) == nil || b.check.app.loadTLA == nil {
 		return nil

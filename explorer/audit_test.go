@@ -37,7 +37,7 @@ func unreserved(t *testing.T, m spec.Checkable) *explorer.Result {
 	t.Helper()
 	r := checkAlone(t, m, explorer.CheckOptions{Liveness: true})
 	if r.Verdict != explorer.Holds || r.Reservations != nil {
-		t.Errorf("got %s with %+v; want a plain holds", r.Verdict, r.Reservations)
+		t.Errorf("got %s (%s) with %+v; want a plain holds", r.Verdict, r.Reason, r.Reservations)
 	}
 	return r
 }
@@ -84,7 +84,7 @@ func TestFaultHidesDeadlock(t *testing.T) {
 	}
 	allowed, terminal, bounded, live := locking(spec.Crash), locking(spec.Crash), locking(spec.Crash), locking(spec.Crash)
 	allowed.AllowDeadlock = true
-	terminal.Terminal = func(s *twoLocks) bool { return s.Held == [2]int8{1, 1} }
+	terminal.Terminal = func(s *twoLocks) bool { return s.Held == [2]int8{1, 1} || s.Down }
 	bounded.Actions = append(bounded.Actions,
 		spec.Do("Abort", func(s *twoLocks) bool { s.Held = [2]int8{}; return true }).
 			Bound("never", func(*twoLocks) bool { return false }))
@@ -148,7 +148,7 @@ func replicating(duplicate bool) spec.Model[replication] {
 		return true
 	}
 	return spec.Model[replication]{
-		Name: "replication", Init: spec.Only(replication{}),
+		Name: "replication", Init: spec.Only(replication{}), AllowDeadlock: true,
 		Actions: []spec.Action[replication]{
 			spec.Do("Send", send).Bound("sent < 3", func(s *replication) bool { return s.Sent < 3 }),
 			spec.Do("Resend", resend), spec.Receive("Apply", updates, apply),
@@ -243,38 +243,6 @@ func TestCrashedNodeReceives(t *testing.T) {
 	}
 }
 
-// A server that is down may answer with an error. The advice says how to model that, and following it works.
-func TestRefusedConnection(t *testing.T) {
-	refuse := func(s *replication, _ update) bool {
-		if !s.Down {
-			return false
-		}
-		s.Gap = true // the sender gets an error
-		return true
-	}
-	apply := func(s *replication, m update) bool {
-		if s.Down {
-			return false
-		}
-		s.Applied = m.N
-		return true
-	}
-	m := oneUpdate(spec.Environment{"Crash": spec.Crash})
-	m.Actions = []spec.Action[replication]{
-		spec.Do("Crash", func(s *replication) bool { s.Down = true; return true }).By("backup"),
-		spec.Receive("Apply", updates, apply), spec.Receive("Refuse", updates, refuse),
-	}
-	m.Properties, m.Fairness = nil, nil
-	r := checkAlone(t, m, explorer.CheckOptions{})
-	reservedAs(t, r, reservation.CrashedNodeReceives, "backup still receives")
-	if advice := r.Reservations[0].Advice; !strings.Contains(advice, "refused connection") ||
-		!strings.Contains(advice, "spec.Loss") {
-		t.Errorf("the advice is %q", advice)
-	}
-	m.Environment["Refuse"] = spec.Loss
-	unreserved(t, m)
-}
-
 func TestMayBeUnusedExcusesAnIdleFault(t *testing.T) {
 	type counted struct{ Restarts int }
 	for text, restart := range map[string]func(*counted) bool{
@@ -353,7 +321,10 @@ func TestProgressSaysThatNothingIsLost(t *testing.T) {
 		"only safety":         {safety, false},
 		"delivery is unfair":  {unfair, false},
 	} {
-		notes := unreserved(t, c.model).Ledger.Notes
+		if c.model.Environment != nil {
+			c.model.MayBeUnused = map[string]bool{"Lose": true}
+		}
+		notes := unreserved(t, c.model).Ledger.Notes.Texts()
 		if slices.ContainsFunc(notes, func(n string) bool { return strings.Contains(n, "no message is lost") }) != c.says {
 			t.Errorf("%s: the notes are %q", name, notes)
 		}

@@ -204,7 +204,7 @@ func (t *temporal) replay(p *machine.PropertyInfo, l *live.Lasso, cutEnables boo
 	f := &follower{replayer: newReplayer(s.machine), search: s}
 	stored := &counters.Lasso{
 		Start: f.start(l.States[0]), Loop: l.Loop, Formula: p.Formula, CutEnables: cutEnables, Stop: t.stop,
-		Strong: map[int]bool{},
+		Strong: map[int]bool{}, Word: t.query(p.Formula, nil, cutEnables).Letters(l),
 	}
 	for _, state := range l.States {
 		_, reps := s.targets(f.w, s.parents.Path(state))

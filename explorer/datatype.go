@@ -34,12 +34,18 @@ func (k *checker) qualifyDataType(ctx context.Context, r *Result) {
 	r.Size = t.Size
 	switch v := r.Violation(); {
 	case r.Verdict == Holds:
-		r.Ledger.Notes = append(r.Ledger.Notes, t.Notes()...)
+		r.Ledger.Notes.Add(reservation.Assumption, t.Notes()...)
+		for _, text := range t.Idle() {
+			r.Reserve(Reservation{
+				Kind: reservation.UnusedAction, Text: text,
+				Advice: "check whether it writes to a copy; if it is not meant to change a replica, leave it out",
+			}, nil)
+		}
 		k.tryWallClock(ctx, t, r)
 	case v != nil && v.Kind == Unreachable: // no update changes a value, and the notes say which does nothing at all
-		r.Ledger.Notes = append(r.Ledger.Notes, t.Notes()...)
+		r.Ledger.Notes.Add(reservation.Explanation, append(t.Notes(), t.Idle()...)...)
 	case v != nil:
-		r.Ledger.Notes = append(r.Ledger.Notes, t.Setting(operationsIn(v))...)
+		r.Ledger.Notes.Add(reservation.Explanation, t.Setting(operationsIn(v))...)
 		k.tryStricter(ctx, t, r)
 	}
 }
@@ -83,7 +89,7 @@ func (k *checker) tryWallClock(ctx context.Context, t *datatype.Model, r *Result
 		x.Advice = "in a run with such clocks, " + v.Message + "; " + choose
 		r.Reserve(x, v)
 	default:
-		r.Ledger.Notes = append(r.Ledger.Notes, wall.Note)
+		r.Ledger.Notes.Add(reservation.Assumption, wall.Note)
 	}
 }
 
@@ -100,7 +106,7 @@ func (k *checker) tryStricter(ctx context.Context, t *datatype.Model, r *Result)
 			continue
 		}
 		if other.Verdict == Holds {
-			r.Ledger.Notes = append(r.Ledger.Notes, stricter.Note)
+			r.Ledger.Notes.Add(reservation.Explanation, stricter.Note)
 			break
 		}
 		if other.Verdict == Incomplete {
@@ -108,7 +114,7 @@ func (k *checker) tryStricter(ctx context.Context, t *datatype.Model, r *Result)
 		}
 	}
 	if unfinished != nil {
-		r.Ledger.Notes = append(r.Ledger.Notes, "a limited search did not determine whether the check passes with "+
+		r.Ledger.Notes.Add(reservation.Explanation, "a limited search did not determine whether the check passes with "+
 			strings.Join(unfinished, " or with ")+"; set that to find out")
 	}
 }

@@ -32,9 +32,11 @@ func TestUnusedAction(t *testing.T) {
 	} {
 		reservedAs(t, checkAlone(t, m, explorer.CheckOptions{}), reservation.UnusedAction, "action Unused never")
 	}
-	for _, kind := range []spec.EventKind{spec.Crash, spec.Restart, spec.Loss, spec.Fault, spec.Recover} {
-		unreserved(t, withUnused(spec.Environment{"Unused": kind}))
+	for _, kind := range []spec.EventKind{spec.Crash, spec.Restart, spec.Loss, spec.Fault} {
+		r := checkAlone(t, withUnused(spec.Environment{"Unused": kind}), explorer.CheckOptions{})
+		reservedAs(t, r, reservation.UnusedAction, "action Unused never")
 	}
+	unreserved(t, withUnused(spec.Environment{"Unused": spec.Recover}))
 	unreserved(t, withUnused(spec.Environment{"Used": spec.Loss, "Unused": spec.Recover}))
 
 	off := withUnused(nil)
@@ -72,6 +74,7 @@ func TestReductionsLeaveNoActionUnused(t *testing.T) {
 	}
 	m := spec.Model[calls]{
 		Name: "calls", Domains: []spec.AnyDomain{nodes}, Init: spec.Only(calls{}), Network: net, AllowDeadlock: true,
+		MayBeUnused: map[string]bool{"Ignore": true}, // it changes nothing
 		Actions: []spec.Action[calls]{
 			spec.ForAll("Call", nodes.All(), func(s *calls, i dialler) bool {
 				s.Net.Send(call{From: i, To: i})

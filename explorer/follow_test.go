@@ -74,7 +74,7 @@ func TestTakenUp(t *testing.T) {
 		o := saved(t, first.Violation().Trace)
 		again := run(t, g.wordless(), o)
 		if diff := cmp.Diff(violations(first), violations(again)); diff != "" || len(again.Ledger.Notes) > 0 {
-			t.Errorf("%+v, notes %q (-first +again)\n%s", g, again.Ledger.Notes, diff)
+			t.Errorf("%+v, notes %q (-first +again)\n%s", g, again.Ledger.Notes.Texts(), diff)
 		}
 		o.States = nil
 		if again = run(t, g.wordless(), o); again.Verdict != explorer.Violated || len(again.Violation().Trace) != len(first.Violation().Trace) {
@@ -118,7 +118,7 @@ func TestOtherStates(t *testing.T) {
 		if err := json.Unmarshal([]byte(states), &o.States); err != nil {
 			t.Fatal(err)
 		}
-		notes := strings.Join(run(t, g.wordless(), o).Ledger.Notes, "")
+		notes := strings.Join(run(t, g.wordless(), o).Ledger.Notes.Texts(), "")
 		if !strings.HasPrefix(notes, want) || want == "" && notes != "" {
 			t.Errorf("%s: notes %q, want %q", states, notes, want)
 		}

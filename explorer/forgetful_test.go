@@ -26,9 +26,9 @@ func TestForgetfulInvariantsAreNoted(t *testing.T) {
 				Properties: []spec.Property[int]{p},
 				Actions:    []spec.Action[int]{spec.Do("Pass", func(s *int) bool { *s = 1 - *s; return true })},
 			}, explorer.CheckOptions{})
-			isNoted := strings.Contains(strings.Join(r.Ledger.Notes, "\n"), instead)
+			isNoted := strings.Contains(strings.Join(r.Ledger.Notes.Texts(), "\n"), instead)
 			if isNoted != (env != nil) || len(r.Reservations) > 0 {
-				t.Errorf("%s with %v: got %q and %v", instead, env, r.Ledger.Notes, r.Reservations)
+				t.Errorf("%s with %v: got %q and %v", instead, env, r.Ledger.Notes.Texts(), r.Reservations)
 			}
 		}
 	}

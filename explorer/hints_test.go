@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -23,7 +24,7 @@ func notes(t *testing.T, m spec.Checkable, o explorer.CheckOptions) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return strings.Join(r.Ledger.Notes, "\n")
+	return strings.Join(r.Ledger.Notes.Texts(), "\n")
 }
 
 // TestIdle: an action that writes to a copy is told from one that renames processes, and from one that seldom does something.
@@ -55,17 +56,12 @@ func TestIdle(t *testing.T) {
 			},
 			Actions: []spec.Action[desk]{spec.ForAll(name, friends.All(), act)},
 		}
-		found := notes(t, m, explorer.CheckOptions{})
-		if accused := strings.HasPrefix(found,
-			"Want is enabled but never changes the state"); accused != (name == "Want") || !accused && found != "" {
-			t.Errorf("%s: notes %q", name, found)
+		m.AllowDeadlock = true
+		if name == "Want" {
+			reservedAs(t, checkAlone(t, m, explorer.CheckOptions{}), reservation.UnusedAction, "Want never changes")
+			m.Environment = spec.Environment{name: spec.Request} // which the protocol may refuse
 		}
-		// The author can answer, as the note says.
-		answer := strings.Contains(found, "list it in Model.Environment")
-		m.Environment = spec.Environment{name: spec.Request}
-		if left := notes(t, m, explorer.CheckOptions{}); answer != (name == "Want") || left != "" {
-			t.Errorf("%s: notes %q, and %q as a step of the environment", name, found, left)
-		}
+		unreserved(t, m)
 	}
 }
 

@@ -184,7 +184,7 @@ func TestAsymmetryHasAName(t *testing.T) {
 			m := peers(spec.Model[room]{AllowDeadlock: true}, d)
 			change(&m, favoured)
 			r, err := explorer.Check(t.Context(), m, explorer.CheckOptions{})
-			if err == nil && len(r.Ledger.Symmetry) == 0 && strings.Contains(strings.Join(r.Ledger.Notes, " "), want) {
+			if err == nil && len(r.Ledger.Symmetry) == 0 && strings.Contains(strings.Join(r.Ledger.Notes.Texts(), " "), want) {
 				found++
 			}
 		}

@@ -164,7 +164,7 @@ func (s *search) joinFindings(all []located[finding], next uint32) uint32 {
 	trails := s.retrace(serials)
 	for k := range all {
 		f := &all[k]
-		if slices.Contains([]int{deadlock, onlyFaults, assertInStep}, f.value.property) { // see findingInParent
+		if slices.Contains([]int{deadlock, hangs, assertInStep}, f.value.property) { // see findingInParent
 			f.serial, f.value.step, trails[k] = trails[k][0].parent, trails[k][0].step, trails[k][1:]
 			serials[k] = f.serial
 		}

@@ -44,8 +44,11 @@ func (s *search) alibis() (all []alibi) {
 	var clocks []int // the timeouts and the requests
 	for a, info := range m.Actions {
 		steps := s.attempts(a)
-		if steps == 0 || info.Environment.IsFault() { // for faults, see reserveHiddenDeadlock
+		if steps == 0 || info.Environment.IsFault() { // for faults, see reserveRest
 			continue
+		}
+		if info.Environment == machine.Timeout && machine.IsOwn(m) && machine.HasTerminal(m) {
+			continue // the model must be able to end from every state, whatever its timers do
 		}
 		isClock := info.Environment == machine.Timeout || info.Environment == machine.Request
 		if isClock {

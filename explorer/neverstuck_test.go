@@ -43,7 +43,7 @@ func TestAClockThatHidesDeadlocksIsNamed(t *testing.T) {
 		"an undeclared clock": {model{Actions: actions{work, tickIf(always)}}, []string{"Tick"}},
 		"a clock that stops at the end": {model{
 			Actions: actions{work, tickIf(func(s *workday) bool { return !done(s) })}, Environment: timeout, Terminal: done,
-		}, []string{"Tick"}},
+		}, nil}, // it must end, so the clock hides nothing
 		"requests that take turns": {model{
 			Actions:     actions{work, flip("Open", 0), flip("Close", 1)},
 			Environment: spec.Environment{"Open": spec.Request, "Close": spec.Request},
@@ -57,7 +57,7 @@ func TestAClockThatHidesDeadlocksIsNamed(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
-		if got := r.Ledger.DeadlockHiddenBy; r.Verdict != explorer.Holds || !slices.Equal(got, c.want) {
+		if got := r.Ledger.DeadlockHiddenBy; r.AsSearched().Verdict != explorer.Holds || !slices.Equal(got, c.want) {
 			t.Errorf("%s: %s, and deadlocks are hidden by %v, want %v", name, r.Verdict, got, c.want)
 		}
 	}

@@ -129,7 +129,7 @@ func TestNumberThatDoesNotMatter(t *testing.T) {
 	d := spec.NewDomain[seat](3)
 	m := cornered(d, "invariant", func(p seat) bool { return fmt.Sprint(d.Number(p), spec.Name("p", p)) == "" })
 	r, err := explorer.Check(t.Context(), m, explorer.CheckOptions{})
-	if err != nil || r.Verdict != explorer.Holds || r.Distinct != 251*4 || r.Ledger.Asymmetric != "" {
+	if err != nil || r.AsSearched().Verdict != explorer.Holds || r.Distinct != 251*4 || r.Ledger.Asymmetric != "" {
 		t.Errorf("%+v, %v", r, err)
 	}
 }

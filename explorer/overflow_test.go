@@ -105,9 +105,9 @@ func TestGrowing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := "next[i] has grown to "; len(r.Ledger.Notes) != 1 || !strings.HasPrefix(r.Ledger.Notes[0], want) ||
-		!strings.Contains(r.Ledger.Notes[0], `give Renew a Bound, such as .Bound("next[i] < 4"`) {
-		t.Errorf("notes %q, want that %s...", r.Ledger.Notes, want)
+	if want := "next[i] has grown to "; len(r.Ledger.Notes) != 1 || !strings.HasPrefix(r.Ledger.Notes.Texts()[0], want) ||
+		!strings.Contains(r.Ledger.Notes.Texts()[0], `give Renew a Bound, such as .Bound("next[i] < 4"`) {
+		t.Errorf("notes %q, want that %s...", r.Ledger.Notes.Texts(), want)
 	}
 }
 
@@ -128,7 +128,7 @@ func TestQueueGrows(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if notes := strings.Join(r.Ledger.Notes, "\n"); !strings.HasPrefix(notes, want) || want == "" && notes != "" {
+		if notes := strings.Join(r.Ledger.Notes.Texts(), "\n"); !strings.HasPrefix(notes, want) || want == "" && notes != "" {
 			t.Errorf("notes %q, want %q", notes, want)
 		}
 	}

@@ -154,6 +154,7 @@ func TestHistoryHasNoStuttering(t *testing.T) {
 	again := spec.WithHistory(m, func(old, new *twice, _ spec.Step) { new.Last = old.Taken })
 	counter := graph{init: []int{0}, edges: chain(0, 2)}.model()
 	again.Properties = append(again.Properties, spec.Refines("Counts", counter, func(s *twice) vertex { return vertex{int(s.Taken)} }))
+	again.AllowDeadlock, again.Terminal = true, nil
 	r, err := explorer.Check(context.Background(), again, explorer.CheckOptions{})
 	if err != nil || r.Verdict != explorer.Holds || r.Distinct != 3 || !slices.Equal(r.Ledger.History, []string{"last", "taken"}) {
 		t.Errorf("%v, %+v", err, r)

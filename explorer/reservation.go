@@ -24,6 +24,12 @@ func (r *Result) Reserve(x Reservation, run *Behaviour) {
 	r.ReservationRuns = runs
 }
 
+// withdraw removes the reservations of a kind from a result that no caller has seen yet.
+func (r *Result) withdraw(kind ReservationKind) {
+	r.Reservations = r.Reservations.Without(kind)
+	delete(r.ReservationRuns, kind)
+}
+
 // Warn adds warnings to the result. If it claims that no run exists, they put that in doubt, which x states briefly.
 func (r *Result) Warn(x Reservation, warnings ...string) {
 	for _, warning := range warnings {

@@ -57,7 +57,7 @@ type Behaviour struct {
 	// Unshortened says that the trace may not be a shortest one, although the search was
 	// breadth-first: it was cut short before it found a shortest one.
 	Unshortened bool
-	// Hang is set for a deadlock in which some steps are still possible: faults, or steps that leave a link blocked.
+	// Hang is set for a deadlock in which some steps may still be possible, such as faults or the steps of a timer.
 	Hang ReservationKind `json:",omitempty"`
 	// Asked reports that the property comes from a question of the user. Check never sets it.
 	Asked bool `json:"-"`
@@ -264,7 +264,10 @@ type Ledger struct {
 	Refinements          []Refinement
 	NeverEnabled         []string
 	TransitionCache      *CacheUse // nil if the model's code was run for all states
-	Notes                []string
+	Notes                reservation.Notes
+	// NeverMoved names the actions of the protocol that have taken steps, and were not seen to change the state. Faults
+	// and requests are exempt: a request that the protocol refuses, for example, may change nothing.
+	NeverMoved []string `json:",omitempty"`
 	// State lists the assumptions about a state that has maps or ignored fields.
 	State []string
 	// Counters reports that the temporal properties were decided on a model that declares counters or ranks.
@@ -341,6 +344,9 @@ type TemporalStatus struct {
 	Verdict Verdict // empty if it was not checked
 	Why     string  // why it was not checked, or is incomplete; or what the verdict is worth
 	Vacuous bool    // it holds only because its premise is never true
+	// CutLoops names the actions that might violate it by repeating forever, if no bound or constraint stopped them. It
+	// is set only for a user's own model or a TLA+ module.
+	CutLoops []string `json:",omitempty"`
 }
 
 // FairnessStatus is a conjunct of the model's fairness.

@@ -41,6 +41,10 @@ func codeFacts(m *machine.Machine, o *Options) (facts []Fact) {
 	if len(m.Counters) > 0 {
 		facts = append(facts, Fact{"list of counters", declaredCounters(m)})
 	}
+	// The graph of an earlier release does not tell which action takes a step, or is cut off.
+	if machine.HasTemporal(m) && (machine.IsOwn(m) || m.Interpreted != nil && len(m.Constraints) > 0) {
+		facts = append(facts, Fact{"record of steps for temporal properties", "by action"})
+	}
 	var actions []string
 	for _, a := range m.Actions {
 		actions = append(actions, a.Name)

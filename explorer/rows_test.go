@@ -399,7 +399,7 @@ func TestRowsNameAGrowingNumber(t *testing.T) {
 			spec.ForAll("Tick", nodes.All(), func(s *state, p rallier) bool { *s.Nodes.At(p)++; return true }),
 		},
 	}, explorer.CheckOptions{Options: explorer.Options{MaxStates: 300}})
-	notes := strings.Join(r.Ledger.Notes, "\n")
+	notes := strings.Join(r.Ledger.Notes.Texts(), "\n")
 	if r.Coverage.Fingerprints != explorer.RowFingerprints || !strings.Contains(notes, "keeps growing with Tick") {
 		t.Errorf("the fingerprints are %s; notes: %s", r.Coverage.Fingerprints, notes)
 	}

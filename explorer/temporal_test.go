@@ -155,7 +155,7 @@ func TestLivenessNeedsAllStates(t *testing.T) {
 	}
 }
 
-// What a bound refuses happens all the same if another action leads there.
+// What a bound refuses does not happen, even if another action leads there.
 func TestLivenessOfRefusedSteps(t *testing.T) {
 	leave := func(s *vertex) bool {
 		leaves := s.At == 0
@@ -175,7 +175,7 @@ func TestLivenessOfRefusedSteps(t *testing.T) {
 	}
 	for _, exact := range []bool{false, true} {
 		r := live(t, m, explorer.CheckOptions{Options: explorer.Options{Exact: exact, Continue: true}})
-		if len(r.Violations) != 1 || r.Violations[0].Property != "Never" {
+		if len(r.Violations) != 1 || r.Violations[0].Property != "Happens" {
 			t.Errorf("exact %v: %+v", exact, r.Ledger.Temporal)
 		}
 	}
@@ -261,7 +261,7 @@ func TestLivenessWithoutSymmetry(t *testing.T) {
 				t.Fatal(err)
 			}
 			if r.Verdict != tt.want || r.Ledger.Symmetry != nil || r.Ledger.Asymmetric == "" {
-				t.Errorf("%v: %s, symmetry %v, notes %q, want %s", tt.fair, r.Verdict, r.Ledger.Symmetry, r.Ledger.Notes, tt.want)
+				t.Errorf("%v: %s, symmetry %v, notes %q, want %s", tt.fair, r.Verdict, r.Ledger.Symmetry, r.Ledger.Notes.Texts(), tt.want)
 			}
 		})
 	}

@@ -41,7 +41,7 @@ func shifts(delay, down, chosen int) spec.Model[shift] {
 	}
 	return spec.Model[shift]{
 		Name: "shifts", Domains: []spec.AnyDomain{d}, Symmetry: []spec.AnyDomain{d}, Init: spec.Only(shift{}),
-		Actions: []spec.Action[shift]{spec.ForAll("Step", d.All(), step)},
+		Actions: []spec.Action[shift]{spec.ForAll("Step", d.All(), step)}, Terminal: func(s *shift) bool { return s.Done },
 	}
 }
 
@@ -52,7 +52,7 @@ func TestRareAsymmetryOfASmallModel(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		m.AllowDeadlock, m.Fairness = true, []spec.Fairness{spec.WFEach("Step")}
+		m.AllowDeadlock, m.Terminal, m.Fairness = true, nil, []spec.Fairness{spec.WFEach("Step")}
 		m.Properties = []spec.Property[shift]{spec.Eventually("Ends", func(s *shift) bool { return s.Done })}
 		for _, r := range []*explorer.Result{safe, checkLive(t, m, 1, 1)} {
 			complete := r.Verdict == explorer.Holds && r.Ledger.SymmetryTest == explorer.SymmetryComplete

@@ -137,7 +137,7 @@ func TestUnfinishedSearchWithLamportClockIsNamed(t *testing.T) {
 		t.Fatalf("got %+v and %v, expected a violation", r, err)
 	}
 	const want = "did not determine whether the check passes with Clock: replicated.LamportClock;"
-	if notes := strings.Join(r.Ledger.Notes, "|"); !strings.Contains(notes, want) {
+	if notes := strings.Join(r.Ledger.Notes.Texts(), "|"); !strings.Contains(notes, want) {
 		t.Errorf("got the notes %q, expected %q", notes, want)
 	}
 }

@@ -151,6 +151,7 @@ func (d description) model() spec.Checkable {
 	return &datatype.Model{
 		Checkable: s.spec(), Code: d.code,
 		Size:  text.Count(uint64(d.replicas), "replica") + " and " + text.Count(uint64(d.updates), "update"),
+		Idle:  func() []string { return s.idle(s.ops) },
 		Notes: s.notes, Setting: s.setting, Stricter: d.stricter, WithWallClock: s.withWallClock,
 	}
 }

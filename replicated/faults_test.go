@@ -84,9 +84,9 @@ func expect(t *testing.T, model spec.Checkable, opts explorer.CheckOptions, want
 	r, err := explorer.Check(t.Context(), model, opts)
 	got := fmt.Sprint(err)
 	if err == nil && r.Verdict == explorer.Violated {
-		got = r.Violations[0].Property + ": " + r.Violations[0].Message + "|" + strings.Join(r.Ledger.Notes, "|")
+		got = r.Violations[0].Property + ": " + r.Violations[0].Message + "|" + strings.Join(r.Ledger.Notes.Texts(), "|")
 	} else if err == nil {
-		said := slices.Concat([]string{string(r.Verdict)}, r.Ledger.Notes, r.Ledger.NeverEnabled, r.Warnings)
+		said := slices.Concat([]string{string(r.Verdict)}, r.Ledger.Notes.Texts(), r.Ledger.NeverEnabled, r.Warnings)
 		said = append(said, r.Reservations.Texts()...)
 		got = strings.Join(said, "|")
 	}

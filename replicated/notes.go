@@ -28,7 +28,7 @@ func (m *system) notes() (notes []string) {
 			fmt.Sprintf("the comparator in %s is assumed to be constant, and the same at every replica", field))
 	}
 	slices.Sort(comparators)
-	return slices.Concat(notes, comparators, m.idle(m.ops))
+	return append(notes, comparators...)
 }
 
 func (m *system) clockNotes() []string {

@@ -50,9 +50,9 @@ func Pred[S any](name string, holds func(*S) bool) Formula[S] {
 	return Formula[S]{atom(machine.Atom{Name: name, Holds: untyped[predicate](holds)})}
 }
 
-// Taken is <<A>>_v: the step from the present state is one of the named action,
-// and changes the state. It is false of stuttering steps, so that "now" is seldom
-// what one wants to say: Diamond(Taken[S]("A")) is "A happens at some time".
+// Taken says that the step from the present state is one of the named action, and changes the state. Unlike <<A>>_v
+// in TLA+, it is false of another action's step that has the same effect. It is false of stuttering steps too, so that
+// "now" is seldom what one wants to say: Diamond(Taken[S]("A")) is "A happens at some time".
 func Taken[S any](action string) Formula[S] {
 	return Formula[S]{atom(machine.Atom{Name: "<<" + action + ">>", Action: action})}
 }

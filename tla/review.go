@@ -15,11 +15,11 @@ import (
 // Review is called by explorer.Check with the result of its search.
 func (n *named) Review(ctx context.Context, opts explorer.CheckOptions, r *explorer.Result) error {
 	foundNothing := r.Verdict == explorer.Holds || r.Verdict == explorer.NotShown
-	if foundNothing && n.module.Sampled != nil {
-		return n.module.Sampled
+	if foundNothing && n.module.Unjustified != nil {
+		return n.module.Unjustified
 	}
 	if r.Verdict == explorer.Holds {
-		n.reserveMisspelt(r)
+		n.reserveSlips(r)
 	}
 	rival := n.module.Rival
 	if rival == nil || r.Verdict == explorer.Incomplete {
@@ -35,6 +35,9 @@ func (n *named) Review(ctx context.Context, opts explorer.CheckOptions, r *explo
 	algorithm, err := rival.Load()
 	if err == nil {
 		other, err = explorer.Check(ctx, algorithm, opts)
+	}
+	if err == nil { // as r is
+		other = other.AsSearched()
 	}
 	switch {
 	case err != nil:
@@ -52,17 +55,21 @@ func (n *named) Review(ctx context.Context, opts explorer.CheckOptions, r *explo
 	return nil
 }
 
-// reserveMisspelt records the actions that never happen, and test for a string that cannot occur.
-func (n *named) reserveMisspelt(r *explorer.Result) {
-	for _, action := range r.Ledger.NeverEnabled {
-		if text, found := n.module.UnknownString(action); found {
-			r.Reserve(explorer.Reservation{
-				Kind: reservation.UnusedAction,
-				Text: fmt.Sprintf("the action %s never takes a step, and tests for %q, which occurs nowhere else", action, text),
-				Advice: "check the spelling; if the value is only unused in this configuration, list it in a definition " +
-					"such as TypeOK",
-			}, nil)
-		}
+// reserveSlips records why a search that holds may not have checked what the author means.
+func (n *named) reserveSlips(r *explorer.Result) {
+	l := &r.Ledger
+	for _, x := range n.module.Slips(l.NeverEnabled) {
+		r.Reserve(x, nil)
+	}
+	if names := n.module.Unchecked(); names != nil {
+		l.Notes.Add(reservation.Method, "defined, but not checked: "+strings.Join(names, ", "))
+	}
+	if n.module.Unconfigured && len(l.Properties)+len(l.Temporal)+len(l.Witnesses) == 0 {
+		r.Reserve(explorer.Reservation{
+			Kind: reservation.NothingChecked, Text: "the module has no configuration that names a property",
+			Advice: fmt.Sprintf("name what must be true with --invariant NAME, or write %s with the lines "+
+				"SPECIFICATION Spec and INVARIANT NAME", tlafiles.DefaultConfig(n.Name)),
+		}, nil)
 	}
 }
 

@@ -25,6 +25,7 @@ type claim struct {
 	digests list
 	proved  any // Proof.Result as a tree
 
+	asInTLA bool // entry has been given machine.Model.AsInTLA
 	// stated is the verdict that the report states. The one in result is that of its search: see asSearched.
 	stated explorer.Verdict
 

@@ -11,6 +11,9 @@ const (
 	partitionFormat = "mcheck evidence 9"
 	// classedVerdictFormat is the first format in which verdicts follow the classes of reservations.
 	classedVerdictFormat = "mcheck evidence 12"
+	// hangFormat is the first format with today's rules for hangs and usual slips, and in which the formulas of a Go
+	// model tell its actions apart.
+	hangFormat = "mcheck evidence 13"
 )
 
 // evidenceFormats lists the versions of evidence.json from oldest to newest. A new report has the last, which is
@@ -19,7 +22,7 @@ const (
 var evidenceFormats = []string{
 	"mcheck evidence 1", "mcheck evidence 2", "mcheck evidence 3", declaredWorkFormat, "mcheck evidence 5",
 	"mcheck evidence 6", "mcheck evidence 7", "mcheck evidence 8", partitionFormat, "mcheck evidence 10",
-	"mcheck evidence 11", classedVerdictFormat,
+	"mcheck evidence 11", classedVerdictFormat, hangFormat,
 }
 
 // predates reports whether the evidence has an earlier format than the named one.

@@ -4,6 +4,7 @@ package report
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -36,11 +37,41 @@ func asSearched(result fields) explorer.Verdict {
 	return verdict
 }
 
+// withoutHang returns a result with the verdict of its search in place of a hang that is no deadlock.
+func withoutHang(result any) any {
+	object, _ := result.(fields)
+	if at(object, "violation", "hang") == nil || object["search_verdict"] == nil {
+		return result
+	}
+	object = maps.Clone(object)
+	delete(object, "violation")
+	delete(object, "violations")
+	asSearched(object)
+	return object
+}
+
+// comparable returns the stored and the repeated result, as far as they must be equal. An earlier release had another
+// rule for hangs, so it may have found none, or another run.
+func (c *claim) comparable(r *rerun) (claimed, found any) {
+	if !c.predates(hangFormat) {
+		return c.result, r.tree
+	}
+	if hang := textAt(c.result, "violation", "hang"); hang != "" && !r.Reservations.Has(reservation.Kind(hang)) {
+		c.today, c.runInDoubt = "today's check does not confirm that the model hangs", true
+	}
+	return withoutHang(c.result), withoutHang(r.tree)
+}
+
 // judged returns the verdict that a check gives today if the search is confirmed, and the reservations that decide it.
 func (c *claim) judged() (explorer.Verdict, reservation.List) {
 	all, searched := c.reservations(), c.verdict()
 	if c.predates(classedVerdictFormat) && at(c.proved, allSizesField) != nil { // a later report omits the others
 		all = all.AfterProof()
+	}
+	for _, x := range listAt(c.result, "reservations") { // only the request tells whether the bug was to be found
+		if textAt(x, "kind") == string(reservation.BugNotExposed) && textAt(x, "class") == reservation.Doubt.String() {
+			all = all.With(reservation.Reservation{Kind: reservation.BugNotExposed, Text: "the bug was not exposed"})
+		}
 	}
 	switch failures, doubts := all.Of(reservation.Failure), all.Of(reservation.Doubt); {
 	case searched == explorer.Violated || searched == explorer.Incomplete:
@@ -62,7 +93,7 @@ func (c *claim) correction() []Finding {
 		f.Note, f.Corrected = says+", but "+c.today, true
 	case verdict == c.stated:
 		return nil
-	case !c.predates(classedVerdictFormat):
+	case !c.predates(hangFormat):
 		f = f.wrong(c, fmt.Sprintf("result.verdict: the report has %s, expected %s (%s)",
 			brief(c.stated), brief(verdict), why.Clauses()))
 	case c.claimsDrawnRun(): // its title has always stated the failure

@@ -76,7 +76,7 @@ func withoutAdvice(run display.Run) display.Run {
 		result.Ledger.Unchecked = nil
 	}
 	for _, note := range run.Result.Ledger.Notes {
-		result.Ledger.Notes = append(result.Ledger.Notes, advice.ReplaceAllString(note, ""))
+		result.Ledger.Notes.Add(note.Topic, advice.ReplaceAllString(note.Text, ""))
 	}
 	run.Result = &result
 	return run

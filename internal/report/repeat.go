@@ -14,6 +14,7 @@ import (
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/internal/check/search"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/engine/reduction"
 	"github.com/mcheck/mcheck/internal/model/answer"
 	"github.com/mcheck/mcheck/internal/model/builtin"
@@ -109,7 +110,8 @@ func (v *Verifier) search(ctx context.Context, c *claim, opts explorer.CheckOpti
 	today := ""
 	if _, impure := errors.AsType[*reduction.ImpureError](err); impure && c.predates(classedVerdictFormat) {
 		summary, _, _ := strings.Cut(err.Error(), "\n")
-		today, c.entry = "today's check gives no verdict: "+summary, withoutExamination(*c.entry)
+		today = "today's check gives no verdict: " + summary
+		c.entry = adjusted(*c.entry, func(m *machine.Model) { m.Unexamined = true })
 		result, err = v.Check(ctx, c.entry, c.constants, opts)
 	}
 	if err == nil && !opts.EarlyLiveness && !result.Ledger.Exhausted && !partialLasso(c.result) {
@@ -176,12 +178,20 @@ func (v *Verifier) repeat(ctx context.Context, c *claim) (Finding, error) {
 		return searchFailed(ctx, c, f, err)
 	}
 	d := comparison{additions: c.changed}
-	d.result(c.result, withoutLaterFields("result", c.result, r.tree, c.sameBuild))
+	claimed, found := c.comparable(r)
+	d.result(claimed, withoutLaterFields("result", claimed, found, c.sameBuild))
 	digests := differences("digests", c.digests, r.digests)
 	d.wrong = append(d.wrong, digests...)
 	if len(d.wrong) > 0 && c.skippedTemporal(r) {
 		return f.abandon("the report checked no property; this version checks the model's temporal properties (" +
 			string(r.Verdict) + "), so write the report again"), nil
+	}
+	if len(d.wrong) > 0 && c.mayMeanTLA(r) {
+		if r.Verdict != c.verdict() {
+			c.today, c.runInDoubt = "spec.Taken and fairness have a stricter meaning today, and it is "+wordOf(r.Verdict), true
+		}
+		c.entry, c.asInTLA = adjusted(*c.entry, func(m *machine.Model) { m.AsInTLA = true }), true
+		return v.repeat(ctx, c)
 	}
 	f.Remarks, f.warnings = d.remarks, r.Warnings
 	if c.today = cmp.Or(c.today, r.today); r.today != "" && !c.exhaustive() { // otherwise it is a correction
@@ -211,6 +221,12 @@ func (v *Verifier) repeat(ctx context.Context, c *claim) (Finding, error) {
 		f.Note += ", " + text.Count(uint64(len(r.digests)), "level digest")
 	}
 	return f, nil
+}
+
+// mayMeanTLA reports whether a repeated run may differ because the report's release had machine.Model.AsInTLA.
+func (c *claim) mayMeanTLA(r *rerun) bool {
+	isUsersGo := c.TLA == nil && !builtin.OrCopy(c.entry)
+	return c.predates(hangFormat) && !c.asInTLA && isUsersGo && len(r.Ledger.Temporal) > 0
 }
 
 // hiddenByReductions says what today's check finds in a user's model whose reductions an earlier release has trusted,

@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/exercise/story"
+	"github.com/mcheck/mcheck/internal/model/builtin"
 	"github.com/mcheck/mcheck/internal/model/entries"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 )
@@ -44,7 +45,7 @@ func (d *document) repeatCommand() string {
 // declinesLiveness reports whether the run has left out temporal properties that the model checks by default.
 func (s *Subject) declinesLiveness() bool {
 	selects := s.Options.Properties != nil || s.Options.Show != "" || catalog.AskedOf(s.Entry) != nil
-	if !s.Entry.AllProperties || s.Options.Liveness || selects {
+	if !builtin.ChecksProgress(s.Entry) || tlafiles.Of(s.Entry) != nil || s.Options.Liveness || selects {
 		return false
 	}
 	model, err := build(s.Entry, s.Constants)

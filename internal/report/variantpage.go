@@ -383,7 +383,7 @@ func (p answerPage) assumptions(edit *display.Edit) []doc.Block {
 		blocks = append(blocks, labelled("Not checked:", enumerated(edit.Lacking)+", which only a newer copy has."))
 	}
 	if p.subject.Short { // otherwise the section about the search has them
-		for _, note := range p.run.Result.Ledger.Notes {
+		for _, note := range p.run.Result.Ledger.Notes.Texts() {
 			blocks = append(blocks, labelled("Note:", period(note)))
 		}
 	}

@@ -1,6 +1,7 @@
 package tla
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"iter"
@@ -9,6 +10,7 @@ import (
 	"sync"
 	"unsafe"
 
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
@@ -23,10 +25,11 @@ import (
 type builder struct {
 	*Module
 	*evaluator
-	notes   []string // for the ledger
-	asserts bool     // some module mentions Assert
-	levels  ir.Analysis
-	in      *machine.Interpretation
+	notes    reservation.Notes // for the ledger
+	asserts  bool              // some module mentions Assert
+	trusting bool              // see Options.trusting
+	levels   ir.Analysis
+	in       *machine.Interpretation
 }
 
 func (b *builder) build() (*machine.Model, error) {
@@ -42,10 +45,10 @@ func (b *builder) build() (*machine.Model, error) {
 	}
 	b.in = &machine.Interpretation{
 		Words: max(1, b.variables), Save: b.table.Save, Load: func(r io.Reader) error { return b.table.Load(r, b.Names) },
-		Notes: b.notes, Asserts: b.asserts, ChecksAssertions: b.features.asserts,
+		Notes: b.notes, Asserts: b.asserts, ChecksAssertions: b.features.asserts, Prints: b.features.prints,
 	}
 	for _, w := range b.Warnings {
-		b.in.Notes = append(b.in.Notes, w.Error())
+		b.in.Notes.Add(reservation.Method, w.Error())
 	}
 	for _, e := range spec.Initial {
 		b.noteIfFalse(e, e.Pos())
@@ -236,12 +239,19 @@ func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
 	b.in.Nodes = func() []string { return shown.nodes().names() }
 	b.in.NodesAmong = func(args []any) []string { return shown.nodes().among(args) }
 	var names []string
-	for _, a := range actions {
+	for k, a := range actions {
+		if parts := eval.Disjuncts(spec.Next, a); slices.ContainsFunc(parts, neverChanges) {
+			b.in.Endings = append(b.in.Endings, k)
+		} else if len(parts) == 1 && b.isTimer(parts[0]) {
+			b.in.Timers = append(b.in.Timers, k)
+		}
 		names = append(names, unique(a.Name, names))
 		if b.Places[names[len(names)-1]] = (tlafiles.Place{Name: a.At, Body: a.At}); a.Def != nil {
 			b.Places[names[len(names)-1]] = placeOf(a.Def)
 		}
 	}
+	// The translation of PlusCal has such an action if it can end. Without a pc, it has no place to wait at.
+	b.in.SaysEnds = len(b.in.Endings) > 0 || len(b.algorithms) > 0 && slices.Contains(shown.variables, "pc")
 	model := b.in.NewModel(shown.variables, names, shown.state, shown.variable)
 	model.Name, model.Init, model.AllowDeadlock = b.Spec.Name, ev.initial(init), !b.Config.CheckDeadlock
 	return model, nil
@@ -328,13 +338,19 @@ func (b *builder) properties(model *machine.Model, spec *temporal.Spec) error {
 			return err
 		}
 		if b.levels.Level(reference(d)) == ir.StateLevel {
-			b.in.Notes = append(b.in.Notes, fmt.Sprintf("PROPERTY %s is not temporal, so it is checked only in the initial "+
-				"states; to check it in all states, list it under INVARIANT", n.Text))
+			onlyInitial := source.Errorf(n.At, "PROPERTY %s is not temporal, so it is checked only in the initial states; "+
+				"to check it in all states, list it under INVARIANT", n.Text)
+			if !b.trusting {
+				onlyInitial.Message += "; for the initial states alone, list a definition of Init => " + n.Text + " there"
+				b.Unjustified = cmp.Or(b.Unjustified, error(&tlafiles.DoubtError{Err: onlyInitial}))
+			} else {
+				b.in.Notes.Add(reservation.Method, onlyInitial.Message)
+			}
 		}
 		defs = append(defs, d)
 	}
 	notes, err := spec.Add(model, defs, b.evaluator)
-	b.in.Notes = append(b.in.Notes, notes...)
+	b.in.Notes.Add(reservation.Assumption, notes...)
 	var names []string
 	for _, p := range model.Properties { // one definition may be both an INVARIANT and a PROPERTY
 		p.Name = unique(p.Name, names)

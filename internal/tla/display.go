@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/base/sorting"
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -45,7 +46,7 @@ func (b *builder) display() (*display, error) {
 		d.alias, err = b.Program.Compile(e)
 	}
 	if refusal, ok := errors.AsType[*source.Error](err); ok && refusal.Unsupported {
-		b.in.Notes = append(b.in.Notes, fmt.Sprintf("traces show the variables instead of ALIAS %s: %v", n.Text, err))
+		b.in.Notes.Add(reservation.Method, fmt.Sprintf("traces show the variables instead of ALIAS %s: %v", n.Text, err))
 		d.alias, err = nil, nil
 	}
 	d.aliasAt = def.At
@@ -70,7 +71,7 @@ func (b *builder) withoutPrimes(e ir.Expr, fields *[]string) ir.Expr {
 	if *fields = kept.Fields; len(omitted) == 0 || len(kept.Fields) == 0 {
 		return e
 	}
-	b.in.Notes = append(b.in.Notes, fmt.Sprintf("%v: traces omit the fields of the ALIAS that read the next state: %s",
+	b.in.Notes.Add(reservation.Method, fmt.Sprintf("%v: traces omit the fields of the ALIAS that read the next state: %s",
 		record.At, strings.Join(omitted, ", ")))
 	return kept
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/internal/base/input"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
@@ -83,8 +84,11 @@ type Module struct {
 	// whatever cannot check both.
 	Rival    *Rival
 	TwoTexts error
-	// Sampled, unless it is nil, is the error of a search that finds nothing, because it has left out random choices.
-	Sampled error
+	// Unjustified, unless it is nil, is the error of a search that finds nothing: it has left out random choices, or
+	// checked an invariant only in the initial states.
+	Unjustified error
+	// Unconfigured reports that the module has no configuration, apart from flags.
+	Unconfigured bool
 	// Trivial, unless it is nil, names a part of the specification or a constraint that is constantly false.
 	Trivial error
 
@@ -242,8 +246,13 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 		if cfg, err = amend(spec, cfg, opts); err != nil {
 			return nil, configError{err}
 		}
-		opts.unconfigured, opts.Questions = false, tlafiles.Questions{}
-		return Read(root, cfg, find, opts)
+		amended := opts
+		amended.unconfigured, amended.Questions = false, tlafiles.Questions{}
+		m, err := Read(root, cfg, find, amended)
+		if err == nil {
+			m.Unconfigured = opts.unconfigured
+		}
+		return m, err
 	}
 	m := &Module{Spec: spec, Files: append(slices.Clone(spec.Files), cfg), Assumptions: len(spec.Assumes)}
 	if config.Definitions(cfg.Text) != "" {
@@ -289,7 +298,7 @@ func (m *Module) compile(opts Options, asserts bool) (err error) {
 		m.Doubts = append(m.Doubts, "files, environment variables and the seed were taken from "+opts.stored.Name)
 	}
 	if e := m.features.sampled; e != nil && !opts.trusting() {
-		m.Sampled = &tlafiles.DoubtError{Err: source.Errorf(e.Pos(), "the search has found nothing, but it has tried "+
+		m.Unjustified = &tlafiles.DoubtError{Err: source.Errorf(e.Pos(), "the search has found nothing, but it has tried "+
 			`only some outcomes of this random choice; to try all, use \E or \in instead, or else use mcheck simulate`)}
 	}
 	m.run = library.NewRun(inputs)
@@ -312,6 +321,7 @@ func (m *Module) compile(opts Options, asserts bool) (err error) {
 		Run: m.run, Random: m.features.random, Picked: picked,
 	})
 	b := &builder{Module: m, evaluator: newEvaluator(m.Program, table, len(spec.Variables)), asserts: asserts}
+	b.trusting = opts.trusting()
 	if m.features.random && inputs.Walks > 0 {
 		b.samples = randomSamples
 	}
@@ -319,7 +329,8 @@ func (m *Module) compile(opts Options, asserts bool) (err error) {
 		b.variables++
 	}
 	if opts.Lenient {
-		b.notes = []string{"--lenient: values of different types inside sets, tuples and records were taken to be unequal"}
+		b.notes.Add(reservation.Method,
+			"--lenient: values of different types inside sets, tuples and records were taken to be unequal")
 	}
 	m.model, err = b.build()
 	return err

@@ -34,9 +34,9 @@ func TestWrongSymmetryAndViewHideNothing(t *testing.T) {
 				if r.Verdict != want {
 					t.Errorf("%s, %s, %s: got %s, want %s", backups, pick, reduction, r.Verdict, want)
 				}
-				dropped := strings.Contains(strings.Join(r.Ledger.Notes, ""), "searched without")
+				dropped := strings.Contains(strings.Join(r.Ledger.Notes.Texts(), ""), "searched without")
 				if want == explorer.Holds && dropped {
-					t.Errorf("%s, %s: a true reduction was dropped: %q", backups, reduction, r.Ledger.Notes)
+					t.Errorf("%s, %s: a true reduction was dropped: %q", backups, reduction, r.Ledger.Notes.Texts())
 				}
 			}
 		}

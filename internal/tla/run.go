@@ -30,6 +30,7 @@ type features struct {
 	env      bool
 	reads    bool
 	asserts  bool     // an Assert in a state or a step
+	prints   bool     // a Print or PrintT there
 	sampled  ir.Expr  // a random choice in a state or a step, as opposed to one that defines a constant
 	strings  []string // the literals, and the names of fields
 	roots    []ir.Expr
@@ -111,6 +112,7 @@ func (f *features) add(root ir.Expr, searched bool) {
 		}
 		key := keyOf(e)
 		f.asserts = f.asserts || searched && d.Name == "Assert"
+		f.prints = f.prints || searched && op.Effect && d.Name != "Assert"
 		f.random, f.reads, f.env = f.random || op.Random, f.reads || op.Reads, f.env || d.Name == "IOEnv"
 		f.settings = f.settings || op.Stateful && key == "config"
 		f.describe = f.describe || op.Stateful && key == "spec"

@@ -154,8 +154,8 @@ func TestAlias(t *testing.T) {
 	if got := r.Violation().Trace[3].State.String(); got != "[size: 3, any: TRUE]" {
 		t.Error(got)
 	}
-	if len(r.Ledger.Notes) != 1 || !strings.HasSuffix(r.Ledger.Notes[0], "next state: after") {
-		t.Errorf("notes: %q", r.Ledger.Notes)
+	if len(r.Ledger.Notes) != 1 || !strings.HasSuffix(r.Ledger.Notes.Texts()[0], "next state: after") {
+		t.Errorf("notes: %q", r.Ledger.Notes.Texts())
 	}
 }
 
@@ -260,7 +260,7 @@ func TestUnboundedVariableIsNamed(t *testing.T) {
 	} {
 		r := check(t, "VARIABLE x Init == x = [n |-> 0, s |-> <<>>] Next == "+next, "INIT Init NEXT Next",
 			explorer.Options{MaxStates: 40})
-		if notes := strings.Join(r.Ledger.Notes, ""); !strings.HasPrefix(notes, want) || !strings.Contains(notes, "CONSTR") {
+		if notes := strings.Join(r.Ledger.Notes.Texts(), ""); !strings.HasPrefix(notes, want) || !strings.Contains(notes, "CONSTR") {
 			t.Errorf("%s: %s", next, notes)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 // The newest formats that this version reads and writes. Adding a field to a result does not change its version.
 const (
 	ResultFormat   = "mcheck result 1"
-	EvidenceFormat = "mcheck evidence 12"
+	EvidenceFormat = "mcheck evidence 13"
 	ErrorFormat    = "mcheck error 1" // of a command on a TLA+ module that has no result
 )
 

@@ -18,7 +18,7 @@ const (
 	SafetyUndecided      Kind = "safety_undecided"
 	LivelockBeyondBounds Kind = "livelock_beyond_bounds"
 	LoweredBounds        Kind = "lowered_bounds"
-	// VacuousProgress means that no run meets the premise of any temporal property that was checked.
+	// VacuousProgress means that no run meets the premise of a temporal property, or that fairness forces a fault.
 	VacuousProgress Kind = "vacuous_progress"
 )
 
@@ -49,13 +49,13 @@ const (
 const (
 	// BlockedLink is a message that a handler refuses for good, in front of others on a link of a FIFO.
 	BlockedLink Kind = "blocked_link"
-	// HiddenDeadlock is a state that would be a deadlock, if a fault were not possible in it.
+	// HiddenDeadlock is a state from which the protocol cannot go on, although some steps may be possible.
 	HiddenDeadlock Kind = "hidden_deadlock"
 	// CrashedNodeReceives is a node that handles a message between its crash and its recovery.
 	CrashedNodeReceives Kind = "crashed_node_receives"
 	// IdleFault is a fault action that is enabled, but changes nothing, or only a counter that bounds read.
 	IdleFault Kind = "idle_fault"
-	// UnusedAction is an action that takes no step in a whole search, although the model does not expect that.
+	// UnusedAction is an action that changes no state in a whole search, although the model does not expect that.
 	UnusedAction Kind = "unused_action"
 	// UnreceivedMessage is a message that no handler accepts in any state of a model that allows deadlock.
 	UnreceivedMessage Kind = "unreceived_message"
@@ -63,7 +63,7 @@ const (
 	NoResponse Kind = "no_response"
 	// UnknownWrites is a claim of linearizability about a register that does not know which values were written.
 	UnknownWrites Kind = "unknown_writes"
-	// BoundHidesLoops is a bound on the protocol's own steps, which keeps a check of progress from seeing a livelock.
+	// BoundHidesLoops is a bound on the protocol's own steps, which keeps a check from seeing a livelock or a hang.
 	// The bounds of a built-in model are its constants, so that has the kind LivelockBeyondBounds.
 	BoundHidesLoops Kind = "bound_hides_loops"
 )
@@ -116,6 +116,7 @@ var classes = map[Kind]Class{
 	EditFailsElsewhere:    Failure,
 	UnsafeBeforePartition: Failure,
 
+	BugNotExposed:           Doubt,
 	NothingChecked:          Doubt,
 	NoProgressProperty:      Doubt,
 	SafetyUndecided:         Doubt,
@@ -141,7 +142,6 @@ var classes = map[Kind]Class{
 	FailsWithWallClock:      Doubt,
 	WallClockUndecided:      Doubt,
 
-	BugNotExposed:          Scope,
 	Selected:               Scope,
 	ProgressUnchecked:      Scope,
 	NoProperty:             Scope,
@@ -163,10 +163,27 @@ func (k Kind) Class() Class {
 	return Doubt
 }
 
+// Class returns the class of the reservation's kind, unless it is waived.
+func (x Reservation) Class() Class {
+	if x.Waived {
+		return Scope
+	}
+	return x.Kind.Class()
+}
+
+// Waive returns the list with the reservations of one kind waived. It does not modify l.
+func (l List) Waive(kind Kind) (all List) {
+	for _, x := range l {
+		x.Waived = x.Waived || x.Kind == kind
+		all = append(all, x)
+	}
+	return all
+}
+
 // Of returns the reservations of one class.
 func (l List) Of(class Class) (kept List) {
 	for _, x := range l {
-		if x.Kind.Class() == class {
+		if x.Class() == class {
 			kept = append(kept, x)
 		}
 	}

@@ -24,6 +24,9 @@ type Reservation struct {
 	Advice string `json:"advice,omitempty"`
 	// Undecided names the properties that the verdict does not decide, although the search has not seen them violated.
 	Undecided []string `json:"undecided,omitempty"`
+	// Waived reports that the request expects this reservation, as a sweep expects sizes that hide a bug. It then only
+	// states the scope.
+	Waived bool `json:"-"`
 }
 
 // List has the reservations of one verdict, in the order in which the headline gives them.

@@ -25,6 +25,7 @@ import (
 	"sync"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -33,12 +34,19 @@ import (
 type Report struct {
 	Warnings []string // to be shown directly under the verdict
 	Unseen   []string // for the ledger: where mcheck could not look
+	Doubts   reservation.List
 }
 
 // Annotate adds the report to the result of a search.
 func (r Report) Annotate(result *explorer.Result) {
 	result.Warnings = append(result.Warnings, r.Warnings...)
 	result.Ledger.State = append(result.Ledger.State, r.Unseen...)
+	if claimsNoRun := result.Verdict == explorer.Holds || result.Verdict == explorer.NotShown; claimsNoRun {
+		for _, x := range r.Doubts {
+			result.Reserve(x, nil)
+			*result = *result.Judged()
+		}
+	}
 }
 
 // maxFindings is the number of calls that a report or an error names.
@@ -171,7 +179,7 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 23
+const revision = 24
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map

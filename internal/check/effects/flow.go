@@ -188,11 +188,28 @@ func (a *flow) defined(o types.Object) value {
 		chosen := d.call != nil && !a.live[d.decl] && !v.has(isGenerator) // by main or a test
 		all = all.join(v.edit(func(m *mark) bool {
 			m.doubt = m.doubt || m.kind >= clock || !certain
-			return m.kind == isFunction || m.kind >= clock && !chosen
+			isDrawnOnce := m.kind == random && isData(o.Type())
+			return m.kind == isFunction || m.kind >= clock && !chosen && !isDrawnOnce
 		}))
 	}
 	a.outer[o] = all
 	return all
+}
+
+// isData reports whether the values of a type are only numbers and text, and hold no source of further ones.
+func isData(t types.Type) bool {
+	switch t := t.Underlying().(type) {
+	case *types.Basic:
+		return true
+	case *types.Slice:
+		_, isBasic := t.Elem().Underlying().(*types.Basic) // a slice may contain its own type
+		return isBasic
+	case *types.Array:
+		return isData(t.Elem())
+	case *types.Struct:
+		return !slices.ContainsFunc(slices.Collect(t.Fields()), func(v *types.Var) bool { return !isData(v.Type()) })
+	}
+	return false
 }
 
 func (f *frame) eval(e ast.Expr) value {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/builtin"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
@@ -34,7 +35,7 @@ func Advise(ctx context.Context, m *machine.Model, r *explorer.Result) {
 		}
 		every := func(explorer.Starved) bool { return true }
 		if added := sufficientFairness(ctx, *m, v, every, adviceStates); len(added) > 1 { // the verdict names the first
-			r.Ledger.Notes = append(r.Ledger.Notes,
+			r.Ledger.Notes.Add(reservation.Explanation,
 				v.Property+" holds if all of this fairness is added: "+declarations(added))
 		}
 	}
@@ -55,7 +56,7 @@ func sufficientFairness(
 	ctx context.Context, m machine.Model, v *explorer.Behaviour, eligible func(explorer.Starved) bool, states uint64,
 ) (added []machine.Fairness) {
 	opts := explorer.CheckOptions{Options: explorer.Options{MaxStates: states}, Properties: []string{v.Property}}
-	m.AllowDeadlock = true
+	m.IgnoreDeadlock()
 	for range adviceRounds {
 		if v == nil || v.Lasso == nil {
 			break

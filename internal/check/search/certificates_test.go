@@ -82,7 +82,7 @@ func TestRunPrecedesACostlyCertificate(t *testing.T) {
 func TestBugsOwnSizePrecedesACostlyCertificate(t *testing.T) {
 	e := new(raft.Protocol)
 	r := decideRaft(t, e, raft.DoubleVote, Request{}, 10, 10)
-	notes := fmt.Sprint(r.Ledger.Notes)
+	notes := fmt.Sprint(r.Ledger.Notes.Texts())
 	if violatedAt(r) != "ElectionSafety at 2" || r.Constants.Int("crashes") != 1 || r.Reason != "" ||
 		!IsReplay(r.Options, r.Violation()) || !strings.Contains(notes, "built from one with --crashes 0") {
 		t.Errorf("got %s (%s) with the notes %s", violatedAt(r), r.Reason, notes)

@@ -69,7 +69,7 @@ func (p *Plan) combine() *Result {
 				Advice: "a check without progress decides safety",
 			}, nil)
 		default:
-			r.Ledger.Notes = append(r.Ledger.Notes, p.noteOn(x, deciding)...)
+			r.Ledger.Notes.Add(reservation.Explanation, p.noteOn(x, deciding)...)
 		}
 	}
 	return r

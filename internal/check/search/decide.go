@@ -6,6 +6,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/model/entries"
 )
@@ -47,7 +48,7 @@ func Decide(ctx context.Context, e *catalog.Entry, at catalog.Constants, req Req
 		reason := req.stops.reason(ctx)
 		r.Withdraw(e, reason)
 		if reason != "" && r.Verdict == explorer.Violated && r.Reason == "" && e.Original != nil {
-			r.Ledger.Notes = append(r.Ledger.Notes, reason+", so other sizes and the original may not have been searched")
+			r.Ledger.Notes.Add(reservation.Explanation, reason+", so other sizes and the original may not have been searched")
 		}
 	}
 	plan.reserveLemma(r)
@@ -60,6 +61,9 @@ func Decide(ctx context.Context, e *catalog.Entry, at catalog.Constants, req Req
 	r.Qualify(e, req.Selected || req.Properties != nil)
 	if req.Pinned { // a row of a sweep keeps its constants, and only names the failure at others
 		r.failure = nil
+	}
+	if req.Pinned || req.Blind {
+		r.Reservations = r.Reservations.Waive(reservation.BugNotExposed)
 	}
 	return r.Judged(), nil
 }

@@ -122,7 +122,7 @@ func (r *Result) forgetLimit() {
 // noteSize records why a result has other constants than the first search.
 func noteSize(e *catalog.Entry, r *Result, why string) {
 	r.forgetLimit()
-	r.Ledger.Notes = append(r.Ledger.Notes, why+", so the check went on to "+exposure(e, variant.Given(e, r.Constants)))
+	r.Ledger.Notes.Add(reservation.Method, why+", so the check went on to "+exposure(e, variant.Given(e, r.Constants)))
 }
 
 // reserveOtherSize puts into the headline of a violation that mcheck has chosen its constants, and what the first

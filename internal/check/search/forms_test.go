@@ -52,7 +52,7 @@ func TestFormThatLacksTheEdit(t *testing.T) {
 func TestNoteNamesTheDefaultSize(t *testing.T) {
 	r := &Result{Result: &explorer.Result{}, Constants: variant.Defaults(&twopc.Protocol)}
 	noteSize(&twopc.Protocol, r, "no effect")
-	if note := r.Ledger.Notes[0]; !strings.HasSuffix(note, "went on to the default constants") {
+	if note := r.Ledger.Notes.Texts()[0]; !strings.HasSuffix(note, "went on to the default constants") {
 		t.Errorf("the note is %q", note)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/variant"
 )
 
@@ -105,7 +106,7 @@ func (req Request) harmPastSupport(ctx context.Context, e *catalog.Entry, first 
 	harm, err := same.runWithRivals(withPurpose(ctx, forPromises), e, r.Constants, false)
 	harm.withdrawUnreached(e)
 	if err != nil { // the rules may fail in a state that the supporting property excludes
-		r.Ledger.Notes = append(r.Ledger.Notes, "the search for a violation of the other properties failed: "+err.Error())
+		r.Ledger.Notes.Add(reservation.Explanation, "the search for a violation of the other properties failed: "+err.Error())
 		return nil
 	}
 	if !harm.Harmful(e) {
@@ -122,7 +123,7 @@ func (req Request) harmPastSupport(ctx context.Context, e *catalog.Entry, first 
 			return nil
 		}
 	}
-	harm.Ledger.Notes = append(harm.Ledger.Notes,
+	harm.Ledger.Notes.Add(reservation.Explanation,
 		r.Violation().Property+" fails too, but only the proof relies on that property")
 	return harm
 }
@@ -137,7 +138,7 @@ func (req Request) suggest(e *catalog.Entry, r *Result, next *catalog.Constants)
 	case tried == nil:
 		r.Elsewhere = next
 	case tried.Verdict == explorer.Incomplete:
-		r.Ledger.Notes = append(r.Ledger.Notes, "the edit may be unsafe with "+exposure(e, variant.Given(e, *next))+
+		r.Ledger.Notes.Add(reservation.Explanation, "the edit may be unsafe with "+exposure(e, variant.Given(e, *next))+
 			", but that search was too large to finish, so mcheck knows no command that decides this")
 	}
 }
@@ -217,7 +218,7 @@ func (r *Result) noteRedefined(ctx context.Context, e *catalog.Entry) {
 		return
 	}
 	if f := variant.Compare(ctx, e, r.Constants, variant.Brief); f.Kind == variant.Adds && f.Redefined != nil {
-		r.Ledger.Notes = append(r.Ledger.Notes, "the edit also changes the meaning of "+strings.Join(f.Redefined, ", ")+
+		r.Ledger.Notes.Add(reservation.Explanation, "the edit also changes the meaning of "+strings.Join(f.Redefined, ", ")+
 			", and perhaps of other properties, so the cause may be there and not in a step")
 	}
 }

@@ -50,7 +50,7 @@ func TestHarmIsSoughtAfterASupportingProperty(t *testing.T) {
 	} {
 		e := motion.Copy(motion.Edit{Passes: test.passes, Laws: true})
 		r := decideEdit(t, e, test.req)
-		notes := strings.Join(r.Ledger.Notes, "; ")
+		notes := strings.Join(r.Ledger.Notes.Texts(), "; ")
 		if r.Answers != nil {
 			notes += r.Answers.Safety.Claim
 		}
@@ -104,12 +104,12 @@ func TestVerdictNamesTheShortcutOfAnEarlierCopy(t *testing.T) {
 		}
 		return "earlier motions"
 	}
-	notes := fmt.Sprint(decideEdit(t, e, Request{}).Ledger.Notes)
+	notes := fmt.Sprint(decideEdit(t, e, Request{}).Ledger.Notes.Texts())
 	if !strings.Contains(notes, "not check earlier motions") {
 		t.Errorf("got the notes %s", notes)
 	}
 	e.Shortcut, variant.Of(e).NoShortcuts = e.Original.Shortcut, true
-	if notes := decideEdit(t, e, Request{}).Ledger.Notes; len(notes) > 0 {
+	if notes := decideEdit(t, e, Request{}).Ledger.Notes.Texts(); len(notes) > 0 {
 		t.Errorf("a new copy has the notes %s", notes)
 	}
 }
@@ -129,8 +129,8 @@ func TestHarmIsPreferredToAStall(t *testing.T) {
 func TestRedefinedPropertyIsNoted(t *testing.T) {
 	for _, redefines := range []bool{false, true} {
 		r := decideEdit(t, motion.Copy(motion.Edit{Passes: motion.Half, Redefines: redefines}), Request{})
-		if noted := strings.Contains(fmt.Sprint(r.Ledger.Notes), "changes the meaning of Close"); noted != redefines {
-			t.Errorf("with Redefines %t, %s has the notes %q", redefines, violatedAt(r), r.Ledger.Notes)
+		if noted := strings.Contains(fmt.Sprint(r.Ledger.Notes.Texts()), "changes the meaning of Close"); noted != redefines {
+			t.Errorf("with Redefines %t, %s has the notes %q", redefines, violatedAt(r), r.Ledger.Notes.Texts())
 		}
 	}
 }

@@ -97,7 +97,6 @@ func (q *inquiry) lastAt(size catalog.Constants) *Result {
 func (r *Result) clone() *Result {
 	c := *r
 	c.Result = new(*r.Result)
-	c.Ledger.Notes = slices.Clip(c.Ledger.Notes)
 	c.ReservationRuns = maps.Clone(c.ReservationRuns)
 	return &c
 }

@@ -113,7 +113,7 @@ func summed(r *Result, err error) string {
 	if r.Reason != "" {
 		parts = append(parts, r.Reason)
 	}
-	return strings.Join(append(parts, r.Ledger.Notes...), "; ")
+	return strings.Join(append(parts, r.Ledger.Notes.Texts()...), "; ")
 }
 
 func expectText(t *testing.T, name any, got, want string) {

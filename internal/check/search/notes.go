@@ -9,17 +9,29 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/model/builtin"
 )
 
 // annotate completes the notes of a result.
 func (req *Request) annotate(e *catalog.Entry, r *Result) {
-	k := slices.Index(r.Ledger.Notes, explorer.NoFairness)
+	notes := &r.Ledger.Notes
+	k := slices.Index(notes.Texts(), explorer.NoFairness)
 	if k >= 0 && bugRemovesFairness(e, r.Constants) { // the note would sound like a defect of the model
-		r.Ledger.Notes = slices.Delete(r.Ledger.Notes, k, k+1)
+		*notes = slices.Delete(*notes, k, k+1)
 	}
-	r.Ledger.Notes = append(r.Ledger.Notes, req.notes(e, r)...)
+	notes.Add(reservation.Explanation, req.bugNotes(e, r)...)
+	notes.Add(reservation.Assumption, slices.Concat(unreached(e, r), shortcutNotes(e, r))...)
+	if hasAnswers := req.inquiry != nil && req.inquiry.passesLemmas; !hasAnswers { // see [Answers]
+		notes.Add(reservation.Explanation, lemmaNotes(e, r)...)
+	}
+	if req.Liveness && r.Verdict == explorer.Holds && len(r.Ledger.Temporal) == 0 {
+		notes.Add(reservation.Explanation, "--liveness had no effect: "+withoutTemporal(e, r.Constants))
+	}
+	if left := req.besideGoal(); left != nil {
+		notes.Add(reservation.Method, "only the goal was searched for; not checked: "+strings.Join(left, ", "))
+	}
 }
 
 // bugRemovesFairness reports whether a model that has no fairness with its bug has some without it.
@@ -29,21 +41,6 @@ func bugRemovesFairness(e *catalog.Entry, at catalog.Constants) bool {
 	}
 	correct, err := Make(e, at.WithBug(""))
 	return err == nil && correct != nil && len(correct.Untyped().Fairness) > 0
-}
-
-// notes warns of what a reader of the verdict may wrongly assume.
-func (req *Request) notes(e *catalog.Entry, r *Result) []string {
-	notes := slices.Concat(req.bugNotes(e, r), unreached(e, r), shortcutNotes(e, r))
-	if hasAnswers := req.inquiry != nil && req.inquiry.passesLemmas; !hasAnswers { // see [Answers]
-		notes = append(notes, lemmaNotes(e, r)...)
-	}
-	if req.Liveness && r.Verdict == explorer.Holds && len(r.Ledger.Temporal) == 0 {
-		notes = append(notes, "--liveness had no effect: "+withoutTemporal(e, r.Constants))
-	}
-	if left := req.besideGoal(); left != nil {
-		notes = append(notes, "only the goal was searched for; not checked: "+strings.Join(left, ", "))
-	}
-	return notes
 }
 
 // besideGoal names what the configuration of a TLA+ module asks for, and the search for one witness leaves out.

@@ -24,8 +24,8 @@ func TestOnlyAModelWithoutFairnessIsToldSo(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r.Verdict != explorer.Violated || slices.Contains(r.Ledger.Notes, explorer.NoFairness) == fairWithoutBug {
-			t.Errorf("fair without the bug: %t; %s, with the notes %q", fairWithoutBug, r.Verdict, r.Ledger.Notes)
+		if r.Verdict != explorer.Violated || slices.Contains(r.Ledger.Notes.Texts(), explorer.NoFairness) == fairWithoutBug {
+			t.Errorf("fair without the bug: %t; %s, with the notes %q", fairWithoutBug, r.Verdict, r.Ledger.Notes.Texts())
 		}
 	}
 }

@@ -215,7 +215,7 @@ func TestUnfinishedSafetyEndsThePlan(t *testing.T) {
 	req.Options.MaxStates = 1
 	r := decidePoll(t, e, "", req)
 	expectText(t, "one state", planned(e, r), "incomplete at nodes 3")
-	if notes := strings.Join(r.Ledger.Notes, "; "); !strings.Contains(notes, "progress was not checked") {
+	if notes := strings.Join(r.Ledger.Notes.Texts(), "; "); !strings.Contains(notes, "progress was not checked") {
 		t.Errorf("the notes are %q", notes)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/asking"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/model/answer"
@@ -157,7 +158,7 @@ func (req Request) prove(ctx context.Context, e *catalog.Entry, at catalog.Const
 			return nil
 		}
 		if theorem != nil {
-			r.Ledger.Notes = append(r.Ledger.Notes, "the proof for all sizes also covers "+strings.Join(needed, ", "))
+			r.Ledger.Notes.Add(reservation.Method, "the proof for all sizes also covers "+strings.Join(needed, ", "))
 		}
 		return r
 	}

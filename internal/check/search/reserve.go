@@ -41,7 +41,11 @@ func (r *Result) ReserveScope(e *catalog.Entry, selected bool) {
 		return
 	}
 	if r.Constants.Bug != "" && !r.Reservations.Has(reservation.PartitionBeginsLater) { // its run exposes the bug
-		r.reserve(reservation.BugNotExposed, "the bug was not exposed")
+		// The user who selects properties, or asks a question, may not be looking for the bug.
+		isPartial := selected || e != nil && catalog.AskedOf(e) != nil
+		r.Reserve(explorer.Reservation{
+			Kind: reservation.BugNotExposed, Text: "the bug was not exposed", Waived: isPartial,
+		}, nil)
 	}
 	if r.checksNoProperty() {
 		r.reserve(reservation.NoProperty, "no property was checked")

@@ -19,9 +19,10 @@ func checkOrReuse(
 	if dependsOnMachine {
 		return search()
 	}
-	// The key starts from all options, so that a new one cannot be forgotten. SmallName stands for Small.
+	// The key starts from all options, so that a new one cannot be forgotten. SmallName stands for Small, and the
+	// entry for Bugs.
 	keyed := o
-	keyed.Small, keyed.Interval = nil, 0
+	keyed.Small, keyed.Bugs, keyed.Interval = nil, nil, 0
 	keyed.Progress, keyed.Level, keyed.Found, keyed.Warn, keyed.Certifying = nil, nil, nil, nil, nil
 	inputs := []any{c, keyed, model.Untyped().AllowDeadlock, runtime.GOMAXPROCS(0)}
 	key := reuse.Key{Kind: reuse.Searches, Entry: e, Inputs: inputs}

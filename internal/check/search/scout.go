@@ -12,6 +12,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/stretch"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -262,7 +263,7 @@ func (req Request) replayed(
 	}
 	finiteRun(r).Unshortened = true
 	r.Options.MaxStates = req.Options.MaxStates
-	r.Ledger.Notes = append(r.Ledger.Notes, how)
+	r.Ledger.Notes.Add(reservation.Method, how)
 	return r
 }
 

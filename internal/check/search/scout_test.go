@@ -96,7 +96,7 @@ func TestRunOfThreeIsReplayedWithFive(t *testing.T) {
 		if violatedAt(r) != "OneWinner at 5" || r.BeforeReplay != 126+5 || !IsReplay(r.Options, r.Violation()) {
 			t.Fatalf("got %s, replayed after %d states", violatedAt(r), r.BeforeReplay)
 		}
-		if notes := fmt.Sprint(r.Ledger.Notes); len(r.Options.From) != 4*4+2 || !strings.Contains(notes, "--nodes 3") {
+		if notes := fmt.Sprint(r.Ledger.Notes.Texts()); len(r.Options.From) != 4*4+2 || !strings.Contains(notes, "--nodes 3") {
 			t.Errorf("got %v with the notes %s", r.Options.From, notes)
 		}
 		if again, err := Once(t.Context(), e, r.Constants, r.Options); err != nil || again.Verdict != explorer.Violated {
@@ -148,7 +148,7 @@ func TestKnownViolationIsNotHeldBack(t *testing.T) {
 		return raft.Protocol.New(c)
 	}
 	r := decideEagerly(t, &e, 4, raft.DoubleVote, Request{})
-	notes := fmt.Sprint(r.Ledger.Notes)
+	notes := fmt.Sprint(r.Ledger.Notes.Texts())
 	if violatedAt(r) != "ElectionSafety at 4" || r.Reason != "" || !strings.Contains(notes, "a shorter run was long") {
 		t.Errorf("got %s (%s) with the notes %s", violatedAt(r), r.Reason, notes)
 	}

@@ -2,6 +2,7 @@ package search
 
 import (
 	"context"
+	"iter"
 	"maps"
 	"slices"
 
@@ -33,6 +34,7 @@ type Request struct {
 	Further  func(first *Result) // is called before each further search for a question; optional
 	Interim  func(early *Result) // is called with a finding that precedes the search for safety; optional
 	Thorough *Thorough           // optional
+	Blind    bool                // the verdict must not tell whether a bug is switched on
 	HandedIn bool                // the answer goes into a report or a proof, so an edit is searched for longer
 	// Blocking also looks for a run in which a safe edit blocks, although no temporal property is asked for. Such a run
 	// becomes the result.
@@ -193,7 +195,21 @@ func (req *Request) complete(e *catalog.Entry, constants catalog.Constants) (err
 			return err
 		}
 	}
+	if isOwnCheck(e) && len(e.Bugs) > 0 {
+		req.Options.Bugs = withBugs(e, constants)
+	}
 	return Certificate(e, constants, req.Model, &req.Options)
+}
+
+// withBugs yields the model with each of its declared bugs, at the given constants.
+func withBugs(e *catalog.Entry, at catalog.Constants) iter.Seq[spec.Checkable] {
+	return func(yield func(spec.Checkable) bool) {
+		for _, bug := range e.Bugs {
+			if broken, err := Make(e, at.WithBug(bug.Name)); err == nil && broken != nil && !yield(broken) {
+				return
+			}
+		}
+	}
 }
 
 // Certificate sets the smaller constants at which the reductions of a model are certified, if it uses any.

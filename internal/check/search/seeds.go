@@ -10,6 +10,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/base/text"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -135,7 +136,7 @@ func foundWith(seed uint64, r *explorer.Result, err error) (*explorer.Result, er
 	if err != nil {
 		return nil, fmt.Errorf("seed %d: %w", seed, err)
 	}
-	r.Ledger.Notes = append(r.Ledger.Notes, fmt.Sprintf("found with seed %d; the counts are those of this seed", seed))
+	r.Ledger.Notes.Add(reservation.Method, fmt.Sprintf("found with seed %d; the counts are those of this seed", seed))
 	r.Elapsed, r.PeakRSS, r.Workers = 0, 0, 0
 	return r, nil
 }
@@ -146,7 +147,7 @@ func noteSeeds(total *explorer.Result, first uint64, finished int) *explorer.Res
 	if len(total.Ledger.Refinements) > 0 {
 		note += "; the counts of abstract states and steps are the largest of any one seed"
 	}
-	total.Ledger.Notes = append(total.Ledger.Notes, note)
+	total.Ledger.Notes.Add(reservation.Method, note)
 	return total
 }
 
@@ -214,6 +215,6 @@ func addEach[T any](to, from []T, add func(*T, T)) {
 }
 
 // common removes from a what is not in b.
-func common(a, b []string) []string {
-	return slices.DeleteFunc(a, func(s string) bool { return !slices.Contains(b, s) })
+func common[S ~[]E, E comparable](a, b S) S {
+	return slices.DeleteFunc(a, func(s E) bool { return !slices.Contains(b, s) })
 }

@@ -75,7 +75,7 @@ func TestATotalDoesNotDependOnTheOrder(t *testing.T) {
 		both := []*explorer.Result{result(1, 5, 4, "A", "B"), result(2, 3, 2, "B")}
 		total := addSimulation(addSimulation(nil, both[first]), both[1-first])
 		expectText(t, first, cmp.Diff(result(3, 5, 2, "B"), total), "")
-		expectText(t, first, fmt.Sprint(noteSeeds(total, 0, 2).Ledger.Notes),
+		expectText(t, first, fmt.Sprint(noteSeeds(total, 0, 2).Ledger.Notes.Texts()),
 			"[finished 2 seeds, starting at 0; the counts of abstract states and steps are the largest of any one seed]")
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/adequacy"
 	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/check/original"
@@ -114,7 +115,7 @@ func (t *thorough) qualify(held *Result, c *Coverage) {
 		}
 	}
 	if t.repair != "" {
-		held.Ledger.Notes = append(held.Ledger.Notes, t.repair)
+		held.Ledger.Notes.Add(reservation.Explanation, t.repair)
 	}
 }
 
@@ -363,7 +364,7 @@ func (t *thorough) confirm(ctx context.Context, s *Size, r *Result) error {
 		return nil
 	}
 	s.Status = Violated
-	r.Ledger.Notes = append(r.Ledger.Notes, note)
+	r.Ledger.Notes.Add(reservation.Explanation, note)
 	return nil
 }
 

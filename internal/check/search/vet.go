@@ -27,7 +27,7 @@ func Vet(ctx context.Context, m *machine.Model, workers int) error {
 		opts.MaxStates, opts.Timeout = vettedModuleStates, vettedModuleTime
 	}
 	tolerant := *m
-	tolerant.AllowDeadlock = true
+	tolerant.IgnoreDeadlock()
 	_, err := explorer.Check(ctx, &tolerant, explorer.CheckOptions{
 		Options: opts, Properties: append([]string{}, SafetyProperties(m)...),
 		NoReduction: m.Interpreted == nil || m.Interpreted.View == "",

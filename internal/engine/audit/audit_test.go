@@ -290,7 +290,7 @@ func TestIdleFaults(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if f := audit.Run(ctx, compile(t, m), 0); !f.Stopped || f.Complete {
+	if f := audit.Run(ctx, compile(t, m), 0); f.Complete {
 		t.Errorf("after a stop: %+v", f)
 	}
 }

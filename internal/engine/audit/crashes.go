@@ -9,7 +9,9 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
-// CrashedNode is a run in which a node handles a message between its crash and its recovery. To discard one is fine.
+// CrashedNode is a run in which a node handles a message between its crash and its recovery, just as it does while it
+// runs. Any other reaction shows that the model knows of the crash: it may discard the message, refuse a connection, or
+// start the node again.
 type CrashedNode struct {
 	At             *State // after the step of the handler
 	Crash, Handler int    // actions
@@ -37,6 +39,46 @@ type crashCheck struct {
 	*sampler
 	nodes   roster
 	outages []*outage // those in which a message has been handled
+	// running has the first few reactions to each message in runs without a crash.
+	running map[receipt][]reaction
+}
+
+// receipt is a handler and the hash of a message that it accepts.
+type receipt struct {
+	action  int
+	message uint64
+}
+
+// reaction has the encodings of the states before and after a receipt.
+type reaction struct{ before, after []byte }
+
+const keptReactions = 16
+
+func (c *crashCheck) receiptOf(v *view, by step) receipt {
+	return receipt{by.id.Action(), c.mailOf(v).Key(by.receives)}
+}
+
+// sent returns a hash of what a reaction does to the messages in flight.
+func (c *crashCheck) sent(r reaction) uint64 {
+	sum := func(raw []byte) (all uint64) {
+		mail := c.mailOf(&view{State: &State{Raw: raw}})
+		for k := range mail.Len() {
+			all += mail.Key(k)
+		}
+		return all
+	}
+	return sum(r.after) - sum(r.before)
+}
+
+// isAsUsual reports whether a node that has not crashed was seen to answer a message as it does in a step.
+func (c *crashCheck) isAsUsual(v *view, by step) bool {
+	usual, sent := c.running[c.receiptOf(v, by)], c.sent(reaction{v.Raw, by.to})
+	return slices.ContainsFunc(usual, func(r reaction) bool { return c.sent(r) == sent })
+}
+
+// mayRevive reports whether a node that is down reacts to a message in a way that may bring it back.
+func (c *crashCheck) mayRevive(v *view, by step) bool {
+	return v.mail[by.receives].link.To.Name == v.outage.node && c.handles(v, by) && !c.isAsUsual(v, by)
 }
 
 // after returns the outage after a step. Only the latest crash of a run is followed.
@@ -46,6 +88,8 @@ func (c *crashCheck) after(v *view, by step) *outage {
 	case crashes:
 		return &outage{crash: by.id.Action(), node: c.processOf(v, by)}
 	case v.outage == nil, by.event == machine.Recover, by.event == machine.Restart:
+		return nil
+	case by.receives >= 0 && c.mayRevive(v, by):
 		return nil
 	case by.receives >= 0, by.event == machine.Request, by.event == machine.Loss, by.event == machine.Crash:
 		return v.outage
@@ -74,12 +118,17 @@ func (c *crashCheck) examine(v *view) {
 	c.nodes.add(v)
 	o := v.outage
 	for _, by := range v.steps {
+		if by.receives >= 0 && !v.hasCrashed {
+			if key := c.receiptOf(v, by); len(c.running[key]) < keptReactions {
+				c.running[key] = append(c.running[key], reaction{v.Raw, by.to})
+			}
+		}
 		if o == nil || by.receives < 0 {
 			continue
 		}
 		receiver := v.mail[by.receives].link.To.Name
 		isOther := receiver != o.node && c.nodes.count(o.node) > 0
-		if isOther || o.handled[receiver] != nil || !c.handles(v, by) {
+		if isOther || o.handled[receiver] != nil || !c.handles(v, by) || !c.isAsUsual(v, by) {
 			continue
 		}
 		if o.handled == nil {

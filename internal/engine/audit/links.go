@@ -43,6 +43,16 @@ type headState struct {
 	raw string
 }
 
+// hasLinks reports whether a model receives messages from a FIFO.
+func hasLinks(m *machine.Machine) bool {
+	for action := range m.Actions {
+		if machine.ChannelOf(m, action) == steps.Links {
+			return true
+		}
+	}
+	return false
+}
+
 func (c *linkCheck) hasGivenUp() bool { return c != nil && c.gaveUp }
 
 func (c *linkCheck) resume() {

@@ -153,11 +153,15 @@ func TestAllRefusalsAtOnce(t *testing.T) {
 		t.Fatalf("error %v, expected 6 problems", err)
 	}
 	for k, want := range []string{
-		"state.Log: type *os.File", "Peers[].Done", "tag it `spec:\"-\"`", `spec.IgnoreFields[io.PipeReader]("pipe.wrCh")`,
+		"state.Log: type *os.File", "Peers[].Done", "use integers", `spec.IgnoreFields[io.PipeReader]("pipe.wrCh")`,
 	} {
 		if !strings.Contains(refusal.Problems[k], want) {
 			t.Errorf("problem %q does not say %q", refusal.Problems[k], want)
 		}
+	}
+	// An ignored number is reset before each step, so that advice would hide an overdraft.
+	if offers := func(k int) bool { return strings.Contains(refusal.Problems[k], "tag it") }; !offers(0) || offers(2) {
+		t.Errorf("only the file may be ignored: %q", refusal.Problems)
 	}
 }
 

@@ -79,6 +79,7 @@ func isCollection(t reflect.Type) bool {
 func problem(t reflect.Type, at place, remedy string) string {
 	switch {
 	case at.owner == nil:
+	case t.Kind() >= reflect.Float32 && t.Kind() <= reflect.Complex128: // a number is data, which a check must not ignore
 	case at.owner.PkgPath() == at.home || at.owner.Name() == "":
 		remedy += "; if the field never affects a step, tag it `spec:\"" + NotState + "\"`"
 	default:

@@ -20,8 +20,9 @@ const (
 
 // Lasso is a lasso of the stored states that violates a formula.
 type Lasso struct {
-	Start   []byte   // the initial state, with real values
-	States  [][]byte // the representatives; equal neighbours are a stuttering step
+	Start   []byte       // the initial state, with real values
+	States  [][]byte     // the representatives; equal neighbours are a stuttering step
+	Word    []ltl.Letter // the atoms that are true of each state and the step from it
 	Loop    int
 	Formula *ltl.Formula
 	// Strong has the conjuncts of fairness that are assumed, and whether each is strong. CutEnables is as in live.Query.
@@ -230,7 +231,10 @@ func (r *runner) walk(from, to, times int, first []Move) (moves []Move, err erro
 		}
 		if !move.Stutters {
 			s := choose(v, r.narrowed[next], taken, func(id machine.Instance) bool {
-				return first == nil || id.Action() == first[i].Instance.Action() && r.w.Node(id) == first[i].node
+				if first == nil {
+					return r.m.CanShow(id.Action(), r.Word[k])
+				}
+				return id.Action() == first[i].Instance.Action() && r.w.Node(id) == first[i].node
 			})
 			if s == nil {
 				return nil, r.missing(v, k, next)

@@ -121,7 +121,7 @@ func (p *prober) examine(v *view, i int, before [][]uint64) error {
 	}
 	for j := range v.steps {
 		t := &v.steps[j]
-		if s.atoms == t.atoms || !t.moves || t.raw == nil {
+		if s.atoms == t.atoms || !t.moves || t.raw == nil || !p.m.CanShow(t.instance.Action(), s.atoms) {
 			continue
 		}
 		// The state graph merges the steps between two stored states.

@@ -84,7 +84,7 @@ func decided[T spec.Integer](t *testing.T, hit func(T) bool) (notes []string) {
 		t.Fatalf("%s (%s) and %s (%s); expected holds and violated",
 			holds.Verdict, holds.Reason, violated.Verdict, violated.Reason)
 	}
-	return []string{strings.Join(holds.Ledger.Notes, "\n"), strings.Join(violated.Ledger.Notes, "\n")}
+	return []string{strings.Join(holds.Ledger.Notes.Texts(), "\n"), strings.Join(violated.Ledger.Notes.Texts(), "\n")}
 }
 
 func TestVerdictsStateTheirAssumption(t *testing.T) {

@@ -27,7 +27,7 @@ type step struct {
 	raw      []byte // the state after it; nil if a refused step has none
 	stored   []byte // the representative of that state; nil if the step is excluded
 	findings []int  // the properties that it violates or witnesses
-	// As in the state graph, a step has the atoms and events of all steps between the same two states.
+	// As in the state graph, a step has the atoms and events of all steps that are joined with it.
 	atoms  ltl.Letter
 	events []Event
 }
@@ -77,7 +77,9 @@ func (o *observer) observe(raw []byte) (v *view, err error) {
 	for i := range v.steps {
 		a := &v.steps[i]
 		for j := range i {
-			if b := &v.steps[j]; o.temporal && a.moves && a.raw != nil && bytes.Equal(a.raw, b.raw) {
+			b := &v.steps[j]
+			isSameStep := a.moves && a.raw != nil && bytes.Equal(a.raw, b.raw) && o.m.CanShow(a.instance.Action(), b.atoms)
+			if o.temporal && isSameStep {
 				a.atoms, a.events = a.atoms.Union(b.atoms), union(a.events, b.events)
 				b.atoms, b.events = a.atoms, a.events
 			}

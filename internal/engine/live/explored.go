@@ -16,7 +16,8 @@ func (g *Graph) expanded(s uint32) bool {
 func (g *Graph) Explored(n int) *Graph {
 	n = min(n, g.n)
 	part := &Graph{
-		StepAtoms: g.StepAtoms, classes: slices.Clone(g.classes), classID: maps.Clone(g.classID), kindID: map[Kind]uint32{},
+		StepAtoms: g.StepAtoms, Apart: g.Apart, classes: slices.Clone(g.classes), classID: maps.Clone(g.classID),
+		kindID: map[Kind]uint32{},
 	}
 	known := func(s uint32) bool { return int(s) < n && g.expanded(s) }
 	for _, s := range g.Initial {

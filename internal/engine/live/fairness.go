@@ -49,18 +49,18 @@ func (f *fairness) add(conditions []Condition) {
 		if f.n++; !c.Strong {
 			f.weak.put(k)
 		}
-		if c.Enabled == nil {
+		if !c.isStated() {
 			of[c.Event] = append(of[c.Event], k)
 			f.events.put(k)
 			continue
 		}
 		for kind := range g.kinds {
-			if c.Enabled.Of(g.kinds[kind].letter()) {
+			if c.isEnabledIn(g, &g.kinds[kind]) {
 				f.statedIn(uint32(kind)).put(k)
 			}
 		}
 		for class := range g.classes {
-			if c.Taken.Of(g.classes[class].letter()) {
+			if c.isMetBy(&g.classes[class]) {
 				meets(class, k)
 			}
 		}

@@ -61,7 +61,8 @@ type arrival struct {
 // stop is the end of a stem.
 type stop struct {
 	arrival
-	depth  int // how many states come before
+	depth  int    // how many states come before
+	class  uint32 // of the step that leads here
 	before *stop
 }
 
@@ -75,6 +76,7 @@ type rounds struct {
 // round is a way from a state, which may become a loop.
 type round struct {
 	state uint32
+	class uint32 // of the step that leads here
 	// leads tells, for each pair of states of the automaton, whether the way leads from one to the
 	// other, and which marks it can have.
 	leads                []uint64
@@ -99,7 +101,7 @@ func (s *shortener) lengthenStems(depth int) {
 			continue
 		}
 		s.out(at.state, func(to, class uint32) {
-			next := &stop{arrival: arrival{state: to}, depth: depth, before: at}
+			next := &stop{arrival: arrival{state: to}, depth: depth, class: class, before: at}
 			for q := range s.width {
 				if at.within>>q&1 != 0 {
 					s.read(at.state, class, q, func(m *move) { next.within |= 1 << m.to })
@@ -191,7 +193,7 @@ func (s *shortener) lengthen(from uint32, all *rounds) {
 // after adds a step to a round.
 func (s *shortener) after(r *round, to, class uint32) *round {
 	next := &round{
-		state: to, leads: make([]uint64, len(r.leads)), before: r,
+		state: to, class: class, leads: make([]uint64, len(r.leads)), before: r,
 		all: s.newSet(), anywhere: slices.Clone(r.anywhere), taken: slices.Clone(r.taken),
 	}
 	for q := range s.width {
@@ -277,15 +279,14 @@ func (s *shortener) accepts(within uint64, leads []uint64) bool {
 
 // written puts a stem and a loop from its end together.
 func written(at *stop, loop *round) *Lasso {
-	var states []uint32
-	for r := loop.before; r != nil; r = r.before {
-		states = append(states, r.state)
-	}
 	l := &Lasso{Loop: at.depth}
-	for at = at.before; at != nil; at = at.before {
-		states = append(states, at.state)
+	for r := loop; r.before != nil; r = r.before {
+		l.States, l.classes = append(l.States, r.before.state), append(l.classes, r.class)
 	}
-	slices.Reverse(states)
-	l.States = states
+	for ; at.before != nil; at = at.before {
+		l.States, l.classes = append(l.States, at.before.state), append(l.classes, at.class)
+	}
+	slices.Reverse(l.States)
+	slices.Reverse(l.classes)
 	return l
 }

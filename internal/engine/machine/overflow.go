@@ -283,7 +283,7 @@ func nameOf(f *codec.IntegerField) string { return cmp.Or(VariableName(f.Path), 
 // Overflows judges a sample of moves, and returns the overflows, the earliest first. The texts have no arguments of
 // actions, since under symmetry they may differ from those in a trace.
 func (m *Machine) Overflows(sample []overflow.Move) (all []Overflow) {
-	for _, found := range overflow.Judge(sample, m.integers.Fields) {
+	for _, found := range overflow.Judge(m.withoutSentinels(sample), m.integers.Fields) {
 		action, from, to := m.actions[found.Action].Name, &m.integers.Fields[found.From], &m.integers.Fields[found.To]
 		in, out := from.Big(found.In), to.Big(found.Out)
 		what := fmt.Sprintf("%s takes %s from %v to %v", action, nameOf(to), in, out)
@@ -295,6 +295,22 @@ func (m *Machine) Overflows(sample []overflow.Move) (all []Overflow) {
 		all = append(all, o)
 	}
 	return all
+}
+
+// withoutSentinels leaves out the moves to and from a value that means "none". A field that also takes the value below
+// its greatest counts down from there, and has no such value.
+func (m *Machine) withoutSentinels(sample []overflow.Move) []overflow.Move {
+	countsDown := map[int]bool{}
+	for _, move := range sample {
+		countsDown[move.To] = countsDown[move.To] || move.Out == m.integers.Fields[move.To].Max()-1
+	}
+	isSentinel := func(field int, value uint64) bool {
+		f := &m.integers.Fields[field]
+		return f.HasSentinel && value == f.Max() && !countsDown[field]
+	}
+	return slices.DeleteFunc(slices.Clone(sample), func(move overflow.Move) bool {
+		return isSentinel(move.From, move.In) || isSentinel(move.To, move.Out)
+	})
 }
 
 func newOverflow(f *codec.IntegerField, certain bool, what string) Overflow {

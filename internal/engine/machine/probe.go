@@ -157,7 +157,8 @@ type viewClass struct {
 
 // TestView searches from the states that starts makes current, and compares the states that have the same view. It
 // names a definition that treats two of them differently. Otherwise, complete says that it has visited all states.
-func (p *Probe) TestView(ctx context.Context, starts func(States, func())) (culprit string, complete bool) {
+// It visits no states with further views once it has so many.
+func (p *Probe) TestView(ctx context.Context, starts func(States, func()), views int) (culprit string, complete bool) {
 	w, words := p.w, p.w.Interpreted.Words
 	w.by, complete = Reductions{View: true}, true
 	seen, classes, queue := map[uint64]bool{}, map[uint64]viewClass{}, [][]uint64(nil)
@@ -173,7 +174,8 @@ func (p *Probe) TestView(ctx context.Context, starts func(States, func())) (culp
 		}
 		view := w.fingerprint(state)
 		small := len(seen) < smallView && idle < idleLevels
-		if class := classes[view]; small || class.members < alikeStates {
+		class, isKnown := classes[view]
+		if hasRoom := isKnown || len(classes) < views; hasRoom && (small || class.members < alikeStates) {
 			class.members++
 			seen[hash], classes[view], queue = true, class, append(queue, state)
 		} else {

@@ -120,7 +120,7 @@ func allowingDeadlock(e *catalog.Entry) *catalog.Entry {
 			return nil, err
 		}
 		m := *model.Untyped()
-		m.AllowDeadlock = true
+		m.IgnoreDeadlock()
 		return &m, nil
 	}
 	return &allowing

@@ -17,8 +17,10 @@ type Model struct {
 	Code Code
 	Size string // such as "3 replicas and 4 updates"
 
-	// Notes returns what qualifies the verdict of an exhaustive search.
+	// Notes returns what the verdict of an exhaustive search assumes.
 	Notes func() []string
+	// Idle has a clause for each operation that has never changed its replica in that search.
+	Idle func() []string
 	// Setting returns what a violation may be due to, given the operations in its run.
 	Setting func(ops []string) []string
 	// Stricter returns the models in which the network or the clock guarantees more, the least demanding one first.

@@ -150,7 +150,7 @@ func (s *lemmaSearch) violation(ctx context.Context, m *machine.Model, states ui
 		names = s.Goals
 	}
 	tolerant := *m
-	tolerant.AllowDeadlock = true
+	tolerant.IgnoreDeadlock()
 	compiled, err := tolerant.Compile(machine.CompileOptions{Properties: names})
 	if err != nil || len(names) == 0 {
 		return nil, err

@@ -1,8 +1,7 @@
 package display
 
 import (
-	"slices"
-
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -20,7 +19,7 @@ func (r Run) Brief() Run {
 	if left < 0 || r.Result.Abridged {
 		r.Result = new(*r.Result)
 		r.Result.Abridged = true
-		r.Result.Ledger.Notes = append(slices.Clip(r.Result.Ledger.Notes),
+		r.Result.Ledger.Notes.Add(reservation.Method,
 			"the trace is too large to show within the limits; raise --timeout or --mem, or use smaller constants")
 	}
 	return r

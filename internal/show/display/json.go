@@ -391,7 +391,7 @@ func ledgerOf(l *explorer.Ledger) ledgerObject {
 		Refinements: Convert(l.Refinements, func(r explorer.Refinement) refinementObject {
 			return refinementObject{r.Property, r.Abstract, Convert(r.Sizes, Same), partObject(r.States), partObject(r.Steps)}
 		}),
-		NeverEnabled: Convert(l.NeverEnabled, Same), Notes: Convert(l.Notes, Same), State: l.State,
+		NeverEnabled: Convert(l.NeverEnabled, Same), Notes: Convert(l.Notes.Texts(), Same), State: l.State,
 		DeadlockHiddenBy: l.DeadlockHiddenBy,
 	}
 }

@@ -40,9 +40,9 @@ func (r Run) Suite() Suite {
 		switch name := "reservation " + string(x.Kind); {
 		case x.Kind == reservation.NoProperty:
 			s.Skip("properties", x.Text)
-		case x.Kind.Class() != reservation.Scope && result.Verdict == explorer.Incomplete:
+		case x.Class() != reservation.Scope && result.Verdict == explorer.Incomplete:
 			s.Err(name, x.Text)
-		case x.Kind.Class() != reservation.Failure: // a failure is among the violations
+		case x.Class() != reservation.Failure: // a failure is among the violations
 			s.Skip(name, x.Text)
 		}
 	}

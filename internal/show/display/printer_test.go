@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/show/display"
 	"github.com/mcheck/mcheck/internal/show/figure"
@@ -37,7 +38,7 @@ func written(t *testing.T, text string) display.Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Warnings, r.Ledger.Notes = []string{"w" + text}, []string{"n" + text}
+	r.Warnings, r.Ledger.Notes = []string{"w" + text}, reservation.Notes{{Text: "n" + text}}
 	return display.Run{Result: r, Bug: "b" + text, Next: []display.Command{{Line: "mcheck" + text}}}
 }
 

@@ -119,7 +119,7 @@ func decided(run Run, names []string) []string {
 func (p *Printer) reservedRuns(run Run) {
 	for _, x := range run.Result.Reservations {
 		v := run.Result.ReservationRuns[x.Kind]
-		isPrinted := x.Kind.Class() == reservation.Failure || x.Kind == reservation.PartitionBeginsLater // see otherRun
+		isPrinted := x.Class() == reservation.Failure || x.Kind == reservation.PartitionBeginsLater // see otherRun
 		if x.Kind == reservation.EditBlocks && run.blocking != nil {
 			p.counterexamples(*run.blocking)
 		} else if v != nil && len(v.Trace) > 0 && !isPrinted {
@@ -138,7 +138,7 @@ type reservationObject struct {
 
 func reservationObjects(run Run) (objects []reservationObject) {
 	for _, x := range Reservations(run) {
-		o := reservationObject{Reservation: x, Class: x.Kind.Class().String()}
+		o := reservationObject{Reservation: x, Class: x.Class().String()}
 		if v := run.Result.ReservationRuns[x.Kind]; v != nil && v != run.Result.Violation() {
 			o.Run = new(violationOf(v))
 		}
@@ -152,6 +152,7 @@ func HideBug(run *Run) {
 	kept := Reservations(*run).Without(reservation.BugNotExposed, reservation.EditFailsElsewhere)
 	if run.Result.Verdict == explorer.Holds { // the same with and without a bug
 		blind := explorer.Reservation{Kind: reservation.BugNotExposed, Text: "other constants may expose a bug"}
+		blind.Waived = true
 		kept = slices.Insert(kept, 0, blind)
 	}
 	setReservations(run, kept)

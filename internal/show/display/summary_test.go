@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/dev/golden"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
@@ -60,7 +61,7 @@ func TestCaveatsAreVisible(t *testing.T) {
 		"at most 3.0e-02":                    func(l *ledger) { l.CollisionChance = 0.03 },
 		"after 2 given steps":                func(l *ledger) { l.From = []string{"A", "B"} },
 		"only because nothing happens":       func(l *ledger) { l.Witnesses = nil },
-		"note           a remark":            func(l *ledger) { l.Notes = []string{"a remark"} },
+		"note           a remark":            func(l *ledger) { l.Notes.Add(reservation.Method, "a remark") },
 		"INCOMPLETE: neither a property nor": func(l *ledger) { l.Properties, l.Witnesses = nil, nil },
 		"HOLDS: no property was checked, only the absence of deadlock": func(l *ledger) {
 			l.Properties, l.Deadlock = nil, true

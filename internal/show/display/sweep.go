@@ -44,7 +44,7 @@ func SweepWarnings(run Run) (texts []string) {
 		for _, text := range unchecked(run, run.Result.Ledger.Unchecked) {
 			texts = append(texts, "not checked: "+text)
 		}
-		texts = slices.Concat(texts, activeConstraints(l), l.Notes)
+		texts = slices.Concat(texts, activeConstraints(l), l.Notes.Texts())
 	}
 	return texts
 }

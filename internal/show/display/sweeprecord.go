@@ -67,7 +67,7 @@ func (record *SweptRecord) Swept(e *catalog.Entry) (Swept, error) {
 		Model: e.Name, Verdict: record.Verdict, Reason: record.Reason, Warnings: record.Warnings,
 		Distinct: record.Distinct, Generated: record.Generated, Depth: record.Depth, Elapsed: record.Elapsed,
 	}
-	setReservations(&s.Run, record.Reservations)
+	setReservations(&s.Run, record.Reservations.Waive(reservation.BugNotExposed))
 	for _, v := range record.Violations {
 		s.Result.Violations = append(s.Result.Violations,
 			&explorer.Behaviour{Kind: explorer.BehaviourKind(v[0]), Property: v[1], Lasso: new(explorer.Lasso)})

@@ -74,10 +74,6 @@ func (b *binder) doubt(bindings []Binding) {
 		if Replaced(bindings, k) {
 			warn(binding.Name.At, "this value is not used: the configuration sets %s again", binding.Name.Text)
 		}
-		if upper := strings.ToUpper(binding.Text); upper != binding.Text && (upper == "TRUE" || upper == "FALSE") &&
-			binding.Text != binding.Name.Text {
-			warn(binding.Value.Pos(), "%s is a model value, not a Boolean; did you mean %s?", binding.Text, upper)
-		}
 	}
 }
 

@@ -123,6 +123,26 @@ func (s splitter) owners(e ir.Expr, owner *ir.Def) []*ir.Def {
 	return list
 }
 
+// Disjuncts returns the parts of a next-state relation that belong to one of its actions.
+func Disjuncts(next ir.Expr, a *Action) (all []ir.Expr) {
+	seen := map[ir.Expr]bool{}
+	var split func(e ir.Expr, owner *ir.Def)
+	split = func(e ir.Expr, owner *ir.Def) {
+		parts, owner := disjuncts(e, owner)
+		if parts == nil && owner == a.Def {
+			all = append(all, e)
+		}
+		for _, part := range parts {
+			if !seen[part] {
+				seen[part] = true
+				split(part, owner)
+			}
+		}
+	}
+	split(next, nil)
+	return all
+}
+
 func actionsOf(e ir.Expr) ([]*ir.Def, error) {
 	if list := (splitter{}).owners(e, nil); len(list) > 0 {
 		return list, nil
