@@ -39,7 +39,15 @@ func TestEveryCommandInspectsTheModel(t *testing.T) {
 	run("report --short --liveness --out old", statusHolds, "HOLDS", blind...)
 	run("prove --init --write-up old.md", statusHolds, "not checked for time", blind...)
 
+	// Embedded sources show that the model may read the clock.
+	const doubt = "main.go imports time, and mcheck could not check"
+	embedded := append(slices.Clip(blind), "LEASE_SOURCES=1")
+	run("lease", statusIncomplete, "INCOMPLETE: "+doubt, embedded...)
+	run("fairness", statusFailed, doubt, embedded...)
+	run("graph --dot -", statusHolds, doubt, embedded...)
+
 	const cause = "time.Since"
+	run("lease", statusFailed, cause, "LEASE_SOURCES=1")
 	run("verify old", statusIncomplete, cause)
 	run("graph --dot -", statusHolds, cause)
 	run("replay lease -", statusHolds, cause)

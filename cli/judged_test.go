@@ -115,8 +115,11 @@ func TestEveryFormatFollowsTheClass(t *testing.T) {
 		}
 		claimHolds(t, out, "mcheck evidence 13")
 		expectWorkers(t, 16, "NOT VERIFIED", "verify", out)
-		claimHolds(t, out, "mcheck evidence 1")
-		expectWorkers(t, 3, "CORRECTED: the report says HOLDS, but today it is "+strings.ToUpper(want.verdict), "verify", out)
+		for _, format := range []string{"mcheck evidence 12", "mcheck evidence 1"} {
+			claimHolds(t, out, format)
+			corrected := "CORRECTED: the report says HOLDS, but today it is " + strings.ToUpper(want.verdict)
+			expectWorkers(t, 3, corrected, "verify", out)
+		}
 	}
 }
 

@@ -303,7 +303,8 @@ func (s *lawSubject) brokenLaws(t *testing.T, got lawAnswer, a, b lawOption) (br
 	law("6: explain differs: "+explained.output, !explained.rejected() && got.violated() && explained.status != 0)
 	if s.entry.Original == nil { // a sweep does not follow an edit to other sizes
 		swept := s.ask(t, "sweep", a.args, b.args)
-		law("6: sweep differs: "+swept.output, !swept.rejected() && swept.status != got.status)
+		hidesBug := s.bug != "" && swept.status == statusHolds && got.status == statusIncomplete // as its sizes may
+		law("6: sweep differs: "+swept.output, !swept.rejected() && swept.status != got.status && !hidesBug)
 	}
 	return broken
 }

@@ -51,8 +51,13 @@ func TestOwnModelAndLiveness(t *testing.T) {
 	own.expect(t, "", 13, "seen + c", "Returned is never true from state 1 on")
 	own.expect(t, "--liveness=false", 0, "but only safety was checked")
 	own.expect(t, "--property Fine", 0)
-	own.entry.AllProperties = false
+
+	// An entry with a form for progress checks it by default only on request.
+	own.entry.Params = []catalog.Param{{Name: "timed", Doc: "a form for progress", Switch: true}}
+	own.entry.Liveness = &catalog.Liveness{Form: []string{"timed"}}
 	own.expect(t, "", 0, "but only safety was checked", "mine --liveness")
+	own.entry.AllProperties = true
+	own.expect(t, "", 13)
 }
 
 func TestStrictMirrorUsesDefinitions(t *testing.T) {

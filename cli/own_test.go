@@ -88,7 +88,7 @@ func TestOwnModel(t *testing.T) {
 		},
 		"a bug names a deadlock": {entry(stuck("deadlock")), "--bug stuck", statusFailed, "leave Violates empty"},
 		"a bug is misspelt": {
-			entry([]catalog.Bug{{Name: "stuk", Violates: "Fine"}}), "--bug stuk", statusHolds,
+			entry([]catalog.Bug{{Name: "stuk", Violates: "Fine"}}), "--bug stuk", statusIncomplete,
 			"check that the model tests for this bug name",
 		},
 		"a constant has no range": {

@@ -92,7 +92,7 @@ func TestNotCovered(t *testing.T) {
 		{stairs(), "--property Other --ledger", "HOLDS", "overstep"},
 		{stairs(), "--property Safe --ledger", "run: stairs --top 3 --property Safe", "out of reach"},
 		{stairs(), "--max-states 1", "INCOMPLETE", "mistakes"},
-		{stairs(), "--bug overstep --top 2", "HOLDS", "mistakes"},
+		{stairs(), "--bug overstep --top 2", "INCOMPLETE: the bug was not exposed", "mistakes"},
 		{stairs(), "--json", `"name": "overstep", "status": "unknown", "params": { "top": 3,`, "too_small"},
 		{long, "--ledger", "run: stairs --top 3 # covers overstep; 4 million states", "too small"},
 		{long, "--json", `"states": 4200000`, "million"},

@@ -129,8 +129,8 @@ func TestThoroughListsWhatItSearched(t *testing.T) {
 			t.Errorf("%+v: expected that it holds in %d states", s, want)
 		}
 	}
-	// Widths 2 to 4 at depth 0, and 2 and 3 at depth 1. The first is the user's own check of safety.
-	if groups["safety"] != 4 || groups["liveness"] != 5 {
+	// Widths 2 to 4 at depth 0, and 2 and 3 at depth 1. The first is the user's own check.
+	if groups["safety"] != 4 || groups["liveness"] != 4 {
 		t.Errorf("sizes by group: %v", groups)
 	}
 }

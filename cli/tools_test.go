@@ -48,7 +48,7 @@ func TestSweepInterruptedBetweenRunsIsIncomplete(t *testing.T) {
 		Name: "still", Doc: "does nothing", Params: []catalog.Param{{Name: "n", Min: 1, Max: 3, Default: 1}},
 		New: func(catalog.Constants) (spec.Checkable, error) {
 			return spec.Model[state]{
-				Name: "still", Init: spec.Only(state{}),
+				Name: "still", Init: spec.Only(state{}), MayBeUnused: map[string]bool{"Stay": true},
 				Actions:    []spec.Action[state]{spec.Do("Stay", func(*state) bool { return true })},
 				Properties: []spec.Property[state]{spec.Invariant("True", func(*state) error { return nil })},
 			}, nil

@@ -202,9 +202,10 @@ func (t *temporal) replay(p *machine.PropertyInfo, l *live.Lasso, cutEnables boo
 	s := t.search
 	defer s.errorOfPanic(&err)
 	f := &follower{replayer: newReplayer(s.machine), search: s}
+	word := t.query(p.Formula, nil, cutEnables).Letters(l)
 	stored := &counters.Lasso{
 		Start: f.start(l.States[0]), Loop: l.Loop, Formula: p.Formula, CutEnables: cutEnables, Stop: t.stop,
-		Strong: map[int]bool{}, Word: t.query(p.Formula, nil, cutEnables).Letters(l),
+		Strong: map[int]bool{}, Takes: func(k, action int) bool { return s.machine.CanShow(action, word[k]) },
 	}
 	for _, state := range l.States {
 		_, reps := s.targets(f.w, s.parents.Path(state))

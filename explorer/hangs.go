@@ -23,9 +23,11 @@ type activity struct {
 	moved   []bool // by action: a step of it has changed a state; nil unless the model is a user's own Go model
 	unmoved int    // the number of actions that have not
 
-	works  []bool           // by action: audit.IsWork; nil unless states at rest are examined
-	worked bool             // a step of such an action has changed the parent
-	rest   *audit.RestCheck // made on first use
+	kinds  []machine.EventKind // by action; nil unless states at rest are examined
+	works  []bool              // by action: audit.IsWork
+	parent uint64              // its fingerprint, or 0 if that is not known
+	worked bool                // the parent need not be examined
+	rest   *audit.RestCheck    // made on first use
 }
 
 func newActivity(s *search) (a activity) {
@@ -35,7 +37,8 @@ func newActivity(s *search) (a activity) {
 	}
 	isPartial := s.opts.Order == Simulate || s.plan.measure || s.plan.noHints
 	if !isPartial && judgesHangs(m, &s.opts) && audit.NeedsRestCheck(m) {
-		for _, kind := range audit.KindsOf(m) {
+		a.kinds = audit.KindsOf(m)
+		for _, kind := range a.kinds {
 			a.works = append(a.works, audit.IsWork(kind))
 		}
 	}
@@ -51,21 +54,24 @@ func judgesHangs(m *machine.Machine, o *Options) bool {
 // wants reports whether a further step from the parent could tell anything new.
 func (a *activity) wants() bool { return a.unmoved > 0 || a.works != nil && !a.worked }
 
-// note notes a step that changes the parent.
-func (a *activity) note(step machine.Instance) {
+// note notes a step that changes the parent. The fingerprint of its result is 0 if the search does not go on there.
+func (a *activity) note(step machine.Instance, fingerprint uint64) {
 	action := step.Action()
 	if a.unmoved > 0 && !a.moved[action] {
 		a.moved[action] = true
 		a.unmoved--
 	}
-	a.worked = a.worked || a.works != nil && a.works[action]
+	if a.works == nil || a.worked {
+		return
+	}
+	// If the parent hangs, so does the state after a timer. It is enough to examine the greatest of such states.
+	isHandedOn := a.parent != 0 && fingerprint > a.parent && a.kinds[action] == machine.Timeout
+	a.worked = a.works[action] || isHandedOn
 }
 
 // examineRest records the parent, in which no work is possible, if it hangs.
 func (w *worker) examineRest() {
-	f := w.findingInParent(hangs)
-	f.witness = true
-	isEarlier := func(g finding) bool { return g.property == hangs && g.before(f) }
+	isEarlier := func(f finding) bool { return f.property == hangs && f.before(w.findingInParent(hangs)) }
 	if slices.ContainsFunc(w.findings, isEarlier) || slices.ContainsFunc(w.search.findings, isEarlier) {
 		return
 	}
@@ -77,6 +83,8 @@ func (w *worker) examineRest() {
 		state = w.search.rows.Encode(state)
 	}
 	if w.activity.rest.Hang(state) != nil || w.activity.rest.Blocked(state) != nil {
+		f := w.findingInParent(hangs)
+		f.witness = true
 		w.keep(f)
 	}
 }
@@ -103,16 +111,20 @@ func (s *search) reserveRest(r *Result) (err error) {
 	defer s.errorOfPanic(&err)
 	_, states := s.targets(s.machine.NewWorker(), append(s.pathTo(f.parent), f.step))
 	var x Reservation
+	isShortest := false // a link is blocked before the model comes to rest
 	rest, last := s.newRestCheck(), states[len(states)-1]
 	if hang := rest.Hang(last, r.Ledger.NeverEnabled...); hang != nil {
-		x = hangReservation(s.machine, hang)
+		x, isShortest = hangReservation(s.machine, hang), !hang.Moves
+		for n := len(states); n == len(trace) && n > 1 && rest.Hang(states[n-2], r.Ledger.NeverEnabled...) != nil; n-- {
+			trace = trace[:n-1] // only timers have fired since the hang began
+		}
 	} else if link := rest.Blocked(last); link != nil {
 		x = blockedLink(link)
 	} else { // only unused actions are stuck, or the finding is from the checkpoint of an earlier release
 		return nil
 	}
 	run := runFor(x, trace)
-	run.Unshortened = x.Kind == reservation.BlockedLink // the link was blocked before the model came to rest
+	run.Unshortened = !isShortest
 	s.hideUnusedHistory(run)
 	r.Reserve(x, run)
 	return nil

@@ -116,7 +116,7 @@ func TestVariationsOfACounter(t *testing.T) {
 		}), holds},
 		"no Want": {varied(func(d *counting) { d.Want = nil }), `^holds\|lost updates were not checked`},
 		"idle operation": {varied(func(d *counting) { d.Ops["no"] = func(*counter, update) bool { return false } }),
-			`^holds\|Ops\["no"\] always refused`},
+			`^incomplete\|Ops\["no"\] always refused`},
 
 		"stale cache": {cached((*counter).merge), "^(MergeCommutes|StrongConvergence)"},
 		"lost update": {varied(func(d *counting) { d.Ops["inc"] = always(func(c *counter) { c.counts[""]++ }) }),

@@ -172,7 +172,7 @@ func TestViolationNamesItsSetting(t *testing.T) {
 	expect(t, early.Model(), explorer.CheckOptions{}, `^QueryMeetsSpec.*\(Delivery: Unreliable\)$`)
 
 	copied := varied(func(d *counting) { d.Want, d.Ops["lost"] = nil, always(func(*counter) {}) })
-	expect(t, copied, explorer.CheckOptions{}, `^holds.*\|Ops\["lost"\] always left its own replica unchanged$`)
+	expect(t, copied, explorer.CheckOptions{}, `^incomplete.*\|Ops\["lost"\] always left its own replica unchanged$`)
 }
 
 func TestVerdictNamesItsSize(t *testing.T) {

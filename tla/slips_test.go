@@ -337,7 +337,7 @@ Next == ` + next
 		{beating(`Work \/ Beat`), "INIT Init NEXT Next", outcome.Incomplete},
 		{beating(`Work \/ Beat \/ (x = 1 /\ UNCHANGED <<x, beat>>)`), "INIT Init NEXT Next", outcome.Success},
 		{beating(`Work \/ Beat \/ (x = 0 /\ UNCHANGED <<x, beat>>)`), "INIT Init NEXT Next", outcome.Deadlock},
-		{beating("Beat"), "INIT Init NEXT Next", outcome.Incomplete}, // Work has been forgotten
+		{beating(`Beat \/ UNCHANGED <<x, beat>>`), "INIT Init NEXT Next", outcome.Incomplete}, // Work has been forgotten
 		{waiterModule("1..2", "skip"), "SPECIFICATION Spec CHECK_DEADLOCK FALSE", outcome.Success},
 	} {
 		if got := classOf(t, moduleOf(t, c.body, c.config), explorer.Options{}); got != c.want {

@@ -27,10 +27,10 @@ var zoo = []catalog.Entry{
 	{Name: "unmakeable", Doc: "cannot be made", New: func(catalog.Constants) (spec.Checkable, error) { panic("no idea how") }},
 	{Name: "assumes", Doc: "assumes that n is odd", Params: []catalog.Param{{Name: "n", Doc: "an odd number", Min: 1, Max: 9, Default: 1}}, New: assumes},
 	chooses(),
-	onRequest(catalog.Single(stalls())),
-	onRequest(catalog.Single(circles())),
-	onRequest(catalog.Single(exhausted())),
-	onRequest(catalog.Single(starts())),
+	catalog.Single(stalls()),
+	catalog.Single(circles()),
+	catalog.Single(exhausted()),
+	catalog.Single(starts()),
 	proves("argued", catalog.Holds("Below", catalog.Scope{}), catalog.Holds("Strict", catalog.Scope{})),
 	proves("stale", catalog.Holds("Below", catalog.Scope{})),
 	proves("unwritten"),
@@ -264,10 +264,4 @@ func assumes(c catalog.Constants) (spec.Checkable, error) {
 		return nil
 	}
 	return m, nil
-}
-
-// onRequest returns an entry whose temporal properties are checked only with --liveness.
-func onRequest(e catalog.Entry) catalog.Entry {
-	e.AllProperties = false
-	return e
 }

@@ -84,6 +84,7 @@ func TestJobIsNotSaved(t *testing.T) {
 	checktest.Refute(t, model, "JobIsDone")
 
 	model.Actions[2] = spec.Do("Crash", func(*State) bool { return false })
+	model.MayBeUnused = map[string]bool{"Crash": true}
 	checktest.Run(t, model)
 }
 

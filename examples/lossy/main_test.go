@@ -32,5 +32,6 @@ func TestMissingFairness(t *testing.T) {
 		}
 		m.Fairness = append(m.Fairness, c.remedy)
 	}
+	m.Fairness = m.Fairness[1:] // a loss need not happen
 	checktest.Run(t, m)
 }

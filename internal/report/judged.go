@@ -68,10 +68,8 @@ func (c *claim) judged() (explorer.Verdict, reservation.List) {
 	if c.predates(classedVerdictFormat) && at(c.proved, allSizesField) != nil { // a later report omits the others
 		all = all.AfterProof()
 	}
-	for _, x := range listAt(c.result, "reservations") { // only the request tells whether the bug was to be found
-		if textAt(x, "kind") == string(reservation.BugNotExposed) && textAt(x, "class") == reservation.Doubt.String() {
-			all = all.With(reservation.Reservation{Kind: reservation.BugNotExposed, Text: "the bug was not exposed"})
-		}
+	if c.storedReservations().Of(reservation.Doubt).Has(reservation.BugNotExposed) {
+		all = all.With(reservation.Reservation{Kind: reservation.BugNotExposed, Text: "the bug was not exposed"})
 	}
 	switch failures, doubts := all.Of(reservation.Failure), all.Of(reservation.Doubt); {
 	case searched == explorer.Violated || searched == explorer.Incomplete:

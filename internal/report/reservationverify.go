@@ -37,7 +37,10 @@ func (c *claim) reservations() (all reservation.List) {
 // storedReservations returns those of the report, whose texts are not safe to print.
 func (c *claim) storedReservations() (all reservation.List) {
 	for _, x := range listAt(c.result, "reservations") {
-		all = append(all, reservation.Reservation{Kind: reservation.Kind(textAt(x, "kind")), Text: textAt(x, "text")})
+		stored := reservation.Reservation{Kind: reservation.Kind(textAt(x, "kind")), Text: textAt(x, "text")}
+		// Only the request tells whether the bug was to be found.
+		stored.Waived = stored.Kind == reservation.BugNotExposed && textAt(x, "class") != reservation.Doubt.String()
+		all = append(all, stored)
 	}
 	return all
 }

@@ -16,7 +16,7 @@ func TestUnexposedBug(t *testing.T) {
 		title, verdict string
 	}{
 		{"", false, "hold", "HOLDS confirmed; properties"},
-		{"commit-before-log", false, "bug was not exposed", "HOLDS confirmed; the injected bug was not exposed"},
+		{"commit-before-log", false, "bug was not exposed", "INCOMPLETE confirmed: the bug was not exposed"},
 		{"commit-before-log", true, "exposed no bug", "HOLDS confirmed; a blind report may have"},
 		{"", true, "exposed no bug", "HOLDS confirmed; a blind report may have"},
 	} {

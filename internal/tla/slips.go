@@ -15,7 +15,8 @@ import (
 // Slips returns the doubts about a search that holds, and in which the named actions have taken no step. TLA+ has no
 // way to say that an action is unused on purpose, and many correct modules have one, so that alone is no doubt.
 func (m *Module) Slips(unused []string) reservation.List {
-	return slices.Concat(m.misspelt(unused), m.changedAndUnchanged(), m.forgottenActions(), m.lowerCaseBooleans())
+	return slices.Concat(m.misspelt(unused), m.changedAndUnchanged(), m.forgottenActions(), m.idleExcepts(),
+		m.lowerCaseBooleans())
 }
 
 func (m *Module) misspelt(unused []string) (all reservation.List) {
@@ -56,6 +57,16 @@ func (m *Module) changedAndUnchanged() (all reservation.List) {
 					v.Name).Error(),
 			})
 		}
+	}
+	return all
+}
+
+func (m *Module) idleExcepts() (all reservation.List) {
+	for _, at := range m.Program.IdleExcepts() {
+		all = all.With(reservation.Reservation{
+			Kind: reservation.UnusedAction, Text: fmt.Sprintf("the EXCEPT at %v sets a key that is not in the domain", at),
+			Advice: "that changes nothing, so check the spelling of the field, or test the key with IF first",
+		})
 	}
 	return all
 }

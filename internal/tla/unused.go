@@ -35,8 +35,11 @@ func (m *Module) unmentioned() (all []*ir.Def) {
 }
 
 // forgottenActions returns a doubt for each complete action that is no part of any formula. An alternative to Next is
-// none, since it consists of other actions.
+// none: it consists of other actions, or Next does not.
 func (m *Module) forgottenActions() (all reservation.List) {
+	if len(m.model.Actions) < 2 {
+		return nil
+	}
 	var levels ir.Analysis
 	for _, d := range m.unmentioned() {
 		info := levels.Def(d)

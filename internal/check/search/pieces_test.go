@@ -70,7 +70,7 @@ func (x recovery) model(c catalog.Constants, edited bool) spec.Model[journal] {
 			return true
 		}),
 	}
-	m.Environment = spec.Environment{"Restart": spec.Restart}
+	m.Environment, m.MayBeUnused = spec.Environment{"Restart": spec.Restart}, map[string]bool{"Restart": true}
 	m.Properties = []spec.Property[journal]{spec.Invariant("Sane", func(s *journal) error {
 		if s.Broken {
 			return fmt.Errorf("broken with %d entries", s.Entries)
@@ -212,6 +212,7 @@ func TestAnActionThatChangesNothingIsDisabled(t *testing.T) {
 		m.Actions = []spec.Action[counter]{
 			spec.Do("Kept", set(1, true)), spec.Do("Emptied", set(2, !edited)), spec.Do("Back", set(0, true)),
 		}
+		m.MayBeUnused = map[string]bool{"Emptied": true} // a real copy is not examined as a user's own model is
 	})
 	got := fmt.Sprint(decideEdit(t, e, Request{}).Reservations.Texts())
 	expectText(t, "reservations", got, "[the edit disables every step of Emptied]")

@@ -300,7 +300,7 @@ func TestReservationsOfOneSearch(t *testing.T) {
 		want string
 	}{
 		{"", Request{}, "holds at nodes 3"},
-		{polling.Unanimous, Request{}, "holds at nodes 3; bug_not_exposed[]"},
+		{polling.Unanimous, Request{}, "incomplete at nodes 3; bug_not_exposed[]"},
 		{"", Request{Selected: true}, "holds at nodes 3; selected_properties[]"},
 		{"", withLiveness(values{"timed": 1}), "holds at nodes 3 timed; only_progress[]"},
 	} {

@@ -239,6 +239,7 @@ func (p *Plan) typedForProgress() map[string]int {
 // reserveOpenProgress records that the model has a claim of progress, which no search has decided for the edit.
 func (p *Plan) reserveOpenProgress(r *Result) {
 	if r.heldVacuously() && isEdit(p.entry, r.Constants) { // one search has checked both safety and progress
+		r.Reservations = r.Reservations.Without(reservation.VacuousProgress)
 		r.reserve(reservation.VacuousProgress, noPremise)
 		return
 	}

@@ -17,6 +17,7 @@ import (
 )
 
 func TestNotesAboutABug(t *testing.T) {
+	const hidden = "incomplete; the bug was not exposed; "
 	const untested = ", but does not; check that the model tests for this bug name"
 	for _, c := range []struct {
 		bug  string
@@ -26,12 +27,12 @@ func TestNotesAboutABug(t *testing.T) {
 	}{
 		{"", 3, Request{}, "holds"},
 		{"rotten", 3, Request{}, "violated Safe after 3"},
-		{"rotten", 2, Request{}, "holds; these constants do not expose the bug; it is found with --top 3"},
+		{"rotten", 2, Request{}, hidden + "these constants do not expose the bug; it is found with --top 3"},
 		{"rotten", 3, selecting("Tidy"), "holds; bug rotten violates Safe, which was not checked"},
 		{"absent", 3, selecting("Tidy"), "holds; Safe was not checked, and bug absent violates it at other constants; " +
 			"the bug is known to be found with the default constants"},
-		{"absent", 2, Request{}, "holds; bug absent is declared to violate Safe" + untested},
-		{"vague", 2, Request{}, "holds; bug vague should violate a property or cause a deadlock" + untested},
+		{"absent", 2, Request{}, hidden + "bug absent is declared to violate Safe" + untested},
+		{"vague", 2, Request{}, hidden + "bug vague should violate a property or cause a deadlock" + untested},
 		{"rotten-too", 3, Request{}, "violated Safe after 3; " +
 			"bug rotten-too is declared to violate Tidy, but this violation was found first"},
 		{"rotten-too", 4, Request{}, "violated Safe after 3"},
@@ -138,7 +139,9 @@ func TestAGoalOfAModuleNamesWhatWasNotChecked(t *testing.T) {
 	m := ladder{}.model(2, false).Untyped()
 	m.Interpreted, m.AllowDeadlock = &machine.Interpretation{}, false
 	req := Request{Model: m, Options: explorer.CheckOptions{Show: "Tidy"}}
-	notes := req.notes(ladder{}.entry(), &Result{Result: &explorer.Result{Verdict: explorer.Shown}})
+	r := &Result{Result: &explorer.Result{Verdict: explorer.Shown}}
+	req.annotate(ladder{}.entry(), r)
+	notes := r.Ledger.Notes.Texts()
 	expectText(t, "notes", fmt.Sprint(notes), "[only the goal was searched for; not checked: Safe, deadlock]")
 }
 

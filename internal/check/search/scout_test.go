@@ -54,6 +54,7 @@ func electing(quorum func(nodes int) int) *catalog.Entry {
 		}
 		return spec.Model[election]{
 			Name: "election", Domains: []spec.AnyDomain{electors}, Init: slices.Values([]election{{}}),
+			AllowDeadlock: true,
 			Actions: []spec.Action[election]{
 				spec.ForAll("Read", electors.All(), read),
 				spec.ForAll2("Vote", spec.Product(electors.All(), candidates), vote),

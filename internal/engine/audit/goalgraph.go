@@ -3,7 +3,6 @@ package audit
 // This file builds the part of a model's state graph in which hangs are looked for.
 
 import (
-	"bytes"
 	"slices"
 
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -55,16 +54,19 @@ func newGoalGraph(m *machine.Machine, mustEnd bool) *goalGraph {
 
 // current returns the node of the worker's current state. If arrival is not nil, it is how that state was reached
 // within the bounds.
-func (g *goalGraph) current(arrival *State) *node {
-	g.encoded = g.worker.EncodeRaw(g.encoded[:0])
-	fingerprint := g.worker.Fingerprint()
+func (g *goalGraph) current(fingerprint uint64, arrival *State) *node {
 	n := g.nodes[fingerprint]
 	if n == nil {
-		n = &node{State: State{Raw: bytes.Clone(g.encoded)}}
+		n = new(node)
 		g.nodes[fingerprint] = n
 	}
-	if arrival != nil && !n.isWithin && !n.isExpanded {
-		n.isWithin, n.Before, n.Step, n.Raw = true, arrival.Before, arrival.Step, append(n.Raw[:0], g.encoded...)
+	arrives := arrival != nil && !n.isWithin && !n.isExpanded
+	if n.Raw == nil || arrives {
+		g.encoded = g.worker.EncodeRaw(g.encoded[:0])
+		n.Raw = append([]byte{}, g.encoded...)
+	}
+	if arrives {
+		n.isWithin, n.Before, n.Step = true, arrival.Before, arrival.Step
 		if arrival.Before != nil {
 			n.depth = g.from.depth + 1
 		}
@@ -77,7 +79,7 @@ func (g *goalGraph) current(arrival *State) *node {
 
 func (g *goalGraph) restore(raw []byte) *node {
 	g.worker.Restore(raw)
-	return g.current(nil)
+	return g.current(g.worker.Fingerprint(), nil)
 }
 
 // initial returns the nodes of at most so many initial states.
@@ -86,7 +88,7 @@ func (g *goalGraph) initial(most int) (all []*node) {
 	defer func() { g.reached = nil }()
 	g.worker.Initial(func() {
 		if g.worker.Within(false) < 0 {
-			g.current(&State{})
+			g.current(g.worker.Fingerprint(), &State{})
 		}
 		if len(all) == most {
 			g.worker.Enough()
@@ -159,11 +161,11 @@ func markGoesOn(n *node) {
 }
 
 // Successor implements machine.Sink.
-func (g *goalGraph) Successor(id machine.Instance, _ uint64) {
+func (g *goalGraph) Successor(id machine.Instance, fingerprint uint64) {
 	if in := g.machine.Interpreted; in != nil && slices.Contains(in.Endings, id.Action()) && !g.worker.Moves() {
 		g.ends()
 	}
-	g.add(id, IsWork(g.kindOf(id)), false)
+	g.add(id, IsWork(g.kindOf(id)), fingerprint)
 }
 
 // Cut implements machine.Sink. A module's formulas need not be defined beyond its constraints, so it is taken to go on.
@@ -172,7 +174,7 @@ func (g *goalGraph) Cut(id machine.Instance, _ int) {
 		g.isGoal = true
 		return
 	}
-	g.add(id, IsWork(g.kindOf(id)), true)
+	g.add(id, IsWork(g.kindOf(id)), beyondBounds)
 }
 
 // Refused implements machine.Sink. A refused request shows that the system would serve more of them.
@@ -182,24 +184,29 @@ func (g *goalGraph) Refused(id machine.Instance, _ int) {
 	case machine.HasPanicked(g.worker):
 		g.isGoal = true
 	default:
-		g.add(id, kind == machine.Request, true)
+		g.add(id, kind == machine.Request, beyondBounds)
 	}
 }
 
 func (g *goalGraph) kindOf(id machine.Instance) machine.EventKind { return g.kinds[id.Action()] }
 
+// beyondBounds takes the place of the fingerprint for a step that a bound or a constraint excludes.
+const beyondBounds = 0
+
 // add notes the step to the worker's current state.
-func (g *goalGraph) add(id machine.Instance, isWork, isBeyond bool) {
-	e := edge{action: int32(id.Action()), isFault: g.kindOf(id).IsFault(), isBeyond: isBeyond}
+func (g *goalGraph) add(id machine.Instance, isWork bool, fingerprint uint64) {
+	e := edge{action: int32(id.Action()), isFault: g.kindOf(id).IsFault(), isBeyond: fingerprint == beyondBounds}
 	switch {
 	case !g.worker.Moves():
 	case !g.mustEnd && (isWork || g.isGoal):
 		g.isGoal = true
 		return
-	case isBeyond || !g.from.isWithin:
-		e.to = g.current(nil)
+	case e.isBeyond:
+		e.to = g.current(g.worker.Fingerprint(), nil)
+	case !g.from.isWithin:
+		e.to = g.current(fingerprint, nil)
 	default:
-		e.to = g.current(&State{Before: &g.from.State, Step: id})
+		e.to = g.current(fingerprint, &State{Before: &g.from.State, Step: id})
 	}
 	g.edges = append(g.edges, e)
 }

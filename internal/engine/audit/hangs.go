@@ -34,12 +34,13 @@ const (
 	keptStates = 1 << 14
 )
 
-// The limits of FindHang, in states. Its graph has all states of a small model. A larger model in which random walks
-// meet no loop is left to them and to RestCheck, since a model without loops can only hang by coming to rest.
+// The limits of FindHang, in states. Its graph has all states of a small model, and of a larger one in which random
+// walks meet a loop. That takes about twice as long as the search, so any other model is left to the walks and to
+// RestCheck. A model without loops can only hang by coming to rest.
 const (
-	smallModel, loopingModel = 5000, 1 << 20
+	smallModel, loopingModel = 5000, 1 << 17
 	leastWalkedForHangs      = 500
-	statesPerWalkedForHangs  = 200
+	statesPerWalkedForHangs  = 100
 )
 
 // ForbidsHangs reports whether a user's model claims that it never hangs.
@@ -109,21 +110,18 @@ func (c *RestCheck) Hang(raw []byte, unused ...string) *Hang {
 	if len(g.nodes) > keptStates {
 		clear(g.nodes)
 	}
-	m, at := g.machine, g.restore(raw)
-	hang, _ := g.hangAt(at)
-	if hang == nil || hang.Busy == nil || machine.HasTerminal(m) || m.Interpreted != nil && m.Interpreted.SaysEnds {
-		return hang
-	}
-	for action, info := range m.Actions {
-		if g.kinds[action] == "" && !slices.Contains(hang.Busy, action) && !slices.Contains(unused, info.Name) {
-			return hang
+	m := g.machine
+	saysEnds := machine.HasTerminal(m) || m.Interpreted != nil && m.Interpreted.SaysEnds
+	// Otherwise a model may consist of timers and bounded steps, or of steps that have had their effect.
+	isNothingStuck := func(hang *Hang) bool {
+		for action, info := range m.Actions {
+			if g.kinds[action] == "" && !slices.Contains(hang.Busy, action) && !slices.Contains(unused, info.Name) {
+				return false
+			}
 		}
+		return !saysEnds && hang.Busy != nil && (hang.Moves || c.areIdempotent())
 	}
-	// No action of the protocol is stuck. It consists of timers, bounded steps, or steps that have had their effect.
-	if hang.Moves || c.areIdempotent() {
-		markGoesOn(at)
-		return nil
-	}
+	hang, _ := g.hangAt(g.restore(raw), isNothingStuck)
 	return hang
 }
 
@@ -184,7 +182,7 @@ func FindHang(ctx context.Context, m *machine.Machine, searched uint64, hasUnuse
 		if ctx.Err() != nil {
 			return nil
 		}
-		if hang, trap := g.hangAt(n); hang != nil {
+		if hang, trap := g.hangAt(n, nil); hang != nil {
 			for _, other := range trap { // the run ends where it enters the loop
 				if other.isWithin && other.depth < n.depth {
 					n = other
@@ -198,12 +196,13 @@ func FindHang(ctx context.Context, m *machine.Machine, searched uint64, hasUnuse
 }
 
 func (g *goalGraph) canEnd(n *node) bool {
-	g.hangAt(n)
+	g.hangAt(n, nil)
 	return n.goesOn
 }
 
 // hangAt returns nil if a goal can be reached from a node, or may be. Otherwise it also returns what can be reached.
-func (g *goalGraph) hangAt(start *node) (_ *Hang, trap []*node) {
+// It also returns nil once isExcused, which may be nil, is true of the steps that it has seen.
+func (g *goalGraph) hangAt(start *node, isExcused func(*Hang) bool) (_ *Hang, trap []*node) {
 	if start.goesOn {
 		return nil, nil
 	}
@@ -239,6 +238,9 @@ func (g *goalGraph) hangAt(start *node) (_ *Hang, trap []*node) {
 			default:
 				seen[e.to], within = true, append(within, e.to)
 			}
+		}
+		if isExcused != nil && isExcused(hang) {
+			return nil, nil
 		}
 	}
 	if start.goesOn {

@@ -20,11 +20,12 @@ const (
 
 // Lasso is a lasso of the stored states that violates a formula.
 type Lasso struct {
-	Start   []byte       // the initial state, with real values
-	States  [][]byte     // the representatives; equal neighbours are a stuttering step
-	Word    []ltl.Letter // the atoms that are true of each state and the step from it
+	Start   []byte   // the initial state, with real values
+	States  [][]byte // the representatives; equal neighbours are a stuttering step
 	Loop    int
 	Formula *ltl.Formula
+	// Takes reports whether the step from the state at a position may be one of an action.
+	Takes func(position, action int) bool
 	// Strong has the conjuncts of fairness that are assumed, and whether each is strong. CutEnables is as in live.Query.
 	Strong     map[int]bool
 	CutEnables bool
@@ -232,7 +233,7 @@ func (r *runner) walk(from, to, times int, first []Move) (moves []Move, err erro
 		if !move.Stutters {
 			s := choose(v, r.narrowed[next], taken, func(id machine.Instance) bool {
 				if first == nil {
-					return r.m.CanShow(id.Action(), r.Word[k])
+					return r.Takes(k, id.Action())
 				}
 				return id.Action() == first[i].Instance.Action() && r.w.Node(id) == first[i].node
 			})

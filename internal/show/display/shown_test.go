@@ -85,7 +85,7 @@ func TestAVerdictSaysWhatWasShown(t *testing.T) {
 			given: map[string]int{"clock": 1}, lacks: []string{"no deadlock"},
 			has: []string{"assumes No thieves. No drift.", "deadlock, which would go unnoticed because Tick can always happen"},
 		},
-		"a bug": {bug: "harmless", has: []string{"no letter is lost"}, lacks: []string{"assumes"}},
+		"a bug": {bug: "harmless", has: []string{"INCOMPLETE: the bug was not exposed"}, lacks: []string{"assumes"}},
 	} {
 		var b strings.Builder
 		if err := display.Summary(&b, checkPost(t, postEntry(), c.given, c.bug)); err != nil {

@@ -76,6 +76,7 @@ Next == Move \/ Fail
 func TestSweepKeepsTheCaveats(t *testing.T) {
 	inCopy(t)
 	write(t, "M.tla", module("CONSTANT N\nSpec == Ring"))
+	write(t, "M.cfg", "SPECIFICATION Spec")
 	for flags, want := range map[string]string{
 		"":                                    "warning: no property was checked, only the absence of deadlock",
 		"--invariant x<9 --constraint x<2":    "warning: only states with",

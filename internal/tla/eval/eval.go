@@ -22,6 +22,7 @@ type Program struct {
 	// warned holds the source.Pos of each warning that was printed. It is a *sync.Map, which every importer would
 	// compile again if the field had that type.
 	warned interface {
+		Range(func(key, value any) bool)
 		LoadOrStore(key, value any) (any, bool)
 	}
 	// storesSymbolic reports that TLC may hold a variable in the form symbolic.

@@ -1,6 +1,7 @@
 package eval
 
 import (
+	"cmp"
 	"slices"
 	"sync/atomic"
 
@@ -338,12 +339,21 @@ func (up *update) apply(c *Context, f value.Value, i int) value.Value {
 	return f.Replace(at, x)
 }
 
+// IdleExcepts returns the places of the EXCEPTs that have been evaluated with a key outside the domain.
+func (p *Program) IdleExcepts() (all []source.Pos) {
+	for at := range p.warned.Range {
+		all = append(all, at.(source.Pos))
+	}
+	slices.SortFunc(all, func(a, b source.Pos) int { return cmp.Compare(a.String(), b.String()) })
+	return all
+}
+
 // warnOutside warns, once for each place, of an EXCEPT that has no effect. That is valid, but usually a misspelt field.
 func (c *Context) warnOutside(at source.Pos, f, key value.Value) {
-	if c.library.Print == nil || !slices.Contains(c.program.spec.Files, at.File) {
+	if !slices.Contains(c.program.spec.Files, at.File) {
 		return
 	}
-	if _, warned := c.program.warned.LoadOrStore(at, true); !warned {
+	if _, warned := c.program.warned.LoadOrStore(at, true); !warned && c.library.Print != nil {
 		c.library.Print("warning: " + source.Errorf(at, "this EXCEPT changes nothing: %s is not in the domain of %s",
 			key.Brief(), f.Brief()).Error())
 	}

@@ -16,7 +16,7 @@ func againstOracle(t *testing.T, seed uint64) explorer.Verdict {
 	r := newSample(seed)
 	result, err := check(r.files(), explorer.CheckOptions{})
 	if err == nil {
-		err = r.judge(result)
+		err = r.judge(result.AsSearched()) // the oracle knows only the behaviours within the constraints
 	}
 	if err != nil {
 		t.Fatalf("seed %d: %v\n%s%s", seed, err, r.files()["M.tla"], r.files()["Abstract.tla"])

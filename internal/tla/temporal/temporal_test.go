@@ -81,8 +81,8 @@ func TestVerdicts(t *testing.T) {
 		{4, turns, `\A i \in 0..N : x = 0 ~> x = i`, "", "violated P in 4 states: x = 0 ~> x = 4 is false: x = 0 is true"},
 		{4, turns, `\A i \in 0..N : i < N => []<>(x = i)`, "", "holds"},
 		{4, turns, `\A <<i, j>> \in {<<1, 2>>, <<3, 0>>} : LET Q == x = j IN x = i ~> Q`, "", "holds"},
-		{4, turns, "x = 9 ~> FALSE", "", "holds; vacuous: its premise x = 9 is never true"},
-		{4, turns, "<>(x = 9) => <>FALSE", "", "holds; vacuous: its premise <>(x = 9) is never true"},
+		{4, turns, "x = 9 ~> FALSE", "", "incomplete; vacuous: its premise x = 9 is never true"},
+		{4, turns, "<>(x = 9) => <>FALSE", "", "incomplete; vacuous: its premise <>(x = 9) is never true"},
 		{4, `Safe /\ [](Turns)`, "[]<>(x = 3)", "", "holds"},
 		{4, `Safe /\ WF_vars(Next)`, "<>(x = 1)", "", "violated P in 2 states"},
 		{4, `Safe /\ WF_x(Next)`, "<>(x = 1)", "", "holds"},
@@ -100,7 +100,7 @@ func TestVerdicts(t *testing.T) {
 		// Fairness that cannot be met, constraints and views.
 		{4, `Safe /\ WF_x(x' = x + 7)`, "<>FALSE", "", "incomplete; vacuous: no behaviour satisfies the fairness"},
 		{4, turns, "<>(x = 3)", "CONSTRAINT Low", "incomplete; vacuous: no behaviour within the constraints is fair"},
-		{4, `Safe /\ WF_vars(Next)`, "[]<>(b = 1)", "CONSTRAINT Low", "holds; only for behaviours that stay within"},
+		{4, `Safe /\ WF_vars(Next)`, "[]<>(b = 1)", "CONSTRAINT Low", "incomplete; only for behaviours that stay within"},
 		{4, turns, "[]<>(x = 3)", "VIEW Counter", "holds"},
 		{4, `Safe /\ WF_vars(Next)`, "<>(x = 1)", "VIEW Counter", "incomplete; the VIEW hides a step"},
 

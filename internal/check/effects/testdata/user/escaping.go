@@ -57,9 +57,12 @@ func variant() spec.Model[Varied] {
 
 // escaping has effects whose way the analysis cannot follow exactly.
 func escaping() []spec.Model[State] {
-	drawn := timeouts{rand.Intn(3)} // warning-bound
+	drawn := timeouts{rand.Intn(3)}
+	draw := func() int { return 3 + shared.Intn(3) }
+	limit := draw()
 	return []spec.Model[State]{
-		do("warning-bound", drawn.tick),
+		do("clean-drawn", drawn.tick),
+		always("clean-limit", func(s *State) { s.N = min(s.N+1, limit) }),
 		always("warning-literal", func(s *State) { s.N = delay(s.N, false) }),
 		always("warning-shortcut", func(s *State) {
 			lost := func(rate float64) bool { return rate > 0 && rand.Float64() < rate } // warning-shortcut
