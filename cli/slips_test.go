@@ -66,7 +66,8 @@ func TestReportWithTheEarlierMeaningOfTaken(t *testing.T) {
 	for format, want := range map[string]string{"13": "NOT VERIFIED", "12": "CORRECTED: the report says HOLDS, but"} {
 		claimHolds(t, dir, "mcheck evidence "+format)
 		var out strings.Builder
-		if Run(t.Context(), []string{"mine", "verify", dir}, nil, &out, &out, today.entry); !strings.Contains(out.String(), want) {
+		Run(t.Context(), []string{"mine", "verify", dir}, nil, &out, &out, today.entry)
+		if !strings.Contains(out.String(), want) {
 			t.Errorf("format %s: want %q in:\n%s", format, want, &out)
 		}
 	}

@@ -133,7 +133,7 @@ func (s *search) reserveRest(r *Result) (err error) {
 // reserveEndlessLoop adds a reservation if a model that says where it ends has a state from which it never does.
 func (k *checker) reserveEndlessLoop(ctx context.Context, searched *machine.Machine, r *Result) error {
 	in := searched.Interpreted
-	saysWhere := machine.HasTerminal(searched) || in != nil && len(in.Endings) > 0 && !in.Prints
+	saysWhere := in == nil && machine.HasTerminal(searched) || in != nil && in.Endings != nil && !in.Prints
 	isStuck := r.Reservations.Has(reservation.HiddenDeadlock) || r.Reservations.Has(reservation.BoundHidesLoops)
 	if !saysWhere || isStuck || !audit.ForbidsHangs(searched) || !judgesHangs(searched, &k.opts.Options) {
 		return nil
@@ -154,7 +154,7 @@ func (k *checker) reserveEndlessLoop(ctx context.Context, searched *machine.Mach
 
 // endOfModule says how a module declares where it may end, so that it is still checked for other deadlocks.
 const endOfModule = `if the system has finished there, add a disjunct such as Finished /\ UNCHANGED vars to Next, or ` +
-	"in PlusCal let the processes leave their loops; CHECK_DEADLOCK FALSE would accept every deadlock"
+	"in PlusCal let the processes leave their loops"
 
 // hangReservation describes a hang.
 func hangReservation(m *machine.Machine, hang *audit.Hang) Reservation {
@@ -175,7 +175,10 @@ func hangReservation(m *machine.Machine, hang *audit.Hang) Reservation {
 	case hang.Limited:
 		x.Kind, x.Text = reservation.BoundHidesLoops, fmt.Sprintf("the model may hang where only %s can go on", busy)
 		x.Advice = "those steps lead nowhere at the end of the run above, even beyond their bounds; " + finished
-	case hang.Moves && m.Interpreted != nil && !m.Interpreted.SaysEnds: // that these steps are timers is a guess
+	case hang.NeverEnds:
+		x.Kind, x.Text = reservation.NothingChecked, "the model never finishes, and ends in a loop of "+busy
+		x.Advice = "Terminal is false in every state; if the protocol is meant to run forever, leave Model.Terminal nil"
+	case hang.Moves && m.Interpreted != nil && m.Interpreted.Endings == nil: // that these steps are timers is a guess
 		x.Kind, x.Text = reservation.NothingChecked, fmt.Sprintf("the model may hang where only %s can go on", busy)
 		x.Advice = "no other action can ever happen after the run above; " + finished
 	case hang.Moves:

@@ -139,6 +139,38 @@ func TestServiceNeedNotEnd(t *testing.T) {
 	}
 }
 
+// Nothing tells a service whose Terminal this size cannot reach from a protocol that always fails to finish.
+func TestUnreachableEndIsADoubt(t *testing.T) {
+	m := spec.Model[lamp]{
+		Name: "service", Init: spec.Only(lamp{}), Terminal: func(s *lamp) bool { return s.Down },
+		Actions: []spec.Action[lamp]{spec.Do("Serve", func(s *lamp) bool { s.On = !s.On; return true })},
+	}
+	reservedAs(t, checkAlone(t, m, explorer.CheckOptions{}), reservation.NothingChecked, "never finishes")
+	m.Terminal = nil
+	unreserved(t, m)
+}
+
+// The model rests harmlessly in state 1, which is found before the hang in state 2.
+func TestHarmlessRestHidesNoHang(t *testing.T) {
+	moves := func(name string, to map[int]int) spec.Action[int] {
+		return spec.Do(name, func(s *int) bool {
+			next, isEnabled := to[*s]
+			if isEnabled {
+				*s = next
+			}
+			return isEnabled
+		})
+	}
+	m := spec.Model[int]{
+		Name: "rest", Init: spec.Only(0), MayBeUnused: map[string]bool{"Never": true},
+		Actions: []spec.Action[int]{
+			moves("Finish", map[int]int{0: 1, 1: 1}), moves("Fail", map[int]int{0: 2, 2: 3, 3: 2}), moves("Never", nil),
+		},
+		Environment: spec.Environment{"Fail": spec.Crash},
+	}
+	reservedAs(t, checkAlone(t, m, explorer.CheckOptions{}), reservation.HiddenDeadlock, "only faults")
+}
+
 // The oracle closes the steps without faults transitively, and applies the rule as the manual states it.
 func TestHangsOfRandomGraphs(t *testing.T) {
 	const n = 6

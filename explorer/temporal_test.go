@@ -261,7 +261,8 @@ func TestLivenessWithoutSymmetry(t *testing.T) {
 				t.Fatal(err)
 			}
 			if r.Verdict != tt.want || r.Ledger.Symmetry != nil || r.Ledger.Asymmetric == "" {
-				t.Errorf("%v: %s, symmetry %v, notes %q, want %s", tt.fair, r.Verdict, r.Ledger.Symmetry, r.Ledger.Notes.Texts(), tt.want)
+				t.Errorf("%v: %s, symmetry %v, notes %q, want %s",
+					tt.fair, r.Verdict, r.Ledger.Symmetry, r.Ledger.Notes.Texts(), tt.want)
 			}
 		})
 	}

@@ -319,6 +319,7 @@ Next == ` + next
 		{electionModule(`role = "observer"`), safe, outcome.Success}, // Safe lists that value
 		{electionModule(`Mode = "lossy"`), safe, outcome.Success},
 		{electionModule(`Is(Mode, "lossy")`), safe, outcome.Success},
+		{electionModule(`\E p \in {1} : <<[mode |-> Mode]>>[p].mode = "lossy"`), safe, outcome.Success},
 		{electionModule(`Mode = TRUE`), strings.Replace(safe, `"plain"`, "true", 1), outcome.Incomplete},
 		{electionModule(`role = "candidate"`), electionConfig + "INVARIANT Typo", outcome.Incomplete},
 
@@ -341,6 +342,76 @@ Next == ` + next
 		{waiterModule("1..2", "skip"), "SPECIFICATION Spec CHECK_DEADLOCK FALSE", outcome.Success},
 	} {
 		if got := classOf(t, moduleOf(t, c.body, c.config), explorer.Options{}); got != c.want {
+			t.Errorf("got %v; want %v for\n%s\n%s", got, c.want, c.body, c.config)
+		}
+	}
+}
+
+func TestWaitsAndEndsOfModules(t *testing.T) {
+	const plain = "INIT Init NEXT Next"
+	tellers := func(second string) string {
+		return `(* --algorithm Bank
+variables lock = <<0, 0>>, audits = 0;
+process teller \in {1, 2} variables first = ` + second + `; begin
+L1: await lock[first] = 0; lock[first] := self;
+L2: await lock[3 - first] = 0; lock[3 - first] := self;
+Unlock: lock := <<0, 0>>
+end process;
+process auditor = 3 begin A: while TRUE do audits := 1 - audits end while end process;
+end algorithm *)`
+	}
+	spinners := func(most string) string {
+		return `VARIABLE x
+Init == x = 0
+Step(p) == x = 0 /\ x' = p
+Spin(p) == x = p /\ UNCHANGED x
+Next == (\E p \in 1..` + most + ` : Step(p) \/ Spin(p)) \/ (x = 1 /\ UNCHANGED x)`
+	}
+	const service = `VARIABLES leader, bit
+Init == leader = 0 /\ bit = 0
+Wait == leader = 0 /\ UNCHANGED <<leader, bit>>
+Elect == leader = 0 /\ leader' = 1 /\ UNCHANGED bit
+Serve == leader = 1 /\ bit' = 1 - bit /\ UNCHANGED leader
+Next == Wait \/ Elect \/ Serve`
+	const settles = `VARIABLE x
+Init == x = 0
+Set == x' = 1
+Crash == FALSE
+Next == Set \/ Crash`
+	for body, want := range map[string]outcome.Class{
+		tellers("1"): outcome.Success, tellers("self"): outcome.Incomplete,
+		spinners("1"): outcome.Success, spinners("2"): outcome.Deadlock,
+		service: outcome.Success, settles: outcome.Success,
+	} {
+		if got := classOf(t, moduleOf(t, body, plain), explorer.Options{}); got != want {
+			t.Errorf("got %v; want %v for\n%s", got, want, body)
+		}
+	}
+}
+
+func TestForgottenPartsOfModules(t *testing.T) {
+	const body = `VARIABLES f, n
+Init == f = [ready |-> 0] /\ n = 0
+Set == f' = [f EXCEPT !.ready = 1] /\ UNCHANGED n
+Count == n < 1 /\ n' = n + 1 /\ UNCHANGED f
+Next == Set \/ Count
+TypeOK == f \in [ready : 0..1] /\ n \in 0..1
+`
+	const reset, small = `Reset == \E k \in {0} : n' = k /\ UNCHANGED f`, "Small == n < 1"
+	for _, c := range []struct {
+		body, config string
+		want         outcome.Class
+	}{
+		{body, "", outcome.Success},
+		{strings.Replace(body, "!.ready", "!.raedy", 1), "", outcome.Incomplete},
+		{body + reset, "", outcome.Incomplete},
+		{body + reset, `\* Reset is for another configuration`, outcome.Success},
+		{body + `Grows == n' >= n /\ f'.ready >= f.ready`, "", outcome.Success},
+		{body + small, "", outcome.Incomplete},
+		{body + small, "INVARIANT Small", outcome.Safety},
+	} {
+		model := moduleOf(t, c.body, "INIT Init NEXT Next INVARIANT TypeOK "+c.config)
+		if got := classOf(t, model, explorer.Options{}); got != c.want {
 			t.Errorf("got %v; want %v for\n%s\n%s", got, c.want, c.body, c.config)
 		}
 	}

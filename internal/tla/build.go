@@ -239,21 +239,16 @@ func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
 	b.in.Nodes = func() []string { return shown.nodes().names() }
 	b.in.NodesAmong = func(args []any) []string { return shown.nodes().among(args) }
 	var names []string
-	for k, a := range actions {
-		if parts := eval.Disjuncts(spec.Next, a); slices.ContainsFunc(parts, neverChanges) {
-			b.in.Endings = append(b.in.Endings, k)
-		} else if len(parts) == 1 && b.isTimer(parts[0]) {
-			b.in.Timers = append(b.in.Timers, k)
-		}
+	for _, a := range actions {
 		names = append(names, unique(a.Name, names))
 		if b.Places[names[len(names)-1]] = (tlafiles.Place{Name: a.At, Body: a.At}); a.Def != nil {
 			b.Places[names[len(names)-1]] = placeOf(a.Def)
 		}
 	}
-	// The translation of PlusCal has such an action if it can end. Without a pc, it has no place to wait at.
-	b.in.SaysEnds = len(b.in.Endings) > 0 || len(b.algorithms) > 0 && slices.Contains(shown.variables, "pc")
 	model := b.in.NewModel(shown.variables, names, shown.state, shown.variable)
 	model.Name, model.Init, model.AllowDeadlock = b.Spec.Name, ev.initial(init), !b.Config.CheckDeadlock
+	b.findEndings(spec.Next, actions)
+	b.findTimers(spec.Next, actions, model)
 	return model, nil
 }
 

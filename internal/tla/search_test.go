@@ -260,7 +260,8 @@ func TestUnboundedVariableIsNamed(t *testing.T) {
 	} {
 		r := check(t, "VARIABLE x Init == x = [n |-> 0, s |-> <<>>] Next == "+next, "INIT Init NEXT Next",
 			explorer.Options{MaxStates: 40})
-		if notes := strings.Join(r.Ledger.Notes.Texts(), ""); !strings.HasPrefix(notes, want) || !strings.Contains(notes, "CONSTR") {
+		notes := strings.Join(r.Ledger.Notes.Texts(), "")
+		if !strings.HasPrefix(notes, want) || !strings.Contains(notes, "CONSTR") {
 			t.Errorf("%s: %s", next, notes)
 		}
 	}

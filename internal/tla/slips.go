@@ -16,7 +16,7 @@ import (
 // way to say that an action is unused on purpose, and many correct modules have one, so that alone is no doubt.
 func (m *Module) Slips(unused []string) reservation.List {
 	return slices.Concat(m.misspelt(unused), m.changedAndUnchanged(), m.forgottenActions(), m.idleExcepts(),
-		m.lowerCaseBooleans())
+		m.lowerCaseBooleans(), m.forgottenInvariants())
 }
 
 func (m *Module) misspelt(unused []string) (all reservation.List) {
@@ -65,7 +65,7 @@ func (m *Module) idleExcepts() (all reservation.List) {
 	for _, at := range m.Program.IdleExcepts() {
 		all = all.With(reservation.Reservation{
 			Kind: reservation.UnusedAction, Text: fmt.Sprintf("the EXCEPT at %v sets a key that is not in the domain", at),
-			Advice: "that changes nothing, so check the spelling of the field, or test the key with IF first",
+			Advice: "that changes nothing, so check the spelling of the field, or test the key before the EXCEPT",
 		})
 	}
 	return all

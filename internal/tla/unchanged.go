@@ -35,21 +35,6 @@ func isKeeping(e *ir.Builtin) bool {
 	return v != nil && v == variableOf(e.Args[1]) || d != nil && len(d.Params) == 0 && d == definitionOf(e.Args[1])
 }
 
-// isTimer reports whether an action has no guard, and computes each variable that it sets from that variable alone.
-func (b *builder) isTimer(action ir.Expr) bool {
-	e, isBuiltin := action.(*ir.Builtin)
-	switch {
-	case !isBuiltin:
-		return false
-	case e.Op == ir.And:
-		return !slices.ContainsFunc(e.Args, func(conjunct ir.Expr) bool { return !b.isTimer(conjunct) })
-	case e.Op == ir.Eq && b.levels.Level(e.Args[0]) == ir.ActionLevel:
-		v, value := variableOf(e.Args[0]), b.levels.Info(e.Args[1])
-		return v != nil && len(value.Free) == 0 && slices.Equal(value.Reads.Indexes(), []int{v.Index})
-	}
-	return e.Op == ir.Unchanged
-}
-
 // update says what an action does to a variable in some of its branches, and in all of them.
 type update struct{ mayChange, mustChange, mayKeep, mustKeep bool }
 

@@ -4,15 +4,20 @@ package tla
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/mcheck/mcheck/internal/base/reservation"
+	"github.com/mcheck/mcheck/internal/tla/config"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 )
 
 // comment matches a comment of TLA+, unless it has another one inside.
 var comment = regexp.MustCompile(`\\\*.*|(?s:\(\*.*?\*\))`)
+
+// leftOut is the remedy that keeps a definition for another configuration.
+const leftOut = "to leave out a definition on purpose, name it in a comment in the configuration"
 
 // unmentioned returns the definitions of the root module whose names occur nowhere else in it or in its configuration.
 // It reads the text, because theorems and proofs are not kept.
@@ -44,8 +49,10 @@ func (m *Module) forgottenActions() (all reservation.List) {
 	for _, d := range m.unmentioned() {
 		info := levels.Def(d)
 		isComplete := info.Level == ir.ActionLevel && len(info.Primed.Indexes()) == len(m.Spec.Variables)
-		conjunction, isBuiltin := d.Body.(*ir.Builtin) // a theorem with a name has another form
-		if !isComplete || !isBuiltin || conjunction.Op != ir.And || neverChanges(d.Body) {
+		assigns := func(v *ir.Var) bool { // unlike a property of steps, or a theorem with a name
+			return (&updates{variable: v, known: map[*ir.Def]update{}}).of(d.Body).mayChange
+		}
+		if !isComplete || !slices.ContainsFunc(m.Spec.Variables, assigns) {
 			continue
 		}
 		hasActions := false
@@ -57,7 +64,7 @@ func (m *Module) forgottenActions() (all reservation.List) {
 		if !hasActions {
 			all = all.With(reservation.Reservation{
 				Kind: reservation.UnusedAction, Text: "the action " + d.Name + " is defined, but the specification lacks it",
-				Advice: "add " + d.Name + " to Next; if it is left out on purpose, put it into a comment",
+				Advice: "add " + d.Name + " to Next; " + leftOut,
 			})
 		}
 	}
@@ -72,6 +79,8 @@ func (m *Module) Unchecked() (names []string) {
 		switch e := d.Body.(type) {
 		case *ir.Builtin:
 			isPredicate = e.Op <= ir.SubsetEq // the logical operators and the comparisons
+		case *ir.Apply:
+			isPredicate = e.Def.Library && slices.Contains(orders, e.Def.Name)
 		case *ir.Binder:
 			isPredicate = e.Kind == ir.ForAll
 		}
@@ -80,4 +89,30 @@ func (m *Module) Unchecked() (names []string) {
 		}
 	}
 	return names
+}
+
+// forgottenInvariants returns a doubt if the configuration checks nothing but the types of the variables, although the
+// module has unused predicates. Beside a real property, they are often examples that are meant to be false.
+func (m *Module) forgottenInvariants() (all reservation.List) {
+	names, c := m.Unchecked(), m.Config
+	saysMore := func(n config.Name) bool { d := m.Spec.Names[n.Text]; return d == nil || !statesTypes(d.Body) }
+	if names == nil || len(c.Invariants) == 0 || len(c.Properties) > 0 || slices.ContainsFunc(c.Invariants, saysMore) {
+		return nil
+	}
+	list := strings.Join(names, " ")
+	return all.With(reservation.Reservation{
+		Kind: reservation.NothingChecked, Text: "only the types of the variables are checked, and not " + list,
+		Advice: "add the line INVARIANT " + list + " to the configuration; " + leftOut,
+	})
+}
+
+// statesTypes reports whether e only says of each of several variables that it is in some set.
+func statesTypes(e ir.Expr) bool {
+	isOther := func(conjunct ir.Expr) bool {
+		test, isBuiltin := conjunct.(*ir.Builtin)
+		isType := isBuiltin && (test.Op == ir.In || test.Op == ir.SubsetEq) && variableOf(test.Args[0]) != nil
+		return !isType && !statesTypes(conjunct)
+	}
+	and, isBuiltin := e.(*ir.Builtin)
+	return isBuiltin && and.Op == ir.And && !slices.ContainsFunc(and.Args, isOther)
 }

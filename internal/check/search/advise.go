@@ -27,7 +27,7 @@ func isOwnCheck(e *catalog.Entry) bool {
 // Advise fits the advice in a result to what the Go model declares.
 func Advise(ctx context.Context, m *machine.Model, r *explorer.Result) {
 	for _, v := range r.Violations {
-		if v.Kind == explorer.Deadlock && v.Hang == "" && m.Terminal != nil {
+		if v.Kind == explorer.Deadlock && v.Hang == "" && m.Terminal != nil && m.Interpreted == nil {
 			v.Message = "no action is enabled, and Terminal is false"
 		}
 		if v.Lasso == nil || r.Distinct > adviceStates {

@@ -97,7 +97,8 @@ func TestRunOfThreeIsReplayedWithFive(t *testing.T) {
 		if violatedAt(r) != "OneWinner at 5" || r.BeforeReplay != 126+5 || !IsReplay(r.Options, r.Violation()) {
 			t.Fatalf("got %s, replayed after %d states", violatedAt(r), r.BeforeReplay)
 		}
-		if notes := fmt.Sprint(r.Ledger.Notes.Texts()); len(r.Options.From) != 4*4+2 || !strings.Contains(notes, "--nodes 3") {
+		notes := fmt.Sprint(r.Ledger.Notes.Texts())
+		if len(r.Options.From) != 4*4+2 || !strings.Contains(notes, "--nodes 3") {
 			t.Errorf("got %v with the notes %s", r.Options.From, notes)
 		}
 		if again, err := Once(t.Context(), e, r.Constants, r.Options); err != nil || again.Verdict != explorer.Violated {

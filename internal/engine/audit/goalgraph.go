@@ -37,12 +37,14 @@ type goalGraph struct {
 	mustEnd bool                // only the states in which the model may end are goals
 	nodes   map[uint64]*node
 	// reached, unless it is nil, is called with each node when it is first reached within the bounds.
-	reached  func(*node)
-	hasEnded bool // the model may end in some node within the bounds
+	reached func(*node)
+	// hasEnded reports that the model ends in some node within the bounds. A module that stutters beside work only waits.
+	hasEnded bool
 
 	from    *node // that is being expanded
 	edges   []edge
 	isGoal  bool
+	mayEnd  bool
 	encoded []byte
 }
 
@@ -102,8 +104,15 @@ func (g *goalGraph) expand(n *node) {
 	if n.isExpanded {
 		return
 	}
-	g.from, g.edges, g.isGoal, n.isExpanded = n, g.edges[:0], false, true
+	g.from, g.edges, g.isGoal, g.mayEnd, n.isExpanded = n, g.edges[:0], false, false, true
 	g.takeSteps()
+	works := func(e edge) bool { return e.to != nil && IsWork(g.kinds[e.action]) }
+	if g.mayEnd && n.isWithin && (g.machine.Interpreted == nil || !slices.ContainsFunc(g.edges, works)) {
+		g.hasEnded = true
+	}
+	if in := g.machine.Interpreted; in != nil && !in.SaysEnds { // such a module may come to rest anywhere
+		g.isGoal = g.isGoal || !slices.ContainsFunc(g.edges, func(e edge) bool { return e.to != nil })
+	}
 	n.edges = slices.Clone(g.edges)
 	for _, e := range n.edges {
 		switch {
@@ -123,7 +132,7 @@ func (g *goalGraph) takeSteps() {
 	// The model's code may fail in a state beyond the bounds. Nothing is then known, so the model is not accused.
 	defer func() { g.isGoal = recover() != nil || g.isGoal }()
 	if g.worker.LoadRaw(g.from.Raw); g.worker.Terminal(false) {
-		g.ends()
+		g.isGoal, g.mayEnd = true, g.machine.Interpreted == nil // for a module it is a lenient guess
 	}
 	if g.mustEnd || !g.isGoal {
 		g.worker.Expand(g, false)
@@ -132,8 +141,6 @@ func (g *goalGraph) takeSteps() {
 		g.edges[k].isFault = e.isFault && !g.reportsLoss(e)
 	}
 }
-
-func (g *goalGraph) ends() { g.isGoal, g.hasEnded = true, g.hasEnded || g.from.isWithin }
 
 // reportsLoss reports whether a step loses a message and answers it, as a refused connection does. The sender is sure
 // to get such an error, so it is a way out of a hang.
@@ -163,7 +170,7 @@ func markGoesOn(n *node) {
 // Successor implements machine.Sink.
 func (g *goalGraph) Successor(id machine.Instance, fingerprint uint64) {
 	if in := g.machine.Interpreted; in != nil && slices.Contains(in.Endings, id.Action()) && !g.worker.Moves() {
-		g.ends()
+		g.isGoal, g.mayEnd = true, true
 	}
 	g.add(id, IsWork(g.kindOf(id)), fingerprint)
 }

@@ -23,6 +23,8 @@ type Hang struct {
 	// Limited reports that the steps go on beyond a bound, and were not followed to their end. The hang is then not
 	// certain.
 	Limited bool
+	// NeverEnds reports that the model has no state at all in which it may end. It may then be meant to run forever.
+	NeverEnds bool
 }
 
 // The limits of the search for a goal from one state.
@@ -115,7 +117,8 @@ func (c *RestCheck) Hang(raw []byte, unused ...string) *Hang {
 	// Otherwise a model may consist of timers and bounded steps, or of steps that have had their effect.
 	isNothingStuck := func(hang *Hang) bool {
 		for action, info := range m.Actions {
-			if g.kinds[action] == "" && !slices.Contains(hang.Busy, action) && !slices.Contains(unused, info.Name) {
+			isUnused := slices.Contains(unused, info.Name) || machine.MayBeUnused(m, info.Name)
+			if g.kinds[action] == "" && !slices.Contains(hang.Busy, action) && !isUnused {
 				return false
 			}
 		}
@@ -129,9 +132,6 @@ func (c *RestCheck) Hang(raw []byte, unused ...string) *Hang {
 // A model of such steps has finished when it is at rest, while a thread that spins is still waiting for its effect.
 func stepsAreIdempotent(m *machine.Machine) bool {
 	const firstStates = 100
-	if m.Interpreted != nil {
-		return true // a module that does not say where it ends may stutter anywhere
-	}
 	s, all := newSampler(context.Background(), m), true
 	s.breadthFirst(firstStates, func(v *view) bool {
 		for _, by := range v.steps {
@@ -165,7 +165,7 @@ func FindHang(ctx context.Context, m *machine.Machine, searched uint64, hasUnuse
 	seesAll := searched <= smallModel
 	if !seesAll {
 		var loops bool
-		states, loops = g.walks(ctx, leastWalkedForHangs+int(searched/statesPerWalkedForHangs))
+		states, loops = g.walks(ctx, leastWalkedForHangs+int(min(searched/statesPerWalkedForHangs, loopingModel/2)))
 		seesAll = loops && searched <= loopingModel
 	}
 	if seesAll {
@@ -173,31 +173,32 @@ func FindHang(ctx context.Context, m *machine.Machine, searched uint64, hasUnuse
 		states = g.everyState(ctx)
 	}
 	// A service that runs forever may end only after faults, which this size may lack.
-	startsWell := slices.ContainsFunc(states, func(n *node) bool { return n.Before == nil && g.canEnd(n) })
-	neverEnds := seesAll && !g.hasEnded && !hasUnusedFault && m.Interpreted == nil
+	isGoodStart := func(n *node) bool { return n.Before == nil && n.goesOn }
+	if len(states) > 0 {
+		g.hangAt(states[0], nil) // which may follow steps that the walks or the bounds have left out
+	}
+	startsWell := slices.ContainsFunc(states, isGoodStart) && (g.hasEnded || m.Interpreted == nil)
+	neverEnds := seesAll && !startsWell && !g.hasEnded && !hasUnusedFault && m.Interpreted == nil
 	if !startsWell && !neverEnds {
 		return nil
 	}
 	for _, n := range slices.Backward(states) { // a later state settles many earlier ones
-		if ctx.Err() != nil {
+		if ctx.Err() != nil || !seesAll && len(g.nodes) > 2*loopingModel {
 			return nil
 		}
-		if hang, trap := g.hangAt(n, nil); hang != nil {
+		if hang, trap := g.hangAt(n, nil); hang == nil {
+			markGoesOn(n) // or is undecided, as are then the states that lead to it
+		} else {
 			for _, other := range trap { // the run ends where it enters the loop
 				if other.isWithin && other.depth < n.depth {
 					n = other
 				}
 			}
-			hang.At = &n.State
+			hang.At, hang.NeverEnds = &n.State, neverEnds
 			return hang
 		}
 	}
 	return nil
-}
-
-func (g *goalGraph) canEnd(n *node) bool {
-	g.hangAt(n, nil)
-	return n.goesOn
 }
 
 // hangAt returns nil if a goal can be reached from a node, or may be. Otherwise it also returns what can be reached.
