@@ -382,6 +382,7 @@ Next == Set \/ Crash`
 		tellers("1"): outcome.Success, tellers("self"): outcome.Incomplete,
 		spinners("1"): outcome.Success, spinners("2"): outcome.Deadlock,
 		service: outcome.Success, settles: outcome.Success,
+		"VARIABLE x\nInit == x \\in 0..2\nNext == x' = x \\div 2": outcome.Success,
 	} {
 		if got := classOf(t, moduleOf(t, body, plain), explorer.Options{}); got != want {
 			t.Errorf("got %v; want %v for\n%s", got, want, body)
@@ -408,6 +409,7 @@ TypeOK == f \in [ready : 0..1] /\ n \in 0..1
 		{body + reset, `\* Reset is for another configuration`, outcome.Success},
 		{body + `Grows == n' >= n /\ f'.ready >= f.ready`, "", outcome.Success},
 		{body + small, "", outcome.Incomplete},
+		{body + small + "\nOtherInit == f = [ready |-> 1] /\\ n = 0", "", outcome.Success},
 		{body + small, "INVARIANT Small", outcome.Safety},
 	} {
 		model := moduleOf(t, c.body, "INIT Init NEXT Next INVARIANT TypeOK "+c.config)

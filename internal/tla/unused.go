@@ -92,11 +92,14 @@ func (m *Module) Unchecked() (names []string) {
 }
 
 // forgottenInvariants returns a doubt if the configuration checks nothing but the types of the variables, although the
-// module has unused predicates. Beside a real property, they are often examples that are meant to be false.
+// module has unused predicates. Beside a real property, they are often examples that are meant to be false. Beside
+// another initial predicate, they may be meant for that one.
 func (m *Module) forgottenInvariants() (all reservation.List) {
+	saysMore := func(n config.Name) bool { return !listsValues(m.Spec.Names[n.Text], ir.In, ir.SubsetEq) }
+	isInitial := func(name string) bool { return listsValues(m.Spec.Names[name], ir.In, ir.Eq) }
 	names, c := m.Unchecked(), m.Config
-	saysMore := func(n config.Name) bool { d := m.Spec.Names[n.Text]; return d == nil || !statesTypes(d.Body) }
-	if names == nil || len(c.Invariants) == 0 || len(c.Properties) > 0 || slices.ContainsFunc(c.Invariants, saysMore) {
+	checksOnlyTypes := len(c.Invariants) > 0 && len(c.Properties) == 0 && !slices.ContainsFunc(c.Invariants, saysMore)
+	if names == nil || !checksOnlyTypes || slices.ContainsFunc(names, isInitial) {
 		return nil
 	}
 	list := strings.Join(names, " ")
@@ -106,13 +109,20 @@ func (m *Module) forgottenInvariants() (all reservation.List) {
 	})
 }
 
-// statesTypes reports whether e only says of each of several variables that it is in some set.
-func statesTypes(e ir.Expr) bool {
-	isOther := func(conjunct ir.Expr) bool {
-		test, isBuiltin := conjunct.(*ir.Builtin)
-		isType := isBuiltin && (test.Op == ir.In || test.Op == ir.SubsetEq) && variableOf(test.Args[0]) != nil
-		return !isType && !statesTypes(conjunct)
+// listsValues reports whether a definition, which may be nil, is a conjunction that only relates variables to values
+// by the given operators.
+func listsValues(d *ir.Def, relations ...ir.Op) bool {
+	var isOther func(e ir.Expr) bool
+	isOther = func(e ir.Expr) bool {
+		b, isBuiltin := e.(*ir.Builtin)
+		if isBuiltin && b.Op == ir.And {
+			return slices.ContainsFunc(b.Args, isOther)
+		}
+		return !isBuiltin || !slices.Contains(relations, b.Op) || variableOf(b.Args[0]) == nil
 	}
-	and, isBuiltin := e.(*ir.Builtin)
-	return isBuiltin && and.Op == ir.And && !slices.ContainsFunc(and.Args, isOther)
+	if d == nil {
+		return false
+	}
+	and, isBuiltin := d.Body.(*ir.Builtin)
+	return isBuiltin && and.Op == ir.And && !isOther(and)
 }

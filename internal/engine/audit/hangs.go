@@ -122,7 +122,7 @@ func (c *RestCheck) Hang(raw []byte, unused ...string) *Hang {
 				return false
 			}
 		}
-		return !saysEnds && hang.Busy != nil && (hang.Moves || c.areIdempotent())
+		return !saysEnds && hang.Busy != nil && (hang.Moves || m.Interpreted != nil || c.areIdempotent())
 	}
 	hang, _ := g.hangAt(g.restore(raw), isNothingStuck)
 	return hang
