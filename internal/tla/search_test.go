@@ -54,7 +54,7 @@ func TestConstraints(t *testing.T) {
 func TestDeadlock(t *testing.T) {
 	const body = `VARIABLE x Init == x = 0 Next == x < 2 /\ x' = x + 1`
 	v := check(t, body, "INIT Init NEXT Next", explorer.Options{}).Violation()
-	if v == nil || v.Kind != explorer.Deadlock || len(v.Trace) != 3 || !strings.Contains(v.Message, "CHECK_DEADLOCK") {
+	if v == nil || v.Kind != explorer.Deadlock || len(v.Trace) != 3 || !strings.Contains(v.Message, "UNCHANGED vars") {
 		t.Errorf("got %+v", v)
 	}
 	if got := counts(check(t, body, "INIT Init NEXT Next CHECK_DEADLOCK FALSE", explorer.Options{})); got != "holds 3 3" {

@@ -212,10 +212,11 @@ func TestAnActionThatChangesNothingIsDisabled(t *testing.T) {
 		m.Actions = []spec.Action[counter]{
 			spec.Do("Kept", set(1, true)), spec.Do("Emptied", set(2, !edited)), spec.Do("Back", set(0, true)),
 		}
-		m.MayBeUnused = map[string]bool{"Emptied": true} // a real copy is not examined as a user's own model is
 	})
 	got := fmt.Sprint(decideEdit(t, e, Request{}).Reservations.Texts())
-	expectText(t, "reservations", got, "[the edit disables every step of Emptied]")
+	// This model is no copy of a built-in one, so it also gets the doubt of a user's own model.
+	expectText(t, "reservations", got,
+		"[the action Emptied never changes the state the edit disables every step of Emptied]")
 }
 
 // No motion can pass, so the witness Carried is unreachable, and the votes 3:0 are never decided.
