@@ -247,8 +247,8 @@ func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
 	}
 	model := b.in.NewModel(shown.variables, names, shown.state, shown.variable)
 	model.Name, model.Init, model.AllowDeadlock = b.Spec.Name, ev.initial(init), !b.Config.CheckDeadlock
-	b.findEndings(spec.Next, actions)
-	b.findTimers(spec.Next, actions, model)
+	b.findEndings(actions)
+	b.findTimers(actions, model)
 	return model, nil
 }
 

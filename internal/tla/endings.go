@@ -20,12 +20,12 @@ func (b *builder) programCounter() int {
 
 // findEndings finds the actions that say that the variables stay the same. Beside one for the whole system, one with
 // parameters only lets a process wait.
-func (b *builder) findEndings(next ir.Expr, actions []*eval.Action) {
+func (b *builder) findEndings(actions []*eval.Action) {
 	stutters := func(e ir.Expr) bool { return b.levels.Level(e) == ir.ActionLevel && neverChanges(e) }
 	var ofProcesses []int
 	for k, a := range actions {
 		switch {
-		case !slices.ContainsFunc(eval.Disjuncts(next, a), stutters):
+		case !slices.ContainsFunc(a.Disjuncts, stutters):
 		case a.Def != nil && len(a.Def.Params) > 0:
 			ofProcesses = append(ofProcesses, k)
 		default:
@@ -41,10 +41,10 @@ func (b *builder) findEndings(next ir.Expr, actions []*eval.Action) {
 
 // findTimers finds the actions that go round a cycle of their own. A process of PlusCal that is such a timer never
 // ends, so the algorithm has finished if each other process is done, or is back at its first label.
-func (b *builder) findTimers(next ir.Expr, actions []*eval.Action, model *machine.Model) {
+func (b *builder) findTimers(actions []*eval.Action, model *machine.Model) {
 	var loops []string
 	for k, a := range actions {
-		if parts := eval.Disjuncts(next, a); len(parts) == 1 && !neverChanges(parts[0]) && b.isTimer(parts[0], a.Name) {
+		if parts := a.Disjuncts; len(parts) == 1 && !neverChanges(parts[0]) && b.isTimer(parts[0], a.Name) {
 			b.in.Timers, loops = append(b.in.Timers, k), append(loops, a.Name)
 		}
 	}

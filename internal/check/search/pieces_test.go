@@ -169,7 +169,7 @@ func TestAnUnfinishedSearchOfAFailureIsAReservation(t *testing.T) {
 			s.Entries += n
 			return true
 		}))
-		m.MayBeUnused = map[string]bool{"Replay": true} // it needs a crash
+		m.MayBeUnused["Replay"] = true // it needs a crash
 		return m, nil
 	}
 	expectText(t, "outcome", outcomeOf(t, e, Request{}), "incomplete with --log 3 --crashes 0, further_search_unfinished")

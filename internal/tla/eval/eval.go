@@ -123,18 +123,25 @@ type Action struct {
 	Params []*ir.Param // the parameters of Def that are not operators, in the order of Successor.Args
 	At     source.Pos
 
+	Disjuncts []ir.Expr
+
 	plain, withArgs, withChoices *entry
 }
 
 // CompileNext splits a next-state relation into actions, in the order of their first appearance.
-func (p *Program) CompileNext(e ir.Expr) ([]*Action, error) {
-	defs, err := actionsOf(e)
-	if err != nil {
-		return nil, err
+func (p *Program) CompileNext(e ir.Expr) (actions []*Action, err error) {
+	parts := splitter{}.split(e, nil)
+	if len(parts) == 0 {
+		return nil, source.Errorf(e.Pos(), "the next-state relation refers to itself; check whether the configuration "+
+			"replaces an operator by one that uses it")
 	}
-	actions := make([]*Action, len(defs))
-	for i, d := range defs {
-		a := &Action{Name: "Next", Def: d, At: e.Pos()}
+	for _, part := range parts {
+		d := part.owner
+		if k := slices.IndexFunc(actions, func(a *Action) bool { return a.Def == d }); k >= 0 {
+			actions[k].Disjuncts = append(actions[k].Disjuncts, part.formula)
+			continue
+		}
+		a := &Action{Name: "Next", Def: d, At: e.Pos(), Disjuncts: []ir.Expr{part.formula}}
 		if d != nil {
 			a.Name, a.At = d.Prefix+d.Name, d.At
 			a.Params = slices.DeleteFunc(slices.Clone(d.Params), func(p *ir.Param) bool { return p.Arity > 0 })
@@ -147,7 +154,7 @@ func (p *Program) CompileNext(e ir.Expr) ([]*Action, error) {
 			u.recording = true
 			return u.next(e, a, true)
 		})
-		actions[i] = a
+		actions = append(actions, a)
 	}
 	return actions, nil
 }

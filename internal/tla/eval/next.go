@@ -94,14 +94,20 @@ func disjuncts(e ir.Expr, owner *ir.Def) ([]ir.Expr, *ir.Def) {
 	return nil, owner
 }
 
-// splitter finds the operators to which the disjuncts of a formula belong.
-type splitter map[ir.Expr][]*ir.Def
+// splitter finds the disjuncts of a formula.
+type splitter map[ir.Expr][]disjunct
 
-// owners lists them for e, which stands in owner. The list is empty if the operators form a cycle.
-func (s splitter) owners(e ir.Expr, owner *ir.Def) []*ir.Def {
+// disjunct is a part of a next-state relation, with the operator to which it belongs.
+type disjunct struct {
+	formula ir.Expr
+	owner   *ir.Def
+}
+
+// split lists them for e, which stands in owner. The list is empty if the operators form a cycle.
+func (s splitter) split(e ir.Expr, owner *ir.Def) []disjunct {
 	parts, owner := disjuncts(e, owner)
 	if parts == nil {
-		return []*ir.Def{owner}
+		return []disjunct{{e, owner}}
 	}
 	list, known := s[e]
 	if known {
@@ -109,7 +115,7 @@ func (s splitter) owners(e ir.Expr, owner *ir.Def) []*ir.Def {
 	}
 	s[e] = nil
 	for _, x := range parts {
-		inside := s.owners(x, owner)
+		inside := s.split(x, owner)
 		if len(inside) == 0 {
 			return nil
 		}
@@ -121,34 +127,6 @@ func (s splitter) owners(e ir.Expr, owner *ir.Def) []*ir.Def {
 	}
 	s[e] = list
 	return list
-}
-
-// Disjuncts returns the parts of a next-state relation that belong to one of its actions.
-func Disjuncts(next ir.Expr, a *Action) (all []ir.Expr) {
-	seen := map[ir.Expr]bool{}
-	var split func(e ir.Expr, owner *ir.Def)
-	split = func(e ir.Expr, owner *ir.Def) {
-		parts, owner := disjuncts(e, owner)
-		if parts == nil && owner == a.Def {
-			all = append(all, e)
-		}
-		for _, part := range parts {
-			if !seen[part] {
-				seen[part] = true
-				split(part, owner)
-			}
-		}
-	}
-	split(next, nil)
-	return all
-}
-
-func actionsOf(e ir.Expr) ([]*ir.Def, error) {
-	if list := (splitter{}).owners(e, nil); len(list) > 0 {
-		return list, nil
-	}
-	return nil, source.Errorf(e.Pos(), "the next-state relation refers to itself; check whether the configuration "+
-		"replaces an operator by one that uses it")
 }
 
 // next compiles a whole unit that appends the steps of one action of e to Context.out.
@@ -176,7 +154,7 @@ func (u *compiler) next(e ir.Expr, a *Action, withArgs bool) pred {
 		_, w, _ := u.open(e, v)
 		var list []pred
 		for _, x := range parts {
-			if slices.Contains(split.owners(x, inside), a.Def) {
+			if slices.ContainsFunc(split.split(x, inside), func(d disjunct) bool { return d.owner == a.Def }) {
 				list = append(list, compile(x, inside, w))
 			}
 		}

@@ -151,15 +151,16 @@ func encode(data []byte) string {
 // notInlined lists the packages that read, plan or explain a search. Little of its time is spent in them, so
 // they are compiled without inlining, which makes the download smaller.
 var notInlined = []string{
-	"internal/show/...", "internal/check/search", "internal/exercise/...", "internal/ui/...", "internal/check/variant",
-	"internal/check/adequacy", "internal/engine/audit", "internal/question", "internal/tla/syntax",
-	"internal/tla/resolve", "internal/tla/pluscal", "internal/check/behaviour", "catalog", "internal/model/entries",
-	"internal/model/answer", "internal/check/stretch", "internal/base/worked", "internal/base/asking",
-	"internal/base/text", "internal/base/input", "models/raft/examlogs", "models/paxos/examrows",
+	"internal/show/...", "internal/check/...", "internal/exercise/...", "internal/ui/...", "internal/model/...",
+	"internal/base/...", "internal/engine/audit", "internal/engine/checkpoint/...", "internal/engine/ltl",
+	"internal/engine/overflow", "internal/question", "internal/tla/syntax", "internal/tla/resolve",
+	"internal/tla/pluscal", "catalog", "models/raft/examlogs", "models/paxos/examrows",
 }
 
 // libraryNotInlined lists such packages of the standard library.
-var libraryNotInlined = []string{"encoding/json", "regexp/...", "text/...", "go/...", "os", "time", "math/big"}
+var libraryNotInlined = []string{
+	"encoding/json", "regexp/...", "text/...", "go/...", "os", "time", "math/big", "fmt", "compress/...", "syscall/...",
+}
 
 // build compiles a program with the entries that have these symbols, and packs it.
 func build(symbols []string) ([]byte, error) {
