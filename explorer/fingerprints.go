@@ -24,6 +24,10 @@ const (
 	MixedFingerprints Fingerprints = "mixed"  // plain, after a search or a certificate on rows
 )
 
+// summedFingerprints are sums over the messages of a network. Only checkpoints store this name. The result is that of
+// the plain search, whose digests it has too.
+const summedFingerprints Fingerprints = "sums"
+
 // Known reports whether f is one of the kinds, or empty.
 func (f Fingerprints) Known() bool {
 	all := []Fingerprints{"", PlainFingerprints, RowFingerprints, OrbitFingerprints, MixedFingerprints}
@@ -45,7 +49,7 @@ func (o *Options) mayBeFast() bool {
 // continueFrom makes a run that resumes a checkpoint keep its fingerprints.
 func (o *Options) continueFrom(head *Checkpoint) {
 	if kind, _ := factValue(head.Facts, fingerprintsFact); Fingerprints(kind) == PlainFingerprints {
-		o.Fingerprints = PlainFingerprints
+		o.Fingerprints, o.resumesPlain = PlainFingerprints, true
 	}
 }
 
@@ -72,11 +76,20 @@ func (w *worker) chooseFingerprints() {
 	case s.rows != nil:
 		w.rows, s.fingerprints = s.rows.NewWorker(w.cert, s.pending), RowFingerprints
 		w.Observe(nil)
+	case s.maySum() && machine.UseSums(w.Worker):
+		s.fingerprints = summedFingerprints
 	case s.opts.mayBeFast() && !endedPlain && s.opts.Order == BFS && s.opts.Bitstate == 0 && s.recording == nil:
 		if w.keys = machine.UseOrbitKeys(w.Worker); w.keys != nil {
 			s.fingerprints = OrbitFingerprints
 		}
 	}
+}
+
+// maySum reports whether only the workers of the search compute its fingerprints, and only its tables depend on them.
+func (s *search) maySum() bool {
+	o, p := &s.opts, &s.plan
+	isPlainSearch := o.Order == BFS && o.Bitstate == 0 && !o.Exact && s.recording == nil
+	return usesLanes && isPlainSearch && !o.resumesPlain && p.partial.within == nil && !p.measure && p.guide == nil
 }
 
 // asReached reports whether the states at a depth are stored as they were reached, not as representatives. With the
@@ -94,7 +107,7 @@ func (s *search) asReached(depth int) bool {
 
 // reportedFingerprints returns the kind that the result depends on.
 func (s *search) reportedFingerprints() Fingerprints {
-	if s.fingerprints == OrbitFingerprints && !s.asReached(s.depth) {
+	if s.fingerprints == summedFingerprints || s.fingerprints == OrbitFingerprints && !s.asReached(s.depth) {
 		return PlainFingerprints
 	}
 	return s.fingerprints

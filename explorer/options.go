@@ -79,6 +79,7 @@ type Options struct {
 
 	// Fingerprints repeats a run that had this Coverage.Fingerprints. Empty means the fastest kind that applies.
 	Fingerprints Fingerprints
+	resumesPlain bool // the run continues from a checkpoint with plain fingerprints
 
 	// Checkpoints, if set, says where the search writes checkpoints, with which a later run can continue.
 	Checkpoints *Checkpoints

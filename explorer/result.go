@@ -399,6 +399,8 @@ type Coverage struct {
 	MaxOut      int
 	// Fingerprints is the kind on which the digests, and the counts of new states by action, depend.
 	Fingerprints Fingerprints
+	// Symmetry says whether the check has chosen to do without a symmetry, on which all counts depend.
+	Symmetry SymmetryUse `json:"-"`
 }
 
 // ActionCount counts the steps of an action.

@@ -68,6 +68,8 @@ type options struct {
 	Limited bool `json:"limited"`
 	// Fingerprints is the kind that the run had; empty means plain ones.
 	Fingerprints explorer.Fingerprints `json:"fingerprints,omitempty"`
+	// LeftSymmetry is set if the run did without a sound symmetry, because that was faster.
+	LeftSymmetry bool `json:"left_symmetry,omitempty"`
 
 	trusting bool // the release that wrote the report had explorer.Options.TrustReductions
 }
@@ -87,8 +89,12 @@ func (o *options) check() explorer.CheckOptions {
 	if o.Symmetric {
 		least = 1
 	}
+	symmetry := explorer.SymmetryKept
+	if o.LeftSymmetry {
+		symmetry = explorer.SymmetryLeft
+	}
 	return explorer.CheckOptions{
-		LiveSymmetry: least,
+		LiveSymmetry: least, Symmetry: symmetry,
 		Options: explorer.Options{
 			Order: o.Order, MaxStates: o.MaxStates, MaxDepth: o.MaxDepth, Walks: o.Walks, Seed: o.Seed, Continue: o.Continue, Exact: o.Exact, Bitstate: o.Bitstate, From: o.From, States: o.States,
 			EarlyLiveness: o.Early, Fingerprints: cmp.Or(o.Fingerprints, explorer.PlainFingerprints),
@@ -177,6 +183,7 @@ func newEvidence(ctx context.Context, s *Subject, result *explorer.Result) (*evi
 		e.AllSizes = s.Solved.cited()
 	}
 	e.Options.Symmetric = result.Ledger.LiveSymmetry
+	e.Options.LeftSymmetry = result.Coverage.Symmetry == explorer.SymmetryLeft
 	e.Options.Limited = e.Options.Limited || s.Interrupted
 	if s.Blind {
 		e.Hidden = hiddenBug(s.Entry.Name, s.Constants.Bug)

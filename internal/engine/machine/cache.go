@@ -62,6 +62,16 @@ type stage struct {
 
 func newStage(l *codec.Layout) stage { return stage{l.New(), l.NewScratch()} }
 
+// BulkSink is a Sink that takes several successors at once, if only their fingerprints are needed.
+type BulkSink interface {
+	Sink
+	// Enabled returns the numbers of enabled steps by action, to which the caller adds.
+	Enabled() []uint64
+	// Successors reports, in order, the steps that change the state, and the fingerprints of the states that they
+	// lead to. Both slices are valid during the call only; the current state is undefined then.
+	Successors(steps []Instance, fingerprints []uint64)
+}
+
 // changes are steps that change the state, in order, and the fingerprints of those that they lead to.
 type changes struct {
 	steps        []Instance
@@ -190,9 +200,8 @@ func (c *transitionCache) Expand(state []byte, sink BulkSink) (successors int, k
 	}
 	for a := range c.changes { // in which order Worker.Expand reports them
 		x := &c.changes[a]
-		for from := 0; from < len(x.steps); from += MaxSteps {
-			to := min(from+MaxSteps, len(x.steps))
-			sink.Successors(x.steps[from:to], x.fingerprints[from:to])
+		if len(x.steps) > 0 {
+			sink.Successors(x.steps, x.fingerprints)
 		}
 		x.steps, x.fingerprints = x.steps[:0], x.fingerprints[:0]
 	}

@@ -1,8 +1,13 @@
 package steps
 
-import "sync/atomic"
+import (
+	"sync/atomic"
 
-// Seal is the number of the worker that has sealed a network against reads, or 0.
+	"github.com/mcheck/mcheck/internal/engine/codec"
+)
+
+// Seal is the number of the worker that has sealed a network against reads, or 0. In lanes, which seal no
+// network, it is the tag of a codec.Numbered.
 type Seal uint16
 
 // seals counts the numbers given out, and reads counts, for each number, the reads of networks that it has sealed.
@@ -11,7 +16,7 @@ type Seal uint16
 // reduction is dropped without need.
 var (
 	seals atomic.Uint32
-	reads [1 << 12]atomic.Uint64
+	reads [codec.FirstTag]atomic.Uint64
 )
 
 // NewSeal returns a number to seal networks with.
@@ -20,16 +25,21 @@ func NewSeal() Seal { return Seal(1 + seals.Add(1)%(uint32(len(reads))-1)) }
 // Reads returns how often a network was read that was sealed by s.
 func (s Seal) Reads() uint64 { return reads[s].Load() }
 
+func (s Seal) isSealed() bool { return s != 0 && s < codec.FirstTag }
+
+// Numbered returns the numbers of a network's messages, or nil.
+func (s Seal) Numbered() *codec.Numbered { return codec.NumberedBy(uint16(s)) }
+
 // Check counts the read of a network that s has sealed, and panics with a SealedRead.
 func (s Seal) Check() {
-	if s != 0 {
+	if s.isSealed() {
 		s.count()
 		panic(SealedRead{})
 	}
 }
 
 func (s Seal) count() {
-	if s != 0 {
+	if s.isSealed() {
 		reads[s].Add(1)
 	}
 }
