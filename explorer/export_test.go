@@ -74,3 +74,9 @@ func SetPilotStates(states uint64) (undo func()) {
 	pilotStates = states
 	return func() { pilotStates = was }
 }
+
+// SetLanes sets whether searches use lanes, and returns a function that undoes that.
+func SetLanes(on bool) (undo func()) {
+	usesLanes = on
+	return func() { usesLanes = true }
+}

@@ -29,7 +29,8 @@ func TestAsymmetryBeyondTheFirstStates(t *testing.T) {
 
 func TestLedgerSaysWhatIsAssumed(t *testing.T) {
 	for servers, want := range map[int]explorer.SymmetryTest{3: explorer.SymmetryComplete, 4: explorer.SymmetrySampled} {
-		r, err := explorer.Check(t.Context(), rollout(design{servers, 1, 2100, false}, true), explorer.CheckOptions{})
+		opts := explorer.CheckOptions{Symmetry: explorer.SymmetryKept}
+		r, err := explorer.Check(t.Context(), rollout(design{servers, 1, 2100, false}, true), opts)
 		if err != nil {
 			t.Fatal(err)
 		}

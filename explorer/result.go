@@ -399,8 +399,8 @@ type Coverage struct {
 	MaxOut      int
 	// Fingerprints is the kind on which the digests, and the counts of new states by action, depend.
 	Fingerprints Fingerprints
-	// Symmetry says whether the check has chosen to do without a symmetry, on which all counts depend.
-	Symmetry SymmetryUse `json:"-"`
+	// Symmetry is SymmetryLeft if the check has chosen to do without a sound symmetry, and otherwise empty.
+	Symmetry SymmetryUse `json:",omitempty"`
 }
 
 // ActionCount counts the steps of an action.

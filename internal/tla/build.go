@@ -221,7 +221,7 @@ func (b *builder) behaviours(spec *temporal.Spec) (*machine.Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	reductions, err := b.reductions(spec.Next)
+	reductions, err := b.reductions(spec.Next, actions)
 	if err != nil {
 		return nil, err
 	}

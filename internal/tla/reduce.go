@@ -21,7 +21,7 @@ type reductions struct {
 	at    source.Pos                  // to which failures of operations on values are attributed
 }
 
-func (b *builder) reductions(next ir.Expr) (*reductions, error) {
+func (b *builder) reductions(next ir.Expr, actions []*eval.Action) (*reductions, error) {
 	r := new(reductions)
 	if n := b.Config.Symmetry; n.Text != "" {
 		e, err := b.expression("SYMMETRY", n, ir.ConstantLevel)
@@ -39,7 +39,7 @@ func (b *builder) reductions(next ir.Expr) (*reductions, error) {
 		if r.group, r.at = append([]*value.Perm{nil}, group...), n.At; len(group) > 0 {
 			b.in.Symmetry = fmt.Sprintf("%s (%d permutations)", n.Text, len(r.group))
 			b.in.Renamings, b.in.Reversal = len(r.group), 1+value.Reversal(group)
-			b.in.MayBeAsymmetric = b.watchSymmetry(next, group)
+			b.watchSymmetry(next, actions, group)
 		}
 	}
 	if n := b.Config.View; n.Text != "" {

@@ -87,3 +87,31 @@ X == x`
 		t.Errorf("got %s, want a violation", counts(r))
 	}
 }
+
+func TestOnlyUnevenActionsAreCompared(t *testing.T) {
+	const body = `CONSTANT P, A VARIABLE x
+Init == x \in P
+Go(p) == x' = p
+Stay == x' = x
+Pick == x' = CHOOSE p \in P : TRUE
+Even == Stay \/ \E p \in P : Go(p)
+Picks == Stay \/ Pick
+Passes == Stay \/ Go(A)
+Ranges == Stay \/ \E p \in P \ {A} : Go(p)
+Some == (CHOOSE p \in P : TRUE) \in P
+Any == x \in P
+Perms == Permutations(P)`
+	for config, want := range map[string][2]bool{
+		"Even INVARIANT Some": {false, false}, "Even INVARIANT Some CONSTRAINT Any": {true, true},
+		"Picks": {false, true}, "Passes": {true, true}, "Ranges": {true, true},
+	} {
+		m := mustLoad(t, body, "CONSTANT P = {a, b} A = a INIT Init SYMMETRY Perms NEXT "+config)
+		if _, err := explorer.Check(t.Context(), m, explorer.CheckOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		isUneven := m.Untyped().Interpreted.HasUnevenSteps
+		if got := [2]bool{isUneven(0), isUneven(1)}; got != want {
+			t.Errorf("%s: got %v, want %v", config, got, want)
+		}
+	}
+}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/tla/config"
+	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
 )
@@ -18,18 +19,68 @@ var (
 	evenOperators = []string{":>", "@@", "Permutations", "Assert", "Print", "PrintT", "Min", "Max", "Range"}
 )
 
-// watchSymmetry returns machine.Interpretation.MayBeAsymmetric. The initial states need not be symmetric. A CHOOSE
-// counts from its first pick on, because later states may take that pick from a cache.
-func (b *builder) watchSymmetry(next ir.Expr, group []*value.Perm) func() bool {
-	c, roots := b.Config, []ir.Expr{next}
-	for _, n := range slices.Concat(c.Invariants, c.Properties, c.Constraints, c.ActionConstraints, c.Possible) {
-		if d, err := config.Lookup(b.Spec, n); err == nil { // otherwise the module is refused
-			roots = append(roots, reference(d))
+// watchSymmetry sets MayBeAsymmetric and HasUnevenSteps. The initial states need not be symmetric.
+func (b *builder) watchSymmetry(next ir.Expr, actions []*eval.Action, group []*value.Perm) {
+	c, known := b.Config, map[*ir.Def]bool{}
+	named := func(names ...[]config.Name) (roots []ir.Expr) {
+		for _, n := range slices.Concat(names...) {
+			if d, err := config.Lookup(b.Spec, n); err == nil { // otherwise the module is refused
+				roots = append(roots, reference(d))
+			}
+		}
+		return roots
+	}
+	ofSteps, isDisjunct := named(c.Properties, c.Constraints, c.ActionConstraints, c.Possible), map[ir.Expr]bool{}
+	if len(c.Constraints)+len(c.ActionConstraints) > 0 { // only a step leads to the test of an excluded state
+		ofSteps = append(ofSteps, named(c.Invariants)...)
+	}
+	var ofActions []func() bool
+	for _, a := range actions {
+		ofActions = append(ofActions, b.suspicion(a.Disjuncts, group, known))
+		for _, e := range a.Disjuncts {
+			isDisjunct[e] = true
 		}
 	}
-	named, known, choices := false, map[*ir.Def]bool{}, []source.Pos(nil)
+	ofAll := b.suspicion(around(next, isDisjunct, ofSteps), group, known)
+	b.in.HasUnevenSteps = func(action int) bool { return ofAll() || ofActions[action]() }
+	b.in.MayBeAsymmetric = b.suspicion(slices.Concat([]ir.Expr{next}, ofSteps, named(c.Invariants)), group, known)
+}
+
+// around appends the expressions of a next-state relation that are outside its disjuncts, such as the sets of
+// quantifiers and the arguments of actions. It adds what it has visited to skipped, which has the disjuncts.
+func around(e ir.Expr, skipped map[ir.Expr]bool, all []ir.Expr) []ir.Expr {
+	if skipped[e] {
+		return all
+	}
+	skipped[e] = true
+	switch e := e.(type) {
+	case *ir.Builtin: // a disjunction
+		for _, part := range e.Args {
+			all = around(part, skipped, all)
+		}
+		return all
+	case *ir.Binder:
+		for _, bound := range e.Bounds {
+			all = append(all, bound.Set)
+		}
+		return around(e.Body, skipped, all)
+	case *ir.Let:
+		return around(e.Body, skipped, all)
+	case *ir.Apply:
+		return around(e.Def.Body, skipped, append(all, e.Args...))
+	}
+	return append(all, e)
+}
+
+// suspicion returns a function that is true once some formulas may have treated the values of a group differently. A
+// CHOOSE counts from its first pick on, because later states may take that pick from a cache.
+func (b *builder) suspicion(roots []ir.Expr, group []*value.Perm, known map[*ir.Def]bool) func() bool {
+	isNamed, choices := false, []source.Pos(nil)
 	for _, root := range roots {
-		named = named || b.singlesOut(root, group, known)
+		if root == nil { // the set of an unbounded quantifier
+			continue
+		}
+		isNamed = isNamed || b.singlesOut(root, group, known)
 		ir.Reach(root, func(e ir.Expr) bool {
 			if binder, ok := e.(*ir.Binder); ok && binder.Kind == ir.Choose {
 				choices = append(choices, e.Pos())
@@ -38,7 +89,7 @@ func (b *builder) watchSymmetry(next ir.Expr, group []*value.Perm) func() bool {
 		})
 	}
 	hasPicked := func(at source.Pos) bool { _, picked := b.picks.Load(at); return picked }
-	return func() bool { return named || slices.ContainsFunc(choices, hasPicked) }
+	return func() bool { return isNamed || slices.ContainsFunc(choices, hasPicked) }
 }
 
 // singlesOut reports whether a formula may treat the values that a group permutes differently, other than by CHOOSE.

@@ -17,8 +17,8 @@ import (
 // FirstTag is the least tag. The guard of a network in a lane is the tag of its Numbered.
 const FirstTag = 1 << 12
 
-// tagged finds a Numbered by its tag.
-var tagged [FirstTag]atomic.Pointer[Numbered]
+// byTag finds a Numbered by its tag.
+var byTag [FirstTag]atomic.Pointer[Numbered]
 
 // guarded is the memory of a struct that is marked Guarded.
 type guarded struct {
@@ -50,7 +50,7 @@ func NumberedBy(guard uint16) *Numbered {
 	if guard < FirstTag {
 		return nil
 	}
-	return tagged[guard%FirstTag].Load()
+	return byTag[guard%FirstTag].Load()
 }
 
 // newNumbered returns nil if no tag is free. The tag is given back when the lanes are no longer in use.
@@ -58,9 +58,9 @@ func (x *Lanes) newNumbered(n *node, hashed *list, compare func(a, b unsafe.Poin
 	t := &Numbered{stride: n.stride, inverse: 1<<32/uint64(n.stride) + 1}
 	t.init(x.l, n, hashed, compare)
 	t.makeRoom(leastRoom)
-	for k := range tagged {
-		if t.tag = uint16(FirstTag + k); tagged[k].CompareAndSwap(nil, t) {
-			runtime.AddCleanup(x, func(k int) { tagged[k].Store(nil) }, k)
+	for k := range byTag {
+		if t.tag = uint16(FirstTag + k); byTag[k].CompareAndSwap(nil, t) {
+			runtime.AddCleanup(x, func(k int) { byTag[k].Store(nil) }, k)
 			return t
 		}
 	}

@@ -21,6 +21,7 @@ type interpreted struct {
 	key        []uint64 // of the current state, after Fingerprint with reductions
 	successors []uint64
 	own        uint64 // the fingerprint of the parent, or 0 if it was not computed
+	skipped    []bool // by action, or nil: Expand leaves it out
 	logged     []uint64
 	cursor     logCursor
 	remade     bool // the current state was read from a log
@@ -100,6 +101,9 @@ func (w *interpreted) Expand(sink Sink, _ bool) (successors int) {
 		w.logged = make([]uint64, loggedSize)
 	}
 	for a, act := range w.actions {
+		if w.skipped != nil && w.skipped[a] {
+			continue
+		}
 		w.doing = act.Name
 		w.successors = w.session.Successors(w.successors[:0], a, w.from)
 		count := len(w.successors) / n

@@ -111,8 +111,13 @@ func (p *Probe) differs(other []uint64) string {
 
 // Asymmetry names a definition that treats a state and one of its images differently, or returns "". It tries all
 // images unless there are more than most, and otherwise the reversed order and one that the state's hash selects.
-func (p *Probe) Asymmetry(encoded []byte, most int) string {
+// If isWatched is set, this process has evaluated all formulas in the state, and only uneven actions are compared.
+func (p *Probe) Asymmetry(encoded []byte, most int, isWatched bool) string {
 	w, in := p.w, p.w.Interpreted
+	w.skipped = w.skipped[:0]
+	for a := range w.actions {
+		w.skipped = append(w.skipped, isWatched && !in.HasUnevenSteps(a))
+	}
 	w.by = Reductions{Symmetry: true}
 	w.LoadRaw(encoded)
 	images := [][]uint64{slices.Clone(w.from)}
@@ -160,7 +165,7 @@ type viewClass struct {
 // It visits no states with further views once it has so many.
 func (p *Probe) TestView(ctx context.Context, starts func(States, func()), views int) (culprit string, complete bool) {
 	w, words := p.w, p.w.Interpreted.Words
-	w.by, complete = Reductions{View: true}, true
+	w.by, w.skipped, complete = Reductions{View: true}, nil, true
 	seen, classes, queue := map[uint64]bool{}, map[uint64]viewClass{}, [][]uint64(nil)
 	idle, inLevel := 0, 0 // the levels since the last new view, and the states that are left of this level
 	admit := func(reached []uint64) {

@@ -94,7 +94,10 @@ func more(dir string, rms int) (all []*contender) {
 		binary := filepath.Join(dir, "rumur-"+pack)
 		all = append(all, &contender{
 			name: "Rumur, 2 threads, --pack-state " + pack, states: "states,",
-			build:   func(ctx context.Context) error { return buildRumur(ctx, dir, binary, rms, pack) },
+			build: func(ctx context.Context) error {
+				sized := map[string]string{"const N: 3;": fmt.Sprintf("const N: %d;", rms)}
+				return buildRumur(ctx, "internal/dev/bench/twophase/twophase.m", binary, sized, "--threads", "2", "--pack-state", pack)
+			},
 			command: []string{binary},
 		})
 	}
@@ -117,19 +120,24 @@ func (w *work) buildSpin(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := do(ctx, dir, "spin", slices.Concat([]string{"-a"}, w.defines, []string{model})...); err != nil {
-		return err
-	}
-	return do(ctx, dir, "cc", "-O3", "-w", "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=16000", "-o", "pan", "pan.c")
+	return buildSpin(ctx, model, filepath.Join(dir, "pan"), w.defines, "-DSAFETY")
 }
 
-func buildRumur(ctx context.Context, dir, binary string, rms int, pack string) error {
-	model := binary + ".m"
-	sized := map[string]string{"const N: 3;": fmt.Sprintf("const N: %d;", rms)}
-	if err := instance("internal/dev/bench/twophase/twophase.m", model, sized); err != nil {
+func buildSpin(ctx context.Context, model, binary string, defines []string, search string) error {
+	dir := filepath.Dir(binary)
+	if err := do(ctx, dir, "spin", slices.Concat([]string{"-a"}, defines, []string{model})...); err != nil {
 		return err
 	}
-	if err := do(ctx, dir, "rumur", "--deadlock-detection", "off", "--threads", "2", "--pack-state", pack, "--output", binary+".c", model); err != nil {
+	return do(ctx, dir, "cc", "-O3", "-w", search, "-DNOREDUCE", "-DMEMLIM=16000", "-o", binary, "pan.c")
+}
+
+func buildRumur(ctx context.Context, model, binary string, constants map[string]string, flags ...string) error {
+	dir, sized := filepath.Dir(binary), binary+".m"
+	if err := instance(model, sized, constants); err != nil {
+		return err
+	}
+	flags = append(flags, "--deadlock-detection", "off", "--output", binary+".c", sized)
+	if err := do(ctx, dir, "rumur", flags...); err != nil {
 		return err
 	}
 	return do(ctx, dir, "cc", "-O3", "-w", "-march=native", "-o", binary, binary+".c", "-lpthread")
