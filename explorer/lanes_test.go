@@ -286,6 +286,80 @@ type ping struct{ Kind, Round int }
 
 func (p ping) Ends() (from, to any) { return p.Kind % 2, "b" }
 
+// crate is a message with collections.
+type crate struct {
+	Items spec.Seq[int8]
+	Marks spec.Vec[int8, [2]int8]
+}
+
+func (c crate) Ends() (from, to any) { return c.Marks.Len(), "b" }
+
+func newCrate(k int) (c crate) {
+	if c.Items = spec.SeqOf([]int8{1, 2}[:k/2+k/3]...); k%2 == 1 {
+		c.Marks.Append(3)
+	}
+	return c
+}
+
+// shipper walks as cube does, while two equal messages with a sequence are in flight.
+type shipper struct {
+	At   [3]uint8
+	Kept spec.Seq[int8]
+	Net  spec.MessageBag[crate]
+}
+
+// Lanes share the slices of equal messages, so no step may change one.
+func TestLanesKeepTheSlicesOfMessages(t *testing.T) {
+	crates := func(s *shipper) spec.Channel[crate] { return &s.Net }
+	isLate := func(s *shipper) bool { return s.At[0] == 9 && s.At[1] > 5 && s.Kept.Len() == 0 }
+	late := func(act func(*shipper)) spec.Action[shipper] {
+		return spec.Do("Odd", func(s *shipper) bool {
+			if !isLate(s) {
+				return false
+			}
+			s.Kept = spec.SeqOf[int8](5)
+			act(s)
+			return true
+		})
+	}
+	for name, c := range map[string]struct {
+		want string
+		odd  spec.Action[shipper]
+	}{
+		"received": {"holds", spec.Receive("Odd", crates, func(s *shipper, m crate) bool {
+			if !isLate(s) {
+				return false
+			}
+			*m.Items.At(1)++
+			s.Kept = m.Items
+			return true
+		})},
+		"in flight": {"holds", late(func(s *shipper) {
+			for m := range s.Net.All() {
+				*m.Items.At(1)++
+			}
+		})},
+		"after sending": {"error", late(func(s *shipper) { s.Net.Send(crate{Items: s.Kept}); *s.Kept.At(1) = 7 })},
+	} {
+		got := inLanes(t, explorer.CheckOptions{}, func() spec.Checkable {
+			var first shipper
+			first.Net.Send(newCrate(2))
+			first.Net.Send(newCrate(2))
+			step := spec.ForAll("Step", spec.Range(0, 2), func(s *shipper, k int) bool {
+				s.At[k] = (s.At[k] + 1) % 12
+				return true
+			})
+			return spec.Model[shipper]{
+				Name: "shipper", Init: spec.Only(first), Actions: []spec.Action[shipper]{step, c.odd},
+				MayBeUnused: map[string]bool{"Odd": true},
+			}
+		})
+		if got.word() != c.want {
+			t.Errorf("%s: got %.300s; want %s", name, fmt.Sprint(got.summary()), c.want)
+		}
+	}
+}
+
 // bazaar has every kind of network.
 type bazaar[M any] struct {
 	Sent, Turn int8
@@ -320,7 +394,7 @@ func randomBazaar[M interface{ Ends() (from, to any) }](seed uint64, message fun
 			func(s *S, _ M) { s.Role = strings.Repeat("r", int(s.Turn)) },
 			func(s *S, m M) { s.Bags[0].Drop(m); s.Links.Drop(m) },
 			func(s *S, _ M) { s.Bags[1].Drop(own); s.Links.Drop(own) },
-			func(s *S, _ M) { s.Links.DropFunc(func(m M) bool { return any(m) == any(own) }) },
+			func(s *S, _ M) { s.Links.DropFunc(func(m M) bool { return reflect.DeepEqual(m, own) }) },
 			func(s *S, _ M) { s.Bags[0], s.Bags[1] = s.Bags[1], s.Bags[0] },
 			func(s *S, _ M) { s.Log = spec.SeqOf(s.Turn) },
 		}
@@ -357,7 +431,7 @@ func randomBazaar[M interface{ Ends() (from, to any) }](seed uint64, message fun
 		m.Constraints = []spec.Constraint[S]{{Name: "short", Holds: func(s *S) bool { return s.Links.Len() < 3 }}}
 	}
 	isBad := func(was, now *S, step spec.Step) error {
-		isAimed := step.Action == "A1" && step.Args()[0] == any(message(2))
+		isAimed := step.Action == "A1" && fmt.Sprint(step.Args()[0]) == fmt.Sprint(message(2))
 		return errorIf(isAimed && was.Sent == 5 && now.Turn == 2)
 	}
 	m.Properties = []spec.Property[S]{
@@ -373,8 +447,11 @@ func TestLanesChangeNoResult(t *testing.T) {
 	for seed := range uint64(60) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			e := inLanes(t, explorer.CheckOptions{Liveness: seed%5 == 0}, func() spec.Checkable {
-				if seed%2 == 0 {
+				switch seed % 7 {
+				case 0, 1:
 					return randomBazaar(seed, func(k int) ping { return ping{k, -k} })
+				case 2, 3:
+					return randomBazaar(seed, newCrate)
 				}
 				return randomBazaar(seed, func(k int) flyer { return flyer{uint8(k % 2), 1, "abc"[:k]} })
 			})

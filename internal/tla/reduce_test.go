@@ -99,10 +99,10 @@ Picks == Stay \/ Pick
 Passes == Stay \/ Go(A)
 Ranges == Stay \/ \E p \in P \ {A} : Go(p)
 Some == (CHOOSE p \in P : TRUE) \in P
-Any == x \in P
+Within == x \in P
 Perms == Permutations(P)`
 	for config, want := range map[string][2]bool{
-		"Even INVARIANT Some": {false, false}, "Even INVARIANT Some CONSTRAINT Any": {true, true},
+		"Even INVARIANT Some": {false, false}, "Even INVARIANT Some CONSTRAINT Within": {true, true},
 		"Picks": {false, true}, "Passes": {true, true}, "Ranges": {true, true},
 	} {
 		m := mustLoad(t, body, "CONSTANT P = {a, b} A = a INIT Init SYMMETRY Perms NEXT "+config)

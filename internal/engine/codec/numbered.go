@@ -29,14 +29,28 @@ type guarded struct {
 // Numbered has the messages of one network in all lanes.
 type Numbered struct {
 	messageTable
-	tag     uint16
-	stride  uintptr
-	inverse uint64 // of stride, times 2^32
+	exposure *Exposure // nil unless its messages can have slices
+	tag      uint16
+	stride   uintptr
+	inverse  uint64 // of stride, times 2^32
 
 	messages     unsafe.Pointer
 	numbers      []Number // of the messages, of which there is room for as many
 	used, loaded int      // so many are in use, and were when the states had been decoded
 	isCramped    bool     // there was no room for a slice
+}
+
+// Exposure notices that a step has seen the slices of messages in a table. It might change them for all lanes.
+type Exposure struct {
+	IsWatched bool // a step is running
+	HasBegun  bool
+}
+
+// Expose is called before the model's code gets messages that are no deep copies. t may be nil.
+func (t *Numbered) Expose() {
+	if t != nil && t.exposure != nil && t.exposure.IsWatched {
+		t.exposure.HasBegun = true
+	}
 }
 
 // The limits of the room for messages.
@@ -57,7 +71,9 @@ func NumberedBy(guard uint16) *Numbered {
 func (x *Lanes) newNumbered(n *node, hashed *list, compare func(a, b unsafe.Pointer) int) *Numbered {
 	t := &Numbered{stride: n.stride, inverse: 1<<32/uint64(n.stride) + 1}
 	t.init(x.l, n, hashed, compare)
-	t.makeRoom(leastRoom)
+	if t.makeRoom(leastRoom); len(n.owns) > 0 {
+		t.exposure = x.Exposure
+	}
 	for k := range byTag {
 		if t.tag = uint16(FirstTag + k); byTag[k].CompareAndSwap(nil, t) {
 			runtime.AddCleanup(x, func(k int) { byTag[k].Store(nil) }, k)
@@ -107,7 +123,7 @@ func (t *Numbered) cut(n int) (Slice, []Number, bool) {
 	return Slice{unsafe.Add(t.messages, uintptr(at)*t.stride), n, n}, t.numbers[at:][:n], true
 }
 
-// put copies n messages as bytes. The garbage collector need not see that, since the table has all their strings.
+// put copies n messages as bytes. The garbage collector need not see that, since the table has all that they point to.
 func (t *Numbered) put(to *Slice, at int, from *Slice, first, n int) {
 	if size := uintptr(n) * t.stride; n > 0 {
 		copy(bytesAt(t.At(to, at), size), bytesAt(t.At(from, first), size))
@@ -151,10 +167,11 @@ func (t *Numbered) Send(s *Slice) bool {
 // the caller must do that.
 func (t *Numbered) Drop(s *Slice) (found, done bool) {
 	old, hasNumbers := t.Of(s)
-	if !hasNumbers {
+	n := t.numberStaged()
+	if !hasNumbers || n == 0 {
 		return false, false
 	}
-	k := slices.Index(old, t.numberStaged())
+	k := slices.Index(old, n)
 	return k >= 0, k < 0 || t.Delete(s, old, k)
 }
 
@@ -188,7 +205,11 @@ func (t *Numbered) decode(to *guarded, b []byte, mem *Scratch) []byte {
 	for k := 0; k < len(numbers) && hasNumbers; k++ {
 		n = t.numberFirst(rest, n)
 		numbers[k], rest, hasNumbers = n, rest[t.known[n].size:], n != 0
-		move(t.At(&all, k), t.At(&t.values, int(n)), t.stride)
+		if to, from := t.At(&all, k), t.At(&t.values, int(n)); t.stride > 16 && t.stride <= 32 {
+			moveUpTo32(to, from, t.stride)
+		} else {
+			move(to, from, t.stride)
+		}
 	}
 	if !hasNumbers {
 		all = mem.arenas[t.node.arena].cut(int(count), false)

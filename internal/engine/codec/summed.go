@@ -19,7 +19,7 @@ func (l *Layout) Summed(c *Counters) *Layout {
 		switch {
 		case g.dyn == nil:
 			fixed = append(fixed, g.runs...)
-		case g.dyn.dyn.network && hasPlainMessages(g.dyn.dyn):
+		case g.dyn.dyn.network && g.dyn.dyn.stride > 0:
 			n := g.dyn.dyn
 			summed.lists = append(summed.lists, list{at: g.dyn.off + n.off, stride: n.stride, text: n.groups, sorted: n.sorted})
 		default:

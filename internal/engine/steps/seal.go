@@ -30,6 +30,12 @@ func (s Seal) isSealed() bool { return s != 0 && s < codec.FirstTag }
 // Numbered returns the numbers of a network's messages, or nil.
 func (s Seal) Numbered() *codec.Numbered { return codec.NumberedBy(uint16(s)) }
 
+// Expose is Check before a read that hands out messages, and with them their slices.
+func (s Seal) Expose() {
+	s.Check()
+	s.Numbered().Expose()
+}
+
 // Check counts the read of a network that s has sealed, and panics with a SealedRead.
 func (s Seal) Check() {
 	if s.isSealed() {

@@ -92,10 +92,6 @@ func compareShapes(ctx context.Context, runs int, only string) error {
 	if err := do(ctx, "", "go", "build", "-o", dir, "./cmd/mcheck", "./internal/dev/bench/shapes"); err != nil {
 		return err
 	}
-	// Each check must search, and not find its result in a cache.
-	if err := os.Setenv("MCHECK_CACHE", "off"); err != nil {
-		return err
-	}
 	table, worst, worstCheck := tabwriter.NewWriter(os.Stdout, 0, 8, 2, ' ', 0), 0.0, ""
 	fmt.Fprintln(table, "check\tstates\tpeer\tits CPU s\tour CPU time over that")
 	for _, s := range shapes {
