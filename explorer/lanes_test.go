@@ -49,6 +49,7 @@ func (e ending) summary() []any {
 func inLanes(t *testing.T, o explorer.CheckOptions, model func() spec.Checkable) (first ending) {
 	t.Helper()
 	defer explorer.SetStrictStates(explorer.SetStrictStates(4))
+	allFields := cmp.Exporter(func(reflect.Type) bool { return true })
 	for k, lanes := range []bool{false, true, true} {
 		undo := explorer.SetLanes(lanes)
 		o.Workers = 1 + k/2*2
@@ -60,7 +61,7 @@ func inLanes(t *testing.T, o explorer.CheckOptions, model func() spec.Checkable)
 		}
 		if k == 0 {
 			first = e
-		} else if diff := cmp.Diff(first.summary(), e.summary(), cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" {
+		} else if diff := cmp.Diff(first.summary(), e.summary(), allFields); diff != "" {
 			t.Errorf("with lanes and %d workers:\n%s", o.Workers, diff)
 		}
 	}
@@ -422,7 +423,8 @@ func randomBazaar[M interface{ Ends() (from, to any) }](seed uint64, message fun
 		case 0:
 			m.Actions = append(m.Actions, spec.ForEach(name, func(s *S) iter.Seq[M] { return from(s).All() }, act))
 		case 1:
-			m.Actions = append(m.Actions, spec.Receive(name, from, act).Bound("early", func(s *S, _ M) bool { return s.Sent < 4 }))
+			isEarly := func(s *S, _ M) bool { return s.Sent < 4 }
+			m.Actions = append(m.Actions, spec.Receive(name, from, act).Bound("early", isEarly))
 		default:
 			m.Actions = append(m.Actions, spec.Receive(name, from, act))
 		}

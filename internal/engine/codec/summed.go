@@ -21,7 +21,8 @@ func (l *Layout) Summed(c *Counters) *Layout {
 			fixed = append(fixed, g.runs...)
 		case g.dyn.dyn.network && g.dyn.dyn.stride > 0:
 			n := g.dyn.dyn
-			summed.lists = append(summed.lists, list{at: g.dyn.off + n.off, stride: n.stride, text: n.groups, sorted: n.sorted})
+			network := list{at: g.dyn.off + n.off, stride: n.stride, text: n.groups, sorted: n.sorted}
+			summed.lists = append(summed.lists, network)
 		default:
 			summed.encoded = append(summed.encoded, g)
 		}

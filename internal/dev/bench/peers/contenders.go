@@ -96,7 +96,8 @@ func more(dir string, rms int) (all []*contender) {
 			name: "Rumur, 2 threads, --pack-state " + pack, states: "states,",
 			build: func(ctx context.Context) error {
 				sized := map[string]string{"const N: 3;": fmt.Sprintf("const N: %d;", rms)}
-				return buildRumur(ctx, "internal/dev/bench/twophase/twophase.m", binary, sized, "--threads", "2", "--pack-state", pack)
+				const model = "internal/dev/bench/twophase/twophase.m"
+				return buildRumur(ctx, model, binary, sized, "--threads", "2", "--pack-state", pack)
 			},
 			command: []string{binary},
 		})

@@ -6,10 +6,12 @@ import (
 	"github.com/mcheck/mcheck/spec"
 )
 
+// Server is one of the servers.
 type Server struct{ spec.Index }
 
 func (s Server) String() string { return spec.Name("s", s) }
 
+// Node is the state of one server.
 type Node struct {
 	Term     int
 	Leader   bool
@@ -17,17 +19,20 @@ type Node struct {
 	Votes    spec.Subset[Server]
 }
 
+// VoteState is the state of an election.
 type VoteState struct {
 	Nodes   spec.Fn[Server, Node, [5]Node]
 	Network spec.MessageBag[Message]
 }
 
+// Message asks for a vote, or gives one.
 type Message struct {
 	Type     string
 	From, To Server
 	Term     int
 }
 
+// Ends returns the sender and the receiver.
 func (m Message) Ends() (from, to any) { return m.From, m.To }
 
 // Vote elects a leader among n servers, in at most k terms.
