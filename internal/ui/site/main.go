@@ -154,12 +154,15 @@ var notInlined = []string{
 	"internal/show/...", "internal/check/...", "internal/exercise/...", "internal/ui/...", "internal/model/...",
 	"internal/base/...", "internal/engine/audit", "internal/engine/checkpoint/...", "internal/engine/ltl",
 	"internal/engine/overflow", "internal/question", "internal/tla/syntax", "internal/tla/resolve",
-	"internal/tla/pluscal", "catalog", "models/raft/examlogs", "models/paxos/examrows",
+	"internal/tla/pluscal", "catalog", "models/raft/examlogs", "models/paxos/examrows", "internal/engine/counters",
+	"internal/engine/gaps", "internal/engine/spool", "internal/job", "internal/prove/...",
 }
 
 // libraryNotInlined lists such packages of the standard library.
 var libraryNotInlined = []string{
 	"encoding/json", "regexp/...", "text/...", "go/...", "os", "time", "math/big", "fmt", "compress/...", "syscall/...",
+	"reflect", "strconv", "strings", "unicode/...", "crypto/...", "encoding/base64", "encoding/hex", "io/...", "context",
+	"net/...", "bufio", "path/...", "internal/poll", "internal/strconv",
 }
 
 // build compiles a program with the entries that have these symbols, and packs it.

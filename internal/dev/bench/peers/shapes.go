@@ -93,7 +93,7 @@ func compareShapes(ctx context.Context, runs int, only string) error {
 		return err
 	}
 	table, worst, worstCheck := tabwriter.NewWriter(os.Stdout, 0, 8, 2, ' ', 0), 0.0, ""
-	fmt.Fprintln(table, "check\tstates\tpeer\tits CPU s\tour CPU time over that")
+	_, _ = fmt.Fprintln(table, "check\tstates\tpeer\tits CPU s\tour CPU time over that")
 	for _, s := range shapes {
 		if !strings.Contains(s.check, only) {
 			continue
@@ -103,11 +103,12 @@ func compareShapes(ctx context.Context, runs int, only string) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.check, err)
 		}
-		fmt.Fprintf(table, "%s\t%d\t%s\t%.1f\t%.2f\n", s.check, s.distinct, peer.name, median(peer.cpu).Seconds(), ratio)
+		seconds := median(peer.cpu).Seconds()
+		_, _ = fmt.Fprintf(table, "%s\t%d\t%s\t%.1f\t%.2f\n", s.check, s.distinct, peer.name, seconds, ratio)
 		if ratio > worst {
 			worst, worstCheck = ratio, s.check
 		}
 	}
-	fmt.Fprintf(table, "worst: %s\t\t\t\t%.2f\n", worstCheck, worst)
+	_, _ = fmt.Fprintf(table, "worst: %s\t\t\t\t%.2f\n", worstCheck, worst)
 	return table.Flush()
 }
