@@ -72,3 +72,28 @@ func TestReportWithTheEarlierMeaningOfTaken(t *testing.T) {
 		}
 	}
 }
+
+type stepper struct{ spec.Index }
+
+// Three counters up to 24 have 25^3 states, and 2,925 with symmetry.
+func TestReportWithoutItsSymmetryVerifies(t *testing.T) {
+	type counts = spec.Fn[stepper, int, [3]int]
+	steppers := spec.NewDomain[stepper](3)
+	m := spec.Model[counts]{
+		Name: "mine", Init: spec.Only(counts{}), Domains: []spec.AnyDomain{steppers}, Symmetry: []spec.AnyDomain{steppers},
+		Actions: []spec.Action[counts]{spec.ForAll("Count", steppers.All(), func(s *counts, p stepper) bool {
+			s.Set(p, (s.Get(p)+1)%25)
+			return true
+		})},
+	}
+	build := func(catalog.Constants) (spec.Checkable, error) { return m, nil }
+	own := editedCopy{entry: catalog.Entry{Name: "mine", Doc: "counts", New: build}}
+	own.expect(t, "", 0, "15,625 distinct")
+	own.expect(t, "--certify", 0, "2,925 distinct")
+	dir := filepath.Join(t.TempDir(), "report")
+	own.expect(t, "report --short --out "+dir, 0)
+	var out strings.Builder
+	if status := Run(t.Context(), []string{"mine", "verify", dir}, nil, &out, &out, own.entry); status != 0 {
+		t.Errorf("got status %d and:\n%s", status, &out)
+	}
+}

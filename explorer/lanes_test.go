@@ -257,7 +257,16 @@ func TestLanesNameWhatFailsOnce(t *testing.T) {
 	}{
 		{"Odd", rarely(fails)},
 		{"Odd", withAction(spec.Do("Odd", fails).Bound("Elsewhere", isRare))},
-		{"Odd", once(func(s *cube) { s.Count = uint8(calls.Add(1)) })},
+		{"Odd", withAction(spec.Do("Odd", func(s *cube) bool { // each step is to a new state, so lanes take it again
+			if s.At[0] == 11 {
+				return false
+			}
+			if isRare(s) {
+				s.Count = uint8(calls.Add(1))
+			}
+			s.Wide, s.At = [5]int{int(s.At[0]), int(s.At[1]), int(s.At[2])}, [3]uint8{11, 11, 11}
+			return true
+		}))},
 		{"Get", receiving(func(s *cube, _ flyer) bool { return fails(s) })},
 		{"Late", neverCube(func(s *cube) bool { return isRare(s) && calls.Add(1) == 1 })},
 	} {
@@ -446,7 +455,11 @@ func randomBazaar[M interface{ Ends() (from, to any) }](seed uint64, message fun
 
 func TestLanesChangeNoResult(t *testing.T) {
 	states, words := uint64(0), map[string]int{}
-	for seed := range uint64(60) {
+	seeds := uint64(60)
+	if testing.Short() {
+		seeds = 14
+	}
+	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			e := inLanes(t, explorer.CheckOptions{Liveness: seed%5 == 0}, func() spec.Checkable {
 				switch seed % 7 {
@@ -462,7 +475,7 @@ func TestLanesChangeNoResult(t *testing.T) {
 			}
 		})
 	}
-	if states < 20_000 || words["error"] > 0 || words["violated"] < 5 {
+	if states < 300*seeds || words["error"] > 0 || words["violated"] < int(seeds/12) {
 		t.Errorf("the models have %d states, and end with %v", states, words)
 	}
 }

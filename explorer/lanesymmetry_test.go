@@ -138,3 +138,24 @@ func TestFewRenamingsAreLeftOut(t *testing.T) {
 		}
 	}
 }
+
+// Without lanes a search writes the checkpoint of an earlier release, which had plain fingerprints and kept a symmetry.
+func TestCheckpointKeepsItsKindOfSearch(t *testing.T) {
+	for _, c := range []struct {
+		hadLanes, isSymmetric bool
+		want                  uint64
+	}{{true, false, 25 * 25 * 25}, {false, false, 25 * 25 * 25}, {false, true, 27 * 26 * 25 / 6}} {
+		m, _ := relayRace(3, 12)
+		if !c.isSymmetric {
+			m.Symmetry = nil
+		}
+		opts := explorer.Options{MaxStates: 1000, Checkpoints: &explorer.Checkpoints{Dir: t.TempDir()}}
+		undo := explorer.SetLanes(c.hadLanes)
+		first := checkAlone(t, m, explorer.CheckOptions{Options: opts})
+		undo()
+		opts.MaxStates, opts.Checkpoints.Resume = 0, true
+		if r := checkAlone(t, m, explorer.CheckOptions{Options: opts}); !first.Stopped || r.Distinct != c.want {
+			t.Errorf("%+v: got %d states after %d", c, r.Distinct, first.Distinct)
+		}
+	}
+}
