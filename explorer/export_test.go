@@ -80,3 +80,23 @@ func SetLanes(on bool) (undo func()) {
 	usesLanes = on
 	return func() { usesLanes = true }
 }
+
+// RunOutBeyond makes a search exceed its memory limit while it has more than so many states.
+func (o *Options) RunOutBeyond(states uint64) {
+	have, looks := uint64(0), 0
+	o.Memory = 1 << 30
+	o.Level = func(l Level) {
+		if have += l.States; l.Depth == 1 {
+			have = l.States
+		}
+	}
+	o.resident = func() uint64 {
+		if have <= states {
+			return 0
+		}
+		if looks++; looks > 2 { // the search looks twice before it stops, and then gives the memory back
+			return 0
+		}
+		return 1 << 31
+	}
+}

@@ -76,7 +76,7 @@ func (w *worker) chooseFingerprints() {
 	case s.rows != nil:
 		w.rows, s.fingerprints = s.rows.NewWorker(w.cert, s.pending), RowFingerprints
 		w.Observe(nil)
-	case s.maySum() && machine.UseSums(w.Worker):
+	case s.maySum() && !slices.Contains(w.activity.kinds, machine.Timeout) && machine.UseSums(w.Worker):
 		s.fingerprints = summedFingerprints
 	case s.opts.mayBeFast() && !endedPlain && s.opts.Order == BFS && s.opts.Bitstate == 0 && s.recording == nil:
 		if w.keys = machine.UseOrbitKeys(w.Worker); w.keys != nil {
@@ -85,7 +85,8 @@ func (w *worker) chooseFingerprints() {
 	}
 }
 
-// maySum reports whether only the workers of the search compute its fingerprints, and only its tables depend on them.
+// maySum reports whether only the workers of the search compute its fingerprints. In a model with timers, those also
+// decide which states are examined for hangs: see activity.note.
 func (s *search) maySum() bool {
 	o, p := &s.opts, &s.plan
 	isPlainSearch := o.Order == BFS && o.Bitstate == 0 && !o.Exact && s.recording == nil

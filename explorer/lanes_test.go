@@ -241,6 +241,17 @@ func TestLanesMissNoSlip(t *testing.T) {
 	}
 }
 
+// Each level has one state, so no state is left for the lanes when that one is watched.
+func TestLanesOfAChain(t *testing.T) {
+	count := spec.Do("Count", func(n *int) bool { *n++; return true }).Bound("Few", func(n *int) bool { return *n < 300 })
+	got := inLanes(t, explorer.CheckOptions{}, func() spec.Checkable {
+		return spec.Model[int]{Name: "chain", Init: spec.Only(0), Actions: []spec.Action[int]{count}, AllowDeadlock: true}
+	})
+	if got.Result == nil || got.Result.Distinct != 301 {
+		t.Errorf("got %v", got.summary())
+	}
+}
+
 // Code that fails only once cannot be explained by the worker that repeats the state.
 func TestLanesNameWhatFailsOnce(t *testing.T) {
 	defer explorer.SetStrictStates(explorer.SetStrictStates(4))
@@ -342,6 +353,14 @@ func TestLanesKeepTheSlicesOfMessages(t *testing.T) {
 			}
 			*m.Items.At(1)++
 			s.Kept = m.Items
+			return true
+		})},
+		"sent on": {"holds", spec.Receive("Odd", crates, func(s *shipper, m crate) bool {
+			if !isLate(s) {
+				return false
+			}
+			*m.Items.At(1), s.Kept = int8(s.At[2]%3), spec.SeqOf[int8](5) // each copy of m has the same address
+			s.Net.Send(crate{Items: m.Items})
 			return true
 		})},
 		"in flight": {"holds", late(func(s *shipper) {

@@ -120,6 +120,8 @@ func TestLanesTestTheSymmetry(t *testing.T) {
 
 // A runner has 2*laps+1 states. So n runners have that to the power n, and a multiset of n of them with symmetry.
 func TestFewRenamingsAreLeftOut(t *testing.T) {
+	var cramped explorer.CheckOptions
+	cramped.RunOutBeyond(5000)
 	for _, c := range []struct {
 		n, laps int
 		opts    explorer.CheckOptions
@@ -130,6 +132,7 @@ func TestFewRenamingsAreLeftOut(t *testing.T) {
 		{3, 4, explorer.CheckOptions{Symmetry: explorer.SymmetryLeft}, 9 * 9 * 9},
 		{3, 12, explorer.CheckOptions{Symmetry: explorer.SymmetryKept}, 27 * 26 * 25 / 6},
 		{3, 12, explorer.CheckOptions{Options: explorer.Options{MaxStates: 5000}}, 27 * 26 * 25 / 6},
+		{3, 12, cramped, 27 * 26 * 25 / 6},
 		{4, 7, explorer.CheckOptions{}, 18 * 17 * 16 * 15 / 24},
 	} {
 		m, _ := relayRace(c.n, c.laps)

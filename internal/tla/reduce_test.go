@@ -115,3 +115,16 @@ Perms == Permutations(P)`
 		}
 	}
 }
+
+// Elect singles out a value, but TakeOver has all of its steps. The two variables are equal or differ.
+func TestUnevenActionThatAnotherCovers(t *testing.T) {
+	const body = `CONSTANT P VARIABLES leader, x
+Init == leader \in P /\ x \in P
+Elect == leader' = (CHOOSE p \in P : TRUE) /\ UNCHANGED x
+TakeOver(p) == leader' = p /\ UNCHANGED x
+Next == Elect \/ \E p \in P : TakeOver(p)
+Perms == Permutations(P)`
+	if r := check(t, body, "CONSTANT P = {a, b} INIT Init NEXT Next SYMMETRY Perms", explorer.Options{}); r.Distinct != 2 {
+		t.Errorf("got %s, want 2 states", counts(r))
+	}
+}
