@@ -222,6 +222,9 @@ func describe(e *catalog.Entry) listed {
 	for _, f := range m.Fairness {
 		l.Fairness = append(l.Fairness, f.Name)
 	}
+	for _, f := range m.Finite {
+		l.Fairness = append(l.Fairness, f.Name)
+	}
 	return l
 }
 

@@ -12,7 +12,8 @@ import (
 // names it as a step that must go on. See Cut.AssumedToEnd.
 func isAssumedToEnd(m *machine.Machine, action int) bool {
 	kind := m.Actions[action].Environment
-	return (kind == machine.Request || kind.IsFault()) && machine.IsOwn(m) && !isDemanded(m, action)
+	mayStop := kind == machine.Request || kind.IsFault() || m.Stops(m.Actions[action].Name)
+	return mayStop && machine.IsOwn(m) && !isDemanded(m, action)
 }
 
 // isDemanded reports whether a fairness condition names an action.

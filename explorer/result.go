@@ -352,8 +352,9 @@ type TemporalStatus struct {
 // FairnessStatus is a conjunct of the model's fairness.
 type FairnessStatus struct {
 	Name       string
-	Conditions int  // it stands for: 1, or one for each instance or process that was ever enabled
-	Process    bool // it is about processes
+	Conditions int      // it stands for: 1, or one for each instance or process that was ever enabled
+	Process    bool     // it is about processes
+	Stops      []string `json:",omitempty"` // the actions of spec.Finitely; nil for other conjuncts
 	// Enabled is false if no step of it is possible in any state, so that the
 	// conjunct demands nothing.
 	Enabled bool

@@ -35,6 +35,8 @@ type Report struct {
 	Warnings []string // to be shown directly under the verdict
 	Unseen   []string // for the ledger: where mcheck could not look
 	Doubts   reservation.List
+
+	unread []string // the names in a model with processes whose sources were not found
 }
 
 // Annotate adds the report to the result of a search.
@@ -78,7 +80,11 @@ func Check(ctx context.Context, model spec.Checkable) (Report, error) {
 	if noteMapOrder(m, r.MapOrder); r.Reflects {
 		machine.NoteReflection(m)
 	}
-	return r.report(m.Name, m.HarmlessCalls)
+	report, err := r.report(m.Name, m.HarmlessCalls)
+	if s.HasProcesses && report.Unseen != nil {
+		report = unreadProcesses(report, s.Names)
+	}
+	return report, err
 }
 
 // A finding is a call on which the model depends.
@@ -179,7 +185,7 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 24
+const revision = 25
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map
@@ -223,9 +229,12 @@ func analyse(ctx context.Context, s subject) (r *result) {
 	for _, q := range p.analysed {
 		r.Reflects = r.Reflects || slices.Contains(q.Imports, "reflect")
 	}
+	for k := 0; s.HasProcesses && k < len(p.analysed); k++ {
+		r.Findings = append(r.Findings, carriedVariables(p.fset, p.analysed[k].files, s.Names)...)
+	}
 	if p.suspect() {
 		x := newIndex(p, s)
-		r.Findings, r.MapOrder = newFlow(x).run(), x.rolesUsingMapOrder()
+		r.Findings, r.MapOrder = append(r.Findings, newFlow(x).run()...), x.rolesUsingMapOrder()
 		r.Unseen = p.unseen
 	} else if p.hasMaps() {
 		r.MapOrder = newIndex(p, s).rolesUsingMapOrder()

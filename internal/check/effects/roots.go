@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/engine/steps"
 	"github.com/mcheck/mcheck/spec"
 )
 
@@ -22,6 +23,8 @@ type subject struct {
 	State string   // the name of the state's type
 	Names []string // of the model, its actions, its properties and its lemmas
 	Roots []root
+
+	HasProcesses bool
 }
 
 // A root is a function that the model holds.
@@ -46,6 +49,7 @@ func subjectOf(model spec.Checkable, m *machine.Model) subject {
 	if m.State != nil {
 		s.State, _, _ = strings.Cut(m.State.Name(), "[")
 	}
+	s.HasProcesses = slices.ContainsFunc(m.Actions, func(a *steps.Action) bool { return a != nil && a.Body != nil })
 	seen := map[uintptr]bool{}
 	s.collect(reflect.ValueOf(m), "the model", seen)
 	s.collect(reflect.ValueOf(model), "the model", seen) // m has wrappers in place of some functions

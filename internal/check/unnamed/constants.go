@@ -46,7 +46,7 @@ func Learn(m *machine.Model, embedded fs.FS, home string) {
 		dirs := []string{home}
 		for _, a := range m.Actions {
 			if a != nil { // compiling reports it
-				dirs = append(dirs, DirectoryOf(a.Update))
+				dirs = append(dirs, DirectoryOf(a.Code()))
 			}
 		}
 		for _, dir := range dirs {

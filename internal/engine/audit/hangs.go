@@ -178,7 +178,8 @@ func FindHang(ctx context.Context, m *machine.Machine, searched uint64, hasUnuse
 		g.hangAt(states[0], nil) // which may follow steps that the walks or the bounds have left out
 	}
 	startsWell := slices.ContainsFunc(states, isGoodStart) && (g.hasEnded || m.Interpreted == nil)
-	neverEnds := seesAll && !startsWell && !g.hasEnded && !hasUnusedFault && m.Interpreted == nil
+	claimsAnEnd := m.Interpreted == nil && !machine.MayRunForever(m) && !hasUnusedFault
+	neverEnds := seesAll && !startsWell && !g.hasEnded && claimsAnEnd
 	if !startsWell && !neverEnds {
 		return nil
 	}

@@ -43,6 +43,7 @@ type Machine struct {
 	AllowDeadlock bool
 	// Fairness is the model's; Atoms are the predicates in its temporal properties.
 	Fairness []FairnessInfo
+	Finite   []Fairness // the other conjuncts, which say that actions stop
 	Atoms    []AtomInfo
 	// Ranks names the numbers that are stored as ranks, if any are.
 	Ranks string

@@ -28,6 +28,9 @@ func (r *Refines) fairness(c *Atoms) (all *ltl.Formula, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("abstract model %s: %w", r.Abstract.Name, err)
 	}
+	if len(m.Finite) > 0 {
+		return nil, fmt.Errorf("abstract model %s: %s is not supported; state it as a property", m.Name, m.Finite[0].Name)
+	}
 	for _, fair := range m.Fairness {
 		if fair.Each || fair.Process {
 			return nil, fmt.Errorf("abstract model %s: fairness %s is not supported; use WF or SF of whole actions",

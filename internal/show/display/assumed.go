@@ -64,10 +64,14 @@ func plainFairness(run Run) []string {
 
 // assumptions puts one or more fairness conditions of a Go model into words.
 func assumptions(l *explorer.Ledger, conditions []string) []string {
-	var clauses, weak, strong []string
+	var clauses, weak, strong, stopping []string
 	for _, condition := range conditions {
 		kind, actions, _ := strings.Cut(strings.TrimSuffix(condition, ")"), "(") // see spec.Fairness.String
+		isIt := func(f explorer.FairnessStatus) bool { return f.Name == condition }
+		status := l.Fairness[slices.IndexFunc(l.Fairness, isIt)]
 		switch f := fairProcesses(l, condition); {
+		case status.Stops != nil:
+			stopping = union(stopping, status.Stops...)
 		case f != nil:
 			clauses = union(clauses, noProcessStops(f))
 		case actions == "":
@@ -85,6 +89,9 @@ func assumptions(l *explorer.Ledger, conditions []string) []string {
 	}
 	if strong != nil {
 		clauses = append(clauses, notPostponed(strong)+", even if possible only now and then")
+	}
+	if stopping != nil {
+		clauses = append(clauses, series(stopping, "and")+" may happen any number of times, but not forever")
 	}
 	clauses[0] = "assumes that " + clauses[0]
 	return clauses
