@@ -36,6 +36,8 @@
 // type of the network decides what can happen: a [MessageBag] delivers each message at most once and in any order, a
 // [FIFO] delivers in the order of sending, and [Messages] can also deliver a message many times.
 //
+// Write a goroutine or other sequential code as a [Process], which has one action for each of its labels.
+//
 // # Properties
 //
 // An [Invariant] must hold in every reachable state, and a [StepInvariant] in every step. Package
@@ -49,7 +51,7 @@
 // # Checking a model
 //
 // Package [github.com/mcheck/mcheck/checktest] checks a model under go test, and prints a shortest run that violates
-// a property. For each property, also write a test that breaks the model on purpose and calls checktest.Refute. That
+// a property. For each property, also write a test that breaks the model on purpose and calls checktest.Fixes. That
 // test shows that the property can fail.
 //
 // # What you can leave for later

@@ -16,7 +16,13 @@ func TestLock(t *testing.T) {
 
 // Write one test like this for each property. It breaks the model on purpose, to show that the property can fail.
 func TestCareless(t *testing.T) {
-	checktest.Refute(t, lock{spec.NewDomain[Client](2), "careless"}.model(), "MutualExclusion")
+	checktest.Fixes(t, "MutualExclusion", func(fixed bool) spec.Model[State] {
+		l := lock{clients: spec.NewDomain[Client](2)}
+		if !fixed {
+			l.bug = "careless"
+		}
+		return l.model()
+	})
 }
 
 // served: whenever the client waits for the lock, it eventually gets it.

@@ -59,6 +59,11 @@ func (p *Printer) needs(run Run, needs *explorer.FairnessNeeds) {
 			number = strings.Repeat(" ", len(number))
 		}
 	}
+	for _, f := range needs.Result.Ledger.Fairness {
+		if f.Stops != nil {
+			p.Hanging("assumed throughout: ", f.Name, 2)
+		}
+	}
 	for _, name := range needs.Unneeded {
 		p.Hanging("not needed: ", name, 12)
 	}
