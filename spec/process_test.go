@@ -71,6 +71,8 @@ func TestProcessLosesAnIncrement(t *testing.T) {
 	}
 }
 
+func started() (pc spec.PC) { pc.Goto("one"); return pc }
+
 func TestSlipsOfProcesses(t *testing.T) {
 	twoSteps := func(first, second func(*shop, int) string) spec.Model[shop] {
 		return clerks(func(s *shop, i int, p spec.Flow) string {
@@ -103,7 +105,12 @@ func TestSlipsOfProcesses(t *testing.T) {
 		"that it does not have": crashing(func(s *shop) { s.PC[1].Goto("on") }),
 		`no label "tow"`:        asking("tow"),
 		`no label "write"`:      asking("write"),
-		"reaches no case":       clerks(func(*shop, int, spec.Flow) string { return spec.Wait }),
+		"the same field": {
+			Name: "moving", Init: spec.Only(shop{PC: [2]spec.PC{{}, started()}}),
+			Actions: []spec.Action[shop]{spec.Process("p", func(s *shop) *spec.PC { return &s.PC[s.X] },
+				func(s *shop, p spec.Flow) string { p.At("one"); s.X = 1; return "one" })},
+		},
+		"reaches no case": clerks(func(*shop, int, spec.Flow) string { return spec.Wait }),
 		`"same" twice`: clerks(func(_ *shop, _ int, p spec.Flow) string {
 			p.At("same")
 			p.At("same")
@@ -342,7 +349,25 @@ func workshopOfProcesses() spec.Model[workshop[spec.PC]] {
 func workshopOfASwitch() spec.Model[workshop[int32]] {
 	type S = workshop[int32]
 	step := spec.ForAll("Step", spec.Range(0, 5), func(s *S, i int) bool {
-		moves := pass(s, i, int(s.PC[i]))
+		moves := false
+		switch s.PC[i] {
+		case 0:
+			moves = pass(s, i, 0)
+		case 1:
+			moves = pass(s, i, 1)
+		case 2:
+			moves = pass(s, i, 2)
+		case 3:
+			moves = pass(s, i, 3)
+		case 4:
+			moves = pass(s, i, 4)
+		case 5:
+			moves = pass(s, i, 5)
+		case 6:
+			moves = pass(s, i, 6)
+		case 7:
+			moves = pass(s, i, 7)
+		}
 		if moves {
 			s.PC[i] = (s.PC[i] + 1) % 8
 		}

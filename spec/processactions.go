@@ -68,10 +68,11 @@ func (p *process[S, I]) isDone(s *some) bool {
 // routine is a process whose labels have been read.
 type routine[S any, I comparable] struct {
 	*process[S, I]
-	labels  []label  // with "Done"
-	names   []string // of the labels
-	named   map[I]string
-	offsets []uintptr // of the counters in a state, by id; nil if they are elsewhere, as in a slice
+	labels   []label  // with "Done"
+	names    []string // of the labels
+	named    map[I]string
+	counters [64]PC    // those of most labels, by their last bits
+	offsets  []uintptr // of the counters in a state, by id; nil if they are elsewhere, as in a slice
 }
 
 // read runs the body on a copy of the first initial state, where no case matches.
@@ -117,6 +118,7 @@ func (p *process[S, I]) addTo(model *Model[some]) error {
 			return fmt.Errorf("process %s has the label %q twice", p.prefix, name)
 		}
 		r.labels[k].pc, r.names = pcOf(name), append(r.names, name)
+		r.counters[r.labels[k].pc.sum%uint32(len(r.counters))] = r.labels[k].pc
 	}
 	prefix := p.prefix
 	if codec.IsIndex(reflect.TypeFor[I]()) && prefix != "" {
@@ -154,6 +156,15 @@ func (l *label) sentence(prefix string, isSingle bool) string {
 	return who + ": " + l.name + " (" + choice + ")"
 }
 
+// mustStay panics unless the counters are where the gates expect them.
+func (r *routine[S, I]) mustStay(s *S) {
+	for k, offset := range r.offsets {
+		if unsafe.Pointer(r.pc(s, r.ids[k])) != unsafe.Add(unsafe.Pointer(s), offset) {
+			panic(fmt.Sprintf("spec: the PC of process %s must be the same field in every state", r.named[r.ids[k]]))
+		}
+	}
+}
+
 func (r *routine[S, I]) start(s *S) {
 	for _, i := range r.ids {
 		if pc := r.pc(s, i); *pc == (PC{}) {
@@ -166,14 +177,17 @@ func (r *routine[S, I]) start(s *S) {
 func (r *routine[S, I]) take(k int, s *S, i I, choice int, message unsafe.Pointer) bool {
 	l := &r.labels[k]
 	if at := *r.pc(s, i); at != l.pc {
-		if k == 0 && !slices.ContainsFunc(r.labels, func(l label) bool { return l.pc == at }) {
-			panic(r.astray(i, "was cleared, or moved to a label that it does not have; call Goto with"))
+		if k == 0 && (at == PC{} || r.counters[at.sum%uint32(len(r.counters))] != at) {
+			r.mustHave(at, i)
 		}
 		return false
 	}
 	name := r.body(s, i, Flow{choice, l, message})
 	if name == Wait {
 		return false
+	}
+	if k == 0 && i == r.ids[0] { // often enough to notice, at little cost
+		r.mustStay(s)
 	}
 	pc := r.pc(s, i)
 	switch {
@@ -187,6 +201,12 @@ func (r *routine[S, I]) take(k int, s *S, i I, choice int, message unsafe.Pointe
 		*pc = r.labels[k+1].pc
 	}
 	return true
+}
+
+func (r *routine[S, I]) mustHave(at PC, i I) {
+	if !slices.ContainsFunc(r.labels, func(l label) bool { return l.pc == at }) {
+		panic(r.astray(i, "was cleared, or moved to a label that it does not have; call Goto with"))
+	}
 }
 
 func (r *routine[S, I]) astray(i I, what string) string {
