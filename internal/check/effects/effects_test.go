@@ -70,6 +70,9 @@ func TestUserModels(t *testing.T) {
 		if name == "warning-library" {
 			place = "time.Now at example.com/library/library.go:12"
 		}
+		if name == "error-carried" {
+			place = strings.TrimPrefix(place, "at ") + ": a step of a process sets read"
+		}
 		if !strings.HasPrefix(answer, want) || want != "clean" && !strings.Contains(answer, place) {
 			t.Errorf("%s: got %swant %s %s", name, answer, want, place)
 		}
