@@ -110,6 +110,10 @@ func TestSlipsOfProcesses(t *testing.T) {
 			Actions: []spec.Action[shop]{spec.Process("p", func(s *shop) *spec.PC { return &s.PC[s.X] },
 				func(s *shop, p spec.Flow) string { p.At("one"); s.X = 1; return "one" })},
 		},
+		"have different labels": clerks(func(_ *shop, i int, p spec.Flow) string {
+			p.At([]string{"produce", "consume"}[i])
+			return spec.Next
+		}),
 		"reaches no case": clerks(func(*shop, int, spec.Flow) string { return spec.Wait }),
 		`"same" twice`: clerks(func(_ *shop, _ int, p spec.Flow) string {
 			p.At("same")
@@ -242,6 +246,15 @@ func TestStepsReceiveAndChoose(t *testing.T) {
 	}
 }
 
+// No message comes, so the first label of the desk is never tried.
+func TestMisspeltGotoOfAProcessThatWaitsForAMessage(t *testing.T) {
+	m := hotlineOf(1)
+	m.Actions[0] = spec.Do("Crash", func(s *hotline) bool { s.Desk.Goto("lisen"); return true })
+	if r, err := checked(t, m); err == nil || !strings.Contains(err.Error(), "that it does not have") {
+		t.Errorf("got %+v, %v", r, err)
+	}
+}
+
 // Each caller has two processes, and each of those gets its turn. Symmetry leaves a multiset of three of 2*2 states.
 func TestPrefixKeepsSymmetryAndFairness(t *testing.T) {
 	type pairs = spec.Fn[caller, [2]spec.PC, [3][2]spec.PC]
@@ -294,6 +307,23 @@ func TestDisplayedStructHoldsBits(t *testing.T) {
 		Name: "mask", Init: spec.Only(bitMask{}),
 		Actions: []spec.Action[bitMask]{spec.Do("Count", func(s *bitMask) bool { s.Bits++; return true })},
 	})
+}
+
+type shownNode struct {
+	Up    bool
+	Tries uint8
+}
+
+func (n shownNode) Display() any { return fmt.Sprint(n.Up, n.Tries) }
+
+func TestDisplayedRecordStillOverflows(t *testing.T) {
+	r, err := checked(t, spec.Model[shownNode]{
+		Name: "node", Init: spec.Only(shownNode{}),
+		Actions: []spec.Action[shownNode]{spec.Do("Try", func(s *shownNode) bool { s.Tries++; return true })},
+	})
+	if err == nil || !strings.Contains(err.Error(), "takes tries from 255") {
+		t.Errorf("got %+v, %v; want an overflow", r, err)
+	}
 }
 
 // workshop has six workers who go round eight stations, of which each has room for one.

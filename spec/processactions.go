@@ -68,9 +68,12 @@ func (p *process[S, I]) isDone(s *some) bool {
 // routine is a process whose labels have been read.
 type routine[S any, I comparable] struct {
 	*process[S, I]
-	labels   []label  // with "Done"
-	names    []string // of the labels
-	named    map[I]string
+	labels []label  // with "Done"
+	names  []string // of the labels
+	named  map[I]string
+	// watcher is the first label that needs no message. It is tried wherever the process is, so that it can notice a
+	// counter that has gone astray.
+	watcher  int
 	counters [64]PC    // those of most labels, by their last bits
 	offsets  []uintptr // of the counters in a state, by id; nil if they are elsewhere, as in a slice
 }
@@ -79,11 +82,8 @@ type routine[S any, I comparable] struct {
 func (p *process[S, I]) read(m *Model[S]) (r *routine[S, I], err error) {
 	r = &routine[S, I]{process: p, named: map[I]string{}}
 	defer func() {
-		if cause := recover(); r.labels == nil && cause != nil { // a default clause may panic after the last case
+		if cause := recover(); cause != nil {
 			err = fmt.Errorf("process %s panics in the initial state: %v", p.prefix, cause)
-		} else if r.labels == nil {
-			err = fmt.Errorf("process %s reaches no case with a label in the initial state; "+
-				"move a return above the switch into its cases", p.prefix)
 		}
 	}()
 	for first := range m.Init {
@@ -94,12 +94,30 @@ func (p *process[S, I]) read(m *Model[S]) (r *routine[S, I], err error) {
 		if slices.Max(r.offsets) >= unsafe.Sizeof(s) {
 			r.offsets = nil
 		}
-		for k := 0; k < len(p.ids) && r.labels == nil; k++ {
-			p.body(&s, p.ids[k], Flow{at: &label{found: &r.labels}})
+		for _, i := range p.ids {
+			if labels := p.labelsOf(&s, i); r.labels == nil {
+				r.labels = labels
+			} else if labels != nil && !slices.EqualFunc(labels, r.labels, func(a, b label) bool { return a.name == b.name }) {
+				return nil, fmt.Errorf("the processes %s have different labels; declare each kind of process on its own", p.prefix)
+			}
 		}
 		break
 	}
+	if r.labels == nil {
+		return nil, fmt.Errorf("process %s reaches no case with a label in the initial state; "+
+			"move a return above the switch into its cases", p.prefix)
+	}
 	return r, nil
+}
+
+func (p *process[S, I]) labelsOf(s *S, i I) (labels []label) {
+	defer func() {
+		if labels != nil { // a default clause may panic after the last case
+			_ = recover()
+		}
+	}()
+	p.body(s, i, Flow{at: &label{found: &labels}})
+	return labels
 }
 
 func (p *process[S, I]) addTo(model *Model[some]) error {
@@ -111,6 +129,7 @@ func (p *process[S, I]) addTo(model *Model[some]) error {
 	if err != nil {
 		return err
 	}
+	r.watcher = max(0, slices.IndexFunc(r.labels, func(l label) bool { return l.receives == nil }))
 	r.labels = append(r.labels, label{name: doneLabel})
 	for k := range r.labels {
 		name := r.labels[k].name
@@ -177,7 +196,7 @@ func (r *routine[S, I]) start(s *S) {
 func (r *routine[S, I]) take(k int, s *S, i I, choice int, message unsafe.Pointer) bool {
 	l := &r.labels[k]
 	if at := *r.pc(s, i); at != l.pc {
-		if k == 0 && (at == PC{} || r.counters[at.sum%uint32(len(r.counters))] != at) {
+		if k == r.watcher && (at == PC{} || r.counters[at.sum%uint32(len(r.counters))] != at) {
 			r.mustHave(at, i)
 		}
 		return false
@@ -235,8 +254,7 @@ func (r *routine[S, I]) action(k int) (a Action[S]) {
 	}
 	is := a.base(nil)
 	is.Body = r.source
-	// The first label is tried wherever the process is, because it notices a counter that has gone astray.
-	if l := &r.labels[k]; k > 0 && l.receives == nil {
+	if l := &r.labels[k]; k != r.watcher && l.receives == nil {
 		for _, offset := range r.offsets {
 			is.Gates = append(is.Gates, slices.Repeat([]steps.Gate{{Offset: offset, Value: l.pc.sum}}, max(1, l.choices))...)
 		}

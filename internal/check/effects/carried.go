@@ -1,7 +1,7 @@
 package effects
 
 // This file finds a Go variable that the body of a spec.Process sets in one step and reads in another. The search runs
-// each step on its own, so the value would be lost. The test needs no imports, so it also works on embedded sources.
+// each step on its own, so the value would be lost.
 
 import (
 	"fmt"
@@ -11,72 +11,115 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 )
 
-// carriedVariables returns a finding for each such variable in the files of one package. It looks at the processes
-// whose labels are among the names.
-func carriedVariables(fset *token.FileSet, files []*ast.File, names []string) (all []finding) {
-	info := &types.Info{Defs: map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{}}
-	_, _ = (&types.Config{Error: func(error) {}}).Check("model", fset, files, info) // only the scopes matter
-	for _, f := range files {
-		for n := range ast.Preorder(f) {
-			b := body{info: info}
-			switch n := n.(type) {
-			case *ast.FuncDecl:
-				b.params, b.block = n.Type.Params, n.Body
-			case *ast.FuncLit:
-				b.params, b.block = n.Type.Params, n.Body
-			}
-			if !b.findSwitch(names) {
-				continue
-			}
-			for _, write := range b.lostWrites() {
-				at := fset.Position(write.Pos())
-				all = append(all, finding{
-					Certain: true,
-					Text: fmt.Sprintf("%s:%d: a step of a process sets %s, which is not part of the state and is lost "+
-						"when the step ends", filepath.Base(at.Filename), at.Line, types.ExprString(write)),
-					Remedy: "; if a later step needs the value, write to a field of the state, and otherwise declare " +
-						"the variable inside its case",
-				})
-			}
+// carriedVariables returns a finding for each such variable in the files of one package, and the number of processes.
+// It looks at those whose labels are among the names. A write through a value of unknown type counts as lost.
+func carriedVariables(fset *token.FileSet, files []*ast.File, info *types.Info, names []string) (all []finding, n int) {
+	note := func(e ast.Expr, format, remedy string) {
+		at := fset.Position(e.Pos())
+		text := fmt.Sprintf("%s:%d: a step of a process "+format, filepath.Base(at.Filename), at.Line, types.ExprString(e))
+		all = append(all, finding{Certain: true, Text: text, Remedy: remedy})
+	}
+	const store = "; if a later step needs the value, write to a field of the state"
+	for _, b := range bodies(files, info) {
+		if b.isOfOtherModel(names) {
+			continue
+		}
+		n++
+		for _, write := range b.lostWrites() {
+			note(write, "sets %s, which is not part of the state and is lost when the step ends",
+				store+", and otherwise declare the variable inside its case")
+		}
+		for _, read := range b.staleChoices() {
+			note(read, "reads %s, but makes no choice", store)
 		}
 	}
-	return all
+	return all, n
 }
 
-// body is a function that may be the body of a process.
+// body is a function with a switch on a parameter of type Flow.
 type body struct {
 	info    *types.Info
+	methods map[types.Object]*ast.FuncDecl // of the package
 	params  *ast.FieldList
 	block   *ast.BlockStmt
 	cases   *ast.SwitchStmt
 	ofState map[types.Object]ast.Expr // the variables that come from the state, with their initial values
 }
 
-// findSwitch finds the switch on a parameter of type Flow, unless it has a label of another model.
-func (b *body) findSwitch(names []string) bool {
-	if b.block == nil {
-		return false
+// bodies returns a body for each such switch.
+func bodies(files []*ast.File, info *types.Info) (all []*body) {
+	methods := map[types.Object]*ast.FuncDecl{}
+	for _, f := range files {
+		for n := range ast.Preorder(f) {
+			b := body{info: info, methods: methods}
+			switch n := n.(type) {
+			case *ast.FuncDecl:
+				b.params, b.block, methods[info.Defs[n.Name]] = n.Type.Params, n.Body, n
+			case *ast.FuncLit:
+				b.params, b.block = n.Type.Params, n.Body
+			}
+			if b.block != nil {
+				all = append(all, b.withSwitches()...)
+			}
+		}
 	}
-	var flow types.Object
+	return all
+}
+
+func (b *body) withSwitches() (all []*body) {
 	for _, field := range b.params.List {
-		if t, isQualified := field.Type.(*ast.SelectorExpr); isQualified && t.Sel.Name == "Flow" && len(field.Names) > 0 {
-			flow = b.info.Defs[field.Names[0]]
+		if t, isQualified := field.Type.(*ast.SelectorExpr); !isQualified || t.Sel.Name != "Flow" || field.Names == nil {
+			continue
+		}
+		flow := b.info.Defs[field.Names[0]]
+		for n := range ast.Preorder(b.block) {
+			if s, isSwitch := n.(*ast.SwitchStmt); isSwitch && flow != nil && b.variable(s.Tag) == flow {
+				one := *b
+				one.cases, all = s, append(all, &one)
+			}
 		}
 	}
-	for n := range ast.Preorder(b.block) {
-		if s, isSwitch := n.(*ast.SwitchStmt); isSwitch && flow != nil && b.cases == nil && b.variable(s.Tag) == flow {
-			b.cases = s
-		}
-	}
-	isForeign := func(clause ast.Stmt) bool {
+	return all
+}
+
+// isOfOtherModel reports whether the switch has a label that is not among the names.
+func (b *body) isOfOtherModel(names []string) bool {
+	return slices.ContainsFunc(b.cases.Body.List, func(clause ast.Stmt) bool {
 		return slices.ContainsFunc(clause.(*ast.CaseClause).List, func(e ast.Expr) bool {
 			label, isKnown := labelOf(e)
 			return isKnown && !slices.Contains(names, label)
 		})
+	})
+}
+
+// staleChoices returns the uses of Flow.Choice in cases that declare no choice.
+func (b *body) staleChoices() (all []ast.Expr) {
+	mayChoose := func(e ast.Expr) bool { return !slices.Contains([]string{"At", "On"}, methodOf(e).Sel.Name) }
+	for _, clause := range b.cases.Body.List {
+		if labels := clause.(*ast.CaseClause).List; labels == nil || slices.ContainsFunc(labels, mayChoose) {
+			continue
+		}
+		for n := range ast.Preorder(clause) {
+			if e, isField := n.(*ast.SelectorExpr); isField && e.Sel.Name == "Choice" &&
+				b.variable(e.X) == b.variable(b.cases.Tag) {
+				all = append(all, e)
+			}
+		}
 	}
-	return b.cases != nil && !slices.ContainsFunc(b.cases.Body.List, isForeign)
+	return all
+}
+
+// methodOf returns the x.f of a call x.f(...). For any other node, it returns a selector without a name.
+func methodOf(n ast.Node) *ast.SelectorExpr {
+	if call, isCall := n.(*ast.CallExpr); isCall {
+		if method, isMethod := call.Fun.(*ast.SelectorExpr); isMethod {
+			return method
+		}
+	}
+	return &ast.SelectorExpr{Sel: &ast.Ident{}}
 }
 
 // labelOf returns the label that a case declares, if that is a literal.
@@ -109,23 +152,35 @@ type place struct {
 	field    string
 }
 
-// placeOf returns the place of which an expression is a part. isIndirect reports that it may lie behind a slice, a map
-// or a pointer.
+// placeOf returns the place of which an expression is a part. isIndirect reports that it lies behind a slice, a map or
+// a pointer.
 func (b *body) placeOf(e ast.Expr) (p place, isIndirect bool) {
+	var whole ast.Expr
 	switch e := ast.Unparen(e).(type) {
 	case *ast.SelectorExpr:
 		if v := b.variable(e.X); v != nil {
-			return place{v, e.Sel.Name}, false
+			return place{v, e.Sel.Name}, b.isReference(e.X)
 		}
-		return b.placeOf(e.X)
+		whole = e.X
 	case *ast.IndexExpr:
-		p, _ = b.placeOf(e.X)
-		return p, true
+		whole = e.X
 	case *ast.StarExpr:
-		p, _ = b.placeOf(e.X)
-		return p, true
+		whole = e.X
+	default:
+		return place{variable: b.variable(e)}, false
 	}
-	return place{variable: b.variable(e)}, false
+	p, isIndirect = b.placeOf(whole)
+	return p, isIndirect || b.isReference(whole)
+}
+
+func (b *body) isReference(e ast.Expr) bool {
+	if t := b.info.TypeOf(e); t != nil {
+		switch t.Underlying().(type) {
+		case *types.Pointer, *types.Slice, *types.Map:
+			return true
+		}
+	}
+	return false
 }
 
 // mentions reports whether a node reads or writes a place.
@@ -133,7 +188,7 @@ func (b *body) mentions(n ast.Node, p place) (found bool) {
 	ast.Inspect(n, func(n ast.Node) bool {
 		if e, isField := n.(*ast.SelectorExpr); isField && b.variable(e.X) == p.variable {
 			_, isMethod := b.info.Uses[e.Sel].(*types.Func)
-			found = found || p.field == "" || e.Sel.Name == p.field || isMethod && b.ofState[p.variable] != nil
+			found = found || p.field == "" || e.Sel.Name == p.field || isMethod && b.isLocal(p.variable)
 			return false
 		}
 		if e, isExpr := n.(ast.Expr); isExpr && b.variable(e) == p.variable {
@@ -144,28 +199,73 @@ func (b *body) mentions(n ast.Node, p place) (found bool) {
 	return found
 }
 
-// mutators are the methods with which the collections of package spec change.
-var mutators = []string{"Add", "Append", "Remove", "Set", "Tail", "Truncate"}
+// isLocal reports whether the function declares a variable, other than as a parameter.
+func (b *body) isLocal(v types.Object) bool { return v != nil && within(v.Pos(), b.block) }
 
-// writes lists what a statement changes, apart from what its inner statements do.
-func writes(n ast.Node) []ast.Expr {
+func within(at token.Pos, n ast.Node) bool { return at >= n.Pos() && at < n.End() }
+
+// mutators are the methods with which the types of package spec change, and whose results may be used.
+var mutators = []string{"Add", "Remove", "Tail", "Drop", "DropFunc"}
+
+// writes lists what a node changes, apart from what its inner nodes do. It looks into methods to the given depth.
+func (b *body) writes(n ast.Node, depth int) []ast.Expr {
+	var passed ast.Expr // to code that probably changes it
 	switch n := n.(type) {
 	case *ast.AssignStmt:
 		return n.Lhs
 	case *ast.IncDecStmt:
 		return []ast.Expr{n.X}
-	case *ast.UnaryExpr: // whoever gets the address of a plain variable usually sets it
-		if _, isVariable := n.X.(*ast.Ident); isVariable && n.Op == token.AND {
-			return []ast.Expr{n.X}
+	case *ast.RangeStmt:
+		return []ast.Expr{n.Key, n.Value}
+	case *ast.UnaryExpr:
+		if n.Op == token.AND {
+			passed = n.X
 		}
-	case *ast.ExprStmt:
-		if call, isCall := n.X.(*ast.CallExpr); isCall {
-			if method, isMethod := call.Fun.(*ast.SelectorExpr); isMethod && slices.Contains(mutators, method.Sel.Name) {
-				return []ast.Expr{method.X}
-			}
+	case *ast.ExprStmt: // a method whose source is elsewhere is called for its effect
+		if method := methodOf(n.X); b.methods[origin(b.info.Uses[method.Sel])] == nil {
+			passed = method.X
+		}
+	case *ast.CallExpr:
+		if method := methodOf(n); b.changesReceiver(method, depth) {
+			passed = method.X
+		} else if name := types.ExprString(n.Fun); name == "copy" || name == "clear" || name == "delete" {
+			passed = n.Args[0]
 		}
 	}
-	return nil
+	if part, isSlice := passed.(*ast.SliceExpr); isSlice {
+		passed = part.X
+	}
+	p, _ := b.placeOf(passed)
+	if passed == nil || depth == methodDepth && !b.isLocal(p.variable) { // a configuration is often passed, to be read
+		return nil
+	}
+	if b.isReference(passed) && !isAddress(n) {
+		passed = &ast.StarExpr{Star: passed.Pos(), X: passed}
+	}
+	return []ast.Expr{passed}
+}
+
+func isAddress(n ast.Node) bool { _, is := n.(*ast.UnaryExpr); return is }
+
+// methodDepth limits how far methods that call each other are followed.
+const methodDepth = 3
+
+func (b *body) changesReceiver(method *ast.SelectorExpr, depth int) bool {
+	d := b.methods[origin(b.info.Uses[method.Sel])]
+	if d == nil || d.Recv == nil || d.Body == nil || d.Recv.List[0].Names == nil || depth == 0 {
+		return d == nil && slices.Contains(mutators, method.Sel.Name)
+	}
+	receiver := b.info.Defs[d.Recv.List[0].Names[0]]
+	isOfReceiver := func(e ast.Expr) bool {
+		p, isIndirect := b.placeOf(e)
+		return isIndirect && p.variable == receiver
+	}
+	for n := range ast.Preorder(d.Body) {
+		if !isAddress(n) && slices.ContainsFunc(b.writes(n, depth-1), isOfReceiver) {
+			return true
+		}
+	}
+	return false
 }
 
 // findOfState notes the first parameter, and the variables above the switch whose values depend on it.
@@ -208,15 +308,13 @@ func (b *body) lostWrites() (all []ast.Expr) {
 		}
 	}
 	for _, clause := range b.cases.Body.List {
-		for _, s := range clause.(*ast.CaseClause).Body {
-			steps = append(steps, s)
-		}
+		steps = append(steps, clause)
 	}
 	for _, step := range steps {
 		for n := range ast.Preorder(step) {
-			for _, target := range writes(n) {
+			for _, target := range b.writes(n, methodDepth) {
 				p, isIndirect := b.placeOf(target)
-				if b.isOuter(p, step) && !seen[p] && !b.reachesState(n, p, isIndirect) && b.isReadFirst(p) {
+				if b.isOuter(p, step) && !seen[p] && !b.reachesState(n, step, p, isIndirect) && b.isReadFirst(p) {
 					seen[p], all = true, append(all, target)
 				}
 			}
@@ -225,64 +323,38 @@ func (b *body) lostWrites() (all []ast.Expr) {
 	return all
 }
 
-// isOuter reports whether a place is declared outside a step and the cases.
+// isOuter reports whether a place is declared outside a step.
 func (b *body) isOuter(p place, step ast.Node) bool {
-	isIn := func(n ast.Node) bool { return p.variable.Pos() >= n.Pos() && p.variable.Pos() < n.End() }
-	return p.variable != nil && !isIn(step) && !isIn(b.cases.Body)
+	return p.variable != nil && !within(p.variable.Pos(), step)
 }
 
-// reachesState reports whether a write is to the state itself, or to a copy of a part of it that is then stored.
-func (b *body) reachesState(write ast.Node, p place, isIndirect bool) bool {
+// reachesState reports whether a write is to the state itself, or to a copy of a part of it that is then stored back.
+func (b *body) reachesState(write, step ast.Node, p place, isIndirect bool) bool {
 	initial := b.ofState[p.variable]
-	if initial == nil {
+	if initial == nil || isIndirect {
+		return initial != nil
+	}
+	isCopy := func(e ast.Expr) bool { return b.mentions(e, p) }
+	isSource := func(e ast.Expr) bool { return strings.HasPrefix(types.ExprString(e), types.ExprString(initial)) }
+	storesBack := func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.AssignStmt: // s.Nodes[i] = me
+			return slices.ContainsFunc(n.Lhs, isSource) && slices.ContainsFunc(n.Rhs, isCopy)
+		case *ast.CallExpr: // s.Nodes.Set(i, me)
+			receiver, _ := b.placeOf(methodOf(n).X)
+			return b.ofState[receiver.variable] != nil && slices.ContainsFunc(n.Args, isCopy) &&
+				types.ExprString(methodOf(n).X) == types.ExprString(methodOf(initial).X)
+		}
 		return false
 	}
-	_, isAssignment := write.(*ast.AssignStmt)
-	isReplaced := isAssignment && p.field == ""
-	if isIndirect || !isReplaced && b.mayBePointer(p.variable, initial) {
-		return true
-	}
-	end := b.cases.Pos() // of the case that has the write
-	for _, clause := range b.cases.Body.List {
-		if clause.Pos() <= write.Pos() {
-			end = clause.End()
-		}
-	}
 	for n := range ast.Preorder(b.block) {
-		isLater := n.Pos() >= write.End() && n.End() <= end || n.Pos() > b.cases.End()
-		_, isDeferred := n.(*ast.DeferStmt)
-		if (isDeferred || isLater) && slices.ContainsFunc(stored(n), func(e ast.Expr) bool { return b.mentions(e, p) }) {
+		// Above the switch, only a function or a deferred call can store it.
+		isLater := n.Pos() >= write.End() && within(n.Pos(), step) || !within(n.Pos(), b.cases)
+		if isLater && storesBack(n) {
 			return true
 		}
 	}
 	return false
-}
-
-// mayBePointer reports whether a variable with an initial value may point into the state.
-func (b *body) mayBePointer(v types.Object, initial ast.Expr) bool {
-	if t := v.Type().Underlying(); t != types.Typ[types.Invalid] {
-		_, isPointer := t.(*types.Pointer)
-		return isPointer
-	}
-	call, isCall := initial.(*ast.CallExpr) // of another package
-	if !isCall {
-		return true
-	}
-	method, isMethod := call.Fun.(*ast.SelectorExpr)
-	return !isMethod || method.Sel.Name != "Get"
-}
-
-// stored lists the values that a node may store somewhere.
-func stored(n ast.Node) []ast.Expr {
-	switch n := n.(type) {
-	case *ast.AssignStmt:
-		return n.Rhs
-	case *ast.CallExpr:
-		return n.Args
-	case *ast.DeferStmt:
-		return []ast.Expr{n.Call}
-	}
-	return nil
 }
 
 // isReadFirst reports whether a case may read a place before it has set it.
@@ -312,6 +384,8 @@ func (b *body) readsFirst(list []ast.Stmt, p place) (reads bool) {
 			switch n := n.(type) {
 			case *ast.BlockStmt:
 				reads = reads || b.readsFirst(n.List, p)
+			case *ast.CaseClause:
+				reads = reads || slices.ContainsFunc(n.List, isRead) || b.readsFirst(n.Body, p)
 			case *ast.AssignStmt:
 				reads = reads || slices.ContainsFunc(n.Rhs, isRead) || slices.ContainsFunc(n.Lhs, leadsToTarget)
 			case *ast.IncDecStmt:
@@ -323,10 +397,23 @@ func (b *body) readsFirst(list []ast.Stmt, p place) (reads bool) {
 			}
 			return false
 		})
-		a, isAssignment := s.(*ast.AssignStmt)
-		if isSet := isAssignment && a.Tok == token.ASSIGN && slices.ContainsFunc(a.Lhs, isPlace); reads || isSet {
+		if reads || sets(s, isPlace) {
 			break
 		}
 	}
 	return reads
+}
+
+// sets reports whether a statement assigns to a place on every path that leads past it.
+func sets(s ast.Stmt, isPlace func(ast.Expr) bool) bool {
+	switch s := s.(type) {
+	case *ast.AssignStmt:
+		return s.Tok == token.ASSIGN && slices.ContainsFunc(s.Lhs, isPlace)
+	case *ast.BlockStmt:
+		return slices.ContainsFunc(s.List, func(s ast.Stmt) bool { return sets(s, isPlace) })
+	case *ast.IfStmt:
+		return sets(s.Body, isPlace) && sets(s.Else, isPlace)
+	}
+	_, leaves := s.(*ast.ReturnStmt)
+	return leaves
 }

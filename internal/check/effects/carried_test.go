@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -14,7 +15,14 @@ func processSource(above, first, second, below string) string {
 	return `package p
 import "github.com/mcheck/mcheck/spec"
 type node struct{ X, Y int; Log []int }
-type state struct{ X int; Nodes [2]node; Log []int; Fn spec.Fn[int, node, [2]node] }
+func (n *node) start() bool { return n.bump() }
+func (n *node) bump() bool { n.X++; return true }
+func (n *node) ready() bool { return n.X > 0 }
+type table struct{ all [2]node }
+func (t *table) At(i int) *node { return &t.all[i] }
+func (t *table) Get(i int) node { return t.all[i] }
+func (t *table) Set(i int, n node) { t.all[i] = n }
+type state struct{ X, Y int; Nodes [2]node; Log []int; Fn table }
 type config struct{ n, tmp int }
 var global int
 func (c *config) run(s *state, i int, p spec.Flow) string {
@@ -48,7 +56,25 @@ func TestCarriedVariables(t *testing.T) {
 		{"i", "", "i = 1 - i", "s.Nodes[i].X++", ""},
 		{"tmp", "var tmp int; keep := func() { tmp = s.X }", "keep()", "s.X = tmp", ""},
 		{"tmp", "var tmp int", "load(&tmp)", "s.X = tmp", ""},
+		{"tmp.X", "var tmp node", "load(&tmp.X)", "s.X = tmp.X", ""},
+		{"tmp", "var tmp node", "if tmp.start() { s.X = 1 }", "if tmp.ready() { s.X = 2 }", ""},
+		{"seen", "var seen spec.Set[int]", "if seen.Add(1) { s.X++ }", "s.X = seen.Len()", ""},
+		{"box", "var box spec.FIFO[int]", "box.Send(1)", "s.X = box.Len()", ""},
+		{"tmp", "var tmp [2]int", "copy(tmp[:], s.Log)", "s.X = tmp[0]", ""},
+		{"tmp", "var tmp int", "for tmp = range 3 {}", "s.X = tmp", ""},
+		{"all[i].X", "all := s.Nodes", "all[i].X = 1", "s.X = all[i].X", ""},
+		{"l.X", "me := s.Fn.At(i); l := *me", "l.X = s.X", "s.X = l.X", ""},
+		{"x", "x := s.X", "x++; s.Y = x", "s.Log[0] = x", ""},
+		{"m", "var m node", `case spec.On(p, "await", net, &m):`, "s.X = m.X", ""},
+		{"tmp", "var tmp int; if c.n > 0 { switch p { case p.At(`other`): } }", "tmp = 1", "s.X = tmp", ""},
+		{"p.Choice", "", `case p.Any("two", 2): s.Y = p.Choice`, "s.X = p.Choice", ""},
 
+		{"", "var m node", `case spec.On(p, "await", net, &m): s.X = m.X`, "s.X = 0", ""},
+		{"", "me := s.Nodes[i]", "if me.ready() { s.X++ }", "if me.ready() { s.X-- }", ""},
+		{"", "me := &s.Nodes[i]", "me.start()", "s.X = me.X", ""},
+		{"", "me := s.Nodes[i]; defer func() { s.Nodes[i] = me }()", "me.start()", "s.X = me.X", ""},
+		{"", "var tmp int", "if s.X > 0 { tmp = 1 } else { tmp = 2 }; s.X = tmp", "", ""},
+		{"", "var tmp int", "switch s.X { case 0: tmp = 1; s.X = tmp }", "", ""},
 		{"", "", "s.X = 1", "s.Nodes[i].X = s.X", ""},
 		{"", "me := &s.Nodes[i]", "me.X = s.X", "s.X = me.X", ""},
 		{"", "me := s.Fn.At(i)", "*me = node{X: 1}; me.Y++", "s.X = me.X + me.Y", ""},
@@ -67,12 +93,17 @@ func TestCarriedVariables(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		found := carriedVariables(fset, []*ast.File{file}, []string{"one", "two"})
-		isNamed := len(found) == 1 && strings.Contains(found[0].Text, " sets "+c.want+",")
+		files, info := []*ast.File{file}, &types.Info{
+			Types: map[ast.Expr]types.TypeAndValue{},
+			Defs:  map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{},
+		}
+		_, _ = (&types.Config{Error: func(error) {}}).Check("p", fset, files, info)
+		found, _ := carriedVariables(fset, files, info, []string{"one", "two"})
+		isNamed := len(found) == 1 && strings.Contains(found[0].Text, "s "+c.want+",")
 		if c.want == "" && found != nil || c.want != "" && !isNamed {
 			t.Errorf("%+v: got %v", c, found)
 		}
-		if other := carriedVariables(fset, []*ast.File{file}, []string{"one"}); other != nil {
+		if other, _ := carriedVariables(fset, files, info, []string{"one"}); other != nil {
 			t.Errorf("%+v: a model without the label two gets %v", c, other)
 		}
 	}
@@ -83,6 +114,9 @@ func TestCarriedVariablesInEmbeddedSources(t *testing.T) {
 	unseen := unreadProcesses(Report{Unseen: []string{"no go command"}}, []string{"one", "two"})
 	if len(unseen.WithImports(nil).Doubts) != 1 {
 		t.Error("a process without sources is not in doubt")
+	}
+	if other := (fstest.MapFS{"p.go": {Data: []byte("package p")}}); len(unseen.WithImports(other).Doubts) != 1 {
+		t.Error("sources without the process lift the doubt")
 	}
 	for second, want := range map[string]int{"s.X = tmp": 1, "s.X = 1": 0} {
 		sources := fstest.MapFS{"p.go": {Data: []byte(processSource("var tmp int", "tmp = 1", second, ""))}}

@@ -185,7 +185,7 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 25
+const revision = 26
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map
@@ -229,15 +229,18 @@ func analyse(ctx context.Context, s subject) (r *result) {
 	for _, q := range p.analysed {
 		r.Reflects = r.Reflects || slices.Contains(q.Imports, "reflect")
 	}
+	isSuspect := p.suspect()
+	if !isSuspect && !p.hasMaps() && !s.HasProcesses {
+		return r
+	}
+	x := newIndex(p, s)
 	for k := 0; s.HasProcesses && k < len(p.analysed); k++ {
-		r.Findings = append(r.Findings, carriedVariables(p.fset, p.analysed[k].files, s.Names)...)
+		carried, _ := carriedVariables(p.fset, p.analysed[k].files, p.info, s.Names)
+		r.Findings = append(r.Findings, carried...)
 	}
-	if p.suspect() {
-		x := newIndex(p, s)
-		r.Findings, r.MapOrder = append(r.Findings, newFlow(x).run()...), x.rolesUsingMapOrder()
-		r.Unseen = p.unseen
-	} else if p.hasMaps() {
-		r.MapOrder = newIndex(p, s).rolesUsingMapOrder()
+	if isSuspect {
+		r.Findings = append(r.Findings, newFlow(x).run()...)
 	}
+	r.MapOrder, r.Unseen = x.rolesUsingMapOrder(), p.unseen
 	return r
 }

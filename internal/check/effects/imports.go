@@ -7,8 +7,8 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -30,7 +30,8 @@ func unreadProcesses(r Report, names []string) Report {
 	return r
 }
 
-// withEmbeddedProcesses looks for carried variables in the embedded sources, if the others were not found.
+// withEmbeddedProcesses lifts that doubt if the embedded sources have the processes, and these carry no variable.
+// The types of imported packages are unknown here, so a finding is not certain.
 func (r Report) withEmbeddedProcesses(sources fs.FS) Report {
 	fset, packages := token.NewFileSet(), map[string][]*ast.File{}
 	_ = fs.WalkDir(sources, ".", func(name string, _ fs.DirEntry, _ error) error { // the function returns no error
@@ -41,15 +42,21 @@ func (r Report) withEmbeddedProcesses(sources fs.FS) Report {
 		}
 		return nil
 	})
-	if len(packages) > 0 {
-		r.Doubts = nil
-	}
-	for _, dir := range slices.Sorted(maps.Keys(packages)) {
-		for _, f := range carriedVariables(fset, packages[dir], r.unread) {
-			r.Doubts = r.Doubts.With(reservation.Reservation{
-				Kind: reservation.WallClockUndecided, Text: f.Text, Advice: strings.TrimPrefix(f.Remedy, "; "),
-			})
+	cleared := 0
+	for dir, files := range packages {
+		info := &types.Info{
+			Types: map[ast.Expr]types.TypeAndValue{},
+			Defs:  map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{},
 		}
+		_, _ = (&types.Config{Error: func(error) {}}).Check(dir, fset, files, info) // each import is an error
+		carried, processes := carriedVariables(fset, files, info, r.unread)
+		if carried != nil {
+			return r
+		}
+		cleared += processes
+	}
+	if cleared > 0 {
+		r.Doubts = nil
 	}
 	return r
 }
