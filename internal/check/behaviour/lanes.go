@@ -11,6 +11,18 @@ import (
 // Elsewhere is the lane of steps that no node takes.
 const Elsewhere = "environment"
 
+// Heading returns the name that a diagram gives to a lane. It calls the lane Elsewhere "system" if that has a step of
+// the protocol itself. Only a Go model says which steps these are.
+func Heading(trace []explorer.Step, lane string) string {
+	for _, step := range trace {
+		ofProtocol := step.Action != "" && step.Event == "" && step.Origin == nil
+		if lane == Elsewhere && step.Node == "" && ofProtocol {
+			return "system"
+		}
+	}
+	return lane
+}
+
 // Lanes names the nodes: those that take steps, send or receive.
 func Lanes(trace []explorer.Step) (lanes []string) {
 	add := func(name string) {

@@ -101,3 +101,17 @@ func TestRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestAStepOfTheProtocolIsNotTheEnvironments(t *testing.T) {
+	for _, format := range []string{"mermaid", "shiviz"} {
+		c := found(t, &twopc.Protocol, "abort-prepared")
+		trace := c.Behaviour.Trace
+		c.Behaviour.Trace = append(trace, trace[len(trace)-1])
+		added := &c.Behaviour.Trace[len(trace)]
+		added.Action, added.Label, added.Named, added.Event = "Sweep", "Sweep", "", ""
+		added.Node, added.Process, added.Args, added.Received = "", "", nil, nil
+		if text := written(t, format, c); !strings.Contains(text, "system") || strings.Contains(text, "environment") {
+			t.Errorf("%s: want a lane \"system\", and none for the environment:\n%s", format, text)
+		}
+	}
+}

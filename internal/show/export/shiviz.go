@@ -50,18 +50,18 @@ func shiViz(c *Counterexample) (string, error) {
 		if k == len(trace)-1 {
 			event = append(event, c.shows())
 		}
-		p.linef("%s %s", host(&trace[k]), stamp)
+		p.linef("%s %s", host(trace, k), stamp)
 		p.linef("%s", strings.Join(strings.Fields(display.OneLine(strings.Join(event, "; "))), " "))
 	}
 	return p.String(), nil
 }
 
-// host names the node of a step in a word.
-func host(s *explorer.Step) string {
-	if s.Node == "" {
-		return behaviour.Elsewhere
+// host names the node of step k in a word.
+func host(trace []explorer.Step, k int) string {
+	if trace[k].Node == "" {
+		return behaviour.Heading(trace, behaviour.Elsewhere)
 	}
-	return strings.Join(strings.Fields(display.OneLine(s.Node)), "_")
+	return strings.Join(strings.Fields(display.OneLine(trace[k].Node)), "_")
 }
 
 // clocks returns the vector clock of each step but the initial state.
@@ -75,7 +75,7 @@ func clocks(trace []explorer.Step) []clock {
 	}
 	own := map[string]clock{}
 	for k := 1; k < len(trace); k++ {
-		node := host(&trace[k])
+		node := host(trace, k)
 		now := clock{}
 		now.merge(own[node])
 		for _, from := range sent[k] {

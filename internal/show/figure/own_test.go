@@ -2,6 +2,7 @@ package figure
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -88,5 +89,57 @@ func TestSharedAndConstantVariablesAreDrawn(t *testing.T) {
 	got := newStory(&explorer.Behaviour{Trace: trace}, Options{own: true}).node(1, "").Badges
 	if want := []string{"drift = 47", "got = 1"}; !slices.Equal(got, want) {
 		t.Errorf("the shared variables are %q, expected %q", got, want)
+	}
+}
+
+func TestNestedFieldsKeepTheirPaths(t *testing.T) {
+	type fields = map[string]machine.Value
+	compose := func(kind machine.ValueKind, parts fields) machine.Value {
+		v := machine.Value{Kind: kind}
+		for _, name := range slices.Sorted(maps.Keys(parts)) {
+			v.Fields = append(v.Fields, machine.Field{Name: name, Value: parts[name]})
+		}
+		return v
+	}
+	record := func(parts fields) machine.Value { return compose(machine.RecordValue, parts) }
+	table := func(node string, v machine.Value) machine.Value { return compose(machine.FunctionValue, fields{node: v}) }
+	one, yes := machine.Value{Atom: int64(1)}, machine.Value{Atom: true}
+	state := record(fields{
+		"disk": table("n1", record(fields{"term": one})),
+		"ops": table("n1", record(fields{
+			"peers": table("n2", record(fields{"down": yes})), "renewed": one, "seen": record(fields{"renewed": one}),
+			"term": one,
+		})),
+	})
+	trace := []explorer.Step{{State: state}, {Action: "Read", Node: "n1", State: state}}
+	row := newStory(&explorer.Behaviour{Trace: trace}, Options{own: true}).node(1, "n1")
+	want := []string{"disk.term = 1", "peers[n2].down = true", "renewed = 1", "seen.renewed = 1", "ops.term = 1"}
+	if !slices.Equal(row.Badges, want) || row.Down {
+		t.Errorf("n1 has %q and is down: %t; expected %q, and that it is up", row.Badges, row.Down, want)
+	}
+}
+
+func TestStepsOfTheProtocolAreNotDrawnAsTheEnvironments(t *testing.T) {
+	ask, other := spec.Envelope{From: "a", To: "b", Text: "Ask"}, spec.Envelope{From: "b", To: "a", Text: "Ask"}
+	for _, c := range []struct {
+		step explorer.Step
+		want string
+	}{
+		{explorer.Step{Action: "Ask", InFlight: []spec.Envelope{ask, ask}}, "a"},
+		{explorer.Step{Action: "Ask", Node: "b", InFlight: []spec.Envelope{ask}}, "b"},
+		{explorer.Step{Action: "Start", InFlight: []spec.Envelope{ask, other}}, "system"},
+		{explorer.Step{Action: "Duplicate", InFlight: []spec.Envelope{ask}}, "system"},
+		{explorer.Step{Action: "Sweep"}, "system"},
+		{explorer.Step{Action: "Forge", Event: spec.Fault, InFlight: []spec.Envelope{ask}}, "environment"},
+	} {
+		last := explorer.Step{Action: "Tell", Node: "b", InFlight: append(slices.Clone(c.step.InFlight), other)}
+		v, o := &explorer.Behaviour{Trace: []explorer.Step{{}, c.step, last}}, Options{own: true, Faulty: 1}
+		d := newDiagram(newStory(v, o))
+		if got := d.heading(d.lanes[laneOf(d.lanes, d.steps[1].Node)]); got != c.want {
+			t.Errorf("%s is drawn on the line %q, expected %q", c.step.Action, got, c.want)
+		}
+		if text := words(SpaceTime(v, o)...); strings.Contains(text, "environment") != (c.want == "environment") {
+			t.Errorf("%s: the figure has the words %q", c.step.Action, text)
+		}
 	}
 }

@@ -52,6 +52,9 @@ func Infer(trace []explorer.Step) (steps []explorer.Step, hints []string) {
 		}
 		before = states[k]
 	}
+	if !t.follow {
+		giveToSenders(steps)
+	}
 	collections := t.collections()
 	blank := map[string]bool{}
 	for _, c := range collections {
@@ -67,6 +70,24 @@ func Infer(trace []explorer.Step) (steps []explorer.Step, hints []string) {
 		hints = hintsFor(steps, collections, isTLA(trace[0].State))
 	}
 	return steps, hints
+}
+
+// giveToSenders gives each step of the protocol that has no node to the sender of its messages, if they have only one.
+// A step that loses or duplicates a message is not that of its sender.
+func giveToSenders(steps []explorer.Step) {
+	senders := make([][]string, len(steps))
+	for _, m := range behaviour.Messages(steps) {
+		if !m.Unsent {
+			senders[m.Sent] = append(senders[m.Sent], m.From)
+		}
+	}
+	for k := 1; k < len(steps); k++ {
+		from, verb := slices.Compact(senders[k]), verbOf(steps[k].Action)
+		ofProtocol := steps[k].Event == "" && verb != loses && verb != copies
+		if ofProtocol && len(from) == 1 && from[0] != behaviour.Elsewhere {
+			steps[k].Node = cmp.Or(steps[k].Node, from[0])
+		}
+	}
 }
 
 func declaresMessages(trace []explorer.Step) bool {
