@@ -173,7 +173,7 @@ func (d *document) allSizesMark(s *proof.Step) doc.Text {
 		names = including(names, name)
 	}
 	if names == nil {
-		return nil
+		return d.inductionMark(s)
 	}
 	found, list := d.solution(s), strings.Join(names, ", ")
 	if found.proofs == nil {
@@ -183,6 +183,22 @@ func (d *document) allSizesMark(s *proof.Step) doc.Text {
 		list = "only " + strings.Join(found.names, "; ")
 	}
 	return doc.Text{{Text: " "}, {Text: fmt.Sprintf(markProved, list, found.extent), Style: doc.Proved}}
+}
+
+// inductionMark says whether the part of a solver's induction that a step cites is proved.
+func (d *document) inductionMark(s *proof.Step) doc.Text {
+	if s.Induction == nil {
+		return nil
+	}
+	part := "induction"
+	if s.Induction.Case != "" {
+		part = "case " + s.Induction.Case
+	}
+	found := d.solution(&proof.Step{AllSizes: s.ProvedByInduction(d.provedForAllSizes())})
+	if found.proofs == nil {
+		return doc.Text{{Text: " "}, {Text: fmt.Sprintf(markNotAllSizes, part), Style: doc.Remark}}
+	}
+	return doc.Text{{Text: " "}, {Text: fmt.Sprintf(markProved, part, found.extent), Style: doc.Proved}}
 }
 
 func (d *document) allSizesLegend() []doc.Block {

@@ -49,6 +49,8 @@ type Step struct {
 	AllSizes []string
 	// AllSizesFor restricts what those invariants are about, as in "the voting rules". It may be empty.
 	AllSizesFor string
+	// Induction is the part of a solver's induction that the step cites, or nil.
+	Induction *Induction
 	// Needs is the generated list of the lemmas that the step needs, as Markdown, without "NEEDS:". It may be empty.
 	Needs string
 

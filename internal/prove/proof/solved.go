@@ -89,6 +89,7 @@ func (w *outliner) solvedInvariance(number int, r *allsizes.Result, inGo []strin
 	w.text("## Lemma %d (%s is an invariant)", number, w.inv)
 	w.text("Let %s be the conjunction of %s, as the module %s defines them. %[1]s is true in every reachable state.",
 		w.inv, conjuncts(r.Lemmas), literal(r.Module))
+	w.module = r.Module
 	w.byCases(r.Actions, "module")
 	for _, name := range inGo {
 		if slices.Contains(r.Lemmas, name) {
@@ -100,12 +101,12 @@ func (w *outliner) solvedInvariance(number int, r *allsizes.Result, inGo []strin
 
 // byCases writes the steps of an induction, none of which has a check of its own.
 func (w *outliner) byCases(actions []string, owner string) {
-	w.step(1, 1, w.inv+" is true in every initial state.", markProof)
+	w.step(1, 1, w.inv+" is true in every initial state.", w.solvable(initial, markProof)...)
 	w.step(1, 2, "ASSUME: "+w.inv+" is true before a step. PROVE: "+w.inv+" is true after it.")
 	for k, action := range actions {
-		w.step(2, k+1, "CASE: The step is `"+action+"`.", markProof)
+		w.step(2, k+1, "CASE: The step is `"+action+"`.", w.solvable(action, markProof)...)
 	}
-	w.conclusion(2, len(actions)+1, "The cases above cover all actions of the "+owner+".")
+	w.coveredCases(len(actions), owner)
 	w.conclusion(1, 3, "By <1>1 and <1>2, and induction on the number of steps.")
 }
 
@@ -131,14 +132,18 @@ func (w *outliner) theorem(t theorem) {
 
 // citeProved writes a paragraph that cites those of the names that the solver has proved for more than one size.
 func (w *outliner) citeProved(indent string, r *allsizes.Result, names ...string) {
+	if names = citable(r, names); len(names) > 0 {
+		w.text("%s%s %s.", indent, markAllSizes, codeList(r.Module+"!", names))
+	}
+}
+
+// citable returns those of the names that the solver has proved for more than one size, and that a write-up can cite.
+func citable(r *allsizes.Result, names []string) []string {
 	proved := allsizes.Summarize("", "", r).Proves()
-	names = slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		cited := r.Module + "!" + name
 		return !slices.Contains(proved, cited) || !qualifiedName.MatchString(cited)
 	})
-	if len(names) > 0 {
-		w.text("%s%s %s.", indent, markAllSizes, codeList(r.Module+"!", names))
-	}
 }
 
 func codeList(prefix string, names []string) string {
