@@ -67,6 +67,71 @@ func TestLemmasAreWrittenOnce(t *testing.T) {
 	own.expect(t, "verify written", 0, "proved again")
 }
 
+// writeProof lets the model write the skeleton of its proof, and begins each PROOF paragraph with the argument.
+func writeProof(t *testing.T, own editedCopy, argument string) {
+	t.Helper()
+	own.expect(t, "prove --init", 0, "Created proof.md")
+	written := strings.ReplaceAll(expectFile(t, "proof.md"), "PROOF:", "PROOF:"+argument)
+	if err := os.WriteFile("proof.md", []byte(written), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestFirstPageStatesTheAssumptionsOfTheModule(t *testing.T) {
+	withSolver(t)
+	assuming := func(formula string) editedCopy {
+		return editedCopy{entry: ballot.Entry(ballot.Edit{Module: []string{"VARIABLES", "ASSUME " + formula + " VARIABLES"}})}
+	}
+	writeProof(t, assuming("Cardinality(Node) > 0"), " Clear.")
+	own := assuming("Cardinality(Node) > 1") // the module changes after the proof is written
+	for flags, solvers := range map[string]string{
+		"--proof quick": "Node is a finite, non-empty set", "--short": "Node is a finite", "--proof none": "",
+	} {
+		own.expect(t, "report --out r "+flags, 0)
+		opening, _, found := strings.Cut(expectFile(t, "r/report.md"), "**Status.**")
+		if opening = strings.ReplaceAll(opening, `\>`, ">"); !found {
+			t.Fatalf("%s: the report has no status:\n%s", flags, opening)
+		}
+		expectAll(t, strings.ReplaceAll(opening, "&gt;", ">"), "Cardinality(Node) > 1", solvers)
+	}
+}
+
+func TestUnfinishedProofStatesItsAssumptions(t *testing.T) {
+	withSolver(t)
+	own := editedCopy{entry: ballot.Entry(ballot.Edit{})}
+	writeProof(t, own, "")
+	own.expect(t, "report --out r", 3)
+	expectFile(t, "r/report.md", "Assumptions of the proof of VoteProof.")
+}
+
+func TestCasesAreMarkedOnlyIfTheSolverProvesThem(t *testing.T) {
+	withSolver(t)
+	writeProof(t, editedCopy{entry: ballot.Entry(ballot.Edit{})}, " Clear.")
+	for _, c := range []struct {
+		name, flags string
+		module      []string
+		proved      bool
+	}{
+		{name: "the solver succeeds", proved: true},
+		{name: "it does not run", flags: " --proof none"},
+		{name: "it fails", module: []string{`yes \cap no = {}`, "TRUE"}},
+		{name: "it has another lemma", module: []string{"Inv == ", "More == yes \\subseteq Node\nInv == More /\\ "}},
+	} {
+		own := editedCopy{entry: ballot.Entry(ballot.Edit{Module: c.module})}
+		own.expect(t, "report --out r"+c.flags, 0)
+		text := expectFile(t, "r/report.md")
+		for _, part := range []string{"case Init", "case Accept", "case VoteNo", "induction"} {
+			proved := strings.Contains(text, part+" proved for module VoteProof, for all sizes")
+			if proved != c.proved || proved == strings.Contains(text, part+" not proved for all sizes") {
+				t.Errorf("%s: %s is marked as proved: %t", c.name, part, proved)
+			}
+		}
+		if mentions := strings.Count(text, "argued only"); c.proved && mentions != 1 {
+			t.Errorf("%s: %d mentions of \"argued only\", want only that of the legend:\n%s", c.name, mentions, text)
+		}
+	}
+}
+
 func TestViolationOfAnUnprovedPropertyIsShown(t *testing.T) {
 	withSolver(t)
 	few := spec.Invariant("Few", func(s *ballot.State) error {
