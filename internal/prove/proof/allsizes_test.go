@@ -29,7 +29,8 @@ func TestAllSizesCitations(t *testing.T) {
 }
 
 func TestACaseIsProvedOnlyByItsOwnInduction(t *testing.T) {
-	const text = "### Lemma 1\n\nA claim.\n\n- **⟨1⟩1.** A case.\n\n  PROOF: Why.\n\n  ALL SIZES: `M by induction, Go`.\n\n" +
+	const text = "### Lemma 1\n\nA claim.\n\n" +
+		"- **⟨1⟩1.** A case.\n\n  PROOF: Why.\n\n  ALL SIZES: `M by induction, Go`.\n\n" +
 		"- **⟨1⟩2.** Q.E.D.\n\n  PROOF: Why.\n\n  ALL SIZES: `M!A`, `M!B`.\n"
 	d, err := proof.Parse([]byte(text))
 	if err != nil {
