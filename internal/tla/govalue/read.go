@@ -46,7 +46,13 @@ func (t *Type) Read(p unsafe.Pointer) value.Value {
 	return value.FromPairs(keys, parts)
 }
 
-func (t *Type) viewed(v reflect.Value) value.Value { return Of(t.of.model.View(v), t.of.names) }
+func (t *Type) viewed(v reflect.Value) value.Value {
+	x := Of(t.of.model.View(v), t.of.names)
+	if t.originals != nil {
+		t.originals[x.Hash()] = copyOf(v)
+	}
+	return x
+}
 
 // readAll converts the first n elements of an array or a slice of values of type t.
 func (t *Type) readAll(list reflect.Value, n int) []value.Value {

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"unsafe"
 
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -41,6 +42,8 @@ type Type struct {
 	domain  value.Value   // of a spec.Fn
 	used    bool
 	memo    *memo
+	// originals, unless it is nil, has the opaque values that were read, by their hashes. Write can set those.
+	originals map[uint64]unsafe.Pointer
 }
 
 // Field is a field of a record.

@@ -74,6 +74,11 @@ func collect(kind machine.ValueKind, elems []value.Value) value.Value {
 	case machine.ArrayValue:
 		return value.Func(value.Range(0, int64(len(elems))-1).Norm(), elems...)
 	}
+	return Bag(elems)
+}
+
+// Bag returns the function from some elements to their numbers.
+func Bag(elems []value.Value) value.Value {
 	copies := map[uint64]int64{}
 	for _, e := range elems {
 		copies[e.Hash()]++

@@ -40,6 +40,8 @@ func (t *Type) write(p unsafe.Pointer, path []value.Value, x value.Value) {
 		p = *pointer
 	}
 	switch v := reflect.NewAt(t.goType, p).Elem(); {
+	case t.originals[x.Hash()] != nil && len(path) == 0:
+		v.Set(reflect.NewAt(t.goType, t.originals[x.Hash()]).Elem())
 	case t.Opaque:
 		value.Fail("a value of type %s cannot be set; take steps that lead to it, with --from", t.goType)
 	case len(path) > 0:
