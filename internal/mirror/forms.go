@@ -114,6 +114,9 @@ func (f *form) normal(v machine.Value, side Side) machine.Value {
 	if side == Model {
 		f.learn(v)
 	}
+	if IsFIFO(v) { // a single sequence does not show the links
+		v.Keys = nil
+	}
 	switch {
 	case v.Kind == machine.AtomValue:
 		return machine.Value{Atom: f.atom(v.Atom)}

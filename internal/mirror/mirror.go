@@ -90,6 +90,8 @@ type Result struct {
 	Exhausted bool `json:"-"`
 	// Walks is nil unless AddWalks was called.
 	Walks *Walks `json:"walks,omitempty"`
+	// Invariants is nil unless AddInvariants had something to add.
+	Invariants *Invariants `json:"invariants,omitempty"`
 }
 
 // Walks is the outcome of comparing every field, messages included, along random walks of the model.
@@ -195,7 +197,7 @@ func Compare(ctx context.Context, model, module catalog.Checkable, opts Options)
 }
 
 func newComparison(model, module catalog.Checkable, opts Options) (c *comparison, err error) {
-	models := [2]*machine.Model{model.Untyped(), module.Untyped()}
+	models := [2]*machine.Model{WithLinks(model.Untyped()), module.Untyped()}
 	opts.addDeclared(actionNames(models[0]))
 	c = &comparison{Options: opts}
 	if r, ok := module.(Relabeller); ok {

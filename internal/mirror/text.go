@@ -57,7 +57,7 @@ func (r *Result) Text(w io.Writer, title string) error {
 	if r.Values.Differ() {
 		r.Values.writeDifferences(&p)
 	}
-	if r.Walks != nil {
+	if r.Walks != nil && !r.Doubted() {
 		r.Walks.write(&p)
 	}
 	p.line("")
@@ -89,6 +89,10 @@ func (r *Result) extent(p *page) {
 	switch {
 	case r.Verdict == Agree:
 		p.line("Both have the same steps in all reachable states (%s).", states)
+	case r.Doubted():
+		p.line("Both have the same steps (%s).", states)
+		p.line("But %s.", r.Reason)
+		p.WriteString("\n" + r.Invariants.Detail())
 	case r.NoVariable:
 		p.line("Both have the same steps (%s), but %s.", states, r.Reason)
 	case r.Verdict == Differ: // only in values
@@ -129,6 +133,9 @@ func (r *Result) scope(p *page) {
 	if r.Difference == nil {
 		p.list("Actions not compared, because they never changed the state on either side", idle)
 		p.list("Properties compared", r.Properties)
+		if r.Invariants != nil {
+			p.list("Invariants compared only in states in which they are true", r.Invariants.Untested)
+		}
 		p.list("Properties not compared, because the other side has none of that name and kind", uncompared)
 	}
 }

@@ -41,6 +41,8 @@ type ValueDifference struct {
 	Behaviour []Step `json:"behaviour"`
 	Model     string `json:"model"`
 	Module    string `json:"module"`
+	// Flattened reports that the variable is a FIFO with several links, for which the module has one sequence.
+	Flattened bool `json:"-"`
 }
 
 // variable is a variable of one side, or a field of one, or the same field of all values of a function.
@@ -48,6 +50,7 @@ type variable struct {
 	name    string
 	path    []string
 	samples []machine.Value // states of its side
+	byLink  bool            // it is a FIFO, which the module mirrors as a function from links
 }
 
 func (v *variable) within(outer *variable) bool {
@@ -77,6 +80,9 @@ func (v *variable) in(state machine.Value) machine.Value {
 		}
 		state = column
 	}
+	if v.byLink {
+		return ByLink(state)
+	}
 	return state
 }
 
@@ -96,7 +102,9 @@ func (v *variable) parts(state machine.Value) (all []*variable) {
 		return nil
 	}
 	for _, f := range value.Fields {
-		part := &variable{strings.TrimPrefix(prefix+f.Name, "."), append(slices.Clip(v.path), f.Name), v.samples}
+		part := &variable{
+			name: strings.TrimPrefix(prefix+f.Name, "."), path: append(slices.Clip(v.path), f.Name), samples: v.samples,
+		}
 		all = append(append(all, part), part.parts(state)...)
 	}
 	return all
@@ -142,6 +150,8 @@ func (v *variable) matches(other *variable) bool {
 	if !strings.EqualFold(v.path[len(v.path)-1], other.path[len(other.path)-1]) {
 		return false
 	}
+	isFunction := func(state machine.Value) bool { return other.in(state).Kind == machine.FunctionValue }
+	v.byLink = v.byLink || IsFIFO(v.in(v.samples[0])) && slices.ContainsFunc(other.samples, isFunction)
 	f := newForm()
 	inModel := v.shape(f, Model)
 	inModule := other.shape(f, Module)
@@ -239,7 +249,8 @@ func (p *partition) compareValues(ctx context.Context, actions []Action) *Values
 				continue
 			}
 			ours, theirs := pairs[k][0].in(p.graphs[0].contents(at[0])), pairs[k][1].in(p.graphs[1].view(at[1]))
-			r.Differences = append(r.Differences, ValueDifference{pairs[k][0].name, steps, ours.String(), theirs.String()})
+			r.Differences = append(r.Differences,
+				ValueDifference{pairs[k][0].name, steps, ours.String(), theirs.String(), HasLinks(ours)})
 		}
 		if len(hashes) == before {
 			break

@@ -12,7 +12,7 @@ const (
 	// classedVerdictFormat is the first format in which verdicts follow the classes of reservations.
 	classedVerdictFormat = "mcheck evidence 12"
 	// hangFormat is the first format with today's rules for hangs and usual slips, and in which the formulas of a Go
-	// model tell its actions apart.
+	// model tell its actions apart. From it on, a proved invariant is also compared where the Go model's is false.
 	hangFormat = "mcheck evidence 13"
 )
 

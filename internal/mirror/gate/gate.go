@@ -26,6 +26,8 @@ type Request struct {
 	Repair  bool
 	Repairs []allsizes.Repair
 	Cleared []catalog.Constants // from the search.Result of a check that the caller has made
+	// OfEarlierRelease is that of tie.Proof.
+	OfEarlierRelease bool
 }
 
 // Grant is the answer of Prove. A nil or zero Grant proves nothing.
@@ -119,7 +121,7 @@ func (req Request) proveOwn(ctx context.Context, e *catalog.Entry) (*Grant, erro
 	for _, r := range g.solved.Proofs {
 		if r.Verdict == allsizes.Proved {
 			declared := req.Proofs[slices.Index(allsizes.Modules(req.Proofs), r.Module)]
-			proved = append(proved, tie.Proof{Declared: declared, Result: r})
+			proved = append(proved, tie.Proof{Declared: declared, Result: r, OfEarlierRelease: req.OfEarlierRelease})
 		}
 	}
 	if proved == nil {

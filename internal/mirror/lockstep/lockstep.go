@@ -27,6 +27,8 @@ type Options struct {
 	Original *machine.Model
 	// Persistent goes on with other walks after a mismatch that an encoding may explain, to find a clearer one.
 	Persistent bool
+
+	visit func(base) // unless it is nil, gets the states of the walks
 }
 
 // Result is the outcome of the walks.
@@ -108,6 +110,7 @@ func (r *run) follow(ctx context.Context, w walk) error {
 		return r.matcher.err
 	}
 	from := w.start
+	r.visit(from, states)
 	for k, s := range w.steps {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
@@ -133,8 +136,15 @@ func (r *run) follow(ctx context.Context, w walk) error {
 			r.result.Steps++
 		}
 		states, from = next, s.to
+		r.visit(from, states)
 	}
 	return nil
+}
+
+func (r *run) visit(ours string, theirs []eval.State) {
+	if visit := r.walker.opts.visit; visit != nil && theirs != nil {
+		visit(base{ours, theirs[0]})
+	}
 }
 
 // take returns the successors that fit a step of the model, or else the mismatch.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/mirror"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/govalue"
 	"github.com/mcheck/mcheck/internal/tla/value"
@@ -27,6 +28,9 @@ type matcher struct {
 	partners map[string]*pair
 	// explanation is nil unless the comparison goes on after a difference, to list them all.
 	explanation *explanation
+	// spellings is nil unless states of the model are converted. It grows while learning is set.
+	spellings *spellings
+	learning  bool
 }
 
 // key selects a part of a Go value.
@@ -63,6 +67,27 @@ func (m *matcher) fits(ours machine.Value, theirs eval.State) bool {
 
 // match reports whether the comparison goes on: the values are equal, or their differences were listed.
 func (m *matcher) match(at *place, ours *machine.Value, theirs value.Value) bool {
+	ours = byLinkIf(ours, theirs)
+	if m.explanation != nil && mirror.HasLinks(*ours) && !m.quietly(at, ours, theirs) {
+		m.explanation.advice = mirror.LinksAdvice
+		return m.differ(at, ours, theirs) // as a whole, since its messages may only be in another order
+	}
+	goOn := m.matchByKind(at, ours, theirs)
+	if goOn && m.learning && !theirs.IsZero() {
+		m.learn(at, ours, theirs)
+	}
+	return goOn
+}
+
+// byLinkIf returns a FIFO as a function from its links, if the module has a function that is no sequence for it.
+func byLinkIf(ours *machine.Value, theirs value.Value) *machine.Value {
+	if mirror.IsFIFO(*ours) && theirs.Kind() == value.KindFunc && !theirs.IsSeq() {
+		return new(mirror.ByLink(*ours))
+	}
+	return ours
+}
+
+func (m *matcher) matchByKind(at *place, ours *machine.Value, theirs value.Value) bool {
 	mayBeMap := ours.Kind == machine.FunctionValue || ours.Kind == machine.AtomValue && ours.Atom == nil
 	if mayBeMap && theirs.Kind() == value.KindSet {
 		ours = asSet(ours)
@@ -162,10 +187,23 @@ func lookUp(f value.Value, wanted func(key value.Value) bool) value.Value {
 }
 
 func (m *matcher) apply(at *place, f value.Value, k *key) value.Value {
-	if k.length > 0 && isSequence(f) && len(f.Vals()) == k.length { // Go counts from 0, and a sequence from 1
-		return f.Vals()[k.position]
+	if n := m.position(at, f, k); n >= 0 {
+		return f.Vals()[n]
 	}
-	return lookUp(f, func(theirs value.Value) bool { return m.quietly(at, &k.Value, theirs) })
+	return value.Value{}
+}
+
+// position returns where a function of the module has the value for a key, or -1.
+func (m *matcher) position(at *place, f value.Value, k *key) int {
+	if k.length > 0 && isSequence(f) && len(f.Vals()) == k.length { // Go counts from 0, and a sequence from 1
+		return k.position
+	}
+	for n := 0; f.Kind() == value.KindFunc && n < len(f.Vals()); n++ {
+		if m.quietly(at, &k.Value, f.KeyAt(n)) {
+			return n
+		}
+	}
+	return -1
 }
 
 func isSequence(v value.Value) bool { return v.Kind() == value.KindFunc && v.IsSeq() }
@@ -186,11 +224,7 @@ func (m *matcher) function(at *place, ours *machine.Value, theirs value.Value) b
 		}
 	}
 	for k := range len(ours.Fields) + len(ours.Elems) {
-		argument, own := entry(ours, k)
-		selector := key{Value: argument}
-		if ours.Kind == machine.ArrayValue {
-			selector.position, selector.length = k, len(ours.Elems)
-		}
+		selector, own := selectorOf(ours, k)
 		m.keys = append(m.keys, selector)
 		last := len(m.keys) - 1
 		part := m.apply(at, theirs, &m.keys[last])
@@ -204,6 +238,13 @@ func (m *matcher) function(at *place, ours *machine.Value, theirs value.Value) b
 		}
 	}
 	return unmatched == 0 || m.differ(at, ours, theirs)
+}
+
+func selectorOf(f *machine.Value, k int) (selector key, part *machine.Value) {
+	if selector.Value, part = entry(f, k); f.Kind == machine.ArrayValue {
+		selector.position, selector.length = k, len(f.Elems)
+	}
+	return selector, part
 }
 
 func entry(f *machine.Value, k int) (key machine.Value, part *machine.Value) {

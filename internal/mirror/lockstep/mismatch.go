@@ -1,6 +1,7 @@
 package lockstep
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,7 +23,8 @@ type Mismatch struct {
 	Converted bool // a definition gives the form in Go of a differing field
 	Alike     bool // wherever the sides differ, they have values of the same kind
 
-	paths []string // of the differing fields, or of the sets and bags around them
+	paths  []string // of the differing fields, or of the sets and bags around them
+	advice string   // in the place of Advice; it may be empty
 }
 
 // Encoding says in a clause what the module must define if it stores a value in another form.
@@ -37,7 +39,8 @@ func (x *Mismatch) Encoding() string {
 	if x.Behaviour != nil {
 		when = "after " + x.Behaviour[len(x.Behaviour)-1]
 	}
-	return fmt.Sprintf("%s differs %s (Go: %s; TLA+: %s); %s", d.Place, when, d.Model, d.Module, Advice)
+	return fmt.Sprintf("%s differs %s (Go: %s; TLA+: %s); %s", d.Place, when, d.Model, d.Module,
+		cmp.Or(x.advice, Advice))
 }
 
 // Difference is a part of the state with its two values.
@@ -70,6 +73,18 @@ type explanation struct {
 	differences []Difference
 	places      []*place // one for each unit of distance
 	unlike      bool     // see Mismatch.Alike
+	advice      string
+}
+
+// distance counts the variables that differ, and then their parts. If the module stores one variable in another form,
+// many of its parts differ, and the state after another step could seem nearer, with a difference that is none.
+func (e *explanation) distance() []int {
+	variables := map[string]bool{}
+	for _, p := range e.places {
+		name, _, _ := strings.Cut(p.Path, ".")
+		variables[name] = true
+	}
+	return []int{len(variables), len(e.places)}
 }
 
 // nearest describes the first of the candidates that differ least from the model's state.
@@ -78,12 +93,12 @@ func (m *matcher) nearest(ours machine.Value, candidates []eval.State) *Mismatch
 	for k, theirs := range candidates {
 		m.explanation = new(explanation)
 		m.fits(ours, theirs)
-		if k == 0 || len(m.explanation.places) < len(best.places) {
+		if k == 0 || slices.Compare(m.explanation.distance(), best.distance()) < 0 {
 			best = m.explanation
 		}
 	}
 	m.explanation = nil
-	x := &Mismatch{Differences: best.differences, Alike: best.differences != nil && !best.unlike}
+	x := &Mismatch{Differences: best.differences, Alike: best.differences != nil && !best.unlike, advice: best.advice}
 	if k := slices.IndexFunc(best.places, func(p *place) bool { return p.omitted() != nil }); k >= 0 {
 		x.Omitted = best.places[k].omitted()
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/mirror"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/eval"
@@ -22,6 +23,12 @@ const conversionModule = "GoFields"
 
 // Module is a model's TLA+ module at some constants, with the conversion of its states.
 type Module struct {
+	Model *machine.Model // the module as the engine runs it
+	// TypeInvariant returns the name of the definition that gives the variables their types, or "".
+	TypeInvariant func() string
+
+	names     *value.Names
+	next      ir.Expr
 	spec      *ir.Spec
 	program   *eval.Program
 	context   *eval.Context
@@ -45,10 +52,22 @@ const Advice = "if the module stores a field X of the Go state in another form, 
 // relation is implemented by a loaded module.
 type relation interface {
 	Relation() (spec *ir.Spec, init, next ir.Expr)
+	TypeInvariant() string
+}
+
+// loadedModule is a module that has a next-state relation.
+type loadedModule struct {
+	relation
+	model *machine.Model
 }
 
 // Load loads the module that an entry declares. A module's own definition of a field replaces the declared one.
 func Load(load tlafiles.Loader, e *catalog.Entry, c catalog.Constants) (*Module, error) {
+	return LoadExtending(load, e, c, "")
+}
+
+// LoadExtending is Load with the definitions of a further module among the entry's files, unless its name is empty.
+func LoadExtending(load tlafiles.Loader, e *catalog.Entry, c catalog.Constants, further string) (*Module, error) {
 	plain, err := relationOf(mirror.Load(load, e, c))
 	if err != nil {
 		return nil, err
@@ -57,7 +76,7 @@ func Load(load tlafiles.Loader, e *catalog.Entry, c catalog.Constants) (*Module,
 	spec, _, _ := plain.Relation()
 	var text strings.Builder
 	fmt.Fprintf(&text, "---- MODULE %s ----\nEXTENDS %s, Integers, Sequences, TLC\n%s\n",
-		conversionModule, declared.Module, declared.Definitions)
+		conversionModule, strings.TrimSuffix(declared.Module+", "+further, ", "), declared.Definitions)
 	for _, name := range slices.Sorted(maps.Keys(declared.Fields)) {
 		if definition(spec, prefix+name) == nil {
 			fmt.Fprintf(&text, "%s%s ==\n%s\n", prefix, name, declared.Fields[name])
@@ -80,7 +99,7 @@ func Of(loaded *catalog.Entry, operators map[string][]string) (*Module, error) {
 }
 
 // relationOf takes the results of a loader.
-func relationOf(loaded *catalog.Entry, err error) (relation, error) {
+func relationOf(loaded *catalog.Entry, err error) (*loadedModule, error) {
 	if err != nil {
 		return nil, err
 	}
@@ -89,15 +108,19 @@ func relationOf(loaded *catalog.Entry, err error) (relation, error) {
 		return nil, err
 	}
 	if holder, ok := model.(interface{ Module() any }); ok && model.Untyped().Init != nil {
-		return holder.Module().(relation), nil
+		return &loadedModule{holder.Module().(relation), model.Untyped()}, nil
 	}
 	return nil, fmt.Errorf("module %s has no next-state relation", loaded.Name)
 }
 
-func compile(r relation, operators map[string][]string) (*Module, error) {
+func compile(r *loadedModule, operators map[string][]string) (*Module, error) {
 	spec, init, next := r.Relation()
-	program := eval.New(spec, eval.Options{Table: value.NewTable(), Lenient: true})
-	m := &Module{spec: spec, program: program, context: program.NewContext(), operators: operators}
+	names := value.NewNames(spec.Strings)
+	program := eval.New(spec, eval.Options{Names: names, Table: value.NewTable(), Lenient: true})
+	m := &Module{
+		Model: r.model, TypeInvariant: r.TypeInvariant, names: names, next: next,
+		spec: spec, program: program, context: program.NewContext(), operators: operators,
+	}
 	initial, err := program.CompileInit(init)
 	if err != nil {
 		return nil, err
@@ -155,9 +178,17 @@ func (m *Module) field(name string) source {
 	if defined := m.defined(prefix + name); defined != nil {
 		return defined
 	}
+	if v := m.variable(name); v != nil {
+		return func(s eval.State) (value.Value, error) { return s[v.Index], nil }
+	}
+	return nil
+}
+
+// variable returns the variable of a name, in any letter case, or nil.
+func (m *Module) variable(name string) *ir.Var {
 	for _, v := range m.spec.Variables {
 		if strings.EqualFold(v.Name, name) {
-			return func(s eval.State) (value.Value, error) { return s[v.Index], nil }
+			return v
 		}
 	}
 	return nil

@@ -46,7 +46,7 @@ type walker struct {
 }
 
 func newWalker(m *machine.Model, opts Options) (*walker, error) {
-	compiled, err := viewingOnce(m).Compile(machine.CompileOptions{Properties: []string{}})
+	compiled, err := mirror.WithLinks(viewingOnce(m)).Compile(machine.CompileOptions{Properties: []string{}})
 	if err != nil {
 		return nil, err
 	}

@@ -23,6 +23,9 @@ import (
 type Proof struct {
 	Declared allsizes.Declaration
 	Result   *allsizes.Result
+	// OfEarlierRelease marks the proof of a stored report whose release did not compare the invariants where they are
+	// false. It stands unless its claim is empty.
+	OfEarlierRelease bool
 }
 
 // Own ties proofs to models that were written from scratch. Unlike a copy, such a model may store its state otherwise
@@ -53,6 +56,9 @@ func tieOwn(ctx context.Context, load tlafiles.Loader, proofs []Proof, bug strin
 		all.Sizes = append(all.Sizes, o.result.Sizes...)
 		all.Compared = append(all.Compared, o.clauses()...)
 		all.Tested = append(all.Tested, o.tested(p.Declared.Module)...)
+		if o.untested != "" {
+			all.Tested = append(all.Tested, o.untested)
+		}
 		all.Uncovered = o.result.Uncovered
 	}
 	if all.Reason != "" {
@@ -66,7 +72,8 @@ func tieOwn(ctx context.Context, load tlafiles.Loader, proofs []Proof, bug strin
 type own struct {
 	*checker
 	Proof
-	doubt string // the first reason why the sides cannot be compared
+	doubt    string // the first reason why the sides cannot be compared
+	untested string // a sentence about the invariants for which no violation was found; it may be empty
 }
 
 // trial is what the breadth-first comparison leaves to the walks at one size.
@@ -119,7 +126,10 @@ func (o *own) check(ctx context.Context, sizes []catalog.Constants) error {
 			}
 		}
 	}
-	return nil
+	if o.doubt != "" { // the proof then says nothing of the Go model anyway
+		return nil
+	}
+	return o.invariants(ctx, o.result.Instances())
 }
 
 // doubting records an error that decides nothing.

@@ -44,7 +44,8 @@ func ownOrReuse(ctx context.Context, proofs []Proof, bug string, compare func() 
 	for _, p := range proofs {
 		r := p.Result
 		key.Inputs = append(key.Inputs,
-			p.Declared.Identity(), r.Invariants(), r.Lemmas, r.Properties, r.ActionProperties, r.Sizes, r.Given, r.Free)
+			p.Declared.Identity(), r.Invariants(), r.Lemmas, r.Properties, r.ActionProperties, r.Sizes, r.Given, r.Free,
+			p.OfEarlierRelease)
 	}
 	agrees := func(r *Result) bool { return r.Verdict == mirror.Agree && r.Uncovered == nil }
 	r, _ := reuse.Do(ctx, key, func() (*Result, error) { return compare(), nil }, agrees) // only compute can fail

@@ -1,0 +1,174 @@
+package tie
+
+// This file makes sure that a module's invariants claim as much as those of the Go model.
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/limit"
+	"github.com/mcheck/mcheck/internal/check/unnamed"
+	"github.com/mcheck/mcheck/internal/check/variant"
+	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/mirror"
+	"github.com/mcheck/mcheck/internal/mirror/lockstep"
+	"github.com/mcheck/mcheck/internal/prove/statespace"
+)
+
+// typeSamples is the number of states of a module's types in which an invariant must be true to count as empty.
+const typeSamples = 3_000
+
+// ModuleAt loads the module at some constants. It fails for those that the module does not cover.
+type ModuleAt func(catalog.Constants) (*lockstep.Module, error)
+
+// Invariants compares the named invariants where those of the Go model are false. It does so at the given sizes, and
+// at those that expose the model's bugs. Names of other kinds of properties are ignored.
+func Invariants(
+	ctx context.Context, e *catalog.Entry, names []string, sizes []catalog.Constants, load ModuleAt,
+) *mirror.Invariants {
+	var claims []*lockstep.Claim
+	for _, p := range variant.Build(e, sizes[0]).Properties {
+		invariant := p != nil && p.Kind == machine.KindInvariant && !p.Initial
+		if invariant && slices.Contains(names, p.Name) {
+			claims = append(claims, &lockstep.Claim{Name: p.Name})
+		}
+	}
+	r := new(mirror.Invariants)
+	if claims == nil {
+		return r
+	}
+	unnamed.Learn(variant.Build(e, sizes[0]), e.Sources, unnamed.DirectoryOf(e.New))
+	var modules []*lockstep.Module
+	for k, at := range withExposing(e, sizes) {
+		model := variant.Build(e, at)
+		module, err := load(at)
+		if model == nil || err != nil {
+			continue
+		}
+		modules = append(modules, module)
+		types := module.TypeInvariant() // Go's types need not be the same, and they imply themselves
+		claims = slices.DeleteFunc(claims, func(c *lockstep.Claim) bool { return c.Name == types })
+		lockstep.Falsify(ctx, model, module, claims, violations(ctx, e, at, k == 0))
+		for _, c := range claims {
+			if w := c.Weaker; w != nil && w.ClearerThan(r.Weaker) {
+				r.Weaker, w.Size = w, newChecker(nil, e).title(at)
+			}
+		}
+	}
+	for _, c := range claims {
+		canFail := func(m *lockstep.Module) bool { return m.FailsIfGrown(c.Name) || !alwaysTrue(ctx, m.Model, c.Name) }
+		switch {
+		case c.BothFalse > 0:
+		case modules == nil || slices.ContainsFunc(modules, canFail):
+			r.Untested = append(r.Untested, c.Name)
+		default:
+			r.Empty = append(r.Empty, c.Name)
+		}
+	}
+	return r
+}
+
+// exposing returns the constants at which a bug is found, but without that bug.
+func exposing(e *catalog.Entry, bug catalog.Bug) catalog.Constants {
+	at, _ := e.Constants(nil, bug.Name) // a program validates its bugs at startup
+	return at.WithBug("")
+}
+
+func withExposing(e *catalog.Entry, sizes []catalog.Constants) []catalog.Constants {
+	sizes = slices.Clone(sizes)
+	for _, bug := range e.Bugs {
+		if at := exposing(e, bug); !slices.ContainsFunc(sizes, sameAs(at)) {
+			sizes = append(sizes, at)
+		}
+	}
+	return sizes
+}
+
+// violations searches the bugs that a size is declared to expose, or all bugs.
+func violations(ctx context.Context, e *catalog.Entry, at catalog.Constants, all bool) (found []lockstep.Violation) {
+	correct := variant.Build(e, at)
+	for _, bug := range e.Bugs {
+		broken := variant.Build(e, at.WithBug(bug.Name))
+		if broken == nil || broken.State != correct.State || !all && !maps.Equal(exposing(e, bug).Values, at.Values) {
+			continue
+		}
+		_ = limit.Call(func() { // the bug's own check reports a failure
+			opts := explorer.CheckOptions{Options: explorer.Options{MaxStates: otherStates}}
+			opts.Properties = safety(broken)
+			r, err := explorer.Check(ctx, broken, opts)
+			compiled, _ := broken.Compile(machine.CompileOptions{Properties: opts.Properties})
+			if err == nil && r.Violation() != nil {
+				trace := r.Violation().Trace
+				last := compiled.Decode([]byte(trace[len(trace)-1].Encoded))
+				found = append(found, lockstep.Violation{Bug: bug.Name, State: last})
+			}
+		})
+	}
+	return found
+}
+
+// alwaysTrue reports whether a module's invariant is true in a sample of the states of its types. These are the types
+// that induct uses. If there is no sample, nothing is held against the invariant.
+func alwaysTrue(ctx context.Context, module *machine.Model, invariant string) bool {
+	space, lemmas, err := statespace.Of(ctx, module, statespace.Options{Lemmas: []string{invariant}})
+	if err != nil {
+		return false
+	}
+	types, err := module.CompileLemmas(space, []*machine.Lemma{{Name: "TRUE"}}, []string{})
+	if err != nil {
+		return false
+	}
+	prover, random, holds, fails := types.NewProver(), rand.New(rand.NewPCG(1, 2)), false, false
+	violated := func(c machine.LemmaCase) bool { return c.Check(prover.Current()) != nil }
+	for n := 0; n < typeSamples && !fails && ctx.Err() == nil; n++ {
+		_ = limit.Call(func() { // a state in which the invariant has no value shows nothing
+			if statespace.Draw(types, prover, random) {
+				fails = slices.ContainsFunc(lemmas, func(l *machine.Lemma) bool { return slices.ContainsFunc(l.Cases, violated) })
+				holds = true
+			}
+		})
+	}
+	return holds && !fails
+}
+
+// invariants ends the check unless the proved invariants claim as much as those of the Go model.
+func (o *own) invariants(ctx context.Context, sizes []catalog.Constants) error {
+	v := Invariants(ctx, o.entry, o.Result.Invariants(), sizes, o.proofAt)
+	if o.OfEarlierRelease {
+		v.Weaker = nil
+	}
+	if v.Untested != nil {
+		o.untested = "These invariants were compared with the module's only in states in which they are true: " +
+			strings.Join(v.Untested, ", ") + "."
+	}
+	verdict, reason := v.Verdict()
+	if verdict == mirror.Agree {
+		return nil
+	}
+	o.result.Detail, o.result.Undisputed = v.Detail(), true // the searches have found no violation
+	return o.end(verdict, "%s", reason)
+}
+
+// proofAt loads the module of the proof, which may define an invariant or the types. It prefers the configuration that
+// is compared with the model, which does not suffice if the proof has further constants or variables.
+func (o *own) proofAt(at catalog.Constants) (*lockstep.Module, error) {
+	values, err := o.entry.Module().Values(o.entry, at)
+	if err != nil || !About(o.entry, o.Declared, at) || !o.covers(at) {
+		return nil, cmp.Or(err, errors.New("the proof does not cover this size"))
+	}
+	if module, err := lockstep.LoadExtending(o.load, o.entry, at, o.Declared.Module); err == nil {
+		return module, nil
+	}
+	loaded, _, err := o.Declared.Load(mirror.WithConstants(o.load, values), at.Bug)
+	if err != nil {
+		return nil, err
+	}
+	return lockstep.Of(loaded, o.entry.Module().Actions)
+}
