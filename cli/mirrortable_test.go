@@ -54,6 +54,7 @@ type (
 	tableColor uint8
 	tablePhase int
 	tableVote  struct{ Term int }
+	tableNote  struct{ to, N int }
 	tablePair  struct{ A, B *tableVote }
 )
 
@@ -65,6 +66,18 @@ const (
 func (n tableNode) String() string  { return spec.Name("n", n) }
 func (c tableColor) String() string { return []string{"red", "green"}[c] }
 func (tableVote) Ends() (_, _ any)  { return "a", "b" }
+
+func (n tableNote) Ends() (_, _ any) { return "hub", n.to }
+
+// links returns the mirror of a FIFO of notes, given the numbers on each link. Odd ones have the receiver 1.
+func links(numbers ...string) string {
+	var all []string
+	for to, list := range numbers {
+		all = append(all, fmt.Sprintf(`<<"hub", %d>> :> [k \in DOMAIN <<%s>> |-> [n |-> <<%[2]s>>[k], to |-> <<%[2]s>>[k] %% 2]]`,
+			to, list))
+	}
+	return strings.Join(all, " @@ ")
+}
 
 // mirrorTable has the rows of the reference's table, by their first cells.
 func mirrorTable() map[string][]mirroredValue {
@@ -118,8 +131,17 @@ func mirrorTable() map[string][]mirroredValue {
 			setting(func(x *spec.MessageBag[tableVote]) { x.Send(tableVote{1}) }, "<<>>", one+" :> 1", one+" :> 2;"+two+" :> 1"),
 			setting(func(x *spec.MessageBag[tableVote]) { x.Send(tableVote{1}) }, "{}", "{"+one+"}", "{"+two+"}"),
 		},
-		"`spec.FIFO`": {setting(func(x *spec.FIFO[tableVote]) { x.Send(tableVote{2}); x.Send(tableVote{1}) },
-			"<<>>", "<<"+two+", "+one+">>", "<<"+one+", "+two+">>")},
+		"`spec.FIFO`": {
+			setting(func(x *spec.FIFO[tableVote]) { x.Send(tableVote{2}); x.Send(tableVote{1}) },
+				"<<>>", "<<"+two+", "+one+">>", "<<"+one+", "+two+">>"),
+			setting(func(x *spec.FIFO[tableNote]) {
+				x.Send(tableNote{1, 7})
+				x.Send(tableNote{0, 8})
+				x.Send(tableNote{1, 9})
+			},
+				`[l \in {"hub"} \X (0..2) |-> <<>>]`, links("8", "7, 9", ""),
+				links("8", "9, 7", "")+";"+links("8", "7", "9")+";"+links("", "7, 9", "8")+";"+links("8", "7, 9", "9")),
+		},
 		"A pointer": {
 			becomes(&tableVote{1}, "None", one, two+";None"),
 			setting(func(x *tablePair) { x.A = &tableVote{1}; x.B = x.A }, "[a |-> None, b |-> None]",
