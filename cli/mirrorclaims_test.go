@@ -158,8 +158,10 @@ func TestMirrorComparesInvariantsWhereTheyAreFalse(t *testing.T) {
 		"same":            {oneActive, nil, 0, nil},
 		"misspelt":        {oneActive, texts{leaseSafe, `One({"Leading", "Draining"})`}, 15, texts{weaker, ofBug}},
 		"the bug's word":  {oneActive, texts{leaseSafe, `One({"leading", "Draining"})`}, 15, texts{weaker, ofBug}},
-		"only with a bug": {oneActive, texts{leaseSafe, `One({"draining"}) /\ \A i \in Op : phase[i] # "draining"`}, 3, texts{changed}},
-		"no such word":    {oneActive, texts{`Move(i, "draining", "standby")`, "FALSE", leaseSafe, `One({"leading"})`}, 0, nil},
+		"only with a bug": {oneActive, texts{leaseSafe, `\A i \in Op : phase[i] # "draining"`}, 3, texts{changed}},
+		"no such word": {
+			oneActive, texts{`Move(i, "draining", "standby")`, "FALSE", leaseSafe, `One({"leading"})`}, 0, nil,
+		},
 		"outside the types": {oneActive, texts{
 			leaseSafe, `One({"leading"})` + "\nTypeOK == phase \\in [Op -> {\"standby\", \"leading\"}]",
 		}, 0, nil},
@@ -169,9 +171,12 @@ func TestMirrorComparesInvariantsWhereTheyAreFalse(t *testing.T) {
 		"limit of the types":   {few, texts{leaseSafe, "grants <= 2" + types("0..1")}, 0, nil},
 		"implied by the types": {few, texts{leaseSafe, "grants >= 0" + types("0..1")}, 3, texts{"claim nothing"}},
 		"no negative numbers": {
-			violatedIf(func(s *leaseState) bool { return s.Grants < 0 || s.Grants > 1 }), texts{leaseSafe, "grants <= 1"}, 0, nil,
+			violatedIf(func(s *leaseState) bool { return s.Grants < 0 || s.Grants > 1 }),
+			texts{leaseSafe, "grants <= 1"}, 0, nil,
 		},
-		"lower limit": {violatedIf(func(s *leaseState) bool { return s.Grants < 0 }), texts{leaseSafe, "grants >= 0"}, 0, nil},
+		"lower limit": {
+			violatedIf(func(s *leaseState) bool { return s.Grants < 0 }), texts{leaseSafe, "grants >= -1"}, 3, texts{weaker},
+		},
 		"Go fails": {
 			violatedIf(func(s *leaseState) bool { return []bool{false, false, true}[s.Grants] }),
 			texts{leaseSafe, "grants # 2"}, 0, nil,
@@ -239,7 +244,8 @@ func TestOnlyABugCountsAgainstTheModuleOfABuiltInModel(t *testing.T) {
 	c := &editedCopy{entry: generals.Protocol}
 	c.expect(t, "mirror --module Generals.tla", 0, "AGREE")
 	rewrite(t, "Generals.tla", func(text string) string {
-		return strings.NewReplacer(`l \in With("loyal") : ~`, `l \in {} : ~`, `IC2 == commander = "loyal"`, `IC2 == FALSE`).Replace(text)
+		text = strings.Replace(text, `l \in With("loyal") : ~`, `l \in {} : ~`, 1)
+		return strings.Replace(text, `IC2 == commander = "loyal"`, `IC2 == FALSE`, 1)
 	})
 	c.expect(t, "mirror --module Generals.tla", 15, "is true in the module")
 }

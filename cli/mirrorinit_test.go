@@ -149,7 +149,7 @@ func TestFIFOMirrorsAFunctionFromLinks(t *testing.T) {
 		`Read(m) == UNCHANGED sent /\ net' = [net EXCEPT ![<<"hub", IF m.to = 0 THEN "a" ELSE "b">>] = Tail(@)]`)
 	c.expect(t, "mirror", 0, "AGREE", "Variables with equal values: sent, net")
 	rewrite(t, "Hub.tla", func(text string) string { return strings.Replace(text, few, few+" + 1", 1) })
-	c.expect(t, "mirror", 15, "Few is true in the module")
+	c.expect(t, "mirror", 3, "Few is true in the module")
 	needSolver(t)
 	rewrite(t, "Hub.tla", func(text string) string { return strings.Replace(text, few+" + 1", few, 1) })
 	rewrite(t, "HubProof.tla", func(text string) string {

@@ -73,8 +73,8 @@ func (n tableNote) Ends() (_, _ any) { return "hub", n.to }
 func links(numbers ...string) string {
 	var all []string
 	for to, list := range numbers {
-		all = append(all, fmt.Sprintf(`<<"hub", %d>> :> [k \in DOMAIN <<%s>> |-> [n |-> <<%[2]s>>[k], to |-> <<%[2]s>>[k] %% 2]]`,
-			to, list))
+		const link = `<<"hub", %d>> :> [k \in DOMAIN <<%s>> |-> [n |-> <<%[2]s>>[k], to |-> <<%[2]s>>[k] %% 2]]`
+		all = append(all, fmt.Sprintf(link, to, list))
 	}
 	return strings.Join(all, " @@ ")
 }

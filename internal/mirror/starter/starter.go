@@ -110,8 +110,8 @@ func (w *writer) files() []File {
 		config += "CHECK_DEADLOCK FALSE\n"
 	}
 	proof := w.name + allsizes.Suffix
-	lemmas := fmt.Sprintf("---- MODULE %s ----\nEXTENDS %s\n\\* Add lemmas to Inv until it is inductive.\nInv == %s\n====\n",
-		proof, w.name, cmp.Or(strings.Join(invariants, ` /\ `), "TRUE"))
+	const frame = "---- MODULE %s ----\nEXTENDS %s\n\\* Add lemmas to Inv until it is inductive.\nInv == %s\n====\n"
+	lemmas := fmt.Sprintf(frame, proof, w.name, cmp.Or(strings.Join(invariants, ` /\ `), "TRUE"))
 	return []File{
 		{w.name + tlafiles.ModuleExt, head + body + "====\n"}, {w.name + tlafiles.ConfigExt, config},
 		{proof + tlafiles.ModuleExt, lemmas}, {proof + tlafiles.ConfigExt, config},
@@ -209,7 +209,8 @@ func (w *writer) actions() (text string) {
 
 // deliverable returns the set of the messages that can be received next, if the state has exactly one network.
 func (w *writer) deliverable() string {
-	networks := slices.DeleteFunc(slices.Clone(w.initial[0].Fields), func(f machine.Field) bool { return !f.Value.Messages })
+	isOther := func(f machine.Field) bool { return !f.Value.Messages }
+	networks := slices.DeleteFunc(slices.Clone(w.initial[0].Fields), isOther)
 	if len(networks) != 1 {
 		return todo
 	}

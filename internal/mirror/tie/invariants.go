@@ -34,7 +34,8 @@ func Invariants(
 	ctx context.Context, e *catalog.Entry, names []string, sizes []catalog.Constants, load ModuleAt,
 ) *mirror.Invariants {
 	var claims []*lockstep.Claim
-	for _, p := range variant.Build(e, sizes[0]).Properties {
+	first := cmp.Or(variant.Build(e, sizes[0]), new(machine.Model))
+	for _, p := range first.Properties {
 		invariant := p != nil && p.Kind == machine.KindInvariant && !p.Initial
 		if invariant && slices.Contains(names, p.Name) {
 			claims = append(claims, &lockstep.Claim{Name: p.Name})
@@ -44,7 +45,7 @@ func Invariants(
 	if claims == nil {
 		return r
 	}
-	unnamed.Learn(variant.Build(e, sizes[0]), e.Sources, unnamed.DirectoryOf(e.New))
+	unnamed.Learn(first, e.Sources, unnamed.DirectoryOf(e.New))
 	var modules []*lockstep.Module
 	for k, at := range withExposing(e, sizes) {
 		model := variant.Build(e, at)

@@ -114,7 +114,7 @@ func (v *Variations) other(t *Type, x value.Value, reach Reach) value.Value {
 		return value.Int(x.Int() + distance)
 	case reach == Below && x.IsInt():
 		return value.Int(x.Int() - distance)
-	case t.Kind == machine.AtomValue || t.Kind == machine.FunctionValue || t.Kind == machine.RecordValue || v.keepsLength(t):
+	case t.Kind == machine.AtomValue, t.Kind == machine.FunctionValue, t.Kind == machine.RecordValue, v.keepsLength(t):
 		return pick(v.seen[t])
 	}
 	elems := slices.Clone(t.partsOf(pick([]value.Value{x, x, pick(v.seen[t])})))
