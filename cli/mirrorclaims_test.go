@@ -266,6 +266,14 @@ func TestProofOfAnEmptyClaimIsNoProof(t *testing.T) {
 	never := violatedIf(func(*leaseState) bool { return false })
 	lease(t, never, leaseSafe, misspelt).expect(t, prove, 3, "NOT PROVED", "Safe seems to claim nothing")
 
+	// The module has another name for the invariant.
+	for invariant, status := range map[string]int{leaseSafe: 0, misspelt: 3} {
+		renamed := lease(t, oneActive, "Safe == "+leaseSafe, "Exclusive == "+invariant)
+		renamed.replace(t, "Lease.cfg", "Safe", "Exclusive")
+		renamed.replace(t, "LeaseProof.cfg", "Safe", "Exclusive")
+		renamed.expect(t, prove, status, "Exclusive")
+	}
+
 	// The invariant is defined only in the module of the proof, which has a constant of its own.
 	moved := lease(t, oneActive, "Safe == "+leaseSafe, "")
 	moved.files["Lease.cfg"] = &fstest.MapFile{Data: []byte("INIT Init NEXT Next CONSTANTS Op = {op1} None = None")}

@@ -45,7 +45,8 @@ func (o *mirroring) start(ctx context.Context, constants catalog.Constants) erro
 		text += "\nAdd this field to the model's catalog.Entry:\n\n  " + strings.ReplaceAll(field, "\n", "\n  ") +
 			"\n\nEmbed the files in the program:\n\n  //go:embed *.go *.tla *.cfg\n  var sources embed.FS\n"
 	}
-	text += fmt.Sprintf("\nReplace each TODO in %s, and then run:\n\n  %s\n", r.Files[0], o.app.line("mirror", o.entry))
+	text += fmt.Sprintf("\nReplace each TODO in %s. If a value there depends on a constant, write the constant instead.\n"+
+		"Then run:\n\n  %s\n", r.Files[0], o.app.line("mirror", o.entry))
 	write := func(w io.Writer) error {
 		_, err := io.WriteString(w, safe.Text(text))
 		return err

@@ -93,9 +93,7 @@ func (w *writer) files() []File {
 		w.constants[node], w.assumptions = node, append(w.assumptions, node+` \in `+w.setOf(node).name)
 	}
 	constants := slices.Sorted(maps.Keys(w.constants))
-	head := fmt.Sprintf("---- MODULE %s ----\n\\* Replace each %s. The rest describes the model at the constants of the "+
-		"configuration,\n\\* so put the name of a constant in the place of each value that depends on it.\n"+
-		"EXTENDS %s\nCONSTANTS %s\n", w.name, todo,
+	head := fmt.Sprintf("---- MODULE %s ----\nEXTENDS %s\nCONSTANTS %s\n", w.name,
 		strings.Join(slices.Sorted(maps.Keys(w.extends)), ", "), strings.Join(constants, ", "))
 	for _, assumption := range w.assumptions {
 		head += "ASSUME " + assumption + "\n"

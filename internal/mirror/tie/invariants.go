@@ -30,16 +30,28 @@ type ModuleAt func(catalog.Constants) (*lockstep.Module, error)
 
 // Invariants compares the named invariants where those of the Go model are false. It does so at the given sizes, and
 // at those that expose the model's bugs. Names of other kinds of properties are ignored.
+//
+// If the model has an invariant that is not named, each of the module's theorems that Go lacks may stand for it. These
+// cannot be compared, but they must be able to fail.
 func Invariants(
-	ctx context.Context, e *catalog.Entry, names []string, sizes []catalog.Constants, load ModuleAt,
+	ctx context.Context, e *catalog.Entry, names, theorems []string, sizes []catalog.Constants, load ModuleAt,
 ) *mirror.Invariants {
 	var claims []*lockstep.Claim
+	var mayBeRenamed bool
+	renamed := slices.Clone(theorems)
 	first := cmp.Or(variant.Build(e, sizes[0]), new(machine.Model))
 	for _, p := range first.Properties {
-		invariant := p != nil && p.Kind == machine.KindInvariant && !p.Initial
-		if invariant && slices.Contains(names, p.Name) {
+		switch {
+		case p == nil || p.Kind != machine.KindInvariant || p.Initial:
+		case slices.Contains(names, p.Name):
 			claims = append(claims, &lockstep.Claim{Name: p.Name})
+			renamed = slices.DeleteFunc(renamed, func(name string) bool { return name == p.Name })
+		default:
+			mayBeRenamed = true
 		}
+	}
+	for k := 0; mayBeRenamed && k < len(renamed); k++ {
+		claims = append(claims, &lockstep.Claim{Name: renamed[k]})
 	}
 	r := new(mirror.Invariants)
 	if claims == nil {
@@ -141,7 +153,11 @@ func alwaysTrue(ctx context.Context, module *machine.Model, invariant string) bo
 
 // invariants ends the check unless the proved invariants claim as much as those of the Go model.
 func (o *own) invariants(ctx context.Context, sizes []catalog.Constants) error {
-	v := Invariants(ctx, o.entry, o.Result.Invariants(), sizes, o.proofAt)
+	var theorems []string
+	if !o.OfEarlierRelease {
+		theorems = o.Result.Properties
+	}
+	v := Invariants(ctx, o.entry, o.Result.Invariants(), theorems, sizes, o.proofAt)
 	if o.OfEarlierRelease {
 		v.Weaker = nil
 	}

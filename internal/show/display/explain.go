@@ -163,7 +163,7 @@ func (p *Printer) divergence(e *behaviour.Explanation) {
 	case d.At == 0:
 		p.Linef("     It does not have this initial state.")
 	case d.Right != nil:
-		p.Linef("     It takes the same step, but with these changes:")
+		p.Linef("     It takes the same step, but makes these changes instead:")
 		if d.Right.Sentence != "" && d.Right.Sentence != d.Step.Sentence {
 			p.Hanging("       ", d.Right.Sentence, 9)
 		}
