@@ -201,7 +201,7 @@ func TestMirrorTriesTheDefaultSizeForInvariants(t *testing.T) {
 	right, wrong := lease(t, oneActive), lease(t, oneActive, leaseSafe, `One({"Leading"})`)
 	right.entry.Bugs, wrong.entry.Bugs = nil, nil
 	right.expect(t, "mirror --operators 1", 0, "AGREE")
-	wrong.expect(t, "mirror --operators 1", 3, "a reachable state of lease, with changed fields")
+	wrong.expect(t, "mirror --operators 1", 3, "a state of lease with changed fields")
 }
 
 // The invariant is weaker only for a shorter list, which the module's function on a fixed set cannot be.

@@ -42,7 +42,7 @@ func (o *mirroring) start(ctx context.Context, constants catalog.Constants) erro
 	text := "Created " + strings.Join(r.Files, ", ") + ".\n"
 	if o.entry.Module() == nil {
 		r.Field = field
-		text += "\nAdd this field to the model's catalog.Entry:\n\n  " + strings.ReplaceAll(field, "\n", "\n  ") +
+		text += "\nAdd this to the model's catalog.Entry:\n\n  " + strings.ReplaceAll(field, "\n", "\n  ") +
 			"\n\nEmbed the files in the program:\n\n  //go:embed *.go *.tla *.cfg\n  var sources embed.FS\n"
 	}
 	text += fmt.Sprintf("\nReplace each TODO in %s. If a value there depends on a constant, write the constant instead.\n"+

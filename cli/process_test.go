@@ -65,6 +65,7 @@ func TestProcessInEveryCommand(t *testing.T) {
 	own.expect(t, "explain --bug blind", 0, "4> w1: enter")
 	own.expect(t, "fairness --property Ends", 0, "Fair()", "Finitely(Reset)")
 	own.expect(t, "induct", 12, "leave") // Alone does not say that the lock is taken
+	own.expect(t, "induct --find --print go", 0, `s.PC[n].Is("leave")`)
 	for flags, status := range map[string]int{"": 0, "--bug blind": 12} {
 		dir := filepath.Join(t.TempDir(), "report")
 		own.expect(t, "report --out "+dir+" "+flags, status)
@@ -73,4 +74,13 @@ func TestProcessInEveryCommand(t *testing.T) {
 			t.Errorf("%q: got status %d and:\n%s", flags, got, &out)
 		}
 	}
+}
+
+func TestDeadlockOfAProcessDoesNotBlameTerminal(t *testing.T) {
+	waits := func(_ *spec.PC, p spec.Flow) string { p.At("start"); return spec.Wait }
+	own := editedCopy{entry: catalog.Entry{Name: "mine", New: func(catalog.Constants) (spec.Checkable, error) {
+		process := spec.Process("p", func(pc *spec.PC) *spec.PC { return pc }, waits)
+		return spec.Model[spec.PC]{Name: "mine", Init: spec.Only(spec.PC{}), Actions: []spec.Action[spec.PC]{process}}, nil
+	}}}
+	own.expect(t, "", 11, "a process is not done")
 }

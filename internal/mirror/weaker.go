@@ -51,7 +51,7 @@ func (v *Invariants) Detail() string {
 		p.line("Go model that violates it, and use constants that are large enough for a violation.")
 		return p.String()
 	}
-	origin := "a reachable state of " + w.Size + ", with changed fields"
+	origin := "a state of " + w.Size + " with changed fields, which need not be reachable"
 	if w.Bug != "" {
 		origin = fmt.Sprintf("the last state of a counterexample of %s --bug %s", w.Size, w.Bug)
 	}

@@ -28,9 +28,14 @@ func carriedVariables(fset *token.FileSet, files []*ast.File, info *types.Info, 
 			continue
 		}
 		n++
-		for _, write := range b.lostWrites() {
+		lost := b.lostWrites()
+		for _, write := range lost {
 			note(write, "sets %s, which is not part of the state and is lost when the step ends",
 				store+", and otherwise declare the variable inside its case")
+		}
+		if read := b.rereadValue(); read != nil && lost == nil {
+			note(read, "reads %s, which the code above the switch sets anew before every step",
+				store+", and otherwise read the state inside the case")
 		}
 		for _, read := range b.staleChoices() {
 			note(read, "reads %s, but makes no choice", store)
@@ -110,6 +115,43 @@ func (b *body) staleChoices() (all []ast.Expr) {
 		}
 	}
 	return all
+}
+
+// rereadValue returns a variable that copies a value of the state above the switch, and that a case after the first
+// reads, or nil. Read from top to bottom, the code has an old value there, but the step gets the current one. A copy of
+// the process's own record is only a short name for it.
+func (b *body) rereadValue() ast.Expr {
+	for n := range ast.Preorder(b.block) {
+		name, isName := n.(*ast.Ident)
+		if !isName || b.info.Defs[name] == nil || b.ofState[b.info.Defs[name]] == nil || n.Pos() > b.cases.Body.Pos() {
+			continue
+		}
+		v := b.info.Defs[name]
+		_, isRecord := v.Type().Underlying().(*types.Struct)
+		_, isFunction := v.Type().Underlying().(*types.Signature)
+		isConstant := b.info.Types[b.ofState[v]].Value != nil // such as the length of an array
+		if b.isReference(name) || isFunction || isConstant || isRecord && b.dependsOnID(b.ofState[v]) {
+			continue
+		}
+		reads := func(s ast.Stmt) bool { return b.readsFirst(s.(*ast.CaseClause).Body, place{variable: v}) }
+		if all := b.cases.Body.List; len(all) > 1 && slices.ContainsFunc(all[1:], reads) {
+			return name
+		}
+	}
+	return nil
+}
+
+// dependsOnID reports whether a value is computed from a parameter other than the state, directly or through variables.
+func (b *body) dependsOnID(value ast.Expr) bool {
+	for n := range ast.Preorder(value) {
+		e, _ := n.(ast.Expr)
+		if v := b.variable(e); v != nil && b.ofState[v] == nil && within(v.Pos(), b.params) {
+			return true
+		} else if from := b.ofState[v]; b.isLocal(v) && from != nil && from.End() < value.Pos() && b.dependsOnID(from) {
+			return true
+		}
+	}
+	return false
 }
 
 // methodOf returns the x.f of a call x.f(...). For any other node, it returns a selector without a name.
@@ -384,6 +426,11 @@ func (b *body) readsFirst(list []ast.Stmt, p place) (reads bool) {
 			switch n := n.(type) {
 			case *ast.BlockStmt:
 				reads = reads || b.readsFirst(n.List, p)
+			case *ast.IfStmt:
+				if !sets(n.Init, isPlace) {
+					return true
+				}
+				reads = reads || b.readsFirst([]ast.Stmt{n.Init}, p)
 			case *ast.CaseClause:
 				reads = reads || slices.ContainsFunc(n.List, isRead) || b.readsFirst(n.Body, p)
 			case *ast.AssignStmt:
@@ -412,7 +459,7 @@ func sets(s ast.Stmt, isPlace func(ast.Expr) bool) bool {
 	case *ast.BlockStmt:
 		return slices.ContainsFunc(s.List, func(s ast.Stmt) bool { return sets(s, isPlace) })
 	case *ast.IfStmt:
-		return sets(s.Body, isPlace) && sets(s.Else, isPlace)
+		return sets(s.Init, isPlace) || sets(s.Body, isPlace) && sets(s.Else, isPlace)
 	}
 	_, leaves := s.(*ast.ReturnStmt)
 	return leaves

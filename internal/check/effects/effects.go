@@ -185,7 +185,7 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 26
+const revision = 27
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map

@@ -29,6 +29,9 @@ func Advise(ctx context.Context, m *machine.Model, r *explorer.Result) {
 	for _, v := range r.Violations {
 		if v.Kind == explorer.Deadlock && v.Hang == "" && m.Terminal != nil && m.Interpreted == nil {
 			v.Message = "no action is enabled, and Terminal is false"
+			if m.MayRunForever { // the model has not set Terminal itself
+				v.Message = "no action is enabled, and a process is not done"
+			}
 		}
 		if v.Lasso == nil || r.Distinct > adviceStates {
 			continue

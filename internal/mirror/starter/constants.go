@@ -68,7 +68,11 @@ func (w *writer) declare(e *catalog.Entry, at catalog.Constants) (code string, e
 	if code != "" {
 		code = ", Constants: map[string]catalog.TLAConstant{\n" + code + "}"
 	}
-	return fmt.Sprintf("TLA: &catalog.TLAModule{Module: %q, Files: sources%s},", w.name, code), nil
+	code = fmt.Sprintf("TLA: &catalog.TLAModule{Module: %q, Files: sources%s},", w.name, code)
+	if e.Sources == nil {
+		code += "\nSources: sources,"
+	}
+	return code, nil
 }
 
 // sizedBy returns the set whose size is a parameter, or nil. Another value tells that from a coincidence.

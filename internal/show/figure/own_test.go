@@ -102,7 +102,9 @@ func TestNestedFieldsKeepTheirPaths(t *testing.T) {
 		return v
 	}
 	record := func(parts fields) machine.Value { return compose(machine.RecordValue, parts) }
-	table := func(node string, v machine.Value) machine.Value { return compose(machine.FunctionValue, fields{node: v}) }
+	table := func(node string, v machine.Value) machine.Value {
+		return compose(machine.FunctionValue, fields{node: v})
+	}
 	one, yes := machine.Value{Atom: int64(1)}, machine.Value{Atom: true}
 	state := record(fields{
 		"disk": table("n1", record(fields{"term": one})),

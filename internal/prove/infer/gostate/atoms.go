@@ -202,6 +202,9 @@ func (s *shape) constant(v int64) (code, tla, word string) {
 	switch {
 	case s.kind == text:
 		return strconv.Quote(s.strings[v]), strconv.Quote(s.strings[v]), camel(s.strings[v])
+	case s.kind == counter: // package spec has no constructor of one
+		label := strconv.Quote(s.name(v))
+		return "func() (pc spec.PC) { pc.Goto(" + label + "); return }()", label, camel(s.name(v))
 	case s.enumeration() && s.name(v) != "":
 		name := s.name(v)
 		return fmt.Sprintf("%d /* %s */", v, plainWord(name)), strconv.Quote(name), camel(name)
@@ -259,6 +262,11 @@ func (d *deriver) constants(p place, values []int64, cost int) {
 		code, tla, word := p.constant(v)
 		a := relation("==", p.code, code, p.tla, tla)
 		a.word, a.cost = p.word+word, cost
+		if p.kind == counter && v == 0 { // the unused part of an array
+			continue
+		} else if p.kind == counter {
+			a.code = call(p.code + ".Is(" + tla + ")")
+		}
 		d.add(p, a, func(at unsafe.Pointer, _ []int) bool { return p.value(at) == v })
 	}
 }

@@ -18,6 +18,7 @@ const (
 	boolean
 	integer
 	text
+	counter // spec.PC
 	element // of an index type
 	subset  // spec.Subset
 	bitset  // spec.Bits
@@ -99,6 +100,8 @@ func shapeOf(t reflect.Type, home string, domains []codec.Domain) *shape {
 	case name == "Subset":
 		over(subset, codec.MarkedWith(t))
 		s.data = t.Field(1).Offset
+	case name == "PC":
+		s.kind = counter
 	case name == "Bits":
 		s.kind = bitset
 	case name == "Fn":
@@ -148,6 +151,8 @@ func (s *shape) value(p unsafe.Pointer) int64 {
 		return int64(*(*uint8)(p))
 	case subset:
 		return int64(*(*uint16)(unsafe.Add(p, s.data)))
+	case counter:
+		return int64(*(*uint32)(p))
 	case text:
 		return int64(slices.Index(s.strings, *(*string)(p)))
 	}
@@ -173,6 +178,8 @@ func (s *shape) store(p unsafe.Pointer, v int64) {
 		*(*uint8)(p) = uint8(v)
 	case s.kind == subset:
 		*(*uint16)(unsafe.Add(p, s.data)) = uint16(v)
+	case s.kind == counter:
+		*(*uint32)(p) = uint32(v)
 	case s.kind == text:
 		to.SetString(s.strings[v])
 	case to.CanInt():
@@ -236,7 +243,7 @@ func (s *shape) observe(p unsafe.Pointer, reachable bool) {
 	}
 }
 
-// name returns what the String method of an integer says, or "".
+// name returns the label of a counter, or what the String method of an integer says, or "".
 func (s *shape) name(v int64) (name string) {
 	defer func() {
 		if recover() != nil { // an enumeration, outside of its range
@@ -245,6 +252,9 @@ func (s *shape) name(v int64) (name string) {
 	}()
 	p := reflect.New(s.typ)
 	s.store(p.UnsafePointer(), v)
+	if s.kind == counter {
+		return fmt.Sprint(p.Interface().(interface{ Display() any }).Display())
+	}
 	if named, ok := p.Interface().(fmt.Stringer); ok {
 		return named.String()
 	}
@@ -254,7 +264,7 @@ func (s *shape) name(v int64) (name string) {
 // enumeration reports whether the values are names rather than numbers. A String method that prints the number, as
 // in "t1", does not make an enumeration.
 func (s *shape) enumeration() bool {
-	return s.kind == text || s.kind == integer && slices.ContainsFunc(s.values, func(v int64) bool {
+	return s.kind == text || s.kind == counter || s.kind == integer && slices.ContainsFunc(s.values, func(v int64) bool {
 		return v >= 0 && s.name(v) != "" && !strings.Contains(s.name(v), fmt.Sprint(v))
 	})
 }
