@@ -1,20 +1,19 @@
 // Answers the page's requests by WebAssembly. There is a program for the models of each topic, which is loaded when one of them
 // is asked about.
-const engines = {}; // by topic: the programs, packed and in Ascii85
+const engines = {}; // by topic: the programs, packed and encoded
 /**
  * Undoes encode of main.go.
  * @param {string} text
  * @returns {Uint8Array}
  */
 function decode(text) {
-  const digits = text.replaceAll("v", '"').replaceAll("w", "\\") + "uuuu";
-  const out = new DataView(new ArrayBuffer(4 * Math.ceil(text.length / 5)));
-  for (let at = 0; at < text.length; at += 5) {
-    let word = 0;
-    for (let k = at; k < at + 5; k++) word = 85 * word + digits.charCodeAt(k) - 33;
-    out.setUint32(at / 5 * 4, word);
+  const digits = text.replaceAll("~", "\\") + "#";
+  const out = new Uint8Array(Math.floor(text.length * 13 / 16));
+  for (let at = 0, bits = 0, n = 0, k = 0; at < text.length; at += 2) {
+    bits |= (digits.charCodeAt(at) - 35 + 91 * (digits.charCodeAt(at + 1) - 35)) << n;
+    for (n += 13; n >= 8 && k < out.length; n -= 8, bits >>= 8) out[k++] = bits & 255;
   }
-  return new Uint8Array(out.buffer, 0, Math.floor(text.length * 4 / 5));
+  return out;
 }
 const mcheck = (() => {
   const scenarios = SCENARIOS, source = WORKER;

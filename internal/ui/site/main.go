@@ -12,7 +12,6 @@ import (
 	"compress/gzip"
 	"context"
 	_ "embed"
-	"encoding/ascii85"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -142,10 +141,24 @@ func prepare(service *explore.Service, topics []string) ([]scenario, error) {
 	return prepared, nil
 }
 
-// encode returns data in Ascii85, which is denser than base64, with v and w for the characters that a string escapes.
+// encode writes each 13 bits of data as two digits in base 91, which is denser than base64 and Ascii85. Up to 6 last
+// bits take one digit. The digits begin at #, with ~ for the backslash, so that a string need not escape any.
 func encode(data []byte) string {
-	text := make([]byte, ascii85.MaxEncodedLen(len(data)))
-	return strings.NewReplacer(`"`, "v", `\`, "w", "z", "!!!!!").Replace(string(text[:ascii85.Encode(text, data)]))
+	var text []byte
+	bits, n := 0, 0
+	for _, b := range data {
+		if bits, n = bits|int(b)<<n, n+8; n >= 13 {
+			text = append(text, '#'+byte(bits%(1<<13)%91), '#'+byte(bits%(1<<13)/91))
+			bits, n = bits>>13, n-13
+		}
+	}
+	if n > 0 {
+		text = append(text, '#'+byte(bits%91))
+	}
+	if n > 6 {
+		text = append(text, '#'+byte(bits/91))
+	}
+	return strings.ReplaceAll(string(text), `\`, "~")
 }
 
 // notInlined lists the packages that read, plan or explain a search. Little of its time is spent in them, so
