@@ -26,8 +26,8 @@ type MirrorOptions struct {
 }
 
 // Mirror fails the test unless a model and its TLA+ module have the same steps in all reachable states, agree on the
-// properties and the variables that both have, and have equally many states. It uses no reductions, so keep the
-// constants small.
+// properties and the variables that both have, and have equally many states. The module's invariants must also be
+// false where those of the model are. It uses no reductions, so keep the constants small.
 //
 //	module, err := tla.Model("Election.tla", tla.Options{})
 //	if err != nil {
@@ -36,9 +36,14 @@ type MirrorOptions struct {
 //	checktest.Mirror(t, model, module, checktest.MirrorOptions{})
 func Mirror(t testing.TB, model, module spec.Checkable, opts MirrorOptions) {
 	t.Helper()
-	compare(t, model, module, mirror.Options{
+	pair := mirror.Pair{Entry: entryOf(model), Module: entryOf(module), Actions: opts.Actions}
+	compare(t, model, module, pair, mirror.Options{
 		Actions: opts.Actions, ByName: opts.ByName, IgnoreCounts: opts.IgnoreCounts, IgnoreValues: opts.IgnoreValues,
 	})
+}
+
+func entryOf(m spec.Checkable) *catalog.Entry {
+	return &catalog.Entry{Name: m.Untyped().Name, New: func(catalog.Constants) (spec.Checkable, error) { return m, nil }}
 }
 
 // MirrorEntry is [Mirror] for the module that an entry declares. Both sides get the constants, which are completed as
@@ -63,10 +68,11 @@ func MirrorEntry(t testing.TB, entry *catalog.Entry, constants catalog.Constants
 	if err != nil {
 		t.Fatal(err)
 	}
-	compare(t, model, module, mirror.Options{}.Declared(entry, constants))
+	pair := mirror.Pair{Entry: entry, At: constants, Load: load}
+	compare(t, model, module, pair, mirror.Options{}.Declared(entry, constants))
 }
 
-func compare(t testing.TB, model, module spec.Checkable, opts mirror.Options) {
+func compare(t testing.TB, model, module spec.Checkable, pair mirror.Pair, opts mirror.Options) {
 	t.Helper()
 	ctx := t.Context()
 	if left := timeLeft(t); left > 0 {
@@ -76,6 +82,9 @@ func compare(t testing.TB, model, module spec.Checkable, opts mirror.Options) {
 	}
 	opts.Values, opts.Converted = true, func(field string) bool { return opts.Converts(module, field) }
 	r, err := mirror.Compare(ctx, model, module, opts)
+	if err == nil {
+		err = mirror.CompareInvariants(ctx, pair, r)
+	}
 	if _, ok := errors.AsType[*mirror.NameError](err); ok {
 		t.Fatalf("%s; if only the names differ, map them in the field Actions", safe.Text(err.Error()))
 	} else if err != nil {

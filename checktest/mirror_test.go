@@ -51,6 +51,17 @@ func TestMirror(t *testing.T) {
 		}
 		return func(t testing.TB) { checktest.Mirror(t, counter(9), module, opts) }
 	}
+	// This invariant is true in all reachable states, but also where the model's is false.
+	weakFiles := fstest.MapFS{"Counter.cfg": counterFiles["Counter.cfg"], "Counter.tla": {
+		Data: []byte(strings.Replace(string(counterFiles["Counter.tla"].Data), "x < Limit", "x < Limit \\/ x > 0", 1)),
+	}}
+	weak, err := tla.Model("Counter.tla", tla.Options{FS: weakFiles})
+	if err != nil {
+		t.Fatal(err)
+	}
+	weakEntry := *entry
+	weakEntry.TLA = new(*entry.TLA)
+	weakEntry.TLA.Files = weakFiles
 	excused := checktest.MirrorOptions{Actions: renamed.Actions, IgnoreValues: []string{"x"}}
 	for _, c := range []struct {
 		test  func(testing.TB)
@@ -60,6 +71,8 @@ func TestMirror(t *testing.T) {
 		{func(t testing.TB) { checktest.Mirror(t, counter(9), module, renamed) }, false, "4 distinct states on each side"},
 		{func(t testing.TB) { checktest.Mirror(t, counter(2), module, renamed) }, true, "After 2 steps, Below is violated"},
 		{func(t testing.TB) { checktest.Mirror(t, counter(9), module, checktest.MirrorOptions{}) }, true, "field Actions"},
+		{func(t testing.TB) { checktest.Mirror(t, counter(9), weak, renamed) }, true, "INCOMPLETE"},
+		{func(t testing.TB) { checktest.MirrorEntry(t, &weakEntry, catalog.Constants{}, tla.Load) }, true, "INCOMPLETE"},
 		{shifted("", renamed), true, `list ["x"] in the field IgnoreValues`},
 		{shifted("", excused), false, "differ on purpose"},
 		{shifted("\nGoX == x - 10", renamed), false, "AGREE"},

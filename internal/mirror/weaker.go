@@ -1,6 +1,26 @@
 package mirror
 
-import "fmt"
+import (
+	"context"
+	"fmt"
+
+	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
+)
+
+// Pair is a model and the module with which it is compared.
+type Pair struct {
+	Entry *catalog.Entry
+	At    catalog.Constants
+	// Load loads the module that the entry declares. If it is nil, the module is Module, whose constants are fixed.
+	Load    tlafiles.Loader
+	Module  *catalog.Entry
+	Actions map[string][]string // as in Options, for Module
+}
+
+// CompareInvariants is tie.CompareInvariants in every program that can load a module: package tla sets it. Package
+// checktest calls it here, so that the tests of a model without a module need not compile the evaluator of TLA+.
+var CompareInvariants = func(context.Context, Pair, *Result) error { return nil }
 
 // Invariants is the outcome of comparing the invariants in states in which those of the model are false.
 type Invariants struct {

@@ -19,22 +19,51 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/mirror"
 	"github.com/mcheck/mcheck/internal/mirror/lockstep"
+	"github.com/mcheck/mcheck/internal/model/builtin"
 	"github.com/mcheck/mcheck/internal/prove/statespace"
 )
 
 // typeSamples is the number of states of a module's types in which an invariant must be true to count as empty.
 const typeSamples = 3_000
 
-// ModuleAt loads the module at some constants. It fails for those that the module does not cover.
-type ModuleAt func(catalog.Constants) (*lockstep.Module, error)
+// moduleAt loads the module at some constants. It fails for those that the module does not cover.
+type moduleAt func(catalog.Constants) (*lockstep.Module, error)
 
-// Invariants compares the named invariants where those of the Go model are false. It does so at the given sizes, and
-// at those that expose the model's bugs. Names of other kinds of properties are ignored.
+// CompareInvariants completes a comparison in which both sides have agreed in all reachable states.
+func CompareInvariants(ctx context.Context, p mirror.Pair, r *mirror.Result) error {
+	if r.Verdict != mirror.Agree || p.Load != nil && builtin.Unedited(p.Entry) {
+		return nil
+	}
+	sizes := []catalog.Constants{p.At}
+	if len(variant.Given(p.Entry, p.At)) > 0 { // the given size may be too small for any violation
+		sizes = append(sizes, variant.Defaults(p.Entry))
+	}
+	v := compareWhereFalse(ctx, p.Entry, r.Properties, nil, sizes, func(at catalog.Constants) (*lockstep.Module, error) {
+		switch {
+		case p.Load != nil:
+			return lockstep.Load(p.Load, Specified(p.Entry, at), at)
+		case at.Bug == p.At.Bug && maps.Equal(at.Values, p.At.Values):
+			return lockstep.Of(p.Module, p.Actions)
+		}
+		return nil, errors.New("the configuration fixes the constants")
+	})
+	// Some invariants of the built-in models are stated otherwise than in their modules, so only a bug may count.
+	if builtin.OrCopy(p.Entry) && (v.Weaker == nil || v.Weaker.Bug == "") {
+		v = new(mirror.Invariants)
+	}
+	if r.AddInvariants(v); ctx.Err() != nil {
+		return limit.Cause(ctx)
+	}
+	return nil
+}
+
+// compareWhereFalse compares the named invariants where those of the Go model are false. It does so at the given
+// sizes, and at those that expose the model's bugs. Names of other kinds of properties are ignored.
 //
 // If the model has an invariant that is not named, each of the module's theorems that Go lacks may stand for it. These
 // cannot be compared, but they must be able to fail.
-func Invariants(
-	ctx context.Context, e *catalog.Entry, names, theorems []string, sizes []catalog.Constants, load ModuleAt,
+func compareWhereFalse(
+	ctx context.Context, e *catalog.Entry, names, theorems []string, sizes []catalog.Constants, load moduleAt,
 ) *mirror.Invariants {
 	var claims []*lockstep.Claim
 	var mayBeRenamed bool
@@ -157,7 +186,7 @@ func (o *own) invariants(ctx context.Context, sizes []catalog.Constants) error {
 	if !o.OfEarlierRelease {
 		theorems = o.Result.Properties
 	}
-	v := Invariants(ctx, o.entry, o.Result.Invariants(), theorems, sizes, o.proofAt)
+	v := compareWhereFalse(ctx, o.entry, o.Result.Invariants(), theorems, sizes, o.proofAt)
 	if o.OfEarlierRelease {
 		v.Weaker = nil
 	}

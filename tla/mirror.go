@@ -1,0 +1,11 @@
+//go:build !js
+
+package tla
+
+import (
+	"github.com/mcheck/mcheck/internal/mirror"
+	"github.com/mcheck/mcheck/internal/mirror/tie"
+)
+
+// The browser compares no models, so its download leaves this out.
+func init() { mirror.CompareInvariants = tie.CompareInvariants }
