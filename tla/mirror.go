@@ -4,8 +4,8 @@ package tla
 
 import (
 	"github.com/mcheck/mcheck/internal/mirror"
-	"github.com/mcheck/mcheck/internal/mirror/tie"
+	"github.com/mcheck/mcheck/internal/mirror/claims"
 )
 
 // The browser compares no models, so its download leaves this out.
-func init() { mirror.CompareInvariants = tie.CompareInvariants }
+func init() { mirror.CompareInvariants = claims.Compare }

@@ -18,7 +18,7 @@ type Pair struct {
 	Actions map[string][]string // as in Options, for Module
 }
 
-// CompareInvariants is tie.CompareInvariants in every program that can load a module: package tla sets it. Package
+// CompareInvariants is claims.Compare in every program that can load a module: package tla sets it. Package
 // checktest calls it here, so that the tests of a model without a module need not compile the evaluator of TLA+.
 var CompareInvariants = func(context.Context, Pair, *Result) error { return nil }
 

@@ -19,21 +19,6 @@ func About(e *catalog.Entry, d allsizes.Declaration, c catalog.Constants) bool {
 	return about == nil || about(c)
 }
 
-// Specified returns the entry with the module in which a copy states its rules at the constants.
-func Specified(e *catalog.Entry, c catalog.Constants) *catalog.Entry {
-	if variant.Of(e) == nil || e.Module().Form == nil {
-		return e
-	}
-	form := e.Module().Form(c)
-	if form == nil {
-		return e
-	}
-	out := *e
-	out.TLA = new(*form)
-	out.TLA.Files = e.Module().Files
-	return &out
-}
-
 // effects returns the sizes of a proof's form at which the edit takes effect, or may do so unseen. There are none if
 // that form lacks the edit.
 func (c *checker) effects(ctx context.Context, d allsizes.Declaration) (all []*variant.Effect) {

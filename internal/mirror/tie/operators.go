@@ -58,7 +58,7 @@ func Operators(ctx context.Context, e *catalog.Entry) (found []string) {
 // onlyForm returns the module of the form that has all the effects, if that form has one of its own.
 func onlyForm(e *catalog.Entry, effects []*variant.Effect) (module string) {
 	for _, f := range effects {
-		own := Specified(e, f.Constants).Module().Module
+		own := variant.Specified(e, f.Constants).Module().Module
 		if own == e.Module().Module || module != "" && own != module {
 			return ""
 		}

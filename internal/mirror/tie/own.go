@@ -148,7 +148,7 @@ func (o *own) sizes(bug string) (all []catalog.Constants) {
 	e := o.entry
 	add := func(at catalog.Constants) {
 		switch at = at.WithBug(bug); {
-		case slices.ContainsFunc(all, sameAs(at)) || variant.Build(e, at) == nil || !About(e, o.Declared, at):
+		case slices.ContainsFunc(all, variant.SameAs(at)) || variant.Build(e, at) == nil || !About(e, o.Declared, at):
 		case o.covers(at):
 			all = append(all, at)
 		default:
@@ -214,7 +214,7 @@ func (o *own) covers(at catalog.Constants) bool {
 
 // search looks for a violation of the proved properties. If Go lacks the name of one, any property may stand for it.
 func (o *own) search(ctx context.Context, at catalog.Constants) error {
-	r, inGo := o.Result, safety(variant.Build(o.entry, at))
+	r, inGo := o.Result, variant.Safety(variant.Build(o.entry, at))
 	renamed := func(name string) bool { return name != r.Lemmas[0] && !slices.Contains(inGo, name) }
 	theorems := slices.Concat(r.Properties, r.ActionProperties)
 	return o.unsafe(ctx, at, r.Invariants(), len(theorems) > 0 && !slices.ContainsFunc(theorems, renamed))

@@ -16,6 +16,7 @@ import (
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/mirror"
+	"github.com/mcheck/mcheck/internal/mirror/claims"
 	"github.com/mcheck/mcheck/internal/mirror/lockstep"
 	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
@@ -186,7 +187,7 @@ func (c *checker) check(ctx context.Context, proofs []allsizes.Declaration) erro
 
 // searchCopy ends the check if the copy violates any safety property: its report would call the protocol safe.
 func (c *checker) searchCopy(ctx context.Context, at catalog.Constants) error {
-	if slices.ContainsFunc(c.cleared, sameAs(at)) {
+	if slices.ContainsFunc(c.cleared, variant.SameAs(at)) {
 		return nil
 	}
 	var proved []string
@@ -196,10 +197,6 @@ func (c *checker) searchCopy(ctx context.Context, at catalog.Constants) error {
 		}
 	}
 	return c.unsafe(ctx, at, proved, false)
-}
-
-func sameAs(at catalog.Constants) func(catalog.Constants) bool {
-	return func(other catalog.Constants) bool { return other.Bug == at.Bug && maps.Equal(other.Values, at.Values) }
 }
 
 // clauses says for each size how far the sides were compared.
@@ -255,9 +252,7 @@ func (c *checker) twoOfEach(at catalog.Constants) catalog.Constants {
 	return at
 }
 
-func (c *checker) title(at catalog.Constants) string {
-	return strings.TrimSpace(c.entry.Name + " " + search.Flags(c.entry, variant.Given(c.entry, at)))
-}
+func (c *checker) title(at catalog.Constants) string { return claims.Title(c.entry, at) }
 
 func (c *checker) note(format string, args ...any) {
 	if clause := fmt.Sprintf(format, args...); !slices.Contains(c.result.Compared, clause) {
@@ -282,7 +277,7 @@ func (c *checker) compare(ctx context.Context, at catalog.Constants) error {
 	if c.size(at).States > 0 {
 		return nil
 	}
-	loaded, err := mirror.Load(c.load, Specified(c.entry, at), at)
+	loaded, err := mirror.Load(c.load, variant.Specified(c.entry, at), at)
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/mcheck/mcheck/internal/base/phase"
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
-	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/internal/mirror"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -50,7 +49,7 @@ func (c *checker) unsafe(ctx context.Context, at catalog.Constants, proved []str
 	}
 	if err == nil && r.Violation() != nil && !refutes(r) { // that has ended the search too early
 		c.recordUncovered(r)
-		req.Options.Properties = slices.DeleteFunc(safety(variant.Build(c.entry, at)), func(property string) bool {
+		req.Options.Properties = slices.DeleteFunc(variant.Safety(variant.Build(c.entry, at)), func(property string) bool {
 			return !counts(at, property)
 		})
 		r, err = search.Decide(ctx, allowingDeadlock(c.entry), at, req)
@@ -99,17 +98,6 @@ func (c *checker) recordUncovered(r *search.Result) {
 	if !slices.ContainsFunc(c.result.Uncovered, func(known Violation) bool { return known.Property == v.Property }) {
 		c.result.Uncovered = append(c.result.Uncovered, v)
 	}
-}
-
-// safety names the safety properties that a check examines by default.
-func safety(m *machine.Model) []string {
-	names := []string{}
-	for _, p := range m.Properties {
-		if p != nil && p.Kind != machine.KindReachable && !p.Kind.Temporal() && !p.OnRequest {
-			names = append(names, p.Name)
-		}
-	}
-	return names
 }
 
 func allowingDeadlock(e *catalog.Entry) *catalog.Entry {

@@ -93,7 +93,7 @@ func (c *checker) walk(ctx context.Context, at catalog.Constants, opts lockstep.
 		return r, nil
 	}
 	opts.Original = c.original(at)
-	module, err := lockstep.Load(c.load, Specified(c.entry, at), at)
+	module, err := lockstep.Load(c.load, variant.Specified(c.entry, at), at)
 	if err == nil {
 		r, err = lockstep.Run(ctx, variant.Build(c.entry, at), module, opts)
 	}
