@@ -165,7 +165,7 @@ func (d *document) titleReservations() string {
 		if found.Blocks != nil {
 			all = all.Without(reservation.EditBlocks)
 		} else if found.Answer == inherit.ProofBreaks {
-			all = all.Without(reservation.ProofNeedsRepair)
+			all = all.Without(reservation.ProofNeedsRepair, reservation.PropertyNeedsUpdate)
 		}
 	}
 	return display.But("; ", all)

@@ -39,6 +39,10 @@ const (
 	EditBlocks              Kind = "edit_blocks"
 	UncertifiedReductions   Kind = "uncertified_reductions"
 	ProofNeedsRepair        Kind = "proof_needs_repair"
+	// PropertyNeedsUpdate means that the edit violates a supporting property which its original checks by default.
+	PropertyNeedsUpdate Kind = "property_needs_update"
+	// FormLacksEdit means that some constants, such as those for crashes, select a model that does not have the edit.
+	FormLacksEdit Kind = "form_lacks_edit"
 	// ProgressUndecided is about a search for progress that the user has not asked for.
 	ProgressUndecided Kind = "progress_undecided"
 	ActionDisabled    Kind = "action_disabled"
@@ -130,6 +134,9 @@ var classes = map[Kind]Class{
 	FurtherSearchUnfinished: Doubt,
 	UncertifiedReductions:   Doubt,
 	ActionDisabled:          Doubt,
+	PropertyNeedsUpdate:     Doubt,
+	FormLacksEdit:           Doubt,
+	ProgressUndecided:       Doubt,
 	CrashedNodeReceives:     Doubt,
 	IdleFault:               Doubt,
 	UnusedAction:            Doubt,
@@ -149,7 +156,6 @@ var classes = map[Kind]Class{
 	OnlyProgress:           Scope,
 	LivelockBeyondBounds:   Scope,
 	ProofNeedsRepair:       Scope,
-	ProgressUndecided:      Scope,
 	OtherSize:              Scope,
 	PartitionBeginsLater:   Scope,
 	PartitionOnlyFromStart: Scope,
@@ -196,5 +202,6 @@ func (l List) Unrequested() List { return l.Without(BugNotExposed, Selected, Pro
 // AfterProof returns the reservations that remain once safety is proved for all sizes. The others say what the searches
 // for safety have not covered.
 func (l List) AfterProof() List {
-	return l.Without(EditWithoutEffect, PartWithoutEffect, FurtherSearchUnfinished, LoweredBounds, UncertifiedReductions)
+	return l.Without(EditWithoutEffect, PartWithoutEffect, FurtherSearchUnfinished, LoweredBounds, UncertifiedReductions,
+		FormLacksEdit)
 }

@@ -42,13 +42,11 @@ func (b *built) Gaps(f variant.Forms) []variant.Gap {
 	if main.state == other.state && maps.Equal(main.updates, other.updates) { // the usual check reads no sources
 		return nil
 	}
-	edited := b.texts
-	if !f.Bug {
-		edited = withoutBugs(edited)
+	before, after := b.graphs()
+	if f.Bug {
+		after, _ = newGraph(b.texts)
 	}
-	before, errBefore := newGraph(b.unedited)
-	after, errAfter := newGraph(edited)
-	if errBefore != nil || errAfter != nil { // these are not the sources of the running program
+	if before == nil || after == nil { // these are not the sources of the running program
 		return nil
 	}
 	return gaps(before, after, shapeOf(f.Original), main, other)

@@ -160,15 +160,33 @@ func (p *Plan) ofProof(r *Result) Answer {
 	return Answer{Outcome: Open, Claim: "not checked (use the command prove)"}
 }
 
-// reserveLemma records the lemma that an edit has made false, unless the edit is unsafe anyway.
+// reserveLemma records the supporting property that an edit has made false.
 func (p *Plan) reserveLemma(r *Result) {
-	lemma := p.request.inquiry.falseLemma
-	if lemma == nil || r.Harmful(p.entry) {
+	outdated := p.request.inquiry.outdated
+	failed := cmp.Or(outdated, p.request.inquiry.falseLemma)
+	if failed == nil {
 		return
 	}
-	r.FalseLemma, r.Cleared = lemma, nil
-	if r.Verdict != explorer.Violated { // beside a violation, the answer on the proof is enough
-		r.reserve(reservation.ProofNeedsRepair, "the proof needs repair", lemma.Violation().Property)
+	name := failed.Violation().Property
+	if r.Harmful(p.entry) {
+		if outdated != nil {
+			r.Ledger.Notes.Add(reservation.Explanation, name+" fails too, but only the proof relies on that property")
+		}
+		return
+	}
+	r.FalseLemma, r.Cleared = failed, nil
+	switch {
+	case r.Verdict == explorer.Violated: // beside a violation, the answer on the proof is enough
+	case outdated == nil:
+		r.reserve(reservation.ProofNeedsRepair, "the proof needs repair, since "+name+" is false", name)
+	default:
+		flags := strings.TrimSpace(Flags(p.entry, variant.Given(p.entry, failed.Constants)) + " --property " + name)
+		r.Reserve(explorer.Reservation{
+			Kind: reservation.PropertyNeedsUpdate, Text: "the property " + name + " needs an update, since the edit makes it false",
+			Advice: name + " is no guarantee of the protocol, and only supports the proof; see why it fails with " + flags +
+				", and then change that property or your edit",
+			Undecided: []string{name},
+		}, nil)
 	}
 }
 

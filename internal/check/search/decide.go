@@ -20,8 +20,8 @@ const (
 
 // Decide runs all searches that a verdict needs. Every way of asking calls it, so that all give the same answer.
 //
-// The result may have other constants than at. One rule serves questions and edits: a constant in req.Fixed limits only
-// itself.
+// The result may have other constants than at. A constant in req.Fixed limits only itself, and a bound or a number of
+// nodes does not limit the search for the harm that an edit does.
 //
 // If an interrupt or a limit stops any of the searches, the result has a run or is incomplete.
 func Decide(ctx context.Context, e *catalog.Entry, at catalog.Constants, req Request) (*Result, error) {
@@ -42,6 +42,7 @@ func Decide(ctx context.Context, e *catalog.Entry, at catalog.Constants, req Req
 	}
 	plan.reserveLowered(r)
 	plan.reserveUnseenEdit(ctx, r)
+	plan.reserveLacking(r)
 	plan.reserveDisabled(ctx, r)
 	plan.reserveOpenProgress(r)
 	if !req.staysAtConstants() { // otherwise the only search has reported its own stop
@@ -109,6 +110,7 @@ func (req Request) settle(
 
 	// Any search so far may have stopped at a failure that says nothing about the promises.
 	r = req.orListed(ctx, e, first, req.seekHarm(ctx, e, first, r))
+	r = req.orElsewhere(ctx, e, first, r, req.searchByWalks)
 
 	// The constants are now final, so the description of the result needs no further search.
 	r.CompareViolations(ctx, e)
@@ -175,11 +177,37 @@ func (req Request) widen(ctx context.Context, e *catalog.Entry, first *Result) (
 func (req *Request) allowed(e *catalog.Entry, c catalog.Constants) catalog.Constants {
 	for _, p := range e.Params {
 		v, fixed := req.Fixed[p.Name]
-		if fixed && (!p.Bound || c.Int(p.Name) > v) {
+		if isFree := !fixed || req.anySize && isSize(e, p); !isFree && (!p.Bound || c.Int(p.Name) > v) {
 			c = c.With(p.Name, v)
 		}
 	}
 	return c
+}
+
+// allows reports whether [Request.allowed] leaves a size as it is.
+func (req *Request) allows(e *catalog.Entry, c catalog.Constants) bool {
+	return maps.Equal(req.allowed(e, c).Values, c.Values)
+}
+
+// isSize reports whether a constant only says how much to search. Any other is a setting, which selects a protocol.
+func isSize(e *catalog.Entry, p catalog.Param) bool {
+	return p.Bound && !selectsForm(e, p) || countsNodes(e, p)
+}
+
+// settings returns the typed constants that are no sizes.
+func (req *Request) settings(e *catalog.Entry) map[string]int {
+	typed := maps.Clone(req.Fixed)
+	for _, p := range e.Params {
+		if isSize(e, p) {
+			delete(typed, p.Name)
+		}
+	}
+	return typed
+}
+
+// limitsSize reports whether a typed bound or number of nodes limits the further searches.
+func (req *Request) limitsSize(e *catalog.Entry) bool {
+	return !req.anySize && len(req.settings(e)) < len(req.Fixed)
 }
 
 // keepsFixed reports whether c has every constant that the user has fixed.

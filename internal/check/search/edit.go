@@ -44,7 +44,7 @@ func followEdit(ctx context.Context, e *catalog.Entry, held *Result, req Request
 	pieces.run(ctx, whereEditTakesEffect(ctx, e, pieces.pieces, seenHere))
 	best := pieces.best
 	if best.Verdict == explorer.Violated {
-		best.reserveOtherSize(e, held)
+		req.reserveOtherSize(e, best, held)
 		return best
 	}
 
@@ -53,8 +53,11 @@ func followEdit(ctx context.Context, e *catalog.Entry, held *Result, req Request
 		sizes = append(sizes, req.furtherSizes(ctx, e, best.Constants)...)
 		noteSize(e, best, "the edit showed no effect at first")
 	}
+	if req.inquiry.outdated != nil { // such a property often fails in a smaller cluster than a promise does
+		sizes = append(sizes, ofPromises(e, req.largerMajority(ctx, e, held.Constants))...)
+	}
 	if unsafe := req.refute(ctx, e, sizes); unsafe != nil {
-		unsafe.reserveOtherSize(e, held)
+		req.reserveOtherSize(e, unsafe, held)
 		return unsafe
 	}
 	pieces.reserve(best)
@@ -127,7 +130,7 @@ func noteSize(e *catalog.Entry, r *Result, why string) {
 
 // reserveOtherSize puts into the headline of a violation that mcheck has chosen its constants, and what the first
 // search has found at the constants of the command.
-func (r *Result) reserveOtherSize(e *catalog.Entry, first *Result) {
+func (req Request) reserveOtherSize(e *catalog.Entry, r, first *Result) {
 	chosen := differences(e, r.Constants, first.Constants)
 	if len(chosen) == 0 {
 		return
@@ -136,9 +139,11 @@ func (r *Result) reserveOtherSize(e *catalog.Entry, first *Result) {
 		maps.Copy(chosen, variant.Given(e, r.Constants))
 	}
 	r.forgetLimit()
-	size := "the size that you gave"
-	if len(variant.Given(e, first.Constants)) == 0 || InProgressForm(e, first.Constants) {
-		size = "the default size"
+	typed := maps.Clone(req.Fixed)
+	maps.DeleteFunc(typed, func(name string, v int) bool { return first.Constants.Int(name) != v })
+	size := "the default size"
+	if flags := Flags(e, typed); flags != "" {
+		size = "your size (" + flags + ")"
 	}
 	outcome := "and " + size + " is undecided"
 	if first.Verdict == explorer.Holds && !first.reductionsMayHideEdit(e) {

@@ -23,7 +23,7 @@ func (p *Plan) execute(ctx context.Context) error {
 	if AsksProgress(p.entry) {
 		return p.runUnderPartition(ctx, first)
 	}
-	p.harm = p.checkPlain(ctx, first)
+	p.harm = p.checkPlain(ctx, first, p.request.Fixed)
 	if first.role == roleWhole {
 		if err := p.runMain(ctx, first); err != nil {
 			return err
@@ -100,6 +100,7 @@ func (p *Plan) requestFor(x *part) Request {
 		maps.DeleteFunc(req.Fixed, func(name string, v int) bool { return x.at.Values[name] != v })
 	}
 	o.Checkpoints = p.checkpointsOf(x)
+	req.anySize = p.isPlain(x)
 	if x.role != roleWhole { // a verdict about progress names the states that it has searched
 		req.Prover = nil
 	}
@@ -153,18 +154,22 @@ func (p *Plan) runMain(ctx context.Context, x *part) (err error) {
 
 	if x.result.blamesEdit() && !x.result.Reservations.Has(reservation.OtherSize) && p.harm != nil {
 		// The run of the plain check may have needed larger bounds, so the size of the command was never searched.
-		x.result.reserveOtherSize(e, &Result{Result: &explorer.Result{}, Constants: typed})
+		req.reserveOtherSize(e, x.result, &Result{Result: &explorer.Result{}, Constants: typed})
 	}
 
 	// A row of a sweep keeps its constants, so what a check would find at others becomes a reservation.
 	if req.Pinned && p.harm == nil && x.standing() == holds && isEdit(e, x.at) && req.maySplit(e) {
-		if _, _, hasPlainCheck := p.plainSize(x); hasPlainCheck { // the rows share that check, and with it the list
+		if _, _, hasPlainCheck := p.plainSize(x, req.Fixed); hasPlainCheck { // the rows share that check, and with it the list
 			req.inquiry.listed = true
 		}
 		row := p.requestFor(x)
-		if other := followEdit(ctx, e, row.orListed(ctx, e, x.result, x.result), row); other.blamesEdit() {
+		other := followEdit(ctx, e, row.orListed(ctx, e, x.result, x.result), row)
+		if other = row.orElsewhere(ctx, e, x.result, other, row.searchByWalks); other.blamesEdit() {
 			p.harm = other
 		}
+	}
+	if p.harm == nil && x.standing() == holds && len(req.settings(e)) < len(req.Fixed) {
+		p.harm = p.checkPlain(ctx, x, req.settings(e))
 	}
 	return nil
 }
@@ -215,7 +220,7 @@ func (p *Plan) runFurther(ctx context.Context, first *part) {
 		p.parts = append(p.parts, x)
 		if x.standing() == refuted {
 			if isEdit(p.entry, at) && first.result != nil {
-				x.result.reserveOtherSize(p.entry, first.result)
+				p.request.reserveOtherSize(p.entry, x.result, first.result)
 			} else {
 				noteSize(p.entry, x.result, "no run was found to block at the first constants")
 			}

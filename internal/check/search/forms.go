@@ -9,12 +9,21 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/variant"
 )
 
 // LacksEdit says which edits of a copy the form at the constants lacks, and where to make them. It returns "" if the
 // form has all edits, or if e is not a copy. It reads the copy's sources, and searches no states.
 func LacksEdit(e *catalog.Entry, at catalog.Constants) string {
+	if missing := missingEdits(e, at); missing != "" {
+		return "at these constants the model lacks " + missing
+	}
+	return ""
+}
+
+// missingEdits names the edits that the form at the constants lacks, each with the place to make it.
+func missingEdits(e *catalog.Entry, at catalog.Constants) string {
 	var clauses []string
 	for _, gap := range variant.Gaps(e, at) {
 		clause := fmt.Sprintf("the edit of %s: make it in %s (%s) too", gap.Edited, gap.Place, gap.File)
@@ -25,10 +34,21 @@ func LacksEdit(e *catalog.Entry, at catalog.Constants) string {
 			clauses = append(clauses, clause)
 		}
 	}
-	if clauses == nil {
-		return ""
+	return strings.Join(clauses, "; and ")
+}
+
+// reserveLacking records that a size which the typed constants allow has a form without the edit.
+func (p *Plan) reserveLacking(r *Result) {
+	e, req := p.entry, &p.request
+	k := slices.IndexFunc(req.inquiry.lacking, func(at catalog.Constants) bool { return req.allows(e, at) })
+	if k < 0 || r.Verdict != explorer.Holds || p.harm != nil {
+		return
 	}
-	return "at these constants the model lacks " + strings.Join(clauses, "; and ")
+	at := req.inquiry.lacking[k]
+	r.Reserve(explorer.Reservation{
+		Kind: reservation.FormLacksEdit, Text: "the edit is missing from the model that is used " + WithFlags(e)(at),
+		Advice: "that model lacks " + missingEdits(e, at),
+	}, nil)
 }
 
 // withdrawUnreached makes a result incomplete that found nothing in a form that lacks an edit of the copy. A violation

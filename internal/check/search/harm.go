@@ -21,11 +21,11 @@ func (r *Result) Harmful(e *catalog.Entry) bool {
 	})
 }
 
-// seekHarm goes on after a failure that says nothing about the promises: a deadlock, a run without progress, or a
-// violation of a supporting property. It returns a violation of a promise if it finds one, and otherwise r.
+// seekHarm goes on after a failure that says nothing about the promises: a deadlock, or a run without progress. It
+// returns a violation of a promise if it finds one, and otherwise r.
 func (req Request) seekHarm(ctx context.Context, e *catalog.Entry, first, r *Result) *Result {
 	v := r.Violation()
-	if v == nil || r.Harmful(e) || !isEdit(e, r.Constants) || req.staysAtConstants() {
+	if v == nil || v.Kind == explorer.Safety || r.Harmful(e) || !isEdit(e, r.Constants) || req.staysAtConstants() {
 		return r
 	}
 	req = req.forSafety()
@@ -34,8 +34,6 @@ func (req Request) seekHarm(ctx context.Context, e *catalog.Entry, first, r *Res
 	case v.Kind == explorer.Deadlock: // other sizes may break the assumptions of the model, so none is tried
 		harm = req.harmPastDeadlock(ctx, e, r)
 	case req.Options.Properties != nil: // the user has asked about the property that fails
-	case v.Kind == explorer.Safety:
-		harm = req.harmPastSupport(ctx, e, first.Constants, r)
 	default: // a fixed quorum, for example, is too large for a small cluster and too small for a large one
 		sizes := append(req.smallerCluster(e, first.Constants), req.furtherSizes(ctx, e, first.Constants)...)
 		if !r.checksSafety() && !InProgressForm(e, r.Constants) { // --thorough has searched only progress at that size
@@ -51,7 +49,7 @@ func (req Request) seekHarm(ctx context.Context, e *catalog.Entry, first, r *Res
 		first = &Result{Result: &explorer.Result{Ledger: r.promised.Ledger}, Constants: r.Constants}
 	}
 	harm.forgetLimit()
-	harm.reserveOtherSize(e, first)
+	req.reserveOtherSize(e, harm, first)
 	harm.Coverage = r.Coverage
 	return harm
 }
@@ -60,11 +58,7 @@ func (req Request) seekHarm(ctx context.Context, e *catalog.Entry, first, r *Res
 // that the original does not have, or nil.
 func (req Request) harmPastDeadlock(ctx context.Context, e *catalog.Entry, stuck *Result) *Result {
 	m := variant.Build(e, stuck.Constants)
-	if req.Options.Properties == nil {
-		req.Options.Properties = promises(e, stuck.Constants)
-	} else {
-		req.Options.Properties = namesAt(e, stuck.Constants, req.selectsSafety)
-	}
+	req.Options.Properties = req.guarantees(e, stuck.Constants)
 	if m == nil || len(req.Options.Properties) == 0 {
 		return nil
 	}
@@ -95,59 +89,11 @@ func (req Request) replayedPastDeadlock(ctx context.Context, e *catalog.Entry, r
 	return harm
 }
 
-// harmPastSupport searches the promises after a supporting property has failed: at the size of that failure, and then
-// at the sizes after first. It returns a violation that the original does not have, or nil.
-func (req Request) harmPastSupport(ctx context.Context, e *catalog.Entry, first catalog.Constants, r *Result) *Result {
-	same := req.within(firstStates)
-	if same.Options.Properties = promises(e, r.Constants); len(same.Options.Properties) == 0 {
-		return nil
-	}
-	same.Prover = nil // only a run is sought
-	harm, err := same.runWithRivals(withPurpose(ctx, forPromises), e, r.Constants, false)
-	harm.withdrawUnreached(e)
-	if err != nil { // the rules may fail in a state that the supporting property excludes
-		r.Ledger.Notes.Add(reservation.Explanation, "the search for a violation of the other properties failed: "+err.Error())
-		return nil
-	}
-	if !harm.Harmful(e) {
-		r.promised = harm
-	}
-	if !harm.Harmful(e) || !harm.counts(ctx, e) {
-		sizes := append(req.furtherSizes(ctx, e, first), req.largerMajority(ctx, e, first)...)
-		next := req.nextForHarm(ctx, e, first, r.Constants, sizes)
-		if next != nil && req.keepsFixed(*next) {
-			sizes = append(sizes, attempt{why: forNext, at: *next, states: clusterStates})
-		}
-		if harm = req.refute(ctx, e, ofPromises(e, sizes)); harm == nil {
-			req.suggest(e, r, next)
-			return nil
-		}
-	}
-	harm.Ledger.Notes.Add(reservation.Explanation,
-		r.Violation().Property+" fails too, but only the proof relies on that property")
-	return harm
-}
-
-// suggest records the size, which may be nil, that the user should search after a result that leaves safety undecided.
-// A size that mcheck has tried itself would tell the user nothing new: it holds, or it is too large.
-func (req Request) suggest(e *catalog.Entry, r *Result, next *catalog.Constants) {
-	if next == nil {
-		return
-	}
-	switch tried := req.inquiry.lastAt(*next); {
-	case tried == nil:
-		r.Elsewhere = next
-	case tried.Verdict == explorer.Incomplete:
-		r.Ledger.Notes.Add(reservation.Explanation, "the edit may be unsafe with "+exposure(e, variant.Given(e, *next))+
-			", but that search was too large to finish, so mcheck knows no command that decides this")
-	}
-}
-
 // largerMajority returns the search of the next cluster with a larger majority, if the model declares bounds at which
 // that is feasible. An edit is often safe only because one node besides the leader already makes a majority.
 func (req Request) largerMajority(ctx context.Context, e *catalog.Entry, first catalog.Constants) []attempt {
 	larger := variant.LargerMajority(ctx, e, first)
-	if _, typed := req.Fixed[variant.Nodes(e)]; typed || larger == nil || e.Feasible == nil {
+	if larger == nil || e.Feasible == nil || !req.allows(e, *larger) {
 		return nil
 	}
 	return []attempt{{why: forMajority, at: feasibleWith(e, *larger, variant.Nodes(e)), states: likeliestStates}}
@@ -160,7 +106,7 @@ func (req Request) smallerCluster(e *catalog.Entry, first catalog.Constants) []a
 		if least, _ := p.Range(); p.Name != variant.Nodes(e) || first.Int(p.Name) <= least {
 			continue
 		}
-		if at := first.With(p.Name, first.Int(p.Name)-1); req.keepsFixed(at) {
+		if at := first.With(p.Name, first.Int(p.Name)-1); req.allows(e, at) {
 			return []attempt{{why: forSmaller, at: at, states: clusterStates}}
 		}
 	}
@@ -173,34 +119,6 @@ func ofPromises(e *catalog.Entry, attempts []attempt) []attempt {
 		attempts[k].properties = promises(e, attempts[k].at)
 	}
 	return attempts
-}
-
-// nextForHarm returns a size besides at and the planned ones that is likely to expose the edit, or nil.
-func (req Request) nextForHarm(
-	ctx context.Context, e *catalog.Entry, first, at catalog.Constants, planned []attempt,
-) *catalog.Constants {
-	tried := []catalog.Constants{at}
-	for _, a := range planned {
-		tried = append(tried, a.at)
-	}
-	next := variant.Next(ctx, e, first, tried...)
-	if next == nil || ctx.Err() != nil {
-		return nil
-	}
-	// Harm needs at least the room that the supporting property needed to fail.
-	size := next.Constants
-	for _, p := range e.Params {
-		if p.Bound {
-			size = size.With(p.Name, max(size.Int(p.Name), at.Int(p.Name)))
-		}
-	}
-	// The promises hold in the usual cluster, where one node besides a leader already makes a majority. The check of a
-	// larger cluster scouts the usual one at the same bounds, so it covers both.
-	_, clusterIsTyped := req.Fixed[variant.Nodes(e)]
-	if larger := variant.LargerMajority(ctx, e, size); larger != nil && !clusterIsTyped {
-		return larger
-	}
-	return &size
 }
 
 // promises names the safety properties of a copy that are checked by default, and are not supporting ones.

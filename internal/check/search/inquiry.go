@@ -23,8 +23,12 @@ type inquiry struct {
 	passesLemmas bool
 	// falseLemma is the first result that has violated nothing but a lemma, or nil. Later searches omit all lemmas.
 	falseLemma *Result
-	// listed is set once the listed sizes need no further search.
-	listed bool
+	// outdated is the same for the supporting properties that the original checks by default, such as TypeOK.
+	outdated *Result
+	// listed is set once the listed sizes need no further search, and walked once the walks have begun.
+	listed, walked bool
+	// lacking has the sizes that were searched in a form which lacks the edit.
+	lacking []catalog.Constants
 	// searched has all sizes whose search for safety has found no violation of the edit.
 	searched Searched
 }
@@ -83,16 +87,6 @@ func (a attempt) answers(e *catalog.Entry, later attempt) bool {
 	}
 }
 
-// lastAt returns the result of the last attempt at a size, or nil.
-func (q *inquiry) lastAt(size catalog.Constants) *Result {
-	for _, a := range slices.Backward(q.attempts) {
-		if maps.Equal(a.at.Values, size.Values) {
-			return a.result
-		}
-	}
-	return nil
-}
-
 // clone returns a result whose notes, reservations and verdict can be changed without changing r.
 func (r *Result) clone() *Result {
 	c := *r
@@ -103,20 +97,46 @@ func (r *Result) clone() *Result {
 
 // search runs the request at the constants of r, and stores the outcome and its options in r.
 //
-// An edited copy checks the lemmas of its original's proof, which the original checks only on request. A correct edit
-// may make one of them false. In that case the search is repeated without the lemmas, since it has not yet answered
-// whether the edit is safe.
+// A correct edit may make a supporting property false. In that case the search is repeated without those properties,
+// since it has not yet answered whether the edit is safe.
 func (req Request) search(ctx context.Context, e *catalog.Entry, r *Result) (err error) {
 	q := req.inquiry
 	defer func() {
 		if req.panics.note(e, r, err); err == nil && q != nil {
-			q.searched.record(e, r)
+			q.record(e, r)
 		}
 	}()
-	once := func() error { return req.checkSoon(ctx, e, r) }
 	if q == nil || !q.passesLemmas || r.Options.Properties != nil {
-		return once()
+		return req.checkSoon(ctx, e, r)
 	}
+	m := req.Model.Untyped()
+	isPromise := func(name string) bool { return !variant.IsSupporting(e, r.Constants, name) }
+	if q.outdated == nil {
+		err := req.searchPastLemmas(ctx, e, r)
+		if err != nil || !r.violatesSafety() || r.Harmful(e) || !r.counts(ctx, e) {
+			return err
+		}
+		q.outdated = req.passed(r)
+	}
+	r.Options.Properties = defaultsWithout(m, slices.DeleteFunc(SafetyProperties(m), isPromise))
+	return req.checkSoon(ctx, e, r)
+}
+
+// passed returns a copy of a result that has violated only supporting properties, before its search is repeated.
+func (req Request) passed(r *Result) *Result {
+	failed := r.clone()
+	r.Options.Checkpoints = nil // they belong to the first search
+	if announce := req.Waiting.FalseLemma; announce != nil {
+		announce(failed)
+	}
+	return failed
+}
+
+// searchPastLemmas repeats a search without the lemmas if one is false. An edited copy checks the lemmas of its
+// original's proof, which the original checks only on request.
+func (req Request) searchPastLemmas(ctx context.Context, e *catalog.Entry, r *Result) (err error) {
+	q := req.inquiry
+	once := func() error { return req.checkSoon(ctx, e, r) }
 	lemmas := variant.Lemmas(e, r.Constants)
 	if lemmas == nil {
 		return once()
@@ -130,16 +150,13 @@ func (req Request) search(ctx context.Context, e *catalog.Entry, r *Result) (err
 	_, panicked := errors.AsType[*explorer.ModelError](failure)
 	switch {
 	case panicked: // a lemma or a mapping may not be written for a state that only the edit reaches
+		r.Options.Checkpoints = nil
 	case failure == nil && r.violatesOnly(lemmas) && r.counts(ctx, e):
-		q.falseLemma = r.clone()
-		if announce := req.Waiting.FalseLemma; announce != nil {
-			announce(q.falseLemma)
-		}
+		q.falseLemma = req.passed(r)
 	default:
 		return failure
 	}
 	r.Options.Properties = defaultsWithout(req.Model.Untyped(), lemmas)
-	r.Options.Checkpoints = nil // they belong to the first search
 	err = once()
 	if panicked && (err != nil || r.Violation() == nil) { // only a run explains more than the panic does
 		return failure

@@ -34,7 +34,6 @@ const (
 	forLikeliest  purpose = "the likeliest size"
 	forMajority   purpose = "a larger majority"
 	forPromises   purpose = "past a supporting property"
-	forNext       purpose = "the next size"
 	forDeadlock   purpose = "past a deadlock"
 	forProgress   purpose = "progress"
 )

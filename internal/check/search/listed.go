@@ -25,31 +25,48 @@ var rounds = []uint64{2_000, 10_000, 50_000, 250_000}
 
 // orListed returns a violation of a promise at a listed size, unless r has one already. Otherwise it returns r.
 func (req Request) orListed(ctx context.Context, e *catalog.Entry, first, r *Result) *Result {
+	return req.orElsewhere(ctx, e, first, r, req.searchListed)
+}
+
+// orElsewhere returns the violation that a search of other sizes finds, unless r has one already. Otherwise it returns r.
+func (req Request) orElsewhere(
+	ctx context.Context, e *catalog.Entry, first, r *Result, search func(context.Context, *catalog.Entry, *Result) *Result,
+) *Result {
 	failsAsAsked := r.Violation() != nil && req.Options.Properties != nil
 	if r.Harmful(e) || failsAsAsked || r.Stopped && r.Verdict == explorer.Incomplete {
 		return r
 	}
-	harm := req.searchListed(ctx, e, first)
+	harm := search(ctx, e, first)
 	if harm == nil {
 		return r
 	}
-	harm.reserveOtherSize(e, first)
+	req.reserveOtherSize(e, harm, first)
 	return harm
 }
 
-// searchListed returns a violation that the original does not have, or nil. It searches once for each command.
+// mayFollowEdit reports whether a search is that of an edit, and other sizes may follow it.
+func (req Request) mayFollowEdit(e *catalog.Entry, first *Result) bool {
+	return req.inquiry != nil && variant.Of(e) != nil && isEdit(e, first.Constants) && req.maySplit(e)
+}
+
+// listedStates returns the states to spend on the list. A report with typed constants goes on to the check without them.
+func (req Request) listedStates() uint64 {
+	if req.Thorough != nil || req.HandedIn && len(req.Fixed) == 0 {
+		return ListedInAnswer
+	}
+	return ListedInCheck
+}
+
+// searchListed returns a violation that the original does not have, or nil. It searches once for each command, and
+// again if the typed sizes have limited it.
 func (req Request) searchListed(ctx context.Context, e *catalog.Entry, first *Result) *Result {
 	q := req.inquiry
-	if q == nil || q.listed || variant.Of(e) == nil || !isEdit(e, first.Constants) || !req.maySplit(e) {
+	if !req.mayFollowEdit(e, first) || q.listed {
 		return nil
 	}
 	q.listed = true
 	req = req.forSafety()
-	open, left := req.listedSizes(e), ListedInCheck
-	// A report with typed constants goes on to the check without them.
-	if req.Thorough != nil || req.HandedIn && len(req.Fixed) == 0 {
-		left = ListedInAnswer
-	}
+	open, left := req.instances(e, variant.Listed(e)), req.listedStates()
 	for _, round := range rounds {
 		var cutOff []catalog.Constants
 		for k, at := range open {
@@ -78,9 +95,9 @@ func (req Request) searchListed(ctx context.Context, e *catalog.Entry, first *Re
 	return nil
 }
 
-// listedSizes returns the list as the typed constants limit it, with each instance of the model once.
-func (req Request) listedSizes(e *catalog.Entry) (sizes []catalog.Constants) {
-	for _, size := range variant.Listed(e) {
+// instances returns a list as the typed constants limit it, with each instance of the model once.
+func (req Request) instances(e *catalog.Entry, list []catalog.Constants) (sizes []catalog.Constants) {
+	for _, size := range list {
 		at := (&frontier{entry: e}).asRead(req.allowed(e, size))
 		if at = req.allowed(e, at); !InProgressForm(e, at) && !containsSize(sizes, at) {
 			sizes = append(sizes, at)
@@ -95,11 +112,7 @@ func (req Request) glance(
 	ctx context.Context, e *catalog.Entry, at catalog.Constants, states uint64,
 ) (r, harm *Result) {
 	m := variant.Build(e, at)
-	if req.Options.Properties == nil {
-		req.Options.Properties = promises(e, at)
-	} else {
-		req.Options.Properties = namesAt(e, at, req.selectsSafety)
-	}
+	req.Options.Properties = req.guarantees(e, at)
 	if m == nil || len(req.Options.Properties) == 0 {
 		return nil, nil
 	}

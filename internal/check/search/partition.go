@@ -92,7 +92,7 @@ func DecisiveSizes(e *catalog.Entry, at catalog.Constants, fixed map[string]int)
 func (p *Plan) checkWithoutPartition(ctx context.Context) *Result {
 	whole := &Plan{entry: catalog.AskedOf(p.entry).Base, at: p.at, request: p.request}
 	whole.parts = []*part{{role: roleSafety, properties: p.request.Options.Properties}}
-	return whole.checkPlain(ctx, whole.parts[0])
+	return whole.checkPlain(ctx, whole.parts[0], whole.request.Fixed)
 }
 
 // reserveUnderPartition records what a check of progress under a partition leaves open, if it holds. It reports whether

@@ -181,19 +181,28 @@ func (p *pursuit) reserve(r *Result) {
 	e := p.entry
 	if p.unfinished != nil {
 		size := exposure(e, variant.Given(e, p.unfinished[0]))
-		r.reserve(reservation.FurtherSearchUnfinished, "the edit needs a search with "+size+", which was too large to finish")
-		r.Elsewhere = &p.unfinished[0]
+		r.Smaller = p.req.inquiry.searched.largestLike(e, p.unfinished[0])
+		r.Reserve(explorer.Reservation{
+			Kind:   reservation.FurtherSearchUnfinished,
+			Text:   "the edit needs a search with " + size + ", which was too large to finish",
+			Advice: "give lower bounds to get a verdict for a smaller size",
+		}, nil)
 	}
-	var unseen []string
+	// The plain check searches a piece that only a typed size excludes.
+	plain := *p
+	plain.req.anySize = true
+	var unseen, unchanged []string
 	for _, piece := range p.pieces {
-		excluded := piece.Sizes != nil && p.permitted(piece) == nil
+		excluded := piece.Sizes != nil && plain.permitted(piece) == nil
 		if (piece.Unseen || excluded) && piece.Function != "" && !slices.Contains(unseen, piece.Function) {
-			unseen = append(unseen, piece.Function)
+			if unseen = append(unseen, piece.Function); piece.Unseen {
+				unchanged = append(unchanged, piece.Function)
+			}
 		}
 	}
 	if unseen = withoutRefactored(e, unseen); len(unseen) > 0 {
 		r.Reserve(explorer.Reservation{
-			Kind: reservation.PartWithoutEffect, Advice: unseenAdvice(unseen),
+			Kind: reservation.PartWithoutEffect, Advice: unseenAdvice(withoutRefactored(e, unchanged)),
 			Text: "the edit of " + strings.Join(unseen, " and ") + " was not seen to take effect in any search",
 		}, nil)
 	}

@@ -1,9 +1,10 @@
 package search
 
-// This file begins the check of an edited copy with the plain check, so that no size or fault that the user types
-// hides a violation which the command without flags finds.
+// This file adds the plain check to the check of an edited copy, so that no size or fault that the user types hides a
+// violation which the command without flags finds. It precedes a larger size, and follows a smaller one.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -16,13 +17,13 @@ import (
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
-// plainSize returns the constants with which the check of a part begins, and the typed ones that limit its further
-// sizes. It reports false if the part is searched alone: it has that size itself, or a smaller cluster.
-func (p *Plan) plainSize(x *part) (at catalog.Constants, limits map[string]int, ok bool) {
+// plainSize returns the default constants as the typed ones change or lower them, and those that limit further sizes.
+// It reports false if the part has that size itself, or a smaller cluster.
+func (p *Plan) plainSize(x *part, fixed map[string]int) (at catalog.Constants, limits map[string]int, ok bool) {
 	e, defaults := p.entry, variant.Defaults(p.entry)
-	given, limits := map[string]int{}, map[string]int{}
+	limits = map[string]int{}
 	for _, param := range e.Params {
-		v, typed := p.request.Fixed[param.Name]
+		v, typed := fixed[param.Name]
 		if !typed || selectsForm(e, param) {
 			continue
 		}
@@ -31,26 +32,34 @@ func (p *Plan) plainSize(x *part) (at catalog.Constants, limits map[string]int, 
 		if countsNodes(e, param) && v < usual {
 			return at, nil, false
 		}
-		if isMode || v <= usual {
-			given[param.Name] = v
-		}
-		if isMode || v <= usual || param.Bound {
+		if isMode || v < usual || v == usual && !isSize(e, param) {
 			limits[param.Name] = v
 		}
 	}
-	at, err := e.Stable().Current().Constants(given, "")
+	at, err := e.Stable().Current().Constants(limits, "")
 	ok = err == nil && !maps.Equal(at.Values, x.at.Values) && variant.Build(e, at) != nil
 	return at, limits, ok
 }
 
+// isPlain reports whether the part of an edit has the size of the plain check, although the user may have typed sizes.
+// Its own further searches then are those of the plain check.
+func (p *Plan) isPlain(x *part) bool {
+	e := p.entry
+	if x.role == roleProgress || x.role == roleFurther || !isEdit(e, p.at) || !p.request.maySplit(e) {
+		return false
+	}
+	at, _, _ := p.plainSize(x, p.request.settings(e))
+	return maps.Equal(at.Values, x.at.Values)
+}
+
 // checkPlain returns the violation of safety that the plain check of an edit finds, or nil. It returns nil without a
 // search if the request is about no safety property of an edit, or if [Plan.plainSize] reports false.
-func (p *Plan) checkPlain(ctx context.Context, x *part) *Result {
+func (p *Plan) checkPlain(ctx context.Context, x *part, typed map[string]int) *Result {
 	e := p.entry
 	if !isEdit(e, p.at) || !p.request.maySplit(e) {
 		return nil
 	}
-	at, limits, ok := p.plainSize(x)
+	at, limits, ok := p.plainSize(x, typed)
 	if !ok {
 		return nil
 	}
@@ -62,14 +71,20 @@ func (p *Plan) checkPlain(ctx context.Context, x *part) *Result {
 			return nil
 		}
 	}
-	req.Fixed, req.Pinned, req.Thorough = limits, false, nil
+	req.Fixed, req.Pinned, req.Thorough, req.HandedIn = limits, false, nil, false
 	o := &req.Options
 	o.Continue, o.NoReduction, o.Certify, o.EarlyLiveness = false, false, false, false
 
 	// The rows of a sweep share this check.
 	goal := fmt.Sprintf("the plain check of %#v within %v", o.Properties, limits)
 	return variant.Remember(ctx, e, at, goal, func() (*Result, bool) {
+		req.inquiry.listed = false // the typed sizes may have limited the list
 		r, err := req.settle(withPurpose(ctx, forPlain), e, at, nil)
+		if err == nil && r.Verdict == explorer.Incomplete && req.stops.reason(ctx) == "" { // the size is too large
+			if r = cmp.Or(req.searchListed(ctx, e, r), r); !r.Harmful(e) {
+				r = cmp.Or(req.searchByWalks(ctx, e, r), r)
+			}
+		}
 		if err != nil || !r.blamesEdit() { // the search at the typed size reports an error of the model
 			r = nil
 		}
@@ -93,7 +108,7 @@ func (p *Plan) targetOf(x *part) catalog.Constants {
 		}
 		return target
 	}
-	plain, _, _ := p.plainSize(x)
+	plain, _, _ := p.plainSize(x, p.request.Fixed)
 	for _, param := range p.entry.Params {
 		_, typed := p.request.Fixed[param.Name]
 		switch v := found.Int(param.Name); {

@@ -78,7 +78,7 @@ func TestThePlainSize(t *testing.T) {
 			t.Fatal(err)
 		}
 		plan := NewPlan(e, at, Request{Fixed: c.typed})
-		if plain, limits, ok := plan.plainSize(plan.parts[0]); ok {
+		if plain, limits, ok := plan.plainSize(plan.parts[0], c.typed); ok {
 			got = fmt.Sprint(stated(e, plain), ", within ", limits)
 		}
 		expectText(t, c.typed, got, c.want)

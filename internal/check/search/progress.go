@@ -236,11 +236,13 @@ func (p *Plan) typedForProgress() map[string]int {
 	return typed
 }
 
+const safetyAlone = "to check safety alone, use --liveness=false"
+
 // reserveOpenProgress records that the model has a claim of progress, which no search has decided for the edit.
 func (p *Plan) reserveOpenProgress(r *Result) {
 	if r.heldVacuously() && isEdit(p.entry, r.Constants) { // one search has checked both safety and progress
 		r.Reservations = r.Reservations.Without(reservation.VacuousProgress)
-		r.reserve(reservation.VacuousProgress, noPremise)
+		r.Reserve(explorer.Reservation{Kind: reservation.VacuousProgress, Text: noPremise, Advice: safetyAlone}, nil)
 		return
 	}
 	searched := r.Progress
@@ -252,6 +254,9 @@ func (p *Plan) reserveOpenProgress(r *Result) {
 	}
 	// An edit that has no effect on the search for safety either has a reservation of its own.
 	if unseenAnywhere := searched.Unseen && r.Edit != nil && r.Edit.Effect.Absent(); !unseenAnywhere {
-		r.reserve(reservation.ProgressUndecided, "progress is undecided", searched.properties...)
+		r.Reserve(explorer.Reservation{
+			Kind: reservation.ProgressUndecided, Text: "progress is undecided", Advice: safetyAlone,
+			Undecided: searched.properties,
+		}, nil)
 	}
 }

@@ -42,6 +42,7 @@ func (r *Result) withdrawRenumbered(ctx context.Context, e *catalog.Entry) {
 		return reason, ctx.Err() == nil
 	})
 	if reason != "" {
+		r.dependsOnNumbers = true
 		r.leaveOpen(reason, "the edit depends on numbers that the search renames")
 	}
 }

@@ -69,7 +69,11 @@ func (r *Result) ReserveScope(e *catalog.Entry, selected bool) {
 	switch safety := r.Ledger.Properties; {
 	case !InProgressForm(e, r.Constants):
 	case !r.heldTemporal() || selected && len(safety) > 0:
-		r.reserve(reservation.SafetyUndecided, "this form of the model does not decide safety", safety...)
+		r.Reserve(explorer.Reservation{
+			Kind: reservation.SafetyUndecided, Text: "this form of the model does not decide safety", Undecided: safety,
+			Advice: "to check safety, omit " + Flags(e, differences(e, r.Constants, withoutForm(e, r.Constants))) +
+				"; to check progress, add --liveness",
+		}, nil)
 	case !selected:
 		r.reserve(reservation.OnlyProgress, "only progress was checked", safety...)
 	}
@@ -218,6 +222,14 @@ func (p *Plan) reserveUnseenEdit(ctx context.Context, r *Result) {
 		return
 	}
 	unseen := r.Edit.Effect.Absent()
+	if unseen {
+		if at := p.searchedInEffect(ctx); at != nil {
+			unseen = false
+			r.Ledger.Notes.Add(reservation.Explanation, "the edit takes effect "+WithFlags(p.entry)(*at)+", which holds too")
+		} else if p.changesAStep(ctx, r) {
+			functions = nil
+		}
+	}
 	unseenInProgress := r.Live != nil && !p.editWasSeen(ctx)
 	x := explorer.Reservation{Kind: reservation.EditWithoutEffect, Advice: unseenAdvice(functions)}
 	switch {
@@ -238,6 +250,29 @@ func (p *Plan) reserveUnseenEdit(ctx context.Context, r *Result) {
 	}
 	r.Reserve(x, nil)
 	r.unseenInProgress = unseenInProgress
+}
+
+// searchedInEffect returns a size at which the edit takes effect and a search for safety has finished, or nil.
+func (p *Plan) searchedInEffect(ctx context.Context) *catalog.Constants {
+	searched := p.request.inquiry.searched
+	for _, f := range variant.Survey(ctx, p.entry) {
+		if searched.Covers(p.entry, f.Constants) {
+			return &f.Constants
+		}
+	}
+	for _, s := range searched {
+		if s.Status == Held && variant.Compare(ctx, p.entry, s.Constants, variant.Brief).Seen() {
+			return &s.Constants
+		}
+	}
+	return nil
+}
+
+// changesAStep reports whether the edit is known to change a step, although no search for safety has shown that.
+func (p *Plan) changesAStep(ctx context.Context, r *Result) bool {
+	inProgress := r.Progress != nil && r.Progress.Result != nil &&
+		(r.Progress.Result.dependsOnNumbers || r.Progress.Result.Verdict != explorer.Incomplete)
+	return inProgress || r.Live != nil && p.editWasSeen(ctx) || variant.Survey(ctx, p.entry) != nil
 }
 
 // withoutRefactored returns the edited functions that the copy does not declare to behave as before.
@@ -284,12 +319,13 @@ func (p *Plan) reserveHarm(r *Result) {
 		if InProgressForm(p.entry, r.Constants) { // the constants of that form are no choice of a size
 			first.Constants = withoutForm(p.entry, r.Constants)
 		}
-		harm.reserveOtherSize(p.entry, &first)
+		p.request.reserveOtherSize(p.entry, &harm, &first)
 	}
 	r.ReserveFailure(fails, &harm)
 }
 
 // Selects reports whether the user has named the properties of a search. After a false lemma, mcheck names them itself.
 func Selects(o explorer.CheckOptions, r *explorer.Result) bool {
-	return o.Properties != nil && !r.Reservations.Has(reservation.ProofNeedsRepair)
+	all := r.Reservations
+	return o.Properties != nil && !all.Has(reservation.ProofNeedsRepair) && !all.Has(reservation.PropertyNeedsUpdate)
 }

@@ -46,6 +46,9 @@ type Request struct {
 	inquiry *inquiry // set by Decide
 	panics  *panics  // set by Decide
 
+	// anySize lets further searches go beyond the typed bounds and numbers of nodes. See [Plan.isPlain].
+	anySize bool
+
 	// beforeCertificate is called if the search that precedes a costly certificate is given up. It may be nil.
 	beforeCertificate func()
 }
@@ -71,14 +74,14 @@ type Result struct {
 	Edit *variant.Outlook
 	// Progress is what the searches of Request.Blocking have found; see [Progress]. It is nil if they have not run.
 	Progress *EditProgress
-	// Elsewhere is the size to search next, since the edit may break a promise there. It may be nil.
-	Elsewhere *catalog.Constants
+	// Smaller is a size that holds, and has the failures of one that was too large to finish. It may be nil.
+	Smaller *catalog.Constants
 	// Searched has the sizes at which an edit was searched in vain. It is nil if the edit violates a promise.
 	Searched Searched
 	// Answers sums up what is known of an edit. It is nil for any other model, and if the user has named properties.
 	Answers *Answers
-	// FalseLemma is a search that has violated a lemma of the original's proof, or nil. If it is set, the options may
-	// name the other properties, although the user has not selected them.
+	// FalseLemma is a search that has violated a supporting property, or nil. If it is set, the options may name the
+	// other properties, although the user has not selected them.
 	FalseLemma *Result
 	// Gaps has the known bugs that the size cannot expose. It is nil unless a correct protocol holds.
 	Gaps *Gaps
@@ -97,6 +100,8 @@ type Result struct {
 	promised *Result
 	// unseenInProgress reports that the edit was not seen to take effect in the search of Live.
 	unseenInProgress bool
+	// dependsOnNumbers reports that progress is undecided, because the edit singles out a term or a ballot.
+	dependsOnNumbers bool
 	// failure is a further search with a run that fails, or nil. See [Result.Judged].
 	failure *Result
 	// searched is the result that this one has replaced as its failure, or nil.

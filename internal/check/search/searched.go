@@ -8,18 +8,21 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/adequacy"
 )
 
 // Searched lists sizes, each once, in the order of their first searches. Each is Held, Unfinished or Excluded.
 type Searched []*Size
 
 // record adds a search, if it says something about the promises of an edit.
-func (s *Searched) record(e *catalog.Entry, r *Result) {
+func (q *inquiry) record(e *catalog.Entry, r *Result) {
 	if r.Result == nil || !isEdit(e, r.Constants) || InProgressForm(e, r.Constants) || len(r.Options.From) > 0 {
 		return
 	}
-	switch {
+	switch s := &q.searched; {
 	case !r.checksSafety():
+	case LacksEdit(e, r.Constants) != "":
+		q.lacking = append(q.lacking, r.Constants)
 	case r.Verdict == explorer.Holds:
 		s.note(&Size{Constants: r.Constants, Status: Held, States: r.Distinct})
 	case r.Verdict == explorer.Incomplete && r.Options.MaxStates > 0 && r.Distinct >= r.Options.MaxStates:
@@ -55,4 +58,16 @@ func (s Searched) Covers(e *catalog.Entry, at catalog.Constants) bool {
 		}
 		return done.Status == Held && !slices.ContainsFunc(e.Params, lacksRuns)
 	})
+}
+
+// largestLike returns the size with the most states among the smaller ones that hold with the failures of at, or nil.
+func (s Searched) largestLike(e *catalog.Entry, at catalog.Constants) (largest *catalog.Constants) {
+	var most uint64
+	for _, size := range s {
+		isAlike := sameFailures(e, size.Constants, at) && adequacy.Within(e, size.Constants, at)
+		if size.Status == Held && isAlike && size.States > most {
+			largest, most = &size.Constants, size.States
+		}
+	}
+	return largest
 }

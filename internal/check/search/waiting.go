@@ -18,7 +18,7 @@ type Waiting struct {
 	// Unreduced is called before the first search if the edit has made some of the original's reductions unsound. It
 	// gets their number, and the result of a smaller size, whose search is short even without them.
 	Unreduced func(dropped int, smaller *Result)
-	// FalseLemma is called if a search has violated only a lemma, before it is repeated without the lemmas.
+	// FalseLemma is called if a search has violated only a supporting property, before it is repeated without it.
 	FalseLemma func(violated *Result)
 	// AfterStory is called once the search after a story is long. Neither a smaller cluster nor a proof can end it.
 	AfterStory func()

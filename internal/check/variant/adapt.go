@@ -73,7 +73,9 @@ func (a *adapted) Untyped() *machine.Model {
 		m.Describe = func(before, after unsafe.Pointer, by machine.Step) string {
 			if step := a.changed(before, after, by); step != nil {
 				// The usual sentence of an action states what its guard guarantees, which the edit may have removed.
-				if isUsual := own == nil || own(before, after, by) == ""; isUsual && step.Instead == nil {
+				// Any other sentence may count in a field that a new one has replaced.
+				isUsual := own == nil || own(before, after, by) == ""
+				if hasNewFields := a.edited.sharing != nil; (isUsual || hasNewFields) && step.Instead == nil {
 					step.Own = ""
 				}
 				if a.entry.Rename != nil {

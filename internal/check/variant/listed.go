@@ -94,3 +94,31 @@ func sum(e *catalog.Entry, c catalog.Constants) (n int) {
 	}
 	return n
 }
+
+// Walked returns the large sizes of the random walks. They have the settings of each seed in turn, up to two more
+// nodes, and bounds above those of the seed and the default ones. The model may reject some of them.
+func Walked(e *catalog.Entry) (all []catalog.Constants) {
+	const sizes, mostFailures = 9, 2
+	base, known := Defaults(e), seeds(e)
+	for k := range sizes {
+		moreNodes, round := k%3/max(1, e.Nodes.Times), k/3 // a whole group of nodes would make each step slow
+		at := base
+		if round > 0 {
+			at = known[k*len(known)/sizes]
+		}
+		for n, p := range e.Params {
+			_, high := p.Range()
+			switch v := max(at.Int(p.Name), base.Int(p.Name)); {
+			case isOfProgress(e, p):
+			case p.Name == Nodes(e):
+				at = at.With(p.Name, min(high, max(v, base.Int(p.Name)+moreNodes)))
+			case p.Bound && v == 0: // a failure that is off by default may be one that the original does not survive
+				at = at.With(p.Name, min(high, mostFailures*((k+n)%2)*min(round, 1)))
+			case p.Bound:
+				at = at.With(p.Name, min(high, v+1+round%2))
+			}
+		}
+		all = append(all, at)
+	}
+	return all
+}

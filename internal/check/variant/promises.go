@@ -20,7 +20,9 @@ func IsSupporting(e *catalog.Entry, c catalog.Constants, name string) bool {
 	declares := func(m *machine.Model) bool {
 		return m != nil && Property(m, name) != nil && Property(m, name).Supporting
 	}
-	if declares(Build(e, c)) {
+	m := Build(e, c)
+	isOnlyInProof := m != nil && Property(m, name) == nil && slices.Contains(LemmasOfProof(e, c), name)
+	if declares(m) || isOnlyInProof {
 		return true
 	}
 	shared, err := original.Constants(e, c)
@@ -43,6 +45,31 @@ func Lemmas(e *catalog.Entry, c catalog.Constants) (names []string) {
 		}
 		if was := Property(theirs, p.Name); was != nil && was.OnRequest {
 			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+// WithLemmas returns the entry whose models also have the properties that only the written proof speaks of.
+func WithLemmas(e *catalog.Entry) *catalog.Entry {
+	if e.Proof == nil || e.Proof.New == nil {
+		return e
+	}
+	with := *e
+	with.New = e.Proof.New
+	return &with
+}
+
+// LemmasOfProof names the safety properties that [WithLemmas] adds to a model, and that its proof claims to hold.
+func LemmasOfProof(e *catalog.Entry, c catalog.Constants) (names []string) {
+	plain, full := Build(e, c), Build(WithLemmas(e), c)
+	if plain == nil || full == nil {
+		return nil
+	}
+	for _, name := range Safety(full) {
+		claims := func(o catalog.Obligation) bool { return o.Property == name && o.Claim != catalog.ClaimViolated }
+		if Property(plain, name) == nil && slices.ContainsFunc(e.Proof.Obligations, claims) {
+			names = append(names, name)
 		}
 	}
 	return names

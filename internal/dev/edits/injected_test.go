@@ -29,6 +29,7 @@ func injected(model catalog.Entry, bug string) *catalog.Entry {
 	original.Bugs = slices.DeleteFunc(slices.Clone(model.Bugs), func(b catalog.Bug) bool { return b.Name == bug })
 	original.New = construct("")
 	e.Name, e.Original, e.Bugs, e.New = "mine", &original, nil, construct(bug)
+	e.Proof = nil // its lemmas are those of a model without the bug
 	changes := []catalog.Change{{Part: variant.Rules}}
 	catalog.SetCopy(&e, &catalog.Copy{FS: fstest.MapFS{}, Changes: changes, NoShortcuts: true})
 	return &e

@@ -37,7 +37,8 @@ func (a *Assessment) noteUncovered(check *search.Result) {
 		return
 	}
 	for _, x := range check.Reservations {
-		if x.Kind == reservation.PartWithoutEffect || x.Kind == reservation.FurtherSearchUnfinished {
+		switch x.Kind {
+		case reservation.PartWithoutEffect, reservation.FurtherSearchUnfinished, reservation.FormLacksEdit:
 			a.Uncovered = append(a.Uncovered, x.Text)
 			a.Removed, a.extended = nil, nil
 		}
