@@ -9,6 +9,7 @@ import (
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/check/adequacy"
+	"github.com/mcheck/mcheck/internal/check/variant"
 )
 
 // Searched lists sizes, each once, in the order of their first searches. Each is Held, Unfinished or Excluded.
@@ -64,7 +65,8 @@ func (s Searched) Covers(e *catalog.Entry, at catalog.Constants) bool {
 func (s Searched) largestLike(e *catalog.Entry, at catalog.Constants) (largest *catalog.Constants) {
 	var most uint64
 	for _, size := range s {
-		isAlike := sameFailures(e, size.Constants, at) && adequacy.Within(e, size.Constants, at)
+		sameCluster := size.Constants.Values[variant.Nodes(e)] == at.Values[variant.Nodes(e)]
+		isAlike := sameCluster && sameFailures(e, size.Constants, at) && adequacy.Within(e, size.Constants, at)
 		if size.Status == Held && isAlike && size.States > most {
 			largest, most = &size.Constants, size.States
 		}

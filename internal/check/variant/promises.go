@@ -50,29 +50,46 @@ func Lemmas(e *catalog.Entry, c catalog.Constants) (names []string) {
 	return names
 }
 
-// WithLemmas returns the entry whose models also have the properties that only the written proof speaks of.
+// WithLemmas returns the entry whose models also have the properties that [LemmasOfProof] names.
 func WithLemmas(e *catalog.Entry) *catalog.Entry {
-	if e.Proof == nil || e.Proof.New == nil {
-		return e
-	}
 	with := *e
-	with.New = e.Proof.New
+	with.New = func(c catalog.Constants) (catalog.Checkable, error) {
+		model, err := e.New(c)
+		if err != nil {
+			return nil, err
+		}
+		m := *model.Untyped()
+		m.Properties = slices.Concat(m.Properties, onlyInProof(e, c))
+		return &m, nil
+	}
 	return &with
 }
 
-// LemmasOfProof names the safety properties that [WithLemmas] adds to a model, and that its proof claims to hold.
+// LemmasOfProof names the safety properties that the written proof of a model claims, and that the model itself lacks.
 func LemmasOfProof(e *catalog.Entry, c catalog.Constants) (names []string) {
-	plain, full := Build(e, c), Build(WithLemmas(e), c)
-	if plain == nil || full == nil {
+	for _, p := range onlyInProof(e, c) {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+func onlyInProof(e *catalog.Entry, c catalog.Constants) (lemmas []*machine.Property) {
+	if e.Proof == nil || e.Proof.New == nil {
+		return nil
+	}
+	ofProof := *e
+	ofProof.New = e.Proof.New
+	plain, full := Build(e, c), Build(&ofProof, c)
+	if plain == nil || full == nil || plain.State != full.State {
 		return nil
 	}
 	for _, name := range Safety(full) {
 		claims := func(o catalog.Obligation) bool { return o.Property == name && o.Claim != catalog.ClaimViolated }
 		if Property(plain, name) == nil && slices.ContainsFunc(e.Proof.Obligations, claims) {
-			names = append(names, name)
+			lemmas = append(lemmas, Property(full, name))
 		}
 	}
-	return names
+	return lemmas
 }
 
 // Unchecked says what the properties of an edited copy miss because they rely on the original's rules, or returns "".

@@ -142,7 +142,7 @@ func edited(t testing.TB, e edit) map[string]string {
 
 func allEdits(t testing.TB) (all map[string]edit) {
 	t.Helper()
-	for _, file := range []string{"edits", "progress", "firstpage", "cases", "recovery", "listed"} {
+	for _, file := range []string{"edits", "progress", "firstpage", "cases", "recovery", "listed", "searched"} {
 		must(t, json.Unmarshal(read(t, filepath.Join("testdata", file+".json")), &all))
 	}
 	return all
