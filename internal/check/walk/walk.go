@@ -20,8 +20,9 @@ import (
 const (
 	length        = 100 // of a walk, in steps
 	branches      = 8   // the walks that go on from a state in which a lemma is false
-	phaseLength   = 12  // the mean number of steps after which other nodes rest
-	handlerWeight = 8   // one action of this kind delivers every message
+	phaseLength   = 12  // the mean number of steps after which other nodes rest, and the weights may change
+	handlerWeight = 4   // a message is usually delivered before anything else happens
+	wakeUps       = 10  // a node that rests takes one in so many of its steps
 	mostStarts    = 1_000
 	bytesPerWork  = 2_048 // of successors
 )
@@ -48,6 +49,8 @@ type Walker struct {
 	starts  [][]byte
 
 	weights []float64       // by action
+	counts  []float64       // of the enabled steps, by action
+	rest    float64         // the probability that a node rests in a phase
 	resting map[string]bool // by node
 
 	enabled []machine.Instance // in the state that was expanded last
@@ -73,6 +76,7 @@ func New(model *machine.Model, guarantees, lemmas []string) (*Walker, error) {
 		return nil, err
 	}
 	k := &Walker{machine: m, worker: m.NewWorker(), random: rand.New(rand.NewPCG(1, 7)), lemmas: lemmas}
+	k.counts = make([]float64, len(m.Actions))
 	keep := func() {
 		if k.starts = append(k.starts, k.worker.EncodeRaw(nil)); len(k.starts) == mostStarts {
 			k.worker.Enough()
@@ -117,10 +121,13 @@ func (k *Walker) Walk() (harm *Run, ok bool) {
 
 // extend walks on from a position until a guarantee is violated, or a lemma if stopAtLemma is set.
 func (k *Walker) extend(at *position, stopAtLemma bool) (harm *Run, lemma string) {
-	k.drawWeights()
-	for range length {
-		if k.resting == nil || k.random.IntN(phaseLength) == 0 {
-			k.resting = map[string]bool{}
+	k.rest = k.random.Float64() / 2
+	isChangeable := k.random.IntN(2) == 0
+	for n := range length {
+		if n == 0 || k.random.IntN(phaseLength) == 0 {
+			if k.resting = map[string]bool{}; n == 0 || isChangeable {
+				k.drawWeights()
+			}
 		}
 		k.enabled, k.faults = k.enabled[:0], k.faults[:0]
 		k.worker.LoadRaw(at.state)
@@ -153,7 +160,7 @@ func (k *Walker) drawWeights() {
 		weight := float64(int(1) << k.random.IntN(4))
 		switch {
 		case a.Environment != "" && a.Environment != machine.Request:
-			weight /= float64(int(2) << k.random.IntN(5))
+			weight /= float64(int(1) << k.random.IntN(4))
 		case a.Handler:
 			weight *= handlerWeight
 		}
@@ -162,13 +169,13 @@ func (k *Walker) drawWeights() {
 }
 
 // take applies one of the enabled steps that change the state, and returns it with its result. The result is nil if
-// there is no such step. A node that rests takes a step only if no other node can.
+// there is no such step. A node that rests seldom takes a step, unless no other node can.
 func (k *Walker) take(state []byte) (step machine.Instance, next []byte) {
 	var postponed []machine.Instance
 	for len(k.enabled) > 0 || len(postponed) > 0 {
 		if len(k.enabled) == 0 {
 			step, postponed = postponed[0], postponed[1:]
-		} else if step = k.pick(); k.rests(k.worker.Node(step)) {
+		} else if step = k.pick(); k.rests(k.worker.Node(step)) && k.random.IntN(wakeUps) > 0 {
 			postponed = append(postponed, step)
 			continue
 		}
@@ -180,11 +187,19 @@ func (k *Walker) take(state []byte) (step machine.Instance, next []byte) {
 	return step, nil
 }
 
-// pick removes one of the enabled steps, with a probability that is proportional to its weight.
+// pick removes one of the enabled steps, with a probability that is proportional to its weight. The steps of an action
+// share its weight, since there may be one for each quorum. Each message has the full weight of its handler.
 func (k *Walker) pick() machine.Instance {
+	clear(k.counts)
+	for _, step := range k.enabled {
+		k.counts[step.Action()]++
+	}
 	total, chosen := 0.0, 0
 	for n, step := range k.enabled {
 		weight := k.weights[step.Action()]
+		if !k.machine.Actions[step.Action()].Handler {
+			weight /= k.counts[step.Action()]
+		}
 		if total += weight; k.random.Float64()*total < weight {
 			chosen = n
 		}
@@ -194,10 +209,10 @@ func (k *Walker) pick() machine.Instance {
 	return step
 }
 
-// rests reports whether a node rests in this phase, as one in three does.
+// rests reports whether a node rests in this phase.
 func (k *Walker) rests(node string) bool {
 	if _, drawn := k.resting[node]; !drawn {
-		k.resting[node] = node != "" && k.random.IntN(3) == 0
+		k.resting[node] = node != "" && k.random.Float64() < k.rest
 	}
 	return k.resting[node]
 }
