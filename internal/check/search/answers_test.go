@@ -51,7 +51,7 @@ func TestAnEditGetsThreeAnswers(t *testing.T) {
 			Request{Options: explorer.CheckOptions{Properties: []string{"Backed"}}}, "Backed at 3",
 		},
 		"a property of the plain check": {
-			motion.Edit{Passes: motion.Forgets, Laws: true}, Request{}, "Backed at 3; undecided undecided no",
+			motion.Edit{Passes: motion.Forgets, Laws: true}, Request{}, "incomplete, property_needs_update; yes yes no",
 		},
 		"blocks": {motion.Edit{Passes: motion.Unanimous}, Request{}, "Decides at 3, edit_blocks; yes no undecided"},
 		"a deadlock": {
@@ -74,15 +74,16 @@ func TestAResultPastALesserFailureCanBeRepeated(t *testing.T) {
 	oddly := func(s *motion.State, _ int8) bool { return s.For == 3 || s.For == 1 && s.Against == 2 }
 	for name, edit := range map[string]motion.Edit{
 		"lemma": {Passes: motion.Forgets, Lemma: true}, "deadlock": {Passes: oddly, Deadlocks: true},
+		"supporting": {Passes: motion.Forgets, Laws: true},
 	} {
 		e := motion.Copy(edit)
-		r := decideEdit(t, e, Request{})
+		r := decideEdit(t, e, Request{}).AsSearched()
 		again, err := Once(t.Context(), e, r.Constants, r.Options)
 		if err != nil {
 			t.Fatal(err)
 		}
 		expectText(t, name, violatedAt(&Result{Result: again, Constants: r.Constants}), violatedAt(r))
-		if r.Cleared != nil || name == "lemma" && Selects(r.Options, r.Result) {
+		if r.Cleared != nil || name != "deadlock" && Selects(r.Options, r.Result) {
 			t.Errorf("%s: the check counts as complete, or its properties as the user's: %+v", name, r)
 		}
 	}
@@ -102,7 +103,7 @@ func TestUndecidedProgressIsAReservation(t *testing.T) {
 		m.Fairness = []spec.Fairness{spec.WF("Count")}
 	})
 	expectText(t, "answers", summedUp(decideEdit(t, e, Request{Blocking: true})),
-		"holds, progress_undecided; yes undecided undecided")
+		"incomplete, progress_undecided; yes undecided undecided")
 }
 
 // The edit skips 1, so the claim that 1 leads to 2 is true but says nothing.
@@ -124,8 +125,8 @@ func TestVacuousProgressIsUndecided(t *testing.T) {
 		m.Fairness = []spec.Fairness{spec.WF("Count")}
 	})
 	for want, req := range map[string]Request{
-		"holds, progress_undecided":    {Blocking: true},
-		"incomplete, vacuous_progress": {Options: explorer.CheckOptions{Liveness: true}},
+		"incomplete, progress_undecided": {Blocking: true},
+		"incomplete, vacuous_progress":   {Options: explorer.CheckOptions{Liveness: true}},
 	} {
 		expectText(t, want, summedUp(decideEdit(t, e, req)), want+"; yes undecided undecided")
 	}
@@ -233,9 +234,8 @@ func TestAnUnseenEditIsSearchedWithRaisedBounds(t *testing.T) {
 	}
 	expectText(t, "headline", fmt.Sprint(r.Reservations.Texts()),
 		"[mcheck chose --bound 2 to find this, since the default size holds]")
-	if r, _ := Decide(t.Context(), e, variant.Defaults(e), Request{Fixed: values{"bound": 1}}); r.Violation() != nil {
-		t.Errorf("a bound that was typed is raised to %v", r.Constants)
-	}
+	expectText(t, "a typed bound", fmt.Sprint(decideEdit(t, e, Request{Fixed: values{"bound": 1}}).Reservations.Texts()),
+		"[mcheck chose --bound 2 to find this, since your size (--bound 1) holds]")
 }
 
 func TestNoFurtherSearchIsRepeated(t *testing.T) {

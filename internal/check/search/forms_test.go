@@ -8,6 +8,7 @@ import (
 
 	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/base/reservation"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/models/twopc"
 )
@@ -46,6 +47,26 @@ func TestFormThatLacksTheEdit(t *testing.T) {
 		if test.want == explorer.Incomplete && (vouches || !strings.Contains(r.Reason, "ownRule (form.go)")) {
 			t.Errorf("%v: reason %q, ledger %+v; want the place, and no property that holds", at.Values, r.Reason, r.Ledger)
 		}
+	}
+}
+
+// The model with crashes lacks the edit, so its searches say nothing about it.
+func TestASizeCountsOnlyIfItHasTheEdit(t *testing.T) {
+	e := twopc.Protocol
+	e.Original = &twopc.Protocol
+	catalog.SetCopy(&e, &catalog.Copy{FS: lacking{}, Changes: []catalog.Change{{Part: variant.Rules}}})
+	defer func(states uint64) { ListedInCheck = states }(ListedInCheck)
+	ListedInCheck = 5_000
+	r := decideEdit(t, &e, Request{})
+	k := slices.IndexFunc(r.Reservations, func(x explorer.Reservation) bool { return x.Kind == reservation.FormLacksEdit })
+	if k < 0 || !strings.Contains(r.Reservations[k].Advice, "ownRule (form.go)") {
+		t.Errorf("got the reservations %+v; want one that names the place to edit", r.Reservations)
+	}
+	hasCrash := func(s *Size) bool {
+		return s.Status != Excluded && s.Constants.Int("coordinator-crashes")+s.Constants.Int("participant-crashes") > 0
+	}
+	if len(r.Searched) < 2 || slices.ContainsFunc(r.Searched, hasCrash) {
+		t.Errorf("got %d searched sizes; want several, and none with a crash", len(r.Searched))
 	}
 }
 

@@ -37,11 +37,11 @@ func TestHarmIsSoughtAfterASupportingProperty(t *testing.T) {
 		harmful bool
 		note    string
 	}{
-		"harmless": {motion.Forgets, Request{}, "Backed at 3", false, "own guarantees hold"},
+		"harmless": {motion.Forgets, Request{}, "incomplete", false, "no violation"},
 		"later":    {anyVote, Request{}, "OneOutcome at 3", true, "Backed fails too"},
 		"larger":   {motion.Shreds, Request{}, "OneOutcome at 4", true, "Backed fails too"},
 		"fixed nodes": {
-			motion.Shreds, Request{Fixed: map[string]int{"nodes": 3}}, "Backed at 3", false, "own guarantees hold",
+			motion.Shreds, Request{Fixed: map[string]int{"nodes": 3}}, "OneOutcome at 4", true, "Backed fails too",
 		},
 		"selected": {
 			anyVote, Request{Options: explorer.CheckOptions{Properties: []string{"Backed"}}},
@@ -120,9 +120,6 @@ func TestHarmIsPreferredToAStall(t *testing.T) {
 	e := motion.Copy(motion.Edit{Passes: passes})
 	if got := violatedAt(decideEdit(t, e, Request{})); got != "OneOutcome at 4" {
 		t.Errorf("got %s, want OneOutcome at 4", got)
-	}
-	if got := violatedAt(decideEdit(t, e, Request{Fixed: map[string]int{"nodes": 3}})); got != "Carried at 3" {
-		t.Errorf("with three members: got %s, want Carried at 3", got)
 	}
 }
 

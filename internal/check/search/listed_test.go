@@ -97,10 +97,11 @@ func TestTheListIsSearchedInRoundsWithinItsBudget(t *testing.T) {
 			return true
 		})}
 	})
+	e.Params[0].Max = 1
 	defer func(check, answer uint64) { ListedInCheck, ListedInAnswer = check, answer }(ListedInCheck, ListedInAnswer)
 	ListedInCheck, ListedInAnswer = 9_000, 30_000
 	for _, workers := range []int{1, 3} {
-		req := Request{Fixed: values{"bound": 1}}
+		var req Request
 		req.Options.Workers = workers
 		_, searches := listedOnly(t, e, req)
 		expectText(t, "searches", strings.Join(searches, "\n"), `--lease 1 in 2000 states -> incomplete
@@ -122,10 +123,10 @@ func TestTheListIsSearchedAfterAFailureOfProgress(t *testing.T) {
 	}
 }
 
-// withoutList turns the list off for a test of the heuristics.
+// withoutList turns the list and the walks off for a test of the heuristics.
 func withoutList(t *testing.T) {
 	t.Helper()
-	states := ListedInCheck
-	ListedInCheck = 0
-	t.Cleanup(func() { ListedInCheck = states })
+	states, work := ListedInCheck, WalkedInCheck
+	ListedInCheck, WalkedInCheck = 0, 0
+	t.Cleanup(func() { ListedInCheck, WalkedInCheck = states, work })
 }

@@ -133,7 +133,7 @@ func TestEachPieceOfAnEditIsSearched(t *testing.T) {
 		"safe and alone":       {recovery{1, flips, false}, nil, "holds with --log 3 --crashes 1"},
 		"unseen and safe":      {recovery{1, hides, true}, nil, "incomplete with --log 3 --crashes 0, part_without_effect"},
 		"excluded by the user": {
-			recovery{1, flips, true}, values{"crashes": 0}, "incomplete with --log 3 --crashes 0, part_without_effect",
+			recovery{1, flips, true}, values{"crashes": 0}, "holds with --log 3 --crashes 0",
 		},
 	} {
 		expectText(t, name, outcomeOf(t, test.copy(), Request{Fixed: test.fixed}), test.want)
@@ -172,7 +172,10 @@ func TestAnUnfinishedSearchOfAFailureIsAReservation(t *testing.T) {
 		m.MayBeUnused["Replay"] = true // it needs a crash
 		return m, nil
 	}
-	expectText(t, "outcome", outcomeOf(t, e, Request{}), "incomplete with --log 3 --crashes 0, further_search_unfinished")
+	r := decideEdit(t, e, Request{})
+	expectText(t, "outcome", summedUp(r), "incomplete, further_search_unfinished; yes undecided undecided")
+	// Replay needs three entries, so two are the most with which a search ends.
+	expectText(t, "a size that finishes", Flags(e, r.Smaller.Values), "--log 2 --crashes 1")
 }
 
 func TestAPanicInAFurtherSearchIsReported(t *testing.T) {

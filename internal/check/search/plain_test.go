@@ -67,7 +67,7 @@ func TestThePlainSize(t *testing.T) {
 		typed values
 		want  string
 	}{
-		{values{"nodes": 5, "terms": 4, "log": 1}, "nodes 3 terms 3 log 1, within map[log:1 terms:4]"},
+		{values{"nodes": 5, "terms": 4, "log": 1}, "nodes 3 terms 3 log 1, within map[log:1]"},
 		{values{"nodes": 5, "down": 2}, "nodes 3 terms 3 log 2, within map[]"},
 		{values{"nodes": 2, "terms": 4}, "alone"},
 		{values{"nodes": 3, "terms": 2}, "alone"}, // it is the plain size within these bounds
@@ -88,7 +88,7 @@ func TestThePlainSize(t *testing.T) {
 func TestWhatTheOriginalViolatesIsNoReservation(t *testing.T) {
 	e := editedElection(func(nodes int) int { return map[int]int{3: 1, 4: 3}[nodes] })
 	e.Original = electing(func(nodes int) int { return map[int]int{3: 1, 4: 4}[nodes] })
-	e.Params = append(e.Params, catalog.Param{Name: "rounds", Max: 2, Default: 2, Bound: true})
+	e.Params = append(e.Params, catalog.Param{Name: "rounds", Max: 2, Default: 2})
 	e.Original.Params = e.Params
 	// The tests of a model vouch for it only at its defaults, so this size is compared.
 	r := decidePoll(t, e, "", Request{Fixed: values{"nodes": 4, "rounds": 1}})
@@ -174,7 +174,7 @@ func TestARunThatDoesNotStretchIsTheResult(t *testing.T) {
 	r := decidePoll(t, e, "", req)
 	expectText(t, "four", reserved(e, r), "violated OneWinner at nodes 3; other_size[]")
 	expectText(t, "text", r.Reservations[0].Text,
-		"mcheck chose --nodes 3 to find this, since the size that you gave holds")
+		"mcheck chose --nodes 3 to find this, since your size (--nodes 4) holds")
 	if r.AsSearched().Progress != nil {
 		t.Error("the progress of an unsafe edit was searched")
 	}
@@ -183,7 +183,7 @@ func TestARunThatDoesNotStretchIsTheResult(t *testing.T) {
 	expectText(t, "a row", reserved(e, row), "violated OneWinner at nodes 4; edit_fails_elsewhere[OneWinner]")
 
 	smaller := decidePoll(t, e, "", Request{Fixed: values{"nodes": 2}})
-	expectText(t, "two", reserved(e, smaller), "incomplete at nodes 2; edit_without_effect[]")
+	expectText(t, "two", reserved(e, smaller), "violated OneWinner at nodes 3; other_size[]")
 }
 
 func TestFailuresHideNoUnsafeEdit(t *testing.T) {
@@ -197,9 +197,9 @@ func TestFailuresHideNoUnsafeEdit(t *testing.T) {
 	}{
 		{polling.Retried, withLiveness(large), "violated OneEach at nodes 5 retries 1; other_size[]"},
 		{polling.Tidy, withLiveness(large), "incomplete at nodes 5, live at nodes 5 timed down 2; lowered_bounds[OneEach]"},
-		// A typed bound is never raised, and mcheck has not lowered it.
+		// A typed bound does not limit the search for harm.
 		{polling.Retried, withLiveness(values{"nodes": 5, "down": 2, "retries": 0}),
-			"incomplete at nodes 5, live at nodes 5 timed down 2; edit_without_effect[]"},
+			"violated OneEach at nodes 3 retries 1; other_size[]"},
 		{polling.Retried, withCheckpoint, "violated OneEach at nodes 3 retries 1"},
 	} {
 		e := retryingByDefault(c.change)

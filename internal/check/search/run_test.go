@@ -181,11 +181,7 @@ func TestWhatIsFoundAboutAnEdit(t *testing.T) {
 
 func TestSomeRequestsStayAtTheirConstants(t *testing.T) {
 	e := motion.Copy(motion.Edit{Passes: motion.Half})
-	for name, req := range map[string]Request{
-		"pinned": {Pinned: true}, "fixed": {Fixed: map[string]int{"nodes": 3}},
-	} {
-		expectText(t, name, violatedAt(decideEdit(t, e, req).AsSearched()), "holds")
-	}
+	expectText(t, "pinned", violatedAt(decideEdit(t, e, Request{Pinned: true}).AsSearched()), "holds")
 	e.Original.New = motion.Copy(motion.Edit{Passes: motion.Half}).New
 	r, err := Decide(t.Context(), e, variant.Defaults(e).With("nodes", 4), Request{})
 	if err != nil || fmt.Sprint(r.Shared) != "[OneOutcome]" {

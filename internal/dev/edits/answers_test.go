@@ -52,8 +52,8 @@ var answerVerdicts = map[string][]command{
 		{"", 3, []string{"INCOMPLETE: the edit disables every step of Learn and Transfer"}, ""},
 	},
 	"ricartagrawala-same-number": {{"", 14, []string{"SomeExit is unreachable"}, ""}},
-	"pbft-stays-waiting":         {{"", 0, []string{"but progress is undecided"}, ""}},
-	"paxos-nack":                 {{"", 0, []string{"but progress is undecided", "lacks the edit of Sent"}, ""}},
+	"pbft-stays-waiting":         {{"", 3, []string{"INCOMPLETE: progress is undecided", "--liveness=false"}, ""}},
+	"paxos-nack":                 {{"", 3, []string{"progress is undecided", "lacks the edit of Sent"}, ""}},
 
 	// These change no step at the default size.
 	"twopc-comment":        {{"", 0, []string{"the edit is empty"}, " but "}},

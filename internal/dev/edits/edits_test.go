@@ -22,6 +22,8 @@ type command struct {
 
 const short = " --proof none --short --out DIR"
 
+const ofReadme = "--nodes 3 --terms 3"
+
 const oneDown = "--nodes 3 --terms 1 --log 1 --crashes 0 --down 1 --property EventuallyCommitted"
 
 var verdicts = map[string][]command{
@@ -60,8 +62,14 @@ var verdicts = map[string][]command{
 		{"--nodes 3 --terms 2 --log 0 --property ElectionSafety", 0, []string{"only states with currentTerm <= 2"}, ""},
 	},
 	// The leader and one follower are a majority of three, and meet every majority of four.
-	"follower-commits": {{"", 12, []string{"VIOLATED: LeaderCompleteness", "--nodes 5 --terms 2 --log 1"}, ""}},
-	"commits-old-term": {{"", 12, []string{"VIOLATED: LeaderCompleteness", "--terms 4 --log 1"}, ""}},
+	"follower-commits": {
+		{"", 12, []string{"VIOLATED: LeaderCompleteness", "--nodes 5 --terms 2 --log 1"}, ""},
+		{ofReadme, 12, []string{"VIOLATED: LeaderCompleteness", "--nodes 5 --terms 2 --log 1"}, ""},
+	},
+	"commits-old-term": {
+		{"", 12, []string{"VIOLATED: LeaderCompleteness", "--terms 4 --log 1"}, ""},
+		{ofReadme, 12, []string{"--terms 4 --log 1 to find this, since your size (" + ofReadme + ") holds"}, ""},
+	},
 	// The guide shows this verdict.
 	"longer-log": {
 		{"", 12, []string{"after 25 steps", "lacks entry 1 of term 2, which s2 knows", "step 23, s3"}, ""},
@@ -76,11 +84,12 @@ var verdicts = map[string][]command{
 		{"", 3, []string{"INCOMPLETE: the edit was not seen to change any step", "next copies --acceptors 5"}, ""},
 		{"prove", 3, []string{"next copies --acceptors 5"}, ""},
 	},
-	// Two servers are a majority of three, so the plain check finds nothing.
+	// Two servers are a majority of three, so only a walk in a larger cluster finds this.
 	"two-copies": {
-		{"--nodes 5 --down 2", 3, []string{"mcheck lowered the bounds", "next copies --nodes 5 #"}, "is safe"},
+		{"", 12, []string{"VIOLATED: LeaderCompleteness", "--nodes 5", "random walk"}, ""},
+		{"--nodes 5 --down 2", 12, []string{"VIOLATED: LeaderCompleteness"}, "is safe"},
 	},
-	"keep-match": {{"", 12, []string{"safety is undecided", "no command that decides"}, "next copies --nodes"}},
+	"keep-match": {{"", 3, []string{"the property MatchInTerm needs an update"}, "VIOLATED"}},
 	"give-up": {
 		{"--terms 2 --log 1 --liveness=false", 0, []string{"its role from candidate to follower"}, "as a vote"},
 		{"--max-states 1000", 3, []string{"the edit disables 5 reductions", "copies --terms 2 --log 1"}, ""},
@@ -105,8 +114,9 @@ var verdicts = map[string][]command{
 		"INCOMPLETE", "AskAgain: add it in model (down.go)",
 	}, "HOLDS"}, {"fairness --proposers 1 --down 1 --property EventuallyChosen", 3, []string{"INCOMPLETE"}, "holds in"}},
 	"compact": {
-		{"--replicas 2", 12, []string{"VIOLATED: MergeIdempotent", "own guarantees hold", "needs repair"}, "not safe"},
-		{"report --replicas 2" + short, 12, []string{"the supporting property MergeIdempotent fails"}, "not safe"},
+		{"--replicas 2", 3, []string{"INCOMPLETE: the property MergeIdempotent needs an update", "needs repair"}, "not safe"},
+		{"--replicas 2 --property MergeIdempotent", 12, []string{"VIOLATED: MergeIdempotent"}, ""},
+		{"report --replicas 2" + short, 3, []string{"MergeIdempotent needs an update"}, "not safe"},
 		{"verify DIR", 0, []string{"MergeIdempotent"}, "not safe"},
 	},
 	"purge": {
@@ -133,7 +143,7 @@ var sample = strings.Fields(`
 	abstain all-but-one any-proposer compact consecutive-slip keep-match mapreduce-count-reduces pbft-stays-waiting
 	raft-index-zero raft-newer-append raft-torn-vote raft-vote-unrecorded ricartagrawala-same-number threepc-always-abort
 	threepc-no-acks twopc-commit-early twopc-restart-aborts twopc-three-prepared
-	append-clears-vote early-abort longer-log purge`)
+	append-clears-vote ask-coordinator early-abort longer-log prefer-commit purge`)
 
 // affected reports whether the change that CI tests can affect an edit, or the first of a pair.
 func affected(t *testing.T, name string) bool {
@@ -143,7 +153,9 @@ func affected(t *testing.T, name string) bool {
 
 func allVerdicts() map[string][]command {
 	all := maps.Clone(verdicts)
-	for _, more := range []map[string][]command{progressVerdicts, answerVerdicts, recoveryVerdicts, listedVerdicts} {
+	for _, more := range []map[string][]command{
+		progressVerdicts, answerVerdicts, recoveryVerdicts, listedVerdicts, searchedVerdicts,
+	} {
 		maps.Copy(all, more)
 	}
 	return all

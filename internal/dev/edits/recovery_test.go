@@ -39,8 +39,11 @@ var recoveryVerdicts = map[string][]command{
 		{"report" + short, 14, []string{"What the run assumes"}, ""},
 		{"verify DIR", 0, []string{"VERIFIED"}, ""},
 	},
-	"zab-no-delivery":     {{"", 3, []string{"INCOMPLETE: the edit disables every step of Deliver"}, ""}},
-	"paxos-promise-again": {{"", 0, []string{"progress is undecided", "needs a written argument"}, "no run blocks"}},
+	"zab-no-delivery": {{"", 3, []string{"INCOMPLETE: the edit disables every step of Deliver"}, ""}},
+	"paxos-promise-again": {
+		{"", 3, []string{"progress is undecided", "needs a written argument"}, "no run blocks"},
+		{"--liveness=false", 0, []string{"HOLDS"}, ""},
+	},
 }
 
 // pairs lists unsafe edits, each with harmless edits of other actions of its model. Without MCHECK_FULL, only the quick
