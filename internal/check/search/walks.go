@@ -87,23 +87,18 @@ func (w walks) walk(
 // confirm returns a result with a short form of a run, at the lowest bounds that allow it. It returns nil if the run is
 // nil, or if the original may have the same violation.
 func (w walks) confirm(ctx context.Context, e *catalog.Entry, at catalog.Constants, run *walk.Run) *Result {
-	if run == nil {
+	if run == nil || run.Shorten(ctx, variant.Build(e, at)) == nil {
 		return nil
 	}
-	trace := run.Shorten(ctx, variant.Build(e, at))
 	for _, p := range e.Params {
-		for trace != nil && isSize(e, p) {
-			lower := at.With(p.Name, at.Int(p.Name)-1)
-			shorter := run.Shorten(ctx, variant.Build(e, lower))
-			if shorter == nil {
-				break
-			}
-			at, trace = lower, shorter
+		for isSize(e, p) && run.Fits(variant.Build(e, at.With(p.Name, at.Int(p.Name)-1))) {
+			at = at.With(p.Name, at.Int(p.Name)-1)
 		}
 	}
-	if trace == nil || w.originalFails(ctx, e, at, *run) {
+	if w.originalFails(ctx, e, at, run) {
 		return nil
 	}
+	trace := run.Shorten(ctx, variant.Build(e, at)) // its states are those of the lower size
 	w.Options.Properties = []string{run.Property}
 	r := w.replayed(ctx, e, at, trace, "this run was found by a random walk, and shortened")
 	if r == nil || r.Violation().Kind != explorer.Safety || !r.counts(ctx, e) {
@@ -114,13 +109,13 @@ func (w walks) confirm(ctx context.Context, e *catalog.Entry, at catalog.Constan
 
 // originalFails reports whether the original has a run too, or if its own walks violate the run's property. The search
 // of [Result.counts] is too shallow to tell that at these sizes.
-func (w walks) originalFails(ctx context.Context, e *catalog.Entry, at catalog.Constants, run walk.Run) bool {
+func (w walks) originalFails(ctx context.Context, e *catalog.Entry, at catalog.Constants, run *walk.Run) bool {
 	shared, err := original.Constants(e, at)
 	if err != nil { // the copy has added the choice that this size makes
 		return false
 	}
 	theirs := variant.WithLemmas(e.Original)
-	if run.Shorten(ctx, variant.Build(theirs, shared)) != nil {
+	if run.Fits(variant.Build(theirs, shared)) {
 		return true
 	}
 	harm, _ := w.walk(ctx, theirs, shared, []string{run.Property}, nil)

@@ -230,23 +230,40 @@ func (k *Walker) run(at position, property string) *Run {
 	return r
 }
 
-// Shorten drops the steps that the violation does not need in a model, and returns the others as a trace. If the model
-// does not have the run or its violation, Shorten returns nil and leaves the run as it is. The model may be nil.
-func (r *Run) Shorten(ctx context.Context, model *machine.Model) []explorer.Step {
+// follow returns the run as a path of a model, which may be nil. The path is nil if the model does not have the run, or
+// if it does not end in the violation.
+func (r *Run) follow(model *machine.Model) (*behaviour.Guide, behaviour.Goal, behaviour.Path) {
 	if model == nil {
-		return nil
+		return nil, nil, nil
 	}
 	m, err := model.Compile(machine.CompileOptions{Properties: []string{r.Property}})
 	if err != nil {
-		return nil
+		return nil, nil, nil
 	}
 	guide := behaviour.NewGuide(m)
 	goal := guide.GoalOf(&explorer.Behaviour{Kind: explorer.Safety, Property: r.Property})
 	path, _, err := guide.Follow(r.Labels, nil, goal)
 	if err != nil {
+		return nil, nil, nil
+	}
+	return guide, goal, path
+}
+
+// Fits reports whether a model has the run, and violates the property at its end. The model may be nil.
+func (r *Run) Fits(model *machine.Model) bool {
+	_, _, path := r.follow(model)
+	return path != nil
+}
+
+// Shorten drops the steps that the violation does not need in a model, and returns the others as a trace. It returns
+// nil if the run does not fit the model.
+func (r *Run) Shorten(ctx context.Context, model *machine.Model) []explorer.Step {
+	guide, goal, path := r.follow(model)
+	if path == nil {
 		return nil
 	}
-	if path, err = guide.Minimize(ctx, path, goal); err != nil {
+	path, err := guide.Minimize(ctx, path, goal)
+	if err != nil {
 		return nil
 	}
 	trace, err := guide.Trace(path)

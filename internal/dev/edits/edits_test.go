@@ -39,7 +39,7 @@ var verdicts = map[string][]command{
 	},
 	"leader-as-vote": {
 		{"mirror --nodes 3 --terms 1 --log 0", 0, []string{"AGREE"}, ""},
-		{"", 0, []string{"so far: no violation", "no run blocks if at most 1 server fails"}, " but "},
+		{"", 0, []string{"so far: no violation", "no run blocks if at most 1 server fails", "VotesUpToDate"}, "INCOMPLETE"},
 	},
 	// A handler cannot write history, which must not count against it.
 	"elected-by-handler": {{"--nodes 3 --terms 2 --log 1 --crashes 0", 3, []string{"disables every step"}, "VIOLATED"}},

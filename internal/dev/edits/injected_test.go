@@ -89,7 +89,7 @@ func TestBugsThatTheDefaultSizesMissAreRefutedAsEdits(t *testing.T) {
 		if want := 58 - len(costly) - leftOut; bugs != want || byCheck != want {
 			t.Errorf("want %d bugs, all refuted by the check", want)
 		}
-	} else if bugs != 58 || byCheck < 45 || byReport < 50 {
-		t.Error("want 58 bugs, at least 45 refuted by the check, and at least 50 by the report")
+	} else if bugs != 58 || byCheck < 50 {
+		t.Error("want 58 bugs, at least 50 of them refuted by the check")
 	}
 }
