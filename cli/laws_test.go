@@ -18,7 +18,6 @@ import (
 	"github.com/mcheck/mcheck/internal/check/search"
 	"github.com/mcheck/mcheck/internal/check/variant"
 	"github.com/mcheck/mcheck/internal/dev/polling"
-	"github.com/mcheck/mcheck/internal/dev/slowtest"
 	"github.com/mcheck/mcheck/tla"
 )
 
@@ -200,7 +199,7 @@ func (s *lawSubject) compareFormats(t *testing.T, line string, text lawAnswer) r
 // bothStarts is how a headline says that its answer depends on when the partition begins.
 const bothStarts = "if the partition exists from the start, but OneEach can be violated if the partition begins later"
 
-// TestLawsOfOptionPairs tests the laws of docs/design.md. A sample has each pair on one subject.
+// TestLawsOfOptionPairs tests the laws of docs/design.md. The quick test tries each pair on one subject.
 func TestLawsOfOptionPairs(t *testing.T) {
 	subjects := []*lawSubject{
 		{name: "a bug of safety", entry: polling.Entry(), bug: polling.Retried},
@@ -224,7 +223,7 @@ func TestLawsOfOptionPairs(t *testing.T) {
 				continue
 			}
 			tried := subjects
-			if slowtest.Sampled() {
+			if testing.Short() {
 				tried = subjects[random.IntN(len(subjects)):][:1]
 			}
 			for _, s := range tried {

@@ -56,12 +56,9 @@ func TestProofKeepsTheVerdictOfOptionPairs(t *testing.T) {
 	random, proved := rand.New(rand.NewPCG(1, 2)), 0
 	for k, a := range options {
 		for _, b := range options[:k] {
-			// Only a pair that asks for two things needs both forms of the model, and a place in every sample.
+			// Only a pair that asks for two things needs both forms of the model.
 			forms := []string{"--coordinator-crashes=0", "--coordinator-crashes=1"}
 			if !asksSomething(a) || !asksSomething(b) {
-				if slowtest.Sampled() && random.IntN(5) > 0 {
-					continue
-				}
 				forms = forms[random.IntN(2):][:1]
 			}
 			for _, form := range forms {
@@ -81,12 +78,8 @@ func TestProofKeepsTheVerdictOfOptionPairs(t *testing.T) {
 			}
 		}
 	}
-	least := 50
-	if slowtest.Sampled() {
-		least = 20
-	}
-	if proved < least {
-		t.Errorf("only %d pairs got the proof; want at least %d", proved, least)
+	if proved < 50 {
+		t.Errorf("only %d pairs got the proof; want at least 50", proved)
 	}
 }
 

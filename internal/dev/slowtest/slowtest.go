@@ -29,13 +29,6 @@ func Changed(model string) bool {
 // Affected reports whether a model may have changed, or any of the code that all models share.
 func Affected(model string) bool { return Changed(model) || Changed("shared") }
 
-// Sampled reports whether a test of very many combinations should try only a seeded sample of them. It should under
-// -short, and when CI tests a change. make test-slow and .ci/run all try them all.
-func Sampled() bool {
-	_, testsAChange := os.LookupEnv("MCHECK_CHANGED")
-	return testing.Short() || testsAChange
-}
-
 // Size returns the size of a benchmark's input: n, or a twentieth of it under -short.
 func Size(n int) int {
 	if testing.Short() {

@@ -19,17 +19,11 @@ func TestChangedAndAffectedModels(t *testing.T) {
 		if Changed("paxos") != c.changed || Affected("paxos") != c.affected {
 			t.Errorf("%+v: changed is %t, and affected %t", c, Changed("paxos"), Affected("paxos"))
 		}
-		if !Sampled() {
-			t.Errorf("%+v: the tests of a change try every combination", c)
-		}
 	}
 	if err := os.Unsetenv("MCHECK_CHANGED"); err != nil {
 		t.Fatal(err)
 	}
 	if !Changed("paxos") || !Affected("paxos") {
 		t.Error("without a list, the tests of a model are left out")
-	}
-	if Sampled() != testing.Short() {
-		t.Error("without a list, only -short should select a sample")
 	}
 }
