@@ -182,7 +182,8 @@ func (p *Plan) reserveLemma(r *Result) {
 	default:
 		flags := strings.TrimSpace(Flags(p.entry, variant.Given(p.entry, failed.Constants)) + " --property " + name)
 		r.Reserve(explorer.Reservation{
-			Kind: reservation.PropertyNeedsUpdate, Text: "the property " + name + " needs an update, since the edit makes it false",
+			Kind: reservation.PropertyNeedsUpdate,
+			Text: "the property " + name + " needs an update, since the edit makes it false",
 			Advice: name + " is no guarantee of the protocol, and only supports the proof; see why it fails with " + flags +
 				", and then change that property or your edit",
 			Undecided: []string{name},

@@ -250,7 +250,8 @@ func TestNoFurtherSearchIsRepeated(t *testing.T) {
 	five := variant.Defaults(e).With("nodes", 5)
 	for _, a := range []attempt{
 		{why: forCluster, at: five, states: 3}, {why: forCluster, at: five, states: 2}, // the limit is too low
-		{why: forCluster, at: five, states: 1000}, {why: forCluster, at: five, states: 2000, properties: []string{"OneOutcome"}},
+		{why: forCluster, at: five, states: 1000},
+		{why: forCluster, at: five, states: 2000, properties: []string{"OneOutcome"}},
 	} {
 		if _, err := req.try(ctx, e, a); err != nil {
 			t.Fatal(err)

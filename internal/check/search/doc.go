@@ -19,16 +19,17 @@
 //     A copy that holds is searched again to certify its reductions (search.go).
 //  4. Further sizes: larger bounds for a question, the fixed list for any edit (listed.go), those at which each piece
 //     of the edit takes effect (pieces.go), others that may expose it (edit.go), and those of --thorough (thorough.go).
-//  5. A search for harm, after a deadlock, a run without progress or a violation of a supporting property (harm.go).
-//     It ends with the fixed list, if step 4 was skipped.
+//  5. A search for harm, after a deadlock or a run without progress (harm.go), and the fixed list if step 4 was
+//     skipped. Random walks follow (walks.go). If a typed size has limited these steps, the plain check comes last.
 //  6. The progress of any other model (execute.go), and further sizes at which an edit may block (progress.go). If
 //     progress was not asked for, that of a safe edit is still searched, and a run that blocks is a failure.
 //  7. The verdict of the part that decides (combine.go), which is withdrawn if a search was stopped (stop.go), and its
 //     reservations (reserve.go). An edit also gets three answers: on safety, progress and the proof (answers.go).
 //  8. The classes of the reservations then decide whether that verdict stands (judge.go).
 //
-// A false lemma ends none of these searches, and no further size is searched twice (inquiry.go). The tests of
-// internal/dev/edits record all searches of each edit (journal.go), so a change of a heuristic shows there as a diff.
+// A false supporting property ends none of these searches, and no further size is searched twice (inquiry.go). The
+// tests of internal/dev/edits record all searches of each edit (journal.go), so a change of a heuristic shows there as
+// a diff.
 //
 // A panic of a copy in any further search is reported (panics.go).
 //

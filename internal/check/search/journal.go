@@ -33,7 +33,7 @@ const (
 	forSmaller    purpose = "a smaller cluster"
 	forLikeliest  purpose = "the likeliest size"
 	forMajority   purpose = "a larger majority"
-	forPromises   purpose = "past a supporting property"
+	forPromises   purpose = "past a run that blocks"
 	forDeadlock   purpose = "past a deadlock"
 	forProgress   purpose = "progress"
 )

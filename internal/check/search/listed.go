@@ -28,9 +28,10 @@ func (req Request) orListed(ctx context.Context, e *catalog.Entry, first, r *Res
 	return req.orElsewhere(ctx, e, first, r, req.searchListed)
 }
 
-// orElsewhere returns the violation that a search of other sizes finds, unless r has one already. Otherwise it returns r.
+// orElsewhere is orListed with any search of other sizes.
 func (req Request) orElsewhere(
-	ctx context.Context, e *catalog.Entry, first, r *Result, search func(context.Context, *catalog.Entry, *Result) *Result,
+	ctx context.Context, e *catalog.Entry, first, r *Result,
+	search func(context.Context, *catalog.Entry, *Result) *Result,
 ) *Result {
 	failsAsAsked := r.Violation() != nil && req.Options.Properties != nil
 	if r.Harmful(e) || failsAsAsked || r.Stopped && r.Verdict == explorer.Incomplete {
@@ -49,7 +50,7 @@ func (req Request) mayFollowEdit(e *catalog.Entry, first *Result) bool {
 	return req.inquiry != nil && variant.Of(e) != nil && isEdit(e, first.Constants) && req.maySplit(e)
 }
 
-// listedStates returns the states to spend on the list. A report with typed constants goes on to the check without them.
+// listedStates returns the budget of the list. A report with typed constants goes on to the check without them.
 func (req Request) listedStates() uint64 {
 	if req.Thorough != nil || req.HandedIn && len(req.Fixed) == 0 {
 		return ListedInAnswer
@@ -57,8 +58,7 @@ func (req Request) listedStates() uint64 {
 	return ListedInCheck
 }
 
-// searchListed returns a violation that the original does not have, or nil. It searches once for each command, and
-// again if the typed sizes have limited it.
+// searchListed returns a violation that the original does not have, or nil. It searches once for each check.
 func (req Request) searchListed(ctx context.Context, e *catalog.Entry, first *Result) *Result {
 	q := req.inquiry
 	if !req.mayFollowEdit(e, first) || q.listed {

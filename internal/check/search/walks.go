@@ -20,7 +20,7 @@ var WalkedInCheck = 90_000.0
 // longerInAnswer is the factor for a command that also searches the list for longer.
 const longerInAnswer = 3
 
-// fewestSizes limits the share of one size.
+// fewestSizes limits the share of the work that one size gets.
 const fewestSizes = 3
 
 // walks is a request with the work that it spends at each size.
@@ -61,7 +61,7 @@ func (req Request) searchByWalks(ctx context.Context, e *catalog.Entry, first *R
 	return nil
 }
 
-// walk returns the first run that violates a guarantee at a size, and the first that violates a lemma. Either may be nil.
+// walk returns the first run at a size that violates a guarantee, and the first that violates a lemma, if any.
 func (w walks) walk(
 	ctx context.Context, e *catalog.Entry, at catalog.Constants, guarantees, lemmas []string,
 ) (harm, lemma *walk.Run) {

@@ -14,7 +14,7 @@ type lock struct {
 	Noise  int8
 }
 
-// safe returns a model that opens after the given digits. A wrong digit changes nothing, and Jiggle nothing that matters.
+// safe returns a model that opens after the given digits. A wrong digit changes nothing.
 func safe(code ...int) *machine.Model {
 	shut := func(digits int) func(*lock) error {
 		return func(s *lock) error {
