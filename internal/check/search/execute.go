@@ -159,7 +159,7 @@ func (p *Plan) runMain(ctx context.Context, x *part) (err error) {
 
 	// A row of a sweep keeps its constants, so what a check would find at others becomes a reservation.
 	if req.Pinned && p.harm == nil && x.standing() == holds && isEdit(e, x.at) && req.maySplit(e) {
-		if _, _, hasPlainCheck := p.plainSize(x, req.Fixed); hasPlainCheck { // the rows share that check, and with it the list
+		if _, _, hasPlainCheck := p.plainSize(x, req.Fixed); hasPlainCheck { // the rows share it, and with it the list
 			req.inquiry.listed = true
 		}
 		row := p.requestFor(x)
