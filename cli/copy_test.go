@@ -100,7 +100,7 @@ func TestReductionsDoNotHideAnEdit(t *testing.T) {
 	}{
 		{edited, "--terms 3", "HOLDS"}, // the control: the reductions do hide this edit
 		{copied, "--terms 3", "VIOLATED"},
-		{copied, "--terms 2", "INCOMPLETE: the edit was not seen"},
+		{copied, "--terms 2", "to find this, since your size"},
 		{copied, "--terms 3 --checkpoint " + t.TempDir(), "VIOLATED"},
 	} {
 		out := outputOf(t, test.entry, "--nodes 3 --log 0 --workers 1 "+test.args)

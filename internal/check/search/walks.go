@@ -20,6 +20,9 @@ var WalkedInCheck = 90_000.0
 // longerInAnswer is the factor for a command that also searches the list for longer.
 const longerInAnswer = 3
 
+// costOfLemmas divides the work of the walks that also test the lemmas of the proof, which are slow to evaluate.
+const costOfLemmas = 10
+
 // fewestSizes limits the share of the work that one size gets.
 const fewestSizes = 3
 
@@ -46,11 +49,13 @@ func (req Request) searchByWalks(ctx context.Context, e *catalog.Entry, first *R
 		w.work *= longerInAnswer
 	}
 	for _, at := range sizes {
-		guarantees, lemmas := req.guarantees(e, at), []string(nil)
-		if q.passesLemmas {
-			lemmas = variant.LemmasOfProof(e, at)
+		guarantees := req.guarantees(e, at)
+		harm, _ := w.walk(ctx, e, at, guarantees, nil)
+		var lemma *walk.Run
+		if lemmas := variant.LemmasOfProof(e, at); harm == nil && lemmas != nil && q.passesLemmas {
+			brief := walks{Request: req, work: w.work / costOfLemmas}
+			harm, lemma = brief.walk(ctx, variant.WithLemmas(e), at, guarantees, lemmas)
 		}
-		harm, lemma := w.walk(ctx, variant.WithLemmas(e), at, guarantees, lemmas)
 		if r := w.confirm(ctx, e, at, harm); r != nil {
 			return r
 		}
@@ -61,7 +66,8 @@ func (req Request) searchByWalks(ctx context.Context, e *catalog.Entry, first *R
 	return nil
 }
 
-// walk returns the first run at a size that violates a guarantee, and the first that violates a lemma, if any.
+// walk returns the first run at a size that violates a guarantee, and the first that violates a lemma, if any. A panic
+// only ends the walks, since the rules may not be written for so large a size, nor a lemma for the edit's states.
 func (w walks) walk(
 	ctx context.Context, e *catalog.Entry, at catalog.Constants, guarantees, lemmas []string,
 ) (harm, lemma *walk.Run) {
@@ -73,13 +79,8 @@ func (w walks) walk(
 	if err != nil {
 		return nil, nil
 	}
-	ok := true
-	for harm == nil && ok && walker.Work < w.work && ctx.Err() == nil {
+	for ok := true; harm == nil && ok && walker.Work < w.work && ctx.Err() == nil; {
 		harm, ok = walker.Walk()
-	}
-	// A lemma may not be written for a state that only the edit reaches, and the rules not for so large a size.
-	if !ok && lemmas != nil {
-		harm, _ = w.walk(ctx, e, at, guarantees, nil)
 	}
 	return harm, walker.FalseLemma
 }
@@ -117,6 +118,9 @@ func (w walks) originalFails(ctx context.Context, e *catalog.Entry, at catalog.C
 	theirs := variant.WithLemmas(e.Original)
 	if run.Fits(variant.Build(theirs, shared)) {
 		return true
+	}
+	if slices.Contains(variant.LemmasOfProof(e.Original, shared), run.Property) {
+		w.work /= costOfLemmas
 	}
 	harm, _ := w.walk(ctx, theirs, shared, []string{run.Property}, nil)
 	return harm != nil
