@@ -39,7 +39,7 @@ func followEdit(ctx context.Context, e *catalog.Entry, held *Result, req Request
 	// A result at another size must not replace the answer about the properties that the user has selected.
 	selected := req.Options.Liveness || req.Options.Properties != nil
 	req = req.forSafety()
-	pieces := pursuit{entry: e, req: req, held: held, best: held, mayReplace: !seenHere && !selected}
+	pieces := pursuit{entry: e, req: req, held: held, here: here, best: held, mayReplace: !seenHere && !selected}
 	pieces.pieces = variant.Uncovered(ctx, e, here, held.Ledger.NeverEnabled)
 	pieces.run(ctx, whereEditTakesEffect(ctx, e, pieces.pieces, seenHere))
 	best := pieces.best

@@ -21,6 +21,7 @@ type pursuit struct {
 	entry  *catalog.Entry
 	req    Request // for safety
 	held   *Result
+	here   *variant.Effect // at the size of held
 	pieces []variant.Piece
 	// mayReplace is set if a larger size that holds becomes the result, because the edit has had no effect in held.
 	mayReplace bool
@@ -185,7 +186,7 @@ func (p *pursuit) reserve(r *Result) {
 		r.Reserve(explorer.Reservation{
 			Kind:   reservation.FurtherSearchUnfinished,
 			Text:   "the edit needs a search with " + size + ", which was too large to finish",
-			Advice: "give lower bounds to get a verdict for a smaller size",
+			Advice: "give lower bounds, with which that search can finish",
 		}, nil)
 	}
 	// The plain check searches a piece that only a typed size excludes.
@@ -193,7 +194,8 @@ func (p *pursuit) reserve(r *Result) {
 	plain.req.anySize = true
 	var unseen, unchanged []string
 	for _, piece := range p.pieces {
-		excluded := piece.Sizes != nil && plain.permitted(piece) == nil
+		// Each form declares an added action anew, and the typed settings may select one of them.
+		excluded := piece.Sizes != nil && plain.permitted(piece) == nil && !p.here.Concerns(piece.Function)
 		if (piece.Unseen || excluded) && piece.Function != "" && !slices.Contains(unseen, piece.Function) {
 			if unseen = append(unseen, piece.Function); piece.Unseen {
 				unchanged = append(unchanged, piece.Function)

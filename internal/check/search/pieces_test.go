@@ -140,6 +140,28 @@ func TestEachPieceOfAnEditIsSearched(t *testing.T) {
 	}
 }
 
+// Both values of the switch declare an action Wait, and the user has chosen one of them.
+func TestAnActionOfAnotherFormIsNotCalledUnseen(t *testing.T) {
+	e := withChoice(catalog.Param{Name: "logged", Switch: true}, nil, func(m *spec.Model[counter], edited bool, on int) {
+		m.Name = fmt.Sprint(on)
+		m.Actions = []spec.Action[counter]{spec.Do("Wait", func(s *counter) bool {
+			if s.N = 1; edited {
+				s.N = 2
+			}
+			return true
+		})}
+	})
+	variant.Of(e).FS = declaredByForm{variant.Of(e).FS}
+	expectText(t, "outcome", outcomeOf(t, e, Request{Fixed: values{"logged": 0}}), "holds with --bound 1 --logged=false")
+}
+
+// declaredByForm are the files of a copy in which each form has its own declaration of an added action.
+type declaredByForm struct{ fs.FS }
+
+func (declaredByForm) EditedRules(m *machine.Model) []variant.Rule {
+	return []variant.Rule{{Key: m.Name, Name: "Wait", Actions: []string{"Wait"}, Added: true}}
+}
+
 // A sample with a crash finds this edit even if the sources of the copy are unknown.
 func TestAnAddedStepIsAPieceWithoutSources(t *testing.T) {
 	withoutList(t)

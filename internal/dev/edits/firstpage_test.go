@@ -21,9 +21,10 @@ var firstPages = map[string]command{
 		"one participant commits and another aborts", "is the faulty step", "aborts on the coordinator's decision",
 		"Outcome.",
 	}, "several parts"},
-	"ask-peer": {"", 0, []string{
-		"no violation with 3 participants", "What is new.", "RMAskPeer(r2)", "right after r1 commits",
-		"Is it safe? No violation was found with 3 participants", "leads to no new state", "288 distinct states",
+	"ask-peer": {"", 3, []string{
+		"no violation with 3 participants", "the edit is missing from the model", "What is new.", "RMAskPeer(r2)",
+		"right after r1 commits", "Is it safe? No violation was found with 3 participants",
+		"leads to no new state", "288 distinct states",
 		"no participant commits while another aborts", "Does it make progress? Yes, at the same size",
 		"eventually arrives", "Does the proof still apply? mcheck has not tested", "For safety, messages may be lost",
 	}, "undecided"},
@@ -75,7 +76,7 @@ var firstPages = map[string]command{
 		"s3 rejects s1's AppendEntries", "keeps its nextIndex[s3] at 2", "sets s1's nextIndex[s3] to 1",
 		"recurs in every turn",
 	}, "from exchange"},
-	"five-replicas": {"--nodes 5 --views 1", 0, []string{"5 replicas, quorum 4"}, "quorum of 2f + 1"},
+	"five-replicas": {"--nodes 5 --views 1", 3, []string{"5 replicas, quorum 4"}, "quorum of 2f + 1"},
 }
 
 func TestFirstPages(t *testing.T) {
