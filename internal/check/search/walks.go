@@ -79,7 +79,7 @@ func (w walks) walk(
 	if err != nil {
 		return nil, nil
 	}
-	for ok := true; harm == nil && ok && walker.Work < w.work && ctx.Err() == nil; {
+	for ok := true; harm == nil && ok && walker.Work < w.work && !walker.Stale() && ctx.Err() == nil; {
 		harm, ok = walker.Walk()
 	}
 	return harm, walker.FalseLemma

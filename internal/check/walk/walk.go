@@ -23,6 +23,7 @@ const (
 	phaseLength   = 12  // the mean number of steps after which other nodes rest, and the weights may change
 	handlerWeight = 4   // a message is usually delivered before anything else happens
 	wakeUps       = 10  // a node that rests takes one in so many of its steps
+	staleWork     = 300
 	mostStarts    = 1_000
 	bytesPerWork  = 2_048 // of successors
 )
@@ -47,6 +48,8 @@ type Walker struct {
 	random  *rand.Rand
 	lemmas  []string
 	starts  [][]byte
+	seen    map[string]bool // the states of all walks
+	lastNew float64         // the work at which the last of them was first reached
 
 	weights []float64       // by action
 	counts  []float64       // of the enabled steps, by action
@@ -76,7 +79,7 @@ func New(model *machine.Model, guarantees, lemmas []string) (*Walker, error) {
 		return nil, err
 	}
 	k := &Walker{machine: m, worker: m.NewWorker(), random: rand.New(rand.NewPCG(1, 7)), lemmas: lemmas}
-	k.counts = make([]float64, len(m.Actions))
+	k.counts, k.seen = make([]float64, len(m.Actions)), map[string]bool{}
 	keep := func() {
 		if k.starts = append(k.starts, k.worker.EncodeRaw(nil)); len(k.starts) == mostStarts {
 			k.worker.Enough()
@@ -87,6 +90,9 @@ func New(model *machine.Model, guarantees, lemmas []string) (*Walker, error) {
 	}
 	return k, nil
 }
+
+// Stale reports whether the walks have long reached no new state, as soon happens in a small model.
+func (k *Walker) Stale() bool { return k.Work-k.lastNew > staleWork }
 
 // Wants implements [machine.ChoosingSink].
 func (k *Walker) Wants() bool { return false }
@@ -147,6 +153,9 @@ func (k *Walker) extend(at *position, stopAtLemma bool) (harm *Run, lemma string
 			break
 		}
 		at.state, at.steps = next, append(at.steps, step)
+		if !k.seen[string(next)] {
+			k.seen[string(next)], k.lastNew = true, k.Work
+		}
 		if n := slices.IndexFunc(k.faults, func(f fault) bool { return f.step == step }); n >= 0 && stopAtLemma {
 			return nil, k.faults[n].property
 		}

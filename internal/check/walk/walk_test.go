@@ -75,3 +75,25 @@ func TestAPanicEndsAWalk(t *testing.T) {
 		t.Errorf("got %+v, %t; want a walk that has failed", harm, ok)
 	}
 }
+
+func TestTheWalksOfASmallModelGoStale(t *testing.T) {
+	model := spec.Model[lock]{
+		Name: "safe", Init: spec.Only(lock{}),
+		Actions: []spec.Action[lock]{spec.Do("Jiggle", func(s *lock) bool {
+			s.Noise = (s.Noise + 1) % 7
+			return true
+		})},
+		Properties: []spec.Property[lock]{spec.Invariant("Shut", func(*lock) error { return nil })},
+	}
+	w, err := New(model.Untyped(), []string{"Shut"}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	// The first seven steps reach all states, and every walk has its full length.
+	for walks := 1; walks <= staleWork/length+1; walks++ {
+		w.Walk()
+		if want := walks*length-7 > staleWork; w.Stale() != want {
+			t.Errorf("after %d walks, Stale is %t", walks, w.Stale())
+		}
+	}
+}
