@@ -139,9 +139,8 @@ func TestVerdictAboutAnEdit(t *testing.T) {
 	copyTwopc(t, abortsUnlessAllPrepared).expect(t, "--liveness=false", 0, "progress not checked")
 	copyTwopc(t, countsAllOnAbort).expect(t, "", 0, "adds steps", ", and also adds r1 to tmPrepared")
 	late := copyTwopc(t, abortsLateWithFour)
-	late.expect(t, "--rms 3", 3, "not seen to change any step", "next mine --rms 4")
+	late.expect(t, "--rms 3", 12, "mcheck chose --rms 4 to find this, since your size (--rms 3) holds")
 	late.expect(t, "", 12, "mcheck chose --rms 4", "changes its decision from committed to aborted", "report --rms 4")
-	late.expect(t, "--rms 3 --thorough", 12, "1 more size", "violated with --rms 4")
 }
 
 func TestChangedStepReceivesOnlyWhatWasSent(t *testing.T) {

@@ -238,6 +238,29 @@ func TestAnUnseenEditIsSearchedWithRaisedBounds(t *testing.T) {
 		"[mcheck chose --bound 2 to find this, since your size (--bound 1) holds]")
 }
 
+// Each edit changes a step only with one number of nodes, which is smaller than the default one.
+func TestAnEditIsSeenAtAnySearchedSize(t *testing.T) {
+	for effective, want := range map[int]string{2: "holds", 1: "incomplete, edit_without_effect"} {
+		nodes := catalog.Param{Name: "nodes", Min: 1, Max: 3, Default: 3}
+		e := withChoice(nodes, nil, func(m *spec.Model[counter], edited bool, nodes int) {
+			m.Actions = []spec.Action[counter]{spec.Do("Count", func(s *counter) bool {
+				if s.N = 1; edited && nodes == effective {
+					s.N = 2
+				}
+				return true
+			})}
+		})
+		e.Original.Bugs = []catalog.Bug{{Name: "alone", Violates: "Sane", Exposed: values{"nodes": 1}}}
+		variant.Of(e).FS = editedSources{variant.Of(e).FS, []string{"Count"}}
+		r := decideEdit(t, e, Request{})
+		got, _, _ := strings.Cut(summedUp(r), ";")
+		expectText(t, effective, got, want)
+		if strings.Contains(fmt.Sprint(r.Reservations), "Refactored") {
+			t.Errorf("with %d nodes, the edit changes a step, but the advice is %v", effective, r.Reservations)
+		}
+	}
+}
+
 func TestNoFurtherSearchIsRepeated(t *testing.T) {
 	var lines []string
 	ctx := WithJournal(t.Context(), func(line string) {

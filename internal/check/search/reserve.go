@@ -252,16 +252,21 @@ func (p *Plan) reserveUnseenEdit(ctx context.Context, r *Result) {
 	r.unseenInProgress = unseenInProgress
 }
 
-// searchedInEffect returns a size at which the edit takes effect and a search for safety has finished, or nil.
+// searchedInEffect returns a size at which the edit takes effect and a search for safety has finished, or nil. A size
+// with a single node says too little about a protocol for several.
 func (p *Plan) searchedInEffect(ctx context.Context) *catalog.Constants {
-	searched := p.request.inquiry.searched
-	for _, f := range variant.Survey(ctx, p.entry) {
-		if searched.Covers(p.entry, f.Constants) {
+	e, searched := p.entry, p.request.inquiry.searched
+	counts := func(at catalog.Constants) bool {
+		isAlone := at.Values[variant.Nodes(e)] == 1 && variant.Defaults(e).Values[variant.Nodes(e)] > 1
+		return !isAlone && searched.Covers(e, at)
+	}
+	for _, f := range variant.Survey(ctx, e) {
+		if counts(f.Constants) {
 			return &f.Constants
 		}
 	}
 	for _, s := range searched {
-		if s.Status == Held && variant.Compare(ctx, p.entry, s.Constants, variant.Brief).Seen() {
+		if counts(s.Constants) && variant.Compare(ctx, e, s.Constants, variant.Brief).Seen() {
 			return &s.Constants
 		}
 	}
@@ -272,7 +277,9 @@ func (p *Plan) searchedInEffect(ctx context.Context) *catalog.Constants {
 func (p *Plan) changesAStep(ctx context.Context, r *Result) bool {
 	inProgress := r.Progress != nil && r.Progress.Result != nil &&
 		(r.Progress.Result.dependsOnNumbers || r.Progress.Result.Verdict != explorer.Incomplete)
-	return inProgress || r.Live != nil && p.editWasSeen(ctx) || variant.Survey(ctx, p.entry) != nil
+	showsEdit := func(s *Size) bool { return variant.Compare(ctx, p.entry, s.Constants, variant.Brief).Seen() }
+	inSample := variant.Survey(ctx, p.entry) != nil || slices.ContainsFunc(p.request.inquiry.searched, showsEdit)
+	return inProgress || r.Live != nil && p.editWasSeen(ctx) || inSample
 }
 
 // withoutRefactored returns the edited functions that the copy does not declare to behave as before.

@@ -33,10 +33,10 @@ type walks struct {
 }
 
 // searchByWalks returns a violation of a promise that the original does not have, or nil. It walks once for each
-// command, and only in a check that no typed size limits. A false lemma is recorded in the inquiry.
+// command, and only in a check that no typed size or limit restricts. A false lemma is recorded in the inquiry.
 func (req Request) searchByWalks(ctx context.Context, e *catalog.Entry, first *Result) *Result {
 	q := req.inquiry
-	if !req.mayFollowEdit(e, first) || q.walked || req.limitsSize(e) {
+	if !req.mayFollowEdit(e, first) || q.walked || req.limitsSize(e) || req.stops.reason(ctx) != "" {
 		return nil
 	}
 	q.walked = true

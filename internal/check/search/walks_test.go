@@ -66,7 +66,7 @@ func climbing(t *testing.T, edited, original climb) *catalog.Entry {
 // walked returns what the walks alone find.
 func walked(t *testing.T, e *catalog.Entry) (harm, lemma *Result) {
 	t.Helper()
-	req := Request{inquiry: &inquiry{passesLemmas: true}}
+	req := Request{inquiry: &inquiry{passesLemmas: true}, stops: &stops{}}
 	first := &Result{Result: &explorer.Result{}, Constants: variant.Defaults(e)}
 	return req.searchByWalks(variant.WithComparer(t.Context()), e, first), req.inquiry.falseLemma
 }
