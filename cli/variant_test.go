@@ -286,11 +286,11 @@ func TestReportOfAVariant(t *testing.T) {
 	}
 }
 
-// The search with three participants holds, and only the report's further searches find the violation.
+// The selected property holds, and only the report's further searches find the violation.
 func TestReportBeginsWithTheVerdictOfItsPDF(t *testing.T) {
 	slowtest.Skip(t)
 	var out strings.Builder
-	args := []string{"mine", "report", "--rms", "3", "--short", "--out", t.TempDir()}
+	args := []string{"mine", "report", "--property", "CommitNeedsAllPrepared", "--short", "--out", t.TempDir()}
 	status := Run(t.Context(), args, nil, &out, t.Output(), copyTwopc(t, abortsLateWithFour).entry)
 	if status != 12 || !strings.HasPrefix(out.String(), "VIOLATED: ") || strings.Contains(out.String(), "HOLDS") {
 		t.Errorf("status %d:\n%s", status, &out)

@@ -33,7 +33,7 @@ func TestAnswerWithReservationsHasAShortTitleAndVerifies(t *testing.T) {
 		"blind":    {blind: true, title: "No violation was found"},
 		"a goal":   {q: asking.Question{Reach: []string{"tmState = committed"}}, title: reaches},
 		"bounds":   {q: asking.Question{Reach: never}, title: "No run was found"},
-		"further":  {q: asking.Question{Reach: never}, further: "progress_undecided", title: "with the reservations below"},
+		"further":  {q: asking.Question{Reach: never}, further: "proof_needs_repair", title: "with the reservations below"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.q.Partition, c.q.Method = cut, asking.Latest
