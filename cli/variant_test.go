@@ -290,7 +290,7 @@ func TestReportOfAVariant(t *testing.T) {
 func TestReportBeginsWithTheVerdictOfItsPDF(t *testing.T) {
 	slowtest.Skip(t)
 	var out strings.Builder
-	args := []string{"mine", "report", "--property", "CommitNeedsAllPrepared", "--short", "--out", t.TempDir()}
+	args := []string{"mine", "report", "--property", "TypeOK", "--short", "--out", t.TempDir()}
 	status := Run(t.Context(), args, nil, &out, t.Output(), copyTwopc(t, abortsLateWithFour).entry)
 	if status != 12 || !strings.HasPrefix(out.String(), "VIOLATED: ") || strings.Contains(out.String(), "HOLDS") {
 		t.Errorf("status %d:\n%s", status, &out)

@@ -27,7 +27,7 @@ func TestVerifyConfirmsTitleOfCopy(t *testing.T) {
 		t.Run(answer, func(t *testing.T) {
 			c, dir := copyTwopc(t, abortingIf(guard)), t.TempDir()
 			status := map[string]int{"not safe": 12, "can block": 13}[answer]
-			flags := map[string]string{"not safe": " --property CommitNeedsAllPrepared"}[answer]
+			flags := map[string]string{"not safe": " --property TypeOK"}[answer]
 			c.expect(t, "report --rms 2 --proof none --short --out "+dir+flags, status)
 			markdown, err := os.ReadFile(filepath.Join(dir, "report.md"))
 			if err != nil {
