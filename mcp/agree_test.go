@@ -83,7 +83,6 @@ func forgetful() catalog.Entry {
 
 // inquiry is a question, or a check of an edit, and whether the protocol has a run that answers it.
 type inquiry struct {
-	missesEdit   bool // the constants are too small for the edit to take effect
 	model, bug   string
 	constants    map[string]int
 	reach, given string
@@ -197,10 +196,10 @@ func TestAllWaysAgree(t *testing.T) {
 		"a participant":  {model: "twopc", partition: "r1 | others", progress: "Termination", run: true, blocks: true},
 
 		"an edit":                    {model: "motion", run: true},
-		"an edit at its typed size":  {model: "motion", constants: sizes{"nodes": 3}, missesEdit: true},
+		"an edit at its typed size":  {model: "motion", constants: sizes{"nodes": 3}, run: true},
 		"an edit that needs a crash": {model: "forgetful", run: true},
 		"with its defaults typed":    {model: "forgetful", constants: sizes{"terms": 2}, run: true},
-		"with crashes ruled out":     {model: "forgetful", constants: sizes{"crashes": 0}, missesEdit: true},
+		"with crashes ruled out":     {model: "forgetful", constants: sizes{"crashes": 0}, run: true},
 	} {
 		t.Run(name, func(t *testing.T) { doors{T: t, program: program, inquiry: a}.compare() })
 	}
@@ -211,9 +210,6 @@ func (d doors) compare() {
 	statuses := map[bool]int{true: 12, false: 0}
 	if d.blocks {
 		statuses[true] = 13
-	}
-	if d.missesEdit {
-		verdicts[false], statuses[false] = "incomplete", 3
 	}
 	if d.reach != "" {
 		verdicts, statuses = map[bool]string{true: "shown", false: "unreachable"}, map[bool]int{true: 0, false: 14}
@@ -227,11 +223,10 @@ func (d doors) compare() {
 		d.Errorf("explain has status %d: %s", status, explained)
 	}
 
-	// With a typed size, the report of an edit also says what happens at others.
 	dir := d.TempDir()
 	report := []string{"report", d.model, "--short", "--proof=none", "--out", dir}
 	reported, status := d.command(append(report, d.flags()...)...)
-	if status != statuses[d.run] && (d.run || d.reach != "") {
+	if status != statuses[d.run] {
 		d.Errorf("report has status %d: %s", status, reported)
 	}
 	verified, status := d.command("verify", dir)

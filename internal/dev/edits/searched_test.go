@@ -8,8 +8,8 @@ func needsUpdate(property string) []string {
 var searchedVerdicts = map[string][]command{
 	// The models with crashes have their own list of actions, and one of them would refute this edit.
 	"ask-coordinator": {
-		{"", 3, []string{"INCOMPLETE", "RMAskTM: add it in Model (recovery_model.go)"}, "coordinator crashes,"},
-		{"report" + short, 3, []string{"the edit is missing from the model"}, "coordinator crashes,"},
+		{"", 3, []string{"INCOMPLETE", "RMAskTM: add it in Model (recovery_model.go)"}, "1 false suspicion"},
+		{"report" + short, 3, []string{"the edit is missing from the model"}, "1 false suspicion"},
 		{"verify DIR", 0, []string{"VERIFIED"}, ""},
 	},
 	// The run that does harm is too long for the check, but a lemma is false much sooner.
