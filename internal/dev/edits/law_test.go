@@ -34,7 +34,7 @@ const lawReport = "report" + short
 var refutedEdits = map[string][]string{
 	"raft": {
 		"any-log", "yield-slip", "follower-commits", "both-greater", "append-clears-vote",
-		"commits-old-term", "longer-log", "index-first", "two-copies", "match-length",
+		"commits-old-term", "longer-log", "index-first", "raft-vote-unrecorded", "match-length",
 	},
 	"paxos": {"consecutive-slip", "unrecorded", "misreported"},
 	"twopc": {"all-prepared", "twopc-three-prepared"},
