@@ -132,7 +132,7 @@ func (p *Plan) ofProgress(r *Result) Answer {
 		return Answer{Outcome: Open, Claim: "not checked, so the edit may block"}
 	case !searched.Claimed:
 		return Answer{Outcome: Open, Claim: "not checked, since " + e.Original.Name + " has no property for it"}
-	case searched.Unseen && r.Edit != nil && r.Edit.Effect.Absent(): // the headline says that nothing has changed
+	case searched.Unseen && r.missesEdit(): // the headline says that nothing has changed
 		return Answer{Outcome: Open, Claim: "no run was found that blocks"}
 	case searched.Unseen:
 		return Answer{Outcome: Open, Claim: "undecided, because the edit changed no step in the search for progress; " +

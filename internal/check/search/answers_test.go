@@ -261,6 +261,23 @@ func TestAnEditIsSeenAtAnySearchedSize(t *testing.T) {
 	}
 }
 
+// The edit changes a step only with two nodes, and progress is searched only with more.
+func TestAnEditThatOnlySafetyHasReachedLeavesProgressUndecided(t *testing.T) {
+	nodes := catalog.Param{Name: "nodes", Min: 1, Max: 3, Default: 3}
+	e := withChoice(nodes, nil, func(m *spec.Model[counter], edited bool, nodes int) {
+		m.Actions = []spec.Action[counter]{spec.Do("Count", func(s *counter) bool {
+			if s.N = 1; edited && nodes == 2 {
+				s.N = 2
+			}
+			return true
+		})}
+		m.Properties = append(m.Properties, spec.Eventually("One", func(s *counter) bool { return s.N == 1 }))
+		m.Fairness = []spec.Fairness{spec.WF("Count")}
+	})
+	expectText(t, "answers", summedUp(decideEdit(t, e, Request{Blocking: true})),
+		"incomplete, progress_undecided; yes undecided undecided")
+}
+
 func TestNoFurtherSearchIsRepeated(t *testing.T) {
 	var lines []string
 	ctx := WithJournal(t.Context(), func(line string) {

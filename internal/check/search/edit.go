@@ -141,6 +141,9 @@ func (req Request) reserveOtherSize(e *catalog.Entry, r, first *Result) {
 	r.forgetLimit()
 	typed := maps.Clone(req.Fixed)
 	maps.DeleteFunc(typed, func(name string, v int) bool { return first.Constants.Int(name) != v })
+	if len(typed) == 0 && !InProgressForm(e, first.Constants) { // the page has constants that its user has not fixed
+		typed = variant.Given(e, first.Constants)
+	}
 	size := "the default size"
 	if flags := Flags(e, typed); flags != "" {
 		size = "your size (" + flags + ")"

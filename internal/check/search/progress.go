@@ -253,7 +253,7 @@ func (p *Plan) reserveOpenProgress(r *Result) {
 		return
 	}
 	// An edit that has no effect on the search for safety either has a reservation of its own.
-	if unseenAnywhere := searched.Unseen && r.Edit != nil && r.Edit.Effect.Absent(); !unseenAnywhere {
+	if unseenAnywhere := searched.Unseen && r.missesEdit(); !unseenAnywhere {
 		r.Reserve(explorer.Reservation{
 			Kind: reservation.ProgressUndecided, Text: "progress is undecided", Advice: safetyAlone,
 			Undecided: searched.properties,

@@ -224,7 +224,7 @@ func (p *Plan) reserveUnseenEdit(ctx context.Context, r *Result) {
 	unseen := r.Edit.Effect.Absent()
 	if unseen {
 		if at := p.searchedInEffect(ctx); at != nil {
-			unseen = false
+			unseen, r.seenElsewhere = false, true
 			r.Ledger.Notes.Add(reservation.Explanation, "the edit takes effect "+WithFlags(p.entry)(*at)+", which holds too")
 		} else if p.changesAStep(ctx, r) {
 			functions = nil
@@ -250,6 +250,11 @@ func (p *Plan) reserveUnseenEdit(ctx context.Context, r *Result) {
 	}
 	r.Reserve(x, nil)
 	r.unseenInProgress = unseenInProgress
+}
+
+// missesEdit reports whether no search for safety was seen to reach the edit.
+func (r *Result) missesEdit() bool {
+	return r.Edit != nil && r.Edit.Effect.Absent() && !r.seenElsewhere
 }
 
 // searchedInEffect returns a size at which the edit takes effect and a search for safety has finished, or nil. A size

@@ -100,6 +100,8 @@ type Result struct {
 	promised *Result
 	// unseenInProgress reports that the edit was not seen to take effect in the search of Live.
 	unseenInProgress bool
+	// seenElsewhere reports that the edit takes effect only at another size, whose search for safety has finished.
+	seenElsewhere bool
 	// dependsOnNumbers reports that progress is undecided, because the edit singles out a term or a ballot.
 	dependsOnNumbers bool
 	// failure is a further search with a run that fails, or nil. See [Result.Judged].
