@@ -45,7 +45,10 @@ var verdicts = map[string][]command{
 	"elected-by-handler": {{"--nodes 3 --terms 2 --log 1 --crashes 0", 3, []string{"disables every step"}, "VIOLATED"}},
 	"no-op": {
 		{"--nodes 3 --terms 2 --log 1", 0, []string{"HOLDS", "only states with Len(log) <= 1"}, "TypeOK is"},
-		{"report --nodes 2 --terms 2 --log 1" + short, 0, []string{"no violation with 2 servers"}, "not safe"},
+		// The blank entry fills so short a log, so the search for progress stops at that bound.
+		{"report --nodes 2 --terms 2 --log 1" + short, 3, []string{
+			"no violation with 2 servers", "progress is undecided",
+		}, "not safe"},
 		{"verify DIR", 0, []string{"VERIFIED"}, ""},
 		{oneDown, 0, []string{"HOLDS"}, ""},
 	},
