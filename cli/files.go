@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/pflag"
 
@@ -57,10 +58,16 @@ func (a *app) protectInputs(flags *pflag.FlagSet, args []string) error {
 	if m := a.module; m != nil {
 		errs = append(errs, a.files.Reads(m.path, m.configPath()))
 	}
+	if a.tlc != nil && a.tlc.Dump+a.tlc.Trace != "" {
+		a.out.outlivesReader()
+	}
 	if a.tlc != nil {
 		errs = append(errs, a.files.Writes("-dump", a.tlc.Dump), a.files.Writes("-dumpTrace", a.tlc.Trace))
 	}
 	flags.VisitAll(func(f *pflag.Flag) {
+		if f.Changed && namesOutput(f) {
+			a.out.outlivesReader()
+		}
 		switch value := f.Value.(type) {
 		case *option[string]:
 			errs = append(errs, a.declareFile(f.Name, value))
@@ -69,6 +76,19 @@ func (a *app) protectInputs(flags *pflag.FlagSet, args []string) error {
 		}
 	})
 	return cmp.Or(errs...)
+}
+
+// namesOutput reports whether a flag names a file or a directory that the command writes.
+func namesOutput(f *pflag.Flag) bool {
+	switch value := f.Value.(type) {
+	case resultFile:
+		return true
+	case *option[string]:
+		if value.role == isWritten || value.role == isExported {
+			return true
+		}
+	}
+	return slices.Contains([]string{"out", "checkpoint", "queries"}, f.Name)
 }
 
 // exportedTest is in every Go file that export writes.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mcheck/mcheck/catalog"
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/safe"
 	"github.com/mcheck/mcheck/internal/engine/machine"
@@ -14,16 +15,20 @@ import (
 
 // startFrom applies --from. A search starts after a finite trace. A liveness counterexample has no end, and whether
 // it is fair depends on the state graph, so the check that found it is repeated instead.
-func (c *check) startFrom(from *display.Saved, m *machine.Machine, opts *explorer.CheckOptions) error {
+func (c *check) startFrom(
+	from *display.Saved, m *machine.Machine, at catalog.Constants, opts *explorer.CheckOptions,
+) error {
 	asked := c.liveness.value || slices.Contains(c.properties, from.Property) ||
 		c.presents && c.properties == nil && opts.Show == ""
 	lasso := from.Loop != nil && slices.Contains(temporalNames(m), from.Property) && asked
 	if !lasso {
 		opts.From, opts.States = from.Labels, from.States
 	}
-	if err := c.presentSaved(from, opts); err != nil {
-		return err
+	faults, err := explore.SavedFaults(from, c.entry, at)
+	if err != nil {
+		return usagef("--from %s: %w", safe.Line(c.from.value), err)
 	}
+	c.presentSaved(from, faults, opts)
 	if !lasso && !from.Printed {
 		expandLabels(from, m)
 		return nil
@@ -49,20 +54,15 @@ const statesAfterSaved = 20_000
 
 // presentSaved prepares the report of a run that the browser page has saved. The constants of the page are meant for
 // watching, and are often far too large for a whole search, or for certifying its reductions.
-func (c *check) presentSaved(from *display.Saved, opts *explorer.CheckOptions) error {
+func (c *check) presentSaved(from *display.Saved, faults explore.Faults, opts *explorer.CheckOptions) {
 	if _, byPage := display.SavedByPage(from); !byPage || !c.presents || !c.typed().Empty() {
-		return nil
-	}
-	faults, err := explore.SavedFaults(from)
-	if err != nil {
-		return usagef("--from %s: %w", safe.Line(c.from.value), err)
+		return
 	}
 	c.pageFaults = &faults
 	if opts.Order != explorer.Simulate {
 		opts.MaxStates = cmp.Or(opts.MaxStates, statesAfterSaved)
 	}
 	opts.NoReduction = !opts.Certify
-	return nil
 }
 
 // expandLabels replaces abbreviated steps by their labels, by which a stored checkpoint identifies its run. It does

@@ -9,6 +9,7 @@ import (
 	"os"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -196,6 +197,8 @@ type remembering struct {
 	mu  sync.Mutex // held during a write, which may block
 	err error
 
+	hasFiles atomic.Bool // see outlivesReader
+
 	state atomic.Int32 // isUsed and isClosed
 	wrote atomic.Int64 // when the last write ended, in Unix nanoseconds; math.MaxInt64 during one
 }
@@ -218,10 +221,21 @@ func (r *remembering) Write(b []byte) (int, error) {
 	r.wrote.Store(math.MaxInt64)
 	n, err := r.w.Write(b)
 	r.wrote.Store(time.Now().UnixNano())
+	if r.hasFiles.Load() && errors.Is(err, syscall.EPIPE) {
+		return len(b), nil
+	}
 	if r.err == nil {
 		r.err = err
 	}
 	return n, err
+}
+
+// outlivesReader lets the command go on to write its files if the program that reads its output ends, as head does.
+// Without files to write, a command is rather ended by the signal, like any other program.
+func (r *remembering) outlivesReader() {
+	if r.hasFiles.Store(true); r.w == io.Writer(os.Stdout) {
+		catchBrokenPipe()
+	}
 }
 
 // Color implements display.ColorWriter: results are coloured on a terminal, unless NO_COLOR is set.

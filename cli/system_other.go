@@ -20,3 +20,6 @@ func withForwardedInterrupt(ctx context.Context) context.Context { return ctx }
 
 // hangup returns nothing: there is no SIGHUP.
 func hangup() []os.Signal { return nil }
+
+// catchBrokenPipe does nothing: there is no SIGPIPE.
+func catchBrokenPipe() {}

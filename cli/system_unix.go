@@ -38,3 +38,6 @@ func hangup() []os.Signal {
 	}
 	return []os.Signal{unix.SIGHUP}
 }
+
+// catchBrokenPipe makes a write to a closed pipe an error. Ignoring the signal would pass that on to child processes.
+func catchBrokenPipe() { signal.Notify(make(chan os.Signal, 1), unix.SIGPIPE) }

@@ -289,8 +289,9 @@ func (t *temporal) fairOnTurn(l *counters.Lasso, turn []counters.Move) (out []Fa
 	return out
 }
 
-// Recurs reports whether a place has the state of an earlier one, apart from gaps between counters beyond their caps.
+// Recurs reports whether a place has the state of an earlier one, apart from gaps between counters beyond their caps,
+// and from what the VIEW of a TLA+ module hides.
 func (n *Navigator) Recurs(earlier, later *Place) bool {
 	g := n.m.NewGauge()
-	return slices.Equal(g.Narrowed(earlier.raw), g.Narrowed(later.raw))
+	return slices.Equal(g.Narrowed(earlier.raw), g.Narrowed(later.raw)) || machine.SameView(n.m, earlier.raw, later.raw)
 }

@@ -69,7 +69,7 @@ type Lasso struct {
 	// after the last state. If it is the last state itself, nothing more happens.
 	Loop int
 	// Back is the step that returns; its State is that of Trace[Loop], apart from the values of counters if Turns is
-	// not 0. It is nil if nothing more happens.
+	// not 0, and apart from what View hides. It is nil if nothing more happens.
 	Back *Step
 	// Ranks names the numbers that are stored as ranks, if any are, and Raised tells by
 	// how much they grow in each round.
@@ -77,6 +77,8 @@ type Lasso struct {
 	Raised int
 	// Turns is how often the loop was replayed with real values, if it changes counters (spec.NewCounter).
 	Turns int
+	// View names the VIEW of a TLA+ module if Back leads to a state that equals Trace[Loop] only in that view.
+	View string
 	// Fair tells how the loop meets each fairness condition.
 	Fair []FairOnLoop
 	// Bounded says that some condition is met only because a bound or a constraint

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/internal/base/input"
+	"github.com/mcheck/mcheck/internal/base/limit"
 )
 
 // Consistency says in which order operations may have taken effect.
@@ -167,9 +168,21 @@ type Result struct {
 }
 
 // Check decides whether the operations can be explained by the specification. The error says that an operation
-// is none of the specification's, or that its code panics.
+// is none of the specification's, that its code panics, or that the verdict depends on a field that Read ignores.
 func Check(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
-	r, err := checkRecorded(ctx, s, operations, o)
+	if o.Timeout > 0 { // for all readings together
+		var cancel func()
+		ctx, cancel = limit.Start(ctx, o.Timeout, 0)
+		defer cancel()
+	}
+	if len(operations) > 0 && operations[0].whole {
+		r, err := checkRecorded(ctx, s, operations, o)
+		return r, input.Printable(err)
+	}
+	r, err := checkHistory(ctx, s, operations, o, true)
+	if err == nil && r.Verdict != Unknown {
+		r, err = confirm(ctx, s, operations, o, r)
+	}
 	return r, input.Printable(err)
 }
 

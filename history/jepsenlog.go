@@ -93,6 +93,7 @@ func resemblesEvent(line string, clients map[string]bool) bool {
 // readLog reads the events of a Jepsen log, and skips lines that do not resemble one.
 func readLog(ctx context.Context, text string) (events []event, notes []string, err error) {
 	line, allHaveValues, clients := 0, true, map[string]bool{}
+	var others []skippedLine
 	for here := range strings.Lines(text) {
 		if line++; ctx.Err() != nil {
 			return nil, nil, context.Cause(ctx)
@@ -102,6 +103,9 @@ func readLog(ctx context.Context, text string) (events []event, notes []string, 
 			if resemblesEvent(here, clients) {
 				const text = "line %d: malformed event; expected a process, then :invoke, :ok, :fail or :info, then :function"
 				return nil, nil, fmt.Errorf(text, line)
+			}
+			if strings.TrimLeft(here, between) != "" {
+				others = append(others, skippedLine{line, here})
 			}
 			continue
 		}
@@ -127,5 +131,6 @@ func readLog(ctx context.Context, text string) (events []event, notes []string, 
 			Process: process, Type: found.kind, F: found.function, Value: value, line: line, hints: prefixHints(prefix),
 		})
 	}
-	return events, notes, nil
+	notes, err = reviewSkipped(others, likeEventOfLog(clients))
+	return events, notes, err
 }

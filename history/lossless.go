@@ -78,7 +78,7 @@ func (e *event) noteFields(fields map[string]any) error {
 		if known := misspelt(field); known != "" && fields[known] == nil {
 			return fmt.Errorf("the field %q would be ignored; rename it to %q", field, known)
 		}
-		e.unread = append(e.unread, field)
+		e.unread, e.ignored = append(e.unread, field), e.ignored.with(field, fields[field])
 	}
 	return nil
 }

@@ -60,7 +60,8 @@ func TestOrderIsNotDiscarded(t *testing.T) {
 		{field("seq", 3, 4, 1, 2), "line 3: seq is less"},
 		{staleRead(`{%s,"seen":"2026-03-01T10:00:0%dZ"}`, 3, 4, 1, 2), "line 3: seen is less"},
 		{field("timestamp", 1, 2, 2, 3), "holds"},
-		{field("timeout", 3, 4, 1, 2), "holds"},
+		{field("timeout", 3, 3, 1, 1), "holds"},
+		{field("elapsed", 3, 4, 1, 2), "the history has a violation if an operation lasts"},
 		{field("seq", 2, 2, 1, 1), "holds"},
 		{field("ts", 1, 2, `"noon"`, 4), "line 3: cannot read the time"},
 		{field("index", 2, 3, 0, 1), "violated; events were sorted by index"},
@@ -88,7 +89,7 @@ func TestEventsAreNotDiscarded(t *testing.T) {
 	const write = `x.go:1: {"process":0,"type":"invoke","f":"write","value":1}`
 	const written = write + "\n" + `x.go:1: {"process":0,"type":"ok","f":"write","value":1}` + "\n"
 	tests := [][2]string{
-		{log + "INFO 5 tests ok\n{:process 1 :type :ok}\n:index 4 :type :ok\n", "holds"},
+		{log + "INFO 5 tests ok\n{:process 1 :type :ok}\n:index 4 :type :ok\n", "holds; skipped lines"},
 		{written + `x.go:1: {"process":1,"type":"ok","f":"read","value":None}` + "\n", "line 3: invalid character"},
 		{written + `x.go:1: {"process":1,"type":"ok","f":"re`, "holds; skipped the last line"},
 		{write + write + "\n", "line 1: several events"},

@@ -34,6 +34,8 @@ type Operation struct {
 	blank       bool        // it observes a Go zero value, which may be the initial one
 	zeroed      bool        // its register starts at 0
 	transaction bool        // it was read as a transaction, even if it has one step
+	tied        bool        // the lines of its file are in the order of their times, of which some are equal
+	remarks     *remarks    // nil unless its invocation has ignored fields
 	part        int         // from 1, its position among the operations that one drain was expanded to; may be shared
 	readsSet    bool        // the response is an EDN set of several elements, whose order means nothing
 	pairsSet    bool        // the response is a pair whose second element is such a set

@@ -54,6 +54,9 @@ func arrange(events []event) (note string, err error) {
 		note = "events were sorted by time, which differs from the line order"
 	case touch(events):
 		note = "events of different clients with equal times are treated as concurrent; add an index field to order them"
+		for k := range events {
+			events[k].tied = true
+		}
 	}
 	return note, nil
 }

@@ -119,7 +119,10 @@ func (p *pairing) invoke(e *event, call string, o Operation) (err error) {
 		return errors.New("event has no process field, which is required because transactions overlap")
 	}
 	o.Return, o.transaction, o.final, o.whole = Never, p.transactions[e.F], e.final, e.whole
-	o.versioned = e.versioned
+	o.versioned, o.tied = e.versioned, e.tied
+	if e.ignored != nil {
+		o.remarks = &remarks{call: e.ignored, indexed: e.index != nil, timed: e.stamp != nil}
+	}
 	p.rest.observe(e, len(p.operations))
 	if !o.transaction {
 		o.Steps = []Step{{Name: e.F, Input: encode(e.Value)}}
@@ -154,7 +157,9 @@ func (p *pairing) respond(e *event, call string, place int) (err error) {
 	if o.transaction && o.Steps == nil && isTransaction(e.Value) { // it was invoked without its accesses
 		o.Steps, err = transactionSteps(e.Value, &p.keys)
 	}
-	o.blank = e.reply.blank
+	if o.blank = e.reply.blank; o.remarks != nil {
+		o.remarks.response = e.ignored
+	}
 	if e.reply.maybe {
 		o.maybe, o.answered = e.at, place
 	}

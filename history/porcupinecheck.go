@@ -7,23 +7,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/mcheck/mcheck/internal/base/limit"
 	"github.com/mcheck/mcheck/spec"
 )
 
-// checkRecorded is checkHistory with the conventions of Porcupine's operations, if these are such. Their initial state
+// checkRecorded is checkHistory with the conventions of Porcupine's operations. Their initial state
 // is in the user's model, so a violation counts only if no likely initial value explains it.
 func checkRecorded(ctx context.Context, s Specification, operations []Operation, o Options) (*Result, error) {
-	if len(operations) == 0 || !operations[0].whole {
-		return checkHistory(ctx, s, operations, o, true)
-	}
 	if err := rejectIgnoredArguments(s, operations); err != nil {
 		return nil, err
-	}
-	if o.Timeout > 0 {
-		var cancel func()
-		ctx, cancel = limit.Start(ctx, o.Timeout, 0)
-		defer cancel()
 	}
 	guessed := s.initial == nil && s.builtIn() == "register"
 	s = s.withRecordedInitial(operations)

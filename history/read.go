@@ -94,6 +94,9 @@ func readEvents(ctx context.Context, text string) (operations []Operation, notes
 		notes = append(notes, note)
 	}
 	if completionsOnly(events) {
+		if err := rejectDurations(events); err != nil {
+			return nil, nil, err
+		}
 		notes = append(notes, "the history has no invocations; "+
 			"each operation may have started at any time after the previous response of its client")
 	}
@@ -129,6 +132,8 @@ type event struct {
 
 	hasValue bool     // it is a map with the field value, which may be null
 	unread   []string // the unknown fields of that map
+	ignored  ignored  // their values
+	tied     bool     // see Operation
 }
 
 // unrecorded is the type of the last event of a Recorder that has refused a value. Its value says why.
@@ -153,7 +158,8 @@ var (
 // readMaps reads events that are maps. Other lines are passed over, such as those that a test prints, and a last one that
 // was cut off.
 func readMaps(ctx context.Context, text string) (events []event, notes []string, err error) {
-	others, line := 0, 1
+	var others []skippedLine
+	line := 1
 	for rest := text; ; {
 		if ctx.Err() != nil {
 			return nil, nil, context.Cause(ctx)
@@ -200,21 +206,25 @@ func readMaps(ctx context.Context, text string) (events []event, notes []string,
 		case e != nil:
 			e.line, e.hints = line, append(e.hints, prefixHints(prefix)...)
 			events = append(events, *e)
-		case rest[0] != ';':
-			others++
+		case rest[0] == ';':
+		case strings.HasPrefix(rest, "//"): // it may be an event that its author has left out
+			others = append(others, skippedLine{number: line})
+		default:
+			others = append(others, skippedLine{line, rest[:len(rest)-len(after)]})
 		}
 		line += strings.Count(rest[:len(rest)-len(after)], "\n")
 		rest = after
 	}
-	if slices.ContainsFunc(events, func(e event) bool { return e.whole }) && (others > 0 || !isOneList(text)) {
+	if slices.ContainsFunc(events, func(e event) bool { return e.whole }) && (len(others) > 0 || !isOneList(text)) {
 		return nil, nil, errors.New("expected Porcupine's operations of one test as a complete JSON array, or one " +
 			"object per line, without comments or other text")
 	}
-	if others > 0 {
-		notes = append(notes, fmt.Sprintf("skipped lines that are not events: %d", others))
+	counted, err := reviewSkipped(others, likeEvents(events))
+	if err != nil {
+		return nil, nil, err
 	}
 	assumed, err := reviewWhole(events)
-	return events, append(notes, assumed...), err
+	return events, slices.Concat(notes, counted, assumed), err
 }
 
 // isTruncated reports whether text is the last line of a file and lacks its closing brace.

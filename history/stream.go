@@ -3,6 +3,7 @@ package history
 import (
 	"context"
 	"encoding/json"
+	"math/big"
 	"strconv"
 	"strings"
 
@@ -59,6 +60,9 @@ func readStream(ctx context.Context, text string) ([]Operation, bool) {
 		case time > -2 || s.time >= 0 || s.extra:
 			return nil, false
 		}
+		if e.ignored != nil { // the general reader has these for every event
+			e.index, e.stamp = s.marks()
+		}
 		if s.index >= 0 {
 			e.nanos = s.time
 		}
@@ -67,6 +71,17 @@ func readStream(ctx context.Context, text string) ([]Operation, bool) {
 		}
 	}
 	return nil, false
+}
+
+// marks returns the index and the time of the event, each of which may be nil.
+func (s *stream) marks() (index *big.Float, stamp any) {
+	if s.index >= 0 {
+		index = new(big.Float).SetInt64(s.index)
+	}
+	if s.time >= 0 {
+		stamp = s.time
+	}
+	return index, stamp
 }
 
 // next reads an event.
@@ -174,6 +189,7 @@ func (s *stream) field(name string) (ok bool) {
 	default:
 		v, ok = s.any()
 		s.unknown, ok = true, ok && misspelt(name) == ""
+		e.ignored = e.ignored.with(name, v)
 		s.extra = s.extra || s.index < 0 && s.time < 0 && fieldHints(map[string]any{name: v}) != nil
 	}
 	return ok

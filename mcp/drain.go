@@ -2,6 +2,7 @@ package mcp
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"io"
 	"sync"
@@ -12,6 +13,8 @@ import (
 
 // methodListen opens a stream of notifications. It has no answer until it is cancelled.
 const methodListen = "subscriptions/listen"
+
+const methodCancelled = "notifications/cancelled"
 
 // drainingTransport withholds the end of the input until every call that was read has its answer. The SDK cancels the
 // calls that are running when it sees that end, which for a file of requests is all of them.
@@ -32,9 +35,9 @@ type drainingConnection struct {
 	sdk.Connection
 
 	mu         sync.Mutex
-	changed    sync.Cond // signals a change of the fields below
-	unanswered map[jsonrpc.ID]bool
-	stopped    bool // the server is ending, so further answers may never be written
+	changed    sync.Cond           // signals a change of the fields below
+	unanswered map[jsonrpc.ID]bool // false if the call is cancelled, after which the protocol forbids an answer
+	stopped    bool                // the server is ending, so further answers may never be written
 }
 
 func (c *drainingConnection) Read(ctx context.Context) (jsonrpc.Message, error) {
@@ -43,6 +46,12 @@ func (c *drainingConnection) Read(ctx context.Context) (jsonrpc.Message, error) 
 	defer c.mu.Unlock()
 	if r, ok := message.(*jsonrpc.Request); ok && r.IsCall() && r.Method != methodListen {
 		c.unanswered[r.ID] = true
+	} else if ok && r.Method == methodCancelled {
+		var params struct{ RequestID any }
+		_ = json.Unmarshal(r.Params, &params) // the SDK reports the error
+		if id, _ := jsonrpc.MakeID(params.RequestID); c.unanswered[id] {
+			c.unanswered[id] = false
+		}
 	}
 	for errors.Is(err, io.EOF) && len(c.unanswered) > 0 && !c.stopped {
 		c.changed.Wait()
@@ -53,7 +62,14 @@ func (c *drainingConnection) Read(ctx context.Context) (jsonrpc.Message, error) 
 func (c *drainingConnection) Write(ctx context.Context, message jsonrpc.Message) error {
 	// The client may reuse the ID once it has the answer. The SDK completes a write that has begun before it closes.
 	if r, ok := message.(*jsonrpc.Response); ok {
-		c.update(func() { delete(c.unanswered, r.ID) })
+		var wanted, known bool
+		c.update(func() {
+			wanted, known = c.unanswered[r.ID]
+			delete(c.unanswered, r.ID)
+		})
+		if known && !wanted {
+			return nil
+		}
 	}
 	return c.Connection.Write(ctx, message)
 }

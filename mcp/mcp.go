@@ -111,7 +111,8 @@ func add[Request any](t *tools, name string, run func(context.Context, Request, 
 		if err := json.Unmarshal(arguments, &r); err != nil {
 			return "", err
 		}
-		return run(ctx, r, l)
+		text, err := run(ctx, r, l)
+		return shorten(text), err
 	}
 	tool := &sdk.Tool{Name: name, Description: doc, Annotations: &sdk.ToolAnnotations{ReadOnlyHint: true}}
 	serveCall := func(ctx context.Context, _ *sdk.CallToolRequest, r Request) (*sdk.CallToolResult, any, error) {
@@ -121,7 +122,7 @@ func add[Request any](t *tools, name string, run func(context.Context, Request, 
 		}
 		text, err := t.dispatch(ctx, toolCall{name, arguments})
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, errors.New(endsOfText(err.Error(), most))
 		}
 		return &sdk.CallToolResult{Content: []sdk.Content{&sdk.TextContent{Text: text}}}, nil, nil
 	}
@@ -222,11 +223,7 @@ func (t *tools) check(ctx context.Context, r checkRequest, l limits) (string, er
 	if err != nil {
 		return "", err
 	}
-	text, err := t.runOn(ctx, r.Story, append(words, "--json")...)
-	if err != nil {
-		return "", err
-	}
-	return shorten([]byte(text))
+	return t.runOn(ctx, r.Story, append(words, "--json")...)
 }
 
 func (t *tools) explain(ctx context.Context, r checkRequest, l limits) (string, error) {

@@ -93,7 +93,7 @@ func Load(module string, opts Options) (*catalog.Entry, error) {
 	}
 	files.Variables = len(loaded.Spec.Variables)
 	files.PlusCal, files.Trivial, files.Invariants = loaded.PlusCal, loaded.Trivial, map[string]bool{}
-	files.TwoTexts = loaded.TwoTexts
+	files.TwoTexts, files.Dropped = loaded.TwoTexts, loaded.Dropped
 	for _, n := range loaded.Config.Invariants {
 		files.Invariants[n.Text] = true
 	}

@@ -110,9 +110,10 @@ jobs:
         run: |
           git clone --depth 1 https://github.com/golang/go "$RUNNER_TEMP/go"
           cd "$RUNNER_TEMP/go/src" && ./make.bash
-      - name: Check that the simulator's edits still fit
+      - name: Check that the runtime's symbols and the simulator's edits still fit
         run: |
-          export PATH="$RUNNER_TEMP/go/bin:$PATH" GOTOOLCHAIN=local
+          export PATH="$RUNNER_TEMP/go/bin:$PATH" GOTOOLCHAIN=local MCHECK_TEST_LATER_GO=1
+          go test -short ./internal/engine/codec
           go test -run TestTheAnchorsFitThisToolchain ./internal/sim/toolchain
 
   vulnerabilities:

@@ -127,6 +127,9 @@ func questioned(
 	if err := a.readPartition(); err != nil {
 		return nil, err
 	}
+	if q.Story == "" {
+		q.Only, q.Never = a.inModelNames(q.Only...), a.inModelNames(q.Never...)
+	}
 	// A typing error should not have to wait for the search for the given state.
 	if err := a.addProperties(goals, q.Invariants); err != nil {
 		return nil, err

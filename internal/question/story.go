@@ -142,13 +142,14 @@ func noProperty(name string, all []*machine.Property, unreadable error) error {
 		name, strings.Join(known, ", "))
 }
 
-// inModelNames rewrites parts of the question, which has the names of its story.
+// inModelNames rewrites parts of the question, which has the names of its story, or else those of its partition.
 func (a *answering) inModelNames(texts ...string) (all []string) {
-	if a.story == nil {
-		return texts
+	rename := a.cut.ToModel
+	if a.story != nil {
+		rename = a.story.Script.ToModel
 	}
 	for _, text := range texts {
-		all = append(all, a.story.Script.ToModel(text))
+		all = append(all, rename(text))
 	}
 	return all
 }

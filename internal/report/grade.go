@@ -4,6 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net/url"
+	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/show/display"
@@ -37,8 +40,20 @@ type (
 )
 
 // SARIF writes findings as a SARIF 2.1.0 log: an error for each mismatch, and a warning for each unchecked claim.
-func SARIF(w io.Writer, version string, findings []Finding) error {
-	results := list{}
+// All are located at the evidence in dir. GitHub resolves that path from the repository's root, and requires a region
+// and a description of each rule.
+func SARIF(w io.Writer, version, dir string, findings []Finding) error {
+	if wd, err := os.Getwd(); err == nil {
+		if below, err := filepath.Rel(wd, dir); err == nil && filepath.IsLocal(below) {
+			dir = below
+		}
+	}
+	file := url.URL{Path: filepath.ToSlash(filepath.Join(dir, EvidenceFile))}
+	place := fields{
+		"artifactLocation": fields{"uri": file.String()},
+		"region":           fields{"startLine": 1, "startColumn": 1, "endLine": 1, "endColumn": 2},
+	}
+	results, rules, described := list{}, list{}, map[string]bool{}
 	for _, f := range findings {
 		level, messages := "error", f.Wrong
 		if f.Skipped && f.Partial {
@@ -48,9 +63,15 @@ func SARIF(w io.Writer, version string, findings []Finding) error {
 			if f.Changed {
 				message = "the model has changed; " + message
 			}
+			rule := strings.Fields(f.What)[0]
+			if !described[rule] {
+				about := fields{"text": "This part of the report could not be confirmed: " + rule}
+				rules = append(rules, fields{"id": rule, "shortDescription": about, "fullDescription": about, "help": about})
+				described[rule] = true
+			}
 			results = append(results, fields{
-				"ruleId": strings.Fields(f.What)[0], "level": level, "message": fields{"text": f.What + ": " + message},
-				"locations": list{fields{"physicalLocation": fields{"artifactLocation": fields{"uri": EvidenceFile}}}},
+				"ruleId": rule, "level": level, "message": fields{"text": f.What + ": " + message},
+				"locations": list{fields{"physicalLocation": place}},
 			})
 		}
 	}
@@ -59,7 +80,7 @@ func SARIF(w io.Writer, version string, findings []Finding) error {
 	return e.Encode(fields{
 		"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0",
 		"runs": list{fields{
-			"tool":    fields{"driver": fields{"name": "mcheck verify", "version": version}},
+			"tool":    fields{"driver": fields{"name": "mcheck verify", "version": version, "rules": rules}},
 			"results": results,
 		}},
 	})

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/mcheck/mcheck/explorer"
+	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 )
 
@@ -59,6 +60,10 @@ func replay(c *claim, violation any, f Finding) Finding {
 	m, err := compileFor(c, violation)
 	if err != nil {
 		return f.failed(c, err)
+	}
+	if err := closes(m, violation, labels, states); err != nil {
+		f.Wrong = []string{err.Error()}
+		return f
 	}
 	// Only a deadlock is a claim about the steps after the trace, which the search need not have been able to evaluate.
 	// No step has the empty label, so Replay then reports those that are enabled.
@@ -192,8 +197,7 @@ func stepsOf(violation any) (labels []string, states []any, err error) {
 	return labels, states, nil
 }
 
-// backOf returns the step that closes a lasso; none if there is none. It leads to the
-// state at which the loop begins.
+// backOf returns the step that closes a lasso; none if there is none.
 func backOf(violation map[string]any, trace []any) ([]any, error) {
 	lasso, _ := violation["lasso"].(map[string]any)
 	back, ok := lasso["back"].(map[string]any)
@@ -205,14 +209,35 @@ func backOf(violation map[string]any, trace []any) ([]any, error) {
 	if err != nil || loop < 0 || loop >= int64(len(trace)) {
 		return nil, fmt.Errorf("loop = %s; expected a position in the trace", brief(violation["loop"]))
 	}
-	if has(lasso, "turns") { // counters have other values; the repeated run checks the lasso
-		return []any{back}, nil
-	}
-	begins, _ := trace[loop].(map[string]any)
-	if wrong := differences("lasso.back.state", back["state"], begins["state"]); len(wrong) > 0 {
-		return nil, errors.New(wrong[0])
-	}
 	return []any{back}, nil
+}
+
+// closes returns an error unless the last of the steps of a lasso leads back to the state at which its loop begins.
+func closes(m *machine.Machine, violation any, labels []string, states []any) error {
+	lasso, _ := at(violation, "lasso").(map[string]any)
+	if _, returns := lasso["back"].(map[string]any); !returns || has(lasso, "turns") {
+		return nil // with turns, counters have other values; the repeated run checks the lasso
+	}
+	n, _ := at(violation, "loop").(json.Number)
+	loop, _ := n.Int64() // backOf has checked it
+	last := len(states) - 1
+	wrong := differences("lasso.back.state", states[last], states[loop])
+	if len(wrong) == 0 {
+		return nil
+	}
+	if m.Interpreted == nil || m.Interpreted.View == "" {
+		return errors.New(wrong[0])
+	}
+	known := make([]json.RawMessage, last)
+	for k := range known {
+		known[k], _ = json.Marshal(states[k]) // it was read from JSON
+	}
+	g := behaviour.NewGuide(m)
+	path, _, err := g.Follow(labels[1:last], known, nil)
+	if err == nil {
+		_, err = g.Returns(path, int(loop), labels[last])
+	}
+	return err
 }
 
 // unshown lists the history variables that a trace does not show.

@@ -54,6 +54,7 @@ type Options struct {
 	overridden   func(roots []ir.Expr) error             // refuses operators that Java classes replace
 	environment  bool                                    // the environment of the process is an input
 	unsure       bool                                    // see pluscal.Reader.Unsure
+	repair       bool                                    // see pluscal.Reader.Repair
 }
 
 // trusting reports whether a verdict that may be wrong gets only a warning.
@@ -80,6 +81,8 @@ type Module struct {
 	// Doubts are warnings to show under the verdict. They state its scope. Only with Options.AsTLC or Options.Legacy
 	// can one mean that the verdict may be wrong.
 	Doubts []string
+	// Dropped, unless it is empty, says why a reduction was taken out of the configuration.
+	Dropped string
 	// Rival, unless it is nil, must get the same verdict. If it differs in more than fairness, TwoTexts is the error of
 	// whatever cannot check both.
 	Rival    *Rival
@@ -236,7 +239,7 @@ var usesAssert = regexp.MustCompile(`\bAssert\b`)
 // Read is Load for files that the caller reads. The function find returns the user's file of a module, or nil if there
 // is none. The options that locate files are not used.
 func Read(root, cfg *source.File, find func(module string) (*source.File, error), opts Options) (*Module, error) {
-	reader := &pluscal.Reader{Legacy: opts.Legacy, Unsure: opts.unsure}
+	reader := &pluscal.Reader{Legacy: opts.Legacy, Unsure: opts.unsure, Repair: opts.repair}
 	spec, read, err := resolveModules(reader, withDefinitions(root, cfg), find)
 	read = append(read, root)
 	if err != nil {
@@ -249,6 +252,11 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 		amended := opts
 		amended.unconfigured, amended.Questions = false, tlafiles.Questions{}
 		m, err := Read(root, cfg, find, amended)
+		if err == nil && m.trustsReductions() && !onlyResizes(opts.Questions) {
+			if m, err = Read(root, m.Config.Without("SYMMETRY", "VIEW"), find, amended); err == nil {
+				m.Dropped = untestable
+			}
+		}
 		if err == nil {
 			m.Unconfigured = opts.unconfigured
 		}
@@ -261,6 +269,12 @@ func Read(root, cfg *source.File, find func(module string) (*source.File, error)
 	m.legacy, m.algorithms = opts.Legacy, reader.Algorithms
 	if m.Config, err = config.Parse(cfg); err != nil {
 		return nil, configError{err}
+	}
+	if opts.Walks > 0 && m.Config.Symmetry.Text != "" {
+		if m, err = Read(root, m.Config.Without("SYMMETRY"), find, opts); err == nil {
+			m.Dropped = unsimulated
+		}
+		return m, err
 	}
 	if err := m.judgePlusCal(opts, func(o Options) (*Module, error) { return Read(root, cfg, find, o) }); err != nil {
 		return nil, err

@@ -24,11 +24,15 @@ func (m *Module) judgePlusCal(opts Options, reload func(Options) (*Module, error
 	properties := len(m.Config.Properties) > 0
 	for _, a := range m.algorithms {
 		warning := a.Warning(properties)
-		if a.Unsure(properties) && !opts.trusting() && !opts.unsure {
+		if a.Unsure(properties) && !opts.trusting() && !opts.unsure && !opts.repair {
 			warning = m.addRival(a, opts, reload)
 		}
 		if warning != "" {
 			m.Doubts = append(m.Doubts, warning)
+		}
+		if a.Repairable(properties) && m.Rival == nil && !opts.trusting() && !opts.unsure {
+			m.Doubts = append(m.Doubts, m.addRepaired(a.Pitfalls(properties)[0], opts, reload))
+			continue
 		}
 		for _, pitfall := range a.Pitfalls(properties) {
 			if !opts.trusting() {
@@ -63,6 +67,19 @@ func (m *Module) addRival(a pluscal.Algorithm, opts Options, reload func(Options
 		m.TwoTexts = &tlafiles.DoubtError{Err: fmt.Errorf("%s; %s", m.Rival.Difference, m.Rival.Remedy)}
 	}
 	return m.Rival.Difference + ", so a check searches both; the states and steps are those of the translation"
+}
+
+// addRepaired makes a correct translation the Rival of one that has a pitfall, and returns the warning for a verdict.
+func (m *Module) addRepaired(pitfall *source.Error, opts Options, reload func(Options) (*Module, error)) string {
+	opts.repair, opts.Print = true, nil
+	m.Rival = &Rival{
+		Load: sync.OnceValues(func() (*Module, error) { return reload(opts) }),
+		Difference: fmt.Sprintf("%s: like pcal.trans, the translation does not restore the parameters of a recursive "+
+			"procedure after this call and return", pitfall.Pos),
+		Remedy: "give the return a label",
+	}
+	m.TwoTexts = &tlafiles.DoubtError{Err: pitfall}
+	return m.Rival.Difference + ", so a check searches a correct translation too"
 }
 
 // configurePlusCal makes defaultInitValue a model value, as does the configuration that the translator writes, unless

@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"math/bits"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/source"
 	"github.com/mcheck/mcheck/internal/engine/codec"
 	"github.com/mcheck/mcheck/internal/engine/machine"
+	"github.com/mcheck/mcheck/internal/model/tlafiles"
 	"github.com/mcheck/mcheck/internal/tla/eval"
 	"github.com/mcheck/mcheck/internal/tla/ir"
 	"github.com/mcheck/mcheck/internal/tla/value"
@@ -19,6 +22,30 @@ type reductions struct {
 	view  *eval.Expr
 	hash  func(state []uint64) uint64 // of the view, if that only lists variables; otherwise nil
 	at    source.Pos                  // to which failures of operations on values are attributed
+}
+
+// The values of Module.Dropped.
+const (
+	untestable = "SYMMETRY and VIEW are not used: they may not suit the formulas of the flags, and cannot be tested " +
+		"in a module that makes random choices or depends on the order of the search"
+	unsimulated = "SYMMETRY is not used, because it would only slow a simulation down"
+)
+
+// trustsReductions reports whether the module has reductions that no search can test.
+func (m *Module) trustsReductions() bool {
+	return m.model.Interpreted.Unrepeatable && m.Config.Symmetry.Text+m.Config.View.Text != ""
+}
+
+// onlyResizes reports whether flags add no formula, and set constants only to integers.
+func onlyResizes(q tlafiles.Questions) bool {
+	for _, assignment := range q.Constants {
+		_, value, _ := strings.Cut(assignment, "=")
+		if _, err := strconv.Atoi(strings.TrimSpace(value)); err != nil {
+			return false
+		}
+	}
+	q.Constants, q.NoDeadlock = nil, false
+	return !q.Any()
 }
 
 func (b *builder) reductions(next ir.Expr, actions []*eval.Action) (*reductions, error) {

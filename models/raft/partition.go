@@ -190,6 +190,10 @@ func (f failoverForm) changes(s *FailoverState, i, j Server) bool {
 // repairing reports whether a heartbeat would still change a server. Heartbeats are faster than all settled timers,
 // even those of the servers that they do not reach.
 func (f failoverForm) repairing(s *FailoverState) bool {
+	if f.rules.retraces { // the search does not wait for the heartbeat that makes a beaten candidate a follower
+		s = new(*s)
+		f.forgetVotes(s)
+	}
 	for i, j := range f.rules.Servers.Pairs() {
 		if f.changes(s, i, j) {
 			return true

@@ -102,7 +102,7 @@ func (f failoverForm) awaitsCommit() bool {
 // only whether a server has voted. The traces of a small cluster are easier to read without this.
 func (f failoverForm) forgetVotes(s *FailoverState) {
 	const largestExact = 4 // servers
-	if !f.rules.brief || f.rules.Servers.Len() <= largestExact {
+	if !f.rules.brief && !f.rules.retraces || f.rules.Servers.Len() <= largestExact {
 		return
 	}
 	for i := range f.rules.Servers.All() {

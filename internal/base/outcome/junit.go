@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"cmp"
 	"io"
 	"strings"
 
@@ -75,7 +76,8 @@ func JUnit(w io.Writer, suites ...Suite) error {
 				continue
 			}
 			p.Linef(`    <testcase name="%s" classname="%s">`, text.EscapeXML(c.name), name)
-			p.Linef(`      <%s message="%s">%s</%[1]s>`, c.element, text.EscapeXML(c.why), escapeLines(c.text))
+			content := escapeLines(cmp.Or(c.text, c.why)) // GitLab shows only this, and not the attribute
+			p.Linef(`      <%s message="%s">%s</%[1]s>`, c.element, text.EscapeXML(c.why), content)
 			p.Linef("    </testcase>")
 		}
 		p.Linef("  </testsuite>")

@@ -61,7 +61,13 @@ func Write(path string, content []byte) error { return WriteWith(path, filling(c
 // WriteWith is like Write, with what fill writes. It may call fill twice.
 func WriteWith(path string, fill func(io.Writer) error) error {
 	info, absent := os.Stat(path)
-	if absent == nil && info.Mode().IsRegular() && !isDescriptor(path, info) {
+	if own := standardStream(info); own != nil {
+		return fill(own) // a second descriptor would have its own position, and write over what is printed
+	}
+	mode := os.O_TRUNC
+	if IsStream(path) {
+		mode = os.O_APPEND
+	} else if absent == nil && info.Mode().IsRegular() {
 		err := update(path, fill)
 		// The directory may be read-only, or the file may be mounted into a container.
 		irreplaceable := errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS) ||
@@ -70,7 +76,7 @@ func WriteWith(path string, fill func(io.Writer) error) error {
 			return err
 		}
 	}
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o666)
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|mode, 0o666)
 	if err != nil {
 		return err
 	}
@@ -81,13 +87,34 @@ func WriteWith(path string, fill func(io.Writer) error) error {
 	return err
 }
 
-// isDescriptor reports whether a path stands for an open file, as /dev/stdout does. Whoever has opened it would not
-// see a new file of the same name.
-func isDescriptor(path string, info fs.FileInfo) bool {
-	stdout, _ := os.Stdout.Stat()
-	stderr, _ := os.Stderr.Stat()
-	inTable := strings.HasPrefix(path, "/dev/fd/") || strings.HasPrefix(path, "/proc/")
-	return inTable || os.SameFile(info, stdout) || os.SameFile(info, stderr)
+// IsStream reports whether a path leads to a pipe, a device or an open file, such as /dev/stdout. What is written there
+// cannot be replaced.
+func IsStream(path string) bool {
+	info, err := os.Stat(path)
+	if err != nil || info.IsDir() {
+		return false
+	}
+	isDescriptor := strings.HasPrefix(path, "/dev/fd/") || strings.HasPrefix(path, "/proc/")
+	return !info.Mode().IsRegular() || isDescriptor || standardStream(info) != nil
+}
+
+// standardStream returns standard output or standard error if that is the described file, and otherwise nil.
+func standardStream(info fs.FileInfo) *os.File {
+	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
+		if own, _ := stream.Stat(); os.SameFile(info, own) {
+			return stream
+		}
+	}
+	return nil
+}
+
+// overwrite copies a finished file into another, which keeps its owner and its other names.
+func overwrite(path, finished string) error {
+	content, err := os.ReadFile(finished)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(path, content, 0o666)
 }
 
 func update(path string, fill func(io.Writer) error) error {
@@ -103,11 +130,14 @@ func update(path string, fill func(io.Writer) error) error {
 	if err = cmp.Or(err, old.Close()); err != nil {
 		return err
 	}
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
+	f, err := os.CreateTemp(filepath.Dir(path), ".mcheck-*") // the file's own name may leave no room for more
 	if err != nil {
 		return err
 	}
-	if err = cmp.Or(fill(f), f.Sync(), f.Close(), os.Chmod(f.Name(), info.Mode().Perm())); err == nil {
+	err = cmp.Or(fill(f), f.Sync(), f.Close(), os.Chmod(f.Name(), info.Mode().Perm()))
+	if err == nil && renameLoses(info) {
+		return errors.Join(overwrite(path, f.Name()), os.Remove(f.Name()))
+	} else if err == nil {
 		err = os.Rename(f.Name(), path)
 	}
 	if err != nil {

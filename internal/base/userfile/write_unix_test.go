@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"syscall"
 	"testing"
 )
@@ -44,9 +45,12 @@ func TestWriteReachesAnOpenFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	f, err := os.Create("redirected")
 	noError(t, err)
+	all := ""
 	reaches := func(path string) {
-		noError(t, Write(path, []byte(path)))
-		if text, _ := io.ReadAll(io.NewSectionReader(f, 0, 100)); string(text) != path {
+		_, err := f.Seek(0, io.SeekEnd)
+		noError(t, err, Write(path, []byte(path)))
+		all += path
+		if text, _ := io.ReadAll(io.NewSectionReader(f, 0, 100)); string(text) != all {
 			t.Errorf("%s: the open file has %q", path, text)
 		}
 	}
@@ -54,6 +58,25 @@ func TestWriteReachesAnOpenFile(t *testing.T) {
 	defer func(stdout *os.File) { os.Stdout = stdout }(os.Stdout)
 	os.Stdout = f
 	reaches("redirected")
+}
+
+func TestWriteKeepsHardLinksAndLongNames(t *testing.T) {
+	t.Chdir(t.TempDir())
+	long := strings.Repeat("n", 250)
+	noError(t, os.WriteFile(long, []byte("earlier"), 0o600), os.Link(long, "link"), Write(long, []byte("new")))
+	text, _ := os.ReadFile("link")
+	if left, _ := os.ReadDir("."); string(text) != "new" || len(left) != 2 {
+		t.Errorf("the link has %q, among the files %v", text, left)
+	}
+}
+
+func TestAHugeManifestIsNotRead(t *testing.T) {
+	t.Chdir(t.TempDir())
+	root, err := os.OpenRoot(".")
+	noError(t, err, os.WriteFile(ManifestFile, []byte("00  a\n"), 0o600), os.Truncate(ManifestFile, 20<<20))
+	if m := ReadManifest(root); len(m) > 0 {
+		t.Errorf("got %d names", len(m))
+	}
 }
 
 func TestWriteToAPipe(t *testing.T) {

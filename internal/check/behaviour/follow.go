@@ -57,20 +57,24 @@ func (g *Guide) Stuck(p *explorer.Place) (bool, error) {
 }
 
 // Returns makes sure that the labelled step leads from the end of a path back to its
-// state at the given position.
-func (g *Guide) Returns(path Path, to int, label string) error {
+// state at the given position. If it does so only in the VIEW of a TLA+ module, Returns names that.
+func (g *Guide) Returns(path Path, to int, label string) (view string, err error) {
 	ahead, err := g.nav.Ahead(path[len(path)-1])
 	if err != nil {
-		return err
+		return "", err
 	}
 	if labelled(ahead.Places, label) == nil {
-		return g.nav.Astray(path[len(path)-1], len(path), label)
+		return "", g.nav.Astray(path[len(path)-1], len(path), label)
 	}
 	closes := func(p *explorer.Place) bool { return p.Label == label && g.nav.Recurs(path[to], p) }
 	if !slices.ContainsFunc(ahead.Places, closes) {
-		return fmt.Errorf("the loop of the trace does not close: %s does not lead back to state %d", label, to)
+		return "", fmt.Errorf("the loop of the trace does not close: %s does not lead back to state %d", label, to)
 	}
-	return nil
+	isExact := func(p *explorer.Place) bool { return p.Label == label && p.Key() == path[to].Key() }
+	if in := g.Machine.Interpreted; in != nil && !slices.ContainsFunc(ahead.Places, isExact) {
+		view = in.View
+	}
+	return view, nil
 }
 
 func labelled(places []*explorer.Place, label string) *explorer.Place {

@@ -26,6 +26,7 @@ import (
 
 	"github.com/mcheck/mcheck/explorer"
 	"github.com/mcheck/mcheck/internal/base/reservation"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 	"github.com/mcheck/mcheck/internal/engine/machine"
 	"github.com/mcheck/mcheck/spec"
 )
@@ -185,7 +186,10 @@ func (r *result) current() bool {
 }
 
 // revision must change when the analysis does, since a development build has no version.
-const revision = 27
+const revision = 28
+
+// cacheBytes limits the stored results, of which each directory and each build adds one.
+const cacheBytes = 4 << 20
 
 // results holds the *result of each key that this process has asked for.
 var results sync.Map
@@ -207,6 +211,7 @@ func cached(ctx context.Context, s subject) *result {
 		data, err := json.Marshal(r)
 		if err == nil && noCache == nil && r.Unseen == "" && os.MkdirAll(filepath.Dir(file), 0o700) == nil {
 			_ = os.WriteFile(file, data, 0o600)
+			userfile.Trim(filepath.Dir(file), ".json", cacheBytes)
 		}
 	}
 	if ctx.Err() == nil {

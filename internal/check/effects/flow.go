@@ -319,6 +319,9 @@ func (f *frame) composite(e *ast.CompositeLit) (v value) {
 		if !f.ignored[field] {
 			v = v.join(marks.within(field))
 		}
+		if embedded := f.promoting(e, field); embedded != nil && !f.ignored[field] {
+			v = v.join(marks.within(embedded))
+		}
 	}
 	return v
 }

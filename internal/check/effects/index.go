@@ -162,6 +162,23 @@ func (x *index) element(lit *ast.CompositeLit, k int) (ast.Expr, types.Object) {
 	return lit.Elts[k], nil
 }
 
+// promoting returns the embedded field of a literal's struct that has the given field, or nil if there is none. Since
+// Go 1.27, a literal may name a promoted field.
+func (x *index) promoting(lit *ast.CompositeLit, field types.Object) types.Object {
+	t := x.under(lit)
+	if p, ok := t.(*types.Pointer); ok {
+		t = p.Elem().Underlying()
+	}
+	s, ok := t.(*types.Struct)
+	if !ok {
+		return nil
+	}
+	if _, path, _ := types.LookupFieldOrMethod(s, true, field.Pkg(), field.Name()); len(path) > 1 {
+		return s.Field(path[0]).Origin()
+	}
+	return nil
+}
+
 // declare indexes a top-level declaration.
 func (x *index) declare(decl ast.Node) {
 	define := func(o types.Object, d definition) {

@@ -86,6 +86,8 @@ var (
 	closedImport = regexp.MustCompile(`^"(bytes|cmp|container/\w+|embed|errors|fmt|iter|maps|math|math/big|math/bits|` +
 		`regexp|slices|sort|strconv|strings|sync|unicode|unicode/utf8|` +
 		`github\.com/mcheck/mcheck/(catalog|cli|docs/proofs|invariants|models/.+|picture|quorum|spec))"$`)
+	// embedsAll matches a directive that leaves out no Go file of its package.
+	embedsAll = regexp.MustCompile(`(?m)^//go:embed (.*[ \t])?(\[\^\.\])?\*\.go(\s|$)`)
 	// readsInput matches the exceptions in fmt and in TLA+.
 	readsInput = regexp.MustCompile(`\b(fmt\.Scan|IOEnv|IOUtils)`)
 )
@@ -115,6 +117,7 @@ func Hermetic(e *catalog.Entry) bool {
 
 // closed reports whether some sources are a whole program that reads nothing.
 func closed(sources map[string]string) bool {
+	isWhole := false // otherwise the program may have files that are not among these
 	for name, text := range sources {
 		if strings.HasSuffix(name, "_test.go") || path.Ext(name) == ".md" {
 			continue
@@ -122,8 +125,9 @@ func closed(sources map[string]string) bool {
 		if readsInput.MatchString(text) || path.Ext(name) == ".go" && !closedGo(text) {
 			return false
 		}
+		isWhole = isWhole || path.Ext(name) == ".go" && embedsAll.MatchString(text)
 	}
-	return sources["main.go"] != ""
+	return isWhole && sources["main.go"] != ""
 }
 
 func closedGo(text string) bool {

@@ -22,8 +22,10 @@ func TestOnlyAProgramThatReadsNothingIsClosed(t *testing.T) {
 		{"a.go", `package main; import "fmt"; func init() { fmt.Scanln(&quorum) }`, false},
 		{"a.go", `package mine`, false},
 		{"tla/M.tla", `Quorum == IOEnv.QUORUM`, false},
+		{"main.go", "package main\n//go:embed main.go a.go *.tla\n", false},
+		{"main.go", "package main\n//go:embed unedited.txt [^.]*.go\n", true},
 	} {
-		if got := closed(map[string]string{"main.go": "package main", test.name: test.text}); got != test.want {
+		if got := closed(map[string]string{"main.go": "package main\n//go:embed *.go\n", test.name: test.text}); got != test.want {
 			t.Errorf("%s with %s: got %t", test.name, test.text, got)
 		}
 	}

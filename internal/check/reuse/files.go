@@ -7,20 +7,15 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
-	"strings"
 	"time"
-
-	"github.com/mcheck/mcheck/internal/base/sorting"
 )
 
 const (
-	maxBytes   = 32 << 20
-	blockBytes = 4 << 10 // what a file occupies at least
-	suffix     = ".result"
+	maxBytes = 32 << 20
+	suffix   = ".result"
 )
 
 func fileOf(dir, key string) string {
@@ -48,7 +43,7 @@ func load(dir, key string) (data []byte, ok bool) {
 	if err != nil || len(content) < sha256.Size {
 		return nil, false
 	}
-	_ = os.Chtimes(name, time.Time{}, time.Now()) // for trim
+	_ = os.Chtimes(name, time.Time{}, time.Now()) // for userfile.Trim
 	data = content[sha256.Size:]
 	return data, bytes.Equal(content[:sha256.Size], checksum(key, data))
 }
@@ -64,23 +59,5 @@ func save(dir, key string, data []byte) {
 	_, err = file.Write(append(checksum(key, data), data...))
 	if errors.Join(err, file.Close()) != nil || os.Rename(file.Name(), fileOf(dir, key)) != nil {
 		_ = os.Remove(file.Name())
-	}
-}
-
-// trim removes the results that were used least recently, until the others fit into so many bytes.
-func trim(dir string, room int64) {
-	entries, _ := os.ReadDir(dir)
-	var files []fs.FileInfo
-	for _, entry := range entries {
-		if info, err := entry.Info(); err == nil && strings.HasSuffix(info.Name(), suffix) {
-			files = append(files, info)
-		}
-	}
-	sorting.StableFunc(files, func(a, b fs.FileInfo) int { return b.ModTime().Compare(a.ModTime()) })
-	for _, file := range files {
-		room -= max(file.Size(), blockBytes)
-		if room < 0 {
-			_ = os.Remove(filepath.Join(dir, file.Name()))
-		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"unsafe"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 )
 
 // Kind says what a result is. The values appear in JSON.
@@ -154,6 +155,6 @@ func (s *Session) Close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.added {
-		trim(s.Dir, maxBytes)
+		userfile.Trim(s.Dir, suffix, maxBytes)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/userfile"
 )
 
 //go:noinline
@@ -146,7 +147,7 @@ func TestLeastRecentlyUsedGoesFirst(t *testing.T) {
 		must(t, os.Chtimes(fileOf(dir, key), time.Time{}, time.Date(2000+k, 1, 1, 0, 0, 0, 0, time.UTC)))
 	}
 	load(dir, "used")
-	trim(dir, 2*blockBytes)
+	userfile.Trim(dir, suffix, 8<<10) // two blocks
 	for _, key := range keys {
 		if _, kept := load(dir, key); kept == (key == "old") {
 			t.Errorf("%s: kept %t", key, kept)

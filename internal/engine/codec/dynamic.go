@@ -37,7 +37,7 @@ func (g *graph) dynamicOf(t reflect.Type, at place) *dynamicType {
 		if known, _ := typesByID.LoadOrStore(d.id, t); known == t {
 			break
 		}
-		if !linked { // the numbers would depend on the order in which the workers meet the types
+		if !linked() { // the numbers would depend on the order in which the workers meet the types
 			fail(d.node, "another type has the same name and fields; rename one, or "+linkedRemedy)
 		}
 		d.id = nonzero(d.id + 1)

@@ -10,7 +10,7 @@ type prepare struct{ Ballot int }
 
 // A process that resumes from a checkpoint decodes types that it has not encoded.
 func TestTypesOfAnotherProcess(t *testing.T) {
-	if !linked {
+	if !linked() {
 		t.Skip("this build refuses checkpoints: see TestWhatNeedsTheRuntime")
 	}
 	for _, value := range []any{prepare{1}, &prepare{2}, []prepare{{3}}, map[string]prepare{"a": {4}}, 5, "six"} {

@@ -1,4 +1,4 @@
-//go:build gc && !go1.28 && !purego
+//go:build gc && !purego
 
 package codec
 
@@ -9,10 +9,35 @@ import (
 )
 
 // This file has everything that depends on private symbols of the runtime, which keeps them available to other
-// packages: see go.dev/issue/67401. To admit a new release of Go, compare module with its runtime.moduledata, change
-// the build constraints here and in portable.go, and run the tests.
+// packages: see go.dev/issue/67401. What they return is not promised, so linked tests that in each program, and a
+// later release of Go needs no change here unless it fails that test.
 
-const linked = true
+// linked reports whether the runtime answers as this file expects. If not, the program behaves as with portable.go.
+var linked = sync.OnceValue(func() bool { return findsObjects() && listsTypes() && knowsSegments() })
+
+// onHeap keeps the object of findsObjects off the stack.
+var onHeap *[4]uintptr
+
+func findsObjects() bool {
+	onHeap = new([4]uintptr)
+	base, _, _ := findObject(uintptr(unsafe.Pointer(&onHeap[2])), 0, 0)
+	none, _, _ := findObject(uintptr(unsafe.Pointer(&inData)), 0, 0)
+	return base == uintptr(unsafe.Pointer(onHeap)) && none == 0
+}
+
+func listsTypes() bool {
+	for t := range listedTypes {
+		if t == reflect.TypeFor[*module]() {
+			return true
+		}
+	}
+	return false
+}
+
+//go:nocheckptr
+func knowsSegments() bool {
+	return lastModule.data.has(unsafe.Pointer(&inData)) && lastModule.bss.has(unsafe.Pointer(&inBSS))
+}
 
 //go:linkname typelinks reflect.typelinks
 func typelinks() (sections []unsafe.Pointer, offsets [][]int32)
@@ -26,22 +51,33 @@ func findObject(p, refBase, refOff uintptr) (base uintptr, span unsafe.Pointer, 
 //go:linkname lastModule runtime.lastmoduledatap
 var lastModule *module
 
-// linkedTypes returns the program's types by ID. The linker lists the unnamed types, among them *T for a named type T.
+// listedTypes yields the types that the linker lists. Those are the unnamed ones, among them *T for a named type T.
+func listedTypes(yield func(reflect.Type) bool) {
+	sections, offsets := typelinks()
+	for k, section := range sections {
+		for _, offset := range offsets[k] {
+			empty := [2]unsafe.Pointer{rtypeOff(section, offset)} // the first word of an interface is its type
+			if !yield(reflect.TypeOf(*(*any)(unsafe.Pointer(&empty)))) {
+				return
+			}
+		}
+	}
+}
+
+// linkedTypes returns the program's types by ID.
 var linkedTypes = sync.OnceValue(func() map[uint64][]reflect.Type {
+	if !linked() {
+		return nil
+	}
 	all, seen := map[uint64][]reflect.Type{}, map[reflect.Type]bool{}
 	add := func(t reflect.Type) {
 		if id := typeID(t); !seen[t] {
 			all[id], seen[t] = append(all[id], t), true
 		}
 	}
-	sections, offsets := typelinks()
-	for k, section := range sections {
-		for _, offset := range offsets[k] {
-			empty := [2]unsafe.Pointer{rtypeOff(section, offset)} // the first word of an interface is its type
-			t := reflect.TypeOf(*(*any)(unsafe.Pointer(&empty)))
-			if add(t); t.Kind() == reflect.Pointer {
-				add(t.Elem())
-			}
+	for t := range listedTypes {
+		if add(t); t.Kind() == reflect.Pointer {
+			add(t.Elem())
 		}
 	}
 	return all
@@ -78,9 +114,6 @@ var globals = sync.OnceValue(scanGlobals)
 //go:nocheckptr
 func scanGlobals() map[errorWords]*errorWords {
 	m := lastModule
-	if !m.data.has(unsafe.Pointer(&inData)) || !m.bss.has(unsafe.Pointer(&inBSS)) {
-		return nil
-	}
 	const size, step = unsafe.Sizeof(errorWords{}), unsafe.Sizeof(uintptr(0))
 	places := map[errorWords]*errorWords{}
 	for _, s := range []segment{m.data, m.bss} {
@@ -99,6 +132,9 @@ func scanGlobals() map[errorWords]*errorWords {
 //
 //go:norace
 func isGlobal(err error) bool {
+	if !linked() {
+		return true // so that two errors are never taken for the same
+	}
 	words := *(*errorWords)(unsafe.Pointer(&err))
 	if base, _, _ := findObject(words[1], 0, 0); base == 0 {
 		return true

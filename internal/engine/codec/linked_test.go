@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 	"reflect"
+	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 	"unsafe"
@@ -63,7 +65,7 @@ func TestWhatNeedsTheRuntime(t *testing.T) {
 			l.NewScratch().Copy(unsafe.Pointer(copied), unsafe.Pointer(&c.state))
 			return nil
 		}()
-		if linked || c.portable {
+		if linked() || c.portable {
 			if err != nil || !c.faithful(*copied) {
 				t.Errorf("%s: copy %+v, error %v", name, copied, err)
 			}
@@ -71,7 +73,7 @@ func TestWhatNeedsTheRuntime(t *testing.T) {
 			t.Errorf("%s: error %v, expected a refusal", name, err)
 		}
 	}
-	if err := holderLayout(t).Confined(); (err == nil) != linked {
+	if err := holderLayout(t).Confined(); (err == nil) != linked() {
 		t.Errorf("Confined of a graph type: %v", err)
 	}
 	if flat, _ := Of(reflect.TypeFor[[]string](), nil); flat.Confined() != nil {
@@ -90,7 +92,16 @@ func TestStranded(t *testing.T) {
 		t.Errorf("with a pointer into the original: %q", what)
 	}
 	yielded.At = new(int)
-	if what := l.Stranded(unsafe.Pointer(&yielded)); linked && what != "" {
+	if what := l.Stranded(unsafe.Pointer(&yielded)); linked() && what != "" {
 		t.Errorf("with a pointer to another object: %s", what)
+	}
+}
+
+// Every release of Go so far answers the questions of linked.go. If a later one does not, only some states are refused.
+func TestTheRuntimeAnswers(t *testing.T) {
+	info, _ := debug.ReadBuildInfo()
+	isPure := func(s debug.BuildSetting) bool { return s.Key == "-tags" && strings.Contains(s.Value, "purego") }
+	if want := !slices.ContainsFunc(info.Settings, isPure); linked() != want {
+		t.Errorf("linked() = %t with %s", linked(), info.GoVersion)
 	}
 }

@@ -22,7 +22,7 @@ func MadeLocal() bool { return madeLocal.Load() }
 // Confined returns an error if no encoding of this layout may be read by another process. Without the linker's table,
 // two processes may give different types the same ID.
 func (l *Layout) Confined() error {
-	if linked || l.graph == nil {
+	if l.graph == nil || linked() {
 		return nil
 	}
 	return errors.New("a state with maps, pointers or interfaces cannot be checkpointed or distributed; " + linkedRemedy)

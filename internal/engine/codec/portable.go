@@ -1,13 +1,13 @@
-//go:build !gc || go1.28 || purego
+//go:build !gc || purego
 
 package codec
 
 import "reflect"
 
-// This file replaces linked.go for releases of Go that were not tested. Code that needs an answer from the runtime
-// tests linked, and refuses the value.
+// This file replaces linked.go for other compilers, and with the tag purego. Code that needs an answer from the runtime
+// calls linked, and refuses the value.
 
-const linked = false
+func linked() bool { return false }
 
 func linkedTypes() map[uint64][]reflect.Type { return nil }
 

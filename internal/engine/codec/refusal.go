@@ -19,8 +19,8 @@ func (r *Refusal) Error() string {
 		len(r.Problems), strings.Join(r.Problems, "\n  "))
 }
 
-// linkedRemedy ends the refusals of a build with portable.go.
-const linkedRemedy = "build with Go 1.26 or 1.27 (see GOTOOLCHAIN) and without the tag purego"
+// linkedRemedy ends the refusals of a program whose runtime cannot be asked: see linked.
+const linkedRemedy = "build with Go 1.26 (see GOTOOLCHAIN) and without the tag purego"
 
 // catch, which must be deferred, turns a panic with a *Refusal into an error.
 func catch(err *error) {

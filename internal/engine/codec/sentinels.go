@@ -60,7 +60,7 @@ func (e *encoder) sentinel(n *node, err error) {
 		NoteLocal()
 	}
 	if key.number < firstMade && known != any(err) {
-		if !linked {
+		if !linked() {
 			fail(n, fmt.Sprintf("two different errors have the text %q; use one package-level error, or %s",
 				err, linkedRemedy))
 		}
@@ -76,7 +76,7 @@ func (e *encoder) sentinel(n *node, err error) {
 func (e *encoder) keyOf(n *node, err error) errorKey {
 	switch {
 	case reflect.TypeOf(err) != sentinelType:
-		if !linked {
+		if !linked() {
 			fail(n, fmt.Sprintf("the error %q may or may not be package-level; store a code or a package-level "+
 				"result of errors.New, or %s", err, linkedRemedy))
 		}

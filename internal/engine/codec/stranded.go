@@ -48,7 +48,7 @@ func (l *Layout) Stranded(p unsafe.Pointer) string {
 			if start == uintptr(p) {
 				continue
 			}
-			if !linked {
+			if !linked() {
 				return "an initial state has a pointer that may be meant for its own field " + f.path +
 					", but Init yields states by value; hold that field through a pointer, or " + linkedRemedy
 			}

@@ -149,6 +149,19 @@ func (p *Probe) Asymmetry(encoded []byte, most int, isWatched bool) string {
 	return ""
 }
 
+// SameView reports whether a model has a view, in which two states are equal. The machine need not use that view.
+func SameView(m *Machine, a, b []byte) bool {
+	if m.Interpreted == nil || m.Interpreted.View == "" {
+		return false
+	}
+	w := newInterpreted(m)
+	w.by = Reductions{View: true}
+	w.LoadRaw(a)
+	first := w.Loaded()
+	w.LoadRaw(b)
+	return w.Loaded() == first
+}
+
 // TestView visits all states until it has smallView of them, or idleLevels levels have had no new view. After that it
 // visits up to alikeStates with each view. Levels matter because a view often hides a value that grows with each step.
 const smallView, idleLevels, alikeStates = 20_000, 200, 3

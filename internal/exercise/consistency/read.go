@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/mattn/go-runewidth"
+
 	"github.com/mcheck/mcheck/internal/exercise/rowtext"
 )
 
@@ -143,8 +145,11 @@ func (h *history) readRow(client string, l rowtext.Line, oneRegister bool) error
 	return nil
 }
 
+// screen measures characters. It ignores the locale, so that a file has the same verdict everywhere.
+var screen = &runewidth.Condition{StrictEmojiNeutral: true}
+
 func columnOf(l rowtext.Line, s scanner) int {
-	return l.Column + utf8.RuneCountInString(l.Text) - utf8.RuneCountInString(s.rest)
+	return l.OnScreen(l.Column+utf8.RuneCountInString(l.Text)-utf8.RuneCountInString(s.rest), screen.RuneWidth)
 }
 
 // endOf consumes the end of an operation's bar, and returns its column.

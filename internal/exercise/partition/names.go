@@ -3,6 +3,8 @@ package partition
 // This file lets the flag call the nodes as an exercise does. A story does that itself, for all of its lines.
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,9 +20,9 @@ var (
 	anyName      = rowtext.Pattern(`[\pL\pN_]+`)
 )
 
-// inModelNames rewrites a change whose names are all unlike those of the model's numbered nodes, and says in a clause
-// which node each name stands for. It leaves any other text as it is, so that a mistyped name is still an error.
-func (c Change) inModelNames(nodes []string) (renamed, legend string, err error) {
+// inModelNames rewrites a change whose names are all unlike those of the model's numbered nodes, and returns
+// the node that each name stands for. It leaves any other text as it is, so that a mistyped name is still an error.
+func (c Change) inModelNames(nodes []string) (renamed string, meant map[string]string, err error) {
 	names := slices.DeleteFunc(c.Names(), func(name string) bool { return strings.HasPrefix(name, Proposer) })
 	var family []string
 	for _, node := range nodes {
@@ -31,28 +33,37 @@ func (c Change) inModelNames(nodes []string) (renamed, legend string, err error)
 		count := len(names)
 		names = slices.DeleteFunc(names, func(name string) bool { return find([]string{node}, name) == 0 })
 		if len(names) == count {
-			return c.Text, "", nil // an unknown name may mean this node, such as the coordinator
+			return c.Text, nil, nil // an unknown name may mean this node, such as the coordinator
 		}
 	}
 	slices.Sort(names)
 	names = slices.Compact(names)
 	places := c.places(names, family)
 	if places == nil {
-		return c.Text, "", nil
+		return c.Text, nil, nil
 	}
-	var pairs []string
+	meant = map[string]string{}
 	for k, name := range names {
 		if places[k] >= len(family) {
-			return "", "", unknown(name, nodes)
+			return "", nil, unknown(name, nodes)
 		}
-		pairs = append(pairs, name+" is "+family[places[k]])
+		meant[name] = family[places[k]]
 	}
-	return anyName().ReplaceAllStringFunc(rowtext.Expand(rowtext.Plain(c.Text)), func(word string) string {
-		if k := slices.Index(names, word); k >= 0 {
-			return family[places[k]]
-		}
-		return word
-	}), text.Series(pairs, "and"), nil
+	return Partition{meant: meant}.ToModel(rowtext.Expand(rowtext.Plain(c.Text))), meant, nil
+}
+
+// ToModel replaces the names that the partition gives the nodes by those of the model.
+func (p Partition) ToModel(text string) string {
+	return anyName().ReplaceAllStringFunc(text, func(word string) string { return cmp.Or(p.meant[word], word) })
+}
+
+// legendOf returns a clause that says which node each name stands for.
+func legendOf(meant map[string]string) string {
+	var pairs []string
+	for _, name := range slices.Sorted(maps.Keys(meant)) {
+		pairs = append(pairs, name+" is "+meant[name])
+	}
+	return text.Series(pairs, "and")
 }
 
 // places returns the position of each of some sorted names among the model's, or nil if they are not an exercise's own.

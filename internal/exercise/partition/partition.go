@@ -15,9 +15,10 @@ import (
 
 // Partition divides the nodes, or breaks some of their links. The zero value is a whole network.
 type Partition struct {
-	Sides   [][]string // nil if it is partial
-	Roaming []string   // the nodes that Sides omits; each is on one side, which may be any
-	Legend  string     // a clause that gives the model's name for each of the user's own; it may be empty
+	Sides   [][]string        // nil if it is partial
+	Roaming []string          // the nodes that Sides omits; each is on one side, which may be any
+	Legend  string            // a clause that gives the model's name for each of the user's own; it may be empty
+	meant   map[string]string // the same, by the user's name
 	side    map[string]int
 	links   *links // nil unless it is partial
 }

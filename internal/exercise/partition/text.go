@@ -94,16 +94,16 @@ func (c Change) Read(nodes, roaming []string) (p Partition, err error) {
 	if c.Text == "" {
 		return p, nil
 	}
-	text, legend := c.Text, ""
+	text, meant := c.Text, map[string]string(nil)
 	if c.ownNames {
-		if text, legend, err = c.inModelNames(nodes); err != nil {
+		if text, meant, err = c.inModelNames(nodes); err != nil {
 			return p, c.Locate(err)
 		}
 	}
 	if p, err = Read(text, nodes, roaming); err == nil && c.strict && p.Partial() {
 		err = p.links.checkArrows()
 	}
-	p.Legend = legend
+	p.Legend, p.meant = legendOf(meant), meant
 	return p, c.Locate(err)
 }
 

@@ -55,10 +55,27 @@ func expandTabs(text string, tab int) string {
 	return b.String()
 }
 
+// OnScreen converts a column of the line, which counts characters, to the column in which an editor shows it. The
+// function cells says how wide a character is.
+func (l Line) OnScreen(column int, cells func(rune) int) int {
+	characters, shown := 0, 0
+	for _, r := range l.typed {
+		switch {
+		case characters >= column:
+		case r == '\t':
+			characters, shown = characters+l.tab-characters%l.tab, shown+l.tab-shown%l.tab
+		case plain(r) >= 0:
+			characters, shown = characters+1, shown+cells(r)
+		}
+	}
+	return shown + column - characters
+}
+
 // layOut returns the lines that have content. It sets Number, Whole, Label and Comment.
 func (r *reader) layOut(text string) (lines []Line) {
 	above := ""
 	for k, raw := range strings.Split(text, "\n") {
+		typed := raw
 		raw = Plain(raw)
 		if fence().MatchString(raw) {
 			continue
@@ -82,6 +99,7 @@ func (r *reader) layOut(text string) (lines []Line) {
 			continue
 		default:
 			l.Whole = expandTabs(l.Whole, cmp.Or(r.TabWidth, 8))
+			l.typed, l.tab = subscript().ReplaceAllString(markup.Replace(typed), "$1"), cmp.Or(r.TabWidth, 8)
 			unlabel(&l)
 		}
 		if !l.isAuthorsComment() && r.direct(l) {

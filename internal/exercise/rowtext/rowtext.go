@@ -85,6 +85,9 @@ type Line struct {
 	Comment  bool   // it is a remark that begins with "#"
 	IsTitle  bool   // it is a remark that precedes the run
 	Framed   bool   // it was taken for a row of a table, so Whole lacks its bars
+
+	typed string // Whole with its own characters and tabs
+	tab   int    // the distance between tab stops
 }
 
 // LineError is an error about a line.

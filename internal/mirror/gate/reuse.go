@@ -2,9 +2,9 @@ package gate
 
 import (
 	"context"
-	"os/exec"
 
 	"github.com/mcheck/mcheck/catalog"
+	"github.com/mcheck/mcheck/internal/base/child"
 	"github.com/mcheck/mcheck/internal/check/reuse"
 	"github.com/mcheck/mcheck/internal/prove/allsizes"
 )
@@ -24,8 +24,8 @@ func (req Request) solveBuiltIn(ctx context.Context, e *catalog.Entry) (*Grant, 
 		key.Inputs = append(key.Inputs, d.Identity())
 	}
 	for _, solver := range []string{"z3", "cvc5"} { // a result names its solvers
-		path, _ := exec.LookPath(solver)
-		key.Inputs = append(key.Inputs, path)
+		version, _ := child.Command(ctx, solver, "--version").Output() // empty if it is missing or broken
+		key.Inputs = append(key.Inputs, string(version))
 	}
 	solve := func() (*allsizes.Summary, error) {
 		g, err := req.solve(ctx, e, nil)

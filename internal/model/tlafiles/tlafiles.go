@@ -66,6 +66,7 @@ type Files struct {
 	Paths      []string         // from which the modules were read
 	Opened     []string         // every path of the operating system that loading tried to read, also of data
 	Trivial    error            // names a constantly false part of the specification, which TLC rejects
+	Dropped    string           // says why a reduction was taken out of the configuration; it may be empty
 	TwoTexts   error            // says that a PlusCal algorithm and its translation differ, and either may be meant
 	// Conclude evaluates the postconditions, if there are Postconditions, after a search with the given counts.
 	Conclude       func(generated, walks uint64) ([]Conclusion, Counts)

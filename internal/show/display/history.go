@@ -17,6 +17,8 @@ type History struct {
 	Spec   history.Specification
 	Result *history.Result
 	Next   []Command
+	// Input says how the file was read, such as how many lines were skipped.
+	Input []string
 	// Initial is an initial value of the registers, as JSON, that removes the violation; empty if none is known.
 	Initial string
 	// Explanation is the result of history.Explain, if that was called.
@@ -84,6 +86,9 @@ func HistoryText(w io.Writer, h History) error {
 			value := shortened(h.Initial, operationText)
 			p.Entry("initial value", fmt.Sprintf("the history holds if registers start at %s; use --initial", value))
 		}
+	}
+	for _, note := range h.Input {
+		p.Entry("input", note)
 	}
 	p.Next(h.Next)
 	return p.Err
@@ -215,6 +220,7 @@ type historyObject struct {
 	Order       []operationObject   `json:"order,omitempty"`
 	Cause       string              `json:"cause,omitempty"`
 	Note        string              `json:"note,omitempty"`
+	Input       []string            `json:"input_notes,omitempty"`
 	Anomaly     *anomalyObject      `json:"anomaly,omitempty"`
 	Initial     json.RawMessage     `json:"holds_with_initial,omitempty"`
 }
@@ -231,7 +237,7 @@ type operationObject struct {
 func HistoryJSON(w io.Writer, h History) error {
 	r := h.Result
 	out := historyObject{Verdict: r.Verdict, Consistency: r.Consistency, Spec: h.Spec.Name, Operations: r.Operations, Limit: r.Limit}
-	out.Anomaly, out.Initial = anomalyJSON(r.Anomaly), json.RawMessage(h.Initial)
+	out.Anomaly, out.Initial, out.Input = anomalyJSON(r.Anomaly), json.RawMessage(h.Initial), h.Input
 	if c := r.Conflict; c != nil {
 		out.Instead, out.Cause, out.Note = h.instead(), c.Cause, r.Note
 		out.Complete = h.Explanation.Complete

@@ -15,10 +15,18 @@ func Repeats(v *explorer.Behaviour) string {
 	case v.Lasso.Back == nil:
 		return fmt.Sprintf("the system stays in state %d forever", last)
 	case first == last:
-		return fmt.Sprintf("state %d repeats forever", last)
+		return fmt.Sprintf("state %d repeats forever", last) + upTo(v.Lasso.View)
 	default:
-		return fmt.Sprintf("states %d to %d repeat forever", first, last)
+		return fmt.Sprintf("states %d to %d repeat forever", first, last) + upTo(v.Lasso.View)
 	}
+}
+
+// upTo qualifies a loop that closes only in a view. It is empty if there is none.
+func upTo(view string) string {
+	if view == "" {
+		return ""
+	}
+	return ", up to the " + view
 }
 
 // lasso writes how a behaviour continues forever, and why that is fair. The run may be the zero value.

@@ -23,6 +23,8 @@ type Replay struct {
 	Back string
 	// Ranks names numbers, such as terms, that may be higher after Back. It is empty if the state recurs exactly.
 	Ranks string
+	// View names the VIEW in which the state recurs, if it does not recur exactly.
+	View string
 	// Excluded names the constraint that excludes the last state; empty if none does.
 	Excluded string
 	// Witness is a property that is shown where Violated names it.
@@ -104,7 +106,7 @@ func (p *Printer) replayed(r *Replay, k int) {
 			if r.Ranks != "" {
 				back += "; the " + r.Ranks + " may grow in each round"
 			}
-			p.Hanging("  *  ", back, 9)
+			p.Hanging("  *  ", back+upTo(r.View), 9)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
+	"github.com/mcheck/mcheck/internal/base/text"
 )
 
 // DOT writes the figure for Graphviz, with every position fixed. Each line of text is a node. The other shapes form
@@ -26,7 +27,7 @@ func (f Figure) DOT(w io.Writer) error {
 		size := min(0.85*t.Size, box.W/(courierWidth*float64(max(1, utf8.RuneCountInString(t.Text)))))
 		fmt.Fprintf(&nodes, `  t%d [pos="%s,%s", width=%.4f, fontsize=%s, fontcolor=%q, label="%s\l"];`+"\n",
 			k, number(box.X+box.W/2), number(f.Height-box.Y-box.H/2), box.W/pointsPerInch, number(size),
-			hex(t.Color), dotEscapes.Replace(safe.Line(t.Text)))
+			hex(t.Color), text.EscapeDOTString(safe.Line(t.Text)))
 	}
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "digraph figure {\n  graph [layout=nop2, notranslate=true, bb=\"0,0,%s,%s\", dpi=144];\n",
@@ -41,9 +42,6 @@ const (
 	pointsPerInch = 72
 	courierWidth  = 0.6 // of each character, in ems
 )
-
-// dotEscapes keeps Graphviz from interpreting the text of a label.
-var dotEscapes = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "&", "&amp;")
 
 // xdot returns the operations that draw a shape; see https://graphviz.org/docs/outputs/canon/#xdot.
 func (f Figure) xdot(shape Shape) string {

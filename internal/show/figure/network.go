@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"math"
 	"strings"
+
+	"github.com/mcheck/mcheck/internal/base/text"
 )
 
 // Network is a set of nodes, of which some reach others.
@@ -37,7 +39,7 @@ func (n Network) DOT(layout string) []byte {
 	fmt.Fprintf(&b, "digraph network {\n\tlayout=%s; mindist=0.4; pack=24; packmode=array_i9\n", layout)
 	b.WriteString("\tnode [shape=circle]\n")
 	for k, name := range n.Nodes {
-		fmt.Fprintf(&b, "\tn%d [label=%q]\n", k, name)
+		fmt.Fprintf(&b, "\tn%d [label=\"%s\"]\n", k, text.EscapeDOTString(name))
 	}
 	for _, l := range n.links() {
 		direction := "forward"

@@ -3,7 +3,9 @@ package toolchain
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 )
 
 // A group is a set of patches that is applied or left out together.
@@ -50,6 +52,30 @@ func without(parts []part, omitted ...group) (all patch) {
 		}
 	}
 	return all
+}
+
+// fittingPoints leaves out the switching points of each file that a later release of Go has reorganised, so that one
+// renamed function does not cost all of them. It describes what is lost.
+func fittingPoints(parts []part, goroot string) (fitting []part, lost string) {
+	source, misfits := newTree(goroot), map[string]bool{}
+	for _, p := range parts {
+		for _, e := range p.patch.edits {
+			if p.group == pointsGroup && source.plan(e) != nil {
+				misfits[e.file] = true
+			}
+		}
+	}
+	for _, p := range parts {
+		if p.group == pointsGroup {
+			p.patch.edits = slices.DeleteFunc(slices.Clone(p.patch.edits), func(e edit) bool { return misfits[e.file] })
+		}
+		fitting = append(fitting, p)
+	}
+	if len(misfits) > 0 {
+		files := strings.Join(slices.Sorted(maps.Keys(misfits)), ", ")
+		lost = fmt.Sprintf("the edits of Go do not fit %s: %s", files, losses[pointsGroup])
+	}
+	return fitting, lost
 }
 
 // mostGroups applies the harness with as many of the optional groups as fit. It describes those that do not.

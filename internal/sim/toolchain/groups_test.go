@@ -3,6 +3,7 @@ package toolchain
 import (
 	"errors"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -51,5 +52,19 @@ func TestTheHarnessCompilesWithoutTheOptionalGroups(t *testing.T) {
 	out := run(t, nil, build(t, s, "test", "-c", "-vet=off", "./testdata/probe"))
 	if !strings.Contains(out, "deterministic: true") {
 		t.Errorf("the program printed %q", out)
+	}
+}
+
+func TestARenamedFunctionCostsOnlyThePointsOfItsFile(t *testing.T) {
+	goroot := t.TempDir()
+	for _, name := range []string{"same", "renamed"} {
+		if err := writeFile(filepath.Join(goroot, "src", name+".go"), []byte("package p\nfunc "+name+"() {}\n")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	edits := []edit{{"renamed.go", "", "", importSys}, {"renamed.go", "old", "", "x()"}, {"same.go", "same", "", "x()"}}
+	parts, lost := fittingPoints([]part{{pointsGroup, patch{edits: edits}}}, goroot)
+	if !slices.Equal(parts[0].patch.edits, edits[2:]) || !strings.Contains(lost, "do not fit renamed.go:") {
+		t.Errorf("kept %v, and said %q", parts[0].patch.edits, lost)
 	}
 }

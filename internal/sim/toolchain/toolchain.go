@@ -150,13 +150,16 @@ func prepare(ctx context.Context, o Options, parts []part) (*Setup, error) {
 	var harnessErr error
 	if o.Net {
 		var full *Setup
-		var missing string
+		var missing, lost string
+		if in.compare(newest) > 0 {
+			parts, lost = fittingPoints(parts, in.GOROOT)
+		}
 		missing, harnessErr = mostGroups(parts, func(p patch) (err error) {
 			full, err = plain.edited(ctx, in, p)
 			return err
 		})
 		if harnessErr == nil {
-			full.Net, full.Missing = true, missing
+			full.Net, full.Missing = true, cmp.Or(missing, lost)
 			full.toolexec, err = toolexec(flagValue(in.GOFLAGS, "toolexec"))
 			return full, err
 		}

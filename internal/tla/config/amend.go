@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mcheck/mcheck/internal/base/safe"
@@ -141,14 +140,14 @@ func readsVariable(spec *ir.Spec, name, value string) bool {
 		new(ir.Analysis).Def(spec.Names[name]).Level != ir.ConstantLevel
 }
 
-// onlyResizes reports whether flags add no formula, and set constants only to integers.
-func onlyResizes(q tlafiles.Questions, values map[string]string) bool {
-	for _, value := range values {
-		if _, err := strconv.Atoi(strings.TrimSpace(value)); err != nil {
-			return false
-		}
+// Without returns the configuration without the statements that begin with some keywords.
+func (c *Config) Without(keywords ...string) *source.File {
+	text := c.File.Text
+	for _, keyword := range keywords {
+		at := c.statements[keyword]
+		text = blank(text, at.Start, at.End)
 	}
-	return q.Spec+q.Init+q.Next == "" && len(slices.Concat(q.Invariants, q.Properties, q.Constraints, q.Reach)) == 0
+	return &source.File{Name: c.File.Name, Text: text}
 }
 
 // splitBy returns the specification of which flags replace only the initial predicate or only the next-state action.
@@ -249,9 +248,6 @@ func Amend(file *source.File, q tlafiles.Questions, spec *ir.Spec) (*source.File
 	}
 	if invalid != nil {
 		return nil, invalid
-	}
-	if !onlyResizes(q, values) {
-		drop("SYMMETRY", "VIEW") // they are sound for the configuration's own formulas, and nothing checks them for others
 	}
 	if q.NoDeadlock || len(q.Reach) > 0 && file.Text == "" {
 		drop("CHECK_DEADLOCK")

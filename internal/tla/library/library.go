@@ -115,10 +115,9 @@ var refused = map[string]string{
 	"CSV":           "CSVWrite CSVWriteRecord CSVRead CSVRecords",
 	"SVG": "SVGElem Line Circle Rect Text Image Group Svg SVGDoc SVGElemToString NodeOfRingNetwork " +
 		"NodesOfDirectedMultiGraph PointOnLine SVGSerialize",
-	"GraphViz":     "DotDiGraph",
-	"Statistics":   "ChiSquare",
-	"VectorClocks": "CausalOrder",
-	"Apalache":     "Gen",
+	"GraphViz":   "DotDiGraph",
+	"Statistics": "ChiSquare",
+	"Apalache":   "Gen",
 }
 
 // val abbreviates the signatures of the implementations.

@@ -1,7 +1,8 @@
 package pluscal
 
 // This file finds the places that pcal.trans translates wrongly. The translation here is the same, so that mcheck and
-// TLC agree about a file. Unless mcheck runs in place of TLC, it refuses such an algorithm.
+// TLC agree about a file. Unless mcheck runs in place of TLC, it refuses such an algorithm,
+// or compares the verdict with that of a correct translation.
 
 import (
 	"slices"
@@ -14,6 +15,7 @@ import (
 type pitfall struct {
 	fault
 	ofFairness bool
+	ofTailCall bool // options.repair translates it correctly
 }
 
 // capture returns the fault of a with statement in a macro, if an argument replaces its variable.
@@ -61,20 +63,23 @@ func (a *algorithm) reached(calls []*stmt) (first []*stmt) {
 
 // findPitfalls runs before calls are rewritten.
 func (a *algorithm) findPitfalls(units []*unit) {
-	add := func(f *fault, ofFairness bool) {
-		if f != nil && !slices.Contains(a.pitfalls, pitfall{*f, ofFairness}) {
-			a.pitfalls = append(a.pitfalls, pitfall{*f, ofFairness})
+	add := func(f *fault, kind pitfall) {
+		if f == nil {
+			return
+		}
+		if kind.fault = *f; !slices.Contains(a.pitfalls, kind) {
+			a.pitfalls = append(a.pitfalls, kind)
 		}
 	}
 	for _, u := range units {
-		walk(u.body, func(s *stmt) { add(s.captured, false) })
+		walk(u.body, func(s *stmt) { add(s.captured, pitfall{}) })
 	}
 	for _, u := range a.processes {
 		fair := a.option != "nof" && (u.fairness != "" || among(a.option, "wf sf"))
 		for _, call := range a.reached(callsIn(u)) {
 			if fair && call.calledAt != "" && !slices.Contains(u.calls, call.name) {
 				add(faultAt(call.pos, "gives process %s no fairness in procedure %s, because a macro calls it; "+
-					"move the call out of the macro", u.name, call.name), true)
+					"move the call out of the macro", u.name, call.name), pitfall{ofFairness: true})
 			}
 		}
 	}
@@ -84,9 +89,9 @@ func (a *algorithm) findPitfalls(units []*unit) {
 		nested := a.reached(slices.DeleteFunc(callsIn(u), isTail))
 		recursive := slices.ContainsFunc(nested, func(s *stmt) bool { return s.name == u.name })
 		for _, call := range callsIn(u) {
-			if recursive && u.params != nil && isTail(call) && call.name != u.name {
+			if recursive && !a.repair && u.params != nil && isTail(call) && call.name != u.name {
 				add(faultAt(call.pos, "does not restore the parameters of the recursive procedure %s after this "+
-					"call and return; give the return a label", u.name), false)
+					"call and return; give the return a label", u.name), pitfall{ofTailCall: true})
 			}
 		}
 	}
@@ -101,6 +106,12 @@ func (a Algorithm) Pitfalls(properties bool) (all []*source.Error) {
 		}
 	}
 	return all
+}
+
+// Repairable reports whether the algorithm has pitfalls, and Reader.Repair would remove all of them.
+func (a Algorithm) Repairable(properties bool) bool {
+	stays := func(p pitfall) bool { return !p.ofTailCall && (properties || !p.ofFairness) }
+	return a.Pitfalls(properties) != nil && !slices.ContainsFunc(a.pitfalls, stays)
 }
 
 // pitfallsOf returns those of an algorithm whose translation is in its file. That shows whether the translator's

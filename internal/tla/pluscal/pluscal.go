@@ -46,6 +46,7 @@ type options struct {
 	noDoneDisjunct bool
 	label          bool // missing labels are added
 	termination    bool
+	repair         bool   // see Reader.Repair
 	given          string // those of the command line, which the others override
 }
 

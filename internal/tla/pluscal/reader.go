@@ -22,6 +22,9 @@ type Reader struct {
 	Legacy bool
 	// Unsure makes it also translate an algorithm that may or may not be newer than its translation.
 	Unsure bool
+	// Repair makes it translate every algorithm, and restore the caller's parameters in a call before a return, which
+	// pcal.trans fails to do.
+	Repair bool
 	// Algorithms lists those of the modules that were parsed.
 	Algorithms []Algorithm
 }
@@ -106,7 +109,7 @@ func (r *Reader) Parse(file *source.File) (*syntax.Module, error) {
 		a.Status = Check(file.Text)
 	}
 	missing := s.found && s.empty() && !isOwnSpec(file)
-	tried := r.Unsure && a.Unsure(true)
+	tried := r.Unsure && a.Unsure(true) || r.Repair && s.found
 	outdated := a.Status == Stale || a.Status == StaleFairness
 	if r.Legacy || !missing && !outdated && !tried {
 		if !s.empty() && (a.Status == Current || a.Status == OtherFairness) {
@@ -114,7 +117,7 @@ func (r *Reader) Parse(file *source.File) (*syntax.Module, error) {
 		}
 		return syntax.Parse(file)
 	}
-	o.label = o.label || tried // the translator may have had this option
+	o.repair, o.label = r.Repair, o.label || tried // the translator may have had this option
 	t, err := translate(file, tokens, o)
 	if err != nil {
 		return nil, err

@@ -347,6 +347,11 @@ func (j *jumps) call(s *stmt, next string) []*stmt {
 				targets = append(targets, restored(name))
 			}
 		}
+		for _, name := range names(j.of.params) {
+			if tail && j.repair {
+				targets = append(targets, restored(name))
+			}
+		}
 	}
 	for k, p := range to.params {
 		targets = append(targets, binding{name: p.name, val: s.exprs[k]})

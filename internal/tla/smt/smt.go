@@ -38,6 +38,8 @@ type Problem struct {
 
 // Options says how to run the solver.
 type Options struct {
+	// HasStart, if set, looks for constants and a state that satisfy the assumptions and Init, if no solver finds any.
+	HasStart func() bool
 	// Solver is "z3" or "cvc5". By default those on the PATH are tried in this order.
 	Solver string
 	// Timeout limits one run of a solver, in CPU time on Linux. An obligation may take several runs. The default is

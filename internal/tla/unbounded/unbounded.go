@@ -141,7 +141,7 @@ func options(req allsizes.Request) smt.Options {
 
 // first adds the options that concern only the proof of the module as it is written. A violation is recorded in r.
 func first(ctx context.Context, s searcher, opts smt.Options, r *allsizes.Result) smt.Options {
-	opts.Partial = s.req.Partial
+	opts.Partial, opts.HasStart = s.req.Partial, func() bool { return hasStart(s.module, r) }
 	for _, each := range s.req.Select {
 		opts.Select = append(opts.Select, smt.Selector(each))
 	}

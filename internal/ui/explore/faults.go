@@ -110,10 +110,8 @@ func (h withheld) assumed() string {
 	return " The search kept your faults: " + strings.Join(parts, "; ") + "."
 }
 
-// Mark writes the faults into a trace, and returns the changes of its network. If a node goes down in a step in which
-// the model crashes and restarts it, that step is called a crash, as narrate in page/outages.js calls it.
-func (f Faults) Mark(trace []explorer.Step) (changes []display.NetworkChange) {
-	var nodes []string
+// nodesIn lists the nodes that a trace shows.
+func nodesIn(trace []explorer.Step) (nodes []string) {
 	for _, step := range trace {
 		nodes = append(nodes, step.Node)
 		for _, m := range step.InFlight {
@@ -127,7 +125,13 @@ func (f Faults) Mark(trace []explorer.Step) (changes []display.NetworkChange) {
 		slices.Sort(nodes)
 		nodes = slices.Compact(nodes)
 	}
-	nodes = slices.DeleteFunc(nodes, func(name string) bool { return name == "" })
+	return slices.DeleteFunc(nodes, func(name string) bool { return name == "" })
+}
+
+// Mark writes the faults into a trace, and returns the changes of its network. If a node goes down in a step in which
+// the model crashes and restarts it, that step is called a crash, as narrate in page/outages.js calls it.
+func (f Faults) Mark(trace []explorer.Step) (changes []display.NetworkChange) {
+	nodes := nodesIn(trace)
 	var before withheld
 	for k := range trace {
 		step, now := &trace[k], f.at(k)

@@ -42,7 +42,7 @@ func TestOnwardLimit(t *testing.T) {
 	}
 }
 
-// TestSavedFaults checks that a saved run has the faults up to its last state, and that malformed ones are refused.
+// TestSavedFaults checks that a saved run has the faults up to its last state, and that wrong ones are refused.
 func TestSavedFaults(t *testing.T) {
 	s := explore.NewService(models.All())
 	r := after(t, s, explore.Request{Model: "twopc", Stage: true}, "RMPrepare(r1)")
@@ -52,7 +52,7 @@ func TestSavedFaults(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return explore.SavedFaults(saved)
+		return s.SavedFaults(explore.Request{Model: "twopc"}, saved)
 	}
 	text := answer(t, s, r).Saved
 	if got, err := read(text); err != nil || !slices.Equal(got.Down, []explore.Outage{{Node: "TM", From: 1}}) {
@@ -60,6 +60,15 @@ func TestSavedFaults(t *testing.T) {
 	}
 	if _, err := read(strings.Replace(text, `"from":1`, `"from":"one"`, 1)); err == nil {
 		t.Error("a state that is no number was accepted")
+	}
+	for edited, want := range map[string]string{
+		`"node":"r1","from":0`: "they rule out step 1, RMPrepare(r1)", `"node":"r9","from":1`: `no node "r9"`,
+		`"node":"r2","from":0`: "", // it has no part in the run
+	} {
+		_, err := read(strings.Replace(text, `"node":"TM","from":1`, edited, 1))
+		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("with %s down: got %v, want %q", edited, err, want)
+		}
 	}
 }
 
