@@ -54,8 +54,10 @@ func arrange(events []event) (note string, err error) {
 		note = "events were sorted by time, which differs from the line order"
 	case touch(events):
 		note = "events of different clients with equal times are treated as concurrent; add an index field to order them"
+		// Several recorders, or an index that begins again, show that files were joined, whose lines have no common order.
+		isJoined := slices.ContainsFunc(events, func(e event) bool { return e.Recorder != "" || e.index != nil })
 		for k := range events {
-			events[k].tied = true
+			events[k].tied = !isJoined
 		}
 	}
 	return note, nil

@@ -17,8 +17,9 @@ type skippedLine struct {
 
 var (
 	// anyProcess and anyType match the fields of an event in any notation.
-	anyProcess = regexp.MustCompile(`(?i)\bprocess\W{0,2}[:=\s]\W{0,3}(\w*)`)
+	anyProcess = regexp.MustCompile(`(?i)\bprocess(?:\W{0,2}[:=]|\s+\d)`)
 	anyType    = regexp.MustCompile(`(?i)\btype\W{1,8}(?:invoke|ok)\b`)
+	ednProcess = regexp.MustCompile(`:process\s+(\d+)`)
 	// eventWord matches the types that a log does not also use as its levels.
 	eventWord = regexp.MustCompile(`(?i)\b(?:invoke|ok)\b`)
 	anyWord   = regexp.MustCompile(`[\w-]+`)
@@ -69,10 +70,12 @@ func likeEvents(events []event) func(text string) bool {
 // likeEventOfLog returns such a test for a Jepsen log, whose analysis repeats the events of its clients in EDN.
 func likeEventOfLog(clients map[string]bool) func(text string) bool {
 	return func(text string) bool {
-		m := anyProcess.FindStringSubmatch(text)
-		if m == nil || !anyType.MatchString(text) {
+		if !anyType.MatchString(text) {
 			return false
 		}
-		return !clients[m[1]] || !strings.Contains(text, ":process")
+		if m := ednProcess.FindStringSubmatch(text); m != nil {
+			return !clients[m[1]]
+		}
+		return anyProcess.MatchString(text)
 	}
 }

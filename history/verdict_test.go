@@ -248,7 +248,7 @@ func TestTouching(t *testing.T) {
 		name, history string
 		want          history.Verdict
 	}{
-		{"joined", write + read0, history.Holds},
+		{"joined, or in order with a coarse clock", write + read0, history.Unknown},
 		{"joined in the other order", read0 + write, history.Holds},
 		{"two recorders", with(write+read0, a, a, b, b), history.Holds},
 		{"one recorder", with(write+read0, a, a, a, a), history.Violated},

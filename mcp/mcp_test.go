@@ -180,9 +180,9 @@ func TestShorten(t *testing.T) {
 		return `{"verdict": "violated", "violation": {"trace": [` + strings.Join([]string{step, step, step}, ", ") + `]}}`
 	}
 	for size, states := range map[int]int{10: 3, most / 2: 2} {
-		text, err := shorten([]byte(answer(size)))
-		if err != nil || strings.Count(text, `"action":"A"`) != 3 || strings.Count(text, `"state":{`) != states {
-			t.Errorf("of a trace with states of %d bytes %d are left, want %d; %v", size, strings.Count(text, `"state":{`), states, err)
+		text := shorten(answer(size))
+		if strings.Count(text, `"action":"A"`) != 3 || strings.Count(text, `"state":{`) != states {
+			t.Errorf("of a trace with states of %d bytes %d are left, want %d", size, strings.Count(text, `"state":{`), states)
 		}
 	}
 }
