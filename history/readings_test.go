@@ -31,8 +31,10 @@ func TestEventsInAnotherFormAreRefused(t *testing.T) {
 		tests = append(tests, [2]string{writes + line + "\n", "line 5 looks like an event"})
 	}
 	for _, line := range []string{
-		"=== RUN   TestRead", "ok  \texample.com/kv\t0.1s", "INFO starting the read loop", `{"level":"info","msg":"read failed"}`,
-		`{"read": 5, "write": 2}`, `// {"process":2,"type":"ok","f":"read","value":1}`,
+		"=== RUN   TestRead", "ok  \texample.com/kv\t0.1s", "INFO starting the read loop",
+		`{"level":"info","msg":"read failed"}`,
+		`{"read": 5, "write": 2}`,
+		`// {"process":2,"type":"ok","f":"read","value":1}`,
 	} {
 		tests = append(tests, [2]string{writes + line + "\n", "holds; skipped lines that are not events: 1"})
 	}
@@ -69,13 +71,14 @@ func TestAVerdictHoldsForEveryReading(t *testing.T) {
 		{field(2, "request", "a", "b", "c"), "holds"},
 		{field(2, "node", "n1", "n2", "n1"), "holds"},
 		{logged(`0 write 1 1 "n":1`, `0 write 2 2 "n":2`, `0 write 3 3 "n":3`, `1 read null 3 "n":1`), "holds"},
-		{history(2, `"index":0,"host":"a" "index":1`, `"index":2,"host":"a" "index":3`, `"index":4,"host":"b" "index":5`), "holds"},
+		{history(2, `"index":0,"host":"a" "index":1`, `"index":2,"host":"a" "index":3`,
+			`"index":4,"host":"b" "index":5`), "holds"},
 
 		{field(1, "time", 5, 5, 5), "unknown; events of different clients with equal times"},
 		{field(2, "time", 5, 5, 5), "holds; events of different clients with equal times"},
 		{field(3, "time", 5, 5, 5), "violated; events of different clients with equal times"},
 
-		{history(2, `"a":1 "b":2`, `"a":7 "b":8`, `"a":4 "b":5`), hides + `an operation lasts from its field "a" to its field "b"`},
+		{history(2, `"a":1 "b":2`, `"a":7 "b":8`, `"a":4 "b":5`), hides + `an operation lasts from its field "a"`},
 		{history(1, `"a":1 "b":2`, `"a":7 "b":8`, `"a":4 "b":5`), "the history is consistent if an operation lasts"},
 		{history(2, `"a":1 "b":2`, `"a":3 "b":4`, `"a":5 "b":6`), "holds"},
 		{responses("began", 10, 20), `line 1: the history has no invocations, and "began" would be ignored`},

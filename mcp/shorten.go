@@ -10,8 +10,8 @@ import (
 // most is how many bytes a reply may have: agents refuse replies that take too much of their context.
 const most = 50_000
 
-// shorten bounds the reply of any tool. A JSON object stays one, without white space. If it is too large, it first loses
-// the states within its traces, and then the middle of its long lists.
+// shorten bounds the reply of any tool. A JSON object stays one, without white space. If it is too large, it first
+// loses the states within its traces, and then the middle of its long lists.
 func shorten(reply string) string {
 	var compact bytes.Buffer
 	if json.Compact(&compact, []byte(reply)) == nil {

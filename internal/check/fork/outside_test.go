@@ -25,7 +25,8 @@ func TestOnlyAProgramThatReadsNothingIsClosed(t *testing.T) {
 		{"main.go", "package main\n//go:embed main.go a.go *.tla\n", false},
 		{"main.go", "package main\n//go:embed unedited.txt [^.]*.go\n", true},
 	} {
-		if got := closed(map[string]string{"main.go": "package main\n//go:embed *.go\n", test.name: test.text}); got != test.want {
+		sources := map[string]string{"main.go": "package main\n//go:embed *.go\n", test.name: test.text}
+		if got := closed(sources); got != test.want {
 			t.Errorf("%s with %s: got %t", test.name, test.text, got)
 		}
 	}

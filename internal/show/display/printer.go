@@ -35,7 +35,6 @@ var (
 	OneLine = text.OneLine
 	Verdict = text.Verdict
 	colored = text.Colored
-	escape  = text.EscapeXML
 	series  = text.Series
 )
 

@@ -24,7 +24,8 @@ func TestTextSurvivesGraphviz(t *testing.T) {
 			line += pieces[r.IntN(len(pieces))]
 		}
 		markup, quoted := text.EscapeDOTMarkup(line), text.EscapeDOTString(line)
-		dot += fmt.Sprintf("a%d [label=<%s>]; b%[1]d [label=\"%[3]s\"]; a%[1]d -> b%[1]d [label=<%[2]s>]\n", k, markup, quoted)
+		const format = "a%d [label=<%s>]; b%[1]d [label=\"%[3]s\"]; a%[1]d -> b%[1]d [label=<%[2]s>]\n"
+		dot += fmt.Sprintf(format, k, markup, quoted)
 		want = append(want, line)
 	}
 	var svg struct {

@@ -84,7 +84,7 @@ func TestTheAnchorsFitThisToolchain(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !s.Release.in.supported() && os.Getenv("MCHECK_TEST_LATER_GO") == "" {
-		t.Skipf("%s is not supported, and must not hold up a release; set MCHECK_TEST_LATER_GO to test it", s.Release.Version())
+		t.Skipf("%s must not hold up a release; set MCHECK_TEST_LATER_GO to test it", s.Release.Version())
 	}
 	if !slices.Contains(s.tags, linkTag) {
 		t.Error("the fallback does not fit")

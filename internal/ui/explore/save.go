@@ -32,7 +32,7 @@ type savedStep struct {
 	State  machine.Value `json:"state"`
 }
 
-// SavedFaults returns the faults of a run of a model that the page has saved. It refuses faults that contradict the run.
+// SavedFaults returns the faults of a run that the page has saved. It refuses faults that contradict the run.
 func SavedFaults(s *display.Saved, e *catalog.Entry, c catalog.Constants) (f Faults, err error) {
 	if text, _ := display.SavedByPage(s); text != nil && json.Unmarshal(text, &f) != nil {
 		return f, errors.New(`field faults: expected lists "cut", "down" and "dropped" of nodes and numbers of states`)
@@ -58,7 +58,7 @@ func (s *Service) SavedFaults(r Request, saved *display.Saved) (Faults, error) {
 	return SavedFaults(saved, of.entry, of.constants)
 }
 
-// retraced returns the steps of a saved run, or nil if the model cannot take them. Whoever follows the run reports that.
+// retraced returns the steps of a saved run, or nil if the model cannot take them. Its reader reports that.
 func retraced(s *display.Saved, e *catalog.Entry, c catalog.Constants) []explorer.Step {
 	g := display.Guide(e, c)
 	if g == nil {
