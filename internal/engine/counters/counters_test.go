@@ -259,10 +259,10 @@ func TestLeaseStarves(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := guide.Returns(path, v.Lasso.Loop, v.Lasso.Back.Label); err != nil {
+	if _, err := guide.Returns(path, v.Lasso.Loop, v.Lasso.Back.Label); err != nil {
 		t.Errorf("the lasso does not replay: %v", err)
 	}
-	if guide.Returns(path, 0, v.Lasso.Back.Label) == nil {
+	if _, err := guide.Returns(path, 0, v.Lasso.Back.Label); err == nil {
 		t.Error("the lasso replays with the wrong loop")
 	}
 }
