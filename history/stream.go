@@ -60,7 +60,7 @@ func readStream(ctx context.Context, text string) ([]Operation, bool) {
 		case time > -2 || s.time >= 0 || s.extra:
 			return nil, false
 		}
-		if e.ignored != nil { // the general reader has these for every event
+		if e.ignored != nil { // only the other readings of such an event need its index and its time
 			e.index, e.stamp = s.marks()
 		}
 		if s.index >= 0 {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// The forms for progress renumber terms and forget votes. A printed trace is a run of Raft all the same: no term
+// The models for progress renumber terms and forget votes. A printed trace must still be a run of Raft: no term
 // decreases, and no vote changes within its term.
 func TestPrintedTracesKeepTheRulesOfRaft(t *testing.T) {
 	type state struct {
