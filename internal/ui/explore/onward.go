@@ -29,11 +29,14 @@ func (w *walk) onward(ctx context.Context, r Request, memory uint64) (finding, e
 	}
 	// Certifying Raft's reductions takes much longer than a search that a user will wait for.
 	opts := explorer.CheckOptions{Options: explorer.Options{Memory: memory, MaxStates: states}, NoReduction: true}
-	if opts.States, err = statesOf(trace); err != nil {
-		return finding{}, err
-	}
-	if len(trace) > 1 {
-		opts.From = behaviour.Labels(trace[1:])
+	for k, step := range trace {
+		state, err := step.State.MarshalJSON() // labels alone may fit several behaviours
+		if err != nil {
+			return finding{}, err
+		}
+		if opts.States = append(opts.States, state); k > 0 {
+			opts.From = append(opts.From, step.Label)
+		}
 	}
 	result, err := search.Once(ctx, w.entry, w.constants, opts)
 	if err != nil {

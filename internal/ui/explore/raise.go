@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/mcheck/mcheck/internal/check/behaviour"
 	"github.com/mcheck/mcheck/internal/show/display"
 )
 
@@ -26,11 +25,15 @@ func (s *Service) raise(ctx context.Context, r Request) (Request, error) {
 		return r, err
 	}
 	var saved display.Saved
-	if saved.States, err = statesOf(trace); err != nil {
-		return r, err
-	}
-	if len(trace) > 1 {
-		saved.Labels = behaviour.Labels(trace[1:])
+	for k, step := range trace {
+		state, err := step.State.MarshalJSON()
+		if err != nil {
+			return r, err
+		}
+		saved.States = append(saved.States, state)
+		if k > 0 {
+			saved.Labels = append(saved.Labels, step.Label)
+		}
 	}
 	saved.Labels = append(saved.Labels, r.Raise)
 	// The number of nodes usually comes first, and is the last thing to change.

@@ -18,8 +18,6 @@ type seeker struct {
 	states, memory uint64 // its limits
 	goal           func(*explorer.Place) bool
 	deadlocks      bool // a deadlock of the model ends it too
-	// allows restricts the steps further. It may be nil.
-	allows func(here, next *explorer.Place) bool
 
 	found   *explorer.Place
 	seen    uint64
@@ -68,7 +66,7 @@ func (s *seeker) visit(ctx context.Context, in *walks, queue []*explorer.Place) 
 				return err
 			}
 			switch s.seen = uint64(len(seen)); {
-			case s.faults.forbids(step), s.allows != nil && !s.allows(here, p):
+			case s.faults.forbids(step):
 				continue
 			case isGoal:
 				s.found = p

@@ -2,7 +2,6 @@ package explore
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"hash/crc32"
@@ -85,18 +84,6 @@ func (w *walk) traceBy(show func(*explorer.Place) (explorer.Step, error)) (trace
 		trace = append(trace, step)
 	}
 	return trace, nil
-}
-
-// statesOf returns the states of a trace. They choose among the behaviours that have its labels.
-func statesOf(trace []explorer.Step) (states []json.RawMessage, err error) {
-	for _, step := range trace {
-		state, err := step.State.MarshalJSON()
-		if err != nil {
-			return nil, err
-		}
-		states = append(states, state)
-	}
-	return states, nil
 }
 
 // A path is written as the numbers of the places that were chosen, the initial state first, and a sum of the last

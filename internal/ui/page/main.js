@@ -5,7 +5,7 @@ import { atDefaults, linkProblem, readLink, writeLink } from "./link.js";
 import { menu, minority, openMenu } from "./menus.js";
 import { applyOutage, faults, forgetOutages, noteOutage, noteResent, restoreOutages, setOutages } from "./outages.js";
 import { allVariables, clearPanels, drawHeader, drawPanels, whyIdle } from "./panels.js";
-import { downloadRun, offerQuestions, reopenQuestion, typedQuestion } from "./question.js";
+import { downloadRun, offerQuestions, typedQuestion } from "./question.js";
 import { canPartition, clearStage, drawStage, measure, moveStage } from "./stage.js";
 import { adopt, ask, constantsOf, extend, fresh, load, seek, trace, upcoming } from "./trace.js";
 
@@ -37,21 +37,14 @@ let queue = Promise.resolve();
 let queued = 0;
 /** What the page is searching for, in words. It is empty unless a search is running. */
 let searching = "";
-/** Whether the user has stopped the search for the latest question. */
-let stopped = false;
 // Times by performance.now: of the last frame, until which frames are drawn, and until which the run waits for a click.
 const times = { frame: 0, awake: 0, aiming: 0 };
 let recorded = 0; // when the address was last written
 let frame = 0;
 
-function stopSearch() {
-  stopped = true;
-  mcheck.cancel?.();
-}
-
 /** Carries out a change after those before it, and draws the result. @param {() => unknown} change */
 function act(change, problem = "") {
-  if (searching) stopSearch();
+  if (searching) mcheck.cancel?.();
   queued++;
   queue = queue.then(async () => {
     const slow = setTimeout(() => {
@@ -66,8 +59,6 @@ function act(change, problem = "") {
     } catch (error) {
       mode = "paused";
       fill($("#problem"), /** @type {Error} */ (error).message);
-      // If that fails too, the first message says enough.
-      if (searching && cover === "diagrams") await drawDiagrams().catch(() => {});
     }
     clearTimeout(slow);
     $("#busy").hidden = true;
@@ -282,11 +273,7 @@ function inquire() {
     untell();
     pause();
     searching = "the answer to your question";
-    stopped = false;
-    const view = await ask({ path: trace.here.path, question, ...faults() }).catch((error) => {
-      if (!stopped) reopenQuestion();
-      throw error;
-    });
+    const view = await ask({ path: trace.here.path, question, ...faults() });
     if (view.reached) {
       noteOutage(); // later faults belong to the steps that are now replaced
       await replaceRun(view, question.situation ? {} : faults());
@@ -417,6 +404,7 @@ function draw() {
   drawPanels(moves);
   drawStage();
   drawControls();
+  if (focused && !focused.isConnected) ($("#choices button") ?? $("#play")).focus({ preventScroll: true });
   if (mode !== "running")
     fill(
       $("#said"),
@@ -425,8 +413,7 @@ function draw() {
   if (unseen) $("#found").scrollIntoView({ block: "nearest" });
   unseen = false;
   wake();
-  moveStage(0, oldest()); // which removes a dropped message
-  if (focused && !focused.isConnected) ($("#choices button") ?? $("#play")).focus({ preventScroll: true });
+  moveStage(0, oldest());
 }
 
 /** Returns the first step whose messages are drawn: a scenario leaves out those of its earlier acts. */
@@ -481,15 +468,10 @@ function partition() {
 
 /** @param {typeof cover} name */
 function toggleCover(name) {
-  const toggle = () => {
+  act(() => {
     cover = cover === name ? "" : name;
     if (cover === "diagrams") pause(); // they take too long to draw at each step of a run
-  };
-  if (!searching) return act(toggle);
-  // Looking at the state is no move, so it must not stop the search.
-  toggle();
-  fill($("#cover"), "The diagrams are drawn when the search has ended.");
-  draw();
+  });
 }
 
 const stepBack = () => show(() => trace.at - 1);
@@ -506,15 +488,9 @@ for (const [id, click] of Object.entries({
   "#diagrams": () => toggleCover("diagrams"),
   "#question button": inquire,
   "#save": saveRun,
-  "#busy button": stopSearch,
+  "#busy button": () => mcheck.cancel?.(),
 })) {
   $(id).addEventListener("click", click);
-}
-
-/** Closes a panel of the header, and keeps the keyboard's place. @param {Element} panel */
-function closePanel(panel) {
-  panel.removeAttribute("open");
-  panel.querySelector("summary")?.focus();
 }
 
 document.addEventListener("click", (event) => {
@@ -523,8 +499,7 @@ document.addEventListener("click", (event) => {
   if (piece) openMenu(/** @type {HTMLElement} */ (piece), moves);
   else if (target === menu || target.closest("#menu button")) menu.close();
   for (const open of document.querySelectorAll("header details[open]")) {
-    if (!open.contains(target)) open.removeAttribute("open");
-    else if (target.matches("#find button, #question button")) closePanel(open);
+    if (!open.contains(target) || target.matches("#find button, #question button")) open.removeAttribute("open");
   }
 });
 
@@ -539,7 +514,10 @@ for (const type of ["pointermove", "pointerdown", "focusin"]) {
 document.addEventListener("keydown", (event) => {
   const target = /** @type {HTMLElement} */ (event.target);
   const panel = event.key === "Escape" && document.querySelector("header details[open]");
-  if (panel) closePanel(panel);
+  if (panel) {
+    panel.removeAttribute("open");
+    panel.querySelector("summary")?.focus();
+  }
   const typing = target.matches("select, input, textarea") || event.ctrlKey || event.altKey || event.metaKey;
   if (!trace.here || atHome() || menu.open || typing || (event.key === " " && target.matches("button, summary")))
     return;

@@ -32,12 +32,6 @@ function showExample() {
 /** @returns {Query} */
 export const typedQuestion = () => ({ [questionKind.value]: questionText.value.trim() });
 
-/** Returns to the field, so that the user can correct the question. */
-export function reopenQuestion() {
-  $("#question").setAttribute("open", "");
-  questionText.focus();
-}
-
 /** Downloads the run up to the state that is shown, and returns the name of the file. */
 export async function downloadRun() {
   const { saved = "" } = await ask({ path: trace.here.path, save: true, skip: trace.at + 1, ...faults() });
